@@ -134,7 +134,9 @@ export class Kernel implements Core {
     const former = this.roster.formerNumber(id);
     if (former !== undefined && this.roster.isIn(former)) this.leave(former, cause, background);
     const part = make(newcomer);
-    const links = [...newcomer.links, ...(part.joinedTo ?? [])].map(({ peer, wire }) => ({
+    // It may know of servers on machines that have not come.
+    const found = (part.joinedTo ?? []).filter(({ peer }) => this.roster.formerNumber(peer) !== undefined);
+    const links = [...newcomer.links, ...found].map(({ peer, wire }) => ({
       a: id,
       b: peer,
       wire,

@@ -75,3 +75,10 @@ test('when etcd has lost its majority, the share of failed requests raises an al
   });
   expect(states).toContain('firing');
 });
+
+test('its Pod can be deleted, though it knows of nodes that have not come', () => {
+  const { type } = terminal('standard+prometheus');
+  type('kubectl wait pod --all -n monitoring --for=condition=Ready', 8);
+  expect(type('kubectl delete pod --all -n monitoring', 4)).toContain('deleted');
+  expect(type('kubectl get pods -n monitoring')).toContain('prometheus');
+});
