@@ -9,6 +9,7 @@ import type { Plugin } from 'vite';
 
 const STAND_IN = '?stand-in';
 const ARRIVAL = '?arrival';
+const NOT_LOADED = join(import.meta.dirname, '../src/host/not-loaded.ts');
 
 /** Files that a table loads, with their whole paths. */
 function filesOf(table: string): ReadonlySet<string> {
@@ -18,14 +19,15 @@ function filesOf(table: string): ReadonlySet<string> {
 
 /**
  * What others import meanwhile. Each name is the real thing as soon as that is there; who took it before, while modules were being loaded, has one
- * that hands everything on. Used too early, it throws.
+ * that hands everything on. Used too early, it throws, and says how it is loaded.
  */
 function standIn(path: string, names: readonly string[]): string {
   return `
+import { NotLoaded } from ${JSON.stringify(NOT_LOADED)};
 let arrived;
 const standFor = (name) => {
   const real = () => {
-    if (arrived === undefined) throw new Error(name + ' is needed and not loaded yet');
+    if (arrived === undefined) throw new NotLoaded(name, () => import(${JSON.stringify(path + ARRIVAL)}));
     return arrived[name];
   };
   const trap = (key) => [key, (_, ...words) => Reflect[key](real(), ...words)];

@@ -17,12 +17,25 @@ async function playFirstPod(page: Page): Promise<void> {
   );
 }
 
+/** Its code is fetched only now. */
+async function runAddOn(page: Page): Promise<void> {
+  const hasRun = await page.evaluate(async () => {
+    const session = window.__orrery;
+    await session.kubectl('kubectl run alerts --image=prom/alertmanager');
+    await session.waitForFrontier(session.playhead.us + 12_000_000);
+    const { trace } = session;
+    return JSON.stringify(trace.objectAt('pods/default/alerts', trace.frontierUs)).includes('startedAt');
+  });
+  expect(hasRun).toBe(true);
+}
+
 test('without a network the first Pod runs, after one visit and from a folder', async ({ page, context }) => {
   await page.goto('/');
   await page.evaluate(async () => void (await navigator.serviceWorker.ready));
   await context.setOffline(true);
   await page.reload();
   await playFirstPod(page);
+  await runAddOn(page);
 
   const folder = mkdtempSync(join(tmpdir(), 'offline-'));
   const zip = join(folder, 'kube-orrery.zip');
@@ -31,6 +44,7 @@ test('without a network the first Pod runs, after one visit and from a folder', 
     await withUnpacked(zip, async (address) => {
       await page.goto(address);
       await playFirstPod(page);
+      await runAddOn(page);
     });
   } finally {
     rmSync(folder, { recursive: true, force: true });

@@ -52,7 +52,7 @@ export class Branches {
     this.list = [this.current];
   }
 
-  /** Carries out a step. Answers from which instant the current branch is another one, or -1. */
+  /** Carries out a step. Answers from which instant the current branch is another one, or -1. A step that throws may be taken again. */
   take(step: SessionStep): number {
     switch (step.kind) {
       case 'act':
@@ -92,16 +92,34 @@ export class Branches {
   }
 
   private act(atUs: number, playedToUs: number, action: Action): number {
-    let branch = this.current;
+    const { list, current, count } = this;
+    let branch = current;
     if (atUs < playedToUs) branch = this.fork(branch, atUs);
     else this.cutBack(branch, atUs);
     branch.redo = [];
     branch.begunHere = undefined;
     const here = aimedHere(branch.timeline.kernel, action);
+    try {
+      this.carryOut(branch, { atUs, action: here ?? NOTHING });
+    } catch (error) {
+      Object.assign(this, { list, current, count });
+      throw error;
+    }
     if (here === null) this.missed = [...this.missed, action];
-    branch.timeline.act(atUs, here ?? NOTHING);
-    this.advance(branch, atUs);
     return atUs;
+  }
+
+  /** An act that throws is not in the journal. */
+  private carryOut(branch: Branch, { atUs, action }: JournalEntry): void {
+    const { timeline, recorder } = branch;
+    timeline.act(atUs, action);
+    try {
+      this.advance(branch, atUs);
+    } catch (error) {
+      timeline.undo();
+      recorder.rewind(atUs, timeline.kernel.trace.size);
+      throw error;
+    }
   }
 
   private fork(from: Branch, atUs: number): Branch {
@@ -126,8 +144,7 @@ export class Branches {
   }
 
   private begin(atUs: number, name: string | undefined): void {
-    this.count += 1;
-    const id = `branch-${this.count}`;
+    const id = `branch-${this.count + 1}`;
     const branch: Branch = {
       id,
       name: name ?? id,
@@ -141,6 +158,7 @@ export class Branches {
       left: this.current,
     };
     this.advance(branch, atUs);
+    this.count += 1;
     this.list = [...this.list, branch];
     this.current = branch;
   }
@@ -183,9 +201,8 @@ export class Branches {
       return -1;
     }
     this.cutBack(branch, entry.atUs);
-    branch.timeline.act(entry.atUs, entry.action);
+    this.carryOut(branch, entry);
     branch.redo = rest;
-    this.advance(branch, entry.atUs);
     return entry.atUs;
   }
 
@@ -196,8 +213,8 @@ export class Branches {
     if (step.kind === 'rename-branch') branch.name = step.name;
     else if (step.kind === 'delete-branch') this.deleteBranch(branch);
     else {
-      this.current = branch;
       this.advance(branch, step.untilUs);
+      this.current = branch;
     }
   }
 

@@ -1,10 +1,14 @@
 import { stepsOf } from '../protocol/action.ts';
 import type { Command } from '../protocol/command.ts';
+import { NotLoaded } from './not-loaded.ts';
 
 /** Loads code that a world of this preset needs, `first` to begin or `soon` for what people do in it; undefined if all of it is there. */
 type LoadCode = (preset: string, by: 'first' | 'soon') => Promise<void> | undefined;
 
-/** Hands commands on in their order, each when all code is there that it may need: the engine itself has no way to wait. */
+/**
+ * Hands commands on in their order, each when the code is there that most need, and once more whenever it has asked for other code: the engine itself has no way
+ * to wait.
+ */
 export class Inbox {
   private readonly waiting: Command[] = [];
   private readonly handle: (command: Command) => void;
@@ -23,16 +27,26 @@ export class Inbox {
 
   private goOn(): void {
     for (let command = this.waiting[0]; command !== undefined; command = this.waiting[0]) {
-      const code = this.codeFor(command);
+      const code = this.codeFor(command) ?? this.handOn(command);
       if (code !== undefined) {
         // What cannot be loaded breaks the worker, which its shell tells the page.
         void code.then(() => this.goOn());
         return;
       }
-      this.handle(command);
       this.waiting.shift();
       // The first picture needs none of this, and whatever comes next may. If it cannot be had now, it is asked for again then.
       if (command.kind === 'start') this.load(this.preset, 'soon')?.catch(() => undefined);
+    }
+  }
+
+  /** Undefined: it is done. Else the code is on its way that it has to be given again for. */
+  private handOn(command: Command): Promise<unknown> | undefined {
+    try {
+      this.handle(command);
+      return undefined;
+    } catch (error) {
+      if (error instanceof NotLoaded) return error.load();
+      throw error;
     }
   }
 

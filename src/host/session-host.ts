@@ -12,6 +12,7 @@ import { BROWSER } from './aim.ts';
 import { answersIn } from './door.ts';
 import { closeUpOf } from './close-up.ts';
 import { type Branch, Branches, Refusal } from './branches.ts';
+import { NotLoaded } from './not-loaded.ts';
 
 /** Queue entries between two looks at the inbox while the engine runs ahead. */
 const EVENTS_PER_RUN = 20_000;
@@ -22,6 +23,8 @@ const EVENTS_PER_RUN = 20_000;
  */
 const ROOM_FOR_REQUESTS = 2_000_000;
 
+type Start = Extract<Command, { kind: 'start' }>;
+
 /** The engine's side of one session: takes Commands, gives Updates. Knows neither a worker nor Node. */
 export class SessionHost {
   private readonly post: (update: Update) => void;
@@ -29,6 +32,8 @@ export class SessionHost {
   private world: Pick<SessionRecord, 'seed' | 'preset'> = { seed: 0, preset: '' };
   /** Branch that is shown beside the current one; empty if none. */
   private beside = '';
+  /** The start that is under way, and how many steps of its record are taken. */
+  private starting: { readonly command: Start; taken: number } | undefined;
   private readonly room: number;
 
   constructor(post: (update: Update) => void, room = ROOM_FOR_REQUESTS) {
@@ -37,8 +42,8 @@ export class SessionHost {
   }
 
   /**
-   * Carries out a command. One that cannot be carried out is answered `refused`, with a sentence; anything else that is thrown means that the engine
-   * itself broke, perhaps in the middle of a step, and goes up to the shell.
+   * Carries out a command. One that cannot be carried out is answered `refused`, with a sentence; anything else that is thrown goes up to the
+   * shell. If that is code which is not loaded, the same command may be given again and goes on where it was.
    */
   handle(command: Command): void {
     try {
@@ -124,20 +129,30 @@ export class SessionHost {
     }
   }
 
-  private start(command: Extract<Command, { kind: 'start' }>): void {
-    const { record } = command;
-    const world = worldOf(record.preset, record.seed);
-    const branches = new Branches(world);
-    this.branches = branches;
-    this.world = { seed: record.seed, preset: record.preset };
-    this.beside = '';
-    const { roster, links, charts, epochSeconds } = world;
-    this.post({ kind: 'started', id: command.id, roster, links, charts, epochSeconds, branch: 'main' });
-    for (const step of stepsOf(record)) branches.takeAgain(step);
+  private start(command: Start): void {
+    if (this.starting?.command !== command) {
+      this.beginWorld(command);
+      this.starting = { command, taken: 0 };
+    }
+    const branches = this.running();
+    for (const step of stepsOf(command.record).slice(this.starting.taken)) {
+      branches.takeAgain(step);
+      this.starting.taken += 1;
+    }
     branches.advance(branches.current, command.untilUs);
+    this.starting = undefined;
     this.postBranches(command.id);
     this.postTrace(branches.current, -1);
     this.postMissed(command.id);
+  }
+
+  private beginWorld({ id, record }: Start): void {
+    const world = worldOf(record.preset, record.seed);
+    this.branches = new Branches(world);
+    this.world = { seed: record.seed, preset: record.preset };
+    this.beside = '';
+    const { roster, links, charts, epochSeconds } = world;
+    this.post({ kind: 'started', id, roster, links, charts, epochSeconds, branch: 'main' });
   }
 
   private take(step: SessionStep & { readonly id: number }): void {
@@ -242,6 +257,7 @@ function worldOf(preset: string, seed: number): World {
   try {
     return createWorld(preset, seed);
   } catch (error) {
+    if (error instanceof NotLoaded) throw error;
     throw new Refusal(error instanceof Error ? error.message : String(error));
   }
 }

@@ -36,12 +36,15 @@ export class Timeline {
     this.keep();
   }
 
-  /** Runs until `untilUs`, or until about `eventsMax` entries were carried out; returns how many were. Never goes back: that is `rewind`. */
+  /**
+   * Runs until `untilUs`, or until about `eventsMax` entries were carried out; returns how many were. Never goes back: that is `rewind`. An entry that throws is
+   * taken back whole, so that the branch can go on when the reason is gone.
+   */
   run(untilUs: number, eventsMax = Number.POSITIVE_INFINITY, afterStep?: () => void): number {
     if (untilUs < this.frontierUs) return 0;
     let count = 0;
     while (this.kernel.nextDueUs() <= untilUs && count < eventsMax) {
-      this.kernel.step();
+      this.stepWhole();
       afterStep?.();
       count += 1;
       this.sinceCheckpoint += 1;
@@ -50,6 +53,19 @@ export class Timeline {
     this.frontierUs = this.kernel.nextDueUs() <= untilUs ? this.kernel.nowUs : untilUs;
     this.kernel.nowUs = this.frontierUs;
     return count;
+  }
+
+  private stepWhole(): void {
+    try {
+      this.kernel.step();
+    } catch (error) {
+      this.kernel.restore((this.kept.at(-1) as Kept).checkpoint);
+      for (let done = 0; done < this.sinceCheckpoint; done += 1) this.kernel.step();
+      this.kernel.trace.drop();
+      this.frontierUs = Math.max(this.frontierUs, this.kernel.nowUs);
+      this.kernel.nowUs = this.frontierUs;
+      throw error;
+    }
   }
 
   /** A person acts at `atUs`: whatever this branch had computed after that instant is gone. */
@@ -100,9 +116,11 @@ export class Timeline {
     }
     const frontier = this.kernel.checkpoint();
     this.replayTo(atUs);
-    const answer = read(this.kernel);
-    this.kernel.restore(frontier);
-    return answer;
+    try {
+      return read(this.kernel);
+    } finally {
+      this.kernel.restore(frontier);
+    }
   }
 
   /** A new branch that shares everything up to `atUs`. */

@@ -1,14 +1,15 @@
 /**
  * Code that a world can begin without: one line each. In the page's worker whoever imports one of these files gets it when it has been loaded (scripts/code-later.ts);
- * the shell sees to it that it is there before it can be needed, so that the engine never waits (host/worker.ts). In Node all of it is part of the program.
+ * the engine never waits: a step that uses what is not there is taken back, and done again when the shell has loaded it (host/inbox.ts). In Node all of it is part
+ * of the program.
  */
 import type { AddOnName } from '../../kube/preset-name.ts';
 import { isInstalled } from './add-ons.ts';
 import { presetOf } from './presets.ts';
 import type { Topology } from './topology.ts';
 
-/** `first`: before the world begins. `soon`: before anybody does something in it. `never`: nothing in this world can come to need it. */
-type Need = 'first' | 'soon' | 'never';
+/** `first`: before the world begins. `soon`: before anybody does something in it. `if used`: not before a step asks for it, as a container does that runs its image. */
+type Need = 'first' | 'soon' | 'if used';
 
 interface LaterCode {
   readonly load: () => Promise<unknown>;
@@ -32,11 +33,11 @@ const hasPrometheus = (topology: Topology) =>
 /** Programs that read their configuration as soon as they begin. */
 const hasYamlInPods = (topology: Topology) => hasPrometheus(topology) || has('logs')(topology);
 
-/** What only some worlds have, and no other can get. */
+/** What only some worlds have from the beginning, and few others come to. */
 const onlyWhere = (isThere: (topology: Topology) => boolean) => (topology: Topology) =>
-  isThere(topology) ? 'first' : 'never';
+  isThere(topology) ? 'first' : 'if used';
 
-/** What some worlds have from the beginning, and any other can get by what people do. */
+/** What some worlds have from the beginning, and most others come to by what people do. */
 const atOnceWhere = (isThere: (topology: Topology) => boolean) => (topology: Topology) =>
   isThere(topology) ? 'first' : 'soon';
 
@@ -49,24 +50,24 @@ const LATER: readonly LaterCode[] = [
   // Programs in containers.
   { load: () => import('../parts/runtime/shell.ts'), needIn: atOnceWhere(hasPods) },
   { load: () => import('../parts/process/process.ts'), needIn: atOnceWhere(hasPods) },
-  { load: () => import('../parts/coredns/in-container.ts'), needIn: atOnceWhere(has('dns')) },
-  { load: () => import('../parts/ingress/in-container.ts'), needIn: atOnceWhere(has('ingress')) },
-  { load: () => import('../parts/metrics-server/in-container.ts'), needIn: atOnceWhere(has('metrics')) },
-  { load: () => import('../parts/prometheus/prometheus.ts'), needIn: atOnceWhere(hasPrometheus) },
-  { load: () => import('../parts/alertmanager/alertmanager.ts'), needIn: atOnceWhere(hasPrometheus) },
+  { load: () => import('../parts/coredns/in-container.ts'), needIn: onlyWhere(has('dns')) },
+  { load: () => import('../parts/ingress/in-container.ts'), needIn: onlyWhere(has('ingress')) },
+  { load: () => import('../parts/metrics-server/in-container.ts'), needIn: onlyWhere(has('metrics')) },
+  { load: () => import('../parts/prometheus/prometheus.ts'), needIn: onlyWhere(hasPrometheus) },
+  { load: () => import('../parts/alertmanager/alertmanager.ts'), needIn: onlyWhere(hasPrometheus) },
   {
     load: () => import('../parts/prometheus-operator/prometheus-operator.ts'),
-    needIn: atOnceWhere(has('prometheus-operator')),
+    needIn: onlyWhere(has('prometheus-operator')),
   },
-  { load: () => import('../parts/log-agent/log-agent.ts'), needIn: atOnceWhere(has('logs')) },
-  { load: () => import('../parts/logstash/logstash.ts'), needIn: atOnceWhere(has('logs')) },
-  { load: () => import('../parts/elasticsearch/elasticsearch.ts'), needIn: atOnceWhere(has('logs')) },
-  { load: () => import('../parts/dashboard/server/in-container.ts'), needIn: atOnceWhere(has('dashboard')) },
+  { load: () => import('../parts/log-agent/log-agent.ts'), needIn: onlyWhere(has('logs')) },
+  { load: () => import('../parts/logstash/logstash.ts'), needIn: onlyWhere(has('logs')) },
+  { load: () => import('../parts/elasticsearch/elasticsearch.ts'), needIn: onlyWhere(has('logs')) },
+  { load: () => import('../parts/dashboard/server/in-container.ts'), needIn: onlyWhere(has('dashboard')) },
   { load: () => import('../parts/dashboard/page/browser.ts'), needIn: onlyWhere(has('dashboard')) },
   // What add-ons install.
-  { load: () => import('./cluster-dns.ts'), needIn: atOnceWhere(has('dns')) },
-  { load: () => import('./ingress-add-on.ts'), needIn: atOnceWhere(has('ingress')) },
-  { load: () => import('./metrics-add-on.ts'), needIn: atOnceWhere(has('metrics')) },
+  { load: () => import('./cluster-dns.ts'), needIn: onlyWhere(has('dns')) },
+  { load: () => import('./ingress-add-on.ts'), needIn: onlyWhere(has('ingress')) },
+  { load: () => import('./metrics-add-on.ts'), needIn: onlyWhere(has('metrics')) },
   { load: () => import('./prometheus-add-on.ts'), needIn: onlyWhere(hasPrometheus) },
   { load: () => import('./prometheus-operator-add-on.ts'), needIn: onlyWhere(has('prometheus-operator')) },
   { load: () => import('./logs-add-on.ts'), needIn: onlyWhere(has('logs')) },
@@ -112,8 +113,8 @@ const LATER: readonly LaterCode[] = [
   // What the inspector asks of the past.
   { load: () => import('./event-detail.ts'), needIn: onDemand },
   { load: () => import('./blast.ts'), needIn: onDemand },
-  { load: () => import('./ask-prometheus.ts'), needIn: onDemand },
-  { load: () => import('./ask-logs.ts'), needIn: onDemand },
+  { load: () => import('./ask-prometheus.ts'), needIn: onlyWhere(hasPrometheus) },
+  { load: () => import('./ask-logs.ts'), needIn: onlyWhere(has('logs')) },
 ];
 
 function topologyOf(preset: string): Topology | undefined {
@@ -130,7 +131,7 @@ const loaded = new Set<LaterCode>();
  * Loads what a world needs `first`: before it begins, or `soon`: before anybody does something in it. Undefined: all of it is there, or there is no such preset,
  * which whoever makes the world will say.
  */
-export function loadCode(preset: string, by: Exclude<Need, 'never'>): Promise<void> | undefined {
+export function loadCode(preset: string, by: Exclude<Need, 'if used'>): Promise<void> | undefined {
   const topology = topologyOf(preset);
   if (topology === undefined) return undefined;
   const missing = LATER.filter((code) => {
