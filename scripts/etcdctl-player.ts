@@ -112,6 +112,7 @@ class Stage {
     const machineOf = (name: string): Machine => ({
       name,
       address: '192.0.2.1',
+      runtimeSocket: '',
       services: {},
       etcd: this.members,
       processes: [],

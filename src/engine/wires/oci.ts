@@ -63,6 +63,18 @@ export interface ToolAnswer {
   readonly error: string;
 }
 
+/** Verb with which `ctr` asks the containerd below dockerd what it has; the request has only its `id`. */
+export const TASK_LIST = 'Tasks/List';
+
+export interface TaskList {
+  readonly id: number;
+  readonly tasks: readonly {
+    readonly container: string;
+    readonly status: 'prepared' | 'created' | 'running';
+    readonly pid: number;
+  }[];
+}
+
 /** One-way, from who keeps processes up to the runtime: a container's process has ended. Its verb is `TaskExit`. */
 export interface TaskExit {
   readonly container: string;

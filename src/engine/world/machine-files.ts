@@ -2,12 +2,25 @@
 import { printYaml } from '../../kube/printers/yaml-json.ts';
 import type { Part } from '../kernel/part.ts';
 import { kubeadmMachines, manifestsOf } from './static-pods.ts';
-import type { Topology } from './topology.ts';
+import { type Road, sparesOf, type Topology } from './topology.ts';
 
 const MANIFESTS = '/etc/kubernetes/manifests';
 
+const SOCKETS: Readonly<Record<Road, string>> = {
+  containerd: '/run/containerd/containerd.sock',
+  'cri-o': '/run/crio/crio.sock',
+  'cri-dockerd': '/run/cri-dockerd.sock',
+  dockershim: '/run/dockershim.sock',
+};
+
+/** Where CRI is spoken on a machine. */
+export function runtimeSocketOf(name: string, topology: Topology): string {
+  const node = [...topology.nodes, ...sparesOf(topology)].find((one) => one.name === name);
+  return SOCKETS[node?.road ?? 'containerd'];
+}
+
 /** What kubeadm tells every kubelet. Models kubeadm componentconfigs/kubelet.go. */
-const kubeletConfiguration = (isKubeadm: boolean) => ({
+const kubeletConfiguration = (isKubeadm: boolean, socket: string) => ({
   apiVersion: 'kubelet.config.k8s.io/v1beta1',
   authentication: {
     anonymous: { enabled: false },
@@ -18,7 +31,7 @@ const kubeletConfiguration = (isKubeadm: boolean) => ({
   cgroupDriver: 'systemd',
   clusterDNS: ['10.96.0.10'],
   clusterDomain: 'cluster.local',
-  containerRuntimeEndpoint: 'unix:///var/run/containerd/containerd.sock',
+  containerRuntimeEndpoint: `unix:///var${socket}`,
   kind: 'KubeletConfiguration',
   rotateCertificates: true,
   ...(isKubeadm ? { staticPodPath: MANIFESTS } : {}),
@@ -34,13 +47,14 @@ export function filesOfMachine(
   const isKubeadm = topology.isKubeadm === true;
   const own = isKubeadm ? kubeadmMachines(topology, parts).get(name) : undefined;
   const isNode = topology.nodes.some((node) => node.name === name);
+  const socket = runtimeSocketOf(name, topology);
   return {
     '/etc/hostname': `${name}\n`,
     '/etc/hosts': `127.0.0.1 localhost\n${[...addresses].map(([host, address]) => `${address} ${host}\n`).join('')}`,
     ...(isNode
       ? {
-          '/etc/crictl.yaml': 'runtime-endpoint: unix:///run/containerd/containerd.sock\n',
-          '/var/lib/kubelet/config.yaml': printYaml(kubeletConfiguration(isKubeadm)),
+          '/etc/crictl.yaml': `runtime-endpoint: unix://${socket}\n`,
+          '/var/lib/kubelet/config.yaml': printYaml(kubeletConfiguration(isKubeadm, socket)),
         }
       : {}),
     ...Object.fromEntries(

@@ -109,3 +109,46 @@ describe('a manifest of a static Pod', () => {
     );
   });
 });
+
+describe('ctr', () => {
+  // dockershim, cri-dockerd, containerd and CRI-O, in this order.
+  const { type, act } = hands('standard+runtimes', 1);
+  const lines = (text: string) => text.split('\n').sort();
+
+  test('finds what Docker runs in the namespace moby, and none of its images', () => {
+    for (const node of ['node-2', 'node-3'])
+      type(`kubectl run on-${node} --image=nginx:1.27 --overrides='{"spec":{"nodeName":"${node}"}}'`, 5);
+    expect(type('ssh node-2 ctr ns ls -q')).toBe('moby');
+    const ids = lines(type('ssh node-2 docker ps -q --no-trunc'));
+    expect(ids).toHaveLength(2);
+    expect(
+      lines(type('ssh node-2 ctr -n moby c ls'))
+        .filter((line) => !line.startsWith('CONTAINER'))
+        .map((line) => line.split(/ +/).slice(0, 3)),
+    ).toEqual(ids.map((id) => [id, '-', 'io.containerd.runc.v2']));
+    expect(type('ssh node-2 ctr -n moby t ls | grep -c RUNNING')).toBe('2');
+    expect(type('ssh node-2 ctr -n k8s.io c ls -q')).toBe('');
+    expect(type('ssh node-2 ctr -n moby images ls -q')).toBe('');
+  });
+
+  test("finds the kubelet's containers and images in k8s.io, the pause container among them", () => {
+    expect(type('ssh node-3 ctr ns ls -q')).toBe('k8s.io');
+    expect(type('ssh node-3 ctr -n k8s.io c ls')).toMatch(/pause:3.10.*\n.*nginx:1.27/);
+    expect(type('ssh node-3 ctr -n k8s.io images ls -q')).toContain('nginx:1.27');
+    expect(type('ssh node-3 ctr -n moby c ls -q')).toBe('');
+  });
+
+  test('asks containerd, and not dockerd', () => {
+    act({ kind: 'fault', fault: { kind: 'crash', part: 'dockerd/node-2' } });
+    expect(type('ssh node-2 ctr -n moby t ls | grep -c RUNNING')).toBe('2');
+    act({ kind: 'fault', fault: { kind: 'crash', part: 'containerd/node-1' } });
+    expect(type('ssh node-1 ctr c ls')).toContain('containerd.sock: connect: connection refused');
+  });
+
+  test('is not on a node with CRI-O, where crictl has another socket', () => {
+    expect(type('ssh node-4 ctr ns ls')).toBe('bash: ctr: command not found');
+    expect(type('ssh node-4 cat /etc/crictl.yaml')).toBe('runtime-endpoint: unix:///run/crio/crio.sock');
+    expect(type('ssh node-4 crictl -r unix:///run/containerd/containerd.sock ps')).toContain('no such file');
+    expect(type('ssh node-4 crictl -r unix:///var/run/crio/crio.sock ps')).toContain('CONTAINER');
+  });
+});

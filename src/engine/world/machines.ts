@@ -2,7 +2,7 @@
 import type { PartId, PartKind } from '../../protocol/ids.ts';
 import type { Part } from '../kernel/part.ts';
 import type { Machine } from '../parts/machine-shell/program.ts';
-import { filesOfMachine } from './machine-files.ts';
+import { filesOfMachine, runtimeSocketOf } from './machine-files.ts';
 import { sparesOf, type Topology } from './topology.ts';
 
 /** Names of processes, and of the systemd units that begin them, by the kind of their part. */
@@ -43,6 +43,7 @@ export function machineOf(name: string, topology: Topology, parts: readonly Part
   const docker = own.find(({ title }) => title === 'dockerd')?.id;
   // Who speaks CRI: for Docker somebody else does.
   const runtime = docker === undefined ? idOf('runtime') : (idOf('cri-dockerd') ?? idOf('dockershim'));
+  const containerd = own.find(({ title }) => title === 'containerd')?.id;
   const addresses = addressesOf(topology);
   const processes = own.flatMap(({ id, kind, keeper, title }) => {
     const command = (kind === 'runtime' ? RUNTIMES[title] : undefined) ?? PROCESSES[kind];
@@ -52,6 +53,8 @@ export function machineOf(name: string, topology: Topology, parts: readonly Part
     name,
     address: addresses.get(name) ?? '',
     ...(runtime === undefined ? {} : { runtime }),
+    runtimeSocket: runtimeSocketOf(name, topology),
+    ...(containerd === undefined ? {} : { containerd }),
     ...(docker === undefined ? {} : { docker }),
     ...(kernel === undefined ? {} : { kernel, proxyMode: topology.proxyMode ?? 'iptables' }),
     // What containerd keeps is no unit.

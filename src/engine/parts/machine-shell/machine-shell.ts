@@ -285,10 +285,17 @@ function faceOf(id: string, { machine, argv }: MachineProgramConfig): Face {
 const titleOf = (argv: readonly string[]): string => argv[0]?.split('/').pop() ?? '';
 
 /** Whom a program of these wires can ask. */
-function neighboursOf({ runtime, docker, kernel, etcd }: Machine, wires: readonly Wire[]): Newcomer['links'] {
+function neighboursOf(machine: Machine, wires: readonly Wire[]): Newcomer['links'] {
+  const { runtime, containerd, docker, kernel, etcd } = machine;
+  const peers: Partial<Record<Wire, string | undefined>> = {
+    cri: runtime,
+    docker,
+    task: containerd === runtime ? undefined : containerd,
+    netlink: kernel,
+  };
   return wires.flatMap((wire): Newcomer['links'] => {
     if (wire === 'etcd') return etcd.map(({ part: peer }) => ({ peer, wire }));
-    const peer = wire === 'cri' ? runtime : wire === 'docker' ? docker : kernel;
+    const peer = peers[wire];
     return peer === undefined ? [] : [{ peer, wire }];
   });
 }

@@ -11,6 +11,10 @@ export interface Machine {
   readonly address: string;
   /** Who speaks CRI for its container runtime, on wire `cri`. */
   readonly runtime?: PartId;
+  /** The path of that one's socket. */
+  readonly runtimeSocket: string;
+  /** Below dockerd it is a part of its own, on wire `task`; else it is the runtime. CRI-O does without. */
+  readonly containerd?: PartId;
   /** dockerd, on wire `docker`. */
   readonly docker?: PartId;
   /** The Linux kernel, on wire `netlink`. */

@@ -26,7 +26,7 @@ const PROGRAMS: Readonly<Record<string, Installed>> = {
   rm: { run: rm },
   tee: { run: tee },
   true: { run: succeed },
-  ctr: { run: ctr, wires: ['cri'] },
+  ctr: { run: ctr, wires: ['cri', 'task'] },
   date: { run: date },
   hostname: { run: hostname },
   iptables: { run: iptables, wires: ['netlink'] },

@@ -5,7 +5,9 @@ import type { Context, Delivery, Part } from '../../kernel/part.ts';
 import { type Ask, beginErrand, type Errands, handleErrands, noErrands } from '../../loops/errands.ts';
 import {
   TASK_EXIT,
+  TASK_LIST,
   type TaskExit,
+  type TaskList,
   type ToolAnswer,
   type ToolRequest,
   type ToolStep,
@@ -149,6 +151,16 @@ function keeperGone(state: ToolState, config: ToolConfig, context: Context): Too
   return { ...state, containers: SortedMap.empty() };
 }
 
+function listTasks(
+  { containers }: ToolState,
+  { from: to, exchange, body: asked }: Extract<Delivery, { kind: 'message' }>,
+  context: Context,
+): void {
+  const tasks = [...containers].map(([container, { status, pid }]) => ({ container, status, pid }));
+  const body: TaskList = { id: (asked as Pick<TaskList, 'id'>).id, tasks };
+  context.send({ to, wire: 'task', verb: 'ok', label: '', body, role: 'answer', exchange });
+}
+
 function handle(
   state: ToolState,
   delivery: Delivery,
@@ -156,6 +168,10 @@ function handle(
   craft: Craft,
   context: Context,
 ): ToolState {
+  if (delivery.kind === 'message' && delivery.verb === TASK_LIST) {
+    listTasks(state, delivery, context);
+    return state;
+  }
   if (delivery.kind === 'message' && delivery.from !== config.below) {
     const { from, exchange, wire, body } = delivery;
     const asked: Asked = { from, exchange, wire: wire as Asked['wire'], request: body as ToolRequest };

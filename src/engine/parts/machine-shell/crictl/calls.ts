@@ -2,8 +2,6 @@
 import type { CriRequest, CriResponse } from '../../../wires/cri.ts';
 import { Complaint, ask, type Doing, fail, type Heard, type Run } from '../program.ts';
 
-export const SOCKET = 'unix:///run/containerd/containerd.sock';
-const PATH = SOCKET.slice('unix://'.length);
 /** crictl's --timeout. */
 const TIMEOUT_IN_US = 2_000_000;
 
@@ -28,8 +26,8 @@ export const dialError = (path: string, why: string) =>
   );
 
 /** What an answer says, or the error that it is. Throws RpcError. */
-export function understood(heard: Heard): CriResponse {
-  if (heard.kind === 'refused') throw dialError(PATH, 'connection refused');
+export function understood(heard: Heard, { machine }: Run): CriResponse {
+  if (heard.kind === 'refused') throw dialError(machine.runtimeSocket, 'connection refused');
   if (heard.kind === 'broken') throw new RpcError('Unavailable', 'error reading from server: EOF');
   if (heard.kind !== 'message') throw new RpcError('DeadlineExceeded', 'context deadline exceeded');
   const response = heard.body as CriResponse;
@@ -37,9 +35,9 @@ export function understood(heard: Heard): CriResponse {
   return response;
 }
 
-/** The request as it goes to containerd. Throws RpcError on a machine that has none. */
+/** The request as it goes to the runtime. Throws RpcError on a machine that has none. */
 export function requestOf({ machine }: Run, call: CriCall, label = '') {
-  if (machine.runtime === undefined) throw dialError(PATH, 'no such file or directory');
+  if (machine.runtime === undefined) throw dialError(machine.runtimeSocket, 'no such file or directory');
   return { to: machine.runtime, wire: 'cri', verb: call.method, label, body: call } as const;
 }
 
@@ -50,7 +48,7 @@ export function* call<M extends CriResponse['method']>(
   _answer: M,
   timeoutInUs = TIMEOUT_IN_US,
 ): Doing<AnswerTo<M>> {
-  return understood(yield* ask(requestOf(run, request), timeoutInUs)) as AnswerTo<M>;
+  return understood(yield* ask(requestOf(run, request), timeoutInUs), run) as AnswerTo<M>;
 }
 
 /** crictl's logger on a terminal: the level, the seconds since it began, the words. */

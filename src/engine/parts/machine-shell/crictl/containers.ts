@@ -113,7 +113,7 @@ export function* logs(run: Run, flags: Flags): Doing<number> {
   const { container } = containerOf(yield* containersOf(run), id);
   const follow = flags.on.has('follow');
   const exchange = yield* open(requestOf(run, { method: 'ReadLog', container: container.id, follow }));
-  const answer = understood(yield* hear(exchange)) as Extract<CriResponse, { method: 'ReadLog' }>;
+  const answer = understood(yield* hear(exchange), run) as Extract<CriResponse, { method: 'ReadLog' }>;
   const tail = Number(valueOf(flags, 'tail') ?? -1);
   yield* printLines(tail < 0 ? answer.lines : answer.lines.slice(answer.lines.length - tail), flags, run);
   return answer.ended ? 0 : yield* goOn({ exchange } satisfies Following);
@@ -121,7 +121,7 @@ export function* logs(run: Run, flags: Flags): Doing<number> {
 
 function* followLog(run: Run, flags: Flags, exchange: number): Doing<number> {
   const heard = yield* hear(exchange);
-  const answer = understood(heard) as Extract<CriResponse, { method: 'ReadLog' }>;
+  const answer = understood(heard, run) as Extract<CriResponse, { method: 'ReadLog' }>;
   yield* printLines(answer.lines, flags, run);
   return answer.ended ? 0 : yield* goOn({ exchange } satisfies Following);
 }

@@ -1,7 +1,7 @@
 /** crictl: what the container runtime of a machine knows, asked without any API server. Models kubernetes-sigs/cri-tools cmd/crictl. */
 import { type FlagNames, type Flags, readFlags } from '../flags.ts';
 import { Complaint, type Doing, fail, print, type Program, type Run, sleep } from '../program.ts';
-import { dialError, fatal, RpcError, SOCKET } from './calls.ts';
+import { dialError, fatal, RpcError } from './calls.ts';
 import * as containers from './containers.ts';
 import { images, pods, ps } from './lists.ts';
 import { info, stats, version } from './status.ts';
@@ -127,13 +127,11 @@ const unknownFlag = ({ unknown, lacking }: Flags): string | undefined =>
     ? lacking && `flag needs an argument: ${lacking}`
     : `flag provided but not defined: -${unknown.replace(/^-+/, '').split('=')[0]}`;
 
-/** Another endpoint than containerd's: nobody listens there. */
-function wrongEndpoint(flags: Flags): string | undefined {
+/** Another endpoint than the runtime's: nobody listens there. */
+function wrongEndpoint(flags: Flags, { machine }: Run): string | undefined {
   const [endpoint] = flags.values.get('runtime-endpoint') ?? [];
   const path = endpoint?.replace(/^unix:\/\//, '');
-  return path === undefined || SOCKET.endsWith(path) || path === '/var/run/containerd/containerd.sock'
-    ? undefined
-    : path;
+  return path?.replace(/^\/var/, '') === machine.runtimeSocket ? undefined : path;
 }
 
 /** The command's own flags, and then the command; an error that ends it is told as crictl's logger does. */
@@ -159,7 +157,11 @@ function* runCommand(run: Run, name: string, command: Command, args: readonly st
     const isUnconnected =
       error instanceof RpcError && (error.code === 'Unavailable' || error.code === 'DeadlineExceeded');
     const atUs = yield* sleep(0);
-    return yield* fatal(isUnconnected ? unconnected(SOCKET, error.message) : error.message, atUs, run);
+    return yield* fatal(
+      isUnconnected ? unconnected(`unix://${run.machine.runtimeSocket}`, error.message) : error.message,
+      atUs,
+      run,
+    );
   }
 }
 
@@ -178,7 +180,7 @@ export const crictl: Program = function* crictlProgram(run) {
   const name = ALIASES[typed] ?? typed;
   const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
   if (command === undefined) return yield* fail(`No help topic for '${typed}'`, 3);
-  const path = wrongEndpoint(before);
+  const path = wrongEndpoint(before, run);
   if (path === undefined) return yield* runCommand(run, name, command, args);
   const { message } = dialError(path, 'no such file or directory');
   return yield* fatal(unconnected(`unix://${path}`, message), run.startedAtUs, run);
