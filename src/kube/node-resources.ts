@@ -23,17 +23,19 @@ function bytesText(bytes: number): string {
 }
 
 const DISK_IN_BYTES = 100 * 2 ** 30;
+/** The threshold `nodefs.available<10%`, a share that upstream keeps as a float32. */
+export const EVICTION_DISK_IN_BYTES = Math.floor(DISK_IN_BYTES * Math.fround(0.1));
 
 /**
- * Capacity and allocatable of a node that has these amounts for Pods. With `keptBackInBytes` of memory a tenth of its disk is kept back, too:
- * `nodefs.available<10%`, a share that upstream keeps as a float32. Models cm/node_container_manager_linux.go getNodeAllocatableAbsolute and eviction/helpers.go.
+ * Capacity and allocatable of a node that has these amounts for Pods. With `keptBackInBytes` of memory a tenth of its disk is kept back, too.
+ * Models cm/node_container_manager_linux.go getNodeAllocatableAbsolute and eviction/helpers.go.
  */
 export function nodeResources(
   { milliCpu, memoryInBytes, pods }: NodeAmounts,
   keptBackInBytes = 0,
 ): { readonly capacity: ResourceList; readonly allocatable: ResourceList } {
   const cpu = milliCpu % 1000 === 0 ? String(milliCpu / 1000) : `${milliCpu}m`;
-  const diskKeptBack = keptBackInBytes > 0 ? Math.floor(DISK_IN_BYTES * Math.fround(0.1)) : 0;
+  const diskKeptBack = keptBackInBytes > 0 ? EVICTION_DISK_IN_BYTES : 0;
   const listed = (memory: number, disk: number): ResourceList => ({
     cpu,
     'ephemeral-storage': bytesText(disk),

@@ -1,4 +1,4 @@
-import type { Fault, FaultWay } from '../protocol/fault.ts';
+import { type Fault, type FaultWay, SKEW_MAX_IN_SECONDS } from '../protocol/fault.ts';
 import type { Traffic } from '../protocol/action.ts';
 import { type DashboardClick, readClick } from '../protocol/dashboard.ts';
 import type { LessonAct } from './lesson.ts';
@@ -15,6 +15,9 @@ const ACT = [
   'restart',
   'isolate',
   'power-off',
+  'disk-full',
+  'clock-skew',
+  'by-s',
   'cut',
   'slow',
   'factor',
@@ -31,8 +34,17 @@ function faultsOf(fields: ReadonlyMap<string, Place>): readonly Fault[] {
     const parts = fields.get(kind);
     if (parts !== undefined) return textsOf(parts).map((part) => ({ kind, part }));
   }
-  const machines = fields.get('power-off');
-  if (machines !== undefined) return textsOf(machines).map((machine) => ({ kind: 'power-off', machine }));
+  for (const kind of ['power-off', 'disk-full'] as const) {
+    const machines = fields.get(kind);
+    if (machines !== undefined) return textsOf(machines).map((machine) => ({ kind, machine }));
+  }
+  const skew = fields.get('clock-skew');
+  if (skew !== undefined) {
+    const offsetInSeconds = Math.round(
+      numberIn(fields, 'by-s', skew, -SKEW_MAX_IN_SECONDS, SKEW_MAX_IN_SECONDS),
+    );
+    return textsOf(skew).map((machine) => ({ kind: 'clock-skew', machine, offsetInSeconds }));
+  }
   const slow = fields.get('slow');
   if (slow !== undefined) {
     const factor = numberIn(fields, 'factor', slow);
@@ -60,9 +72,15 @@ function wayOf(place: Place, way: string): FaultWay {
   return { a, b };
 }
 
-function numberIn(fields: ReadonlyMap<string, Place>, name: 'factor' | 'by-ms', beside: Place): number {
+function numberIn(
+  fields: ReadonlyMap<string, Place>,
+  name: 'factor' | 'by-ms' | 'by-s',
+  beside: Place,
+  least = 1,
+  most = 100_000,
+): number {
   const field = fields.get(name);
-  if (field !== undefined) return numberOf(field, 1, 100_000);
+  if (field !== undefined) return numberOf(field, least, most);
   complain(beside, `${beside.path} needs "${name}" beside it: by how much`);
   return 1;
 }
@@ -132,7 +150,7 @@ export function readAct(place: Place, offered: boolean): LessonAct | null {
   if (faults.length > 0) return { text, kind: 'faults', faults };
   complain(
     place,
-    `${place.path} must do one of: kubectl, stop, crash, restart, isolate, power-off, cut, slow, delay, heal, traffic, dashboard`,
+    `${place.path} must do one of: kubectl, stop, crash, restart, isolate, power-off, disk-full, clock-skew, cut, slow, delay, heal, traffic, dashboard`,
   );
   return null;
 }

@@ -23,6 +23,10 @@ export type Fault =
    * time-outs of its own. Healed, everything on it starts again.
    */
   | { readonly kind: 'power-off'; readonly machine: string }
+  /** Something fills the machine's disk, and takes whatever room is made on it. */
+  | { readonly kind: 'disk-full'; readonly machine: string }
+  /** The machine's clock is set ahead, or back by a negative offset; healed, it is set right at once. Timers and time-outs go by a monotonic clock, which stays. */
+  | { readonly kind: 'clock-skew'; readonly machine: string; readonly offsetInSeconds: number }
   /** Nothing passes. */
   | ({ readonly kind: 'cut' } & FaultWay)
   /** Cuts a part off from every other part it talks to. */
@@ -39,6 +43,9 @@ export type Fault =
       readonly delayInUs: number;
       readonly aim?: MessageAim;
     };
+
+/** A clock is wrong by whole seconds, and by a day at most. */
+export const SKEW_MAX_IN_SECONDS = 86_400;
 
 /** Whether a fault lies on the link between two parts, on one of its directions at least. */
 export function isOnLink(fault: Fault, one: PartId, other: PartId): boolean {

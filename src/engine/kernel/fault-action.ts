@@ -6,6 +6,7 @@ import type { EventId, PartId, Wire } from '../../protocol/ids.ts';
 import { connectionsOf, leaveServer } from './balanced.ts';
 import { liesOn, wayKey, withActive } from './fault-state.ts';
 import type { Core } from './core.ts';
+import { hasFullDisk, setClock, troubleMachine } from './machine-faults.ts';
 import { cutPower, resetOldConnections } from './machine-power.ts';
 import { addMachine, removeMachine } from './machines.ts';
 import { isBarred, isWithoutPower, noticeReset, sendReset, strand, troubleBetween } from './network.ts';
@@ -130,6 +131,8 @@ function handOver(kernel: Core, action: ClientAction, to: PartId): void {
 
 function namesOf(fault: Fault): Readonly<Record<string, string | number>> {
   if ('part' in fault) return { fault: fault.kind, part: fault.part };
+  if (fault.kind === 'clock-skew')
+    return { fault: fault.kind, part: fault.machine, offset: fault.offsetInSeconds };
   if ('machine' in fault) return { fault: fault.kind, part: fault.machine };
   if ('hop' in fault) return { fault: fault.kind, hop: fault.hop };
   const { a = '', b = '', isOneWay = false } = endsOfFault(fault) ?? {};
@@ -144,7 +147,7 @@ function checkEnds(kernel: Core, ends: readonly PartId[]): void {
 
 /** Answers the note that says so. */
 function begin(kernel: Core, fault: Fault, origin = ALONE): EventId {
-  if (fault.kind === 'power-off' && (fault.machine === '' || kernel.partsOn(fault.machine).length === 0))
+  if ('machine' in fault && (fault.machine === '' || kernel.partsOn(fault.machine).length === 0))
     fail(`a machine with the name ${fault.machine} is in the roster`);
   const ends = endsOfFault(fault);
   if (ends !== null) checkEnds(kernel, [ends.a, ends.b]);
@@ -165,6 +168,7 @@ function begin(kernel: Core, fault: Fault, origin = ALONE): EventId {
   if (fault.kind === 'crash') end(kernel, kernel.indexOf(fault.part), cause, KILLED);
   else if (fault.kind === 'stop') askToEnd(kernel, kernel.indexOf(fault.part), cause);
   else if ('part' in fault) setProcess(kernel, fault.part);
+  else troubleMachine(kernel, fault, cause);
   const silent = fault.kind === 'power-off' ? cutPower(kernel, fault.machine, cause) : pairsOf(kernel, fault);
   for (const [a, b] of silent) {
     kernel.push({
@@ -405,8 +409,17 @@ function heal(kernel: Core, id: number, origin = ALONE): EventId {
     if (!active.some((a) => isDown(a.fault) && a.fault.part === fault.part)) end(kernel, part, cause, WELL);
     if (!isKept(kernel, part)) startDue(kernel, part, cause);
   } else if ('part' in fault) setProcess(kernel, fault.part);
+  else mendMachine(kernel, fault, cause);
   releaseHeld(kernel);
   return cause;
+}
+
+/** A clock is set right. With room on the disk the service manager brings back what had ended for want of it. */
+function mendMachine(kernel: Core, fault: Fault, cause: EventId): void {
+  if (fault.kind === 'clock-skew') setClock(kernel, fault.machine, -fault.offsetInSeconds);
+  if (fault.kind !== 'disk-full' || hasFullDisk(kernel.faults, fault.machine)) return;
+  for (const part of kernel.partsOn(fault.machine).map((id) => kernel.indexOf(id)))
+    if (!isKept(kernel, part)) startDue(kernel, part, cause);
 }
 
 /** TCP's next retransmission gets through: what waited at links that are whole again arrives, in order. */

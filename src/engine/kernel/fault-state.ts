@@ -31,6 +31,12 @@ export interface FaultState {
   readonly retiring: ReadonlyMap<number, EventId>;
   /** Parts that are started again when they have ended, and the event in which that was asked for. */
   readonly restarting: ReadonlyMap<number, EventId>;
+  /** Every time that a clock was set: what was stamped by it before stays as it is. Absent while none ever was. */
+  readonly clockSteps?: readonly {
+    readonly machine: string;
+    readonly atUs: number;
+    readonly byInSeconds: number;
+  }[];
 }
 
 export const NO_FAULTS: FaultState = {

@@ -6,6 +6,7 @@ import type { LogStream } from '../../protocol/trace.ts';
 import { endsFor, leaveServer } from './balanced.ts';
 import { liesOn } from './fault-state.ts';
 import type { Core } from './core.ts';
+import { hasFullDisk, skewInSeconds } from './machine-faults.ts';
 import { depart, withdraw } from './network.ts';
 import {
   type Context,
@@ -64,7 +65,19 @@ export class PartContext implements Context {
   }
 
   get epochSeconds(): number {
-    return this.kernel.config.epochSeconds;
+    const { config, faults } = this.kernel;
+    return faults.clockSteps === undefined ? config.epochSeconds : this.epochSecondsAt(this.nowUs);
+  }
+
+  epochSecondsAt(atUs: number): number {
+    const { config, faults } = this.kernel;
+    if (faults.clockSteps === undefined) return config.epochSeconds;
+    return config.epochSeconds + skewInSeconds(faults, this.kernel.partAt(this.part).machine, atUs);
+  }
+
+  get isDiskFull(): boolean {
+    const { faults } = this.kernel;
+    return faults.active.length > 0 && hasFullDisk(faults, this.kernel.partAt(this.part).machine);
   }
 
   get cause(): EventId {

@@ -10,6 +10,9 @@ import type { LogStream } from '../../protocol/trace.ts';
  */
 export const KEPT_TROUBLE = 'kept-trouble/';
 
+/** Name of a timer that is rung when the disk of its machine has become full, for a part that `watchesDisk`. */
+export const DISK_FILLED = 'disk-filled';
+
 export interface KeptTrouble {
   readonly process: PartId;
   readonly isPaused: boolean;
@@ -126,8 +129,12 @@ export interface Context {
   /** The event being handled: default cause of everything done now. */
   readonly cause: EventId;
   readonly background: boolean;
-  /** Wall-clock second at which virtual time 0 was, for timestamps in objects. */
+  /** Wall-clock second at which virtual time 0 was, for timestamps in objects: by the clock of this part's machine, as it is set now. */
   readonly epochSeconds: number;
+  /** The same as it was set at an earlier instant, for what was stamped then. */
+  epochSecondsAt(atUs: number): number;
+  /** Whether its machine's disk has no room left. */
+  readonly isDiskFull: boolean;
   /**
    * What a part finds out about a peer by trying: nothing gets through to it, or its machine takes a connection and its process says nothing;
    * and since when. Null when all is well, as far as the wire can tell.
@@ -221,6 +228,8 @@ export interface Part<S = unknown> {
    * process begins with the machine, and whoever ended it has to bring it back.
    */
   readonly keeper?: PartId;
+  /** It looks at its machine's free room every now and then, and is told when the next look will find none (DISK_FILLED). */
+  readonly watchesDisk?: true;
   /** First start (`disk` undefined) or a restart with what `survive` left. */
   start(disk: unknown, context: Context): S;
   handle(state: S, delivery: Delivery, context: Context): S;

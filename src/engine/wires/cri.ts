@@ -134,7 +134,11 @@ export type CriRequest =
       readonly id: number;
       readonly sandbox: string;
     }
-  | { readonly method: 'ImageStatus' | 'PullImage'; readonly id: number; readonly image: string }
+  | {
+      readonly method: 'ImageStatus' | 'PullImage' | 'RemoveImage';
+      readonly id: number;
+      readonly image: string;
+    }
   | {
       readonly method: 'CreateContainer';
       readonly id: number;

@@ -1,23 +1,33 @@
 import type { Pod } from '../../kube/types/pod.ts';
+import type { KubeObject } from '../../kube/value.ts';
 import { nameFor } from '../../protocol/cluster-id.ts';
 import type { TraceEvent } from '../../protocol/trace.ts';
 import type { Kernel } from '../kernel/kernel.ts';
+import { hasFullDisk } from '../kernel/machine-faults.ts';
 import { ping, type Pinged, readPings, waysToTry } from './blast-network.ts';
 
 /** How far the experiment looks ahead: every kubelet renews its Lease once in that time. */
 const LOOK_AHEAD_IN_US = 12_000_000;
 /** And where something did not come to pass: until another leader would have taken over, and kubectl has given up. */
 const LONG_LOOK_IN_US = 35_000_000;
+/** And where a disk or a clock is wrong: until Pods have been evicted, and a node would be taken for silent. */
+const LONGEST_LOOK_IN_US = 65_000_000;
 /** A crowded cluster is not followed so far: the answer has to come while the question is still of interest. */
 const STEPS_MAX = 60_000;
+/** In this time a member of etcd meets its full disk with some Lease, and the others have elected. */
+const SETTLING_IN_US = 8_000_000;
 const PROBE = 'blast-probe';
 /** On the disk of every node from the start: nothing has to be pulled. */
 const IMAGE = 'registry.k8s.io/pause:3.10';
+
+export const isProbe = (name: string): boolean => name.startsWith(PROBE);
 
 type Told = Exclude<TraceEvent, { readonly kind: 'hop' }>;
 
 /** What became of the trial objects on the copy; instants in microseconds, -1 = it did not come to that. */
 export interface Trial {
+  /** When they were asked for. */
+  readonly askedAtUs: number;
   /** A Pod without a node: stored, bound. */
   readonly storedAtUs: number;
   readonly boundAtUs: number;
@@ -32,6 +42,8 @@ export interface Trial {
   readonly untilUs: number;
   /** What became of pings between nodes where a fault lies on the network. */
   readonly pinged: readonly Pinged[];
+  /** Pods and Nodes as they were written, in order. */
+  readonly written: readonly { readonly atUs: number; readonly object: KubeObject }[];
   /** Everything but messages, in order; what kubectl printed about the trial on nodes is left out. */
   readonly events: readonly Told[];
 }
@@ -47,10 +59,25 @@ spec:
 `;
 }
 
+const isMemberDoomed = (kernel: Kernel): boolean =>
+  kernel
+    .present()
+    .some(
+      ([i, { kind, machine }]) =>
+        kind === 'etcd' && kernel.runningOf(i).status === 'running' && hasFullDisk(kernel.faults, machine),
+    );
+
 /** Runs a copy of the world with a trial Pod, a trial Deployment, and one Pod on each of the `nodes`; in one cluster of several, if there are. */
 export function tryOut(kernel: Kernel, cluster: string, nodes: readonly string[]): Trial {
   const copy = kernel.fork();
   const before = copy.trace.size;
+  let steps = 0;
+  const runTo = (goalUs: number) => {
+    for (; steps < STEPS_MAX && copy.nextDueUs() <= goalUs; steps += 1) copy.step();
+  };
+  // Else the trial's own write would be the one that ends it, and be lost with it.
+  if (isMemberDoomed(kernel)) runTo(kernel.nowUs + SETTLING_IN_US);
+  const askedAtUs = copy.nowUs;
   const type = (session: string, line: string, files?: Readonly<Record<string, string>>) =>
     copy.inject({
       kind: 'kubectl',
@@ -64,13 +91,16 @@ export function tryOut(kernel: Kernel, cluster: string, nodes: readonly string[]
     type(`${PROBE}-3`, 'kubectl create -f pods.yaml', { 'pods.yaml': nodes.map(podOn).join('---\n') });
   const ways = waysToTry(copy);
   const pings = ping(copy, ways);
-  let steps = 0;
   const runFor = (us: number): Trial => {
     const goalUs = kernel.nowUs + us;
-    for (; steps < STEPS_MAX && copy.nextDueUs() <= goalUs; steps += 1) copy.step();
+    runTo(goalUs);
     const trial = readTrial(copy, before, cluster, copy.nextDueUs() <= goalUs);
-    return { ...trial, pinged: readPings(copy, before, ways, pings) };
+    return { ...trial, askedAtUs, pinged: readPings(copy, before, ways, pings) };
   };
+  const isSlowToShow = kernel.faults.active.some(
+    ({ fault }) => 'machine' in fault && fault.kind !== 'power-off',
+  );
+  if (isSlowToShow) return runFor(LONGEST_LOOK_IN_US);
   const soon = runFor(LOOK_AHEAD_IN_US);
   const isThere = soon.storedAtUs >= 0 && soon.boundAtUs >= 0 && soon.madeAtUs >= 0;
   return isThere || soon.isCutShort ? soon : runFor(LONG_LOOK_IN_US);
@@ -81,11 +111,12 @@ function readTrial(
   before: number,
   cluster: string,
   isCutShort: boolean,
-): Omit<Trial, 'pinged'> {
+): Omit<Trial, 'askedAtUs' | 'pinged'> {
   const reached = { storedAtUs: -1, boundAtUs: -1, madeAtUs: -1 };
   const startedAtUs = new Map<string, number>();
   const heard = new Set<string>();
   const events: Told[] = [];
+  const written: Trial['written'][number][] = [];
   for (let place = before; place < copy.trace.size; place += 1) {
     const event = copy.trace.otherAt(place);
     if (event === null) continue;
@@ -93,6 +124,8 @@ function readTrial(
     if (event.kind !== 'object') continue;
     const key = nameFor(cluster, event.key);
     if (key.startsWith(LEASES)) heard.add(key.slice(LEASES.length));
+    if (/^(pods|nodes)\//.test(key))
+      written.push({ atUs: event.atUs, object: copy.trace.payloadOf(event.id) as KubeObject });
     if (!key.startsWith(PODS)) continue;
     const name = key.slice(PODS.length);
     const pod = copy.trace.payloadOf(event.id) as Pod;
@@ -101,12 +134,16 @@ function readTrial(
       reached.storedAtUs = first(reached.storedAtUs);
       if (pod.spec.nodeName) reached.boundAtUs = first(reached.boundAtUs);
     } else if (name.startsWith(`${PROBE}s-`)) reached.madeAtUs = first(reached.madeAtUs);
-    else if (name.startsWith(`${PROBE}-`) && pod.status?.phase === 'Running') {
-      const node = name.slice(PROBE.length + 1);
-      startedAtUs.set(node, first(startedAtUs.get(node) ?? -1));
-    }
+    else if (name.startsWith(`${PROBE}-`))
+      noteStart(startedAtUs, name.slice(PROBE.length + 1), pod, event.atUs);
   }
-  return { ...reached, startedAtUs, heard, isCutShort, untilUs: copy.nowUs, events };
+  return { ...reached, startedAtUs, heard, isCutShort, untilUs: copy.nowUs, written, events };
+}
+
+/** A Pod that is evicted as soon as it runs has not started. */
+function noteStart(startedAtUs: Map<string, number>, node: string, { status }: Pod, atUs: number): void {
+  if (status?.reason === 'Evicted') startedAtUs.delete(node);
+  else if (status?.phase === 'Running' && !startedAtUs.has(node)) startedAtUs.set(node, atUs);
 }
 
 const PODS = 'pods/default/';

@@ -2,8 +2,10 @@ import { clusterOf, localName } from '../../protocol/cluster-id.ts';
 import { ANYONE, type BlastRow, endsOfFault, type Fault } from '../../protocol/fault.ts';
 import type { PartId } from '../../protocol/ids.ts';
 import type { Kernel } from '../kernel/kernel.ts';
+import { hasFullDisk } from '../kernel/machine-faults.ts';
 import type { RuntimeState } from '../parts/runtime/types.ts';
 import { aheadOf, silentOf, unheardOf } from './blast-ahead.ts';
+import { machineRows } from './blast-machine.ts';
 import { networkRows } from './blast-network.ts';
 import { type Trial, tryOut } from './blast-trial.ts';
 import { someOf } from './some-of.ts';
@@ -31,11 +33,12 @@ export function blastOf(kernel: Kernel): readonly BlastRow[] {
   const other = all.find((node) => !touched.has(node));
   const trial = tryOut(kernel, cluster, other === undefined ? concerned : [...concerned, other]);
   return [
-    ...journey(trial, kernel),
-    ...starts(trial, concerned, other, kernel.nowUs),
+    ...journey(trial),
+    ...starts(trial, concerned, other),
     ...networkRows(trial.pinged),
     ...containers(kernel, cluster),
     ...(trial.madeAtUs < 0 ? [] : unheardOf(kernel, cluster, concerned, trial)),
+    ...machineRows(kernel, cluster, trial),
     ...aheadOf(trial, kernel.nowUs),
     ...silentOf(kernel),
     ...shortness(trial, kernel.nowUs),
@@ -59,10 +62,12 @@ function shortness(trial: Trial, nowUs: number): readonly BlastRow[] {
 const inMs = (atUs: number, nowUs: number) => ({ inMs: Math.round((atUs - nowUs) / 1000) });
 
 /** How far a Pod comes that anyone may run: stored, made by a controller, bound to a node. */
-function journey(trial: Trial, kernel: Kernel): readonly BlastRow[] {
+function journey(trial: Trial): readonly BlastRow[] {
   if (trial.storedAtUs < 0) {
     // Others still write: only the way of this kubectl is barred.
-    const code = trial.events.some((event) => event.kind === 'object') ? 'blast.reach' : 'blast.write';
+    const code = trial.events.some(({ kind, atUs }) => kind === 'object' && atUs >= trial.askedAtUs)
+      ? 'blast.reach'
+      : 'blast.write';
     return [{ effect: 'stopped', code, params: {} }];
   }
   const steps = [
@@ -73,21 +78,16 @@ function journey(trial: Trial, kernel: Kernel): readonly BlastRow[] {
   return steps.map(([code, atUs]) =>
     atUs < 0
       ? { effect: 'stopped', code, params: {} }
-      : { effect: 'works', code, params: inMs(atUs, kernel.nowUs) },
+      : { effect: 'works', code, params: inMs(atUs, trial.askedAtUs) },
   );
 }
 
 /** Where a Pod that has its node starts. */
-function starts(
-  trial: Trial,
-  concerned: readonly string[],
-  other: string | undefined,
-  nowUs: number,
-): readonly BlastRow[] {
+function starts(trial: Trial, concerned: readonly string[], other: string | undefined): readonly BlastRow[] {
   if (trial.storedAtUs < 0) return [];
   const startsOn = (node: string) => trial.startedAtUs.has(node);
   const latest = (nodes: readonly string[]) =>
-    inMs(Math.max(...nodes.map((node) => trial.startedAtUs.get(node) ?? 0)), nowUs);
+    inMs(Math.max(...nodes.map((node) => trial.startedAtUs.get(node) ?? 0)), trial.askedAtUs);
   const well = concerned.filter(startsOn);
   const ill = concerned.filter((node) => !startsOn(node));
   const othersStart = other !== undefined && startsOn(other);
@@ -122,9 +122,10 @@ function podsThere(kernel: Kernel, cluster: string): PodsThere {
   kernel.present().forEach(([i, part]) => {
     if (part.kind !== 'runtime' || clusterOf(part.id) !== cluster) return;
     const state = (kernel.states[i] ?? kernel.runningOf(i).disk) as RuntimeState | undefined;
+    const isEvicting = hasFullDisk(kernel.faults, part.machine);
     for (const { info, value } of state?.containers.values() ?? []) {
       const name = state?.sandboxes.get(info.sandbox)?.name ?? '';
-      if (value === 'Running') running.add(name);
+      if (value === 'Running' && !isEvicting) running.add(name);
       else if (value === 'Exited' && info.finishedAtUs === 0) lost.add(name);
     }
   });

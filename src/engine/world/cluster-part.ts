@@ -53,6 +53,12 @@ class ClusterContext implements Context {
   get epochSeconds(): number {
     return this.world.epochSeconds;
   }
+  epochSecondsAt(atUs: number): number {
+    return this.world.epochSecondsAt(atUs);
+  }
+  get isDiskFull(): boolean {
+    return this.world.isDiskFull;
+  }
   get losesPackets(): boolean {
     return this.world.losesPackets;
   }

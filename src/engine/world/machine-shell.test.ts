@@ -110,7 +110,7 @@ describe('a manifest of a static Pod', () => {
   });
 });
 
-describe('ctr', () => {
+describe('each runtime has its own clients: ctr', () => {
   // dockershim, cri-dockerd, containerd and CRI-O, in this order.
   const { type, act } = hands('standard+runtimes', 1);
   const lines = (text: string) => text.split('\n').sort();
@@ -143,6 +143,13 @@ describe('ctr', () => {
     expect(type('ssh node-2 ctr -n moby t ls | grep -c RUNNING')).toBe('2');
     act({ kind: 'fault', fault: { kind: 'crash', part: 'containerd/node-1' } });
     expect(type('ssh node-1 ctr c ls')).toContain('containerd.sock: connect: connection refused');
+  });
+
+  test('dockershim answers no longer than its kubelet runs', () => {
+    act({ kind: 'heal-all' });
+    expect(type('ssh node-1 crictl ps', 2)).toContain('CONTAINER');
+    act({ kind: 'fault', fault: { kind: 'crash', part: 'kubelet/node-1' } });
+    expect(type('ssh node-1 crictl ps')).toContain('dockershim.sock: connect: connection refused');
   });
 
   test('is not on a node with CRI-O, where crictl has another socket', () => {

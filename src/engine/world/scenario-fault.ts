@@ -1,6 +1,6 @@
-import type { Fault, FaultKind } from '../../protocol/fault.ts';
+import { type Fault, type FaultKind, SKEW_MAX_IN_SECONDS } from '../../protocol/fault.ts';
 
-type Field = 'part' | 'machine' | 'factor' | 'delayInUs' | 'share' | 'hop';
+type Field = 'part' | 'machine' | 'factor' | 'delayInUs' | 'offsetInSeconds' | 'share' | 'hop';
 
 /** What each fault needs beside its kind. Those on links name two ends besides. */
 const FIELDS: Readonly<Record<FaultKind, readonly Field[]>> = {
@@ -11,6 +11,8 @@ const FIELDS: Readonly<Record<FaultKind, readonly Field[]>> = {
   slow: ['part', 'factor'],
   isolate: ['part'],
   'power-off': ['machine'],
+  'disk-full': ['machine'],
+  'clock-skew': ['machine', 'offsetInSeconds'],
   cut: [],
   delay: ['delayInUs'],
   loss: ['share'],
@@ -32,11 +34,26 @@ function withDelay(fields: Fields, place: string, durationInUs: (text: string) =
   return { ...others, delayInUs };
 }
 
+/** `offset: -5m` is the short form of `offsetInSeconds: -300`. */
+function withOffset(fields: Fields, place: string, durationInUs: (text: string) => number): Fields {
+  const { offset, ...others } = fields;
+  const text = String(offset);
+  const sign = text.startsWith('-') ? -1 : 1;
+  const offsetInSeconds =
+    offset === undefined
+      ? fields['offsetInSeconds']
+      : (sign * durationInUs(text.replace(/^[+-]/, ''))) / 1_000_000;
+  if (offsetInSeconds === undefined) return fields;
+  if (!Number.isInteger(offsetInSeconds) || Math.abs(offsetInSeconds as number) > SKEW_MAX_IN_SECONDS)
+    throw new Error(`${place}.offset must be whole seconds and a day at most, such as 5m or -90s`);
+  return { ...others, offsetInSeconds };
+}
+
 /** Reads a fault of a scenario file; throws an Error whose sentence names the place. */
 export function faultOf(value: unknown, place: string, durationInUs: (text: string) => number): Fault {
   if (typeof value !== 'object' || value === null)
     throw new Error(`${place} must be a list of fields such as { kind: crash, part: etcd-1 }`);
-  const fields = withDelay(value as Fields, place, durationInUs);
+  const fields = withOffset(withDelay(value as Fields, place, durationInUs), place, durationInUs);
   const kind = String(fields['kind']);
   if (!Object.hasOwn(FIELDS, kind))
     throw new Error(`${place}.kind is "${kind}"; use one of ${Object.keys(FIELDS).join(', ')}`);

@@ -128,6 +128,8 @@ function anyFault(roll: RandomStream, cage: Cage): Fault {
     { kind: 'slow', part, factor: 8 },
     { kind: 'isolate', part },
     { kind: 'power-off', machine },
+    { kind: 'disk-full', machine },
+    { kind: 'clock-skew', machine, offsetInSeconds: roll.pick([-86_400, -300, -1, 300, 86_400]) },
     { kind: 'cut', a, b },
     { kind: 'cut', a: b, b: a },
     { kind: 'delay', a, b, delayInUs: 200_000 },

@@ -23,6 +23,7 @@ const CRI_WORDS: ReadonlyMap<string, string> = new Map([
   ['PodSandboxStatus', 'Status'],
   ['PullImage', 'Pull'],
   ['ImageStatus', 'Image'],
+  ['RemoveImage', 'Remove'],
   ['CreateContainer', 'Create'],
   ['StartContainer', 'Start'],
   ['StopContainer', 'Stop'],

@@ -56,6 +56,9 @@ function seal(body: string, world: StageWorld): string {
   return base64Url(sha256(`${secret}.${HEADER}.${body}`));
 }
 
+/** By so much the clock of who made a token may be ahead (go-jose DefaultLeeway). */
+const LEEWAY_IN_SECONDS = 60;
+
 const nowInSeconds = (world: StageWorld) => world.epochSeconds + Math.floor(world.nowUs / 1_000_000);
 
 function claimsOf(token: string, world: StageWorld): Claims | undefined {
@@ -80,6 +83,7 @@ const BOUND = { pod: 'pods', node: 'minions', secret: 'secrets' } as const;
 function refusalOfClaims(claims: Claims, world: StageWorld): string | undefined {
   const { namespace, serviceaccount, ...bound } = claims['kubernetes.io'];
   if (nowInSeconds(world) > claims.exp) return 'service account token has expired';
+  if (nowInSeconds(world) + LEEWAY_IN_SECONDS < claims.nbf) return 'service account token is not valid yet';
   const account = world.cached('serviceaccounts', `${namespace}/${serviceaccount.name}`);
   if (account === undefined) return `serviceaccounts "${serviceaccount.name}" not found`;
   if (account.metadata.uid !== serviceaccount.uid)

@@ -52,6 +52,9 @@ function ask(
 const subjectOf = (pod: Pick<Checkpoint, 'namespace' | 'name'> | undefined): string =>
   pod === undefined ? '' : `pods/${pod.namespace}/${pod.name}`;
 
+const NO_KUBELET =
+  'connection error: desc = "transport: Error while dialing: dial unix /run/dockershim.sock: connect: connection refused"';
+
 function onCall(
   state: AdapterState,
   call: CriRequest,
@@ -59,6 +62,23 @@ function onCall(
   config: AdapterConfig,
   context: Context,
 ): AdapterState {
+  // Its socket is the kubelet's.
+  if (
+    config.kind === 'dockershim' &&
+    from !== config.kubelet &&
+    context.exitCodeOf(config.kubelet) !== null
+  ) {
+    const body = { method: 'error', id: call.id, code: 'Unavailable', message: NO_KUBELET } as const;
+    answer(
+      { ...state, others: state.others.with(String(exchange), from) },
+      config,
+      exchange,
+      body,
+      '',
+      context,
+    );
+    return state;
+  }
   const others = from === config.kubelet ? state.others : state.others.with(String(exchange), from);
   const next = { ...state, others, calls: state.calls + 1 };
   if (call.method === 'RunPodSandbox') {

@@ -94,6 +94,8 @@ export function dockerRequestOf(call: CriRequest, pod: Checkpoint = NOBODY): Ask
       return get(`/images/${call.image}/json`);
     case 'PullImage':
       return post(`/images/create?fromImage=${call.image}`);
+    case 'RemoveImage':
+      return { method: 'DELETE', path: `/images/${call.image}`, body: null };
     case 'CreateContainer':
       return createContainer(call, pod);
     case 'StartContainer':

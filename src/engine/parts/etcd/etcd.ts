@@ -18,7 +18,7 @@ import { createStore, type Store } from './mvcc/store.ts';
 import { newRaft, passTicksOn, stepOn } from './raft/raft.ts';
 import { applySnapshot, EMPTY_STORAGE, withHardState } from './raft/storage.ts';
 import { type Message, messageOf, NO_CONF, NOBODY, type RaftConfig, type Storage } from './raft/types.ts';
-import { finishWrite, headOf, settle } from './ready-loop.ts';
+import { endWithoutSpace, finishWrite, headOf, settle } from './ready-loop.ts';
 import { diskOf, noteCaughtUp, noteLeaderSent, recoveryFrom, savedOf } from './recovery.ts';
 import { endOverdue, forgetClient, handleRequest, proposeCommand, retryReads } from './requests.ts';
 import { type Disk, type Draft, draftOf, type EtcdConfig, type EtcdState } from './types.ts';
@@ -121,7 +121,9 @@ function start(config: EtcdConfig, disk: Disk | undefined, context: Context): Et
     to: draft.role,
     data: { term: raft.term, event: 'start' },
   });
-  settle(headOf(draft.raft), draft, config, context);
+  // It tries its data directory before anything else.
+  if (context.isDiskFull) endWithoutSpace(context);
+  else settle(headOf(draft.raft), draft, config, context);
   return draft;
 }
 

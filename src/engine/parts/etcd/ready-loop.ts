@@ -118,7 +118,25 @@ function carryOut(draft: Draft, ready: Ready, config: EtcdConfig, context: Conte
   finish(draft, ready, config, context);
 }
 
+/** etcd takes a log that it cannot write for fatal (raft.go: "failed to save Raft hard state and entries"). Answers the note that says so. */
+export function endWithoutSpace(context: Context): EventId {
+  context.comeForward();
+  const note = context.note('etcd.no-space', {});
+  context.exit(1);
+  return note;
+}
+
 function startWrite(draft: Draft, ready: Ready, config: EtcdConfig, context: Context, origin: Origin): void {
+  if (context.isDiskFull) {
+    // A write that never ends: nothing of it is promised to anybody.
+    draft.writing = {
+      ready,
+      sinceUs: context.nowUs,
+      untilUs: context.nowUs,
+      cause: endWithoutSpace(context),
+    };
+    return;
+  }
   const [shortest, longest] = config.fsyncInUs ?? FSYNC_IN_US;
   const bytes = entriesSize(ready.entries);
   const copyInUs =

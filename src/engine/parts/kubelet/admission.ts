@@ -44,6 +44,28 @@ function outOf(resource: string, requested: number, used: number, capacity: numb
   return { reason: `OutOf${resource}`, message };
 }
 
+/** From system-cluster-critical on. */
+const CRITICAL_PRIORITY = 2_000_000_000;
+
+/** A static Pod, or one of the system's priorities: no shortage refuses or evicts it. Models kubelet/types IsCriticalPod. */
+export const isCritical = ({ metadata, spec }: Pod): boolean =>
+  (spec.priority ?? 0) >= CRITICAL_PRIORITY ||
+  metadata.annotations?.['kubernetes.io/config.source'] === 'file';
+
+/** The conditions for which a Pod is refused; empty if there are none. Models eviction/eviction_manager.go Admit. */
+function pressureAgainst({ agent, disk }: KubeletState, pod: Pod): string {
+  const isMemoryShort = agent.pressureSince !== '';
+  const isDiskShort = disk?.isShort === true;
+  if ((!isMemoryShort && !isDiskShort) || isCritical(pod)) return '';
+  if (isDiskShort) return isMemoryShort ? 'MemoryPressure DiskPressure' : 'DiskPressure';
+  const tolerates = pod.spec.tolerations?.some(
+    ({ key, effect }) =>
+      (key === undefined || key === 'node.kubernetes.io/memory-pressure') &&
+      (!effect || effect === 'NoSchedule'),
+  );
+  return pod.status?.qosClass === 'BestEffort' && !tolerates ? 'MemoryPressure' : '';
+}
+
 /**
  * Whether the node takes a Pod that was bound to it; the refusal's reason otherwise. Models lifecycle/predicate.go, reduced to resources,
  * the number of Pods and the node selector.
@@ -61,13 +83,8 @@ export function admit(
   if (milliCpu > 0 && state.milliCpu + milliCpu > cpu) return outOf('cpu', milliCpu, state.milliCpu, cpu);
   if (memoryInBytes > 0 && state.memoryInBytes + memoryInBytes > memory)
     return outOf('memory', memoryInBytes, state.memoryInBytes, memory);
-  const tolerates = pod.spec.tolerations?.some(
-    ({ key, effect }) =>
-      (key === undefined || key === 'node.kubernetes.io/memory-pressure') &&
-      (!effect || effect === 'NoSchedule'),
-  );
-  if (state.agent.pressureSince !== '' && pod.status?.qosClass === 'BestEffort' && !tolerates)
-    return { reason: 'Evicted', message: 'The node had condition: [MemoryPressure]. ' };
+  const pressure = pressureAgainst(state, pod);
+  if (pressure !== '') return { reason: 'Evicted', message: `The node had condition: [${pressure}]. ` };
   if (!matchesLabelSelector({ matchLabels: pod.spec.nodeSelector }, labels))
     return {
       reason: 'NodeAffinity',

@@ -31,6 +31,7 @@ export function draftOf(s: KubeletState): Draft<KubeletState> {
     logs: s.logs,
     agent: s.agent,
   };
+  if (s.disk !== undefined) draft.disk = s.disk;
   if (s.mirrors !== undefined) draft.mirrors = s.mirrors;
   if (s.manifests !== undefined) draft.manifests = s.manifests;
   return draft;

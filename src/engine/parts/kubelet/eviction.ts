@@ -10,11 +10,11 @@ import { podEvent } from './events.ts';
 import { containerSpec } from './pod-status.ts';
 import type { Env, KubeletState, PodWorker } from './types.ts';
 
-const MONITORING_IN_US = 10_000_000;
-/** So long after the last shortage the node goes on saying that memory is short. */
-const TRANSITION_IN_US = 300_000_000;
+export const MONITORING_IN_US = 10_000_000;
+/** So long after the last shortage the node goes on saying that there is one. */
+export const TRANSITION_IN_US = 300_000_000;
 
-type Sync = (state: KubeletState, uid: string, env: Env) => KubeletState;
+export type Sync = (state: KubeletState, uid: string, env: Env) => KubeletState;
 
 const bytesText = (bytes: number) => quantityText(parseQuantity(`${Math.round(bytes / 1024)}Ki`));
 
@@ -82,7 +82,7 @@ export function watchMemory(state: KubeletState, env: Env, sync: Sync): KubeletS
   const statusDue = state.agent.statusDue || state.agent.pressureSince === '';
   const next = { ...state, agent: { ...state.agent, pressureSince, statusDue } };
   return first
-    ? end(next, first, { reason: 'Evicted', message: messageOf(first, available) }, env, sync)
+    ? endPod(next, first, { reason: 'Evicted', message: messageOf(first, available) }, env, sync)
     : next;
 }
 
@@ -91,7 +91,7 @@ export function memoryCalm(state: KubeletState, { context }: Env): KubeletState 
   return { ...state, agent: { ...state.agent, pressureSince: '', memorySince, statusDue: true } };
 }
 
-function end(
+export function endPod(
   state: KubeletState,
   worker: PodWorker,
   evicted: NonNullable<PodWorker['evicted']>,
@@ -114,5 +114,5 @@ export function onDeadline(state: KubeletState, uid: string, env: Env, sync: Syn
   const worker = state.pods.get(uid);
   if (!worker || worker.terminated || worker.evicted || worker.value.startsWith('Terminat')) return state;
   const message = 'Pod was active on the node longer than the specified deadline';
-  return end(state, worker, { reason: 'DeadlineExceeded', message }, env, sync);
+  return endPod(state, worker, { reason: 'DeadlineExceeded', message }, env, sync);
 }

@@ -58,7 +58,7 @@ export function kubeletFace(config: KubeletConfig, state: KubeletState, nowUs: n
     place: config.machine,
     status: agent.phase !== 'registered' ? 'pending' : agent.ready ? 'ready' : 'warning',
     waitingFor: agent.phase === 'registered' ? null : { code: 'waiting.apiserver' },
-    badges: [],
+    badges: state.disk?.isShort === true ? [{ code: 'face.disk-pressure' }] : [],
     gauges: [
       { name: 'cpu', value: state.milliCpu, max: allocatable.milliCpu, unit: 'm' },
       { name: 'memory', value: state.memoryInBytes, max: allocatable.memoryInBytes, unit: 'B' },

@@ -1,7 +1,7 @@
 import { SmallMap } from '../../../base/small-map.ts';
 import { SortedMap } from '../../../base/sorted-map.ts';
 import { timeText } from '../../../kube/time.ts';
-import type { Context, Delivery, Part } from '../../kernel/part.ts';
+import { type Context, type Delivery, DISK_FILLED, type Part } from '../../kernel/part.ts';
 import {
   channelOf,
   createClient,
@@ -21,6 +21,7 @@ import { FOUND } from '../../wires/cri.ts';
 import type { HttpMessage } from '../../wires/http.ts';
 import { MANIFEST_CHANGED } from '../../wires/machine.ts';
 import { call } from './cri-calls.ts';
+import { diskCalm, expectFullDisk, watchDisk } from './disk-pressure.ts';
 import { draftOf, withField } from './draft.ts';
 import { memoryCalm, noteMemory, onDeadline, watchMemory } from './eviction.ts';
 import { interruptExec, serveExec } from './exec-server.ts';
@@ -131,7 +132,8 @@ function start(config: KubeletConfig, disk: KubeletState['manifests'], context: 
     ...(manifests ? { mirrors: mirrorsOf(manifests, { config, context }) } : {}),
     ...(disk ? { manifests: disk } : {}),
   };
-  return boot(state, { config, context });
+  const env = { config, context };
+  return boot(context.isDiskFull ? expectFullDisk(state, env) : state, env);
 }
 
 function withRecording(state: KubeletState, { recorder, client }: Recording): KubeletState {
@@ -239,6 +241,9 @@ const TIMERS = new Map<string, TimerHandler>([
   ['deadline', (state, uid, env) => onDeadline(state, uid, env, syncPod)],
   ['memory', (state, _, env) => watchMemory(state, env, syncPod)],
   ['memory-calm', (state, _, env) => memoryCalm(state, env)],
+  [DISK_FILLED, (state, _, env) => expectFullDisk(state, env)],
+  ['disk', watchDisk],
+  ['disk-calm', (state, _, env) => diskCalm(state, env)],
   ['lease-again', (state, _, env) => askForLease(state, env)],
   ['runtime-down', (state, _, env) => (state.agent.runtimeReady ? state : setReady(state, false, env))],
   ['runtime-retry', (state, _, env) => boot(state, env)],
@@ -310,6 +315,7 @@ export function createKubelet(config: KubeletConfig): Part<KubeletState> {
     kind: 'kubelet',
     title: config.node,
     machine: config.machine,
+    watchesDisk: true,
     start: (disk, context) => start(config, disk as KubeletState['manifests'], context),
     handle: (state, delivery, context) => handle(state, delivery, { config, context }),
     survive: ({ manifests }) => manifests,

@@ -109,7 +109,8 @@ function textOf(stream: LogStream, lines: readonly CriLogLine[], { context }: En
     stream.begun || stream.tailLines < 0 ? shown : shown.slice(Math.max(0, shown.length - stream.tailLines));
   return tail
     .map(
-      (line) => `${stream.timestamps ? `${timeText(line.atUs, context.epochSeconds)} ` : ''}${line.text}\n`,
+      (line) =>
+        `${stream.timestamps ? `${timeText(line.atUs, context.epochSecondsAt(line.atUs))} ` : ''}${line.text}\n`,
     )
     .join('');
 }

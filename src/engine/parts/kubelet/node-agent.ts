@@ -69,9 +69,15 @@ function conditions(state: KubeletState, { context }: Env): readonly Condition[]
           reason: 'KubeletHasInsufficientMemory',
           message: 'kubelet has insufficient memory available',
         };
+  const { disk } = state;
   return [
     memory,
-    calm('DiskPressure', 'KubeletHasNoDiskPressure', 'kubelet has no disk pressure'),
+    disk?.isShort === true
+      ? {
+          ...calm('DiskPressure', 'KubeletHasDiskPressure', 'kubelet has disk pressure', disk.since),
+          status: 'True',
+        }
+      : calm('DiskPressure', 'KubeletHasNoDiskPressure', 'kubelet has no disk pressure', disk?.since),
     calm('PIDPressure', 'KubeletHasSufficientPID', 'kubelet has sufficient PID available'),
     readiness,
   ];

@@ -24,7 +24,7 @@ const NEVER = '1970-01-01T00:00:00Z';
 
 /** How a container ended, in the API's words. */
 export function terminatedState(live: CriContainer, { config, context }: Env): ContainerStateTerminated {
-  const time = (atUs: number) => (atUs === 0 ? NEVER : timeText(atUs, context.epochSeconds));
+  const time = (atUs: number) => (atUs === 0 ? NEVER : timeText(atUs, context.epochSecondsAt(atUs)));
   return {
     exitCode: live.exitCode,
     reason: live.reason,
@@ -55,7 +55,9 @@ function stateOf(
     return { state: { waiting: waiting ?? { reason: initial } }, lastState };
   if (live.state === 'RUNNING')
     return {
-      state: { running: { startedAt: timeText(live.startedAtUs, env.context.epochSeconds) } },
+      state: {
+        running: { startedAt: timeText(live.startedAtUs, env.context.epochSecondsAt(live.startedAtUs)) },
+      },
       lastState,
     };
   const terminated = terminatedState(live, env);

@@ -2,6 +2,7 @@
 import type { Delivery } from '../../kernel/part.ts';
 import type { CriRequest, CriResponse } from '../../wires/cri.ts';
 import { noteSandboxes } from './changed-sandbox.ts';
+import { reclaimDisk } from './disk-pressure.ts';
 import { withField } from './draft.ts';
 import { onExecAnswer } from './exec-server.ts';
 import { onLogLines } from './logs-server.ts';
@@ -62,6 +63,8 @@ function onAnswer(state: KubeletState, purpose: CriPurpose, answer: CriResponse,
       return onExecAnswer(state, purpose, answer, env);
     case 'stats':
       return onStatsAnswer(state, purpose, answer, env);
+    case 'reclaim':
+      return reclaimDisk(state, answer, env, syncPod);
     case 'list-sandboxes':
       return answer.method === 'ListPodSandbox'
         ? { ...state, listed: { ...state.listed, sandboxes: answer.sandboxes } }

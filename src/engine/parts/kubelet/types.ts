@@ -200,7 +200,7 @@ interface ImageBackoff {
 /** What to do with the answer of a CRI call. */
 export type CriPurpose =
   | { readonly for: 'worker'; readonly uid: string; readonly what: string; readonly container: string }
-  | { readonly for: 'list-sandboxes' | 'list-containers' | 'boot' | 'remove' }
+  | { readonly for: 'list-sandboxes' | 'list-containers' | 'boot' | 'remove' | 'reclaim' }
   | { readonly for: 'log'; readonly stream: number }
   | { readonly for: 'exec'; readonly reply: HttpReply; readonly command: readonly string[] }
   | { readonly for: 'stats'; readonly reply: HttpReply; readonly path: string }
@@ -274,6 +274,8 @@ export interface KubeletState {
   readonly garbage: readonly string[];
   readonly logs: SortedMap<LogStream>;
   readonly agent: NodeAgent;
+  /** Whether the node says DiskPressure, and since when it says what it does; absent while it never has. */
+  readonly disk?: { readonly isShort: boolean; readonly since: string };
   /** By namespace/name; only of a kubelet that has a folder for static Pods. */
   readonly mirrors?: SortedMap<Mirror>;
   /** What lies in that folder, once somebody has changed it. */

@@ -198,7 +198,7 @@ function* logs(run: Run, flags: Flags): Doing<number> {
   const tail = known === undefined ? Number(valueOf(flags, 'tail') ?? lines.length) : lines.length;
   for (const { stream, text, atUs } of lines.slice(Math.max(0, lines.length - tail)))
     yield* print(
-      `${flags.on.has('timestamps') ? `${instantText(atUs, run.epochSeconds)} ` : ''}${text}\n`,
+      `${flags.on.has('timestamps') ? `${instantText(atUs, run.epochSecondsAt(atUs))} ` : ''}${text}\n`,
       stream,
     );
   return ended ? 0 : yield* goOn({ exchange });

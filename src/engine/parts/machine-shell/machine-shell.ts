@@ -82,6 +82,7 @@ function runOf(state: MachineShellState, { config, machine, context }: Env): Run
     },
     startedAtUs: state.startedAtUs,
     epochSeconds: context.epochSeconds,
+    epochSecondsAt: (atUs) => context.epochSecondsAt(atUs),
     memory: state.memory,
   };
 }

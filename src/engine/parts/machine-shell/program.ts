@@ -53,6 +53,8 @@ export interface Run {
   readonly startedAtUs: number;
   /** Wall-clock second of virtual time 0. */
   readonly epochSeconds: number;
+  /** The same by the machine's clock as it was set at an earlier instant. */
+  readonly epochSecondsAt: (atUs: number) => number;
   /** What it left to itself when it began anew (`goOn`); undefined the first time. */
   readonly memory: unknown;
 }

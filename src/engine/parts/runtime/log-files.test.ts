@@ -12,7 +12,7 @@ const newest = (log: LogFiles) => log.files.at(-1) as LogFiles['files'][number];
 function readAll(log: LogFiles, inode: number, maxInBytes: number, from = 0): string {
   let text = '';
   for (let offset = from; ; ) {
-    const read = readLines(log, inode, offset, maxInBytes, EPOCH);
+    const read = readLines(log, inode, offset, maxInBytes, () => EPOCH);
     if (read === undefined) throw new Error(`no file ${inode}`);
     text += read.text;
     offset = read.offset;
@@ -52,7 +52,7 @@ describe('log files of a container', () => {
     expect(gone).toEqual([2, 2, 2, 2, 2, 2]);
     const inodes = log.files.map(({ inode }) => inode);
     expect(new Set(inodes).size).toBe(5);
-    expect(readLines(log, inodes[2] as number, 0, 100, EPOCH)).toBeUndefined();
+    expect(readLines(log, inodes[2] as number, 0, 100, () => EPOCH)).toBeUndefined();
     expect(readAll(log, inodes[3] as number, 1000)).toContain('turn 6');
     expect(readAll(log, inodes[4] as number, 1000)).toBe('');
   });
@@ -71,7 +71,7 @@ describe('log files of a container', () => {
         log = withLines(log, [line(text)]);
         written.push(text);
         if (random.next() < 0.5) {
-          const read = readLines(log, inode, offset, random.between(1, 300), EPOCH);
+          const read = readLines(log, inode, offset, random.between(1, 300), () => EPOCH);
           got += read?.text ?? '';
           offset = read?.offset ?? offset;
         }

@@ -152,8 +152,8 @@ export interface ReadText {
   readonly isAtEnd: boolean;
 }
 
-const lineText = ({ line, tag, text }: StoredLine, epochSeconds: number): string =>
-  `${microTimeText(line.atUs, epochSeconds)} ${line.stream} ${tag} ${text}\n`;
+const lineText = ({ line, tag, text }: StoredLine, epochSecondsAt: (atUs: number) => number): string =>
+  `${microTimeText(line.atUs, epochSecondsAt(line.atUs))} ${line.stream} ${tag} ${text}\n`;
 
 /** Whole lines of a file from an offset on; undefined when no file that can be read has this inode. */
 export function readLines(
@@ -161,7 +161,7 @@ export function readLines(
   inode: number,
   offset: number,
   maxInBytes: number,
-  epochSeconds: number,
+  epochSecondsAt: (atUs: number) => number,
 ): ReadText | undefined {
   const file = log.files.find((one) => one.inode === inode);
   if (file === undefined || isCompressed(file)) return undefined;
@@ -175,7 +175,7 @@ export function readLines(
   let last = first;
   const startOf = (at: number) => (at < untilLine ? (log.lines.at(at)?.fromInBytes ?? from) : untilInBytes);
   while (last < untilLine && (last === first || startOf(last + 1) - from <= maxInBytes)) {
-    texts.push(lineText(log.lines.at(last) as StoredLine, epochSeconds));
+    texts.push(lineText(log.lines.at(last) as StoredLine, epochSecondsAt));
     last += 1;
   }
   return {

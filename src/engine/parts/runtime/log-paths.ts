@@ -46,7 +46,8 @@ export function logShelfOf(state: RuntimeState, { spec }: ContainerRecord): LogS
       for (const file of logFilesOn(state))
         if (file.path === path)
           return (
-            readLines(file.log, file.inode, 0, Number.POSITIVE_INFINITY, state.epochSeconds)?.text ?? GZIP
+            readLines(file.log, file.inode, 0, Number.POSITIVE_INFINITY, () => state.epochSeconds)?.text ??
+            GZIP
           );
       return undefined;
     },

@@ -139,11 +139,12 @@ function read(
   state: RuntimeState,
   { id, inode, offset, maxInBytes }: Extract<FileCall, { call: 'read' }>,
   reader: PartId,
-  { epochSeconds }: Context,
+  context: Context,
 ): Step {
   for (const record of state.containers.values()) {
     const { logFiles } = record;
-    const found = logFiles && readLines(logFiles, inode, offset, maxInBytes, epochSeconds);
+    const found =
+      logFiles && readLines(logFiles, inode, offset, maxInBytes, (atUs) => context.epochSecondsAt(atUs));
     if (!found) continue;
     const { isAtEnd, ...text } = found;
     const answer: FileAnswer = { answer: 'text', id, ...text };

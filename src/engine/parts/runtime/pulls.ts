@@ -1,5 +1,5 @@
 import type { Context } from '../../kernel/part.ts';
-import { answer, answerError } from './answers.ts';
+import { answer, answerDone, answerError } from './answers.ts';
 import { parseImageReference, type ImageReference } from '../../../kube/image-reference.ts';
 import { imageOf, resolveImage } from './images.ts';
 import { enter, imageChart, move } from './runtime.chart.ts';
@@ -78,6 +78,7 @@ export function stepPull(
   const reference = pull ? parseImageReference(pull.image) : '';
   if (!pull || typeof reference === 'string') return state;
   if (pull.value === 'Resolving') return resolved(state, pull, reference, config, context);
+  if (context.isDiskFull) return withoutSpace(state, pull, reference, config, context);
   if (pull.value === 'Downloading')
     return later(state, pull, 'downloaded', secondsToUs(pull.sizeInBytes, UNPACK_BYTES_PER_SECOND), context);
   return finished(state, pull, reference, 'unpacked', context);
@@ -97,6 +98,35 @@ function later(
   return { ...state, pulls: state.pulls.with(pull.full, { ...pull, value, untilUs }) };
 }
 
+function failed(
+  state: RuntimeState,
+  pull: Pull,
+  { code, message }: { readonly code: Parameters<typeof answerError>[2]; readonly message: string },
+  context: Context,
+): RuntimeState {
+  move(context, imageChart, pull.full, pull.value, 'refuse');
+  for (const reply of pull.waiters) answerError(context, reply, code, message);
+  return { ...state, pulls: state.pulls.without(pull.full) };
+}
+
+/** Each runtime names the file into which it would have written a layer. */
+function withoutSpace(
+  state: RuntimeState,
+  pull: Pull,
+  reference: ImageReference,
+  { name }: RuntimeConfig,
+  context: Context,
+): RuntimeState {
+  const digest = imageOf(reference, pull.sizeInBytes).id.slice('sha256:'.length);
+  const number = Number.parseInt(digest.slice(0, 7), 16);
+  const writing = {
+    containerd: `failed to pull and unpack image "${pull.full}": failed to copy: write /var/lib/containerd/io.containerd.content.v1.content/ingest/${digest}/data`,
+    dockerd: `write /var/lib/docker/tmp/GetImageBlob${number}`,
+    'cri-o': `writing blob: storing blob to file "/var/tmp/container_images_storage${number}/1": write /var/tmp/container_images_storage${number}/1`,
+  }[name];
+  return failed(state, pull, { code: 'Unknown', message: `${writing}: no space left on device` }, context);
+}
+
 function resolved(
   state: RuntimeState,
   pull: Pull,
@@ -105,12 +135,7 @@ function resolved(
   context: Context,
 ): RuntimeState {
   const answerOfRegistry = resolveImage(reference, config.registries);
-  if (!answerOfRegistry.ok) {
-    move(context, imageChart, pull.full, pull.value, 'refuse');
-    for (const reply of pull.waiters)
-      answerError(context, reply, answerOfRegistry.code, answerOfRegistry.message);
-    return { ...state, pulls: state.pulls.without(pull.full) };
-  }
+  if (!answerOfRegistry.ok) return failed(state, pull, answerOfRegistry, context);
   // The layers are there already: asking the registry was all there was to do.
   if (state.images.has(pull.full))
     return finished(
@@ -120,6 +145,7 @@ function resolved(
       'known',
       context,
     );
+  if (context.isDiskFull) return withoutSpace(state, pull, reference, config, context);
   const others = [...state.pulls.values()].filter((other) => other.value === 'Downloading').length;
   const bandwidth = (config.bandwidthInBytesPerSecond ?? DEFAULT_BANDWIDTH) / (others + 1);
   const sized = { ...pull, sizeInBytes: answerOfRegistry.compressedInBytes };
@@ -150,6 +176,18 @@ function finished(
       tookInUs: context.nowUs - pull.sinceUs,
     });
   return { ...state, pulls: state.pulls.without(pull.full), images: state.images.with(pull.full, image) };
+}
+
+/** An image that is not there is removed without a word. */
+export function removeImage(
+  state: RuntimeState,
+  call: Call<'RemoveImage'>,
+  reply: Reply,
+  context: Context,
+): RuntimeState {
+  const reference = parseImageReference(call.image);
+  answerDone(context, reply, 30_000);
+  return typeof reference === 'string' ? state : { ...state, images: state.images.without(reference.full) };
 }
 
 export function listImages(state: RuntimeState, reply: Reply, context: Context): RuntimeState {

@@ -41,8 +41,8 @@ export const imageChart = chartOf(
     initial: 'Resolving',
     states: {
       Resolving: { on: { resolved: 'Downloading', known: 'Present', refuse: 'Failed' } },
-      Downloading: { on: { downloaded: 'Unpacking' } },
-      Unpacking: { on: { unpacked: 'Present' } },
+      Downloading: { on: { downloaded: 'Unpacking', refuse: 'Failed' } },
+      Unpacking: { on: { unpacked: 'Present', refuse: 'Failed' } },
       Present: { type: 'final' },
       Failed: { type: 'final' },
     },

@@ -148,6 +148,8 @@ function handleCall(state: RuntimeState, call: CriRequest, reply: Reply, context
       return pulls.imageStatus(state, call, reply, context);
     case 'PullImage':
       return pulls.pullImage(state, call, reply, context);
+    case 'RemoveImage':
+      return pulls.removeImage(state, call, reply, context);
     case 'ListImages':
       return pulls.listImages(state, reply, context);
     case 'CreateContainer':

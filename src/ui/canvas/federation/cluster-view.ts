@@ -88,7 +88,7 @@ export function faultsOn(
 }
 
 function keyOf(fault: Fault): string {
-  if ('machine' in fault) return `off ${fault.machine}`;
+  if (fault.kind === 'power-off') return `off ${fault.machine}`;
   const ends = fault.kind === 'cut' ? endsOfFault(fault) : null;
   return ends === null ? '' : `cut ${[ends.a, ends.b].sort().join(' ')}`;
 }

@@ -11,6 +11,7 @@ import { chipsThatFit, countByStatus, type PodView, ROW_LETTERS_MAX, ROW_WIDTH }
 import { shortName } from '../view/short-name.ts';
 import card from './card.module.css';
 import type { CardProps } from './card-data.ts';
+import { MachineTrouble } from './machine-trouble.tsx';
 import css from './machine-card.module.css';
 import { PodChip, PodCount } from './pod-chip.tsx';
 import { type MachineView, useCrowdedOwners, useMachine } from './use-machine.ts';
@@ -81,7 +82,7 @@ function Header({
   const key = `nodes/${node.machines[0] ?? ''}`;
   const selected = useSessionState((state) => placeOnMap(state.selection?.id ?? '') === key);
   const names = [css.header, selected ? card.selected : ''];
-  const fault = machine.kubeletFault ?? machine.runtimeFault;
+  const fault = machine.kubeletFault ?? machine.runtimeFault ?? machine.machineFault;
   return (
     <div className={css.headRow}>
       <button
@@ -102,6 +103,10 @@ function Header({
           {fault
             ? t(`canvas.fault.${fault}`)
             : t('canvas.node.parts', { n: node.parts.filter(isProgram).length })}
+        </span>
+      ) : machine.machineFault ? (
+        <span className={card.end}>
+          <MachineTrouble fault={machine.machineFault} />
         </span>
       ) : (
         <Bars machine={machine} />

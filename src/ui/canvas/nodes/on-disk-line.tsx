@@ -23,7 +23,7 @@ export const OnDiskLine = memo(function OnDiskLine({ data }: NodeProps<OnDiskNod
   const said = useAtPlayhead((trace, us) => {
     const members = data.members.map((id) => {
       const fault = faultOn(trace, us, id);
-      const down = fault === 'stop' || fault === 'crash';
+      const down = fault === 'stop' || fault === 'crash' || fault === 'disk-full';
       return { id, detail: down ? undefined : detailOf(trace.faceAt(id, us), 'etcd') };
     });
     const safety = durabilityOf(members);

@@ -6,6 +6,7 @@ import { STORY } from '../graph/sizes.ts';
 import { pointing } from '../pointing.ts';
 import type { PodView } from '../view/pod-view.ts';
 import { roomForPods } from '../view/story-room.ts';
+import { MachineTrouble } from './machine-trouble.tsx';
 import { FaultMark } from './card.tsx';
 import card from './card.module.css';
 import type { CardProps } from './card-data.ts';
@@ -83,6 +84,7 @@ function State({ machine }: { readonly machine: MachineView }) {
       </span>
     );
   if (silent) return <StatusGlyph status="unknown" word={t('canvas.pod.unheardShort')} size={18} />;
+  if (machine.machineFault) return <MachineTrouble fault={machine.machineFault} />;
   if (node.unschedulable) return <span className={css.third}>{t('canvas.node.cordoned')}</span>;
   return node.word === '' || node.status === 'ready' ? null : (
     <StatusGlyph status={node.status} word={node.word} size={18} />

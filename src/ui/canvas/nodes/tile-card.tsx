@@ -27,7 +27,7 @@ export const TileCard = memo(function TileCard({ data }: CardProps) {
   const selected = useSessionState((state) => state.selection !== null && holds(state.selection.id));
   const lit = useSessionState((state) => state.highlight.some(holds));
   const spokenOf = useIsSpokenOf([key, ...data.node.parts, ...machine.pods.map((pod) => pod.key)]);
-  const fault = machine.kubeletFault ?? machine.runtimeFault;
+  const fault = machine.kubeletFault ?? machine.runtimeFault ?? machine.machineFault;
   const label = t('canvas.label.node', { name, status: node.word, pods: machine.podsInAll });
   const names = [
     css.tile,

@@ -8,7 +8,7 @@ import type { GraphNode } from '../graph/graph-node.ts';
 import { nodeOf, type NodeView, nodeView, type PodView, podView } from '../view/pod-view.ts';
 import { crowdedOwners, podsByNode } from '../view/pods-by-node.ts';
 import { detailOf } from '../view/face-detail.ts';
-import { isSilent, type PartFault } from '../view/part-fault.ts';
+import { isSilent, type MachineFault, machineFaultOn, type PartFault } from '../view/part-fault.ts';
 import { usePartFault } from './use-part.ts';
 
 /** Everything that a machine's card shows, at the playhead. */
@@ -20,6 +20,7 @@ export interface MachineView {
   readonly kubeletDetail: KubeletDetail | undefined;
   readonly kubeletFault: PartFault | null;
   readonly runtimeFault: PartFault | null;
+  readonly machineFault: MachineFault | null;
   readonly runtimeName: string;
   readonly node: NodeView;
   /** True while the cluster cannot hear its kubelet. */
@@ -38,6 +39,7 @@ export function useMachine(graphNode: GraphNode): MachineView {
   const runtimeDetail = detailOf(useFace(runtime), 'runtime');
   const kubeletFault = usePartFault(kubelet);
   const runtimeFault = usePartFault(runtime);
+  const machineFault = useAtPlayhead((trace, us) => machineFaultOn(trace, us, graphNode.machines[0] ?? ''));
   const stored = useObject(`nodes/${graphNode.machines[0] ?? ''}`);
   const node = nodeView(stored?.object);
   const pods = useStoredOn(graphNode.machines);
@@ -54,6 +56,7 @@ export function useMachine(graphNode: GraphNode): MachineView {
     kubeletDetail,
     kubeletFault,
     runtimeFault,
+    machineFault,
     runtimeName: runtimeDetail?.name ?? 'containerd',
     node,
     silent,

@@ -3,7 +3,10 @@ import type { PartId } from '../../../protocol/ids.ts';
 import type { TraceWindow } from '../../session/trace-window.ts';
 
 /** What a fault makes of a part. Cuts are drawn on the edge. */
-export type PartFault = 'stop' | 'crash' | 'pause' | 'slow' | 'isolate' | 'power-off';
+export type PartFault = 'stop' | 'crash' | 'pause' | 'slow' | 'isolate' | 'power-off' | 'disk-full';
+
+/** What may be wrong with a machine on which everything runs. */
+export type MachineFault = 'disk-full' | 'clock-skew';
 
 const ON_PARTS: ReadonlySet<string> = new Set<PartFault>(['stop', 'crash', 'pause', 'slow', 'isolate']);
 
@@ -11,8 +14,16 @@ const ON_PARTS: ReadonlySet<string> = new Set<PartFault>(['stop', 'crash', 'paus
 export function faultOn(trace: TraceWindow, us: number, part: PartId): PartFault | null {
   for (const { fault } of trace.faultsAt(us)) {
     if ('part' in fault && fault.part === part && ON_PARTS.has(fault.kind)) return fault.kind as PartFault;
-    if ('machine' in fault && fault.machine === machineOf(trace, us, part)) return 'power-off';
+    // A full disk ends a member of etcd, and nobody else.
+    const takesIt = fault.kind === 'power-off' || (fault.kind === 'disk-full' && part.startsWith('etcd-'));
+    if (takesIt && fault.machine === machineOf(trace, us, part)) return fault.kind;
   }
+  return null;
+}
+
+export function machineFaultOn(trace: TraceWindow, us: number, machine: string): MachineFault | null {
+  for (const { fault } of trace.faultsAt(us))
+    if ('machine' in fault && fault.kind !== 'power-off' && fault.machine === machine) return fault.kind;
   return null;
 }
 

@@ -1,6 +1,7 @@
 import type { PartId } from '../../../protocol/ids.ts';
 import type { RosterEntry } from '../../../protocol/update.ts';
 import { nodeOf } from '../../canvas/view/pod-view.ts';
+import type { Translate } from '../../kit/i18n.ts';
 import type { Selection } from '../../session/state.ts';
 import { CLIENTS } from '../../session/traffic/traffic-log.ts';
 import type { FaultOption, FaultScene } from './fault-option.ts';
@@ -35,13 +36,16 @@ function packetWays({ roster, nameOf }: FaultScene, words: readonly string[]): r
   );
 }
 
-/** Everything that can be broken: machines with Pods first, then parts, then wires and ways of packets. `words` are what somebody looks for. */
+/** Everything that can be broken: machines, those with Pods first, then parts, then wires and ways of packets. `words` are what somebody looks for. */
 export function faultTargets(scene: FaultScene, words: readonly string[] = []): readonly FaultTarget[] {
   const { roster, links, nameOf } = scene;
-  const nodes = roster.flatMap((entry): readonly FaultTarget[] =>
-    entry.kind === 'kubelet'
-      ? [{ selection: { kind: 'object', id: `nodes/${entry.machine}` }, kind: 'node', name: entry.machine }]
-      : [],
+  const machines = new Set(
+    ['kubelet', 'etcd'].flatMap((kind) =>
+      roster.flatMap((entry) => (entry.kind === kind ? [entry.machine] : [])),
+    ),
+  );
+  const nodes = [...machines].map(
+    (name): FaultTarget => ({ selection: { kind: 'object', id: `nodes/${name}` }, kind: 'node', name }),
   );
   const parts = roster.map(
     (entry): FaultTarget => ({
@@ -88,7 +92,9 @@ export function likelyFaults(scene: FaultScene): readonly FaultOption[] {
 /** The node with a Pod on it, or the second: something then happens to somebody. */
 function busyNode({ trace, us, roster }: FaultScene): string {
   const nodes = roster.filter((entry) => entry.kind === 'kubelet').map((entry) => entry.machine);
-  const off = new Set(trace.faultsAt(us).flatMap(({ fault }) => ('machine' in fault ? [fault.machine] : [])));
+  const off = new Set(
+    trace.faultsAt(us).flatMap(({ fault }) => (fault.kind === 'power-off' ? [fault.machine] : [])),
+  );
   const whole = nodes.filter((node) => !off.has(node));
   const busy = trace
     .objectsAt(us, 'pods/')
@@ -102,6 +108,12 @@ function deedOf({ action }: FaultOption): string {
   if (action?.kind !== 'fault' || !('a' in action.fault)) return JSON.stringify(action);
   const { a, b, ...rest } = action.fault;
   return JSON.stringify([rest, [a, b].sort()]);
+}
+
+/** What a line says, and other words that people have for it. */
+export function soughtBy({ kind, label }: FaultOption, t: Translate): string {
+  const also = `fault.also.${kind}`;
+  return t.has(also) ? `${t.say(label)} ${t.say({ code: also })}` : t.say(label);
 }
 
 /** One fault that a search found. */

@@ -4,7 +4,7 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
 import { useSession } from '../../session/hooks.ts';
-import { type FaultTarget, faultTargets, likelyFaults, searchFaults } from './all-faults.ts';
+import { type FaultTarget, faultTargets, likelyFaults, searchFaults, soughtBy } from './all-faults.ts';
 import { carryOut, OptionGroup } from './fault-options.tsx';
 import type { FaultOption, FaultScene } from './fault-option.ts';
 import css from './faults.module.css';
@@ -123,7 +123,7 @@ interface FoundProps {
 function Found({ scene, text, onChoose }: FoundProps) {
   const t = useText();
   const { found, total } = useMemo(
-    () => searchFaults(scene, text, (option) => t.say(option.label), LINES_MAX),
+    () => searchFaults(scene, text, (option) => soughtBy(option, t), LINES_MAX),
     [scene, text, t],
   );
   if (total === 0) return <p className={css.nothing}>{t('fault.search.none', { text: text.trim() })}</p>;

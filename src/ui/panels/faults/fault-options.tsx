@@ -1,7 +1,9 @@
 import {
   ChevronRight,
   Clock,
+  ClockAlert,
   CopyPlus,
+  HardDrive,
   HeartPulse,
   type LucideIcon,
   OctagonX,
@@ -25,6 +27,8 @@ export const FAULT_ICONS: Readonly<Record<FaultOption['kind'], LucideIcon>> = {
   stop: Square,
   crash: OctagonX,
   'power-off': PowerOff,
+  'disk-full': HardDrive,
+  'clock-skew': ClockAlert,
   restart: RefreshCw,
   pause: Pause,
   slow: Snail,

@@ -8,7 +8,7 @@ import { sampleUpdates } from '../../session/sample-trace.ts';
 import type { Selection } from '../../session/state.ts';
 import { TraceWindow } from '../../session/trace-window.ts';
 import { blastWords } from './blast-card.tsx';
-import { faultTargets, likelyFaults, searchFaults } from './all-faults.ts';
+import { faultTargets, likelyFaults, searchFaults, soughtBy } from './all-faults.ts';
 import type { FaultScene } from './fault-option.ts';
 import { faultGroups, likeliest } from './fault-targets.ts';
 import { faultWords } from './fault-words.ts';
@@ -26,6 +26,7 @@ function scene(us: number, faults: readonly Fault[] = []): FaultScene {
 
 const offered = (target: Selection, where: FaultScene) =>
   faultGroups(target, where).flatMap((group) => group.options.map((option) => option.kind));
+const MACHINE = ['power-off', 'disk-full', 'clock-skew', 'clock-skew'];
 const part = (id: string): Selection => ({ kind: 'part', id });
 
 describe('the menu of what can go wrong', () => {
@@ -38,7 +39,7 @@ describe('the menu of what can go wrong', () => {
       // kubectl is a program that a person starts: it is slow or cut off, but not stopped.
       const own = kind === 'kubectl' ? ['slow', 'isolate'] : PART;
       const { machine = '' } = sampleRoster.find((entry) => entry.id === id) ?? {};
-      const whole = machine === '' ? [] : ['power-off'];
+      const whole = machine === '' ? [] : MACHINE;
       const all = [...own, ...LINKS(id), ...whole];
       const without = (...gone: readonly string[]) => all.filter((option) => !gone.includes(option));
       const matrix: readonly (readonly [readonly Fault[], readonly string[]])[] = [
@@ -48,6 +49,17 @@ describe('the menu of what can go wrong', () => {
         [
           machine === '' ? [] : [{ kind: 'power-off', machine }],
           machine === '' ? all : [...LINKS(id), 'heal'],
+        ],
+        [
+          [{ kind: 'disk-full', machine: machine || 'elsewhere' }],
+          // It ends a member of etcd.
+          (kind === 'etcd' ? without(...PART.slice(0, -1)) : all).map((one) =>
+            one === 'disk-full' ? 'heal' : one,
+          ),
+        ],
+        [
+          [{ kind: 'clock-skew', machine: machine || 'elsewhere', offsetInSeconds: 5 }],
+          machine === '' ? all : [...without('clock-skew'), 'heal'],
         ],
         [[{ kind: 'pause', part: id }], ['heal', ...without('pause')]],
         [[{ kind: 'slow', part: id, factor: 8 }], ['heal', ...without('slow')]],
@@ -74,8 +86,33 @@ describe('the menu of what can go wrong', () => {
       { id: 'clients', kind: 'clients', title: 'Clients', machine: '' },
     ] as const;
     const packets = ['isolate', 'cut', 'cut', 'delay', 'loss', 'open'];
-    expect(offered(part('kernel/node-1'), { ...known, roster })).toEqual([...packets, 'power-off']);
+    expect(offered(part('kernel/node-1'), { ...known, roster })).toEqual([...packets, ...MACHINE]);
     expect(offered(part('clients'), { ...known, roster })).toEqual(packets);
+  });
+
+  it('breaks dockershim only with its kubelet', () => {
+    const known = scene(0);
+    const shim = {
+      id: 'dockershim/node-1',
+      kind: 'dockershim',
+      title: 'dockershim',
+      machine: 'node-1',
+    } as const;
+    const links = [...known.links, { a: 'kubelet/node-1', b: shim.id, wire: 'cri' } as const];
+    const { found, total } = searchFaults(
+      { ...known, roster: [...known.roster, shim], links },
+      '',
+      () => '',
+      1000,
+    );
+    expect(found).toHaveLength(total);
+    expect(JSON.stringify(found.map(({ option }) => option.action))).not.toContain(shim.id);
+    expect(
+      likeliest(faultGroups(part(shim.id), { ...known, roster: [...known.roster, shim] }))?.action,
+    ).toEqual({
+      kind: 'fault',
+      fault: { kind: 'crash', part: 'kubelet/node-1' },
+    });
   });
 
   it('says what a stopped kube-proxy leaves behind, and whose program is gone', () => {
@@ -191,6 +228,7 @@ describe('a whole machine', () => {
     expect(offered(part('kubelet/node-1'), story)[0]).toBe('power-off');
     const members = faultGroups(part('etcd-2'), story).map((group) => group.id);
     expect(members).toEqual(['etcd-2', 'etcd-1', 'etcd-3']);
+    expect(offered(part('etcd-2'), story).filter((kind) => kind === 'disk-full')).toHaveLength(3);
   });
 });
 
@@ -229,6 +267,19 @@ describe('the menu of everything', () => {
     expect(first).toContain('Cut etcd-1 off');
     const later = likelyFaults(scene(0, [{ kind: 'crash', part: 'kube-scheduler/cp-1' }]));
     expect(later.map((option) => t.say(option.label))).not.toContain('Crash kube-scheduler/cp-1');
+  });
+
+  it.each([
+    ['en', 'disk full node-2', [{ kind: 'disk-full', machine: 'node-2' }]],
+    ['en', 'no space etcd-3', [{ kind: 'disk-full', machine: 'cp-3' }]],
+    ['zh-CN', '磁盘满 node-2', [{ kind: 'disk-full', machine: 'node-2' }]],
+    ['en', 'clock ahead cp-1', [{ kind: 'clock-skew', machine: 'cp-1', offsetInSeconds: 300 }]],
+    ['zh-CN', '时钟偏差 慢 cp-1', [{ kind: 'clock-skew', machine: 'cp-1', offsetInSeconds: -300 }]],
+  ] as const)('finds in %s "%s"', (locale, text, faults) => {
+    const { found } = searchFaults(scene(0), text, (option) => soughtBy(option, translatorFor(locale)), 5);
+    expect(found.map(({ option }) => option.action)).toEqual(
+      faults.map((fault) => ({ kind: 'fault', fault })),
+    );
   });
 
   it('finds by any words of target and fault, and counts what it does not show', () => {
@@ -273,6 +324,9 @@ describe('what faults do', () => {
       n: 7,
       part: 'etcd-1',
       text: 'x',
+      machine: 'cp-1',
+      by: 5,
+      isAhead: 1,
       a: 'a',
       b: 'b',
       share: 30,

@@ -5,6 +5,7 @@ import { nodeIn, podOfProgram } from '../../session/caption-words.ts';
 import type { Selection } from '../../session/state.ts';
 import { type FaultGroup, type FaultOption, type FaultScene, option } from './fault-option.ts';
 import { endsOf, healOptions, linkFaults, linkGroup, linkTarget, networkGroup } from './link-targets.ts';
+import { diskOptions, isNode, machineGroup } from './machine-options.ts';
 
 export const SLOW_FACTOR = 8;
 const MESSAGE_DELAY_IN_US = 1_000_000;
@@ -38,8 +39,10 @@ export function faultGroups(target: Selection, scene: FaultScene): readonly Faul
   switch (target.kind) {
     case 'part':
       return partTarget(target.id, scene);
-    case 'edge':
-      return linkTarget(...endsOf(target.id), scene);
+    case 'edge': {
+      const [a, b] = endsOf(target.id);
+      return processOf(a, scene) === processOf(b, scene) ? [] : linkTarget(a, b, scene);
+    }
     case 'hop':
       return messageGroups(Number(target.id), scene);
     case 'event':
@@ -59,9 +62,12 @@ const isProgram = (part: PartId): boolean => podOfProgram(part) !== undefined;
 const machineOf = (part: PartId, scene: FaultScene): string =>
   scene.roster.find((entry) => entry.id === part)?.machine ?? (isProgram(part) ? nodeIn(part) : '');
 
-/** True for a machine that runs Pods: its name is that of a Node. */
-const isNode = (machine: string, scene: FaultScene): boolean =>
-  scene.roster.some((entry) => entry.kind === 'kubelet' && entry.machine === machine);
+/** dockershim is code inside its kubelet: what happens to the one process happens to both. */
+function processOf(part: PartId, scene: FaultScene): PartId {
+  if (!part.startsWith('dockershim/')) return part;
+  const machine = machineOf(part, scene);
+  return scene.roster.find((entry) => entry.kind === 'kubelet' && entry.machine === machine)?.id ?? part;
+}
 
 function partTarget(part: PartId, scene: FaultScene): readonly FaultGroup[] {
   const machine = machineOf(part, scene);
@@ -69,35 +75,33 @@ function partTarget(part: PartId, scene: FaultScene): readonly FaultGroup[] {
     if (isNode(machine, scene)) return machineGroups(machine, scene);
     const kind = scene.roster.find((entry) => entry.id === part)?.kind;
     const others = scene.roster.filter((entry) => entry.kind === kind && entry.id !== part);
-    if (others.length > 0) return [part, ...others.map(({ id }) => id)].map((id) => partGroup(id, scene));
+    if (others.length > 0) return [part, ...others.map(({ id }) => id)].map((id) => replicaGroup(id, scene));
   }
   const whole = machine === '' ? [] : [machineGroup(machine, scene)];
-  return [partGroup(part, scene), ...linkGroups(part, scene), ...whole].filter(hasOptions);
+  return [partGroup(processOf(part, scene), scene), ...linkGroups(part, scene), ...whole].filter(hasOptions);
 }
+
+/** At Story no machine of the control plane is seen: the disk is the member's. */
+function replicaGroup(part: PartId, scene: FaultScene): FaultGroup {
+  const group = partGroup(part, scene);
+  if (kindOf(part, scene) !== 'etcd') return group;
+  return { ...group, options: [...group.options, ...diskOptions(machineOf(part, scene), scene)] };
+}
+
+const hasNoRoom = (machine: string, { trace, us }: FaultScene): boolean =>
+  trace.faultsAt(us).some(({ fault }) => fault.kind === 'disk-full' && fault.machine === machine);
 
 const hasOptions = (group: FaultGroup): boolean => group.options.length > 0;
 
 /** The machine as a whole, then its network, then what runs on it. */
 function machineGroups(machine: string, scene: FaultScene): readonly FaultGroup[] {
   const own = scene.roster.filter((entry) => entry.machine === machine);
-  const [kernels, others] = [own.filter(isPeer), own.filter((entry) => !isPeer(entry))];
+  const [kernels, others] = [
+    own.filter(isPeer),
+    own.filter((entry) => !isPeer(entry) && entry.kind !== 'dockershim'),
+  ];
   const parts = [...kernels, ...others].map((entry) => partGroup(entry.id, scene));
   return [machineGroup(machine, scene), ...parts].filter(hasOptions);
-}
-
-function machineGroup(machine: string, scene: FaultScene): FaultGroup {
-  const active = scene.trace
-    .faultsAt(scene.us)
-    .filter(({ fault }) => 'machine' in fault && fault.machine === machine);
-  const own = scene.roster.filter((entry) => entry.machine === machine);
-  const params = { part: machine, parts: own.map((entry) => entry.title).join(', ') };
-  const hint = isNode(machine, scene) ? 'fault.hint.power-off.node' : 'fault.hint.power-off';
-  const off = option({ kind: 'power-off', machine }, params);
-  return {
-    id: `machine ${machine}`,
-    title: { code: 'fault.group.machine', params },
-    options: active.length > 0 ? healOptions(active, scene) : [{ ...off, hint: { code: hint, params } }],
-  };
 }
 
 /** What is no process of its own, but sends packets and gets some: people, and a machine's kernel, which ends only with it. */
@@ -129,9 +133,9 @@ function partGroup(part: PartId, scene: FaultScene): FaultGroup {
   const active = faultsOn(faults, part);
   const on = new Set<string>(active.map(({ fault }) => fault.kind));
   const machine = machineOf(part, scene);
-  const isOff = faults.some(({ fault }) => 'machine' in fault && fault.machine === machine);
-  const gone = on.has('stop') || on.has('crash') || isOff;
+  const isOff = faults.some(({ fault }) => fault.kind === 'power-off' && fault.machine === machine);
   const kind = kindOf(part, scene);
+  const gone = on.has('stop') || on.has('crash') || isOff || (kind === 'etcd' && hasNoRoom(machine, scene));
   if (isPeer({ kind })) return networkGroup(part, isOff, scene);
   // A person starts it.
   const isProcess = kind !== 'kubectl' && kind !== 'browser';
@@ -161,6 +165,7 @@ function linkGroups(part: PartId, scene: FaultScene): readonly FaultGroup[] {
   ];
   const faults = scene.trace.faultsAt(scene.us);
   const options = peers
+    .filter((peer) => processOf(peer, scene) !== processOf(part, scene))
     .filter((peer) => !linkFaults(faults, part, peer).some(({ fault }) => fault.kind === 'cut'))
     .map((peer) =>
       option(
@@ -202,7 +207,7 @@ function eventGroups(id: number, scene: FaultScene): readonly FaultGroup[] {
   const event = scene.trace.eventById(id);
   if (event === undefined) return [];
   if (event.kind === 'hop') return messageGroups(id, scene);
-  return event.part === '' ? [] : [partGroup(event.part, scene)].filter(hasOptions);
+  return event.part === '' ? [] : [partGroup(processOf(event.part, scene), scene)].filter(hasOptions);
 }
 
 function kubectlOption(line: string, code: string, name: string): FaultOption {

@@ -20,9 +20,17 @@ export function endNames(
   return { a: name(a), b: name(b) };
 }
 
+/** How far a clock is wrong, and which way. */
+export const skewWords = (offsetInSeconds: number) => ({
+  by: Math.abs(offsetInSeconds) * 1_000_000,
+  isAhead: offsetInSeconds > 0 ? 1 : 0,
+});
+
 /** A fault that is on, in words: `etcd-2 ↔ etcd-3 cut`, `node-2 → node-1 cut`. */
 export function faultWords(fault: Fault, nameOf: (part: PartId) => string): Sayable {
   const code = `fault.on.${fault.kind}`;
+  if (fault.kind === 'clock-skew')
+    return { code, params: { part: fault.machine, ...skewWords(fault.offsetInSeconds) } };
   if ('machine' in fault) return { code, params: { part: fault.machine } };
   if ('part' in fault) {
     if (fault.kind === 'isolate' && isKernel(fault.part))

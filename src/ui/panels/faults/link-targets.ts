@@ -26,12 +26,17 @@ export function linkFaults(faults: readonly ActiveFault[], a: PartId, b: PartId)
 }
 
 const HEAL: Sayable = { code: 'fault.do.heal' };
+const MENDINGS = {
+  'power-off': 'fault.do.power-on',
+  'disk-full': 'fault.do.disk-free',
+  'clock-skew': 'fault.do.clock-right',
+} as const;
 
 export function healOptions(active: readonly ActiveFault[], scene: FaultScene): readonly FaultOption[] {
   return active.map(({ id, fault }) => ({
     id: `heal-${id}`,
     kind: 'heal',
-    label: 'machine' in fault ? { code: 'fault.do.power-on', params: { part: fault.machine } } : HEAL,
+    label: 'machine' in fault ? { code: MENDINGS[fault.kind], params: { part: fault.machine } } : HEAL,
     hint: faultWords(fault, scene.nameOf),
     action: { kind: 'heal', fault: id },
   }));

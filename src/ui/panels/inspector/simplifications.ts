@@ -78,7 +78,7 @@ export const SIMPLIFICATIONS: readonly Simplification[] = [
   entry(
     'kubelet.eviction',
     'kubelet',
-    'eviction by disk',
+    'how much of the disk',
     'https://v1-36.docs.kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/',
   ),
   entry(

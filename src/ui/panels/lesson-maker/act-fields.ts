@@ -49,6 +49,8 @@ function fieldsOfFaults(faults: readonly Fault[]): DraftStep | null {
   if (first === undefined || faults.some(({ kind }) => kind !== first.kind)) return null;
   if (first.kind === 'cut' && faults.length === 1)
     return { cut: 'a' in first ? `${first.a} ~ ${first.b}` : `${first.from} > ${first.to}` };
+  if (first.kind === 'clock-skew')
+    return faults.length === 1 ? { 'clock-skew': first.machine, 'by-s': first.offsetInSeconds } : null;
   const places = faults.flatMap((fault) =>
     'part' in fault && OF_PARTS.has(fault.kind) ? [fault.part] : 'machine' in fault ? [fault.machine] : [],
   );

@@ -71,7 +71,7 @@ interface NodeLike {
 }
 
 const isOff = (faults: readonly ActiveFault[], machine: string) =>
-  faults.some(({ fault }) => 'machine' in fault && fault.machine === machine);
+  faults.some(({ fault }) => fault.kind === 'power-off' && fault.machine === machine);
 
 /** The map in small: the nodes, the one that it is about among them. */
 function SmallNodes({ lit }: { readonly lit: string }) {

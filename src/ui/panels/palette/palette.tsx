@@ -7,7 +7,7 @@ import { PartIcon } from '../../kit/part-icon.tsx';
 import { Sheet } from '../../kit/sheet.tsx';
 import { useObjects, useRoster, useSession, useSessionState } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
-import { searchFaults } from '../faults/all-faults.ts';
+import { searchFaults, soughtBy } from '../faults/all-faults.ts';
 import { carryOut } from '../faults/fault-options.tsx';
 import { useFaultScene } from '../faults/use-fault-scene.ts';
 import { PresetItems } from '../presets/preset-items.tsx';
@@ -161,14 +161,14 @@ const FAULTS_SHOWN_MAX = 6;
 function Faults({ session, close, text }: ThingsProps & { readonly text: string }) {
   const t = useText();
   const scene = useFaultScene();
-  const { found } = searchFaults(scene, text, ({ label }) => t.say(label), FAULTS_SHOWN_MAX);
+  const { found } = searchFaults(scene, text, (option) => soughtBy(option, t), FAULTS_SHOWN_MAX);
   return (
     <Command.Group heading={t('fault.title')}>
       {found.map(({ target, option }) => (
         <Command.Item
           key={`${target.name} ${option.id}`}
           className={css.item}
-          value={`${t.say(option.label)} ${target.name} ${option.kind}`}
+          value={`${soughtBy(option, t)} ${target.name} ${option.kind}`}
           onSelect={close(() => carryOut(session, option))}
         >
           <PartIcon kind="fault" size={14} />

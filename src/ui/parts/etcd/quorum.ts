@@ -21,7 +21,13 @@ export function faultsOf(member: Member, faults: readonly ActiveFault[]): readon
   });
 }
 
-const SILENCING: ReadonlySet<FaultKind> = new Set<FaultKind>(['stop', 'crash', 'pause', 'power-off']);
+const SILENCING: ReadonlySet<FaultKind> = new Set<FaultKind>([
+  'stop',
+  'crash',
+  'pause',
+  'power-off',
+  'disk-full',
+]);
 
 /** The members that reach each other, over others if need be: the largest such set, the first where two are equal. */
 export function hearingOf(members: readonly Member[], faults: readonly ActiveFault[]): ReadonlySet<PartId> {

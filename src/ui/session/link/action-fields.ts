@@ -1,6 +1,6 @@
 import type { Action, Traffic } from '../../../protocol/action.ts';
 import type { DashboardClick, DashboardDeed } from '../../../protocol/dashboard.ts';
-import type { Fault, FaultKind, MessageAim } from '../../../protocol/fault.ts';
+import { type Fault, type FaultKind, type MessageAim, SKEW_MAX_IN_SECONDS } from '../../../protocol/fault.ts';
 import type { OutsideRequest } from '../../../protocol/outside.ts';
 import { decimal, field, type Fields, fields, list, text, whole, word } from './fields.ts';
 
@@ -30,6 +30,11 @@ const FAULTS: { readonly [K in FaultKind]: Readers<Having<Fault, K>> } = {
   delay: { delayInUs: delay },
   loss: { share: (value, place) => decimal(value, place, 0, 1) },
   'power-off': { machine: text },
+  'disk-full': { machine: text },
+  'clock-skew': {
+    machine: text,
+    offsetInSeconds: (value, place) => whole(value, place, -SKEW_MAX_IN_SECONDS, SKEW_MAX_IN_SECONDS),
+  },
   'drop-message': { hop: id, aim },
   'duplicate-message': { hop: id, aim },
   'delay-message': { hop: id, delayInUs: delay, aim },

@@ -5,7 +5,7 @@ import { clustersOf } from '../clusters/lens.ts';
 import { packetWords, placeOnNetwork } from './packet-fault.ts';
 import { newRun, type Run } from './run.ts';
 import { end, hasWhy, type Said, say, type Telling } from './telling.ts';
-import { hasMajority, hasPeer, isHeld, membersAt } from './trouble.ts';
+import { hasMajority, hasPeer, isHeld, memberOn, membersAt } from './trouble.ts';
 import { tellWait, waitOf } from './waits.ts';
 
 /** Faults that keep a part from its work: what follows depends on the part. */
@@ -53,6 +53,11 @@ const isRaft = (ends: readonly string[], hop: HopEvent | undefined) =>
 /** Daemons that a kubelet needs, one or another, for its containers. */
 const RUNTIMES: ReadonlySet<string> = new Set(['dockerd', 'cri-o', 'dockershim', 'cri-dockerd']);
 
+/** Faults of a machine that leave something behind when they are healed. */
+const AFTERMATH = new Set(['disk-full', 'clock-skew']);
+const healingOf = (kind: string, member: string): string =>
+  kind === 'clock-skew' ? 'healed-clock' : member === '' ? 'healed-disk' : 'healed';
+
 function withoutRole(role: string): string {
   const own = `without-${RUNTIMES.has(role) ? 'containerd' : role}`;
   return hasWhy(own) ? own : 'without-other';
@@ -64,6 +69,9 @@ function consequenceOf(telling: Telling, { event, kind, isHealed, ends, hop }: D
   const { atUs } = event;
   const [part = ''] = ends;
   const isMember = part.startsWith('etcd-');
+  if (isHealed && AFTERMATH.has(kind)) return healingOf(kind, memberOn(trace, part, atUs));
+  if (kind === 'disk-full' && memberOn(trace, part, atUs) !== '')
+    return hasMajority(trace, atUs) ? 'no-space' : 'without-majority';
   if (isHealed) return isMember && !hasLeader(telling, atUs) ? 'healed-member' : 'healed';
   if (RESENT.has(kind) && !isRaft(ends, hop)) return 'fault-resent';
   if (!DOWN.has(kind)) return `fault-${kind}`;
@@ -74,6 +82,14 @@ function consequenceOf(telling: Telling, { event, kind, isHealed, ends, hop }: D
 }
 
 type Words = Omit<Said, 'moment'> & { readonly why: string };
+
+function lightsOf({ trace }: Telling, { event, kind, ends, hop }: Deed): readonly string[] {
+  const [machine = ''] = ends;
+  const member = kind === 'disk-full' ? memberOn(trace, machine, event.atUs) : '';
+  if (member !== '') return [member];
+  if (kind === 'power-off' || AFTERMATH.has(kind)) return [`nodes/${machine}`];
+  return hop === undefined ? ends : [`hop:${hop.id}`, hop.from, hop.to];
+}
 
 function wordsOf(telling: Telling, deed: Deed): Words {
   const { event, hop } = deed;
@@ -99,12 +115,7 @@ function wordsOf(telling: Telling, deed: Deed): Words {
       working,
       needed: Math.floor(all / 2) + 1,
     },
-    lights:
-      deed.kind === 'power-off'
-        ? [`nodes/${a}`]
-        : hop === undefined
-          ? deed.ends
-          : [`hop:${hop.id}`, hop.from, hop.to],
+    lights: lightsOf(telling, deed),
     subject: isOnNode && hop === undefined ? `nodes/${placeOf(a)}` : '',
   };
 }

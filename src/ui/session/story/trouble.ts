@@ -24,9 +24,19 @@ function holds(fault: Fault, part: string): boolean {
   }
 }
 
+/** The member of etcd that has its disk on a machine; empty if none has. */
+export function memberOn(trace: TraceWindow, machine: string, us: number): PartId {
+  for (let n = 1; ; n += 1) {
+    const face = trace.faceAt(`etcd-${n}`, us);
+    if (face === undefined) return '';
+    if (face.place === machine) return `etcd-${n}`;
+  }
+}
+
 /** Whether a part can do its work at an instant, as far as faults go. Without a place (`kube-scheduler`) it means any of its replicas. */
 export function isHeld(trace: TraceWindow, part: string, us: number): boolean {
   return trace.faultsAt(us).some(({ fault }) => {
+    if (fault.kind === 'disk-full') return memberOn(trace, fault.machine, us) === part;
     const ends = 'part' in fault ? [fault.part] : endsIn(fault);
     return ends.some((end) => (end === part || end.startsWith(`${part}/`)) && holds(fault, end));
   });

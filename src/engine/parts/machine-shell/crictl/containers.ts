@@ -94,7 +94,7 @@ export function* inspectImage(run: Run, flags: Flags): Doing<number> {
 function* printLines(lines: readonly CriLogLine[], flags: Flags, run: Run): Doing<void> {
   for (const { stream, text, atUs } of lines)
     yield* print(
-      `${flags.on.has('timestamps') ? `${instantText(atUs, run.epochSeconds)} ` : ''}${text}\n`,
+      `${flags.on.has('timestamps') ? `${instantText(atUs, run.epochSecondsAt(atUs))} ` : ''}${text}\n`,
       stream,
     );
 }

@@ -7,8 +7,8 @@ import type { Listed } from './lists.ts';
 export const jsonText = (value: unknown): string => JSON.stringify(value, null, 2);
 
 /** Nanoseconds as protojson writes a 64-bit number. */
-const nanos = (atUs: number, { epochSeconds }: Run): string =>
-  atUs <= 0 ? '0' : `${epochSeconds * 1_000_000 + atUs}000`;
+const nanos = (atUs: number, { epochSecondsAt }: Run): string =>
+  atUs <= 0 ? '0' : `${epochSecondsAt(atUs) * 1_000_000 + atUs}000`;
 
 const labelsOf = ({ container, sandbox }: Listed) => ({
   'io.kubernetes.container.name': container.name,
@@ -34,7 +34,7 @@ export function containerMessage(listed: Listed, run: Run) {
 /** `crictl inspect`: times are written out. */
 export function statusMessage(listed: Listed, run: Run) {
   const { container } = listed;
-  const at = (us: number) => instantText(us, run.epochSeconds);
+  const at = (us: number) => instantText(us, run.epochSecondsAt(us));
   return {
     status: {
       metadata: { attempt: container.attempt, name: container.name },
