@@ -106,6 +106,7 @@ export type EtcdRequest =
       readonly startRevision: number;
       readonly prevKv: boolean;
     }
+  /** `watch` 0: the client closes its stream, with every watch on it. */
   | { readonly kind: 'watch-cancel'; readonly id: number; readonly watch: number }
   | { readonly kind: 'lease-grant'; readonly id: number; readonly ttlInSeconds: number }
   | { readonly kind: 'lease-revoke' | 'lease-keep-alive'; readonly id: number; readonly lease: number }

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Action } from '../../protocol/action.ts';
 import type { Fault } from '../../protocol/fault.ts';
+import type { EtcdState } from '../parts/etcd/types.ts';
 import { createTimeline, createWorld } from './world.ts';
 
 const SECOND = 1_000_000;
@@ -166,4 +167,23 @@ describe('who is stopped in good order', () => {
     wait(30);
     expect(asked() - before).toBeLessThan(2000);
   });
+});
+
+test.each([
+  ['from everyone until its connections are given up', { kind: 'isolate', part: API }, 46],
+  ['from its member until it has turned to another', { kind: 'cut', a: API, b: 'etcd-1' }, 25],
+] as const)('a kube-apiserver that was cut off %s has each of its watches once', (_, fault, seconds) => {
+  const timeline = createTimeline(createWorld('standard', 42));
+  const { kernel } = timeline;
+  const watchesAt = (second: number) => {
+    timeline.run(second * SECOND);
+    const members = ['etcd-1', 'etcd-2', 'etcd-3'].map(
+      (id) => kernel.states[kernel.indexOf(id)] as EtcdState,
+    );
+    return members.reduce((sum, { watches }) => sum + watches.size, 0);
+  };
+  const before = watchesAt(4);
+  timeline.act(4 * SECOND, { kind: 'fault', fault });
+  timeline.act((4 + seconds) * SECOND, { kind: 'heal-all' });
+  expect(watchesAt(10 + seconds)).toBe(before);
 });

@@ -109,7 +109,9 @@ function handle(env: Env, delivery: Delivery): void {
         ? onRefused(env, delivery.to, delivery.body as EtcdRequest)
         : onKubeletRefused(env, delivery.body as HttpMessage);
     case 'reset':
-      return delivery.wire === 'etcd' ? onEtcdReset(env, delivery.peer) : onPeerReset(env, delivery.peer);
+      return delivery.wire === 'etcd'
+        ? onEtcdReset(env, delivery.peer, delivery.silent)
+        : onPeerReset(env, delivery.peer);
     default:
       return undefined;
   }

@@ -4,7 +4,7 @@ import { plainError } from '../../../kube/status.ts';
 import type { EtcdRequest } from '../../wires/etcd.ts';
 import { refuse } from './answer.ts';
 import { refeed } from './caches.ts';
-import { endpointOf, isSentWrite, leaveMember, resendAll } from './etcd-client.ts';
+import { endpointOf, isSentWrite, leaveMember, resendAll, takeId } from './etcd-client.ts';
 import { land } from './flights.ts';
 import { leave } from './requests.ts';
 import type { Env } from './types.ts';
@@ -17,6 +17,12 @@ const EOF = 'EOF';
 export function silenceText({ draft, config }: Env, member: PartId): string {
   const port = 32_768 + (draft.nextId % 28_232);
   return `read tcp 192.0.2.1:${port}->192.0.2.${config.etcd.indexOf(member) + 1}:2379: read: connection timed out`;
+}
+
+/** A member that is left because it was silent still holds the watches, and those that are on their way to it: it hears of their end when it hears anything. */
+export function closeWatches({ draft, context }: Env, member: PartId): void {
+  const body: EtcdRequest = { kind: 'watch-cancel', id: takeId(draft), watch: 0 };
+  context.send({ to: member, wire: 'etcd', verb: 'WatchCancel', label: 'all', body, role: 'event' });
 }
 
 /**
@@ -43,7 +49,8 @@ export function reconnect(env: Env): void {
   resendAll(env.draft, env.config, env.context, (flight) => !flight.sent);
 }
 
-export function onEtcdReset(env: Env, member: PartId): void {
+export function onEtcdReset(env: Env, member: PartId, isSilent: boolean): void {
+  if (isSilent && member === endpointOf(env.draft, env.config)) closeWatches(env, member);
   loseConnection(env, member, EOF, true);
 }
 

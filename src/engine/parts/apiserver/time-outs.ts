@@ -1,6 +1,6 @@
 import { type Status, timeout } from '../../../kube/status.ts';
 import { refuse } from './answer.ts';
-import { loseConnection, silenceText } from './connections.ts';
+import { closeWatches, loseConnection, silenceText } from './connections.ts';
 import { endpointOf, SILENCE_MAX_IN_US } from './etcd-client.ts';
 import { isGranting } from './event-lease.ts';
 import { deadlineOf, land, SWEEP_IN_US } from './flights.ts';
@@ -39,6 +39,7 @@ export function sweep(env: Env): void {
   if (!draft.reconnecting && isSilent(env)) {
     const member = endpointOf(draft, env.config);
     context.note('apiserver.etcd-silent', { seconds: SILENCE_MAX_IN_US / 1_000_000 });
+    closeWatches(env, member);
     loseConnection(env, member, silenceText(env, member), false);
   }
   draft.sweeping =

@@ -31,7 +31,7 @@ export function handleRequest(draft: Draft, delivery: ClientMessage, context: Co
     subject: subjectOf(request),
   };
   if (request.kind === 'watch') return openWatch(draft, request, client, context);
-  if (request.kind === 'watch-cancel') return closeWatch(draft, `${delivery.from} ${request.watch}`);
+  if (request.kind === 'watch-cancel') return closeWatch(draft, delivery.from, request.watch);
   if (request.kind === 'range' && request.serializable)
     return answerRange(context, client, draft.store, request);
   if (request.kind === 'maintenance') return answerQuestion(draft, request, client, context);
@@ -176,14 +176,14 @@ function openWatch(
   draft.watches = new Map(draft.watches).set(`${client.from} ${id}`, watch);
 }
 
-function closeWatch(draft: Draft, name: string): void {
-  const watches = new Map(draft.watches);
-  if (watches.delete(name)) draft.watches = watches;
+function closeWatch(draft: Draft, client: string, watch: number): void {
+  const stays = ({ from, id }: Watch) => from !== client || (watch !== 0 && id !== watch);
+  draft.watches = new Map([...draft.watches].filter(([, one]) => stays(one)));
 }
 
 /** A client's process ended: its watches and requests are over. */
 export function forgetClient(draft: Draft, peer: string): void {
-  draft.watches = new Map([...draft.watches].filter(([, watch]) => watch.from !== peer));
+  closeWatch(draft, peer, 0);
   draft.waiting = draft.waiting.filter(({ from }) => from !== peer);
 }
 
