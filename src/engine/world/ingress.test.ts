@@ -4,6 +4,7 @@ import type { ClientsDetail } from '../../protocol/face.ts';
 import type { Timeline } from '../kernel/timeline.ts';
 import { gatewayApiManifest, ingressAddOnManifest, ingressAddOnObjects } from './ingress-add-on.ts';
 import { ingressWorld } from './testing/ingress-world.ts';
+import { terminal } from './testing/terminal.ts';
 
 const SECOND = 1_000_000;
 
@@ -83,4 +84,11 @@ test('the objects that a world may begin with are those of the manifest, whole',
   const objects = new Map(ingressAddOnObjects().map(({ object }) => [nameOf(object as never), object]));
   expect([...objects.keys()].sort()).toEqual(manifest.map(nameOf).sort());
   for (const one of manifest) expect(objects.get(nameOf(one))).toMatchObject(one);
+});
+
+test('the controller ends by itself ten seconds after SIGTERM, long before its grace of five minutes is over', () => {
+  const { type, wait } = terminal('ingress');
+  wait(8);
+  type('kubectl delete deployment --all -n ingress-nginx', 14);
+  expect(type('kubectl get pods -n ingress-nginx')).toBe('No resources found in ingress-nginx namespace.');
 });

@@ -97,6 +97,7 @@ function onTimer(
       return retire(options, state, context);
     case GRACE_TIMER:
       say(options.config, 'sigterm.go:47', structured('Exiting', { code: '0' }), context);
+      context.exit(0);
       return { ...state, phase: 'ended' };
     default:
       return undefined;
