@@ -67,6 +67,23 @@ test('the page tells of one cluster under its own names, and of all under those 
   expect(session.state).toMatchObject({ allClusters: true, cluster: 'north' });
 });
 
+test('the story of what is asked of Karmada knows that Pods run in its members', async () => {
+  const { session, pass } = await openFederation();
+  const policy = `{ apiVersion: policy.karmada.io/v1alpha1, kind: PropagationPolicy, metadata: { name: web },
+    spec: { resourceSelectors: [{ apiVersion: apps/v1, kind: Deployment }], placement: { clusterAffinity: { clusterNames: [east] } } } }`;
+  const after = async (line: string, seconds: number) => {
+    await session.act({ kind: 'kubectl', session: 't1', line, files: { 'p.yaml': policy } });
+    await pass(seconds);
+  };
+  await after('kubectl create deployment web --image=nginx:1.27 --replicas=2', 21);
+  await after('kubectl apply -f p.yaml', 10);
+  await after('kubectl delete deployment web', 3);
+  const endings = session.beats.flatMap(({ ending, what }) =>
+    ending === undefined ? [] : [what.code.split('.')[2]],
+  );
+  expect(endings).toEqual(['wait-policy', 'end-policy', 'end-in-members', 'end-deleted']);
+});
+
 test.each([
   ['kubectl get pods', 'kubectl --context east get pods'],
   [

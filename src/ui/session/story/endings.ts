@@ -1,5 +1,6 @@
 import type { TraceEvent } from '../../../protocol/trace.ts';
 import { objectName } from '../caption-words.ts';
+import { isAboveClusters, isPropagationPolicy } from './above-clusters.ts';
 import type { JobNote, WorkloadNote } from './cluster.ts';
 import { type Run, takesAway } from './run.ts';
 import { end, type Said, type Telling } from './telling.ts';
@@ -7,7 +8,7 @@ import { end, type Said, type Telling } from './telling.ts';
 type Goal = readonly [key: string, goal: 'there' | 'gone'];
 
 /** True if what was asked of an object is so. */
-function isReached(telling: Telling, [key, goal]: Goal): boolean {
+function isReached(telling: Telling, [key, goal]: Goal, isAbove: boolean): boolean {
   const { cluster } = telling.memory;
   const pod = cluster.pod(key);
   const workload = cluster.workload(key);
@@ -16,6 +17,7 @@ function isReached(telling: Telling, [key, goal]: Goal): boolean {
   if (pod !== undefined) return pod.ready || pod.phase === 'Succeeded' || pod.phase === 'Failed';
   if (workload === undefined) return true;
   if (workload.job !== undefined) return workload.job.outcome !== '';
+  if (isAbove) return workload.isSettled;
   const { ready, staying, leaving } = cluster.crewOf(key);
   return workload.isSettled && ready === workload.wanted && staying === workload.wanted && leaving === 0;
 }
@@ -25,14 +27,15 @@ export function settle(telling: Telling, run: Run, event: TraceEvent): void {
   const isOver = run.ending === 'done' || (run.ending === 'refused' && run.goals.size === 0);
   if (isOver || run.kind !== 'line' || run.exit === '') return;
   const goals: readonly Goal[] = [...run.goals];
-  if (!goals.every((goal) => isReached(telling, goal))) return;
+  const isAbove = isAboveClusters(telling.trace, event.atUs);
+  if (!goals.every((goal) => isReached(telling, goal, isAbove))) return;
   const base = { event: event.id, atUs: event.atUs, untilUs: event.atUs };
-  end(telling, run, 'done', { ...base, ...lastWords(telling, run, goals) });
+  end(telling, run, 'done', { ...base, ...lastWords(telling, run, goals, isAbove) });
 }
 
 type LastWords = Pick<Said, 'text' | 'params' | 'lights' | 'subject'>;
 
-function lastWords(telling: Telling, run: Run, goals: readonly Goal[]): LastWords {
+function lastWords(telling: Telling, run: Run, goals: readonly Goal[], isAbove: boolean): LastWords {
   const { cluster } = telling.memory;
   const main =
     goals.find(([key]) => cluster.workload(key)) ?? goals.find(([key]) => cluster.pod(key)) ?? goals[0];
@@ -59,15 +62,17 @@ function lastWords(telling: Telling, run: Run, goals: readonly Goal[]): LastWord
   }
   const workload = cluster.workload(key);
   if (workload === undefined) return { ...words, text: lastWordOfKept(key), params: { object } };
-  return { ...words, ...lastWordsOfWorkload(run, object, workload) };
+  return { ...words, ...lastWordsOfWorkload(run, object, workload, isAbove) };
 }
 
 function lastWordsOfWorkload(
   run: Run,
   object: string,
   { job, wanted }: WorkloadNote,
+  isAbove: boolean,
 ): Pick<Said, 'text' | 'params'> {
   if (job !== undefined) return { text: endOfJob(job), params: { object, n: job.attempts } };
+  if (isAbove && wanted > 0) return { text: 'end-in-members', params: { object, n: wanted } };
   const text = takesAway(run, 'pods/') ? 'end-replaced' : wanted === 0 ? 'end-none' : 'end-workload';
   return { text, params: { object, n: wanted } };
 }
@@ -78,7 +83,8 @@ function endOfJob({ outcome }: JobNote): string {
 }
 
 /** Nothing is started for it; what a node says matters to the scheduler. */
-const lastWordOfKept = (key: string) => (key.startsWith('nodes/') ? 'end-node' : 'end-stored');
+const lastWordOfKept = (key: string) =>
+  key.startsWith('nodes/') ? 'end-node' : isPropagationPolicy(key) ? 'end-policy' : 'end-stored';
 
 /** Pods go with their node's leave; what a deleted owner had made goes with it. */
 function lastWordsOfGone(telling: Telling, run: Run, key: string): Pick<Said, 'text' | 'params'> {

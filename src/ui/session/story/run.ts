@@ -54,12 +54,15 @@ const QUESTIONS = new Set([
   'events',
 ]);
 
+/** Flags that stand before the verb, with a value behind them. */
+const WITH_VALUE = new Set(['-n', '--namespace', '--context']);
+
 /** What a line asks kubectl for: its first word, and the one behind that, which may be a command of its own. */
 export function askedOf(line: string): readonly [verb: string, detail: string] {
   const words = line.split(/[\s|;&()]+/);
   const [verb = '', detail = ''] = words
     .slice(words.findIndex((word) => word === 'kubectl' || word === 'k') + 1)
-    .filter((word, i, all) => !word.startsWith('-') && all[i - 1] !== '-n');
+    .filter((word, i, all) => !word.startsWith('-') && !WITH_VALUE.has(all[i - 1] ?? ''));
   return [verb, detail];
 }
 

@@ -1,5 +1,6 @@
 import type { TraceEvent } from '../../../protocol/trace.ts';
 import { objectName } from '../caption-words.ts';
+import { isAboveClusters, isPropagated } from './above-clusters.ts';
 import type { PodNote } from './cluster.ts';
 import type { Run } from './run.ts';
 import { end, type Telling } from './telling.ts';
@@ -142,6 +143,11 @@ export function tellRetry(telling: Telling, run: Run, event: TraceEvent, pod: Po
 /** After so long without anything for a run, it is said to wait. */
 const QUIET_IN_US = 20_000_000;
 
+function longWaitOf({ trace }: Telling, subject: string, us: number): string {
+  if (!isAboveClusters(trace, us)) return 'wait-long';
+  return isPropagated(trace, subject, us) ? 'wait-members' : 'wait-policy';
+}
+
 /** Tells of runs for which nothing has moved for long, and for which no better reason was found. */
 export function tellQuiet(telling: Telling, us: number): void {
   const { memory } = telling;
@@ -155,7 +161,8 @@ export function tellQuiet(telling: Telling, us: number): void {
     }
     const subject = run.subject || ([...run.goals.keys()][0] ?? '');
     const isCleaning = run.verb === 'delete' && subject.startsWith('namespaces/');
-    const text = run.exit !== '' ? 'wait-long' : isCleaning ? 'wait-cleaning' : 'wait-answer';
+    const text =
+      run.exit !== '' ? longWaitOf(telling, subject, atUs) : isCleaning ? 'wait-cleaning' : 'wait-answer';
     const params = { object: objectName(subject) };
     endWaiting(
       telling,
