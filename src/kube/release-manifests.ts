@@ -1,4 +1,7 @@
-/** Addresses at which projects publish the manifest that installs them, as their own instructions have them. */
+/**
+ * Addresses at which projects publish the manifest that installs them, as their own instructions have them. Those that publish none have the model's own, below a name
+ * that is reserved for examples.
+ */
 import type { AddOnName } from './preset-name.ts';
 
 interface Published {
@@ -9,6 +12,9 @@ interface Published {
   readonly pattern: RegExp;
   /** An object that is there when it is installed, by its key. */
   readonly sign: string;
+  readonly needs?: AddOnName;
+  /** The key of an object of something else that has its place. */
+  readonly notBeside?: string;
 }
 
 export const PUBLISHED: readonly Published[] = [
@@ -16,19 +22,33 @@ export const PUBLISHED: readonly Published[] = [
     addOn: 'dns',
     url: 'https://raw.githubusercontent.com/coredns/deployment/master/kubernetes/coredns.yaml.sed',
     pattern: /\/coredns\/deployment\/.*\/coredns\.yaml(\.sed)?$/,
-    sign: 'deployments/kube-system/coredns',
+    sign: 'deployments.apps/kube-system/coredns',
   },
   {
     addOn: 'metrics',
     url: 'https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml',
     pattern: /\/metrics-server\/releases\/.*\/(components|high-availability[^/]*)\.yaml$/,
-    sign: 'deployments/kube-system/metrics-server',
+    sign: 'deployments.apps/kube-system/metrics-server',
   },
   {
     addOn: 'ingress',
     url: 'https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.15.1/deploy/static/provider/baremetal/deploy.yaml',
     pattern: /\/ingress-nginx\/.*\/deploy\.yaml$/,
-    sign: 'deployments/ingress-nginx/ingress-nginx-controller',
+    sign: 'deployments.apps/ingress-nginx/ingress-nginx-controller',
+  },
+  {
+    addOn: 'prometheus',
+    url: 'https://kube-orrery.example/prometheus.yaml',
+    pattern: /\/kube-orrery\.example\/prometheus\.yaml$/,
+    sign: 'deployments.apps/monitoring/prometheus',
+    notBeside: 'deployments.apps/monitoring/prometheus-operator',
+  },
+  {
+    addOn: 'logs',
+    url: 'https://kube-orrery.example/logs.yaml',
+    pattern: /\/kube-orrery\.example\/logs\.yaml$/,
+    sign: 'deployments.apps/logging/logstash',
+    needs: 'dns',
   },
 ];
 

@@ -1,8 +1,8 @@
 import { useState } from 'react';
-import { PUBLISHED } from '../../../kube/release-manifests.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useObjects, useSession, useSessionState } from '../../session/hooks.ts';
+import { installablesOf } from './installable.ts';
 import { nextMachine, nodeMachines } from './node-machines.ts';
 import css from './presets.module.css';
 
@@ -15,7 +15,7 @@ export function RunningCluster() {
   const next = nextMachine(roster);
   const [chosen, setChosen] = useState('');
   const leaving = machines.includes(chosen) ? chosen : (machines.at(-1) ?? '');
-  const deployments = new Set(useObjects('deployments/').map(({ key }) => key));
+  const deployments = new Set(useObjects('deployments.apps/').map(({ key }) => key));
   const leaveSheet = () => session.set({ overlay: null });
   const add = () => {
     leaveSheet();
@@ -25,9 +25,9 @@ export function RunningCluster() {
     leaveSheet();
     void session.act({ kind: 'remove-machine', machine: leaving });
   };
-  const apply = (verb: 'apply' | 'delete', url: string) => {
+  const apply = (line: string) => {
     leaveSheet();
-    void session.kubectl(`kubectl ${verb} -f ${url}`);
+    void session.kubectl(line);
   };
   return (
     <section className={css.running} aria-label={t('shell.running')}>
@@ -52,14 +52,11 @@ export function RunningCluster() {
         </div>
       )}
       <div className={css.actions}>
-        {PUBLISHED.map(({ addOn, url, sign }) => {
-          const verb = deployments.has(sign) ? 'delete' : 'apply';
-          return (
-            <Button key={addOn} size="small" look="fill" onClick={() => apply(verb, url)}>
-              {t(`shell.running.${verb}`, { name: t(`shell.preset.${addOn}`) })}
-            </Button>
-          );
-        })}
+        {installablesOf((key) => deployments.has(key)).map(({ addOn, verb, line }) => (
+          <Button key={addOn} size="small" look="fill" onClick={() => apply(line)}>
+            {t(`shell.running.${verb}`, { name: t(`shell.preset.${addOn}`) })}
+          </Button>
+        ))}
       </div>
       <small>{t('shell.running.hint')}</small>
     </section>
