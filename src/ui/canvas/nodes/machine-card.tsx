@@ -82,7 +82,7 @@ function Header({
   const key = `nodes/${node.machines[0] ?? ''}`;
   const selected = useSessionState((state) => placeOnMap(state.selection?.id ?? '') === key);
   const names = [css.header, selected ? card.selected : ''];
-  const fault = machine.kubeletFault ?? machine.runtimeFault ?? machine.machineFault;
+  const fault = machine.kubeletFault ?? machine.runtimeFault;
   return (
     <div className={css.headRow}>
       <button
@@ -93,7 +93,11 @@ function Header({
         data-focus={key}
         {...pointing(session, { kind: 'object', id: key }, { kind: 'part', id: machine.kubelet })}
       >
-        <PartIcon kind="node" />
+        {machine.machineFault ? (
+          <MachineTrouble fault={machine.machineFault} isBare />
+        ) : (
+          <PartIcon kind="node" />
+        )}
         <span className="type-card">{node.title}</span>
         {machine.node.word !== '' && <NodeStatus machine={machine} />}
         {machine.node.unschedulable && <span className={card.third}>{t('canvas.node.cordoned')}</span>}
@@ -103,10 +107,6 @@ function Header({
           {fault
             ? t(`canvas.fault.${fault}`)
             : t('canvas.node.parts', { n: node.parts.filter(isProgram).length })}
-        </span>
-      ) : machine.machineFault ? (
-        <span className={card.end}>
-          <MachineTrouble fault={machine.machineFault} />
         </span>
       ) : (
         <Bars machine={machine} />

@@ -1,15 +1,24 @@
+import { ClockAlert, HardDrive } from 'lucide-react';
 import { useText } from '../../kit/i18n.ts';
-import { PartIcon } from '../../kit/part-icon.tsx';
 import type { MachineFault } from '../view/part-fault.ts';
 import card from './card.module.css';
 
+const ICONS = { 'disk-full': HardDrive, 'clock-skew': ClockAlert } as const;
+
+interface MachineTroubleProps {
+  readonly fault: MachineFault;
+  /** Where there is no room for words. */
+  readonly isBare?: boolean;
+}
+
 /** What is wrong with a machine on which everything runs. */
-export function MachineTrouble({ fault }: { readonly fault: MachineFault }) {
-  const t = useText();
+export function MachineTrouble({ fault, isBare = false }: MachineTroubleProps) {
+  const words = useText()(`canvas.fault.${fault}`);
+  const Icon = ICONS[fault];
   return (
-    <span className={card.fault}>
-      <PartIcon kind="fault" size={13} />
-      {t(`canvas.fault.${fault}`)}
+    <span className={card.fault} role="img" aria-label={words} title={words}>
+      <Icon size={16} strokeWidth={1.75} aria-hidden />
+      {!isBare && words}
     </span>
   );
 }

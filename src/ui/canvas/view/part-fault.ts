@@ -14,12 +14,16 @@ const ON_PARTS: ReadonlySet<string> = new Set<PartFault>(['stop', 'crash', 'paus
 export function faultOn(trace: TraceWindow, us: number, part: PartId): PartFault | null {
   for (const { fault } of trace.faultsAt(us)) {
     if ('part' in fault && fault.part === part && ON_PARTS.has(fault.kind)) return fault.kind as PartFault;
-    // A full disk ends a member of etcd, and nobody else.
-    const takesIt = fault.kind === 'power-off' || (fault.kind === 'disk-full' && part.startsWith('etcd-'));
+    const takesIt =
+      fault.kind === 'power-off' || (fault.kind === 'disk-full' && isEndedMember(trace, us, part));
     if (takesIt && fault.machine === machineOf(trace, us, part)) return fault.kind;
   }
   return null;
 }
+
+/** A full disk ends a member of etcd at its next write, and nobody else. */
+const isEndedMember = (trace: TraceWindow, us: number, part: PartId): boolean =>
+  part.startsWith('etcd-') && trace.faceAt(part, us)?.status === 'stopped';
 
 export function machineFaultOn(trace: TraceWindow, us: number, machine: string): MachineFault | null {
   for (const { fault } of trace.faultsAt(us))

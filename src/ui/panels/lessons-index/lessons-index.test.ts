@@ -21,6 +21,16 @@ test('a question finds the lesson that answers it, in both languages and with a 
   expect(find('why?')).toEqual([]);
 });
 
+test.each([
+  ['Docker removed: do my images still run?', 'is-docker-gone'],
+  ['Signed in to the dashboard, everything forbidden', 'just-a-client'],
+  ['ServiceMonitor made, no target', 'monitor-without-targets'],
+  ['Deployment given to Karmada, no Pods', 'one-deployment-three-clusters'],
+  ['Where are the logs of a Pod that is gone?', 'where-logs-live'],
+])('"%s" leads to %s', (question, lesson) => {
+  expect(first(question)).toBe(lesson);
+});
+
 test('every question is found by its own words', () => {
   const lost = lessonEntries.flatMap((entry) =>
     Object.values(entry.outline.asks)
