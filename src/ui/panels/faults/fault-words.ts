@@ -26,12 +26,15 @@ export const skewWords = (offsetInSeconds: number) => ({
   isAhead: offsetInSeconds > 0 ? 1 : 0,
 });
 
+const machineWords = (fault: Extract<Fault, { readonly machine: string }>) => ({
+  part: fault.machine,
+  ...(fault.kind === 'clock-skew' ? skewWords(fault.offsetInSeconds) : {}),
+});
+
 /** A fault that is on, in words: `etcd-2 ↔ etcd-3 cut`, `node-2 → node-1 cut`. */
 export function faultWords(fault: Fault, nameOf: (part: PartId) => string): Sayable {
   const code = `fault.on.${fault.kind}`;
-  if (fault.kind === 'clock-skew')
-    return { code, params: { part: fault.machine, ...skewWords(fault.offsetInSeconds) } };
-  if ('machine' in fault) return { code, params: { part: fault.machine } };
+  if ('machine' in fault) return { code, params: machineWords(fault) };
   if ('part' in fault) {
     if (fault.kind === 'isolate' && isKernel(fault.part))
       return { code: `${code}.node-kernel`, params: { part: nodeIn(fault.part) } };

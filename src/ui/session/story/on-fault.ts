@@ -53,10 +53,15 @@ const isRaft = (ends: readonly string[], hop: HopEvent | undefined) =>
 /** Daemons that a kubelet needs, one or another, for its containers. */
 const RUNTIMES: ReadonlySet<string> = new Set(['dockerd', 'cri-o', 'dockershim', 'cri-dockerd']);
 
-/** Faults of a machine that leave something behind when they are healed. */
-const AFTERMATH = new Set(['disk-full', 'clock-skew']);
-const healingOf = (kind: string, member: string): string =>
-  kind === 'clock-skew' ? 'healed-clock' : member === '' ? 'healed-disk' : 'healed';
+/** Faults of a machine that goes on running. */
+const ON_RUNNING_MACHINE = new Set(['disk-full', 'clock-skew']);
+
+function consequenceOnMachine({ trace }: Telling, { event, kind, isHealed, ends }: Deed): string {
+  if (kind === 'clock-skew') return isHealed ? 'healed-clock' : 'fault-clock-skew';
+  if (memberOn(trace, ends[0] ?? '', event.atUs) === '') return isHealed ? 'healed-disk' : 'fault-disk-full';
+  if (isHealed) return 'healed';
+  return hasMajority(trace, event.atUs) ? 'no-space' : 'without-majority';
+}
 
 function withoutRole(role: string): string {
   const own = `without-${RUNTIMES.has(role) ? 'containerd' : role}`;
@@ -64,14 +69,13 @@ function withoutRole(role: string): string {
 }
 
 /** The name of the sentence that says what follows: what goes on without a part, or can go on with it. */
-function consequenceOf(telling: Telling, { event, kind, isHealed, ends, hop }: Deed): string {
+function consequenceOf(telling: Telling, deed: Deed): string {
+  const { event, kind, isHealed, ends, hop } = deed;
   const { trace } = telling;
   const { atUs } = event;
   const [part = ''] = ends;
   const isMember = part.startsWith('etcd-');
-  if (isHealed && AFTERMATH.has(kind)) return healingOf(kind, memberOn(trace, part, atUs));
-  if (kind === 'disk-full' && memberOn(trace, part, atUs) !== '')
-    return hasMajority(trace, atUs) ? 'no-space' : 'without-majority';
+  if (ON_RUNNING_MACHINE.has(kind)) return consequenceOnMachine(telling, deed);
   if (isHealed) return isMember && !hasLeader(telling, atUs) ? 'healed-member' : 'healed';
   if (RESENT.has(kind) && !isRaft(ends, hop)) return 'fault-resent';
   if (!DOWN.has(kind)) return `fault-${kind}`;
@@ -87,7 +91,7 @@ function lightsOf({ trace }: Telling, { event, kind, ends, hop }: Deed): readonl
   const [machine = ''] = ends;
   const member = kind === 'disk-full' ? memberOn(trace, machine, event.atUs) : '';
   if (member !== '') return [member];
-  if (kind === 'power-off' || AFTERMATH.has(kind)) return [`nodes/${machine}`];
+  if (kind === 'power-off' || ON_RUNNING_MACHINE.has(kind)) return [`nodes/${machine}`];
   return hop === undefined ? ends : [`hop:${hop.id}`, hop.from, hop.to];
 }
 
