@@ -9,7 +9,7 @@ import type { Plugin } from 'vite';
 
 const STAND_IN = '?stand-in';
 const ARRIVAL = '?arrival';
-const NOT_LOADED = join(import.meta.dirname, '../src/host/not-loaded.ts');
+const NOT_LOADED = join(import.meta.dirname, '../src/base/not-loaded.ts');
 
 /** Files that a table loads, with their whole paths. */
 function filesOf(table: string): ReadonlySet<string> {

@@ -52,7 +52,7 @@ export class Branches {
     this.list = [this.current];
   }
 
-  /** Carries out a step. Answers from which instant the current branch is another one, or -1. A step that throws may be taken again. */
+  /** Carries out a step. Answers from which instant the current branch is another one, or -1. A step that needs code which is not loaded may be taken again. */
   take(step: SessionStep): number {
     switch (step.kind) {
       case 'act':

@@ -1,6 +1,6 @@
 import { stepsOf } from '../protocol/action.ts';
 import type { Command } from '../protocol/command.ts';
-import { NotLoaded } from './not-loaded.ts';
+import { NotLoaded } from '../base/not-loaded.ts';
 
 /** Loads code that a world of this preset needs, `first` to begin or `soon` for what people do in it; undefined if all of it is there. */
 type LoadCode = (preset: string, by: 'first' | 'soon') => Promise<void> | undefined;

@@ -12,7 +12,7 @@ import { BROWSER } from './aim.ts';
 import { answersIn } from './door.ts';
 import { closeUpOf } from './close-up.ts';
 import { type Branch, Branches, Refusal } from './branches.ts';
-import { NotLoaded } from './not-loaded.ts';
+import { NotLoaded } from '../base/not-loaded.ts';
 
 /** Queue entries between two looks at the inbox while the engine runs ahead. */
 const EVENTS_PER_RUN = 20_000;

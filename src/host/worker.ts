@@ -2,7 +2,7 @@ import type { Command } from '../protocol/command.ts';
 import type { Update } from '../protocol/update.ts';
 import { loadCode } from '../engine/world/later.ts';
 import { Inbox } from './inbox.ts';
-import { NotLoaded } from './not-loaded.ts';
+import { NotLoaded } from '../base/not-loaded.ts';
 import { keepAddress } from './request-descriptions.ts';
 import { SessionHost } from './session-host.ts';
 

@@ -1,3 +1,4 @@
+import { NotLoaded } from '../../base/not-loaded.ts';
 import type { Action, JournalEntry } from '../../protocol/action.ts';
 import type { KernelConfig } from './core.ts';
 import { type Checkpoint, Kernel } from './kernel.ts';
@@ -37,8 +38,8 @@ export class Timeline {
   }
 
   /**
-   * Runs until `untilUs`, or until about `eventsMax` entries were carried out; returns how many were. Never goes back: that is `rewind`. An entry that throws is
-   * taken back whole, so that the branch can go on when the reason is gone.
+   * Runs until `untilUs`, or until about `eventsMax` entries were carried out; returns how many were. Never goes back: that is `rewind`. An entry that needs code
+   * which is not loaded is taken back whole, so that the branch can go on when it is.
    */
   run(untilUs: number, eventsMax = Number.POSITIVE_INFINITY, afterStep?: () => void): number {
     if (untilUs < this.frontierUs) return 0;
@@ -59,6 +60,7 @@ export class Timeline {
     try {
       this.kernel.step();
     } catch (error) {
+      if (!(error instanceof NotLoaded)) throw error;
       this.kernel.restore((this.kept.at(-1) as Kept).checkpoint);
       for (let done = 0; done < this.sinceCheckpoint; done += 1) this.kernel.step();
       this.kernel.trace.drop();

@@ -2,5 +2,5 @@
 export { loadCode } from '../../engine/world/later.ts';
 export { createTimeline, createWorld } from '../../engine/world/world.ts';
 export { Inbox } from '../inbox.ts';
-export { NotLoaded } from '../not-loaded.ts';
+export { NotLoaded } from '../../base/not-loaded.ts';
 export { SessionHost } from '../session-host.ts';
