@@ -30,7 +30,7 @@ export function runPods(nodes: number, pods: number): PodsRun {
     steps += timeline.run(untilUs);
     const { trace } = timeline.kernel;
     for (; seen < trace.size; seen += 1) {
-      const event = trace.otherAt(seen);
+      const event = trace.rareAt(seen);
       if (event?.kind !== 'object' || event.verb !== 'MODIFIED' || !event.key.startsWith('pods/')) continue;
       const pod = trace.payloadOf(event.id) as { readonly status?: { readonly phase?: string } };
       if (pod.status?.phase !== 'Running' || running.has(event.key)) continue;

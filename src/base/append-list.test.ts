@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { AppendList } from './append-list.ts';
+import { streamSeed, WordStream } from './random-stream.ts';
 
 describe('the append list', () => {
   test('an old version may be continued, and nobody sees the other tail', () => {
@@ -24,4 +25,34 @@ describe('the append list', () => {
     expect(late.slice(8)).toEqual([64, 81, 100]);
     expect(late.search((n) => n >= 50)).toBe(8);
   });
+});
+
+test('every version holds what a plain list would, whichever of them goes on', () => {
+  const roll = new WordStream(new Int32Array(streamSeed(7, 'append')), 0);
+  const versions = [{ list: AppendList.empty<number>(3), first: 3, plain: [] as number[] }];
+  for (let step = 0; step < 3000; step += 1) {
+    const { list, first, plain } =
+      roll.between(0, 9) === 0 ? roll.pick(versions) : (versions.at(-1) as (typeof versions)[number]);
+    const act = roll.between(0, 19);
+    const count = roll.between(0, plain.length);
+    if (act === 0) versions.push({ list: list.cutFrom(first + count), first, plain: plain.slice(0, count) });
+    else if (act === 1)
+      versions.push({
+        list: list.dropBefore(first + count),
+        first: first + count,
+        plain: plain.slice(count),
+      });
+    else versions.push({ list: list.append(step), first, plain: [...plain, step] });
+  }
+  for (const { list, first, plain } of versions) {
+    const limit = plain[plain.length >> 1] ?? 0;
+    expect([list.first, list.size, list.at(first - 1), [...list]]).toEqual([
+      first,
+      plain.length,
+      undefined,
+      plain,
+    ]);
+    expect(list.lastWhile((item) => item >= limit)).toEqual(plain.slice(plain.length >> 1));
+    expect(list.search((item) => item >= limit)).toBe(first + (plain.length >> 1));
+  }
 });

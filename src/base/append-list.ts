@@ -5,32 +5,30 @@
  */
 export class AppendList<T> implements Iterable<T> {
   private readonly items: T[];
-  private readonly count: number;
+  /** Position of `items[0]`, which may have been dropped. */
+  private readonly base: number;
   readonly first: number;
+  /** Position behind the last element. */
+  readonly end: number;
 
-  private constructor(items: T[], count: number, first: number) {
+  private constructor(items: T[], base: number, first: number, end: number) {
     this.items = items;
-    this.count = count;
+    this.base = base;
     this.first = first;
+    this.end = end;
   }
 
   /** An empty list whose next element will stand at `first`. */
   static empty<T>(first = 0): AppendList<T> {
-    return new AppendList<T>([], 0, first);
-  }
-
-  /** Position behind the last element. */
-  get end(): number {
-    return this.first + this.count;
+    return new AppendList<T>([], first, first, first);
   }
 
   get size(): number {
-    return this.count;
+    return this.end - this.first;
   }
 
   at(position: number): T | undefined {
-    const i = position - this.first;
-    return i >= 0 && i < this.count ? this.items[i] : undefined;
+    return position >= this.first && position < this.end ? this.items[position - this.base] : undefined;
   }
 
   last(): T | undefined {
@@ -38,41 +36,59 @@ export class AppendList<T> implements Iterable<T> {
   }
 
   append(item: T): AppendList<T> {
-    const items = this.items.length === this.count ? this.items : this.items.slice(0, this.count);
+    const { items, base, first, end } = this;
+    if (items.length !== end - base)
+      return new AppendList([...this.slice(first), item], first, first, end + 1);
     items.push(item);
-    return new AppendList(items, this.count + 1, this.first);
+    return new AppendList(items, base, first, end + 1);
   }
 
   /** Elements from `from` up to, not including, `end`. */
-  slice(from: number, end: number = this.end): readonly T[] {
-    return this.items.slice(Math.max(0, from - this.first), Math.min(this.count, end - this.first));
+  slice(from: number, end: number = this.end): T[] {
+    const start = Math.max(from, this.first);
+    return this.items.slice(start - this.base, Math.max(start, Math.min(end, this.end)) - this.base);
   }
 
   /** This list without what stands at `end` or behind. */
   cutFrom(end: number): AppendList<T> {
-    return end >= this.end ? this : new AppendList(this.items, Math.max(0, end - this.first), this.first);
+    return end >= this.end
+      ? this
+      : new AppendList(this.items, this.base, this.first, Math.max(this.first, end));
   }
 
-  /** This list without what stands before `from`. */
+  /** This list without what stands before `from`. What is left is copied only when more was dropped than that. */
   dropBefore(from: number): AppendList<T> {
     if (from <= this.first) return this;
-    const kept = this.items.slice(Math.min(this.count, from - this.first), this.count);
-    return new AppendList(kept, kept.length, from);
+    const end = Math.max(from, this.end);
+    return from - this.base <= end - from
+      ? new AppendList(this.items, this.base, from, end)
+      : new AppendList(this.slice(from), from, from, end);
   }
 
   /** Position of the first element for which `reached` holds; `end` if none. The list must be sorted by it. */
   search(reached: (item: T) => boolean): number {
-    let low = 0;
-    let high = this.count;
+    let low = this.first;
+    let high = this.end;
     while (low < high) {
-      const middle = (low + high) >> 1;
-      if (reached(this.items[middle] as T)) high = middle;
+      const middle = Math.floor((low + high) / 2);
+      if (reached(this.items[middle - this.base] as T)) high = middle;
       else low = middle + 1;
     }
-    return this.first + low;
+    return low;
+  }
+
+  /** The last elements, for all of which `holds` is true; for few, where `search` would look all over the list. */
+  lastWhile(holds: (item: T) => boolean): readonly T[] {
+    let from = this.end;
+    while (from > this.first && holds(this.items[from - 1 - this.base] as T)) from -= 1;
+    return this.slice(from);
+  }
+
+  toJSON(): readonly T[] {
+    return this.slice(this.first);
   }
 
   *[Symbol.iterator](): Iterator<T> {
-    for (let i = 0; i < this.count; i += 1) yield this.items[i] as T;
+    for (let at = this.first; at < this.end; at += 1) yield this.items[at - this.base] as T;
   }
 }

@@ -1,6 +1,6 @@
 /**
  * `list` with `item` at its end, in an array of just that length: hot lists are copied with every message. A literal `[...list, item]` takes room for sixteen
- * more, and `concat` takes ten times as long for the few items that most of them have.
+ * more, and `concat` takes ten times as long.
  */
 export function appended<T>(list: readonly T[], item: T): readonly T[] {
   switch (list.length) {
@@ -13,6 +13,6 @@ export function appended<T>(list: readonly T[], item: T): readonly T[] {
     case 3:
       return [list[0] as T, list[1] as T, list[2] as T, item];
     default:
-      return list.concat([item]);
+      return list.toSpliced(list.length, 0, item);
   }
 }

@@ -10,7 +10,7 @@ const FIRST_CAPACITY = 256;
  * A binary heap of queue entries. What it orders by lies beside the entries in flat arrays: comparing neither follows a reference nor makes a number
  * object.
  */
-export class DueHeap<T extends Due> {
+class DueHeap<T extends Due> {
   private entries: T[] = [];
   private dues = new Float64Array(FIRST_CAPACITY);
   private sequences = new Float64Array(FIRST_CAPACITY);
@@ -24,8 +24,16 @@ export class DueHeap<T extends Due> {
     return this.entries.length === 0 ? Number.POSITIVE_INFINITY : (this.dues[0] as number);
   }
 
-  push(entry: T): void {
-    const { dueUs, sequence } = entry;
+  /** Whether its earliest entry comes before that of another heap. An empty heap comes before none. */
+  isBefore(other: DueHeap<T>): boolean {
+    const own = this.firstDueUs();
+    const theirs = other.firstDueUs();
+    return own === theirs
+      ? this.size > 0 && (this.sequences[0] as number) < (other.sequences[0] as number)
+      : own < theirs;
+  }
+
+  push(entry: T, dueUs: number, sequence: number): void {
     let i = this.entries.length;
     if (i === this.dues.length) this.widen();
     const { entries, dues, sequences } = this;
@@ -81,19 +89,9 @@ export class DueHeap<T extends Due> {
     sequences[i] = sequence;
   }
 
-  /** The entries in the heap's own order: what `load` takes. */
-  save(): readonly T[] {
-    return this.entries.slice();
-  }
-
-  /** Becomes the heap that was saved. */
-  load(saved: readonly T[]): void {
-    this.entries = saved.slice();
-    while (this.dues.length < saved.length) this.widen();
-    saved.forEach((entry, i) => {
-      this.dues[i] = entry.dueUs;
-      this.sequences[i] = entry.sequence;
-    });
+  /** The entries in the heap's own order. */
+  all(): readonly T[] {
+    return this.entries;
   }
 
   private widen(): void {
@@ -103,5 +101,52 @@ export class DueHeap<T extends Due> {
     sequences.set(this.sequences);
     this.dues = dues;
     this.sequences = sequences;
+  }
+}
+
+/** What is due within so long is near. Where an entry lies changes nothing but the work. */
+const NEAR_IN_US = 20_000;
+
+/**
+ * Entries by due time. Most are due within microseconds, while thousands of timers wait for seconds or hours: in one heap every message would climb past
+ * all of them and sink back. So the near ones have a small heap of their own.
+ */
+export class DueQueue<T extends Due> {
+  private near = new DueHeap<T>();
+  private far = new DueHeap<T>();
+  /** When the entry was due that was taken last. */
+  private nowUs = 0;
+
+  get size(): number {
+    return this.near.size + this.far.size;
+  }
+
+  /** Due time of the earliest entry, or infinity. */
+  firstDueUs(): number {
+    return Math.min(this.near.firstDueUs(), this.far.firstDueUs());
+  }
+
+  push(entry: T): void {
+    const { dueUs, sequence } = entry;
+    (dueUs < this.nowUs + NEAR_IN_US ? this.near : this.far).push(entry, dueUs, sequence);
+  }
+
+  /** Removes and returns the earliest entry, or undefined when there is none. */
+  pop(): T | undefined {
+    const heap = this.near.isBefore(this.far) ? this.near : this.far;
+    if (heap.size > 0) this.nowUs = heap.firstDueUs();
+    return heap.pop();
+  }
+
+  /** All entries, in no order: what `load` takes. */
+  save(): readonly T[] {
+    return this.far.all().concat(this.near.all());
+  }
+
+  /** Holds these entries from now on, and no others. */
+  load(saved: readonly T[]): void {
+    this.near = new DueHeap();
+    this.far = new DueHeap();
+    for (const entry of saved) this.far.push(entry, entry.dueUs, entry.sequence);
   }
 }

@@ -45,19 +45,22 @@ export function jsonChange(before: unknown, after: unknown): JsonChange | undefi
 }
 
 function fieldsChange(before: Fields, after: Fields): JsonChange | undefined {
-  const at: Record<string, JsonChange> = {};
-  let changes = 0;
+  let at: Record<string, JsonChange> | undefined;
+  let shared = 0;
   for (const name in after) {
-    if (after[name] === undefined) continue;
-    const change = before[name] === undefined ? whole(after[name]) : jsonChange(before[name], after[name]);
-    if (change === undefined) continue;
-    at[name] = change;
-    changes += 1;
+    const now = after[name];
+    if (now === undefined) continue;
+    const old = before[name];
+    if (old !== undefined) shared += 1;
+    const change = old === now ? undefined : old === undefined ? whole(now) : jsonChange(old, now);
+    if (change !== undefined) (at ??= {})[name] = change;
   }
-  const gone: string[] = [];
-  for (const name in before) if (before[name] !== undefined && after[name] === undefined) gone.push(name);
-  if (gone.length > 0) return { at, gone };
-  return changes === 0 ? undefined : { at };
+  for (const name in before) if (before[name] !== undefined) shared -= 1;
+  if (shared === 0) return at && { at };
+  return {
+    at: at ?? {},
+    gone: Object.keys(before).filter((name) => before[name] !== undefined && after[name] === undefined),
+  };
 }
 
 /** How far a list may slide at once and still be known again. */
@@ -76,14 +79,12 @@ function slid(before: readonly unknown[], after: readonly unknown[]) {
   let best = { from: 0, to: 0, kept: runLength(before, 0, after, 0) };
   // Most lists have not slid at all.
   if (best.kept === before.length || 2 * best.kept > after.length) return best;
-  for (let by = 1; by <= SLIDE_MAX; by += 1)
-    for (const [from, to] of [
-      [0, by],
-      [by, 0],
-    ] as const) {
-      const kept = runLength(before, from, after, to);
-      if (kept > best.kept) best = { from, to, kept };
-    }
+  for (let by = 1; by <= SLIDE_MAX; by += 1) {
+    const later = runLength(before, 0, after, by);
+    if (later > best.kept) best = { from: 0, to: by, kept: later };
+    const earlier = runLength(before, by, after, 0);
+    if (earlier > best.kept) best = { from: by, to: 0, kept: earlier };
+  }
   return best;
 }
 
@@ -129,7 +130,9 @@ export function afterJsonChange(before: unknown, change: JsonChange): unknown {
 
 /** `after`, but whatever in it equals its counterpart in `before` is that. */
 export function sharedWith(before: unknown, after: unknown): unknown {
-  if (before === after || !isTree(before) || !isTree(after)) return after;
+  // Of two equal texts the one that is kept anyway.
+  if (before === after) return before;
+  if (!isTree(before) || !isTree(after)) return after;
   if (Array.isArray(before) !== Array.isArray(after)) return after;
   const shared = (Array.isArray(after) ? [] : {}) as Record<string, unknown>;
   let isSame = Object.keys(before).length === Object.keys(after).length;

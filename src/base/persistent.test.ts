@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { Hasher, hashData, hashToHex } from './hash.ts';
-import { DueHeap } from './heap.ts';
+import { DueQueue } from './heap.ts';
 import { STREAM_WORDS, streamSeed, WordStream } from './random-stream.ts';
 import { prefixEnd, SortedMap } from './sorted-map.ts';
 
@@ -61,7 +61,7 @@ describe('the persistent map', () => {
 
 describe('the queue', () => {
   test('gives entries by due time and, at the same time, in the order they came', () => {
-    const heap = new DueHeap();
+    const heap = new DueQueue();
     for (let i = 0; i < 300; i += 1) heap.push({ dueUs: (i * 31) % 17, sequence: i });
     const saved = heap.save();
     const drained = () => Array.from({ length: heap.size }, () => heap.pop());

@@ -49,11 +49,7 @@ export class SmallMap<K extends string | number, V> implements Iterable<readonly
   without(key: K): SmallMap<K, V> {
     const at = this.names.indexOf(key);
     if (at < 0) return this;
-    const names = this.names.slice();
-    const contents = this.contents.slice();
-    names.splice(at, 1);
-    contents.splice(at, 1);
-    return new SmallMap(names, contents);
+    return new SmallMap(this.names.toSpliced(at, 1), this.contents.toSpliced(at, 1));
   }
 
   keys(): readonly K[] {

@@ -42,7 +42,7 @@ export class Door {
     const { trace } = this.timeline.kernel;
     const said: Said[] = [];
     for (; this.place < trace.size; this.place += 1) {
-      const event = trace.otherAt(this.place);
+      const event = trace.rareAt(this.place);
       if (event?.kind !== 'note' || event.code !== HANDED_OUT) continue;
       said.push({
         request: Number(event.params['request']),
@@ -58,7 +58,7 @@ type Trace = Timeline['kernel']['trace'];
 /** What the named events hand out; events that do something else (the trace was cut since they were named) are left out. */
 export function answersIn(trace: Trace, events: readonly EventId[]): readonly OutsideAnswer[] {
   return events.flatMap((id) => {
-    const event = id > 0 && id <= trace.size ? trace.otherAt(id - 1) : null;
+    const event = id > 0 && id <= trace.size ? trace.rareAt(id - 1) : null;
     if (event?.kind !== 'note' || event.code !== HANDED_OUT) return [];
     const message = trace.payloadOf(id) as OutsideMessage;
     return [{ event: id, request: Number(event.params['request']), message }];

@@ -71,7 +71,7 @@ export interface Core {
   /** The next draw in [0, 1) of the stream for a part's messages. */
   networkChance(from: number): number;
   /** The instant at which a message on a directed link arrives that would take until `dueUs` alone: never before the one ahead of it. */
-  inOrder(link: number, dueUs: number): number;
+  inOrder(from: number, to: number, wire: Wire, dueUs: number): number;
 
   /** Number for the next queue entry; entries of the same instant are carried out by it. */
   nextSequence(): number;

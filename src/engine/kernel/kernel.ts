@@ -4,19 +4,20 @@
  * nothing of Kubernetes. Everything that decides the future is in a Checkpoint, and states are immutable, so a checkpoint is a handful of
  * references and array copies.
  */
+import { Timers } from './timers.ts';
+import { Lanes } from './lanes.ts';
 import { must } from '../../base/assert.ts';
 import { Hasher, hashData, hashToHex } from '../../base/hash.ts';
-import { DueHeap } from '../../base/heap.ts';
+import { DueQueue } from '../../base/heap.ts';
 import { STREAM_WORDS, streamSeed, WordStream } from '../../base/random-stream.ts';
 import type { Action } from '../../protocol/action.ts';
-import type { EventId, PartId, PartKind } from '../../protocol/ids.ts';
+import type { EventId, PartId, PartKind, Wire } from '../../protocol/ids.ts';
 import type { LinkEntry } from '../../protocol/update.ts';
 import type { Core, KernelConfig, Running } from './core.ts';
 import { type FaultState, NO_FAULTS, withActive, withoutPart } from './fault-state.ts';
 import { askToEnd, carryOut, end, endRetired, giveUp, hangUp, KILLED, startDue } from './fault-action.ts';
 import { senderOf } from './balanced.ts';
 import { deliver, depart, meetBalancer, SILENT } from './network.ts';
-import { NameTable } from './name-table.ts';
 import type { Delivery, Newcomer, Part } from './part.ts';
 import { PartContext } from './part-context.ts';
 import type { DeliverItem, EndedItem, QueueItem, TimerItem } from './queue-item.ts';
@@ -49,14 +50,11 @@ export class Kernel implements Core {
   readonly touched = new Set<number>();
   readonly states: unknown[];
   readonly running: Running[];
-  /** Last due time of each directed link that was ever used, by its lane, so that one connection never reorders. */
-  private lastDue = new Float64Array(64);
-  /** Lanes are numbered as they come into use and never given up: the numbers are no part of the state. */
-  private readonly lanes = new Map<number, number>();
+  private lanes = new Lanes();
   private sequence = 0;
-  private readonly queue = new DueHeap<QueueItem>();
-  /** For each part the sequence number of the timer that counts, by name. What is in the queue and not dead says the same. */
-  private readonly timers: Map<string, number>[] = [];
+  private readonly queue = new DueQueue<QueueItem>();
+  /** What is in the queue and not dead says the same. */
+  private readonly timers: Timers[] = [];
   private dead = new Set<number>();
   /** Two random streams for each part, its own and its messages'; there may be room for more parts than there are. */
   private words: Int32Array;
@@ -66,7 +64,7 @@ export class Kernel implements Core {
   private readonly roster: Roster;
   readonly balancer: number;
 
-  constructor(config: KernelConfig, trace = new TraceLog(new NameTable(config.parts.map(({ id }) => id)))) {
+  constructor(config: KernelConfig, trace = new TraceLog()) {
     this.config = config;
     this.trace = trace;
     this.roster = new Roster(config.parts, config.links);
@@ -76,7 +74,6 @@ export class Kernel implements Core {
     this.running = [];
     this.context = new PartContext(this, this.streams);
     config.parts.forEach((part, i) => this.seat(i, part.id));
-    trace.nameParts(config.parts, 0);
   }
 
   /** Makes room for a part: it has no state yet and does not run. */
@@ -87,7 +84,7 @@ export class Kernel implements Core {
     this.words.set(streamSeed(seed, `network/${id}`), (2 * number + 1) * STREAM_WORDS);
     this.states[number] = undefined;
     this.running[number] = FRESH;
-    this.timers[number] ??= new Map();
+    this.timers[number] ??= new Timers();
     this.aim(number);
   }
 
@@ -150,10 +147,7 @@ export class Kernel implements Core {
     const isNew = this.roster.formerNumber(id) === undefined;
     const number = this.roster.join(part, links);
     // Who comes again goes on with its dice: the second run of a program is not the first.
-    if (isNew) {
-      this.seat(number, id);
-      this.trace.nameParts(this.roster.parts, number);
-    }
+    if (isNew) this.seat(number, id);
     this.push({ kind: 'start', dueUs: this.nowUs, sequence: this.nextSequence(), part: number, cause });
   }
 
@@ -192,21 +186,8 @@ export class Kernel implements Core {
     return must(this.network[from], 'every part has a network stream').next();
   }
 
-  /** The instant at which a message on a directed link arrives that would take until `dueUs` alone: never before the one ahead of it. */
-  inOrder(link: number, dueUs: number): number {
-    let lane = this.lanes.get(link);
-    if (lane === undefined) {
-      lane = this.lanes.size;
-      this.lanes.set(link, lane);
-      if (lane >= this.lastDue.length) {
-        const wider = new Float64Array(this.lastDue.length * 2);
-        wider.set(this.lastDue);
-        this.lastDue = wider;
-      }
-    }
-    const arrivesAtUs = Math.max(dueUs, this.lastDue[lane] as number);
-    this.lastDue[lane] = arrivesAtUs;
-    return arrivesAtUs;
+  inOrder(from: number, to: number, wire: Wire, dueUs: number): number {
+    return this.lanes.inOrder(from, to, wire, dueUs);
   }
 
   /** Starts every part that has no keeper at time 0, in the order of the roster. */
@@ -246,23 +227,18 @@ export class Kernel implements Core {
   }
 
   setTimer(item: TimerItem): void {
-    const own = this.timersOf(item.part);
-    const before = own.get(item.name);
-    if (before !== undefined) this.dead.add(before);
-    own.set(item.name, this.push(item));
+    const before = this.timersOf(item.part).set(item.name, this.push(item));
+    if (before !== 0) this.dead.add(before);
   }
 
   clearTimer(part: number, name: string): void {
-    const own = this.timersOf(part);
-    const sequence = own.get(name);
-    if (sequence === undefined) return;
-    this.dead.add(sequence);
-    own.delete(name);
+    const sequence = this.timersOf(part).unset(name);
+    if (sequence !== 0) this.dead.add(sequence);
   }
 
   clearTimers(part: number): void {
     const own = this.timersOf(part);
-    for (const sequence of own.values()) this.dead.add(sequence);
+    for (const sequence of own.sequences()) this.dead.add(sequence);
     own.clear();
   }
 
@@ -287,8 +263,7 @@ export class Kernel implements Core {
         break;
       case 'depart':
         if (this.runningOf(item.from).incarnation !== item.incarnation) break;
-        if (!this.holdIfPaused(item.from, item))
-          depart(this, item.from, item.message, item.cause, item.background);
+        if (!this.holdIfPaused(item.from, item)) depart(this, item);
         break;
       case 'timer':
         this.fire(item);
@@ -434,7 +409,7 @@ export class Kernel implements Core {
       running: this.running.slice(),
       dead: [...this.dead],
       words: this.words.slice(0, 2 * this.states.length * STREAM_WORDS),
-      lastDue: this.lastDue.slice(),
+      lastDue: this.lanes.save(),
       faults: this.faults,
       traceLength: this.trace.length,
     };
@@ -443,7 +418,7 @@ export class Kernel implements Core {
   /** A kernel of its own that stands where this one stands. Lanes keep their numbers: a checkpoint names links by them. */
   fork(): Kernel {
     const copy = new Kernel(this.config, this.trace.fork());
-    for (const [link, lane] of this.lanes) copy.lanes.set(link, lane);
+    copy.lanes = this.lanes.fork();
     copy.restore(this.checkpoint());
     return copy;
   }
@@ -463,8 +438,7 @@ export class Kernel implements Core {
       this.running[i] = from.running[i] as Running;
       this.touched.add(i);
     });
-    this.lastDue = new Float64Array(Math.max(this.lastDue.length, from.lastDue.length));
-    this.lastDue.set(from.lastDue);
+    this.lanes.load(from.lastDue);
     this.faults = from.faults;
     this.trace.goTo(from.traceLength);
   }
@@ -478,28 +452,24 @@ export class Kernel implements Core {
     if (words.length > this.words.length) this.widen(count);
     this.words.set(words);
     for (let i = this.streams.length; i < count; i += 1) this.aim(i);
-    for (let i = this.timers.length; i < count; i += 1) this.timers.push(new Map());
+    for (let i = this.timers.length; i < count; i += 1) this.timers.push(new Timers());
     for (const i of this.touched) if (i >= count) this.touched.delete(i);
-    this.trace.nameParts(this.roster.parts, this.config.parts.length);
   }
 
   /** Hash of everything that decides the future, as 16 hex digits. */
   stateHash(): string {
-    const { traceLength: _length, dead: _dead, members, lastDue, ...rest } = this.checkpoint();
+    const { traceLength: _length, dead: _dead, members, ...rest } = this.checkpoint();
     const hasher = new Hasher();
     const queue = rest.queue
       .filter((item) => !this.dead.has(item.sequence))
       .sort((a, b) => a.sequence - b.sequence);
-    const due = [...this.lanes]
-      .map(([link, lane]) => [link, lastDue[lane] ?? 0] as const)
-      .filter(([, us]) => us > 0);
     // Who came while the world ran, and whether they are still here.
     const newcomers = members.slice(this.config.parts.length).map(({ part, isIn }) => [part.id, isIn]);
-    hashData(hasher, { ...rest, newcomers, queue, lastDue: due.sort((a, b) => a[0] - b[0]) });
+    hashData(hasher, { ...rest, newcomers, queue, lastDue: this.lanes.used() });
     return hashToHex(hasher.value());
   }
 
-  private timersOf(part: number): Map<string, number> {
+  private timersOf(part: number): Timers {
     return must(this.timers[part], 'every number of a part is in the roster');
   }
 
@@ -512,7 +482,7 @@ export class Kernel implements Core {
 
   private fire(item: TimerItem): void {
     if (this.dead.delete(item.sequence)) return;
-    this.timersOf(item.part).delete(item.name);
+    this.timersOf(item.part).unset(item.name);
     if (this.holdIfPaused(item.part, item)) return;
     this.context.enterTimer(item);
     const before = this.states[item.part];

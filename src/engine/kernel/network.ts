@@ -2,32 +2,19 @@ import type { EventId, Wire } from '../../protocol/ids.ts';
 import { connectionsOf, endsFor, isApart, isBalanced, serverFor } from './balanced.ts';
 import { countLost, type LinkTrouble, troubleOn, wayKey } from './fault-state.ts';
 import type { Core } from './core.ts';
-import type { Outgoing } from './part.ts';
-import type { DeliverItem, QueueItem } from './queue-item.ts';
-import { WIRE_NUMBER, WIRES_MAX } from './wire-number.ts';
+import type { Label } from './part.ts';
+import type { DeliverItem, DepartItem, QueueItem } from './queue-item.ts';
 
 /** Linux' smallest retransmission time-out: a segment lost on a TCP connection is sent again after this long. */
 export const RETRANSMIT_IN_US = 200_000;
 /** The same while there is no connection yet whose speed is known. */
 const RETRANSMIT_SYN_IN_US = 1_000_000;
 
-/** Parts that one run may see: what names a link by two of them has to stay an exact number. */
-const PARTS_MAX = 2 ** 20;
-
 /** Puts a message on its wire: draws its latency, keeps the order of its connection, traces the hop. */
-export function depart(
-  kernel: Core,
-  from: number,
-  message: Outgoing,
-  cause: EventId,
-  background: boolean,
-): EventId {
-  const address = kernel.indexOf(message.to);
+export function depart(kernel: Core, message: DepartItem): EventId {
+  const { from, address, wire, verb, role, body, background, mayBeLost } = message;
   const to = address === kernel.balancer ? serverFor(kernel, from) : address;
   const id = kernel.trace.nextId();
-  const { wire, verb, role, body } = message;
-  // Raft tolerates loss, so etcd lets such messages go.
-  const mayBeLost = wire === 'raft' || message.mayBeLost === true;
   const item: DeliverItem = {
     kind: 'deliver',
     dueUs: arrivesAtUs(kernel, from, to, wire, mayBeLost),
@@ -38,15 +25,20 @@ export function depart(
     verb,
     body,
     role,
-    exchange: role === 'request' ? id : (message.exchange ?? 0),
+    exchange: role === 'request' ? id : message.exchange,
     hop: id,
     background,
     mayBeLost,
     what: 'message',
   };
-  kernel.trace.addHop(item, kernel.nowUs, cause, message.label, message.subject ?? '');
-  kernel.push(item);
+  putOnWire(kernel, item, message.cause, message.label, message.subject);
   return id;
+}
+
+function putOnWire(kernel: Core, item: DeliverItem, cause: EventId, label: Label, subject = ''): void {
+  const sent = { atUs: kernel.nowUs, cause, label, subject };
+  kernel.trace.addHop(item, kernel.partAt(item.from).id, kernel.partAt(item.to).id, sent);
+  kernel.push(item);
 }
 
 /** When something sent now comes in: after its latency and what the link's faults add, and never before what is ahead of it on its connection. */
@@ -57,8 +49,7 @@ function arrivesAtUs(kernel: Core, from: number, to: number, wire: Wire, mayBeLo
     (trouble?.delayInUs ?? 0);
   if (trouble && trouble.lossShare > 0 && !mayBeLost && kernel.networkChance(from) < trouble.lossShare)
     latency += RETRANSMIT_IN_US;
-  const lane = (from * PARTS_MAX + to) * WIRES_MAX + WIRE_NUMBER[wire];
-  return kernel.inOrder(lane, kernel.nowUs + Math.max(1, Math.round(latency)));
+  return kernel.inOrder(from, to, wire, kernel.nowUs + Math.max(1, Math.round(latency)));
 }
 
 /** A process ends: what is on its way to it will find nobody who knows the connection, even if it is started again at once. */
@@ -196,8 +187,7 @@ function refuse(kernel: Core, item: DeliverItem): void {
     hop: kernel.trace.nextId(),
     what: 'refused',
   };
-  kernel.trace.addHop(answer, kernel.nowUs, item.hop, 'connection refused', '');
-  kernel.push(answer);
+  putOnWire(kernel, answer, item.hop, 'connection refused');
 }
 
 /** Whether one of the two parts of the way is cut, for a message that goes through the balancer. */
@@ -231,8 +221,7 @@ export function sendReset(kernel: Core, from: number, to: number, wire: Wire, ca
   if (isApart(kernel, from, to, wire)) return noticeReset(kernel, from, to, wire, cause);
   const dueUs = arrivesAtUs(kernel, from, to, wire);
   const item = resetItem(kernel, from, to, wire, kernel.trace.nextId(), dueUs);
-  kernel.trace.addHop(item, kernel.nowUs, cause, 'connection closed', '');
-  kernel.push(item);
+  putOnWire(kernel, item, cause, 'connection closed');
 }
 
 /** Body of a reset that no process sent. */

@@ -16,7 +16,7 @@ import {
   type Silence,
   type TimerRequest,
 } from './part.ts';
-import type { TimerItem } from './queue-item.ts';
+import type { DepartItem, TimerItem } from './queue-item.ts';
 
 /** Faults under which nothing comes from the other end. */
 const SILENCING: ReadonlySet<string> = new Set<FaultKind>(['cut', 'isolate', 'power-off']);
@@ -126,25 +126,32 @@ export class PartContext implements Context {
   }
 
   send(message: Outgoing): EventId {
+    const { kernel, part } = this;
+    const { wire, label, body, afterInUs = 0 } = message;
     const cause = message.cause ?? this.cause;
-    const background = message.background ?? this.background;
-    if (message.afterInUs === undefined || message.afterInUs <= 0)
-      return depart(this.kernel, this.part, message, cause, background);
-    const { incarnation } = this.kernel.runningOf(this.part);
-    this.kernel.push({
+    const isLater = afterInUs > 0;
+    // Senders write their messages in a hundred shapes: from here on there is one.
+    const item: DepartItem = {
       kind: 'depart',
-      dueUs: this.nowUs + Math.round(message.afterInUs),
-      sequence: this.kernel.nextSequence(),
-      from: this.part,
-      incarnation,
-      // What waits in the queue is state, and that is plain data.
-      message:
-        typeof message.label === 'string'
-          ? message
-          : { ...message, label: labelText(message.label, message.body) },
+      dueUs: kernel.nowUs + Math.round(afterInUs),
+      sequence: isLater ? kernel.nextSequence() : 0,
+      from: part,
+      incarnation: kernel.runningOf(part).incarnation,
+      address: kernel.indexOf(message.to),
+      wire,
+      verb: message.verb,
+      label: isLater ? labelText(label, body) : label,
+      body,
+      role: message.role,
+      exchange: message.exchange ?? 0,
+      subject: message.subject ?? '',
       cause,
-      background,
-    });
+      background: message.background ?? this.background,
+      // Raft tolerates loss, so etcd lets such messages go.
+      mayBeLost: wire === 'raft' || message.mayBeLost === true,
+    };
+    if (!isLater) return depart(kernel, item);
+    kernel.push(item);
     return 0;
   }
 
@@ -273,26 +280,8 @@ export class PartContext implements Context {
   }
 
   phase(request: PhaseRequest): EventId {
-    const { trace } = this.kernel;
-    const { chart, subject, from, to, untilUs, data } = request;
     const cause = request.cause ?? this.cause;
-    return trace.add(
-      {
-        kind: 'phase',
-        id: trace.nextId(),
-        atUs: this.nowUs,
-        cause,
-        background: this.background,
-        part: this.self,
-        chart,
-        subject,
-        from,
-        to,
-        untilUs,
-        data,
-      },
-      data,
-    );
+    return this.kernel.trace.addPhase(request, this.self, this.kernel.nowUs, cause, this.background);
   }
 
   object(

@@ -1,7 +1,7 @@
 import type { Due } from '../../base/heap.ts';
 import type { Action } from '../../protocol/action.ts';
 import type { EventId, PartId, Wire } from '../../protocol/ids.ts';
-import type { Outgoing } from './part.ts';
+import type { Label } from './part.ts';
 
 /** A message on its way. Parts are named by their index in the roster. */
 export interface DeliverItem extends Due {
@@ -24,14 +24,17 @@ export interface DeliverItem extends Due {
   readonly what: 'message' | 'reset' | 'refused' | 'stray';
 }
 
-/** A message that its sender is still working on. */
-export interface DepartItem extends Due {
+/** A message that is about to leave. In the queue its sender is still working on it, and its label is a text: what waits there is plain data. */
+export interface DepartItem
+  extends Due,
+    Pick<DeliverItem, 'from' | 'wire' | 'verb' | 'body' | 'role' | 'exchange' | 'background' | 'mayBeLost'> {
   readonly kind: 'depart';
-  readonly from: number;
   readonly incarnation: number;
-  readonly message: Outgoing;
+  /** Whom it is addressed to: that may be a balancer. */
+  readonly address: number;
+  readonly label: Label;
+  readonly subject: string;
   readonly cause: EventId;
-  readonly background: boolean;
 }
 
 export interface TimerItem extends Due {

@@ -1,16 +1,13 @@
-import { HASH_START, Hasher, type Hash64, hashToHex } from '../../base/hash.ts';
+import { fnv1a32, HASH_START, Hasher, type Hash64, hashToHex } from '../../base/hash.ts';
 import { must } from '../../base/assert.ts';
-import type { EventId } from '../../protocol/ids.ts';
+import type { EventId, PartId } from '../../protocol/ids.ts';
 import type { HopEvent, TraceEvent } from '../../protocol/trace.ts';
-import { HopColumns } from './hop-columns.ts';
-import { NameTable } from './name-table.ts';
-import type { Label } from './part.ts';
+import type { PhaseRequest } from './part.ts';
 import type { DeliverItem } from './queue-item.ts';
+import { PAGE_SIZE, type RareEvent, type Sending, TracePage } from './trace-page.ts';
 
 /** Places where the hash is remembered lie at most this far apart once it has passed there. */
 const HASH_KEPT_EVERY = 4096;
-
-type OtherEvent = Exclude<TraceEvent, HopEvent>;
 
 /** The hash of the first `length` events. */
 interface HashedUpTo {
@@ -21,40 +18,22 @@ interface HashedUpTo {
 const KIND_CODE = { hop: 1, phase: 2, object: 3, log: 4, note: 5 } as const;
 
 /**
- * Everything that happened, in order, with a rolling hash over it. The event with id n stands at index n − 1; hops stand in columns and are made
- * into events when they are asked for. `payloads` holds what an event carries (a hop's body, an object) by reference; it never crosses the wall
+ * Everything that happened, in order, with a rolling hash over it. The event with id n stands at index n − 1; hops and phases stand in columns and are made
+ * into events when they are asked for. What an event carries (a hop's body, an object) is kept by reference; it never crosses the wall
  * unasked. What a replay makes again is numbered and hashed but not stored: it is already there. New events are hashed only when somebody asks for
  * the hash: most runs never do, and it would cost them a twentieth of their time.
  */
 export class TraceLog {
-  /** Null where a hop stands. */
-  private others: (OtherEvent | null)[] = [];
-  private readonly names: NameTable;
-  /** The name of each part by its number, as a number in the table. */
-  private readonly partNames: number[] = [];
-  private hops: HopColumns;
-  /** One place, for a hop that a replay makes again. */
-  private readonly passing: HopColumns;
-  private payloads: unknown[] = [];
+  /** Full pages never change, and branches share them. */
+  private pages: TracePage[] = [];
+  private stored = 0;
+  /** Where an event stands for a moment that a replay makes again. */
+  private passing: TracePage | undefined;
   private count = 0;
   /** Hash of the first `hashed` events; what follows up to `count` is stored and still to be mixed in. */
   private hasher = new Hasher();
   private hashed = 0;
   private kept: readonly HashedUpTo[] = [{ length: 0, hash: HASH_START }];
-
-  /** Branches may share their names: what is once in the table stays as it is. */
-  constructor(names = new NameTable()) {
-    this.names = names;
-    this.hops = new HopColumns(names, this.partNames);
-    this.passing = new HopColumns(names, this.partNames);
-  }
-
-  /** Parts from a number on are called like this from now on. */
-  nameParts(parts: readonly { readonly id: string }[], from: number): void {
-    this.partNames.length = parts.length;
-    for (let i = from; i < parts.length; i += 1)
-      this.partNames[i] = this.names.numberOf((parts[i] as { readonly id: string }).id);
-  }
 
   /** How many events lie before the present instant. */
   get length(): number {
@@ -66,40 +45,52 @@ export class TraceLog {
     return this.count + 1;
   }
 
-  add(event: OtherEvent, payload: unknown): EventId {
-    if (this.count < this.others.length) this.mixAgain(event);
-    else {
-      this.others.push(event);
-      this.payloads.push(payload);
-    }
-    this.count += 1;
-    return this.count;
+  add(event: RareEvent, payload: unknown): EventId {
+    this.pageOfNext().setRare(this.count % PAGE_SIZE, event, payload);
+    return this.added();
   }
 
-  /** A message leaves. Most events are hops, so none is made into an object before somebody asks for it. */
-  addHop(item: DeliverItem, atUs: number, cause: EventId, label: Label, subject: string): EventId {
-    const at = this.count;
-    if (at < this.others.length) {
-      this.passing.set(0, item, atUs, cause, label, subject);
-      this.mixAgain(this.passing.get(0, item.body));
-    } else {
-      this.hops.set(at, item, atUs, cause, label, subject);
-      this.others.push(null);
-      this.payloads.push(item.body);
-    }
-    this.count += 1;
-    return this.count;
+  /** A message leaves. */
+  addHop(item: DeliverItem, from: PartId, to: PartId, sent: Sending): EventId {
+    this.pageOfNext().setHop(this.count % PAGE_SIZE, item, from, to, sent);
+    return this.added();
+  }
+
+  addPhase(phase: PhaseRequest, part: PartId, atUs: number, cause: EventId, background: boolean): EventId {
+    this.pageOfNext().setPhase(this.count % PAGE_SIZE, phase, part, atUs, cause, background);
+    return this.added();
+  }
+
+  private pageOfNext(): TracePage {
+    if (this.count < this.stored) return (this.passing ??= new TracePage());
+    if (this.count === this.pages.length * PAGE_SIZE) this.pages.push(new TracePage());
+    return this.pageAt(this.count);
+  }
+
+  private added(): EventId {
+    const id = this.count + 1;
+    if (id > this.stored) this.stored = id;
+    else this.mixAgain((this.passing as TracePage).eventAt(this.count % PAGE_SIZE, id));
+    this.count = id;
+    return id;
+  }
+
+  private pageAt(place: number): TracePage {
+    return this.pages[Math.floor(place / PAGE_SIZE)] as TracePage;
+  }
+
+  private has(place: number): boolean {
+    return place >= 0 && place < this.stored;
   }
 
   /** How many events are stored. After going back there may be more of them than lie before the present instant. */
   get size(): number {
-    return this.others.length;
+    return this.stored;
   }
 
   /** The event at a place, from 0 on. */
   at(place: number): TraceEvent | undefined {
-    const other = this.others[place];
-    return other === null ? this.hops.get(place, this.payloads[place]) : other;
+    return this.has(place) ? this.pageAt(place).eventAt(place % PAGE_SIZE, place + 1) : undefined;
   }
 
   /** All stored events, or those from a place on. */
@@ -108,12 +99,18 @@ export class TraceLog {
   }
 
   /** Like `at`, but only for what is no hop: looks for the few among the many. */
-  otherAt(place: number): OtherEvent | null {
-    return this.others[place] ?? null;
+  otherAt(place: number): Exclude<TraceEvent, HopEvent> | null {
+    if (!this.has(place) || this.pageAt(place).isHop(place % PAGE_SIZE)) return null;
+    return this.at(place) as Exclude<TraceEvent, HopEvent>;
+  }
+
+  /** The same for what is no phase either, at less cost. */
+  rareAt(place: number): RareEvent | null {
+    return this.has(place) ? this.pageAt(place).rareAt(place % PAGE_SIZE) : null;
   }
 
   payloadOf(id: EventId): unknown {
-    return this.payloads[id - 1];
+    return this.has(id - 1) ? this.pageAt(id - 1).payloadAt((id - 1) % PAGE_SIZE) : undefined;
   }
 
   eventOf(id: EventId): TraceEvent {
@@ -128,22 +125,28 @@ export class TraceLog {
 
   /** Forgets stored events behind the present length: the future is open again. */
   drop(): void {
-    this.others.length = this.count;
-    this.payloads.length = this.count;
+    this.pages = this.pagesUpToNow();
+    this.stored = this.count;
     this.kept = this.kept.filter((kept) => kept.length <= this.count);
   }
 
   /** A trace of its own that shares all events up to now. */
   fork(): TraceLog {
-    const copy = new TraceLog(this.names);
-    copy.others = this.others.slice(0, this.count);
-    copy.partNames.push(...this.partNames);
-    copy.hops = this.hops.fork(this.count, copy.partNames);
-    copy.payloads = this.payloads.slice(0, this.count);
+    const copy = new TraceLog();
+    copy.pages = this.pagesUpToNow();
+    copy.stored = this.count;
     copy.kept = this.kept.filter((kept) => kept.length <= this.count);
     copy.count = this.count;
     copy.hashFrom(this.count);
     return copy;
+  }
+
+  /** The full pages, and a copy of the one that is still written on. */
+  private pagesUpToNow(): TracePage[] {
+    const pages = this.pages.slice(0, Math.floor(this.count / PAGE_SIZE));
+    const rest = this.count % PAGE_SIZE;
+    if (rest > 0) pages.push(new TracePage(this.pageAt(this.count), rest));
+    return pages;
   }
 
   /** Hash of all events before the present instant, as 16 hex digits. */
@@ -188,7 +191,7 @@ export class TraceLog {
   }
 
   private name(text: string): void {
-    this.hasher.int(this.names.codeOf(this.names.numberOf(text)));
+    this.hasher.int(fnv1a32(text));
   }
 
   private mix(event: TraceEvent): void {

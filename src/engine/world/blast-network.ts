@@ -84,16 +84,24 @@ export function ping(copy: Kernel, ways: readonly Way[]): readonly (readonly num
         endsStream: false,
         flow: 0,
       };
-      const message = {
-        to,
+      return depart(copy, {
+        kind: 'depart',
+        dueUs: copy.nowUs,
+        sequence: 0,
+        from: copy.indexOf(from),
+        incarnation: 0,
+        address: copy.indexOf(to),
         wire: 'packet',
         verb: 'echo',
         label: '',
         body,
         role: 'request',
+        exchange: 0,
+        subject: '',
+        cause: 0,
+        background: true,
         mayBeLost: true,
-      } as const;
-      return depart(copy, copy.indexOf(from), message, 0, true);
+      });
     });
   });
 }

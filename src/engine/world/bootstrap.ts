@@ -34,9 +34,13 @@ export function bootstrapObjects(topology: Topology, seed: number): readonly Boo
   const words = new Int32Array(STREAM_WORDS);
   words.set(streamSeed(seed, 'bootstrap'));
   const random = new WordStream(words, 0);
-  const hex = (digits: number) =>
-    Array.from({ length: digits }, () => random.between(0, 15).toString(16)).join('');
-  const uid = () => `${hex(8)}-${hex(4)}-4${hex(3)}-${random.pick(['8', '9', 'a', 'b'])}${hex(3)}-${hex(12)}`;
+  const hex = (digits: number) => {
+    let text = '';
+    for (let i = 0; i < digits; i += 1) text += '0123456789abcdef'[random.between(0, 15)];
+    return text;
+  };
+  const uid = () =>
+    [hex(8), hex(4), `4${hex(3)}`, random.pick(['8', '9', 'a', 'b']) + hex(3), hex(12)].join('-');
   const creationTimestamp = rfc3339(topology.epochSeconds - AGE_SECONDS);
   const meta = (name: string, more: object = {}) => ({ name, uid: uid(), creationTimestamp, ...more });
   const entries: BootstrapEntry[] = [];

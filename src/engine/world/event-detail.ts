@@ -216,7 +216,7 @@ function describeObject(
 /** The object as its last write before the event `id` left it; undefined when the trace knows of none. */
 function objectBefore(kernel: Kernel, key: string, id: EventId): unknown {
   for (let i = id - 2; i >= 0; i -= 1) {
-    const event = kernel.trace.otherAt(i);
+    const event = kernel.trace.rareAt(i);
     if (event?.kind === 'object' && event.key === key) return kernel.trace.payloadOf(event.id);
   }
   return undefined;

@@ -14,7 +14,7 @@ interface Change {
 export function changesOf(trace: Trace): readonly Change[] {
   const changes: Change[] = [];
   for (let place = 0; place < trace.size; place += 1) {
-    const event = trace.otherAt(place);
+    const event = trace.rareAt(place);
     if (event?.kind !== 'object') continue;
     const { resourceVersion: revision, verb, key } = event;
     changes.push({ revision, verb, key, object: trace.payloadOf(event.id) });

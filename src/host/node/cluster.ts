@@ -80,7 +80,7 @@ export class Cluster implements Api {
     ) {
       this.runTo(this.timeline.frontierUs + SECOND / 10);
       for (; place < trace.size; place += 1) {
-        const event = trace.otherAt(place);
+        const event = trace.rareAt(place);
         if (event?.kind === 'object' && !event.background && !event.key.startsWith('leases.'))
           changedUs = event.atUs;
       }

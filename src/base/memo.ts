@@ -1,0 +1,63 @@
+/** Where a memo keeps the value for the words that led here. */
+export class Place<V> {
+  value: V | undefined = undefined;
+  private next: Map<unknown, Place<V>> | undefined = undefined;
+
+  /** The place one word further; objects count by identity. */
+  at(word: unknown): Place<V> {
+    this.next ??= new Map();
+    let place = this.next.get(word);
+    if (place === undefined) this.next.set(word, (place = new Place()));
+    return place;
+  }
+}
+
+/**
+ * The memory of a pure function of several words: `memo.start().at(a).at(b)`. A key that is put together of them would be copied and hashed at every call,
+ * which costs more than most of what is remembered. When it is full it forgets everything.
+ */
+export class Memo<V> {
+  private root = new Place<V>();
+  private size = 0;
+  private readonly sizeMax: number;
+
+  constructor(sizeMax: number) {
+    this.sizeMax = sizeMax;
+  }
+
+  start(): Place<V> {
+    if (this.size >= this.sizeMax) {
+      this.root = new Place();
+      this.size = 0;
+    }
+    return this.root;
+  }
+
+  /** Remembers a value, and gives it back. */
+  keep(place: Place<V>, value: V): V {
+    place.value = value;
+    this.size += 1;
+    return value;
+  }
+}
+
+/** A pure function of an object with a memory of each result, for as long as that object lives. */
+export function byIdentity<K extends object, V>(compute: (key: K) => V): (key: K) => V {
+  const known = new WeakMap<K, V>();
+  return (key) => {
+    let value = known.get(key);
+    if (value === undefined) known.set(key, (value = compute(key)));
+    return value;
+  };
+}
+
+/** The same with a memory of the last few results, for objects that the trace keeps alive. */
+export function byLatest<K, V>(count: number, compute: (key: K) => V): (key: K) => V {
+  let known: readonly (readonly [K, V])[] = [];
+  return (key) => {
+    for (const entry of known) if (entry[0] === key) return entry[1];
+    const value = compute(key);
+    known = [[key, value], ...known.slice(0, count - 1)];
+    return value;
+  };
+}

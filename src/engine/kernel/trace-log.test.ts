@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import { TraceLog } from './trace-log.ts';
+import { PAGE_SIZE } from './trace-page.ts';
+
+function write(trace: TraceLog, chart: string, count: number): void {
+  for (let i = 0; i < count; i += 1)
+    trace.addPhase({ chart, subject: '', from: 'a', to: 'b', data: i }, 'part', i, 0, false);
+}
+
+const chartsOf = (trace: TraceLog) =>
+  trace
+    .events()
+    .map((event) => (event.kind === 'phase' ? event.chart : ''))
+    .join('');
+
+test.each([0, 5, PAGE_SIZE, PAGE_SIZE + 5])(
+  'branches that part after %i events never see what the other writes',
+  (count) => {
+    const first = new TraceLog();
+    write(first, 'a', 2 * PAGE_SIZE + 9);
+    const whole = first.fork();
+    first.goTo(count);
+    const second = first.fork();
+    first.drop();
+    write(first, 'b', PAGE_SIZE);
+    write(second, 'c', PAGE_SIZE);
+    expect(chartsOf(first)).toBe('a'.repeat(count) + 'b'.repeat(PAGE_SIZE));
+    expect(chartsOf(second)).toBe('a'.repeat(count) + 'c'.repeat(PAGE_SIZE));
+    expect(chartsOf(whole)).toBe('a'.repeat(2 * PAGE_SIZE + 9));
+    expect([first.payloadOf(first.size), first.payloadOf(first.size + 1)]).toEqual([
+      PAGE_SIZE - 1,
+      undefined,
+    ]);
+  },
+);
