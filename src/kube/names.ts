@@ -2,6 +2,8 @@
 export const SUFFIX_ALPHABET = 'bcdfghjklmnpqrstvwxz2456789';
 export const SUFFIX_LENGTH = 5;
 const GENERATED_NAME_LENGTH_MAX = 63;
+const HEX = '0123456789abcdef';
+const DASH = 45;
 
 /** `base` and five letters drawn by `next` (a number in [0, 1)); the base is cut so that the whole fits 63. Models names.SimpleNameGenerator. */
 export function generateName(base: string, next: () => number): string {
@@ -24,13 +26,16 @@ export function safeEncode(text: string): string {
 
 /** A version-4 UID drawn by `next`. */
 export function randomUid(next: () => number): string {
-  let hex = '';
-  for (let i = 0; i < 8; i += 1)
-    hex += Math.floor(next() * 0x10000)
-      .toString(16)
-      .padStart(4, '0');
-  const variant = '89ab'[Math.floor(next() * 4)];
-  return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-4${hex.slice(13, 16)}-${variant}${hex.slice(17, 20)}-${hex.slice(20, 32)}`;
+  const codes: number[] = [];
+  for (let i = 0; i < 8; i += 1) {
+    if (i >= 2 && i <= 5) codes.push(DASH);
+    const bits = Math.floor(next() * 0x10000);
+    for (let shift = 12; shift >= 0; shift -= 4) codes.push(HEX.charCodeAt((bits >> shift) & 15));
+  }
+  codes[14] = HEX.charCodeAt(4);
+  codes[19] = HEX.charCodeAt(8 + Math.floor(next() * 4));
+  // In one piece: it is kept for ever, and compared and looked up again and again.
+  return String.fromCharCode(...codes);
 }
 
 const LABEL_FORMAT = '[a-z0-9]([-a-z0-9]*[a-z0-9])?';

@@ -1,4 +1,5 @@
 /** Any JSON value that an API object may hold. Objects are values: nothing edits one after it was made. */
+import { Memo } from '../base/memo.ts';
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
 /** A JSON object whose fields are not known. */
@@ -134,6 +135,14 @@ export function parseApiVersion(apiVersion: string): GroupVersion {
 /** The inverse of `parseApiVersion`. */
 export function apiVersionOf(group: string, version: string): string {
   return group === '' ? version : `${group}/${version}`;
+}
+
+const kindKeys = new Memo<string>(1024);
+
+/** `apps/v1/Deployment`: how tables name a kind. The same text every time, since a request is looked up in a dozen of them. */
+export function kindKeyOf(apiVersion: string, kind: string): string {
+  const place = kindKeys.start().at(kind).at(apiVersion);
+  return place.value ?? kindKeys.keep(place, `${apiVersion}/${kind}`);
 }
 
 /** Whether a value is a JSON object: neither null nor a list. */

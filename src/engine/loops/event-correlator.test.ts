@@ -23,7 +23,7 @@ function event(message: string, name = 'web'): Event {
 function run(events: readonly Event[], stepInUs = 1_000_000): string[] {
   let correlator = createCorrelator();
   return events.map((e, i) => {
-    const result = correlate(correlator, e, `combined-${i}`, i * stepInUs, 1_800_000_000);
+    const result = correlate(correlator, e, () => `combined-${i}`, i * stepInUs, 1_800_000_000);
     correlator = result.correlator;
     return result.event === null
       ? 'dropped'

@@ -34,7 +34,6 @@ export function createCorrelator(): Correlator {
   return { aggregates: SortedMap.empty(), observations: SortedMap.empty(), spam: SortedMap.empty() };
 }
 
-// What tells Events apart stands at the front of the keys: they are compared many times.
 function spamKey(event: Event): string {
   const { source, involvedObject: o } = event;
   return `${o.uid ?? ''}\u0001${o.name ?? ''}\u0001${o.namespace ?? ''}\u0001${o.kind ?? ''}\u0001${o.apiVersion ?? ''}\u0001${source?.component ?? ''}\u0001${source?.host ?? ''}`;
@@ -55,7 +54,7 @@ function eventKey(aggregate: string, event: Event): string {
 export function correlate(
   correlator: Correlator,
   event: Event,
-  name: string,
+  name: () => string,
   nowUs: number,
   epochSeconds: number,
 ): { readonly correlator: Correlator; readonly event: Event | null; readonly existing: boolean } {
@@ -63,7 +62,7 @@ export function correlate(
   const similar = aggregateKey(bucketKey, event);
   const { aggregates, combined } = aggregate(correlator.aggregates, similar, event, nowUs);
   const time = timeText(nowUs, epochSeconds);
-  const sent: Event = combined ? combinedEvent(event, name, time) : event;
+  const sent: Event = combined ? combinedEvent(event, name(), time) : event;
   const key = combined ? similar : eventKey(similar, event);
   const before = correlator.observations.get(key);
   const count = (before?.count ?? 0) + 1;

@@ -56,7 +56,15 @@ export function eventNameSuffix(nowUs: number, epochSeconds: number, made: numbe
   const us = epochSeconds * 1_000_000 + nowUs;
   const low = (us % HALF) * 1000 + (made % 1000);
   const high = Math.floor(us / HALF) * 1000 + Math.floor(low / HALF);
-  return high === 0 ? low.toString(16) : high.toString(16) + (low % HALF).toString(16).padStart(6, '0');
+  return high === 0 ? hexOf(low, 1) : hexOf(high, 1) + hexOf(low % HALF, 6);
+}
+
+/** `toString(16)` takes ten times as long. */
+function hexOf(value: number, digitsMin: number): string {
+  const codes: number[] = [];
+  for (let rest = value; rest > 0 || codes.length < digitsMin; rest = Math.floor(rest / 16))
+    codes.push('0123456789abcdef'.charCodeAt(rest % 16));
+  return String.fromCharCode(...codes.reverse());
 }
 
 /** A recorder to be changed: its fields are set anew, what they refer to is never edited. Written out, since that is the fast way to copy. */
@@ -118,7 +126,9 @@ function pump(recording: Recording, context: Context): Recording {
   let { recorder } = recording;
   while (recorder.queue.length > 0) {
     const first = recorder.queue[0] as Queued;
-    const name = `${first.event.involvedObject.name ?? ''}.${eventNameSuffix(context.nowUs, context.epochSeconds, recorder.made)}`;
+    const { made } = recorder;
+    const name = () =>
+      `${first.event.involvedObject.name ?? ''}.${eventNameSuffix(context.nowUs, context.epochSeconds, made)}`;
     const { correlator, event, existing } = correlate(
       recorder.correlator,
       first.event,

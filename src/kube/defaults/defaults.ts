@@ -1,4 +1,4 @@
-import type { KubeObject } from '../value.ts';
+import { kindKeyOf, type KubeObject } from '../value.ts';
 import { definitionDefaults } from '../custom/definition-strategy.ts';
 import type { Pod } from '../types/pod.ts';
 import * as administration from './administration.ts';
@@ -60,21 +60,27 @@ const DEFAULTERS: ReadonlyMap<string, Defaulter> = new Map<string, Defaulter>([
 
 const MAY_BE_EMPTY = ['labels', 'annotations', 'finalizers', 'ownerReferences'] as const;
 
+function isEmpty(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  if (Array.isArray(value)) return value.length === 0;
+  for (const _key in value) return false;
+  return true;
+}
+
 /** Go's encoder leaves out lists and maps of the metadata that hold nothing. */
 function withoutEmpties<T extends KubeObject>(object: T): T {
   const { metadata } = object;
   if (typeof metadata !== 'object' || metadata === null) return object;
-  const empty = MAY_BE_EMPTY.filter((key) => {
-    const value: unknown = metadata[key];
-    return typeof value === 'object' && value !== null && Object.keys(value).length === 0;
-  });
-  if (empty.length === 0) return object;
+  const { labels, annotations, finalizers, ownerReferences } = metadata;
+  if (!(isEmpty(labels) || isEmpty(annotations) || isEmpty(finalizers) || isEmpty(ownerReferences)))
+    return object;
+  const empty = MAY_BE_EMPTY.filter((key) => isEmpty(metadata[key]));
   const rest = Object.entries(metadata).filter(([key]) => !(empty as readonly string[]).includes(key));
   return { ...object, metadata: Object.fromEntries(rest) };
 }
 
 /** The object with everything filled in that its kind gives a default for, as the server encodes it; the same reference when nothing is missing. */
 export function applyDefaults<T extends KubeObject>(object: T): T {
-  const defaulter = DEFAULTERS.get(`${object.apiVersion}/${object.kind}`);
+  const defaulter = DEFAULTERS.get(kindKeyOf(object.apiVersion, object.kind));
   return withoutEmpties(defaulter === undefined ? object : (defaulter(object) as T));
 }

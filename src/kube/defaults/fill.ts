@@ -1,3 +1,4 @@
+import { copyOf } from '../../base/copy.ts';
 import type { JsonObject } from '../value.ts';
 
 /** `object` with `values` where it has no field of that name; the same reference when nothing is missing. */
@@ -6,7 +7,7 @@ export function fill<T extends object>(object: T | null | undefined, values: Jso
   let out: Record<string, unknown> | undefined;
   for (const key in values) {
     if (from[key] !== undefined && from[key] !== null) continue;
-    out ??= { ...from };
+    out ??= copyOf(from);
     out[key] = values[key];
   }
   return (out ?? from) as T;
@@ -15,7 +16,12 @@ export function fill<T extends object>(object: T | null | undefined, values: Jso
 /** `object` with one field set; the same reference when it already has that value. An undefined value removes the field. */
 export function put<T extends object>(object: T, key: string, value: unknown): T {
   if ((object as JsonObject)[key] === value) return object;
-  if (value !== undefined) return { ...object, [key]: value };
+  if (value !== undefined) {
+    if (key === '__proto__') return { ...object, [key]: value };
+    const copy = copyOf(object as JsonObject);
+    copy[key] = value;
+    return copy as T;
+  }
   const { [key]: _, ...rest } = object as JsonObject;
   return rest as T;
 }

@@ -136,19 +136,8 @@ const SPEC = {
   schedulerName: 'default-scheduler',
 };
 
-/** Specs that have all their defaults: an update of a status brings the stored spec itself, which need not be gone through again. */
-const whole = new WeakSet<PodSpec>();
-
 /** The defaults of a Pod's spec wherever it stands, in a Pod or in a template. */
 export function podSpecDefaults(spec: PodSpec): PodSpec {
-  if (whole.has(spec)) return spec;
-  const out = filledSpec(spec);
-  // A manifest may have anything where a spec should be.
-  if (typeof out === 'object') whole.add(out);
-  return out;
-}
-
-function filledSpec(spec: PodSpec): PodSpec {
   let out = fill(spec, SPEC);
   for (const key in SPEC)
     if ((out as Record<string, unknown>)[key] === '')
@@ -167,13 +156,25 @@ function filledSpec(spec: PodSpec): PodSpec {
 const condition = (one: Condition): Condition =>
   one.lastProbeTime === undefined ? put(one, 'lastProbeTime', null) : one;
 
-/** The defaults of a Pod: those of its spec, and what only a Pod itself gets. */
-export function podDefaults(pod: Pod): Pod {
-  let spec = podSpecDefaults(pod.spec ?? ({} as PodSpec));
-  spec = fill(spec, { enableServiceLinks: true });
+/** What became of specs: the Pods of a workload all bring the same one, and an update of a status brings the stored spec itself. */
+const defaulted = new WeakMap<PodSpec, PodSpec>();
+
+function ownSpecDefaults(given: PodSpec): PodSpec {
+  let spec = fill(podSpecDefaults(given), { enableServiceLinks: true });
   spec = alterEach(spec, 'containers', requestsFromLimits);
   spec = alterEach(spec, 'initContainers', requestsFromLimits);
-  const whole = fill(put(pod, 'spec', spec), { metadata: {}, status: {} });
+  // A manifest may have anything where a spec should be.
+  if (typeof given === 'object') defaulted.set(given, spec);
+  return spec;
+}
+
+/** The defaults of a Pod: those of its spec, and what only a Pod itself gets. */
+export function podDefaults(pod: Pod): Pod {
+  const spec = pod.spec ?? ({} as PodSpec);
+  const whole = fill(put(pod, 'spec', defaulted.get(spec) ?? ownSpecDefaults(spec)), {
+    metadata: {},
+    status: {},
+  });
   return alter(whole, 'status', (status: PodStatus) => alterEach(status, 'conditions', condition));
 }
 

@@ -15,8 +15,11 @@ export function firstObjects(): readonly FirstObject[] {
   return Object.entries(objectData).flatMap(([path, objects]) => {
     const [group = '', version = '', plural = ''] = path.split('/');
     const resource = resourceOf(group, version, plural) as Resource;
-    const type = { apiVersion: apiVersionOf(group, version), kind: resource.kind };
-    return objects.map((object) => ({ resource, object: { ...type, ...object } as KubeObject }));
+    const apiVersion = apiVersionOf(group, version);
+    return objects.map((object) => ({
+      resource,
+      object: { apiVersion, kind: resource.kind, ...object } as KubeObject,
+    }));
   });
 }
 

@@ -1,5 +1,5 @@
 import type { Definition, DefinitionVersion } from '../custom/definition.ts';
-import { apiVersionOf } from '../value.ts';
+import { kindKeyOf, apiVersionOf } from '../value.ts';
 import resourceData from './resources.json' with { type: 'json' };
 
 export interface Subresource {
@@ -50,7 +50,7 @@ for (const words of [
 
 /** The resource whose objects have this apiVersion and kind, or undefined. */
 export function kindOf(apiVersion: string, kind: string): Resource | undefined {
-  return byKind.get(`${apiVersion}/${kind}`);
+  return byKind.get(kindKeyOf(apiVersion, kind));
 }
 
 /** The resource at `/apis/GROUP/VERSION/PLURAL` (group empty: `/api/VERSION/PLURAL`), or undefined. */

@@ -1,3 +1,4 @@
+import { kindKeyOf } from '../value.ts';
 import schemaData from './schemas.json' with { type: 'json' };
 
 /** What a value is: scalars by their Go type, or a container of another type. */
@@ -119,6 +120,6 @@ export function schemaOf(name: string): Schema | undefined {
 
 /** The schema of a kind, or undefined for what is not built in. */
 export function schemaOfKind(apiVersion: string, kind: string): Schema | undefined {
-  const name = kinds.get(`${apiVersion}/${kind}`);
+  const name = kinds.get(kindKeyOf(apiVersion, kind));
   return name === undefined ? undefined : schemaOf(name);
 }

@@ -3,6 +3,8 @@
  * mergeMap. Nothing is copied that does not change: an unchanged field keeps its reference, and a patch without effect returns the
  * original itself.
  */
+import { put } from '../defaults/fill.ts';
+import { copyOf } from '../../base/copy.ts';
 import type { Schema } from '../kinds/schema.ts';
 import { isObject, jsonEqual, type JsonObject } from '../value.ts';
 import { goText } from '../go-json.ts';
@@ -38,6 +40,9 @@ export function combineStrategicPatches(
 /** Whether a patch is applied to an object, or to another patch. */
 type Mode = 'apply' | 'combine';
 
+/** All directives begin with a dollar sign, and next to no field does. */
+const isDirective = (key: string) => key.charCodeAt(0) === 36;
+
 function mergeMap(
   original: JsonObject,
   patch: JsonObject,
@@ -50,13 +55,13 @@ function mergeMap(
   if (patch[RETAIN_KEYS] !== undefined) retainKeys(draft, patch, mode);
   let ordered: Set<string> | undefined;
   for (const key in patch) {
-    if (!key.startsWith(SET_ORDER)) continue;
+    if (!isDirective(key) || !key.startsWith(SET_ORDER)) continue;
     ordered ??= new Set();
     ordered.add(key.slice(SET_ORDER.length));
     mergeOrdered(draft, patch, key.slice(SET_ORDER.length), schema, mode);
   }
   for (const key in patch) {
-    if (key === RETAIN_KEYS || key.startsWith(SET_ORDER) || ordered?.has(key)) continue;
+    if (isDirective(key) ? key === RETAIN_KEYS || key.startsWith(SET_ORDER) : ordered?.has(key)) continue;
     mergeField(draft, key, patch[key], schema, mode);
   }
   return draft.result();
@@ -78,7 +83,7 @@ class Draft {
 
   set(key: string, value: unknown): void {
     if (value === undefined || this.get(key) === value) return;
-    this.copy ??= { ...this.original };
+    this.copy ??= copyOf(this.original);
     if (key === '__proto__')
       Object.defineProperty(this.copy, key, { value, enumerable: true, configurable: true, writable: true });
     else this.copy[key] = value;
@@ -86,8 +91,9 @@ class Draft {
 
   delete(key: string): void {
     if (this.get(key) === undefined) return;
-    this.copy ??= { ...this.original };
-    delete this.copy[key];
+    // An object from which a field was deleted is slow to read for ever.
+    const { [key]: _gone, ...rest } = this.copy ?? this.original;
+    this.copy = rest;
   }
 
   keys(): readonly string[] {
@@ -138,7 +144,7 @@ function mergeField(
 ): void {
   if (mode === 'combine' && (patchValue === null || rawKey.startsWith(DELETE_FROM_LIST)))
     return draft.set(rawKey, patchValue);
-  const isDeleteList = rawKey.startsWith(DELETE_FROM_LIST);
+  const isDeleteList = isDirective(rawKey) && rawKey.startsWith(DELETE_FROM_LIST);
   const key = isDeleteList ? rawKey.slice(DELETE_FROM_LIST.length) : rawKey;
   if (patchValue === null || patchValue === undefined) {
     draft.delete(key);
@@ -328,16 +334,14 @@ function withoutDirectives(value: unknown): unknown {
 }
 
 function cleaned(value: JsonObject, inner: (item: unknown) => unknown): JsonObject {
-  let out: Record<string, unknown> | undefined;
+  let out = value;
   for (const key in value) {
     const item = value[key];
     const clean = item === null ? undefined : inner(item);
     if (clean === item) continue;
-    out ??= { ...value };
-    if (clean === undefined) delete out[key];
-    else out[key] = clean;
+    out = put(out, key, clean);
   }
-  return out ?? value;
+  return out;
 }
 
 function withoutNulls(value: unknown): unknown {

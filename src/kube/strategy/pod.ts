@@ -1,4 +1,5 @@
 /** Models pkg/registry/core/pod/strategy.go. */
+import { withFields } from '../../base/copy.ts';
 import { put } from '../defaults/fill.ts';
 import { qosClassOf } from '../pod-requests.ts';
 import { isPodTerminal } from '../pod-status.ts';
@@ -40,13 +41,10 @@ function prepareForCreate(object: KubeObject): KubeObject {
 function prepareStatus(next: KubeObject, old: KubeObject): KubeObject {
   const pod = next as Pod;
   const before = old as Pod;
-  const kept = {
-    deletionTimestamp: before.metadata.deletionTimestamp,
-    deletionGracePeriodSeconds: before.metadata.deletionGracePeriodSeconds,
-    ownerReferences: before.metadata.ownerReferences,
-  };
-  let metadata = pod.metadata;
-  for (const [key, value] of Object.entries(kept)) metadata = put(metadata, key, value);
+  const { deletionTimestamp, deletionGracePeriodSeconds, ownerReferences } = before.metadata;
+  let metadata = put(pod.metadata, 'deletionTimestamp', deletionTimestamp);
+  metadata = put(metadata, 'deletionGracePeriodSeconds', deletionGracePeriodSeconds);
+  metadata = put(metadata, 'ownerReferences', ownerReferences);
   let status = pod.status ?? {};
   if (before.status?.qosClass) status = put(status, 'qosClass', before.status.qosClass);
   const ips = status.podIPs ?? [];
@@ -85,7 +83,7 @@ export function bindPod(pod: Pod, nodeName: string, now: string, annotations?: W
   return {
     ...pod,
     metadata,
-    spec: { ...pod.spec, nodeName },
-    status: { ...status, conditions: [...others, scheduled] },
+    spec: withFields(pod.spec, { nodeName }),
+    status: withFields(status, { conditions: [...others, scheduled] }),
   };
 }

@@ -4,7 +4,7 @@
  */
 import { definitionStrategy } from '../custom/definition-strategy.ts';
 import { put } from '../defaults/fill.ts';
-import { jsonEqual, type KubeObject } from '../value.ts';
+import { kindKeyOf, jsonEqual, type KubeObject } from '../value.ts';
 import { apiServiceStrategy } from './api-service.ts';
 import { daemonSetStrategy } from './daemonset.ts';
 import type { Clock, Strategy } from './own-strategy.ts';
@@ -108,7 +108,7 @@ const OWN: ReadonlyMap<string, Strategy> = new Map<string, Strategy>([
   ['apiextensions.k8s.io/v1/CustomResourceDefinition', definitionStrategy],
 ]);
 
-const keyOf = (object: KubeObject) => `${object.apiVersion}/${object.kind}`;
+const keyOf = (object: KubeObject) => kindKeyOf(object.apiVersion, object.kind);
 
 /** Kinds whose main resource leaves the status alone: those that have a status subresource. */
 const HAS_STATUS: ReadonlySet<string> = new Set([
@@ -142,7 +142,7 @@ function withGeneration(object: KubeObject, generation: number | undefined): Kub
 
 /** Whether a new object is shaped with its uid, which then has to be drawn before `prepareForCreate`. */
 export function isShapedByUid(object: KubeObject): boolean {
-  return keyOf(object) === 'batch/v1/Job';
+  return object.kind === 'Job' && object.apiVersion === 'batch/v1';
 }
 
 const LONG_AGO: Clock = { nowUs: 0, epochSeconds: 0 };
@@ -171,9 +171,7 @@ export function prepareForUpdate<T extends KubeObject>(next: T, old: T): T {
 
 /** An update through `/status`: everything but the status, and most of the metadata, stays what it was. */
 export function prepareStatusUpdate<T extends KubeObject>(next: T, old: T, clock: Clock = LONG_AGO): T {
-  let out: KubeObject = { ...next, spec: old['spec'] };
-  if (old['spec'] === undefined) out = put(out, 'spec', undefined);
-  out = withGeneration(out, old.metadata.generation);
+  const out: KubeObject = withGeneration(put(next, 'spec', old['spec']), old.metadata.generation);
   return (OWN.get(keyOf(next))?.prepareStatus?.(out, old, clock) ?? out) as T;
 }
 

@@ -1,12 +1,15 @@
 /** Models apimachinery api/validation objectmeta.go, and core's check of finalizers. */
 import { forbiddenValue, invalidValue, requiredValue, type FieldError } from '../field-error.ts';
 import { qualifiedNameErrors, labelValueErrors } from '../names.ts';
-import { jsonEqual, parseApiVersion, type ObjectMeta, type OwnerReference } from '../value.ts';
+import { isObject, jsonEqual, parseApiVersion, type ObjectMeta, type OwnerReference } from '../value.ts';
 
 export type NameErrors = (name: string) => readonly string[];
 
 const ANNOTATIONS_BYTES_MAX = 256 * 1024;
 const STANDARD_FINALIZERS = new Set(['kubernetes', 'orphan', 'foregroundDeletion']);
+
+/** Labels that were found without fault: all Pods of a workload share theirs, and every update brings them again. */
+const sound = new WeakSet<object>();
 
 /** Labels of an object or a selector: each key and each value. */
 export function validateLabels(
@@ -14,11 +17,14 @@ export function validateLabels(
   field: string,
   out: FieldError[],
 ): void {
+  if (labels === undefined || sound.has(labels)) return;
+  const before = out.length;
   for (const key in labels) {
     for (const error of qualifiedNameErrors(key)) out.push(invalidValue(field, key, error));
     for (const error of labelValueErrors(labels[key] as string))
       out.push(invalidValue(field, labels[key], error));
   }
+  if (out.length === before && isObject(labels)) sound.add(labels);
 }
 
 export function validateAnnotations(

@@ -2,7 +2,7 @@ import type { FieldError } from '../field-error.ts';
 import { kindOf } from '../kinds/kinds.ts';
 import { dns1123SubdomainErrors } from '../names.ts';
 import type { FlowSchema, PriorityLevel } from '../types/flowcontrol.ts';
-import type { KubeObject } from '../value.ts';
+import { kindKeyOf, type KubeObject } from '../value.ts';
 import * as administration from './administration.ts';
 import { validateAutoscaler, validateAutoscalerUpdate } from './autoscaler.ts';
 import { validateIngressStatus, validateServiceStatus } from './balancer-status.ts';
@@ -155,7 +155,7 @@ export function validateCreate(
   apiVersion: string = object.apiVersion,
 ): readonly FieldError[] {
   const out: FieldError[] = [];
-  const validator = VALIDATORS.get(`${apiVersion}/${object.kind}`);
+  const validator = VALIDATORS.get(kindKeyOf(apiVersion, object.kind));
   const isNamespaced = kindOf(object.apiVersion, object.kind)?.namespaced ?? true;
   validator?.create(object as never, out);
   // What the kind lets pass, the registry still looks at for the metadata's sake.
@@ -172,7 +172,7 @@ export function validateUpdate(
   apiVersion: string = next.apiVersion,
 ): readonly FieldError[] {
   const out: FieldError[] = [];
-  const validator = VALIDATORS.get(`${apiVersion}/${next.kind}`);
+  const validator = VALIDATORS.get(kindKeyOf(apiVersion, next.kind));
   // The registry checks the metadata before the kind's own rules do so again: such errors stand twice and more among the causes.
   validateMeta(
     next.metadata,
@@ -197,6 +197,6 @@ const STATUS_VALIDATORS: ReadonlyMap<string, Validator['update']> = new Map<stri
 export function validateStatusUpdate(next: KubeObject, old: KubeObject): readonly FieldError[] {
   const out: FieldError[] = [];
   validateObjectMetaUpdate(next.metadata, old.metadata, 'metadata', out);
-  STATUS_VALIDATORS.get(`${next.apiVersion}/${next.kind}`)?.(next as never, old as never, out);
+  STATUS_VALIDATORS.get(kindKeyOf(next.apiVersion, next.kind))?.(next as never, old as never, out);
   return out;
 }

@@ -31,9 +31,10 @@ interface Placed<T> {
 
 /** Every container with its path, in the order in which upstream visits them. */
 function containersOf(spec: PodSpec, field: string): readonly Placed<Container>[] {
-  return (['initContainers', 'containers', 'ephemeralContainers'] as const).flatMap((key) =>
-    (spec[key] ?? []).map((value, i) => ({ field: `${field}.${key}[${i}]`, value })),
-  );
+  const all: Placed<Container>[] = [];
+  for (const key of ['initContainers', 'containers', 'ephemeralContainers'] as const)
+    spec[key]?.forEach((value, i) => all.push({ field: `${field}.${key}[${i}]`, value }));
+  return all;
 }
 
 function schedulingWarnings({ nodeSelector, affinity, topologySpreadConstraints }: PodSpec, field: string) {

@@ -97,10 +97,21 @@ function projectedWarnings(name: string, sources: readonly Projection[]): readon
   ];
 }
 
+const sound = new WeakSet<readonly Projection[]>();
+
+/** A pure function with a memory: every Pod brings the same sources for its token. */
+function isSound(sources: readonly Projection[] | undefined): boolean {
+  if (!sources || sound.has(sources)) return true;
+  if (projectedWarnings('', sources).length > 0) return false;
+  sound.add(sources);
+  return true;
+}
+
 /** Files of one volume that get in each other's way. */
 export function overlapWarnings(volume: Volume): readonly string[] {
   const { configMap, secret, downwardAPI } = volume as unknown as Projection;
   const projected = volume['projected'] as { readonly sources?: readonly Projection[] } | undefined;
+  if (!(configMap || secret || downwardAPI) && isSound(projected?.sources)) return [];
   const of = (source: Source | undefined, label: () => string) =>
     overlaps(filesOf(source, '')).map(
       (text) => `volume ${goQuote(volume.name)} (${label()}): overlapping paths: ${text}`,

@@ -10,7 +10,7 @@ import type { Pod, PodTemplateSpec } from '../types/pod.ts';
 import type { Endpoints, EndpointSlice, Service } from '../types/service.ts';
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../types/storage.ts';
 import type { StatefulSet } from '../types/workload.ts';
-import { jsonEqual, type KubeObject, type ResourceList } from '../value.ts';
+import { kindKeyOf, jsonEqual, type KubeObject, type ResourceList } from '../value.ts';
 import { cidrWarnings, ipWarnings } from './ip-forms.ts';
 import { nodeTermWarnings, oldLabelWarnings } from './nodes.ts';
 import { podWarnings } from './pod.ts';
@@ -295,5 +295,5 @@ export function statusWarningsOf(object: KubeObject): readonly string[] {
 
 /** Warnings about an accepted object, new or changed from `old`, as its kind's strategy has shaped it. */
 export function warningsOf(object: KubeObject, old?: KubeObject): readonly string[] {
-  return WARNERS.get(`${object.apiVersion}/${object.kind}`)?.(object as never, old as never) ?? [];
+  return WARNERS.get(kindKeyOf(object.apiVersion, object.kind))?.(object as never, old as never) ?? [];
 }

@@ -40,10 +40,10 @@ export function rendered(call: Call, body: unknown, context: Context): unknown {
   return renderObject(toVersion(resource, object), resource, form, call.request, context);
 }
 
-function headersOf({ plan }: Call, body: unknown): Pick<HttpResponse, 'headers'> {
-  if (plan.kind === 'answer' && plan.headers) return { headers: plan.headers };
+function headersOf({ plan }: Call, body: unknown): HttpResponse['headers'] {
+  if (plan.kind === 'answer' && plan.headers) return plan.headers;
   const seconds = isObject(body) && isFailure(body) ? body.details?.retryAfterSeconds : undefined;
-  return seconds ? { headers: [['retry-after', String(seconds)]] } : {};
+  return seconds ? [['retry-after', String(seconds)]] : undefined;
 }
 
 /** What an answer needs beside the request. */
@@ -68,14 +68,14 @@ export function respond(
     // A request that was decoded again has found the same again.
     warnings: call.warnings.length < 2 ? call.warnings : [...new Set(call.warnings)],
     body,
-    ...headersOf(call, body),
   };
+  const headers = headersOf(call, body);
   context.send({
     to: call.client,
     wire: 'http',
     verb: String(code),
     label: labelOf(call),
-    body: response,
+    body: headers === undefined ? response : { ...response, headers },
     role: 'answer',
     exchange: call.exchange,
     subject: subjectOfCall(call),

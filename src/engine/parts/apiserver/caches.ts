@@ -11,7 +11,7 @@ import type { Cache, CacheEvent, Draft, Env } from './types.ts';
 import { cacheEventOf, emptyCache, filled } from './watch-cache.ts';
 import { broadcast, expireWatches } from './watches.ts';
 
-const EVENTS = resourceOf('', 'v1', 'events') as Resource;
+export const EVENTS = resourceOf('', 'v1', 'events') as Resource;
 
 /** Resources whose caches are filled before the server calls itself ready: those that its stages look into, and those that every client watches. */
 export const EAGER: readonly string[] = [

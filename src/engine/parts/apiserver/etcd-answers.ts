@@ -15,7 +15,7 @@ import type { EtcdKv, EtcdResponse } from '../../wires/etcd.ts';
 import { onEtcdHealth } from './component-statuses.ts';
 import { refuse, respond, subjectOf, tellPhase } from './answer.ts';
 import { requestChart } from './apiserver.chart.ts';
-import { caughtUp, refeed } from './caches.ts';
+import { caughtUp, EVENTS, refeed } from './caches.ts';
 import { afterCharge } from './charges.ts';
 import { onCollection } from './collections.ts';
 import { endpointOf, leaveMember, otherMember, resendAll } from './etcd-client.ts';
@@ -28,7 +28,7 @@ import { advance, carryOut, finish, leave, resumeLeased, serve } from './request
 import { queryNumber } from './route.ts';
 import { cacheKeyOf } from './stages/decode.ts';
 import { readScale } from './stages/scale.ts';
-import { decodeKv, withRevision } from './stored.ts';
+import { decodeKv, decodeValue, withRevision } from './stored.ts';
 import { DispatchWorld } from './stages/world.ts';
 import { tokenReply } from './tokens.ts';
 import { type Call, type Charge, type Env, type Flight, isRefusal, workingCallOf } from './types.ts';
@@ -246,9 +246,10 @@ function onWritten(
     if (plan.revision === 0) return refuseLate(env, call, existsAlready(env, resource, plan.object));
     if (call.tries < TRIES_MAX) return reconsider(env, call, kv, 'overtaken');
   }
-  const stored = withRevision(plan.object, answer.revision);
+  const written = flight.etcd?.kind === 'txn' ? flight.etcd.success[0] : undefined;
+  const stored = decodeValue(written?.op === 'put' ? written.value : plan.object, answer.revision);
   // Both groups' Events are the same objects.
-  const kept = resource.etcdPrefix === 'events' ? { ...resource, group: '' } : resource;
+  const kept = resource.etcdPrefix === EVENTS.etcdPrefix ? EVENTS : resource;
   const key = subjectOf(kept, plan.object.metadata.namespace, name);
   env.context.object(plan.verb, key, answer.revision, managerOf(call), stored);
   const body = plan.reply === undefined ? stored : replyOf(plan.reply, answer.revision);

@@ -1,3 +1,4 @@
+import type { Writable } from '../../../base/copy.ts';
 import type { Resource } from '../../../kube/kinds/kinds.ts';
 import type { Event, EventV1 } from '../../../kube/types/event.ts';
 import type { KubeObject } from '../../../kube/value.ts';
@@ -21,17 +22,15 @@ export function fromVersion(resource: Resource, object: KubeObject): KubeObject 
     deprecatedCount,
     ...rest
   } = object as EventV1;
-  const event: Event = {
-    ...rest,
-    apiVersion: 'v1',
-    involvedObject: regarding ?? {},
-    source: deprecatedSource ?? {},
-    firstTimestamp: deprecatedFirstTimestamp ?? null,
-    lastTimestamp: deprecatedLastTimestamp ?? null,
-    reportingComponent: reportingController ?? '',
-    ...(note === undefined ? {} : { message: note }),
-    ...(deprecatedCount === undefined ? {} : { count: deprecatedCount }),
-  };
+  const event: Writable<Event> = rest as Event;
+  event.apiVersion = 'v1';
+  event.involvedObject = regarding ?? {};
+  event.source = deprecatedSource ?? {};
+  event.firstTimestamp = deprecatedFirstTimestamp ?? null;
+  event.lastTimestamp = deprecatedLastTimestamp ?? null;
+  event.reportingComponent = reportingController ?? '';
+  if (note !== undefined) event.message = note;
+  if (deprecatedCount !== undefined) event.count = deprecatedCount;
   return event;
 }
 
@@ -57,18 +56,16 @@ export function toVersion(resource: Resource, object: KubeObject): KubeObject {
     reportingInstance,
     ...rest
   } = object as Event;
-  const event = {
-    ...rest,
-    apiVersion: NEW_EVENTS,
-    eventTime: rest.eventTime ?? null,
-    regarding: involvedObject,
-    ...(reportingComponent ? { reportingController: reportingComponent } : {}),
-    ...(reportingInstance ? { reportingInstance } : {}),
-    deprecatedSource: source ?? {},
-    deprecatedFirstTimestamp: firstTimestamp ?? null,
-    deprecatedLastTimestamp: lastTimestamp ?? null,
-    ...(message === undefined ? {} : { note: message }),
-    ...(count === undefined ? {} : { deprecatedCount: count }),
-  };
-  return event as EventV1;
+  const event: Writable<EventV1> = rest as EventV1;
+  event.apiVersion = NEW_EVENTS;
+  event.eventTime ??= null;
+  event.regarding = involvedObject;
+  if (reportingComponent) event.reportingController = reportingComponent;
+  if (reportingInstance) event.reportingInstance = reportingInstance;
+  event.deprecatedSource = source ?? {};
+  event.deprecatedFirstTimestamp = firstTimestamp ?? null;
+  event.deprecatedLastTimestamp = lastTimestamp ?? null;
+  if (message !== undefined) event.note = message;
+  if (count !== undefined) event.deprecatedCount = count;
+  return event;
 }

@@ -68,7 +68,8 @@ export function watchTheClock({ draft, context }: Pick<Env, 'draft' | 'context'>
 
 /** Takes a request out of those that wait; its seat it keeps until it is over. */
 export function land({ draft }: Env, flight: Flight): void {
-  draft.flights = draft.flights.filter((other) => other !== flight);
+  const at = draft.flights.indexOf(flight);
+  if (at >= 0) draft.flights = draft.flights.toSpliced(at, 1);
 }
 
 function describe(question: EtcdQuestion): string {

@@ -139,7 +139,7 @@ export function walk(from: Call, world: StageWorld): Walked {
   const call = workingCallOf(from);
   let state = from.state;
   let spentInUs = 0;
-  const stages: StageMark[] = [...from.stages];
+  const stages: StageMark[] = from.stages.slice();
   const { nowUs } = world;
   const scale = (0.85 + world.next() * 0.4) * (world.work(1000) / 1000);
   const { verb, resource, subresource } = from.info;

@@ -2,6 +2,7 @@
  * Which priority level a request belongs to and how many seats the level has, from the FlowSchemas and PriorityLevelConfigurations in the watch caches.
  * Models util/flowcontrol apf_controller.go and rule.go; lending between levels is left out.
  */
+import { Memo } from '../../../base/memo.ts';
 import type { SortedMap } from '../../../base/sorted-map.ts';
 import { firstObjects } from '../../../kube/kinds/first-objects.ts';
 import type {
@@ -18,7 +19,7 @@ import type { RequestInfo, User } from './types.ts';
 const SERVER_SEATS = 600;
 const CATCH_ALL = 'catch-all';
 /** Requests of one user. */
-const REMEMBERED_MAX = 1024;
+const REMEMBERED_MAX = 32_768;
 
 export const FLOW_PREFIXES = ['flowschemas', 'prioritylevelconfigurations'] as const;
 
@@ -38,7 +39,7 @@ interface Levels {
   readonly schemas: readonly FlowSchema[];
   readonly limits: ReadonlyMap<string, Limit>;
   /** Levels of requests that were looked at, by who asks: certificates give the same user each time, tokens a new one. */
-  readonly found: WeakMap<User, Map<string, string>>;
+  readonly found: Memo<string>;
 }
 
 function limitOf({ spec }: PriorityLevel, allShares: number): Limit {
@@ -65,7 +66,7 @@ function levelsFrom(
   const sorted = (schemas as readonly FlowSchema[])
     .filter(({ spec }) => limits.has(spec.priorityLevelConfiguration?.name ?? ''))
     .sort((a, b) => precedence(a) - precedence(b));
-  return { configurations: source, schemas: sorted, limits, found: new WeakMap() };
+  return { configurations: source, schemas: sorted, limits, found: new Memo(REMEMBERED_MAX) };
 }
 
 function firstOf(plural: (typeof FLOW_PREFIXES)[number]): readonly KubeObject[] {
@@ -132,16 +133,16 @@ function covers({ subjects, resourceRules, nonResourceRules }: FlowRules, user: 
 export function levelOf(objects: Objects, user: User, info: RequestInfo): string {
   const { schemas, found } = levelsOf(objects);
   const { resource, subresource, verb, namespace, path } = info;
-  const what = resource === null ? path : `${resource.group}/${resource.plural}/${subresource} ${namespace}`;
-  const key = `${verb} ${what}`;
-  let levels = found.get(user);
-  const before = levels?.get(key);
-  if (before !== undefined) return before;
-  if (levels === undefined || levels.size >= REMEMBERED_MAX) found.set(user, (levels = new Map()));
+  const asked = found
+    .start()
+    .at(resource ?? path)
+    .at(subresource)
+    .at(verb)
+    .at(namespace)
+    .at(user);
+  if (asked.value !== undefined) return asked.value;
   const schema = schemas.find(({ spec }) => spec.rules?.some((rules) => covers(rules, user, info)));
-  const level = schema?.spec.priorityLevelConfiguration?.name ?? CATCH_ALL;
-  levels.set(key, level);
-  return level;
+  return found.keep(asked, schema?.spec.priorityLevelConfiguration?.name ?? CATCH_ALL);
 }
 
 /** Seats of a level; an exempt one has no limit. */

@@ -1,5 +1,5 @@
 /** How many requests were answered, and how: `apiserver_request_total`. Models apiserver/pkg/endpoints/metrics. */
-import type { Resource } from '../../../kube/kinds/kinds.ts';
+import { Memo } from '../../../base/memo.ts';
 import type { Call, RequestInfo, RequestTotals, Tally, Verb } from './types.ts';
 
 const METHODS: Partial<Record<Verb, string>> = { create: 'POST', update: 'PUT' };
@@ -20,23 +20,13 @@ function labelsOf({ info }: Call, code: number): string {
 }
 
 /** Labels that were written before: every request has some, and there are few different ones. */
-const known = new WeakMap<Resource, Map<string, string>>();
+const known = new Memo<string>(4096);
 
 function knownLabelsOf(call: Call, code: number): string {
   const { resource, verb, subresource } = call.info;
   if (resource === null) return labelsOf(call, code);
-  let own = known.get(resource);
-  if (own === undefined) {
-    own = new Map();
-    known.set(resource, own);
-  }
-  const key = `${verb}${code}${scopeOf(call.info)}${subresource}`;
-  let labels = own.get(key);
-  if (labels === undefined) {
-    labels = labelsOf(call, code);
-    own.set(key, labels);
-  }
-  return labels;
+  const place = known.start().at(resource).at(verb).at(scopeOf(call.info)).at(subresource).at(code);
+  return place.value ?? known.keep(place, labelsOf(call, code));
 }
 
 /** Then they are added up: a new map for every request would be most of the work. */

@@ -9,8 +9,8 @@ export function hasSeat(draft: Draft, level: string): boolean {
 
 /** Whether a request that finds no seat may not even wait: its level refuses, or too many wait there. */
 export function isQueueFull(draft: Draft, level: string): boolean {
-  const waiting = draft.queued.filter((call) => call.level === level).length;
-  return waiting >= queueLimitOf(cachedObjects(draft), level);
+  const limit = queueLimitOf(cachedObjects(draft), level);
+  return draft.queued.length >= limit && draft.queued.filter((call) => call.level === level).length >= limit;
 }
 
 function seatedOn(draft: Draft, level: string): number {
@@ -34,12 +34,15 @@ export function admitQueued(draft: Draft, level: string): Call | undefined {
   const sitting = new Map<string, number>();
   for (const { call } of draft.flights)
     if (call.level === level) sitting.set(call.user.name, (sitting.get(call.user.name) ?? 0) + 1);
-  let best: Call | undefined;
-  for (const call of draft.queued) {
-    if (call.level !== level) continue;
-    if (best === undefined || (sitting.get(call.user.name) ?? 0) < (sitting.get(best.user.name) ?? 0))
-      best = call;
+  let best = -1;
+  let fewest = Number.POSITIVE_INFINITY;
+  // When a thousand nodes start, thousands wait; one of the first has no seat at all, and nobody can have fewer.
+  for (let at = 0; at < draft.queued.length && fewest > 0; at += 1) {
+    const call = draft.queued[at] as Call;
+    const seats = call.level === level ? (sitting.get(call.user.name) ?? 0) : fewest;
+    if (seats < fewest) [best, fewest] = [at, seats];
   }
-  if (best !== undefined) draft.queued = draft.queued.filter((call) => call !== best);
-  return best;
+  const call = draft.queued[best];
+  if (call !== undefined) draft.queued = draft.queued.toSpliced(best, 1);
+  return call;
 }

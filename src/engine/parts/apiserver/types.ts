@@ -1,3 +1,4 @@
+import type { AppendList } from '../../../base/append-list.ts';
 import type { SmallMap } from '../../../base/small-map.ts';
 import type { SortedMap } from '../../../base/sorted-map.ts';
 import type { FieldSelector } from '../../../kube/field-selector.ts';
@@ -290,13 +291,13 @@ export interface Cache {
   readonly objects: SortedMap<KubeObject>;
   /** Revision up to which it knows everything. */
   readonly revision: number;
-  /** Recent events: full chunks, then the open one. */
-  readonly chunks: readonly (readonly CacheEvent[])[];
-  readonly tail: readonly CacheEvent[];
+  readonly recent: AppendList<CacheEvent>;
   /** Watches from before this revision are too old. */
   readonly oldest: number;
-  readonly watchers: ReadonlyMap<number, Watcher>;
-  readonly triggers: ReadonlyMap<string, readonly number[]>;
+  /** By `watcherKey`: in the order in which they came. */
+  readonly watchers: SortedMap<Watcher>;
+  /** Keys of the watchers, by what an event must have to concern them. */
+  readonly triggers: SortedMap<readonly string[]>;
   /** When the last message to a watcher leaves; later ones may not overtake it. */
   readonly lastDueUs: number;
 }
@@ -439,8 +440,7 @@ export function workingCacheOf(from: Cache): WorkingCache {
     etcdId: from.etcdId,
     objects: from.objects,
     revision: from.revision,
-    chunks: from.chunks,
-    tail: from.tail,
+    recent: from.recent,
     oldest: from.oldest,
     watchers: from.watchers,
     triggers: from.triggers,

@@ -2,6 +2,7 @@
  * The watch cache of one resource: everything etcd holds below a prefix, decoded, and the recent changes, from which watches are served.
  * Models storage/cacher/cacher.go and watch_cache.go. All functions are pure.
  */
+import { AppendList } from '../../../base/append-list.ts';
 import { appended } from '../../../base/appended.ts';
 import { SortedMap } from '../../../base/sorted-map.ts';
 import type { KubeObject } from '../../../kube/value.ts';
@@ -9,9 +10,9 @@ import type { EtcdEvent, EtcdKv } from '../../wires/etcd.ts';
 import { decodeKv, withRevision } from './stored.ts';
 import { type Cache, type CacheEvent, type Watcher, workingCacheOf } from './types.ts';
 
-const CHUNK = 64;
-/** Events kept for watches that start in the past: upstream grows its ring between 100 and 102,400; the model keeps 4,096. */
-const CHUNKS_MAX = 64;
+/** Events kept for watches that start in the past: upstream grows its ring between 100 and 102,400; the model keeps 4,096, and lets older ones go 64 at a time. */
+const RECENT_MAX = 4096;
+const DROPPED_AT_ONCE = 64;
 
 export function emptyCache(prefix: string, etcdId: number): Cache {
   return {
@@ -20,11 +21,10 @@ export function emptyCache(prefix: string, etcdId: number): Cache {
     etcdId,
     objects: SortedMap.empty(),
     revision: 0,
-    chunks: [],
-    tail: [],
+    recent: AppendList.empty(),
     oldest: 0,
-    watchers: new Map(),
-    triggers: new Map(),
+    watchers: SortedMap.empty(),
+    triggers: SortedMap.empty(),
     lastDueUs: 0,
   };
 }
@@ -36,7 +36,15 @@ function keyIn(cache: Cache, etcdKey: string): string {
 /** A cache filled from a range at `revision`. Watchers it already has stay; what they missed they are told by `differences`. */
 export function filled(cache: Cache, kvs: readonly EtcdKv[], revision: number, etcdId: number): Cache {
   const objects = SortedMap.from<KubeObject>(kvs.map((kv) => [keyIn(cache, kv.key), decodeKv(kv)] as const));
-  return { ...cache, phase: 'ready', etcdId, objects, revision, chunks: [], tail: [], oldest: revision };
+  return {
+    ...cache,
+    phase: 'ready',
+    etcdId,
+    objects,
+    revision,
+    recent: AppendList.empty(),
+    oldest: revision,
+  };
 }
 
 /** One change as the cache sees it, with the object before it. */
@@ -54,47 +62,45 @@ export function applied(cache: Cache, event: CacheEvent, dueUs: number): Cache {
   const objects = event.deleted
     ? cache.objects.without(event.key)
     : cache.objects.with(event.key, event.object);
-  const grown = appended(cache.tail, event);
   const next = workingCacheOf(cache);
   next.objects = objects;
   next.revision = Math.max(cache.revision, event.revision);
   next.lastDueUs = dueUs;
-  next.tail = grown;
-  if (grown.length < CHUNK) return next;
-  next.tail = [];
-  next.chunks = appended(cache.chunks, grown);
-  if (next.chunks.length <= CHUNKS_MAX) return next;
-  next.oldest = next.chunks[0]?.at(-1)?.revision ?? cache.oldest;
-  next.chunks = next.chunks.slice(1);
+  next.recent = cache.recent.append(event);
+  if (next.recent.size < RECENT_MAX + DROPPED_AT_ONCE) return next;
+  const first = next.recent.end - RECENT_MAX;
+  next.oldest = next.recent.at(first - 1)?.revision ?? cache.oldest;
+  next.recent = next.recent.dropBefore(first);
   return next;
 }
 
 /** Everything after `revision`; undefined when that is longer ago than the ring reaches. */
 export function eventsAfter(cache: Cache, revision: number): readonly CacheEvent[] | undefined {
   if (revision < cache.oldest) return undefined;
-  if (revision >= cache.revision) return [];
-  const chunks = cache.chunks.filter((chunk) => (chunk.at(-1)?.revision ?? 0) > revision);
-  return [...chunks.flat(), ...cache.tail].filter((event) => event.revision > revision);
+  return revision >= cache.revision ? [] : cache.recent.lastWhile((event) => event.revision > revision);
 }
+
+export const watcherKey = (number: number): string => String(number).padStart(10, '0');
 
 /** The cache with one more watch, or one fewer. */
 export function withWatcher(cache: Cache, watcher: Watcher): Cache {
-  const watchers = new Map(cache.watchers).set(watcher.number, watcher);
-  const triggers = new Map(cache.triggers).set(watcher.trigger, [
-    ...(cache.triggers.get(watcher.trigger) ?? []),
-    watcher.number,
-  ]);
-  return { ...cache, watchers, triggers };
+  const key = watcherKey(watcher.number);
+  const next = workingCacheOf(cache);
+  next.watchers = cache.watchers.with(key, watcher);
+  next.triggers = cache.triggers.with(
+    watcher.trigger,
+    appended(cache.triggers.get(watcher.trigger) ?? [], key),
+  );
+  return next;
 }
 
 export function withoutWatcher(cache: Cache, number: number): Cache {
-  const watcher = cache.watchers.get(number);
-  if (watcher === undefined) return cache;
-  const watchers = new Map(cache.watchers);
-  watchers.delete(number);
-  const triggers = new Map(cache.triggers);
-  const rest = (triggers.get(watcher.trigger) ?? []).filter((n) => n !== number);
-  if (rest.length === 0) triggers.delete(watcher.trigger);
-  else triggers.set(watcher.trigger, rest);
-  return { ...cache, watchers, triggers };
+  const key = watcherKey(number);
+  const trigger = cache.watchers.get(key)?.trigger;
+  if (trigger === undefined) return cache;
+  const rest = (cache.triggers.get(trigger) ?? []).filter((other) => other !== key);
+  const next = workingCacheOf(cache);
+  next.watchers = cache.watchers.without(key);
+  next.triggers = rest.length === 0 ? cache.triggers.without(trigger) : cache.triggers.with(trigger, rest);
+  return next;
 }

@@ -5,33 +5,30 @@ import type { Pod } from '../../../kube/types/pod.ts';
 import type { KubeObject } from '../../../kube/value.ts';
 import type { Cache, CacheEvent, Watcher } from './types.ts';
 
-const NODE = 'node ';
-const KEY = 'key ';
-
-/** What an event must have to concern a watch: nothing, a node's name or an object's key. Models the indexers of cacher.go (spec.nodeName, metadata.name). */
+/** What an event must have to concern a watch: nothing, an object's key, or of a Pod its node's name, which unlike its key has no slash. Models the indexers of cacher.go (spec.nodeName, metadata.name). */
 export function triggerOf(resource: Resource, namespace: string, fields: FieldSelector): string {
   const exact = (name: string) => fields.find((f) => f.field === name && f.operator === '=')?.value;
   const name = exact('metadata.name');
   if (name !== undefined && (!resource.namespaced || namespace !== ''))
-    return KEY + (resource.namespaced ? `${namespace}/${name}` : name);
+    return resource.namespaced ? `${namespace}/${name}` : name;
   const node = resource.plural === 'pods' ? exact('spec.nodeName') : undefined;
-  return node === undefined ? '' : NODE + node;
+  return node ?? '';
 }
 
 function nodeOf(object: KubeObject | undefined): string {
   return (object as Pod | undefined)?.spec?.nodeName ?? '';
 }
 
-/** Numbers of the watches an event may concern; never all of a resource's when they are indexed. */
-export function candidates(cache: Cache, event: CacheEvent): readonly number[] {
+/** Keys of the watches an event may concern; never all of a resource's when they are indexed. */
+export function candidates(cache: Cache, event: CacheEvent): readonly string[] {
   const { triggers } = cache;
   const all = triggers.get('') ?? [];
-  const byKey = triggers.get(KEY + event.key);
+  const byKey = triggers.get(event.key);
   if (cache.prefix !== 'pods') return byKey === undefined ? all : [...all, ...byKey];
   const after = nodeOf(event.object);
   const before = nodeOf(event.previous);
-  const byNode = after === '' ? undefined : triggers.get(NODE + after);
-  const byOldNode = before === '' || before === after ? undefined : triggers.get(NODE + before);
+  const byNode = after === '' ? undefined : triggers.get(after);
+  const byOldNode = before === '' || before === after ? undefined : triggers.get(before);
   if (byKey === undefined && byNode === undefined && byOldNode === undefined) return all;
   return [...all, ...(byKey ?? []), ...(byNode ?? []), ...(byOldNode ?? [])];
 }

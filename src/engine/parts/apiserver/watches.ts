@@ -10,9 +10,9 @@ import { type Selection, selectionOf } from './selection.ts';
 import { formOf, wantedBy } from './negotiation.ts';
 import { countRequest } from './request-totals.ts';
 import { renderObject } from './tables.ts';
-import type { Cache, CacheEvent, Call, Draft, Watcher } from './types.ts';
+import { type Cache, type CacheEvent, type Call, type Draft, type Watcher, workingCacheOf } from './types.ts';
 import { toVersion } from './versions.ts';
-import { applied, eventsAfter, withoutWatcher, withWatcher } from './watch-cache.ts';
+import { applied, eventsAfter, watcherKey, withoutWatcher, withWatcher } from './watch-cache.ts';
 import { candidates, eventTypeFor, triggerOf } from './watch-filter.ts';
 
 /** From an event of etcd to bytes on a watcher's connection: decoding, the broadcaster's queue, encoding. */
@@ -83,17 +83,18 @@ function tellBookmark(outlet: Outlet, watcher: Watcher, revision: number, initia
 /** Applies one change to a cache and tells every watch that it concerns. */
 export function broadcast(cache: Cache, event: CacheEvent, context: Context): Cache {
   const dueUs = Math.max(context.nowUs + context.work(DISPATCH_IN_US), cache.lastDueUs);
+  if (cache.watchers.size === 0) return applied(cache, event, dueUs);
   const outlet: Outlet = { context, dueUs };
   let told = cache;
-  for (const number of candidates(cache, event)) {
-    const watcher = cache.watchers.get(number);
+  for (const key of candidates(cache, event)) {
+    const watcher = cache.watchers.get(key);
     const type = watcher && eventTypeFor(watcher, event);
     if (watcher === undefined || type === undefined) continue;
     // What leaves a selection is told as it last was, with the revision of the change.
     const object = type === 'DELETED' && !event.deleted ? withPrevious(event) : event.object;
     tell(outlet, watcher, type, object, !watcher.hasColumns);
     if (!watcher.hasColumns)
-      told = { ...told, watchers: new Map(told.watchers).set(number, { ...watcher, hasColumns: true }) };
+      told = { ...told, watchers: told.watchers.with(key, { ...watcher, hasColumns: true }) };
   }
   return applied(told, event, dueUs);
 }
@@ -154,10 +155,11 @@ export function openWatch(
   };
   const first = sendFirst(outlet, watcher, selection, cache, call, since);
   if (typeof first === 'object') return endWith(outlet, watcher, first);
-  draft.caches = draft.caches.with(cache.prefix, {
-    ...withWatcher(cache, first ? { ...watcher, hasColumns: true } : watcher),
-    lastDueUs: outlet.dueUs,
-  });
+  const opened = workingCacheOf(
+    withWatcher(cache, first && !watcher.hasColumns ? { ...watcher, hasColumns: true } : watcher),
+  );
+  opened.lastDueUs = outlet.dueUs;
+  replaceCache(draft, opened);
   const seconds =
     queryNumber(call.request, 'timeoutSeconds') ?? Math.floor(WATCH_MIN_IN_S * (1 + context.random.next()));
   context.timer({
@@ -264,7 +266,7 @@ function replaceCache(draft: Draft, cache: Cache): void {
 /** A watch's time is over: the client opens the next one. */
 export function timeOutWatch(draft: Draft, prefix: string, number: number, context: Context): void {
   const cache = draft.caches.get(prefix);
-  const watcher = cache?.watchers.get(number);
+  const watcher = cache?.watchers.get(watcherKey(number));
   if (cache === undefined || watcher === undefined) return;
   const outlet = { context, dueUs: Math.max(context.nowUs + 1, cache.lastDueUs) };
   const seconds = queryNumber(watcher.request, 'timeoutSeconds') ?? WATCH_MIN_IN_S;

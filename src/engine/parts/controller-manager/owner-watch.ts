@@ -104,6 +104,10 @@ export function observePod(
   const pod = change.object as unknown as Pod;
   if (change.type === 'delete') return observeGone(own, memory, change.key, pod);
   const old = change.type === 'update' ? (change.old as unknown as Pod) : undefined;
+  // The Pod of another kind's owner, now as before: all workload controllers hear of all Pods.
+  const references = pod.metadata.ownerReferences;
+  const isAsBefore = old === undefined || old.metadata.ownerReferences === references;
+  if (isAsBefore && (controllerOf(pod)?.kind ?? memory.kind) !== memory.kind) return { memory, keys: [] };
   const owner = ownerKeyOf(own, pod);
   const next = rememberPod(memory, change.key, old, pod);
   const oldOwner = old && ownerKeyOf(own, old);
@@ -111,7 +115,7 @@ export function observePod(
   if (owner === undefined)
     return { memory: next, keys: [...left, ...(controllerOf(pod) ? [] : suitors(own, pod, caches))] };
   const seen = observeOwned(own, next, change, owner, caches);
-  return { ...seen, keys: [...left, ...seen.keys] };
+  return left.length === 0 ? seen : { ...seen, keys: [...left, ...seen.keys] };
 }
 
 /** An owner changed. Its Pods may have been seen before it. */

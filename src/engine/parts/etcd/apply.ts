@@ -5,7 +5,7 @@ import { answer, SERVE_IN_US } from './answer.ts';
 import { commandOf, labelOf, subjectOfValue } from './command.ts';
 import { compact, NO_LEASE, renew, revoke, type Store, txn } from './mvcc/store.ts';
 import type { Entry } from './raft/entry.ts';
-import type { Command, Draft, EtcdState, Waiting, Watch } from './types.ts';
+import type { Command, Draft, EtcdState, Watch } from './types.ts';
 import { watchesOf } from './watch-ranges.ts';
 
 interface Applied {
@@ -92,7 +92,6 @@ function leaseOutcomeOf(
 export function applyCommitted(draft: Draft, entries: readonly Entry[], context: Context): void {
   let { store } = draft;
   let background = true;
-  const answered: Waiting[] = [];
   for (const entry of entries) {
     if (entry.index <= draft.storedIndex) continue;
     draft.storedIndex = entry.index;
@@ -101,17 +100,15 @@ export function applyCommitted(draft: Draft, entries: readonly Entry[], context:
     const applied = applyEntry(store, entry, command);
     store = applied.after;
     background &&= command.background;
-    const client =
-      command.member === draft.raft.config.id
-        ? draft.waiting.find(({ seq }) => seq === command.seq)
-        : undefined;
+    if (command.member !== draft.raft.config.id) continue;
+    const at = draft.waiting.findIndex(({ seq }) => seq === command.seq);
+    const client = draft.waiting[at];
     if (!client) continue;
-    answered.push(client);
+    draft.waiting = draft.waiting.toSpliced(at, 1);
     answer(context, client, applied.response, labelOf(command.request));
   }
   const before = draft.store.revision;
   draft.store = store;
-  if (answered.length > 0) draft.waiting = draft.waiting.filter((client) => !answered.includes(client));
   if (store.revision > before) tellWatchers(draft.watches, store, before + 1, background, context);
 }
 
@@ -124,7 +121,13 @@ export function tellWatchers(
   context: Context,
 ): void {
   if (watches.size === 0) return;
-  const events = store.events.slice(store.events.search((event) => event.kv.modRevision >= from));
+  const events = store.events.lastWhile((event) => event.kv.modRevision >= from);
+  const only = events.length === 1 ? events[0] : undefined;
+  if (only !== undefined) {
+    for (const watch of watchesOf(watches, only.kv.key))
+      if (only.kv.modRevision >= watch.nextRevision) tell(watch, events, store.revision, background, context);
+    return;
+  }
   const news = new Map<Watch, EtcdEvent[]>();
   for (const event of events) {
     for (const watch of watchesOf(watches, event.kv.key)) {

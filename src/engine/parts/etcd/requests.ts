@@ -8,7 +8,7 @@ import { labelOf, sizeOf, subjectOf } from './command.ts';
 import { answerQuestion, mistakeIn } from './maintenance.ts';
 import { eventsSince } from './mvcc/store.ts';
 import { stepOn } from './raft/raft.ts';
-import { messageOf, NOBODY, type ReadState } from './raft/types.ts';
+import { emptyMessage, NOBODY, type ReadState } from './raft/types.ts';
 import type { Entry } from './raft/entry.ts';
 import type { Client, Command, Draft, Waiting, Watch } from './types.ts';
 
@@ -59,8 +59,8 @@ function submit(
   { request, seq, background, subject }: Pick<Waiting, 'request' | 'seq' | 'background' | 'subject'>,
   context: Context,
 ): boolean {
-  if (request.kind === 'range')
-    draft.reads = { ...draft.reads, gathered: appended(draft.reads.gathered, seq) };
+  const { gathered, round, confirmed } = draft.reads;
+  if (request.kind === 'range') draft.reads = { gathered: appended(gathered, seq), round, confirmed };
   else if (draft.raft.lead !== NOBODY)
     return proposeCommand(
       draft,
@@ -79,7 +79,9 @@ export function proposeCommand(draft: Draft, command: Command, context: Context)
     data: command,
     size: sizeOf(command.request),
   };
-  return stepOn(draft.raft, messageOf('MsgProp', NOBODY, { entries: [entry] }), context.random) === '';
+  const proposal = emptyMessage('MsgProp', NOBODY);
+  proposal.entries = [entry];
+  return stepOn(draft.raft, proposal, context.random) === '';
 }
 
 /** One confirmation serves all reads that came before it began; while it is out the next ones gather. */
@@ -87,9 +89,11 @@ export function startReads(draft: Draft, context: Context): void {
   const { reads, raft } = draft;
   if (reads.round !== null || reads.gathered.length === 0 || raft.lead === NOBODY) return;
   const round = { context: `${raft.config.id}.${reads.gathered[0]}.${context.nowUs}`, seqs: reads.gathered };
-  stepOn(raft, messageOf('MsgReadIndex', NOBODY, { context: round.context }), context.random);
+  const question = emptyMessage('MsgReadIndex', NOBODY);
+  question.context = round.context;
+  stepOn(raft, question, context.random);
   context.timer({ name: 'read retry', afterInUs: READ_RETRY_IN_US });
-  draft.reads = { ...reads, gathered: [], round };
+  draft.reads = { gathered: [], round, confirmed: reads.confirmed };
 }
 
 /** The round was lost or could not be confirmed: its reads join the next. */
@@ -103,10 +107,10 @@ export function retryReads(draft: Draft, context: Context): void {
 /** Raft says how far the log must be applied before the reads of a round may be answered. */
 export function noteReadStates(draft: Draft, readStates: readonly ReadState[], context: Context): void {
   for (const { index, context: name } of readStates) {
-    const { round, confirmed } = draft.reads;
+    const { gathered, round, confirmed } = draft.reads;
     if (round?.context !== name) continue;
     context.cancel('read retry');
-    draft.reads = { ...draft.reads, round: null, confirmed: [...confirmed, { index, seqs: round.seqs }] };
+    draft.reads = { gathered, round: null, confirmed: appended(confirmed, { index, seqs: round.seqs }) };
   }
   startReads(draft, context);
 }

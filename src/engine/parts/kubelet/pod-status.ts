@@ -178,20 +178,23 @@ export function phaseOf(worker: PodWorker, terminal: boolean): string {
   return exits.every((exit) => exit === 0) ? 'Succeeded' : 'Failed';
 }
 
+type Verdict = Pick<Condition, 'status' | 'reason' | 'message'>;
+
 function condition(
   worker: PodWorker,
-  fresh: Omit<Condition, 'lastTransitionTime' | 'lastProbeTime'>,
+  type: string,
+  { status, reason, message }: Verdict,
   { context }: Env,
 ): Condition {
-  const old = worker.status.conditions?.find((c) => c.type === fresh.type);
+  const old = worker.status.conditions?.find((c) => c.type === type);
+  const observedGeneration = worker.pod.metadata.generation ?? 1;
+  const isAsBefore = old?.status === status && old.reason === reason && old.message === message;
+  if (isAsBefore && old.observedGeneration === observedGeneration) return old;
   const since =
-    old && old.status === fresh.status
-      ? old.lastTransitionTime
-      : timeText(context.nowUs, context.epochSeconds);
-  const { type, status, reason, message } = fresh;
+    old?.status === status ? old.lastTransitionTime : timeText(context.nowUs, context.epochSeconds);
   const told: Draft<Condition> = {
     type,
-    observedGeneration: worker.pod.metadata.generation ?? 1,
+    observedGeneration,
     status,
     lastProbeTime: null,
     lastTransitionTime: since ?? null,
@@ -205,10 +208,7 @@ function names(views: readonly ContainerView[]): string {
   return `[${views.map((v) => v.name).join(' ')}]`;
 }
 
-function readiness(
-  worker: PodWorker,
-  phase: string,
-): { readonly status: string; readonly reason?: string; readonly message?: string } {
+function readiness(worker: PodWorker, phase: string): Verdict {
   if (phase === 'Succeeded') return { status: 'False', reason: 'PodCompleted' };
   if (phase === 'Failed') return { status: 'False', reason: 'PodFailed' };
   const unready = worker.containers.filter((v) => v.kind !== 'init' && !isReady(v));
@@ -220,10 +220,7 @@ function readiness(
   };
 }
 
-function initialization(
-  worker: PodWorker,
-  phase: string,
-): { readonly status: string; readonly reason?: string; readonly message?: string } {
+function initialization(worker: PodWorker, phase: string): Verdict {
   const incomplete = worker.containers.filter((v) => v.kind !== 'main' && !isInitialized(v));
   if (incomplete.length === 0 || phase === 'Succeeded')
     return phase === 'Succeeded' ? { status: 'True', reason: 'PodCompleted' } : { status: 'True' };
@@ -235,7 +232,7 @@ function initialization(
 }
 
 /** Ready: the containers are, and everything else that the Pod waits for. */
-function gated(worker: PodWorker, ready: ReturnType<typeof readiness>): ReturnType<typeof readiness> {
+function gated(worker: PodWorker, ready: Verdict): Verdict {
   if (ready.status !== 'True') return ready;
   const complaints = (worker.pod.spec.readinessGates ?? []).flatMap(({ conditionType: type }) => {
     const found = worker.pod.status?.conditions?.find((c) => c.type === type);
@@ -254,10 +251,10 @@ function conditions(worker: PodWorker, phase: string, env: Env): readonly Condit
   const ready = readiness(worker, phase);
   const scheduled = worker.pod.status?.conditions?.find((c) => c.type === 'PodScheduled');
   const fromNow: Condition[] = [
-    condition(worker, { type: 'PodReadyToStartContainers', status: network }, env),
-    condition(worker, { type: 'Initialized', ...initialization(worker, phase) }, env),
-    condition(worker, { type: 'Ready', ...gated(worker, ready) }, env),
-    condition(worker, { type: 'ContainersReady', ...ready }, env),
+    condition(worker, 'PodReadyToStartContainers', { status: network }, env),
+    condition(worker, 'Initialized', initialization(worker, phase), env),
+    condition(worker, 'Ready', gated(worker, ready), env),
+    condition(worker, 'ContainersReady', ready, env),
   ];
   const since = scheduled?.lastTransitionTime ?? timeText(env.context.nowUs, env.context.epochSeconds);
   return [
@@ -277,8 +274,8 @@ function disrupted(worker: PodWorker, phase: string, env: Env): readonly Conditi
   const own = conditions(worker, phase, env);
   if (worker.evicted?.reason !== 'Evicted') return own;
   const { message } = worker.evicted;
-  const why = { type: 'DisruptionTarget', status: 'True', reason: 'TerminationByKubelet', message };
-  return [...own, condition(worker, why, env)];
+  const why = { status: 'True', reason: 'TerminationByKubelet', message };
+  return [...own, condition(worker, 'DisruptionTarget', why, env)];
 }
 
 /** The whole status of a Pod, as it is to be told. */
@@ -304,10 +301,10 @@ export function podStatus(worker: PodWorker, env: Env, terminal = worker.termina
     observedGeneration: worker.pod.metadata.generation ?? 1,
     phase,
     conditions: disrupted(worker, phase, env),
-    ...evicted,
-    hostIP,
-    hostIPs: [{ ip: hostIP }],
   };
+  if (evicted) Object.assign(status, evicted);
+  status.hostIP = hostIP;
+  status.hostIPs = [{ ip: hostIP }];
   if (podIP !== '') {
     status.podIP = podIP;
     status.podIPs = [{ ip: podIP }];

@@ -74,6 +74,7 @@ const CONDITION_FIELDS = [
 /** A condition as two-way strategic merge writes it: what changed, and null for what is gone. */
 function conditionPatch(old: Condition | undefined, fresh: Condition): JsonObject | null {
   if (old === undefined) return fresh as unknown as JsonObject;
+  if (old === fresh) return null;
   let patch: Record<string, unknown> | null = null;
   for (const key of CONDITION_FIELDS) {
     const now = fresh[key] ?? null;

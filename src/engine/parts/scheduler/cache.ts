@@ -1,4 +1,5 @@
 /** The scheduler's cache: nodes with their sums, Pods that are bound or assumed to be. Models kube-scheduler backend/cache cache.go, node_tree.go. */
+import { NO_TERMS } from './affinity-terms.ts';
 import { SortedMap } from '../../../base/sorted-map.ts';
 import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
@@ -20,22 +21,32 @@ export interface SchedulerCache {
   readonly indexOf: ReadonlyMap<string, number>;
   readonly imageNodes: ReadonlyMap<string, number>;
   readonly pods: SortedMap<Placed>;
+  readonly podsWithAffinity: number;
   /** Sums of Pods on nodes that are not known (yet, or any more). */
   readonly strays: ReadonlyMap<string, NodeInfo>;
 }
 
 export function createCache(): SchedulerCache {
-  return { nodes: [], indexOf: new Map(), imageNodes: new Map(), pods: SortedMap.empty(), strays: new Map() };
+  return {
+    nodes: [],
+    indexOf: new Map(),
+    imageNodes: new Map(),
+    pods: SortedMap.empty(),
+    podsWithAffinity: 0,
+    strays: new Map(),
+  };
 }
 
 /** A cache to be changed: its fields are set anew, what they refer to is never edited. Written out, since that is the fast way to copy. */
 function draftOf(cache: SchedulerCache): { -readonly [F in keyof SchedulerCache]: SchedulerCache[F] } {
-  const { nodes, indexOf, imageNodes, pods, strays } = cache;
-  return { nodes, indexOf, imageNodes, pods, strays };
+  const { nodes, indexOf, imageNodes, pods, podsWithAffinity, strays } = cache;
+  return { nodes, indexOf, imageNodes, pods, podsWithAffinity, strays };
 }
 
-function withPods(cache: SchedulerCache, pods: SchedulerCache['pods']): SchedulerCache {
+/** `change`: how many more of them have terms of affinity. */
+function withPods(cache: SchedulerCache, pods: SchedulerCache['pods'], change = 0): SchedulerCache {
   const next = draftOf(cache);
+  next.podsWithAffinity += change;
   next.pods = pods;
   return next;
 }
@@ -45,7 +56,8 @@ export function snapshotOf(
   listers: Listers,
   nominated: Snapshot['nominated'],
 ): Snapshot {
-  return { nodes: cache.nodes, imageNodes: cache.imageNodes, listers, nominated };
+  const { nodes, imageNodes, podsWithAffinity } = cache;
+  return { nodes, imageNodes, podsWithAffinity, listers, nominated };
 }
 
 /** Image name → number of nodes that have it. */
@@ -56,9 +68,8 @@ export function imageNodesOf(nodes: readonly NodeInfo[]): ReadonlyMap<string, nu
   return counts;
 }
 
-function zoneOf({ node }: NodeInfo): string {
-  const labels = node?.metadata.labels;
-  return `${labels?.['topology.kubernetes.io/region'] ?? ''}:${labels?.['topology.kubernetes.io/zone'] ?? ''}`;
+function zoneOf({ node, zone }: NodeInfo): string {
+  return `${node?.metadata.labels?.['topology.kubernetes.io/region'] ?? ''}:${zone ?? ''}`;
 }
 
 /** One node of each zone in turn, so that the first nodes looked at are spread. */
@@ -153,7 +164,7 @@ export function placePod(
 ): SchedulerCache {
   const base = forgetPod(cache, info.key);
   const pods = base.pods.with(info.key, { node, info, assumed });
-  return changeNode(withPods(base, pods), node, (n) => withPod(n, info));
+  return changeNode(withPods(base, pods, info.terms === NO_TERMS ? 0 : 1), node, (n) => withPod(n, info));
 }
 
 /** What plugins read of a Pod that is on a node, besides its spec. */
@@ -186,5 +197,9 @@ export function confirmPod(cache: SchedulerCache, key: string, pod: Pod, node: s
 export function forgetPod(cache: SchedulerCache, key: string): SchedulerCache {
   const placed = cache.pods.get(key);
   if (placed === undefined) return cache;
-  return changeNode(withPods(cache, cache.pods.without(key)), placed.node, (n) => withoutPod(n, placed.info));
+  return changeNode(
+    withPods(cache, cache.pods.without(key), placed.info.terms === NO_TERMS ? 0 : -1),
+    placed.node,
+    (n) => withoutPod(n, placed.info),
+  );
 }

@@ -85,7 +85,12 @@ function findNodes({ pod, snapshot, startIndex }: CycleInput, { active, restrict
     const index = (startIndex + i) % nodes.length;
     const node = nodes[index];
     if (node === undefined || (named !== null && !named.has(node.name))) continue;
-    const refusal = filterNode(active, pod, node, nominated.get(node.name));
+    const refusal = filterNode(
+      active,
+      pod,
+      node,
+      nominated.size === 0 ? undefined : nominated.get(node.name),
+    );
     if (refusal === null) feasible.push(looked.length);
     looked.push(index);
     refusals.push(refusal);

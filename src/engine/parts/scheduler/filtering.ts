@@ -93,10 +93,9 @@ export function filterNode(
   node: NodeInfo,
   nominated: readonly PodInfo[] | undefined,
 ): Refusal | null {
+  if (nominated === undefined) return runFilters(active, node);
   const priority = priorityOf(pod.pod);
-  const ahead = (nominated ?? []).filter(
-    (other) => other.key !== pod.key && priorityOf(other.pod) >= priority,
-  );
+  const ahead = nominated.filter((other) => other.key !== pod.key && priorityOf(other.pod) >= priority);
   if (ahead.length > 0) {
     let filters = active;
     let fuller = node;

@@ -32,6 +32,8 @@ export interface Snapshot {
   readonly nodes: readonly NodeInfo[];
   /** Image name → how many nodes have it. */
   readonly imageNodes: ReadonlyMap<string, number>;
+  /** How many Pods on nodes have any terms of affinity: mostly none, and then no node need be looked through. */
+  readonly podsWithAffinity: number;
   readonly listers: Listers;
   /** Node → Pods that room was made for there, but that are not on it yet. */
   readonly nominated: ReadonlyMap<string, readonly PodInfo[]>;

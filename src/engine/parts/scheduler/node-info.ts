@@ -16,6 +16,11 @@ export interface NodeInfo {
   readonly name: string;
   /** Null while Pods are known to be on a node that the cache has not seen. */
   readonly node: Node | null;
+  /** What is asked of every node for every Pod, without the way through its object. */
+  readonly isUnschedulable: boolean;
+  readonly hasTaints: boolean;
+  readonly hostname: string | undefined;
+  readonly zone: string | undefined;
   readonly allocatable: Resource;
   readonly allowedPods: number;
   readonly requested: Resource;
@@ -32,6 +37,14 @@ export interface NodeInfo {
   readonly images: ReadonlyMap<string, number>;
 }
 
+export const HOSTNAME = 'kubernetes.io/hostname';
+export const ZONE = 'topology.kubernetes.io/zone';
+
+/** The value of a label of the node. */
+export function labelOf(info: NodeInfo, key: string): string | undefined {
+  return key === HOSTNAME ? info.hostname : key === ZONE ? info.zone : info.node?.metadata.labels?.[key];
+}
+
 const NO_IMAGES: ReadonlyMap<string, number> = new Map();
 const NO_PODS: readonly PodInfo[] = [];
 
@@ -39,6 +52,10 @@ export function emptyNodeInfo(name: string): NodeInfo {
   return {
     name,
     node: null,
+    isUnschedulable: false,
+    hasTaints: false,
+    hostname: undefined,
+    zone: undefined,
     allocatable: NO_RESOURCE,
     allowedPods: 0,
     requested: NO_RESOURCE,
@@ -57,6 +74,10 @@ function draftOf(n: NodeInfo): { -readonly [F in keyof NodeInfo]: NodeInfo[F] } 
   return {
     name: n.name,
     node: n.node,
+    isUnschedulable: n.isUnschedulable,
+    hasTaints: n.hasTaints,
+    hostname: n.hostname,
+    zone: n.zone,
     allocatable: n.allocatable,
     allowedPods: n.allowedPods,
     requested: n.requested,
@@ -82,6 +103,10 @@ export function withNode(info: NodeInfo, node: Node | null): NodeInfo {
   }
   const next = draftOf(info);
   next.node = node;
+  next.isUnschedulable = node?.spec.unschedulable === true;
+  next.hasTaints = (node?.spec.taints?.length ?? 0) > 0;
+  next.hostname = node?.metadata.labels?.[HOSTNAME];
+  next.zone = node?.metadata.labels?.[ZONE];
   next.allocatable = resourceOf(allocatable);
   next.allowedPods = valueOf(allocatable?.['pods']);
   next.images = sizes;

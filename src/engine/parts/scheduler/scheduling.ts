@@ -1,4 +1,5 @@
 /** The scheduling cycle: takes a Pod from the queue and goes with it from extension point to extension point. */
+import { appended } from '../../../base/appended.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Context } from '../../kernel/part.ts';
 import { allSynced, storeOf } from '../../loops/informer.ts';
@@ -88,7 +89,7 @@ function advance(cycle: CycleState, context: Context, victims = 0): CycleState {
   const points =
     to === 'QueueSort' || costs === undefined
       ? cycle.points
-      : [...cycle.points, { stage: to, atUs: context.nowUs }];
+      : appended(cycle.points, { stage: to, atUs: context.nowUs });
   const { queued, decision, missed } = cycle;
   return { queued, decision, value: to, points, missed };
 }

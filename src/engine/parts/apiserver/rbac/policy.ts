@@ -2,6 +2,7 @@
  * Who may do what, from the roles and bindings in the watch caches. Models plugin/pkg/auth/authorizer/rbac and registry/rbac/validation/rule.go, which walk all
  * bindings for each request; here they are looked up by subject, in tables that live as long as the objects they were made of.
  */
+import { Memo } from '../../../../base/memo.ts';
 import type { SortedMap } from '../../../../base/sorted-map.ts';
 import type { PolicyRule, Role, RoleBinding, Subject } from '../../../../kube/types/rbac.ts';
 import type { KubeObject } from '../../../../kube/value.ts';
@@ -35,7 +36,7 @@ interface Policy {
   readonly named: ReadonlySet<string>;
   readonly everywhere: Grants;
   readonly inNamespace: Map<string, Grants>;
-  readonly decisions: Map<string, Decision>;
+  readonly decisions: Memo<Decision>;
 }
 
 export interface Decision {
@@ -108,7 +109,7 @@ function policyOf(objects: PolicyObjects): Policy {
     named: namedResources(objects),
     everywhere: grantsOf(objects, [...bindings.values()], ''),
     inNamespace: new Map(),
-    decisions: new Map(),
+    decisions: new Memo(DECISIONS_MAX),
   };
   policies.set(bindings, policy);
   return policy;
@@ -173,11 +174,14 @@ export function rbacDecision(objects: PolicyObjects, user: User, wanted: Attribu
   const { verb, group, resource, subresource, namespace, path } = wanted;
   const word = subresource === '' ? resource : `${resource}/${subresource}`;
   const name = resource !== null && (named.has(word as string) || named.has('*')) ? wanted.name : '';
-  const key = `${user.name}\n${user.groups.join()}\n${verb} ${group}/${word} ${namespace}/${name}${path}`;
-  const known = decisions.get(key);
-  if (known !== undefined) return known;
-  if (decisions.size >= DECISIONS_MAX) decisions.clear();
-  const decision = decide(objects, user, wanted);
-  decisions.set(key, decision);
-  return decision;
+  // Certificates give the same user each time.
+  const what = decisions
+    .start()
+    .at(resource ?? path)
+    .at(resource === null)
+    .at(subresource)
+    .at(group)
+    .at(verb);
+  const asked = what.at(namespace).at(name).at(user);
+  return asked.value ?? decisions.keep(asked, decide(objects, user, wanted));
 }

@@ -121,11 +121,17 @@ export function checkFields(
   return complained(call, known, report.unknownFields, refuse);
 }
 
+/** A Content-Type without its parameters. */
+export function mediaTypeOf(contentType: string): string {
+  const end = contentType.indexOf(';');
+  return end < 0 ? contentType : contentType.slice(0, end);
+}
+
 /** The object in a POST or PUT, in the version in which it is stored. Models the decoding of handlers/create.go and update.go. */
 export function readBody(call: Call): Decoded | Status {
   const resource = call.info.resource as Resource;
   const { contentType } = call.request;
-  const media = contentType.split(';', 1)[0] as string;
+  const media = mediaTypeOf(contentType);
   if (media !== '' && !MEDIA_TYPES.includes(media)) return unsupportedMediaType(MEDIA_TYPES);
   const { text } = call.request;
   const unrecognized = (problem: string) =>

@@ -24,7 +24,7 @@ import { restoreProblem } from '../../../../kube/validation/restore.ts';
 import { bodyProblem } from '../body-text.ts';
 import { type Added, type Call, isRefusal } from '../types.ts';
 import { fromVersion, toVersion } from '../versions.ts';
-import { checkFields, kindProblem, withSkeleton } from './decode-body.ts';
+import { checkFields, kindProblem, mediaTypeOf, withSkeleton } from './decode-body.ts';
 
 const JSON_PATCH = 'application/json-patch+json';
 const MERGE_PATCH = 'application/merge-patch+json';
@@ -50,7 +50,7 @@ function withMerge(type: string, document: KubeObject, body: unknown): KubeObjec
 /** Applies a patch of any type to JSON; a refusal in the server's words when it cannot be applied. */
 export function patched(call: Call, document: KubeObject): KubeObject | Status {
   const { body, contentType } = call.request;
-  const type = contentType.split(';', 1)[0]?.trim() ?? '';
+  const type = mediaTypeOf(contentType).trim();
   // Of custom kinds nobody knows how their lists merge.
   if (type === STRATEGIC_PATCH && call.info.resource?.custom !== undefined)
     return unsupportedMediaType([JSON_PATCH, MERGE_PATCH, APPLY_PATCH]);

@@ -1,3 +1,5 @@
+import { put } from '../../../../kube/defaults/fill.ts';
+import { withFields } from '../../../../base/copy.ts';
 import { applyDefaults } from '../../../../kube/defaults/defaults.ts';
 import {
   forbiddenValue,
@@ -135,7 +137,8 @@ function decodeNew(call: Call, world: StageWorld): Added | Status {
   const decoded = readBody(call);
   if (isRefusal(decoded)) return decoded;
   const metadata = namedMeta(call, decoded.object.metadata, world);
-  return isRefusal(metadata) ? metadata : defaulted(call, { ...decoded.object, metadata }, decoded.warnings);
+  if (isRefusal(metadata)) return metadata;
+  return defaulted(call, put(decoded.object, 'metadata', metadata), decoded.warnings);
 }
 
 function defaulted(call: Call, object: KubeObject, warnings: readonly string[]): Added {
@@ -153,7 +156,7 @@ function namedMeta(call: Call, metadata: ObjectMeta, world: StageWorld): ObjectM
   const { resource, namespace } = call.info;
   let next = metadata;
   if (resource?.namespaced) {
-    if (!metadata.namespace) next = { ...next, namespace };
+    if (!metadata.namespace) next = withFields(next, { namespace });
     else if (metadata.namespace !== namespace) return badRequest(OTHER_NAMESPACE);
   } else if (metadata.namespace !== undefined) {
     const { namespace: stray, ...rest } = next;
@@ -161,7 +164,7 @@ function namedMeta(call: Call, metadata: ObjectMeta, world: StageWorld): ObjectM
     next = rest;
   }
   return !next.name && next.generateName
-    ? { ...next, name: generateName(next.generateName, () => world.next()) }
+    ? withFields(next, { name: generateName(next.generateName, () => world.next()) })
     : next;
 }
 

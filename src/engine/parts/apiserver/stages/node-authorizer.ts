@@ -24,35 +24,39 @@ const READS_REFERRED = [
 ];
 
 /** Verbs by resource (and subresource) that the role of a node allows. */
-const WRITES: Readonly<Record<string, readonly string[]>> = {
-  nodes: ['create', 'update', 'patch'],
-  'nodes/status': ['update', 'patch'],
-  pods: ['create', 'delete'],
-  'pods/status': ['update', 'patch'],
-  'pods/eviction': ['create'],
-  events: ['create', 'update', 'patch'],
-  leases: ['create', 'get', 'update', 'patch', 'delete'],
-  'serviceaccounts/token': ['create'],
-  csinodes: ['create', 'update', 'patch', 'delete'],
-  certificatesigningrequests: ['create', 'get', 'list', 'watch'],
-  tokenreviews: ['create'],
-  subjectaccessreviews: ['create'],
-  localsubjectaccessreviews: ['create'],
-  selfsubjectaccessreviews: ['create'],
-};
+const WRITES: readonly Rule[] = [
+  ['nodes', '', ['create', 'update', 'patch']],
+  ['nodes', 'status', ['update', 'patch']],
+  ['pods', '', ['create', 'delete']],
+  ['pods', 'status', ['update', 'patch']],
+  ['pods', 'eviction', ['create']],
+  ['events', '', ['create', 'update', 'patch']],
+  ['leases', '', ['create', 'get', 'update', 'patch', 'delete']],
+  ['serviceaccounts', 'token', ['create']],
+  ['csinodes', '', ['create', 'update', 'patch', 'delete']],
+  ['certificatesigningrequests', '', ['create', 'get', 'list', 'watch']],
+  ['tokenreviews', '', ['create']],
+  ['subjectaccessreviews', '', ['create']],
+  ['localsubjectaccessreviews', '', ['create']],
+  ['selfsubjectaccessreviews', '', ['create']],
+];
+
+type Rule = readonly [resource: string, subresource: string, verbs: readonly string[]];
+
+const allows = (rule: Rule, { resource, subresource, verb }: Attributes) =>
+  rule[0] === resource && rule[1] === subresource && rule[2].includes(verb);
 
 /** Whether the kubelet `system:node:NAME` may do it. Models plugin/pkg/auth/authorizer/node without the reference graph. */
 export function nodeMay(user: string, info: Attributes): boolean {
   const plural = info.resource ?? '';
-  const word = info.subresource === '' ? plural : `${plural}/${info.subresource}`;
-  const node = user.slice('system:node:'.length);
   if (
     info.subresource === '' &&
     READ.includes(info.verb) &&
     (READS_ANY.includes(plural) || READS_REFERRED.includes(plural))
   )
     return true;
-  if (WRITES[word]?.includes(info.verb) !== true) return false;
+  if (!WRITES.some((rule) => allows(rule, info))) return false;
+  const node = user.slice('system:node:'.length);
   if (plural === 'nodes' || plural === 'csinodes') return info.name === '' || info.name === node;
   if (plural === 'leases')
     return info.namespace === 'kube-node-lease' && (info.name === '' || info.name === node);

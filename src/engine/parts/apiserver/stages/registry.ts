@@ -1,3 +1,4 @@
+import { copyOf } from '../../../../base/copy.ts';
 import { tracked } from '../../../../kube/apply/apply.ts';
 import { emptyObject } from '../../../../kube/apply/go-object.ts';
 import type { Resource } from '../../../../kube/kinds/kinds.ts';
@@ -117,11 +118,9 @@ function planCreate(call: Call, world: StageWorld): Plan | Status {
   if (escalation !== undefined) return escalation;
   if (object.metadata.resourceVersion !== undefined && object.metadata.resourceVersion !== '')
     return plainError('resourceVersion should not be set on objects to be created');
-  const metadata = {
-    ...forNew(object.metadata),
-    uid: (isShapedByUid(object) && object.metadata.uid) || randomUid(() => world.next()),
-    creationTimestamp: timeText(world.nowUs, world.epochSeconds),
-  };
+  const metadata = copyOf(forNew(object.metadata));
+  metadata.uid = (isShapedByUid(object) && object.metadata.uid) || randomUid(() => world.next());
+  metadata.creationTimestamp = timeText(world.nowUs, world.epochSeconds);
   return written(call, {
     kind: 'write',
     verb: 'ADDED',

@@ -37,7 +37,8 @@ function observe(memory: DaemonSetMemory, change: Change, caches: InformerSet): 
     return owned === memory.revisions ? { memory, keys } : { memory: { ...memory, revisions: owned }, keys };
   }
   const seen = observeOwners(OWN, memory.pods, change, caches);
-  return { ...seen, memory: seen.memory === memory.pods ? memory : { ...memory, pods: seen.memory } };
+  const next = seen.memory === memory.pods ? memory : { ...memory, pods: seen.memory };
+  return { memory: next, keys: seen.keys, later: seen.later };
 }
 
 export const daemonSetController: Controller<DaemonSetMemory> = {

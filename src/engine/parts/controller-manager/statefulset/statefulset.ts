@@ -37,7 +37,8 @@ function observe(
   if (change.type === 'delete' && change.informer === 'persistentvolumeclaims')
     return { memory, keys: setsOf(change.object) };
   const seen = observeOwners(OWN, memory.pods, change, caches);
-  return { ...seen, memory: seen.memory === memory.pods ? memory : { ...memory, pods: seen.memory } };
+  const next = seen.memory === memory.pods ? memory : { ...memory, pods: seen.memory };
+  return { memory: next, keys: seen.keys, later: seen.later };
 }
 
 export const statefulSetController: Controller<StatefulSetMemory> = {

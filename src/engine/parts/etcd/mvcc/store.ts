@@ -3,6 +3,7 @@
  * stands in a list by revision, so that a watch can start in the past and a read can go back. Models etcd server/storage/mvcc
  * (kvstore.go, kvstore_txn.go, watchable_store.go) and server/lease.
  */
+import { appended } from '../../../../base/appended.ts';
 import { AppendList } from '../../../../base/append-list.ts';
 import { SortedMap } from '../../../../base/sorted-map.ts';
 import {
@@ -133,18 +134,18 @@ function keysThen(store: Store, key: string, end: string, revision: number): rea
   return [...then.values()].sort((a, b) => (a.key < b.key ? -1 : 1));
 }
 
+const COMPARED = {
+  mod: 'modRevision',
+  create: 'createRevision',
+  version: 'version',
+  lease: 'lease',
+} as const;
+
 function holds(store: Store, compare: EtcdCompare): boolean {
   const kv = store.keys.get(compare.key);
   // The value of a key that is not there equals nothing.
   if (compare.target === 'value' && kv === undefined) return false;
-  const facts = {
-    mod: kv?.modRevision,
-    create: kv?.createRevision,
-    version: kv?.version,
-    lease: kv?.lease,
-    value: compare.target === 'value' ? valueText(kv?.value) : '',
-  };
-  const value = facts[compare.target] ?? 0;
+  const value = compare.target === 'value' ? valueText(kv?.value) : (kv?.[COMPARED[compare.target]] ?? 0);
   switch (compare.result) {
     case 'equal':
       return value === compare.value;
@@ -156,6 +157,8 @@ function holds(store: Store, compare: EtcdCompare): boolean {
       return value !== compare.value;
   }
 }
+
+const PUT: EtcdOpResponse = { op: 'put' };
 
 export interface TxnResult {
   readonly succeeded: boolean;
@@ -174,21 +177,21 @@ export function txn(
 ): readonly [Store, TxnResult] | string {
   const succeeded = compare.every((one) => holds(store, one));
   const revision = store.revision + 1;
-  const responses: EtcdOpResponse[] = [];
+  let responses: readonly EtcdOpResponse[] = [];
   let next = store;
   for (const op of succeeded ? success : failure) {
     if (op.op === 'put') {
       if (op.lease !== 0 && !store.leases.has(op.lease)) return NO_LEASE;
       next = put(next, op.key, op.value, op.lease, revision);
-      responses.push({ op: 'put' });
+      responses = appended(responses, PUT);
     } else if (op.op === 'delete') {
       const doomed = keysIn(next, op.key, op.end);
       for (const kv of doomed) next = remove(next, kv, revision);
-      responses.push({ op: 'delete', deleted: doomed.length });
+      responses = appended(responses, { op: 'delete', deleted: doomed.length });
     } else {
       const found = range(next, op.key, op.end, op.limit, op.revision);
       if (typeof found === 'string') return found;
-      responses.push({ op: 'range', ...found });
+      responses = appended(responses, { op: 'range', ...found });
     }
   }
   return [next, { succeeded, responses }];

@@ -18,6 +18,8 @@ export function appendAll(list: EntryList, entries: readonly Entry[]): EntryList
 
 /** Entries with from ≤ index < end, both inside the list, as long as their sizes sum to at most `maxSizeInBytes`; at least one. */
 export function sliceOf(list: EntryList, from: number, end: number, maxSizeInBytes: number): Entry[] {
+  // The trace keeps it, and a list that has grown has room for sixteen.
+  if (end === from + 1) return [list.at(from) as Entry];
   const found: Entry[] = [];
   let size = 0;
   for (let index = from; index < end; index += 1) {

@@ -1,4 +1,5 @@
 /** What a follower makes of a message. Models etcd-io/raft raft.go stepFollower, handleAppendEntries, handleSnapshot. */
+import { appended } from '../../../../base/appended.ts';
 import { membershipOf } from './conf-change.ts';
 import { stand } from './election.ts';
 import { PROPOSAL_DROPPED } from './leader.ts';
@@ -48,7 +49,7 @@ export function stepFollower(draft: Draft, message: Message, env: Env): string {
       else send(draft, addressed(message, draft.lead));
       return '';
     case 'MsgReadIndexResp':
-      draft.readStates = [...draft.readStates, { index: message.index, context: message.context }];
+      draft.readStates = appended(draft.readStates, { index: message.index, context: message.context });
       return '';
     case 'MsgForgetLeader':
       if (leaseBasedReads) env.log?.('ERROR', 'ignoring MsgForgetLeader due to ReadOnlyLeaseBased');

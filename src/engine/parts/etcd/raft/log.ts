@@ -90,7 +90,7 @@ export function entriesFrom(log: RaftLog, from: number, maxSizeInBytes: number):
 }
 
 export function slice(log: RaftLog, from: number, end: number, maxSizeInBytes: number): readonly Entry[] {
-  if (from >= end) return [];
+  if (from >= end) return NO_ENTRIES;
   if (from < firstIndex(log)) fail(`entry ${from} is still in the log, which begins at ${firstIndex(log)}`);
   if (from >= log.offset) {
     const whole = from === log.offset && end === log.offset + log.unstable.length;
@@ -164,7 +164,10 @@ export function maybeAppend(
   const conflict = findConflict(log, entries, env);
   if (conflict !== 0 && conflict <= log.committed)
     fail(`entry ${conflict} does not conflict with a committed one`);
-  const appended = conflict === 0 ? log : append(log, entries.slice(conflict - index - 1), env);
+  const appended =
+    conflict === 0
+      ? log
+      : append(log, conflict === index + 1 ? entries : entries.slice(conflict - index - 1), env);
   return commitTo(appended, Math.min(commit, lastNew));
 }
 
@@ -237,7 +240,7 @@ export function nextCommitted(
   mayBeUnstable: boolean,
   maxSizeInBytes: number,
 ): readonly Entry[] {
-  if (!hasNextCommitted(log, mayBeUnstable)) return [];
+  if (!hasNextCommitted(log, mayBeUnstable)) return NO_ENTRIES;
   return slice(
     log,
     log.applying + 1,

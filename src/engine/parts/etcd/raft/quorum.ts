@@ -2,10 +2,14 @@
 
 export type VoteResult = 'VotePending' | 'VoteLost' | 'VoteWon';
 
+const medianOf = (a: number, b: number, c: number) => Math.max(Math.min(a, b), Math.min(Math.max(a, b), c));
+
 /** The highest index that a majority of `voters` has acknowledged. Infinite for no voters, so that an empty half decides nothing. */
 export function majorityIndex(voters: readonly number[], acked: (id: number) => number): number {
   const count = voters.length;
   if (count === 0) return Number.POSITIVE_INFINITY;
+  if (count === 3)
+    return medianOf(acked(voters[0] as number), acked(voters[1] as number), acked(voters[2] as number));
   // Insertion, because this runs at every acknowledgement and the lists are tiny.
   const indices: number[] = [];
   for (const id of voters) {

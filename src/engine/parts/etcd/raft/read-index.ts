@@ -1,9 +1,10 @@
 /** Reads that need no log entry: a majority confirms that the leader still leads. Models etcd-io/raft read_only.go; Raft thesis 6.4. */
+import { appended } from '../../../../base/appended.ts';
 import { matchTerm } from './log.ts';
 import { jointVote } from './quorum.ts';
 import { broadcastHeartbeat } from './replicate.ts';
 import { send } from './role.ts';
-import { type Draft, type Message, messageOf, NOBODY, type PendingRead, type RaftState } from './types.ts';
+import { type Draft, emptyMessage, type Message, NOBODY, type PendingRead, type RaftState } from './types.ts';
 
 /** Whether the leader knows how far the log is committed: only after it committed an entry of its own term. */
 export function hasCommittedInTerm(state: RaftState): boolean {
@@ -11,9 +12,14 @@ export function hasCommittedInTerm(state: RaftState): boolean {
 }
 
 function answer(draft: Draft, from: number, context: string, index: number): void {
-  if (from === NOBODY || from === draft.config.id)
-    draft.readStates = [...draft.readStates, { index, context }];
-  else send(draft, messageOf('MsgReadIndexResp', from, { index, context }));
+  if (from === NOBODY || from === draft.config.id) {
+    draft.readStates = appended(draft.readStates, { index, context });
+    return;
+  }
+  const message = emptyMessage('MsgReadIndexResp', from);
+  message.index = index;
+  message.context = context;
+  send(draft, message);
 }
 
 /** A read request at the leader. */
@@ -34,7 +40,7 @@ function confirm(draft: Draft, message: Message): void {
   const { context, from } = message;
   if (draft.config.leaseBasedReads) return answer(draft, from, context, committed);
   if (draft.reads.some((read) => read.context === context)) return;
-  draft.reads = [...draft.reads, { context, from, index: committed, acks: [draft.config.id] }];
+  draft.reads = appended(draft.reads, { context, from, index: committed, acks: [draft.config.id] });
   broadcastHeartbeat(draft, context);
 }
 
@@ -56,7 +62,7 @@ export function confirmRead(draft: Draft, from: number, context: string): void {
   const at = draft.reads.findIndex((read) => read.context === context);
   if (at < 0) return;
   const read = draft.reads[at] as PendingRead;
-  const acks = read.acks.includes(from) ? read.acks : [...read.acks, from];
+  const acks = read.acks.includes(from) ? read.acks : appended(read.acks, from);
   const { voters, outgoing } = draft.members;
   if (jointVote(voters, outgoing, (id) => (acks.includes(id) ? true : undefined)) !== 'VoteWon') {
     draft.reads = draft.reads.map((other) => (other === read ? { ...read, acks } : other));

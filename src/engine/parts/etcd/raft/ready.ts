@@ -3,6 +3,7 @@
  * one Ready is carried out at a time: write, send, apply, `advance`. With asynchronous ones the writing and applying are messages to two
  * threads, whose answers are stepped like any other.
  */
+import { appended } from '../../../../base/appended.ts';
 import {
   acceptApplying,
   acceptUnstable,
@@ -107,11 +108,9 @@ export function takeReadyOn(draft: Draft): Ready {
 
 /** Messages that leave the member: those that may at once, then the promises. */
 function forOthers({ messages, messagesAfterAppend, config }: RaftState): readonly Message[] {
-  if (messagesAfterAppend.length === 0) return messages;
-  const toOthers = messagesAfterAppend.every(({ to }) => to !== config.id)
-    ? messagesAfterAppend
-    : messagesAfterAppend.filter(({ to }) => to !== config.id);
-  return messages.length === 0 ? toOthers : messages.concat(toOthers);
+  let all = messages;
+  for (const promise of messagesAfterAppend) if (promise.to !== config.id) all = appended(all, promise);
+  return all;
 }
 
 /** Something was written on the disk of a draft that nobody else has seen. */
@@ -138,11 +137,11 @@ function ownSteps(
   committed: readonly Entry[],
   snapshot: Ready['snapshot'],
 ): readonly Message[] {
-  const own: Message[] = [];
-  for (const message of state.messagesAfterAppend) if (message.to === state.config.id) own.push(message);
-  if (state.log.unstable.length > 0 || snapshot) own.push(appendDone(state));
-  if (committed.length > 0) own.push(applyDone(state, committed));
-  return own;
+  let own = NO_STEPS;
+  for (const message of state.messagesAfterAppend)
+    if (message.to === state.config.id) own = appended(own, message);
+  if (state.log.unstable.length > 0 || snapshot) own = appended(own, appendDone(state));
+  return committed.length > 0 ? appended(own, applyDone(state, committed)) : own;
 }
 
 /** What the append thread says when everything up to now is on disk. */

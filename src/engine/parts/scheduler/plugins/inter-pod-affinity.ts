@@ -3,6 +3,7 @@ import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { jsonEqual } from '../../../../kube/value.ts';
 import {
+  NO_TERMS,
   type AffinityTerm,
   type AffinityTerms,
   affinityTermsOf,
@@ -109,7 +110,8 @@ function meetsExistingAnti({ existingAnti }: Related, { metadata }: Node): boole
 /** Models plugins/interpodaffinity filtering.go. */
 export const interPodAffinityFilter: FilterPlugin = {
   name: 'InterPodAffinity',
-  prepare: (pod, { nodes, listers }) => {
+  prepare: (pod, { nodes, listers, podsWithAffinity }) => {
+    if (podsWithAffinity === 0 && pod.terms === NO_TERMS) return null;
     const required = withNamespaces(pod.terms.required, listers);
     const requiredAnti = withNamespaces(pod.terms.requiredAnti, listers);
     const own = required.length > 0 || requiredAnti.length > 0;
@@ -205,9 +207,9 @@ export function interPodAffinityScore(args: PluginArgs['InterPodAffinity']): Sco
   return {
     name: 'InterPodAffinity',
     weight: 2,
-    prepare: (pod, { nodes, listers }) => {
+    prepare: (pod, { nodes, listers, podsWithAffinity }) => {
       const own = pod.terms.preferred.length > 0 || pod.terms.preferredAnti.length > 0;
-      if (!own && args?.ignorePreferredTermsOfExistingPods === true) return null;
+      if (!own && (podsWithAffinity === 0 || args?.ignorePreferredTermsOfExistingPods === true)) return null;
       const points: Points = new Map();
       const namespaceLabels = labelsOfNamespace(pod, listers);
       const preferred = withNamespaces(pod.terms.preferred, listers);

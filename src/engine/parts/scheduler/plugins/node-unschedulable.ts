@@ -13,7 +13,7 @@ function toleratesCordon({ spec }: Pod): boolean {
 export const nodeUnschedulable: FilterPlugin = {
   name: 'NodeUnschedulable',
   prepare: ({ pod }) => ({
-    check: ({ node }) => (!node?.spec.unschedulable || toleratesCordon(pod) ? null : UNSCHEDULABLE),
+    check: ({ isUnschedulable }) => (!isUnschedulable || toleratesCordon(pod) ? null : UNSCHEDULABLE),
   }),
   mayHelp: (_pod, event) => {
     if (event.on === 'itself')

@@ -11,7 +11,7 @@ import {
   type ScorePlugin,
   type Snapshot,
 } from '../framework.ts';
-import type { NodeInfo } from '../node-info.ts';
+import { HOSTNAME, labelOf, type NodeInfo } from '../node-info.ts';
 import type { PluginArgs } from '../plugin-args.ts';
 import type { PodInfo } from '../pod-info.ts';
 import {
@@ -19,7 +19,6 @@ import {
   countsNode,
   defaultsOf,
   hasAllKeys,
-  HOSTNAME,
   podsOnNode,
   type SpreadConstraint,
 } from './spread-constraints.ts';
@@ -157,18 +156,13 @@ function scoredDomains(
     const counts = new Map<string, number>();
     const { topologyKey } = constraint;
     if (topologyKey === HOSTNAME) return counts;
-    let isLabelled = false;
-    for (const { node } of scored) {
-      const domain = node?.metadata.labels?.[topologyKey];
-      isLabelled ||= domain !== undefined;
-      counts.set(domain ?? '', 0);
-    }
     // Where no node has the label, nobody will ask for the count.
-    if (!isLabelled) return counts;
+    if (scored.every((info) => labelOf(info, topologyKey) === undefined)) return counts;
+    for (const info of scored) counts.set(labelOf(info, topologyKey) ?? '', 0);
     for (const info of nodes) {
       const { node } = info;
       if (node === null || (needsAllKeys && !hasAllKeys(node, constraints))) continue;
-      const domain = node.metadata.labels?.[constraint.topologyKey] ?? '';
+      const domain = labelOf(info, topologyKey) ?? '';
       const before = counts.get(domain);
       if (before === undefined || !countsNode(constraint, pod, node)) continue;
       counts.set(domain, before + podsOnNode(info, constraint));
@@ -218,7 +212,7 @@ export function podTopologySpreadScore(args: PluginArgs['PodTopologySpread']): S
           let sum = 0;
           for (let i = 0; i < constraints.length; i += 1) {
             const constraint = constraints[i] as SpreadConstraint;
-            const domain = node.metadata.labels?.[constraint.topologyKey];
+            const domain = labelOf(info, constraint.topologyKey);
             if (domain === undefined) continue;
             const count =
               constraint.topologyKey === HOSTNAME

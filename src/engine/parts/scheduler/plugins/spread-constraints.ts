@@ -6,17 +6,15 @@ import type { Pod, TopologySpreadConstraint } from '../../../../kube/types/pod.t
 import type { KubeObject, LabelSelector } from '../../../../kube/value.ts';
 import { selectorOf } from '../affinity-terms.ts';
 import type { Listers } from '../framework.ts';
-import type { NodeInfo } from '../node-info.ts';
+import { HOSTNAME, type NodeInfo, ZONE } from '../node-info.ts';
 import type { PluginArgs } from '../plugin-args.ts';
 import type { PodInfo } from '../pod-info.ts';
 import { matchesRequired } from './node-affinity.ts';
 import { keepsAway, untolerated } from './tolerations.ts';
 
-export const HOSTNAME = 'kubernetes.io/hostname';
-
 const SYSTEM_DEFAULTS: readonly TopologySpreadConstraint[] = [
   { topologyKey: HOSTNAME, whenUnsatisfiable: 'ScheduleAnyway', maxSkew: 3 },
-  { topologyKey: 'topology.kubernetes.io/zone', whenUnsatisfiable: 'ScheduleAnyway', maxSkew: 5 },
+  { topologyKey: ZONE, whenUnsatisfiable: 'ScheduleAnyway', maxSkew: 5 },
 ];
 
 /** A constraint with its selector worked out and its defaults filled in. */

@@ -16,7 +16,9 @@ export function untoleratedTaint({ pod }: PodInfo, node: Node | null): Taint | u
 /** Models plugins/tainttoleration taint_toleration.go, Filter. */
 export const taintTolerationFilter: FilterPlugin = {
   name: 'TaintToleration',
-  prepare: (pod) => ({ check: ({ node }) => (untoleratedTaint(pod, node) ? UNTOLERATED : null) }),
+  prepare: (pod) => ({
+    check: ({ node, hasTaints }) => (hasTaints && untoleratedTaint(pod, node) ? UNTOLERATED : null),
+  }),
   mayHelp: (pod, event) => {
     if (event.on === 'itself') return !jsonEqual(event.old.spec.tolerations, event.now.spec.tolerations);
     if (event.on !== 'node' || event.now === null || untoleratedTaint(pod, event.now)) return false;
@@ -33,10 +35,9 @@ export const taintTolerationScore: ScorePlugin = {
       ({ effect }) => !effect || effect === 'PreferNoSchedule',
     );
     return {
-      score: ({ node }) => {
-        const taints = node?.spec.taints;
-        if (taints === undefined || taints.length === 0) return 0;
-        return taints.filter(
+      score: ({ node, hasTaints }) => {
+        if (!hasTaints) return 0;
+        return (node?.spec.taints ?? []).filter(
           (taint) =>
             taint.effect === 'PreferNoSchedule' &&
             !preferring.some((toleration) => tolerates(toleration, taint)),

@@ -1,3 +1,4 @@
+import { copyOf } from '../../../../../base/copy.ts';
 import { forbidden } from '../../../../../kube/status.ts';
 import type { Pod } from '../../../../../kube/types/pod.ts';
 import type { KubeObject } from '../../../../../kube/value.ts';
@@ -41,15 +42,11 @@ export const priority: AdmissionPlugin = {
       );
     }
     const policy = pod.spec.preemptionPolicy ?? found?.preemptionPolicy ?? 'PreemptLowerPriority';
-    return {
-      ...object,
-      spec: {
-        ...pod.spec,
-        ...(found ? { priorityClassName: found.metadata.name } : {}),
-        priority: value,
-        preemptionPolicy: policy,
-      },
-    };
+    const spec = copyOf(pod.spec);
+    if (found) spec.priorityClassName = found.metadata.name;
+    spec.priority = value;
+    spec.preemptionPolicy = policy;
+    return { ...object, spec };
   },
 };
 

@@ -1,3 +1,4 @@
+import { copyOf, withFields } from '../../../../../base/copy.ts';
 import { randomSuffix, SUFFIX_LENGTH } from '../../../../../kube/names.ts';
 import { forbidden } from '../../../../../kube/status.ts';
 import type { Container, Pod, PodSpec, Volume } from '../../../../../kube/types/pod.ts';
@@ -19,6 +20,8 @@ const SOURCES = [
   },
 ];
 
+const PROJECTED = { sources: SOURCES, defaultMode: 420 };
+
 const isMounted = (container: Container) =>
   container.volumeMounts?.some((mount) => mount.mountPath === TOKEN_MOUNT) === true;
 
@@ -30,16 +33,15 @@ function withToken(spec: PodSpec, next: () => number): PodSpec {
   if (containers.every(isMounted)) return spec;
   const existing = spec.volumes?.find(isOurs);
   const name = existing?.name ?? VOLUME_PREFIX + randomSuffix(SUFFIX_LENGTH, next);
-  const volume: Volume = { name, projected: { sources: SOURCES, defaultMode: 420 } };
+  const volume: Volume = { name, projected: PROJECTED };
   const mount = { name, readOnly: true, mountPath: TOKEN_MOUNT };
   const mounted = (c: Container): Container =>
-    isMounted(c) ? c : { ...c, volumeMounts: [...(c.volumeMounts ?? []), mount] };
-  return {
-    ...spec,
-    ...(existing ? {} : { volumes: [...(spec.volumes ?? []), volume] }),
-    containers: spec.containers.map(mounted),
-    ...(spec.initContainers ? { initContainers: spec.initContainers.map(mounted) } : {}),
-  };
+    isMounted(c) ? c : withFields(c, { volumeMounts: [...(c.volumeMounts ?? []), mount] });
+  const copy = copyOf(spec);
+  if (!existing) copy.volumes = [...(spec.volumes ?? []), volume];
+  copy.containers = spec.containers.map(mounted);
+  if (spec.initContainers) copy.initContainers = spec.initContainers.map(mounted);
+  return copy;
 }
 
 /** Every Pod runs as a ServiceAccount and gets its token as a volume. Models plugin/pkg/admission/serviceaccount. */
@@ -62,7 +64,7 @@ export const serviceAccount: AdmissionPlugin = {
       pod.spec.automountServiceAccountToken ??
       (account as KubeObject & { automountServiceAccountToken?: boolean }).automountServiceAccountToken ??
       true;
-    const named: PodSpec = { ...pod.spec, serviceAccountName: name, serviceAccount: name };
+    const named: PodSpec = withFields(pod.spec, { serviceAccountName: name, serviceAccount: name });
     const pull = (account as KubeObject & { imagePullSecrets?: readonly { name?: string }[] })
       .imagePullSecrets;
     const secret =

@@ -1,3 +1,4 @@
+import { withFields } from '../../../../../base/copy.ts';
 import type { Pod, Toleration } from '../../../../../kube/types/pod.ts';
 import { createsResource, type AdmissionPlugin } from './plugin.ts';
 
@@ -14,18 +15,18 @@ const forFiveMinutes = (key: string): Toleration => ({
   tolerationSeconds: SECONDS,
 });
 
+const DEFAULTS = [NOT_READY, UNREACHABLE].map(forFiveMinutes);
+
 /** A Pod stays for five minutes on a node that is lost. Models plugin/pkg/admission/defaulttolerationseconds. */
 export const defaultTolerationSeconds: AdmissionPlugin = {
   name: 'DefaultTolerationSeconds',
   handles: (call) => createsResource(call, '', 'pods'),
   admit: (object) => {
     const { spec } = object as Pod;
-    const added = [NOT_READY, UNREACHABLE]
-      .filter((key) => spec.tolerations?.some((t) => covers(t, key)) !== true)
-      .map(forFiveMinutes);
+    const added = DEFAULTS.filter(({ key = '' }) => spec.tolerations?.some((t) => covers(t, key)) !== true);
     return added.length === 0
       ? object
-      : { ...object, spec: { ...spec, tolerations: [...(spec.tolerations ?? []), ...added] } };
+      : { ...object, spec: withFields(spec, { tolerations: [...(spec.tolerations ?? []), ...added] }) };
   },
 };
 
