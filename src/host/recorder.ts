@@ -1,3 +1,4 @@
+import { sizeOnWire } from './wire-size.ts';
 import type { TraceEvent } from '../protocol/trace.ts';
 import { jsonChange } from '../base/json-change.ts';
 import { PackedList } from '../base/packed-list.ts';
@@ -19,7 +20,6 @@ export class Recorder {
   private readonly lastFace = new Map<string, Face>();
   /** The newest entry of `faces` and what its part looked like before: within one instant a face is drawn anew. */
   private newest: { readonly place: number; readonly before: Face | undefined } | null = null;
-  private readonly sizes = new WeakMap<object, number>();
   private readonly busy = new BusyFaces();
   private sample = new Sample();
 
@@ -40,7 +40,7 @@ export class Recorder {
     kernel.touched.clear();
     const { trace } = kernel;
     for (; this.seenEvents < trace.size; this.seenEvents += 1) {
-      const event = trace.otherAt(this.seenEvents);
+      const event = trace.rareAt(this.seenEvents);
       if (event?.kind === 'object') {
         const object = event.verb === 'DELETED' ? null : kernel.trace.payloadOf(event.id);
         this.objects.push({ atUs: event.atUs, key: event.key, object });
@@ -163,22 +163,16 @@ export class Recorder {
     if (event.kind !== 'hop') return event;
     const body = kernel.trace.payloadOf(event.id);
     if (typeof body !== 'object' || body === null) return event;
-    let size = this.sizes.get(body);
-    if (size === undefined) {
-      size = JSON.stringify(body, (_key, value: unknown) =>
-        value instanceof Map ? [...value] : value,
-      ).length;
-      this.sizes.set(body, size);
-    }
-    return { ...event, sizeInBytes: size };
+    // Every hop that the trace hands out is made for whoever asks.
+    return Object.assign(event, { sizeInBytes: sizeOnWire(body) });
   }
 }
 
 /** Bodies that a phase keeps for the inspector stay here until somebody asks; numbers, words and stage marks go along. */
 function lightened(event: Extract<TraceEvent, { kind: 'phase' }>): TraceEvent {
   if (typeof event.data !== 'object' || event.data === null) return event;
-  const light = Object.entries(event.data).filter(
-    ([name, value]) => name === 'stages' || typeof value !== 'object',
-  );
-  return { ...event, data: Object.fromEntries(light) };
+  const data: Record<string, unknown> = {};
+  for (const [name, value] of Object.entries(event.data))
+    if (name === 'stages' || (typeof value !== 'object' && value !== undefined)) data[name] = value;
+  return { ...event, data };
 }

@@ -288,21 +288,22 @@ export interface SchedulerDetail {
   readonly active: readonly QueuedPodRow[];
   readonly backoff: readonly QueuedPodRow[];
   readonly unschedulable: readonly QueuedPodRow[];
-  /**
-   * The Pod in the scheduling cycle with the extension points passed so far; null when idle. `decision` is known whole from the cycle's begin on:
-   * whoever draws it shows only what the playhead has reached. Null as soon as it is made: then it is the `decision` below.
-   */
+  /** The Pod in the scheduling cycle with the extension points passed so far; null when idle. */
   readonly cycle: {
     readonly pod: string;
     readonly points: readonly StageMark[];
-    readonly decision: Decision | null;
+    /** False as soon as the decision is made. */
+    readonly isDeciding: boolean;
   } | null;
   readonly binding: readonly {
     readonly pod: string;
     readonly node: string;
     readonly points: readonly StageMark[];
   }[];
-  /** The last decision; null while another is under way. */
+  /**
+   * The latest decision. It is known whole from its cycle's begin on: whoever draws it shows only what the playhead has reached. One follows the other in this
+   * one place, so that only their difference crosses the wall.
+   */
   readonly decision: Decision | null;
   readonly profile: readonly { readonly point: string; readonly plugins: readonly string[] }[];
 }

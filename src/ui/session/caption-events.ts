@@ -1,3 +1,4 @@
+import { madeDecisionOf } from './decision/made.ts';
 import type {
   HopEvent,
   LogEvent,
@@ -106,7 +107,7 @@ function lineOfPhase(trace: TraceWindow, event: PhaseEvent, us: number): Line {
 
 function chosenNode(trace: TraceWindow, event: PhaseEvent): string {
   const face = trace.faceAt(event.part, event.atUs)?.detail;
-  return (face?.kind === 'kube-scheduler' ? face.decision?.chosen : undefined) ?? '';
+  return madeDecisionOf(face)?.chosen ?? '';
 }
 
 /** The stages of one phase of a request are marks in its data: `{ stage, atUs }`, by time. */

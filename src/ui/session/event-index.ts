@@ -3,15 +3,17 @@ import type { TraceEvent } from '../../protocol/trace.ts';
 
 const FIRST_CAPACITY = 1024;
 
-function widened(from: Int32Array, length: number): Int32Array {
+function widened<T extends Int32Array | Float64Array>(from: T, length: number): T {
   if (length <= from.length) return from;
-  const wider = new Int32Array(Math.max(length, Math.ceil(from.length * 1.5)));
+  const wider = new (from.constructor as new (size: number) => T)(
+    Math.max(length, Math.ceil(from.length * 1.5)),
+  );
   wider.set(from);
   return wider;
 }
 
 /**
- * Events by id, and what each has caused. Ids count up from 1, so that lists can be chains of numbers: half a million small lists would take more
+ * Events by id, with their share of a full hop, and what each has caused. Ids count up from 1, so that lists can be chains of numbers: half a million small lists would take more
  * room than the events themselves.
  */
 export class EventIndex {
@@ -19,16 +21,24 @@ export class EventIndex {
   /** By id: the newest of its effects, and of each effect the one before it; 0 = there is none. */
   private newest: Int32Array = new Int32Array(FIRST_CAPACITY);
   private older: Int32Array = new Int32Array(FIRST_CAPACITY);
+  private shares: Float64Array = new Float64Array(FIRST_CAPACITY);
 
   get(id: EventId): TraceEvent | undefined {
     return this.events[id];
   }
 
-  add(event: TraceEvent): void {
+  /** 1 for events that are not here. */
+  shareOf(id: EventId): number {
+    return this.events[id] === undefined ? 1 : (this.shares[id] as number);
+  }
+
+  add(event: TraceEvent, share = 1): void {
     const { id, cause } = event;
     this.events[id] = event;
     this.newest = widened(this.newest, id + 1);
     this.older = widened(this.older, id + 1);
+    this.shares = widened(this.shares, id + 1);
+    this.shares[id] = share;
     this.newest[id] = 0;
     if (cause === 0) return;
     this.older[id] = this.newest[cause] as number;

@@ -42,10 +42,20 @@ export class SharedTexts {
         from: this.one(event.from),
         to: this.one(event.to),
         ...(untilUs === undefined ? {} : { untilUs }),
-        ...(data === undefined ? {} : { data }),
+        ...(data === undefined ? {} : { data: this.within(data) }),
       };
     }
-    return event;
+    // Of the lines of logs hardly two are the same.
+    return kind === 'log' ? event : this.within(event);
+  }
+
+  /** Puts texts that others have, too, into a value that has just come over the wall. */
+  within<T>(value: T): T {
+    if (typeof value === 'string') return this.one(value);
+    if (typeof value !== 'object' || value === null) return value;
+    const fields = value as Record<string, unknown>;
+    for (const name in fields) fields[name] = this.within(fields[name]);
+    return value;
   }
 
   private one<T extends string>(text: T): T {

@@ -67,6 +67,7 @@ export class TraceWindow {
   private readonly logs = new Map<string, LogEvent[]>();
   private readonly faces = new Map<PartId, FaceTrack>();
   private readonly objects = new Map<string, ObjectAt[]>();
+  private readonly newestOfKind = new Map<string, unknown>();
   private readonly objectTimes: ObjectAt[] = [];
   private keys: readonly string[] = [];
   private keysOfCut = -1;
@@ -75,7 +76,6 @@ export class TraceWindow {
   private dueMaxUs: number[] = [];
   private readonly tempo = new Tempo();
   private texts = new SharedTexts();
-  private readonly shares = new Map<EventId, number>();
   private readonly listeners = new Set<() => void>();
 
   /** Calls `listen` after every change; returns the way out. */
@@ -96,8 +96,11 @@ export class TraceWindow {
     }
     for (const { atUs, key, object } of update.objects) {
       const versions = listOf(this.objects, key);
-      // Most of a new version is as it was, and came anew all the same.
-      const version = { atUs, key, object: sharedWith(versions.at(-1)?.object, object) };
+      const kind = key.slice(0, key.indexOf('/'));
+      // Most of a new version is as it was, and most of a new Pod like the one before it; both came anew all the same.
+      const like = versions.at(-1)?.object ?? this.newestOfKind.get(kind);
+      const version = { atUs, key: this.texts.within(key), object: sharedWith(like, object) };
+      if (versions.length === 0) this.newestOfKind.set(kind, version.object);
       insertSorted(versions, version, timeOf);
       insertSorted(this.objectTimes, version, timeOf);
     }
@@ -159,7 +162,7 @@ export class TraceWindow {
 
   /** How new a message is: 1 for the first of its sort after an action, less for those that were just seen. 1 for all other events. */
   shareOf(id: EventId): number {
-    return this.shares.get(id) ?? 1;
+    return this.byId.shareOf(id);
   }
 
   eventById(id: EventId): TraceEvent | undefined {
@@ -320,11 +323,9 @@ export class TraceWindow {
 
   private add(event: TraceEvent): void {
     if (this.byId.get(event.id) !== undefined) return;
-    this.byId.add(event);
+    this.byId.add(event, event.background ? 1 : this.tempo.shareOf(event));
     insertSorted(this.events, event, timeOf);
     if (!event.background) {
-      const share = this.tempo.shareOf(event);
-      if (share < 1) this.shares.set(event.id, share);
       insertSorted(this.foreground, event, timeOf);
       this.foregroundEndUs = Math.max(this.foregroundEndUs, endOf(event));
     }
@@ -385,7 +386,6 @@ export class TraceWindow {
   private dropEvents(us: number): void {
     const dropped = this.events.splice(keptCount(this.events, us));
     this.byId.drop(dropped);
-    for (const event of dropped) this.shares.delete(event.id);
     this.tempo.cut(us);
     this.newcomers.cut(us);
     this.machines.cut(us);

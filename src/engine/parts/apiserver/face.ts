@@ -1,17 +1,21 @@
+import { byIdentity, byLatest, Memo } from '../../../base/memo.ts';
 import { qualifiedResource, resources } from '../../../kube/kinds/kinds.ts';
 import type { ApiserverDetail, Face, Gauge, RequestRow } from '../../../protocol/face.ts';
 import { uriOf } from '../../wires/http.ts';
 import { STAGE_NAMES } from './apiserver.chart.ts';
 import { cachedObjects } from './caches.ts';
 import { seatsOf } from './priority-levels.ts';
-import type { ApiserverConfig, Flight, State } from './types.ts';
+import type { ApiserverConfig, Cache, Flight, State } from './types.ts';
 
 /** What people call a resource that etcd keeps under an older name, such as `minions`. */
 const NAMES: ReadonlyMap<string, string> = new Map(
   [...resources].reverse().map((r) => [r.etcdPrefix, qualifiedResource(r)] as const),
 );
 
-function rowOf({ call }: Flight): RequestRow {
+/** So many servers take turns in one world. */
+const SERVERS_MAX = 4;
+
+const rowOf = byIdentity(({ call }: Flight): RequestRow => {
   const { exchange, request, user, info, receivedAtUs, stages } = call;
   return {
     exchange,
@@ -22,27 +26,34 @@ function rowOf({ call }: Flight): RequestRow {
     receivedAtUs,
     stages,
   };
-}
+});
 
-/** Rows of caches that nothing has changed since are the same rows: most of what the server does changes none. */
-const drawn = new WeakMap<State['caches'], Pick<ApiserverDetail, 'watches' | 'caches'>>();
+type Rows = Pick<ApiserverDetail, 'watches' | 'caches'>;
 
-function cachesOf({ caches: all }: State): Pick<ApiserverDetail, 'watches' | 'caches'> {
-  const known = drawn.get(all);
-  if (known !== undefined) return known;
-  const caches = [...all.values()].sort((a, b) => (a.prefix < b.prefix ? -1 : 1));
-  const rows = {
-    watches: caches.flatMap((cache) =>
-      [...cache.watchers.values()].map(({ client, uri }) => ({ client, uri })),
-    ),
+const watchRowsOf = byIdentity((watchers: Cache['watchers']): Rows['watches'] =>
+  [...watchers.values()].map(({ client, uri }) => ({ client, uri })),
+);
+
+/** Rows of caches that nothing has changed since are the same rows: most of what a server does changes none, and next to nothing its watches. */
+const cachesOf = byLatest(SERVERS_MAX, (all: State['caches']): Rows => {
+  const caches = inOrder(all.keys()).map((prefix) => all.get(prefix) as Cache);
+  return {
+    watches: joined(caches.map(({ watchers }) => watchRowsOf(watchers))),
     caches: caches.map(({ prefix, objects, revision }) => ({
       resource: NAMES.get(prefix) ?? prefix,
       objects: objects.size,
       resourceVersion: revision,
     })),
   };
-  drawn.set(all, rows);
-  return rows;
+});
+
+const inOrder = byIdentity((prefixes: readonly string[]) => prefixes.toSorted());
+
+const lists = new Memo<Rows['watches']>(4 * SERVERS_MAX);
+
+function joined(parts: readonly Rows['watches'][]): Rows['watches'] {
+  const place = parts.reduce((last, part) => last.at(part), lists.start());
+  return place.value ?? lists.keep(place, parts.flat());
 }
 
 function detailOf(config: ApiserverConfig, state: State): ApiserverDetail {
@@ -50,7 +61,7 @@ function detailOf(config: ApiserverConfig, state: State): ApiserverDetail {
     kind: 'kube-apiserver',
     requests: state.flights.map(rowOf),
     stageNames: STAGE_NAMES,
-    ...cachesOf(state),
+    ...cachesOf(state.caches),
     etcdEndpoint: config.etcd[state.endpoint % config.etcd.length] ?? '',
   };
 }

@@ -1,7 +1,9 @@
+import { byLatest } from '../../../base/memo.ts';
 import type { EtcdDetail, Face } from '../../../protocol/face.ts';
 import type { Text } from '../../../protocol/text.ts';
 import { electionDueUs, TICK_IN_US } from './clock.ts';
 import { commandOf, labelOf } from './command.ts';
+import type { Store } from './mvcc/store.ts';
 import { firstIndex, lastIndex, slice } from './raft/log.ts';
 import { lastStored } from './raft/storage.ts';
 import { NOBODY } from './raft/types.ts';
@@ -84,6 +86,16 @@ function requestsOf({ waiting, raft }: EtcdState, shown: readonly Entry[]): Etcd
   });
 }
 
+/** A member is drawn a dozen times for each write, and members share their stores. */
+const recentOf = byLatest(4, (events: Store['events']): EtcdDetail['recent'] =>
+  events.slice(events.end - RECENT_SHOWN).map(({ type, kv }) => ({
+    revision: kv.modRevision,
+    key: kv.key,
+    version: kv.version,
+    deleted: type === 'DELETE',
+  })),
+);
+
 function detailOf(config: EtcdConfig, state: EtcdState, leader: string): EtcdDetail {
   const { raft, store, writing } = state;
   const { log } = raft;
@@ -92,7 +104,6 @@ function detailOf(config: EtcdConfig, state: EtcdState, leader: string): EtcdDet
   // Entries that replace others on disk are not there yet, whatever the old ones' indices.
   const onDiskIndex = Math.min(lastStored(log.storage), log.offset - 1);
   const shown = slice(log, Math.max(first, last - LOG_SHOWN + 1), last + 1, Number.POSITIVE_INFINITY);
-  const { events } = store;
   return {
     kind: 'etcd',
     role: raft.role,
@@ -134,11 +145,6 @@ function detailOf(config: EtcdConfig, state: EtcdState, leader: string): EtcdDet
     compactedRevision: store.compacted,
     keys: store.keys.size,
     watchers: state.watches.size,
-    recent: events.slice(Math.max(events.first, events.end - RECENT_SHOWN)).map(({ type, kv }) => ({
-      revision: kv.modRevision,
-      key: kv.key,
-      version: kv.version,
-      deleted: type === 'DELETE',
-    })),
+    recent: recentOf(store.events),
   };
 }

@@ -1,3 +1,4 @@
+import { byIdentity } from '../../../base/memo.ts';
 import type { Face, PodRow } from '../../../protocol/face.ts';
 import { isReady, phaseOf } from './pod-status.ts';
 import type { ContainerView, KubeletConfig, KubeletState, PodWorker } from './types.ts';
@@ -24,7 +25,7 @@ function statusText(worker: PodWorker, phase: string): string {
 }
 
 /** One Pod of this node. */
-function podRow(worker: PodWorker): PodRow {
+const podRow = byIdentity((worker: PodWorker): PodRow => {
   const phase = worker.rejected ? 'Failed' : phaseOf(worker, worker.terminated);
   const counted = worker.containers.filter((v) => v.kind !== 'init');
   const ready = counted.filter(isReady).length;
@@ -42,12 +43,10 @@ function podRow(worker: PodWorker): PodRow {
       backoffUntilUs: v.backoffUntilUs,
     })),
   };
-}
+});
 
 /** The kubelet as the page sees it. */
 export function kubeletFace(config: KubeletConfig, state: KubeletState, nowUs: number): Face {
-  const pods: PodRow[] = [];
-  for (const worker of state.pods.values()) if (pods.length < ROWS_MAX) pods.push(podRow(worker));
   const { allocatable } = config;
   const { agent } = state;
   const workers = [...state.pods.values()];
@@ -85,7 +84,7 @@ export function kubeletFace(config: KubeletConfig, state: KubeletState, nowUs: n
     detail: {
       kind: 'kubelet',
       node: config.node,
-      pods,
+      pods: workers.slice(0, ROWS_MAX).map(podRow),
       allocatable,
       requested: { milliCpu: state.milliCpu, memoryInBytes: state.memoryInBytes },
       podCidr: config.podCidr,

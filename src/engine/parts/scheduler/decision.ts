@@ -1,4 +1,5 @@
 /** A decision unfolded for people: the whole table, node × plugin. */
+import { byLatest } from '../../../base/memo.ts';
 import type { Decision, FilterVerdict, PreemptionResult } from '../../../protocol/face.ts';
 import type { DecisionRecord } from './cycle.ts';
 import type { Refusal } from './filtering.ts';
@@ -10,17 +11,8 @@ import { fitsRequest } from './plugins/node-resources-fit.ts';
 import { untoleratedTaint } from './plugins/taint-toleration.ts';
 import { defaultProfile } from './profile.ts';
 
-/** Unfolded decisions, kept as long as their records: the page may ask for the same one many times. */
-const unfolded = new WeakMap<DecisionRecord, Decision>();
-
-/** The whole table, node × plugin, for the page. */
-export function decisionOf(record: DecisionRecord): Decision {
-  const known = unfolded.get(record);
-  if (known !== undefined) return known;
-  const decision = unfold(record);
-  unfolded.set(record, decision);
-  return decision;
-}
+/** The whole table, node × plugin, for the page, which asks for the same one many times. */
+export const decisionOf = byLatest(4, unfold);
 
 function unfold(record: DecisionRecord): Decision {
   const { snapshot, looked, refusals, feasible, columns, totals } = record;

@@ -32,8 +32,7 @@ function waitingFor(state: SchedulerState): Text | null {
 
 function detailOf(state: SchedulerState): SchedulerDetail {
   const { queue, cycle } = state;
-  // Of two decisions only one is handed out: with many nodes they are the greater part of a face.
-  const underWay = cycle !== null && cycle.decision !== state.decision;
+  const decision = cycle?.decision ?? state.decision;
   const binding = [...state.binding.values()].slice(0, ROWS_MAX);
   return {
     kind: 'kube-scheduler',
@@ -47,10 +46,10 @@ function detailOf(state: SchedulerState): SchedulerDetail {
         : {
             pod: cycle.queued.info.key,
             points: cycle.points,
-            decision: underWay ? decisionOf(cycle.decision) : null,
+            isDeciding: cycle.decision !== state.decision,
           },
     binding: binding.map(({ queued, node, points }) => ({ pod: queued.info.key, node, points })),
-    decision: underWay || state.decision === null ? null : decisionOf(state.decision),
+    decision: decision && decisionOf(decision),
     profile: extensionPoints,
   };
 }

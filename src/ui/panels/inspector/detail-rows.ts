@@ -28,7 +28,7 @@ export function detailRows(detail: FaceDetail, t: Translate): readonly Row[] {
         { name: 'active', value: String(detail.active.length) },
         { name: 'backoff', value: String(detail.backoff.length) },
         { name: 'unschedulable', value: String(detail.unschedulable.length) },
-        ...(detail.decision === null
+        ...(detail.decision === null || detail.cycle?.isDeciding
           ? []
           : [
               {

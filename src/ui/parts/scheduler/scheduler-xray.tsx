@@ -22,7 +22,7 @@ export function SchedulerXray({ part }: { readonly part: string }) {
       <Queues detail={detail} />
       <div className={css.main}>
         <Cycles part={part} detail={detail} />
-        {detail.cycle?.decision ? (
+        {detail.cycle?.isDeciding ? (
           <UnderWay pod={`pods/${detail.cycle.pod}`} />
         ) : detail.decision ? (
           <>

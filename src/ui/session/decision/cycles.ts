@@ -80,7 +80,7 @@ function cycleOf(trace: TraceWindow, scheduler: PartId, phases: readonly PhaseEv
   if (first?.to !== 'PreFilter') return undefined;
   const detail = detailAt(trace, scheduler, first.atUs);
   // The scheduler hands a decision out as soon as its cycle begins.
-  const decision = detail?.cycle?.decision ?? detail?.decision;
+  const decision = detail?.decision;
   if (!detail || !decision || `pods/${decision.pod}` !== first.subject) return undefined;
   const profile = detail.profile.find(({ point }) => point === 'Filter')?.plugins ?? [];
   const filters = profile.filter((plugin) => !decision.skippedFilters.includes(plugin));

@@ -1,3 +1,4 @@
+import { madeDecisionOf } from '../decision/made.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { aboutOf, kindOfPath, objectName, pathOf, placeOf, roleOf } from '../caption-words.ts';
 import { type Crew, isWorkload } from './cluster.ts';
@@ -167,7 +168,7 @@ function tellListening(telling: Telling, run: Run, hop: HopEvent): void {
 
 function sayBinding(telling: Telling, run: Run, hop: HopEvent): void {
   const face = telling.trace.faceAt(hop.from, hop.atUs)?.detail;
-  const decision = face?.kind === 'kube-scheduler' ? face.decision : null;
+  const decision = madeDecisionOf(face);
   const node = decision?.chosen ?? '';
   sayHop(telling, run, hop, 'bind', {
     params: { object: objectName(hop.subject), node },

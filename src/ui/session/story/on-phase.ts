@@ -1,3 +1,4 @@
+import { madeDecisionOf } from '../decision/made.ts';
 import type { Decision } from '../../../protocol/face.ts';
 import type { PhaseEvent } from '../../../protocol/trace.ts';
 import { objectName, placeOf } from '../caption-words.ts';
@@ -96,7 +97,7 @@ function onRequest(telling: Telling, run: Run, event: PhaseEvent): void {
 
 function onDecision(telling: Telling, run: Run, event: PhaseEvent): void {
   const face = telling.trace.faceAt(event.part, event.atUs)?.detail;
-  const decision = face?.kind === 'kube-scheduler' ? face.decision : null;
+  const decision = madeDecisionOf(face);
   if (event.to === 'unschedulable') return tellUnschedulable(telling, run, event, event.subject);
   if (event.to === 'Filter')
     sayPhase(telling, run, event, 'filter', event.subject, {

@@ -1,3 +1,4 @@
+import { madeDecisionOf } from '../decision/made.ts';
 import type { TraceEvent } from '../../../protocol/trace.ts';
 import { objectName } from '../caption-words.ts';
 import type { PodNote } from './cluster.ts';
@@ -94,7 +95,7 @@ function waitOfPod(telling: Telling, pod: PodNote, us: number): Wait | undefined
 export function tellUnschedulable(telling: Telling, run: Run, event: TraceEvent, pod: string): void {
   if (event.kind !== 'phase') return;
   const face = telling.trace.faceAt(event.part, event.atUs)?.detail;
-  const decision = face?.kind === 'kube-scheduler' ? face.decision : null;
+  const decision = madeDecisionOf(face);
   const byReason = new Map<string, string[]>();
   for (const node of decision?.nodes ?? []) {
     const reason = node.filters.find((verdict) => !verdict.fits)?.reasons[0];
