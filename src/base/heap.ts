@@ -15,19 +15,17 @@ class DueHeap<T extends Due> {
   private dues = new Float64Array(FIRST_CAPACITY);
   private sequences = new Float64Array(FIRST_CAPACITY);
 
+  /** Due time of the earliest entry, or infinity. */
+  firstDueUs = Number.POSITIVE_INFINITY;
+
   get size(): number {
     return this.entries.length;
   }
 
-  /** Due time of the earliest entry, or infinity. */
-  firstDueUs(): number {
-    return this.entries.length === 0 ? Number.POSITIVE_INFINITY : (this.dues[0] as number);
-  }
-
   /** Whether its earliest entry comes before that of another heap. An empty heap comes before none. */
   isBefore(other: DueHeap<T>): boolean {
-    const own = this.firstDueUs();
-    const theirs = other.firstDueUs();
+    const own = this.firstDueUs;
+    const theirs = other.firstDueUs;
     return own === theirs
       ? this.size > 0 && (this.sequences[0] as number) < (other.sequences[0] as number)
       : own < theirs;
@@ -50,6 +48,7 @@ class DueHeap<T extends Due> {
     entries[i] = entry;
     dues[i] = dueUs;
     sequences[i] = sequence;
+    if (i === 0) this.firstDueUs = dueUs;
   }
 
   /** Removes and returns the earliest entry, or undefined when the heap is empty. */
@@ -57,8 +56,8 @@ class DueHeap<T extends Due> {
     const top = this.entries[0];
     const last = this.entries.pop();
     const size = this.entries.length;
-    if (top === undefined || last === undefined || size === 0) return top;
-    this.sink(last, this.dues[size] as number, this.sequences[size] as number, size);
+    if (size > 0) this.sink(last as T, this.dues[size] as number, this.sequences[size] as number, size);
+    this.firstDueUs = size > 0 ? (this.dues[0] as number) : Number.POSITIVE_INFINITY;
     return top;
   }
 
@@ -123,7 +122,7 @@ export class DueQueue<T extends Due> {
 
   /** Due time of the earliest entry, or infinity. */
   firstDueUs(): number {
-    return Math.min(this.near.firstDueUs(), this.far.firstDueUs());
+    return Math.min(this.near.firstDueUs, this.far.firstDueUs);
   }
 
   push(entry: T): void {
@@ -134,7 +133,7 @@ export class DueQueue<T extends Due> {
   /** Removes and returns the earliest entry, or undefined when there is none. */
   pop(): T | undefined {
     const heap = this.near.isBefore(this.far) ? this.near : this.far;
-    if (heap.size > 0) this.nowUs = heap.firstDueUs();
+    if (heap.size > 0) this.nowUs = heap.firstDueUs;
     return heap.pop();
   }
 

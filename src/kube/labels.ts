@@ -1,3 +1,4 @@
+import { byIdentity } from '../base/memo.ts';
 import {
   matchesRequirement,
   requirementError,
@@ -54,6 +55,13 @@ const OPERATORS: Readonly<Record<string, SelectorOperator>> = {
 /** Compiles a LabelSelector object; returns upstream's complaint as a string when it is malformed. Models LabelSelectorAsSelector. */
 export function compileLabelSelector(selector: LabelSelector | null | undefined): Selector | string {
   if (selector === undefined || selector === null) return NOTHING;
+  return typeof selector === 'object' ? compiledOnce(selector) : compiled(selector);
+}
+
+/** A workload's selector is asked for with each of its Pods. */
+const compiledOnce = byIdentity(compiled);
+
+function compiled(selector: LabelSelector): Selector | string {
   const requirements: Requirement[] = [];
   for (const [key, value] of Object.entries(selector.matchLabels ?? {}).sort(([a], [b]) => (a < b ? -1 : 1)))
     requirements.push({ key, operator: '=', values: [value] });

@@ -154,17 +154,23 @@ export function isObject(value: unknown): value is JsonObject {
 export function jsonEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
-  if (Array.isArray(a))
-    return Array.isArray(b) && a.length === b.length && a.every((item, i) => jsonEqual(item, b[i]));
+  if (Array.isArray(a)) return Array.isArray(b) && listsEqual(a, b);
   if (Array.isArray(b)) return false;
   return objectsEqual(a as JsonObject, b as JsonObject);
+}
+
+function listsEqual(a: readonly unknown[], b: readonly unknown[]): boolean {
+  if (a.length !== b.length) return false;
+  for (let i = 0; i < a.length; i += 1) if (!jsonEqual(a[i], b[i])) return false;
+  return true;
 }
 
 function objectsEqual(a: JsonObject, b: JsonObject): boolean {
   let count = 0;
   for (const key in a) {
-    if (a[key] === undefined) continue;
-    if (b[key] === undefined || !jsonEqual(a[key], b[key])) return false;
+    const own = a[key];
+    if (own === undefined) continue;
+    if (!jsonEqual(own, b[key])) return false;
     count += 1;
   }
   for (const key in b) if (b[key] !== undefined) count -= 1;

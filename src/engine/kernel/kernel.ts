@@ -6,7 +6,7 @@
  */
 import { Timers } from './timers.ts';
 import { Lanes } from './lanes.ts';
-import { must } from '../../base/assert.ts';
+import { fail, must } from '../../base/assert.ts';
 import { Hasher, hashData, hashToHex } from '../../base/hash.ts';
 import { DueQueue } from '../../base/heap.ts';
 import { STREAM_WORDS, streamSeed, WordStream } from '../../base/random-stream.ts';
@@ -39,6 +39,7 @@ export interface Checkpoint {
   readonly traceLength: number;
 }
 
+const IN_ROSTER = 'every number of a part is in the roster';
 const FRESH: Running = { status: 'stopped', incarnation: 0, slow: 1, disk: undefined, held: [] };
 
 export class Kernel implements Core {
@@ -183,7 +184,7 @@ export class Kernel implements Core {
     this.present().flatMap(([, part]) => (part.machine === machine ? [part.id] : []));
 
   networkChance(from: number): number {
-    return must(this.network[from], 'every part has a network stream').next();
+    return (this.network[from] ?? fail(IN_ROSTER)).next();
   }
 
   inOrder(from: number, to: number, wire: Wire, dueUs: number): number {
@@ -295,7 +296,7 @@ export class Kernel implements Core {
   }
 
   runningOf(part: number): Running {
-    return must(this.running[part], 'every number of a part is in the roster');
+    return this.running[part] ?? fail(IN_ROSTER);
   }
 
   holdIfPaused(part: number, item: QueueItem): boolean {
@@ -345,7 +346,7 @@ export class Kernel implements Core {
   }
 
   partAt(part: number): Part {
-    return must(this.roster.parts[part], 'every number of a part is in the roster');
+    return this.roster.parts[part] ?? fail(IN_ROSTER);
   }
 
   /** Hands something to a running part; returns nothing when the part is not running. */
@@ -470,7 +471,7 @@ export class Kernel implements Core {
   }
 
   private timersOf(part: number): Timers {
-    return must(this.timers[part], 'every number of a part is in the roster');
+    return this.timers[part] ?? fail(IN_ROSTER);
   }
 
   /** A keeper that is down finds out by itself when it is back (Context.exitCodeOf). */

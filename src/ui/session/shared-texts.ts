@@ -41,8 +41,8 @@ export class SharedTexts {
         subject: this.one(event.subject),
         from: this.one(event.from),
         to: this.one(event.to),
-        ...(untilUs === undefined ? {} : { untilUs }),
-        ...(data === undefined ? {} : { data: this.within(data) }),
+        untilUs,
+        data: this.within(data),
       };
     }
     // Of the lines of logs hardly two are the same.

@@ -24,7 +24,7 @@ import { admitQueued, freeSeat, isQueueFull } from './seats.ts';
 import { storeKeyOf } from './stages/decode.ts';
 import { UNREACHABLE } from './stages/routing.ts';
 import { DispatchWorld } from './stages/world.ts';
-import type { Cache, Call, Env, RequestInfo } from './types.ts';
+import { type Cache, type Call, type Env, type RequestInfo, workingCallOf } from './types.ts';
 import { openWatch, watchWantsLatest } from './watches.ts';
 import { writeOf, type WritePlan } from './writes.ts';
 
@@ -266,5 +266,8 @@ export function leave(env: Env, call: Call): void {
   if (!call.seated) return;
   freeSeat(env.draft, call.level);
   const next = admitQueued(env.draft, call.level);
-  if (next !== undefined) advance(env, { ...next, state: requestChart.step(next.state, 'seat').to });
+  if (next === undefined) return;
+  const seated = workingCallOf(next);
+  seated.state = requestChart.step(next.state, 'seat').to;
+  advance(env, seated);
 }

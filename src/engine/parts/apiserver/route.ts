@@ -59,7 +59,9 @@ export function routeOf(request: HttpRequest): RequestInfo {
   if (paths === undefined || paths.size >= PATHS_KNOWN_MAX) known.set(method, (paths = new Map()));
   let info = paths.get(path);
   if (info === undefined) paths.set(path, (info = infoOf(method, path)));
-  return info.verb === 'list' && queryFlag(request, 'watch') ? { ...info, verb: 'watch' } : info;
+  if (info.verb !== 'list' || !queryFlag(request, 'watch')) return info;
+  const { resource, namespace, name, subresource } = info;
+  return { resource, verb: 'watch', namespace, name, subresource, path };
 }
 
 function verbOf(method: string, name: string): Verb {

@@ -54,7 +54,7 @@ const WATCHED = [SERVICES, ENDPOINT_SLICES, SERVICE_CIDRS];
 function start(config: KubeProxyConfig, context: Context): KubeProxyState {
   const { apiserver, nodeName, configuration } = config;
   const client = { apiserver, userAgent: AGENT, credential: USER };
-  const informers = createInformers({ ...client, name: 'informers', channel: 0, qps: 0, burst: 0 }, [
+  const informers = createInformers({ name: 'informers', channel: 0, ...client, qps: 0, burst: 0 }, [
     ownNode(nodeName),
   ]);
   context.timer({ name: NODE_TIMER, afterInUs: NODE_IN_US });
@@ -62,7 +62,7 @@ function start(config: KubeProxyConfig, context: Context): KubeProxyState {
     config,
     proxy: readConfiguration(configuration),
     informers: startInformers(informers, context),
-    eventClient: createClient({ ...client, name: 'events', channel: 1, qps: QPS, burst: BURST }),
+    eventClient: createClient({ name: 'events', channel: 1, ...client, qps: QPS, burst: BURST }),
     recorder: createSeriesRecorder('kube-proxy', `kube-proxy-${nodeName}`),
     node: null,
     zone: '',
@@ -97,9 +97,9 @@ function tell(
     state.recorder,
     state.eventClient,
     {
-      ...event,
       regarding: { apiVersion: 'v1', kind: 'Node', name: state.config.nodeName },
       action: 'StartKubeProxy',
+      ...event,
     },
     context,
   );

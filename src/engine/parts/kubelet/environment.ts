@@ -19,6 +19,8 @@ const sorted = (map: Readonly<Record<string, string>>) =>
 /** What a path into the Pod names: `metadata.labels['app']`, `status.podIP`. */
 export function fieldValue(worker: PodWorker, { fieldPath }: FieldRef, { config }: Env): string {
   const { metadata, spec } = worker.pod;
+  if (fieldPath === 'metadata.labels') return sorted(metadata.labels ?? {});
+  if (fieldPath === 'metadata.annotations') return sorted(metadata.annotations ?? {});
   const [, map, key = ''] = /^metadata\.(labels|annotations)\['(.*)'\]$/.exec(fieldPath) ?? [];
   if (map) return metadata[map as 'labels' | 'annotations']?.[key] ?? '';
   const address = config.address ?? '192.0.2.10';
@@ -27,8 +29,6 @@ export function fieldValue(worker: PodWorker, { fieldPath }: FieldRef, { config 
     'metadata.name': metadata.name,
     'metadata.namespace': metadata.namespace,
     'metadata.uid': worker.uid,
-    'metadata.labels': sorted(metadata.labels ?? {}),
-    'metadata.annotations': sorted(metadata.annotations ?? {}),
     'spec.nodeName': config.node,
     'spec.serviceAccountName': spec.serviceAccountName,
     'status.podIP': podIp,

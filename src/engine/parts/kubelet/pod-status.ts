@@ -1,4 +1,5 @@
 /** What the kubelet says of a Pod. Models kubelet_pods.go generateAPIPodStatus, getPhase, convertToAPIContainerStatuses and status/generate.go. */
+import { byIdentity } from '../../../base/memo.ts';
 import { addQuantities, parseQuantity, quantityText, type Quantity } from '../../../kube/quantity.ts';
 import { timeText } from '../../../kube/time.ts';
 import type {
@@ -62,13 +63,13 @@ function stateOf(
   return waiting ? { state: { waiting }, lastState: { terminated } } : { state: { terminated }, lastState };
 }
 
-function volumeMounts(spec: Container): ContainerStatus['volumeMounts'] {
-  return spec.volumeMounts?.map(({ name, mountPath, readOnly }) => ({
+const volumeMounts = byIdentity((spec: Container): ContainerStatus['volumeMounts'] =>
+  spec.volumeMounts?.map(({ name, mountPath, readOnly }) => ({
     name,
     mountPath,
     ...(readOnly ? { readOnly: true, recursiveReadOnly: 'Disabled' } : {}),
-  }));
-}
+  })),
+);
 
 /** What is known of a container only once the runtime has it. */
 function addRan(status: Draft<ContainerStatus>, spec: Container, live: CriContainer, { config }: Env): void {

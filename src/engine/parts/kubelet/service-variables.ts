@@ -1,14 +1,17 @@
 /** Variables that tell a container where Services are. Models pkg/kubelet/envvars and kubelet_pods.go getServiceEnvVarMap. */
+import { byIdentity } from '../../../base/memo.ts';
 import type { Service } from '../../../kube/types/service.ts';
 import { storeOf } from '../../loops/informer.ts';
 import type { KubeletState, PodWorker } from './types.ts';
 
 const nameOf = (text: string) => text.replaceAll('-', '_').toUpperCase();
 
-function variablesOfService({ metadata, spec }: Service, into: Map<string, string>): void {
+/** Every container that starts is told of the same Services. */
+const variablesOfService = byIdentity(({ metadata, spec }: Service): ReadonlyMap<string, string> => {
+  const into = new Map<string, string>();
   const { clusterIP: ip = '', ports = [] } = spec;
   const first = ports[0];
-  if (ip === '' || ip === 'None' || !first) return;
+  if (ip === '' || ip === 'None' || !first) return into;
   const prefix = nameOf(metadata.name ?? '');
   into.set(`${prefix}_SERVICE_HOST`, ip);
   into.set(`${prefix}_SERVICE_PORT`, String(first.port));
@@ -25,17 +28,17 @@ function variablesOfService({ metadata, spec }: Service, into: Map<string, strin
     into.set(`${link}_PORT`, String(port.port));
     into.set(`${link}_ADDR`, ip);
   }
-}
+  return into;
+});
 
 /** `kubernetes` always; the other Services of the Pod's namespace unless it wants none (enableServiceLinks). */
 export function serviceVariables(state: KubeletState, worker: PodWorker): ReadonlyMap<string, string> {
-  const variables = new Map<string, string>();
   const { namespace } = worker.pod.metadata;
   const services = storeOf<Service>(state.informers, 'services');
   const api = services.get('default/kubernetes');
-  if (api) variablesOfService(api, variables);
+  const variables = new Map(api && variablesOfService(api));
   if (worker.pod.spec.enableServiceLinks === false) return variables;
   for (const [, service] of services.range(`${namespace}/`, `${namespace}/\uffff`))
-    if (service !== api) variablesOfService(service, variables);
+    if (service !== api) for (const [name, value] of variablesOfService(service)) variables.set(name, value);
   return variables;
 }

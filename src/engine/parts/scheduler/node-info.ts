@@ -91,16 +91,17 @@ function draftOf(n: NodeInfo): { -readonly [F in keyof NodeInfo]: NodeInfo[F] } 
   };
 }
 
+function imageSizesOf(node: Node | null): NodeInfo['images'] {
+  const images = node?.status?.images ?? [];
+  if (images.length === 0) return NO_IMAGES;
+  const sizes = new Map<string, number>();
+  for (const { names, sizeBytes } of images) for (const name of names ?? []) sizes.set(name, sizeBytes ?? 0);
+  return sizes;
+}
+
 /** The node as it now is; what its Pods request stays. */
 export function withNode(info: NodeInfo, node: Node | null): NodeInfo {
   const allocatable = node?.status?.allocatable;
-  const images = node?.status?.images;
-  let sizes = NO_IMAGES;
-  if (images !== undefined && images.length > 0) {
-    const all = new Map<string, number>();
-    for (const { names, sizeBytes } of images) for (const name of names ?? []) all.set(name, sizeBytes ?? 0);
-    sizes = all;
-  }
   const next = draftOf(info);
   next.node = node;
   next.isUnschedulable = node?.spec.unschedulable === true;
@@ -109,7 +110,7 @@ export function withNode(info: NodeInfo, node: Node | null): NodeInfo {
   next.zone = node?.metadata.labels?.[ZONE];
   next.allocatable = resourceOf(allocatable);
   next.allowedPods = valueOf(allocatable?.['pods']);
-  next.images = sizes;
+  next.images = imageSizesOf(node);
   return next;
 }
 

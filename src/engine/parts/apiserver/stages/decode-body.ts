@@ -191,7 +191,7 @@ export function withSkeleton(object: KubeObject): KubeObject {
   let next = isObject(object.metadata) ? object : { ...object, metadata: {} };
   const schema = schemaOfKind(next.apiVersion, next.kind);
   for (const part of STRUCTS)
-    if (!isObject(next[part]) && schema?.fields.get(part)?.type.is === 'ref') next = { ...next, [part]: {} };
+    if (schema?.fields.get(part)?.type.is === 'ref' && !isObject(next[part])) next = { ...next, [part]: {} };
   if (next.apiVersion !== 'v1') return next;
   if (next.kind === 'Pod') return put(next, 'spec', withContainers(next['spec']));
   if (next.kind !== 'PodTemplate') return next;

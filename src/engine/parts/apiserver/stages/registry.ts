@@ -1,4 +1,4 @@
-import { copyOf } from '../../../../base/copy.ts';
+import { copyOf, withFields } from '../../../../base/copy.ts';
 import { tracked } from '../../../../kube/apply/apply.ts';
 import { emptyObject } from '../../../../kube/apply/go-object.ts';
 import type { Resource } from '../../../../kube/kinds/kinds.ts';
@@ -124,7 +124,7 @@ function planCreate(call: Call, world: StageWorld): Plan | Status {
   return written(call, {
     kind: 'write',
     verb: 'ADDED',
-    object: withFirstRecord(call, { ...object, metadata }, world),
+    object: withFirstRecord(call, withFields(object, { metadata }), world),
     revision: 0,
     code: 201,
   });

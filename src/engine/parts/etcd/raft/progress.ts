@@ -60,6 +60,13 @@ export function beating(progress: Progress): Progress {
   return copy;
 }
 
+/** After a heartbeat with this commit index left. */
+export function toldOf(progress: Progress, commit: number): Progress {
+  const copy = copyOf(progress);
+  copy.sentCommit = commit;
+  return copy;
+}
+
 export function isPaused(progress: Progress): boolean {
   return progress.state === 'StateSnapshot' || progress.flowPaused;
 }

@@ -9,6 +9,7 @@ import {
   progressOf,
   replaced,
   sentEntries,
+  toldOf,
 } from './progress.ts';
 import { jointIndex } from './quorum.ts';
 import { becomeFollower, send, sendAcknowledgement } from './role.ts';
@@ -86,7 +87,7 @@ export function broadcastHeartbeat(draft: Draft, context: string): void {
     message.commit = commit;
     message.context = context;
     send(draft, message);
-    return progress.sentCommit === commit ? progress : { ...progress, sentCommit: commit };
+    return progress.sentCommit === commit ? progress : toldOf(progress, commit);
   });
 }
 
