@@ -9,6 +9,8 @@ const BENCHES: readonly (readonly [name: string, run: Bench])[] = [
   ['seek', () => runBundled('seek')],
   ['network', () => runBundled('network')],
   ['bundle', async () => (await import('./bundle.ts')).run()],
+  ['first-load', async () => (await import('./page.ts')).runFirstLoad()],
+  ['memory', async () => (await import('./page.ts')).runMemory()],
   ['frames', async () => (await import('./frames.ts')).run()],
 ];
 

@@ -5,8 +5,8 @@ import { BROWSER_FLAGS, findBrowser } from './browser.ts';
 import { buildIfStale, serve } from './serve.ts';
 
 export interface Stage {
-  /** A page in a context of its own: nothing of an earlier one is left. Errors on the page are thrown by `close`. */
-  open(options?: BrowserContextOptions): Promise<Page>;
+  /** A page in a context of its own: nothing of an earlier one is left. `prepare` gets it while it is blank. Errors on the page are thrown by `close`. */
+  open(options?: BrowserContextOptions, prepare?: (page: Page) => Promise<void>): Promise<Page>;
   close(): Promise<void>;
 }
 
@@ -17,7 +17,7 @@ export async function openStage(): Promise<Stage> {
   const browser = await chromium.launch({ executablePath: findBrowser(), args: BROWSER_FLAGS });
   const errors: string[] = [];
   return {
-    async open(options = {}) {
+    async open(options = {}, prepare) {
       const context = await browser.newContext({
         viewport: { width: 1440, height: 900 },
         // What is kept for a visit without network would be fetched while something is measured.
@@ -27,6 +27,7 @@ export async function openStage(): Promise<Stage> {
       });
       const page = await context.newPage();
       page.on('pageerror', (error) => errors.push(error.message));
+      await prepare?.(page);
       await page.goto('/');
       return page;
     },

@@ -1,17 +1,16 @@
-const FIRST_CAPACITY = 64;
+const ROWS_PER_PAGE = 1024;
 
 /**
- * Rows of numbers in one array, all as wide. A hundred thousand small objects take several times the room, and the garbage collector
+ * Rows of numbers, all as wide, on pages so that growing copies nothing. A hundred thousand small objects take several times the room, and the garbage collector
  * carries each of them around.
  */
 export class NumberRows {
   private readonly width: number;
-  private cells: Float64Array;
+  private readonly pages: Float64Array[] = [];
   private count = 0;
 
   constructor(width: number) {
     this.width = width;
-    this.cells = new Float64Array(width * FIRST_CAPACITY);
   }
 
   get length(): number {
@@ -19,13 +18,11 @@ export class NumberRows {
   }
 
   push(...row: readonly number[]): void {
-    const at = this.count * this.width;
-    if (at === this.cells.length) {
-      const wider = new Float64Array(this.width * Math.ceil(this.count * 1.5));
-      wider.set(this.cells);
-      this.cells = wider;
-    }
-    for (let i = 0; i < this.width; i += 1) this.cells[at + i] = row[i] as number;
+    const page = (this.pages[Math.floor(this.count / ROWS_PER_PAGE)] ??= new Float64Array(
+      this.width * ROWS_PER_PAGE,
+    ));
+    const at = (this.count % ROWS_PER_PAGE) * this.width;
+    for (let i = 0; i < this.width; i += 1) page[at + i] = row[i] as number;
     this.count += 1;
   }
 
@@ -35,7 +32,9 @@ export class NumberRows {
 
   /** Not a number where there is no such row. */
   get(row: number, column: number): number {
-    return row < 0 || row >= this.count ? Number.NaN : (this.cells[row * this.width + column] as number);
+    if (row < 0 || row >= this.count) return Number.NaN;
+    const page = this.pages[Math.floor(row / ROWS_PER_PAGE)] as Float64Array;
+    return page[(row % ROWS_PER_PAGE) * this.width + column] as number;
   }
 
   /** How many leading rows have at most `limit` in this column, which has to rise. */
@@ -44,7 +43,7 @@ export class NumberRows {
     let high = this.count;
     while (low < high) {
       const middle = (low + high) >> 1;
-      if ((this.cells[middle * this.width + column] as number) <= limit) low = middle + 1;
+      if (this.get(middle, column) <= limit) low = middle + 1;
       else high = middle;
     }
     return low;

@@ -3,7 +3,7 @@ import type { TraceEvent } from '../../protocol/trace.ts';
 
 const FIRST_CAPACITY = 1024;
 
-function widened<T extends Int32Array | Float64Array>(from: T, length: number): T {
+function widened<T extends Int32Array | Uint8Array>(from: T, length: number): T {
   if (length <= from.length) return from;
   const wider = new (from.constructor as new (size: number) => T)(
     Math.max(length, Math.ceil(from.length * 1.5)),
@@ -21,7 +21,8 @@ export class EventIndex {
   /** By id: the newest of its effects, and of each effect the one before it; 0 = there is none. */
   private newest: Int32Array = new Int32Array(FIRST_CAPACITY);
   private older: Int32Array = new Int32Array(FIRST_CAPACITY);
-  private shares: Float64Array = new Float64Array(FIRST_CAPACITY);
+  /** In hundredths. */
+  private shares: Uint8Array = new Uint8Array(FIRST_CAPACITY);
 
   get(id: EventId): TraceEvent | undefined {
     return this.events[id];
@@ -29,7 +30,7 @@ export class EventIndex {
 
   /** 1 for events that are not here. */
   shareOf(id: EventId): number {
-    return this.events[id] === undefined ? 1 : (this.shares[id] as number);
+    return this.events[id] === undefined ? 1 : (this.shares[id] as number) / 100;
   }
 
   add(event: TraceEvent, share = 1): void {
@@ -38,7 +39,7 @@ export class EventIndex {
     this.newest = widened(this.newest, id + 1);
     this.older = widened(this.older, id + 1);
     this.shares = widened(this.shares, id + 1);
-    this.shares[id] = share;
+    this.shares[id] = Math.round(share * 100);
     this.newest[id] = 0;
     if (cause === 0) return;
     this.older[id] = this.newest[cause] as number;

@@ -12,7 +12,7 @@ export class SharedTexts {
     const { kind, id, atUs, cause, background } = event;
     if (kind === 'hop')
       return {
-        kind,
+        kind: 'hop',
         id,
         atUs,
         cause,
@@ -31,7 +31,7 @@ export class SharedTexts {
     if (kind === 'phase') {
       const { untilUs, data } = event;
       return {
-        kind,
+        kind: 'phase',
         id,
         atUs,
         cause,

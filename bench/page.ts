@@ -1,0 +1,137 @@
+/** What a visit costs: the wait for the first button on a slow machine, and the memory of a large cluster and of an idle hour. */
+import { execFileSync } from 'node:child_process';
+import type { Page } from '@playwright/test';
+import { waitForWorld } from '../scripts/moments.ts';
+import { openStage, type Stage } from '../scripts/page.ts';
+
+const VISITS = 5;
+const THROTTLE = 4;
+const NODES = 50;
+const PODS = 2000;
+const HOUR_IN_US = 3_600_000_000;
+const SAMPLE_EVERY_IN_MS = 250;
+const LOOK_EVERY_IN_MS = 50;
+
+function print(bench: string, row: object): void {
+  process.stdout.write(`${JSON.stringify({ bench, ...row })}\n`);
+}
+
+const medianOf = (values: readonly number[]): number =>
+  Math.round(values.toSorted((a, b) => a - b)[values.length >> 1] ?? 0);
+
+async function onStage(measure: (stage: Stage) => Promise<void>): Promise<void> {
+  const stage = await openStage();
+  await measure(stage).finally(() => stage.close());
+}
+
+export function runFirstLoad(): Promise<void> {
+  return onStage(async (stage) => {
+    const visits = [];
+    for (let i = 0; i < VISITS; i += 1) visits.push(await firstVisit(stage));
+    print('first-load', {
+      throttle: THROTTLE,
+      button_ms: medianOf(visits.map(({ buttonInMs }) => buttonInMs)),
+      cluster_ms: medianOf(visits.map(({ clusterInMs }) => clusterInMs)),
+      own_request_ms: medianOf(visits.map(({ requestInMs }) => requestInMs)),
+    });
+  });
+}
+
+export function runMemory(): Promise<void> {
+  return onStage(async (stage) => {
+    print('memory', { nodes: NODES, pods: PODS, ...(await memoryOf(stage, growCluster)) });
+    print('memory', {
+      idle_s: HOUR_IN_US / 1e6,
+      ...(await memoryOf(stage, (page) => pass(page, HOUR_IN_US))),
+    });
+  });
+}
+
+interface Visit {
+  /** From the beginning of the visit: the button takes a click; the cluster plays its first request. */
+  readonly buttonInMs: number;
+  readonly clusterInMs: number;
+  /** From a press on the button of a cluster that runs until kubectl's first request is on its way. */
+  readonly requestInMs: number;
+}
+
+/** By the page's own clock. */
+async function firstVisit(stage: Stage): Promise<Visit> {
+  const page = await stage.open({}, async (blank) => {
+    const devtools = await blank.context().newCDPSession(blank);
+    await devtools.send('Emulation.setCPUThrottlingRate', { rate: THROTTLE });
+  });
+  const instantOf = async (seen: () => number | boolean | undefined) =>
+    Number(await (await page.waitForFunction(seen, undefined, { polling: LOOK_EVERY_IN_MS })).jsonValue());
+  const buttonInMs = await instantOf(() => {
+    const buttons = [...document.querySelectorAll('button')].filter(({ disabled }) => !disabled);
+    return buttons.some(({ textContent }) => textContent.includes('Run your first Pod')) && performance.now();
+  });
+  const clusterInMs = await instantOf(() => {
+    const { state, playhead } = window.__orrery;
+    return state.engine === 'ready' && playhead.playing && performance.now();
+  });
+  const pressedInMs = await instantOf(() => {
+    void window.__orrery.runFirstPod();
+    return performance.now();
+  });
+  const seenInMs = await instantOf(() => {
+    const { trace, playhead } = window.__orrery;
+    return (
+      trace.hops.some(({ from, atUs }) => from === 'kubectl' && atUs <= playhead.us) && performance.now()
+    );
+  });
+  await page.context().close();
+  return { buttonInMs, clusterInMs, requestInMs: seenInMs - pressedInMs };
+}
+
+function pass(page: Page, spanInUs: number): Promise<void> {
+  return page.evaluate(async (inUs) => {
+    const session = window.__orrery;
+    const untilUs = session.playhead.us + inUs;
+    session.playhead.pause();
+    await session.waitForFrontier(untilUs);
+    session.playhead.seek(untilUs);
+  }, spanInUs);
+}
+
+async function growCluster(page: Page): Promise<void> {
+  await page.evaluate((nodes) => window.__orrery.changeWorld(`nodes-${nodes}`), NODES);
+  await waitForWorld(page);
+  await page.evaluate(
+    (pods) => window.__orrery.kubectl(`kubectl create deployment web --image=nginx:1.27 --replicas=${pods}`),
+    PODS,
+  );
+  // The controller makes twenty Pods a second.
+  await pass(page, (PODS / 20 + 20) * 1_000_000);
+  await page.waitForFunction((pods) => {
+    const { trace, playhead } = window.__orrery;
+    const deployment = trace.objectAt('deployments.apps/default/web', playhead.us)?.object;
+    return (deployment as { status?: { readyReplicas?: number } }).status?.readyReplicas === pods;
+  }, PODS);
+}
+
+/** Resident memory of the process that has the page and its worker, as the system counts it: before, at its highest, and after. No collection is asked for. */
+async function memoryOf(stage: Stage, live: (page: Page) => Promise<void>): Promise<object> {
+  const page = await stage.open();
+  await waitForWorld(page);
+  const devtools = await page.context().browser()?.newBrowserCDPSession();
+  const { processInfo = [] } = (await devtools?.send('SystemInfo.getProcessInfo')) ?? {};
+  const ids = processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => id);
+  const residentInMb = () => {
+    const sizes = execFileSync('ps', ['-o', 'rss=', '-p', ids.join()], { encoding: 'utf8' });
+    return Math.round(Math.max(...sizes.trim().split(/\s+/).map(Number)) / 1024);
+  };
+  const samples = [residentInMb()];
+  const sampling = setInterval(() => samples.push(residentInMb()), SAMPLE_EVERY_IN_MS);
+  const startedAtMs = performance.now();
+  await live(page).finally(() => clearInterval(sampling));
+  const row = {
+    wall_s: Math.round((performance.now() - startedAtMs) / 1000),
+    before_mb: samples[0],
+    peak_mb: Math.max(...samples),
+    after_mb: residentInMb(),
+  };
+  await page.context().close();
+  return row;
+}
