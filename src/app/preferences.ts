@@ -1,9 +1,18 @@
 import type { Locale } from '../ui/kit/i18n.ts';
-import type { Look, Presenting, SessionState } from '../ui/session/state.ts';
+import type { Look, OwnKeys, Presenting, SessionState } from '../ui/session/state.ts';
 
 const KEY = 'kube-orrery.preferences';
 
-const NAMES = ['theme', 'locale', 'reducedMotion', 'textSize', 'shortcutsOn', 'depth', 'presenting'] as const;
+const NAMES = [
+  'theme',
+  'locale',
+  'reducedMotion',
+  'textSize',
+  'shortcutsOn',
+  'ownKeys',
+  'depth',
+  'presenting',
+] as const;
 
 type Preferences = Pick<SessionState, (typeof NAMES)[number]>;
 
@@ -15,6 +24,7 @@ export function readPreferences(): Preferences {
     reducedMotion: matchMedia('(prefers-reduced-motion: reduce)').matches,
     textSize: 'normal',
     shortcutsOn: true,
+    ownKeys: {},
     depth: 1,
     presenting: null,
   };
@@ -25,8 +35,15 @@ export function readPreferences(): Preferences {
     locale: locale === 'en' || locale === 'zh-CN' ? locale : browser.locale,
     reducedMotion: typeof reducedMotion === 'boolean' ? reducedMotion : browser.reducedMotion,
     shortcutsOn: saved['shortcutsOn'] !== false,
+    ownKeys: ownKeysOf(saved['ownKeys']),
     presenting: presentingOf(saved['presenting'], browser),
   };
+}
+
+function ownKeysOf(saved: unknown): OwnKeys {
+  const isKey = (entry: [string, unknown]): entry is [string, string] =>
+    typeof entry[1] === 'string' && /^\S$/.test(entry[1]);
+  return Object.fromEntries(Object.entries(isRecord(saved) ? saved : {}).filter(isKey));
 }
 
 function presentingOf(saved: unknown, browser: Look): Presenting | null {

@@ -1,8 +1,10 @@
 import { lazy, Suspense, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { TextProvider, useText } from '../ui/kit/i18n.ts';
+import { KeyNames } from '../ui/kit/key-names.ts';
 import { TooltipLayer } from '../ui/kit/tooltip.tsx';
 import { CaptionBar } from '../ui/panels/caption/caption-bar.tsx';
 import { SelectionBar } from '../ui/panels/faults/selection-bar.tsx';
+import { keyNamesOf } from '../ui/panels/palette/keys.ts';
 import { useShortcuts } from '../ui/panels/palette/shortcut-listener.ts';
 import { isOnStage } from '../ui/panels/presenter/presenting.ts';
 import { TopBar } from '../ui/panels/top-bar/top-bar.tsx';
@@ -78,11 +80,15 @@ function usePageAttributes(): void {
 
 export function Page() {
   const locale = useSessionState((state) => state.locale);
+  const ownKeys = useSessionState((state) => state.ownKeys);
+  const keyNames = useMemo(() => keyNamesOf(ownKeys), [ownKeys]);
   return (
     <TextProvider locale={locale}>
-      <TooltipLayer>
-        <Shell />
-      </TooltipLayer>
+      <KeyNames value={keyNames}>
+        <TooltipLayer>
+          <Shell />
+        </TooltipLayer>
+      </KeyNames>
     </TextProvider>
   );
 }

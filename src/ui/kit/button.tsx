@@ -1,6 +1,7 @@
 import type { LucideIcon } from 'lucide-react';
 import type { ButtonHTMLAttributes, ReactNode, Ref } from 'react';
 import css from './button.module.css';
+import { useKeyName } from './key-names.ts';
 import { Tooltip } from './tooltip.tsx';
 
 type ButtonLook = 'plain' | 'primary' | 'quiet' | 'fill';
@@ -27,6 +28,7 @@ export function Button({
   ref,
   ...rest
 }: ButtonProps) {
+  const inForce = useKeyName();
   const names = [
     css.button,
     look === 'plain' ? '' : css[look],
@@ -39,7 +41,7 @@ export function Button({
       {children}
       {keyName !== undefined && (
         <kbd className={css.key} aria-hidden>
-          {keyName}
+          {inForce(keyName)}
         </kbd>
       )}
     </button>

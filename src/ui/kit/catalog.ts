@@ -8,6 +8,7 @@ import enDiscover from './i18n/en/discover.json';
 import type enEmbed from './i18n/en/embed.json';
 import enFaults from './i18n/en/faults.json';
 import enInspector from './i18n/en/inspector.json';
+import type enKeys from './i18n/en/keys.json';
 import type enLessonAids from './i18n/en/lesson-aids.json';
 import enLessons from './i18n/en/lessons.json';
 import type enMaker from './i18n/en/maker.json';
@@ -47,6 +48,8 @@ export type TextCode =
   | keyof typeof enEmbed
   | keyof typeof enFaults
   | keyof typeof enInspector
+  // Learnt with the list of keys (panels/palette/texts.ts).
+  | keyof typeof enKeys
   // Learnt with the demo that runs (panels/demos/texts.ts).
   | keyof typeof enLessonAids
   | keyof typeof enLessons

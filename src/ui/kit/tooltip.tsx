@@ -1,5 +1,6 @@
 import { Tooltip as Radix } from 'radix-ui';
 import type { ReactElement, ReactNode } from 'react';
+import { useKeyName } from './key-names.ts';
 import css from './layer.module.css';
 
 /** Put once around the page. */
@@ -19,13 +20,14 @@ interface TooltipProps {
 }
 
 export function Tooltip({ text, keyName, children }: TooltipProps) {
+  const inForce = useKeyName();
   return (
     <Radix.Root>
       <Radix.Trigger asChild>{children}</Radix.Trigger>
       <Radix.Portal>
         <Radix.Content className={css.tip} sideOffset={6} collisionPadding={8}>
           {text}
-          {keyName !== undefined && <kbd>{keyName}</kbd>}
+          {keyName !== undefined && <kbd>{inForce(keyName)}</kbd>}
         </Radix.Content>
       </Radix.Portal>
     </Radix.Root>

@@ -62,6 +62,9 @@ export interface Presenting {
   readonly sinceMs: number;
 }
 
+/** Single keys that the reader chose in place of the given ones: a letter in lower case, a digit or a sign, by the command's id. */
+export type OwnKeys = Readonly<Record<string, string>>;
+
 /** Everything React renders from, except what is in the trace. Replaced, never edited. */
 export interface SessionState {
   readonly engine: EngineState;
@@ -99,6 +102,7 @@ export interface SessionState {
   readonly presenting: Presenting | null;
   /** Single-key shortcuts can be switched off. */
   readonly shortcutsOn: boolean;
+  readonly ownKeys: OwnKeys;
   readonly selection: Selection | null;
   /** The selection stays although something else is clicked. */
   readonly pinned: boolean;
@@ -178,6 +182,7 @@ export const initialState: SessionState = {
   textSize: 'normal',
   presenting: null,
   shortcutsOn: true,
+  ownKeys: {},
   selection: null,
   pinned: false,
   highlight: [],

@@ -19,6 +19,8 @@ import lessonsIndex from '../i18n/en/lessons-index.json';
 import lessonsIndexInChinese from '../i18n/zh-CN/lessons-index.json';
 import lessonAids from '../i18n/en/lesson-aids.json';
 import lessonAidsInChinese from '../i18n/zh-CN/lesson-aids.json';
+import keys from '../i18n/en/keys.json';
+import keysInChinese from '../i18n/zh-CN/keys.json';
 import { chinese } from '../catalog-zh-cn.ts';
 
 /** Every area of the catalogs in both languages. */
@@ -34,6 +36,7 @@ export const areas: Readonly<Record<string, Readonly<Record<Locale, Readonly<Rec
   'take-home': { en: takeHome, 'zh-CN': takeHomeInChinese },
   'lessons-index': { en: lessonsIndex, 'zh-CN': lessonsIndexInChinese },
   'lesson-aids': { en: lessonAids, 'zh-CN': lessonAidsInChinese },
+  keys: { en: keys, 'zh-CN': keysInChinese },
   monitors: { en: monitors, 'zh-CN': monitorsInChinese },
   outage: { en: outage, 'zh-CN': outageInChinese },
   presenter: { en: presenter, 'zh-CN': presenterInChinese },

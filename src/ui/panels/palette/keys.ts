@@ -1,3 +1,5 @@
+import type { OwnKeys } from '../../session/state.ts';
+
 /** What of a keyboard event decides which command it means. */
 export interface KeyPress {
   readonly key: string;
@@ -6,6 +8,14 @@ export interface KeyPress {
   readonly ctrlOrMeta: boolean;
   readonly alt: boolean;
 }
+
+export const pressOf = (event: KeyboardEvent): KeyPress => ({
+  key: event.key,
+  code: event.code,
+  shift: event.shiftKey,
+  ctrlOrMeta: event.ctrlKey || event.metaKey,
+  alt: event.altKey,
+});
 
 /** By the key's name (what is printed on it): right on every layout. */
 const byKey = new Map<string, string>([
@@ -58,6 +68,9 @@ const byCode = new Map<string, string>([
 const withShift = new Map<string, string>([
   ['ArrowRight', 'step-forward'],
   ['ArrowLeft', 'step-back'],
+  // By place: without Shift the second is the plus of a German keyboard, and zooms.
+  ['BracketLeft', 'slower'],
+  ['BracketRight', 'faster'],
 ]);
 
 const withCtrl = new Map<string, string>([
@@ -69,12 +82,38 @@ const withCtrl = new Map<string, string>([
 /** What needs Shift on one layout or another, and means the same there. */
 const SHIFTED: ReadonlySet<string> = new Set(['?', '+', '/', '.', '0', '1', '2', '3']);
 
-/** The command that a key press means, or null. */
-export function commandOfKey(press: KeyPress): string | null {
+/** The single key that each command is given, where it has one: of two the first. */
+export const givenKeys: ReadonlyMap<string, string> = new Map(
+  [...byKey]
+    .filter(([key]) => key.length === 1 && key !== ' ')
+    .map(([key, id]) => [id, key] as const)
+    .reverse(),
+);
+
+/** A single key as it is shown. */
+export const printedSign = (key: string): string => (key === '-' ? '−' : key.toUpperCase());
+
+/** For `KeyNames`. */
+export function keyNamesOf(own: OwnKeys): ReadonlyMap<string, string> {
+  return new Map([...givenKeys].map(([id, key]) => [printedSign(key), printedSign(own[id] ?? key)]));
+}
+
+/** The command that a key press means, or null. A command that has a key of the reader's own no longer hears its given single keys. */
+export function commandOfKey(press: KeyPress, own: OwnKeys = {}): string | null {
+  const given = givenCommandOf(press);
+  if (!isSingleKey(press) || press.alt) return given;
+  const key = press.key.toLowerCase();
+  // Signs may need Shift; with a letter it means nothing.
+  const isMeant = !press.shift || key === key.toUpperCase();
+  const chosen = isMeant ? [...givenKeys.keys()].find((id) => own[id] === key) : undefined;
+  return chosen ?? (given !== null && given in own ? null : given);
+}
+
+function givenCommandOf(press: KeyPress): string | null {
   const key = press.key.length === 1 ? press.key.toLowerCase() : press.key;
   if (press.alt) return null;
   if (press.ctrlOrMeta) return key === 'z' && press.shift ? 'redo' : (withCtrl.get(key) ?? null);
-  if (press.shift && !SHIFTED.has(key)) return withShift.get(key) ?? null;
+  if (press.shift && !SHIFTED.has(key)) return withShift.get(key) ?? withShift.get(press.code) ?? null;
   return byKey.get(key) ?? byCode.get(press.code) ?? null;
 }
 
@@ -85,7 +124,7 @@ export function isClicker(press: KeyPress): boolean {
   );
 }
 
-/** Commands of one letter, digit or sign: those a reader may switch off. */
+/** Commands of one letter, digit or sign: those a reader may switch off, or give another key. */
 export function isSingleKey(press: KeyPress): boolean {
   return !press.ctrlOrMeta && press.key.length === 1 && press.key !== ' ';
 }

@@ -2,6 +2,7 @@ import { Command } from 'cmdk';
 import { useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { useKeyName } from '../../kit/key-names.ts';
 import { mapName } from '../../kit/map-name.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
 import { Sheet } from '../../kit/sheet.tsx';
@@ -19,6 +20,9 @@ import { DeskItems } from '../presenter/desk-items.tsx';
 import { match } from './match.ts';
 import { thingOf } from './thing-of.ts';
 import css from './palette.module.css';
+
+/** In `Space K`, but not in `Ctrl Y`. */
+const SINGLE_KEY = /(?<=^|(?<!Ctrl) )\S$/;
 
 const GROUPS: readonly CommandGroup[] = ['do', 'time', 'view'];
 
@@ -41,6 +45,7 @@ export function Palette() {
 
 function PaletteBody({ session }: { readonly session: Session }) {
   const t = useText();
+  const inForce = useKeyName();
   const [text, setText] = useState('');
   const hasClusters = useSessionState((state) => state.clusters.length > 0);
   const isPresenting = useSessionState((state) => state.presenting !== null);
@@ -88,7 +93,7 @@ function PaletteBody({ session }: { readonly session: Session }) {
                   onSelect={close(() => command.run(session))}
                 >
                   {t(command.name)}
-                  <kbd>{command.keys}</kbd>
+                  <kbd>{command.keys.replace(SINGLE_KEY, inForce)}</kbd>
                 </Command.Item>
               ))}
           </Command.Group>

@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { useSession } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
 import { pageCommands } from './commands.ts';
-import { commandOfKey, isClicker, isSingleKey, type KeyPress } from './keys.ts';
+import { commandOfKey, isClicker, isSingleKey, pressOf } from './keys.ts';
 
 const commandById = new Map(pageCommands.map((command) => [command.id, command]));
 
@@ -41,24 +41,16 @@ function leaveClicked(event: KeyboardEvent): void {
     activeElement.blur();
 }
 
-const pressOf = (event: KeyboardEvent): KeyPress => ({
-  key: event.key,
-  code: event.code,
-  shift: event.shiftKey,
-  ctrlOrMeta: event.ctrlKey || event.metaKey,
-  alt: event.altKey,
-});
-
 function handle(event: KeyboardEvent, session: Session): void {
   // An input method is composing (Chinese, Japanese): its keys are not for us.
   if (event.defaultPrevented || event.isComposing || event.key === 'Process') return;
   const press = pressOf(event);
-  const id = commandOfKey(press);
+  const id = commandOfKey(press, session.state.ownKeys);
   if (id === null || isTaken(event, id)) return;
   if (isSingleKey(press) && !session.state.shortcutsOn) return;
   event.preventDefault();
   // Some clickers send B for their black key: before a class it must not heal what was broken.
-  const isBlackKey = id === 'heal' && session.state.textSize === 'large';
+  const isBlackKey = id === 'heal' && press.key.toLowerCase() === 'b' && session.state.textSize === 'large';
   commandById.get(isBlackKey ? 'blackout' : id)?.run(session);
 }
 

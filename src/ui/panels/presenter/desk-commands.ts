@@ -26,6 +26,8 @@ export interface DeskCommand {
   readonly icon: LucideIcon;
   /** Names of its keys as browsers say them; the first is the one that is shown. */
   readonly keys: readonly string[];
+  /** The page's command that has the same single key: a reader chooses one for both. */
+  readonly twin?: string;
   readonly run: (desk: Desk) => void;
 }
 
@@ -67,6 +69,7 @@ export const deskCommands = {
     name: 'presenter.next',
     icon: ChevronRight,
     keys: ['PageDown', 'ArrowRight', 'ArrowDown', ' ', 'n'],
+    twin: 'step-forward',
     run: (desk) => step(desk, 1),
   },
   back: {
@@ -91,6 +94,7 @@ export const deskCommands = {
     name: 'presenter.black',
     icon: MonitorOff,
     keys: ['.', 'b'],
+    twin: 'blackout',
     run: ({ session }) => session.set({ overlay: 'black' }),
   },
   code: { id: 'code', name: 'presenter.code', icon: QrCode, keys: ['q'], run: toggleCode },
@@ -114,6 +118,7 @@ export const deskCommands = {
     name: 'presenter.leave',
     icon: X,
     keys: ['p'],
+    twin: 'present',
     run: ({ session }) => togglePresenting(session),
   },
   up: { id: 'up', name: 'shell.key.esc', icon: X, keys: ['Escape'], run: leave },

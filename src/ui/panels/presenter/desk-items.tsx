@@ -3,7 +3,7 @@ import { useText } from '../../kit/i18n.ts';
 import type { Session } from '../../session/session.ts';
 import { knownDesk } from './desk.ts';
 import { type DeskCommand, deskCommands } from './desk-commands.ts';
-import { printedKey } from './desk-keys.ts';
+import { useShownKey } from './desk-keys.ts';
 
 interface DeskItemsProps {
   readonly session: Session;
@@ -13,6 +13,7 @@ interface DeskItemsProps {
 
 /** In the palette: everything that a speaker can do, while a class is watching. */
 export function DeskItems({ session, close, className }: DeskItemsProps) {
+  const shownKey = useShownKey();
   const t = useText();
   const desk = knownDesk(session);
   if (desk === undefined) return null;
@@ -26,7 +27,7 @@ export function DeskItems({ session, close, className }: DeskItemsProps) {
           onSelect={close(() => command.run(desk))}
         >
           {t(command.name)}
-          <kbd>{printedKey(command.keys[0] ?? '')}</kbd>
+          <kbd>{shownKey(command)}</kbd>
         </Command.Item>
       ))}
     </Command.Group>

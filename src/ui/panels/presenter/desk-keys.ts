@@ -1,16 +1,28 @@
 import { useEffect } from 'react';
 import { pageCommands } from '../palette/commands.ts';
-import { commandOfKey, type KeyPress } from '../palette/keys.ts';
+import { commandOfKey, type KeyPress, pressOf, printedSign } from '../palette/keys.ts';
 import type { TextCode } from '../../kit/i18n.ts';
+import { useSessionState } from '../../session/hooks.ts';
+import type { OwnKeys } from '../../session/state.ts';
 import { type Desk, showKey } from './desk.ts';
 import { type DeskCommand, deskCommands } from './desk-commands.ts';
 
-const byKey = new Map<string, DeskCommand>(
-  Object.values(deskCommands).flatMap((command: DeskCommand) => command.keys.map((key) => [key, command])),
-);
+const ALL: readonly DeskCommand[] = Object.values(deskCommands);
+
+/** Under which id a key of the reader's own is kept for it. */
+export const keyIdOf = (command: DeskCommand): string => command.twin ?? command.id;
+
+/** The one of its keys that a reader may change. The others are those that clickers send. */
+export const singleKeyOf = ({ keys }: DeskCommand): string | undefined =>
+  keys.find((key) => key.length === 1 && key !== ' ');
+
+function keysOf(command: DeskCommand, own: OwnKeys): readonly string[] {
+  const single = singleKeyOf(command);
+  return command.keys.map((key) => (key === single ? (own[keyIdOf(command)] ?? key) : key));
+}
 
 /** Of the page's own commands these hold before a class, too. All other letters do nothing: a clicker must not open a terminal. */
-const KEPT: ReadonlySet<string> = new Set([
+export const KEPT: ReadonlySet<string> = new Set([
   'palette',
   'undo',
   'redo',
@@ -25,10 +37,10 @@ const KEPT: ReadonlySet<string> = new Set([
 const keptCommands = new Map(pageCommands.filter(({ id }) => KEPT.has(id)).map((one) => [one.id, one]));
 
 /** What a key means while presenting, or null. Shift makes no difference: some clickers send it, and some keyboards need it for a full stop. */
-export function deskCommandOf(press: KeyPress): DeskCommand | null {
+export function deskCommandOf(press: KeyPress, own: OwnKeys = {}): DeskCommand | null {
   if (press.alt || press.ctrlOrMeta) return null;
   const key = press.key.length === 1 ? press.key.toLowerCase() : press.key;
-  return byKey.get(key) ?? null;
+  return ALL.find((command) => keysOf(command, own).includes(key)) ?? null;
 }
 
 /** Keys as they are printed on a keyboard. */
@@ -44,7 +56,13 @@ const PRINTED: Readonly<Record<string, string>> = {
 };
 
 export const printedKey = (key: string): string =>
-  PRINTED[key] ?? (key.length === 1 ? key.toUpperCase() : key);
+  PRINTED[key] ?? (key.length === 1 ? printedSign(key) : key);
+
+/** The key in force that is shown for a command. */
+export function useShownKey(): (command: DeskCommand) => string {
+  const own = useSessionState((state) => state.ownKeys);
+  return (command) => printedKey(keysOf(command, own)[0] ?? '');
+}
 
 const TYPED = 'input, textarea, select, [contenteditable="true"], [role="textbox"]';
 const OVER = '[role="dialog"], [role="menu"]';
@@ -71,9 +89,10 @@ interface Meaning {
 }
 
 function meaningOf(press: KeyPress, desk: Desk): Meaning | null {
-  const own = deskCommandOf(press);
+  const { ownKeys } = desk.session.state;
+  const own = deskCommandOf(press, ownKeys);
   if (own !== null) return { name: own.name, run: () => own.run(desk) };
-  const kept = keptCommands.get(commandOfKey(press) ?? '');
+  const kept = keptCommands.get(commandOfKey(press, ownKeys) ?? '');
   return kept === undefined ? null : { name: kept.name, run: () => kept.run(desk.session) };
 }
 
@@ -81,13 +100,7 @@ function answer(event: KeyboardEvent, desk: Desk, isTabbed: boolean): void {
   // An input method is composing: its keys are not for us.
   if (event.isComposing || event.key === 'Process') return;
   const { state } = desk.session;
-  const press = {
-    key: event.key,
-    code: event.code,
-    shift: event.shiftKey,
-    ctrlOrMeta: event.ctrlKey || event.metaKey,
-    alt: event.altKey,
-  };
+  const press = pressOf(event);
   const isBlack = state.overlay === 'black';
   const meaning = meaningOf(press, desk);
   if (!isBlack && (meaning === null || isTaken(event, isTabbed))) return;

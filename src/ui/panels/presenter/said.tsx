@@ -7,7 +7,7 @@ import { type Telling, useTelling } from '../caption/telling.ts';
 import { useFit } from '../caption/use-fit.ts';
 import { type Desk, useDesk } from './desk.ts';
 import { type DeskCommand, deskCommands, tools } from './desk-commands.ts';
-import { printedKey } from './desk-keys.ts';
+import { useShownKey } from './desk-keys.ts';
 import css from './presenter.module.css';
 import { Steps } from './steps.tsx';
 
@@ -104,6 +104,7 @@ interface RoundProps {
 }
 
 function Round({ command, desk, label, children }: RoundProps) {
+  const shownKey = useShownKey();
   const t = useText();
   const name = label ?? t(command.name);
   const Icon = command.icon;
@@ -111,7 +112,7 @@ function Round({ command, desk, label, children }: RoundProps) {
     <button
       type="button"
       aria-label={name}
-      title={`${name} (${printedKey(command.keys[0] ?? '')})`}
+      title={`${name} (${shownKey(command)})`}
       onClick={() => command.run(desk)}
     >
       {children ?? <Icon aria-hidden />}
@@ -121,6 +122,7 @@ function Round({ command, desk, label, children }: RoundProps) {
 
 /** Everything that has a key, for fingers; it stays until it is closed. */
 function Tools({ desk }: { readonly desk: Desk }) {
+  const shownKey = useShownKey();
   const t = useText();
   const isPenOn = useDesk(desk, (state) => state.isPenOn);
   const isAgain = useDesk(desk, (state) => state.isAgain);
@@ -140,7 +142,7 @@ function Tools({ desk }: { readonly desk: Desk }) {
           >
             <Icon aria-hidden />
             {t(command.name)}
-            <kbd aria-hidden>{printedKey(command.keys[0] ?? '')}</kbd>
+            <kbd aria-hidden>{shownKey(command)}</kbd>
           </button>
         );
       })}

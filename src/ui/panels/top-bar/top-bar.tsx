@@ -1,6 +1,7 @@
 import { Languages, Presentation, Redo2, RotateCcw, Search, Settings, Undo2 } from 'lucide-react';
 import { Button, IconButton } from '../../kit/button.tsx';
 import { type Locale, useText } from '../../kit/i18n.ts';
+import { useKeyName } from '../../kit/key-names.ts';
 import { Menu } from '../../kit/menu.tsx';
 import { Segments } from '../../kit/tabs.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
@@ -18,7 +19,8 @@ export function TopBar() {
   const t = useText();
   const session = useSession();
   const depth = useSessionState((state) => state.depth);
-  const options = DEPTHS.map((id) => ({ id, label: t(`shell.depth.${id}`), hint: id }));
+  const inForce = useKeyName();
+  const options = DEPTHS.map((id) => ({ id, label: t(`shell.depth.${id}`), hint: inForce(id) }));
   return (
     <header className={css.bar}>
       <div className={css.brand}>

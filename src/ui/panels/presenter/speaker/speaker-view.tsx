@@ -7,7 +7,7 @@ import { useTelling } from '../../caption/telling.ts';
 import { codeOf } from '../../demos/lesson-beats.ts';
 import { type Desk, useDesk } from '../desk.ts';
 import { type DeskCommand, deskCommands } from '../desk-commands.ts';
-import { printedKey } from '../desk-keys.ts';
+import { useShownKey } from '../desk-keys.ts';
 import { useSaid } from '../said.tsx';
 import { useLesson } from '../steps.tsx';
 import { paramsAt, questionAt } from './answers.ts';
@@ -159,6 +159,7 @@ const { back, next, again, pen, wipe, black, code, start } = deskCommands;
 const BUTTONS: readonly DeskCommand[] = [back, next, again, pen, wipe, black, code, start];
 
 function Buttons({ desk }: { readonly desk: Desk }) {
+  const shownKey = useShownKey();
   const t = useText();
   const isPenOn = useDesk(desk, (state) => state.isPenOn);
   const isAgain = useDesk(desk, (state) => state.isAgain);
@@ -179,7 +180,7 @@ function Buttons({ desk }: { readonly desk: Desk }) {
     <footer className={css.buttons}>
       {BUTTONS.map((command) => (
         <button key={command.id} type="button" aria-pressed={isOn[command.id]} onClick={() => press(command)}>
-          <kbd aria-hidden>{printedKey(command.keys[0] ?? '')}</kbd>
+          <kbd aria-hidden>{shownKey(command)}</kbd>
           {t(command.name)}
         </button>
       ))}
