@@ -38,6 +38,7 @@ const ConnectSheet = lazy(async () => ({
 const LessonsIndex = lazy(async () => ({
   default: (await import('../ui/panels/lessons-index/lessons-index.tsx')).LessonsIndex,
 }));
+const MovePad = lazy(async () => ({ default: (await import('../ui/canvas/move-pad.tsx')).MovePad }));
 
 const sheets = {
   palette: Palette,
@@ -50,6 +51,7 @@ const sheets = {
   code: CodeSheet,
   'lesson-maker': LessonMaker,
   'take-home': TakeHome,
+  arrange: MovePad,
   black: Blackout,
   connect: ConnectSheet,
   lessons: LessonsIndex,

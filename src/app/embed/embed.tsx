@@ -107,7 +107,7 @@ function Map() {
           {inside !== null ? (
             <DecisionStory pod={inside} />
           ) : xray === null ? (
-            <ClusterCanvas />
+            <ClusterCanvas fixed />
           ) : (
             <XRay part={xray} />
           )}

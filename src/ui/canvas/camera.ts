@@ -1,5 +1,7 @@
 import type { ReactFlowInstance, Viewport } from '@xyflow/react';
 import type { Layout } from './graph/layout.ts';
+import { shifted } from './graph/moved-cards.ts';
+import type { Rect } from './graph/rect.ts';
 import type { Token } from './graph/tokens.ts';
 import type { PageBox } from '../session/session.ts';
 import { type Frame, steadyFrame, steadyRoom } from './steady-frame.ts';
@@ -87,6 +89,8 @@ export interface CameraOptions {
   /** Where the map stands on the page. */
   readonly roomOf: () => PageBox;
   readonly layoutOf: () => Layout;
+  /** What has to be seen: more than the layout's own size where cards were put outside it. */
+  readonly boundsOf: () => Rect;
   readonly windowOf: () => { readonly width: number; readonly height: number };
   /** Whether a column may come to stand beside a Story's map. For a projector none does: the map has all the room. */
   readonly hasColumn: () => boolean;
@@ -120,8 +124,14 @@ export function makeCamera(options: CameraOptions): Camera {
   let kept: Frame | null = null;
   let hadColumn = true;
   const whole = (): Viewport => {
-    const { width, height } = options.sizeOf();
+    const { x, y, width, height } = options.boundsOf();
     const layout = options.layoutOf();
+    const cards = new Map([...layout.cards].map(([id, card]) => [id, shifted(card, { x: -x, y: -y })]));
+    const view = wholeOf({ ...layout, cards, width, height });
+    return { x: view.x - x * view.zoom, y: view.y - y * view.zoom, zoom: view.zoom };
+  };
+  const wholeOf = (layout: Layout): Viewport => {
+    const { width, height } = options.sizeOf();
     if (layout.machineForm !== 'story') return fitViewport(layout, width, height);
     const hasColumn = options.hasColumn();
     if (hasColumn !== hadColumn) kept = null;

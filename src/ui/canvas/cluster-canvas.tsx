@@ -26,6 +26,7 @@ import css from './cluster-canvas.module.css';
 import { WireLayer } from './edges/wire-layer.tsx';
 import type { Layout } from './graph/layout.ts';
 import type { Depth, Form } from './graph/model.ts';
+import type { Rect } from './graph/rect.ts';
 import type { Token } from './graph/tokens.ts';
 import { listenForKeys } from './keyboard.ts';
 import { Legend } from './legend.tsx';
@@ -54,6 +55,7 @@ import { WaitingPods } from './nodes/waiting-pods.tsx';
 import { TokenLayer } from './overlay/token-layer.tsx';
 import { SmallMap } from './small-map.tsx';
 import { PodFilterBar } from './pod-filter-bar.tsx';
+import { useMovedScene } from './use-moved-scene.ts';
 import { useScene } from './use-scene.ts';
 import { legibleAt, SMALLEST_COMPACT_TEXT, SMALLEST_TEXT } from './view/legible.ts';
 import { ZoomControls } from './zoom-controls.tsx';
@@ -96,15 +98,17 @@ interface ClusterCanvasProps {
   readonly beside?: boolean;
   /** A picture that is taken and not touched: no controls lie over it. Messages are drawn with so many px to one of the page; 0 = it is no such picture. */
   readonly still?: number;
+  /** Cards stay where they are: for a page that has no way to put them back. */
+  readonly fixed?: boolean;
 }
 
 /** The cluster at the playhead: parts, wires between them, and messages on the wires. `beside` another one it takes half the width. */
-export function ClusterCanvas({ beside = false, still = 0 }: ClusterCanvasProps) {
+export function ClusterCanvas({ beside = false, still = 0, fixed = false }: ClusterCanvasProps) {
   const isAmongOthers = useSessionState((state) => state.clusters.length > 0);
   const isFar = useSessionState((state) => state.allClusters);
   const picture = (
     <ReactFlowProvider>
-      <Picture beside={beside} still={still} />
+      <Picture beside={beside} still={still} fixed={fixed} />
     </ReactFlowProvider>
   );
   if (beside || !isAmongOthers) return picture;
@@ -118,11 +122,11 @@ const DISTANT_ABOVE = 24;
 /** The forms of the picture that say less from afar. */
 const FADING: ReadonlySet<Form> = new Set(['wide', 'compact', 'road', 'small-road']);
 
-function Picture({ beside, still }: Required<ClusterCanvasProps>) {
+function Picture({ beside, still, fixed }: Required<ClusterCanvasProps>) {
   const t = useText();
   const session = useSession();
-  const scene = useScene(beside);
   const root = useRef<HTMLDivElement>(null);
+  const { scene, bounds, hasMoves } = useMovedScene(useScene(beside), root, still === 0 && !fixed);
   const { form } = scene.graph;
   const textSize = useSessionState((state) => state.textSize);
   const legible = useStore((flow) => legibleAt(flow.transform[2], textSize));
@@ -130,7 +134,7 @@ function Picture({ beside, still }: Required<ClusterCanvasProps>) {
   const isFar =
     FADING.has(form) &&
     legible > (form === 'compact' || form === 'small-road' ? SMALLEST_COMPACT_TEXT : SMALLEST_TEXT);
-  const { drag, isMoved, following, track } = useCamera(root, scene.layout, still > 0);
+  const { drag, isMoved, following, track } = useCamera(root, scene.layout, bounds, still > 0);
   useOwnKeys(root);
   const ariaLabels = useMemo(() => ariaLabelsOf(t), [t]);
   return (
@@ -178,10 +182,17 @@ function Picture({ beside, still }: Required<ClusterCanvasProps>) {
         <Background variant={BackgroundVariant.Dots} gap={24} size={1.5} color="var(--dot)" />
         <WireLayer routes={scene.routes} states={scene.states} form={form} />
         <TokenLayer picture={scene} onFrame={track} scale={still} />
-        {still === 0 && <SmallMap layout={scene.layout} />}
+        {still === 0 && <SmallMap layout={scene.layout} bounds={bounds} />}
       </ReactFlow>
       {still === 0 && (
-        <OverMap beside={beside} form={form} depth={scene.depth} isMoved={isMoved} following={following} />
+        <OverMap
+          beside={beside}
+          form={form}
+          depth={scene.depth}
+          isMoved={isMoved}
+          canPutBack={hasMoves && !fixed}
+          following={following}
+        />
       )}
     </div>
   );
@@ -192,17 +203,22 @@ interface OverMapProps {
   readonly form: Form;
   readonly depth: Depth;
   readonly isMoved: boolean;
+  readonly canPutBack: boolean;
   readonly following: boolean;
 }
 
 /** What a reader needs to find the way on the map, and what its signs mean. */
-function OverMap({ beside, form, depth, isMoved, following }: OverMapProps) {
+function OverMap({ beside, form, depth, isMoved, canPutBack, following }: OverMapProps) {
   const isStory = form === 'story' || form === 'story-road';
   return (
     <>
       {!beside && <PodFilterBar />}
-      {!beside && (!isStory || isMoved || following) && (
-        <ZoomControls following={following} level={form === 'small' || form === 'small-road'} />
+      {!beside && (!isStory || isMoved || canPutBack || following) && (
+        <ZoomControls
+          following={following}
+          canPutBack={canPutBack}
+          level={form === 'small' || form === 'small-road'}
+        />
       )}
       {form === 'wide' && depth === 'components' && <Legend />}
     </>
@@ -210,11 +226,12 @@ function OverMap({ beside, form, depth, isMoved, following }: OverMapProps) {
 }
 
 /** The camera: fits at first and after every change of size, until a person moves it; then it stays where it was put. */
-function useCamera(root: RefObject<HTMLDivElement | null>, layout: Layout, isStill: boolean) {
+function useCamera(root: RefObject<HTMLDivElement | null>, layout: Layout, bounds: Rect, isStill: boolean) {
   const session = useSession();
   const flow = useReactFlow();
   const camera = useRef<Camera | null>(null);
   const current = useRef(layout);
+  const seen = useRef(bounds);
   const moved = useRef(false);
   const picture = `${layout.width} ${layout.height}`;
   // The picture that was moved by hand: another one has not been.
@@ -224,7 +241,8 @@ function useCamera(root: RefObject<HTMLDivElement | null>, layout: Layout, isSti
   // Before the other effects: they fit what is laid out now.
   useEffect(() => {
     current.current = layout;
-  }, [layout]);
+    seen.current = bounds;
+  }, [layout, bounds]);
 
   useEffect(() => {
     const element = root.current;
@@ -234,6 +252,7 @@ function useCamera(root: RefObject<HTMLDivElement | null>, layout: Layout, isSti
       sizeOf: () => ({ width: element.clientWidth, height: element.clientHeight }),
       roomOf: () => element.getBoundingClientRect(),
       layoutOf: () => current.current,
+      boundsOf: () => seen.current,
       windowOf: () => ({ width: window.innerWidth, height: window.innerHeight }),
       hasColumn: () => !isStill && session.state.textSize === 'normal',
       reducedMotion: () => session.state.reducedMotion,
@@ -264,7 +283,7 @@ function useCamera(root: RefObject<HTMLDivElement | null>, layout: Layout, isSti
       else if (command === 'zoom-in') made.zoomBy(1.25);
       else if (command === 'zoom-out') made.zoomBy(0.8);
       else if (command === 'follow') made.toggleFollow();
-      else made.leaveFollow();
+      else if (command === 'leave') made.leaveFollow();
     });
     return () => {
       stopView();
@@ -279,6 +298,11 @@ function useCamera(root: RefObject<HTMLDivElement | null>, layout: Layout, isSti
     moved.current = false;
     camera.current?.fit(false);
   }, [width, height]);
+  // A card that was put outside comes into view, unless the camera is where a person wants it.
+  const extent = `${bounds.x} ${bounds.y} ${bounds.width} ${bounds.height}`;
+  useEffect(() => {
+    if (!moved.current) camera.current?.fit(false);
+  }, [extent]);
   const drag = {
     onMoveStart: (event: unknown) => camera.current?.setDragging(event !== null),
     onMove: (event: unknown) => {

@@ -5,7 +5,7 @@ interface Place {
   readonly leadInPx?: number;
 }
 
-const WAYS: Readonly<Record<string, Place>> = {
+export const WAYS: Readonly<Record<string, Place>> = {
   ArrowRight: { x: 1, y: 0 },
   ArrowLeft: { x: -1, y: 0 },
   ArrowDown: { x: 0, y: 1 },

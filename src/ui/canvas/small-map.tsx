@@ -3,20 +3,22 @@ import { useText } from '../kit/i18n.ts';
 import { bottomOf } from './camera.ts';
 import css from './small-map.module.css';
 import type { Layout } from './graph/layout.ts';
+import type { Rect } from './graph/rect.ts';
 
 /** Px of the picture that may lie outside before a person needs the whole in view. */
 const SLACK = 24;
 
 /** The whole picture in small, with what is in sight; shown only when something lies outside. Drag in it to go there. */
-export function SmallMap({ layout }: { readonly layout: Layout }) {
+export function SmallMap({ layout, bounds }: { readonly layout: Layout; readonly bounds: Rect }) {
   const t = useText();
-  const bottomOfPicture = layout.machineForm === 'story' ? bottomOf(layout) : layout.height;
+  const bottomOfPicture = layout.machineForm === 'story' ? bottomOf(layout) : bounds.y + bounds.height;
   const fits = useStore(({ transform: [x, y, zoom], width, height }) => {
     // Before the picture is measured there is nothing to be outside of.
     if (width === 0) return true;
-    const right = x + layout.width * zoom;
+    const right = x + (bounds.x + bounds.width) * zoom;
     const bottom = y + bottomOfPicture * zoom;
-    return x >= -SLACK && y >= -SLACK && right <= width + SLACK && bottom <= height + SLACK;
+    const [left, top] = [x + bounds.x * zoom, y + bounds.y * zoom];
+    return left >= -SLACK && top >= -SLACK && right <= width + SLACK && bottom <= height + SLACK;
   });
   if (fits) return null;
   return (

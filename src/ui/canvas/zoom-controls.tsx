@@ -1,4 +1,4 @@
-import { Crosshair, type LucideIcon, Maximize, Minus, Plus } from 'lucide-react';
+import { Crosshair, LayoutDashboard, type LucideIcon, Maximize, Minus, Plus } from 'lucide-react';
 import { useText } from '../kit/i18n.ts';
 import { Tooltip } from '../kit/tooltip.tsx';
 import { useSession, useSessionState } from '../session/hooks.ts';
@@ -6,12 +6,14 @@ import css from './zoom-controls.module.css';
 
 interface ZoomControlsProps {
   readonly following: boolean;
+  /** Cards of this map were moved. */
+  readonly canPutBack: boolean;
   /** In a row at the bottom, where a small map leaves room below kubectl. */
   readonly level: boolean;
 }
 
-/** Nearer, farther, the whole picture, and follow while a message is chosen. */
-export function ZoomControls({ following, level }: ZoomControlsProps) {
+/** Nearer, farther, the whole picture, the given places, and follow while a message is chosen. */
+export function ZoomControls({ following, canPutBack, level }: ZoomControlsProps) {
   const t = useText();
   const session = useSession();
   const hasMessage = useSessionState((state) => state.selection?.kind === 'hop');
@@ -42,6 +44,13 @@ export function ZoomControls({ following, level }: ZoomControlsProps) {
           keyName="0"
           onClick={() => session.view('fit')}
         />
+        {canPutBack && (
+          <Control
+            icon={LayoutDashboard}
+            label={t('canvas.arrange.given')}
+            onClick={() => session.arrange({})}
+          />
+        )}
       </div>
       {(hasMessage || following) && (
         <div className={css.pair}>
@@ -61,7 +70,7 @@ export function ZoomControls({ following, level }: ZoomControlsProps) {
 interface ControlProps {
   readonly icon: LucideIcon;
   readonly label: string;
-  readonly keyName: string;
+  readonly keyName?: string;
   readonly pressed?: boolean;
   readonly onClick: () => void;
 }

@@ -1,4 +1,5 @@
 import type { SessionStep } from '../../protocol/action.ts';
+import { acted } from './arrangement.ts';
 import { bookOf } from './branch-book.ts';
 import type { Place, SavedSession } from './journal.ts';
 
@@ -61,6 +62,7 @@ export function renamedStep(step: SessionStep, rename: (branch: string) => strin
 function joinPlaces(earlier: Place, later: Place, left: string, rename: (branch: string) => string): Place {
   const named = renamedPlace(later, rename);
   return {
+    ...(earlier.arrangement === undefined ? {} : { arrangement: acted(earlier.arrangement) }),
     ...named,
     playedTo: { ...earlier.playedTo, ...named.playedTo },
     bookmarks: [...earlier.bookmarks, ...named.bookmarks],

@@ -1,3 +1,4 @@
+import type { Arrangement } from './arrangement.ts';
 import type { OwnBookmark } from './bookmark.ts';
 import type { SessionStep } from '../../protocol/action.ts';
 import type { MadeBy } from './made-by.ts';
@@ -12,6 +13,8 @@ export interface Place {
   readonly bookmarks: readonly OwnBookmark[];
   /** Where the playhead stood on branches that were left. */
   readonly leftAt?: Readonly<Record<string, number>>;
+  /** Where cards of the map were put. */
+  readonly arrangement?: Arrangement;
   /** How fast it is played. */
   readonly pace?: {
     readonly mode: 'human' | 'ratio';

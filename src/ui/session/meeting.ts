@@ -1,3 +1,4 @@
+import { hasMoves } from './arrangement.ts';
 import type { SessionStep } from '../../protocol/action.ts';
 import type { Note, Place, SavedSession, Shelf } from './journal.ts';
 import { type JoinedSessions, joinSessions } from './joined-sessions.ts';
@@ -68,7 +69,8 @@ function meetOwn(found: SavedSession, mine: Mine): Pick<Outcome, 'arrival' | 'cu
   const there = found.steps.slice(known);
   const isSame =
     there.length === 0
-      ? known > 0 || (done.length > 0 && found.place.bookmarks.length === 0)
+      ? known > 0 ||
+        (done.length > 0 && found.place.bookmarks.length === 0 && !hasMoves(found.place.arrangement))
       : mine.hasMet && isKnown && startsWith(done, there);
   if (isSame) {
     const steps = [...found.steps, ...saved.steps.slice(found.steps.length)];
@@ -126,5 +128,5 @@ function startsWith(steps: readonly SessionStep[], first: readonly SessionStep[]
 
 /** True if nothing would be lost without it. */
 export function isEmpty({ steps, place }: SavedSession): boolean {
-  return steps.length === 0 && place.bookmarks.length === 0;
+  return steps.length === 0 && place.bookmarks.length === 0 && !hasMoves(place.arrangement);
 }

@@ -4,6 +4,7 @@ import type { Command } from '../../protocol/command.ts';
 import type { EventId } from '../../protocol/ids.ts';
 import type { Update } from '../../protocol/update.ts';
 import { aimed } from './aim.ts';
+import { acted, AS_GIVEN, moved, type Moves, turned } from './arrangement.ts';
 import { type Beat, readingSeconds, type Teller } from './beat.ts';
 import { translatorFor } from '../kit/i18n.ts';
 import {
@@ -49,13 +50,14 @@ type Unnumbered<T> = T extends { readonly id: number } ? Omit<T, 'id'> : never;
 /** A place of the page, in its pixels. */
 export type PageBox = Readonly<Record<'x' | 'y' | 'width' | 'height', number>>;
 
-/** What the keys F, + − 0 and Esc ask of the canvas; or to come nearer to what stands at a place, and null to go back from there. */
+/** What the keys F, + − 0 and Esc ask of the canvas; to move the selected card; or to come nearer to what stands at a place, and null to go back from there. */
 export type ViewCommand =
   | 'follow'
   | 'zoom-in'
   | 'zoom-out'
   | 'fit'
   | 'leave'
+  | `move-${'left' | 'up' | 'right' | 'down'}`
   | { readonly near: PageBox | null };
 
 /** Longest span that the engine is asked for at once. */
@@ -293,6 +295,8 @@ export class Session {
     else {
       // Nothing was done here: the kept session takes the place of the fresh cluster as soon as it is computed.
       const { rename } = this.joinedHere(saved);
+      // At once: what is done meanwhile is written with the page's place.
+      this.set({ arrangement: saved.place.arrangement ?? this.state.arrangement });
       const startId = this.sendStart(saved.place.playheadUs);
       this.changeover = new Changeover({ startId, rename, bookmarks: saved.place.bookmarks, stand: saved });
     }
@@ -308,6 +312,7 @@ export class Session {
     const { bookmarks } = earlier.place;
     this.rememberAll(saved.place);
     this.playhead.setPace(saved.place.pace ?? {});
+    this.set({ arrangement: saved.place.arrangement ?? AS_GIVEN });
     this.sayBehind(joined);
     const untilUs = Math.min(this.askedUntilUs, this.trace.frontierUs + AHEAD_MAX_IN_US);
     const startId = this.sendStart(Math.max(untilUs, this.trace.frontierUs));
@@ -384,7 +389,7 @@ export class Session {
     const atUs = Math.floor(this.playhead.us);
     const playedToUs = Math.floor(this.playhead.playedToUs);
     if (!this.state.hasActed && this.state.splitTab === 'nodes') this.set({ splitTab: 'pods' });
-    this.set({ hasActed: true });
+    this.set({ hasActed: true, arrangement: acted(this.state.arrangement) });
     const step = { kind: 'act', atUs, playedToUs, action: aimed(this.trace, action, atUs) } as const;
     return this.keeper.take(step, (taken) => {
       if (taken.kind !== 'act') return this.carryOut(taken);
@@ -457,11 +462,28 @@ export class Session {
   }
 
   undo(): void {
-    void this.take({ kind: 'undo' });
+    if (!this.turnsMove('done')) void this.take({ kind: 'undo' });
   }
 
   redo(): void {
-    void this.take({ kind: 'redo' });
+    if (!this.turnsMove('undone')) void this.take({ kind: 'redo' });
+  }
+
+  /** Puts cards of the map elsewhere; undo and redo take it in turn with the acts. */
+  arrange(moves: Moves): void {
+    if (JSON.stringify(moves) === JSON.stringify(this.state.arrangement.moves)) return;
+    this.set({ arrangement: moved(this.state.arrangement, moves) });
+    void this.keeper.saveNow();
+  }
+
+  /** Undoes or redoes a move, if that is what is next. */
+  private turnsMove(from: 'done' | 'undone'): boolean {
+    const branch = this.state.branches.find(({ id }) => id === this.state.branch);
+    const engineCan = branch?.[from === 'done' ? 'canUndo' : 'canRedo'] === true;
+    const { after, isMove } = turned(this.state.arrangement, from, engineCan);
+    this.set({ arrangement: after });
+    if (isMove) void this.keeper.saveNow();
+    return isMove;
   }
 
   /** A fresh cluster at its first instant, on a branch of its own: what was done stays on the others, and undo leads back. */
@@ -469,7 +491,7 @@ export class Session {
     if (this.state.engine === 'starting') await whenReady(this.store);
     this.playhead.pause();
     this.leftAt.set(this.branchNow, Math.floor(this.playhead.us));
-    this.set(nothingShown);
+    this.set({ ...nothingShown, arrangement: acted(this.state.arrangement) });
     await this.take({ kind: 'begin', atUs: BOOT_UNTIL_US, ...(name === undefined ? {} : { name }) });
   }
 
@@ -538,7 +560,7 @@ export class Session {
     this.guest = { ...(guest === undefined ? {} : { guest }), ...(left === undefined ? {} : { left }) };
     this.rememberAll(place);
     this.restoreTo = { us, made };
-    this.set({ bookmarks });
+    this.set({ bookmarks, arrangement: place.arrangement ?? AS_GIVEN });
     if (pace !== undefined) this.playhead.setPace(pace);
     if (steps.some((step) => step.kind === 'act')) this.set({ hasActed: true, splitTab: 'pods' });
   }
@@ -930,7 +952,7 @@ export class Session {
   }
 
   private place(): Place {
-    const { branch, bookmarks } = this.state;
+    const { branch, bookmarks, arrangement } = this.state;
     const { mode, hopInSeconds, speed, us, playedToUs } = this.playhead;
     const { rename = (name: string) => name, bookmarks: earlier = [] } = this.changeover ?? {};
     return {
@@ -942,6 +964,7 @@ export class Session {
       leftAt: Object.fromEntries(this.leftAt),
       bookmarks: [...earlier, ...bookmarks.map((mark) => ({ ...mark, branch: rename(mark.branch) }))],
       pace: { mode, hopInSeconds, speed },
+      ...(arrangement === AS_GIVEN ? {} : { arrangement }),
       // What is still computed has not come out yet.
       ...(this.isBooting || this.changeover !== null
         ? {}

@@ -2,6 +2,7 @@ import type { ChartPicture } from '../../protocol/face.ts';
 import type { BlastRow } from '../../protocol/fault.ts';
 import type { EventId, PartId } from '../../protocol/ids.ts';
 import type { BranchInfo, EventDetail, LinkEntry, RosterEntry } from '../../protocol/update.ts';
+import { type Arrangement, AS_GIVEN } from './arrangement.ts';
 import type { OwnBookmark } from './bookmark.ts';
 import type { PauseWhen } from './pause-when.ts';
 import type { Locale, Sayable } from '../kit/i18n.ts';
@@ -137,6 +138,7 @@ export interface SessionState {
     | 'take-home'
     | 'connect'
     | 'lessons'
+    | 'arrange'
     | 'black'
     | null;
   /** Details that `inspect` brought, by event; null = asked, not there yet. */
@@ -146,6 +148,8 @@ export interface SessionState {
   readonly banners: readonly Banner[];
   /** Places that the reader named, on all branches. */
   readonly bookmarks: readonly OwnBookmark[];
+  /** Where the reader put the cards of the map. */
+  readonly arrangement: Arrangement;
   /** What makes a playing page stand still. */
   readonly pauseWhen: readonly PauseWhen[];
   /** Branch that is shown beside the current one, or null. */
@@ -202,6 +206,7 @@ export const initialState: SessionState = {
   blast: null,
   banners: [],
   bookmarks: [],
+  arrangement: AS_GIVEN,
   pauseWhen: [],
   compare: null,
   hasActed: false,

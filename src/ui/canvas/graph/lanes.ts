@@ -96,7 +96,7 @@ function smallRoom(scene: Scene, edge: GraphEdge, points: readonly Point[]): num
   return scene.sizes.corridor - 16;
 }
 
-function longestRun(points: readonly Point[]): Pick<Route, 'label' | 'runInPx'> {
+export function longestRun(points: readonly Point[]): Pick<Route, 'label' | 'runInPx'> {
   let best: { length: number; at: Point } = { length: -1, at: { x: 0, y: 0 } };
   for (let index = 1; index < points.length; index += 1) {
     const from = points[index - 1];

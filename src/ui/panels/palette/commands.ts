@@ -120,6 +120,10 @@ export const pageCommands: readonly PageCommand[] = [
   command('zoom-in', 'view', 'shell.zoomIn', '+', (session) => session.view('zoom-in')),
   command('zoom-out', 'view', 'shell.zoomOut', '−', (session) => session.view('zoom-out')),
   command('fit', 'view', 'shell.fit', '0', (session) => session.view('fit')),
+  command('arrange', 'view', 'canvas.arrange', '', (session) =>
+    session.set({ overlay: 'arrange', xray: null, inside: null }),
+  ),
+  command('as-given', 'view', 'canvas.arrange.given', '', (session) => session.arrange({})),
   command('filter', 'view', 'shell.key.filter', '/', (session) =>
     session.set({ podFilter: session.state.podFilter ?? '', xray: null }),
   ),

@@ -4,6 +4,7 @@ import { type Locale, useText } from '../../kit/i18n.ts';
 import { useKeyName } from '../../kit/key-names.ts';
 import { Menu } from '../../kit/menu.tsx';
 import { Segments } from '../../kit/tabs.tsx';
+import { holdsMove } from '../../session/arrangement.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { Depth } from '../../session/state.ts';
 import { FaultCount } from '../faults/fault-count.tsx';
@@ -72,7 +73,9 @@ function WaysBack() {
   const session = useSession();
   const branch = useSessionState((state) => state.branches.find((entry) => entry.id === state.branch));
   const isFresh = useSessionState((state) => !state.hasActed && state.branches.length < 2);
-  if (isFresh && branch?.canUndo !== true && branch?.canRedo !== true) return null;
+  const canUndo = useSessionState((state) => holdsMove(state.arrangement.done)) || branch?.canUndo === true;
+  const canRedo = useSessionState((state) => holdsMove(state.arrangement.undone)) || branch?.canRedo === true;
+  if (isFresh && !canUndo && !canRedo) return null;
   return (
     <>
       <FaultCount className={css.faults} />
@@ -80,14 +83,14 @@ function WaysBack() {
         icon={Undo2}
         label={t('shell.undo')}
         keyName="Ctrl Z"
-        disabled={branch?.canUndo !== true}
+        disabled={!canUndo}
         onClick={() => session.undo()}
       />
       <IconButton
         icon={Redo2}
         label={t('shell.redo')}
         keyName="Ctrl Y"
-        disabled={branch?.canRedo !== true}
+        disabled={!canRedo}
         onClick={() => session.redo()}
       />
       <IconButton icon={RotateCcw} label={t('shell.reset')} onClick={() => void session.reset()} />

@@ -31,6 +31,14 @@ const sharedActs = async (journal: readonly JournalEntry[]) =>
   );
 
 describe('a moment through an address', () => {
+  test('keeps where cards were put, and names a place that is no number', async () => {
+    const record = recorded([RUN], { moves: { 'story machine/node-1': [-48, 16] } });
+    const moment = await readHash(await hashOf(record));
+    expect(moment?.saved.place.arrangement?.moves).toEqual({ 'story machine/node-1': [-48, 16] });
+    expect(recorded([RUN], { moves: {} })).not.toHaveProperty('moves');
+    expect(() => readFile(fileOf({ ...record, moves: [['story etcd', 'left', 0]] }))).toThrow(Unreadable);
+  });
+
   test('keeps seed, world, acts, instant, branch, bookmarks and how it was looked at', async () => {
     const record = recorded([RUN], {
       branch: '没有 web',

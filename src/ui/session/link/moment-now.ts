@@ -20,6 +20,7 @@ export async function momentNow(
     playedToUs,
     branch: state.branches.find(({ id }) => id === state.branch)?.name ?? state.branch,
     marks: ownMarks(state),
+    moves: state.arrangement.moves,
     made: madeHere(clusters.wholeOf(trace), atUs),
     depth: state.depth,
     locale: state.locale,

@@ -1,4 +1,5 @@
 import type { Action, JournalEntry, SessionRecord, SessionStep } from '../../../protocol/action.ts';
+import { AS_GIVEN, type Moves } from '../arrangement.ts';
 import type { OwnBookmark } from '../bookmark.ts';
 import type { SharedMoment } from '../shared-moment.ts';
 import type { MadeBy } from '../made-by.ts';
@@ -15,6 +16,7 @@ export interface MomentView extends Pick<SessionState, 'depth' | 'locale' | 'les
   readonly playedToUs: number;
   readonly branch: string;
   readonly marks: readonly Pick<OwnBookmark, 'atUs' | 'name'>[];
+  readonly moves?: Moves;
   readonly made: MadeBy;
   /** The name of whoever shares it; empty if they gave none. */
   readonly by?: string;
@@ -27,6 +29,8 @@ export type MomentRecord = Fields & { readonly acts: readonly unknown[] };
 export const INSTANT_MAX_US = 3_600_000_000;
 export const ACTS_MAX = 5_000;
 const MARKS_MAX = 1_000;
+const MOVES_MAX = 500;
+const MOVE_MAX_IN_PX = 100_000;
 const NODES_MAX = 100;
 const NAME_MAX = 60;
 /** The only branch of a session that came by an address. */
@@ -39,6 +43,7 @@ const TERMINAL = 't1';
  */
 export function recordOf(record: SessionRecord & { readonly version: 1 }, view: MomentView): MomentRecord {
   const { atUs, playedToUs, branch, marks, depth, locale, lesson, inside, made, by = '' } = view;
+  const moves = Object.entries(view.moves ?? {}).map(([card, move]) => [card, ...move]);
   return {
     ...made,
     seed: record.seed,
@@ -48,6 +53,7 @@ export function recordOf(record: SessionRecord & { readonly version: 1 }, view: 
     ...(playedToUs > atUs ? { playedToUs } : {}),
     ...(branch === BRANCH ? {} : { branch }),
     ...(marks.length === 0 ? {} : { marks: marks.map((mark) => [mark.atUs, mark.name]) }),
+    ...(moves.length === 0 ? {} : { moves }),
     depth,
     locale,
     ...(lesson === null ? {} : { lesson }),
@@ -77,6 +83,7 @@ export function momentOf(value: unknown): SharedMoment {
     playheadUs: atUs,
     playedTo: { [BRANCH]: Math.max(atUs, playedToUs) },
     bookmarks: marksOf(field(of, 'marks') ?? []),
+    ...orElse(of, 'moves', {}, (moves) => ({ arrangement: { ...AS_GIVEN, moves: movesOf(moves) } })),
   };
   const view = {
     depth: whole(field(of, 'depth'), 'depth', 1, 3) as SessionState['depth'],
@@ -117,6 +124,16 @@ function actsOf(value: unknown): readonly JournalEntry[] {
         : actionOf(act, `${place}[1]`);
     return { atUs, action };
   });
+}
+
+function movesOf(value: unknown): Moves {
+  return Object.fromEntries(
+    list(value, 'moves', MOVES_MAX).map((entry, i) => {
+      const move = list(entry, `moves[${i}]`, 3);
+      const px = (at: number) => whole(move[at], `moves[${i}][${at}]`, -MOVE_MAX_IN_PX, MOVE_MAX_IN_PX);
+      return [text(move[0], `moves[${i}][0]`), [px(1), px(2)]];
+    }),
+  );
 }
 
 function marksOf(value: unknown): readonly OwnBookmark[] {

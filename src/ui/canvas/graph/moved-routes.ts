@@ -1,0 +1,74 @@
+/** Wires follow the cards that a reader has moved. All others keep their lanes, unless a card now stands on them. */
+import { freeWay, runsOver, type WayEnd } from './free-way.ts';
+import { longestRun, type Route } from './lanes.ts';
+import type { Layout } from './layout.ts';
+import { lutOfSegments } from './lut.ts';
+import { cardOfAnchor, shifted, type Shifts, STILL } from './moved-cards.ts';
+import { pathLength, type Point, roundedPath, svgPath } from './path.ts';
+import type { Rect } from './rect.ts';
+import { TRUNK } from './trunk.ts';
+
+type Routes = ReadonlyMap<string, Route>;
+
+function along(route: Route, points: readonly Point[]): Route {
+  const segments = roundedPath(points);
+  return { ...route, points, d: svgPath(segments), lut: lutOfSegments(segments), ...longestRun(points) };
+}
+
+export function movedRoutes(routes: Routes, given: Layout, layout: Layout, shifts: Shifts): Routes {
+  const { nodesFrame } = layout;
+  const moved = [...shifts.keys()].flatMap((id) => layout.cards.get(id) ?? []);
+  const cards = [...layout.cards]
+    .flatMap(([id, card]) => (nodesFrame !== null && id.startsWith('machine/') ? [] : [card]))
+    .concat(nodesFrame ?? [], layout.onDisk ?? []);
+  const endOf = (anchor: string, port: Point | undefined): WayEnd & { readonly shift: Point } => {
+    const id = cardOfAnchor(given, anchor);
+    const shift = shifts.get(id) ?? STILL;
+    const isInGrid = nodesFrame !== null && (id === 'nodes' || id.startsWith('machine/'));
+    const card: Rect = layout.cards.get(id) ?? nodesFrame ?? { ...STILL, width: 0, height: 0 };
+    return { card, port: shifted(port ?? STILL, shift), shift, isFixed: isInGrid };
+  };
+  const made = new Map(routes);
+  const lost = new Map<string, readonly [WayEnd, WayEnd]>();
+  for (const [id, route] of routes) {
+    if (route.trunkInPx > 0) continue;
+    const a = endOf(route.edge.a, route.points[0]);
+    const b = endOf(route.edge.b, route.points.at(-1));
+    const points = route.points.map((point) => shifted(point, a.shift));
+    const isTorn = a.shift.x !== b.shift.x || a.shift.y !== b.shift.y;
+    const inWay = a.shift === STILL ? moved : [...layout.cards.values()];
+    const isCovered =
+      a.card !== b.card && !route.edge.isQuiet && inWay.some((card) => runsOver(points, card));
+    if (isTorn || isCovered) lost.set(id, [a, b]);
+    else if (a.shift !== STILL) made.set(id, along(route, points));
+  }
+  const wires = [...made]
+    .filter(([id, route]) => !lost.has(id) && !route.edge.isQuiet && route.trunkInPx === 0)
+    .map(([, route]) => route.points);
+  for (const [id, route] of routes) {
+    const ends = lost.get(id);
+    if (ends === undefined) continue;
+    // What is only drawn while something is on it minds no wire, and no wire minds it.
+    const points = freeWay(...ends, { cards, wires: route.edge.isQuiet ? [] : wires });
+    if (!route.edge.isQuiet) wires.push(points);
+    made.set(id, along(route, points));
+  }
+  return lost.has(TRUNK) ? onTrunk(made) : made;
+}
+
+/** Branches to nodes in a grid begin with the trunk, wherever that runs now. */
+function onTrunk(routes: Routes): Routes {
+  const trunk = routes.get(TRUNK);
+  if (trunk === undefined) return routes;
+  const trunkInPx = pathLength(roundedPath(trunk.points));
+  return new Map(
+    [...routes].map(([id, route]) => {
+      if (route.trunkInPx === 0) return [id, route];
+      const points =
+        route.edge.a === trunk.edge.a
+          ? [...trunk.points, ...route.points.slice(1)]
+          : [...route.points.slice(0, -1), ...trunk.points.toReversed()];
+      return [id, { ...along(route, points), trunkInPx }];
+    }),
+  );
+}
