@@ -14,7 +14,7 @@ test('a lesson that is dropped on the page begins, and goes on after a reload', 
     dataTransfer.items.add(new File([text], 'mine.lesson'));
     document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
   }, content);
-  const lesson = page.locator('[data-demo="~mine"]').first();
+  const lesson = page.getByRole('banner');
   await expect(lesson).toContainText('Mine & <i>yours</i>');
   await page.evaluate(() => window.__orrery.saveNow());
   await page.reload();

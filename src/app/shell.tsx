@@ -1,6 +1,7 @@
 import { lazy, Suspense, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { TextProvider, useText } from '../ui/kit/i18n.ts';
 import { KeyNames } from '../ui/kit/key-names.ts';
+import { Slot } from '../ui/kit/slot.tsx';
 import { TooltipLayer } from '../ui/kit/tooltip.tsx';
 import { CaptionBar } from '../ui/panels/caption/caption-bar.tsx';
 import { SelectionBar } from '../ui/panels/faults/selection-bar.tsx';
@@ -156,7 +157,7 @@ function Shell() {
       <Banners />
       <div className={css.body}>
         <div className={wire ? `${css.left} ${css.wire}` : css.left}>
-          {comparing ? <Comparison /> : <MapAndMore wire={wire} narrow={narrow} />}
+          {comparing ? <Comparison /> : <MapAndMore wire={wire} narrow={narrow} column={column} />}
           {stage && (
             <Suspense fallback={null}>
               <Presenter connect={connectEngine} />
@@ -179,12 +180,15 @@ function Shell() {
 }
 
 /** The map, and what belongs to it at this depth. */
-function MapAndMore({ wire, narrow }: { readonly wire: boolean; readonly narrow: boolean }) {
+function MapAndMore({ wire, narrow, column }: Pick<Arrangement, 'wire' | 'narrow' | 'column'>) {
   const xray = useSessionState((state) => state.xray);
   const isShown = useSessionState(isOnStage);
   return (
     <div className={css.stage}>
-      <Stage />
+      <div className={css.mapAndPlate}>
+        <Stage />
+        {!column && <Slot name="plate" className={css.plate} />}
+      </div>
       {wire && <Requests />}
       {wire && !narrow && <SelectedPane />}
       {xray !== null && !isShown && <ChosenInside />}
@@ -207,15 +211,18 @@ function SelectedPane() {
   return useHasSelection() ? <InspectorPane /> : null;
 }
 
-/** On the first visit the demos stand beside the map; after that what was told, and what to try next. */
+/** On the first visit the demos stand beside the map; after that what was told, and what to try next. A lesson's plate stands above them. */
 function StoryColumn() {
   const t = useText();
   const hasActed = useSessionState((state) => state.hasActed);
   return (
     <aside className={css.column} aria-label={t(hasActed ? 'shell.beside' : 'lessons.title')}>
+      <Slot name="plate" className={css.plate} />
+      <div className={css.told}>
       <ErrorBoundary>
         <Suspense fallback={null}>{hasActed ? <BesideStory /> : <DemoShelf />}</Suspense>
       </ErrorBoundary>
+      </div>
     </aside>
   );
 }

@@ -6,9 +6,10 @@ import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
 import { type Aside, closeAside } from './aside.ts';
 import css from './demos.module.css';
+import { Plate } from './plate.tsx';
 import { playLesson, type PlayedLesson } from './play-lesson.ts';
 
-/** A counter-world over the map: what it supposes, and the way back to the demo. */
+/** A counter-world beside the map: what it supposes, and the way back to the demo. */
 export function AsideLayer({ aside }: { readonly aside: Aside }) {
   const t = useText();
   const session = useSession();
@@ -28,15 +29,12 @@ export function AsideLayer({ aside }: { readonly aside: Aside }) {
     };
   }, [session, misconception]);
   return (
-    <div className={css.bar} data-aside={misconception}>
-      {played !== null && (
-        <strong>
-          {t('lesson-aids.aside')} · {played.lesson.texts[t.locale].line}
-        </strong>
-      )}
-      <Button look="quiet" icon={Undo2} onClick={() => void closeAside(session, aside)}>
+    <Plate label={t('lesson-aids.aside')}>
+      <strong className={css.arranged}>{t('lesson-aids.aside')}</strong>
+      {played !== null && <p className={css.what}>{played.lesson.texts[t.locale].line}</p>}
+      <Button size="large" icon={Undo2} onClick={() => void closeAside(session, aside)}>
         {t('lessons.back')}
       </Button>
-    </div>
+    </Plate>
   );
 }

@@ -11,6 +11,7 @@ import { AsideLayer } from './aside-layer.tsx';
 import css from './demos.module.css';
 import { dueVerdict } from './due-verdict.ts';
 import { Feedback } from './feedback.tsx';
+import { LessonTitle } from './lesson-title.tsx';
 import { Offers } from './offers.tsx';
 import { goOnWithDemo, leaveDemo, offerWayBackTo } from './open-demo.ts';
 import { momentAt, type PlayedLesson } from './play-lesson.ts';
@@ -65,8 +66,8 @@ function Running({ played }: { readonly played: PlayedLesson }) {
   }, [lesson, step]);
   return (
     <div ref={layer} className={css.layer} data-demo={lesson.id} data-step={moment?.step.text}>
+      <LessonTitle title={lesson.texts[t.locale].title} />
       <div className={css.bar} data-inside={isInside}>
-        <strong>{lesson.texts[t.locale].title}</strong>
         <button type="button" onClick={() => void leaveDemo(session)}>
           <X size={16} strokeWidth={1.75} aria-hidden />
           {t('lessons.leave')}

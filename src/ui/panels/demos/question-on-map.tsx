@@ -23,7 +23,7 @@ interface Props {
 }
 
 /**
- * The caption asks; the answers stand on the map: the things themselves, or a few values beside what they are about. Nobody has to answer:
+ * The caption asks; the answers are the things on the map themselves, or a few values beside it. Nobody has to answer:
  * *Just show me*, the next step and playing all go on.
  */
 export function QuestionOnMap({ layer, played, moment, ask }: Props) {
@@ -50,11 +50,12 @@ export function QuestionOnMap({ layer, played, moment, ask }: Props) {
     return (
       <>
         <Places layer={layer} kind={ask.places} question={question} onChoose={answer} />
-        <div className={css.skip}>
+        <Plate label={t('lesson-aids.click')}>
+          <p className={css.why}>{t('lesson-aids.click')}</p>
           <Hints lesson={lesson} moment={moment}>
             {skip}
           </Hints>
-        </div>
+        </Plate>
       </>
     );
   return (

@@ -1,5 +1,12 @@
 import { type RefObject, useEffect, useState } from 'react';
-import type { Box } from './place-plate.ts';
+
+/** A rectangle in pixels of the map. */
+export interface Box {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
 
 /** A card of the map as it stands on the page now. */
 export interface CardBox extends Box {

@@ -3,6 +3,7 @@ import { Button, IconButton } from '../../kit/button.tsx';
 import { type Locale, useText } from '../../kit/i18n.ts';
 import { useKeyName } from '../../kit/key-names.ts';
 import { Menu } from '../../kit/menu.tsx';
+import { Slot } from '../../kit/slot.tsx';
 import { Segments } from '../../kit/tabs.tsx';
 import { holdsMove } from '../../session/arrangement.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
@@ -27,6 +28,7 @@ export function TopBar() {
       <div className={css.brand}>
         <Logo />
         <h1>{t('shell.title')}</h1>
+        <Slot name="title" className={css.lesson} />
         <Tagline />
       </div>
       <Segments
@@ -63,7 +65,7 @@ export function TopBar() {
 /** What the product is, until something was done; then there are more useful things to say. */
 function Tagline() {
   const t = useText();
-  const hasActed = useSessionState((state) => state.hasActed);
+  const hasActed = useSessionState((state) => state.hasActed || state.lesson !== null);
   return hasActed ? null : <span className={css.tagline}>{t('shell.tagline')}</span>;
 }
 

@@ -1,0 +1,22 @@
+import { type ReactNode, useCallback } from 'react';
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+
+/** Places that the page keeps for what a lesson has to say: its name, and its plate. */
+type SlotName = 'title' | 'plate';
+
+const slots = createStore<Partial<Record<SlotName, HTMLElement>>>(() => ({}));
+
+/** An empty place on the page that another part of it fills, by a portal. */
+export function Slot({ name, className }: { readonly name: SlotName; readonly className?: string }): ReactNode {
+  const keep = useCallback(
+    (element: HTMLElement) => {
+      slots.setState({ [name]: element });
+      return () => slots.setState((now) => (now[name] === element ? { [name]: undefined } : now));
+    },
+    [name],
+  );
+  return <div ref={keep} className={className} />;
+}
+
+export const useSlot = (name: SlotName): HTMLElement | undefined => useStore(slots, (now) => now[name]);
