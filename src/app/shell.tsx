@@ -219,9 +219,9 @@ function StoryColumn() {
     <aside className={css.column} aria-label={t(hasActed ? 'shell.beside' : 'lessons.title')}>
       <Slot name="plate" className={css.plate} />
       <div className={css.told}>
-      <ErrorBoundary>
-        <Suspense fallback={null}>{hasActed ? <BesideStory /> : <DemoShelf />}</Suspense>
-      </ErrorBoundary>
+        <ErrorBoundary>
+          <Suspense fallback={null}>{hasActed ? <BesideStory /> : <DemoShelf />}</Suspense>
+        </ErrorBoundary>
       </div>
     </aside>
   );

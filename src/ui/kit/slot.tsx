@@ -8,7 +8,13 @@ type SlotName = 'title' | 'plate';
 const slots = createStore<Partial<Record<SlotName, HTMLElement>>>(() => ({}));
 
 /** An empty place on the page that another part of it fills, by a portal. */
-export function Slot({ name, className }: { readonly name: SlotName; readonly className?: string }): ReactNode {
+export function Slot({
+  name,
+  className,
+}: {
+  readonly name: SlotName;
+  readonly className?: string;
+}): ReactNode {
   const keep = useCallback(
     (element: HTMLElement) => {
       slots.setState({ [name]: element });

@@ -18,6 +18,8 @@ export interface WayEnd {
 
 /** A way leaves its card by so much before it turns, and passes others at this distance. */
 const CLEAR_IN_PX = 16;
+/** Nearer than this a way seems to be a card's border. */
+const BESIDE_IN_PX = 6;
 const PORTS_APART_IN_PX = 20;
 /** In px of way. */
 const COST = { bend: 30, otherPort: 40, crossing: 90, alongWire: 1_500, overCard: 10_000 } as const;
@@ -89,13 +91,18 @@ interface Clearance {
 
 const isLevel = (run: Rect): boolean => run.width > run.height;
 
+const widened = ({ x, y, width, height }: Rect): Rect =>
+  width > height
+    ? { x, y: y - BESIDE_IN_PX, width, height: 2 * BESIDE_IN_PX }
+    : { x: x - BESIDE_IN_PX, y, width: 2 * BESIDE_IN_PX, height };
+
 function costOf(points: readonly Point[], { cards, wires }: Clearance, limit: number): number {
   const runs = runsOf(points);
   let cost = runs.reduce((sum, run) => sum + run.width + run.height + COST.bend, 0);
   for (const [at, run] of runs.entries()) {
     if (cost >= limit) break;
-    // Only the first and the last run may touch a card.
-    const body = at === 0 || at === runs.length - 1 ? run : grown(run, 6);
+    // Only the first and the last run may touch a card, and only with their tips.
+    const body = at === 0 || at === runs.length - 1 ? widened(run) : grown(run, BESIDE_IN_PX);
     for (const card of cards) if (overlap(body, card)) cost += COST.overCard;
     for (const wire of wires) {
       if (overlap(run, wire)) cost += isLevel(run) === isLevel(wire) ? COST.alongWire : COST.crossing;

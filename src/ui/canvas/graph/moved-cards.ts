@@ -86,8 +86,10 @@ const FRAME_PAD = 8;
 function frameAround(frame: Rect, given: Layout, cards: Layout['cards'], shifts: Shifts): Rect {
   const isOfIt = (id: string): boolean => overlap(given.cards.get(id) ?? frame, frame);
   const moved = [...cards].filter(([id]) => isOfIt(id) && shifts.has(id));
-  const wider = around([frame, ...moved.map(([, card]) => grown(card, FRAME_PAD))]);
-  return [...cards].some(([id, card]) => !isOfIt(id) && overlap(card, wider)) ? frame : wider;
+  return moved.reduce((before, [, own]) => {
+    const wider = around([before, grown(own, FRAME_PAD)]);
+    return [...cards].some(([id, card]) => !isOfIt(id) && overlap(card, wider)) ? before : wider;
+  }, frame);
 }
 
 /** What the camera has to show: the given picture, and cards that were put outside it. */

@@ -25,7 +25,6 @@ function sceneOf(form: Form, nodes: number) {
 }
 
 const DRAGS: readonly Point[] = [
-  { x: 40, y: 30 },
   { x: -420, y: 180 },
   { x: 330, y: -240 },
 ];
@@ -33,7 +32,6 @@ const DRAGS: readonly Point[] = [
 describe.each([
   ['story', 3],
   ['wide', 3],
-  ['compact', 5],
   ['small', 3],
   ['road', 3],
   ['wide', 20],

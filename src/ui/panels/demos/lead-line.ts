@@ -11,7 +11,9 @@ export function leadLine(thing: Box, others: readonly Box[], map: Box, plate: Bo
   const y = Math.round(thing.y + thing.height / 2);
   const right = map.x + map.width;
   const isSeen = x > map.x && x <= right && y > map.y && y < map.y + map.height;
-  const isBlocked = others.some((card) => card.x + card.width > x && card.y <= y && y <= card.y + card.height);
+  const isBlocked = others.some(
+    (card) => card.x + card.width > x && card.y <= y && y <= card.y + card.height,
+  );
   if (!isSeen || isBlocked || plate.x < right) return '';
   const toY = Math.min(plate.y + plate.height - INSET_IN_PX, Math.max(plate.y + INSET_IN_PX, y));
   return `M${x} ${y}H${plate.x - TURN_IN_PX}V${toY}H${plate.x}`;
