@@ -17,6 +17,8 @@ export interface LessonMoment {
   readonly lights: readonly string[];
   /** Everything that has a name by now. */
   readonly names: Names;
+  /** How many acts that change something were taken on the way to it; looking is not counted. */
+  readonly actsTaken: number;
 }
 
 /** How far a lesson has come, and what the next step needs: one of these acts, only time, or nothing, since the lesson is over. */
@@ -35,6 +37,7 @@ interface Search {
   sinceUs: number;
   cause: TraceEvent | null;
   hasActed: boolean;
+  actsTaken: number;
   /** Since when the reader goes a way of their own to what the step waits for, and their last act on it; 0 = they do not. */
   ownSinceUs: number;
   triedAtUs: number;
@@ -76,7 +79,14 @@ export function followLesson(lesson: Lesson, fromUs: number): (trace: LessonTrac
   };
 }
 
-const FRESH = { cause: null, hasActed: false, hasLooked: false, ownSinceUs: 0, triedAtUs: 0 } as const;
+const FRESH = {
+  cause: null,
+  hasActed: false,
+  actsTaken: 0,
+  hasLooked: false,
+  ownSinceUs: 0,
+  triedAtUs: 0,
+} as const;
 
 const beginAt = (at: number, sinceUs: number): Search => ({ ...FRESH, at, sinceUs });
 
@@ -135,6 +145,7 @@ function findAct(
   const isAboutState = conditions.length > 0 && conditions.every(({ kind }) => kind === 'object');
   // An act is known as soon as it is done, before time goes on.
   const found = findEvent(trace, search, trace.frontierUs, (event) => {
+    if (isOwnWay(event)) search.actsTaken += 1;
     if (acts.some((act) => isTraceOf(trace, event, act))) return ACTED;
     if (!isAboutState) return null;
     if (isOwnWay(event)) {
@@ -192,7 +203,15 @@ function momentOf(
     ...lightsOf(met),
     ...step.lights.flatMap((light) => keysLike(trace, atUs, withNames(light, all))),
   ];
-  return { step, atUs, standUs, event: event?.id ?? 0, lights: [...new Set(lights)], names: all };
+  return {
+    step,
+    atUs,
+    standUs,
+    event: event?.id ?? 0,
+    lights: [...new Set(lights)],
+    names: all,
+    actsTaken: search.actsTaken,
+  };
 }
 
 function lightsOf({ event, about }: Met): readonly string[] {

@@ -71,6 +71,14 @@ test('a goal is reached by the line of the lesson, and by any other that leads t
   }
 });
 
+test('the acts on the way to a goal are counted, and looking is not', () => {
+  const taken = (...lines: readonly string[]) =>
+    followLesson(lesson, 0)(traceOf([...lines.map((line, i) => did(10 + i, line)), changed(20)], 20))
+      .moments[2]?.actsTaken;
+  expect(taken('kubectl get pods', 'kubectl label pod web tier=front')).toBe(1);
+  expect(taken('kubectl label pod wbe tier=front', 'kubectl get pods', 'kubectl edit pod web')).toBe(2);
+});
+
 test('who only looks has not tried, and who has tried in vain is offered the same again', () => {
   const waiting = { steps: ['q', 't'], next: [expect.objectContaining({ kind: 'kubectl' })] };
   expect(told(traceOf([did(10, 'kubectl get pods'), changed(20)]))).toEqual({ ...waiting, triedAtUs: 0 });

@@ -2,8 +2,8 @@ import { type ReactNode, useCallback } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 
-/** Places that the page keeps for what a lesson has to say: its name, and its plate. */
-type SlotName = 'title' | 'plate';
+/** Places that the page keeps for what a lesson has to say: its name, its plate, and the way out of it or back. */
+type SlotName = 'title' | 'plate' | 'way';
 
 const slots = createStore<Partial<Record<SlotName, HTMLElement>>>(() => ({}));
 

@@ -2,6 +2,7 @@ import { Pause, Play, Scale, Share2 } from 'lucide-react';
 import { lazy, type ReactNode, Suspense } from 'react';
 import { Button, IconButton } from '../../kit/button.tsx';
 import { type Translate, useText } from '../../kit/i18n.ts';
+import { Slot } from '../../kit/slot.tsx';
 import { useObject, useSession, useSessionState } from '../../session/hooks.ts';
 import { DecisionMarks } from './decision-marks.tsx';
 import { goToStation } from './go-to-station.ts';
@@ -52,6 +53,7 @@ export function Strip({ telling, story, hasColumn, children }: StripProps) {
             <DemosButton />
           </Suspense>
         )}
+        <Slot name="way" className={css.way} />
       </div>
     );
   return (
@@ -59,6 +61,7 @@ export function Strip({ telling, story, hasColumn, children }: StripProps) {
       {story && <PlayButton />}
       {inside === null ? <Stations telling={telling} /> : <DecisionMarks />}
       <div className={css.end}>{children || <Closer telling={telling} story={story} />}</div>
+      <Slot name="way" className={css.way} />
     </div>
   );
 }

@@ -11,7 +11,7 @@ import { AsideLayer } from './aside-layer.tsx';
 import css from './demos.module.css';
 import { dueVerdict } from './due-verdict.ts';
 import { Feedback } from './feedback.tsx';
-import { LessonTitle } from './lesson-title.tsx';
+import { LessonTitle, LessonWay } from './off-map.tsx';
 import { Offers } from './offers.tsx';
 import { goOnWithDemo, leaveDemo, offerWayBackTo } from './open-demo.ts';
 import { momentAt, type PlayedLesson } from './play-lesson.ts';
@@ -19,7 +19,7 @@ import { type DemoProgress, NOTHING, remember, useProgress } from './progress.ts
 import { QuestionOnMap } from './question-on-map.tsx';
 import './texts.ts';
 import { useDemo } from './use-demo.ts';
-import { YourTurn } from './your-turn.tsx';
+import { Reached, YourTurn } from './your-turn.tsx';
 
 /** What a running demo lays over the map: its question, the places that answer it, the way out. */
 export function DemoLayer() {
@@ -36,17 +36,16 @@ function WayBack() {
   const session = useSession();
   const progress = useProgress();
   const isFree = useSessionState((state) => state.lesson === null && state.branches.length > 0);
-  const isInside = useSessionState((state) => state.xray !== null && state.xray !== 'runtimes');
   const left = lessonCards.find(({ id }) => progress[id]?.isLeft === true && !progress[id].isDone);
   if (!isFree || left === undefined) return null;
   return (
-    <div className={css.bar} data-inside={isInside}>
+    <LessonWay>
       <button type="button" title={left.title[t.locale]} onClick={() => void goOnWithDemo(session, left.id)}>
         <Undo2 size={16} strokeWidth={1.75} aria-hidden />
         {t('lessons.back')}
       </button>
       <IconButton icon={X} label={t('lessons.noBack')} onClick={() => offerWayBackTo(null)} />
-    </div>
+    </LessonWay>
   );
 }
 
@@ -54,8 +53,6 @@ function Running({ played }: { readonly played: PlayedLesson }) {
   const t = useText();
   const session = useSession();
   const layer = useRef<HTMLDivElement>(null);
-  // The ways to containers, side by side, leave the map's corner free.
-  const isInside = useSessionState((state) => state.xray !== null && state.xray !== 'runtimes');
   const { lesson, reading } = played;
   const progress = useProgress()[lesson.id] ?? NOTHING;
   const moment = useAtPlayhead((_, us) => momentAt(reading.progress(session.wholeTrace).moments, us));
@@ -67,15 +64,20 @@ function Running({ played }: { readonly played: PlayedLesson }) {
   return (
     <div ref={layer} className={css.layer} data-demo={lesson.id} data-step={moment?.step.text}>
       <LessonTitle title={lesson.texts[t.locale].title} />
-      <div className={css.bar} data-inside={isInside}>
+      <LessonWay>
         <button type="button" onClick={() => void leaveDemo(session)}>
           <X size={16} strokeWidth={1.75} aria-hidden />
           {t('lessons.leave')}
         </button>
-      </div>
+      </LessonWay>
       {moment !== undefined && <AtMoment key={moment.step.text} {...{ layer, played, moment, progress }} />}
     </div>
   );
+}
+
+/** The step that tells what the reader's own turn has led to. */
+function isBehindTry({ lesson: { steps } }: PlayedLesson, { step }: LessonMoment): boolean {
+  return step.kind === 'say' && steps[steps.indexOf(step) - 1]?.kind === 'try';
 }
 
 /** One thing at a time: what the run said to an answer, else what is asked or offered. */
@@ -102,6 +104,7 @@ function AtMoment({
       remember(played.lesson.id, { read: [...read, text], right: { ...right, [text]: isRight } });
     return <Feedback key={text} {...{ layer, played, ...due, onRead }} said={said[text] ?? ''} />;
   }
+  if (isBehindTry(played, moment)) return <Reached {...{ layer, moment }} />;
   if (step.kind === 'break') return <Offers {...{ layer, played, moment }} />;
   if (step.kind === 'try') return <YourTurn {...{ layer, played, moment }} />;
   if (step.isStaged) return <Arranged {...{ layer, played, moment }} />;

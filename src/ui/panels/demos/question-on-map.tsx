@@ -51,6 +51,7 @@ export function QuestionOnMap({ layer, played, moment, ask }: Props) {
       <>
         <Places layer={layer} kind={ask.places} question={question} onChoose={answer} />
         <Plate label={t('lesson-aids.click')}>
+          <Asked question={question} />
           <p className={css.why}>{t('lesson-aids.click')}</p>
           <Hints lesson={lesson} moment={moment}>
             {skip}
@@ -60,6 +61,7 @@ export function QuestionOnMap({ layer, played, moment, ask }: Props) {
     );
   return (
     <Plate layer={layer} about={moment.lights} label={question}>
+      <Asked question={question} />
       <div className={css.choices}>
         {choicesAt(moment).map((choice) => (
           <button
@@ -76,6 +78,15 @@ export function QuestionOnMap({ layer, played, moment, ask }: Props) {
         {skip}
       </Hints>
     </Plate>
+  );
+}
+
+/** Once more above its answers, where those stand far from the caption. */
+function Asked({ question }: { readonly question: string }) {
+  return (
+    <p className={`${css.what} ${css.asked}`} aria-hidden>
+      {question}
+    </p>
   );
 }
 

@@ -65,3 +65,22 @@ export function YourTurn({
     </Plate>
   );
 }
+
+/** The goal is reached: how many acts that took, beside the one line that the lesson knows. */
+export function Reached({
+  layer,
+  moment,
+}: {
+  readonly layer: RefObject<HTMLDivElement | null>;
+  readonly moment: LessonMoment;
+}) {
+  const t = useText();
+  const said = t('lesson-aids.reached', { n: moment.actsTaken });
+  return (
+    <Plate layer={layer} about={moment.lights} label={said}>
+      <p className={css.why} role="status">
+        {said}
+      </p>
+    </Plate>
+  );
+}
