@@ -6,14 +6,14 @@ import type { Banner, BannerAction } from '../ui/session/state.ts';
 import { ANYTHING } from '../ui/panels/faults/anything.ts';
 import css from './shell.module.css';
 
-/** What the reader should know: the engine was replaced, nothing can be kept, another branch is current. */
-export function Banners() {
+/** What the reader should know: the engine was replaced, nothing can be kept, another branch is current. `inCorner`: off the map. */
+export function Banners({ inCorner }: { readonly inCorner: boolean }) {
   const t = useText();
   const session = useSession();
   const banners = useSessionState((state) => state.banners);
   const busy = useSessionState((state) => state.engine === 'busy');
   return (
-    <div className={css.banners} role="status">
+    <div className={css.banners} role="status" data-corner={inCorner}>
       {busy && (
         <div className={css.banner}>
           <p>{t('shell.banner.busy')}</p>

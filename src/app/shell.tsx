@@ -116,6 +116,8 @@ interface Arrangement {
   /** The story's own column. */
   readonly column: boolean;
   readonly narrow: boolean;
+  /** The lower right corner is a column's or a panel's, and holds nothing to steer by. */
+  readonly corner: boolean;
   /** Where the panels stand; null = there are none. */
   readonly panels: PanelPlace | null;
 }
@@ -139,6 +141,7 @@ function useArrangement(): Arrangement {
     wire,
     column: hasColumn && !narrow,
     narrow,
+    corner: !narrow && (plain ? hasColumn : !isBelow),
     panels: plain ? null : panels,
   };
 }
@@ -146,7 +149,7 @@ function useArrangement(): Arrangement {
 function Shell() {
   const t = useText();
   usePageAttributes();
-  const { stage, comparing, story, wire, column, narrow, panels } = useArrangement();
+  const { stage, comparing, story, wire, column, narrow, panels, corner } = useArrangement();
   useShortcuts(!stage);
   return (
     <div className={css.page} data-stage={stage}>
@@ -154,7 +157,7 @@ function Shell() {
         {t('shell.skip')}
       </a>
       {!stage && <TopBar />}
-      <Banners />
+      <Banners inCorner={corner} />
       <div className={css.body}>
         <div className={wire ? `${css.left} ${css.wire}` : css.left}>
           {comparing ? <Comparison /> : <MapAndMore wire={wire} narrow={narrow} column={column} />}
