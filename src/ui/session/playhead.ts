@@ -5,7 +5,7 @@ import type { PaceMap } from './pace.ts';
 import { readOn } from './reading-pace.ts';
 import { countUpTo } from './sorted-index.ts';
 import { ShownTraces } from './shown-traces.ts';
-import { type StepSize, stepFrom } from './steps.ts';
+import { requestPoints, type StepSize, stepFrom } from './steps.ts';
 import type { TraceWindow } from './trace-window.ts';
 
 // The playhead is the page's own place in virtual time. The engine computes ahead of it; everything on the screen is drawn for the
@@ -49,7 +49,11 @@ const EVENTS_MAX = 4_000;
 const IDLE_AFTER_IN_US = 15_000_000;
 const IDLE_AFTER_FAULT_IN_US = 120_000_000;
 /** A step looks so far ahead for what it shall show: longer than any wait that ends by itself. */
-const SEARCH_MAX_IN_US: Readonly<Record<StepSize, number>> = { hop: 60_000_000, beat: 660_000_000 };
+const SEARCH_MAX_IN_US: Readonly<Record<StepSize, number>> = {
+  hop: 60_000_000,
+  request: 60_000_000,
+  beat: 660_000_000,
+};
 const NO_BEATS: readonly Beat[] = [];
 
 export class Playhead {
@@ -141,7 +145,7 @@ export class Playhead {
     }
     const next = stepFrom(this.stepPoints(size), this.us, direction);
     if (next === undefined) {
-      if (direction === 1 && (size === 'hop' || this.goesOn())) this.searchAhead(size);
+      if (direction === 1 && (size !== 'beat' || this.goesOn())) this.searchAhead(size);
       return;
     }
     this.lastStep = { fromUs: this.us, toUs: next, key: `${direction}${size}` };
@@ -156,6 +160,7 @@ export class Playhead {
 
   private stepPoints(size: StepSize): readonly number[] {
     if (size === 'hop') return this.shown.stepPoints();
+    if (size === 'request') return requestPoints(this.options.trace);
     const own = this.beats.map((beat) => beat.standUs);
     const beside = this.options.besideBeats?.() ?? NO_BEATS;
     return beside.length === 0 ? own : [...own, ...beside.map((beat) => beat.standUs)].sort((a, b) => a - b);

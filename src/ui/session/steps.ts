@@ -1,8 +1,8 @@
 import type { HopEvent } from '../../protocol/trace.ts';
 import type { TraceWindow } from './trace-window.ts';
 
-/** A step goes to the next message, or to the next beat of what is told. */
-export type StepSize = 'hop' | 'beat';
+/** A step goes to the next message, over all that a request sets going to its answer, or to the next beat of what is told. */
+export type StepSize = 'hop' | 'request' | 'beat';
 
 const middleOf = (hop: HopEvent) => hop.atUs + Math.floor((hop.dueAtUs - hop.atUs) / 2);
 
@@ -16,6 +16,12 @@ export function messagePoints(trace: TraceWindow): readonly number[] {
     if (us >= fromUs && us <= toUs) points.add(us);
   }
   return [...points].sort((a, b) => a - b);
+}
+
+/** Instants where a step by requests may stand, sorted: where kube-apiserver's answers are on their way. */
+export function requestPoints(trace: TraceWindow): readonly number[] {
+  const answers = trace.hops.filter((hop) => !hop.background && hop.wire === 'http' && hop.role === 'answer');
+  return answers.map(middleOf).sort((a, b) => a - b);
 }
 
 /** The next point behind `us` in the direction, or undefined. */

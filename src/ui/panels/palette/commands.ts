@@ -94,6 +94,12 @@ export const pageCommands: readonly PageCommand[] = [
     session.playhead.step(1, 'hop'),
   ),
   command('hop-back', 'time', 'transport.messageBack', '←', (session) => session.playhead.step(-1, 'hop')),
+  command('request-forward', 'time', 'transport.requestForward', 'Ctrl →', (session) =>
+    session.playhead.step(1, 'request'),
+  ),
+  command('request-back', 'time', 'transport.requestBack', 'Ctrl ←', (session) =>
+    session.playhead.step(-1, 'request'),
+  ),
   command('bookmark-back', 'time', 'transport.bookmarkBack', 'J', (session) =>
     session.playhead.toBookmark(-1),
   ),

@@ -77,6 +77,8 @@ const withCtrl = new Map<string, string>([
   ['k', 'palette'],
   ['z', 'undo'],
   ['y', 'redo'],
+  ['ArrowRight', 'request-forward'],
+  ['ArrowLeft', 'request-back'],
 ]);
 
 /** What needs Shift on one layout or another, and means the same there. */
