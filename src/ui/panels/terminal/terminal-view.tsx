@@ -1,14 +1,17 @@
 import '@xterm/xterm/css/xterm.css';
-import { useEffect, useMemo, useRef, useSyncExternalStore } from 'react';
+import { lazy, Suspense, useEffect, useMemo, useRef, useSyncExternalStore } from 'react';
 import { resourceOf } from '../../canvas/view/stage-view.ts';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { useFace, useLogs, useSession, useSessionState } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
 import { columnsOf, type Line } from './line-editor.ts';
+import { nearestLesson } from './nearest-lesson.ts';
 import { type LiveLine, Screen } from './screen.ts';
 import css from './terminal.module.css';
 import { inputOf } from './terminal-input.ts';
 import { dim, promptOf, transcriptOf, withoutColours } from './transcript.ts';
+
+const LessonOffer = lazy(async () => ({ default: (await import('./lesson-offer.tsx')).LessonOffer }));
 
 interface TerminalViewProps {
   /** Terminal session: t1, t2. */
@@ -32,6 +35,7 @@ export function TerminalView({ id }: TerminalViewProps) {
   const large = useSessionState((state) => state.textSize === 'large');
   const logs = useLogs(id);
   const context = useContextSign();
+  const lesson = useMemo(() => nearestLesson(logs), [logs]);
   const { lines, running, sign } = useMemo(() => transcriptOf(logs, local, us), [logs, local, us]);
   const live = running ? aheadLine(line, waitText(t, session, id, us)) : typedLine(line, sign || context);
   const shown = useMemo(() => (lines.length === 0 ? [dim(t('panels.terminal.welcome'))] : lines), [lines, t]);
@@ -62,6 +66,7 @@ export function TerminalView({ id }: TerminalViewProps) {
     <div className={css.session} data-t={us} data-session={id} data-running={running}>
       <div ref={host} className={css.host} />
       <Candidates candidates={candidates} onTake={take} />
+      <Suspense fallback={null}>{lesson !== null && <LessonOffer id={lesson} />}</Suspense>
       <NewLines lines={lines} />
     </div>
   );
