@@ -16,8 +16,8 @@ export function Slot({
   readonly className?: string;
 }): ReactNode {
   const keep = useCallback(
-    (element: HTMLElement) => {
-      slots.setState({ [name]: element });
+    (element: HTMLElement | null) => {
+      slots.setState({ [name]: element ?? undefined });
       return () => slots.setState((now) => (now[name] === element ? { [name]: undefined } : now));
     },
     [name],

@@ -10,17 +10,23 @@ import { TRUNK } from './trunk.ts';
 
 type Routes = ReadonlyMap<string, Route>;
 
+/** The line about the disks is given a whole row, and fills only its beginning. */
+const ON_DISK_WORDS_IN_PX = 190;
+
 function along(route: Route, points: readonly Point[]): Route {
   const segments = roundedPath(points);
   return { ...route, points, d: svgPath(segments), lut: lutOfSegments(segments), ...longestRun(points) };
 }
 
 export function movedRoutes(routes: Routes, given: Layout, layout: Layout, shifts: Shifts): Routes {
-  const { nodesFrame } = layout;
+  const { nodesFrame, onDisk } = layout;
   const moved = [...shifts.keys()].flatMap((id) => layout.cards.get(id) ?? []);
   const cards = [...layout.cards]
     .flatMap(([id, card]) => (nodesFrame !== null && id.startsWith('machine/') ? [] : [card]))
-    .concat(nodesFrame ?? [], layout.onDisk ?? []);
+    .concat(
+      nodesFrame ?? [],
+      onDisk ? { ...onDisk, width: Math.min(onDisk.width, ON_DISK_WORDS_IN_PX) } : [],
+    );
   const endOf = (anchor: string, port: Point | undefined): WayEnd & { readonly shift: Point } => {
     const id = cardOfAnchor(given, anchor);
     const shift = shifts.get(id) ?? STILL;

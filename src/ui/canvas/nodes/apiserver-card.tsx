@@ -56,7 +56,7 @@ export const ApiserverCard = memo(function ApiserverCard({ data }: CardProps) {
           <PartIcon kind="kube-apiserver" coloured />
           <span className="type-title">{data.node.title}</span>
           {!isReplicated && <span className={card.third}>{place}</span>}
-          <span className={isReplicated ? card.third : card.end}>
+          <span className={isReplicated ? `${card.third} ${card.clip}` : card.end}>
             {fault ? <FaultMark fault={fault} /> : request && <Age request={request} />}
           </span>
         </div>

@@ -16,6 +16,8 @@ test('a counter-world runs on a branch of its own, and the demo goes on where it
   expect(session.state.branches.map(({ name }) => name)).toContain('If apps needed the control plane');
   expect(session.state.branch).not.toBe(branch);
   expect(session.playhead.us).toBeLessThan(standUs);
+  // Else the page would wait for *Next step*, with nothing to say.
+  await expect.poll(() => session.state.branches.at(-1)?.journal.length).toBe(1);
   await closeAside(session, { demo: 'first-pod', misconception: 'M12', branch: session.state.branch });
   for (let i = 0; i < 500 && session.state.branches.length > 1; i += 1) await Promise.resolve();
   expect(session.state.branches.map(({ id }) => id)).toEqual([branch]);

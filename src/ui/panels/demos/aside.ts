@@ -1,4 +1,5 @@
 import { useSyncExternalStore } from 'react';
+import { actionOf } from '../../../lessons/act.ts';
 import { openCounterWorld } from '../../../lessons/counter-worlds.ts';
 import { BOOT_UNTIL_US } from '../../session/joined-sessions.ts';
 import type { Session } from '../../session/session.ts';
@@ -64,11 +65,14 @@ export async function openAside(session: Session, demo: string, misconception: s
   await session.begin(scene.texts[session.state.locale].line);
   await whenShown(session, (branch) => branch !== before);
   session.playhead.seek(BOOT_UNTIL_US);
-  // The bar over the map says where the reader is, and leads back.
+  // The plate says where the reader is, and leads back.
   session.unsay('branch');
   setAside({ demo, misconception, branch: session.trace.branch });
   session.set({ lesson: null, depth: 1, hasActed: true });
-  if (!session.state.reducedMotion) session.playhead.play();
+  // A lesson goes on behind what it has told, and a counter-world has no question to begin with.
+  const first = scene.steps[0]?.acts[0];
+  if (first !== undefined) await session.actAsIs(actionOf(first, []));
+  else if (!session.state.reducedMotion) session.playhead.play();
 }
 
 /** Back to the demo, at the step where it was left; the side branch has served. */

@@ -2,7 +2,6 @@
 import type { ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { useSlot } from '../../kit/slot.tsx';
-import { useSessionState } from '../../session/hooks.ts';
 import css from './demos.module.css';
 
 export function LessonTitle({ title }: { readonly title: string }) {
@@ -10,11 +9,10 @@ export function LessonTitle({ title }: { readonly title: string }) {
   return slot && createPortal(<strong title={title}>{title}</strong>, slot);
 }
 
-/** The way out of a lesson, or back to it: at the end of the strip. Wire has no strip: there it stands in the row of the plate. */
+/** The way out of a lesson, or back to it: at the end of the strip. Wire has no strip: there it stands in the top bar. */
 export function LessonWay({ children }: { readonly children: ReactNode }) {
   const inStrip = useSlot('way');
-  const inRow = useSlot('plate');
-  const isShown = useSessionState((state) => state.depth === 3);
-  const slot = inStrip ?? (isShown ? inRow : undefined);
+  const inTopBar = useSlot('title');
+  const slot = inStrip ?? inTopBar;
   return slot && createPortal(<div className={css.bar}>{children}</div>, slot);
 }

@@ -1,4 +1,4 @@
-import { type ReactNode, type RefObject, useEffect, useRef, useState } from 'react';
+import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useSlot } from '../../kit/slot.tsx';
 import css from './demos.module.css';
@@ -21,11 +21,10 @@ export function Plate({
   readonly label: string;
   readonly children: ReactNode;
 }) {
-  const slot = useSlot('plate');
+  const holder = useHolder();
   const plate = useRef<HTMLDivElement>(null);
   // The list is made anew with each rendering; what it holds is what counts.
   const line = useLine(layer, plate, about.join(' '));
-  if (slot === undefined) return null;
   return createPortal(
     <div ref={plate} className={css.plate} role="group" aria-label={label}>
       {children}
@@ -35,11 +34,22 @@ export function Plate({
           <svg className={css.line} aria-hidden>
             <path d={line} />
           </svg>,
-          layer?.current ?? slot,
+          layer?.current ?? holder,
         )}
     </div>,
-    slot,
+    holder,
   );
+}
+
+/** An element that moves from slot to slot as depth and window change: a portal into another one would forget the hints that were opened. */
+function useHolder(): HTMLElement {
+  const slot = useSlot('plate');
+  const [holder] = useState(() => document.createElement('div'));
+  useLayoutEffect(() => {
+    slot?.append(holder);
+    return () => holder.remove();
+  }, [slot, holder]);
+  return holder;
 }
 
 /** In px of the page; it follows the map, the cards and the plate, whatever moves them. */
@@ -51,6 +61,7 @@ function useLine(
   const [line, setLine] = useState('');
   useEffect(() => {
     let frame = 0;
+    let known: string | undefined;
     const look = () => {
       frame = requestAnimationFrame(look);
       if (!layer?.current || !plate.current) return;
@@ -58,7 +69,12 @@ function useLine(
       const cards = cardsIn(layer.current.parentElement, page);
       const thing = cardOf(layer.current, cards, subjects.split(' '));
       const others = cards.filter((card) => card !== thing);
-      setLine(thing ? leadLine(thing, others, boxIn(page, layer.current), boxIn(page, plate.current)) : '');
+      const now = thing
+        ? leadLine(thing, others, boxIn(page, layer.current), boxIn(page, plate.current))
+        : '';
+      // An update in every frame, even to the same, would keep React from ever showing a panel that has loaded.
+      if (now !== known) setLine(now);
+      known = now;
     };
     look();
     return () => cancelAnimationFrame(frame);

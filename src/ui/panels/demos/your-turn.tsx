@@ -4,6 +4,7 @@ import type { LessonMoment } from '../../../lessons/follow-lesson.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
+import { pageCommands } from '../palette/commands.ts';
 import { inputOf } from '../terminal/terminal-input.ts';
 import css from './demos.module.css';
 import { codeOf } from './lesson-beats.ts';
@@ -30,8 +31,8 @@ export function YourTurn({
   const hasTried = useAtPlayhead(() => reading.progress(session.wholeTrace).triedAtUs > 0);
   const [solution] = typeof next === 'string' ? [] : next;
   if (solution?.kind !== 'kubectl') return null;
-  // A Story has no room for a terminal: it stands below the components.
-  const openTerminal = () => session.set({ depth: 2, bottomTab: 'terminal', bottomOpen: true });
+  // A Story has no room for a terminal: it stands below the components, and takes the keys so that Enter is its own.
+  const openTerminal = () => pageCommands.find(({ id }) => id === 'terminal')?.run(session);
   const type = () => {
     inputOf(session, solution.session).write(solution.line);
     openTerminal();
