@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../axe.ts';
 import { expect, test } from '../stage.ts';
-import { expectActs, goOn } from '../time.ts';
+import { expectActs, goOn, nowUs } from '../time.ts';
 
 const pod = (cpu: string): string => `apiVersion: v1
 kind: Pod
@@ -42,7 +42,10 @@ const told = (page: Page): Promise<string> =>
 async function walk(page: Page, key: string, until: string): Promise<readonly string[]> {
   const steps = [await told(page)];
   while (steps.at(-1) !== until && steps.length < 60) {
+    const fromUs = await nowUs(page);
     await page.keyboard.press(key);
+    // A step that is not computed yet comes a moment later.
+    await expect.poll(() => nowUs(page)).not.toBe(fromUs);
     steps.push(await told(page));
   }
   expect(steps.at(-1)).toBe(until);
@@ -72,6 +75,8 @@ test('a decision is guessed, walked to the binding and back, and made again with
     'aria-current',
     'true',
   );
+  // The branch has its name before the decision is made again on it: a key until then would be lost.
+  await expect.poll(() => told(page)).toBe('decision.ask.what');
   await walk(page, 'PageDown', 'decision.out.NodeResourcesFit.cpu');
   await expect(row('node-1')).toContainText('0 free, 2 asked');
   await inside.getByRole('button', { name: 'First decision' }).click();

@@ -1,4 +1,4 @@
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { lessonFolders, readLessonFolder } from '../../scripts/lesson-files.ts';
 import type { Lesson } from '../../src/lessons/lesson.ts';
 import { expect, test } from '../stage.ts';
@@ -31,6 +31,17 @@ async function stepThrough(page: Page): Promise<void> {
     await expect.poll(async () => (await told()).atUs).not.toBe(atUs);
   }
 }
+
+/** The cards of the map that something lies over. */
+const coveredBy = (thing: Locator): Promise<readonly string[]> =>
+  thing.evaluate((element) => {
+    const own = element.getBoundingClientRect();
+    return [...document.querySelectorAll<HTMLElement>('.react-flow__node')].flatMap((card) => {
+      const { left, right, top, bottom } = card.getBoundingClientRect();
+      const isUnder = left < own.right && own.left < right && top < own.bottom && own.top < bottom;
+      return isUnder ? [card.dataset['id'] ?? ''] : [];
+    });
+  });
 
 for (const { id, texts } of drawn) {
   test(`the lesson ${id} is gone through by keyboard`, async ({ stage: page }) => {
@@ -66,6 +77,11 @@ test('a lesson is found by its question, answered on the map, left to play and t
   const feedback = page.getByRole('group', { name: 'What the run did' });
   await expect(feedback).toContainText(/The scheduler only chooses\. The kubelet on node-\d started it\./);
   await expect(caption(page)).toContainText('web is Running.');
+  for (const width of [1024, 1366]) {
+    await page.setViewportSize({ width, height: 768 });
+    await expect.poll(() => coveredBy(feedback), `at ${width} px`).toEqual([]);
+    await expect(feedback).toBeInViewport({ ratio: 1 });
+  }
 
   await page.getByRole('button', { name: 'Leave the path' }).click();
   await expect(running(page)).toHaveCount(0);
@@ -75,6 +91,11 @@ test('a lesson is found by its question, answered on the map, left to play and t
 
   await page.reload();
   await expect(feedback).toBeVisible();
+  await feedback.getByRole('button', { name: /^See what/ }).click();
+  const detour = page.getByRole('group', { name: 'A short detour' });
+  await expect(detour).toBeVisible();
+  await expect(caption(page)).toHaveAttribute('data-caption', /^lesson\./);
+  await detour.getByRole('button', { name: 'Back to the lesson' }).click();
   await feedback.getByRole('button', { name: 'Go on' }).click();
   await page.getByRole('button', { name: 'Run “ngnix”' }).click();
   await expect(caption(page)).toContainText('lost cannot start');

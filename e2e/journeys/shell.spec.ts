@@ -21,6 +21,8 @@ test('lines of teaching material work in the terminal', async ({ stage: page }) 
   );
   expect(await run(page, 'kubectl rollout undo deployment shop')).toBe('deployment.apps/shop rolled back');
   expect(await run(page, 'kubectl get pods > pods.txt')).toContain('not simulated');
+  expect(await run(page, 'kubectl debug web')).toContain('not simulated yet');
+  await expect(page.getByRole('button', { name: /^Nearest lesson: / })).toBeVisible();
 });
 
 test('kubectl edit opens the manifest editor with the object in it', async ({ stage: page }) => {

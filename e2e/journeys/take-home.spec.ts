@@ -14,4 +14,10 @@ test('the map is taken home as shapes and words that need no browser', async ({ 
     expect(svg).toContain(`>${name}</text>`);
   expect(svg).toContain('@font-face');
   expect(svg).not.toContain('foreignObject');
+  const second = stage.waitForEvent('download');
+  await stage.getByRole('button', { name: 'Picture of the map, PNG' }).click();
+  const png = readFileSync(await (await second).path());
+  expect(png.toString('latin1', 1, 4)).toBe('PNG');
+  // An empty ground of this size takes a few kilobytes.
+  expect(png.length).toBeGreaterThan(50_000);
 });

@@ -86,6 +86,10 @@ test('what is chosen stays when it is gone; depth changes what is shown and neve
     await expect(
       page.locator(`[data-depth="${depth === '1' ? 'story' : depth === '2' ? 'components' : 'wire'}"]`),
     ).toBeVisible();
+    if (depth === '3')
+      await expect(
+        page.getByRole('region', { name: 'Requests', exact: true }).locator('[aria-current]'),
+      ).toHaveCount(1);
     if (depth === '1') expect(await tokens.count()).toBeLessThanOrEqual(12);
     for (const name of [depth === '1' ? 'What happens and why' : 'Time', 'Map of the cluster'])
       await expect(page.getByLabel(name, { exact: true })).toHaveAttribute('data-t', String(us));
