@@ -153,6 +153,11 @@ export class Playhead {
     this.seek(next);
   }
 
+  /** Something was done, and the trace does not know of it yet. */
+  get awaitsAnswer(): boolean {
+    return this.frozen;
+  }
+
   /** The messages that a step was waiting for are there. */
   fetched(): void {
     if (this.waitingStep !== null) this.step(this.waitingStep, 'hop');

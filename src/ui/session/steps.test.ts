@@ -1,8 +1,21 @@
 import { expect, test } from 'vitest';
-import { afterFirstPod } from '../../host/testing/whole-session.ts';
+import { memoryJournal } from './journal.ts';
+import { Session } from './session.ts';
+import { realEngine } from './testing/real-engine.ts';
 
 test('a step by requests goes from answer to answer, over all that lies between, and the step back leads to where it began', async () => {
-  const { playhead, trace } = await afterFirstPod();
+  const frames = { nowInMs: () => 0, request: () => () => undefined };
+  const session = new Session({
+    port: realEngine(),
+    frames,
+    journal: memoryJournal(),
+    seed: 1,
+    preset: 'standard',
+  });
+  await session.start();
+  await session.runFirstPod();
+  await session.waitForFrontier(13_000_000);
+  const { playhead, trace } = session;
   playhead.seek(12_000_001);
   const seen = Array.from({ length: 3 }, () => {
     playhead.step(1, 'request');

@@ -18,15 +18,17 @@ function along(route: Route, points: readonly Point[]): Route {
   return { ...route, points, d: svgPath(segments), lut: lutOfSegments(segments), ...longestRun(points) };
 }
 
+/** The frame of a grid stands for all nodes in it. */
+function obstaclesOf({ cards, nodesFrame, onDisk }: Layout): readonly Rect[] {
+  const words = onDisk && { ...onDisk, width: Math.min(onDisk.width, ON_DISK_WORDS_IN_PX) };
+  const alone = [...cards].filter(([id]) => nodesFrame === null || !id.startsWith('machine/'));
+  return [...alone.map(([, card]) => card), nodesFrame, words].filter((rect) => rect !== null);
+}
+
 export function movedRoutes(routes: Routes, given: Layout, layout: Layout, shifts: Shifts): Routes {
-  const { nodesFrame, onDisk } = layout;
+  const { nodesFrame } = layout;
   const moved = [...shifts.keys()].flatMap((id) => layout.cards.get(id) ?? []);
-  const cards = [...layout.cards]
-    .flatMap(([id, card]) => (nodesFrame !== null && id.startsWith('machine/') ? [] : [card]))
-    .concat(
-      nodesFrame ?? [],
-      onDisk ? { ...onDisk, width: Math.min(onDisk.width, ON_DISK_WORDS_IN_PX) } : [],
-    );
+  const cards = obstaclesOf(layout);
   const endOf = (anchor: string, port: Point | undefined): WayEnd & { readonly shift: Point } => {
     const id = cardOfAnchor(given, anchor);
     const shift = shifts.get(id) ?? STILL;

@@ -69,9 +69,10 @@ export function playLesson(
   const { playhead, trace } = session;
   let cutsBefore = -1;
 
-  /** Until the engine has taken an act, the trace does not know of it: it must not be done twice. */
+  /** Until the engine has taken an act, the trace does not know of it: it must not be done twice, nor on top of the reader's own. */
   const isActing = () =>
-    cutsBefore === trace.cuts && !session.state.banners.some((banner) => banner.id === 'refused');
+    playhead.awaitsAnswer ||
+    (cutsBefore === trace.cuts && !session.state.banners.some((banner) => banner.id === 'refused'));
 
   const act = (chosen: LessonAct): void => {
     if (isActing()) return;
@@ -128,6 +129,10 @@ export function playLesson(
   };
 }
 
+/** An act cuts off what lay ahead, and with it for a moment a message that was told of: to find that again is no new turn. */
+const isCutOff = (before: LessonMoment | undefined, now: LessonMoment | undefined, us: number): boolean =>
+  before !== undefined && before.atUs <= us && (now?.atUs ?? 0) < before.atUs;
+
 /** What a moment wants of the page when the playhead comes to it: time for the reader's turn, or a look inside. */
 function attendTo(
   session: Session,
@@ -141,6 +146,7 @@ function attendTo(
     const before = told;
     const now = momentAt(moments, playhead.us);
     if (now?.step === before?.step) return;
+    if (playhead.playing && isCutOff(before, now, playhead.us)) return;
     told = now;
     if (before !== undefined && before.step.inside !== '' && session.state.inside !== null)
       session.set({ inside: null });

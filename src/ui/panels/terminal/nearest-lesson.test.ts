@@ -1,4 +1,3 @@
-import { basename } from 'node:path';
 import { expect, test } from 'vitest';
 import { lessonFolders } from '../../../../scripts/lesson-files.ts';
 import { FOR_ALL_ELSE, NEAREST, nearestLesson } from './nearest-lesson.ts';
@@ -18,5 +17,5 @@ test('what is not simulated yet has a nearest lesson, until the next command', (
 
 test('every lesson that is named exists', () => {
   const named = [FOR_ALL_ELSE, ...NEAREST.map(([, lesson]) => lesson)];
-  expect(lessonFolders().map((folder) => basename(folder))).toEqual(expect.arrayContaining(named));
+  expect(lessonFolders().map((folder) => folder.split('/').at(-1))).toEqual(expect.arrayContaining(named));
 });
