@@ -2,6 +2,7 @@ import type { ReactFlowInstance, Viewport } from '@xyflow/react';
 import type { Layout } from './graph/layout.ts';
 import { shifted } from './graph/moved-cards.ts';
 import type { Rect } from './graph/rect.ts';
+import { STORY } from './graph/sizes.ts';
 import type { Token } from './graph/tokens.ts';
 import type { PageBox } from '../session/session.ts';
 import { type Frame, steadyFrame, steadyRoom } from './steady-frame.ts';
@@ -32,6 +33,9 @@ export function fitViewport(
 
 /** From the picture of a Story to the border of its room, in px. */
 const STORY_MARGIN = { x: 16, y: 10 } as const;
+
+/** A road has no waiting Pods below it, but the buttons of its requests stand there. */
+const STORY_HEIGHT = STORY.waiting.y + STORY.waiting.height;
 
 /** The viewport of a Story: as large as there is room for, and the empty place of waiting Pods below counted as margin where that is enough. */
 export function fitStory(layout: Layout, width: number, height: number): Viewport {
@@ -138,7 +142,11 @@ export function makeCamera(options: CameraOptions): Camera {
     hadColumn = hasColumn;
     const room = hasColumn ? steadyRoom({ width, height }, options.windowOf()) : { width, height };
     const fitted = {
-      viewport: fitStory(layout, room.width, room.height),
+      viewport: fitStory(
+        { ...layout, height: Math.max(layout.height, STORY_HEIGHT) },
+        room.width,
+        room.height,
+      ),
       picture: { width: layout.width, height: bottomOf(layout) },
       window: options.windowOf(),
     };

@@ -133,6 +133,12 @@ export function playLesson(
 const isCutOff = (before: LessonMoment | undefined, now: LessonMoment | undefined, us: number): boolean =>
   before !== undefined && before.atUs <= us && (now?.atUs ?? 0) < before.atUs;
 
+/** What a moment showed from inside is closed behind it. */
+function leaveInside(session: Session, { step }: LessonMoment): void {
+  if (step.inside !== '' && session.state.inside !== null) session.set({ inside: null });
+  if (step.xray && session.state.xray === step.xray.part) session.set({ xray: null });
+}
+
 /** What a moment wants of the page when the playhead comes to it: time for the reader's turn, or a look inside. */
 function attendTo(
   session: Session,
@@ -148,9 +154,7 @@ function attendTo(
     if (now?.step === before?.step) return;
     if (playhead.playing && isCutOff(before, now, playhead.us)) return;
     told = now;
-    if (before !== undefined && before.step.inside !== '' && session.state.inside !== null)
-      session.set({ inside: null });
-    if (before?.step.xray && session.state.xray === before.step.xray.part) session.set({ xray: null });
+    if (before !== undefined) leaveInside(session, before);
     const passed = playhead.playing
       ? moments.filter(({ atUs }) => atUs > (before?.atUs ?? 0) && atUs <= (now?.atUs ?? 0))
       : [];
