@@ -1,8 +1,11 @@
 import { lazy, Suspense, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { TextProvider, useText } from '../ui/kit/i18n.ts';
+import { KeyNames } from '../ui/kit/key-names.ts';
+import { Slot } from '../ui/kit/slot.tsx';
 import { TooltipLayer } from '../ui/kit/tooltip.tsx';
 import { CaptionBar } from '../ui/panels/caption/caption-bar.tsx';
 import { SelectionBar } from '../ui/panels/faults/selection-bar.tsx';
+import { keyNamesOf } from '../ui/panels/palette/keys.ts';
 import { useShortcuts } from '../ui/panels/palette/shortcut-listener.ts';
 import { isOnStage } from '../ui/panels/presenter/presenting.ts';
 import { TopBar } from '../ui/panels/top-bar/top-bar.tsx';
@@ -78,11 +81,15 @@ function usePageAttributes(): void {
 
 export function Page() {
   const locale = useSessionState((state) => state.locale);
+  const ownKeys = useSessionState((state) => state.ownKeys);
+  const keyNames = useMemo(() => keyNamesOf(ownKeys), [ownKeys]);
   return (
     <TextProvider locale={locale}>
-      <TooltipLayer>
-        <Shell />
-      </TooltipLayer>
+      <KeyNames value={keyNames}>
+        <TooltipLayer>
+          <Shell />
+        </TooltipLayer>
+      </KeyNames>
     </TextProvider>
   );
 }
@@ -109,6 +116,8 @@ interface Arrangement {
   /** The story's own column. */
   readonly column: boolean;
   readonly narrow: boolean;
+  /** The lower right corner is a column's or a panel's, and holds nothing to steer by. */
+  readonly corner: boolean;
   /** Where the panels stand; null = there are none. */
   readonly panels: PanelPlace | null;
 }
@@ -132,6 +141,7 @@ function useArrangement(): Arrangement {
     wire,
     column: hasColumn && !narrow,
     narrow,
+    corner: !narrow && (plain ? hasColumn : !isBelow),
     panels: plain ? null : panels,
   };
 }
@@ -139,7 +149,7 @@ function useArrangement(): Arrangement {
 function Shell() {
   const t = useText();
   usePageAttributes();
-  const { stage, comparing, story, wire, column, narrow, panels } = useArrangement();
+  const { stage, comparing, story, wire, column, narrow, panels, corner } = useArrangement();
   useShortcuts(!stage);
   return (
     <div className={css.page} data-stage={stage}>
@@ -147,10 +157,10 @@ function Shell() {
         {t('shell.skip')}
       </a>
       {!stage && <TopBar />}
-      <Banners />
+      <Banners inCorner={corner} />
       <div className={css.body}>
         <div className={wire ? `${css.left} ${css.wire}` : css.left}>
-          {comparing ? <Comparison /> : <MapAndMore wire={wire} narrow={narrow} />}
+          {comparing ? <Comparison /> : <MapAndMore wire={wire} narrow={narrow} column={column} />}
           {stage && (
             <Suspense fallback={null}>
               <Presenter connect={connectEngine} />
@@ -173,12 +183,15 @@ function Shell() {
 }
 
 /** The map, and what belongs to it at this depth. */
-function MapAndMore({ wire, narrow }: { readonly wire: boolean; readonly narrow: boolean }) {
+function MapAndMore({ wire, narrow, column }: Pick<Arrangement, 'wire' | 'narrow' | 'column'>) {
   const xray = useSessionState((state) => state.xray);
   const isShown = useSessionState(isOnStage);
   return (
     <div className={css.stage}>
-      <Stage />
+      <div className={css.mapAndPlate}>
+        <Stage />
+        {!column && <Slot name="plate" className={css.plate} />}
+      </div>
       {wire && <Requests />}
       {wire && !narrow && <SelectedPane />}
       {xray !== null && !isShown && <ChosenInside />}
@@ -201,15 +214,18 @@ function SelectedPane() {
   return useHasSelection() ? <InspectorPane /> : null;
 }
 
-/** On the first visit the demos stand beside the map; after that what was told, and what to try next. */
+/** On the first visit the demos stand beside the map; after that what was told, and what to try next. A lesson's plate stands above them. */
 function StoryColumn() {
   const t = useText();
   const hasActed = useSessionState((state) => state.hasActed);
   return (
     <aside className={css.column} aria-label={t(hasActed ? 'shell.beside' : 'lessons.title')}>
-      <ErrorBoundary>
-        <Suspense fallback={null}>{hasActed ? <BesideStory /> : <DemoShelf />}</Suspense>
-      </ErrorBoundary>
+      <Slot name="plate" className={css.plate} />
+      <div className={css.told}>
+        <ErrorBoundary>
+          <Suspense fallback={null}>{hasActed ? <BesideStory /> : <DemoShelf />}</Suspense>
+        </ErrorBoundary>
+      </div>
     </aside>
   );
 }

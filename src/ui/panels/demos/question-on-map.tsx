@@ -23,7 +23,7 @@ interface Props {
 }
 
 /**
- * The caption asks; the answers stand on the map: the things themselves, or a few values beside what they are about. Nobody has to answer:
+ * The caption asks; the answers are the things on the map themselves, or a few values beside it. Nobody has to answer:
  * *Just show me*, the next step and playing all go on.
  */
 export function QuestionOnMap({ layer, played, moment, ask }: Props) {
@@ -50,15 +50,18 @@ export function QuestionOnMap({ layer, played, moment, ask }: Props) {
     return (
       <>
         <Places layer={layer} kind={ask.places} question={question} onChoose={answer} />
-        <div className={css.skip}>
+        <Plate label={t('lesson-aids.click')}>
+          <Asked question={question} />
+          <p className={css.why}>{t('lesson-aids.click')}</p>
           <Hints lesson={lesson} moment={moment}>
             {skip}
           </Hints>
-        </div>
+        </Plate>
       </>
     );
   return (
     <Plate layer={layer} about={moment.lights} label={question}>
+      <Asked question={question} />
       <div className={css.choices}>
         {choicesAt(moment).map((choice) => (
           <button
@@ -75,6 +78,15 @@ export function QuestionOnMap({ layer, played, moment, ask }: Props) {
         {skip}
       </Hints>
     </Plate>
+  );
+}
+
+/** Once more above its answers, where those stand far from the caption. */
+function Asked({ question }: { readonly question: string }) {
+  return (
+    <p className={`${css.what} ${css.asked}`} aria-hidden>
+      {question}
+    </p>
   );
 }
 

@@ -1,8 +1,11 @@
 import { Languages, Presentation, Redo2, RotateCcw, Search, Settings, Undo2 } from 'lucide-react';
 import { Button, IconButton } from '../../kit/button.tsx';
 import { type Locale, useText } from '../../kit/i18n.ts';
+import { useKeyName } from '../../kit/key-names.ts';
 import { Menu } from '../../kit/menu.tsx';
+import { Slot } from '../../kit/slot.tsx';
 import { Segments } from '../../kit/tabs.tsx';
+import { holdsMove } from '../../session/arrangement.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { Depth } from '../../session/state.ts';
 import { FaultCount } from '../faults/fault-count.tsx';
@@ -18,12 +21,14 @@ export function TopBar() {
   const t = useText();
   const session = useSession();
   const depth = useSessionState((state) => state.depth);
-  const options = DEPTHS.map((id) => ({ id, label: t(`shell.depth.${id}`), hint: id }));
+  const inForce = useKeyName();
+  const options = DEPTHS.map((id) => ({ id, label: t(`shell.depth.${id}`), hint: inForce(id) }));
   return (
     <header className={css.bar}>
       <div className={css.brand}>
         <Logo />
         <h1>{t('shell.title')}</h1>
+        <Slot name="title" className={css.lesson} />
         <Tagline />
       </div>
       <Segments
@@ -60,7 +65,7 @@ export function TopBar() {
 /** What the product is, until something was done; then there are more useful things to say. */
 function Tagline() {
   const t = useText();
-  const hasActed = useSessionState((state) => state.hasActed);
+  const hasActed = useSessionState((state) => state.hasActed || state.lesson !== null);
   return hasActed ? null : <span className={css.tagline}>{t('shell.tagline')}</span>;
 }
 
@@ -70,7 +75,9 @@ function WaysBack() {
   const session = useSession();
   const branch = useSessionState((state) => state.branches.find((entry) => entry.id === state.branch));
   const isFresh = useSessionState((state) => !state.hasActed && state.branches.length < 2);
-  if (isFresh && branch?.canUndo !== true && branch?.canRedo !== true) return null;
+  const canUndo = useSessionState((state) => holdsMove(state.arrangement.done)) || branch?.canUndo === true;
+  const canRedo = useSessionState((state) => holdsMove(state.arrangement.undone)) || branch?.canRedo === true;
+  if (isFresh && !canUndo && !canRedo) return null;
   return (
     <>
       <FaultCount className={css.faults} />
@@ -78,14 +85,14 @@ function WaysBack() {
         icon={Undo2}
         label={t('shell.undo')}
         keyName="Ctrl Z"
-        disabled={branch?.canUndo !== true}
+        disabled={!canUndo}
         onClick={() => session.undo()}
       />
       <IconButton
         icon={Redo2}
         label={t('shell.redo')}
         keyName="Ctrl Y"
-        disabled={branch?.canRedo !== true}
+        disabled={!canRedo}
         onClick={() => session.redo()}
       />
       <IconButton icon={RotateCcw} label={t('shell.reset')} onClick={() => void session.reset()} />
