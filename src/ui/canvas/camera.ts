@@ -1,5 +1,8 @@
 import type { ReactFlowInstance, Viewport } from '@xyflow/react';
 import type { Layout } from './graph/layout.ts';
+import { shifted } from './graph/moved-cards.ts';
+import type { Rect } from './graph/rect.ts';
+import { STORY } from './graph/sizes.ts';
 import type { Token } from './graph/tokens.ts';
 import type { PageBox } from '../session/session.ts';
 import { type Frame, steadyFrame, steadyRoom } from './steady-frame.ts';
@@ -30,6 +33,9 @@ export function fitViewport(
 
 /** From the picture of a Story to the border of its room, in px. */
 const STORY_MARGIN = { x: 16, y: 10 } as const;
+
+/** A road has no waiting Pods below it, but the buttons of its requests stand there. */
+const STORY_HEIGHT = STORY.waiting.y + STORY.waiting.height;
 
 /** The viewport of a Story: as large as there is room for, and the empty place of waiting Pods below counted as margin where that is enough. */
 export function fitStory(layout: Layout, width: number, height: number): Viewport {
@@ -87,6 +93,8 @@ export interface CameraOptions {
   /** Where the map stands on the page. */
   readonly roomOf: () => PageBox;
   readonly layoutOf: () => Layout;
+  /** What has to be seen: more than the layout's own size where cards were put outside it. */
+  readonly boundsOf: () => Rect;
   readonly windowOf: () => { readonly width: number; readonly height: number };
   /** Whether a column may come to stand beside a Story's map. For a projector none does: the map has all the room. */
   readonly hasColumn: () => boolean;
@@ -120,15 +128,25 @@ export function makeCamera(options: CameraOptions): Camera {
   let kept: Frame | null = null;
   let hadColumn = true;
   const whole = (): Viewport => {
-    const { width, height } = options.sizeOf();
+    const { x, y, width, height } = options.boundsOf();
     const layout = options.layoutOf();
+    const cards = new Map([...layout.cards].map(([id, card]) => [id, shifted(card, { x: -x, y: -y })]));
+    const view = wholeOf({ ...layout, cards, width, height });
+    return { x: view.x - x * view.zoom, y: view.y - y * view.zoom, zoom: view.zoom };
+  };
+  const wholeOf = (layout: Layout): Viewport => {
+    const { width, height } = options.sizeOf();
     if (layout.machineForm !== 'story') return fitViewport(layout, width, height);
     const hasColumn = options.hasColumn();
     if (hasColumn !== hadColumn) kept = null;
     hadColumn = hasColumn;
     const room = hasColumn ? steadyRoom({ width, height }, options.windowOf()) : { width, height };
     const fitted = {
-      viewport: fitStory(layout, room.width, room.height),
+      viewport: fitStory(
+        { ...layout, height: Math.max(layout.height, STORY_HEIGHT) },
+        room.width,
+        room.height,
+      ),
       picture: { width: layout.width, height: bottomOf(layout) },
       window: options.windowOf(),
     };

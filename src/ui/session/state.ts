@@ -2,6 +2,7 @@ import type { ChartPicture } from '../../protocol/face.ts';
 import type { BlastRow } from '../../protocol/fault.ts';
 import type { EventId, PartId } from '../../protocol/ids.ts';
 import type { BranchInfo, EventDetail, LinkEntry, RosterEntry } from '../../protocol/update.ts';
+import { type Arrangement, AS_GIVEN } from './arrangement.ts';
 import type { OwnBookmark } from './bookmark.ts';
 import type { PauseWhen } from './pause-when.ts';
 import type { Locale, Sayable } from '../kit/i18n.ts';
@@ -62,6 +63,9 @@ export interface Presenting {
   readonly sinceMs: number;
 }
 
+/** Single keys that the reader chose in place of the given ones: a letter in lower case, a digit or a sign, by the command's id. */
+export type OwnKeys = Readonly<Record<string, string>>;
+
 /** Everything React renders from, except what is in the trace. Replaced, never edited. */
 export interface SessionState {
   readonly engine: EngineState;
@@ -99,6 +103,7 @@ export interface SessionState {
   readonly presenting: Presenting | null;
   /** Single-key shortcuts can be switched off. */
   readonly shortcutsOn: boolean;
+  readonly ownKeys: OwnKeys;
   readonly selection: Selection | null;
   /** The selection stays although something else is clicked. */
   readonly pinned: boolean;
@@ -133,6 +138,7 @@ export interface SessionState {
     | 'take-home'
     | 'connect'
     | 'lessons'
+    | 'arrange'
     | 'black'
     | null;
   /** Details that `inspect` brought, by event; null = asked, not there yet. */
@@ -142,6 +148,8 @@ export interface SessionState {
   readonly banners: readonly Banner[];
   /** Places that the reader named, on all branches. */
   readonly bookmarks: readonly OwnBookmark[];
+  /** Where the reader put the cards of the map. */
+  readonly arrangement: Arrangement;
   /** What makes a playing page stand still. */
   readonly pauseWhen: readonly PauseWhen[];
   /** Branch that is shown beside the current one, or null. */
@@ -178,6 +186,7 @@ export const initialState: SessionState = {
   textSize: 'normal',
   presenting: null,
   shortcutsOn: true,
+  ownKeys: {},
   selection: null,
   pinned: false,
   highlight: [],
@@ -197,6 +206,7 @@ export const initialState: SessionState = {
   blast: null,
   banners: [],
   bookmarks: [],
+  arrangement: AS_GIVEN,
   pauseWhen: [],
   compare: null,
   hasActed: false,

@@ -94,6 +94,12 @@ export const pageCommands: readonly PageCommand[] = [
     session.playhead.step(1, 'hop'),
   ),
   command('hop-back', 'time', 'transport.messageBack', '←', (session) => session.playhead.step(-1, 'hop')),
+  command('request-forward', 'time', 'transport.requestForward', 'Ctrl →', (session) =>
+    session.playhead.step(1, 'request'),
+  ),
+  command('request-back', 'time', 'transport.requestBack', 'Ctrl ←', (session) =>
+    session.playhead.step(-1, 'request'),
+  ),
   command('bookmark-back', 'time', 'transport.bookmarkBack', 'J', (session) =>
     session.playhead.toBookmark(-1),
   ),
@@ -120,6 +126,10 @@ export const pageCommands: readonly PageCommand[] = [
   command('zoom-in', 'view', 'shell.zoomIn', '+', (session) => session.view('zoom-in')),
   command('zoom-out', 'view', 'shell.zoomOut', '−', (session) => session.view('zoom-out')),
   command('fit', 'view', 'shell.fit', '0', (session) => session.view('fit')),
+  command('arrange', 'view', 'canvas.arrange', '', (session) =>
+    session.set({ overlay: 'arrange', xray: null, inside: null }),
+  ),
+  command('as-given', 'view', 'canvas.arrange.given', '', (session) => session.arrange({})),
   command('filter', 'view', 'shell.key.filter', '/', (session) =>
     session.set({ podFilter: session.state.podFilter ?? '', xray: null }),
   ),
