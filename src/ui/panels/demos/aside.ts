@@ -1,8 +1,8 @@
 import { useSyncExternalStore } from 'react';
-import { actionOf } from '../../../lessons/act.ts';
 import { openCounterWorld } from '../../../lessons/counter-worlds.ts';
 import { BOOT_UNTIL_US } from '../../session/joined-sessions.ts';
 import type { Session } from '../../session/session.ts';
+import { beginScene } from './begin-scene.ts';
 import { goOnWithDemo, whenShown } from './open-demo.ts';
 import { remember } from './progress.ts';
 
@@ -69,10 +69,7 @@ export async function openAside(session: Session, demo: string, misconception: s
   session.unsay('branch');
   setAside({ demo, misconception, branch: session.trace.branch });
   session.set({ lesson: null, depth: 1, hasActed: true });
-  // A lesson goes on behind what it has told, and a counter-world has no question to begin with.
-  const first = scene.steps[0]?.acts[0];
-  if (first !== undefined) await session.actAsIs(actionOf(first, []));
-  else if (!session.state.reducedMotion) session.playhead.play();
+  if (!(await beginScene(session, scene)) && !session.state.reducedMotion) session.playhead.play();
 }
 
 /** Back to the demo, at the step where it was left; the side branch has served. */

@@ -6,6 +6,7 @@ import { beatAt } from '../../../session/beat.ts';
 import type { FrameSource } from '../../../session/frames.ts';
 import { memoryJournal } from '../../../session/journal.ts';
 import { Session } from '../../../session/session.ts';
+import { beginScene } from '../begin-scene.ts';
 import { momentAt, type PlayedLesson, playLesson } from '../play-lesson.ts';
 
 /** How a person goes through it: playing at a speed, or by *Next step*. */
@@ -87,6 +88,7 @@ export async function runLesson(
   const frames = new Frames();
   const session = await openSession(seed, lesson.world, frames);
   const played = playLesson(session, lesson, { frames });
+  if (lesson.steps[0]?.kind !== 'question' && manner !== 'step') await beginScene(session, lesson);
   const t = translatorFor('en');
   const said: string[] = [];
   const told: string[] = [];

@@ -1,0 +1,10 @@
+import { actionOf } from '../../../lessons/act.ts';
+import type { Lesson } from '../../../lessons/lesson.ts';
+import type { Session } from '../../session/session.ts';
+
+/** A lesson goes on behind what it has told, and a counter-world has no question to begin with: its first act is done for it. False where there is none. */
+export async function beginScene(session: Session, { steps }: Lesson): Promise<boolean> {
+  const first = steps[0]?.acts[0];
+  if (first !== undefined) await session.actAsIs(actionOf(first, []));
+  return first !== undefined;
+}
