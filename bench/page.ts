@@ -1,6 +1,6 @@
 /** What a visit costs: the wait for the first button on a slow machine, and the memory of a large cluster and of an idle hour. */
 import { execFileSync } from 'node:child_process';
-import type { Page } from '@playwright/test';
+import type { ConsoleMessage, Page } from '@playwright/test';
 import { waitForWorld } from '../scripts/moments.ts';
 import { openStage, type Stage } from '../scripts/page.ts';
 
@@ -55,34 +55,42 @@ interface Visit {
   readonly requestInMs: number;
 }
 
-/** By the page's own clock. */
+/** Runs in the page before anything else does: whoever asks it from outside would be a load of his own, and late. */
+function watchVisit(lookEveryInMs: number): void {
+  const isButton = ({ disabled, textContent }: HTMLButtonElement) =>
+    !disabled && textContent.includes('Run your first Pod');
+  const when = (isSo: () => boolean) =>
+    new Promise<number>((seen) => {
+      const look = () => (isSo() ? seen(performance.now()) : void setTimeout(look, lookEveryInMs));
+      look();
+    });
+  void (async () => {
+    const buttonInMs = await when(() => [...document.querySelectorAll('button')].some(isButton));
+    const session = window.__orrery;
+    const { trace, playhead } = session;
+    const clusterInMs = await when(() => session.state.engine === 'ready' && playhead.playing);
+    [...document.querySelectorAll('button')].find(isButton)?.click();
+    const seenInMs = await when(() =>
+      trace.hops.some(({ from, atUs }) => from === 'kubectl' && atUs <= playhead.us),
+    );
+    const visit: Visit = { buttonInMs, clusterInMs, requestInMs: seenInMs - clusterInMs };
+    console.info(JSON.stringify(visit));
+  })();
+}
+
 async function firstVisit(stage: Stage): Promise<Visit> {
+  let told: Promise<ConsoleMessage> | undefined;
   const page = await stage.open({}, async (blank) => {
+    // tsx names the functions that it compiles with a helper of its own, which the page must have, too.
+    await blank.addInitScript('globalThis.__name = (made) => made;');
+    await blank.addInitScript(watchVisit, LOOK_EVERY_IN_MS);
+    told = blank.waitForEvent('console', (message) => message.type() === 'info');
     const devtools = await blank.context().newCDPSession(blank);
     await devtools.send('Emulation.setCPUThrottlingRate', { rate: THROTTLE });
   });
-  const instantOf = async (seen: () => number | boolean | undefined) =>
-    Number(await (await page.waitForFunction(seen, undefined, { polling: LOOK_EVERY_IN_MS })).jsonValue());
-  const buttonInMs = await instantOf(() => {
-    const buttons = [...document.querySelectorAll('button')].filter(({ disabled }) => !disabled);
-    return buttons.some(({ textContent }) => textContent.includes('Run your first Pod')) && performance.now();
-  });
-  const clusterInMs = await instantOf(() => {
-    const { state, playhead } = window.__orrery;
-    return state.engine === 'ready' && playhead.playing && performance.now();
-  });
-  const pressedInMs = await instantOf(() => {
-    void window.__orrery.runFirstPod();
-    return performance.now();
-  });
-  const seenInMs = await instantOf(() => {
-    const { trace, playhead } = window.__orrery;
-    return (
-      trace.hops.some(({ from, atUs }) => from === 'kubectl' && atUs <= playhead.us) && performance.now()
-    );
-  });
+  const visit = JSON.parse((await told)?.text() ?? '') as Visit;
   await page.context().close();
-  return { buttonInMs, clusterInMs, requestInMs: seenInMs - pressedInMs };
+  return visit;
 }
 
 function pass(page: Page, spanInUs: number): Promise<void> {

@@ -715,9 +715,10 @@ export class Session {
     this.changeover = null;
     this.runForWaiters = 0;
     this.clearWorld();
-    // While an earlier session may still come, a fresh cluster is booted piece by piece: its place can be taken at any time.
+    // While an earlier session is still to come, a fresh cluster is booted piece by piece: its place can be taken at any time. A first visit need not wait for that.
+    const isAwaited = !this.keeper.isHere && this.restoreTo === null && this.options.journal.expects();
     const untilUs = Math.max(BOOT_UNTIL_US, this.restoreTo?.us ?? 0);
-    this.startId = this.sendStart(this.keeper.isHere || this.restoreTo !== null ? untilUs : 0);
+    this.startId = this.sendStart(isAwaited ? 0 : untilUs);
     this.isDeaf = true;
   }
 
