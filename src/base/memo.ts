@@ -53,11 +53,16 @@ export function byIdentity<K extends object, V>(compute: (key: K) => V): (key: K
 
 /** The same with a memory of the last few results, for objects that the trace keeps alive. */
 export function byLatest<K, V>(count: number, compute: (key: K) => V): (key: K) => V {
-  let known: readonly (readonly [K, V])[] = [];
+  const keys: K[] = [];
+  const values: V[] = [];
+  let next = 0;
   return (key) => {
-    for (const entry of known) if (entry[0] === key) return entry[1];
+    const place = keys.indexOf(key);
+    if (place >= 0) return values[place] as V;
     const value = compute(key);
-    known = [[key, value], ...known.slice(0, count - 1)];
+    keys[next] = key;
+    values[next] = value;
+    next = (next + 1) % count;
     return value;
   };
 }

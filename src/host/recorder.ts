@@ -1,25 +1,19 @@
 import { sizeOnWire } from './wire-size.ts';
 import type { TraceEvent } from '../protocol/trace.ts';
-import { jsonChange } from '../base/json-change.ts';
-import { PackedList } from '../base/packed-list.ts';
-import type { Face } from '../protocol/face.ts';
-import type { FaceChangeAt, FaultsAt, ObjectAt } from '../protocol/update.ts';
+import type { FaultsAt, ObjectAt } from '../protocol/update.ts';
 import type { Kernel, World } from '../engine/world/world.ts';
 import { BusyFaces } from './busy-faces.ts';
+import { FaceLogs } from './face-logs.ts';
 import { faceOf } from './face-of.ts';
 import { Sample } from './sample.ts';
 
 /** What one branch has to tell the page, and how much of it was told. Faces and objects are kept for branches that are shown again. */
 export class Recorder {
-  /** Changes that were told are packed: of all that is kept for a branch they would take the most room. */
-  private faces = new PackedList<FaceChangeAt>();
+  private faces = new FaceLogs();
   private objects: ObjectAt[] = [];
   private faults: FaultsAt[] = [{ atUs: 0, faults: [] }];
-  private told = { events: 0, faces: 0, objects: 0, faults: 0 };
+  private told = { events: 0, objects: 0, faults: 0 };
   private seenEvents = 0;
-  private readonly lastFace = new Map<string, Face>();
-  /** The newest entry of `faces` and what its part looked like before: within one instant a face is drawn anew. */
-  private newest: { readonly place: number; readonly before: Face | undefined } | null = null;
   private readonly busy = new BusyFaces();
   private sample = new Sample();
 
@@ -27,8 +21,9 @@ export class Recorder {
     this.objects = objects.map(([key, object]) => ({ atUs: 0, key, object }));
   }
 
-  /** After each step: draws the faces of the parts that changed. */
+  /** After each step: draws the faces of the parts that changed. Only the last of an instant can be seen. */
   look(kernel: Kernel): void {
+    if (kernel.nextDueUs() === kernel.nowUs) return;
     for (const index of this.busy.due(kernel.nowUs)) this.drawFace(kernel, index);
     if (kernel.touched.size > 0) this.settle(kernel);
   }
@@ -65,21 +60,17 @@ export class Recorder {
   rewind(atUs: number, events: number): void {
     const keep = <T extends { readonly atUs: number }>(list: T[]) =>
       list.filter((entry) => entry.atUs <= atUs);
-    this.faces.dropLastWhile((entry) => entry.atUs > atUs);
+    this.faces.rewind(atUs);
     this.objects = keep(this.objects);
     this.faults = keep(this.faults);
     this.seenEvents = events;
     this.told = {
       events: Math.min(this.told.events, events),
-      faces: Math.min(this.told.faces, this.faces.length),
       objects: Math.min(this.told.objects, this.objects.length),
       faults: Math.min(this.told.faults, this.faults.length),
     };
     this.sample.cut(events);
-    // What comes next is told whole.
     this.busy.clear();
-    this.lastFace.clear();
-    this.newest = null;
   }
 
   fork(atUs: number, events: number): Recorder {
@@ -94,7 +85,8 @@ export class Recorder {
 
   /** The page starts over with this branch: everything is to be told again. */
   again(): void {
-    this.told = { events: 0, faces: 0, objects: 0, faults: 0 };
+    this.faces.again();
+    this.told = { events: 0, objects: 0, faults: 0 };
   }
 
   /** What was not told yet; of very many requests only a sample. */
@@ -105,48 +97,22 @@ export class Recorder {
       ...(sampled === undefined ? {} : { sampled }),
       keptEvents: this.told.events,
       events: places.map((place) => this.sized(kernel, kernel.trace.eventOf(place + 1))),
-      faces: this.faces.from(this.told.faces),
+      ...this.faces.take(),
       objects: this.objects.slice(this.told.objects),
       faults: this.faults.slice(this.told.faults),
     };
     this.told = {
       events: kernel.trace.size,
-      faces: this.faces.length,
       objects: this.objects.length,
       faults: this.faults.length,
     };
-    this.faces.pack();
     return batch;
   }
 
   private drawFace(kernel: Kernel, index: number): void {
-    const part = kernel.partAt(index);
-    if (!kernel.hasPart(part.id)) {
-      this.lastFace.delete(part.id);
-      return;
-    }
-    const shown = faceOf(kernel, index);
-    const known = this.lastFace.get(part.id);
-    const news = known === undefined ? { set: shown } : jsonChange(known, shown);
-    if (news === undefined) return;
-    this.lastFace.set(part.id, shown);
-    const again = this.drawnNow(part.id, kernel.nowUs);
-    if (again !== null) this.faces.pop();
-    this.newest = null;
-    const before = again === null ? known : again.before;
-    const change = again === null ? news : before === undefined ? { set: shown } : jsonChange(before, shown);
-    if (change === undefined) return;
-    this.newest = { place: this.faces.length, before };
-    this.faces.push({ atUs: kernel.nowUs, part: part.id, change });
-  }
-
-  /** The newest entry, if it shows this part at this instant and nobody was told of it yet. */
-  private drawnNow(part: string, nowUs: number): Recorder['newest'] {
-    const { newest } = this;
-    const place = this.faces.length - 1;
-    const entry = this.faces.last;
-    const isMeant = newest?.place === place && entry?.part === part && entry.atUs === nowUs;
-    return isMeant && this.told.faces <= place ? newest : null;
+    const { id } = kernel.partAt(index);
+    if (kernel.hasPart(id)) this.faces.add(id, kernel.nowUs, faceOf(kernel, index));
+    else this.faces.end(id);
   }
 
   /** Those of the events between two places that the page was not told of. */

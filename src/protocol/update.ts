@@ -1,3 +1,4 @@
+import type { Piece } from '../base/change-log.ts';
 import type { JsonChange } from '../base/json-change.ts';
 import type { JournalEntry, SessionRecord } from './action.ts';
 import type { ChartPicture, Face, Passage } from './face.ts';
@@ -83,6 +84,12 @@ export interface FaceChangeAt {
   readonly change: JsonChange;
 }
 
+/** Many such changes, packed. It takes the place of those that were told one by one since the part's piece before it. */
+export interface FacePiece {
+  readonly part: PartId;
+  readonly piece: Piece;
+}
+
 /** A version of an API object that the store took at `atUs`; null = deleted. */
 export interface ObjectAt {
   readonly atUs: number;
@@ -120,6 +127,8 @@ export interface TraceUpdate {
   readonly events: readonly TraceEvent[];
   /** Set where so many requests came that only a sample of them is among `events`: from the first to the last event that was left out. */
   readonly sampled?: { readonly fromUs: number; readonly toUs: number };
+  /** Each part's by time, and before its `faces`. */
+  readonly facePieces?: readonly FacePiece[];
   readonly faces: readonly FaceChangeAt[];
   readonly objects: readonly ObjectAt[];
   readonly faults: readonly FaultsAt[];

@@ -1,3 +1,5 @@
+import { ChangeLog, changesIn } from '../../base/change-log.ts';
+import type { PartId } from '../../protocol/ids.ts';
 import { afterJsonChange } from '../../base/json-change.ts';
 import type { Face } from '../../protocol/face.ts';
 import type { ActiveFault } from '../../protocol/fault.ts';
@@ -22,25 +24,28 @@ interface ObjectLike {
 /** What a page would know from the updates alone, and what must be true of it whatever is done. */
 export class Ledger {
   events: TraceEvent[] = [];
-  faces: FaceAt[] = [];
+  private readonly faces = new Map<PartId, ChangeLog>();
   objects: ObjectAt[] = [];
   faults: FaultsAt[] = [];
+  private frontierUs = 0;
 
   take(update: TraceUpdate): void {
     if (update.rewindToUs >= 0) {
       const kept = <T extends { readonly atUs: number }>(list: readonly T[]): T[] =>
         update.keptEvents === 0 ? [] : list.filter((entry) => entry.atUs <= update.rewindToUs);
       this.events = this.events.slice(0, update.keptEvents);
-      this.faces = kept(this.faces);
+      for (const log of this.faces.values()) log.cut(update.keptEvents === 0 ? 0 : update.rewindToUs + 1);
       this.objects = kept(this.objects);
       this.faults = kept(this.faults);
     }
     for (const event of update.events) this.note(event);
-    for (const list of [update.faces, update.objects, update.faults]) inOrder(list, update.frontierUs);
-    for (const { atUs, part, change } of update.faces) {
-      const known = this.faces.findLast(({ face }) => face.id === part)?.face;
-      this.faces.push({ atUs, face: afterJsonChange(known, change) as Face });
+    for (const list of [update.objects, update.faults]) inOrder(list, update.frontierUs);
+    for (const { part, piece } of update.facePieces ?? []) {
+      this.logOf(part).pieces.push(piece);
+      this.logOf(part).loose = [];
     }
+    for (const { atUs, part, change } of update.faces) this.logOf(part).loose.push([atUs, change]);
+    this.frontierUs = update.frontierUs;
     this.objects.push(...update.objects);
     this.faults.push(...update.faults);
     if ((this.events.at(-1)?.atUs ?? 0) > update.frontierUs)
@@ -60,6 +65,25 @@ export class Ledger {
       else held.set(key, object as ObjectLike);
     }
     return held;
+  }
+
+  private logOf(part: PartId): ChangeLog {
+    const log = this.faces.get(part) ?? new ChangeLog();
+    this.faces.set(part, log);
+    return log;
+  }
+
+  /** Part by part, each by time. */
+  private *allFaces(): Generator<FaceAt> {
+    for (const { pieces, loose } of this.faces.values()) {
+      let face: unknown;
+      const faces = [...pieces.flatMap(changesIn), ...loose].map(([atUs, change]) => {
+        face = afterJsonChange(face, change);
+        return { atUs, face: face as Face };
+      });
+      inOrder(faces, this.frontierUs);
+      yield* faces;
+    }
   }
 
   private note(event: TraceEvent): void {
@@ -85,7 +109,7 @@ export class Ledger {
   private checkLeaders(): void {
     const leaders = new Map<number, string>();
     const terms = new Map<string, number>();
-    for (const { face } of this.faces) {
+    for (const { face } of this.allFaces()) {
       const { detail } = face;
       if (detail.kind !== 'etcd') continue;
       if (detail.term < (terms.get(face.id) ?? 0))

@@ -307,7 +307,8 @@ export class Playhead {
   private targetAfter(seconds: number): number {
     const { frontierUs } = this.options.trace;
     if (this.mode === 'ratio') return Math.min(frontierUs, this.us + seconds * this.speed * 1_000_000);
-    if (this.ambient) return this.targetBy(this.shown.ambientPace, this.us, seconds * this.speed, frontierUs);
+    if (this.ambient)
+      return this.targetBy(this.shown.ambientPaceAt(this.us), this.us, seconds * this.speed, frontierUs);
     // Quiet time is entered only when it is known what ends it: otherwise the playhead would run away with the frontier.
     const limitUs = Math.min(frontierUs, this.shown.foregroundEndUs);
     const read = readOn(

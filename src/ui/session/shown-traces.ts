@@ -4,6 +4,9 @@ import { countUpTo } from './sorted-index.ts';
 import { messagePoints } from './steps.ts';
 import type { TraceWindow } from './trace-window.ts';
 
+/** What goes on all the time is laid out for so many messages before and behind the playhead: more than a frame passes at any speed. */
+const AMBIENT_HOPS = 128;
+
 /**
  * What is on the screen: the current branch, and the one beside it while two are compared. The playhead goes through both at one pace, so
  * that neither is passed over where the other is quiet.
@@ -12,39 +15,50 @@ export class ShownTraces {
   private readonly trace: TraceWindow;
   private readonly beside: TraceWindow | undefined;
   private hopInSeconds = 1;
-  private paces: { readonly foreground: PaceMap; readonly ambient: PaceMap };
+  /** Human pace through the foreground, with what was laid out so far. */
+  pace: PaceMap;
+  private ambient: { readonly around: number; readonly pace: PaceMap } | undefined;
   private laidVersion = -1;
   private readonly laidEvents = new Map<TraceWindow, number>();
 
   constructor(trace: TraceWindow, beside?: TraceWindow) {
     this.trace = trace;
     this.beside = beside;
-    this.paces = this.freshPaces();
+    this.pace = this.freshPace();
   }
 
-  /** Human pace through the foreground, with what was laid out so far. */
-  get pace(): PaceMap {
-    return this.paces.foreground;
-  }
-
-  /** Pace through what goes on all the time. */
-  get ambientPace(): PaceMap {
-    return this.paces.ambient;
+  /** Pace through what goes on all the time, near an instant: messages only, so that nothing is passed over. */
+  ambientPaceAt(us: number): PaceMap {
+    const { hops, frontierUs } = this.trace;
+    const around = countUpTo(hops, us, (hop) => hop.atUs);
+    if (this.ambient !== undefined && Math.abs(around - this.ambient.around) < AMBIENT_HOPS / 2)
+      return this.ambient.pace;
+    const fromUs = hops[around - AMBIENT_HOPS]?.atUs ?? 0;
+    const toUs = Math.min(frontierUs, hops[around + AMBIENT_HOPS]?.atUs ?? frontierUs);
+    const events = this.shown().flatMap((trace) => trace.eventsBetween(fromUs - 1, toUs));
+    const pace = new PaceMap({ hopInSeconds: this.hopInSeconds, counts: isHop }, fromUs);
+    pace.extend(
+      events.sort((a, b) => a.atUs - b.atUs),
+      toUs,
+    );
+    this.ambient = { around, pace };
+    return pace;
   }
 
   setHop(seconds: number): void {
     this.hopInSeconds = seconds;
-    this.paces = this.freshPaces();
+    this.pace = this.freshPace();
     this.laidVersion = -1;
     this.laidEvents.clear();
     this.layNew();
   }
 
-  /** Gives the pace maps what the traces have gained; what lost its future is laid anew from there. */
+  /** Gives the pace map what the traces have gained; what lost its future is laid anew from there. */
   layNew(): void {
     const version = this.trace.version + (this.beside?.version ?? 0);
     if (this.laidVersion === version) return;
     this.laidVersion = version;
+    this.ambient = undefined;
     const cutAtUs = Math.min(
       ...this.known().map((trace) => (trace.cutAtUs < 0 ? Infinity : trace.takeCut())),
     );
@@ -57,8 +71,7 @@ export class ShownTraces {
       return trace.events.slice(from, to);
     });
     if (this.shown().length > 1) events.sort((a, b) => a.atUs - b.atUs);
-    this.paces.foreground.extend(events, frontierUs);
-    this.paces.ambient.extend(events, frontierUs);
+    this.pace.extend(events, frontierUs);
   }
 
   /** Time of the next foreground event behind `us`. */
@@ -86,8 +99,7 @@ export class ShownTraces {
   }
 
   private cut(us: number): void {
-    this.paces.foreground.cut(us);
-    this.paces.ambient.cut(us);
+    this.pace.cut(us);
     for (const trace of this.known())
       this.laidEvents.set(trace, Math.min(this.laidEvents.get(trace) ?? 0, trace.eventCount(us - 1)));
   }
@@ -100,15 +112,12 @@ export class ShownTraces {
     return this.known().filter((trace) => trace === this.trace || trace.branch !== '');
   }
 
-  private freshPaces() {
+  private freshPace(): PaceMap {
     const { hopInSeconds } = this;
     const { trace, beside } = this;
     const shareOf = (event: TraceEvent) =>
       (beside === undefined || trace.eventById(event.id) === event ? trace : beside).shareOf(event.id);
-    return {
-      foreground: new PaceMap({ hopInSeconds, counts: isForeground, shareOf }),
-      ambient: new PaceMap({ hopInSeconds, counts: isAmbient }),
-    };
+    return new PaceMap({ hopInSeconds, counts: isForeground, shareOf });
   }
 }
 
@@ -116,7 +125,6 @@ function isForeground(event: TraceEvent): boolean {
   return !event.background;
 }
 
-/** What an idle cluster shows: messages only, so that nothing is passed over. */
-function isAmbient(event: TraceEvent): boolean {
+function isHop(event: TraceEvent): boolean {
   return event.kind === 'hop';
 }

@@ -89,11 +89,8 @@ export class TraceWindow {
     this.branch = update.branch;
     if (update.rewindToUs >= 0) this.dropFrom(update.rewindToUs, update.keptEvents);
     for (const event of update.events) this.add(this.texts.in(event));
-    for (const { atUs, part, change } of update.faces) {
-      const track = this.faces.get(part) ?? new FaceTrack();
-      track.add(atUs, change);
-      this.faces.set(part, track);
-    }
+    for (const { part, piece } of update.facePieces ?? []) this.trackOf(part).addPiece(piece);
+    for (const { atUs, part, change } of update.faces) this.trackOf(part).add(atUs, change);
     for (const { atUs, key, object } of update.objects) {
       const versions = listOf(this.objects, key);
       const kind = key.slice(0, key.indexOf('/'));
@@ -109,6 +106,12 @@ export class TraceWindow {
     this.frontierUs = update.frontierUs;
     this.hash = update.hash;
     this.changed();
+  }
+
+  private trackOf(part: PartId): FaceTrack {
+    let track = this.faces.get(part);
+    if (track === undefined) this.faces.set(part, (track = new FaceTrack()));
+    return track;
   }
 
   private addSampled({ fromUs, toUs }: NonNullable<TraceUpdate['sampled']>): void {
@@ -223,9 +226,9 @@ export class TraceWindow {
     return inOrder(this.byId.effectsOf(id), this.closeUp?.trace.effectsOf(id));
   }
 
-  /** All parts that something was told of. */
+  /** All parts that something was told of, by name. */
   parts(): readonly PartId[] {
-    return [...this.faces.keys()];
+    return [...this.faces.keys()].sort();
   }
 
   phasesOf(part: PartId): readonly PhaseEvent[] {

@@ -10,9 +10,19 @@ const ROWS_MAX = 12;
 
 type Row = ControllerManagerDetail['controllers'][number];
 
+/** Of its dozens of controllers few have changed since the last look: their rows are the same rows. */
+const rows = new WeakMap<LoopState, Row>();
+
 function rowOf(state: ControllerManagerState, loop: LoopState, index: number): Row {
-  const { queue, runs, last, client } = loop;
   const { controller } = controllers[index] as (typeof controllers)[number];
+  const cached = state.informers.informers.get(controller.informers[0] ?? '')?.store.size ?? 0;
+  let row = rows.get(loop);
+  if (row?.name !== controller.name || row.cached !== cached)
+    rows.set(loop, (row = freshRow(controller.name, loop, cached)));
+  return row;
+}
+
+function freshRow(name: string, { queue, runs, last, client }: LoopState, cached: number): Row {
   const backoff: Row['backoff'][number][] = [];
   for (const [key, untilUs] of queue.delayed) {
     if (backoff.length >= ROWS_MAX) break;
@@ -21,11 +31,11 @@ function rowOf(state: ControllerManagerState, loop: LoopState, index: number): R
   }
   const [working] = runs.keys();
   return {
-    name: controller.name,
+    name,
     queue: queue.order.slice(0, ROWS_MAX),
     working: working ?? '',
     backoff,
-    cached: state.informers.informers.get(controller.informers[0] ?? '')?.store.size ?? 0,
+    cached,
     last,
     throttled: client.waiting.length,
   };

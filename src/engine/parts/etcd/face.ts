@@ -1,6 +1,7 @@
 import { byLatest } from '../../../base/memo.ts';
 import type { EtcdDetail, Face } from '../../../protocol/face.ts';
 import type { Text } from '../../../protocol/text.ts';
+import type { EtcdEvent } from '../../wires/etcd.ts';
 import { electionDueUs, TICK_IN_US } from './clock.ts';
 import { commandOf, labelOf } from './command.ts';
 import type { Store } from './mvcc/store.ts';
@@ -88,13 +89,26 @@ function requestsOf({ waiting, raft }: EtcdState, shown: readonly Entry[]): Etcd
 
 /** A member is drawn a dozen times for each write, and members share their stores. */
 const recentOf = byLatest(4, (events: Store['events']): EtcdDetail['recent'] =>
-  events.slice(events.end - RECENT_SHOWN).map(({ type, kv }) => ({
-    revision: kv.modRevision,
-    key: kv.key,
-    version: kv.version,
-    deleted: type === 'DELETE',
-  })),
+  events.slice(events.end - RECENT_SHOWN).map(revisionRowOf),
 );
+
+/** Rows that stay are the same rows, so that nobody compares them. */
+const revisionRowOf = byLatest(2 * RECENT_SHOWN, ({ type, kv }: EtcdEvent) => ({
+  revision: kv.modRevision,
+  key: kv.key,
+  version: kv.version,
+  deleted: type === 'DELETE',
+}));
+
+const logRowOf = (onDisk: boolean) =>
+  byLatest(2 * LOG_SHOWN, (entry: Entry) => ({
+    index: entry.index,
+    term: entry.term,
+    onDisk,
+    about: aboutOf(entry),
+  }));
+const storedRowOf = logRowOf(true);
+const unstoredRowOf = logRowOf(false);
 
 function detailOf(config: EtcdConfig, state: EtcdState, leader: string): EtcdDetail {
   const { raft, store, writing } = state;
@@ -109,12 +123,7 @@ function detailOf(config: EtcdConfig, state: EtcdState, leader: string): EtcdDet
     role: raft.role,
     term: raft.term,
     leader,
-    log: shown.map((entry) => ({
-      index: entry.index,
-      term: entry.term,
-      onDisk: entry.index <= onDiskIndex,
-      about: aboutOf(entry),
-    })),
+    log: shown.map((entry) => (entry.index <= onDiskIndex ? storedRowOf(entry) : unstoredRowOf(entry))),
     firstIndex: first,
     lastIndex: last,
     onDiskIndex,

@@ -2,6 +2,7 @@
  * What Raft wants done, carried out in its own time: the log is written and synced before a promise leaves, a leader sends its entries while
  * its own disk still writes, and what arrives during an fsync makes up the next batch. Models server/etcdserver/raft.go raftNode.start.
  */
+import { Memo } from '../../../base/memo.ts';
 import type { Context } from '../../kernel/part.ts';
 import type { EventId } from '../../../protocol/ids.ts';
 import { applyCommitted, tellWatchers } from './apply.ts';
@@ -228,6 +229,15 @@ function maybeSnapshot(draft: Draft, config: EtcdConfig, context: Context): void
   storeOn(raft, compact(withSnapshot(storage, snapshot), cutIndex));
 }
 
+const beats = new Memo<Message>(256);
+
+/** Most of what an idle cluster sends is a heartbeat or its answer just like the one before, and the trace keeps them all. */
+function sharedBeat(message: Message): Message {
+  const { type, from, to, term, commit } = message;
+  const place = beats.start().at(type).at(from).at(to).at(term).at(commit);
+  return place.value ?? beats.keep(place, message);
+}
+
 function sendAll(messages: readonly Message[], config: EtcdConfig, context: Context, origin: Origin): void {
   // Of several acknowledgements to one member the last says all (raft.go processMessages).
   let lastAck = messages.length - 1;
@@ -246,7 +256,7 @@ function sendAll(messages: readonly Message[], config: EtcdConfig, context: Cont
       wire: 'raft',
       verb: type,
       label: labelOfMessage,
-      body: message,
+      body: beat ? sharedBeat(message) : message,
       role: 'event',
       subject: subjectOfMessage(message),
       background: beat || (origin.background ?? context.background),

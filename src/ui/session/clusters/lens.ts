@@ -6,7 +6,14 @@ import { clusterOf, nameFor, nameIn } from '../../../protocol/cluster-id.ts';
 import type { Action } from '../../../protocol/action.ts';
 import type { Fault } from '../../../protocol/fault.ts';
 import type { NoteEvent, TraceEvent } from '../../../protocol/trace.ts';
-import type { CloseUp, FaceChangeAt, LinkEntry, RosterEntry, TraceUpdate } from '../../../protocol/update.ts';
+import type {
+  CloseUp,
+  FaceChangeAt,
+  FacePiece,
+  LinkEntry,
+  RosterEntry,
+  TraceUpdate,
+} from '../../../protocol/update.ts';
 
 type Names = Readonly<Record<string, unknown>>;
 
@@ -107,6 +114,7 @@ export class Lens {
     return {
       ...update,
       events: this.events(update.events),
+      facePieces: this.faces(update.facePieces ?? []),
       faces: this.faces(update.faces),
       objects: update.objects
         .filter(({ key }) => clusterOf(key) === this.cluster)
@@ -122,10 +130,10 @@ export class Lens {
     return closeUp && { ...closeUp, events: this.events(closeUp.events), faces: this.faces(closeUp.faces) };
   }
 
-  private faces(changes: readonly FaceChangeAt[]): readonly FaceChangeAt[] {
+  private faces<T extends FaceChangeAt | FacePiece>(changes: readonly T[]): readonly T[] {
     return changes
       .filter(({ part }) => this.isHere(part))
-      .map(({ atUs, part, change }) => ({ atUs, part: this.own(part), change }));
+      .map((told) => ({ ...told, part: this.own(told.part) }));
   }
 
   private events(events: readonly TraceEvent[]): readonly TraceEvent[] {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { jsonChange } from '../../base/json-change.ts';
-import { streamSeed, WordStream } from '../../base/random-stream.ts';
-import type { Face } from '../../protocol/face.ts';
-import type { FaceAt } from '../../protocol/update.ts';
-import { FaceTrack } from './face-track.ts';
-import { sampleFace } from './sample-faces.ts';
+import { FaceLogs } from './face-logs.ts';
+import { streamSeed, WordStream } from '../base/random-stream.ts';
+import type { Face } from '../protocol/face.ts';
+import type { FaceAt } from '../protocol/update.ts';
+import { FaceTrack } from '../ui/session/face-track.ts';
+import { sampleFace } from '../ui/session/sample-faces.ts';
 
 const faceOf = (n: number): Face => ({
   ...sampleFace('etcd-1', { kind: 'none' }),
@@ -16,21 +16,27 @@ const revisionOf = (face: Face) => Number(face.rows[0]?.value);
 
 test('faces are found at every instant, however old they are and however often the track was cut', () => {
   const roll = new WordStream(new Int32Array(streamSeed(3, 'faces')), 0);
+  const logs = new FaceLogs();
   const track = new FaceTrack();
   let plain: FaceAt[] = [];
   let nowUs = 0;
   let n = 0;
   for (let round = 0; round < 40; round += 1) {
-    for (let i = roll.between(1, 300); i > 0; i -= 1) {
+    for (let i = roll.between(1, 600); i > 0; i -= 1) {
       nowUs += roll.between(0, 2);
       n += 1;
       const face = faceOf(n);
-      const before = plain.at(-1)?.face;
-      track.add(nowUs, (before && jsonChange(before, face)) ?? { set: face });
+      logs.add('etcd-1', nowUs, face);
       plain.push({ atUs: nowUs, face });
     }
-    if (round % 4 === 3) {
-      nowUs = roll.between(0, nowUs);
+    const { facePieces, faces } = logs.take();
+    for (const { piece } of facePieces) track.addPiece(piece);
+    for (const { atUs, change } of faces) track.add(atUs, change);
+    if (round % 2 === 1) {
+      // Far back, or within the newest faces, or just behind the last of a piece.
+      const endOfPiece = (plain[(plain.length & ~255) - 1]?.atUs ?? 0) + 1;
+      nowUs = [roll.between(0, nowUs), Math.max(0, nowUs - 9), endOfPiece][round % 3] as number;
+      logs.rewind(nowUs - 1);
       track.cut(nowUs);
       plain = plain.filter(({ atUs }) => atUs < nowUs);
     }
