@@ -4,6 +4,7 @@ import { defineConfig, type Plugin } from 'vite';
 import { codeLater } from './scripts/code-later.ts';
 import { contentPolicy } from './scripts/content-policy.ts';
 import { writeDescriptions } from './scripts/descriptions.ts';
+import { engineFirst } from './scripts/engine-first.ts';
 import { lessonPlugin } from './scripts/lesson-files.ts';
 import { releaseOnly } from './scripts/release-only.ts';
 import { serviceWorker } from './scripts/service-worker.ts';
@@ -39,7 +40,7 @@ writeDescriptions();
 /** xterm, CodeMirror and yaml come by dynamic import, each in a chunk of its own; `npm run bench -- --only bundle` weighs the rest. */
 export default defineConfig({
   base: './',
-  plugins: [react(), policyTag, lessonPlugin, releaseOnly, serviceWorker],
+  plugins: [react(), policyTag, engineFirst, lessonPlugin, releaseOnly, serviceWorker],
   worker: {
     format: 'es',
     plugins: () => [releaseOnly, descriptionsLater, codeLater(LATER)],

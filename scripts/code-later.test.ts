@@ -100,7 +100,9 @@ async function play(engine: Engine, commands: readonly Command[]) {
   });
   // Faces and faults are told once more behind a step that was taken back.
   return {
-    told: told.map((update) => (update.kind === 'trace' ? { ...update, faces: [], faults: [] } : update)),
+    told: told.map((update) =>
+      update.kind === 'trace' ? { ...update, facePieces: [], faces: [], faults: [] } : update,
+    ),
     missed,
   };
 }

@@ -12,9 +12,17 @@ class AddressOfWorker {
 /** What Kubernetes says about the fields of its API, for when the engine is asked: the first picture needs none of it. */
 const descriptions = new URL('../kube/kinds/descriptions.json', import.meta.url).href;
 
+/** Started as soon as this file runs, which is before the rest of the page is there (scripts/engine-first.ts). */
+let first: Promise<Worker> | undefined = spawn();
+// Nobody listens to it yet: if it fails, the page makes another and hears why.
+const forget = (): void => (first = undefined);
+first.then((worker) => worker.addEventListener('error', forget), forget);
+
 /** A worker with the engine in it. In the page that opens from a folder `offline/engine-worker.ts` takes the place of this file. */
 export async function makeWorker(): Promise<Worker> {
-  const worker = await spawn();
+  const made = first ?? spawn();
+  forget();
+  const worker = await made;
   worker.postMessage(descriptions);
   return worker;
 }

@@ -1,3 +1,4 @@
+import { FIRST_WORLD } from '../protocol/first-world.ts';
 import { browserFrames } from '../ui/session/frames.ts';
 import type { Port } from '../ui/session/port.ts';
 import type { SessionOptions } from '../ui/session/session-options.ts';
@@ -10,9 +11,6 @@ declare global {
     __orrery?: Session;
   }
 }
-
-const SEED = 1;
-const PRESET = 'ha';
 
 type Wanted = Pick<SessionOptions, 'journal' | 'settings'> & Partial<Pick<SessionOptions, 'preset'>>;
 
@@ -27,7 +25,7 @@ export function makeSession(engine: Port, wanted: Wanted): Session {
     onBusy: (busy) => session.setBusy(busy),
     onHang: () => session.recover('hang'),
   });
-  const session = new Session({ port, frames: browserFrames, seed: SEED, preset: PRESET, ...wanted });
+  const session = new Session({ port, frames: browserFrames, ...FIRST_WORLD, ...wanted });
   window.__orrery = session;
   return session;
 }

@@ -32,7 +32,7 @@ export class Refusal extends Error {}
 export class Branches {
   list: readonly Branch[];
   current: Branch;
-  private readonly world: World;
+  readonly world: World;
   private count = 1;
   private missed: readonly Action[] = [];
 

@@ -1,3 +1,4 @@
+import { BOOT_UNTIL_US, FIRST_WORLD } from '../protocol/first-world.ts';
 import { type Action, type SessionRecord, type SessionStep, stepsOf } from '../protocol/action.ts';
 import type { Command } from '../protocol/command.ts';
 import { RELEASE } from '../protocol/release.ts';
@@ -17,6 +18,9 @@ import { NotLoaded } from '../base/not-loaded.ts';
 /** Queue entries between two looks at the inbox while the engine runs ahead. */
 const EVENTS_PER_RUN = 20_000;
 
+/** The same while nobody has asked for anything yet. */
+const EVENTS_AHEAD = 200;
+
 /**
  * People outside may send requests until so many events are held, {@link Branches.eventsHeld}. A request is ten to fifteen, and each takes about 600 bytes:
  * browsers end a tab that wants much more.
@@ -34,6 +38,8 @@ export class SessionHost {
   private beside = '';
   /** The start that is under way, and how many steps of its record are taken. */
   private starting: { readonly command: Start; taken: number } | undefined;
+  /** The first world as far as it was booted before anybody asked. */
+  private ahead: Branches | undefined;
   private readonly room: number;
 
   constructor(post: (update: Update) => void, room = ROOM_FOR_REQUESTS) {
@@ -52,6 +58,15 @@ export class SessionHost {
       if (!(error instanceof Refusal)) throw error;
       this.post({ kind: 'refused', id: command.id, message: error.message });
     }
+  }
+
+  /** Boots the cluster of a first visit a little further, and tells nothing. False when that is done, or a world was asked for. */
+  bootAhead(): boolean {
+    if (this.branches !== undefined) return false;
+    this.ahead ??= new Branches(createWorld(FIRST_WORLD.preset, FIRST_WORLD.seed));
+    const { current } = this.ahead;
+    this.ahead.advance(current, BOOT_UNTIL_US, EVENTS_AHEAD);
+    return current.timeline.frontierUs < BOOT_UNTIL_US;
   }
 
   private carryOut(command: Command): void {
@@ -146,12 +161,15 @@ export class SessionHost {
     this.postMissed(command.id);
   }
 
-  private beginWorld({ id, record }: Start): void {
-    const world = worldOf(record.preset, record.seed);
-    this.branches = new Branches(world);
+  private beginWorld({ id, record, untilUs }: Start): void {
+    const isFirst = record.preset === FIRST_WORLD.preset && record.seed === FIRST_WORLD.seed;
+    const ahead =
+      isFirst && untilUs >= BOOT_UNTIL_US && stepsOf(record).length === 0 ? this.ahead : undefined;
+    this.ahead = undefined;
+    this.branches = ahead ?? new Branches(worldOf(record.preset, record.seed));
     this.world = { seed: record.seed, preset: record.preset };
     this.beside = '';
-    const { roster, links, charts, epochSeconds } = world;
+    const { roster, links, charts, epochSeconds } = this.branches.world;
     this.post({ kind: 'started', id, roster, links, charts, epochSeconds, branch: 'main' });
   }
 

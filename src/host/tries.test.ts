@@ -1,3 +1,4 @@
+import { BOOT_UNTIL_US } from '../protocol/first-world.ts';
 import { expect, test } from 'vitest';
 import type { Action } from '../protocol/action.ts';
 import type { Update } from '../protocol/update.ts';
@@ -8,7 +9,6 @@ import type { Ending } from '../ui/session/beat.ts';
 import { TraceWindow } from '../ui/session/trace-window.ts';
 import { SessionHost } from './session-host.ts';
 
-const BOOT_UNTIL_US = 12_000_000;
 /** Within this time everything that is tried here has come to its end. */
 const RUN_IN_US = 25_000_000;
 

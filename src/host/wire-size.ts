@@ -1,8 +1,13 @@
 /** API objects: each travels a dozen times, in a request, in Raft's messages, in every watch. */
 const known = new WeakMap<object, number>();
 
+/** What JSON may write otherwise than it is. */
+const ESCAPED = /[^ !#-[\]-~]/;
+
 /** How long a body is as JSON, with Maps as lists of pairs. */
 export function sizeOnWire(value: unknown): number {
+  if (typeof value === 'number' && Number.isFinite(value)) return String(value).length;
+  if (typeof value === 'string' && !ESCAPED.test(value)) return value.length + '""'.length;
   if (typeof value !== 'object' || value === null) return JSON.stringify(value)?.length ?? 'null'.length;
   if (Symbol.iterator in value) {
     let size = 1;

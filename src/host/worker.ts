@@ -1,3 +1,4 @@
+import { FIRST_WORLD } from '../protocol/first-world.ts';
 import type { Command } from '../protocol/command.ts';
 import type { Update } from '../protocol/update.ts';
 import { loadCode } from '../engine/world/later.ts';
@@ -40,3 +41,13 @@ scope.addEventListener('message', ({ data }: MessageEvent<Command | string>) => 
   if (typeof data === 'string') keepAddress(data);
   else inbox.take(data);
 });
+
+/** In short pieces, so that the page's first command is heard at once. A message to oneself waits for no timer. */
+function bootAhead(): void {
+  const { port1, port2 } = new MessageChannel();
+  port1.addEventListener('message', () => (host.bootAhead() ? port2.postMessage(null) : port1.close()));
+  port1.start();
+  port2.postMessage(null);
+}
+
+void Promise.resolve(loadCode(FIRST_WORLD.preset, 'first')).then(bootAhead);

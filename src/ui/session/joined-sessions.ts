@@ -1,10 +1,8 @@
+import { BOOT_UNTIL_US } from '../../protocol/first-world.ts';
 import type { SessionStep } from '../../protocol/action.ts';
 import { acted } from './arrangement.ts';
 import { bookOf } from './branch-book.ts';
 import type { Place, SavedSession } from './journal.ts';
-
-/** Virtual time that passes before the first picture: elections are over, Nodes are Ready. */
-export const BOOT_UNTIL_US = 12_000_000;
 
 /** Two sessions of one world, the later as a fresh beginning behind the earlier. */
 export interface JoinedSessions {

@@ -1,9 +1,9 @@
+import { BOOT_UNTIL_US } from '../../protocol/first-world.ts';
 import { expect, test } from 'vitest';
 import type { SessionStep } from '../../protocol/action.ts';
 import type { Command } from '../../protocol/command.ts';
 import type { Update } from '../../protocol/update.ts';
 import type { FrameSource } from './frames.ts';
-import { BOOT_UNTIL_US } from './joined-sessions.ts';
 import { type Change, memoryJournal } from './journal.ts';
 import type { Port } from './port.ts';
 import { samplePort } from './sample-port.ts';

@@ -1,3 +1,4 @@
+import { BOOT_UNTIL_US } from '../../protocol/first-world.ts';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Action, SessionStep } from '../../protocol/action.ts';
 import type { Command } from '../../protocol/command.ts';
@@ -21,7 +22,7 @@ import { Changeover } from './changeover.ts';
 import { Clusters } from './clusters/clusters.ts';
 import { decisionBeats, withDecision } from './decision-beats.ts';
 import type { Place, SavedSession } from './journal.ts';
-import { BOOT_UNTIL_US, type JoinedSessions, joinSessions, renamedStep } from './joined-sessions.ts';
+import { type JoinedSessions, joinSessions, renamedStep } from './joined-sessions.ts';
 import { Keeper } from './keeper.ts';
 import { lineFor } from './clusters/lens.ts';
 import type { NoteEvent } from '../../protocol/trace.ts';

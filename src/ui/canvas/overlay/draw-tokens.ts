@@ -34,9 +34,15 @@ export interface DrawScene {
   readonly still: boolean;
 }
 
-/** Paints one instant; reads nothing but its argument. */
+/** Who draws on a canvas has the browser put the whole map together anew: one that is empty and stays so is left alone. */
+const blank = new WeakSet<CanvasRenderingContext2D>();
+
+/** Paints one instant. */
 export function drawTokens(paint: CanvasRenderingContext2D, scene: DrawScene): void {
   const { viewport } = scene;
+  if (scene.tokens.length + scene.plates.length > 0) blank.delete(paint);
+  else if (blank.has(paint)) return;
+  else blank.add(paint);
   paint.setTransform(1, 0, 0, 1, 0, 0);
   paint.clearRect(0, 0, viewport.width * viewport.deviceScale, viewport.height * viewport.deviceScale);
   const scale = viewport.zoom * viewport.deviceScale;

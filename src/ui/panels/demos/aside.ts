@@ -1,6 +1,6 @@
+import { BOOT_UNTIL_US } from '../../../protocol/first-world.ts';
 import { useSyncExternalStore } from 'react';
 import { openCounterWorld } from '../../../lessons/counter-worlds.ts';
-import { BOOT_UNTIL_US } from '../../session/joined-sessions.ts';
 import type { Session } from '../../session/session.ts';
 import { beginScene } from './begin-scene.ts';
 import { goOnWithDemo, whenShown } from './open-demo.ts';

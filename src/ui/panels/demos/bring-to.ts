@@ -1,7 +1,7 @@
+import { BOOT_UNTIL_US } from '../../../protocol/first-world.ts';
 import { actionOf } from '../../../lessons/act.ts';
 import { followLesson, type LessonMoment } from '../../../lessons/follow-lesson.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
-import { BOOT_UNTIL_US } from '../../session/joined-sessions.ts';
 import type { Session } from '../../session/session.ts';
 import { doneAt } from '../share/done.ts';
 

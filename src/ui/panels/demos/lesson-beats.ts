@@ -1,8 +1,8 @@
+import { BOOT_UNTIL_US } from '../../../protocol/first-world.ts';
 import { followLesson, type LessonMoment, type LessonProgress } from '../../../lessons/follow-lesson.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { learnTexts } from '../../kit/catalog.ts';
 import type { Beat } from '../../session/beat.ts';
-import { BOOT_UNTIL_US } from '../../session/joined-sessions.ts';
 import type { TraceWindow } from '../../session/trace-window.ts';
 
 /** Code of a lesson's text in the catalogs; its reason has `.why` behind it. */

@@ -1,7 +1,7 @@
+import { BOOT_UNTIL_US } from '../../../protocol/first-world.ts';
 import { readPreset } from '../../../kube/preset-name.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { translatorFor } from '../../kit/i18n.ts';
-import { BOOT_UNTIL_US } from '../../session/joined-sessions.ts';
 import type { Session } from '../../session/session.ts';
 import { whenReady } from '../../session/when-ready.ts';
 import { allCards, openLesson } from '../lesson-maker/own-lessons.ts';

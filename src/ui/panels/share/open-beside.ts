@@ -1,4 +1,4 @@
-import { BOOT_UNTIL_US } from '../../session/joined-sessions.ts';
+import { BOOT_UNTIL_US } from '../../../protocol/first-world.ts';
 import { branchRecord } from '../../session/link/moment-now.ts';
 import { openMoment } from '../../session/link/open-moment.ts';
 import type { Session } from '../../session/session.ts';

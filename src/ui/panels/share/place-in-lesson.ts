@@ -1,5 +1,5 @@
+import { BOOT_UNTIL_US } from '../../../protocol/first-world.ts';
 import { followLesson } from '../../../lessons/follow-lesson.ts';
-import { BOOT_UNTIL_US } from '../../session/joined-sessions.ts';
 import type { Session } from '../../session/session.ts';
 import { openLesson, ownLessons } from '../lesson-maker/own-lessons.ts';
 import type { LessonPlace } from './step-text.ts';

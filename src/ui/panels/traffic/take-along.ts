@@ -1,5 +1,5 @@
+import { BOOT_UNTIL_US } from '../../../protocol/first-world.ts';
 import type { Action, JournalEntry } from '../../../protocol/action.ts';
-import { BOOT_UNTIL_US } from '../../session/joined-sessions.ts';
 import type { Session } from '../../session/session.ts';
 import { whenReady } from '../../session/when-ready.ts';
 import { withAddOnOf } from '../../session/worlds.ts';

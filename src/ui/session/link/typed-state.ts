@@ -1,6 +1,6 @@
 /** A state as few enough letters to type: the acts of its branch, squeezed by the words that most acts are made of. */
+import { BOOT_UNTIL_US } from '../../../protocol/first-world.ts';
 import { deflateSync, inflateSync } from 'fflate';
-import { BOOT_UNTIL_US } from '../joined-sessions.ts';
 import type { SharedMoment } from '../shared-moment.ts';
 import { bytesOf, lettersOf } from './letters.ts';
 import { type MomentRecord, momentOf } from './moment-record.ts';
