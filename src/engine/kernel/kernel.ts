@@ -259,7 +259,8 @@ export class Kernel implements Core {
   step(): boolean {
     const item = this.queue.pop();
     if (!item) return false;
-    this.nowUs = item.dueUs;
+    // Changes no value. A whole number that V8 holds as a fraction would cost an object of its own in all that is made at this instant.
+    this.nowUs = Math.floor(item.dueUs);
     switch (item.kind) {
       case 'deliver':
         deliver(this, item);

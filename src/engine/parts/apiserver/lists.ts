@@ -13,7 +13,7 @@ import { type Selection, selectionOf } from './selection.ts';
 import { formOf } from './negotiation.ts';
 import { renderList } from './tables.ts';
 import type { Cache, Call } from './types.ts';
-import { selects } from './watch-filter.ts';
+import { onlyKeyOf, selects } from './watch-filter.ts';
 
 interface Page {
   readonly items: readonly KubeObject[];
@@ -54,12 +54,13 @@ function pageOf(source: Source, selection: Selection, after: string, limit: numb
 
 /** All selected objects: what a watch begins with, and what deletecollection deletes. */
 export function selectedIn(cache: Cache, selection: Selection): readonly KubeObject[] {
-  return pageOf(
-    { entries: cachedEntries(cache, selection.namespace, ''), revision: cache.revision },
-    selection,
-    '',
-    Number.POSITIVE_INFINITY,
-  ).items;
+  // Every kubelet and kube-proxy watches its own Node: none of them looks through all.
+  const key = onlyKeyOf(selection.resource, selection.namespace, selection.fields);
+  const objects =
+    key === undefined
+      ? cachedEntries(cache, selection.namespace, '').map(([, object]) => object)
+      : [cache.objects.get(key)];
+  return objects.filter((object): object is KubeObject => object !== undefined && selects(selection, object));
 }
 
 /** The body of a list from the watch cache, or the refusal of a malformed selector. */

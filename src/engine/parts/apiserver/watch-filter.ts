@@ -7,12 +7,18 @@ import type { Cache, CacheEvent, Watcher } from './types.ts';
 
 /** What an event must have to concern a watch: nothing, an object's key, or of a Pod its node's name, which unlike its key has no slash. Models the indexers of cacher.go (spec.nodeName, metadata.name). */
 export function triggerOf(resource: Resource, namespace: string, fields: FieldSelector): string {
-  const exact = (name: string) => fields.find((f) => f.field === name && f.operator === '=')?.value;
-  const name = exact('metadata.name');
-  if (name !== undefined && (!resource.namespaced || namespace !== ''))
-    return resource.namespaced ? `${namespace}/${name}` : name;
-  const node = resource.plural === 'pods' ? exact('spec.nodeName') : undefined;
-  return node ?? '';
+  const node = resource.plural === 'pods' ? exactly(fields, 'spec.nodeName') : undefined;
+  return onlyKeyOf(resource, namespace, fields) ?? node ?? '';
+}
+
+const exactly = (fields: FieldSelector, name: string): string | undefined =>
+  fields.find(({ field, operator }) => field === name && operator === '=')?.value;
+
+/** The key of the one object that such selectors can mean, if they name one. */
+export function onlyKeyOf(resource: Resource, namespace: string, fields: FieldSelector): string | undefined {
+  const name = exactly(fields, 'metadata.name');
+  if (name === undefined || !resource.namespaced) return name;
+  return namespace === '' ? undefined : `${namespace}/${name}`;
 }
 
 function nodeOf(object: KubeObject | undefined): string {
