@@ -10,6 +10,8 @@ const NODES = 50;
 const PODS = 2000;
 const HOUR_IN_US = 3_600_000_000;
 const SAMPLE_EVERY_IN_MS = 250;
+/** A browser gives back what it no longer needs when a page has been quiet for a while. */
+const REST_IN_MS = 60_000;
 const LOOK_EVERY_IN_MS = 50;
 
 function print(bench: string, row: object): void {
@@ -119,7 +121,7 @@ async function growCluster(page: Page): Promise<void> {
   }, PODS);
 }
 
-/** Resident memory of the process that has the page and its worker, as the system counts it: before, at its highest, and after. No collection is asked for. */
+/** Resident memory of the process that has the page and its worker, as the system counts it: before, at its highest, after, and after a rest. No collection is asked for. */
 async function memoryOf(stage: Stage, live: (page: Page) => Promise<void>): Promise<object> {
   const page = await stage.open();
   await waitForWorld(page);
@@ -140,6 +142,8 @@ async function memoryOf(stage: Stage, live: (page: Page) => Promise<void>): Prom
     peak_mb: Math.max(...samples),
     after_mb: residentInMb(),
   };
+  await page.waitForTimeout(REST_IN_MS);
+  const restedInMb = residentInMb();
   await page.context().close();
-  return row;
+  return { ...row, rested_mb: restedInMb };
 }
