@@ -1,9 +1,19 @@
 import { readFileSync } from 'node:fs';
+import { liveFirstPod } from '../../scripts/moments.ts';
 import { expect, test } from '../stage.ts';
+import { goOn, goToInstant, hashesAt, nowUs } from '../time.ts';
 
 test.use({ depth: 1 });
 
-test('the map is taken home as shapes and words that need no browser', async ({ stage }) => {
+test('the map is taken home as shapes and words that need no browser, the run as a trace that opens again', async ({
+  stage,
+}) => {
+  await liveFirstPod(stage);
+  await goOn(stage, 3_000_000);
+  const endUs = await nowUs(stage);
+  const before = await hashesAt(stage, [endUs]);
+  // The trace reaches as far as was seen, wherever the playhead stands.
+  await goToInstant(stage, endUs - 1_000_000);
   await stage.evaluate(() => window.__orrery.set({ overlay: 'take-home' }));
   const download = stage.waitForEvent('download');
   await stage.getByRole('button', { name: 'Picture of the map, SVG' }).click();
@@ -20,4 +30,23 @@ test('the map is taken home as shapes and words that need no browser', async ({ 
   expect(png.toString('latin1', 1, 4)).toBe('PNG');
   // An empty ground of this size takes a few kilobytes.
   expect(png.length).toBeGreaterThan(50_000);
+
+  const third = stage.waitForEvent('download');
+  await stage.getByRole('button', { name: 'Trace, JSON' }).click();
+  const trace = readFileSync(await (await third).path(), 'utf8');
+  const drop = (content: string) =>
+    stage.evaluate((text) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([text], 'trace.json'));
+      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+    }, content);
+  await drop(JSON.stringify((JSON.parse(trace) as { traceEvents: unknown }).traceEvents));
+  await expect(stage.getByRole('alert')).toContainText('another program wrote it');
+  await drop(trace);
+  await expect.poll(() => stage.evaluate(() => window.__orrery.state.branches.length)).toBe(2);
+  await expect.poll(() => nowUs(stage)).toBe(endUs);
+  expect(await hashesAt(stage, [endUs])).toEqual(before);
+  expect(
+    await stage.evaluate(() => window.__orrery.state.banners.map(({ text }) => text.code)),
+  ).not.toContain('share.differs');
 });

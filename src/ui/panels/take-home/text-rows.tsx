@@ -1,13 +1,14 @@
 import { Download, FileText, GanttChart } from 'lucide-react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { chromeTrace, TRACE_EVENTS_MAX } from '../../session/export/chrome-trace.ts';
+import { TRACE_EVENTS_MAX } from '../../session/export/chrome-trace.ts';
 import { fileName } from '../../session/export/file-name.ts';
 import { beatsIn } from '../../session/export/run-span.ts';
 import { transcriptOf } from '../../session/export/transcript.ts';
 import { useSession } from '../../session/hooks.ts';
 import { Row, type RowProps } from './row.tsx';
 import { saveFile } from '../../kit/save-file.ts';
+import { traceFile } from './trace-file.ts';
 
 export function TranscriptRow({ run, onProblem }: RowProps) {
   const t = useText();
@@ -32,15 +33,11 @@ export function TranscriptRow({ run, onProblem }: RowProps) {
 export function TraceRow({ run: { title, span }, onProblem }: RowProps) {
   const t = useText();
   const session = useSession();
-  const save = (): void => {
+  const save = async (): Promise<void> => {
     try {
-      const roster = [
-        ...session.membersAt(span.toUs).roster,
-        ...session.trace.newcomers.presentAt(span.toUs),
-      ];
-      const file = chromeTrace(session.trace, span, { roster, title });
-      onProblem('');
-      saveFile(fileName(title, 'trace', span, 'json'), JSON.stringify(file), 'application/json');
+      const { text, opensAgain } = await traceFile(session, title, span);
+      onProblem(opensAgain ? '' : t('takeHome.trace.bare'));
+      saveFile(fileName(title, 'trace', span, 'json'), text, 'application/json');
     } catch (error) {
       if (!(error instanceof RangeError)) throw error;
       onProblem(t('takeHome.trace.tooLong', { most: TRACE_EVENTS_MAX }));
@@ -48,7 +45,7 @@ export function TraceRow({ run: { title, span }, onProblem }: RowProps) {
   };
   return (
     <Row icon={GanttChart} title={t('takeHome.trace')} line={t('takeHome.trace.line')}>
-      <Button icon={Download} onClick={save} aria-label={`${t('takeHome.trace')}, JSON`}>
+      <Button icon={Download} onClick={() => void save()} aria-label={`${t('takeHome.trace')}, JSON`}>
         JSON
       </Button>
     </Row>

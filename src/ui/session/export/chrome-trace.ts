@@ -33,12 +33,15 @@ export interface TraceFile {
   readonly otherData: Readonly<Record<string, string>>;
 }
 
+interface About {
+  readonly roster: readonly RosterEntry[];
+  readonly title: string;
+  /** More entries for `otherData`. */
+  readonly carried?: TraceFile['otherData'];
+}
+
 /** A run for Perfetto: one track a part, its work as spans, messages as arrows. Throws RangeError if the span holds too many events. */
-export function chromeTrace(
-  trace: TraceWindow,
-  span: RunSpan,
-  { roster, title }: { readonly roster: readonly RosterEntry[]; readonly title: string },
-): TraceFile {
+export function chromeTrace(trace: TraceWindow, span: RunSpan, { roster, title, carried }: About): TraceFile {
   const events = foregroundIn(trace, span);
   if (events.length > TRACE_EVENTS_MAX) throw new RangeError(`${events.length} events`);
   const tracks = new Tracks(roster);
@@ -47,10 +50,11 @@ export function chromeTrace(
     ...phaseRecords(events, tracks, span),
   ];
   return {
+    // Before the events, so that it is found without reading them.
+    otherData: { ...carried, title, clock: 'virtual time of the cluster' },
     // Viewers sort by themselves; a reader of the file, and a test, need not.
     traceEvents: [...tracks.names(), ...records.sort((one, two) => one.ts - two.ts)],
     displayTimeUnit: 'ms',
-    otherData: { title, clock: 'virtual time of the cluster' },
   };
 }
 

@@ -8,10 +8,10 @@ import { Unreadable } from './unreadable.ts';
 /** The playhead's instant on the current branch, as a record; what is `given` stands in it instead of what the session says. Throws Unreadable when nobody could open it. */
 export async function momentNow(
   session: Session,
-  given: Partial<Pick<MomentView, 'by' | 'branch'>> = {},
+  given: Partial<Pick<MomentView, 'by' | 'branch' | 'atUs' | 'inside'>> = {},
 ): Promise<MomentRecord> {
   const { clusters, trace, playhead } = session;
-  const atUs = Math.floor(playhead.us);
+  const atUs = given.atUs ?? Math.floor(playhead.us);
   const playedToUs = Math.min(Math.floor(playhead.playedToUs), INSTANT_MAX_US);
   const record = await branchRecord(session);
   const { state } = session;
