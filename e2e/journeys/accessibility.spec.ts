@@ -33,6 +33,23 @@ async function show(page: Page, state: Partial<SessionState>): Promise<void> {
   await settle(page);
 }
 
+/** The page is light and a message is on its way when the system forces white on black, with yellow links. */
+async function expectForcedColours(page: Page): Promise<void> {
+  await page.emulateMedia({ forcedColors: 'active', colorScheme: 'dark' });
+  const yellowPixels = () =>
+    page.locator('.react-flow canvas').evaluate((canvas: HTMLCanvasElement) => {
+      const { data } = canvas.getContext('2d')?.getImageData(0, 0, canvas.width, canvas.height) ?? {};
+      return new Uint32Array(data?.buffer ?? new ArrayBuffer(0)).filter((abgr) => abgr === 0xff00ffff).length;
+    });
+  await expect.poll(yellowPixels).toBeGreaterThan(300);
+  await expect(page.locator('body')).toHaveCSS('background-color', 'rgb(0, 0, 0)');
+  await expect(page.locator('[data-caption] p').first()).toHaveCSS('color', 'rgb(255, 255, 255)');
+  const button = (name: string) => page.getByRole('button', { name }).first();
+  // Fills stay, and what cannot be pressed looks so.
+  await expect(button('Next step')).not.toHaveCSS('background-color', /^rgba?\(0, 0, 0/);
+  await expect(button('Redo')).not.toHaveCSS('color', 'rgb(255, 255, 255)');
+}
+
 for (const locale of ['en', 'zh-CN'] as const) {
   test(`every view is accessible and translated: ${locale}`, async ({ stage: page }) => {
     const look = async (place: string) => {
@@ -89,7 +106,9 @@ test('no step of the first Pod shows a word without a translation', async ({ sta
   expect(untold).toEqual([]);
 });
 
-test('with reduced motion nothing runs by itself and no message moves between steps', async ({ browser }) => {
+test('with reduced motion nothing runs by itself and no message moves between steps; forced colours reach the canvas', async ({
+  browser,
+}) => {
   const context = await browser.newContext({ reducedMotion: 'reduce' });
   const page = await context.newPage();
   await page.goto('/');
@@ -108,6 +127,7 @@ test('with reduced motion nothing runs by itself and no message moves between st
   await page.evaluate(() => window.__orrery.playhead.seek(window.__orrery.playhead.us + 40));
   await settle(page);
   expect(await place()).toEqual(before);
+  await expectForcedColours(page);
   const placeUs = await nowUs(page);
   await page.keyboard.press('ArrowRight');
   await settle(page);

@@ -1,4 +1,5 @@
 import type { Wire } from '../../../protocol/ids.ts';
+import { colourAt } from '../../kit/theme-colours.ts';
 
 /** Colours that the overlay paints with, read once per theme from the page's variables. */
 export interface Palette {
@@ -17,7 +18,7 @@ export interface Palette {
 /** Reads the theme in force at an element. */
 export function readPalette(element: Element): Palette {
   const style = getComputedStyle(element);
-  const of = (name: string): string => style.getPropertyValue(name).trim();
+  const of = (name: string): string => colourAt(element, name);
   return {
     bg: of('--bg'),
     surface: of('--s1'),
@@ -38,7 +39,7 @@ export function readPalette(element: Element): Palette {
       task: of('--w-cri'),
       exec: of('--w-cri'),
     },
-    mono: of('--font-mono') || 'monospace',
-    ui: of('--font-ui') || 'sans-serif',
+    mono: style.getPropertyValue('--font-mono').trim() || 'monospace',
+    ui: style.getPropertyValue('--font-ui').trim() || 'sans-serif',
   };
 }

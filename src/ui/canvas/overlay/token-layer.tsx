@@ -2,6 +2,7 @@ import { useStoreApi, ViewportPortal } from '@xyflow/react';
 import { useEffect, useState } from 'react';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { formatDuration } from '../../kit/template.ts';
+import { onSystemColours } from '../../kit/theme-colours.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
 import type { TraceWindow } from '../../session/trace-window.ts';
@@ -96,9 +97,7 @@ function useFrames({ picture, onFrame, scale, canvas, buttons }: Frames): void {
       painter.setPalette(readPalette(canvas));
       loop.later();
     };
-    const contrast = matchMedia('(prefers-contrast: more)');
-    contrast.addEventListener('change', repaint);
-    stops.push(() => contrast.removeEventListener('change', repaint));
+    stops.push(onSystemColours(repaint));
     loop.later();
     // The first stamps may be drawn with a stand-in font.
     void document.fonts.ready.then(repaint);

@@ -1,14 +1,16 @@
 /** Colours of the theme that can be told apart in both its lights; when they run out the lines are broken. */
-const COLOURS = ['http', 'cri', 'etcd', 'netlink', 'packet', 'raft', 'dns'].map((wire) => `var(--w-${wire})`);
+const WIRES = ['http', 'cri', 'etcd', 'netlink', 'packet', 'raft', 'dns'];
 const DASHES = [undefined, '7 4', '2 4'] as const;
 
 export interface Pen {
   readonly stroke: string;
-  readonly strokeDasharray: string | undefined;
+  readonly strokeDasharray: string;
 }
 
 /** How the i-th series is drawn, in the graph and beside its name. */
-export const penOf = (i: number): Pen => ({
-  stroke: COLOURS[i % COLOURS.length] as string,
-  strokeDasharray: DASHES[Math.floor(i / COLOURS.length) % DASHES.length],
-});
+export function penOf(i: number): Pen {
+  const wire = WIRES[i % WIRES.length] as string;
+  // Only forced colours give a wire's line a dash.
+  const dash = DASHES[Math.floor(i / WIRES.length) % DASHES.length] ?? `var(--dash-${wire}, none)`;
+  return { stroke: `var(--w-${wire})`, strokeDasharray: dash };
+}

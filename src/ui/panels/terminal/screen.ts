@@ -1,5 +1,6 @@
 import { FitAddon } from '@xterm/addon-fit';
 import { type ITheme, Terminal as XTerm } from '@xterm/xterm';
+import { colourAt } from '../../kit/theme-colours.ts';
 
 /** The last line: what is typed, or what the command waits for. `cursor` counts columns from its left end, −1 hides the cursor at the end. */
 export interface LiveLine {
@@ -21,7 +22,7 @@ export class Screen {
 
   constructor(host: HTMLElement, label: string) {
     this.xterm = new XTerm({
-      fontFamily: cssOf('--font-mono'),
+      fontFamily: getComputedStyle(document.documentElement).getPropertyValue('--font-mono').trim(),
       fontSize: 12,
       lineHeight: 1.35,
       cursorBlink: false,
@@ -103,16 +104,16 @@ export class Screen {
   }
 }
 
-const cssOf = (name: string) => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
+const colourOf = (name: string) => colourAt(document.body, name);
 
 function themeOf(): ITheme {
   return {
-    background: cssOf('--s1'),
-    foreground: cssOf('--t2'),
-    cursor: cssOf('--now'),
-    cursorAccent: cssOf('--nowink'),
-    selectionBackground: cssOf('--line2'),
-    brightWhite: cssOf('--t1'),
-    brightBlack: cssOf('--t3'),
+    background: colourOf('--s1'),
+    foreground: colourOf('--t2'),
+    cursor: colourOf('--now'),
+    cursorAccent: colourOf('--nowink'),
+    selectionBackground: colourOf('--line2'),
+    brightWhite: colourOf('--t1'),
+    brightBlack: colourOf('--t3'),
   };
 }

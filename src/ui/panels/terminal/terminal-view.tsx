@@ -2,6 +2,7 @@ import '@xterm/xterm/css/xterm.css';
 import { lazy, Suspense, useEffect, useMemo, useRef, useSyncExternalStore } from 'react';
 import { resourceOf } from '../../canvas/view/stage-view.ts';
 import { type Translate, useText } from '../../kit/i18n.ts';
+import { onSystemColours } from '../../kit/theme-colours.ts';
 import { useFace, useLogs, useSession, useSessionState } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
 import { columnsOf, type Line } from './line-editor.ts';
@@ -52,7 +53,11 @@ export function TerminalView({ id }: TerminalViewProps) {
   }, [running, input, words, sign]);
   const onData = (data: string) => input.press(data, { running, isInside: sign !== '' }, words, leave);
   const { host, screen } = useScreen(onData, t('panels.terminal.hint'), () => input.state.line.text === '');
-  useEffect(() => screen.current?.recolour(large), [screen, theme, large]);
+  useEffect(() => {
+    const recolour = () => screen.current?.recolour(large);
+    recolour();
+    return onSystemColours(recolour);
+  }, [screen, theme, large]);
   useEffect(
     () => screen.current?.show(shown, { text: live.text, columns: live.columns, cursor: live.cursor }),
     [screen, shown, live.text, live.columns, live.cursor],

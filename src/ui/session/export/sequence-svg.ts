@@ -24,9 +24,9 @@ const WIRES: Readonly<
   http: { colour: '#3f55d6', dashes: '', width: 1.75 },
   etcd: { colour: '#00625c', dashes: '', width: 3 },
   raft: { colour: '#5a13a2', dashes: '9 4', width: 2 },
-  cri: { colour: '#7a3418', dashes: '10 3 2 3', width: 2 },
-  packet: { colour: '#437239', dashes: '14 3', width: 2 },
-  netlink: { colour: '#bb1448', dashes: '4 3', width: 2 },
+  cri: { colour: '#703019', dashes: '10 3 2 3', width: 2 },
+  packet: { colour: '#426e38', dashes: '14 3', width: 2 },
+  netlink: { colour: '#c90546', dashes: '4 3', width: 2 },
 };
 const PLAIN = { colour: '#3b4554', dashes: '', width: 1.75 };
 const INK = '#12171f';
