@@ -3,11 +3,12 @@
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { accessSync, constants, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { type DrivenBrowser, findProgram } from './driven-browser.ts';
 
 const NAMES = ['firefox-esr', 'firefox'];
 const HELP = `No Firefox here. One of these helps:
@@ -23,33 +24,13 @@ const SETTINGS: Readonly<Record<string, boolean | number>> = {
   'toolkit.telemetry.enabled': false,
 };
 
-export interface Firefox {
-  readonly open: (address: string) => Promise<void>;
-  /** Runs the body of a function in the page; gives what it returns, as JSON has it. */
-  readonly run: (body: string) => Promise<unknown>;
-  /** A PNG of what is seen. */
-  readonly picture: () => Promise<Buffer>;
-  readonly close: () => Promise<void>;
-}
-
-function findFirefox(): string {
-  const folders = (process.env['PATH'] ?? '').split(delimiter);
-  const places = NAMES.flatMap((name) => folders.map((folder) => join(folder, name)));
-  const found = [process.env['FIREFOX_PATH'] ?? '', ...places].find(isProgram);
+export function findFirefox(): string {
+  const found = findProgram(NAMES, process.env['FIREFOX_PATH']);
   if (found === undefined) throw new Error(HELP);
   return found;
 }
 
-function isProgram(path: string): boolean {
-  try {
-    accessSync(path, constants.X_OK);
-    return path !== '';
-  } catch {
-    return false;
-  }
-}
-
-export async function openFirefox(): Promise<Firefox> {
+export async function openFirefox(): Promise<DrivenBrowser> {
   const program = findFirefox();
   const profile = mkdtempSync(join(tmpdir(), 'firefox-'));
   const lines = Object.entries(SETTINGS).map(([name, value]) => `user_pref("${name}", ${value});\n`);
@@ -73,8 +54,6 @@ export async function openFirefox(): Promise<Firefox> {
     return {
       open: async (url) => void (await call('WebDriver:Navigate', { url })),
       run: (script) => call('WebDriver:ExecuteScript', { script, args: [] }),
-      picture: async () =>
-        Buffer.from(String(await call('WebDriver:TakeScreenshot', { full: false })), 'base64'),
       close: async () => {
         wire.destroy();
         await close();

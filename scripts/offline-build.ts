@@ -54,14 +54,17 @@ async function bundle(entry: string): Promise<Bundle> {
   return { script, style: styles.map(({ source }) => String(source)).join('\n') };
 }
 
+/** The worker's whole program, as it is shipped. */
+export const buildEngine = async (): Promise<string> => (await bundle('src/host/worker.ts')).script;
+
 /** The whole product as one HTML file that a browser opens from a folder. */
 export async function buildOfflinePage(): Promise<string> {
-  const engine = await bundle('src/host/worker.ts');
+  const engine = await buildEngine();
   const { script, style } = await bundle('src/app/main.tsx');
   return offlinePage({
     html: read('index.html'),
     page: script,
-    engine: engine.script,
+    engine,
     style,
     icon: read('public/icon.svg'),
   });

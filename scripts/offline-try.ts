@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { openFirefox } from './firefox.ts';
+import type { BrowserKind } from './browser-kinds.ts';
 
 const PATIENCE_IN_MS = 300_000;
 
@@ -25,20 +25,20 @@ const PRESS = `const press = (name) => {
 return Boolean((() => {`;
 
 /** Opens the page from its folder and plays the first Pod. Answers what to tell; throws with what was missed. */
-export async function tryInFirefox(address: string): Promise<string> {
-  const browser = await openFirefox();
+export async function tryIn({ title, launch, isOffline }: BrowserKind, address: string): Promise<string> {
+  const browser = await launch();
   const beganAtMs = Date.now();
   try {
     await browser.open(address);
     for (const { name, body } of STEPS) {
       // oxlint-disable-next-line no-await-in-loop -- one after the other
       while (!(await browser.run(`${PRESS} ${body} })());`))) {
-        if (Date.now() - beganAtMs > PATIENCE_IN_MS) throw new Error(`In Firefox there never was ${name}.`);
+        if (Date.now() - beganAtMs > PATIENCE_IN_MS) throw new Error(`In ${title} there never was ${name}.`);
         // oxlint-disable-next-line no-await-in-loop
         await sleep(1000);
       }
     }
-    return `Firefox, without a network, from a folder: the first Pod runs (${((Date.now() - beganAtMs) / 1000).toFixed(1)} s).`;
+    return `${title}, ${isOffline ? 'without a network, ' : ''}from a folder: the first Pod runs (${((Date.now() - beganAtMs) / 1000).toFixed(1)} s).`;
   } finally {
     await browser.close();
   }

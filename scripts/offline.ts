@@ -1,6 +1,6 @@
 /**
  * Makes one zip with the whole product: unpacked, its index.html opens by a double click, without a server and without a network. Run: `npm run offline`
- * (writes `kube-orrery-<release>.zip`), or `npm run offline -- --out FILE`. With `--try firefox` it then plays the first Pod from there in a Firefox that has no network.
+ * (writes `kube-orrery-<release>.zip`), or `npm run offline -- --out FILE`. With `--try firefox,webkit` it then plays the first Pod from there in these browsers.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,8 +9,9 @@ import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { unzipSync, zipSync } from 'fflate';
 import { RELEASE } from '../src/protocol/release.ts';
+import { browsersNamed } from './browser-kinds.ts';
 import { buildOfflinePage } from './offline-build.ts';
-import { tryInFirefox } from './offline-try.ts';
+import { tryIn } from './offline-try.ts';
 
 const ROOT = join(import.meta.dirname, '..');
 const read = (name: string): Buffer => readFileSync(join(ROOT, name));
@@ -54,12 +55,12 @@ export async function withUnpacked<T>(file: string, use: (address: string) => Pr
 
 async function main(): Promise<void> {
   const { values } = parseArgs({ options: { out: { type: 'string' }, try: { type: 'string' } } });
-  if (values.try !== undefined && values.try !== 'firefox')
-    throw new Error('--try takes firefox: Chromium is tried by `npm run journeys -- offline`.');
+  const browsers = values.try === undefined ? [] : browsersNamed(values.try);
   const file = resolve(values.out ?? `kube-orrery-${RELEASE}.zip`);
   const bytes = await writeOfflineZip(file);
   console.log(`${file}   (${(bytes / 1e6).toFixed(1)} MB; unpack it and double-click index.html)`);
-  if (values.try === 'firefox') console.log(await withUnpacked(file, tryInFirefox));
+  // oxlint-disable-next-line no-await-in-loop -- one browser at a time
+  for (const kind of browsers) console.log(await withUnpacked(file, (address) => tryIn(kind, address)));
 }
 
 if (process.argv[1] === import.meta.filename) await main();
