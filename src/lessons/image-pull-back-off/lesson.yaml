@@ -48,5 +48,9 @@ steps:
     until: { prints: "not found" }
     lights: ["pods/default/{new}"]
 
+  - try: mend-it
+    lights: ["pods/default/{new}"]
+    hints: 3
+    solution: { kubectl: "set image deployment/shop nginx=nginx:1.28" }
+
   - end: put-right
-    do: { kubectl: "set image deployment/shop nginx=nginx:1.28" }

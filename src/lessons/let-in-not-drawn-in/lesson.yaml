@@ -66,8 +66,12 @@ steps:
     until: { object: pods/default/draw, has: { status.phase: Running } }
     names: { node: spec.nodeName }
 
+  - try: mark-it
+    lights: [nodes/node-3]
+    hints: 3
+    solution: { kubectl: "label node node-3 gpu=yes" }
+
   - say: a-label-draws
-    do: { kubectl: "label node node-3 gpu=yes" }
     until: { object: nodes/node-3, has: { metadata.labels.gpu: "yes" } }
 
   - check: only-the-wish

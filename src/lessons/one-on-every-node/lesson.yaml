@@ -77,5 +77,9 @@ steps:
     chapter: start
     until: { object: "pods/default/{new}", has: { status.phase: Running } }
 
+  - try: repair-is-over
+    lights: [nodes/node-1]
+    hints: 3
+    solution: { kubectl: "uncordon node-1" }
+
   - end: open-again
-    do: { kubectl: "uncordon node-1" }

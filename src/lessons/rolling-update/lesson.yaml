@@ -98,21 +98,9 @@ steps:
     answer: { running: "default/shop-*" }
     wrong: { "2": one-was-taken }
 
+  - try: way-out
+    lights: ["pods/default/shop-*"]
+    hints: 3
+    solution: { kubectl: "rollout undo deployment/shop" }
+
   - end: back-again
-    do:
-      kubectl: apply -f shop-1.28.yaml
-      files:
-        shop-1.28.yaml: |
-          apiVersion: apps/v1
-          kind: Deployment
-          metadata:
-            name: shop
-          spec:
-            replicas: 3
-            selector: { matchLabels: { app: shop } }
-            template:
-              metadata: { labels: { app: shop } }
-              spec:
-                containers:
-                  - name: shop
-                    image: nginx:1.28

@@ -78,8 +78,16 @@ steps:
     wrong: { "1": the-node-did, "3": the-node-did }
     lights: ["pods/default/shop-*"]
 
+  - try: bring-them-back
+    lights: ["pods/default/shop-*"]
+    hints: 3
+    solution: { kubectl: "set selector service shop app=shop" }
+
+  - say: listed-again
+    until: { object: "endpointslices.discovery.k8s.io/default/shop-*", has: { endpoints.length: 3 } }
+    lights: ["kube-controller-manager/cp-1"]
+
   - say: back-again
-    do: { kubectl: "set selector service shop app=shop" }
     until: { requests: "200", count: 10 }
     lights: ["pods/default/shop-*"]
 

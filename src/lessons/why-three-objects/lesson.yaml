@@ -57,9 +57,13 @@ steps:
     chapter: start
     until: { object: "replicasets.apps/default/{second}", has: { status.readyReplicas: 3 } }
 
-  - say: back-to-the-old
+  - try: go-back
     chapter: control
-    do: { kubectl: "rollout undo deployment/shop" }
+    lights: ["pods/default/{second}-*"]
+    hints: 3
+    solution: { kubectl: "rollout undo deployment/shop" }
+
+  - say: back-to-the-old
     until: { object: "replicasets.apps/default/{first}", has: { status.readyReplicas: 3 } }
     lights: ["pods/default/{first}-*"]
 
