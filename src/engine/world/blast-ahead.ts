@@ -7,6 +7,9 @@ import { someOf } from './some-of.ts';
 const ROWS_MAX = 5;
 /** From the last sign of life on (--node-monitor-grace-period of v1.32 and later). */
 const GRACE_IN_US = 50_000_000;
+/** The controller counts from when it saw that sign, at its next look (--node-monitor-period, 5 s): half of that is never far off. */
+const NOTICED_IN_US = 2_500_000;
+const SILENCE_IN_US = GRACE_IN_US + NOTICED_IN_US;
 
 /**
  * Nodes from which nobody hears any more: after the grace period the node lifecycle controller finds them NotReady, and five minutes later their
@@ -21,7 +24,7 @@ export function unheardOf(
   const mute = nodes.filter((node) => !trial.heard.has(node));
   if (mute.length === 0 || trial.heard.size === 0 || trial.isCutShort) return [];
   const heardAtUs = Math.min(...mute.map((node) => lastHeardUs(kernel, nameIn(cluster, `${LEASES}${node}`))));
-  const inMs = Math.round((heardAtUs + GRACE_IN_US - kernel.nowUs) / 1000);
+  const inMs = Math.round((heardAtUs + SILENCE_IN_US - kernel.nowUs) / 1000);
   const params = someOf('nodes', mute);
   return [
     inMs > 0
@@ -32,7 +35,7 @@ export function unheardOf(
 
 /** When a node's Lease was renewed last; looks back no further than what matters. */
 function lastHeardUs(kernel: Kernel, lease: string): number {
-  const sinceUs = kernel.nowUs - GRACE_IN_US;
+  const sinceUs = kernel.nowUs - SILENCE_IN_US;
   for (let place = kernel.trace.length - 1; place >= 0; place -= 1) {
     const event = kernel.trace.otherAt(place);
     if (event === null) continue;

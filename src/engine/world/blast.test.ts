@@ -5,14 +5,22 @@ import { createTimeline, createWorld } from './world.ts';
 
 const SECOND = 1_000_000;
 
-/** What is said of these faults a second later, with a Pod `web` that has run before on node-1. */
-function blast(faults: readonly Fault[], laterInS = 1): readonly BlastRow[] {
+const BROKEN_AT_US = 14 * SECOND;
+
+/** A cluster with these faults, and a Pod `web` that has run before on node-1. */
+function broken(faults: readonly Fault[]) {
   const timeline = createTimeline(createWorld('standard', 42));
   timeline.run(4 * SECOND);
   timeline.act(4 * SECOND, { kind: 'kubectl', session: 't1', line: 'kubectl run web --image=nginx:1.27' });
-  const atUs = 14 * SECOND;
-  timeline.run(atUs);
-  for (const fault of faults) timeline.act(atUs, { kind: 'fault', fault });
+  timeline.run(BROKEN_AT_US);
+  for (const fault of faults) timeline.act(BROKEN_AT_US, { kind: 'fault', fault });
+  return timeline;
+}
+
+/** What is said of these faults a second later. */
+function blast(faults: readonly Fault[], laterInS = 1): readonly BlastRow[] {
+  const timeline = broken(faults);
+  const atUs = BROKEN_AT_US;
   const hash = timeline.at(atUs + laterInS * SECOND, (kernel) => kernel.stateHash());
   const rows = timeline.at(atUs + laterInS * SECOND, blastOf);
   expect(timeline.at(atUs + laterInS * SECOND, (kernel) => kernel.stateHash())).toBe(hash);
@@ -48,6 +56,33 @@ describe('what a fault does is told for whom it concerns', () => {
       'will-happen not-ready-by-now node-1',
     );
   });
+
+  test.each(['node-1', 'node-3'])(
+    'a dead kubelet is told alike wherever a free Pod would land, with the second at which %s is NotReady',
+    (node) => {
+      const fault = { kind: 'crash', part: `kubelet/${node}` } as const;
+      const timeline = broken([fault]);
+      timeline.run(BROKEN_AT_US + 60 * SECOND);
+      const rows = timeline.at(BROKEN_AT_US + SECOND, blastOf);
+      expect(said(rows)).toEqual([
+        'works write',
+        'works make',
+        'works schedule',
+        `stopped start-on ${node}`,
+        'works start-elsewhere',
+        'works pods web',
+        `will-happen not-ready ${node}`,
+      ]);
+      const toldUs = BROKEN_AT_US + SECOND + Number(rows.at(-1)?.params['inMs']) * 1000;
+      const { trace } = timeline.kernel;
+      const written = Array.from({ length: trace.length }, (_, place) => trace.otherAt(place)).find(
+        (event) => event?.kind === 'object' && event.key === `nodes/${node}` && event.atUs > BROKEN_AT_US,
+      );
+      const lateInUs = (written?.atUs ?? Number.POSITIVE_INFINITY) - toldUs;
+      // The controller looks at its nodes every five seconds: the card names the middle of that span.
+      expect(Math.abs(lateInUs)).toBeLessThan(2.6 * SECOND);
+    },
+  );
 
   test('a slow kubelet still starts Pods, and is heard', () => {
     const rows = said(blast([{ kind: 'slow', part: 'kubelet/node-3', factor: 8 }]));
