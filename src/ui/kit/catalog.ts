@@ -1,5 +1,6 @@
 import enCanvas from './i18n/en/canvas.json';
 import enCaptions from './i18n/en/captions.json';
+import type enCommand from './i18n/en/command.json';
 import enCompare from './i18n/en/compare.json';
 import type enDashboard from './i18n/en/dashboard.json';
 import type enLessonsIndex from './i18n/en/lessons-index.json';
@@ -37,6 +38,8 @@ export type Locale = 'en' | 'zh-CN';
 export type TextCode =
   | keyof typeof enCanvas
   | keyof typeof enCaptions
+  // Learnt with the list that shows a command (parts/kubectl/texts.ts).
+  | keyof typeof enCommand
   | keyof typeof enCompare
   // Learnt with its panel (panels/dashboard/texts.ts).
   | keyof typeof enDashboard

@@ -21,10 +21,13 @@ import lessonAids from '../i18n/en/lesson-aids.json';
 import lessonAidsInChinese from '../i18n/zh-CN/lesson-aids.json';
 import keys from '../i18n/en/keys.json';
 import keysInChinese from '../i18n/zh-CN/keys.json';
+import command from '../i18n/en/command.json';
+import commandInChinese from '../i18n/zh-CN/command.json';
 import { chinese } from '../catalog-zh-cn.ts';
 
 /** Every area of the catalogs in both languages. */
 export const areas: Readonly<Record<string, Readonly<Record<Locale, Readonly<Record<string, string>>>>>> = {
+  command: { en: command, 'zh-CN': commandInChinese },
   embed: { en: embed, 'zh-CN': embedInChinese },
   ...Object.fromEntries(
     Object.entries(english).map(([area, en]) => [area, { en, 'zh-CN': chinese[area] ?? {} }]),

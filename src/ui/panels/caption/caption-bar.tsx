@@ -3,6 +3,7 @@ import { lazy, Suspense, useRef, useState } from 'react';
 import type { EventId } from '../../../protocol/ids.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { FirstPodCommand } from '../../parts/kubectl/first-pod-button.tsx';
 import { useInstantOf, useSession, useSessionState } from '../../session/hooks.ts';
 import { keysOf, lighting } from '../../session/lighting.ts';
 import { Announcer } from './announcer.tsx';
@@ -48,7 +49,14 @@ export function CaptionBar({ story, hasColumn }: CaptionBarProps) {
         <Sentences event={first || story ? 0 : beat.event} what={what} why={why} />
         <Announcer id={first ? '' : `${beat.atUs} ${beat.what.code}`} text={`${what} ${why}`} />
         <div className={css.buttons}>
-          {hasActed ? <Steps telling={telling} story={story} /> : <FirstPod story={story} />}
+          {hasActed ? (
+            <Steps telling={telling} story={story} />
+          ) : (
+            <>
+              <FirstPod story={story} />
+              <FirstPodCommand />
+            </>
+          )}
         </div>
       </div>
       <Strip telling={telling} story={story} hasColumn={hasColumn}>

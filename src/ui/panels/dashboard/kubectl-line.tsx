@@ -1,6 +1,6 @@
-import { Copy } from 'lucide-react';
-import { IconButton } from '../../kit/button.tsx';
+import { CopyButton } from '../../kit/copy-button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { CommandButton } from '../../parts/kubectl/command-button.tsx';
 import css from './dashboard.module.css';
 
 /** A line for kubectl that does the same, to copy. */
@@ -12,13 +12,8 @@ export function KubectlLine({ line }: { readonly line: string }) {
       <code>
         $ <bdi>{line}</bdi>
       </code>
-      <IconButton
-        size="small"
-        icon={Copy}
-        iconSize={14}
-        label={t('panels.copy')}
-        onClick={() => void navigator.clipboard?.writeText(line)}
-      />
+      <CopyButton text={line} label={t('panels.copy')} />
+      <CommandButton size="small" commands={[{ line }]} />
     </span>
   );
 }

@@ -3,6 +3,7 @@ import { useState } from 'react';
 import type { DashboardPage } from '../../../protocol/dashboard.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { CommandButton } from '../../parts/kubectl/command-button.tsx';
 import { useSession } from '../../session/hooks.ts';
 import css from './dashboard.module.css';
 import { kubectlLine } from './kubectl-lines.ts';
@@ -17,6 +18,9 @@ const ACCOUNTS = [
 ] as const;
 const NAMESPACE = 'headlamp';
 
+const lineOf = (name: string): string =>
+  kubectlLine({ do: 'sign-in', on: `${NAMESPACE}/${name}`, value: '' });
+
 /** The first page: it wants a token. For the accounts that are there kubectl prints one, and it is pasted. */
 export function SignIn({ page }: { readonly page: DashboardPage }) {
   const t = useText();
@@ -25,7 +29,7 @@ export function SignIn({ page }: { readonly page: DashboardPage }) {
   const [token, setToken] = useState('');
   const use = (name: string) => {
     const on = `${NAMESPACE}/${name}`;
-    void session.kubectl(kubectlLine({ do: 'sign-in', on, value: '' })).then(() => click('sign-in', on));
+    void session.kubectl(lineOf(name)).then(() => click('sign-in', on));
   };
   const refusal = page.outcome?.refusal ?? null;
   return (
@@ -51,7 +55,9 @@ export function SignIn({ page }: { readonly page: DashboardPage }) {
                 </Button>
                 <span>
                   {t(`dashboard.account.${name}.why`)}
-                  <code>$ {kubectlLine({ do: 'sign-in', on: `${NAMESPACE}/${name}`, value: '' })}</code>
+                  <code>
+                    $ {lineOf(name)} <CommandButton size="small" commands={[{ line: lineOf(name) }]} />
+                  </code>
                 </span>
               </li>
             ))}

@@ -4,6 +4,7 @@ import type { LessonMoment } from '../../../lessons/follow-lesson.ts';
 import type { LessonAct } from '../../../lessons/lesson.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { CommandButton } from '../../parts/kubectl/command-button.tsx';
 import { useAtPlayhead, useSession } from '../../session/hooks.ts';
 import css from './demos.module.css';
 import { Hints } from './hints.tsx';
@@ -56,6 +57,13 @@ export function Offers({
             {t.say({ code: codeOf(lesson, act.text) })}
           </Button>
         ))}
+        <CommandButton
+          commands={acts.flatMap((act) =>
+            act.kind === 'kubectl'
+              ? [{ ...act, title: t.say({ code: codeOf(lesson, act.text) }), isAsIs: true }]
+              : [],
+          )}
+        />
       </div>
       <Hints lesson={lesson} moment={moment} />
     </Plate>

@@ -3,6 +3,7 @@ import { type RefObject, useState } from 'react';
 import type { LessonMoment } from '../../../lessons/follow-lesson.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { CommandButton } from '../../parts/kubectl/command-button.tsx';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
 import { pageCommands } from '../palette/commands.ts';
 import { inputOf } from '../terminal/terminal-input.ts';
@@ -62,6 +63,7 @@ export function YourTurn({
         <Button look="quiet" icon={Play} onClick={() => played.act(solution)}>
           {t('lessons.justShowMe')}
         </Button>
+        <CommandButton commands={[{ ...solution, isAsIs: true }]} />
       </Hints>
     </Plate>
   );

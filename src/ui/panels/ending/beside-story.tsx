@@ -5,6 +5,7 @@ import { useSession } from '../../session/hooks.ts';
 import { type Telling, useTelling } from '../caption/telling.ts';
 import css from './ending.module.css';
 import { SoFar } from './so-far.tsx';
+import { TryCommands } from './try-commands.tsx';
 import { TryPicture } from './try-picture.tsx';
 import { tryOut } from './try-out.ts';
 import { useTries } from './use-tries.ts';
@@ -25,7 +26,10 @@ function Ending({ telling }: { readonly telling: Telling }) {
   const tries = useTries(telling);
   return (
     <>
-      <h2 className={css.title}>{t('story.tryNext')}</h2>
+      <div className={css.head}>
+        <h2 className={css.title}>{t('story.tryNext')}</h2>
+        <TryCommands tries={tries} />
+      </div>
       <ul className={css.tries}>
         {tries.map((entry) => (
           <li key={entry.id}>

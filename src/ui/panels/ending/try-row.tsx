@@ -4,6 +4,7 @@ import { Menu } from '../../kit/menu.tsx';
 import { useSession } from '../../session/hooks.ts';
 import type { Telling } from '../caption/telling.ts';
 import css from './ending.module.css';
+import { TryCommands } from './try-commands.tsx';
 import { tryOut } from './try-out.ts';
 import { useTries } from './use-tries.ts';
 
@@ -43,6 +44,7 @@ export function TryRow({ telling }: { readonly telling: Telling }) {
           <Button>{t('story.tryNext')}</Button>
         </Menu>
       </div>
+      <TryCommands size="small" tries={tries} />
     </div>
   );
 }

@@ -2,9 +2,9 @@ import { useMemo, useState } from 'react';
 import { eventView } from '../../../kube/printers/events.ts';
 import { kindOf, qualifiedResource } from '../../../kube/kinds/kinds.ts';
 import type { KubeObject } from '../../../kube/value.ts';
-import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { useObjects, useSession } from '../../session/hooks.ts';
+import { FirstPodButton } from '../../parts/kubectl/first-pod-button.tsx';
+import { useObjects } from '../../session/hooks.ts';
 import type { ObjectNow } from '../../session/trace-window.ts';
 import { FlagToggle, KubeTable } from '../tables/kube-table.tsx';
 import { useListing } from '../tables/use-listing.ts';
@@ -15,7 +15,6 @@ const shapeOf = (_: string, header: string, cell: string) =>
 /** `kubectl get events` at the playhead. A row leads to the object that its Event is about. */
 export function EventsTable() {
   const t = useText();
-  const session = useSession();
   const [all, setAll] = useState(false);
   const stored = useObjects('events');
   const events = useMemo(() => inOrder(stored, all), [stored, all]);
@@ -35,7 +34,7 @@ export function EventsTable() {
       empty={
         <>
           <p>{t('panels.events.none')}</p>
-          <Button onClick={() => void session.runFirstPod()}>{t('shell.runFirstPod')}</Button>
+          <FirstPodButton />
         </>
       }
     />

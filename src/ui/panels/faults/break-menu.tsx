@@ -3,6 +3,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
+import { CommandFold, commandsOf } from '../../parts/kubectl/command-button.tsx';
 import { useSession } from '../../session/hooks.ts';
 import { type FaultTarget, faultTargets, likelyFaults, searchFaults, soughtBy } from './all-faults.ts';
 import { carryOut, OptionGroup } from './fault-options.tsx';
@@ -129,17 +130,20 @@ function Found({ scene, text, onChoose }: FoundProps) {
   if (total === 0) return <p className={css.nothing}>{t('fault.search.none', { text: text.trim() })}</p>;
   const targets = [...new Set(found.map(({ target }) => target))];
   return (
-    <div role="menu" tabIndex={-1} aria-label={t('fault.how')}>
-      {targets.map((target) => (
-        <OptionGroup
-          key={`${target.selection.kind} ${target.selection.id}`}
-          title={target.name}
-          options={found.filter((entry) => entry.target === target).map(({ option }) => option)}
-          onChoose={onChoose}
-        />
-      ))}
-      <More n={total - found.length} />
-    </div>
+    <>
+      <div role="menu" tabIndex={-1} aria-label={t('fault.how')}>
+        {targets.map((target) => (
+          <OptionGroup
+            key={`${target.selection.kind} ${target.selection.id}`}
+            title={target.name}
+            options={found.filter((entry) => entry.target === target).map(({ option }) => option)}
+            onChoose={onChoose}
+          />
+        ))}
+        <More n={total - found.length} />
+      </div>
+      <CommandFold commands={commandsOf(found.map(({ option }) => option.action))} />
+    </>
   );
 }
 

@@ -3,6 +3,7 @@ import type { PartId } from '../../../protocol/ids.ts';
 import { Button, IconButton } from '../../kit/button.tsx';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
+import { CommandButton, commandsOf } from '../../parts/kubectl/command-button.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { Selection } from '../../session/state.ts';
 import { logIn, logInLine, machineOf } from '../terminal/log-in.ts';
@@ -88,6 +89,10 @@ function ChosenSheet({ selection, chosen, scene }: ChosenSheetProps) {
   const box = useFreePlace(`${selection.id} ${depth}`);
   const machine = machineOf(selection, scene.roster);
   const likely = likeliest(faultGroups(selection, scene));
+  const commands = [
+    ...(likely === undefined ? [] : commandsOf([likely.action], t.say(likely.label))),
+    ...(machine === '' ? [] : [{ title: t('shell.tab.terminal'), line: logInLine(machine) }]),
+  ];
   return (
     <section
       ref={box}
@@ -113,10 +118,11 @@ function ChosenSheet({ selection, chosen, scene }: ChosenSheetProps) {
           </Button>
         )}
         {machine !== '' && (
-          <Button icon={Terminal} title={logInLine(machine)} onClick={() => logIn(session, machine)}>
+          <Button icon={Terminal} onClick={() => logIn(session, machine)}>
             {t('shell.tab.terminal')}
           </Button>
         )}
+        <CommandButton commands={commands} />
         <Button
           look="quiet"
           icon={Ellipsis}

@@ -1,6 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { CommandFold, commandsOf } from '../../parts/kubectl/command-button.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { Selection } from '../../session/state.ts';
 import { logIn, logInLine, machineOf } from '../terminal/log-in.ts';
@@ -72,6 +73,9 @@ export function TargetMenu({ target, onDone }: TargetMenuProps) {
           )}
         </div>
       )}
+      <CommandFold
+        commands={commandsOf(groups.flatMap(({ options }) => options.map(({ action }) => action)))}
+      />
     </div>
   );
 }

@@ -1,8 +1,7 @@
-import { Copy } from 'lucide-react';
 import { useState } from 'react';
 import type { EventId } from '../../../protocol/ids.ts';
 import type { TraceEvent } from '../../../protocol/trace.ts';
-import { IconButton } from '../../kit/button.tsx';
+import { CopyButton } from '../../kit/copy-button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { formatClock, formatDuration } from '../../kit/template.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
@@ -38,16 +37,7 @@ function Why({ event }: { readonly event: EventId }) {
   const line = lineOf(root);
   const end = (
     <>
-      {line !== '' && (
-        <IconButton
-          size="small"
-          icon={Copy}
-          iconSize={14}
-          label={t('panels.copy')}
-          data-line={line}
-          onClick={() => void navigator.clipboard?.writeText(line)}
-        />
-      )}
+      {line !== '' && <CopyButton text={line} label={t('panels.copy')} />}
       {root !== undefined && root.id !== event && (
         <button type="button" className={css.link} onClick={() => goToEvent(session, root)}>
           {t(rootCode(root))}

@@ -6,6 +6,7 @@ import { Chip } from '../../kit/chip.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { formatClock, formatDuration } from '../../kit/template.ts';
+import { CommandButton } from '../../parts/kubectl/command-button.tsx';
 import { useFace, useFaults, useSession, useSessionState } from '../../session/hooks.ts';
 import type { TraceWindow } from '../../session/trace-window.ts';
 import { faultsOn } from '../faults/fault-targets.ts';
@@ -188,9 +189,12 @@ function PartButtons({ part }: { readonly part: string }) {
         </Button>
         <BreakButton kind="part" id={part} />
         {machine !== '' && (
-          <Button icon={Terminal} title={logInLine(machine)} onClick={() => logIn(session, machine)}>
-            {t('shell.tab.terminal')}
-          </Button>
+          <>
+            <Button icon={Terminal} onClick={() => logIn(session, machine)}>
+              {t('shell.tab.terminal')}
+            </Button>
+            <CommandButton commands={[{ title: t('shell.tab.terminal'), line: logInLine(machine) }]} />
+          </>
         )}
       </div>
     </Section>

@@ -7,6 +7,7 @@ import { podView } from '../../canvas/view/pod-view.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
+import { CommandButton } from '../../parts/kubectl/command-button.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
 import { ConditionList } from './condition-list.tsx';
@@ -73,37 +74,19 @@ function PodButtons({ pod }: { readonly pod: Pod }) {
   const session = useSession();
   const { name = '', namespace = 'default' } = pod.metadata;
   const flag = namespace === 'default' ? '' : ` -n ${namespace}`;
-  const lines = {
-    logs: `kubectl logs ${name}${flag}`,
-    describe: `kubectl describe pod ${name}${flag}`,
-    delete: `kubectl delete pod ${name}${flag}`,
-  };
+  const buttons = [
+    { icon: ScrollText, title: t('inspector.pod.logs'), line: `kubectl logs ${name}${flag}` },
+    { icon: TerminalIcon, title: t('inspector.pod.describe'), line: `kubectl describe pod ${name}${flag}` },
+    { icon: Trash2, title: t('inspector.pod.delete'), line: `kubectl delete pod ${name}${flag}` },
+  ];
   return (
     <div className={css.buttons} style={{ marginTop: 8 }}>
-      <Button
-        size="small"
-        icon={ScrollText}
-        title={lines.logs}
-        onClick={() => inTerminal(session, lines.logs)}
-      >
-        {t('inspector.pod.logs')}
-      </Button>
-      <Button
-        size="small"
-        icon={TerminalIcon}
-        title={lines.describe}
-        onClick={() => inTerminal(session, lines.describe)}
-      >
-        {t('inspector.pod.describe')}
-      </Button>
-      <Button
-        size="small"
-        icon={Trash2}
-        title={lines.delete}
-        onClick={() => inTerminal(session, lines.delete)}
-      >
-        {t('inspector.pod.delete')}
-      </Button>
+      {buttons.map(({ icon, title, line }) => (
+        <Button key={line} size="small" icon={icon} onClick={() => inTerminal(session, line)}>
+          {title}
+        </Button>
+      ))}
+      <CommandButton size="small" commands={buttons} />
     </div>
   );
 }

@@ -2,7 +2,7 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { DiffBody } from '../inspector/body-view.tsx';
-import { storedKey } from './api-calls.ts';
+import { storedKey } from '../../parts/kubectl/apply-calls.ts';
 import { type Change, changeOf, isSame } from './changes.ts';
 import type { ManifestObject } from './check-manifest.ts';
 import css from './manifest.module.css';

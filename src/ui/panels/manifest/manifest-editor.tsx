@@ -1,11 +1,13 @@
-import { Copy, FileCode2, FlaskConical, Play } from 'lucide-react';
+import { FileCode2, FlaskConical, Play } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
-import { Button, IconButton } from '../../kit/button.tsx';
+import { Button } from '../../kit/button.tsx';
+import { CopyButton } from '../../kit/copy-button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Menu } from '../../kit/menu.tsx';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { useLogs, useSession, useSessionState } from '../../session/hooks.ts';
-import { applyCalls } from './api-calls.ts';
+import { applyCalls } from '../../parts/kubectl/apply-calls.ts';
+import { CommandButton } from '../../parts/kubectl/command-button.tsx';
 import { ChangesView } from './changes-view.tsx';
 import {
   checkManifest,
@@ -58,7 +60,7 @@ export function ManifestEditor() {
   };
   return (
     <section className={css.pane} aria-label={t('panels.manifest')} data-t={us}>
-      <Bar problems={issues.length} onPick={pick} onApply={apply} />
+      <Bar text={text} problems={issues.length} onPick={pick} onApply={apply} />
       <div ref={host} className={css.host} />
       <Side
         check={check}
@@ -73,6 +75,7 @@ export function ManifestEditor() {
 }
 
 interface BarProps {
+  readonly text: string;
   readonly problems: number;
   readonly onPick: (example: string) => void;
   /** With the kubectl line that is to be run. */
@@ -80,8 +83,9 @@ interface BarProps {
 }
 
 /** Examples, the verdict on the text, and the command that sends it. */
-function Bar({ problems, onPick, onApply }: BarProps) {
+function Bar({ text, problems, onPick, onApply }: BarProps) {
   const t = useText();
+  const files = { [MANIFEST_NAME]: text };
   return (
     <div className={css.bar}>
       <Menu
@@ -103,19 +107,20 @@ function Bar({ problems, onPick, onApply }: BarProps) {
       />
       <span className={css.end}>
         <code>$ {APPLY_LINE}</code>
-        <IconButton
-          size="small"
-          icon={Copy}
-          iconSize={14}
-          label={t('panels.copy')}
-          onClick={() => void navigator.clipboard?.writeText(APPLY_LINE)}
-        />
-        <Button size="small" icon={FlaskConical} title={DRY_RUN_LINE} onClick={() => onApply(DRY_RUN_LINE)}>
+        <CopyButton text={APPLY_LINE} label={t('panels.copy')} />
+        <Button size="small" icon={FlaskConical} onClick={() => onApply(DRY_RUN_LINE)}>
           {t('panels.manifest.dryRun')}
         </Button>
-        <Button size="small" look="fill" icon={Play} title={APPLY_LINE} onClick={() => onApply(APPLY_LINE)}>
+        <Button size="small" look="fill" icon={Play} onClick={() => onApply(APPLY_LINE)}>
           {t('panels.manifest.apply')}
         </Button>
+        <CommandButton
+          size="small"
+          commands={[
+            { title: t('panels.manifest.dryRun'), line: DRY_RUN_LINE, files },
+            { title: t('panels.manifest.apply'), line: APPLY_LINE, files },
+          ]}
+        />
       </span>
     </div>
   );

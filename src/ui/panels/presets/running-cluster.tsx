@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { CommandButton } from '../../parts/kubectl/command-button.tsx';
 import { useObjects, useSession, useSessionState } from '../../session/hooks.ts';
 import { installablesOf } from './installable.ts';
 import { nextMachine, nodeMachines } from './node-machines.ts';
@@ -16,6 +17,10 @@ export function RunningCluster() {
   const [chosen, setChosen] = useState('');
   const leaving = machines.includes(chosen) ? chosen : (machines.at(-1) ?? '');
   const deployments = new Set(useObjects('deployments.apps/').map(({ key }) => key));
+  const installs = installablesOf((key) => deployments.has(key)).map(({ addOn, verb, line }) => ({
+    line,
+    title: t(`shell.running.${verb}`, { name: t(`shell.preset.${addOn}`) }),
+  }));
   const leaveSheet = () => session.set({ overlay: null });
   const add = () => {
     leaveSheet();
@@ -52,11 +57,12 @@ export function RunningCluster() {
         </div>
       )}
       <div className={css.actions}>
-        {installablesOf((key) => deployments.has(key)).map(({ addOn, verb, line }) => (
-          <Button key={addOn} size="small" look="fill" onClick={() => apply(line)}>
-            {t(`shell.running.${verb}`, { name: t(`shell.preset.${addOn}`) })}
+        {installs.map(({ title, line }) => (
+          <Button key={line} size="small" look="fill" onClick={() => apply(line)}>
+            {title}
           </Button>
         ))}
+        <CommandButton size="small" commands={installs} />
       </div>
       <small>{t('shell.running.hint')}</small>
     </section>

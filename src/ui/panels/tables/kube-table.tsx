@@ -1,8 +1,8 @@
-import { Copy } from 'lucide-react';
 import { memo, type ReactNode, useEffect, useRef } from 'react';
-import { IconButton } from '../../kit/button.tsx';
+import { CopyButton } from '../../kit/copy-button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { type GlyphStatus, StatusShape } from '../../kit/status-glyph.tsx';
+import { CommandButton } from '../../parts/kubectl/command-button.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { lighting } from '../../session/lighting.ts';
 import type { KubeListing } from './kube-rows.ts';
@@ -48,13 +48,8 @@ export function KubeTable({
       <div className={css.bar}>
         <span className={css.line}>
           <code>$ {line}</code>
-          <IconButton
-            size="small"
-            icon={Copy}
-            iconSize={14}
-            label={t('panels.copy')}
-            onClick={() => void navigator.clipboard?.writeText(line)}
-          />
+          <CopyButton text={line} label={t('panels.copy')} />
+          <CommandButton size="small" commands={[{ line }]} />
         </span>
         <span className={css.end}>{toggles}</span>
       </div>

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { CommandButton } from '../../parts/kubectl/command-button.tsx';
 import { useObjects, useSession } from '../../session/hooks.ts';
 import { SendRequests } from '../inspector/send-requests.tsx';
 import { FlagToggle, KubeTable } from './kube-table.tsx';
@@ -51,9 +52,12 @@ export function NetworkTable({ resource, onResource }: NetworkTableProps) {
         <>
           <p>{t('panels.network.none', { resource })}</p>
           {resource === 'ingresses' ? (
-            <Button title={CREATE_INGRESS} onClick={() => void session.kubectl(CREATE_INGRESS)}>
-              {t('panels.network.create')}
-            </Button>
+            <>
+              <Button onClick={() => void session.kubectl(CREATE_INGRESS)}>
+                {t('panels.network.create')}
+              </Button>
+              <CommandButton commands={[{ line: CREATE_INGRESS }]} />
+            </>
           ) : (
             !all && <Button onClick={() => setAll(true)}>{t('panels.allNamespaces')}</Button>
           )}

@@ -1,8 +1,8 @@
 import { useMemo, useState } from 'react';
 import { podView } from '../../canvas/view/pod-view.ts';
-import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { useLogs, useObjects, useSession } from '../../session/hooks.ts';
+import { FirstPodButton } from '../../parts/kubectl/first-pod-button.tsx';
+import { useLogs, useObjects } from '../../session/hooks.ts';
 import { FlagToggle, KubeTable } from './kube-table.tsx';
 import { NetworkTable } from './network-table.tsx';
 import { type Resource, ResourceChoice } from './resource-choice.tsx';
@@ -20,7 +20,6 @@ export function PodsTable() {
 
 function Pods({ onResource }: { readonly onResource: (resource: Resource) => void }) {
   const t = useText();
-  const session = useSession();
   const [wide, setWide] = useState(false);
   const [all, setAll] = useState(false);
   const pods = useObjects(all ? 'pods/' : 'pods/default/');
@@ -50,9 +49,7 @@ function Pods({ onResource }: { readonly onResource: (resource: Resource) => voi
       empty={
         <>
           <p>{t(isOnItsWay ? 'panels.pods.soon' : 'panels.pods.none')}</p>
-          {!isOnItsWay && (
-            <Button onClick={() => void session.runFirstPod()}>{t('shell.runFirstPod')}</Button>
-          )}
+          {!isOnItsWay && <FirstPodButton />}
         </>
       }
     />

@@ -3,6 +3,7 @@ import type { HopEvent } from '../../../protocol/trace.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { mapName } from '../../kit/map-name.ts';
+import { FirstPodButton } from '../../parts/kubectl/first-pod-button.tsx';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
 import { countUpTo } from '../../session/sorted-index.ts';
 import css from './request-list.module.css';
@@ -61,7 +62,7 @@ export function RequestList() {
             {sent.length > 0 ? (
               <Button onClick={() => setFilter(ANY)}>{t('panels.requests.showAll')}</Button>
             ) : (
-              <Button onClick={() => void session.runFirstPod()}>{t('shell.runFirstPod')}</Button>
+              <FirstPodButton />
             )}
           </div>
         )}

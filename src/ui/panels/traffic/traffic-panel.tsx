@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Segments } from '../../kit/tabs.tsx';
+import { Commands } from '../../parts/kubectl/command-button.tsx';
 import { useSession, useSessionState, useSometimes } from '../../session/hooks.ts';
 import type { Selection } from '../../session/state.ts';
 import { clientsAt } from '../../session/traffic/answers.ts';
@@ -37,7 +38,7 @@ function Closed({ name, remedy }: { readonly name: string; readonly remedy: stri
       <Button icon={Terminal} onClick={() => void session.kubectl(remedy)}>
         {t('traffic.open')}
       </Button>
-      <code className={css.line}>{remedy}</code>
+      <Commands commands={[{ line: remedy }]} />
     </>
   );
 }

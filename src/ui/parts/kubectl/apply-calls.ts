@@ -1,9 +1,9 @@
 import { apiPathOf, kindOf, qualifiedResource } from '../../../kube/kinds/kinds.ts';
 import { type KubeObject, objectKey } from '../../../kube/value.ts';
 
-/** A request that `kubectl apply` makes for an object. */
+/** A request that kubectl makes. */
 export interface ApiCall {
-  readonly verb: 'GET' | 'POST' | 'PATCH';
+  readonly verb: 'GET' | 'POST' | 'PATCH' | 'DELETE';
   readonly path: string;
 }
 

@@ -3,6 +3,7 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
 import { useSession } from '../../session/hooks.ts';
+import { CommandButton } from '../kubectl/command-button.tsx';
 import type { Picture } from './picture.ts';
 import type { Road } from './roads.ts';
 import css from './runtimes.module.css';
@@ -20,6 +21,7 @@ spec:
       containers:
         - { name: web, image: "nginx:1.27" }
 `;
+const RUN = { line: 'kubectl apply -f web.yaml', files: { 'web.yaml': MANIFEST } };
 const DIGITS_SHOWN = 19;
 
 interface ContainersProps {
@@ -35,7 +37,7 @@ export function Containers({ roads, picture }: ContainersProps) {
   const isSame =
     found.length > 1 &&
     found.every((one) => one !== null && one.digest === found[0]?.digest && one.command === found[0].command);
-  const run = () => void session.kubectl('kubectl apply -f web.yaml', 't1', { 'web.yaml': MANIFEST });
+  const run = () => void session.kubectl(RUN.line, 't1', RUN.files);
   return (
     <div className={css.containers} data-same={isSame}>
       {isSame && (
@@ -49,6 +51,7 @@ export function Containers({ roads, picture }: ContainersProps) {
           <Button icon={Play} look="primary" onClick={run}>
             {t('xray.roads.run')}
           </Button>
+          <CommandButton commands={[RUN]} />
         </span>
       ) : (
         roads.map(({ node }, i) => {

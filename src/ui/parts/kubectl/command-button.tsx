@@ -1,0 +1,74 @@
+import { Code } from 'lucide-react';
+import { lazy, Suspense, useState } from 'react';
+import type { Action } from '../../../protocol/action.ts';
+import { IconButton } from '../../kit/button.tsx';
+import { useText } from '../../kit/i18n.ts';
+import { Popover } from '../../kit/popover.tsx';
+import css from './command-button.module.css';
+
+const CommandList = lazy(async () => ({ default: (await import('./command-list.tsx')).CommandList }));
+
+/** A line for kubectl, with the files that it names. */
+export interface Command {
+  readonly line: string;
+  readonly files?: Readonly<Record<string, string>>;
+  /** What the button is called, where several are told of together. */
+  readonly title?: string;
+  /** It names its cluster itself, as the lines of lessons do. */
+  readonly isAsIs?: boolean;
+}
+
+/** Those of the acts that are lines for kubectl. */
+export const commandsOf = (
+  actions: readonly (Action | null | undefined)[],
+  title?: string,
+): readonly Command[] =>
+  actions.flatMap((action) =>
+    action?.kind === 'kubectl' ? [{ line: action.line, files: action.files, title }] : [],
+  );
+
+interface CommandsProps {
+  readonly commands: readonly Command[];
+}
+
+/** The lines with their API calls, each to copy. The code for it comes when it is first shown. */
+export function Commands({ commands }: CommandsProps) {
+  const t = useText();
+  return (
+    <Suspense fallback={t('shell.loading')}>
+      <CommandList commands={commands} />
+    </Suspense>
+  );
+}
+
+/** Stands beside buttons that run a line: tells what they would do, before they do it, to mouse, finger and keyboard alike. */
+export function CommandButton({ commands, size }: CommandsProps & { readonly size?: 'small' }) {
+  const t = useText();
+  if (commands.length === 0) return null;
+  const label = t('panels.command');
+  return (
+    <Popover
+      label={label}
+      align="end"
+      trigger={<IconButton icon={Code} label={label} size={size} className={css.trigger} />}
+    >
+      <Commands commands={commands} />
+    </Popover>
+  );
+}
+
+/** The same below a menu, which a click into another layer would close. */
+export function CommandFold({ commands }: CommandsProps) {
+  const t = useText();
+  const [isOpen, setOpen] = useState(false);
+  if (commands.length === 0) return null;
+  return (
+    <details className={css.fold} onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>
+        <Code size={16} strokeWidth={1.75} aria-hidden />
+        {t('panels.command')}
+      </summary>
+      {isOpen && <Commands commands={commands} />}
+    </details>
+  );
+}

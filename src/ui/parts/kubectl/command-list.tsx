@@ -1,0 +1,70 @@
+import { resourcesOfDefinition } from '../../../kube/custom/custom-resources.ts';
+import type { Definition } from '../../../kube/custom/definition.ts';
+import { CopyButton } from '../../kit/copy-button.tsx';
+import { useText } from '../../kit/i18n.ts';
+import { lineFor } from '../../session/clusters/lens.ts';
+import { useSession, useSessionState } from '../../session/hooks.ts';
+import type { Command } from './command-button.tsx';
+import css from './command-list.module.css';
+import { callsOfLine } from './line-calls.ts';
+import './texts.ts';
+
+const DEFINITIONS = 'customresourcedefinitions.apiextensions.k8s.io/';
+
+/** Each line as it would run at the playhead, the files that it names, and what it asks of kube-apiserver. */
+export function CommandList({ commands }: { readonly commands: readonly Command[] }) {
+  const t = useText();
+  return (
+    <div className={css.list}>
+      {commands.map((command, i) => (
+        <div key={`${i} ${command.line}`} className={css.command}>
+          {command.title !== undefined && command.title !== commands[i - 1]?.title && <b>{command.title}</b>}
+          <Told command={command} />
+        </div>
+      ))}
+      {commands.some(({ line }) => line.startsWith('kubectl')) && <p>{t('command.all')}</p>}
+    </div>
+  );
+}
+
+function Told({ command }: { readonly command: Command }) {
+  const t = useText();
+  const { trace, playhead } = useSession();
+  const line = useSessionState(({ cluster }) => lineFor(command.isAsIs ? '' : cluster, command.line));
+  const { files = {} } = command;
+  const exists = (key: string) => trace.objectAt(key, playhead.us) !== undefined;
+  const customs = trace
+    .objectsAt(playhead.us, DEFINITIONS)
+    .flatMap(({ object }) => resourcesOfDefinition(object as Definition));
+  const calls = callsOfLine(line, { files, exists, customs }).map(({ verb, path }) => `${verb} ${path}`);
+  return (
+    <>
+      <div className={`${css.row} ${css.line}`}>
+        <code>
+          $ <bdi>{line}</bdi>
+        </code>
+        <CopyButton text={line} label={t('panels.copy')} />
+      </div>
+      {Object.entries(files).map(([name, text]) => (
+        <div key={name} className={css.row}>
+          <details>
+            <summary>{name}</summary>
+            <pre>{text}</pre>
+          </details>
+          <CopyButton text={text} label={t('command.copyFile', { name })} />
+        </div>
+      ))}
+      {calls.length > 0 && (
+        <div className={css.row}>
+          <ul aria-label={t('command.calls')}>
+            {calls.map((call, i) => (
+              <li key={`${i} ${call}`}>{call}</li>
+            ))}
+          </ul>
+          <CopyButton text={calls.join('\n')} label={t('command.copyCalls')} />
+        </div>
+      )}
+      {line.startsWith('ssh ') && <p>{t('command.ssh')}</p>}
+    </>
+  );
+}
