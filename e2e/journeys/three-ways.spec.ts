@@ -73,11 +73,48 @@ test('the manifest editor leads to a running Pod through the same kubectl', asyn
   await page.getByRole('tab', { name: 'Manifest' }).click();
   const editor = page.getByRole('region', { name: 'Manifest editor' });
   await expect(editor).toContainText('No problems found');
+  await expect(editor).toContainText('pods/web is new.');
+  await editor.getByRole('button', { name: 'Dry run' }).click();
+  await expect(editor.getByText('pod/web created (server dry run)')).toBeVisible();
+  await expect(podRow(page, 'web')).toHaveCount(0);
+
+  // What a button stands for is told before it is pressed, and copied by keys alone.
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  const copied = () => page.evaluate(() => navigator.clipboard.readText());
+  await editor.getByRole('button', { name: 'The command and its API calls' }).press('Enter');
+  const told = page.getByRole('dialog', { name: 'The command and its API calls' });
+  await told.getByRole('button', { name: 'Copy the command' }).first().press('Enter');
+  await expect.poll(copied).toBe('kubectl apply -f manifest.yaml --dry-run=server');
+  await told.getByRole('button', { name: 'Copy the API calls' }).last().press('Enter');
+  await expect.poll(copied).toMatch(/^GET \S+\/pods\/web\nPOST \/api\/v1\/namespaces\/default\/pods\?field/);
+
   await editor.getByRole('button', { name: 'Apply', exact: true }).click();
-  await expect(editor.getByText('pod/web created')).toBeVisible();
+  await expect(editor.getByText('pod/web created', { exact: true })).toBeVisible();
   await expect(podRow(page, 'web')).toContainText('Running');
   await page.getByRole('tab', { name: 'Terminal', exact: true }).click();
   await expect(terminalOf(page)).toContainText('kubectl apply -f manifest.yaml');
+
+  // A text that was taken from the server, which has changed since: both versions, the refusal, and the way out.
+  const version = await run(page, 'get pod web -o jsonpath={.metadata.resourceVersion}');
+  await run(page, 'label pod web theirs=yes');
+  await page.getByRole('tab', { name: 'Manifest' }).click();
+  await editor.getByRole('textbox').click();
+  await page.keyboard.press('Control+a');
+  await page.keyboard.insertText(
+    `apiVersion: v1\nkind: Pod\nmetadata: { name: web, resourceVersion: "${version}" }\nspec:\n  containers:\n  - name: web\n    ports: [{ containerPort: 80 }]\n    ima`,
+  );
+  await page.keyboard.press('Control+Space');
+  await page.getByRole('option', { name: /^image(?!Pull)/ }).click();
+  await page.keyboard.insertText('nginx:1.28');
+  const side = editor.getByRole('group', { name: 'Calls' });
+  await expect(side).toContainText(
+    /changed on the server:.*theirs.*your text changes:.*nginx:1\.27.*nginx:1\.28/,
+  );
+  await editor.getByRole('button', { name: 'Apply', exact: true }).click();
+  await expect(side).toContainText('Error from server (Conflict)');
+  await side.getByRole('button', { name: /^Put my text on version/ }).click();
+  await editor.getByRole('button', { name: 'Apply', exact: true }).click();
+  await expect(side).toContainText('pod/web configured');
 });
 
 test('a broken manifest gets its error with line and column, and what the server says', async ({

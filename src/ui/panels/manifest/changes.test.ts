@@ -3,7 +3,7 @@ import { applyDefaults } from '../../../kube/defaults/defaults.ts';
 import type { KubeObject } from '../../../kube/value.ts';
 import type { DiffLine } from '../../../protocol/update.ts';
 import { changeOf, isSame } from './changes.ts';
-import { checkManifest, withVersion } from './check-manifest.ts';
+import { checkManifest, decoded, withVersion } from './check-manifest.ts';
 import { manifestExamples } from './examples.ts';
 
 const NONE = () => [];
@@ -14,17 +14,19 @@ const signed = (diff: readonly DiffLine[] = []) =>
 /** As the server stores what kubectl applied. */
 function stored(object: KubeObject, version = '7'): KubeObject {
   const note = { 'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify(withNotes(object)) };
-  return applyDefaults({
-    ...object,
-    metadata: {
-      ...object.metadata,
-      namespace: 'default',
-      uid: 'u',
-      resourceVersion: version,
-      annotations: note,
-    },
-    status: { phase: 'Running' },
-  } as KubeObject);
+  return applyDefaults(
+    decoded({
+      ...object,
+      metadata: {
+        ...object.metadata,
+        namespace: 'default',
+        uid: 'u',
+        resourceVersion: version,
+        annotations: note,
+      },
+      status: { phase: 'Running' },
+    } as KubeObject),
+  );
 }
 
 const withNotes = (object: KubeObject) => ({
@@ -51,6 +53,23 @@ describe('what applying a manifest changes', () => {
       expect(changeOf(object, undefined, NONE)).toEqual({ diff: undefined, conflict: undefined });
       expect(signed(changeOf(object, stored(object), NONE).diff)).toEqual([]);
     }
+  });
+
+  it('is told of a text that is half typed, where a field or an item has no value yet', () => {
+    const thrown = manifestExamples.flatMap(({ text }) => {
+      const live = stored(objectsIn(text)[0]!.object);
+      return [...text.matchAll(/(?<=:|^ *-)(?: .*)?$/gm)].flatMap(({ index, 0: value }) =>
+        [text.slice(0, index), text.slice(0, index) + text.slice(index + value.length)].filter((half) => {
+          try {
+            for (const { object } of objectsIn(half)) changeOf(object, live, NONE);
+            return false;
+          } catch {
+            return true;
+          }
+        }),
+      );
+    });
+    expect(thrown).toEqual([]);
   });
 
   it('is what the text says otherwise, and what it no longer says', () => {

@@ -9,6 +9,7 @@ import { outputObject, printYaml } from '../../../kube/printers/yaml-json.ts';
 import { isObject, type JsonObject, type KubeObject } from '../../../kube/value.ts';
 import type { DiffLine } from '../../../protocol/update.ts';
 import { diffLines } from '../inspector/diff-lines.ts';
+import { decoded } from './check-manifest.ts';
 
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
@@ -62,12 +63,12 @@ function applied(wanted: KubeObject, live: KubeObject): KubeObject {
   try {
     const { status: __, ...patch } = createThreeWayPatch(
       lastApplied(live),
-      modified as unknown as JsonObject,
+      withoutEmptyItems(modified),
       live as unknown as JsonObject,
       schema,
     );
     return applyDefaults(
-      schema === undefined ? mergePatch(live, patch) : strategicMergePatch(live, patch, schema),
+      decoded(schema === undefined ? mergePatch(live, patch) : strategicMergePatch(live, patch, schema)),
     );
   } catch (error) {
     // A list item without its merge key: the checks of the text say so at its line.
@@ -75,6 +76,12 @@ function applied(wanted: KubeObject, live: KubeObject): KubeObject {
     throw error;
   }
 }
+
+/** A dash that nothing follows yet is no item. */
+const withoutEmptyItems = (object: KubeObject): JsonObject =>
+  JSON.parse(JSON.stringify(object), (_, value: unknown) =>
+    Array.isArray(value) ? value.filter((item) => item !== null) : value,
+  ) as JsonObject;
 
 /** What a client may send but never changes. */
 function serversOwn({ metadata }: KubeObject): KubeObject['metadata'] {

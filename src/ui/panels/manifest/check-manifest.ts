@@ -1,5 +1,6 @@
 import { applyDefaults } from '../../../kube/defaults/defaults.ts';
 import { kindOf } from '../../../kube/kinds/kinds.ts';
+import { schemaOfKind } from '../../../kube/kinds/schema.ts';
 import {
   type ManifestDocument,
   objectsOf,
@@ -9,6 +10,7 @@ import {
   positionOf,
 } from '../../../kube/manifest.ts';
 import { decodeReport } from '../../../kube/validation/decode.ts';
+import { decodedObject } from '../../../kube/validation/decoded.ts';
 import { validateCreate } from '../../../kube/validation/validation.ts';
 import { isObject, type JsonObject, type KubeObject } from '../../../kube/value.ts';
 import type { Sayable } from '../../kit/i18n.ts';
@@ -58,6 +60,13 @@ export function withVersion(text: string, { document }: ManifestObject, version:
     .map((one, i) => (i === line - 1 ? one.replace(/(resourceVersion:\s*)[^\s,}]+/, `$1"${version}"`) : one))
     .join('\n');
 }
+
+/** What the server's decoder makes of an object. */
+export const decoded = (object: KubeObject): KubeObject =>
+  decodedObject(
+    object as unknown as JsonObject,
+    schemaOfKind(object.apiVersion, object.kind),
+  ) as unknown as KubeObject;
 
 function said(position: Position, text: string): ManifestIssue {
   return { position, text: { code: 'panels.manifest.says', params: { text } } };
@@ -116,8 +125,9 @@ function unknownField(
     : { position, text: { code: 'panels.manifest.didYouMean', params: { field: path, other } } };
 }
 
-/** As the server sees it: in a namespace, with defaults. */
-function validationIssues(object: KubeObject, document: ManifestDocument): readonly ManifestIssue[] {
+/** As the server sees it: without the fields that have no value yet, in a namespace, with defaults. */
+function validationIssues(written: KubeObject, document: ManifestDocument): readonly ManifestIssue[] {
+  const object = decoded(written);
   const namespaced = kindOf(object.apiVersion, object.kind)?.namespaced === true;
   const placed: KubeObject =
     namespaced && !object.metadata.namespace

@@ -1,7 +1,7 @@
 import { Text } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
 import { translatorFor } from '../../kit/i18n.ts';
-import { applyCalls } from './api-calls.ts';
+import { applyCalls } from '../../parts/kubectl/apply-calls.ts';
 import { checkManifest, issuesInRefusal } from './check-manifest.ts';
 import { manifestExamples } from './examples.ts';
 import { kindAround, pathAt } from './schema-completion.ts';
@@ -32,6 +32,12 @@ describe('the manifest editor', () => {
       ),
     ).toBe(true);
     expect(found.some((text) => text.includes('spec.containers[0].image: Required value'))).toBe(true);
+  });
+
+  it('takes a field without a value for one that is left out, as it stands after a completion', () => {
+    const text =
+      'apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\nspec:\n  containers:\n  - name: a\n    image: ';
+    expect(problems(text)).toEqual(['8:5 spec.containers[0].image: Required value']);
   });
 
   it('says what is missing before there is an object', () => {
