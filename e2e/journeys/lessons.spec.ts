@@ -43,7 +43,7 @@ const coveredBy = (thing: Locator): Promise<readonly string[]> =>
     });
   });
 
-for (const { id, texts } of drawn) {
+for (const { id, texts, steps } of drawn) {
   test(`the lesson ${id} is gone through by keyboard`, async ({ stage: page }) => {
     await page.keyboard.press('Control+k');
     await page.getByRole('combobox').fill(texts.en.title);
@@ -53,6 +53,7 @@ for (const { id, texts } of drawn) {
     await hurry(page);
     await stepThrough(page);
     await expect(page.getByRole('heading', { name: 'Try next' })).toBeVisible();
+    if (steps.at(-2)?.kind === 'try') await expect(page.getByText('Reached with one command')).toBeVisible();
   });
 }
 

@@ -77,7 +77,7 @@ function Running({ played }: { readonly played: PlayedLesson }) {
 
 /** The step that tells what the reader's own turn has led to. */
 function isBehindTry({ lesson: { steps } }: PlayedLesson, { step }: LessonMoment): boolean {
-  return step.kind === 'say' && steps[steps.indexOf(step) - 1]?.kind === 'try';
+  return (step.kind === 'say' || step.kind === 'end') && steps[steps.indexOf(step) - 1]?.kind === 'try';
 }
 
 /** One thing at a time: what the run said to an answer, else what is asked or offered. */
