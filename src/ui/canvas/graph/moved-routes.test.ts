@@ -95,3 +95,11 @@ test('a move holds for its depth, on a screen of any size', () => {
     undefined,
   ]);
 });
+
+test.each([
+  [6, 6],
+  [7, 0],
+])('of %i nodes %i can be moved: those in a grid keep their order', (nodes, movable) => {
+  const { graph, given } = sceneOf('wide', nodes);
+  expect(movableCards(graph, given).filter((id) => id.startsWith('machine/'))).toHaveLength(movable);
+});
