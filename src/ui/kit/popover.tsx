@@ -8,11 +8,25 @@ interface PopoverProps {
   readonly trigger: ReactElement;
   readonly align?: 'start' | 'center' | 'end';
   readonly side?: 'top' | 'bottom';
+  /** It takes the focus itself: on a button of its own a tooltip would open, and use up the first Escape. */
+  readonly isForReading?: boolean;
   readonly children: ReactNode;
 }
 
+function focusItself(event: Event): void {
+  event.preventDefault();
+  if (event.target instanceof HTMLElement) event.target.focus();
+}
+
 /** A small sheet beside a button; the page behind it goes on and can be used. */
-export function Popover({ label, trigger, align = 'start', side = 'bottom', children }: PopoverProps) {
+export function Popover({
+  label,
+  trigger,
+  align = 'start',
+  side = 'bottom',
+  isForReading,
+  children,
+}: PopoverProps) {
   return (
     <Radix.Root>
       <Radix.Trigger asChild>{trigger}</Radix.Trigger>
@@ -24,6 +38,7 @@ export function Popover({ label, trigger, align = 'start', side = 'bottom', chil
           align={align}
           side={side}
           aria-label={label}
+          onOpenAutoFocus={isForReading ? focusItself : undefined}
         >
           {children}
         </Radix.Content>

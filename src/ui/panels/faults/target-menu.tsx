@@ -40,6 +40,11 @@ export function TargetMenu({ target, onDone }: TargetMenuProps) {
   return (
     <div ref={box}>
       <PassedMessage target={target} onDone={onDone} />
+      <CommandFold
+        commands={groups.flatMap(({ options }) =>
+          options.flatMap(({ action, label }) => commandsOf([action], t.say(label))),
+        )}
+      />
       {groups.length === 0 ? (
         <p className={css.nothing}>{t('fault.menu.none')}</p>
       ) : (
@@ -73,9 +78,6 @@ export function TargetMenu({ target, onDone }: TargetMenuProps) {
           )}
         </div>
       )}
-      <CommandFold
-        commands={commandsOf(groups.flatMap(({ options }) => options.map(({ action }) => action)))}
-      />
     </div>
   );
 }

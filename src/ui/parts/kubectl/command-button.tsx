@@ -50,6 +50,7 @@ export function CommandButton({ commands, size }: CommandsProps & { readonly siz
     <Popover
       label={label}
       align="end"
+      isForReading
       trigger={<IconButton icon={Code} label={label} size={size} className={css.trigger} />}
     >
       <Commands commands={commands} />
@@ -57,7 +58,7 @@ export function CommandButton({ commands, size }: CommandsProps & { readonly siz
   );
 }
 
-/** The same below a menu, which a click into another layer would close. */
+/** The same at a menu, which a click into another layer would close. */
 export function CommandFold({ commands }: CommandsProps) {
   const t = useText();
   const [isOpen, setOpen] = useState(false);

@@ -27,6 +27,19 @@ export function CommandList({ commands }: { readonly commands: readonly Command[
   );
 }
 
+/** Wraps between its pieces only: a browser would tear a flag from its hyphens, and an address anywhere. */
+function Pieces({ text, at }: { readonly text: string; readonly at: RegExp }) {
+  return (
+    <bdi>
+      {text.split(at).map((piece, i) => (
+        <span key={`${i} ${piece}`} className={css.piece}>
+          {piece}
+        </span>
+      ))}
+    </bdi>
+  );
+}
+
 function Told({ command }: { readonly command: Command }) {
   const t = useText();
   const { trace, playhead } = useSession();
@@ -41,7 +54,7 @@ function Told({ command }: { readonly command: Command }) {
     <>
       <div className={`${css.row} ${css.line}`}>
         <code>
-          $ <bdi>{line}</bdi>
+          $ <Pieces text={line} at={/(?<= )/} />
         </code>
         <CopyButton text={line} label={t('panels.copy')} />
       </div>
@@ -58,7 +71,9 @@ function Told({ command }: { readonly command: Command }) {
         <div className={css.row}>
           <ul aria-label={t('command.calls')}>
             {calls.map((call, i) => (
-              <li key={`${i} ${call}`}>{call}</li>
+              <li key={`${i} ${call}`}>
+                <Pieces text={call} at={/(?=[/?&])/} />
+              </li>
             ))}
           </ul>
           <CopyButton text={calls.join('\n')} label={t('command.copyCalls')} />
