@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { lessonFolders, readLessonFolder } from '../../../../scripts/lesson-files.ts';
-import { createTimeline, createWorld } from '../../../engine/world/world.ts';
 import { callsOfLine } from './line-calls.ts';
+import { cluster } from './testing/cluster.ts';
 
 const SECOND = 1_000_000;
 const files = {
@@ -61,24 +61,17 @@ function isTold(told: string, sent: string): boolean {
 }
 
 test('what is told of a line beforehand is what kubectl then sends, and nothing else is written', () => {
-  const timeline = createTimeline(createWorld('standard', 42));
+  const type = cluster(files);
   const stored = new Set<string>();
-  let us = 4 * SECOND;
-  timeline.run(us);
   const wrong = LINES.flatMap((words, i) => {
     const line = `kubectl ${words}`;
     const calls = callsOfLine(line, { ...scene, exists: (key) => stored.has(key) });
     const told = calls.map(({ verb, path }) => `${verb} ${path}`);
-    const from = timeline.kernel.trace.length;
-    timeline.act(us, { kind: 'kubectl', session: 't1', line, files });
     // The first Pod has to run before it is asked for anything.
-    us += (i === 0 ? 10 : 1) * SECOND;
-    timeline.run(us);
-    const { trace } = timeline.kernel;
-    const events = Array.from({ length: trace.length - from }, (_, n) => trace.at(from + n));
-    for (const event of events) if (event?.kind === 'object') stored.add(event.key);
+    const events = type(line, (i === 0 ? 10 : 1) * SECOND);
+    for (const event of events) if (event.kind === 'object') stored.add(event.key);
     const sent = events.flatMap((event) =>
-      event?.kind === 'hop' && event.from === 'kubectl' ? [`${event.verb} ${event.label}`] : [],
+      event.kind === 'hop' && event.from === 'kubectl' ? [`${event.verb} ${event.label}`] : [],
     );
     const unsent = told.filter((one) => !sent.some((other) => isTold(one, other)));
     const untold = sent.filter((one) => !one.startsWith('GET') && !told.some((other) => isTold(other, one)));
