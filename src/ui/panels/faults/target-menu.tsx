@@ -1,6 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { CommandFold, commandsOf } from '../../parts/kubectl/command-button.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { Selection } from '../../session/state.ts';
 import { logIn, logInLine, machineOf } from '../terminal/log-in.ts';
@@ -39,6 +40,11 @@ export function TargetMenu({ target, onDone }: TargetMenuProps) {
   return (
     <div ref={box}>
       <PassedMessage target={target} onDone={onDone} />
+      <CommandFold
+        commands={groups.flatMap(({ options }) =>
+          options.flatMap(({ action, label }) => commandsOf([action], t.say(label))),
+        )}
+      />
       {groups.length === 0 ? (
         <p className={css.nothing}>{t('fault.menu.none')}</p>
       ) : (
