@@ -14,6 +14,12 @@ export interface Chunk {
   readonly lastMs: number;
   readonly lastDeltaInMs: number;
   readonly lastValue: number;
+  /** What the hash of the state takes in: behind this version's bytes stand those of futures. */
+  readonly [Symbol.iterator]: (this: Chunk) => Iterator<number>;
+}
+
+function ownBytes(this: Chunk): Iterator<number> {
+  return this.bytes.array.subarray(0, this.size).values();
 }
 
 /** `used`: up to where the longest version has written. */
@@ -92,6 +98,7 @@ const NONE: Chunk = {
   lastMs: 0,
   lastDeltaInMs: 0,
   lastValue: 0,
+  [Symbol.iterator]: ownBytes,
 };
 
 /** The kind of a value behind another one, and by how much it is larger where that is whole. */
@@ -136,12 +143,15 @@ export function withSample(chunk: Chunk | undefined, timeMs: number, value: Samp
     lastMs: timeMs,
     lastDeltaInMs: deltaInMs,
     lastValue: value === 'stale' ? before.lastValue : value,
+    [Symbol.iterator]: ownBytes,
   };
 }
 
 /** The chunk with no more room than it needs, for when nothing is appended any more. */
 export function sealed(chunk: Chunk): Chunk {
-  return { ...chunk, bytes: { array: chunk.bytes.array.slice(0, chunk.size), used: chunk.size } };
+  const { size, count, firstMs, lastMs, lastDeltaInMs, lastValue } = chunk;
+  const bytes = { array: chunk.bytes.array.slice(0, size), used: size };
+  return { bytes, size, count, firstMs, lastMs, lastDeltaInMs, lastValue, [Symbol.iterator]: ownBytes };
 }
 
 /** Unpacks into `samples` from position `from`; returns the position behind, and whether there are staleness markers. */

@@ -48,6 +48,11 @@ export class SeriesDirectory {
     return new SeriesDirectory(tableOf(labels), labels.length);
   }
 
+  /** What the hash of the state takes in: the table has the series of futures, too. */
+  [Symbol.iterator](): Iterator<Labels> {
+    return this.table.labels.slice(0, this.size).values();
+  }
+
   labelsOf(number: number): Labels {
     return this.table.labels[number] as Labels;
   }

@@ -1,3 +1,4 @@
+import { hashData, Hasher, hashToHex } from '../../../../base/hash.ts';
 import { describe, expect, it } from 'vitest';
 import { streamSeed, WordStream } from '../../../../base/random-stream.ts';
 import { labelsOf } from '../labels.ts';
@@ -21,6 +22,20 @@ function samplesIn(store: Store): readonly (readonly [number, SampleValue])[] {
 }
 
 describe('the storage', () => {
+  it('has the same hash whatever later versions have added', () => {
+    const hashOf = (store: Store) => {
+      const hasher = new Hasher();
+      hashData(hasher, store);
+      return hashToHex(hasher.value());
+    };
+    const first = withSamples(EMPTY_STORE, [[1000, 1]]);
+    const before = hashOf(first);
+    const appender = new Appender(withSamples(first, [[2000, 7]]));
+    appender.append(appender.numberOf(labelsOf({ __name__: 'down' })), 2000, 1);
+    expect(hashOf(appender.store())).not.toBe(before);
+    expect(hashOf(first)).toBe(before);
+  });
+
   it('gives back what it was given, whatever the values and times are', () => {
     const random = new WordStream(Int32Array.from(streamSeed(7, 'store')), 0);
     const values = [
