@@ -125,6 +125,8 @@ export interface LessonStep {
   readonly ask: Question | null;
   /** How many hints there are where the reader is waited for: texts `<text>.hint-1` and on, each tells more than the one before. */
   readonly hints: number;
+  /** False: addresses such as `first-pod@5` do not count it, since it came after they were given away. */
+  readonly isNumbered: boolean;
   /** Its act is a stage direction: a fault that makes likely what is to be seen. The text `<text>.stage` says so. */
   readonly isStaged: boolean;
 }

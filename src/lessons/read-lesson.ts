@@ -39,7 +39,7 @@ export interface LessonFiles {
 
 const KINDS: readonly StepKind[] = ['question', 'say', 'predict', 'break', 'try', 'check', 'end'];
 const CHAPTERS: readonly StepChapter[] = ['ask', 'store', 'control', 'choose', 'start', 'end'];
-const OF_ALL = ['do', 'stage', 'until', 'names', 'lights', 'chapter', 'inside', 'xray'];
+const OF_ALL = ['do', 'stage', 'until', 'names', 'lights', 'chapter', 'inside', 'xray', 'numbered'];
 /** Where the reader is waited for. */
 const OF_TURNS = ['hints'];
 const OF_QUESTIONS = ['click', 'choose', 'answer', 'wrong'];
@@ -166,10 +166,14 @@ function readStep(
     xray: readXray(fields.get('xray')),
     ask: asks ? readQuestion(place, fields) : null,
     hints: readHints(fields.get('hints')),
+    isNumbered: isNumbered(fields.get('numbered')),
     isStaged: fields.has('stage'),
   };
   return { step, offered: readOffered(place, kind, fields) };
 }
+
+const isNumbered = (numbered: Place | undefined): boolean =>
+  numbered === undefined || wordOf(numbered, ['yes', 'no']) === 'yes';
 
 const readHints = (hints: Place | undefined): number =>
   hints === undefined ? 0 : numberOf(hints, 1, HINTS_MAX);

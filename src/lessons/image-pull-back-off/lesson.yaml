@@ -49,6 +49,7 @@ steps:
     lights: ["pods/default/{new}"]
 
   - try: mend-it
+    numbered: no
     lights: ["pods/default/{new}"]
     hints: 3
     solution: { kubectl: "set image deployment/shop nginx=nginx:1.28" }

@@ -67,6 +67,7 @@ steps:
     names: { node: spec.nodeName }
 
   - try: mark-it
+    numbered: no
     lights: [nodes/node-3]
     hints: 3
     solution: { kubectl: "label node node-3 gpu=yes" }

@@ -78,6 +78,7 @@ steps:
     until: { object: "pods/default/{new}", has: { status.phase: Running } }
 
   - try: repair-is-over
+    numbered: no
     lights: [nodes/node-1]
     hints: 3
     solution: { kubectl: "uncordon node-1" }

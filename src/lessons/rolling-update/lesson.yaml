@@ -99,6 +99,7 @@ steps:
     wrong: { "2": one-was-taken }
 
   - try: way-out
+    numbered: no
     lights: ["pods/default/shop-*"]
     hints: 3
     solution: { kubectl: "rollout undo deployment/shop" }

@@ -79,11 +79,13 @@ steps:
     lights: ["pods/default/shop-*"]
 
   - try: bring-them-back
+    numbered: no
     lights: ["pods/default/shop-*"]
     hints: 3
     solution: { kubectl: "set selector service shop app=shop" }
 
   - say: listed-again
+    numbered: no
     until: { object: "endpointslices.discovery.k8s.io/default/shop-*", has: { endpoints.length: 3 } }
     lights: ["kube-controller-manager/cp-1"]
 

@@ -58,6 +58,7 @@ steps:
     until: { object: "replicasets.apps/default/{second}", has: { status.readyReplicas: 3 } }
 
   - try: go-back
+    numbered: no
     chapter: control
     lights: ["pods/default/{second}-*"]
     hints: 3

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { lessonFolders, readLessonFolder } from '../../../../scripts/lesson-files.ts';
 import { followLesson } from '../../../lessons/follow-lesson.ts';
-import { BOOT_UNTIL_US } from '../../session/joined-sessions.ts';
+import { BOOT_UNTIL_US } from '../../../protocol/first-world.ts';
 import { runLesson } from './testing/run-lesson.ts';
 
 test('a lesson comes to its end, in a real run, by a line that it does not know', async () => {

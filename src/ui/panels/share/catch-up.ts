@@ -3,7 +3,7 @@ import type { Session } from '../../session/session.ts';
 import { bringTo } from '../demos/bring-to.ts';
 import { beginDemo } from '../demos/open-demo.ts';
 import { openLesson, ownId } from '../lesson-maker/own-lessons.ts';
-import type { LessonPlace } from './step-text.ts';
+import { type LessonPlace, numberOfLast, stepsUpTo } from './step-text.ts';
 import './texts.ts';
 
 /** Brings a late-comer to the step that the class is at, in a fresh cluster. What came before can be stepped back to; what was done here stays on its own branch. */
@@ -11,7 +11,7 @@ export async function catchUp(session: Session, place: LessonPlace): Promise<voi
   const lesson = (await openLesson(place.lesson)) ?? (await openLesson(ownId(place.lesson)));
   if (lesson === undefined)
     throw new Unreadable({ code: 'state.bad.lesson', params: { lesson: place.lesson } });
-  const most = lesson.steps.length;
+  const most = numberOfLast(lesson.steps);
   if (place.step < 1 || place.step > most)
     throw new Unreadable({ code: 'state.bad.step', params: { lesson: place.lesson, most } });
   session.set({ overlay: null });
@@ -22,6 +22,6 @@ export async function catchUp(session: Session, place: LessonPlace): Promise<voi
   };
   session.say(banner as Parameters<Session['say']>[0]);
   await beginDemo(session, lesson.id);
-  await bringTo(session, lesson, place.step);
+  await bringTo(session, lesson, stepsUpTo(lesson, place.step));
   session.unsay('moment');
 }

@@ -1,9 +1,15 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { actionOf, namedAct } from '../../../lessons/act.ts';
 import { lessonCards, openLesson } from '../../../lessons/shelf.ts';
 import type { JournalEntry } from '../../../protocol/action.ts';
 import { hashOf } from '../../session/link/address.ts';
 import { recordOf } from '../../session/link/moment-record.ts';
+import { stepsUpTo } from './step-text.ts';
+
+const numbered = JSON.parse(
+  readFileSync(new URL('./testing/numbered-steps.json', import.meta.url), 'utf8'),
+) as Record<string, string>;
 
 /** What people ask of a cluster, again and again. */
 const LINES =
@@ -54,3 +60,14 @@ test('every lesson with fifty more acts fits into an address of 2,000 characters
   }
   expect(tooLong).toEqual([]);
 });
+
+/** The file is only added to: people have these numbers on their slides. */
+test.each(Object.entries(numbered))(
+  'the numbers of the steps of %s lead where they led',
+  async (id, steps) => {
+    const lesson = await openLesson(id);
+    if (lesson === undefined) throw new Error(`there is no ${id}`);
+    const found = steps.split(' ').map((_, i) => lesson.steps[stepsUpTo(lesson, i + 1) - 1]?.text);
+    expect(found.join(' ')).toBe(steps);
+  },
+);

@@ -2,7 +2,7 @@ import { BOOT_UNTIL_US } from '../../../protocol/first-world.ts';
 import { followLesson } from '../../../lessons/follow-lesson.ts';
 import type { Session } from '../../session/session.ts';
 import { openLesson, ownLessons } from '../lesson-maker/own-lessons.ts';
-import type { LessonPlace } from './step-text.ts';
+import { type LessonPlace, numberOfLast } from './step-text.ts';
 
 interface InLesson {
   /** The step that is told at the playhead; null without a lesson. */
@@ -20,7 +20,9 @@ export async function placeInLesson(session: Session): Promise<InLesson> {
   const lesson = id === null ? undefined : await openLesson(id);
   if (lesson === undefined) return { place: null, branch: '', page };
   const { moments } = followLesson(lesson, BOOT_UNTIL_US)(session.wholeTrace);
-  const step = moments.filter(({ atUs }) => atUs <= session.playhead.us).length;
+  const step = numberOfLast(
+    moments.filter(({ atUs }) => atUs <= session.playhead.us).map((moment) => moment.step),
+  );
   const from = ownLessons().find(({ card }) => card.id === lesson.id)?.from ?? '';
   return {
     place: step === 0 ? null : { lesson: lesson.id, step },

@@ -1,9 +1,19 @@
+import type { Lesson, LessonStep } from '../../../lessons/lesson.ts';
+
 /** `first-pod@5`: the fifth step of a lesson. A lesson that came as a file is called by its name, with or without the sign before it. */
 export interface LessonPlace {
   readonly lesson: string;
   /** From 1 on. */
   readonly step: number;
 }
+
+/** The number of the last of these steps in an address. */
+export const numberOfLast = (steps: readonly LessonStep[]): number =>
+  steps.filter(({ isNumbered }) => isNumbered).length;
+
+/** How many steps lead to the one with this number; 0 if there is none. */
+export const stepsUpTo = ({ steps }: Lesson, number: number): number =>
+  steps.findIndex((step, i) => step.isNumbered && numberOfLast(steps.slice(0, i + 1)) === number) + 1;
 
 export const stepText = ({ lesson, step }: LessonPlace): string => `${lesson}@${step}`;
 
