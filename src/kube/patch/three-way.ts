@@ -1,7 +1,15 @@
 /** What `kubectl apply` sends: the difference between live and new, and the deletions between last-applied and new. Models strategicpatch patch.go. */
+import { goText } from '../go-json.ts';
 import type { Schema } from '../kinds/schema.ts';
 import { isObject, jsonEqual, type JsonObject } from '../value.ts';
-import { DELETE_FROM_LIST, patchMetaOf, RETAIN_KEYS, SET_ORDER, type PatchMeta } from './patch-meta.ts';
+import {
+  PatchError,
+  DELETE_FROM_LIST,
+  patchMetaOf,
+  RETAIN_KEYS,
+  SET_ORDER,
+  type PatchMeta,
+} from './patch-meta.ts';
 import { combineStrategicPatches } from './strategic-merge-patch.ts';
 
 interface DiffOptions {
@@ -90,6 +98,9 @@ function diffMergingList(
     if (to.length > 0 && !options.ignoreChanges) patch[key] = to;
     return;
   }
+  // A dash that nothing follows is null. Models sliceElementType.
+  if ([...from, ...to].some((item) => isObject(item) !== isObject(from[0])))
+    throw new PatchError(`list element types are not identical: ${goText([from, to])}`);
   if (isObject(from[0]))
     diffListOfMaps(patch, key, from as readonly JsonObject[], to as readonly JsonObject[], meta, options);
   else diffListOfScalars(patch, key, from, to, options);
