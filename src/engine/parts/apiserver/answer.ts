@@ -1,3 +1,4 @@
+import { Memo } from '../../../base/memo.ts';
 import { qualifiedResource, type Resource } from '../../../kube/kinds/kinds.ts';
 import { isFailure, type Status } from '../../../kube/status.ts';
 import { apiVersionOf, isObject, type KubeObject } from '../../../kube/value.ts';
@@ -13,10 +14,15 @@ import { toVersion } from './versions.ts';
 /** Encoding and sending an answer. */
 export const ENCODE_IN_US = 120;
 
+/** The trace names one object dozens of times, and keeps every text that it is given. */
+const subjects = new Memo<string>(4096);
+
 /** `pods/default/web`: how the trace names an object. */
 export function subjectOf(resource: Resource, namespace: string | undefined, name: string): string {
+  const place = subjects.start().at(resource).at(namespace).at(name);
+  if (place.value !== undefined) return place.value;
   const word = qualifiedResource(resource);
-  return resource.namespaced ? `${word}/${namespace ?? ''}/${name}` : `${word}/${name}`;
+  return subjects.keep(place, resource.namespaced ? `${word}/${namespace ?? ''}/${name}` : `${word}/${name}`);
 }
 
 export function subjectOfCall(call: Call): string {
