@@ -5,7 +5,7 @@ import { BROWSER_FLAGS, findBrowser } from './scripts/browser.ts';
 const PORT = Number(process.env.JOURNEYS_PORT ?? 4191);
 
 /** Eight lessons a day are gone through on the page, unless somebody asks for `lessons`. Days since 1970, so that all workers draw the same. */
-if (process.argv.includes('lessons')) delete process.env['LESSONS_OF_DAY'];
+if (process.argv.includes('lessons')) process.env['LESSONS_OF_DAY'] = 'all';
 else process.env['LESSONS_OF_DAY'] ??= String(Math.floor(Date.now() / 86_400_000));
 
 /** Journeys run against the built product, as a person gets it. `npm run journeys` builds it first when it is stale. */
