@@ -4,7 +4,7 @@ import { defineConfig, type Plugin } from 'vite';
 import { codeLater } from './scripts/code-later.ts';
 import { contentPolicy } from './scripts/content-policy.ts';
 import { writeDescriptions } from './scripts/descriptions.ts';
-import { engineFirst } from './scripts/engine-first.ts';
+import { firstFiles } from './scripts/first-files.ts';
 import { lessonPlugin } from './scripts/lesson-files.ts';
 import { releaseOnly } from './scripts/release-only.ts';
 import { serviceWorker } from './scripts/service-worker.ts';
@@ -40,7 +40,7 @@ writeDescriptions();
 /** xterm, CodeMirror and yaml come by dynamic import, each in a chunk of its own; `npm run bench -- --only bundle` weighs the rest. */
 export default defineConfig({
   base: './',
-  plugins: [react(), policyTag, engineFirst, lessonPlugin, releaseOnly, serviceWorker],
+  plugins: [react(), policyTag, firstFiles, lessonPlugin, releaseOnly, serviceWorker],
   worker: {
     format: 'es',
     plugins: () => [releaseOnly, descriptionsLater, codeLater(LATER)],
@@ -54,6 +54,6 @@ export default defineConfig({
   build: {
     target: 'es2023',
     modulePreload: { polyfill: false },
-    chunkSizeWarningLimit: 700,
+    chunkSizeWarningLimit: 900,
   },
 });

@@ -12,7 +12,7 @@ class AddressOfWorker {
 /** What Kubernetes says about the fields of its API, for when the engine is asked: the first picture needs none of it. */
 const descriptions = new URL('../kube/kinds/descriptions.json', import.meta.url).href;
 
-/** Started as soon as this file runs, which is before the rest of the page is there (scripts/engine-first.ts). */
+/** Started as soon as this file runs, which is before the rest of the page is there (scripts/first-files.ts). */
 let first: Promise<Worker> | undefined = spawn();
 // Nobody listens to it yet: if it fails, the page makes another and hears why.
 const forget = (): void => (first = undefined);
