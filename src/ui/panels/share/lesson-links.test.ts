@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { actionOf, namedAct } from '../../../lessons/act.ts';
 import { lessonCards, openLesson } from '../../../lessons/shelf.ts';
@@ -6,10 +5,7 @@ import type { JournalEntry } from '../../../protocol/action.ts';
 import { hashOf } from '../../session/link/address.ts';
 import { recordOf } from '../../session/link/moment-record.ts';
 import { stepsUpTo } from './step-text.ts';
-
-const numbered = JSON.parse(
-  readFileSync(new URL('./testing/numbered-steps.json', import.meta.url), 'utf8'),
-) as Record<string, string>;
+import { NUMBERED_STEPS } from './testing/numbered-steps.ts';
 
 /** What people ask of a cluster, again and again. */
 const LINES =
@@ -61,8 +57,7 @@ test('every lesson with fifty more acts fits into an address of 2,000 characters
   expect(tooLong).toEqual([]);
 });
 
-/** The file is only added to: people have these numbers on their slides. */
-test.each(Object.entries(numbered))(
+test.each(Object.entries(NUMBERED_STEPS))(
   'the numbers of the steps of %s lead where they led',
   async (id, steps) => {
     const lesson = await openLesson(id);
