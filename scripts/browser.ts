@@ -3,9 +3,8 @@
  * machine's PATH, and, for root on a machine with apt, one freshly installed. A browser counts only if it answers `--version`.
  * There is no quiet way out: without a browser this throws and says what to do. Run: `npm run browser` (prints the path).
  */
+import { isProgram, onPath } from './programs.ts';
 import { execFileSync } from 'node:child_process';
-import { accessSync, constants } from 'node:fs';
-import { delimiter, join } from 'node:path';
 import { chromium } from '@playwright/test';
 
 const NAMES = [
@@ -53,21 +52,9 @@ export function findBrowser(): string {
 }
 
 function installed(): string | undefined {
-  return [chromium.executablePath(), ...onPath(), ...PLACES].find((path) => isProgram(path) && answers(path));
-}
-
-function onPath(): string[] {
-  const folders = (process.env['PATH'] ?? '').split(delimiter).filter((folder) => folder !== '');
-  return NAMES.flatMap((name) => folders.map((folder) => join(folder, name)));
-}
-
-function isProgram(path: string): boolean {
-  try {
-    accessSync(path, constants.X_OK);
-    return true;
-  } catch {
-    return false;
-  }
+  return [chromium.executablePath(), ...onPath(NAMES), ...PLACES].find(
+    (path) => isProgram(path) && answers(path),
+  );
 }
 
 function answers(path: string): boolean {

@@ -8,7 +8,8 @@ import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type DrivenBrowser, findProgram } from './driven-browser.ts';
+import type { DrivenBrowser } from './driven-browser.ts';
+import { findProgram } from './programs.ts';
 
 const NAMES = ['firefox-esr', 'firefox'];
 const HELP = `No Firefox here. One of these helps:

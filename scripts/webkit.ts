@@ -6,7 +6,8 @@ import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type DrivenBrowser, findProgram } from './driven-browser.ts';
+import type { DrivenBrowser } from './driven-browser.ts';
+import { findProgram } from './programs.ts';
 
 const HELP = `No WebKit here: WebKitWebDriver and Xvfb must be on the PATH. This helps:
   apt-get install webkit2gtk-driver xvfb   (Debian)`;
