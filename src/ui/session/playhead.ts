@@ -143,12 +143,17 @@ export class Playhead {
       this.waitingStep = direction;
       return;
     }
+    const fromUs = this.us;
+    // A sentence is told from the start of its message, and a step stands in the middle: who has read it by then wants the next one.
+    if (size === 'beat' && direction === 1)
+      this.move(Math.max(fromUs, beatAt(this.beats, fromUs)?.standUs ?? 0));
     const next = stepFrom(this.stepPoints(size), this.us, direction);
     if (next === undefined) {
       if (direction === 1 && (size !== 'beat' || this.goesOn())) this.searchAhead(size);
+      else this.changed();
       return;
     }
-    this.lastStep = { fromUs: this.us, toUs: next, key: `${direction}${size}` };
+    this.lastStep = { fromUs, toUs: next, key: `${direction}${size}` };
     this.ambient = false;
     this.seek(next);
   }

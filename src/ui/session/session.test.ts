@@ -61,6 +61,17 @@ test('with reduced motion nothing plays by itself', async () => {
   expect(session.state.playing).toBe(false);
 });
 
+test('a step from a sentence that has only just begun leads to the next sentence', async () => {
+  const { playhead, beats } = await startedSession();
+  const ofMessages = beats.slice(0, -1).filter((beat) => beat.atUs < beat.standUs);
+  expect(ofMessages.length).toBeGreaterThan(2);
+  for (const beat of ofMessages) {
+    playhead.seek(beat.atUs);
+    playhead.step(1, 'beat');
+    expect(playhead.us).toBe(beats[beats.indexOf(beat) + 1]?.standUs);
+  }
+});
+
 test('a step forward and a step back end where they began, from any instant', async () => {
   const session = await startedSession();
   const { playhead } = session;
