@@ -1,6 +1,7 @@
 import { Check, Ellipsis } from 'lucide-react';
-import { memo } from 'react';
+import { memo, type ReactNode } from 'react';
 import type { ApiserverDetail, Face, RequestRow } from '../../../protocol/face.ts';
+import type { PartId } from '../../../protocol/ids.ts';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
 import { formatDuration } from '../../kit/template.ts';
@@ -8,7 +9,7 @@ import { useAtPlayhead, useFace, useSessionState } from '../../session/hooks.ts'
 import { CANVAS_SIZES } from '../graph/sizes.ts';
 import { railRequest, resourceOf, type StageState, stagesAt } from '../view/stage-view.ts';
 import css from './apiserver-card.module.css';
-import { ApiserverSeats } from './apiserver-seats.tsx';
+import { ApiserverSeats, SeatsRoom } from './apiserver-seats.tsx';
 import { Card, FaultMark } from './card.tsx';
 import card from './card.module.css';
 import type { CardProps } from './card-data.ts';
@@ -43,6 +44,9 @@ export const ApiserverCard = memo(function ApiserverCard({ data }: CardProps) {
   const isReplicated = data.node.parts.length > 1;
   const sizes = CANVAS_SIZES[form === 'compact' ? form : 'wide'];
   const place = placeOf(t, face, data.node.parts.length, data.node.parts.indexOf(shown));
+  const doing = fault ? <FaultMark fault={fault} /> : request && <Age request={request} />;
+  // In a narrow card the seats leave it no room beside the title.
+  const isBelow = isReplicated && form === 'compact' && Boolean(doing);
   return (
     <div className={css.stack}>
       {isReplicated && <div className={css.behind} aria-hidden />}
@@ -52,22 +56,41 @@ export const ApiserverCard = memo(function ApiserverCard({ data }: CardProps) {
         label={labelOf(t, place, request, names, states)}
         className={request ? css.busy : ''}
       >
-        <div className={`${card.title} ${css.title}`}>
-          <PartIcon kind="kube-apiserver" coloured />
-          <span className="type-title">{data.node.title}</span>
-          {!isReplicated && <span className={card.third}>{place}</span>}
-          <span className={isReplicated ? `${card.third} ${card.clip}` : card.end}>
-            {fault ? <FaultMark fault={fault} /> : request && <Age request={request} />}
-          </span>
-        </div>
+        <Title title={data.node.title} place={place} servers={data.node.parts}>
+          {!isBelow && doing}
+        </Title>
         <Rail names={names} states={states} step={sizes.stageStep} />
         {form === 'wide' && <Foot detail={detail} waits={waitOf(t, face, request, states)} />}
-        <div className={css.stageNow}>{stageName(t, names[states.indexOf('now')] ?? '')}</div>
+        <div className={css.stageNow}>
+          {isBelow && <span className={`${card.third} ${card.clip}`}>{doing}</span>}
+          <span>{stageName(t, names[states.indexOf('now')] ?? '')}</span>
+        </div>
       </Card>
       {isReplicated && <ApiserverSeats servers={data.node.parts} shown={shown} />}
     </div>
   );
 });
+
+interface TitleProps {
+  readonly title: string;
+  readonly place: string;
+  readonly servers: readonly PartId[];
+  /** What it is doing. */
+  readonly children: ReactNode;
+}
+
+function Title({ title, place, servers, children }: TitleProps) {
+  const isReplicated = servers.length > 1;
+  return (
+    <div className={`${card.title} ${css.title}`}>
+      <PartIcon kind="kube-apiserver" coloured />
+      <span className="type-title">{title}</span>
+      {!isReplicated && <span className={card.third}>{place}</span>}
+      <span className={isReplicated ? `${card.third} ${card.clip}` : card.end}>{children}</span>
+      {isReplicated && <SeatsRoom servers={servers} />}
+    </div>
+  );
+}
 
 function useRailRequest(detail: ApiserverDetail | undefined): RequestRow | undefined {
   const chosen = useSessionState((state) =>

@@ -13,6 +13,19 @@ interface SeatsProps {
   readonly shown: PartId;
 }
 
+const placeOf = (id: PartId): string => id.slice(id.indexOf('/') + 1);
+
+/** Keeps their room in the card's title, unseen: the card is a button, and so they can only lie over it. */
+export function SeatsRoom({ servers }: Pick<SeatsProps, 'servers'>) {
+  return (
+    <span className={css.room} aria-hidden>
+      {servers.map((id) => (
+        <span key={id} className={css.seat} data-place={placeOf(id)} />
+      ))}
+    </span>
+  );
+}
+
 /** The load balancer and the kube-apiservers behind it, each with how many clients talk with it. */
 export function ApiserverSeats({ servers, shown }: SeatsProps) {
   const t = useText();
@@ -29,7 +42,7 @@ export function ApiserverSeats({ servers, shown }: SeatsProps) {
         </Seat>
       )}
       {servers.map((id) => {
-        const place = id.slice(id.indexOf('/') + 1);
+        const place = placeOf(id);
         return (
           <Seat
             key={id}

@@ -23,18 +23,43 @@ interface PodChipProps {
   readonly lettersMax: number;
 }
 
-/** Its name, and what stands behind its sign. Beside two others there is no room for the word of what runs well: the end of its name is there instead. */
-function linesOf(
-  pod: PodView,
-  { form, short, lettersMax }: Omit<PodChipProps, 'pod'>,
-  word: string,
-): { readonly name: string; readonly below: string } {
+/**
+ * Beside two others there is no room for a name and a sign with its word. What runs well has the end of its name behind the sign; of everything else
+ * the sign and that end share the first line, and the word has the second.
+ */
+function Lines({ pod, form, short, lettersMax, word }: PodChipProps & { readonly word: string }) {
   const name = nameOnNode(pod);
-  if (form === 'row' || !short || !pod.heard || pod.status !== 'ready')
-    return { name: shortName(name, lettersMax), below: word };
+  const clipped = (text: string) => <span className={card.clip}>{text}</span>;
+  const coloured = (
+    <span className={`${css.word} ${card.clip}`} style={{ color: `var(--st-${pod.status})` }}>
+      {word}
+    </span>
+  );
+  if (form === 'row')
+    return (
+      <>
+        <StatusGlyph status={pod.status} word={null} size={14} />
+        {clipped(shortName(name, lettersMax))}
+        {pod.status !== 'ready' && coloured}
+      </>
+    );
   const { head, tail } = endsOfName(name);
-  return { name: head, below: tail };
+  if (short && !runsWell(pod))
+    return (
+      <>
+        <StatusGlyph status={pod.status} word={clipped(tail.length > 1 ? tail : name)} tiny />
+        {coloured}
+      </>
+    );
+  return (
+    <>
+      {clipped(short ? head : shortName(name, lettersMax))}
+      <StatusGlyph status={pod.status} word={clipped(short ? tail : word)} tiny />
+    </>
+  );
 }
+
+const runsWell = (pod: PodView): boolean => pod.heard && pod.status === 'ready';
 
 /** A Pod on its machine: name, shape and printed STATUS. */
 export const PodChip = memo(function PodChip({ pod, form, short, lettersMax }: PodChipProps) {
@@ -46,11 +71,10 @@ export const PodChip = memo(function PodChip({ pod, form, short, lettersMax }: P
   const asked = useIsAsked(pod.key);
   const seconds = useSecondsUntil(pod.backoffUntilUs);
   const full = wholeWord(pod, t);
-  const word = wordOf();
-  const { name, below } = linesOf(pod, { form, short, lettersMax }, word);
   const names = [
     css.pod,
     css[form],
+    form === 'card' && short && !runsWell(pod) ? css.narrow : '',
     selected ? card.selected : '',
     lit ? card.lit : '',
     spokenOf ? card.spokenOf : '',
@@ -70,16 +94,7 @@ export const PodChip = memo(function PodChip({ pod, form, short, lettersMax }: P
       data-pod={pod.name}
       {...pointing(session, { kind: 'pod', id: pod.key }, null)}
     >
-      {form === 'row' && <StatusGlyph status={pod.status} word={null} size={14} />}
-      <span className={card.clip}>{name}</span>
-      {form === 'card' && (
-        <StatusGlyph status={pod.status} word={<span className={card.clip}>{below}</span>} tiny />
-      )}
-      {form === 'row' && pod.status !== 'ready' && (
-        <span className={css.word} style={{ color: `var(--st-${pod.status})` }}>
-          {word}
-        </span>
-      )}
+      <Lines pod={pod} form={form} short={short} lettersMax={lettersMax} word={wordOf()} />
     </button>
   );
 
