@@ -70,6 +70,11 @@ test('a decision is guessed, walked to the binding and back, and made again with
   expect(back).toEqual([...forth].reverse());
   await expect(inside.getByText('chosen')).toHaveCount(0);
 
+  await inside.getByRole('button', { name: 'The command and its API calls' }).click();
+  await expect(page.getByRole('dialog', { name: 'The command and its API calls' })).toContainText(
+    /What if node-1 were full\?\$ kubectl apply -f fill-node-1\.yaml.*kubectl taint nodes node-3/,
+  );
+  await page.keyboard.press('Escape');
   await inside.getByRole('button', { name: 'What if node-1 were full?' }).click();
   await expect(inside.getByRole('button', { name: 'node-1 is full' })).toHaveAttribute(
     'aria-current',

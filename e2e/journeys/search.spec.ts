@@ -10,6 +10,11 @@ test('the search finds one fault by its name and carries it out; what it does no
   await line.fill('xyzzy');
   await search.getByRole('button', { name: 'Show everything' }).click();
   await expect(line).toHaveValue('');
+  // An item that runs a line tells it first.
+  await line.fill('kubectl cordon node-2');
+  await expect(search.getByRole('button', { name: 'Show everything' })).toHaveCount(0);
+  await search.getByText('The command and its API calls').click();
+  await expect(search.getByRole('list', { name: 'API calls' })).toContainText('PATCH /api/v1/nodes/node-2');
   await line.fill('crash etcd-2');
   await search.getByRole('option', { name: 'Crash etcd-2' }).click();
   await expect(search).toHaveCount(0);

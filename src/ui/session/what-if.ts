@@ -98,16 +98,27 @@ spec:
 `;
 }
 
-function actsOf(session: Session, { kind, node }: WhatIf): readonly Action[] {
+function actsOf(session: Session, { kind, node }: WhatIf, us: number): readonly Action[] {
   if (kind === 'off')
     return session.state.roster
       .filter(({ machine, kind: part }) => machine === node && (part === 'kubelet' || part === 'runtime'))
       .map(({ id }) => ({ kind: 'fault', fault: { kind: 'crash', part: id } }));
   if (kind === 'tainted')
     return [{ kind: 'kubectl', session: TERMINAL, line: `kubectl taint nodes ${node} ${TAINT}` }];
-  const text = fillingPod(node, freeMilliCpu(session.trace, node, session.playhead.us));
+  const text = fillingPod(node, freeMilliCpu(session.trace, node, us));
   const file = fileOf(node);
   return [{ kind: 'kubectl', session: TERMINAL, line: `kubectl apply -f ${file}`, files: { [file]: text } }];
+}
+
+/** What `tryWhatIf` would do for each of them before the person's act; nothing for a Pod that came of no act. */
+export function plannedActs(
+  session: Session,
+  pod: string,
+  whatIfs: readonly WhatIf[],
+): readonly { readonly whatIf: WhatIf; readonly acts: readonly Action[] }[] {
+  const origin = originOf(session, pod);
+  if (origin === undefined) return [];
+  return whatIfs.map((whatIf) => ({ whatIf, acts: actsOf(session, whatIf, origin.atUs - 1) }));
 }
 
 /** Everything that was sent to the engine is done and told. */
@@ -195,7 +206,7 @@ export async function tryWhatIf(
   if (origin === undefined) return 'noAct';
   playhead.pause();
   playhead.seek(origin.atUs - 1);
-  for (const action of actsOf(session, whatIf)) await actHere(session, action);
+  for (const action of actsOf(session, whatIf, playhead.us)) await actHere(session, action);
   session.renameBranch(session.state.branch, name);
   const fromUs = playhead.us;
   const effectUs = await until(session, EFFECT_MAX_IN_US, () => effectAt(session, whatIf, fromUs));

@@ -1,3 +1,4 @@
+import { FirstPodCommand } from '../../parts/kubectl/first-pod-button.tsx';
 import { ArrowUpRight, ChevronLeft, Pause, Play } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { Button, IconButton } from '../../kit/button.tsx';
@@ -52,9 +53,12 @@ function FirstPod() {
   const t = useText();
   const session = useSession();
   return (
-    <Button key="first" look="primary" size="large" icon={Play} onClick={() => void session.runFirstPod()}>
-      {t('shell.runFirstPod')}
-    </Button>
+    <>
+      <Button key="first" look="primary" size="large" icon={Play} onClick={() => void session.runFirstPod()}>
+        {t('shell.runFirstPod')}
+      </Button>
+      <FirstPodCommand />
+    </>
   );
 }
 

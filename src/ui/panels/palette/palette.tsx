@@ -6,6 +6,8 @@ import { useKeyName } from '../../kit/key-names.ts';
 import { mapName } from '../../kit/map-name.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
 import { Sheet } from '../../kit/sheet.tsx';
+import { CommandFold } from '../../parts/kubectl/command-button.tsx';
+import { useFirstPodLine } from '../../parts/kubectl/first-pod-button.tsx';
 import { useObjects, useRoster, useSession, useSessionState } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
 import { searchFaults, soughtBy } from '../faults/all-faults.ts';
@@ -23,6 +25,8 @@ import css from './palette.module.css';
 
 /** In `Space K`, but not in `Ctrl Y`. */
 const SINGLE_KEY = /(?<=^|(?<!Ctrl) )\S$/;
+
+const isKubectl = (line: string): boolean => line.startsWith('kubectl ');
 
 const GROUPS: readonly CommandGroup[] = ['do', 'time', 'view'];
 
@@ -54,58 +58,82 @@ function PaletteBody({ session }: { readonly session: Session }) {
     run();
   };
   const line = text.trim();
+  const [chosen, setChosen] = useState('');
   return (
-    <Command label={t('shell.palette.title')} loop filter={match}>
-      <Command.Input
-        className={css.input}
-        placeholder={t('shell.palette.hint')}
-        value={text}
-        onValueChange={setText}
-      />
-      <Command.List className={css.list}>
-        <Command.Empty className={css.none}>
-          {t('shell.palette.none')}
-          <Button onClick={() => setText('')}>{t('shell.palette.all')}</Button>
-        </Command.Empty>
-        {line.startsWith('kubectl ') && (
-          <Command.Group heading={t('shell.palette.group.say')} forceMount>
-            <Command.Item
-              forceMount
-              className={css.item}
-              value={line}
-              onSelect={close(() => void session.kubectl(line))}
-            >
-              <PartIcon kind="kubectl" size={14} />
-              {t('shell.palette.run', { line })}
-            </Command.Item>
-          </Command.Group>
-        )}
-        {isPresenting && <DeskItems session={session} close={close} className={css.item} />}
-        {GROUPS.map((group) => (
-          <Command.Group key={group} heading={t(`shell.palette.group.${group}`)}>
-            {pageCommands
-              .filter((command) => command.group === group && command.id !== 'palette' && command.id !== 'up')
-              .map((command) => (
-                <Command.Item
-                  key={command.id}
-                  className={css.item}
-                  value={`${t(command.name)} ${command.id}`}
-                  onSelect={close(() => command.run(session))}
-                >
-                  {t(command.name)}
-                  <kbd>{command.keys.replace(SINGLE_KEY, inForce)}</kbd>
-                </Command.Item>
-              ))}
-          </Command.Group>
-        ))}
-        {hasClusters && <ClusterItems close={close} />}
-        <Things session={session} close={close} />
-        {line !== '' && <LessonItems session={session} close={close} />}
-        {line !== '' && <PresetItems session={session} close={close} className={`${css.item} ${css.word}`} />}
-        {line !== '' && <Faults session={session} close={close} text={line} />}
-        {line !== '' && <Words session={session} close={close} />}
-      </Command.List>
-    </Command>
+    <>
+      <Command label={t('shell.palette.title')} loop filter={match} value={chosen} onValueChange={setChosen}>
+        <Command.Input
+          className={css.input}
+          placeholder={t('shell.palette.hint')}
+          value={text}
+          onValueChange={setText}
+        />
+        <Command.List className={css.list}>
+          {/* The item of a typed line is not among those that are counted as found. */}
+          {!isKubectl(line) && (
+            <Command.Empty className={css.none}>
+              {t('shell.palette.none')}
+              <Button onClick={() => setText('')}>{t('shell.palette.all')}</Button>
+            </Command.Empty>
+          )}
+          {isKubectl(line) && (
+            <Command.Group heading={t('shell.palette.group.say')} forceMount>
+              <Command.Item
+                forceMount
+                className={css.item}
+                value={line}
+                onSelect={close(() => void session.kubectl(line))}
+              >
+                <PartIcon kind="kubectl" size={14} />
+                {t('shell.palette.run', { line })}
+              </Command.Item>
+            </Command.Group>
+          )}
+          {isPresenting && <DeskItems session={session} close={close} className={css.item} />}
+          {GROUPS.map((group) => (
+            <Command.Group key={group} heading={t(`shell.palette.group.${group}`)}>
+              {pageCommands
+                .filter(
+                  (command) => command.group === group && command.id !== 'palette' && command.id !== 'up',
+                )
+                .map((command) => (
+                  <Command.Item
+                    key={command.id}
+                    className={css.item}
+                    value={`${t(command.name)} ${command.id}`}
+                    onSelect={close(() => command.run(session))}
+                  >
+                    {t(command.name)}
+                    <kbd>{command.keys.replace(SINGLE_KEY, inForce)}</kbd>
+                  </Command.Item>
+                ))}
+            </Command.Group>
+          ))}
+          {hasClusters && <ClusterItems close={close} />}
+          <Things session={session} close={close} />
+          {line !== '' && <LessonItems session={session} close={close} />}
+          {line !== '' && (
+            <PresetItems session={session} close={close} className={`${css.item} ${css.word}`} />
+          )}
+          {line !== '' && <Faults session={session} close={close} text={line} />}
+          {line !== '' && <Words session={session} close={close} />}
+        </Command.List>
+      </Command>
+      <StandsFor chosen={chosen} line={line} />
+    </>
+  );
+}
+
+/** The line that the chosen item would run, and its API calls. Outside the list, where Enter would run it. */
+function StandsFor({ chosen, line }: { readonly chosen: string; readonly line: string }) {
+  const t = useText();
+  const firstPod = useFirstPodLine();
+  const isTyped = chosen === line && isKubectl(line);
+  if (!isTyped && chosen !== `${t('shell.runFirstPod')} first-pod`) return null;
+  return (
+    <div className={css.standsFor}>
+      <CommandFold commands={[{ line: isTyped ? line : firstPod }]} />
+    </div>
   );
 }
 

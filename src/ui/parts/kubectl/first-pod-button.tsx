@@ -7,9 +7,13 @@ import css from './command-button.module.css';
 import { CommandButton } from './command-button.tsx';
 
 /** What *Run your first Pod* stands for. Above several clusters it goes to the first of them, as `runFirstPod` does. */
-export function FirstPodCommand() {
+export function useFirstPodLine(): string {
   const below = useSessionState(({ cluster, clusters }) => (cluster === clusters[0] ? clusters[1] : ''));
-  return <CommandButton commands={[{ line: lineFor(below ?? '', FIRST_POD_LINE) }]} />;
+  return lineFor(below ?? '', FIRST_POD_LINE);
+}
+
+export function FirstPodCommand() {
+  return <CommandButton commands={[{ line: useFirstPodLine() }]} />;
 }
 
 /** What a list offers while it is empty. */

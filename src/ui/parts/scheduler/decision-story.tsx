@@ -13,6 +13,7 @@ import { guessKey, useGuess } from './guess.ts';
 import { StoryTable } from './story-table.tsx';
 import { beginOf, checkOf, guessSaid, type Shown, shownAt, standOf } from './story-model.ts';
 import { Tellings } from './tellings.tsx';
+import { WhatIfCommands } from './what-if-commands.tsx';
 import { Waiting } from './waiting.tsx';
 
 /** One scheduling decision in slow motion, in place of the map: each node before each filter, each score, the sum, the winner. */
@@ -44,6 +45,7 @@ export function DecisionStory({ pod }: { readonly pod: string }) {
         {cycle && <p>{asksText(t, cycle)}</p>}
         {cycles.length > 1 && <Tries cycles={cycles} attempt={attempt} />}
         <Tellings pod={pod} step={cycle?.checks[at]} />
+        {cycle && !trying && <WhatIfCommands pod={pod} cycle={cycle} />}
       </header>
       {failure !== '' && (
         <p className={css.failure} role="alert">

@@ -2,7 +2,6 @@ import { useText } from '../../kit/i18n.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { Check } from '../../session/decision/checks.ts';
 import { showTelling, tellingsOf, whatIfOf } from '../../session/what-if.ts';
-import { CommandButton, commandsOf } from '../kubectl/command-button.tsx';
 import css from './decision-story.module.css';
 
 /** The first decision and those that were made again: one click shows the same step of another one. Nothing while there is only one. */
@@ -14,30 +13,25 @@ export function Tellings({ pod, step }: { readonly pod: string; readonly step: C
   const tellings = tellingsOf(branches, branch);
   if (tellings.length < 2) return null;
   const now = tellings.find(({ id }) => id === branch);
-  // What a what-if stands for is known once it was tried: the room that is left to fill is that of the instant before the act.
-  const tried = now && whatIfOf(now) ? now.journal.find(({ atUs }) => atUs === now.forkAtUs) : undefined;
   const off = now && whatIfOf(now)?.kind === 'off';
   return (
-    <>
-      <nav className={css.tellings} aria-label={t('decision.tellings')}>
-        {tellings.map((telling) => {
-          const whatIf = whatIfOf(telling);
-          return (
-            <button
-              key={telling.id}
-              type="button"
-              aria-current={telling.id === branch ? 'true' : undefined}
-              onClick={() => void showTelling(session, telling.id, pod, step)}
-            >
-              {whatIf
-                ? t(`decision.whatIf.${whatIf.kind}.is`, { node: whatIf.node })
-                : t('decision.tellings.first')}
-            </button>
-          );
-        })}
-        {off && <span>{t('decision.whatIf.offNote')}</span>}
-      </nav>
-      <CommandButton commands={commandsOf([tried?.action])} />
-    </>
+    <nav className={css.tellings} aria-label={t('decision.tellings')}>
+      {tellings.map((telling) => {
+        const whatIf = whatIfOf(telling);
+        return (
+          <button
+            key={telling.id}
+            type="button"
+            aria-current={telling.id === branch ? 'true' : undefined}
+            onClick={() => void showTelling(session, telling.id, pod, step)}
+          >
+            {whatIf
+              ? t(`decision.whatIf.${whatIf.kind}.is`, { node: whatIf.node })
+              : t('decision.tellings.first')}
+          </button>
+        );
+      })}
+      {off && <span>{t('decision.whatIf.offNote')}</span>}
+    </nav>
   );
 }
