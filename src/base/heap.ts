@@ -114,7 +114,7 @@ export class DueQueue<T extends Due> {
   private near = new DueHeap<T>();
   private far = new DueHeap<T>();
   /** When the entry was due that was taken last. */
-  private nowUs = 0;
+  nowUs = 0;
 
   get size(): number {
     return this.near.size + this.far.size;
@@ -125,8 +125,7 @@ export class DueQueue<T extends Due> {
     return Math.min(this.near.firstDueUs, this.far.firstDueUs);
   }
 
-  push(entry: T): void {
-    const { dueUs, sequence } = entry;
+  push(entry: T, dueUs = entry.dueUs, sequence = entry.sequence): void {
     (dueUs < this.nowUs + NEAR_IN_US ? this.near : this.far).push(entry, dueUs, sequence);
   }
 

@@ -75,8 +75,10 @@ export interface Core {
 
   /** Number for the next queue entry; entries of the same instant are carried out by it. */
   nextSequence(): number;
-  /** Puts an entry into the queue; gives back its number. */
-  push(item: QueueItem): number;
+  /** Puts an entry into the queue. */
+  push(item: QueueItem): void;
+  /** The same for messages and timers: their instant and number are cheap to read only where the kind of the entry is known. */
+  pushAt(dueUs: number, sequence: number, item: QueueItem): void;
   /** Everything that is still to come, in no order. */
   queued(): readonly QueueItem[];
   /** Puts other entries in the place of some; their instants and order stay. */

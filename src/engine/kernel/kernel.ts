@@ -214,9 +214,12 @@ export class Kernel implements Core {
   }
 
   /** Puts an entry into the queue. Callers write the whole literal: copying one per message would cost as much as the heap itself. */
-  push(item: QueueItem): number {
-    this.queue.push(item);
-    return item.sequence;
+  push(item: QueueItem): void {
+    this.pushAt(item.dueUs, item.sequence, item);
+  }
+
+  pushAt(dueUs: number, sequence: number, item: QueueItem): void {
+    this.queue.push(item, dueUs, sequence);
   }
 
   /** Everything that is still to come, in no order. */
@@ -230,7 +233,8 @@ export class Kernel implements Core {
   }
 
   setTimer(item: TimerItem): void {
-    const before = this.timersOf(item.part).set(item.name, this.push(item));
+    this.pushAt(item.dueUs, item.sequence, item);
+    const before = this.timersOf(item.part).set(item.name, item.sequence);
     if (before !== 0) this.dead.add(before);
   }
 
@@ -260,7 +264,7 @@ export class Kernel implements Core {
     const item = this.queue.pop();
     if (!item) return false;
     // Changes no value. A whole number that V8 holds as a fraction would cost an object of its own in all that is made at this instant.
-    this.nowUs = Math.floor(item.dueUs);
+    this.nowUs = Math.floor(this.queue.nowUs);
     switch (item.kind) {
       case 'deliver':
         deliver(this, item);

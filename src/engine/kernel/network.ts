@@ -38,7 +38,7 @@ export function depart(kernel: Core, message: DepartItem): EventId {
 function putOnWire(kernel: Core, item: DeliverItem, cause: EventId, label: Label, subject = ''): void {
   const sent = { atUs: kernel.nowUs, cause, label, subject };
   kernel.trace.addHop(item, kernel.partAt(item.from).id, kernel.partAt(item.to).id, sent);
-  kernel.push(item);
+  kernel.pushAt(item.dueUs, item.sequence, item);
 }
 
 /** When something sent now comes in: after its latency and what the link's faults add, and never before what is ahead of it on its connection. */

@@ -16,6 +16,7 @@ import {
   type PhaseRequest,
   type Silence,
   type TimerRequest,
+  type WholeOutgoing,
 } from './part.ts';
 import type { DepartItem, TimerItem } from './queue-item.ts';
 
@@ -139,11 +140,29 @@ export class PartContext implements Context {
   }
 
   send(message: Outgoing): EventId {
+    const { to, wire, verb, label, body, role, exchange, subject, afterInUs, mayBeLost, background, cause } =
+      message;
+    return this.post({
+      to,
+      wire,
+      verb,
+      label,
+      body,
+      role,
+      exchange,
+      subject,
+      afterInUs,
+      mayBeLost,
+      background,
+      cause,
+    });
+  }
+
+  post(message: WholeOutgoing): EventId {
     const { kernel, part } = this;
     const { wire, label, body, afterInUs = 0 } = message;
     const cause = message.cause ?? this.cause;
     const isLater = afterInUs > 0;
-    // Senders write their messages in a hundred shapes: from here on there is one.
     const item: DepartItem = {
       kind: 'depart',
       dueUs: kernel.nowUs + Math.round(afterInUs),
@@ -164,7 +183,7 @@ export class PartContext implements Context {
       mayBeLost: wire === 'raft' || message.mayBeLost === true,
     };
     if (!isLater) return depart(kernel, item);
-    kernel.push(item);
+    kernel.pushAt(item.dueUs, item.sequence, item);
     return 0;
   }
 

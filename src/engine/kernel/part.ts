@@ -85,6 +85,9 @@ export interface Outgoing {
   readonly cause?: EventId;
 }
 
+/** The same with every field written out, in the order of `Outgoing`: V8 reads objects of one shape several times as fast as those of many. */
+export type WholeOutgoing = { readonly [F in keyof Required<Outgoing>]: Outgoing[F] };
+
 export interface TimerRequest {
   /** Unique within the part; setting it again replaces the old one. */
   readonly name: string;
@@ -156,6 +159,8 @@ export interface Context {
   comeForward(): void;
   /** Returns the hop's id, or 0 when it leaves later. */
   send(message: Outgoing): EventId;
+  /** The same for the few places that send most of all messages. */
+  post(message: WholeOutgoing): EventId;
   /** A new process begins to talk with `peer`: through a balancer it gets a connection of its own. */
   reconnect(peer: PartId): void;
   /** Takes back messages to `peer` that wait for a connection which never came about; `mine` says of a body whether it is meant. */

@@ -17,6 +17,30 @@ export interface Member {
 /** Everyone who ever was in the world up to an instant, by number: what a checkpoint keeps. */
 export type Members = readonly Member[];
 
+/** Every message reads several fields of both its ends, and every kind of part is written in a shape of its own. */
+function inOneShape(part: Part): { readonly [F in keyof Required<Part>]: Part[F] } {
+  const { id, kind, title, machine, keeper, watchesDisk, charts, forwards, joinedTo } = part;
+  const { start, handle, retire, hasRetired, survive, afterPowerCut, face } = part;
+  return {
+    id,
+    kind,
+    title,
+    machine,
+    keeper,
+    watchesDisk,
+    charts,
+    forwards,
+    joinedTo,
+    start,
+    handle,
+    retire,
+    hasRetired,
+    survive,
+    afterPowerCut,
+    face,
+  };
+}
+
 const NONE: readonly LinkEntry[] = [];
 
 export class Roster {
@@ -31,8 +55,8 @@ export class Roster {
   constructor(parts: readonly Part[], links: readonly LinkEntry[]) {
     this.given = links;
     this.firstCount = parts.length;
-    this.parts = [...parts];
-    this.members = parts.map((part) => ({ part, links: NONE, isIn: true, isFirst: true }));
+    this.parts = parts.map(inOneShape);
+    this.members = this.parts.map((part) => ({ part, links: NONE, isIn: true, isFirst: true }));
     this.index();
   }
 
@@ -67,7 +91,8 @@ export class Roster {
   }
 
   /** A part comes, or comes back under its old number, which is answered. */
-  join(part: Part, links: readonly LinkEntry[]): number {
+  join(given: Part, links: readonly LinkEntry[]): number {
+    const part = inOneShape(given);
     const number = this.numbers.get(part.id) ?? this.members.length;
     const members = this.members.slice();
     members[number] = { part, links, isIn: true, isFirst: false };

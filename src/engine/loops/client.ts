@@ -188,15 +188,17 @@ function transmit(
       data: id,
       background,
     });
-  context.send({
+  context.post({
     to: serverOf(config, spec),
     wire: 'http',
     verb: spec.method,
     label: uriOf(body),
     body,
     role: 'request',
+    exchange: undefined,
     subject: spec.subject,
     afterInUs: spec.afterInUs,
+    mayBeLost: undefined,
     background,
     cause,
   });

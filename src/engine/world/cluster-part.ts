@@ -94,6 +94,10 @@ class ClusterContext implements Context {
     return this.world.send({ ...message, to, subject: nameIn(server, subject) });
   }
 
+  post(message: Outgoing): EventId {
+    return this.send(message);
+  }
+
   reconnect(peer: PartId): void {
     this.world.reconnect(this.known(peer));
   }

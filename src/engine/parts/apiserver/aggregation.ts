@@ -11,7 +11,7 @@ import { takeId } from './etcd-client.ts';
 import { land, launch } from './flights.ts';
 import { API_SERVICES } from './other-groups.ts';
 import { UNREACHABLE } from './stages/routing.ts';
-import type { Call, Env, Flight } from './types.ts';
+import { callWith, type Call, type Env, type Flight } from './types.ts';
 
 type Wanted = NonNullable<NonNullable<ApiService['spec']>['service']>;
 
@@ -66,7 +66,11 @@ export function passOn(env: Env, call: Call, afterInUs: number): boolean | 'wait
     afterInUs,
     cause,
   });
-  const waiting: Call = { ...call, seated: true, level: '', plan: { kind: 'refusal', status: UNREACHABLE } };
+  const waiting: Call = callWith(call, {
+    seated: true,
+    level: '',
+    plan: { kind: 'refusal', status: UNREACHABLE },
+  });
   launch(env, { id, call: waiting, waitsFor: 'kubelet', kubelet: server });
   return true;
 }
@@ -77,5 +81,5 @@ export const isPassedOn = ({ call }: Flight) => call.plan.kind === 'refusal';
 /** The other server is not there, or went away. */
 export function onServerGone(env: Env, flight: Flight): void {
   land(env, flight);
-  refuse({ ...flight.call, state: 'refused' }, env, UNREACHABLE, 0);
+  refuse(flight.call, env, UNREACHABLE, 0);
 }

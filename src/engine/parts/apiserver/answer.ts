@@ -76,7 +76,7 @@ export function respond(
     body,
   };
   const headers = headersOf(call, body);
-  context.send({
+  context.post({
     to: call.client,
     wire: 'http',
     verb: String(code),
@@ -86,6 +86,8 @@ export function respond(
     exchange: call.exchange,
     subject: subjectOfCall(call),
     afterInUs: afterInUs + context.work(ENCODE_IN_US),
+    mayBeLost: undefined,
+    background: undefined,
     cause,
   });
 }

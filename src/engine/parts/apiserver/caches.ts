@@ -7,7 +7,7 @@ import { subjectOf } from './answer.ts';
 import { takeId, transmit } from './etcd-client.ts';
 import { FLOW_PREFIXES } from './priority-levels.ts';
 import { POLICY_PREFIXES } from './rbac/policy.ts';
-import type { Cache, CacheEvent, Draft, Env } from './types.ts';
+import { cacheWith, type Cache, type CacheEvent, type Draft, type Env } from './types.ts';
 import { cacheEventOf, emptyCache, filled } from './watch-cache.ts';
 import { broadcast, expireWatches } from './watches.ts';
 
@@ -89,7 +89,7 @@ function fill(env: Env, cache: Cache): Cache {
       key,
       0,
     );
-  return replace(draft, { ...cache, phase: 'filling', etcdId: id });
+  return replace(draft, cacheWith(cache, { phase: 'filling', etcdId: id }));
 }
 
 function follow(env: Env, cache: Cache, revision: number): number {
@@ -112,7 +112,7 @@ function follow(env: Env, cache: Cache, revision: number): number {
 export function refeed(env: Env): void {
   for (const cache of env.draft.caches.values()) {
     if (cache.phase === 'filling') fill(env, cache);
-    else replace(env.draft, { ...cache, etcdId: follow(env, cache, cache.revision) });
+    else replace(env.draft, cacheWith(cache, { etcdId: follow(env, cache, cache.revision) }));
   }
 }
 
@@ -120,7 +120,7 @@ export function refeed(env: Env): void {
 export function caughtUp(draft: Draft, prefix: string, revision: number): void {
   const cache = draft.caches.get(prefix);
   if (cache !== undefined && cache.phase === 'ready' && revision > cache.revision)
-    replace(draft, { ...cache, revision });
+    replace(draft, cacheWith(cache, { revision }));
 }
 
 /** An answer or event of etcd for a cache. True when the cache has just been filled, and who waited for it can go on. */
@@ -129,7 +129,7 @@ export function onFeed(env: Env, prefix: string, answer: EtcdResponse): boolean 
   if (cache === undefined || cache.etcdId !== answer.id) return false;
   if (answer.kind === 'range') return onFilled(env, cache, answer);
   if (answer.kind === 'error' && cache.phase === 'ready' && !answer.message.includes('compacted'))
-    replace(env.draft, { ...cache, etcdId: follow(env, cache, cache.revision) });
+    replace(env.draft, cacheWith(cache, { etcdId: follow(env, cache, cache.revision) }));
   else if (answer.kind === 'error' || (answer.kind === 'watch-events' && answer.compactRevision > 0))
     startAgain(env, cache);
   else if (answer.kind === 'watch-events') onEvents(env, cache, answer.events);

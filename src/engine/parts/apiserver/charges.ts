@@ -9,7 +9,7 @@ import { subjectOf } from './answer.ts';
 import { requestChart } from './apiserver.chart.ts';
 import { type EtcdQuestion, putOf } from './etcd-client.ts';
 import { decodeKv, forStore, withRevision } from './stored.ts';
-import type { Call, Charge, Env, StageWorld } from './types.ts';
+import { callWith, type Call, type Charge, type Env, type StageWorld } from './types.ts';
 
 /** Cached objects of a resource in a namespace, with those in the newest state that this request has met. */
 export function newestIn(
@@ -45,18 +45,17 @@ export function afterCharge(
     env.context.object(isNew ? 'ADDED' : 'MODIFIED', subject, answer.revision, 'kube-apiserver', stored);
     const charges = call.charges.slice(1);
     return isNew
-      ? { ...call, charges, reserved: [...call.reserved, stored] }
-      : { ...call, charges, charged: true };
+      ? callWith(call, { charges, reserved: [...call.reserved, stored] })
+      : callWith(call, { charges, charged: true });
   }
   const found = answer.responses[0];
   const kv = found?.op === 'range' ? found.kvs[0] : undefined;
   const others = call.newer.filter(({ metadata }) => metadata.uid !== object.metadata.uid);
-  return {
-    ...call,
+  return callWith(call, {
     state: requestChart.step('etcd', 'overtaken').to,
     charges: [],
     newer: isNew ? [...call.newer, object] : kv === undefined ? others : [...others, decodeKv(kv)],
     plan: { kind: 'none' },
     tries: call.tries + 1,
-  };
+  });
 }

@@ -12,7 +12,7 @@ import { selectionOf } from './selection.ts';
 import { planDeletion } from './stages/deletion.ts';
 import { decodeKv, withRevision } from './stored.ts';
 import { DispatchWorld } from './stages/world.ts';
-import type { Call, Env, Plan } from './types.ts';
+import { callWith, type Call, type Env, type Plan } from './types.ts';
 import { managerOf } from './field-managers.ts';
 import { type WritePlan, writeOf } from './writes.ts';
 
@@ -22,7 +22,10 @@ type CollectionPlan = Extract<Plan, { readonly kind: 'collection' }>;
 function single(call: Call, object: KubeObject, fresh: boolean): Call {
   const { name = '', namespace } = object.metadata;
   const info = { ...call.info, verb: 'delete' as const, name, namespace: namespace ?? call.info.namespace };
-  return { ...call, info, current: { object, revision: Number(object.metadata.resourceVersion), fresh } };
+  return callWith(call, {
+    info,
+    current: { object, revision: Number(object.metadata.resourceVersion), fresh },
+  });
 }
 
 /** Deletes the next object, or answers when none is left; true when the request is over. */
@@ -60,9 +63,9 @@ export function deleteNext(
       rest: plan.rest.slice(1),
       done: [...plan.done, object],
     };
-    return deleteNext(env, { ...call, plan: next }, next, afterInUs, fromState);
+    return deleteNext(env, callWith(call, { plan: next }), next, afterInUs, fromState);
   }
-  ask(env, { ...call, object: deletion.object, plan }, writeOf(one, deletion), afterInUs, fromState);
+  ask(env, callWith(call, { object: deletion.object, plan }), writeOf(one, deletion), afterInUs, fromState);
   return false;
 }
 
@@ -79,7 +82,7 @@ function list(env: Env, call: Call, afterInUs: number, fromState: string): boole
     return false;
   }
   const plan: CollectionPlan = { kind: 'collection', rest: selectedIn(cache, selection), done: [] };
-  return deleteNext(env, { ...call, plan }, plan, afterInUs, fromState);
+  return deleteNext(env, callWith(call, { plan }), plan, afterInUs, fromState);
 }
 
 /** Etcd's answer to the deletion of one object. One that was changed meanwhile is looked at again. True when the request is over. */
@@ -92,7 +95,7 @@ export function onCollection(env: Env, call: Call, plan: CollectionPlan, answer:
     const found = answer.responses[0];
     const kv = found?.op === 'range' ? found.kvs[0] : undefined;
     const next: CollectionPlan = { ...plan, rest: kv === undefined ? rest : [decodeKv(kv), ...rest] };
-    return deleteNext(env, { ...call, plan: next }, next, 0, 'etcd');
+    return deleteNext(env, callWith(call, { plan: next }), next, 0, 'etcd');
   }
   const deletion = planDeletion(single(call, object, true), new DispatchWorld(env)) as WritePlan;
   const stored = withRevision(call.object ?? object, answer.revision);
@@ -109,5 +112,5 @@ export function onCollection(env: Env, call: Call, plan: CollectionPlan, answer:
     tidyUp(env, call, leftovers, next);
     return false;
   }
-  return deleteNext(env, { ...call, plan: next }, next, 0, 'etcd');
+  return deleteNext(env, callWith(call, { plan: next }), next, 0, 'etcd');
 }

@@ -7,7 +7,7 @@ import { refuse, rendered, respond, tellPhase } from './answer.ts';
 import { rangeOf, takeId } from './etcd-client.ts';
 import { ask, land, launch } from './flights.ts';
 import { listBody } from './lists.ts';
-import type { Call, Env, Flight } from './types.ts';
+import { callWith, type Call, type Env, type Flight } from './types.ts';
 import { emptyCache } from './watch-cache.ts';
 
 /** Ports on which the components of the same machine tell their health. */
@@ -41,7 +41,7 @@ export function checkComponents(
   const wanted = only === '' ? NAMES : NAMES.filter((name) => name === only);
   const next = wanted[found.length];
   if (next === undefined) return answer(env, call, found, afterInUs, fromState);
-  const asking: Call = { ...call, seated: true, level: '', plan: { kind: 'components', next, found } };
+  const asking: Call = callWith(call, { seated: true, level: '', plan: { kind: 'components', next, found } });
   if (next === ETCD) return ask(env, asking, rangeOf('/registry/health'), afterInUs, fromState);
   const part = env.config.components?.get(next);
   if (part === undefined) {
@@ -87,10 +87,10 @@ function answer(
   const [only] = found;
   if (name !== '' && only === undefined) {
     const absent = notFound({ group: '', plural: 'componentstatus' }, name);
-    return refuse({ ...call, state: 'refused' }, env, absent, afterInUs);
+    return refuse(call, env, absent, afterInUs);
   }
   const objects = SortedMap.from(found.map((one) => [one.metadata.name ?? '', one] as const));
-  const listing: Call = { ...call, plan: { kind: 'list', revision: 'any' } };
+  const listing: Call = callWith(call, { plan: { kind: 'list', revision: 'any' } });
   const body =
     name === ''
       ? listBody(listing, { ...emptyCache('componentstatuses', 0), objects }, context)

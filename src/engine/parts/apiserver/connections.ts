@@ -36,7 +36,7 @@ export function loseConnection(env: Env, member: PartId, why: string, refused: b
   for (const flight of draft.flights) {
     if (flight.member !== member || !isSentWrite(flight)) continue;
     land(env, flight);
-    refuse({ ...flight.call, state: 'refused' }, env, plainError(`${BROKEN}${why}`), 0);
+    refuse(flight.call, env, plainError(`${BROKEN}${why}`), 0);
     leave(env, flight.call);
   }
   if (anyLeft) refeed(env);

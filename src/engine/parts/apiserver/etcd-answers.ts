@@ -31,7 +31,15 @@ import { readScale } from './stages/scale.ts';
 import { decodeKv, decodeValue, withRevision } from './stored.ts';
 import { DispatchWorld } from './stages/world.ts';
 import { tokenReply } from './tokens.ts';
-import { type Call, type Charge, type Env, type Flight, isRefusal, workingCallOf } from './types.ts';
+import {
+  callWith,
+  type Call,
+  type Charge,
+  type Env,
+  type Flight,
+  isRefusal,
+  workingCallOf,
+} from './types.ts';
 import { managerOf } from './field-managers.ts';
 import type { WritePlan } from './writes.ts';
 
@@ -63,7 +71,7 @@ export function onEtcdAnswer(env: Env, flight: Flight, answer: EtcdResponse, mem
   if (call.plan.kind === 'components')
     return onEtcdHealth(env, call, answer.kind === 'error' ? answer.message : '');
   if (answer.kind === 'error') {
-    refuse({ ...call, state: 'refused' }, env, etcdError(call, answer.message), 0);
+    refuse(call, env, etcdError(call, answer.message), 0);
     leave(env, call);
   } else if (answer.kind === 'lease') {
     noteLease(env.draft, answer, env.context.nowUs);
@@ -76,7 +84,7 @@ export function onEtcdAnswer(env: Env, flight: Flight, answer: EtcdResponse, mem
 function onGone(env: Env, call: Call, tidying: TidyPlan, answer: EtcdResponse): void {
   const plan = onTidied(env, call, tidying, answer);
   if (plan === undefined) return;
-  carryOut(env, { ...call, plan }, 0, 'etcd');
+  carryOut(env, callWith(call, { plan }), 0, 'etcd');
   // A collection that has objects left goes on, and leaves by itself.
   if (plan.kind !== 'collection') leave(env, call);
 }
@@ -85,7 +93,7 @@ function onGone(env: Env, call: Call, tidying: TidyPlan, answer: EtcdResponse): 
 function refuseLate(env: Env, call: Call, status: Status): void {
   const rest = reservedBy(call);
   if (rest.length > 0) return tidyUp(env, call, rest, refusalPlan(status));
-  refuse({ ...call, state: 'refused' }, env, status, 0);
+  refuse(call, env, status, 0);
   leave(env, call);
 }
 
@@ -153,7 +161,7 @@ function onRead(env: Env, call: Call, answer: Extract<EtcdResponse, { kind: 'ran
   const atLeast = plan.kind === 'get' ? (queryNumber(call.request, 'resourceVersion') ?? 0) : 0;
   if (atLeast > answer.revision) {
     const status = tooLargeResourceVersion(atLeast, answer.revision);
-    refuse({ ...call, state: 'refused' }, env, status, TOO_LARGE_WAIT_IN_US);
+    refuse(call, env, status, TOO_LARGE_WAIT_IN_US);
     return leave(env, call);
   }
   const kv = answer.kvs[0];
@@ -162,7 +170,7 @@ function onRead(env: Env, call: Call, answer: Extract<EtcdResponse, { kind: 'ran
       plan.kind === 'token'
         ? { group: '', plural: 'serviceaccounts' }
         : { group: resource.group, plural: resource.plural };
-    refuse({ ...call, state: 'refused' }, env, notFound(absent, call.info.name), 0);
+    refuse(call, env, notFound(absent, call.info.name), 0);
     return leave(env, call);
   }
   const object = decodeKv(kv);
@@ -174,11 +182,11 @@ function onRead(env: Env, call: Call, answer: Extract<EtcdResponse, { kind: 'ran
   const found = withObject(call, object);
   if (plan.kind === 'token') {
     const reply = tokenReply(call, object, new DispatchWorld(env));
-    if (isRefusal(reply)) refuse({ ...call, state: 'refused' }, env, reply, 0);
+    if (isRefusal(reply)) refuse(call, env, reply, 0);
     else finish(env, found, 201, reply, 0, 'etcd');
   } else {
     const body = call.info.subresource === 'scale' ? readScale(object, resource) : object;
-    if (isRefusal(body)) refuse({ ...call, state: 'refused' }, env, body, 0);
+    if (isRefusal(body)) refuse(call, env, body, 0);
     else finish(env, found, 200, body, 0, 'etcd');
   }
   leave(env, call);
@@ -196,7 +204,7 @@ function onListRead(
   const atLeast = typeof asked === 'object' ? asked.exactly : typeof asked === 'number' ? asked : 0;
   if (atLeast > answer.revision) {
     const status = tooLargeResourceVersion(atLeast, answer.revision);
-    refuse({ ...call, state: 'refused' }, env, status, TOO_LARGE_WAIT_IN_US);
+    refuse(call, env, status, TOO_LARGE_WAIT_IN_US);
     return;
   }
   if (typeof asked !== 'object') {
@@ -214,7 +222,7 @@ function reconsider(env: Env, call: Call, kv: EtcdKv | undefined, event: 'found'
   const current = { object: kv && decodeKv(kv), revision: kv?.modRevision ?? 0, fresh: true };
   const state = requestChart.step('etcd', event).to;
   const before = env.draft.flights;
-  advance(env, { ...call, state, current, plan: { kind: 'none' }, tries: call.tries + 1 });
+  advance(env, callWith(call, { state, current, plan: { kind: 'none' }, tries: call.tries + 1 }));
   // Not asked again: it was answered or refused, and its seat is free.
   if (env.draft.flights === before) leave(env, call);
 }
@@ -264,7 +272,7 @@ function onWritten(
 function onDryRun(env: Env, call: Call, plan: WritePlan, kv: EtcdKv | undefined): void {
   const resource = call.info.resource as Resource;
   if (plan.verb === 'ADDED' && kv !== undefined) {
-    refuse({ ...call, state: 'refused' }, env, existsAlready(env, resource, plan.object), 0);
+    refuse(call, env, existsAlready(env, resource, plan.object), 0);
   } else finish(env, call, plan.code, plan.reply ?? plan.object, 0, 'etcd');
   leave(env, call);
 }

@@ -57,14 +57,18 @@ export function transmit(
   afterInUs: number,
   cause?: number,
 ): void {
-  context.send({
+  context.post({
     to: endpointOf(draft, config),
     wire: 'etcd',
     verb: VERBS[request.kind],
     label,
     body: request,
     role: 'request',
+    exchange: undefined,
+    subject: undefined,
     afterInUs,
+    mayBeLost: undefined,
+    background: undefined,
     cause,
   });
 }

@@ -13,7 +13,7 @@ import type { EtcdQuestion } from './etcd-client.ts';
 import { ask } from './flights.ts';
 import { IP_ADDRESSES } from './stages/cluster-ips.ts';
 import { decodeKv, withRevision } from './stored.ts';
-import type { Call, Env, Leftover, Plan } from './types.ts';
+import { callWith, type Call, type Env, type Leftover, type Plan } from './types.ts';
 
 export type TidyPlan = Extract<Plan, { kind: 'tidy' }>;
 
@@ -74,7 +74,7 @@ export function tidyUp(env: Env, call: Call, rest: readonly Leftover[], then: Pl
   const [first] = rest;
   if (first === undefined) throw new Error('There is nothing to tidy up.');
   const plan: TidyPlan = { kind: 'tidy', rest, then };
-  ask(env, { ...call, state: 'etcd', plan, reserved: [] }, removalOf(first), afterInUs, 'etcd');
+  ask(env, callWith(call, { state: 'etcd', plan, reserved: [] }), removalOf(first), afterInUs, 'etcd');
 }
 
 /** Etcd's answer to the first removal; what the request does next, or undefined while it still tidies up. An error leaves the object where it is. */

@@ -10,7 +10,7 @@ import { type HttpMessage, type HttpRequest, queryValue, uriOf } from '../../wir
 import { labelOf, refuse, respond, subjectOfCall, tellPhase } from './answer.ts';
 import { takeId } from './etcd-client.ts';
 import { land, launch } from './flights.ts';
-import type { Call, Env, Flight } from './types.ts';
+import { callWith, type Call, type Env, type Flight } from './types.ts';
 
 /** The container that is meant, or why none is. */
 export function containerOf(call: Call, pod: Pod): string | Status {
@@ -60,26 +60,21 @@ export function askKubelet(env: Env, call: Call, object: KubeObject): void {
   // Ports belong to the Pod as a whole.
   const isForward = call.info.subresource === 'portforward';
   const container = isForward ? (pod.spec.containers[0]?.name ?? '') : containerOf(call, pod);
-  if (typeof container !== 'string') return refuse({ ...call, state: 'refused' }, env, container, 0);
+  if (typeof container !== 'string') return refuse(call, env, container, 0);
   const strange = optionsRefusal(call);
-  if (strange !== undefined) return refuse({ ...call, state: 'refused' }, env, strange, 0);
+  if (strange !== undefined) return refuse(call, env, strange, 0);
   const node = pod.spec.nodeName ?? '';
   if (node === '' && call.info.subresource !== 'log') {
     const unbound = badRequest(`pod ${call.info.name} does not have a host assigned`);
-    return refuse({ ...call, state: 'refused' }, env, unbound, 0);
+    return refuse(call, env, unbound, 0);
   }
   if (node === '') return respond(call, env, 204, '', 0, '');
   // The error of the missing node speaks of Pods: they are what the request is about.
   if (draft.caches.get('minions')?.objects.has(node) === false)
-    return refuse({ ...call, state: 'refused' }, env, notFound({ group: '', plural: 'pods' }, node), 0);
+    return refuse(call, env, notFound({ group: '', plural: 'pods' }, node), 0);
   const kubelet = config.kubelets.get(node);
   if (kubelet === undefined || !context.isThere(kubelet))
-    return refuse(
-      { ...call, state: 'refused' },
-      env,
-      plainError('no preferred addresses found; known addresses: []'),
-      0,
-    );
+    return refuse(call, env, plainError('no preferred addresses found; known addresses: []'), 0);
   const id = takeId(draft);
   const query = call.request.query.filter(([key]) => key !== 'container');
   const path = `${rootOf(call)}/${container}`;
@@ -108,7 +103,12 @@ export function askKubelet(env: Env, call: Call, object: KubeObject): void {
     subject: subjectOfCall(call),
     cause,
   });
-  launch(env, { id, call: { ...call, seated: true, level: '', object }, waitsFor: 'kubelet', kubelet });
+  launch(env, {
+    id,
+    call: callWith(call, { seated: true, level: '', object }),
+    waitsFor: 'kubelet',
+    kubelet,
+  });
 }
 
 /** A message of a kubelet for a log that runs. */
@@ -146,7 +146,7 @@ export function onKubelet(env: Env, flight: Flight, message: HttpMessage): void 
   const text = typeof message.body === 'string' ? message.body.trim() : '';
   const status =
     text === '' ? (message.body as Status) : message.code === 400 ? badRequest(text) : plainError(text);
-  refuse({ ...call, state: 'refused' }, env, status, 0);
+  refuse(call, env, status, 0);
 }
 
 /** The kubelet is not there, or went away while it answered. */
@@ -169,10 +169,5 @@ export function onKubeletGone(env: Env, flight: Flight): void {
   const pod = call.object as Pod | undefined;
   const address = `${pod?.status?.hostIP ?? pod?.spec.nodeName ?? ''}:10250`;
   const url = `https://${address}${rootOf(call)}`;
-  refuse(
-    { ...call, state: 'refused' },
-    env,
-    plainError(`Get "${url}": dial tcp ${address}: connect: connection refused`),
-    0,
-  );
+  refuse(call, env, plainError(`Get "${url}": dial tcp ${address}: connect: connection refused`), 0);
 }

@@ -24,7 +24,7 @@ import { admitQueued, freeSeat, isQueueFull } from './seats.ts';
 import { storeKeyOf } from './stages/decode.ts';
 import { UNREACHABLE } from './stages/routing.ts';
 import { DispatchWorld } from './stages/world.ts';
-import { type Cache, type Call, type Env, type RequestInfo, workingCallOf } from './types.ts';
+import { callWith, type Cache, type Call, type Env, type RequestInfo, workingCallOf } from './types.ts';
 import { openWatch, watchWantsLatest } from './watches.ts';
 import { writeOf, type WritePlan } from './writes.ts';
 
@@ -112,7 +112,7 @@ export function advance(env: Env, given: Call): void {
     if (isStale(call))
       return ask(
         env,
-        { ...call, state: 'etcd', current: undefined, plan: { kind: 'current' } },
+        callWith(call, { state: 'etcd', current: undefined, plan: { kind: 'current' } }),
         rangeOf(storeKeyOf(call)),
         spentInUs,
         from.state,
@@ -163,7 +163,7 @@ export function carryOut(env: Env, call: Call, afterInUs: number, fromState: str
       return finish(env, call, plan.code, plan.body, afterInUs, fromState, plan.contentType);
     }
     case 'refusal':
-      return refuse({ ...call, state: 'refused' }, env, plan.status, afterInUs);
+      return refuse(call, env, plan.status, afterInUs);
     case 'list':
     case 'watch':
       return serveFromCache(env, call, afterInUs, fromState);

@@ -28,14 +28,14 @@ export function sweep(env: Env): void {
   const late = (flight: Flight) => flight.deadlineUs <= context.nowUs && !flight.streaming;
   for (const flight of draft.flights.filter(late)) {
     land(env, flight);
-    refuse({ ...flight.call, state: 'refused' }, env, timeoutOf(flight.call), 0);
+    refuse(flight.call, env, timeoutOf(flight.call), 0);
     leave(env, flight.call);
   }
   // Who had asked for the lease may be gone.
   if (!isGranting(draft)) resumeLeased(env);
   const tooEarly = draft.early.filter((call) => deadlineOf(call) <= context.nowUs);
   if (tooEarly.length > 0) draft.early = draft.early.filter((call) => !tooEarly.includes(call));
-  for (const call of tooEarly) refuse({ ...call, state: 'refused' }, env, timeoutOf(call), 0);
+  for (const call of tooEarly) refuse(call, env, timeoutOf(call), 0);
   if (!draft.reconnecting && isSilent(env)) {
     const member = endpointOf(draft, env.config);
     context.note('apiserver.etcd-silent', { seconds: SILENCE_MAX_IN_US / 1_000_000 });

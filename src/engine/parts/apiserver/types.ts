@@ -447,3 +447,13 @@ export function workingCacheOf(from: Cache): WorkingCache {
     lastDueUs: from.lastDueUs,
   };
 }
+
+/** The request with other values of some fields, in the one shape that all requests have. */
+export function callWith(from: Call, fields: Partial<Call>): Call {
+  return Object.assign(workingCallOf(from), fields);
+}
+
+/** The same for a watch cache. */
+export function cacheWith(from: Cache, fields: Partial<Cache>): Cache {
+  return Object.assign(workingCacheOf(from), fields);
+}

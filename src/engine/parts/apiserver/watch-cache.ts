@@ -8,7 +8,7 @@ import { SortedMap } from '../../../base/sorted-map.ts';
 import type { KubeObject } from '../../../kube/value.ts';
 import type { EtcdEvent, EtcdKv } from '../../wires/etcd.ts';
 import { decodeKv, withRevision } from './stored.ts';
-import { type Cache, type CacheEvent, type Watcher, workingCacheOf } from './types.ts';
+import { cacheWith, type Cache, type CacheEvent, type Watcher, workingCacheOf } from './types.ts';
 
 /** Events kept for watches that start in the past: upstream grows its ring between 100 and 102,400; the model keeps 4,096, and lets older ones go 64 at a time. */
 const RECENT_MAX = 4096;
@@ -36,15 +36,14 @@ function keyIn(cache: Cache, etcdKey: string): string {
 /** A cache filled from a range at `revision`. Watchers it already has stay; what they missed they are told by `differences`. */
 export function filled(cache: Cache, kvs: readonly EtcdKv[], revision: number, etcdId: number): Cache {
   const objects = SortedMap.from<KubeObject>(kvs.map((kv) => [keyIn(cache, kv.key), decodeKv(kv)] as const));
-  return {
-    ...cache,
+  return cacheWith(cache, {
     phase: 'ready',
     etcdId,
     objects,
     revision,
     recent: AppendList.empty(),
     oldest: revision,
-  };
+  });
 }
 
 /** One change as the cache sees it, with the object before it. */

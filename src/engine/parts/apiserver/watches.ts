@@ -10,7 +10,15 @@ import { type Selection, selectionOf } from './selection.ts';
 import { formOf, wantedBy } from './negotiation.ts';
 import { countRequest } from './request-totals.ts';
 import { renderObject } from './tables.ts';
-import { type Cache, type CacheEvent, type Call, type Draft, type Watcher, workingCacheOf } from './types.ts';
+import {
+  cacheWith,
+  type Cache,
+  type CacheEvent,
+  type Call,
+  type Draft,
+  type Watcher,
+  workingCacheOf,
+} from './types.ts';
 import { toVersion } from './versions.ts';
 import { applied, eventsAfter, watcherKey, withoutWatcher, withWatcher } from './watch-cache.ts';
 import { candidates, eventTypeFor, triggerOf } from './watch-filter.ts';
@@ -35,7 +43,7 @@ function emit(outlet: Outlet, watcher: Watcher, type: EventType, object: unknown
   const { context } = outlet;
   const body: HttpStreamEvent = { kind: 'stream', id: watcher.requestId, type, object };
   const label = subject === '' ? watcher.uri : subject;
-  context.send({
+  context.post({
     to: watcher.client,
     wire: 'http',
     verb: type,
@@ -45,6 +53,9 @@ function emit(outlet: Outlet, watcher: Watcher, type: EventType, object: unknown
     exchange: watcher.exchange,
     subject,
     afterInUs: outlet.dueUs - context.nowUs,
+    mayBeLost: undefined,
+    background: undefined,
+    cause: undefined,
   });
 }
 
@@ -285,7 +296,7 @@ export function expireWatches(draft: Draft, prefix: string, context: Context): v
     context.cancel(`watch-end ${watcher.number}`);
     cache = withoutWatcher(cache, watcher.number);
   }
-  replaceCache(draft, { ...cache, lastDueUs: outlet.dueUs });
+  replaceCache(draft, cacheWith(cache, { lastDueUs: outlet.dueUs }));
 }
 
 /** Tells watches that want it how far the cache has come, so that a later watch need not begin in the past. */
@@ -298,7 +309,7 @@ export function sendBookmarks(draft: Draft, context: Context): void {
     for (const watcher of cache.watchers.values()) {
       if (watcher.bookmarks) tellBookmark(outlet, watcher, cache.revision, false);
     }
-    if (cache.watchers.size > 0) replaceCache(draft, { ...cache, lastDueUs: outlet.dueUs });
+    if (cache.watchers.size > 0) replaceCache(draft, cacheWith(cache, { lastDueUs: outlet.dueUs }));
   }
 }
 

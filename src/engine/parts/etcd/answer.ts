@@ -10,7 +10,7 @@ export const SERVE_IN_US = 60;
 /** Ends a client's request. */
 export function answer(context: Context, client: Client, body: EtcdResponse, label = ''): void {
   const failed = body.kind === 'error';
-  context.send({
+  context.post({
     to: client.from,
     wire: 'etcd',
     verb: failed ? 'error' : 'ok',
@@ -20,7 +20,9 @@ export function answer(context: Context, client: Client, body: EtcdResponse, lab
     exchange: client.exchange,
     subject: client.subject,
     afterInUs: context.work(SERVE_IN_US),
+    mayBeLost: undefined,
     background: client.background,
+    cause: undefined,
   });
 }
 

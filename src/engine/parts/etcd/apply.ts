@@ -150,7 +150,7 @@ export function tell(
 ): void {
   const one = events.length === 1 ? (events[0] as EtcdEvent) : undefined;
   const body: EtcdResponse = { kind: 'watch-events', id: watch.id, revision, events, compactRevision: 0 };
-  context.send({
+  context.post({
     to: watch.from,
     wire: 'etcd',
     verb: one ? one.type : 'events',
@@ -160,6 +160,8 @@ export function tell(
     exchange: watch.exchange,
     subject: one ? subjectOfValue(one.kv.value ?? one.prevKv?.value) : '',
     afterInUs: context.work(SERVE_IN_US),
+    mayBeLost: undefined,
     background,
+    cause: undefined,
   });
 }

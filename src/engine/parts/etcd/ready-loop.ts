@@ -251,14 +251,17 @@ function sendAll(messages: readonly Message[], config: EtcdConfig, context: Cont
     if (type === 'MsgSnap')
       context.timer({ name: `snapshot ${message.to}`, afterInUs: SNAPSHOT_TIMEOUT_IN_US });
     const beat = (type === 'MsgHeartbeat' || type === 'MsgHeartbeatResp') && message.context === '';
-    context.send({
+    context.post({
       to,
       wire: 'raft',
       verb: type,
       label: labelOfMessage,
       body: beat ? sharedBeat(message) : message,
       role: 'event',
+      exchange: undefined,
       subject: subjectOfMessage(message),
+      afterInUs: undefined,
+      mayBeLost: undefined,
       background: beat || (origin.background ?? context.background),
       cause: origin.cause ?? context.cause,
     });

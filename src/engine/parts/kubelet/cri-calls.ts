@@ -28,15 +28,18 @@ export function call(
 ): KubeletState {
   const id = state.nextCall;
   const { pod = '', label = pod, afterInUs = 0, cause } = options;
-  context.send({
+  context.post({
     to: config.runtime,
     wire: 'cri',
     verb: request.method,
     label,
     body: numbered(request, id),
     role: 'request',
-    afterInUs: context.work(afterInUs),
+    exchange: undefined,
     subject: pod === '' ? undefined : `pods/${pod}`,
+    afterInUs: context.work(afterInUs),
+    mayBeLost: undefined,
+    background: undefined,
     cause,
   });
   const next = draftOf(state);

@@ -2,6 +2,7 @@
  * A node whose disk is full: the kubelet says DiskPressure, deletes the images that nobody uses, and evicts one Pod after the other. Whatever filled the disk takes
  * the room that is won, so that it ends only with the last Pod. Models eviction/eviction_manager.go synchronize and images/image_gc_manager.go DeleteUnusedImages.
  */
+import { stateWith } from './draft.ts';
 import { parseImageReference } from '../../../kube/image-reference.ts';
 import { EVICTION_DISK_IN_BYTES } from '../../../kube/node-resources.ts';
 import { timeText } from '../../../kube/time.ts';
@@ -32,7 +33,7 @@ function withPressure(state: KubeletState, isShort: boolean, env: Env): KubeletS
   context.note(isShort ? 'kubelet.disk-pressure' : 'kubelet.disk-calm', { node: config.node });
   const disk = { isShort, since: timeText(context.nowUs, context.epochSeconds) };
   const reason = isShort ? 'NodeHasDiskPressure' : 'NodeHasNoDiskPressure';
-  const next = { ...state, disk, agent: { ...state.agent, statusDue: true } };
+  const next = stateWith(state, { disk, agent: { ...state.agent, statusDue: true } });
   return nodeEvent(next, 'Normal', reason, `Node ${config.node} status is now: ${reason}`, env);
 }
 
@@ -101,7 +102,7 @@ export function reclaimDisk(state: KubeletState, answer: CriResponse, env: Env, 
   for (const { name } of answer.images) {
     if (used.has(name) || PINNED.test(name)) continue;
     next = call(next, { method: 'RemoveImage', image: name }, { for: 'remove' }, env, { label: name });
-    next = { ...next, images: next.images.without(name), agent: { ...next.agent, statusDue: true } };
+    next = stateWith(next, { images: next.images.without(name), agent: { ...next.agent, statusDue: true } });
   }
   const first = nextToEvict(next);
   if (first === undefined) return next;

@@ -97,13 +97,7 @@ export function atStep(worker: PodWorker, step: PodWorker['step']): PodWorker {
   return next;
 }
 
-/** The state with another value of one field. */
-export function withField<F extends keyof KubeletState>(
-  state: KubeletState,
-  field: F,
-  value: KubeletState[F],
-): KubeletState {
-  const next = draftOf(state);
-  next[field] = value;
-  return next;
+/** The state with other values of some fields. A spread would give it a shape of its own at every place, and slow down all that reads it. */
+export function stateWith(state: KubeletState, fields: Partial<KubeletState>): KubeletState {
+  return Object.assign(draftOf(state), fields);
 }

@@ -2,6 +2,7 @@
  * Pods that the kubelet ends by itself: when the node runs out of memory, the one first that takes most above what it asked for; and those past their
  * deadline. Models eviction/eviction_manager.go, eviction/helpers.go and active_deadline.go.
  */
+import { stateWith } from './draft.ts';
 import { EVICTION_MEMORY_IN_BYTES } from '../../../kube/node-resources.ts';
 import { parseQuantity, quantityText, valueOf } from '../../../kube/quantity.ts';
 import { timeText } from '../../../kube/time.ts';
@@ -80,7 +81,7 @@ export function watchMemory(state: KubeletState, env: Env, sync: Sync): KubeletS
   context.timer({ name: 'memory-calm', afterInUs: TRANSITION_IN_US });
   const pressureSince = state.agent.pressureSince || timeText(context.nowUs, context.epochSeconds);
   const statusDue = state.agent.statusDue || state.agent.pressureSince === '';
-  const next = { ...state, agent: { ...state.agent, pressureSince, statusDue } };
+  const next = stateWith(state, { agent: { ...state.agent, pressureSince, statusDue } });
   return first
     ? endPod(next, first, { reason: 'Evicted', message: messageOf(first, available) }, env, sync)
     : next;
@@ -88,7 +89,7 @@ export function watchMemory(state: KubeletState, env: Env, sync: Sync): KubeletS
 
 export function memoryCalm(state: KubeletState, { context }: Env): KubeletState {
   const memorySince = timeText(context.nowUs, context.epochSeconds);
-  return { ...state, agent: { ...state.agent, pressureSince: '', memorySince, statusDue: true } };
+  return stateWith(state, { agent: { ...state.agent, pressureSince: '', memorySince, statusDue: true } });
 }
 
 export function endPod(

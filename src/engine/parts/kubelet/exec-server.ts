@@ -5,7 +5,7 @@
 import type { CriResponse } from '../../wires/cri.ts';
 import { headerOf, type HttpRequest } from '../../wires/http.ts';
 import { call } from './cri-calls.ts';
-import { withField } from './draft.ts';
+import { stateWith } from './draft.ts';
 import { respond, workerOf } from './logs-server.ts';
 import type { CriPurpose, Env, KubeletState } from './types.ts';
 
@@ -61,7 +61,7 @@ export function interruptExec(
     if (purpose.for !== 'exec' || purpose.reply.id !== id || purpose.reply.to !== from) continue;
     const body = { method: 'Interrupt' as const, id: 0, call };
     context.send({ to: config.runtime, wire: 'cri', verb: 'Interrupt', label: '', body, role: 'event' });
-    return withField(state, 'calls', state.calls.without(call));
+    return stateWith(state, { calls: state.calls.without(call) });
   }
   return state;
 }

@@ -1,4 +1,5 @@
 /** Sees that an image is there. Models images/image_manager.go, with pulls one after the other (serializeImagePulls). */
+import { stateWith } from './draft.ts';
 import { containerSpec } from './pod-status.ts';
 import { callFor, withContainerView, withPod } from './cri-calls.ts';
 import { podEvent } from './events.ts';
@@ -130,7 +131,7 @@ export function onImageStatus(
     cause: env.context.cause,
   };
   return {
-    state: pumpPulls({ ...withPod(told, waiting), pullQueue: [...told.pullQueue, asked] }, env),
+    state: pumpPulls(stateWith(withPod(told, waiting), { pullQueue: [...told.pullQueue, asked] }), env),
     next: 'pulling',
   };
 }
@@ -140,10 +141,10 @@ export function pumpPulls(state: KubeletState, env: Env): KubeletState {
   const [first, ...rest] = state.pullQueue;
   if (state.pulling !== null || first === undefined) return state;
   const worker = state.pods.get(first.uid);
-  if (!worker || worker.step.at !== 'pull') return pumpPulls({ ...state, pullQueue: rest }, env);
+  if (!worker || worker.step.at !== 'pull') return pumpPulls(stateWith(state, { pullQueue: rest }), env);
   // A second Pod may wait for the same image: its own wait begins when its pull begins.
   return callFor(
-    { ...state, pullQueue: rest, pulling: first },
+    stateWith(state, { pullQueue: rest, pulling: first }),
     worker,
     { method: 'PullImage', image: first.image },
     env,
@@ -197,7 +198,7 @@ export function onPullFailed(
     message: why,
   });
   const told = podEvent(
-    { ...state, imageBackoff },
+    stateWith(state, { imageBackoff }),
     worker,
     'Warning',
     'Failed',

@@ -22,7 +22,7 @@ import type { HttpMessage } from '../../wires/http.ts';
 import { MANIFEST_CHANGED } from '../../wires/machine.ts';
 import { call } from './cri-calls.ts';
 import { diskCalm, expectFullDisk, watchDisk } from './disk-pressure.ts';
-import { draftOf, withField } from './draft.ts';
+import { draftOf, stateWith } from './draft.ts';
 import { memoryCalm, noteMemory, onDeadline, watchMemory } from './eviction.ts';
 import { interruptExec, serveExec } from './exec-server.ts';
 import { kubeletFace } from './face.ts';
@@ -182,7 +182,7 @@ function handleHttp(
   const channel = channelOf(delivery);
   if (channel > 0) return handleClient(state, CLIENTS[channel - 1], delivery, env);
   const step = handleInformers(state.informers, delivery, env.context);
-  let next = step.set === state.informers ? state : withField(state, 'informers', step.set);
+  let next = step.set === state.informers ? state : stateWith(state, { informers: step.set });
   for (const change of step.changes)
     next = change.informer === 'nodes' ? onNodeChange(next, change, env) : onChange(next, change, env);
   if (step.mine) return { state: next, mine: true };
@@ -202,12 +202,12 @@ function handleClient(
 ): { readonly state: KubeletState; readonly mine: boolean } {
   if (name === undefined) return { state, mine: false };
   const { client, event, mine } = handleDelivery(state[name], delivery, env.context);
-  const next = client === state[name] ? state : withField(state, name, client);
+  const next = client === state[name] ? state : stateWith(state, { [name]: client });
   return { state: event ? onClientEvent(next, event, env) : next, mine };
 }
 
 function collectGarbage(state: KubeletState, env: Env): KubeletState {
-  const next = { ...state, garbage: [] };
+  const next = stateWith(state, { garbage: [] });
   return state.garbage.reduce<KubeletState>(
     (s, sandbox) => call(s, { method: 'RemovePodSandbox', sandbox }, { for: 'remove' }, env),
     next,

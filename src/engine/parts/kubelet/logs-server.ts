@@ -1,4 +1,5 @@
 /** `GET /containerLogs/…`: what kube-apiserver asks for `kubectl logs`. Models pkg/kubelet/server and kuberuntime/logs. */
+import { stateWith } from './draft.ts';
 import { timeText } from '../../../kube/time.ts';
 import type { CriLogLine, CriResponse } from '../../wires/cri.ts';
 import { type HttpRequest, type HttpResponse, queryValue } from '../../wires/http.ts';
@@ -93,7 +94,7 @@ export function serveLog(
     sinceUs: since === '' ? 0 : env.context.nowUs - Number(since) * 1_000_000,
     begun: false,
   };
-  const next = { ...state, logs: state.logs.with(String(exchange), stream) };
+  const next = stateWith(state, { logs: state.logs.with(String(exchange), stream) });
   return call(
     next,
     { method: 'ReadLog', container: found.id, follow },
@@ -148,7 +149,7 @@ export function onLogLines(
   env: Env,
 ): { readonly state: KubeletState; readonly open: boolean } {
   const stream = state.logs.get(String(exchange));
-  const closed = { state: { ...state, logs: state.logs.without(String(exchange)) }, open: false };
+  const closed = { state: stateWith(state, { logs: state.logs.without(String(exchange)) }), open: false };
   if (!stream) return closed;
   if (answer.method !== 'ReadLog') {
     if (stream.begun) endStream(stream, env);
@@ -167,7 +168,7 @@ export function onLogLines(
     return closed;
   }
   return {
-    state: { ...state, logs: state.logs.with(String(exchange), { ...stream, begun: true }) },
+    state: stateWith(state, { logs: state.logs.with(String(exchange), { ...stream, begun: true }) }),
     open: true,
   };
 }
@@ -175,6 +176,6 @@ export function onLogLines(
 /** The API server's client went away. */
 export function cancelLog(state: KubeletState, id: number): KubeletState {
   for (const [key, stream] of state.logs)
-    if (stream.id === id) return { ...state, logs: state.logs.without(key) };
+    if (stream.id === id) return stateWith(state, { logs: state.logs.without(key) });
   return state;
 }

@@ -7,7 +7,7 @@ import type { Pod } from '../../../kube/types/pod.ts';
 import type { KubeObject } from '../../../kube/value.ts';
 import { type ClientEvent, request } from '../../loops/client.ts';
 import type { Change } from '../../loops/informer.ts';
-import { withField } from './draft.ts';
+import { stateWith } from './draft.ts';
 import { isNodeGone } from './node-agent.ts';
 import { reportSoon } from './status-manager.ts';
 import type { Env, KubeletState, Mirror } from './types.ts';
@@ -22,7 +22,7 @@ export const isMirror = ({ metadata }: KubeObject) => metadata.annotations?.[CON
 const keyOf = ({ metadata }: KubeObject) => `${metadata.namespace}/${metadata.name}`;
 
 function withMirror(state: KubeletState, key: string, mirror: Mirror): KubeletState {
-  return state.mirrors ? withField(state, 'mirrors', state.mirrors.with(key, mirror)) : state;
+  return state.mirrors ? stateWith(state, { mirrors: state.mirrors.with(key, mirror) }) : state;
 }
 
 /** The static Pod with the marks by which everybody knows a mirror. */
@@ -53,7 +53,7 @@ function create(state: KubeletState, key: string, mirror: Mirror, env: Env): Kub
     purpose: { for: 'mirror-create', key },
     subject: `pods/${key}`,
   });
-  return withMirror(withField(state, 'client', client), key, { ...mirror, isAsked: true });
+  return withMirror(stateWith(state, { client }), key, { ...mirror, isAsked: true });
 }
 
 function remove(state: KubeletState, pod: KubeObject, env: Env): KubeletState {
@@ -65,7 +65,7 @@ function remove(state: KubeletState, pod: KubeObject, env: Env): KubeletState {
     purpose: { for: 'mirror-delete', key: keyOf(pod) },
     subject: `pods/${keyOf(pod)}`,
   });
-  return withField(state, 'client', client);
+  return stateWith(state, { client });
 }
 
 /** Makes what is missing, and takes away what is being deleted or shows another Pod than the static one. */
@@ -95,7 +95,7 @@ export function replaceMirrors(state: KubeletState, now: SortedMap<Mirror>, env:
         [key, { ...mirrors.get(key), ...mirror, pod: mirrors.get(key)?.pod ?? null }] as const,
     ),
   );
-  let next = withField(state, 'mirrors', kept);
+  let next = stateWith(state, { mirrors: kept });
   for (const [key, { pod }] of mirrors) if (pod !== null && !now.has(key)) next = remove(next, pod, env);
   return next;
 }

@@ -6,7 +6,7 @@ import type { Lease, Node, NodeStatus } from '../../../kube/types/node.ts';
 import type { Condition } from '../../../kube/value.ts';
 import { type ClientEvent, request } from '../../loops/client.ts';
 import { type Change, startInformers } from '../../loops/informer.ts';
-import { withField } from './draft.ts';
+import { stateWith } from './draft.ts';
 import { nodeEvent } from './events.ts';
 import { playedConditions } from './played.ts';
 import type { Env, KubeletState } from './types.ts';
@@ -148,15 +148,14 @@ export function nodeObject(state: KubeletState, env: Env): Node {
 export function setReady(state: KubeletState, ready: boolean, { context }: Env): KubeletState {
   const { agent } = state;
   if (agent.ready === ready && agent.readySince !== '') return state;
-  return {
-    ...state,
+  return stateWith(state, {
     agent: {
       ...agent,
       ready,
       readySince: timeText(context.nowUs, context.epochSeconds),
       statusDue: true,
     },
-  };
+  });
 }
 
 /** Somebody else called the node silent: the next look at its status finds that this is not so. */
@@ -165,7 +164,7 @@ export function onNodeChange(state: KubeletState, change: Change, { context }: E
   const told = conditionOf((change.object as unknown as Node).status, 'Ready')?.status;
   if (told !== 'Unknown') return state;
   const readySince = timeText(context.nowUs, context.epochSeconds);
-  return { ...state, agent: { ...state.agent, readySince, statusDue: true } };
+  return stateWith(state, { agent: { ...state.agent, readySince, statusDue: true } });
 }
 
 /** Tries to make the Node object; one that exists is taken over. */
@@ -177,11 +176,10 @@ export function register(state: KubeletState, env: Env): KubeletState {
     purpose: { for: 'node-create' },
     subject: `nodes/${env.config.node}`,
   };
-  return {
-    ...state,
+  return stateWith(state, {
     heartbeat: request(state.heartbeat, env.context, spec),
     agent: { ...state.agent, phase: 'registering' },
-  };
+  });
 }
 
 /** Asks for the Lease, as at the start and after renewals that failed. */
@@ -193,7 +191,7 @@ export function askForLease(state: KubeletState, { config, context }: Env): Kube
     timeoutInUs: HEARTBEAT_TIMEOUT_IN_US,
     background: true,
   };
-  return withField(state, 'heartbeat', request(state.heartbeat, context, spec));
+  return stateWith(state, { heartbeat: request(state.heartbeat, context, spec) });
 }
 
 function freshLease(state: KubeletState, base: Lease | null, { config, context }: Env): Lease {
@@ -227,7 +225,7 @@ function createLease(state: KubeletState, env: Env): KubeletState {
     timeoutInUs: HEARTBEAT_TIMEOUT_IN_US,
     background: true,
   };
-  return { ...state, heartbeat: request(state.heartbeat, env.context, spec) };
+  return stateWith(state, { heartbeat: request(state.heartbeat, env.context, spec) });
 }
 
 /** The heartbeat: ten seconds after the last one that arrived, the Lease is renewed. */
@@ -244,7 +242,7 @@ export function renewLease(state: KubeletState, env: Env): KubeletState {
     timeoutInUs: HEARTBEAT_TIMEOUT_IN_US,
     background: true,
   };
-  return withField(state, 'heartbeat', request(state.heartbeat, context, spec));
+  return stateWith(state, { heartbeat: request(state.heartbeat, context, spec) });
 }
 
 /** A pause twice as long as the last; `firstInUs` when there was none. */
@@ -273,11 +271,10 @@ export function reportStatus(state: KubeletState, env: Env): KubeletState {
     purpose: { for: 'node-patch' },
     subject: `nodes/${env.config.node}`,
   };
-  return {
-    ...state,
+  return stateWith(state, {
     heartbeat: request(state.heartbeat, env.context, spec),
     agent: { ...state.agent, statusDue: false },
-  };
+  });
 }
 
 /** The long period between reports when nothing changes. */
@@ -301,8 +298,7 @@ function registered(state: KubeletState, node: Node, existed: boolean, env: Env)
   const readySince = before?.lastTransitionTime ?? state.agent.readySince;
   const calmFor = (type: string) =>
     node.status?.conditions?.find((c) => c.type === type && c.status === 'False')?.lastTransitionTime;
-  let next: KubeletState = {
-    ...state,
+  let next: KubeletState = stateWith(state, {
     agent: {
       ...state.agent,
       phase: 'registered',
@@ -312,8 +308,8 @@ function registered(state: KubeletState, node: Node, existed: boolean, env: Env)
       memorySince: calmFor('MemoryPressure') ?? state.agent.memorySince,
       statusDue: false,
     },
-  };
-  next = { ...next, informers: startInformers(next.informers, context) };
+  });
+  next = stateWith(next, { informers: startInformers(next.informers, context) });
   armStatus(env, 'node-status', context.random.between(REPORT_IN_US / 2, REPORT_IN_US));
   if (!env.config.isPlayed) next = nodeEvent(next, 'Normal', 'Starting', 'Starting kubelet.', env);
   next = askForLease(next, env);
@@ -327,16 +323,18 @@ type Outcome = Exclude<ClientEvent, { kind: 'reset' }> | 'lost';
 export function onNodeAnswer(state: KubeletState, purpose: string, outcome: Outcome, env: Env): KubeletState {
   const response = outcome !== 'lost' && outcome.kind === 'answer' ? outcome.response : null;
   if (purpose === 'node-patch')
-    return response && response.code < 300 ? state : { ...state, agent: { ...state.agent, statusDue: true } };
+    return response && response.code < 300
+      ? state
+      : stateWith(state, { agent: { ...state.agent, statusDue: true } });
   if (response && response.code < 300)
     return registered(state, response.body as Node, purpose === 'node-get', env);
   if (purpose === 'node-create' && response?.code === 409) {
     const spec = { method: 'GET' as const, path: nodePath(env), purpose: { for: 'node-get' } };
-    return { ...state, heartbeat: request(state.heartbeat, env.context, spec) };
+    return stateWith(state, { heartbeat: request(state.heartbeat, env.context, spec) });
   }
   const registerBackoffInUs = slower(state.agent.registerBackoffInUs, RETRY_IN_US);
   env.context.timer({ name: 'register', afterInUs: registerBackoffInUs, background: true });
-  return { ...state, agent: { ...state.agent, registerBackoffInUs } };
+  return stateWith(state, { agent: { ...state.agent, registerBackoffInUs } });
 }
 
 /** A renewal that failed is tried five times at once; then the Lease is asked for, with growing pauses, until it is there. */
@@ -346,11 +344,11 @@ function leaseFailed(state: KubeletState, purpose: string, env: Env): KubeletSta
     const leaseFailures = agent.leaseFailures + 1;
     const isTriedAgain = leaseFailures < LEASE_TRIES;
     const next = { ...agent, leaseFailures, lease: isTriedAgain ? agent.lease : null };
-    return renewLease({ ...state, agent: next }, env);
+    return renewLease(stateWith(state, { agent: next }), env);
   }
   const leaseBackoffInUs = slower(agent.leaseBackoffInUs, 2 * RETRY_IN_US);
   env.context.timer({ name: 'lease-again', afterInUs: leaseBackoffInUs, periodic: true, background: true });
-  return { ...state, agent: { ...agent, leaseBackoffInUs } };
+  return stateWith(state, { agent: { ...agent, leaseBackoffInUs } });
 }
 
 /** The answer to a request for the Lease. */
@@ -367,21 +365,23 @@ export function onLeaseAnswer(
   const lease = response.body as Lease;
   const { agent } = state;
   const leaseRenewedAtUs = purpose === 'lease-get' ? agent.leaseRenewedAtUs : env.context.nowUs;
-  const next = withField(state, 'agent', {
-    phase: agent.phase,
-    runtimeReady: agent.runtimeReady,
-    lease,
-    leaseRenewedAtUs,
-    leaseFailures: 0,
-    leaseBackoffInUs: 0,
-    registerBackoffInUs: agent.registerBackoffInUs,
-    ready: agent.ready,
-    readySince: agent.readySince,
-    calmSince: agent.calmSince,
-    pressureSince: agent.pressureSince,
-    memorySince: agent.memorySince,
-    nodeUid: agent.nodeUid,
-    statusDue: agent.statusDue,
+  const next = stateWith(state, {
+    agent: {
+      phase: agent.phase,
+      runtimeReady: agent.runtimeReady,
+      lease,
+      leaseRenewedAtUs,
+      leaseFailures: 0,
+      leaseBackoffInUs: 0,
+      registerBackoffInUs: agent.registerBackoffInUs,
+      ready: agent.ready,
+      readySince: agent.readySince,
+      calmSince: agent.calmSince,
+      pressureSince: agent.pressureSince,
+      memorySince: agent.memorySince,
+      nodeUid: agent.nodeUid,
+      statusDue: agent.statusDue,
+    },
   });
   if (purpose === 'lease-get') return renewLease(next, env);
   armLease(env);

@@ -2,6 +2,7 @@
  * The Pod lifecycle event generator: every second the kubelet lists what the runtime has. A listing that could tell nothing new is not
  * made: the next tick after a container ended is the one that lists. Models pleg/generic.go.
  */
+import { stateWith } from './draft.ts';
 import { SortedMap } from '../../../base/sorted-map.ts';
 import type { CriContainer, CriSandbox } from '../../wires/cri.ts';
 import { call, withPod } from './cri-calls.ts';
@@ -21,13 +22,13 @@ function untilTick({ config, context }: Env): number {
 /** A container of this Pod ended by itself: the next tick will find it. */
 export function containerStopped(state: KubeletState, uid: string, env: Env): KubeletState {
   if (state.dirty.size === 0) env.context.timer({ name: 'pleg', afterInUs: untilTick(env) });
-  return { ...state, dirty: state.dirty.with(uid, true) };
+  return stateWith(state, { dirty: state.dirty.with(uid, true) });
 }
 
 /** The tick: lists sandboxes and containers. */
 export function relist(state: KubeletState, env: Env): KubeletState {
   const next = call(
-    { ...state, listed: { sandboxes: null, containers: null } },
+    stateWith(state, { listed: { sandboxes: null, containers: null } }),
     { method: 'ListPodSandbox' },
     { for: 'list-sandboxes' },
     env,
@@ -37,7 +38,7 @@ export function relist(state: KubeletState, env: Env): KubeletState {
 
 /** Both lists are there: workers of Pods in which something ended sync. */
 export function relisted(state: KubeletState, containers: readonly CriContainer[], env: Env): KubeletState {
-  let next: KubeletState = { ...state, dirty: SortedMap.empty() };
+  let next: KubeletState = stateWith(state, { dirty: SortedMap.empty() });
   for (const uid of state.dirty.keys()) {
     const worker = next.pods.get(uid);
     if (!worker) continue;

@@ -1,4 +1,5 @@
 /** The end of a Pod: TerminatingPod stops containers and sandbox, TerminatedPod cleans up. Models kubelet.go SyncTerminatingPod and SyncTerminatedPod. */
+import { stateWith } from './draft.ts';
 import type { CriResponse } from '../../wires/cri.ts';
 import { podRequests } from './admission.ts';
 import { advanceKill, beginKill, onEndingAnswer, shortenKill } from './container-kill.ts';
@@ -118,11 +119,10 @@ export function onCleanedUp(state: KubeletState, uid: string, env: Env): Kubelet
 export function release(state: KubeletState, worker: PodWorker): KubeletState {
   if (!worker.counted) return withPod(state, worker);
   const { milliCpu, memoryInBytes } = podRequests(worker.pod);
-  const next = {
-    ...state,
+  const next = stateWith(state, {
     milliCpu: state.milliCpu - milliCpu,
     memoryInBytes: state.memoryInBytes - memoryInBytes,
-  };
+  });
   return withPod(next, { ...worker, counted: false });
 }
 
@@ -132,7 +132,7 @@ export function forget(state: KubeletState, uid: string, env: Env): KubeletState
   if (!worker) return state;
   const freed = release(state, worker);
   const pods = freed.pods.without(uid);
-  if (!worker.sandbox) return { ...freed, pods };
+  if (!worker.sandbox) return stateWith(freed, { pods });
   if (freed.garbage.length === 0) env.context.timer({ name: 'gc', afterInUs: GC_PERIOD_IN_US });
-  return { ...freed, pods, garbage: [...freed.garbage, worker.sandbox.id] };
+  return stateWith(freed, { pods, garbage: [...freed.garbage, worker.sandbox.id] });
 }

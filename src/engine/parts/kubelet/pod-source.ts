@@ -8,7 +8,7 @@ import type { CriContainer } from '../../wires/cri.ts';
 import { admit, podRequests } from './admission.ts';
 import { GRACE_MIN_IN_SECONDS } from './container-kill.ts';
 import { call, withPod } from './cri-calls.ts';
-import { draftOf, draftOfWorker, withField } from './draft.ts';
+import { draftOf, draftOfWorker, stateWith } from './draft.ts';
 import { podEvent } from './events.ts';
 import { forget, hurryUp, shouldTerminate, terminate } from './pod-kill.ts';
 import { noteContainer, syncPod } from './pod-worker.ts';
@@ -90,7 +90,7 @@ function adopt(
 ): { readonly state: KubeletState; readonly worker: PodWorker } {
   const found = state.found.get(worker.uid);
   if (!found) return { state, worker };
-  let next: KubeletState = { ...state, found: state.found.without(worker.uid) };
+  let next: KubeletState = stateWith(state, { found: state.found.without(worker.uid) });
   let now: PodWorker = { ...worker, sandbox: found.sandbox, sandboxAttempt: 1, mounted: true };
   for (const live of found.containers as readonly CriContainer[]) {
     const noted = noteContainer(
@@ -214,7 +214,7 @@ function endOrphans(state: KubeletState, env: Env): KubeletState {
       afterInUs: 3_000_000,
     });
   }
-  return withField(next, 'found', SortedMap.empty());
+  return stateWith(next, { found: SortedMap.empty() });
 }
 
 /** One change of an informer. */

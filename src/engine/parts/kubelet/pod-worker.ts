@@ -12,7 +12,7 @@ import { ownIdOf } from './container-id.ts';
 import { backOff, criSpec, needsSandbox, nextContainer, reasonToReplace } from './container-start.ts';
 import { leftRunning, stopChanged } from './changed-sandbox.ts';
 import { call, callFor, withContainerView, withPod } from './cri-calls.ts';
-import { atStep, draftOfWorker, withField } from './draft.ts';
+import { atStep, draftOfWorker, stateWith } from './draft.ts';
 import { podEvent } from './events.ts';
 import {
   imageNameError,
@@ -317,7 +317,7 @@ function onPullAnswer(
 ): KubeletState {
   const { pulling } = state;
   if (pulling === null) return state;
-  const free = withField(state, 'pulling', null);
+  const free = stateWith(state, { pulling: null });
   if (!worker || worker.step.at !== 'pull') return pumpPulls(free, env);
   if (answer.method === 'PullImage') {
     const { container, image } = pulling;

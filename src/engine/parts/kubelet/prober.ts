@@ -6,7 +6,7 @@ import type { Probe } from '../../../kube/types/pod.ts';
 import type { CriResponse } from '../../wires/cri.ts';
 import { ownIdOf } from './container-id.ts';
 import { call, withContainerView, withPod } from './cri-calls.ts';
-import { withField } from './draft.ts';
+import { stateWith } from './draft.ts';
 import { podEvent } from './events.ts';
 import { targetOf } from './handlers.ts';
 import { containerSpec, isStarted, podStatus } from './pod-status.ts';
@@ -105,7 +105,7 @@ export function endProbes(
     const purpose = state.calls.get(id);
     if (purpose?.for === 'probe' && purpose.container === view.live?.id) calls = calls.without(id);
   }
-  return withField(state, 'calls', calls);
+  return stateWith(state, { calls });
 }
 
 function withProbe(worker: PodWorker, view: ContainerView, probe: ProbeState): PodWorker {

@@ -3,7 +3,7 @@ import { textOfBase64 } from '../../../base/base64.ts';
 import type { ConfigMap, Secret } from '../../../kube/types/config.ts';
 import type { Container, Pod } from '../../../kube/types/pod.ts';
 import { addInformer } from '../../loops/informer.ts';
-import { withField } from './draft.ts';
+import { stateWith } from './draft.ts';
 import type { Env, KubeletState } from './types.ts';
 
 export type ReferenceKind = 'configmaps' | 'secrets';
@@ -75,7 +75,7 @@ export function watchReferences(state: KubeletState, pod: Pod, { context }: Env)
     };
     informers = addInformer(informers, config, context);
   }
-  return informers === state.informers ? state : withField(state, 'informers', informers);
+  return informers === state.informers ? state : stateWith(state, { informers });
 }
 
 /** What a ConfigMap or Secret holds now. */

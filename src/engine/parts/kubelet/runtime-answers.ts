@@ -3,7 +3,7 @@ import type { Delivery } from '../../kernel/part.ts';
 import type { CriRequest, CriResponse } from '../../wires/cri.ts';
 import { noteSandboxes } from './changed-sandbox.ts';
 import { reclaimDisk } from './disk-pressure.ts';
-import { withField } from './draft.ts';
+import { stateWith } from './draft.ts';
 import { onExecAnswer } from './exec-server.ts';
 import { onLogLines } from './logs-server.ts';
 import { showMirrors } from './mirror-pods.ts';
@@ -19,14 +19,18 @@ const RUNTIME_RETRY_IN_US = 5_000_000;
 const RUNTIME_PATIENCE_IN_US = 30_000_000;
 
 function forget(state: KubeletState, id: number): KubeletState {
-  return withField(state, 'calls', state.calls.without(id));
+  return stateWith(state, { calls: state.calls.without(id) });
 }
 
 /** Both lists of the first relist are there: the node can be told to be ready. */
 function stockTaken(state: KubeletState, env: Env): KubeletState {
   const { sandboxes, containers } = state.listed;
   const found = takeStock(sandboxes ?? [], containers ?? []);
-  const ready = setReady({ ...state, found, agent: { ...state.agent, runtimeReady: true } }, true, env);
+  const ready = setReady(
+    stateWith(state, { found, agent: { ...state.agent, runtimeReady: true } }),
+    true,
+    env,
+  );
   return register(runManifests(ready, env), env);
 }
 
@@ -36,7 +40,7 @@ function onContainers(
   env: Env,
 ): KubeletState {
   const listed = { ...state.listed, containers: answer.containers };
-  const next = { ...state, listed };
+  const next = stateWith(state, { listed });
   if (state.agent.phase === 'booting') return stockTaken(next, env);
   const back = noteSandboxes(
     state.agent.runtimeReady ? next : recovered(next, env),
@@ -51,7 +55,11 @@ function recovered(state: KubeletState, env: Env): KubeletState {
   let { dirty } = state;
   for (const uid of state.pods.keys()) dirty = dirty.with(uid, true);
   env.context.cancel('runtime-down');
-  const ready = setReady({ ...state, dirty, agent: { ...state.agent, runtimeReady: true } }, true, env);
+  const ready = setReady(
+    stateWith(state, { dirty, agent: { ...state.agent, runtimeReady: true } }),
+    true,
+    env,
+  );
   return showMirrors(runManifests(ready, env), env);
 }
 
@@ -67,7 +75,7 @@ function onAnswer(state: KubeletState, purpose: CriPurpose, answer: CriResponse,
       return reclaimDisk(state, answer, env, syncPod);
     case 'list-sandboxes':
       return answer.method === 'ListPodSandbox'
-        ? { ...state, listed: { ...state.listed, sandboxes: answer.sandboxes } }
+        ? stateWith(state, { listed: { ...state.listed, sandboxes: answer.sandboxes } })
         : state;
     case 'list-containers':
       return answer.method === 'ListContainers' ? onContainers(state, answer, env) : runtimeDown(state, env);
@@ -124,7 +132,7 @@ export function runtimeLost(
 
 function runtimeDown(state: KubeletState, env: Env): KubeletState {
   const { agent } = state;
-  let next: KubeletState = { ...state, agent: { ...agent, runtimeReady: false } };
+  let next: KubeletState = stateWith(state, { agent: { ...agent, runtimeReady: false } });
   if (agent.phase === 'booting') next = register(setReady(next, false, env), env);
   else if (agent.runtimeReady)
     env.context.timer({

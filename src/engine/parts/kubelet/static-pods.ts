@@ -11,7 +11,7 @@ import type { Pod } from '../../../kube/types/pod.ts';
 import { decodeReport } from '../../../kube/validation/decode.ts';
 import { validateCreate } from '../../../kube/validation/validation.ts';
 import { isObject } from '../../../kube/value.ts';
-import { withField } from './draft.ts';
+import { stateWith } from './draft.ts';
 import { CONFIG_HASH, reconcileMirror, replaceMirrors } from './mirror-pods.ts';
 import { addPod, removePod } from './pod-source.ts';
 import type { Env, KubeletState, Manifest, Mirror } from './types.ts';
@@ -112,7 +112,7 @@ export function onManifestChange(state: KubeletState, file: string, data: string
   const others = before.filter((manifest) => manifest.file !== file);
   const manifests = pod === undefined ? others : [...others, { file, pod }];
   const wanted = new Set(manifests.map((manifest) => podOf(manifest, env).metadata.uid));
-  let next = replaceMirrors(withField(state, 'manifests', manifests), mirrorsOf(manifests, env), env);
+  let next = replaceMirrors(stateWith(state, { manifests }), mirrorsOf(manifests, env), env);
   for (const manifest of before) {
     const old = podOf(manifest, env);
     if (!wanted.has(old.metadata.uid)) next = removePod(next, old, env);

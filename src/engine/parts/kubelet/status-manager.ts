@@ -4,7 +4,7 @@ import type { Pod, PodStatus } from '../../../kube/types/pod.ts';
 import { jsonEqual, type Condition, type JsonObject } from '../../../kube/value.ts';
 import { type ClientEvent, request } from '../../loops/client.ts';
 import { withPod } from './cri-calls.ts';
-import { draftOf, draftOfWorker, withField } from './draft.ts';
+import { draftOf, draftOfWorker, stateWith } from './draft.ts';
 import { sameStatus } from './pod-status.ts';
 import type { Env, KubeletState, PodWorker } from './types.ts';
 
@@ -36,7 +36,7 @@ export function enqueue(state: KubeletState, uid: string, env: Env): KubeletStat
 
 function queueStatus(state: KubeletState, uid: string, { context }: Env): KubeletState {
   if (state.statusQueue.some((queued) => queued.uid === uid)) return state;
-  return withField(state, 'statusQueue', [...state.statusQueue, { uid, cause: context.cause }]);
+  return stateWith(state, { statusQueue: [...state.statusQueue, { uid, cause: context.cause }] });
 }
 
 function pump(state: KubeletState, env: Env): KubeletState {
@@ -59,7 +59,7 @@ function pump(state: KubeletState, env: Env): KubeletState {
 }
 
 function done(state: KubeletState, env: Env): KubeletState {
-  return pump(withField(state, 'statusOf', ''), env);
+  return pump(stateWith(state, { statusOf: '' }), env);
 }
 
 const CONDITION_FIELDS = [
@@ -134,7 +134,7 @@ function onGet(state: KubeletState, worker: PodWorker, live: Pod, env: Env): Kub
     purpose: { for: 'status-patch', uid: worker.uid },
     subject: `pods/${worker.key}`,
   });
-  return withField(known, 'client', client);
+  return stateWith(known, { client });
 }
 
 /** The last act: what runs no more and was deleted is taken out of the API with grace 0. */
@@ -152,7 +152,7 @@ function maybeDelete(state: KubeletState, worker: PodWorker, live: Pod, env: Env
     purpose: { for: 'status-delete', uid: worker.uid },
     subject: `pods/${worker.key}`,
   });
-  return withField(state, 'client', client);
+  return stateWith(state, { client });
 }
 
 function failed(state: KubeletState, uid: string, env: Env): KubeletState {

@@ -3,7 +3,7 @@ import type { Pod } from '../../../kube/types/pod.ts';
 import type { Change } from '../../loops/informer.ts';
 import { type ClientEvent, request } from '../../loops/client.ts';
 import { call, withPod } from './cri-calls.ts';
-import { draftOfWorker, withField } from './draft.ts';
+import { draftOfWorker, stateWith } from './draft.ts';
 import { podEvent } from './events.ts';
 import { isSynced, referencesOf, watchReferences } from './references.ts';
 import type { Env, KubeletState, PodWorker } from './types.ts';
@@ -82,7 +82,7 @@ function askForToken(
     subject: `pods/${worker.key}`,
     afterInUs: context.work(context.random.jitterInUs(afterInUs, 0.1)),
   });
-  return withField(state, 'client', client);
+  return stateWith(state, { client });
 }
 
 export function onTokenAnswer(

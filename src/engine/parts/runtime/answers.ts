@@ -14,7 +14,7 @@ export function answer(
 ): void {
   if (reply.http !== undefined) return answerHttp(context, reply, reply.http, body, afterInUs, role);
   const label = body.method === 'error' ? body.message : '';
-  context.send({
+  context.post({
     to: reply.to,
     wire: 'cri',
     verb: body.method === 'error' ? 'error' : 'ok',
@@ -24,6 +24,9 @@ export function answer(
     exchange: reply.exchange,
     subject: reply.subject === '' ? undefined : reply.subject,
     afterInUs: context.work(afterInUs),
+    mayBeLost: undefined,
+    background: undefined,
+    cause: undefined,
   });
 }
 
