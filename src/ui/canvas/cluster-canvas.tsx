@@ -1,8 +1,6 @@
 import '@xyflow/react/dist/base.css';
 import {
   type AriaLabelConfig,
-  Background,
-  BackgroundVariant,
   type NodeTypes,
   ReactFlow,
   ReactFlowProvider,
@@ -52,6 +50,7 @@ import { SmallCard } from './nodes/small-card.tsx';
 import { StoryCard } from './nodes/story-card.tsx';
 import { TileCard } from './nodes/tile-card.tsx';
 import { WaitingPods } from './nodes/waiting-pods.tsx';
+import { Dots } from './dots.tsx';
 import { TokenLayer } from './overlay/token-layer.tsx';
 import { SmallMap } from './small-map.tsx';
 import { PodFilterBar } from './pod-filter-bar.tsx';
@@ -179,7 +178,7 @@ function Picture({ beside, still, fixed }: Required<ClusterCanvasProps>) {
         {...drag}
         onPaneClick={() => !session.state.pinned && session.select(null)}
       >
-        <Background variant={BackgroundVariant.Dots} gap={24} size={1.5} color="var(--dot)" />
+        <Dots />
         <WireLayer routes={scene.routes} states={scene.states} form={form} />
         <TokenLayer picture={scene} onFrame={track} scale={still} />
         {still === 0 && <SmallMap layout={scene.layout} bounds={bounds} />}
