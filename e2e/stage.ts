@@ -1,5 +1,6 @@
 import { test as base, expect as plainExpect, type Page } from '@playwright/test';
 import { waitForWorld } from '../scripts/moments.ts';
+import { askForFewFrames } from './few-frames.ts';
 
 /** Asks again ten times a second. Left to itself `poll` soon asks once a second only, and a journey is a chain of such waits. */
 const poll: typeof plainExpect.poll = (ask, options) =>
@@ -19,6 +20,8 @@ interface Fixtures {
   readonly stage: Page;
   /** The depth that a returning reader had chosen; without it the page is seen for the first time. */
   readonly depth: 1 | 2 | 3 | undefined;
+  /** The page gets every frame that the browser has: for journeys about what moves. */
+  readonly isSmooth: boolean;
 }
 
 /** A journey's page: it fails if the page throws or prints an error. */
@@ -38,7 +41,9 @@ export const test = base.extend<Fixtures>({
     { auto: true },
   ],
   depth: [undefined, { option: true }],
-  context: async ({ context, depth }, use) => {
+  isSmooth: [false, { option: true }],
+  context: async ({ context, depth, isSmooth }, use) => {
+    if (!isSmooth) await context.addInitScript(askForFewFrames);
     if (depth !== undefined)
       await context.addInitScript((chosen) => {
         const key = 'kube-orrery.preferences';

@@ -72,7 +72,7 @@ test('a decision is guessed, walked to the binding and back, and made again with
 
   await inside.getByRole('button', { name: 'The command and its API calls' }).click();
   await expect(page.getByRole('dialog', { name: 'The command and its API calls' })).toContainText(
-    /What if node-1 were full\?\$ kubectl apply -f fill-node-1\.yaml.*kubectl taint nodes node-3/,
+    /What if node-1 were full\?\$ kubectl apply -f fill-node-1\.yaml.*kubectl taint nodes node-3/s,
   );
   await page.keyboard.press('Escape');
   await inside.getByRole('button', { name: 'What if node-1 were full?' }).click();

@@ -4,7 +4,7 @@ import { expect, test } from '../stage.ts';
 import { expectOneInstant, goOn, goToInstant, hashesAt, hurry, nowUs, walk } from '../time.ts';
 import { run, terminalOf } from '../terminal.ts';
 
-test.use({ depth: 2 });
+test.use({ depth: 2, isSmooth: true });
 
 const POST = { where: { kind: 'hop', verb: 'POST', from: 'kubectl' }, at: 0.5, select: true } as const;
 
