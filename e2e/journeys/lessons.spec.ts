@@ -52,7 +52,8 @@ for (const { id, texts, steps } of drawn) {
     await expect(running(page)).toBeAttached();
     await hurry(page);
     await stepThrough(page);
-    await expect(page.getByRole('heading', { name: 'Try next' })).toBeVisible();
+    // Beside the map, or below a view that takes the whole width.
+    await expect(page.getByText('Try next', { exact: true }).filter({ visible: true })).toBeVisible();
     if (steps.at(-2)?.kind === 'try') await expect(page.getByText('Reached with one command')).toBeVisible();
   });
 }
