@@ -5,7 +5,9 @@ import { type Arrival, isEmpty, meet, nameOf } from './meeting.ts';
 
 const SAVE_AFTER_MS = 500;
 const SAVE_PLAYING_EVERY_MS = 3_000;
-/** Longest time that an act waits for the storage: a person does not notice it. */
+/** Longest time that an act waits for a storage that is open. A write takes milliseconds, but on a busy machine more than a tenth of a second. */
+const WRITE_MAX_IN_MS = 2_000;
+/** So long the first write after opening may hold up what comes next: a person does not notice it. */
 const MOMENT_IN_MS = 100;
 /** So many visits are remembered, should a note of theirs turn up again. */
 const VISITS_MAX = 32;
@@ -25,8 +27,8 @@ interface KeeperOptions {
 /**
  * What of a session outlives the page: its steps, and where it stands.
  *
- * A step is written before it is carried out, so that a killed browser loses nothing that was seen. But nobody waits longer than a tenth of a
- * second for that: if the storage is not there yet, or slow, the step is put into a note (`Journal.note`) and carried out. What is noted
+ * A step is written before it is carried out, so that a killed browser loses nothing that was seen. But nobody waits longer than two
+ * seconds for that, and only once: if the storage is not there yet, or stalls, the step is put into a note (`Journal.note`) and carried out. What is noted
  * survives a reload and a closed page; a browser that is killed may take the last seconds of it along. As soon as the storage answers, it is
  * given all steps in their order, each once.
  */
@@ -42,6 +44,8 @@ export class Keeper {
   /** How many steps surely lie in the storage, and how many it was given. */
   private sure = 0;
   private handed = 0;
+  /** An act has waited in vain, and the storage has not caught up since. */
+  private isStalled = false;
   /** What is aside and was not confirmed; null = taken away. */
   private readonly unsure = new Map<string, SavedSession | null>();
   /** Grows when another session takes the place of this one: answers to what was written before count no more. */
@@ -207,11 +211,14 @@ export class Keeper {
     this.timer = undefined;
   }
 
-  /** Gives the storage what it lacks and waits a moment for its answer; without one there is a note. */
+  /** Gives the storage what it lacks and waits for its answer; without one there is a note. */
   private async written(place = this.place()): Promise<void> {
-    const isLate = this.handed > this.sure;
-    const done = this.isOpen && this.write(place);
-    if (done === false || isLate || !(await within(done, MOMENT_IN_MS))) this.note(place);
+    if (!this.isOpen) return this.note(place);
+    if (this.handed === this.sure) this.isStalled = false;
+    const done = this.write(place);
+    if (!this.isStalled && (await within(done, WRITE_MAX_IN_MS))) return;
+    this.isStalled = true;
+    this.note(place);
   }
 
   /** Answers whether the storage has taken it. */

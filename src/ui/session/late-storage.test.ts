@@ -81,24 +81,28 @@ describe.each([1_000, 5_000, 20_000])('a storage that answers after %i ms', (del
   });
 });
 
-test('an act that meets the engine while it computes the kept session is done where the person sees it', async () => {
-  const browser = new SlowBrowser();
-  const before = openPage(browser);
-  await pass(200);
-  await soon(before.act('first'));
-  await pass(1_000);
-  before.reload();
-  browser.delayInMs = 1_000;
-  const { session, engine, act } = openPage(browser, 300);
-  await pass(1_100);
-  expect(linesOf(engine.steps())).toEqual([]);
-  const { us } = session.playhead;
-  await soon(act('second'));
-  await pass(2_000);
-  expect(engine.steps().map(({ kind }) => kind)).toEqual(['act', 'begin', 'act']);
-  expect(session.state.branch).toBe('branch-2');
-  expect(session.playhead.us).toBe(us);
-});
+test.each([10, 1_000])(
+  'an act that meets the engine while it computes the kept session is done where the person sees it (written in %i ms)',
+  async (writeInMs) => {
+    const browser = new SlowBrowser();
+    const before = openPage(browser);
+    await pass(200);
+    await soon(before.act('first'));
+    await pass(1_000);
+    before.reload();
+    browser.delayInMs = 1_000;
+    const { session, engine, act } = openPage(browser, 300);
+    await pass(1_100);
+    expect(linesOf(engine.steps())).toEqual([]);
+    const { us } = session.playhead;
+    browser.delayInMs = writeInMs;
+    void act('second');
+    await pass(3_000);
+    expect(engine.steps().map(({ kind }) => kind)).toEqual(['act', 'begin', 'act']);
+    expect(session.state.branch).toBe('branch-2');
+    expect(session.playhead.us).toBe(us);
+  },
+);
 
 test('a second tab goes on by itself, and has the session as soon as the first is closed', async () => {
   const browser = new SlowBrowser();
@@ -130,6 +134,35 @@ test('playing does not hold back the place where it was paused', async () => {
   session.leave();
   await pass(200);
   expect(after.session.playhead.us).toBe(11_000_000);
+});
+
+test.each([150, 900, 1_900])(
+  'on a busy machine that writes in %i ms, what was seen outlives a killed browser',
+  async (delayInMs) => {
+    const browser = new SlowBrowser();
+    const page = openPage(browser);
+    await pass(200);
+    browser.delayInMs = delayInMs;
+    void page.act('seen');
+    while (page.done.length === 0) await pass(10);
+    page.kill(0);
+    browser.loseNotes();
+    const after = openPage(browser);
+    await pass(5_000);
+    expect(linesOf(after.engine.steps())).toEqual(['seen']);
+  },
+);
+
+test('a storage that stalls holds up one act for two seconds, and the next ones not at all', async () => {
+  const browser = new SlowBrowser();
+  const { act, done } = openPage(browser);
+  await pass(200);
+  browser.delayInMs = 20_000;
+  void act('first');
+  await pass(2_010);
+  void act('second');
+  await pass(10);
+  expect(done).toEqual(['first', 'second']);
 });
 
 /** A page is reloaded, or killed while it may still be writing. */

@@ -27,6 +27,11 @@ export class SlowBrowser {
     return [this.current?.steps ?? [], ...[...this.aside.values()].map(({ steps }) => steps)];
   }
 
+  /** A browser that is killed has not yet put the newest notes on its disk. */
+  loseNotes(): void {
+    this.notes.clear();
+  }
+
   openPage(): SlowPage {
     this.visits += 1;
     const visit = `visit-${String(this.visits).padStart(4, '0')}`;
