@@ -35,6 +35,8 @@ interface Shot {
   readonly scenario?: readonly [name: string, untilInSeconds: number];
   /** A lesson at one of its steps, as people type it: `first-pod@4`. */
   readonly lesson?: string;
+  /** The page has an address that others could open: on `localhost` it offers no QR code. */
+  readonly isPublished?: true;
   readonly view?: Partial<SessionState>;
   /** A key that is pressed at last, or the name of a button. */
   readonly press?: string | RegExp;
@@ -93,6 +95,13 @@ const CLASS: readonly Shot[] = [
     { name: `lessons-index-${theme}`, view: { depth: 1, theme, overlay: 'lessons' } },
     { name: `lesson-${theme}`, lesson: 'node-unplugged@6', view: { depth: 1, theme }, size: LAPTOP },
     {
+      name: `presenter-${theme}`,
+      lesson: 'it-comes-back@6',
+      view: { depth: 1, theme },
+      press: 'p',
+      size: { width: 1920, height: 1080 },
+    },
+    {
       name: `storyboard-${theme}`,
       moment: 'captions.story.end-pod',
       view: { depth: 1, theme, overlay: 'take-home' },
@@ -100,15 +109,10 @@ const CLASS: readonly Shot[] = [
       size: LAPTOP,
     },
   ]),
-  {
-    name: 'presenter',
-    lesson: 'it-comes-back@6',
-    view: { depth: 1 },
-    press: 'p',
-    size: { width: 1920, height: 1080 },
-  },
+  // Black on white in both themes: a camera has to read it.
   {
     name: 'code',
+    isPublished: true,
     lesson: 'it-comes-back@6',
     view: { depth: 1, overlay: 'code' },
     size: PROJECTOR,
@@ -133,18 +137,21 @@ const SHOTS: readonly Shot[] = [
     { name: `federation-${theme}`, scenario: ['cluster-lost', 76], view: { theme, bottomOpen: false } },
     { name: `outage-${theme}`, scenario: ['one-outage', 240], view: { theme, xray: 'outage' } },
   ]),
-  {
-    name: 'projector',
-    moment: 'captions.bind',
-    view: { depth: 2, textSize: 'large', theme: 'light' },
-    size: PROJECTOR,
-  },
-  {
-    name: 'share',
-    moment: 'captions.story.end-pod',
-    view: { depth: 1, overlay: 'share', theme: 'light' },
-    size: LAPTOP,
-  },
+  ...THEMES.flatMap((theme): readonly Shot[] => [
+    {
+      name: `projector-${theme}`,
+      moment: 'captions.bind',
+      view: { depth: 2, textSize: 'large', theme },
+      size: PROJECTOR,
+    },
+    {
+      name: `share-${theme}`,
+      isPublished: true,
+      moment: 'captions.story.end-pod',
+      view: { depth: 1, overlay: 'share', theme },
+      size: LAPTOP,
+    },
+  ]),
   ...THEMES.flatMap((theme) =>
     Object.entries(LIFE).map(([name, moment]) => ({
       name: `first-pod-${name}-${theme}`,
@@ -186,6 +193,7 @@ async function press(page: Page, what: string | RegExp, overlay: SessionState['o
 
 async function take(stage: Stage, shot: Shot): Promise<void> {
   const page = await stage.open(shot.size === undefined ? {} : { viewport: shot.size });
+  if (shot.isPublished) await publish(page);
   await live(page, shot);
   const { overlay = null, ...view } = shot.view ?? {};
   await dress(page, { theme: 'dark', locale: 'en', depth: 2, ...view });
@@ -198,10 +206,25 @@ async function take(stage: Stage, shot: Shot): Promise<void> {
       await known.waitFor({ timeout: 120_000 });
   // A sheet speaks of the instant at which it was opened.
   if (overlay !== null) await dress(page, { overlay });
+  if (overlay === 'share') await page.getByRole('dialog').locator('figure svg').waitFor();
   if (shot.press !== undefined) await press(page, shot.press, overlay);
+  // Presenting begins in the light theme.
+  if (shot.press === 'p') await dress(page, { theme: view.theme });
   await page.screenshot({ path: join(DOCS, `${shot.name}.png`), animations: 'disabled' });
   await page.context().close();
   console.log(`docs/${shot.name}.png`);
+}
+
+const PUBLISHED_AT = 'https://orrery.example/';
+
+/** Opens the page anew under a name; its files still come from the stage, and nothing leaves this machine. */
+async function publish(page: Page): Promise<void> {
+  const own = new URL('/', page.url()).href;
+  await page.context().route(`${PUBLISHED_AT}**`, async (route) => {
+    const url = route.request().url().replace(PUBLISHED_AT, own);
+    await route.fulfill({ response: await route.fetch({ url }) });
+  });
+  await page.goto(PUBLISHED_AT);
 }
 
 /** Goes to a step of a lesson by its short text in the address. */
