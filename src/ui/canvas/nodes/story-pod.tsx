@@ -23,6 +23,11 @@ const COUNT = /^\d+\/\d+/;
 const briefly = (word: string, widthInPx: number): string =>
   widthInPx < NARROW ? (COUNT.exec(word)?.[0] ?? word) : word;
 
+/** Longer than `Running`, `Pending` and `Creating`. */
+const LONG_WORD = 9;
+const roomFor = (word: string, widthInPx: number): readonly (string | undefined)[] =>
+  widthInPx < NARROW ? [css.narrow, word.length >= LONG_WORD ? css.longWord : ''] : [];
+
 interface StoryPodProps {
   readonly pod: PodView;
   readonly widthInPx: number;
@@ -48,6 +53,7 @@ export const StoryPod = memo(function StoryPod({ pod, widthInPx }: StoryPodProps
   const names = [
     css.pod,
     form.lines === 2 ? css.twoLines : '',
+    ...roomFor(word, widthInPx),
     pod.heard ? '' : css.unheard,
     selected ? card.selected : '',
     lit ? card.lit : '',
