@@ -86,11 +86,14 @@ describe.each([
     expect(tooAlike(colours, wires, 6)).toEqual([]);
     expect(tooAlike(colours, ['st-ready', 'st-failed'], 8)).toEqual([]);
   });
-
-  it.runIf(more)('draws frames that are seen without their fill', () => {
-    expect(tooWeak(colours, ['line', 'line2', 'line3'], ['bg', 's1'], 3)).toEqual([]);
-  });
 });
+
+it.each(['dark', 'light', 'projector'] as const)(
+  'with more contrast the %s theme draws frames that are seen without their fill',
+  (theme) => {
+    expect(tooWeak(coloursOf(theme, true), ['line', 'line2', 'line3'], ['bg', 's1'], 3)).toEqual([]);
+  },
+);
 
 it('a projector has no paler grey, frame or status than the light theme', () => {
   for (const more of [false, true]) {
