@@ -107,8 +107,8 @@ class ClusterContext implements Context {
   timer(request: TimerRequest): void {
     this.world.timer(request);
   }
-  stir(peer: PartId, timer: string, data: string): void {
-    this.world.stir(this.known(peer), timer, data);
+  stir(peer: PartId, timer: string, data: string, lasts?: boolean): void {
+    this.world.stir(this.known(peer), timer, data, lasts);
   }
   cancel(name: string): void {
     this.world.cancel(name);
