@@ -20,6 +20,7 @@ export interface SchedulerCache {
   readonly nodes: readonly NodeInfo[];
   readonly indexOf: ReadonlyMap<string, number>;
   readonly imageNodes: ReadonlyMap<string, number>;
+  readonly hasZones: boolean;
   readonly pods: SortedMap<Placed>;
   readonly podsWithAffinity: number;
   /** Sums of Pods on nodes that are not known (yet, or any more). */
@@ -31,6 +32,7 @@ export function createCache(): SchedulerCache {
     nodes: [],
     indexOf: new Map(),
     imageNodes: new Map(),
+    hasZones: false,
     pods: SortedMap.empty(),
     podsWithAffinity: 0,
     strays: new Map(),
@@ -39,8 +41,8 @@ export function createCache(): SchedulerCache {
 
 /** A cache to be changed: its fields are set anew, what they refer to is never edited. Written out, since that is the fast way to copy. */
 function draftOf(cache: SchedulerCache): { -readonly [F in keyof SchedulerCache]: SchedulerCache[F] } {
-  const { nodes, indexOf, imageNodes, pods, podsWithAffinity, strays } = cache;
-  return { nodes, indexOf, imageNodes, pods, podsWithAffinity, strays };
+  const { nodes, indexOf, imageNodes, hasZones, pods, podsWithAffinity, strays } = cache;
+  return { nodes, indexOf, imageNodes, hasZones, pods, podsWithAffinity, strays };
 }
 
 /** `change`: how many more of them have terms of affinity. */
@@ -56,8 +58,8 @@ export function snapshotOf(
   listers: Listers,
   nominated: Snapshot['nominated'],
 ): Snapshot {
-  const { nodes, imageNodes, podsWithAffinity } = cache;
-  return { nodes, imageNodes, podsWithAffinity, listers, nominated };
+  const { nodes, imageNodes, hasZones, podsWithAffinity } = cache;
+  return { nodes, imageNodes, hasZones, podsWithAffinity, listers, nominated };
 }
 
 /** Image name → number of nodes that have it. */
@@ -95,6 +97,7 @@ function withNodes(cache: SchedulerCache, nodes: readonly NodeInfo[]): Scheduler
     nodes: ordered,
     indexOf: new Map(ordered.map(({ name }, i) => [name, i])),
     imageNodes: imageNodesOf(ordered),
+    hasZones: ordered.some(({ zone }) => zone !== undefined),
   };
 }
 
@@ -123,7 +126,8 @@ export function setNode(cache: SchedulerCache, node: Node): SchedulerCache {
   const old = cache.nodes[index] as NodeInfo;
   const info = withNode(old, node);
   const next = replaceAt(cache, index, info);
-  return zoneOf(old) === zoneOf(info) && sameImages(old, info) ? next : withNodes(next, next.nodes);
+  const isInPlace = old.zone === info.zone && zoneOf(old) === zoneOf(info);
+  return isInPlace && sameImages(old, info) ? next : withNodes(next, next.nodes);
 }
 
 function sameImages(a: NodeInfo, b: NodeInfo): boolean {

@@ -2,7 +2,7 @@
  * One scheduling decision as a pure function: filter ▸ score ▸ pick. What every plugin said of every node is kept in columns and unfolded
  * for people by `decisionOf`. Models kube-scheduler schedule_one.go schedulePod, without extenders.
  */
-import { filterNode, preFilter, type PreFiltered, type Refusal } from './filtering.ts';
+import { filterNode, preFilter, type PreFiltered, type Refusal, roundOfFilters } from './filtering.ts';
 import { fitErrorMessage, messageOf } from './fit-error.ts';
 import type { FilterPlugin, Snapshot } from './framework.ts';
 import type { NodeInfo } from './node-info.ts';
@@ -72,8 +72,12 @@ interface Filtered {
 const NOTHING_LOOKED: Filtered = { looked: [], refusals: [], feasible: [] };
 
 /** Goes round the nodes from `startIndex` on until enough of them fit. */
-function findNodes({ pod, snapshot, startIndex }: CycleInput, { active, restricted }: PreFiltered): Filtered {
-  const { nodes, nominated } = snapshot;
+function findNodes(
+  { pod, snapshot, profile, startIndex }: CycleInput,
+  { active, restricted }: PreFiltered,
+): Filtered {
+  const { nodes } = snapshot;
+  const refusalOf = roundOfFilters(profile.filters, active, pod, snapshot);
   const named = restricted === null ? null : new Set(restricted.names);
   const enough = numFeasibleNodesToFind(
     named === null ? nodes.length : nodes.filter(({ name }) => named.has(name)).length,
@@ -85,12 +89,7 @@ function findNodes({ pod, snapshot, startIndex }: CycleInput, { active, restrict
     const index = (startIndex + i) % nodes.length;
     const node = nodes[index];
     if (node === undefined || (named !== null && !named.has(node.name))) continue;
-    const refusal = filterNode(
-      active,
-      pod,
-      node,
-      nominated.size === 0 ? undefined : nominated.get(node.name),
-    );
+    const refusal = refusalOf(node, index);
     if (refusal === null) feasible.push(looked.length);
     looked.push(index);
     refusals.push(refusal);
@@ -155,13 +154,13 @@ export function schedulePod(input: CycleInput): DecisionRecord {
   const nominated = prepared.refusal === null ? tryNominatedNode(input, prepared) : null;
   const filtered = nominated ?? (prepared.refusal === null ? findNodes(input, prepared) : NOTHING_LOOKED);
   const { looked, feasible, refusals } = filtered;
-  const fitting = feasible.map((at) => nodes[looked[at] as number] as NodeInfo);
+  const places = feasible.map((at) => looked[at] as number);
   // With one node left there is nothing to compare.
   const scored: Scored =
-    fitting.length > 1
-      ? scoreNodes(profile.scorers, pod, snapshot, fitting)
-      : { columns: [], totals: fitting.map(() => 0), skipped: [] };
-  const tied = bestOf(scored.totals).map((position) => (fitting[position] as NodeInfo).name);
+    places.length > 1
+      ? scoreNodes(profile.scorers, pod, snapshot, places)
+      : { columns: [], totals: places.map(() => 0), skipped: [] };
+  const tied = bestOf(scored.totals).map((position) => (nodes[places[position] as number] as NodeInfo).name);
   const chosen = tied.length > 1 ? tied[Math.floor(input.draw() * tied.length)] : tied[0];
   const fitError = chosen === undefined ? fitErrorMessage(nodes.length, refusals, prepared) : '';
   const preemption = chosen === undefined ? postFilter(input, prepared, filtered) : null;

@@ -1,4 +1,6 @@
 /** PreFilter and Filter: which nodes can take a Pod. Models framework/runtime framework.go RunPreFilterPlugins, RunFilterPluginsWithNominatedPods. */
+import { byIdentity } from '../../../base/memo.ts';
+import { NodeAnswers } from './node-answers.ts';
 import type { FilterPlugin, NodeFilter, Rejection, Snapshot } from './framework.ts';
 import { type NodeInfo, withPod } from './node-info.ts';
 import { type PodInfo, priorityOf } from './pod-info.ts';
@@ -68,6 +70,28 @@ function runFilters(active: readonly ActiveFilter[], node: NodeInfo): Refusal | 
     if (rejection !== null) return { plugin, resolvable: rejection.resolvable, reasons: rejection.reasons };
   }
   return null;
+}
+
+const answersOf = byIdentity<readonly FilterPlugin[], NodeAnswers<Refusal | null>>(() => new NodeAnswers());
+
+function signatureOf(active: readonly ActiveFilter[]): string | undefined {
+  let all = '';
+  for (const { plugin, filter } of active) {
+    if (filter.signature === undefined) return undefined;
+    all += `${plugin} ${filter.signature}\n`;
+  }
+  return all;
+}
+
+/** `filterNode` for a round of the nodes, each with its place in the snapshot. */
+export function roundOfFilters(
+  plugins: readonly FilterPlugin[],
+  active: readonly ActiveFilter[],
+  pod: PodInfo,
+  { nodes, nominated }: Snapshot,
+): (node: NodeInfo, place: number) => Refusal | null {
+  if (nominated.size > 0) return (node) => filterNode(active, pod, node, nominated.get(node.name));
+  return answersOf(plugins).asking(signatureOf(active), nodes.length, (node) => runFilters(active, node));
 }
 
 /** The filters as they would be with that Pod on the node as well (1), or no more (-1). */

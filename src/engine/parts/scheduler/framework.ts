@@ -34,6 +34,8 @@ export interface Snapshot {
   readonly imageNodes: ReadonlyMap<string, number>;
   /** How many Pods on nodes have any terms of affinity: mostly none, and then no node need be looked through. */
   readonly podsWithAffinity: number;
+  /** False when no node has the label of a zone. */
+  readonly hasZones: boolean;
   readonly listers: Listers;
   /** Node → Pods that room was made for there, but that are not on it yet. */
   readonly nominated: ReadonlyMap<string, readonly PodInfo[]>;
@@ -44,8 +46,14 @@ export interface PreFilterRefusal {
   readonly refused: string;
 }
 
+/** What a plugin that is made ready may say of itself, so that nodes which did not change are not asked again. After framework.SignPlugin. */
+interface Signed {
+  /** All that its answers hang on besides the node, as a text. Left out: every node is asked for every Pod. */
+  readonly signature?: string | undefined;
+}
+
 /** A filter made ready for one Pod: what PreFilter worked out, and Filter with it. */
-export interface NodeFilter {
+export interface NodeFilter extends Signed {
   /** The only nodes that come into question; left out: all. */
   readonly only?: readonly string[];
   /** Null = the node fits. */
@@ -77,7 +85,7 @@ export interface FilterPlugin {
 }
 
 /** A scorer made ready for one Pod and the nodes that fit. Scores are integers, 0 to 100 after normalisation. */
-export interface NodeScorer {
+export interface NodeScorer extends Signed {
   score(node: NodeInfo): number;
   /** NormalizeScore; `scores` are in the order of the nodes that fit. */
   normalize?(scores: readonly number[]): readonly number[];

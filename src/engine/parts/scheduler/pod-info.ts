@@ -51,6 +51,11 @@ export function resourceOf(list: ResourceList | undefined): Resource {
   };
 }
 
+/** The amounts as a text: the same for the same amounts. */
+export function signatureOfResource({ milliCpu, memory, ephemeralStorage, scalars }: Resource): string {
+  return `${milliCpu} ${memory} ${ephemeralStorage} ${scalars === NO_SCALARS ? '' : JSON.stringify(scalars)}`;
+}
+
 function combineScalars(
   a: Resource['scalars'],
   b: Resource['scalars'],

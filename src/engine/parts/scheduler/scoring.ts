@@ -1,4 +1,6 @@
 /** PreScore, Score and NormalizeScore: which of the nodes that fit is best. Models schedule_one.go prioritizeNodes. */
+import { byIdentity } from '../../../base/memo.ts';
+import { NodeAnswers } from './node-answers.ts';
 import type { ScorePlugin, Snapshot } from './framework.ts';
 import type { NodeInfo } from './node-info.ts';
 import type { PodInfo } from './pod-info.ts';
@@ -19,19 +21,26 @@ export interface Scored {
   readonly skipped: readonly string[];
 }
 
+const answersOf = byIdentity<ScorePlugin, NodeAnswers<number>>(() => new NodeAnswers());
+
+/** `places`: where the nodes that fit stand in the snapshot. */
 export function scoreNodes(
   plugins: readonly ScorePlugin[],
   pod: PodInfo,
   snapshot: Snapshot,
-  feasible: readonly NodeInfo[],
+  places: readonly number[],
 ): Scored {
+  const { nodes } = snapshot;
+  const feasible = places.map((place) => nodes[place] as NodeInfo);
   const totals = new Array<number>(feasible.length).fill(0);
   const columns: ScoreColumn[] = [];
   const skipped: string[] = [];
-  plugins.forEach(({ name, weight, prepare }, plugin) => {
+  plugins.forEach((own, plugin) => {
+    const { name, weight, prepare } = own;
     const scorer = prepare(pod, snapshot, feasible);
     if (scorer === null) return void skipped.push(name);
-    const raw = feasible.map((node) => scorer.score(node));
+    const scoreOf = answersOf(own).asking(scorer.signature, nodes.length, (node) => scorer.score(node));
+    const raw = feasible.map((node, i) => scoreOf(node, places[i] as number));
     const normalized = scorer.normalize ? scorer.normalize(raw) : raw;
     for (let i = 0; i < totals.length; i += 1)
       totals[i] = (totals[i] as number) + (normalized[i] as number) * weight;

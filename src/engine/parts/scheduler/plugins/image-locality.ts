@@ -9,6 +9,7 @@ export const imageLocality: ScorePlugin = {
   name: 'ImageLocality',
   weight: 1,
   prepare: ({ images }, { imageNodes, nodes }) => ({
+    signature: images.map((name) => `${(imageNodes.get(name) ?? 0) / nodes.length} ${name}`).join('\n'),
     score: (node) => {
       let sum = 0;
       for (const name of images) {

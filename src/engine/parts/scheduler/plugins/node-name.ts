@@ -7,7 +7,7 @@ export const nodeName: FilterPlugin = {
   name: 'NodeName',
   prepare: ({ pod }) => {
     const wanted = pod.spec.nodeName;
-    return { check: ({ name }) => (!wanted || wanted === name ? null : WRONG_NAME) };
+    return { signature: wanted ?? '', check: ({ name }) => (!wanted || wanted === name ? null : WRONG_NAME) };
   },
   mayHelp: (_pod, event) => event.on === 'node' && event.old === null,
 };

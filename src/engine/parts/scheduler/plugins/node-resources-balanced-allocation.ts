@@ -1,7 +1,7 @@
 import { MAX_NODE_SCORE, type ScorePlugin } from '../framework.ts';
 import type { NodeInfo } from '../node-info.ts';
 import type { PluginArgs } from '../plugin-args.ts';
-import type { PodInfo } from '../pod-info.ts';
+import { type PodInfo, signatureOfResource } from '../pod-info.ts';
 import { amountOf, CPU_AND_MEMORY, resourcesOf, sharesWith } from './resource-shares.ts';
 
 const fraction = (requested: number, capacity: number): number => Math.min(1, requested / capacity);
@@ -51,8 +51,10 @@ export function nodeResourcesBalancedAllocation(
     weight: 1,
     prepare: (pod) => {
       if (resources.every(({ name }) => amountOf(pod.requests, name) === 0)) return null;
-      if (resources === CPU_AND_MEMORY) return { score: (node) => scoreOfBoth(pod, node) };
+      const signature = signatureOfResource(pod.requests);
+      if (resources === CPU_AND_MEMORY) return { signature, score: (node) => scoreOfBoth(pod, node) };
       return {
+        signature,
         score: (node) => {
           const shares = sharesWith(pod, node, resources, 'requested').filter(({ capacity }) => capacity > 0);
           return compare(

@@ -3,7 +3,7 @@ import type { Pod } from '../../../../kube/types/pod.ts';
 import type { FilterPlugin, Rejection, ScorePlugin } from '../framework.ts';
 import { emptyNodeInfo, type NodeInfo, withNode } from '../node-info.ts';
 import type { PluginArgs } from '../plugin-args.ts';
-import { type PodInfo, podInfoOf } from '../pod-info.ts';
+import { type PodInfo, podInfoOf, signatureOfResource } from '../pod-info.ts';
 import { amountOf, CPU_AND_MEMORY, resourcesOf, sharesWith } from './resource-shares.ts';
 import { leastAllocated, leastRequested, strategyOf } from './scoring-strategies.ts';
 
@@ -105,6 +105,7 @@ export function nodeResourcesFitFilter(args: PluginArgs['NodeResourcesFit']): Fi
   return {
     name: 'NodeResourcesFit',
     prepare: (pod) => ({
+      signature: signatureOfResource(pod.requests),
       check: (node): Rejection | null => {
         let missing = fitsRequest(pod, node);
         if (missing.length > 0 && args !== undefined)
@@ -135,6 +136,7 @@ export function nodeResourcesFitScore(args: PluginArgs['NodeResourcesFit']): Sco
     prepare: (pod) => {
       const usual = resources === CPU_AND_MEMORY && rate === leastAllocated;
       return {
+        signature: `${pod.nonZeroMilliCpu} ${pod.nonZeroMemory} ${signatureOfResource(pod.requests)}`,
         score: (node) =>
           usual ? leastOfBoth(pod, node) : rate(resources, sharesWith(pod, node, resources, 'nonZero')),
       };

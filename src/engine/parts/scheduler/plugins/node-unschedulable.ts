@@ -12,9 +12,13 @@ function toleratesCordon({ spec }: Pod): boolean {
 /** Models plugins/nodeunschedulable node_unschedulable.go. */
 export const nodeUnschedulable: FilterPlugin = {
   name: 'NodeUnschedulable',
-  prepare: ({ pod }) => ({
-    check: ({ isUnschedulable }) => (!isUnschedulable || toleratesCordon(pod) ? null : UNSCHEDULABLE),
-  }),
+  prepare: ({ pod }) => {
+    const tolerated = toleratesCordon(pod);
+    return {
+      signature: String(tolerated),
+      check: ({ isUnschedulable }) => (!isUnschedulable || tolerated ? null : UNSCHEDULABLE),
+    };
+  },
   mayHelp: (_pod, event) => {
     if (event.on === 'itself')
       return event.old.spec.tolerations !== event.now.spec.tolerations && toleratesCordon(event.now);

@@ -11,7 +11,7 @@ import {
   type ScorePlugin,
   type Snapshot,
 } from '../framework.ts';
-import { HOSTNAME, labelOf, type NodeInfo } from '../node-info.ts';
+import { ZONE, HOSTNAME, labelOf, type NodeInfo } from '../node-info.ts';
 import type { PluginArgs } from '../plugin-args.ts';
 import type { PodInfo } from '../pod-info.ts';
 import {
@@ -148,14 +148,14 @@ const weightOf = (domains: number): number => naturalLogarithm(domains + 2);
 function scoredDomains(
   constraints: readonly SpreadConstraint[],
   pod: PodInfo,
-  { nodes }: Snapshot,
+  { nodes, hasZones }: Snapshot,
   scored: readonly NodeInfo[],
   needsAllKeys: boolean,
 ): readonly Map<string, number>[] {
   return constraints.map((constraint) => {
     const counts = new Map<string, number>();
     const { topologyKey } = constraint;
-    if (topologyKey === HOSTNAME) return counts;
+    if (topologyKey === HOSTNAME || (topologyKey === ZONE && !hasZones)) return counts;
     // Where no node has the label, nobody will ask for the count.
     if (scored.every((info) => labelOf(info, topologyKey) === undefined)) return counts;
     for (const info of scored) counts.set(labelOf(info, topologyKey) ?? '', 0);
@@ -185,6 +185,9 @@ function normalizeSpread(scores: readonly number[], ignored: readonly boolean[])
   });
 }
 
+const lacksKey = ({ node }: NodeInfo, constraints: readonly SpreadConstraint[]): boolean =>
+  node === null || !hasAllKeys(node, constraints);
+
 /** The fewer Pods of its kind a domain has, the better. Models plugins/podtopologyspread scoring.go. */
 export function podTopologySpreadScore(args: PluginArgs['PodTopologySpread']): ScorePlugin {
   const defaults = defaultsOf(args);
@@ -197,18 +200,18 @@ export function podTopologySpreadScore(args: PluginArgs['PodTopologySpread']): S
       // With the system's defaults a node without a zone is still spread over by its hostname.
       const own = (pod.pod.spec.topologySpreadConstraints ?? []).length > 0;
       const needsAllKeys = own || !defaults.bySystem;
-      const ignored = feasible.map(
-        ({ node }) => node === null || (needsAllKeys && !hasAllKeys(node, constraints)),
-      );
-      const scored = feasible.filter((_, i) => !ignored[i]);
+      const ignored = feasible.map((info) => needsAllKeys && lacksKey(info, constraints));
+      const scored = needsAllKeys ? feasible.filter((_, i) => !ignored[i]) : feasible;
       const domains = scoredDomains(constraints, pod, snapshot, scored, needsAllKeys);
       const weights = constraints.map(({ topologyKey }, i) =>
         weightOf(topologyKey === HOSTNAME ? scored.length : (domains[i]?.size ?? 0)),
       );
+      // What stands on other nodes counts in every domain but a node's own.
+      const isLocal = !needsAllKeys && !snapshot.hasZones;
       return {
+        signature: isLocal ? `${scored.length} ${constraints[0]?.group ?? ''}` : undefined,
         score: (info) => {
-          const { node } = info;
-          if (node === null || (needsAllKeys && !hasAllKeys(node, constraints))) return 0;
+          if (needsAllKeys && lacksKey(info, constraints)) return 0;
           let sum = 0;
           for (let i = 0; i < constraints.length; i += 1) {
             const constraint = constraints[i] as SpreadConstraint;

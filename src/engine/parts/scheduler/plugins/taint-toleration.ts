@@ -1,4 +1,5 @@
 import type { Node, Taint } from '../../../../kube/types/node.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
 import { jsonEqual } from '../../../../kube/value.ts';
 import { defaultNormalizeScore, type FilterPlugin, type ScorePlugin } from '../framework.ts';
 import type { PodInfo } from '../pod-info.ts';
@@ -13,10 +14,18 @@ export function untoleratedTaint({ pod }: PodInfo, node: Node | null): Taint | u
   return untolerated(taints, pod.spec.tolerations ?? [], keepsAway);
 }
 
+function signatureOf({ spec }: Pod): string {
+  let text = '';
+  for (const { key = '', operator = '', value = '', effect = '' } of spec.tolerations ?? [])
+    text += `${key} ${operator} ${value} ${effect},`;
+  return text;
+}
+
 /** Models plugins/tainttoleration taint_toleration.go, Filter. */
 export const taintTolerationFilter: FilterPlugin = {
   name: 'TaintToleration',
   prepare: (pod) => ({
+    signature: signatureOf(pod.pod),
     check: ({ node, hasTaints }) => (hasTaints && untoleratedTaint(pod, node) ? UNTOLERATED : null),
   }),
   mayHelp: (pod, event) => {
@@ -35,6 +44,7 @@ export const taintTolerationScore: ScorePlugin = {
       ({ effect }) => !effect || effect === 'PreferNoSchedule',
     );
     return {
+      signature: signatureOf(pod),
       score: ({ node, hasTaints }) => {
         if (!hasTaints) return 0;
         return (node?.spec.taints ?? []).filter(

@@ -48,7 +48,8 @@ function scoreTables(
   snapshot: Snapshot,
   feasible: readonly NodeInfo[],
 ) {
-  const { columns, totals, skipped } = scoreNodes(profile.scorers, podInfoOf(input.pod), snapshot, feasible);
+  const places = feasible.map((node) => snapshot.nodes.indexOf(node));
+  const { columns, totals, skipped } = scoreNodes(profile.scorers, podInfoOf(input.pod), snapshot, places);
   const table = (valueOf: (column: (typeof columns)[number], i: number) => number): Table<number> =>
     Object.fromEntries(
       feasible.map(({ name }, i) => [
