@@ -1,13 +1,21 @@
 /** Where a memo keeps the value for the words that led here. */
 export class Place<V> {
   value: V | undefined = undefined;
-  private next: Map<unknown, Place<V>> | undefined = undefined;
+  /** From most places only one word leads on: the first needs no table. */
+  private firstWord: unknown = undefined;
+  private first: Place<V> | undefined = undefined;
+  private others: Map<unknown, Place<V>> | undefined = undefined;
 
   /** The place one word further; objects count by identity. */
   at(word: unknown): Place<V> {
-    this.next ??= new Map();
-    let place = this.next.get(word);
-    if (place === undefined) this.next.set(word, (place = new Place()));
+    if (this.first === undefined) {
+      this.firstWord = word;
+      return (this.first = new Place());
+    }
+    if (word === this.firstWord) return this.first;
+    this.others ??= new Map();
+    let place = this.others.get(word);
+    if (place === undefined) this.others.set(word, (place = new Place()));
     return place;
   }
 }

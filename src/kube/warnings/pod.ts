@@ -249,7 +249,8 @@ export function podWarnings({ metadata, spec }: PodTemplateSpec, path = ''): rea
   const containers = containersOf(spec, field);
   const isPlaced = spec.nodeSelector ?? spec.affinity ?? spec.topologySpreadConstraints;
   const out = isPlaced ? [...schedulingWarnings(spec, field)] : [];
-  out.push(...annotationWarnings(annotations, at), ...volumeWarnings(spec, field));
+  if (metadata?.annotations) out.push(...annotationWarnings(annotations, at));
+  out.push(...volumeWarnings(spec, field));
   if (spec.hostAliases ?? spec.imagePullSecrets) out.push(...listWarnings(spec, field));
   if (spec.overhead) out.push(...fractionWarnings(`${field}.overhead`, spec.overhead, BYTES));
   out.push(...seccompWarnings(annotations, spec, at));

@@ -2,6 +2,7 @@
  * kube-apiserver: the request pipeline and the watch caches as a part. It keeps nothing: what it knows it has from etcd, and a new process
  * begins by filling its caches again.
  */
+import { dropQueued } from './seats.ts';
 import { SmallMap } from '../../../base/small-map.ts';
 import type { Context, Delivery, Part } from '../../kernel/part.ts';
 import type { EtcdRequest, EtcdResponse } from '../../wires/etcd.ts';
@@ -79,7 +80,7 @@ function start(config: ApiserverConfig, context: Context, known: string): State 
     caches: SmallMap.empty(),
     feeds: new Map(),
     seats: SmallMap.from(FIRST_LEVELS.map((level) => [level, 0] as const)),
-    queued: [],
+    queued: SmallMap.empty(),
     early: [],
     sweeping: false,
     nextWatcher: 0,
@@ -204,7 +205,7 @@ function onPeerReset(env: Env, peer: string): void {
       leave(env, flight.call);
     }
   }
-  env.draft.queued = env.draft.queued.filter((call) => call.client !== peer);
+  dropQueued(env.draft, peer);
   env.draft.early = env.draft.early.filter((call) => call.client !== peer);
 }
 

@@ -91,7 +91,9 @@ export function faceOf(config: ApiserverConfig, state: State, _nowUs: number): F
         ? null
         : { code: 'apiserver.fills-caches' },
     badges:
-      state.queued.length > 0 ? [{ code: 'apiserver.queued', params: { count: state.queued.length } }] : [],
+      state.queued.size > 0
+        ? [{ code: 'apiserver.queued', params: { count: state.queued.values().flat().length } }]
+        : [],
     gauges: gaugesOf(state),
     rows: [],
     charts: state.flights.map(({ call }) => ({

@@ -18,7 +18,7 @@ function gauge(name: string, stability: 'ALPHA' | 'BETA' | 'STABLE', lines: read
 export function queuesText({ seats, queued }: Draft): string {
   const rows = [...seats.keys()].map((level) => [
     level,
-    String(queued.filter((call) => call.level === level).length),
+    String(queued.get(level)?.length ?? 0),
     String(seats.get(level) ?? 0),
   ]);
   return [['PriorityLevelName', 'PendingRequests', 'ExecutingRequests'], ...rows]
@@ -51,7 +51,7 @@ export function metricsText({ caches, seats, queued, totals }: Draft): string {
         series(
           'apiserver_flowcontrol_current_inqueue_requests',
           { priority_level: level },
-          queued.filter((call) => call.level === level).length,
+          queued.get(level)?.length ?? 0,
         ),
       ),
     ),

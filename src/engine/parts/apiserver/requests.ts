@@ -20,7 +20,7 @@ import { refusalPlan, reservedBy, tidyUp } from './leftovers.ts';
 import { listBody } from './lists.ts';
 import { walk, type Walked } from './pipeline.ts';
 import { routeOf } from './route.ts';
-import { admitQueued, freeSeat, isQueueFull } from './seats.ts';
+import { admitQueued, enqueue, freeSeat, isQueueFull } from './seats.ts';
 import { storeKeyOf } from './stages/decode.ts';
 import { UNREACHABLE } from './stages/routing.ts';
 import { DispatchWorld } from './stages/world.ts';
@@ -102,8 +102,7 @@ export function advance(env: Env, given: Call): void {
   if (end === 'queued') {
     if (isQueueFull(draft, call.level)) return refuse(call, env, tooManyRequests(TOO_MANY, 1), spentInUs);
     tellPhase(call, context, from.state, call.state);
-    draft.queued = appended(draft.queued, call);
-    return;
+    return enqueue(draft, call);
   }
   if (end === 'refused') {
     // A role may allow it: that is known as soon as the caches are filled.

@@ -50,7 +50,8 @@ function unserved(group: string, version: string, plural: string, namespaced: bo
 
 /** Of many requests the path was asked for before: Events, Leases and lists go to the same few. The memory of a pure function. */
 const known = new Map<string, Map<string, RequestInfo>>();
-const PATHS_KNOWN_MAX = 1000;
+/** Above the number of nodes, each of which comes again and again for its Lease. */
+const PATHS_KNOWN_MAX = 4096;
 
 /** Reads path and method. Models apiserver RequestInfoFactory.NewRequestInfo: a path below a version is about a resource, whether or not there is one. */
 export function routeOf(request: HttpRequest): RequestInfo {

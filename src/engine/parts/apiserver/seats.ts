@@ -1,4 +1,5 @@
 /** Seats of the priority levels and the queues before them. Models flowcontrol's fair queuing with one queue a user. */
+import { appended } from '../../../base/appended.ts';
 import { cachedObjects } from './caches.ts';
 import { queueLimitOf, seatsOf } from './priority-levels.ts';
 import type { Call, Draft } from './types.ts';
@@ -9,8 +10,29 @@ export function hasSeat(draft: Draft, level: string): boolean {
 
 /** Whether a request that finds no seat may not even wait: its level refuses, or too many wait there. */
 export function isQueueFull(draft: Draft, level: string): boolean {
-  const limit = queueLimitOf(cachedObjects(draft), level);
-  return draft.queued.length >= limit && draft.queued.filter((call) => call.level === level).length >= limit;
+  return queueOf(draft, level).length >= queueLimitOf(cachedObjects(draft), level);
+}
+
+function queueOf(draft: Draft, level: string): readonly Call[] {
+  return draft.queued.get(level) ?? [];
+}
+
+function setQueue(draft: Draft, level: string, calls: readonly Call[]): void {
+  draft.queued = calls.length === 0 ? draft.queued.without(level) : draft.queued.with(level, calls);
+}
+
+export function enqueue(draft: Draft, call: Call): void {
+  setQueue(draft, call.level, appended(queueOf(draft, call.level), call));
+}
+
+/** A client has gone: its requests wait no longer. */
+export function dropQueued(draft: Draft, client: string): void {
+  for (const [level, calls] of draft.queued)
+    setQueue(
+      draft,
+      level,
+      calls.filter((call) => call.client !== client),
+    );
 }
 
 function seatedOn(draft: Draft, level: string): number {
@@ -30,19 +52,18 @@ export function freeSeat(draft: Draft, level: string): void {
  * who asks a lot does not hold up the others; of one user's, the oldest.
  */
 export function admitQueued(draft: Draft, level: string): Call | undefined {
-  if (draft.queued.length === 0 || !hasSeat(draft, level)) return undefined;
+  const queue = draft.queued.get(level);
+  if (queue === undefined || !hasSeat(draft, level)) return undefined;
   const sitting = new Map<string, number>();
   for (const { call } of draft.flights)
     if (call.level === level) sitting.set(call.user.name, (sitting.get(call.user.name) ?? 0) + 1);
-  let best = -1;
+  let best = 0;
   let fewest = Number.POSITIVE_INFINITY;
   // When a thousand nodes start, thousands wait; one of the first has no seat at all, and nobody can have fewer.
-  for (let at = 0; at < draft.queued.length && fewest > 0; at += 1) {
-    const call = draft.queued[at] as Call;
-    const seats = call.level === level ? (sitting.get(call.user.name) ?? 0) : fewest;
+  for (let at = 0; at < queue.length && fewest > 0; at += 1) {
+    const seats = sitting.get((queue[at] as Call).user.name) ?? 0;
     if (seats < fewest) [best, fewest] = [at, seats];
   }
-  const call = draft.queued[best];
-  if (call !== undefined) draft.queued = draft.queued.toSpliced(best, 1);
-  return call;
+  setQueue(draft, level, queue.toSpliced(best, 1));
+  return queue[best];
 }

@@ -345,8 +345,8 @@ export interface State {
   readonly feeds: ReadonlyMap<number, string>;
   /** Seats taken by priority level. */
   readonly seats: SmallMap<string, number>;
-  /** Requests that wait for a seat, oldest first. */
-  readonly queued: readonly Call[];
+  /** Requests that wait for a seat by priority level, oldest first; a level where none waits is left out. */
+  readonly queued: SmallMap<string, readonly Call[]>;
   /** Requests that came before the server knew the roles, and may need one. */
   readonly early: readonly Call[];
   readonly sweeping: boolean;

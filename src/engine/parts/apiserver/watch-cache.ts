@@ -93,11 +93,23 @@ export function withWatcher(cache: Cache, watcher: Watcher): Cache {
   return next;
 }
 
+/** Watches get rising numbers, so their keys are in order; every node has one of Services. */
+function placeOf(keys: readonly string[], key: string): number {
+  let [low, high] = [0, keys.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((keys[middle] as string) < key) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
 export function withoutWatcher(cache: Cache, number: number): Cache {
   const key = watcherKey(number);
   const trigger = cache.watchers.get(key)?.trigger;
   if (trigger === undefined) return cache;
-  const rest = (cache.triggers.get(trigger) ?? []).filter((other) => other !== key);
+  const keys = cache.triggers.get(trigger) ?? [];
+  const rest = keys.toSpliced(placeOf(keys, key), 1);
   const next = workingCacheOf(cache);
   next.watchers = cache.watchers.without(key);
   next.triggers = rest.length === 0 ? cache.triggers.without(trigger) : cache.triggers.with(trigger, rest);

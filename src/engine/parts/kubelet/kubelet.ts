@@ -3,6 +3,7 @@ import { SortedMap } from '../../../base/sorted-map.ts';
 import { timeText } from '../../../kube/time.ts';
 import { type Context, type Delivery, DISK_FILLED, type Part } from '../../kernel/part.ts';
 import {
+  type ClientState,
   channelOf,
   createClient,
   handleDelivery,
@@ -194,6 +195,12 @@ function handleHttp(
   return { state: next, mine: false };
 }
 
+function withClient(state: KubeletState, name: (typeof CLIENTS)[number], client: ClientState): KubeletState {
+  const next = draftOf(state);
+  next[name] = client;
+  return next;
+}
+
 function handleClient(
   state: KubeletState,
   name: (typeof CLIENTS)[number] | undefined,
@@ -202,7 +209,7 @@ function handleClient(
 ): { readonly state: KubeletState; readonly mine: boolean } {
   if (name === undefined) return { state, mine: false };
   const { client, event, mine } = handleDelivery(state[name], delivery, env.context);
-  const next = client === state[name] ? state : stateWith(state, { [name]: client });
+  const next = client === state[name] ? state : withClient(state, name, client);
   return { state: event ? onClientEvent(next, event, env) : next, mine };
 }
 

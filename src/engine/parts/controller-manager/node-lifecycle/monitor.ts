@@ -91,7 +91,7 @@ export function monitor(view: View<NodeLifecycleMemory>): Plan {
   const look: Look = { view, wake: [], tallies: new Map(), waiting: new Map() };
   const events: EventSpec[] = [];
   let { known, zones } = memory;
-  let health = SortedMap.empty<NodeHealth>();
+  const found: (readonly [string, NodeHealth])[] = [];
   for (const [name, node] of nodes) {
     if (!known.has(name)) {
       const uid = node.metadata.uid ?? '';
@@ -100,7 +100,7 @@ export function monitor(view: View<NodeLifecycleMemory>): Plan {
     }
     if (!zones.has(zoneOf(node))) zones = zones.with(zoneOf(node), newZone());
     const now = healthOf(node, leases.get(`kube-node-lease/${name}`), memory.health.get(name), view);
-    health = health.with(name, now);
+    found.push([name, now]);
     lookAt(name, node, now, look);
   }
   for (const [name, uid] of known) {
@@ -113,8 +113,9 @@ export function monitor(view: View<NodeLifecycleMemory>): Plan {
     for (const [name, node] of nodes)
       if (reachableSwap(node).remove.length > 0) look.wake.push(`release ${name}`);
   }
-  if (disruption.ends)
-    health = SortedMap.from([...health].map(([name, h]) => [name, { ...h, probeUs: nowUs }] as const));
+  const health = SortedMap.from(
+    disruption.ends ? found.map(([name, h]) => [name, { ...h, probeUs: nowUs }] as const) : found,
+  );
   zones = queued(disruption.zones, look);
   return {
     batches: [],
