@@ -1,36 +1,37 @@
 import { runPods } from './pods-run.ts';
+import { LONG_SIZES, medianOf, ratioOf, RUNS, SIZES } from './pods-sizes.ts';
 
-const SIZES = [
-  [3, 9],
-  [10, 100],
-  [50, 500],
-  [100, 1000],
-  [500, 5000],
-  [1000, 10_000],
-] as const;
-/** From so many Pods on one run is enough: it takes minutes, and little of it is chance. */
-const LONG_FROM = 5000;
-const RUNS = 3;
+/** Prints the row of a size and gives its figures. */
+function row(nodes: number, pods: number, times: number) {
+  // Only the figures are kept: a run that is over must not cost the next one memory.
+  const runs = Array.from({ length: times }, () => {
+    const { wallMs, events, virtualSeconds } = runPods(nodes, pods);
+    return { wallMs, events, virtualSeconds };
+  });
+  const line = {
+    bench: 'pods',
+    nodes,
+    pods,
+    wall_ms: Math.round(medianOf(runs.map(({ wallMs }) => wallMs))),
+    rss_mb: Math.round(process.memoryUsage().rss / 1024 ** 2),
+    events: runs[0]?.events ?? 0,
+    virtual_s: Number(runs[0]?.virtualSeconds.toFixed(2)),
+  };
+  process.stdout.write(`${JSON.stringify(line)}\n`);
+  return line;
+}
 
-/** Median of several runs for each size, whole control plane, no page. */
+/** Median of several runs for each size, whole control plane, no page; last the growth over ten times the size. */
 export function run(): void {
-  for (const [nodes, pods] of SIZES) {
-    // Only the figures are kept: a run that is over must not cost the next one memory.
-    const runs = Array.from({ length: pods < LONG_FROM ? RUNS : 1 }, () => {
-      const { wallMs, events, virtualSeconds } = runPods(nodes, pods);
-      return { wallMs, events, virtualSeconds };
-    }).sort((a, b) => a.wallMs - b.wallMs);
-    const median = runs[Math.floor(runs.length / 2)];
-    if (!median) return;
-    const line = {
-      bench: 'pods',
-      nodes,
-      pods,
-      wall_ms: Math.round(median.wallMs),
-      rss_mb: Math.round(process.memoryUsage().rss / 1024 ** 2),
-      events: median.events,
-      virtual_s: Number(median.virtualSeconds.toFixed(2)),
-    };
-    process.stdout.write(`${JSON.stringify(line)}\n`);
-  }
+  const usual = SIZES.map(([nodes, pods]) => row(nodes, pods, RUNS)).at(-1);
+  const largest = LONG_SIZES.map(([nodes, pods]) => row(nodes, pods, 1)).at(-1);
+  if (usual === undefined || largest === undefined) return;
+  const line = {
+    bench: 'pods-growth',
+    from_pods: usual.pods,
+    to_pods: largest.pods,
+    wall_ratio: ratioOf(largest.wall_ms, usual.wall_ms),
+    events_ratio: ratioOf(largest.events, usual.events),
+  };
+  process.stdout.write(`${JSON.stringify(line)}\n`);
 }

@@ -1,6 +1,7 @@
-/** `npm run bench [-- --only pods]`: every benchmark prints JSON lines; figures are wall-clock and belong to the machine they ran on. */
+/** `npm run bench [-- --only pods [--against COMMIT]]`: every benchmark prints JSON lines; figures are wall-clock and belong to the machine they ran on. */
 import { parseArgs } from 'node:util';
 import { runBundled } from './bundled.ts';
+import * as beside from './pods-against.ts';
 
 type Bench = () => Promise<void> | void;
 
@@ -14,13 +15,20 @@ const BENCHES: readonly (readonly [name: string, run: Bench])[] = [
   ['frames', async () => (await import('./frames.ts')).run()],
 ];
 
-const { values } = parseArgs({ options: { only: { type: 'string' } } });
-const chosen =
-  values.only === undefined ? BENCHES : BENCHES.filter(([name]) => values.only?.split(',').includes(name));
-if (chosen.length === 0) {
-  process.stderr.write(
-    `there is no benchmark "${values.only}"; choose from ${BENCHES.map(([name]) => name).join(', ')}.\n`,
-  );
+function refuse(sentence: string): never {
+  process.stderr.write(`${sentence}\n`);
   process.exit(2);
 }
-for (const [, run] of chosen) await run();
+
+const { values } = parseArgs({ options: { only: { type: 'string' }, against: { type: 'string' } } });
+const { only, against } = values;
+const chosen = only === undefined ? BENCHES : BENCHES.filter(([name]) => only.split(',').includes(name));
+if (chosen.length === 0)
+  refuse(`there is no benchmark "${only}"; choose from ${BENCHES.map(([name]) => name).join(', ')}.`);
+if (against === undefined) for (const [, run] of chosen) await run();
+else {
+  if (only !== 'pods') refuse('--against goes with --only pods: no other benchmark runs beside a commit.');
+  const refusal = beside.refusalOf(against);
+  if (refusal !== undefined) refuse(refusal);
+  await beside.run(against);
+}
