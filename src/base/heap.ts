@@ -11,16 +11,15 @@ const FIRST_CAPACITY = 256;
  * object.
  */
 class DueHeap<T extends Due> {
-  private entries: T[] = [];
+  /** Never gets shorter: an array that is emptied gives its room back, and the near heap is empty again and again. */
+  private readonly entries: (T | undefined)[] = [];
   private dues = new Float64Array(FIRST_CAPACITY);
   private sequences = new Float64Array(FIRST_CAPACITY);
 
   /** Due time of the earliest entry, or infinity. */
   firstDueUs = Number.POSITIVE_INFINITY;
 
-  get size(): number {
-    return this.entries.length;
-  }
+  size = 0;
 
   /** Whether its earliest entry comes before that of another heap. An empty heap comes before none. */
   isBefore(other: DueHeap<T>): boolean {
@@ -32,15 +31,16 @@ class DueHeap<T extends Due> {
   }
 
   push(entry: T, dueUs: number, sequence: number): void {
-    let i = this.entries.length;
+    let i = this.size;
     if (i === this.dues.length) this.widen();
     const { entries, dues, sequences } = this;
-    entries.push(entry);
+    if (i === entries.length) entries.push(undefined);
+    this.size = i + 1;
     while (i > 0) {
       const parent = (i - 1) >> 1;
       const due = dues[parent] as number;
       if (due < dueUs || (due === dueUs && (sequences[parent] as number) < sequence)) break;
-      entries[i] = entries[parent] as T;
+      entries[i] = entries[parent];
       dues[i] = due;
       sequences[i] = sequences[parent] as number;
       i = parent;
@@ -53,9 +53,11 @@ class DueHeap<T extends Due> {
 
   /** Removes and returns the earliest entry, or undefined when the heap is empty. */
   pop(): T | undefined {
+    if (this.size === 0) return undefined;
+    const size = (this.size -= 1);
     const top = this.entries[0];
-    const last = this.entries.pop();
-    const size = this.entries.length;
+    const last = this.entries[size];
+    this.entries[size] = undefined;
     if (size > 0) this.sink(last as T, this.dues[size] as number, this.sequences[size] as number, size);
     this.firstDueUs = size > 0 ? (this.dues[0] as number) : Number.POSITIVE_INFINITY;
     return top;
@@ -78,7 +80,7 @@ class DueHeap<T extends Due> {
         }
       }
       if (dueUs < due || (dueUs === due && sequence < (sequences[child] as number))) break;
-      entries[i] = entries[child] as T;
+      entries[i] = entries[child];
       dues[i] = due;
       sequences[i] = sequences[child] as number;
       i = child;
@@ -90,7 +92,7 @@ class DueHeap<T extends Due> {
 
   /** The entries in the heap's own order. */
   all(): readonly T[] {
-    return this.entries;
+    return this.entries.slice(0, this.size) as T[];
   }
 
   private widen(): void {

@@ -2,6 +2,8 @@
  * What happens to an Event before it is sent: ten that differ only in their message become one "(combined from similar events)", one that
  * was seen before is counted up, and a source that talks too much about one object is cut off. Models client-go tools/record events_cache.go.
  */
+import { appended } from '../../base/appended.ts';
+import { SmallMap } from '../../base/small-map.ts';
 import { SortedMap } from '../../base/sorted-map.ts';
 import type { Event } from '../../kube/types/event.ts';
 import { timeText } from '../../kube/time.ts';
@@ -12,26 +14,36 @@ const SIMILAR_WITHIN_IN_US = 600_000_000;
 const SPAM_BURST = 25;
 const SPAM_QPS = 1 / 300;
 
-interface Aggregate {
-  /** Messages met, in no particular order that matters. */
-  readonly messages: readonly string[];
-  readonly lastAtUs: number;
-}
-
 interface Observation {
   readonly count: number;
   readonly firstTimestamp: string;
   readonly name: string;
 }
 
-export interface Correlator {
-  readonly aggregates: SortedMap<Aggregate>;
-  readonly observations: SortedMap<Observation>;
-  readonly spam: SortedMap<TokenBucket>;
+/** What is known of Events that differ in nothing but message, field and action. */
+interface Similar {
+  /** Messages met, in no particular order that matters. */
+  readonly messages: readonly string[];
+  readonly lastAtUs: number;
+  /** By `eventKey`; the combined Event under the empty key. */
+  readonly observations: SmallMap<string, Observation>;
 }
 
+/** What one source has said of one object. */
+interface Said {
+  readonly spam: TokenBucket;
+  /** By `aggregateKey`: a source has a handful of reasons. */
+  readonly similar: SmallMap<string, Similar>;
+}
+
+/** By `spamKey`. Upstream has three tables whose keys all hold this one; here it is made and looked up once. */
+export type Correlator = SortedMap<Said>;
+
+const NO_REASONS: Said['similar'] = SmallMap.empty();
+const NO_OBSERVATIONS: Similar['observations'] = SmallMap.empty();
+
 export function createCorrelator(): Correlator {
-  return { aggregates: SortedMap.empty(), observations: SortedMap.empty(), spam: SortedMap.empty() };
+  return SortedMap.empty();
 }
 
 function spamKey(event: Event): string {
@@ -39,12 +51,12 @@ function spamKey(event: Event): string {
   return `${o.uid ?? ''}\u0001${o.name ?? ''}\u0001${o.namespace ?? ''}\u0001${o.kind ?? ''}\u0001${o.apiVersion ?? ''}\u0001${source?.component ?? ''}\u0001${source?.host ?? ''}`;
 }
 
-function aggregateKey(spam: string, event: Event): string {
-  return `${event.reason ?? ''}\u0001${spam}\u0001${event.type ?? ''}\u0001${event.reportingComponent ?? ''}\u0001${event.reportingInstance ?? ''}`;
+function aggregateKey(event: Event): string {
+  return `${event.reason ?? ''}\u0001${event.type ?? ''}\u0001${event.reportingComponent ?? ''}\u0001${event.reportingInstance ?? ''}`;
 }
 
-function eventKey(aggregate: string, event: Event): string {
-  return `${event.message ?? ''}\u0001${aggregate}\u0001${event.involvedObject.fieldPath ?? ''}\u0001${event.action ?? ''}`;
+function eventKey(event: Event): string {
+  return `${event.message ?? ''}\u0001${event.involvedObject.fieldPath ?? ''}\u0001${event.action ?? ''}`;
 }
 
 /**
@@ -58,13 +70,14 @@ export function correlate(
   nowUs: number,
   epochSeconds: number,
 ): { readonly correlator: Correlator; readonly event: Event | null; readonly existing: boolean } {
-  const bucketKey = spamKey(event);
-  const similar = aggregateKey(bucketKey, event);
-  const { aggregates, combined } = aggregate(correlator.aggregates, similar, event, nowUs);
-  const time = timeText(nowUs, epochSeconds);
-  const sent: Event = combined ? combinedEvent(event, name(), time) : event;
-  const key = combined ? similar : eventKey(similar, event);
-  const before = correlator.observations.get(key);
+  const source = spamKey(event);
+  const said = correlator.get(source);
+  const reason = aggregateKey(event);
+  const known = said?.similar.get(reason);
+  const { messages, combined } = aggregate(known, event, nowUs);
+  const sent: Event = combined ? combinedEvent(event, name(), timeText(nowUs, epochSeconds)) : event;
+  const key = combined ? '' : eventKey(event);
+  const before = known?.observations.get(key);
   const count = (before?.count ?? 0) + 1;
   const observed: Event = before
     ? {
@@ -79,27 +92,26 @@ export function correlate(
     firstTimestamp: observed.firstTimestamp as string,
     name: observed.metadata.name as string,
   };
-  const observations = correlator.observations.with(key, observation);
-  const bucket = correlator.spam.get(bucketKey) ?? tokenBucket(SPAM_QPS, SPAM_BURST);
-  if (tokenWaitInUs(bucket, nowUs) > 0)
-    return { correlator: { aggregates, observations, spam: correlator.spam }, event: null, existing: false };
-  const spam = correlator.spam.with(bucketKey, takeToken(bucket, nowUs));
-  return { correlator: { aggregates, observations, spam }, event: observed, existing: count > 1 };
+  const observations = (known?.observations ?? NO_OBSERVATIONS).with(key, observation);
+  const similar = (said?.similar ?? NO_REASONS).with(reason, { messages, lastAtUs: nowUs, observations });
+  const bucket = said?.spam ?? tokenBucket(SPAM_QPS, SPAM_BURST);
+  const isCutOff = tokenWaitInUs(bucket, nowUs) > 0;
+  return {
+    correlator: correlator.with(source, { spam: isCutOff ? bucket : takeToken(bucket, nowUs), similar }),
+    event: isCutOff ? null : observed,
+    existing: !isCutOff && count > 1,
+  };
 }
 
 function aggregate(
-  aggregates: SortedMap<Aggregate>,
-  key: string,
-  event: Event,
+  found: Similar | undefined,
+  { message = '' }: Event,
   nowUs: number,
-): { readonly aggregates: SortedMap<Aggregate>; readonly combined: boolean } {
-  const found = aggregates.get(key);
+): { readonly messages: readonly string[]; readonly combined: boolean } {
   const known = found && nowUs - found.lastAtUs <= SIMILAR_WITHIN_IN_US ? found.messages : [];
-  const message = event.message ?? '';
-  let messages = known.includes(message) ? known : [...known, message];
+  const messages = known.includes(message) ? known : appended(known, message);
   const combined = messages.length >= SIMILAR_MAX;
-  if (combined) messages = messages.slice(1);
-  return { aggregates: aggregates.with(key, { messages, lastAtUs: nowUs }), combined };
+  return { messages: combined ? messages.slice(1) : messages, combined };
 }
 
 function combinedEvent(event: Event, name: string, time: string): Event {

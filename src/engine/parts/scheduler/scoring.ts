@@ -31,7 +31,9 @@ export function scoreNodes(
   places: readonly number[],
 ): Scored {
   const { nodes } = snapshot;
-  const feasible = places.map((place) => nodes[place] as NodeInfo);
+  // `map` would look into every node, to choose the kind of its array.
+  const feasible = nodes.slice(0, places.length);
+  for (let i = 0; i < places.length; i += 1) feasible[i] = nodes[places[i] as number] as NodeInfo;
   const totals = new Array<number>(feasible.length).fill(0);
   const columns: ScoreColumn[] = [];
   const skipped: string[] = [];
