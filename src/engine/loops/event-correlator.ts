@@ -39,7 +39,7 @@ interface Said {
 /** By `spamKey`. Upstream has three tables whose keys all hold this one; here it is made and looked up once. */
 export type Correlator = SortedMap<Said>;
 
-const NO_REASONS: Said['similar'] = SmallMap.empty();
+const NOTHING_SAID: Said = { spam: tokenBucket(SPAM_QPS, SPAM_BURST), similar: SmallMap.empty() };
 const NO_OBSERVATIONS: Similar['observations'] = SmallMap.empty();
 
 export function createCorrelator(): Correlator {
@@ -71,9 +71,9 @@ export function correlate(
   epochSeconds: number,
 ): { readonly correlator: Correlator; readonly event: Event | null; readonly existing: boolean } {
   const source = spamKey(event);
-  const said = correlator.get(source);
+  const said = correlator.get(source) ?? NOTHING_SAID;
   const reason = aggregateKey(event);
-  const known = said?.similar.get(reason);
+  const known = said.similar.get(reason);
   const { messages, combined } = aggregate(known, event, nowUs);
   const sent: Event = combined ? combinedEvent(event, name(), timeText(nowUs, epochSeconds)) : event;
   const key = combined ? '' : eventKey(event);
@@ -93,8 +93,8 @@ export function correlate(
     name: observed.metadata.name as string,
   };
   const observations = (known?.observations ?? NO_OBSERVATIONS).with(key, observation);
-  const similar = (said?.similar ?? NO_REASONS).with(reason, { messages, lastAtUs: nowUs, observations });
-  const bucket = said?.spam ?? tokenBucket(SPAM_QPS, SPAM_BURST);
+  const similar = said.similar.with(reason, { messages, lastAtUs: nowUs, observations });
+  const bucket = said.spam;
   const isCutOff = tokenWaitInUs(bucket, nowUs) > 0;
   return {
     correlator: correlator.with(source, { spam: isCutOff ? bucket : takeToken(bucket, nowUs), similar }),

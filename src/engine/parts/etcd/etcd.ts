@@ -24,7 +24,8 @@ import { endOverdue, forgetClient, handleRequest, proposeCommand, retryReads } f
 import { type Disk, type Draft, draftOf, type EtcdConfig, type EtcdState } from './types.ts';
 
 /** etcd's settings of Raft (server/etcdserver/bootstrap.go raftConfig); pre-vote and check-quorum are on by default. */
-const RAFT: Omit<RaftConfig, 'id'> = {
+const raftConfigOf = (id: number): RaftConfig => ({
+  id,
   electionTick: ELECTION_TICKS,
   heartbeatTick: 1,
   preVote: true,
@@ -36,7 +37,7 @@ const RAFT: Omit<RaftConfig, 'id'> = {
   leaseBasedReads: false,
   disableConfChangeValidation: false,
   stepDownOnRemoval: false,
-};
+});
 
 /** Ticks that a starting member skips once its peers are connected, so that the first election need not be awaited (server.go). */
 const FIRST_TICKS = ELECTION_TICKS - 2;
@@ -91,7 +92,7 @@ function start(config: EtcdConfig, disk: Disk | undefined, context: Context): Et
   const { storage, wal, savedAtUs, savedFrom } = disk ?? firstDisk(config);
   const { snapshot } = storage;
   const id = config.members.indexOf(config.id) + 1;
-  const raft = newRaft({ ...RAFT, id }, storage, snapshot.index, context.random);
+  const raft = newRaft(raftConfigOf(id), storage, snapshot.index, context.random);
   passTicksOn(raft, FIRST_TICKS);
   const draft: Draft = {
     raft,

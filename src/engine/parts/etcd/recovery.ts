@@ -4,7 +4,7 @@
  */
 import { appendAll, emptyList } from './raft/entry-list.ts';
 import { lastIndex } from './raft/log.ts';
-import { applySnapshot, EMPTY_STORAGE, lastStored, withHardState } from './raft/storage.ts';
+import { storageWith, applySnapshot, EMPTY_STORAGE, lastStored, withHardState } from './raft/storage.ts';
 import type { Message, Snapshot, Storage } from './raft/types.ts';
 import type { Disk, Draft, EtcdState, Recovery, Saved } from './types.ts';
 
@@ -16,7 +16,8 @@ export function savedOf(snapshot: Snapshot, atUs: number, from: Saved['from']): 
 export function withReleased(saved: Saved, { baseIndex, entries }: Storage, index: number): Saved {
   const from = Math.max(baseIndex, saved.snapshot.index) + 1;
   if (index < from) return saved;
-  return { ...saved, released: appendAll(saved.released, entries.slice(from, index + 1)) };
+  const released = appendAll(saved.released, entries.slice(from, index + 1));
+  return { snapshot: saved.snapshot, atUs: saved.atUs, from: saved.from, released };
 }
 
 /** What a process leaves behind: the snapshot, and every record of the WAL behind it. */
@@ -26,7 +27,7 @@ export function diskOf({ raft, saved, wal }: EtcdState): Disk {
   const held = storage.entries.dropBefore(snapshot.index + 1);
   const bare = withHardState(applySnapshot(EMPTY_STORAGE, snapshot), storage.hardState);
   const entries = released.size === 0 ? held : appendAll(released, held.slice(held.first));
-  return { storage: { ...bare, entries }, wal, savedAtUs: saved.atUs, savedFrom: saved.from };
+  return { storage: storageWith(bare, { entries }), wal, savedAtUs: saved.atUs, savedFrom: saved.from };
 }
 
 /** A process begins on a disk that another one left. */

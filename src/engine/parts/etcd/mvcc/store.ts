@@ -48,6 +48,11 @@ export function createStore(entries: readonly (readonly [string, unknown])[]): S
   return store;
 }
 
+/** The store with other values of some fields, in the shape that `put` gives it. */
+function storeWith({ revision, compacted, keys, events, leases }: Store, fields: Partial<Store>): Store {
+  return Object.assign({ revision, compacted, keys, events, leases }, fields);
+}
+
 function put(store: Store, key: string, value: unknown, lease: number, revision: number): Store {
   const prevKv = store.keys.get(key) ?? null;
   const kv: EtcdKv = {
@@ -214,16 +219,15 @@ export function eventsSince(
 export function compact(store: Store, revision: number): Store | string {
   if (revision <= store.compacted) return COMPACTED;
   if (revision > store.revision) return FUTURE;
-  return {
-    ...store,
+  return storeWith(store, {
     compacted: revision,
     events: store.events.dropBefore(store.events.search((event) => event.kv.modRevision > revision)),
-  };
+  });
 }
 
 /** Grants a lease, or keeps it alive from `atUs` on. */
 export function renew(store: Store, lease: number, ttlInSeconds: number, atUs: number): Store {
-  return { ...store, leases: new Map(store.leases).set(lease, { ttlInSeconds, renewedAtUs: atUs }) };
+  return storeWith(store, { leases: new Map(store.leases).set(lease, { ttlInSeconds, renewedAtUs: atUs }) });
 }
 
 /** Keys attached to a lease, in order. */
@@ -235,7 +239,7 @@ export function keysOfLease(store: Store, lease: number): readonly EtcdKv[] {
 export function revoke(store: Store, lease: number): Store {
   const leases = new Map(store.leases);
   leases.delete(lease);
-  let next: Store = { ...store, leases };
+  let next = storeWith(store, { leases });
   for (const kv of keysOfLease(store, lease)) next = remove(next, kv, store.revision + 1);
   return next;
 }

@@ -2,6 +2,7 @@
 import { describeChange, describeMembers, isJoint } from './conf-change.ts';
 import { findConflictByTerm, firstIndex, lastIndex } from './log.ts';
 import {
+  progressWith,
   acknowledged,
   becomeProbe,
   becomeReplicate,
@@ -43,7 +44,8 @@ export const PROPOSAL_DROPPED = 'raft proposal dropped';
 export function becomeLeader(draft: Draft, env: Env): void {
   takeLead(draft, env);
   const own = progressOf(draft.progress, draft.config.id);
-  if (own) draft.progress = replaced(draft.progress, { ...becomeReplicate(own), recentActive: true });
+  if (own)
+    draft.progress = replaced(draft.progress, progressWith(becomeReplicate(own), { recentActive: true }));
   draft.pendingConfIndex = lastIndex(draft.log);
   appendOwn(draft, [{ term: 0, index: 0, type: 'EntryNormal', data: undefined, size: 0 }], env);
   env.log?.('INFO', `${draft.config.id} became leader at term ${draft.term}`);
@@ -127,7 +129,7 @@ function checkQuorum(draft: Draft, env: Env): void {
     becomeFollower(draft, draft.term, NOBODY, env);
   }
   draft.progress = draft.progress.map((progress) =>
-    progress.id === id || !progress.recentActive ? progress : { ...progress, recentActive: false },
+    progress.id === id || !progress.recentActive ? progress : progressWith(progress, { recentActive: false }),
   );
 }
 

@@ -43,6 +43,11 @@ function copyOf(progress: Progress): ProgressDraft {
   };
 }
 
+/** The same with other values of some fields, in the one shape that all of them have. */
+export function progressWith(progress: Progress, fields: Partial<Progress>): Progress {
+  return Object.assign(copyOf(progress), fields);
+}
+
 /** Something was heard of the member. */
 export function heardOf(progress: Progress): Progress {
   if (progress.recentActive) return progress;
@@ -79,39 +84,36 @@ export function isFull(progress: Progress, config: RaftConfig): boolean {
 export function becomeProbe(progress: Progress): Progress {
   const { match, pendingSnapshot } = progress;
   const next = progress.state === 'StateSnapshot' ? Math.max(match + 1, pendingSnapshot + 1) : match + 1;
-  return {
-    ...progress,
+  return progressWith(progress, {
     state: 'StateProbe',
     flowPaused: false,
     pendingSnapshot: 0,
     inflights: NONE,
     next,
     sentCommit: Math.min(progress.sentCommit, next - 1),
-  };
+  });
 }
 
 /** Optimistic: entries follow each other without waiting for answers. */
 export function becomeReplicate(progress: Progress): Progress {
-  return {
-    ...progress,
+  return progressWith(progress, {
     state: 'StateReplicate',
     flowPaused: false,
     pendingSnapshot: 0,
     inflights: NONE,
     next: progress.match + 1,
-  };
+  });
 }
 
 export function becomeSnapshot(progress: Progress, index: number): Progress {
-  return {
-    ...progress,
+  return progressWith(progress, {
     state: 'StateSnapshot',
     flowPaused: false,
     inflights: NONE,
     pendingSnapshot: index,
     next: index + 1,
     sentCommit: index,
-  };
+  });
 }
 
 /** After a MsgApp with `count` entries of `bytes` and the commit index left. */
@@ -159,11 +161,15 @@ export function decreased(progress: Progress, rejected: number, hint: number): P
   if (progress.state === 'StateReplicate') {
     if (rejected <= progress.match) return undefined;
     const next = progress.match + 1;
-    return { ...progress, next, sentCommit: Math.min(progress.sentCommit, next - 1) };
+    return progressWith(progress, { next, sentCommit: Math.min(progress.sentCommit, next - 1) });
   }
   if (progress.next - 1 !== rejected) return undefined;
   const next = Math.max(Math.min(rejected, hint + 1), progress.match + 1);
-  return { ...progress, next, sentCommit: Math.min(progress.sentCommit, next - 1), flowPaused: false };
+  return progressWith(progress, {
+    next,
+    sentCommit: Math.min(progress.sentCommit, next - 1),
+    flowPaused: false,
+  });
 }
 
 /** Whether telling it this commit index now could let the member commit more. */
@@ -178,7 +184,10 @@ export function progressOf(all: readonly Progress[], id: number): Progress | und
 
 /** The list with one member's progress replaced. */
 export function replaced(all: readonly Progress[], progress: Progress): readonly Progress[] {
-  return all.map((own) => (own.id === progress.id ? progress : own));
+  // The kind of array that `map` gives changes once it is compiled, and undoes the compiled code of all who read it.
+  const next = all.slice();
+  for (let i = 0; i < next.length; i += 1) if (next[i]?.id === progress.id) next[i] = progress;
+  return next;
 }
 
 /** In upstream's words, as its log lines and `status` print it. */

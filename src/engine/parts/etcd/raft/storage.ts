@@ -12,6 +12,11 @@ export const EMPTY_STORAGE: Storage = {
   entries: emptyList(1),
 };
 
+/** Every disk has one shape: a spread would make a new one, and all of Raft that is compiled would be compiled again. */
+export function storageWith(storage: Storage, fields: Partial<Storage>): Storage {
+  return Object.assign(withHardState(storage, storage.hardState), fields);
+}
+
 export function lastStored(storage: Storage): number {
   return storage.baseIndex + storage.entries.size;
 }
@@ -44,27 +49,25 @@ export function withHardState(storage: Storage, hardState: HardState): Storage {
 
 /** Replaces everything by a snapshot that came from the leader. */
 export function applySnapshot(storage: Storage, snapshot: Snapshot): Storage {
-  return {
-    ...storage,
+  return storageWith(storage, {
     snapshot,
     baseIndex: snapshot.index,
     baseTerm: snapshot.term,
     entries: emptyList(snapshot.index + 1),
-  };
+  });
 }
 
 /** Keeps a snapshot of the member's own state machine beside the log. */
 export function withSnapshot(storage: Storage, snapshot: Snapshot): Storage {
-  return { ...storage, snapshot };
+  return storageWith(storage, { snapshot });
 }
 
 /** Drops the entries up to and including `index`. */
 export function compact(storage: Storage, index: number): Storage {
   if (index <= storage.baseIndex) return storage;
-  return {
-    ...storage,
+  return storageWith(storage, {
     baseIndex: index,
     baseTerm: storedTerm(storage, index),
     entries: storage.entries.dropBefore(index + 1),
-  };
+  });
 }
