@@ -23,6 +23,9 @@ interface PodChipProps {
   readonly lettersMax: number;
 }
 
+/** From so many letters on, as in `Terminating`, a word is set closer where three chips share a row. */
+const LONG_WORD = 10;
+
 /**
  * Beside two others there is no room for a name and a sign with its word. What runs well has the end of its name behind the sign; of everything else
  * the sign and that end share the first line, and the word has the second.
@@ -31,7 +34,10 @@ function Lines({ pod, form, short, lettersMax, word }: PodChipProps & { readonly
   const name = nameOnNode(pod);
   const clipped = (text: string) => <span className={card.clip}>{text}</span>;
   const coloured = (
-    <span className={`${css.word} ${card.clip}`} style={{ color: `var(--st-${pod.status})` }}>
+    <span
+      className={`${css.word} ${card.clip} ${word.length >= LONG_WORD ? css.longWord : ''}`}
+      style={{ color: `var(--st-${pod.status})` }}
+    >
       {word}
     </span>
   );

@@ -1,3 +1,5 @@
+import { isPodReady, printedPodStatus } from '../../../kube/pod-status.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
 import type { PodRow, Status } from '../../../protocol/face.ts';
 
 /** A Pod's chip: what `kubectl get pods` prints, and the shape that goes with it. */
@@ -18,116 +20,46 @@ export interface PodView {
   readonly owner: string;
 }
 
-interface ContainerStatusLike {
-  readonly ready?: boolean;
-  readonly restartCount?: number;
-  readonly state?: {
-    readonly waiting?: { readonly reason?: string };
-    readonly running?: unknown;
-    readonly terminated?: { readonly reason?: string; readonly exitCode?: number; readonly signal?: number };
-  };
-}
+const NO_POD: Pod = { apiVersion: 'v1', kind: 'Pod', metadata: {}, spec: { containers: [] } };
 
-interface PodLike {
-  readonly metadata?: {
-    readonly name?: string;
-    readonly namespace?: string;
-    readonly deletionTimestamp?: string;
-    readonly ownerReferences?: readonly {
-      readonly kind?: string;
-      readonly name?: string;
-      readonly controller?: boolean;
-    }[];
-  };
-  readonly spec?: { readonly nodeName?: string };
-  readonly status?: {
-    readonly phase?: string;
-    readonly reason?: string;
-    readonly initContainerStatuses?: readonly ContainerStatusLike[];
-    readonly containerStatuses?: readonly ContainerStatusLike[];
-    readonly conditions?: readonly { readonly type?: string; readonly status?: string }[];
-  };
+/** What the trace holds under a Pod's key; an empty Pod in place of what it lacks. */
+function asPod(object: unknown): Pod {
+  const given = object as Partial<Pod> | null | undefined;
+  return given?.metadata && given.spec?.containers
+    ? (given as Pod)
+    : { ...NO_POD, ...given, spec: { ...NO_POD.spec, ...given?.spec } };
 }
-
-const asPod = (object: unknown): PodLike =>
-  typeof object === 'object' && object !== null ? (object as PodLike) : {};
 
 /** Name of the node that a stored Pod is bound to; empty if none yet. */
-export const nodeOf = (object: unknown): string => asPod(object).spec?.nodeName ?? '';
+export const nodeOf = (object: unknown): string => asPod(object).spec.nodeName ?? '';
 
 /** What controls a stored Pod, `ReplicaSet/web-6d4b`; empty if nothing does. */
 export function ownerOf(object: unknown): string {
-  const owner = asPod(object).metadata?.ownerReferences?.find((reference) => reference.controller === true);
-  return owner ? `${owner.kind ?? ''}/${owner.name ?? ''}` : '';
+  const owner = asPod(object).metadata.ownerReferences?.find((reference) => reference.controller === true);
+  return owner ? `${owner.kind}/${owner.name}` : '';
 }
 
 /** The chip of a stored Pod; `row` is what its kubelet says, if it is heard. */
 export function podView(key: string, object: unknown, row: PodRow | undefined, heard: boolean): PodView {
   const pod = asPod(object);
-  const printed = printedStatus(pod);
-  const name = pod.metadata?.name ?? key.split('/').at(-1) ?? key;
+  const { status, ready, total, restarts } = printedPodStatus(pod);
+  const printed = status || 'Pending';
+  const name = pod.metadata.name ?? key.split('/').at(-1) ?? key;
   const backoffUntilUs = Math.max(0, ...(row?.containers.map((container) => container.backoffUntilUs) ?? []));
   return {
     key,
     name,
     status: heard ? statusOf(printed, pod) : 'unknown',
-    word: heard && printed === 'Running' && !isReady(pod) ? `${readyCount(pod)} ${printed}` : printed,
-    restarts: printed === 'Running' ? restartsOf(pod) : 0,
+    word: heard && printed === 'Running' && !isPodReady(pod) ? `${ready}/${total} ${printed}` : printed,
+    restarts: printed === 'Running' ? restarts : 0,
     backoffUntilUs,
     heard,
     owner: ownerOf(object),
   };
 }
 
-/** Models kubectl's printers/internalversion printPod: the STATUS column, without restartable init containers. */
-export function printedStatus(pod: PodLike): string {
-  const status = pod.status ?? {};
-  if (pod.metadata?.deletionTimestamp) return status.reason === 'NodeLost' ? 'Unknown' : 'Terminating';
-  const init = (status.initContainerStatuses ?? []).find((one) => one.state?.terminated?.exitCode !== 0);
-  if (init) return `Init:${init.state?.waiting?.reason ?? init.state?.terminated?.reason ?? 'Running'}`;
-  return containersReason(pod, status.containerStatuses ?? [], status.reason || status.phase || 'Pending');
-}
-
-function containersReason(pod: PodLike, statuses: readonly ContainerStatusLike[], phase: string): string {
-  let reason = phase;
-  let running = false;
-  for (const status of [...statuses].reverse()) {
-    const said = containerReason(status);
-    if (said === 'Running') running = true;
-    else if (said !== '') reason = said;
-  }
-  if (reason === 'Completed' && running) return isReady(pod) ? 'Running' : 'NotReady';
-  return reason;
-}
-
-/** What one container adds to the STATUS; empty if it has nothing to say. */
-function containerReason({ ready, state = {} }: ContainerStatusLike): string {
-  const { waiting, terminated, running } = state;
-  if (waiting?.reason) return waiting.reason;
-  if (terminated) return terminated.reason || exitReason(terminated);
-  return ready && running ? 'Running' : '';
-}
-
-const exitReason = (terminated: { readonly exitCode?: number; readonly signal?: number }): string =>
-  terminated.signal ? `Signal:${terminated.signal}` : `ExitCode:${terminated.exitCode ?? 0}`;
-
-const isReady = (pod: PodLike): boolean =>
-  (pod.status?.conditions ?? []).some(
-    (condition) => condition.type === 'Ready' && condition.status === 'True',
-  );
-
-const statusesOf = (pod: PodLike): readonly ContainerStatusLike[] => pod.status?.containerStatuses ?? [];
-
-/** The READY column: `0/1`. */
-function readyCount(pod: PodLike): string {
-  const statuses = statusesOf(pod);
-  return `${statuses.filter(({ ready }) => ready === true).length}/${statuses.length}`;
-}
-
-const restartsOf = (pod: PodLike): number =>
-  statusesOf(pod).reduce((sum, { restartCount = 0 }) => sum + restartCount, 0);
-
-const WAITING = new Set(['Pending', 'ContainerCreating', 'PodInitializing', 'NotReady']);
+const WAITING = new Set(['Pending', 'SchedulingGated', 'ContainerCreating', 'PodInitializing', 'NotReady']);
+const INITIALIZING = /^Init:\d+\/\d+$/;
 const RETRYING = new Set([
   'CrashLoopBackOff',
   'ImagePullBackOff',
@@ -139,13 +71,13 @@ const RETRYING = new Set([
 ]);
 
 /** Which of the six states a printed STATUS belongs to; anything unknown counts as failed, never as well. */
-function statusOf(printed: string, pod: PodLike): Status {
-  if (printed === 'Running') return isReady(pod) ? 'ready' : 'pending';
-  if (printed === 'Completed' || printed === 'Succeeded') return 'ready';
-  if (printed === 'Terminating') return 'terminating';
+function statusOf(printed: string, pod: Pod): Status {
   if (printed === 'Unknown') return 'unknown';
-  if (WAITING.has(printed) || printed === 'Init:Running' || printed === 'Init:PodInitializing')
-    return 'pending';
+  // Once its containers have ended kubectl prints how, though the Pod is still on its way out.
+  if (pod.metadata.deletionTimestamp) return 'terminating';
+  if (printed === 'Running') return isPodReady(pod) ? 'ready' : 'pending';
+  if (printed === 'Completed' || printed === 'Succeeded') return 'ready';
+  if (WAITING.has(printed) || INITIALIZING.test(printed)) return 'pending';
   return RETRYING.has(printed) || printed.startsWith('Init:') ? 'warning' : 'failed';
 }
 

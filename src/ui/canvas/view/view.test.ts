@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { durabilityOf, logCells } from './log-view.ts';
-import { nodeView, podView, printedStatus } from './pod-view.ts';
+import { nodeView, podView } from './pod-view.ts';
 import { nameOnNode, shortName } from './short-name.ts';
 import { pointAtInstant, railRequest, resourceOf, stagesAt } from './stage-view.ts';
 
@@ -79,40 +79,55 @@ test('durability counts the disks that hold the newest entry of the leader with 
   expect(durabilityOf([])).toBeNull();
 });
 
-test('a Pod is printed as kubectl prints it', () => {
-  const running = { state: { running: {} }, ready: true };
-  expect(printedStatus({ status: { phase: 'Pending' } })).toBe('Pending');
-  expect(
-    printedStatus({
-      status: {
-        phase: 'Pending',
-        containerStatuses: [{ state: { waiting: { reason: 'ContainerCreating' } } }],
-      },
-    }),
-  ).toBe('ContainerCreating');
-  expect(
-    printedStatus({
-      status: {
-        phase: 'Running',
-        containerStatuses: [running, { state: { waiting: { reason: 'CrashLoopBackOff' } } }],
-      },
-    }),
-  ).toBe('CrashLoopBackOff');
-  expect(
-    printedStatus({
-      status: { phase: 'Failed', containerStatuses: [{ state: { terminated: { exitCode: 3 } } }] },
-    }),
-  ).toBe('ExitCode:3');
-  expect(
-    printedStatus({
-      metadata: { deletionTimestamp: 'x' },
-      status: { phase: 'Running', containerStatuses: [running] },
-    }),
-  ).toBe('Terminating');
+const RUNS = { state: { running: {} }, ready: true, started: true };
+const READY = ['Initialized', 'Ready'].map((type) => ({ type, status: 'True' }));
+const waits = (reason: string) => ({ state: { waiting: { reason } } });
+const ended = (exitCode: number, reason?: string) => ({ state: { terminated: { exitCode, reason } } });
+const SIDECAR = {
+  spec: { containers: [{ name: 'app' }], initContainers: [{ name: 'log', restartPolicy: 'Always' }] },
+};
+const INIT = { spec: { containers: [{ name: 'app' }], initContainers: [{ name: 'one' }, { name: 'two' }] } };
+const DELETED = { metadata: { deletionTimestamp: 'x' } };
+
+test.each([
+  ['Pending', 'pending', {}, { phase: 'Pending' }],
+  ['SchedulingGated', 'pending', {}, { conditions: [{ type: 'PodScheduled', reason: 'SchedulingGated' }] }],
+  ['ContainerCreating', 'pending', {}, { containerStatuses: [waits('ContainerCreating')] }],
+  ['CrashLoopBackOff', 'warning', {}, { containerStatuses: [RUNS, waits('CrashLoopBackOff')] }],
+  ['ExitCode:3', 'failed', {}, { phase: 'Failed', containerStatuses: [ended(3)] }],
+  ['Init:1/2', 'pending', INIT, { initContainerStatuses: [ended(0), RUNS] }],
+  ['Init:Error', 'warning', INIT, { initContainerStatuses: [ended(1, 'Error')] }],
+  [
+    'Running',
+    'ready',
+    SIDECAR,
+    {
+      phase: 'Running',
+      conditions: READY,
+      initContainerStatuses: [{ name: 'log', ...RUNS }],
+      containerStatuses: [RUNS],
+    },
+  ],
+  [
+    '1/2 Running',
+    'pending',
+    SIDECAR,
+    {
+      phase: 'Running',
+      initContainerStatuses: [{ name: 'log', ...RUNS }],
+      containerStatuses: [{ ...RUNS, ready: false }],
+    },
+  ],
+  ['Terminating', 'terminating', DELETED, { phase: 'Running', containerStatuses: [RUNS] }],
+  ['Completed', 'terminating', DELETED, { phase: 'Succeeded', containerStatuses: [ended(0, 'Completed')] }],
+])('a Pod that kubectl prints as %s has that word, and the shape %s', (word, status, pod, stored) => {
+  const view = podView('pods/default/web', { ...pod, status: stored }, undefined, true);
+  expect(view).toMatchObject({ word, status });
 });
 
 test('a Pod that runs and is not ready says how many of its containers are; restarts are counted', () => {
   const pod = (status: string, ready: boolean) => ({
+    spec: { containers: [{ name: 'web' }] },
     status: {
       phase: 'Running',
       conditions: [{ type: 'Ready', status }],
