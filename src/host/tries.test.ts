@@ -134,6 +134,30 @@ test('so does a Deployment', () => {
   expect(cluster.take(offers).running).toEqual(['shop-*', 'shop-*']);
 });
 
+const applied = (spec: string) =>
+  [
+    'kubectl apply -f it.yaml',
+    { 'it.yaml': `{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {${spec}}}` },
+  ] as const;
+const NGINX = '{name: web, image: "nginx:1.27"}';
+
+test.each([
+  `containers: [${NGINX}], initContainers: [{name: prep, image: "busybox:nope"}]`,
+  `containers: [${NGINX}, {name: two, image: "busybox:nope", command: [sleep, "9999"]}]`,
+  'containers: [{name: web, image: "ngnix:1", env: [{name: A, value: b}]}]',
+])('the right image goes to the container that lacks one, and the rest stays: %s', (spec) => {
+  const cluster = new Cluster().type(...applied(spec));
+  expect(cluster.take(cluster.offers('waits', WEB)).running).toEqual(['web']);
+});
+
+test('an init container that fails: its own log', () => {
+  const failing = '{name: prep, image: "busybox:1.36", command: [sh, -c, "exit 1"]}';
+  const cluster = new Cluster().type(...applied(`containers: [${NGINX}], initContainers: [${failing}]`));
+  const offers = cluster.offers('waits', WEB);
+  expect(offers[0]?.acts).toMatchObject([{ line: 'kubectl logs web -c prep' }]);
+  cluster.take(offers);
+});
+
 test('a Pod that no node can hold: freeing one would not help, one that fits does', () => {
   const cluster = new Cluster().type(...example('too-big'));
   const offers = cluster.offers('waits', 'pods/default/giant');

@@ -1,3 +1,4 @@
+import { containersOf, hasFailed, type PodContainer, waitingReasonOf } from '../../session/pod-containers.ts';
 import { milliValueOf } from '../../../kube/quantity.ts';
 import type { ObjectNow } from '../../session/trace-window.ts';
 
@@ -8,7 +9,6 @@ export interface Thing {
   readonly namespace: string;
   /** Image of its first container; empty if it has none. */
   readonly image: string;
-  readonly container: string;
   /** Name of the Deployment that keeps it alive; empty if nothing does. */
   readonly deployment: string;
   readonly node: string;
@@ -16,12 +16,15 @@ export interface Thing {
   readonly milliCpu: number;
   /** Why it does not run, as Kubernetes says it: ImagePullBackOff, Unschedulable, CrashLoopBackOff; empty if it does. */
   readonly trouble: string;
+  /** How many containers a Pod has, those that start first included. */
+  readonly containers: number;
+  /** The container that is in that trouble, if it is a container's. */
+  readonly troubled: PodContainer | undefined;
   readonly replicas: number;
   readonly isLeaving: boolean;
 }
 
 interface ContainerLike {
-  readonly name?: string;
   readonly image?: string;
   readonly resources?: { readonly requests?: { readonly cpu?: string } };
 }
@@ -45,12 +48,6 @@ interface StoredLike {
       readonly status?: string;
       readonly reason?: string;
     }[];
-    readonly containerStatuses?: readonly {
-      readonly state?: {
-        readonly waiting?: { readonly reason?: string };
-        readonly terminated?: { readonly reason?: string; readonly exitCode?: number };
-      };
-    }[];
   };
 }
 
@@ -60,17 +57,13 @@ function deploymentOf(metadata: StoredLike['metadata']): string {
   return owner.slice(0, Math.max(0, owner.lastIndexOf('-')));
 }
 
-function troubleOf(status: StoredLike['status']): string {
+function troubleOf(status: StoredLike['status'], troubled: PodContainer | undefined): string {
   const unplaced = status?.conditions?.find(
     ({ type, status: is }) => type === 'PodScheduled' && is === 'False',
   );
   if (unplaced !== undefined) return unplaced.reason ?? 'Unschedulable';
-  const states = status?.containerStatuses?.map(({ state }) => state) ?? [];
-  const waiting = states.find((state) => state?.waiting !== undefined)?.waiting;
-  // Between two restarts a status mostly says how the last one ended.
-  const failed = states.find((state) => (state?.terminated?.exitCode ?? 0) !== 0)?.terminated;
-  const reason = waiting?.reason ?? failed?.reason ?? '';
-  return reason === 'ContainerCreating' || reason === 'PodInitializing' ? '' : reason;
+  if (troubled === undefined) return '';
+  return waitingReasonOf(troubled) || (troubled.status?.state?.terminated?.reason ?? '');
 }
 
 const nameIn = (key: string): string => key.slice(key.lastIndexOf('/') + 1);
@@ -79,18 +72,21 @@ export function thingOf({ key, object }: Pick<ObjectNow, 'key' | 'object'>): Thi
   const { metadata = {}, spec = {}, status } = (object ?? {}) as StoredLike;
   const containers = spec.containers ?? spec.template?.spec?.containers ?? [];
   const { name = nameIn(key), namespace = 'default', deletionTimestamp } = metadata;
-  const { image = '', name: container = '' } = containers[0] ?? {};
+  const { image = '' } = containers[0] ?? {};
+  const own = containersOf(object);
+  const troubled = own.find((one) => waitingReasonOf(one) !== '' || hasFailed(one));
   const { nodeName: node = '', replicas = 1 } = spec;
   return {
     key,
     name,
     namespace,
     image,
-    container,
     deployment: key.startsWith('deployments') ? name : deploymentOf(metadata),
     node,
     milliCpu: containers.reduce((sum, { resources }) => sum + milliValueOf(resources?.requests?.cpu), 0),
-    trouble: troubleOf(status),
+    trouble: troubleOf(status, troubled),
+    containers: own.length,
+    troubled,
     replicas,
     isLeaving: deletionTimestamp !== undefined,
   };

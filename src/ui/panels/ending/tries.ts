@@ -110,10 +110,15 @@ function helpsFor(pod: Thing, stage: Stage): readonly Try[] {
   const { name } = pod;
   const away = offer('away', 'gone', { name: ownerName(pod) }, [kubectl(deletionOf(pod))]);
   const why = offer('why', 'look', { name }, [kubectl(`describe pod ${name}${within(pod)}`)]);
-  if (/Image|Pull/.test(pod.trouble)) return [rightImage(pod, stage), why, away];
+  if (/Image|Pull/.test(pod.trouble)) return [rightImage(pod), why, away];
   if (pod.trouble === 'Unschedulable') return [...freeNode(pod, stage), smaller(pod, stage), away, why];
+  const containerFlag = pod.containers > 1 ? ` -c ${pod.troubled?.spec.name ?? ''}` : '';
   if (/CrashLoop|Error/.test(pod.trouble))
-    return [offer('logs', 'look', { name }, [kubectl(`logs ${name}${within(pod)}`)]), why, away];
+    return [
+      offer('logs', 'look', { name }, [kubectl(`logs ${name}${containerFlag}${within(pod)}`)]),
+      why,
+      away,
+    ];
   return [why, away];
 }
 
@@ -125,17 +130,15 @@ const deletionOf = (pod: Thing): string =>
     ? `delete pod ${pod.name}${within(pod)}`
     : `delete deployment ${pod.deployment}${within(pod)}`;
 
+/** An init container has to end, which a web server never does. */
+const ENDING_IMAGE = 'busybox:1.36';
+
 /** The image is one of the few things of a Pod that may be changed. */
-function rightImage(pod: Thing, { deployments }: Stage): Try {
-  const deployment = deployments.find(({ name }) => name === pod.deployment);
-  const container = `- name: ${pod.container}\n    image: ${KNOWN_IMAGE}\n`;
-  const metadata = (name: string) => `metadata:\n  name: ${name}\n  namespace: ${pod.namespace}\n`;
-  const text =
-    deployment === undefined
-      ? `apiVersion: v1\nkind: Pod\n${metadata(pod.name)}spec:\n  containers:\n  ${container}`
-      : `apiVersion: apps/v1\nkind: Deployment\n${metadata(deployment.name)}spec:\n  selector:\n    matchLabels:\n      app: ${deployment.name}\n  template:\n    metadata:\n      labels:\n        app: ${deployment.name}\n    spec:\n      containers:\n      ${container.replace('\n    ', '\n        ')}`;
-  return offer('image', 'one', { name: ownerName(pod), image: KNOWN_IMAGE }, [
-    kubectl('apply -f right-image.yaml', { 'right-image.yaml': text }),
+function rightImage(pod: Thing): Try {
+  const image = pod.troubled?.role === 'init' ? ENDING_IMAGE : KNOWN_IMAGE;
+  const owner = `${pod.deployment === '' ? 'pod' : 'deployment'}/${ownerName(pod)}`;
+  return offer('image', 'one', { name: ownerName(pod), image }, [
+    kubectl(`set image ${owner} ${pod.troubled?.spec.name ?? ''}=${image}${within(pod)}`),
   ]);
 }
 

@@ -1,3 +1,4 @@
+import { containersOf } from '../../session/pod-containers.ts';
 import { controllerOf } from '../../../kube/owner-references.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { KubeObject } from '../../../kube/value.ts';
@@ -14,10 +15,9 @@ export interface LogSource {
   readonly startedAt: string;
 }
 
-/** Containers of a Pod, in the order of its spec. */
+/** Containers of a Pod, in the order in which they start. */
 export function sourcesOf(key: string, pod: Pod): readonly LogSource[] {
-  return pod.spec.containers.map(({ name }) => {
-    const status = pod.status?.containerStatuses?.find((one) => one.name === name);
+  return containersOf(pod).map(({ spec: { name }, status }) => {
     return {
       id: `${key}/${name}`,
       pod: key,

@@ -1,3 +1,4 @@
+import { containersOf, type PodContainer } from '../../session/pod-containers.ts';
 import { useMemo } from 'react';
 import { ScrollText, Trash2, Terminal as TerminalIcon } from 'lucide-react';
 import { ageOf } from '../../../kube/duration.ts';
@@ -50,16 +51,11 @@ export function PodFacts({ id, pod }: { readonly id: string; readonly pod: Pod }
         </Section>
       )}
       <Section title={t('inspector.containers')}>
-        {pod.spec.containers.map((container) => (
-          <ContainerFacts
-            key={container.name}
-            name={container.name}
-            image={container.image ?? ''}
-            status={pod.status?.containerStatuses?.find((s) => s.name === container.name)}
-          />
+        {containersOf(pod).map((container) => (
+          <ContainerFacts key={container.spec.name} {...container} />
         ))}
       </Section>
-      <LogView sources={sources} named={false} />
+      <LogView sources={sources} named={sources.length > 1} />
     </>
   );
 }
@@ -91,13 +87,7 @@ function PodButtons({ pod }: { readonly pod: Pod }) {
   );
 }
 
-interface ContainerProps {
-  readonly name: string;
-  readonly image: string;
-  readonly status: ContainerStatus | undefined;
-}
-
-function ContainerFacts({ name, image, status }: ContainerProps) {
+function ContainerFacts({ role, spec: { name, image = '' }, status }: PodContainer) {
   const t = useText();
   const state = stateOf(status);
   const restarts = status?.restartCount ?? 0;
@@ -114,6 +104,7 @@ function ContainerFacts({ name, image, status }: ContainerProps) {
       </h4>
       <Rows
         rows={[
+          ...(role === 'main' ? [] : [{ name: 'initContainers', value: t(`inspector.container.${role}`) }]),
           { name: 'image', value: image },
           ...(restarts > 0 ? [{ name: 'restarts', value: String(restarts) }] : []),
           ...(last === undefined

@@ -1,3 +1,4 @@
+import { containersOf, hasFailed, type PodContainer, waitingReasonOf } from '../pod-containers.ts';
 import type { EventId } from '../../../protocol/ids.ts';
 import { fieldOf, listAt, numberAt, textAt } from './fields.ts';
 
@@ -13,7 +14,10 @@ export interface PodNote {
   readonly isLeaving: boolean;
   /** Why a container waits (ImagePullBackOff, CrashLoopBackOff …); empty if none does. */
   readonly waiting: string;
+  /** The image of that container. */
   readonly image: string;
+  /** Its name, if it is not the Pod's only one. */
+  readonly container: string;
   /** Root of the run that it belongs to: of what made it, or of what ends it. */
   readonly run: EventId;
 }
@@ -180,22 +184,16 @@ function ownerOf(object: unknown): string {
   return `${resource}/${textAt(object, 'metadata', 'namespace')}/${textAt(owner, 'name')}`;
 }
 
-/** What a container waits for before its first start is no trouble. */
-const COMING = new Set(['', 'ContainerCreating', 'PodInitializing']);
-
 /** Why a container waits. One that failed again after a restart is in back-off, although its status goes on telling how it ended until the next try. */
-function troubleOf(status: unknown): string {
-  const failed = numberAt(status, 'state', 'terminated', 'exitCode') !== 0;
-  return failed && numberAt(status, 'restartCount') > 0
-    ? 'CrashLoopBackOff'
-    : textAt(status, 'state', 'waiting', 'reason');
+function troubleOf(container: PodContainer): string {
+  const isLooping = hasFailed(container) && (container.status?.restartCount ?? 0) > 0;
+  return isLooping ? 'CrashLoopBackOff' : waitingReasonOf(container);
 }
 
 export function podNote(key: string, object: unknown, run: EventId): PodNote {
   const conditions = listAt(object, 'status', 'conditions');
-  const waiting = listAt(object, 'status', 'containerStatuses')
-    .map(troubleOf)
-    .find((reason) => !COMING.has(reason));
+  const containers = containersOf(object);
+  const troubled = containers.find((container) => troubleOf(container) !== '');
   return {
     key,
     owner: ownerOf(object),
@@ -203,8 +201,9 @@ export function podNote(key: string, object: unknown, run: EventId): PodNote {
     phase: textAt(object, 'status', 'phase'),
     ready: conditions.some((one) => textAt(one, 'type') === 'Ready' && textAt(one, 'status') === 'True'),
     isLeaving: fieldOf(object, 'metadata', 'deletionTimestamp') !== undefined,
-    waiting: waiting ?? '',
-    image: textAt(listAt(object, 'spec', 'containers')[0], 'image'),
+    waiting: troubled === undefined ? '' : troubleOf(troubled),
+    image: troubled?.spec.image ?? '',
+    container: containers.length > 1 ? (troubled?.spec.name ?? '') : '',
     run,
   };
 }

@@ -1,3 +1,4 @@
+import { containersOf } from '../pod-containers.ts';
 import { madeDecisionOf } from '../decision/made.ts';
 import type { Decision } from '../../../protocol/face.ts';
 import type { PhaseEvent } from '../../../protocol/trace.ts';
@@ -55,10 +56,24 @@ export function onPhase(telling: Telling, run: Run, event: PhaseEvent): void {
     case 'image':
       return onImage(telling, run, event);
     case 'container':
-      if (event.to === 'Starting') sayPhase(telling, run, event, 'start', podOf(event.subject));
+      if (event.to === 'Starting') sayStart(telling, run, event);
       return;
     default:
   }
+}
+
+/** What starts before the Pod's own containers is told apart from them. */
+function sayStart(telling: Telling, run: Run, event: PhaseEvent): void {
+  const pod = podOf(event.subject);
+  const container = event.subject.slice(event.subject.lastIndexOf('/') + 1);
+  const containers = containersOf(telling.trace.objectAt(pod, event.atUs)?.object);
+  const role = containers.find(({ spec }) => spec.name === container)?.role ?? 'main';
+  if (role === 'main') {
+    const isAfterOthers = telling.depth === 1 && containers[0]?.role !== 'main' && containers.length > 0;
+    return sayPhase(telling, run, event, 'start', pod, isAfterOthers ? { why: 'start-after-init' } : {});
+  }
+  const params = { object: objectName(pod), node: placeOf(event.part), container };
+  sayPhase(telling, run, event, 'start', pod, { name: `start-${role}`, text: `start-${role}`, params });
 }
 
 /** What is told of each stage of kube-apiserver. */

@@ -1,3 +1,4 @@
+import { standstillOf } from './standstill.ts';
 import { madeDecisionOf } from '../decision/made.ts';
 import type { TraceEvent } from '../../../protocol/trace.ts';
 import { objectName } from '../caption-words.ts';
@@ -121,8 +122,10 @@ function nodeList(nodes: readonly string[]): string {
 export function tellContainerTrouble(telling: Telling, run: Run, event: TraceEvent, pod: PodNote): void {
   const isImage = pod.waiting.includes('Image');
   if (!isImage && pod.waiting !== 'CrashLoopBackOff' && !pod.waiting.endsWith('Error')) return;
-  const text = isImage ? 'wait-image' : pod.waiting === 'CrashLoopBackOff' ? 'wait-crash' : 'wait-container';
-  const params = { object: objectName(pod.key), node: pod.node, image: pod.image, reason: pod.waiting };
+  const failure = pod.waiting === 'CrashLoopBackOff' ? 'wait-crash' : 'wait-container';
+  const text = isImage ? 'wait-image' : pod.container === '' ? failure : `${failure}-named`;
+  const { node, image, container, waiting: reason } = pod;
+  const params = { object: objectName(pod.key), node, image, container, reason };
   endWaiting(telling, run, { text, params, lights: [pod.key, `nodes/${pod.node}`], subject: pod.key }, event);
 }
 
@@ -149,6 +152,19 @@ function longWaitOf({ trace }: Telling, subject: string, us: number): string {
   return isPropagated(trace, subject, us) ? 'wait-members' : 'wait-policy';
 }
 
+/** What holds up a Pod that the run waits for. */
+function standstillOfRun({ trace, memory }: Telling, run: Run, us: number): Wait | undefined {
+  if (run.exit === '' || isAboveClusters(trace, us)) return undefined;
+  for (const key of run.goals.keys()) {
+    const pod = memory.cluster.pod(key) ?? memory.cluster.unfinishedOf(key);
+    const found = pod && standstillOf(trace, pod.key, us);
+    if (pod === undefined || found === undefined) continue;
+    const params = { object: objectName(pod.key), node: pod.node, ...found.params };
+    return { text: found.text, params, lights: [pod.key], subject: pod.key };
+  }
+  return undefined;
+}
+
 /** Tells of runs for which nothing has moved for long, and for which no better reason was found. */
 export function tellQuiet(telling: Telling, us: number): void {
   const { memory } = telling;
@@ -165,11 +181,7 @@ export function tellQuiet(telling: Telling, us: number): void {
     const text =
       run.exit !== '' ? longWaitOf(telling, subject, atUs) : isCleaning ? 'wait-cleaning' : 'wait-answer';
     const params = { object: objectName(subject) };
-    endWaiting(
-      telling,
-      run,
-      { text, params, lights: ['kubectl', subject].filter(Boolean), subject },
-      { id: 0, atUs },
-    );
+    const plain = { text, params, lights: ['kubectl', subject].filter(Boolean), subject };
+    endWaiting(telling, run, standstillOfRun(telling, run, atUs) ?? plain, { id: 0, atUs });
   }
 }
