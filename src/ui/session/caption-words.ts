@@ -50,6 +50,17 @@ const KINDS = new Map<string, string>([
   ['serviceaccounts', 'ServiceAccount'],
   ['events', 'Event'],
   ['leases', 'Lease'],
+  ['replicationcontrollers', 'ReplicationController'],
+  ['resourcequotas', 'ResourceQuota'],
+  ['limitranges', 'LimitRange'],
+  ['roles', 'Role'],
+  ['rolebindings', 'RoleBinding'],
+  ['clusterroles', 'ClusterRole'],
+  ['clusterrolebindings', 'ClusterRoleBinding'],
+  ['storageclasses', 'StorageClass'],
+  ['priorityclasses', 'PriorityClass'],
+  ['ingressclasses', 'IngressClass'],
+  ['customresourcedefinitions', 'CustomResourceDefinition'],
 ]);
 
 /** `pods/default/web` → `Pod web`; kinds that are not named here keep the resource's name. Events lose the number behind their name. */

@@ -12,8 +12,12 @@ export interface PodNote {
   readonly phase: string;
   readonly ready: boolean;
   readonly isLeaving: boolean;
+  /** Its spec was changed, and its status still tells of what it was before. */
+  readonly isBehind: boolean;
   /** Why a container waits (ImagePullBackOff, CrashLoopBackOff …); empty if none does. */
   readonly waiting: string;
+  /** What its kubelet adds to that reason. */
+  readonly message: string;
   /** The image of that container. */
   readonly image: string;
   /** Its name, if it is not the Pod's only one. */
@@ -190,10 +194,35 @@ function troubleOf(container: PodContainer): string {
   return isLooping ? 'CrashLoopBackOff' : waitingReasonOf(container);
 }
 
+function troubleAmong(
+  containers: readonly PodContainer[],
+): Pick<PodNote, 'waiting' | 'message' | 'image' | 'container'> {
+  const troubled = containers.find((container) => troubleOf(container) !== '');
+  if (troubled === undefined) return { waiting: '', message: '', image: '', container: '' };
+  return {
+    waiting: troubleOf(troubled),
+    message: troubled.status?.state?.waiting?.message ?? '',
+    image: troubled.spec.image ?? '',
+    container: containers.length > 1 ? troubled.spec.name : '',
+  };
+}
+
+/** `nginx:1.27` of `docker.io/library/nginx:1.27`: a runtime writes out what a spec may leave out. */
+function shortImageOf(image = ''): string {
+  const name = image.slice(image.lastIndexOf('/') + 1);
+  return /[:@]/.test(name) ? name : `${name}:latest`;
+}
+
+/** A container goes on with its old image until its kubelet has replaced it. */
+function isBehind(object: unknown, containers: readonly PodContainer[]): boolean {
+  const isOld = ({ role, spec, status }: PodContainer) =>
+    role !== 'init' && !spec.image?.includes('@') && shortImageOf(status?.image) !== shortImageOf(spec.image);
+  return numberAt(object, 'metadata', 'generation') > 1 && containers.some(isOld);
+}
+
 export function podNote(key: string, object: unknown, run: EventId): PodNote {
   const conditions = listAt(object, 'status', 'conditions');
   const containers = containersOf(object);
-  const troubled = containers.find((container) => troubleOf(container) !== '');
   return {
     key,
     owner: ownerOf(object),
@@ -201,9 +230,8 @@ export function podNote(key: string, object: unknown, run: EventId): PodNote {
     phase: textAt(object, 'status', 'phase'),
     ready: conditions.some((one) => textAt(one, 'type') === 'Ready' && textAt(one, 'status') === 'True'),
     isLeaving: fieldOf(object, 'metadata', 'deletionTimestamp') !== undefined,
-    waiting: troubled === undefined ? '' : troubleOf(troubled),
-    image: troubled?.spec.image ?? '',
-    container: containers.length > 1 ? (troubled?.spec.name ?? '') : '',
+    isBehind: isBehind(object, containers),
+    ...troubleAmong(containers),
     run,
   };
 }

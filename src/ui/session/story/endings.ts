@@ -7,14 +7,20 @@ import { end, type Said, type Telling } from './telling.ts';
 
 type Goal = readonly [key: string, goal: 'there' | 'gone'];
 
+/** A finalizer keeps an object after kubectl has said "deleted", and what belonged to it is deleted after it. */
+function isGone({ trace, memory: { cluster } }: Telling, key: string, us: number): boolean {
+  if (cluster.pod(key) !== undefined || cluster.workload(key) !== undefined) return false;
+  return !cluster.hasLeft(key) && trace.objectAt(key, us)?.object === undefined;
+}
+
 /** True if what was asked of an object is so. */
-function isReached(telling: Telling, [key, goal]: Goal, isAbove: boolean): boolean {
+function isReached(telling: Telling, [key, goal]: Goal, isAbove: boolean, us: number): boolean {
   const { cluster } = telling.memory;
   const pod = cluster.pod(key);
   const workload = cluster.workload(key);
-  // What belonged to it is deleted after it.
-  if (goal === 'gone') return pod === undefined && workload === undefined && !cluster.hasLeft(key);
-  if (pod !== undefined) return pod.ready || pod.phase === 'Succeeded' || pod.phase === 'Failed';
+  if (goal === 'gone') return isGone(telling, key, us);
+  if (pod !== undefined)
+    return (pod.ready && !pod.isBehind) || pod.phase === 'Succeeded' || pod.phase === 'Failed';
   if (workload === undefined) return true;
   if (workload.job !== undefined) return workload.job.outcome !== '';
   if (isAbove) return workload.isSettled;
@@ -28,7 +34,7 @@ export function settle(telling: Telling, run: Run, event: TraceEvent): void {
   if (isOver || run.kind !== 'line' || run.exit === '') return;
   const goals: readonly Goal[] = [...run.goals];
   const isAbove = isAboveClusters(telling.trace, event.atUs);
-  if (!goals.every((goal) => isReached(telling, goal, isAbove))) return;
+  if (!goals.every((goal) => isReached(telling, goal, isAbove, event.atUs))) return;
   const base = { event: event.id, atUs: event.atUs, untilUs: event.atUs };
   end(telling, run, 'done', { ...base, ...lastWords(telling, run, goals, isAbove) });
 }
@@ -47,7 +53,7 @@ function lastWords(telling: Telling, run: Run, goals: readonly Goal[], isAbove: 
   const [key, goal] = main;
   const object = objectName(key);
   const words = { subject: key, lights: [key] };
-  if (goals.length > 1 && !takesAway(run, 'pods/') && goals.every(([, other]) => other === goal))
+  if (goals.length > 1 && !takesAway(run, 'pods/') && goals.every(([, other]) => other === 'there'))
     return {
       ...words,
       text: 'end-several',
@@ -83,8 +89,11 @@ function endOfJob({ outcome }: JobNote): string {
 }
 
 /** Nothing is started for it; what a node says matters to the scheduler. */
-const lastWordOfKept = (key: string) =>
-  key.startsWith('nodes/') ? 'end-node' : isPropagationPolicy(key) ? 'end-policy' : 'end-stored';
+function lastWordOfKept(key: string): string {
+  if (key.startsWith('nodes/')) return 'end-node';
+  if (key.startsWith('cronjobs.batch/')) return 'end-cronjob';
+  return isPropagationPolicy(key) ? 'end-policy' : 'end-stored';
+}
 
 /** Pods go with their node's leave; what a deleted owner had made goes with it. */
 function lastWordsOfGone(telling: Telling, run: Run, key: string): Pick<Said, 'text' | 'params'> {

@@ -5,7 +5,7 @@ import { type Crew, isWorkload } from './cluster.ts';
 import type { Moment } from './moments.ts';
 import type { Run } from './run.ts';
 import { end, type Said, say, type Telling } from './telling.ts';
-import { tellWait } from './waits.ts';
+import { endWaiting, tellWait } from './waits.ts';
 
 const kindOf = (key: string) => key.slice(0, key.indexOf('/'));
 
@@ -90,10 +90,24 @@ function onWatch(telling: Telling, run: Run, hop: HopEvent): void {
   }
 }
 
+/** A drain does not end at a budget's no: it asks again and again. */
+function onRefused(telling: Telling, run: Run, hop: HopEvent, asked: HopEvent): void {
+  if (hop.verb !== '429' || run.verb !== 'drain' || !pathOf(asked.label).endsWith('/eviction')) return;
+  const params = { object: objectName(asked.subject) };
+  // One wait for all its Pods, which take turns in being refused.
+  endWaiting(
+    telling,
+    run,
+    { text: 'wait-budget', params, lights: [hop.from, asked.subject], subject: run.subject },
+    hop,
+  );
+}
+
 function onAnswer(telling: Telling, run: Run, hop: HopEvent): void {
-  if (hop.to !== 'kubectl' || !hop.verb.startsWith('2')) return;
+  if (hop.to !== 'kubectl') return;
   const asked = telling.trace.hopById(hop.exchange);
   if (asked === undefined || asked.verb === 'GET') return;
+  if (!hop.verb.startsWith('2')) return onRefused(telling, run, hop, asked);
   // The watches hear of it a moment later: a step stands before that.
   const extra = { standInUs: 40, params: { object: objectName(hop.subject), code: hop.verb } };
   if (asked.verb !== 'DELETE' && !pathOf(asked.label).endsWith('/eviction'))
@@ -180,10 +194,21 @@ function onController(telling: Telling, run: Run, hop: HopEvent, path: string): 
   const isPod = path.includes('/pods');
   if (hop.verb === 'POST' && isPod) return sayCrew(telling, run, hop, 'make-pod');
   // All Pods of a namespace at once are its own end, and no owner's count.
-  if (hop.verb === 'DELETE' && path.includes('/pods/')) return sayCrew(telling, run, hop, 'drop-pod');
+  if (hop.verb === 'DELETE' && path.includes('/pods/')) return sayDrop(telling, run, hop);
   if (hop.verb === 'POST' && kindOfPath(path) === 'ReplicaSet') sayHop(telling, run, hop, 'make-replicaset');
   if (hop.verb === 'PUT' && path.includes('/replicasets/') && !path.endsWith('/status'))
     sayHop(telling, run, hop, 'resize-replicaset');
+}
+
+/** A Pod whose node was deleted goes for that, whatever its owner counts. */
+function sayDrop(telling: Telling, run: Run, hop: HopEvent): void {
+  const node = telling.memory.cluster.pod(hop.subject)?.node ?? '';
+  if (node === '' || telling.trace.objectAt(`nodes/${node}`, hop.atUs)?.object !== undefined)
+    return sayCrew(telling, run, hop, 'drop-pod');
+  sayHop(telling, run, hop, 'drop-pod', {
+    text: 'orphan-pod',
+    params: { object: objectName(hop.subject), node },
+  });
 }
 
 /** What a controller counted before it asked for a Pod more or less. */

@@ -1,3 +1,4 @@
+import { textAt } from './fields.ts';
 import type { ObjectEvent } from '../../../protocol/trace.ts';
 import { objectName } from '../caption-words.ts';
 import { isWorkload, type PodNote, podNote, workloadNote } from './cluster.ts';
@@ -48,29 +49,52 @@ function onPod(telling: Telling, run: Run | undefined, event: ObjectEvent, objec
   }
   const own = runs.get(pod.run);
   if (own === undefined) return;
+  if (pod.isLeaving) onPodTaken(telling, own, pod);
+  // With a reason it was evicted or refused, and its program is not to blame.
+  else if (known?.phase === 'Running' && textAt(object, 'status', 'reason') === '') onPodRan(own, pod);
   onPodWritten(telling, own, event, pod, known?.ready === true);
   if (pod.phase === 'Failed' && known?.phase !== 'Failed') tellRetry(telling, own, event, pod);
 }
 
+/** A Pod that was told to run may come to an end of its own: that is the second end of its run. */
+function onPodRan(run: Run, pod: PodNote): void {
+  const isAlone = run.goals.size === 1 && run.goals.get(pod.key) === 'there';
+  if (run.ending === 'done' && isAlone && pod.phase !== 'Running') run.ending = '';
+}
+
+/** Who loses a Pod wants another: only then is it over. A node that was tainted loses its Pods after the run has ended, which then goes on. */
+function onPodTaken({ memory: { cluster } }: Telling, run: Run, pod: PodNote): void {
+  const isByNode = run.kind === 'line' && run.verb !== 'drain' && run.subject.startsWith('nodes/');
+  if (!isByNode && !takesAway(run, pod.key)) return;
+  const top = cluster.topOf(pod.owner);
+  const isReplaced = cluster.workload(top) !== undefined;
+  if (isByNode) {
+    if (run.ending === 'done') {
+      run.goals.clear();
+      run.ending = '';
+    }
+    run.goals.set(pod.key, 'gone');
+  }
+  if (isReplaced && run.goals.get(top) !== 'gone') run.goals.set(top, 'there');
+}
+
 function onPodWritten(telling: Telling, own: Run, event: ObjectEvent, pod: PodNote, wasReady: boolean): void {
-  // Who loses a Pod wants another: only then is it over.
-  const top = telling.memory.cluster.topOf(pod.owner);
-  if (takesAway(own, event.key) && pod.isLeaving && telling.memory.cluster.workload(top) !== undefined)
-    own.goals.set(top, 'there');
   if (pod.ready && !wasReady) sayProgress(telling, own, event, pod);
   settle(telling, own, event);
   if (pod.waiting !== '' && !pod.isLeaving) tellContainerTrouble(telling, own, event, pod);
   else if (own.ending !== 'done') tellWait(telling, own, event);
 }
 
-/** A Pod belongs to the run that made it, until another one ends it. */
+/** A Pod belongs to the run that made it, until another one ends it or gives it another image. */
 function noteOf(key: string, object: unknown, run: Run | undefined, known: PodNote | undefined): PodNote {
   const note = podNote(key, object, known?.run ?? run?.root ?? 0);
   const isMarked = note.isLeaving && known?.isLeaving !== true;
-  return isMarked && run !== undefined ? { ...note, run: run.root } : note;
+  const isChanged = note.isBehind && known?.isBehind === false;
+  return (isMarked || isChanged) && run !== undefined ? { ...note, run: run.root } : note;
 }
 
 function onPodGone(telling: Telling, run: Run, event: ObjectEvent, known: PodNote | undefined): void {
+  if (known?.isLeaving === false) onPodTaken(telling, run, known);
   if (!known?.node) run.said.add('never-ran');
   // By force the entry is deleted first: its node has yet to stop it.
   else if (known.isLeaving) sayGone(telling, run, event, known);

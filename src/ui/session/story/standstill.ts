@@ -1,12 +1,15 @@
-/** Why a Pod gets no further though nothing has failed: read from its object and its Events, as `kubectl describe` shows them. */
-import { isConditionTrue } from '../../../kube/pod-status.ts';
+/** Why a Pod or what keeps Pods gets no further though no container has failed: read from objects and their Events, as `kubectl describe` shows them. */
+import { conditionOf, isConditionTrue } from '../../../kube/pod-status.ts';
 import type { Event } from '../../../kube/types/event.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import type { Condition, KubeObject } from '../../../kube/value.ts';
 import { containersOf } from '../pod-containers.ts';
 import type { TraceWindow } from '../trace-window.ts';
+import type { Cluster } from './cluster.ts';
+import { fieldOf } from './fields.ts';
 
-/** The name of a text, and what it names besides the Pod and its node. */
-export interface Standstill {
+/** The name of a text, and what it names besides the object and its node. */
+interface Standstill {
   readonly text: string;
   readonly params: Readonly<Record<string, string>>;
 }
@@ -20,14 +23,22 @@ function beforeNode({ spec }: Pod): Standstill | undefined {
     : { text: 'wait-other-scheduler', params: { scheduler: schedulerName } };
 }
 
-/** The kubelet says what it cannot mount in an Event alone. */
-function ofVolumes(trace: TraceWindow, { metadata }: Pod, us: number): Standstill | undefined {
-  const failure = trace
+/** The newest Event of an object with this reason. */
+function eventOf(
+  trace: TraceWindow,
+  { metadata }: Pick<KubeObject, 'metadata'>,
+  reason: string,
+  us: number,
+): Event | undefined {
+  return trace
     .objectsAt(us, `events/${metadata.namespace ?? ''}/${metadata.name ?? ''}.`)
     .map(({ object }) => object as Event)
-    .findLast(
-      ({ reason, involvedObject }) => reason === 'FailedMount' && involvedObject.uid === metadata.uid,
-    );
+    .findLast((event) => event.reason === reason && event.involvedObject.uid === metadata.uid);
+}
+
+/** The kubelet says what it cannot mount in an Event alone. */
+function ofVolumes(trace: TraceWindow, pod: Pod, us: number): Standstill | undefined {
+  const failure = eventOf(trace, pod, 'FailedMount', us);
   return failure && { text: 'wait-volume', params: { reason: failure.message ?? '' } };
 }
 
@@ -48,8 +59,7 @@ function ofContainers(pod: Pod): Standstill | undefined {
     : undefined;
 }
 
-/** Undefined where the Pod does not tell. */
-export function standstillOf(trace: TraceWindow, key: string, us: number): Standstill | undefined {
+function ofPod(trace: TraceWindow, key: string, us: number): Standstill | undefined {
   const pod = trace.objectAt(key, us)?.object as Pod | undefined;
   if (pod === undefined || pod.metadata.deletionTimestamp !== undefined) return undefined;
   if (!pod.spec.nodeName) return beforeNode(pod);
@@ -58,4 +68,49 @@ export function standstillOf(trace: TraceWindow, key: string, us: number): Stand
   return isConditionTrue(pod.status, 'PodReadyToStartContainers')
     ? ofContainers(pod)
     : ofVolumes(trace, pod, us);
+}
+
+/** What kube-apiserver said to a Pod, without the Pod's name and the list of all that PodSecurity found. */
+const refusalIn = (message: string): string =>
+  message.replace(/^.*? is forbidden: /, '').replace(/^(violates PodSecurity "[^"]+"):.*/s, '$1');
+
+function ofWorkload(
+  trace: TraceWindow,
+  cluster: Cluster,
+  key: string,
+  object: KubeObject,
+  us: number,
+): Standstill | undefined {
+  const workload = cluster.workload(key);
+  if (workload === undefined || workload.isSettled) return undefined;
+  if (fieldOf(object, 'spec', 'paused') === true) return { text: 'wait-paused', params: {} };
+  if (fieldOf(object, 'spec', 'suspend') === true) return { text: 'wait-suspended', params: {} };
+  const { staying, ready } = cluster.crewOf(key);
+  const status = object['status'] as { readonly conditions?: readonly Condition[] } | undefined;
+  // Only Deployments and ReplicaSets have a condition for it.
+  const refusal =
+    conditionOf(status, 'ReplicaFailure') ??
+    (staying < workload.wanted ? eventOf(trace, object, 'FailedCreate', us) : undefined);
+  if (refusal !== undefined)
+    return { text: 'wait-refused', params: { reason: refusalIn(refusal.message ?? '') } };
+  return workload.job !== undefined && ready > 0 ? { text: 'wait-job', params: {} } : undefined;
+}
+
+/** Of an object that a run waits for; `subject` is the key of what is held up, which may be one of its Pods. Undefined where the objects do not tell. */
+export function standstillOf(
+  trace: TraceWindow,
+  cluster: Cluster,
+  key: string,
+  us: number,
+): (Standstill & { readonly subject: string }) | undefined {
+  const object = trace.objectAt(key, us)?.object as KubeObject | undefined;
+  if (object === undefined) return undefined;
+  const { deletionTimestamp, finalizers = [] } = object.metadata;
+  if (deletionTimestamp !== undefined && finalizers.length > 0)
+    return { text: 'wait-finalizer', params: { finalizer: finalizers.join(', ') }, subject: key };
+  const pod = cluster.pod(key) ?? cluster.unfinishedOf(key);
+  const ofItsPod = pod && ofPod(trace, pod.key, us);
+  if (pod !== undefined && ofItsPod !== undefined) return { ...ofItsPod, subject: pod.key };
+  const own = ofWorkload(trace, cluster, key, object, us);
+  return own && { ...own, subject: key };
 }

@@ -11,6 +11,8 @@ import { hasMajority, isHeld, membersAt } from './trouble.ts';
 /** What a run waits for, as the name of a text. */
 interface Wait {
   readonly text: string;
+  /** The text of the second sentence, where it is another. */
+  readonly why?: string;
   readonly params: Readonly<Record<string, string | number>>;
   readonly lights: readonly string[];
   readonly subject: string;
@@ -104,9 +106,12 @@ export function tellUnschedulable(telling: Telling, run: Run, event: TraceEvent,
     if (reason !== undefined) byReason.set(reason, [...(byReason.get(reason) ?? []), node.name]);
   }
   const reasons = [...byReason].map(([reason, nodes]) => `${nodeList(nodes)}: ${reason}`).slice(0, 3);
+  // Where no node was looked at, the reason is the Pod's own: `0/3 nodes are available: pod has unbound …`.
+  const own = /available: (.+?)\.(?: |$)/.exec(decision?.message ?? '')?.[1] ?? '';
+  const said = reasons.join('; ') || own;
   const wait = {
-    text: reasons.length === 0 ? 'wait-room' : 'wait-fit',
-    params: { object: objectName(pod), reasons: reasons.join('; ') },
+    text: said === '' ? 'wait-room' : 'wait-fit',
+    params: { object: objectName(pod), reasons: said },
     lights: [event.part, pod],
     subject: pod,
   };
@@ -124,9 +129,12 @@ export function tellContainerTrouble(telling: Telling, run: Run, event: TraceEve
   if (!isImage && pod.waiting !== 'CrashLoopBackOff' && !pod.waiting.endsWith('Error')) return;
   const failure = pod.waiting === 'CrashLoopBackOff' ? 'wait-crash' : 'wait-container';
   const text = isImage ? 'wait-image' : pod.container === '' ? failure : `${failure}-named`;
-  const { node, image, container, waiting: reason } = pod;
-  const params = { object: objectName(pod.key), node, image, container, reason };
-  endWaiting(telling, run, { text, params, lights: [pod.key, `nodes/${pod.node}`], subject: pod.key }, event);
+  const { node, image, container, message, waiting: reason } = pod;
+  const params = { object: objectName(pod.key), node, image, container, reason, message };
+  const wait = { text, params, lights: [pod.key, `nodes/${node}`], subject: pod.key };
+  // What other errors add is the runtime's, and too long for a sentence.
+  const isConfig = reason === 'CreateContainerConfigError' && message !== '';
+  endWaiting(telling, run, isConfig ? { ...wait, why: 'wait-config' } : wait, event);
 }
 
 const FIRST_PAUSE_IN_SECONDS = 10;
@@ -152,15 +160,19 @@ function longWaitOf({ trace }: Telling, subject: string, us: number): string {
   return isPropagated(trace, subject, us) ? 'wait-members' : 'wait-policy';
 }
 
-/** What holds up a Pod that the run waits for. */
+/** What holds up something that the run waits for. */
 function standstillOfRun({ trace, memory }: Telling, run: Run, us: number): Wait | undefined {
-  if (run.exit === '' || isAboveClusters(trace, us)) return undefined;
+  if (isAboveClusters(trace, us)) return undefined;
   for (const key of run.goals.keys()) {
-    const pod = memory.cluster.pod(key) ?? memory.cluster.unfinishedOf(key);
-    const found = pod && standstillOf(trace, pod.key, us);
-    if (pod === undefined || found === undefined) continue;
-    const params = { object: objectName(pod.key), node: pod.node, ...found.params };
-    return { text: found.text, params, lights: [pod.key], subject: pod.key };
+    const found = standstillOf(trace, memory.cluster, key, us);
+    if (found === undefined) continue;
+    const { text, subject } = found;
+    const params = {
+      object: objectName(subject),
+      node: memory.cluster.pod(subject)?.node ?? '',
+      ...found.params,
+    };
+    return { text, params, lights: [subject], subject };
   }
   return undefined;
 }
