@@ -158,6 +158,13 @@ test('an init container that fails: its own log', () => {
   cluster.take(offers);
 });
 
+test('a Pod that waits for a volume: ask why', () => {
+  const mounting = '{name: web, image: "nginx:1.27", volumeMounts: [{name: v, mountPath: /v}]}';
+  const spec = `containers: [${mounting}], volumes: [{name: v, configMap: {name: nope}}]`;
+  const offers = new Cluster().type(...applied(spec)).offers('waits', WEB);
+  expect(ids(offers).slice(0, 2)).toEqual(['why', 'away']);
+});
+
 test('a Pod that no node can hold: freeing one would not help, one that fits does', () => {
   const cluster = new Cluster().type(...example('too-big'));
   const offers = cluster.offers('waits', 'pods/default/giant');

@@ -23,8 +23,8 @@ interface PodChipProps {
   readonly lettersMax: number;
 }
 
-/** From so many letters on, as in `Terminating`, a word is set closer where three chips share a row. */
-const LONG_WORD = 10;
+/** From so many letters on, as in `Completed`, a word is set closer where three chips share a row. */
+const LONG_WORD = 9;
 
 /**
  * Beside two others there is no room for a name and a sign with its word. What runs well has the end of its name behind the sign; of everything else

@@ -103,6 +103,10 @@ function helps(stage: Stage): readonly Try[] {
           (pod) => pod.trouble !== '' && pod.deployment !== '' && pod.deployment === about?.deployment,
         );
   if (waits !== undefined) return helpsFor(waits, stage);
+  // A gate, a probe or a volume holds it up: its status names no trouble, its Events do.
+  const isHeldUp =
+    stage.ending === 'waits' && stage.faults.length === 0 && about?.key.startsWith('pods/') === true;
+  if (isHeldUp) return helpsFor(about, stage);
   return stage.ending === 'refused' ? afterRefusal(stage) : [];
 }
 
@@ -112,13 +116,9 @@ function helpsFor(pod: Thing, stage: Stage): readonly Try[] {
   const why = offer('why', 'look', { name }, [kubectl(`describe pod ${name}${within(pod)}`)]);
   if (/Image|Pull/.test(pod.trouble)) return [rightImage(pod), why, away];
   if (pod.trouble === 'Unschedulable') return [...freeNode(pod, stage), smaller(pod, stage), away, why];
-  const containerFlag = pod.containers > 1 ? ` -c ${pod.troubled?.spec.name ?? ''}` : '';
+  const printer = pod.containers > 1 ? `${name} -c ${pod.troubled?.spec.name ?? ''}` : name;
   if (/CrashLoop|Error/.test(pod.trouble))
-    return [
-      offer('logs', 'look', { name }, [kubectl(`logs ${name}${containerFlag}${within(pod)}`)]),
-      why,
-      away,
-    ];
+    return [offer('logs', 'look', { name: printer }, [kubectl(`logs ${printer}${within(pod)}`)]), why, away];
   return [why, away];
 }
 
