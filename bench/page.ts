@@ -1,4 +1,5 @@
 /** What a visit costs: the wait for the first button on a slow machine, and the memory of a large cluster and of an idle hour. */
+import { medianOf } from './figures.ts';
 import { execFileSync } from 'node:child_process';
 import type { ConsoleMessage, Page } from '@playwright/test';
 import { waitForWorld } from '../scripts/moments.ts';
@@ -18,9 +19,6 @@ function print(bench: string, row: object): void {
   process.stdout.write(`${JSON.stringify({ bench, ...row })}\n`);
 }
 
-const medianOf = (values: readonly number[]): number =>
-  Math.round(values.toSorted((a, b) => a - b)[values.length >> 1] ?? 0);
-
 async function onStage(measure: (stage: Stage) => Promise<void>): Promise<void> {
   const stage = await openStage();
   await measure(stage).finally(() => stage.close());
@@ -32,9 +30,9 @@ export function runFirstLoad(): Promise<void> {
     for (let i = 0; i < VISITS; i += 1) visits.push(await firstVisit(stage));
     print('first-load', {
       throttle: THROTTLE,
-      button_ms: medianOf(visits.map(({ buttonInMs }) => buttonInMs)),
-      cluster_ms: medianOf(visits.map(({ clusterInMs }) => clusterInMs)),
-      own_request_ms: medianOf(visits.map(({ requestInMs }) => requestInMs)),
+      button_ms: Math.round(medianOf(visits.map(({ buttonInMs }) => buttonInMs))),
+      cluster_ms: Math.round(medianOf(visits.map(({ clusterInMs }) => clusterInMs))),
+      own_request_ms: Math.round(medianOf(visits.map(({ requestInMs }) => requestInMs))),
     });
   });
 }

@@ -6,7 +6,8 @@ import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_pr
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { bundle, HEAP_FLAG, OUT, ROOT } from './bundled.ts';
-import { medianOf, ratioOf, RUNS, SIZES } from './pods-sizes.ts';
+import { RUNS, SIZES } from './pods-sizes.ts';
+import { medianOf, ratioOf } from './figures.ts';
 
 const ENTRY = 'bench/pods-run.ts';
 /** Each with new processes, so that the small rows stay what they are in `npm run bench`: code that is not compiled yet. */

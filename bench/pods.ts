@@ -1,5 +1,6 @@
 import { runPods } from './pods-run.ts';
-import { LONG_SIZES, medianOf, ratioOf, RUNS, SIZES } from './pods-sizes.ts';
+import { LONG_SIZES, RUNS, SIZES } from './pods-sizes.ts';
+import { medianOf, ratioOf } from './figures.ts';
 
 /** Prints the row of a size and gives its figures. */
 function row(nodes: number, pods: number, times: number) {
