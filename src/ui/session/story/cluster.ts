@@ -1,3 +1,4 @@
+import { parseImageReference } from '../../../kube/image-reference.ts';
 import { containersOf, hasFailed, type PodContainer, waitingReasonOf } from '../pod-containers.ts';
 import type { EventId } from '../../../protocol/ids.ts';
 import { fieldOf, listAt, numberAt, textAt } from './fields.ts';
@@ -207,16 +208,16 @@ function troubleAmong(
   };
 }
 
-/** `nginx:1.27` of `docker.io/library/nginx:1.27`: a runtime writes out what a spec may leave out. */
-function shortImageOf(image = ''): string {
-  const name = image.slice(image.lastIndexOf('/') + 1);
-  return /[:@]/.test(name) ? name : `${name}:latest`;
+/** A runtime writes out what a spec may leave out; what is no image's name stays as it is. */
+function fullImageOf(image = ''): string {
+  const reference = parseImageReference(image);
+  return typeof reference === 'string' ? image : reference.full;
 }
 
 /** A container goes on with its old image until its kubelet has replaced it. */
 function isBehind(object: unknown, containers: readonly PodContainer[]): boolean {
   const isOld = ({ role, spec, status }: PodContainer) =>
-    role !== 'init' && !spec.image?.includes('@') && shortImageOf(status?.image) !== shortImageOf(spec.image);
+    role !== 'init' && !spec.image?.includes('@') && fullImageOf(status?.image) !== fullImageOf(spec.image);
   return numberAt(object, 'metadata', 'generation') > 1 && containers.some(isOld);
 }
 

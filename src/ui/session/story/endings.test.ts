@@ -129,3 +129,9 @@ test('the Pods of a deleted node go for that, and not for a taint', () => {
   expect(codes).toContain('captions.story.orphan-pod.what');
   expect(codes).not.toContain('captions.story.evict-pod.what');
 });
+
+test('a suspended Job says so', () => {
+  const template = `{spec: {restartPolicy: Never, containers: [{name: c, ${shell('true')}}]}}`;
+  const job = `{apiVersion: batch/v1, kind: Job, metadata: {name: j}, spec: {suspend: true, template: ${template}}}`;
+  expect(told(job).at(-1)).toMatch(/Job j is suspended.*\[waits/);
+});
