@@ -50,6 +50,9 @@ const needed = (spec: FlagSpec): FlagSpec => ({ ...spec, isRequired: true });
 export const GLOBAL_FLAGS: readonly FlagSpec[] = [
   flag('namespace', 'required', { short: 'n' }),
   flag('context'),
+  flag('as'),
+  flag('as-group'),
+  flag('as-uid'),
   flag('v', 'required', { short: 'v', values: ['6', '7', '8'] }),
   flag('help', 'none', { short: 'h' }),
 ];

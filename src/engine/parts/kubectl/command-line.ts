@@ -1,5 +1,11 @@
 import { parseDurationUs } from '../../../kube/duration.ts';
-import { commandOf, type CommandSpec, flagOf, type FlagSpec } from '../../../kube/kubectl-grammar.ts';
+import {
+  commandOf,
+  type CommandSpec,
+  flagOf,
+  type FlagSpec,
+  GLOBAL_FLAGS,
+} from '../../../kube/kubectl-grammar.ts';
 import { isFlagNotYet } from '../../../kube/kubectl-not-yet.ts';
 
 export interface CommandLine {
@@ -95,7 +101,11 @@ function readShort(reading: Reading, i: number): number | string {
 }
 
 /** Flags that may stand in front of the command and take the word behind them. */
-const LEADING = new Set(['-n', '--namespace', '-v', '--v', '--context']);
+const LEADING = new Set(
+  GLOBAL_FLAGS.filter(({ value }) => value === 'required').flatMap(({ name, short }) =>
+    short === undefined ? [`--${name}`] : [`--${name}`, `-${short}`],
+  ),
+);
 
 /** The words that are neither flags nor values of those that may stand in front of the command. */
 export function plainWords(words: readonly string[]): readonly string[] {

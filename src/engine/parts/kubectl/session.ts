@@ -71,6 +71,11 @@ export function freshServers({ servers }: KubectlState, nowUs: number): Pick<She
   return { servers: Object.fromEntries(fresh.map(([server, { custom }]) => [server, custom])) };
 }
 
+function headersOf({ impersonation = [], stdin }: Ask): Pick<HttpRequest, 'headers'> {
+  const headers = stdin === undefined ? impersonation : [...impersonation, ['stdin', stdin] as const];
+  return headers.length === 0 ? {} : { headers };
+}
+
 function send(
   state: KubectlState,
   from: Session,
@@ -93,7 +98,7 @@ function send(
     credential: config.user ?? 'kubernetes-admin',
     kubectlCommand: `kubectl ${ask.command ?? ''}`,
     body: ask.body ?? null,
-    ...(ask.stdin === undefined ? {} : { headers: [['stdin', ask.stdin]] }),
+    ...headersOf(ask),
   };
   const afterInUs = context.work(session.answers.length === 0 ? STARTUP_IN_US : BETWEEN_IN_US);
   const exchange = context.send({

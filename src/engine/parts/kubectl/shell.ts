@@ -3,6 +3,7 @@ import { commandOf } from '../../../kube/kubectl-grammar.ts';
 import { scriptOf } from './commands/commands.ts';
 import { plainWords } from './command-line.ts';
 import { innerLine } from './inner-shell.ts';
+import { withAsk } from './impersonation.ts';
 import { SERVER, serverOf } from './kubeconfig.ts';
 import { print, sleep } from './script.ts';
 import { NOTHING_MORE } from './served-kinds.ts';
@@ -103,11 +104,7 @@ function aimedAt(shell: Shell, server: string | undefined): Shell {
 
 /** A step with the server that it goes to, or was learnt from. */
 function withServer(todo: Yield, server: string): Yield {
-  if (todo.do === 'discovered') return { ...todo, server };
-  if (todo.do === 'request' || todo.do === 'follow') return { ...todo, ask: { ...todo.ask, server } };
-  return todo.do === 'enter' && todo.inside !== null && 'ask' in todo.inside
-    ? { ...todo, inside: { ...todo.inside, ask: { ...todo.inside.ask, server } } }
-    : todo;
+  return todo.do === 'discovered' ? { ...todo, server } : withAsk(todo, { server });
 }
 
 /** What is said of a kind that was not there when kubectl last looked. */

@@ -35,6 +35,8 @@ export interface Ask {
   readonly subject?: string;
   /** All of standard input, for a command in a container. */
   readonly stdin?: string;
+  /** The headers of `--as`, names in lower case. */
+  readonly impersonation?: HttpRequest['headers'];
   /** The command that asks, as its name stands in the grammar; set by the driver of commands. */
   readonly command?: string;
   /** `-v` of that command. */

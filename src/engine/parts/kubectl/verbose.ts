@@ -52,6 +52,13 @@ function urlOf(ask: Pick<Ask, 'path' | 'query' | 'server'>): string {
   return `https://${ask.server ?? SERVER}${uriOf({ path: ask.path, query: ask.query ?? [] })}`;
 }
 
+/** As Go writes them: `Impersonate-User`. */
+function impersonationIn({ headers: sent = [] }: HttpRequest): readonly (readonly [string, string])[] {
+  return sent
+    .filter(([name]) => name.startsWith('impersonate-'))
+    .map(([name, value]) => [name.replace(/\b[a-z]/g, (letter) => letter.toUpperCase()), value]);
+}
+
 /** From 7 on a request shows its headers, from 8 on its body. */
 export function logRequest(
   session: Session,
@@ -67,6 +74,7 @@ export function logRequest(
   const sent = headers([
     ['Accept', request.accept],
     ['Content-Type', request.contentType],
+    ...impersonationIn(request),
     ['Kubectl-Command', request.kubectlCommand],
     ['User-Agent', request.userAgent],
   ]);

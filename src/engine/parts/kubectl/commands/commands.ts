@@ -1,6 +1,7 @@
 import { commandOf, COMMANDS } from '../../../../kube/kubectl-grammar.ts';
 import { NOT_YET } from '../../../../kube/kubectl-not-yet.ts';
 import { isOn, parseCommand, plainWords, valueOfFlag, type CommandLine } from '../command-line.ts';
+import { impersonating } from '../impersonation.ts';
 import { namedContextOf } from '../kubeconfig.ts';
 import { fail, print } from '../script.ts';
 import type { Script, Shell } from '../types.ts';
@@ -279,6 +280,12 @@ export function scriptOf(shell: Shell): Script {
     return fail(`error: context ${JSON.stringify(named)} does not exist`);
   if (!context && !name.startsWith('config '))
     return fail(`Error in configuration: context was not found for specified context: ${currentContext}`);
-  const script = withWarnings(line, shell, (BY_NAME.get(name) as Command)(line, shell));
+  return carriedOut(line, shell, context?.user ?? '');
+}
+
+function carriedOut(line: CommandLine, shell: Shell, user: string): Script {
+  const { name } = line.command;
+  const own = (BY_NAME.get(name) as Command)(line, shell);
+  const script = withWarnings(line, shell, impersonating(line, user, own));
   return isOneStream(name) && valueOfFlag(line, 'output') === 'yaml' ? withSeparators(script) : script;
 }

@@ -41,6 +41,10 @@ const CASCADES: Readonly<Record<string, string>> = {
   false: 'Orphan',
 };
 
+/** What a line selects may be gone before its turn has come, with its owner: that is no error then. */
+const isSelecting = (line: CommandLine): boolean =>
+  isOn(line, 'all') || valueOfFlag(line, 'selector') !== '' || valueOfFlag(line, 'field-selector') !== '';
+
 /** Names for `--all` and selectors. */
 function* listed(line: CommandLine, target: Target): Step<readonly Doomed[] | string> {
   const query: [string, string][] = [];
@@ -82,9 +86,7 @@ function* doomedOf(
   if (line.args.length === 0) return MISSING_RESOURCES;
   const targets = targetsOf(line.args, shell.custom);
   if (typeof targets === 'string') return targets;
-  const selecting =
-    isOn(line, 'all') || valueOfFlag(line, 'selector') !== '' || valueOfFlag(line, 'field-selector') !== '';
-  if (targets.targets.some((t) => t.name === '') && !selecting)
+  if (targets.targets.some((t) => t.name === '') && !isSelecting(line))
     return 'error: resource(s) were provided, but no name was specified';
   const doomed: Doomed[] = [];
   for (const target of targets.targets) {
@@ -147,7 +149,8 @@ function* deleteAll(line: CommandLine, doomed: readonly Doomed[], grace: number 
     if (failure === undefined) {
       yield* print(deletedText(line, one, grace));
       gone.push({ doomed: one, uid: uidOf(answer) });
-    } else if (!(codeOf(answer) === 404 && isOn(line, 'ignore-not-found'))) errors.push(failure);
+    } else if (!(codeOf(answer) === 404 && isOn(line, 'ignore-not-found', isSelecting(line))))
+      errors.push(failure);
     if (answer.kind !== 'http') break;
   }
   return { gone, errors };
