@@ -28,3 +28,15 @@ describe('kubectl delete deployment', () => {
     expect(left.map(({ metadata }) => metadata.ownerReferences?.length ?? 0)).toEqual([0, 1, 1]);
   });
 });
+
+test('delete all --all minds nothing that went with its owner, and the Service kubernetes comes back', () => {
+  const { type, wait } = terminal();
+  const own = () =>
+    type('kubectl get service,endpointslice,endpoints kubernetes --no-headers').replace(/ +\S+$/gm, '');
+  const before = own();
+  type('kubectl create deployment web --image=registry.k8s.io/pause:3.10 --replicas=3', 10);
+  expect(type('kubectl delete all --all', 3)).not.toContain('Error');
+  expect(type('kubectl get service kubernetes')).toContain('NotFound');
+  wait(10);
+  expect(own()).toBe(before);
+});

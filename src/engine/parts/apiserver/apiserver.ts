@@ -4,6 +4,7 @@
  */
 import { dropQueued } from './seats.ts';
 import { SmallMap } from '../../../base/small-map.ts';
+import type { KubeObject } from '../../../kube/value.ts';
 import type { Context, Delivery, Part } from '../../kernel/part.ts';
 import type { EtcdRequest, EtcdResponse } from '../../wires/etcd.ts';
 import type { HttpMessage, HttpRequest } from '../../wires/http.ts';
@@ -26,6 +27,7 @@ import { advance, carryOut, leave, receive } from './requests.ts';
 import { FIRST_LEVELS } from './priority-levels.ts';
 import { NO_TOTALS } from './request-totals.ts';
 import { API_SERVICES } from './other-groups.ts';
+import { makeAgain, OWN_SERVICE_TIMER } from './own-service.ts';
 import { POLICY_KINDS } from './stages/admission/policies.ts';
 import { sweep } from './time-outs.ts';
 import { type ApiserverConfig, type Draft, draftOf, type Env, type Flight, type State } from './types.ts';
@@ -221,6 +223,7 @@ function onTimer(env: Env, name: string, data: unknown): void {
     context.timer({ name: 'bookmarks', afterInUs: BOOKMARKS_IN_US, periodic: true, background: true });
   } else if (name === COMPACT_TIMER) beginCompaction(env);
   else if (name === CLEANUP_TIMER) cleanUpDefinitions(env);
+  else if (name.startsWith(OWN_SERVICE_TIMER)) makeAgain(env, data as KubeObject);
   else if (name.startsWith('watch-end ')) {
     const { prefix, number } = data as { readonly prefix: string; readonly number: number };
     timeOutWatch(draft, prefix, number, context);

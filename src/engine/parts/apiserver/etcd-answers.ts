@@ -22,6 +22,7 @@ import { endpointOf, leaveMember, otherMember, resendAll } from './etcd-client.t
 import { noteLease } from './event-lease.ts';
 import { land } from './flights.ts';
 import { leftoversOf, onTidied, refusalPlan, reservedBy, type TidyPlan, tidyUp } from './leftovers.ts';
+import { onDeleted } from './own-service.ts';
 import { exactListBody } from './lists.ts';
 import { askKubelet } from './logs.ts';
 import { advance, carryOut, finish, leave, resumeLeased, serve } from './requests.ts';
@@ -260,6 +261,7 @@ function onWritten(
   const kept = resource.etcdPrefix === EVENTS.etcdPrefix ? EVENTS : resource;
   const key = subjectOf(kept, plan.object.metadata.namespace, name);
   env.context.object(plan.verb, key, answer.revision, managerOf(call), stored);
+  if (plan.verb === 'DELETED') onDeleted(env, stored);
   const body = plan.reply === undefined ? stored : replyOf(plan.reply, answer.revision);
   const rest = leftoversOf(call, plan.verb, stored);
   if (rest.length > 0)

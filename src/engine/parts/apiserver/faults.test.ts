@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Status } from '../../../kube/status.ts';
+import type { HttpResponse } from '../../wires/http.ts';
 import type { FakeEtcdState } from './testing/fake-etcd.ts';
 import { pod, rig } from './testing/rig.ts';
 
@@ -29,6 +30,18 @@ describe('when etcd has trouble', () => {
       /^rpc error: code = Unavailable desc = error reading from server: read tcp .*:2379: read: connection timed out$/,
     );
     expect(ask('POST', PODS, pod('web')).code).toBe(201);
+  });
+
+  test('a request that has waited 15 seconds for a seat is refused', () => {
+    const { send, heard, fault, run } = rig();
+    fault({ kind: 'delay', a: 'kube-apiserver/cp-1', b: 'etcd-1', delayInUs: 4 * SECOND });
+    const more = { credential: 'system:serviceaccount:kube-system:replicaset-controller' };
+    const ids = Array.from({ length: 400 }, (_, i) => send('POST', PODS, pod(`web-${i}`), more));
+    const codes = () => new Set(ids.flatMap(heard).map((answer) => (answer as HttpResponse).code));
+    run(14 * SECOND);
+    expect(codes()).toEqual(new Set([201]));
+    run(3 * SECOND);
+    expect(codes()).toEqual(new Set([201, 429]));
   });
 
   test('a write that was under way when its member crashed is told as it is, and not made twice', () => {

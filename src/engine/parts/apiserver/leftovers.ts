@@ -11,6 +11,7 @@ import type { EtcdResponse } from '../../wires/etcd.ts';
 import { subjectOf } from './answer.ts';
 import type { EtcdQuestion } from './etcd-client.ts';
 import { ask } from './flights.ts';
+import { onDeleted } from './own-service.ts';
 import { IP_ADDRESSES } from './stages/cluster-ips.ts';
 import { decodeKv, withRevision } from './stored.ts';
 import { callWith, type Call, type Env, type Leftover, type Plan } from './types.ts';
@@ -91,6 +92,7 @@ export function onTidied(
     const object = withRevision(decodeKv(kv), answer.revision);
     const subject = subjectOf(resource, object.metadata.namespace, object.metadata.name ?? '');
     env.context.object('DELETED', subject, answer.revision, 'kube-apiserver', object);
+    onDeleted(env, object);
   }
   const left = rest.slice(1);
   if (left.length === 0) return then;

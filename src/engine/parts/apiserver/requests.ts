@@ -1,7 +1,7 @@
 /** Requests on their way in: the walk through the stages, and what is done with the plan it ends in. */
 import { appended } from '../../../base/appended.ts';
 import { type Resource, resourceOf } from '../../../kube/kinds/kinds.ts';
-import { plainError, type Status, tooManyRequests } from '../../../kube/status.ts';
+import { plainError, type Status } from '../../../kube/status.ts';
 import type { Delivery } from '../../kernel/part.ts';
 import type { HttpRequest } from '../../wires/http.ts';
 import { passOn } from './aggregation.ts';
@@ -20,7 +20,7 @@ import { refusalPlan, reservedBy, tidyUp } from './leftovers.ts';
 import { listBody } from './lists.ts';
 import { walk, type Walked } from './pipeline.ts';
 import { routeOf } from './route.ts';
-import { admitQueued, enqueue, freeSeat, isQueueFull } from './seats.ts';
+import { admitQueued, enqueue, freeSeat, isQueueFull, noSeat } from './seats.ts';
 import { storeKeyOf } from './stages/decode.ts';
 import { UNREACHABLE } from './stages/routing.ts';
 import { DispatchWorld } from './stages/world.ts';
@@ -28,7 +28,6 @@ import { callWith, type Cache, type Call, type Env, type RequestInfo, workingCal
 import { openWatch, watchWantsLatest } from './watches.ts';
 import { writeOf, type WritePlan } from './writes.ts';
 
-const TOO_MANY = 'too many requests, please try again later';
 const NOBODY = { name: '', groups: [] };
 
 /** A request arrives. */
@@ -100,7 +99,7 @@ export function advance(env: Env, given: Call): void {
     return waitForCaches(env, from);
   }
   if (end === 'queued') {
-    if (isQueueFull(draft, call.level)) return refuse(call, env, tooManyRequests(TOO_MANY, 1), spentInUs);
+    if (isQueueFull(draft, call.level)) return refuse(call, env, noSeat(), spentInUs);
     tellPhase(call, context, from.state, call.state);
     return enqueue(draft, call);
   }

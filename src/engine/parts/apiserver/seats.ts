@@ -1,5 +1,6 @@
 /** Seats of the priority levels and the queues before them. Models flowcontrol's fair queuing with one queue a user. */
 import { appended } from '../../../base/appended.ts';
+import { type Status, tooManyRequests } from '../../../kube/status.ts';
 import { cachedObjects } from './caches.ts';
 import { queueLimitOf, seatsOf } from './priority-levels.ts';
 import type { Call, Draft } from './types.ts';
@@ -34,6 +35,26 @@ export function dropQueued(draft: Draft, client: string): void {
       calls.filter((call) => call.client !== client),
     );
 }
+
+/** A quarter of the minute that a request has. Models getRequestWaitContext of server/filters/priority-and-fairness.go. */
+const WAIT_MAX_IN_US = 15_000_000;
+
+/** Takes out the requests that have waited too long. */
+export function takeOverdue(draft: Draft, nowUs: number): readonly Call[] {
+  const isOverdue = (call: Call) => call.receivedAtUs + WAIT_MAX_IN_US <= nowUs;
+  return [...draft.queued].flatMap(([level, calls]) => {
+    const overdue = calls.filter(isOverdue);
+    if (overdue.length > 0)
+      setQueue(
+        draft,
+        level,
+        calls.filter((call) => !isOverdue(call)),
+      );
+    return overdue;
+  });
+}
+
+export const noSeat = (): Status => tooManyRequests('too many requests, please try again later', 1);
 
 function seatedOn(draft: Draft, level: string): number {
   return draft.seats.get(level) ?? 0;

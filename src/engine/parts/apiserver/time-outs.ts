@@ -5,6 +5,7 @@ import { endpointOf, SILENCE_MAX_IN_US } from './etcd-client.ts';
 import { isGranting } from './event-lease.ts';
 import { deadlineOf, land, SWEEP_IN_US } from './flights.ts';
 import { leave, resumeLeased } from './requests.ts';
+import { noSeat, takeOverdue } from './seats.ts';
 import type { Call, Env, Flight } from './types.ts';
 
 /**
@@ -25,6 +26,7 @@ function timeoutOf({ info }: Call): Status {
 /** Once a second while something waits: ends what is too late, and leaves an etcd member that says nothing at all. */
 export function sweep(env: Env): void {
   const { draft, context } = env;
+  for (const call of takeOverdue(draft, context.nowUs)) refuse(call, env, noSeat(), 0);
   const late = (flight: Flight) => flight.deadlineUs <= context.nowUs && !flight.streaming;
   for (const flight of draft.flights.filter(late)) {
     land(env, flight);
