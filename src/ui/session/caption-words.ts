@@ -1,3 +1,4 @@
+import { resources } from '../../kube/kinds/kinds.ts';
 import { mapName } from '../kit/map-name.ts';
 
 /** Programs of containers go by the name of their Pod: `process/node-1/default/web/nginx` → `web`. */
@@ -23,47 +24,14 @@ export const roleOf = (id: string): string => (id.includes('/') ? id.slice(0, id
 /** `kubelet/node-2` → `node-2`; parts without a place keep their name. */
 export const placeOf = (id: string): string => id.slice(id.indexOf('/') + 1);
 
-/** Kinds by resource name without its group; etcd still calls Nodes "minions". */
-const KINDS = new Map<string, string>([
-  ['pods', 'Pod'],
-  ['nodes', 'Node'],
+/** Words that discovery does not have: etcd's own for Nodes, and the resource of an add-on that lessons speak of. */
+const OTHER_KINDS = new Map([
   ['minions', 'Node'],
-  ['deployments', 'Deployment'],
-  ['replicasets', 'ReplicaSet'],
-  ['daemonsets', 'DaemonSet'],
-  ['statefulsets', 'StatefulSet'],
-  ['jobs', 'Job'],
-  ['cronjobs', 'CronJob'],
-  ['horizontalpodautoscalers', 'HorizontalPodAutoscaler'],
-  ['poddisruptionbudgets', 'PodDisruptionBudget'],
-  ['persistentvolumes', 'PersistentVolume'],
-  ['persistentvolumeclaims', 'PersistentVolumeClaim'],
-  ['services', 'Service'],
-  ['ingresses', 'Ingress'],
   ['httproutes', 'HTTPRoute'],
-  ['networkpolicies', 'NetworkPolicy'],
-  ['endpoints', 'Endpoints'],
-  ['endpointslices', 'EndpointSlice'],
-  ['configmaps', 'ConfigMap'],
-  ['secrets', 'Secret'],
-  ['namespaces', 'Namespace'],
-  ['serviceaccounts', 'ServiceAccount'],
-  ['events', 'Event'],
-  ['leases', 'Lease'],
-  ['replicationcontrollers', 'ReplicationController'],
-  ['resourcequotas', 'ResourceQuota'],
-  ['limitranges', 'LimitRange'],
-  ['roles', 'Role'],
-  ['rolebindings', 'RoleBinding'],
-  ['clusterroles', 'ClusterRole'],
-  ['clusterrolebindings', 'ClusterRoleBinding'],
-  ['storageclasses', 'StorageClass'],
-  ['priorityclasses', 'PriorityClass'],
-  ['ingressclasses', 'IngressClass'],
-  ['customresourcedefinitions', 'CustomResourceDefinition'],
 ]);
+const KINDS = new Map([...resources.map(({ plural, kind }) => [plural, kind] as const), ...OTHER_KINDS]);
 
-/** `pods/default/web` → `Pod web`; kinds that are not named here keep the resource's name. Events lose the number behind their name. */
+/** `pods/default/web` → `Pod web`; custom kinds keep the resource's name. Events lose the number behind their name. */
 export function objectName(key: string): string {
   const parts = key.split('/');
   if (parts.length < 2) return key;

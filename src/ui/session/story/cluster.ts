@@ -23,8 +23,17 @@ export interface PodNote {
   readonly image: string;
   /** Its name, if it is not the Pod's only one. */
   readonly container: string;
+  /** Why it was ended by something other than its program (Evicted, DeadlineExceeded …); else empty. */
+  readonly reason: string;
+  /** How its containers that were started again ended last; undefined if none was. */
+  readonly lastEnd: LastEnd | undefined;
   /** Root of the run that it belongs to: of what made it, or of what ends it. */
   readonly run: EventId;
+}
+
+interface LastEnd {
+  readonly reason: string;
+  readonly livedInUs: number;
 }
 
 /** What keeps Pods: a Deployment, ReplicaSet, StatefulSet, DaemonSet, ReplicationController, or a Job. */
@@ -35,6 +44,8 @@ export interface WorkloadNote {
   readonly wanted: number;
   /** True once its status has seen the last change and counts exactly the wanted Pods, all new and available. */
   readonly isSettled: boolean;
+  /** Root of the run in which that number was last changed. */
+  readonly resizedBy: EventId;
   /** How a Job may go on and how it ended; undefined for what never ends. */
   readonly job?: JobNote;
 }
@@ -126,6 +137,16 @@ export class Cluster {
     return this.tops.get(owner) ?? owner;
   }
 
+  /** Whether a ReplicaSet is not all that there is to its Deployment: another one wants Pods, or the Deployment wants another number. */
+  isOneOfSeveral({ key, owner, wanted }: WorkloadNote): boolean {
+    const top = this.workloads.get(owner);
+    if (top === undefined) return false;
+    if (top.wanted !== wanted) return true;
+    for (const other of this.workloads.values())
+      if (other.owner === owner && other.key !== key && other.wanted > 0) return true;
+    return false;
+  }
+
   /** Whether a Deployment had ReplicaSets that were not taken from it. */
   hasMade(key: string): boolean {
     for (const top of this.tops.values()) if (top === key) return true;
@@ -189,19 +210,34 @@ function ownerOf(object: unknown): string {
   return `${resource}/${textAt(object, 'metadata', 'namespace')}/${textAt(owner, 'name')}`;
 }
 
-/** Why a container waits. One that failed again after a restart is in back-off, although its status goes on telling how it ended until the next try. */
-function troubleOf(container: PodContainer): string {
-  const isLooping = hasFailed(container) && (container.status?.restartCount ?? 0) > 0;
+/** Why a container waits. One that ended again after a restart is in back-off, although its status goes on telling how it ended until the next try. */
+function troubleOf(container: PodContainer, isAlways: boolean): string {
+  const { role, status } = container;
+  const hasEndedTooSoon = isAlways && role !== 'init' && status?.state?.terminated !== undefined;
+  const isLooping = (hasFailed(container) || hasEndedTooSoon) && (status?.restartCount ?? 0) > 0;
   return isLooping ? 'CrashLoopBackOff' : waitingReasonOf(container);
+}
+
+function lastEndAmong(containers: readonly PodContainer[]): LastEnd | undefined {
+  const ends = containers.flatMap(({ role, status }) => {
+    const end = status?.state?.terminated ?? status?.lastState?.terminated;
+    return end === undefined || status?.restartCount === 0 || (role === 'init' && end.exitCode === 0)
+      ? []
+      : [end];
+  });
+  if (ends[0] === undefined) return undefined;
+  const { reason = '', startedAt, finishedAt } = ends[0];
+  return { reason, livedInUs: (Date.parse(finishedAt ?? '') - Date.parse(startedAt ?? '')) * 1_000 || 0 };
 }
 
 function troubleAmong(
   containers: readonly PodContainer[],
+  isAlways: boolean,
 ): Pick<PodNote, 'waiting' | 'message' | 'image' | 'container'> {
-  const troubled = containers.find((container) => troubleOf(container) !== '');
+  const troubled = containers.find((container) => troubleOf(container, isAlways) !== '');
   if (troubled === undefined) return { waiting: '', message: '', image: '', container: '' };
   return {
-    waiting: troubleOf(troubled),
+    waiting: troubleOf(troubled, isAlways),
     message: troubled.status?.state?.waiting?.message ?? '',
     image: troubled.spec.image ?? '',
     container: containers.length > 1 ? troubled.spec.name : '',
@@ -232,7 +268,9 @@ export function podNote(key: string, object: unknown, run: EventId): PodNote {
     ready: conditions.some((one) => textAt(one, 'type') === 'Ready' && textAt(one, 'status') === 'True'),
     isLeaving: fieldOf(object, 'metadata', 'deletionTimestamp') !== undefined,
     isBehind: isBehind(object, containers),
-    ...troubleAmong(containers),
+    ...troubleAmong(containers, textAt(object, 'spec', 'restartPolicy') === 'Always'),
+    reason: textAt(object, 'status', 'reason'),
+    lastEnd: lastEndAmong(containers),
     run,
   };
 }
@@ -245,7 +283,9 @@ const COUNTS: Readonly<Record<string, readonly string[]>> = {
 };
 const FEWER_COUNTS = ['replicas', 'availableReplicas'];
 
-function jobNote(key: string, object: unknown): WorkloadNote {
+type Counted = Omit<WorkloadNote, 'resizedBy'>;
+
+function jobNote(key: string, object: unknown): Counted {
   const ended = listAt(object, 'status', 'conditions').find(
     (one) => ['Complete', 'Failed'].includes(textAt(one, 'type')) && textAt(one, 'status') === 'True',
   );
@@ -265,7 +305,13 @@ function jobNote(key: string, object: unknown): WorkloadNote {
   };
 }
 
-export function workloadNote(key: string, object: unknown): WorkloadNote {
+/** `run`: root of the run that has written it. */
+export function workloadNote(key: string, object: unknown, run: EventId, known?: WorkloadNote): WorkloadNote {
+  const note = counted(key, object);
+  return { ...note, resizedBy: known?.wanted === note.wanted ? known.resizedBy : run };
+}
+
+function counted(key: string, object: unknown): Counted {
   const resource = key.slice(0, key.indexOf('/'));
   if (resource === 'jobs.batch') return jobNote(key, object);
   const replicas =

@@ -106,7 +106,7 @@ test.each([
     /ConfigMap c is marked .*\[waits/,
     ['create configmap c', `patch configmap c ${KEEP}`, 'delete configmap c --wait=false'],
   ],
-  [/All 3 Pods of Deployment shop are Running.*\[done/, [SHOP, 'taint node node-2 a=b:NoExecute']],
+  [/Deployment shop has all 3 Pods again.*\[done/, [SHOP, 'taint node node-2 a=b:NoExecute']],
   [/Pod web does not come back.*\[done/, [RUN, 'taint node --all a=b:NoExecute']],
   [/Pod web is Running.*\[done/, [RUN, 'set image pod/web web=nginx:1.26']],
   [/Pod c has failed.*\[done/, ['run c --image=busybox:1.36 --restart=Never -- false']],
@@ -115,19 +115,82 @@ test.each([
     /Deployment shop is gone, and all that belonged to it.*\[done/,
     [SHOP, 'delete deployment shop --cascade=foreground'],
   ],
-  [/CronJob t is stored.*\[done/, [`create cronjob t --image=busybox:1.36 --schedule='0 0 1 1 *'`]],
+  [/CronJob t waits for its time.*\[done/, [`create cronjob t --image=busybox:1.36 --schedule='0 0 1 1 *'`]],
+  [/Deployment shop has all 3 Pods again.*\[done/, [SHOP, 'label pod --all app=other --overwrite']],
+  [/Deployment shop has all 3 Pods again.*\[done/, [SHOP, 'delete rs --all']],
+  [/set the number back. \[done/, [SHOP, 'scale rs --all --replicas=5']],
+  [/what it had made stays.*\[done/, [SHOP, 'delete deployment shop --cascade=orphan']],
+  [/Service shop selects 3 Pods/, [SHOP, 'expose deployment shop --port=80']],
+  [/None in its namespace has the labels app=x/, ['create service clusterip x --tcp=80:80']],
+  [/ServiceAccount default is back/, ['delete serviceaccount default']],
+  [/Pod web is changed/, [RUN, 'label pod web a=b']],
+  [/Pod web is Running/, [`get nodes && kubectl ${RUN}`]],
+  [/Pod web does not come back/, [`${RUN}; kubectl delete pod web`]],
+  [/dry run/, [`${RUN} --dry-run=server`]],
+  [/The answer is no.*\[done/, ['auth can-i create pods --as=jane']],
+  [/prints the token/, ['create token default']],
+  [/in the container ends with exit code 1/, [RUN, 'exec web -- false']],
+  [/what you waited for is not so/, [RUN, 'wait --for=delete pod/web --timeout=5s']],
+  [/There is no such log/, [RUN, 'logs web --previous']],
+  [/prints each new line of the log/, [RUN, 'logs web -f']],
+  [/does not dare to evict/, [RUN, 'drain -l kubernetes.io/os=linux']],
+  [/exit code 1. Nothing has reported an error/, ['get pods | grep nope']],
   [/That is all for ResourceQuota q/, ['create quota q --hard=pods=2']],
 ])('a story ends with %s', (ending, lines) => {
   expect(toldOf(lines.map((line) => `kubectl ${line}`)).at(-1)).toMatch(ending);
 });
 
-test('the Pods of a deleted node go for that, and not for a taint', () => {
+/** The names of all endings up to an instant, with those of their second sentences where these are others. */
+function endingsOf(lines: readonly string[], untilUs: number, manifest = ''): readonly string[] {
   const play = openPlay();
-  for (const line of [SHOP, 'delete node node-1']) play.tell(actionOf(`kubectl ${line}`, play.roster), 1);
-  play.runTo(120_000_000);
-  const codes = storyOf(play.trace, 1).map(({ what }) => what.code);
-  expect(codes).toContain('captions.story.orphan-pod.what');
-  expect(codes).not.toContain('captions.story.evict-pod.what');
+  for (const line of lines) play.tell(actionOf(`kubectl ${line}`, play.roster, { 'it.yaml': manifest }), 1);
+  play.runTo(untilUs);
+  return storyOf(play.trace, 1)
+    .filter(({ what, ending }) => ending !== undefined || what.code.includes('orphan-pod'))
+    .map(({ what, why }) => [...new Set([what, why].map(({ code }) => code.split('.')[2]))].join(' '));
+}
+
+const APPLY = 'apply -f it.yaml';
+const ONLY = (rest: string) => POD(`containers: [{name: c, ${rest}}]`);
+const COUNTS_STARTS = `containers: [{name: c, ${shell('echo >> /v/n; test $(wc -l < /v/n) -gt 2 && sleep 9999')}, volumeMounts: [{name: v, mountPath: /v}]}], volumes: [{name: v, emptyDir: {}}]`;
+
+test.each([
+  [['end-workload', 'wait-orphan', 'orphan-pod', 'end-replaced'], [SHOP, 'delete node node-1'], ''],
+  [
+    ['end-workload', 'end-autoscaler', 'end-workload'],
+    [SHOP, 'autoscale deployment shop --min=4 --max=6'],
+    '',
+  ],
+  [
+    ['end-cronjob', 'end-complete'],
+    [`create cronjob t --image=busybox:1.36 --schedule='* * * * *' -- true`],
+    '',
+  ],
+  [
+    ['wait-job', 'end-job-failed'],
+    [
+      'create job j --image=busybox:1.36 -- sleep 999',
+      `patch job j -p '{"spec":{"activeDeadlineSeconds":5}}'`,
+    ],
+    '',
+  ],
+  [['end-pod', 'wait-crash'], [APPLY], ONLY(shell('sleep 5; exit 1'))],
+  [['end-pod', 'wait-crash wait-crash-completed'], [APPLY], ONLY('image: "busybox:1.36"')],
+  [['end-pod', 'wait-crash', 'end-pod end-stays-up'], [APPLY], POD(COUNTS_STARTS)],
+  [
+    ['end-pod', 'end-restarted end-restarted-probe', 'wait-crash wait-crash-probe'],
+    [APPLY],
+    POD(`containers: [{${WEB}, livenessProbe: {httpGet: {path: /nope, port: 80}, periodSeconds: 3}}]`),
+  ],
+  [['end-pod', 'end-Failed end-by-node'], [APPLY], POD(`activeDeadlineSeconds: 10, containers: [{${WEB}}]`)],
+])('what comes of a line later is told to its end, and once: %j', (endings, lines, manifest) => {
+  expect(endingsOf(lines, 130_000_000, manifest)).toEqual(endings);
+});
+
+test('a rollout does not give the number of a ReplicaSet as that of its Deployment', () => {
+  const story = toldOf([`kubectl ${SHOP}`, 'kubectl rollout restart deployment shop']).join('\n');
+  expect(story).toMatch(/asks for a Pod of the new version[^]*lets a Pod of the old version go/);
+  expect(story).not.toContain('Deployment shop wants');
 });
 
 test('a suspended Job says so', () => {

@@ -1,29 +1,13 @@
 import { madeDecisionOf } from '../decision/made.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
-import { aboutOf, kindOfPath, objectName, pathOf, placeOf, roleOf } from '../caption-words.ts';
-import { type Crew, isWorkload } from './cluster.ts';
-import type { Moment } from './moments.ts';
+import { objectName, pathOf, placeOf, roleOf } from '../caption-words.ts';
+import { isWorkload } from './cluster.ts';
+import { onController } from './on-controller.ts';
 import type { Run } from './run.ts';
-import { end, type Said, say, type Telling } from './telling.ts';
+import { end, type Extra, sayHop, type Telling } from './telling.ts';
 import { endWaiting, tellWait } from './waits.ts';
 
 const kindOf = (key: string) => key.slice(0, key.indexOf('/'));
-
-type Extra = Partial<Omit<Said, 'moment'>>;
-
-/** Says a moment of a message, with both ends and the message itself lit. */
-function sayHop(telling: Telling, run: Run, hop: HopEvent, moment: Moment, extra: Extra = {}): void {
-  say(telling, run, {
-    moment,
-    atUs: hop.atUs,
-    untilUs: hop.dueAtUs,
-    event: hop.id,
-    lights: [`hop:${hop.id}`, hop.from, hop.to],
-    subject: hop.subject,
-    params: { object: aboutOf(hop.subject, hop.label) },
-    ...extra,
-  });
-}
 
 /** What a message means in the run that it belongs to. */
 export function onHop(telling: Telling, run: Run, hop: HopEvent): void {
@@ -67,7 +51,9 @@ function onRuntime(telling: Telling, run: Run, hop: HopEvent): void {
   const node = placeOf(hop.from);
   const extra = { params: { object: objectName(hop.subject), node } };
   if (hop.verb === 'CreateContainer') sayHop(telling, run, hop, 'make-container', extra);
-  if (hop.verb === 'StopContainer') sayHop(telling, run, hop, 'stop', extra);
+  // What was cleared away without its node is stopped there afterwards: no story goes on for that.
+  const isAfterEnd = run.ending === 'done' && telling.memory.cluster.pod(hop.subject) === undefined;
+  if (hop.verb === 'StopContainer' && !isAfterEnd) sayHop(telling, run, hop, 'stop', extra);
 }
 
 function onWatch(telling: Telling, run: Run, hop: HopEvent): void {
@@ -110,6 +96,8 @@ function onAnswer(telling: Telling, run: Run, hop: HopEvent): void {
   if (!hop.verb.startsWith('2')) return onRefused(telling, run, hop, asked);
   // The watches hear of it a moment later: a step stands before that.
   const extra = { standInUs: 40, params: { object: objectName(hop.subject), code: hop.verb } };
+  // A review, a token, a dry run and a change that changes nothing are answered, too.
+  if (!isWrittenSince(telling, hop, asked.atUs)) return;
   if (asked.verb !== 'DELETE' && !pathOf(asked.label).endsWith('/eviction'))
     return sayStored(telling, run, hop, asked.verb, extra);
   if (telling.memory.cluster.pod(hop.subject)?.isLeaving === true)
@@ -118,6 +106,10 @@ function onAnswer(telling: Telling, run: Run, hop: HopEvent): void {
   const isThere = telling.trace.objectAt(hop.subject, hop.atUs)?.object !== undefined;
   const own = isThere && telling.depth === 1 ? { why: 'marked-first' } : {};
   sayHop(telling, run, hop, isThere ? 'marked' : 'removed', { ...extra, ...own });
+}
+
+function isWrittenSince({ trace }: Telling, answer: HopEvent, us: number): boolean {
+  return trace.objectHistory(answer.subject).some(({ atUs }) => atUs >= us && atUs <= answer.atUs);
 }
 
 /** What was written, in the words of its kind: something will run, something is kept, something is otherwise now. */
@@ -132,13 +124,17 @@ function sayStored(telling: Telling, run: Run, hop: HopEvent, verb: string, extr
 function onKubectl(telling: Telling, run: Run, hop: HopEvent, path: string): void {
   if (path === '/api' || path === '/apis') return sayHop(telling, run, hop, 'discovery');
   run.hasAsked = true;
-  if (hop.verb === 'GET' && hop.label.includes('watch=true') && run.isQuestion)
+  // `rollout status` listens, too, but ends by itself.
+  if (
+    /[?&](watch|follow)=true/.test(hop.label) &&
+    (run.isQuestion || run.verb === 'attach') &&
+    run.verb !== 'rollout'
+  )
     return tellListening(telling, run, hop);
-  if (hop.verb !== 'GET' && run.subject === '') run.subject = hop.subject;
+  if (/\/(exec|attach|portforward)$/.test(path)) return sayAtNode(telling, run, hop, 'exec', path);
   if (hop.verb !== 'GET') return sayWish(telling, run, hop, path);
   if (run.said.has('delete')) return;
-  if (path.endsWith('/log')) return sayAtNode(telling, run, hop, 'logs');
-  if (/\/(exec|attach)$/.test(path)) return sayAtNode(telling, run, hop, 'exec');
+  if (path.endsWith('/log')) return sayAtNode(telling, run, hop, 'logs', path);
   sayHop(telling, run, hop, run.isQuestion ? 'read' : 'lookup', telling.depth === 1 ? ownWords(path) : {});
 }
 
@@ -150,15 +146,30 @@ function ownWords(path: string): Extra {
 
 /** kubectl asks for something to be otherwise. */
 function sayWish(telling: Telling, run: Run, hop: HopEvent, path: string): void {
+  if (/^\/apis\/auth\w+\.k8s\.io\//.test(path)) return sayHop(telling, run, hop, 'read', { text: 'review' });
+  if (run.subject === '') run.subject = hop.subject;
+  if (path.endsWith('/token'))
+    return sayHop(telling, run, hop, 'create', { name: 'make-token', text: 'make-token' });
+  if (run.isDryRun || hop.label.includes('dryRun=')) return sayTrial(telling, run, hop);
+  run.isQuestion = false;
+  if (hop.verb === 'DELETE' || path.endsWith('/eviction')) run.taken.add(hop.subject);
   if (path.endsWith('/eviction')) return sayHop(telling, run, hop, 'delete', { text: 'evict' });
   if (hop.verb === 'POST') return sayCreate(telling, run, hop);
   sayHop(telling, run, hop, hop.verb === 'DELETE' ? 'delete' : 'change');
 }
 
+/** A real kubectl says of a dry run only in its request. `diff` is one, and stays a question. */
+function sayTrial(telling: Telling, run: Run, hop: HopEvent): void {
+  run.isDryRun = !run.isQuestion;
+  sayHop(telling, run, hop, 'change', { text: 'dry-run' });
+}
+
 /** What a Pod has printed is not stored with it, and no command runs in etcd: kube-apiserver has to turn to the node. */
-function sayAtNode(telling: Telling, run: Run, hop: HopEvent, moment: 'logs' | 'exec'): void {
+function sayAtNode(telling: Telling, run: Run, hop: HopEvent, moment: 'logs' | 'exec', path: string): void {
   const node = telling.memory.cluster.pod(hop.subject)?.node ?? '';
-  sayHop(telling, run, hop, moment, { params: { object: objectName(hop.subject), node } });
+  const last = path.slice(path.lastIndexOf('/') + 1);
+  const own = last === 'attach' || last === 'portforward' ? { text: last } : {};
+  sayHop(telling, run, hop, moment, { params: { object: objectName(hop.subject), node }, ...own });
 }
 
 /** Several objects of one file: the first of each kind is told. */
@@ -168,10 +179,11 @@ function sayCreate(telling: Telling, run: Run, hop: HopEvent): void {
   sayHop(telling, run, hop, 'create', { name, ...(isNext ? { text: 'create-next' } : {}) });
 }
 
-/** `kubectl get -w` prints what changes until it is stopped. */
+/** `kubectl get -w` and `logs -f` print what comes until they are stopped. */
 function tellListening(telling: Telling, run: Run, hop: HopEvent): void {
   end(telling, run, 'done', {
     text: 'listening',
+    ...(hop.label.includes('follow=') ? { why: 'listening-log' } : {}),
     atUs: hop.atUs,
     untilUs: hop.dueAtUs,
     event: hop.id,
@@ -188,72 +200,6 @@ function sayBinding(telling: Telling, run: Run, hop: HopEvent): void {
     params: { object: objectName(hop.subject), node },
     lights: [`hop:${hop.id}`, hop.from, `nodes/${node}`],
   });
-}
-
-function onController(telling: Telling, run: Run, hop: HopEvent, path: string): void {
-  const isPod = path.includes('/pods');
-  if (hop.verb === 'POST' && isPod) return sayCrew(telling, run, hop, 'make-pod');
-  // All Pods of a namespace at once are its own end, and no owner's count.
-  if (hop.verb === 'DELETE' && path.includes('/pods/')) return sayDrop(telling, run, hop);
-  if (hop.verb === 'POST' && kindOfPath(path) === 'ReplicaSet') sayHop(telling, run, hop, 'make-replicaset');
-  if (hop.verb === 'PUT' && path.includes('/replicasets/') && !path.endsWith('/status'))
-    sayHop(telling, run, hop, 'resize-replicaset');
-}
-
-/** A Pod whose node was deleted goes for that, whatever its owner counts. */
-function sayDrop(telling: Telling, run: Run, hop: HopEvent): void {
-  const node = telling.memory.cluster.pod(hop.subject)?.node ?? '';
-  if (node === '' || telling.trace.objectAt(`nodes/${node}`, hop.atUs)?.object !== undefined)
-    return sayCrew(telling, run, hop, 'drop-pod');
-  sayHop(telling, run, hop, 'drop-pod', {
-    text: 'orphan-pod',
-    params: { object: objectName(hop.subject), node },
-  });
-}
-
-/** What a controller counted before it asked for a Pod more or less. */
-function sayCrew(telling: Telling, run: Run, hop: HopEvent, moment: 'make-pod' | 'drop-pod'): void {
-  const { cluster } = telling.memory;
-  if (run.said.has(moment)) return moment === 'make-pod' ? sayAttempt(telling, run, hop) : undefined;
-  const heard = telling.trace.causesOf(hop.id).find((cause) => cause.kind === 'hop' && cause.id !== hop.id);
-  const subject = heard?.kind === 'hop' ? heard.subject : '';
-  const owner = cluster.pod(subject)?.owner ?? subject;
-  const top = cluster.topOf(owner);
-  const crew = cluster.crewOf(owner);
-  const wanted = cluster.workload(owner)?.wanted;
-  sayHop(telling, run, hop, moment, {
-    text: moment === 'make-pod' ? (crew.leaving > 0 ? 'replace-pod' : moment) : reasonToDrop(crew, wanted),
-    params: {
-      object: objectName(top),
-      wanted: wanted ?? 1,
-      have: crew.staying,
-    },
-    lights: [`hop:${hop.id}`, hop.from, top],
-    subject: top,
-  });
-}
-
-/** A Job asks for one Pod after another until one succeeds. */
-function sayAttempt(telling: Telling, run: Run, hop: HopEvent): void {
-  const { cluster } = telling.memory;
-  for (const key of run.goals.keys()) {
-    const job = cluster.workload(key)?.job;
-    const failures = cluster.failuresOf(key);
-    if (job === undefined || failures === 0) continue;
-    sayHop(telling, run, hop, 'make-pod', {
-      name: `attempt ${failures} ${key}`,
-      text: 'retry-pod',
-      params: { object: objectName(key), n: failures + 1, all: job.attempts },
-      lights: [`hop:${hop.id}`, hop.from, key],
-      subject: key,
-    });
-  }
-}
-
-/** Its owner is gone; there are too many; or it may not stay where it is. */
-function reasonToDrop(crew: Crew, wanted: number | undefined): string {
-  if (wanted === undefined) return 'collect-pod';
-  return crew.staying > wanted ? 'drop-pod' : 'evict-pod';
 }
 
 function onKubelet(telling: Telling, run: Run, hop: HopEvent, path: string): void {

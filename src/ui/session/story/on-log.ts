@@ -1,18 +1,38 @@
 import type { LogEvent } from '../../../protocol/trace.ts';
 import { settle } from './endings.ts';
-import { refusalOf } from './refusal.ts';
+import { isOwnRefusal, refusalOf } from './refusal.ts';
 import type { Run } from './run.ts';
-import { end, type Telling } from './telling.ts';
+import { end, type Said, type Telling } from './telling.ts';
 import { tellWait } from './waits.ts';
 
 /** kubectl's exit code after Ctrl-C. */
 const INTERRUPTED = '130';
 
+/** What kubectl says on stderr while all is well. */
+const NO_ERROR = /^(Warning: |No resources found|Defaulted container|[IW]\d{4} )/;
+
+/** Questions whose exit code 1 is an answer. */
+const ANSWERS: ReadonlyMap<string, string> = new Map([
+  ['diff', 'end-differs'],
+  ['auth', 'end-may-not'],
+]);
+
+/** A line has ended with a code other than 0, and no error of kubectl's says why. */
+function tellCode(telling: Telling, run: Run, { text: code }: LogEvent, base: Omit<Said, 'moment'>): void {
+  const answer = ANSWERS.get(run.verb);
+  if (answer !== undefined) return end(telling, run, 'done', { ...base, text: answer });
+  const why = run.error === '' ? 'refused-code' : 'refused-failed';
+  end(telling, run, 'refused', { ...base, text: 'refused-code', why, params: { code } });
+}
+
 /** kubectl says something, and at last how it ended. */
 export function onLog(telling: Telling, run: Run, event: LogEvent): void {
-  if (event.stream === 'stderr') run.error = event.text;
+  if (event.stream === 'stderr' && !NO_ERROR.test(event.text)) run.error = event.text;
   if (event.stream === 'shell') run.isInside = event.text !== '';
-  if (event.stream !== 'exit') return;
+  if (event.stream === 'exit') onExit(telling, run, event);
+}
+
+function onExit(telling: Telling, run: Run, event: LogEvent): void {
   run.exit = event.text;
   if (run.ending === 'waits' && run.goals.size === 0) run.ending = '';
   if (event.text === '0') {
@@ -28,6 +48,8 @@ export function onLog(telling: Telling, run: Run, event: LogEvent): void {
     subject: run.subject,
   };
   if (event.text === INTERRUPTED) return end(telling, run, 'done', { ...base, text: 'interrupted' });
+  if (run.error === '' || (run.verb === '' && !isOwnRefusal(run.error)))
+    return tellCode(telling, run, event, base);
   const { text, params, isOpen } = refusalOf(run.error, run.hasAsked);
   const isUnsure = isOpen && run.subject !== '';
   end(telling, run, isUnsure ? 'waits' : 'refused', {

@@ -1,25 +1,59 @@
-import { textAt } from './fields.ts';
 import type { ObjectEvent } from '../../../protocol/trace.ts';
 import { objectName } from '../caption-words.ts';
 import { isWorkload, type PodNote, podNote, workloadNote } from './cluster.ts';
-import { settle } from './endings.ts';
-import { type Run, takesAway } from './run.ts';
+import { settle, settleAll } from './endings.ts';
+import { follow, reopen, type Run, takeOver } from './run.ts';
 import { say, type Telling } from './telling.ts';
-import { tellContainerTrouble, tellRetry, tellWait } from './waits.ts';
+import { putOnTrial, tellContainerTrouble, tellRestart, tellRetry, tellWait } from './waits.ts';
 
 /** Keeps what an object has become, and sees whether a run has come to its end by it. */
 export function onObject(telling: Telling, cause: Run | undefined, event: ObjectEvent): void {
-  const { key } = event;
+  const { key, verb } = event;
   if (key.startsWith('events') || key.startsWith('leases')) return;
-  const run = event.manager.startsWith('kubectl') ? (askerOf(telling, key) ?? cause) : cause;
-  if (run !== undefined && event.manager.startsWith('kubectl') && !run.isQuestion)
-    run.goals.set(key, takesAway(run, key) ? 'gone' : 'there');
-  if (event.verb === 'DELETED') forget(telling, key, run);
+  const isAsked = event.manager.startsWith('kubectl');
+  const run = isAsked ? (askerOf(telling, key) ?? cause) : cause;
+  if (run !== undefined && isAsked && !run.isQuestion) aim(telling, run, event);
+  if (verb === 'DELETED') forget(telling, key, run);
   const object = telling.trace.objectAt(key, event.atUs)?.object;
-  if (key.startsWith('pods/')) return onPod(telling, run, event, object);
+  if (verb === 'ADDED' && !isAsked) onMadeAgain(telling, key);
+  if (key.startsWith('pods/')) onPod(telling, run, event, object);
+  else onOther(telling, run, event, object);
+}
+
+function onOther(telling: Telling, run: Run | undefined, event: ObjectEvent, object: unknown): void {
+  const { key } = event;
+  const { cluster } = telling.memory;
   if (isWorkload(key))
-    telling.memory.cluster.setWorkload(key, object === undefined ? undefined : workloadNote(key, object));
-  for (const other of telling.memory.runs.values()) if (other.goals.has(key)) settle(telling, other, event);
+    cluster.setWorkload(
+      key,
+      object === undefined ? undefined : workloadNote(key, object, run?.root ?? 0, cluster.workload(key)),
+    );
+  settleAll(telling, key, event);
+}
+
+/** What kubectl has written is what its run is about. A node's Pods go after it. */
+function aim({ memory: { cluster, runs } }: Telling, run: Run, { key, verb }: ObjectEvent): void {
+  if (verb === 'ADDED') run.taken.delete(key);
+  run.goals.set(key, verb === 'DELETED' || run.taken.has(key) ? 'gone' : 'there');
+  if (isWorkload(key)) takeOver(runs, run, key);
+  if (verb !== 'DELETED' || !key.startsWith('nodes/')) return;
+  for (const pod of cluster.allPods()) {
+    if (`nodes/${pod.node}` !== key) continue;
+    cluster.setPod(pod.key, { ...pod, run: run.root });
+    run.goals.set(pod.key, 'gone');
+  }
+}
+
+/** Nothing is left to wait for of what a controller has made again under its old name. */
+function onMadeAgain({ memory }: Telling, key: string): void {
+  for (const run of memory.runs.values()) {
+    if (run.goals.get(key) !== 'gone') continue;
+    if (key.startsWith('pods/') || isWorkload(key)) run.goals.delete(key);
+    else {
+      if (run.goals.size === 1) reopen(run);
+      run.goals.set(key, 'back');
+    }
+  }
 }
 
 /** Who still waits for an object: a write that was held up is set free by something else. */
@@ -31,7 +65,8 @@ function askerOf(telling: Telling, key: string): Run | undefined {
 /** What somebody else deletes is no longer waited for. */
 function forget(telling: Telling, key: string, run: Run | undefined): void {
   for (const other of telling.memory.runs.values()) {
-    if (other === run || other.goals.get(key) !== 'there') continue;
+    const goal = other.goals.get(key);
+    if (other === run || (goal !== 'there' && goal !== 'follows')) continue;
     other.goals.delete(key);
     if (other.goals.size === 0 && other.exit !== '') other.ending = 'done';
   }
@@ -48,12 +83,28 @@ function onPod(telling: Telling, run: Run | undefined, event: ObjectEvent, objec
     return;
   }
   const own = runs.get(pod.run);
-  if (own === undefined) return;
+  if (own !== undefined) onPodChanged(telling, own, event, pod, known);
+}
+
+function onPodChanged(
+  telling: Telling,
+  own: Run,
+  event: ObjectEvent,
+  pod: PodNote,
+  known: PodNote | undefined,
+): void {
+  if (known === undefined) onPodMade(telling, own, pod);
   if (pod.isLeaving) onPodTaken(telling, own, pod);
-  // With a reason it was evicted or refused, and its program is not to blame.
-  else if (known?.phase === 'Running' && textAt(object, 'status', 'reason') === '') onPodRan(own, pod);
+  else if (known?.phase === 'Running') onPodRan(own, pod);
+  if (pod.lastEnd !== undefined && known?.lastEnd === undefined) tellRestart(telling, own, event, pod);
   onPodWritten(telling, own, event, pod, known?.ready === true);
   if (pod.phase === 'Failed' && known?.phase !== 'Failed') tellRetry(telling, own, event, pod);
+}
+
+/** The first Pod that a run has a controller make is followed to its end, whatever was asked for: a label on a node, a schedule, an autoscaler. */
+function onPodMade({ memory: { cluster, runs } }: Telling, run: Run, pod: PodNote): void {
+  const top = cluster.topOf(pod.owner);
+  if (!run.heroes.has('in') && cluster.workload(top) !== undefined) follow(runs, run, top);
 }
 
 /** A Pod that was told to run may come to an end of its own: that is the second end of its run. */
@@ -63,24 +114,22 @@ function onPodRan(run: Run, pod: PodNote): void {
 }
 
 /** Who loses a Pod wants another: only then is it over. A node that was tainted loses its Pods after the run has ended, which then goes on. */
-function onPodTaken({ memory: { cluster } }: Telling, run: Run, pod: PodNote): void {
+function onPodTaken({ memory: { cluster, runs } }: Telling, run: Run, pod: PodNote): void {
   const isByNode = run.kind === 'line' && run.verb !== 'drain' && run.subject.startsWith('nodes/');
-  if (!isByNode && !takesAway(run, pod.key)) return;
-  const top = cluster.topOf(pod.owner);
-  const isReplaced = cluster.workload(top) !== undefined;
+  if (!isByNode && run.taken.size === 0) return;
   if (isByNode) {
-    if (run.ending === 'done') {
-      run.goals.clear();
-      run.ending = '';
-    }
+    reopen(run);
     run.goals.set(pod.key, 'gone');
   }
-  if (isReplaced && run.goals.get(top) !== 'gone') run.goals.set(top, 'there');
+  const top = cluster.topOf(pod.owner);
+  if (cluster.workload(top) !== undefined) follow(runs, run, top);
 }
 
 function onPodWritten(telling: Telling, own: Run, event: ObjectEvent, pod: PodNote, wasReady: boolean): void {
   if (pod.ready && !wasReady) sayProgress(telling, own, event, pod);
+  if (pod.ready && !wasReady) putOnTrial(telling, own, event, pod);
   settle(telling, own, event);
+  settleAll(telling, telling.memory.cluster.topOf(pod.owner), event);
   if (pod.waiting !== '' && !pod.isLeaving) tellContainerTrouble(telling, own, event, pod);
   else if (own.ending !== 'done') tellWait(telling, own, event);
 }
@@ -99,6 +148,7 @@ function onPodGone(telling: Telling, run: Run, event: ObjectEvent, known: PodNot
   // By force the entry is deleted first: its node has yet to stop it.
   else if (known.isLeaving) sayGone(telling, run, event, known);
   settle(telling, run, event);
+  settleAll(telling, telling.memory.cluster.topOf(known?.owner ?? ''), event);
 }
 
 function sayGone(telling: Telling, run: Run, event: ObjectEvent, known: PodNote): void {
@@ -124,7 +174,8 @@ function sayProgress(telling: Telling, run: Run, event: ObjectEvent, pod: PodNot
   const wanted = cluster.workload(top)?.wanted ?? 0;
   const { ready } = cluster.crewOf(top);
   const step = wanted <= COUNTED_MAX ? 1 : Math.ceil(wanted / COUNTED_MAX);
-  if (wanted < 2 || ready >= wanted || ready % step !== 0 || !run.goals.has(top)) return;
+  if (wanted < 2 || pod.lastEnd !== undefined || ready >= wanted || ready % step !== 0 || !run.goals.has(top))
+    return;
   say(telling, run, {
     moment: 'progress',
     text: 'progress',

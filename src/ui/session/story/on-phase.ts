@@ -7,9 +7,7 @@ import { listAt, numberAt, textAt } from './fields.ts';
 import type { Moment } from './moments.ts';
 import type { Run } from './run.ts';
 import { tellUnschedulable } from './waits.ts';
-import { later, type Said, say, type Telling } from './telling.ts';
-
-type Extra = Partial<Omit<Said, 'moment'>>;
+import { type Extra, later, say, type Telling } from './telling.ts';
 
 function sayPhase(
   telling: Telling,

@@ -14,14 +14,27 @@ interface Rule {
   readonly isOpen?: true;
 }
 
+/** What the terminal says itself. */
+const OWN_RULES: readonly Rule[] = [
+  { text: 'command-missing', said: /(is|are) not simulated/ },
+  { text: 'program-missing', said: /^(?<word>\S+): command not found/ },
+];
+
+export const isOwnRefusal = (message: string): boolean => OWN_RULES.some(({ said }) => said.test(message));
+
 /** kubectl's own words, the most telling first. Groups: `resource` and `name` of an object, or the `word` that is wrong. */
 const RULES: readonly Rule[] = [
-  { text: 'command-missing', said: /kube-orrery: .*is not simulated/ },
-  { text: 'program-missing', said: /^(?<word>\S+): command not found/ },
+  ...OWN_RULES,
   { text: 'flag-unknown', said: /unknown (?:shorthand )?flag: (?:'.' in )?(?<word>\S+)/ },
   { text: 'command-unknown', said: /unknown command "(?<word>[^"]+)"/ },
   { text: 'kind-unknown', said: /doesn't have a resource type "(?<word>[^"]+)"/ },
   { text: 'file-missing', said: /the path "(?<word>[^"]+)" does not exist/ },
+  { text: 'in-container', said: /command terminated with exit code (?<word>\d+)/ },
+  { text: 'command-missing', said: /port-forward is not modelled/ },
+  { text: 'no-metrics', said: /Metrics API not available/ },
+  { text: 'no-log', said: /previous terminated container|is waiting to start/ },
+  { text: 'not-drained', said: /cannot delete (Pods|DaemonSet-managed)/ },
+  { text: 'not-so', said: /timed out waiting for the condition/ },
   { text: 'timed-out', said: /timed out|Timeout|etcdserver/, isOpen: true },
   { text: 'no-server', said: /was refused - did you specify/ },
   { text: 'no-answer', said: /Unable to connect to the server|unexpected EOF/, isOpen: true },

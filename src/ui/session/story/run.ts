@@ -1,20 +1,29 @@
 import type { EventId } from '../../../protocol/ids.ts';
 import type { Ending } from '../beat.ts';
+import { isWorkload } from './cluster.ts';
 import type { Way } from './moments.ts';
+
+/**
+ * `there`, `gone`: kubectl asked for that. `follows`: nobody asked for anything of this workload, but it makes or loses Pods by what was done. `back`: it
+ * was deleted, and a controller has made it again.
+ */
+export type Goal = 'there' | 'gone' | 'follows' | 'back';
 
 /** What a person did, and what is told of it. Changed while the trace is walked, copied for checkpoints. */
 export interface Run {
   /** The note in which all its causes end. */
   readonly root: EventId;
   readonly kind: 'line' | 'fault' | 'own';
-  /** run, create, delete, get …; empty if no line was typed. */
+  /** run, create, delete, get …; empty if no line was typed, or none for kubectl. */
   readonly verb: string;
-  /** kubectl only reads for it: get, describe, logs … */
-  readonly isQuestion: boolean;
+  /** kubectl only reads for it: get, describe, logs … A line of several commands stops being one at its first wish. */
+  isQuestion: boolean;
   /** Marks one start of a real kubectl, which says neither what it prints nor how it ends; else empty. */
   readonly terminal: string;
   /** What was changed, by object key, and how it is to end. */
-  readonly goals: Map<string, 'there' | 'gone'>;
+  readonly goals: Map<string, Goal>;
+  /** What kubectl asked to delete or evict, and has not asked for anew since. */
+  readonly taken: Set<string>;
   /** Moments that were told: each is told once a run. */
   readonly said: Set<string>;
   /** Of several Pods those whose way is told: one that comes, and one that goes. */
@@ -22,6 +31,8 @@ export interface Run {
   /** The object that kubectl asked to change first; empty if it only read, or asked nothing. */
   subject: string;
   hasAsked: boolean;
+  /** It is only to be said what would be done. */
+  isDryRun: boolean;
   /** kubectl's exit code; empty while it is at work. */
   exit: string;
   /** The line opened a shell in a container. */
@@ -32,6 +43,8 @@ export interface Run {
   chapter: number;
   /** Latest instant at which something of it is known to move. */
   busyUntilUs: number;
+  /** Until then a container that was crashing has to stay up, before it counts as running; 0 if none is on trial. */
+  trialUntilUs: number;
   ending: Ending | '';
 }
 
@@ -51,24 +64,57 @@ const QUESTIONS = new Set([
   'rollout status',
   'version',
   'api-resources',
+  'api-versions',
+  'cluster-info',
   'events',
 ]);
 
 /** Flags that stand before the verb, with a value behind them. */
-const WITH_VALUE = new Set(['-n', '--namespace', '--context']);
+const WITH_VALUE = new Set(['-n', '--namespace', '--context', '--as', '--as-group']);
 
-/** What a line asks kubectl for: its first word, and the one behind that, which may be a command of its own. */
+/** What a line asks kubectl for: its first word, and the one behind that, which may be a command of its own. Empty where kubectl is not called. */
 export function askedOf(line: string): readonly [verb: string, detail: string] {
   const words = line.split(/[\s|;&()]+/);
-  const [verb = '', detail = ''] = words
-    .slice(words.findIndex((word) => word === 'kubectl' || word === 'k') + 1)
+  const at = words.findIndex((word) => word === 'kubectl' || word === 'k');
+  if (at < 0) return ['', ''];
+  const [verb = 'help', detail = ''] = words
+    .slice(at + 1)
     .filter((word, i, all) => !word.startsWith('-') && !WITH_VALUE.has(all[i - 1] ?? ''));
   return [verb, detail];
 }
 
-/** Whether the run takes an object away that kubectl has changed: a drained node keeps its own. */
-export function takesAway(run: Run, key: string): boolean {
-  return run.verb === 'delete' || (run.verb === 'drain' && key.startsWith('pods/'));
+/** Something comes of a run that had ended: it goes on, towards what is given it from now on. */
+export function reopen(run: Run): void {
+  if (run.ending !== 'done') return;
+  run.goals.clear();
+  run.ending = '';
+}
+
+/** A workload is waited for by one run at a time: an earlier one leaves it to this one, and says no more if nothing else is left to it. */
+export function takeOver(runs: ReadonlyMap<EventId, Run>, run: Run, workload: string): void {
+  for (const other of runs.values()) {
+    if (
+      other.root >= run.root ||
+      other.exit === '' ||
+      other.ending === 'done' ||
+      !other.goals.delete(workload)
+    )
+      continue;
+    if (![...other.goals].some(([key, goal]) => goal === 'follows' || (goal === 'there' && isAlive(key))))
+      other.ending = 'done';
+  }
+}
+
+const isAlive = (key: string): boolean => key.startsWith('pods/') || isWorkload(key);
+
+/** The run is over only when this workload has its Pods, too. */
+export function follow(runs: ReadonlyMap<EventId, Run>, run: Run, workload: string): void {
+  if (run.kind !== 'line') return;
+  for (const other of runs.values())
+    if (other.root > run.root && other.ending !== 'done' && other.goals.has(workload)) return;
+  reopen(run);
+  if (!run.goals.has(workload)) run.goals.set(workload, 'follows');
+  takeOver(runs, run, workload);
 }
 
 export function newRun(root: EventId, kind: Run['kind'], verb = '', terminal = '', detail = ''): Run {
@@ -81,17 +127,26 @@ export function newRun(root: EventId, kind: Run['kind'], verb = '', terminal = '
     goals: new Map(),
     said: new Set(),
     heroes: new Map(),
+    taken: new Set(),
     subject: '',
     hasAsked: false,
+    isDryRun: false,
     exit: '',
     isInside: false,
     error: '',
     chapter: 0,
     busyUntilUs: 0,
+    trialUntilUs: 0,
     ending: '',
   };
 }
 
 export function copyOf(run: Run): Run {
-  return { ...run, goals: new Map(run.goals), heroes: new Map(run.heroes), said: new Set(run.said) };
+  return {
+    ...run,
+    goals: new Map(run.goals),
+    taken: new Set(run.taken),
+    heroes: new Map(run.heroes),
+    said: new Set(run.said),
+  };
 }

@@ -14,13 +14,17 @@ interface Standstill {
   readonly params: Readonly<Record<string, string>>;
 }
 
-function beforeNode({ spec }: Pod): Standstill | undefined {
+/** `0/3 nodes are available: pod has unbound …. preemption: …` → what stands in the middle. */
+export const reasonsIn = (message: string): string => /available: (.+?)\.(?: |$)/.exec(message)?.[1] ?? '';
+
+function beforeNode({ spec, status }: Pod): Standstill | undefined {
   const { schedulingGates = [], schedulerName = 'default-scheduler' } = spec;
   if (schedulingGates.length > 0)
     return { text: 'wait-gate', params: { gate: schedulingGates.map(({ name }) => name).join(', ') } };
-  return schedulerName === 'default-scheduler'
-    ? undefined
-    : { text: 'wait-other-scheduler', params: { scheduler: schedulerName } };
+  if (schedulerName !== 'default-scheduler')
+    return { text: 'wait-other-scheduler', params: { scheduler: schedulerName } };
+  const reasons = reasonsIn(conditionOf(status, 'PodScheduled')?.message ?? '');
+  return reasons === '' ? undefined : { text: 'wait-fit', params: { reasons } };
 }
 
 /** The newest Event of an object with this reason. */
@@ -34,6 +38,12 @@ function eventOf(
     .objectsAt(us, `events/${metadata.namespace ?? ''}/${metadata.name ?? ''}.`)
     .map(({ object }) => object as Event)
     .findLast((event) => event.reason === reason && event.involvedObject.uid === metadata.uid);
+}
+
+/** That a probe has ended a container, the kubelet says in an Event alone. */
+export function isKilledByProbe(trace: TraceWindow, key: string, us: number): boolean {
+  const pod = trace.objectAt(key, us)?.object as Pod | undefined;
+  return pod !== undefined && eventOf(trace, pod, 'Killing', us)?.message?.includes(' probe') === true;
 }
 
 /** The kubelet says what it cannot mount in an Event alone. */
@@ -61,10 +71,13 @@ function ofContainers(pod: Pod): Standstill | undefined {
 
 function ofPod(trace: TraceWindow, key: string, us: number): Standstill | undefined {
   const pod = trace.objectAt(key, us)?.object as Pod | undefined;
-  if (pod === undefined || pod.metadata.deletionTimestamp !== undefined) return undefined;
+  if (pod === undefined) return undefined;
+  const { deletionGracePeriodSeconds: seconds } = pod.metadata;
+  if (typeof seconds === 'number')
+    return seconds > 0 ? { text: 'wait-grace', params: { seconds: String(seconds) } } : undefined;
   if (!pod.spec.nodeName) return beforeNode(pod);
   if (trace.objectAt(`nodes/${pod.spec.nodeName}`, us)?.object === undefined)
-    return { text: 'wait-no-node', params: {} };
+    return { text: pod.status?.startTime === undefined ? 'wait-no-node' : 'wait-orphan', params: {} };
   return isConditionTrue(pod.status, 'PodReadyToStartContainers')
     ? ofContainers(pod)
     : ofVolumes(trace, pod, us);

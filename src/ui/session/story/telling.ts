@@ -5,6 +5,7 @@ import { templateOf } from '../../kit/catalog.ts';
 import { placesOf } from '../../kit/template.ts';
 import type { Beat, Ending } from '../beat.ts';
 import { lineOfEvent } from '../caption-events.ts';
+import { aboutOf } from '../caption-words.ts';
 import type { Depth } from '../state.ts';
 import type { TraceWindow } from '../trace-window.ts';
 import { Cluster } from './cluster.ts';
@@ -126,6 +127,23 @@ export function say(telling: Telling, run: Run, said: Said): void {
   if (run.ending === 'waits') run.ending = '';
   memory.quietAtUs = Math.min(memory.quietAtUs, said.atUs);
   if (BASICS.has(moment)) memory.explained.add(moment);
+}
+
+/** What a rule says otherwise than its event would. */
+export type Extra = Partial<Omit<Said, 'moment'>>;
+
+/** Says a moment of a message, with both ends and the message itself lit. */
+export function sayHop(telling: Telling, run: Run, hop: HopEvent, moment: Moment, extra: Extra = {}): void {
+  say(telling, run, {
+    moment,
+    atUs: hop.atUs,
+    untilUs: hop.dueAtUs,
+    event: hop.id,
+    lights: [`hop:${hop.id}`, hop.from, hop.to],
+    subject: hop.subject,
+    params: { object: aboutOf(hop.subject, hop.label) },
+    ...extra,
+  });
 }
 
 /** Below this, an event is said only while nothing else is (leases, Events). */

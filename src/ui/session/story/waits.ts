@@ -1,10 +1,11 @@
-import { standstillOf } from './standstill.ts';
 import { madeDecisionOf } from '../decision/made.ts';
 import type { TraceEvent } from '../../../protocol/trace.ts';
 import { objectName } from '../caption-words.ts';
 import { isAboveClusters, isPropagated } from './above-clusters.ts';
 import type { PodNote } from './cluster.ts';
+import { type Instant, settle } from './endings.ts';
 import type { Run } from './run.ts';
+import { isKilledByProbe, reasonsIn, standstillOf } from './standstill.ts';
 import { end, type Telling } from './telling.ts';
 import { hasMajority, isHeld, membersAt } from './trouble.ts';
 
@@ -26,14 +27,10 @@ export function tellWait(telling: Telling, run: Run, event: TraceEvent): boolean
   return true;
 }
 
-/** A wait is told once, however often it is tried again in vain. */
-export function endWaiting(
-  telling: Telling,
-  run: Run,
-  wait: Wait,
-  event: Pick<TraceEvent, 'id' | 'atUs'>,
-): void {
-  const name = `${wait.text} ${wait.subject}`;
+/** A wait is told once, however often it is tried again in vain, and once for all Pods of a workload. */
+export function endWaiting(telling: Telling, run: Run, wait: Wait, event: Instant): void {
+  const { cluster } = telling.memory;
+  const name = `${wait.text} ${cluster.topOf(cluster.pod(wait.subject)?.owner ?? '') || wait.subject}`;
   if (run.ending === 'waits' && run.said.has(name)) return;
   run.said.add(name);
   end(telling, run, 'waits', { ...wait, event: event.id, atUs: event.atUs, untilUs: event.atUs });
@@ -106,8 +103,8 @@ export function tellUnschedulable(telling: Telling, run: Run, event: TraceEvent,
     if (reason !== undefined) byReason.set(reason, [...(byReason.get(reason) ?? []), node.name]);
   }
   const reasons = [...byReason].map(([reason, nodes]) => `${nodeList(nodes)}: ${reason}`).slice(0, 3);
-  // Where no node was looked at, the reason is the Pod's own: `0/3 nodes are available: pod has unbound …`.
-  const own = /available: (.+?)\.(?: |$)/.exec(decision?.message ?? '')?.[1] ?? '';
+  // Where no node was looked at, the reason is the Pod's own.
+  const own = reasonsIn(decision?.message ?? '');
   const said = reasons.join('; ') || own;
   const wait = {
     text: said === '' ? 'wait-room' : 'wait-fit',
@@ -124,7 +121,7 @@ function nodeList(nodes: readonly string[]): string {
 }
 
 /** A container that cannot be started or does not stay up. */
-export function tellContainerTrouble(telling: Telling, run: Run, event: TraceEvent, pod: PodNote): void {
+export function tellContainerTrouble(telling: Telling, run: Run, event: Instant, pod: PodNote): void {
   const isImage = pod.waiting.includes('Image');
   if (!isImage && pod.waiting !== 'CrashLoopBackOff' && !pod.waiting.endsWith('Error')) return;
   const failure = pod.waiting === 'CrashLoopBackOff' ? 'wait-crash' : 'wait-container';
@@ -132,9 +129,53 @@ export function tellContainerTrouble(telling: Telling, run: Run, event: TraceEve
   const { node, image, container, message, waiting: reason } = pod;
   const params = { object: objectName(pod.key), node, image, container, reason, message };
   const wait = { text, params, lights: [pod.key, `nodes/${node}`], subject: pod.key };
+  if (reason === 'CrashLoopBackOff') return tellCrash(telling, run, event, pod, wait);
   // What other errors add is the runtime's, and too long for a sentence.
   const isConfig = reason === 'CreateContainerConfigError' && message !== '';
   endWaiting(telling, run, isConfig ? { ...wait, why: 'wait-config' } : wait, event);
+}
+
+/** What has ended it, where that is not its own failure. */
+const CRASH_CAUSES: ReadonlyMap<string, string> = new Map([
+  ['Completed', 'wait-crash-completed'],
+  ['OOMKilled', 'wait-crash-memory'],
+]);
+
+function causeOfCrash({ trace }: Telling, pod: PodNote, us: number): string | undefined {
+  return isKilledByProbe(trace, pod.key, us)
+    ? 'wait-crash-probe'
+    : CRASH_CAUSES.get(pod.lastEnd?.reason ?? '');
+}
+
+function tellCrash(telling: Telling, run: Run, event: Instant, pod: PodNote, wait: Wait): void {
+  run.trialUntilUs = 0;
+  run.said.add('crash');
+  const why = causeOfCrash(telling, pod, event.atUs);
+  endWaiting(telling, run, why === undefined ? wait : { ...wait, why }, event);
+}
+
+/** A Pod that was told to run was asked to stop, and nobody had deleted it. */
+export function tellRestart(telling: Telling, run: Run, { id, atUs }: TraceEvent, pod: PodNote): void {
+  if (run.ending !== 'done' || run.heroes.get('out') !== pod.key || pod.isLeaving) return;
+  end(telling, run, 'done', {
+    text: 'end-restarted',
+    ...(isKilledByProbe(telling.trace, pod.key, atUs) ? { why: 'end-restarted-probe' } : {}),
+    params: { object: objectName(pod.key), node: pod.node },
+    lights: [pod.key, `nodes/${pod.node}`],
+    subject: pod.key,
+    event: id,
+    atUs,
+    untilUs: atUs,
+  });
+}
+
+const TRIAL_MIN_IN_US = 60_000_000;
+
+/** A container in a crash loop is Running at every start. That is the end only when it lasts well beyond its last life. */
+export function putOnTrial({ memory }: Telling, run: Run, event: TraceEvent, { lastEnd }: PodNote): void {
+  if (lastEnd === undefined || !run.said.has('crash') || run.ending === 'done') return;
+  run.trialUntilUs = event.atUs + Math.max(TRIAL_MIN_IN_US, 2 * lastEnd.livedInUs);
+  memory.quietAtUs = Math.min(memory.quietAtUs, run.trialUntilUs);
 }
 
 const FIRST_PAUSE_IN_SECONDS = 10;
@@ -145,7 +186,7 @@ export function tellRetry(telling: Telling, run: Run, event: TraceEvent, pod: Po
   const { cluster } = telling.memory;
   const job = cluster.workload(pod.owner)?.job;
   const failures = cluster.failuresOf(pod.owner);
-  if (job === undefined || job.outcome !== '' || failures >= job.attempts) return;
+  if (job === undefined || pod.isLeaving || job.outcome !== '' || failures >= job.attempts) return;
   const seconds = Math.min(LONGEST_PAUSE_IN_SECONDS, FIRST_PAUSE_IN_SECONDS * 2 ** (failures - 1));
   const params = { object: objectName(pod.key), job: objectName(pod.owner), seconds };
   const lights = [pod.key, `nodes/${pod.node}`];
@@ -177,17 +218,34 @@ function standstillOfRun({ trace, memory }: Telling, run: Run, us: number): Wait
   return undefined;
 }
 
+/** A Pod that an earlier run has made may be what this one waits for. */
+function tellTroubleAgain(telling: Telling, run: Run, atUs: number): boolean {
+  const { cluster } = telling.memory;
+  for (const key of run.goals.keys()) {
+    const pod = cluster.pod(key) ?? cluster.unfinishedOf(key);
+    if (pod !== undefined && !pod.isLeaving) tellContainerTrouble(telling, run, { id: 0, atUs }, pod);
+    if (run.ending !== '') return true;
+  }
+  return false;
+}
+
 /** Tells of runs for which nothing has moved for long, and for which no better reason was found. */
 export function tellQuiet(telling: Telling, us: number): void {
   const { memory } = telling;
   memory.quietAtUs = Number.POSITIVE_INFINITY;
   for (const run of memory.runs.values()) {
+    if (run.trialUntilUs >= us) memory.quietAtUs = Math.min(memory.quietAtUs, run.trialUntilUs);
+    else if (run.trialUntilUs > 0) {
+      settle(telling, run, { id: 0, atUs: run.trialUntilUs });
+      run.trialUntilUs = 0;
+    }
     if (run.kind !== 'line' || run.ending !== '') continue;
     const atUs = run.busyUntilUs + QUIET_IN_US;
     if (atUs >= us) {
       memory.quietAtUs = Math.min(memory.quietAtUs, atUs);
       continue;
     }
+    if (tellTroubleAgain(telling, run, atUs)) continue;
     const subject = run.subject || ([...run.goals.keys()][0] ?? '');
     const isCleaning = run.verb === 'delete' && subject.startsWith('namespaces/');
     const text =

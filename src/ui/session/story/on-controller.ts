@@ -1,0 +1,145 @@
+/** What a controller asks of kube-apiserver, and why. */
+import { conditionOf } from '../../../kube/pod-status.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import type { HopEvent } from '../../../protocol/trace.ts';
+import { kindOfPath, objectName } from '../caption-words.ts';
+import type { WorkloadNote } from './cluster.ts';
+import { follow, type Run } from './run.ts';
+import { sayHop, type Telling } from './telling.ts';
+
+type Count = 'make-pod' | 'drop-pod';
+
+export function onController(telling: Telling, run: Run, hop: HopEvent, path: string): void {
+  if (hop.verb === 'POST' && path.includes('/pods')) return sayMake(telling, run, hop);
+  // All Pods of a namespace at once are its own end, and no owner's count.
+  if (hop.verb === 'DELETE' && path.includes('/pods/')) return sayDrop(telling, run, hop);
+  if (hop.verb === 'PATCH' && path.includes('/pods/')) return sayOrphan(telling, run, hop);
+  if (hop.verb === 'POST' && kindOfPath(path) === 'ReplicaSet') sayHop(telling, run, hop, 'make-replicaset');
+  if (hop.verb === 'PUT' && path.includes('/replicasets/') && !path.endsWith('/status'))
+    sayHop(telling, run, hop, 'resize-replicaset');
+}
+
+/** A Pod whose node was deleted goes for that, whatever its owner counts. */
+function sayOrphan(telling: Telling, run: Run, hop: HopEvent): void {
+  const { cluster } = telling.memory;
+  const pod = cluster.pod(hop.subject);
+  if (!pod?.node || telling.trace.objectAt(`nodes/${pod.node}`, hop.atUs) !== undefined) return;
+  sayHop(telling, run, hop, 'drop-pod', {
+    text: 'orphan-pod',
+    params: { object: objectName(pod.key), node: pod.node },
+  });
+  const top = cluster.topOf(pod.owner);
+  if (cluster.workload(top) !== undefined) follow(telling.memory.runs, run, top);
+}
+
+/** A request for a new Pod does not name its owner: that is what the controller heard of last. */
+function ownerBehind({ trace, memory: { cluster } }: Telling, hop: HopEvent): WorkloadNote | undefined {
+  for (const cause of trace.causesOf(hop.id)) {
+    if (cause.kind !== 'hop' || cause.id === hop.id) continue;
+    const owner = cluster.workload(cluster.pod(cause.subject)?.owner ?? cause.subject);
+    if (owner !== undefined) return owner;
+  }
+  return undefined;
+}
+
+function sayMake(telling: Telling, run: Run, hop: HopEvent): void {
+  if (run.said.has('make-pod')) return sayAttempt(telling, run, hop);
+  const owner = ownerBehind(telling, hop);
+  if (owner !== undefined) sayCount(telling, run, hop, 'make-pod', owner, reasonToMake(telling, run, owner));
+}
+
+function sayDrop(telling: Telling, run: Run, hop: HopEvent): void {
+  sayOrphan(telling, run, hop);
+  const { cluster } = telling.memory;
+  const pod = cluster.pod(hop.subject);
+  if (pod === undefined || run.said.has('drop-pod')) return;
+  const { status } = (telling.trace.objectAt(pod.key, hop.atUs)?.object ?? {}) as Partial<Pod>;
+  const isTainted = conditionOf(status, 'DisruptionTarget')?.reason === 'DeletionByTaintManager';
+  const owner = cluster.workload(pod.owner);
+  if (owner !== undefined)
+    return sayCount(
+      telling,
+      run,
+      hop,
+      'drop-pod',
+      owner,
+      isTainted ? 'evict-pod' : reasonToDrop(telling, run, owner),
+    );
+  const subject = isTainted || pod.owner === '' ? pod.key : goneAbove(telling, pod.owner);
+  sayHop(telling, run, hop, 'drop-pod', {
+    text: isTainted ? 'evict-lone-pod' : subject === pod.key ? 'clear-pod' : 'collect-pod',
+    params: { object: objectName(subject) },
+    lights: [`hop:${hop.id}`, hop.from, subject],
+    subject,
+  });
+}
+
+/** The Deployment, if that went with the ReplicaSet. */
+function goneAbove({ memory: { cluster } }: Telling, owner: string): string {
+  const top = cluster.topOf(owner);
+  return cluster.workload(top) === undefined ? top : owner;
+}
+
+/** A Deployment moves Pods from one of its ReplicaSets to another. */
+const isRolling = ({ memory: { cluster } }: Telling, run: Run, owner: WorkloadNote): boolean =>
+  cluster.isOneOfSeveral(owner) &&
+  owner.resizedBy === run.root &&
+  !run.goals.has(owner.key) &&
+  run.goals.get(owner.owner) === 'there';
+
+function reasonToMake(telling: Telling, run: Run, owner: WorkloadNote): string {
+  if (owner.key.startsWith('daemonsets')) return 'daemon-pod';
+  if (telling.memory.cluster.crewOf(owner.key).leaving > 0) return 'replace-pod';
+  return isRolling(telling, run, owner) ? 'roll-in' : 'make-pod';
+}
+
+function reasonToDrop(telling: Telling, run: Run, owner: WorkloadNote): string {
+  const top = telling.memory.cluster.topOf(owner.key);
+  if (run.goals.get(top) === 'gone' || run.goals.get(owner.key) === 'gone') return 'collect-first';
+  if (owner.job !== undefined) return 'stop-job';
+  if (isRolling(telling, run, owner)) return 'roll-out';
+  if (owner.key.startsWith('daemonsets')) return run.goals.has(top) ? 'renew-pod' : 'undaemon-pod';
+  return telling.memory.cluster.crewOf(owner.key).staying > owner.wanted ? 'drop-pod' : 'renew-pod';
+}
+
+/** What a controller counted before it asked for a Pod more or less. A ReplicaSet is named only where its numbers are not its Deployment's. */
+function sayCount(
+  telling: Telling,
+  run: Run,
+  hop: HopEvent,
+  moment: Count,
+  owner: WorkloadNote,
+  text: string,
+): void {
+  const { cluster } = telling.memory;
+  const top = cluster.topOf(owner.key);
+  const isOwnCount = cluster.isOneOfSeveral(owner) && !text.startsWith('roll-');
+  sayHop(telling, run, hop, moment, {
+    text,
+    params: {
+      object: objectName(isOwnCount ? owner.key : top),
+      wanted: owner.wanted,
+      have: cluster.crewOf(owner.key).staying,
+    },
+    lights: [`hop:${hop.id}`, hop.from, top],
+    subject: top,
+  });
+  if (run.said.has(moment)) follow(telling.memory.runs, run, top);
+}
+
+/** A Job asks for one Pod after another until one succeeds. */
+function sayAttempt(telling: Telling, run: Run, hop: HopEvent): void {
+  const { cluster } = telling.memory;
+  for (const key of run.goals.keys()) {
+    const job = cluster.workload(key)?.job;
+    const failures = cluster.failuresOf(key);
+    if (job === undefined || failures === 0) continue;
+    sayHop(telling, run, hop, 'make-pod', {
+      name: `attempt ${failures} ${key}`,
+      text: 'retry-pod',
+      params: { object: objectName(key), n: failures + 1, all: job.attempts },
+      lights: [`hop:${hop.id}`, hop.from, key],
+      subject: key,
+    });
+  }
+}
