@@ -33,7 +33,7 @@ export interface Beat {
 export interface Teller {
   readonly beats: (trace: TraceWindow) => readonly Beat[];
   /**
-   * Asked when a step, or playing, comes to the end of the last beat. True: something was done, or more will come by itself, so go on looking. Without
+   * Asked when a step, or playing, comes to the end of the last beat. True: more will come by itself, so go on looking. Without
    * it the free story's rule holds: more comes until a beat with an ending.
    */
   readonly onward?: () => boolean;

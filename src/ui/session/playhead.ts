@@ -366,7 +366,9 @@ export class Playhead {
       hops > 0 && !this.awaits ? CHUNK_MIN_IN_US : Math.min(CHUNK_MAX_IN_US, this.chunkInUs * 2);
     this.running = true;
     this.askedAtUs = trace.frontierUs;
-    this.options.run(trace.frontierUs + this.chunkInUs, EVENTS_MAX);
+    const missingInUs = this.searching === null ? needInUs + CHUNK_MIN_IN_US - aheadInUs : this.chunkInUs;
+    const spanInUs = Math.max(CHUNK_MIN_IN_US, Math.min(this.chunkInUs, Math.ceil(missingInUs)));
+    this.options.run(trace.frontierUs + spanInUs, EVENTS_MAX);
   }
 
   /** While a beat is told, the next one must be known: it says how long this one may last. */

@@ -95,8 +95,10 @@ export function playLesson(
     const { next } = reading.progress(session.wholeTrace);
     if (isTrying()) return true;
     const [first] = typeof next === 'string' ? [] : next;
-    if (first !== undefined) act(first);
-    return next !== 'over';
+    if (first === undefined || isActing()) return next !== 'over';
+    // The act steps on by itself. To look ahead while it is written down would compute a future that it drops, and make it wait for that.
+    act(first);
+    return false;
   };
 
   let restedFor = 0;
