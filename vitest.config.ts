@@ -31,6 +31,11 @@ export default defineConfig({
     environment: 'node',
     // Nothing that a test loads keeps state that could tell: one load of the modules serves a worker's whole share of the files.
     isolate: false,
+    // Node itself loads the rooms that know no browser: two thousand files, which vitest would take one by one through its main process.
+    execArgv: ['--import', 'tsx'],
+    server: {
+      deps: { external: [/\/src\/(base|kube|protocol|engine|host)\/(?!.*(\.test\.ts$|testing\/))/] },
+    },
     maxWorkers: 2,
     sequence: { sequencer: LongestFirst },
     // Generous: the whole run shares two cores with compiler and linter.
