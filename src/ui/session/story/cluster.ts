@@ -168,17 +168,16 @@ export class Cluster {
     return crew;
   }
 
-  /** A Pod of a workload that is not ready yet, or is still leaving. */
+  /** A Pod of a workload that is not ready yet, or else one that is still leaving; also where the workload is gone. */
   unfinishedOf(key: string): PodNote | undefined {
-    if (!this.workloads.has(key)) return undefined;
-    for (const pod of this.pods.values())
-      if (
-        (!pod.ready || pod.isLeaving) &&
-        !hasEnded(pod) &&
-        (pod.owner === key || this.topOf(pod.owner) === key)
-      )
-        return pod;
-    return undefined;
+    if (!isWorkload(key)) return undefined;
+    let leaving: PodNote | undefined;
+    for (const pod of this.pods.values()) {
+      if (hasEnded(pod) || (pod.owner !== key && this.topOf(pod.owner) !== key)) continue;
+      if (pod.isLeaving) leaving ??= pod;
+      else if (!pod.ready) return pod;
+    }
+    return leaving;
   }
 
   /** How many Pods of a Job have failed. */
@@ -192,7 +191,7 @@ export class Cluster {
     if (pod.owner === '') return;
     const crew = this.crews.get(pod.owner) ?? NOBODY;
     this.crews.set(pod.owner, {
-      staying: crew.staying + (pod.isLeaving ? 0 : sign),
+      staying: crew.staying + (pod.isLeaving || hasEnded(pod) ? 0 : sign),
       ready: crew.ready + (pod.ready && !pod.isLeaving ? sign : 0),
       leaving: crew.leaving + (pod.isLeaving ? sign : 0),
     });

@@ -143,7 +143,11 @@ test.each([
 /** The names of all endings up to an instant, with those of their second sentences where these are others. */
 function endingsOf(lines: readonly string[], untilUs: number, manifest = ''): readonly string[] {
   const play = openPlay();
-  for (const line of lines) play.tell(actionOf(`kubectl ${line}`, play.roster, { 'it.yaml': manifest }), 1);
+  for (const line of lines)
+    play.tell(
+      actionOf(line.startsWith('crash') ? line : `kubectl ${line}`, play.roster, { 'it.yaml': manifest }),
+      1,
+    );
   play.runTo(untilUs);
   return storyOf(play.trace, 1)
     .filter(({ what, ending }) => ending !== undefined || what.code.includes('orphan-pod'))
@@ -185,6 +189,13 @@ test.each([
   [['end-pod', 'end-Failed end-by-node'], [APPLY], POD(`activeDeadlineSeconds: 10, containers: [{${WEB}}]`)],
 ])('what comes of a line later is told to its end, and once: %j', (endings, lines, manifest) => {
   expect(endingsOf(lines, 130_000_000, manifest)).toEqual(endings);
+});
+
+test('a silent node is told when it turns NotReady, and its Pods when they are replaced', () => {
+  expect(endingsOf([SHOP, 'crash kubelet/node-1'], 400_000_000).slice(2)).toEqual([
+    'node-silent node-silent-pods',
+    'wait-leaving',
+  ]);
 });
 
 test('a rollout does not give the number of a ReplicaSet as that of its Deployment', () => {

@@ -9,6 +9,7 @@ import { BROWSER, CLICKED, onClick, onPassedOn } from './on-dashboard.ts';
 import { onElection, onFault } from './on-fault.ts';
 import { onHop } from './on-hop.ts';
 import { onLog } from './on-log.ts';
+import { isDeletionByController, rootOnNode } from './on-node.ts';
 import { onAction, onLost, onMachine } from './on-note.ts';
 import { onObject } from './on-object.ts';
 import { onOutside } from './on-outside.ts';
@@ -130,13 +131,10 @@ export class Narrator {
     return isTraffic(hop.wire) && this.telling.trace.hopById(hop.exchange)?.from === CLIENTS;
   }
 
-  /** The controller that clears away the Pods of a deleted node does so by its own clock: all that follows belongs to the deletion all the same. */
   private rootOf(event: TraceEvent): EventId {
     if (event.cause === 0) return this.firstOf(event);
-    const { cluster, runs } = this.telling.memory;
-    const pod = event.kind === 'hop' && event.role === 'request' ? cluster.pod(event.subject) : undefined;
-    const isOrphan = pod !== undefined && runs.get(pod.run)?.taken.has(`nodes/${pod.node}`) === true;
-    return isOrphan ? pod.run : (this.roots[event.cause] ?? 0);
+    const root = this.roots[event.cause] ?? 0;
+    return event.kind === 'hop' ? (rootOnNode(this.telling, event, root) ?? root) : root;
   }
 
   /** A real kubectl does one thing by several requests, each an act of its own: all belong to the first. */
@@ -168,6 +166,7 @@ export class Narrator {
     }
     // What sets an answer free may be something else than what was asked.
     if (event.kind === 'hop' && event.to === 'kubectl') return runs.get(this.roots[event.exchange] ?? root);
+    // A controller takes a Pod away for whoever has just changed something, not for who made it.
     if (isDeletionByController(event) && runs.get(root)?.kind === 'line') return runs.get(root);
     const pod = event.kind === 'hop' || event.kind === 'phase' ? cluster.pod(podOf(trace, event)) : undefined;
     return runs.get(pod?.run ?? 0) ?? runs.get(root);
@@ -227,10 +226,6 @@ function podOf(trace: TraceWindow, event: HopEvent | PhaseEvent): string {
       return '';
   }
 }
-
-/** A controller takes a Pod away for whoever has just changed something, not for who made it. */
-const isDeletionByController = (event: TraceEvent) =>
-  event.kind === 'hop' && event.verb === 'DELETE' && event.from.startsWith('kube-controller-manager');
 
 /** Something that a person did: here the future may be dropped. */
 const isAct = (event: TraceEvent) =>

@@ -45,14 +45,18 @@ function ownerBehind({ trace, memory: { cluster } }: Telling, hop: HopEvent): Wo
 function sayMake(telling: Telling, run: Run, hop: HopEvent): void {
   if (run.said.has('make-pod')) return sayAttempt(telling, run, hop);
   const owner = ownerBehind(telling, hop);
-  if (owner !== undefined) sayCount(telling, run, hop, 'make-pod', owner, reasonToMake(telling, run, owner));
+  if (owner === undefined) return;
+  const text = reasonToMake(telling, run, owner);
+  // The Pods of a deleted owner of the same name count here, and not for the controller.
+  if (text !== 'make-pod' || telling.memory.cluster.crewOf(owner.key).staying < owner.wanted)
+    sayCount(telling, run, hop, 'make-pod', owner, text);
 }
 
 function sayDrop(telling: Telling, run: Run, hop: HopEvent): void {
   sayOrphan(telling, run, hop);
   const { cluster } = telling.memory;
   const pod = cluster.pod(hop.subject);
-  if (pod === undefined || run.said.has('drop-pod')) return;
+  if (pod === undefined || pod.isLeaving || run.said.has('drop-pod')) return;
   const { status } = (telling.trace.objectAt(pod.key, hop.atUs)?.object ?? {}) as Partial<Pod>;
   const isTainted = conditionOf(status, 'DisruptionTarget')?.reason === 'DeletionByTaintManager';
   const owner = cluster.workload(pod.owner);

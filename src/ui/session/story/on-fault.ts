@@ -181,7 +181,10 @@ export function onFault(telling: Telling, event: NoteEvent): void {
   const awaitsLeader =
     why === 'without-leader' || (why === 'healed-member' && hasMajority(trace, event.atUs));
   if (awaitsLeader) memory.leaderless = run.root;
-  const goesOn = awaitsLeader || held.length > 0 || (deed.isHealed && runs.some(isResumed));
+  const goesOn =
+    awaitsLeader ||
+    held.length > 0 ||
+    (deed.isHealed && runs.some((other) => isResumed(telling, other, event.atUs)));
   if (goesOn) say(telling, run, { ...said, moment: 'fault' });
   else end(telling, run, why === 'without-majority' ? 'waits' : 'done', said);
   for (const other of held) tellWait(telling, other, event);
@@ -189,7 +192,8 @@ export function onFault(telling: Telling, event: NoteEvent): void {
 
 const isOpen = (run: Run) => run.kind === 'line' && run.ending === '';
 /** True if something waited for may come now: its own story ends it. */
-const isResumed = (run: Run) => run.ending === 'waits' && run.goals.size > 0;
+const isResumed = (telling: Telling, run: Run, healedAtUs: number) =>
+  run.ending === 'waits' && run.goals.size > 0 && waitOf(telling, run, healedAtUs - 1, true) !== undefined;
 
 /** Nobody asks for an election: a member has not heard a leader for a while. */
 export function onElection(telling: Telling, event: PhaseEvent): void {

@@ -100,6 +100,11 @@ function onAnswer(telling: Telling, run: Run, hop: HopEvent): void {
   if (!isWrittenSince(telling, hop, asked.atUs)) return;
   if (asked.verb !== 'DELETE' && !pathOf(asked.label).endsWith('/eviction'))
     return sayStored(telling, run, hop, asked.verb, extra);
+  sayTaken(telling, run, hop, extra);
+  tellWait(telling, run, hop);
+}
+
+function sayTaken(telling: Telling, run: Run, hop: HopEvent, extra: Extra): void {
   if (telling.memory.cluster.pod(hop.subject)?.isLeaving === true)
     return sayHop(telling, run, hop, 'marked', extra);
   // What still has a finalizer is only marked, too.
@@ -168,8 +173,8 @@ function sayTrial(telling: Telling, run: Run, hop: HopEvent): void {
 function sayAtNode(telling: Telling, run: Run, hop: HopEvent, moment: 'logs' | 'exec', path: string): void {
   const node = telling.memory.cluster.pod(hop.subject)?.node ?? '';
   const last = path.slice(path.lastIndexOf('/') + 1);
-  const own = last === 'attach' || last === 'portforward' ? { text: last } : {};
-  sayHop(telling, run, hop, moment, { params: { object: objectName(hop.subject), node }, ...own });
+  const text = last === 'attach' || last === 'portforward' ? last : moment;
+  sayHop(telling, run, hop, moment, { params: { object: objectName(hop.subject), node }, text });
 }
 
 /** Several objects of one file: the first of each kind is told. */

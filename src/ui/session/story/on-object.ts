@@ -2,6 +2,7 @@ import type { ObjectEvent } from '../../../protocol/trace.ts';
 import { objectName } from '../caption-words.ts';
 import { isWorkload, type PodNote, podNote, workloadNote } from './cluster.ts';
 import { settle, settleAll } from './endings.ts';
+import { onNode } from './on-node.ts';
 import { follow, reopen, type Run, takeOver } from './run.ts';
 import { say, type Telling } from './telling.ts';
 import { putOnTrial, tellContainerTrouble, tellRestart, tellRetry, tellWait } from './waits.ts';
@@ -22,6 +23,7 @@ export function onObject(telling: Telling, cause: Run | undefined, event: Object
 
 function onOther(telling: Telling, run: Run | undefined, event: ObjectEvent, object: unknown): void {
   const { key } = event;
+  if (key.startsWith('nodes/')) onNode(telling, event);
   const { cluster } = telling.memory;
   if (isWorkload(key))
     cluster.setWorkload(
@@ -83,7 +85,9 @@ function onPod(telling: Telling, run: Run | undefined, event: ObjectEvent, objec
     return;
   }
   const own = runs.get(pod.run);
-  if (own !== undefined) onPodChanged(telling, own, event, pod, known);
+  if (own === undefined) return;
+  if (known !== undefined && known.run !== pod.run && own.kind === 'line') takeOver(runs, own, pod.key);
+  onPodChanged(telling, own, event, pod, known);
 }
 
 function onPodChanged(

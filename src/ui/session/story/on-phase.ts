@@ -2,7 +2,7 @@ import { containersOf } from '../pod-containers.ts';
 import { madeDecisionOf } from '../decision/made.ts';
 import type { Decision } from '../../../protocol/face.ts';
 import type { PhaseEvent } from '../../../protocol/trace.ts';
-import { objectName, placeOf } from '../caption-words.ts';
+import { objectName, pathOf, placeOf } from '../caption-words.ts';
 import { listAt, numberAt, textAt } from './fields.ts';
 import type { Moment } from './moments.ts';
 import type { Run } from './run.ts';
@@ -82,7 +82,7 @@ const STAGES: ReadonlyMap<string, Moment> = new Map([
   ['validation', 'valid'],
 ]);
 
-/** What is done to the object in a request's body: a deletion brings none. */
+/** What is done to the object in a request's body: a deletion brings none, and a review or a token none that is kept. */
 const OF_CONTENT: ReadonlySet<Moment> = new Set<Moment>(['defaults', 'valid']);
 
 /** The stages of a request are marks in one step of work: each is told at its own instant. */
@@ -100,9 +100,11 @@ function onRequest(telling: Telling, run: Run, event: PhaseEvent): void {
   const isDeletion = request.verb === 'DELETE';
   const why = isDeletion ? { why: 'checks-delete' } : {};
   sayPhase(telling, run, event, 'checks', request.subject, { untilUs, lights, params, ...why });
+  const bringsObject =
+    !isDeletion && request.subject !== '' && !/\/(token|eviction|portforward)$/.test(pathOf(request.label));
   stages.forEach(({ name, atUs }, i) => {
     const moment = STAGES.get(name);
-    if (moment === undefined || (isDeletion && OF_CONTENT.has(moment))) return;
+    if (moment === undefined || (!bringsObject && OF_CONTENT.has(moment))) return;
     const said = { moment, atUs, untilUs: stages[i + 1]?.atUs ?? atUs, event: event.id, lights, params };
     later(telling, { run: run.root, part: event.part, said: { ...said, subject: request.subject } });
   });

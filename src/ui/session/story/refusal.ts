@@ -35,6 +35,7 @@ const RULES: readonly Rule[] = [
   { text: 'no-log', said: /previous terminated container|is waiting to start/ },
   { text: 'not-drained', said: /cannot delete (Pods|DaemonSet-managed)/ },
   { text: 'not-so', said: /timed out waiting for the condition/ },
+  { text: 'no-kubelet', said: /dial tcp \S+:10250/ },
   { text: 'timed-out', said: /timed out|Timeout|etcdserver/, isOpen: true },
   { text: 'no-server', said: /was refused - did you specify/ },
   { text: 'no-answer', said: /Unable to connect to the server|unexpected EOF/, isOpen: true },

@@ -90,15 +90,10 @@ export function reopen(run: Run): void {
   run.ending = '';
 }
 
-/** A workload is waited for by one run at a time: an earlier one leaves it to this one, and says no more if nothing else is left to it. */
-export function takeOver(runs: ReadonlyMap<EventId, Run>, run: Run, workload: string): void {
+/** A Pod or a workload is waited for by one run at a time: an earlier one leaves it to this one, and says no more if nothing else is left to it. */
+export function takeOver(runs: ReadonlyMap<EventId, Run>, run: Run, taken: string): void {
   for (const other of runs.values()) {
-    if (
-      other.root >= run.root ||
-      other.exit === '' ||
-      other.ending === 'done' ||
-      !other.goals.delete(workload)
-    )
+    if (other.root >= run.root || other.exit === '' || other.ending === 'done' || !other.goals.delete(taken))
       continue;
     if (![...other.goals].some(([key, goal]) => goal === 'follows' || (goal === 'there' && isAlive(key))))
       other.ending = 'done';

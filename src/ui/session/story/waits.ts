@@ -2,7 +2,7 @@ import { madeDecisionOf } from '../decision/made.ts';
 import type { TraceEvent } from '../../../protocol/trace.ts';
 import { objectName } from '../caption-words.ts';
 import { isAboveClusters, isPropagated } from './above-clusters.ts';
-import type { PodNote } from './cluster.ts';
+import { type Cluster, isWorkload, type PodNote } from './cluster.ts';
 import { type Instant, settle } from './endings.ts';
 import type { Run } from './run.ts';
 import { isKilledByProbe, reasonsIn, standstillOf } from './standstill.ts';
@@ -36,27 +36,48 @@ export function endWaiting(telling: Telling, run: Run, wait: Wait, event: Instan
   end(telling, run, 'waits', { ...wait, event: event.id, atUs: event.atUs, untilUs: event.atUs });
 }
 
-export function waitOf(telling: Telling, run: Run, us: number): Wait | undefined {
+/** `isQuiet`: nothing has moved for long. Until then a Pod that has run is no reason while another is on its way in its place. */
+export function waitOf(telling: Telling, run: Run, us: number, isQuiet = false): Wait | undefined {
   const { trace, memory } = telling;
   if (trace.faultsAt(us).length === 0) return undefined;
-  if (run.kind === 'line' && run.exit === '') return waitOfKubectl(telling, run, us);
-  for (const key of run.goals.keys()) {
+  if (run.kind === 'line' && run.exit === '') {
+    const wait = waitOfKubectl(telling, run, us);
+    // After a deletion kubectl stays until the object is gone.
+    if (wait !== undefined || !(run.said.has('marked') || run.said.has('removed'))) return wait;
+  }
+  const keys = [...run.goals.keys()];
+  const isReplacing = !isQuiet && keys.some((key) => lacksPods(memory.cluster, key));
+  for (const key of keys) {
     const pod = memory.cluster.pod(key) ?? memory.cluster.unfinishedOf(key);
-    if (pod !== undefined) {
-      const wait = waitOfPod(telling, pod, us);
-      if (wait !== undefined) return wait;
-    }
-    const workload = memory.cluster.workload(key);
-    if (workload === undefined || !isHeld(trace, 'kube-controller-manager', us)) continue;
-    if (workload.isSettled && memory.cluster.crewOf(key).ready === workload.wanted) continue;
-    return {
-      text: 'wait-controller',
-      params: { object: objectName(key) },
-      lights: ['kube-controller-manager/cp-1', key],
-      subject: key,
-    };
+    const ofPod =
+      pod === undefined || (pod.phase === 'Running' && isReplacing) ? undefined : waitOfPod(telling, pod, us);
+    const wait = ofPod ?? waitOfController(telling, key, us);
+    if (wait !== undefined) return wait;
   }
   return undefined;
+}
+
+function lacksPods(cluster: Cluster, key: string): boolean {
+  const wanted = cluster.workload(key)?.wanted ?? 0;
+  return wanted > 0 && cluster.crewOf(key).ready < wanted;
+}
+
+function waitOfController({ trace, memory }: Telling, key: string, us: number): Wait | undefined {
+  if (!needsController(memory.cluster, key) || !isHeld(trace, 'kube-controller-manager', us))
+    return undefined;
+  return {
+    text: 'wait-controller',
+    params: { object: objectName(key) },
+    lights: ['kube-controller-manager/cp-1', key],
+    subject: key,
+  };
+}
+
+/** A workload lacks Pods, or is gone and has left some. */
+function needsController(cluster: Cluster, key: string): boolean {
+  const workload = cluster.workload(key);
+  if (workload === undefined) return isWorkload(key) && cluster.hasLeft(key);
+  return !workload.isSettled || cluster.crewOf(key).ready !== workload.wanted;
 }
 
 function waitOfKubectl(telling: Telling, run: Run, us: number): Wait | undefined {
@@ -78,12 +99,13 @@ function waitOfPod(telling: Telling, pod: PodNote, us: number): Wait | undefined
     return isHeld(trace, 'kube-scheduler', us)
       ? { text: 'wait-scheduler', params, lights: ['kube-scheduler/cp-1', pod.key], subject: pod.key }
       : undefined;
-  if (pod.ready && !pod.isLeaving) return undefined;
+  if (pod.ready && !pod.isLeaving && !pod.isBehind) return undefined;
+  const hasRun = pod.phase === 'Running' && !pod.isBehind;
   for (const program of ['kubelet', 'containerd', 'dockerd', 'cri-o']) {
     const part = `${program}/${pod.node}`;
     if (isHeld(trace, part, us))
       return {
-        text: pod.isLeaving ? 'wait-leaving' : 'wait-node',
+        text: pod.isLeaving ? 'wait-leaving' : hasRun ? 'wait-unheard' : 'wait-node',
         params: { ...params, part: part.slice(0, part.indexOf('/')) },
         lights: [part, pod.key, `nodes/${pod.node}`],
         subject: pod.key,
@@ -129,7 +151,8 @@ export function tellContainerTrouble(telling: Telling, run: Run, event: Instant,
   const { node, image, container, message, waiting: reason } = pod;
   const params = { object: objectName(pod.key), node, image, container, reason, message };
   const wait = { text, params, lights: [pod.key, `nodes/${node}`], subject: pod.key };
-  if (reason === 'CrashLoopBackOff') return tellCrash(telling, run, event, pod, wait);
+  if (reason === 'CrashLoopBackOff')
+    return pod.isBehind ? undefined : tellCrash(telling, run, event, pod, wait);
   // What other errors add is the runtime's, and too long for a sentence.
   const isConfig = reason === 'CreateContainerConfigError' && message !== '';
   endWaiting(telling, run, isConfig ? { ...wait, why: 'wait-config' } : wait, event);
@@ -239,7 +262,7 @@ export function tellQuiet(telling: Telling, us: number): void {
       settle(telling, run, { id: 0, atUs: run.trialUntilUs });
       run.trialUntilUs = 0;
     }
-    if (run.kind !== 'line' || run.ending !== '') continue;
+    if (run.kind !== 'line' || run.ending !== '' || run.trialUntilUs > 0) continue;
     const atUs = run.busyUntilUs + QUIET_IN_US;
     if (atUs >= us) {
       memory.quietAtUs = Math.min(memory.quietAtUs, atUs);
@@ -252,6 +275,11 @@ export function tellQuiet(telling: Telling, us: number): void {
       run.exit !== '' ? longWaitOf(telling, subject, atUs) : isCleaning ? 'wait-cleaning' : 'wait-answer';
     const params = { object: objectName(subject) };
     const plain = { text, params, lights: ['kubectl', subject].filter(Boolean), subject };
-    endWaiting(telling, run, standstillOfRun(telling, run, atUs) ?? plain, { id: 0, atUs });
+    endWaiting(
+      telling,
+      run,
+      waitOf(telling, run, atUs, true) ?? standstillOfRun(telling, run, atUs) ?? plain,
+      { id: 0, atUs },
+    );
   }
 }

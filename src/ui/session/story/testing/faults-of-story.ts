@@ -24,7 +24,7 @@ const isJustWritten: Claim = (trace, { subject, atUs }) =>
 const wants: Claim = (trace, beat) => {
   const object = namedIn(trace, beat);
   const replicas = numberAt(object, 'spec', 'replicas') || numberAt(object, 'spec', 'parallelism');
-  return replicas === beat.what.params?.['wanted'];
+  return replicas === beat.what.params?.['wanted'] && replicas !== beat.what.params['have'];
 };
 
 const hasAll: Claim = (trace, beat) => {
@@ -52,7 +52,7 @@ const CLAIMS: Readonly<Record<string, Claim>> = {
   'end-gone': isGone,
   'end-deleted': isGone,
   'end-collected': isGone,
-  // Without a fault there is always a better reason.
+  // There is always a better reason.
   'wait-long': () => false,
   'wait-answer': () => false,
 };

@@ -29,6 +29,14 @@ const EVERYWHERE = [
   'auth can-i delete pods --as=jane',
 ];
 
+const FAULTS = [
+  'crash kubelet/node-1',
+  'stop kube-controller-manager',
+  'stop kube-scheduler',
+  'heal',
+  'heal',
+];
+
 /** How something begins, and what people do with it then. */
 const THEMES: readonly (readonly [first: string, ...then: string[]])[] = [
   [
@@ -96,10 +104,13 @@ const THEMES: readonly (readonly [first: string, ...then: string[]])[] = [
 
 const LINES_AFTER_FIRST = 4;
 
-/** A few lines for kubectl, the same for the same seed. */
+/** A few lines for kubectl and faults, the same for the same seed. */
 export function randomLines(seed: number): readonly string[] {
   const random = new WordStream(Int32Array.from(streamSeed(seed, 'lines')), 0);
   const [first, ...then] = THEMES[seed % THEMES.length] ?? [''];
-  const next = () => random.pick(random.next() < 0.6 ? then : EVERYWHERE);
-  return [first, ...Array.from({ length: LINES_AFTER_FIRST }, next)].map((line) => `kubectl ${line}`);
+  const next = () =>
+    random.next() < 0.2
+      ? random.pick(FAULTS)
+      : `kubectl ${random.pick(random.next() < 0.6 ? then : EVERYWHERE)}`;
+  return [`kubectl ${first}`, ...Array.from({ length: LINES_AFTER_FIRST }, next)];
 }

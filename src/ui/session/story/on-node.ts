@@ -1,0 +1,59 @@
+/** What controllers do about a node by their own clocks, long after it fell silent or was deleted. */
+import type { EventId } from '../../../protocol/ids.ts';
+import type { HopEvent, ObjectEvent, TraceEvent } from '../../../protocol/trace.ts';
+import { placeOf } from '../caption-words.ts';
+import { listAt, textAt } from './fields.ts';
+import { newRun } from './run.ts';
+import { end, type Telling } from './telling.ts';
+
+export const isDeletionByController = (event: TraceEvent): boolean =>
+  event.kind === 'hop' && event.verb === 'DELETE' && event.from.startsWith('kube-controller-manager');
+
+function isSilent({ trace }: Telling, key: string, us: number): boolean {
+  return listAt(trace.objectAt(key, us)?.object, 'status', 'conditions').some(
+    (one) => textAt(one, 'type') === 'Ready' && textAt(one, 'status') === 'Unknown',
+  );
+}
+
+/** Tells that a node has been given up for now. */
+export function onNode(telling: Telling, { id, key, atUs }: ObjectEvent): void {
+  if (!isSilent(telling, key, atUs) || isSilent(telling, key, atUs - 1)) return;
+  const node = placeOf(key);
+  const hasPods = [...telling.memory.cluster.allPods()].some((pod) => pod.node === node);
+  end(telling, newRun(id, 'own'), hasPods ? 'waits' : 'done', {
+    text: 'node-silent',
+    ...(hasPods ? { why: 'node-silent-pods' } : {}),
+    params: { node },
+    lights: [key],
+    subject: key,
+    event: id,
+    atUs,
+    untilUs: atUs,
+  });
+}
+
+/**
+ * The run of a request about a Pod where its causes do not say it: that of its node's deletion, or one that begins with the first Pod that is taken from a
+ * silent node. Undefined for all other messages. `root`: where its causes end.
+ */
+export function rootOnNode(telling: Telling, hop: HopEvent, root: EventId): EventId | undefined {
+  const { cluster, runs } = telling.memory;
+  const pod = hop.role === 'request' ? cluster.pod(hop.subject) : undefined;
+  if (pod === undefined) return undefined;
+  const subject = `nodes/${pod.node}`;
+  if (runs.get(pod.run)?.taken.has(subject) === true) return pod.run;
+  if (
+    pod.isLeaving ||
+    !isDeletionByController(hop) ||
+    runs.get(root)?.kind === 'line' ||
+    !isSilent(telling, subject, hop.atUs)
+  )
+    return undefined;
+  for (const run of runs.values())
+    if (run.verb === EVICTED && run.subject === subject && run.ending !== 'done') return run.root;
+  runs.set(hop.id, { ...newRun(hop.id, 'line', EVICTED), subject, exit: '0' });
+  return hop.id;
+}
+
+/** What such a run has for a verb. */
+const EVICTED = 'evicted';
