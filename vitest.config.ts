@@ -32,7 +32,7 @@ export default defineConfig({
     // Nothing that a test loads keeps state that could tell: one load of the modules serves a worker's whole share of the files.
     isolate: false,
     // Node itself loads the rooms that know no browser: two thousand files, which vitest would take one by one through its main process.
-    execArgv: ['--import', 'tsx'],
+    execArgv: ['--enable-source-maps', '--import', './scripts/strip-types.mjs'],
     server: {
       deps: { external: [/\/src\/(base|kube|protocol|engine|host)\/(?!.*(\.test\.ts$|testing\/))/] },
     },

@@ -1,6 +1,6 @@
 /**
- * Every test there is: the checks, real kubectl against recordings of a real cluster where those are at hand, the build, then the journeys in a real
- * browser. Run: `npm test`.
+ * Every test there is: the checks; then the build and the journeys in a real browser, and beside them real kubectl against recordings of a real cluster where
+ * those are at hand. Run: `npm test`.
  */
 import { join } from 'node:path';
 import { findBrowser } from './browser.ts';
@@ -39,11 +39,17 @@ async function journeys(): Promise<Tally> {
   return silent ? { ...tally, failed: 1 } : tally;
 }
 
-const parts = [await check(), await judgement()];
-const built = await build();
-parts.push(built);
-if (built.failed === 0) parts.push(await journeys());
-const passed = parts.reduce((sum, part) => sum + part.passed, 0);
-const failed = parts.reduce((sum, part) => sum + part.failed, 0);
+async function inBrowser(): Promise<Tally> {
+  const built = await build();
+  return built.failed === 0 ? sumOf([built, await journeys()]) : built;
+}
+
+const sumOf = (parts: readonly Tally[]): Tally => ({
+  passed: parts.reduce((sum, part) => sum + part.passed, 0),
+  failed: parts.reduce((sum, part) => sum + part.failed, 0),
+});
+
+// Judges and journeys each leave a processor idle much of the time.
+const { passed, failed } = sumOf([await check(), ...(await Promise.all([judgement(), inBrowser()]))]);
 console.log(`${passed} passed, ${failed} failed`);
 process.exitCode = failed === 0 ? 0 : 1;
