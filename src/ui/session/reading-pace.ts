@@ -36,7 +36,9 @@ function pieceAt({ beats, secondsOf, knownUs, quiet }: Reading, us: number): Pie
   const isOpening = beat.chapter === 'ask' && beat.standUs === beat.atUs;
   const seconds = words + (isOpening ? 0 : LOOK_IN_SECONDS);
   const subjectEndUs = Math.min(2 * beat.standUs - beat.atUs, next?.atUs ?? knownUs);
-  if (us < subjectEndUs) return { fromUs: beat.atUs, toUs: subjectEndUs, seconds: seconds * SUBJECT_SHARE };
+  // Where the next beat follows on the message's heels, nothing is left to share the time with.
+  const subjectShare = subjectEndUs === next?.atUs ? 1 : SUBJECT_SHARE;
+  if (us < subjectEndUs) return { fromUs: beat.atUs, toUs: subjectEndUs, seconds: seconds * subjectShare };
   if (next !== undefined) {
     const share = subjectEndUs > beat.atUs ? 1 - SUBJECT_SHARE : 1;
     return { fromUs: Math.max(beat.atUs, subjectEndUs), toUs: next.atUs, seconds: seconds * share };
