@@ -7,7 +7,7 @@ import { pointing } from '../pointing.ts';
 import { type PodView, shortWord } from '../view/pod-view.ts';
 import { nameOnNode, shortName } from '../view/short-name.ts';
 import { wholeWord } from './whole-word.ts';
-import { chipForm } from '../view/story-room.ts';
+import { chipForm, isLongWord } from '../view/story-room.ts';
 import card from './card.module.css';
 import css from './story-card.module.css';
 import { useSecondsUntil } from './use-machine.ts';
@@ -23,10 +23,8 @@ const COUNT = /^\d+\/\d+/;
 const briefly = (word: string, widthInPx: number): string =>
   widthInPx < NARROW ? (COUNT.exec(word)?.[0] ?? word) : word;
 
-/** Longer than `Running`, `Pending` and `Creating`. */
-const LONG_WORD = 9;
 const roomFor = (word: string, widthInPx: number): readonly (string | undefined)[] =>
-  widthInPx < NARROW ? [css.narrow, word.length >= LONG_WORD ? css.longWord : ''] : [];
+  widthInPx < NARROW ? [css.narrow, isLongWord(word) ? css.longWord : ''] : [];
 
 interface StoryPodProps {
   readonly pod: PodView;

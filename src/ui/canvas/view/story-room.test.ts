@@ -2,13 +2,19 @@ import { expect, test } from 'vitest';
 import type { PodView } from './pod-view.ts';
 import { chipForm, roomForPods } from './story-room.ts';
 
-const pods = (n: number): readonly PodView[] => Array.from({ length: n }, () => ({}) as PodView);
+const pods = (n: number, word = 'Running'): readonly PodView[] =>
+  Array.from({ length: n }, () => ({ word }) as PodView);
 
 test('one Pod has the whole place; more of them share it, and what has no room is counted', () => {
   expect(roomForPods(pods(1), 236)).toEqual({ named: 1, each: 236 });
   expect(roomForPods(pods(2), 236)).toEqual({ named: 2, each: 115 });
   expect(roomForPods(pods(7), 236)).toEqual({ named: 2, each: 96 });
   expect(roomForPods(pods(3), 130)).toEqual({ named: 1, each: 92 });
+});
+
+test('where Pods are counted, a long word has a chip to itself', () => {
+  expect(roomForPods(pods(7, 'Terminating'), 236)).toEqual({ named: 1, each: 198 });
+  expect(roomForPods(pods(2, 'Terminating'), 236).named).toBe(2);
 });
 
 test('a short name stands beside its word, a long one above it', () => {

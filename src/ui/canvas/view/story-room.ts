@@ -1,4 +1,4 @@
-import type { PodView } from './pod-view.ts';
+import { type PodView, shortWord } from './pod-view.ts';
 
 /** Px between two chips, and the room that "+3" takes. */
 const GAP = 6;
@@ -13,13 +13,18 @@ const ICON = 30;
 const GLYPH = 25;
 const BETWEEN = 12;
 
+/** Longer than `Running`, `Pending` and `Creating`. */
+export const isLongWord = (word: string): boolean => word.length >= 9;
+
 /** How many Pods a node's place in a Story has room to name, and how wide each may be. */
 export function roomForPods(
   pods: readonly PodView[],
   widthInPx: number,
 ): { readonly named: number; readonly each: number } {
   const most = Math.max(1, Math.floor((widthInPx + GAP) / (CHIP_WIDTH_MIN + GAP)));
-  const named = Math.min(pods.length, most);
+  // Beside another chip and the count, `Terminating` would be cut.
+  const isCrowded = pods.length > most && pods.some(({ word }) => isLongWord(shortWord(word)));
+  const named = isCrowded ? Math.max(1, most - 1) : Math.min(pods.length, most);
   const room = pods.length > named ? widthInPx - MORE_WIDTH - GAP : widthInPx;
   return { named, each: Math.floor((room - (named - 1) * GAP) / Math.max(1, named)) };
 }
