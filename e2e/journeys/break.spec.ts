@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { actAndGoOn } from '../../scripts/moments.ts';
 import { nodeOf, phaseOf } from '../pods.ts';
 import { expect, test } from '../stage.ts';
 import { run } from '../terminal.ts';
@@ -126,4 +127,24 @@ test('the chapters of a run say what came of it, and promise nothing that cannot
   await expectActs(page, before + 1);
   await goOn(page, 2_000_000);
   await expect(chapters.getByRole('listitem')).toHaveText([/earlier/, 'You stepped in']);
+});
+
+test('Next step leads from a silent node to the Pod that takes the place of its own', async ({
+  stage: page,
+}) => {
+  const line = 'kubectl create deployment shop --image=nginx:1.27 --replicas=3';
+  await actAndGoOn(page, { kind: 'kubectl', session: 't1', line }, 8_000_000);
+  await page.evaluate(() =>
+    window.__orrery.act({ kind: 'fault', fault: { kind: 'crash', part: 'kubelet/node-1' } }),
+  );
+  const caption = page.locator('[data-caption]');
+  const next = page.getByRole('button', { name: 'Next step' });
+  await expect(caption).toContainText('You crashed kubelet');
+  await next.click();
+  await expect(caption).toContainText('node-1 counts as NotReady now.');
+  await next.click();
+  await expect(caption).toContainText('A Pod of Deployment shop may not stay on its node.');
+  await goOn(page, 5_000_000);
+  await expect(caption).toContainText('waits for node-1 to stop it');
+  await expect(page.getByText('A node was chosen')).toBeVisible();
 });

@@ -1,4 +1,4 @@
-import { goTo, liveFirstPod } from '../../scripts/moments.ts';
+import { actAndGoOn, goTo, liveFirstPod } from '../../scripts/moments.ts';
 import { podRow } from '../pods.ts';
 import { expect, test } from '../stage.ts';
 
@@ -103,5 +103,18 @@ test('a part says where it is simpler than the real one', async ({ stage: page }
   await expect(inspector.getByRole('link').first()).toHaveAttribute(
     'href',
     /^https:\/\/v1-36\.docs\.kubernetes\.io\//,
+  );
+});
+
+test('the inspector lists an init container, and says what it is', async ({ stage: page }) => {
+  const overrides = {
+    spec: { initContainers: [{ name: 'prep', image: 'busybox:1.36', command: ['sleep', '99'] }] },
+  };
+  const line = `kubectl run web --image=nginx:1.27 --overrides='${JSON.stringify(overrides)}'`;
+  await actAndGoOn(page, { kind: 'kubectl', session: 't1', line }, 4_000_000);
+  await page.getByRole('tab', { name: /^Pods/ }).click();
+  await podRow(page, 'web').getByText('Init:0/1').click();
+  await expect(page.locator('[data-selection]')).toContainText(
+    /Containers.*prep.*initContainers.*web.*PodInitializing/s,
   );
 });

@@ -362,8 +362,9 @@ export class Playhead {
         ? (hops >= HOPS_AHEAD && this.knowsNextBeat()) || aheadInUs >= needInUs + CHUNK_MIN_IN_US
         : aheadInUs >= SEARCH_MAX_IN_US[this.searching];
     if (enough) return;
-    this.chunkInUs =
-      hops > 0 && !this.awaits ? CHUNK_MIN_IN_US : Math.min(CHUNK_MAX_IN_US, this.chunkInUs * 2);
+    // What is told next may be minutes away, whatever messages lie between.
+    const isNear = hops > 0 && !this.awaits && this.searching !== 'beat';
+    this.chunkInUs = isNear ? CHUNK_MIN_IN_US : Math.min(CHUNK_MAX_IN_US, this.chunkInUs * 2);
     this.running = true;
     this.askedAtUs = trace.frontierUs;
     const missingInUs = this.searching === null ? needInUs + CHUNK_MIN_IN_US - aheadInUs : this.chunkInUs;

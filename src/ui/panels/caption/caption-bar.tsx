@@ -96,6 +96,10 @@ function FirstPod({ story }: { readonly story: boolean }) {
   );
 }
 
+/** A wait may end by itself, and more may come of what was done: a node that is switched off loses its Pods minutes later. */
+const goesOn = ({ beat, run }: Telling): boolean =>
+  beat?.ending === undefined || beat.ending === 'waits' || (run.beats.at(-1)?.atUs ?? 0) > beat.atUs;
+
 function Steps({ telling, story }: { readonly telling: Telling; readonly story: boolean }) {
   const t = useText();
   const { playhead } = useSession();
@@ -116,7 +120,7 @@ function Steps({ telling, story }: { readonly telling: Telling; readonly story: 
       >
         {t('shell.back')}
       </Button>
-      {telling.beat?.ending === undefined ? (
+      {goesOn(telling) ? (
         <Button key="next" look="primary" size={size} keyName="PgDn" onClick={() => playhead.step(1, 'beat')}>
           {t('shell.next')}
         </Button>

@@ -167,9 +167,15 @@ function OtherRun({ run, way }: { readonly run: Run; readonly way: 'before' | 'b
   );
 }
 
-/** The node on which the Pod of the run stands at the playhead. */
-export function useNode({ beat }: Telling): string {
-  const pod = useObject(beat?.subject ?? '')?.object as
+/** The Pod that is spoken of, if it is the one for which the run has looked for a node; else empty. */
+function chosenFor({ beat, run }: Telling): string {
+  const { subject = '' } = run.beats.find(({ chapter }) => chapter === 'choose') ?? {};
+  return subject === beat?.subject && subject.startsWith('pods/') ? subject : '';
+}
+
+/** The node on which that Pod stands at the playhead. */
+export function useNode(telling: Telling): string {
+  const pod = useObject(chosenFor(telling))?.object as
     | { readonly spec?: { readonly nodeName?: string } }
     | undefined;
   return pod?.spec?.nodeName ?? '';
@@ -192,5 +198,5 @@ export function nameOf(
 }
 
 /** The Pod of the run has got no node, and that is how it ended. */
-const isLeftWaiting = ({ beat }: Telling): boolean =>
-  beat?.ending === 'waits' && beat.subject.startsWith('pods/');
+const isLeftWaiting = (telling: Telling): boolean =>
+  telling.beat?.ending === 'waits' && chosenFor(telling) !== '';

@@ -176,13 +176,16 @@ function sayProgress(telling: Telling, run: Run, event: ObjectEvent, pod: PodNot
   const { cluster } = telling.memory;
   const top = cluster.topOf(pod.owner);
   const wanted = cluster.workload(top)?.wanted ?? 0;
-  const { ready } = cluster.crewOf(top);
+  const { ready, leaving } = cluster.crewOf(top);
   const step = wanted <= COUNTED_MAX ? 1 : Math.ceil(wanted / COUNTED_MAX);
-  if (wanted < 2 || pod.lastEnd !== undefined || ready >= wanted || ready % step !== 0 || !run.goals.has(top))
-    return;
+  // An old Pod may take half a minute to leave, and the last count must not stand so long.
+  const isAll =
+    ready === wanted && leaving > 0 && run.said.has(`progress ${wanted - 1 - ((wanted - 1) % step)}`);
+  const isCounted = ready < wanted && ready % step === 0;
+  if (wanted < 2 || pod.lastEnd !== undefined || !(isCounted || isAll) || !run.goals.has(top)) return;
   say(telling, run, {
     moment: 'progress',
-    text: 'progress',
+    text: isAll ? 'progress-leaving' : 'progress',
     name: `progress ${ready}`,
     atUs: event.atUs,
     untilUs: event.atUs,
