@@ -123,6 +123,10 @@ test.each([
   [/Service shop selects 3 Pods/, [SHOP, 'expose deployment shop --port=80']],
   [/None in its namespace has the labels app=x/, ['create service clusterip x --tcp=80:80']],
   [/ServiceAccount default is back/, ['delete serviceaccount default']],
+  [
+    /Pod web is marked .*\[waits/,
+    [RUN, `patch pod web ${KEEP}`, 'delete pod web --wait=false', 'delete pod web'],
+  ],
   [/Pod web is changed/, [RUN, 'label pod web a=b']],
   [/Pod web is Running/, [`get nodes && kubectl ${RUN}`]],
   [/Pod web does not come back/, [`${RUN}; kubectl delete pod web`]],

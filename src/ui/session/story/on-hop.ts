@@ -97,7 +97,10 @@ function onAnswer(telling: Telling, run: Run, hop: HopEvent): void {
   // The watches hear of it a moment later: a step stands before that.
   const extra = { standInUs: 40, params: { object: objectName(hop.subject), code: hop.verb } };
   // A review, a token, a dry run and a change that changes nothing are answered, too.
-  if (!isWrittenSince(telling, hop, asked.atUs)) return;
+  const isTaken = run.taken.has(hop.subject);
+  if (!isTaken && !isWrittenSince(telling, hop, asked.atUs)) return;
+  // What was marked before is not written again, and is waited for all the same.
+  if (isTaken && !run.goals.has(hop.subject)) run.goals.set(hop.subject, 'gone');
   if (asked.verb !== 'DELETE' && !pathOf(asked.label).endsWith('/eviction'))
     return sayStored(telling, run, hop, asked.verb, extra);
   sayTaken(telling, run, hop, extra);
