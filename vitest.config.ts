@@ -34,7 +34,7 @@ export default defineConfig({
     // Node itself loads the rooms that know no browser: two thousand files, which vitest would take one by one through its main process.
     execArgv: ['--enable-source-maps', '--import', './scripts/strip-types.mjs'],
     server: {
-      deps: { external: [/\/src\/(base|kube|protocol|engine|host)\/(?!.*(\.test\.ts$|testing\/))/] },
+      deps: { external: [/\/src\/(base|kube|protocol|engine|host)\/(?!.*(\.test\.ts$|testing\/)).*\.ts$/] },
     },
     maxWorkers: 2,
     sequence: { sequencer: LongestFirst },
