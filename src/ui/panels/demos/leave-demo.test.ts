@@ -44,4 +44,9 @@ test('whoever leaves a lesson finds it as it was, whatever was done to the clust
   expect(progressOn(lesson.id).isLeft).toBe(false);
   expect({ us: session.playhead.us, step: stands()?.step.text }).toEqual(before);
   expect(session.wholeTrace.objectsAt(before.us, 'pods/default/shop-')).toHaveLength(2);
+
+  // On a busy machine the way back is taken before the other branch is there.
+  await Promise.all([leaveDemo(session), goOnWithDemo(session, lesson.id)]);
+  await idle();
+  expect(session.state).toMatchObject({ lesson: lesson.id, branch: 'main' });
 });

@@ -78,11 +78,15 @@ export function isBegun(session: Session, id: string): boolean {
   return !isDone && (step > 1 || canGoOn(session, id));
 }
 
+/** The way back is offered at once, and must not overtake the way out. */
+const leaving = new WeakMap<Session, Promise<void>>();
+
 /**
  * Back to the step at which a demo was left, whatever was done meanwhile. Where its branch is gone, or never was in this browser, a new one is
  * brought up to that step.
  */
 export async function goOnWithDemo(session: Session, id: string): Promise<void> {
+  await leaving.get(session);
   const { branch, world, step } = progressOn(id);
   if (session.state.compare !== null) session.compare(null);
   if (world !== '' && world !== session.state.world) {
@@ -125,8 +129,11 @@ export async function leaveDemo(session: Session): Promise<void> {
   offerWayBackTo(id);
   session.set({ lesson: null, ...(inside === null ? {} : { inside: null }) });
   const before = session.trace.branch;
-  await session.fork(translatorFor(locale)('lessons.own', { title: title?.[locale] ?? id }));
-  await whenShown(session, (branch) => branch !== before);
+  const left = session
+    .fork(translatorFor(locale)('lessons.own', { title: title?.[locale] ?? id }))
+    .then(() => whenShown(session, (branch) => branch !== before));
+  leaving.set(session, left);
+  await left;
   // The way back says it already.
   session.unsay('branch');
 }
