@@ -1,4 +1,5 @@
 import { parseImageReference } from '../../../kube/image-reference.ts';
+import { parseTimeUs } from '../../../kube/time.ts';
 import { containersOf, hasFailed, type PodContainer, waitingReasonOf } from '../pod-containers.ts';
 import type { EventId } from '../../../protocol/ids.ts';
 import { fieldOf, listAt, numberAt, textAt } from './fields.ts';
@@ -226,7 +227,8 @@ function lastEndAmong(containers: readonly PodContainer[]): LastEnd | undefined 
   });
   if (ends[0] === undefined) return undefined;
   const { reason = '', startedAt, finishedAt } = ends[0];
-  return { reason, livedInUs: (Date.parse(finishedAt ?? '') - Date.parse(startedAt ?? '')) * 1_000 || 0 };
+  const [fromUs, toUs] = [parseTimeUs(startedAt ?? ''), parseTimeUs(finishedAt ?? '')];
+  return { reason, livedInUs: fromUs === undefined || toUs === undefined ? 0 : toUs - fromUs };
 }
 
 function troubleAmong(

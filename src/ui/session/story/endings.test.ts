@@ -130,6 +130,7 @@ test.each([
   [/Pod web is changed/, [RUN, 'label pod web a=b']],
   [/Pod web is Running/, [`get nodes && kubectl ${RUN}`]],
   [/Pod web does not come back/, [`${RUN}; kubectl delete pod web`]],
+  [/dry run/, [RUN, 'delete pod web --dry-run=server']],
   [/dry run/, [`${RUN} --dry-run=server`]],
   [/The answer is no.*\[done/, ['auth can-i create pods --as=jane']],
   [/prints the token/, ['create token default']],
@@ -200,6 +201,12 @@ test('a silent node is told when it turns NotReady, and its Pods when they are r
     'node-silent node-silent-pods',
     'wait-leaving',
   ]);
+});
+
+test('what a dry run prints, and a pipe hands on, is really asked for', () => {
+  const story = toldOf([`kubectl ${RUN} --dry-run=client -o yaml | kubectl apply -f -`]).join('\n');
+  expect(story).toContain('kubectl asks kube-apiserver to create Pod web.');
+  expect(story).not.toContain('would become of');
 });
 
 test('a rollout does not give the number of a ReplicaSet as that of its Deployment', () => {

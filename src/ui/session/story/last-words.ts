@@ -1,4 +1,5 @@
 /** The last sentence of a run that has brought about all that it was to. */
+import { formatLabels, matchesLabelSelector } from '../../../kube/labels.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Service } from '../../../kube/types/service.ts';
 import { objectName } from '../caption-words.ts';
@@ -48,7 +49,7 @@ const WITHOUT_CHANGE: ReadonlyMap<string, string> = new Map([
 
 function withoutChange(run: Run): string {
   if (run.isInside) return 'end-inside';
-  if (run.isDryRun) return 'end-dry-run';
+  if (run.dryRun !== '') return 'end-dry-run';
   if (run.said.has('make-token')) return 'end-token';
   if (run.isQuestion) return run.hasAsked ? 'end-printed' : 'end-known';
   return WITHOUT_CHANGE.get(run.verb) ?? 'end-told';
@@ -98,17 +99,16 @@ function ofJob({ outcome }: JobNote): string {
 /** A Service that selects nothing is the commonest slip. */
 function ofService({ trace }: Telling, key: string, us: number): Words {
   const { metadata, spec } = (trace.objectAt(key, us)?.object ?? {}) as Partial<Service>;
-  const selector = Object.entries(spec?.selector ?? {});
-  if (selector.length === 0) return { text: 'end-stored' };
+  const matchLabels = spec?.selector ?? {};
+  if (Object.keys(matchLabels).length === 0) return { text: 'end-stored' };
   const n = trace
     .objectsAt(us, `pods/${metadata?.namespace ?? ''}/`)
     .map(({ object }) => (object as Pod).metadata)
-    .filter(
-      ({ labels, deletionTimestamp }) =>
-        !deletionTimestamp && selector.every(([name, value]) => labels?.[name] === value),
-    ).length;
-  const labels = selector.map((pair) => pair.join('=')).join(',');
-  return { text: n === 0 ? 'end-service-empty' : 'end-service', params: { n, labels } };
+    .filter((pod) => !pod.deletionTimestamp && matchesLabelSelector({ matchLabels }, pod.labels)).length;
+  return {
+    text: n === 0 ? 'end-service-empty' : 'end-service',
+    params: { n, labels: formatLabels(matchLabels) },
+  };
 }
 
 /** Nothing starts for these at once, but somebody goes by them. */

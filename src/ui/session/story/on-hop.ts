@@ -158,7 +158,10 @@ function sayWish(telling: Telling, run: Run, hop: HopEvent, path: string): void 
   if (run.subject === '') run.subject = hop.subject;
   if (path.endsWith('/token'))
     return sayHop(telling, run, hop, 'create', { name: 'make-token', text: 'make-token' });
-  if (run.isDryRun || hop.label.includes('dryRun=')) return sayTrial(telling, run, hop);
+  // A deletion says it in its body, which the trace does not show.
+  const isDry = hop.verb === 'DELETE' ? run.dryRun === 'server' : hop.label.includes('dryRun=');
+  if (isDry) return sayDryRun(telling, run, hop);
+  run.dryRun = '';
   run.isQuestion = false;
   if (hop.verb === 'DELETE' || path.endsWith('/eviction')) run.taken.add(hop.subject);
   if (path.endsWith('/eviction')) return sayHop(telling, run, hop, 'delete', { text: 'evict' });
@@ -167,8 +170,8 @@ function sayWish(telling: Telling, run: Run, hop: HopEvent, path: string): void 
 }
 
 /** A real kubectl says of a dry run only in its request. `diff` is one, and stays a question. */
-function sayTrial(telling: Telling, run: Run, hop: HopEvent): void {
-  run.isDryRun = !run.isQuestion;
+function sayDryRun(telling: Telling, run: Run, hop: HopEvent): void {
+  if (!run.isQuestion) run.dryRun = 'server';
   sayHop(telling, run, hop, 'change', { text: 'dry-run' });
 }
 

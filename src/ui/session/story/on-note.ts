@@ -18,7 +18,8 @@ export function onAction(telling: Telling, event: NoteEvent): void {
   const mark = String(event.params['run'] ?? '');
   const [verb, detail] = askedOf(line);
   const run = newRun(event.id, 'line', verb, mark, detail);
-  run.isDryRun = /\s--dry-run(=(client|server))?(\s|$)/.test(line);
+  const dry = /\s--dry-run(?:=(client|server))?(?:\s|$)/.exec(line);
+  if (dry !== null) run.dryRun = dry[1] === 'server' ? 'server' : 'client';
   telling.memory.runs.set(event.id, run);
   if (mark !== '') telling.memory.terminals.set(mark, event.id);
   telling.memory.quietAtUs = event.atUs;

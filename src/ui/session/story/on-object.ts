@@ -130,8 +130,10 @@ function onPodTaken({ memory: { cluster, runs } }: Telling, run: Run, pod: PodNo
 }
 
 function onPodWritten(telling: Telling, own: Run, event: ObjectEvent, pod: PodNote, wasReady: boolean): void {
-  if (pod.ready && !wasReady) sayProgress(telling, own, event, pod);
-  if (pod.ready && !wasReady) putOnTrial(telling, own, event, pod);
+  if (pod.ready && !wasReady) {
+    sayProgress(telling, own, event, pod);
+    putOnTrial(telling, own, event, pod);
+  }
   settle(telling, own, event);
   settleAll(telling, telling.memory.cluster.topOf(pod.owner), event);
   if (pod.waiting !== '' && !pod.isLeaving) tellContainerTrouble(telling, own, event, pod);

@@ -31,8 +31,8 @@ export interface Run {
   /** The object that kubectl asked to change first; empty if it only read, or asked nothing. */
   subject: string;
   hasAsked: boolean;
-  /** It is only to be said what would be done. */
-  isDryRun: boolean;
+  /** Who only says what would be done. Empty from the first real wish on: a dry run's output is often piped into one. */
+  dryRun: '' | 'client' | 'server';
   /** kubectl's exit code; empty while it is at work. */
   exit: string;
   /** The line opened a shell in a container. */
@@ -70,7 +70,7 @@ const QUESTIONS = new Set([
 ]);
 
 /** Flags that stand before the verb, with a value behind them. */
-const WITH_VALUE = new Set(['-n', '--namespace', '--context', '--as', '--as-group']);
+const WITH_VALUE = new Set(['-n', '--namespace', '--context', '--as', '--as-group', '--as-uid']);
 
 /** What a line asks kubectl for: its first word, and the one behind that, which may be a command of its own. Empty where kubectl is not called. */
 export function askedOf(line: string): readonly [verb: string, detail: string] {
@@ -91,11 +91,11 @@ export function reopen(run: Run): void {
 }
 
 /** A Pod or a workload is waited for by one run at a time: an earlier one leaves it to this one, and says no more if nothing else is left to it. */
-export function takeOver(runs: ReadonlyMap<EventId, Run>, run: Run, taken: string): void {
+export function takeOver(runs: ReadonlyMap<EventId, Run>, run: Run, key: string): void {
   for (const other of runs.values()) {
-    if (other.root >= run.root || other.exit === '' || other.ending === 'done' || !other.goals.delete(taken))
+    if (other.root >= run.root || other.exit === '' || other.ending === 'done' || !other.goals.delete(key))
       continue;
-    if (![...other.goals].some(([key, goal]) => goal === 'follows' || (goal === 'there' && isAlive(key))))
+    if (![...other.goals].some(([left, goal]) => goal === 'follows' || (goal === 'there' && isAlive(left))))
       other.ending = 'done';
   }
 }
@@ -125,7 +125,7 @@ export function newRun(root: EventId, kind: Run['kind'], verb = '', terminal = '
     taken: new Set(),
     subject: '',
     hasAsked: false,
-    isDryRun: false,
+    dryRun: '',
     exit: '',
     isInside: false,
     error: '',
