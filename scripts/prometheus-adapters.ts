@@ -2,7 +2,6 @@
 import { STATUS_CODES } from 'node:http';
 import { isDeepStrictEqual } from 'node:util';
 import { readScrapeConfig } from '../src/engine/parts/prometheus/config/scrape-config.ts';
-import { parseDuration, printDuration } from '../src/engine/parts/prometheus/go/duration.ts';
 import { apiFloat, apiTime } from '../src/engine/parts/prometheus/go/float.ts';
 import { type Labels, labelsOf, labelsText, recordOf } from '../src/engine/parts/prometheus/labels.ts';
 import {
@@ -38,6 +37,7 @@ import { Appender, EMPTY_STORE, select, type Store } from '../src/engine/parts/p
 import { expand } from '../src/engine/parts/prometheus/template/expand.ts';
 import { mediaTypeFor } from '../src/engine/parts/prometheus/text/content-type.ts';
 import { parseText, type TextEntry } from '../src/engine/parts/prometheus/text/parse.ts';
+import { parseDuration, printDuration } from '../src/kube/monitoring/duration.ts';
 import type { Adapter } from '../src/kube/testing/vectors.ts';
 
 type Recorded = Readonly<Record<string, unknown>>;

@@ -1,4 +1,5 @@
-/** Base64 (RFC 4648), in the standard alphabet and in that of URLs. */
+/** Base64 (RFC 4648), in the standard alphabet and the URL-safe one. */
+import { utf8Bytes, utf8Text } from './utf8.ts';
 
 const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const URL_DIGITS = `${DIGITS.slice(0, 62)}-_`;
@@ -33,7 +34,7 @@ export const base64 = (bytes: ArrayLike<number>): string => encoded(bytes, DIGIT
 /** For URLs: `-` and `_`, and no `=`. */
 export const base64Url = (bytes: ArrayLike<number>): string => encoded(bytes, URL_DIGITS, '');
 
-/** The bytes that a text in the alphabet of URLs stands for; undefined when it is none. */
+/** Decodes unpadded digits of either alphabet. Undefined if there is any other character. */
 export function fromBase64Url(text: string): readonly number[] | undefined {
   const bytes: number[] = [];
   let bits = 0;
@@ -50,37 +51,17 @@ export function fromBase64Url(text: string): readonly number[] | undefined {
   return bytes;
 }
 
-/** The UTF-8 text that a base64 text stands for, without a browser or Node. What is no UTF-8 comes out as U+FFFD; other letters are passed over. */
-export function textOfBase64(encoded: string): string {
-  const bytes: number[] = [];
-  let bits = 0;
-  let held = 0;
-  for (const letter of encoded) {
-    const value = DIGITS.indexOf(letter);
-    if (value < 0) continue;
-    bits = ((bits << 6) | value) & 0xffff;
-    held += 6;
-    if (held >= 8) {
-      held -= 8;
-      bytes.push((bits >> held) & 255);
-    }
-  }
-  let out = '';
-  for (let i = 0; i < bytes.length; ) {
-    const first = bytes[i] as number;
-    const more = first < 0x80 ? 0 : first >= 0xf0 ? 3 : first >= 0xe0 ? 2 : first >= 0xc0 ? 1 : -1;
-    const rest = bytes.slice(i + 1, i + 1 + Math.max(0, more));
-    i += 1;
-    if (more < 0 || rest.length < more || rest.some((byte) => byte >> 6 !== 2)) {
-      out += '\uFFFD';
-      continue;
-    }
-    const point = rest.reduce(
-      (sum, byte) => (sum << 6) | (byte & 63),
-      more === 0 ? first : first & (0x3f >> more),
-    );
-    out += point <= 0x10ffff ? String.fromCodePoint(point) : '\uFFFD';
-    i += more;
-  }
-  return out;
+const NOT_A_DIGIT = /[^A-Za-z0-9+/]/g;
+
+/** Encodes the UTF-8 bytes of a text. */
+export const encodeBase64 = (text: string): string => base64(utf8Bytes(text));
+
+/** Decodes to UTF-8 text, skipping every character that is not in the standard alphabet. */
+export const textOfBase64 = (text: string): string =>
+  utf8Text(fromBase64Url(text.replace(NOT_A_DIGIT, '')) ?? []);
+
+/** Decodes to UTF-8 text; undefined for invalid Base64. Line breaks are ignored and padding is optional. */
+export function decodeBase64(text: string): string | undefined {
+  const digits = text.replace(/[\r\n]/g, '').replace(/=+$/, '');
+  return digits.length % 4 === 1 || digits.search(NOT_A_DIGIT) >= 0 ? undefined : textOfBase64(digits);
 }

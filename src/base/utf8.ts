@@ -1,4 +1,5 @@
-/** UTF-8 without TextEncoder, which engine rooms do not know. */
+/** UTF-8 for the engine, which is compiled without TextEncoder and TextDecoder. */
+
 export function utf8Bytes(text: string): Uint8Array {
   // Most text is ASCII, a byte for each unit.
   const plain = new Uint8Array(text.length);
@@ -35,6 +36,40 @@ export function utf8Bytes(text: string): Uint8Array {
     }
   }
   return bytes.subarray(0, size);
+}
+
+/** The smallest code point that needs 1, 2 or 3 continuation bytes. Anything lower is an overlong form. */
+const MIN_CODE_POINT = [0, 0x80, 0x800, 0x10000];
+
+/** The code point that starts at `at` and its length in bytes; undefined for an invalid sequence. */
+function codePointAt(
+  bytes: ArrayLike<number>,
+  at: number,
+): readonly [code: number, length: number] | undefined {
+  const first = bytes[at] as number;
+  if (first < 0x80) return [first, 1];
+  if (first < 0xc0 || first >= 0xf8) return undefined;
+  const following = first >= 0xf0 ? 3 : first >= 0xe0 ? 2 : 1;
+  let code = first & (0x3f >> following);
+  for (let i = 1; i <= following; i += 1) {
+    const byte = bytes[at + i] ?? 0;
+    if (byte >> 6 !== 2) return undefined;
+    code = (code << 6) | (byte & 63);
+  }
+  const isSurrogate = code >= 0xd800 && code < 0xe000;
+  if (isSurrogate || code < (MIN_CODE_POINT[following] as number) || code > 0x10ffff) return undefined;
+  return [code, following + 1];
+}
+
+/** Decodes as Go does: each invalid byte is replaced on its own, by default with U+FFFD. */
+export function utf8Text(bytes: ArrayLike<number>, replace: (byte: number) => number = () => 0xfffd): string {
+  const characters: string[] = [];
+  for (let at = 0; at < bytes.length; ) {
+    const [code, length] = codePointAt(bytes, at) ?? [replace(bytes[at] as number), 1];
+    characters.push(String.fromCodePoint(code));
+    at += length;
+  }
+  return characters.join('');
 }
 
 const BEYOND_ASCII = /[\u0080-\uffff]/;

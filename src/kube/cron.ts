@@ -1,4 +1,5 @@
 /** Schedules of CronJobs: `30 2 * * 1-5`, `@hourly`, `@every 90m`, each with `TZ=` in front if need be. Models robfig/cron's ParseStandard and Next. */
+import { parseDuration } from '../base/go/duration.ts';
 import { civilFromDays, daysFromCivil } from './time.ts';
 import { offsetAt, type TimeZone, timeZoneOf, unixOf, UTC } from './time-zone.ts';
 
@@ -104,39 +105,10 @@ function fieldOf(text: string, bounds: Bounds): Field {
   };
 }
 
-const UNITS: Readonly<Record<string, number>> = {
-  ns: 1e-9,
-  us: 1e-6,
-  µs: 1e-6,
-  ms: 1e-3,
-  s: 1,
-  m: 60,
-  h: 3600,
-};
-
-/** A Go duration such as `1h30m` in seconds; undefined when it is none. */
-function goDurationInSeconds(text: string): number | undefined {
-  const parts = /^[+-]?((?:(?:\d+\.?\d*|\.\d+)(?:ns|us|µs|ms|s|m|h))+)$/.exec(text)?.[1];
-  if (parts === undefined) return /^[+-]?0$/.test(text) ? 0 : undefined;
-  let seconds = 0;
-  for (const [, number, unit] of parts.matchAll(/([\d.]+)([a-zµ]+)/g))
-    seconds += Number(number) * (UNITS[unit ?? ''] ?? 0);
-  return text.startsWith('-') ? -seconds : seconds;
-}
-
 function everyOf(spec: string): Schedule {
-  const text = spec.slice('@every '.length);
-  const seconds = goDurationInSeconds(text);
-  if (seconds !== undefined) return { everySeconds: Math.max(1, Math.floor(seconds + 1e-9)) };
-  const why = text === '' || /^[+-]?[\d.]/.test(text) === false ? 'invalid duration' : durationFault(text);
-  throw new ScheduleError(`failed to parse duration ${spec}: time: ${why} ${JSON.stringify(text)}`);
-}
-
-function durationFault(text: string): string {
-  const rest = text.replace(/^[+-]?(?:[\d.]+(?:ns|us|µs|ms|s|m|h))*/, '');
-  const unit = /^[\d.]+([^\d.]*)/.exec(rest)?.[1];
-  if (unit === undefined) return 'invalid duration';
-  return unit === '' ? 'missing unit in duration' : `unknown unit ${JSON.stringify(unit)} in duration`;
+  const parsed = parseDuration(spec.slice('@every '.length));
+  if ('error' in parsed) throw new ScheduleError(`failed to parse duration ${spec}: ${parsed.error}`);
+  return { everySeconds: Math.max(1, Number(parsed.nanoseconds / 1_000_000_000n)) };
 }
 
 function parse(text: string): Schedule {

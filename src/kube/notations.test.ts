@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { ageOf, goDuration, humanDuration, parseDurationUs } from './duration.ts';
+import { formatDurationUs, parseDurationUs } from '../base/go/duration.ts';
+import { ageOf, humanDuration } from './duration.ts';
 import { containerNameOf, createDeployment, runPod } from './generators.ts';
 import {
   dns1123LabelErrors,
@@ -48,7 +49,7 @@ describe('times', () => {
       parseDurationUs('1h2m3s'),
       parseDurationUs('500ms'),
       parseDurationUs('5'),
-      goDuration(90),
+      formatDurationUs(90_000_000),
     ]).toEqual([3_723_000_000, 500_000, undefined, '1m30s']);
   });
 });

@@ -1,6 +1,6 @@
 /** Formats of texts that schemas can ask for. Models kube-openapi pkg/validation/strfmt and apiextensions-apiserver pkg/apiserver/validation/formats.go. */
-import { parseDurationUs } from './duration.ts';
 import { parseCidr, parseIp } from './ip-address.ts';
+import { parseDurationUs } from '../base/go/duration.ts';
 import { dns1123LabelErrors, dns1123SubdomainErrors } from './names.ts';
 import { daysFromCivil, civilFromDays, parseTimeUs } from './time.ts';
 

@@ -2,6 +2,7 @@
  * Reflectors and their stores: a streaming list, then the live watch, and the way back after every kind of break. Several informers share
  * one client and live in one set. Handlers get changes as data: (old, new). Models client-go tools/cache reflector.go with WatchListClient.
  */
+import { formatDurationUs } from '../../base/go/duration.ts';
 import { SmallMap } from '../../base/small-map.ts';
 import { SortedMap } from '../../base/sorted-map.ts';
 import { keyOf, type KubeObject } from '../../kube/value.ts';
@@ -161,14 +162,6 @@ function retryTimer(set: InformerSet, name: string): string {
   return `${set.client.config.name}${TIMER}${name}`;
 }
 
-/** Go's way to print whole seconds: `57m6s`, `1h0m0s`. */
-function goDuration(seconds: number): string {
-  const hours = Math.floor(seconds / 3600);
-  const minutes = Math.floor(seconds / 60) % 60;
-  if (hours > 0) return `${hours}h${minutes}m${seconds % 60}s`;
-  return minutes > 0 ? `${minutes}m${seconds % 60}s` : `${seconds}s`;
-}
-
 /** Opens the stream: from the resourceVersion that it has, or with the whole list in front. */
 function open(set: InformerSet, name: string, context: Context): InformerSet {
   const informer = set.informers.get(name) as InformerState;
@@ -182,7 +175,11 @@ function open(set: InformerSet, name: string, context: Context): InformerSet {
   if (config.labelSelector) query.push(['labelSelector', config.labelSelector]);
   if (list) query.push(['resourceVersionMatch', 'NotOlderThan'], ['sendInitialEvents', 'true']);
   else query.push(['resourceVersion', informer.resourceVersion]);
-  query.push(['timeout', goDuration(seconds)], ['timeoutSeconds', String(seconds)], ['watch', 'true']);
+  query.push(
+    ['timeout', formatDurationUs(seconds * 1_000_000)],
+    ['timeoutSeconds', String(seconds)],
+    ['watch', 'true'],
+  );
   const stream = set.client.nextId;
   const client = request(set.client, context, {
     method: 'GET',

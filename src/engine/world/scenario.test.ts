@@ -10,6 +10,8 @@ describe('a scenario file', () => {
     ['1m30s', 90_000_000],
     ['250', 250],
     ['0.5s', 500_000],
+    [' 1.s250us ', 1_000_250],
+    ['3000000h', 10_800_000_000_000_000],
   ])('reads the time %s', (text, us) => expect(parseDurationInUs(text)).toBe(us));
 
   test.each(['', 'soon', '3 weeks', '5x', '-'])('knows that %j is no time', (text) =>

@@ -1,4 +1,5 @@
 import { LineCounter, parseDocument } from 'yaml';
+import { parseDuration, toMicroseconds } from '../../base/go/duration.ts';
 import type { Action, Traffic } from '../../protocol/action.ts';
 import { readClick } from '../../protocol/dashboard.ts';
 import { faultOf } from './scenario-fault.ts';
@@ -10,28 +11,11 @@ export interface Scenario {
   readonly steps: readonly { readonly atUs: number; readonly action: Action }[];
 }
 
-const UNITS: readonly (readonly [string, number])[] = [
-  ['ms', 1000],
-  ['us', 1],
-  ['s', 1_000_000],
-  ['m', 60_000_000],
-  ['h', 3_600_000_000],
-];
-
-/** Microseconds of a duration such as `1m30s`; NaN when it is none. */
+/** A time in a scenario is an unsigned Go duration or a bare number of microseconds. NaN if it is invalid. */
 export function parseDurationInUs(text: string): number {
   if (text !== '' && Number.isFinite(Number(text))) return Math.round(Number(text));
-  let rest = text.trim();
-  let sumInUs = 0;
-  while (rest !== '') {
-    let end = 0;
-    while (end < rest.length && '0123456789.'.includes(rest.charAt(end))) end += 1;
-    const unit = UNITS.find(([name]) => rest.startsWith(name, end));
-    if (end === 0 || !unit) return Number.NaN;
-    sumInUs += Number(rest.slice(0, end)) * unit[1];
-    rest = rest.slice(end + unit[0].length);
-  }
-  return text.trim() === '' ? Number.NaN : Math.round(sumInUs);
+  const parsed = parseDuration(text.trim(), { isUnbounded: true });
+  return 'error' in parsed || /[+-]/.test(text) ? Number.NaN : toMicroseconds(parsed.nanoseconds);
 }
 
 /** Reads a scenario; throws an Error whose sentence names the line and column. */

@@ -59,6 +59,10 @@ describe('values', () => {
     ['"%s is %d, %.2f".format([dyn("x"), dyn(3), dyn(2.5)])', 'x is 3, 2.50'],
     ['"pod-17".find("[0-9]+")', '17'],
     ['"WEB".matches("(?i)^web$")', true],
+    ['"Ab".matches("(?i:a)b") && !"AB".matches("(?i:a)b")', true],
+    ['"a1b22c3".findAll("[[:digit:]]+", 2)', ['1', '22']],
+    ['"a".matches("(")', '! error parsing regexp: missing closing ): `(`'],
+    ['duration("1ns") > duration("0s")', true],
     ['duration("90m") > duration("1h") && timestamp("2026-01-01T00:00:00Z").getMonth() == 0', true],
     ['timestamp("2026-01-01T00:00:00Z") + duration("36h") == timestamp("2026-01-02T12:00:00Z")', true],
     [

@@ -1,4 +1,4 @@
-import { utf8 } from '../utf8.ts';
+import { utf8Bytes } from '../../base/utf8.ts';
 import type { Literal } from './syntax.ts';
 
 export type Token =
@@ -67,7 +67,8 @@ function literalAt(
     const [whole, bytes, raw, ...bodies] = quoted;
     const body = bodies.find((one) => one !== undefined) ?? '';
     const value = raw === '' ? unescaped(body) : body;
-    const literal: Literal = bytes === '' ? { of: 'string', value } : { of: 'bytes', value: utf8(value) };
+    const literal: Literal =
+      bytes === '' ? { of: 'string', value } : { of: 'bytes', value: [...utf8Bytes(value)] };
     return { literal, end: place + whole.length };
   }
   const number = at(NUMBER, text, place);

@@ -98,6 +98,13 @@ describe('a value is refused with its place', () => {
   });
 });
 
+it("reads a pattern with Go's syntax", () => {
+  const schema: JsonSchema = { type: 'object', properties: { name: { type: 'string', pattern: '^\\pL+$' } } };
+  const errors = (name: string) => validateBySchema({ name }, schema, undefined).map(fieldErrorText);
+  expect(errors('abc')).toEqual([]);
+  expect(errors('ab1')).toEqual(['name: Invalid value: "ab1": name in body should match \'^\\pL+$\'']);
+});
+
 it('asks the rules of a schema, those about changes only after one', () => {
   const rules = [
     { rule: 'self.min <= self.max', messageExpression: "'max is below ' + string(self.min)" },

@@ -1,4 +1,5 @@
 /** What a schema has against a value, in the server's words. Models kube-openapi pkg/validation/validate and apiextensions-apiserver pkg/apiserver/validation. */
+import { matchesRegexp } from '../../base/go/regexp.ts';
 import {
   type FieldError,
   invalidValue,
@@ -8,7 +9,6 @@ import {
   unsupportedValue,
 } from '../field-error.ts';
 import { goJson } from '../go-json.ts';
-import { goRegExp } from '../go-regexp.ts';
 import { isKnownFormat, isNamedFormat } from '../schema-formats.ts';
 import { isObject, jsonEqual, type JsonObject } from '../value.ts';
 import { additionalOf, itemsOf, type JsonSchema } from './definition.ts';
@@ -127,7 +127,7 @@ function checkText(value: string, schema: JsonSchema, place: Place, out: FieldEr
     out.push(invalidValue(field, value, `${place.path} in body should ${words}`));
   if (maxLength !== undefined && length > maxLength) out.push(tooLongValue(field, maxLength));
   else if (minLength !== undefined && length < minLength) complain(`be at least ${minLength} chars long`);
-  else if (pattern && goRegExp(pattern)?.test(value) !== true) complain(`match '${pattern}'`);
+  else if (pattern && !matchesRegexp(pattern, value)) complain(`match '${pattern}'`);
   const format = formatOf(schema);
   if (format !== '' && !isNamedFormat(format, value)) out.push(wrongType(place, format, value));
 }

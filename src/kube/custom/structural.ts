@@ -1,4 +1,5 @@
 /** Whether a schema is structural: every field has a type where it stands, and conditions say only what values have to be. Models pkg/apiserver/schema/validation.go. */
+import { regexpError } from '../../base/go/regexp.ts';
 import {
   type FieldError,
   fieldErrorText,
@@ -6,7 +7,6 @@ import {
   invalidValue,
   requiredValue,
 } from '../field-error.ts';
-import { goRegExp } from '../go-regexp.ts';
 import { jsonEqual } from '../value.ts';
 import { additionalOf, itemsOf, type JsonSchema } from './definition.ts';
 
@@ -66,12 +66,13 @@ function conditions(
   schema.oneOf?.forEach((one, i) => inCondition(one, `${path}.oneOf[${i}]`, false, out));
   inCondition(schema.not, `${path}.not`, false, out);
   const { pattern } = schema;
-  if (pattern && goRegExp(pattern) === undefined)
+  const patternError = pattern ? regexpError(pattern) : undefined;
+  if (patternError !== undefined)
     out.push(
       invalidValue(
         `${path}.pattern`,
         pattern,
-        `must be a valid regular expression, but isn't: error parsing regexp: ${JSON.stringify(pattern)}`,
+        `must be a valid regular expression, but isn't: ${patternError}`,
       ),
     );
 }

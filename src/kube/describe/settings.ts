@@ -1,6 +1,6 @@
 /** Models `kubectl describe` of ConfigMaps, Secrets, ServiceAccounts, PriorityClasses, PodDisruptionBudgets, quotas, limits and Namespaces. */
-import { decodeBase64 } from '../base64.ts';
 import { formatLabels, formatLabelSelector } from '../labels.ts';
+import { decodeBase64 } from '../../base/base64.ts';
 import type { ConfigMap, Secret, ServiceAccount } from '../types/config.ts';
 import type { Condition, KubeObject, LabelSelector, ResourceList } from '../value.ts';
 import { listAt, nameRows, numberAt, row, textAt, timeAt, valueAt } from './fields.ts';

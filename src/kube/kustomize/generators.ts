@@ -1,6 +1,6 @@
 /** ConfigMaps and Secrets made from files and words. Models kustomize api/internal/generators and api/hasher. */
+import { encodeBase64 } from '../../base/base64.ts';
 import { sha256 } from '../../base/sha256.ts';
-import { encodeBase64 } from '../base64.ts';
 import { readEnvFile } from '../env-file.ts';
 import { goJson } from '../go-json.ts';
 import type { JsonObject } from '../value.ts';

@@ -1,4 +1,5 @@
 /** Patches of a kustomization: who is meant, and what comes of it. Models kustomize api/internal/builtins PatchTransformer. */
+import { compileRegexp } from '../../base/go/regexp.ts';
 import { schemaOfKind, type Schema } from '../kinds/schema.ts';
 import { matchesLabels, parseSelector } from '../labels.ts';
 import { parseManifest, parseManifestValue } from '../manifest.ts';
@@ -34,15 +35,12 @@ export interface Patch {
   readonly target?: Target;
 }
 
-/** The whole of a word, as kustomize matches targets. */
+/** Kustomize anchors the patterns of a target at both ends. */
 function fits(pattern: string | undefined, words: readonly string[]): boolean {
   if (!pattern) return true;
-  try {
-    const whole = new RegExp(`^(?:${pattern.replace(/^\^/, '').replace(/\$$/, '')})$`);
-    return words.some((word) => whole.test(word));
-  } catch {
-    throw new KustomizeError(`error parsing regexp: ${pattern}`);
-  }
+  const regexp = compileRegexp(`^(?:${pattern})$`);
+  if ('error' in regexp) throw new KustomizeError(regexp.error);
+  return words.some(regexp.test);
 }
 
 function selects(text: string | undefined, pairs: unknown): boolean {

@@ -1,6 +1,6 @@
 /** Models pkg/registry/core/secret/strategy.go, and the conversion that takes stringData in. */
-import { encodeBase64 } from '../base64.ts';
 import type { Secret } from '../types/config.ts';
+import { encodeBase64 } from '../../base/base64.ts';
 import type { KubeObject } from '../value.ts';
 import type { Strategy } from './own-strategy.ts';
 

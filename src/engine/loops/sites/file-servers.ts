@@ -1,7 +1,8 @@
 /** Servers that show files: Apache, busybox' httpd, Python's http.server. */
+import { utf8Size } from '../../../base/utf8.ts';
 import type { Site } from '../../wires/program.ts';
 import type { WebResponse } from '../../wires/web.ts';
-import { httpDate, logDate, sizeInBytes, slashedDate, statusLine } from './http-text.ts';
+import { httpDate, logDate, slashedDate, statusLine } from './http-text.ts';
 import { type Asked, answerOf, type Header, type SiteAnswer } from './types.ts';
 
 type Files = Extract<Site, { kind: 'files' }>;
@@ -47,7 +48,7 @@ export function answerFiles(site: Files, { request, clock, shelf }: Asked): Site
   const headers: Header[] = [
     ['Date', httpDate(clock)],
     ...(server === '' ? [] : [['Server', server] as const]),
-    ['Content-Length', String(sizeInBytes(body))],
+    ['Content-Length', String(utf8Size(body))],
     ['Content-Type', type],
   ];
   return answerOf(code, headers, body);
@@ -58,7 +59,7 @@ export function filesLogLine({ server }: Files, asked: Asked, response: WebRespo
   const { request, client, clock } = asked;
   const line = `"${request.method} ${request.path} HTTP/1.1"`;
   if (server === 'httpd')
-    return `${client.address} - - [${logDate(clock)}] ${line} ${response.code} ${sizeInBytes(response.body)}`;
+    return `${client.address} - - [${logDate(clock)}] ${line} ${response.code} ${utf8Size(response.body)}`;
   if (server === 'busybox') return undefined;
   const [date = '', time = ''] = slashedDate(clock).split(' ');
   const [, day] = /^(\S+):\d\d:\d\d:\d\d/.exec(logDate(clock)) ?? [];

@@ -41,17 +41,6 @@ export function slashedDate(clock: Clock): string {
   return `${date.replaceAll('-', '/')} ${time}`;
 }
 
-/** Bytes of a text in UTF-8. */
-export function sizeInBytes(text: string): number {
-  let size = text.length;
-  for (let i = 0; i < text.length; i += 1) {
-    const c = text.charCodeAt(i);
-    // Each half of a surrogate pair stands for two of four bytes.
-    if (c > 0x7f) size += c > 0x7ff && (c < 0xd800 || c > 0xdfff) ? 2 : 1;
-  }
-  return size;
-}
-
 const REASONS: Readonly<Record<number, string>> = {
   200: 'OK',
   201: 'Created',

@@ -1,7 +1,8 @@
 /** What nginx answers under its configuration. Models src/http: ngx_http_core_module.c, ngx_http_special_response.c, modules/ngx_http_static_module.c, ngx_http_proxy_module.c. */
+import { utf8Size } from '../../../base/utf8.ts';
 import type { NginxLocation, NginxRules, NginxServer, Site } from '../../wires/program.ts';
 import type { WebRequest, WebResponse } from '../../wires/web.ts';
-import { httpDate, logDate, sizeInBytes, statusLine } from './http-text.ts';
+import { httpDate, logDate, statusLine } from './http-text.ts';
 import { type Asked, answerOf, type Header, headerOf, type SiteAnswer } from './types.ts';
 
 export const NGINX = 'nginx/1.27.5';
@@ -39,7 +40,7 @@ function respond(
     ['Server', NGINX],
     ['Date', httpDate(clock)],
     ['Content-Type', type],
-    ['Content-Length', String(sizeInBytes(body))],
+    ['Content-Length', String(utf8Size(body))],
     ...more.filter(([name]) => name === 'Last-Modified' || name === 'Location'),
     ['Connection', connectionOf(request)],
     ...more.filter(([name]) => name !== 'Last-Modified' && name !== 'Location'),
@@ -138,7 +139,7 @@ function say(asked: Asked, { code, text }: NonNullable<NginxRules['answer']>, ty
 }
 
 function file(asked: Asked, path: string, text: string, { type }: NginxRules): SiteAnswer {
-  const size = sizeInBytes(text);
+  const size = utf8Size(text);
   return respond(asked, 200, TYPES.get(path.split('.').pop() ?? '') ?? type, text, [
     ['Last-Modified', httpDate(MODIFIED)],
     ['ETag', `"${MODIFIED.epochSeconds.toString(16)}-${size.toString(16)}"`],
@@ -229,6 +230,6 @@ export function answerNginx(site: Extract<Site, { kind: 'nginx' }>, asked: Asked
 export function nginxLogLine({ request, client, clock }: Asked, response: WebResponse | null): string {
   const { method, path, headers } = request;
   const value = (name: string) => headerOf(headers, name) ?? '-';
-  const size = response === null || method === 'HEAD' ? 0 : sizeInBytes(response.body);
+  const size = response === null || method === 'HEAD' ? 0 : utf8Size(response.body);
   return `${client.address} - - [${logDate(clock)}] "${method} ${path} HTTP/1.1" ${response?.code ?? HANG_UP} ${size} "${value('Referer')}" "${value('User-Agent')}" "${value('X-Forwarded-For')}"`;
 }

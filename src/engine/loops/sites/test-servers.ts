@@ -1,6 +1,7 @@
 /** Servers that say who was asked, and what: images for trying out Services. */
+import { utf8Size } from '../../../base/utf8.ts';
 import { timeText } from '../../../kube/time.ts';
-import { httpDate, sizeInBytes } from './http-text.ts';
+import { httpDate } from './http-text.ts';
 import { type Asked, answerOf, headerOf, type SiteAnswer } from './types.ts';
 
 function plain({ clock }: Asked, code: number, body: string, type = 'text/plain; charset=utf-8'): SiteAnswer {
@@ -8,7 +9,7 @@ function plain({ clock }: Asked, code: number, body: string, type = 'text/plain;
     code,
     [
       ['Date', httpDate(clock)],
-      ['Content-Length', String(sizeInBytes(body))],
+      ['Content-Length', String(utf8Size(body))],
       ['Content-Type', type],
     ],
     body,

@@ -1,6 +1,6 @@
 /** CoreDNS: answers for the names of the cluster and hands all others on. */
+import { formatDurationUs } from '../../../base/go/duration.ts';
 import { SortedMap } from '../../../base/sorted-map.ts';
-import { goDuration } from '../../../kube/duration.ts';
 import type { Context, Delivery, Part } from '../../kernel/part.ts';
 import { allSynced, createInformers, handleInformers, startInformers } from '../../loops/informer.ts';
 import type { HttpMessage, HttpResponse } from '../../wires/http.ts';
@@ -177,7 +177,7 @@ function retire(options: CorednsOptions, state: CorednsState, context: Context):
   options.outside.print('[INFO] SIGTERM: Shutting down servers then terminating', context);
   if (state.phase === 'ended' || lameduckInUs === 0) return { ...state, phase: 'ended' };
   options.outside.print(
-    `[INFO] plugin/health: Going into lameduck mode for ${goDuration(lameduckInUs / 1_000_000)}`,
+    `[INFO] plugin/health: Going into lameduck mode for ${formatDurationUs(lameduckInUs)}`,
     context,
   );
   context.timer({ name: LAMEDUCK_TIMER, afterInUs: lameduckInUs });

@@ -2,7 +2,7 @@
  * What of a KubeProxyConfiguration (kubeproxy.config.k8s.io/v1alpha1) is modelled: read, checked, and with its defaults.
  * Models pkg/proxy/apis/config: v1alpha1/defaults.go, v1alpha1/conversion.go, validation/validation.go.
  */
-import { parseDurationUs } from '../../../kube/duration.ts';
+import { parseDurationUs } from '../../../base/go/duration.ts';
 import { parseCidr } from '../../../kube/ip-address.ts';
 
 export type ProxyMode = 'iptables' | 'ipvs' | 'nftables';

@@ -1,4 +1,4 @@
-import { parseDurationUs } from '../../../kube/duration.ts';
+import { durationError } from '../../../base/go/duration.ts';
 import {
   commandOf,
   type CommandSpec,
@@ -36,8 +36,7 @@ const BOOLS = new Set(['1', 't', 'T', 'TRUE', 'true', 'True', '0', 'f', 'F', 'FA
 const MISFITS: Readonly<Record<NonNullable<FlagSpec['type']>, (value: string) => string | undefined>> = {
   bool: (value) => (BOOLS.has(value) ? undefined : unparsed('ParseBool', value)),
   int: (value) => (/^[-+]?\d+$/.test(value) ? undefined : unparsed('ParseInt', value)),
-  duration: (value) =>
-    parseDurationUs(value) === undefined ? `time: invalid duration ${JSON.stringify(value)}` : undefined,
+  duration: durationError,
 };
 
 const unparsed = (parser: string, value: string) => `strconv.${parser}: parsing "${value}": invalid syntax`;

@@ -1,5 +1,6 @@
 /** The text filters that teaching material puts behind kubectl, with the flags it uses. Pure functions of arguments and input. */
-import { decodeBase64, encodeBase64 } from '../../../kube/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../../base/base64.ts';
+import { utf8Size } from '../../../base/utf8.ts';
 
 export interface Filtered {
   readonly out: string;
@@ -134,7 +135,7 @@ const wc: Program = (args, input) => {
   const counts: readonly (readonly [string, number])[] = [
     ['l', (input.match(/\n/g) ?? []).length],
     ['w', (input.match(/\S+/g) ?? []).length],
-    ['c', encodeURIComponent(input).replace(/%[0-9A-F]{2}/g, '.').length],
+    ['c', utf8Size(input)],
   ];
   const shown = flags.size === 0 ? counts : counts.filter(([flag]) => flags.has(flag));
   if (shown.length === 1) return fine([String(shown[0]?.[1])]);

@@ -1,4 +1,5 @@
 /** Which container is to be started next, and what it is started with. Models kuberuntime_manager.go computePodActions and doBackOff. */
+import { formatDurationUs } from '../../../base/go/duration.ts';
 import { milliValueOf, valueOf } from '../../../kube/quantity.ts';
 import type { CriContainerSpec } from '../../wires/cri.ts';
 import { withContainerView, withPod } from './cri-calls.ts';
@@ -88,8 +89,7 @@ export function backOff(
     const change = { backoffInUs, backoffSetUs: nowUs, backoffUntilUs: 0 };
     return { state: withPod(state, withContainerView(worker, view.name, change)), isWaiting: false };
   }
-  const seconds = Math.round(view.backoffInUs / 1_000_000);
-  const text = seconds >= 60 ? `${Math.floor(seconds / 60)}m${seconds % 60}s` : `${seconds}s`;
+  const text = formatDurationUs(view.backoffInUs);
   const told = podEvent(
     state,
     worker,

@@ -1,4 +1,5 @@
 /** Sees that an image is there. Models images/image_manager.go, with pulls one after the other (serializeImagePulls). */
+import { formatDurationUs } from '../../../base/go/duration.ts';
 import { stateWith } from './draft.ts';
 import { containerSpec } from './pod-status.ts';
 import { callFor, withContainerView, withPod } from './cri-calls.ts';
@@ -154,10 +155,8 @@ export function pumpPulls(state: KubeletState, env: Env): KubeletState {
   );
 }
 
-function duration(us: number): string {
-  const ms = Math.floor(us / 1000);
-  return ms < 1000 ? `${ms}ms` : `${ms / 1000}s`;
-}
+/** The kubelet truncates pull times to milliseconds. */
+const duration = (us: number): string => formatDurationUs(us - (us % 1000));
 
 /** The image is there: `Successfully pulled …`. */
 export function onPulled(

@@ -33,7 +33,10 @@ test('settings may be written with dots or one below the other, with variables i
 test.each([
   ['filebeat.inputs: [', /^error loading config file: yaml: /],
   [WHOLE.replace('filestream', 'journald'), /not "journald", accessing 'filebeat\.inputs\.0\.type'/],
-  [WHOLE.replace("'_logging_'", "'('"), /error parsing regexp: `\(` accessing 'filebeat\.inputs\.0\./],
+  [
+    WHOLE.replace("'_logging_'", "'('"),
+    /error parsing regexp: missing closing \): `\(` accessing 'filebeat\.inputs\.0\./,
+  ],
   [WHOLE.replace('output.logstash.hosts', 'output.kafka.hosts'), /not output\.kafka/],
   [WHOLE.replace('2s', 'soon'), /invalid duration "soon" accessing 'queue\.mem\.flush\.timeout'/],
   [WHOLE.replace('NODE_NAME', 'NOBODY'), /missing field accessing 'name': there is no NOBODY/],

@@ -1,6 +1,6 @@
 /** filebeat.yml: which files are followed, what is added to their lines or drops them, and where they go. Models libbeat/cfgfile and filebeat/input/filestream/config.go. */
-import { parseDurationUs } from '../../../kube/duration.ts';
 import { parseManifest } from '../../../kube/manifest.ts';
+import { parseDurationUs } from '../../../base/go/duration.ts';
 import { isObject, type Json, type JsonObject } from '../../../kube/value.ts';
 import { BEATS_PORT } from '../../wires/beats.ts';
 import { type Processor, readProcessors } from './processors.ts';

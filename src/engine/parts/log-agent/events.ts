@@ -1,6 +1,6 @@
 /** What stands in a log file, as events: the `container` parser of filestream with its fields. Models filebeat/input/filestream and libbeat/reader/readjson/docker_json.go. */
-import { goRegExp } from '../../../kube/go-regexp.ts';
 import { utf8Size } from '../../../base/utf8.ts';
+import { matchesRegexp } from '../../../base/go/regexp.ts';
 import { processed } from './processors.ts';
 import type { AgentConfig } from './config.ts';
 import type { Event, Harvest, QueuedEvent } from './types.ts';
@@ -23,11 +23,11 @@ export interface ReadEvents {
 function makerOf(config: AgentConfig, { input: at, path, metadata }: Harvest) {
   const input = config.inputs[at];
   const processors = [...(input?.processors ?? []), ...config.processors];
-  const excluded = (input?.excludedLines ?? []).map(goRegExp);
+  const excluded = input?.excludedLines ?? [];
   const agent = { type: 'filebeat', version: VERSION, name: config.name };
   const known = { metadata, host: { name: config.name } };
   return (time: string, stream: string, message: string, offset: number): Event | null => {
-    if (message === '' || excluded.some((expression) => expression?.test(message))) return null;
+    if (message === '' || excluded.some((pattern) => matchesRegexp(pattern, message))) return null;
     const event: Event = {
       '@timestamp': inMilliseconds(time),
       message,

@@ -1,6 +1,6 @@
 /** Processors: what is added to an event on the node, and what drops it there. Models libbeat/processors and libbeat/conditions. */
-import { goRegExp } from '../../../kube/go-regexp.ts';
 import { isObject, type Json, type JsonObject } from '../../../kube/value.ts';
+import { matchesRegexp } from '../../../base/go/regexp.ts';
 import { ConfigProblem, listOf, textsOf } from './settings.ts';
 
 export type Condition =
@@ -139,9 +139,7 @@ function holds(condition: Condition, event: Event): boolean {
     case 'contains':
       return condition.fields.every(([name, value]) => textAt(name)?.includes(value) === true);
     case 'regexp':
-      return condition.fields.every(
-        ([name, value]) => goRegExp(value)?.test(textAt(name) ?? '\u0000') === true,
-      );
+      return condition.fields.every(([name, value]) => matchesRegexp(value, textAt(name) ?? '\u0000'));
     case 'has_fields':
       return condition.names.every((name) => valueAt(event, name) !== undefined);
     case 'and':

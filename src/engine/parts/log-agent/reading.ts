@@ -3,8 +3,8 @@
  * Models filebeat/input/filestream: fswatch.go, filestream.go, prospector.go.
  */
 import type { AppendList } from '../../../base/append-list.ts';
-import { goRegExp } from '../../../kube/go-regexp.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { matchesRegexp } from '../../../base/go/regexp.ts';
 import type { Context } from '../../kernel/part.ts';
 import { storeOf } from '../../loops/informer.ts';
 import type { FileAnswer, FileCall, FileStat } from '../../wires/files.ts';
@@ -119,22 +119,22 @@ function metadataFor({ informers, gonePods }: AgentState, { path, metadata }: Ha
 }
 
 function inputFor({ inputs }: AgentConfig, path: string): number {
-  const expressions = (patterns: readonly string[]) => patterns.map(goRegExp);
   return inputs.findIndex(
     ({ paths, excludedFiles }) =>
       paths.some((pattern) => matches(pattern, path)) &&
-      !expressions(excludedFiles).some((expression) => expression?.test(path)),
+      !excludedFiles.some((pattern) => matchesRegexp(pattern, path)),
   );
 }
 
-/** A pattern of Go's path/filepath, as the node has looked for it. */
+/** Matches a path against a glob of Go's path/filepath. */
 const matches = (pattern: string, path: string): boolean =>
-  goRegExp(
+  matchesRegexp(
     `^${pattern
       .replace(/[.+^${}()|\\]/g, String.raw`\$&`)
       .replaceAll('*', '[^/]*')
       .replaceAll('?', '[^/]')}$`,
-  )?.test(path) === true;
+    path,
+  );
 
 function onFiles(
   state: AgentState,

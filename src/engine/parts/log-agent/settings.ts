@@ -1,5 +1,5 @@
 /** Values of filebeat.yml, and what is wrong with them. */
-import { goRegExp } from '../../../kube/go-regexp.ts';
+import { regexpError } from '../../../base/go/regexp.ts';
 
 export class ConfigProblem extends Error {}
 
@@ -16,8 +16,8 @@ export function textsOf(value: unknown, at: string, kind: 'text' | 'regexp' = 't
   return list.map((one, i) => {
     if (typeof one !== 'string' && typeof one !== 'number')
       throw new ConfigProblem(`can not convert 'object' into 'string' accessing '${at}.${i}'`);
-    if (kind === 'regexp' && goRegExp(String(one)) === undefined)
-      throw new ConfigProblem(`error parsing regexp: \`${one}\` accessing '${at}.${i}'`);
+    const error = kind === 'regexp' ? regexpError(String(one)) : undefined;
+    if (error !== undefined) throw new ConfigProblem(`${error} accessing '${at}.${i}'`);
     return String(one);
   });
 }

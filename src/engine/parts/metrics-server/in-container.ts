@@ -1,6 +1,6 @@
 /** metrics-server as the program of a container: its flags say how often it asks. */
-import { parseDurationUs } from '../../../kube/duration.ts';
 import type { PartId } from '../../../protocol/ids.ts';
+import { parseDurationUs } from '../../../base/go/duration.ts';
 import type { Newcomer, Part } from '../../kernel/part.ts';
 import type { ServerConfig } from '../../wires/program.ts';
 import { createMetricsServer } from './metrics-server.ts';

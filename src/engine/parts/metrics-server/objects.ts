@@ -1,5 +1,4 @@
 /** The API objects of metrics.k8s.io/v1beta1, made when somebody asks. Models metrics-server pkg/storage GetMetrics and pkg/api/table.go. */
-import { goDuration } from '../../../kube/duration.ts';
 import {
   addQuantities,
   canonicalText,
@@ -7,6 +6,7 @@ import {
   type Quantity,
   ZERO_QUANTITY,
 } from '../../../kube/quantity.ts';
+import { formatDurationUs } from '../../../base/go/duration.ts';
 import { formatSeconds, timeText } from '../../../kube/time.ts';
 import type { KubeObject } from '../../../kube/value.ts';
 import type { Context } from '../../kernel/part.ts';
@@ -44,9 +44,9 @@ const usagesOf = ({ cpuInNanoCores, memoryInBytes }: Usage): Usages => ({
   memory: quantity(memoryInBytes, 0, 'BinarySI'),
 });
 
-/** Go prints thousandths below a minute; longer windows come of lost rounds only, and are told in seconds. */
+/** A window of a minute or more, which only missed scrapes cause, is rounded to seconds. */
 function windowText(inMs: number): string {
-  return goDuration(inMs < 60_000 ? inMs / 1000 : Math.round(inMs / 1000));
+  return formatDurationUs(inMs < 60_000 ? inMs * 1000 : Math.round(inMs / 1000) * 1_000_000);
 }
 
 const measured = ({ atMs, windowInMs }: Usage) => ({

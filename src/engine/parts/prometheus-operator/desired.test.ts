@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { decodeBase64 } from '../../../kube/base64.ts';
 import { parseManifestValue } from '../../../kube/manifest.ts';
+import { decodeBase64 } from '../../../base/base64.ts';
 import type { PodMonitor, Prometheus, ServiceMonitor } from '../../../kube/monitoring/objects.ts';
 import { desiredFor, INPUT_HASH, type Offered } from './desired.ts';
 

@@ -1,6 +1,6 @@
 /** What the operator keeps for a Prometheus: a StatefulSet, what its Pods read, and a Service for them. Models pkg/prometheus/server (operator.go, statefulset.go, rules.go). */
+import { encodeBase64 } from '../../../base/base64.ts';
 import { fnv1a32 } from '../../../base/hash.ts';
-import { encodeBase64 } from '../../../kube/base64.ts';
 import { takes } from '../../../kube/monitoring/chain.ts';
 import type {
   PodMonitor,

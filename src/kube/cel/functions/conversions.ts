@@ -1,7 +1,7 @@
 /** From one type to another, sizes, and optional values. Models cel-go common/types ConvertToType and cel/library.go optionalLib. */
-import { base64, fromBase64Url, textOfBase64 } from '../../../base/base64.ts';
+import { fromBase64Url } from '../../../base/base64.ts';
 import { ipText } from '../../ip-address.ts';
-import { utf8 } from '../../utf8.ts';
+import { utf8Bytes, utf8Text } from '../../../base/utf8.ts';
 import { EvaluationProblem, has, kindOf, type Value, valuesEqual } from '../values.ts';
 import type { Library } from './library.ts';
 import { int64 } from './operators.ts';
@@ -13,7 +13,7 @@ function cannot(value: Value, type: string): never {
 
 /** Bytes from a text in base64. */
 export function base64Bytes(text: string): Value {
-  const bytes = fromBase64Url(text.replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, ''));
+  const bytes = fromBase64Url(text.replace(/=+$/, ''));
   if (bytes === undefined) throw new EvaluationProblem('illegal base64 data');
   return { is: 'bytes', bytes };
 }
@@ -30,7 +30,7 @@ const TEXTS: Readonly<Record<string, (value: Value) => string>> = {
   bool: String,
   double: (value) => doubleText(value as number),
   uint: (value) => String(has(value, 'uint').value),
-  bytes: (value) => textOfBase64(base64(has(value, 'bytes').bytes)),
+  bytes: (value) => utf8Text(has(value, 'bytes').bytes),
   duration: (value) => durationText(has(value, 'duration').nanos),
   timestamp: (value) => timestampText(has(value, 'timestamp').nanos),
   IP: (value) => ipText(has(value, 'IP').bytes),
@@ -120,7 +120,8 @@ export const conversions: Library = {
     uint: (value = null) => ({ is: 'uint', value: intOf(value) }),
     double: (value = null) => doubleOf(value),
     bool: (value = null) => boolOf(value),
-    bytes: (value = null) => (typeof value === 'string' ? { is: 'bytes', bytes: utf8(value) } : value),
+    bytes: (value = null) =>
+      typeof value === 'string' ? { is: 'bytes', bytes: [...utf8Bytes(value)] } : value,
     duration: (value = null) => (typeof value === 'string' ? durationOf(value) : value),
     timestamp: (value = null) => {
       if (typeof value === 'bigint') return { is: 'timestamp', nanos: value * 1_000_000_000n };

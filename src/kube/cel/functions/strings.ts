@@ -1,6 +1,6 @@
 /** Text. Models cel-go common/stdlib, ext/strings.go (version 2) and apiserver pkg/cel/library regex.go, jsonpatch.go. */
-import { goRegExp } from '../../go-regexp.ts';
 import { EvaluationProblem, has, kindOf, noOverload, type Value } from '../values.ts';
+import { compileRegexp, type GoRegexp } from '../../../base/go/regexp.ts';
 import { textOf } from './conversions.ts';
 import type { Library } from './library.ts';
 
@@ -22,14 +22,11 @@ function indexIn(value: readonly string[], part: readonly string[], from: number
   return -1n;
 }
 
-function patternOf(value: Value | undefined): RegExp {
-  const pattern = goRegExp(text(value));
-  if (pattern === undefined) throw new EvaluationProblem(`error parsing regexp: ${text(value)}`);
-  return pattern;
+function regexpOf(pattern: Value | undefined): GoRegexp {
+  const regexp = compileRegexp(text(pattern));
+  if ('error' in regexp) throw new EvaluationProblem(regexp.error);
+  return regexp;
 }
-
-const globally = (pattern: RegExp): RegExp =>
-  new RegExp(pattern.source, `${pattern.flags.replace('g', '')}g`);
 
 const VERBS: Readonly<Record<string, (value: Value, digits: string) => string>> = {
   s: (value) => plainText(value),
@@ -121,7 +118,7 @@ export const strings: Library = {
     'jsonpatch.escapeKey': (value) => text(value).replace(/[~/]/g, (sign) => (sign === '/' ? '~1' : '~0')),
     startsWith: (value, part) => text(value).startsWith(text(part)),
     endsWith: (value, part) => text(value).endsWith(text(part)),
-    matches: (value, pattern) => patternOf(pattern).test(text(value)),
+    matches: (value, pattern) => regexpOf(pattern).test(text(value)),
     charAt: (value, at) => chars(value)[inRange(number(at), chars(value).length)] ?? '',
     'indexOf string': (value, part, from = 0n) =>
       indexIn(chars(value), chars(part), inRange(number(from), chars(value).length), 1),
@@ -147,10 +144,7 @@ export const strings: Library = {
       (value as readonly Value[]).map((part) => text(part)).join(text(separator)),
     format: (value, values) => formatted(text(value), values as readonly Value[]),
     'strings.quote': (value) => JSON.stringify(text(value)),
-    find: (value, pattern) => patternOf(pattern).exec(text(value))?.[0] ?? '',
-    findAll: (value, pattern, limit = -1n) => {
-      const all = text(value).match(globally(patternOf(pattern))) ?? [];
-      return number(limit) < 0 ? all : all.slice(0, number(limit));
-    },
+    find: (value, pattern) => regexpOf(pattern).find(text(value))?.[0] ?? '',
+    findAll: (value, pattern, limit = -1n) => regexpOf(pattern).findAll(text(value), number(limit)),
   },
 };

@@ -1,5 +1,5 @@
 /** Points in time and spans, in nanoseconds. Models cel-go common/types timestamp.go and duration.go; times are those of UTC or of an offset such as `+02:00`. */
-import { parseDurationUs } from '../../duration.ts';
+import { parseDuration } from '../../../base/go/duration.ts';
 import { civilFromDays, daysFromCivil, formatSeconds, parseTimeUs } from '../../time.ts';
 import { EvaluationProblem, has, kindOf, type Value } from '../values.ts';
 import type { CelFunction, Library } from './library.ts';
@@ -8,9 +8,9 @@ const SECOND = 1_000_000_000n;
 const DAY_IN_SECONDS = 86_400n;
 
 export function durationOf(text: string): Value {
-  const us = parseDurationUs(text);
-  if (us === undefined) throw new EvaluationProblem(`time: invalid duration ${JSON.stringify(text)}`);
-  return { is: 'duration', nanos: BigInt(Math.round(us)) * 1000n };
+  const parsed = parseDuration(text);
+  if ('error' in parsed) throw new EvaluationProblem(parsed.error);
+  return { is: 'duration', nanos: parsed.nanoseconds };
 }
 
 /** RFC 3339, or the day alone. */

@@ -1,4 +1,5 @@
 /** Conditions on labels: `severity="page"`, `job=~"web|shop"`. Models pkg/labels of Alertmanager. */
+import { matchesRegexp, regexpError } from '../../../../base/go/regexp.ts';
 import type { Labels } from './labels.ts';
 
 export interface Matcher {
@@ -11,24 +12,11 @@ export interface Matcher {
 const SHAPE = /^\s*([a-zA-Z_:][a-zA-Z0-9_:]*)\s*(=~|!~|!=|=)\s*(?:"((?:[^"\\]|\\.)*)"|([^"]*?))\s*$/s;
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', '"': '"', '\\': '\\' };
 
-const compiled = new Map<string, RegExp | null>();
-
-/** Null for an expression that cannot be read. Always the whole value is meant. */
-function expressionOf(value: string): RegExp | null {
-  let expression = compiled.get(value);
-  if (expression === undefined) {
-    try {
-      expression = new RegExp(`^(?:${value})$`, 's');
-    } catch {
-      expression = null;
-    }
-    compiled.set(value, expression);
-  }
-  return expression;
-}
+/** Unlike Prometheus, Alertmanager does not let `.` match a newline. */
+const anchored = (pattern: string): string => `^(?:${pattern})$`;
 
 export function matcherProblem({ isRegex, value }: Matcher): string {
-  return isRegex && expressionOf(value) === null ? `error parsing regexp: ${value}` : '';
+  return isRegex ? (regexpError(anchored(value)) ?? '') : '';
 }
 
 export function parseMatcher(text: string): Matcher | { readonly error: string } {
@@ -48,7 +36,7 @@ export function matcherText({ name, value, isRegex, isEqual }: Matcher): string 
 export function matches(matchers: readonly Matcher[], labels: Labels): boolean {
   return matchers.every(({ name, value, isRegex, isEqual }) => {
     const own = labels[name] ?? '';
-    const fits = isRegex ? expressionOf(value)?.test(own) === true : own === value;
+    const fits = isRegex ? matchesRegexp(anchored(value), own) : own === value;
     return fits === isEqual;
   });
 }

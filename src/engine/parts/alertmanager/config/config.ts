@@ -1,8 +1,8 @@
 /** alertmanager.yml: the tree of routes, receivers, and rules of inhibition. Models config/config.go and dispatch/route.go of Alertmanager. */
 import { parseManifestValue } from '../../../../kube/manifest.ts';
+import { parseDuration } from '../../../../kube/monitoring/duration.ts';
 import { isObject, type JsonObject } from '../../../../kube/value.ts';
 import { type Matcher, matcherProblem, matcherText, parseMatcher } from '../alerts/matcher.ts';
-import { parseDurationMs } from './duration.ts';
 
 export interface Route {
   /** Begins the keys of its groups: `{}/{severity="page"}`. */
@@ -52,9 +52,9 @@ const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? v
 
 function durationOf(value: unknown, otherwiseInMs: number): number {
   if (value === undefined || value === null) return otherwiseInMs;
-  const read = parseDurationMs(String(value));
-  if (read === undefined) throw new ConfigProblem(`not a valid duration string: ${JSON.stringify(value)}`);
-  return read;
+  const parsed = parseDuration(String(value));
+  if ('error' in parsed) throw new ConfigProblem(parsed.error);
+  return parsed.milliseconds;
 }
 
 /** `matchers: [a="b"]`, and the older forms `match` and `match_re`. */

@@ -1,6 +1,6 @@
 /** The three APIs that tell metrics, none of which the API server has itself. Models podautoscaler/metrics/client.go and k8s.io/metrics pkg/client. */
-import { parseDurationUs } from '../../../../kube/duration.ts';
 import { kindOf, qualifiedResource } from '../../../../kube/kinds/kinds.ts';
+import { parseDurationUs } from '../../../../base/go/duration.ts';
 import { compileLabelSelector, selectorText } from '../../../../kube/labels.ts';
 import { parseQuantity, scaledInt64 } from '../../../../kube/quantity.ts';
 import { parseTimeUs } from '../../../../kube/time.ts';

@@ -1,5 +1,5 @@
 /** Numbers and durations in options, refused in the words of Go's strconv and time. */
-import { parseDurationUs } from '../../../../kube/duration.ts';
+import { parseDuration, toMicroseconds } from '../../../../base/go/duration.ts';
 import { CorefileError } from './token-reader.ts';
 
 export function readInteger(text: string): number {
@@ -16,16 +16,9 @@ export function readAtLeast(text: string, min: number, complaint: (value: number
 }
 
 export function readDuration(text: string): number {
-  const durationInUs = parseDurationUs(text);
-  if (durationInUs !== undefined) return durationInUs;
-  const unit = /^[-+]?(?:\d+\.?\d*|\.\d+)([^\d.]*)/.exec(text)?.[1];
-  const quoted = JSON.stringify(text);
-  if (unit === '') throw new CorefileError(`time: missing unit in duration ${quoted}`);
-  throw new CorefileError(
-    unit === undefined
-      ? `time: invalid duration ${quoted}`
-      : `time: unknown unit ${JSON.stringify(unit)} in duration ${quoted}`,
-  );
+  const parsed = parseDuration(text);
+  if ('error' in parsed) throw new CorefileError(parsed.error);
+  return toMicroseconds(parsed.nanoseconds);
 }
 
 /** The port of `:8080` or `localhost:8080`. */

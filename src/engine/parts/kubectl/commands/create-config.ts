@@ -1,6 +1,6 @@
 /** Models kubectl pkg/cmd/create: configmap, secret generic, secret tls, secret docker-registry. */
-import { encodeBase64 } from '../../../../kube/base64.ts';
 import { readEnvFile } from '../../../../kube/env-file.ts';
+import { encodeBase64 } from '../../../../base/base64.ts';
 import type { KubeObject } from '../../../../kube/value.ts';
 import { listOfFlag, valueOfFlag, type CommandLine } from '../command-line.ts';
 import type { Shell } from '../types.ts';

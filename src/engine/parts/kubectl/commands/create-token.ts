@@ -1,6 +1,6 @@
 /** Models kubectl pkg/cmd/create/create_token.go. */
-import { parseDurationUs } from '../../../../kube/duration.ts';
 import { findResource, type Resource } from '../../../../kube/kinds/kinds.ts';
+import { parseDurationUs } from '../../../../base/go/duration.ts';
 import { namespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
 import { ask, fail, print, TYPED } from '../script.ts';

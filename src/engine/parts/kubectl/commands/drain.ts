@@ -1,6 +1,6 @@
 /** Models `kubectl drain`: pkg/cmd/drain and pkg/drain/drain.go. */
-import { parseDurationUs } from '../../../../kube/duration.ts';
 import { findResource, type Resource } from '../../../../kube/kinds/kinds.ts';
+import { parseDurationUs } from '../../../../base/go/duration.ts';
 import { parseSelector } from '../../../../kube/labels.ts';
 import { controllerOf } from '../../../../kube/owner-references.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';

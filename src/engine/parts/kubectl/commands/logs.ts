@@ -1,6 +1,6 @@
 /** Models kubectl pkg/cmd/logs. */
-import { parseDurationUs } from '../../../../kube/duration.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { parseDurationUs } from '../../../../base/go/duration.ts';
 import type { KubeList, KubeObject } from '../../../../kube/value.ts';
 import { isOn, namespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { pathOf, subjectOf, targetsOf } from '../resource-args.ts';

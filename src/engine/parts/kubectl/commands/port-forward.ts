@@ -2,8 +2,8 @@
  * `kubectl port-forward` up to its stream: which Pod and which of its ports are meant, and why it cannot be. The kubelet refuses the stream itself, as there is
  * no machine of the reader's that a port could lead to. Models kubectl pkg/cmd/portforward and client-go tools/portforward.
  */
-import { parseDurationUs } from '../../../../kube/duration.ts';
 import { parseIp } from '../../../../kube/ip-address.ts';
+import { parseDurationUs } from '../../../../base/go/duration.ts';
 import type { Status } from '../../../../kube/status.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Service } from '../../../../kube/types/service.ts';

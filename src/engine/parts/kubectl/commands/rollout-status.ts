@@ -1,6 +1,6 @@
 /** Models kubectl pkg/cmd/rollout/rollout_status.go. */
-import { parseDurationUs } from '../../../../kube/duration.ts';
 import { isOn, namespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
+import { parseDurationUs } from '../../../../base/go/duration.ts';
 import { type Found, visitObjects } from '../objects.ts';
 import { end, fail, print } from '../script.ts';
 import { failureOf } from '../status-text.ts';

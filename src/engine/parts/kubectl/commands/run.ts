@@ -1,6 +1,6 @@
 /** Models kubectl pkg/cmd/run. */
-import { parseDurationUs } from '../../../../kube/duration.ts';
 import { runPod } from '../../../../kube/generators.ts';
+import { parseDurationUs } from '../../../../base/go/duration.ts';
 import { parseImageReference } from '../../../../kube/image-reference.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { KubeObject } from '../../../../kube/value.ts';

@@ -1,6 +1,6 @@
 /** `kubectl top node` and `top pod` where somebody serves the metrics. Models kubectl pkg/cmd/top/top_node.go and top_pod.go. */
-import { goDuration } from '../../../../kube/duration.ts';
 import { virtualTimeOf } from '../../../../kube/time.ts';
+import { formatDurationUs } from '../../../../base/go/duration.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import type { KubeList, KubeObject } from '../../../../kube/value.ts';
 import { type CommandLine, isOn, namespaceOf, valueOfFlag } from '../command-line.ts';
@@ -86,7 +86,7 @@ function* whyNone(line: CommandLine, { epochSeconds }: Shell): Step<string | und
   for (const { metadata } of pods.items) {
     const ageInUs = pods.atUs - (virtualTimeOf(metadata.creationTimestamp, epochSeconds) ?? pods.atUs);
     if (ageInUs > DELAY_IN_US)
-      return `error: Metrics not available for pod ${metadata.namespace}/${metadata.name}, age: ${goDuration(Math.floor(ageInUs / 1_000_000))}`;
+      return `error: Metrics not available for pod ${metadata.namespace}/${metadata.name}, age: ${formatDurationUs(ageInUs - (ageInUs % 1_000_000))}`;
   }
   return 'error: metrics not available yet';
 }

@@ -1,5 +1,5 @@
 /** Models kubectl pkg/cmd/wait. */
-import { parseDurationUs } from '../../../../kube/duration.ts';
+import { durationError, parseDurationUs } from '../../../../base/go/duration.ts';
 import { qualifiedResource } from '../../../../kube/kinds/kinds.ts';
 import { valueOfFlag, type CommandLine } from '../command-line.ts';
 import { type Found, findObjects, visitObjects } from '../objects.ts';
@@ -77,7 +77,7 @@ function wishOf(line: CommandLine, shell: Shell): Wish | string {
   const text = valueOfFlag(line, 'timeout') || '30s';
   const timeoutInUs = parseDurationUs(text);
   if (timeoutInUs === undefined)
-    return `error: invalid argument "${text}" for "--timeout" flag: time: invalid duration "${text}"\nSee 'kubectl wait --help' for usage.`;
+    return `error: invalid argument "${text}" for "--timeout" flag: ${durationError(text)}\nSee 'kubectl wait --help' for usage.`;
   const condition = readCondition(line.flags.get('for') ?? []);
   if (typeof condition === 'string' && condition !== 'create' && condition !== 'delete')
     return `error: ${condition}`;

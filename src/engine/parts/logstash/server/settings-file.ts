@@ -1,6 +1,6 @@
 /** logstash.yml, and the files that the pipeline stands in. */
-import { parseDurationUs } from '../../../../kube/duration.ts';
 import { parseManifest } from '../../../../kube/manifest.ts';
+import { parseDurationUs } from '../../../../base/go/duration.ts';
 import { isObject, type JsonObject } from '../../../../kube/value.ts';
 
 export interface ServerSettings {

@@ -1,6 +1,6 @@
 /** `crictl ps`, `pods` and `images`. Models cmd/crictl container.go, sandbox.go and image.go. */
-import { goRegExp } from '../../../../kube/go-regexp.ts';
 import type { CriContainer, CriImage, CriSandbox } from '../../../wires/cri.ts';
+import { compileRegexp } from '../../../../base/go/regexp.ts';
 import type { Flags } from '../flags.ts';
 import { valueOf } from '../flags.ts';
 import { Complaint, type Doing, print, type Run } from '../program.ts';
@@ -47,12 +47,12 @@ function firstOf<T>(all: readonly T[], flags: Flags): readonly T[] {
 
 type Matcher = (text: string) => boolean;
 
-/** Whether a text is like a pattern; without one every text is. */
+/** Without a pattern, every text matches. */
 function matcherOf(pattern: string | undefined): Matcher {
   if (pattern === undefined) return () => true;
-  const expression = goRegExp(pattern);
-  if (expression === undefined) throw new Complaint(`invalid regular expression "${pattern}"`);
-  return (text) => expression.test(text);
+  const expression = compileRegexp(pattern);
+  if ('error' in expression) throw new Complaint(`invalid regular expression "${pattern}"`);
+  return expression.test;
 }
 
 function wantedContainers(all: readonly Listed[], flags: Flags): readonly Listed[] {

@@ -1,4 +1,5 @@
 /** `etcdctl member`, `endpoint` and `move-leader`: who the cluster is and how its members are. Models ctlv3/command member_command.go, ep_command.go, move_leader_command.go. */
+import { formatDurationUs } from '../../../../base/go/duration.ts';
 import type { EtcdFacts } from '../../../wires/etcd.ts';
 import { type Doing, type EtcdEndpoint, print, sleep } from '../program.ts';
 import {
@@ -107,8 +108,6 @@ interface Health {
   readonly tookInUs: number;
 }
 
-const tookText = (us: number): string => (us >= 1_000_000 ? `${us / 1_000_000}s` : `${us / 1000}ms`);
-
 function* healthOf(client: Client, endpoint: Endpoint): Doing<Health> {
   const sinceUs = yield* sleep(0);
   let error = '';
@@ -143,7 +142,7 @@ const health: Command = {
           found.map(({ endpoint, error, tookInUs }) => ({
             endpoint,
             health: error === '',
-            took: tookText(tookInUs),
+            took: formatDurationUs(tookInUs),
             error: omitEmpty(error),
           })),
         ),
@@ -155,7 +154,7 @@ const health: Command = {
           found.map(({ endpoint, error, tookInUs }) => [
             endpoint,
             String(error === ''),
-            tookText(tookInUs),
+            formatDurationUs(tookInUs),
             error,
           ]),
         ),
@@ -163,7 +162,9 @@ const health: Command = {
     else
       for (const { endpoint, error, tookInUs } of found)
         yield* error === ''
-          ? print(`${endpoint} is healthy: successfully committed proposal: took = ${tookText(tookInUs)}`)
+          ? print(
+              `${endpoint} is healthy: successfully committed proposal: took = ${formatDurationUs(tookInUs)}`,
+            )
           : print(`${endpoint} is unhealthy: failed to commit proposal: ${error}`, 'stderr');
     if (!isWell) throw new EtcdctlError('unhealthy cluster');
     return 0;

@@ -1,5 +1,5 @@
 /** etcdctl 3.6: asks the members of etcd, the one on the same machine first. Models etcd etcdctl/ctlv3. */
-import { parseDurationUs } from '../../../../kube/duration.ts';
+import { durationError, parseDurationUs } from '../../../../base/go/duration.ts';
 import { type FlagNames, type Flags, readFlags, valueOf } from '../flags.ts';
 import { type Doing, fail, print, type Program, type Run } from '../program.ts';
 import { BAD_FEATURE, type Client, endpointOf, EtcdctlError } from './client.ts';
@@ -185,7 +185,7 @@ function flagMistake({ unknown, lacking }: Flags, flags: Flags): string | undefi
   if (lacking !== undefined) return `flag needs an argument: ${lacking}`;
   const timeout = valueOf(flags, 'command-timeout');
   return timeout !== undefined && parseDurationUs(timeout) === undefined
-    ? `invalid argument ${JSON.stringify(timeout)} for "--command-timeout" flag: time: invalid duration ${JSON.stringify(timeout)}`
+    ? `invalid argument ${JSON.stringify(timeout)} for "--command-timeout" flag: ${durationError(timeout)}`
     : undefined;
 }
 

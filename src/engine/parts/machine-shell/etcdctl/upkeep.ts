@@ -1,4 +1,5 @@
 /** `etcdctl compaction`, `defrag`, `snapshot save` and `alarm`. Models ctlv3/command compaction_command.go, defrag_command.go, snapshot_command.go, alarm_command.go. */
+import { formatDurationUs } from '../../../../base/go/duration.ts';
 import { pathOf, print, sleep, write } from '../program.ts';
 import { answeredBy, BAD_ARGUMENTS, EtcdctlError, only, question } from './client.ts';
 import { endpointsOf } from './cluster.ts';
@@ -21,7 +22,6 @@ export const compaction: Command = {
   },
 };
 
-const tookText = (us: number): string => `${us / 1000}ms`;
 /** A database of a few megabytes is written anew. */
 const DEFRAGMENT_IN_US = 42_000;
 
@@ -32,7 +32,7 @@ export const defrag: Command = {
     let code = 0;
     for (const endpoint of yield* endpointsOf(context)) {
       const sinceUs = yield* sleep(0);
-      const took = (nowUs: number) => tookText(nowUs - sinceUs);
+      const took = (nowUs: number) => formatDurationUs(nowUs - sinceUs);
       try {
         yield* question(only(context.client, endpoint), { about: 'defragment' });
         const nowUs = yield* sleep(DEFRAGMENT_IN_US);

@@ -1,7 +1,7 @@
 /** An entry of `scrape_configs`: read, completed from `global` and checked. Models config/config.go (ScrapeConfig) of Prometheus. */
-import { encodeBase64 } from '../../../../kube/base64.ts';
+import { parseDuration } from '../../../../kube/monitoring/duration.ts';
 import { isObject, type JsonObject } from '../../../../kube/value.ts';
-import { parseDuration } from '../go/duration.ts';
+import { encodeBase64 } from '../../../../base/base64.ts';
 import { quote } from '../go/quote.ts';
 import { readRelabelRules, type RelabelRule } from '../relabel/rule.ts';
 import type { MediaType } from '../text/content-type.ts';

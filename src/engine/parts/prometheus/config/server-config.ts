@@ -1,7 +1,7 @@
 /** prometheus.yml as a whole. Models config/config.go of Prometheus. */
 import { parseManifestValue } from '../../../../kube/manifest.ts';
+import { parseDuration } from '../../../../kube/monitoring/duration.ts';
 import { isObject, type JsonObject } from '../../../../kube/value.ts';
-import { parseDuration } from '../go/duration.ts';
 import { quote } from '../go/quote.ts';
 import { type Labels, labelsOf } from '../labels.ts';
 import { readRelabelRules, type RelabelRule } from '../relabel/rule.ts';

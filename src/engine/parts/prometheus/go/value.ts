@@ -1,4 +1,5 @@
 /** Values that Go's templates and formats tell apart, though JavaScript does not. A plain number is a float64. */
+import { formatDuration } from '../../../../base/go/duration.ts';
 import { formatSeconds } from '../../../../kube/time.ts';
 import { generalFloat } from './float.ts';
 
@@ -30,23 +31,11 @@ export class GoDuration {
     this.nanoseconds = nanoseconds;
   }
 
-  /** `1h2m3.5s`, `250ms`, `1.5µs`. */
   toString(): string {
-    const size = Math.abs(this.nanoseconds);
-    const sign = this.nanoseconds < 0 ? '-' : '';
-    if (size === 0) return '0s';
-    for (const [unit, inNs] of [
-      ['ns', 1],
-      ['µs', 1e3],
-      ['ms', 1e6],
-    ] as const)
-      if (size < inNs * 1000) return `${sign}${size / inNs}${unit}`;
-    const seconds = size / 1e9;
-    const hours = Math.floor(seconds / 3600);
-    const minutes = Math.floor(seconds / 60) % 60;
-    const rest = `${Number((seconds % 60).toFixed(9))}s`;
-    if (hours > 0) return `${sign}${hours}h${minutes}m${rest}`;
-    return minutes > 0 ? `${sign}${minutes}m${rest}` : `${sign}${rest}`;
+    // Converting NaN or an infinity to int64 gives the smallest value on amd64.
+    return formatDuration(
+      Number.isFinite(this.nanoseconds) ? BigInt(Math.trunc(this.nanoseconds)) : -(2n ** 63n),
+    );
   }
 }
 

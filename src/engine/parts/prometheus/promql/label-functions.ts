@@ -1,6 +1,6 @@
 /** Functions that change labels and look at no value. Models evalLabelReplace and evalLabelJoin of promql/functions.go of Prometheus. */
-import { compileAnchored, expandTemplate } from '../go/regexp.ts';
 import { type Labels, valueOf, withLabel } from '../labels.ts';
+import { compileAnchored } from '../../../../base/go/regexp.ts';
 import { merged, QueryProblem, type Row } from './rows.ts';
 
 function relabelled(rows: readonly Row[], change: (labels: Labels) => Labels): readonly Row[] {
@@ -17,8 +17,8 @@ export function labelReplace(rows: readonly Row[], texts: readonly string[]): re
   if ('error' in regex) throw new QueryProblem(`invalid regular expression in label_replace(): ${pattern}`);
   checkName(target, 'destination', 'label_replace');
   return relabelled(rows, (labels) => {
-    const match = regex.expression.exec(valueOf(labels, source));
-    return match === null ? labels : withLabel(labels, target, expandTemplate(replacement, match, regex));
+    const match = regex.find(valueOf(labels, source));
+    return match === null ? labels : withLabel(labels, target, regex.expand(replacement, match));
   });
 }
 

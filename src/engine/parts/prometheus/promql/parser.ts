@@ -3,8 +3,8 @@
  * where Prometheus goes on after the first. For that this parser recovers as one made by goyacc does: it gives up the innermost construct that has
  * words for its failure, goes on behind it, and skips what still does not fit.
  */
-import { parseDuration } from '../go/duration.ts';
 import { fixedFloat, parseFloat64 } from '../go/float.ts';
+import { parseDuration } from '../../../../kube/monitoring/duration.ts';
 import { quote, unquote } from '../go/quote.ts';
 import { type Matcher, matcherProblem, type MatchOperator } from '../store/matcher.ts';
 import { typeProblems } from './check.ts';

@@ -1,6 +1,6 @@
 /** Expressions as text again, in Prometheus' own style, on one line or on several. Models promql/parser/printer.go and prettier.go. */
-import { printDuration } from '../go/duration.ts';
 import { fixedFloat, plainFloat } from '../go/float.ts';
+import { printDuration } from '../../../../kube/monitoring/duration.ts';
 import { quote } from '../go/quote.ts';
 import { nameText } from '../labels.ts';
 import { matcherText } from '../store/matcher.ts';

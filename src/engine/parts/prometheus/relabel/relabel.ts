@@ -1,7 +1,6 @@
 /** Rules that rewrite labels, of targets and of samples. Models model/relabel (ProcessBuilder) of Prometheus. */
 import { utf8Bytes } from '../../../../base/utf8.ts';
 import { toLower, toUpper } from '../go/case.ts';
-import { expandTemplate } from '../go/regexp.ts';
 import { md5 } from './md5.ts';
 import { regexOf, type RelabelRule } from './rule.ts';
 
@@ -15,10 +14,10 @@ function set(labels: LabelMap, name: string, value: string): void {
 
 function replace(rule: RelabelRule, value: string, labels: LabelMap): void {
   const regex = regexOf(rule);
-  const match = regex.expression.exec(value);
+  const match = regex.find(value);
   if (match === null) return;
-  const target = expandTemplate(rule.targetLabel, match, regex);
-  if (target !== '') set(labels, target, expandTemplate(rule.replacement, match, regex));
+  const target = regex.expand(rule.targetLabel, match);
+  if (target !== '') set(labels, target, regex.expand(rule.replacement, match));
 }
 
 /** The last eight bytes of the hash, as older versions of Prometheus took them. */
@@ -32,14 +31,14 @@ function mapNames(rule: RelabelRule, labels: LabelMap): void {
   // As they were before: what this rule writes is not for itself.
   const before = [...labels];
   for (const [name, value] of before) {
-    const match = regex.expression.exec(name);
-    if (match !== null) set(labels, expandTemplate(rule.replacement, match, regex), value);
+    const match = regex.find(name);
+    if (match !== null) set(labels, regex.expand(rule.replacement, match), value);
   }
 }
 
 function keepNames(rule: RelabelRule, labels: LabelMap, isKept: boolean): void {
-  const { expression } = regexOf(rule);
-  for (const name of labels.keys()) if (expression.test(name) !== isKept) labels.delete(name);
+  const regex = regexOf(rule);
+  for (const name of labels.keys()) if (regex.test(name) !== isKept) labels.delete(name);
 }
 
 /** Applies a rule. False: the target or sample is dropped. */
@@ -47,9 +46,9 @@ function apply(rule: RelabelRule, labels: LabelMap): boolean {
   const value = rule.sourceLabels.map((name) => labels.get(name) ?? '').join(rule.separator);
   switch (rule.action) {
     case 'drop':
-      return !regexOf(rule).expression.test(value);
+      return !regexOf(rule).test(value);
     case 'keep':
-      return regexOf(rule).expression.test(value);
+      return regexOf(rule).test(value);
     case 'dropequal':
       return (labels.get(rule.targetLabel) ?? '') !== value;
     case 'keepequal':

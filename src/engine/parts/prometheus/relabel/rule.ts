@@ -1,6 +1,6 @@
 /** Entries of `relabel_configs` and `metric_relabel_configs`: read, completed and checked. Models model/relabel (Config) of Prometheus. */
+import { compileAnchored, type GoRegexp } from '../../../../base/go/regexp.ts';
 import { isObject } from '../../../../kube/value.ts';
-import { compileAnchored, type GoRegexp } from '../go/regexp.ts';
 import { quote } from '../go/quote.ts';
 import { fieldsProblem, type Shape } from '../config/shape.ts';
 

@@ -1,6 +1,6 @@
 /** What becomes of a discovered target: its labels after relabelling, and the address to scrape. Models scrape/target.go (PopulateLabels) of Prometheus. */
+import { parseDuration, printDuration } from '../../../../kube/monitoring/duration.ts';
 import type { ScrapeConfig } from '../config/scrape-config.ts';
-import { parseDuration, printDuration } from '../go/duration.ts';
 import { quote } from '../go/quote.ts';
 import { type Labels, labelsFrom, valueOf } from '../labels.ts';
 import { type LabelMap, relabel } from './relabel.ts';

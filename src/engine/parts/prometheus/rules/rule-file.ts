@@ -1,7 +1,7 @@
 /** Files of rules: read and checked. Models model/rulefmt of Prometheus. */
+import { parseDuration } from '../../../../kube/monitoring/duration.ts';
 import { isObject, type JsonObject } from '../../../../kube/value.ts';
 import { fieldsProblem, type Shape } from '../config/shape.ts';
-import { parseDuration } from '../go/duration.ts';
 import { quote } from '../go/quote.ts';
 import { parseExpression } from '../promql/parser.ts';
 import { textPosition } from '../promql/position.ts';

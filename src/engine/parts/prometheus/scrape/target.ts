@@ -1,6 +1,6 @@
 /** A target that is scraped: who it is, how to ask it, and how its samples are named. Models scrape/target.go and scrape.go of Prometheus. */
+import { parseDuration } from '../../../../kube/monitoring/duration.ts';
 import type { ScrapeConfig } from '../config/scrape-config.ts';
-import { parseDuration } from '../go/duration.ts';
 import { plainFloat } from '../go/float.ts';
 import { quote } from '../go/quote.ts';
 import { type Labels, labelsFrom, METRIC_NAME, valueOf, withLabel } from '../labels.ts';

@@ -1,8 +1,8 @@
 /** The server's own port: its health, its metrics and /api/v1. Models web/web.go and web/api/v1/api.go of Prometheus. */
+import { parseDuration, printDuration } from '../../../../kube/monitoring/duration.ts';
 import { formatSeconds, parseTimeUs } from '../../../../kube/time.ts';
 import { METRICS_TYPE, metricsText } from '../../../loops/metrics.ts';
 import type { WebRequest, WebResponse } from '../../../wires/web.ts';
-import { parseDuration, printDuration } from '../go/duration.ts';
 import { apiFloat, apiTime } from '../go/float.ts';
 import { quote } from '../go/quote.ts';
 import { type Labels, recordOf } from '../labels.ts';

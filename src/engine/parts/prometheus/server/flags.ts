@@ -1,5 +1,5 @@
 /** Command line of cmd/prometheus, as far as the model heeds it. */
-import { parseDuration } from '../go/duration.ts';
+import { parseDuration } from '../../../../kube/monitoring/duration.ts';
 
 export interface Flags {
   readonly configFile: string;

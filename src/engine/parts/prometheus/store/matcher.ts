@@ -1,5 +1,5 @@
 /** Conditions on a label: `job="node"`, `code=~"5.."`. Models model/labels/matcher.go of Prometheus. */
-import { compileAnchored, compileRegexp } from '../go/regexp.ts';
+import { compileAnchored, regexpError } from '../../../../base/go/regexp.ts';
 import { quote } from '../go/quote.ts';
 import { nameText } from '../labels.ts';
 
@@ -11,11 +11,9 @@ export interface Matcher {
   readonly value: string;
 }
 
-/** What is wrong with the expression of a matcher. */
+/** Go's error message if the matcher's regular expression is invalid. */
 export function matcherProblem({ operator, value }: Matcher): string | undefined {
-  if (operator === '=' || operator === '!=') return undefined;
-  const regex = compileRegexp(value);
-  return 'error' in regex ? regex.error : undefined;
+  return operator === '=' || operator === '!=' ? undefined : regexpError(value);
 }
 
 /** The condition as a function, for many values. A missing label counts as empty. */
@@ -29,7 +27,7 @@ export function testOf({ operator, value }: Matcher): (text: string) => boolean 
   const known = new Map<string, boolean>();
   return (text) => {
     let isMatch = known.get(text);
-    if (isMatch === undefined) known.set(text, (isMatch = regex.expression.test(text)));
+    if (isMatch === undefined) known.set(text, (isMatch = regex.test(text)));
     return isMatch === isWanted;
   };
 }

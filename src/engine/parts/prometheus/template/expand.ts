@@ -1,8 +1,8 @@
 /** Templates with Prometheus' own functions. Models template/template.go of Prometheus. */
+import { compileRegexp } from '../../../../base/go/regexp.ts';
+import { parseDuration } from '../../../../kube/monitoring/duration.ts';
 import { toLower, toUpper } from '../go/case.ts';
-import { parseDuration } from '../go/duration.ts';
 import { generalFloat, parseFloat64, roundedFloat } from '../go/float.ts';
-import { compileRegexp, expandTemplate } from '../go/regexp.ts';
 import { GoDuration, GoInt, GoStruct, GoTime, type GoValue } from '../go/value.ts';
 import { type Labels, recordOf } from '../labels.ts';
 import { executeTemplate, type Functions } from './execute.ts';
@@ -109,11 +109,7 @@ function regexOf(pattern: GoValue) {
 }
 
 function replaceAll(pattern: GoValue, replacement: GoValue, text: GoValue): string {
-  const regex = regexOf(pattern);
-  return String(text).replace(new RegExp(regex.expression, 'gu'), (...match: unknown[]) => {
-    const end = match.findIndex((part) => typeof part === 'number');
-    return expandTemplate(String(replacement), match.slice(0, end) as unknown as RegExpExecArray, regex);
-  });
+  return regexOf(pattern).replaceAll(String(text), String(replacement));
 }
 
 function sampleOf({ labels, value }: TemplateSample): GoStruct {
@@ -160,7 +156,7 @@ const PURE: Functions = {
   reReplaceAll: { takes: ['string', 'string', 'string'], call: replaceAll },
   match: {
     takes: ['string', 'string'],
-    call: (pattern, value) => regexOf(pattern).expression.test(String(value)),
+    call: (pattern, value) => regexOf(pattern).test(String(value)),
   },
   safeHtml: text((value) => value),
   title: text((value) =>

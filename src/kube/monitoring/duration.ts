@@ -1,7 +1,7 @@
-/** Durations of configuration files and queries: `1h30m`, `5m`, `500ms`. Models model/time.go of prometheus/common. */
-import { quote } from './quote.ts';
+/** Durations in Prometheus and Alertmanager: `1d12h`, `5m`, `500ms`. Models prometheus/common model/time.go. */
+import { goQuote } from '../field-error.ts';
 
-/** From the largest: the order in which they must stand. `isWhole`: printed only where nothing smaller is left. */
+/** Units in their required order. An `isWhole` unit is printed only if it divides the duration exactly. */
 const UNITS: readonly (readonly [unit: string, inMs: number, isWhole: boolean])[] = [
   ['y', 31_536_000_000, true],
   ['w', 604_800_000, true],
@@ -27,10 +27,10 @@ export function parseDuration(text: string): DurationRead {
     const unit = part?.[2] ?? '';
     const count = Number(part?.[1]);
     if (part === null || unit === '' || count >= 2 ** 64)
-      return { error: `not a valid duration string: ${quote(text)}` };
+      return { error: `not a valid duration string: ${goQuote(text)}` };
     const index = UNITS.findIndex(([name]) => name === unit);
-    if (index < 0) return { error: `unknown unit ${quote(unit)} in duration ${quote(text)}` };
-    if (index <= last) return { error: `not a valid duration string: ${quote(text)}` };
+    if (index < 0) return { error: `unknown unit ${goQuote(unit)} in duration ${goQuote(text)}` };
+    if (index <= last) return { error: `not a valid duration string: ${goQuote(text)}` };
     last = index;
     milliseconds += count * (UNITS[index] as readonly [string, number, boolean])[1];
     if (milliseconds > LONGEST_IN_MS) return { error: 'duration out of range' };
