@@ -1,4 +1,5 @@
 /** Alertmanager as a program in a container: it gathers alerts into groups and tells receivers, as its routes say. */
+import { scanFlags } from '../../../base/getopt.ts';
 import { SmallMap } from '../../../base/small-map.ts';
 import { SortedMap } from '../../../base/sorted-map.ts';
 import type { Context, Delivery, Newcomer, Part } from '../../kernel/part.ts';
@@ -122,8 +123,8 @@ function handle(
 
 function optionsOf({ id, kind, config }: Newcomer): AlertmanagerOptions {
   const place = config as Place;
-  const flag = (name: string) =>
-    place.argv.find((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3) ?? '';
+  const flags = new Map(scanFlags(place.argv));
+  const flag = (name: string) => flags.get(name) ?? '';
   const port = Number(/:(\d+)$/.exec(flag('web.listen-address'))?.[1] ?? 9093);
   return {
     id,

@@ -1,4 +1,5 @@
 /** The command line. Models pkg/flags/flags.go. */
+import { scanFlags } from '../../../base/getopt.ts';
 import type { TableFlags } from './table/table.ts';
 
 export interface Flags extends TableFlags {
@@ -65,18 +66,6 @@ class Line {
   }
 }
 
-/** `--name=value`, `--name value` and `--name` alone. */
-function split(words: readonly string[]): Map<string, string> {
-  const given = new Map<string, string>();
-  words.forEach((word, i) => {
-    const [, name, value] = /^--?([a-z][\w-]*)(?:=(.*))?$/s.exec(word) ?? [];
-    if (name === undefined) return;
-    const next = words[i + 1];
-    given.set(name, value ?? (next !== undefined && !next.startsWith('-') ? next : 'true'));
-  });
-  return given;
-}
-
 /** `mistake` says what the real one would not take, or the model does not know; empty when all is well. */
 export interface ReadFlags {
   readonly flags: Flags;
@@ -89,7 +78,7 @@ export function readFlags(argv: readonly string[], namespace: string, pod: strin
   const words = argv
     .slice(own + 1)
     .map((word) => word.replaceAll('$(POD_NAMESPACE)', namespace).replaceAll('$(POD_NAME)', pod));
-  const line = new Line(split(words));
+  const line = new Line(new Map(scanFlags(words).map(([name, value]) => [name, value ?? 'true'])));
   const flags: Flags = {
     controllerClass: line.text('controller-class', 'k8s.io/ingress-nginx'),
     ingressClass: line.text('ingress-class', 'nginx'),

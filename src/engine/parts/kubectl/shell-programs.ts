@@ -1,5 +1,6 @@
 /** The text filters that teaching material puts behind kubectl, with the flags it uses. Pure functions of arguments and input. */
 import { decodeBase64, encodeBase64 } from '../../../base/base64.ts';
+import { getopt } from '../../../base/getopt.ts';
 import { utf8Size } from '../../../base/utf8.ts';
 
 export interface Filtered {
@@ -30,44 +31,18 @@ const LONG: Readonly<Record<string, string>> = {
   fields: 'f',
 };
 
-/** Reads `-i`, `-n 3`, `-n3`, `--lines=3`, `-3`. `valued`: letters that take a value; `plain`: those that do not. */
-function options(args: readonly string[], valued: string, plain: string): Options {
-  const flags = new Map<string, string>();
-  const rest: string[] = [];
-  for (let i = 0; i < args.length; i += 1) {
-    const arg = args[i] as string;
-    if (arg === '--') return { flags, rest: [...rest, ...args.slice(i + 1)] };
-    const [, long, value] = /^--([a-z-]+)(?:=(.*))?$/.exec(arg) ?? [];
-    if (long !== undefined) {
-      const letter = LONG[long] ?? '?';
-      if (!(valued + plain).includes(letter)) throw new UsageError(`unrecognized option '${arg}'`);
-      flags.set(letter, value ?? (valued.includes(letter) ? (args[(i += 1)] ?? '') : ''));
-    } else if (/^-\d+$/.test(arg) && valued.includes('n')) flags.set('n', arg.slice(1));
-    else if (!arg.startsWith('-') || arg === '-') rest.push(arg);
-    else i += readLetters(arg.slice(1), args[i + 1], flags, valued, plain);
-  }
-  return { flags, rest };
-}
-
-/** Letters in one word; answers with how many words behind it were taken. */
-function readLetters(
-  letters: string,
-  next: string | undefined,
-  flags: Map<string, string>,
-  valued: string,
-  plain: string,
-): number {
-  for (let at = 0; at < letters.length; at += 1) {
-    const letter = letters[at] as string;
-    if (valued.includes(letter)) {
-      const tail = letters.slice(at + 1);
-      flags.set(letter, tail === '' ? (next ?? '') : tail);
-      return tail === '' ? 1 : 0;
-    }
-    if (!plain.includes(letter)) throw new UsageError(`invalid option -- '${letter}'`);
-    flags.set(letter, '');
-  }
-  return 0;
+/** Parses the arguments of a filter. `short` is in getopt's notation; `-3` means `-n 3` where that exists. */
+function options(args: readonly string[], short: string): Options {
+  const long = Object.entries(LONG)
+    .filter(([, letter]) => short.includes(letter))
+    .map(([name, letter]) => [name, short.includes(`${letter}:`) ? `${letter}:` : letter] as const);
+  const numeric = short.includes('n:') ? 'n' : undefined;
+  const { values, operands, unknown } = getopt(args, short, Object.fromEntries(long), numeric);
+  if (unknown !== undefined)
+    throw new UsageError(
+      unknown.length > 2 ? `unrecognized option '${unknown}'` : `invalid option -- '${unknown.slice(1)}'`,
+    );
+  return { flags: new Map([...values].map(([name, all]) => [name, all.at(-1) ?? ''])), rest: operands };
 }
 
 const linesOf = (text: string): readonly string[] =>
@@ -113,7 +88,7 @@ function around(
 }
 
 const grep: Program = (args, input) => {
-  const { flags, rest } = options(args, 'eABC', 'ivcnoEFPwxq');
+  const { flags, rest } = options(args, 'e:A:B:C:ivcnoEFPwxq');
   const text = flags.get('e') ?? rest[0];
   if (text === undefined) throw new UsageError('usage: grep [OPTION]... PATTERNS');
   const search = pattern(text, flags);
@@ -131,7 +106,7 @@ const grep: Program = (args, input) => {
 };
 
 const wc: Program = (args, input) => {
-  const { flags } = options(args, '', 'lwcm');
+  const { flags } = options(args, 'lwcm');
   const counts: readonly (readonly [string, number])[] = [
     ['l', (input.match(/\n/g) ?? []).length],
     ['w', (input.match(/\S+/g) ?? []).length],
@@ -143,13 +118,13 @@ const wc: Program = (args, input) => {
 };
 
 const head: Program = (args, input) => {
-  const count = Number(options(args, 'n', '').flags.get('n') ?? '10');
+  const count = Number(options(args, 'n:').flags.get('n') ?? '10');
   const lines = linesOf(input);
   return fine(count < 0 ? lines.slice(0, lines.length + count) : lines.slice(0, count));
 };
 
 const tail: Program = (args, input) => {
-  const count = options(args, 'n', '').flags.get('n') ?? '10';
+  const count = options(args, 'n:').flags.get('n') ?? '10';
   const lines = linesOf(input);
   if (count.startsWith('+')) return fine(lines.slice(Math.max(0, Number(count) - 1)));
   const last = Math.abs(Number(count));
@@ -169,7 +144,7 @@ function sortKey(line: string, flags: ReadonlyMap<string, string>): string {
 }
 
 const sort: Program = (args, input) => {
-  const { flags } = options(args, 'kt', 'rnuhf');
+  const { flags } = options(args, 'k:t:rnuhf');
   const isNumeric = flags.has('n') || flags.has('h') || (flags.get('k') ?? '').endsWith('n');
   const order = (a: string, b: string): number => {
     const [x, y] = [sortKey(a, flags), sortKey(b, flags)];
@@ -182,7 +157,7 @@ const sort: Program = (args, input) => {
 };
 
 const uniq: Program = (args, input) => {
-  const { flags } = options(args, '', 'cdu');
+  const { flags } = options(args, 'cdu');
   const runs: { readonly line: string; count: number }[] = [];
   for (const line of linesOf(input)) {
     const last = runs.at(-1);
@@ -204,7 +179,7 @@ function isAmong(list: string, place: number): boolean {
 }
 
 const cut: Program = (args, input) => {
-  const { flags } = options(args, 'dfc', 's');
+  const { flags } = options(args, 'd:f:c:s');
   const [fields, characters] = [flags.get('f'), flags.get('c')];
   if (characters !== undefined)
     return fine(
@@ -239,7 +214,7 @@ const letters = (set: string) =>
   });
 
 const tr: Program = (args, input) => {
-  const { flags, rest } = options(args, '', 'ds');
+  const { flags, rest } = options(args, 'ds');
   const [from, to] = rest.map(letters);
   if (from === undefined || (to === undefined && flags.size === 0)) throw new UsageError('missing operand');
   if (flags.has('d'))
@@ -269,7 +244,7 @@ const AWK =
   /^\s*(?:NR\s*>\s*(\d+)|\/([^/]*)\/|\$(\d+)\s*(==|!=|~)\s*["/]([^"/]*)["/])?\s*(?:\{\s*print\s*([^}]*)\})?\s*$/;
 
 const awk: Program = (args, input) => {
-  const { flags, rest } = options(args, 'F', '');
+  const { flags, rest } = options(args, 'F:');
   const found = AWK.exec(rest[0] ?? '');
   if (!found) throw new UsageError("only print is simulated, as in '{print $1}'");
   const [, skip, search, field, operator, wanted = '', printed = '$0'] = found;
@@ -298,7 +273,7 @@ const awk: Program = (args, input) => {
 };
 
 const base64: Program = (args, input) => {
-  const { flags } = options(args, 'w', 'dD');
+  const { flags } = options(args, 'w:dD');
   if (!flags.has('d') && !flags.has('D')) return { out: `${encodeBase64(input)}\n`, code: 0 };
   const text = decodeBase64(input);
   if (text === undefined) throw new UsageError('invalid input');
@@ -309,7 +284,7 @@ const base64: Program = (args, input) => {
 const SED = /^(?:s(.)(.*?)\1(.*?)\1([gi]*)|(?:\/(.*)\/|(\d+)(?:,(\d+|\$))?)([dp]))$/;
 
 const sed: Program = (args, input) => {
-  const { flags, rest } = options(args, 'e', 'nErs');
+  const { flags, rest } = options(args, 'e:nErs');
   const [, mark, old = '', fresh = '', how = '', search, from, to = from, act] =
     SED.exec(flags.get('e') ?? rest[0] ?? '') ?? [];
   const kind = new Map([[flags.has('E') || flags.has('r') ? 'E' : 'basic', '']]);

@@ -1,10 +1,10 @@
 /**
  * ctr, containerd's own client: it knows containers, tasks and images, each in the namespace of whoever asked for it, and nothing of Pods. Models containerd cmd/ctr.
  */
+import { flagValue, parseFlags } from '../../../base/getopt.ts';
 import { alignColumns } from '../../../kube/printers/print-table.ts';
 import { TASK_LIST, type TaskList } from '../../wires/oci.ts';
 import { call, dialError, RpcError } from './crictl/calls.ts';
-import { readFlags, valueOf } from './flags.ts';
 import { ask, type Doing, fail, print, type Program, type Run } from './program.ts';
 import { sizeText } from './words.ts';
 
@@ -118,23 +118,23 @@ export const ctr: Program = function* ctrProgram(run) {
   const { machine } = run;
   // It comes with containerd.
   if (machine.containerd === undefined) return yield* fail('bash: ctr: command not found', 127);
-  const flags = readFlags(run.args, {
+  const flags = parseFlags(run.args, {
     values: { namespace: ['n'], address: ['a'] },
     switches: { quiet: ['q'] },
   });
-  const [name = '', verb = ''] = flags.rest;
+  const [name = '', verb = ''] = flags.operands;
   const group = GROUPS.find(({ names }) => names.includes(name));
   if (group === undefined || !['ls', 'list'].includes(verb))
     return yield* fail(
       'kube-orrery: of ctr only ls of containers, tasks, images and namespaces is simulated',
     );
   const used = machine.docker === undefined ? OF_KUBELET : OF_DOCKER;
-  const asked = valueOf(flags, 'namespace') ?? run.variables['CONTAINERD_NAMESPACE'];
+  const asked = flagValue(flags, 'namespace') ?? run.variables['CONTAINERD_NAMESPACE'];
   try {
     const all = yield* group.list(used, run);
     // Without -n there is nothing to see.
     const lines = group.isOfAll || asked === used.name ? all : [];
-    const isQuiet = flags.on.has('quiet');
+    const isQuiet = flags.values.has('quiet');
     yield* print(isQuiet ? lines.map(([id]) => id).join('\n') : alignColumns([group.titles, ...lines], 4, 0));
     return 0;
   } catch (error) {

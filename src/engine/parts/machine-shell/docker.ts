@@ -1,8 +1,8 @@
 /** docker: what dockerd on a machine knows, asked over its own API. Models cli/command of docker/cli. */
+import { type Flags, type FlagSpec, flagValue, parseFlags } from '../../../base/getopt.ts';
 import { alignColumns } from '../../../kube/printers/print-table.ts';
 import type { CriContainer, CriRequest, CriResponse, CriSandbox } from '../../wires/cri.ts';
 import type { DockerRequest, DockerResponse } from '../../wires/docker.ts';
-import { type Flags, type FlagNames, readFlags, valueOf } from './flags.ts';
 import {
   ask,
   Complaint,
@@ -116,9 +116,9 @@ const quoted = (command: string): string =>
   `"${command.length > COMMAND_SHOWN ? `${command.slice(0, COMMAND_SHOWN - 1)}…` : command}"`;
 
 function* ps(run: Run, flags: Flags): Doing<number> {
-  const found = (yield* containersOf(run)).filter(({ isRunning }) => isRunning || flags.on.has('all'));
-  const cut = (id: string) => (flags.on.has('no-trunc') ? id : id.slice(0, ID_SHOWN));
-  if (flags.on.has('quiet')) yield* print(found.map(({ id }) => cut(id)).join('\n'));
+  const found = (yield* containersOf(run)).filter(({ isRunning }) => isRunning || flags.values.has('all'));
+  const cut = (id: string) => (flags.values.has('no-trunc') ? id : id.slice(0, ID_SHOWN));
+  if (flags.values.has('quiet')) yield* print(found.map(({ id }) => cut(id)).join('\n'));
   else
     yield* print(
       table([
@@ -126,7 +126,7 @@ function* ps(run: Run, flags: Flags): Doing<number> {
         ...found.map((one) => [
           cut(one.id),
           one.image,
-          flags.on.has('no-trunc') ? `"${one.command}"` : quoted(one.command),
+          flags.values.has('no-trunc') ? `"${one.command}"` : quoted(one.command),
           agoText(one.createdAtUs, run.startedAtUs),
           one.status,
           '',
@@ -143,7 +143,7 @@ function* images(run: Run, flags: Flags): Doing<number> {
     yield* ask(requestOf(run, 'GET', '/images/json', call)),
   ).result;
   const short = (id: string) => id.replace('sha256:', '').slice(0, ID_SHOWN);
-  if (flags.on.has('quiet')) yield* print(all.map(({ id }) => short(id)).join('\n'));
+  if (flags.values.has('quiet')) yield* print(all.map(({ id }) => short(id)).join('\n'));
   else
     yield* print(
       table([
@@ -170,10 +170,10 @@ function oneOf(all: readonly Listed[], typed: string): Listed {
 
 const isPause = ({ name }: Listed): boolean => name.startsWith('k8s_POD_');
 
-function* inspect(run: Run, { rest }: Flags): Doing<number> {
+function* inspect(run: Run, { operands }: Flags): Doing<number> {
   const all = yield* containersOf(run);
   const found: unknown[] = [];
-  for (const typed of rest) {
+  for (const typed of operands) {
     const one = oneOf(all, typed);
     const path = `/containers/${one.id}/json`;
     const heard = isPause(one)
@@ -187,18 +187,18 @@ function* inspect(run: Run, { rest }: Flags): Doing<number> {
 
 function* logs(run: Run, flags: Flags): Doing<number> {
   const known = run.memory as { readonly exchange: number } | undefined;
-  const follow = flags.on.has('follow');
+  const follow = flags.values.has('follow');
   let exchange = known?.exchange ?? 0;
   if (known === undefined) {
-    const container = oneOf(yield* containersOf(run), flags.rest[0] ?? '').id;
+    const container = oneOf(yield* containersOf(run), flags.operands[0] ?? '').id;
     const path = `/containers/${container}/logs?stdout=1&stderr=1${follow ? '&follow=1' : ''}`;
     exchange = yield* open(requestOf(run, 'GET', path, { method: 'ReadLog', container, follow }));
   }
   const { lines, ended } = understood<'ReadLog'>(yield* hear(exchange)).result;
-  const tail = known === undefined ? Number(valueOf(flags, 'tail') ?? lines.length) : lines.length;
+  const tail = known === undefined ? Number(flagValue(flags, 'tail') ?? lines.length) : lines.length;
   for (const { stream, text, atUs } of lines.slice(Math.max(0, lines.length - tail)))
     yield* print(
-      `${flags.on.has('timestamps') ? `${instantText(atUs, run.epochSecondsAt(atUs))} ` : ''}${text}\n`,
+      `${flags.values.has('timestamps') ? `${instantText(atUs, run.epochSecondsAt(atUs))} ` : ''}${text}\n`,
       stream,
     );
   return ended ? 0 : yield* goOn({ exchange });
@@ -210,9 +210,9 @@ const GRACE_IN_SECONDS = 10;
 const ending = (timeoutInSeconds: number, again: boolean) =>
   function* end(run: Run, flags: Flags): Doing<number> {
     const all = yield* containersOf(run);
-    for (const typed of flags.rest) {
+    for (const typed of flags.operands) {
       const one = oneOf(all, typed);
-      const seconds = Number(valueOf(flags, 'time') ?? timeoutInSeconds);
+      const seconds = Number(flagValue(flags, 'time') ?? timeoutInSeconds);
       const stopped = isPause(one)
         ? null
         : ({ method: 'StopContainer', container: one.id, timeoutInSeconds: seconds } as const);
@@ -228,7 +228,7 @@ const ending = (timeoutInSeconds: number, again: boolean) =>
     return 0;
   };
 
-interface Command extends Partial<FlagNames> {
+interface Command extends Partial<FlagSpec> {
   readonly run: (run: Run, flags: Flags) => Doing<number>;
   readonly usage: string;
   /** It is about containers, and they have to be named. */
@@ -280,10 +280,10 @@ export const docker: Program = function* dockerProgram(run) {
   const command = Object.hasOwn(COMMANDS, typed) ? COMMANDS[typed] : undefined;
   if (command === undefined)
     return yield* fail(`docker: '${typed}' is not a docker command.\nSee 'docker --help'`);
-  const flags = readFlags(args, { values: command.values ?? {}, switches: command.switches ?? {} });
+  const flags = parseFlags(args, { values: command.values ?? {}, switches: command.switches ?? {} });
   if (flags.unknown !== undefined)
     return yield* fail(`unknown flag: ${flags.unknown}\nSee 'docker ${typed} --help'.`, 125);
-  if (command.needsName && flags.rest.length === 0 && run.memory === undefined)
+  if (command.needsName && flags.operands.length === 0 && run.memory === undefined)
     return yield* fail(`docker: 'docker ${typed}' requires at least 1 argument`);
   try {
     return yield* command.run(run, flags);

@@ -1,7 +1,7 @@
 /** Programs that look at files of the machine and change them. A folder is there as soon as something lies below it. Models GNU coreutils. */
+import { type Flags, parseFlags } from '../../../base/getopt.ts';
 import type { WrittenFiles } from '../../wires/machine.ts';
 import { formatSeconds } from '../../../kube/time.ts';
-import { type Flags, readFlags } from './flags.ts';
 import { type Doing, fail, pathOf, print, type Program, type Run, write } from './program.ts';
 
 /** Folders that every machine has, even if the model knows no file in them. */
@@ -27,10 +27,10 @@ function entriesOf(files: Files, folder: string): readonly string[] {
 
 /** `cat FILE…` */
 export const cat: Program = function* catFiles(run) {
-  const { rest } = readFlags(run.args, { values: {}, switches: { number: ['n'] } });
-  if (rest.length === 0) yield* print(run.stdin ?? '');
+  const { operands } = parseFlags(run.args, { values: {}, switches: { number: ['n'] } });
+  if (operands.length === 0) yield* print(run.stdin ?? '');
   let code = 0;
-  for (const typed of rest) {
+  for (const typed of operands) {
     const path = pathOf(typed, run);
     const text = run.files[path];
     if (text !== undefined) yield* print(text);
@@ -48,8 +48,8 @@ function dateText(seconds: number): string {
   return `${MONTHS[Number(month) - 1]} ${String(Number(day)).padStart(2)} ${time}`;
 }
 
-function listing(run: Run, folder: string, names: readonly string[], { on }: Flags): string {
-  if (!on.has('long')) return names.join('\n');
+function listing(run: Run, folder: string, names: readonly string[], { values }: Flags): string {
+  if (!values.has('long')) return names.join('\n');
   const lines = names.map((name) => {
     const path = folder === '' ? pathOf(name, run) : `${below(folder)}${name}`;
     const text = run.files[path];
@@ -61,13 +61,13 @@ function listing(run: Run, folder: string, names: readonly string[], { on }: Fla
 
 /** `ls [-l] [FILE…]` */
 export const ls: Program = function* listFiles(run) {
-  const flags = readFlags(run.args, {
+  const flags = parseFlags(run.args, {
     values: {},
     switches: { long: ['l'], all: ['a', 'A'], human: ['h'], one: ['1'], recursive: ['R'], time: ['t'] },
   });
   if (flags.unknown !== undefined)
     return yield* fail(`ls: invalid option -- '${flags.unknown.replace(/^-+/, '')}'`, 2);
-  const asked = flags.rest.length === 0 ? ['.'] : flags.rest;
+  const asked = flags.operands.length === 0 ? ['.'] : flags.operands;
   let code = 0;
   for (const typed of asked) {
     const path = pathOf(typed, run);
@@ -98,13 +98,13 @@ export const pwd: Program = function* whereAmI({ cwd }) {
 
 /** `tee [-a] FILE…` */
 export const tee: Program = function* teeFiles(run) {
-  const { rest, on } = readFlags(run.args, { values: {}, switches: { append: ['a'] } });
+  const { operands, values } = parseFlags(run.args, { values: {}, switches: { append: ['a'] } });
   const text = run.stdin ?? '';
   const written: Record<string, string> = {};
-  for (const typed of rest) {
+  for (const typed of operands) {
     const path = pathOf(typed, run);
     if (isFolder(run.files, path)) return yield* fail(`tee: ${typed}: Is a directory`);
-    written[path] = `${on.has('append') ? (run.files[path] ?? '') : ''}${text}`;
+    written[path] = `${values.has('append') ? (run.files[path] ?? '') : ''}${text}`;
   }
   yield* write(written);
   yield* print(text);
@@ -119,15 +119,16 @@ function targetOf(run: Run, source: string, typed: string): string {
 
 const carrying = (name: 'cp' | 'mv'): Program =>
   function* carryFiles(run) {
-    const { rest } = readFlags(run.args, {
+    const { operands } = parseFlags(run.args, {
       values: {},
       switches: { force: ['f'], recursive: ['r', 'R'], archive: ['a'], verbose: ['v'], interactive: ['i'] },
     });
-    const target = rest.at(-1);
+    const target = operands.at(-1);
     if (target === undefined) return yield* fail(`${name}: missing file operand`);
-    if (rest.length === 1) return yield* fail(`${name}: missing destination file operand after '${target}'`);
+    if (operands.length === 1)
+      return yield* fail(`${name}: missing destination file operand after '${target}'`);
     const written: Record<string, string | null> = {};
-    for (const typed of rest.slice(0, -1)) {
+    for (const typed of operands.slice(0, -1)) {
       const path = pathOf(typed, run);
       const text = run.files[path];
       if (text === undefined) return yield* fail(`${name}: cannot stat '${typed}': ${NO_FILE}`);
@@ -143,13 +144,13 @@ export const mv = carrying('mv');
 
 /** `rm [-f] FILE…` */
 export const rm: Program = function* removeFiles(run) {
-  const { rest, on } = readFlags(run.args, {
+  const { operands, values } = parseFlags(run.args, {
     values: {},
     switches: { force: ['f'], recursive: ['r', 'R'], verbose: ['v'] },
   });
   const written: Record<string, null> = {};
-  for (const typed of rest) {
-    const problem = removal(run, typed, on, written);
+  for (const typed of operands) {
+    const problem = removal(run, typed, values, written);
     if (problem !== '') return yield* fail(`rm: cannot remove '${typed}': ${problem}`);
   }
   yield* write(written as WrittenFiles);
@@ -157,13 +158,13 @@ export const rm: Program = function* removeFiles(run) {
 };
 
 /** Notes what goes with a file or a folder; a text is why it stays. */
-function removal(run: Run, typed: string, on: ReadonlySet<string>, into: Record<string, null>): string {
+function removal(run: Run, typed: string, values: Flags['values'], into: Record<string, null>): string {
   const path = pathOf(typed, run);
   const doomed = Object.keys(run.files).filter((file) => file.startsWith(below(path)));
   if (run.files[path] !== undefined) into[path] = null;
-  else if (doomed.length > 0 && !on.has('recursive')) return 'Is a directory';
+  else if (doomed.length > 0 && !values.has('recursive')) return 'Is a directory';
   else if (doomed.length > 0) for (const file of doomed) into[file] = null;
-  else if (!on.has('force')) return NO_FILE;
+  else if (!values.has('force')) return NO_FILE;
   return '';
 }
 

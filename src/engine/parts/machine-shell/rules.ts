@@ -1,7 +1,7 @@
 /** What kube-proxy wrote into the kernel, as the tools of the machine print it. Models iptables-save, nft and ipvsadm. */
+import { flagValue, parseFlags } from '../../../base/getopt.ts';
 import type { RuleAnswer, RuleRequest } from '../../wires/netlink.ts';
 import type { IpvsRequest } from '../../wires/ipvs.ts';
-import { readFlags, valueOf } from './flags.ts';
 import { ask, type Doing, fail, print, type Program, type Run } from './program.ts';
 
 const TIMEOUT_IN_US = 5_000_000;
@@ -22,8 +22,8 @@ const TABLES = ['mangle', 'filter', 'nat'] as const;
 
 /** `iptables-save [-t TABLE]` */
 export const iptablesSave: Program = function* saveIptables(run) {
-  const wanted = valueOf(
-    readFlags(run.args, { values: { table: ['t'] }, switches: { counters: ['c'] } }),
+  const wanted = flagValue(
+    parseFlags(run.args, { values: { table: ['t'] }, switches: { counters: ['c'] } }),
     'table',
   );
   const tables = TABLES.filter((table) => wanted === undefined || table === wanted);

@@ -1,6 +1,6 @@
 /** What runs on a machine, and the service manager that begins and ends it. Models systemd's systemctl, journalctl, and ps of procps. */
+import { flagValue, parseFlags } from '../../../base/getopt.ts';
 import { formatSeconds } from '../../../kube/time.ts';
-import { readFlags, valueOf } from './flags.ts';
 import {
   type Doing,
   fail,
@@ -61,11 +61,11 @@ const ORDERS = new Set(['stop', 'start', 'restart']);
 
 /** `systemctl VERB UNIT…` */
 export const systemctl: Program = function* manageServices({ args, machine }) {
-  const { rest } = readFlags(args, {
+  const { operands } = parseFlags(args, {
     values: { type: ['t'], lines: ['n'] },
     switches: { now: [], 'no-pager': [], all: ['a'], full: ['l'] },
   });
-  const [verb = 'list-units', ...units] = rest;
+  const [verb = 'list-units', ...units] = operands;
   if (verb === 'list-units' || verb === 'list-unit-files') return yield* listUnits(machine);
   if (verb === 'daemon-reload') return 0;
   const isOrder = ORDERS.has(verb);
@@ -96,11 +96,11 @@ function* saying(text: string, code: number): Doing<number> {
 
 /** What components log stands on the page, in their pictures and in the trace; only the service manager's own lines are kept. */
 export const journalctl: Program = function* readJournal({ args, machine }) {
-  const flags = readFlags(args, {
+  const flags = parseFlags(args, {
     values: { unit: ['u'], lines: ['n'], since: [], output: ['o'] },
     switches: { follow: ['f'], pager: ['e'], 'no-pager': [], reverse: ['r'], explain: ['x'], boot: ['b'] },
   });
-  const unit = unitOf(valueOf(flags, 'unit') ?? '');
+  const unit = unitOf(flagValue(flags, 'unit') ?? '');
   yield* print('-- No entries --');
   if (Object.hasOwn(machine.services, unit))
     yield* print(

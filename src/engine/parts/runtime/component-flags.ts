@@ -2,6 +2,7 @@
  * Which flags the programs of a control plane know: one that is misspelt in a manifest ends its container before it has begun. Models the flags of kube-apiserver,
  * kube-controller-manager and kube-scheduler v1.36 (cmd/…/app/options) and component-base cli/run.go. etcd's are all taken.
  */
+import { scanFlags } from '../../../base/getopt.ts';
 import type { CriContainerSpec } from '../../wires/cri.ts';
 
 const OF_ALL =
@@ -90,8 +91,7 @@ const ETCD_PORT = /:(\d+)\/?$/;
 /** kube-apiserver tries so long to reach its storage before it gives up. */
 const STORAGE_PATIENCE_IN_US = 20_000_000;
 
-function mistakeIn(word: string, known: readonly string[]): Mistake | undefined {
-  const [, name = '', value = ''] = /^--?([^=]*)=?(.*)$/.exec(word) ?? [];
+function mistakeIn(name: string, value: string, known: readonly string[]): Mistake | undefined {
   const isKnown = known.some((names) => ` ${names} `.includes(` ${name} `));
   if (!isKnown && !BEGINNINGS.some((beginning) => name.startsWith(beginning)))
     return { line: `Error: unknown flag: --${name}`, afterInUs: 0 };
@@ -104,8 +104,8 @@ export function mistakeOf({ command, args }: CriContainerSpec): Mistake | undefi
   const [program = '', ...words] = [...command, ...args];
   const known = FLAGS[program.split('/').pop() ?? ''];
   if (known === undefined) return undefined;
-  for (const word of words) {
-    const mistake = word.startsWith('-') ? mistakeIn(word, known) : undefined;
+  for (const [name, value = ''] of scanFlags(words)) {
+    const mistake = mistakeIn(name, value, known);
     if (mistake !== undefined) return mistake;
   }
   return undefined;

@@ -1,6 +1,6 @@
 /** What crictl does with one container or sandbox: `inspect`, `logs`, `exec`, `stop`, `rm` and others. */
+import { type Flags, flagValue } from '../../../../base/getopt.ts';
 import type { CriLogLine, CriResponse } from '../../../wires/cri.ts';
-import { type Flags, valueOf } from '../flags.ts';
 import { Complaint, type Doing, goOn, hear, open, print, type Run } from '../program.ts';
 import { instantText } from '../words.ts';
 import { call, requestOf, RpcError, understood } from './calls.ts';
@@ -30,12 +30,12 @@ const containerOf = (all: readonly Listed[], id: string): Listed =>
   oneOf(all, id, ({ container }) => container.id, 'container');
 
 function* eachId(
-  { rest }: Flags,
+  { operands }: Flags,
   doing: (id: string) => Doing<void>,
   complaint: (id: string, error: Error) => string,
 ): Doing<number> {
-  if (rest.length === 0) throw new Complaint(EMPTY);
-  for (const id of rest)
+  if (operands.length === 0) throw new Complaint(EMPTY);
+  for (const id of operands)
     try {
       yield* doing(id);
     } catch (error) {
@@ -94,7 +94,7 @@ export function* inspectImage(run: Run, flags: Flags): Doing<number> {
 function* printLines(lines: readonly CriLogLine[], flags: Flags, run: Run): Doing<void> {
   for (const { stream, text, atUs } of lines)
     yield* print(
-      `${flags.on.has('timestamps') ? `${instantText(atUs, run.epochSecondsAt(atUs))} ` : ''}${text}\n`,
+      `${flags.values.has('timestamps') ? `${instantText(atUs, run.epochSecondsAt(atUs))} ` : ''}${text}\n`,
       stream,
     );
 }
@@ -106,15 +106,15 @@ interface Following {
 
 /** `crictl logs`: the runtime writes a file, crictl reads it. */
 export function* logs(run: Run, flags: Flags): Doing<number> {
-  const [id = ''] = flags.rest;
+  const [id = ''] = flags.operands;
   const known = run.memory as Following | undefined;
   if (known !== undefined) return yield* followLog(run, flags, known.exchange);
   if (id === '') throw new Complaint(EMPTY);
   const { container } = containerOf(yield* containersOf(run), id);
-  const follow = flags.on.has('follow');
+  const follow = flags.values.has('follow');
   const exchange = yield* open(requestOf(run, { method: 'ReadLog', container: container.id, follow }));
   const answer = understood(yield* hear(exchange), run) as Extract<CriResponse, { method: 'ReadLog' }>;
-  const tail = Number(valueOf(flags, 'tail') ?? -1);
+  const tail = Number(flagValue(flags, 'tail') ?? -1);
   yield* printLines(tail < 0 ? answer.lines : answer.lines.slice(answer.lines.length - tail), flags, run);
   return answer.ended ? 0 : yield* goOn({ exchange } satisfies Following);
 }
@@ -128,7 +128,7 @@ function* followLog(run: Run, flags: Flags, exchange: number): Doing<number> {
 
 /** `crictl exec ID COMMAND` */
 export function* exec(run: Run, flags: Flags): Doing<number> {
-  const [id = '', ...command] = flags.rest;
+  const [id = '', ...command] = flags.operands;
   if (id === '') throw new Complaint(EMPTY);
   if (command.length === 0) throw new Complaint('execing command in container: command is empty');
   const { container } = containerOf(yield* containersOf(run), id);
@@ -148,7 +148,7 @@ export function* exec(run: Run, flags: Flags): Doing<number> {
 /** `crictl stop` */
 export function* stop(run: Run, flags: Flags): Doing<number> {
   const all = yield* containersOf(run);
-  const timeoutInSeconds = Number(valueOf(flags, 'timeout') ?? 0);
+  const timeoutInSeconds = Number(flagValue(flags, 'timeout') ?? 0);
   return yield* eachId(
     flags,
     function* end(id) {
@@ -163,13 +163,16 @@ export function* stop(run: Run, flags: Flags): Doing<number> {
 /** `crictl rm` */
 export function* remove(run: Run, flags: Flags): Doing<number> {
   const all = yield* containersOf(run);
-  const ids = flags.on.has('all') ? { ...flags, rest: all.map(({ container }) => container.id) } : flags;
+  const ids = flags.values.has('all')
+    ? { ...flags, operands: all.map(({ container }) => container.id) }
+    : flags;
   return yield* eachId(
     ids,
     function* drop(id) {
       const { container } = containerOf(all, id);
       if (container.state === 'RUNNING') {
-        if (!flags.on.has('force')) throw new Complaint(`container "${id}" is running, please stop it first`);
+        if (!flags.values.has('force'))
+          throw new Complaint(`container "${id}" is running, please stop it first`);
         yield* call(
           run,
           { method: 'StopContainer', container: container.id, timeoutInSeconds: 0 },
@@ -206,7 +209,7 @@ export const stopPod = onSandbox('StopPodSandbox', 'Stopped');
 export const removePod = onSandbox('RemovePodSandbox', 'Removed');
 
 /** `crictl pull` */
-export function* pull(run: Run, { rest: [image = ''] }: Flags): Doing<number> {
+export function* pull(run: Run, { operands: [image = ''] }: Flags): Doing<number> {
   if (image === '') throw new Complaint('Image name cannot be empty');
   const answer = yield* call(run, { method: 'PullImage', image }, 'PullImage', FOREVER);
   yield* print(`Image is up to date for ${answer.image.id}`);

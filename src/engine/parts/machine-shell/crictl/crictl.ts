@@ -1,5 +1,5 @@
 /** crictl: what the container runtime of a machine knows, asked without any API server. Models kubernetes-sigs/cri-tools cmd/crictl. */
-import { type FlagNames, type Flags, readFlags } from '../flags.ts';
+import { type Flags, type FlagSpec, parseFlags } from '../../../../base/getopt.ts';
 import { Complaint, type Doing, fail, print, type Program, type Run, sleep } from '../program.ts';
 import { dialError, fatal, RpcError } from './calls.ts';
 import * as containers from './containers.ts';
@@ -10,8 +10,8 @@ const VERSION = 'v1.36.0';
 
 interface Command {
   readonly run: (run: Run, flags: Flags) => Doing<number>;
-  readonly values?: FlagNames['values'];
-  readonly switches?: FlagNames['switches'];
+  readonly values?: FlagSpec['values'];
+  readonly switches?: FlagSpec['switches'];
   readonly usage: string;
 }
 
@@ -116,15 +116,15 @@ function helpText(): string {
   ].join('\n');
 }
 
-const GLOBAL: FlagNames = {
+const GLOBAL: FlagSpec = {
   values: { config: ['c'], 'runtime-endpoint': ['r'], 'image-endpoint': ['i'], timeout: ['t'] },
   switches: { debug: ['D'], help: ['h'], version: ['v'] },
-  isStrict: true,
+  stopsAtOperand: true,
 };
 
-const unknownFlag = ({ unknown, lacking }: Flags): string | undefined =>
+const unknownFlag = ({ unknown, missingValue }: Flags): string | undefined =>
   unknown === undefined
-    ? lacking && `flag needs an argument: ${lacking}`
+    ? missingValue && `flag needs an argument: ${missingValue}`
     : `flag provided but not defined: -${unknown.replace(/^-+/, '').split('=')[0]}`;
 
 /** Another endpoint than the runtime's: nobody listens there. */
@@ -136,12 +136,12 @@ function wrongEndpoint(flags: Flags, { machine }: Run): string | undefined {
 
 /** The command's own flags, and then the command; an error that ends it is told as crictl's logger does. */
 function* runCommand(run: Run, name: string, command: Command, args: readonly string[]): Doing<number> {
-  const flags = readFlags(args, {
+  const flags = parseFlags(args, {
     values: command.values ?? {},
     switches: { ...command.switches, help: ['h'] },
-    isStrict: true,
+    stopsAtOperand: true,
   });
-  if (flags.on.has('help')) {
+  if (flags.values.has('help')) {
     yield* print(`NAME:\n   crictl ${name} - ${command.usage}`);
     return 0;
   }
@@ -169,12 +169,12 @@ const unconnected = (endpoint: string, why: string): string =>
   `validate service connection: validate CRI v1 runtime API for endpoint "${endpoint}": ${why}`;
 
 export const crictl: Program = function* crictlProgram(run) {
-  const before = readFlags(run.args, GLOBAL);
-  const [typed, ...args] = before.rest;
+  const before = parseFlags(run.args, GLOBAL);
+  const [typed, ...args] = before.operands;
   const mistake = unknownFlag(before);
   if (mistake !== undefined) return yield* fatal(mistake, run.startedAtUs, run);
-  if (before.on.has('version') || before.on.has('help') || typed === undefined || typed === 'help') {
-    yield* print(before.on.has('version') ? `crictl version ${VERSION}` : helpText());
+  if (before.values.has('version') || before.values.has('help') || typed === undefined || typed === 'help') {
+    yield* print(before.values.has('version') ? `crictl version ${VERSION}` : helpText());
     return 0;
   }
   const name = ALIASES[typed] ?? typed;

@@ -1,8 +1,7 @@
 /** `crictl ps`, `pods` and `images`. Models cmd/crictl container.go, sandbox.go and image.go. */
+import { type Flags, flagValue } from '../../../../base/getopt.ts';
 import type { CriContainer, CriImage, CriSandbox } from '../../../wires/cri.ts';
 import { compileRegexp } from '../../../../base/go/regexp.ts';
-import type { Flags } from '../flags.ts';
-import { valueOf } from '../flags.ts';
 import { Complaint, type Doing, print, type Run } from '../program.ts';
 import { agoText, sizeText, wideColumns } from '../words.ts';
 import { call } from './calls.ts';
@@ -41,8 +40,8 @@ const STATES = new Set(['created', 'running', 'exited', 'unknown']);
 
 /** The first so many, where `--latest` or `--last` asks for it. */
 function firstOf<T>(all: readonly T[], flags: Flags): readonly T[] {
-  const last = Number(valueOf(flags, 'last') ?? 0);
-  return last > 0 ? all.slice(0, last) : flags.on.has('latest') ? all.slice(0, 1) : all;
+  const last = Number(flagValue(flags, 'last') ?? 0);
+  return last > 0 ? all.slice(0, last) : flags.values.has('latest') ? all.slice(0, 1) : all;
 }
 
 type Matcher = (text: string) => boolean;
@@ -56,14 +55,14 @@ function matcherOf(pattern: string | undefined): Matcher {
 }
 
 function wantedContainers(all: readonly Listed[], flags: Flags): readonly Listed[] {
-  const asked = valueOf(flags, 'state')?.toLowerCase();
+  const asked = flagValue(flags, 'state')?.toLowerCase();
   if (asked !== undefined && !STATES.has(asked))
     throw new Complaint('list containers: --state should be one of created, running, exited or unknown');
-  const anyState = flags.on.has('latest') || flags.values.has('last') || flags.on.has('all');
+  const anyState = flags.values.has('latest') || flags.values.has('last') || flags.values.has('all');
   const state = asked ?? (anyState ? undefined : 'running');
-  const [id = '', pod = ''] = [valueOf(flags, 'id'), valueOf(flags, 'pod')];
+  const [id = '', pod = ''] = [flagValue(flags, 'id'), flagValue(flags, 'pod')];
   const [hasName, isInNamespace, hasImage] = ['name', 'namespace', 'image'].map((flag) =>
-    matcherOf(valueOf(flags, flag)),
+    matcherOf(flagValue(flags, flag)),
   ) as [Matcher, Matcher, Matcher];
   const found = all.filter(
     ({ container, sandbox }) =>
@@ -82,10 +81,10 @@ const STATE_WORDS = { CREATED: 'Created', RUNNING: 'Running', EXITED: 'Exited' }
 /** `crictl ps` */
 export function* ps(run: Run, flags: Flags): Doing<number> {
   const found = wantedContainers(yield* containersOf(run), flags);
-  const format = valueOf(flags, 'output') ?? 'table';
-  const isWhole = flags.on.has('no-trunc');
+  const format = flagValue(flags, 'output') ?? 'table';
+  const isWhole = flags.values.has('no-trunc');
   const cut = isWhole ? (id: string) => id : short;
-  if (flags.on.has('quiet')) yield* print(found.map(({ container }) => container.id).join('\n'));
+  if (flags.values.has('quiet')) yield* print(found.map(({ container }) => container.id).join('\n'));
   else if (format === 'json')
     yield* print(jsonText({ containers: found.map((one) => containerMessage(one, run)) }));
   else if (format !== 'table') throw new Complaint(`list containers: unsupported output format "${format}"`);
@@ -95,7 +94,7 @@ export function* ps(run: Run, flags: Flags): Doing<number> {
         ['CONTAINER', 'IMAGE', 'CREATED', 'STATE', 'NAME', 'ATTEMPT', 'POD ID', 'POD', 'NAMESPACE'],
         ...found.map(({ container, sandbox, image }) => [
           cut(container.id),
-          flags.on.has('resolve-image-path') ? container.image : cut(image),
+          flags.values.has('resolve-image-path') ? container.image : cut(image),
           agoText(container.createdAtUs, run.startedAtUs),
           STATE_WORDS[container.state],
           container.name,
@@ -112,24 +111,24 @@ export function* ps(run: Run, flags: Flags): Doing<number> {
 /** `crictl pods` */
 export function* pods(run: Run, flags: Flags): Doing<number> {
   const { sandboxes } = yield* call(run, { method: 'ListPodSandbox' }, 'ListPodSandbox');
-  const state = valueOf(flags, 'state')?.toLowerCase();
+  const state = flagValue(flags, 'state')?.toLowerCase();
   if (state !== undefined && state !== 'ready' && state !== 'notready')
     throw new Complaint('listing pod sandboxes: --state should be ready or notready');
-  const hasName = matcherOf(valueOf(flags, 'name'));
-  const isInNamespace = matcherOf(valueOf(flags, 'namespace'));
+  const hasName = matcherOf(flagValue(flags, 'name'));
+  const isInNamespace = matcherOf(flagValue(flags, 'namespace'));
   const matching = [...sandboxes]
     .sort((a, b) => b.createdAtUs - a.createdAtUs)
     .filter(
       (one) =>
         (state === undefined || one.state.toLowerCase() === state) &&
-        one.id.startsWith(valueOf(flags, 'id') ?? '') &&
+        one.id.startsWith(flagValue(flags, 'id') ?? '') &&
         hasName(one.name) &&
         isInNamespace(one.namespace),
     );
   const found = firstOf(matching, flags);
-  const cut = flags.on.has('no-trunc') ? (id: string) => id : short;
-  if (flags.on.has('quiet')) yield* print(found.map(({ id }) => id).join('\n'));
-  else if (valueOf(flags, 'output') === 'json')
+  const cut = flags.values.has('no-trunc') ? (id: string) => id : short;
+  if (flags.values.has('quiet')) yield* print(found.map(({ id }) => id).join('\n'));
+  else if (flagValue(flags, 'output') === 'json')
     yield* print(jsonText({ items: found.map((one) => sandboxMessage(one, run)) }));
   else
     yield* print(
@@ -159,16 +158,16 @@ function nameAndTag({ name }: CriImage): readonly [string, string] {
 /** `crictl images` */
 export function* images(run: Run, flags: Flags): Doing<number> {
   const answer = yield* call(run, { method: 'ListImages' }, 'ListImages');
-  const [wanted] = flags.rest;
+  const [wanted] = flags.operands;
   const found = [...answer.images]
     .filter((image) => wanted === undefined || nameAndTag(image)[0].endsWith(wanted) || image.name === wanted)
     .sort((a, b) => (a.name < b.name ? -1 : 1));
-  if (flags.on.has('quiet')) yield* print(found.map(({ id }) => id).join('\n'));
-  else if (valueOf(flags, 'output') === 'json')
+  if (flags.values.has('quiet')) yield* print(found.map(({ id }) => id).join('\n'));
+  else if (flagValue(flags, 'output') === 'json')
     yield* print(jsonText({ images: found.map((image) => imageMessage(image)) }));
   else {
-    const withDigests = flags.on.has('digests');
-    const cut = flags.on.has('no-trunc') ? (id: string) => id : short;
+    const withDigests = flags.values.has('digests');
+    const cut = flags.values.has('no-trunc') ? (id: string) => id : short;
     yield* print(
       wideColumns([
         ['IMAGE', 'TAG', ...(withDigests ? ['DIGEST'] : []), 'IMAGE ID', 'SIZE'],

@@ -1,7 +1,6 @@
 /** `crictl version`, `info` and `stats`: about the runtime itself, and what its containers use. */
+import { type Flags, flagValue } from '../../../../base/getopt.ts';
 import type { CriContainerStats } from '../../../wires/cri.ts';
-import type { Flags } from '../flags.ts';
-import { valueOf } from '../flags.ts';
 import { type Doing, print, type Run, sleep } from '../program.ts';
 import { sizeText, wideColumns } from '../words.ts';
 import { call } from './calls.ts';
@@ -42,7 +41,7 @@ export function* stats(run: Run, flags: Flags): Doing<number> {
       listed.find((known) => known.container.podUid === one.podUid && known.container.name === one.name) ??
       {};
     const id = container?.id ?? '';
-    if (!id.startsWith(valueOf(flags, 'id') ?? '')) return [];
+    if (!id.startsWith(flagValue(flags, 'id') ?? '')) return [];
     const used = one.cpuInUs - (before.get(keyOf(one)) ?? one.cpuInUs);
     const share = (100 * used) / Math.max(1, second.atUs - first.atUs);
     return [[id.slice(0, 13), one.name, share.toFixed(2), sizeText(one.memoryInBytes, 4)]];

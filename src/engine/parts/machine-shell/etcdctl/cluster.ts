@@ -97,7 +97,7 @@ export const MEMBER: Readonly<Record<string, Command>> = { list };
 
 /** The endpoints that a command is about: those of the client, or with `--cluster` those of all members. */
 export function* endpointsOf({ client, flags }: Context): Doing<readonly Endpoint[]> {
-  if (!flags.on.has('cluster')) return client.endpoints;
+  if (!flags.values.has('cluster')) return client.endpoints;
   const { members } = yield* membersOf(client);
   return members.map(({ member }) => ({ typed: member.clientUrl, member }));
 }

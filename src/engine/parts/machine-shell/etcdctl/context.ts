@@ -1,5 +1,5 @@
 /** What every command of etcdctl gets: its words, its flags, and whom to ask. */
-import type { Flags, FlagNames } from '../flags.ts';
+import type { Flags, FlagSpec } from '../../../../base/getopt.ts';
 import type { Doing } from '../program.ts';
 import type { Client } from './client.ts';
 import type { Format } from './output.ts';
@@ -18,7 +18,7 @@ export interface Command {
   readonly does: string;
   /** Behind its name: `<key> [range_end]`. */
   readonly usage?: string;
-  readonly values?: FlagNames['values'];
-  readonly switches?: FlagNames['switches'];
+  readonly values?: FlagSpec['values'];
+  readonly switches?: FlagSpec['switches'];
   readonly run: (context: Context) => Doing<number>;
 }

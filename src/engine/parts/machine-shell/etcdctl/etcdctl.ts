@@ -1,6 +1,6 @@
 /** etcdctl 3.6: asks the members of etcd, the one on the same machine first. Models etcd etcdctl/ctlv3. */
+import { type Flags, type FlagSpec, flagValue, parseFlags } from '../../../../base/getopt.ts';
 import { durationError, parseDurationUs } from '../../../../base/go/duration.ts';
-import { type FlagNames, type Flags, readFlags, valueOf } from '../flags.ts';
 import { type Doing, fail, print, type Program, type Run } from '../program.ts';
 import { BAD_FEATURE, type Client, endpointOf, EtcdctlError } from './client.ts';
 import { ENDPOINT, MEMBER, moveLeader } from './cluster.ts';
@@ -44,7 +44,7 @@ const NOT_YET = new Set([
   'user',
 ]);
 
-const GLOBAL: FlagNames = {
+const GLOBAL: FlagSpec = {
   values: {
     cacert: [],
     cert: [],
@@ -78,7 +78,7 @@ const FORMATS: readonly string[] = ['simple', 'json', 'fields', 'table'] satisfi
 
 /** A flag, or the variable of its name: `ETCDCTL_WRITE_OUT`. */
 const setting = (flags: Flags, { variables }: Run, name: string): string | undefined =>
-  valueOf(flags, name) ?? variables[`ETCDCTL_${name.toUpperCase().replaceAll('-', '_')}`];
+  flagValue(flags, name) ?? variables[`ETCDCTL_${name.toUpperCase().replaceAll('-', '_')}`];
 
 function contextOf(run: Run, flags: Flags): Context {
   const format = setting(flags, run, 'write-out') ?? 'simple';
@@ -95,10 +95,10 @@ function contextOf(run: Run, flags: Flags): Context {
   };
   return {
     client,
-    args: flags.rest,
+    args: flags.operands,
     flags,
     format: format as Format,
-    isHex: flags.on.has('hex'),
+    isHex: flags.values.has('hex'),
     stdin: run.stdin,
   };
 }
@@ -177,13 +177,13 @@ function* unknownCommand(name: string): Doing<number> {
 }
 
 /** A flag that is not known, or has no good value, in the words of Go's pflag. */
-function flagMistake({ unknown, lacking }: Flags, flags: Flags): string | undefined {
+function flagMistake({ unknown, missingValue }: Flags, flags: Flags): string | undefined {
   if (unknown !== undefined)
     return unknown.startsWith('--')
       ? `unknown flag: ${unknown.split('=')[0]}`
       : `unknown shorthand flag: '${unknown[1]}' in ${unknown}`;
-  if (lacking !== undefined) return `flag needs an argument: ${lacking}`;
-  const timeout = valueOf(flags, 'command-timeout');
+  if (missingValue !== undefined) return `flag needs an argument: ${missingValue}`;
+  const timeout = flagValue(flags, 'command-timeout');
   return timeout !== undefined && parseDurationUs(timeout) === undefined
     ? `invalid argument ${JSON.stringify(timeout)} for "--command-timeout" flag: ${durationError(timeout)}`
     : undefined;
@@ -196,7 +196,7 @@ function* version(run: Run, flags: Flags): Doing<number> {
 }
 
 function* runCommand(run: Run, name: string, command: Command, args: readonly string[]): Doing<number> {
-  const flags = readFlags(args, {
+  const flags = parseFlags(args, {
     values: { ...GLOBAL.values, ...command.values },
     switches: { ...GLOBAL.switches, ...command.switches },
   });
@@ -205,17 +205,17 @@ function* runCommand(run: Run, name: string, command: Command, args: readonly st
     yield* usage(name, command);
     return yield* fail(`Error: ${mistake}\n`);
   }
-  if (flags.on.has('help')) return yield* usage(name, command);
+  if (flags.values.has('help')) return yield* usage(name, command);
   return yield* command.run(contextOf(run, flags));
 }
 
 function* dispatch(run: Run): Doing<number> {
   // Flags for all commands may stand in front of the command's name.
-  const before = readFlags(run.args, { ...GLOBAL, isStrict: true });
-  const [name, ...behind] = before.rest;
-  const own = run.args.slice(0, run.args.length - before.rest.length);
+  const before = parseFlags(run.args, { ...GLOBAL, stopsAtOperand: true });
+  const [name, ...behind] = before.operands;
+  const own = run.args.slice(0, run.args.length - before.operands.length);
   if (name === undefined || name === 'help') return yield* help();
-  if (name === 'version') return yield* version(run, readFlags([...own, ...behind], GLOBAL));
+  if (name === 'version') return yield* version(run, parseFlags([...own, ...behind], GLOBAL));
   if (NOT_YET.has(name)) return yield* fail(`kube-orrery: etcdctl ${name} is not simulated yet`);
   const known = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
   if (known === undefined) return yield* unknownCommand(name);

@@ -1,6 +1,6 @@
 /** `etcdctl get`, `put` and `del`. Models etcdctl ctlv3/command get_command.go, put_command.go, del_command.go and printer_simple.go. */
+import { flagValue } from '../../../../base/getopt.ts';
 import type { EtcdKv, EtcdOp, EtcdResponse } from '../../../wires/etcd.ts';
-import { valueOf } from '../flags.ts';
 import { type Doing, print, sleep } from '../program.ts';
 import { answeredBy, BAD_ARGUMENTS, BAD_FEATURE, EtcdctlError, headerOf } from './client.ts';
 import type { Command, Context } from './context.ts';
@@ -21,7 +21,7 @@ export function rangeOf(
   name: string,
 ): { readonly key: string; readonly end: string } {
   const [key, end] = args;
-  const [isPrefix, isFrom] = [flags.on.has('prefix'), flags.on.has('from-key')];
+  const [isPrefix, isFrom] = [flags.values.has('prefix'), flags.values.has('from-key')];
   if (isPrefix && isFrom)
     throw new EtcdctlError(
       '`--prefix` and `--from-key` cannot be set at the same time, choose one',
@@ -44,7 +44,7 @@ export function rangeOf(
 }
 
 export function numberOf({ flags }: Pick<Context, 'flags'>, name: string): number {
-  const text = valueOf(flags, name);
+  const text = flagValue(flags, name);
   if (text === undefined) return 0;
   const read = readNumber(text);
   if (typeof read === 'number') return read;
@@ -61,7 +61,7 @@ const TARGETS: Readonly<Record<string, (kv: EtcdKv) => number | string>> = {
 
 /** How the keys are to be ordered; undefined as they come. */
 function orderOf({ flags }: Context): ((a: EtcdKv, b: EtcdKv) => number) | undefined {
-  const [by, order] = [valueOf(flags, 'sort-by'), valueOf(flags, 'order')?.toUpperCase() ?? ''];
+  const [by, order] = [flagValue(flags, 'sort-by'), flagValue(flags, 'order')?.toUpperCase() ?? ''];
   if (!['', 'ASCEND', 'DESCEND'].includes(order))
     throw new EtcdctlError(`bad sort order ${order}`, BAD_FEATURE);
   const target = by === undefined || by === '' ? undefined : TARGETS[by.toUpperCase()];
@@ -96,12 +96,12 @@ function arranged(context: Context, found: RangeAnswer, limit: number): RangeAns
 
 function* printRange(context: Context, found: RangeAnswer, by: Parameters<typeof headerOf>[1]): Doing<void> {
   const { flags, format, client, isHex } = context;
-  const isKeysOnly = flags.on.has('keys-only');
+  const isKeysOnly = flags.values.has('keys-only');
   const kvs = isKeysOnly ? found.kvs.map((kv) => ({ ...kv, value: '' })) : found.kvs;
   if (format === 'simple') {
-    if (flags.on.has('count-only')) return;
+    if (flags.values.has('count-only')) return;
     const text = kvs.map((kv) =>
-      flags.on.has('print-value-only')
+      flags.values.has('print-value-only')
         ? kvLines(kv, isHex).split('\n').slice(1).join('\n')
         : kvLines(kv, isHex),
     );
@@ -150,10 +150,10 @@ export const get: Command = {
   *run(context) {
     const { client, flags } = context;
     const { key, end } = rangeOf(context, 'get');
-    const consistency = valueOf(flags, 'consistency') ?? 'l';
+    const consistency = flagValue(flags, 'consistency') ?? 'l';
     if (consistency !== 'l' && consistency !== 's')
       throw new EtcdctlError(`unknown consistency flag ${JSON.stringify(consistency)}`, BAD_FEATURE);
-    if (flags.on.has('print-value-only') && context.format !== 'simple')
+    if (flags.values.has('print-value-only') && context.format !== 'simple')
       throw new EtcdctlError('print-value-only is only for `--write-out=simple`', BAD_ARGUMENTS);
     const limit = numberOf(context, 'limit');
     const isArranged = orderOf(context) !== undefined || BOUNDS.some(([flag]) => flags.values.has(flag));
@@ -164,7 +164,7 @@ export const get: Command = {
       limit: isArranged ? 0 : Math.max(0, limit),
       revision: Math.max(0, numberOf(context, 'rev')),
       serializable: consistency === 's',
-      countOnly: flags.on.has('count-only'),
+      countOnly: flags.values.has('count-only'),
     });
     refuseTable(context);
     const found = response as RangeAnswer;
@@ -176,7 +176,7 @@ export const get: Command = {
 
 /** A lease as it was typed: 0 for none. */
 function leaseIn({ flags }: Context): number {
-  const text = valueOf(flags, 'lease');
+  const text = flagValue(flags, 'lease');
   if (text === undefined || text === '0') return 0;
   const id = readHex(text, 'ParseInt');
   if (typeof id === 'object')
@@ -197,7 +197,7 @@ interface Put {
 
 export function putWords({ args, flags, stdin }: Context): Put {
   const [key, value] = args;
-  const ignoresValue = flags.on.has('ignore-value');
+  const ignoresValue = flags.values.has('ignore-value');
   if (ignoresValue && args.length > 1)
     throw new EtcdctlError("put command needs only 1 argument when 'ignore-value' is set", BAD_ARGUMENTS);
   if (key === undefined || (!ignoresValue && value === undefined && stdin === null))
@@ -219,7 +219,7 @@ const read = (key: string, end = '') => ({ op: 'range', key, end, limit: 0, revi
 /** What is kept of the key as it is, where a flag says so. */
 function* kept(context: Context, op: Extract<EtcdOp, { op: 'put' }>): Doing<EtcdOp> {
   const { flags, client } = context;
-  const [value, lease] = [flags.on.has('ignore-value'), flags.on.has('ignore-lease')];
+  const [value, lease] = [flags.values.has('ignore-value'), flags.values.has('ignore-lease')];
   if (!value && !lease) return op;
   if (lease && op.lease !== 0) throw new EtcdctlError('etcdserver: lease is provided');
   const { response } = yield* answeredBy(client, {
@@ -256,7 +256,7 @@ export const put: Command = {
   switches: { 'ignore-lease': [], 'ignore-value': [], 'prev-kv': [] },
   *run(context) {
     const { flags, format, client, isHex } = context;
-    const wantsOld = flags.on.has('prev-kv');
+    const wantsOld = flags.values.has('prev-kv');
     const op = yield* kept(context, putOp(context));
     const { kvs, by } = yield* transact(context, wantsOld ? [read(op.key), op] : [op]);
     const [old] = kvs;
@@ -279,7 +279,7 @@ const WARNED_IN_US = 2_000_000;
 
 /** Who deletes a range by two keys has two seconds to think better of it. */
 export function* warnOfRange({ args: [key, end], flags }: Context): Doing<void> {
-  if (end === undefined || flags.on.has('range')) return;
+  if (end === undefined || flags.values.has('range')) return;
   yield* print(
     `Warning: Keys between ${JSON.stringify(key)} and ${JSON.stringify(end)} will be deleted. Please interrupt the command within next 2 seconds to cancel. You can provide \`--range\` flag to avoid the delay.`,
     'stderr',
@@ -295,7 +295,7 @@ export const del: Command = {
     const { flags, format, client, isHex } = context;
     const { key, end } = rangeOf(context, 'del');
     yield* warnOfRange(context);
-    const wantsOld = flags.on.has('prev-kv');
+    const wantsOld = flags.values.has('prev-kv');
     const { kvs, deleted, by } = yield* transact(context, [
       ...(wantsOld ? [read(key, end)] : []),
       { op: 'delete', key, end },

@@ -108,7 +108,7 @@ const timetolive: Command = {
     const { facts, by, revision } = yield* question(client, { about: 'lease', lease });
     const { ttlInSeconds, remainingInSeconds, keys } = facts;
     const isGone = ttlInSeconds === 0;
-    const withKeys = flags.on.has('keys');
+    const withKeys = flags.values.has('keys');
     if (format === 'json') {
       const { clusterId, memberId, term } = yield* headerOf(client, { by, revision });
       yield* print(
@@ -139,7 +139,7 @@ const keepAlive: Command = {
   *run(context) {
     const { client, flags } = context;
     const { lease, shown } = leaseIn(context, 'lease keep-alive command needs lease ID as argument');
-    const isOnce = flags.on.has('once');
+    const isOnce = flags.values.has('once');
     let answer: LeaseAnswer;
     try {
       answer = (yield* answeredBy(client, { kind: 'lease-keep-alive', lease })).response as LeaseAnswer;

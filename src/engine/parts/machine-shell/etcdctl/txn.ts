@@ -1,6 +1,6 @@
 /** `etcdctl txn`: comparisons, what to do if all hold, and what if not, read from standard input. Models ctlv3/command txn_command.go and util.go Argify. */
+import { parseFlags } from '../../../../base/getopt.ts';
 import type { EtcdCompare, EtcdOp, EtcdOpResponse, EtcdResponse } from '../../../wires/etcd.ts';
-import { readFlags } from '../flags.ts';
 import { type Doing, print } from '../program.ts';
 import { answeredBy, BAD_ARGUMENTS, EtcdctlError, headerOf, INVALID_INPUT } from './client.ts';
 import type { Command, Context } from './context.ts';
@@ -69,10 +69,10 @@ function* operationOf(line: string, context: Context): Doing<EtcdOp> {
   const [name = '', ...words] = wordsOf(line);
   const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
   if (command === undefined) throw new EtcdctlError(`invalid txn request: ${line.trim()}`, INVALID_INPUT);
-  const flags = readFlags(words, { values: command.values ?? {}, switches: command.switches ?? {} });
+  const flags = parseFlags(words, { values: command.values ?? {}, switches: command.switches ?? {} });
   if (flags.unknown !== undefined)
     throw new EtcdctlError(`invalid txn request: ${line.trim()}`, INVALID_INPUT);
-  const own: Context = { ...context, flags, args: flags.rest, stdin: null };
+  const own: Context = { ...context, flags, args: flags.operands, stdin: null };
   if (name === 'put') return putOp(own);
   const range = rangeOf(own, name);
   if (name === 'del') {
@@ -140,7 +140,7 @@ export const txn: Command = {
     const { args, client, flags, format, isHex, stdin } = context;
     if (args.length > 0) throw new EtcdctlError('txn command does not accept argument', BAD_ARGUMENTS);
     refuseTable(context);
-    const asks = flags.on.has('interactive');
+    const asks = flags.values.has('interactive');
     const input = new Input(stdin ?? '');
     if (asks) yield* print('compares:');
     const compare = input.part().map(comparisonOf);

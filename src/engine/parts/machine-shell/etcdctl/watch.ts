@@ -17,14 +17,14 @@ interface Watching {
 type EventsAnswer = Extract<EtcdResponse, { kind: 'watch-events' }>;
 
 function eventLines({ type, kv, prevKv }: EtcdEvent, { flags, isHex }: Context): string {
-  const old = flags.on.has('prev-kv') && prevKv !== null ? kvLines(prevKv, isHex) : '';
+  const old = flags.values.has('prev-kv') && prevKv !== null ? kvLines(prevKv, isHex) : '';
   return `${type}\n${old}${kvLines(kv, isHex)}`;
 }
 
 const eventJson = ({ type, kv, prevKv }: EtcdEvent, { flags }: Context) => ({
   type: type === 'DELETE' ? 1 : undefined,
   kv: kvJson(kv),
-  prev_kv: flags.on.has('prev-kv') && prevKv !== null ? kvJson(prevKv) : undefined,
+  prev_kv: flags.values.has('prev-kv') && prevKv !== null ? kvJson(prevKv) : undefined,
 });
 
 const responseJson = (header: object, events: unknown, compacted: number, isCanceled: boolean) =>
@@ -77,7 +77,7 @@ function* show(context: Context, answer: EventsAnswer): Doing<void> {
 function watchedRange(context: Context): ReturnType<typeof rangeOf> {
   const { args, flags } = context;
   if (args.length === 0) throw new EtcdctlError('bad number of arguments', BAD_ARGUMENTS);
-  if (flags.on.has('prefix') && args.length > 1)
+  if (flags.values.has('prefix') && args.length > 1)
     throw new EtcdctlError('`range_end` and `--prefix` are mutually exclusive', BAD_ARGUMENTS);
   return rangeOf(context, 'watch');
 }
@@ -88,7 +88,7 @@ function* begin(context: Context, range: ReturnType<typeof rangeOf>, next: numbe
     kind: 'watch',
     ...range,
     startRevision: next,
-    prevKv: context.flags.on.has('prev-kv'),
+    prevKv: context.flags.values.has('prev-kv'),
   });
   if (first.kind === 'error') throw new EtcdctlError(first.message);
   if (first.kind === 'watch-events') yield* show(context, first);

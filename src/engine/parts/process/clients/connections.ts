@@ -1,11 +1,12 @@
 /** Programs that see whether somebody is there: nc, telnet, ping, and those that databases bring along. Models busybox networking/nc_bloaty.c, nc.c, telnet.c, ping.c. */
+import { type Flags, flagValue, getopt } from '../../../../base/getopt.ts';
 import { textOfRequest } from '../../../loops/sites/message-text.ts';
 import type { CallerConfig, ProgramPlace, ProgramResult } from '../../../wires/program.ts';
 import { isWebRequest } from '../../../wires/web.ts';
 import { addressOfName } from '../lookup.ts';
 import type { Heard, Script } from '../script.ts';
 import { type Client, ended, type GoesOn } from './client.ts';
-import { type Flags, readFlags, secondsOf } from './flags.ts';
+import { durationFlagInUs } from './duration-flag.ts';
 
 const SECOND = 1_000_000;
 const MINUTE = 60 * SECOND;
@@ -41,7 +42,7 @@ function* talkOrKnock(
   port: number,
   flags: Flags,
 ): Script<Heard | undefined> {
-  const waitInUs = secondsOf(flags, 'w');
+  const waitInUs = durationFlagInUs(flags, 'w');
   if (flags.values.has('z') || place.stdin === '') return yield* knock(place, address, port, waitInUs);
   const [line = ''] = place.stdin.split('\n');
   const payload = { verb: line.split(' ')[0]?.trim() || 'data', label: line.trim(), body: place.stdin };
@@ -55,7 +56,7 @@ const isPort = (text: string) => /^\d{1,5}$/.test(text) && Number(text) >= 1 && 
 
 /** `nc -l -p 8080`: one connection, to which it says its standard input; it prints what it was told. With -k it goes on. */
 function* listen(place: CallerConfig, flags: Flags): Script<ProgramResult | GoesOn> {
-  const text = flags.values.get('p')?.at(-1) ?? flags.operands.at(-1) ?? '';
+  const text = flagValue(flags, 'p') ?? flags.operands.at(-1) ?? '';
   if (!isPort(text)) return ended(1, '', `nc: bad port '${text}'\n`);
   const port = Number(text);
   const payload = { verb: 'data', label: '', body: place.stdin };
@@ -66,7 +67,7 @@ function* listen(place: CallerConfig, flags: Flags): Script<ProgramResult | Goes
 }
 
 export const nc: Client = function* nc({ place, args }) {
-  const flags = readFlags(args, 'lkzvunw:p:i:q:Ne:s:');
+  const flags = getopt(args, 'lkzvunw:p:i:q:Ne:s:');
   if (flags.values.has('l')) return yield* listen(place, flags);
   const [host = '', port = ''] = flags.operands;
   if (host === '') return ended(1, '', 'nc: no host given\n');
@@ -119,10 +120,10 @@ function* pingOnce(
 }
 
 export const ping: Client = function* ping({ place, args }, sent, known) {
-  const flags = readFlags(args, 'c:W:w:i:qs:4n');
+  const flags = getopt(args, 'c:W:w:i:qs:4n');
   const [host = ''] = flags.operands;
-  const count = Math.min(1000, Number(flags.values.get('c')?.at(-1) ?? 0)) || 0;
-  const waitInUs = secondsOf(flags, 'W') ?? 10 * SECOND;
+  const count = Math.min(1000, Number(flagValue(flags, 'c') ?? 0)) || 0;
+  const waitInUs = durationFlagInUs(flags, 'W') ?? 10 * SECOND;
   const address = known || (yield* addressOfName(place, host)).address;
   if (address === '') return ended(1, '', `ping: bad address '${host}'\n`);
   const head = sent === 0 ? `PING ${host} (${address}): 56 data bytes\n` : '';
@@ -151,7 +152,7 @@ export const ping: Client = function* ping({ place, args }, sent, known) {
 };
 
 export const pgIsReady: Client = function* pgIsReady({ place, args }) {
-  const { values } = readFlags(args, 'h:p:U:d:t:q', { host: 'h:', port: 'p:', username: 'U:', dbname: 'd:' });
+  const { values } = getopt(args, 'h:p:U:d:t:q', { host: 'h:', port: 'p:', username: 'U:', dbname: 'd:' });
   const host = values.get('h')?.at(-1) ?? '';
   const port = Number(values.get('p')?.at(-1) ?? 5432);
   const { address } = host === '' ? { address: place.address } : yield* addressOfName(place, host);
@@ -163,7 +164,7 @@ export const pgIsReady: Client = function* pgIsReady({ place, args }) {
 };
 
 export const mysqladmin: Client = function* mysqladmin({ place, args }) {
-  const { values } = readFlags(args, 'h:P:u:p', {
+  const { values } = getopt(args, 'h:P:u:p', {
     host: 'h:',
     port: 'P:',
     user: 'u:',

@@ -1,4 +1,5 @@
 /** curl, as far as manifests and teachers use it. Models src/tool_operate.c, tool_writeout.c and lib/. */
+import { type Flags, flagValue, getopt } from '../../../../base/getopt.ts';
 import { statusLine } from '../../../loops/sites/http-text.ts';
 import { headerOf } from '../../../loops/sites/types.ts';
 import type { ProgramResult } from '../../../wires/program.ts';
@@ -16,7 +17,7 @@ import {
   type Url,
   urlOf,
 } from './client.ts';
-import { type Flags, readFlags, secondsOf } from './flags.ts';
+import { durationFlagInUs } from './duration-flag.ts';
 
 const VERSION = 'curl/7.88.1';
 const REDIRECTS_MAX = 50;
@@ -179,8 +180,8 @@ function* talk({ place, startedAtUs }: Run, url: Url, flags: Flags): Script<Omit
     return { response: null, url, address, atUs: startedAtUs, told: `* ${text}\n`, error: [6, text] };
   }
   const request = requestOf(url, flags);
-  const withinUs = secondsOf(flags, 'm');
-  const connectInUs = secondsOf(flags, 'connect-timeout') ?? CONNECT_IN_US;
+  const withinUs = durationFlagInUs(flags, 'm');
+  const connectInUs = durationFlagInUs(flags, 'connect-timeout') ?? CONNECT_IN_US;
   const times = withinUs === undefined ? { connectInUs } : { connectInUs, withinUs };
   const reply = yield* askWeb(url, address, request, times);
   const { response, heard } = reply;
@@ -265,16 +266,16 @@ const mayPass = ({ error, response }: Got, flags: Flags) =>
   [408, 429, 500, 502, 503, 504].includes(response?.code ?? 0);
 
 export const curl: Client = function* curl(run) {
-  const flags = readFlags(run.args, 'sSvio:w:H:d:X:LkIm:fA:u:G4ONgx:', LONG);
+  const flags = getopt(run.args, 'sSvio:w:H:d:X:LkIm:fA:u:G4ONgx:', LONG);
   const { operands, unknown } = flags;
   const hint = "curl: try 'curl --help' or 'curl --manual' for more information\n";
-  if (unknown !== '') return ended(2, '', `curl: option ${unknown}: is unknown\n${hint}`);
+  if (unknown !== undefined) return ended(2, '', `curl: option ${unknown}: is unknown\n${hint}`);
   const [first] = operands;
   if (first === undefined) return ended(2, '', `curl: (2) no URL specified\n${hint}`);
   const url = urlOf(first);
   if (url === undefined) return ended(3, '', 'curl: (3) URL rejected: Malformed input to a URL function\n');
-  const retries = Number(flags.values.get('retry')?.at(-1) ?? 0);
-  const delayInUs = secondsOf(flags, 'retry-delay');
+  const retries = Number(flagValue(flags, 'retry') ?? 0);
+  const delayInUs = durationFlagInUs(flags, 'retry-delay');
   let got = yield* get(run, url, flags);
   for (let n = 0; n < Math.min(retries, 50) && mayPass(got, flags); n += 1) {
     yield [{ do: 'rest', inUs: delayInUs ?? 1_000_000 * 2 ** Math.min(n, 9) }];

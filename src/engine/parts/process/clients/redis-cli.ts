@@ -1,7 +1,7 @@
 /** redis-cli with a command on its line, or several on its standard input; it prints answers as it does where no terminal reads them. Models src/redis-cli.c. */
+import { getopt } from '../../../../base/getopt.ts';
 import { addressOfName } from '../lookup.ts';
 import { type Client, ended, type Run } from './client.ts';
-import { readFlags } from './flags.ts';
 
 /** An answer in Redis' own protocol as text: `+PONG`, `:3`, `$-1`, lists by their items. */
 export function readable(reply: string): string {
@@ -25,7 +25,7 @@ function readLine({ place, args }: Run) {
   // Flags end with the first word of the command: `set a -1` has none.
   let from = 0;
   while (args[from]?.startsWith('-')) from += /^-[hpanu]$/.test(args[from] as string) ? 2 : 1;
-  const { values } = readFlags(args.slice(0, from), 'h:p:a:n:u:');
+  const { values } = getopt(args.slice(0, from), 'h:p:a:n:u:');
   const command = args.slice(from);
   const typed = place.stdin
     .split('\n')

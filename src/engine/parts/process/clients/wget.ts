@@ -1,4 +1,5 @@
 /** busybox' wget. Models networking/wget.c. */
+import { type Flags, getopt } from '../../../../base/getopt.ts';
 import { statusLine } from '../../../loops/sites/http-text.ts';
 import { headerOf } from '../../../loops/sites/types.ts';
 import type { ProgramResult } from '../../../wires/program.ts';
@@ -6,7 +7,7 @@ import type { WebRequest, WebResponse } from '../../../wires/web.ts';
 import { addressOfName } from '../lookup.ts';
 import type { Heard, Script } from '../script.ts';
 import { askWeb, type Client, ended, headerLines, redirected, type Run, type Url, urlOf } from './client.ts';
-import { type Flags, readFlags, secondsOf } from './flags.ts';
+import { durationFlagInUs } from './duration-flag.ts';
 
 const REDIRECTS_MAX = 6;
 /** Without -T it waits for fifteen minutes. */
@@ -105,7 +106,7 @@ function take(url: Url, flags: Flags, response: WebResponse, before: string): Pr
 }
 
 function* get({ place }: Run, first: Url, flags: Flags): Script<ProgramResult> {
-  const withinUs = secondsOf(flags, 'T') ?? TIMEOUT_IN_US;
+  const withinUs = durationFlagInUs(flags, 'T') ?? TIMEOUT_IN_US;
   let url = first;
   let told = '';
   for (let n = 0; n < REDIRECTS_MAX; n += 1) {
@@ -123,9 +124,9 @@ function* get({ place }: Run, first: Url, flags: Flags): Script<ProgramResult> {
 }
 
 export const wget: Client = function* wget(run) {
-  const flags = readFlags(run.args, 'cqSO:o:P:Y:U:T:t:n:', LONG);
+  const flags = getopt(run.args, 'cqSO:o:P:Y:U:T:t:n:', LONG);
   const { unknown, operands } = flags;
-  if (unknown !== '')
+  if (unknown !== undefined)
     return ended(
       1,
       '',

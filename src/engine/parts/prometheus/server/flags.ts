@@ -1,4 +1,5 @@
 /** Command line of cmd/prometheus, as far as the model heeds it. */
+import { scanFlags } from '../../../../base/getopt.ts';
 import { parseDuration } from '../../../../kube/monitoring/duration.ts';
 
 export interface Flags {
@@ -16,12 +17,7 @@ export interface Flags {
 const DAY_IN_MS = 86_400_000;
 
 export function readFlags(argv: readonly string[], hostname: string): Flags {
-  const values = new Map(
-    argv.slice(1).map((word) => {
-      const [name = '', ...rest] = word.replace(/^--?/, '').split('=');
-      return [name, rest.join('=')] as const;
-    }),
-  );
+  const values = new Map(scanFlags(argv));
   const duration = (name: string, otherwiseInMs: number) => {
     const read = parseDuration(values.get(name) ?? '');
     return 'error' in read ? otherwiseInMs : read.milliseconds;
