@@ -1,6 +1,9 @@
-/** Whether a node is one that a Pod asks for, by nodeSelector and required node affinity. Models component-helpers nodeaffinity GetRequiredNodeAffinity. */
+/**
+ * Matches nodes against nodeSelector and node affinity, for the scheduler and the controllers alike.
+ * Models component-helpers nodeaffinity.
+ */
 import type { Node } from './types/node.ts';
-import type { NodeSelectorRequirement, NodeSelectorTerm, PodSpec } from './types/pod.ts';
+import type { NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, PodSpec } from './types/pod.ts';
 
 const INTEGER = /^[+-]?\d{1,18}$/;
 
@@ -30,21 +33,27 @@ function matchesValue(value: string | undefined, { operator, values }: NodeSelec
 }
 
 /** A term without requirements matches nothing. */
-function matchesTerm(
+export function matchesNodeSelectorTerm(
   { matchExpressions = [], matchFields = [] }: NodeSelectorTerm,
   { metadata }: Node,
 ): boolean {
   if (matchExpressions.length + matchFields.length === 0) return false;
-  const labels = new Map(Object.entries(metadata.labels ?? {}));
+  const labels = metadata.labels ?? {};
   return (
-    matchExpressions.every((asked) => matchesValue(labels.get(asked.key), asked)) &&
-    matchFields.every((asked) => asked.key === 'metadata.name' && matchesValue(metadata.name, asked))
+    matchExpressions.every((r) =>
+      matchesValue(Object.hasOwn(labels, r.key) ? labels[r.key] : undefined, r),
+    ) && matchFields.every((r) => r.key === 'metadata.name' && matchesValue(metadata.name, r))
   );
 }
 
-export function isNodeAskedFor({ nodeSelector, affinity }: PodSpec, node: Node): boolean {
-  const labels = node.metadata.labels ?? {};
-  if (!Object.entries(nodeSelector ?? {}).every(([key, value]) => labels[key] === value)) return false;
+/** Terms are alternatives: one match is enough. */
+export function matchesNodeSelector({ nodeSelectorTerms }: NodeSelector, node: Node): boolean {
+  return nodeSelectorTerms.some((term) => matchesNodeSelectorTerm(term, node));
+}
+
+/** Checks both nodeSelector and required node affinity. Models GetRequiredNodeAffinity. */
+export function matchesRequiredNodeAffinity({ nodeSelector, affinity }: PodSpec, node: Node): boolean {
+  for (const key in nodeSelector) if (node.metadata.labels?.[key] !== nodeSelector[key]) return false;
   const required = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
-  return !required || required.nodeSelectorTerms.some((term) => matchesTerm(term, node));
+  return !required || matchesNodeSelector(required, node);
 }

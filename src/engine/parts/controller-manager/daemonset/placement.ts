@@ -1,5 +1,5 @@
 /** On which nodes a DaemonSet's Pods belong, and how each is bound to its node. Models daemon_controller.go NodeShouldRunDaemonPod, util/daemonset_util.go. */
-import { isNodeAskedFor } from '../../../../kube/node-selector.ts';
+import { matchesRequiredNodeAffinity } from '../../../../kube/node-selector.ts';
 import { TEMPLATE_GENERATION } from '../../../../kube/strategy/daemonset.ts';
 import { tolerates } from '../../../../kube/tolerations.ts';
 import type { Node } from '../../../../kube/types/node.ts';
@@ -47,7 +47,7 @@ const NOWHERE: Place = { starts: false, stays: false };
 export function placeOn({ spec }: DaemonSet, node: Node): Place {
   const template = spec.template.spec;
   if (template.nodeName && template.nodeName !== node.metadata.name) return NOWHERE;
-  if (!isNodeAskedFor(template, node)) return NOWHERE;
+  if (!matchesRequiredNodeAffinity(template, node)) return NOWHERE;
   const tolerations = tolerationsOf(template);
   const refuses = (effects: readonly string[]) =>
     (node.spec.taints ?? []).some(

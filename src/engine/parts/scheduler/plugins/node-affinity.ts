@@ -1,5 +1,8 @@
-import type { Node } from '../../../../kube/types/node.ts';
-import type { NodeSelector, NodeSelectorRequirement, NodeSelectorTerm } from '../../../../kube/types/pod.ts';
+import {
+  matchesNodeSelector,
+  matchesNodeSelectorTerm,
+  matchesRequiredNodeAffinity,
+} from '../../../../kube/node-selector.ts';
 import { defaultNormalizeScore, type FilterPlugin, type ScorePlugin } from '../framework.ts';
 import type { PluginArgs } from '../plugin-args.ts';
 import type { PodInfo } from '../pod-info.ts';
@@ -10,59 +13,6 @@ const NOT_ENFORCED = {
   resolvable: false,
   reasons: ["node(s) didn't match scheduler-enforced node affinity"],
 };
-
-const INTEGER = /^[+-]?\d{1,18}$/;
-
-function compare(value: string | undefined, bound: string | undefined, sign: number): boolean {
-  if (value === undefined || bound === undefined || !INTEGER.test(value) || !INTEGER.test(bound))
-    return false;
-  return sign * (Number(value) - Number(bound)) > 0;
-}
-
-function matchesValue(value: string | undefined, { operator, values }: NodeSelectorRequirement): boolean {
-  switch (operator) {
-    case 'In':
-      return value !== undefined && (values ?? []).includes(value);
-    case 'NotIn':
-      return value === undefined || !(values ?? []).includes(value);
-    case 'Exists':
-      return value !== undefined;
-    case 'DoesNotExist':
-      return value === undefined;
-    case 'Gt':
-      return compare(value, values?.[0], 1);
-    case 'Lt':
-      return compare(value, values?.[0], -1);
-    default:
-      return false;
-  }
-}
-
-/** A term without requirements matches nothing. Models component-helpers nodeaffinity. */
-function matchesTerm(term: NodeSelectorTerm, node: Node): boolean {
-  const expressions = term.matchExpressions ?? [];
-  const fields = term.matchFields ?? [];
-  if (expressions.length === 0 && fields.length === 0) return false;
-  const labels = node.metadata.labels ?? {};
-  const labelOf = (key: string) => (Object.hasOwn(labels, key) ? labels[key] : undefined);
-  return (
-    expressions.every((r) => matchesValue(labelOf(r.key), r)) &&
-    fields.every((r) => r.key === 'metadata.name' && matchesValue(node.metadata.name, r))
-  );
-}
-
-/** Whether one of the selector's terms matches the node. */
-export function matchesSelector({ nodeSelectorTerms }: NodeSelector, node: Node): boolean {
-  return nodeSelectorTerms.some((term) => matchesTerm(term, node));
-}
-
-/** Whether the node has what the Pod's nodeSelector and required node affinity ask for. Models component-helpers GetRequiredNodeAffinity. */
-export function matchesRequired({ pod }: PodInfo, node: Node): boolean {
-  const { nodeSelector, affinity } = pod.spec;
-  for (const key in nodeSelector) if (node.metadata.labels?.[key] !== nodeSelector[key]) return false;
-  const required = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
-  return !required || matchesSelector(required, node);
-}
 
 /** Names that every term asks for by field, or null when some term does not: then any node may do. */
 function namesAskedFor(pod: PodInfo): readonly string[] | null {
@@ -98,14 +48,15 @@ export function nodeAffinityFilter(args: PluginArgs['NodeAffinity']): FilterPlug
         ...(only === null ? {} : { only }),
         check: ({ node }) => {
           if (node === null) return NO_MATCH;
-          if (enforced && !matchesSelector(enforced, node)) return NOT_ENFORCED;
-          return matchesRequired(pod, node) ? null : NO_MATCH;
+          if (enforced && !matchesNodeSelector(enforced, node)) return NOT_ENFORCED;
+          return matchesRequiredNodeAffinity(pod.pod.spec, node) ? null : NO_MATCH;
         },
       };
     },
     mayHelp: (pod, event) => {
-      if (event.on !== 'node' || event.now === null || !matchesRequired(pod, event.now)) return false;
-      return event.old === null || !matchesRequired(pod, event.old);
+      if (event.on !== 'node' || event.now === null || !matchesRequiredNodeAffinity(pod.pod.spec, event.now))
+        return false;
+      return event.old === null || !matchesRequiredNodeAffinity(pod.pod.spec, event.old);
     },
   };
 }
@@ -124,7 +75,7 @@ export function nodeAffinityScore(args: PluginArgs['NodeAffinity']): ScorePlugin
         score: ({ node }) => {
           let sum = 0;
           for (const { weight, preference } of preferred)
-            if (node !== null && matchesTerm(preference, node)) sum += weight;
+            if (node !== null && matchesNodeSelectorTerm(preference, node)) sum += weight;
           return sum;
         },
         normalize: (scores) => defaultNormalizeScore(scores, false),

@@ -1,6 +1,7 @@
 /** What PodTopologySpread's filter and scorer have in common. Models plugins/podtopologyspread common.go and plugins/helper spread.go. */
 import { prefixEnd, type SortedMap } from '../../../../base/sorted-map.ts';
 import { type Labels, matchesLabels, type Selector, selectorText } from '../../../../kube/labels.ts';
+import { matchesRequiredNodeAffinity } from '../../../../kube/node-selector.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod, TopologySpreadConstraint } from '../../../../kube/types/pod.ts';
 import type { KubeObject, LabelSelector } from '../../../../kube/value.ts';
@@ -9,7 +10,6 @@ import type { Listers } from '../framework.ts';
 import { HOSTNAME, type NodeInfo, ZONE } from '../node-info.ts';
 import type { PluginArgs } from '../plugin-args.ts';
 import type { PodInfo } from '../pod-info.ts';
-import { matchesRequired } from './node-affinity.ts';
 import { keepsAway, untolerated } from './tolerations.ts';
 
 const SYSTEM_DEFAULTS: readonly TopologySpreadConstraint[] = [
@@ -152,7 +152,7 @@ export function hasAllKeys({ metadata }: Node, constraints: readonly SpreadConst
 
 /** Whether the node counts at all: by default one that the Pod's node affinity excludes does not. */
 export function countsNode(constraint: SpreadConstraint, pod: PodInfo, node: Node): boolean {
-  if (constraint.honorsAffinity && !matchesRequired(pod, node)) return false;
+  if (constraint.honorsAffinity && !matchesRequiredNodeAffinity(pod.pod.spec, node)) return false;
   const { taints = [] } = node.spec;
   return (
     !constraint.honorsTaints ||

@@ -1,3 +1,4 @@
+import { matchesNodeSelector } from '../../../../kube/node-selector.ts';
 import { compareQuantities } from '../../../../kube/quantity.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
@@ -13,7 +14,6 @@ import {
   claimNamesOf,
 } from '../../../../kube/volumes.ts';
 import type { FilterPlugin, Listers, ScorePlugin } from '../framework.ts';
-import { matchesSelector } from './node-affinity.ts';
 import {
   type Claim,
   findClaim,
@@ -55,7 +55,7 @@ const isDelayed = (claim: Claim, listers: Listers): boolean =>
   findClass(listers, classNameOf(claim))?.volumeBindingMode === 'WaitForFirstConsumer';
 
 const isReachable = ({ spec }: PersistentVolume, node: Node): boolean =>
-  !spec.nodeAffinity?.required || matchesSelector(spec.nodeAffinity.required, node);
+  !spec.nodeAffinity?.required || matchesNodeSelector(spec.nodeAffinity.required, node);
 
 /** Whether a volume can be made for a node. */
 function canProvision(found: StorageClass | undefined, { metadata }: Node): boolean {
