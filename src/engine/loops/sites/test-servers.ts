@@ -1,4 +1,5 @@
 /** Servers that say who was asked, and what: images for trying out Services. */
+import { parseQuery, splitTarget } from '../../../base/go/url.ts';
 import { utf8Size } from '../../../base/utf8.ts';
 import { timeText } from '../../../kube/time.ts';
 import { httpDate } from './http-text.ts';
@@ -16,31 +17,12 @@ function plain({ clock }: Asked, code: number, body: string, type = 'text/plain;
   );
 }
 
-const decoded = (text: string): string => {
-  try {
-    return decodeURIComponent(text.replaceAll('+', ' '));
-  } catch {
-    return text;
-  }
-};
-
-/** Pairs of a query, in order. */
-function queryOf(path: string): readonly (readonly [string, string])[] {
-  const query = path.split('?', 2)[1] ?? '';
-  return query === ''
-    ? []
-    : query.split('&').map((pair) => {
-        const [name = '', ...value] = pair.split('=');
-        return [decoded(name), decoded(value.join('='))] as const;
-      });
-}
-
 /** agnhost netexec, serve-hostname. Models test/images/agnhost. */
 export function answerAgnhost(command: string, asked: Asked): SiteAnswer {
   const { request, client, hostname, clock } = asked;
   if (command === 'serve-hostname') return plain(asked, 200, hostname);
-  const path = request.path.split('?', 1)[0] ?? '/';
-  const query = new Map(queryOf(request.path));
+  const [path, search] = splitTarget(request.path);
+  const query = new Map(parseQuery(search));
   switch (path.toLowerCase()) {
     case '/':
       return plain(
@@ -66,7 +48,7 @@ export function answerAgnhost(command: string, asked: Asked): SiteAnswer {
 /** ealen/echo-server. Variables of its container are left out of what it says. */
 export function answerEcho(asked: Asked): SiteAnswer {
   const { request, client, hostname } = asked;
-  const query = Object.fromEntries(queryOf(request.path));
+  const query = Object.fromEntries(parseQuery(splitTarget(request.path)[1]));
   const path = request.path.split('?', 1)[0] ?? '/';
   const headers = [
     ['host', request.host],

@@ -1,4 +1,5 @@
 /** Paths as nginx reads them before it looks for a location: decoded, without empty and dotted segments. */
+import { splitTarget, tryUnescape } from '../../../base/go/url.ts';
 
 export interface Uri {
   /** Decoded and tidy: `/a b/c` for `/a%20b//./c`. */
@@ -20,28 +21,21 @@ function tidy(path: string): string | undefined {
   return `/${kept.join('/')}${endsOpen && kept.length > 0 ? '/' : ''}`;
 }
 
-/** Bytes that are no UTF-8 stand as U+FFFD: nginx keeps them, a text cannot. */
-function lettersOf(run: string): string {
-  try {
-    return decodeURIComponent(run);
-  } catch {
-    return '\uFFFD'.repeat(run.length / 3);
-  }
-}
+/** nginx keeps bytes that are not UTF-8. A string cannot, so each becomes U+FFFD. */
+const decodeRun = (run: string): string => tryUnescape(run) ?? '\uFFFD'.repeat(run.length / 3);
 
 function decoded(text: string): string | undefined {
   if (!text.includes('%')) return text;
   if (/%(?![0-9A-Fa-f]{2})|%00/.test(text)) return undefined;
-  return text.replace(/(?:%[0-9A-Fa-f]{2})+/g, lettersOf);
+  return text.replace(/(?:%[0-9A-Fa-f]{2})+/g, decodeRun);
 }
 
 /** Undefined for what nginx answers with 400. */
 export function uriOf(target: string): Uri | undefined {
-  const mark = target.indexOf('?');
-  const raw = mark < 0 ? target : target.slice(0, mark);
+  const [raw, query] = splitTarget(target);
   const plain = raw.startsWith('/') ? decoded(raw.split('#', 1)[0] as string) : undefined;
   const path = plain === undefined ? undefined : tidy(plain);
-  return path === undefined ? undefined : { path, query: mark < 0 ? '' : target.slice(mark + 1) };
+  return path === undefined ? undefined : { path, query };
 }
 
 /** A path that was put together anew, as it is sent. */

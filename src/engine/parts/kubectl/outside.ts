@@ -1,4 +1,5 @@
 /** Clients outside the world: what real kubectl asks goes to kube-apiserver as it came, and what it answers is handed out. */
+import { parseQuery, pathUnescape, splitTarget } from '../../../base/go/url.ts';
 import type { OutsideRequest } from '../../../protocol/outside.ts';
 import type { Context } from '../../kernel/part.ts';
 import type { HttpMessage, HttpRequest } from '../../wires/http.ts';
@@ -12,41 +13,16 @@ function withCall(state: KubectlState, id: number, call: OutsideCall | undefined
   return { ...state, outside };
 }
 
-/** `+` stands for a space in a query, and what is no escape stands for itself. */
-function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text.replaceAll('+', ' '));
-  } catch {
-    return text;
-  }
-}
-
-function queryOf(text: string): HttpRequest['query'] {
-  if (text === '') return [];
-  return text.split('&').map((pair) => {
-    const at = pair.indexOf('=');
-    return at < 0 ? [decoded(pair), ''] : [decoded(pair.slice(0, at)), decoded(pair.slice(at + 1))];
-  });
-}
-
-function pathOf(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
-}
-
 /** A request that came over a real wire, in the words of the model's. `user` asks when it names nobody. */
 export function requestFrom(id: number, from: OutsideRequest, user: string): HttpRequest {
-  const at = from.uri.indexOf('?');
+  const [path, query] = splitTarget(from.uri);
   const header = (name: string) => from.headers.find(([key]) => key === name)?.[1] ?? '';
   return {
     kind: 'request',
     id,
     method: from.method as HttpRequest['method'],
-    path: pathOf(at < 0 ? from.uri : from.uri.slice(0, at)),
-    query: at < 0 ? [] : queryOf(from.uri.slice(at + 1)),
+    path: pathUnescape(path),
+    query: parseQuery(query),
     contentType: header('content-type'),
     accept: header('accept'),
     userAgent: header('user-agent'),

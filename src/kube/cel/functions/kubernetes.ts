@@ -1,4 +1,5 @@
 /** What Kubernetes adds: quantities, addresses, URLs, versions and the formats of names. Models apiserver pkg/cel/library. */
+import { parseQuery } from '../../../base/go/url.ts';
 import {
   contains,
   type IpRange,
@@ -44,17 +45,13 @@ function urlOf(value: string): UrlParts | undefined {
     parts !== null && !/[^!-\uffff]/.test(value) && (parts[1] !== undefined || value.startsWith('/'));
   if (!isGood) return undefined;
   const [, scheme = '', , hostname = '', port = '', path = '', query = ''] = parts;
-  const pairs = query.split('&').filter((pair) => pair !== '');
   return {
     scheme: scheme.toLowerCase(),
     host: port === '' ? hostname : `${hostname}:${port}`,
     hostname: hostname.replace(/^\[|\]$/g, ''),
     port,
     path,
-    query: pairs.map((pair) => {
-      const [key = '', item = ''] = pair.split('=', 2);
-      return [decodeURIComponent(key), decodeURIComponent(item)] as const;
-    }),
+    query: parseQuery(query),
   };
 }
 

@@ -2,6 +2,7 @@
  * Acting as somebody else, by the headers Impersonate-*. Models apiserver endpoints/filters/impersonation: first the constrained forms, which allow single verbs, then
  * the old one.
  */
+import { pathUnescape } from '../../../../base/go/url.ts';
 import { fieldValueText } from '../../../../kube/field-error.ts';
 import { badRequest, forbidden, type Status } from '../../../../kube/status.ts';
 import type { HttpRequest } from '../../../wires/http.ts';
@@ -24,20 +25,12 @@ const AUTHENTICATION = 'authentication.k8s.io';
 const EXTRA = 'impersonate-extra-';
 const NODE = 'system:node:';
 
-function unescaped(key: string): string {
-  try {
-    return decodeURIComponent(key);
-  } catch {
-    return key;
-  }
-}
-
 function wantedOf(headers: NonNullable<HttpRequest['headers']>): Wanted | undefined {
   if (!headers.some(([key]) => key.startsWith('impersonate-'))) return undefined;
   const all = (name: string) => headers.filter(([key]) => key === name).map(([, value]) => value);
   const extra: Extra = {};
   for (const [key, value] of headers)
-    if (key.startsWith(EXTRA)) (extra[unescaped(key.slice(EXTRA.length))] ??= []).push(value);
+    if (key.startsWith(EXTRA)) (extra[pathUnescape(key.slice(EXTRA.length))] ??= []).push(value);
   return {
     name: all('impersonate-user')[0] ?? '',
     uid: all('impersonate-uid')[0] ?? '',

@@ -1,4 +1,5 @@
 /** An API server with a fake store and a client, for tests. */
+import { parseQuery, splitTarget } from '../../../../base/go/url.ts';
 import { firstObjects } from '../../../../kube/kinds/first-objects.ts';
 import { etcdKeyOf } from '../../../../kube/kinds/kinds.ts';
 import type { Fault } from '../../../../protocol/fault.ts';
@@ -85,18 +86,14 @@ function requestOf(
   body: unknown,
   more: Partial<HttpRequest>,
 ): HttpRequest {
-  const [path = '', query = ''] = uri.split('?');
-  const pairs =
-    query === ''
-      ? []
-      : query.split('&').map((pair) => pair.split('=').map(decodeURIComponent) as [string, string]);
+  const [path, query] = splitTarget(uri);
   const contentType = method === 'PATCH' ? 'application/strategic-merge-patch+json' : 'application/json';
   return {
     kind: 'request',
     id,
     method,
     path,
-    query: pairs,
+    query: parseQuery(query),
     contentType,
     accept: 'application/json',
     userAgent: 'test/v1',

@@ -1,4 +1,5 @@
 /** The way of a request through the dashboard's server: it goes to kube-apiserver with the token that it came with, and the answer goes back. Models backend/cmd/headlamp.go. */
+import { parseQuery, pathUnescape, splitTarget } from '../../../../base/go/url.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
 import type { Context } from '../../../kernel/part.ts';
 import { type Asked, answerWeb } from '../../../loops/web-server.ts';
@@ -13,25 +14,6 @@ const WORK_IN_US = 350;
 const headerOf = ({ headers }: WebRequest, wanted: string): string =>
   headers.find(([name]) => name.toLowerCase() === wanted)?.[1] ?? '';
 
-/** What is no escape stands for itself. */
-const decoded = (text: string): string => {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
-};
-const decodedQuery = (text: string): string => decoded(text.replaceAll('+', ' '));
-
-function queryOf(text: string): HttpRequest['query'] {
-  return text === ''
-    ? []
-    : text.split('&').map((pair) => {
-        const [name = '', ...value] = pair.split('=');
-        return [decodedQuery(name), decodedQuery(value.join('='))];
-      });
-}
-
 function bodyOf(text: string): unknown {
   try {
     return text === '' ? null : JSON.parse(text);
@@ -42,13 +24,13 @@ function bodyOf(text: string): unknown {
 
 /** The same request as kube-apiserver gets it. The server adds nothing of its own: no token is no token. */
 export function passedOn(id: number, from: WebRequest): HttpRequest {
-  const [path = '', query = ''] = from.path.slice(CLUSTER.length).split('?');
+  const [path, query] = splitTarget(from.path.slice(CLUSTER.length));
   return {
     kind: 'request',
     id,
     method: from.method as HttpRequest['method'],
-    path: decoded(path),
-    query: queryOf(query),
+    path: pathUnescape(path),
+    query: parseQuery(query),
     contentType: headerOf(from, 'content-type'),
     accept: headerOf(from, 'accept'),
     userAgent: headerOf(from, 'user-agent'),

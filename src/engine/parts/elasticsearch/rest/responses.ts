@@ -1,4 +1,5 @@
 /** Answers to clients, and errors in the shape that their libraries read. */
+import { parseQuery, splitTarget } from '../../../../base/go/url.ts';
 import type { JsonObject } from '../../../../kube/value.ts';
 import type { WebRequest, WebResponse } from '../../../wires/web.ts';
 import type { Problem } from '../server/messages.ts';
@@ -8,21 +9,7 @@ const PRODUCT = ['X-elastic-product', 'Elasticsearch'] as const;
 const isOn = (value: string | null) => value === '' || value === 'true';
 
 export function parametersOf({ path }: Pick<WebRequest, 'path'>): ReadonlyMap<string, string> {
-  const [, query = ''] = /\?(.*)$/s.exec(path) ?? [];
-  return new Map(
-    query.split('&').flatMap((pair) => {
-      const [name = '', ...value] = pair.split('=');
-      return name === '' ? [] : [[decoded(name), decoded(value.join('='))] as const];
-    }),
-  );
-}
-
-export function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text.replaceAll('+', ' '));
-  } catch {
-    return text;
-  }
+  return new Map(parseQuery(splitTarget(path)[1]).filter(([name]) => name !== ''));
 }
 
 export const flag = (parameters: ReadonlyMap<string, string>, name: string): boolean =>

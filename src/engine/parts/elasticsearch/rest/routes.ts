@@ -1,10 +1,11 @@
 /** What a request at port 9200 asks for. Models rest/RestController. */
+import { queryUnescape } from '../../../../base/go/url.ts';
 import { isObject, type JsonObject } from '../../../../kube/value.ts';
 import type { WebRequest } from '../../../wires/web.ts';
 import type { Problem } from '../server/messages.ts';
 import { problemOf } from '../server/problem.ts';
 import { CATS, type Cat } from './cat.ts';
-import { decoded, parametersOf } from './responses.ts';
+import { parametersOf } from './responses.ts';
 
 export interface Route {
   readonly does:
@@ -82,7 +83,7 @@ export function routeOf(request: WebRequest): Route | Problem {
       for (const each of methods) allowed.add(each);
       continue;
     }
-    const wordOf = (name: string) => decoded(words[names.indexOf(name)] ?? '');
+    const wordOf = (name: string) => queryUnescape(words[names.indexOf(name)] ?? '');
     return {
       does,
       method,

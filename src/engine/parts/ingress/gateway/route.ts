@@ -1,4 +1,5 @@
 /** Where Gateways send a request. */
+import { parseQuery } from '../../../../base/go/url.ts';
 import type { WebRequest } from '../../../wires/web.ts';
 import { headerOf, hostOf } from '../headers.ts';
 import { patternOf } from '../pattern.ts';
@@ -29,21 +30,9 @@ function isValue({ type = 'Exact', value }: ValueMatch, given: string | undefine
     : value === given;
 }
 
-const plain = (text: string) => {
-  try {
-    return decodeURIComponent(text.replaceAll('+', ' '));
-  } catch {
-    return text;
-  }
-};
-
 /** The first value of a parameter counts. */
 function parameter(query: string, name: string): string | undefined {
-  for (const pair of query.split('&')) {
-    const [key = '', ...rest] = pair.split('=');
-    if (plain(key) === name) return plain(rest.join('='));
-  }
-  return undefined;
+  return parseQuery(query).find(([key]) => key === name)?.[1];
 }
 
 /** Whether all but the path is as a match wants it. */

@@ -1,4 +1,5 @@
 /** Models kubectl pkg/cmd/get. */
+import { parseQuery, splitTarget } from '../../../../base/go/url.ts';
 import { printTable, type PrintTableOptions } from '../../../../kube/printers/print-table.ts';
 import { tableOf } from '../../../../kube/printers/printers.ts';
 import type { Table, TableRow } from '../../../../kube/printers/table.ts';
@@ -242,25 +243,13 @@ function* getRaw(line: CommandLine): Script {
     return yield* fail(
       `error: --raw must be a valid URL path: parse ${JSON.stringify(path)}: invalid URI for request`,
     );
-  const [plain = '', search = ''] = path.split('?');
-  const query = (search === '' ? [] : search.split('&')).map((pair): [string, string] => {
-    const [key = '', ...value] = pair.split('=');
-    return [decoded(key), decoded(value.join('='))];
-  });
-  const answer = yield* ask({ method: 'GET', path: plain, query, accept: JSON_OR_ANY });
+  const [plain, search] = splitTarget(path);
+  const answer = yield* ask({ method: 'GET', path: plain, query: parseQuery(search), accept: JSON_OR_ANY });
   const failure = failureOf(answer);
   if (failure !== undefined) return yield* fail(failure);
   const body = bodyOf<unknown>(answer);
   yield* print(typeof body === 'string' ? body : JSON.stringify(body));
   return 0;
-}
-
-function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text.replaceAll('+', ' '));
-  } catch {
-    return text;
-  }
 }
 
 /** Resources by the line's words, or what its files name. */

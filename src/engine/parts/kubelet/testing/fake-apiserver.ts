@@ -1,4 +1,5 @@
 /** For tests: just enough of an API server for one kubelet, over the http wire. */
+import { parseQuery, splitTarget } from '../../../../base/go/url.ts';
 import { strategicMergePatch } from '../../../../kube/patch/strategic-merge-patch.ts';
 import { schemaOfKind } from '../../../../kube/kinds/schema.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
@@ -185,14 +186,13 @@ function onScript(fake: Fake, entry: ScriptEntry, context: Context): void {
     });
   }
   if (!entry.get) return;
-  const [path = '', query = ''] = entry.get.split('?');
-  const pairs = query === '' ? [] : query.split('&').map((pair) => pair.split('=') as [string, string]);
+  const [path, query] = splitTarget(entry.get);
   const body: HttpRequest = {
     kind: 'request',
     id: 9,
     method: 'GET',
     path,
-    query: pairs,
+    query: parseQuery(query),
     contentType: '',
     accept: '',
     userAgent: '',

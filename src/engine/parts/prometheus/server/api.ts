@@ -1,4 +1,5 @@
 /** The server's own port: its health, its metrics and /api/v1. Models web/web.go and web/api/v1/api.go of Prometheus. */
+import { parseQuery } from '../../../../base/go/url.ts';
 import { parseDuration, printDuration } from '../../../../kube/monitoring/duration.ts';
 import { formatSeconds, parseTimeUs } from '../../../../kube/time.ts';
 import { METRICS_TYPE, metricsText } from '../../../loops/metrics.ts';
@@ -23,7 +24,6 @@ import {
   targetsOf,
   type TargetView,
 } from './queries.ts';
-import { readQuery } from './query-string.ts';
 import { ownMetrics } from './own-metrics.ts';
 import type { PrometheusState } from './types.ts';
 
@@ -254,7 +254,7 @@ export function answerTo(state: PrometheusState, request: WebRequest, nowMs: num
   if (!path.startsWith('/api/v1/')) return plain(404, '404 page not found\n');
   const form = request.method === 'POST' ? request.body : '';
   try {
-    return apiAnswer(state, path, [...readQuery(query), ...readQuery(form)], nowMs);
+    return apiAnswer(state, path, [...parseQuery(query), ...parseQuery(form)], nowMs);
   } catch (error) {
     if (error instanceof BadParameter) return failure(400, 'bad_data', error.message);
     throw error;

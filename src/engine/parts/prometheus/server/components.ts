@@ -1,4 +1,5 @@
 /** Components of Kubernetes speak HTTP on a wire of their own, not over the sockets of nodes: who is asked, and what comes back. */
+import { parseQuery } from '../../../../base/go/url.ts';
 import { SmallMap } from '../../../../base/small-map.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
 import type { Context, Delivery } from '../../../kernel/part.ts';
@@ -10,7 +11,6 @@ import {
   request,
 } from '../../../loops/client.ts';
 import type { ScrapeRequest } from '../scrape/target.ts';
-import { readQuery } from './query-string.ts';
 import type { PrometheusOptions } from './types.ts';
 
 /** A client for each that was asked. */
@@ -55,7 +55,7 @@ export function askComponent(
   const client = request(clients.get(part) ?? newClient(options, part), context, {
     method: 'GET',
     path,
-    query: readQuery(query),
+    query: parseQuery(query),
     purpose: { for: 'scrape', key, startedAtUs: context.nowUs },
     timeoutInUs,
   });
