@@ -1,11 +1,12 @@
 /** Which of several Pods comes first. Models what kubectl's podutils and controller_utils.go have in common. */
-import { conditionOf, isPodReady, isSidecar } from './pod-status.ts';
+import { isPodReady, isSidecar } from './pod-status.ts';
+import { readyCondition } from './ready-condition.ts';
 import { parseSeconds } from './time.ts';
 import type { Pod } from './types/pod.ts';
 
 /** Unix seconds since when the Pod is ready; undefined while it is not. */
-export function readySince({ status }: Pod): number | undefined {
-  const condition = conditionOf(status, 'Ready');
+export function readySince(pod: Pod): number | undefined {
+  const condition = readyCondition(pod);
   return condition?.status === 'True' && condition.lastTransitionTime
     ? parseSeconds(condition.lastTransitionTime)
     : undefined;

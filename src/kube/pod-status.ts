@@ -1,3 +1,4 @@
+import { isReady, readyCondition } from './ready-condition.ts';
 import type { Container, ContainerStatus, Pod, PodSpec, PodStatus } from './types/pod.ts';
 import type { Condition } from './value.ts';
 import { parseTimeUs } from './time.ts';
@@ -28,7 +29,7 @@ export function isConditionTrue(
 }
 
 export function isPodReady(pod: Pod): boolean {
-  return isConditionTrue(pod.status, 'Ready');
+  return isReady(pod);
 }
 
 /** Succeeded or Failed: nothing of the Pod runs any more. */
@@ -45,7 +46,7 @@ export function isPodActive(pod: Pod): boolean {
 export function isPodAvailable(pod: Pod, minReadySeconds: number, nowUs: number): boolean {
   if (!isPodReady(pod)) return false;
   if (minReadySeconds === 0) return true;
-  const since = conditionOf(pod.status, 'Ready')?.lastTransitionTime;
+  const since = readyCondition(pod)?.lastTransitionTime;
   const sinceUs = since ? parseTimeUs(since) : undefined;
   return sinceUs !== undefined && sinceUs + minReadySeconds * 1_000_000 <= nowUs;
 }
@@ -156,8 +157,7 @@ function mainTally(pod: Pod, init: InitTally): Tally {
       out.ready += 1;
     }
   }
-  if (out.status === 'Completed' && running)
-    out.status = isConditionTrue(pod.status, 'Ready') ? 'Running' : 'NotReady';
+  if (out.status === 'Completed' && running) out.status = isReady(pod) ? 'Running' : 'NotReady';
   return out;
 }
 

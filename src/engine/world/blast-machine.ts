@@ -1,5 +1,5 @@
 /** What a full disk and a wrong clock do: what the trial met of it, and who on that machine reads its clock. */
-import { conditionOf } from '../../kube/pod-status.ts';
+import { readyCondition } from '../../kube/ready-condition.ts';
 import type { Node } from '../../kube/types/node.ts';
 import type { Pod } from '../../kube/types/pod.ts';
 import { clusterOf, localName } from '../../protocol/cluster-id.ts';
@@ -67,7 +67,7 @@ function clockRows(kernel: Kernel, machines: readonly string[], trial: Trial): r
       ({ object }) =>
         object.kind === 'Node' &&
         object.metadata.name === node &&
-        conditionOf((object as Node).status, 'Ready')?.status === 'Unknown',
+        readyCondition(object as Node)?.status === 'Unknown',
     );
     if (lost === undefined) continue;
     const params = { ...someOf('nodes', [node]), inMs: inMsOf(lost.atUs, kernel) };

@@ -1,4 +1,4 @@
-import { conditionOf } from '../pod-status.ts';
+import { readyCondition } from '../ready-condition.ts';
 import type { Lease, Namespace, Node } from '../types/node.ts';
 import { age, columnsOf, nameOf, type Cell, type Printer } from './table.ts';
 
@@ -17,7 +17,7 @@ export function nodeRoles(node: Node): readonly string[] {
 
 /** `Ready`, `NotReady` or `Unknown`, and whether scheduling is disabled. */
 export function nodeStatusText(node: Node): string {
-  const ready = conditionOf(node.status, 'Ready');
+  const ready = readyCondition(node);
   const word = ready === undefined ? 'Unknown' : ready.status === 'True' ? 'Ready' : 'NotReady';
   return node.spec?.unschedulable ? `${word},SchedulingDisabled` : word;
 }

@@ -1,3 +1,4 @@
+import { readyCondition } from '../../kube/ready-condition.ts';
 import type { TraceEvent } from '../../protocol/trace.ts';
 import type { TraceWindow } from './trace-window.ts';
 
@@ -17,7 +18,7 @@ interface PodOrNode {
   readonly type?: string;
   readonly status?: {
     readonly phase?: string;
-    readonly conditions?: readonly { readonly type?: string; readonly status?: string }[];
+    readonly conditions?: readonly { readonly type: string; readonly status: string }[];
   };
 }
 
@@ -68,6 +69,6 @@ const isObject = (object: unknown): object is PodOrNode => typeof object === 'ob
 
 /** A Node that has just registered is not Ready yet, and that is no news. */
 function isNotReady(node: PodOrNode): boolean {
-  const ready = node.status?.conditions?.find((condition) => condition.type === 'Ready');
+  const ready = readyCondition(node);
   return ready?.status === 'False' || ready?.status === 'Unknown';
 }

@@ -1,5 +1,5 @@
 /** What kube-controller-manager says of itself at /metrics, as far as its state tells. Models client-go's workqueue metrics. */
-import { conditionOf } from '../../../kube/pod-status.ts';
+import { isReady } from '../../../kube/ready-condition.ts';
 import type { Node } from '../../../kube/types/node.ts';
 import { storeOf } from '../../loops/informer.ts';
 import { isLeading } from '../../loops/lease-election.ts';
@@ -46,7 +46,7 @@ function zoneMetrics({ informers }: ControllerManagerState): readonly MetricFami
     const tally = zones.get(zone) ?? { all: 0, unhealthy: 0 };
     zones.set(zone, tally);
     tally.all += 1;
-    if (conditionOf(node.status, 'Ready')?.status !== 'True') tally.unhealthy += 1;
+    if (!isReady(node)) tally.unhealthy += 1;
   }
   const gauge = (name: string, of: (tally: { all: number; unhealthy: number }) => number): MetricFamily => ({
     name: `node_collector_${name}`,

@@ -1,6 +1,6 @@
 /** Karmada's programs as the page sees them: what goes where, and why there. */
-import { conditionOf } from '../../../kube/pod-status.ts';
 import { qualifiedResource } from '../../../kube/kinds/kinds.ts';
+import { readyCondition } from '../../../kube/ready-condition.ts';
 import { keyOf } from '../../../kube/value.ts';
 import type { Face, FaceChart, KarmadaDetail, MemberRow, PlacedRow } from '../../../protocol/face.ts';
 import type { Text } from '../../../protocol/text.ts';
@@ -75,7 +75,7 @@ function faceOf(
 
 const memberOf = ([name, { status, spec }]: readonly [string, Cluster]): MemberRow => ({
   name,
-  ready: conditionOf(status, 'Ready')?.status ?? '',
+  ready: readyCondition({ status })?.status ?? '',
   taints: (spec.taints ?? []).map(({ key, effect }) => `${key}:${effect}`),
 });
 

@@ -1,6 +1,6 @@
 /** The Node object and its Lease. Models kubelet_node_status.go and component-helpers/apimachinery/lease controller.go. */
 import { nodeResources } from '../../../kube/node-resources.ts';
-import { conditionOf } from '../../../kube/pod-status.ts';
+import { isReady, readyCondition } from '../../../kube/ready-condition.ts';
 import { microTimeText, timeText } from '../../../kube/time.ts';
 import type { Lease, Node, NodeStatus } from '../../../kube/types/node.ts';
 import type { Condition } from '../../../kube/value.ts';
@@ -161,7 +161,7 @@ export function setReady(state: KubeletState, ready: boolean, { context }: Env):
 /** Somebody else called the node silent: the next look at its status finds that this is not so. */
 export function onNodeChange(state: KubeletState, change: Change, { context }: Env): KubeletState {
   if (change.type !== 'update') return state;
-  const told = conditionOf((change.object as unknown as Node).status, 'Ready')?.status;
+  const told = readyCondition(change.object as unknown as Node)?.status;
   if (told !== 'Unknown') return state;
   const readySince = timeText(context.nowUs, context.epochSeconds);
   return stateWith(state, { agent: { ...state.agent, readySince, statusDue: true } });
@@ -292,9 +292,7 @@ export function armStatusTick(before: KubeletState, state: KubeletState, env: En
 function registered(state: KubeletState, node: Node, existed: boolean, env: Env): KubeletState {
   const { context } = env;
   // A node that was ready before is still ready since then.
-  const before = node.status?.conditions?.find(
-    (c) => c.type === 'Ready' && (c.status === 'True') === state.agent.ready,
-  );
+  const before = isReady(node) === state.agent.ready ? readyCondition(node) : undefined;
   const readySince = before?.lastTransitionTime ?? state.agent.readySince;
   const calmFor = (type: string) =>
     node.status?.conditions?.find((c) => c.type === type && c.status === 'False')?.lastTransitionTime;

@@ -1,5 +1,6 @@
 /** Tells the API server of Pods, one at a time: GET, PATCH, and DELETE when a terminating Pod is done. Models status/status_manager.go. */
-import { isConditionTrue, isPodReady } from '../../../kube/pod-status.ts';
+import { isPodReady } from '../../../kube/pod-status.ts';
+import { isReady } from '../../../kube/ready-condition.ts';
 import type { Pod, PodStatus } from '../../../kube/types/pod.ts';
 import { jsonEqual, type Condition, type JsonObject } from '../../../kube/value.ts';
 import { type ClientEvent, request } from '../../loops/client.ts';
@@ -185,8 +186,8 @@ export function reportSoon(state: KubeletState, worker: PodWorker, env: Env): Ku
   return queueStatus(withPod(state, { ...worker, reported: null }), worker.uid, env);
 }
 
-/** Whether the API server says not ready of a Pod that is. */
-const isOverruled = ({ pod, status }: PodWorker) => isConditionTrue(status, 'Ready') && !isPodReady(pod);
+/** The Pod is ready on this node, but the stored Pod says it is not. */
+const isOverruled = (worker: PodWorker) => isReady(worker) && !isPodReady(worker.pod);
 
 /** A Pod was seen as `pod` now is. What somebody else wrote into its status is put right at the next look at all of them. */
 export function noteOverruling(worker: PodWorker, pod: Pod, { context }: Env): void {

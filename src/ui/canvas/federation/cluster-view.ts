@@ -1,4 +1,5 @@
 /** What the map of all clusters says of one of them. Pure: the trace of the whole world in, plain data out. */
+import { type HasConditions, isReady } from '../../../kube/ready-condition.ts';
 import type { Status } from '../../../protocol/face.ts';
 import { ANYONE, endsOfFault, type Fault } from '../../../protocol/fault.ts';
 import { clusterOf, localName, nameIn } from '../../../protocol/cluster-id.ts';
@@ -112,15 +113,6 @@ export function outageOf(
   return { outage: null, sinceUs: 0 };
 }
 
-interface NodeLike {
-  readonly status?: { readonly conditions?: readonly { readonly type: string; readonly status: string }[] };
-}
-
-const isReady = (object: unknown): boolean =>
-  (object as NodeLike).status?.conditions?.some(
-    ({ type, status }) => type === 'Ready' && status === 'True',
-  ) === true;
-
 export function clusterView(trace: TraceWindow, us: number, world: WorldParts, cluster: string): ClusterView {
   const outage = outageOf(trace, us, world, cluster);
   const own = world.roster.filter(({ id }) => clusterOf(id) === cluster);
@@ -147,7 +139,7 @@ export function clusterView(trace: TraceWindow, us: number, world: WorldParts, c
     parts,
     nodes: trace.objectsAt(us, nameIn(cluster, 'nodes/')).map(({ key, object }) => {
       const name = localName(key).slice('nodes/'.length);
-      return { name, isReady: isReady(object), pods: byNode.get(name) ?? [] };
+      return { name, isReady: isReady(object as HasConditions), pods: byNode.get(name) ?? [] };
     }),
     waiting: byNode.get('') ?? [],
   };

@@ -1,4 +1,5 @@
 /** What Karmada's store says of who gets how much: its bindings, and the Work that goes to each cluster. Pure. */
+import { isReady } from '../../../kube/ready-condition.ts';
 import { localName, nameIn } from '../../../protocol/cluster-id.ts';
 import type { ObjectNow, TraceWindow } from '../../session/trace-window.ts';
 
@@ -144,9 +145,9 @@ export function spreadsOf(
 export function memberWord(trace: TraceWindow, us: number, top: string, member: string): MemberWord | null {
   const found = trace.objectAt(nameIn(top, `clusters.cluster.karmada.io/${member}`), us);
   if (found === undefined) return null;
-  const { spec, status } = found.object as ClusterLike;
+  const cluster = found.object as ClusterLike;
   return {
-    isReady: status?.conditions?.some((one) => one.type === 'Ready' && one.status === 'True') === true,
-    taints: (spec?.taints ?? []).map(({ effect }) => effect),
+    isReady: isReady(cluster),
+    taints: (cluster.spec?.taints ?? []).map(({ effect }) => effect),
   };
 }

@@ -1,4 +1,5 @@
 import { isPodReady, printedPodStatus } from '../../../kube/pod-status.ts';
+import { readyCondition } from '../../../kube/ready-condition.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { PodRow, Status } from '../../../protocol/face.ts';
 
@@ -128,7 +129,7 @@ export interface NodeView {
 interface NodeLike {
   readonly spec?: { readonly unschedulable?: boolean; readonly podCIDR?: string };
   readonly status?: {
-    readonly conditions?: readonly { readonly type?: string; readonly status?: string }[];
+    readonly conditions?: readonly { readonly type: string; readonly status: string }[];
     readonly capacity?: { readonly pods?: string | number };
   };
 }
@@ -138,7 +139,7 @@ export function nodeView(object: unknown): NodeView {
   if (typeof object !== 'object' || object === null)
     return { status: 'pending', word: '', heard: true, unschedulable: false, maxPods: 0, podCidr: '' };
   const node = object as NodeLike;
-  const ready = node.status?.conditions?.find((condition) => condition.type === 'Ready')?.status ?? 'Unknown';
+  const ready = readyCondition(node)?.status ?? 'Unknown';
   const status: Status = ready === 'True' ? 'ready' : ready === 'False' ? 'pending' : 'unknown';
   return {
     status,

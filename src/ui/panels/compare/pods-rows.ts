@@ -1,3 +1,4 @@
+import { type HasConditions, readyCondition } from '../../../kube/ready-condition.ts';
 import { podView } from '../../canvas/view/pod-view.ts';
 import type { GlyphStatus } from '../../kit/status-glyph.tsx';
 import type { ObjectNow } from '../../session/trace-window.ts';
@@ -52,7 +53,7 @@ function halves(pods: readonly ObjectNow[], unixUs: number): ReadonlyMap<string,
         READY: cell('READY'),
         STATUS: cell('STATUS'),
         NODE: cell('NODE'),
-        Ready: readyCondition(pod.object),
+        Ready: readyStatus(pod.object),
       },
       status: podView(pod.key, pod.object, undefined, true).status,
     });
@@ -61,13 +62,6 @@ function halves(pods: readonly ObjectNow[], unixUs: number): ReadonlyMap<string,
 }
 
 /** Status of the Ready condition, as stored: True, False, Unknown; empty before there is one. */
-function readyCondition(object: unknown): string {
-  const conditions = (
-    object as {
-      readonly status?: {
-        readonly conditions?: readonly { readonly type: string; readonly status: string }[];
-      };
-    } | null
-  )?.status?.conditions;
-  return conditions?.find((condition) => condition.type === 'Ready')?.status ?? '';
+function readyStatus(object: unknown): string {
+  return readyCondition(object as HasConditions | null)?.status ?? '';
 }

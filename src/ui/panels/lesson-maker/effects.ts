@@ -1,3 +1,4 @@
+import { type HasConditions, isReady, readyCondition } from '../../../kube/ready-condition.ts';
 import { countBefore, type LessonTrace } from '../../../lessons/lesson-trace.ts';
 import type { Text } from '../../../protocol/text.ts';
 import { familyOf, nameOfKey } from './pod-family.ts';
@@ -17,9 +18,6 @@ const EFFECTS_MAX = 12;
 
 interface PodNow {
   readonly status?: { readonly phase?: string };
-}
-interface NodeNow {
-  readonly status?: { readonly conditions?: readonly { readonly type: string; readonly status: string }[] };
 }
 
 /** What came about behind one instant, up to another: what a person would name first comes first. What was so before is no effect. */
@@ -102,16 +100,14 @@ export function phasesOf(trace: LessonTrace, us: number, family: string): readon
     }));
 }
 
-const isReady = (object: unknown): boolean | undefined => {
-  const ready = (object as NodeNow | undefined)?.status?.conditions?.find(({ type }) => type === 'Ready');
-  return ready && ready.status === 'True';
-};
-
 function nodeEffect(trace: LessonTrace, fromUs: number, toUs: number, key: string): readonly Effect[] {
-  const now = trace.objectAt(key, toUs)?.object as NodeNow | undefined;
-  const at = now?.status?.conditions?.findIndex(({ type }) => type === 'Ready') ?? -1;
-  if (at < 0 || isReady(now) === isReady(trace.objectAt(key, fromUs)?.object)) return [];
-  const status = now?.status?.conditions?.[at]?.status ?? '';
+  const [before, now] = [fromUs, toUs].map(
+    (us) => trace.objectAt(key, us)?.object as HasConditions | undefined,
+  );
+  const ready = readyCondition(now);
+  if (ready === undefined || (readyCondition(before) && isReady(before) === isReady(now))) return [];
+  const at = now?.status?.conditions?.indexOf(ready) ?? -1;
+  const { status } = ready;
   return [
     {
       until: { object: key, has: { [`status.conditions.${at}.status`]: status } },

@@ -1,4 +1,5 @@
 import { Map as MapIcon, Server } from 'lucide-react';
+import { type HasConditions, readyCondition } from '../../../kube/ready-condition.ts';
 import type { ActiveFault } from '../../../protocol/fault.ts';
 import { useText } from '../../kit/i18n.ts';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
@@ -66,10 +67,6 @@ function Since({ last }: { readonly last: Stretch }) {
   );
 }
 
-interface NodeLike {
-  readonly status?: { readonly conditions?: readonly { readonly type: string; readonly status: string }[] };
-}
-
 const isOff = (faults: readonly ActiveFault[], machine: string) =>
   faults.some(({ fault }) => fault.kind === 'power-off' && fault.machine === machine);
 
@@ -87,7 +84,7 @@ function SmallNodes({ lit }: { readonly lit: string }) {
       <ul>
         {shown.map(({ key, object }) => {
           const name = key.slice('nodes/'.length);
-          const ready = (object as NodeLike).status?.conditions?.find(({ type }) => type === 'Ready')?.status;
+          const ready = readyCondition(object as HasConditions)?.status;
           const isReady = ready === 'True';
           return (
             <li key={key} data-off={isOff(faults, name)} data-lit={name === lit}>

@@ -1,4 +1,5 @@
 /** What the cluster itself knew over time, read out of its objects: how a node is called, and who gets a Service's requests. */
+import { type HasConditions, readyCondition } from '../../../kube/ready-condition.ts';
 import type { TraceWindow } from '../../session/trace-window.ts';
 import { clientsAt } from '../../session/traffic/answers.ts';
 import { askedService, endpointsAt, servicesAt, type ServiceView } from '../../session/traffic/services.ts';
@@ -14,12 +15,8 @@ export interface Stretch {
   readonly params: Readonly<Record<string, string | number>>;
 }
 
-interface NodeLike {
-  readonly status?: { readonly conditions?: readonly { readonly type: string; readonly status: string }[] };
-}
-
 const readyOf = (object: unknown): string =>
-  (object as NodeLike | null)?.status?.conditions?.find(({ type }) => type === 'Ready')?.status ?? 'Unknown';
+  readyCondition(object as HasConditions | null)?.status ?? 'Unknown';
 
 /** Stretches from marks: each lasts until the next that says something else, or to the playhead. */
 function stretches(marks: readonly Omit<Stretch, 'toUs'>[], toUs: number): readonly Stretch[] {

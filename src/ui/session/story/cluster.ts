@@ -1,4 +1,5 @@
 import { parseImageReference } from '../../../kube/image-reference.ts';
+import { type HasConditions, isReady } from '../../../kube/ready-condition.ts';
 import { parseTimeUs } from '../../../kube/time.ts';
 import { containersOf, hasFailed, type PodContainer, waitingReasonOf } from '../pod-containers.ts';
 import type { EventId } from '../../../protocol/ids.ts';
@@ -259,14 +260,13 @@ function isBehind(object: unknown, containers: readonly PodContainer[]): boolean
 }
 
 export function podNote(key: string, object: unknown, run: EventId): PodNote {
-  const conditions = listAt(object, 'status', 'conditions');
   const containers = containersOf(object);
   return {
     key,
     owner: ownerOf(object),
     node: textAt(object, 'spec', 'nodeName'),
     phase: textAt(object, 'status', 'phase'),
-    ready: conditions.some((one) => textAt(one, 'type') === 'Ready' && textAt(one, 'status') === 'True'),
+    ready: isReady(object as HasConditions),
     isLeaving: fieldOf(object, 'metadata', 'deletionTimestamp') !== undefined,
     isBehind: isBehind(object, containers),
     ...troubleAmong(containers, textAt(object, 'spec', 'restartPolicy') === 'Always'),

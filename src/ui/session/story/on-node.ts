@@ -1,8 +1,8 @@
 /** What controllers do about a node by their own clocks, long after it fell silent or was deleted. */
+import { type HasConditions, readyCondition } from '../../../kube/ready-condition.ts';
 import type { EventId } from '../../../protocol/ids.ts';
 import type { HopEvent, ObjectEvent, TraceEvent } from '../../../protocol/trace.ts';
 import { placeOf } from '../caption-words.ts';
-import { listAt, textAt } from './fields.ts';
 import { newRun } from './run.ts';
 import { end, type Telling } from './telling.ts';
 
@@ -10,9 +10,7 @@ export const isDeletionByController = (event: TraceEvent): boolean =>
   event.kind === 'hop' && event.verb === 'DELETE' && event.from.startsWith('kube-controller-manager');
 
 function isSilent({ trace }: Telling, key: string, us: number): boolean {
-  return listAt(trace.objectAt(key, us)?.object, 'status', 'conditions').some(
-    (one) => textAt(one, 'type') === 'Ready' && textAt(one, 'status') === 'Unknown',
-  );
+  return readyCondition(trace.objectAt(key, us)?.object as HasConditions | undefined)?.status === 'Unknown';
 }
 
 /** Tells that a node has been given up for now. */

@@ -13,6 +13,7 @@ import {
 } from '../../../../kube/ip-address.ts';
 import { type Resource, resourceOf } from '../../../../kube/kinds/kinds.ts';
 import { randomUid } from '../../../../kube/names.ts';
+import { readyCondition } from '../../../../kube/ready-condition.ts';
 import { timeText } from '../../../../kube/time.ts';
 import type { ServiceCidr } from '../../../../kube/types/administration.ts';
 import type { KubeObject } from '../../../../kube/value.ts';
@@ -31,7 +32,7 @@ interface Subnet {
   readonly first: number;
   readonly dynamicFrom: number;
   readonly last: number;
-  readonly isReady: boolean;
+  readonly isUsable: boolean;
 }
 
 /** How many addresses at the beginning are not drawn while others are free. Models calculateRangeOffset. */
@@ -39,17 +40,17 @@ function keptOf(size: number): number {
   return size <= 16 ? 0 : Math.min(Math.max(16, Math.floor(size / 16)), 256);
 }
 
-function subnetOf(cidr: string, range: IpRange, isReady: boolean): Subnet {
+function subnetOf(cidr: string, range: IpRange, isUsable: boolean): Subnet {
   const network = numberOfIp(networkOf(range));
   const size = 2 ** (32 - range.prefixLength);
   const first = network + 1;
-  return { cidr, network, first, dynamicFrom: first + keptOf(size), last: network + size - 2, isReady };
+  return { cidr, network, first, dynamicFrom: first + keptOf(size), last: network + size - 2, isUsable };
 }
 
-/** A range gives no more addresses when it is about to go, or its controller says that it is not ready. */
-function isReady({ metadata, status }: ServiceCidr): boolean {
-  const ready = status?.conditions?.find(({ type }) => type === 'Ready');
-  return metadata.deletionTimestamp === undefined && (ready === undefined || ready.status === 'True');
+/** A range is usable unless it is being deleted or its controller has marked it not ready. */
+function isUsable(range: ServiceCidr): boolean {
+  const ready = readyCondition(range);
+  return range.metadata.deletionTimestamp === undefined && (ready === undefined || ready.status === 'True');
 }
 
 /** The cluster's Services have IPv4 only, whatever else a ServiceCIDR names. */
@@ -58,7 +59,7 @@ function subnetsOf(world: StageWorld): readonly Subnet[] {
     const { spec } = object as ServiceCidr;
     return (spec?.cidrs ?? []).flatMap((cidr) => {
       const range = parseCidr(cidr);
-      return range?.bytes.length === 4 ? [subnetOf(cidr, range, isReady(object))] : [];
+      return range?.bytes.length === 4 ? [subnetOf(cidr, range, isUsable(object))] : [];
     });
   });
 }
@@ -98,7 +99,7 @@ export function namedIp(ip: string, asker: Asker, world: StageWorld): DrawnIp {
           refusal: `the provided IP (${ip}) is not in the valid range. The range of valid IPs is ${any.cidr}`,
         };
   }
-  if (!subnets.some((subnet) => subnet.isReady && holds(subnet))) return { refusal: FOREIGN };
+  if (!subnets.some((subnet) => subnet.isUsable && holds(subnet))) return { refusal: FOREIGN };
   const isIt = (object: KubeObject) => isAddress(object) && object.metadata.name === ip;
   if (asker.reserved.some(isIt)) return { ip };
   const isTaken = world.classes(IP_ADDRESSES.etcdPrefix).get(ip) !== undefined || asker.newer.some(isIt);
@@ -125,7 +126,7 @@ export function anyIp(asker: Asker, world: StageWorld): DrawnIp {
   const known = world.classes(IP_ADDRESSES.etcdPrefix);
   const met = new Set(asker.newer.filter(isAddress).map(({ metadata }) => metadata.name));
   const isTaken = (ip: string) => known.get(ip) !== undefined || met.has(ip);
-  const ready = subnets.filter((subnet) => subnet.isReady);
+  const ready = subnets.filter((subnet) => subnet.isUsable);
   const from = ready.length < 2 ? 0 : Math.floor(world.next() * ready.length);
   for (const { first, dynamicFrom, last } of [...ready.slice(from), ...ready.slice(0, from)]) {
     const ip = freeIn(dynamicFrom, last, isTaken, world) || freeIn(first, dynamicFrom - 1, isTaken, world);

@@ -1,6 +1,6 @@
 /** What share of the cluster's CPU each zone has, kept up to date node by node. Models SetNodes of endpointslice/topologycache/topologycache.go. */
-import { isConditionTrue } from '../../../../kube/pod-status.ts';
 import { milliValueOf } from '../../../../kube/quantity.ts';
+import { isReady } from '../../../../kube/ready-condition.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import { jsonEqual } from '../../../../kube/value.ts';
 import type { ObjectChange } from '../owned-objects.ts';
@@ -24,7 +24,7 @@ function shareOf(node: Node): { readonly zone: string; readonly milliCpu: number
   const { labels = {} } = node.metadata;
   const isControlPlane =
     'node-role.kubernetes.io/control-plane' in labels || 'node-role.kubernetes.io/master' in labels;
-  if (isControlPlane || !isConditionTrue(node.status, 'Ready')) return undefined;
+  if (isControlPlane || !isReady(node)) return undefined;
   const milliCpu = milliValueOf(node.status?.allocatable?.['cpu']);
   return { zone: milliCpu > 0 ? (labels[ZONE] ?? '') : '', milliCpu };
 }

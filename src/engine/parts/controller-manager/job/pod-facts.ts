@@ -1,5 +1,6 @@
 /** What the Job controller reads off a Pod. */
-import { conditionOf, isPodTerminal, isSidecar } from '../../../../kube/pod-status.ts';
+import { isPodTerminal, isSidecar } from '../../../../kube/pod-status.ts';
+import { readyCondition } from '../../../../kube/ready-condition.ts';
 import { parseTimeUs } from '../../../../kube/time.ts';
 import type { Job } from '../../../../kube/types/batch.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
@@ -46,7 +47,7 @@ function deletedAtUs({ metadata }: Pod): number | undefined {
 
 /** When a Pod ended, in Unix microseconds. Models job/backoff_utils.go getFinishedTime. */
 export function finishedAtUs(pod: Pod): number {
-  const ready = conditionOf(pod.status, 'Ready');
+  const ready = readyCondition(pod);
   const unreadyUs = ready?.status === 'False' ? timeOf(ready.lastTransitionTime) : undefined;
   return lastExitUs(pod) ?? unreadyUs ?? deletedAtUs(pod) ?? timeOf(pod.metadata.creationTimestamp) ?? 0;
 }

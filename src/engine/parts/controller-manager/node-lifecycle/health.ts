@@ -1,5 +1,5 @@
 /** What is written when a node has fallen silent: its conditions, and that its Pods are not ready. Models tryUpdateNodeHealth and MarkPodsNotReady. */
-import { conditionOf } from '../../../../kube/pod-status.ts';
+import { isReady, readyCondition } from '../../../../kube/ready-condition.ts';
 import { timeText } from '../../../../kube/time.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
@@ -52,7 +52,7 @@ function unknownConditions(node: Node, now: string): readonly Condition[] {
 
 function statusAction(node: Node, now: string): Action {
   const { name = '', uid } = node.metadata;
-  const wasReady = conditionOf(node.status, 'Ready')?.status === 'True';
+  const wasReady = isReady(node);
   return {
     method: 'PUT',
     path: `/api/v1/nodes/${name}/status`,
@@ -71,11 +71,9 @@ function statusAction(node: Node, now: string): Action {
   };
 }
 
-const isCalledReady = (pod: Pod | undefined) => conditionOf(pod?.status, 'Ready')?.status === 'True';
-
 /** Says of a Pod that it is not ready, whatever its kubelet said last. Nothing when that is known. */
 export function notReadyBatch(key: string, pod: Pod | undefined, now: string): readonly Batch[] {
-  if (pod === undefined || !isCalledReady(pod)) return [];
+  if (pod === undefined || !isReady(pod)) return [];
   const conditions = pod.status?.conditions?.map((condition) =>
     condition.type === 'Ready' ? { ...condition, status: 'False', lastTransitionTime: now } : condition,
   );
@@ -104,12 +102,12 @@ export function reconcileHealth(name: string, view: View<NodeLifecycleMemory>): 
   if (node === undefined) return NOTHING_TO_DO;
   const now = timeText(nowUs, epochSeconds);
   const pods = cacheOf<Pod>(view, 'pods');
-  const status = conditionOf(node.status, 'Ready')?.status;
+  const status = readyCondition(node)?.status;
   const isNews = status !== 'Unknown' && isOverdue(node, memory.health.get(name), nowUs);
   const started = status === 'True' && isNews ? podsOnNode(memory.pods, name) : [];
   // A node that is back has a kubelet that speaks for its Pods.
   const left = isNews ? started : status === 'True' ? [] : (memory.unmarked.get(name) ?? []);
-  const unmarked = left.filter((key) => isCalledReady(pods.get(key)));
+  const unmarked = left.filter((key) => isReady(pods.get(key)));
   return {
     batches: [
       ...(isNews ? [{ actions: [statusAction(node, now)] }] : []),

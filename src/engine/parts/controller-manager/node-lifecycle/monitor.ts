@@ -1,6 +1,6 @@
 /** The look at all nodes every five seconds. Models monitorNodeHealth and the deciding half of tryUpdateNodeHealth. */
 import { SortedMap } from '../../../../base/sorted-map.ts';
-import { conditionOf } from '../../../../kube/pod-status.ts';
+import { readyCondition } from '../../../../kube/ready-condition.ts';
 import { virtualTimeOf } from '../../../../kube/time.ts';
 import type { Lease, Node } from '../../../../kube/types/node.ts';
 import { cacheOf, type Plan, type View } from '../../../loops/controller.ts';
@@ -21,7 +21,7 @@ function healthOf(
   old: NodeHealth | undefined,
   view: View<unknown>,
 ): NodeHealth {
-  const ready = conditionOf(node.status, 'Ready');
+  const ready = readyCondition(node);
   const heartbeat = ready === undefined ? '' : (ready.lastHeartbeatTime ?? '');
   const renewTime = lease?.spec?.renewTime ?? '';
   if (old !== undefined && old.heartbeat === heartbeat && old.renewTime >= renewTime) return old;
@@ -34,7 +34,7 @@ function healthOf(
 /** Whether the last sign of life is too long ago. Upstream's ticks come a little later each time, so that the tenth is past the limit. */
 export function isOverdue(node: Node, health: NodeHealth | undefined, nowUs: number): boolean {
   if (health === undefined) return false;
-  const grace = conditionOf(node.status, 'Ready') === undefined ? STARTUP_GRACE_IN_US : GRACE_IN_US;
+  const grace = readyCondition(node) === undefined ? STARTUP_GRACE_IN_US : GRACE_IN_US;
   return nowUs >= health.probeUs + grace;
 }
 
@@ -57,7 +57,7 @@ interface Look {
 
 function lookAt(name: string, node: Node, health: NodeHealth, look: Look): void {
   const { view, wake, tallies } = look;
-  const status = conditionOf(node.status, 'Ready')?.status;
+  const status = readyCondition(node)?.status;
   const isLost = isOverdue(node, health, view.nowUs);
   if ((isLost && status !== 'Unknown') || view.memory.unmarked.has(name)) wake.push(`health ${name}`);
   const ready = isLost ? 'Unknown' : status;

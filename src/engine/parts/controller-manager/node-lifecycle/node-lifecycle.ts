@@ -1,5 +1,5 @@
 /** The node lifecycle controller: whose kubelet is silent, and what follows for the node and its Pods. Models pkg/controller/nodelifecycle. */
-import { conditionOf } from '../../../../kube/pod-status.ts';
+import { readyCondition } from '../../../../kube/ready-condition.ts';
 import { timeText } from '../../../../kube/time.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
@@ -24,7 +24,7 @@ const MONITOR_PERIOD_IN_US = 5_000_000;
 const MONITOR = 'monitor';
 
 function isUnready(node: Node | undefined): boolean {
-  const ready = conditionOf(node?.status, 'Ready');
+  const ready = readyCondition(node);
   return ready !== undefined && ready.status !== 'True';
 }
 

@@ -1,5 +1,6 @@
 /** Which taints the conditions of a node ask for, and the requests that bring them about. Models node_lifecycle_controller.go and controller_utils.go. */
 import { conditionOf } from '../../../../kube/pod-status.ts';
+import { readyCondition } from '../../../../kube/ready-condition.ts';
 import { timeText } from '../../../../kube/time.ts';
 import type { Node, Taint } from '../../../../kube/types/node.ts';
 import { type Answer, NOTHING_TO_DO, type Plan, type View } from '../../../loops/controller.ts';
@@ -52,7 +53,7 @@ export function noScheduleSwap(node: Node): TaintSwap {
 
 /** What the Pods on a node have to know: it is not ready or not reachable, never both. Models doNoExecuteTaintingPass. */
 export function noExecuteSwap(node: Node): TaintSwap {
-  const status = conditionOf(node.status, 'Ready')?.status;
+  const status = readyCondition(node)?.status;
   if (status !== 'False' && status !== 'Unknown') return { add: [], remove: [] };
   const [key, opposite] = status === 'False' ? [NOT_READY, UNREACHABLE] : [UNREACHABLE, NOT_READY];
   return {

@@ -1,5 +1,5 @@
 /** Which Pods a metric can be trusted of. Models groupPods of replica_calculator.go. */
-import { conditionOf } from '../../../../kube/pod-status.ts';
+import { readyCondition } from '../../../../kube/ready-condition.ts';
 import { parseTimeUs } from '../../../../kube/time.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Settings } from './types.ts';
@@ -28,8 +28,9 @@ export interface PodGroups {
 }
 
 /** A Pod that starts uses CPU for its start: that is no load. */
-function isStarting({ status }: Pod, metric: PodMetric, settings: Settings, unixUs: number): boolean {
-  const ready = conditionOf(status, 'Ready');
+function isStarting(pod: Pod, metric: PodMetric, settings: Settings, unixUs: number): boolean {
+  const { status } = pod;
+  const ready = readyCondition(pod);
   const startedUs = status?.startTime ? parseTimeUs(status.startTime) : undefined;
   if (ready === undefined || startedUs === undefined) return true;
   const sinceUs = parseTimeUs(ready.lastTransitionTime ?? '') ?? 0;

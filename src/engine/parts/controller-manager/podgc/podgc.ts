@@ -1,6 +1,7 @@
 /** The Pod garbage collector: Pods that nobody will end any more. Models pkg/controller/podgc gc_controller.go. */
 import { SortedMap } from '../../../../base/sorted-map.ts';
-import { isConditionTrue, isPodTerminal } from '../../../../kube/pod-status.ts';
+import { isPodTerminal } from '../../../../kube/pod-status.ts';
+import { isReady } from '../../../../kube/ready-condition.ts';
 import { parseSeconds, timeText } from '../../../../kube/time.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
@@ -66,7 +67,7 @@ function nodesWithPods(pods: PodsOnNodes): readonly string[] {
 function isOutOfService(node: Node | undefined): boolean {
   return (
     node !== undefined &&
-    !isConditionTrue(node.status, 'Ready') &&
+    !isReady(node) &&
     node.spec.taints?.some(({ key }) => key === OUT_OF_SERVICE) === true
   );
 }

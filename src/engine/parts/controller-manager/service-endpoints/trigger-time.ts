@@ -3,7 +3,7 @@
  * seconds, as the API has them, and compare as text; empty = none.
  */
 import { SortedMap } from '../../../../base/sorted-map.ts';
-import { conditionOf } from '../../../../kube/pod-status.ts';
+import { readyCondition } from '../../../../kube/ready-condition.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Service } from '../../../../kube/types/service.ts';
 import type { Sight } from './looks.ts';
@@ -19,9 +19,9 @@ export interface TriggerTimes {
 
 /** When each of these Pods last became ready or not ready, by its name. */
 function readyTimes(pods: readonly Pod[]): readonly (readonly [string, string])[] {
-  return pods.flatMap(({ metadata, status }) => {
-    const at = conditionOf(status, 'Ready')?.lastTransitionTime;
-    return at ? [[metadata.name ?? '', at] as const] : [];
+  return pods.flatMap((pod) => {
+    const at = readyCondition(pod)?.lastTransitionTime;
+    return at ? [[pod.metadata.name ?? '', at] as const] : [];
   });
 }
 

@@ -1,4 +1,5 @@
 /** Addresses at which the controller can be reached, as they are written to Ingresses. Models internal/ingress/status/status.go. */
+import { isReady } from '../../../../kube/ready-condition.ts';
 import type { Ingress } from '../../../../kube/types/network.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
@@ -14,9 +15,7 @@ export function placesOf(texts: readonly string[]): readonly BalancerIngress[] {
   return [...new Set(texts)].map(placeOf).sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
 }
 
-export const isReady = ({ status }: Pod): boolean =>
-  status?.phase === 'Running' &&
-  status.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True') === true;
+export const isRunningAndReady = (pod: Pod): boolean => pod.status?.phase === 'Running' && isReady(pod);
 
 /** External addresses of a node, or its internal ones where it has none or these are asked for. */
 export function addressesOfNode({ status }: Node, prefersInternal: boolean): readonly string[] {

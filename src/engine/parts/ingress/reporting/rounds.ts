@@ -14,7 +14,7 @@ import {
   request,
   type RequestSpec,
 } from '../../../loops/client.ts';
-import { addressesOfNode, addressesOfService, hasPlaces, isReady, placesOf } from './addresses.ts';
+import { addressesOfNode, addressesOfService, hasPlaces, isRunningAndReady, placesOf } from './addresses.ts';
 import type { Reporting, ReportingPlace } from './types.ts';
 
 const FOR = 'reporting';
@@ -120,7 +120,7 @@ function onPods(
     if (pods.length > 1) return { ...reporting, round: null };
     return write(reporting, place.ingresses(), [], context);
   }
-  const nodes = [...new Set(pods.filter(isReady).flatMap(({ spec }) => spec.nodeName ?? []))];
+  const nodes = [...new Set(pods.filter(isRunningAndReady).flatMap(({ spec }) => spec.nodeName ?? []))];
   if (nodes.length === 0) return write(reporting, place.ingresses(), [], context);
   const asking: Reporting = { ...reporting, round: { ...round, waitsFor: nodes.length } };
   return nodes.reduce(

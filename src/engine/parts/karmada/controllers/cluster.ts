@@ -1,5 +1,5 @@
 /** The cluster controller: each member has a namespace for its Works, a taint while it is not ready, and goes only when nothing is left there. Models pkg/controllers/cluster/cluster_controller.go. */
-import { conditionOf } from '../../../../kube/pod-status.ts';
+import { readyCondition } from '../../../../kube/ready-condition.ts';
 import { timeText } from '../../../../kube/time.ts';
 import type { Taint } from '../../../../kube/types/node.ts';
 import { jsonEqual } from '../../../../kube/value.ts';
@@ -25,7 +25,7 @@ const EFFECT = 'NoSchedule';
 
 /** The taint that goes with the state of a cluster; none while it is ready. */
 function taintOf(cluster: Cluster): string | null {
-  const status = conditionOf(cluster.status, 'Ready')?.status;
+  const status = readyCondition(cluster)?.status;
   if (status === 'True') return null;
   return status === 'Unknown' ? UNREACHABLE : NOT_READY;
 }

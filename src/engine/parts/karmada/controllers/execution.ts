@@ -1,4 +1,5 @@
 /** The execution controller: it writes into a member cluster what its Works say. Models pkg/controllers/execution and pkg/util/objectwatcher. */
+import { isReady } from '../../../../kube/ready-condition.ts';
 import { timeText } from '../../../../kube/time.ts';
 import { type JsonObject, keyOf, type KubeObject } from '../../../../kube/value.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
@@ -18,7 +19,6 @@ import { isUpToDate, retained } from '../interpreter/manifest.ts';
 import { at, type Members, observedIn } from '../members.ts';
 import { clusterOfSpace, CONFLICT_RESOLUTION, EXECUTION_FINALIZER, MANAGED, TEMPLATE_UID } from '../names.ts';
 import { CLUSTERS, placeOfKind, WORKS } from '../resources.ts';
-import { isReady } from '../scheduling/filters.ts';
 import type { Cluster, Work } from '../types.ts';
 
 type Looking = View<null>;

@@ -1,5 +1,5 @@
 /** Whether a member counts as ready: one answer that differs from the others is not enough. Models pkg/controllers/status/cluster_condition_cache.go. */
-import { conditionOf } from '../../../../kube/pod-status.ts';
+import { readyCondition } from '../../../../kube/ready-condition.ts';
 import type { Condition } from '../../../../kube/value.ts';
 import type { ConditionSpec } from '../conditions.ts';
 import type { Cluster } from '../types.ts';
@@ -40,7 +40,7 @@ export function readinessOf(
   last: Seen | undefined,
   nowUs: number,
 ): Readiness {
-  const current = conditionOf(cluster.status, 'Ready');
+  const current = readyCondition(cluster);
   if (last === undefined || current === undefined)
     return { condition: observed, seen: last ?? { status: observed.status, sinceUs: 0 } };
   const seen = last.status === observed.status ? last : { status: observed.status, sinceUs: nowUs };

@@ -1,8 +1,9 @@
 /** All nodes and Pods of a member summed up. Models getNodeSummary and getResourceSummary of pkg/controllers/status/cluster_status_controller.go. */
 import type { SortedMap } from '../../../../base/sorted-map.ts';
 import { podRequests, resourceListOf } from '../../../../kube/pod-requests.ts';
-import { isConditionTrue, isPodTerminal } from '../../../../kube/pod-status.ts';
+import { isPodTerminal } from '../../../../kube/pod-status.ts';
 import { addQuantities, parseQuantity, type Quantity } from '../../../../kube/quantity.ts';
+import { isReady } from '../../../../kube/ready-condition.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { ResourceList } from '../../../../kube/value.ts';
@@ -33,13 +34,13 @@ type Summary = Pick<ClusterStatus, 'nodeSummary' | 'resourceSummary'>;
 function summarize(nodes: SortedMap<Node>, pods: SortedMap<Pod>): Summary {
   const allocatable: Sums = new Map();
   let readyNum = 0;
-  for (const { status } of nodes.values()) {
-    const amounts = Object.entries(status?.allocatable ?? {});
+  for (const node of nodes.values()) {
+    const amounts = Object.entries(node.status?.allocatable ?? {});
     add(
       allocatable,
       amounts.map(([name, text]) => [name, parseQuantity(text)] as const),
     );
-    if (isConditionTrue(status, 'Ready')) readyNum += 1;
+    if (isReady(node)) readyNum += 1;
   }
   const all = [...pods.values()];
   return {

@@ -1,5 +1,4 @@
 /** The plugins that say which clusters an object may go to. Models pkg/scheduler/framework/plugins. */
-import { conditionOf } from '../../../../kube/pod-status.ts';
 import { tolerates } from '../../../../kube/tolerations.ts';
 import type { Taint } from '../../../../kube/types/node.ts';
 import { isClusterMeant } from '../selectors.ts';
@@ -97,5 +96,3 @@ export const filterPlugins: readonly FilterPlugin[] = [
     },
   },
 ];
-
-export const isReady = ({ status }: Cluster): boolean => conditionOf(status, 'Ready')?.status === 'True';

@@ -1,4 +1,5 @@
 /** Labels that say what an object of the API is: `__meta_kubernetes_…`. Models discovery/kubernetes of Prometheus, pod.go and kubernetes.go. */
+import { readyCondition } from '../../../../kube/ready-condition.ts';
 import type { Container, ContainerPort, Pod } from '../../../../kube/types/pod.ts';
 import type { KubeObject } from '../../../../kube/value.ts';
 import type { Resource } from './discovery.ts';
@@ -38,7 +39,7 @@ export const addressTypeLabel = (type: string): string => sanitized(`${META}node
 export function podLabels(pod: Pod): MetaLabels {
   const { metadata, spec, status } = pod;
   const controller = metadata.ownerReferences?.find((owner) => owner.controller === true);
-  const ready = status?.conditions?.find(({ type }) => type === 'Ready')?.status ?? 'Unknown';
+  const ready = readyCondition(pod)?.status ?? 'Unknown';
   return {
     [`${META}pod_ip`]: status?.podIP ?? '',
     [`${META}pod_ready`]: ready.toLowerCase(),

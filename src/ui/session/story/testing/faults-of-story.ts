@@ -1,4 +1,4 @@
-import { isConditionTrue } from '../../../../kube/pod-status.ts';
+import { isReady } from '../../../../kube/ready-condition.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { translatorFor } from '../../../kit/i18n.ts';
 import type { Beat } from '../../beat.ts';
@@ -44,7 +44,7 @@ const CLAIMS: Readonly<Record<string, Claim>> = {
   'drop-pod': wants,
   'replace-pod': wants,
   'collect-pod': isGone,
-  'end-pod': (trace, beat) => isConditionTrue((namedIn(trace, beat) as Pod | undefined)?.status, 'Ready'),
+  'end-pod': (trace, beat) => isReady(namedIn(trace, beat) as Pod | undefined),
   'end-workload': hasAll,
   'end-replaced': hasAll,
   'end-stored': isThere,
