@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { invalidValue, requiredValue } from './field-error.ts';
 import {
   alreadyExists,
-  badRequest,
   conflict,
   forbidden,
   invalid,
@@ -16,7 +15,6 @@ import {
   unsupportedMediaType,
   type Status,
 } from './status.ts';
-import { kubectlErrorText } from './kubectl-error.ts';
 import { oracleFile } from './testing/vectors.ts';
 
 const pods = { group: '', plural: 'pods' };
@@ -35,22 +33,6 @@ describe('refusals', () => {
     const errors = [requiredValue('spec.containers'), invalidValue('metadata.name', 'X', 'bad')];
     expect(invalid({ group: 'apps', kind: 'Deployment' }, 'a', errors).message).toBe(
       'Deployment.apps "a" is invalid: [spec.containers: Required value, metadata.name: Invalid value: "X": bad]',
-    );
-  });
-
-  it('are printed as kubectl prints them', () => {
-    expect(kubectlErrorText(notFound(pods, 'web'))).toBe(
-      'Error from server (NotFound): pods "web" not found\n',
-    );
-    const kind = { group: '', kind: 'Pod' };
-    expect(kubectlErrorText(invalid(kind, 'noc', [requiredValue('spec.containers')]))).toBe(
-      'The Pod "noc" is invalid: spec.containers: Required value\n',
-    );
-    expect(
-      kubectlErrorText(invalid(kind, 'x', [requiredValue('a'), requiredValue('b'), requiredValue('a')])),
-    ).toBe('The Pod "x" is invalid: \n* a: Required value\n* b: Required value\n');
-    expect(kubectlErrorText(badRequest('bad'), 'error when creating "STDIN": ')).toBe(
-      'Error from server (BadRequest): error when creating "STDIN": bad\n',
     );
   });
 

@@ -9,7 +9,6 @@ import type {
 } from '../../protocol/trace.ts';
 import { type Line, lineOfHop } from './caption-hops.ts';
 import { aboutOf, objectName, partName, pathOf, placeOf } from './caption-words.ts';
-import { templateOf } from '../kit/catalog.ts';
 import { listAt, numberAt, textAt } from './story/fields.ts';
 import type { TraceWindow } from './trace-window.ts';
 
@@ -226,10 +225,8 @@ function lineOfNote(event: NoteEvent): Line {
     .filter((word) => word !== '')
     .map((word) => partName(String(word)))
     .join(' · ');
-  const own = rule === 'note' && templateOf(event.code, 'en') !== undefined ? { what: event.code } : {};
   return {
     rule,
-    ...own,
     params: {
       ...namedParams(params),
       part: partName(event.part),

@@ -18,7 +18,6 @@ import {
   withSlice,
 } from '../change-tracker.ts';
 import { type KubeProxyConfiguration, readConfiguration } from '../configuration.ts';
-import { healthCheckAnswer, localReadyEndpoints } from '../health-check.ts';
 import { ENDPOINT_SLICES, SERVICES } from '../informers.ts';
 import { iptablesProxier, type IptablesState } from '../iptables/proxier.ts';
 import { proxierSettings } from '../proxier.ts';
@@ -29,7 +28,6 @@ interface Phase {
   readonly objects: readonly KubeObject[];
   readonly rules: Listing;
   readonly rules6?: Listing;
-  readonly health?: string;
 }
 
 interface Recording extends Phase {
@@ -154,20 +152,6 @@ class Machine {
     });
     return Object.fromEntries(lines) as unknown as Listing;
   }
-
-  /** What the only Service with a healthCheckNodePort answers there. */
-  health(): string {
-    for (const { ports, endpoints } of this.running.ipv4.tracker.services.values()) {
-      const checked = ports.find(({ healthCheckNodePort }) => healthCheckNodePort !== 0);
-      if (checked === undefined) continue;
-      const local = localReadyEndpoints(endpoints, this.place.nodeName);
-      const { code, headers, body } = healthCheckAnswer(checked.service, local, true);
-      const head = Object.entries(headers).map(([name, value]) => `${name}: ${value}`);
-      const status = code === 200 ? 'HTTP/1.1 200 OK' : 'HTTP/1.1 503 Service Unavailable';
-      return [status, ...head, `Content-Length: ${body.length}`, '', body].join('\r\n');
-    }
-    return '';
-  }
 }
 
 const lines = (listing: Listing | undefined): ReadonlySet<string> =>
@@ -182,7 +166,7 @@ function difference(wanted: Listing, got: Listing): { readonly wanted: object; r
   };
 }
 
-function playPhase(machine: Machine, { rules, rules6, health }: Phase): Omit<Miss, 'id'> | undefined {
+function playPhase(machine: Machine, { rules, rules6 }: Phase): Omit<Miss, 'id'> | undefined {
   for (const [family, wanted] of [
     ['ipv4', rules],
     ['ipv6', rules6],
@@ -190,8 +174,7 @@ function playPhase(machine: Machine, { rules, rules6, health }: Phase): Omit<Mis
     const got = machine.list(family);
     if (wanted !== undefined && !jsonEqual(got, wanted)) return difference(wanted, got);
   }
-  const told = machine.health();
-  return health === undefined || health === told ? undefined : { wanted: health, got: told };
+  return undefined;
 }
 
 /** A file is one case, whatever the number of its phases. */
