@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import react from '@vitejs/plugin-react';
-import { defineConfig, type Plugin } from 'vite';
+import { defineConfig, normalizePath, type Plugin } from 'vite';
 import { codeLater } from './scripts/code-later.ts';
 import { contentPolicy } from './scripts/content-policy.ts';
 import { writeDescriptions } from './scripts/descriptions.ts';
@@ -28,7 +28,7 @@ const descriptionsLater: Plugin = {
   enforce: 'pre',
   resolveId: (id) =>
     id.endsWith('/read-descriptions.ts')
-      ? join(import.meta.dirname, 'src/host/request-descriptions.ts')
+      ? normalizePath(join(import.meta.dirname, 'src/host/request-descriptions.ts'))
       : undefined,
 };
 

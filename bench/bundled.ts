@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
 
 export const ROOT = join(import.meta.dirname, '..');
@@ -33,7 +34,7 @@ export async function bundle(entry: string, name: string): Promise<string> {
 /** Builds a benchmark and runs it in a Node of its own. */
 export async function runBundled(name: string): Promise<void> {
   const built = await bundle(join(ROOT, 'bench', `${name}.ts`), name);
-  const call = `import(${JSON.stringify(built)}).then((bench) => bench.run())`;
+  const call = `import(${JSON.stringify(pathToFileURL(built).href)}).then((bench) => bench.run())`;
   const { status } = spawnSync(process.execPath, [HEAP_FLAG, '--input-type=module', '-e', call], {
     stdio: 'inherit',
   });

@@ -5,6 +5,7 @@
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { bundle, HEAP_FLAG, OUT, ROOT } from './bundled.ts';
 import { RUNS, SIZES } from './pods-sizes.ts';
 import { medianOf, ratioOf } from './figures.ts';
@@ -46,7 +47,7 @@ function answerOf(child: ChildProcess): Promise<number> {
 
 /** A Node that has loaded a build, and answers each size that it is sent with the milliseconds of a run. */
 async function start(built: string): Promise<ChildProcess> {
-  const code = `const { runPods } = await import(${JSON.stringify(built)});
+  const code = `const { runPods } = await import(${JSON.stringify(pathToFileURL(built).href)});
     process.on('message', (size) => process.send(runPods(...size).wallMs)).send(0);`;
   const child = spawn(process.execPath, [HEAP_FLAG, '--input-type=module', '-e', code], {
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],

@@ -16,10 +16,13 @@ const NAMES = [
   'google-chrome',
   'chrome',
   'microsoft-edge',
+  'msedge',
 ];
 const PLACES = [
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
   '/Applications/Chromium.app/Contents/MacOS/Chromium',
+  String.raw`C:\Program Files\Google\Chrome\Application\chrome.exe`,
+  String.raw`C:\Program Files (x86)\Microsoft\Edge\Application\msedge.exe`,
 ];
 const HELP = `No browser for the page's tests. One of these helps:
   npx playwright install chromium          (Playwright's own)
@@ -58,6 +61,8 @@ function installed(): string | undefined {
 }
 
 function answers(path: string): boolean {
+  // On Windows, Chromium ignores --version and opens a window.
+  if (process.platform === 'win32') return isProgram(path);
   try {
     return (
       execFileSync(path, ['--version'], { encoding: 'utf8', stdio: 'pipe', timeout: 20_000 }).trim() !== ''

@@ -5,16 +5,16 @@
  */
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { Plugin } from 'vite';
+import { normalizePath, type Plugin } from 'vite';
 
 const STAND_IN = '?stand-in';
 const ARRIVAL = '?arrival';
-const NOT_LOADED = join(import.meta.dirname, '../src/base/not-loaded.ts');
+const NOT_LOADED = normalizePath(join(import.meta.dirname, '../src/base/not-loaded.ts'));
 
 /** Files that a table loads, with their whole paths. */
 function filesOf(table: string): ReadonlySet<string> {
   const found = [...readFileSync(table, 'utf8').matchAll(/\bimport\('(\.[^']+)'\)/g)];
-  return new Set(found.map(([, path = '']) => join(dirname(table), path)));
+  return new Set(found.map(([, path = '']) => normalizePath(join(dirname(table), path))));
 }
 
 /**
@@ -48,9 +48,9 @@ export function codeLater(table: string): Plugin {
     enforce: 'pre',
     resolveId(source, importer) {
       if (importer === undefined || !source.startsWith('.') || importer.includes('?')) return null;
-      const path = join(dirname(importer), source);
+      const path = normalizePath(join(dirname(importer), source));
       if (!later.has(path)) return null;
-      return path + (importer === table ? ARRIVAL : STAND_IN);
+      return path + (normalizePath(importer) === normalizePath(table) ? ARRIVAL : STAND_IN);
     },
     async load(id) {
       const [path = ''] = id.split('?');

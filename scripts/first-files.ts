@@ -1,17 +1,18 @@
 /** The files of a first visit: few, and the one that starts the worker before all others. */
 import { join } from 'node:path';
-import type { Plugin } from 'vite';
+import { normalizePath, type Plugin } from 'vite';
 
-const STARTER = join(import.meta.dirname, '../src/app/engine-worker.ts');
+const STARTER = normalizePath(join(import.meta.dirname, '../src/app/engine-worker.ts'));
+const isStarter = (id: string): boolean => normalizePath(id) === STARTER;
 
 /** Each with all that it imports and no earlier one has. Left to itself the bundler makes a hundred files of them, and each costs the page a request. */
 const GROUPS = [
-  { name: 'start', test: (id: string) => id === STARTER, priority: 4 },
+  { name: 'start', test: isStarter, priority: 4 },
   { name: 'page', tags: ['$initial' as const], priority: 3 },
-  { name: 'map', test: /\/cluster-canvas\.tsx$/, priority: 2 },
+  { name: 'map', test: /[\\/]cluster-canvas\.tsx$/, priority: 2 },
   {
     name: 'beside-map',
-    test: /\/(demo-layer|demo-shelf|own-shelf|word-layer|traffic-button)\.tsx$/,
+    test: /[\\/](demo-layer|demo-shelf|own-shelf|word-layer|traffic-button)\.tsx$/,
     priority: 1,
   },
 ];
@@ -22,7 +23,7 @@ export const firstFiles: Plugin = {
   config: () => ({ build: { rolldownOptions: { output: { codeSplitting: { groups: GROUPS } } } } }),
   transformIndexHtml(html, { bundle = {} }) {
     const starter = Object.values(bundle).find(
-      (file) => file.type === 'chunk' && file.moduleIds.includes(STARTER),
+      (file) => file.type === 'chunk' && file.moduleIds.some(isStarter),
     );
     if (starter === undefined) throw new Error(`${STARTER} is in no file of the page`);
     // It runs as soon as it is there. Behind the style sheets it would wait for them.

@@ -7,6 +7,7 @@ import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { toolScript } from './programs.ts';
 
 const ROOT = join(import.meta.dirname, '..');
 const FIXTURES = join(import.meta.dirname, 'fixtures');
@@ -47,7 +48,7 @@ const TYPE_FAULTS: Readonly<Record<string, readonly string[]>> = {
 
 function run(program: string, words: readonly string[]): Promise<{ code: number; output: string }> {
   return new Promise((resolve) => {
-    execFile(join(ROOT, 'node_modules/.bin', program), words, { cwd: ROOT }, (error, stdout, stderr) => {
+    execFile(process.execPath, [toolScript(program), ...words], { cwd: ROOT }, (error, stdout, stderr) => {
       resolve({ code: error === null ? 0 : 1, output: stdout + stderr });
     });
   });
@@ -63,7 +64,7 @@ describe('the linter', () => {
     cpSync(join(ROOT, '.oxlintrc.json'), join(copy, '.oxlintrc.json'));
     const config = join(copy, '.oxlintrc.json');
     const { output } = await run('oxlint', ['-c', config, '--type-aware', '-f', 'unix', copy]);
-    lines = output.split('\n');
+    lines = output.replaceAll('\\', '/').split('\n');
   }, 20_000);
 
   afterAll(() => rmSync(copy, { recursive: true, force: true }));

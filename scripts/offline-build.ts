@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import react from '@vitejs/plugin-react';
-import { build, type Plugin, type Rolldown } from 'vite';
+import { build, normalizePath, type Plugin, type Rolldown } from 'vite';
 import { lessonPlugin } from './lesson-files.ts';
 import { offlinePage } from './offline-page.ts';
 import { releaseOnly } from './release-only.ts';
@@ -15,8 +15,9 @@ const ownEngine: Plugin = {
   name: 'own-engine',
   enforce: 'pre',
   resolveId: (source, importer) =>
-    source === './engine-worker.ts' && importer === join(APP, 'connect.ts')
-      ? join(APP, 'offline/engine-worker.ts')
+    source === './engine-worker.ts' &&
+    normalizePath(importer ?? '') === normalizePath(join(APP, 'connect.ts'))
+      ? normalizePath(join(APP, 'offline/engine-worker.ts'))
       : undefined,
 };
 

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Plugin } from 'vite';
+import { normalizePath, type Plugin } from 'vite';
 
-const PACKAGE = join(import.meta.dirname, '../package.json');
+const PACKAGE = normalizePath(join(import.meta.dirname, '../package.json'));
 
 /** Of package.json the page needs the release, and no list of what it was built with. */
 export const releaseOnly: Plugin = {
@@ -10,7 +10,7 @@ export const releaseOnly: Plugin = {
   apply: 'build',
   enforce: 'pre',
   load: (id) => {
-    if (id !== PACKAGE) return null;
+    if (normalizePath(id) !== PACKAGE) return null;
     const { version } = JSON.parse(readFileSync(id, 'utf8')) as { readonly version: string };
     return JSON.stringify({ version });
   },

@@ -1,12 +1,13 @@
 /** Runs named commands side by side, each with its output kept back until it fails. Times and outcomes come back as data. */
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
+import { toolScript } from './programs.ts';
 
 const ROOT = join(import.meta.dirname, '..');
 
 export interface Step {
   readonly name: string;
-  /** A program below node_modules/.bin and its arguments. */
+  /** A tool from one of the devDependencies, and its arguments. */
   readonly command: readonly [string, ...string[]];
   readonly env?: Readonly<Record<string, string>>;
   /** Show what it prints while it runs. */
@@ -20,15 +21,15 @@ export interface Outcome {
   readonly output: string;
 }
 
-/** Runs one step; it never throws, a program that cannot start is a failed step. */
+/** Runs one step. Never rejects: a tool that cannot start counts as a failed step. */
 export function runStep(step: Step): Promise<Outcome> {
   const startedAtMs = Date.now();
   const [program, ...words] = step.command;
-  return new Promise((resolve) => {
+  return new Promise<Outcome>((resolve) => {
     let output = '';
     const done = (passed: boolean): void =>
       resolve({ name: step.name, passed, seconds: (Date.now() - startedAtMs) / 1000, output });
-    const child = spawn(join(ROOT, 'node_modules/.bin', program), words, {
+    const child = spawn(process.execPath, [toolScript(program), ...words], {
       cwd: ROOT,
       env: { ...process.env, ...step.env },
       stdio: step.loud === true ? 'inherit' : 'pipe',
@@ -43,7 +44,7 @@ export function runStep(step: Step): Promise<Outcome> {
       done(false);
     });
     child.on('close', (code) => done(code === 0));
-  });
+  }).catch((error: unknown) => ({ name: step.name, passed: false, seconds: 0, output: String(error) }));
 }
 
 /** Runs the steps in order, at most `width` at once, and tells of each as it ends. */

@@ -1,6 +1,6 @@
 /** Finds files of recorded cases, and plays those that have an adapter. What a file holds is told by its name, or by the folder it lies in. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { basename, extname, join, resolve } from 'node:path';
+import { basename, extname, join, posix, resolve, sep } from 'node:path';
 import { playCases, type Score } from '../src/kube/testing/vectors.ts';
 import { ADAPTERS, PLAYERS } from './vector-adapters.ts';
 
@@ -30,7 +30,7 @@ function filesIn(directory: string, below: string, folder: string, ending: strin
   if (!existsSync(full)) return [];
   return readdirSync(full, { withFileTypes: true })
     .filter((entry) => entry.isFile() && extname(entry.name) === ending)
-    .map(({ name }) => ({ path: join(below, name), full: join(full, name), folder }))
+    .map(({ name }) => ({ path: posix.join(below, name), full: join(full, name), folder }))
     .sort((a, b) => (a.path < b.path ? -1 : 1));
 }
 
@@ -38,7 +38,7 @@ function filesIn(directory: string, below: string, folder: string, ending: strin
 function restOf(folder: string, directory: string): string {
   const words = folder.split('/');
   for (let count = words.length; count > 0; count -= 1)
-    if (`${resolve(directory)}/`.endsWith(`/${words.slice(0, count).join('/')}/`))
+    if (`${resolve(directory).replaceAll(sep, '/')}/`.endsWith(`/${words.slice(0, count).join('/')}/`))
       return words.slice(count).join('/');
   return folder;
 }
