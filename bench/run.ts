@@ -1,5 +1,5 @@
 /** `npm run bench [-- --only pods [--against COMMIT]]`: every benchmark prints JSON lines; figures are wall-clock and belong to the machine they ran on. */
-import { parseArgs } from 'node:util';
+import { parseCommandLine } from '../src/host/node/command-line.ts';
 import { runBundled } from './bundled.ts';
 import * as beside from './pods-against.ts';
 
@@ -20,7 +20,18 @@ function refuse(sentence: string): never {
   process.exit(2);
 }
 
-const { values } = parseArgs({ options: { only: { type: 'string' }, against: { type: 'string' } } });
+const { values } = parseCommandLine({
+  name: 'npm run bench --',
+  description: 'Run the benchmarks and print their results as JSON lines.',
+  flags: [
+    {
+      name: 'only',
+      value: 'NAMES',
+      description: `Comma-separated list of benchmarks: ${BENCHES.map(([name]) => name).join(', ')}.`,
+    },
+    { name: 'against', value: 'COMMIT', description: 'Compare with another commit. Requires --only pods.' },
+  ],
+});
 const { only, against } = values;
 const chosen = only === undefined ? BENCHES : BENCHES.filter(([name]) => only.split(',').includes(name));
 if (chosen.length === 0)

@@ -1,8 +1,6 @@
-// npm run captions -- 'kubectl run web --image=nginx:1.27' [more lines …] [--depth story|components|wire] [--locale en|zh-CN] [--seed 42]
-// Prints what the page says while the lines are carried out, one after the other's ending, with the instants in virtual seconds.
-// `crash etcd-1`, `stop kube-scheduler` and `heal` are lines, too. Files behind -f are read from disk.
+/** `npm run captions`: prints the captions that the page would show for some commands. */
 import { readFileSync } from 'node:fs';
-import { parseArgs } from 'node:util';
+import { parseCommandLine } from '../src/host/node/command-line.ts';
 import { type Locale, readCatalog } from '../src/ui/kit/catalog.ts';
 import { translatorFor } from '../src/ui/kit/i18n.ts';
 import type { Depth } from '../src/ui/session/state.ts';
@@ -38,13 +36,23 @@ function filesOf(line: string): Readonly<Record<string, string>> {
 }
 
 async function main(): Promise<void> {
-  const { values, positionals } = parseArgs({
-    allowPositionals: true,
-    options: {
-      depth: { type: 'string', default: 'story' },
-      locale: { type: 'string', default: 'en' },
-      seed: { type: 'string', default: '42' },
-    },
+  const { values, positionals } = parseCommandLine({
+    name: 'npm run captions --',
+    operands: '<command>...',
+    description:
+      'Run commands in a simulated cluster, one after another, and print the captions that the page would ' +
+      'show, with their times in simulated seconds. A command is a quoted kubectl command line or a fault ' +
+      'such as "crash etcd-1", "stop kube-scheduler" or "heal". Files named with -f are read from disk.',
+    flags: [
+      { name: 'depth', value: 'story|components|wire', default: 'story', description: 'Level of detail.' },
+      { name: 'locale', value: 'en|zh-CN', default: 'en', description: 'Language of the captions.' },
+      {
+        name: 'seed',
+        value: 'N',
+        default: '42',
+        description: 'Seed for all random choices in the simulation.',
+      },
+    ],
   });
   if (positionals.length === 0) throw new Error(`Say what is to be typed: ${USAGE}`);
   const depth = DEPTHS.get(oneOf('depth', values.depth, [...DEPTHS.keys()])) as Depth;

@@ -5,8 +5,8 @@
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseArgs } from 'node:util';
 import { build } from 'vite';
+import { parseCommandLine } from '../src/host/node/command-line.ts';
 import { findKubectl } from './kubectl.ts';
 
 const ROOT = join(import.meta.dirname, '..');
@@ -46,7 +46,7 @@ async function bundleServer(): Promise<string> {
       rolldownOptions: { output: { entryFileNames: 'serve.js' } },
     },
   });
-  return `node ${join(CACHE, 'serve.js')} --control`;
+  return `node "${join(CACHE, 'serve.js')}" --control`;
 }
 
 function idsIn(folder: string): readonly string[] {
@@ -109,8 +109,15 @@ export function fallen(shares: Shares): readonly string[] {
 }
 
 async function main(): Promise<void> {
-  const { values } = parseArgs({
-    options: { only: { type: 'string' }, diff: { type: 'boolean', default: false } },
+  const { values } = parseCommandLine({
+    name: 'npm run conformance --',
+    description:
+      'Run kubectl commands and HTTP requests against the simulator and compare the results with recordings ' +
+      'of a real cluster. Set KUBECTL to choose the kubectl binary.',
+    flags: [
+      { name: 'only', value: 'IDS', description: 'Run only these cases, such as deploy-basic,watch.' },
+      { name: 'diff', description: 'Show how each result differs from its recording.' },
+    ],
   });
   if (!hasOracle()) throw new Error(`There are no recordings in ${ORACLE}; name their folder in ORACLE_DIR.`);
   const only = values.only?.split(',') ?? [];

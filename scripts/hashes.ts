@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
-import { parseArgs } from 'node:util';
+import { parseCommandLine } from '../src/host/node/command-line.ts';
 import { SessionHost } from '../src/host/session-host.ts';
 import type { Command } from '../src/protocol/command.ts';
 import type { Update } from '../src/protocol/update.ts';
@@ -107,8 +107,19 @@ async function compare(kind: BrowserKind, turn: number, address: string, wanted:
 const secondsSince = (beganAtMs: number): number => Math.round((Date.now() - beganAtMs) / 1000);
 
 async function main(): Promise<void> {
-  const { values } = parseArgs({
-    options: { in: { type: 'string', default: ALL_BROWSERS }, seeds: { type: 'string', default: '100' } },
+  const { values } = parseCommandLine({
+    name: 'npm run hashes --',
+    description:
+      'Check that the simulation is deterministic: compare state and trace hashes between Node and browsers.',
+    flags: [
+      {
+        name: 'in',
+        value: 'BROWSERS',
+        default: ALL_BROWSERS,
+        description: 'Comma-separated list of browsers.',
+      },
+      { name: 'seeds', value: 'N', default: '100', description: 'Number of seeds to run.' },
+    ],
   });
   if (!/^[1-9]\d{0,4}$/.test(values.seeds)) throw new Error('--seeds takes a number from 1 to 99999.');
   const browsers = browsersNamed(values.in);

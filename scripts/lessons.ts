@@ -5,6 +5,7 @@
  */
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
+import { parseCommandLine } from '../src/host/node/command-line.ts';
 import type { Lesson } from '../src/lessons/lesson.ts';
 import { answerProblems } from '../src/ui/panels/demos/testing/answer-problems.ts';
 import { type Manner, runLesson } from '../src/ui/panels/demos/testing/run-lesson.ts';
@@ -97,15 +98,22 @@ async function play(folders: readonly string[], isTold: boolean): Promise<boolea
   return isSound;
 }
 
-async function main([command, ...paths]: readonly string[]): Promise<boolean> {
-  if (command === 'validate') return validate(paths);
-  const isTold = command === '--told';
-  const asked = [...(isTold || command === undefined ? [] : [command]), ...paths];
-  return play(asked.length > 0 ? asked.flatMap(foldersAt) : lessonFolders(), isTold);
+async function main(): Promise<boolean> {
+  const { values, positionals } = parseCommandLine({
+    name: 'npm run lessons --',
+    operands: '[validate] [path]...',
+    description:
+      'Play lessons without a browser, step by step and at three speeds, and check that every run shows the ' +
+      'same text. With "validate", only check the lesson files. A path is a lesson folder, a .lesson file or ' +
+      'a folder of lessons; the default is all built-in lessons.',
+    flags: [{ name: 'told', description: 'Also print the text of each lesson as it plays.' }],
+  });
+  if (positionals[0] === 'validate') return validate(positionals.slice(1));
+  return play(positionals.length > 0 ? positionals.flatMap(foldersAt) : lessonFolders(), values.told);
 }
 
 try {
-  process.exitCode = (await main(process.argv.slice(2))) ? 0 : 1;
+  process.exitCode = (await main()) ? 0 : 1;
 } catch (error) {
   console.error(error instanceof Error ? error.message : String(error));
   process.exitCode = 2;

@@ -6,10 +6,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { parseArgs } from 'node:util';
 import { unzipSync, zipSync } from 'fflate';
+import { parseCommandLine } from '../src/host/node/command-line.ts';
 import { RELEASE } from '../src/protocol/release.ts';
-import { browsersNamed } from './browser-kinds.ts';
+import { ALL_BROWSERS, browsersNamed } from './browser-kinds.ts';
 import { buildOfflinePage } from './offline-build.ts';
 import { tryIn } from './offline-try.ts';
 
@@ -54,9 +54,20 @@ export async function withUnpacked<T>(file: string, use: (address: string) => Pr
 }
 
 async function main(): Promise<void> {
-  const { values } = parseArgs({ options: { out: { type: 'string' }, try: { type: 'string' } } });
+  const { values } = parseCommandLine({
+    name: 'npm run offline --',
+    description: 'Build a zip file whose index.html runs Kube Orrery without a server or a network.',
+    flags: [
+      { name: 'out', value: 'FILE', default: `kube-orrery-${RELEASE}.zip`, description: 'File to write.' },
+      {
+        name: 'try',
+        value: 'BROWSERS',
+        description: `Then test the zip in these browsers (any of ${ALL_BROWSERS}).`,
+      },
+    ],
+  });
   const browsers = values.try === undefined ? [] : browsersNamed(values.try);
-  const file = resolve(values.out ?? `kube-orrery-${RELEASE}.zip`);
+  const file = resolve(values.out);
   const bytes = await writeOfflineZip(file);
   console.log(`${file}   (${(bytes / 1e6).toFixed(1)} MB; unpack it and double-click index.html)`);
   // oxlint-disable-next-line no-await-in-loop -- one browser at a time

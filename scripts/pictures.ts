@@ -6,6 +6,7 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { parseScenario } from '../src/engine/world/scenario.ts';
+import { parseCommandLine } from '../src/host/node/command-line.ts';
 import { actionOf } from '../src/lessons/act.ts';
 import { readLessonFolder } from './lesson-files.ts';
 import {
@@ -325,7 +326,13 @@ async function dress(page: Page, view: Partial<SessionState>): Promise<void> {
   await settle(page);
 }
 
-const words = process.argv.slice(2);
+const { positionals: words } = parseCommandLine({
+  name: 'npm run pictures --',
+  operands: '[word]...',
+  description:
+    'Take the screenshots for the documentation. With arguments, take only those whose name contains one of the words.',
+  flags: [],
+});
 const chosen = SHOTS.filter((shot) => words.length === 0 || words.some((word) => shot.name.includes(word)));
 if (chosen.length === 0)
   throw new Error(`No picture is called so; there are ${SHOTS.map((shot) => shot.name).join(', ')}.`);

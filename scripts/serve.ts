@@ -1,20 +1,21 @@
-/**
- * Serves the built product on a local port, with the headers a host should set, and prints its address. Builds first when `dist` is
- * missing or older than the sources. Run: `npm start`, or `npm start -- --port 8080` (`--port 0` takes any free one). It also opens a port
- * for real kubectl, which talks to the open tab; not with `--no-kubectl`. `--lessons FOLDER` puts the lessons of a folder beside the page: `?lesson=my.lesson` opens one.
- */
+/** The page server behind `npm start` and `kube-orrery`: serves the build with the headers a host should set. */
 import { execFileSync } from 'node:child_process';
 import { createReadStream, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { createServer, type Server, type ServerResponse } from 'node:http';
+import type { Server, ServerResponse } from 'node:http';
 import { extname, join, normalize, resolve, sep } from 'node:path';
+import { pipeline } from 'node:stream';
+import { type CommandSpec, ROOT_COMMAND } from '../src/host/node/cli-commands.ts';
+import { exitWithUsage, parseCommandLine, parsePort } from '../src/host/node/command-line.ts';
+import { createGuardedServer, parseTarget, sendText } from '../src/host/node/http-server.ts';
+import { formatShellLines } from '../src/host/node/kubeconfig.ts';
 import { openTerminal } from '../src/host/node/tab/open-terminal.ts';
 import { TAB_PATH, type TabDoor } from '../src/host/node/tab/tab-door.ts';
+import { RELEASE } from '../src/protocol/release.ts';
 import { contentPolicy } from './content-policy.ts';
 
 const ROOT = join(import.meta.dirname, '..');
 const DIST = join(ROOT, 'dist');
 const INDEX = join(DIST, 'index.html');
-const DEFAULT_PORT = 4173;
 const TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
@@ -50,17 +51,20 @@ function newestMs(path: string): number {
 }
 
 /**
- * Serves `dist`; a taken port moves on to the next one, up to ten times. Resolves with the address. With a `door`, the page learns that kubectl can
- * come to it. The lessons of a folder `lessons` lie beside the page.
+ * Serves the files in `root` and the .lesson files in `lessons`. If the port is in use, tries the next ten.
+ * With a `door`, the page can also accept requests from kubectl.
  */
 export async function serve(
   port: number,
   door?: TabDoor,
   lessons = '',
+  root = DIST,
 ): Promise<{ server: Server; url: string }> {
-  const server = createServer((request, response) => {
-    if (door?.receive(request, response) !== true)
-      answer(request.url ?? '/', response, { isOpenToKubectl: door !== undefined, lessons });
+  const server = createGuardedServer(async (request, response) => {
+    const target = parseTarget(request);
+    if (target === undefined) sendText(response, 400, 'malformed URL');
+    else if ((await door?.receive(request, response)) !== true)
+      sendFile(target.path, response, { isOpenToKubectl: door !== undefined, lessons, root });
   });
   for (let tries = 0; ; tries += 1) {
     const taken = await listen(server, port === 0 ? 0 : port + tries);
@@ -83,8 +87,8 @@ function listen(server: Server, port: number): Promise<NodeJS.ErrnoException | u
   });
 }
 
-/** Serves the page with the lessons of a folder, if there is one, and opens it to real kubectl. Answers what a person should read. */
-export async function servePage(port: number, isOpenToKubectl: boolean, lessons = ''): Promise<string> {
+/** Starts the page server and, if asked, the kubectl bridge. Returns the text to print. */
+async function servePage(port: number, isOpenToKubectl: boolean, lessons = ''): Promise<string> {
   const files = lessons === '' ? [] : lessonsIn(lessons);
   if (lessons !== '' && files.length === 0)
     throw new Error(`--lessons takes a folder with files that end in .lesson; ${resolve(lessons)} has none.`);
@@ -94,7 +98,7 @@ export async function servePage(port: number, isOpenToKubectl: boolean, lessons 
   const page = `Kube Orrery is at ${url}   (Ctrl+C stops it)${own}`;
   if (terminal === undefined) return `${page}\n`;
   terminal.bridge.address = url;
-  return `${page}\nYour own kubectl talks to the open page after this line:\n${terminal.line}\n`;
+  return `${page}\nTo connect your own kubectl to the open page, run:\n${formatShellLines(terminal.lines)}`;
 }
 
 /** Names of the lessons that lie in a folder now. */
@@ -110,14 +114,12 @@ function lessonsIn(folder: string): readonly string[] {
 interface Served {
   readonly isOpenToKubectl: boolean;
   readonly lessons: string;
+  readonly root: string;
 }
 
-function answer(url: string, response: ServerResponse, { isOpenToKubectl, lessons }: Served): void {
-  const file = lessonOf(url, lessons) ?? fileOf(url);
-  if (file === undefined) {
-    response.writeHead(404, { 'content-type': 'text/plain' }).end('not found\n');
-    return;
-  }
+function sendFile(path: string, response: ServerResponse, { isOpenToKubectl, lessons, root }: Served): void {
+  const file = lessonAt(path, lessons) ?? fileAt(path, root);
+  if (file === undefined) return sendText(response, 404, 'not found');
   response.writeHead(200, {
     'content-type': TYPES[extname(file)] ?? 'application/octet-stream',
     'content-security-policy': contentPolicy,
@@ -128,8 +130,10 @@ function answer(url: string, response: ServerResponse, { isOpenToKubectl, lesson
     'referrer-policy': 'no-referrer',
     'x-content-type-options': 'nosniff',
   });
-  if (isOpenToKubectl && file === INDEX) response.end(withDoor(readFileSync(file, 'utf8')));
-  else createReadStream(file).pipe(response);
+  if (isOpenToKubectl && file === join(root, 'index.html'))
+    response.end(withDoor(readFileSync(file, 'utf8')));
+  // On a read error or a disconnect, `pipeline` closes both streams; nothing else needs to be done.
+  else pipeline(createReadStream(file), response, () => {});
 }
 
 /** Tells the page where its door is. Served by anybody else, it has none and looks for none. */
@@ -137,38 +141,41 @@ function withDoor(page: string): string {
   return page.replace('</head>', `<meta name="kubectl-door" content="${TAB_PATH}"></head>`);
 }
 
-/** A lesson lies right beside the page, wherever its folder is. */
-function lessonOf(url: string, lessons: string): string | undefined {
-  const path = pathOf(url) ?? '';
+/** Lessons are served next to index.html, wherever their folder is. */
+function lessonAt(path: string, lessons: string): string | undefined {
   if (lessons === '' || !path.endsWith('.lesson')) return undefined;
   const name = lessonsIn(lessons).find((known) => path === `/${known}`);
   return name && join(lessons, name);
 }
 
-function fileOf(url: string): string | undefined {
-  const path = pathOf(url);
-  if (path === undefined) return undefined;
-  const file = normalize(join(DIST, path.endsWith('/') ? `${path}index.html` : path));
-  return file.startsWith(DIST + sep) && existsSync(file) && statSync(file).isFile() ? file : undefined;
+function fileAt(path: string, root: string): string | undefined {
+  const file = normalize(join(root, path.endsWith('/') ? `${path}index.html` : path));
+  return file.startsWith(root + sep) && existsSync(file) && statSync(file).isFile() ? file : undefined;
 }
 
-function pathOf(url: string): string | undefined {
+type PageCommand = Omit<CommandSpec, 'flags'> & Pick<typeof ROOT_COMMAND, 'flags'>;
+
+/** Runs `kube-orrery` or `npm start`. `prepare` is called once the arguments are known to be valid. */
+export async function startPage(
+  command: PageCommand,
+  args: readonly string[],
+  prepare = () => {},
+): Promise<void> {
+  const { values } = parseCommandLine(command, args);
+  if (values.version) return void process.stdout.write(`${RELEASE}\n`);
   try {
-    return decodeURIComponent(new URL(url, 'http://localhost').pathname);
-  } catch {
-    return undefined;
+    const port = parsePort(values.port);
+    prepare();
+    process.stdout.write(await servePage(port, !values['no-kubectl'], values.lessons));
+  } catch (error) {
+    exitWithUsage(command, error);
   }
 }
 
-async function main(): Promise<void> {
-  const flag = process.argv.indexOf('--port');
-  const port = Number(flag === -1 ? (process.env['PORT'] ?? DEFAULT_PORT) : process.argv[flag + 1]);
-  if (!Number.isInteger(port) || port < 0 || port > 65_535)
-    throw new Error('--port takes a number from 0 to 65535.');
-  buildIfStale();
-  const folder = process.argv.indexOf('--lessons');
-  const lessons = folder === -1 ? '' : (process.argv[folder + 1] ?? '.');
-  process.stdout.write(await servePage(port, !process.argv.includes('--no-kubectl'), lessons));
+if (process.argv[1] === import.meta.filename) {
+  const description = `${ROOT_COMMAND.description} Builds the page first if the sources have changed.`;
+  const args = process.argv.slice(2);
+  // `npm start -- --lessons` without a folder means the current one.
+  if (args.at(-1) === '--lessons') args.push('.');
+  await startPage({ name: 'npm start --', description, flags: ROOT_COMMAND.flags }, args, buildIfStale);
 }
-
-if (process.argv[1] === import.meta.filename) await main();

@@ -1,7 +1,7 @@
 // npm run vectors -- [--dir DIR] [--diff] [--only NAME]
 // Plays recorded cases of the real Kubernetes against the product's own functions, and prints how many come out the same.
 import { existsSync, statSync } from 'node:fs';
-import { parseArgs } from 'node:util';
+import { parseCommandLine } from '../src/host/node/command-line.ts';
 import { type Miss, ORACLE } from '../src/kube/testing/vectors.ts';
 import { findVectors, playFile, type VectorFile } from './vector-files.ts';
 
@@ -38,8 +38,19 @@ function chosenFiles(directory: string, only: string | undefined): readonly Vect
 }
 
 function main(): void {
-  const { values } = parseArgs({
-    options: { dir: { type: 'string' }, diff: { type: 'boolean' }, only: { type: 'string' } },
+  const { values } = parseCommandLine({
+    name: 'npm run vectors --',
+    description:
+      'Run test vectors recorded from upstream code against the simulator and print how many match.',
+    flags: [
+      {
+        name: 'dir',
+        value: 'DIR',
+        description: 'Read the vectors from this directory instead of $ORACLE_DIR.',
+      },
+      { name: 'only', value: 'NAME', description: 'Run only this file or folder, such as quantity or raft.' },
+      { name: 'diff', description: `Show the first ${MISSES_SHOWN} mismatches of each file.` },
+    ],
   });
   let passed = 0;
   let failed = 0;
@@ -53,7 +64,7 @@ function main(): void {
     passed += total - misses.length;
     failed += misses.length;
     console.log(`${file.path} ${total - misses.length}/${total}`);
-    if (values.diff === true) for (const miss of misses.slice(0, MISSES_SHOWN)) console.log(explain(miss));
+    if (values.diff) for (const miss of misses.slice(0, MISSES_SHOWN)) console.log(explain(miss));
   }
   console.log(`${passed} passed, ${failed} failed`);
 }

@@ -27,10 +27,15 @@ export function endsExchange(message: OutsideMessage): boolean {
   return message.kind !== 'stream' && !opens;
 }
 
+/** A command that points kubectl at the simulated cluster, in the syntax of one shell. */
+export interface ShellLine {
+  readonly shell: string;
+  readonly line: string;
+}
+
 /** What the server that stands between real clients and the open tab says to the tab. `call` is its own number for a request. */
 export type TabOrder =
-  /** `line` is what a person pastes into a terminal to point kubectl here. */
-  | { readonly kind: 'welcome'; readonly line: string }
+  | { readonly kind: 'welcome'; readonly lines: readonly ShellLine[] }
   | { readonly kind: 'request'; readonly call: number; readonly request: Omit<OutsideRequest, 'id'> }
   /** The client has closed its connection. */
   | { readonly kind: 'hang-up'; readonly call: number }

@@ -1,12 +1,13 @@
-/** kube-apiserver's door on a real port: plain HTTP on 127.0.0.1, behind a secret path that only the kubeconfig knows. */
+/** Exposes kube-apiserver over plain HTTP on 127.0.0.1, under a secret path that only the kubeconfig knows. */
 import { randomBytes } from 'node:crypto';
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { HttpMessage } from '../../engine/world/world.ts';
 import { badRequest, requestEntityTooLarge } from '../../kube/status.ts';
 import type { OutsideRequest } from '../../protocol/outside.ts';
 import { bodyText, streamText, wantsPretty } from './answer-text.ts';
 import { refuseUpgrade, serveStreams, speaksStreams } from './exec-streams.ts';
+import { createGuardedServer, guarded, sendText } from './http-server.ts';
 import { readProtobuf } from './protobuf/read-protobuf.ts';
 
 /** etcd takes no request above 1.5 MiB; kube-apiserver reads up to 3 MiB. */
@@ -35,15 +36,13 @@ export interface ApiServer {
   readonly url: string;
 }
 
-/** Opens the door; `port` 0 takes any free one. */
+/** Starts listening; `port` 0 picks a free port. */
 export function openApi(api: Api, port: number): Promise<ApiServer> {
   const secret = `/${randomBytes(24).toString('base64url')}`;
-  const server = createServer((request, response) => {
-    receive(api, secret, request, response).catch((error: unknown) => {
-      response.destroy(error instanceof Error ? error : undefined);
-    });
-  });
-  server.on('upgrade', (request, stream) => upgrade(api, secret, request, stream));
+  const server = createGuardedServer(
+    (request, response) => receive(api, secret, request, response),
+    (request, stream, head) => upgrade(api, secret, request, stream, head),
+  );
   return new Promise((resolve, reject) => {
     server.once('error', reject);
     server.listen(port, '127.0.0.1', () => {
@@ -59,33 +58,43 @@ export function isCalledLocally({ headers }: IncomingMessage): boolean {
   return /^(127\.0\.0\.1|localhost)(:\d+)?$/.test(headers.host ?? '');
 }
 
-/** Streams to a container: `exec` and `attach` over a WebSocket. Older ways are refused, with what the world said when kubectl tried the newer one first. */
-function upgrade(api: Api, secret: string, request: IncomingMessage, stream: Duplex): void {
+/**
+ * Serves `exec` and `attach` over a WebSocket. Other upgrades, such as kubectl's SPDY fallback, are refused,
+ * with the API server's own error if it has one.
+ */
+function upgrade(api: Api, secret: string, request: IncomingMessage, stream: Duplex, head: Buffer): void {
   const url = request.url ?? '/';
   if (!isCalledLocally(request) || request.headers.origin !== undefined || !url.startsWith(`${secret}/`))
     return void stream.destroy();
   const uri = url.slice(secret.length);
   const [path = '', query = ''] = uri.split('?', 2);
   const headers = headersOf(request);
-  const protocol = speaksStreams(request);
   const isExec = /\/(exec|attach)$/.test(path);
-  if (isExec && protocol !== undefined)
-    return serveStreams(request, stream, protocol, {
-      query: new URLSearchParams(query),
-      isAttach: path.endsWith('/attach'),
-      run: (stdin, listener) =>
-        api.ask({ method: 'GET', uri, headers: [...headers, ['stdin', stdin]], body: '' }, listener),
-    });
-  // Asked without its command, an exec says why it cannot be, and does nothing if it can.
+  if (isExec && speaksStreams(request))
+    return serveStreams(
+      { request, stream, head },
+      {
+        query: new URLSearchParams(query),
+        isAttach: path.endsWith('/attach'),
+        run: (stdin, listener) =>
+          api.ask(
+            { method: 'GET', uri, headers: [...headers, ['stdin', stdin]], body: '' },
+            guarded(stream, listener),
+          ),
+      },
+    );
+  // Running `true` instead gets the API server's error, if any, without side effects.
   const asked = isExec ? uri.replaceAll(/command=[^&]*/g, 'command=true') : uri;
-  api.ask({ method: 'GET', uri: asked, headers, body: '' }, (message: HttpMessage | null) => {
+  const refuse: Listener = (message) => {
     const isRefusal = message?.kind === 'response' && message.code >= 400;
     refuseUpgrade(
       stream,
       isRefusal ? message.code : 400,
       isRefusal ? message.body : badRequest('streams are served over WebSocket only (v5.channel.k8s.io)'),
     );
-  });
+  };
+  const hangUp = api.ask({ method: 'GET', uri: asked, headers, body: '' }, guarded(stream, refuse));
+  stream.on('close', guarded(stream, hangUp));
 }
 
 async function receive(
@@ -98,9 +107,7 @@ async function receive(
   // Pages have no business here: they say where they come from, and kubectl does not.
   const isClient = isCalledLocally(request) && request.headers.origin === undefined;
   if (!isClient || !(url === secret || url.startsWith(`${secret}/`))) {
-    response
-      .writeHead(404, { 'content-type': 'text/plain' })
-      .end('there is no cluster at this address; use the kubeconfig\n');
+    sendText(response, 404, 'there is no cluster at this address; use the kubeconfig');
     return;
   }
   const bytes = await readBody(request);
@@ -118,9 +125,9 @@ async function receive(
       headers: headersOf(request),
       body,
     },
-    (message) => write(response, message, isPretty),
+    guarded(response, (message) => write(response, message, isPretty)),
   );
-  response.on('close', hangUp);
+  response.on('close', guarded(response, hangUp));
 }
 
 function headersOf({ rawHeaders }: IncomingMessage): readonly (readonly [string, string])[] {
@@ -158,7 +165,13 @@ export async function readBody(
   return Buffer.concat(chunks);
 }
 
+/** Warnings can quote user input. Node rejects characters beyond Latin-1, so send UTF-8 bytes, as Go does. */
+function headerValue(text: string): string {
+  return Buffer.from(text).toString('latin1');
+}
+
 function write(response: ServerResponse, message: HttpMessage | null, isPretty: boolean): void {
+  if (response.writableEnded) return;
   if (message === null) {
     response.destroy();
     return;
@@ -167,15 +180,16 @@ function write(response: ServerResponse, message: HttpMessage | null, isPretty: 
   else if (message.kind === 'end') response.end();
   else if (message.kind === 'response') {
     const opens = message.code < 300 && message.body === null;
-    for (const [name, value] of message.headers ?? []) response.setHeader(name, value);
+    for (const [name, value] of message.headers ?? []) response.setHeader(name, headerValue(value));
     if (message.warnings.length > 0)
       response.setHeader(
         'warning',
-        message.warnings.map((text) => `299 - ${JSON.stringify(text)}`),
+        message.warnings.map((text) => headerValue(`299 - ${JSON.stringify(text)}`)),
       );
     if (message.contentType !== '') response.setHeader('content-type', message.contentType);
     response.statusCode = message.code;
     if (opens) response.flushHeaders();
-    else response.end(message.code === 204 ? undefined : bodyText(message, isPretty));
+    // With a string body, Node would encode the headers as UTF-8 a second time.
+    else response.end(message.code === 204 ? undefined : Buffer.from(bodyText(message, isPretty)));
   }
 }

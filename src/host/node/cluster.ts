@@ -6,6 +6,7 @@ import type { Fault } from '../../protocol/fault.ts';
 import { endsExchange, type OutsideRequest } from '../../protocol/outside.ts';
 import { Door } from '../door.ts';
 import type { Api, Listener } from './api-server.ts';
+import { logError } from './http-server.ts';
 import { Pace, type Speed } from './pace.ts';
 
 /** By then every part of a new world has found its place: a leader of etcd, of the controllers and of the scheduler, and all nodes in touch. */
@@ -41,12 +42,12 @@ export class Cluster implements Api {
     this.run(BOOTED_US);
     this.door = new Door(this.timeline);
     this.pace = new Pace(speed, performance.now(), BOOTED_US);
-    this.ticking = setInterval(() => this.tick(), TICK_IN_MS);
+    this.ticking = setInterval(() => this.contain(() => this.tick()), TICK_IN_MS);
   }
 
-  /** Asks kube-apiserver; gives back how to hang up. */
+  /** Sends a request to kube-apiserver. Returns a function that cancels it. */
   ask(request: Omit<OutsideRequest, 'id'>, listener: Listener): () => void {
-    this.tick();
+    this.contain(() => this.tick());
     const id = this.door.ask(request);
     let isAnswered = false;
     this.listeners.set(id, (message) => {
@@ -54,10 +55,12 @@ export class Cluster implements Api {
       listener(message);
     });
     const untilUs = this.timeline.frontierUs + AHEAD_IN_US;
-    while (!isAnswered && this.timeline.frontierUs < untilUs) {
-      this.run(Math.min(untilUs, this.timeline.kernel.nextDueUs()));
-      this.handOut();
-    }
+    this.contain(() => {
+      while (!isAnswered && this.timeline.frontierUs < untilUs) {
+        this.run(Math.min(untilUs, this.timeline.kernel.nextDueUs()));
+        this.handOut();
+      }
+    });
     return () => {
       if (this.listeners.delete(id)) this.door.giveUp(id);
     };
@@ -109,6 +112,20 @@ export class Cluster implements Api {
     this.run(us);
     this.pace.skipTo(us);
     this.handOut();
+  }
+
+  /**
+   * If the engine throws, the event that it was handling is lost and the simulation continues. Any open
+   * request may have depended on that event, so all of them are disconnected instead of left waiting.
+   */
+  private contain(simulate: () => void): void {
+    try {
+      simulate();
+    } catch (error) {
+      logError(error);
+      this.timeline.frontierUs = Math.max(this.timeline.frontierUs, this.timeline.kernel.nowUs);
+      for (const listener of this.listeners.values()) listener(null);
+    }
   }
 
   private tick(): void {

@@ -1,6 +1,5 @@
-import { request } from 'node:http';
-import type { Duplex } from 'node:stream';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { WebSocket } from 'ws';
 import { type ApiServer, openApi } from './api-server.ts';
 import { Cluster } from './cluster.ts';
 
@@ -30,25 +29,9 @@ afterAll(() => {
   api.server.close();
 });
 
-/** A client's frame: masked with zeros, so that it reads as it is. */
-const frame = (bytes: readonly number[]) => Buffer.from([0x82, 0x80 | bytes.length, 0, 0, 0, 0, ...bytes]);
+const frame = (bytes: readonly number[]) => Buffer.from(bytes);
 
-/** Messages of the server, by stream. */
-function read(bytes: Buffer): ReadonlyMap<number, string> {
-  const streams = new Map<number, string>();
-  for (let at = 0; at + 2 < bytes.length; ) {
-    const short = bytes[at + 1] as number;
-    const start = at + (short === 126 ? 4 : 2);
-    const end = start + (short === 126 ? bytes.readUInt16BE(at + 2) : short);
-    const stream = bytes[start] as number;
-    if (bytes[at] === 0x82)
-      streams.set(stream, (streams.get(stream) ?? '') + bytes.toString('utf8', start + 1, end));
-    at = end;
-  }
-  return streams;
-}
-
-interface Told {
+interface Outcome {
   readonly code: number;
   readonly streams: ReadonlyMap<number, string>;
   readonly body: string;
@@ -56,34 +39,24 @@ interface Told {
 
 function exec(
   query: string,
-  talk: (socket: Duplex) => void = () => {},
+  talk: (socket: WebSocket) => void = () => {},
   protocol = 'v5.channel.k8s.io',
-): Promise<Told> {
+): Promise<Outcome> {
   return new Promise((resolve, reject) => {
-    const headers = {
-      connection: 'Upgrade',
-      upgrade: 'websocket',
-      'sec-websocket-key': 'dGhlIHNhbXBsZSBub25jZQ==',
-      'sec-websocket-version': '13',
-      'sec-websocket-protocol': protocol,
-    };
-    const asked = request(`${api.url}/api/v1/namespaces/default/pods/${query}`, { headers });
-    asked.on('error', reject);
-    asked.on('response', (response) => {
+    const socket = new WebSocket(`${api.url}/api/v1/namespaces/default/pods/${query}`, protocol);
+    const streams = new Map<number, string>();
+    socket.on('error', reject);
+    socket.on('unexpected-response', (_, response) => {
       let body = '';
       response.on('data', (chunk: Buffer) => (body += chunk.toString()));
-      response.on('end', () => resolve({ code: response.statusCode ?? 0, streams: new Map(), body }));
+      response.on('end', () => resolve({ code: response.statusCode ?? 0, streams, body }));
     });
-    asked.on('upgrade', (response, socket, head) => {
-      const chunks: Buffer[] = [head];
-      socket.on('data', (chunk: Buffer) => chunks.push(chunk));
-      socket.on('end', () => {
-        socket.end();
-        resolve({ code: response.statusCode ?? 0, streams: read(Buffer.concat(chunks)), body: '' });
-      });
-      talk(socket);
+    socket.on('open', () => talk(socket));
+    socket.on('message', (message: Buffer) => {
+      const [channel = 0] = message;
+      streams.set(channel, (streams.get(channel) ?? '') + message.toString('utf8', 1));
     });
-    asked.end();
+    socket.on('close', () => resolve({ code: 101, streams, body: '' }));
   });
 }
 
@@ -101,26 +74,40 @@ it('runs a command and ends with its status', async () => {
 
 it('hands standard input to the command', async () => {
   const { streams } = await exec('a/exec?command=sh&stdin=true&stdout=true', (socket) => {
-    socket.write(frame([0, ...Buffer.from('echo $((6 * 7))')]));
-    socket.write(frame([255, 0]));
+    socket.send(frame([0, ...Buffer.from('echo $((6 * 7))')]));
+    socket.send(frame([255, 0]));
   });
   expect(streams.get(1)).toBe('42\n');
   expect(JSON.parse(streams.get(3) ?? '')).toMatchObject({ status: 'Success' });
 });
 
+it('joins fragmented messages, and disconnects a client whose message is too large', async () => {
+  const fragmented = await exec('a/exec?command=sh&stdin=true&stdout=true', (socket) => {
+    socket.send(frame([0, ...Buffer.from('echo he')]), { fin: false });
+    socket.send(Buffer.from('llo'));
+    socket.send(frame([255, 0]));
+  });
+  expect(fragmented.streams.get(1)).toBe('hello\n');
+  const tooLarge = await exec('a/exec?command=sh&stdin=true&stdout=true', (socket) => {
+    socket.send(Buffer.alloc(5 * 1024 * 1024));
+    socket.send(frame([255, 0]));
+  });
+  expect(tooLarge.streams.size).toBe(0);
+});
+
 it('is a terminal when one is asked for', async () => {
   const { streams } = await exec('a/exec?command=sh&stdin=true&stdout=true&tty=true', (socket) => {
-    socket.write(frame([0, ...Buffer.from('cd /tmp\r')]));
-    setTimeout(() => socket.write(frame([0, ...Buffer.from('pwd\r')])), 300);
-    setTimeout(() => socket.write(frame([0, ...Buffer.from('exit\r')])), 600);
+    socket.send(frame([0, ...Buffer.from('cd /tmp\r')]));
+    setTimeout(() => socket.send(frame([0, ...Buffer.from('pwd\r')])), 300);
+    setTimeout(() => socket.send(frame([0, ...Buffer.from('exit\r')])), 600);
   });
   expect(streams.get(1)).toBe('/ # cd /tmp\r\n/tmp # pwd\r\n/tmp\r\n/tmp # exit\r\n');
 });
 
 it('types to the shell that a container began with, and ends it', async () => {
   const { streams } = await exec('open/attach?stdin=true&stdout=true&tty=true', (socket) => {
-    socket.write(frame([0, ...Buffer.from('A=7; echo hi\r')]));
-    setTimeout(() => socket.write(frame([0, ...Buffer.from('exit $A\r')])), 300);
+    socket.send(frame([0, ...Buffer.from('A=7; echo hi\r')]));
+    setTimeout(() => socket.send(frame([0, ...Buffer.from('exit $A\r')])), 300);
   });
   expect(streams.get(1)).toBe('/ # A=7; echo hi\r\nhi\r\n/ # exit $A\r\n');
   cluster.advance(5_000_000);

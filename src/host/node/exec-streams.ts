@@ -1,16 +1,31 @@
 /**
- * `kubectl exec` at the door: streams over a WebSocket, each message with the number of its stream in front (v5.channel.k8s.io). The world knows one
- * question with all of standard input, and one answer with all that the command wrote.
+ * Serves `kubectl exec` and `attach` over a WebSocket (v5.channel.k8s.io): the first byte of each message is
+ * its stream number. The simulator takes all of standard input in one request and returns all output at once.
  */
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
+import { type WebSocket, WebSocketServer } from 'ws';
 import type { HttpMessage } from '../../engine/world/world.ts';
-import { accept, type Socket } from './websocket.ts';
+import { guarded } from './http-server.ts';
 
 const PROTOCOLS = ['v5.channel.k8s.io', 'v4.channel.k8s.io'];
 const [STDIN, STDOUT, STDERR, ERROR, CLOSED] = [0, 1, 2, 3, 255];
 /** kubectl waits some seconds for the connection, but as long as it takes for the command. */
 const PATIENCE_IN_MS = 1_000;
+
+const webSockets = new WebSocketServer({
+  noServer: true,
+  clientTracking: false,
+  maxPayload: 4 * 1024 * 1024,
+  handleProtocols: (offered) => PROTOCOLS.find((protocol) => offered.has(protocol)) ?? false,
+});
+
+/** The arguments of Node's `upgrade` event. */
+export interface Upgrade {
+  readonly request: IncomingMessage;
+  readonly stream: Duplex;
+  readonly head: Buffer;
+}
 
 /** Asks the world to run the command; gives back how to hang up. */
 export type Run = (stdin: string, listener: (message: HttpMessage | null) => void) => () => void;
@@ -31,9 +46,11 @@ interface Result {
 
 const LOST = { metadata: {}, status: 'Failure', message: 'the connection to the cluster broke' };
 
-/** An answer that is no stream, on a connection that asked for one. */
+/** Answers an upgrade request with a plain HTTP error and closes the connection. */
 export function refuseUpgrade(stream: Duplex, code: number, status: unknown): void {
+  if (!stream.writable) return;
   const body = `${JSON.stringify(status)}\n`;
+  stream.once('finish', () => stream.destroy());
   stream.end(
     `HTTP/1.1 ${code} Refused\r\nContent-Type: application/json\r\nContent-Length: ${Buffer.byteLength(body)}\r\nConnection: close\r\n\r\n${body}`,
   );
@@ -47,33 +64,29 @@ function isTerminal({ query, isAttach }: Terms): boolean {
   return command.length === 1 && /(^|\/)(ba|a|da)?sh$/.test(command[0] ?? '');
 }
 
-/** Whether the request can be served here at all. */
-export function speaksStreams({ headers }: IncomingMessage): string | undefined {
+/** Whether the client asks for a WebSocket with a subprotocol that is supported. */
+export function speaksStreams({ headers }: IncomingMessage): boolean {
   const offered = (headers['sec-websocket-protocol'] ?? '').split(',').map((name) => name.trim());
-  return headers.upgrade?.toLowerCase() === 'websocket'
-    ? PROTOCOLS.find((protocol) => offered.includes(protocol))
-    : undefined;
+  return headers.upgrade?.toLowerCase() === 'websocket' && PROTOCOLS.some((name) => offered.includes(name));
 }
 
 class Session {
-  private socket: Socket | null = null;
+  private socket: WebSocket | null = null;
   private stdin: Buffer[] = [];
   private line = '';
   private cwd = '/';
   private hangUp = () => {};
 
-  private readonly request: IncomingMessage;
-  private readonly stream: Duplex;
-  private readonly protocol: string;
+  private readonly upgrade: Upgrade;
   private readonly terms: Terms;
 
-  constructor(request: IncomingMessage, stream: Duplex, protocol: string, terms: Terms) {
-    this.request = request;
-    this.stream = stream;
-    this.protocol = protocol;
+  constructor(upgrade: Upgrade, terms: Terms) {
+    this.upgrade = upgrade;
     this.terms = terms;
-    stream.on('close', () => this.hangUp());
-    stream.on('error', () => this.hangUp());
+    upgrade.stream.on(
+      'close',
+      guarded(upgrade.stream, () => this.hangUp()),
+    );
   }
 
   start(): void {
@@ -84,13 +97,21 @@ class Session {
     else this.ask('');
   }
 
+  /** Completes the handshake, once. If it is invalid, `ws` answers with an error and closes the connection. */
   private open(onInput: (text: string) => void): void {
-    this.socket ??= accept(this.request, this.stream, this.protocol, (message) => {
+    const { request, stream, head } = this.upgrade;
+    if (this.socket !== null || !stream.writable) return;
+    const receive = (message: Buffer) => {
       const [channel, closed] = message;
       if (channel === CLOSED && closed === STDIN) this.endInput();
       if (channel !== STDIN) return;
       this.stdin.push(message.subarray(1));
       onInput(message.subarray(1).toString('utf8'));
+    };
+    webSockets.handleUpgrade(request, stream, head, (socket) => {
+      this.socket = socket;
+      socket.on('error', () => socket.terminate());
+      socket.on('message', guarded(stream, receive));
     });
   }
 
@@ -105,12 +126,15 @@ class Session {
   }
 
   private ask(stdin: string): void {
-    const patience = setTimeout(() => this.open(() => {}), PATIENCE_IN_MS);
+    const patience = setTimeout(
+      guarded(this.upgrade.stream, () => this.open(() => {})),
+      PATIENCE_IN_MS,
+    );
     this.hangUp = this.terms.run(stdin, (message) => {
       clearTimeout(patience);
       const code = message?.kind === 'response' ? message.code : 500;
       const body = message?.kind === 'response' ? message.body : LOST;
-      if (code >= 400 && this.socket === null) return refuseUpgrade(this.stream, code, body);
+      if (code >= 400 && this.socket === null) return refuseUpgrade(this.upgrade.stream, code, body);
       this.open(() => {});
       this.finish(code >= 400 ? { stdout: '', stderr: '', status: body } : (body as Result));
     });
@@ -121,7 +145,7 @@ class Session {
     this.send(STDOUT, isTty ? (stdout + stderr).replaceAll('\n', '\r\n') : stdout);
     if (!isTty) this.send(STDERR, stderr);
     this.send(ERROR, JSON.stringify(status));
-    this.socket?.close();
+    this.socket?.close(1000);
   }
 
   private prompt(): void {
@@ -189,6 +213,6 @@ class Session {
 }
 
 /** Serves one `exec` or `attach`. */
-export function serveStreams(request: IncomingMessage, stream: Duplex, protocol: string, terms: Terms): void {
-  new Session(request, stream, protocol, terms).start();
+export function serveStreams(upgrade: Upgrade, terms: Terms): void {
+  new Session(upgrade, terms).start();
 }

@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { ShellLine } from '../../protocol/outside.ts';
 
 /** Writes a kubeconfig of its own that only its owner may read; it goes when the process ends. */
 export function writeKubeconfig(server: string): string {
@@ -23,7 +24,36 @@ export function writeKubeconfig(server: string): string {
   return path;
 }
 
-/** What a person pastes into a shell, so that its kubectl comes here. */
-export function pointingLine(kubeconfig: string): string {
-  return `export KUBECONFIG=${kubeconfig}`;
+/** The commands that set KUBECONFIG. Windows gets one per shell, because the user's shell cannot be detected. */
+export function kubeconfigLines(
+  path: string,
+  platform: NodeJS.Platform = process.platform,
+): readonly ShellLine[] {
+  const sh = `export KUBECONFIG=${quoteForSh(path)}`;
+  if (platform !== 'win32') return [{ shell: 'sh', line: sh }];
+  return [
+    // PowerShell also treats typographic single quotes as string delimiters.
+    { shell: 'PowerShell', line: `$env:KUBECONFIG = '${path.replaceAll(/['\u2018-\u201B]/g, '$&$&')}'` },
+    { shell: 'cmd', line: setForCmd(`KUBECONFIG=${path}`) },
+    { shell: 'Git Bash', line: sh },
+  ];
+}
+
+/** A plain path stays unquoted, so scripts that cut it out of the line keep working. */
+function quoteForSh(text: string): string {
+  return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
+}
+
+/** cmd expands %NAME% even inside quotes, so a value with a percent sign is escaped with carets instead. */
+function setForCmd(assignment: string): string {
+  return assignment.includes('%')
+    ? `set ${assignment.replaceAll(/[%^&|<>()]/g, '^$&')}`
+    : `set "${assignment}"`;
+}
+
+/** The commands as they are printed. A single command has no label, so it can be passed to `eval`. */
+export function formatShellLines(lines: readonly ShellLine[]): string {
+  return lines
+    .map(({ shell, line }) => (lines.length === 1 ? `${line}\n` : `${shell}:\n  ${line}\n`))
+    .join('');
 }

@@ -1,14 +1,14 @@
 /** `npm run serve`: a cluster without a page, for real kubectl. */
 import { readFileSync } from 'node:fs';
-import { parseArgs } from 'node:util';
 import { parseScenario } from '../../engine/world/scenario.ts';
 import type { JournalEntry } from '../../protocol/action.ts';
 import { openApi } from './api-server.ts';
+import { SERVE_COMMAND } from './cli-commands.ts';
 import { Cluster } from './cluster.ts';
+import { type CommandLine, exitWithUsage, parseCommandLine, parsePort } from './command-line.ts';
 import { takeQuestions } from './control.ts';
-import { pointingLine, writeKubeconfig } from './kubeconfig.ts';
+import { formatShellLines, kubeconfigLines, writeKubeconfig } from './kubeconfig.ts';
 import type { Speed } from './pace.ts';
-import { SERVE_WORDS } from './serve-words.ts';
 import { servedWorld } from './served-world.ts';
 
 /**
@@ -19,7 +19,9 @@ const BEHIND_IN_S = 2;
 const BEHIND_HURRIED_IN_S = 24 * 3600;
 const BOOT_IN_S = 12;
 
-interface Wishes {
+type Flags = CommandLine<typeof SERVE_COMMAND>['values'];
+
+interface Settings {
   readonly port: number;
   readonly seed: number;
   readonly speed: Speed;
@@ -30,24 +32,8 @@ interface Wishes {
   readonly steps: readonly JournalEntry[];
 }
 
-function wishesOf(words: readonly string[]): Wishes {
-  const { values } = parseArgs({
-    args: [...words],
-    options: {
-      port: { type: 'string', default: '0' },
-      seed: { type: 'string', default: '42' },
-      nodes: { type: 'string' },
-      'nodes-file': { type: 'string' },
-      preset: { type: 'string' },
-      speed: { type: 'string' },
-      scenario: { type: 'string' },
-      control: { type: 'boolean', default: false },
-      real: { type: 'boolean', default: false },
-    },
-  });
-  const port = Number(values.port);
-  if (!Number.isInteger(port) || port < 0 || port > 65_535)
-    throw new Error('--port takes a number from 0 to 65535.');
+function settingsFrom(values: Flags): Settings {
+  const port = parsePort(values.port);
   const seed = Number(values.seed);
   if (!Number.isSafeInteger(seed)) throw new Error(`--seed is "${values.seed}"; give a whole number.`);
   const isControlled = values.control;
@@ -71,8 +57,8 @@ function speedOf(text: string): Speed {
   return speed;
 }
 
-async function run(words: readonly string[]): Promise<void> {
-  const { port, seed, speed, world, isControlled, steps, backing } = wishesOf(words);
+async function run(flags: Flags): Promise<void> {
+  const { port, seed, speed, world, isControlled, steps, backing } = settingsFrom(flags);
   const behindInS = speed === 1 ? BEHIND_IN_S : BEHIND_HURRIED_IN_S;
   const epochSeconds = Math.floor(Date.now() / 1000) - BOOT_IN_S - behindInS;
   const cluster = new Cluster({
@@ -84,7 +70,7 @@ async function run(words: readonly string[]): Promise<void> {
   const { server, url } = await openApi(cluster, port);
   const kubeconfig = writeKubeconfig(url);
   if (!isControlled) {
-    process.stdout.write(`${pointingLine(kubeconfig)}\n`);
+    process.stdout.write(formatShellLines(kubeconfigLines(kubeconfig)));
     return;
   }
   process.stdout.write(`${JSON.stringify({ kubeconfig })}\n`);
@@ -94,14 +80,12 @@ async function run(words: readonly string[]): Promise<void> {
   server.close();
 }
 
-/** Opens a cluster to real kubectl. What is wrong with its words is said with `usage`, and ends the program. */
-export async function serveCluster(words: readonly string[], usage: string): Promise<void> {
+/** Runs the `serve` command. `name` is how the user invoked it, for help and error messages. */
+export async function serveCluster(args: readonly string[], name: string): Promise<void> {
+  const command = { ...SERVE_COMMAND, name };
   try {
-    await run(words);
+    await run(parseCommandLine(command, args).values);
   } catch (error) {
-    process.stderr.write(
-      `${error instanceof Error ? error.message : String(error)}\nusage: ${usage} ${SERVE_WORDS}\n`,
-    );
-    process.exit(2);
+    exitWithUsage(command, error);
   }
 }

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
-import { parseArgs } from 'node:util';
 import { parseDurationInUs, parseScenario } from '../../engine/world/scenario.ts';
 import { eventLine } from '../../engine/world/event-line.ts';
 import { createTimeline, createWorld, type Timeline } from '../../engine/world/world.ts';
-import { SIM_WORDS } from './sim-words.ts';
+import { SIM_COMMAND } from './cli-commands.ts';
+import { type CommandLine, exitWithUsage, parseCommandLine } from './command-line.ts';
 
 function print(timeline: Timeline, format: string, shown: number): number {
   const { trace } = timeline.kernel;
@@ -14,16 +14,7 @@ function print(timeline: Timeline, format: string, shown: number): number {
   return trace.size;
 }
 
-function run(words: readonly string[]): void {
-  const { values, positionals } = parseArgs({
-    args: [...words],
-    allowPositionals: true,
-    options: {
-      seed: { type: 'string', default: '42' },
-      until: { type: 'string' },
-      format: { type: 'string', default: 'text' },
-    },
-  });
+function run({ values, positionals }: CommandLine<typeof SIM_COMMAND>): void {
   const file = positionals[0];
   if (file === undefined) throw new Error('name a scenario file.');
   const seed = Number(values.seed);
@@ -46,14 +37,12 @@ function run(words: readonly string[]): void {
   process.stdout.write(`hash ${timeline.kernel.trace.hashText()}\n`);
 }
 
-/** Runs a scenario without a page and prints one line an event, the hash of all last. What is wrong with its words is said with `usage`, and ends the program. */
-export function simulate(words: readonly string[], usage: string): void {
+/** Runs the `sim` command. `name` is how the user invoked it, for help and error messages. */
+export function simulate(args: readonly string[], name: string): void {
+  const command = { ...SIM_COMMAND, name };
   try {
-    run(words);
+    run(parseCommandLine(command, args));
   } catch (error) {
-    process.stderr.write(
-      `${error instanceof Error ? error.message : String(error)}\nusage: ${usage} ${SIM_WORDS}\n`,
-    );
-    process.exit(2);
+    exitWithUsage(command, error);
   }
 }

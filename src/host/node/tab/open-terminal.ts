@@ -1,22 +1,22 @@
+import type { ShellLine } from '../../../protocol/outside.ts';
 import { openApi } from '../api-server.ts';
-import { pointingLine, writeKubeconfig } from '../kubeconfig.ts';
+import { kubeconfigLines, writeKubeconfig } from '../kubeconfig.ts';
 import { TabBridge } from './tab-bridge.ts';
 import { TabDoor } from './tab-door.ts';
 
-/** Opens a port through which real kubectl talks to the open tab. Whoever serves the page lets `door` see its requests first. */
+/** Opens a port that connects kubectl to the open tab. The page server must offer its requests to `door` first. */
 export async function openTerminal(): Promise<{
   readonly bridge: TabBridge;
   readonly door: TabDoor;
-  /** What a person pastes into a terminal. */
-  readonly line: string;
+  readonly lines: readonly ShellLine[];
   readonly close: () => void;
 }> {
-  const bridge = new TabBridge(() => line);
+  const bridge = new TabBridge(() => lines);
   const { server, url } = await openApi(bridge, 0);
-  const line = pointingLine(writeKubeconfig(url));
+  const lines = kubeconfigLines(writeKubeconfig(url));
   const close = () => {
     server.closeAllConnections();
     server.close();
   };
-  return { bridge, door: new TabDoor(bridge), line, close };
+  return { bridge, door: new TabDoor(bridge), lines, close };
 }

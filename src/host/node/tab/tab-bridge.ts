@@ -5,6 +5,7 @@ import {
   endsExchange,
   type OutsideMessage,
   type OutsideRequest,
+  type ShellLine,
   type TabOrder,
   type TabWord,
 } from '../../../protocol/outside.ts';
@@ -31,15 +32,15 @@ interface Call {
 export class TabBridge implements Api {
   /** Where the page can be opened, for who asks while none is. */
   address = '';
-  private readonly line: () => string;
+  private readonly lines: () => readonly ShellLine[];
   private tab: Tab | null = null;
   private readonly calls = new Map<number, Call>();
   private lastCall = 0;
   private ticking: NodeJS.Timeout | undefined;
 
-  /** `line` is what points kubectl here. */
-  constructor(line: () => string) {
-    this.line = line;
+  /** `lines` returns the commands that point kubectl at this bridge. */
+  constructor(lines: () => readonly ShellLine[]) {
+    this.lines = lines;
   }
 
   ask(request: Omit<OutsideRequest, 'id'>, listener: Listener): () => void {
@@ -65,7 +66,7 @@ export class TabBridge implements Api {
     before?.say({ kind: 'elsewhere' });
     before?.end();
     this.expireAll();
-    tab.say({ kind: 'welcome', line: this.line() });
+    tab.say({ kind: 'welcome', lines: this.lines() });
   }
 
   /** The page was closed. */

@@ -1,8 +1,9 @@
-import { createServer, type Server } from 'node:http';
+import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { TabOrder, TabWord } from '../../../protocol/outside.ts';
 import { type ApiServer, openApi } from '../api-server.ts';
+import { createGuardedServer } from '../http-server.ts';
 import { TabBridge } from './tab-bridge.ts';
 import { TabDoor } from './tab-door.ts';
 
@@ -11,10 +12,10 @@ let api: ApiServer;
 let origin: string;
 
 beforeAll(async () => {
-  const bridge = new TabBridge(() => 'export KUBECONFIG=here');
+  const bridge = new TabBridge(() => [{ shell: 'sh', line: 'export KUBECONFIG=here' }]);
   const door = new TabDoor(bridge);
-  page = createServer((request, response) => {
-    if (!door.receive(request, response)) response.end('the page');
+  page = createGuardedServer(async (request, response) => {
+    if (!(await door.receive(request, response))) response.end('the page');
   });
   await new Promise<void>((done) => page.listen(0, '127.0.0.1', done));
   origin = `http://127.0.0.1:${(page.address() as AddressInfo).port}`;
@@ -92,7 +93,10 @@ it('names the address to open while no page is open, and lets kubectl come so fa
 
 it('hands a request to the page and its answer back', async () => {
   const tab = await openTab();
-  expect(await tab.next('welcome')).toEqual({ kind: 'welcome', line: 'export KUBECONFIG=here' });
+  expect(await tab.next('welcome')).toEqual({
+    kind: 'welcome',
+    lines: [{ shell: 'sh', line: 'export KUBECONFIG=here' }],
+  });
   const answer = fetch(`${api.url}${PODS}?limit=5`);
   const { call, request } = await tab.next('request');
   expect(request).toMatchObject({ method: 'GET', uri: `${PODS}?limit=5` });

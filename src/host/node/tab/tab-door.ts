@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { TabWord } from '../../../protocol/outside.ts';
 import { isCalledLocally, readBody } from '../api-server.ts';
+import { guarded, parseTarget, sendText } from '../http-server.ts';
 import type { Tab, TabBridge } from './tab-bridge.ts';
 
 /** Below this path, beside the page. */
@@ -20,18 +21,18 @@ export class TabDoor {
     this.bridge = bridge;
   }
 
-  /** Takes a request if it is for the door. */
-  receive(request: IncomingMessage, response: ServerResponse): boolean {
-    const { pathname, searchParams } = new URL(request.url ?? '/', 'http://localhost');
-    if (!pathname.startsWith(TAB_PATH)) return false;
-    const key = searchParams.get('tab') ?? '';
-    const what = `${request.method} ${pathname.slice(TAB_PATH.length)}`;
-    if (!isFromOwnPage(request)) refuse(response, 403, 'only the page of this server may speak here');
-    else if (what === 'POST tab') this.knock(response);
-    else if (what === 'GET orders' && key !== '' && key === this.expected) this.connect(key, response);
-    else if (what === 'POST words' && this.tabs.has(key)) {
-      this.hear(this.tabs.get(key) as Tab, request, response).catch(() => response.destroy());
-    } else refuse(response, 404, 'no tab is known by this key');
+  /** Handles a request below `TAB_PATH`. Resolves to false for any other request. */
+  async receive(request: IncomingMessage, response: ServerResponse): Promise<boolean> {
+    const target = parseTarget(request);
+    if (target === undefined || !target.path.startsWith(TAB_PATH)) return false;
+    const key = target.query.get('tab') ?? '';
+    const tab = this.tabs.get(key);
+    const route = `${request.method} ${target.path.slice(TAB_PATH.length)}`;
+    if (!isFromOwnPage(request)) sendText(response, 403, 'only the page of this server may speak here');
+    else if (route === 'POST tab') this.knock(response);
+    else if (route === 'GET orders' && key !== '' && key === this.expected) this.connect(key, response);
+    else if (route === 'POST words' && tab !== undefined) await this.hear(tab, request, response);
+    else sendText(response, 404, 'no tab is known by this key');
     return true;
   }
 
@@ -50,18 +51,19 @@ export class TabDoor {
       end: () => void response.end(),
     };
     this.tabs.set(key, tab);
-    response.on('close', () => {
+    const disconnect = () => {
       this.tabs.delete(key);
       this.bridge.lose(tab);
-    });
+    };
+    response.on('close', guarded(response, disconnect));
     this.bridge.take(tab);
   }
 
   private async hear(tab: Tab, request: IncomingMessage, response: ServerResponse): Promise<void> {
     const bytes = await readBody(request, WORDS_BYTES_MAX);
-    if (bytes === undefined) return refuse(response, 413, 'more than 64 MiB at once');
+    if (bytes === undefined) return sendText(response, 413, 'more than 64 MiB at once');
     const words = wordsIn(bytes.toString('utf8'));
-    if (words === undefined) return refuse(response, 400, 'these are no words of a tab');
+    if (words === undefined) return sendText(response, 400, 'these are no words of a tab');
     for (const word of words) this.bridge.hear(tab, word);
     response.writeHead(204).end();
   }
@@ -72,10 +74,6 @@ function isFromOwnPage(request: IncomingMessage): boolean {
   const { origin, host } = request.headers;
   const isOwn = origin === `http://${host}` || (origin === undefined && request.method === 'GET');
   return isCalledLocally(request) && isOwn;
-}
-
-function refuse(response: ServerResponse, code: number, why: string): void {
-  response.writeHead(code, { 'content-type': 'text/plain' }).end(`${why}\n`);
 }
 
 function wordsIn(text: string): readonly TabWord[] | undefined {

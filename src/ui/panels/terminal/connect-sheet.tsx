@@ -17,13 +17,19 @@ const START = 'npm start';
 export function ConnectSheet() {
   const t = useText();
   const session = useSession();
-  const { link, line, commands } = useStore(terminalStore);
+  const { link, lines, commands } = useStore(terminalStore);
   const isOpen = link !== 'none';
   return (
     <Sheet open title={t('terminal.title')} onOpenChange={(open) => !open && session.set({ overlay: null })}>
       <div className={css.connect}>
         <p>{t(isOpen ? 'terminal.paste' : 'terminal.none')}</p>
-        <Line text={isOpen ? line : START} />
+        {isOpen ? (
+          lines.map(({ shell, line }) => (
+            <Line key={shell} text={line} shell={lines.length > 1 ? shell : ''} />
+          ))
+        ) : (
+          <Line text={START} />
+        )}
         {link === 'none' ? (
           <p className={css.hint}>{t('terminal.none.what')}</p>
         ) : (
@@ -68,18 +74,20 @@ function AnswerPace() {
   );
 }
 
-function Line({ text }: { readonly text: string }) {
+/** A command with a copy button. `shell` labels it when there is one command per shell. */
+function Line({ text, shell = '' }: { readonly text: string; readonly shell?: string }) {
   const t = useText();
   const field = useRef<HTMLInputElement>(null);
   const [isCopied, setIsCopied] = useState(false);
   const copy = async () => setIsCopied(field.current !== null && (await copyText(field.current)));
   return (
     <div className={css.line}>
+      {shell !== '' && <span className={css.shell}>{shell}</span>}
       <input
         ref={field}
         readOnly
         value={text}
-        aria-label={t('terminal.line')}
+        aria-label={`${t('terminal.line')} ${shell}`.trim()}
         onFocus={(event) => event.currentTarget.select()}
       />
       <Button look="primary" size="large" icon={isCopied ? Check : Copy} onClick={() => void copy()}>

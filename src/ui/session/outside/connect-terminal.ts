@@ -26,7 +26,7 @@ export function connectTerminal(session: Session, path: string): void {
     hear: (order) => {
       switch (order.kind) {
         case 'welcome':
-          return terminalStore.setState({ link: 'connected', line: order.line });
+          return terminalStore.setState({ link: 'connected', lines: order.lines });
         case 'request':
           return noteRequest(calls.take(order.call, order.request), session);
         case 'hang-up':

@@ -1,4 +1,5 @@
 import { createStore } from 'zustand/vanilla';
+import type { ShellLine } from '../../../protocol/outside.ts';
 
 /** A command of a real kubectl, with all its requests. */
 export interface OutsideCommand {
@@ -17,11 +18,11 @@ export interface OutsideCommand {
 export interface TerminalState {
   /** `none`: whoever served the page opens no port for kubectl. `elsewhere`: another tab answers. `lost`: the server is gone. */
   readonly link: 'none' | 'connected' | 'elsewhere' | 'lost';
-  /** What is pasted into a terminal. */
-  readonly line: string;
+  /** The commands to paste into a terminal, one per shell. */
+  readonly lines: readonly ShellLine[];
   /** The latest, newest first. */
   readonly commands: readonly OutsideCommand[];
 }
 
 /** Which real terminal talks to this page. The page has one session and one server, so there is one of these. */
-export const terminalStore = createStore<TerminalState>(() => ({ link: 'none', line: '', commands: [] }));
+export const terminalStore = createStore<TerminalState>(() => ({ link: 'none', lines: [], commands: [] }));

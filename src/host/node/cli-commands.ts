@@ -1,0 +1,110 @@
+/**
+ * The subcommands and flags of `kube-orrery`, as data. The parser and `--help` both read them, and importing
+ * this module has no side effects.
+ */
+
+export interface Flag {
+  /** Without the leading dashes. */
+  readonly name: string;
+  readonly short?: string;
+  /** The placeholder for its value, such as `FILE`. A flag without one is a switch. */
+  readonly value?: string;
+  /** The value that the parser uses when the flag is absent. */
+  readonly default?: string;
+  /** An environment variable that overrides `default`. */
+  readonly env?: string;
+  readonly description: string;
+}
+
+export interface CommandSpec {
+  /** What the user types to run it. */
+  readonly name: string;
+  /** Positional arguments as the usage line shows them. Without this, none are accepted. */
+  readonly operands?: string;
+  readonly description: string;
+  readonly flags: readonly Flag[];
+  readonly subcommands?: readonly CommandSpec[];
+}
+
+/** Every command accepts this flag in addition to its own. */
+export const HELP_FLAG = { name: 'help', short: 'h', description: 'Show this help.' } as const satisfies Flag;
+
+const SEED_FLAG = {
+  name: 'seed',
+  value: 'N',
+  default: '42',
+  description: 'Seed for all random choices in the simulation.',
+} as const satisfies Flag;
+
+export const SIM_COMMAND = {
+  name: 'kube-orrery sim',
+  operands: '<scenario.yaml>',
+  description:
+    'Run a scenario file without a browser. Prints one line per event, then the hash of the whole trace.',
+  flags: [
+    SEED_FLAG,
+    {
+      name: 'until',
+      value: 'DURATION',
+      description: 'Stop at this simulated time, such as 30s, instead of at the end of the scenario.',
+    },
+    { name: 'format', value: 'text|jsonl', default: 'text', description: 'Output format for events.' },
+  ],
+} as const satisfies CommandSpec;
+
+export const SERVE_COMMAND = {
+  name: 'kube-orrery serve',
+  description:
+    'Run a simulated cluster for your own kubectl, without a browser. Prints the command that sets KUBECONFIG.',
+  flags: [
+    { name: 'port', value: 'PORT', default: '0', description: 'Port of the API server; 0 picks a free one.' },
+    SEED_FLAG,
+    {
+      name: 'nodes',
+      value: 'N',
+      description:
+        'Number of nodes, from 1 to 5000. Without --nodes, --nodes-file, --preset or --scenario there are 3.',
+    },
+    { name: 'nodes-file', value: 'FILE', description: 'Read the list of nodes from a JSON file.' },
+    { name: 'preset', value: 'NAME', description: 'Start from a cluster preset, such as ha+dns+metrics.' },
+    {
+      name: 'speed',
+      value: 'N|max',
+      description:
+        'Simulated seconds per real second, up to 1000. "max" runs faster only while a client is waiting. ' +
+        'The default is 1, or max with --control.',
+    },
+    { name: 'scenario', value: 'FILE', description: 'Run the steps of a scenario file while serving.' },
+    {
+      name: 'control',
+      description:
+        'For conformance tests: print the kubeconfig path as JSON, then read JSON commands from standard ' +
+        'input until it closes.',
+    },
+    {
+      name: 'real',
+      description:
+        'For conformance tests: image pulls fail, and the nodes have only the image local/busybox:1.',
+    },
+  ],
+} as const satisfies CommandSpec;
+
+export const ROOT_COMMAND = {
+  name: 'kube-orrery',
+  description:
+    'Serve Kube Orrery, a working model of Kubernetes in a browser tab, and print its URL. Also prints the ' +
+    'command that connects your own kubectl to the open page.',
+  flags: [
+    {
+      name: 'port',
+      value: 'PORT',
+      default: '4173',
+      env: 'PORT',
+      description: 'Port of the page. If it is in use, the next ten are tried; 0 picks a free one.',
+    },
+    { name: 'no-kubectl', description: 'Do not open a port for kubectl.' },
+    { name: 'lessons', value: 'FOLDER', description: 'Also serve the .lesson files in this folder.' },
+    { name: 'version', short: 'v', description: 'Print the version.' },
+  ],
+  subcommands: [SIM_COMMAND, SERVE_COMMAND],
+} as const satisfies CommandSpec;
