@@ -3,10 +3,11 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Plugin } from 'vite';
 import { readLessonFile } from '../src/lessons/lesson-file.ts';
-import type { Lesson, LessonCard, LessonLocale, LessonOutline } from '../src/lessons/lesson.ts';
+import type { BuiltInCard, Lesson, LessonLocale, LessonOutline } from '../src/lessons/lesson.ts';
 import { readCounterWorld, readLesson } from '../src/lessons/read-lesson.ts';
+import { readPicture } from '../src/lessons/read-picture.ts';
 import { sceneOf } from '../src/lessons/scene.ts';
-import type { Problem } from '../src/lessons/yaml-place.ts';
+import { complain, fieldsOf, itemsOf, openYaml, type Problem, textOf } from '../src/lessons/yaml-place.ts';
 
 export const LESSONS = join(import.meta.dirname, '../src/lessons');
 
@@ -24,7 +25,33 @@ export const counterWorldFolders = (): readonly string[] =>
     .sort()
     .map((id) => join(LESSONS, 'misconceptions', id));
 
-/** Reads the three files of a folder, a lesson's or a counter-world's. A file that is not there is a problem like any other. */
+const PICTURE = 'picture.svg';
+const EXPECTED = 'expected.yaml';
+
+function readPictureIn(folder: string): ReturnType<typeof readPicture> {
+  const path = join(folder, PICTURE);
+  return readPicture(`${basename(folder)}/${PICTURE}`, existsSync(path) ? readFileSync(path, 'utf8') : '');
+}
+
+function readAnswersIn(folder: string, problems: Problem[]): readonly string[] | undefined {
+  const path = join(folder, EXPECTED);
+  if (!existsSync(path)) return undefined;
+  const whole = openYaml(`${basename(folder)}/${EXPECTED}`, readFileSync(path, 'utf8'), problems);
+  if (whole === undefined) return undefined;
+  const answers = fieldsOf({ ...whole, path: 'the file' }, ['answers']).get('answers');
+  if (answers === undefined) complain(whole, 'the file needs "answers"');
+  return answers && itemsOf({ ...answers, path: 'answers' }).map(textOf);
+}
+
+/** The answers that a run must give to the lesson's questions, if it has an `expected.yaml`. For tests only. */
+export function expectedAnswers(folder: string): readonly string[] | undefined {
+  const problems: Problem[] = [];
+  const answers = readAnswersIn(folder, problems);
+  if (problems.length > 0) throw new Error(problems.map(problemLine).join('\n'));
+  return answers;
+}
+
+/** Reads the folder of a lesson or a counter-world, and validates its optional files too. */
 export function readLessonFolder(folder: string): {
   readonly lesson: Lesson;
   readonly problems: readonly Problem[];
@@ -44,11 +71,20 @@ export function readLessonFolder(folder: string): {
     chinese: read('zh-CN.md'),
   };
   const { lesson, problems } = isScene ? readCounterWorld(files) : readLesson(files);
-  return { lesson, problems: missing.length > 0 ? missing : problems };
+  const optional = [...readPictureIn(folder).problems];
+  readAnswersIn(folder, optional);
+  return { lesson, problems: missing.length > 0 ? missing : [...problems, ...optional] };
 }
 
 /** The files of a lesson's folder; any other file is a lesson by itself. */
-export const FOLDER_FILES: readonly string[] = ['lesson.yaml', 'scene.yaml', 'en.md', 'zh-CN.md'];
+export const FOLDER_FILES: readonly string[] = [
+  'lesson.yaml',
+  'scene.yaml',
+  'en.md',
+  'zh-CN.md',
+  PICTURE,
+  EXPECTED,
+];
 
 /** Reads a lesson's folder, or its one file. */
 export function readLessonAt(path: string): ReturnType<typeof readLessonFolder> {
@@ -59,7 +95,7 @@ export function readLessonAt(path: string): ReturnType<typeof readLessonFolder> 
 
 export const problemLine = ({ file, line, text }: Problem): string => `${file}, line ${line}: ${text}`;
 
-function cardOf(lesson: Lesson): LessonCard {
+function cardOf(lesson: Lesson): BuiltInCard {
   const { id, minutes, course, texts } = lesson;
   const { en, 'zh-CN': chinese } = texts;
   return {
@@ -69,6 +105,7 @@ function cardOf(lesson: Lesson): LessonCard {
     title: { en: en.title, 'zh-CN': chinese.title },
     line: { en: en.line, 'zh-CN': chinese.line },
     scene: sceneOf(lesson),
+    keywords: course.keywords,
   };
 }
 
@@ -84,20 +121,26 @@ function outlineOf({ course, steps, texts }: Lesson): LessonOutline {
 }
 
 /**
- * Makes plain JSON of `lesson.yaml` and its texts, so that no page carries a YAML parser for it; `?card` is only what the shelf shows, `?outline` what
- * the index of all lessons adds to it.
+ * Compiles a lesson's folder to JSON, so that the page needs no parser for it. `lesson.yaml?card` is what the
+ * shelf shows, `lesson.yaml?outline` what the index adds, and `picture.svg?shapes` the picture.
  */
 export const lessonPlugin: Plugin = {
   name: 'lessons',
   enforce: 'pre',
   load(id) {
     const [path = '', query = ''] = id.split('?');
-    if (!['lesson.yaml', 'scene.yaml'].includes(basename(path))) return null;
     const folder = dirname(path);
+    const wanted = query.split('&');
+    if (basename(path) === PICTURE && wanted.includes('shapes')) {
+      this.addWatchFile(path);
+      const { shapes, problems } = readPictureIn(folder);
+      if (problems.length > 0) this.error(problems.map(problemLine).join('\n'));
+      return { code: `export default ${JSON.stringify(shapes)}`, map: null };
+    }
+    if (!['lesson.yaml', 'scene.yaml'].includes(basename(path))) return null;
     for (const name of [basename(path), 'en.md', 'zh-CN.md']) this.addWatchFile(join(folder, name));
     const { lesson, problems } = readLessonFolder(folder);
     if (problems.length > 0) this.error(problems.map(problemLine).join('\n'));
-    const wanted = query.split('&');
     const value = wanted.includes('card')
       ? cardOf(lesson)
       : wanted.includes('outline')

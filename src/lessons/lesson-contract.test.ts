@@ -104,7 +104,7 @@ test('minutes are counted from an earlier step to a later one', () => {
 
 test('a lesson may say where it stands in the curriculum and which questions it answers', () => {
   const sound = YAML.replace('  - break: b', '  - break: b\n    do: { kubectl: get pods }');
-  const placed = `number: 30b\nexams: [cka/networking]\nafter: [first-pod]\nasks: [why-so]\n${sound}`;
+  const placed = `number: 30b\nexams: [cka/networking]\nafter: [first-pod]\nasks: [why-so]\nkeywords: Service 503\n${sound}`;
   const texts = `${EN}\n## why-so\n\nWhy is that so?\n`;
   const { lesson, problems } = readLesson({ id: 'x', yaml: placed, en: texts, chinese: texts });
   expect(problems).toEqual([]);
@@ -113,6 +113,7 @@ test('a lesson may say where it stands in the curriculum and which questions it 
     exams: ['cka/networking'],
     after: ['first-pod'],
     asks: ['why-so'],
+    keywords: 'Service 503',
   });
   expect(problemsOf(placed)).toContain('x/en.md, line 1: the text "why-so" is missing');
   expect(problemsOf(placed.replace('30b', 'thirty'), texts)[0]).toBe(
@@ -183,7 +184,7 @@ test('the page gets plain data: a card for the shelf, the whole lesson when it i
   const numbers = lessonCards.map((card) => Number.parseInt(card.number, 10));
   expect(numbers).toEqual(numbers.toSorted((a, b) => a - b));
   const [first] = lessonCards;
-  expect(Object.keys(first ?? {})).toEqual(['id', 'number', 'minutes', 'title', 'line', 'scene']);
+  expect(Object.keys(first ?? {})).toEqual(['id', 'number', 'minutes', 'title', 'line', 'scene', 'keywords']);
   const lesson = await openLesson(first?.id ?? '');
   expect(lesson?.steps[0]?.kind).toBe('question');
   expect(await openLesson('no-such-lesson')).toBeUndefined();

@@ -26,6 +26,8 @@ export interface Course {
   readonly after: readonly string[];
   /** Text ids of the questions that learners ask and that it answers, in their words. */
   readonly asks: readonly string[];
+  /** Search terms besides the title, separated by spaces. They are the same in every language. */
+  readonly keywords: string;
 }
 
 /** Domains of the two exams that most people learn for: Certified Kubernetes Administrator and Application Developer. */
@@ -69,6 +71,19 @@ export interface LessonCard {
   readonly line: Readonly<Record<LessonLocale, string>>;
   readonly scene: Scene;
 }
+
+/** The card of a built-in lesson. Only these are searched. */
+export interface BuiltInCard extends LessonCard {
+  readonly keywords: string;
+}
+
+export const PICTURE_TAGS = ['rect', 'circle', 'path'] as const;
+
+/** One element of a lesson's `picture.svg`, with attribute names in camel case. */
+export type PictureShape = readonly [
+  tag: (typeof PICTURE_TAGS)[number],
+  attributes: Readonly<Record<string, string>>,
+];
 
 /** Where on the map a lesson takes place, as its plan says: enough for a small picture of it. */
 export interface Scene {

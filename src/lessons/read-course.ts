@@ -1,11 +1,12 @@
 import { type Course, EXAM_DOMAINS } from './lesson.ts';
 import { complain, itemsOf, type Place, textOf, wordOf } from './yaml-place.ts';
 
-/** The fields of `lesson.yaml` that say where a lesson stands among the others; a lesson may have none of them. */
-export const COURSE_FIELDS = ['number', 'exams', 'after', 'asks'];
+/** The fields of `lesson.yaml` that place a lesson in the curriculum and in search. All are optional. */
+export const COURSE_FIELDS = ['number', 'exams', 'after', 'asks', 'keywords'];
 
 export function readCourse(fields: ReadonlyMap<string, Place>): Course {
   const number = fields.get('number');
+  const keywords = fields.get('keywords');
   const listOf = (name: string): readonly Place[] => {
     const list = fields.get(name);
     return list === undefined ? [] : itemsOf(list);
@@ -15,6 +16,7 @@ export function readCourse(fields: ReadonlyMap<string, Place>): Course {
     exams: listOf('exams').map((place) => wordOf(place, EXAM_DOMAINS)),
     after: listOf('after').map(textOf),
     asks: listOf('asks').map(textOf),
+    keywords: keywords === undefined ? '' : textOf(keywords),
   };
 }
 

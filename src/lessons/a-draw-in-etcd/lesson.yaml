@@ -3,6 +3,7 @@ number: 43
 exams: [cka/architecture]
 after: [etcd-loses-members]
 asks: [who-elects, why-no-leader]
+keywords: Raft election split vote term leader candidate pre-vote
 goal:
   - { object: pods/default/web, has: { status.phase: Running } }
 steps:

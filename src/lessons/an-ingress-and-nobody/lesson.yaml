@@ -3,6 +3,7 @@ number: 32
 exams: [cka/networking, ckad/networking]
 after: [typo-in-a-selector]
 asks: [no-address, who-serves-it]
+keywords: Ingress controller ingress-nginx IngressClass ADDRESS empty connection refused 404
 goal:
   - { object: ingresses.networking.k8s.io/default/shop }
 steps:

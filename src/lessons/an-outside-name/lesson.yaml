@@ -3,6 +3,7 @@ number: 31b
 exams: [cka/networking, ckad/networking]
 after: [name-of-another-namespace]
 asks: [so-many-queries, what-is-ndots]
+keywords: DNS CoreDNS ndots NXDOMAIN resolv.conf
 world: add-ons
 goal:
   - { object: "pods/kube-system/coredns-*", has: { status.containerStatuses.0.ready: true }, count: 2 }

@@ -3,6 +3,7 @@ number: 39b
 exams: [cka/troubleshooting]
 after: [typo-in-a-selector]
 asks: [timeout-yet-answered, may-i-retry]
+keywords: network partition packet loss TCP retransmission timeout idempotent
 goal:
   - { object: deployments.apps/default/shop, has: { status.readyReplicas: 1 } }
 steps:

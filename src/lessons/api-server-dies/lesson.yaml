@@ -3,6 +3,7 @@ number: 40
 exams: [cka/architecture]
 after: [it-comes-back]
 asks: [are-my-pods-alive, what-is-impossible]
+keywords: kube-apiserver control plane down
 goal:
   - { object: "pods/default/shop-*", has: { status.phase: Running }, count: 2 }
 steps:

@@ -3,6 +3,7 @@ number: 14
 exams: [cka/architecture, ckad/configuration]
 after: [who-talks-to-whom]
 asks: [why-refused, more-than-i-wrote]
+keywords: admission validation defaulting authentication authorization PodSecurity 422 403 request pipeline
 goal:
   - { object: pods/default/shop, has: { status.phase: Running } }
 steps:

@@ -3,6 +3,7 @@ number: 40c
 exams: [cka/architecture, cka/troubleshooting]
 after: [api-server-dies, typo-in-a-selector]
 asks: [do-users-notice, and-then-a-node]
+keywords: control plane down kube-apiserver etcd traffic Service
 goal:
   - { object: nodes/node-3, has: { status.conditions.3.status: "True" } }
   - { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }

@@ -3,6 +3,7 @@ number: 16
 exams: [cka/troubleshooting, ckad/configuration]
 after: [why-three-objects]
 asks: [created-and-no-pods, what-is-a-quota]
+keywords: ResourceQuota quota exceeded FailedCreate 403 admission
 goal:
   - { object: deployments.apps/default/shop, has: { status.readyReplicas: 4 } }
 steps:

@@ -3,6 +3,7 @@ number: 29
 exams: [cka/networking, ckad/networking]
 after: [typo-in-a-selector]
 asks: [across-namespaces, only-some-pods]
+keywords: NetworkPolicy firewall timeout
 goal:
   - { object: "networkpolicies.networking.k8s.io/default/*", count: 2 }
 steps:

@@ -3,6 +3,7 @@ number: 38
 exams: [cka/troubleshooting]
 after: [it-comes-back]
 asks: [drain-hangs, would-violate]
+keywords: drain cordon PodDisruptionBudget eviction
 goal:
   - { object: "pods/default/shop-*", has: { status.phase: Running } }
 steps:

@@ -3,6 +3,7 @@ number: 45
 exams: [cka/architecture, cka/troubleshooting]
 after: [api-server-dies]
 asks: [why-three, two-are-dead]
+keywords: Raft quorum majority leader
 goal:
   - { object: pods/default/two, has: { status.phase: Running } }
 steps:

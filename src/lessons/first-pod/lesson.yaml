@@ -2,6 +2,7 @@ minutes: 2
 number: 2
 exams: [cka/workloads]
 asks: [after-enter, created-not-running]
+keywords: kubectl run kubelet ErrImagePull ImagePullBackOff
 goal:
   - { object: pods/default/web, has: { status.phase: Running } }
   - { gone: pods/default/lost }

@@ -3,6 +3,7 @@ number: 21
 exams: [cka/workloads, cka/troubleshooting, ckad/configuration]
 after: [how-the-scheduler-chooses]
 asks: [idle-yet-insufficient, stuck-in-pending]
+keywords: Pending FailedScheduling Insufficient cpu requests
 goal:
   - { object: pods/default/web, has: { status.phase: Running } }
 steps:

@@ -3,6 +3,7 @@ number: 45b
 exams: [cka/architecture]
 after: [etcd-loses-members]
 asks: [why-odd]
+keywords: etcd quorum majority odd members
 world: standard+etcd-4
 goal:
   - { object: pods/default/one, has: { status.phase: Running } }

@@ -3,6 +3,7 @@ number: 17
 exams: [cka/architecture, ckad/observability]
 after: [first-pod]
 asks: [how-so-fast, do-they-poll]
+keywords: list-watch informer watch cache resourceVersion polling
 goal:
   - { object: pods/default/web, has: { status.phase: Running, metadata.labels.tier: "*" } }
 steps:

@@ -3,6 +3,7 @@ number: 20
 exams: [cka/workloads]
 after: [first-pod]
 asks: [why-this-node, scheduler-is-down]
+keywords: kube-scheduler score filter requests
 goal:
   - { object: pods/default/web, has: { status.phase: Running } }
   - { object: pods/default/next, has: { status.phase: Running } }

@@ -3,6 +3,7 @@ number: 34
 exams: [cka/troubleshooting, ckad/observability]
 after: [first-pod]
 asks: [stuck-in-back-off, is-my-shop-down]
+keywords: ImagePullBackOff ErrImagePull registry image tag not found rollout
 goal:
   - { object: deployments.apps/default/shop, has: { spec.template.spec.containers.0.image: "nginx:1.28", status.updatedReplicas: 3, status.readyReplicas: 3, status.replicas: 3 } }
 steps:

@@ -3,6 +3,7 @@ number: 35
 exams: [cka/architecture]
 after: [first-pod]
 asks: [do-my-images-run, restart-of-docker]
+keywords: dockershim CRI containerd CRI-O cri-dockerd runtime live-restore
 world: standard+runtimes
 goal:
   - { object: "pods/default/web-*", has: { status.phase: Running }, count: 4 }

@@ -3,6 +3,7 @@ number: 3
 exams: [cka/workloads]
 after: [first-pod]
 asks: [get-rid-of-it, the-same-pod]
+keywords: ReplicaSet Deployment controller
 goal:
   - { object: "pods/default/shop-*", has: { status.phase: Running }, count: 3 }
 steps:

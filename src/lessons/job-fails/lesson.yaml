@@ -3,6 +3,7 @@ number: 26
 exams: [cka/workloads, ckad/design]
 after: [first-pod]
 asks: [how-many-retries, pods-stay]
+keywords: Job backoffLimit CrashLoopBackOff restartPolicy
 goal:
   - { object: jobs.batch/default/report, has: { status.failed: 3 } }
   - { object: jobs.batch/default/hello, has: { status.succeeded: 1 } }

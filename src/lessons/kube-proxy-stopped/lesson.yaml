@@ -3,6 +3,7 @@ number: 30
 exams: [cka/networking, ckad/networking]
 after: [typo-in-a-selector]
 asks: [through-kube-proxy, pods-that-are-gone]
+keywords: kube-proxy iptables IPVS nftables rules
 goal:
   - { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
 steps:

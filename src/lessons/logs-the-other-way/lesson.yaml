@@ -3,6 +3,7 @@ number: 12
 exams: [cka/troubleshooting, ckad/observability]
 after: [first-pod]
 asks: [runs-but-no-logs, where-do-logs-come-from]
+keywords: kubectl logs exec port-forward kubelet 10250 connection refused
 goal:
   - { object: nodes/node-1, has: { status.conditions.3.status: "True" } }
 steps:

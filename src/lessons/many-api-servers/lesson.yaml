@@ -3,6 +3,7 @@ number: 40b
 exams: [cka/architecture]
 after: [api-server-dies]
 asks: [do-they-elect, one-of-three-died]
+keywords: kube-apiserver load balancer high availability HA control plane
 world: ha
 goal:
   - { object: "pods/default/shop-*", has: { status.phase: Running }, count: 4 }

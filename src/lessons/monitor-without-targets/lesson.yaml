@@ -3,6 +3,7 @@ number: 48b
 exams: [ckad/observability]
 after: [who-wakes-you, typo-in-a-selector]
 asks: [no-targets]
+keywords: ServiceMonitor PodMonitor Prometheus Operator kube-prometheus-stack no targets
 world: standard+dns+prometheus-operator
 goal:
   - { object: servicemonitors.monitoring.coreos.com/default/shop, has: { metadata.labels.release: main } }

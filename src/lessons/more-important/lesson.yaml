@@ -3,6 +3,7 @@ number: 23
 exams: [cka/workloads]
 after: [fits-nowhere]
 asks: [why-was-mine-ended, first-in-the-queue]
+keywords: PriorityClass preemption priority Preempted nominatedNodeName
 goal:
   - { object: "pods/default/report-*", has: { status.phase: Running } }
   - { object: "pods/default/shop-*", has: { status.phase: Running } }

@@ -3,6 +3,7 @@ number: 27
 exams: [cka/workloads]
 after: [it-comes-back]
 asks: [target-is-unknown, how-it-counts]
+keywords: HorizontalPodAutoscaler HPA metrics-server kubectl top autoscaling
 world: standard+metrics
 goal:
   - { object: deployments.apps/default/shop }

@@ -3,6 +3,7 @@ number: 37b
 exams: [cka/troubleshooting, cka/networking]
 after: [node-unplugged, typo-in-a-selector]
 asks: [only-some-time-out, when-is-it-avoided]
+keywords: timeout NotReady endpoints node failure
 goal:
   - { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
 steps:

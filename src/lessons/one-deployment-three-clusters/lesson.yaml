@@ -2,6 +2,7 @@ minutes: 4
 number: 51
 after: [it-comes-back]
 asks: [karmada-without-pods, a-cluster-is-lost]
+keywords: Karmada KubeFed federation multi-cluster PropagationPolicy failover
 world: federation
 goal:
   - { object: "karmada:deployments.apps/default/shop", has: { status.readyReplicas: 3 } }

@@ -3,6 +3,7 @@ number: 24
 exams: [cka/workloads]
 after: [how-the-scheduler-chooses]
 asks: [one-each, drain-and-daemons]
+keywords: DaemonSet cordon drain node affinity toleration agent
 goal:
   - { object: daemonsets.apps/default/agent, has: { status.numberReady: 3 } }
   - { object: nodes/node-1, has: { spec.unschedulable: true }, count: 0 }

@@ -3,6 +3,7 @@ number: 42
 exams: [cka/architecture]
 after: [first-pod]
 asks: [why-three, same-as-etcd]
+keywords: leader election Lease kube-scheduler kube-controller-manager high availability HA
 world: standard+standbys
 goal:
   - { object: pods/default/three, has: { status.phase: Running } }

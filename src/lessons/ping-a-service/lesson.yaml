@@ -3,6 +3,7 @@ number: 8b
 exams: [cka/networking, ckad/networking]
 after: [typo-in-a-selector]
 asks: [cannot-ping, where-is-its-address]
+keywords: ClusterIP virtual IP ICMP iptables
 goal:
   - { object: pods/default/visitor, has: { status.phase: Running } }
 steps:

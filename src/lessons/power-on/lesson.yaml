@@ -3,6 +3,7 @@ number: 2b
 exams: [cka/architecture, cka/troubleshooting]
 after: [first-pod]
 asks: [kubectl-is-refused, where-to-look-first]
+keywords: kube-apiserver etcd kube-scheduler kube-controller-manager kubelet
 goal:
   - { object: "pods/default/shop-*", has: { status.phase: Running }, count: 2 }
 steps:

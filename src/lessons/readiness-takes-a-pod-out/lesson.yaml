@@ -3,6 +3,7 @@ number: 9b
 exams: [cka/workloads, ckad/observability, ckad/networking]
 after: [two-probes, typo-in-a-selector]
 asks: [running-without-requests, does-it-restart]
+keywords: readinessProbe endpoints not ready 404 503
 goal:
   - { object: "pods/default/shop-*", has: { status.containerStatuses.0.ready: true }, count: 3 }
 steps:

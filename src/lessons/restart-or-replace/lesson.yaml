@@ -3,6 +3,7 @@ number: 7
 exams: [cka/workloads, cka/troubleshooting]
 after: [it-comes-back]
 asks: [restart-count, what-crash-loop-means]
+keywords: CrashLoopBackOff RESTARTS restart restartPolicy kubelet crash
 goal:
   - { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
 steps:

@@ -3,6 +3,7 @@ number: 41
 exams: [cka/architecture, cka/troubleshooting]
 after: [power-on]
 asks: [deleted-yet-running, after-my-edit]
+keywords: kubeadm static Pod manifests mirror
 world: kubeadm
 goal:
   - { object: pods/kube-system/kube-scheduler-cp-1, has: { status.containerStatuses.0.restartCount: "1", status.containerStatuses.0.ready: true } }

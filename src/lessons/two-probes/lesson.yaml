@@ -3,6 +3,7 @@ number: 9
 exams: [cka/workloads, ckad/observability]
 after: [first-pod]
 asks: [which-do-i-need, healthy-yet-restarted]
+keywords: livenessProbe readinessProbe probe
 goal:
   - { object: pods/default/readiness, has: { status.phase: Running } }
 steps:

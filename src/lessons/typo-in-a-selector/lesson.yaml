@@ -3,6 +3,7 @@ number: 8
 exams: [cka/networking, ckad/networking]
 after: [it-comes-back]
 asks: [service-refuses, how-it-finds-pods]
+keywords: Service selector labels endpoints EndpointSlice no endpoints
 goal:
   - { object: "endpointslices.discovery.k8s.io/default/shop-*", has: { endpoints.length: 3 } }
 steps:

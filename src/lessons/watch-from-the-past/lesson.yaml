@@ -3,6 +3,7 @@ number: 46
 exams: [cka/architecture]
 after: [etcd-loses-members]
 asks: [does-it-miss-anything, has-been-compacted]
+keywords: etcd MVCC revision resourceVersion compaction 410 Gone list-watch etcd2 v2 v3
 world: ha
 goal:
   - { object: pods/default/nap, has: { metadata.labels.tier: front } }

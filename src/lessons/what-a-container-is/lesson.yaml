@@ -3,6 +3,7 @@ number: 36
 exams: [cka/architecture]
 after: [first-pod]
 asks: [what-is-pause, a-small-machine]
+keywords: OCI runc shim pause namespaces cgroup image layers process PID
 world: standard+runtimes
 goal:
   - { object: pods/default/web, has: { status.phase: Running, status.containerStatuses.0.ready: true } }

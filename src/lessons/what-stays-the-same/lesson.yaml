@@ -3,6 +3,7 @@ number: 25
 exams: [cka/workloads, cka/storage]
 after: [it-comes-back, node-unplugged]
 asks: [when-a-statefulset, why-no-new-one]
+keywords: StatefulSet PersistentVolumeClaim headless Service ordinal Terminating volumeClaimTemplates
 goal:
   - { object: statefulsets.apps/default/db, has: { status.readyReplicas: 3 } }
 steps:

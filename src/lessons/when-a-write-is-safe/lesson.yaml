@@ -3,6 +3,7 @@ number: 44
 exams: [cka/architecture]
 after: [etcd-loses-members]
 asks: [when-stored, what-is-wal]
+keywords: Raft replication WAL write-ahead log fsync commit quorum
 goal:
   - { object: pods/default/two, has: { status.phase: Running } }
 steps:

@@ -3,6 +3,7 @@ number: 49
 exams: [cka/troubleshooting, ckad/observability]
 after: [first-pod]
 asks: [logs-of-a-dead-pod, where-it-reads]
+keywords: kubectl logs Elasticsearch ELK EFK Logstash Kibana logging
 world: standard+dns+logs
 goal:
   - { object: statefulsets.apps/logging/elasticsearch }

@@ -3,6 +3,7 @@ number: 5
 exams: [cka/workloads, ckad/design]
 after: [it-comes-back]
 asks: [how-does-it-know, take-one-out]
+keywords: label selector ReplicaSet matchLabels adopt orphan ownerReferences
 goal:
   - { object: "pods/default/*", has: { metadata.labels.app: shop, status.phase: Running }, count: 3 }
 steps:

@@ -3,6 +3,7 @@ number: 15
 exams: [cka/architecture, ckad/configuration]
 after: [just-a-client]
 asks: [which-one-is-it, what-may-it-do]
+keywords: RBAC 401 Unauthorized 403 Forbidden ServiceAccount token RoleBinding authentication authorization
 world: standard+dashboard
 goal:
   - { object: pods/default/web, has: { status.phase: Running } }

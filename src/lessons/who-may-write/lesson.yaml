@@ -2,6 +2,7 @@ minutes: 2
 number: 18
 after: [first-pod]
 asks: [has-been-modified, is-it-locked]
+keywords: 409 Conflict resourceVersion optimistic lock
 goal:
   - { object: deployments.apps/default/shop, has: { spec.replicas: 3, spec.template.spec.containers.0.image: "nginx:1.28" } }
 steps:

@@ -2,6 +2,7 @@ minutes: 3
 number: 1
 exams: [cka/architecture]
 asks: [reads-etcd, what-is-the-master]
+keywords: kube-apiserver etcd control plane architecture components
 goal:
   - { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
   - { object: pods/default/extra, has: { status.phase: Running } }

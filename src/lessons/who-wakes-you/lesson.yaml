@@ -3,6 +3,7 @@ number: 48
 exams: [cka/troubleshooting, ckad/observability]
 after: [node-unplugged]
 asks: [do-pods-push, why-a-minute-late]
+keywords: Prometheus Alertmanager PromQL alert monitoring
 world: standard+prometheus
 goal:
   - { object: nodes/node-2 }

@@ -3,6 +3,7 @@ number: 4
 exams: [cka/workloads, ckad/deployment]
 after: [it-comes-back]
 asks: [why-not-one, what-is-a-replicaset-for]
+keywords: Deployment ReplicaSet ownerReferences pod-template-hash rollout undo
 goal:
   - { object: deployments.apps/default/shop, has: { status.updatedReplicas: 3, status.readyReplicas: 3 } }
 steps:

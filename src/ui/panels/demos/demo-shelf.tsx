@@ -1,7 +1,7 @@
 import { Check, ChevronRight, LayoutGrid, Search } from 'lucide-react';
 import { lazy, Suspense, useState } from 'react';
-import type { LessonCard } from '../../../lessons/lesson.ts';
-import { type Level, lessonLevels, termsOf } from '../../../lessons/shelf.ts';
+import type { BuiltInCard, LessonCard } from '../../../lessons/lesson.ts';
+import { type Level, lessonLevels } from '../../../lessons/shelf.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
@@ -23,8 +23,8 @@ function levelToOpen(): Level | null {
   return (begun ?? isOf(({ id }) => !progressOn(id).isDone) ?? lessonLevels[0])?.id ?? null;
 }
 
-const isFound = ({ id, title, line }: LessonCard, typed: string): boolean =>
-  match(Object.values(title).join(' '), typed, [termsOf(id), ...Object.values(line)]) > 0;
+const isFound = ({ keywords, title, line }: BuiltInCard, typed: string): boolean =>
+  match(Object.values(title).join(' '), typed, [keywords, ...Object.values(line)]) > 0;
 
 /** The ready demos by level, one level open; beside the map on the first visit, and in a sheet where there is no room beside it. */
 export function DemoShelf() {

@@ -1,68 +1,8 @@
 import { expect, test } from 'vitest';
-import { lessonFolders, readLessonFolder } from '../../../../scripts/lesson-files.ts';
+import { expectedAnswers, lessonFolders, readLessonFolder } from '../../../../scripts/lesson-files.ts';
 import { verdictOf } from '../../../lessons/measure.ts';
+import { answerProblems } from './testing/answer-problems.ts';
 import { runLesson } from './testing/run-lesson.ts';
-
-/** What the runs say to the questions: a lesson whose cluster does something else teaches something false. */
-const ANSWERS: Readonly<Record<string, readonly string[]>> = {
-  'first-pod': ['kubelet', 'kube-scheduler'],
-  'how-the-scheduler-chooses': ['node-3', 'node-2'],
-  'fits-nowhere': ['Pending', 'Pending'],
-  'it-comes-back': ['3', 'kube-controller-manager'],
-  'rolling-update': ['3', '3'],
-  'etcd-loses-members': ['1', '1'],
-  'watch-from-the-past': ['0', '1+'],
-  'api-server-dies': ['2', '2'],
-  'many-api-servers': ['4', '4'],
-  'node-unplugged': ['5', '4'],
-  'job-fails': ['3', '4'],
-  'who-may-write': ['3', 'kube-apiserver'],
-  'drain-and-budget': ['1', 'kube-apiserver'],
-  'two-probes': ['1', '0'],
-  'power-on': ['0', 'kube-scheduler'],
-  'static-pods': ['1', 'kubelet'],
-  'typo-in-a-selector': ['shpo', '0'],
-  'rolling-update-loses-requests': ['1+', '3'],
-  'readiness-takes-a-pod-out': ['2', '0'],
-  'kube-proxy-stopped': ['0', '0'],
-  'ping-a-service': ['0', '0'],
-  'name-of-another-namespace': ['1+', '2'],
-  'an-outside-name': ['4', '1'],
-  'control-plane-dead-shop-sells': ['0', '2'],
-  'node-unplugged-traffic': ['1', '3'],
-  'one-long-connection': ['1', '1'],
-  'answer-lost': ['1+', '0'],
-  'default-denied': ['1+', '0'],
-  canary: ['1+', '1'],
-  'one-deployment-three-clusters': ['east:kube-scheduler', '1'],
-  'is-docker-gone': ['4', '2'],
-  'what-a-container-is': ['1', '1'],
-  'just-a-client': ['1', 'kube-apiserver'],
-  'more-people-more-pods': ['kube-controller-manager', '1+'],
-  'where-logs-live': ['0', '3'],
-  'who-wakes-you': ['1+', '0'],
-  'how-everyone-knows': ['0', 'kube-apiserver'],
-  'one-scheduler-works': ['15', '1'],
-  'a-draw-in-etcd': ['1', 'etcd-3'],
-  'when-a-write-is-safe': ['0', 'etcd-1'],
-  'four-are-no-safer': ['0', '1'],
-  'monitor-without-targets': ['mian', '0'],
-  'who-talks-to-whom': ['kube-apiserver', '2'],
-  'why-three-objects': ['2', '0'],
-  'which-pods-are-mine': ['4', '0'],
-  'when-changes-arrive': ['0', '5'],
-  'let-in-not-drawn-in': ['node-1', 'Pending'],
-  'image-pull-back-off': ['kubelet', '3'],
-  'more-important': ['report', 'Pending'],
-  'who-are-you-may-you': ['1+', '1+'],
-  'one-on-every-node': ['kube-scheduler', '1'],
-  'restart-or-replace': ['1', '0'],
-  'created-but-not-there': ['1', 'kube-apiserver'],
-  'between-you-and-etcd': ['1+', '1'],
-  'an-ingress-and-nobody': ['0', '1+'],
-  'what-stays-the-same': ['db-1', '2'],
-  'logs-the-other-way': ['kube-apiserver', '3'],
-};
 
 test.each(lessonFolders())(
   '%s comes to its end by steps, with the answers that it explains',
@@ -77,7 +17,10 @@ test.each(lessonFolders())(
     const answers = moments
       .filter((moment) => moment.step.ask !== null)
       .map((moment) => verdictOf(run.session.wholeTrace, moments, moment)?.answer);
-    expect(answers).toEqual(ANSWERS[lesson.id]);
+    expect(answerProblems(lesson, run)).toEqual([]);
+    // The texts explain these answers: if the cluster gives others, the lesson teaches something false.
+    const expected = expectedAnswers(folder);
+    if (expected !== undefined) expect(answers).toEqual(expected);
   },
 );
 

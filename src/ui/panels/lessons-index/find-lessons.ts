@@ -1,13 +1,11 @@
 import MiniSearch from 'minisearch';
 import english from '../../kit/i18n/en/lessons-index.json';
 import chinese from '../../kit/i18n/zh-CN/lessons-index.json';
-import type { LessonCard, LessonOutline } from '../../../lessons/lesson.ts';
+import type { BuiltInCard, LessonOutline } from '../../../lessons/lesson.ts';
 
 export interface Entry {
-  readonly card: LessonCard;
+  readonly card: BuiltInCard;
   readonly outline: LessonOutline;
-  /** What people look it up by besides. */
-  readonly terms: string;
 }
 
 /** Words of questions that say nothing of what is asked for. */
@@ -39,11 +37,11 @@ export function finderOf(entries: readonly Entry[]): FindLessons {
     },
   });
   index.addAll(
-    entries.map(({ card, outline, terms }, id) => ({
+    entries.map(({ card, outline }, id) => ({
       id,
       title: Object.values(card.title).join(' '),
       asks: Object.values(outline.asks).flat().join(' '),
-      terms,
+      terms: card.keywords,
       line: Object.values(card.line).join(' '),
       number: card.number,
     })),

@@ -1,6 +1,6 @@
 import { Command } from 'cmdk';
 import { GraduationCap } from 'lucide-react';
-import { lessonCards, termsOf } from '../../../lessons/shelf.ts';
+import { lessonCards } from '../../../lessons/shelf.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useSessionState } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
@@ -19,12 +19,12 @@ export function LessonItems({
   const locale = useSessionState((state) => state.locale);
   return (
     <Command.Group heading={t('shell.palette.group.lessons')}>
-      {lessonCards.map(({ id, title, line }) => (
+      {lessonCards.map(({ id, title, line, keywords }) => (
         <Command.Item
           key={id}
           className={css.item}
           value={`${title[locale]} ${id}`}
-          keywords={[termsOf(id), ...Object.values(title), ...Object.values(line)]}
+          keywords={[keywords, ...Object.values(title), ...Object.values(line)]}
           onSelect={close(() => void beginDemo(session, id))}
         >
           <GraduationCap size={14} strokeWidth={1.75} aria-hidden />

@@ -1,0 +1,1 @@
+answers: ["1", "kube-apiserver"]

@@ -1,0 +1,1 @@
+answers: ["node-3", "node-2"]

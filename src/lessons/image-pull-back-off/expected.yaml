@@ -1,0 +1,1 @@
+answers: ["kubelet", "3"]

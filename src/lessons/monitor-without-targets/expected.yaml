@@ -1,0 +1,1 @@
+answers: ["mian", "0"]

@@ -1,0 +1,1 @@
+answers: ["kube-controller-manager", "1+"]

@@ -1,0 +1,1 @@
+answers: ["east:kube-scheduler", "1"]

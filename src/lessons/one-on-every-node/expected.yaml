@@ -1,0 +1,1 @@
+answers: ["kube-scheduler", "1"]

@@ -1,0 +1,1 @@
+answers: ["kube-apiserver", "2"]
