@@ -1,35 +1,45 @@
 /**
- * Lets real kubectl and raw requests judge the model: plays the recorded stories and HTTP cases of a real cluster against `npm run serve`. Needs the recordings
- * (ORACLE_DIR, else ../shared/oracle). Run: `npm run conformance`, `npm run conformance -- --only deploy-basic,watch --diff`.
+ * Replays recordings of a real cluster against `npm run serve`: stories with real kubectl, and raw HTTP cases.
+ * Run: `npm run conformance`, or `npm run conformance -- --only deploy-basic,watch --diff`.
+ * It uses tests/conformance unless ORACLE_DIR names another set.
  */
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { build } from 'vite';
 import { parseCommandLine } from '../src/host/node/command-line.ts';
 import { findKubectl } from './kubectl.ts';
 
 const ROOT = join(import.meta.dirname, '..');
-const ORACLE = process.env['ORACLE_DIR'] ?? join(ROOT, '../shared/oracle');
+const BUNDLED_SET = join(ROOT, 'tests/conformance');
 const CACHE = join(ROOT, 'node_modules/.cache/conformance');
-/** Shares that were reached, in percent; raised as they rise, never lowered. */
+/** The levels reached on the bundled set, in percent. Raise them as they rise; never lower them. */
 const REACHED = join(import.meta.dirname, 'conformance-reached.json');
 
-/** Stories of parts that the model does not have yet; they are played, and left out of the shares. */
-const NOT_COUNTED: readonly (string | undefined)[] = [];
-
 interface Row {
-  readonly story?: string;
   readonly what?: 'step' | 'object' | 'event' | 'request';
   readonly equal: boolean;
 }
 
 type Shares = Readonly<Record<'steps' | 'objects' | 'events' | 'http', number>>;
 
-/** Whether there are recordings to judge by. */
-export function hasOracle(): boolean {
-  return existsSync(join(ORACLE, 'judge.mjs'));
+/** The path of a kubectl that starts on this machine. */
+function workingKubectl(): string {
+  try {
+    const path = findKubectl();
+    const { error, status, stderr } = spawnSync(path, ['version', '--client'], { encoding: 'utf8' });
+    if (status !== 0) throw new Error(`${path} does not start: ${error?.message ?? stderr.trim()}`);
+    return path;
+  } catch (cause) {
+    throw new Error(
+      `Conformance did NOT run: real kubectl is not available (${messageOf(cause)}). ` +
+        'Set KUBECTL to the path of kubectl v1.36.',
+      { cause },
+    );
+  }
 }
+
+export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** The server as one file of plain JavaScript: it starts once a story. */
 async function bundleServer(): Promise<string> {
@@ -50,9 +60,7 @@ async function bundleServer(): Promise<string> {
 }
 
 function idsIn(folder: string): readonly string[] {
-  return readdirSync(join(ORACLE, folder)).flatMap((name) =>
-    name.endsWith('.json') ? [name.slice(0, -5)] : [],
-  );
+  return readdirSync(folder).flatMap((name) => (name.endsWith('.json') ? [name.slice(0, -5)] : []));
 }
 
 /** Runs one judge over some ids and reads its report. */
@@ -64,15 +72,13 @@ function judge(
 ): Promise<readonly Row[]> {
   if (ids.length === 0) return Promise.resolve([]);
   const file = join(CACHE, report);
-  return new Promise((resolve, reject) => {
-    const child = spawn(
-      process.execPath,
-      [join(ORACLE, script), ...words, '--only', ids.join(','), '--report', file],
-      { stdio: 'inherit' },
-    );
+  return new Promise((done, reject) => {
+    const child = spawn(process.execPath, [script, ...words, '--only', ids.join(','), '--report', file], {
+      stdio: 'inherit',
+    });
     child.on('error', reject);
     child.on('close', (code) => {
-      if (code === 0) resolve(JSON.parse(readFileSync(file, 'utf8')) as readonly Row[]);
+      if (code === 0) done(JSON.parse(readFileSync(file, 'utf8')) as readonly Row[]);
       else reject(new Error(`${script} ended with ${code}`));
     });
   });
@@ -84,19 +90,28 @@ function percent(rows: readonly Row[]): number {
     : Math.floor((1000 * rows.filter((row) => row.equal).length) / rows.length) / 10;
 }
 
-/** Plays everything, or what `only` names, on as many cores as there are judges; says what share came out as in the real cluster. */
-export async function conformance(only: readonly string[], diff: boolean): Promise<Shares> {
+/** Replays a set, or the files that `only` names, and returns the share of results that match the recordings. */
+export async function conformance(
+  only: readonly string[],
+  diff: boolean,
+  set = BUNDLED_SET,
+): Promise<Shares> {
+  if (!existsSync(join(set, 'judge.mjs')))
+    throw new Error(`There is no conformance set in ${set}. Unset ORACLE_DIR to use tests/conformance.`);
+  const wanted = (folder: string) =>
+    idsIn(join(set, folder)).filter((id) => only.length === 0 || only.includes(id));
+  const storyIds = wanted('stories');
+  const caseIds = wanted('http');
+  const unknown = only.filter((id) => !storyIds.includes(id) && !caseIds.includes(id));
+  if (unknown.length > 0) throw new Error(`${set} has no story or HTTP file named ${unknown.join(', ')}.`);
+  const kubectl = storyIds.length === 0 ? [] : ['--kubectl', workingKubectl()];
   mkdirSync(CACHE, { recursive: true });
-  const cluster = await bundleServer();
-  const words = ['--cluster', cluster, ...(diff ? ['--diff'] : [])];
-  const wanted = (ids: readonly string[]) =>
-    only.length === 0 ? ids : ids.filter((id) => only.includes(id));
+  const words = ['--cluster', await bundleServer(), ...(diff ? ['--diff'] : [])];
   const [stories, cases] = await Promise.all([
-    judge('judge.mjs', [...words, '--kubectl', findKubectl()], wanted(idsIn('stories')), 'stories.json'),
-    judge('judge-http.mjs', words, wanted(idsIn('http')), 'http.json'),
+    judge(join(set, 'judge.mjs'), [...words, ...kubectl], storyIds, 'stories.json'),
+    judge(join(set, 'judge-http.mjs'), words, caseIds, 'http.json'),
   ]);
-  const counted = stories.filter((row) => !NOT_COUNTED.includes(row.story));
-  const share = (what: Row['what']) => percent(counted.filter((row) => row.what === what));
+  const share = (what: Row['what']) => percent(stories.filter((row) => row.what === what));
   return { steps: share('step'), objects: share('object'), events: share('event'), http: percent(cases) };
 }
 
@@ -119,15 +134,21 @@ async function main(): Promise<void> {
       { name: 'diff', description: 'Show how each result differs from its recording.' },
     ],
   });
-  if (!hasOracle()) throw new Error(`There are no recordings in ${ORACLE}; name their folder in ORACLE_DIR.`);
+  const set = resolve(process.env['ORACLE_DIR'] || BUNDLED_SET);
   const only = values.only?.split(',') ?? [];
-  const shares = await conformance(only, values.diff);
+  const shares = await conformance(only, values.diff, set);
   console.log(
     `steps ${shares.steps} %, objects ${shares.objects} %, events ${shares.events} %, HTTP cases ${shares.http} %`,
   );
-  const below = only.length === 0 ? fallen(shares) : [];
+  if (set !== BUNDLED_SET) console.log(`No minimum levels apply to ${set}; they are for tests/conformance.`);
+  const below = only.length === 0 && set === BUNDLED_SET ? fallen(shares) : [];
   for (const line of below) console.log(`below what was reached: ${line}`);
   process.exitCode = below.length === 0 ? 0 : 1;
 }
 
-if (process.argv[1] === import.meta.filename) await main();
+if (process.argv[1] === import.meta.filename) {
+  await main().catch((error: unknown) => {
+    console.error(messageOf(error));
+    process.exitCode = 2;
+  });
+}

@@ -1,11 +1,11 @@
 /**
- * Every test there is: the checks; then the build and the journeys in a real browser, and beside them real kubectl against recordings of a real cluster where
- * those are at hand. Run: `npm test`.
+ * Runs the checks, then the build and the end-to-end tests, with the conformance tests in parallel.
+ * Run: `npm test`.
  */
 import { join } from 'node:path';
 import { findBrowser } from './browser.ts';
 import { check } from './check.ts';
-import { conformance, fallen, hasOracle } from './conformance.ts';
+import { conformance, fallen, messageOf } from './conformance.ts';
 import { runStep } from './steps.ts';
 import { readPlaywrightTally, type Tally } from './tally.ts';
 
@@ -16,10 +16,12 @@ async function build(): Promise<Tally> {
   return outcome.passed ? { passed: 1, failed: 0 } : { passed: 0, failed: 1 };
 }
 
-/** One test for each share that must not fall. */
+/** One test for each level that must not fall. If conformance cannot run, that is one failure. */
 async function judgement(): Promise<Tally> {
-  if (!hasOracle()) return { passed: 0, failed: 0 };
-  const shares = await conformance([], false);
+  const shares = await conformance([], false).catch((error: unknown) => {
+    console.log(`✗ conformance: ${messageOf(error)}`);
+  });
+  if (shares === undefined) return { passed: 0, failed: 1 };
   const below = fallen(shares);
   for (const line of below) console.log(`✗ conformance: ${line}`);
   return { passed: Object.keys(shares).length - below.length, failed: below.length };
