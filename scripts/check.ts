@@ -2,11 +2,13 @@
  * Everything that can be known without a browser: format, lint, types, tests (unit, transcripts, tidy rules, gates), unused code.
  * Prints one line a step, the whole output of what failed, and a summary. Run: `npm run check`.
  */
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
+import { ORACLE } from '../src/kube/testing/vectors.ts';
 import { runSteps, type Outcome, type Step } from './steps.ts';
-import { readVitestTally, type Tally } from './tally.ts';
+import { readVitestSkips, readVitestTally, type Tally } from './tally.ts';
 
-const REPORT = join(import.meta.dirname, '../node_modules/.cache/vitest.json');
+const ROOT = join(import.meta.dirname, '..');
+const REPORT = join(ROOT, 'node_modules/.cache/vitest.json');
 const STEPS: readonly Step[] = [
   { name: 'types', command: ['tsc', '-b'] },
   { name: 'format', command: ['biome', 'format'] },
@@ -26,6 +28,7 @@ export async function check(): Promise<Tally> {
   const broken = outcomes.filter(
     (outcome) => !outcome.passed && !(outcome.name === 'tests' && tests.failed > 0),
   );
+  for (const line of skipSummary(readVitestSkips(REPORT, startedAtMs, ROOT))) console.log(line);
   const total = ((Date.now() - startedAtMs) / 1000).toFixed(1);
   console.log(
     `check: ${outcomes.filter((outcome) => outcome.passed).length} of ${STEPS.length} steps passed in ${total} s`,
@@ -36,11 +39,19 @@ export async function check(): Promise<Tally> {
   };
 }
 
+/** Says which tests did not run. Missing reference data is the only reason for which a test may be skipped. */
+export function skipSummary(skips: ReadonlyMap<string, number>): readonly string[] {
+  if (skips.size === 0) return [];
+  const total = [...skips.values()].reduce((sum, count) => sum + count, 0);
+  return [
+    `SKIPPED ${total} tests: they need reference data that is not in ${resolve(ROOT, ORACLE)} (ORACLE_DIR).`,
+    'See tests/conformance/README.md.',
+    ...[...skips].map(([file, count]) => `${String(count).padStart(5)}  ${file}`),
+  ];
+}
+
 function print(outcome: Outcome): void {
   if (!outcome.passed) console.log(outcome.output.trimEnd());
-  for (const line of outcome.output.split('\n')) {
-    if (outcome.passed && /^!! |skipp.*oracle|oracle.*skipp/i.test(line)) console.log(line);
-  }
   console.log(`${outcome.passed ? '✓' : '✗'} ${outcome.name.padEnd(8)} ${outcome.seconds.toFixed(1)} s`);
 }
 

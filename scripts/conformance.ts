@@ -24,9 +24,9 @@ interface Row {
 type Shares = Readonly<Record<'steps' | 'objects' | 'events' | 'http', number>>;
 
 /** The path of a kubectl that starts on this machine. */
-function workingKubectl(): string {
+export function workingKubectl(find: () => string = findKubectl): string {
   try {
-    const path = findKubectl();
+    const path = find();
     const { error, status, stderr } = spawnSync(path, ['version', '--client'], { encoding: 'utf8' });
     if (status !== 0) throw new Error(`${path} does not start: ${error?.message ?? stderr.trim()}`);
     return path;

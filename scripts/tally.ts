@@ -1,5 +1,6 @@
 /** Reads how many tests passed and failed from the JSON reports of vitest and Playwright. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
+import { relative } from 'node:path';
 
 export interface Tally {
   readonly passed: number;
@@ -14,6 +15,21 @@ export function readVitestTally(path: string, sinceMs: number): Tally {
   return report === undefined
     ? NOTHING
     : { passed: report.numPassedTests ?? 0, failed: report.numFailedTests ?? 0 };
+}
+
+interface FileResult {
+  readonly name: string;
+  readonly assertionResults: readonly { readonly status: string }[];
+}
+
+/** How many tests a vitest run skipped in each file that skipped any, by path relative to `root`. */
+export function readVitestSkips(path: string, sinceMs: number, root: string): ReadonlyMap<string, number> {
+  const report = readFresh(path, sinceMs) as { testResults: readonly FileResult[] } | undefined;
+  const counts = (report?.testResults ?? []).map(
+    ({ name, assertionResults }) =>
+      [relative(root, name), assertionResults.filter(({ status }) => status === 'skipped').length] as const,
+  );
+  return new Map(counts.filter(([, count]) => count > 0).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 /** The tally of a Playwright run. A test that passed only when tried again is named by the list reporter as flaky, and counts as passed. */

@@ -1,18 +1,16 @@
 /** Holds the figures that were reached against the recorded cases, and the command that plays them. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { ORACLE, playCases } from '../src/kube/testing/vectors.ts';
+import { hasOracle, ORACLE, playCases } from '../src/kube/testing/vectors.ts';
 import { findVectors, playFile } from './vector-files.ts';
 import reached from './vectors-reached.json' with { type: 'json' };
 
 const figures = Object.entries(reached);
-const here = existsSync(ORACLE);
-if (!here) console.warn(`!! there is no ${ORACLE}: the recorded cases were NOT played`);
 
-describe.runIf(here)('recorded cases of the real Kubernetes', () => {
+describe.runIf(hasOracle())('recorded cases of the real Kubernetes', () => {
   const files = new Map(findVectors(ORACLE).map((file) => [file.path, file]));
 
   test.each(figures)('%s: %i pass, or more', (path, figure) => {

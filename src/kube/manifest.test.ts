@@ -7,7 +7,7 @@ import {
   type ManifestDocument,
 } from './manifest.ts';
 import { printJson, printYaml } from './printers/yaml-json.ts';
-import { oracleFile } from './testing/vectors.ts';
+import { hasOracle, oracleFile } from './testing/vectors.ts';
 
 const documents = (text: string): readonly ManifestDocument[] => {
   const manifest = parseManifest(text, 'x.yaml');
@@ -110,9 +110,8 @@ describe('-o yaml and -o json', () => {
     expect(printJson({ b: 1, a: [] })).toBe('{\n    "a": [],\n    "b": 1\n}\n');
   });
 
-  it('print what a real kubectl printed', () => {
+  it.runIf(hasOracle('recordings'))('print what a real kubectl printed', () => {
     const text = oracleFile('recordings/kubelet-run.json');
-    if (text === undefined) return console.warn('!! no recordings: -o json was NOT compared');
     const steps = (JSON.parse(text) as { raw: readonly { out: string }[] }).raw;
     const printed = steps.filter((s) => s.out.startsWith('{\n')).map((s) => s.out);
     expect(printed.length).toBeGreaterThan(0);

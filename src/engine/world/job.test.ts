@@ -1,6 +1,5 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { hasOracle, oracleFile } from '../../kube/testing/vectors.ts';
 import type { Job } from '../../kube/types/batch.ts';
 import type { Pod } from '../../kube/types/pod.ts';
 import { terminal } from './testing/terminal.ts';
@@ -8,10 +7,12 @@ import { terminal } from './testing/terminal.ts';
 const manifest = (name: string, spec: string, command: string) =>
   `apiVersion: batch/v1\nkind: Job\nmetadata: {name: ${name}}\nspec:\n  ${spec}\n  template: {spec: {restartPolicy: Never, containers: [{name: c, image: "perl:5", command: ${command}}]}}\n`;
 
+const PI = manifest('pi', 'completions: 5\n  parallelism: 2', '[perl, -Mbignum=bpi, -wle, "print bpi(20)"]');
+
 describe('a Job', () => {
   test('computes pi five times, two at a time, as a real cluster does', () => {
-    const { apply, wait, get, type, events, timeline } = terminal();
-    apply(manifest('pi', 'completions: 5\n  parallelism: 2', '[perl, -Mbignum=bpi, -wle, "print bpi(20)"]'));
+    const { apply, wait, type, events, timeline } = terminal();
+    apply(PI);
     wait(40);
     expect(type('kubectl get job pi')).toMatch(/pi +Complete +5\/5 +\d+s/);
     expect(type('kubectl logs job/pi')).toContain('3.1415926535897932385');
@@ -22,25 +23,25 @@ describe('a Job', () => {
     const described = type('kubectl describe job pi');
     expect(described).toMatch(/Pods Statuses: +0 Active \(0 Ready\) \/ 5 Succeeded \/ 0 Failed/);
     expect(described).toMatch(/Normal +Completed +\d+s +job-controller +Job completed/);
-    const { status } = get<Job>('job pi');
-    const shape = join(process.env['ORACLE_DIR'] ?? '../shared/oracle', 'recordings/job-basic.changes.jsonl');
-    if (!existsSync(shape)) console.warn(`NOT COMPARED with a real cluster: ${shape} is not there`);
-    else {
-      const last = readFileSync(shape, 'utf8')
-        .split('\n')
-        .filter((line) => line.includes('/registry/jobs/default/pi'))
-        .at(-1);
-      const real = (JSON.parse(last as string) as { object: Job }).object.status;
-      const timeless = (value: unknown): unknown =>
-        JSON.parse(JSON.stringify(value).replaceAll(/\d{4}-[^"]*Z/g, 'T'));
-      expect(timeless(status)).toEqual(timeless(real));
-    }
     const asked = timeline.kernel.trace
       .events()
       .flatMap((e) =>
         e.kind === 'hop' && e.role === 'request' && e.label.includes('jobs/pi/status') ? [e.verb] : [],
       );
     expect(asked.length).toBeLessThan(12);
+  });
+
+  test.runIf(hasOracle('recordings'))('ends with the status that a real cluster recorded', () => {
+    const { apply, wait, get } = terminal();
+    apply(PI);
+    wait(40);
+    const last = oracleFile('recordings/job-basic.changes.jsonl')
+      .split('\n')
+      .findLast((line) => line.includes('/registry/jobs/default/pi'));
+    const real = (JSON.parse(last as string) as { object: Job }).object.status;
+    const timeless = (value: unknown): unknown =>
+      JSON.parse(JSON.stringify(value).replaceAll(/\d{4}-[^"]*Z/g, 'T'));
+    expect(timeless(get<Job>('job pi').status)).toEqual(timeless(real));
   });
 
   test('that fails three times is given up, with longer pauses between', () => {

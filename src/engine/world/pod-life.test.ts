@@ -1,6 +1,5 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { hasOracle, oracleFile } from '../../kube/testing/vectors.ts';
 import type { HopEvent, TraceEvent } from '../../protocol/trace.ts';
 import type { HttpRequest } from '../wires/http.ts';
 import { createTimeline, createWorld } from './world.ts';
@@ -69,15 +68,8 @@ describe('the life of one Pod', () => {
     }
   });
 
-  const recording = join(
-    process.env['ORACLE_DIR'] ?? '../shared/oracle',
-    'recordings/kubelet-run.requests.jsonl',
-  );
-  const recorded = existsSync(recording);
-  if (!recorded) console.warn(`NOT COMPARED with a real cluster: ${recording} is not there`);
-
-  test.runIf(recorded)('asks request for request what a real cluster was asked', () => {
-    const lines = readFileSync(recording, 'utf8').trim().split('\n');
+  test.runIf(hasOracle('recordings'))('asks request for request what a real cluster was asked', () => {
+    const lines = oracleFile('recordings/kubelet-run.requests.jsonl').trim().split('\n');
     const all = lines.map(
       (line) => JSON.parse(line) as { agent: string; verb: string; uri: string; code: number },
     );

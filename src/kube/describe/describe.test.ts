@@ -4,7 +4,7 @@ import type { Pod } from '../types/pod.ts';
 import { parseTimeUs } from '../time.ts';
 import { eventsText } from './sections.ts';
 import type { KubeObject } from '../value.ts';
-import { oracleFile } from '../testing/vectors.ts';
+import { hasOracle, oracleFile } from '../testing/vectors.ts';
 import { describeDeployment } from './deployment.ts';
 import { describePod } from './pod.ts';
 import { alignTabs } from './tabwriter.ts';
@@ -15,15 +15,12 @@ interface Change {
 }
 
 /** The objects as a recording left them or, for a key, at each change; and what kubectl printed. */
-function recording(
-  name: string,
-): { readonly changes: readonly Change[]; readonly outputs: readonly string[] } | undefined {
+function recording(name: string): {
+  readonly changes: readonly Change[];
+  readonly outputs: readonly string[];
+} {
   const text = oracleFile(`recordings/${name}.json`);
   const changes = oracleFile(`recordings/${name}.changes.jsonl`);
-  if (text === undefined || changes === undefined) {
-    console.warn(`!! recording ${name} is absent: descriptions were NOT compared`);
-    return undefined;
-  }
   const { raw } = JSON.parse(text) as { raw: readonly { out: string }[] };
   return {
     changes: changes
@@ -47,14 +44,13 @@ describe('kubectl describe', () => {
     expect(alignTabs('a:\tb\nlong:\tc\nplain\nd:\te\n')).toBe('a:     b\nlong:  c\nplain\nd:  e\n');
   });
 
-  it('prints a Pod as a real kubectl printed it', () => {
+  it.runIf(hasOracle('recordings'))('prints a Pod as a real kubectl printed it', () => {
     for (const [name, pod] of [
       ['kubelet-run', 'a'],
       ['kubelet-crash', 'crash'],
       ['pod-run', 'web'],
     ] as const) {
       const played = recording(name);
-      if (played === undefined) return;
       const wanted = played.outputs.find((out) => out.startsWith('Name:')) as string;
       const texts = played.changes
         .filter((c) => c.key === `/registry/pods/default/${pod}` && c.object)
@@ -88,9 +84,8 @@ describe('kubectl describe', () => {
     ]);
   });
 
-  it('prints a Deployment as a real kubectl printed it', () => {
+  it.runIf(hasOracle('recordings'))('prints a Deployment as a real kubectl printed it', () => {
     const played = recording('deploy-basic');
-    if (played === undefined) return;
     const wanted = played.outputs.find((out) => out.startsWith('Name:')) as string;
     const sets = played.changes
       .filter((c) => c.key.startsWith('/registry/replicasets/') && c.object)

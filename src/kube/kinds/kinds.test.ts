@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { oracleFile } from '../testing/vectors.ts';
+import { hasOracle, oracleFile } from '../testing/vectors.ts';
 import {
   apiPathOf,
   etcdKeyOf,
@@ -62,9 +62,8 @@ describe('kinds', () => {
     expect(qualifiedKind(deployment)).toBe('Deployment.apps');
   });
 
-  it('keep their objects where a real etcd has them', () => {
+  it.runIf(hasOracle('etcd-keys.jsonl'))('keep their objects where a real etcd has them', () => {
     const text = oracleFile('etcd-keys.jsonl');
-    if (text === undefined) return console.warn('!! no etcd-keys.jsonl: keys were NOT compared');
     const lines = text
       .trim()
       .split('\n')

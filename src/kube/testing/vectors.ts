@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { jsonEqual } from '../value.ts';
 
-/** Where the recordings lie: beside the project, or where ORACLE_DIR says. */
+/** The optional reference data that is kept outside the repository. */
 export const ORACLE = process.env['ORACLE_DIR'] ?? '../shared/oracle';
 
 /** Plays one case against the product's own functions. Undefined: both agree; else what the product answers. */
@@ -26,11 +26,11 @@ interface RecordedCase {
   readonly out: unknown;
 }
 
-/** The text of a file of the oracle, or undefined when it is not there. */
-export function oracleFile(path: string): string | undefined {
-  const full = `${ORACLE}/${path}`;
-  return existsSync(full) ? readFileSync(full, 'utf8') : undefined;
-}
+/** Whether the reference data has this file or folder. Pass it to `test.runIf`, so that the run reports the skip. */
+export const hasOracle = (path = ''): boolean => existsSync(`${ORACLE}/${path}`);
+
+/** The text of a file of the reference data. */
+export const oracleFile = (path: string): string => readFileSync(`${ORACLE}/${path}`, 'utf8');
 
 /** Plays a file of cases, one JSON object a line. A line that is no case, and an adapter that throws, have missed. */
 export function playCases(text: string, adapter: Adapter): Score {

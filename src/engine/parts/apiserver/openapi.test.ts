@@ -1,8 +1,8 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
-import { ORACLE } from './testing/oracle.ts';
+import { hasOracle, ORACLE } from '../../../kube/testing/vectors.ts';
 import { rig } from './testing/rig.ts';
 
 type Schemas = Readonly<Record<string, Readonly<Record<string, unknown>>>>;
@@ -50,10 +50,8 @@ test('the old form has the same texts, and no defaults', () => {
 /** Two of the schemas lack something: a text that no package has, and the groups that share a kind. */
 const SHORT = ['api.resource.Quantity', 'apis.meta.v1.DeleteOptions'];
 
-test('schemas are those of a real server', () => {
+test.runIf(hasOracle('openapi'))('schemas are those of a real server', () => {
   const folder = join(ORACLE, 'openapi');
-  if (!existsSync(folder))
-    return console.warn(`NO ORACLE: ${ORACLE} has no OpenAPI documents; nothing was compared`);
   const differing = new Set<string>();
   let same = 0;
   for (const file of readdirSync(folder).filter((name) => /^v3_apis?_.*v\d+\.json$/.test(name))) {

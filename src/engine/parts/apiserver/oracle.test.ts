@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { differences, ORACLE } from './testing/oracle.ts';
+import { differences } from './testing/oracle.ts';
 
 /** Files of recorded requests, and how many of them may still be answered otherwise than a real server does. */
 const FILES: readonly (readonly [string, number])[] = [
@@ -17,10 +17,6 @@ const FILES: readonly (readonly [string, number])[] = [
 describe('against recordings of a real server', () => {
   test.each(FILES)('%s: at most %i requests get another code or another refusal', (file, most) => {
     const found = differences(file);
-    if (found === undefined) {
-      console.warn(`NO ORACLE: ${ORACLE} has no recordings of ${file}; nothing was compared`);
-      return;
-    }
     expect(found.wrong.length, found.wrong.join(' ')).toBeLessThanOrEqual(most);
     expect(found.played).toBeGreaterThan(20);
   });

@@ -1,6 +1,5 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { hasOracle, oracleFile } from '../../../kube/testing/vectors.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { runUntil, testKernel } from '../../kernel/harness.ts';
 import { createRuntime } from '../runtime/runtime.ts';
@@ -8,7 +7,6 @@ import { createKubelet } from './kubelet.ts';
 import { fakeApiserver, type ScriptEntry } from './testing/fake-apiserver.ts';
 
 const S = 1_000_000;
-const directory = join(process.env['ORACLE_DIR'] ?? '../shared/oracle', 'recordings');
 
 interface Change {
   readonly verb: string;
@@ -46,16 +44,12 @@ function play(
   name: string,
   forUs: number,
   deletion?: Omit<ScriptEntry, 'object'>,
-):
-  | {
-      readonly wanted: readonly string[];
-      readonly missing: readonly string[];
-      readonly ours: readonly string[];
-    }
-  | undefined {
-  const file = join(directory, `${name}.changes.jsonl`);
-  if (!existsSync(file)) return undefined;
-  const changes = readFileSync(file, 'utf8')
+): {
+  readonly wanted: readonly string[];
+  readonly missing: readonly string[];
+  readonly ours: readonly string[];
+} {
+  const changes = oracleFile(`recordings/${name}.changes.jsonl`)
     .trim()
     .split('\n')
     .map((line) => JSON.parse(line) as Change);
@@ -94,7 +88,7 @@ function play(
   return { wanted, ours, missing: wanted.filter((text) => !ours.includes(text)) };
 }
 
-it.each([
+it.runIf(hasOracle('recordings')).each([
   ['kubelet-run', 12, 0, { atUs: 9 * S, delete: 'a', grace: 2 }],
   ['kubelet-crash', 75, 2, undefined],
   ['kubelet-pull', 60, 2, undefined],
@@ -103,10 +97,6 @@ it.each([
   ['kubelet-oom', 30, 0, undefined],
 ] as const)('writes the statuses of the recorded %s', (name, forS, missingMax, deletion) => {
   const played = play(name, forS * S, deletion);
-  if (!played) {
-    console.warn(`!! no ${directory}: the recorded ${name} was NOT played`);
-    return;
-  }
   console.log(`${name}: ${played.wanted.length - played.missing.length}/${played.wanted.length} statuses`);
   if (process.env['ORACLE_SHOW'])
     for (const text of played.missing) console.log(`missing ${text}\n ours ${played.ours.join('\n      ')}`);

@@ -1,11 +1,11 @@
-/** Plays recorded HTTP requests against the part: facts about a real server, where a folder with recordings is at hand. */
-import { existsSync, readFileSync } from 'node:fs';
+/** Replays the recorded HTTP cases of tests/conformance against the API server alone. */
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Status } from '../../../../kube/status.ts';
 import type { HttpRequest, HttpResponse } from '../../../wires/http.ts';
 import { type Rig, rig } from './rig.ts';
 
-export const ORACLE = process.env['ORACLE_DIR'] ?? '../shared/oracle';
+const RECORDINGS = 'tests/conformance';
 
 interface Recorded {
   readonly id?: string;
@@ -66,12 +66,11 @@ interface Recording {
   readonly unstable: readonly string[];
 }
 
-function recordingOf(file: string): Recording | undefined {
-  const cases = join(ORACLE, 'http', `${file}.json`);
-  if (!existsSync(cases)) return undefined;
+function recordingOf(file: string): Recording {
+  const cases = join(RECORDINGS, 'http', `${file}.json`);
   const { requests } = JSON.parse(readFileSync(cases, 'utf8')) as Pick<Recording, 'requests'>;
   return {
-    ...(JSON.parse(readFileSync(join(ORACLE, 'http-recordings', `${file}.json`), 'utf8')) as Recording),
+    ...(JSON.parse(readFileSync(join(RECORDINGS, 'http-recordings', `${file}.json`), 'utf8')) as Recording),
     requests,
   };
 }
@@ -103,12 +102,9 @@ function agrees(answer: HttpResponse | undefined, real: Answer): boolean {
   return mask((answer.body as Partial<Status> | null)?.message) === mask(real.body?.message);
 }
 
-/** Ids of the requests of a file that were answered with another code, or refused in other words, than a real server did; undefined without recordings. */
-export function differences(
-  file: string,
-): { readonly played: number; readonly wrong: readonly string[] } | undefined {
+/** The IDs of a file's requests that got another status code or error message than from a real server. */
+export function differences(file: string): { readonly played: number; readonly wrong: readonly string[] } {
   const recording = recordingOf(file);
-  if (recording === undefined) return undefined;
   const server = rig();
   const captured: Record<string, string> = {};
   const wrong: string[] = [];

@@ -1,0 +1,51 @@
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { skipSummary } from './check.ts';
+import { conformance, workingKubectl } from './conformance.ts';
+import { readVitestSkips } from './tally.ts';
+
+const SET = 'tests/conformance';
+const filesIn = (folder: string): readonly string[] => readdirSync(join(SET, folder)).sort();
+
+test('every story and HTTP file has a recording', () => {
+  expect(filesIn('recordings')).toEqual(filesIn('stories'));
+  expect(filesIn('http-recordings')).toEqual(filesIn('http'));
+});
+
+test('the recordings hold no credentials, local paths or upstream documentation', () => {
+  const forbidden = /-----BEGIN|eyJ[\w-]+\.eyJ|\/(home|Users|tmp)\/|More info: http|DESCRIPTION:/;
+  const files = ['recordings', 'http-recordings'].flatMap((folder) =>
+    filesIn(folder).map((name) => join(SET, folder, name)),
+  );
+  expect(files.filter((file) => forbidden.test(readFileSync(file, 'utf8')))).toEqual([]);
+});
+
+test('conformance fails with a clear message when kubectl does not start', () => {
+  expect(() => workingKubectl(() => join(SET, 'no-such-kubectl'))).toThrow(
+    /did NOT run: real kubectl.*Set KUBECTL/,
+  );
+});
+
+test('conformance rejects a missing set and an unknown story', async () => {
+  await expect(conformance([], false, join(SET, 'missing'))).rejects.toThrow(
+    'There is no conformance set in',
+  );
+  await expect(conformance(['pod-rnu'], false)).rejects.toThrow('no story or HTTP file named pod-rnu');
+});
+
+test('skipped tests are listed by file', () => {
+  const root = mkdtempSync(join(tmpdir(), 'skips-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const file = (name: string, ...statuses: string[]) => ({
+    name: join(root, name),
+    assertionResults: statuses.map((status) => ({ status })),
+  });
+  const testResults = [file('a.test.ts', 'skipped', 'passed', 'skipped'), file('b.test.ts', 'passed')];
+  writeFileSync(join(root, 'report.json'), JSON.stringify({ testResults }));
+  const [heading, , ...files] = skipSummary(readVitestSkips(join(root, 'report.json'), 0, root));
+  expect(heading).toContain('SKIPPED 2 tests');
+  expect(files).toEqual(['    2  a.test.ts']);
+  expect(skipSummary(new Map())).toEqual([]);
+});
