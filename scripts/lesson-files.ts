@@ -95,7 +95,8 @@ export function readLessonAt(path: string): ReturnType<typeof readLessonFolder> 
 
 export const problemLine = ({ file, line, text }: Problem): string => `${file}, line ${line}: ${text}`;
 
-function cardOf(lesson: Lesson): BuiltInCard {
+function cardOf(lesson: Lesson, folder: string): BuiltInCard {
+  const { shapes } = readPictureIn(folder);
   const { id, minutes, course, texts } = lesson;
   const { en, 'zh-CN': chinese } = texts;
   return {
@@ -106,6 +107,7 @@ function cardOf(lesson: Lesson): BuiltInCard {
     line: { en: en.line, 'zh-CN': chinese.line },
     scene: sceneOf(lesson),
     keywords: course.keywords,
+    ...(shapes.length > 0 && { picture: shapes }),
   };
 }
 
@@ -122,27 +124,22 @@ function outlineOf({ course, steps, texts }: Lesson): LessonOutline {
 
 /**
  * Compiles a lesson's folder to JSON, so that the page needs no parser for it. `lesson.yaml?card` is what the
- * shelf shows, `lesson.yaml?outline` what the index adds, and `picture.svg?shapes` the picture.
+ * shelf shows, and `lesson.yaml?outline` is what the index adds.
  */
 export const lessonPlugin: Plugin = {
   name: 'lessons',
   enforce: 'pre',
   load(id) {
     const [path = '', query = ''] = id.split('?');
-    const folder = dirname(path);
-    const wanted = query.split('&');
-    if (basename(path) === PICTURE && wanted.includes('shapes')) {
-      this.addWatchFile(path);
-      const { shapes, problems } = readPictureIn(folder);
-      if (problems.length > 0) this.error(problems.map(problemLine).join('\n'));
-      return { code: `export default ${JSON.stringify(shapes)}`, map: null };
-    }
     if (!['lesson.yaml', 'scene.yaml'].includes(basename(path))) return null;
+    const folder = dirname(path);
     for (const name of [basename(path), 'en.md', 'zh-CN.md']) this.addWatchFile(join(folder, name));
+    if (existsSync(join(folder, PICTURE))) this.addWatchFile(join(folder, PICTURE));
     const { lesson, problems } = readLessonFolder(folder);
     if (problems.length > 0) this.error(problems.map(problemLine).join('\n'));
+    const wanted = query.split('&');
     const value = wanted.includes('card')
-      ? cardOf(lesson)
+      ? cardOf(lesson, folder)
       : wanted.includes('outline')
         ? outlineOf(lesson)
         : lesson;

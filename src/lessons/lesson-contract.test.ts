@@ -184,7 +184,8 @@ test('the page gets plain data: a card for the shelf, the whole lesson when it i
   const numbers = lessonCards.map((card) => Number.parseInt(card.number, 10));
   expect(numbers).toEqual(numbers.toSorted((a, b) => a - b));
   const [first] = lessonCards;
-  expect(Object.keys(first ?? {})).toEqual(['id', 'number', 'minutes', 'title', 'line', 'scene', 'keywords']);
+  const required = Object.keys(first ?? {}).filter((key) => key !== 'picture');
+  expect(required).toEqual(['id', 'number', 'minutes', 'title', 'line', 'scene', 'keywords']);
   const lesson = await openLesson(first?.id ?? '');
   expect(lesson?.steps[0]?.kind).toBe('question');
   expect(await openLesson('no-such-lesson')).toBeUndefined();

@@ -70,6 +70,8 @@ export interface LessonCard {
   readonly title: Readonly<Record<LessonLocale, string>>;
   readonly line: Readonly<Record<LessonLocale, string>>;
   readonly scene: Scene;
+  /** The shapes of its `picture.svg`, if it has one. */
+  readonly picture?: readonly PictureShape[];
 }
 
 /** The card of a built-in lesson. Only these are searched. */
@@ -82,7 +84,7 @@ export const PICTURE_TAGS = ['rect', 'circle', 'path'] as const;
 /** One element of a lesson's `picture.svg`, with attribute names in camel case. */
 export type PictureShape = readonly [
   tag: (typeof PICTURE_TAGS)[number],
-  attributes: Readonly<Record<string, string>>,
+  attributes: Readonly<Record<string, string | number>>,
 ];
 
 /** Where on the map a lesson takes place, as its plan says: enough for a small picture of it. */

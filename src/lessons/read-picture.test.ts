@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { lessonPicture } from './pictures.ts';
 import { readPicture } from './read-picture.ts';
+import { lessonCards } from './shelf.ts';
 
 test('reads shapes with the attribute names that React expects', () => {
   const svg = '<svg viewBox="0 0 44 44">\n<!-- a <Pod> -->\n<rect x="1"\n stroke-width="2" />\n</svg>';
   expect(readPicture('x/picture.svg', svg)).toEqual({
-    shapes: [['rect', { x: '1', strokeWidth: '2' }]],
+    shapes: [['rect', { x: 1, strokeWidth: 2 }]],
     problems: [],
   });
 });
@@ -20,7 +20,7 @@ test('reports an unsupported element with its line', () => {
   ]);
 });
 
-test("the page gets the picture from the lesson's folder, if there is one", () => {
-  expect(lessonPicture('first-pod')?.map(([tag]) => tag)).toEqual(['rect', 'rect', 'path']);
-  expect(lessonPicture('no-such-lesson')).toBeUndefined();
+test("a card has the picture from the lesson's folder", () => {
+  const card = lessonCards.find(({ id }) => id === 'first-pod');
+  expect(card?.picture?.map(([tag]) => tag)).toEqual(['rect', 'rect', 'path']);
 });

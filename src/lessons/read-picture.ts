@@ -6,6 +6,9 @@ const SHAPE = /^<(\w+)((?:\s+[a-z][\w-]*="[^"]*")*)\s*\/>$/;
 const camelCase = (name: string): string =>
   name.replaceAll(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
 
+/** Numbers take less space in the bundle than strings. */
+const compact = (value: string): string | number => (/^-?\d+(\.\d+)?$/.test(value) ? Number(value) : value);
+
 /** Reads `picture.svg` into shapes. The page draws them inline, so that they can use the theme's colors. */
 export function readPicture(
   file: string,
@@ -24,7 +27,10 @@ export function readPicture(
       continue;
     }
     const pairs = [...attributes.matchAll(/([\w-]+)="([^"]*)"/g)];
-    shapes.push([tag, Object.fromEntries(pairs.map(([, key = '', value = '']) => [camelCase(key), value]))]);
+    shapes.push([
+      tag,
+      Object.fromEntries(pairs.map(([, key = '', value = '']) => [camelCase(key), compact(value)])),
+    ]);
   }
   return { shapes, problems };
 }
