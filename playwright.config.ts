@@ -1,5 +1,5 @@
 import { defineConfig, devices } from '@playwright/test';
-import { BROWSER_FLAGS, findBrowser } from './scripts/browser.ts';
+import { BROWSER_FLAGS, findBrowser } from './scripts/browser/browser.ts';
 
 /** Two checkouts that run journeys at the same time each name a port of their own. */
 const PORT = Number(process.env.JOURNEYS_PORT ?? 4191);
@@ -10,7 +10,7 @@ else process.env['LESSONS_OF_DAY'] ??= String(Math.floor(Date.now() / 86_400_000
 
 /** Journeys run against the built product, as a person gets it. `npm run journeys` builds it first when it is stale. */
 export default defineConfig({
-  testDir: 'e2e',
+  testDir: 'tests/e2e',
   outputDir: 'test-results',
   fullyParallel: true,
   workers: 2,
@@ -32,7 +32,7 @@ export default defineConfig({
   projects: [{ name: 'chromium' }],
   webServer: {
     // Journeys wait for a quiet network, and a page that is open to kubectl listens all the time.
-    command: `node node_modules/tsx/dist/cli.mjs scripts/serve.ts --port ${PORT} --no-kubectl`,
+    command: `node node_modules/tsx/dist/cli.mjs scripts/cli/serve.ts --port ${PORT} --no-kubectl`,
     url: `http://localhost:${PORT}/`,
     reuseExistingServer: false,
     timeout: 180_000,

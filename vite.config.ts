@@ -1,13 +1,13 @@
 import { join } from 'node:path';
 import react from '@vitejs/plugin-react';
 import { defineConfig, normalizePath, type Plugin } from 'vite';
-import { codeLater } from './scripts/code-later.ts';
-import { contentPolicy } from './scripts/content-policy.ts';
-import { writeDescriptions } from './scripts/descriptions.ts';
-import { firstFiles } from './scripts/first-files.ts';
-import { lessonPlugin } from './scripts/lesson-files.ts';
-import { releaseOnly } from './scripts/release-only.ts';
-import { serviceWorker } from './scripts/service-worker.ts';
+import { lazyModulesPlugin } from './scripts/build/lazy-modules-plugin.ts';
+import { contentSecurityPolicy } from './scripts/build/content-security-policy.ts';
+import { writeDescriptions } from './scripts/generate/descriptions.ts';
+import { initialChunksPlugin } from './scripts/build/initial-chunks.ts';
+import { lessonPlugin } from './scripts/build/lesson-files.ts';
+import { releaseOnly } from './scripts/build/release-only.ts';
+import { serviceWorker } from './scripts/build/service-worker.ts';
 
 /** The policy as the head's first element, for hosts that cannot set headers. Not in dev: there Vite writes inline scripts. */
 const policyTag: Plugin = {
@@ -16,7 +16,7 @@ const policyTag: Plugin = {
   transformIndexHtml: () => [
     {
       tag: 'meta',
-      attrs: { 'http-equiv': 'Content-Security-Policy', content: contentPolicy },
+      attrs: { 'http-equiv': 'Content-Security-Policy', content: contentSecurityPolicy },
       injectTo: 'head-prepend',
     },
   ],
@@ -28,22 +28,22 @@ const descriptionsLater: Plugin = {
   enforce: 'pre',
   resolveId: (id) =>
     id.endsWith('/read-descriptions.ts')
-      ? normalizePath(join(import.meta.dirname, 'src/host/request-descriptions.ts'))
+      ? normalizePath(join(import.meta.dirname, 'src/host/worker/request-descriptions.ts'))
       : undefined,
 };
 
 /** What the worker begins without. */
-const LATER = join(import.meta.dirname, 'src/engine/world/later.ts');
+const LATER = join(import.meta.dirname, 'src/engine/world/lazy-modules.ts');
 
 writeDescriptions();
 
 /** xterm, CodeMirror and yaml come by dynamic import, each in a chunk of its own; `npm run bench -- --only bundle` weighs the rest. */
 export default defineConfig({
   base: './',
-  plugins: [react(), policyTag, firstFiles, lessonPlugin, releaseOnly, serviceWorker],
+  plugins: [react(), policyTag, initialChunksPlugin, lessonPlugin, releaseOnly, serviceWorker],
   worker: {
     format: 'es',
-    plugins: () => [releaseOnly, descriptionsLater, codeLater(LATER)],
+    plugins: () => [releaseOnly, descriptionsLater, lazyModulesPlugin(LATER)],
     rolldownOptions: {
       output: {
         chunkFileNames: 'assets/engine-[name]-[hash].js',

@@ -1,7 +1,7 @@
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { writeDescriptions } from './scripts/descriptions.ts';
-import { lessonPlugin } from './scripts/lesson-files.ts';
+import { writeDescriptions } from './scripts/generate/descriptions.ts';
+import { lessonPlugin } from './scripts/build/lesson-files.ts';
 
 writeDescriptions();
 
@@ -27,12 +27,12 @@ class LongestFirst extends BaseSequencer {
 export default defineConfig({
   plugins: [lessonPlugin],
   test: {
-    include: ['src/**/*.test.ts', 'src/**/*.test.tsx', 'scripts/**/*.test.ts'],
+    include: ['src/**/*.test.ts', 'src/**/*.test.tsx', 'scripts/**/*.test.ts', 'tests/**/*.test.ts'],
     environment: 'node',
     // Nothing that a test loads keeps state that could tell: one load of the modules serves a worker's whole share of the files.
     isolate: false,
     // Node itself loads the rooms that know no browser: two thousand files, which vitest would take one by one through its main process.
-    execArgv: ['--enable-source-maps', '--import', './scripts/strip-types.mjs'],
+    execArgv: ['--enable-source-maps', '--import', './scripts/check/strip-types.mjs'],
     server: {
       deps: { external: [/\/src\/(base|kube|protocol|engine|host)\/(?!.*(\.test\.ts$|testing\/)).*\.ts$/] },
     },

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { buildIfStale } from '../scripts/serve.ts';
+import { buildIfStale } from '../scripts/cli/serve.ts';
 
 const DIST = join(import.meta.dirname, '../dist');
 const kilobytes = (bytes: number): number => Math.round(bytes / 102.4) / 10;

@@ -1,6 +1,6 @@
 import { chromium, type Page } from '@playwright/test';
-import { BROWSER_FLAGS, findBrowser } from '../scripts/browser.ts';
-import { buildIfStale, serve } from '../scripts/serve.ts';
+import { BROWSER_FLAGS, findBrowser } from '../scripts/browser/browser.ts';
+import { buildIfStale, serve } from '../scripts/cli/serve.ts';
 
 const PORT = 4192;
 const TOKENS = 500;
@@ -34,7 +34,7 @@ interface Work {
 /** Times the gaps between frames, after `warm` of them, doing `each` in every one. */
 type FrameTimer = (warm: number, frames: number, each: (nowInMs: number) => void) => Promise<Frames>;
 
-/** What the page holds for benchmarks: see src/ui/canvas/overlay/bench-hook.ts and src/app/main.tsx. */
+/** What the page holds for benchmarks: see src/ui/map/overlay/bench-hook.ts and src/app/main.tsx. */
 interface BenchWindow {
   __timeFrames: FrameTimer;
   __orreryBench: { canvas?: { setExtra: (hops: readonly unknown[]) => void } };

@@ -1,9 +1,9 @@
-import { createNodeKernel } from '../src/engine/parts/node-kernel/node-kernel.ts';
-import { forwardPacket, type Ways } from '../src/engine/parts/node-kernel/forwarding.ts';
-import { boundAddresses } from '../src/engine/parts/node-kernel/rules.ts';
-import type { NodeKernelState } from '../src/engine/parts/node-kernel/types.ts';
+import { createNodeKernel } from '../src/engine/network/node-kernel/node-kernel.ts';
+import { forwardPacket, type NodeRoutes } from '../src/engine/network/node-kernel/forwarding.ts';
+import { boundAddresses } from '../src/engine/network/node-kernel/rules.ts';
+import type { NodeKernelState } from '../src/engine/network/node-kernel/types.ts';
 import type { Packet } from '../src/engine/wires/packet.ts';
-import { ip, rulesFor } from '../src/ui/parts/node-kernel/testing/measure-cost.ts';
+import { ip, rulesFor } from '../src/ui/xray/node-kernel/testing/measure-cost.ts';
 
 const SIZES = [10, 1000, 5000] as const;
 const MODES = ['iptables', 'ipvs', 'nftables'] as const;
@@ -12,7 +12,7 @@ const POD = '10.244.1.9';
 const CONFIG = { id: 'kernel/a', machine: 'a', address: '192.0.2.10', routeTo: () => 'kernel/b' };
 
 /** A request on a connection of its own: four packets go past the rules or conntrack, the last closes it. */
-function ask(state: NodeKernelState, around: Ways, service: string, port: number): NodeKernelState {
+function ask(state: NodeKernelState, around: NodeRoutes, service: string, port: number): NodeKernelState {
   const there = { source: { address: POD, port }, destination: { address: service, port: 80 } };
   const packet = (segment: Packet['segment'], ends: Partial<Packet> = there): Packet =>
     ({ protocol: 'tcp', segment, payload: null, endsStream: false, flow: 1, ...there, ...ends }) as Packet;
@@ -33,7 +33,7 @@ export function run(): void {
       const rules = rulesFor(services, mode);
       const bound = new Set(boundAddresses(rules));
       let draws = 0;
-      const around: Ways = {
+      const around: NodeRoutes = {
         routeTo: CONFIG.routeTo,
         nowUs: 0,
         chance: () => {

@@ -1,9 +1,9 @@
 /** What a visit costs: the wait for the first button on a slow machine, and the memory of a large cluster and of an idle hour. */
-import { medianOf } from './figures.ts';
+import { medianOf } from './statistics.ts';
 import { execFileSync } from 'node:child_process';
 import type { ConsoleMessage, Page } from '@playwright/test';
-import { waitForWorld } from '../scripts/moments.ts';
-import { openStage, type Stage } from '../scripts/page.ts';
+import { waitForWorld } from '../scripts/browser/moments.ts';
+import { openPageHarness, type PageHarness } from '../scripts/browser/page.ts';
 
 const VISITS = 5;
 const THROTTLE = 4;
@@ -19,8 +19,8 @@ function print(bench: string, row: object): void {
   process.stdout.write(`${JSON.stringify({ bench, ...row })}\n`);
 }
 
-async function onStage(measure: (stage: Stage) => Promise<void>): Promise<void> {
-  const stage = await openStage();
+async function onStage(measure: (stage: PageHarness) => Promise<void>): Promise<void> {
+  const stage = await openPageHarness();
   await measure(stage).finally(() => stage.close());
 }
 
@@ -78,7 +78,7 @@ function watchVisit(lookEveryInMs: number): void {
   })();
 }
 
-async function firstVisit(stage: Stage): Promise<Visit> {
+async function firstVisit(stage: PageHarness): Promise<Visit> {
   let told: Promise<ConsoleMessage> | undefined;
   const page = await stage.open({}, async (blank) => {
     // tsx names the functions that it compiles with a helper of its own, which the page must have, too.
@@ -120,7 +120,7 @@ async function growCluster(page: Page): Promise<void> {
 }
 
 /** Resident memory of the process that has the page and its worker, as the system counts it: before, at its highest, after, and after a rest. No collection is asked for. */
-async function memoryOf(stage: Stage, live: (page: Page) => Promise<void>): Promise<object> {
+async function memoryOf(stage: PageHarness, live: (page: Page) => Promise<void>): Promise<object> {
   const page = await stage.open();
   await waitForWorld(page);
   const devtools = await page.context().browser()?.newBrowserCDPSession();

@@ -23,12 +23,12 @@ export function runPods(nodes: number, pods: number): PodsRun {
     line: `kubectl create deployment web --image=registry.k8s.io/pause:3.10 --replicas=${pods}`,
   });
   const running = new Set<string>();
-  let seen = timeline.kernel.trace.size;
+  let seen = timeline.simulator.trace.size;
   let lastUs = START_US;
   let steps = 0;
   for (let untilUs = START_US; running.size < pods && untilUs < LIMIT_US; untilUs += 100_000) {
     steps += timeline.run(untilUs);
-    const { trace } = timeline.kernel;
+    const { trace } = timeline.simulator;
     for (; seen < trace.size; seen += 1) {
       const event = trace.rareAt(seen);
       if (event?.kind !== 'object' || event.verb !== 'MODIFIED' || !event.key.startsWith('pods/')) continue;

@@ -1,6 +1,6 @@
 import { runPods } from './pods-run.ts';
 import { LONG_SIZES, RUNS, SIZES } from './pods-sizes.ts';
-import { medianOf, ratioOf } from './figures.ts';
+import { medianOf, ratioOf } from './statistics.ts';
 
 /** Prints the row of a size and gives its figures. */
 function row(nodes: number, pods: number, times: number) {

@@ -1,7 +1,7 @@
 /** `npm run bench [-- --only pods [--against COMMIT]]`: every benchmark prints JSON lines; figures are wall-clock and belong to the machine they ran on. */
 import { parseCommandLine } from '../src/host/node/command-line.ts';
 import { runBundled } from './bundled.ts';
-import * as beside from './pods-against.ts';
+import * as beside from './pods-compare.ts';
 
 type Bench = () => Promise<void> | void;
 

@@ -9,7 +9,7 @@ export function run(): void {
   for (let i = 0; i < SEEKS; i += 1) {
     const atUs = Math.round((timeline.frontierUs * ((i * 37) % SEEKS)) / SEEKS);
     const began = performance.now();
-    timeline.at(atUs, (kernel) => kernel.nowUs);
+    timeline.at(atUs, (simulator) => simulator.nowUs);
     times.push(performance.now() - began);
   }
   times.sort((a, b) => a - b);

@@ -3,7 +3,7 @@ import { Button, IconButton } from '../ui/kit/button.tsx';
 import { useText } from '../ui/kit/i18n.ts';
 import { useSession, useSessionState } from '../ui/session/hooks.ts';
 import type { Banner, BannerAction } from '../ui/session/state.ts';
-import { ANYTHING } from '../ui/panels/faults/anything.ts';
+import { ANY_TARGET } from '../ui/panels/faults/any-target.ts';
 import css from './shell.module.css';
 
 /** What the reader should know: the engine was replaced, nothing can be kept, another branch is current. `inCorner`: off the map. */
@@ -56,7 +56,7 @@ function Action({ banner, action }: { readonly banner: Banner; readonly action: 
     session.unsay(banner.id);
     if (action.kind === 'reset') void session.reset();
     else if (action.kind === 'compare') session.compare(action.branch);
-    else session.openFaultMenu(ANYTHING, window.innerWidth / 3, 96);
+    else session.openFaultMenu(ANY_TARGET, window.innerWidth / 3, 96);
   };
   return (
     <Button size="small" onClick={run}>

@@ -1,10 +1,10 @@
 import type { Command } from '../protocol/command.ts';
 import type { Update } from '../protocol/update.ts';
-import type { Engine } from '../ui/panels/presenter/desk.ts';
+import type { DisposableEngine } from '../ui/learn/presenter/presenter-controller.ts';
 import { makeWorker } from './engine-worker.ts';
 
 /** Starts the engine in a worker, and another one when that is asked for. */
-export function connectEngine(): Engine {
+export function connectEngine(): DisposableEngine {
   let listen: (update: Update) => void = () => undefined;
   let worker = spawn();
 

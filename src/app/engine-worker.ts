@@ -12,7 +12,7 @@ class AddressOfWorker {
 /** What Kubernetes says about the fields of its API, for when the engine is asked: the first picture needs none of it. */
 const descriptions = new URL('../kube/kinds/descriptions.json', import.meta.url).href;
 
-/** Started as soon as this file runs, which is before the rest of the page is there (scripts/first-files.ts). */
+/** Started as soon as this file runs, which is before the rest of the page is there (scripts/build/initial-chunks.ts). */
 let first: Promise<Worker> | undefined = spawn();
 // Nobody listens to it yet: if it fails, the page makes another and hears why.
 const forget = (): void => (first = undefined);
@@ -31,7 +31,10 @@ export async function makeWorker(): Promise<Worker> {
 async function spawn(): Promise<Worker> {
   const Worker = globalThis.origin === 'null' ? AddressOfWorker : globalThis.Worker;
   // The address must stand here as it is: the bundler finds the worker by this very expression.
-  const made = new Worker(new URL('../host/worker.ts', import.meta.url), { type: 'module', name: 'engine' });
+  const made = new Worker(new URL('../host/worker/worker.ts', import.meta.url), {
+    type: 'module',
+    name: 'engine',
+  });
   if (!(made instanceof AddressOfWorker)) return made;
   const source = `import(${JSON.stringify(made.address)}).then(() => postMessage(null))`;
   // A classic one: browsers refuse a module of a page without an origin, but let a script import one.

@@ -1,6 +1,6 @@
-import { FIRST_WORLD } from '../protocol/first-world.ts';
-import { browserFrames } from '../ui/session/frames.ts';
-import type { Port } from '../ui/session/port.ts';
+import { DEFAULT_WORLD } from '../protocol/default-world.ts';
+import { browserFrames } from '../ui/playback/frames.ts';
+import type { EnginePort } from '../ui/session/engine-port.ts';
 import type { SessionOptions } from '../ui/session/session-options.ts';
 import { Session } from '../ui/session/session.ts';
 import { watchPort } from '../ui/session/watchdog.ts';
@@ -15,7 +15,7 @@ declare global {
 type Wanted = Pick<SessionOptions, 'journal' | 'settings'> & Partial<Pick<SessionOptions, 'preset'>>;
 
 /** The page's session over an engine that is watched: one that hangs is replaced. */
-export function makeSession(engine: Port, wanted: Wanted): Session {
+export function makeSession(engine: EnginePort, wanted: Wanted): Session {
   const port = watchPort(engine, {
     nowInMs: () => performance.now(),
     every: (look) => {
@@ -25,7 +25,7 @@ export function makeSession(engine: Port, wanted: Wanted): Session {
     onBusy: (busy) => session.setBusy(busy),
     onHang: () => session.recover('hang'),
   });
-  const session = new Session({ port, frames: browserFrames, ...FIRST_WORLD, ...wanted });
+  const session = new Session({ port, frames: browserFrames, ...DEFAULT_WORLD, ...wanted });
   window.__orrery = session;
   return session;
 }

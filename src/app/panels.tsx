@@ -3,15 +3,15 @@ import { type KeyboardEvent, type PointerEvent, useEffect, useState } from 'reac
 import { IconButton } from '../ui/kit/button.tsx';
 import { useText } from '../ui/kit/i18n.ts';
 import { Tabs } from '../ui/kit/tabs.tsx';
-import { useHasElasticsearch } from '../ui/panels/discover/use-has-elasticsearch.ts';
-import { useHasPrometheus } from '../ui/panels/metrics/use-has-prometheus.ts';
+import { useHasElasticsearch } from '../ui/addons/logs/panel/use-has-elasticsearch.ts';
+import { useHasPrometheus } from '../ui/addons/monitoring/panel/use-has-prometheus.ts';
 import { useFaults, useObjects, useSession, useSessionState } from '../ui/session/hooks.ts';
 import type { BottomTab } from '../ui/session/state.ts';
-import { firstPanelSize, type PanelPlace } from './panel-room.ts';
+import { defaultPanelSize, type PanelPosition } from './panel-layout.ts';
 import { Pane } from './panes.tsx';
 import { readPanelSize, writePanelSize } from './preferences.ts';
 import css from './shell.module.css';
-import { roomNow } from './use-room.ts';
+import { currentWindowSize } from './use-panel-layout.ts';
 
 const TABS: readonly BottomTab[] = [
   'terminal',
@@ -30,7 +30,7 @@ const SIZE_MIN = { below: 96, beside: 320 } as const;
 const SIZE_STEP = 24;
 
 interface PanelsProps {
-  readonly place: PanelPlace;
+  readonly place: PanelPosition;
   readonly wire: boolean;
 }
 
@@ -171,13 +171,13 @@ function SplitButton() {
 }
 
 /** The person's own size, kept for the next visit; until there is one, what serves on this window. */
-function useSize(place: PanelPlace, wire: boolean): readonly [number, (size: number) => void] {
+function useSize(place: PanelPosition, wire: boolean): readonly [number, (size: number) => void] {
   const side = place === 'beside' ? 'beside' : 'below';
   const isKept = place !== 'sheet' && !wire;
   const isPresenting = useSessionState((state) => state.textSize === 'large');
   const [own, setOwn] = useState(() => (isKept ? readPanelSize(side) : undefined));
-  const room = roomNow();
-  const size = own ?? firstPanelSize(place, wire, room, isPresenting);
+  const room = currentWindowSize();
+  const size = own ?? defaultPanelSize(place, wire, room, isPresenting);
   const { widthInPx, heightInPx } = room;
   const max = Math.round(side === 'beside' ? widthInPx * 0.6 : heightInPx * 0.6);
   const change = (next: number) => {

@@ -27,13 +27,13 @@ const TraceView = lazy(async () => ({
   default: (await import('../ui/panels/trace/trace-view.tsx')).TraceView,
 }));
 const MetricsPanel = lazy(async () => ({
-  default: (await import('../ui/panels/metrics/metrics-panel.tsx')).MetricsPanel,
+  default: (await import('../ui/addons/monitoring/panel/metrics-panel.tsx')).MetricsPanel,
 }));
 const DiscoverPanel = lazy(async () => ({
-  default: (await import('../ui/panels/discover/discover-panel.tsx')).DiscoverPanel,
+  default: (await import('../ui/addons/logs/panel/logs-panel.tsx')).LogsPanel,
 }));
 const DashboardPanel = lazy(async () => ({
-  default: (await import('../ui/panels/dashboard/dashboard-panel.tsx')).DashboardPanel,
+  default: (await import('../ui/addons/dashboard/panel/dashboard-panel.tsx')).DashboardPanel,
 }));
 const FaultTray = lazy(async () => ({
   default: (await import('../ui/panels/faults/fault-tray.tsx')).FaultTray,

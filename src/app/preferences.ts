@@ -1,5 +1,5 @@
 import type { Locale } from '../ui/kit/i18n.ts';
-import type { Look, OwnKeys, Presenting, SessionState } from '../ui/session/state.ts';
+import type { DisplaySettings, CustomShortcuts, Presenting, SessionState } from '../ui/session/state.ts';
 
 const KEY = 'kube-orrery.preferences';
 
@@ -31,32 +31,32 @@ export function readPreferences(): Preferences {
   const saved = { ...read(own), ...read(lent) };
   const { locale, reducedMotion } = saved;
   return {
-    ...lookOf(saved, browser),
+    ...displaySettingsOf(saved, browser),
     locale: locale === 'en' || locale === 'zh-CN' ? locale : browser.locale,
     reducedMotion: typeof reducedMotion === 'boolean' ? reducedMotion : browser.reducedMotion,
     shortcutsOn: saved['shortcutsOn'] !== false,
-    ownKeys: ownKeysOf(saved['ownKeys']),
+    ownKeys: customShortcutsOf(saved['ownKeys']),
     presenting: presentingOf(saved['presenting'], browser),
   };
 }
 
-function ownKeysOf(saved: unknown): OwnKeys {
+function customShortcutsOf(saved: unknown): CustomShortcuts {
   const isKey = (entry: [string, unknown]): entry is [string, string] =>
     typeof entry[1] === 'string' && /^\S$/.test(entry[1]);
   return Object.fromEntries(Object.entries(isRecord(saved) ? saved : {}).filter(isKey));
 }
 
-function presentingOf(saved: unknown, browser: Look): Presenting | null {
+function presentingOf(saved: unknown, browser: DisplaySettings): Presenting | null {
   if (!isRecord(saved)) return null;
   const { before, sinceMs } = saved;
   return {
-    before: lookOf(isRecord(before) ? before : {}, browser),
+    before: displaySettingsOf(isRecord(before) ? before : {}, browser),
     sinceMs: typeof sinceMs === 'number' && Number.isFinite(sinceMs) ? sinceMs : Date.now(),
   };
 }
 
 /** The choices that presenting changes for a while. */
-function lookOf({ theme, textSize, depth }: Saved, browser: Look): Look {
+function displaySettingsOf({ theme, textSize, depth }: Saved, browser: DisplaySettings): DisplaySettings {
   return {
     theme: theme === 'dark' || theme === 'light' ? theme : browser.theme,
     textSize: textSize === 'large' ? 'large' : 'normal',

@@ -15,19 +15,19 @@ const Presets = lazy(async () => ({
 }));
 const GoTo = lazy(async () => ({ default: (await import('../ui/panels/go-to/go-to.tsx')).GoTo }));
 const MarkSheet = lazy(async () => ({
-  default: (await import('../ui/panels/go-to/mark-sheet.tsx')).MarkSheet,
+  default: (await import('../ui/panels/go-to/bookmark-sheet.tsx')).BookmarkSheet,
 }));
 const ShareSheet = lazy(async () => ({
   default: (await import('../ui/panels/share/share-sheet.tsx')).ShareSheet,
 }));
 const CodeSheet = lazy(async () => ({
-  default: (await import('../ui/panels/share/code-sheet.tsx')).CodeSheet,
+  default: (await import('../ui/panels/share/qr-code-sheet.tsx')).QrCodeSheet,
 }));
 const LessonMaker = lazy(async () => ({
-  default: (await import('../ui/panels/lesson-maker/lesson-maker.tsx')).LessonMaker,
+  default: (await import('../ui/learn/editor/lesson-editor.tsx')).LessonEditor,
 }));
 const TakeHome = lazy(async () => ({
-  default: (await import('../ui/panels/take-home/take-home-sheet.tsx')).TakeHomeSheet,
+  default: (await import('../ui/panels/export/export-sheet.tsx')).ExportSheet,
 }));
 const Blackout = lazy(async () => ({
   default: (await import('../ui/panels/palette/blackout.tsx')).Blackout,
@@ -36,9 +36,9 @@ const ConnectSheet = lazy(async () => ({
   default: (await import('../ui/panels/terminal/connect-sheet.tsx')).ConnectSheet,
 }));
 const LessonsIndex = lazy(async () => ({
-  default: (await import('../ui/panels/lessons-index/lessons-index.tsx')).LessonsIndex,
+  default: (await import('../ui/learn/index/lessons-index.tsx')).LessonsIndex,
 }));
-const MovePad = lazy(async () => ({ default: (await import('../ui/canvas/move-pad.tsx')).MovePad }));
+const MovePad = lazy(async () => ({ default: (await import('../ui/map/move-pad.tsx')).MovePad }));
 
 const sheets = {
   palette: Palette,

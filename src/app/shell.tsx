@@ -7,58 +7,62 @@ import { CaptionBar } from '../ui/panels/caption/caption-bar.tsx';
 import { SelectionBar } from '../ui/panels/faults/selection-bar.tsx';
 import { keyNamesOf } from '../ui/panels/palette/keys.ts';
 import { useShortcuts } from '../ui/panels/palette/shortcut-listener.ts';
-import { isOnStage } from '../ui/panels/presenter/presenting.ts';
+import { isPresentationLayout } from '../ui/learn/presenter/presenting.ts';
 import { TopBar } from '../ui/panels/top-bar/top-bar.tsx';
 import { Transport } from '../ui/panels/transport/transport.tsx';
-import { useInstantOf, useSessionState } from '../ui/session/hooks.ts';
+import { useTimeAttribute, useSessionState } from '../ui/session/hooks.ts';
 import type { SessionState } from '../ui/session/state.ts';
 import { Banners } from './banners.tsx';
 import { connectEngine } from './connect.ts';
 import { ErrorBoundary } from './error-boundary.tsx';
 import { FaultMenuLayer } from './fault-menu-layer.tsx';
-import type { PanelPlace } from './panel-room.ts';
+import type { PanelPosition } from './panel-layout.ts';
 import { Panels } from './panels.tsx';
 import { Pane } from './panes.tsx';
 import { Sheets } from './sheets.tsx';
 import css from './shell.module.css';
-import { useHasSelection, usePanelPlace } from './use-room.ts';
+import { useHasSelection, usePanelPosition } from './use-panel-layout.ts';
 
 // The map is half of what the page weighs. It is on its way at once, and the button need not wait for it.
-const canvas = import('../ui/canvas/cluster-canvas.tsx');
+const canvas = import('../ui/map/cluster-canvas.tsx');
 const ClusterCanvas = lazy(async () => ({ default: (await canvas).ClusterCanvas }));
 const RequestList = lazy(async () => ({
   default: (await import('../ui/panels/trace/request-list.tsx')).RequestList,
 }));
-const Compare = lazy(async () => ({ default: (await import('../ui/panels/compare/compare.tsx')).Compare }));
-const DemoShelf = lazy(async () => ({
-  default: (await import('../ui/panels/demos/demo-shelf.tsx')).DemoShelf,
+const Compare = lazy(async () => ({
+  default: (await import('../ui/panels/compare/compare.tsx')).CompareView,
+}));
+const LessonShelf = lazy(async () => ({
+  default: (await import('../ui/learn/player/lesson-catalog.tsx')).LessonCatalog,
 }));
 // Both show nothing on a first visit, and have a place of their own over the map.
-const DemoLayer = lazy(async () => ({
-  default: (await import('../ui/panels/demos/demo-layer.tsx')).DemoLayer,
+const LessonLayer = lazy(async () => ({
+  default: (await import('../ui/learn/player/lesson-layer.tsx')).LessonLayer,
 }));
 const TrafficButton = lazy(async () => ({
   default: (await import('../ui/panels/traffic/traffic-button.tsx')).TrafficButton,
 }));
 const BesideStory = lazy(async () => ({
-  default: (await import('../ui/panels/ending/beside-story.tsx')).BesideStory,
+  default: (await import('../ui/panels/suggestions/story-sidebar.tsx')).StorySidebar,
 }));
 const DecisionStory = lazy(async () => ({
-  default: (await import('../ui/parts/scheduler/decision-story.tsx')).DecisionStory,
+  default: (await import('../ui/xray/scheduler/decision-story.tsx')).DecisionStory,
 }));
 const WordLayer = lazy(async () => ({
-  default: (await import('../ui/panels/words/word-layer.tsx')).WordLayer,
+  default: (await import('../ui/panels/glossary/glossary-tooltip.tsx')).GlossaryTooltip,
 }));
 const Presenter = lazy(async () => ({
-  default: (await import('../ui/panels/presenter/presenter.tsx')).Presenter,
+  default: (await import('../ui/learn/presenter/presenter.tsx')).Presenter,
 }));
-const XRay = lazy(async () => ({ default: (await import('../ui/parts/xray.tsx')).XRay }));
-const Outage = lazy(async () => ({ default: (await import('../ui/panels/outage/outage.tsx')).Outage }));
+const XRay = lazy(async () => ({ default: (await import('../ui/xray/xray.tsx')).XRay }));
+const Outage = lazy(async () => ({
+  default: (await import('../ui/learn/case-studies/outage/outage.tsx')).OutageView,
+}));
 const OutageButton = lazy(async () => ({
-  default: (await import('../ui/panels/outage/outage-button.tsx')).OutageButton,
+  default: (await import('../ui/learn/case-studies/outage/outage-button.tsx')).OutageButton,
 }));
-const SideBySide = lazy(async () => ({
-  default: (await import('../ui/parts/runtimes/side-by-side.tsx')).SideBySide,
+const CompareRuntimesButton = lazy(async () => ({
+  default: (await import('../ui/xray/runtimes/compare-runtimes-button.tsx')).CompareRuntimesButton,
 }));
 
 /** Writes theme, language, motion and size of text where CSS and assistive technology look for them. */
@@ -119,12 +123,12 @@ interface Arrangement {
   /** The lower right corner is a column's or a panel's, and holds nothing to steer by. */
   readonly corner: boolean;
   /** Where the panels stand; null = there are none. */
-  readonly panels: PanelPlace | null;
+  readonly panels: PanelPosition | null;
 }
 
 function useArrangement(): Arrangement {
-  const place = usePanelPlace();
-  const stage = useSessionState(isOnStage);
+  const place = usePanelPosition();
+  const stage = useSessionState(isPresentationLayout);
   const comparing = useSessionState((state) => state.compare !== null);
   const plain = useSessionState(isPlain);
   const story = useSessionState(isStory);
@@ -185,7 +189,7 @@ function Shell() {
 /** The map, and what belongs to it at this depth. */
 function MapAndMore({ wire, narrow, column }: Pick<Arrangement, 'wire' | 'narrow' | 'column'>) {
   const xray = useSessionState((state) => state.xray);
-  const isShown = useSessionState(isOnStage);
+  const isShown = useSessionState(isPresentationLayout);
   return (
     <div className={css.stage}>
       <div className={css.mapAndPlate}>
@@ -194,13 +198,13 @@ function MapAndMore({ wire, narrow, column }: Pick<Arrangement, 'wire' | 'narrow
       </div>
       {wire && <Requests />}
       {wire && !narrow && <SelectedPane />}
-      {xray !== null && !isShown && <ChosenInside />}
+      {xray !== null && !isShown && <XrayInspector />}
     </div>
   );
 }
 
 /** On a low window the panels; and what is selected, as long as something is. */
-function RightOfMap({ panels }: { readonly panels: PanelPlace }) {
+function RightOfMap({ panels }: { readonly panels: PanelPosition }) {
   if (panels !== 'beside') return <SelectedPane />;
   return (
     <div className={css.right}>
@@ -223,7 +227,7 @@ function StoryColumn() {
       <Slot name="plate" className={css.plate} />
       <div className={css.told}>
         <ErrorBoundary>
-          <Suspense fallback={null}>{hasActed ? <BesideStory /> : <DemoShelf />}</Suspense>
+          <Suspense fallback={null}>{hasActed ? <BesideStory /> : <LessonShelf />}</Suspense>
         </ErrorBoundary>
       </div>
     </aside>
@@ -245,7 +249,7 @@ function Comparison() {
 }
 
 /** In an X-ray the inspector comes with what is chosen there, and goes with it; what was chosen on the map before does not bring it. */
-function ChosenInside() {
+function XrayInspector() {
   const selection = useSessionState((state) => state.selection);
   const [before] = useState(selection);
   return selection === null || selection === before ? null : <InspectorPane />;
@@ -264,7 +268,7 @@ function InspectorPane() {
 function Requests() {
   const t = useText();
   const box = useRef<HTMLElement>(null);
-  useInstantOf(box);
+  useTimeAttribute(box);
   return (
     <section ref={box} className={css.requests} aria-label={t('shell.requests')}>
       <ErrorBoundary>
@@ -284,12 +288,12 @@ function Stage() {
   const t = useText();
   const xray = useSessionState((state) => state.xray);
   const inside = useSessionState((state) => state.inside);
-  const isShown = useSessionState(isOnStage);
+  const isShown = useSessionState(isPresentationLayout);
   const roster = useSessionState((state) => state.roster);
   const hasRoads = useMemo(() => roster.some(({ kind }) => kind === 'runc'), [roster]);
   const isWatched = useSessionState(isWatchedWorld);
   const box = useRef<HTMLElement>(null);
-  useInstantOf(box);
+  useTimeAttribute(box);
   return (
     <main ref={box} id="map" className={css.map} aria-label={t('shell.map')} tabIndex={-1}>
       <ErrorBoundary resetKey={inside ?? xray ?? 'map'}>
@@ -303,7 +307,7 @@ function Stage() {
             {!isShown && <SelectionBar />}
             <Suspense fallback={null}>
               {!isShown && <TrafficButton />}
-              {hasRoads && <SideBySide />}
+              {hasRoads && <CompareRuntimesButton />}
               {isWatched && <OutageButton />}
             </Suspense>
           </Suspense>
@@ -313,7 +317,7 @@ function Stage() {
           </Suspense>
         )}
         <Suspense fallback={null}>
-          <DemoLayer />
+          <LessonLayer />
         </Suspense>
       </ErrorBoundary>
     </main>

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { type Flags, flagValue, getopt, parseFlags, scanFlags } from './getopt.ts';
-import { type RandomStream, streamSeed, WordStream } from './random-stream.ts';
+import { type RandomStream, streamSeed, WordStream } from './hashing/random-stream.ts';
 
 const randomFor = (seed: number) => new WordStream(Int32Array.from(streamSeed(seed, 'getopt')), 0);
 const plain = (flags: Flags) => ({ ...flags, values: Object.fromEntries(flags.values) });

@@ -1,5 +1,5 @@
 /** Something that wants a place on a line and needs `extent` px of it. */
-export interface Wish {
+export interface SpreadItem {
   readonly at: number;
   readonly extent: number;
 }
@@ -16,7 +16,7 @@ interface Cluster {
  * Moves wishes (sorted by `at`) apart until none overlaps, each as little as possible, between `low` and `high` (centres). Returns null
  * if they cannot fit. Pool-adjacent-violators: neighbours that collide become one block that stands at the mean of its wishes.
  */
-export function spreadApart(wishes: readonly Wish[], low: number, high: number): number[] | null {
+export function spreadApart(wishes: readonly SpreadItem[], low: number, high: number): number[] | null {
   const first = wishes[0];
   const last = wishes.at(-1);
   if (!first || !last) return [];

@@ -1,6 +1,6 @@
-import type { LessonOutline } from './lesson.ts';
+import type { LessonOutline } from './format/lesson.ts';
 
-const outlines = import.meta.glob<LessonOutline>('./*/lesson.yaml', {
+const outlines = import.meta.glob<LessonOutline>('./content/*/lesson.yaml', {
   query: '?outline',
   import: 'default',
   eager: true,
@@ -8,5 +8,5 @@ const outlines = import.meta.glob<LessonOutline>('./*/lesson.yaml', {
 
 /** What the index says of each lesson beside its card, by id. */
 export const lessonOutlines: ReadonlyMap<string, LessonOutline> = new Map(
-  Object.entries(outlines).map(([path, outline]) => [path.split('/')[1] ?? '', outline]),
+  Object.entries(outlines).map(([path, outline]) => [path.split('/').at(-2) ?? '', outline]),
 );

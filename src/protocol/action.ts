@@ -1,6 +1,6 @@
-import type { DashboardClick } from './dashboard.ts';
+import type { DashboardClick } from './addons/dashboard.ts';
 import type { Fault } from './fault.ts';
-import type { OutsideRequest } from './outside.ts';
+import type { ExternalRequest } from './external-client.ts';
 
 /** Requests from people outside the cluster, to one address. */
 export interface Traffic {
@@ -26,7 +26,7 @@ export type Action =
   /** Ctrl-C in a terminal session. */
   | { readonly kind: 'interrupt'; readonly session: string }
   /** A client outside the world asks kube-apiserver; it gives up what it asked, or a stream that it reads. */
-  | { readonly kind: 'http'; readonly request: OutsideRequest }
+  | { readonly kind: 'http'; readonly request: ExternalRequest }
   | { readonly kind: 'http-cancel'; readonly request: number }
   /** People outside begin to send requests, send others, or stop. */
   | { readonly kind: 'traffic'; readonly traffic: Traffic }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { streamSeed, WordStream } from '../base/random-stream.ts';
+import { streamSeed, WordStream } from '../base/hashing/random-stream.ts';
 import { clusterOf, localName, nameFor, nameIn } from './cluster-id.ts';
 
 const random = new WordStream(Int32Array.from(streamSeed(1, 'cluster names')), 0);

@@ -1,7 +1,7 @@
 import type { SessionRecord, SessionStep } from './action.ts';
 import type { EventId, PartId } from './ids.ts';
-import type { LogsQuestion } from './logs.ts';
-import type { MetricsQuestion } from './metrics.ts';
+import type { LogsQuery } from './addons/logs.ts';
+import type { MetricsQuery } from './addons/metrics.ts';
 
 /** Everything that goes down from the page to the engine. An answer is an Update with the Command's id. */
 export type Command =
@@ -40,11 +40,11 @@ export type Command =
   /** An object as the store holds it at an instant; answers `object`. */
   | { readonly kind: 'get-object'; readonly id: number; readonly atUs: number; readonly key: string }
   /** What the faults that are on at `atUs` do, on the current branch or a named one; answers `blast`. */
-  | { readonly kind: 'blast'; readonly id: number; readonly atUs: number; readonly branch?: string }
+  | { readonly kind: 'fault-impact'; readonly id: number; readonly atUs: number; readonly branch?: string }
   /** What the world's Prometheus knows at an instant of the current branch; answers `metrics`. */
-  | { readonly kind: 'ask-prometheus'; readonly id: number; readonly question: MetricsQuestion }
+  | { readonly kind: 'ask-prometheus'; readonly id: number; readonly question: MetricsQuery }
   /** What the world's Elasticsearch knows at an instant of the current branch; answers `logs`. */
-  | { readonly kind: 'ask-logs'; readonly id: number; readonly question: LogsQuestion }
+  | { readonly kind: 'ask-logs'; readonly id: number; readonly question: LogsQuery }
   /** Only in test builds: makes the worker spin or throw, to show that the page notices. */
   | {
       readonly kind: 'misbehave';

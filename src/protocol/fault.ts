@@ -4,7 +4,7 @@ import type { EventId, PartId } from './ids.ts';
 export const ANYONE: PartId = '*';
 
 /** What a fault of a link lies on: the way between two parts in both directions, or in one only. One of the ends may be `ANYONE`. */
-export type FaultWay =
+export type FaultLink =
   | { readonly a: PartId; readonly b: PartId }
   | { readonly from: PartId; readonly to: PartId };
 
@@ -28,20 +28,24 @@ export type Fault =
   /** The machine's clock is set ahead, or back by a negative offset; healed, it is set right at once. Timers and time-outs go by a monotonic clock, which stays. */
   | { readonly kind: 'clock-skew'; readonly machine: string; readonly offsetInSeconds: number }
   /** Nothing passes. */
-  | ({ readonly kind: 'cut' } & FaultWay)
+  | ({ readonly kind: 'cut' } & FaultLink)
   /** Cuts a part off from every other part it talks to. */
   | { readonly kind: 'isolate'; readonly part: PartId }
   /** Each message takes this much longer. */
-  | ({ readonly kind: 'delay'; readonly delayInUs: number } & FaultWay)
+  | ({ readonly kind: 'delay'; readonly delayInUs: number } & FaultLink)
   /** This share of the messages is lost (0.3 = three in ten). */
-  | ({ readonly kind: 'loss'; readonly share: number } & FaultWay)
+  | ({ readonly kind: 'loss'; readonly share: number } & FaultLink)
   /** One message in flight: is lost, arrives later, arrives twice. Ends by itself. */
-  | { readonly kind: 'drop-message' | 'duplicate-message'; readonly hop: EventId; readonly aim?: MessageAim }
+  | {
+      readonly kind: 'drop-message' | 'duplicate-message';
+      readonly hop: EventId;
+      readonly aim?: MessageTarget;
+    }
   | {
       readonly kind: 'delay-message';
       readonly hop: EventId;
       readonly delayInUs: number;
-      readonly aim?: MessageAim;
+      readonly aim?: MessageTarget;
     };
 
 /** A clock is wrong by whole seconds, and by a day at most. */
@@ -57,7 +61,7 @@ export function isOnLink(fault: Fault, one: PartId, other: PartId): boolean {
 }
 
 /** Which message was meant, in words that hold when another release numbers its events otherwise: the `nth` (from 0) such on its way at that instant. */
-export interface MessageAim {
+export interface MessageTarget {
   readonly from: PartId;
   readonly to: PartId;
   readonly verb: string;
@@ -90,7 +94,7 @@ export interface ActiveFault {
 }
 
 /** What a fault does to the world, computed from the model: for the blast card. */
-export interface BlastRow {
+export interface FaultImpactRow {
   readonly effect: 'works' | 'stopped' | 'will-happen';
   readonly code: string;
   readonly params: Readonly<Record<string, string | number>>;

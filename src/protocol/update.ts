@@ -1,12 +1,12 @@
-import type { Piece } from '../base/change-log.ts';
-import type { JsonChange } from '../base/json-change.ts';
+import type { ChangeChunk } from '../base/encoding/change-log.ts';
+import type { JsonChange } from '../base/encoding/json-change.ts';
 import type { JournalEntry, SessionRecord } from './action.ts';
-import type { ChartPicture, Face, Passage } from './face.ts';
-import type { ActiveFault, BlastRow } from './fault.ts';
+import type { ChartPicture, ViewState, RuleTraversal } from './view-state.ts';
+import type { ActiveFault, FaultImpactRow } from './fault.ts';
 import type { EventId, PartId, PartKind } from './ids.ts';
-import type { LogsAnswer } from './logs.ts';
-import type { MetricsAnswer } from './metrics.ts';
-import type { OutsideMessage } from './outside.ts';
+import type { LogsAnswer } from './addons/logs.ts';
+import type { MetricsAnswer } from './addons/metrics.ts';
+import type { ExternalMessage } from './external-client.ts';
 import type { Text } from './text.ts';
 import type { TraceEvent } from './trace.ts';
 
@@ -62,32 +62,32 @@ export interface EventDetail {
   readonly stored: string;
   readonly diff: readonly DiffLine[];
   /** Why a request on the network went where it went; only with messages of one whose addresses were changed. */
-  readonly passage?: Passage;
+  readonly passage?: RuleTraversal;
 }
 
 /** A message for a client outside the world, and the number of the request that it answers. */
-export interface OutsideAnswer {
+export interface ExternalResponse {
   readonly event: EventId;
   readonly request: number;
-  readonly message: OutsideMessage;
+  readonly message: ExternalMessage;
 }
 
-export interface FaceAt {
+export interface ViewStateAt {
   readonly atUs: number;
-  readonly face: Face;
+  readonly viewState: ViewState;
 }
 
 /** How a part's face differs from the one told before it: whole ones would grow with the world, and so would their number. */
-export interface FaceChangeAt {
+export interface ViewStateChangeAt {
   readonly atUs: number;
   readonly part: PartId;
   readonly change: JsonChange;
 }
 
 /** Many such changes, packed. It takes the place of those that were told one by one since the part's piece before it. */
-export interface FacePiece {
+export interface ViewStateChunk {
   readonly part: PartId;
-  readonly piece: Piece;
+  readonly piece: ChangeChunk;
 }
 
 /** A version of an API object that the store took at `atUs`; null = deleted. */
@@ -103,14 +103,14 @@ export interface FaultsAt {
 }
 
 /** A short span of a branch in full, where its batches told only a sample. */
-export interface CloseUp {
+export interface UnsampledSpan {
   readonly branch: string;
   readonly fromUs: number;
   readonly toUs: number;
   /** Those that were left out, oldest first; some lie a little before or behind, so that requests are whole. */
   readonly events: readonly TraceEvent[];
   /** Every change of the parts that requests go through, the first of each whole. */
-  readonly faces: readonly FaceChangeAt[];
+  readonly viewStates: readonly ViewStateChangeAt[];
 }
 
 /**
@@ -128,8 +128,8 @@ export interface TraceUpdate {
   /** Set where so many requests came that only a sample of them is among `events`: from the first to the last event that was left out. */
   readonly sampled?: { readonly fromUs: number; readonly toUs: number };
   /** Each part's by time, and before its `faces`. */
-  readonly facePieces?: readonly FacePiece[];
-  readonly faces: readonly FaceChangeAt[];
+  readonly viewStatePieces?: readonly ViewStateChunk[];
+  readonly viewStates: readonly ViewStateChangeAt[];
   readonly objects: readonly ObjectAt[];
   readonly faults: readonly FaultsAt[];
   /** All virtual time before this instant is computed. */
@@ -170,7 +170,7 @@ export type Update =
       readonly isFull?: true;
     }
   /** Null when the branch is not computed as far. */
-  | { readonly kind: 'close-up'; readonly id: number; readonly closeUp: CloseUp | null }
+  | { readonly kind: 'close-up'; readonly id: number; readonly closeUp: UnsampledSpan | null }
   | { readonly kind: 'detail'; readonly id: number; readonly detail: EventDetail | null }
   | {
       readonly kind: 'state-hash';
@@ -180,10 +180,10 @@ export type Update =
       readonly traceHash: string;
     }
   /** Of the events that were asked for, those that still tell of a message for a client outside. */
-  | { readonly kind: 'outside'; readonly id: number; readonly answers: readonly OutsideAnswer[] }
+  | { readonly kind: 'outside'; readonly id: number; readonly answers: readonly ExternalResponse[] }
   | { readonly kind: 'record'; readonly id: number; readonly record: SessionRecord }
   | { readonly kind: 'object'; readonly id: number; readonly key: string; readonly object: unknown }
-  | { readonly kind: 'blast'; readonly id: number; readonly rows: readonly BlastRow[] }
+  | { readonly kind: 'fault-impact'; readonly id: number; readonly rows: readonly FaultImpactRow[] }
   /** Null when no Prometheus runs at that instant. */
   | { readonly kind: 'metrics'; readonly id: number; readonly answer: MetricsAnswer | null }
   /** Null when no Elasticsearch runs at that instant. */

@@ -101,7 +101,7 @@ class Cluster {
     }
     if (!this.gone)
       try {
-        process.kill(-this.child.pid, 'SIGKILL');
+        process.kill(-Number(this.child.pid), 'SIGKILL');
       } catch {
         /* it has gone */
       }

@@ -117,7 +117,7 @@ class Cluster {
     }
     if (!this.gone)
       try {
-        process.kill(-this.child.pid, 'SIGKILL');
+        process.kill(-Number(this.child.pid), 'SIGKILL');
       } catch {
         /* it has gone */
       }
@@ -193,7 +193,7 @@ async function play(story, { command, kubectl }) {
     const objects = await finalObjects(env);
     for (const { child } of background)
       try {
-        process.kill(-child.pid, 'SIGTERM');
+        process.kill(-Number(child.pid), 'SIGTERM');
       } catch {
         /* it has ended */
       }

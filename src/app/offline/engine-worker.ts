@@ -1,6 +1,6 @@
 /**
  * Stands for ../engine-worker.ts in the page that opens from a folder: browsers load no file from there into a worker, so the page carries the
- * engine's whole program as a text (scripts/offline-page.ts).
+ * engine's whole program as a text (scripts/build/offline-page.ts).
  */
 const program = document.querySelector('#engine')?.textContent ?? '';
 const address = URL.createObjectURL(new Blob([program], { type: 'text/javascript' }));

@@ -1,7 +1,7 @@
-import { KeptRelease, type Release } from './kept-release.ts';
+import { ReleaseCache, type Release } from './release-cache.ts';
 
 declare global {
-  /** The build puts it here (scripts/service-worker.ts). */
+  /** The build puts it here (scripts/build/service-worker.ts). */
   const KEPT_RELEASE: Release;
 }
 
@@ -24,7 +24,7 @@ interface WorkerScope {
 }
 
 const scope = globalThis as unknown as WorkerScope;
-const kept = new KeptRelease(KEPT_RELEASE, {
+const kept = new ReleaseCache(KEPT_RELEASE, {
   caches: scope.caches,
   fetch: (request) => fetch(request),
   folder: scope.registration.scope,

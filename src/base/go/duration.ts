@@ -1,5 +1,5 @@
 /** Go's time.ParseDuration and Duration.String: `1h2m3.5s`, `250ms`, `1.5µs`. */
-import { utf8Bytes } from '../utf8.ts';
+import { utf8Bytes } from '../encoding/utf8.ts';
 
 const SECOND_IN_NS = 1_000_000_000n;
 const MAX_IN_NS = 2n ** 63n - 1n;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { streamSeed, WordStream } from '../random-stream.ts';
+import { streamSeed, WordStream } from '../hashing/random-stream.ts';
 import { compileAnchored, compileRegexp, type CompileResult, type GoRegexp, regexpError } from './regexp.ts';
 
 function valid(result: CompileResult): GoRegexp {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type RandomStream, streamSeed, WordStream } from '../random-stream.ts';
+import { type RandomStream, streamSeed, WordStream } from '../hashing/random-stream.ts';
 import { parseQuery, pathUnescape, queryUnescape, splitTarget, tryUnescape } from './url.ts';
 
 const PIECES = ['a', 'Z', '2', ' ', '+', '%', '%41', '&', '=', '?', '/', '#', '\n', 'é', '节', '🚀'];

@@ -1,5 +1,5 @@
 /** What Beats and Logstash say to each other on port 5044 (Lumberjack, version 2): a window of events, and how many of them have arrived. */
-import type { JsonObject } from '../../kube/value.ts';
+import type { JsonObject } from '../../kube/json/value.ts';
 import type { Payload } from './packet.ts';
 
 export interface BeatsWindow {

@@ -1,7 +1,7 @@
 /** The Container Runtime Interface between a kubelet and its runtime (k8s.io/cri-api runtime/v1), reduced to what is modelled. */
 
 /** Timers of whoever lists containers that are rung when its next look will find something (Context.stir). */
-export const FOUND = {
+export const RELIST_TIMERS = {
   /** A container ended by itself; data: its Pod's UID. */
   ended: 'container-ended',
   /** A container takes much more memory, as its cgroup tells; data: `POD-UID/CONTAINER-ID/BYTES`. */
@@ -39,18 +39,18 @@ export interface CriContainerSpec {
 }
 
 /** How a Pod is called, and where it looks up names. */
-export interface CriNames {
+export interface CriDnsConfig {
   readonly hostname: string;
   /** Text of /etc/resolv.conf. */
   readonly resolvConf: string;
-  /** Text of /etc/hosts, with `OWN_ADDRESS` where the Pod's address is to stand. */
+  /** Text of /etc/hosts, with `POD_IP_PLACEHOLDER` where the Pod's address is to stand. */
   readonly hosts: string;
   /** The node's own address, which Pods on its network have, too. */
   readonly nodeAddress: string;
 }
 
 /** Stands for an address that the network plugin has not given yet. */
-export const OWN_ADDRESS = '$(ADDRESS)';
+export const POD_IP_PLACEHOLDER = '$(ADDRESS)';
 
 export interface CriMount {
   readonly containerPath: string;
@@ -125,7 +125,7 @@ export type CriRequest =
       readonly attempt: number;
       readonly hostNetwork: boolean;
       /** Absent: the sandbox is called as the Pod is, and knows no name server. */
-      readonly names?: CriNames;
+      readonly names?: CriDnsConfig;
       /** Not CRI: the ID that its pause container has already, where that was created by a call of its own. */
       readonly sandbox?: string;
     }

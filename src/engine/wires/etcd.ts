@@ -22,14 +22,14 @@ export const valueText = (value: unknown): string =>
   typeof value === 'string' ? value : JSON.stringify(value);
 
 /** What people ask a member about itself and its cluster, with etcdctl (gRPC services Maintenance, Cluster and Lease). Members are known by their numbers in Raft. */
-export type EtcdQuestion =
+export type EtcdAdminRequest =
   | { readonly about: 'status' | 'members' | 'leases' | 'defragment' | 'snapshot' }
   | { readonly about: 'lease'; readonly lease: number }
   /** 0 = the newest revision. */
   | { readonly about: 'hash'; readonly revision: number }
   | { readonly about: 'move-leader'; readonly to: number };
 
-export type EtcdFacts =
+export type EtcdAdminResponse =
   | {
       readonly about: 'status';
       readonly member: number;
@@ -111,7 +111,7 @@ export type EtcdRequest =
   | { readonly kind: 'lease-grant'; readonly id: number; readonly ttlInSeconds: number }
   | { readonly kind: 'lease-revoke' | 'lease-keep-alive'; readonly id: number; readonly lease: number }
   | { readonly kind: 'compact'; readonly id: number; readonly revision: number }
-  | { readonly kind: 'maintenance'; readonly id: number; readonly question: EtcdQuestion };
+  | { readonly kind: 'maintenance'; readonly id: number; readonly question: EtcdAdminRequest };
 
 export type EtcdOpResponse =
   | { readonly op: 'put' }
@@ -162,6 +162,6 @@ export type EtcdResponse =
       readonly kind: 'maintenance';
       readonly id: number;
       readonly revision: number;
-      readonly facts: EtcdFacts;
+      readonly facts: EtcdAdminResponse;
     }
   | { readonly kind: 'error'; readonly id: number; readonly message: string };

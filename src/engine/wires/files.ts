@@ -51,7 +51,7 @@ export type FileAnswer =
   | { readonly answer: 'error'; readonly id: number; readonly why: 'ENOENT' | 'EROFS' };
 
 /** Timers of whoever has looked at log files that are rung when its next look will find something (Context.stir). The name goes on with the inode. */
-export const LOG_FOUND = {
+export const LOG_FILE_TIMERS = {
   /** A file that was read to its end has more, or there is a new one; data: `INODE`. */
   more: 'log-more',
   /** A file is gone, or compressed; data: `INODE SIZE-IN-BYTES LINES`, as it was at last. */

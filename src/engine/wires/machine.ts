@@ -29,7 +29,7 @@ export interface MachineProgramResult {
 }
 
 /** Begins the names of timers of the terminal that such a program rings when it prints something and goes on; data: JSON of `MachinePrinted`. */
-export const MACHINE_PRINTED = 'machine-printed/';
+export const MACHINE_OUTPUT_TIMER = 'machine-printed/';
 
 export interface MachinePrinted {
   readonly process: string;

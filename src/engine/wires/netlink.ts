@@ -25,4 +25,4 @@ export type RuleAnswer =
  * Begins the names of timers that a kernel rings (`context.stir`) of a kube-proxy whose canary chain has vanished; the family follows: `flushed/ipv4`. So its next look finds
  * something, and looks that would find nothing need not be made.
  */
-export const FLUSHED = 'flushed/';
+export const RULES_FLUSHED_TIMER = 'flushed/';

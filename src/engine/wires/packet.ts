@@ -43,10 +43,10 @@ export interface Packet {
   /** What the kernel that sent it on made of its addresses. */
   readonly translation?: Translation;
   /** What TCP needs to notice that something is missing. Left out while the network loses nothing: nobody would look at it. */
-  readonly numbered?: Numbered;
+  readonly numbered?: SegmentSequence;
 }
 
-export interface Numbered {
+export interface SegmentSequence {
   /** Counted from 1 on, for each direction of a connection. In an ACK: the last one that has arrived, with all before it. */
   readonly number: number;
   /** When it was sent; an ACK gives it back, so that the sender learns how long the way is. */
@@ -56,11 +56,11 @@ export interface Numbered {
 }
 
 /** Segments of which nobody waits for an answer. */
-const LAST_WORDS: ReadonlySet<Packet['segment']> = new Set(['RST', 'FIN', 'unreachable']);
+const UNACKNOWLEDGED_SEGMENTS: ReadonlySet<Packet['segment']> = new Set(['RST', 'FIN', 'unreachable']);
 
 /** Whether nobody on the way sees to it that a packet arrives: it is no segment of TCP, one that its sender numbers, or one that nobody waits for. */
 export const mayBeLost = ({ protocol, segment, numbered }: Packet): boolean =>
-  protocol !== 'tcp' || numbered !== undefined || LAST_WORDS.has(segment);
+  protocol !== 'tcp' || numbered !== undefined || UNACKNOWLEDGED_SEGMENTS.has(segment);
 
 /** Why a packet has other addresses than it had: the rules that matched, as their tool lists them, of all that were asked. */
 export interface Translation {

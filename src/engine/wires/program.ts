@@ -73,7 +73,7 @@ export interface Listener {
 }
 
 /** Where a program runs, and what it finds there. */
-export interface ProgramPlace {
+export interface ProgramEnvironment {
   /** namespace/pod/container */
   readonly container: string;
   /** The runtime's own name for it. */
@@ -93,7 +93,7 @@ export interface ProgramPlace {
   readonly hosts: string;
 }
 
-export interface ServerConfig extends ProgramPlace {
+export interface ServerConfig extends ProgramEnvironment {
   readonly does: 'serve';
   readonly listeners: readonly Listener[];
   /** What stands below the roots of its sites, by path. */
@@ -109,14 +109,14 @@ export interface ServerConfig extends ProgramPlace {
 }
 
 /** A program that is run for one task, and ends with it. */
-export interface CallerConfig extends ProgramPlace {
+export interface ClientProgramConfig extends ProgramEnvironment {
   readonly does: 'call';
   readonly stdin: string;
   /** SIGTERM ends it after this time. */
   readonly limitInUs?: number;
 }
 
-export type ProgramConfig = ServerConfig | CallerConfig;
+export type ProgramConfig = ServerConfig | ClientProgramConfig;
 
 /** What a program that was called has left: `files` are paths as it was given them, with what it wrote there. */
 export interface ProgramResult {
@@ -127,25 +127,25 @@ export interface ProgramResult {
 }
 
 /** Timers of such a program that its runtime rings (Context.stir): what a process would find out by looking. */
-export const PROGRAM = {
+export const PROGRAM_TIMERS = {
   /** Ports were opened or closed, or files below a root changed; data: JSON of `{listeners, files}`. */
   changed: 'changed',
   /** SIGTERM, or the signal that its image names: it takes no new connections. */
   term: 'term',
-  /** Somebody reads its cgroup; it rings `USED` with what it has used. */
+  /** Somebody reads its cgroup; it rings `USAGE_TIMER` with what it has used. */
   usage: 'usage',
 } as const;
 
 /** Begins the names of timers of the runtime that a server rings when its cgroup is read; data: `CPU-IN-US MEMORY-IN-BYTES`. The rest of the name is its part. */
-export const USED = 'used';
+export const USAGE_TIMER = 'used';
 
 /** Exit code of a process that the kernel killed because its cgroup's memory was used up; people see 137. */
 export const OUT_OF_MEMORY = 1137;
 
-/** Begins the names of timers of the runtime that a program rings when it prints something; data: `saidText` of `ProgramSaid`. */
-export const SAID = 'said';
+/** Begins the names of timers of the runtime that a program rings when it prints something; data: `encodeProgramOutput` of `ProgramOutput`. */
+export const OUTPUT_TIMER = 'said';
 
-export interface ProgramSaid {
+export interface ProgramOutput {
   readonly container: string;
   readonly by: PartId;
   readonly stream: 'stdout' | 'stderr';
@@ -153,10 +153,10 @@ export interface ProgramSaid {
 }
 
 /** As one text: three words and the rest. Servers say a line for each request, and JSON would take longer than the answer. */
-export const saidText = ({ container, by, stream, text }: ProgramSaid): string =>
+export const encodeProgramOutput = ({ container, by, stream, text }: ProgramOutput): string =>
   `${container} ${by} ${stream} ${text}`;
 
-export function saidFrom(data: string): ProgramSaid {
+export function decodeProgramOutput(data: string): ProgramOutput {
   const first = data.indexOf(' ');
   const second = data.indexOf(' ', first + 1);
   const third = data.indexOf(' ', second + 1);
@@ -181,12 +181,12 @@ export const WORK_IN_US: Readonly<Record<Site['kind'], number>> = {
 };
 
 /** CPU time of one answer. */
-export function workOf(site: Site): number {
+export function cpuTimePerResponse(site: Site): number {
   return (site.kind === 'fixed' ? site.workInUs : undefined) ?? WORK_IN_US[site.kind];
 }
 
 /** Programs that talk to others once and end: whoever is asked to run one of them launches a part. */
-export const CALLERS: ReadonlySet<string> = new Set([
+export const CLIENT_PROGRAMS: ReadonlySet<string> = new Set([
   'wget',
   'curl',
   'nslookup',

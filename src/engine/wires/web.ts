@@ -20,7 +20,7 @@ export interface WebResponse {
 }
 
 /** Timer of a browser that is rung with a token when kubectl has printed one: whoever reads it there copies it. */
-export const COPIED = 'copied';
+export const TOKEN_COPIED_TIMER = 'copied';
 
 export const requestPayload = (request: WebRequest): Payload => ({
   verb: request.method,

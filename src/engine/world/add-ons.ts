@@ -1,19 +1,19 @@
-/** What can be put into any world beside its machines. The code of an add-on's objects is loaded where a world has it (later.ts). */
-import type { FirstObject } from '../../kube/kinds/first-objects.ts';
-import type { AddOnName } from '../../kube/preset-name.ts';
-import { clusterDnsObjects } from './cluster-dns.ts';
-import { dashboardAddOnObjects } from './dashboard-add-on.ts';
-import { ingressAddOnObjects } from './ingress-add-on.ts';
-import { logShippingObjects } from './log-shipping.ts';
-import { logsAddOnObjects } from './logs-add-on.ts';
-import { metricsAddOnObjects } from './metrics-add-on.ts';
-import { prometheusAddOnObjects } from './prometheus-add-on.ts';
-import { prometheusOperatorObjects } from './prometheus-operator-add-on.ts';
+/** What can be put into any world beside its machines. The code of an add-on's objects is loaded where a world has it (lazy-modules.ts). */
+import type { InitialObject } from '../../kube/kinds/first-objects.ts';
+import type { AddOnName } from '../../protocol/presets.ts';
+import { clusterDnsObjects } from '../addons/dns/manifests.ts';
+import { dashboardAddOnObjects } from '../addons/dashboard/manifests.ts';
+import { ingressAddOnObjects } from '../addons/ingress/manifests.ts';
+import { logShippingObjects } from '../addons/logs/pipeline-manifests.ts';
+import { logsAddOnObjects } from '../addons/logs/elasticsearch-manifests.ts';
+import { metricsAddOnObjects } from '../addons/metrics/manifests.ts';
+import { prometheusAddOnObjects } from '../addons/monitoring/manifests.ts';
+import { prometheusOperatorObjects } from '../addons/monitoring/operator-manifests.ts';
 import type { Topology } from './topology.ts';
 
 interface AddOn {
   /** What is installed before anyone comes; its images are on every node. */
-  readonly objects?: () => readonly FirstObject[];
+  readonly objects?: () => readonly InitialObject[];
   /** What parts of the world are told. */
   readonly settings?: Partial<
     Pick<
@@ -44,10 +44,10 @@ const ADD_ONS: Readonly<Record<AddOnName, AddOn>> = {
   'cri-o': { settings: { roads: ['cri-o'] } },
 };
 
-export const settingsOf = (names: readonly AddOnName[]): AddOn['settings'] =>
+export const addOnSettingsOf = (names: readonly AddOnName[]): AddOn['settings'] =>
   Object.assign({}, ...names.map((name) => ADD_ONS[name].settings));
 
-export const objectsOf = (names: readonly AddOnName[]): readonly FirstObject[] =>
+export const addOnObjectsOf = (names: readonly AddOnName[]): readonly InitialObject[] =>
   names.flatMap((name) => ADD_ONS[name].objects?.() ?? []);
 
 /** Whether it brings objects and Pods into the cluster, and is no mere setting. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { streamSeed, WordStream } from '../../base/random-stream.ts';
-import { ADD_ONS, type AddOnName, presetName, withAddOn } from '../../kube/preset-name.ts';
+import { streamSeed, WordStream } from '../../base/hashing/random-stream.ts';
+import { ADD_ONS, type AddOnName, presetName, withAddOn } from '../../protocol/presets.ts';
 import type { Pod } from '../../kube/types/pod.ts';
 import { presetOf } from './presets.ts';
 import { terminal } from './testing/terminal.ts';
@@ -23,7 +23,7 @@ function livedIn(preset: string) {
   const { timeline, type, wait, list } = terminal(preset);
   type('kubectl run web --image=nginx:1.27');
   wait(40);
-  return { pods: list<Pod>('pods -A'), hash: timeline.kernel.stateHash() };
+  return { pods: list<Pod>('pods -A'), hash: timeline.simulator.stateHash() };
 }
 
 test.each(someWorlds(7))('the Pods of "%s" run, twice in the same way', (preset) => {
@@ -61,11 +61,11 @@ test('load balancers lead past the nodes of a control plane that kubeadm has set
   type('kubectl create deployment web --image=nginx:1.27', 10);
   type('kubectl expose deployment web --port=80 --type=LoadBalancer', 5);
   const address = type('kubectl get service web -o jsonpath={.status.loadBalancer.ingress[0].ip}');
-  const from = timeline.kernel.trace.size;
+  const from = timeline.simulator.trace.size;
   const traffic = { url: `http://${address}/`, perSecond: 10, headers: [], keptConnections: 0 };
   act({ kind: 'traffic', traffic });
   wait(3);
-  const ways = timeline.kernel.trace
+  const ways = timeline.simulator.trace
     .events(from)
     .flatMap((event) => (event.kind === 'hop' && event.from === 'clients' ? [event.to] : []));
   expect(ways.length).toBeGreaterThan(20);

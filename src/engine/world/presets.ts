@@ -1,11 +1,11 @@
 /** Worlds by the names that sessions, scenario files, lessons and `--preset` have for them. */
-import { readPreset } from '../../kube/preset-name.ts';
-import { milliValueOf, quantityError } from '../../kube/quantity.ts';
+import { readPreset } from '../../protocol/presets.ts';
+import { milliValueOf, quantityError } from '../../kube/notation/quantity.ts';
 import type { Taint } from '../../kube/types/node.ts';
-import { settingsOf } from './add-ons.ts';
+import { addOnSettingsOf } from './add-ons.ts';
+import { EPOCH_SECONDS } from '../sim/epoch.ts';
 import {
-  type Backing,
-  EPOCH_SECONDS,
+  type NodeBackend,
   federationTopology,
   kubeadmTopology,
   type NodeSpec,
@@ -14,7 +14,7 @@ import {
 } from './topology.ts';
 
 /** A node as a file of nodes spells it: quantities as Kubernetes writes them; what is left out is as in the standard world. */
-export interface NodeWords {
+export interface NodeFileEntry {
   readonly name: string;
   readonly cpu?: string | number;
   readonly memory?: string | number;
@@ -24,12 +24,12 @@ export interface NodeWords {
 }
 
 /** A world whose nodes and beginning are its own, or a preset that begins at a time of its own, as the text that stands for it in a record. */
-export interface OwnWorld {
-  readonly nodes?: readonly NodeWords[];
+export interface CustomWorld {
+  readonly nodes?: readonly NodeFileEntry[];
   readonly preset?: string;
   /** Wall-clock second at virtual time 0. */
   readonly epochSeconds?: number;
-  readonly backing?: Backing;
+  readonly backing?: NodeBackend;
 }
 
 /** A quantity in thousandths, or the standard one where none is given. */
@@ -41,7 +41,7 @@ function milliOf(value: string | number | undefined, what: string, standard: num
   return milliValueOf(text);
 }
 
-function nodeOf(words: NodeWords, i: number): NodeSpec {
+function nodeOf(words: NodeFileEntry, i: number): NodeSpec {
   const where = `node ${i + 1}`;
   if (typeof words?.name !== 'string' || words.name === '') throw new Error(`${where} has no name`);
   const standard = topologyOf(i + 1).nodes[i] as NodeSpec;
@@ -57,7 +57,7 @@ function nodeOf(words: NodeWords, i: number): NodeSpec {
 }
 
 function ownWorld(text: string): Topology {
-  const { nodes, preset, epochSeconds = EPOCH_SECONDS, backing = 'whole' } = JSON.parse(text) as OwnWorld;
+  const { nodes, preset, epochSeconds = EPOCH_SECONDS, backing = 'whole' } = JSON.parse(text) as CustomWorld;
   if (preset !== undefined) return { ...presetOf(preset), epochSeconds, backing };
   if (!Array.isArray(nodes) || nodes.length === 0) throw new Error('a world needs a list of nodes');
   const names = new Set(nodes.map(({ name }) => name));
@@ -66,7 +66,7 @@ function ownWorld(text: string): Topology {
 }
 
 /** Machines of the control plane keep containerd: its containers are parts of the world in a way of their own. */
-function withRoads(world: Topology): Topology {
+function withRuntimeChains(world: Topology): Topology {
   const { roads, nodes, controlPlanes } = world;
   if (roads === undefined) return world;
   const first = world.isKubeadm ? controlPlanes.length : 0;
@@ -77,14 +77,14 @@ function withRoads(world: Topology): Topology {
 }
 
 /**
- * The world of a preset: a base and add-ons, `ha+dns+metrics` (kube/preset-name.ts); or one of one's own, spelled out as JSON (OwnWorld). Throws an Error with a
+ * The world of a preset: a base and add-ons, `ha+dns+metrics` (protocol/presets.ts); or one of one's own, spelled out as JSON (OwnWorld). Throws an Error with a
  * sentence when there is none of this name.
  */
 export function presetOf(name: string): Topology {
   if (name.startsWith('{')) return ownWorld(name);
   const { kind, nodeCount, addOns } = readPreset(name);
-  if (kind === 'federation') return federationTopology(nodeCount, { ...settingsOf(addOns), addOns });
+  if (kind === 'federation') return federationTopology(nodeCount, { ...addOnSettingsOf(addOns), addOns });
   const world =
     kind === 'kubeadm' ? kubeadmTopology(nodeCount) : topologyOf(nodeCount, kind === 'ha' ? 3 : 1);
-  return withRoads({ ...world, ...settingsOf(addOns), addOns });
+  return withRuntimeChains({ ...world, ...addOnSettingsOf(addOns), addOns });
 }

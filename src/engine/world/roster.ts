@@ -2,66 +2,71 @@ import type { LinkEntry } from '../../protocol/update.ts';
 import { nameIn } from '../../protocol/cluster-id.ts';
 import type { PartId } from '../../protocol/ids.ts';
 import type { Deployment } from '../../kube/types/workload.ts';
-import type { KernelConfig } from '../kernel/core.ts';
-import type { Newcomer, Part } from '../kernel/part.ts';
-import { createApiserver } from '../parts/apiserver/apiserver.ts';
-import { createClients } from '../parts/clients/clients.ts';
-import { createControllerManager } from '../parts/controller-manager/controller-manager.ts';
-import { createAlertmanagerInContainer } from '../parts/alertmanager/alertmanager.ts';
-import { createPrometheusInContainer } from '../parts/prometheus/prometheus.ts';
-import { createPrometheusOperatorInContainer } from '../parts/prometheus-operator/prometheus-operator.ts';
-import { createElasticsearchInContainer } from '../parts/elasticsearch/elasticsearch.ts';
-import { createBrowser } from '../parts/dashboard/page/browser.ts';
-import { createDashboardInContainer } from '../parts/dashboard/server/in-container.ts';
-import { createCorednsInContainer } from '../parts/coredns/in-container.ts';
-import { createEtcd } from '../parts/etcd/etcd.ts';
-import { createKubectl } from '../parts/kubectl/kubectl.ts';
-import { createIngressInContainer } from '../parts/ingress/in-container.ts';
-import { createKarmadaControllerManager } from '../parts/karmada/controller-manager.ts';
-import { createKarmadaScheduler } from '../parts/karmada/scheduler.ts';
-import { createKubeProxy } from '../parts/kube-proxy/kube-proxy.ts';
-import { createKubelet } from '../parts/kubelet/kubelet.ts';
-import { createMachineProgram } from '../parts/machine-shell/machine-shell.ts';
-import { createLoadBalancer } from '../parts/load-balancer/load-balancer.ts';
-import { createLogAgentInContainer } from '../parts/log-agent/log-agent.ts';
-import { createLogstashInContainer } from '../parts/logstash/logstash.ts';
-import { createMetricsServerInContainer } from '../parts/metrics-server/in-container.ts';
-import { createNodeKernel } from '../parts/node-kernel/node-kernel.ts';
-import { createNetworkAgent } from '../parts/network-agent/network-agent.ts';
-import { createProcess } from '../parts/process/process.ts';
-import { createRuntime } from '../parts/runtime/runtime.ts';
-import type { RuntimeConfig } from '../parts/runtime/types.ts';
-import { createScheduler } from '../parts/scheduler/scheduler.ts';
-import type { BootstrapEntry } from './bootstrap.ts';
-import { criServerOf, linksOnRoad, runtimeOnRoad, stationsOf } from './container-roads.ts';
-import { COREDNS_IMAGE, DASHBOARD_PORT, INGRESS_IMAGE, PAUSE_IMAGE } from './images.ts';
+import type { SimulatorConfig } from '../sim/simulator-core.ts';
+import type { DynamicComponent, Part } from '../sim/part.ts';
+import { createApiserver } from '../control-plane/apiserver/apiserver.ts';
+import { createClients } from '../network/clients/clients.ts';
+import { createControllerManager } from '../control-plane/controller-manager/controller-manager.ts';
+import { createAlertmanagerInContainer } from '../addons/monitoring/alertmanager/alertmanager.ts';
+import { createPrometheusInContainer } from '../addons/monitoring/prometheus/prometheus.ts';
+import { createPrometheusOperatorInContainer } from '../addons/monitoring/prometheus-operator/prometheus-operator.ts';
+import { createElasticsearchInContainer } from '../addons/logs/elasticsearch/elasticsearch.ts';
+import { createBrowser } from '../addons/dashboard/headlamp/page/browser.ts';
+import { createDashboardInContainer } from '../addons/dashboard/headlamp/server/in-container.ts';
+import { createCorednsInContainer } from '../addons/dns/coredns/in-container.ts';
+import { createEtcd } from '../control-plane/etcd/etcd.ts';
+import { createKubectl } from '../cli/kubectl/kubectl.ts';
+import { createIngressInContainer } from '../addons/ingress/ingress-nginx/in-container.ts';
+import { createKarmadaControllerManager } from '../addons/federation/karmada/controller-manager.ts';
+import { createKarmadaScheduler } from '../addons/federation/karmada/scheduler.ts';
+import { createKubeProxy } from '../network/kube-proxy/kube-proxy.ts';
+import { createKubelet } from '../node/kubelet/kubelet.ts';
+import { createMachineProgram } from '../cli/machine-shell/machine-shell.ts';
+import { createLoadBalancer } from '../control-plane/load-balancer/load-balancer.ts';
+import { createLogAgentInContainer } from '../addons/logs/filebeat/log-agent.ts';
+import { createLogstashInContainer } from '../addons/logs/logstash/logstash.ts';
+import { createMetricsServerInContainer } from '../addons/metrics/metrics-server/in-container.ts';
+import { createNodeKernel } from '../network/node-kernel/node-kernel.ts';
+import { createNetworkAgent } from '../network/network-agent/network-agent.ts';
+import { createProcess } from '../node/process/process.ts';
+import { createRuntime } from '../node/runtime/runtime.ts';
+import type { RuntimeConfig } from '../node/runtime/types.ts';
+import { createScheduler } from '../control-plane/scheduler/scheduler.ts';
+import type { BootstrapEntry } from './bootstrap/bootstrap.ts';
+import {
+  criServerOf,
+  runtimeChainLinks,
+  runtimeConfigOfChain,
+  runtimeChainParts,
+} from './machines/runtime-chains.ts';
+import { COREDNS_IMAGE, DASHBOARD_PORT, INGRESS_IMAGE, PAUSE_IMAGE } from '../addons/images.ts';
 import {
   BROWSER,
   BROWSER_ADDRESS,
   CLIENTS,
   CLIENTS_ADDRESS,
-  doorsOf,
+  externalRoutesOf,
   kernelOf,
   podRangeOf,
   routesOf,
-} from './pod-network.ts';
-import { machineAt, machineOf } from './machines.ts';
+} from './network/pod-network.ts';
+import { machineAt, machineOf } from './machines/machines.ts';
 import {
   type ControlPlaneMachine,
   imagesOf,
   kubeadmMachines,
   manifestsOf,
   processesOf,
-} from './static-pods.ts';
-import { versionsOf } from './runtime-versions.ts';
-import { filesOnTheWeb } from './web-manifests.ts';
+} from './machines/static-pods.ts';
+import { versionsOf } from './machines/runtime-versions.ts';
+import { remoteManifestFiles } from './bootstrap/web-manifests.ts';
 import {
   amountsOf,
-  type Backing,
+  type NodeBackend,
   type Cluster,
   isBehindBalancers,
   type NodeSpec,
-  sparesOf,
+  spareNodesOf,
   type Topology,
 } from './topology.ts';
 
@@ -88,7 +93,7 @@ function etcdEndpoints(topology: Topology, machine: number): PartId[] {
 
 type Stock = Pick<RuntimeConfig, 'preloadedImages' | 'registries'>;
 
-const STOCKS: Readonly<Record<Backing, Stock>> = {
+const STOCKS: Readonly<Record<NodeBackend, Stock>> = {
   whole: { preloadedImages: [PAUSE_IMAGE, COREDNS_IMAGE, INGRESS_IMAGE] },
   kwok: { preloadedImages: [PAUSE_IMAGE], registries: 'everything' },
   offline: { preloadedImages: [PAUSE_IMAGE, 'local/busybox:1'], registries: 'empty' },
@@ -126,7 +131,7 @@ function runtimeOf(
     name: 'containerd',
     ...(hasNetwork(topology) ? { kernel: kernelOf(node) } : {}),
     ...stock,
-    ...(node.road === undefined ? {} : runtimeOnRoad(node, node.road, topology)),
+    ...(node.road === undefined ? {} : runtimeConfigOfChain(node, node.road, topology)),
   } as const;
   if (own === undefined) return config;
   const preloadedImages = [...(stock.preloadedImages ?? []), ...imagesOf(own)];
@@ -197,7 +202,7 @@ function networkOf(topology: Topology, apiserver: PartId, nodes = topology.nodes
 
 /** People outside, who reach the nodes of every cluster there is, and the load balancers in front of them. */
 export function clientsOf(clusters: readonly Cluster[]): Part {
-  const doors = clusters.map(({ name, topology }) => ({ name, find: doorsOf(topology) }));
+  const doors = clusters.map(({ name, topology }) => ({ name, find: externalRoutesOf(topology) }));
   const kernelAt = (address: string): PartId | undefined => {
     for (const { name, find } of doors) {
       const kernel = find(address);
@@ -222,7 +227,10 @@ export function clientsOf(clusters: readonly Cluster[]): Part {
 }
 
 /** The nodes of the beginning, and those that can be added. */
-const everNodesOf = (topology: Topology): readonly NodeSpec[] => [...topology.nodes, ...sparesOf(topology)];
+const everNodesOf = (topology: Topology): readonly NodeSpec[] => [
+  ...topology.nodes,
+  ...spareNodesOf(topology),
+];
 
 const kubeletsOf = (topology: Topology) =>
   new Map(everNodesOf(topology).map(({ name }) => [name, `kubelet/${name}`] as const));
@@ -241,37 +249,44 @@ function metricPortsOf(topology: Topology): ReadonlyMap<string, PartId> {
 }
 
 /** Parts that come while a world runs; `parts` are those that were there from the start. */
-export function newcomersOf(topology: Topology, parts: readonly Part[]): KernelConfig['newcomers'] {
+export function dynamicComponentsOf(
+  topology: Topology,
+  parts: readonly Part[],
+): SimulatorConfig['dynamicComponents'] {
   const apiserver = apiAddress(topology);
   const components = metricPortsOf(topology);
   const isFirst = (machine: string) => parts.some((part) => part.machine === machine);
   const makers = {
     process: createProcess,
-    coredns: (newcomer: Newcomer) => createCorednsInContainer(newcomer, apiserver),
-    prometheus: (newcomer: Newcomer) => createPrometheusInContainer(newcomer, apiserver, components),
+    coredns: (dynamicComponent: DynamicComponent) => createCorednsInContainer(dynamicComponent, apiserver),
+    prometheus: (dynamicComponent: DynamicComponent) =>
+      createPrometheusInContainer(dynamicComponent, apiserver, components),
     alertmanager: createAlertmanagerInContainer,
-    'prometheus-operator': (newcomer: Newcomer) => createPrometheusOperatorInContainer(newcomer, apiserver),
-    'log-agent': (newcomer: Newcomer) => createLogAgentInContainer(newcomer, apiserver),
+    'prometheus-operator': (dynamicComponent: DynamicComponent) =>
+      createPrometheusOperatorInContainer(dynamicComponent, apiserver),
+    'log-agent': (dynamicComponent: DynamicComponent) =>
+      createLogAgentInContainer(dynamicComponent, apiserver),
     logstash: createLogstashInContainer,
     elasticsearch: createElasticsearchInContainer,
-    ingress: (newcomer: Newcomer) => ({
-      ...createIngressInContainer(newcomer, apiserver),
+    ingress: (dynamicComponent: DynamicComponent) => ({
+      ...createIngressInContainer(dynamicComponent, apiserver),
       joinedTo: [{ peer: apiserver, wire: 'http' }],
     }),
-    dashboard: (newcomer: Newcomer) => createDashboardInContainer(newcomer, apiserver),
-    'metrics-server': (newcomer: Newcomer) =>
+    dashboard: (dynamicComponent: DynamicComponent) =>
+      createDashboardInContainer(dynamicComponent, apiserver),
+    'metrics-server': (dynamicComponent: DynamicComponent) =>
       createMetricsServerInContainer(
-        newcomer,
+        dynamicComponent,
         apiserver,
         kubeletsOf(topology),
         topology.nodes.map(({ name }) => `kubelet/${name}`),
       ),
-    'machine-program': (newcomer: Newcomer) =>
-      createMachineProgram(newcomer, (name) =>
-        machineOf(name, topology, isFirst(name) ? parts : (comingMachineOf(topology)?.(name)?.parts ?? [])),
+    'machine-program': (dynamicComponent: DynamicComponent) =>
+      createMachineProgram(dynamicComponent, (name) =>
+        machineOf(name, topology, isFirst(name) ? parts : (joiningMachineOf(topology)?.(name)?.parts ?? [])),
       ),
   };
-  return makers as unknown as KernelConfig['newcomers'];
+  return makers as unknown as SimulatorConfig['dynamicComponents'];
 }
 
 /** Whether it is the only cluster of its world: then kubectl and people outside are among its parts. */
@@ -376,7 +391,7 @@ export function partsOf(topology: Topology, bootstrap: readonly BootstrapEntry[]
           createKubectl({
             id: 'kubectl',
             apiserver,
-            filesOnTheWeb,
+            filesOnTheWeb: remoteManifestFiles,
             machineAt: (host) => machineAt(host, topology),
             ...(hasDashboard(topology) ? { browser: BROWSER } : {}),
           }),
@@ -389,13 +404,13 @@ export function partsOf(topology: Topology, bootstrap: readonly BootstrapEntry[]
           createBrowser({
             id: BROWSER,
             address: BROWSER_ADDRESS,
-            routeTo: doorsOf(topology),
+            routeTo: externalRoutesOf(topology),
             doors: topology.nodes.map(({ address }) => address),
             port: DASHBOARD_PORT,
           }),
         ]
       : []),
-    ...topology.nodes.flatMap((node) => (node.road === undefined ? [] : stationsOf(node, node.road))),
+    ...topology.nodes.flatMap((node) => (node.road === undefined ? [] : runtimeChainParts(node, node.road))),
   ];
   return parts as readonly Part[];
 }
@@ -425,7 +440,7 @@ export function linksOf(topology: Topology): readonly LinkEntry[] {
   for (const node of topology.nodes)
     if (node.road === undefined)
       links.push({ a: `kubelet/${node.name}`, b: `containerd/${node.name}`, wire: 'cri' });
-    else links.push(...linksOnRoad(node, node.road));
+    else links.push(...runtimeChainLinks(node, node.road));
   if (hasNetwork(topology))
     for (const node of topology.nodes) {
       for (const a of [proxyOf(node), agentOf(node)]) {
@@ -438,7 +453,7 @@ export function linksOf(topology: Topology): readonly LinkEntry[] {
 }
 
 /** What runs on a machine that joins the cluster: a node as its installer leaves it, which has pulled nothing yet. */
-export function comingMachineOf(topology: Topology): KernelConfig['machine'] {
+export function joiningMachineOf(topology: Topology): SimulatorConfig['machine'] {
   const apiserver = apiAddress(topology);
   return (name) => {
     const node = everNodesOf(topology).find((one) => one.name === name);

@@ -1,7 +1,8 @@
-import { EVICTION_MEMORY_IN_BYTES, type NodeAmounts } from '../../kube/node-resources.ts';
-import type { AddOnName } from '../../kube/preset-name.ts';
+import { EVICTION_MEMORY_IN_BYTES, type NodeAmounts } from '../../kube/pods/node-resources.ts';
+import type { AddOnName } from '../../protocol/presets.ts';
 import type { Taint } from '../../kube/types/node.ts';
 import { nameIn } from '../../protocol/cluster-id.ts';
+import { EPOCH_SECONDS } from '../sim/epoch.ts';
 import type { PartId } from '../../protocol/ids.ts';
 
 /** Which machines a world has and what runs on them. */
@@ -16,22 +17,22 @@ export interface NodeSpec {
   readonly labels?: Readonly<Record<string, string>>;
   readonly taints?: readonly Taint[];
   /** How its kubelet comes to containers; left out: by containerd, in which all else is. */
-  readonly road?: Road;
+  readonly road?: RuntimeChain;
 }
 
-/** Ways from a kubelet to a container whose stations are parts of the world (container-roads.ts). */
-export type Road = 'dockershim' | 'cri-dockerd' | 'containerd' | 'cri-o';
+/** Ways from a kubelet to a container whose stations are parts of the world (runtime-chains.ts). */
+export type RuntimeChain = 'dockershim' | 'cri-dockerd' | 'containerd' | 'cri-o';
 
 /**
  * What stands behind the nodes. `kwok`: every image is there at once, programs run on whatever they are, and no volume manager has left its mark on the node, as where kwok plays the kubelets.
  * `offline`: no registry has anything, and only `local/busybox:1` is on the nodes.
  */
-export type Backing = 'whole' | 'kwok' | 'offline';
+export type NodeBackend = 'whole' | 'kwok' | 'offline';
 
 export type ProxyMode = 'iptables' | 'ipvs' | 'nftables';
 
 export interface Topology {
-  readonly backing: Backing;
+  readonly backing: NodeBackend;
   readonly controlPlanes: readonly string[];
   /** How many of the control-plane machines run a kube-apiserver. */
   readonly apiservers: number;
@@ -57,7 +58,7 @@ export interface Topology {
   /** Scheduler and controllers run on every machine of the control plane, and a Lease says which of them work; left out: on the first only. */
   readonly hasStandbys?: boolean;
   /** Roads of the nodes, in turn; left out: none is shown. */
-  readonly roads?: readonly Road[];
+  readonly roads?: readonly RuntimeChain[];
   /** Docker's containers outlive dockerd. */
   readonly liveRestore?: boolean;
 }
@@ -74,9 +75,6 @@ export interface Cluster {
   readonly name: string;
   readonly topology: Topology;
 }
-
-/** 2026-01-05T09:00:00Z: a Monday morning. Any fixed second would do; timestamps must not depend on when the page is opened. */
-export const EPOCH_SECONDS = 1_767_603_600;
 
 /** What a node has for Pods, and the memory that its kubelet keeps back for evictions; where kwok plays it there is none. */
 export function amountsOf(
@@ -166,7 +164,7 @@ export function federationTopology(count: number, settings: Partial<Topology>): 
 const SPARES_MAX = 100;
 
 /** Machines that a world of one cluster does not have yet, by the names that follow those it has. */
-export function sparesOf({ nodes, network, isKubeadm }: Topology): readonly NodeSpec[] {
+export function spareNodesOf({ nodes, network, isKubeadm }: Topology): readonly NodeSpec[] {
   if (network !== undefined) return [];
   const own = isKubeadm ? nodes.filter(({ taints = [] }) => taints.length > 0).length : 0;
   const count = nodes.length - own;

@@ -1,41 +1,41 @@
-import type { ChartPicture } from '../../protocol/face.ts';
+import type { ChartPicture } from '../../protocol/view-state.ts';
 import type { LinkEntry, RosterEntry } from '../../protocol/update.ts';
-import type { KernelConfig } from '../kernel/core.ts';
-import { Timeline } from '../kernel/timeline.ts';
-import { bootstrapObjects } from './bootstrap.ts';
-import { federationGround, type Ground } from './federation.ts';
-import { latencyOf } from './latency.ts';
-import { keyOfObject } from './object-key.ts';
-import { linksOf, comingMachineOf, newcomersOf, partsOf } from './roster.ts';
+import type { SimulatorConfig } from '../sim/simulator-core.ts';
+import { Timeline } from '../sim/timeline.ts';
+import { bootstrapObjects } from './bootstrap/bootstrap.ts';
+import { federationBlueprint, type WorldBlueprint } from './federation/federation.ts';
+import { latencyOf } from './network/latency.ts';
+import { keyOfObject } from './bootstrap/object-key.ts';
+import { linksOf, joiningMachineOf, dynamicComponentsOf, partsOf } from './roster.ts';
 import { presetOf } from './presets.ts';
 import type { Topology } from './topology.ts';
 
-export { Timeline } from '../kernel/timeline.ts';
-export type { Kernel } from '../kernel/kernel.ts';
-export { HANDED_OUT } from '../kernel/part-context.ts';
-export { requestFrom } from '../parts/kubectl/outside.ts';
-export { planDocument } from '../parts/apiserver/stages/non-resource.ts';
+export { Timeline } from '../sim/timeline.ts';
+export type { Simulator } from '../sim/simulator.ts';
+export { EXTERNAL_RESPONSE_CODE } from '../sim/part-context.ts';
+export { requestFrom } from '../cli/kubectl/external-clients.ts';
+export { planDocument } from '../control-plane/apiserver/stages/non-resource.ts';
 export type { HttpMessage, HttpResponse, HttpStreamEvent } from '../wires/http.ts';
 
 /** A world ready to run: its parts, who talks to whom, and what etcd held at the start. */
 export interface World {
-  readonly config: KernelConfig;
+  readonly config: SimulatorConfig;
   readonly roster: readonly RosterEntry[];
   readonly links: readonly LinkEntry[];
   readonly charts: readonly ChartPicture[];
   readonly epochSeconds: number;
-  readonly objects: Ground['objects'];
+  readonly objects: WorldBlueprint['objects'];
 }
 
-function groundOf(topology: Topology, seed: number): Ground {
+function groundOf(topology: Topology, seed: number): WorldBlueprint {
   const bootstrap = bootstrapObjects(topology, seed);
   const parts = partsOf(topology, bootstrap);
   return {
     parts,
     links: linksOf(topology),
     latency: latencyOf,
-    newcomers: newcomersOf(topology, parts),
-    machine: comingMachineOf(topology),
+    dynamicComponents: dynamicComponentsOf(topology, parts),
+    machine: joiningMachineOf(topology),
     objects: bootstrap.map(([, object]) => [keyOfObject(object), object]),
   };
 }
@@ -44,7 +44,7 @@ function groundOf(topology: Topology, seed: number): Ground {
 export function createWorld(preset: string, seed: number): World {
   const topology = presetOf(preset);
   const { objects, ...ground } =
-    topology.clusters === undefined ? groundOf(topology, seed) : federationGround(topology, seed);
+    topology.clusters === undefined ? groundOf(topology, seed) : federationBlueprint(topology, seed);
   const { parts, links } = ground;
   const charts = new Map<string, ChartPicture>();
   for (const part of parts) for (const picture of part.charts ?? []) charts.set(picture.id, picture);

@@ -3,10 +3,10 @@ import { randomBytes } from 'node:crypto';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { HttpMessage } from '../../engine/world/world.ts';
-import { badRequest, requestEntityTooLarge } from '../../kube/status.ts';
-import type { OutsideRequest } from '../../protocol/outside.ts';
-import { bodyText, streamText, wantsPretty } from './answer-text.ts';
-import { refuseUpgrade, serveStreams, speaksStreams } from './exec-streams.ts';
+import { badRequest, requestEntityTooLarge } from '../../kube/api/status.ts';
+import type { ExternalRequest } from '../../protocol/external-client.ts';
+import { bodyText, streamText, wantsPretty } from './response-body.ts';
+import { refuseUpgrade, serveStreams, supportsStreamProtocol } from './exec-streams.ts';
 import { createGuardedServer, guarded, sendText } from './http-server.ts';
 import { readProtobuf } from './protobuf/read-protobuf.ts';
 
@@ -27,7 +27,7 @@ export type Listener = (message: HttpMessage | null) => void;
 /** The world behind the door: one in this process, or the one in the open tab. */
 export interface Api {
   /** Asks kube-apiserver; gives back how to hang up. */
-  readonly ask: (request: Omit<OutsideRequest, 'id'>, listener: Listener) => () => void;
+  readonly ask: (request: Omit<ExternalRequest, 'id'>, listener: Listener) => () => void;
 }
 
 export interface ApiServer {
@@ -54,7 +54,7 @@ export function openApi(api: Api, port: number): Promise<ApiServer> {
 }
 
 /** Whoever reaches a port of ours by another name (a page that had its own name point here) is not meant. */
-export function isCalledLocally({ headers }: IncomingMessage): boolean {
+export function hasLocalHostHeader({ headers }: IncomingMessage): boolean {
   return /^(127\.0\.0\.1|localhost)(:\d+)?$/.test(headers.host ?? '');
 }
 
@@ -64,13 +64,13 @@ export function isCalledLocally({ headers }: IncomingMessage): boolean {
  */
 function upgrade(api: Api, secret: string, request: IncomingMessage, stream: Duplex, head: Buffer): void {
   const url = request.url ?? '/';
-  if (!isCalledLocally(request) || request.headers.origin !== undefined || !url.startsWith(`${secret}/`))
+  if (!hasLocalHostHeader(request) || request.headers.origin !== undefined || !url.startsWith(`${secret}/`))
     return void stream.destroy();
   const uri = url.slice(secret.length);
   const [path = '', query = ''] = uri.split('?', 2);
   const headers = headersOf(request);
   const isExec = /\/(exec|attach)$/.test(path);
-  if (isExec && speaksStreams(request))
+  if (isExec && supportsStreamProtocol(request))
     return serveStreams(
       { request, stream, head },
       {
@@ -105,7 +105,7 @@ async function receive(
 ): Promise<void> {
   const url = request.url ?? '/';
   // Pages have no business here: they say where they come from, and kubectl does not.
-  const isClient = isCalledLocally(request) && request.headers.origin === undefined;
+  const isClient = hasLocalHostHeader(request) && request.headers.origin === undefined;
   if (!isClient || !(url === secret || url.startsWith(`${secret}/`))) {
     sendText(response, 404, 'there is no cluster at this address; use the kubeconfig');
     return;

@@ -3,8 +3,8 @@ import { performance } from 'node:perf_hooks';
 import { createTimeline, createWorld, type Timeline } from '../../engine/world/world.ts';
 import type { JournalEntry } from '../../protocol/action.ts';
 import type { Fault } from '../../protocol/fault.ts';
-import { endsExchange, type OutsideRequest } from '../../protocol/outside.ts';
-import { Door } from '../door.ts';
+import { endsExchange, type ExternalRequest } from '../../protocol/external-client.ts';
+import { ExternalBridge } from '../worker/external-bridge.ts';
 import type { Api, Listener } from './api-server.ts';
 import { logError } from './http-server.ts';
 import { Pace, type Speed } from './pace.ts';
@@ -29,7 +29,7 @@ export interface ClusterConfig {
 
 export class Cluster implements Api {
   readonly timeline: Timeline;
-  private readonly door: Door;
+  private readonly door: ExternalBridge;
   private readonly pace: Pace;
   private readonly listeners = new Map<number, Listener>();
   private readonly ticking: NodeJS.Timeout;
@@ -40,13 +40,13 @@ export class Cluster implements Api {
     this.timeline = createTimeline(createWorld(preset, seed));
     this.steps = steps;
     this.run(BOOTED_US);
-    this.door = new Door(this.timeline);
+    this.door = new ExternalBridge(this.timeline);
     this.pace = new Pace(speed, performance.now(), BOOTED_US);
     this.ticking = setInterval(() => this.contain(() => this.tick()), TICK_IN_MS);
   }
 
   /** Sends a request to kube-apiserver. Returns a function that cancels it. */
-  ask(request: Omit<OutsideRequest, 'id'>, listener: Listener): () => void {
+  ask(request: Omit<ExternalRequest, 'id'>, listener: Listener): () => void {
     this.contain(() => this.tick());
     const id = this.door.ask(request);
     let isAnswered = false;
@@ -57,7 +57,7 @@ export class Cluster implements Api {
     const untilUs = this.timeline.frontierUs + AHEAD_IN_US;
     this.contain(() => {
       while (!isAnswered && this.timeline.frontierUs < untilUs) {
-        this.run(Math.min(untilUs, this.timeline.kernel.nextDueUs()));
+        this.run(Math.min(untilUs, this.timeline.simulator.nextDueUs()));
         this.handOut();
       }
     });
@@ -73,7 +73,7 @@ export class Cluster implements Api {
 
   /** Goes on until no object but Leases and what nodes say of themselves has changed for `quietInUs`; a minute at most. */
   settle(quietInUs: number): void {
-    const { trace } = this.timeline.kernel;
+    const { trace } = this.timeline.simulator;
     const startUs = this.timeline.frontierUs;
     let place = trace.size;
     let changedUs = startUs;
@@ -123,7 +123,7 @@ export class Cluster implements Api {
       simulate();
     } catch (error) {
       logError(error);
-      this.timeline.frontierUs = Math.max(this.timeline.frontierUs, this.timeline.kernel.nowUs);
+      this.timeline.frontierUs = Math.max(this.timeline.frontierUs, this.timeline.simulator.nowUs);
       for (const listener of this.listeners.values()) listener(null);
     }
   }

@@ -1,7 +1,7 @@
 /** The questions that a judge asks a cluster under test: one JSON object a line, each answered by one line. */
 import { createInterface } from 'node:readline';
 import type { Cluster } from './cluster.ts';
-import { changesOf, requestsOf } from './chronicle.ts';
+import { storeChangesOf, answeredRequestsOf } from './cluster-history.ts';
 
 const SECOND_IN_US = 1_000_000;
 
@@ -23,13 +23,14 @@ function answer(cluster: Cluster, question: Question): object {
   }
   if (typeof question.nodeDown === 'string') {
     const part = `kubelet/${question.nodeDown}`;
-    if (!cluster.timeline.kernel.hasPart(part)) return { error: `there is no node "${question.nodeDown}"` };
+    if (!cluster.timeline.simulator.hasPart(part))
+      return { error: `there is no node "${question.nodeDown}"` };
     cluster.break({ kind: 'stop', part });
     return { down: true };
   }
   if (question.changes === true) {
-    const { trace } = cluster.timeline.kernel;
-    return { changes: changesOf(trace), requests: requestsOf(trace) };
+    const { trace } = cluster.timeline.simulator;
+    return { changes: storeChangesOf(trace), requests: answeredRequestsOf(trace) };
   }
   return { error: 'ask for settle, advance, nodeDown or changes' };
 }
@@ -44,7 +45,7 @@ function read(line: string): Question | undefined {
 }
 
 /** Answers until standard input closes; resolves then. */
-export async function takeQuestions(cluster: Cluster): Promise<void> {
+export async function serveControlQueries(cluster: Cluster): Promise<void> {
   for await (const line of createInterface({ input: process.stdin })) {
     if (line.trim() === '') continue;
     const question = read(line);

@@ -28,14 +28,14 @@ export interface Upgrade {
 }
 
 /** Asks the world to run the command; gives back how to hang up. */
-export type Run = (stdin: string, listener: (message: HttpMessage | null) => void) => () => void;
+export type ExecRunner = (stdin: string, listener: (message: HttpMessage | null) => void) => () => void;
 
 /** What kubectl wants. */
-export interface Terms {
+export interface ExecOptions {
   readonly query: URLSearchParams;
   /** It talks to the shell that the container began with, not to a command of its own. */
   readonly isAttach: boolean;
-  readonly run: Run;
+  readonly run: ExecRunner;
 }
 
 interface Result {
@@ -57,7 +57,7 @@ export function refuseUpgrade(stream: Duplex, code: number, status: unknown): vo
 }
 
 /** Somebody types to a shell: their own, or the one that the container began with. */
-function isTerminal({ query, isAttach }: Terms): boolean {
+function isTerminal({ query, isAttach }: ExecOptions): boolean {
   if (query.get('tty') !== 'true' || query.get('stdin') !== 'true') return false;
   if (isAttach) return true;
   const command = query.getAll('command');
@@ -65,7 +65,7 @@ function isTerminal({ query, isAttach }: Terms): boolean {
 }
 
 /** Whether the client asks for a WebSocket with a subprotocol that is supported. */
-export function speaksStreams({ headers }: IncomingMessage): boolean {
+export function supportsStreamProtocol({ headers }: IncomingMessage): boolean {
   const offered = (headers['sec-websocket-protocol'] ?? '').split(',').map((name) => name.trim());
   return headers.upgrade?.toLowerCase() === 'websocket' && PROTOCOLS.some((name) => offered.includes(name));
 }
@@ -78,9 +78,9 @@ class Session {
   private hangUp = () => {};
 
   private readonly upgrade: Upgrade;
-  private readonly terms: Terms;
+  private readonly terms: ExecOptions;
 
-  constructor(upgrade: Upgrade, terms: Terms) {
+  constructor(upgrade: Upgrade, terms: ExecOptions) {
     this.upgrade = upgrade;
     this.terms = terms;
     upgrade.stream.on(
@@ -213,6 +213,6 @@ class Session {
 }
 
 /** Serves one `exec` or `attach`. */
-export function serveStreams(upgrade: Upgrade, terms: Terms): void {
+export function serveStreams(upgrade: Upgrade, terms: ExecOptions): void {
   new Session(upgrade, terms).start();
 }

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { ShellLine } from '../../protocol/outside.ts';
+import type { ShellLine } from '../../protocol/external-client.ts';
 
 /** Writes a kubeconfig of its own that only its owner may read; it goes when the process ends. */
 export function writeKubeconfig(server: string): string {

@@ -1,12 +1,12 @@
 /** `npm run serve`: a cluster without a page, for real kubectl. */
 import { readFileSync } from 'node:fs';
-import { parseScenario } from '../../engine/world/scenario.ts';
+import { parseScenario } from '../../engine/world/scenario-file/scenario.ts';
 import type { JournalEntry } from '../../protocol/action.ts';
 import { openApi } from './api-server.ts';
 import { SERVE_COMMAND } from './cli-commands.ts';
 import { Cluster } from './cluster.ts';
 import { type CommandLine, exitWithUsage, parseCommandLine, parsePort } from './command-line.ts';
-import { takeQuestions } from './control.ts';
+import { serveControlQueries } from './control.ts';
 import { formatShellLines, kubeconfigLines, writeKubeconfig } from './kubeconfig.ts';
 import type { Speed } from './pace.ts';
 import { servedWorld } from './served-world.ts';
@@ -74,7 +74,7 @@ async function run(flags: Flags): Promise<void> {
     return;
   }
   process.stdout.write(`${JSON.stringify({ kubeconfig })}\n`);
-  await takeQuestions(cluster);
+  await serveControlQueries(cluster);
   cluster.close();
   server.closeAllConnections();
   server.close();

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
-import { parseDurationInUs, parseScenario } from '../../engine/world/scenario.ts';
-import { eventLine } from '../../engine/world/event-line.ts';
+import { parseDurationInUs, parseScenario } from '../../engine/world/scenario-file/scenario.ts';
+import { eventLine } from '../../engine/world/scenario-file/event-line.ts';
 import { createTimeline, createWorld, type Timeline } from '../../engine/world/world.ts';
 import { SIM_COMMAND } from './cli-commands.ts';
 import { type CommandLine, exitWithUsage, parseCommandLine } from './command-line.ts';
 
 function print(timeline: Timeline, format: string, shown: number): number {
-  const { trace } = timeline.kernel;
+  const { trace } = timeline.simulator;
   let out = '';
   for (const event of trace.events(shown))
     out += `${format === 'jsonl' ? JSON.stringify(event) : eventLine(event)}\n`;
@@ -34,7 +34,7 @@ function run({ values, positionals }: CommandLine<typeof SIM_COMMAND>): void {
   }
   timeline.run(untilUs);
   print(timeline, values.format, shown);
-  process.stdout.write(`hash ${timeline.kernel.trace.hashText()}\n`);
+  process.stdout.write(`hash ${timeline.simulator.trace.hashText()}\n`);
 }
 
 /** Runs the `sim` command. `name` is how the user invoked it, for help and error messages. */

@@ -1,10 +1,10 @@
-import { ChangeLog, changesIn } from '../../base/change-log.ts';
+import { ChangeLog, changesIn } from '../../base/encoding/change-log.ts';
 import type { PartId } from '../../protocol/ids.ts';
-import { afterJsonChange } from '../../base/json-change.ts';
-import type { Face } from '../../protocol/face.ts';
+import { applyJsonChange } from '../../base/encoding/json-change.ts';
+import type { ViewState } from '../../protocol/view-state.ts';
 import type { ActiveFault } from '../../protocol/fault.ts';
 import type { TraceEvent } from '../../protocol/trace.ts';
-import type { FaceAt, FaultsAt, ObjectAt, TraceUpdate } from '../../protocol/update.ts';
+import type { ViewStateAt, FaultsAt, ObjectAt, TraceUpdate } from '../../protocol/update.ts';
 
 const ROOTS = new Set([
   'root.boot',
@@ -24,7 +24,7 @@ interface ObjectLike {
 /** What a page would know from the updates alone, and what must be true of it whatever is done. */
 export class Ledger {
   events: TraceEvent[] = [];
-  private readonly faces = new Map<PartId, ChangeLog>();
+  private readonly viewStates = new Map<PartId, ChangeLog>();
   objects: ObjectAt[] = [];
   faults: FaultsAt[] = [];
   private frontierUs = 0;
@@ -34,17 +34,18 @@ export class Ledger {
       const kept = <T extends { readonly atUs: number }>(list: readonly T[]): T[] =>
         update.keptEvents === 0 ? [] : list.filter((entry) => entry.atUs <= update.rewindToUs);
       this.events = this.events.slice(0, update.keptEvents);
-      for (const log of this.faces.values()) log.cut(update.keptEvents === 0 ? 0 : update.rewindToUs + 1);
+      for (const log of this.viewStates.values())
+        log.cut(update.keptEvents === 0 ? 0 : update.rewindToUs + 1);
       this.objects = kept(this.objects);
       this.faults = kept(this.faults);
     }
     for (const event of update.events) this.note(event);
     for (const list of [update.objects, update.faults]) inOrder(list, update.frontierUs);
-    for (const { part, piece } of update.facePieces ?? []) {
+    for (const { part, piece } of update.viewStatePieces ?? []) {
       this.logOf(part).pieces.push(piece);
       this.logOf(part).loose = [];
     }
-    for (const { atUs, part, change } of update.faces) this.logOf(part).loose.push([atUs, change]);
+    for (const { atUs, part, change } of update.viewStates) this.logOf(part).loose.push([atUs, change]);
     this.frontierUs = update.frontierUs;
     this.objects.push(...update.objects);
     this.faults.push(...update.faults);
@@ -68,21 +69,21 @@ export class Ledger {
   }
 
   private logOf(part: PartId): ChangeLog {
-    const log = this.faces.get(part) ?? new ChangeLog();
-    this.faces.set(part, log);
+    const log = this.viewStates.get(part) ?? new ChangeLog();
+    this.viewStates.set(part, log);
     return log;
   }
 
   /** Part by part, each by time. */
-  private *allFaces(): Generator<FaceAt> {
-    for (const { pieces, loose } of this.faces.values()) {
-      let face: unknown;
-      const faces = [...pieces.flatMap(changesIn), ...loose].map(([atUs, change]) => {
-        face = afterJsonChange(face, change);
-        return { atUs, face: face as Face };
+  private *allViewStates(): Generator<ViewStateAt> {
+    for (const { pieces, loose } of this.viewStates.values()) {
+      let viewState: unknown;
+      const viewStates = [...pieces.flatMap(changesIn), ...loose].map(([atUs, change]) => {
+        viewState = applyJsonChange(viewState, change);
+        return { atUs, viewState: viewState as ViewState };
       });
-      inOrder(faces, this.frontierUs);
-      yield* faces;
+      inOrder(viewStates, this.frontierUs);
+      yield* viewStates;
     }
   }
 
@@ -109,16 +110,17 @@ export class Ledger {
   private checkLeaders(): void {
     const leaders = new Map<number, string>();
     const terms = new Map<string, number>();
-    for (const { face } of this.allFaces()) {
-      const { detail } = face;
+    for (const { viewState } of this.allViewStates()) {
+      const { detail } = viewState;
       if (detail.kind !== 'etcd') continue;
-      if (detail.term < (terms.get(face.id) ?? 0))
-        throw new Error(`${face.id} went back to term ${detail.term}`);
-      terms.set(face.id, detail.term);
+      if (detail.term < (terms.get(viewState.id) ?? 0))
+        throw new Error(`${viewState.id} went back to term ${detail.term}`);
+      terms.set(viewState.id, detail.term);
       if (detail.role !== 'Leader') continue;
-      const known = leaders.get(detail.term) ?? face.id;
-      if (known !== face.id) throw new Error(`term ${detail.term} has two leaders, ${known} and ${face.id}`);
-      leaders.set(detail.term, face.id);
+      const known = leaders.get(detail.term) ?? viewState.id;
+      if (known !== viewState.id)
+        throw new Error(`term ${detail.term} has two leaders, ${known} and ${viewState.id}`);
+      leaders.set(detail.term, viewState.id);
     }
   }
 

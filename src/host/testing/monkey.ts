@@ -1,11 +1,11 @@
-import { streamSeed, WordStream, type RandomStream } from '../../base/random-stream.ts';
+import { streamSeed, WordStream, type RandomStream } from '../../base/hashing/random-stream.ts';
 import type { Action, JournalEntry } from '../../protocol/action.ts';
 import type { Command } from '../../protocol/command.ts';
 import type { RosterEntry, LinkEntry, Update } from '../../protocol/update.ts';
-import { SessionHost } from '../session-host.ts';
-import { aimed } from '../../ui/session/aim.ts';
-import { TraceWindow } from '../../ui/session/trace-window.ts';
-import { anyAction, anyPauseInUs } from './monkey-acts.ts';
+import { SessionHost } from '../worker/session-host.ts';
+import { withFaultTarget } from '../../ui/trace/fault-target.ts';
+import { TraceWindow } from '../../ui/trace/trace-window.ts';
+import { randomAction, randomPauseInUs } from './monkey-actions.ts';
 import { Ledger } from './ledger.ts';
 
 type Bare<T> = T extends { readonly id: number } ? Omit<T, 'id'> : never;
@@ -79,7 +79,7 @@ export class Monkey {
   }
 
   act(anything: Action): void {
-    const action = aimed(this.trace, anything, this.nowUs);
+    const action = withFaultTarget(this.trace, anything, this.nowUs);
     this.told.push(`${this.nowUs} ${JSON.stringify(action)}`);
     const forks = this.nowUs < this.playedToUs;
     this.send({ kind: 'act', atUs: this.nowUs, playedToUs: this.playedToUs, action });
@@ -101,13 +101,13 @@ export class Monkey {
   step(pauseInUs?: number): void {
     const { roll } = this;
     const chance = roll.next();
-    if (chance < 0.72) this.act(anyAction(roll, this.cage()));
+    if (chance < 0.72) this.act(randomAction(roll, this.cage()));
     else if (chance < 0.78) this.travel();
     else if (chance < 0.82) this.comeBack(this.send({ kind: 'undo' }), 'undo');
     else if (chance < 0.86) this.comeBack(this.send({ kind: 'redo' }), 'redo');
     else if (chance < 0.9) this.changeBranch();
     else if (pauseInUs === undefined) this.look();
-    this.wait(pauseInUs ?? anyPauseInUs(roll));
+    this.wait(pauseInUs ?? randomPauseInUs(roll));
   }
 
   private cage() {
@@ -125,7 +125,7 @@ export class Monkey {
   private travel(): void {
     this.nowUs = this.roll.between(0, this.playedToUs);
     this.told.push(`travel to ${this.nowUs}`);
-    this.act(anyAction(this.roll, this.cage()));
+    this.act(randomAction(this.roll, this.cage()));
   }
 
   private comeBack(updates: readonly Update[], what: string): void {
@@ -160,7 +160,7 @@ export class Monkey {
     this.send({ kind: 'get-object', atUs: roll.between(0, this.nowUs), key });
     this.hash(roll.between(0, this.nowUs));
     if (roll.next() < 0.3)
-      this.send({ kind: 'blast', atUs: roll.next() < 0.5 ? this.nowUs : roll.between(0, this.nowUs) });
+      this.send({ kind: 'fault-impact', atUs: roll.next() < 0.5 ? this.nowUs : roll.between(0, this.nowUs) });
     if (this.hash() !== before) throw new Error('a question changed the world');
   }
 }

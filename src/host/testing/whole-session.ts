@@ -1,10 +1,10 @@
 import type { Update } from '../../protocol/update.ts';
-import type { FrameSource } from '../../ui/session/frames.ts';
-import { type Journal, memoryJournal } from '../../ui/session/journal.ts';
-import type { Port } from '../../ui/session/port.ts';
+import type { FrameSource } from '../../ui/playback/frames.ts';
+import { type Journal, memoryJournal } from '../../ui/storage/journal.ts';
+import type { EnginePort } from '../../ui/session/engine-port.ts';
 import { Session } from '../../ui/session/session.ts';
-import type { SharedMoment } from '../../ui/session/shared-moment.ts';
-import { SessionHost } from '../session-host.ts';
+import type { SharedMoment } from '../../ui/storage/shared-moment.ts';
+import { SessionHost } from '../worker/session-host.ts';
 
 const stillFrames: FrameSource = { nowInMs: () => 0, request: () => () => undefined };
 
@@ -16,7 +16,7 @@ export async function openSession(
 ): Promise<Session> {
   let listen: (update: Update) => void = () => undefined;
   const host = new SessionHost((update) => listen(structuredClone(update)), room);
-  const port: Port = {
+  const port: EnginePort = {
     // As a worker would: later, but in order.
     post: (command) => queueMicrotask(() => host.handle(command)),
     onUpdate: (fn) => {

@@ -1,4 +1,4 @@
-/** What only OpenAPI documents tell of a type: `openapi-facts.json`, which `scripts/kinds.ts` makes. */
+/** What only OpenAPI documents tell of a type: `openapi-facts.json`, which `scripts/generate/kinds.ts` makes. */
 export interface OpenApiFacts {
   readonly required?: readonly string[];
   /** By field; `{}` where the server always has an object there. */
@@ -18,7 +18,7 @@ export interface TypeDescription extends OpenApiFacts {
   readonly values?: Readonly<Record<string, readonly string[]>>;
 }
 
-/** What it says about the whole API: the file that `scripts/descriptions.ts` makes. */
+/** What it says about the whole API: the file that `scripts/generate/descriptions.ts` makes. */
 export interface Descriptions {
   readonly credit: string;
   /** The package that the texts were taken from, with its version. */

@@ -1,17 +1,17 @@
 /** What kube-apiserver and kube-controller-manager create when a cluster starts: roles and their bindings, flow schemas, priority levels and the like. */
-import { apiVersionOf, type KubeObject } from '../value.ts';
+import { apiVersionOf, type KubeObject } from '../json/value.ts';
 import objectData from './first-objects.json' with { type: 'json' };
 import { must } from '../../base/assert.ts';
 import { kindOf, type Resource, resourceOf } from './kinds.ts';
 
-export interface FirstObject {
+export interface InitialObject {
   readonly resource: Resource;
   /** Without uid, time and resource version. */
   readonly object: KubeObject;
 }
 
 /** All of them, by the resources that keep them. */
-export function firstObjects(): readonly FirstObject[] {
+export function initialObjects(): readonly InitialObject[] {
   return Object.entries(objectData).flatMap(([path, objects]) => {
     const [group = '', version = '', plural = ''] = path.split('/');
     const resource = resourceOf(group, version, plural) as Resource;
@@ -24,7 +24,7 @@ export function firstObjects(): readonly FirstObject[] {
 }
 
 /** The objects of a manifest with what they are. */
-export const withResources = (objects: readonly KubeObject[]): readonly FirstObject[] =>
+export const withResources = (objects: readonly KubeObject[]): readonly InitialObject[] =>
   objects.map((object) => ({
     resource: must(kindOf(object.apiVersion, object.kind), 'every kind of an add-on is served'),
     object,

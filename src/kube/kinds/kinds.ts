@@ -1,5 +1,5 @@
-import type { Definition, DefinitionVersion } from '../custom/definition.ts';
-import { kindKeyOf, apiVersionOf } from '../value.ts';
+import type { Definition, DefinitionVersion } from '../schema/custom-resources/definition.ts';
+import { kindKeyOf, apiVersionOf } from '../json/value.ts';
 import resourceData from './resources.json' with { type: 'json' };
 
 export interface Subresource {

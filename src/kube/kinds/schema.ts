@@ -1,4 +1,4 @@
-import { kindKeyOf } from '../value.ts';
+import { kindKeyOf } from '../json/value.ts';
 import schemaData from './schemas.json' with { type: 'json' };
 
 /** What a value is: scalars by their Go type, or a container of another type. */

@@ -1,5 +1,5 @@
-import { goText } from '../go-json.ts';
-import { isObject, type JsonObject } from '../value.ts';
+import { goText } from '../json/go-json.ts';
+import { isObject, type JsonObject } from '../json/value.ts';
 import { DIRECTIVE, PatchError } from './patch-meta.ts';
 
 /** Items of a list that strategic merge tells apart by `mergeKey`, or by their own value when the key is empty (scalars). */
@@ -8,12 +8,12 @@ function identity(item: unknown, mergeKey: string): unknown {
 }
 
 /** Gives the place of an item in a list, or -1. */
-type PlaceOf = (item: unknown) => number;
+type IndexLookup = (item: unknown) => number;
 
 /** Short lists are looked through, which is faster than an index; long ones get one. */
 const LOOK_THROUGH_MAX = 16;
 
-function placesIn(list: readonly unknown[], mergeKey: string): PlaceOf {
+function indexLookupFor(list: readonly unknown[], mergeKey: string): IndexLookup {
   if (list.length > LOOK_THROUGH_MAX) {
     const index = new Map<unknown, number>();
     for (let i = list.length - 1; i >= 0; i -= 1) index.set(identity(list[i], mergeKey), i);
@@ -35,7 +35,7 @@ export function missingMergeKey(item: JsonObject, mergeKey: string): PatchError 
   return new PatchError(`map: ${goText(item)} does not contain declared merge key: ${mergeKey}`);
 }
 
-function sortedBy(items: readonly unknown[], placeOf: PlaceOf): unknown[] {
+function sortedBy(items: readonly unknown[], placeOf: IndexLookup): unknown[] {
   const places = items.map(placeOf);
   if (places.every((place, i) => i === 0 || (places[i - 1] as number) <= place)) return [...items];
   const at = items.map((_, i) => i).sort((a, b) => (places[a] as number) - (places[b] as number));
@@ -56,8 +56,8 @@ export function inElementOrder(
     requireMergeKey(merged, mergeKey);
     requireMergeKey(patchOrder, mergeKey);
   }
-  const inPatch = placesIn(patchOrder, mergeKey);
-  const onServer = placesIn(serverOrder, mergeKey);
+  const inPatch = indexLookupFor(patchOrder, mergeKey);
+  const onServer = indexLookupFor(serverOrder, mergeKey);
   const fromPatch: unknown[] = [];
   const serverOnly: unknown[] = [];
   for (const item of merged) (inPatch(item) < 0 ? serverOnly : fromPatch).push(item);
@@ -68,7 +68,11 @@ export function inElementOrder(
   return left.length === 0 ? right : weave(left, right, onServer);
 }
 
-function weave(left: readonly unknown[], right: readonly unknown[], onServer: PlaceOf): readonly unknown[] {
+function weave(
+  left: readonly unknown[],
+  right: readonly unknown[],
+  onServer: IndexLookup,
+): readonly unknown[] {
   const out: unknown[] = [];
   let i = 0;
   let j = 0;
@@ -85,7 +89,7 @@ function weave(left: readonly unknown[], right: readonly unknown[], onServer: Pl
   return out;
 }
 
-function isBefore(a: unknown, b: unknown, onServer: PlaceOf): boolean {
+function isBefore(a: unknown, b: unknown, onServer: IndexLookup): boolean {
   const place = onServer(a);
   return place >= 0 && place < onServer(b);
 }

@@ -1,5 +1,5 @@
 /** JSON patch as the API server applies it. Models evanphx/json-patch v4, whose leniencies (replace of a missing key, negative indices) are kept. */
-import { isObject, jsonEqual, type JsonObject } from '../value.ts';
+import { isObject, jsonEqual, type JsonObject } from '../json/value.ts';
 import { PatchError } from './patch-meta.ts';
 
 export interface JsonPatchOperation {

@@ -1,4 +1,4 @@
-import { isObject, type JsonObject } from '../value.ts';
+import { isObject, type JsonObject } from '../json/value.ts';
 
 /** Applies an RFC 7386 merge patch. Unchanged parts keep their references; a patch without effect returns the original itself. */
 export function mergePatch<T>(original: T, patch: unknown): T {

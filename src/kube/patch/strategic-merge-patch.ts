@@ -3,11 +3,11 @@
  * mergeMap. Nothing is copied that does not change: an unchanged field keeps its reference, and a patch without effect returns the
  * original itself.
  */
-import { put } from '../defaults/fill.ts';
-import { copyOf } from '../../base/copy.ts';
+import { put } from '../schema/defaults/fill.ts';
+import { copyOf } from '../../base/collections/copy.ts';
 import type { Schema } from '../kinds/schema.ts';
-import { isObject, jsonEqual, type JsonObject } from '../value.ts';
-import { goText } from '../go-json.ts';
+import { isObject, jsonEqual, type JsonObject } from '../json/value.ts';
+import { goText } from '../json/go-json.ts';
 import { inElementOrder, missingMergeKey } from './element-order.ts';
 import {
   DELETE_FROM_LIST,

@@ -1,7 +1,7 @@
 /** What `kubectl apply` sends: the difference between live and new, and the deletions between last-applied and new. Models strategicpatch patch.go. */
-import { goText } from '../go-json.ts';
+import { goText } from '../json/go-json.ts';
 import type { Schema } from '../kinds/schema.ts';
-import { isObject, jsonEqual, type JsonObject } from '../value.ts';
+import { isObject, jsonEqual, type JsonObject } from '../json/value.ts';
 import {
   PatchError,
   DELETE_FROM_LIST,

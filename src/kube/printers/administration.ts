@@ -1,7 +1,7 @@
 /** Models the printers of kinds that only who runs a cluster looks at: API services, priorities of requests, certificates, addresses, drivers, webhooks, devices. */
-import { humanDuration } from '../duration.ts';
-import { formatLabelSelector } from '../labels.ts';
-import type { KubeObject, LabelSelector } from '../value.ts';
+import { humanDuration } from '../notation/duration.ts';
+import { formatLabelSelector } from '../notation/labels.ts';
+import type { KubeObject, LabelSelector } from '../json/value.ts';
 import { age, type Cell, columnsOf, nameOf, part, type Printer } from './table.ts';
 
 interface Condition {

@@ -1,8 +1,8 @@
 /** Models the printers of configuration, storage and rbac kinds. */
-import { formatLabels } from '../labels.ts';
+import { formatLabels } from '../notation/labels.ts';
 import type { ConfigMap, PriorityClass, Secret } from '../types/config.ts';
 import type { PodTemplateSpec } from '../types/pod.ts';
-import type { KubeObject, ResourceList } from '../value.ts';
+import type { KubeObject, ResourceList } from '../json/value.ts';
 import { age, columnsOf, nameOf, part, type Printer } from './table.ts';
 
 const size = (map: object | undefined) => Object.keys(map ?? {}).length;

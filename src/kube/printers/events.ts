@@ -1,6 +1,6 @@
-import { ageOf } from '../duration.ts';
+import { ageOf } from '../notation/duration.ts';
 import type { Event, EventV1, ObjectReference } from '../types/event.ts';
-import type { KubeObject } from '../value.ts';
+import type { KubeObject } from '../json/value.ts';
 import { columnsOf, nameOf, type Cell, type Printer } from './table.ts';
 
 /** The fields that both Event APIs share, under one set of names. */

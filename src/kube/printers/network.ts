@@ -1,7 +1,7 @@
 /** Models the printers of Services, Endpoints, EndpointSlices, Ingresses and NetworkPolicies. */
-import { formatLabels, formatLabelSelector } from '../labels.ts';
+import { formatLabels, formatLabelSelector } from '../notation/labels.ts';
 import type { EndpointSlice, Service, ServicePort } from '../types/service.ts';
-import type { LabelSelector } from '../value.ts';
+import type { LabelSelector } from '../json/value.ts';
 import { age, columnsOf, listWithMore, nameOf, part, type Printer } from './table.ts';
 
 const MORE_AFTER = 3;

@@ -1,4 +1,4 @@
-import { readyCondition } from '../ready-condition.ts';
+import { readyCondition } from '../api/ready-condition.ts';
 import type { Lease, Namespace, Node } from '../types/node.ts';
 import { age, columnsOf, nameOf, type Cell, type Printer } from './table.ts';
 

@@ -1,5 +1,5 @@
-import { ageOf } from '../duration.ts';
-import { isConditionTrue, printedPodStatus } from '../pod-status.ts';
+import { ageOf } from '../notation/duration.ts';
+import { isConditionTrue, printedPodStatus } from '../pods/pod-status.ts';
 import type { Pod } from '../types/pod.ts';
 import { columnsOf, age, nameOf, type Cell, type Printer } from './table.ts';
 

@@ -1,4 +1,4 @@
-import { formatLabels } from '../labels.ts';
+import { formatLabels } from '../notation/labels.ts';
 import type { Table, TableRow } from './table.ts';
 
 export interface PrintTableOptions {

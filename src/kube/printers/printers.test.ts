@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { parseTimeUs } from '../time.ts';
-import type { KubeObject } from '../value.ts';
+import { parseTimeUs } from '../notation/time.ts';
+import type { KubeObject } from '../json/value.ts';
 import { printTable } from './print-table.ts';
 import { tableOf } from './printers.ts';
 

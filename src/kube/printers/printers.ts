@@ -1,4 +1,4 @@
-import type { KubeObject, ListMeta } from '../value.ts';
+import type { KubeObject, ListMeta } from '../json/value.ts';
 import * as administration from './administration.ts';
 import * as core from './core.ts';
 import { eventPrinter } from './events.ts';

@@ -1,5 +1,5 @@
-import type { JsonObject, KubeObject, ListMeta, ObjectMeta } from '../value.ts';
-import { ageOf } from '../duration.ts';
+import type { JsonObject, KubeObject, ListMeta, ObjectMeta } from '../json/value.ts';
+import { ageOf } from '../notation/duration.ts';
 
 /** meta/v1 TableColumnDefinition; columns of priority 1 are shown by `-o wide` only. */
 export interface TableColumn {

@@ -1,11 +1,11 @@
 /** Models the printers of apps/v1, batch/v1, autoscaling/v2 and policy/v1. */
-import { ageOf, humanDuration } from '../duration.ts';
-import { formatLabels, formatLabelSelector } from '../labels.ts';
-import { isConditionTrue } from '../pod-status.ts';
-import { parseSeconds } from '../time.ts';
+import { ageOf, humanDuration } from '../notation/duration.ts';
+import { formatLabels, formatLabelSelector } from '../notation/labels.ts';
+import { isConditionTrue } from '../pods/pod-status.ts';
+import { parseSeconds } from '../notation/time.ts';
 import type { PodSpec, PodTemplateSpec } from '../types/pod.ts';
 import type { Deployment, ReplicaSet } from '../types/workload.ts';
-import type { Condition, KubeObject, LabelSelector } from '../value.ts';
+import type { Condition, KubeObject, LabelSelector } from '../json/value.ts';
 import { age, columnsOf, listWithMore, nameOf, part, type Cell, type Printer } from './table.ts';
 
 function containerCells(spec: PodSpec | undefined): readonly string[] {

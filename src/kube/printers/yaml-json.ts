@@ -1,5 +1,5 @@
 /** `kubectl get -o yaml` and `-o json`: sorted keys, the List wrapper, and YAML as Go's library writes it. */
-import { isObject, type JsonObject } from '../value.ts';
+import { isObject, type JsonObject } from '../json/value.ts';
 
 function sortedKeys(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(sortedKeys);

@@ -12,7 +12,7 @@ export interface FoundAddresses {
 const undotted = (name: string) => (name.endsWith('.') ? name.slice(0, -1) : name);
 
 /** Records of `type` at the end of the chain that begins with `asked`; records of other names are passed over. */
-export function follow(answer: ResolverAnswer, asked: string, type: string): FoundAddresses {
+export function followCnameChain(answer: ResolverAnswer, asked: string, type: string): FoundAddresses {
   const addresses: string[] = [];
   const aliases: string[] = [];
   let name = asked;

@@ -2,13 +2,13 @@
  * What the GNU C library asks. Models resolv/res_query.c (search list), resolv/res_send.c (servers, attempts, TCP), resolv/nss_dns/dns-host.c and the
  * buffers of nss/getaddrinfo.c, which ask everything again when the addresses do not fit.
  */
-import { parseIp } from '../ip-address.ts';
-import { follow, type FoundAddresses } from './answers.ts';
+import { parseIp } from '../notation/ip-address.ts';
+import { followCnameChain, type FoundAddresses } from './answers.ts';
 import { fullyQualified, reverseNameOf } from './domain-name.ts';
 import { findAddressInHosts, findInHosts } from './hosts-file.ts';
 import type { ResolvConf } from './resolv-conf.ts';
 import {
-  type Asking,
+  type LookupGenerator,
   failed,
   isAnswer,
   type LookupResult,
@@ -49,7 +49,7 @@ function* askServer(
   server: string,
   name: string,
   types: readonly string[],
-): Asking<readonly ResolverReply[]> {
+): LookupGenerator<readonly ResolverReply[]> {
   const question = (type: string, transport: ResolverQuestion['transport']): ResolverQuestion => ({
     name,
     type,
@@ -79,7 +79,7 @@ function failureOf(reply: ResolverReply | undefined): Failure {
 }
 
 /** One name, as it is: every server in turn, as often as there are attempts. */
-function* query(conf: ResolvConf, name: string, types: readonly string[]): Asking<Queried> {
+function* query(conf: ResolvConf, name: string, types: readonly string[]): LookupGenerator<Queried> {
   if (name.length >= NAME_MAX) return { failure: 'no-recovery' };
   let last: ResolverReply | undefined;
   for (let attempt = 0; attempt < conf.attempts; attempt += 1)
@@ -103,7 +103,7 @@ function* searchDomains(
   conf: ResolvConf,
   name: string,
   types: readonly string[],
-): Asking<readonly Queried[]> {
+): LookupGenerator<readonly Queried[]> {
   const tried: Queried[] = [];
   for (const domain of conf.search) {
     const found = yield* query(conf, fullyQualified(isRoot(domain) ? name : `${name}.${domain}`), types);
@@ -116,7 +116,7 @@ function* searchDomains(
 const isRoot = (domain: string) => domain === '.';
 
 /** A lookup by the search list: nothing ends it but an answer with records, even where the name exists without such an address. */
-function* search(conf: ResolvConf, name: string, types: readonly string[]): Asking<Queried> {
+function* search(conf: ResolvConf, name: string, types: readonly string[]): LookupGenerator<Queried> {
   const isRooted = name.endsWith('.');
   let asItIs: Queried | undefined;
   if (isRooted || name.split('.').length > conf.ndots) {
@@ -140,17 +140,17 @@ function* search(conf: ResolvConf, name: string, types: readonly string[]): Aski
 }
 
 /** Searches, and again with twice the room as long as what was found does not fit. */
-function* searchWithRoom(
+function* searchWithGrowingBuffer(
   conf: ResolvConf,
   name: string,
   types: readonly string[],
   bytesOf: (found: FoundAddresses) => number,
-): Asking<LookupResult> {
+): LookupGenerator<LookupResult> {
   for (let room = BUFFER_IN_BYTES; ; room *= 2) {
     const found = yield* search(conf, name, types);
     if ('failure' in found) return failed(name, ERRORS[found.failure]);
     const each = found.replies.flatMap((reply, i) =>
-      reply === undefined ? [] : [follow(reply, found.asked, types[i] as string)],
+      reply === undefined ? [] : [followCnameChain(reply, found.asked, types[i] as string)],
     );
     const [first] = each;
     if (first === undefined) return failed(name, ERRORS['no-data']);
@@ -166,12 +166,12 @@ function* ofOneFamily(
   hosts: string,
   name: string,
   type: 'A' | 'AAAA',
-): Asking<LookupResult> {
+): LookupGenerator<LookupResult> {
   const sizeInBytes = type === 'A' ? 4 : 16;
   const inFile = findInHosts(hosts, name, [sizeInBytes]);
   if (inFile) return inFile;
   if (type === 'AAAA' && conf.isWithoutIpv6) return failed(name, ERRORS['no-data']);
-  return yield* searchWithRoom(conf, name, [type], (found) => {
+  return yield* searchWithGrowingBuffer(conf, name, [type], (found) => {
     const texts = [found.name, ...found.aliases].reduce((sum, text) => sum + text.length + 1, 0);
     const pointers = found.addresses.length + found.aliases.length + 2;
     return texts + found.addresses.length * sizeInBytes + pointers * POINTER_IN_BYTES;
@@ -184,12 +184,12 @@ export function* getaddrinfo(
   hosts: string,
   name: string,
   isIpv4Only: boolean,
-): Asking<LookupResult> {
+): LookupGenerator<LookupResult> {
   if (parseIp(name)) return { addresses: [name], name, aliases: [], error: '' };
   if (isIpv4Only) return yield* ofOneFamily(conf, hosts, name, 'A');
   const inFile = findInHosts(hosts, name, [4, 16]);
   if (inFile) return inFile;
-  return yield* searchWithRoom(
+  return yield* searchWithGrowingBuffer(
     conf,
     name,
     conf.isWithoutIpv6 ? ['A'] : ['A', 'AAAA'],
@@ -198,7 +198,7 @@ export function* getaddrinfo(
 }
 
 /** `getent hosts`: backwards for an address; else IPv6 over the whole search list, and only then IPv4. */
-export function* getentHosts(conf: ResolvConf, hosts: string, name: string): Asking<LookupResult> {
+export function* getentHosts(conf: ResolvConf, hosts: string, name: string): LookupGenerator<LookupResult> {
   const ip = parseIp(name);
   if (ip) {
     const inFile = findAddressInHosts(hosts, ip);
@@ -206,9 +206,11 @@ export function* getentHosts(conf: ResolvConf, hosts: string, name: string): Ask
     const asked = reverseNameOf(ip);
     const found = yield* query(conf, asked, ['PTR']);
     if ('failure' in found) return failed(name, ERRORS[found.failure]);
-    const [host, ...aliases] = follow(found.replies[0] as ResolverAnswer, asked, 'PTR').addresses.map(
-      (each) => each.replace(/\.$/, ''),
-    );
+    const [host, ...aliases] = followCnameChain(
+      found.replies[0] as ResolverAnswer,
+      asked,
+      'PTR',
+    ).addresses.map((each) => each.replace(/\.$/, ''));
     return host === undefined
       ? failed(name, ERRORS['no-data'])
       : { addresses: [name], name: host, aliases, error: '' };

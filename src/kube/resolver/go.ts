@@ -1,11 +1,11 @@
 /** What programs written in Go ask, with the resolver of their own that static binaries have. Models net/dnsclient_unix.go and dnsconfig_unix.go. */
-import { parseIp } from '../ip-address.ts';
-import { follow } from './answers.ts';
+import { parseIp } from '../notation/ip-address.ts';
+import { followCnameChain } from './answers.ts';
 import { fullyQualified } from './domain-name.ts';
 import { findInHosts } from './hosts-file.ts';
 import type { ResolvConf } from './resolv-conf.ts';
 import {
-  type Asking,
+  type LookupGenerator,
   failed,
   isAnswer,
   type LookupResult,
@@ -17,7 +17,9 @@ const EDNS_SIZE_IN_BYTES = 1232;
 const NAME_MAX = 254;
 
 type Failure = 'no such host' | 'server misbehaving' | 'i/o timeout' | 'connection refused';
-type Told = { readonly answer: ResolverAnswer } | { readonly failure: Failure; readonly server: string };
+type QueryOutcome =
+  | { readonly answer: ResolverAnswer }
+  | { readonly failure: Failure; readonly server: string };
 
 /** Names below .onion are none of the DNS' business (RFC 7686). */
 const isAsked = (name: string) => name.length <= NAME_MAX && !/(^|\.)onion\.$/i.test(name);
@@ -35,7 +37,7 @@ interface Open {
   readonly type: string;
   tries: number;
   transport: 'udp' | 'tcp';
-  told: Told | undefined;
+  told: QueryOutcome | undefined;
 }
 
 function take(open: Open, reply: ResolverReply | undefined, server: string, conf: ResolvConf): void {
@@ -63,13 +65,17 @@ function take(open: Open, reply: ResolverReply | undefined, server: string, conf
 }
 
 /** One name for every type, each with its own tries. */
-function* query(conf: ResolvConf, name: string, types: readonly string[]): Asking<readonly Told[]> {
+function* query(
+  conf: ResolvConf,
+  name: string,
+  types: readonly string[],
+): LookupGenerator<readonly QueryOutcome[]> {
   const all = types.map(
     (type): Open => ({ type, tries: 0, transport: conf.usesTcp ? 'tcp' : 'udp', told: undefined }),
   );
   for (;;) {
     const open = all.filter(({ told }) => told === undefined);
-    if (open.length === 0) return all.map(({ told }) => told as Told);
+    if (open.length === 0) return all.map(({ told }) => told as QueryOutcome);
     const sent = conf.isSingleRequest ? open.slice(0, 1) : open;
     const serverOf = ({ tries }: Open) => conf.servers[tries % conf.servers.length] as string;
     const replies = yield sent.map((each) => ({
@@ -85,7 +91,7 @@ function* query(conf: ResolvConf, name: string, types: readonly string[]): Askin
   }
 }
 
-export function* goLookup(conf: ResolvConf, hosts: string, name: string): Asking<LookupResult> {
+export function* goLookup(conf: ResolvConf, hosts: string, name: string): LookupGenerator<LookupResult> {
   if (parseIp(name)) return { addresses: [name], name, aliases: [], error: '' };
   const inFile = findInHosts(hosts, name, [4, 16]);
   if (inFile) return inFile;
@@ -94,7 +100,7 @@ export function* goLookup(conf: ResolvConf, hosts: string, name: string): Asking
   for (const asked of namesOf(conf, name)) {
     const told = yield* query(conf, asked, types);
     const found = told.flatMap((each, i) =>
-      'answer' in each ? [follow(each.answer, asked, types[i] as string)] : [],
+      'answer' in each ? [followCnameChain(each.answer, asked, types[i] as string)] : [],
     );
     const addresses = found.flatMap((each) => each.addresses);
     if (addresses.length > 0) return { ...(found[0] as (typeof found)[0]), addresses, error: '' };

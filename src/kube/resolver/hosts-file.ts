@@ -1,5 +1,5 @@
 /** /etc/hosts as resolvers read it before they ask anybody: an address a line, its name, other names. */
-import { parseIp } from '../ip-address.ts';
+import { parseIp } from '../notation/ip-address.ts';
 import { isSameName } from './domain-name.ts';
 import type { LookupResult } from './types.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { streamSeed, WordStream } from '../../base/random-stream.ts';
+import { streamSeed, WordStream } from '../../base/hashing/random-stream.ts';
 import { continueLookup, type Lookup, type LookupStep, type Resolver, startLookup } from './lookup.ts';
 import type { ResolverQuestion, ResolverReply } from './types.ts';
 

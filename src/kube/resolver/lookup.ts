@@ -7,7 +7,7 @@ import { goLookup } from './go.ts';
 import { muslLookup } from './musl.ts';
 import { nslookup } from './nslookup.ts';
 import { parseResolvConf, type ResolvConf } from './resolv-conf.ts';
-import type { Asking, LookupResult, Printed, ResolverQuestion, ResolverReply } from './types.ts';
+import type { LookupGenerator, LookupResult, Printed, ResolverQuestion, ResolverReply } from './types.ts';
 
 /** Programs that print what they find, and the libraries that other programs look names up with. */
 export type Resolver = 'getent hosts' | 'getent ahosts' | 'nslookup' | 'glibc' | 'musl' | 'go';
@@ -47,7 +47,7 @@ function printedOf({ resolver }: Lookup, { addresses, name, aliases, error }: Lo
   return { out: addresses.flatMap((each) => kinds.map((kind) => `${column(each)} ${kind}`)), exitCode: 0 };
 }
 
-function* run(lookup: Lookup, conf: ResolvConf): Asking<Extract<LookupStep, { kind: 'found' }>> {
+function* run(lookup: Lookup, conf: ResolvConf): LookupGenerator<Extract<LookupStep, { kind: 'found' }>> {
   const { resolver, name, hosts, isIpv4Only = false } = lookup;
   if (resolver === 'nslookup') {
     const printed = yield* nslookup(conf, name);

@@ -2,12 +2,12 @@
  * What musl asks (Alpine's C library, before 1.2.4): every server at once, over UDP only, and a search list that ends with the first name that exists, whether
  * or not it has an address. Models src/network/lookup_name.c and res_msend.c.
  */
-import { parseIp } from '../ip-address.ts';
-import { follow } from './answers.ts';
+import { parseIp } from '../notation/ip-address.ts';
+import { followCnameChain } from './answers.ts';
 import { fullyQualified } from './domain-name.ts';
 import { findInHosts } from './hosts-file.ts';
 import type { ResolvConf } from './resolv-conf.ts';
-import { type Asking, failed, isAnswer, type LookupResult, type ResolverReply } from './types.ts';
+import { type LookupGenerator, failed, isAnswer, type LookupResult, type ResolverReply } from './types.ts';
 
 const NOT_FOUND = 'Name does not resolve';
 const TRY_AGAIN = 'Try again';
@@ -20,7 +20,11 @@ const settles = (reply: ResolverReply | undefined) =>
   isAnswer(reply) && (reply.rcode === 'NOERROR' || reply.rcode === 'NXDOMAIN');
 
 /** One name: undefined when it does not exist, so that the search goes on. */
-function* query(conf: ResolvConf, name: string, types: readonly string[]): Asking<LookupResult | undefined> {
+function* query(
+  conf: ResolvConf,
+  name: string,
+  types: readonly string[],
+): LookupGenerator<LookupResult | undefined> {
   const settled: (ResolverReply | undefined)[] = types.map(() => undefined);
   for (let attempt = 0; attempt < conf.attempts; attempt += 1) {
     const open = types.flatMap((type, i) => (settles(settled[i]) ? [] : [{ type, i }]));
@@ -40,7 +44,7 @@ function* query(conf: ResolvConf, name: string, types: readonly string[]): Askin
     });
   }
   const found = settled.flatMap((reply, i) =>
-    isAnswer(reply) ? [follow(reply, name, types[i] as string)] : [],
+    isAnswer(reply) ? [followCnameChain(reply, name, types[i] as string)] : [],
   );
   const addresses = found.flatMap((each) => each.addresses).slice(0, ADDRESSES_MAX);
   const [first] = settled;
@@ -55,7 +59,7 @@ export function* muslLookup(
   hosts: string,
   name: string,
   isIpv4Only: boolean,
-): Asking<LookupResult> {
+): LookupGenerator<LookupResult> {
   if (parseIp(name)) return { addresses: [name], name, aliases: [], error: '' };
   const inFile = findInHosts(hosts, name, isIpv4Only ? [4] : [4, 16]);
   if (inFile) return inFile;

@@ -2,11 +2,11 @@
  * busybox's nslookup: it reads the search list by itself, uses it only for names without a dot, and asks everything at once; /etc/hosts and ndots mean nothing to
  * it. Models networking/nslookup.c (since 1.31).
  */
-import { parseIp } from '../ip-address.ts';
+import { parseIp } from '../notation/ip-address.ts';
 import { reverseNameOf } from './domain-name.ts';
 import type { ResolvConf } from './resolv-conf.ts';
 import {
-  type Asking,
+  type LookupGenerator,
   type DnsRecord,
   isAnswer,
   type Printed,
@@ -38,7 +38,7 @@ function* askServer(
   conf: ResolvConf,
   server: string,
   queries: readonly Query[],
-): Asking<readonly (ResolverAnswer | undefined)[]> {
+): LookupGenerator<readonly (ResolverAnswer | undefined)[]> {
   const answers: (ResolverAnswer | undefined)[] = queries.map(() => undefined);
   for (let round = 0; round <= SERVFAIL_RETRIES; round += 1) {
     const open = [...queries.keys()].filter((i) => (answers[i]?.rcode ?? 'SERVFAIL') === 'SERVFAIL');
@@ -75,7 +75,7 @@ function answerLines({ name }: Query, answer: ResolverAnswer): readonly string[]
   return [...head, ...answer.answers.flatMap(recordLines), ''];
 }
 
-export function* nslookup(conf: ResolvConf, name: string): Asking<Printed> {
+export function* nslookup(conf: ResolvConf, name: string): LookupGenerator<Printed> {
   const queries = queriesOf(conf, name);
   for (const server of conf.servers) {
     const answers = yield* askServer(conf, server, queries);

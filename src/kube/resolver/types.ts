@@ -48,7 +48,7 @@ export interface Printed {
 }
 
 /** A lookup under way: it hands out questions that are sent together, and takes their replies in the same order. */
-export type Asking<T> = Generator<readonly ResolverQuestion[], T, readonly ResolverReply[]>;
+export type LookupGenerator<T> = Generator<readonly ResolverQuestion[], T, readonly ResolverReply[]>;
 
 export function isAnswer(reply: ResolverReply | undefined): reply is ResolverAnswer {
   return typeof reply === 'object';

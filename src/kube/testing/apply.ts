@@ -1,10 +1,15 @@
 /** Adapter of server-side apply: steps of one or several managers, with what each made of the object. */
-import { type Actor, apply as applied, conflictWords, tracked } from '../apply/apply.ts';
-import { emptyObject, throughGo } from '../apply/go-object.ts';
-import { ANY, shapeOfKind } from '../apply/shape.ts';
-import { applyDefaults } from '../defaults/defaults.ts';
+import {
+  type Actor,
+  apply as applied,
+  describeConflicts,
+  withUpdatedManagedFields,
+} from '../patch/server-side-apply/apply.ts';
+import { emptyObject, goRoundTrip } from '../patch/server-side-apply/go-object.ts';
+import { ANY, shapeOfKind } from '../patch/server-side-apply/shape.ts';
+import { applyDefaults } from '../schema/defaults/defaults.ts';
 import { mergePatch } from '../patch/merge-patch.ts';
-import { jsonEqual, type KubeObject } from '../value.ts';
+import { jsonEqual, type KubeObject } from '../json/value.ts';
 
 interface Step {
   readonly op: 'apply' | 'update' | 'mergePatch';
@@ -24,7 +29,7 @@ interface Outcome {
   readonly causes?: readonly object[];
 }
 
-const whole = (object: KubeObject): KubeObject => applyDefaults(throughGo(object));
+const whole = (object: KubeObject): KubeObject => applyDefaults(goRoundTrip(object));
 
 function play(live: KubeObject | undefined, step: Step): Outcome | KubeObject {
   const { apiVersion, kind } = (live ?? step.object) as KubeObject;
@@ -42,13 +47,13 @@ function play(live: KubeObject | undefined, step: Step): Outcome | KubeObject {
     const result = applied(live, patch, actor, step.force === true, shape);
     if (result.is === 'mistake') return { error: result.text };
     if (result.is === 'object') return whole(result.object);
-    const { causes, message } = conflictWords(result.conflicts);
+    const { causes, message } = describeConflicts(result.conflicts);
     return { error: message, code: 409, reason: 'Conflict', causes };
   }
   const old = live ?? emptyObject(apiVersion, kind);
   const next =
     step.op === 'update' ? (step.object as KubeObject) : (mergePatch(old, step.patch ?? {}) as KubeObject);
-  return tracked(old, whole(next), actor, shape);
+  return withUpdatedManagedFields(old, whole(next), actor, shape);
 }
 
 const sorted = (list: readonly object[] | undefined) =>

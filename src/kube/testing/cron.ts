@@ -1,6 +1,6 @@
 /** Plays recorded cases of the schedules of CronJobs. */
-import { nextTime, parseSchedule } from '../cron.ts';
-import { formatSeconds, parseSeconds } from '../time.ts';
+import { nextTime, parseSchedule } from '../notation/cron.ts';
+import { formatSeconds, parseSeconds } from '../notation/time.ts';
 
 interface In {
   readonly schedule: string;

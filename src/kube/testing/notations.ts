@@ -1,5 +1,10 @@
 /** Adapters of the small notations: quantities and selectors. */
-import { fieldLabelError, fieldSelectorText, matchesFields, parseFieldSelector } from '../field-selector.ts';
+import {
+  fieldLabelError,
+  fieldSelectorText,
+  matchesFields,
+  parseFieldSelector,
+} from '../notation/field-selector.ts';
 import {
   compileLabelSelector,
   formatLabelSelector,
@@ -10,7 +15,7 @@ import {
   selectorText,
   type Labels,
   type Selector,
-} from '../labels.ts';
+} from '../notation/labels.ts';
 import {
   addQuantities,
   compareQuantities,
@@ -22,8 +27,8 @@ import {
   scaledInt64,
   subtractQuantities,
   tryParseQuantity,
-} from '../quantity.ts';
-import type { LabelSelector } from '../value.ts';
+} from '../notation/quantity.ts';
+import type { LabelSelector } from '../json/value.ts';
 import { differing } from './vectors.ts';
 
 type QuantityCase =

@@ -1,14 +1,14 @@
 /** Adapters of what the API server does to objects: defaults, validation, printers. */
-import { applyDefaults } from '../defaults/defaults.ts';
-import type { FieldError } from '../field-error.ts';
+import { applyDefaults } from '../schema/defaults/defaults.ts';
+import type { FieldError } from '../api/field-error.ts';
 import { tableOf } from '../printers/printers.ts';
-import { invalid } from '../status.ts';
-import { prepareForCreate, prepareForUpdate } from '../strategy/strategy.ts';
-import { parseTimeUs } from '../time.ts';
-import { decodeReport } from '../validation/decode.ts';
-import { validateCreate, validateUpdate } from '../validation/validation.ts';
-import { warningsOf } from '../warnings/warnings.ts';
-import { isObject, jsonEqual, parseApiVersion, type KubeObject } from '../value.ts';
+import { invalid } from '../api/status.ts';
+import { prepareForCreate, prepareForUpdate } from '../schema/strategy/strategy.ts';
+import { parseTimeUs } from '../notation/time.ts';
+import { decodeReport } from '../schema/validation/decode.ts';
+import { validateCreate, validateUpdate } from '../schema/validation/validation.ts';
+import { warningsOf } from '../../engine/control-plane/apiserver/warnings/warnings.ts';
+import { isObject, jsonEqual, parseApiVersion, type KubeObject } from '../json/value.ts';
 
 interface ObjectCase {
   readonly object: KubeObject;

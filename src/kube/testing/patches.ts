@@ -5,7 +5,7 @@ import { mergePatch } from '../patch/merge-patch.ts';
 import { PatchError } from '../patch/patch-meta.ts';
 import { strategicMergePatch } from '../patch/strategic-merge-patch.ts';
 import { createThreeWayPatch, createTwoWayPatch } from '../patch/three-way.ts';
-import type { JsonObject } from '../value.ts';
+import type { JsonObject } from '../json/value.ts';
 import { differing } from './vectors.ts';
 
 interface PatchCase {

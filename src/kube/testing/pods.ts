@@ -1,5 +1,5 @@
 /** Adapters of what is asked about Pods: their requests and class, and whether they are ready, available, to be restarted. */
-import { podLimits, podRequests, qosClassOf, resourceListOf } from '../pod-requests.ts';
+import { podLimits, podRequests, qosClassOf, resourceListOf } from '../pods/pod-requests.ts';
 import {
   isConditionTrue,
   isPodActive,
@@ -7,8 +7,8 @@ import {
   isPodReady,
   isPodTerminal,
   restartsAfter,
-} from '../pod-status.ts';
-import { parseTimeUs } from '../time.ts';
+} from '../pods/pod-status.ts';
+import { parseTimeUs } from '../notation/time.ts';
 import type { Container, Pod } from '../types/pod.ts';
 import { differing } from './vectors.ts';
 

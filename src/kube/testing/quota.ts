@@ -1,8 +1,8 @@
 /** Plays recorded cases of what objects count for in a ResourceQuota. */
-import { quantityText } from '../quantity.ts';
-import { scopesOf, usageOf } from '../quota.ts';
+import { quantityText } from '../notation/quantity.ts';
+import { scopesOf, usageOf } from '../pods/quota.ts';
 import type { Pod } from '../types/pod.ts';
-import type { KubeObject } from '../value.ts';
+import type { KubeObject } from '../json/value.ts';
 
 const PLURALS: Readonly<Record<string, string>> = {
   Pod: 'pods',

@@ -1,6 +1,6 @@
 /** Test support only: plays recorded cases, and reads files of the oracle. It may use Node, which the room itself may not. */
 import { existsSync, readFileSync } from 'node:fs';
-import { jsonEqual } from '../value.ts';
+import { jsonEqual } from '../json/value.ts';
 
 /** The optional reference data that is kept outside the repository. */
 export const ORACLE = process.env['ORACLE_DIR'] ?? '../shared/oracle';

@@ -1,4 +1,4 @@
-import type { Condition, KubeObject, ResourceList } from '../value.ts';
+import type { Condition, KubeObject, ResourceList } from '../json/value.ts';
 import type { Toleration } from './pod.ts';
 
 /** node.k8s.io/v1 RuntimeClass. */

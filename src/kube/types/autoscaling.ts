@@ -1,4 +1,4 @@
-import type { KubeObject, LabelSelector } from '../value.ts';
+import type { KubeObject, LabelSelector } from '../json/value.ts';
 
 /** autoscaling/v2 HorizontalPodAutoscaler. */
 export interface HorizontalPodAutoscaler extends KubeObject {

@@ -1,4 +1,4 @@
-import type { Condition, KubeObject, LabelSelector, ObjectMeta } from '../value.ts';
+import type { Condition, KubeObject, LabelSelector, ObjectMeta } from '../json/value.ts';
 import type { ObjectReference } from './event.ts';
 import type { PodTemplateSpec } from './pod.ts';
 

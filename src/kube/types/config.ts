@@ -1,4 +1,4 @@
-import type { KubeObject } from '../value.ts';
+import type { KubeObject } from '../json/value.ts';
 
 /** core/v1 ConfigMap. */
 export interface ConfigMap extends KubeObject {

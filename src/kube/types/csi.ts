@@ -1,4 +1,4 @@
-import type { KubeObject, LabelSelector } from '../value.ts';
+import type { KubeObject, LabelSelector } from '../json/value.ts';
 import type { PersistentVolumeSpec } from './storage.ts';
 
 /** storage.k8s.io/v1 CSIDriver. */

@@ -1,4 +1,4 @@
-import type { KubeObject, ObjectMeta } from '../value.ts';
+import type { KubeObject, ObjectMeta } from '../json/value.ts';
 
 /** core/v1 ObjectReference. */
 export interface ObjectReference {

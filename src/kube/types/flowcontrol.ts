@@ -1,4 +1,4 @@
-import type { KubeObject } from '../value.ts';
+import type { KubeObject } from '../json/value.ts';
 
 /** Whom a FlowSchema means: a user, a group or a service account, `*` for all. */
 export interface FlowSubject {

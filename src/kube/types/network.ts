@@ -1,4 +1,4 @@
-import type { IntOrString, KubeObject, LabelSelector } from '../value.ts';
+import type { IntOrString, KubeObject, LabelSelector } from '../json/value.ts';
 import type { BalancerIngress } from './service.ts';
 import type { TypedReference } from './storage.ts';
 

@@ -1,4 +1,4 @@
-import type { Condition, KubeObject, ResourceList } from '../value.ts';
+import type { Condition, KubeObject, ResourceList } from '../json/value.ts';
 
 /** core/v1 Node. */
 export interface Node extends KubeObject {

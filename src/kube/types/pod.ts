@@ -5,7 +5,7 @@ import type {
   LabelSelector,
   ObjectMeta,
   ResourceList,
-} from '../value.ts';
+} from '../json/value.ts';
 
 /** core/v1 Pod. */
 export interface Pod extends KubeObject {

@@ -1,4 +1,4 @@
-import type { Condition, IntOrString, KubeObject, LabelSelector, ResourceList } from '../value.ts';
+import type { Condition, IntOrString, KubeObject, LabelSelector, ResourceList } from '../json/value.ts';
 
 /** policy/v1 PodDisruptionBudget. */
 export interface PodDisruptionBudget extends KubeObject {

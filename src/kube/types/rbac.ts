@@ -1,4 +1,4 @@
-import type { KubeObject } from '../value.ts';
+import type { KubeObject } from '../json/value.ts';
 
 /** rbac.authorization.k8s.io/v1 PolicyRule. */
 export interface PolicyRule {

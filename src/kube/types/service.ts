@@ -1,4 +1,4 @@
-import type { Condition, IntOrString, KubeObject } from '../value.ts';
+import type { Condition, IntOrString, KubeObject } from '../json/value.ts';
 import type { ObjectReference } from './event.ts';
 
 /** core/v1 Service. */

@@ -1,4 +1,4 @@
-import type { KubeObject, LabelSelector, ResourceList } from '../value.ts';
+import type { KubeObject, LabelSelector, ResourceList } from '../json/value.ts';
 import type { NodeSelectorTerm, ResourceRequirements } from './pod.ts';
 
 /** core/v1 PersistentVolume. */

@@ -1,4 +1,4 @@
-import type { Condition, IntOrString, KubeObject, LabelSelector } from '../value.ts';
+import type { Condition, IntOrString, KubeObject, LabelSelector } from '../json/value.ts';
 import type { PodTemplateSpec } from './pod.ts';
 import type { PersistentVolumeClaimSpec } from './storage.ts';
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { readCatalog } from './catalog.ts';
+import { loadCatalog } from './catalog.ts';
 import { areas } from './testing/areas.ts';
 import { translatorFor } from './i18n.ts';
-import { placesOf } from './template.ts';
+import { placeholdersOf } from './template.ts';
 
-await readCatalog('zh-CN');
+await loadCatalog('zh-CN');
 
 describe.each(Object.entries(areas))('the area %s', (_name, area) => {
   test('has the same codes in both languages', () => {
@@ -14,7 +14,7 @@ describe.each(Object.entries(areas))('the area %s', (_name, area) => {
   test('has the same places in both languages', () => {
     const different = Object.entries(area.en).filter(([code, template]) => {
       const other = area['zh-CN'][code] ?? '';
-      return placesOf(template).join() !== placesOf(other).join();
+      return placeholdersOf(template).join() !== placeholdersOf(other).join();
     });
     expect(different).toEqual([]);
   });

@@ -38,12 +38,12 @@ export type Locale = 'en' | 'zh-CN';
 export type TextCode =
   | keyof typeof enCanvas
   | keyof typeof enCaptions
-  // Learnt with the list that shows a command (parts/kubectl/texts.ts).
+  // Learnt with the list that shows a command (widgets/kubectl/texts.ts).
   | keyof typeof enCommand
   | keyof typeof enCompare
-  // Learnt with its panel (panels/dashboard/texts.ts).
+  // Learnt with its panel (dashboard/panel/texts.ts).
   | keyof typeof enDashboard
-  // The same (panels/lessons-index/texts.ts).
+  // The same (learn/index/texts.ts).
   | keyof typeof enLessonsIndex
   | keyof typeof enDecision
   | keyof typeof enDiscover
@@ -53,17 +53,17 @@ export type TextCode =
   | keyof typeof enInspector
   // Learnt with the list of keys (panels/palette/texts.ts).
   | keyof typeof enKeys
-  // Learnt with the demo that runs (panels/demos/texts.ts).
+  // Learnt with the demo that runs (learn/player/texts.ts).
   | keyof typeof enLessonAids
   | keyof typeof enLessons
-  // Learnt with its panel (panels/lesson-maker/texts.ts).
+  // Learnt with its panel (learn/editor/texts.ts).
   | keyof typeof enMaker
   | keyof typeof enMetrics
   // Learnt with their views (panels/metrics/monitors, panels/outage).
   | keyof typeof enMonitors
   | keyof typeof enOutage
   | keyof typeof enPanels
-  // Learnt with its view (panels/presenter/texts.ts).
+  // Learnt with its view (learn/presenter/texts.ts).
   | keyof typeof enPresenter
   | keyof typeof enShare
   | keyof typeof enShell
@@ -72,7 +72,7 @@ export type TextCode =
   | keyof typeof enState
   | keyof typeof enStorage
   | keyof typeof enStory
-  // Learnt with its sheet (session/export/texts.ts).
+  // Learnt with its sheet (storage/export/texts.ts).
   | keyof typeof enTakeHome
   | keyof typeof enTerminal
   | keyof typeof enTerms
@@ -109,30 +109,30 @@ export const english: Readonly<Record<string, Catalog>> = {
 };
 
 /** All templates of a language. */
-export function merged(areas: Readonly<Record<string, Catalog>>): ReadonlyMap<string, string> {
+export function mergeCatalogs(areas: Readonly<Record<string, Catalog>>): ReadonlyMap<string, string> {
   return new Map(Object.values(areas).flatMap((area) => Object.entries(area)));
 }
 
 /** Languages that are here. English always is, since it stands in for what another lacks. */
-const catalogs = new Map<Locale, ReadonlyMap<string, string>>([['en', merged(english)]]);
+const catalogs = new Map<Locale, ReadonlyMap<string, string>>([['en', mergeCatalogs(english)]]);
 
 /** Whether the language can be spoken at once. */
-export function isRead(locale: Locale): boolean {
+export function isCatalogLoaded(locale: Locale): boolean {
   return catalogs.has(locale);
 }
 
 /** Fetches a language: nobody loads one that is not read. */
-export async function readCatalog(locale: Locale): Promise<void> {
-  if (isRead(locale)) return;
+export async function loadCatalog(locale: Locale): Promise<void> {
+  if (isCatalogLoaded(locale)) return;
   const { chinese } = await import('./catalog-zh-cn.ts');
-  catalogs.set(locale, merged(chinese));
+  catalogs.set(locale, mergeCatalogs(chinese));
 }
 
 /** Texts that came with what they belong to, such as a lesson. */
 const learnt: Readonly<Record<Locale, Map<string, string>>> = { en: new Map(), 'zh-CN': new Map() };
 
 /** Adds texts that are no part of the page: nobody loads them before they are needed. */
-export function learnTexts(locale: Locale, texts: Readonly<Record<string, string>>): void {
+export function registerTexts(locale: Locale, texts: Readonly<Record<string, string>>): void {
   for (const [code, template] of Object.entries(texts)) learnt[locale].set(code, template);
 }
 

@@ -7,13 +7,13 @@ import {
   useMemo,
   useState,
 } from 'react';
-import { isRead, type Locale, readCatalog, type TextCode, templateOf } from './catalog.ts';
+import { isCatalogLoaded, type Locale, loadCatalog, type TextCode, templateOf } from './catalog.ts';
 import { fillTemplate, type TextParams } from './template.ts';
 
 export type { Locale, TextCode } from './catalog.ts';
 
 /** A sentence by code, as parts and captions give it (same shape as the protocol's Text). */
-export interface Sayable {
+export interface TranslatableText {
   readonly code: string;
   readonly params?: TextParams;
 }
@@ -21,7 +21,7 @@ export interface Sayable {
 /** `t('shell.play')` for codes known at compile time, `t.say(text)` for codes that come as data. */
 export interface Translate {
   (code: TextCode, params?: TextParams): string;
-  readonly say: (text: Sayable) => string;
+  readonly say: (text: TranslatableText) => string;
   /** True if there is a template: generic views use it to choose between a name from the catalog and the name as it is. */
   readonly has: (code: string) => boolean;
   readonly locale: Locale;
@@ -36,7 +36,7 @@ export function translatorFor(locale: Locale): Translate {
     return template === undefined ? code : fillTemplate(template, params ?? NO_PARAMS, locale);
   };
   return Object.assign((code: TextCode, params?: TextParams) => say(code, params), {
-    say: (text: Sayable) => say(text.code, text.params),
+    say: (text: TranslatableText) => say(text.code, text.params),
     has: (code: string) => templateOf(code, locale) !== undefined,
     locale,
   });
@@ -52,11 +52,11 @@ export function TextProvider({
   readonly locale: Locale;
   readonly children: ReactNode;
 }) {
-  const [spoken, setSpoken] = useState<Locale>(isRead(locale) ? locale : 'en');
+  const [spoken, setSpoken] = useState<Locale>(isCatalogLoaded(locale) ? locale : 'en');
   useEffect(() => {
     let isWanted = true;
     // A language that does not come leaves the one before it spoken.
-    readCatalog(locale).then(
+    loadCatalog(locale).then(
       () => isWanted && setSpoken(locale),
       () => undefined,
     );
@@ -64,7 +64,7 @@ export function TextProvider({
       isWanted = false;
     };
   }, [locale]);
-  const shown = isRead(locale) ? locale : spoken;
+  const shown = isCatalogLoaded(locale) ? locale : spoken;
   const translate = useMemo(() => translatorFor(shown), [shown]);
   return createElement(TextContext.Provider, { value: translate }, children);
 }

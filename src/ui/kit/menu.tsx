@@ -5,7 +5,7 @@ import { Fragment, type ReactElement } from 'react';
 import css from './layer.module.css';
 
 /** A line of a menu: an action, a heading or a rule. */
-export type MenuLine =
+export type MenuEntry =
   | {
       readonly kind: 'item';
       readonly id: string;
@@ -22,7 +22,7 @@ export type MenuLine =
   | { readonly kind: 'rule'; readonly id: string };
 
 interface MenuProps {
-  readonly lines: readonly MenuLine[];
+  readonly lines: readonly MenuEntry[];
   /** The button that opens it. */
   readonly children: ReactElement;
   readonly label: string;
@@ -65,7 +65,7 @@ export function Menu({ lines, children, label, align = 'start', side = 'bottom' 
   );
 }
 
-function ItemBody({ line }: { readonly line: Extract<MenuLine, { kind: 'item' }> }) {
+function ItemBody({ line }: { readonly line: Extract<MenuEntry, { kind: 'item' }> }) {
   const Icon = line.icon;
   return (
     <>

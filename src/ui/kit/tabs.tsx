@@ -80,7 +80,7 @@ interface SegmentsProps<Id extends string> {
 }
 
 /** One of a few: depth, Sent/Stored/Diff. A radio group that looks like one button in pieces. */
-export function Segments<Id extends string>({
+export function SegmentedControl<Id extends string>({
   options,
   value,
   onChange,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { fillTemplate, formatClock, formatDuration, placesOf } from './template.ts';
+import { fillTemplate, formatClock, formatDuration, placeholdersOf } from './template.ts';
 
 describe('fillTemplate', () => {
   test('fills places and leaves unknown ones visible', () => {
@@ -25,7 +25,12 @@ describe('fillTemplate', () => {
   });
 
   test('names the places of a template', () => {
-    expect(placesOf('{b} {n, plural, one {# {x}} other {#}} {a, duration}')).toEqual(['a', 'b', 'n', 'x']);
+    expect(placeholdersOf('{b} {n, plural, one {# {x}} other {#}} {a, duration}')).toEqual([
+      'a',
+      'b',
+      'n',
+      'x',
+    ]);
   });
 });
 

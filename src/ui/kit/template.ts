@@ -13,7 +13,7 @@ export function fillTemplate(template: string, params: TextParams, locale: strin
     if (open < 0) return out + template.slice(at);
     const close = closingBrace(template, open);
     if (close < 0) return out + template.slice(at);
-    out += template.slice(at, open) + fillPlace(template.slice(open + 1, close), params, locale);
+    out += template.slice(at, open) + fillPlaceholder(template.slice(open + 1, close), params, locale);
     at = close + 1;
   }
   return out;
@@ -31,7 +31,7 @@ function closingBrace(text: string, open: number): number {
   return -1;
 }
 
-function fillPlace(place: string, params: TextParams, locale: string): string {
+function fillPlaceholder(place: string, params: TextParams, locale: string): string {
   const comma = place.indexOf(',');
   const name = (comma < 0 ? place : place.slice(0, comma)).trim();
   const value = params[name];
@@ -74,13 +74,13 @@ function pluralRules(locale: string): Intl.PluralRules {
  * Names of the places in a template, for the test that both languages have the same ones. A number that only
  * chooses a plural and is not shown does not count: Chinese needs no choice.
  */
-export function placesOf(template: string): readonly string[] {
+export function placeholdersOf(template: string): readonly string[] {
   const names = new Set<string>();
-  collectPlaces(template, names);
+  collectPlaceholders(template, names);
   return [...names].sort();
 }
 
-function collectPlaces(template: string, names: Set<string>): void {
+function collectPlaceholders(template: string, names: Set<string>): void {
   let at = template.indexOf('{');
   while (at >= 0) {
     const close = closingBrace(template, at);
@@ -88,7 +88,7 @@ function collectPlaces(template: string, names: Set<string>): void {
     const [name = '', format = '', ...rest] = template.slice(at + 1, close).split(',');
     const cases = format.trim() === 'plural' ? [...pluralCases(rest.join(',')).values()] : [];
     if (cases.length === 0 || cases.some((text) => text.includes('#'))) names.add(name.trim());
-    for (const text of cases) collectPlaces(text, names);
+    for (const text of cases) collectPlaceholders(text, names);
     at = template.indexOf('{', close);
   }
 }

@@ -16,7 +16,7 @@ export function colourAt(element: Element, name: string): string {
 const WISHES = ['(prefers-contrast: more)', '(forced-colors: active)', '(prefers-color-scheme: dark)'];
 
 /** Calls back when the system changes the theme's colours; answers how to stop that. */
-export function onSystemColours(changed: () => void): () => void {
+export function onSystemColoursChange(changed: () => void): () => void {
   const wishes = WISHES.map((wish) => matchMedia(wish));
   for (const wish of wishes) wish.addEventListener('change', changed);
   return () => {

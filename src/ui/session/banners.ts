@@ -1,12 +1,12 @@
-import type { Sayable } from '../kit/i18n.ts';
-import type { StorageNews } from './journal.ts';
+import type { TranslatableText } from '../kit/i18n.ts';
+import type { StorageNotice } from '../storage/journal.ts';
 import type { Banner } from './state.ts';
 
 /** Banners that go by themselves. */
-export const PASSING = new Set(['branch', 'search', 'pause', 'world']);
-export const PASSING_IN_MS = 8_000;
+export const AUTO_DISMISS_BANNERS = new Set(['branch', 'search', 'pause', 'world']);
+export const AUTO_DISMISS_IN_MS = 8_000;
 
-export const gaveUp: Banner = {
+export const engineFailedBanner: Banner = {
   id: 'engine',
   tone: 'problem',
   text: { code: 'shell.banner.gaveUp' },
@@ -14,10 +14,10 @@ export const gaveUp: Banner = {
 };
 
 /** People outside were stopped. */
-export const noRoom: Banner = { id: 'room', tone: 'problem', text: { code: 'traffic.noRoom' } };
+export const trafficStoppedBanner: Banner = { id: 'room', tone: 'problem', text: { code: 'traffic.noRoom' } };
 
 /** A search went through so much time and found nothing. */
-export const nothingAhead = (span: number): Banner => ({
+export const nothingFoundBanner = (span: number): Banner => ({
   id: 'search',
   tone: 'note',
   text: { code: 'shell.banner.nothingAhead', params: { span } },
@@ -25,7 +25,7 @@ export const nothingAhead = (span: number): Banner => ({
 });
 
 /** Another branch is current; the one that was left may be gone. */
-export const otherBranch = (name: string, left: string | undefined): Banner => ({
+export const branchSwitchedBanner = (name: string, left: string | undefined): Banner => ({
   id: 'branch',
   tone: 'note',
   text: { code: 'shell.banner.branch', params: { name } },
@@ -33,12 +33,15 @@ export const otherBranch = (name: string, left: string | undefined): Banner => (
 });
 
 /** A banner with a button that leads back to a session. */
-export interface WayBack extends Banner {
-  readonly back: { readonly label: Sayable; readonly go: () => void };
+export interface RestoreSessionBanner extends Banner {
+  readonly back: { readonly label: TranslatableText; readonly go: () => void };
 }
 
 /** `why` says what became of the other session: `storage.<why>`. */
-export const wayBack = (why: 'behind' | 'own' | 'world' | 'failed', go: () => void): WayBack => ({
+export const restoreSessionBanner = (
+  why: 'behind' | 'own' | 'world' | 'failed',
+  go: () => void,
+): RestoreSessionBanner => ({
   id: 'session',
   tone: 'note',
   text: { code: `storage.${why}` },
@@ -46,9 +49,13 @@ export const wayBack = (why: 'behind' | 'own' | 'world' | 'failed', go: () => vo
 });
 
 /** An earlier session is known to exist and is not here yet. */
-export const waiting: Banner = { id: 'storage', tone: 'note', text: { code: 'storage.waiting' } };
+export const storageWaitingBanner: Banner = {
+  id: 'storage',
+  tone: 'note',
+  text: { code: 'storage.waiting' },
+};
 
-export const storageNews = (news: StorageNews): Banner => ({
+export const storageNoticeBanner = (news: StorageNotice): Banner => ({
   id: news === 'lost' || news === 'torn' ? 'found' : 'storage',
   tone: 'note',
   text: { code: `storage.${news}` },

@@ -11,16 +11,16 @@ import {
   useSyncExternalStore,
 } from 'react';
 import { useStore } from 'zustand';
-import { jsonChange } from '../../base/json-change.ts';
-import type { Face } from '../../protocol/face.ts';
+import { jsonChange } from '../../base/encoding/json-change.ts';
+import type { ViewState } from '../../protocol/view-state.ts';
 import type { ActiveFault } from '../../protocol/fault.ts';
 import type { PartId } from '../../protocol/ids.ts';
 import type { LogEvent } from '../../protocol/trace.ts';
 import type { RosterEntry } from '../../protocol/update.ts';
-import { type Beat, beatAt } from './beat.ts';
+import { type StoryStep, storyStepAt } from '../narration/story-step.ts';
 import type { Session } from './session.ts';
 import type { SessionState } from './state.ts';
-import type { ObjectNow, TraceWindow } from './trace-window.ts';
+import type { ObjectNow, TraceWindow } from '../trace/trace-window.ts';
 
 const SessionContext = createContext<Session | null>(null);
 
@@ -58,7 +58,7 @@ export function useAtPlayhead<T>(read: (trace: TraceWindow, us: number) => T): T
  * What `read` gives at the playhead, about ten times a second while it plays and at once when it is moved: for numbers that would change in every frame. Plain data
  * only: who reads the same again does not render again.
  */
-export function useSometimes<T>(read: (trace: TraceWindow, us: number) => T): T {
+export function useThrottledAtPlayhead<T>(read: (trace: TraceWindow, us: number) => T): T {
   const { trace, store } = useSession();
   const known = useRef<{ us: number; version: number; read: typeof read; value: T } | null>(null);
   const now = () => {
@@ -88,13 +88,13 @@ export function usePlayhead(draw: (us: number) => void): void {
 }
 
 /** Writes into `data-t` which instant an element shows, in every frame and without rendering. */
-export function useInstantOf(box: RefObject<HTMLElement | null>): void {
+export function useTimeAttribute(box: RefObject<HTMLElement | null>): void {
   usePlayhead((us) => box.current?.setAttribute('data-t', String(Math.floor(us))));
 }
 
 /** The face of a part at the playhead. */
-export function useFace(part: PartId): Face | undefined {
-  return useAtPlayhead((trace, us) => trace.faceAt(part, us));
+export function useViewState(part: PartId): ViewState | undefined {
+  return useAtPlayhead((trace, us) => trace.viewStateAt(part, us));
 }
 
 /**
@@ -103,14 +103,14 @@ export function useFace(part: PartId): Face | undefined {
  */
 export function useRosterEntry(part: PartId): RosterEntry | undefined {
   const known = useSessionState((state) => state.roster.find((entry) => entry.id === part));
-  const come = useAtPlayhead((trace, us) => trace.newcomers.at(part, us)?.entry);
+  const come = useAtPlayhead((trace, us) => trace.dynamicComponents.at(part, us)?.entry);
   return known ?? come;
 }
 
 /** All parts at the playhead: those of the beginning, then those that have come since. */
 export function useRoster(): readonly RosterEntry[] {
   const roster = useSessionState((state) => state.roster);
-  const come = useAtPlayhead((trace, us) => trace.newcomers.presentAt(us));
+  const come = useAtPlayhead((trace, us) => trace.dynamicComponents.presentAt(us));
   return useMemo(() => (come.length === 0 ? roster : [...roster, ...come]), [roster, come]);
 }
 
@@ -161,13 +161,13 @@ export function useLogs(source: string): readonly LogEvent[] {
 }
 
 /** The chosen moments of the current telling, sorted by time. */
-export function useBeats(): readonly Beat[] {
+export function useStorySteps(): readonly StoryStep[] {
   const session = useSession();
-  return useAtPlayhead(() => session.beats);
+  return useAtPlayhead(() => session.storySteps);
 }
 
 /** The beat that is told at the playhead; undefined before the first. */
-export function useBeat(): Beat | undefined {
+export function useStoryStep(): StoryStep | undefined {
   const session = useSession();
-  return useAtPlayhead((_, us) => beatAt(session.beats, us));
+  return useAtPlayhead((_, us) => storyStepAt(session.storySteps, us));
 }

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { streamSeed, WordStream } from '../../base/random-stream.ts';
+import { streamSeed, WordStream } from '../../base/hashing/random-stream.ts';
 import type { Session } from './session.ts';
-import { linesOf, openPage } from './testing/open-page.ts';
+import { kubectlCommandsOf, openPage } from './testing/open-page.ts';
 import { SlowBrowser } from './testing/slow-browser.ts';
 
 beforeEach(() => void vi.useFakeTimers());
@@ -38,7 +38,7 @@ describe.each([1_000, 5_000, 20_000])('a storage that answers after %i ms', (del
     expect(session.state).toMatchObject({ engine: 'ready', hasActed: false });
     expect(textsOf(session)).toEqual(['storage.waiting']);
     await pass(delayInMs);
-    expect(linesOf(engine.steps())).toEqual(['first', 'second']);
+    expect(kubectlCommandsOf(engine.steps())).toEqual(['first', 'second']);
     expect(session.state).toMatchObject({
       engine: 'ready',
       playheadUs: 12_000_000,
@@ -53,7 +53,7 @@ describe.each([1_000, 5_000, 20_000])('a storage that answers after %i ms', (del
     await pass(100);
     session.playhead.pause();
     await soon(act('third'));
-    expect(linesOf(engine.steps())).toEqual(['third']);
+    expect(kubectlCommandsOf(engine.steps())).toEqual(['third']);
     const { us } = session.playhead;
     await pass(delayInMs + 100);
     expect(engine.steps().map(({ kind }) => kind)).toEqual(['act', 'act', 'begin', 'act']);
@@ -64,7 +64,7 @@ describe.each([1_000, 5_000, 20_000])('a storage that answers after %i ms', (del
     browser.delayInMs = 0;
     const after = openPage(browser);
     await pass(200);
-    expect(linesOf(after.engine.steps())).toEqual(['first', 'second', 'third']);
+    expect(kubectlCommandsOf(after.engine.steps())).toEqual(['first', 'second', 'third']);
     expect(after.session.state.branch).toBe('branch-2');
   });
 
@@ -77,7 +77,7 @@ describe.each([1_000, 5_000, 20_000])('a storage that answers after %i ms', (del
     browser.delayInMs = 0;
     const after = openPage(browser);
     await pass(200);
-    expect(linesOf(after.engine.steps())).toEqual(['first', 'second', 'third']);
+    expect(kubectlCommandsOf(after.engine.steps())).toEqual(['first', 'second', 'third']);
   });
 });
 
@@ -93,7 +93,7 @@ test.each([10, 1_000])(
     browser.delayInMs = 1_000;
     const { session, engine, act } = openPage(browser, 300);
     await pass(1_100);
-    expect(linesOf(engine.steps())).toEqual([]);
+    expect(kubectlCommandsOf(engine.steps())).toEqual([]);
     const { us } = session.playhead;
     browser.delayInMs = writeInMs;
     void act('second');
@@ -114,11 +114,11 @@ test('a second tab goes on by itself, and has the session as soon as the first i
   await soon(second.act('second'));
   first.reload();
   await pass(200);
-  expect(linesOf(second.engine.steps())).toEqual(['first', 'second']);
+  expect(kubectlCommandsOf(second.engine.steps())).toEqual(['first', 'second']);
   second.reload();
   const third = openPage(browser);
   await pass(200);
-  expect(linesOf(third.engine.steps())).toEqual(['first', 'second']);
+  expect(kubectlCommandsOf(third.engine.steps())).toEqual(['first', 'second']);
 });
 
 test('playing does not hold back the place where it was paused', async () => {
@@ -149,7 +149,7 @@ test.each([150, 900, 1_900])(
     browser.loseNotes();
     const after = openPage(browser);
     await pass(5_000);
-    expect(linesOf(after.engine.steps())).toEqual(['seen']);
+    expect(kubectlCommandsOf(after.engine.steps())).toEqual(['seen']);
   },
 );
 
@@ -226,7 +226,7 @@ test.each(Array.from({ length: Number(process.env['SEEDS'] ?? 60) }, (_, i) => i
     const last = openPage(browser);
     await pass(1_000);
     last.reload();
-    const [kept = []] = browser.steps.map(linesOf);
+    const [kept = []] = browser.steps.map(kubectlCommandsOf);
     expect(kept).toEqual([...new Set(kept)]);
     for (const { done } of visits) expect(kept.filter((line) => done.includes(line))).toEqual(done);
   },

@@ -1,19 +1,19 @@
-import { BOOT_UNTIL_US } from '../../protocol/first-world.ts';
+import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
 import { expect, test } from 'vitest';
 import type { SessionStep } from '../../protocol/action.ts';
 import type { Command } from '../../protocol/command.ts';
 import type { Update } from '../../protocol/update.ts';
-import type { FrameSource } from './frames.ts';
-import { type Change, memoryJournal } from './journal.ts';
-import type { Port } from './port.ts';
-import { samplePort } from './sample-port.ts';
-import { sampleUpdates } from './sample-trace.ts';
-import { FIRST_POD_LINE, Session } from './session.ts';
-import { messagePoints } from './steps.ts';
+import type { FrameSource } from '../playback/frames.ts';
+import { type JournalChange, memoryJournal } from '../storage/journal.ts';
+import type { EnginePort } from './engine-port.ts';
+import { samplePort } from './testing/sample-port.ts';
+import { sampleUpdates } from './testing/sample-trace.ts';
+import { FIRST_POD_COMMAND, Session } from './session.ts';
+import { messagePoints } from '../playback/steps.ts';
 
 const stillFrames: FrameSource = { nowInMs: () => 0, request: () => () => undefined };
 
-function sessionOn(port: Port): Session {
+function sessionOn(port: EnginePort): Session {
   return new Session({ port, frames: stillFrames, journal: memoryJournal(), seed: 1, preset: 'standard' });
 }
 
@@ -29,7 +29,7 @@ function silentPort() {
   const posted: Command[] = [];
   let speak: (update: Update) => void = () => undefined;
   let respawned = 0;
-  const port: Port = {
+  const port: EnginePort = {
     post: (command) => posted.push(command),
     onUpdate: (listen) => {
       speak = listen;
@@ -62,20 +62,20 @@ test('with reduced motion nothing plays by itself', async () => {
 });
 
 test('a step from a sentence that has only just begun leads to the next sentence', async () => {
-  const { playhead, beats } = await startedSession();
-  const ofMessages = beats.slice(0, -1).filter((beat) => beat.atUs < beat.standUs);
+  const { playhead, storySteps } = await startedSession();
+  const ofMessages = storySteps.slice(0, -1).filter((storyStep) => storyStep.atUs < storyStep.standUs);
   expect(ofMessages.length).toBeGreaterThan(2);
-  for (const beat of ofMessages) {
-    playhead.seek(beat.atUs);
-    playhead.step(1, 'beat');
-    expect(playhead.us).toBe(beats[beats.indexOf(beat) + 1]?.standUs);
+  for (const storyStep of ofMessages) {
+    playhead.seek(storyStep.atUs);
+    playhead.step(1, 'storyStep');
+    expect(playhead.us).toBe(storySteps[storySteps.indexOf(storyStep) + 1]?.standUs);
   }
 });
 
 test('a step forward and a step back end where they began, from any instant', async () => {
   const session = await startedSession();
   const { playhead } = session;
-  for (const size of ['hop', 'beat'] as const) {
+  for (const size of ['hop', 'storyStep'] as const) {
     for (let us = 12_000_100; us < 14_420_000; us += 23_117) {
       playhead.seek(us);
       playhead.step(1, size);
@@ -131,7 +131,7 @@ test('the button sends the first kubectl line at the playhead', async () => {
   expect(posted.at(-1)).toMatchObject({
     kind: 'act',
     atUs: 0,
-    action: { kind: 'kubectl', session: 't1', line: FIRST_POD_LINE },
+    action: { kind: 'kubectl', session: 't1', line: FIRST_POD_COMMAND },
   });
 });
 
@@ -163,7 +163,7 @@ test('undo takes the playhead back to the action that is gone', async () => {
     rewindToUs: -1,
     keptEvents: 0,
     events: [],
-    faces: [],
+    viewStates: [],
     objects: [],
     faults: [],
     frontierUs: 20_000_000,
@@ -212,7 +212,7 @@ test('the playhead waits at the end of what is known instead of running away wit
     rewindToUs: -1,
     keptEvents: 0,
     events: [hop],
-    faces: [],
+    viewStates: [],
     objects: [],
     faults: [],
     frontierUs: 13_000_000,
@@ -261,7 +261,7 @@ test('the journal is written before the engine hears of an action', async () => 
   const order: string[] = [];
   const journal = {
     ...memoryJournal(),
-    write: ({ steps: [step] }: Change) => {
+    write: ({ steps: [step] }: JournalChange) => {
       order.push(`kept ${step?.kind}, posted ${posted.filter((command) => command.kind === 'act').length}`);
       return Promise.resolve();
     },
@@ -353,14 +353,14 @@ test('a step to a beat that is not computed yet waits for that beat', async () =
   });
   say(part(-1, 12_006_000));
   session.playhead.seek(12_005_000);
-  session.playhead.step(1, 'beat');
+  session.playhead.step(1, 'storyStep');
   expect(session.playhead.us).toBe(12_005_000);
   say(part(12_006_000, 12_006_500));
   say({ kind: 'frontier', id: 99, branch: 'b1', frontierUs: 12_006_500 });
   expect(session.playhead.us).toBe(12_005_000);
   say(part(12_006_500, 12_020_000));
   say({ kind: 'frontier', id: 100, branch: 'b1', frontierUs: 12_020_000 });
-  const next = session.beats.find((beat) => beat.standUs > 12_005_000);
+  const next = session.storySteps.find((storyStep) => storyStep.standUs > 12_005_000);
   expect(next?.standUs).toBeGreaterThan(12_006_500);
   expect(session.playhead.us).toBe(next?.standUs);
 });

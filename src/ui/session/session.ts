@@ -1,50 +1,56 @@
-import { BOOT_UNTIL_US } from '../../protocol/first-world.ts';
+import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Action, SessionStep } from '../../protocol/action.ts';
 import type { Command } from '../../protocol/command.ts';
 import type { EventId } from '../../protocol/ids.ts';
 import type { Update } from '../../protocol/update.ts';
-import { aimed } from './aim.ts';
-import { acted, AS_GIVEN, moved, type Moves, turned } from './arrangement.ts';
-import { type Beat, readingSeconds, type Teller } from './beat.ts';
+import { withFaultTarget } from '../trace/fault-target.ts';
+import {
+  afterEngineStep,
+  DEFAULT_ARRANGEMENT,
+  afterCardMove,
+  type CardMoves,
+  afterUndoRedo,
+} from '../storage/card-arrangement.ts';
+import { type StoryStep, readingSeconds, type StorySource } from '../narration/story-step.ts';
 import { translatorFor } from '../kit/i18n.ts';
 import {
-  gaveUp,
-  noRoom,
-  nothingAhead,
-  otherBranch,
-  PASSING,
-  PASSING_IN_MS,
-  waiting,
-  wayBack,
+  engineFailedBanner,
+  trafficStoppedBanner,
+  nothingFoundBanner,
+  branchSwitchedBanner,
+  AUTO_DISMISS_BANNERS,
+  AUTO_DISMISS_IN_MS,
+  storageWaitingBanner,
+  restoreSessionBanner,
 } from './banners.ts';
-import { Changeover } from './changeover.ts';
-import { Clusters } from './clusters/clusters.ts';
-import { decisionBeats, withDecision } from './decision-beats.ts';
-import type { Place, SavedSession } from './journal.ts';
-import { type JoinedSessions, joinSessions, renamedStep } from './joined-sessions.ts';
-import { Keeper } from './keeper.ts';
-import { lineFor } from './clusters/lens.ts';
+import { SessionSwap } from '../storage/session-swap.ts';
+import { Clusters } from '../trace/clusters/clusters.ts';
+import { decisionStorySteps, withDecision } from '../narration/decision-story-steps.ts';
+import type { SessionPosition, SavedSession } from '../storage/journal.ts';
+import { type JoinedSessions, joinSessions, renamedStep } from '../storage/joined-sessions.ts';
+import { SessionSaver } from '../storage/session-saver.ts';
+import { commandForCluster } from '../trace/clusters/cluster-lens.ts';
 import type { NoteEvent } from '../../protocol/trace.ts';
-import type { Members } from './machines.ts';
-import { type Arrival, nameOf } from './meeting.ts';
-import { compareRun } from './link/compare-run.ts';
-import { madeHere } from './link/run-print.ts';
-import { marked, ownMarks } from './own-marks.ts';
-import { firstPause } from './pause-when.ts';
-import { Playhead } from './playhead.ts';
+import type { WorldTopology } from '../trace/machines.ts';
+import { type MergeEffect, sessionNameOf } from '../storage/storage-merge.ts';
+import { compareRun } from '../storage/link/compare-run.ts';
+import { localProvenance } from '../storage/link/run-fingerprint.ts';
+import { withUserBookmark, userBookmarksOnBranch } from './user-bookmark-list.ts';
+import { firstPause } from '../playback/pause-conditions.ts';
+import { Playhead } from '../playback/playhead.ts';
 import type { SessionOptions } from './session-options.ts';
-import type { SharedMoment } from './shared-moment.ts';
-import type { MadeBy } from './made-by.ts';
-import { guestOf } from './guest.ts';
-import { type Banner, initialState, nothingShown, type Selection, type SessionState } from './state.ts';
-import { storyOf } from './story.ts';
-import { TraceWindow } from './trace-window.ts';
-import { clientsAt } from './traffic/answers.ts';
-import { CloserLook } from './traffic/closer-look.ts';
+import type { SharedMoment } from '../storage/shared-moment.ts';
+import type { RunProvenance } from '../storage/provenance.ts';
+import { guestSessionOf } from '../storage/guest-session.ts';
+import { type Banner, initialState, freshWorldState, type Selection, type SessionState } from './state.ts';
+import { storyOf } from '../narration/story.ts';
+import { TraceWindow } from '../trace/trace-window.ts';
+import { clientsAt } from '../trace/traffic/responses.ts';
+import { TrafficDetailLoader } from './detail-loader.ts';
 import { Waiters } from './waiters.ts';
 import { whenReady } from './when-ready.ts';
-import { isWorld } from './worlds.ts';
+import { isKnownWorld } from '../storage/worlds.ts';
 
 type Unnumbered<T> = T extends { readonly id: number } ? Omit<T, 'id'> : never;
 
@@ -76,7 +82,7 @@ const FAILURES_MAX = 2;
 const STORE_EVERY_MS = 100;
 /** The engine speaks so often while it runs on: the page hears that it is alive, and whether an earlier session has come. */
 const EVENTS_MAX = 4_000;
-export const FIRST_POD_LINE = 'kubectl run web --image=nginx:1.27';
+export const FIRST_POD_COMMAND = 'kubectl run web --image=nginx:1.27';
 
 /** The page's one session: the engine behind a port, the trace it tells, the playhead, and the state that React renders from. */
 export class Session {
@@ -88,9 +94,9 @@ export class Session {
   /** Where a world has several clusters, `trace` is that of the one that the page looks into. */
   readonly clusters = new Clusters();
   /** Null in a second look at the same instant: there the playhead is another's. */
-  private readonly closerLook: CloserLook | null;
+  private readonly closerLook: TrafficDetailLoader | null;
   private readonly options: SessionOptions;
-  private readonly keeper: Keeper;
+  private readonly keeper: SessionSaver;
   private readonly stopPlayhead: () => void;
   private seed: number;
   private preset: string;
@@ -99,30 +105,33 @@ export class Session {
   private nextId = 1;
   private failures = 0;
   private startId = 0;
-  private blastAtUs = 0;
-  private blastId = 0;
+  private faultImpactAtUs = 0;
+  private faultImpactId = 0;
   /** The last command that had a cluster told anew. */
   private lookId = 0;
   private playedTo = new Map<string, number>();
   /** Where the playhead stood on a branch that was left for a fresh beginning. */
   private leftAt = new Map<string, number>();
   /** By which address the session came, if by any; and the name of the session that was left for it. */
-  private guest: Pick<Place, 'guest' | 'left'> = {};
-  private changeover: Changeover | null = null;
+  private guest: Pick<SessionPosition, 'guest' | 'left'> = {};
+  private changeover: SessionSwap | null = null;
   /** True from the start of a world until the playhead stands in it. */
   private isBooting = false;
   /** True until the engine speaks of the world that was started last: what it says of the one before is void. */
   private isDeaf = false;
   private askedUntilUs = 0;
-  private teller: Teller | null = null;
+  private teller: StorySource | null = null;
   /** From when requests found no more room until people outside have stopped. */
   private isEndingRequests = false;
   /** What changes now comes from a link. */
   isLending = false;
-  private told: { readonly key: string; readonly beats: readonly Beat[] } = { key: '', beats: [] };
-  private restoreTo: { readonly us: number; readonly made?: MadeBy | undefined } | null = null;
+  private told: { readonly key: string; readonly storySteps: readonly StoryStep[] } = {
+    key: '',
+    storySteps: [],
+  };
+  private restoreTo: { readonly us: number; readonly made?: RunProvenance | undefined } | null = null;
   private lastStoreMs = Number.NEGATIVE_INFINITY;
-  private firstMembers: Members = { roster: [], links: [] };
+  private firstMembers: WorldTopology = { roster: [], links: [] };
   private lastMachine: NoteEvent | undefined;
   private readonly waiters = new Waiters();
   private readonly viewListeners = new Set<(command: ViewCommand) => void>();
@@ -132,12 +141,12 @@ export class Session {
     this.options = options;
     this.seed = options.seed;
     this.preset = options.preset;
-    this.keeper = new Keeper({
+    this.keeper = new SessionSaver({
       journal: options.journal,
       placeNow: () => this.place(),
       stands: () =>
         this.state.engine === 'ready' && !this.isBooting && (this.changeover?.stand ?? null) === null,
-      isOffered: (preset) => isWorld(preset, options.preset),
+      isOffered: (preset) => isKnownWorld(preset, options.preset),
       arrived: (arrival) => this.arrived(arrival),
       prepare: (step) => this.prepare(step),
     });
@@ -153,22 +162,22 @@ export class Session {
     return new Playhead({
       trace: this.trace,
       beside: this.beside,
-      beats: () => this.beats,
-      besideBeats: () => (this.state.compare === null ? [] : storyOf(this.beside, this.state.depth)),
-      secondsOf: (beat) => this.secondsOf(beat),
+      storySteps: () => this.storySteps,
+      besideStorySteps: () => (this.state.compare === null ? [] : storyOf(this.beside, this.state.depth)),
+      secondsOf: (storyStep) => this.secondsOf(storyStep),
       onward: () => this.teller?.onward?.() ?? null,
       awaits: () => this.teller?.awaits?.() ?? false,
-      ownMarks: () => ownMarks(this.state).map((mark) => mark.atUs),
+      ownMarks: () => userBookmarksOnBranch(this.state).map((mark) => mark.atUs),
       stopBetween: (fromUs, toUs) => this.pauseBetween(fromUs, toUs),
       fetches: (us, direction) => this.closerLook?.fetches(us, direction) ?? false,
       frames: this.options.frames,
       run: (untilUs, eventsMax) => this.send({ kind: 'run', untilUs: Math.floor(untilUs), eventsMax }),
-      nothingFound: (span) => this.say(nothingAhead(span)),
+      nothingFound: (span) => this.say(nothingFoundBanner(span)),
     });
   }
 
-  private ownCloserLook(): CloserLook {
-    return new CloserLook({
+  private ownCloserLook(): TrafficDetailLoader {
+    return new TrafficDetailLoader({
       trace: this.trace,
       playhead: this.playhead,
       opened: () => {
@@ -199,7 +208,7 @@ export class Session {
   async start(shared: SharedMoment | null = null): Promise<void> {
     if (this.startId > 0 && shared !== null) return this.openShared(shared);
     if (shared !== null) {
-      this.settleIn(guestOf(shared));
+      this.settleIn(guestSessionOf(shared));
       this.keeper.beginWith(shared.saved.steps);
       this.lend(shared.view);
     }
@@ -220,14 +229,14 @@ export class Session {
 
   /** Shows a moment that came by link. The person's own session is set aside, and a banner leads back to it. */
   async openShared(shared: SharedMoment): Promise<void> {
-    const saved = guestOf(shared);
-    if (nameOf(saved.place) === nameOf(this.place())) {
+    const saved = guestSessionOf(shared);
+    if (sessionNameOf(saved.place) === sessionNameOf(this.place())) {
       await this.waitForFrontier(saved.place.playheadUs);
       this.playhead.pause();
       this.playhead.seek(saved.place.playheadUs);
     } else
-      await this.exchange(nameOf(saved.place), saved.place, saved, {
-        left: this.guest.left ?? nameOf(this.place()),
+      await this.exchange(sessionNameOf(saved.place), saved.place, saved, {
+        left: this.guest.left ?? sessionNameOf(this.place()),
       });
     this.lend(shared.view);
   }
@@ -242,7 +251,7 @@ export class Session {
   /** Goes to a session that was set aside; the one that is left takes its place there. */
   private async exchange(
     name: string,
-    fresh: Place,
+    fresh: SessionPosition,
     other: SavedSession | null = null,
     { left, as }: { readonly left?: string; readonly as?: string } = {},
   ): Promise<SavedSession | null> {
@@ -260,14 +269,14 @@ export class Session {
     return next;
   }
 
-  private freshPlace(preset: string): Place {
+  private freshPlace(preset: string): SessionPosition {
     return { seed: this.seed, preset, playheadUs: BOOT_UNTIL_US, playedTo: {}, bookmarks: [] };
   }
 
   private sayGuest(): void {
     const { guest, left } = this.guest;
     if (guest === undefined || left === undefined) this.unsay('session');
-    else this.say(wayBack('own', () => this.goBackTo(left)));
+    else this.say(restoreSessionBanner('own', () => this.goBackTo(left)));
   }
 
   private goBackTo(name: string): void {
@@ -276,18 +285,19 @@ export class Session {
   }
 
   /** The storage has answered. */
-  private arrived(arrival: Arrival): void {
-    this.unsay(waiting.id);
+  private arrived(arrival: MergeEffect): void {
+    this.unsay(storageWaitingBanner.id);
     if (arrival.kind === 'same') return this.sayGuest();
     if (arrival.kind === 'beside') {
       const { name } = arrival;
-      if (this.guest.guest === undefined) return this.say(wayBack('world', () => this.goBackTo(name)));
+      if (this.guest.guest === undefined)
+        return this.say(restoreSessionBanner('world', () => this.goBackTo(name)));
       this.guest = { ...this.guest, left: name };
       return this.sayGuest();
     }
     const isSeen = this.state.engine === 'ready' && !this.isBooting;
     const saved = arrival.kind === 'joined' ? arrival.joined.saved : arrival.saved;
-    if (!isSeen || nameOf(saved.place) !== nameOf(this.place())) {
+    if (!isSeen || sessionNameOf(saved.place) !== sessionNameOf(this.place())) {
       this.settleIn(saved);
       this.startWorld();
       if (arrival.kind === 'joined') this.sayBehind(arrival.joined);
@@ -299,7 +309,7 @@ export class Session {
       // At once: what is done meanwhile is written with the page's place.
       this.set({ arrangement: saved.place.arrangement ?? this.state.arrangement });
       const startId = this.sendStart(saved.place.playheadUs);
-      this.changeover = new Changeover({ startId, rename, bookmarks: saved.place.bookmarks, stand: saved });
+      this.changeover = new SessionSwap({ startId, rename, bookmarks: saved.place.bookmarks, stand: saved });
     }
   }
 
@@ -313,16 +323,16 @@ export class Session {
     const { bookmarks } = earlier.place;
     this.rememberAll(saved.place);
     this.playhead.setPace(saved.place.pace ?? {});
-    this.set({ arrangement: saved.place.arrangement ?? AS_GIVEN });
+    this.set({ arrangement: saved.place.arrangement ?? DEFAULT_ARRANGEMENT });
     this.sayBehind(joined);
     const untilUs = Math.min(this.askedUntilUs, this.trace.frontierUs + AHEAD_MAX_IN_US);
     const startId = this.sendStart(Math.max(untilUs, this.trace.frontierUs));
-    this.changeover = new Changeover({ startId, rename, bookmarks, stand: null });
+    this.changeover = new SessionSwap({ startId, rename, bookmarks, stand: null });
   }
 
   private sayBehind({ left }: JoinedSessions): void {
     this.say(
-      wayBack('behind', () => {
+      restoreSessionBanner('behind', () => {
         this.unsay('session');
         this.switchBranch(left);
       }),
@@ -344,13 +354,13 @@ export class Session {
     return step.kind === 'begin' ? [step] : [begin, renamedStep(step, changeover.rename)];
   }
 
-  private rememberAll({ playedTo, leftAt = {} }: Place): void {
+  private rememberAll({ playedTo, leftAt = {} }: SessionPosition): void {
     this.playedTo = new Map(Object.entries(playedTo));
     this.leftAt = new Map(Object.entries(leftAt));
   }
 
   /** The engine has computed the kept session. */
-  private changeOver({ stand, rename, bookmarks }: Changeover, updates: readonly Update[]): void {
+  private changeOver({ stand, rename, bookmarks }: SessionSwap, updates: readonly Update[]): void {
     this.changeover = null;
     if (stand !== null) {
       // It stands where it was left, although the fresh cluster was playing.
@@ -390,8 +400,13 @@ export class Session {
     const atUs = Math.floor(this.playhead.us);
     const playedToUs = Math.floor(this.playhead.playedToUs);
     if (!this.state.hasActed && this.state.splitTab === 'nodes') this.set({ splitTab: 'pods' });
-    this.set({ hasActed: true, arrangement: acted(this.state.arrangement) });
-    const step = { kind: 'act', atUs, playedToUs, action: aimed(this.trace, action, atUs) } as const;
+    this.set({ hasActed: true, arrangement: afterEngineStep(this.state.arrangement) });
+    const step = {
+      kind: 'act',
+      atUs,
+      playedToUs,
+      action: withFaultTarget(this.trace, action, atUs),
+    } as const;
     return this.keeper.take(step, (taken) => {
       if (taken.kind !== 'act') return this.carryOut(taken);
       this.rememberPlayed(this.branchNow, playedToUs);
@@ -424,7 +439,7 @@ export class Session {
   runFirstPod(): Promise<void> {
     const { cluster, clusters } = this.state;
     return this.kubectl(
-      cluster === clusters[0] ? lineFor(clusters[1] ?? '', FIRST_POD_LINE) : FIRST_POD_LINE,
+      cluster === clusters[0] ? commandForCluster(clusters[1] ?? '', FIRST_POD_COMMAND) : FIRST_POD_COMMAND,
     );
   }
 
@@ -471,9 +486,9 @@ export class Session {
   }
 
   /** Puts cards of the map elsewhere; undo and redo take it in turn with the acts. */
-  arrange(moves: Moves): void {
+  arrange(moves: CardMoves): void {
     if (JSON.stringify(moves) === JSON.stringify(this.state.arrangement.moves)) return;
-    this.set({ arrangement: moved(this.state.arrangement, moves) });
+    this.set({ arrangement: afterCardMove(this.state.arrangement, moves) });
     void this.keeper.saveNow();
   }
 
@@ -481,7 +496,7 @@ export class Session {
   private turnsMove(from: 'done' | 'undone'): boolean {
     const branch = this.state.branches.find(({ id }) => id === this.state.branch);
     const engineCan = branch?.[from === 'done' ? 'canUndo' : 'canRedo'] === true;
-    const { after, isMove } = turned(this.state.arrangement, from, engineCan);
+    const { after, isMove } = afterUndoRedo(this.state.arrangement, from, engineCan);
     this.set({ arrangement: after });
     if (isMove) void this.keeper.saveNow();
     return isMove;
@@ -492,7 +507,7 @@ export class Session {
     if (this.state.engine === 'starting') await whenReady(this.store);
     this.playhead.pause();
     this.leftAt.set(this.branchNow, Math.floor(this.playhead.us));
-    this.set({ ...nothingShown, arrangement: acted(this.state.arrangement) });
+    this.set({ ...freshWorldState, arrangement: afterEngineStep(this.state.arrangement) });
     await this.take({ kind: 'begin', atUs: BOOT_UNTIL_US, ...(name === undefined ? {} : { name }) });
   }
 
@@ -512,9 +527,9 @@ export class Session {
 
   /** What broke the engine is kept: a later release may get on with it. */
   private async startOver(): Promise<void> {
-    const failed = `failed ${nameOf(this.place())}`;
+    const failed = `failed ${sessionNameOf(this.place())}`;
     await this.exchange('', this.freshPlace(this.preset), null, { as: failed });
-    this.say(wayBack('failed', () => this.goBackTo(failed)));
+    this.say(restoreSessionBanner('failed', () => this.goBackTo(failed)));
   }
 
   /** Another world: a fresh session in it, or the one that was left there, at the instant where it was left. */
@@ -523,34 +538,34 @@ export class Session {
     while (this.state.engine === 'starting') await whenReady(this.store);
     if (preset === this.preset) return;
     const fresh = this.freshPlace(preset);
-    const known = await this.exchange(nameOf(fresh), fresh);
+    const known = await this.exchange(sessionNameOf(fresh), fresh);
     this.say({ id: 'world', tone: 'note', text: { code: `shell.banner.world${known ? 'Again' : ''}` } });
   }
 
   /** Who tells what is seen from now on; null = the free story again. */
-  tellBy(teller: Teller | null): void {
+  tellBy(teller: StorySource | null): void {
     this.teller = teller;
-    this.told = { key: '', beats: [] };
+    this.told = { key: '', storySteps: [] };
     this.playhead.told();
   }
 
   /** The chosen moments of the current branch, as far as it is computed; the same list while nothing changed. */
-  get beats(): readonly Beat[] {
+  get storySteps(): readonly StoryStep[] {
     const { depth, inside } = this.state;
     const key = `${this.trace.version} ${depth} ${inside ?? ''}`;
     if (this.told.key !== key) {
-      const beats = this.teller?.beats(this.trace) ?? storyOf(this.trace, depth);
-      const decision = inside === null ? [] : decisionBeats(this.trace, inside);
-      this.told = { key, beats: withDecision(beats, decision) };
+      const storySteps = this.teller?.storySteps(this.trace) ?? storyOf(this.trace, depth);
+      const decision = inside === null ? [] : decisionStorySteps(this.trace, inside);
+      this.told = { key, storySteps: withDecision(storySteps, decision) };
     }
-    return this.told.beats;
+    return this.told.storySteps;
   }
 
   /** How long a beat takes to read in the reader's language; at Wire nothing is read aloud, and things last as long as they take to be seen. */
-  private secondsOf(beat: Beat): number {
+  private secondsOf(storyStep: StoryStep): number {
     if (this.state.depth === 3) return 0;
     const t = translatorFor(this.state.locale);
-    return readingSeconds(`${t.say(beat.what)} ${t.say(beat.why)}`);
+    return readingSeconds(`${t.say(storyStep.what)} ${t.say(storyStep.why)}`);
   }
 
   /** The session that is shown from the next start of a world on, and where it stands. */
@@ -561,7 +576,7 @@ export class Session {
     this.guest = { ...(guest === undefined ? {} : { guest }), ...(left === undefined ? {} : { left }) };
     this.rememberAll(place);
     this.restoreTo = { us, made };
-    this.set({ bookmarks, arrangement: place.arrangement ?? AS_GIVEN });
+    this.set({ bookmarks, arrangement: place.arrangement ?? DEFAULT_ARRANGEMENT });
     if (pace !== undefined) this.playhead.setPace(pace);
     if (steps.some((step) => step.kind === 'act')) this.set({ hasActed: true, splitTab: 'pods' });
   }
@@ -569,7 +584,7 @@ export class Session {
   private forgetShown(): void {
     this.failures = 0;
     for (const id of ['engine', 'refused', 'branch']) this.unsay(id);
-    this.set(nothingShown);
+    this.set(freshWorldState);
   }
 
   switchBranch(branch: string): void {
@@ -580,7 +595,7 @@ export class Session {
 
   /** Names the playhead's instant on the current branch; an empty name takes the bookmark away. */
   mark(name: string): void {
-    this.set({ bookmarks: marked(this.state, Math.floor(this.playhead.us), name) });
+    this.set({ bookmarks: withUserBookmark(this.state, Math.floor(this.playhead.us), name) });
     this.keeper.saveSoon(false);
   }
 
@@ -626,7 +641,7 @@ export class Session {
     this.isEndingRequests = true;
     const { url, keptConnections } = clients;
     void this.act({ kind: 'traffic', traffic: { url, perSecond: 0, keptConnections, headers: [] } });
-    this.say(noRoom);
+    this.say(trafficStoppedBanner);
   }
 
   /** Asks for body, headers and diff of an event; the answer appears in `details`. */
@@ -637,9 +652,9 @@ export class Session {
   }
 
   /** Asks what the faults at an instant do; the answer appears in `blast`. */
-  askBlast(atUs: number): void {
-    this.blastAtUs = Math.floor(atUs);
-    this.blastId = this.send({ kind: 'blast', atUs: this.blastAtUs });
+  askFaultImpact(atUs: number): void {
+    this.faultImpactAtUs = Math.floor(atUs);
+    this.faultImpactId = this.send({ kind: 'fault-impact', atUs: this.faultImpactAtUs });
   }
 
   highlight(keys: readonly string[]): void {
@@ -663,7 +678,7 @@ export class Session {
 
   say(banner: Banner): void {
     this.set({ banners: [...this.state.banners.filter((known) => known.id !== banner.id), banner] });
-    if (PASSING.has(banner.id)) setTimeout(() => this.unsay(banner.id), PASSING_IN_MS);
+    if (AUTO_DISMISS_BANNERS.has(banner.id)) setTimeout(() => this.unsay(banner.id), AUTO_DISMISS_IN_MS);
   }
 
   unsay(id: string): void {
@@ -704,7 +719,7 @@ export class Session {
     this.options.port.respawn();
     if (this.failures > FAILURES_MAX) {
       this.set({ engine: 'broken' });
-      this.say(gaveUp);
+      this.say(engineFailedBanner);
       return;
     }
     this.set({ engine: 'restarting' });
@@ -795,8 +810,9 @@ export class Session {
         if (update.detail !== null)
           this.set({ details: { ...this.state.details, [update.detail.event]: update.detail } });
         break;
-      case 'blast':
-        if (update.id === this.blastId) this.set({ blast: { atUs: this.blastAtUs, rows: update.rows } });
+      case 'fault-impact':
+        if (update.id === this.faultImpactId)
+          this.set({ faultImpact: { atUs: this.faultImpactAtUs, rows: update.rows } });
         break;
       case 'refused':
         this.runForWaiters = 0;
@@ -826,7 +842,7 @@ export class Session {
   }
 
   /** Who was in the world at an instant: for pictures of other instants than the page's. */
-  membersAt(us: number): Members {
+  membersAt(us: number): WorldTopology {
     return this.trace.machines.membersAt(this.firstMembers, us);
   }
 
@@ -889,7 +905,7 @@ export class Session {
     // Ready only now: what is done before the first picture would be done to a cluster that has no leader yet.
     this.isBooting = false;
     this.set({ engine: 'ready' });
-    if (this.waitsForStorage()) this.say(waiting);
+    if (this.waitsForStorage()) this.say(storageWaitingBanner);
     this.playhead.place(us, Math.max(us, fresh ? 0 : (this.playedTo.get(this.trace.branch) ?? 0)));
     if (made !== undefined) compareRun(this, this.clusters.wholeOf(this.trace), us, made);
     if (fresh && !this.state.reducedMotion) this.playhead.play();
@@ -899,7 +915,7 @@ export class Session {
 
   /** An earlier session is known to exist, and nothing was said yet of why it is not here. */
   private waitsForStorage(): boolean {
-    const isSaid = this.state.banners.some(({ id }) => id === waiting.id);
+    const isSaid = this.state.banners.some(({ id }) => id === storageWaitingBanner.id);
     return !this.keeper.isHere && !isSaid && this.options.journal.expects();
   }
 
@@ -925,7 +941,7 @@ export class Session {
     const others = new Set(update.branches.map((branch) => branch.id));
     const starting = this.state.engine === 'starting' || this.state.engine === 'restarting';
     if (!starting && known !== update.current)
-      this.say(otherBranch(current.name, others.has(known) ? known : undefined));
+      this.say(branchSwitchedBanner(current.name, others.has(known) ? known : undefined));
     this.keeper.saveSoon(false);
     const { compare } = this.state;
     const gone = !update.branches.some((branch) => branch.id === compare);
@@ -953,7 +969,7 @@ export class Session {
     this.keeper.saveSoon(head.playing);
   }
 
-  private place(): Place {
+  private place(): SessionPosition {
     const { branch, bookmarks, arrangement } = this.state;
     const { mode, hopInSeconds, speed, us, playedToUs } = this.playhead;
     const { rename = (name: string) => name, bookmarks: earlier = [] } = this.changeover ?? {};
@@ -966,11 +982,11 @@ export class Session {
       leftAt: Object.fromEntries(this.leftAt),
       bookmarks: [...earlier, ...bookmarks.map((mark) => ({ ...mark, branch: rename(mark.branch) }))],
       pace: { mode, hopInSeconds, speed },
-      ...(arrangement === AS_GIVEN ? {} : { arrangement }),
+      ...(arrangement === DEFAULT_ARRANGEMENT ? {} : { arrangement }),
       // What is still computed has not come out yet.
       ...(this.isBooting || this.changeover !== null
         ? {}
-        : { made: madeHere(this.clusters.wholeOf(this.trace), Math.floor(us)) }),
+        : { made: localProvenance(this.clusters.wholeOf(this.trace), Math.floor(us)) }),
     };
   }
 

@@ -1,11 +1,11 @@
-import type { ChartPicture } from '../../protocol/face.ts';
-import type { BlastRow } from '../../protocol/fault.ts';
+import type { ChartPicture } from '../../protocol/view-state.ts';
+import type { FaultImpactRow } from '../../protocol/fault.ts';
 import type { EventId, PartId } from '../../protocol/ids.ts';
 import type { BranchInfo, EventDetail, LinkEntry, RosterEntry } from '../../protocol/update.ts';
-import { type Arrangement, AS_GIVEN } from './arrangement.ts';
-import type { OwnBookmark } from './bookmark.ts';
-import type { PauseWhen } from './pause-when.ts';
-import type { Locale, Sayable } from '../kit/i18n.ts';
+import { type CardArrangement, DEFAULT_ARRANGEMENT } from '../storage/card-arrangement.ts';
+import type { UserBookmark } from '../storage/user-bookmark.ts';
+import type { PauseCondition } from '../playback/pause-conditions.ts';
+import type { Locale, TranslatableText } from '../kit/i18n.ts';
 
 /** 1 Story, 2 Components, 3 Wire. */
 export type Depth = 1 | 2 | 3;
@@ -42,11 +42,11 @@ export type EngineState = 'starting' | 'ready' | 'busy' | 'restarting' | 'broken
 export interface Banner {
   readonly id: string;
   readonly tone: 'note' | 'problem';
-  readonly text: Sayable;
+  readonly text: TranslatableText;
   /** What may be done about it: its button. */
   readonly action?: BannerAction;
   /** A way back to another session, as a button. */
-  readonly back?: { readonly label: Sayable; readonly go: () => void };
+  readonly back?: { readonly label: TranslatableText; readonly go: () => void };
 }
 
 export type BannerAction =
@@ -54,17 +54,17 @@ export type BannerAction =
   | { readonly kind: 'compare'; readonly branch: string };
 
 /** Choices of the reader that presenting changes for a while. */
-export type Look = Pick<SessionState, 'depth' | 'textSize' | 'theme'>;
+export type DisplaySettings = Pick<SessionState, 'depth' | 'textSize' | 'theme'>;
 
 export interface Presenting {
   /** What the reader gets back afterwards. */
-  readonly before: Look;
+  readonly before: DisplaySettings;
   /** Where the speaker's time began, in ms of the wall clock. */
   readonly sinceMs: number;
 }
 
 /** Single keys that the reader chose in place of the given ones: a letter in lower case, a digit or a sign, by the command's id. */
-export type OwnKeys = Readonly<Record<string, string>>;
+export type CustomShortcuts = Readonly<Record<string, string>>;
 
 /** Everything React renders from, except what is in the trace. Replaced, never edited. */
 export interface SessionState {
@@ -103,7 +103,7 @@ export interface SessionState {
   readonly presenting: Presenting | null;
   /** Single-key shortcuts can be switched off. */
   readonly shortcutsOn: boolean;
-  readonly ownKeys: OwnKeys;
+  readonly ownKeys: CustomShortcuts;
   readonly selection: Selection | null;
   /** The selection stays although something else is clicked. */
   readonly pinned: boolean;
@@ -144,14 +144,14 @@ export interface SessionState {
   /** Details that `inspect` brought, by event; null = asked, not there yet. */
   readonly details: Readonly<Record<EventId, EventDetail | null>>;
   /** Rows of the blast card, and for which instant. */
-  readonly blast: { readonly atUs: number; readonly rows: readonly BlastRow[] } | null;
+  readonly faultImpact: { readonly atUs: number; readonly rows: readonly FaultImpactRow[] } | null;
   readonly banners: readonly Banner[];
   /** Places that the reader named, on all branches. */
-  readonly bookmarks: readonly OwnBookmark[];
+  readonly bookmarks: readonly UserBookmark[];
   /** Where the reader put the cards of the map. */
-  readonly arrangement: Arrangement;
+  readonly arrangement: CardArrangement;
   /** What makes a playing page stand still. */
-  readonly pauseWhen: readonly PauseWhen[];
+  readonly pauseWhen: readonly PauseCondition[];
   /** Branch that is shown beside the current one, or null. */
   readonly compare: string | null;
   /** True once a person did something: the first screen's button gives way to the caption. */
@@ -203,17 +203,17 @@ export const initialState: SessionState = {
   faultMenu: null,
   overlay: null,
   details: {},
-  blast: null,
+  faultImpact: null,
   banners: [],
   bookmarks: [],
-  arrangement: AS_GIVEN,
+  arrangement: DEFAULT_ARRANGEMENT,
   pauseWhen: [],
   compare: null,
   hasActed: false,
 };
 
 /** What a fresh world begins with: nothing was done, chosen or asked. */
-export const nothingShown: Partial<SessionState> = {
+export const freshWorldState: Partial<SessionState> = {
   hasActed: false,
   bookmarks: [],
   selection: null,
@@ -222,6 +222,6 @@ export const nothingShown: Partial<SessionState> = {
   inside: null,
   lesson: null,
   details: {},
-  blast: null,
+  faultImpact: null,
   highlight: [],
 };

@@ -74,7 +74,7 @@ test('a long replay is no hang, though something else is asked meanwhile', () =>
   say({ kind: 'started', id: 1, roster: [], links: [], charts: [], epochSeconds: 0, branch: 'main' });
   port.post({ kind: 'run', id: 2, untilUs: 1, eventsMax: 1 });
   wait(60_000);
-  const nothing = { events: [], faces: [], objects: [], faults: [], hash: '' };
+  const nothing = { events: [], viewStates: [], objects: [], faults: [], hash: '' };
   say({ kind: 'trace', branch: 'main', rewindToUs: -1, keptEvents: 0, ...nothing, frontierUs: 0 });
   expect(heard).toEqual(['busy', 'free']);
   port.post({ kind: 'run', id: 3, untilUs: 2, eventsMax: 1 });

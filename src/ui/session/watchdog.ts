@@ -1,5 +1,5 @@
 import type { Update } from '../../protocol/update.ts';
-import type { Port } from './port.ts';
+import type { EnginePort } from './engine-port.ts';
 
 export interface WatchdogOptions {
   readonly nowInMs: () => number;
@@ -20,7 +20,7 @@ const LOOK_MAX_IN_MS = 500;
  * A port that notices when the engine goes silent: 2 s after a command nobody answered it is busy, after 10 s it counts as hung. Time
  * in which the page itself did not run (a sleeping laptop, a breakpoint, a processor with too much to do) is not held against the engine.
  */
-export function watchPort(port: Port, options: WatchdogOptions): Port {
+export function watchPort(port: EnginePort, options: WatchdogOptions): EnginePort {
   let waitedInMs = -1;
   let lastLookMs = options.nowInMs();
   /** From a start until the first trace of its world: `started` comes before the replay. */

@@ -2,16 +2,16 @@
  * "What if this node were full, tainted, off?" A decision is made again: back to the instant just before the person's act that led to the Pod, the what-if
  * is done there as a real act, on a branch of its own, and then the person's act once more. Works through the session's public methods alone.
  */
-import { podRequestNumbers } from '../../kube/pod-requests.ts';
-import { milliValueOf } from '../../kube/quantity.ts';
+import { podRequestNumbers } from '../../kube/pods/pod-requests.ts';
+import { milliValueOf } from '../../kube/notation/quantity.ts';
 import type { Node } from '../../kube/types/node.ts';
 import type { Pod } from '../../kube/types/pod.ts';
 import type { Action } from '../../protocol/action.ts';
 import type { BranchInfo } from '../../protocol/update.ts';
-import type { Check } from './decision/checks.ts';
-import { type Cycle, cyclesOf } from './decision/cycles.ts';
+import type { DecisionCheck } from '../narration/decision/checks.ts';
+import { type SchedulingCycle, schedulingCyclesOf } from '../narration/decision/cycles.ts';
 import type { Session } from './session.ts';
-import type { TraceWindow } from './trace-window.ts';
+import type { TraceWindow } from '../trace/trace-window.ts';
 
 export const WHAT_IFS = ['full', 'tainted', 'off'] as const;
 
@@ -98,7 +98,7 @@ spec:
 `;
 }
 
-function actsOf(session: Session, { kind, node }: WhatIf, us: number): readonly Action[] {
+function whatIfActions(session: Session, { kind, node }: WhatIf, us: number): readonly Action[] {
   if (kind === 'off')
     return session.state.roster
       .filter(({ machine, kind: part }) => machine === node && (part === 'kubelet' || part === 'runtime'))
@@ -111,14 +111,14 @@ function actsOf(session: Session, { kind, node }: WhatIf, us: number): readonly 
 }
 
 /** What `tryWhatIf` would do for each of them before the person's act; nothing for a Pod that came of no act. */
-export function plannedActs(
+export function plannedActions(
   session: Session,
   pod: string,
   whatIfs: readonly WhatIf[],
 ): readonly { readonly whatIf: WhatIf; readonly acts: readonly Action[] }[] {
   const origin = originOf(session, pod);
   if (origin === undefined) return [];
-  return whatIfs.map((whatIf) => ({ whatIf, acts: actsOf(session, whatIf, origin.atUs - 1) }));
+  return whatIfs.map((whatIf) => ({ whatIf, acts: whatIfActions(session, whatIf, origin.atUs - 1) }));
 }
 
 /** Everything that was sent to the engine is done and told. */
@@ -132,7 +132,7 @@ function answered(session: Session): Promise<void> {
 }
 
 /** Does something at the playhead, and stays there. */
-async function actHere(session: Session, action: Action): Promise<void> {
+async function applyActionHere(session: Session, action: Action): Promise<void> {
   await session.act(action);
   session.playhead.pause();
   await answered(session);
@@ -183,11 +183,11 @@ function isDone(object: unknown): boolean {
 function decidedAgain(
   session: Session,
   { nth }: Origin,
-): { readonly pod: string; readonly cycle: Cycle } | undefined {
+): { readonly pod: string; readonly cycle: SchedulingCycle } | undefined {
   const { trace } = session;
   const root = trace.notes.findLast((note) => note.code === 'root.action');
   const pod = root && podsFrom(trace, root.id)[nth];
-  const cycle = pod === undefined ? undefined : cyclesOf(trace, pod)[0];
+  const cycle = pod === undefined ? undefined : schedulingCyclesOf(trace, pod)[0];
   return pod === undefined || cycle === undefined ? undefined : { pod, cycle };
 }
 
@@ -206,14 +206,14 @@ export async function tryWhatIf(
   if (origin === undefined) return 'noAct';
   playhead.pause();
   playhead.seek(origin.atUs - 1);
-  for (const action of actsOf(session, whatIf, playhead.us)) await actHere(session, action);
+  for (const action of whatIfActions(session, whatIf, playhead.us)) await applyActionHere(session, action);
   session.renameBranch(session.state.branch, name);
   const fromUs = playhead.us;
   const effectUs = await until(session, EFFECT_MAX_IN_US, () => effectAt(session, whatIf, fromUs));
   if (effectUs === undefined) return 'failed';
   await session.waitForFrontier(effectUs);
   playhead.seek(effectUs);
-  await actHere(session, origin.action);
+  await applyActionHere(session, origin.action);
   const again = await until(session, DECISION_MAX_IN_US, () => decidedAgain(session, origin));
   if (again === undefined) return 'failed';
   session.set({ inside: again.pod });
@@ -241,7 +241,7 @@ export function whatIfOf({ parent, forkAtUs, journal }: BranchInfo): WhatIf | un
 }
 
 /** The branch of the first decision and those on which it was made again, oldest first; only the current one when nothing was tried. */
-export function tellingsOf(branches: readonly BranchInfo[], current: string): readonly BranchInfo[] {
+export function decisionBranchesOf(branches: readonly BranchInfo[], current: string): readonly BranchInfo[] {
   const byId = new Map(branches.map((branch) => [branch.id, branch]));
   const firstOf = (branch: BranchInfo): string => {
     const parent = whatIfOf(branch) && byId.get(branch.parent);
@@ -254,11 +254,11 @@ export function tellingsOf(branches: readonly BranchInfo[], current: string): re
 }
 
 /** Shows the same step of the same Pod's decision on another branch. */
-export async function showTelling(
+export async function showDecisionBranch(
   session: Session,
   branch: string,
   pod: string,
-  step: Check | undefined,
+  step: DecisionCheck | undefined,
 ): Promise<void> {
   const origin = originOf(session, pod);
   const there = session.state.branches.find(({ id }) => id === branch);
@@ -270,7 +270,7 @@ export async function showTelling(
   const found = await until(session, DECISION_MAX_IN_US, () => {
     const root = session.trace.notes.find((note) => note.code === 'root.action' && note.atUs === act?.atUs);
     const same = root && podsFrom(session.trace, root.id)[origin.nth];
-    const cycle = same === undefined ? undefined : cyclesOf(session.trace, same)[0];
+    const cycle = same === undefined ? undefined : schedulingCyclesOf(session.trace, same)[0];
     return same === undefined || cycle === undefined ? undefined : { pod: same, cycle };
   });
   if (found === undefined) return;

@@ -1,17 +1,17 @@
 /** The standard world with somebody who begins the Ingress controller for each of its Pods that runs, as the runtime does for programs that it knows. */
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { PartId } from '../../../protocol/ids.ts';
-import type { Context, Newcomer, Part } from '../../kernel/part.ts';
-import { Timeline } from '../../kernel/timeline.ts';
+import type { Context, DynamicComponent, Part } from '../../sim/part.ts';
+import { Timeline } from '../../sim/timeline.ts';
 import {
   type Change,
   createInformers,
   handleInformers,
   type InformerSet,
   startInformers,
-} from '../../loops/informer.ts';
-import { createIngressInContainer } from '../../parts/ingress/in-container.ts';
-import type { Place } from '../../parts/ingress/place.ts';
+} from '../../client-go/informer.ts';
+import { createIngressInContainer } from '../../addons/ingress/ingress-nginx/in-container.ts';
+import type { ContainerInfo } from '../../addons/ingress/ingress-nginx/container-info.ts';
 import { createWorld } from '../world.ts';
 
 const SECOND = 1_000_000;
@@ -23,7 +23,7 @@ function begin(pod: Pod, context: Context): void {
   const { name = '', namespace = '' } = pod.metadata;
   const machine = pod.spec.nodeName ?? '';
   const kernel = `kernel/${machine}`;
-  const config: Place = {
+  const config: ContainerInfo = {
     container: `${namespace}/${name}/controller`,
     kernel,
     machine,
@@ -73,24 +73,24 @@ const keeper: Part<InformerSet> = {
     return step.set;
   },
   survive: () => undefined,
-  face: () => {
+  viewState: () => {
     throw new Error('the keeper has no face');
   },
 };
 
 export function ingressWorld(seed = 42) {
   const { config } = createWorld('standard', seed);
-  const { process } = config.newcomers ?? {};
-  const newcomers = {
-    ...config.newcomers,
-    process: (newcomer: Newcomer) =>
-      newcomer.id.startsWith(BEGINNING) || process === undefined
-        ? (createIngressInContainer(newcomer, APISERVER) as unknown as Part)
-        : process(newcomer),
+  const { process } = config.dynamicComponents ?? {};
+  const dynamicComponents = {
+    ...config.dynamicComponents,
+    process: (dynamicComponent: DynamicComponent) =>
+      dynamicComponent.id.startsWith(BEGINNING) || process === undefined
+        ? (createIngressInContainer(dynamicComponent, APISERVER) as unknown as Part)
+        : process(dynamicComponent),
   };
   const timeline = new Timeline({
     ...config,
-    newcomers,
+    dynamicComponents,
     parts: [...config.parts, keeper as unknown as Part],
     links: [...config.links, { a: KEEPER, b: APISERVER, wire: 'http' }],
   });

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../../kube/value.ts';
+import type { KubeObject } from '../../../kube/json/value.ts';
 import type { Action } from '../../../protocol/action.ts';
 import { createTimeline, createWorld } from '../world.ts';
 
@@ -21,10 +21,10 @@ export function terminal(preset = 'standard') {
     timeline.run(nowUs);
   };
   const type = (line: string, seconds = 1, files?: Readonly<Record<string, string>>): string => {
-    const from = timeline.kernel.trace.size;
+    const from = timeline.simulator.trace.size;
     act({ kind: 'kubectl', session: 't1', line, ...(files ? { files } : {}) });
     wait(seconds);
-    return timeline.kernel.trace
+    return timeline.simulator.trace
       .events(from)
       .flatMap((e) =>
         e.kind === 'log' && e.part === 'kubectl' && e.stream.startsWith('std') ? [e.text] : [],

@@ -1,5 +1,5 @@
-import { parseQuantity, quantityText } from '../../../kube/quantity.ts';
-import { formatSeconds, microTimeText } from '../../../kube/time.ts';
+import { parseQuantity, quantityText } from '../../../kube/notation/quantity.ts';
+import { formatSeconds, microTimeText } from '../../../kube/notation/time.ts';
 import { type Field, fieldsOf, messageOf } from './table.ts';
 import { readPacked, readWire, type WireFields, type WireValue } from './wire.ts';
 

@@ -1,21 +1,21 @@
 /** Real clients ask, the open tab answers: the world that they see is the one on its screen. */
 import type { HttpMessage } from '../../../engine/world/world.ts';
-import { expired, serviceUnavailable } from '../../../kube/status.ts';
+import { expired, serviceUnavailable } from '../../../kube/api/status.ts';
 import {
   endsExchange,
-  type OutsideMessage,
-  type OutsideRequest,
+  type ExternalMessage,
+  type ExternalRequest,
   type ShellLine,
-  type TabOrder,
-  type TabWord,
-} from '../../../protocol/outside.ts';
+  type ServerToTabMessage,
+  type TabToServerMessage,
+} from '../../../protocol/external-client.ts';
 import type { Api, Listener } from '../api-server.ts';
 
 const TICK_IN_MS = 1_000;
 
 /** A page that is connected. */
 export interface Tab {
-  readonly say: (order: TabOrder) => void;
+  readonly say: (order: ServerToTabMessage) => void;
   /** Nothing more is said. */
   readonly end: () => void;
 }
@@ -43,7 +43,7 @@ export class TabBridge implements Api {
     this.lines = lines;
   }
 
-  ask(request: Omit<OutsideRequest, 'id'>, listener: Listener): () => void {
+  ask(request: Omit<ExternalRequest, 'id'>, listener: Listener): () => void {
     const { tab } = this;
     if (tab === null) {
       answerAlone(request, this.address).then(listener, () => listener(null));
@@ -76,7 +76,7 @@ export class TabBridge implements Api {
     this.expireAll();
   }
 
-  hear(tab: Tab, word: TabWord): void {
+  hear(tab: Tab, word: TabToServerMessage): void {
     const call = tab === this.tab ? this.calls.get(word.call) : undefined;
     if (call === undefined) return;
     if ('gone' in word) return this.expire(word.call);
@@ -120,7 +120,7 @@ const LEFT = 'the page shows another time or another cluster now';
  * same in every cluster. The engine is loaded for that, and not before.
  */
 async function answerAlone(
-  { method, uri, headers }: Omit<OutsideRequest, 'id'>,
+  { method, uri, headers }: Omit<ExternalRequest, 'id'>,
   address: string,
 ): Promise<HttpMessage> {
   const { planDocument, requestFrom } = await import('../../../engine/world/world.ts');
@@ -135,6 +135,6 @@ async function answerAlone(
 }
 
 /** Logs come as text. */
-function isWatch(message: OutsideMessage): boolean {
+function isWatch(message: ExternalMessage): boolean {
   return message?.kind === 'response' && !(message.contentType ?? '').startsWith('text/');
 }

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { useSessionState } from '../../session/hooks.ts';
-import { sayPolitely } from './live-region.ts';
+import { announcePolitely } from './live-region.ts';
 
 /** While it plays, screen readers get a sentence at most this often. */
 const GAP_IN_MS = 2_000;
@@ -11,7 +11,7 @@ export function Announcer({ id, text }: { readonly id: string; readonly text: st
   const playing = useSessionState((state) => state.playing);
   const silent = useSessionState((state) => state.playing && (state.ambient || state.speed > 4));
   useEffect(
-    () => sayPolitely(region.current, id, text, playing ? GAP_IN_MS : 0, silent),
+    () => announcePolitely(region.current, id, text, playing ? GAP_IN_MS : 0, silent),
     [id, text, playing, silent],
   );
   return <div ref={region} className="unseen" role="log" aria-live="polite" aria-relevant="additions" />;

@@ -3,17 +3,19 @@ import { lazy, Suspense, useRef, useState } from 'react';
 import type { EventId } from '../../../protocol/ids.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { FirstPodCommand } from '../../parts/kubectl/first-pod-button.tsx';
-import { useInstantOf, useSession, useSessionState } from '../../session/hooks.ts';
-import { keysOf, lighting } from '../../session/lighting.ts';
+import { FirstPodCommand } from '../../widgets/kubectl/first-pod-button.tsx';
+import { useTimeAttribute, useSession, useSessionState } from '../../session/hooks.ts';
+import { highlightKeysOf, highlightHandlers } from '../../session/highlight.ts';
 import { Announcer } from './announcer.tsx';
 import css from './caption-bar.module.css';
-import { Strip } from './strip.tsx';
-import { type Telling, useTelling } from './telling.ts';
-import { useFit } from './use-fit.ts';
+import { ChapterStrip } from './chapter-strip.tsx';
+import { type CaptionState, useCaptionState } from './caption-state.ts';
+import { useFitText } from './use-fit-text.ts';
 
 // What is tried at an end is worked out from the whole cluster: the first picture needs none of it.
-const TryRow = lazy(async () => ({ default: (await import('../ending/try-row.tsx')).TryRow }));
+const SuggestionRow = lazy(async () => ({
+  default: (await import('../suggestions/suggestion-row.tsx')).SuggestionRow,
+}));
 
 interface CaptionBarProps {
   /** Large, as the story is told; else one line beside the panels. */
@@ -25,32 +27,32 @@ interface CaptionBarProps {
 /** One sentence what happens, one why, the way on and back; below it the chapters of the run. Its height never changes. */
 export function CaptionBar({ story, hasColumn }: CaptionBarProps) {
   const t = useText();
-  const telling = useTelling();
+  const telling = useCaptionState();
   const box = useRef<HTMLElement>(null);
-  useInstantOf(box);
+  useTimeAttribute(box);
   const hasActed = useSessionState((state) => state.hasActed);
-  const { beat } = telling;
-  const first = !hasActed || beat === undefined;
+  const { storyStep } = telling;
+  const first = !hasActed || storyStep === undefined;
   // A lesson tells of all clusters.
   const cluster = useSessionState((state) => (state.lesson === null ? state.cluster : ''));
-  const said = first ? t('shell.first') : t.say(beat.what);
+  const said = first ? t('shell.first') : t.say(storyStep.what);
   const what = cluster === '' ? said : `${cluster} · ${said}`;
-  const why = first ? t('shell.first.why') : t.say(beat.why);
+  const why = first ? t('shell.first.why') : t.say(storyStep.why);
   return (
     <section
       ref={box}
       className={story ? `${css.bar} ${css.story}` : css.bar}
       aria-label={t('shell.caption')}
       data-look={story ? 'story' : 'line'}
-      data-caption={first ? 'shell.first' : beat.what.code}
+      data-caption={first ? 'shell.first' : storyStep.what.code}
     >
       <div className={css.say}>
         <div className={css.mark} />
-        <Sentences event={first || story ? 0 : beat.event} what={what} why={why} />
-        <Announcer id={first ? '' : `${beat.atUs} ${beat.what.code}`} text={`${what} ${why}`} />
+        <Sentences event={first || story ? 0 : storyStep.event} what={what} why={why} />
+        <Announcer id={first ? '' : `${storyStep.atUs} ${storyStep.what.code}`} text={`${what} ${why}`} />
         <div className={css.buttons}>
           {hasActed ? (
-            <Steps telling={telling} story={story} />
+            <StepButtons telling={telling} story={story} />
           ) : (
             <>
               <FirstPod story={story} />
@@ -59,13 +61,13 @@ export function CaptionBar({ story, hasColumn }: CaptionBarProps) {
           )}
         </div>
       </div>
-      <Strip telling={telling} story={story} hasColumn={hasColumn}>
-        {!hasColumn && beat?.ending !== undefined && (
+      <ChapterStrip telling={telling} story={story} hasColumn={hasColumn}>
+        {!hasColumn && storyStep?.ending !== undefined && (
           <Suspense fallback={null}>
-            <TryRow telling={telling} />
+            <SuggestionRow telling={telling} />
           </Suspense>
         )}
-      </Strip>
+      </ChapterStrip>
     </section>
   );
 }
@@ -97,15 +99,17 @@ function FirstPod({ story }: { readonly story: boolean }) {
 }
 
 /** A wait may end by itself, and more may come of what was done: a node that is switched off loses its Pods minutes later. */
-const goesOn = ({ beat, run }: Telling): boolean =>
-  beat?.ending === undefined || beat.ending === 'waits' || (run.beats.at(-1)?.atUs ?? 0) > beat.atUs;
+const canContinue = ({ storyStep, run }: CaptionState): boolean =>
+  storyStep?.ending === undefined ||
+  storyStep.ending === 'waits' ||
+  (run.storySteps.at(-1)?.atUs ?? 0) > storyStep.atUs;
 
-function Steps({ telling, story }: { readonly telling: Telling; readonly story: boolean }) {
+function StepButtons({ telling, story }: { readonly telling: CaptionState; readonly story: boolean }) {
   const t = useText();
   const { playhead } = useSession();
   const size = story ? 'large' : 'medium';
   const again = () => {
-    const first = telling.run.beats[0];
+    const first = telling.run.storySteps[0];
     if (first !== undefined) playhead.seek(first.atUs);
     playhead.play();
   };
@@ -116,12 +120,18 @@ function Steps({ telling, story }: { readonly telling: Telling; readonly story: 
         icon={ChevronLeft}
         size={size}
         title="PgUp"
-        onClick={() => playhead.step(-1, 'beat')}
+        onClick={() => playhead.step(-1, 'storyStep')}
       >
         {t('shell.back')}
       </Button>
-      {goesOn(telling) ? (
-        <Button key="next" look="primary" size={size} keyName="PgDn" onClick={() => playhead.step(1, 'beat')}>
+      {canContinue(telling) ? (
+        <Button
+          key="next"
+          look="primary"
+          size={size}
+          keyName="PgDn"
+          onClick={() => playhead.step(1, 'storyStep')}
+        >
           {t('shell.next')}
         </Button>
       ) : (
@@ -142,7 +152,7 @@ interface SentencesProps {
 
 function Sentences({ event, what, why }: SentencesProps) {
   const box = useRef<HTMLDivElement>(null);
-  useFit(box, `${what} ${why}`);
+  useFitText(box, `${what} ${why}`);
   return (
     <div ref={box} className={css.text}>
       <p className={css.what}>{event === 0 ? what : <Mention event={event} text={what} />}</p>
@@ -166,7 +176,7 @@ function Mention({ event, text }: { readonly event: EventId; readonly text: stri
       className={css.about}
       title={t('shell.caption.show')}
       onClick={show}
-      {...lighting(session, keysOf(session.trace.eventById(event)))}
+      {...highlightHandlers(session, highlightKeysOf(session.trace.eventById(event)))}
     >
       {text}
     </button>

@@ -1,22 +1,22 @@
-import type { Beat } from '../../session/beat.ts';
+import type { StoryStep } from '../../narration/story-step.ts';
 
 /** What the scheduler does, one after the other, behind the reader's guess. */
-export type StageName = 'guess' | 'filter' | 'score' | 'sum' | 'pick' | 'bind';
+export type DecisionStageName = 'guess' | 'filter' | 'score' | 'sum' | 'pick' | 'bind';
 
 /** One mark of the strip: a step of the decision, or several where there are too many. */
-export interface Mark {
-  readonly first: Beat;
+export interface DecisionMark {
+  readonly first: StoryStep;
   /** A node is out, or the decision failed. */
   readonly isBad: boolean;
 }
 
-export interface Stage {
-  readonly name: StageName;
-  readonly beats: readonly Beat[];
-  readonly marks: readonly Mark[];
+export interface DecisionStage {
+  readonly name: DecisionStageName;
+  readonly storySteps: readonly StoryStep[];
+  readonly marks: readonly DecisionMark[];
 }
 
-const STAGE_OF: readonly (readonly [RegExp, StageName])[] = [
+const STAGE_OF: readonly (readonly [RegExp, DecisionStageName])[] = [
   [/^decision\.ask/, 'guess'],
   [/^decision\.(score|normalize|weigh|all\.(score|equal))/, 'score'],
   [/^decision\.sum/, 'sum'],
@@ -26,24 +26,27 @@ const STAGE_OF: readonly (readonly [RegExp, StageName])[] = [
 const BAD = /^decision\.(out|all\.out|none|refused|waits)/;
 
 /** Groups the steps of a decision; all stages together have about `marksMax` marks, however many nodes there are. */
-export function stagesOf(beats: readonly Beat[], marksMax: number): readonly Stage[] {
-  const stages: { name: StageName; beats: Beat[] }[] = [];
-  for (const beat of beats) {
-    const name = STAGE_OF.find(([codes]) => codes.test(beat.what.code))?.[1] ?? 'filter';
+export function groupDecisionStages(
+  storySteps: readonly StoryStep[],
+  marksMax: number,
+): readonly DecisionStage[] {
+  const stages: { name: DecisionStageName; storySteps: StoryStep[] }[] = [];
+  for (const storyStep of storySteps) {
+    const name = STAGE_OF.find(([codes]) => codes.test(storyStep.what.code))?.[1] ?? 'filter';
     const open = stages.at(-1);
-    if (open?.name === name) open.beats.push(beat);
-    else stages.push({ name, beats: [beat] });
+    if (open?.name === name) open.storySteps.push(storyStep);
+    else stages.push({ name, storySteps: [storyStep] });
   }
-  const each = Math.max(1, Math.ceil(beats.length / marksMax));
-  return stages.map((stage) => ({ ...stage, marks: marksOf(stage.beats, each) }));
+  const each = Math.max(1, Math.ceil(storySteps.length / marksMax));
+  return stages.map((stage) => ({ ...stage, marks: marksOf(stage.storySteps, each) }));
 }
 
-function marksOf(beats: readonly Beat[], each: number): readonly Mark[] {
-  const marks: Mark[] = [];
-  for (let i = 0; i < beats.length; i += each)
+function marksOf(storySteps: readonly StoryStep[], each: number): readonly DecisionMark[] {
+  const marks: DecisionMark[] = [];
+  for (let i = 0; i < storySteps.length; i += each)
     marks.push({
-      first: beats[i] as Beat,
-      isBad: beats.slice(i, i + each).some(({ what }) => BAD.test(what.code)),
+      first: storySteps[i] as StoryStep,
+      isBad: storySteps.slice(i, i + each).some(({ what }) => BAD.test(what.code)),
     });
   return marks;
 }

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { sayPolitely } from './live-region.ts';
+import { announcePolitely } from './live-region.ts';
 
 /** As much of an element as a line of the region needs. */
 class Line {
@@ -22,7 +22,7 @@ function heard(gapInMs: number, silent: boolean): readonly string[] {
   const lines: string[] = [];
   const region = { append: (line: Line) => lines.push(line.textContent) } as unknown as Element;
   for (let i = 0; i < 20; i += 1) {
-    const takeBack = sayPolitely(region, String(i), `sentence ${i}`, gapInMs, silent);
+    const takeBack = announcePolitely(region, String(i), `sentence ${i}`, gapInMs, silent);
     vi.advanceTimersByTime(249);
     takeBack();
     vi.advanceTimersByTime(1);

@@ -6,7 +6,7 @@ const LINES_MAX = 20;
  * Adds `text` as a line to a live region, unless its last line has the same `id`, and not sooner than `gapInMs` after the one before. Answers the way
  * to take a planned one back.
  */
-export function sayPolitely(
+export function announcePolitely(
   region: Element | null,
   id: string,
   text: string,

@@ -1,9 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import type { Face } from '../../../protocol/face.ts';
+import type { ViewState } from '../../../protocol/view-state.ts';
 import type { TraceUpdate } from '../../../protocol/update.ts';
-import { sampleApiserver, sampleEtcd, sampleFace, sampleRoster } from '../../session/sample-faces.ts';
-import { TraceWindow } from '../../session/trace-window.ts';
-import { differencesAt } from './differences.ts';
+import {
+  sampleApiserver,
+  sampleEtcd,
+  sampleViewState,
+  sampleRoster,
+} from '../../session/testing/sample-view-states.ts';
+import { TraceWindow } from '../../trace/trace-window.ts';
+import { mapDifferencesAt } from './differences.ts';
 import { podPairs } from './pods-rows.ts';
 
 const AT = 20;
@@ -31,7 +36,7 @@ function traceOf(change: Partial<TraceUpdate>): TraceWindow {
     rewindToUs: -1,
     keptEvents: 0,
     events: [],
-    faces: [],
+    viewStates: [],
     objects: [],
     faults: [],
     frontierUs: 100,
@@ -41,7 +46,7 @@ function traceOf(change: Partial<TraceUpdate>): TraceWindow {
   return trace;
 }
 
-const face = (made: Face) => ({ atUs: 1, part: made.id, change: { set: made } });
+const viewState = (made: ViewState) => ({ atUs: 1, part: made.id, change: { set: made } });
 const stored = (object: ReturnType<typeof pod>, atUs = 1) => ({
   atUs,
   key: `pods/default/${object.metadata.name}`,
@@ -50,12 +55,12 @@ const stored = (object: ReturnType<typeof pod>, atUs = 1) => ({
 
 describe('places that differ', () => {
   const differ = (a: Partial<TraceUpdate>, b: Partial<TraceUpdate>) =>
-    differencesAt(traceOf(a), traceOf(b), AT, sampleRoster).map((difference) => difference.key);
+    mapDifferencesAt(traceOf(a), traceOf(b), AT, sampleRoster).map((difference) => difference.key);
   const machine = sampleRoster.find((entry) => entry.kind === 'kubelet')?.machine ?? '';
   const etcd = sampleRoster.filter((entry) => entry.kind === 'etcd').map((entry) => entry.id);
 
   test('none between a branch and itself', () => {
-    const same = { faces: [face(sampleEtcd(1, 5, 5, 0))], objects: [stored(pod('web', machine))] };
+    const same = { viewStates: [viewState(sampleEtcd(1, 5, 5, 0))], objects: [stored(pod('web', machine))] };
     expect(differ(same, same)).toEqual([]);
   });
 
@@ -93,17 +98,17 @@ describe('places that differ', () => {
       ...api,
       detail: { ...detail, caches: detail.caches.map((c) => ({ ...c, resourceVersion: 9 })) },
     };
-    expect(differ({ faces: [face(api)] }, { faces: [face(later)] })).toEqual([]);
+    expect(differ({ viewStates: [viewState(api)] }, { viewStates: [viewState(later)] })).toEqual([]);
     const fewer = { ...api, detail: { ...detail, watches: [{ client: 'kubelet/x', uri: '/api/v1/pods' }] } };
-    expect(differ({ faces: [face(api)] }, { faces: [face(fewer)] })).toEqual([api.id]);
+    expect(differ({ viewStates: [viewState(api)] }, { viewStates: [viewState(fewer)] })).toEqual([api.id]);
   });
 
   test('a part in another state is one', () => {
     const scheduler = sampleRoster.find((entry) => entry.kind === 'kube-scheduler')?.id ?? '';
-    const well = sampleFace(scheduler, { kind: 'none' });
-    expect(differ({ faces: [face(well)] }, { faces: [face({ ...well, status: 'stopped' })] })).toEqual([
-      scheduler,
-    ]);
+    const well = sampleViewState(scheduler, { kind: 'none' });
+    expect(
+      differ({ viewStates: [viewState(well)] }, { viewStates: [viewState({ ...well, status: 'stopped' })] }),
+    ).toEqual([scheduler]);
   });
 });
 

@@ -1,21 +1,21 @@
-import type { Side } from './side.ts';
+import type { CompareSide } from './side.ts';
 import { ScanEye, X, Zap } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import type { BranchInfo } from '../../../protocol/update.ts';
-import { ClusterCanvas } from '../../canvas/cluster-canvas.tsx';
+import { ClusterCanvas } from '../../map/cluster-canvas.tsx';
 import { Button, IconButton } from '../../kit/button.tsx';
 import { Chip } from '../../kit/chip.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { Segments } from '../../kit/tabs.tsx';
+import { SegmentedControl } from '../../kit/tabs.tsx';
 import { formatClock } from '../../kit/template.ts';
 import { SessionProvider, useFaults, useSession, useSessionState } from '../../session/hooks.ts';
-import { openView } from '../../session/view.ts';
-import { faultWords } from '../faults/fault-words.ts';
+import { openReadOnlyView } from '../../session/read-only-view.ts';
+import { describeFault } from '../faults/fault-labels.ts';
 import { usePartNames } from '../inspector/part-names.ts';
-import { LostRequests, useHasRequests } from '../lost-requests/lost-requests.tsx';
-import { Blast } from './blast.tsx';
+import { LostRequests, useHasRequests } from '../../learn/case-studies/lost-requests/lost-requests.tsx';
+import { BranchFaultImpact } from './branch-fault-impact.tsx';
 import css from './compare.module.css';
-import { type Difference, differencesAt } from './differences.ts';
+import { type MapDifference, mapDifferencesAt } from './differences.ts';
 import { PodsSideBySide } from './pods-side-by-side.tsx';
 
 type View = 'requests' | 'map';
@@ -24,7 +24,7 @@ type View = 'requests' | 'map';
  * Two futures in step. Where people outside send requests and a Pod ends, first of all what became of the requests; else, and when it is asked for, the same map twice at
  * one virtual instant, what differs ringed and counted, and both lists of Pods under it.
  */
-export function Compare() {
+export function CompareView() {
   const t = useText();
   const session = useSession();
   const sides = useSides();
@@ -61,7 +61,7 @@ export function Compare() {
   );
 }
 
-const lostSide = ({ letter, branch, view }: Side) => ({ letter, branch, trace: view.trace });
+const lostSide = ({ letter, branch, view }: CompareSide) => ({ letter, branch, trace: view.trace });
 
 interface ChoiceProps {
   readonly view: View;
@@ -78,7 +78,7 @@ function Choice({ view, isMoved, onChange }: ChoiceProps) {
   }, [isMoved]);
   return (
     <div ref={box}>
-      <Segments
+      <SegmentedControl
         small
         label={t('compare.view')}
         value={view}
@@ -93,15 +93,15 @@ function Choice({ view, isMoved, onChange }: ChoiceProps) {
 }
 
 interface MapsProps {
-  readonly a: Side;
-  readonly b: Side;
+  readonly a: CompareSide;
+  readonly b: CompareSide;
   readonly us: number;
   readonly choice: ReactNode;
 }
 
 function Maps({ a, b, us, choice }: MapsProps) {
   const roster = useSessionState((state) => state.roster);
-  const differences = differencesAt(a.view.trace, b.view.trace, us, roster);
+  const differences = mapDifferencesAt(a.view.trace, b.view.trace, us, roster);
   const keys = differences.map((difference) => difference.key).join(' ');
   useEffect(() => {
     b.view.highlight(keys === '' ? [] : keys.split(' '));
@@ -115,7 +115,7 @@ function Maps({ a, b, us, choice }: MapsProps) {
         </Half>
       </div>
       <div className={css.below}>
-        <Blast sides={[b, a]} us={us} />
+        <BranchFaultImpact sides={[b, a]} us={us} />
         <PodsSideBySide a={a} b={b} us={us} />
       </div>
     </>
@@ -123,14 +123,14 @@ function Maps({ a, b, us, choice }: MapsProps) {
 }
 
 /** The older branch is A, the other B. Each is drawn from a view of its own, so that both are alike and neither can be changed here. */
-function useSides(): readonly [Side, Side] | null {
+function useSides(): readonly [CompareSide, CompareSide] | null {
   const session = useSession();
   const branches = useSessionState((state) => state.branches);
   const current = useSessionState((state) => state.branch);
   const other = useSessionState((state) => state.compare);
   const [views] = useState(() => ({
-    own: openView(session, session.trace),
-    beside: openView(session, session.beside),
+    own: openReadOnlyView(session, session.trace),
+    beside: openReadOnlyView(session, session.beside),
   }));
   useEffect(
     () => () => {
@@ -149,7 +149,7 @@ function useSides(): readonly [Side, Side] | null {
   ];
 }
 
-function Half({ side, children }: { readonly side: Side; readonly children: ReactNode }) {
+function Half({ side, children }: { readonly side: CompareSide; readonly children: ReactNode }) {
   const t = useText();
   const { letter, branch, view } = side;
   const us = useSessionState((state) => state.playheadUs);
@@ -174,7 +174,7 @@ function Half({ side, children }: { readonly side: Side; readonly children: Reac
 }
 
 interface HeadProps {
-  readonly side: Side;
+  readonly side: CompareSide;
   /** What the view says of the branch, then what can be done. */
   readonly between?: ReactNode;
   readonly children?: ReactNode;
@@ -244,7 +244,7 @@ function FaultChips() {
   const names = usePartNames();
   const faults = useFaults();
   return faults.map(({ id, fault }) => {
-    const words = t.say(faultWords(fault, names.nameOf));
+    const words = t.say(describeFault(fault, names.nameOf));
     return (
       <Chip key={id} icon={Zap} title={words}>
         <span className={css.fault}>{words}</span>
@@ -253,7 +253,7 @@ function FaultChips() {
   });
 }
 
-function Count({ differences }: { readonly differences: readonly Difference[] }) {
+function Count({ differences }: { readonly differences: readonly MapDifference[] }) {
   const t = useText();
   const names = usePartNames();
   if (differences.length === 0) return <span className={css.same}>{t('compare.same')}</span>;

@@ -1,11 +1,11 @@
-import type { Face } from '../../../protocol/face.ts';
+import type { ViewState } from '../../../protocol/view-state.ts';
 import { endsOfFault, type Fault } from '../../../protocol/fault.ts';
 import type { RosterEntry } from '../../../protocol/update.ts';
-import { nodeOf, nodeView, podView } from '../../canvas/view/pod-view.ts';
-import type { TraceWindow } from '../../session/trace-window.ts';
+import { nodeOf, nodeView, podView } from '../../map/view/pod-view.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
 
 /** One place of the map that is not the same on both branches. */
-export interface Difference {
+export interface MapDifference {
   /** What lights it on the map: the first part of a kind, or `nodes/…` for a machine. */
   readonly key: string;
   readonly part: string;
@@ -17,33 +17,33 @@ export interface Difference {
  * by microseconds (revisions, timers, messages on the way) is left out: compared are states, faults, roles, who waits for what, and the
  * Pods on each machine. kubectl is no place of the cluster.
  */
-export function differencesAt(
+export function mapDifferencesAt(
   a: TraceWindow,
   b: TraceWindow,
   us: number,
   roster: readonly RosterEntry[],
-): readonly Difference[] {
-  const says = [placesOf(a, us, roster), placesOf(b, us, roster)] as const;
-  const found: Difference[] = [];
+): readonly MapDifference[] {
+  const says = [mapItemStates(a, us, roster), mapItemStates(b, us, roster)] as const;
+  const found: MapDifference[] = [];
   for (const [key, { part, machine, said }] of says[0])
     if (said !== says[1].get(key)?.said) found.push({ key, part, machine });
   return found;
 }
 
-interface Place {
+interface MapItemState {
   readonly part: string;
   readonly machine: string;
   readonly said: string;
 }
 
 /** What each place says, as text that can be compared. */
-function placesOf(
+function mapItemStates(
   trace: TraceWindow,
   us: number,
   roster: readonly RosterEntry[],
-): ReadonlyMap<string, Place> {
+): ReadonlyMap<string, MapItemState> {
   const pods = podsByNode(trace, us);
-  const places = new Map<string, Place>();
+  const places = new Map<string, MapItemState>();
   for (const { id, kind, machine } of roster) {
     if (kind === 'kubectl') continue;
     const inMachine = kind === 'kubelet' || kind === 'runtime';
@@ -57,12 +57,16 @@ function placesOf(
 }
 
 function partAt(trace: TraceWindow, us: number, part: string, machine: string): unknown {
-  const face = trace.faceAt(part, us);
-  return [face?.status, faultsOn(trace, us, part, machine), face === undefined ? null : standing(face)];
+  const viewState = trace.viewStateAt(part, us);
+  return [
+    viewState?.status,
+    faultsOn(trace, us, part, machine),
+    viewState === undefined ? null : standing(viewState),
+  ];
 }
 
 /** What stays for a while and a person would name. */
-function standing({ detail }: Face): unknown {
+function standing({ detail }: ViewState): unknown {
   switch (detail.kind) {
     case 'etcd':
       return [detail.role, detail.leader];

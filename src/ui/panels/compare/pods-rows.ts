@@ -1,16 +1,16 @@
-import { type HasConditions, readyCondition } from '../../../kube/ready-condition.ts';
-import { podView } from '../../canvas/view/pod-view.ts';
+import { type HasConditions, readyCondition } from '../../../kube/api/ready-condition.ts';
+import { podView } from '../../map/view/pod-view.ts';
 import type { GlyphStatus } from '../../kit/status-glyph.tsx';
-import type { ObjectNow } from '../../session/trace-window.ts';
+import type { ObjectNow } from '../../trace/trace-window.ts';
 import { listingOf } from '../tables/kube-rows.ts';
 
 /** What both halves say of a Pod; the first three as kubectl prints them. */
-export const COLUMNS = ['READY', 'STATUS', 'NODE', 'Ready'] as const;
-export type Column = (typeof COLUMNS)[number];
+export const POD_COLUMNS = ['READY', 'STATUS', 'NODE', 'Ready'] as const;
+export type PodColumn = (typeof POD_COLUMNS)[number];
 
 /** One Pod on one branch. */
-export interface PodHalf {
-  readonly cells: Readonly<Record<Column, string>>;
+export interface PodOnBranch {
+  readonly cells: Readonly<Record<PodColumn, string>>;
   readonly status: GlyphStatus;
 }
 
@@ -18,10 +18,10 @@ export interface PodPair {
   readonly key: string;
   readonly name: string;
   /** Null where there is no such Pod. */
-  readonly a: PodHalf | null;
-  readonly b: PodHalf | null;
+  readonly a: PodOnBranch | null;
+  readonly b: PodOnBranch | null;
   /** Cells that are not the same on both sides; all of them where one side has no such Pod. */
-  readonly differs: ReadonlySet<Column>;
+  readonly differs: ReadonlySet<PodColumn>;
 }
 
 /** Every Pod that is on either branch, by key, with what differs. */
@@ -36,14 +36,14 @@ export function podPairs(
   return keys.map((key) => {
     const one = halvesOfA.get(key) ?? null;
     const two = halvesOfB.get(key) ?? null;
-    const differs = new Set(COLUMNS.filter((column) => one?.cells[column] !== two?.cells[column]));
+    const differs = new Set(POD_COLUMNS.filter((column) => one?.cells[column] !== two?.cells[column]));
     return { key, name: key.slice(key.lastIndexOf('/') + 1), a: one, b: two, differs };
   });
 }
 
-function halves(pods: readonly ObjectNow[], unixUs: number): ReadonlyMap<string, PodHalf> {
+function halves(pods: readonly ObjectNow[], unixUs: number): ReadonlyMap<string, PodOnBranch> {
   const { headers, rows } = listingOf('', 'Pod', pods, unixUs, { wide: true });
-  const found = new Map<string, PodHalf>();
+  const found = new Map<string, PodOnBranch>();
   for (const [i, row] of rows.entries()) {
     const pod = pods[i];
     if (pod === undefined) continue;

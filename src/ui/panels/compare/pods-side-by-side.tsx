@@ -2,12 +2,20 @@ import { useText } from '../../kit/i18n.ts';
 import { Button } from '../../kit/button.tsx';
 import { StatusShape } from '../../kit/status-glyph.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import type { Side } from './side.ts';
+import type { CompareSide } from './side.ts';
 import css from './compare.module.css';
-import { type Column, COLUMNS, type PodHalf, type PodPair, podPairs } from './pods-rows.ts';
+import { type PodColumn, POD_COLUMNS, type PodOnBranch, type PodPair, podPairs } from './pods-rows.ts';
 
 /** Every Pod of both branches in one table: what kubectl prints on A, what it prints on B, cells that differ marked. */
-export function PodsSideBySide({ a, b, us }: { readonly a: Side; readonly b: Side; readonly us: number }) {
+export function PodsSideBySide({
+  a,
+  b,
+  us,
+}: {
+  readonly a: CompareSide;
+  readonly b: CompareSide;
+  readonly us: number;
+}) {
   const t = useText();
   const session = useSession();
   const epochSeconds = useSessionState((state) => state.epochSeconds);
@@ -20,13 +28,13 @@ export function PodsSideBySide({ a, b, us }: { readonly a: Side; readonly b: Sid
     return (
       <div className={css.none} data-t={us}>
         <p>{t('compare.pods.none')}</p>
-        <Button size="small" onClick={() => session.playhead.step(1, 'beat')}>
+        <Button size="small" onClick={() => session.playhead.step(1, 'storyStep')}>
           {t('transport.stepForward')}
         </Button>
       </div>
     );
-  const headers = (side: Side) =>
-    COLUMNS.map((column) => (
+  const headers = (side: CompareSide) =>
+    POD_COLUMNS.map((column) => (
       <th
         key={`${side.letter} ${column}`}
         scope="col"
@@ -40,8 +48,8 @@ export function PodsSideBySide({ a, b, us }: { readonly a: Side; readonly b: Sid
       <colgroup>
         <col className={css.name} />
         {[a, b].flatMap(({ letter }) =>
-          COLUMNS.map((column) => (
-            <col key={`${letter} ${column}`} className={column === COLUMNS[0] ? css.ready : undefined} />
+          POD_COLUMNS.map((column) => (
+            <col key={`${letter} ${column}`} className={column === POD_COLUMNS[0] ? css.ready : undefined} />
           )),
         )}
       </colgroup>
@@ -49,7 +57,7 @@ export function PodsSideBySide({ a, b, us }: { readonly a: Side; readonly b: Sid
         <tr>
           <th aria-hidden />
           {[a, b].map(({ letter, branch }) => (
-            <th key={letter} scope="colgroup" colSpan={COLUMNS.length} className={css.side}>
+            <th key={letter} scope="colgroup" colSpan={POD_COLUMNS.length} className={css.side}>
               <b>{letter}</b> {branch.name}
             </th>
           ))}
@@ -74,7 +82,7 @@ export function PodsSideBySide({ a, b, us }: { readonly a: Side; readonly b: Sid
 }
 
 interface HalfProps {
-  readonly half: PodHalf | null;
+  readonly half: PodOnBranch | null;
   readonly pair: PodPair;
   /** Differences are marked on the second half. */
   readonly marked: boolean;
@@ -84,11 +92,11 @@ function Half({ half, pair, marked }: HalfProps) {
   const t = useText();
   if (half === null)
     return (
-      <td colSpan={COLUMNS.length} className={css.first} data-differs={marked || undefined}>
+      <td colSpan={POD_COLUMNS.length} className={css.first} data-differs={marked || undefined}>
         {t('compare.gone')}
       </td>
     );
-  return COLUMNS.map((column, i) => (
+  return POD_COLUMNS.map((column, i) => (
     <td
       key={column}
       className={i === 0 ? css.first : undefined}
@@ -99,7 +107,7 @@ function Half({ half, pair, marked }: HalfProps) {
   ));
 }
 
-function Cell({ half, column }: { readonly half: PodHalf; readonly column: Column }) {
+function Cell({ half, column }: { readonly half: PodOnBranch; readonly column: PodColumn }) {
   const said = half.cells[column];
   if (column === 'STATUS')
     return (

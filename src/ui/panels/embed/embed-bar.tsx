@@ -1,14 +1,14 @@
-import { FirstPodCommand } from '../../parts/kubectl/first-pod-button.tsx';
+import { FirstPodCommand } from '../../widgets/kubectl/first-pod-button.tsx';
 import { ArrowUpRight, ChevronLeft, Pause, Play } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { Button, IconButton } from '../../kit/button.tsx';
-import { type Sayable, useText } from '../../kit/i18n.ts';
-import { useBeat, useInstantOf, useSession, useSessionState } from '../../session/hooks.ts';
-import { Unreadable } from '../../session/link/unreadable.ts';
+import { type TranslatableText, useText } from '../../kit/i18n.ts';
+import { useStoryStep, useTimeAttribute, useSession, useSessionState } from '../../session/hooks.ts';
+import { UnreadableLinkError } from '../../storage/link/unreadable-link-error.ts';
 import type { Session } from '../../session/session.ts';
 import { Announcer } from '../caption/announcer.tsx';
-import { useFit } from '../caption/use-fit.ts';
-import { addressOfMoment } from './address-of-moment.ts';
+import { useFitText } from '../caption/use-fit-text.ts';
+import { fullPageUrl } from './full-page-url.ts';
 import css from './embed.module.css';
 import { goToStep } from './go-to-step.ts';
 
@@ -17,24 +17,24 @@ export function EmbedBar() {
   const t = useText();
   const box = useRef<HTMLElement>(null);
   const text = useRef<HTMLDivElement>(null);
-  useInstantOf(box);
+  useTimeAttribute(box);
   const hasActed = useSessionState((state) => state.hasActed);
-  const beat = useBeat();
-  const isFirst = !hasActed || beat === undefined;
-  const what = isFirst ? t('shell.first') : t.say(beat.what);
-  const why = isFirst ? t('shell.first.why') : t.say(beat.why);
+  const storyStep = useStoryStep();
+  const isFirst = !hasActed || storyStep === undefined;
+  const what = isFirst ? t('shell.first') : t.say(storyStep.what);
+  const why = isFirst ? t('shell.first.why') : t.say(storyStep.why);
   const banners = useSessionState((state) => state.banners);
   const isRunning = useSessionState((state) => state.engine === 'ready' || state.engine === 'busy');
-  useFit(text, `${what} ${why}`);
+  useFitText(text, `${what} ${why}`);
   return (
     <section ref={box} className={css.bar} aria-label={t('shell.caption')}>
       <div ref={text} className={css.text}>
         <p className={css.what}>{what}</p>
         <p className={css.why}>{why}</p>
       </div>
-      <Announcer id={isFirst ? '' : `${beat.atUs} ${beat.what.code}`} text={`${what} ${why}`} />
+      <Announcer id={isFirst ? '' : `${storyStep.atUs} ${storyStep.what.code}`} text={`${what} ${why}`} />
       <div className={css.buttons}>
-        {hasActed ? <Steps isOver={beat?.ending === 'done'} /> : <FirstPod />}
+        {hasActed ? <Steps isOver={storyStep?.ending === 'done'} /> : <FirstPod />}
         <FullPage />
       </div>
       {banners
@@ -78,7 +78,7 @@ function Steps({ isOver }: { readonly isOver: boolean }) {
         label={t(playing ? 'transport.pause' : 'transport.play')}
         onClick={() => playhead.toggle()}
       />
-      <Button size="large" icon={ChevronLeft} onClick={() => playhead.step(-1, 'beat')}>
+      <Button size="large" icon={ChevronLeft} onClick={() => playhead.step(-1, 'storyStep')}>
         {t('shell.back')}
       </Button>
       {isOver ? (
@@ -90,7 +90,7 @@ function Steps({ isOver }: { readonly isOver: boolean }) {
           {t('shell.playAgain')}
         </Button>
       ) : (
-        <Button key="next" look="primary" size="large" onClick={() => playhead.step(1, 'beat')}>
+        <Button key="next" look="primary" size="large" onClick={() => playhead.step(1, 'storyStep')}>
           {t('shell.next')}
         </Button>
       )}
@@ -104,7 +104,7 @@ function FullPage() {
   const session = useSession();
   const [address, setAddress] = useState('');
   const open = async () => {
-    const wanted = await addressOrReason(session);
+    const wanted = await urlOrError(session);
     if (typeof wanted !== 'string') return session.say({ id: 'full', tone: 'problem', text: wanted });
     const page = window.open(wanted, '_blank');
     if (page === null) setAddress(wanted);
@@ -126,12 +126,12 @@ function FullPage() {
   );
 }
 
-async function addressOrReason(session: Session): Promise<string | Sayable> {
+async function urlOrError(session: Session): Promise<string | TranslatableText> {
   session.playhead.pause();
   try {
-    return await addressOfMoment(session);
+    return await fullPageUrl(session);
   } catch (error) {
-    if (error instanceof Unreadable) return error.text;
+    if (error instanceof UnreadableLinkError) return error.text;
     throw error;
   }
 }

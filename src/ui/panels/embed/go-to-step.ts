@@ -1,5 +1,5 @@
 import type { Session } from '../../session/session.ts';
-import { toldSteps } from './told-steps.ts';
+import { embedSteps } from './embed-steps.ts';
 
 /** The latest search of a session: an older one gives up. */
 const latest = new WeakMap<Session, symbol>();
@@ -10,13 +10,13 @@ export async function goToStep(session: Session, number: number): Promise<void> 
   const mine = Symbol(String(number));
   latest.set(session, mine);
   while (latest.get(session) === mine) {
-    const beats = toldSteps(session);
-    const goal = beats[number - 1] ?? beats.at(-1);
+    const storySteps = embedSteps(session);
+    const goal = storySteps[number - 1] ?? storySteps.at(-1);
     playhead.pause();
     if (goal !== undefined) playhead.seek(goal.standUs);
-    if (beats.length >= number || beats.at(-1)?.ending === 'done') return;
-    const more = moreThan(session, beats.length);
-    playhead.step(1, 'beat');
+    if (storySteps.length >= number || storySteps.at(-1)?.ending === 'done') return;
+    const more = moreThan(session, storySteps.length);
+    playhead.step(1, 'storyStep');
     // oxlint-disable-next-line no-await-in-loop -- a lesson does its next act when the last thing was told
     if (!(await more)) return;
   }
@@ -27,7 +27,7 @@ function moreThan(session: Session, count: number): Promise<boolean> {
   return new Promise((done) => {
     const isVain = () => session.state.banners.some(({ id }) => id === 'search');
     const look = () => {
-      const isMore = toldSteps(session).length > count;
+      const isMore = embedSteps(session).length > count;
       if (!isMore && !isVain()) return;
       for (const stop of stops) stop();
       done(isMore);

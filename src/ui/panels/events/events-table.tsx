@@ -1,11 +1,11 @@
 import { useMemo, useState } from 'react';
 import { eventView } from '../../../kube/printers/events.ts';
 import { kindOf, qualifiedResource } from '../../../kube/kinds/kinds.ts';
-import type { KubeObject } from '../../../kube/value.ts';
+import type { KubeObject } from '../../../kube/json/value.ts';
 import { useText } from '../../kit/i18n.ts';
-import { FirstPodButton } from '../../parts/kubectl/first-pod-button.tsx';
+import { FirstPodButton } from '../../widgets/kubectl/first-pod-button.tsx';
 import { useObjects } from '../../session/hooks.ts';
-import type { ObjectNow } from '../../session/trace-window.ts';
+import type { ObjectNow } from '../../trace/trace-window.ts';
 import { FlagToggle, KubeTable } from '../tables/kube-table.tsx';
 import { useListing } from '../tables/use-listing.ts';
 

@@ -3,14 +3,20 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
-import { CommandFold, commandsOf } from '../../parts/kubectl/command-button.tsx';
+import { CommandFold, commandsOf } from '../../widgets/kubectl/command-button.tsx';
 import { useSession } from '../../session/hooks.ts';
-import { type FaultTarget, faultTargets, likelyFaults, searchFaults, soughtBy } from './all-faults.ts';
-import { carryOut, OptionGroup } from './fault-options.tsx';
-import type { FaultOption, FaultScene } from './fault-option.ts';
+import {
+  type FaultTarget,
+  faultTargets,
+  recommendedFaults,
+  searchFaults,
+  faultSearchText,
+} from './fault-search.ts';
+import { applyFaultOption, FaultOptionGroup } from './fault-options.tsx';
+import type { FaultOption, FaultContext } from './fault-option.ts';
 import css from './faults.module.css';
 import { moveFocus, TargetMenu } from './target-menu.tsx';
-import { useFaultScene } from './use-fault-scene.ts';
+import { useFaultContext } from './use-fault-context.ts';
 
 /** So many lines are shown; of the rest only the number. */
 const LINES_MAX = 24;
@@ -19,7 +25,7 @@ const LINES_MAX = 24;
 export function BreakMenu({ onDone }: { readonly onDone: () => void }) {
   const t = useText();
   const session = useSession();
-  const now = useFaultScene();
+  const now = useFaultContext();
   // The menu stays as it was when it opened, though time may go on.
   const [scene] = useState(now);
   const [text, setText] = useState('');
@@ -39,7 +45,7 @@ export function BreakMenu({ onDone }: { readonly onDone: () => void }) {
   }, [target]);
   const choose = (option: FaultOption) => {
     onDone();
-    carryOut(session, option);
+    applyFaultOption(session, option);
   };
   if (target !== null)
     return (
@@ -74,7 +80,11 @@ export function BreakMenu({ onDone }: { readonly onDone: () => void }) {
         {text.trim() === '' ? (
           <>
             <div role="menu" tabIndex={-1} aria-label={t('fault.likely')}>
-              <OptionGroup title={t('fault.likely')} options={likelyFaults(scene)} onChoose={choose} />
+              <FaultOptionGroup
+                title={t('fault.likely')}
+                options={recommendedFaults(scene)}
+                onChoose={choose}
+              />
             </div>
             <Targets scene={scene} onChoose={setTarget} />
           </>
@@ -87,7 +97,7 @@ export function BreakMenu({ onDone }: { readonly onDone: () => void }) {
 }
 
 interface TargetsProps {
-  readonly scene: FaultScene;
+  readonly scene: FaultContext;
   readonly onChoose: (target: FaultTarget) => void;
 }
 
@@ -116,7 +126,7 @@ function Targets({ scene, onChoose }: TargetsProps) {
 }
 
 interface FoundProps {
-  readonly scene: FaultScene;
+  readonly scene: FaultContext;
   readonly text: string;
   readonly onChoose: (option: FaultOption) => void;
 }
@@ -124,7 +134,7 @@ interface FoundProps {
 function Found({ scene, text, onChoose }: FoundProps) {
   const t = useText();
   const { found, total } = useMemo(
-    () => searchFaults(scene, text, (option) => soughtBy(option, t), LINES_MAX),
+    () => searchFaults(scene, text, (option) => faultSearchText(option, t), LINES_MAX),
     [scene, text, t],
   );
   if (total === 0) return <p className={css.nothing}>{t('fault.search.none', { text: text.trim() })}</p>;
@@ -133,7 +143,7 @@ function Found({ scene, text, onChoose }: FoundProps) {
     <>
       <div role="menu" tabIndex={-1} aria-label={t('fault.how')}>
         {targets.map((target) => (
-          <OptionGroup
+          <FaultOptionGroup
             key={`${target.selection.kind} ${target.selection.id}`}
             title={target.name}
             options={found.filter((entry) => entry.target === target).map(({ option }) => option)}

@@ -6,7 +6,7 @@ import { PartIcon } from '../../kit/part-icon.tsx';
 import { useFaults, useSession, useSessionState } from '../../session/hooks.ts';
 import type { Selection } from '../../session/state.ts';
 import { usePartNames } from '../inspector/part-names.ts';
-import { faultWords } from './fault-words.ts';
+import { describeFault } from './fault-labels.ts';
 import css from './faults.module.css';
 
 /** The faults that are on, each with its age and a way to heal it. */
@@ -30,7 +30,7 @@ function FaultLine({ active, us }: { readonly active: ActiveFault; readonly us: 
   const names = usePartNames();
   const { fault } = active;
   const shown = shownBy(active);
-  const words = t.say(faultWords(fault, names.nameOf));
+  const words = t.say(describeFault(fault, names.nameOf));
   return (
     <div className={css.fault}>
       {endsOfFault(fault) !== null ? (

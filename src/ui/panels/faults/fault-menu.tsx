@@ -1,5 +1,5 @@
 import type { Selection } from '../../session/state.ts';
-import { ANYTHING } from './anything.ts';
+import { ANY_TARGET } from './any-target.ts';
 import { BreakMenu } from './break-menu.tsx';
 import { TargetMenu } from './target-menu.tsx';
 
@@ -10,7 +10,7 @@ interface FaultMenuProps {
 
 /** What may go wrong with `target`, only what applies to it now; calls `onDone` when something was chosen. */
 export function FaultMenu({ target, onDone }: FaultMenuProps) {
-  return target.id === ANYTHING.id ? (
+  return target.id === ANY_TARGET.id ? (
     <BreakMenu onDone={onDone} />
   ) : (
     <TargetMenu target={target} onDone={onDone} />

@@ -2,17 +2,17 @@ import type { Action } from '../../../protocol/action.ts';
 import type { Fault, FaultKind } from '../../../protocol/fault.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { LinkEntry, RosterEntry } from '../../../protocol/update.ts';
-import type { Sayable } from '../../kit/i18n.ts';
+import type { TranslatableText } from '../../kit/i18n.ts';
 import type { Selection } from '../../session/state.ts';
-import type { TraceWindow } from '../../session/trace-window.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
 
 /** One line of the menu: what happens when it is chosen. */
 export interface FaultOption {
   readonly id: string;
   readonly kind: FaultKind | 'heal' | 'kubectl' | 'open';
-  readonly label: Sayable;
+  readonly label: TranslatableText;
   /** What it means, in half a sentence. */
-  readonly hint: Sayable;
+  readonly hint: TranslatableText;
   /** Null for a line that leads on to another menu. */
   readonly action: Action | null;
   readonly opens?: Selection;
@@ -21,12 +21,12 @@ export interface FaultOption {
 /** Options under a heading: a part, a link, a message. */
 export interface FaultGroup {
   readonly id: string;
-  readonly title: Sayable;
+  readonly title: TranslatableText;
   readonly options: readonly FaultOption[];
 }
 
 /** The world as the menu needs it, at the playhead. */
-export interface FaultScene {
+export interface FaultContext {
   readonly trace: TraceWindow;
   readonly us: number;
   readonly roster: readonly RosterEntry[];
@@ -37,9 +37,9 @@ export interface FaultScene {
 }
 
 /** A line that begins a fault. `words` ends the codes of its texts where they are other than those of its kind. */
-export function option(
+export function faultOption(
   fault: Fault,
-  params: Sayable['params'],
+  params: TranslatableText['params'],
   id: string = fault.kind,
   words: string = fault.kind,
 ): FaultOption {

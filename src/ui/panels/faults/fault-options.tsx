@@ -45,7 +45,7 @@ export const FAULT_ICONS: Readonly<Record<FaultOption['kind'], LucideIcon>> = {
 };
 
 /** Does what a line of the menu says, and shows what comes of it; or opens the menu that it leads on to. */
-export function carryOut(session: Session, option: FaultOption): void {
+export function applyFaultOption(session: Session, option: FaultOption): void {
   if (option.action === null) {
     if (option.opens !== undefined)
       session.openFaultMenu(option.opens, window.innerWidth / 3, window.innerHeight / 4);
@@ -71,7 +71,7 @@ interface OptionGroupProps {
 }
 
 /** Lines of a menu under their heading. */
-export function OptionGroup({ title, options, onChoose }: OptionGroupProps) {
+export function FaultOptionGroup({ title, options, onChoose }: OptionGroupProps) {
   const t = useText();
   return (
     <div role="group" aria-label={title}>

@@ -1,30 +1,30 @@
 import { describe, expect, it } from 'vitest';
 import type { ActiveFault, Fault } from '../../../protocol/fault.ts';
-import { readCatalog } from '../../kit/catalog.ts';
+import { loadCatalog } from '../../kit/catalog.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import { areas } from '../../kit/testing/areas.ts';
-import { sampleRoster } from '../../session/sample-faces.ts';
-import { sampleUpdates } from '../../session/sample-trace.ts';
+import { sampleRoster } from '../../session/testing/sample-view-states.ts';
+import { sampleUpdates } from '../../session/testing/sample-trace.ts';
 import type { Selection } from '../../session/state.ts';
-import { TraceWindow } from '../../session/trace-window.ts';
-import { blastWords } from './blast-card.tsx';
-import { faultTargets, likelyFaults, searchFaults, soughtBy } from './all-faults.ts';
-import type { FaultScene } from './fault-option.ts';
-import { faultGroups, likeliest } from './fault-targets.ts';
-import { faultWords } from './fault-words.ts';
+import { TraceWindow } from '../../trace/trace-window.ts';
+import { describeFaultImpactRow } from './fault-impact-card.tsx';
+import { faultTargets, recommendedFaults, searchFaults, faultSearchText } from './fault-search.ts';
+import type { FaultContext } from './fault-option.ts';
+import { faultGroups, defaultFaultOption } from './fault-targets.ts';
+import { describeFault } from './fault-labels.ts';
 
-await readCatalog('zh-CN');
+await loadCatalog('zh-CN');
 
 const [started, story] = sampleUpdates();
 
-function scene(us: number, faults: readonly Fault[] = []): FaultScene {
+function scene(us: number, faults: readonly Fault[] = []): FaultContext {
   const trace = new TraceWindow();
   const active = faults.map((fault, i): ActiveFault => ({ id: i + 1, fault, sinceUs: 0, lost: 0 }));
   trace.apply({ ...story, faults: [{ atUs: 0, faults: active }] });
   return { trace, us, roster: sampleRoster, links: started.links, nameOf: (part) => part };
 }
 
-const offered = (target: Selection, where: FaultScene) =>
+const offered = (target: Selection, where: FaultContext) =>
   faultGroups(target, where).flatMap((group) => group.options.map((option) => option.kind));
 const MACHINE = ['power-off', 'disk-full', 'clock-skew', 'clock-skew'];
 const part = (id: string): Selection => ({ kind: 'part', id });
@@ -108,7 +108,7 @@ describe('the menu of what can go wrong', () => {
     expect(found).toHaveLength(total);
     expect(JSON.stringify(found.map(({ option }) => option.action))).not.toContain(shim.id);
     expect(
-      likeliest(faultGroups(part(shim.id), { ...known, roster: [...known.roster, shim] }))?.action,
+      defaultFaultOption(faultGroups(part(shim.id), { ...known, roster: [...known.roster, shim] }))?.action,
     ).toEqual({
       kind: 'fault',
       fault: { kind: 'crash', part: 'kubelet/node-1' },
@@ -213,7 +213,7 @@ describe('the menu of what can go wrong', () => {
 });
 
 describe('a whole machine', () => {
-  const firstOf = (target: Selection, where: FaultScene) => faultGroups(target, where)[0]?.options[0];
+  const firstOf = (target: Selection, where: FaultContext) => faultGroups(target, where)[0]?.options[0];
 
   it.each(['node-1', 'node-2'])('%s can be switched off, and on again', (machine) => {
     const node: Selection = { kind: 'object', id: `nodes/${machine}` };
@@ -233,7 +233,8 @@ describe('a whole machine', () => {
 });
 
 describe('the one button of what is selected', () => {
-  const likely = (target: Selection, where = scene(0)) => likeliest(faultGroups(target, where))?.kind;
+  const likely = (target: Selection, where = scene(0)) =>
+    defaultFaultOption(faultGroups(target, where))?.kind;
 
   it('does what most would do', () => {
     expect(likely({ kind: 'object', id: 'nodes/node-2' })).toBe('power-off');
@@ -261,11 +262,11 @@ describe('the menu of everything', () => {
   });
 
   it('begins with what teaches most, and leaves out what is broken already', () => {
-    const first = likelyFaults(scene(39_000_000)).map((option) => t.say(option.label));
+    const first = recommendedFaults(scene(39_000_000)).map((option) => t.say(option.label));
     expect(first[0]).toMatch(/^Switch off node-\d$/);
     expect(first).toContain('Crash kube-scheduler/cp-1');
     expect(first).toContain('Cut etcd-1 off');
-    const later = likelyFaults(scene(0, [{ kind: 'crash', part: 'kube-scheduler/cp-1' }]));
+    const later = recommendedFaults(scene(0, [{ kind: 'crash', part: 'kube-scheduler/cp-1' }]));
     expect(later.map((option) => t.say(option.label))).not.toContain('Crash kube-scheduler/cp-1');
   });
 
@@ -276,7 +277,12 @@ describe('the menu of everything', () => {
     ['en', 'clock ahead cp-1', [{ kind: 'clock-skew', machine: 'cp-1', offsetInSeconds: 300 }]],
     ['zh-CN', '时钟偏差 慢 cp-1', [{ kind: 'clock-skew', machine: 'cp-1', offsetInSeconds: -300 }]],
   ] as const)('finds in %s "%s"', (locale, text, faults) => {
-    const { found } = searchFaults(scene(0), text, (option) => soughtBy(option, translatorFor(locale)), 5);
+    const { found } = searchFaults(
+      scene(0),
+      text,
+      (option) => faultSearchText(option, translatorFor(locale)),
+      5,
+    );
     expect(found.map(({ option }) => option.action)).toEqual(
       faults.map((fault) => ({ kind: 'fault', fault })),
     );
@@ -299,7 +305,7 @@ describe('what faults do', () => {
     code: string,
     effect: 'works' | 'stopped' | 'will-happen',
     params: Record<string, string | number>,
-  ) => t.say(blastWords({ code, effect, params }, (id) => id, t));
+  ) => t.say(describeFaultImpactRow({ code, effect, params }, (id) => id, t));
 
   it('is said of the nodes and Pods that it concerns', () => {
     expect(say('blast.write', 'works', { inMs: 46 })).toBe('New objects are stored (after 46 ms)');
@@ -336,16 +342,16 @@ describe('what faults do', () => {
       const row = code.endsWith('.stopped')
         ? { code: code.replace('.stopped', ''), effect: 'stopped' as const, params }
         : { code, effect: 'works' as const, params };
-      expect(own.say(blastWords(row, (id) => id, own))).not.toMatch(/\{\w+/);
+      expect(own.say(describeFaultImpactRow(row, (id) => id, own))).not.toMatch(/\{\w+/);
     }
   });
 
   it('is named in the tray', () => {
     const t = translatorFor('en');
-    expect(t.say(faultWords({ kind: 'delay', a: 'a', b: 'b', delayInUs: 200_000 }, (id) => id))).toBe(
+    expect(t.say(describeFault({ kind: 'delay', a: 'a', b: 'b', delayInUs: 200_000 }, (id) => id))).toBe(
       'a ↔ b delayed by 200 ms',
     );
-    expect(t.say(faultWords({ kind: 'loss', a: 'a', b: 'b', share: 0.3 }, (id) => id))).toBe(
+    expect(t.say(describeFault({ kind: 'loss', a: 'a', b: 'b', share: 0.3 }, (id) => id))).toBe(
       'a ↔ b loses 30 %',
     );
   });
@@ -355,7 +361,7 @@ describe('packets between nodes', () => {
   const known = scene(0);
   const kernel = (machine: string) =>
     ({ id: `kernel/${machine}`, kind: 'node-kernel', title: 'kernel', machine }) as const;
-  const withNetwork = (nodes: number, faults: readonly Fault[] = []): FaultScene => ({
+  const withNetwork = (nodes: number, faults: readonly Fault[] = []): FaultContext => ({
     ...scene(0, faults),
     roster: [
       ...known.roster,
@@ -364,12 +370,12 @@ describe('packets between nodes', () => {
     ],
   });
   const t = translatorFor('en');
-  const search = (text: string, where: FaultScene) =>
+  const search = (text: string, where: FaultContext) =>
     searchFaults(where, text, (option) => t.say(option.label), 50).found.map(({ option }) =>
       t.say(option.label),
     );
   const node: Selection = { kind: 'object', id: 'nodes/node-2' };
-  const network = (where: FaultScene) =>
+  const network = (where: FaultContext) =>
     faultGroups(node, where).find((group) => group.id === 'network kernel/node-2')?.options ?? [];
 
   it('can be lost at a node, as they leave or as they come, and between it and any other', () => {

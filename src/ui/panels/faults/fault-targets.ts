@@ -1,17 +1,21 @@
 import type { ActiveFault } from '../../../protocol/fault.ts';
 import type { PartId } from '../../../protocol/ids.ts';
-import { nodeOf } from '../../canvas/view/pod-view.ts';
-import { nodeIn, podOfProgram } from '../../session/caption-words.ts';
+import { nodeOf } from '../../map/view/pod-view.ts';
+import { nodeNameOfPart, podNameOfProcess } from '../../narration/captions/caption-names.ts';
 import type { Selection } from '../../session/state.ts';
-import { type FaultGroup, type FaultOption, type FaultScene, option } from './fault-option.ts';
-import { endsOf, healOptions, linkFaults, linkGroup, linkTarget, networkGroup } from './link-targets.ts';
+import { type FaultGroup, type FaultOption, type FaultContext, faultOption } from './fault-option.ts';
+import { linkEndsOf, healOptions, linkFaults, linkGroup, linkTarget, networkGroup } from './link-targets.ts';
 import { diskOptions, isNode, machineGroup } from './machine-options.ts';
 
 export const SLOW_FACTOR = 8;
 const MESSAGE_DELAY_IN_US = 1_000_000;
 
 /** Faults that are on at a part itself, or at the machine that it runs on. */
-export function faultsOn(faults: readonly ActiveFault[], part: PartId, machine = ''): readonly ActiveFault[] {
+export function activeFaultsOnPart(
+  faults: readonly ActiveFault[],
+  part: PartId,
+  machine = '',
+): readonly ActiveFault[] {
   return faults.filter(({ fault }) =>
     'machine' in fault ? fault.machine === machine : 'part' in fault && fault.part === part,
   );
@@ -29,18 +33,18 @@ const LIKELY: readonly FaultOption['kind'][] = [
 ];
 
 /** The one thing that most would do to a target: what its one button does. */
-export function likeliest(groups: readonly FaultGroup[]): FaultOption | undefined {
+export function defaultFaultOption(groups: readonly FaultGroup[]): FaultOption | undefined {
   const options = groups[0]?.options ?? [];
   return LIKELY.flatMap((kind) => options.filter((option) => option.kind === kind))[0];
 }
 
 /** Everything that may go wrong with a target, only what applies to it now. */
-export function faultGroups(target: Selection, scene: FaultScene): readonly FaultGroup[] {
+export function faultGroups(target: Selection, scene: FaultContext): readonly FaultGroup[] {
   switch (target.kind) {
     case 'part':
       return partTarget(target.id, scene);
     case 'edge': {
-      const [a, b] = endsOf(target.id);
+      const [a, b] = linkEndsOf(target.id);
       return processOf(a, scene) === processOf(b, scene) ? [] : linkTarget(a, b, scene);
     }
     case 'hop':
@@ -57,19 +61,19 @@ export function faultGroups(target: Selection, scene: FaultScene): readonly Faul
 }
 
 /** Programs of containers come and go, and are in no roster. */
-const isProgram = (part: PartId): boolean => podOfProgram(part) !== undefined;
+const isProgram = (part: PartId): boolean => podNameOfProcess(part) !== undefined;
 
-const machineOf = (part: PartId, scene: FaultScene): string =>
-  scene.roster.find((entry) => entry.id === part)?.machine ?? (isProgram(part) ? nodeIn(part) : '');
+const machineOf = (part: PartId, scene: FaultContext): string =>
+  scene.roster.find((entry) => entry.id === part)?.machine ?? (isProgram(part) ? nodeNameOfPart(part) : '');
 
 /** dockershim is code inside its kubelet: what happens to the one process happens to both. */
-function processOf(part: PartId, scene: FaultScene): PartId {
+function processOf(part: PartId, scene: FaultContext): PartId {
   if (!part.startsWith('dockershim/')) return part;
   const machine = machineOf(part, scene);
   return scene.roster.find((entry) => entry.kind === 'kubelet' && entry.machine === machine)?.id ?? part;
 }
 
-function partTarget(part: PartId, scene: FaultScene): readonly FaultGroup[] {
+function partTarget(part: PartId, scene: FaultContext): readonly FaultGroup[] {
   const machine = machineOf(part, scene);
   if (scene.isStory === true) {
     if (isNode(machine, scene)) return machineGroups(machine, scene);
@@ -82,19 +86,19 @@ function partTarget(part: PartId, scene: FaultScene): readonly FaultGroup[] {
 }
 
 /** At Story no machine of the control plane is seen: the disk is the member's. */
-function replicaGroup(part: PartId, scene: FaultScene): FaultGroup {
+function replicaGroup(part: PartId, scene: FaultContext): FaultGroup {
   const group = partGroup(part, scene);
   if (kindOf(part, scene) !== 'etcd') return group;
   return { ...group, options: [...group.options, ...diskOptions(machineOf(part, scene), scene)] };
 }
 
-const hasNoRoom = (machine: string, { trace, us }: FaultScene): boolean =>
+const hasNoRoom = (machine: string, { trace, us }: FaultContext): boolean =>
   trace.faultsAt(us).some(({ fault }) => fault.kind === 'disk-full' && fault.machine === machine);
 
 const hasOptions = (group: FaultGroup): boolean => group.options.length > 0;
 
 /** The machine as a whole, then its network, then what runs on it. */
-function machineGroups(machine: string, scene: FaultScene): readonly FaultGroup[] {
+function machineGroups(machine: string, scene: FaultContext): readonly FaultGroup[] {
   const own = scene.roster.filter((entry) => entry.machine === machine);
   const [kernels, others] = [
     own.filter(isPeer),
@@ -120,7 +124,7 @@ const OWN_HINTS: ReadonlySet<string> = new Set([
   'pause.process',
 ]);
 
-const kindOf = (part: PartId, scene: FaultScene): string =>
+const kindOf = (part: PartId, scene: FaultContext): string =>
   scene.roster.find((entry) => entry.id === part)?.kind ?? (isProgram(part) ? 'process' : '');
 
 function withOwnHint(given: FaultOption, kind: string): FaultOption {
@@ -128,9 +132,9 @@ function withOwnHint(given: FaultOption, kind: string): FaultOption {
   return OWN_HINTS.has(own) ? { ...given, hint: { ...given.hint, code: `fault.hint.${own}` } } : given;
 }
 
-function partGroup(part: PartId, scene: FaultScene): FaultGroup {
+function partGroup(part: PartId, scene: FaultContext): FaultGroup {
   const faults = scene.trace.faultsAt(scene.us);
-  const active = faultsOn(faults, part);
+  const active = activeFaultsOnPart(faults, part);
   const on = new Set<string>(active.map(({ fault }) => fault.kind));
   const machine = machineOf(part, scene);
   const isOff = faults.some(({ fault }) => fault.kind === 'power-off' && fault.machine === machine);
@@ -143,14 +147,15 @@ function partGroup(part: PartId, scene: FaultScene): FaultGroup {
   const options: FaultOption[] = [...healOptions(active, scene)];
   if (!gone && isProcess) {
     options.push(
-      option({ kind: 'crash', part }, params),
-      option({ kind: 'stop', part }, params),
-      option({ kind: 'restart', part }, params),
+      faultOption({ kind: 'crash', part }, params),
+      faultOption({ kind: 'stop', part }, params),
+      faultOption({ kind: 'restart', part }, params),
     );
   }
-  if (!gone && isProcess && !on.has('pause')) options.push(option({ kind: 'pause', part }, params));
-  if (!gone && !on.has('slow')) options.push(option({ kind: 'slow', part, factor: SLOW_FACTOR }, params));
-  if (!on.has('isolate') && !isOff) options.push(option({ kind: 'isolate', part }, params));
+  if (!gone && isProcess && !on.has('pause')) options.push(faultOption({ kind: 'pause', part }, params));
+  if (!gone && !on.has('slow'))
+    options.push(faultOption({ kind: 'slow', part, factor: SLOW_FACTOR }, params));
+  if (!on.has('isolate') && !isOff) options.push(faultOption({ kind: 'isolate', part }, params));
   return {
     id: part,
     title: { code: 'fault.group.part', params },
@@ -159,7 +164,7 @@ function partGroup(part: PartId, scene: FaultScene): FaultGroup {
 }
 
 /** Links of a part to cut, one line each. */
-function linkGroups(part: PartId, scene: FaultScene): readonly FaultGroup[] {
+function linkGroups(part: PartId, scene: FaultContext): readonly FaultGroup[] {
   const peers = [
     ...new Set(scene.links.flatMap((link) => (link.a === part ? [link.b] : link.b === part ? [link.a] : []))),
   ];
@@ -168,7 +173,7 @@ function linkGroups(part: PartId, scene: FaultScene): readonly FaultGroup[] {
     .filter((peer) => processOf(peer, scene) !== processOf(part, scene))
     .filter((peer) => !linkFaults(faults, part, peer).some(({ fault }) => fault.kind === 'cut'))
     .map((peer) =>
-      option(
+      faultOption(
         { kind: 'cut', a: part, b: peer },
         { a: scene.nameOf(part), b: scene.nameOf(peer) },
         `cut-${peer}`,
@@ -186,24 +191,24 @@ function linkGroups(part: PartId, scene: FaultScene): readonly FaultGroup[] {
 }
 
 /** A message on its way, then the link it is on. TCP drops a second copy, so only one-way messages can arrive twice. */
-function messageGroups(id: number, scene: FaultScene): readonly FaultGroup[] {
+function messageGroups(id: number, scene: FaultContext): readonly FaultGroup[] {
   const hop = scene.trace.hopById(id);
   if (hop === undefined) return [];
   const link = linkGroup(hop.from, hop.to, scene);
   if (scene.us < hop.atUs || scene.us >= hop.dueAtUs) return [link];
   const params = { verb: hop.verb, delay: MESSAGE_DELAY_IN_US };
   const tcp = hop.wire !== 'raft';
-  const drop = option({ kind: 'drop-message', hop: id }, params);
+  const drop = faultOption({ kind: 'drop-message', hop: id }, params);
   const hint = `fault.hint.drop-${hop.wire === 'packet' ? 'packet' : 'segment'}`;
   const options: FaultOption[] = [
     tcp ? { ...drop, hint: { code: hint, params } } : drop,
-    option({ kind: 'delay-message', hop: id, delayInUs: MESSAGE_DELAY_IN_US }, params),
-    ...(tcp ? [] : [option({ kind: 'duplicate-message', hop: id }, params)]),
+    faultOption({ kind: 'delay-message', hop: id, delayInUs: MESSAGE_DELAY_IN_US }, params),
+    ...(tcp ? [] : [faultOption({ kind: 'duplicate-message', hop: id }, params)]),
   ];
   return [{ id: `hop-${id}`, title: { code: 'fault.group.message', params }, options }, link];
 }
 
-function eventGroups(id: number, scene: FaultScene): readonly FaultGroup[] {
+function eventGroups(id: number, scene: FaultContext): readonly FaultGroup[] {
   const event = scene.trace.eventById(id);
   if (event === undefined) return [];
   if (event.kind === 'hop') return messageGroups(id, scene);
@@ -220,7 +225,7 @@ function kubectlOption(line: string, code: string, name: string): FaultOption {
   };
 }
 
-function podGroups(key: string, scene: FaultScene): readonly FaultGroup[] {
+function podGroups(key: string, scene: FaultContext): readonly FaultGroup[] {
   const node = nodeOf(scene.trace.objectAt(key, scene.us)?.object);
   return [deleteGroup(key), ...(node === '' ? [] : machineGroups(node, scene))];
 }

@@ -2,8 +2,8 @@ import { Plus, Zap } from 'lucide-react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useFaults, useSession, useSessionState } from '../../session/hooks.ts';
-import { ANYTHING } from './anything.ts';
-import { BlastCard } from './blast-card.tsx';
+import { ANY_TARGET } from './any-target.ts';
+import { FaultImpactCard } from './fault-impact-card.tsx';
 import { FaultList } from './fault-list.tsx';
 import css from './faults.module.css';
 
@@ -13,7 +13,7 @@ export function FaultTray() {
   return (
     <div className={css.tray} data-t={us}>
       <ActiveFaults />
-      <BlastCard />
+      <FaultImpactCard />
     </div>
   );
 }
@@ -42,7 +42,7 @@ function ActiveFaults() {
         aria-haspopup="dialog"
         onClick={(event) => {
           const box = event.currentTarget.getBoundingClientRect();
-          session.openFaultMenu(ANYTHING, box.left, box.bottom + 4);
+          session.openFaultMenu(ANY_TARGET, box.left, box.bottom + 4);
         }}
       >
         {t('fault.break')}

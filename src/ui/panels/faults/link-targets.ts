@@ -1,10 +1,10 @@
-import { type ActiveFault, ANYONE, type FaultWay, isOnLink } from '../../../protocol/fault.ts';
+import { type ActiveFault, ANYONE, type FaultLink, isOnLink } from '../../../protocol/fault.ts';
 import type { PartId } from '../../../protocol/ids.ts';
-import type { Sayable } from '../../kit/i18n.ts';
-import { nodeIn } from '../../session/caption-words.ts';
-import { CLIENTS } from '../../session/traffic/traffic-log.ts';
-import { type FaultGroup, type FaultOption, type FaultScene, option } from './fault-option.ts';
-import { endNames, faultWords, isKernel } from './fault-words.ts';
+import type { TranslatableText } from '../../kit/i18n.ts';
+import { nodeNameOfPart } from '../../narration/captions/caption-names.ts';
+import { CLIENTS } from '../../trace/traffic/traffic-log.ts';
+import { type FaultGroup, type FaultOption, type FaultContext, faultOption } from './fault-option.ts';
+import { linkEndNames, describeFault, isNodeKernel } from './fault-labels.ts';
 
 const DELAYS_IN_US = [200_000, 2_000_000];
 const DELAY_IN_US = 200_000;
@@ -13,7 +13,7 @@ const LOSS_SHARE = 0.3;
 const PEERS_MAX = 6;
 
 /** `a~b` → both ends. */
-export function endsOf(edge: string): readonly [PartId, PartId] {
+export function linkEndsOf(edge: string): readonly [PartId, PartId] {
   const tilde = edge.indexOf('~');
   return [edge.slice(0, tilde), edge.slice(tilde + 1)];
 }
@@ -25,46 +25,53 @@ export function linkFaults(faults: readonly ActiveFault[], a: PartId, b: PartId)
   );
 }
 
-const HEAL: Sayable = { code: 'fault.do.heal' };
+const HEAL: TranslatableText = { code: 'fault.do.heal' };
 const MENDINGS = {
   'power-off': 'fault.do.power-on',
   'disk-full': 'fault.do.disk-free',
   'clock-skew': 'fault.do.clock-right',
 } as const;
 
-export function healOptions(active: readonly ActiveFault[], scene: FaultScene): readonly FaultOption[] {
+export function healOptions(active: readonly ActiveFault[], scene: FaultContext): readonly FaultOption[] {
   return active.map(({ id, fault }) => ({
     id: `heal-${id}`,
     kind: 'heal',
     label: 'machine' in fault ? { code: MENDINGS[fault.kind], params: { part: fault.machine } } : HEAL,
-    hint: faultWords(fault, scene.nameOf),
+    hint: describeFault(fault, scene.nameOf),
     action: { kind: 'heal', fault: id },
   }));
 }
 
 /** What two parts speak with each other. */
-export function wireOf(a: PartId, b: PartId, scene: Pick<FaultScene, 'links'>): string {
+export function wireBetween(a: PartId, b: PartId, scene: Pick<FaultContext, 'links'>): string {
   return (
     scene.links.find((link) => (link.a === a && link.b === b) || (link.a === b && link.b === a))?.wire ?? ''
   );
 }
 
 /** A link in both directions. */
-export function linkGroup(a: PartId, b: PartId, scene: FaultScene): FaultGroup {
+export function linkGroup(a: PartId, b: PartId, scene: FaultContext): FaultGroup {
   const active = linkFaults(scene.trace.faultsAt(scene.us), a, b);
   const on = new Set<string>(active.map(({ fault }) => fault.kind));
-  const params = endNames(a, b, scene.nameOf);
+  const params = linkEndNames(a, b, scene.nameOf);
   const options: FaultOption[] = [...healOptions(active, scene)];
   if (!on.has('cut') && !on.has('isolate')) {
-    options.push(option({ kind: 'cut', a, b }, params));
+    options.push(faultOption({ kind: 'cut', a, b }, params));
     if (!on.has('delay'))
       for (const delayInUs of DELAYS_IN_US)
         options.push(
-          option({ kind: 'delay', a, b, delayInUs }, { ...params, delay: delayInUs }, `delay-${delayInUs}`),
+          faultOption(
+            { kind: 'delay', a, b, delayInUs },
+            { ...params, delay: delayInUs },
+            `delay-${delayInUs}`,
+          ),
         );
     if (!on.has('loss')) {
-      const loss = option({ kind: 'loss', a, b, share: LOSS_SHARE }, { ...params, share: LOSS_SHARE * 100 });
-      const hint = wireOf(a, b, scene) === 'raft' ? { code: 'fault.hint.loss.raft' } : loss.hint;
+      const loss = faultOption(
+        { kind: 'loss', a, b, share: LOSS_SHARE },
+        { ...params, share: LOSS_SHARE * 100 },
+      );
+      const hint = wireBetween(a, b, scene) === 'raft' ? { code: 'fault.hint.loss.raft' } : loss.hint;
       options.push({ ...loss, hint });
     }
   }
@@ -72,8 +79,8 @@ export function linkGroup(a: PartId, b: PartId, scene: FaultScene): FaultGroup {
 }
 
 /** One direction of a link; nothing to choose while it is cut. */
-function directionGroup(from: PartId, to: PartId, scene: FaultScene): FaultGroup {
-  const params = endNames(from, to, scene.nameOf);
+function directionGroup(from: PartId, to: PartId, scene: FaultContext): FaultGroup {
+  const params = linkEndNames(from, to, scene.nameOf);
   const active = linkFaults(scene.trace.faultsAt(scene.us), from, to);
   const isCut = active.some(({ fault }) => fault.kind === 'cut' || fault.kind === 'isolate');
   return {
@@ -84,7 +91,7 @@ function directionGroup(from: PartId, to: PartId, scene: FaultScene): FaultGroup
 }
 
 function oneWay(
-  way: Extract<FaultWay, { from: PartId }>,
+  way: Extract<FaultLink, { from: PartId }>,
   params: Readonly<Record<string, string>>,
   active: readonly ActiveFault[],
 ): readonly FaultOption[] {
@@ -92,30 +99,37 @@ function oneWay(
   const delay = { ...params, delay: DELAY_IN_US };
   const loss = { ...params, share: LOSS_SHARE * 100 };
   return [
-    option({ kind: 'cut', ...way }, params, 'cut-one-way', 'cut.one-way'),
+    faultOption({ kind: 'cut', ...way }, params, 'cut-one-way', 'cut.one-way'),
     ...(on.has('delay')
       ? []
-      : [option({ kind: 'delay', ...way, delayInUs: DELAY_IN_US }, delay, 'delay-one-way', 'delay.one-way')]),
+      : [
+          faultOption(
+            { kind: 'delay', ...way, delayInUs: DELAY_IN_US },
+            delay,
+            'delay-one-way',
+            'delay.one-way',
+          ),
+        ]),
     ...(on.has('loss')
       ? []
-      : [option({ kind: 'loss', ...way, share: LOSS_SHARE }, loss, 'loss-one-way', 'loss.one-way')]),
+      : [faultOption({ kind: 'loss', ...way, share: LOSS_SHARE }, loss, 'loss-one-way', 'loss.one-way')]),
   ];
 }
 
 /** A link, then each of its directions alone. */
-export function linkTarget(a: PartId, b: PartId, scene: FaultScene): readonly FaultGroup[] {
+export function linkTarget(a: PartId, b: PartId, scene: FaultContext): readonly FaultGroup[] {
   const directions = [directionGroup(a, b, scene), directionGroup(b, a, scene)];
   return [linkGroup(a, b, scene), ...directions.filter(({ options }) => options.length > 0)];
 }
 
 /** Who sends packets to this one, and gets some from it: the other nodes, and people outside. */
-export function networkPeers(part: PartId, { roster }: Pick<FaultScene, 'roster'>): readonly PartId[] {
-  return roster.flatMap(({ id }) => (id !== part && (isKernel(id) || id === CLIENTS) ? [id] : []));
+export function networkPeers(part: PartId, { roster }: Pick<FaultContext, 'roster'>): readonly PartId[] {
+  return roster.flatMap(({ id }) => (id !== part && (isNodeKernel(id) || id === CLIENTS) ? [id] : []));
 }
 
 /** What may happen to the packets of a node's Pods, or of people outside: all of them, or those from and to one other. */
-export function networkGroup(part: PartId, isOff: boolean, scene: FaultScene): FaultGroup {
-  const node = isKernel(part) ? nodeIn(part) : scene.nameOf(part);
+export function networkGroup(part: PartId, isOff: boolean, scene: FaultContext): FaultGroup {
+  const node = isNodeKernel(part) ? nodeNameOfPart(part) : scene.nameOf(part);
   const params = { a: node, part: node };
   const active = scene.trace
     .faultsAt(scene.us)
@@ -134,14 +148,14 @@ export function networkGroup(part: PartId, isOff: boolean, scene: FaultScene): F
   if (isOff) return group;
   if (!isCut) {
     options.push(
-      option({ kind: 'isolate', part }, params, 'isolate', 'isolate.network'),
-      option({ kind: 'cut', from: part, to: ANYONE }, params, 'cut-out', 'cut.out'),
-      option({ kind: 'cut', from: ANYONE, to: part }, params, 'cut-in', 'cut.in'),
+      faultOption({ kind: 'isolate', part }, params, 'isolate', 'isolate.network'),
+      faultOption({ kind: 'cut', from: part, to: ANYONE }, params, 'cut-out', 'cut.out'),
+      faultOption({ kind: 'cut', from: ANYONE, to: part }, params, 'cut-in', 'cut.in'),
     );
     if (!on.has('delay')) {
       const delay = { ...params, delay: DELAY_IN_US };
       options.push(
-        option(
+        faultOption(
           { kind: 'delay', a: part, b: ANYONE, delayInUs: DELAY_IN_US },
           delay,
           'delay',
@@ -152,7 +166,7 @@ export function networkGroup(part: PartId, isOff: boolean, scene: FaultScene): F
     if (!on.has('loss')) {
       const loss = { ...params, share: LOSS_SHARE * 100 };
       options.push(
-        option({ kind: 'loss', a: part, b: ANYONE, share: LOSS_SHARE }, loss, 'loss', 'loss.network'),
+        faultOption({ kind: 'loss', a: part, b: ANYONE, share: LOSS_SHARE }, loss, 'loss', 'loss.network'),
       );
     }
   }
@@ -162,8 +176,8 @@ export function networkGroup(part: PartId, isOff: boolean, scene: FaultScene): F
 }
 
 /** Leads on to what may go wrong between two. */
-function openLink(a: PartId, b: PartId, scene: FaultScene): FaultOption {
-  const params = endNames(a, b, scene.nameOf);
+function openLink(a: PartId, b: PartId, scene: FaultContext): FaultOption {
+  const params = linkEndNames(a, b, scene.nameOf);
   return {
     id: `open-${b}`,
     kind: 'open',

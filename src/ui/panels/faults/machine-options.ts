@@ -1,20 +1,20 @@
 /** What can go wrong with a whole machine: its power, its disk, its clock. */
-import { type FaultGroup, type FaultOption, type FaultScene, option } from './fault-option.ts';
-import { skewWords } from './fault-words.ts';
+import { type FaultGroup, type FaultOption, type FaultContext, faultOption } from './fault-option.ts';
+import { clockSkewParams } from './fault-labels.ts';
 import { healOptions } from './link-targets.ts';
 
 /** Longer than any Lease lasts, and than the pause between two runs of a CronJob for every minute. */
 const SKEW_IN_SECONDS = 300;
 
 /** True for a machine that runs Pods: its name is that of a Node. */
-export const isNode = (machine: string, scene: FaultScene): boolean =>
+export const isNode = (machine: string, scene: FaultContext): boolean =>
   scene.roster.some((entry) => entry.kind === 'kubelet' && entry.machine === machine);
 
-const faultsOf = (machine: string, { trace, us }: FaultScene) =>
+const faultsOf = (machine: string, { trace, us }: FaultContext) =>
   trace.faultsAt(us).filter(({ fault }) => 'machine' in fault && fault.machine === machine);
 
 /** Fills the disk where a kubelet or a member of etcd would mind, or makes room on it. */
-export function diskOptions(machine: string, scene: FaultScene): readonly FaultOption[] {
+export function diskOptions(machine: string, scene: FaultContext): readonly FaultOption[] {
   const active = faultsOf(machine, scene);
   const full = active.filter(({ fault }) => fault.kind === 'disk-full');
   if (full.length > 0) return healOptions(full, scene);
@@ -22,23 +22,25 @@ export function diskOptions(machine: string, scene: FaultScene): readonly FaultO
   const fault = { kind: 'disk-full', machine } as const;
   const member = scene.roster.find((entry) => entry.kind === 'etcd' && entry.machine === machine);
   if (member !== undefined)
-    return [option(fault, { part: machine, member: scene.nameOf(member.id) }, fault.kind, 'disk-full.etcd')];
-  return isNode(machine, scene) ? [option(fault, { part: machine })] : [];
+    return [
+      faultOption(fault, { part: machine, member: scene.nameOf(member.id) }, fault.kind, 'disk-full.etcd'),
+    ];
+  return isNode(machine, scene) ? [faultOption(fault, { part: machine })] : [];
 }
 
-function clockOptions(machine: string, scene: FaultScene): readonly FaultOption[] {
+function clockOptions(machine: string, scene: FaultContext): readonly FaultOption[] {
   const wrong = faultsOf(machine, scene).filter(({ fault }) => fault.kind === 'clock-skew');
   if (wrong.length > 0) return healOptions(wrong, scene);
   return [SKEW_IN_SECONDS, -SKEW_IN_SECONDS].map((offsetInSeconds) =>
-    option(
+    faultOption(
       { kind: 'clock-skew', machine, offsetInSeconds },
-      { part: machine, ...skewWords(offsetInSeconds) },
+      { part: machine, ...clockSkewParams(offsetInSeconds) },
       `clock-skew ${offsetInSeconds}`,
     ),
   );
 }
 
-function optionsOf(machine: string, scene: FaultScene): readonly FaultOption[] {
+function optionsOf(machine: string, scene: FaultContext): readonly FaultOption[] {
   const active = faultsOf(machine, scene);
   const off = active.filter(({ fault }) => fault.kind === 'power-off');
   if (off.length > 0) return healOptions([...off, ...active.filter((one) => !off.includes(one))], scene);
@@ -49,13 +51,13 @@ function optionsOf(machine: string, scene: FaultScene): readonly FaultOption[] {
     params,
   };
   return [
-    { ...option({ kind: 'power-off', machine }, params), hint },
+    { ...faultOption({ kind: 'power-off', machine }, params), hint },
     ...diskOptions(machine, scene),
     ...clockOptions(machine, scene),
   ];
 }
 
-export function machineGroup(machine: string, scene: FaultScene): FaultGroup {
+export function machineGroup(machine: string, scene: FaultContext): FaultGroup {
   const title = { code: 'fault.group.machine', params: { part: machine } };
   return { id: `machine ${machine}`, title, options: optionsOf(machine, scene) };
 }

@@ -3,21 +3,21 @@ import type { PartId } from '../../../protocol/ids.ts';
 import { Button, IconButton } from '../../kit/button.tsx';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
-import { CommandButton, commandsOf } from '../../parts/kubectl/command-button.tsx';
+import { CommandButton, commandsOf } from '../../widgets/kubectl/command-button.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { Selection } from '../../session/state.ts';
-import { logIn, logInLine, machineOf } from '../terminal/log-in.ts';
-import { carryOut, FAULT_ICONS } from './fault-options.tsx';
-import type { FaultOption, FaultScene } from './fault-option.ts';
-import { faultGroups, likeliest } from './fault-targets.ts';
-import { endNames, isKernel } from './fault-words.ts';
-import { endsOf, wireOf } from './link-targets.ts';
+import { openSsh, sshCommand, sshMachineOf } from '../terminal/ssh.ts';
+import { applyFaultOption, FAULT_ICONS } from './fault-options.tsx';
+import type { FaultOption, FaultContext } from './fault-option.ts';
+import { faultGroups, defaultFaultOption } from './fault-targets.ts';
+import { linkEndNames, isNodeKernel } from './fault-labels.ts';
+import { linkEndsOf, wireBetween } from './link-targets.ts';
 import css from './selection-sheet.module.css';
-import { useFaultScene } from './use-fault-scene.ts';
-import { useFreePlace } from './use-free-place.ts';
+import { useFaultContext } from './use-fault-context.ts';
+import { useSheetPosition } from './use-sheet-position.ts';
 
 /** What is selected, as the sheet on the map tells it. */
-interface Chosen {
+interface SelectionInfo {
   readonly kind: string;
   readonly name: string;
   /** One plain sentence on what it is for; empty where nobody has written one yet. */
@@ -26,44 +26,46 @@ interface Chosen {
   readonly inside: PartId;
 }
 
-function wordsOf(t: Translate, kind: string): string {
+function kindDescription(t: Translate, kind: string): string {
   const code = [`words.part.${kind}`, `words.${kind}`].find(t.has);
   return code === undefined ? '' : t.say({ code });
 }
 
-function chosenEdge(edge: string, scene: FaultScene, t: Translate): Chosen {
-  const [a, b] = endsOf(edge);
-  const params = endNames(a, b, scene.nameOf);
-  const isNetwork = isKernel(a) || isKernel(b);
-  const code = `fault.wire.${wireOf(a, b, scene) || (isNetwork ? 'packet' : '')}`;
+function edgeInfo(edge: string, scene: FaultContext, t: Translate): SelectionInfo {
+  const [a, b] = linkEndsOf(edge);
+  const params = linkEndNames(a, b, scene.nameOf);
+  const isNetwork = isNodeKernel(a) || isNodeKernel(b);
+  const code = `fault.wire.${wireBetween(a, b, scene) || (isNetwork ? 'packet' : '')}`;
   const does = t.say({ code: t.has(code) ? code : 'fault.wire', params });
   return { kind: 'cut', name: `${params.a} ↔ ${params.b}`, does, inside: '' };
 }
 
-function chosenOf(selection: Selection, scene: FaultScene, t: Translate): Chosen | null {
+function selectionInfoOf(selection: Selection, scene: FaultContext, t: Translate): SelectionInfo | null {
   const { id } = selection;
   const name = id.split('/').at(-1) ?? id;
   switch (selection.kind) {
     case 'part': {
       const kind = scene.roster.find((entry) => entry.id === id)?.kind;
-      return kind === undefined ? null : { kind, name: scene.nameOf(id), does: wordsOf(t, kind), inside: id };
+      return kind === undefined
+        ? null
+        : { kind, name: scene.nameOf(id), does: kindDescription(t, kind), inside: id };
     }
     case 'object': {
       if (!id.startsWith('nodes/')) return null;
       const kubelet = scene.roster.find((entry) => entry.kind === 'kubelet' && entry.machine === name);
-      return { kind: 'node', name, does: wordsOf(t, 'node'), inside: kubelet?.id ?? '' };
+      return { kind: 'node', name, does: kindDescription(t, 'node'), inside: kubelet?.id ?? '' };
     }
     case 'pod':
-      return { kind: 'pod', name, does: wordsOf(t, 'pod'), inside: '' };
+      return { kind: 'pod', name, does: kindDescription(t, 'pod'), inside: '' };
     case 'edge':
-      return chosenEdge(id, scene, t);
+      return edgeInfo(id, scene, t);
     default:
       return null;
   }
 }
 
 /** The name stands beside the button: the verb is enough, where there is one without a name. */
-function shortWords(t: Translate, option: FaultOption): string {
+function shortOptionLabel(t: Translate, option: FaultOption): string {
   const code = option.label.code.replace('fault.do.', 'fault.short.');
   return t.say(t.has(code) ? { code } : option.label);
 }
@@ -71,27 +73,27 @@ function shortWords(t: Translate, option: FaultOption): string {
 /** What is selected, one sentence on what it is for, and what can be done with it. */
 export function SelectionSheet({ selection }: { readonly selection: Selection }) {
   const t = useText();
-  const scene = useFaultScene();
-  const chosen = chosenOf(selection, scene, t);
+  const scene = useFaultContext();
+  const chosen = selectionInfoOf(selection, scene, t);
   return chosen === null ? null : <ChosenSheet selection={selection} chosen={chosen} scene={scene} />;
 }
 
 interface ChosenSheetProps {
   readonly selection: Selection;
-  readonly chosen: Chosen;
-  readonly scene: FaultScene;
+  readonly chosen: SelectionInfo;
+  readonly scene: FaultContext;
 }
 
 function ChosenSheet({ selection, chosen, scene }: ChosenSheetProps) {
   const t = useText();
   const session = useSession();
   const depth = useSessionState((state) => state.depth);
-  const box = useFreePlace(`${selection.id} ${depth}`);
-  const machine = machineOf(selection, scene.roster);
-  const likely = likeliest(faultGroups(selection, scene));
+  const box = useSheetPosition(`${selection.id} ${depth}`);
+  const machine = sshMachineOf(selection, scene.roster);
+  const likely = defaultFaultOption(faultGroups(selection, scene));
   const commands = [
     ...(likely === undefined ? [] : commandsOf([likely.action], t.say(likely.label))),
-    ...(machine === '' ? [] : [{ title: t('shell.tab.terminal'), line: logInLine(machine) }]),
+    ...(machine === '' ? [] : [{ title: t('shell.tab.terminal'), line: sshCommand(machine) }]),
   ];
   return (
     <section
@@ -107,9 +109,9 @@ function ChosenSheet({ selection, chosen, scene }: ChosenSheetProps) {
           <Button
             icon={FAULT_ICONS[likely.kind]}
             aria-label={t.say(likely.label)}
-            onClick={() => carryOut(session, likely)}
+            onClick={() => applyFaultOption(session, likely)}
           >
-            {shortWords(t, likely)}
+            {shortOptionLabel(t, likely)}
           </Button>
         )}
         {chosen.inside !== '' && (
@@ -118,7 +120,7 @@ function ChosenSheet({ selection, chosen, scene }: ChosenSheetProps) {
           </Button>
         )}
         {machine !== '' && (
-          <Button icon={Terminal} onClick={() => logIn(session, machine)}>
+          <Button icon={Terminal} onClick={() => openSsh(session, machine)}>
             {t('shell.tab.terminal')}
           </Button>
         )}

@@ -1,22 +1,22 @@
 import { useEffect, useRef } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { CommandFold, commandsOf } from '../../parts/kubectl/command-button.tsx';
+import { CommandFold, commandsOf } from '../../widgets/kubectl/command-button.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { Selection } from '../../session/state.ts';
-import { logIn, logInLine, machineOf } from '../terminal/log-in.ts';
+import { openSsh, sshCommand, sshMachineOf } from '../terminal/ssh.ts';
 import type { FaultOption } from './fault-option.ts';
-import { carryOut, OptionGroup } from './fault-options.tsx';
+import { applyFaultOption, FaultOptionGroup } from './fault-options.tsx';
 import { faultGroups } from './fault-targets.ts';
 import css from './faults.module.css';
-import { useFaultScene } from './use-fault-scene.ts';
+import { useFaultContext } from './use-fault-context.ts';
 
 /** What breaks is looked at from within its machine, too. */
 const terminalOption = (machine: string): FaultOption => ({
   id: 'terminal',
   kind: 'kubectl',
   label: { code: 'terminal.on', params: { name: machine } },
-  hint: { code: 'fault.hint.kubectl', params: { line: logInLine(machine) } },
+  hint: { code: 'fault.hint.kubectl', params: { line: sshCommand(machine) } },
   action: null,
 });
 
@@ -29,10 +29,10 @@ interface TargetMenuProps {
 export function TargetMenu({ target, onDone }: TargetMenuProps) {
   const t = useText();
   const session = useSession();
-  const scene = useFaultScene();
+  const scene = useFaultContext();
   const box = useRef<HTMLDivElement>(null);
   const groups = faultGroups(target, scene);
-  const machine = machineOf(target, scene.roster);
+  const machine = sshMachineOf(target, scene.roster);
   useEffect(() => {
     const frame = requestAnimationFrame(() => box.current?.querySelector<HTMLElement>('button')?.focus());
     return () => cancelAnimationFrame(frame);
@@ -56,23 +56,23 @@ export function TargetMenu({ target, onDone }: TargetMenuProps) {
           onKeyDown={(event) => moveFocus(event, event.currentTarget)}
         >
           {groups.map((group) => (
-            <OptionGroup
+            <FaultOptionGroup
               key={group.id}
               title={t.say(group.title)}
               options={group.options}
               onChoose={(option) => {
                 onDone();
-                carryOut(session, option);
+                applyFaultOption(session, option);
               }}
             />
           ))}
           {machine !== '' && (
-            <OptionGroup
+            <FaultOptionGroup
               title={t('shell.tab.terminal')}
               options={[terminalOption(machine)]}
               onChoose={() => {
                 onDone();
-                logIn(session, machine);
+                openSsh(session, machine);
               }}
             />
           )}

@@ -6,11 +6,11 @@ import { type Translate, useText } from '../../kit/i18n.ts';
 import { Sheet } from '../../kit/sheet.tsx';
 import { formatClock } from '../../kit/template.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import { ownMarks } from '../../session/own-marks.ts';
-import { eventWords } from '../inspector/event-words.ts';
+import { userBookmarksOnBranch } from '../../session/user-bookmark-list.ts';
+import { describeEvent } from '../inspector/event-text.ts';
 import { partNames } from '../inspector/part-names.ts';
 import css from './go-to.module.css';
-import { type FoundPlace, placesFor } from './places.ts';
+import { type GoToResult, findGoToResults } from './search.ts';
 
 const ICONS = {
   time: Clock,
@@ -29,13 +29,13 @@ export function GoTo() {
   const frontierUs = useSessionState((state) => state.frontierUs);
   const [line, setLine] = useState('');
   const names = useMemo(() => partNames(roster), [roster]);
-  const found = placesFor(line, {
+  const found = findGoToResults(line, {
     trace: session.trace,
     us: session.playhead.us,
     etcd: roster.filter((entry) => entry.kind === 'etcd').map((entry) => entry.id),
-    marks: ownMarks(session.state),
+    marks: userBookmarksOnBranch(session.state),
   });
-  const go = (place: FoundPlace) => {
+  const go = (place: GoToResult) => {
     session.set({ overlay: null });
     session.playhead.pause();
     void session.waitForFrontier(place.atUs).then(() => session.playhead.seek(place.atUs));
@@ -43,8 +43,8 @@ export function GoTo() {
       session.select({ kind: place.event.kind === 'hop' ? 'hop' : 'event', id: String(place.event.id) });
   };
   const clock = formatClock(frontierUs);
-  const sentence = (place: FoundPlace) =>
-    'event' in place ? t.say(eventWords(place.event, { ...names, has: t.has })) : '';
+  const sentence = (place: GoToResult) =>
+    'event' in place ? t.say(describeEvent(place.event, { ...names, has: t.has })) : '';
   return (
     <Sheet bare open title={t('transport.goto.title')} onOpenChange={() => session.set({ overlay: null })}>
       <Command label={t('transport.goto.title')} shouldFilter={false} loop>
@@ -87,7 +87,7 @@ export function GoTo() {
 }
 
 /** What was found; an event speaks for itself. */
-function titleOf(t: Translate, place: FoundPlace): string {
+function titleOf(t: Translate, place: GoToResult): string {
   switch (place.kind) {
     case 'time':
       return t('transport.goto.time', { clock: formatClock(place.atUs) });

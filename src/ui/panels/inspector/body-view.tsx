@@ -2,18 +2,18 @@ import { type ReactNode, useMemo, useState } from 'react';
 import type { EventId } from '../../../protocol/ids.ts';
 import type { DiffLine, EventDetail } from '../../../protocol/update.ts';
 import { type Translate, useText } from '../../kit/i18n.ts';
-import { Segments } from '../../kit/tabs.tsx';
+import { SegmentedControl } from '../../kit/tabs.tsx';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
-import { lighting } from '../../session/lighting.ts';
+import { highlightHandlers } from '../../session/highlight.ts';
 import { type DiffRow, diffRows, shortUids } from './diff-rows.ts';
 import css from './inspector.module.css';
 import { Section } from './section.tsx';
-import { referencesIn } from './yaml-references.ts';
+import { findYamlReferences } from './yaml-references.ts';
 
 type View = 'sent' | 'stored' | 'diff';
 
 /** The details of an event that the engine was asked for: undefined = not asked, null = on the way. */
-export function useDetail(event: EventId): EventDetail | null | undefined {
+export function useEventDetail(event: EventId): EventDetail | null | undefined {
   return useSessionState((state) => state.details[event]);
 }
 
@@ -36,7 +36,7 @@ export function BodyView({ detail }: { readonly detail: EventDetail }) {
   const view = views.some((entry) => entry.id === wanted) ? wanted : views[0]?.id;
   if (view === undefined) return null;
   const end = views.length > 1 && (
-    <Segments small label={t('inspector.body')} options={views} value={view} onChange={setWanted} />
+    <SegmentedControl small label={t('inspector.body')} options={views} value={view} onChange={setWanted} />
   );
   return (
     <Section title={t('inspector.body')} end={end}>
@@ -136,7 +136,7 @@ export function PlainBody({ text }: { readonly text: string }) {
 
 function Linked({ lines }: { readonly lines: readonly string[] }) {
   const shown = useMemo(() => lines.slice(0, LINES_MAX), [lines]);
-  const references = useMemo(() => referencesIn(shown), [shown]);
+  const references = useMemo(() => findYamlReferences(shown), [shown]);
   const parts: ReactNode[] = [];
   let line = 0;
   let column = 0;
@@ -172,7 +172,7 @@ function ObjectName({ id, name }: { readonly id: string; readonly name: string }
       className={css.named}
       data-lit={lit}
       onClick={() => session.select({ kind: id.startsWith('pods/') ? 'pod' : 'object', id })}
-      {...lighting(session, [id])}
+      {...highlightHandlers(session, [id])}
     >
       {name}
     </button>

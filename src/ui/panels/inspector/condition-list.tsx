@@ -1,4 +1,4 @@
-import { isObject } from '../../../kube/value.ts';
+import { isObject } from '../../../kube/json/value.ts';
 import { useText } from '../../kit/i18n.ts';
 import { type GlyphStatus, StatusGlyph } from '../../kit/status-glyph.tsx';
 import css from './inspector.module.css';

@@ -1,9 +1,9 @@
-import type { EtcdDetail, FaceDetail } from '../../../protocol/face.ts';
+import type { EtcdDetail, ViewStateDetail } from '../../../protocol/view-state.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import type { Row } from './section.tsx';
+import type { PropertyRow } from './section.tsx';
 
 /** What a part holds, in rows, from what feeds its picture: for parts that give no rows of their own. Names have templates `inspector.row.…`. */
-export function detailRows(detail: FaceDetail, t: Translate): readonly Row[] {
+export function detailRows(detail: ViewStateDetail, t: Translate): readonly PropertyRow[] {
   switch (detail.kind) {
     case 'kubectl': {
       const running = detail.sessions.filter((session) => session.running);
@@ -95,7 +95,7 @@ export function detailRows(detail: FaceDetail, t: Translate): readonly Row[] {
   }
 }
 
-function etcdRows(detail: EtcdDetail, t: Translate): readonly Row[] {
+function etcdRows(detail: EtcdDetail, t: Translate): readonly PropertyRow[] {
   return [
     { name: 'role', value: detail.role },
     { name: 'term', value: String(detail.term) },

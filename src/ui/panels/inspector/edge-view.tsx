@@ -2,14 +2,14 @@ import { ArrowLeftRight } from 'lucide-react';
 import { useText } from '../../kit/i18n.ts';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { useFaults, useSession, useSessionState } from '../../session/hooks.ts';
-import { faultWords } from '../faults/fault-words.ts';
-import { endsOf, linkFaults } from '../faults/link-targets.ts';
+import { describeFault } from '../faults/fault-labels.ts';
+import { linkEndsOf, linkFaults } from '../faults/link-targets.ts';
 import css from './inspector.module.css';
 import { MessageList } from './message-list.tsx';
 import { PartLink } from './part-link.tsx';
 import { usePartNames } from './part-names.ts';
 import { BreakButton, recentHops } from './part-view.tsx';
-import { Rows, Section } from './section.tsx';
+import { PropertyList, Section } from './section.tsx';
 
 /** Two parts that talk: the wire, what is on it now, and whether it is whole. */
 export function EdgeView({ id }: { readonly id: string }) {
@@ -19,7 +19,7 @@ export function EdgeView({ id }: { readonly id: string }) {
   const links = useSessionState((state) => state.links);
   const names = usePartNames();
   const faults = useFaults();
-  const [a, b] = endsOf(id);
+  const [a, b] = linkEndsOf(id);
   const between = (from: string, to: string) => (from === a && to === b) || (from === b && to === a);
   const wires = links.filter((link) => between(link.a, link.b)).map((link) => link.wire);
   const onIt = linkFaults(faults, a, b);
@@ -41,11 +41,11 @@ export function EdgeView({ id }: { readonly id: string }) {
           ) : (
             onIt.map((fault) => (
               <div key={fault.id} className={css.line}>
-                <StatusGlyph status="failed" word={t.say(faultWords(fault.fault, names.nameOf))} />
+                <StatusGlyph status="failed" word={t.say(describeFault(fault.fault, names.nameOf))} />
               </div>
             ))
           )}
-          <Rows
+          <PropertyList
             rows={[
               { name: 'wire', value: [...new Set(wires)].join(', ') },
               { name: 'inFlight', value: String(inFlight.length) },

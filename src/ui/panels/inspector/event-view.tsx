@@ -2,13 +2,13 @@ import type { TraceEvent } from '../../../protocol/trace.ts';
 import { useText } from '../../kit/i18n.ts';
 import { formatClock } from '../../kit/template.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import { BodyView, useDetail } from './body-view.tsx';
-import { Chain } from './chain-view.tsx';
-import { eventWords } from './event-words.ts';
+import { BodyView, useEventDetail } from './body-view.tsx';
+import { CauseChainView } from './cause-chain-view.tsx';
+import { describeEvent } from './event-text.ts';
 import css from './inspector.module.css';
 import { PartLink } from './part-link.tsx';
 import { usePartNames } from './part-names.ts';
-import { Rows, Section } from './section.tsx';
+import { PropertyList, Section } from './section.tsx';
 
 type Inner = Exclude<TraceEvent, { readonly kind: 'hop' }>;
 
@@ -18,7 +18,7 @@ export function EventView({ event }: { readonly event: Inner }) {
   const session = useSession();
   const names = usePartNames();
   const us = useSessionState((state) => state.playheadUs);
-  const detail = useDetail(event.id);
+  const detail = useEventDetail(event.id);
   const key = objectKeyOf(event);
   const lasts =
     event.kind === 'phase' && event.untilUs !== undefined
@@ -29,7 +29,7 @@ export function EventView({ event }: { readonly event: Inner }) {
       <div className={css.facts}>
         <Section>
           <p className="type-body">
-            <bdi>{t.say(eventWords(event, { ...names, has: t.has }))}</bdi>
+            <bdi>{t.say(describeEvent(event, { ...names, has: t.has }))}</bdi>
           </p>
           <div className={css.line}>
             {event.part !== '' && <PartLink part={event.part} />}
@@ -48,7 +48,7 @@ export function EventView({ event }: { readonly event: Inner }) {
           )}
         </Section>
         <Section>
-          <Rows
+          <PropertyList
             rows={[
               ...(detail?.rows ?? []).filter((row) => row.name !== 'part'),
               { name: 'at', value: `${formatClock(event.atUs)} s` },
@@ -59,7 +59,7 @@ export function EventView({ event }: { readonly event: Inner }) {
       </div>
       <div className={css.middle}>{detail ? <BodyView key={event.id} detail={detail} /> : null}</div>
       <div className={css.chain}>
-        <Chain event={event.id} />
+        <CauseChainView event={event.id} />
       </div>
     </>
   );

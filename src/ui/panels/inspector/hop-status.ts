@@ -1,5 +1,5 @@
 import type { HopEvent } from '../../../protocol/trace.ts';
-import type { TraceWindow } from '../../session/trace-window.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
 
 /** Where a message is at an instant. */
 export type HopStatus =
@@ -57,14 +57,14 @@ function faultMet(trace: TraceWindow, hop: HopEvent, us: number): HopStatus | nu
   for (const effect of trace.effectsOf(hop.id)) {
     if (effect.kind !== 'note' || effect.of !== hop.id || effect.atUs > us) continue;
     if (effect.code === 'fault.lost') return { kind: 'lost', agoInUs: us - effect.atUs };
-    if (effect.code === 'fault.held' && !wasHeard(trace, hop, us))
+    if (effect.code === 'fault.held' && !wasReceived(trace, hop, us))
       return { kind: 'stuck', forUs: us - effect.atUs };
   }
   return null;
 }
 
 /** A held message that went on shows itself by what it caused. */
-function wasHeard(trace: TraceWindow, hop: HopEvent, us: number): boolean {
+function wasReceived(trace: TraceWindow, hop: HopEvent, us: number): boolean {
   return trace
     .effectsOf(hop.id)
     .some((effect) => effect.atUs <= us && !(effect.kind === 'note' && effect.of === hop.id));
@@ -75,7 +75,7 @@ function stageAt(
   hop: HopEvent,
   us: number,
 ): { readonly stage: string; readonly at: number; readonly of: number } {
-  const detail = trace.faceAt(hop.to, us)?.detail;
+  const detail = trace.viewStateAt(hop.to, us)?.detail;
   const none = { stage: '', at: 0, of: 0 };
   if (detail?.kind !== 'kube-apiserver') return none;
   const row = detail.requests.find((request) => request.exchange === hop.exchange);

@@ -1,4 +1,4 @@
-import { classOf, routesOf } from '../../canvas/view/ingress-routes.ts';
+import { ingressClassOf, ingressRoutesOf } from '../../map/view/ingress-routes.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useObjects, useSession } from '../../session/hooks.ts';
 import css from './inspector.module.css';
@@ -11,11 +11,11 @@ export function IngressFacts({ id, ingress }: { readonly id: string; readonly in
   const session = useSession();
   const classes = useObjects('ingressclasses');
   const namespace = id.split('/')[1] ?? '';
-  const name = classOf(ingress);
+  const name = ingressClassOf(ingress);
   const isDone = classes.some(({ key }) => key.endsWith(`/${name}`));
   return (
     <Section title={t('inspector.ingress')} end={isDone && <SendRequests />}>
-      {routesOf(ingress).map(({ host, path, service, port }) => (
+      {ingressRoutesOf(ingress).map(({ host, path, service, port }) => (
         <div key={`${host}${path} ${service}`} className={css.line}>
           <span className="mono">
             {host === '' ? '*' : host}

@@ -3,25 +3,25 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import type { TraceEvent } from '../../../protocol/trace.ts';
 import type { TraceUpdate } from '../../../protocol/update.ts';
-import { readCatalog } from '../../kit/catalog.ts';
+import { loadCatalog } from '../../kit/catalog.ts';
 import { type Locale, TextProvider, translatorFor } from '../../kit/i18n.ts';
 import { TooltipLayer } from '../../kit/tooltip.tsx';
 import { SessionProvider } from '../../session/hooks.ts';
-import { memoryJournal } from '../../session/journal.ts';
-import { sampleRoster } from '../../session/sample-faces.ts';
-import { samplePort } from '../../session/sample-port.ts';
-import { sampleUpdates } from '../../session/sample-trace.ts';
+import { memoryJournal } from '../../storage/journal.ts';
+import { sampleRoster } from '../../session/testing/sample-view-states.ts';
+import { samplePort } from '../../session/testing/sample-port.ts';
+import { sampleUpdates } from '../../session/testing/sample-trace.ts';
 import { Session } from '../../session/session.ts';
 import type { Selection } from '../../session/state.ts';
-import { TraceWindow } from '../../session/trace-window.ts';
-import { effectLines, whyChain } from './chain.ts';
-import { eventWords } from './event-words.ts';
+import { TraceWindow } from '../../trace/trace-window.ts';
+import { effectLines, causeChainOf } from './cause-chain.ts';
+import { describeEvent } from './event-text.ts';
 import { hopStatusAt } from './hop-status.ts';
 import { Inspector } from './inspector.tsx';
-import { objectStanding } from './object-history.ts';
+import { objectVersionsAt } from './object-history.ts';
 import { partNames } from './part-names.ts';
 
-await readCatalog('zh-CN');
+await loadCatalog('zh-CN');
 
 const [started, story] = sampleUpdates();
 
@@ -107,7 +107,7 @@ describe('a sentence about an event', () => {
     (locale) => {
       const t = translatorFor(locale);
       for (const event of samples) {
-        const words = eventWords(event, { ...names, has: t.has });
+        const words = describeEvent(event, { ...names, has: t.has });
         expect(t.has(words.code), words.code).toBe(true);
         expect(t.say(words)).not.toMatch(/\{\w+\}/);
       }
@@ -155,11 +155,11 @@ describe('where a message is', () => {
 describe('why and what next', () => {
   it('lead from a root to the event, and say how many steps are left out', () => {
     const last = story.events.at(-1)!;
-    const short = whyChain(trace, last.id, false);
+    const short = causeChainOf(trace, last.id, false);
     expect(short.events[0]).toMatchObject({ kind: 'note', code: 'root.action' });
     expect(short.events.at(-1)).toBe(trace.eventById(last.id));
     expect(short.events.length).toBe(6);
-    const whole = whyChain(trace, last.id, true);
+    const whole = causeChainOf(trace, last.id, true);
     expect(whole.hidden).toBe(0);
     expect(whole.events.length).toBe(short.events.length + short.hidden);
   });
@@ -183,15 +183,15 @@ describe('an object in time', () => {
   ];
 
   it('is shown as it was, also before it was there and after it was gone', () => {
-    expect(objectStanding(history, 15)).toMatchObject({
+    expect(objectVersionsAt(history, 15)).toMatchObject({
       shown: history[0],
       at: 1,
       of: 2,
       notYet: false,
       deletedAtUs: -1,
     });
-    expect(objectStanding(history, 5)).toMatchObject({ shown: history[0], notYet: true });
-    expect(objectStanding(history, 40)).toMatchObject({
+    expect(objectVersionsAt(history, 5)).toMatchObject({ shown: history[0], notYet: true });
+    expect(objectVersionsAt(history, 40)).toMatchObject({
       shown: history[1],
       before: history[0],
       deletedAtUs: 30,

@@ -4,20 +4,20 @@ import { Button, IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
 import { formatClock } from '../../kit/template.ts';
-import { isOnNetwork } from '../../parts/node-kernel/connections.ts';
+import { isOnNetwork } from '../../xray/node-kernel/connections.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { Selection } from '../../session/state.ts';
 import { EdgeView } from './edge-view.tsx';
 import { EventView } from './event-view.tsx';
-import { nameInKey } from './event-words.ts';
+import { nameInKey } from './event-text.ts';
 import { hopStatusAt } from './hop-status.ts';
 import css from './inspector.module.css';
 import { MessageName, MessageStatus, MessageView } from './message-view.tsx';
-import { objectStanding } from './object-history.ts';
+import { objectVersionsAt } from './object-history.ts';
 import { ObjectView } from './object-view.tsx';
 import { usePartNames } from './part-names.ts';
 import { PartView } from './part-view.tsx';
-import { type Subject, subjectOf } from './subject.ts';
+import { type InspectorSubject, resolveSelection } from './subject.ts';
 
 /** Everything there is to know of what is selected, at the playhead; also of what is over, gone or not yet there. */
 export function Inspector() {
@@ -48,7 +48,7 @@ export function Inspector() {
       </div>
     );
   }
-  const subject = subjectOf(session.trace, selection);
+  const subject = resolveSelection(session.trace, selection);
   return (
     <div ref={box} className={css.inspector} data-t={us} data-selection={id}>
       <Head selection={selection} subject={subject} us={us} onPin={() => setKept(selection)} />
@@ -69,7 +69,7 @@ function selectNext(session: ReturnType<typeof useSession>): void {
   if (hop !== undefined) session.select({ kind: 'hop', id: String(hop.id) });
 }
 
-function SubjectView({ subject }: { readonly subject: Subject }) {
+function SubjectView({ subject }: { readonly subject: InspectorSubject }) {
   const t = useText();
   switch (subject.kind) {
     case 'message':
@@ -89,7 +89,7 @@ function SubjectView({ subject }: { readonly subject: Subject }) {
 
 interface HeadProps {
   readonly selection: Selection;
-  readonly subject: Subject;
+  readonly subject: InspectorSubject;
   readonly us: number;
   /** The reader wants to keep what is shown now. */
   readonly onPin: () => void;
@@ -146,7 +146,7 @@ function ObjectIcon({ id }: { readonly id: string }) {
   return <Boxes size={16} strokeWidth={1.75} aria-hidden />;
 }
 
-function titleOf(subject: Subject, nameOf: (part: string) => string) {
+function titleOf(subject: InspectorSubject, nameOf: (part: string) => string) {
   switch (subject.kind) {
     case 'message':
       return {
@@ -166,7 +166,7 @@ function titleOf(subject: Subject, nameOf: (part: string) => string) {
 }
 
 /** What to say of a thing that is over or gone, so that it stays readable. */
-function useGhost(subject: Subject, us: number) {
+function useGhost(subject: InspectorSubject, us: number) {
   const { trace } = useSession();
   if (subject.kind === 'message') {
     // The road says what became of the whole request.
@@ -178,7 +178,7 @@ function useGhost(subject: Subject, us: number) {
     return null;
   }
   if (subject.kind !== 'object') return null;
-  const { deletedAtUs, notYet } = objectStanding(trace.objectHistory(subject.key), us);
+  const { deletedAtUs, notYet } = objectVersionsAt(trace.objectHistory(subject.key), us);
   if (notYet) return { code: 'inspector.ghost.notYet' };
   return deletedAtUs >= 0
     ? { code: 'inspector.ghost.deleted', params: { clock: formatClock(deletedAtUs) } }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { KubeObject } from '../../../kube/value.ts';
+import type { KubeObject } from '../../../kube/json/value.ts';
 import type { LogEvent } from '../../../protocol/trace.ts';
-import { type LogSource, ofInstance, podsMadeBy, textOf } from './log-lines.ts';
+import { type LogSource, isFromInstance, podsOwnedBy, formatLogLine } from './log-lines.ts';
 
 const EPOCH_SECONDS = Date.UTC(2026, 0, 5, 9, 0, 0) / 1000;
 const line = (atUs: number): LogEvent => ({
@@ -24,15 +24,16 @@ const source = (change: Partial<LogSource> = {}): LogSource => ({
 });
 
 it('tells the lines of the instance that runs from those of the one before', () => {
-  const of = (atUs: number, previous: boolean) => ofInstance(line(atUs), source(), EPOCH_SECONDS, previous);
+  const of = (atUs: number, previous: boolean) =>
+    isFromInstance(line(atUs), source(), EPOCH_SECONDS, previous);
   expect([of(5_000_000, false), of(5_000_000, true)]).toEqual([false, true]);
   expect([of(25_000_000, false), of(25_000_000, true)]).toEqual([true, false]);
-  expect(ofInstance(line(0), source({ restarts: 0 }), EPOCH_SECONDS, false)).toBe(true);
+  expect(isFromInstance(line(0), source({ restarts: 0 }), EPOCH_SECONDS, false)).toBe(true);
 });
 
 it('writes a line as kubectl logs does, with --prefix where Pods stand together', () => {
-  expect(textOf(line(0), source(), { named: false, stamp: '' })).toBe('hello');
-  expect(textOf(line(0), source(), { named: true, stamp: '2026-01-05T09:00:00Z' })).toBe(
+  expect(formatLogLine(line(0), source(), { named: false, stamp: '' })).toBe('hello');
+  expect(formatLogLine(line(0), source(), { named: true, stamp: '2026-01-05T09:00:00Z' })).toBe(
     '[pod/web/app] 2026-01-05T09:00:00Z hello',
   );
 });
@@ -51,5 +52,5 @@ it("finds a Deployment's Pods through its ReplicaSets, and nobody else's", () =>
   const pods = [at(made('Pod', 'web-1-a', 'web-1')), at(made('Pod', 'shop-1-a', 'shop-1'))];
   const sets = [at(made('ReplicaSet', 'web-1', 'web')), at(made('ReplicaSet', 'shop-1', 'shop'))];
   const owner = made('Deployment', 'web', 'nobody');
-  expect(podsMadeBy(owner, pods, sets).map(({ key }) => key)).toEqual(['pods/default/web-1-a']);
+  expect(podsOwnedBy(owner, pods, sets).map(({ key }) => key)).toEqual(['pods/default/web-1-a']);
 });

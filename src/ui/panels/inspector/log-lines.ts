@@ -1,9 +1,9 @@
-import { containersOf } from '../../session/pod-containers.ts';
-import { controllerOf } from '../../../kube/owner-references.ts';
+import { containersOf } from '../../trace/pod-containers.ts';
+import { controllerOf } from '../../../kube/api/owner-references.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import type { KubeObject } from '../../../kube/value.ts';
+import type { KubeObject } from '../../../kube/json/value.ts';
 import type { LogEvent } from '../../../protocol/trace.ts';
-import type { ObjectNow } from '../../session/trace-window.ts';
+import type { ObjectNow } from '../../trace/trace-window.ts';
 
 /** A container that prints. */
 export interface LogSource {
@@ -16,7 +16,7 @@ export interface LogSource {
 }
 
 /** Containers of a Pod, in the order in which they start. */
-export function sourcesOf(key: string, pod: Pod): readonly LogSource[] {
+export function logSourcesOf(key: string, pod: Pod): readonly LogSource[] {
   return containersOf(pod).map(({ spec: { name }, status }) => {
     return {
       id: `${key}/${name}`,
@@ -28,7 +28,7 @@ export function sourcesOf(key: string, pod: Pod): readonly LogSource[] {
 }
 
 /** Of all Pods those that an object made, directly or through what it made (a Deployment through its ReplicaSets). */
-export function podsMadeBy(
+export function podsOwnedBy(
   owner: KubeObject,
   pods: readonly ObjectNow[],
   replicaSets: readonly ObjectNow[],
@@ -45,7 +45,7 @@ export function podsMadeBy(
 }
 
 /** True for lines of the instance that runs now, or, with `previous`, of those before it. */
-export function ofInstance(
+export function isFromInstance(
   line: LogEvent,
   source: LogSource,
   epochSeconds: number,
@@ -58,7 +58,7 @@ export function ofInstance(
 }
 
 /** As `kubectl logs` prints it, with --prefix where lines of several Pods stand together. */
-export function textOf(
+export function formatLogLine(
   line: LogEvent,
   source: LogSource,
   { named, stamp }: { readonly named: boolean; readonly stamp: string },

@@ -1,12 +1,12 @@
 import { type KeyboardEvent, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { timeText } from '../../../kube/time.ts';
+import { timeText } from '../../../kube/notation/time.ts';
 import type { LogEvent } from '../../../protocol/trace.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
-import { lighting } from '../../session/lighting.ts';
-import type { TraceWindow } from '../../session/trace-window.ts';
+import { highlightHandlers } from '../../session/highlight.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
 import css from './log-view.module.css';
-import { type LogSource, ofInstance, textOf } from './log-lines.ts';
+import { type LogSource, isFromInstance, formatLogLine } from './log-lines.ts';
 import { Section } from './section.tsx';
 
 interface LogViewProps {
@@ -30,7 +30,7 @@ export function LogView({ sources, named }: LogViewProps) {
   const shown = useMemo(() => {
     const wanted = search.toLowerCase();
     return lines
-      .filter(({ line, source }) => ofInstance(line, source, epochSeconds, previous && restarted))
+      .filter(({ line, source }) => isFromInstance(line, source, epochSeconds, previous && restarted))
       .filter(({ line }) => line.text.toLowerCase().includes(wanted));
   }, [lines, search, previous, restarted, epochSeconds]);
   return (
@@ -56,7 +56,9 @@ export function LogView({ sources, named }: LogViewProps) {
       />
       <Lines
         lines={shown.slice(-LINES_MAX)}
-        write={({ line, source }) => textOf(line, source, { named, stamp: stamps ? stampOf(line) : '' })}
+        write={({ line, source }) =>
+          formatLogLine(line, source, { named, stamp: stamps ? stampOf(line) : '' })
+        }
       />
       <p className={css.count}>{t('inspector.logs.shown', { n: shown.length, of: lines.length })}</p>
     </Section>
@@ -134,8 +136,8 @@ function Lines({ lines, write }: LinesProps) {
         // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- pointing at a line only lights its Pod
         <div
           key={`${line.line.id} ${index}`}
-          onPointerEnter={lighting(session, [line.source.pod]).onPointerEnter}
-          onPointerLeave={lighting(session, []).onPointerLeave}
+          onPointerEnter={highlightHandlers(session, [line.source.pod]).onPointerEnter}
+          onPointerLeave={highlightHandlers(session, []).onPointerLeave}
         >
           <bdi>{write(line)}</bdi>
         </div>

@@ -1,6 +1,6 @@
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { formatClock } from '../../kit/template.ts';
-import { Step } from './chain-view.tsx';
+import { CauseChainStep } from './cause-chain-view.tsx';
 import css from './inspector.module.css';
 import { Section } from './section.tsx';
 
@@ -19,7 +19,7 @@ export function MessageList({ title, hops, none }: MessageListProps) {
       <ol className={css.steps}>
         {hops.map((hop) => (
           <li key={hop.id}>
-            <Step event={hop} time={formatClock(hop.atUs)} />
+            <CauseChainStep event={hop} time={formatClock(hop.atUs)} />
           </li>
         ))}
       </ol>

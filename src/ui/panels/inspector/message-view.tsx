@@ -2,19 +2,19 @@ import { ArrowRight } from 'lucide-react';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { GlyphStatus } from '../../kit/status-glyph.tsx';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
-import { type Sayable, type Translate, useText } from '../../kit/i18n.ts';
+import { type TranslatableText, type Translate, useText } from '../../kit/i18n.ts';
 import { WirePill } from '../../kit/chip.tsx';
 import { formatClock, formatDuration } from '../../kit/template.ts';
-import { isOnNetwork } from '../../parts/node-kernel/connections.ts';
+import { isOnNetwork } from '../../xray/node-kernel/connections.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import { BodyView, stageName, useDetail } from './body-view.tsx';
-import { Chain } from './chain-view.tsx';
-import { verbWithReason } from './event-words.ts';
+import { BodyView, stageName, useEventDetail } from './body-view.tsx';
+import { CauseChainView } from './cause-chain-view.tsx';
+import { verbWithReason } from './event-text.ts';
 import { type HopStatus, hopStatusAt } from './hop-status.ts';
 import css from './inspector.module.css';
 import { PartLink } from './part-link.tsx';
-import { RoadView } from './road-view.tsx';
-import { Rows, Section } from './section.tsx';
+import { RequestPathView } from './request-path-view.tsx';
+import { PropertyList, Section } from './section.tsx';
 
 /** Rows that the head or our own rows say already. */
 const SHOWN_ELSEWHERE = new Set(['from', 'to', 'wire', 'URI', 'bytes']);
@@ -25,13 +25,13 @@ const FIRST = new Set(['User', 'Kubectl-Command', 'Content-Type', 'fieldManager'
 /** A message: what, from whom to whom, where it is now, its headers and body, why it was sent and what came of it. */
 export function MessageView({ hop }: { readonly hop: HopEvent }) {
   const t = useText();
-  const detail = useDetail(hop.id);
+  const detail = useEventDetail(hop.id);
   const rows = (detail?.rows ?? []).filter((row) => !SHOWN_ELSEWHERE.has(row.name));
   const isOnRoad = isOnNetwork(hop);
   return (
     <>
       <div className={css.facts}>
-        {isOnRoad && <RoadView hop={hop} />}
+        {isOnRoad && <RequestPathView hop={hop} />}
         <Section title={isOnRoad ? t('inspector.road.message') : undefined}>
           <div className={`${css.line} ${css.sideOnly}`}>
             <MessageName hop={hop} />
@@ -46,10 +46,10 @@ export function MessageView({ hop }: { readonly hop: HopEvent }) {
           </div>
         </Section>
         <Section>
-          <Rows rows={rows.filter((row) => FIRST.has(row.name))} />
+          <PropertyList rows={rows.filter((row) => FIRST.has(row.name))} />
           <details className={css.more}>
             <summary>{t('inspector.more')}</summary>
-            <Rows rows={[...rows.filter((row) => !FIRST.has(row.name)), ...timeRows(hop)]} />
+            <PropertyList rows={[...rows.filter((row) => !FIRST.has(row.name)), ...timeRows(hop)]} />
           </details>
         </Section>
       </div>
@@ -61,7 +61,7 @@ export function MessageView({ hop }: { readonly hop: HopEvent }) {
         )}
       </div>
       <div className={css.chain}>
-        <Chain event={hop.id} />
+        <CauseChainView event={hop.id} />
       </div>
     </>
   );
@@ -85,7 +85,7 @@ export function MessageStatus({ hop }: { readonly hop: HopEvent }) {
   const { trace } = useSession();
   const us = useSessionState((state) => state.playheadUs);
   const status = hopStatusAt(trace, hop, us);
-  return <StatusGlyph status={glyphOf(status)} word={t.say(statusWords(status, t))} />;
+  return <StatusGlyph status={glyphOf(status)} word={t.say(statusText(status, t))} />;
 }
 
 function timeRows(hop: HopEvent) {
@@ -116,7 +116,7 @@ function glyphOf(status: HopStatus): GlyphStatus {
   }
 }
 
-function statusWords(status: HopStatus, t: Translate): Sayable {
+function statusText(status: HopStatus, t: Translate): TranslatableText {
   const code = `inspector.status.${status.kind === 'held' && status.stage !== '' ? 'stage' : status.kind}`;
   const { kind: _, ...params } = status;
   if ('verb' in params) return { code, params: { ...params, verb: verbWithReason(params.verb) } };

@@ -1,10 +1,10 @@
-import { ageOf } from '../../../kube/duration.ts';
+import { ageOf } from '../../../kube/notation/duration.ts';
 import { eventView } from '../../../kube/printers/events.ts';
-import type { KubeObject } from '../../../kube/value.ts';
+import type { KubeObject } from '../../../kube/json/value.ts';
 import { StatusShape } from '../../kit/status-glyph.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useObjects, useSessionState } from '../../session/hooks.ts';
-import { nameInKey } from './event-words.ts';
+import { nameInKey } from './event-text.ts';
 import css from './inspector.module.css';
 
 const SHOWN_MAX = 8;

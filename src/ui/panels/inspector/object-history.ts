@@ -1,9 +1,9 @@
 import type { ObjectEvent } from '../../../protocol/trace.ts';
 import type { ObjectAt } from '../../../protocol/update.ts';
-import type { TraceWindow } from '../../session/trace-window.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
 
 /** The versions of an object as they stand at an instant. */
-export interface ObjectStanding {
+export interface ObjectVersions {
   /** The version that is shown: the one of the instant, else the last that was stored, else null. */
   readonly shown: ObjectAt | null;
   /** The version before the shown one, or null. */
@@ -17,7 +17,7 @@ export interface ObjectStanding {
   readonly of: number;
 }
 
-export function objectStanding(history: readonly ObjectAt[], us: number): ObjectStanding {
+export function objectVersionsAt(history: readonly ObjectAt[], us: number): ObjectVersions {
   const versions = history.filter((entry) => entry.object !== null);
   const latest = history.findLast((entry) => entry.atUs <= us);
   const deletedAtUs = latest !== undefined && latest.object === null ? latest.atUs : -1;
@@ -35,7 +35,7 @@ export function objectStanding(history: readonly ObjectAt[], us: number): Object
 }
 
 /** The write that made the version stored at `atUs`, or undefined. */
-export function writeOf(trace: TraceWindow, key: string, atUs: number): ObjectEvent | undefined {
+export function findWriteEvent(trace: TraceWindow, key: string, atUs: number): ObjectEvent | undefined {
   for (let i = trace.eventCount(atUs) - 1; i >= 0; i -= 1) {
     const event = trace.events[i];
     if (event === undefined || event.atUs < atUs) break;

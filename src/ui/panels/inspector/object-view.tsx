@@ -1,26 +1,26 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { outputObject, printYaml } from '../../../kube/printers/yaml-json.ts';
-import { isObject, type KubeObject } from '../../../kube/value.ts';
+import { isObject, type KubeObject } from '../../../kube/json/value.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { ObjectAt } from '../../../protocol/update.ts';
 import { IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { Segments } from '../../kit/tabs.tsx';
+import { SegmentedControl } from '../../kit/tabs.tsx';
 import { formatClock } from '../../kit/template.ts';
 import { useObjects, useSession, useSessionState } from '../../session/hooks.ts';
 import { DiffBody, PlainBody } from './body-view.tsx';
-import { Chain } from './chain-view.tsx';
+import { CauseChainView } from './cause-chain-view.tsx';
 import { ConditionList } from './condition-list.tsx';
 import { diffLines } from './diff-lines.ts';
 import css from './inspector.module.css';
-import { podsMadeBy, sourcesOf } from './log-lines.ts';
+import { podsOwnedBy, logSourcesOf } from './log-lines.ts';
 import { IngressFacts } from './ingress-facts.tsx';
 import { LogView } from './log-view.tsx';
 import { ObjectEvents } from './object-events.tsx';
-import { type ObjectStanding, objectStanding, writeOf } from './object-history.ts';
+import { type ObjectVersions, objectVersionsAt, findWriteEvent } from './object-history.ts';
 import { PodFacts } from './pod-facts.tsx';
-import { Rows, Section } from './section.tsx';
+import { PropertyList, Section } from './section.tsx';
 import { RequestsByNode } from './send-requests.tsx';
 import { ServiceFacts } from './service-facts.tsx';
 
@@ -29,10 +29,14 @@ export function ObjectView({ id }: { readonly id: string }) {
   const t = useText();
   const session = useSession();
   const us = useSessionState((state) => state.playheadUs);
-  const standing = objectStanding(session.trace.objectHistory(id), us);
+  const standing = objectVersionsAt(session.trace.objectHistory(id), us);
   const { shown } = standing;
   if (shown === null) return <p className={`${css.note} ${css.facts}`}>{t('inspector.object.unknown')}</p>;
-  const write = writeOf(session.trace, id, standing.deletedAtUs >= 0 ? standing.deletedAtUs : shown.atUs);
+  const write = findWriteEvent(
+    session.trace,
+    id,
+    standing.deletedAtUs >= 0 ? standing.deletedAtUs : shown.atUs,
+  );
   return (
     <>
       <div className={css.facts}>
@@ -50,7 +54,7 @@ export function ObjectView({ id }: { readonly id: string }) {
       <div className={css.middle}>
         <Versions standing={standing} />
       </div>
-      <div className={css.chain}>{write !== undefined && <Chain event={write.id} />}</div>
+      <div className={css.chain}>{write !== undefined && <CauseChainView event={write.id} />}</div>
     </>
   );
 }
@@ -77,7 +81,8 @@ function OwnersLogs({ owner }: { readonly owner: KubeObject }) {
   const pods = useObjects('pods/');
   const replicaSets = useObjects('replicasets');
   const sources = useMemo(
-    () => podsMadeBy(owner, pods, replicaSets).flatMap(({ key, object }) => sourcesOf(key, object as Pod)),
+    () =>
+      podsOwnedBy(owner, pods, replicaSets).flatMap(({ key, object }) => logSourcesOf(key, object as Pod)),
     [owner, pods, replicaSets],
   );
   return <LogView sources={sources} named />;
@@ -95,7 +100,7 @@ function ObjectFacts({ id, object }: { readonly id: string; readonly object: unk
   return (
     <>
       <Section>
-        <Rows
+        <PropertyList
           rows={[
             { name: 'kind', value: `${text(object['kind'])} ${text(object['apiVersion'])}` },
             { name: 'key', value: id },
@@ -116,7 +121,7 @@ function ObjectFacts({ id, object }: { readonly id: string; readonly object: unk
 type BodyKind = 'yaml' | 'diff';
 
 /** YAML of the shown version, or what it changed; and the way to the versions before and after. */
-function Versions({ standing }: { readonly standing: ObjectStanding }) {
+function Versions({ standing }: { readonly standing: ObjectVersions }) {
   const t = useText();
   const [view, setView] = useState<BodyKind>('yaml');
   const { shown, before } = standing;
@@ -132,7 +137,13 @@ function Versions({ standing }: { readonly standing: ObjectStanding }) {
     <Section
       title={t('inspector.object.version', { at: standing.at, of: standing.of })}
       end={
-        <Segments small label={t('inspector.body')} options={options} value={shownView} onChange={setView} />
+        <SegmentedControl
+          small
+          label={t('inspector.body')}
+          options={options}
+          value={shownView}
+          onChange={setView}
+        />
       }
     >
       <VersionSteps standing={standing} />
@@ -146,7 +157,7 @@ function yamlOf(version: ObjectAt | null): string {
   return version !== null && isObject(version.object) ? printYaml(outputObject([version.object], false)) : '';
 }
 
-function VersionSteps({ standing }: { readonly standing: ObjectStanding }) {
+function VersionSteps({ standing }: { readonly standing: ObjectVersions }) {
   const t = useText();
   const session = useSession();
   const { shown, before } = standing;
@@ -174,7 +185,7 @@ function NextVersion({
   standing,
   to,
 }: {
-  readonly standing: ObjectStanding;
+  readonly standing: ObjectVersions;
   readonly to: (us: number) => void;
 }) {
   const t = useText();

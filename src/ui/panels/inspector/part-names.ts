@@ -3,10 +3,10 @@ import { ANYONE } from '../../../protocol/fault.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { RosterEntry } from '../../../protocol/update.ts';
 import { useText } from '../../kit/i18n.ts';
-import { mapName } from '../../kit/map-name.ts';
-import { podOfProgram } from '../../session/caption-words.ts';
+import { partDisplayName } from '../../kit/part-display-name.ts';
+import { podNameOfProcess } from '../../narration/captions/caption-names.ts';
 import { useSessionState } from '../../session/hooks.ts';
-import { CLIENTS } from '../../session/traffic/traffic-log.ts';
+import { CLIENTS } from '../../trace/traffic/traffic-log.ts';
 
 /** What the panels call the parts. */
 export interface PartNames {
@@ -23,13 +23,13 @@ export function partNames(roster: readonly RosterEntry[]): PartNames {
   return {
     nameOf: (part) => {
       const entry = byId.get(part);
-      if (entry === undefined) return podOfProgram(part) ?? part;
+      if (entry === undefined) return podNameOfProcess(part) ?? part;
       if (entry.title === entry.machine) return `${entry.kind} ${entry.machine}`;
       return (titles.get(entry.title) ?? 0) > 1 && entry.machine !== ''
-        ? `${mapName(entry.title)} ${entry.machine}`
-        : mapName(entry.title);
+        ? `${partDisplayName(entry.title)} ${entry.machine}`
+        : partDisplayName(entry.title);
     },
-    kindOf: (part) => byId.get(part)?.kind ?? (podOfProgram(part) === undefined ? '' : 'process'),
+    kindOf: (part) => byId.get(part)?.kind ?? (podNameOfProcess(part) === undefined ? '' : 'process'),
   };
 }
 

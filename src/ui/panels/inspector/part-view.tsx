@@ -1,45 +1,45 @@
 import { ScanSearch, Terminal, Zap } from 'lucide-react';
-import type { Face, FaceTimer, Gauge } from '../../../protocol/face.ts';
+import type { ViewState, ViewStateTimer, Gauge } from '../../../protocol/view-state.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { Button } from '../../kit/button.tsx';
 import { Chip } from '../../kit/chip.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { formatClock, formatDuration } from '../../kit/template.ts';
-import { CommandButton } from '../../parts/kubectl/command-button.tsx';
-import { useFace, useFaults, useSession, useSessionState } from '../../session/hooks.ts';
-import type { TraceWindow } from '../../session/trace-window.ts';
-import { faultsOn } from '../faults/fault-targets.ts';
-import { faultWords } from '../faults/fault-words.ts';
-import { logIn, logInLine, machineOf } from '../terminal/log-in.ts';
+import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
+import { useViewState, useFaults, useSession, useSessionState } from '../../session/hooks.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import { activeFaultsOnPart } from '../faults/fault-targets.ts';
+import { describeFault } from '../faults/fault-labels.ts';
+import { openSsh, sshCommand, sshMachineOf } from '../terminal/ssh.ts';
 import { detailRows } from './detail-rows.ts';
 import css from './inspector.module.css';
 import { MessageList } from './message-list.tsx';
 import { usePartNames } from './part-names.ts';
-import { Rows, Section } from './section.tsx';
-import { Simplified } from './simplified.tsx';
+import { PropertyList, Section } from './section.tsx';
+import { SimplifiedChip } from './simplified.tsx';
 
 /** A part: where it stands, what it waits for, its states and timers, and its latest messages. */
 export function PartView({ part }: { readonly part: string }) {
   const t = useText();
-  const face = useFace(part);
+  const viewState = useViewState(part);
   const kind = useSessionState((state) => state.roster.find((entry) => entry.id === part)?.kind);
   return (
     <>
       <div className={css.facts}>
-        {face === undefined ? (
+        {viewState === undefined ? (
           <p className={css.note}>{t('inspector.part.notYet')}</p>
         ) : (
-          <PartFacts face={face} />
+          <PartFacts viewState={viewState} />
         )}
         <PartButtons part={part} />
         {kind !== undefined && (
           <Section>
-            <Simplified part={kind} />
+            <SimplifiedChip part={kind} />
           </Section>
         )}
       </div>
-      <div className={css.middle}>{face !== undefined && <PartStates face={face} />}</div>
+      <div className={css.middle}>{viewState !== undefined && <PartStates viewState={viewState} />}</div>
       <div className={css.chain}>
         <RecentMessages part={part} />
       </div>
@@ -47,39 +47,41 @@ export function PartView({ part }: { readonly part: string }) {
   );
 }
 
-function PartFacts({ face }: { readonly face: Face }) {
+function PartFacts({ viewState }: { readonly viewState: ViewState }) {
   const t = useText();
   const faults = useFaults();
-  const on = faultsOn(faults, face.id, face.place);
+  const on = activeFaultsOnPart(faults, viewState.id, viewState.place);
   const { nameOf } = usePartNames();
   return (
     <Section>
       <div className={css.line}>
-        <StatusGlyph status={face.status} />
-        {face.place !== '' && (
-          <span className={css.aside}>{t('inspector.part.on', { place: face.place })}</span>
+        <StatusGlyph status={viewState.status} />
+        {viewState.place !== '' && (
+          <span className={css.aside}>{t('inspector.part.on', { place: viewState.place })}</span>
         )}
       </div>
-      {face.waitingFor !== null && <p className={css.note}>{t.say(face.waitingFor)}</p>}
+      {viewState.waitingFor !== null && <p className={css.note}>{t.say(viewState.waitingFor)}</p>}
       {on.map((fault) => (
         <p key={fault.id} className={css.note}>
-          <StatusGlyph status="failed" word={t.say(faultWords(fault.fault, nameOf))} />
+          <StatusGlyph status="failed" word={t.say(describeFault(fault.fault, nameOf))} />
         </p>
       ))}
-      {face.badges.length > 0 && (
+      {viewState.badges.length > 0 && (
         <div className={css.chips}>
-          {face.badges.map((badge) => (
+          {viewState.badges.map((badge) => (
             <Chip key={badge.code}>{t.say(badge)}</Chip>
           ))}
         </div>
       )}
-      <Rows
+      <PropertyList
         rows={[
-          ...face.rows,
-          ...detailRows(face.detail, t).filter((row) => !face.rows.some((own) => own.name === row.name)),
+          ...viewState.rows,
+          ...detailRows(viewState.detail, t).filter(
+            (row) => !viewState.rows.some((own) => own.name === row.name),
+          ),
         ]}
       />
-      {face.gauges.map((gauge) => (
+      {viewState.gauges.map((gauge) => (
         <GaugeLine key={gauge.name} gauge={gauge} />
       ))}
     </Section>
@@ -116,21 +118,21 @@ function GaugeLine({ gauge }: { readonly gauge: Gauge }) {
 
 const CHARTS_SHOWN = 12;
 
-function PartStates({ face }: { readonly face: Face }) {
+function PartStates({ viewState }: { readonly viewState: ViewState }) {
   const t = useText();
   const us = useSessionState((state) => state.playheadUs);
   return (
     <>
-      {face.timers.length > 0 && (
+      {viewState.timers.length > 0 && (
         <Section title={t('inspector.timers')}>
-          {face.timers.map((timer) => (
+          {viewState.timers.map((timer) => (
             <TimerLine key={`${timer.name}-${timer.dueAtUs}`} timer={timer} us={us} />
           ))}
         </Section>
       )}
-      {face.charts.length > 0 && (
+      {viewState.charts.length > 0 && (
         <Section title={t('inspector.states')}>
-          {face.charts.slice(0, CHARTS_SHOWN).map((chart) => (
+          {viewState.charts.slice(0, CHARTS_SHOWN).map((chart) => (
             <div key={`${chart.chart} ${chart.subject}`} className={css.stateLine}>
               <span className={css.stateName}>
                 {chart.chart}
@@ -144,8 +146,10 @@ function PartStates({ face }: { readonly face: Face }) {
               <span className={css.stateChip}>{chart.value}</span>
             </div>
           ))}
-          {face.charts.length > CHARTS_SHOWN && (
-            <p className={css.note}>{t('inspector.moreStates', { n: face.charts.length - CHARTS_SHOWN })}</p>
+          {viewState.charts.length > CHARTS_SHOWN && (
+            <p className={css.note}>
+              {t('inspector.moreStates', { n: viewState.charts.length - CHARTS_SHOWN })}
+            </p>
           )}
         </Section>
       )}
@@ -153,7 +157,7 @@ function PartStates({ face }: { readonly face: Face }) {
   );
 }
 
-function TimerLine({ timer, us }: { readonly timer: FaceTimer; readonly us: number }) {
+function TimerLine({ timer, us }: { readonly timer: ViewStateTimer; readonly us: number }) {
   const t = useText();
   const whole = Math.max(1, timer.dueAtUs - timer.sinceUs);
   const left = Math.max(0, timer.dueAtUs - us);
@@ -180,7 +184,7 @@ function TimerLine({ timer, us }: { readonly timer: FaceTimer; readonly us: numb
 function PartButtons({ part }: { readonly part: string }) {
   const t = useText();
   const session = useSession();
-  const machine = useSessionState((state) => machineOf({ kind: 'part', id: part }, state.roster));
+  const machine = useSessionState((state) => sshMachineOf({ kind: 'part', id: part }, state.roster));
   return (
     <Section>
       <div className={css.buttons}>
@@ -190,10 +194,10 @@ function PartButtons({ part }: { readonly part: string }) {
         <BreakButton kind="part" id={part} />
         {machine !== '' && (
           <>
-            <Button icon={Terminal} onClick={() => logIn(session, machine)}>
+            <Button icon={Terminal} onClick={() => openSsh(session, machine)}>
               {t('shell.tab.terminal')}
             </Button>
-            <CommandButton commands={[{ title: t('shell.tab.terminal'), line: logInLine(machine) }]} />
+            <CommandButton commands={[{ title: t('shell.tab.terminal'), line: sshCommand(machine) }]} />
           </>
         )}
       </div>

@@ -1,21 +1,21 @@
-import { containersOf, type PodContainer } from '../../session/pod-containers.ts';
+import { containersOf, type PodContainer } from '../../trace/pod-containers.ts';
 import { useMemo } from 'react';
 import { ScrollText, Trash2, Terminal as TerminalIcon } from 'lucide-react';
-import { ageOf } from '../../../kube/duration.ts';
-import { printedPodStatus } from '../../../kube/pod-status.ts';
+import { ageOf } from '../../../kube/notation/duration.ts';
+import { printedPodStatus } from '../../../kube/pods/pod-status.ts';
 import type { ContainerStatus, Pod } from '../../../kube/types/pod.ts';
-import { podView } from '../../canvas/view/pod-view.ts';
+import { podView } from '../../map/view/pod-view.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
-import { CommandButton } from '../../parts/kubectl/command-button.tsx';
+import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
 import { ConditionList } from './condition-list.tsx';
 import css from './inspector.module.css';
-import { sourcesOf } from './log-lines.ts';
+import { logSourcesOf } from './log-lines.ts';
 import { LogView } from './log-view.tsx';
-import { Rows, Section } from './section.tsx';
+import { PropertyList, Section } from './section.tsx';
 import { RequestsToPod } from './send-requests.tsx';
 
 /** What a Pod is at the playhead: printed STATUS beside the phase (they differ on purpose), conditions, containers, last lines. */
@@ -24,7 +24,7 @@ export function PodFacts({ id, pod }: { readonly id: string; readonly pod: Pod }
   const epochSeconds = useSessionState((state) => state.epochSeconds);
   const us = useSessionState((state) => state.playheadUs);
   const printed = printedPodStatus(pod);
-  const sources = useMemo(() => sourcesOf(id, pod), [id, pod]);
+  const sources = useMemo(() => logSourcesOf(id, pod), [id, pod]);
   return (
     <>
       <Section>
@@ -32,7 +32,7 @@ export function PodFacts({ id, pod }: { readonly id: string; readonly pod: Pod }
           <StatusGlyph status={podView(id, pod, undefined, true).status} word={printed.status} />
           <span className={css.aside}>{t('inspector.pod.printed')}</span>
         </div>
-        <Rows
+        <PropertyList
           rows={[
             { name: 'status.phase', value: pod.status?.phase ?? '' },
             { name: 'READY', value: `${printed.ready}/${printed.total}` },
@@ -102,7 +102,7 @@ function ContainerFacts({ role, spec: { name, image = '' }, status }: PodContain
           word={state.word === '' ? t('inspector.container.notYet') : state.word}
         />
       </h4>
-      <Rows
+      <PropertyList
         rows={[
           ...(role === 'main' ? [] : [{ name: 'initContainers', value: t(`inspector.container.${role}`) }]),
           { name: 'image', value: image },

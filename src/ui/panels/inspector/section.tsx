@@ -30,13 +30,13 @@ function rowName(name: string, t: Translate): string {
   return code === undefined ? name : t.say({ code });
 }
 
-export interface Row {
+export interface PropertyRow {
   readonly name: string;
   readonly value: ReactNode;
 }
 
 /** Names and values. A name with a template is said in the reader's language, any other stands as Kubernetes writes it. */
-export function Rows({ rows }: { readonly rows: readonly Row[] }) {
+export function PropertyList({ rows }: { readonly rows: readonly PropertyRow[] }) {
   const t = useText();
   if (rows.length === 0) return null;
   return (
@@ -48,7 +48,7 @@ export function Rows({ rows }: { readonly rows: readonly Row[] }) {
   );
 }
 
-function RowPair({ name, value }: Row) {
+function RowPair({ name, value }: PropertyRow) {
   return (
     <>
       <dt>{name}</dt>

@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useObjects } from '../../session/hooks.ts';
-import type { ObjectNow } from '../../session/trace-window.ts';
+import type { ObjectNow } from '../../trace/trace-window.ts';
 import { RequestsPopover } from '../traffic/requests-popover.tsx';
 import css from './inspector.module.css';
 import { Section } from './section.tsx';

@@ -1,13 +1,13 @@
 import { useText } from '../../kit/i18n.ts';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
-import { useFace, useRoster, useSession, useSometimes } from '../../session/hooks.ts';
-import { lighting } from '../../session/lighting.ts';
-import { endpointsAt, serviceView } from '../../session/traffic/services.ts';
+import { useViewState, useRoster, useSession, useThrottledAtPlayhead } from '../../session/hooks.ts';
+import { highlightHandlers } from '../../session/highlight.ts';
+import { endpointsAt, serviceView } from '../../trace/traffic/services.ts';
 import css from './inspector.module.css';
-import own from './road.module.css';
+import own from './request-path.module.css';
 import { Section } from './section.tsx';
 import { SendRequests } from './send-requests.tsx';
-import { type Door, doorsOf, selectorOf } from './service-doors.ts';
+import { type ServiceAddress, serviceAddressesOf, formatServiceSelector } from './service-addresses.ts';
 
 /** What a ping to the cluster IP finds depends on who wrote the rules. */
 const PINGS = { ipvs: 'pingIpvs', nftables: 'pingNftables' } as const;
@@ -16,18 +16,18 @@ const PINGS = { ipvs: 'pingIpvs', nftables: 'pingNftables' } as const;
 export function ServiceFacts({ id, service }: { readonly id: string; readonly service: unknown }) {
   const t = useText();
   const view = serviceView(id, service);
-  const endpoints = useSometimes((trace, us) => endpointsAt(trace, us, view));
+  const endpoints = useThrottledAtPlayhead((trace, us) => endpointsAt(trace, us, view));
   const proxy = useRoster().find(({ kind }) => kind === 'kube-proxy')?.id ?? '';
-  const mode = useFace(proxy)?.rows.find(({ name }) => name === 'mode')?.value ?? '';
+  const mode = useViewState(proxy)?.rows.find(({ name }) => name === 'mode')?.value ?? '';
   const ping = (PINGS as Readonly<Record<string, (typeof PINGS)[keyof typeof PINGS]>>)[mode] ?? 'ping';
-  const selector = selectorOf(service);
-  const doors = doorsOf(service);
+  const selector = formatServiceSelector(service);
+  const doors = serviceAddressesOf(service);
   return (
     <>
       <Section title={t('inspector.service.doors')} end={<SendRequests />}>
         <ol className={own.road}>
           {doors.map((door, i) => (
-            <DoorLine key={door.kind} door={door} number={i + 1} isLast={i === doors.length - 1} />
+            <AddressLine key={door.kind} door={door} number={i + 1} isLast={i === doors.length - 1} />
           ))}
         </ol>
         {view.clusterIP !== '' && (
@@ -51,12 +51,12 @@ export function ServiceFacts({ id, service }: { readonly id: string; readonly se
   );
 }
 
-function DoorLine({
+function AddressLine({
   door,
   number,
   isLast,
 }: {
-  readonly door: Door;
+  readonly door: ServiceAddress;
   readonly number: number;
   readonly isLast: boolean;
 }) {
@@ -97,7 +97,7 @@ function Endpoint({
         className={css.link}
         disabled={pod === ''}
         onClick={() => session.select({ kind: 'pod', id: pod })}
-        {...lighting(session, [pod])}
+        {...highlightHandlers(session, [pod])}
       >
         <bdi>{name}</bdi>
       </button>

@@ -5,7 +5,7 @@ import { MODELLED_VERSION, simplificationsOf } from './simplifications.ts';
 import css from './simplified.module.css';
 
 /** A chip that says that the model is simpler than the real part; opened, it says how. */
-export function Simplified({ part }: { readonly part: PartKind }) {
+export function SimplifiedChip({ part }: { readonly part: PartKind }) {
   const t = useText();
   const all = simplificationsOf(part);
   if (all.length === 0) return null;

@@ -1,9 +1,9 @@
 import type { HopEvent, TraceEvent } from '../../../protocol/trace.ts';
 import type { Selection } from '../../session/state.ts';
-import type { TraceWindow } from '../../session/trace-window.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
 
 /** What a selection means in the trace that is known now. */
-export type Subject =
+export type InspectorSubject =
   | { readonly kind: 'message'; readonly hop: HopEvent }
   | { readonly kind: 'event'; readonly event: Exclude<TraceEvent, HopEvent> }
   | { readonly kind: 'part'; readonly part: string }
@@ -12,7 +12,7 @@ export type Subject =
   /** An event that this future does not have. */
   | { readonly kind: 'unknown' };
 
-export function subjectOf(trace: TraceWindow, selection: Selection): Subject {
+export function resolveSelection(trace: TraceWindow, selection: Selection): InspectorSubject {
   switch (selection.kind) {
     case 'hop':
     case 'event': {

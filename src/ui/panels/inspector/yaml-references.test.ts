@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { referencesIn } from './yaml-references.ts';
+import { findYamlReferences } from './yaml-references.ts';
 
 const TEXT = `apiVersion: v1
 kind: Pod
@@ -39,7 +39,7 @@ spec:
 
 it('finds the names of other objects, each where it stands, and nothing else', () => {
   const lines = TEXT.split('\n');
-  const found = referencesIn(lines);
+  const found = findYamlReferences(lines);
   expect(found.map(({ key }) => key)).toEqual([
     'replicasets.apps/shop/web',
     'nodes/node-1',
@@ -54,5 +54,5 @@ it('finds the names of other objects, each where it stands, and nothing else', (
 });
 
 it('takes text that is no YAML as it is', () => {
-  expect(referencesIn(['', '{"nodeName":"node-2"}', ': x', 'name: web', '- - a'])).toEqual([]);
+  expect(findYamlReferences(['', '{"nodeName":"node-2"}', ': x', 'name: web', '- - a'])).toEqual([]);
 });

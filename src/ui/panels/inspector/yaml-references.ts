@@ -1,8 +1,8 @@
 import { kindOf, qualifiedResource } from '../../../kube/kinds/kinds.ts';
-import { objectKey } from '../../../kube/value.ts';
+import { objectKey } from '../../../kube/json/value.ts';
 
 /** A value in a YAML text that names another object. */
-export interface Reference {
+export interface YamlReference {
   /** Key of the object in the store, as `nodes/node-2`. */
   readonly key: string;
   /** Index of the line, and where in it the name begins and ends. */
@@ -52,7 +52,7 @@ const LINE = /^( *)((?:- )*)([\w.-]+):(?: +(.*))?$/;
 const LITERAL = /[-:] [|>][-+\d]*$/;
 
 /** Names of other objects in a text as `kubectl get -o yaml` prints it; whether there are such objects is not asked. Reads each line once. */
-export function referencesIn(lines: readonly string[]): readonly Reference[] {
+export function findYamlReferences(lines: readonly string[]): readonly YamlReference[] {
   const reader = new Reader(
     lines.map((line) => /^ {2}namespace: (\S+)/.exec(line)?.[1]).find(Boolean) ?? 'default',
   );
@@ -68,7 +68,7 @@ export function referencesIn(lines: readonly string[]): readonly Reference[] {
 }
 
 class Reader {
-  readonly found: Reference[] = [];
+  readonly found: YamlReference[] = [];
   private readonly home: string;
   private readonly open: Block[] = [];
   /** The last field whose value stands on the lines below it. */

@@ -2,8 +2,8 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { DiffBody } from '../inspector/body-view.tsx';
-import { storedKey } from '../../parts/kubectl/apply-calls.ts';
-import { type Change, changeOf, isSame } from './changes.ts';
+import { storedKey } from '../../widgets/kubectl/apply-calls.ts';
+import { type ApplyPreview, previewApply, isEmptyDiff } from './changes.ts';
 import type { ManifestObject } from './check-manifest.ts';
 import css from './manifest.module.css';
 
@@ -27,7 +27,7 @@ export function ChangesView({ objects, onVersion }: ChangesViewProps) {
     const live = session.trace.objectAt(key, session.playhead.us)?.object;
     const versions = () => session.trace.objectHistory(key).map((version) => version.object);
     return [
-      { key, entry, change: changeOf(entry.object, live as typeof entry.object | undefined, versions) },
+      { key, entry, change: previewApply(entry.object, live as typeof entry.object | undefined, versions) },
     ];
   });
   if (told.length === 0) return null;
@@ -52,7 +52,7 @@ const shortName = (key: string): string => key.replace('/default/', '/');
 
 interface ChangeOfProps {
   readonly name: string;
-  readonly change: Change;
+  readonly change: ApplyPreview;
   readonly onVersion: (version: string) => void;
 }
 
@@ -60,7 +60,7 @@ function ChangeOf({ name, change, onVersion }: ChangeOfProps) {
   const t = useText();
   const { diff, conflict } = change;
   if (diff === undefined) return <p className={css.change}>{t('panels.manifest.new', { name })}</p>;
-  const own = isSame(diff) ? (
+  const own = isEmptyDiff(diff) ? (
     <p className={css.change}>{t('panels.manifest.same', { name })}</p>
   ) : (
     <>
@@ -75,7 +75,7 @@ function ChangeOf({ name, change, onVersion }: ChangeOfProps) {
       <p className={css.change} role="note">
         <b>409 Conflict</b> {t('panels.manifest.conflict', { name, from, now })}
       </p>
-      {meanwhile !== undefined && !isSame(meanwhile) && (
+      {meanwhile !== undefined && !isEmptyDiff(meanwhile) && (
         <>
           <p className={css.change}>{t('panels.manifest.meanwhile', { from, now })}</p>
           <DiffBody lines={meanwhile} />

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { applyDefaults } from '../../../kube/defaults/defaults.ts';
-import type { KubeObject } from '../../../kube/value.ts';
+import { applyDefaults } from '../../../kube/schema/defaults/defaults.ts';
+import type { KubeObject } from '../../../kube/json/value.ts';
 import type { DiffLine } from '../../../protocol/update.ts';
-import { changeOf, isSame } from './changes.ts';
-import { checkManifest, decoded, withVersion } from './check-manifest.ts';
+import { previewApply, isEmptyDiff } from './changes.ts';
+import { checkManifest, decodeLikeServer, withResourceVersion } from './check-manifest.ts';
 import { manifestExamples } from './examples.ts';
 
 const NONE = () => [];
@@ -15,7 +15,7 @@ const signed = (diff: readonly DiffLine[] = []) =>
 function stored(object: KubeObject, version = '7'): KubeObject {
   const note = { 'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify(withNotes(object)) };
   return applyDefaults(
-    decoded({
+    decodeLikeServer({
       ...object,
       metadata: {
         ...object.metadata,
@@ -50,8 +50,8 @@ spec:
 describe('what applying a manifest changes', () => {
   it.each(manifestExamples.map(({ id, text }) => [id, text]))('is nothing the second time: %s', (_, text) => {
     for (const { object } of objectsIn(text)) {
-      expect(changeOf(object, undefined, NONE)).toEqual({ diff: undefined, conflict: undefined });
-      expect(signed(changeOf(object, stored(object), NONE).diff)).toEqual([]);
+      expect(previewApply(object, undefined, NONE)).toEqual({ diff: undefined, conflict: undefined });
+      expect(signed(previewApply(object, stored(object), NONE).diff)).toEqual([]);
     }
   });
 
@@ -61,7 +61,7 @@ describe('what applying a manifest changes', () => {
       return [...text.matchAll(/(?<=:|^ *-)(?: .*)?$/gm)].flatMap(({ index, 0: value }) =>
         [text.slice(0, index), text.slice(0, index) + text.slice(index + value.length)].filter((half) => {
           try {
-            for (const { object } of objectsIn(half)) changeOf(object, live, NONE);
+            for (const { object } of objectsIn(half)) previewApply(object, live, NONE);
             return false;
           } catch {
             return true;
@@ -80,7 +80,7 @@ describe('what applying a manifest changes', () => {
       ...live,
       metadata: { ...live.metadata, labels: { ...live.metadata.labels, seen: 'yes' } },
     };
-    expect(signed(changeOf(after!.object, byOthers, NONE).diff)).toEqual([
+    expect(signed(previewApply(after!.object, byOthers, NONE).diff)).toEqual([
       '-tier: front',
       '-- image: nginx:1.27',
       '+- image: nginx:1.28',
@@ -92,7 +92,7 @@ describe('what applying a manifest changes', () => {
     const taken = stored(entry!.object);
     const was = { ...taken, metadata: { ...taken.metadata, generation: 1 }, status: {} };
     const live = { ...taken, metadata: { ...taken.metadata, generation: 2, resourceVersion: '8' } };
-    expect(signed(changeOf(was as KubeObject, live, NONE).diff)).toEqual([]);
+    expect(signed(previewApply(was as KubeObject, live, NONE).diff)).toEqual([]);
   });
 
   it('shows both versions where the text is of an older one', () => {
@@ -104,16 +104,16 @@ describe('what applying a manifest changes', () => {
       '1.28',
     );
     const [mine] = objectsIn(text);
-    const { conflict, diff } = changeOf(mine!.object, now, () => [old, now]);
+    const { conflict, diff } = previewApply(mine!.object, now, () => [old, now]);
     expect(conflict).toMatchObject({ from: '7', now: '9' });
     expect(signed(conflict?.meanwhile)).toEqual(['-app: web', '-tier: front', '+app: other']);
     expect(signed(diff)).toContain('+- image: nginx:1.28');
-    expect(changeOf(objectsIn(text)[0]!.object, now, NONE).conflict?.meanwhile).toBeUndefined();
+    expect(previewApply(objectsIn(text)[0]!.object, now, NONE).conflict?.meanwhile).toBeUndefined();
 
-    const [again] = objectsIn(withVersion(text, mine!, '9'));
-    const change = changeOf(again!.object, now, NONE);
+    const [again] = objectsIn(withResourceVersion(text, mine!, '9'));
+    const change = previewApply(again!.object, now, NONE);
     expect(change.conflict).toBeUndefined();
-    expect(isSame(change.diff ?? [])).toBe(false);
+    expect(isEmptyDiff(change.diff ?? [])).toBe(false);
   });
 
   it('survives a note of kubectl that somebody has broken', () => {
@@ -121,6 +121,6 @@ describe('what applying a manifest changes', () => {
     const live = stored(entry!.object);
     const annotations = { 'kubectl.kubernetes.io/last-applied-configuration': '{' };
     const broken = { ...live, metadata: { ...live.metadata, annotations } };
-    expect(signed(changeOf(entry!.object, broken, NONE).diff)).toEqual([]);
+    expect(signed(previewApply(entry!.object, broken, NONE).diff)).toEqual([]);
   });
 });

@@ -1,20 +1,20 @@
 /** What applying a manifest would do to what is stored, before it is applied. Models kubectl pkg/cmd/apply/patcher.go. */
-import { applyDefaults } from '../../../kube/defaults/defaults.ts';
+import { applyDefaults } from '../../../kube/schema/defaults/defaults.ts';
 import { schemaOfKind } from '../../../kube/kinds/schema.ts';
 import { mergePatch } from '../../../kube/patch/merge-patch.ts';
 import { PatchError } from '../../../kube/patch/patch-meta.ts';
 import { strategicMergePatch } from '../../../kube/patch/strategic-merge-patch.ts';
 import { createThreeWayPatch } from '../../../kube/patch/three-way.ts';
 import { outputObject, printYaml } from '../../../kube/printers/yaml-json.ts';
-import { isObject, type JsonObject, type KubeObject } from '../../../kube/value.ts';
+import { isObject, type JsonObject, type KubeObject } from '../../../kube/json/value.ts';
 import type { DiffLine } from '../../../protocol/update.ts';
 import { diffLines } from '../inspector/diff-lines.ts';
-import { decoded } from './check-manifest.ts';
+import { decodeLikeServer } from './check-manifest.ts';
 
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /** The text was taken from an older version than the stored one: the server will refuse it with 409. */
-export interface Conflict {
+export interface VersionConflict {
   /** `resourceVersion` of the text, and of what is stored now. */
   readonly from: string;
   readonly now: string;
@@ -22,27 +22,27 @@ export interface Conflict {
   readonly meanwhile: readonly DiffLine[] | undefined;
 }
 
-export interface Change {
+export interface ApplyPreview {
   /** Lines of the stored object that applying would add and take away; undefined while there is no such object. */
   readonly diff: readonly DiffLine[] | undefined;
-  readonly conflict: Conflict | undefined;
+  readonly conflict: VersionConflict | undefined;
 }
 
-const NEW: Change = { diff: undefined, conflict: undefined };
+const NEW: ApplyPreview = { diff: undefined, conflict: undefined };
 
 /** The same pair is asked about in every frame while time runs. */
-const known = new WeakMap<KubeObject, { readonly live: KubeObject; readonly change: Change }>();
+const known = new WeakMap<KubeObject, { readonly live: KubeObject; readonly change: ApplyPreview }>();
 
 /** What becomes of `live` when `wanted` is applied. `versions` are all that were ever stored under its key. */
-export function changeOf(
+export function previewApply(
   wanted: KubeObject,
   live: KubeObject | undefined,
   versions: () => readonly unknown[],
-): Change {
+): ApplyPreview {
   if (live === undefined) return NEW;
   const last = known.get(wanted);
   if (last?.live === live) return last.change;
-  const change: Change = {
+  const change: ApplyPreview = {
     diff: diffLines(yamlOf(live), yamlOf(applied(wanted, live))),
     conflict: conflictOf(wanted, live, versions),
   };
@@ -51,7 +51,7 @@ export function changeOf(
 }
 
 /** True where a diff says that nothing would change. */
-export const isSame = (diff: readonly DiffLine[]): boolean => diff.every((line) => line.sign === ' ');
+export const isEmptyDiff = (diff: readonly DiffLine[]): boolean => diff.every((line) => line.sign === ' ');
 
 /** The stored object with the patch of `kubectl apply` on it. What kubectl notes for itself, and status, which has an address of its own, stay. */
 function applied(wanted: KubeObject, live: KubeObject): KubeObject {
@@ -68,7 +68,9 @@ function applied(wanted: KubeObject, live: KubeObject): KubeObject {
       schema,
     );
     return applyDefaults(
-      decoded(schema === undefined ? mergePatch(live, patch) : strategicMergePatch(live, patch, schema)),
+      decodeLikeServer(
+        schema === undefined ? mergePatch(live, patch) : strategicMergePatch(live, patch, schema),
+      ),
     );
   } catch (error) {
     // A list item without its merge key: the checks of the text say so at its line.
@@ -102,7 +104,7 @@ function conflictOf(
   wanted: KubeObject,
   live: KubeObject,
   versions: () => readonly unknown[],
-): Conflict | undefined {
+): VersionConflict | undefined {
   const from = wanted.metadata.resourceVersion;
   const now = live.metadata.resourceVersion;
   if (!from || now === undefined || from === now) return undefined;

@@ -1,4 +1,4 @@
-import { applyDefaults } from '../../../kube/defaults/defaults.ts';
+import { applyDefaults } from '../../../kube/schema/defaults/defaults.ts';
 import { kindOf } from '../../../kube/kinds/kinds.ts';
 import { schemaOfKind } from '../../../kube/kinds/schema.ts';
 import {
@@ -8,18 +8,18 @@ import {
   pathSteps,
   type Position,
   positionOf,
-} from '../../../kube/manifest.ts';
-import { decodeReport } from '../../../kube/validation/decode.ts';
-import { decodedObject } from '../../../kube/validation/decoded.ts';
-import { validateCreate } from '../../../kube/validation/validation.ts';
-import { isObject, type JsonObject, type KubeObject } from '../../../kube/value.ts';
-import type { Sayable } from '../../kit/i18n.ts';
+} from '../../../kube/manifest/manifest.ts';
+import { decodeReport } from '../../../kube/schema/validation/decode.ts';
+import { decodedObject } from '../../../kube/schema/validation/decoded.ts';
+import { validateCreate } from '../../../kube/schema/validation/validation.ts';
+import { isObject, type JsonObject, type KubeObject } from '../../../kube/json/value.ts';
+import type { TranslatableText } from '../../kit/i18n.ts';
 import { nearestField, schemaAt } from './schema-path.ts';
 
 /** Something that kubectl or the API server would refuse; what they say themselves stays in their words. */
 export interface ManifestIssue {
   readonly position: Position;
-  readonly text: Sayable;
+  readonly text: TranslatableText;
 }
 
 /** An object that the manifest holds, complete enough to be sent. */
@@ -53,7 +53,7 @@ export function checkManifest(text: string): ManifestCheck {
 }
 
 /** The text with another `resourceVersion` in one of its objects. */
-export function withVersion(text: string, { document }: ManifestObject, version: string): string {
+export function withResourceVersion(text: string, { document }: ManifestObject, version: string): string {
   const { line } = positionOf(document, 'metadata.resourceVersion');
   return text
     .split('\n')
@@ -62,7 +62,7 @@ export function withVersion(text: string, { document }: ManifestObject, version:
 }
 
 /** What the server's decoder makes of an object. */
-export const decoded = (object: KubeObject): KubeObject =>
+export const decodeLikeServer = (object: KubeObject): KubeObject =>
   decodedObject(
     object as unknown as JsonObject,
     schemaOfKind(object.apiVersion, object.kind),
@@ -127,7 +127,7 @@ function unknownField(
 
 /** As the server sees it: without the fields that have no value yet, in a namespace, with defaults. */
 function validationIssues(written: KubeObject, document: ManifestDocument): readonly ManifestIssue[] {
-  const object = decoded(written);
+  const object = decodeLikeServer(written);
   const namespaced = kindOf(object.apiVersion, object.kind)?.namespaced === true;
   const placed: KubeObject =
     namespaced && !object.metadata.namespace
@@ -150,10 +150,13 @@ function pathInDecodeError(text: string): string {
 }
 
 /** Field paths that a refusal of the server names, each with the position of that field: errors are shown where they belong. */
-export function issuesInRefusal(lines: readonly string[], check: ManifestCheck): readonly ManifestIssue[] {
+export function issuesInServerError(
+  lines: readonly string[],
+  check: ManifestCheck,
+): readonly ManifestIssue[] {
   const found: ManifestIssue[] = [];
   for (const line of lines) {
-    const path = pathInRefusal(line);
+    const path = pathInServerError(line);
     const document = check.objects[0]?.document;
     if (path !== '' && document !== undefined) found.push(said(positionOf(document, path), line));
   }
@@ -162,7 +165,7 @@ export function issuesInRefusal(lines: readonly string[], check: ManifestCheck):
 
 const ROOTS = new Set(['spec', 'metadata', 'data', 'status', 'subjects', 'rules']);
 
-function pathInRefusal(line: string): string {
+function pathInServerError(line: string): string {
   for (const word of line.split(' ')) {
     const path = word.replaceAll('"', '').replaceAll(',', '');
     const end = path.endsWith(':') ? path.slice(0, -1) : path;

@@ -6,23 +6,23 @@ import { useText } from '../../kit/i18n.ts';
 import { Menu } from '../../kit/menu.tsx';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { useLogs, useSession, useSessionState } from '../../session/hooks.ts';
-import { applyCalls } from '../../parts/kubectl/apply-calls.ts';
-import { CommandButton } from '../../parts/kubectl/command-button.tsx';
+import { applyCalls } from '../../widgets/kubectl/apply-calls.ts';
+import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
 import { ChangesView } from './changes-view.tsx';
 import {
   checkManifest,
-  issuesInRefusal,
+  issuesInServerError,
   MANIFEST_NAME,
   type ManifestCheck,
   type ManifestIssue,
   type ManifestObject,
-  withVersion,
+  withResourceVersion,
 } from './check-manifest.ts';
 import { manifestExamples } from './examples.ts';
-import { keepText, keptText } from './kept-text.ts';
+import { saveManifestText, savedManifestText } from './editor-draft.ts';
 import css from './manifest.module.css';
 import { useYamlEditor } from './use-yaml-editor.ts';
-import { goToMark, type Mark, replaceText, showMarks } from './yaml-editor.ts';
+import { goToDiagnostic, type EditorDiagnostic, replaceText, showDiagnostics } from './yaml-editor.ts';
 
 const APPLY_LINE = `kubectl apply -f ${MANIFEST_NAME}`;
 const DRY_RUN_LINE = `${APPLY_LINE} --dry-run=server`;
@@ -34,22 +34,22 @@ export function ManifestEditor() {
   const t = useText();
   const session = useSession();
   const us = useSessionState((state) => state.playheadUs);
-  const [text, setText] = useState(() => keptText(session) ?? manifestExamples[0]?.text ?? '');
+  const [text, setText] = useState(() => savedManifestText(session) ?? manifestExamples[0]?.text ?? '');
   const [sent, setSent] = useState<{ readonly after: number; readonly text: string } | null>(null);
   const check = useMemo(() => checkManifest(text), [text]);
-  const refusal = useRefusal(sent, text, check);
+  const refusal = useServerError(sent, text, check);
   const issues = useMemo(() => [...check.issues, ...refusal.issues], [check, refusal]);
   const marks = useMemo(
-    () => issues.map((issue): Mark => ({ ...issue.position, message: t.say(issue.text) })),
+    () => issues.map((issue): EditorDiagnostic => ({ ...issue.position, message: t.say(issue.text) })),
     [issues, t],
   );
   const change = (next: string) => {
-    keepText(session, next);
+    saveManifestText(session, next);
     setText(next);
   };
   const { host, view } = useYamlEditor(text, change, t('panels.manifest.label'));
   useEffect(() => {
-    if (view.current !== null) showMarks(view.current, marks);
+    if (view.current !== null) showDiagnostics(view.current, marks);
   }, [view, marks]);
   const apply = (line: string) => {
     setSent({ after: session.trace.logCount(TERMINAL, Number.POSITIVE_INFINITY), text });
@@ -67,8 +67,8 @@ export function ManifestEditor() {
         issues={issues}
         marks={marks}
         said={refusal.said}
-        onGo={(mark) => view.current !== null && goToMark(view.current, mark)}
-        onVersion={(of, version) => pick(withVersion(text, of, version))}
+        onGo={(mark) => view.current !== null && goToDiagnostic(view.current, mark)}
+        onVersion={(of, version) => pick(withResourceVersion(text, of, version))}
       />
     </section>
   );
@@ -129,7 +129,7 @@ function Bar({ text, problems, onPick, onApply }: BarProps) {
 const NO_ISSUES: readonly ManifestIssue[] = [];
 
 /** What kubectl said of the last apply, while the text is still the one that was sent. */
-function useRefusal(
+function useServerError(
   sent: { readonly after: number; readonly text: string } | null,
   text: string,
   check: ManifestCheck,
@@ -143,7 +143,7 @@ function useRefusal(
     const refused = lines.filter((line) => line.stream === 'stderr').flatMap((line) => line.text.split('\n'));
     return {
       said: lines.map((line) => line.text).slice(0, SAID_MAX),
-      issues: issuesInRefusal(refused, check),
+      issues: issuesInServerError(refused, check),
     };
   }, [sent, text, logs, check]);
 }
@@ -151,9 +151,9 @@ function useRefusal(
 interface SideProps {
   readonly check: ManifestCheck;
   readonly issues: readonly ManifestIssue[];
-  readonly marks: readonly Mark[];
+  readonly marks: readonly EditorDiagnostic[];
   readonly said: readonly string[];
-  readonly onGo: (mark: Mark) => void;
+  readonly onGo: (mark: EditorDiagnostic) => void;
   readonly onVersion: (of: ManifestObject, version: string) => void;
 }
 

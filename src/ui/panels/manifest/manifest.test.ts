@@ -1,12 +1,12 @@
 import { Text } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
 import { translatorFor } from '../../kit/i18n.ts';
-import { applyCalls } from '../../parts/kubectl/apply-calls.ts';
-import { checkManifest, issuesInRefusal } from './check-manifest.ts';
+import { applyCalls } from '../../widgets/kubectl/apply-calls.ts';
+import { checkManifest, issuesInServerError } from './check-manifest.ts';
 import { manifestExamples } from './examples.ts';
 import { kindAround, pathAt } from './schema-completion.ts';
 import { nearestField, schemaAt } from './schema-path.ts';
-import { coloured, partsOfLine } from './yaml-colours.ts';
+import { yamlDecorations, tokenizeYamlLine } from './yaml-highlighting.ts';
 
 const t = translatorFor('en');
 const problems = (text: string) =>
@@ -57,7 +57,7 @@ describe('the manifest editor', () => {
 
   it('shows a refusal of the server where the field stands', () => {
     const check = checkManifest(manifestExamples[0]?.text ?? '');
-    const [issue] = issuesInRefusal(
+    const [issue] = issuesInServerError(
       ['The Pod "web" is invalid: spec.containers[0].image: Invalid value: "x"'],
       check,
     );
@@ -101,14 +101,14 @@ describe('completion of fields', () => {
   });
 
   it('tells keys from values and remarks', () => {
-    expect(partsOfLine('  - name: "a: # b" # c')).toEqual({ keyFrom: 4, keyTo: 8, remark: 19 });
-    expect(partsOfLine('# all')).toEqual({ keyFrom: 0, keyTo: 0, remark: 0 });
+    expect(tokenizeYamlLine('  - name: "a: # b" # c')).toEqual({ keyFrom: 4, keyTo: 8, remark: 19 });
+    expect(tokenizeYamlLine('# all')).toEqual({ keyFrom: 0, keyTo: 0, remark: 0 });
   });
 
   it('colours a line once of which two pieces are in sight', () => {
     const doc = Text.of([`a: ${'x'.repeat(9_000)}`, 'b: c']);
     const ranges: [number, number][] = [];
-    coloured(doc, [
+    yamlDecorations(doc, [
       { from: 0, to: 100 },
       { from: 5_000, to: doc.length },
     ]).between(0, doc.length, (from, to) => {

@@ -1,7 +1,7 @@
 import type { CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import { resources } from '../../../kube/kinds/kinds.ts';
-import { apiVersionOf } from '../../../kube/value.ts';
-import { openingOf, schemaAt, typeWord } from './schema-path.ts';
+import { apiVersionOf } from '../../../kube/json/value.ts';
+import { fieldCompletionSuffix, schemaAt, schemaTypeLabel } from './schema-path.ts';
 
 /** A line of YAML as completion needs it: how far it is indented, whether it begins a list item, and its key. */
 interface YamlLine {
@@ -94,8 +94,8 @@ export function completeField(context: CompletionContext): CompletionResult | nu
       : null;
   const options = [...schema.fields.values()].map((field) => ({
     label: field.name,
-    detail: typeWord(field.type),
-    apply: field.name + openingOf(field),
+    detail: schemaTypeLabel(field.type),
+    apply: field.name + fieldCompletionSuffix(field),
     boost: field.isRequired ? 1 : 0,
   }));
   return { from: pos - word.length, options };

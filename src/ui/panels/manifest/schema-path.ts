@@ -26,12 +26,12 @@ function inside(type: SchemaType, step: string | number): SchemaType | undefined
 }
 
 /** What a field holds, in a word: `string`, `list of Container`, `map of string`. */
-export function typeWord(type: SchemaType): string {
+export function schemaTypeLabel(type: SchemaType): string {
   switch (type.is) {
     case 'list':
-      return `[]${typeWord(type.of)}`;
+      return `[]${schemaTypeLabel(type.of)}`;
     case 'map':
-      return `map[string]${typeWord(type.of)}`;
+      return `map[string]${schemaTypeLabel(type.of)}`;
     case 'ref':
       return type.name.slice(type.name.lastIndexOf('.') + 1);
     default:
@@ -40,7 +40,7 @@ export function typeWord(type: SchemaType): string {
 }
 
 /** What to write behind the name of a field so that its value can follow. */
-export function openingOf(field: SchemaField): string {
+export function fieldCompletionSuffix(field: SchemaField): string {
   const { is } = field.type;
   return is === 'ref' || is === 'map' || is === 'list' ? ':' : ': ';
 }

@@ -7,10 +7,10 @@ import { searchKeymap } from '@codemirror/search';
 import { EditorState, type Text } from '@codemirror/state';
 import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
 import { completeField } from './schema-completion.ts';
-import { yamlColours } from './yaml-colours.ts';
+import { yamlHighlighting } from './yaml-highlighting.ts';
 
 /** A problem as the editor marks it. */
-export interface Mark {
+export interface EditorDiagnostic {
   readonly line: number;
   readonly column: number;
   readonly message: string;
@@ -70,7 +70,7 @@ export function createYamlEditor({ host, text, label, onChange }: EditorOptions)
         highlightActiveLine(),
         indentUnit.of('  '),
         yaml(),
-        yamlColours,
+        yamlHighlighting,
         autocompletion({ override: [completeField], icons: false }),
         keymap.of([...completionKeymap, ...defaultKeymap, ...historyKeymap, ...searchKeymap, ...lintKeymap]),
         EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
@@ -89,7 +89,7 @@ export function replaceText(view: EditorView, text: string): void {
 }
 
 /** Marks problems at their lines, from the column to the end of the word. */
-export function showMarks(view: EditorView, marks: readonly Mark[]): void {
+export function showDiagnostics(view: EditorView, marks: readonly EditorDiagnostic[]): void {
   const diagnostics = marks.map(
     (mark): Diagnostic => ({ ...rangeOf(view.state.doc, mark), severity: 'error', message: mark.message }),
   );
@@ -102,12 +102,15 @@ export function showMarks(view: EditorView, marks: readonly Mark[]): void {
 }
 
 /** Puts the cursor at a problem. */
-export function goToMark(view: EditorView, mark: Mark): void {
+export function goToDiagnostic(view: EditorView, mark: EditorDiagnostic): void {
   view.dispatch({ selection: { anchor: rangeOf(view.state.doc, mark).from }, scrollIntoView: true });
   view.focus();
 }
 
-function rangeOf(doc: Text, { line, column }: Mark): { readonly from: number; readonly to: number } {
+function rangeOf(
+  doc: Text,
+  { line, column }: EditorDiagnostic,
+): { readonly from: number; readonly to: number } {
   const found = doc.line(Math.min(Math.max(1, line), doc.lines));
   const from = Math.min(found.from + Math.max(0, column - 1), found.to);
   const rest = doc.sliceString(from, found.to);

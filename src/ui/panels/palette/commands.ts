@@ -1,7 +1,7 @@
-import { ANYTHING } from '../faults/anything.ts';
+import { ANY_TARGET } from '../faults/any-target.ts';
 import type { TextCode } from '../../kit/i18n.ts';
 import type { Session } from '../../session/session.ts';
-import { togglePresenting } from '../presenter/presenting.ts';
+import { togglePresenting } from '../../learn/presenter/presenting.ts';
 import { speedStep } from '../transport/speed.ts';
 
 export type CommandGroup = 'do' | 'time' | 'view';
@@ -53,7 +53,7 @@ function focusWhenThere(selector: string): void {
 /** X on the keyboard: the menu opens for what is selected, in the middle of the map. */
 function breakSelected(session: Session): void {
   const { selection, xray } = session.state;
-  const target = selection ?? (xray === null ? ANYTHING : ({ kind: 'part', id: xray } as const));
+  const target = selection ?? (xray === null ? ANY_TARGET : ({ kind: 'part', id: xray } as const));
   session.openFaultMenu(target, window.innerWidth / 3, window.innerHeight / 4);
 }
 
@@ -87,9 +87,11 @@ export const pageCommands: readonly PageCommand[] = [
   command('connect', 'do', 'terminal.title', '', (session) => session.set({ overlay: 'connect' })),
   command('play', 'time', 'shell.key.play', 'Space K', (session) => session.playhead.toggle()),
   command('step-forward', 'time', 'transport.stepForward', 'PgDn N', (session) =>
-    session.playhead.step(1, 'beat'),
+    session.playhead.step(1, 'storyStep'),
   ),
-  command('step-back', 'time', 'transport.stepBack', 'PgUp', (session) => session.playhead.step(-1, 'beat')),
+  command('step-back', 'time', 'transport.stepBack', 'PgUp', (session) =>
+    session.playhead.step(-1, 'storyStep'),
+  ),
   command('hop-forward', 'time', 'transport.messageForward', '→', (session) =>
     session.playhead.step(1, 'hop'),
   ),

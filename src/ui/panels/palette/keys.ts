@@ -1,4 +1,4 @@
-import type { OwnKeys } from '../../session/state.ts';
+import type { CustomShortcuts } from '../../session/state.ts';
 
 /** What of a keyboard event decides which command it means. */
 export interface KeyPress {
@@ -9,7 +9,7 @@ export interface KeyPress {
   readonly alt: boolean;
 }
 
-export const pressOf = (event: KeyboardEvent): KeyPress => ({
+export const keyPressOf = (event: KeyboardEvent): KeyPress => ({
   key: event.key,
   code: event.code,
   shift: event.shiftKey,
@@ -85,7 +85,7 @@ const withCtrl = new Map<string, string>([
 const SHIFTED: ReadonlySet<string> = new Set(['?', '+', '/', '.', '0', '1', '2', '3']);
 
 /** The single key that each command is given, where it has one: of two the first. */
-export const givenKeys: ReadonlyMap<string, string> = new Map(
+export const defaultKeys: ReadonlyMap<string, string> = new Map(
   [...byKey]
     .filter(([key]) => key.length === 1 && key !== ' ')
     .map(([key, id]) => [id, key] as const)
@@ -93,25 +93,25 @@ export const givenKeys: ReadonlyMap<string, string> = new Map(
 );
 
 /** A single key as it is shown. */
-export const printedSign = (key: string): string => (key === '-' ? '−' : key.toUpperCase());
+export const singleKeyLabel = (key: string): string => (key === '-' ? '−' : key.toUpperCase());
 
 /** For `KeyNames`. */
-export function keyNamesOf(own: OwnKeys): ReadonlyMap<string, string> {
-  return new Map([...givenKeys].map(([id, key]) => [printedSign(key), printedSign(own[id] ?? key)]));
+export function keyNamesOf(own: CustomShortcuts): ReadonlyMap<string, string> {
+  return new Map([...defaultKeys].map(([id, key]) => [singleKeyLabel(key), singleKeyLabel(own[id] ?? key)]));
 }
 
 /** The command that a key press means, or null. A command that has a key of the reader's own no longer hears its given single keys. */
-export function commandOfKey(press: KeyPress, own: OwnKeys = {}): string | null {
-  const given = givenCommandOf(press);
+export function commandOfKey(press: KeyPress, own: CustomShortcuts = {}): string | null {
+  const given = defaultCommandOf(press);
   if (!isSingleKey(press) || press.alt) return given;
   const key = press.key.toLowerCase();
   // Signs may need Shift; with a letter it means nothing.
   const isMeant = !press.shift || key === key.toUpperCase();
-  const chosen = isMeant ? [...givenKeys.keys()].find((id) => own[id] === key) : undefined;
+  const chosen = isMeant ? [...defaultKeys.keys()].find((id) => own[id] === key) : undefined;
   return chosen ?? (given !== null && given in own ? null : given);
 }
 
-function givenCommandOf(press: KeyPress): string | null {
+function defaultCommandOf(press: KeyPress): string | null {
   const key = press.key.length === 1 ? press.key.toLowerCase() : press.key;
   if (press.alt) return null;
   if (press.ctrlOrMeta) return key === 'z' && press.shift ? 'redo' : (withCtrl.get(key) ?? null);
@@ -120,7 +120,7 @@ function givenCommandOf(press: KeyPress): string | null {
 }
 
 /** What a presenter's clicker sends: it steps wherever the focus is. */
-export function isClicker(press: KeyPress): boolean {
+export function isClickerKey(press: KeyPress): boolean {
   return (
     (press.key === 'PageDown' || press.key === 'PageUp') && !press.shift && !press.alt && !press.ctrlOrMeta
   );

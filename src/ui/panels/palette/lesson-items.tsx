@@ -1,10 +1,10 @@
 import { Command } from 'cmdk';
 import { GraduationCap } from 'lucide-react';
-import { lessonCards } from '../../../lessons/shelf.ts';
+import { lessonCards } from '../../../lessons/catalog.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useSessionState } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
-import { beginDemo } from '../demos/open-demo.ts';
+import { startLesson } from '../../learn/player/lesson-lifecycle.ts';
 import css from './palette.module.css';
 
 /** The lessons, by their titles in both languages and by what else people look them up by. */
@@ -25,7 +25,7 @@ export function LessonItems({
           className={css.item}
           value={`${title[locale]} ${id}`}
           keywords={[keywords, ...Object.values(title), ...Object.values(line)]}
-          onSelect={close(() => void beginDemo(session, id))}
+          onSelect={close(() => void startLesson(session, id))}
         >
           <GraduationCap size={14} strokeWidth={1.75} aria-hidden />
           {title[locale]}

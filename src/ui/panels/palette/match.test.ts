@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
-import { readCatalog } from '../../kit/catalog.ts';
+import { loadCatalog } from '../../kit/catalog.ts';
 import { translatorFor } from '../../kit/i18n.ts';
-import { aliasesOf, words } from '../words/words.ts';
-import { match } from './match.ts';
+import { aliasesOf, glossaryTerms } from '../glossary/glossary.ts';
+import { matchScore } from './match.ts';
 
-await readCatalog('zh-CN');
+await loadCatalog('zh-CN');
 
 test('letters scattered over a name are no match; whole words and beginnings come first', () => {
-  expect(match('Node node', 'dns')).toBe(0);
-  expect(match('containerd', 'cordon')).toBe(0);
-  expect(match('kube-scheduler', 'scheduler')).toBeGreaterThan(match('reschedulers', 'scheduler'));
-  expect(match('anything', 'a+b(')).toBe(0);
-  expect(match('Go to', '')).toBe(1);
+  expect(matchScore('Node node', 'dns')).toBe(0);
+  expect(matchScore('containerd', 'cordon')).toBe(0);
+  expect(matchScore('kube-scheduler', 'scheduler')).toBeGreaterThan(matchScore('reschedulers', 'scheduler'));
+  expect(matchScore('anything', 'a+b(')).toBe(0);
+  expect(matchScore('Go to', '')).toBe(1);
 });
 
 /** What people typed and did not find. */
@@ -34,8 +34,10 @@ test.each([
   ['zh-CN', '污点', 'taint'],
 ] as const)('in %s "%s" finds its word first', (locale, typed, id) => {
   const t = translatorFor(locale);
-  const scores = words.map((word) => match(`${word.name} ${word.id}`, typed, aliasesOf(t, word)));
+  const scores = glossaryTerms.map((word) =>
+    matchScore(`${word.name} ${word.id}`, typed, aliasesOf(t, word)),
+  );
   const best = Math.max(...scores);
   expect(best).toBeGreaterThan(0);
-  expect(words.filter((_, i) => scores[i] === best).map((word) => word.id)).toContain(id);
+  expect(glossaryTerms.filter((_, i) => scores[i] === best).map((word) => word.id)).toContain(id);
 });

@@ -2,7 +2,7 @@
  * How well an entry answers what was typed, 0 = not at all: every word must stand in its name or in the words it is also known by, as it is. Letters
  * scattered over a name are no match: "dns" must not find "Node".
  */
-export function match(value: string, search: string, keywords: readonly string[] = []): number {
+export function matchScore(value: string, search: string, keywords: readonly string[] = []): number {
   const name = value.toLowerCase();
   const also = keywords.join(' ').toLowerCase();
   let score = 1;

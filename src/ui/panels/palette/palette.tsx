@@ -3,24 +3,24 @@ import { useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useKeyName } from '../../kit/key-names.ts';
-import { mapName } from '../../kit/map-name.ts';
+import { partDisplayName } from '../../kit/part-display-name.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
 import { Sheet } from '../../kit/sheet.tsx';
-import { CommandFold } from '../../parts/kubectl/command-button.tsx';
-import { useFirstPodLine } from '../../parts/kubectl/first-pod-button.tsx';
+import { CommandFold } from '../../widgets/kubectl/command-button.tsx';
+import { useFirstPodCommand } from '../../widgets/kubectl/first-pod-button.tsx';
 import { useObjects, useRoster, useSession, useSessionState } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
-import { searchFaults, soughtBy } from '../faults/all-faults.ts';
-import { carryOut } from '../faults/fault-options.tsx';
-import { useFaultScene } from '../faults/use-fault-scene.ts';
+import { searchFaults, faultSearchText } from '../faults/fault-search.ts';
+import { applyFaultOption } from '../faults/fault-options.tsx';
+import { useFaultContext } from '../faults/use-fault-context.ts';
 import { PresetItems } from '../presets/preset-items.tsx';
-import { aliasesOf, sentenceOf, words } from '../words/words.ts';
+import { aliasesOf, definitionOf, glossaryTerms } from '../glossary/glossary.ts';
 import { ClusterItems } from './cluster-items.tsx';
 import { type CommandGroup, pageCommands } from './commands.ts';
 import { LessonItems } from './lesson-items.tsx';
-import { DeskItems } from '../presenter/desk-items.tsx';
-import { match } from './match.ts';
-import { thingOf } from './thing-of.ts';
+import { PresenterItems } from '../../learn/presenter/presenter-items.tsx';
+import { matchScore } from './match.ts';
+import { targetOfTerm } from './term-target.ts';
 import css from './palette.module.css';
 
 /** In `Space K`, but not in `Ctrl Y`. */
@@ -61,7 +61,13 @@ function PaletteBody({ session }: { readonly session: Session }) {
   const [chosen, setChosen] = useState('');
   return (
     <>
-      <Command label={t('shell.palette.title')} loop filter={match} value={chosen} onValueChange={setChosen}>
+      <Command
+        label={t('shell.palette.title')}
+        loop
+        filter={matchScore}
+        value={chosen}
+        onValueChange={setChosen}
+      >
         <Command.Input
           className={css.input}
           placeholder={t('shell.palette.hint')}
@@ -89,7 +95,7 @@ function PaletteBody({ session }: { readonly session: Session }) {
               </Command.Item>
             </Command.Group>
           )}
-          {isPresenting && <DeskItems session={session} close={close} className={css.item} />}
+          {isPresenting && <PresenterItems session={session} close={close} className={css.item} />}
           {GROUPS.map((group) => (
             <Command.Group key={group} heading={t(`shell.palette.group.${group}`)}>
               {pageCommands
@@ -110,13 +116,13 @@ function PaletteBody({ session }: { readonly session: Session }) {
             </Command.Group>
           ))}
           {hasClusters && <ClusterItems close={close} />}
-          <Things session={session} close={close} />
+          <PartAndPodItems session={session} close={close} />
           {line !== '' && <LessonItems session={session} close={close} />}
           {line !== '' && (
             <PresetItems session={session} close={close} className={`${css.item} ${css.word}`} />
           )}
-          {line !== '' && <Faults session={session} close={close} text={line} />}
-          {line !== '' && <Words session={session} close={close} />}
+          {line !== '' && <FaultItems session={session} close={close} text={line} />}
+          {line !== '' && <GlossaryItems session={session} close={close} />}
         </Command.List>
       </Command>
       <StandsFor chosen={chosen} line={line} />
@@ -127,7 +133,7 @@ function PaletteBody({ session }: { readonly session: Session }) {
 /** The line that the chosen item would run, and its API calls. Outside the list, where Enter would run it. */
 function StandsFor({ chosen, line }: { readonly chosen: string; readonly line: string }) {
   const t = useText();
-  const firstPod = useFirstPodLine();
+  const firstPod = useFirstPodCommand();
   const isTyped = chosen === line && isKubectl(line);
   if (!isTyped && chosen !== `${t('shell.runFirstPod')} first-pod`) return null;
   return (
@@ -137,24 +143,24 @@ function StandsFor({ chosen, line }: { readonly chosen: string; readonly line: s
   );
 }
 
-interface ThingsProps {
+interface ItemsProps {
   readonly session: Session;
   readonly close: (run: () => void) => () => void;
 }
 
-function Things({ session, close }: ThingsProps) {
+function PartAndPodItems({ session, close }: ItemsProps) {
   const t = useText();
   const roster = useSessionState((state) => state.roster);
   const pods = useObjects('pods/');
   const keywordsOf = (kind: string) => {
-    const word = words.find(({ id }) => id === `part.${kind}`);
+    const word = glossaryTerms.find(({ id }) => id === `part.${kind}`);
     return word === undefined ? [] : aliasesOf(t, word);
   };
   return (
     <>
       <Command.Group heading={t('shell.palette.group.parts')}>
         {roster.map((part) => {
-          const title = mapName(part.title);
+          const title = partDisplayName(part.title);
           const name = part.machine === '' || part.title === part.id ? title : `${title} · ${part.machine}`;
           const said = t('shell.palette.xray', { name });
           return (
@@ -191,18 +197,18 @@ function Things({ session, close }: ThingsProps) {
 const FAULTS_SHOWN_MAX = 6;
 
 /** What can go wrong, by what it is called: "power off", "crash etcd-2". */
-function Faults({ session, close, text }: ThingsProps & { readonly text: string }) {
+function FaultItems({ session, close, text }: ItemsProps & { readonly text: string }) {
   const t = useText();
-  const scene = useFaultScene();
-  const { found } = searchFaults(scene, text, (option) => soughtBy(option, t), FAULTS_SHOWN_MAX);
+  const scene = useFaultContext();
+  const { found } = searchFaults(scene, text, (option) => faultSearchText(option, t), FAULTS_SHOWN_MAX);
   return (
     <Command.Group heading={t('fault.title')}>
       {found.map(({ target, option }) => (
         <Command.Item
           key={`${target.name} ${option.id}`}
           className={css.item}
-          value={`${soughtBy(option, t)} ${target.name} ${option.kind}`}
-          onSelect={close(() => carryOut(session, option))}
+          value={`${faultSearchText(option, t)} ${target.name} ${option.kind}`}
+          onSelect={close(() => applyFaultOption(session, option))}
         >
           <PartIcon kind="fault" size={14} />
           {t.say(option.label)}
@@ -213,14 +219,14 @@ function Faults({ session, close, text }: ThingsProps & { readonly text: string 
 }
 
 /** What every word means, and what of Kubernetes is not here yet: an answer in place of "nothing found". */
-function Words({ session, close }: ThingsProps) {
+function GlossaryItems({ session, close }: ItemsProps) {
   const t = useText();
   // CoreDNS and ingress-nginx run in Pods: they are among those that have come since.
   const roster = useRoster();
   return (
     <Command.Group heading={t('words.title')}>
-      {words.map((word) => {
-        const sentence = sentenceOf(t, word);
+      {glossaryTerms.map((word) => {
+        const sentence = definitionOf(t, word);
         return (
           <Command.Item
             key={word.id}
@@ -228,7 +234,7 @@ function Words({ session, close }: ThingsProps) {
             value={`${word.name} ${word.id}`}
             keywords={[...aliasesOf(t, word)]}
             onSelect={close(() => {
-              const thing = thingOf(word.id, roster, session);
+              const thing = targetOfTerm(word.id, roster, session);
               if (thing === undefined)
                 session.say({ id: 'word', tone: 'note', text: { code: `words.${word.id}` } });
               else session.select(thing);

@@ -2,9 +2,9 @@ import { Keyboard } from 'lucide-react';
 import { type TextCode, useText } from '../../kit/i18n.ts';
 import { Button } from '../../kit/button.tsx';
 import { Sheet } from '../../kit/sheet.tsx';
-import { Segments } from '../../kit/tabs.tsx';
+import { SegmentedControl } from '../../kit/tabs.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import { chosenIn, wordsOf } from '../presets/choices.ts';
+import { presetChoiceOf, presetLabel } from '../presets/choices.ts';
 import css from './palette.module.css';
 
 export function Settings() {
@@ -26,7 +26,7 @@ export function Settings() {
       <div className={css.settings}>
         <div className={css.row}>
           {t('shell.theme')}
-          <Segments
+          <SegmentedControl
             label={t('shell.theme')}
             value={theme}
             onChange={(next) => session.set({ theme: next })}
@@ -38,7 +38,7 @@ export function Settings() {
         </div>
         <div className={css.row}>
           {t('shell.language')}
-          <Segments
+          <SegmentedControl
             label={t('shell.language')}
             value={locale}
             onChange={(next) => session.set({ locale: next })}
@@ -53,7 +53,7 @@ export function Settings() {
             {t('shell.text')}
             <small>{t('shell.text.hint')}</small>
           </span>
-          <Segments
+          <SegmentedControl
             label={t('shell.text')}
             value={textSize}
             onChange={(next) => session.set({ textSize: next })}
@@ -66,7 +66,7 @@ export function Settings() {
         <div className={css.row}>
           <span>
             {t('shell.presets')}
-            <small>{wordsOf(t, chosenIn(world))}</small>
+            <small>{presetLabel(t, presetChoiceOf(world))}</small>
           </span>
           <Button onClick={() => session.set({ overlay: 'presets' })}>{t('shell.presets.choose')}</Button>
         </div>

@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { useSession } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
 import { pageCommands } from './commands.ts';
-import { commandOfKey, isClicker, isSingleKey, pressOf } from './keys.ts';
+import { commandOfKey, isClickerKey, isSingleKey, keyPressOf } from './keys.ts';
 
 const commandById = new Map(pageCommands.map((command) => [command.id, command]));
 
@@ -44,7 +44,7 @@ function leaveClicked(event: KeyboardEvent): void {
 function handle(event: KeyboardEvent, session: Session): void {
   // An input method is composing (Chinese, Japanese): its keys are not for us.
   if (event.defaultPrevented || event.isComposing || event.key === 'Process') return;
-  const press = pressOf(event);
+  const press = keyPressOf(event);
   const id = commandOfKey(press, session.state.ownKeys);
   if (id === null || isTaken(event, id)) return;
   if (isSingleKey(press) && !session.state.shortcutsOn) return;
@@ -57,9 +57,9 @@ function handle(event: KeyboardEvent, session: Session): void {
 /** Before anything on the page hears of it: a terminal or an editor would keep the clicker's keys for itself. */
 function handleFirst(event: KeyboardEvent, session: Session): void {
   leaveClicked(event);
-  const press = pressOf(event);
+  const press = keyPressOf(event);
   // Behind a black screen nothing goes on: the key only brings the page back.
-  if (!isClicker(press) || event.isComposing || session.state.overlay === 'black') return;
+  if (!isClickerKey(press) || event.isComposing || session.state.overlay === 'black') return;
   event.preventDefault();
   event.stopPropagation();
   commandById.get(commandOfKey(press) ?? '')?.run(session);

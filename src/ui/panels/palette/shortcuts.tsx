@@ -3,15 +3,15 @@ import type { TextCode } from '../../kit/i18n.ts';
 import { useText } from '../../kit/i18n.ts';
 import { Sheet } from '../../kit/sheet.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import { type DeskCommand, deskCommands } from '../presenter/desk-commands.ts';
-import { keyIdOf, printedKey, singleKeyOf } from '../presenter/desk-keys.ts';
-import { isOnStage } from '../presenter/presenting.ts';
-import '../presenter/texts.ts';
-import { printedSign } from './keys.ts';
-import { keyOf, nameOf } from './own-keys.ts';
+import { type PresenterCommand, presenterCommands } from '../../learn/presenter/presenter-commands.ts';
+import { keyIdOf, presenterKeyLabel, singleKeyOf } from '../../learn/presenter/presenter-keys.ts';
+import { isPresentationLayout } from '../../learn/presenter/presenting.ts';
+import '../../learn/presenter/texts.ts';
+import { singleKeyLabel } from './keys.ts';
+import { boundKeyOf, commandNameOf } from './key-bindings.ts';
 import css from './palette.module.css';
 import './texts.ts';
-import { type KeyChooser, useKeyChoice } from './use-key-choice.ts';
+import { type KeyRebinding, useKeyRebinding } from './use-key-rebinding.ts';
 
 /** What is printed on a key that stays, or the command whose single key stands there. */
 type Key = string | { readonly of: string };
@@ -47,14 +47,16 @@ const ROWS: readonly Row[] = [
 ];
 
 /** Before a class the same keys may mean something else: B heals here, and blackens the screen there. */
-const WHILE_PRESENTING = Object.values(deskCommands).map(
-  (command: DeskCommand): Row => [
+const WHILE_PRESENTING = Object.values(presenterCommands).map(
+  (command: PresenterCommand): Row => [
     command.name,
-    ...command.keys.map((key) => (key === singleKeyOf(command) ? { of: keyIdOf(command) } : printedKey(key))),
+    ...command.keys.map((key) =>
+      key === singleKeyOf(command) ? { of: keyIdOf(command) } : presenterKeyLabel(key),
+    ),
   ],
 );
 
-function Keys({ rows, chooser }: { readonly rows: readonly Row[]; readonly chooser: KeyChooser }) {
+function Keys({ rows, chooser }: { readonly rows: readonly Row[]; readonly chooser: KeyRebinding }) {
   const t = useText();
   return (
     <dl className={css.keys}>
@@ -89,17 +91,17 @@ function Keys({ rows, chooser }: { readonly rows: readonly Row[]; readonly choos
 interface SingleKeyProps {
   readonly id: string;
   readonly row: string;
-  readonly chooser: KeyChooser;
+  readonly chooser: KeyRebinding;
 }
 
 function SingleKey({ id, row, chooser }: SingleKeyProps) {
   const t = useText();
-  const key = useSessionState((state) => printedSign(keyOf(id, state.ownKeys)));
+  const key = useSessionState((state) => singleKeyLabel(boundKeyOf(id, state.ownKeys)));
   return (
     <button
       type="button"
       className={css.single}
-      aria-label={t('keys.change', { name: t(nameOf(id)), key })}
+      aria-label={t('keys.change', { name: t(commandNameOf(id)), key })}
       aria-pressed={chooser.listensFor === id && chooser.row === row}
       onClick={() => chooser.begin(id, row)}
     >
@@ -113,9 +115,9 @@ export function Shortcuts() {
   const t = useText();
   const session = useSession();
   const open = useSessionState((state) => state.overlay === 'shortcuts');
-  const isShown = useSessionState(isOnStage);
+  const isShown = useSessionState(isPresentationLayout);
   const own = useSessionState((state) => state.ownKeys);
-  const chooser = useKeyChoice(own);
+  const chooser = useKeyRebinding(own);
   const backToGiven = () => {
     chooser.end();
     session.set({ ownKeys: {} });

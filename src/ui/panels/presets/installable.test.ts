@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { openPlay } from '../../session/story/testing/play.ts';
+import { openStoryHarness } from '../../narration/story/testing/story-harness.ts';
 import { installablesOf } from './installable.ts';
 
 function cluster() {
-  const { trace, act, runTo } = openPlay();
+  const { trace, act, runTo } = openStoryHarness();
   const offered = () => installablesOf((key) => trace.objectAt(key, trace.frontierUs) !== undefined);
   const press = (name: string) => {
     act({ kind: 'kubectl', session: name, line: offered().find(({ addOn }) => addOn === name)?.line ?? '' });

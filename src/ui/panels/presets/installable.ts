@@ -1,5 +1,5 @@
-import type { AddOnName } from '../../../kube/preset-name.ts';
-import { PUBLISHED } from '../../../kube/release-manifests.ts';
+import type { AddOnName } from '../../../protocol/presets.ts';
+import { RELEASE_MANIFESTS } from '../../../protocol/addons/release-manifests.ts';
 
 /** What can be done with an add-on while a cluster runs. */
 export interface Installable {
@@ -10,10 +10,10 @@ export interface Installable {
 
 /** `has`: whether the cluster holds an object of this key. */
 export function installablesOf(has: (key: string) => boolean): readonly Installable[] {
-  return PUBLISHED.filter(({ notBeside }) => notBeside === undefined || !has(notBeside)).map(
+  return RELEASE_MANIFESTS.filter(({ notBeside }) => notBeside === undefined || !has(notBeside)).map(
     ({ addOn, url, sign, needs }) => {
       if (has(sign)) return { addOn, verb: 'delete', line: `kubectl delete -f ${url}` };
-      const missing = PUBLISHED.filter((other) => other.addOn === needs && !has(other.sign));
+      const missing = RELEASE_MANIFESTS.filter((other) => other.addOn === needs && !has(other.sign));
       const files = [...missing.map((other) => other.url), url].map((file) => `-f ${file}`);
       return { addOn, verb: 'apply', line: `kubectl apply ${files.join(' ')}` };
     },

@@ -12,7 +12,7 @@ export const nodeMachines = (roster: readonly RosterEntry[]): readonly string[] 
 };
 
 /** The name of a machine that can be added; undefined in a world of several clusters, where there is no place for one. */
-export function nextMachine(roster: readonly RosterEntry[]): string | undefined {
+export function nextMachineName(roster: readonly RosterEntry[]): string | undefined {
   const machines = nodeMachines(roster);
   if (machines.some((machine) => clusterOf(machine) !== '')) return undefined;
   const numbers = new Set(machines.map((machine) => Number(NAME.exec(machine)?.[1] ?? 0)));

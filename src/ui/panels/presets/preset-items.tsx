@@ -3,7 +3,7 @@ import { Boxes } from 'lucide-react';
 import { useText } from '../../kit/i18n.ts';
 import { useSessionState } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
-import { stepsFrom } from './choices.ts';
+import { presetVariantsOf } from './choices.ts';
 
 interface PresetItemsProps {
   readonly session: Session;
@@ -17,7 +17,7 @@ export function PresetItems({ session, close, className }: PresetItemsProps) {
   const world = useSessionState((state) => state.world);
   return (
     <Command.Group heading={t('shell.presets.group')}>
-      {stepsFrom(t, world).map((step) => (
+      {presetVariantsOf(t, world).map((step) => (
         <Command.Item
           key={step.id}
           className={className}

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import { readPreset } from '../../../kube/preset-name.ts';
-import { readCatalog } from '../../kit/catalog.ts';
+import { readPreset } from '../../../protocol/presets.ts';
+import { loadCatalog } from '../../kit/catalog.ts';
 import { translatorFor } from '../../kit/i18n.ts';
-import { match } from '../palette/match.ts';
-import { baseWhy, chosenIn, SIZES, stepsFrom, wordsOf } from './choices.ts';
+import { matchScore } from '../palette/match.ts';
+import { baseDescription, presetChoiceOf, CLUSTER_SIZES, presetVariantsOf, presetLabel } from './choices.ts';
 
-await readCatalog('zh-CN');
+await loadCatalog('zh-CN');
 
 test.each(['ha', 'kubeadm-2+metrics', 'standard+dns+ingress+ipvs'])(
   'every step from "%s" leads to a world that there is, and to another one',
   (world) => {
-    const steps = stepsFrom(translatorFor('en'), world);
+    const steps = presetVariantsOf(translatorFor('en'), world);
     const worlds = steps.map((step) => step.world);
     expect(new Set([...worlds, world]).size).toBe(steps.length + 1);
     for (const next of worlds) expect(readPreset(next).nodeCount).toBeGreaterThan(0);
@@ -33,9 +33,9 @@ test.each([
   ['zh-CN', '灰度', 'ha+ingress'],
   ['zh-CN', '单节点', 'nodes-1'],
 ] as const)('in %s "%s" finds the way to "%s"', (locale, typed, world) => {
-  const scored = stepsFrom(translatorFor(locale), 'ha').map((step) => ({
+  const scored = presetVariantsOf(translatorFor(locale), 'ha').map((step) => ({
     ...step,
-    score: match(`${step.name} preset ${step.id}`, typed, step.also),
+    score: matchScore(`${step.name} preset ${step.id}`, typed, step.also),
   }));
   const best = Math.max(...scored.map(({ score }) => score));
   expect(best).toBeGreaterThan(0);
@@ -44,8 +44,8 @@ test.each([
 
 test('a cluster is told in a few words, also one that is not offered', () => {
   const t = translatorFor('en');
-  expect(wordsOf(t, chosenIn('ingress'))).toBe('3 nodes · CoreDNS · ingress-nginx');
-  expect(wordsOf(t, chosenIn('nodes-7'))).toBe('7 nodes');
-  expect(wordsOf(t, chosenIn(''))).toBe('3 nodes, 3 API servers');
-  expect(SIZES.filter((size) => baseWhy(t, size) === '')).toEqual([]);
+  expect(presetLabel(t, presetChoiceOf('ingress'))).toBe('3 nodes · CoreDNS · ingress-nginx');
+  expect(presetLabel(t, presetChoiceOf('nodes-7'))).toBe('7 nodes');
+  expect(presetLabel(t, presetChoiceOf(''))).toBe('3 nodes, 3 API servers');
+  expect(CLUSTER_SIZES.filter((size) => baseDescription(t, size) === '')).toEqual([]);
 });

@@ -1,11 +1,18 @@
 import { type FormEvent, useState } from 'react';
-import { ADD_ONS, type AddOnName, PROXY_MODES, RUNTIMES, withAddOn } from '../../../kube/preset-name.ts';
+import { ADD_ONS, type AddOnName, PROXY_MODES, RUNTIMES, withAddOn } from '../../../protocol/presets.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Sheet } from '../../kit/sheet.tsx';
-import { Segments } from '../../kit/tabs.tsx';
+import { SegmentedControl } from '../../kit/tabs.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import { baseName, baseWhy, type Chosen, chosenIn, SIZES, worldOf } from './choices.ts';
+import {
+  baseLabel,
+  baseDescription,
+  type PresetChoice,
+  presetChoiceOf,
+  CLUSTER_SIZES,
+  worldOfChoice,
+} from './choices.ts';
 import css from './presets.module.css';
 import { RunningCluster } from './running-cluster.tsx';
 
@@ -34,15 +41,17 @@ function PresetForm() {
   const session = useSession();
   const world = useSessionState((state) => state.world);
   const isStarting = useSessionState((state) => state.engine === 'starting');
-  const here = chosenIn(world);
-  const [chosen, setChosen] = useState<Chosen>(here);
-  const isHere = worldOf(chosen) === worldOf(here);
-  const sizes = SIZES.some((size) => size === here.base) ? SIZES : [here.base, ...SIZES];
+  const here = presetChoiceOf(world);
+  const [chosen, setChosen] = useState<PresetChoice>(here);
+  const isHere = worldOfChoice(chosen) === worldOfChoice(here);
+  const sizes = CLUSTER_SIZES.some((size) => size === here.base)
+    ? CLUSTER_SIZES
+    : [here.base, ...CLUSTER_SIZES];
   const without = (gone: (name: AddOnName) => boolean) => chosen.addOns.filter((name) => !gone(name));
   const submit = (event: FormEvent) => {
     event.preventDefault();
     session.set({ overlay: null });
-    void session.changeWorld(worldOf(chosen));
+    void session.changeWorld(worldOfChoice(chosen));
   };
   return (
     <form className={css.form} onSubmit={submit}>
@@ -52,8 +61,8 @@ function PresetForm() {
           <Choice
             key={base}
             type="radio"
-            name={baseName(t, base)}
-            why={baseWhy(t, base)}
+            name={baseLabel(t, base)}
+            why={baseDescription(t, base)}
             on={base === chosen.base}
             onChange={() => setChosen({ ...chosen, base })}
           />
@@ -82,7 +91,7 @@ function PresetForm() {
           {t('shell.presets.proxy')}
           <small>{t('shell.presets.proxy.hint')}</small>
         </span>
-        <Segments
+        <SegmentedControl
           label={t('shell.presets.proxy')}
           value={chosen.addOns.find(isMode) ?? 'iptables'}
           onChange={(mode) =>

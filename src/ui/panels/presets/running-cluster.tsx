@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { CommandButton } from '../../parts/kubectl/command-button.tsx';
+import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
 import { useObjects, useSession, useSessionState } from '../../session/hooks.ts';
 import { installablesOf } from './installable.ts';
-import { nextMachine, nodeMachines } from './node-machines.ts';
+import { nextMachineName, nodeMachines } from './node-machines.ts';
 import css from './presets.module.css';
 
 /** What can be added to the cluster that is open and taken from it while it runs: each is an act like any other, and can be undone. */
@@ -13,7 +13,7 @@ export function RunningCluster() {
   const session = useSession();
   const roster = useSessionState((state) => state.roster);
   const machines = nodeMachines(roster);
-  const next = nextMachine(roster);
+  const next = nextMachineName(roster);
   const [chosen, setChosen] = useState('');
   const leaving = machines.includes(chosen) ? chosen : (machines.at(-1) ?? '');
   const deployments = new Set(useObjects('deployments.apps/').map(({ key }) => key));

@@ -1,19 +1,19 @@
-import { Unreadable } from '../../session/link/unreadable.ts';
+import { UnreadableLinkError } from '../../storage/link/unreadable-link-error.ts';
 import type { Session } from '../../session/session.ts';
-import { bringTo } from '../demos/bring-to.ts';
-import { beginDemo } from '../demos/open-demo.ts';
-import { openLesson, ownId } from '../lesson-maker/own-lessons.ts';
-import { type LessonPlace, numberOfLast, stepsUpTo } from './step-text.ts';
+import { fastForwardLesson } from '../../learn/player/fast-forward.ts';
+import { startLesson } from '../../learn/player/lesson-lifecycle.ts';
+import { loadAnyLesson, customLessonId } from '../../learn/editor/custom-lessons.ts';
+import { type StepReference, lastStepNumber, stepsUpTo } from './step-reference.ts';
 import './texts.ts';
 
 /** Brings a late-comer to the step that the class is at, in a fresh cluster. What came before can be stepped back to; what was done here stays on its own branch. */
-export async function catchUp(session: Session, place: LessonPlace): Promise<void> {
-  const lesson = (await openLesson(place.lesson)) ?? (await openLesson(ownId(place.lesson)));
+export async function catchUpToStep(session: Session, place: StepReference): Promise<void> {
+  const lesson = (await loadAnyLesson(place.lesson)) ?? (await loadAnyLesson(customLessonId(place.lesson)));
   if (lesson === undefined)
-    throw new Unreadable({ code: 'state.bad.lesson', params: { lesson: place.lesson } });
-  const most = numberOfLast(lesson.steps);
+    throw new UnreadableLinkError({ code: 'state.bad.lesson', params: { lesson: place.lesson } });
+  const most = lastStepNumber(lesson.steps);
   if (place.step < 1 || place.step > most)
-    throw new Unreadable({ code: 'state.bad.step', params: { lesson: place.lesson, most } });
+    throw new UnreadableLinkError({ code: 'state.bad.step', params: { lesson: place.lesson, most } });
   session.set({ overlay: null });
   const banner = {
     id: 'moment',
@@ -21,7 +21,7 @@ export async function catchUp(session: Session, place: LessonPlace): Promise<voi
     text: { code: 'state.catching', params: { step: place.step } },
   };
   session.say(banner as Parameters<Session['say']>[0]);
-  await beginDemo(session, lesson.id);
-  await bringTo(session, lesson, stepsUpTo(lesson, place.step));
+  await startLesson(session, lesson.id);
+  await fastForwardLesson(session, lesson, stepsUpTo(lesson, place.step));
   session.unsay('moment');
 }

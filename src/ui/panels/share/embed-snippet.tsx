@@ -2,19 +2,19 @@ import { Check, Code } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { useBeat } from '../../session/hooks.ts';
+import { useStoryStep } from '../../session/hooks.ts';
 import '../embed/texts.ts';
 import { copyText } from './copy-text.ts';
-import { frameFor } from './frame-for.ts';
+import { iframeHtml } from './iframe-html.ts';
 import css from './share.module.css';
 
 /** The shared moment as a line of HTML, for pages of one's own. */
 export function EmbedSnippet({ address }: { readonly address: string }) {
   const t = useText();
-  const beat = useBeat();
+  const storyStep = useStoryStep();
   const field = useRef<HTMLTextAreaElement>(null);
   const [isCopied, setIsCopied] = useState(false);
-  const title = beat === undefined ? t('shell.title') : `${t('shell.title')}: ${t.say(beat.what)}`;
+  const title = storyStep === undefined ? t('shell.title') : `${t('shell.title')}: ${t.say(storyStep.what)}`;
   const copy = async () => setIsCopied(field.current !== null && (await copyText(field.current)));
   const Icon = isCopied ? Check : Code;
   return (
@@ -26,7 +26,7 @@ export function EmbedSnippet({ address }: { readonly address: string }) {
         className={css.log}
         readOnly
         rows={4}
-        value={frameFor(address, title)}
+        value={iframeHtml(address, title)}
         aria-label={t('embed.snippet.label')}
         onFocus={(event) => event.currentTarget.select()}
       />

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { actionOf, namedAct } from '../../../lessons/act.ts';
-import { lessonCards, openLesson } from '../../../lessons/shelf.ts';
+import { toEngineAction, interpolateAction } from '../../../lessons/format/lesson-action.ts';
+import { lessonCards, openLesson } from '../../../lessons/catalog.ts';
 import type { JournalEntry } from '../../../protocol/action.ts';
-import { hashOf } from '../../session/link/address.ts';
-import { recordOf } from '../../session/link/moment-record.ts';
-import { stepsUpTo } from './step-text.ts';
+import { encodeMomentHash } from '../../storage/link/url-hash.ts';
+import { toMomentRecord } from '../../storage/link/moment-record.ts';
+import { stepsUpTo } from './step-reference.ts';
 import { NUMBERED_STEPS } from './testing/numbered-steps.ts';
 
 /** What people ask of a cluster, again and again. */
@@ -32,12 +32,12 @@ test('every lesson with fifty more acts fits into an address of 2,000 characters
     };
     const names = { pod: 'shop-6c9c7d5bd9-x7k2p', new: 'shop-6c9c7d5bd9-b4m8q' };
     const own = lesson.steps.flatMap(({ acts: [first] }) =>
-      first === undefined ? [] : [done(actionOf(namedAct(first, names), []))],
+      first === undefined ? [] : [done(toEngineAction(interpolateAction(first, names), []))],
     );
     const more = Array.from({ length: ACTS }, (_, i) =>
       done({ kind: 'kubectl', session: 't1', line: `kubectl ${LINES[(i * 7) % LINES.length]}` }),
     );
-    const record = recordOf(
+    const record = toMomentRecord(
       { version: 1, seed: 1, preset: lesson.world, journal: [...own, ...more] },
       {
         atUs,
@@ -51,7 +51,7 @@ test('every lesson with fifty more acts fits into an address of 2,000 characters
         inside: null,
       },
     );
-    const { length } = `${MARK}${await hashOf(record)}`;
+    const { length } = `${MARK}${await encodeMomentHash(record)}`;
     if (length > ADDRESS_MAX) tooLong.push(`${id}: ${length}`);
   }
   expect(tooLong).toEqual([]);

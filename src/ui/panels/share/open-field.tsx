@@ -2,8 +2,8 @@ import { type FormEvent, useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
-import { Unreadable } from '../../session/link/unreadable.ts';
-import { openState } from './open-state.ts';
+import { UnreadableLinkError } from '../../storage/link/unreadable-link-error.ts';
+import { openSharedState } from './open-state.ts';
 import css from './share.module.css';
 
 /** Where somebody puts what they were given: an address, a lesson's step, or letters that were read aloud. */
@@ -11,13 +11,13 @@ export function OpenField() {
   const t = useText();
   const session = useSession();
   const [text, setText] = useState('');
-  const [problem, setProblem] = useState<Unreadable | null>(null);
+  const [problem, setProblem] = useState<UnreadableLinkError | null>(null);
   const open = async (event: FormEvent) => {
     event.preventDefault();
     try {
-      await openState(session, text);
+      await openSharedState(session, text);
     } catch (error) {
-      if (!(error instanceof Unreadable)) throw error;
+      if (!(error instanceof UnreadableLinkError)) throw error;
       setProblem(error);
     }
   };

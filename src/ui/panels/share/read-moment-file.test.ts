@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { translatorFor } from '../../kit/i18n.ts';
-import { chromeTrace } from '../../session/export/chrome-trace.ts';
-import { fileOf, readFile } from '../../session/link/address.ts';
-import type { Fields } from '../../session/link/fields.ts';
-import { MOMENT_BYTES_MAX, momentEntry } from '../../session/link/moment-in-trace.ts';
-import type { Unreadable } from '../../session/link/unreadable.ts';
-import { sampleUpdates } from '../../session/sample-trace.ts';
-import { TraceWindow } from '../../session/trace-window.ts';
+import { chromeTrace } from '../../storage/export/chrome-trace.ts';
+import { encodeMomentFile, decodeMomentFile } from '../../storage/link/url-hash.ts';
+import type { Fields } from '../../storage/link/fields.ts';
+import { MOMENT_BYTES_MAX, momentEntry } from '../../storage/link/moment-in-trace.ts';
+import type { UnreadableLinkError } from '../../storage/link/unreadable-link-error.ts';
+import { sampleUpdates } from '../../session/testing/sample-trace.ts';
+import { TraceWindow } from '../../trace/trace-window.ts';
 import { readMomentFile } from './read-moment-file.ts';
 
 const [{ roster }, told] = sampleUpdates();
@@ -24,7 +24,7 @@ const recordWith = (line: string): Fields => ({
   locale: 'en',
 });
 const record = recordWith(String.raw`echo '"traceEvents":[ "kubeOrreryMoment":"" 网 \'\\`);
-const moment = readFile(fileOf(record));
+const moment = decodeMomentFile(encodeMomentFile(record));
 
 const traceOf = (carried: Fields | null) =>
   chromeTrace(window, { fromUs: 0, toUs: 60_000_000 }, { roster, title: 'x', carried: momentEntry(carried) });
@@ -34,7 +34,7 @@ const read = (content: string) => readMomentFile(new Blob([content]));
 
 describe('a file', () => {
   test('that is a trace gives the same moment as the moment’s own file, also when a tool has indented it', async () => {
-    expect(await read(fileOf(record))).toEqual(moment);
+    expect(await read(encodeMomentFile(record))).toEqual(moment);
     expect(await read(text)).toEqual(moment);
     expect(await read(JSON.stringify(trace, null, 2))).toEqual(moment);
   });
@@ -57,7 +57,9 @@ describe('a file', () => {
     ['large and something else', () => `{"a":"${'x'.repeat(MOMENT_BYTES_MAX)}"}`, 'has 6 MB'],
     ['other JSON', () => '{"a":1}', 'holds no moment'],
   ])('that is %s is refused with the cause', async (_name, content, words) => {
-    const said = await read(content()).catch((error: Unreadable) => translatorFor('en').say(error.text));
+    const said = await read(content()).catch((error: UnreadableLinkError) =>
+      translatorFor('en').say(error.text),
+    );
     expect(said).toContain(words);
   });
 });

@@ -1,7 +1,7 @@
-import { readFile } from '../../session/link/address.ts';
-import { MOMENT_BYTES_MAX, readTraceHead } from '../../session/link/moment-in-trace.ts';
-import { Unreadable } from '../../session/link/unreadable.ts';
-import type { SharedMoment } from '../../session/shared-moment.ts';
+import { decodeMomentFile } from '../../storage/link/url-hash.ts';
+import { MOMENT_BYTES_MAX, readTraceHead } from '../../storage/link/moment-in-trace.ts';
+import { UnreadableLinkError } from '../../storage/link/unreadable-link-error.ts';
+import type { SharedMoment } from '../../storage/shared-moment.ts';
 import './texts.ts';
 
 /** The moment of a moment's file, or the one that a trace carries. Throws Unreadable with the reason. */
@@ -9,12 +9,12 @@ export async function readMomentFile(file: Blob): Promise<SharedMoment> {
   const head = await file.slice(0, MOMENT_BYTES_MAX).text();
   const trace = readTraceHead(head);
   if (trace === null) {
-    if (file.size <= MOMENT_BYTES_MAX) return readFile(head);
+    if (file.size <= MOMENT_BYTES_MAX) return decodeMomentFile(head);
     const params = { size: Math.ceil(file.size / 1e6), most: MOMENT_BYTES_MAX / 1e6 };
-    throw new Unreadable({ code: 'state.bad.large', params });
+    throw new UnreadableLinkError({ code: 'state.bad.large', params });
   }
-  if (trace.kind === 'foreign') throw new Unreadable({ code: 'state.bad.foreignTrace' });
-  if (trace.kind === 'torn') throw new Unreadable({ code: 'state.bad.tornTrace' });
-  if (trace.moment === '') throw new Unreadable({ code: 'state.bad.bareTrace' });
-  return readFile(trace.moment);
+  if (trace.kind === 'foreign') throw new UnreadableLinkError({ code: 'state.bad.foreignTrace' });
+  if (trace.kind === 'torn') throw new UnreadableLinkError({ code: 'state.bad.tornTrace' });
+  if (trace.moment === '') throw new UnreadableLinkError({ code: 'state.bad.bareTrace' });
+  return decodeMomentFile(trace.moment);
 }

@@ -6,17 +6,17 @@ import { saveFile } from '../../kit/save-file.ts';
 import { Sheet } from '../../kit/sheet.tsx';
 import { formatClock } from '../../kit/template.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import { showUnread, unreadOf } from '../../session/link/open-moment.ts';
+import { showLinkError, linkErrorOf } from '../../session/open-moment.ts';
 import { copyText } from './copy-text.ts';
-import { OpenFile } from './moment-files.tsx';
+import { OpenFileButton } from './open-file-button.tsx';
 import { OpenField } from './open-field.tsx';
 import css from './share.module.css';
 import './texts.ts';
-import { isThisComputer } from './this-computer.ts';
-import { Typed } from './typed.tsx';
-import { TakeHomeButton } from './take-home-button.tsx';
-import { UnreadMoment } from './unread-moment.tsx';
-import { type Shared, useSharedMoment } from './use-shared-moment.ts';
+import { isLocalhost } from './is-localhost.ts';
+import { ShortCode } from './short-code.tsx';
+import { ExportButton } from './export-button.tsx';
+import { MomentLoadErrorView } from './moment-load-error.tsx';
+import { type ShareData, useSharedMoment } from './use-shared-moment.ts';
 
 const FILE_NAME = 'kube-orrery-moment.json';
 const QrCode = lazy(async () => ({ default: (await import('./qr-code.tsx')).QrCode }));
@@ -31,9 +31,9 @@ const SCANNED_MAX = 900;
 export function ShareSheet() {
   const t = useText();
   const session = useSession();
-  const [problem, setProblem] = useState(() => unreadOf(session));
-  useEffect(() => () => showUnread(session, null), [session]);
-  const look = () => setProblem(unreadOf(session));
+  const [problem, setProblem] = useState(() => linkErrorOf(session));
+  useEffect(() => () => showLinkError(session, null), [session]);
+  const look = () => setProblem(linkErrorOf(session));
   return (
     <Sheet
       open
@@ -43,7 +43,7 @@ export function ShareSheet() {
       {problem === null ? (
         <ThisMoment onProblem={look} />
       ) : (
-        <UnreadMoment problem={problem} onProblem={look} />
+        <MomentLoadErrorView problem={problem} onProblem={look} />
       )}
       <OpenField />
     </Sheet>
@@ -57,14 +57,14 @@ function ThisMoment({ onProblem }: { readonly onProblem: () => void }) {
   const shared = useSharedMoment(useDeferredValue(by.trim()));
   if (shared === null) return <p className={css.hint}>{t('share.wait')}</p>;
   const { address, text } = shared;
-  const isScanned = address !== '' && address.length <= SCANNED_MAX && !isThisComputer();
+  const isScanned = address !== '' && address.length <= SCANNED_MAX && !isLocalhost();
   return (
     <div className={css.share}>
       <div className={css.main}>
         {text === null ? <What shared={shared} /> : <p className={css.what}>{t.say(text)}</p>}
-        {address !== '' && <Address address={address} />}
+        {address !== '' && <ShareLink address={address} />}
         <Hints shared={shared} />
-        <Typed shared={shared} />
+        <ShortCode shared={shared} />
         <label className={css.name}>
           <span>{t('state.name')}</span>
           <input value={by} maxLength={60} onChange={(event) => setBy(event.currentTarget.value)} />
@@ -76,11 +76,11 @@ function ThisMoment({ onProblem }: { readonly onProblem: () => void }) {
               {t('share.save')}
             </Button>
           )}
-          <OpenFile onProblem={onProblem} />
+          <OpenFileButton onProblem={onProblem} />
           <Button look="quiet" icon={Maximize2} keyName="Q" onClick={() => session.set({ overlay: 'code' })}>
             {t('state.large')}
           </Button>
-          <TakeHomeButton />
+          <ExportButton />
           {address !== '' && <span>{t('share.length', { length: address.length })}</span>}
         </div>
         <Suspense fallback={null}>{address !== '' && <EmbedSnippet address={address} />}</Suspense>
@@ -98,7 +98,7 @@ function ThisMoment({ onProblem }: { readonly onProblem: () => void }) {
 }
 
 /** Everything that the address holds, in one sentence. */
-function What({ shared: { atUs, acts } }: { readonly shared: Shared }) {
+function What({ shared: { atUs, acts } }: { readonly shared: ShareData }) {
   const t = useText();
   const depth = useSessionState((state) => state.depth);
   const branch = useSessionState((state) => state.branches.find(({ id }) => id === state.branch)?.name ?? '');
@@ -109,7 +109,7 @@ function What({ shared: { atUs, acts } }: { readonly shared: Shared }) {
   );
 }
 
-function Address({ address }: { readonly address: string }) {
+function ShareLink({ address }: { readonly address: string }) {
   const t = useText();
   const field = useRef<HTMLInputElement>(null);
   const [isCopied, setIsCopied] = useState(false);
@@ -132,7 +132,7 @@ function Address({ address }: { readonly address: string }) {
   );
 }
 
-function Hints({ shared: { address } }: { readonly shared: Shared }) {
+function Hints({ shared: { address } }: { readonly shared: ShareData }) {
   const t = useText();
   const { length } = address;
   return (
@@ -140,7 +140,7 @@ function Hints({ shared: { address } }: { readonly shared: Shared }) {
       {length > SENT_MAX && <p className={`${css.hint} ${css.warn}`}>{t('share.long', { length })}</p>}
       {length > 0 && (
         <p className={css.hint}>
-          {t('share.private')} {isThisComputer() && t('share.local', { host: location.hostname })}
+          {t('share.private')} {isLocalhost() && t('share.local', { host: location.hostname })}
         </p>
       )}
     </>

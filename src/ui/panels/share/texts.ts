@@ -1,7 +1,7 @@
 /** What only sharing says, in both languages: it comes with its sheet, as the first page does not need it. */
 import english from '../../kit/i18n/en/state.json';
 import chinese from '../../kit/i18n/zh-CN/state.json';
-import { learnTexts } from '../../kit/catalog.ts';
+import { registerTexts } from '../../kit/catalog.ts';
 
-learnTexts('en', english);
-learnTexts('zh-CN', chinese);
+registerTexts('en', english);
+registerTexts('zh-CN', chinese);

@@ -1,16 +1,16 @@
 import { useEffect, useState } from 'react';
 import type { Text } from '../../../protocol/text.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import { ADDRESS_MAX, fileOf, hashOf } from '../../session/link/address.ts';
-import { momentNow } from '../../session/link/moment-now.ts';
-import { Unreadable } from '../../session/link/unreadable.ts';
-import { typedOf } from '../../session/link/typed-state.ts';
+import { URL_LENGTH_MAX, encodeMomentFile, encodeMomentHash } from '../../storage/link/url-hash.ts';
+import { currentMomentRecord } from '../../session/current-moment.ts';
+import { UnreadableLinkError } from '../../storage/link/unreadable-link-error.ts';
+import { encodeShareCode } from '../../storage/link/share-code.ts';
 import type { Session } from '../../session/session.ts';
-import { placeInLesson } from './place-in-lesson.ts';
-import { stepText } from './step-text.ts';
+import { currentLessonPosition } from './lesson-position.ts';
+import { formatStepReference } from './step-reference.ts';
 
 /** The moment that stands on the page, ready to be handed on. */
-export interface Shared {
+export interface ShareData {
   /** Empty when it is too long for an address. */
   readonly address: string;
   readonly file: string;
@@ -25,11 +25,11 @@ export interface Shared {
 }
 
 /** Time stands still while a moment is shared, and goes on afterwards. `by` is who shares it. Null until the engine has said what was done. */
-export function useSharedMoment(by = ''): Shared | null {
+export function useSharedMoment(by = ''): ShareData | null {
   const session = useSession();
   // An engine that was replaced on the way never answers what the one before it was asked.
   const isReady = useSessionState((state) => state.engine === 'ready' || state.engine === 'busy');
-  const [shared, setShared] = useState<Shared | null>(null);
+  const [shared, setShared] = useState<ShareData | null>(null);
   useEffect(() => {
     const { playhead } = session;
     const wasPlaying = playhead.playing;
@@ -49,24 +49,24 @@ export function useSharedMoment(by = ''): Shared | null {
   return shared;
 }
 
-async function share(session: Session, by: string): Promise<Shared> {
+async function share(session: Session, by: string): Promise<ShareData> {
   const atUs = Math.floor(session.playhead.us);
   try {
-    const { place, branch, page } = await placeInLesson(session);
-    const record = await momentNow(session, { by, ...(branch === '' ? {} : { branch }) });
-    const hash = await hashOf(record);
-    const isLong = hash.length > ADDRESS_MAX;
+    const { place, branch, page } = await currentLessonPosition(session);
+    const record = await currentMomentRecord(session, { by, ...(branch === '' ? {} : { branch }) });
+    const hash = await encodeMomentHash(record);
+    const isLong = hash.length > URL_LENGTH_MAX;
     return {
       address: isLong ? '' : `${page}#${hash}`,
-      typed: place === null ? typedOf(record) : stepText(place),
+      typed: place === null ? encodeShareCode(record) : formatStepReference(place),
       step: place?.step ?? 0,
-      file: fileOf(record),
+      file: encodeMomentFile(record),
       atUs,
       acts: record.acts.length,
       text: isLong ? { code: 'share.tooLong' } : null,
     };
   } catch (error) {
-    if (!(error instanceof Unreadable)) throw error;
+    if (!(error instanceof UnreadableLinkError)) throw error;
     return { address: '', file: '', typed: '', step: 0, atUs, acts: 0, text: error.text };
   }
 }

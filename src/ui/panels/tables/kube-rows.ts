@@ -1,8 +1,8 @@
 import { type PrintTableOptions, printTable } from '../../../kube/printers/print-table.ts';
 import { tableOf } from '../../../kube/printers/printers.ts';
 import type { Table } from '../../../kube/printers/table.ts';
-import type { KubeObject } from '../../../kube/value.ts';
-import type { ObjectNow } from '../../session/trace-window.ts';
+import type { KubeObject } from '../../../kube/json/value.ts';
+import type { ObjectNow } from '../../trace/trace-window.ts';
 
 /** One kind as `kubectl get` prints it. */
 export interface KubeListing {

@@ -2,9 +2,9 @@ import { memo, type ReactNode, useEffect, useRef } from 'react';
 import { CopyButton } from '../../kit/copy-button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { type GlyphStatus, StatusShape } from '../../kit/status-glyph.tsx';
-import { CommandButton } from '../../parts/kubectl/command-button.tsx';
+import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import { lighting } from '../../session/lighting.ts';
+import { highlightHandlers } from '../../session/highlight.ts';
 import type { KubeListing } from './kube-rows.ts';
 import css from './tables.module.css';
 
@@ -116,7 +116,7 @@ const KubeRow = memo(function KubeRow(props: KubeRowProps) {
       state.selection.id === subject,
   );
   const lit = useSessionState((state) => state.highlight.includes(subject));
-  const light = lighting(session, [subject]);
+  const light = highlightHandlers(session, [subject]);
   const place = useRef<HTMLTableRowElement>(null);
   // What was chosen on the map is brought into sight, too.
   useEffect(() => {

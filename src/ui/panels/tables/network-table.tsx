@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { CommandButton } from '../../parts/kubectl/command-button.tsx';
+import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
 import { useObjects, useSession } from '../../session/hooks.ts';
 import { SendRequests } from '../inspector/send-requests.tsx';
 import { FlagToggle, KubeTable } from './kube-table.tsx';
-import { type Resource, ResourceChoice } from './resource-choice.tsx';
+import { type TableResource, ResourceSelect } from './resource-select.tsx';
 import { useListing } from './use-listing.ts';
 
 const KINDS = {
@@ -23,7 +23,7 @@ const CREATE_INGRESS = 'kubectl create ingress web --rule=web.example/*=web:80';
 
 interface NetworkTableProps {
   readonly resource: keyof typeof KINDS;
-  readonly onResource: (resource: Resource) => void;
+  readonly onResource: (resource: TableResource) => void;
 }
 
 /** `kubectl get services`, or what else leads requests to Pods, at the playhead. */
@@ -43,7 +43,7 @@ export function NetworkTable({ resource, onResource }: NetworkTableProps) {
       toggles={
         <>
           {resource === 'services' && <SendRequests />}
-          <ResourceChoice value={resource} onChange={onResource} />
+          <ResourceSelect value={resource} onChange={onResource} />
           <FlagToggle flag="-A" label={t('panels.allNamespaces')} on={all} onChange={setAll} />
           <FlagToggle flag="-o wide" label={t('panels.wide')} on={wide} onChange={setWide} />
         </>

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import { nodeView } from '../../canvas/view/pod-view.ts';
+import { nodeView } from '../../map/view/pod-view.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useObjects, useSession } from '../../session/hooks.ts';
@@ -27,7 +27,7 @@ export function NodesTable() {
       empty={
         <>
           <p>{t('panels.nodes.none')}</p>
-          <Button onClick={() => session.playhead.step(1, 'beat')}>{t('transport.stepForward')}</Button>
+          <Button onClick={() => session.playhead.step(1, 'storyStep')}>{t('transport.stepForward')}</Button>
         </>
       }
     />

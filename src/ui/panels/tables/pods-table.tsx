@@ -1,16 +1,16 @@
 import { useMemo, useState } from 'react';
-import { podView } from '../../canvas/view/pod-view.ts';
+import { podView } from '../../map/view/pod-view.ts';
 import { useText } from '../../kit/i18n.ts';
-import { FirstPodButton } from '../../parts/kubectl/first-pod-button.tsx';
+import { FirstPodButton } from '../../widgets/kubectl/first-pod-button.tsx';
 import { useLogs, useObjects } from '../../session/hooks.ts';
 import { FlagToggle, KubeTable } from './kube-table.tsx';
 import { NetworkTable } from './network-table.tsx';
-import { type Resource, ResourceChoice } from './resource-choice.tsx';
+import { type TableResource, ResourceSelect } from './resource-select.tsx';
 import { useListing } from './use-listing.ts';
 
 /** `kubectl get pods` at the playhead, or of what leads requests to them. */
 export function PodsTable() {
-  const [resource, setResource] = useState<Resource>('pods');
+  const [resource, setResource] = useState<TableResource>('pods');
   return resource === 'pods' ? (
     <Pods onResource={setResource} />
   ) : (
@@ -18,7 +18,7 @@ export function PodsTable() {
   );
 }
 
-function Pods({ onResource }: { readonly onResource: (resource: Resource) => void }) {
+function Pods({ onResource }: { readonly onResource: (resource: TableResource) => void }) {
   const t = useText();
   const [wide, setWide] = useState(false);
   const [all, setAll] = useState(false);
@@ -41,7 +41,7 @@ function Pods({ onResource }: { readonly onResource: (resource: Resource) => voi
       shapeOf={shapeOf}
       toggles={
         <>
-          <ResourceChoice value="pods" onChange={onResource} />
+          <ResourceSelect value="pods" onChange={onResource} />
           <FlagToggle flag="-A" label={t('panels.allNamespaces')} on={all} onChange={setAll} />
           <FlagToggle flag="-o wide" label={t('panels.wide')} on={wide} onChange={setWide} />
         </>

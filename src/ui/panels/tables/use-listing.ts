@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { useSessionState } from '../../session/hooks.ts';
-import type { ObjectNow } from '../../session/trace-window.ts';
+import type { ObjectNow } from '../../trace/trace-window.ts';
 import { type KubeListing, listingOf } from './kube-rows.ts';
 
 const US_PER_SECOND = 1_000_000;

@@ -1,11 +1,11 @@
-import { complete } from '../../../kube/kubectl-grammar.ts';
-import { isShellLine, SHELL_COMMANDS } from '../../../kube/shell-commands.ts';
-import type { Line } from './line-editor.ts';
+import { complete } from '../../../kube/cli/kubectl-grammar.ts';
+import { isShellLine, SHELL_COMMANDS } from '../../../kube/cli/shell-commands.ts';
+import type { InputLine } from './line-editor.ts';
 
 /** What Tab may put in place of the word at the cursor. */
 export interface Completion {
   /** The line with as much as all candidates agree on. */
-  readonly line: Line;
+  readonly line: InputLine;
   readonly candidates: readonly string[];
 }
 
@@ -17,7 +17,7 @@ export function builtInOf(text: string): BuiltIn | undefined {
 }
 
 /** The line as the cluster gets it: `get pods` and `k get pods` mean `kubectl get pods`; a line for the shell is left as it is. */
-export function kubectlLine(text: string): string {
+export function normalizeKubectlLine(text: string): string {
   const line = text.trim();
   const end = line.indexOf(' ');
   const first = end < 0 ? line : line.slice(0, end);
@@ -54,7 +54,7 @@ const INSTEAD: Readonly<Record<string, string>> = {
 };
 
 /** For a line that begins with a program that is not here: its name, and what to type in its place. */
-export function insteadOf(text: string): { readonly name: string; readonly line: string } | null {
+export function suggestAlternative(text: string): { readonly name: string; readonly line: string } | null {
   const [name = '', verb = ''] = text.trim().split(/\s+/);
   const line = Object.hasOwn(INSTEAD, `${name} ${verb}`)
     ? INSTEAD[`${name} ${verb}`]
@@ -65,7 +65,7 @@ export function insteadOf(text: string): { readonly name: string; readonly line:
 }
 
 /** Candidates for the word that ends at the cursor. `objects` are the keys of the objects that exist at the playhead. */
-export function completed(line: Line, objects: readonly string[]): Completion {
+export function completeLine(line: InputLine, objects: readonly string[]): Completion {
   const before = line.text.slice(0, line.cursor);
   const start = before.lastIndexOf(' ') + 1;
   const word = before.slice(start);

@@ -4,10 +4,10 @@ import { useStore } from 'zustand';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Sheet } from '../../kit/sheet.tsx';
-import { Segments } from '../../kit/tabs.tsx';
+import { SegmentedControl } from '../../kit/tabs.tsx';
 import { formatClock } from '../../kit/template.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import { type OutsideCommand, terminalStore } from '../../session/outside/terminal-state.ts';
+import { type ExternalCommand, terminalStore } from '../../session/kubectl-bridge/terminal-state.ts';
 import { copyText } from '../share/copy-text.ts';
 import css from './connect-sheet.module.css';
 
@@ -61,7 +61,7 @@ function AnswerPace() {
   return (
     <div className={css.pace}>
       {t('terminal.pace.label')}
-      <Segments
+      <SegmentedControl
         label={t('terminal.pace.label')}
         value={mode}
         onChange={(next) => session.playhead.setPace({ mode: next, speed: 1 })}
@@ -98,7 +98,7 @@ function Line({ text, shell = '' }: { readonly text: string; readonly shell?: st
 }
 
 /** A row leads to the instant at which the command began. */
-function Command({ command }: { readonly command: OutsideCommand }) {
+function Command({ command }: { readonly command: ExternalCommand }) {
   const t = useText();
   const session = useSession();
   const { name, atUs, request, requests, code } = command;

@@ -1,21 +1,21 @@
 /** The line that is being typed. `cursor` counts UTF-16 units from the left. */
-export interface Line {
+export interface InputLine {
   readonly text: string;
   readonly cursor: number;
 }
 
-export const EMPTY_LINE: Line = { text: '', cursor: 0 };
+export const EMPTY_LINE: InputLine = { text: '', cursor: 0 };
 
 /** What a key does that the line itself cannot do. */
 export type LineCommand = 'enter' | 'interrupt' | 'complete' | 'older' | 'newer' | 'clear' | 'leave';
 
 export type KeyResult =
-  | { readonly kind: 'line'; readonly line: Line }
+  | { readonly kind: 'line'; readonly line: InputLine }
   | { readonly kind: 'command'; readonly command: LineCommand };
 
 const LINE_MAX = 4_000;
 
-export function insert(line: Line, text: string): Line {
+export function insertText(line: InputLine, text: string): InputLine {
   const room = Math.max(0, LINE_MAX - line.text.length);
   const piece = text.slice(0, room);
   return {
@@ -29,35 +29,35 @@ function widthAt(text: string, index: number): number {
   return (text.codePointAt(index) ?? 0) > 0xffff ? 2 : 1;
 }
 
-function leftOf({ text, cursor }: Line): number {
+function leftOf({ text, cursor }: InputLine): number {
   if (cursor === 0) return 0;
   return cursor >= 2 && widthAt(text, cursor - 2) === 2 ? cursor - 2 : cursor - 1;
 }
 
-function rightOf({ text, cursor }: Line): number {
+function rightOf({ text, cursor }: InputLine): number {
   return cursor >= text.length ? cursor : cursor + widthAt(text, cursor);
 }
 
-function wordLeft({ text, cursor }: Line): number {
+function wordLeft({ text, cursor }: InputLine): number {
   let at = cursor;
   while (at > 0 && text[at - 1] === ' ') at -= 1;
   while (at > 0 && text[at - 1] !== ' ') at -= 1;
   return at;
 }
 
-function wordRight({ text, cursor }: Line): number {
+function wordRight({ text, cursor }: InputLine): number {
   let at = cursor;
   while (at < text.length && text[at] === ' ') at += 1;
   while (at < text.length && text[at] !== ' ') at += 1;
   return at;
 }
 
-const cut = (line: Line, from: number, to: number): Line => ({
+const cut = (line: InputLine, from: number, to: number): InputLine => ({
   text: line.text.slice(0, from) + line.text.slice(to),
   cursor: from,
 });
 
-const EDITS: Readonly<Record<string, (line: Line) => Line>> = {
+const EDITS: Readonly<Record<string, (line: InputLine) => InputLine>> = {
   '\x7f': (line) => cut(line, leftOf(line), line.cursor),
   '\b': (line) => cut(line, leftOf(line), line.cursor),
   '\x1b[3~': (line) => cut(line, line.cursor, rightOf(line)),
@@ -90,13 +90,13 @@ const COMMANDS: Readonly<Record<string, LineCommand>> = {
 };
 
 /** What a terminal's input (one key, a paste, a composed word) does to the line. Line breaks of a paste become spaces: nothing runs by itself. */
-export function pressed(line: Line, data: string): KeyResult {
+export function applyInput(line: InputLine, data: string): KeyResult {
   const command = COMMANDS[data];
   if (command !== undefined) return { kind: 'command', command };
   const edit = EDITS[data];
   if (edit !== undefined) return { kind: 'line', line: edit(line) };
   if (data.startsWith('\x1b')) return { kind: 'line', line };
-  return { kind: 'line', line: insert(line, onOneLine(data)) };
+  return { kind: 'line', line: insertText(line, onOneLine(data)) };
 }
 
 function onOneLine(data: string): string {
@@ -125,7 +125,7 @@ const WIDE: readonly (readonly [number, number])[] = [
 ];
 
 /** Columns that text takes in a terminal: East Asian wide characters take two. */
-export function columnsOf(text: string): number {
+export function displayWidth(text: string): number {
   let columns = 0;
   for (const character of text) {
     const code = character.codePointAt(0) as number;

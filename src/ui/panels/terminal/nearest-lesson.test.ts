@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { lessonFolders } from '../../../../scripts/lesson-files.ts';
-import { FOR_ALL_ELSE, NEAREST, nearestLesson } from './nearest-lesson.ts';
+import { lessonFolders } from '../../../../scripts/build/lesson-files.ts';
+import { FALLBACK_LESSON, LESSONS_BY_KEYWORD, nearestLesson } from './nearest-lesson.ts';
 
 const asked = (line: string, answer: string) =>
   [
@@ -11,11 +11,11 @@ const NOT_YET = 'kube-orrery: "kubectl cp" is not simulated yet.';
 
 test('what is not simulated yet has a nearest lesson, until the next command', () => {
   expect(nearestLesson(asked('kubectl cp web:/a a', NOT_YET))).toBe('logs-the-other-way');
-  expect(nearestLesson(asked('kubectl plugin list', NOT_YET))).toBe(FOR_ALL_ELSE);
+  expect(nearestLesson(asked('kubectl plugin list', NOT_YET))).toBe(FALLBACK_LESSON);
   expect(nearestLesson([...asked('kubectl cp', NOT_YET), ...asked('kubectl logs x', 'NotFound')])).toBeNull();
 });
 
 test('every lesson that is named exists', () => {
-  const named = [FOR_ALL_ELSE, ...NEAREST.map(([, lesson]) => lesson)];
+  const named = [FALLBACK_LESSON, ...LESSONS_BY_KEYWORD.map(([, lesson]) => lesson)];
   expect(lessonFolders().map((folder) => folder.split('/').at(-1))).toEqual(expect.arrayContaining(named));
 });

@@ -1,7 +1,7 @@
 import type { LogEvent } from '../../../protocol/trace.ts';
 
 /** The lesson that comes nearest to a line, by the first of these that the line has a word of. */
-export const NEAREST: readonly (readonly [words: string, lesson: string])[] = [
+export const LESSONS_BY_KEYWORD: readonly (readonly [words: string, lesson: string])[] = [
   [
     'certificate auth set-credentials delete-user token role rolebinding serviceaccount',
     'who-are-you-may-you',
@@ -22,12 +22,15 @@ export const NEAREST: readonly (readonly [words: string, lesson: string])[] = [
 ];
 
 /** What kubectl is, and whom it talks to. */
-export const FOR_ALL_ELSE = 'who-talks-to-whom';
+export const FALLBACK_LESSON = 'who-talks-to-whom';
 
 /** Where the last command of a terminal was answered with "not simulated": the id of the nearest lesson. Else null. */
 export function nearestLesson(logs: readonly Pick<LogEvent, 'stream' | 'text'>[]): string | null {
   const at = logs.findLastIndex(({ stream }) => stream === 'prompt');
   if (at < 0 || !logs.slice(at + 1).some(({ text }) => text.includes('not simulated yet'))) return null;
   const said = new Set(logs[at]?.text.split(/\s+/));
-  return NEAREST.find(([words]) => words.split(' ').some((word) => said.has(word)))?.[1] ?? FOR_ALL_ELSE;
+  return (
+    LESSONS_BY_KEYWORD.find(([words]) => words.split(' ').some((word) => said.has(word)))?.[1] ??
+    FALLBACK_LESSON
+  );
 }

@@ -9,7 +9,7 @@ type Mode = 'text' | 'escape' | 'csi' | 'string' | 'string-escape';
  * Text of a container or a command, safe to write to a terminal: escape sequences, controls and bidirectional overrides are taken out, tab
  * and newline stay. A linear state machine: every character is looked at once. A sequence that nobody ends is over at the end of its line.
  */
-export function plainText(text: string): string {
+export function sanitizeTerminalText(text: string): string {
   let out = '';
   let mode: Mode = 'text';
   for (const character of text) {

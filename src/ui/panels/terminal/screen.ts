@@ -12,7 +12,7 @@ export interface LiveLine {
 }
 
 /** An xterm that always shows a given transcript and one live line below it. */
-export class Screen {
+export class TerminalScreen {
   readonly xterm: XTerm;
   private readonly fit = new FitAddon();
   private lines: readonly string[] = [];

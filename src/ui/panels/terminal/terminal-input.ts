@@ -1,12 +1,12 @@
 import type { Session } from '../../session/session.ts';
-import { builtInOf, completed, insteadOf, kubectlLine } from './completion.ts';
-import { openEdited } from './edit-line.ts';
-import { EMPTY_LINE, type Line, type LineCommand, pressed } from './line-editor.ts';
+import { builtInOf, completeLine, suggestAlternative, normalizeKubectlLine } from './completion.ts';
+import { openEditTarget } from './kubectl-edit.ts';
+import { EMPTY_LINE, type InputLine, type LineCommand, applyInput } from './line-editor.ts';
 import type { LocalEntry } from './transcript.ts';
 
 /** What a terminal session holds beside the trace. Replaced, never edited. */
 export interface InputState {
-  readonly line: Line;
+  readonly line: InputLine;
   /** What the page itself said in it. */
   readonly local: readonly LocalEntry[];
   /** Lines typed in this visit. */
@@ -20,7 +20,7 @@ export interface InputState {
 }
 
 /** What the page itself answers in a terminal, in the reader's language. */
-export interface Words {
+export interface TerminalTexts {
   readonly help: string;
   /** For a program that is not here, with the line that does the same. */
   readonly notHere: (name: string, line: string) => string;
@@ -53,8 +53,8 @@ export class TerminalInput {
   };
 
   /** One key, a paste or a composed word; `leave` is called for Escape. */
-  press(data: string, at: At, words: Words, leave: () => void): void {
-    const result = pressed(this.state.line, data);
+  press(data: string, at: At, words: TerminalTexts, leave: () => void): void {
+    const result = applyInput(this.state.line, data);
     if (result.kind === 'line') this.set({ line: result.line, candidates: [] });
     else if (result.command === 'leave') leave();
     else this.obey(result.command, at, words);
@@ -79,7 +79,7 @@ export class TerminalInput {
     this.set({ line: { text, cursor: text.length }, candidates: [], recall: 0 });
   }
 
-  private obey(command: LineCommand, { running, isInside }: At, words: Words): void {
+  private obey(command: LineCommand, { running, isInside }: At, words: TerminalTexts): void {
     switch (command) {
       case 'enter':
         if (running) this.enterAhead();
@@ -91,7 +91,7 @@ export class TerminalInput {
         break;
       case 'complete':
         if (isInside) break;
-        this.set(completed(this.state.line, this.session.namesFor(this.state.line.text)));
+        this.set(completeLine(this.state.line, this.session.namesFor(this.state.line.text)));
         break;
       case 'older':
         this.recall(1);
@@ -114,21 +114,21 @@ export class TerminalInput {
   }
 
   /** The command before has ended: the next line that was entered meanwhile runs. */
-  goOn(words: Words, isInside: boolean): void {
+  goOn(words: TerminalTexts, isInside: boolean): void {
     const [text, ...ahead] = this.state.ahead;
     if (text === undefined) return;
     this.set({ ahead });
     this.run(text, words, isInside);
   }
 
-  private enter(words: Words, isInside: boolean): void {
+  private enter(words: TerminalTexts, isInside: boolean): void {
     const text = this.state.line.text.trim();
     this.set({ line: EMPTY_LINE, candidates: [], recall: 0 });
     if (text !== '') this.run(text, words, isInside);
   }
 
-  private run(text: string, words: Words, isInside: boolean): void {
-    const instead = isInside ? null : insteadOf(text);
+  private run(text: string, words: TerminalTexts, isInside: boolean): void {
+    const instead = isInside ? null : suggestAlternative(text);
     if (instead !== null) {
       this.set({ typed: [...this.state.typed, text].slice(-TYPED_MAX) });
       const said = words.notHere(instead.name, instead.line);
@@ -136,11 +136,11 @@ export class TerminalInput {
       return;
     }
     const builtIn = builtInOf(text);
-    const line = builtIn ?? (isInside ? text : kubectlLine(text));
+    const line = builtIn ?? (isInside ? text : normalizeKubectlLine(text));
     this.set({ typed: [...this.state.typed, line].slice(-TYPED_MAX) });
     switch (builtIn) {
       case undefined:
-        openEdited(this.session, line);
+        openEditTarget(this.session, line);
         void this.session.actAsIs({ kind: 'kubectl', session: this.id, line });
         break;
       case 'clear':
@@ -197,7 +197,7 @@ export class TerminalInput {
 const inputs = new WeakMap<Session, Map<string, TerminalInput>>();
 
 /** The input of a terminal session of a page's session. */
-export function inputOf(session: Session, id: string): TerminalInput {
+export function terminalInputOf(session: Session, id: string): TerminalInput {
   const all = inputs.get(session) ?? new Map<string, TerminalInput>();
   inputs.set(session, all);
   const known = all.get(id) ?? new TerminalInput(session, id);

@@ -1,18 +1,20 @@
 import '@xterm/xterm/css/xterm.css';
 import { lazy, Suspense, useEffect, useMemo, useRef, useSyncExternalStore } from 'react';
-import { resourceOf } from '../../canvas/view/stage-view.ts';
+import { resourceOf } from '../../map/view/stage-view.ts';
 import { type Translate, useText } from '../../kit/i18n.ts';
-import { onSystemColours } from '../../kit/theme-colours.ts';
-import { useFace, useLogs, useSession, useSessionState } from '../../session/hooks.ts';
+import { onSystemColoursChange } from '../../kit/theme-colours.ts';
+import { useViewState, useLogs, useSession, useSessionState } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
-import { columnsOf, type Line } from './line-editor.ts';
+import { displayWidth, type InputLine } from './line-editor.ts';
 import { nearestLesson } from './nearest-lesson.ts';
-import { type LiveLine, Screen } from './screen.ts';
+import { type LiveLine, TerminalScreen } from './screen.ts';
 import css from './terminal.module.css';
-import { inputOf } from './terminal-input.ts';
-import { dim, promptOf, transcriptOf, withoutColours } from './transcript.ts';
+import { terminalInputOf } from './terminal-input.ts';
+import { dim, formatPrompt, terminalTranscriptOf, withoutColours } from './transcript.ts';
 
-const LessonOffer = lazy(async () => ({ default: (await import('./lesson-offer.tsx')).LessonOffer }));
+const LessonSuggestion = lazy(async () => ({
+  default: (await import('./lesson-suggestion.tsx')).LessonSuggestion,
+}));
 
 interface TerminalViewProps {
   /** Terminal session: t1, t2. */
@@ -20,8 +22,8 @@ interface TerminalViewProps {
 }
 
 /** Where there are several clusters, the one that kubectl talks to stands before the line. */
-function useContextSign(): string {
-  const detail = useFace('kubectl')?.detail;
+function useContextPrompt(): string {
+  const detail = useViewState('kubectl')?.detail;
   return detail?.kind === 'kubectl' && detail.context !== undefined ? `${detail.context} $ ` : '';
 }
 
@@ -29,15 +31,15 @@ function useContextSign(): string {
 export function TerminalView({ id }: TerminalViewProps) {
   const t = useText();
   const session = useSession();
-  const input = inputOf(session, id);
+  const input = terminalInputOf(session, id);
   const { line, local, candidates } = useSyncExternalStore(input.subscribe, () => input.state);
   const us = useSessionState((state) => state.playheadUs);
   const theme = useSessionState((state) => state.theme);
   const large = useSessionState((state) => state.textSize === 'large');
   const logs = useLogs(id);
-  const context = useContextSign();
+  const context = useContextPrompt();
   const lesson = useMemo(() => nearestLesson(logs), [logs]);
-  const { lines, running, sign } = useMemo(() => transcriptOf(logs, local, us), [logs, local, us]);
+  const { lines, running, sign } = useMemo(() => terminalTranscriptOf(logs, local, us), [logs, local, us]);
   const live = running ? aheadLine(line, waitText(t, session, id, us)) : typedLine(line, sign || context);
   const shown = useMemo(() => (lines.length === 0 ? [dim(t('panels.terminal.welcome'))] : lines), [lines, t]);
 
@@ -56,7 +58,7 @@ export function TerminalView({ id }: TerminalViewProps) {
   useEffect(() => {
     const recolour = () => screen.current?.recolour(large);
     recolour();
-    return onSystemColours(recolour);
+    return onSystemColoursChange(recolour);
   }, [screen, theme, large]);
   useEffect(
     () => screen.current?.show(shown, { text: live.text, columns: live.columns, cursor: live.cursor }),
@@ -71,7 +73,7 @@ export function TerminalView({ id }: TerminalViewProps) {
     <div className={css.session} data-t={us} data-session={id} data-running={running}>
       <div ref={host} className={css.host} />
       <Candidates candidates={candidates} onTake={take} />
-      <Suspense fallback={null}>{lesson !== null && <LessonOffer id={lesson} />}</Suspense>
+      <Suspense fallback={null}>{lesson !== null && <LessonSuggestion id={lesson} />}</Suspense>
       <NewLines lines={lines} />
     </div>
   );
@@ -80,7 +82,7 @@ export function TerminalView({ id }: TerminalViewProps) {
 /** An xterm in a host element; made once, it hears the newest handlers. */
 function useScreen(onData: (data: string) => void, label: string, isEmpty: () => boolean) {
   const host = useRef<HTMLDivElement>(null);
-  const screen = useRef<Screen | null>(null);
+  const screen = useRef<TerminalScreen | null>(null);
   const latest = useRef({ onData, isEmpty, label });
   useEffect(() => {
     latest.current = { onData, isEmpty, label };
@@ -88,7 +90,7 @@ function useScreen(onData: (data: string) => void, label: string, isEmpty: () =>
   });
   useEffect(() => {
     if (host.current === null) return;
-    const made = new Screen(host.current, latest.current.label);
+    const made = new TerminalScreen(host.current, latest.current.label);
     screen.current = made;
     made.xterm.onData((data) => latest.current.onData(data));
     made.xterm.attachCustomKeyEventHandler((event) => isForTerminal(event, made, latest.current.isEmpty()));
@@ -101,7 +103,7 @@ function useScreen(onData: (data: string) => void, label: string, isEmpty: () =>
 }
 
 /** Shift+Tab always leaves, Tab leaves an empty line; the page's palette, copying and pasting are the browser's. */
-function isForTerminal(event: KeyboardEvent, screen: Screen, empty: boolean): boolean {
+function isForTerminal(event: KeyboardEvent, screen: TerminalScreen, empty: boolean): boolean {
   const key = event.key.toLowerCase();
   const control = event.ctrlKey || event.metaKey;
   if (key === 'tab') return !event.shiftKey && !empty;
@@ -118,7 +120,7 @@ function leave(): void {
 
 function waitText(t: Translate, session: Session, id: string, us: number): string {
   const part = session.state.roster.find((entry) => entry.kind === 'kubectl')?.id ?? 'kubectl';
-  const detail = session.trace.faceAt(part, us)?.detail;
+  const detail = session.trace.viewStateAt(part, us)?.detail;
   const what =
     detail?.kind === 'kubectl' ? (detail.sessions.find((entry) => entry.id === id)?.waitsFor ?? '') : '';
   if (what === '') return t('panels.terminal.runs');
@@ -134,22 +136,22 @@ function shortRequest(request: string): string {
 }
 
 /** While a command runs: what it waits for, and what is already typed for the time after it. */
-function aheadLine({ text, cursor }: Line, waits: string): LiveLine {
+function aheadLine({ text, cursor }: InputLine, waits: string): LiveLine {
   if (text === '')
-    return { text: `\x1b[97m█\x1b[0m ${dim(waits)}`, columns: 2 + columnsOf(waits), cursor: -1 };
+    return { text: `\x1b[97m█\x1b[0m ${dim(waits)}`, columns: 2 + displayWidth(waits), cursor: -1 };
   return {
     text: `\x1b[97m${text}\x1b[0m  ${dim(waits)}`,
-    columns: columnsOf(text) + 2 + columnsOf(waits),
-    cursor: columnsOf(text.slice(0, cursor)),
+    columns: displayWidth(text) + 2 + displayWidth(waits),
+    cursor: displayWidth(text.slice(0, cursor)),
   };
 }
 
-function typedLine(line: Line, sign: string): LiveLine {
-  const before = sign === '' ? 2 : columnsOf(sign);
+function typedLine(line: InputLine, sign: string): LiveLine {
+  const before = sign === '' ? 2 : displayWidth(sign);
   return {
-    text: `${promptOf(sign)}\x1b[97m${line.text}\x1b[0m`,
-    columns: before + columnsOf(line.text),
-    cursor: before + columnsOf(line.text.slice(0, line.cursor)),
+    text: `${formatPrompt(sign)}\x1b[97m${line.text}\x1b[0m`,
+    columns: before + displayWidth(line.text),
+    cursor: before + displayWidth(line.text.slice(0, line.cursor)),
   };
 }
 

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { LogEvent } from '../../../protocol/trace.ts';
-import { completed, kubectlLine } from './completion.ts';
-import { editedKey } from './edit-line.ts';
-import { columnsOf, EMPTY_LINE, type Line, pressed } from './line-editor.ts';
-import { plainText } from './plain-text.ts';
-import { transcriptOf } from './transcript.ts';
+import { completeLine, normalizeKubectlLine } from './completion.ts';
+import { editTargetKey } from './kubectl-edit.ts';
+import { displayWidth, EMPTY_LINE, type InputLine, applyInput } from './line-editor.ts';
+import { sanitizeTerminalText } from './plain-text.ts';
+import { terminalTranscriptOf } from './transcript.ts';
 
-function typed(...keys: readonly string[]): Line {
-  return keys.reduce<Line>((line, key) => {
-    const result = pressed(line, key);
+function typed(...keys: readonly string[]): InputLine {
+  return keys.reduce<InputLine>((line, key) => {
+    const result = applyInput(line, key);
     return result.kind === 'line' ? result.line : line;
   }, EMPTY_LINE);
 }
@@ -26,11 +26,11 @@ describe('text that goes to a terminal', () => {
     ['text that runs backwards', 'a\u202Eb\u2066c', 'abc'],
     ['a designated character set', '\x1b(Bx', 'x'],
   ])('loses %s', (_, input, output) => {
-    expect(plainText(input)).toBe(output);
+    expect(sanitizeTerminalText(input)).toBe(output);
   });
 
   it('keeps tabs, newlines and every other sign', () => {
-    expect(plainText('a\tb\nc ü 容器 🚀')).toBe('a\tb\nc ü 容器 🚀');
+    expect(sanitizeTerminalText('a\tb\nc ü 容器 🚀')).toBe('a\tb\nc ü 容器 🚀');
   });
 
   it('never holds an escape, whatever the input', () => {
@@ -42,7 +42,7 @@ describe('text that goes to a terminal', () => {
         text += String.fromCharCode(seed % 5 === 0 ? 27 : seed % 260);
       }
       expect(
-        Array.from(plainText(text)).some(
+        Array.from(sanitizeTerminalText(text)).some(
           (c) => c !== '\t' && c !== '\n' && (c < ' ' || (c >= '\x7f' && c <= '\x9f')),
         ),
       ).toBe(false);
@@ -51,8 +51,8 @@ describe('text that goes to a terminal', () => {
 
   it('is read in linear time', () => {
     const start = performance.now();
-    plainText('\x1b['.repeat(500_000));
-    plainText('\x1b]'.repeat(500_000));
+    sanitizeTerminalText('\x1b['.repeat(500_000));
+    sanitizeTerminalText('\x1b]'.repeat(500_000));
     expect(performance.now() - start).toBeLessThan(2_000);
   });
 });
@@ -72,13 +72,13 @@ describe('the line that is typed', () => {
   });
 
   it('counts wide signs as two columns', () => {
-    expect(columnsOf('ab容器')).toBe(6);
+    expect(displayWidth('ab容器')).toBe(6);
   });
 });
 
 describe('completion', () => {
   const objects = ['pods/default/web', 'pods/default/worker', 'nodes/node-1'];
-  const at = (text: string) => completed({ text, cursor: text.length }, objects);
+  const at = (text: string) => completeLine({ text, cursor: text.length }, objects);
 
   it('finishes what is unique and shows what is not', () => {
     expect(at('kubectl get po').line.text.startsWith('kubectl get po')).toBe(true);
@@ -90,19 +90,19 @@ describe('completion', () => {
   it('knows kubectl with and without its name, and the built-ins', () => {
     expect(at('hel').line.text).toBe('help ');
     expect(at('k get nodes no').line.text).toBe('k get nodes node-1 ');
-    expect(kubectlLine('get pods')).toBe('kubectl get pods');
-    expect(kubectlLine('k get pods')).toBe('kubectl get pods');
-    expect(kubectlLine('kubectl get pods')).toBe('kubectl get pods');
-    expect(kubectlLine('get pods | wc -l')).toBe('kubectl get pods | wc -l');
-    expect(kubectlLine('echo $(kubectl get pods)')).toBe('echo $(kubectl get pods)');
-    expect(kubectlLine('POD=web')).toBe('POD=web');
+    expect(normalizeKubectlLine('get pods')).toBe('kubectl get pods');
+    expect(normalizeKubectlLine('k get pods')).toBe('kubectl get pods');
+    expect(normalizeKubectlLine('kubectl get pods')).toBe('kubectl get pods');
+    expect(normalizeKubectlLine('get pods | wc -l')).toBe('kubectl get pods | wc -l');
+    expect(normalizeKubectlLine('echo $(kubectl get pods)')).toBe('echo $(kubectl get pods)');
+    expect(normalizeKubectlLine('POD=web')).toBe('POD=web');
   });
 
   it('knows which object a line wants to edit', () => {
-    expect(editedKey('kubectl edit deploy shop')).toBe('deployments.apps/default/shop');
-    expect(editedKey('kubectl edit -n x po/web')).toBe('pods/x/web');
-    expect(editedKey('kubectl edit node node-1')).toBe('nodes/node-1');
-    expect(editedKey('kubectl get deploy shop')).toBeUndefined();
+    expect(editTargetKey('kubectl edit deploy shop')).toBe('deployments.apps/default/shop');
+    expect(editTargetKey('kubectl edit -n x po/web')).toBe('pods/x/web');
+    expect(editTargetKey('kubectl edit node node-1')).toBe('nodes/node-1');
+    expect(editTargetKey('kubectl get deploy shop')).toBeUndefined();
   });
 });
 
@@ -123,25 +123,25 @@ describe('the scrollback', () => {
     log(2, 20, 'stdout', 'NAME\nweb'),
     log(3, 30, 'exit', '0'),
   ];
-  const bare = (lines: readonly string[]) => lines.map(plainText);
+  const bare = (lines: readonly string[]) => lines.map(sanitizeTerminalText);
 
   it('is what was printed, command by command', () => {
-    expect(bare(transcriptOf(logs, [], 40).lines)).toEqual(['$ kubectl get pods', 'NAME', 'web']);
+    expect(bare(terminalTranscriptOf(logs, [], 40).lines)).toEqual(['$ kubectl get pods', 'NAME', 'web']);
   });
 
   it('knows that a command runs until its exit', () => {
-    expect(transcriptOf(logs.slice(0, 2), [], 25).running).toBe(true);
-    expect(transcriptOf(logs, [], 40).running).toBe(false);
+    expect(terminalTranscriptOf(logs.slice(0, 2), [], 25).running).toBe(true);
+    expect(terminalTranscriptOf(logs, [], 40).running).toBe(false);
   });
 
   it('is empty behind clear, and full again before it', () => {
-    expect(transcriptOf(logs, [{ kind: 'clear', atUs: 35 }], 40).lines).toEqual([]);
-    expect(transcriptOf(logs, [{ kind: 'clear', atUs: 35 }], 33).lines).toHaveLength(3);
+    expect(terminalTranscriptOf(logs, [{ kind: 'clear', atUs: 35 }], 40).lines).toEqual([]);
+    expect(terminalTranscriptOf(logs, [{ kind: 'clear', atUs: 35 }], 33).lines).toHaveLength(3);
   });
 
   it('holds what the page said, where it said it', () => {
     expect(
-      bare(transcriptOf(logs, [{ kind: 'said', atUs: 5, line: 'help', text: 'a\nb' }], 40).lines),
+      bare(terminalTranscriptOf(logs, [{ kind: 'said', atUs: 5, line: 'help', text: 'a\nb' }], 40).lines),
     ).toEqual(['$ help', 'a', 'b', '$ kubectl get pods', 'NAME', 'web']);
   });
 });

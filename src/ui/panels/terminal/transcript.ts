@@ -1,5 +1,5 @@
 import type { LogEvent } from '../../../protocol/trace.ts';
-import { plainText } from './plain-text.ts';
+import { sanitizeTerminalText } from './plain-text.ts';
 
 /** Something the page itself said in a terminal; the engine knows nothing of it. */
 export type LocalEntry =
@@ -23,14 +23,15 @@ const OFF = '\x1b[0m';
 const LINES_MAX = 2_000;
 
 /** What stands before a line, coloured. */
-export const promptOf = (sign: string) => `${DIM}${sign === '' ? '$ ' : plainText(sign)}${OFF}`;
+export const formatPrompt = (sign: string) =>
+  `${DIM}${sign === '' ? '$ ' : sanitizeTerminalText(sign)}${OFF}`;
 /** A line of a transcript without our own colours. */
 export const withoutColours = (line: string) =>
   line.replaceAll(DIM, '').replaceAll(BRIGHT, '').replaceAll(OFF, '');
 export const dim = (text: string) => `${DIM}${text}${OFF}`;
 
 /** What a terminal session shows at the playhead, from the lines printed so far and what the page said itself. */
-export function transcriptOf(
+export function terminalTranscriptOf(
   logs: readonly LogEvent[],
   local: readonly LocalEntry[],
   us: number,
@@ -54,12 +55,12 @@ export function transcriptOf(
     else if (log.stream === 'prompt') {
       running = true;
       lines.push(commandLine(log.text, sign));
-    } else lines.push(...plainText(log.text).split('\n'));
+    } else lines.push(...sanitizeTerminalText(log.text).split('\n'));
   }
   say(Number.POSITIVE_INFINITY);
   return { lines: lines.slice(-LINES_MAX), running, sign };
 }
 
 function commandLine(line: string, sign = ''): string {
-  return `${promptOf(sign)}${BRIGHT}${plainText(line).replaceAll('\n', ' ')}${OFF}`;
+  return `${formatPrompt(sign)}${BRIGHT}${sanitizeTerminalText(line).replaceAll('\n', ' ')}${OFF}`;
 }

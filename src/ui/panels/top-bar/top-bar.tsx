@@ -4,12 +4,12 @@ import { type Locale, useText } from '../../kit/i18n.ts';
 import { useKeyName } from '../../kit/key-names.ts';
 import { Menu } from '../../kit/menu.tsx';
 import { Slot } from '../../kit/slot.tsx';
-import { Segments } from '../../kit/tabs.tsx';
-import { holdsMove } from '../../session/arrangement.ts';
+import { SegmentedControl } from '../../kit/tabs.tsx';
+import { containsMove } from '../../storage/card-arrangement.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { Depth } from '../../session/state.ts';
 import { FaultCount } from '../faults/fault-count.tsx';
-import { togglePresenting } from '../presenter/presenting.ts';
+import { togglePresenting } from '../../learn/presenter/presenting.ts';
 import { Logo } from './logo.tsx';
 import css from './top-bar.module.css';
 
@@ -31,14 +31,14 @@ export function TopBar() {
         <Slot name="title" className={css.lesson} />
         <Tagline />
       </div>
-      <Segments
+      <SegmentedControl
         label={t('shell.depth')}
         options={options}
         value={String(depth) as (typeof DEPTHS)[number]}
         onChange={(id) => session.set({ depth: Number(id) as Depth })}
       />
       <div className={css.right}>
-        <WaysBack />
+        <UndoControls />
         <button
           type="button"
           className={css.search}
@@ -70,13 +70,15 @@ function Tagline() {
 }
 
 /** From the first act on, also when it was taken back. */
-function WaysBack() {
+function UndoControls() {
   const t = useText();
   const session = useSession();
   const branch = useSessionState((state) => state.branches.find((entry) => entry.id === state.branch));
   const isFresh = useSessionState((state) => !state.hasActed && state.branches.length < 2);
-  const canUndo = useSessionState((state) => holdsMove(state.arrangement.done)) || branch?.canUndo === true;
-  const canRedo = useSessionState((state) => holdsMove(state.arrangement.undone)) || branch?.canRedo === true;
+  const canUndo =
+    useSessionState((state) => containsMove(state.arrangement.done)) || branch?.canUndo === true;
+  const canRedo =
+    useSessionState((state) => containsMove(state.arrangement.undone)) || branch?.canRedo === true;
   if (isFresh && !canUndo && !canRedo) return null;
   return (
     <>

@@ -22,7 +22,7 @@ const CHIP_HALF = 48;
 const LABEL = 76;
 
 /** The first tick says the time, the others how much later they are. */
-export function Axis({ startUs, widthUs, width, height }: AxisProps) {
+export function TraceAxis({ startUs, widthUs, width, height }: AxisProps) {
   const step = stepOf(widthUs, width);
   const first = Math.ceil(startUs / step) * step;
   // Ticks that the playhead's chip would cut are left out; eight pixels are fine enough for that.

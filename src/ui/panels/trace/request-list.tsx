@@ -2,17 +2,17 @@ import { useState } from 'react';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { mapName } from '../../kit/map-name.ts';
-import { FirstPodButton } from '../../parts/kubectl/first-pod-button.tsx';
+import { partDisplayName } from '../../kit/part-display-name.ts';
+import { FirstPodButton } from '../../widgets/kubectl/first-pod-button.tsx';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
-import { countUpTo } from '../../session/sorted-index.ts';
+import { countUpTo } from '../../trace/sorted-index.ts';
 import css from './request-list.module.css';
-import { type Filter, requestRows } from './request-rows.ts';
+import { type RequestFilter, requestRows } from './request-rows.ts';
 
 const LOOK_BACK = 2000;
 const LOOK_AHEAD = 200;
 
-const ANY: Filter = { wire: '', verb: '' };
+const ANY: RequestFilter = { wire: '', verb: '' };
 
 /** Every request and one-way message around the playhead, as an access log: the newest is marked, what is not played yet stands dim and says "later". */
 export function RequestList() {
@@ -76,8 +76,8 @@ interface HeadProps {
   readonly sent: readonly HopEvent[];
   readonly us: number;
   readonly shown: number;
-  readonly filter: Filter;
-  readonly onFilter: (filter: Filter) => void;
+  readonly filter: RequestFilter;
+  readonly onFilter: (filter: RequestFilter) => void;
 }
 
 /** How many of how many, and the choice of wires and verbs. */
@@ -136,7 +136,7 @@ function Choice({ label, all, values, value, onChange }: ChoiceProps) {
 }
 
 /** A path says of itself where it goes; what else travels is told by its content and by its two ends. */
-function wordsOf(hop: HopEvent): string {
+function requestLabel(hop: HopEvent): string {
   if (hop.wire === 'http' && hop.role === 'request') return hop.label;
   return hop.wire === 'raft'
     ? `${hop.from} → ${hop.to}  ${hop.label}`
@@ -150,7 +150,7 @@ const shortPath = (words: string): string =>
 /** `kube-apiserver/cp-1` → `kube-apiserver`, `kubelet/node-2` stays: only nodes have more than one of a kind on the wire. */
 function shortPart(part: string): string {
   const [kind = part, machine = ''] = part.split('/');
-  return machine.startsWith('cp-') ? mapName(kind) : part;
+  return machine.startsWith('cp-') ? partDisplayName(kind) : part;
 }
 
 interface RowProps {
@@ -181,7 +181,7 @@ function Row({ hop, us, picked, current }: RowProps) {
       : hop.role === 'event'
         ? hop.dueAtUs - hop.atUs
         : 0;
-  const words = wordsOf(hop);
+  const words = requestLabel(hop);
   return (
     <tr data-later={later} data-picked={picked} aria-current={current ? 'step' : undefined}>
       <td className={`${css.time} ${css.number}`}>{(hop.atUs / 1000).toFixed(3)}</td>

@@ -4,7 +4,7 @@ const PLAYED_MAX = 60;
 const AHEAD = 3;
 
 /** Which wire and which verb; empty is any. */
-export interface Filter {
+export interface RequestFilter {
   readonly wire: string;
   readonly verb: string;
 }
@@ -13,7 +13,7 @@ export interface Filter {
 export function requestRows(
   sent: readonly HopEvent[],
   us: number,
-  { wire, verb }: Filter,
+  { wire, verb }: RequestFilter,
 ): { readonly later: readonly HopEvent[]; readonly played: readonly HopEvent[] } {
   const asked = sent.filter(
     (hop) => (wire === '' || hop.wire === wire) && (verb === '' || hop.verb === verb),

@@ -1,5 +1,5 @@
 import type { EventId, PartId } from '../../../protocol/ids.ts';
-import type { Sayable } from '../../kit/i18n.ts';
+import type { TranslatableText } from '../../kit/i18n.ts';
 
 /** A stretch of time on a part's track. `work` is solid, `wait` hatched. */
 export interface Span {
@@ -10,14 +10,14 @@ export interface Span {
   readonly fromUs: number;
   readonly toUs: number;
   /** What it may say, the fullest first. */
-  readonly labels: readonly Sayable[];
+  readonly labels: readonly TranslatableText[];
   /** A wire's name for its colour; `now` for work that no wire brings. */
   readonly wire: string;
   readonly kind: 'work' | 'wait';
 }
 
 /** Spans that stand together: a request over its stages. `row` counts from the block's first lane. */
-export interface Block {
+export interface SpanBlock {
   readonly part: PartId;
   readonly height: number;
   readonly spans: readonly (Span & { readonly row: number })[];
@@ -27,7 +27,7 @@ export interface PlacedSpan extends Span {
   readonly lane: number;
 }
 
-export interface Slice {
+export interface TimeSlice {
   readonly fromUs: number;
   readonly toUs: number;
   /** Virtual time of one pixel: what is narrower than a word is told together. */

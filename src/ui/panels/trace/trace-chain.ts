@@ -1,12 +1,12 @@
 import type { EventId } from '../../../protocol/ids.ts';
 import type { TraceEvent } from '../../../protocol/trace.ts';
-import type { TraceWindow } from '../../session/trace-window.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
 
 /**
  * The events that belong to the selected one: what led to it; the answers of all exchanges that were open when it happened; and what it
  * caused itself until the nearest of them was answered. So a request shows the disks that were written for it, and a disk the request.
  */
-export function chainOf(trace: TraceWindow, selected: EventId): ReadonlySet<EventId> {
+export function relatedEventsOf(trace: TraceWindow, selected: EventId): ReadonlySet<EventId> {
   const chain = new Set<EventId>();
   const event = trace.eventById(selected);
   if (!event) return chain;

@@ -2,7 +2,7 @@ import { useId, useMemo } from 'react';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
 import { FlowLines } from './flow-lines.tsx';
 import { SpanBox } from './span-box.tsx';
-import { chainOf } from './trace-chain.ts';
+import { relatedEventsOf } from './trace-chain.ts';
 import { type PlacedTrack, spanTop } from './track-layout.ts';
 import type { Flow } from './track-model.ts';
 
@@ -27,7 +27,7 @@ export function TraceLines({ places, flows, startUs, widthUs, width }: TraceLine
     s.selection?.kind === 'hop' || s.selection?.kind === 'event' ? Number(s.selection.id) : 0,
   );
   const chain = useMemo(
-    () => (version < 0 ? new Set<number>() : chainOf(session.trace, selected)),
+    () => (version < 0 ? new Set<number>() : relatedEventsOf(session.trace, selected)),
     [session, selected, version],
   );
   return (

@@ -1,18 +1,18 @@
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import { useText } from '../../kit/i18n.ts';
-import { mapName } from '../../kit/map-name.ts';
+import { partDisplayName } from '../../kit/part-display-name.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
-import { Axis, PlayheadLine } from './axis.tsx';
+import { TraceAxis, PlayheadLine } from './axis.tsx';
 import { Overview } from './overview.tsx';
-import { SelectedLine } from './selected-line.tsx';
+import { TraceStatusLine } from './status-line.tsx';
 import { TraceLines } from './trace-lines.tsx';
 import css from './trace-view.module.css';
-import { lastFirst, type PlacedTrack, wholeTracks } from './track-layout.ts';
+import { lastPageStart, type PlacedTrack, tracksThatFit } from './track-layout.ts';
 import { type Track, type TrackModel, trackModel } from './track-model.ts';
 import type { PlacedSpan } from './span.ts';
-import { type ShownSpan, useSpan } from './use-span.ts';
+import { type VisibleRange, useVisibleRange } from './use-visible-range.ts';
 
 const NAMES_WIDTH = 168;
 const MARGIN = 16;
@@ -23,14 +23,15 @@ export function TraceView() {
   const session = useSession();
   const whole = useRef<HTMLElement>(null);
   const { ref, width, height } = useSize();
-  const span = useSpan();
+  const span = useVisibleRange();
   const plotWidth = Math.max(100, width - NAMES_WIDTH - MARGIN);
   const model = useModel(span, plotWidth);
   const [wanted, setWanted] = useState(0);
-  const first = Math.min(wanted, lastFirst(model.tracks, height));
-  const places = wholeTracks(model.tracks, first, height);
+  const first = Math.min(wanted, lastPageStart(model.tracks, height));
+  const places = tracksThatFit(model.tracks, first, height);
   const found = useFound(model.tracks);
-  const page = (by: number) => setWanted(Math.max(0, Math.min(first + by, lastFirst(model.tracks, height))));
+  const page = (by: number) =>
+    setWanted(Math.max(0, Math.min(first + by, lastPageStart(model.tracks, height))));
   useTraceKeys(whole, { span, found, tracks: model.tracks, session });
   useWheel(ref, span, page);
   const plot = { startUs: span.startUs, widthUs: span.widthUs, width: plotWidth };
@@ -53,7 +54,7 @@ export function TraceView() {
         {model.tracks.length === 0 ? (
           <p className={css.empty}>
             {t('panels.trace.empty')}{' '}
-            <button type="button" onClick={() => session.playhead.step(1, 'beat')}>
+            <button type="button" onClick={() => session.playhead.step(1, 'storyStep')}>
               {t('panels.trace.jump')}
             </button>
           </p>
@@ -68,16 +69,16 @@ export function TraceView() {
               aria-label={t('panels.trace.label')}
             >
               <Bands places={places} width={plotWidth} />
-              <Axis {...plot} height={bottom} />
+              <TraceAxis {...plot} height={bottom} />
               <TraceLines {...plot} places={places} flows={model.flows} />
               <PlayheadLine {...plot} height={bottom} />
             </svg>
           </>
         )}
       </div>
-      <SelectedLine found={found}>
+      <TraceStatusLine found={found}>
         <Pages above={first} below={model.tracks.length - first - places.length} onPage={page} />
-      </SelectedLine>
+      </TraceStatusLine>
     </section>
   );
 }
@@ -109,7 +110,7 @@ function TrackNames({ places }: { readonly places: readonly PlacedTrack[] }) {
           onClick={() => session.select({ kind: 'part', id: track.part })}
         >
           <PartIcon kind={track.kind} coloured />
-          <span>{mapName(track.part.split('/')[0] ?? track.part)}</span>
+          <span>{partDisplayName(track.part.split('/')[0] ?? track.part)}</span>
           <small>{track.machine}</small>
           {track.hidden > 0 && <small>{t('panels.trace.hidden', { count: track.hidden })}</small>}
         </button>
@@ -145,7 +146,7 @@ function Pages({ above, below, onPage }: PagesProps) {
 }
 
 /** The tracks of the shown span, made anew when the trace has changed. */
-function useModel({ startUs, widthUs }: ShownSpan, width: number): TrackModel {
+function useModel({ startUs, widthUs }: VisibleRange, width: number): TrackModel {
   const session = useSession();
   const roster = useSessionState((s) => s.roster);
   const ambient = useSessionState((s) => s.ambient);
@@ -178,15 +179,15 @@ function useFound(tracks: readonly Track[]): Found | null {
   return all.findLast(({ span }) => span.event === selected) ?? null;
 }
 
-interface KeyScene {
-  readonly span: ShownSpan;
+interface KeyContext {
+  readonly span: VisibleRange;
   readonly found: Found | null;
   readonly tracks: readonly Track[];
   readonly session: ReturnType<typeof useSession>;
 }
 
 /** W S A D by their place on the keyboard, comma and full stop by their sign; wherever the focus is inside the trace. */
-function useTraceKeys(ref: RefObject<HTMLElement | null>, scene: KeyScene): void {
+function useTraceKeys(ref: RefObject<HTMLElement | null>, scene: KeyContext): void {
   const latest = useRef(scene);
   useEffect(() => {
     latest.current = scene;
@@ -195,7 +196,7 @@ function useTraceKeys(ref: RefObject<HTMLElement | null>, scene: KeyScene): void
     const element = ref.current;
     const listen = (event: KeyboardEvent) => {
       if (event.ctrlKey || event.metaKey || event.altKey) return;
-      const act = actOf(event, latest.current);
+      const act = keyActionOf(event, latest.current);
       if (!act) return;
       event.preventDefault();
       event.stopPropagation();
@@ -206,7 +207,7 @@ function useTraceKeys(ref: RefObject<HTMLElement | null>, scene: KeyScene): void
   }, [ref]);
 }
 
-function actOf(event: KeyboardEvent, scene: KeyScene): (() => void) | undefined {
+function keyActionOf(event: KeyboardEvent, scene: KeyContext): (() => void) | undefined {
   const { span } = scene;
   if (event.key === '.') return () => stepOnTrack(scene, 1);
   if (event.key === ',') return () => stepOnTrack(scene, -1);
@@ -225,7 +226,7 @@ function actOf(event: KeyboardEvent, scene: KeyScene): (() => void) | undefined 
 }
 
 /** Selects the next span of the same track, or the one before it; without a selection the first of the first track. */
-function stepOnTrack({ found, tracks, session, span: shown }: KeyScene, way: 1 | -1): void {
+function stepOnTrack({ found, tracks, session, span: shown }: KeyContext, way: 1 | -1): void {
   const track = found?.track ?? tracks[0];
   if (!track) return;
   const spans = [...track.spans].sort((a, b) => a.fromUs - b.fromUs || a.lane - b.lane);
@@ -239,7 +240,7 @@ function stepOnTrack({ found, tracks, session, span: shown }: KeyScene, way: 1 |
 }
 
 /** The wheel turns pages of tracks, sideways or with Shift it moves in time, with Ctrl it zooms. */
-function useWheel(ref: RefObject<HTMLElement | null>, span: ShownSpan, page: (by: number) => void): void {
+function useWheel(ref: RefObject<HTMLElement | null>, span: VisibleRange, page: (by: number) => void): void {
   const latest = useRef({ span, page });
   useEffect(() => {
     latest.current = { span, page };

@@ -1,16 +1,16 @@
-import type { Block, PlacedSpan } from './span.ts';
+import type { SpanBlock, PlacedSpan } from './span.ts';
 
 /** A part that does more than this at once would push all others out of sight. */
 const LANES_MAX = 6;
 
-export interface Packed {
+export interface PackedTrack {
   readonly spans: readonly PlacedSpan[];
   /** Spans for which there was no lane left. */
   readonly hidden: number;
 }
 
 /** Lanes for all blocks; where they would be too many, without what stands under the first line, and at last without those that find none. */
-export function packTrack(blocks: readonly Block[]): Packed {
+export function packTrack(blocks: readonly SpanBlock[]): PackedTrack {
   const whole = packBlocks(blocks);
   if (whole.every((span) => span.lane < LANES_MAX)) return { spans: whole, hidden: 0 };
   const flat = packBlocks(
@@ -21,10 +21,10 @@ export function packTrack(blocks: readonly Block[]): Packed {
 }
 
 /** Puts each block into the first lanes that are free for as long as it lasts; the earlier, then the longer first. */
-export function packBlocks(blocks: readonly Block[]): readonly PlacedSpan[] {
+export function packBlocks(blocks: readonly SpanBlock[]): readonly PlacedSpan[] {
   const ends: number[] = [];
-  const startOf = (block: Block) => Math.min(...block.spans.map((s) => s.fromUs));
-  const endOf = (block: Block) => Math.max(...block.spans.map((s) => s.toUs));
+  const startOf = (block: SpanBlock) => Math.min(...block.spans.map((s) => s.fromUs));
+  const endOf = (block: SpanBlock) => Math.max(...block.spans.map((s) => s.toUs));
   return [...blocks]
     .sort((a, b) => startOf(a) - startOf(b) || endOf(b) - endOf(a))
     .flatMap((block) => {

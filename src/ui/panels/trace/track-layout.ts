@@ -16,7 +16,7 @@ export interface PlacedTrack {
 const heightOf = (track: Track): number => track.lanes * LANE_HEIGHT + TRACK_GAP;
 
 /** The tracks from `first` on that fit whole; at least one. */
-export function wholeTracks(
+export function tracksThatFit(
   tracks: readonly Track[],
   first: number,
   roomInPx: number,
@@ -33,9 +33,9 @@ export function wholeTracks(
 }
 
 /** The last track with which a page may begin, so that it is as full as it can be. */
-export function lastFirst(tracks: readonly Track[], roomInPx: number): number {
+export function lastPageStart(tracks: readonly Track[], roomInPx: number): number {
   let first = Math.max(0, tracks.length - 1);
-  while (first > 0 && wholeTracks(tracks, first - 1, roomInPx).length === tracks.length - first + 1)
+  while (first > 0 && tracksThatFit(tracks, first - 1, roomInPx).length === tracks.length - first + 1)
     first -= 1;
   return first;
 }

@@ -1,12 +1,19 @@
 import { describe, expect, test } from 'vitest';
 import type { TraceEvent } from '../../../protocol/trace.ts';
-import { TraceWindow } from '../../session/trace-window.ts';
+import { TraceWindow } from '../../trace/trace-window.ts';
 import { translatorFor } from '../../kit/i18n.ts';
-import { chainOf } from './trace-chain.ts';
+import { relatedEventsOf } from './trace-chain.ts';
 import { packBlocks, packTrack } from './track-lanes.ts';
-import { AXIS_HEIGHT, fitLabel, LANE_HEIGHT, lastFirst, TRACK_GAP, wholeTracks } from './track-layout.ts';
+import {
+  AXIS_HEIGHT,
+  fitLabel,
+  LANE_HEIGHT,
+  lastPageStart,
+  TRACK_GAP,
+  tracksThatFit,
+} from './track-layout.ts';
 import { type Track, trackModel } from './track-model.ts';
-import type { Block, Span } from './span.ts';
+import type { SpanBlock, Span } from './span.ts';
 
 const base = { cause: 0, background: false };
 const hop = (
@@ -42,7 +49,7 @@ function traceOf(events: readonly TraceEvent[]): TraceWindow {
     rewindToUs: -1,
     keptEvents: 0,
     events,
-    faces: [],
+    viewStates: [],
     objects: [],
     faults: [],
     frontierUs: 10_000,
@@ -152,7 +159,7 @@ describe('the trace as tracks', () => {
   });
 
   test('blocks at the same time stand in lanes of their own, a high one over free lanes', () => {
-    const block = (key: string, fromUs: number, toUs: number, height: number): Block => ({
+    const block = (key: string, fromUs: number, toUs: number, height: number): SpanBlock => ({
       part: api,
       height,
       spans: [{ key, event: 1, select: 'hop', fromUs, toUs, labels: [], wire: 'http', kind: 'work', row: 0 }],
@@ -183,10 +190,10 @@ describe('the tracks of a page', () => {
 
   test('are whole ones, as many as fit', () => {
     const room = AXIS_HEIGHT + 5 * LANE_HEIGHT + 3 * TRACK_GAP;
-    expect(wholeTracks(tracks, 0, room).map((p) => p.track.part)).toEqual(['a', 'b', 'c']);
-    expect(wholeTracks(tracks, 0, room - 1).map((p) => p.track.part)).toEqual(['a', 'b']);
-    expect(lastFirst(tracks, room)).toBe(1);
-    expect(wholeTracks(tracks, 1, room).map((p) => p.track.part)).toEqual(['b', 'c', 'd']);
+    expect(tracksThatFit(tracks, 0, room).map((p) => p.track.part)).toEqual(['a', 'b', 'c']);
+    expect(tracksThatFit(tracks, 0, room - 1).map((p) => p.track.part)).toEqual(['a', 'b']);
+    expect(lastPageStart(tracks, room)).toBe(1);
+    expect(tracksThatFit(tracks, 1, room).map((p) => p.track.part)).toEqual(['b', 'c', 'd']);
   });
 
   test('a label stands where it fits: in what is played, else in what is ahead, else it is shorter or not there', () => {
@@ -213,7 +220,7 @@ describe('the chain of a selected event', () => {
     { ...hop(6, 80, 90, 'api', 'kubectl', 'answer', 1), cause: 5 },
     { ...hop(7, 95, 99, 'api', 'scheduler', 'request', 7), cause: 6 },
   ];
-  const chain = (id: number) => [...chainOf(traceOf(linked), id)].sort((a, b) => a - b);
+  const chain = (id: number) => [...relatedEventsOf(traceOf(linked), id)].sort((a, b) => a - b);
 
   test('of a request is all that it caused until it was answered', () => {
     expect(chain(1)).toEqual([1, 2, 3, 4, 5, 6]);

@@ -1,8 +1,8 @@
-import type { PlacedSpan, Slice } from './span.ts';
+import type { PlacedSpan, TimeSlice } from './span.ts';
 import type { EventId, PartId } from '../../../protocol/ids.ts';
 import type { TraceEvent } from '../../../protocol/trace.ts';
 import type { RosterEntry } from '../../../protocol/update.ts';
-import type { TraceWindow } from '../../session/trace-window.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
 import { packTrack } from './track-lanes.ts';
 import { spansOfExchanges, spansOfPhases } from './track-spans.ts';
 
@@ -44,7 +44,7 @@ const ORDER = [
 const SPANS_MAX = 400;
 
 /** Everything between two instants as tracks: one a part that has something to show, in the order of the roster. */
-export function trackModel(trace: TraceWindow, roster: readonly RosterEntry[], slice: Slice): TrackModel {
+export function trackModel(trace: TraceWindow, roster: readonly RosterEntry[], slice: TimeSlice): TrackModel {
   const { fromUs, toUs, all } = slice;
   // Exchanges may have begun before the window: look back a little, a request rarely lasts longer.
   const events = trace

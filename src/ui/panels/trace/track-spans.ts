@@ -1,12 +1,12 @@
 import type { PartId } from '../../../protocol/ids.ts';
 import type { HopEvent, PhaseEvent, TraceEvent } from '../../../protocol/trace.ts';
-import type { Sayable } from '../../kit/i18n.ts';
-import { isStream } from '../../session/hop-words.ts';
-import type { TraceWindow } from '../../session/trace-window.ts';
-import type { Block, Slice, Span } from './span.ts';
+import type { TranslatableText } from '../../kit/i18n.ts';
+import { isStream } from '../../narration/hop-labels.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import type { SpanBlock, TimeSlice, Span } from './span.ts';
 
-const text = (words: string): Sayable => ({ code: 'panels.trace.text', params: { text: words } });
-const label = (code: string, params: Readonly<Record<string, string | number>> = {}): Sayable => ({
+const text = (words: string): TranslatableText => ({ code: 'panels.trace.text', params: { text: words } });
+const label = (code: string, params: Readonly<Record<string, string | number>> = {}): TranslatableText => ({
   code: `panels.trace.${code}`,
   params,
 });
@@ -15,8 +15,8 @@ const label = (code: string, params: Readonly<Record<string, string | number>> =
 export function spansOfExchanges(
   trace: TraceWindow,
   events: readonly TraceEvent[],
-  slice: Slice,
-): readonly Block[] {
+  slice: TimeSlice,
+): readonly SpanBlock[] {
   const pipelines = lastOfRequests(events);
   return events.flatMap((event) => {
     if (event.kind !== 'hop' || event.role !== 'request' || isStream(event)) return [];
@@ -38,7 +38,7 @@ function lastOfRequests(events: readonly TraceEvent[]): ReadonlyMap<string, Phas
 const aboutOf = (request: HopEvent): string =>
   request.label.split('?')[0]?.split('/').slice(-2).join('/') ?? '';
 
-function waitBlock(trace: TraceWindow, request: HopEvent, answer: HopEvent | undefined): Block {
+function waitBlock(trace: TraceWindow, request: HopEvent, answer: HopEvent | undefined): SpanBlock {
   const span: Span = {
     key: `w${request.id}`,
     event: request.id,
@@ -61,8 +61,8 @@ function receiverBlock(
   request: HopEvent,
   answer: HopEvent | undefined,
   pipeline: PhaseEvent | undefined,
-  slice: Slice,
-): Block {
+  slice: TimeSlice,
+): SpanBlock {
   const endUs = answer?.atUs ?? trace.frontierUs;
   const span: Span = {
     key: `x${request.id}`,
@@ -82,7 +82,7 @@ function receiverBlock(
   };
 }
 
-function exchangeLabels(request: HopEvent, answer: HopEvent | undefined): readonly Sayable[] {
+function exchangeLabels(request: HopEvent, answer: HopEvent | undefined): readonly TranslatableText[] {
   if (request.wire === 'http') {
     const code = answer ? `, ${answer.verb}` : '';
     return [
@@ -129,7 +129,7 @@ function stageSpans(pipeline: PhaseEvent, endUs: number, usPerPixel: number): re
     }
     close(atUs);
     const waits = stage === 'etcd';
-    const name: Sayable = { code: `canvas.stage.${stage}` };
+    const name: TranslatableText = { code: `canvas.stage.${stage}` };
     spans.push({
       ...base,
       key: `s${pipeline.id}.${spans.length}`,
@@ -157,7 +157,7 @@ const AT_REST = new Set([
 const LOOK_BACK = 300;
 
 /** What a part does by its charts: fsyncs, cycles, reconciles, Pod workers, sandboxes, pulls. */
-export function spansOfPhases(trace: TraceWindow, part: PartId, slice: Slice): readonly Block[] {
+export function spansOfPhases(trace: TraceWindow, part: PartId, slice: TimeSlice): readonly SpanBlock[] {
   const known = trace.phasesOf(part);
   let end = known.length;
   while (end > 0 && (known[end - 1]?.atUs ?? 0) > slice.toUs) end -= 1;
@@ -195,7 +195,7 @@ function spansOfChart(phases: readonly PhaseEvent[], frontierUs: number): readon
 }
 
 /** A state whose end was known on entry. */
-function lasting(phase: PhaseEvent, labels: readonly Sayable[], wire: string): readonly Span[] {
+function lasting(phase: PhaseEvent, labels: readonly TranslatableText[], wire: string): readonly Span[] {
   const { id, atUs, untilUs } = phase;
   if (untilUs === undefined) return [];
   return [
@@ -203,14 +203,14 @@ function lasting(phase: PhaseEvent, labels: readonly Sayable[], wire: string): r
   ];
 }
 
-function fsyncLabels({ atUs, untilUs = 0 }: PhaseEvent): readonly Sayable[] {
+function fsyncLabels({ atUs, untilUs = 0 }: PhaseEvent): readonly TranslatableText[] {
   const took = ((untilUs - atUs) / 1000).toFixed(1);
   return [label('fsync', { took }), text('WAL fsync'), text('fsync')];
 }
 
 const nameOf = (subject: string): string => subject.slice(subject.lastIndexOf('/') + 1);
 
-function runtimeLabels({ to, subject }: PhaseEvent): readonly Sayable[] {
+function runtimeLabels({ to, subject }: PhaseEvent): readonly TranslatableText[] {
   return [text(`${to} ${nameOf(subject)}`), text(to)];
 }
 
@@ -219,7 +219,7 @@ function wholeRuns(
   phases: readonly PhaseEvent[],
   frontierUs: number,
   kind: Span['kind'],
-  labelsOf: (name: string) => readonly Sayable[],
+  labelsOf: (name: string) => readonly TranslatableText[],
 ): readonly Span[] {
   const spans: Span[] = [];
   let first: PhaseEvent | null = null;

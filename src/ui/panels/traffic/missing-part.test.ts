@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import type { Action } from '../../../protocol/action.ts';
 import type { Update } from '../../../protocol/update.ts';
 import { realEngine } from '../../session/testing/real-engine.ts';
-import { TraceWindow } from '../../session/trace-window.ts';
-import { missingPart } from './missing-part.ts';
+import { TraceWindow } from '../../trace/trace-window.ts';
+import { createMissingPartFinder } from './missing-part.ts';
 
 const SECOND = 1_000_000;
 
@@ -29,7 +29,7 @@ async function after(preset: string, ...lines: readonly (readonly [line: string,
     });
     engine.post({ kind: 'start', id: 1, record: { version: 1, seed: 1, preset, journal }, untilUs });
   });
-  return { trace, missing: missingPart()(trace, untilUs) };
+  return { trace, missing: createMissingPartFinder()(trace, untilUs) };
 }
 
 const INGRESS = `
@@ -49,7 +49,7 @@ test('an address, an Ingress, a name and a route are missed where nobody has the
   const { trace, missing } = await after('standard', ADDRESS);
   expect(missing).toMatchObject({ kind: 'balancer', name: 'shop', world: 'cloud' });
   // A cloud would need a moment, too.
-  expect(missingPart()(trace, 13 * SECOND)).toBeNull();
+  expect(createMissingPartFinder()(trace, 13 * SECOND)).toBeNull();
   expect((await after('standard', ['kubectl apply -f a.yaml', INGRESS])).missing).toMatchObject({
     kind: 'ingress',
     name: 'shop',

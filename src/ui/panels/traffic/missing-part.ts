@@ -1,7 +1,7 @@
 /** What was asked for and nobody in this world does: a balancer's address, an Ingress, a name, a route of the Gateway API. */
 import type { HopEvent } from '../../../protocol/trace.ts';
-import type { TraceWindow } from '../../session/trace-window.ts';
-import { serviceView } from '../../session/traffic/services.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import { serviceView } from '../../trace/traffic/services.ts';
 
 export interface MissingPart {
   readonly kind: 'balancer' | 'ingress' | 'names' | 'gateway';
@@ -90,7 +90,7 @@ function nameSearch(): (trace: TraceWindow, us: number) => readonly MissingPart[
 }
 
 /** Finds what is missing at an instant, the newest of it; null where nothing is. */
-export function missingPart(): (trace: TraceWindow, us: number) => MissingPart | null {
+export function createMissingPartFinder(): (trace: TraceWindow, us: number) => MissingPart | null {
   const searches = [objectSearch(), nameSearch(), gateway];
   return (trace, us) =>
     searches

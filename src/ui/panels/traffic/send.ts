@@ -1,23 +1,23 @@
 import type { Session } from '../../session/session.ts';
-import { clientsAt } from '../../session/traffic/answers.ts';
+import { clientsAt } from '../../trace/traffic/responses.ts';
 
-export const RATES = ['1', '10', '100', '1000'] as const;
-export type Rate = (typeof RATES)[number];
-export type Connections = 'new' | 'kept';
+export const REQUEST_RATES = ['1', '10', '100', '1000'] as const;
+export type RequestRate = (typeof REQUEST_RATES)[number];
+export type ConnectionMode = 'new' | 'kept';
 
 /** So many connections stay open where they are kept: enough for a thousand requests a second. */
 const KEPT = 32;
 
-export interface Wish {
+export interface TrafficOptions {
   readonly url: string;
   /** What is asked for by name, at whatever address; empty where the address is the name. */
   readonly host: string;
-  readonly rate: Rate;
-  readonly connections: Connections;
+  readonly rate: RequestRate;
+  readonly connections: ConnectionMode;
 }
 
 /** People outside begin. One request a second can be followed at human pace; more of them are a stream, and that takes true time. */
-export function beginSending(session: Session, { url, host, rate, connections }: Wish): void {
+export function startTraffic(session: Session, { url, host, rate, connections }: TrafficOptions): void {
   session.playhead.setPace(rate === '1' ? { mode: 'human' } : { mode: 'ratio', speed: 1 });
   const keptConnections = connections === 'kept' ? KEPT : 0;
   const headers = host === '' ? [] : [['Host', host] as const];
@@ -25,7 +25,7 @@ export function beginSending(session: Session, { url, host, rate, connections }:
   void session.act({ kind: 'traffic', traffic });
 }
 
-export function stopSending(session: Session): void {
+export function stopTraffic(session: Session): void {
   const now = clientsAt(session.trace, session.playhead.us);
   if (now === null) return;
   const { url, keptConnections } = now;

@@ -1,11 +1,11 @@
 import { Square, UsersRound } from 'lucide-react';
 import { Button, IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { useObjects, useSession, useSessionState, useSometimes } from '../../session/hooks.ts';
-import { clientsAt } from '../../session/traffic/answers.ts';
-import { MissingNote } from './missing-note.tsx';
+import { useObjects, useSession, useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
+import { clientsAt } from '../../trace/traffic/responses.ts';
+import { MissingPartNotice } from './missing-part-notice.tsx';
 import { RequestsPopover } from './requests-popover.tsx';
-import { stopSending } from './send.ts';
+import { stopTraffic } from './send.ts';
 import css from './traffic.module.css';
 
 /** What the map says and offers of requests. */
@@ -13,7 +13,7 @@ export function TrafficButton() {
   return (
     <>
       <SendersButton />
-      <MissingNote />
+      <MissingPartNotice />
     </>
   );
 }
@@ -22,7 +22,7 @@ export function TrafficButton() {
 function SendersButton() {
   const t = useText();
   const services = useObjects('services/');
-  const perSecond = useSometimes((trace, us) => clientsAt(trace, us)?.perSecond ?? 0);
+  const perSecond = useThrottledAtPlayhead((trace, us) => clientsAt(trace, us)?.perSecond ?? 0);
   const wire = useSessionState((state) => state.depth === 3);
   if (services.length < 2 && perSecond === 0) return null;
   const rate = perSecond > 0 ? t('traffic.rate', { n: perSecond }) : t('traffic.send');
@@ -48,7 +48,7 @@ function SendersButton() {
 function StopButton({ isSmall }: { readonly isSmall: boolean }) {
   const t = useText();
   const session = useSession();
-  const stop = () => stopSending(session);
+  const stop = () => stopTraffic(session);
   return isSmall ? (
     <IconButton icon={Square} label={t('traffic.stop')} look="plain" size="small" onClick={stop} />
   ) : (

@@ -2,29 +2,29 @@ import { Play, Square, Terminal } from 'lucide-react';
 import { useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { Segments } from '../../kit/tabs.tsx';
-import { Commands } from '../../parts/kubectl/command-button.tsx';
-import { useSession, useSessionState, useSometimes } from '../../session/hooks.ts';
+import { SegmentedControl } from '../../kit/tabs.tsx';
+import { Commands } from '../../widgets/kubectl/command-button.tsx';
+import { useSession, useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import type { Selection } from '../../session/state.ts';
-import { clientsAt } from '../../session/traffic/answers.ts';
-import { doorsAt } from '../../session/traffic/services.ts';
-import { Answers } from './answers.tsx';
-import { beginSending, type Connections, type Rate, RATES, stopSending } from './send.ts';
+import { clientsAt } from '../../trace/traffic/responses.ts';
+import { nodeEntryPointsAt } from '../../trace/traffic/services.ts';
+import { ResponseCounts } from './response-counts.tsx';
+import { startTraffic, type ConnectionMode, type RequestRate, REQUEST_RATES, stopTraffic } from './send.ts';
 import css from './traffic.module.css';
-import { doorFor, type WayIn, wayIn } from './way-in.ts';
+import { entryPointFor, type ExternalAccess, externalAccessTo } from './external-access.ts';
 
 /** To whom people outside send requests, how many a second, and what they are answered. */
 export function TrafficPanel() {
   const t = useText();
   const selection = useSessionState((state) => state.selection);
-  const way = useSometimes((trace, us) => wayIn(trace, us, selection));
+  const way = useThrottledAtPlayhead((trace, us) => externalAccessTo(trace, us, selection));
   return (
     <div className={css.panel}>
       <h2 className="type-title">{t('traffic.title')}</h2>
       {way.kind === 'nothing' && <p>{t('traffic.nothing')}</p>}
       {way.kind === 'closed' && <Closed name={way.name} remedy={way.remedy} />}
       {way.kind === 'open' && <Open way={way} />}
-      <Answers />
+      <ResponseCounts />
     </div>
   );
 }
@@ -47,24 +47,24 @@ function Closed({ name, remedy }: { readonly name: string; readonly remedy: stri
 const BALANCER = 'balancer';
 const isNode = (selection: Selection | null): boolean => selection?.id.startsWith('nodes/') === true;
 
-function Open({ way }: { readonly way: Extract<WayIn, { kind: 'open' }> }) {
+function Open({ way }: { readonly way: Extract<ExternalAccess, { kind: 'open' }> }) {
   const t = useText();
   const session = useSession();
   const selection = useSessionState((state) => state.selection);
-  const doors = useSometimes(doorsAt);
-  const sending = useSometimes((trace, us) => clientsAt(trace, us)?.perSecond ?? 0);
+  const doors = useThrottledAtPlayhead(nodeEntryPointsAt);
+  const sending = useThrottledAtPlayhead((trace, us) => clientsAt(trace, us)?.perSecond ?? 0);
   const [node, setNode] = useState('');
-  const [rate, setRate] = useState<Rate>('10');
-  const [connections, setConnections] = useState<Connections>('new');
+  const [rate, setRate] = useState<RequestRate>('10');
+  const [connections, setConnections] = useState<ConnectionMode>('new');
   const { service, nodePort, host, path } = way;
   const [balancer] = service.balancers;
   const isBalanced = balancer !== undefined && (node === BALANCER || (node === '' && !isNode(selection)));
-  const door = doors.find((one) => one.node === node) ?? doorFor(doors, selection);
+  const door = doors.find((one) => one.node === node) ?? entryPointFor(doors, selection);
   if (door === undefined) return <p>{t('traffic.nothing')}</p>;
   const port = service.ports[0]?.port ?? 80;
   const url = isBalanced ? `http://${balancer}:${port}${path}` : `http://${door.address}:${nodePort}${path}`;
-  const begin = (change: { readonly rate?: Rate; readonly connections?: Connections }) =>
-    beginSending(session, { url, host, rate, connections, ...change });
+  const begin = (change: { readonly rate?: RequestRate; readonly connections?: ConnectionMode }) =>
+    startTraffic(session, { url, host, rate, connections, ...change });
   return (
     <>
       <p>
@@ -88,11 +88,11 @@ function Open({ way }: { readonly way: Extract<WayIn, { kind: 'open' }> }) {
       </div>
       <div className={css.row}>
         {t('traffic.perSecond')}
-        <Segments
+        <SegmentedControl
           small
           label={t('traffic.perSecond')}
           value={rate}
-          options={RATES.map((id) => ({ id, label: id }))}
+          options={REQUEST_RATES.map((id) => ({ id, label: id }))}
           onChange={(next) => {
             setRate(next);
             if (sending > 0) begin({ rate: next });
@@ -101,7 +101,7 @@ function Open({ way }: { readonly way: Extract<WayIn, { kind: 'open' }> }) {
       </div>
       <div className={css.row}>
         {t('traffic.connections')}
-        <Segments
+        <SegmentedControl
           small
           label={t('traffic.connections')}
           value={connections}
@@ -116,7 +116,7 @@ function Open({ way }: { readonly way: Extract<WayIn, { kind: 'open' }> }) {
         />
       </div>
       {sending > 0 ? (
-        <Button icon={Square} onClick={() => stopSending(session)}>
+        <Button icon={Square} onClick={() => stopTraffic(session)}>
           {t('traffic.stop')}
         </Button>
       ) : (

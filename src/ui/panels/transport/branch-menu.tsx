@@ -2,7 +2,7 @@ import { Columns2, GitBranch, PencilLine, Trash2 } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { Menu, type MenuLine } from '../../kit/menu.tsx';
+import { Menu, type MenuEntry } from '../../kit/menu.tsx';
 import { Sheet } from '../../kit/sheet.tsx';
 import { formatClock } from '../../kit/template.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
@@ -38,7 +38,7 @@ export function BranchMenu() {
 }
 
 /** Switch to one, compare with one, rename or delete the current one. */
-function useLines(onRename: () => void): readonly MenuLine[] {
+function useLines(onRename: () => void): readonly MenuEntry[] {
   const t = useText();
   const session = useSession();
   const branches = useSessionState((state) => state.branches);
@@ -47,7 +47,7 @@ function useLines(onRename: () => void): readonly MenuLine[] {
   return [
     { kind: 'label', id: 'switch', label: t('transport.branch.switch') },
     ...branches.map(
-      (branch): MenuLine => ({
+      (branch): MenuEntry => ({
         kind: 'item',
         id: branch.id,
         label: branch.name,
@@ -66,7 +66,7 @@ function useLines(onRename: () => void): readonly MenuLine[] {
     ...branches
       .filter((branch) => branch.id !== current)
       .map(
-        (branch): MenuLine => ({
+        (branch): MenuEntry => ({
           kind: 'item',
           id: `compare-${branch.id}`,
           label: t('transport.branch.compare', { name: branch.name }),

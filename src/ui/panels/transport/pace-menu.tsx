@@ -2,11 +2,18 @@ import { CirclePause, Gauge } from 'lucide-react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Popover } from '../../kit/popover.tsx';
-import { Segments } from '../../kit/tabs.tsx';
+import { SegmentedControl } from '../../kit/tabs.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import { PAUSES } from '../../session/pause-when.ts';
+import { PAUSE_CONDITIONS } from '../../playback/pause-conditions.ts';
 import css from './pace-menu.module.css';
-import { formatSpeed, PLACE_MAX, placeOfSpeed, SPEED_MAX, SPEED_MIN, speedAtPlace } from './speed.ts';
+import {
+  formatSpeed,
+  SLIDER_MAX,
+  sliderPositionOf,
+  SPEED_MAX,
+  SPEED_MIN,
+  speedAtSliderPosition,
+} from './speed.ts';
 
 const HOP_SECONDS = [0.25, 0.5, 1, 2, 4];
 const MODES = ['human', 'ratio'] as const;
@@ -56,7 +63,7 @@ function Mode() {
   const mode = useSessionState((state) => state.paceMode);
   return (
     <div>
-      <Segments
+      <SegmentedControl
         small
         label={t('transport.pace')}
         value={mode}
@@ -80,13 +87,15 @@ function Speed() {
       </div>
       <input
         type="range"
-        min={-PLACE_MAX}
-        max={PLACE_MAX}
+        min={-SLIDER_MAX}
+        max={SLIDER_MAX}
         step={1}
-        value={placeOfSpeed(speed)}
+        value={sliderPositionOf(speed)}
         aria-label={t('transport.pace.slider')}
         aria-valuetext={t('transport.pace.ratio', { speed: formatSpeed(speed) })}
-        onChange={(event) => playhead.setPace({ speed: speedAtPlace(Number(event.currentTarget.value)) })}
+        onChange={(event) =>
+          playhead.setPace({ speed: speedAtSliderPosition(Number(event.currentTarget.value)) })
+        }
       />
       <div className={css.ends} aria-hidden>
         <span>× {formatSpeed(SPEED_MIN)}</span>
@@ -104,7 +113,7 @@ function HopLength() {
   return (
     <div>
       <div className={css.label}>{t('transport.pace.human')}</div>
-      <Segments
+      <SegmentedControl
         small
         label={t('transport.pace.human')}
         value={String(hopInSeconds)}
@@ -125,7 +134,7 @@ function Pauses() {
   return (
     <fieldset className={css.pauses}>
       <legend className={css.label}>{t('transport.when')}</legend>
-      {PAUSES.map((id) => (
+      {PAUSE_CONDITIONS.map((id) => (
         <label key={id}>
           <input
             type="checkbox"

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { PaceMap } from '../../session/pace.ts';
-import { sampleUpdates } from '../../session/sample-trace.ts';
-import { storyOf } from '../../session/story.ts';
-import { TraceWindow } from '../../session/trace-window.ts';
+import { PaceMap } from '../../playback/pace.ts';
+import { sampleUpdates } from '../../session/testing/sample-trace.ts';
+import { storyOf } from '../../narration/story.ts';
+import { TraceWindow } from '../../trace/trace-window.ts';
 import { formatSpeed, speedStep } from './speed.ts';
 import { labelsThatFit, marksThatFit, chapterAt, skipsThatFit, timelineView } from './timeline-view.ts';
 

@@ -1,7 +1,7 @@
-import type { PaceMap, PaceSegment } from '../../session/pace.ts';
-import type { Beat, Chapter } from '../../session/beat.ts';
-import { type Bookmark, bookmarksOf } from '../../session/bookmarks.ts';
-import type { TraceWindow } from '../../session/trace-window.ts';
+import type { PaceMap, PaceSegment } from '../../playback/pace.ts';
+import type { StoryStep, Chapter } from '../../narration/story-step.ts';
+import { type Bookmark, bookmarksOf } from '../../playback/bookmarks.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
 
 /** A chapter of what is told, with its places on the line, 0 to 1. */
 export interface ChapterSpan {
@@ -30,9 +30,9 @@ const TAIL_IN_SECONDS = 1;
 const SKIP_SHOWN_MIN = 0.006;
 
 /** A stretch of virtual time as it is, each second as long as the other: for a picture that shares its axis with the timeline. */
-export function evenView(
+export function linearTimelineView(
   trace: TraceWindow,
-  beats: readonly Beat[],
+  storySteps: readonly StoryStep[],
   { fromUs, toUs }: { readonly fromUs: number; readonly toUs: number },
   own: readonly Bookmark[],
 ): TimelineView {
@@ -45,7 +45,7 @@ export function evenView(
     toUs,
     placeOf,
     usAt: (place) => fromUs + place * (toUs - fromUs),
-    chapters: chapterSpans(beats, marks, fromUs, toUs, placeOf).filter((span) => span.fromUs < toUs),
+    chapters: chapterSpans(storySteps, marks, fromUs, toUs, placeOf).filter((span) => span.fromUs < toUs),
     skips: [],
     marks: marks.map((mark) => ({ mark, place: placeOf(mark.atUs) })),
   };
@@ -57,7 +57,7 @@ export function evenView(
  */
 export function timelineView(
   trace: TraceWindow,
-  beats: readonly Beat[],
+  storySteps: readonly StoryStep[],
   pace: PaceMap,
   us: number,
   playedToUs: number,
@@ -85,7 +85,7 @@ export function timelineView(
     toUs,
     placeOf,
     usAt,
-    chapters: chapterSpans(beats, marks, fromUs, toUs, placeOf),
+    chapters: chapterSpans(storySteps, marks, fromUs, toUs, placeOf),
     skips: pace
       .skips()
       .filter((segment) => segment.toUs > fromUs && segment.fromUs < lastUs)
@@ -96,7 +96,7 @@ export function timelineView(
 }
 
 function chapterSpans(
-  beats: readonly Beat[],
+  storySteps: readonly StoryStep[],
   marks: readonly Bookmark[],
   fromUs: number,
   toUs: number,
@@ -104,7 +104,9 @@ function chapterSpans(
 ): readonly ChapterSpan[] {
   const faults = new Set(marks.filter(({ kind }) => kind === 'fault').map(({ event }) => event));
   // What is broken when all was done begins something new, although both are told as an end.
-  const first = beats.filter((beat, i) => beat.chapter !== beats[i - 1]?.chapter || faults.has(beat.event));
+  const first = storySteps.filter(
+    (storyStep, i) => storyStep.chapter !== storySteps[i - 1]?.chapter || faults.has(storyStep.event),
+  );
   const spans: ChapterSpan[] = [];
   for (const [i, { chapter, atUs, event }] of first.entries()) {
     const endUs = first[i + 1]?.atUs ?? toUs;

@@ -11,14 +11,14 @@ import {
 } from 'react';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { formatClock } from '../../kit/template.ts';
-import { ownMarks } from '../../session/own-marks.ts';
+import { userBookmarksOnBranch } from '../../session/user-bookmark-list.ts';
 import { usePlayhead, useSession, useSessionState } from '../../session/hooks.ts';
 import {
   labelsThatFit,
   marksThatFit,
   chapterAt,
   type ChapterSpan,
-  evenView,
+  linearTimelineView,
   skipsThatFit,
   type TimelineView,
   timelineView,
@@ -53,12 +53,12 @@ function useTimelineView(): TimelineView {
   useSessionState((state) => state.hopInSeconds);
   useSessionState((state) => state.bookmarks);
   const playheadUs = useSessionState((state) => state.playheadUs);
-  const own = ownMarks(session.state).map(
+  const own = userBookmarksOnBranch(session.state).map(
     ({ atUs, name }) => ({ kind: 'own', atUs, event: 0, name }) as const,
   );
   const axis = useSessionState((state) => state.axis);
-  if (axis !== null) return evenView(trace, session.beats, axis, own);
-  return timelineView(trace, session.beats, playhead.paceMap, playheadUs, playhead.playedToUs, own);
+  if (axis !== null) return linearTimelineView(trace, session.storySteps, axis, own);
+  return timelineView(trace, session.storySteps, playhead.paceMap, playheadUs, playhead.playedToUs, own);
 }
 
 /** Scrubber with chapters, bookmarks and skipped spans. Drag, click, or use the arrow keys of the page. */
@@ -107,7 +107,7 @@ export function Timeline() {
         onKeyDown={find}
       >
         <Track view={view} />
-        <Words view={view} current={current} width={width} />
+        <TimelineLabels view={view} current={current} width={width} />
       </div>
       <Marks view={view} width={width} />
     </div>
@@ -156,7 +156,7 @@ function Track({ view }: { readonly view: TimelineView }) {
   );
 }
 
-interface WordsProps {
+interface TimelineLabelsProps {
   readonly view: TimelineView;
   readonly current: ChapterSpan | undefined;
   readonly width: number;
@@ -180,7 +180,7 @@ function namedChapters(view: TimelineView, current: ChapterSpan | undefined): re
 }
 
 /** Names of the chapters, lengths of what is skipped, and the marks; a name that does not fit is left out. */
-function Words({ view, current, width }: WordsProps) {
+function TimelineLabels({ view, current, width }: TimelineLabelsProps) {
   const t = useText();
   const nameOf = (span: ChapterSpan) => chapterName(span, t);
   const letter = t.locale === 'zh-CN' ? 12 : LETTER_WIDTH;

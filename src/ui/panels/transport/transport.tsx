@@ -3,7 +3,7 @@ import { useRef } from 'react';
 import { IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { formatClock } from '../../kit/template.ts';
-import { useInstantOf, usePlayhead, useSession, useSessionState } from '../../session/hooks.ts';
+import { useTimeAttribute, usePlayhead, useSession, useSessionState } from '../../session/hooks.ts';
 import { BranchMenu } from './branch-menu.tsx';
 import { PaceMenu } from './pace-menu.tsx';
 import { Timeline } from './timeline.tsx';
@@ -14,7 +14,7 @@ export function Transport() {
   const t = useText();
   const { playhead } = useSession();
   const box = useRef<HTMLElement>(null);
-  useInstantOf(box);
+  useTimeAttribute(box);
   const playing = useSessionState((state) => state.playing);
   return (
     <section ref={box} id="transport" className={css.bar} aria-label={t('transport.label')} tabIndex={-1}>

@@ -1,8 +1,8 @@
 import type { SessionStep } from '../../../protocol/action.ts';
-import type { FrameSource } from '../frames.ts';
+import type { FrameSource } from '../../playback/frames.ts';
 import { Session } from '../session.ts';
-import type { SharedMoment } from '../shared-moment.ts';
-import { lightEngine } from './light-engine.ts';
+import type { SharedMoment } from '../../storage/shared-moment.ts';
+import { fakeEngine } from './fake-engine.ts';
 import type { SlowBrowser } from './slow-browser.ts';
 
 const stillFrames: FrameSource = { nowInMs: () => performance.now(), request: () => () => undefined };
@@ -10,7 +10,7 @@ const stillFrames: FrameSource = { nowInMs: () => performance.now(), request: ()
 /** A page on a browser: what a person does in it and what becomes of it. */
 export function openPage(browser: SlowBrowser, engineInMs = 10, shared: SharedMoment | null = null) {
   const journal = browser.openPage();
-  const engine = lightEngine(engineInMs);
+  const engine = fakeEngine(engineInMs);
   const session = new Session({ port: engine, frames: stillFrames, journal, seed: 1, preset: 'standard' });
   void session.start(shared);
   const done: string[] = [];
@@ -35,5 +35,5 @@ export function openPage(browser: SlowBrowser, engineInMs = 10, shared: SharedMo
 }
 
 /** What was given to kubectl. */
-export const linesOf = (steps: readonly SessionStep[]): readonly string[] =>
+export const kubectlCommandsOf = (steps: readonly SessionStep[]): readonly string[] =>
   steps.flatMap((step) => (step.kind === 'act' && step.action.kind === 'kubectl' ? [step.action.line] : []));

@@ -1,9 +1,9 @@
-import { SessionHost } from '../../../host/session-host.ts';
+import { SessionHost } from '../../../host/worker/session-host.ts';
 import type { Update } from '../../../protocol/update.ts';
-import type { Port } from '../port.ts';
+import type { EnginePort } from '../engine-port.ts';
 
 /** The engine itself instead of a worker; it answers later, as a worker does. */
-export function realEngine(): Port {
+export function realEngine(): EnginePort {
   let listen: (update: Update) => void = () => undefined;
   const host = new SessionHost((update) => listen(update));
   return {

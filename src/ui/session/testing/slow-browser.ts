@@ -1,4 +1,10 @@
-import type { Change, Journal, Note, SavedSession, Shelf } from '../journal.ts';
+import type {
+  JournalChange,
+  Journal,
+  PendingWrite,
+  SavedSession,
+  StoredSessions,
+} from '../../storage/journal.ts';
 
 /** A page's way to the storage of a `SlowBrowser`. */
 export interface SlowPage extends Journal {
@@ -16,7 +22,7 @@ export class SlowBrowser {
   private current: SavedSession | null = null;
   private taken: readonly string[] = [];
   private readonly aside = new Map<string, SavedSession>();
-  private readonly notes = new Map<string, Note>();
+  private readonly notes = new Map<string, PendingWrite>();
   private readonly live = new Set<string>();
   private readonly waiting: { readonly visit: string; readonly go: () => void }[] = [];
   private owner = '';
@@ -36,7 +42,7 @@ export class SlowBrowser {
     this.visits += 1;
     const visit = `visit-${String(this.visits).padStart(4, '0')}`;
     let changes: {
-      readonly change: Change;
+      readonly change: JournalChange;
       readonly done: () => void;
       readonly failed: (e: Error) => void;
     }[] = [];
@@ -60,7 +66,7 @@ export class SlowBrowser {
     return {
       visit,
       expects: () => this.current !== null,
-      open: async (): Promise<Shelf> => {
+      open: async (): Promise<StoredSessions> => {
         this.live.add(visit);
         await this.lockFor(visit);
         await new Promise((answer) => setTimeout(answer, this.delayInMs));
@@ -89,7 +95,7 @@ export class SlowBrowser {
     };
   }
 
-  private apply({ behind, steps, place, taken, aside = [] }: Change): void {
+  private apply({ behind, steps, place, taken, aside = [] }: JournalChange): void {
     this.current = { steps: [...(this.current?.steps.slice(0, behind) ?? []), ...steps], place };
     this.taken = taken;
     for (const [name, session] of aside) {

@@ -1,0 +1,142 @@
+/** Moments of the first Pod's life, found in the page's own trace and never by a time: where the playhead is put for a picture or a test. */
+import type { Page } from '@playwright/test';
+import type { Action } from '../../src/protocol/action.ts';
+import type { Session } from '../../src/ui/session/session.ts';
+
+declare global {
+  interface Window {
+    /** The page's session, put there by src/app. */
+    __orrery: Session;
+  }
+}
+
+/** Fields that an event has. */
+export type EventFilter = Readonly<Record<string, string | number | boolean>>;
+
+/** The first event after the person's act that has all of these fields; `at` 0 is its beginning, 1 its end (arrival, end of a stage). */
+export interface Moment {
+  readonly where: EventFilter;
+  readonly at: number;
+  /** The last such event instead of the first. */
+  readonly last?: boolean;
+  /** What the inspector shows: the event itself, another one, or the Pod. */
+  readonly select?: true | 'pod' | EventFilter;
+}
+
+/** Virtual time within which a first Pod is surely Running, image pull included. */
+const LIFE_IN_US = 60_000_000;
+/** Within which three Pods are surely there, and every node has its rules. */
+const SERVICE_READY_IN_US = 20_000_000;
+const TRAFFIC_RUN_IN_US = 10_000_000;
+
+/** Waits until the world is booted, so that a person could begin. */
+export async function waitForWorld(page: Page): Promise<void> {
+  await page.waitForFunction(
+    () => {
+      const session = window.__orrery as Session | undefined;
+      return session !== undefined && session.state.engine === 'ready' && session.playhead.us > 0;
+    },
+    undefined,
+    { timeout: 90_000 },
+  );
+}
+
+/** Runs the first Pod and waits until its whole life is computed; the playhead is paused, wherever it is. */
+export async function computeFirstPodLifecycle(page: Page): Promise<void> {
+  await waitForWorld(page);
+  await page.evaluate(async (lifeInUs) => {
+    const session = window.__orrery;
+    await session.runFirstPod();
+    session.playhead.pause();
+    await session.waitForFrontier(session.playhead.us + lifeInUs);
+  }, LIFE_IN_US);
+}
+
+/** Does something at the playhead, and goes to where it has had its effect. */
+export async function performAndAdvance(page: Page, action: Action, spanInUs: number): Promise<void> {
+  await page.evaluate(
+    async ([wanted, inUs]) => {
+      const session = window.__orrery;
+      session.playhead.pause();
+      const atUs = Math.floor(session.playhead.us);
+      await session.act(wanted);
+      session.playhead.pause();
+      // Until the engine has heard of it, the future is that of before.
+      while (!session.trace.notes.some((note) => note.code === 'root.action' && note.atUs >= atUs))
+        await new Promise((goOn) => {
+          setTimeout(goOn, 50);
+        });
+      await session.waitForFrontier(atUs + inUs);
+      session.playhead.seek(atUs + inUs);
+    },
+    [action, spanInUs] as const,
+  );
+}
+
+/** A Service of three Pods that people outside send forty requests a second; the playhead stands where one goes on to another node. */
+export async function runServiceTraffic(page: Page): Promise<void> {
+  await waitForWorld(page);
+  const lines = [
+    'kubectl create deployment shop --image=nginx:1.27 --replicas=3',
+    'kubectl expose deployment shop --port=80 --type=NodePort',
+  ];
+  for (const line of lines)
+    await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, SERVICE_READY_IN_US);
+  const url = await page.evaluate(() => {
+    const { trace, playhead } = window.__orrery;
+    const stored = trace.objectAt('services/default/shop', playhead.us)?.object;
+    return `http://192.0.2.10:${/"nodePort":(\d+)/.exec(JSON.stringify(stored))?.[1]}/`;
+  });
+  const traffic = { url, perSecond: 40, keptConnections: 0, headers: [] };
+  await performAndAdvance(page, { kind: 'traffic', traffic }, TRAFFIC_RUN_IN_US);
+  await page.evaluate(() => {
+    const { trace, playhead } = window.__orrery;
+    const hop = trace.traffic.hops.findLast(
+      ({ verb, from, to, atUs }) =>
+        verb === '200' && from.startsWith('kernel/') && to.startsWith('kernel/') && atUs < playhead.us,
+    );
+    if (hop === undefined) throw new Error('No request went to another node.');
+    playhead.seek((hop.atUs + hop.dueAtUs) / 2);
+    window.__orrery.select({ kind: 'hop', id: String(hop.id) });
+  });
+}
+
+/** Puts the playhead at a moment and waits until the page has drawn it. Throws when the trace has no such event. */
+export async function goTo(page: Page, moment: Moment): Promise<void> {
+  const missing = await page.evaluate((wanted) => {
+    const session = window.__orrery;
+    const acted = session.trace.events.find((event) => event.kind === 'note' && event.code === 'root.action');
+    const told = session.trace.foreground.filter((event) => event.id > (acted?.id ?? 0));
+    const matching = [wanted.where, typeof wanted.select === 'object' ? wanted.select : {}].map((where) =>
+      told.filter((event) =>
+        Object.entries(where).every(([key, value]) => (event as unknown as EventFilter)[key] === value),
+      ),
+    );
+    const found = matching[0]?.at(wanted.last === true ? -1 : 0);
+    if (found === undefined) return true;
+    const ends = found as { readonly dueAtUs?: number; readonly untilUs?: number };
+    const endUs = ends.dueAtUs ?? ends.untilUs ?? found.atUs;
+    session.playhead.pause();
+    session.playhead.seek(found.atUs + Math.round((endUs - found.atUs) * wanted.at));
+    const shown =
+      wanted.select === true ? found : typeof wanted.select === 'object' ? matching[1]?.[0] : undefined;
+    if (wanted.select === 'pod') session.select({ kind: 'pod', id: 'pods/default/web' });
+    else if (shown === undefined) session.select(null);
+    else session.select({ kind: shown.kind === 'hop' ? 'hop' : 'event', id: String(shown.id) });
+    return false;
+  }, moment);
+  if (missing) throw new Error(`The trace has no event with ${JSON.stringify(moment.where)}.`);
+  await settle(page);
+}
+
+/** Waits for fonts, for lazily loaded panels and for two frames. */
+export async function settle(page: Page): Promise<void> {
+  await page.waitForLoadState('networkidle');
+  // What is chosen opens its panel a moment later, and that may still have to come.
+  await page.waitForTimeout(350);
+  await page.waitForFunction(() => document.querySelector('[class*="_loading_"]') === null);
+  await page.evaluate(async () => {
+    await document.fonts.ready;
+    await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
+  });
+}

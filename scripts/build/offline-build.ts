@@ -1,0 +1,72 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import react from '@vitejs/plugin-react';
+import { build, normalizePath, type Plugin, type Rolldown } from 'vite';
+import { lessonPlugin } from './lesson-files.ts';
+import { offlinePage } from './offline-page.ts';
+import { releaseOnly } from './release-only.ts';
+
+const ROOT = join(import.meta.dirname, '../..');
+const APP = join(ROOT, 'src/app');
+const read = (name: string): string => readFileSync(join(ROOT, name), 'utf8');
+
+/** The page makes its worker of a text that it carries. */
+const ownEngine: Plugin = {
+  name: 'own-engine',
+  enforce: 'pre',
+  resolveId: (source, importer) =>
+    source === './engine-worker.ts' &&
+    normalizePath(importer ?? '') === normalizePath(join(APP, 'connect.ts'))
+      ? normalizePath(join(APP, 'offline/engine-worker.ts'))
+      : undefined,
+};
+
+interface Bundle {
+  readonly script: string;
+  readonly style: string;
+}
+
+/** One classic script of a program and all that it would load later, with pictures and fonts in it. */
+async function bundle(entry: string): Promise<Bundle> {
+  const result = await build({
+    root: ROOT,
+    configFile: false,
+    logLevel: 'error',
+    publicDir: false,
+    plugins: [react(), ownEngine, lessonPlugin, releaseOnly],
+    build: {
+      write: false,
+      target: 'es2023',
+      modulePreload: false,
+      cssCodeSplit: false,
+      assetsInlineLimit: () => true,
+      rolldownOptions: { input: join(ROOT, entry), output: { format: 'iife', codeSplitting: false } },
+    },
+  });
+  const { output } = result as Rolldown.RolldownOutput;
+  const scripts = output.flatMap((file) => (file.type === 'chunk' ? [file.code] : []));
+  const others = output.flatMap((file) => (file.type === 'asset' ? [file] : []));
+  const styles = others.filter(({ fileName }) => fileName.endsWith('.css'));
+  const [script = ''] = scripts;
+  if (scripts.length !== 1 || styles.length !== others.length)
+    throw new Error(
+      `${entry} became more than one file: ${output.map(({ fileName }) => fileName).join(', ')}`,
+    );
+  return { script, style: styles.map(({ source }) => String(source)).join('\n') };
+}
+
+/** The worker's whole program, as it is shipped. */
+export const buildEngine = async (): Promise<string> => (await bundle('src/host/worker/worker.ts')).script;
+
+/** The whole product as one HTML file that a browser opens from a folder. */
+export async function buildOfflinePage(): Promise<string> {
+  const engine = await buildEngine();
+  const { script, style } = await bundle('src/app/main.tsx');
+  return offlinePage({
+    html: read('index.html'),
+    page: script,
+    engine,
+    style,
+    icon: read('public/icon.svg'),
+  });
+}

@@ -1,0 +1,107 @@
+/** The rules for who may import what. Run: `npm run architecture`; `npm run check` includes it. */
+import { join } from 'node:path';
+import { cyclesIn, type ImportGraph, readImportGraph } from './import-graph.ts';
+
+const SHARED = ['base', 'kube', 'protocol'];
+const PART_LIBRARIES = [...SHARED, 'engine/sim', 'engine/wires', 'engine/client-go', 'engine/os'];
+const PART_GROUPS = ['engine/control-plane', 'engine/node', 'engine/network', 'engine/cli', 'engine/addons'];
+const UI_STATE = [...SHARED, 'ui/kit', 'ui/trace', 'ui/narration', 'ui/playback', 'ui/storage', 'ui/session'];
+const UI_VIEWS = [...UI_STATE, 'ui/widgets', 'ui/map', 'ui/xray'];
+const UI_FEATURES = [...UI_VIEWS, 'lessons', 'ui/panels', 'ui/learn', 'ui/addons'];
+
+/** Package under src/ → the other packages it may import. */
+export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
+  base: [],
+  kube: ['base'],
+  protocol: ['base', 'kube'],
+  lessons: SHARED,
+  'engine/sim': SHARED,
+  'engine/wires': [...SHARED, 'engine/sim'],
+  'engine/client-go': [...SHARED, 'engine/sim', 'engine/wires'],
+  'engine/os': [...SHARED, 'engine/sim', 'engine/wires'],
+  ...Object.fromEntries(PART_GROUPS.map((group) => [group, PART_LIBRARIES])),
+  'engine/world': [...PART_LIBRARIES, ...PART_GROUPS],
+  'engine/inspect': [...PART_LIBRARIES, ...PART_GROUPS, 'engine/world'],
+  host: [...SHARED, 'engine/sim', 'engine/wires', 'engine/world', 'engine/inspect'],
+  'ui/kit': ['base'],
+  'ui/trace': [...SHARED, 'ui/kit'],
+  'ui/narration': [...SHARED, 'ui/kit', 'ui/trace'],
+  'ui/playback': [...SHARED, 'ui/kit', 'ui/trace', 'ui/narration'],
+  'ui/storage': [...SHARED, 'ui/kit', 'ui/trace', 'ui/narration', 'ui/playback'],
+  'ui/session': UI_STATE,
+  'ui/widgets': UI_STATE,
+  'ui/map': [...UI_STATE, 'ui/widgets'],
+  'ui/xray': [...UI_STATE, 'ui/widgets'],
+  'ui/panels': UI_FEATURES,
+  'ui/learn': UI_FEATURES,
+  'ui/addons': UI_FEATURES,
+  app: UI_FEATURES,
+};
+
+const packageOf = (path: string): string | undefined =>
+  Object.keys(PACKAGES).find((name) => path.startsWith(`src/${name}/`));
+
+/** A part is a folder in a group, or in an add-on. */
+export const partOf = (path: string): string | undefined =>
+  /^src\/(engine\/(?:control-plane|node|network|cli|addons\/[^/]+)\/[^/]+)\//.exec(path)?.[1];
+
+const addonOf = (path: string): string | undefined => /^src\/(engine\/addons\/[^/]+)\//.exec(path)?.[1];
+
+/** Panels, teaching tools and add-on views may use each other, but never in a cycle. */
+const featureOf = (path: string): string | undefined =>
+  /^src\/(ui\/(?:panels|learn\/case-studies|learn|addons)\/[^/]+)\//.exec(path)?.[1];
+
+const isTestCode = (path: string): boolean => /^tests\/|\/testing\/|\.test\.tsx?$/.test(path);
+
+const differ = (a: string | undefined, b: string | undefined): boolean =>
+  a !== undefined && b !== undefined && a !== b;
+
+/** Why product file `from` must not import `to`; undefined if it may. */
+function objectionTo(from: string, to: string): string | undefined {
+  if (to === 'package.json') return undefined;
+  if (isTestCode(to)) return 'product code must not import test code';
+  const [own, other] = [packageOf(from), packageOf(to)];
+  if (own === undefined) return 'the file is in no package';
+  if (other === undefined) return 'the imported file is in no package';
+  if (own !== other && !PACKAGES[own]?.includes(other)) return `${own} must not import ${other}`;
+  if (differ(partOf(from), partOf(to))) return 'no part may import another part';
+  if (differ(addonOf(from), addonOf(to))) return 'no add-on may import another add-on';
+  return undefined;
+}
+
+function featureCycles(imports: readonly (readonly [string, string])[]): readonly string[] {
+  const graph = new Map<string, string[]>();
+  const examples = new Map<string, string>();
+  for (const [from, to] of imports) {
+    const [own, other] = [featureOf(from), featureOf(to)];
+    if (own === undefined || other === undefined || own === other) continue;
+    graph.set(own, [...new Set([...(graph.get(own) ?? []), other])]);
+    examples.set(`${own} ${other}`, `\n    ${from} imports ${to}`);
+  }
+  return cyclesIn(graph).map((cycle) => {
+    const evidence = cycle.slice(1).map((other, i) => examples.get(`${cycle[i]} ${other}`));
+    return `cycle between panels: ${cycle.join(' → ')}${evidence.join('')}`;
+  });
+}
+
+export function violationsIn(graph: ImportGraph): readonly string[] {
+  const productImports = [...graph]
+    .filter(([from]) => from.startsWith('src/') && !isTestCode(from))
+    .flatMap(([from, imports]) => imports.map((to) => [from, to] as const));
+  return [
+    ...productImports.flatMap(([from, to]) => {
+      const objection = objectionTo(from, to);
+      return objection === undefined ? [] : [`${objection}: ${from} imports ${to}`];
+    }),
+    ...cyclesIn(graph).map((cycle) => `import cycle: ${cycle.join(' → ')}`),
+    ...featureCycles(productImports),
+  ];
+}
+
+if (process.argv[1] === import.meta.filename) {
+  const graph = readImportGraph(join(import.meta.dirname, '../..'), ['src', 'scripts', 'tests', 'bench']);
+  const violations = violationsIn(graph);
+  for (const violation of violations) console.log(violation);
+  console.log(`${graph.size} files, ${violations.length} violations`);
+  process.exitCode = violations.length === 0 ? 0 : 1;
+}

@@ -1,0 +1,106 @@
+/**
+ * `npm run lessons` plays every lesson without a browser, by stepping and at three speeds, and compares the
+ * captions. `npm run lessons -- validate PATH…` checks lessons against the format.
+ */
+import { basename } from 'node:path';
+import { parseCommandLine } from '../../src/host/node/command-line.ts';
+import type { Lesson } from '../../src/lessons/format/lesson.ts';
+import { answerProblems } from '../../src/ui/learn/player/testing/answer-problems.ts';
+import { type PlaybackMode, runLesson } from '../../src/ui/learn/player/testing/run-lesson.ts';
+import { secondsAtQuestions } from '../../src/ui/learn/player/testing/seconds-at-questions.ts';
+import {
+  counterexampleFolders,
+  lessonFolders,
+  lessonPathsAt,
+  problemLine,
+  readLessonAt,
+  readLessonFolder,
+} from '../build/lesson-files.ts';
+
+const MANNERS: readonly PlaybackMode[] = ['step', 2, 6, 16];
+const MINUTES_MAX = 10;
+
+function validate(paths: readonly string[]): boolean {
+  let isSound = true;
+  const folders =
+    paths.length > 0 ? paths.flatMap(lessonPathsAt) : [...lessonFolders(), ...counterexampleFolders()];
+  for (const folder of folders) {
+    const { lesson, problems } = readLessonAt(folder);
+    for (const problem of problems) console.log(problemLine(problem));
+    if (problems.length > 0) isSound = false;
+    else console.log(`${lesson.id}: sound, ${lesson.steps.length} steps`);
+  }
+  return isSound;
+}
+
+/** What the runs of a lesson say against it, and how long a reader takes who reads everything. */
+async function trial(lesson: Lesson, isTold: boolean) {
+  const [first, ...others] = await Promise.all(MANNERS.map((manner) => runLesson(lesson, manner)));
+  if (first === undefined) throw new Error('a lesson is played in one manner at least');
+  if (isTold) for (const text of first.told) console.log(`  ${text}`);
+  const complaints = [first, ...others].flatMap((run, i) => {
+    const manner = MANNERS[i] === 'step' ? 'by stepping' : `at speed ${MANNERS[i]}`;
+    if (!run.isOver) return [`${manner} it stops after "${run.said.at(-1)}"`];
+    const at = run.said.findIndex((text, j) => text !== first.said[j]);
+    const wrong = answerProblems(lesson, run).map((text) => `${manner} ${text}`);
+    return at < 0 ? wrong : [`${manner} it says "${run.said[at]}" instead of "${first.said[at]}"`, ...wrong];
+  });
+  const seconds = Math.round((others[0]?.seconds ?? 0) + secondsAtQuestions(lesson));
+  if (seconds > MINUTES_MAX * 60)
+    complaints.push(`it takes ${seconds} s; ${MINUTES_MAX} minutes are allowed`);
+  return { complaints, seconds, sentences: first.said.length };
+}
+
+async function playOne(lesson: Lesson, isTold: boolean): Promise<boolean> {
+  const { complaints, seconds, sentences } = await trial(lesson, isTold);
+  const name = lesson.id.padEnd(24);
+  console.log(`${complaints.length === 0 ? '✓' : '✗'} ${name} ${sentences} sentences, ${seconds} s`);
+  for (const text of complaints) console.log(`    ${text}`);
+  return complaints.length === 0;
+}
+
+/** The misconceptions that a lesson meets, as far as they have a counter-world. */
+function counterWorldsOf({ steps }: Lesson): readonly string[] {
+  const named = new Set(
+    steps.flatMap(({ ask }) => Object.values(ask?.wrong ?? {}).map((id) => id.toLowerCase())),
+  );
+  return counterexampleFolders().filter((folder) => named.has(basename(folder)));
+}
+
+async function play(folders: readonly string[], isTold: boolean): Promise<boolean> {
+  let isSound = true;
+  const met = new Map<string, Lesson>();
+  for (const folder of folders) {
+    const { lesson, problems } = readLessonAt(folder);
+    for (const problem of problems) console.log(problemLine(problem));
+    if (problems.length > 0) isSound = false;
+    else isSound = (await playOne(lesson, isTold)) && isSound;
+    for (const scene of counterWorldsOf(lesson)) {
+      const { lesson: told } = readLessonFolder(scene);
+      met.set(`${told.id} in ${lesson.world}`, { ...told, world: lesson.world });
+    }
+  }
+  for (const [id, scene] of met) isSound = (await playOne({ ...scene, id }, isTold)) && isSound;
+  return isSound;
+}
+
+async function main(): Promise<boolean> {
+  const { values, positionals } = parseCommandLine({
+    name: 'npm run lessons --',
+    operands: '[validate] [path]...',
+    description:
+      'Play lessons without a browser, step by step and at three speeds, and check that every run shows the ' +
+      'same text. With "validate", only check the lesson files. A path is a lesson folder, a .lesson file or ' +
+      'a folder of lessons; the default is all built-in lessons.',
+    flags: [{ name: 'told', description: 'Also print the text of each lesson as it plays.' }],
+  });
+  if (positionals[0] === 'validate') return validate(positionals.slice(1));
+  return play(positionals.length > 0 ? positionals.flatMap(lessonPathsAt) : lessonFolders(), values.told);
+}
+
+try {
+  process.exitCode = (await main()) ? 0 : 1;
+} catch (error) {
+  console.error(error instanceof Error ? error.message : String(error));
+  process.exitCode = 2;
+}

@@ -1,0 +1,77 @@
+/** Runs the command and the npm scripts as a user would. */
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { type CommandSpec, ROOT_COMMAND } from '../../src/host/node/cli-commands.ts';
+
+const ROOT = join(import.meta.dirname, '../..');
+const manifest = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as {
+  readonly version: string;
+  readonly scripts: Readonly<Record<string, string>>;
+};
+
+function run(args: readonly string[], env: Readonly<Record<string, string>> = {}) {
+  return spawnSync(process.execPath, ['--import', 'tsx', ...args], {
+    cwd: ROOT,
+    env: { ...process.env, ...env },
+    encoding: 'utf8',
+    timeout: 100_000,
+  });
+}
+
+describe('kube-orrery', () => {
+  const entry = 'scripts/cli/command.ts';
+
+  test.each<CommandSpec>([ROOT_COMMAND, ...ROOT_COMMAND.subcommands])(
+    '$name --help lists every flag',
+    (command) => {
+      const { status, stdout, stderr } = run([
+        entry,
+        ...command.name.split(' ').slice(1),
+        '--typo',
+        '--help',
+      ]);
+      expect([status, stderr]).toEqual([0, '']);
+      expect(stdout).toContain(`Usage: ${command.name} [options]`);
+      const text = stdout.replaceAll(/\s+/g, ' ');
+      for (const { name, value, description } of command.flags)
+        expect(text).toContain(`--${name} ${value === undefined ? '' : `${value} `}${description}`);
+      for (const { name } of command.subcommands ?? []) expect(text).toContain(name);
+    },
+  );
+
+  test('--version prints the version', () => {
+    expect(run([entry, '--version'])).toMatchObject({ status: 0, stdout: `${manifest.version}\n` });
+  });
+
+  test.each([
+    [['--prot', '1'], {}, "Unknown option '--prot'"],
+    [['simulate'], {}, "Unexpected argument 'simulate'"],
+    [[], { PORT: 'eighty' }, 'not "eighty"'],
+    [['--port', '70000'], { PORT: 'eighty' }, 'not "70000"'],
+  ])('%j with %j exits with 2 and points to --help', (args, env, message) => {
+    const { status, stderr } = run([entry, ...args], env);
+    expect(status).toBe(2);
+    expect(stderr).toContain(message);
+    expect(stderr).toContain('kube-orrery --help');
+  });
+});
+
+test.each([
+  'start',
+  'sim',
+  'serve',
+  'lessons',
+  'captions',
+  'offline',
+  'hashes',
+  'conformance',
+  'vectors',
+  'bench',
+  'pictures',
+])('npm run %s answers --help', (name) => {
+  const { status, stdout } = run([...(manifest.scripts[name] ?? '').split(' ').slice(1), '--help']);
+  expect(stdout).toContain(`Usage: npm ${name === 'start' ? name : `run ${name}`} -- [options]`);
+  expect(status).toBe(0);
+});

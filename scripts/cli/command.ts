@@ -1,0 +1,16 @@
+/** Entry point of the installed `kube-orrery` command. The engine loads only for subcommands that need it. */
+import { ROOT_COMMAND, SERVE_COMMAND, SIM_COMMAND } from '../../src/host/node/cli-commands.ts';
+
+const args = process.argv.slice(2);
+
+if (args[0] === 'sim') {
+  const { simulate } = await import('../../src/host/node/simulate.ts');
+  simulate(args.slice(1), SIM_COMMAND.name);
+} else if (args[0] === 'serve') {
+  const { serveCluster } = await import('../../src/host/node/serve.ts');
+  await serveCluster(args.slice(1), SERVE_COMMAND.name);
+} else {
+  // The dynamic import also keeps serve.ts out of the entry chunk, where it would act as `npm start`.
+  const { startPage } = await import('./serve.ts');
+  await startPage(ROOT_COMMAND, args);
+}

@@ -1,0 +1,181 @@
+/** The page server behind `npm start` and `kube-orrery`: serves the build with the headers a host should set. */
+import { execFileSync } from 'node:child_process';
+import { createReadStream, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import type { Server, ServerResponse } from 'node:http';
+import { extname, join, normalize, resolve, sep } from 'node:path';
+import { pipeline } from 'node:stream';
+import { type CommandSpec, ROOT_COMMAND } from '../../src/host/node/cli-commands.ts';
+import { exitWithUsage, parseCommandLine, parsePort } from '../../src/host/node/command-line.ts';
+import { createGuardedServer, parseTarget, sendText } from '../../src/host/node/http-server.ts';
+import { formatShellLines } from '../../src/host/node/kubeconfig.ts';
+import { openKubectlPort } from '../../src/host/node/tab/kubectl-port.ts';
+import { TAB_PATH, type TabEndpoint } from '../../src/host/node/tab/tab-endpoint.ts';
+import { RELEASE } from '../../src/protocol/release.ts';
+import { contentSecurityPolicy } from '../build/content-security-policy.ts';
+
+const ROOT = join(import.meta.dirname, '../..');
+const DIST = join(ROOT, 'dist');
+const INDEX = join(DIST, 'index.html');
+const TYPES: Readonly<Record<string, string>> = {
+  '.html': 'text/html; charset=utf-8',
+  '.js': 'text/javascript; charset=utf-8',
+  '.css': 'text/css; charset=utf-8',
+  '.json': 'application/json',
+  '.lesson': 'text/plain; charset=utf-8',
+  '.svg': 'image/svg+xml',
+  '.png': 'image/png',
+  '.woff2': 'font/woff2',
+  '.webmanifest': 'application/manifest+json',
+};
+
+/** Builds `dist` when it is missing or older than what it is made from. */
+export function buildIfStale(): void {
+  const builtAtMs = existsSync(INDEX) ? statSync(INDEX).mtimeMs : 0;
+  const sources = ['src', 'public', 'index.html', 'vite.config.ts', 'package-lock.json'];
+  if (builtAtMs > Math.max(...sources.map((name) => newestMs(join(ROOT, name))))) return;
+  execFileSync(
+    process.execPath,
+    [join(ROOT, 'node_modules/vite/bin/vite.js'), 'build', '--logLevel', 'warn'],
+    {
+      cwd: ROOT,
+      stdio: 'inherit',
+    },
+  );
+}
+
+function newestMs(path: string): number {
+  if (!existsSync(path)) return 0;
+  const stat = statSync(path);
+  if (!stat.isDirectory()) return stat.mtimeMs;
+  return Math.max(0, ...readdirSync(path).map((name) => newestMs(join(path, name))));
+}
+
+/**
+ * Serves the files in `root` and the .lesson files in `lessons`. If the port is in use, tries the next ten.
+ * With a `door`, the page can also accept requests from kubectl.
+ */
+export async function serve(
+  port: number,
+  door?: TabEndpoint,
+  lessons = '',
+  root = DIST,
+): Promise<{ server: Server; url: string }> {
+  const server = createGuardedServer(async (request, response) => {
+    const target = parseTarget(request);
+    if (target === undefined) sendText(response, 400, 'malformed URL');
+    else if ((await door?.receive(request, response)) !== true)
+      sendFile(target.path, response, { isOpenToKubectl: door !== undefined, lessons, root });
+  });
+  for (let tries = 0; ; tries += 1) {
+    const taken = await listen(server, port === 0 ? 0 : port + tries);
+    if (taken === undefined) break;
+    if (taken.code !== 'EADDRINUSE' || tries === 10) throw taken;
+  }
+  const address = server.address();
+  if (address === null || typeof address === 'string') throw new Error('The server has no port.');
+  return { server, url: `http://localhost:${address.port}/` };
+}
+
+function listen(server: Server, port: number): Promise<NodeJS.ErrnoException | undefined> {
+  return new Promise((resolve) => {
+    const failed = (error: NodeJS.ErrnoException): void => resolve(error);
+    server.once('error', failed);
+    server.listen(port, 'localhost', () => {
+      server.off('error', failed);
+      resolve(undefined);
+    });
+  });
+}
+
+/** Starts the page server and, if asked, the kubectl bridge. Returns the text to print. */
+async function servePage(port: number, isOpenToKubectl: boolean, lessons = ''): Promise<string> {
+  const files = lessons === '' ? [] : lessonsIn(lessons);
+  if (lessons !== '' && files.length === 0)
+    throw new Error(`--lessons takes a folder with files that end in .lesson; ${resolve(lessons)} has none.`);
+  const terminal = isOpenToKubectl ? await openKubectlPort() : undefined;
+  const { url } = await serve(port, terminal?.door, lessons);
+  const own = files.map((name) => `\n  ${url}?lesson=${encodeURIComponent(name)}`).join('');
+  const page = `Kube Orrery is at ${url}   (Ctrl+C stops it)${own}`;
+  if (terminal === undefined) return `${page}\n`;
+  terminal.bridge.address = url;
+  return `${page}\nTo connect your own kubectl to the open page, run:\n${formatShellLines(terminal.lines)}`;
+}
+
+/** Names of the lessons that lie in a folder now. */
+function lessonsIn(folder: string): readonly string[] {
+  if (!existsSync(folder) || !statSync(folder).isDirectory()) return [];
+  const files = readdirSync(folder, { withFileTypes: true }).filter((entry) => entry.isFile());
+  return files
+    .map(({ name }) => name)
+    .filter((name) => name.endsWith('.lesson'))
+    .sort();
+}
+
+interface Served {
+  readonly isOpenToKubectl: boolean;
+  readonly lessons: string;
+  readonly root: string;
+}
+
+function sendFile(path: string, response: ServerResponse, { isOpenToKubectl, lessons, root }: Served): void {
+  const file = lessonAt(path, lessons) ?? fileAt(path, root);
+  if (file === undefined) return sendText(response, 404, 'not found');
+  response.writeHead(200, {
+    'content-type': TYPES[extname(file)] ?? 'application/octet-stream',
+    'content-security-policy': contentSecurityPolicy,
+    // Other pages may embed this one, also in a sandbox: it has no account, and what it keeps is kept apart for each of them.
+    'access-control-allow-origin': '*',
+    'cache-control': file.includes(`${sep}assets${sep}`) ? 'max-age=31536000, immutable' : 'no-cache',
+    'cross-origin-opener-policy': 'same-origin',
+    'referrer-policy': 'no-referrer',
+    'x-content-type-options': 'nosniff',
+  });
+  if (isOpenToKubectl && file === join(root, 'index.html'))
+    response.end(withTabEndpoint(readFileSync(file, 'utf8')));
+  // On a read error or a disconnect, `pipeline` closes both streams; nothing else needs to be done.
+  else pipeline(createReadStream(file), response, () => {});
+}
+
+/** Tells the page where its door is. Served by anybody else, it has none and looks for none. */
+function withTabEndpoint(page: string): string {
+  return page.replace('</head>', `<meta name="kubectl-door" content="${TAB_PATH}"></head>`);
+}
+
+/** Lessons are served next to index.html, wherever their folder is. */
+function lessonAt(path: string, lessons: string): string | undefined {
+  if (lessons === '' || !path.endsWith('.lesson')) return undefined;
+  const name = lessonsIn(lessons).find((known) => path === `/${known}`);
+  return name && join(lessons, name);
+}
+
+function fileAt(path: string, root: string): string | undefined {
+  const file = normalize(join(root, path.endsWith('/') ? `${path}index.html` : path));
+  return file.startsWith(root + sep) && existsSync(file) && statSync(file).isFile() ? file : undefined;
+}
+
+type PageCommand = Omit<CommandSpec, 'flags'> & Pick<typeof ROOT_COMMAND, 'flags'>;
+
+/** Runs `kube-orrery` or `npm start`. `prepare` is called once the arguments are known to be valid. */
+export async function startPage(
+  command: PageCommand,
+  args: readonly string[],
+  prepare = () => {},
+): Promise<void> {
+  const { values } = parseCommandLine(command, args);
+  if (values.version) return void process.stdout.write(`${RELEASE}\n`);
+  try {
+    const port = parsePort(values.port);
+    prepare();
+    process.stdout.write(await servePage(port, !values['no-kubectl'], values.lessons));
+  } catch (error) {
+    exitWithUsage(command, error);
+  }
+}
+
+if (process.argv[1] === import.meta.filename) {
+  const description = `${ROOT_COMMAND.description} Builds the page first if the sources have changed.`;
+  const args = process.argv.slice(2);
+  // `npm start -- --lessons` without a folder means the current one.
+  if (args.at(-1) === '--lessons') args.push('.');
+  await startPage({ name: 'npm start --', description, flags: ROOT_COMMAND.flags }, args, buildIfStale);
+}

@@ -1,0 +1,345 @@
+/**
+ * Takes the pictures under docs/ from the real page. Run: `npm run pictures`, or `npm run pictures -- etcd light` for those whose
+ * name holds one of the words.
+ */
+import { mkdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Page } from '@playwright/test';
+import { parseScenario } from '../../src/engine/world/scenario-file/scenario.ts';
+import { parseCommandLine } from '../../src/host/node/command-line.ts';
+import { toEngineAction } from '../../src/lessons/format/lesson-action.ts';
+import { readLessonFolder } from '../build/lesson-files.ts';
+import {
+  performAndAdvance,
+  goTo,
+  computeFirstPodLifecycle,
+  runServiceTraffic,
+  settle,
+  waitForWorld,
+  type Moment,
+  type EventFilter,
+} from '../browser/moments.ts';
+import { openPageHarness, type PageHarness } from '../browser/page.ts';
+import type { SessionState } from '../../src/ui/session/state.ts';
+
+const DOCS = join(import.meta.dirname, '../../docs');
+
+interface Shot {
+  readonly name: string;
+  /** An event of the first Pod's life, or the part of a code by which the page tells a beat of it; without it nothing was done yet. */
+  readonly moment?: Moment | string;
+  /** People outside send requests to a Service. */
+  readonly isRoad?: true;
+  /** The demo of lost requests was played, and its run again with a pause. */
+  readonly isLost?: true;
+  /** A run of `src/engine/world/scenarios`, up to an instant in seconds. */
+  readonly scenario?: readonly [name: string, untilInSeconds: number];
+  /** A lesson at one of its steps, as people type it: `first-pod@4`. */
+  readonly lesson?: string;
+  /** The page has an address that others could open: on `localhost` it offers no QR code. */
+  readonly isPublished?: true;
+  readonly view?: Partial<SessionState>;
+  /** A key that is pressed at last, or the name of a button. */
+  readonly press?: string | RegExp;
+  readonly size?: { readonly width: number; readonly height: number };
+}
+
+const POST: EventFilter = { kind: 'hop', verb: 'POST', from: 'kubectl' };
+const BIND: EventFilter = { kind: 'hop', verb: 'POST', label: '/api/v1/namespaces/default/pods/web/binding' };
+
+/** Six moments of one Pod's life. */
+const LIFE: Readonly<Record<string, Moment>> = {
+  '1-sent': { where: POST, at: 0.5, select: true },
+  '2-replicated': { where: { kind: 'hop', wire: 'raft', verb: 'MsgApp' }, at: 0.5, select: POST },
+  '3-created': { where: { kind: 'hop', verb: '201', to: 'kubectl' }, at: 0.5, select: true },
+  '4-scheduled': { where: BIND, at: 0.5, select: true },
+  '5-pulled': { where: { kind: 'hop', wire: 'cri', verb: 'PullImage' }, at: 0.5, select: true },
+  '6-running': {
+    where: { kind: 'hop', verb: 'MODIFIED', label: 'pods/default/web' },
+    at: 0.5,
+    last: true,
+    select: 'pod',
+  },
+};
+
+const STORED: Moment = LIFE['2-replicated'] ?? { where: {}, at: 0 };
+const WRITING: Moment = { where: STORED.where, at: 0.5 };
+const SCORED: Moment = { where: { kind: 'phase', chart: 'scheduling-cycle', to: 'Permit' }, at: 0.5 };
+const REPORTED: Moment = { where: { kind: 'hop', verb: 'PATCH' }, at: 0.5, select: true };
+const FOUND: Moment = { where: { kind: 'hop', verb: 'ADDED', to: 'kube-scheduler/cp-1' }, at: 0.5 };
+const THEMES = ['dark', 'light'] as const;
+
+const LAPTOP = { width: 1366, height: 768 } as const;
+const PROJECTOR = { width: 1280, height: 720 } as const;
+const DECISION: Readonly<Record<string, string>> = {
+  '1-filter': 'decision.pass.TaintToleration',
+  '2-score': 'decision.score.NodeResourcesFit',
+  '3-lot': 'decision.lot',
+  '4-winner': 'decision.winner',
+};
+
+/** What a newcomer sees, in both themes. */
+const STORY: readonly Shot[] = THEMES.flatMap((theme) => [
+  { name: `first-visit-${theme}`, view: { depth: 1, theme }, size: LAPTOP },
+  { name: `ending-${theme}`, moment: 'captions.story.end-pod', view: { depth: 1, theme }, size: LAPTOP },
+  ...Object.entries(DECISION).map(([name, moment]) => ({
+    name: `decision-${name}-${theme}`,
+    moment,
+    view: { depth: 1 as const, theme, inside: 'pods/default/web' },
+    size: PROJECTOR,
+  })),
+]);
+
+/** What a class and its teacher see. */
+const CLASS: readonly Shot[] = [
+  ...THEMES.flatMap((theme): readonly Shot[] => [
+    { name: `lessons-index-${theme}`, view: { depth: 1, theme, overlay: 'lessons' } },
+    { name: `lesson-${theme}`, lesson: 'node-unplugged@6', view: { depth: 1, theme }, size: LAPTOP },
+    {
+      name: `presenter-${theme}`,
+      lesson: 'it-comes-back@6',
+      view: { depth: 1, theme },
+      press: 'p',
+      size: { width: 1920, height: 1080 },
+    },
+    {
+      name: `storyboard-${theme}`,
+      moment: 'captions.story.end-pod',
+      view: { depth: 1, theme, overlay: 'take-home' },
+      press: /Storyboard/,
+      size: LAPTOP,
+    },
+  ]),
+  // Black on white in both themes: a camera has to read it.
+  {
+    name: 'code',
+    isPublished: true,
+    lesson: 'it-comes-back@6',
+    view: { depth: 1, overlay: 'code' },
+    size: PROJECTOR,
+  },
+];
+
+const SHOTS: readonly Shot[] = [
+  ...STORY,
+  ...CLASS,
+  ...THEMES.map((theme) => ({
+    name: `road-${theme}`,
+    isRoad: true as const,
+    view: { theme, bottomOpen: false },
+  })),
+  { name: 'road-lost-requests', isLost: true },
+  ...THEMES.flatMap((theme): readonly Shot[] => [
+    {
+      name: `runtimes-${theme}`,
+      scenario: ['runtimes', 40],
+      view: { theme, bottomOpen: false, xray: 'runtimes' },
+    },
+    { name: `federation-${theme}`, scenario: ['cluster-lost', 76], view: { theme, bottomOpen: false } },
+    { name: `outage-${theme}`, scenario: ['one-outage', 240], view: { theme, xray: 'outage' } },
+  ]),
+  ...THEMES.flatMap((theme): readonly Shot[] => [
+    {
+      name: `projector-${theme}`,
+      moment: 'captions.bind',
+      view: { depth: 2, textSize: 'large', theme },
+      size: PROJECTOR,
+    },
+    {
+      name: `share-${theme}`,
+      isPublished: true,
+      moment: 'captions.story.end-pod',
+      view: { depth: 1, overlay: 'share', theme },
+      size: LAPTOP,
+    },
+  ]),
+  ...THEMES.flatMap((theme) =>
+    Object.entries(LIFE).map(([name, moment]) => ({
+      name: `first-pod-${name}-${theme}`,
+      moment,
+      view: { theme },
+    })),
+  ),
+  { name: 'first-pod-dark', moment: STORED },
+  { name: 'xray-scheduler', moment: SCORED, view: { xray: 'kube-scheduler' } },
+  { name: 'xray-etcd', moment: WRITING, view: { xray: 'etcd-1' } },
+  { name: 'wire-trace', moment: REPORTED, view: { depth: 3, bottomOpen: true, bottomTab: 'trace' } },
+  { name: 'story-zh', moment: FOUND, view: { depth: 1, locale: 'zh-CN', theme: 'light' } },
+  {
+    name: 'small-1024',
+    moment: STORED,
+    view: { bottomTab: 'inspector' },
+    size: { width: 1024, height: 768 },
+  },
+];
+
+/** What happened before the picture. */
+async function live(page: Page, shot: Shot): Promise<void> {
+  if (shot.isLost) await liveLostRequests(page);
+  else if (shot.isRoad) await runServiceTraffic(page);
+  else if (shot.scenario !== undefined) await liveScenario(page, ...shot.scenario);
+  else if (shot.lesson !== undefined) await openLesson(page, shot.lesson);
+  else if (shot.moment === undefined) await waitForWorld(page);
+  else await computeFirstPodLifecycle(page);
+}
+
+async function press(page: Page, what: string | RegExp, overlay: SessionState['overlay']): Promise<void> {
+  if (typeof what === 'string') await page.keyboard.press(what);
+  else await page.getByRole('button', { name: what }).click();
+  // A storyboard draws one step after the other, and can be printed when all are there.
+  if (overlay === 'take-home')
+    await page.getByRole('button', { name: 'Print', disabled: false }).waitFor({ timeout: 120_000 });
+  await settle(page);
+}
+
+async function take(stage: PageHarness, shot: Shot): Promise<void> {
+  const page = await stage.open(shot.size === undefined ? {} : { viewport: shot.size });
+  if (shot.isPublished) await publish(page);
+  await live(page, shot);
+  const { overlay = null, ...view } = shot.view ?? {};
+  await dress(page, { theme: 'dark', locale: 'en', depth: 2, ...view });
+  if (typeof shot.moment === 'string') await standAt(page, shot.moment);
+  else if (shot.moment !== undefined) await goTo(page, shot.moment);
+  if (view.xray !== undefined) await page.getByRole('button', { name: 'Map', exact: true }).waitFor();
+  // Prometheus and Elasticsearch have to be asked first.
+  if (view.xray === 'outage')
+    for (const known of [page.getByText('until anyone is told'), page.locator('figure svg rect').first()])
+      await known.waitFor({ timeout: 120_000 });
+  // A sheet speaks of the instant at which it was opened.
+  if (overlay !== null) await dress(page, { overlay });
+  if (overlay === 'share') await page.getByRole('dialog').locator('figure svg').waitFor();
+  if (shot.press !== undefined) await press(page, shot.press, overlay);
+  // Presenting begins in the light theme.
+  if (shot.press === 'p') await dress(page, { theme: view.theme });
+  await page.screenshot({ path: join(DOCS, `${shot.name}.png`), animations: 'disabled' });
+  await page.context().close();
+  console.log(`docs/${shot.name}.png`);
+}
+
+const PUBLISHED_AT = 'https://orrery.example/';
+
+/** Opens the page anew under a name; its files still come from the stage, and nothing leaves this machine. */
+async function publish(page: Page): Promise<void> {
+  const own = new URL('/', page.url()).href;
+  await page.context().route(`${PUBLISHED_AT}**`, async (route) => {
+    const url = route.request().url().replace(PUBLISHED_AT, own);
+    await route.fulfill({ response: await route.fetch({ url }) });
+  });
+  await page.goto(PUBLISHED_AT);
+}
+
+/** Goes to a step of a lesson by its short text in the address. */
+async function openLesson(page: Page, typed: string): Promise<void> {
+  await page.evaluate((hash) => {
+    location.hash = hash;
+    location.reload();
+  }, typed);
+  await page.waitForFunction(
+    () => {
+      const { lesson, banners } = window.__orrery?.state ?? { lesson: null, banners: [] };
+      return lesson !== null && banners.every(({ id }) => id !== 'moment');
+    },
+    undefined,
+    { timeout: 120_000 },
+  );
+}
+
+/** Longer than three Pods take to be replaced one after the other. */
+const REPLACED_IN_US = 30_000_000;
+
+/** Does what the demo does, then what its ending offers first: both runs stand beside each other. */
+async function liveLostRequests(page: Page): Promise<void> {
+  await waitForWorld(page);
+  const { lesson } = readLessonFolder(
+    join(import.meta.dirname, '../../src/lessons/content/rolling-update-loses-requests'),
+  );
+  const acts = lesson.steps.flatMap(({ acts: [act] }) => (act === undefined ? [] : [act]));
+  for (const act of acts) await performAndAdvance(page, toEngineAction(act, []), REPLACED_IN_US);
+  await page.evaluate((title) => {
+    window.__orrery.renameBranch(window.__orrery.state.branch, title);
+    window.__orrery.set({ depth: 1 });
+  }, lesson.texts.en.title);
+  await page.getByRole('button', { name: 'The same again, with a pause' }).click();
+  await page
+    .getByText(/of \d+ lost/)
+    .last()
+    .waitFor({ timeout: 120_000 });
+}
+
+/** Does what a scenario does, each at its instant, and stands where it is wanted. */
+async function liveScenario(page: Page, name: string, untilInSeconds: number): Promise<void> {
+  await waitForWorld(page);
+  const path = join(import.meta.dirname, `../../src/engine/world/scenarios/${name}.yaml`);
+  const { preset, steps } = parseScenario(readFileSync(path, 'utf8'));
+  await page.evaluate((world) => window.__orrery.changeWorld(world), preset);
+  await waitForWorld(page);
+  const untilUs = untilInSeconds * 1_000_000;
+  for (const { atUs, action } of [
+    ...steps.filter((step) => step.atUs < untilUs),
+    { atUs: untilUs, action: null },
+  ])
+    await page.evaluate(
+      async ([us, act]) => {
+        const session = window.__orrery;
+        session.playhead.pause();
+        await session.waitForFrontier(us);
+        session.playhead.seek(us);
+        if (act !== null) await session.act(act);
+        // What would be played on would be a past that nobody may change without a branch.
+        session.playhead.pause();
+        session.set({ banners: [] });
+      },
+      [atUs, action] as const,
+    );
+}
+
+/** Puts the playhead where the page tells a beat of that code. */
+async function standAt(page: Page, code: string): Promise<void> {
+  const found = await page.evaluate((wanted) => {
+    const { storySteps, playhead } = window.__orrery;
+    const storyStep = storySteps.find(({ what }) => what.code.includes(wanted));
+    playhead.pause();
+    if (storyStep !== undefined) playhead.seek(storyStep.standUs);
+    return storyStep !== undefined;
+  }, code);
+  if (!found) throw new Error(`The page tells nothing by ${code}.`);
+  await settle(page);
+}
+
+async function dress(page: Page, view: Partial<SessionState>): Promise<void> {
+  const asked = view.xray ?? null;
+  const found = await page.evaluate(
+    ([change, kind]) => {
+      const session = window.__orrery;
+      // A part may be named by its kind: the first of that kind is meant.
+      const part = session.store
+        .getState()
+        .roster.find((entry) => entry.id === kind || entry.id.startsWith(`${kind}/`));
+      // All runtimes side by side, and an outage, have names of their own.
+      const isAll = kind === 'runtimes' || kind === 'outage';
+      session.set({ ...change, xray: isAll ? kind : (part?.id ?? null) });
+      return kind === null || isAll || part !== undefined;
+    },
+    [view, asked] as const,
+  );
+  if (!found) throw new Error(`No part is called ${asked}.`);
+  await settle(page);
+}
+
+const { positionals: words } = parseCommandLine({
+  name: 'npm run pictures --',
+  operands: '[word]...',
+  description:
+    'Take the screenshots for the documentation. With arguments, take only those whose name contains one of the words.',
+  flags: [],
+});
+const chosen = SHOTS.filter((shot) => words.length === 0 || words.some((word) => shot.name.includes(word)));
+if (chosen.length === 0)
+  throw new Error(`No picture is called so; there are ${SHOTS.map((shot) => shot.name).join(', ')}.`);
+mkdirSync(DOCS, { recursive: true });
+const stage = await openPageHarness();
+try {
+  for (const shot of chosen) await take(stage, shot);
+} finally {
+  await stage.close();
+}

@@ -1,0 +1,56 @@
+/** Opens files dropped on the page, and lessons named in the URL. */
+import type { Session } from '../ui/session/session.ts';
+import type { SharedMoment } from '../ui/storage/shared-moment.ts';
+import { whenReady } from '../ui/session/when-ready.ts';
+
+/** A file that is dropped anywhere on the page is opened: a lesson, or a moment. The manifest editor takes its own. */
+export function listenForDroppedFiles(session: Session): void {
+  window.addEventListener('dragover', (event) => {
+    if (event.dataTransfer?.types.includes('Files') === true) event.preventDefault();
+  });
+  window.addEventListener(
+    'drop',
+    (event) => {
+      const file = event.dataTransfer?.files[0];
+      const isInEditor = event.target instanceof Element && event.target.closest('.cm-editor') !== null;
+      if (file === undefined || (isInEditor && !file.name.endsWith('.lesson'))) return;
+      event.preventDefault();
+      event.stopPropagation();
+      void import('../ui/learn/editor/open-file.ts').then(({ openFile }) => openFile(session, file));
+    },
+    { capture: true },
+  );
+}
+
+/** `#first-pod@5`, a lesson's step, or the letters of what was done. */
+const SHORT = /^#(?:[^=&]+@\d+|[\dA-Z]{4}(?:-[\dA-Z]{1,4}){2,})$/;
+
+/**
+ * `?lesson=my.lesson` begins the lesson that lies beside the page, `#first-pod@5` brings a late-comer to a lesson's step. With a moment in the address, the lesson of a file
+ * is only learnt for it.
+ */
+export async function openNamedLesson(session: Session, shared: SharedMoment | null): Promise<void> {
+  window.addEventListener('hashchange', () => void openShort(session));
+  const address = new URL(location.href);
+  const from = address.searchParams.get('lesson');
+  const isShort = SHORT.test(location.hash);
+  if (from === null && !isShort) return;
+  // Before that, no other world can be opened.
+  if (session.state.engine === 'starting') await whenReady(session.store);
+  if (from !== null) {
+    const { openLessonFromUrl } = await import('../ui/learn/editor/open-lesson.ts');
+    await openLessonFromUrl(session, from, isShort ? '' : (shared?.view.lesson ?? null));
+  }
+  address.searchParams.delete('lesson');
+  // A reload brings back the lesson as far as it has come, and not its beginning.
+  history.replaceState(history.state, '', address.pathname + address.search + location.hash);
+  await openShort(session);
+}
+
+async function openShort(session: Session): Promise<void> {
+  const { hash } = location;
+  if (!SHORT.test(hash)) return;
+  history.replaceState(history.state, '', location.pathname + location.search);
+  const { openStateFromUrl } = await import('../ui/panels/share/open-from-url.ts');
+  await openStateFromUrl(session, hash);
+}

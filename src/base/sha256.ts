@@ -1,5 +1,0 @@
-import { sha256 as digest } from '@noble/hashes/sha2.js';
-import { utf8Bytes } from './utf8.ts';
-
-/** SHA-256 (FIPS 180-4) of a text's UTF-8 bytes: the 32 bytes of the digest. `crypto.subtle` would answer only later. */
-export const sha256 = (text: string): Uint8Array => digest(utf8Bytes(text));

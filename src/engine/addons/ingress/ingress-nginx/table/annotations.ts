@@ -1,0 +1,142 @@
+/** Annotations of an Ingress as settings. What cannot be read is as if it were not there, and is said. Models internal/ingress/annotations. */
+import type { Ingress } from '../../../../../kube/types/network.ts';
+import type { CanaryPolicy, ConfigWarning, Settings } from './types.ts';
+
+const PREFIX = 'nginx.ingress.kubernetes.io/';
+
+const SECOND = 1_000_000;
+
+export const DEFAULT_SETTINGS: Settings = {
+  rewriteTarget: '',
+  useRegex: false,
+  sslRedirect: true,
+  forceSslRedirect: false,
+  preserveTrailingSlash: false,
+  appRoot: '',
+  serviceUpstream: false,
+  backendProtocol: 'HTTP',
+  upstreamVhost: '',
+  connectTimeoutInUs: 5 * SECOND,
+  readTimeoutInUs: 60 * SECOND,
+  nextUpstream: ['error', 'timeout'],
+  nextUpstreamTries: 3,
+};
+
+export interface Annotated {
+  readonly settings: Settings;
+  /** Null for an Ingress that is none. */
+  readonly canary: CanaryPolicy | null;
+  /** One sentence an annotation that could not be read. */
+  readonly complaints: readonly ConfigWarning[];
+}
+
+/** What strconv.ParseBool takes. */
+const BOOLEANS: ReadonlyMap<string, boolean> = new Map([
+  ...['1', 't', 'T', 'TRUE', 'true', 'True'].map((text) => [text, true] as const),
+  ...['0', 'f', 'F', 'FALSE', 'false', 'False'].map((text) => [text, false] as const),
+]);
+const BASIC = /^[/A-Za-z0-9\-._~:]*$/;
+const PATH_WITH_GROUPS = /^\/?[A-Za-z0-9\-._~:/$]*$/;
+const REGEX = /^[/A-Za-z0-9\-._~:^$[\](){}*+?|&=\\]*$/;
+const PROTOCOLS = ['auto_http', 'http', 'https', 'grpc', 'grpcs', 'fcgi'];
+const NEXT_UPSTREAM =
+  /^((error|timeout|invalid_header|http_500|http_502|http_503|http_504|http_403|http_404|http_429|non_idempotent|off)\s?)+$/;
+
+/** Reads one Ingress' annotations, and notes those that it cannot. */
+class Reader {
+  readonly complaints: ConfigWarning[] = [];
+  private readonly ingress: Ingress;
+  private readonly known = new Set<string>();
+
+  constructor(ingress: Ingress) {
+    this.ingress = ingress;
+  }
+
+  private read<T>(name: string, otherwise: T, parse: (text: string) => T | undefined): T {
+    this.known.add(PREFIX + name);
+    const text = this.ingress.metadata.annotations?.[PREFIX + name];
+    if (text === undefined || text === '') return otherwise;
+    const value = parse(text);
+    if (value !== undefined) return value;
+    const { namespace = '', name: own = '' } = this.ingress.metadata;
+    this.complaints.push({
+      place: 'validators.go:244',
+      text: `validation error on ingress ${namespace}/${own}: annotation ${name} contains invalid value ${text}`,
+    });
+    return otherwise;
+  }
+
+  /** Says which of nginx' annotations were not asked for. */
+  complainOfRest(): void {
+    const { namespace = '', name = '', annotations = {} } = this.ingress.metadata;
+    for (const key of Object.keys(annotations))
+      if (key.startsWith(PREFIX) && !this.known.has(key))
+        this.complaints.push({
+          place: 'kube-orrery',
+          text: `the model passes over the annotation ${key.slice(PREFIX.length)} of Ingress ${namespace}/${name}`,
+        });
+  }
+
+  flag(name: string, otherwise: boolean): boolean {
+    return this.read(name, otherwise, (text) => BOOLEANS.get(text));
+  }
+
+  integer(name: string, otherwise: number): number {
+    return this.read(name, otherwise, (text) => (/^[+-]?\d{1,9}$/.test(text) ? Number(text) : undefined));
+  }
+
+  text(name: string, pattern: RegExp, otherwise = ''): string {
+    return this.read(name, otherwise, (text) => (pattern.test(text.trim()) ? text.trim() : undefined));
+  }
+}
+
+function settingsOf(reader: Reader): Settings {
+  const usual = DEFAULT_SETTINGS;
+  const protocol = reader.text('backend-protocol', /^[A-Za-z_]+$/, usual.backendProtocol);
+  const appRoot = reader.text('app-root', PATH_WITH_GROUPS);
+  const next = reader.text('proxy-next-upstream', NEXT_UPSTREAM, usual.nextUpstream.join(' '));
+  return {
+    rewriteTarget: reader.text('rewrite-target', PATH_WITH_GROUPS),
+    useRegex: reader.flag('use-regex', usual.useRegex),
+    sslRedirect: reader.flag('ssl-redirect', usual.sslRedirect),
+    forceSslRedirect: reader.flag('force-ssl-redirect', usual.forceSslRedirect),
+    preserveTrailingSlash: reader.flag('preserve-trailing-slash', usual.preserveTrailingSlash),
+    appRoot: appRoot.startsWith('/') ? appRoot : '',
+    serviceUpstream: reader.flag('service-upstream', usual.serviceUpstream),
+    backendProtocol: PROTOCOLS.includes(protocol.toLowerCase())
+      ? protocol.toUpperCase()
+      : usual.backendProtocol,
+    upstreamVhost: reader.text('upstream-vhost', REGEX),
+    connectTimeoutInUs: secondsOf(reader, 'proxy-connect-timeout', usual.connectTimeoutInUs),
+    readTimeoutInUs: secondsOf(reader, 'proxy-read-timeout', usual.readTimeoutInUs),
+    nextUpstream: next.split(/\s+/).filter((word) => word !== ''),
+    nextUpstreamTries: reader.integer('proxy-next-upstream-tries', usual.nextUpstreamTries),
+  };
+}
+
+function secondsOf(reader: Reader, name: string, otherwiseInUs: number): number {
+  const seconds = reader.integer(name, otherwiseInUs / SECOND);
+  return seconds > 0 ? seconds * SECOND : otherwiseInUs;
+}
+
+function canaryOf(reader: Reader): CanaryPolicy | null {
+  const isCanary = reader.flag('canary', false);
+  const policy: CanaryPolicy = {
+    weight: reader.integer('canary-weight', 0),
+    // A total below 100 counts as 100.
+    weightTotal: Math.max(100, reader.integer('canary-weight-total', 100)),
+    header: reader.text('canary-by-header', BASIC),
+    headerValue: reader.text('canary-by-header-value', BASIC),
+    headerPattern: reader.text('canary-by-header-pattern', REGEX),
+    cookie: reader.text('canary-by-cookie', BASIC),
+  };
+  return isCanary ? policy : null;
+}
+
+export function readAnnotations(ingress: Ingress): Annotated {
+  const reader = new Reader(ingress);
+  const settings = settingsOf(reader);
+  const canary = canaryOf(reader);
+  reader.complainOfRest();
+  return { settings, canary, complaints: reader.complaints };
+}

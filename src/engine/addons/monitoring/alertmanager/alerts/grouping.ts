@@ -1,0 +1,86 @@
+/** Which routes an alert takes, the groups that it falls into, and when a receiver is to hear again. Models dispatch/ and the dedup stage of notify/. */
+import type { Route } from '../config/config.ts';
+import { type Alert, isResolved } from './alert.ts';
+import { type Labels, labelsText } from './labels.ts';
+import { matches } from './matcher.ts';
+
+/** The innermost routes that match; the top one takes what nobody else does. */
+export function routesFor(route: Route, labels: Labels): readonly Route[] {
+  if (!matches(route.matchers, labels)) return [];
+  const found: Route[] = [];
+  for (const child of route.routes) {
+    const below = routesFor(child, labels);
+    found.push(...below);
+    if (below.length > 0 && !child.goesOn) break;
+  }
+  return found.length > 0 ? found : [route];
+}
+
+export interface Group {
+  readonly key: string;
+  readonly route: Route;
+  readonly labels: Labels;
+  /** By fingerprint, as they came last. */
+  readonly alerts: ReadonlyMap<string, Alert>;
+  readonly hasFlushed: boolean;
+  /** When it is looked at next. */
+  readonly dueAtMs: number;
+}
+
+export function groupLabels({ groupBy }: Route, labels: Labels): Labels {
+  if (groupBy === null) return labels;
+  return Object.fromEntries(Object.entries(labels).filter(([name]) => groupBy.has(name)));
+}
+
+export const groupKey = (route: Route, labels: Labels): string =>
+  `${route.key}:${labelsText(groupLabels(route, labels))}`;
+
+/** The group with an alert in it. An alert that is older than the time of waiting is told at once. */
+export function withAlert(group: Group | undefined, route: Route, alert: Alert, nowMs: number): Group {
+  const isOld = alert.startsAtMs + route.groupWaitInMs < nowMs;
+  if (group === undefined)
+    return {
+      key: groupKey(route, alert.labels),
+      route,
+      labels: groupLabels(route, alert.labels),
+      alerts: new Map([[alert.fingerprint, alert]]),
+      hasFlushed: false,
+      dueAtMs: isOld ? nowMs : nowMs + route.groupWaitInMs,
+    };
+  const alerts = new Map(group.alerts).set(alert.fingerprint, alert);
+  return { ...group, alerts, dueAtMs: !group.hasFlushed && isOld ? nowMs : group.dueAtMs };
+}
+
+/** What one receiver was told of a group last. */
+export interface NotificationLogEntry {
+  readonly firing: readonly string[];
+  readonly resolved: readonly string[];
+  readonly atMs: number;
+}
+
+const isSubset = (some: readonly string[], all: readonly string[]) =>
+  some.every((each) => all.includes(each));
+
+export function needsNotification(
+  told: NotificationLogEntry | undefined,
+  { firing, resolved }: Pick<NotificationLogEntry, 'firing' | 'resolved'>,
+  sendsResolved: boolean,
+  repeatIntervalInMs: number,
+  nowMs: number,
+): boolean {
+  if (told === undefined) return firing.length > 0;
+  if (!isSubset(firing, told.firing)) return true;
+  // All is over: that is said when there was something to be over.
+  if (firing.length === 0) return told.firing.length > 0;
+  if (sendsResolved && !isSubset(resolved, told.resolved)) return true;
+  return told.atMs < nowMs - repeatIntervalInMs;
+}
+
+export function splitByResolved(
+  alerts: readonly Alert[],
+  nowMs: number,
+): Pick<NotificationLogEntry, 'firing' | 'resolved'> {
+  const names = (wanted: boolean) =>
+    alerts.filter((alert) => isResolved(alert, nowMs) === wanted).map(({ fingerprint }) => fingerprint);
+  return { firing: names(false), resolved: names(true) };
+}

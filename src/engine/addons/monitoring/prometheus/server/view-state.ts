@@ -1,0 +1,62 @@
+/** The server's view state: how many targets are up, the state of its rules, and its alerts. */
+import type { ViewState, ViewStateRow } from '../../../../../protocol/view-state.ts';
+import { labelsText, valueOf } from '../labels.ts';
+import { alertsOf, rulesOf } from './queries.ts';
+import type { PrometheusOptions, PrometheusState } from './types.ts';
+
+const ROWS_MAX = 12;
+
+/** `kubernetes-pods` → `11 / 12`. */
+function jobRows({ jobs, targets }: PrometheusState): readonly ViewStateRow[] {
+  const counts = new Map(jobs.map(({ name }) => [name, { up: 0, all: 0 }]));
+  for (const { target, health } of targets.values()) {
+    const count = counts.get(target.config.jobName);
+    if (count === undefined) continue;
+    count.all += 1;
+    if (health === 'up') count.up += 1;
+  }
+  return [...counts].slice(0, ROWS_MAX).map(([name, { up, all }]) => ({ name, value: `${up} / ${all}` }));
+}
+
+function alertRows(state: PrometheusState): readonly ViewStateRow[] {
+  return alertsOf(state)
+    .slice(0, ROWS_MAX)
+    .map((alert) => ({
+      name: valueOf(alert.labels, 'alertname'),
+      value: `${alert.state} ${labelsText(alert.labels)}`,
+    }));
+}
+
+export function prometheusViewState(
+  { id, kind, place }: PrometheusOptions,
+  state: PrometheusState,
+): ViewState {
+  const { phase, failure, targets, reloadError } = state;
+  const alerts = alertsOf(state);
+  const rules = rulesOf(state);
+  const firing = alerts.filter((alert) => alert.state === 'firing').length;
+  const up = [...targets.values()].filter(({ health }) => health === 'up').length;
+  const problem = failure || reloadError;
+  return {
+    id,
+    kind,
+    title: 'Prometheus',
+    place: place.machine,
+    status: phase === 'ended' ? 'failed' : reloadError === '' ? 'ready' : 'warning',
+    waitingFor: null,
+    badges: [],
+    gauges: [],
+    rows: [
+      { name: 'prometheusTargets', value: `${up} / ${targets.size}` },
+      { name: 'prometheusRules', value: String(rules.length) },
+      { name: 'prometheusAlerts', value: `${firing} / ${alerts.length}` },
+      { name: 'prometheusSeries', value: String(state.store.directory.size) },
+      ...(problem === '' ? [] : [{ name: 'prometheusProblem', value: problem }]),
+      ...jobRows(state),
+      ...alertRows(state),
+    ],
+    charts: [],
+    timers: [],
+    detail: { kind: 'none' },
+  };
+}

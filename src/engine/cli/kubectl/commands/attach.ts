@@ -1,0 +1,95 @@
+/** Models kubectl pkg/cmd/attach. What a container prints comes as its log does. */
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { isOn, type CommandLine } from '../command-line.ts';
+import { pathOf, subjectOf } from '../resource-args.ts';
+import { runRemotely } from '../remote-command.ts';
+import { discover, fail, followStream, JSON_OR_ANY, print } from '../script.ts';
+import { failureOf } from '../status-text.ts';
+import type { AfterDetachOptions, Script, Shell, Step } from '../types.ts';
+import { afterDetach } from './after-detach.ts';
+import { attachableContainer, attachablePod, streamRequest } from './attachable-pod.ts';
+import { completedPodError } from './exec.ts';
+import { PODS } from './pods-of-object.ts';
+
+const WELCOME =
+  "All commands and output from this session will be recorded in container logs, including credentials and sensitive information passed through the command prompt.\nIf you don't see a command prompt, try pressing enter.";
+
+interface Place {
+  readonly pod: Pod;
+  readonly container: string;
+  readonly afterwards: AfterDetachOptions;
+  /** What the container has said before is told too. */
+  readonly fromStart: boolean;
+}
+
+/** What a container prints, until it ends. */
+function* showOutput({ pod, container, fromStart }: Place): Step<void> {
+  const { namespace = '', name = '' } = pod.metadata;
+  const query: [string, string][] = [
+    ['container', container],
+    ['follow', 'true'],
+  ];
+  if (!fromStart) query.push(['tailLines', '0']);
+  const path = pathOf({ resource: PODS, name }, namespace, 'log');
+  const log = {
+    method: 'GET' as const,
+    path,
+    query,
+    accept: JSON_OR_ANY,
+    subject: subjectOf(PODS, namespace, name),
+  };
+  const failure = failureOf(yield* followStream(log, { kind: 'log', open: '' }));
+  if (failure !== undefined) yield* print(failure, 'stderr');
+}
+
+/** Talks to the shell that waits in a container; of anything else it shows what it prints, until it ends. */
+export function* attachTo(line: CommandLine, shell: Shell, place: Place): Script {
+  const { pod, container, afterwards } = place;
+  const attached = {
+    namespace: pod.metadata.namespace ?? '',
+    pod: pod.metadata.name ?? '',
+    container,
+    afterwards,
+  };
+  if (completedPodError(pod, 'attach') !== undefined) {
+    yield* showOutput(place);
+    return yield* afterDetach(attached, false);
+  }
+  const hasTty = pod.spec.containers.some((one) => one.name === container && one['tty'] === true);
+  const stdin = isOn(line, 'stdin') && shell.files['-'] === undefined;
+  const tty = stdin && hasTty;
+  if (!afterwards.isQuiet) {
+    if (isOn(line, 'tty') && !hasTty)
+      yield* print(`error: Unable to use a TTY - container ${container} did not allocate one`, 'stderr');
+    yield* print(WELCOME, 'stderr');
+  }
+  const request = streamRequest('attach', pod, container, { command: [], stdin, tty });
+  if (stdin && (yield* runRemotely(request, '')).hasRun) {
+    const inside = { ...attached, ask: request, isAttached: true, isBash: false, cwd: '/', variables: [] };
+    yield { do: 'enter', inside };
+    return 0;
+  }
+  yield* showOutput(place);
+  return yield* afterDetach(attached, tty);
+}
+
+/** kubectl attach. */
+export function* attach(line: CommandLine, shell: Shell): Script {
+  const { args } = line;
+  if (args.length === 0) return yield* fail('error: at least 1 argument is required for attach');
+  if (args.length > 2)
+    return yield* fail(
+      `error: expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments) saw ${args.length}: [${args.join(' ')}]`,
+    );
+  const down = yield* discover(shell.discovered);
+  if (down) return yield* fail(failureOf(down) ?? '');
+  const pod = yield* attachablePod(line, args);
+  if (typeof pod === 'string') return yield* fail(pod);
+  const over = completedPodError(pod, 'attach');
+  if (over !== undefined) return yield* fail(over);
+  const chosen = yield* attachableContainer(line, pod);
+  if ('error' in chosen)
+    return yield* fail(`error: cannot attach to the container: ${chosen.error.slice(7)}`);
+  const afterwards = { deletes: false, waitsForEnd: false, isQuiet: isOn(line, 'quiet') };
+  return yield* attachTo(line, shell, { pod, container: chosen.container, afterwards, fromStart: false });
+}

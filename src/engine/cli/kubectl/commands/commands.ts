@@ -1,0 +1,293 @@
+import { commandOf, COMMANDS } from '../../../../kube/cli/kubectl-grammar.ts';
+import { UNSUPPORTED_COMMANDS } from '../kubectl-unsupported.ts';
+import { isOn, parseCommand, positionalArgs, valueOfFlag, type CommandLine } from '../command-line.ts';
+import { impersonating } from '../impersonation.ts';
+import { namedContextOf } from '../kubeconfig.ts';
+import { fail, print } from '../script.ts';
+import type { Script, Shell } from '../types.ts';
+import { apply } from './apply.ts';
+import { attach } from './attach.ts';
+import { canI, whoAmI } from './auth.ts';
+import { autoscale } from './autoscale.ts';
+import {
+  configCurrentContext,
+  configDeleteContext,
+  configGetClusters,
+  configGetContexts,
+  configGetUsers,
+  configRenameContext,
+  configSetContext,
+  configUseContext,
+  configView,
+} from './config.ts';
+import { cordon, uncordon } from './cordon.ts';
+import { createFile, replace } from './create-file.ts';
+import { CREATE_COMMANDS, createObject } from './create.ts';
+import { createToken } from './create-token.ts';
+import { deleteCommand } from './delete.ts';
+import { describe } from './describe.ts';
+import { diff } from './diff.ts';
+import { drain } from './drain.ts';
+import { edit } from './edit.ts';
+import { events } from './events.ts';
+import { exec } from './exec.ts';
+import { explain } from './explain.ts';
+import { kustomize, kustomizeWarnings } from './kustomize.ts';
+import { expose } from './expose.ts';
+import { get } from './get.ts';
+import { apiResources, apiVersions, clusterInfo, version } from './server-info.ts';
+import { annotate, label } from './label.ts';
+import { logs } from './logs.ts';
+import { patch } from './patch.ts';
+import { portForward } from './port-forward.ts';
+import { rolloutHistory, rolloutUndo } from './rollout-history.ts';
+import { rolloutStatusCommand } from './rollout-status.ts';
+import { rolloutPause, rolloutRestart, rolloutResume } from './rollout.ts';
+import { run } from './run.ts';
+import { scale } from './scale.ts';
+import { setEnv } from './set-env.ts';
+import { setSubject } from './set-subject.ts';
+import { setImage, setResources, setSelector, setServiceAccount } from './set.ts';
+import { taint } from './taint.ts';
+import { top } from './top.ts';
+import { wait } from './wait.ts';
+
+type Command = (line: CommandLine, shell: Shell) => Script;
+
+const BY_NAME: ReadonlyMap<string, Command> = new Map<string, Command>([
+  ['get', get],
+  ['describe', describe],
+  ['explain', explain],
+  ['kustomize', kustomize],
+  ['run', run],
+  ['create', createFile],
+  ...CREATE_COMMANDS.map((name) => [name, createObject] as const),
+  ['delete', deleteCommand],
+  ['scale', scale],
+  ['expose', expose],
+  ['autoscale', autoscale],
+  ['apply', apply],
+  ['diff', diff],
+  ['replace', replace],
+  ['patch', patch],
+  ['edit', edit],
+  ['events', events],
+  ['create token', createToken],
+  ['set subject', setSubject],
+  ['label', label],
+  ['annotate', annotate],
+  ['set image', setImage],
+  ['set env', setEnv],
+  ['set resources', setResources],
+  ['set serviceaccount', setServiceAccount],
+  ['set selector', setSelector],
+  ['logs', logs],
+  ['exec', exec],
+  ['attach', attach],
+  ['port-forward', portForward],
+  ['rollout status', rolloutStatusCommand],
+  ['rollout history', rolloutHistory],
+  ['rollout undo', rolloutUndo],
+  ['rollout restart', rolloutRestart],
+  ['rollout pause', rolloutPause],
+  ['rollout resume', rolloutResume],
+  ['wait', wait],
+  ['taint', taint],
+  ['cordon', cordon],
+  ['uncordon', uncordon],
+  ['drain', drain],
+  ['auth can-i', canI],
+  ['auth whoami', whoAmI],
+  ['config view', configView],
+  ['config current-context', configCurrentContext],
+  ['config get-contexts', configGetContexts],
+  ['config get-clusters', configGetClusters],
+  ['config get-users', configGetUsers],
+  ['config use-context', configUseContext],
+  ['config rename-context', configRenameContext],
+  ['config delete-context', configDeleteContext],
+  ['config set-context', configSetContext],
+  ['top node', top],
+  ['top pod', top],
+  ['version', version],
+  ['api-resources', apiResources],
+  ['api-versions', apiVersions],
+  ['cluster-info', clusterInfo],
+]);
+
+/** Commands that print several objects as one stream of YAML documents. */
+const ONE_STREAM = ['create', 'replace', 'run', 'annotate', 'scale', 'expose'];
+
+/** `---` between the documents. */
+function* withSeparators(script: Script): Script {
+  let step = script.next();
+  for (let printed = 0; !step.done; ) {
+    const todo = step.value;
+    if (todo.do !== 'print' || todo.stream !== 'stdout') {
+      step = script.next(yield todo);
+      continue;
+    }
+    step = script.next(yield printed === 0 ? todo : { ...todo, text: `---\n${todo.text}` });
+    printed += 1;
+  }
+  return step.value;
+}
+
+/** Steps of editing that turn one word into another. */
+function distance(a: string, b: string): number {
+  let row = Array.from({ length: b.length + 1 }, (_, i) => i);
+  for (let i = 1; i <= a.length; i += 1) {
+    const next = [i];
+    for (let j = 1; j <= b.length; j += 1)
+      next.push(
+        Math.min(
+          (row[j] as number) + 1,
+          (next[j - 1] as number) + 1,
+          (row[j - 1] as number) + (a[i - 1] === b[j - 1] ? 0 : 1),
+        ),
+      );
+    row = next;
+  }
+  return row[b.length] as number;
+}
+
+/** Models cobra's SuggestionsFor: near by editing, or by a common beginning. */
+function suggestions(word: string): readonly string[] {
+  const known = [
+    ...new Set([
+      ...COMMANDS.map((c) => c.name.split(' ', 1)[0] as string),
+      ...Object.keys(UNSUPPORTED_COMMANDS).map((name) => name.split(' ', 1)[0] as string),
+    ]),
+  ].sort();
+  return known.filter(
+    (name) => distance(word.slice(0, 40).toLowerCase(), name) <= 2 || name.startsWith(word.toLowerCase()),
+  );
+}
+
+/** The longest of these words that names a command of the real kubectl which is not simulated. */
+function notYet(words: readonly string[]): string | undefined {
+  return [words.slice(0, 2).join(' '), words[0] ?? ''].find((name) =>
+    Object.hasOwn(UNSUPPORTED_COMMANDS, name),
+  );
+}
+
+/** `kubectl rollout`, `kubectl create secret`: what may follow. */
+function* subcommands(name: string): Script {
+  const below = COMMANDS.filter((command) => command.name.startsWith(`${name} `));
+  yield* print(
+    `Available Commands:\n${below.map((command) => `  ${command.name.slice(name.length + 1)}`).join('\n')}\n\nUsage:\n  kubectl ${name} [command] [options]`,
+  );
+  return 0;
+}
+
+function* unknown(words: readonly string[]): Script {
+  const name = notYet(words);
+  if (name !== undefined) {
+    const nearest = UNSUPPORTED_COMMANDS[name] ? `\nNearest: ${UNSUPPORTED_COMMANDS[name]}` : '';
+    return yield* fail(
+      `kube-orrery: "kubectl ${name}" is not simulated yet.${nearest}\nWhat is: kubectl help`,
+    );
+  }
+  const word = words[0] ?? '';
+  const near = suggestions(word);
+  return yield* fail(
+    `error: unknown command "${word}" for "kubectl"${near.length > 0 ? `\n\nDid you mean this?\n${near.map((one) => `\t${one}`).join('\n')}` : ''}`,
+  );
+}
+
+function* overview(): Script {
+  yield* print(
+    `kubectl controls the Kubernetes cluster manager.\n\nSimulated commands:\n${COMMANDS.map((c) => `  ${c.name}`).join('\n')}`,
+  );
+  return 0;
+}
+
+function* help(line: CommandLine): Script {
+  yield* print(
+    `Usage:\n  kubectl ${line.command.name} [options]\n\nOptions:\n${line.command.flags.map((f) => `    ${f.short ? `-${f.short}, ` : ''}--${f.name}`).join('\n')}`,
+  );
+  return 0;
+}
+
+/** The longest group of commands that words begin with, and the words behind it. */
+function groupOf(
+  words: readonly string[],
+): { readonly name: string; readonly rest: readonly string[] } | undefined {
+  for (let count = Math.min(2, words.length); count > 0; count -= 1) {
+    const name = words.slice(0, count).join(' ').replace('create svc', 'create service');
+    if (COMMANDS.some((command) => command.name.startsWith(`${name} `)))
+      return { name, rest: words.slice(count) };
+  }
+  return undefined;
+}
+
+/** `kubectl rollout` shows what may follow; after that comes what does not exist. */
+function inGroup({ name, rest }: { readonly name: string; readonly rest: readonly string[] }): Script {
+  return rest.length === 0
+    ? subcommands(name)
+    : fail(
+        `error: unknown command ${JSON.stringify(rest.join(' '))}\nSee 'kubectl ${name} -h' for help and examples`,
+      );
+}
+
+/** What answers words that name no command: a group, something that is not simulated, or a slip of the finger. */
+function withoutCommand(words: readonly string[]): Script | undefined {
+  // `kubectl create token` is a command of its own, and not a name for `kubectl create`.
+  if (notYet(words)?.includes(' ')) return unknown(words);
+  const command = commandOf(words)?.name;
+  const group = groupOf(words);
+  if (group && !command?.startsWith(`${group.name} `) && (!command || group.name.includes(' ')))
+    return inGroup(group);
+  return command === undefined ? unknown(words) : undefined;
+}
+
+function isOneStream(name: string): boolean {
+  return ONE_STREAM.includes(name) || name.startsWith('set ');
+}
+
+/** The script with what kustomize and the server warn of, each warning once (client-go rest/warnings.go, Deduplicate). */
+function* withWarnings(line: CommandLine, shell: Shell, script: Script): Script {
+  yield* kustomizeWarnings(line, shell);
+  const told = new Set<string>();
+  let step = script.next();
+  while (!step.done) {
+    const todo = step.value;
+    const answer = yield todo;
+    if (todo.do === 'request' && answer?.kind === 'http')
+      for (const warning of answer.response.warnings) {
+        if (told.has(warning)) continue;
+        told.add(warning);
+        yield* print(`Warning: ${warning}`, 'stderr');
+      }
+    step = script.next(answer);
+  }
+  return step.value;
+}
+
+/** The script of a command line (the words behind `kubectl`). */
+export function scriptOf(shell: Shell): Script {
+  const plain = positionalArgs(shell.words);
+  if (plain.length === 0 || plain[0] === 'help') return overview();
+  const other = withoutCommand(plain);
+  if (other) return other;
+  const { contexts, currentContext } = shell.environment.kubeconfig;
+  const named = namedContextOf(shell.words);
+  const context = contexts.find(({ name }) => name === (named || currentContext));
+  const line = parseCommand(shell.words, context?.namespace || 'default');
+  if (line === undefined) return unknown(plain);
+  if (typeof line === 'string') return fail(line);
+  if (isOn(line, 'help')) return help(line);
+  const { name } = line.command;
+  if (!context && named !== '' && !name.startsWith('config '))
+    return fail(`error: context ${JSON.stringify(named)} does not exist`);
+  if (!context && !name.startsWith('config '))
+    return fail(`Error in configuration: context was not found for specified context: ${currentContext}`);
+  return carriedOut(line, shell, context?.user ?? '');
+}
+
+function carriedOut(line: CommandLine, shell: Shell, user: string): Script {
+  const { name } = line.command;
+  const own = (BY_NAME.get(name) as Command)(line, shell);
+  const script = withWarnings(line, shell, impersonating(line, user, own));
+  return isOneStream(name) && valueOfFlag(line, 'output') === 'yaml' ? withSeparators(script) : script;
+}

@@ -1,0 +1,183 @@
+/** The kubeconfig file: what stands in it, and which context holds. Models kubectl pkg/cmd/config. */
+import { alignColumns } from '../../../../kube/printers/print-table.ts';
+import type { KubeObject } from '../../../../kube/json/value.ts';
+import { isOn, namedNamespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
+import { formatOf, printObjects } from '../output.ts';
+import { fail, print } from '../script.ts';
+import type { Kubeconfig, Script, Shell, Step } from '../types.ts';
+
+const NO_CURRENT = 'error: current-context is not set';
+const FILE = '/root/.kube/config';
+
+/** The file as `config view` shows it: certificates and keys left out. */
+function fileOf({ currentContext, contexts, clusters, users }: Kubeconfig): KubeObject {
+  return {
+    apiVersion: 'v1',
+    kind: 'Config',
+    'current-context': currentContext,
+    clusters: clusters.map(({ name, server }) => ({
+      name,
+      cluster: { 'certificate-authority-data': 'DATA+OMITTED', server },
+    })),
+    contexts: contexts.map(({ name, cluster, user, namespace }) => ({
+      name,
+      context: { cluster, user, ...(namespace === '' ? {} : { namespace }) },
+    })),
+    users: users.map((name) => ({
+      name,
+      user: { 'client-certificate-data': 'DATA+OMITTED', 'client-key-data': 'DATA+OMITTED' },
+    })),
+  } as unknown as KubeObject;
+}
+
+/** Only what the current context needs. */
+function minified(config: Kubeconfig): Kubeconfig {
+  const contexts = config.contexts.filter(({ name }) => name === config.currentContext);
+  return {
+    ...config,
+    contexts,
+    clusters: config.clusters.filter(({ name }) => contexts.some(({ cluster }) => cluster === name)),
+    users: config.users.filter((name) => contexts.some(({ user }) => user === name)),
+  };
+}
+
+/** kubectl config view. */
+export function* configView(line: CommandLine, { environment: { kubeconfig } }: Shell): Script {
+  const format = formatOf(line);
+  if (typeof format === 'string') return yield* fail(format);
+  const currentContext = valueOfFlag(line, 'context') || kubeconfig.currentContext;
+  if (isOn(line, 'minify') && !kubeconfig.contexts.some(({ name }) => name === currentContext))
+    return yield* fail(`error: cannot locate context ${currentContext}`);
+  const file = fileOf(isOn(line, 'minify') ? minified({ ...kubeconfig, currentContext }) : kubeconfig);
+  const shown = format.kind === 'text' || format.kind === 'name' ? ({ kind: 'yaml' } as const) : format;
+  const printed = printObjects(line, shown, [file], false);
+  if ('error' in printed) return yield* fail(printed.error);
+  yield* print(printed.text);
+  return 0;
+}
+
+/** kubectl config current-context. */
+export function* configCurrentContext(_: CommandLine, { environment: { kubeconfig } }: Shell): Script {
+  if (kubeconfig.currentContext === '') return yield* fail(NO_CURRENT);
+  yield* print(kubeconfig.currentContext);
+  return 0;
+}
+
+/** kubectl config get-contexts. */
+export function* configGetContexts(line: CommandLine, { environment: { kubeconfig } }: Shell): Script {
+  const unknown = line.args.filter((name) => !kubeconfig.contexts.some((context) => context.name === name));
+  const shown = kubeconfig.contexts
+    .filter(({ name }) => line.args.length === 0 || line.args.includes(name))
+    .toSorted((a, b) => (a.name < b.name ? -1 : 1));
+  if (valueOfFlag(line, 'output') === 'name') yield* print(shown.map(({ name }) => name).join('\n'));
+  else {
+    const header = ['CURRENT', 'NAME', 'CLUSTER', 'AUTHINFO', 'NAMESPACE'];
+    const rows = shown.map(({ name, cluster, user, namespace }) => [
+      name === kubeconfig.currentContext ? '*' : '',
+      name,
+      cluster,
+      user,
+      namespace,
+    ]);
+    yield* print(alignColumns(isOn(line, 'no-headers') ? rows : [header, ...rows]));
+  }
+  return unknown.length === 0
+    ? 0
+    : yield* fail(unknown.map((name) => `error: context ${name} not found`).join('\n'));
+}
+
+/** kubectl config get-clusters. */
+export function* configGetClusters(_: CommandLine, { environment: { kubeconfig } }: Shell): Script {
+  yield* print(['NAME', ...kubeconfig.clusters.map(({ name }) => name)].join('\n'));
+  return 0;
+}
+
+/** kubectl config get-users. */
+export function* configGetUsers(_: CommandLine, { environment: { kubeconfig } }: Shell): Script {
+  yield* print(['NAME', ...kubeconfig.users].join('\n'));
+  return 0;
+}
+
+function* write({ environment }: Shell, kubeconfig: Kubeconfig): Step<void> {
+  yield { do: 'environment', environment: { ...environment, kubeconfig } };
+}
+
+/** kubectl config use-context. */
+export function* configUseContext(line: CommandLine, shell: Shell): Script {
+  const [name] = line.args;
+  const { kubeconfig } = shell.environment;
+  if (name === undefined || line.args.length > 1)
+    return yield* fail(
+      `error: Unexpected args: [${line.args.join(' ')}]\nSee 'kubectl config use-context -h' for help and examples`,
+    );
+  if (!kubeconfig.contexts.some((context) => context.name === name))
+    return yield* fail(`error: no context exists with the name: ${JSON.stringify(name)}`);
+  yield* write(shell, { ...kubeconfig, currentContext: name });
+  yield* print(`Switched to context ${JSON.stringify(name)}.`);
+  return 0;
+}
+
+/** kubectl config set-context NAME or --current, with --namespace, --cluster, --user. */
+export function* configSetContext(line: CommandLine, shell: Shell): Script {
+  const { kubeconfig } = shell.environment;
+  const isCurrent = isOn(line, 'current');
+  if (line.args.length > 1 || isCurrent === (line.args.length === 1))
+    return yield* fail(
+      `error: Unexpected args: [${line.args.join(' ')}]\nSee 'kubectl config set-context -h' for help and examples`,
+    );
+  const name = isCurrent ? kubeconfig.currentContext : (line.args[0] ?? '');
+  if (name === '') return yield* fail('error: no current context is set');
+  const known = kubeconfig.contexts.find((context) => context.name === name);
+  const before = known ?? { name, cluster: '', user: '', namespace: '' };
+  const after = {
+    name,
+    cluster: line.flags.has('cluster') ? valueOfFlag(line, 'cluster') : before.cluster,
+    user: line.flags.has('user') ? valueOfFlag(line, 'user') : before.user,
+    namespace: line.flags.has('namespace') ? namedNamespaceOf(line) : before.namespace,
+  };
+  const contexts = known
+    ? kubeconfig.contexts.map((context) => (context === known ? after : context))
+    : [...kubeconfig.contexts, after];
+  yield* write(shell, { ...kubeconfig, contexts });
+  yield* print(`Context ${JSON.stringify(name)} ${known ? 'modified' : 'created'}.`);
+  return 0;
+}
+
+/** kubectl config rename-context OLD NEW. */
+export function* configRenameContext(line: CommandLine, shell: Shell): Script {
+  const { kubeconfig } = shell.environment;
+  const [from = '', to = ''] = line.args;
+  if (line.args.length !== 2)
+    return yield* fail(
+      `error: Unexpected args: [${line.args.join(' ')}]\nSee 'kubectl config rename-context -h' for help and examples`,
+    );
+  const names = kubeconfig.contexts.map(({ name }) => name);
+  const cannot = `error: cannot rename the context ${JSON.stringify(from)}`;
+  if (!names.includes(from)) return yield* fail(`${cannot}, it's not in ${FILE}`);
+  if (names.includes(to))
+    return yield* fail(`${cannot}, the context ${JSON.stringify(to)} already exists in ${FILE}`);
+  yield* write(shell, {
+    ...kubeconfig,
+    currentContext: kubeconfig.currentContext === from ? to : kubeconfig.currentContext,
+    contexts: kubeconfig.contexts.map((one) => (one.name === from ? { ...one, name: to } : one)),
+  });
+  yield* print(`Context ${JSON.stringify(from)} renamed to ${JSON.stringify(to)}.`);
+  return 0;
+}
+
+/** kubectl config delete-context NAME. */
+export function* configDeleteContext(line: CommandLine, shell: Shell): Script {
+  const { kubeconfig } = shell.environment;
+  const [name = ''] = line.args;
+  const contexts = kubeconfig.contexts.filter((one) => one.name !== name);
+  if (contexts.length === kubeconfig.contexts.length)
+    return yield* fail(`error: cannot delete context ${name}, not in ${FILE}`);
+  if (kubeconfig.currentContext === name)
+    yield* print(
+      'warning: this removed your active context, use "kubectl config use-context" to select a different one',
+      'stderr',
+    );
+  yield* write(shell, { ...kubeconfig, contexts });
+  yield* print(`deleted context ${name} from ${FILE}`);
+  return 0;
+}

@@ -1,0 +1,85 @@
+/** Models kubectl pkg/cmd/exec. */
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { isOn, type CommandLine } from '../command-line.ts';
+import { openContainerShell } from '../shell/container-shell.ts';
+import { runRemotely } from '../remote-command.ts';
+import { discover, fail, print } from '../script.ts';
+import { failureOf } from '../status-text.ts';
+import type { CommandRequest, Script, Shell, Step } from '../types.ts';
+import { attachableContainer, attachablePod, streamRequest } from './attachable-pod.ts';
+
+const SHELL = /(?:^|\/)(?:ba|a|da)?sh$/;
+
+function lineError({ args, rest, hasDashes }: CommandLine): string | undefined {
+  if (args.length > 1 && !hasDashes)
+    return "exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead\nSee 'kubectl exec -h' for help and examples";
+  if (args.length === 0) return 'pod, type/name or --filename must be specified';
+  return rest.length === 0 ? 'you must specify at least one command for the container' : undefined;
+}
+
+/** Why nothing runs in a Pod any more. */
+export function completedPodError({ status }: Pod, doing: string): string | undefined {
+  const phase = status?.phase ?? '';
+  return phase === 'Succeeded' || phase === 'Failed'
+    ? `error: cannot ${doing} a container in a completed pod; current phase is ${phase}`
+    : undefined;
+}
+
+interface ExecTarget {
+  readonly pod: Pod;
+  readonly container: string;
+}
+
+/** The running container that is meant, or why there is none. */
+function* execTargetOf(line: CommandLine): Step<ExecTarget | { readonly error: string }> {
+  const pod = yield* attachablePod(line, line.args);
+  if (typeof pod === 'string') return { error: pod };
+  const over = completedPodError(pod, 'exec into');
+  if (over !== undefined) return { error: over };
+  const chosen = yield* attachableContainer(line, pod);
+  return 'error' in chosen ? chosen : { pod, ...chosen };
+}
+
+/** A shell that reads what is typed next. */
+function* enterShell(line: CommandLine, request: CommandRequest, { pod, container }: ExecTarget): Script {
+  const inside = yield* openContainerShell({
+    ask: request,
+    namespace: pod.metadata.namespace ?? '',
+    pod: pod.metadata.name ?? '',
+    container,
+    isAttached: false,
+    isBash: line.rest[0]?.endsWith('bash') ?? false,
+    cwd: '/',
+    variables: [],
+    afterwards: { deletes: false, waitsForEnd: false, isQuiet: isOn(line, 'quiet') },
+  });
+  if ('error' in inside) return yield* fail(inside.error, inside.code);
+  yield { do: 'enter', inside };
+  return 0;
+}
+
+function* runIn(line: CommandLine, shell: Shell, place: ExecTarget): Script {
+  const piped = shell.files['-'];
+  const stdin = isOn(line, 'stdin');
+  const wantsTty = stdin && isOn(line, 'tty');
+  const tty = wantsTty && piped === undefined;
+  if (wantsTty && !tty && !isOn(line, 'quiet'))
+    yield* print('Unable to use a TTY - input is not a terminal or the right kind of file', 'stderr');
+  const request = streamRequest('exec', place.pod, place.container, { command: line.rest, stdin, tty });
+  const isShell = line.rest.length === 1 && SHELL.test(line.rest[0] ?? '');
+  if (stdin && piped === undefined && isShell) return yield* enterShell(line, request, place);
+  const { stdout, stderr, code, error } = yield* runRemotely(request, stdin ? (piped ?? '') : '');
+  yield* print(stdout);
+  yield* print(stderr, tty ? 'stdout' : 'stderr');
+  return error === '' ? code : yield* fail(error, code);
+}
+
+/** kubectl exec. */
+export function* exec(line: CommandLine, shell: Shell): Script {
+  const wrong = lineError(line);
+  if (wrong !== undefined) return yield* fail(`error: ${wrong}`);
+  const down = yield* discover(shell.discovered);
+  if (down) return yield* fail(failureOf(down) ?? '');
+  const place = yield* execTargetOf(line);
+  return 'error' in place ? yield* fail(place.error) : yield* runIn(line, shell, place);
+}

@@ -1,0 +1,166 @@
+/** Models kubectl pkg/cmd/logs. */
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { parseDurationUs } from '../../../../base/go/duration.ts';
+import type { KubeList, KubeObject } from '../../../../kube/json/value.ts';
+import { isOn, namespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
+import { pathOf, subjectOf, targetsOf } from '../resource-args.ts';
+import { ask, discover, fail, followStream, JSON_OR_ANY, print } from '../script.ts';
+import { bodyOf, codeOf, failureOf } from '../status-text.ts';
+import type { CommandRequest, Script, Shell, Step } from '../types.ts';
+import { PODS, podsOfObject } from './pods-of-object.ts';
+
+/** A Pod by its name, or those of a workload; a text is why there are none. */
+function* podsFor(line: CommandLine): Step<readonly Pod[] | string> {
+  const namespace = namespaceOf(line);
+  const [word = ''] = line.args;
+  const targets = word.includes('/')
+    ? targetsOf([word])
+    : { targets: [{ resource: PODS, name: word }], several: false };
+  if (typeof targets === 'string') return targets;
+  const target = targets.targets[0] as (typeof targets.targets)[number];
+  const answer = yield* ask({
+    method: 'GET',
+    path: pathOf(target, namespace),
+    accept: JSON_OR_ANY,
+    subject: subjectOf(target.resource, namespace, target.name),
+  });
+  const failure = failureOf(answer);
+  if (failure !== undefined)
+    return codeOf(answer) === 404
+      ? `${failure.replace('Error from server', 'error: error from server')} in namespace "${namespace}"`
+      : failure;
+  if (target.resource === PODS) return [bodyOf<Pod>(answer)];
+  const { kind } = target.resource;
+  const wish = { namespace, accept: JSON_OR_ANY, purpose: 'logs' } as const;
+  const pods = yield* podsOfObject(bodyOf<KubeObject>(answer), kind, wish);
+  if (typeof pods === 'string') return pods;
+  const first = pods[0] as Pod;
+  if (isOn(line, 'all-pods')) return pods;
+  if (pods.length > 1) yield* print(`Found ${pods.length} pods, using pod/${first.metadata.name}`, 'stderr');
+  return [first];
+}
+
+const DEFAULT_CONTAINER = 'kubectl.kubernetes.io/default-container';
+
+/** The containers whose logs are meant; a text is why there are none. */
+function* containersFor(line: CommandLine, pod: Pod): Step<readonly string[] | string> {
+  const { containers, initContainers = [] } = pod.spec;
+  const names = containers.map(({ name }) => name);
+  const all = [...initContainers.map(({ name }) => name), ...names];
+  if (isOn(line, 'all-containers')) return all;
+  const named = valueOfFlag(line, 'container') || line.args[1] || '';
+  if (named !== '')
+    return all.includes(named)
+      ? [named]
+      : `error: container ${named} is not valid for pod ${pod.metadata.name} out of: ${[...names, ...initContainers.map(({ name }) => `${name} (init)`)].join(', ')}`;
+  const chosen = pod.metadata.annotations?.[DEFAULT_CONTAINER];
+  if (chosen !== undefined && all.includes(chosen)) return [chosen];
+  const first = names[0] ?? '';
+  if (all.length > 1)
+    yield* print(
+      `Defaulted container "${first}" out of: ${[...names, ...initContainers.map(({ name }) => `${name} (init)`)].join(', ')}`,
+      'stderr',
+    );
+  return [first];
+}
+
+function logQuery(line: CommandLine, container: string): [string, string][] {
+  const query: [string, string][] = [['container', container]];
+  if (isOn(line, 'follow')) query.push(['follow', 'true']);
+  if (isOn(line, 'previous')) query.push(['previous', 'true']);
+  const since = parseDurationUs(valueOfFlag(line, 'since'));
+  if (since !== undefined && since > 0) query.push(['sinceSeconds', String(Math.ceil(since / 1_000_000))]);
+  if (valueOfFlag(line, 'tail') !== '' && valueOfFlag(line, 'tail') !== '-1')
+    query.push(['tailLines', valueOfFlag(line, 'tail')]);
+  if (isOn(line, 'timestamps')) query.push(['timestamps', 'true']);
+  if (isOn(line, 'insecure-skip-tls-verify-backend')) query.push(['insecureSkipTLSVerifyBackend', 'true']);
+  if (Number(valueOfFlag(line, 'limit-bytes')) > 0)
+    query.push(['limitBytes', valueOfFlag(line, 'limit-bytes')]);
+  if (line.flags.has('since-time')) query.push(['sinceTime', valueOfFlag(line, 'since-time')]);
+  return query;
+}
+
+function logRequest(line: CommandLine, pod: Pod, container: string, tail = ''): CommandRequest {
+  const namespace = namespaceOf(line);
+  const name = pod.metadata.name ?? '';
+  const query = logQuery(line, container);
+  const limited: [string, string][] =
+    tail === '' || query.some(([key]) => key === 'tailLines') ? query : [...query, ['tailLines', tail]];
+  return {
+    method: 'GET',
+    path: pathOf({ resource: PODS, name }, namespace, 'log'),
+    query: limited,
+    accept: JSON_OR_ANY,
+    subject: subjectOf(PODS, namespace, name),
+  };
+}
+
+/** The Pods that `-l` selects. */
+function* selectedPods(line: CommandLine): Step<readonly Pod[] | string> {
+  const list = yield* ask({
+    method: 'GET',
+    path: pathOf({ resource: PODS, name: '' }, namespaceOf(line)),
+    query: [['labelSelector', valueOfFlag(line, 'selector')]],
+    accept: JSON_OR_ANY,
+  });
+  const broken = failureOf(list);
+  if (broken !== undefined) return broken;
+  const pods = bodyOf<KubeList<Pod>>(list).items;
+  if (pods.length === 0) yield* print(`No resources found in ${namespaceOf(line)} namespace.`, 'stderr');
+  return pods;
+}
+
+interface Source {
+  readonly pod: Pod;
+  readonly container: string;
+}
+
+function prefixed(text: string, { pod, container }: Source): string {
+  if (text === '') return '';
+  const prefix = `[pod/${pod.metadata.name ?? ''}/${container}] `;
+  return text
+    .trimEnd()
+    .split('\n')
+    .map((one) => prefix + one)
+    .join('\n');
+}
+
+/** Prints what there is; of selected Pods the last ten lines. */
+function* printLogs(line: CommandLine, sources: readonly Source[]): Script {
+  const tail = valueOfFlag(line, 'selector') === '' ? '' : '10';
+  const hasPrefix = isOn(line, 'prefix') || isOn(line, 'all-pods');
+  for (const source of sources) {
+    const answer = yield* ask(logRequest(line, source.pod, source.container, tail));
+    const failure = failureOf(answer);
+    if (failure !== undefined) return yield* fail(failure);
+    const text = String(bodyOf<string | null>(answer) ?? '');
+    yield* print(hasPrefix ? prefixed(text, source) : text);
+  }
+  return 0;
+}
+
+const USAGE =
+  "error: expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command\nSee 'kubectl logs -h' for help and examples";
+
+/** kubectl logs. */
+export function* logs(line: CommandLine, shell: Shell): Script {
+  const isSelected = valueOfFlag(line, 'selector') !== '';
+  if (line.args.length === 0 && !isSelected) return yield* fail(USAGE);
+  const down = yield* discover(shell.discovered);
+  if (down) return yield* fail(failureOf(down) ?? '');
+  const pods = isSelected ? yield* selectedPods(line) : yield* podsFor(line);
+  if (typeof pods === 'string') return yield* fail(pods);
+  const sources: Source[] = [];
+  for (const pod of pods) {
+    const containers = yield* containersFor(line, pod);
+    if (typeof containers === 'string') return yield* fail(containers);
+    sources.push(...containers.map((container) => ({ pod, container })));
+  }
+  const [only] = sources;
+  if (!isOn(line, 'follow') || !only) return yield* printLogs(line, sources);
+  if (sources.length > 1 || isOn(line, 'prefix'))
+    return yield* fail('kube-orrery: following the logs of several containers is not simulated yet');
+  const request = logRequest(line, only.pod, only.container, isSelected ? '10' : '');
+  const failure = failureOf(yield* followStream(request, { kind: 'log', open: '' }));
+  return failure === undefined ? 0 : yield* fail(failure);
+}

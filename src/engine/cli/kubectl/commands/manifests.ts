@@ -1,0 +1,194 @@
+/** What `-f` names: files given with the line, read as manifests. */
+import { type Resource, resources } from '../../../../kube/kinds/kinds.ts';
+import { buildKustomization } from '../kustomize/build.ts';
+import { manifestObjectError, objectsOf, parseManifest } from '../../../../kube/manifest/manifest.ts';
+import { printYaml } from '../../../../kube/printers/yaml-json.ts';
+import { apiVersionOf, isObject, type KubeObject } from '../../../../kube/json/value.ts';
+import { isOn, listOfFlag, namedNamespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
+import { servedKind } from '../served-kinds.ts';
+import { isDown, learnKinds } from '../script.ts';
+import type { Shell, Step } from '../types.ts';
+import { metadataError } from './metadata-error.ts';
+
+export interface ManifestItem {
+  readonly object: KubeObject;
+  readonly resource: Resource;
+  /** What errors call the file. */
+  readonly source: string;
+}
+
+export interface Manifests {
+  readonly items: readonly ManifestItem[];
+  readonly errors: readonly string[];
+}
+
+function noMatch(object: { readonly [field: string]: unknown }, source: string): string {
+  const metadata = isObject(object['metadata']) ? object['metadata'] : {};
+  return `error: resource mapping not found for name: "${String(metadata['name'] ?? '')}" namespace: "${String(metadata['namespace'] ?? '')}" from "${source}": no matches for kind "${String(object['kind'])}" in version "${String(object['apiVersion'])}"\nensure CRDs are installed first`;
+}
+
+/** Files read lately: a command is replayed after each answer, and must not parse its files anew each time. */
+const lately: {
+  readonly source: string;
+  readonly text: string;
+  readonly custom: readonly Resource[];
+  readonly read: Manifests;
+}[] = [];
+const LATELY_MAX = 8;
+
+const EXTENSIONS = ['.json', '.yaml', '.yml'];
+const hasExtension = (name: string) => EXTENSIONS.some((end) => name.endsWith(end));
+
+/** Files below a folder; with `deep` those of its folders, too. */
+function filesBelow(folder: string, shell: Shell, deep: boolean): readonly string[] {
+  const root = folder.replace(/^\.?\/?/, '').replace(/\/?$/, '/');
+  const within = root === '/' ? '' : root;
+  return Object.keys(shell.files)
+    .filter((name) => name !== '-' && name.startsWith(within) && hasExtension(name))
+    .filter((name) => deep || !name.slice(within.length).includes('/'))
+    .sort();
+}
+
+/** Why a name means no file: an address, a folder, or a slip of the finger. */
+function missing(name: string): string {
+  if (/^https?:\/\//.test(name))
+    return `kube-orrery: ${name} cannot be fetched: the simulated kubectl knows only manifests of add-ons that are modelled (CoreDNS, metrics-server, ingress-nginx). Open this one in the editor and apply it there`;
+  if (name === '-')
+    return 'kube-orrery: there is no standard input to read: put a command and | in front of kubectl';
+  return /^\.{0,2}\/*$/.test(name) || name.endsWith('/')
+    ? `kube-orrery: there is no folder ${name} here: name a file`
+    : `error: the path "${name}" does not exist`;
+}
+
+function readFile(name: string, shell: Shell): Manifests {
+  const text = Object.hasOwn(shell.files, name) ? shell.files[name] : undefined;
+  const source = name === '-' ? 'STDIN' : name;
+  if (text === undefined) return { items: [], errors: [missing(name)] };
+  const { custom } = shell;
+  const known = lately.find((file) => file.source === source && file.text === text && file.custom === custom);
+  if (known) return known.read;
+  const read = readText(text, source, custom);
+  lately.unshift({ source, text, custom, read });
+  lately.length = Math.min(lately.length, LATELY_MAX);
+  return read;
+}
+
+/** kubectl finds the resource of a kind that is written in small letters, too; the server does not. */
+function resourceFor(apiVersion: string, kind: string, custom: readonly Resource[]): Resource | undefined {
+  return (
+    servedKind(apiVersion, kind, custom) ??
+    resources.find(
+      (r) => apiVersionOf(r.group, r.version) === apiVersion && r.kind.toLowerCase() === kind.toLowerCase(),
+    )
+  );
+}
+
+function readText(text: string, source: string, custom: readonly Resource[]): Manifests {
+  const manifest = parseManifest(text, source);
+  if ('error' in manifest)
+    return {
+      items: [],
+      errors: [
+        manifest.error.message.startsWith('error')
+          ? manifest.error.message.replace(/^error parsing/, 'error: error parsing')
+          : `error: ${manifest.error.message}`,
+      ],
+    };
+  const items: ManifestItem[] = [];
+  const errors: string[] = [];
+  for (const value of manifest.documents.flatMap((document) => objectsOf(document.value))) {
+    const odd = metadataError(value);
+    const complaint =
+      odd === undefined
+        ? manifestObjectError(value, source)
+        : `error: unable to decode ${JSON.stringify(source)}: ${odd}`;
+    const resource = complaint
+      ? undefined
+      : resourceFor(String(value['apiVersion']), String(value['kind']), custom);
+    if (complaint) errors.push(complaint);
+    else if (!resource) errors.push(noMatch(value, source));
+    else
+      items.push({
+        object: {
+          ...value,
+          metadata: isObject(value['metadata']) ? value['metadata'] : {},
+        } as unknown as KubeObject,
+        resource,
+        source,
+      });
+  }
+  return { items, errors };
+}
+
+/** An object of another namespace than the one that the line names. */
+function namespaceError(item: ManifestItem, named: string): string | undefined {
+  const own = item.object.metadata.namespace;
+  return named === '' || !item.resource.namespaced || own === undefined || own === named
+    ? undefined
+    : `error: the namespace from the provided object "${own}" does not match the namespace "${named}". You must pass '--namespace=${own}' to perform this operation.`;
+}
+
+/** Kustomizations built lately, for the files that they were built from. */
+const built = new WeakMap<Shell['files'], Map<string, ReturnType<typeof buildKustomization>>>();
+
+/** What the folder of a kustomization builds; a command is replayed after each answer, and must not build it anew each time. */
+export function kustomizationOf(folder: string, { files }: Shell): ReturnType<typeof buildKustomization> {
+  const known = built.get(files) ?? new Map<string, ReturnType<typeof buildKustomization>>();
+  built.set(files, known);
+  const again = known.get(folder);
+  if (again !== undefined) return again;
+  const result = buildKustomization(files, folder);
+  known.set(folder, result);
+  return result;
+}
+
+function readKustomization(folder: string, line: CommandLine, shell: Shell): Manifests {
+  if (listOfFlag(line, 'filename').length > 0)
+    return { items: [], errors: ['error: only one of -f or -k can be specified'] };
+  if (isOn(line, 'recursive'))
+    return { items: [], errors: ["error: the -k flag can't be used with -f or -R"] };
+  const result = kustomizationOf(folder, shell);
+  if ('error' in result) return { items: [], errors: [`error: ${result.error}`] };
+  return readText(result.objects.map((object) => printYaml(object)).join('---\n'), folder, shell.custom);
+}
+
+/** Every object of every `-f`, or those of `-k`. */
+export function readManifests(line: CommandLine, shell: Shell): Manifests {
+  const folder = valueOfFlag(line, 'kustomize');
+  return inNamespace(folder === '' ? readFiles(line, shell) : readKustomization(folder, line, shell), line);
+}
+
+/** The same for a command that will ask for them: kinds that came after kubectl last looked are looked for before anything is done. */
+export function* readKnownManifests(line: CommandLine, shell: Shell): Step<Manifests> {
+  const read = readManifests(line, shell);
+  if (!shell.discovered || !read.errors.some((error) => error.includes('no matches for kind'))) return read;
+  const known = yield* learnKinds({ ...shell, discovered: false });
+  return isDown(known) ? read : readManifests(line, known);
+}
+
+function readFiles(line: CommandLine, shell: Shell): Manifests {
+  const files = listOfFlag(line, 'filename').flatMap((name) => {
+    const below = Object.hasOwn(shell.files, name) ? [] : filesBelow(name, shell, isOn(line, 'recursive'));
+    return below.length > 0 ? below : [name];
+  });
+  const all = files.map((name) => readFile(name, shell));
+  return { items: all.flatMap((file) => file.items), errors: all.flatMap((file) => file.errors) };
+}
+
+function inNamespace(all: Manifests, line: CommandLine): Manifests {
+  const errors = [...all.errors];
+  const items: ManifestItem[] = [];
+  for (const item of all.items) {
+    const error = namespaceError(item, namedNamespaceOf(line));
+    if (error === undefined) items.push(item);
+    else errors.push(error);
+  }
+  if (items.length === 0 && errors.length === 0)
+    return { items, errors: [`error: no objects passed to ${line.command.name}`] };
+  return { items, errors };
+}
+
+/** The namespace it goes to: its own, else that of the line. */
+export function targetNamespaceOf(item: ManifestItem, namespace: string): string {
+  return item.resource.namespaced ? (item.object.metadata.namespace ?? namespace) : '';
+}

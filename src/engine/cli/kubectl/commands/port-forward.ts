@@ -1,0 +1,152 @@
+/**
+ * `kubectl port-forward` up to its stream: which Pod and which of its ports are meant, and why it cannot be. The kubelet refuses the stream itself, as there is
+ * no machine of the reader's that a port could lead to. Models kubectl pkg/cmd/portforward and client-go tools/portforward.
+ */
+import { parseIp } from '../../../../kube/notation/ip-address.ts';
+import { parseDurationUs } from '../../../../base/go/duration.ts';
+import type { Status } from '../../../../kube/api/status.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import type { Service } from '../../../../kube/types/service.ts';
+import { valueOfFlag, type CommandLine } from '../command-line.ts';
+import { pathOf, subjectOf } from '../resource-args.ts';
+import { ask, discover, fail } from '../script.ts';
+import { bodyOf, failureOf } from '../status-text.ts';
+import type { Script, Shell, Step } from '../types.ts';
+import { attachable } from './attachable-pod.ts';
+import { PODS } from './pods-of-object.ts';
+
+const PORT_MAX = 65_535;
+const HELP = "\nSee 'kubectl port-forward -h' for help and examples";
+
+interface Pair {
+  readonly local: string;
+  readonly remote: string;
+}
+
+/** `8080:80`, `80`, `:http`. What has more colons means its first part. */
+function pairOf(text: string): Pair {
+  const [local = '', remote, ...more] = text.split(':');
+  return { local, remote: remote === undefined || more.length > 0 ? local : remote };
+}
+
+interface Declared {
+  readonly number: number;
+  readonly name: string;
+  readonly protocol: string;
+}
+
+function portsOfPod({ spec }: Pod): readonly Declared[] {
+  return [...spec.containers, ...(spec.initContainers ?? [])].flatMap(({ ports = [] }) =>
+    ports.map(({ containerPort, name = '', protocol = 'TCP' }) => ({
+      number: containerPort,
+      name,
+      protocol,
+    })),
+  );
+}
+
+const portsOfService = ({ spec }: Service): readonly Declared[] =>
+  (spec.ports ?? []).map(({ port, name = '', protocol = 'TCP' }) => ({ number: port, name, protocol }));
+
+const isNumber = (text: string) => /^\d+$/.test(text);
+
+/** The number of a port that is named or numbered; a text is why there is none. */
+function numberIn(ports: readonly Declared[], text: string, whose: string): number | string {
+  if (isNumber(text)) return Number(text);
+  return ports.find(({ name }) => name === text)?.number ?? `${whose} does not have a named port '${text}'`;
+}
+
+/** Only TCP can be forwarded. */
+function isUdpOnly(ports: readonly Declared[], number: number): boolean {
+  const protocols = ports.filter((port) => port.number === number).map(({ protocol }) => protocol);
+  return protocols.includes('UDP') && !protocols.includes('TCP');
+}
+
+/** The port of the Pod behind a port of the Service. Models LookupContainerPortNumberByServicePort. */
+function behindService({ metadata, spec }: Service, pod: Pod, number: number): number | string {
+  const port = spec.ports?.find((one) => one.port === number);
+  if (port === undefined) return `Service ${metadata.name} does not have a service port ${number}`;
+  const target = port.targetPort ?? 0;
+  if (spec.clusterIP === 'None' || target === 0) return number;
+  return numberIn(portsOfPod(pod), String(target), `Pod '${pod.metadata.name}'`);
+}
+
+/** The pairs with ports of the Pod by number; a text is what is wrong with one. */
+function resolved(pairs: readonly Pair[], pod: Pod, service: Service | undefined): readonly Pair[] | string {
+  const ports = service === undefined ? portsOfPod(pod) : portsOfService(service);
+  const whose = service === undefined ? `Pod '${pod.metadata.name}'` : `Service '${service.metadata.name}'`;
+  const numbers: number[] = [];
+  for (const { remote } of pairs) {
+    if (remote === '') return 'remote port cannot be empty';
+    const number = numberIn(ports, remote, whose);
+    if (typeof number === 'string') return number;
+    if (isUdpOnly(ports, number)) return `UDP protocol is not supported for ${remote}`;
+    numbers.push(number);
+  }
+  const out: Pair[] = [];
+  for (const [i, { local, remote }] of pairs.entries()) {
+    const number = numbers[i] as number;
+    const behind = service === undefined ? number : behindService(service, pod, number);
+    if (typeof behind === 'string') return behind;
+    out.push({ local: local === remote ? String(number) : local, remote: String(behind) });
+  }
+  return out;
+}
+
+function numberError(text: string): string | undefined {
+  const why = isNumber(text) ? 'value out of range' : 'invalid syntax';
+  const isFine = isNumber(text) && Number(text) <= PORT_MAX;
+  return isFine ? undefined : `strconv.ParseUint: parsing ${JSON.stringify(text)}: ${why}`;
+}
+
+/** What stands against listening. */
+function listenError(pairs: readonly Pair[], addresses: string): string | undefined {
+  const wrong = addresses.split(',').find((one) => one !== 'localhost' && parseIp(one) === undefined);
+  if (addresses !== '' && wrong !== undefined) return `${wrong} is not a valid IP`;
+  for (const { local, remote } of pairs) {
+    const [ours, theirs] = [numberError(local || '0'), numberError(remote)];
+    if (ours !== undefined) return `error parsing local port '${local}': ${ours}`;
+    if (theirs !== undefined) return `error parsing remote port '${remote}': ${theirs}`;
+    if (Number(remote) === 0) return 'remote port must be > 0';
+  }
+  return undefined;
+}
+
+/** The Pod and its ports that are meant, or why nothing can be forwarded. */
+function* forwarded(
+  line: CommandLine,
+  [what = '', ...ports]: readonly string[],
+): Step<{ readonly pod: Pod; readonly pairs: readonly Pair[] } | string> {
+  const found = yield* attachable(line, [what]);
+  if (typeof found === 'string') return found;
+  const { pod, object, kind } = found;
+  const pairs = resolved(ports.map(pairOf), pod, kind === 'Service' ? (object as Service) : undefined);
+  if (typeof pairs === 'string') return `error: ${pairs}`;
+  const phase = pod.status?.phase ?? '';
+  if (phase !== 'Running')
+    return `error: unable to forward port because pod is not running. Current status=${phase}`;
+  const wrong = listenError(pairs, valueOfFlag(line, 'address'));
+  return wrong === undefined ? { pod, pairs } : `error: ${wrong}`;
+}
+
+/** kubectl port-forward TYPE/NAME [LOCAL:]REMOTE … */
+export function* portForward(line: CommandLine, shell: Shell): Script {
+  const timeout = valueOfFlag(line, 'pod-running-timeout');
+  if (line.args.length < 2)
+    return yield* fail(`error: TYPE/NAME and list of ports are required for port-forward${HELP}`);
+  if (timeout !== '' && (parseDurationUs(timeout) ?? 0) <= 0)
+    return yield* fail(`error: --pod-running-timeout must be higher than zero${HELP}`);
+  const down = yield* discover(shell.discovered);
+  if (down) return yield* fail(failureOf(down) ?? '');
+  const found = yield* forwarded(line, line.args);
+  if (typeof found === 'string') return yield* fail(found);
+  const { name = '', namespace = '' } = found.pod.metadata;
+  const answer = yield* ask({
+    method: 'POST',
+    path: pathOf({ resource: PODS, name }, namespace, 'portforward'),
+    accept: '',
+    subject: subjectOf(PODS, namespace, name),
+  });
+  const why = `error: error upgrading connection: unable to upgrade connection: ${bodyOf<Status | null>(answer)?.message ?? ''}`;
+  return yield* fail(`${why}\nNearest: kubectl exec ${name} -- curl localhost:${found.pairs[0]?.remote}`);
+}

@@ -1,0 +1,135 @@
+/**
+ * kubectl version, api-resources, api-versions and cluster-info. Models kubectl pkg/cmd/version, apiresources
+ * and clusterinfo.
+ */
+import { type Resource, resources } from '../../../../kube/kinds/kinds.ts';
+import { alignColumns } from '../../../../kube/printers/print-table.ts';
+import { printJson, printYaml } from '../../../../kube/printers/yaml-json.ts';
+import { apiVersionOf, type KubeList } from '../../../../kube/json/value.ts';
+import { isOn, listOfFlag, valueOfFlag, type CommandLine } from '../command-line.ts';
+import { ask, discover, fail, JSON_OR_ANY, print, isDown, learnKinds } from '../script.ts';
+import { serverOf } from '../kubeconfig.ts';
+import { bodyOf, failureOf } from '../status-text.ts';
+import type { Script, Shell } from '../types.ts';
+
+const CLIENT = { major: '1', minor: '36', gitVersion: 'v1.36.3', platform: 'linux/amd64' };
+const KUSTOMIZE = 'v5.8.1';
+
+/** kubectl version. */
+export function* version(line: CommandLine): Script {
+  const output = valueOfFlag(line, 'output');
+  const told: Record<string, unknown> = { clientVersion: CLIENT, kustomizeVersion: KUSTOMIZE };
+  const lines = [`Client Version: ${CLIENT.gitVersion}`, `Kustomize Version: ${KUSTOMIZE}`];
+  let failure: string | undefined;
+  if (!isOn(line, 'client')) {
+    const answer = yield* ask({
+      method: 'GET',
+      path: '/version',
+      query: [['timeout', '32s']],
+      accept: JSON_OR_ANY,
+    });
+    failure = failureOf(answer);
+    const server = bodyOf<{ readonly gitVersion?: string } | null>(answer);
+    if (failure === undefined) {
+      told['serverVersion'] = server;
+      lines.push(`Server Version: ${server?.gitVersion ?? ''}`);
+    }
+  }
+  yield* print(output === 'json' ? printJson(told) : output === 'yaml' ? printYaml(told) : lines.join('\n'));
+  return failure === undefined ? 0 : yield* fail(failure);
+}
+
+/** Of a resource that a group serves in two versions the newer counts. */
+function isPreferred({ group, plural, version: own }: Resource, all: readonly Resource[]): boolean {
+  return !all.some((r) => r.group === group && r.plural === plural && r.version > own);
+}
+
+/** By group and name, or by what `--sort-by` names. */
+function orderBy(key: string): (a: Resource, b: Resource) => number {
+  const textOf = (r: Resource) =>
+    key === 'name' ? r.plural : key === 'kind' ? r.kind : `${r.group}\n${r.plural}`;
+  return (a, b) => (textOf(a) < textOf(b) ? -1 : textOf(a) > textOf(b) ? 1 : 0);
+}
+
+/** kubectl api-resources: always asks, and fills the discovery cache. */
+export function* apiResources(line: CommandLine, shell: Shell): Script {
+  const known = yield* learnKinds({ ...shell, discovered: false });
+  if (isDown(known)) return yield* fail(failureOf(known) ?? '');
+  const all = [...resources, ...known.custom];
+  const group = valueOfFlag(line, 'api-group');
+  const namespaced = valueOfFlag(line, 'namespaced');
+  const [verbs, categories] = [listOfFlag(line, 'verbs'), listOfFlag(line, 'categories')];
+  const shown = all
+    .filter(
+      (r) =>
+        isPreferred(r, all) &&
+        (!line.flags.has('api-group') || r.group === group) &&
+        (namespaced === '' || String(r.namespaced) === namespaced) &&
+        verbs.every((verb) => r.verbs.includes(verb)) &&
+        categories.every((category) => r.categories?.includes(category)),
+    )
+    .sort(orderBy(valueOfFlag(line, 'sort-by')));
+  if (valueOfFlag(line, 'output') === 'name') {
+    yield* print(shown.map((r) => (r.group === '' ? r.plural : `${r.plural}.${r.group}`)).join('\n'));
+    return 0;
+  }
+  const wide = valueOfFlag(line, 'output') === 'wide';
+  const header = [
+    'NAME',
+    'SHORTNAMES',
+    'APIVERSION',
+    'NAMESPACED',
+    'KIND',
+    ...(wide ? ['VERBS', 'CATEGORIES'] : []),
+  ];
+  const rows = shown.map((r) => [
+    r.plural,
+    (r.shortNames ?? []).join(','),
+    apiVersionOf(r.group, r.version),
+    String(r.namespaced),
+    r.kind,
+    ...(wide ? [r.verbs.join(','), (r.categories ?? []).join(',')] : []),
+  ]);
+  yield* print(alignColumns(isOn(line, 'no-headers') ? rows : [header, ...rows]));
+  return 0;
+}
+
+/** kubectl api-versions. */
+export function* apiVersions(_line: CommandLine, shell: Shell): Script {
+  const known = yield* learnKinds({ ...shell, discovered: false });
+  if (isDown(known)) return yield* fail(failureOf(known) ?? '');
+  yield* print(
+    [...new Set([...resources, ...known.custom].map((r) => apiVersionOf(r.group, r.version)))]
+      .sort()
+      .join('\n'),
+  );
+  return 0;
+}
+
+/** kubectl cluster-info. */
+export function* clusterInfo(line: CommandLine, shell: Shell): Script {
+  const down = yield* discover(shell.discovered);
+  if (down) return yield* fail(failureOf(down) ?? '');
+  const answer = yield* ask({
+    method: 'GET',
+    path: '/api/v1/namespaces/kube-system/services',
+    query: [['labelSelector', 'kubernetes.io/cluster-service=true']],
+    accept: JSON_OR_ANY,
+  });
+  const failure = failureOf(answer);
+  if (failure !== undefined) return yield* fail(failure);
+  const server = serverOf(shell.words, shell.environment.kubeconfig) ?? '';
+  const services = bodyOf<KubeList>(answer).items.map(
+    (item) =>
+      `${item.metadata.labels?.['kubernetes.io/name'] ?? item.metadata.name} is running at https://${server}/api/v1/namespaces/kube-system/services/${item.metadata.name}/proxy`,
+  );
+  yield* print(
+    [
+      `Kubernetes control plane is running at https://${server}`,
+      ...services,
+      '',
+      "To further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.",
+    ].join('\n'),
+  );
+  return 0;
+}

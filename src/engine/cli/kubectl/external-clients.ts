@@ -1,0 +1,107 @@
+/**
+ * Clients outside the simulation: requests of a real kubectl go to kube-apiserver unchanged, and its
+ * responses are passed back out.
+ */
+import { parseQuery, pathUnescape, splitTarget } from '../../../base/go/url.ts';
+import type { ExternalRequest } from '../../../protocol/external-client.ts';
+import type { Context } from '../../sim/part.ts';
+import type { HttpMessage, HttpRequest } from '../../wires/http.ts';
+import { externalSubject } from './external-subject.ts';
+import type { KubectlConfig, KubectlState, ExternalCall } from './types.ts';
+
+function withCall(state: KubectlState, id: number, call: ExternalCall | undefined): KubectlState {
+  const outside = new Map(state.outside);
+  if (call === undefined) outside.delete(id);
+  else outside.set(id, call);
+  return { ...state, outside };
+}
+
+/** A request that came over a real wire, in the words of the model's. `user` asks when it names nobody. */
+export function requestFrom(id: number, from: ExternalRequest, user: string): HttpRequest {
+  const [path, query] = splitTarget(from.uri);
+  const header = (name: string) => from.headers.find(([key]) => key === name)?.[1] ?? '';
+  return {
+    kind: 'request',
+    id,
+    method: from.method as HttpRequest['method'],
+    path: pathUnescape(path),
+    query: parseQuery(query),
+    contentType: header('content-type'),
+    accept: header('accept'),
+    userAgent: header('user-agent'),
+    credential: header('authorization') || user,
+    kubectlCommand: header('kubectl-command'),
+    body: null,
+    headers: from.headers,
+    text: from.body,
+  };
+}
+
+export function sendExternalRequest(
+  state: KubectlState,
+  from: ExternalRequest,
+  config: KubectlConfig,
+  context: Context,
+): KubectlState {
+  const id = state.nextId;
+  const body = requestFrom(id, from, config.user ?? 'kubernetes-admin');
+  const exchange = context.send({
+    to: config.apiserver,
+    wire: 'http',
+    verb: from.method,
+    label: from.uri,
+    body,
+    role: 'request',
+    subject: externalSubject(body.path, from.body),
+  });
+  const call = {
+    request: from.id,
+    exchange,
+    uri: `${from.method} ${from.uri}`,
+    command: body.kubectlCommand,
+  };
+  return withCall({ ...state, nextId: id + 1 }, id, call);
+}
+
+/** The client outside closed its connection. */
+export function cancelExternalRequest(
+  state: KubectlState,
+  request: number,
+  config: KubectlConfig,
+  context: Context,
+): KubectlState {
+  for (const [id, call] of state.outside) {
+    if (call.request !== request) continue;
+    context.send({
+      to: config.apiserver,
+      wire: 'http',
+      verb: 'CANCEL',
+      label: call.uri,
+      body: { kind: 'cancel', id },
+      role: 'event',
+      exchange: call.exchange,
+    });
+    return withCall(state, id, undefined);
+  }
+  return state;
+}
+
+/** A stream opens with an answer that has no body; anything else that is no message of a stream is the last word. */
+export function onExternalResponse(
+  state: KubectlState,
+  message: HttpMessage,
+  context: Context,
+): KubectlState {
+  const call = state.outside.get(message.id) as ExternalCall;
+  context.handOut(call.request, message);
+  const opens = message.kind === 'response' && message.code < 300 && message.body === null;
+  const isOver = message.kind === 'end' || (message.kind === 'response' && !opens);
+  return isOver ? withCall(state, message.id, undefined) : state;
+}
+
+/** The connection to kube-apiserver broke, or there never was one. */
+export function failExternalRequest(state: KubectlState, id: number, context: Context): KubectlState {
+  const call = state.outside.get(id) as ExternalCall;
+  context.handOut(call.request, null);
+  return withCall(state, id, undefined);
+}

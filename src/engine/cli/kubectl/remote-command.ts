@@ -1,0 +1,48 @@
+/**
+ * A command in a container, through kube-apiserver and the kubelet. The real one talks over streams (client-go tools/remotecommand); here the request
+ * brings all of standard input, and the answer all that the command wrote.
+ */
+import type { Status } from '../../../kube/api/status.ts';
+import { ask } from './script.ts';
+import { bodyOf, codeOf, failureOf } from './status-text.ts';
+import type { Answer, CommandRequest, Step } from './types.ts';
+
+export interface Outcome {
+  readonly stdout: string;
+  readonly stderr: string;
+  readonly code: number;
+  /** Why kubectl itself ends with an error; empty after a success. */
+  readonly error: string;
+  /** The command ran, whatever came of it. */
+  readonly hasRun: boolean;
+}
+
+/** The connection did not come about. Models client-go transport/spdy and registry/core/pod/rest. */
+function refusalOf(answer: Answer): string {
+  const status = bodyOf<Status | null>(answer);
+  return codeOf(answer) >= 500 && !status?.reason
+    ? `error: unable to upgrade connection: ${status?.message ?? ''}`
+    : (failureOf(answer) ?? 'error: unexpected EOF');
+}
+
+/** What the stream of errors ends with. Models client-go tools/remotecommand/v4.go decode. */
+function endOf(status: Status): { readonly code: number; readonly error: string } {
+  if (status.status === 'Success') return { code: 0, error: '' };
+  if ((status.reason as string) !== 'NonZeroExitCode')
+    return { code: 1, error: `error: ${status.message ?? ''}` };
+  const code = Number(status.details?.causes?.[0]?.message ?? 1);
+  return { code, error: `command terminated with exit code ${code}` };
+}
+
+export function* runRemotely(request: CommandRequest, stdin: string): Step<Outcome> {
+  const answer = yield* ask({ ...request, stdin });
+  if (codeOf(answer) !== 200)
+    return { stdout: '', stderr: '', code: 1, error: refusalOf(answer), hasRun: false };
+  const { stdout, stderr, status } = bodyOf<{
+    readonly stdout: string;
+    readonly stderr: string;
+    readonly status: Status;
+  }>(answer);
+  const end = endOf(status);
+  return { stdout, stderr, ...end, hasRun: !end.error.startsWith('error: ') };
+}

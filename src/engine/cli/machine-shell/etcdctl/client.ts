@@ -1,0 +1,170 @@
+/** How etcdctl asks: whoever of its endpoints answers, as long as its time lasts. Models etcd client/v3 (client.go, retry_interceptor.go). */
+import type { EtcdAdminResponse, EtcdAdminRequest, EtcdRequest, EtcdResponse } from '../../../wires/etcd.ts';
+import {
+  ask,
+  ProgramError,
+  type Subroutine,
+  type EtcdEndpoint,
+  type ReceivedMessage,
+  receive,
+  open,
+  type ProgramContext,
+  sleep,
+} from '../program.ts';
+import { clusterId, memberId } from './identities.ts';
+
+type WithoutId<T> = T extends unknown ? Omit<T, 'id'> : never;
+export type EtcdctlRequest = WithoutId<EtcdRequest>;
+
+/** An error with its exit code. Codes as in etcd pkg/cobrautl. */
+export class EtcdctlError extends ProgramError {
+  readonly code: number;
+  constructor(message: string, code = 1) {
+    super(message);
+    this.code = code;
+  }
+}
+
+export const BAD_ARGUMENTS = 128;
+export const INVALID_INPUT = 3;
+export const BAD_FEATURE = 4;
+export const INTERRUPTED = 5;
+
+/** An endpoint as it was typed, with the member that listens there, if one does. */
+export interface Endpoint {
+  readonly typed: string;
+  readonly member: EtcdEndpoint | undefined;
+}
+
+export interface Client {
+  readonly run: ProgramContext;
+  readonly endpoints: readonly Endpoint[];
+  readonly timeoutInUs: number;
+}
+
+const LOCAL = new Set(['127.0.0.1', 'localhost', '[::1]', '']);
+const PORT = '2379';
+
+/** Who listens at `https://192.0.2.1:2379`, `cp-1:2379` or `127.0.0.1:2379`. */
+export function endpointOf(typed: string, { machine }: ProgramContext): Endpoint {
+  const [, host = '', port = PORT] = /^(?:\w+:\/\/)?(\[[^\]]*\]|[^:/]*)(?::(\d+))?\/?$/.exec(typed) ?? [];
+  const member = machine.etcd.find((one) =>
+    LOCAL.has(host) ? one.machine === machine.name : one.address === host || one.machine === host,
+  );
+  return { typed, member: port === PORT ? member : undefined };
+}
+
+/** A connection that was refused is tried again soon. */
+const RETRY_IN_US = 500_000;
+const LATE = 'context deadline exceeded';
+
+/** The answer to a request, or etcd's words as an error. Throws EtcdctlError. */
+export function unwrapEtcdResponse(heard: ReceivedMessage): EtcdResponse {
+  if (heard.kind !== 'message') throw new EtcdctlError(LATE);
+  const response = heard.body as EtcdResponse;
+  if (response.kind === 'error') throw new EtcdctlError(response.message);
+  return response;
+}
+
+const verbOf = (request: EtcdctlRequest): string =>
+  request.kind === 'maintenance' ? request.question.about : request.kind;
+
+const messageTo = ({ part }: EtcdEndpoint, request: EtcdctlRequest) =>
+  ({
+    to: part,
+    wire: 'etcd',
+    verb: verbOf(request),
+    label: 'key' in request ? request.key : '',
+    body: request,
+  }) as const;
+
+interface Answered {
+  readonly response: EtcdResponse;
+  readonly by: EtcdEndpoint;
+}
+
+/** Asks the first endpoint that takes the connection. Throws EtcdctlError when the time is over. */
+export function* callAnyEndpoint(client: Client, request: EtcdctlRequest): Subroutine<Answered> {
+  const members = client.endpoints.flatMap(({ member }) => (member === undefined ? [] : [member]));
+  let leftInUs = client.timeoutInUs;
+  let nowUs = yield* sleep(0);
+  const endsUs = nowUs + leftInUs;
+  while (leftInUs > 0) {
+    for (const by of members) {
+      const heard = yield* ask(messageTo(by, request), Math.max(1, leftInUs));
+      if (heard.kind === 'message') return { response: unwrapEtcdResponse(heard), by };
+      nowUs = heard.atUs;
+      leftInUs = endsUs - nowUs;
+      if (heard.kind === 'late') throw new EtcdctlError(LATE);
+    }
+    nowUs = yield* sleep(Math.min(RETRY_IN_US, Math.max(0, leftInUs)));
+    leftInUs = endsUs - nowUs;
+  }
+  throw new EtcdctlError(LATE);
+}
+
+/** What stands at the head of every answer; term and ids only where somebody wants to see them. */
+export interface Header {
+  readonly clusterId: bigint;
+  readonly memberId: bigint;
+  readonly revision: number;
+  readonly term: number;
+}
+
+const factsIn = <A extends EtcdAdminResponse['about']>(response: EtcdResponse, _about: A) =>
+  (response as Extract<EtcdResponse, { kind: 'maintenance' }>).facts as Extract<
+    EtcdAdminResponse,
+    { about: A }
+  >;
+
+/** Asks about the member or its cluster. */
+export function* maintenanceCall<A extends EtcdAdminResponse['about']>(
+  client: Client,
+  asked: EtcdAdminRequest & { readonly about: A },
+): Subroutine<{
+  readonly facts: Extract<EtcdAdminResponse, { about: A }>;
+  readonly by: EtcdEndpoint;
+  readonly revision: number;
+}> {
+  const { response, by } = yield* callAnyEndpoint(client, { kind: 'maintenance', question: asked });
+  const revision = 'revision' in response ? response.revision : 0;
+  return { facts: factsIn(response, asked.about), by, revision };
+}
+
+/** Asks one endpoint alone. */
+export const onlyEndpoint = (client: Client, endpoint: Endpoint): Client => ({
+  ...client,
+  endpoints: [endpoint],
+});
+
+/** The real answer brings its header along; here the member is asked for what it would say. */
+export function* headerOf(
+  client: Client,
+  { by, revision }: { by: EtcdEndpoint; revision: number },
+): Subroutine<Header> {
+  const { facts } = yield* maintenanceCall(onlyEndpoint(client, { typed: '', member: by }), {
+    about: 'status',
+  });
+  return {
+    clusterId: clusterId(client.run.machine.etcd),
+    memberId: memberId(by),
+    revision,
+    term: facts.term,
+  };
+}
+
+/** Opens a stream to the first endpoint that takes it; waits for one as long as it takes. */
+export function* openStream(
+  client: Client,
+  request: EtcdctlRequest,
+): Subroutine<{ readonly exchange: number; readonly first: EtcdResponse }> {
+  for (;;) {
+    for (const { member } of client.endpoints) {
+      if (member === undefined) continue;
+      const exchange = yield* open(messageTo(member, request));
+      const heard = yield* receive(exchange);
+      if (heard.kind === 'message') return { exchange, first: heard.body as EtcdResponse };
+    }
+    yield* sleep(RETRY_IN_US);
+  }
+}

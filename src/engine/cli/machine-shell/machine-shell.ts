@@ -1,0 +1,349 @@
+/**
+ * A program on a machine, for as long as it runs: it begins, asks its neighbours, prints and ends. A program is a generator, which cannot stand in a checkpoint; its
+ * answers can: so it is run anew from its first line whenever one arrives, and what it has done already is skipped.
+ */
+import { appended } from '../../../base/collections/appended.ts';
+import { SmallMap } from '../../../base/collections/small-map.ts';
+import type { ViewState } from '../../../protocol/view-state.ts';
+import type { Wire } from '../../../protocol/ids.ts';
+import type { Context, Delivery, DynamicComponent, Part } from '../../sim/part.ts';
+import {
+  MACHINE_OUTPUT_TIMER,
+  MANIFEST_CHANGED,
+  MANIFESTS,
+  type MachineOutput,
+  type MachinePrinted,
+  type MachineProgramConfig,
+  type MachineProgramResult,
+  type WrittenFiles,
+} from '../../wires/machine.ts';
+import type { Answer, ProgramRequest, ReceivedMessage, Machine, ProgramContext, Step } from './program.ts';
+import { programOf, wiresOf } from './programs.ts';
+
+/** A process is made, its libraries are loaded, it reads its configuration. */
+const STARTUP_IN_US = 24_000;
+
+/** An exchange that the program has opened. */
+interface Exchange {
+  readonly peer: string;
+  /** The event that began it. */
+  readonly event: number;
+  /** What came and was not heard yet. */
+  readonly waiting: readonly ReceivedMessage[];
+}
+
+export interface MachineShellState {
+  readonly startedAtUs: number;
+  readonly memory: unknown;
+  /** How often it went on. */
+  readonly turn: number;
+  readonly answers: readonly Answer[];
+  /** Effects that were carried out since it last began anew. */
+  readonly done: number;
+  readonly exchanges: SmallMap<number, Exchange>;
+  readonly nextExchange: number;
+  /** The exchange that it listens to; 0 = none, -1 = it sleeps. */
+  readonly listensTo: number;
+  readonly output: readonly MachineOutput[];
+  readonly written: WrittenFiles;
+}
+
+const NOBODY = 0;
+const SLEEPS = -1;
+const WAKE = 'wake';
+
+interface Env {
+  readonly config: MachineProgramConfig;
+  readonly machine: Machine;
+  readonly context: Context;
+}
+
+/** The machine's files as they are now. */
+function filesNow(machine: Machine, ...changes: readonly WrittenFiles[]): Readonly<Record<string, string>> {
+  const files: Record<string, string> = { ...machine.files() };
+  for (const written of changes)
+    for (const [path, text] of Object.entries(written))
+      if (text === null) delete files[path];
+      else files[path] = text;
+  return files;
+}
+
+function runOf(state: MachineShellState, { config, machine, context }: Env): ProgramContext {
+  const { argv, stdin, cwd, variables, written } = config;
+  return {
+    machine,
+    args: argv.slice(1),
+    stdin,
+    cwd,
+    variables,
+    // What it writes itself it knows.
+    get files() {
+      return filesNow(machine, written);
+    },
+    startedAtUs: state.startedAtUs,
+    epochSeconds: context.epochSeconds,
+    epochSecondsAt: (atUs) => context.epochSecondsAt(atUs),
+    memory: state.memory,
+  };
+}
+
+function send(state: MachineShellState, request: ProgramRequest, { context }: Env): MachineShellState {
+  const id = state.nextExchange;
+  const { to, wire, verb, label = '' } = request;
+  const event = context.send({
+    to,
+    wire,
+    verb,
+    label,
+    body: { ...request.body, id },
+    role: 'request',
+  });
+  return {
+    ...state,
+    nextExchange: id + 1,
+    exchanges: state.exchanges.with(id, { peer: to, event, waiting: [] }),
+  };
+}
+
+/** Pieces of one stream that follow each other are one. */
+function printed(
+  output: readonly MachineOutput[],
+  { stream, text }: MachineOutput,
+): readonly MachineOutput[] {
+  const last = output.at(-1);
+  return last?.stream === stream
+    ? [...output.slice(0, -1), { stream, text: last.text + text }]
+    : appended(output, { stream, text });
+}
+
+/** Whoever watches a folder hears what changes in it. */
+function notifyKubelet(written: WrittenFiles, { machine, context }: Env): void {
+  const { kubelet } = machine.services;
+  if (kubelet === undefined) return;
+  for (const [path, text] of Object.entries(written))
+    if (/^[^/.][^/]*$/.test(path.startsWith(MANIFESTS) ? path.slice(MANIFESTS.length) : ''))
+      context.stir(kubelet, `${MANIFEST_CHANGED}${path}`, JSON.stringify(text), true);
+}
+
+/** Carries out a step that needs nothing of others; what it answers, if it does. */
+function carryOut(
+  state: MachineShellState,
+  step: Exclude<Step, { do: 'hear' | 'sleep' | 'go on' }>,
+  env: Env,
+): { readonly state: MachineShellState; readonly value?: unknown } {
+  const { context } = env;
+  switch (step.do) {
+    case 'open':
+      return { state: send(state, step.ask, env), value: state.nextExchange };
+    case 'look':
+      return { state, value: context.exitCodeOf(step.part) === null };
+    case 'print':
+      return { state: { ...state, output: printed(state.output, step) } };
+    case 'write':
+      notifyKubelet(step.written, env);
+      return { state: { ...state, written: { ...state.written, ...step.written } } };
+    case 'serve':
+      context.manage(step.part, step.verb);
+      return { state };
+  }
+}
+
+/** Shows what was printed, and lets the program begin anew with what it left to itself. */
+function restartProgram(
+  state: MachineShellState,
+  memory: unknown,
+  { config, context }: Env,
+): MachineShellState {
+  const news: MachinePrinted = { process: context.self, output: state.output };
+  if (state.output.length > 0)
+    context.stir(
+      config.terminal,
+      `${MACHINE_OUTPUT_TIMER}${context.self}/${state.turn}`,
+      JSON.stringify(news),
+    );
+  return { ...state, memory, turn: state.turn + 1, answers: [], done: 0, output: [] };
+}
+
+/** The first of the messages that wait for it, if it listens. */
+function takeHeard(
+  state: MachineShellState,
+  id: number,
+): { state: MachineShellState; heard?: ReceivedMessage } {
+  const exchange = state.exchanges.get(id);
+  const [heard, ...waiting] = exchange?.waiting ?? [];
+  if (exchange === undefined || heard === undefined) return { state };
+  return { state: { ...state, exchanges: state.exchanges.with(id, { ...exchange, waiting }) }, heard };
+}
+
+/** Waits for what a step needs; the state with its answer when it is there already. */
+function waitFor(
+  from: MachineShellState,
+  step: Extract<Step, { do: 'hear' | 'sleep' }>,
+  { context }: Env,
+): { readonly state: MachineShellState; readonly answer?: Answer } {
+  if (step.do === 'sleep') {
+    context.timer({ name: WAKE, afterInUs: step.inUs });
+    return { state: { ...from, listensTo: SLEEPS } };
+  }
+  const { state, heard } = takeHeard(from, step.exchange);
+  if (heard !== undefined) return { state, answer: heard };
+  if (step.timeoutInUs > 0) context.timer({ name: WAKE, afterInUs: step.timeoutInUs });
+  return { state: { ...state, listensTo: step.exchange } };
+}
+
+/** Runs the program as far as its answers reach. */
+function advance(from: MachineShellState, env: Env): MachineShellState {
+  const program = programOf(env.config.argv[0] ?? '');
+  let state: MachineShellState = { ...from, listensTo: NOBODY };
+  let script = program(runOf(state, env));
+  let effects = 0;
+  let used = 0;
+  let step = script.next();
+  while (!step.done) {
+    const todo = step.value;
+    if (todo.do === 'go on') {
+      state = restartProgram(state, todo.memory, env);
+      script = program(runOf(state, env));
+      [effects, used] = [0, 0];
+      step = script.next();
+      continue;
+    }
+    effects += 1;
+    const isNew = effects > state.done;
+    let answer: Answer | undefined;
+    if (todo.do === 'hear' || todo.do === 'sleep') {
+      answer = state.answers[used];
+      if (answer === undefined) {
+        const wait = waitFor(state, todo, env);
+        if (wait.answer === undefined) return wait.state;
+        answer = wait.answer;
+        state = { ...wait.state, answers: appended(wait.state.answers, wait.answer) };
+      }
+      used += 1;
+    } else {
+      const hasAnswer = todo.do === 'open' || todo.do === 'look';
+      if (isNew) {
+        const carried = carryOut(state, todo, env);
+        state = carried.state;
+        if (hasAnswer) {
+          const known: Answer = { kind: 'known', atUs: env.context.nowUs, value: carried.value };
+          state = { ...state, answers: appended(state.answers, known) };
+        }
+      }
+      if (hasAnswer) {
+        answer = state.answers[used];
+        used += 1;
+      }
+    }
+    if (isNew) state = { ...state, done: effects };
+    step = script.next(answer);
+  }
+  const result: MachineProgramResult = { output: state.output, written: state.written };
+  env.context.exit(step.value, result);
+  return state;
+}
+
+/** Something came on an exchange, or it is over. */
+function heardOn(state: MachineShellState, id: number, heard: ReceivedMessage, env: Env): MachineShellState {
+  const exchange = state.exchanges.get(id);
+  if (exchange === undefined) return state;
+  if (state.listensTo !== id) {
+    const waiting = appended(exchange.waiting, heard);
+    return { ...state, exchanges: state.exchanges.with(id, { ...exchange, waiting }) };
+  }
+  env.context.cancel(WAKE);
+  return advance({ ...state, answers: appended(state.answers, heard) }, env);
+}
+
+function handle(state: MachineShellState, delivery: Delivery, env: Env): MachineShellState {
+  const atUs = env.context.nowUs;
+  if (delivery.kind === 'timer') {
+    if (delivery.name !== WAKE) return state;
+    const late: Answer = state.listensTo > 0 ? { kind: 'late', atUs } : { kind: 'known', atUs, value: null };
+    return advance(
+      state.listensTo === NOBODY ? state : { ...state, answers: appended(state.answers, late) },
+      env,
+    );
+  }
+  if (delivery.kind === 'reset')
+    return [...state.exchanges]
+      .filter(([, { peer }]) => peer === delivery.peer)
+      .reduce((next, [id]) => heardOn(next, id, { kind: 'broken', atUs }, env), state);
+  if (delivery.kind !== 'message' && delivery.kind !== 'refused') return state;
+  const [id] = [...state.exchanges].find(([, { event }]) => event === delivery.exchange) ?? [];
+  if (id === undefined) return state;
+  const heard: ReceivedMessage =
+    delivery.kind === 'refused' ? { kind: 'refused', atUs } : { kind: 'message', atUs, body: delivery.body };
+  return heardOn(state, id, heard, env);
+}
+
+function viewStateOf(id: string, { machine, argv }: MachineProgramConfig): ViewState {
+  return {
+    id,
+    kind: 'machine-program',
+    title: titleOf(argv),
+    place: machine,
+    status: 'ready',
+    waitingFor: null,
+    badges: [],
+    gauges: [],
+    rows: [{ name: 'command', value: argv.join(' ') }],
+    charts: [],
+    timers: [],
+    detail: { kind: 'none' },
+  };
+}
+
+const titleOf = (argv: readonly string[]): string => argv[0]?.split('/').pop() ?? '';
+
+/** Whom a program of these wires can ask. */
+function neighboursOf(machine: Machine, wires: readonly Wire[]): DynamicComponent['links'] {
+  const { runtime, containerd, docker, kernel, etcd } = machine;
+  const peers: Partial<Record<Wire, string | undefined>> = {
+    cri: runtime,
+    docker,
+    task: containerd === runtime ? undefined : containerd,
+    netlink: kernel,
+  };
+  return wires.flatMap((wire): DynamicComponent['links'] => {
+    if (wire === 'etcd') return etcd.map(({ part: peer }) => ({ peer, wire }));
+    const peer = peers[wire];
+    return peer === undefined ? [] : [{ peer, wire }];
+  });
+}
+
+/** A program that somebody runs on a machine; `machineOf` knows what is there. */
+export function createMachineProgram(
+  { id, config: given }: DynamicComponent,
+  machineOf: (name: string) => Machine,
+): Part<MachineShellState> {
+  const config = given as MachineProgramConfig;
+  const machine = machineOf(config.machine);
+  const env = (context: Context): Env => ({ config, machine, context });
+  return {
+    id,
+    kind: 'machine-program',
+    title: titleOf(config.argv),
+    machine: config.machine,
+    keeper: config.terminal,
+    joinedTo: neighboursOf(machine, wiresOf(config.argv[0] ?? '')),
+    start: (_disk, context) => {
+      context.timer({ name: WAKE, afterInUs: context.work(STARTUP_IN_US) });
+      return {
+        startedAtUs: context.nowUs,
+        memory: undefined,
+        turn: 0,
+        answers: [],
+        done: 0,
+        exchanges: SmallMap.empty(),
+        nextExchange: 1,
+        listensTo: NOBODY,
+        output: [],
+        written: {},
+      };
+    },
+    handle: (state, delivery, context) => handle(state, delivery, env(context)),
+    survive: () => undefined,
+    viewState: () => viewStateOf(id, config),
+  };
+}

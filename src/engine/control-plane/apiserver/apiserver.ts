@@ -1,0 +1,244 @@
+/**
+ * kube-apiserver: the request pipeline and the watch caches as a part. It keeps nothing: what it knows it has from etcd, and a new process
+ * begins by filling its caches again.
+ */
+import { dropQueued } from './seats.ts';
+import { SmallMap } from '../../../base/collections/small-map.ts';
+import type { KubeObject } from '../../../kube/json/value.ts';
+import type { Context, Delivery, Part } from '../../sim/part.ts';
+import type { EtcdRequest, EtcdResponse } from '../../wires/etcd.ts';
+import type { HttpMessage, HttpRequest } from '../../wires/http.ts';
+import { isAggregatedRequest, onAggregatedServerGone } from './aggregation.ts';
+import { requestChart } from './apiserver.chart.ts';
+import { remoteApiServices, reconcileApiServices } from './availability.ts';
+import { cacheFor, EAGER, knowsRoles, onFeed } from './caches.ts';
+import {
+  armCompactor,
+  beginCompaction,
+  COMPACT_TIMER,
+  NO_COMPACTION,
+  onCompactionResponse,
+} from './compactor.ts';
+import { onComponentHealth } from './component-statuses.ts';
+import { onEtcdReset, onRefused, reconnect } from './etcd-connections.ts';
+import { CLEANUP_TIMER, cleanUpDefinitions, reconcileDefinitions } from './custom-resources/controllers.ts';
+import { DEFINITIONS } from './custom-resources/definitions.ts';
+import { endpointOf } from './etcd-client.ts';
+import { NO_LEASE } from './event-lease.ts';
+import { apiserverViewState } from './view-state.ts';
+import { onKubeletMessage, onKubeletGone } from './kubelet-proxy.ts';
+import { onEtcdResponse } from './etcd-responses.ts';
+import { removeInFlight } from './in-flight.ts';
+import { advance, executePlan, releaseSeat, receive } from './requests.ts';
+import { DEFAULT_LEVELS } from './priority-levels.ts';
+import { NO_TOTALS } from './request-totals.ts';
+import { API_SERVICES } from './aggregated-groups.ts';
+import { recreateKubernetesService, KUBERNETES_SERVICE_TIMER } from './kubernetes-service.ts';
+import { POLICY_KINDS } from './stages/admission/policies.ts';
+import { sweep } from './time-outs.ts';
+import {
+  type ApiserverConfig,
+  type Draft,
+  draftOf,
+  type Env,
+  type InFlightRequest,
+  type State,
+} from './types.ts';
+import { dropWatches, sendBookmarks, timeOutWatch } from './watches.ts';
+
+export type { ApiserverConfig } from './types.ts';
+
+const BOOKMARKS_IN_US = 60_000_000;
+
+/** Creates the part. Stateless, but for whether there were custom kinds and policies. */
+export function createApiserver(config: ApiserverConfig): Part<State> {
+  return {
+    id: config.id,
+    kind: 'kube-apiserver',
+    title: 'kube-apiserver',
+    machine: config.machine,
+    charts: [requestChart.picture],
+    start: (disk, context) => start(config, context, String(disk ?? '')),
+    handle: (state, delivery, context) => {
+      const draft = draftOf(state);
+      handle({ config, context, draft }, delivery);
+      return draft;
+    },
+    survive: (state) =>
+      [
+        ...RARE.filter((prefix) => (state.caches.get(prefix)?.objects.size ?? 0) > 0),
+        ...(remoteApiServices(state).length > 0 ? [API_SERVICES] : []),
+      ].join() || undefined,
+    viewState: (state, nowUs) => apiserverViewState(config, state, nowUs),
+  };
+}
+
+/**
+ * The real server reads all definitions and policies whenever it starts. Here it does so where there were some before, or as soon as somebody asks for what is not built in
+ * or writes a policy: most clusters have none, and do not pay for them. One of several servers would not hear of what is asked of the others.
+ */
+const RARE = [DEFINITIONS, ...POLICY_KINDS];
+
+/** `known`: which of the rare things there were, by commas. */
+function start(config: ApiserverConfig, context: Context, known: string): State {
+  const draft: Draft = {
+    startedAtUs: context.nowUs,
+    ready: false,
+    endpoint: 0,
+    refusals: 0,
+    rests: [],
+    reconnecting: false,
+    lastHeardUs: context.nowUs,
+    // Answers to an earlier process may still be under way: numbers must not meet.
+    nextId: context.random.between(1, 1_000_000) * 1000,
+    flights: [],
+    caches: SmallMap.empty(),
+    feeds: new Map(),
+    seats: SmallMap.from(DEFAULT_LEVELS.map((level) => [level, 0] as const)),
+    queued: SmallMap.empty(),
+    early: [],
+    sweeping: false,
+    nextWatcher: 0,
+    eventLease: NO_LEASE,
+    totals: NO_TOTALS,
+    compaction: NO_COMPACTION,
+  };
+  const env: Env = { config, context, draft };
+  for (const prefix of EAGER) cacheFor(env, prefix);
+  for (const prefix of RARE) if (config.hasPeers || known.split(',').includes(prefix)) cacheFor(env, prefix);
+  if (config.hasOtherServers || known.split(',').includes(API_SERVICES)) cacheFor(env, API_SERVICES);
+  context.timer({ name: 'bookmarks', afterInUs: BOOKMARKS_IN_US, periodic: true, background: true });
+  armCompactor(env);
+  return draft;
+}
+
+function handle(env: Env, delivery: Delivery): void {
+  switch (delivery.kind) {
+    case 'message':
+      return delivery.wire === 'etcd'
+        ? onEtcd(env, delivery.body as EtcdResponse, delivery.from)
+        : onHttp(env, delivery);
+    case 'timer':
+      return onTimer(env, delivery.name, delivery.data);
+    case 'refused':
+      return delivery.wire === 'etcd'
+        ? onRefused(env, delivery.to, delivery.body as EtcdRequest)
+        : onKubeletRefused(env, delivery.body as HttpMessage);
+    case 'reset':
+      return delivery.wire === 'etcd'
+        ? onEtcdReset(env, delivery.peer, delivery.silent)
+        : onPeerReset(env, delivery.peer);
+    default:
+      return undefined;
+  }
+}
+
+function onHttp(env: Env, delivery: Extract<Delivery, { kind: 'message' }>): void {
+  const message = delivery.body as HttpMessage;
+  if (message.kind === 'request') return receive(env, delivery, message as HttpRequest);
+  if (message.kind === 'cancel') return onCancel(env, delivery.from, message.id);
+  const flight = env.draft.flights.find((f) => f.id === message.id && f.waitsFor === 'kubelet');
+  if (flight?.call.plan.kind === 'components') onComponentHealth(env, flight, message);
+  else if (flight !== undefined) onKubeletMessage(env, flight, message);
+}
+
+function onCancel(env: Env, client: string, id: number): void {
+  env.draft.early = env.draft.early.filter((call) => call.client !== client || call.request.id !== id);
+  dropWatches(env.draft, env.context, (watcher) => watcher.client === client && watcher.requestId === id);
+  for (const flight of env.draft.flights) {
+    if (flight.call.client !== client || flight.call.request.id !== id) continue;
+    removeInFlight(env, flight);
+    if (flight.waitsFor === 'kubelet') {
+      env.context.send({
+        to: flight.kubelet,
+        wire: 'http',
+        verb: 'CANCEL',
+        label: flight.call.info.path,
+        body: { kind: 'cancel', id: flight.id },
+        role: 'event',
+      });
+    }
+    releaseSeat(env, flight.call);
+  }
+}
+
+function onEtcd(env: Env, answer: EtcdResponse, from: string): void {
+  const { draft } = env;
+  if (from === endpointOf(draft, env.config)) {
+    draft.refusals = 0;
+    draft.lastHeardUs = env.context.nowUs;
+    if (draft.rests[draft.endpoint] !== undefined) draft.rests = draft.rests.with(draft.endpoint, undefined);
+  }
+  const prefix = draft.feeds.get(answer.id);
+  if (prefix !== undefined) {
+    if (onFeed(env, prefix, answer)) resume(env, prefix);
+    if (prefix === DEFINITIONS) reconcileDefinitions(env, answer);
+    else reconcileApiServices(env, prefix, answer);
+    return;
+  }
+  if (answer.id === draft.compaction.asked) return onCompactionResponse(env, answer);
+  const flight = draft.flights.find((f) => f.id === answer.id && f.waitsFor === 'etcd');
+  if (flight !== undefined) onEtcdResponse(env, flight, answer, from);
+}
+
+/** Requests that waited for a cache to fill. */
+function resume(env: Env, prefix: string): void {
+  if (knowsRoles(env.draft)) {
+    const { early } = env.draft;
+    env.draft.early = [];
+    for (const call of early) advance(env, call);
+  }
+  for (const flight of env.draft.flights) {
+    if (flight.waitsFor !== 'cache' || flight.cache !== prefix) continue;
+    removeInFlight(env, flight);
+    executePlan(env, flight.call, 0, flight.call.state);
+    // Not asked of etcd: it was answered, and its seat is free.
+    if (!env.draft.flights.some((other) => other.call.exchange === flight.call.exchange))
+      releaseSeat(env, flight.call);
+  }
+}
+
+/** Who was asked is not there, or went away. */
+function onGone(env: Env, flight: InFlightRequest): void {
+  if (flight.call.plan.kind === 'components') onComponentHealth(env, flight, undefined);
+  else if (isAggregatedRequest(flight)) onAggregatedServerGone(env, flight);
+  else onKubeletGone(env, flight);
+}
+
+function onKubeletRefused(env: Env, message: HttpMessage): void {
+  const flight = env.draft.flights.find((f) => f.id === message.id && f.waitsFor === 'kubelet');
+  if (flight !== undefined) onGone(env, flight);
+}
+
+/** A client or kubelet ended: its watches and requests end with it, and the logs that came from it. */
+function onPeerReset(env: Env, peer: string): void {
+  dropWatches(env.draft, env.context, (watcher) => watcher.client === peer);
+  for (const flight of env.draft.flights) {
+    if (flight.kubelet === peer) onGone(env, flight);
+    else if (flight.call.client === peer) {
+      removeInFlight(env, flight);
+      releaseSeat(env, flight.call);
+    }
+  }
+  dropQueued(env.draft, peer);
+  env.draft.early = env.draft.early.filter((call) => call.client !== peer);
+}
+
+function onTimer(env: Env, name: string, data: unknown): void {
+  const { draft, context } = env;
+  if (name === 'sweep') sweep(env);
+  else if (name === 'etcd-reconnect') {
+    draft.reconnecting = false;
+    draft.refusals = 0;
+    reconnect(env);
+  } else if (name === 'bookmarks') {
+    sendBookmarks(draft, context);
+    context.timer({ name: 'bookmarks', afterInUs: BOOKMARKS_IN_US, periodic: true, background: true });
+  } else if (name === COMPACT_TIMER) beginCompaction(env);
+  else if (name === CLEANUP_TIMER) cleanUpDefinitions(env);
+  else if (name.startsWith(KUBERNETES_SERVICE_TIMER)) recreateKubernetesService(env, data as KubeObject);
+  else if (name.startsWith('watch-end ')) {
+    const { prefix, number } = data as { readonly prefix: string; readonly number: number };
+    timeOutWatch(draft, prefix, number, context);
+  }
+}

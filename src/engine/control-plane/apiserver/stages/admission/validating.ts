@@ -1,0 +1,33 @@
+import { isRefusal, NO_STAGE_OUTPUT, type Stage } from '../../types.ts';
+import { limitRangerCheck } from './limit-ranger.ts';
+import { nodeRestriction } from './node-restriction.ts';
+import { admissionPolicies } from './policies.ts';
+import { podSecurity } from './pod-security.ts';
+import { onlyDefaultClass } from './priority.ts';
+import { resourceQuota } from './resource-quota.ts';
+import { onlyClassOverhead } from './runtime-class.ts';
+import { claimResize } from './storage.ts';
+
+/** In the order in which kube-apiserver runs them. */
+const VALIDATING: readonly Stage[] = [
+  limitRangerCheck,
+  podSecurity,
+  onlyDefaultClass,
+  claimResize,
+  onlyClassOverhead,
+  nodeRestriction,
+  admissionPolicies,
+];
+
+/** Plugins that see the object as it will be stored. Each gives its own warnings; the last one also says what a quota is charged with. */
+export const admit: Stage = (call, world) => {
+  let { warnings } = call;
+  for (const plugin of VALIDATING) {
+    const result = plugin(call, world);
+    if (isRefusal(result)) return result;
+    if (result.warnings !== undefined) warnings = [...warnings, ...result.warnings];
+  }
+  const charged = resourceQuota(call, world);
+  if (warnings === call.warnings || isRefusal(charged)) return charged;
+  return charged === NO_STAGE_OUTPUT ? { warnings } : { ...charged, warnings };
+};

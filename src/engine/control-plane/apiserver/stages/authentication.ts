@@ -1,0 +1,60 @@
+import { unauthorized } from '../../../../kube/api/status.ts';
+import { isRefusal, type Stage, type StageWorld, type User } from '../types.ts';
+import { authenticateToken, SERVER_AUDIENCES } from '../tokens.ts';
+import { impersonated } from './impersonation.ts';
+
+const ANONYMOUS: User = { name: 'system:anonymous', groups: ['system:unauthenticated'] };
+const SERVICE_ACCOUNT = 'system:serviceaccount:';
+const BEARER = /^Bearer +/i;
+const KNOWN_MAX = 4096;
+
+const known = new Map<string, User | null>();
+
+/** The user a certificate stands for, or null when nobody vouches for it. A pure function with a memory. */
+function userOf(credential: string): User | null {
+  if (credential === '') return ANONYMOUS;
+  const found = known.get(credential);
+  if (found !== undefined) return found;
+  if (known.size >= KNOWN_MAX) known.clear();
+  const user = readCredential(credential);
+  known.set(credential, user);
+  return user;
+}
+
+/** Client certificates carry user and groups as kubeadm issues them; parts of the cluster name their service account instead of sending its token. */
+function readCredential(credential: string): User | null {
+  const certificate = (...groups: string[]): User => ({
+    name: credential,
+    groups: [...groups, 'system:authenticated'],
+  });
+  if (credential === 'kubernetes-admin')
+    return { ...certificate('kubeadm:cluster-admins', 'system:masters'), uid: '1' };
+  // The server's own controllers ask it like everybody else.
+  if (credential === 'system:apiserver') return certificate('system:masters');
+  if (credential.startsWith('system:node:')) return certificate('system:nodes');
+  if (credential.startsWith(SERVICE_ACCOUNT)) {
+    const [namespace, name, ...rest] = credential.slice(SERVICE_ACCOUNT.length).split(':');
+    if (!namespace || !name || rest.length > 0) return null;
+    return certificate('system:serviceaccounts', `system:serviceaccounts:${namespace}`);
+  }
+  return certificate();
+}
+
+function requestorOf(credential: string, isOutside: boolean, world: StageWorld): User | null {
+  if (BEARER.test(credential)) {
+    const proof = authenticateToken(credential.replace(BEARER, ''), SERVER_AUDIENCES, world);
+    return 'user' in proof ? proof.user : null;
+  }
+  // Another scheme (Basic) is no credential here.
+  return isOutside && credential.includes(' ') ? ANONYMOUS : userOf(credential);
+}
+
+/** Who asks, and as whom. Models apiserver filters/authentication.go and filters/impersonation. */
+export const authenticate: Stage = (call, world) => {
+  const { credential, headers } = call.request;
+  const user = requestorOf(credential, headers !== undefined, world);
+  if (user === null) return unauthorized();
+  if (headers === undefined) return { user };
+  const acting = impersonated(user, headers, call.info, world);
+  return isRefusal(acting) ? acting : { user: acting };
+};

@@ -1,0 +1,47 @@
+import { notAuthorized, pathForbidden, type Status } from '../../../../kube/api/status.ts';
+import { type Decision, isSuperuser, rbacDecision } from '../rbac/policy.ts';
+import type { Attributes } from '../rbac/rules.ts';
+import { NO_STAGE_OUTPUT, type RequestInfo, type Stage, type StageWorld, type User } from '../types.ts';
+import { isNodeAuthorized } from './node-authorizer.ts';
+
+/** What a request does, in the words of the authorizers. */
+export function attributesOf(info: RequestInfo): Attributes {
+  const { resource, verb, namespace, name, subresource, path } = info;
+  return {
+    verb,
+    resource: resource === null ? null : resource.plural,
+    group: resource?.group ?? '',
+    subresource,
+    namespace,
+    name,
+    path: resource === null ? path : '',
+  };
+}
+
+/** Whether the user may do it: the Node authorizer is asked first, then the roles. */
+export function decisionOn(world: StageWorld, user: User, wanted: Attributes): Decision {
+  const isNode = user.groups.includes('system:nodes') && !isSuperuser(user);
+  if (isNode && wanted.resource !== null && isNodeAuthorized(user.name, wanted))
+    return { allowed: true, reason: '' };
+  return rbacDecision(world, user, wanted);
+}
+
+/** The 403 of the authorizer. */
+export function refusalOf(user: User, wanted: Attributes): Status {
+  const { verb, resource, group, subresource, namespace, name, path } = wanted;
+  if (resource === null) return pathForbidden(user.name, verb, path);
+  return notAuthorized({
+    user: user.name,
+    verb,
+    resource: { group, plural: resource },
+    subresource,
+    namespace,
+    name,
+  });
+}
+
+/** May the user do it? Models the Node and RBAC authorizers. */
+export const authorize: Stage = ({ user, info }, world) => {
+  const wanted = attributesOf(info);
+  return decisionOn(world, user, wanted).allowed ? NO_STAGE_OUTPUT : refusalOf(user, wanted);
+};

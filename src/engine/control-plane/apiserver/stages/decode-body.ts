@@ -1,0 +1,209 @@
+import { put } from '../../../../kube/schema/defaults/fill.ts';
+import { kindOf, type Resource } from '../../../../kube/kinds/kinds.ts';
+import { schemaOfKind } from '../../../../kube/kinds/schema.ts';
+import { duplicateFields, readJson } from '../../../../kube/json/json-text.ts';
+import { badRequest, type Status, unsupportedMediaType } from '../../../../kube/api/status.ts';
+import { apiVersionOf, isObject, type JsonObject, type KubeObject } from '../../../../kube/json/value.ts';
+import { cannotHandleText, decodeReport } from '../../../../kube/schema/validation/decode.ts';
+import { decodedObject } from '../../../../kube/schema/validation/decoded.ts';
+import { type HttpRequest, queryValue } from '../../../wires/http.ts';
+import { bodyProblem, bodySummary, yamlDuplicates, yamlProblem } from '../body-text.ts';
+import { customTypeProblem, readCustomObject } from '../custom-resources/bodies.ts';
+import type { Call } from '../types.ts';
+import { fromVersion } from '../versions.ts';
+
+/** Versions that Go's scheme still knows although no resource is served in them: their objects are told so in other words. */
+const RETIRED: ReadonlySet<string> = new Set([
+  'extensions/v1beta1',
+  'apps/v1beta1',
+  'apps/v1beta2',
+  'batch/v1beta1',
+  'policy/v1beta1',
+  'events.k8s.io/v1beta1',
+  'networking.k8s.io/v1beta1',
+  'rbac.authorization.k8s.io/v1beta1',
+]);
+const MEDIA_TYPES = ['application/json', 'application/yaml', 'application/vnd.kubernetes.protobuf'];
+
+/** A decoded body and the warnings it gave. */
+export interface Decoded {
+  readonly object: KubeObject;
+  readonly warnings: readonly string[];
+}
+
+/** Go's name of the package with a group's internal types. */
+function internalPackage(group: string): string {
+  return group === '' ? 'core' : (group.split('.')[0] as string);
+}
+
+/** The refusal of a body that is of another kind than the path serves. */
+export function kindProblem(resource: Resource, apiVersion: string, kind: string): Status | undefined {
+  const expected = apiVersionOf(resource.group, resource.version);
+  if (apiVersion === expected && kind === resource.kind) return undefined;
+  const version = apiVersion.slice(apiVersion.lastIndexOf('/') + 1);
+  const cannot = `${kind} in version "${version}" cannot be handled as a ${resource.kind}: `;
+  const known = kindOf(apiVersion, kind) !== undefined;
+  if (known && kind !== resource.kind)
+    return badRequest(
+      `${cannot}converting (${version}.${kind}) to (${internalPackage(resource.group)}.${resource.kind}): unknown conversion`,
+    );
+  if (known || RETIRED.has(apiVersion))
+    return badRequest(
+      `the API version in the data (${apiVersion}) does not match the expected API version (${expected})`,
+    );
+  return badRequest(
+    `${cannot}no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/runtime/scheme.go:111"`,
+  );
+}
+
+/** Whether the body was made by a typed client of the cluster itself, which cannot send a wrong field. */
+export function isTypedClient(call: Call): boolean {
+  return call.user.name.startsWith('system:') && queryValue(call.request, 'fieldValidation') === '';
+}
+
+const PATCH_MEMBERS = ['op', 'path', 'from', 'value'];
+
+/** What only the text of a body shows: keys that stand twice, and members that an operation of a JSON patch does not have. */
+function textComplaints(request: HttpRequest): readonly string[] {
+  const { text, body, contentType } = request;
+  if (contentType.startsWith('application/json-patch+json'))
+    return (Array.isArray(body) ? (body as readonly unknown[]) : []).flatMap((operation, i) =>
+      Object.keys(isObject(operation) ? operation : {})
+        .filter((member) => !PATCH_MEMBERS.includes(member))
+        .map((member) => `json patch unknown field "[${i}].${member}"`),
+    );
+  if (!text?.trimStart().startsWith('{') || 'problem' in readJson(text)) return yamlDuplicates(request);
+  return duplicateFields(text).map((field) => `duplicate field "${field}"`);
+}
+
+/** Unknown fields and what only the text shows: a refusal, warnings or nothing, as the client asks for it. */
+function complained(
+  call: Call,
+  object: KubeObject,
+  unknownFields: readonly string[],
+  refuse: (problem: string) => Status,
+): Decoded | Status {
+  const mode = queryValue(call.request, 'fieldValidation');
+  const inText = mode === 'Ignore' ? [] : textComplaints(call.request);
+  const unknown = unknownFields.map((field) => `unknown field "${field}"`);
+  const all = [...inText, ...unknown];
+  if (mode === 'Strict' && all.length > 0) return refuse(`strict decoding error: ${all.join(', ')}`);
+  return { object, warnings: mode === 'Ignore' ? [] : [...new Set(all)] };
+}
+
+function checkCustomFields(
+  call: Call,
+  object: KubeObject,
+  refuse: (problem: string) => Status,
+): Decoded | Status {
+  const read = readCustomObject(object, call.info.resource as Resource);
+  if (typeof read === 'string') return refuse(read);
+  // Typed clients of the cluster's own look at no warnings.
+  return isTypedClient(call)
+    ? { object: read.object, warnings: [] }
+    : complained(call, read.object, read.unknown, refuse);
+}
+
+/** Checks types and unknown fields; what Go's decoder drops is dropped. */
+export function checkFields(
+  call: Call,
+  object: KubeObject,
+  refuse: (problem: string) => Status,
+): Decoded | Status {
+  if (call.info.resource?.custom !== undefined) return checkCustomFields(call, object, refuse);
+  if (isTypedClient(call)) return { object, warnings: [] };
+  const report = decodeReport(object, object.apiVersion, object.kind);
+  if (report.error !== undefined) return refuse(report.error);
+  const isWhole = report.unknownFields.length === 0 && !report.isLoose;
+  const known = isWhole
+    ? object
+    : (decodedObject(object, schemaOfKind(object.apiVersion, object.kind)) as KubeObject);
+  return complained(call, known, report.unknownFields, refuse);
+}
+
+/** A Content-Type without its parameters. */
+export function mediaTypeOf(contentType: string): string {
+  const end = contentType.indexOf(';');
+  return end < 0 ? contentType : contentType.slice(0, end);
+}
+
+/** The object in a POST or PUT, in the version in which it is stored. Models the decoding of handlers/create.go and update.go. */
+export function readBody(call: Call): Decoded | Status {
+  const resource = call.info.resource as Resource;
+  const { contentType } = call.request;
+  const media = mediaTypeOf(contentType);
+  if (media !== '' && !MEDIA_TYPES.includes(media)) return unsupportedMediaType(MEDIA_TYPES);
+  const { text } = call.request;
+  const unrecognized = (problem: string) =>
+    badRequest(
+      `the object provided is unrecognized (must be of type ${resource.kind}): ${problem}${text === undefined ? '' : ` (${bodySummary(text)})`}`,
+    );
+  const unreadableBody = (problem: string) =>
+    unrecognized(yamlProblem(call.request) ?? `couldn't get version/kind; json parse error: ${problem}`);
+  if (call.request.body === undefined || text === '') return unreadableBody(bodyProblem(call.request));
+  const body = call.request.body ?? {};
+  if (!isObject(body)) return unreadableBody(unreadable(body));
+  return resource.custom === undefined
+    ? readBuiltInBody(call, resource, body)
+    : readCustomBody(call, resource, body, unrecognized);
+}
+
+function readBuiltInBody(call: Call, resource: Resource, body: JsonObject): Decoded | Status {
+  const expected = apiVersionOf(resource.group, resource.version);
+  const apiVersion =
+    typeof body['apiVersion'] === 'string' && body['apiVersion'] !== '' ? body['apiVersion'] : expected;
+  const kind = typeof body['kind'] === 'string' && body['kind'] !== '' ? body['kind'] : resource.kind;
+  const problem = kindProblem(resource, apiVersion, kind);
+  if (problem !== undefined) return problem;
+  const whole =
+    body['apiVersion'] === apiVersion && body['kind'] === kind ? body : { ...body, apiVersion, kind };
+  const checked = checkFields(call, whole as unknown as KubeObject, (text) =>
+    badRequest(cannotHandleText(apiVersion, kind, text)),
+  );
+  if ('status' in checked && (checked as Status).kind === 'Status') return checked as Status;
+  const { object, warnings } = checked as Decoded;
+  return { object: fromVersion(resource, withSkeleton(object)), warnings };
+}
+
+/** Bodies of custom kinds have to say what they are. */
+function readCustomBody(
+  call: Call,
+  resource: Resource,
+  body: JsonObject,
+  unrecognized: (problem: string) => Status,
+): Decoded | Status {
+  const problem = customTypeProblem(body, resource, unrecognized);
+  if (problem !== undefined) return problem;
+  return checkFields(call, body as unknown as KubeObject, (text) =>
+    badRequest(cannotHandleText(resource.version, String(body['kind']), text)),
+  );
+}
+
+/** Parts that are structs in Go and so always there; everything behind relies on them. */
+const STRUCTS = ['spec', 'template'];
+
+function withContainers(spec: unknown): unknown {
+  return isObject(spec) && Array.isArray(spec['containers']) ? spec : { ...(spec as object), containers: [] };
+}
+
+/** What Go's decoder makes of parts that are not there: empty metadata, an empty spec, no containers. */
+export function withSkeleton(object: KubeObject): KubeObject {
+  let next = isObject(object.metadata) ? object : { ...object, metadata: {} };
+  const schema = schemaOfKind(next.apiVersion, next.kind);
+  for (const part of STRUCTS)
+    if (schema?.fields.get(part)?.type.is === 'ref' && !isObject(next[part])) next = { ...next, [part]: {} };
+  if (next.apiVersion !== 'v1') return next;
+  if (next.kind === 'Pod') return put(next, 'spec', withContainers(next['spec']));
+  if (next.kind !== 'PodTemplate') return next;
+  const template = next['template'] as JsonObject;
+  return put(next, 'template', put(template, 'spec', withContainers(template['spec'])));
+}
+
+const GO_STRUCT =
+  'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }';
+
+function unreadable(body: unknown): string {
+  if (body === '') return 'unexpected end of JSON input (<empty>)';
+  const type = Array.isArray(body) ? 'array' : typeof body === 'boolean' ? 'bool' : typeof body;
+  return `json: cannot unmarshal ${type} into Go value of type ${GO_STRUCT}`;
+}

@@ -1,0 +1,95 @@
+import { SortedMap } from '../../../../base/collections/sorted-map.ts';
+import type { KubeObject } from '../../../../kube/json/value.ts';
+import type { Resource } from '../../../../kube/kinds/kinds.ts';
+import { customResourcesIn, DEFINITIONS } from '../custom-resources/definitions.ts';
+import { metricsText, queuesText } from '../metrics.ts';
+import { hasSeat } from '../seats.ts';
+import type { Env, StageWorld } from '../types.ts';
+
+const NO_OBJECTS = SortedMap.empty<KubeObject>();
+
+/**
+ * What stages look into, over one dispatch: a class because a request makes one, and functions made anew for each request would cost more
+ * than what they do.
+ */
+export class DispatchWorld implements StageWorld {
+  private readonly env: Env;
+  /** Etcd prefix of a cache that a stage would have needed; empty when it found all. */
+  missing = '';
+
+  constructor(env: Env) {
+    this.env = env;
+  }
+
+  get nowUs(): number {
+    return this.env.context.nowUs;
+  }
+
+  get epochSeconds(): number {
+    return this.env.context.epochSeconds;
+  }
+
+  get ready(): boolean {
+    return this.env.draft.ready;
+  }
+
+  get allowPrivileged(): boolean {
+    return this.env.config.allowPrivileged ?? false;
+  }
+
+  get reachesEtcd(): boolean {
+    return this.env.draft.refusals === 0;
+  }
+
+  metrics(): string {
+    return metricsText(this.env.draft);
+  }
+
+  queues(): string {
+    return queuesText(this.env.draft);
+  }
+
+  hasSeat(level: string): boolean {
+    return hasSeat(this.env.draft, level);
+  }
+
+  next(): number {
+    return this.env.context.random.next();
+  }
+
+  work(inUs: number): number {
+    return this.env.context.work(inUs);
+  }
+
+  cached(prefix: string, key: string): KubeObject | undefined {
+    return this.env.draft.caches.get(prefix)?.objects.get(key);
+  }
+
+  objectsOf(prefix: string): SortedMap<KubeObject> {
+    return this.env.draft.caches.get(prefix)?.objects ?? NO_OBJECTS;
+  }
+
+  writing(prefix: string): readonly KubeObject[] {
+    return this.env.draft.flights.flatMap(({ call: { info, plan } }) =>
+      plan.kind === 'write' && info.resource?.etcdPrefix === prefix ? [plan.object] : [],
+    );
+  }
+
+  classes(prefix: string): SortedMap<KubeObject> {
+    const cache = this.env.draft.caches.get(prefix);
+    if (cache?.phase !== 'ready') this.missing = prefix;
+    return cache?.objects ?? NO_OBJECTS;
+  }
+
+  get custom(): readonly Resource[] {
+    return customResourcesIn(this.objectsOf(DEFINITIONS));
+  }
+
+  cachedIn(prefix: string, namespace: string): readonly KubeObject[] {
+    const cache = this.env.draft.caches.get(prefix);
+    if (cache === undefined || cache.objects.size === 0) return [];
+    const range =
+      namespace === '' ? cache.objects.range('') : cache.objects.range(`${namespace}/`, `${namespace}0`);
+    return range.map(([, object]) => object);
+  }
+}

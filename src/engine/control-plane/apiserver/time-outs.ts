@@ -1,0 +1,60 @@
+import { type Status, timeout } from '../../../kube/api/status.ts';
+import { refuse } from './response.ts';
+import { closeWatches, loseConnection, readTimeoutError } from './etcd-connections.ts';
+import { endpointOf, TCP_TIMEOUT_IN_US } from './etcd-client.ts';
+import { isGranting } from './event-lease.ts';
+import { deadlineOf, removeInFlight, SWEEP_IN_US } from './in-flight.ts';
+import { releaseSeat, resumeLeased } from './requests.ts';
+import { noSeat, takeOverdue } from './seats.ts';
+import type { Call, Env, InFlightRequest } from './types.ts';
+
+/**
+ * What a client is told whose request took too long. A read's answer comes from a filter that writes a Status without saying that it is one.
+ * Models handlers/finisher and server/filters/timeout.go.
+ */
+function timeoutOf({ info }: Call): Status {
+  const reads = info.verb === 'get' || info.verb === 'list' || info.verb === 'watch';
+  if (!reads) return timeout('request did not complete within requested timeout - context deadline exceeded');
+  const {
+    kind: _kind,
+    apiVersion: _version,
+    ...bare
+  } = timeout('request did not complete within the allotted timeout');
+  return bare as Status;
+}
+
+/** Once a second while something waits: ends what is too late, and leaves an etcd member that says nothing at all. */
+export function sweep(env: Env): void {
+  const { draft, context } = env;
+  for (const call of takeOverdue(draft, context.nowUs)) refuse(call, env, noSeat(), 0);
+  const late = (flight: InFlightRequest) => flight.deadlineUs <= context.nowUs && !flight.streaming;
+  for (const flight of draft.flights.filter(late)) {
+    removeInFlight(env, flight);
+    refuse(flight.call, env, timeoutOf(flight.call), 0);
+    releaseSeat(env, flight.call);
+  }
+  // Who had asked for the lease may be gone.
+  if (!isGranting(draft)) resumeLeased(env);
+  const tooEarly = draft.early.filter((call) => deadlineOf(call) <= context.nowUs);
+  if (tooEarly.length > 0) draft.early = draft.early.filter((call) => !tooEarly.includes(call));
+  for (const call of tooEarly) refuse(call, env, timeoutOf(call), 0);
+  if (!draft.reconnecting && isSilent(env)) {
+    const member = endpointOf(draft, env.config);
+    context.note('apiserver.etcd-silent', { seconds: TCP_TIMEOUT_IN_US / 1_000_000 });
+    closeWatches(env, member);
+    loseConnection(env, member, readTimeoutError(env, member), false);
+  }
+  draft.sweeping =
+    draft.flights.some((flight) => !flight.streaming) || draft.early.length > 0 || draft.reconnecting;
+  if (draft.sweeping)
+    context.timer({ name: 'sweep', afterInUs: SWEEP_IN_US, periodic: true, background: true });
+}
+
+function isSilent({ draft, context }: Env): boolean {
+  const since = context.nowUs - TCP_TIMEOUT_IN_US;
+  return (
+    draft.lastHeardUs < since &&
+    (draft.early.some((call) => call.receivedAtUs < since) ||
+      draft.flights.some((flight) => flight.waitsFor === 'etcd' && flight.sent && flight.sentAtUs < since))
+  );
+}

@@ -1,0 +1,58 @@
+/** What kube-scheduler says of itself at /metrics, as far as its state tells. Models pkg/scheduler/metrics. */
+import { isLeading } from '../../client-go/lease-election.ts';
+import { leaderMetric, type MetricFamily } from '../../os/metrics.ts';
+import { GATES } from './queue.ts';
+import type { SchedulerState } from './types.ts';
+
+/** How many Pods each plugin has refused. */
+function refusals({ active, backoff, unschedulable }: SchedulerState['queue']): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const queue of [active, backoff, unschedulable])
+    for (const { rejectors } of queue.values())
+      for (const plugin of rejectors) counts.set(plugin, (counts.get(plugin) ?? 0) + 1);
+  return counts;
+}
+
+export function schedulerMetrics(state: SchedulerState): readonly MetricFamily[] {
+  const { config, queue, cache, binding, election, scheduled } = state;
+  const profile = config.schedulerName ?? 'default-scheduler';
+  const gated = [...queue.unschedulable.values()].filter(({ rejectors }) => rejectors.includes(GATES)).length;
+  const byLabel = (label: string, values: Readonly<Record<string, number>>) =>
+    Object.entries(values).map(([name, value]) => ({ labels: { [label]: name }, value }));
+  return [
+    leaderMetric('kube-scheduler', isLeading(election)),
+    {
+      name: 'scheduler_pending_pods',
+      stability: 'STABLE',
+      type: 'gauge',
+      samples: byLabel('queue', {
+        active: queue.active.size,
+        backoff: queue.backoff.size,
+        gated,
+        unschedulable: queue.unschedulable.size - gated,
+      }),
+    },
+    {
+      name: 'scheduler_cache_size',
+      stability: 'ALPHA',
+      type: 'gauge',
+      samples: byLabel('type', {
+        assumed_pods: binding.size,
+        nodes: cache.nodes.length,
+        pods: cache.pods.size,
+      }),
+    },
+    {
+      name: 'scheduler_schedule_attempts_total',
+      stability: 'STABLE',
+      type: 'counter',
+      samples: scheduled === 0 ? [] : [{ labels: { profile, result: 'scheduled' }, value: scheduled }],
+    },
+    {
+      name: 'scheduler_unschedulable_pods',
+      stability: 'BETA',
+      type: 'gauge',
+      samples: Array.from(refusals(queue), ([plugin, value]) => ({ labels: { plugin, profile }, value })),
+    },
+  ];
+}

@@ -1,0 +1,229 @@
+/** The Linux kernel of one node, as far as the network goes: sockets of all programs on it, the rules that kube-proxy wrote, and the ways to other nodes. */
+import { SortedMap } from '../../../base/collections/sorted-map.ts';
+import type { Context, Delivery, Part } from '../../sim/part.ts';
+import {
+  callSocket,
+  forgetOwner,
+  NO_SOCKETS,
+  nextWakeUs,
+  receivePacket,
+  wakeSockets,
+} from '../../os/net/sockets.ts';
+import type { SocketNotification, SocketStep } from '../../os/net/sockets-table.ts';
+import type { IpvsRequest } from '../../wires/ipvs.ts';
+import { RULES_FLUSHED_TIMER, POD_LINK, type RuleRequest } from '../../wires/netlink.ts';
+import { endpointText, mayBeLost, type Packet, type Translation } from '../../wires/packet.ts';
+import type { Syscall } from '../../wires/syscall.ts';
+import { expireTracks } from './conntrack.ts';
+import { nodeKernelViewState } from './view-state.ts';
+import { forwardPacket, isLocalAddress, type Origin, type NodeRoutes } from './forwarding.ts';
+import { answerRules, boundAddresses, createRules, type Rules } from './rules.ts';
+import type { NodeKernelConfig, NodeKernelState } from './types.ts';
+
+const SWEEP_IN_US = 30_000_000;
+
+const labelOf = ({ payload, source, destination }: Packet): string =>
+  `${payload === null ? '' : `${payload.label} · `}${endpointText(source)} → ${endpointText(destination)}`;
+
+function sendOn(packet: Packet, peer: string, context: Context): void {
+  const { segment, payload, flow, numbered } = packet;
+  context.send({
+    to: peer,
+    wire: 'packet',
+    verb: payload === null ? segment : payload.verb,
+    label: labelOf as (body: never) => string,
+    body: packet,
+    role: 'event',
+    mayBeLost: mayBeLost(packet),
+    // It carries nothing of a request.
+    ...(segment === 'ACK' ? { exchange: 0, background: true } : { exchange: flow }),
+    // No clock is to blame for what is sent again, but the request.
+    ...(numbered?.isAgain === true ? { cause: flow, background: false } : {}),
+  });
+}
+
+/** Tells a program what has happened to one of its sockets. */
+export function emitSocketEvent(
+  { owner, event, flow, isAnswer }: SocketNotification,
+  context: Context,
+  translation?: Translation,
+): void {
+  const isData = event.event === 'data';
+  context.send({
+    to: owner,
+    wire: 'syscall',
+    verb: isData ? event.payload.verb : event.event === 'failed' ? event.why : 'closed',
+    label: isData ? event.payload.label : event.socket,
+    // What stays on this node is on no wire between kernels that could show why it came here.
+    body: translation === undefined ? event : { ...event, translation },
+    role: isAnswer ? 'answer' : 'event',
+    exchange: flow,
+  });
+}
+
+/** Carries packets from hand to hand until all have left the node or reached a program. */
+function settle(
+  state: NodeKernelState,
+  config: NodeKernelConfig,
+  first: readonly (readonly [Packet, Origin])[],
+  context: Context,
+): NodeKernelState {
+  let now = state;
+  const routeTo = (address: string) => {
+    const peer = config.routeTo(address);
+    return peer !== undefined && context.isThere(peer) ? peer : undefined;
+  };
+  const around: NodeRoutes = {
+    routeTo,
+    nowUs: context.nowUs,
+    chance: () => context.random.next(),
+    isLocal: (address) => isLocalAddress(now, config, address),
+  };
+  const waiting = [...first];
+  for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
+    const step = forwardPacket(now, config, next[0], next[1], around);
+    now = step.state;
+    const { forwarded } = step;
+    if (forwarded.to === 'wire') sendOn(forwarded.packet, forwarded.peer, context);
+    if (forwarded.to !== 'here') continue;
+    const heard = receivePacket(now.sockets, forwarded.packet, context);
+    now = hearAll(now, heard, context, forwarded.packet.translation);
+    for (const packet of heard.packets) waiting.push([packet, originOf(now, packet)]);
+  }
+  return now;
+}
+
+const originOf = ({ pods }: NodeKernelState, { source }: Packet): Origin =>
+  pods.has(source.address) ? 'pod' : 'host';
+
+function hearAll(
+  state: NodeKernelState,
+  { table, heard }: SocketStep,
+  context: Context,
+  translation?: Translation,
+): NodeKernelState {
+  for (const one of heard) emitSocketEvent(one, context, translation);
+  return table === state.sockets ? state : { ...state, sockets: table };
+}
+
+function take(
+  state: NodeKernelState,
+  config: NodeKernelConfig,
+  step: SocketStep,
+  context: Context,
+): NodeKernelState {
+  const now = hearAll(state, step, context);
+  const sent = step.packets.map((packet) => [packet, originOf(now, packet)] as const);
+  return settle(now, config, sent, context);
+}
+
+/** One timer wakes it for the connection that is given up next, and for what is sent again. */
+function armWake(before: NodeKernelState, now: NodeKernelState, context: Context): void {
+  const [had, has] = [before.sockets, now.sockets];
+  if (had.deadlines === has.deadlines && had.resends === has.resends) return;
+  const dueUs = nextWakeUs(has);
+  if (dueUs === nextWakeUs(had)) return;
+  if (Number.isFinite(dueUs))
+    context.timer({ name: 'give-up', afterInUs: dueUs - context.nowUs, periodic: true, background: true });
+  else context.cancel('give-up');
+}
+
+/** An empty chain that kube-proxy keeps to see whether somebody has flushed the rules. */
+const CANARY = 'KUBE-PROXY-CANARY';
+
+function notifyProxy(before: Rules, after: Rules, { proxy }: NodeKernelConfig, context: Context): void {
+  if (proxy === undefined) return;
+  for (const family of ['ipv4', 'ipv6'] as const) {
+    const [had, has] = [before, after].map(({ iptables }) => iptables[family].tables.mangle.has(CANARY));
+    if (had && !has) context.stir(proxy, `${RULES_FLUSHED_TIMER}${family}`, '');
+  }
+}
+
+function answerNetlink(
+  state: NodeKernelState,
+  config: NodeKernelConfig,
+  request: RuleRequest | IpvsRequest,
+  { from, exchange }: Extract<Delivery, { kind: 'message' }>,
+  context: Context,
+): NodeKernelState {
+  const { rules, answer } = answerRules(state.rules, request, context.nowUs);
+  const verb = answer.ok ? 'ok' : 'error';
+  context.send({
+    to: from,
+    wire: 'netlink',
+    verb,
+    label: request.kind,
+    body: answer,
+    role: 'answer',
+    exchange,
+  });
+  if (rules === state.rules) return state;
+  notifyProxy(state.rules, rules, config, context);
+  const bound = rules.ipvs === state.rules.ipvs ? state.bound : new Set(boundAddresses(rules));
+  return { ...state, rules, bound };
+}
+
+/** `ADD pod address` and `DEL pod address`: what the runtime's network plugin does to veth pairs and the bridge. */
+function changePods(state: NodeKernelState, data: string): NodeKernelState {
+  const [verb, pod = '', address = ''] = data.split(' ');
+  if (verb === 'DEL') return { ...state, pods: state.pods.without(address) };
+  const link = { pod, device: `veth${address.split('.').slice(2).join('x')}` };
+  const bridge = state.bridge === '' ? address.replace(/\d+$/, '1') : state.bridge;
+  return { ...state, pods: state.pods.with(address, link), bridge };
+}
+
+function handle(
+  state: NodeKernelState,
+  delivery: Delivery,
+  config: NodeKernelConfig,
+  context: Context,
+): NodeKernelState {
+  if (delivery.kind === 'reset')
+    return take(state, config, forgetOwner(state.sockets, delivery.peer), context);
+  if (delivery.kind === 'timer') {
+    if (delivery.name.startsWith(POD_LINK)) return changePods(state, delivery.data as string);
+    if (delivery.name === 'give-up') return take(state, config, wakeSockets(state.sockets, context), context);
+    return { ...state, tracked: expireTracks(state.tracked, context.nowUs) };
+  }
+  if (delivery.kind !== 'message') return state;
+  const { wire, body, from, exchange, hop } = delivery;
+  if (wire === 'netlink')
+    return answerNetlink(state, config, body as RuleRequest | IpvsRequest, delivery, context);
+  if (wire === 'packet') {
+    const packet = body as Packet;
+    const numbered = packet.flow === 0 ? { ...packet, flow: exchange } : packet;
+    return settle(state, config, [[numbered, 'wire']], context);
+  }
+  const flow = exchange === 0 ? hop : exchange;
+  return take(state, config, callSocket(state.sockets, from, body as Syscall, flow, context), context);
+}
+
+export function createNodeKernel(config: NodeKernelConfig): Part<NodeKernelState> {
+  return {
+    id: config.id,
+    kind: 'node-kernel',
+    title: 'kernel',
+    machine: config.machine,
+    start: () => ({
+      pods: SortedMap.empty(),
+      bridge: '',
+      sockets: NO_SOCKETS,
+      tracked: SortedMap.empty(),
+      rules: createRules(),
+      bound: new Set(),
+      translations: 0,
+      recent: [],
+    }),
+    handle: (state, delivery, context) => {
+      const now = handle(state, delivery, config, context);
+      armWake(state, now, context);
+      if (now.tracked.size > 0 && (state.tracked.size === 0 || isSweep(delivery)))
+        context.timer({ name: 'sweep', afterInUs: SWEEP_IN_US, periodic: true, background: true });
+      return now;
+    },
+    survive: () => undefined,
+    viewState: (state) => nodeKernelViewState(config, state),
+  };
+}
+
+const isSweep = (delivery: Delivery) => delivery.kind === 'timer' && delivery.name === 'sweep';

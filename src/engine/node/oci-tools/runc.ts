@@ -1,0 +1,15 @@
+import type { Part } from '../../sim/part.ts';
+import { type ToolBehavior, createTool, type ToolConfig, type ToolState } from './tool.ts';
+
+/** Namespaces, cgroup, mounts: most of what a start takes is `create`. */
+const RUNC: ToolBehavior = {
+  kind: 'runc',
+  title: 'runc',
+  workInUs: { prepare: 0, create: 31_000, start: 7_000, kill: 2_000, delete: 3_000 },
+  asks: () => null,
+  givesPids: true,
+  remembers: true,
+};
+
+/** The program that makes a process of a bundle and is gone again. Models runc create.go, start.go, kill.go and delete.go. */
+export const createRunc = (config: ToolConfig): Part<ToolState> => createTool(config, RUNC);

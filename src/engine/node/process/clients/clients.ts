@@ -1,0 +1,21 @@
+/** Every program that talks to others once, by its name. */
+import type { Client } from './client.ts';
+import { mysqladmin, nc, pgIsReady, ping, telnet } from './connectivity.ts';
+import { curl } from './curl.ts';
+import { getent, nslookup } from './dns-tools.ts';
+import { redisCli } from './redis-cli.ts';
+import { wget } from './wget.ts';
+
+export const CLIENTS: ReadonlyMap<string, Client> = new Map<string, Client>([
+  ['wget', wget],
+  ['curl', curl],
+  ['nslookup', nslookup],
+  ['getent', getent],
+  ['nc', nc],
+  ['ping', ping],
+  ['telnet', telnet],
+  ['redis-cli', redisCli],
+  ['pg_isready', pgIsReady],
+  ['mysqladmin', mysqladmin],
+  ['mariadb-admin', mysqladmin],
+]);

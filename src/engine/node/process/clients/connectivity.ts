@@ -1,0 +1,192 @@
+/**
+ * Connectivity checks: nc, telnet, ping, pg_isready and mysqladmin. Models busybox networking/nc_bloaty.c,
+ * nc.c, telnet.c, ping.c.
+ */
+import { type Flags, flagValue, getopt } from '../../../../base/getopt.ts';
+import { textOfRequest } from '../../../os/http-servers/message-text.ts';
+import type { ClientProgramConfig, ProgramEnvironment, ProgramResult } from '../../../wires/program.ts';
+import { isWebRequest } from '../../../wires/web.ts';
+import { addressOfName } from '../lookup.ts';
+import type { IoResult, Script } from '../script.ts';
+import { type Client, ended, type ClientContinuation } from './client.ts';
+import { durationFlagInUs } from './duration-flag.ts';
+
+const SECOND = 1_000_000;
+const MINUTE = 60 * SECOND;
+
+/** The C library's words for what went wrong. */
+function socketErrorText(heard: IoResult | undefined, { resolver }: ProgramEnvironment): string {
+  if (heard?.heard === 'failed' && heard.why === 'ECONNREFUSED') return 'Connection refused';
+  if (heard?.heard === 'failed' && heard.why === 'ECONNRESET') return 'Connection reset by peer';
+  return resolver === 'musl' ? 'Operation timed out' : 'Connection timed out';
+}
+
+const isThere = (heard: IoResult | undefined) => heard?.heard === 'answer' || heard?.heard === 'closed';
+
+function* knock(
+  place: ProgramEnvironment,
+  address: string,
+  port: number,
+  connectInUs?: number,
+): Script<IoResult | undefined> {
+  const wish = { do: 'talk', protocol: 'tcp', to: { address, port }, payload: null } as const;
+  const [heard] = yield [connectInUs === undefined ? wish : { ...wish, connectInUs }];
+  return heard;
+}
+
+/** Text of what another program said; HTTP arrives as text too when it was asked as text. */
+const textOf = (heard: IoResult | undefined) =>
+  heard?.heard === 'answer' && typeof heard.payload.body === 'string' ? heard.payload.body : '';
+
+/** Says what came on standard input, if anything did, and waits for one answer. */
+function* talkOrKnock(
+  place: ClientProgramConfig,
+  address: string,
+  port: number,
+  flags: Flags,
+): Script<IoResult | undefined> {
+  const waitInUs = durationFlagInUs(flags, 'w');
+  if (flags.values.has('z') || place.stdin === '') return yield* knock(place, address, port, waitInUs);
+  const [line = ''] = place.stdin.split('\n');
+  const payload = { verb: line.split(' ')[0]?.trim() || 'data', label: line.trim(), body: place.stdin };
+  const protocol = flags.values.has('u') ? 'udp' : 'tcp';
+  const withinUs = waitInUs ?? MINUTE;
+  const [heard] = yield [{ do: 'talk', protocol, to: { address, port }, payload, withinUs }];
+  return heard;
+}
+
+const isPort = (text: string) => /^\d{1,5}$/.test(text) && Number(text) >= 1 && Number(text) <= 65_535;
+
+/** `nc -l -p 8080`: one connection, to which it says its standard input; it prints what it was told. With -k it goes on. */
+function* listen(place: ClientProgramConfig, flags: Flags): Script<ProgramResult | ClientContinuation> {
+  const text = flagValue(flags, 'p') ?? flags.operands.at(-1) ?? '';
+  if (!isPort(text)) return ended(1, '', `nc: bad port '${text}'\n`);
+  const port = Number(text);
+  const payload = { verb: 'data', label: '', body: place.stdin };
+  const [heard] = yield [{ do: 'accept', port, payload }];
+  const body = heard?.heard === 'answer' ? heard.payload.body : '';
+  const out = isWebRequest(body) ? textOfRequest(body) : textOf(heard);
+  return flags.values.has('k') ? { out, memory: '' } : ended(0, out);
+}
+
+export const nc: Client = function* nc({ place, args }) {
+  const flags = getopt(args, 'lkzvunw:p:i:q:Ne:s:');
+  if (flags.values.has('l')) return yield* listen(place, flags);
+  const [host = '', port = ''] = flags.operands;
+  if (host === '') return ended(1, '', 'nc: no host given\n');
+  if (!isPort(port)) return ended(1, '', `nc: bad port '${port}'\n`);
+  const number = Number(port);
+  const { address } = yield* addressOfName(place, host);
+  if (address === '') return ended(1, '', `nc: bad address '${host}'\n`);
+  const [isVerbose, isScan] = [flags.values.has('v'), flags.values.has('z')];
+  const where = `${host} (${address}:${number})`;
+  const opened = isVerbose ? `${where} open\n` : '';
+  // A scan of UDP ports hears nothing from those that are open.
+  if (isScan && flags.values.has('u')) return ended(0, '', opened);
+  const heard = yield* talkOrKnock(place, address, number, flags);
+  if (isThere(heard) || heard?.heard === 'nothing') return ended(0, textOf(heard), opened);
+  const why = socketErrorText(heard, place);
+  if (isVerbose) return ended(1, '', `nc: ${where}: ${why}\n`);
+  return ended(1, '', isScan ? '' : `nc: can't connect to remote host (${address}): ${why}\n`);
+};
+
+export const telnet: Client = function* telnet({ place, args }) {
+  const [host = '', port = '23'] = args.filter((word) => !word.startsWith('-'));
+  const { address } = yield* addressOfName(place, host);
+  if (address === '') return ended(1, '', `telnet: bad address '${host}'\n`);
+  const heard = yield* knock(place, address, Number(port) || 23);
+  if (isThere(heard)) return ended(0, `Connected to ${host}\n`);
+  return ended(
+    1,
+    '',
+    `telnet: can't connect to remote host (${address}): ${socketErrorText(heard, place)}\n`,
+  );
+};
+
+const inMilliseconds = (us: number) => (us / 1000).toFixed(3);
+
+/** Hops on the way: Pods of one node hang on one bridge, others are behind the kernels of two nodes. */
+const hopsTo = (own: string, other: string) =>
+  own.replace(/\d+$/, '') === other.replace(/\d+$/, '') ? 64 : 62;
+
+/** One ping and the second behind it, which the last one does not wait for. */
+function* pingOnce(
+  address: string,
+  sequence: number,
+  waitInUs: number,
+  isLast: boolean,
+): Script<{ readonly tookInUs: number | null }> {
+  const restInUs = isLast ? 0 : SECOND;
+  const payload = { verb: 'ping', label: address, body: sequence };
+  const [heard, beat] = yield [
+    { do: 'talk', protocol: 'icmp', to: { address, port: 0 }, payload, withinUs: waitInUs },
+    { do: 'rest', inUs: restInUs },
+  ];
+  // The rest began with the ping, and so tells when that was.
+  return { tookInUs: heard?.heard === 'answer' && beat ? heard.atUs - (beat.atUs - restInUs) : null };
+}
+
+export const ping: Client = function* ping({ place, args }, sent, known) {
+  const flags = getopt(args, 'c:W:w:i:qs:4n');
+  const [host = ''] = flags.operands;
+  const count = Math.min(1000, Number(flagValue(flags, 'c') ?? 0)) || 0;
+  const waitInUs = durationFlagInUs(flags, 'W') ?? 10 * SECOND;
+  const address = known || (yield* addressOfName(place, host)).address;
+  if (address === '') return ended(1, '', `ping: bad address '${host}'\n`);
+  const head = sent === 0 ? `PING ${host} (${address}): 56 data bytes\n` : '';
+  const lineOf = (n: number, took: number) =>
+    `64 bytes from ${address}: seq=${n} ttl=${hopsTo(place.address, address)} time=${inMilliseconds(took)} ms\n`;
+  if (count === 0) {
+    const { tookInUs } = yield* pingOnce(address, sent, SECOND, false);
+    return { out: head + (tookInUs === null ? '' : lineOf(sent, tookInUs)), memory: address };
+  }
+  const times: number[] = [];
+  let out = head;
+  for (let n = 0; n < count; n += 1) {
+    const { tookInUs } = yield* pingOnce(address, n, n === count - 1 ? waitInUs : SECOND, n === count - 1);
+    if (tookInUs === null) continue;
+    out += lineOf(n, tookInUs);
+    times.push(tookInUs);
+  }
+  const lost = Math.round(((count - times.length) * 100) / count);
+  out += `\n--- ${host} ping statistics ---\n${count} packets transmitted, ${times.length} packets received, ${lost}% packet loss\n`;
+  if (times.length === 0) return ended(1, out);
+  const sum = times.reduce((all, one) => all + one, 0);
+  const [least, mean, most] = [Math.min(...times), sum / times.length, Math.max(...times)].map(
+    inMilliseconds,
+  );
+  return ended(0, `${out}round-trip min/avg/max = ${least}/${mean}/${most} ms\n`);
+};
+
+export const pgIsReady: Client = function* pgIsReady({ place, args }) {
+  const { values } = getopt(args, 'h:p:U:d:t:q', { host: 'h:', port: 'p:', username: 'U:', dbname: 'd:' });
+  const host = values.get('h')?.at(-1) ?? '';
+  const port = Number(values.get('p')?.at(-1) ?? 5432);
+  const { address } = host === '' ? { address: place.address } : yield* addressOfName(place, host);
+  const heard = address === '' ? undefined : yield* knock(place, address, port, 3 * SECOND);
+  const isReady = isThere(heard);
+  const shown = `${host === '' ? '/var/run/postgresql' : host}:${port}`;
+  const text = `${shown} - ${isReady ? 'accepting connections' : 'no response'}\n`;
+  return ended(isReady ? 0 : 2, values.has('q') ? '' : text);
+};
+
+export const mysqladmin: Client = function* mysqladmin({ place, args }) {
+  const { values } = getopt(args, 'h:P:u:p', {
+    host: 'h:',
+    port: 'P:',
+    user: 'u:',
+    password: 'password:',
+    silent: 's',
+  });
+  const host = values.get('h')?.at(-1) ?? 'localhost';
+  const port = Number(values.get('P')?.at(-1) ?? 3306);
+  const { address } = yield* addressOfName(place, host);
+  const heard = address === '' ? undefined : yield* knock(place, address, port, 10 * SECOND);
+  if (isThere(heard)) return ended(0, 'mysqld is alive\n');
+  const code = address === '' ? '-2' : socketErrorText(heard, place) === 'Connection refused' ? '111' : '110';
+  return ended(
+    1,
+    '',
+    `mysqladmin: connect to server at '${host}' failed\nerror: 'Can't connect to MySQL server on '${host}:${port}' (${code})'\nCheck that mysqld is running on ${host} and that the port is ${port}.\n`,
+  );
+};

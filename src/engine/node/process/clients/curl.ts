@@ -1,0 +1,285 @@
+/** curl, as far as manifests and teachers use it. Models src/tool_operate.c, tool_writeout.c and lib/. */
+import { type Flags, flagValue, getopt } from '../../../../base/getopt.ts';
+import { statusLine } from '../../../os/http-servers/http-text.ts';
+import { headerOf } from '../../../os/http-servers/types.ts';
+import type { ProgramResult } from '../../../wires/program.ts';
+import type { WebRequest, WebResponse } from '../../../wires/web.ts';
+import { addressOfName } from '../lookup.ts';
+import type { IoResult, Script } from '../script.ts';
+import {
+  httpRequest,
+  type Client,
+  ended,
+  headerLines,
+  redirected,
+  type Reply,
+  type Run,
+  type Url,
+  urlOf,
+} from './client.ts';
+import { durationFlagInUs } from './duration-flag.ts';
+
+const VERSION = 'curl/7.88.1';
+const REDIRECTS_MAX = 50;
+const CONNECT_IN_US = 300_000_000;
+const LONG = {
+  silent: 's',
+  'show-error': 'S',
+  verbose: 'v',
+  include: 'i',
+  head: 'I',
+  output: 'o:',
+  'write-out': 'w:',
+  header: 'H:',
+  data: 'd:',
+  'data-raw': 'd:',
+  'data-binary': 'd:',
+  'data-urlencode': 'd:',
+  json: 'json:',
+  request: 'X:',
+  location: 'L',
+  insecure: 'k',
+  'max-time': 'm:',
+  'connect-timeout': 'connect-timeout:',
+  resolve: 'resolve:',
+  fail: 'f',
+  'user-agent': 'A:',
+  user: 'u:',
+  get: 'G',
+  ipv4: '4',
+  http1: 'http1.1',
+  'http1.1': 'http1.1',
+  'no-progress-meter': 's',
+  retry: 'retry:',
+  'retry-connrefused': 'retry-connrefused',
+  'retry-delay': 'retry-delay:',
+  compressed: 'compressed',
+  'remote-name': 'O',
+};
+
+interface Got {
+  readonly response: WebResponse | null;
+  readonly url: Url;
+  /** Number of the error and what is said of it; 0 = none. */
+  readonly error: readonly [code: number, text: string];
+  /** What -v tells. */
+  readonly told: string;
+  /** Of all responses on the way, what -i and -L show. */
+  readonly heads: string;
+  readonly address: string;
+  readonly atUs: number;
+}
+
+const headOf = ({ code, headers }: WebResponse): string =>
+  [statusLine(code, headerOf(headers, 'Server')), ...headers.map(([name, value]) => `${name}: ${value}`), '']
+    .map((line) => `${line}\r\n`)
+    .join('');
+
+function headersOf(
+  { values }: Flags,
+  body: string,
+  hasBody: boolean,
+): readonly (readonly [string, string])[] {
+  const own = headerLines(values.get('H'));
+  const isJson = values.has('json');
+  const usual: (readonly [string, string])[] = [
+    ['User-Agent', values.get('A')?.at(-1) ?? VERSION],
+    ['Accept', isJson ? 'application/json' : '*/*'],
+    ...(hasBody
+      ? ([
+          ['Content-Length', String(body.length)],
+          ['Content-Type', isJson ? 'application/json' : 'application/x-www-form-urlencoded'],
+        ] as const)
+      : []),
+  ];
+  return [...usual.filter(([name]) => headerOf(own, name) === undefined), ...own];
+}
+
+function requestOf({ authority, path }: Url, flags: Flags): WebRequest {
+  const { values } = flags;
+  const parts = [...(values.get('d') ?? []), ...(values.get('json') ?? [])];
+  const body = parts.join('&');
+  const isQuery = values.has('G');
+  const hasBody = parts.length > 0 && !isQuery;
+  const method = values.get('X')?.at(-1) ?? (values.has('I') ? 'HEAD' : hasBody ? 'POST' : 'GET');
+  const headers = headersOf(flags, body, hasBody);
+  return {
+    method,
+    host: headerOf(headers, 'Host') ?? authority,
+    path: isQuery && body !== '' ? `${path}${path.includes('?') ? '&' : '?'}${body}` : path,
+    headers: headers.filter(([name]) => name.toLowerCase() !== 'host'),
+    body: hasBody ? body : '',
+  };
+}
+
+const milliseconds = (us: number) => Math.round(us / 1000);
+
+/** Why nothing has come, after so long. */
+function errorOf(
+  heard: IoResult | undefined,
+  { host, port, scheme }: Url,
+  sinceUs: number,
+): readonly [number, string] {
+  const after = milliseconds((heard?.atUs ?? sinceUs) - sinceUs);
+  if (heard?.heard === 'nothing')
+    return [28, `Operation timed out after ${after} milliseconds with 0 bytes received`];
+  // Nobody here speaks TLS.
+  if (heard?.heard !== 'failed')
+    return scheme === 'https'
+      ? [35, 'error:0A00010B:SSL routines::wrong version number']
+      : [52, 'Empty reply from server'];
+  if (heard.why === 'ECONNRESET') return [56, 'Recv failure: Connection reset by peer'];
+  if (heard.why === 'ETIMEDOUT') return [28, `Connection timed out after ${after} milliseconds`];
+  return [7, `Failed to connect to ${host} port ${port} after ${after} ms: Couldn't connect to server`];
+}
+
+/** `--resolve a.b:80:10.0.0.1` */
+function resolved({ values }: Flags, { host, port }: Url): string | undefined {
+  for (const entry of values.get('resolve') ?? []) {
+    const [name, number, ...address] = entry.split(':');
+    if (name === host && Number(number) === port) return address.join(':');
+  }
+  return undefined;
+}
+
+/** What -v tells of a connection and a request on it. */
+function verboseRequestText({ host, port }: Url, address: string, request: WebRequest): string {
+  const lines = [
+    `${request.method} ${request.path} HTTP/1.1`,
+    `Host: ${request.host}`,
+    ...request.headers.map(([name, value]) => `${name}: ${value}`),
+    '',
+  ];
+  const asked = lines.map((line) => `> ${line}\n`).join('');
+  return `* Connected to ${host} (${address}) port ${port} (#0)\n${asked}`;
+}
+
+const CLOSING = '* Closing connection 0\n';
+
+/** An end without a response. */
+function failed(url: Url, address: string, request: WebRequest, { heard }: Reply, sinceUs: number) {
+  const trying = `*   Trying ${address}:${url.port}...\n`;
+  const error =
+    heard?.heard === 'answer'
+      ? ([1, 'Received HTTP/0.9 when not allowed'] as const)
+      : errorOf(heard, url, sinceUs);
+  const isConnected = heard?.heard !== 'failed' || heard.why === 'ECONNRESET';
+  const why = heard?.heard === 'failed' && heard.why === 'ECONNREFUSED' ? 'refused' : 'timed out';
+  const told = isConnected
+    ? verboseRequestText(url, address, request)
+    : `* connect to ${address} port ${url.port} failed: Connection ${why}\n`;
+  const atUs = heard?.atUs ?? sinceUs;
+  return { response: null, url, address, told: `${trying}${told}* ${error[1]}\n${CLOSING}`, error, atUs };
+}
+
+function* talk({ place, startedAtUs }: Run, url: Url, flags: Flags): Script<Omit<Got, 'heads'>> {
+  const given = resolved(flags, url);
+  const { address } = given === undefined ? yield* addressOfName(place, url.host) : { address: given };
+  if (address === '') {
+    const text = `Could not resolve host: ${url.host}`;
+    return { response: null, url, address, atUs: startedAtUs, told: `* ${text}\n`, error: [6, text] };
+  }
+  const request = requestOf(url, flags);
+  const withinUs = durationFlagInUs(flags, 'm');
+  const connectInUs = durationFlagInUs(flags, 'connect-timeout') ?? CONNECT_IN_US;
+  const times = withinUs === undefined ? { connectInUs } : { connectInUs, withinUs };
+  const reply = yield* httpRequest(url, address, request, times);
+  const { response, heard } = reply;
+  if (response === undefined) return failed(url, address, request, reply, startedAtUs);
+  const lines = headOf(response).replaceAll('\r', '').split('\n').slice(0, -1);
+  const told = `*   Trying ${address}:${url.port}...\n${verboseRequestText(url, address, request)}${lines.map((line) => `< ${line}\n`).join('')}* Connection #0 to host ${url.host} left intact\n`;
+  return { response, url, address, told, error: [0, ''], atUs: heard?.atUs ?? startedAtUs };
+}
+
+function* get(run: Run, first: Url, flags: Flags): Script<Got> {
+  let [url, told, heads] = [first, '', ''];
+  for (let n = 0; ; n += 1) {
+    const got = yield* talk(run, url, flags);
+    told += got.told;
+    if (got.response === null) return { ...got, told, heads };
+    heads += headOf(got.response);
+    const location = headerOf(got.response.headers, 'Location');
+    const next = location === undefined || !flags.values.has('L') ? undefined : redirected(url, location);
+    if (next === undefined || got.response.code < 300 || got.response.code >= 400)
+      return { ...got, told, heads };
+    if (n >= REDIRECTS_MAX) {
+      const text = `Maximum (${REDIRECTS_MAX}) redirects followed`;
+      return { ...got, told, heads, error: [47, text] };
+    }
+    told += `* Issue another request to this URL: '${next.scheme}://${next.authority}${next.path}'\n`;
+    url = next;
+  }
+}
+
+/** `-w '%{http_code}\n'` */
+function written({ response, url, address, heads }: Got, format: string, tookInUs: number): string {
+  const seconds = (tookInUs / 1_000_000).toFixed(6);
+  const code = String(response?.code ?? 0).padStart(3, '0');
+  const values = new Map<string, string>([
+    ['http_code', code],
+    ['response_code', code],
+    ['remote_ip', response === null ? '' : address],
+    ['remote_port', response === null ? '0' : String(url.port)],
+    ['size_download', String(response?.body.length ?? 0)],
+    ['size_header', String(heads.length)],
+    ['time_total', seconds],
+    ['time_starttransfer', seconds],
+    ['content_type', headerOf(response?.headers ?? [], 'Content-Type') ?? ''],
+    ['url_effective', `${url.scheme}://${url.authority}${url.path}`],
+    ['url', `${url.scheme}://${url.authority}${url.path}`],
+  ]);
+  return format
+    .replace(/%\{(\w+)\}/g, (_, name: string) => values.get(name) ?? '')
+    .replace(/\\([nrt\\])/g, (_, c: string) => ({ n: '\n', r: '\r', t: '\t' })[c] ?? '\\');
+}
+
+/** Where the body goes: a file, or standard output. */
+function targetOf({ values }: Flags, { path }: Url): string {
+  return values.get('o')?.at(-1) ?? (values.has('O') ? (path.split('/').pop() ?? '') : '-');
+}
+
+/** What it shows of the response. */
+function textOf({ values }: Flags, { response, heads }: Got, isFailed: boolean): string {
+  const body = response === null || isFailed || values.has('I') ? '' : response.body;
+  return values.has('i') || values.has('I') ? heads + body : body;
+}
+
+function resultOf(run: Run, flags: Flags, got: Got): ProgramResult {
+  const { values } = flags;
+  const { response } = got;
+  const isFailed = values.has('f') && (response?.code ?? 0) >= 400;
+  const [code, why] = isFailed ? [22, `The requested URL returned error: ${response?.code}`] : got.error;
+  const text = textOf(flags, got, isFailed);
+  const target = targetOf(flags, got.url);
+  const format = values.get('w')?.at(-1);
+  const tail = format === undefined ? '' : written(got, format, got.atUs - run.startedAtUs);
+  const isTold = code !== 0 && (values.has('S') || !values.has('s'));
+  const err = (values.has('v') ? got.told : '') + (isTold ? `curl: (${code}) ${why}\n` : '');
+  const isKept = target !== '-' && target !== '/dev/null' && response !== null;
+  return ended(code, (target === '-' ? text : '') + tail, err, isKept ? [[target, text]] : []);
+}
+
+/** Errors after which `--retry` tries again, and codes of servers in trouble. */
+const mayPass = ({ error, response }: Got, flags: Flags) =>
+  error[0] === 28 ||
+  (error[0] === 7 && flags.values.has('retry-connrefused')) ||
+  [408, 429, 500, 502, 503, 504].includes(response?.code ?? 0);
+
+export const curl: Client = function* curl(run) {
+  const flags = getopt(run.args, 'sSvio:w:H:d:X:LkIm:fA:u:G4ONgx:', LONG);
+  const { operands, unknown } = flags;
+  const hint = "curl: try 'curl --help' or 'curl --manual' for more information\n";
+  if (unknown !== undefined) return ended(2, '', `curl: option ${unknown}: is unknown\n${hint}`);
+  const [first] = operands;
+  if (first === undefined) return ended(2, '', `curl: (2) no URL specified\n${hint}`);
+  const url = urlOf(first);
+  if (url === undefined) return ended(3, '', 'curl: (3) URL rejected: Malformed input to a URL function\n');
+  const retries = Number(flagValue(flags, 'retry') ?? 0);
+  const delayInUs = durationFlagInUs(flags, 'retry-delay');
+  let got = yield* get(run, url, flags);
+  for (let n = 0; n < Math.min(retries, 50) && mayPass(got, flags); n += 1) {
+    yield [{ do: 'rest', inUs: delayInUs ?? 1_000_000 * 2 ** Math.min(n, 9) }];
+    got = yield* get(run, url, flags);
+  }
+  return resultOf(run, flags, got);
+};

@@ -1,0 +1,345 @@
+/** A program that waits to be asked: it hears its sockets and answers, and may ask others first. */
+import { SmallMap } from '../../../base/collections/small-map.ts';
+import { SortedMap } from '../../../base/collections/sorted-map.ts';
+import type { Context, Delivery } from '../../sim/part.ts';
+import { slashedDate } from '../../os/http-servers/http-text.ts';
+import { requestFromText, textOfResponse } from '../../os/http-servers/message-text.ts';
+import { answerSite, logLineOf } from '../../os/http-servers/site.ts';
+import { type SiteRequest, headerOf, type SiteAnswer } from '../../os/http-servers/types.ts';
+import type { Payload } from '../../wires/packet.ts';
+import {
+  type Listener,
+  OUT_OF_MEMORY,
+  PROGRAM_TIMERS,
+  type ProgramOutput,
+  OUTPUT_TIMER,
+  encodeProgramOutput,
+  type ServerConfig,
+  type Site,
+  WORK_IN_US,
+  cpuTimePerResponse,
+} from '../../wires/program.ts';
+import type { SocketEvent } from '../../wires/syscall.ts';
+import { isWebRequest, responsePayload, type WebResponse } from '../../wires/web.ts';
+import { EMPTY_CPU_ACCOUNT, withWork } from './cpu-quota.ts';
+import { answerRedis } from './redis.ts';
+import { sizeAfter } from './redis-memory.ts';
+import { beginTask, call, continueTask, subjectOf, taskNameOf, type TaskStep } from './task.ts';
+import type { OpenRequest, ServerState } from './types.ts';
+import { callDependencies, type Outcome, proxyToUpstreams } from './upstream.ts';
+import { reportUsage } from './usage.ts';
+
+/** Between the last answer and the end of a server that was asked to end. */
+const LAST_IN_US = 30_000;
+const OVER = 'over';
+
+function listen(config: ServerConfig, ports: readonly number[], context: Context): void {
+  for (const port of ports)
+    context.send({
+      to: config.kernel,
+      wire: 'syscall',
+      verb: 'listen',
+      label: `:${port}`,
+      body: { call: 'listen', protocol: 'tcp', address: config.address, port },
+      role: 'event',
+      background: true,
+    });
+}
+
+export function startServer(config: ServerConfig, context: Context): ServerState {
+  const { listeners, files } = config;
+  listen(
+    config,
+    listeners.map(({ port }) => port),
+    context,
+  );
+  return {
+    listeners,
+    files,
+    open: SortedMap.empty(),
+    taskCount: 0,
+    effort: EMPTY_CPU_ACCOUNT,
+    storeInBytes: 0,
+    busyUntilUs: 0,
+    answers: SmallMap.empty(),
+    store: SortedMap.empty(),
+    lineCount: 0,
+    isEnding: false,
+  };
+}
+
+/** The site behind a port; a program that listens on every port has one for all. */
+function siteAt(listeners: readonly Listener[], port: number): Site | undefined {
+  return (
+    listeners.find((listener) => listener.port === port) ?? listeners.find(({ port: any }) => any === 0)
+  )?.site;
+}
+
+function askedOf(
+  config: ServerConfig,
+  { files }: ServerState,
+  { request, client, port, atUs }: Pick<OpenRequest, 'request' | 'client' | 'port' | 'atUs'>,
+  { epochSeconds }: Context,
+): SiteRequest {
+  const { address, hostname } = config;
+  return {
+    request,
+    // Programs of one Pod reach each other over the loopback device.
+    client: client.address === address ? { ...client, address: '127.0.0.1' } : client,
+    address,
+    port,
+    hostname,
+    clock: { nowUs: atUs, epochSeconds },
+    shelf: {
+      read: (path) => (Object.hasOwn(files, path) ? files[path] : undefined),
+      isDirectory: (path) => Object.keys(files).some((name) => name.startsWith(`${path}/`)),
+    },
+  };
+}
+
+/** Writes a line to the container's log. */
+function write(
+  config: ServerConfig,
+  state: ServerState,
+  text: string | undefined,
+  stream: ProgramOutput['stream'],
+  context: Context,
+): ServerState {
+  if (text === undefined) return state;
+  const said: ProgramOutput = { container: config.containerId, by: context.self, stream, text };
+  context.stir(
+    config.runtime,
+    `${OUTPUT_TIMER}/${context.self}/${state.lineCount}`,
+    encodeProgramOutput(said),
+  );
+  return { ...state, lineCount: state.lineCount + 1 };
+}
+
+interface Answering {
+  readonly socket: string;
+  readonly exchange: number;
+  readonly payload: Payload | null;
+  readonly ends: boolean;
+  readonly code: string;
+  readonly workInUs: number;
+}
+
+/** Sends an answer when the work for it is done; null hangs up. */
+function send(config: ServerConfig, state: ServerState, answering: Answering, context: Context): ServerState {
+  const { socket, exchange, payload, ends, code, workInUs } = answering;
+  const spentInUs = context.random.jitterInUs(workInUs, 0.4);
+  const { effort, waitInUs } = withWork(state.effort, spentInUs, config.cpuLimitInCores ?? 0, context.nowUs);
+  const afterInUs = context.work(spentInUs) + waitInUs;
+  context.send({
+    to: config.kernel,
+    wire: 'syscall',
+    verb: code,
+    label: payload?.label ?? '',
+    body: payload === null ? { call: 'close', socket } : { call: 'send', socket, payload, ends },
+    role: 'event',
+    exchange,
+    afterInUs,
+  });
+  const busyUntilUs = Math.max(state.busyUntilUs, context.nowUs + afterInUs);
+  return {
+    ...state,
+    effort,
+    busyUntilUs,
+    answers: state.answers.with(code, (state.answers.get(code) ?? 0) + 1),
+  };
+}
+
+type Request = Omit<OpenRequest, 'task' | 'turn'>;
+
+function respond(
+  config: ServerConfig,
+  state: ServerState,
+  site: Site,
+  asked: SiteRequest,
+  { socket, exchange, request, isText }: Request,
+  response: WebResponse | null,
+  context: Context,
+): ServerState {
+  const head = request.method === 'HEAD' && response ? { ...response, body: '' } : response;
+  const payload = head && responsePayload(head, request.path);
+  const answering: Answering = {
+    socket,
+    exchange,
+    payload: payload && isText ? { ...payload, body: textOfResponse(head as WebResponse) } : payload,
+    ends: isText || headerOf(request.headers, 'Connection')?.toLowerCase() === 'close',
+    code: response === null ? 'closed' : String(response.code),
+    workInUs: cpuTimePerResponse(site),
+  };
+  const logged = write(config, state, logLineOf(site, asked, response), 'stdout', context);
+  return send(config, logged, answering, context);
+}
+
+function scriptFor(config: ServerConfig, asked: SiteRequest, answer: SiteAnswer, turn: number) {
+  return () => {
+    if (answer.kind === 'pass-on') return proxyToUpstreams(config, asked, answer.to, turn);
+    return callDependencies(config, asked, answer as Extract<SiteAnswer, { kind: 'gather' }>);
+  };
+}
+
+/** A request goes on: it still waits for another server, or can be answered. */
+function settle(
+  config: ServerConfig,
+  state: ServerState,
+  request: Omit<OpenRequest, 'task'>,
+  name: string,
+  step: TaskStep<Outcome>,
+  context: Context,
+): ServerState {
+  if ('task' in step) return { ...state, open: state.open.with(name, { ...request, task: step.task }) };
+  const { response, complaint } = step.result;
+  const site = siteAt(state.listeners, request.port) ?? { kind: 'other' };
+  const now = { ...state, open: state.open.without(name) };
+  const asked = askedOf(config, now, request, context);
+  const line =
+    site.kind === 'nginx'
+      ? `${slashedDate(asked.clock)} [error] 29#29: *${request.turn + 1} ${complaint}`
+      : complaint;
+  const told = write(config, now, complaint === '' ? undefined : line, 'stderr', context);
+  return endIfDone(config, respond(config, told, site, asked, request, response, context), context);
+}
+
+function answerWeb(
+  config: ServerConfig,
+  state: ServerState,
+  site: Site,
+  request: Request,
+  context: Context,
+): ServerState {
+  const asked = askedOf(config, state, request, context);
+  const answer = request.request.isTls === true ? ({ kind: 'close' } as const) : answerSite(site, asked);
+  if (answer.kind === 'answer') return respond(config, state, site, asked, request, answer.response, context);
+  if (answer.kind === 'close') return respond(config, state, site, asked, request, null, context);
+  const turn = state.taskCount;
+  const name = `r${turn}`;
+  const step = beginTask(config, name, scriptFor(config, asked, answer, turn), context);
+  return settle(config, { ...state, taskCount: turn + 1 }, { ...request, turn }, name, step, context);
+}
+
+/** Words that Redis is told: by its own client as they are, by others as lines. */
+function commandsOf(body: unknown): readonly (readonly string[])[] {
+  if (Array.isArray(body)) return [body as readonly string[]];
+  const lines = typeof body === 'string' ? body.split(/\r?\n/) : [];
+  return lines.flatMap((line) => (line.trim() === '' ? [] : [line.trim().split(/\s+/)]));
+}
+
+function answer(
+  config: ServerConfig,
+  state: ServerState,
+  event: Extract<SocketEvent, { event: 'data' }>,
+  exchange: number,
+  context: Context,
+): ServerState {
+  const { body, label } = event.payload;
+  const { socket, from: client, to } = event;
+  const site = siteAt(state.listeners, to.port);
+  if (site === undefined) return state;
+  if (site.kind === 'redis' && !isWebRequest(body)) {
+    let { store, storeInBytes } = state;
+    let text = '';
+    for (const command of commandsOf(body)) {
+      const reply = answerRedis(store, command);
+      storeInBytes = sizeAfter(storeInBytes, store, reply.store, command);
+      store = reply.store;
+      text += reply.text;
+    }
+    if (storeInBytes > (config.roomInBytes ?? Number.POSITIVE_INFINITY)) context.exit(OUT_OF_MEMORY);
+    const payload = { verb: text.split('\r\n', 1)[0] || 'OK', label, body: text };
+    const code = text.startsWith('-') ? 'error' : 'ok';
+    const workInUs = WORK_IN_US.redis;
+    return send(
+      config,
+      { ...state, store, storeInBytes },
+      { socket, exchange, payload, ends: false, code, workInUs },
+      context,
+    );
+  }
+  const typed = typeof body === 'string' ? requestFromText(body, `${to.address}:${to.port}`) : undefined;
+  const request = isWebRequest(body) ? body : typed;
+  if (request === undefined)
+    return send(
+      config,
+      state,
+      { socket, exchange, payload: null, ends: true, code: 'closed', workInUs: WORK_IN_US.other },
+      context,
+    );
+  const open = {
+    socket,
+    exchange,
+    request,
+    client,
+    port: to.port,
+    atUs: context.nowUs,
+    isText: typed !== undefined,
+  };
+  return answerWeb(config, state, site, open, context);
+}
+
+/** The site of a request that waits for others is asked again what it wants: its answer is the same. */
+function goOn(
+  config: ServerConfig,
+  state: ServerState,
+  subject: string,
+  delivery: Delivery,
+  context: Context,
+): ServerState {
+  const name = taskNameOf(subject);
+  const request = state.open.get(name);
+  if (request === undefined) return state;
+  const asked = askedOf(config, state, request, context);
+  const wanted = answerSite(siteAt(state.listeners, request.port) ?? { kind: 'other' }, asked);
+  if (wanted.kind !== 'pass-on' && wanted.kind !== 'gather')
+    // Its configuration has changed in the meantime.
+    return { ...state, open: state.open.without(name) };
+  const script = scriptFor(config, asked, wanted, request.turn);
+  const step = continueTask(config, request.task, subject, delivery, script, context);
+  return settle(config, state, request, name, step, context);
+}
+
+function change(config: ServerConfig, state: ServerState, data: string, context: Context): ServerState {
+  const news = JSON.parse(data) as Pick<ServerConfig, 'listeners' | 'files'>;
+  const known = new Set(state.listeners.map(({ port }) => port));
+  const fresh = news.listeners.flatMap(({ port }) => (known.has(port) ? [] : [port]));
+  listen(config, fresh, context);
+  return { ...state, listeners: news.listeners, files: news.files };
+}
+
+/** One that finishes what is under way first ends when that is done. */
+function endIfDone(config: ServerConfig, state: ServerState, context: Context): ServerState {
+  if (!state.isEnding || !config.isGraceful || state.open.size > 0) return state;
+  const afterInUs = Math.max(0, state.busyUntilUs - context.nowUs) + context.work(LAST_IN_US);
+  context.timer({ name: OVER, afterInUs });
+  return state;
+}
+
+/** No new connections; what is under way is still answered. */
+function stopListening(config: ServerConfig, state: ServerState, context: Context): ServerState {
+  if (state.isEnding) return state;
+  call(config, { call: 'unlisten' }, 'close', 'listeners', context);
+  return endIfDone(config, { ...state, isEnding: true }, context);
+}
+
+export function handleServer(
+  config: ServerConfig,
+  state: ServerState,
+  delivery: Delivery,
+  context: Context,
+): ServerState {
+  const subject = subjectOf(delivery);
+  if (subject !== undefined) return goOn(config, state, subject, delivery, context);
+  if (delivery.kind === 'timer') {
+    if (delivery.name === PROGRAM_TIMERS.changed)
+      return change(config, state, delivery.data as string, context);
+    if (delivery.name === PROGRAM_TIMERS.term) return stopListening(config, state, context);
+    if (delivery.name === PROGRAM_TIMERS.usage) reportUsage(config, state, context);
+    if (delivery.name === OVER) context.exit(0);
+    return state;
+  }
+  if (delivery.kind !== 'message') return state;
+  const event = delivery.body as SocketEvent;
+  return event.event === 'data' ? answer(config, state, event, delivery.exchange, context) : state;
+}

@@ -1,0 +1,80 @@
+/** Programs that shells call and that talk to others: each is a part of the world until it has ended, and brings back what it printed. */
+import type { PartId } from '../../../protocol/ids.ts';
+import type { Context } from '../../sim/part.ts';
+import type { ClientProgramConfig, ProgramResult } from '../../wires/program.ts';
+import { draftOf, markProbesStale } from './draft.ts';
+import { freeId, programLocationOf } from './program-location.ts';
+import { awaitedPort } from './container-env.ts';
+import type { ProgramCall } from './shell.ts';
+import type { Caller, ContainerRecord, RuntimeState } from './types.ts';
+
+const withCallers = (state: RuntimeState, callers: RuntimeState['callers']): RuntimeState => {
+  const next = draftOf(state);
+  next.callers = callers;
+  return next;
+};
+
+/** Begins a program for the container's own shell (`command` empty) or for a command beside it, after `owedInUs` and whatever comes before it in the script. */
+export function beginCall(
+  state: RuntimeState,
+  record: ContainerRecord,
+  command: string,
+  call: ProgramCall,
+  owedInUs: number,
+  context: Context,
+): RuntimeState {
+  const place = programLocationOf(state, record, call.argv, context);
+  if (place === undefined) return state;
+  const program = call.argv[0]?.split('/').pop() ?? '';
+  const id = freeId(place, program, (taken) => state.callers.has(taken));
+  const caller: Caller = { container: record.info.id, command, call, isRunning: false };
+  const afterInUs = owedInUs + call.afterInUs;
+  const next = withCallers(state, state.callers.with(id, caller));
+  if (afterInUs > 0) {
+    context.timer({ name: `call/${id}`, afterInUs, data: { step: 'call', caller: id } });
+    return next;
+  }
+  return launchCaller(next, id, context);
+}
+
+/** The time of a call has come. */
+export function launchCaller(state: RuntimeState, id: PartId, context: Context): RuntimeState {
+  const caller = state.callers.get(id);
+  const record = state.containers.get(caller?.container ?? '');
+  const place = caller && record ? programLocationOf(state, record, caller.call.argv, context) : undefined;
+  if (caller === undefined || place === undefined) return state;
+  const { stdin, limitInUs } = caller.call;
+  const config: ClientProgramConfig = {
+    ...place,
+    does: 'call',
+    stdin,
+    ...(limitInUs === undefined ? {} : { limitInUs }),
+  };
+  context.launch({ id, kind: 'process', config, links: [{ peer: state.kernel, wire: 'syscall' }] });
+  const next = withCallers(state, state.callers.with(id, { ...caller, isRunning: true }));
+  return awaitedPort(caller.call) === undefined ? next : markProbesStale(next, record?.info.podUid ?? '');
+}
+
+/** What a program left that ended, however it did. */
+export function resultOf(result: unknown, exitCode: number): ProgramResult {
+  return (result as ProgramResult | undefined) ?? { out: '', err: '', status: exitCode, files: [] };
+}
+
+/** It has ended, or nobody waits for it any more. */
+export function dropCaller(state: RuntimeState, id: PartId, context: Context): RuntimeState {
+  if (state.callers.get(id)?.isRunning) context.dismiss(id);
+  else context.cancel(`call/${id}`);
+  return withCallers(state, state.callers.without(id));
+}
+
+/** Ends what a container, or one command in it, has called. */
+export function dropCallers(
+  state: RuntimeState,
+  isMeant: (caller: Caller) => boolean,
+  context: Context,
+): RuntimeState {
+  let next = state;
+  if (state.callers.size === 0) return state;
+  for (const [id, caller] of state.callers) if (isMeant(caller)) next = dropCaller(next, id, context);
+  return next;
+}

@@ -1,0 +1,398 @@
+import type { PartId } from '../../../protocol/ids.ts';
+import type { Context } from '../../sim/part.ts';
+import { type CriLogLine, RELIST_TIMERS } from '../../wires/cri.ts';
+import { OUT_OF_MEMORY as OOM, PROGRAM_TIMERS } from '../../wires/program.ts';
+import { answer, answerDone, containerSubjectOf, withContainer } from './answers.ts';
+import { beginCall, dropCaller, dropCallers, resultOf } from './callers.ts';
+import { killCommands } from './command-cancellation.ts';
+import { draftOf, draftOfInfo, draftOfRecord, markProbesStale } from './draft.ts';
+import { type Files, isInstalled, readFile } from './files.ts';
+import { forwardToOciTool } from './process-launch.ts';
+import { withoutReader, onLogWritten } from './log-readers.ts';
+import { saveVolumeData } from './volume-data.ts';
+import { programOfArguments } from './programs.ts';
+import { refreshPrograms, exposeProgram } from './program-parts.ts';
+import { containerChart, move } from './runtime.chart.ts';
+import { interrupted, type Output, type Process, runShell, withAnswer } from './shell.ts';
+import { filesOf, imageOfContainer, startupEnvOf, processEnvOf } from './container-env.ts';
+import { dateText } from './shell-utilities.ts';
+import type { ContainerRecord, RuntimeState } from './types.ts';
+import { withEnded } from './usage.ts';
+
+/** Lines kept of a container's log; the real limit is 10 MiB a file. */
+const LOG_LINES_MAX = 1000;
+/** A short-lived process ends this long after its last step: recorded kubelets mostly still see it running when they look right after its start. */
+const EXIT_IN_US = 14_000;
+/** CPU time of a shell from one rest to the next. */
+const TURN_IN_US = 1_500;
+const TERMINATION_LOG = '/dev/termination-log';
+const MESSAGE_MAX = 4096;
+const LAST_LINES_MAX = 80;
+const LAST_TEXT_MAX = 2048;
+
+/** `$(nginx-date)` in the texts of known programs. */
+export function withTime(text: string, context: Context): string {
+  return text.includes('$(nginx-date)')
+    ? text.replaceAll('$(nginx-date)', dateText('%Y/%m/%d %T', context))
+    : text;
+}
+
+/** What processes wrote, as lines: pieces of one stream that follow each other belong together. */
+export function outputLinesOf(output: readonly Output[]): readonly Output[] {
+  const texts: { stream: Output['stream']; text: string }[] = [];
+  for (const { stream, text } of output) {
+    const last = texts.at(-1);
+    if (last?.stream === stream) last.text += text;
+    else texts.push({ stream, text });
+  }
+  return texts.flatMap(({ stream, text }) =>
+    (text.endsWith('\n') ? text.slice(0, -1) : text).split('\n').map((line) => ({ stream, text: line })),
+  );
+}
+
+/** A container's log as its file has it. */
+export const logOf = ({ log }: ContainerRecord): readonly CriLogLine[] => log.slice(log.end - LOG_LINES_MAX);
+
+/** Writes lines to a container's log, to the trace and to whoever follows. */
+export function writeLog(
+  state: RuntimeState,
+  record: ContainerRecord,
+  lines: readonly { readonly stream: 'stdout' | 'stderr'; readonly text: string }[],
+  context: Context,
+): ContainerRecord {
+  if (lines.length === 0) return record;
+  const source = `pods/${containerSubjectOf(state, record)}`;
+  const fresh: CriLogLine[] = lines.map(({ stream, text }) => ({ atUs: context.nowUs, stream, text }));
+  // One trace event for lines of one stream that are written together.
+  for (let i = 0; i < fresh.length; ) {
+    const { stream } = fresh[i] as CriLogLine;
+    const from = i;
+    while (fresh[i]?.stream === stream) i += 1;
+    context.log(
+      source,
+      stream,
+      fresh
+        .slice(from, i)
+        .map((line) => line.text)
+        .join('\n'),
+    );
+  }
+  for (const reply of record.followers)
+    answer(context, reply, { method: 'ReadLog', id: reply.id, lines: fresh, ended: false }, 0, 'event');
+  const next = draftOfRecord(record);
+  for (const line of fresh) next.log = next.log.append(line);
+  if (record.logFiles !== null) next.logFiles = onLogWritten(record.logFiles, state, fresh, context);
+  // Cut rarely, as a cut copies what is left.
+  if (next.log.size > 2 * LOG_LINES_MAX) next.log = next.log.dropBefore(next.log.end - LOG_LINES_MAX);
+  return next;
+}
+
+function pastIt(record: ContainerRecord): ContainerRecord {
+  const next = draftOfRecord(record);
+  next.at = record.at + 1;
+  return next;
+}
+
+function waitFor(record: ContainerRecord, inUs: number, endsWith: number, context: Context): ContainerRecord {
+  context.timer({
+    name: `run/${record.info.id}`,
+    afterInUs: inUs,
+    data: { step: 'run', container: record.info.id },
+  });
+  const next = draftOfRecord(record);
+  next.wakesAtUs = context.nowUs + inUs;
+  next.endsWith = endsWith;
+  return next;
+}
+
+/** Goes through everything up to the next step that takes time. */
+function throughSteps(state: RuntimeState, from: ContainerRecord, context: Context): ContainerRecord {
+  const lines: Output[] = [];
+  let record = from;
+  for (let step = record.program?.steps[record.at]; step; step = record.program?.steps[record.at]) {
+    if (step.do === 'print') lines.push({ stream: step.stream, text: withTime(step.text, context) });
+    else if (step.do === 'listen') {
+      const { on } = step;
+      const open = draftOfRecord(record);
+      open.listening = [...record.listening.filter((other) => other.port !== on.port), on];
+      record = open;
+    } else if (step.do !== 'look-up' || state.kernel !== '') break;
+    record = pastIt(record);
+  }
+  return writeLog(state, record, lines, context);
+}
+
+function rest(record: ContainerRecord): ContainerRecord {
+  const resting = draftOfRecord(record);
+  resting.wakesAtUs = 0;
+  return resting;
+}
+
+/** Above its own limit a process is killed at once; one that never has enough is, when the whole machine has no more. */
+function hog(state: RuntimeState, record: ContainerRecord, bytes: number, context: Context): ContainerRecord {
+  const limit = record.spec.memoryLimitInBytes ?? 0;
+  if (limit > 0 && bytes > limit) return waitFor(record, context.work(180_000), OOM, context);
+  if (bytes === Number.POSITIVE_INFINITY) return waitFor(record, context.work(4_000_000), OOM, context);
+  const { id, podUid } = record.info;
+  for (const poller of state.pollers)
+    context.stir(poller, `${RELIST_TIMERS.memory}/${id}`, `${podUid}/${id}/${bytes}`);
+  return rest(record);
+}
+
+/** Enters the next step: how long it takes, and whether the container ends with it. */
+function nextStep(state: RuntimeState, record: ContainerRecord, context: Context): ContainerRecord {
+  const step = record.program?.steps[record.at];
+  if (step?.do === 'exit') return waitFor(record, context.work(EXIT_IN_US), step.code, context);
+  if (step?.do === 'sleep') return waitFor(pastIt(record), Math.max(1_000, step.inUs), -1, context);
+  return step?.do === 'hog' ? hog(state, record, step.bytes, context) : rest(record);
+}
+
+/** The shell gives way to a program that it was to start. */
+function become(
+  state: RuntimeState,
+  record: ContainerRecord,
+  argv: readonly string[],
+  context: Context,
+): RuntimeState {
+  const env = record.shell?.env ?? new Map<string, string>();
+  const name = argv[0]?.split('/').pop() ?? '';
+  const files = filesOf(state, record);
+  const image = isInstalled(files, name) ? undefined : imageOfContainer(record);
+  const place = startupEnvOf(files, env.get('HOSTNAME') ?? '');
+  const program = programOfArguments(argv, image, env, record.shell?.cwd, place);
+  const next = draftOfRecord(record);
+  next.shell = null;
+  if ('error' in program) return withContainer(state, waitFor(next, context.work(EXIT_IN_US), 127, context));
+  next.program = program;
+  next.shell = program.shell;
+  next.at = 0;
+  return runProgram(withContainer(state, next), record.info.id, context);
+}
+
+/** Lets the shell go on until it rests; with SIGTERM waiting, what `trap` set for it comes first. */
+function runInShell(
+  state: RuntimeState,
+  record: ContainerRecord,
+  shell: Process,
+  context: Context,
+): RuntimeState {
+  const files = filesOf(state, record);
+  const around = processEnvOf(state, record, context);
+  // PID 1 alone hears the signal, and heeds it between two commands.
+  const isFree = shell.frames.length === 0 && shell.answers.length === 0;
+  const trapped = isFree && record.value === 'Stopping' && shell.onTerm !== null && shell.onTerm !== '';
+  const ran = runShell(trapped ? interrupted(shell) : shell, files, around);
+  const { output } = ran;
+  const next = draftOfRecord(
+    output.length === 0 ? record : writeLog(state, record, outputLinesOf(output), context),
+  );
+  next.shell = ran.process;
+  const { cpuLimitInCores = 1 } = record.spec;
+  next.cpuInUs +=
+    ran.pause.do === 'sleep' && ran.pause.isBusy ? ran.pause.inUs * Math.min(1, cpuLimitInCores) : TURN_IN_US;
+  const known = withFiles(state, next, files, context);
+  const now = known.containers.get(record.info.id) ?? next;
+  const { pause } = ran;
+  switch (pause.do) {
+    case 'sleep':
+      return withContainer(
+        known,
+        pause.inUs === Number.POSITIVE_INFINITY
+          ? rest(now)
+          : waitFor(now, Math.max(1_000, pause.inUs), -1, context),
+      );
+    case 'exit':
+      return withContainer(known, waitFor(now, context.work(EXIT_IN_US), pause.code, context));
+    case 'hog':
+      return withContainer(known, hog(known, now, Number.POSITIVE_INFINITY, context));
+    case 'call':
+      return beginCall(withContainer(known, rest(now)), now, '', pause.call, 0, context);
+    default:
+      return become(known, now, pause.argv, context);
+  }
+}
+
+/** Takes over what a process of this container did to files. */
+export function withFiles(
+  state: RuntimeState,
+  record: ContainerRecord,
+  files: Files,
+  context: Context,
+): RuntimeState {
+  const isSame = files.layer === record.layer && files.disk === state.disk;
+  if (isSame) return withContainer(state, record);
+  const changed = draftOfRecord(record);
+  changed.layer = files.layer;
+  const next = draftOf(withContainer(state, changed));
+  next.disk = files.disk;
+  refreshPrograms(next, record.info.podUid, context);
+  return markProbesStale(next, record.info.podUid);
+}
+
+/** Runs a container's program until it sleeps, ends, or has nothing more to do. */
+export function runProgram(state: RuntimeState, id: string, context: Context): RuntimeState {
+  const record = state.containers.get(id);
+  if (!record || record.program === null || record.value === 'Exited') return state;
+  if (record.shell) return runInShell(state, record, record.shell, context);
+  const done = throughSteps(state, record, context);
+  const step = done.program?.steps[done.at];
+  if (step?.do === 'look-up') {
+    const call = { argv: ['getent', 'ahosts', step.name], stdin: '', afterInUs: 0, isShown: false };
+    return beginCall(withContainer(state, rest(done)), done, '', call, 0, context);
+  }
+  if (done.listening === record.listening) return withContainer(state, nextStep(state, done, context));
+  const shown = nextStep(state, exposeProgram(state, done, context), context);
+  return markProbesStale(withContainer(state, shown), record.info.podUid);
+}
+
+/** SIGTERM for a container's first process: what it does is up to the program. */
+export function signal(state: RuntimeState, record: ContainerRecord, context: Context): ContainerRecord {
+  const { onTerm = null, part } = record.program ?? {};
+  // A paused process hears no signal but SIGKILL.
+  if (state.troubles.get(record.process)?.isPaused) return record;
+  if (record.process !== '') context.stir(record.process, PROGRAM_TIMERS.term, '');
+  if (part !== undefined) context.signalProcess(part, 'SIGTERM');
+  // `wait` gives way to a trap at once; any other command is let finish first.
+  if (record.shell) return record.shell.onTerm ? interrupt(record, record.shell, context) : record;
+  if (!onTerm) return record;
+  const endsItself = record.program?.isGraceful === true && record.process !== '';
+  const lines = onTerm.lines.map((text) => ({ stream: 'stderr' as const, text: withTime(text, context) }));
+  const told = writeLog(state, record, lines, context);
+  if (endsItself) return told;
+  return waitFor(told, context.work(onTerm.afterInUs), onTerm.exitCode, context);
+}
+
+function interrupt(record: ContainerRecord, shell: Process, context: Context): ContainerRecord {
+  const waits = shell.jobsUntilUs > context.nowUs;
+  return waits ? waitFor(record, 1_000, -1, context) : record;
+}
+
+/** A program that the container's own shell called has ended: the shell goes on. */
+export function shellAnswered(
+  state: RuntimeState,
+  caller: PartId,
+  exitCode: number,
+  result: unknown,
+  context: Context,
+): RuntimeState {
+  const { container = '' } = state.callers.get(caller) ?? {};
+  const next = dropCaller(state, caller, context);
+  const record = next.containers.get(container);
+  const step = record?.program?.steps[record.at];
+  if (record && step?.do === 'look-up') {
+    const found = pastIt(record);
+    if (exitCode === 0) return runProgram(withContainer(next, found), container, context);
+    const lines = step.otherwise.map((text) => ({
+      stream: 'stderr' as const,
+      text: withTime(text, context),
+    }));
+    const told = writeLog(next, found, lines, context);
+    return withContainer(next, waitFor(told, context.work(EXIT_IN_US), 1, context));
+  }
+  if (!record?.shell) return next;
+  const going = draftOfRecord(record);
+  going.shell = withAnswer(record.shell, resultOf(result, exitCode));
+  return runProgram(withContainer(next, going), container, context);
+}
+
+/** What a process that ends with `endsWith` leaves: exit code and the reason containerd gives. */
+export function endOf(endsWith: number): { readonly exitCode: number; readonly reason: string } {
+  if (endsWith === OOM) return { exitCode: 137, reason: 'OOMKilled' };
+  return { exitCode: endsWith, reason: endsWith === 0 ? 'Completed' : 'Error' };
+}
+
+/** A part that runs in a container has ended. */
+export function processEnded(
+  state: RuntimeState,
+  part: PartId,
+  exitCode: number,
+  context: Context,
+): RuntimeState {
+  let next = state;
+  // A kubelet that has lost sight of a container may have started a second one for the same process.
+  for (const { info, value, program, process } of state.containers.values())
+    if ((program?.part === part || process === part) && (value === 'Running' || value === 'Stopping'))
+      next = endContainer(next, info.id, endOf(exitCode).exitCode, endOf(exitCode).reason, context, false);
+  return next;
+}
+
+/** The timer of a step: go on, or end with the code it was given. */
+export function wake(state: RuntimeState, id: string, context: Context): RuntimeState {
+  const record = state.containers.get(id);
+  if (!record || (record.value !== 'Running' && record.value !== 'Stopping')) return state;
+  if (record.endsWith < 0) return runProgram(state, id, context);
+  const { exitCode, reason } = endOf(record.endsWith);
+  return endContainer(state, id, exitCode, reason, context, false);
+}
+
+/** What the container left for whoever asks why it ended. */
+function terminationMessage(state: RuntimeState, record: ContainerRecord, exitCode: number): string {
+  const { terminationMessagePath: path = TERMINATION_LOG, logIsTerminationMessage } = record.spec;
+  const text = readFile(filesOf(state, record), path) ?? '';
+  if (text !== '' || exitCode === 0 || !logIsTerminationMessage) return text.slice(0, MESSAGE_MAX);
+  const lines = record.log.slice(record.log.end - LAST_LINES_MAX).map((line) => `${line.text}\n`);
+  return lines.join('').slice(-LAST_TEXT_MAX);
+}
+
+/** A container's process is over. `quiet`: whoever ended it knows. */
+export function endContainer(
+  before: RuntimeState,
+  id: string,
+  exitCode: number,
+  reason: string,
+  context: Context,
+  quiet: boolean,
+  atUs = context.nowUs,
+): RuntimeState {
+  const record = before.containers.get(id);
+  if (!record || record.value === 'Exited') return before;
+  const state = saveVolumeData(before, record, context);
+  context.cancel(`run/${id}`);
+  context.cancel(`kill/${id}`);
+  const { part } = record.program ?? {};
+  if (part !== undefined && context.exitCodeOf(part) === null) context.signalProcess(part, 'SIGKILL');
+  if (record.process !== '') context.dismiss(record.process);
+  forwardToOciTool(state, id, 'delete', context);
+  const { troubles } = state;
+  const value = move(context, containerChart, containerSubjectOf(state, record), record.value, 'exit');
+  const info = draftOfInfo(record.info);
+  info.state = 'EXITED';
+  info.finishedAtUs = atUs;
+  info.exitCode = exitCode;
+  info.reason = reason;
+  const message = terminationMessage(state, record, exitCode);
+  if (message !== '') info.message = message;
+  for (const reply of record.stopping) answerDone(context, reply, 8_000);
+  for (const reply of record.followers)
+    answer(context, reply, { method: 'ReadLog', id: reply.id, lines: [], ended: true }, 0, 'event');
+  if (!quiet)
+    // Who had it stopped knows.
+    for (const poller of state.pollers)
+      if (record.stopping.every(({ to }) => to !== poller))
+        context.stir(poller, `${RELIST_TIMERS.ended}/${info.podUid}`, info.podUid);
+  const over = draftOfRecord(record);
+  over.info = info;
+  over.value = value;
+  over.shell = null;
+  over.listening = [];
+  over.process = '';
+  over.wakesAtUs = 0;
+  over.endsWith = -1;
+  over.stopping = [];
+  over.followers = [];
+  const alone = dropCallers(killCommands(state, id, context), ({ container }) => container === id, context);
+  const next = draftOf(withContainer(alone, over));
+  next.usage = withEnded(state.usage, record, atUs);
+  if (troubles.size > 0) next.troubles = troubles.without(record.process);
+  return withoutReader(markProbesStale(withoutProbes(next, id), info.podUid), record.process);
+}
+
+/** Nobody probes a container that has ended. */
+function withoutProbes(state: RuntimeState, container: string): RuntimeState {
+  let { probes } = state;
+  for (const [key, probe] of state.probes) if (probe.container === container) probes = probes.without(key);
+  if (probes === state.probes) return state;
+  const next = draftOf(state);
+  next.probes = probes;
+  return next;
+}

@@ -1,0 +1,192 @@
+/** What `$NAME`, `${NAME:-word}`, `$((…))`, `$(…)` and `*` in a word of a shell script stand for. */
+import { absolute, listDirectory } from './files.ts';
+import { behindBracket, type Word } from './shell-syntax.ts';
+import { matchesGlob, type ShellDraft } from './shell-utilities.ts';
+
+/** Scripts are the user's: a text that doubles itself stops growing here. */
+const TEXT_MAX = 65_536;
+
+/** Runs a script and gives what it wrote. */
+export type Substitute = (source: string) => string;
+
+const ARITHMETIC = /\s*(\d+|[A-Za-z_]\w*|\*\*|[<>=!]=|&&|\|\||[-+*/%()<>])/y;
+const LEVELS: readonly (readonly string[])[] = [
+  ['||'],
+  ['&&'],
+  ['==', '!=', '<', '>', '<=', '>='],
+  ['+', '-'],
+  ['*', '/', '%'],
+];
+
+function operate(a: number, sign: string, b: number): number {
+  const table: Readonly<Record<string, () => number | boolean>> = {
+    '+': () => a + b,
+    '-': () => a - b,
+    '*': () => a * b,
+    '/': () => (b === 0 ? 0 : Math.trunc(a / b)),
+    '%': () => (b === 0 ? 0 : a % b),
+    '==': () => a === b,
+    '!=': () => a !== b,
+    '<': () => a < b,
+    '>': () => a > b,
+    '<=': () => a <= b,
+    '>=': () => a >= b,
+    '&&': () => a !== 0 && b !== 0,
+    '||': () => a !== 0 || b !== 0,
+  };
+  return Number(table[sign]?.() ?? 0);
+}
+
+/** `$((…))`: integers, variables by name, the usual signs. */
+function arithmetic(source: string, env: ReadonlyMap<string, string>): number {
+  const tokens: string[] = [];
+  ARITHMETIC.lastIndex = 0;
+  for (let found = ARITHMETIC.exec(source); found && tokens.length < 200; found = ARITHMETIC.exec(source))
+    tokens.push(found[1] as string);
+  let at = 0;
+  const value = (): number => {
+    const token = tokens[at++];
+    if (token === '-') return -value();
+    if (token === '(') {
+      const inner = level(0);
+      at += 1;
+      return inner;
+    }
+    return /^\d/.test(token ?? '') ? Number(token) : Number(env.get(token ?? '') ?? 0) || 0;
+  };
+  const level = (n: number): number => {
+    const signs = LEVELS[n];
+    if (!signs) return value();
+    let left = level(n + 1);
+    while (signs.includes(tokens[at] ?? '')) {
+      const sign = tokens[at++] as string;
+      left = operate(left, sign, level(n + 1));
+    }
+    return left;
+  };
+  return level(0);
+}
+
+/** Cuts the shortest or longest match of a pattern off one end. */
+function trimmed(text: string, pattern: string, end: boolean, longest: boolean): string {
+  const lengths = Array.from({ length: text.length + 1 }, (_, n) => (longest ? text.length - n : n));
+  for (const n of lengths) {
+    const piece = end ? text.slice(text.length - n) : text.slice(0, n);
+    if (matchesGlob(piece, pattern)) return end ? text.slice(0, text.length - n) : text.slice(n);
+  }
+  return text;
+}
+
+const BRACES = /^(#?)([A-Za-z_]\w*|[?#@*\d])(?:(:?[-=+?]|##?|%%?)([\s\S]*))?$/;
+
+function inBraces(inner: string, shell: ShellDraft, substitute: Substitute): string {
+  const found = BRACES.exec(inner);
+  if (!found) return '';
+  const [, length, name = '', sign = '', word = ''] = found;
+  const value = name === '?' ? String(shell.status) : shell.env.get(name);
+  if (length) return String((value ?? '').length);
+  const isSet = value !== undefined && (value !== '' || !sign.startsWith(':'));
+  switch (sign.slice(-1)) {
+    case '-':
+    case '=':
+      return isSet ? value : expandText(word, shell, substitute);
+    case '+':
+      return isSet ? expandText(word, shell, substitute) : '';
+    case '#':
+      return trimmed(value ?? '', word, false, sign === '##');
+    case '%':
+      return trimmed(value ?? '', word, true, sign === '%%');
+    default:
+      return value ?? '';
+  }
+}
+
+/** The expansion that begins with the dollar sign at `from`, and where the text goes on. */
+function dollar(
+  text: string,
+  from: number,
+  shell: ShellDraft,
+  substitute: Substitute,
+): { readonly value: string; readonly next: number } {
+  if (text.startsWith('$((', from)) {
+    const next = behindBracket(text, from + 1);
+    return { value: String(arithmetic(text.slice(from + 3, next - 2), shell.env)), next };
+  }
+  if (text[from + 1] === '(') {
+    const next = behindBracket(text, from + 1);
+    return { value: substitute(text.slice(from + 2, next - 1)).replace(/\n+$/, ''), next };
+  }
+  if (text[from + 1] === '{') {
+    const end = text.indexOf('}', from);
+    const stop = end < 0 ? text.length : end;
+    return { value: inBraces(text.slice(from + 2, stop), shell, substitute), next: stop + 1 };
+  }
+  if (text[from + 1] === '?') return { value: String(shell.status), next: from + 2 };
+  if (text[from + 1] === '$') return { value: '1', next: from + 2 };
+  let end = from + 1;
+  while (/\w/.test(text[end] ?? ' ')) end += 1;
+  return end === from + 1
+    ? { value: '$', next: end }
+    : { value: shell.env.get(text.slice(from + 1, end)) ?? '', next: end };
+}
+
+export function expandText(text: string, shell: ShellDraft, substitute: Substitute): string {
+  let out = '';
+  for (let i = 0; i < text.length && out.length < TEXT_MAX; ) {
+    if (text[i] === '$') {
+      const { value, next } = dollar(text, i, shell, substitute);
+      out += value;
+      i = next;
+    } else {
+      const next = text.indexOf('$', i);
+      const stop = next < 0 ? text.length : next;
+      out += text.slice(i, stop);
+      i = stop;
+    }
+  }
+  return out.slice(0, TEXT_MAX);
+}
+
+/** A word as one text: for assignments, redirections and patterns. */
+export function expandWord(word: Word, shell: ShellDraft, substitute: Substitute): string {
+  return word
+    .map((piece) => (piece.plain ? piece.text : expandText(piece.text, shell, substitute)))
+    .join('')
+    .slice(0, TEXT_MAX);
+}
+
+function pathsOf(pattern: string, { files, cwd }: ShellDraft): readonly string[] {
+  const slash = pattern.lastIndexOf('/');
+  const directory = pattern.slice(0, slash + 1);
+  const last = pattern.slice(slash + 1);
+  const names = listDirectory(files, absolute(directory || '.', cwd));
+  const found = names.filter((name) => !name.startsWith('.') && matchesGlob(name, last));
+  return found.length === 0 ? [pattern] : found.map((name) => directory + name);
+}
+
+/** A word as the arguments it makes: what is not quoted falls apart at spaces, and `*` finds files. */
+export function expandArguments(word: Word, shell: ShellDraft, substitute: Substitute): readonly string[] {
+  const found: string[] = [];
+  let current: string | undefined;
+  let hasStar = false;
+  const flush = () => {
+    if (current !== undefined) found.push(...(hasStar ? pathsOf(current, shell) : [current]));
+    current = undefined;
+    hasStar = false;
+  };
+  for (const piece of word) {
+    const text = piece.plain ? piece.text : expandText(piece.text, shell, substitute);
+    if (piece.quoted) {
+      current = (current ?? '') + text;
+      continue;
+    }
+    text.split(/[ \t\n]+/).forEach((part, i) => {
+      if (i > 0) flush();
+      if (part === '') return;
+      current = (current ?? '') + part;
+      hasStar ||= part.includes('*');
+    });
+  }
+  flush();
+  return found;
+}

@@ -1,0 +1,87 @@
+import { describe, expect, it } from 'vitest';
+import { streamSeed, WordStream } from '../../../base/hashing/random-stream.ts';
+import { readNginx } from './nginx-configuration.ts';
+
+const MAIN = 'http { include /etc/nginx/conf.d/*.conf; }';
+
+const read = (conf: string, main = MAIN) =>
+  readNginx({
+    read: (path) => ({ '/etc/nginx/nginx.conf': main, '/etc/nginx/conf.d/a.conf': conf })[path],
+    list: (path) => (path === '/etc/nginx/conf.d' ? ['a.conf', 'notes.txt'] : []),
+  });
+
+describe("nginx' configuration", () => {
+  it('gives ports, names and locations, each with what holds around it', () => {
+    const conf = `upstream shop { server cart:80; server 10.0.0.1; }
+server {
+  listen 8080 default_server; listen [::]:8080;
+  server_name a.b "c d";   # a note; with signs {
+  root /site;
+  location = /x { return 200 'it is {here};'; }
+  location ~* \\.PHP$ { root /php; }
+  location /api/ { proxy_pass http://shop/; proxy_read_timeout 500ms; }
+}`;
+    expect(read(conf)).toMatchObject({
+      upstreams: [['shop', ['cart:80', '10.0.0.1']]],
+      hosts: [{ name: 'cart', shown: 'cart:80', where: 'in /etc/nginx/conf.d/a.conf:1' }],
+      servers: [
+        {
+          port: 8080,
+          isDefault: true,
+          names: ['a.b', 'c d'],
+          common: { root: '/site' },
+          locations: [
+            { match: 'exact', path: '/x', rules: { answer: { code: 200, text: 'it is {here};' } } },
+            { match: 'regex', path: '\\.PHP$', isCaseSensitive: false, rules: { root: '/php' } },
+            {
+              match: 'prefix',
+              path: '/api/',
+              rules: { proxyTo: 'http://shop/', readInUs: 500_000, root: '/site' },
+            },
+          ],
+        },
+      ],
+    });
+  });
+
+  it.each([
+    ['server {\n listen 80;\n', 'unexpected end of file, expecting "}" in /etc/nginx/conf.d/a.conf:2'],
+    ['server {\n listen 80\n}\n', 'unexpected "}" in /etc/nginx/conf.d/a.conf:3'],
+    ['server { }\n}', 'unexpected "}" in /etc/nginx/conf.d/a.conf:2'],
+    [
+      'include other.conf;',
+      'open() "/etc/nginx/other.conf" failed (2: No such file or directory) in /etc/nginx/conf.d/a.conf:1',
+    ],
+  ])('refuses %j with its place', (conf, error) => {
+    expect(read(conf)).toEqual({ error });
+  });
+
+  it('reads or refuses whatever stands there', () => {
+    const random = new WordStream(Int32Array.from(streamSeed(5, 'nginx')), 0);
+    const pieces = [
+      'server',
+      '{',
+      '}',
+      ';',
+      ' ',
+      '\n',
+      'listen 80',
+      'location /',
+      '"',
+      "'",
+      '\\',
+      '#',
+      'include *',
+      'return 200 $',
+      'proxy_pass http://a',
+      '~',
+    ];
+    for (let n = 0; n < 500; n += 1) {
+      const conf = Array.from({ length: random.between(0, 30) }, () => random.pick(pieces)).join('');
+      const found = read(conf);
+      expect(
+        'error' in found ? /in \/etc\/nginx\/.*:\d+$/.test(found.error) : Array.isArray(found.servers),
+      ).toBe(true);
+    }
+  });
+});

@@ -1,0 +1,223 @@
+import type { Registries } from './images.ts';
+import type { AppendList } from '../../../base/collections/append-list.ts';
+import type { SortedMap } from '../../../base/collections/sorted-map.ts';
+import type { EventId, PartId } from '../../../protocol/ids.ts';
+import type {
+  CriContainer,
+  CriContainerSpec,
+  CriImage,
+  CriLogLine,
+  CriDnsConfig,
+  CriRequest,
+  CriTarget,
+} from '../../wires/cri.ts';
+import type { Layer } from './files.ts';
+import type { LogFiles } from './log-files.ts';
+import type { Program } from './programs.ts';
+import type { SupervisedFault } from '../../sim/part.ts';
+import type { PendingCalls } from '../../os/pending-calls.ts';
+import type { Listener } from '../../wires/program.ts';
+import type { Output, Process, ProgramCall } from './shell.ts';
+import type { Usage } from './usage.ts';
+
+export interface RuntimeConfig {
+  readonly id: PartId;
+  readonly machine: string;
+  /** `dockerd` is asked over Docker's own API. */
+  readonly name: 'containerd' | 'dockerd' | 'cri-o';
+  /** Those who make processes of its containers, where they are parts of the world; left out: it takes the time that they would. */
+  readonly tools?: OciTools;
+  /** dockerd's `live-restore`: containers outlive it. */
+  readonly liveRestore?: boolean;
+  /** Of the node's way to the registries; 25 MB a second when absent. */
+  readonly bandwidthInBytesPerSecond?: number;
+  /** The range of Pod addresses, if it is known from the start; the kubelet tells it in any case. */
+  readonly podCidr?: string;
+  /** Images that are on the node's disk from the beginning. */
+  readonly preloadedImages?: readonly string[];
+  /** What the registries have: the well-known images (when absent), nothing, or whatever is asked of them, there at once. */
+  readonly registries?: Registries;
+  /** Containers whose process is a part of the world, by `namespace/pod/container`: the rest only pretend to run something. */
+  readonly processes?: Readonly<Record<string, PartId>>;
+  /** The kernel of the node, where there is a network between Pods. */
+  readonly kernel?: PartId;
+}
+
+export interface OciTools {
+  /** Whom it asks first: Docker's containerd, a shim or conmon. */
+  readonly first: PartId;
+  readonly runc: PartId;
+  /** The runtime's own, as a node tells it: `docker://28.5.2`. */
+  readonly version: string;
+}
+
+/** What comes when something that takes time is done. */
+export type Timed =
+  | {
+      readonly step: 'sandbox-created' | 'sandbox-networked';
+      readonly sandbox: string;
+      readonly reply: Reply;
+    }
+  | { readonly step: 'created' | 'started'; readonly container: string; readonly reply: Reply }
+  | { readonly step: 'run' | 'kill'; readonly container: string }
+  | { readonly step: 'pull'; readonly image: string }
+  | { readonly step: 'call'; readonly caller: PartId }
+  | { readonly step: 'cut'; readonly command: string }
+  | { readonly step: 'stats'; readonly reply: Reply };
+
+/** Whom to answer when a step that takes time is done. */
+export interface Reply {
+  readonly to: PartId;
+  readonly exchange: EventId;
+  readonly id: number;
+  /** `pods/default/web` of the Pod it is about, or empty. */
+  readonly subject: string;
+  /** Id of the request over Docker's API that brought it. */
+  readonly http?: number;
+}
+
+export interface Sandbox {
+  readonly id: string;
+  readonly namespace: string;
+  readonly name: string;
+  readonly podUid: string;
+  /** State of the chart `sandbox`. */
+  readonly value: string;
+  readonly ip: string;
+  readonly hostNetwork: boolean;
+  readonly createdAtUs: number;
+  readonly names: CriDnsConfig;
+  /** The part that its pause container's process is, running or not, until its network is taken away. */
+  readonly pause?: PartId;
+  readonly pid?: number;
+}
+
+/** A program that runs for a shell and talks to others. */
+export interface Caller {
+  readonly container: string;
+  /** Key of the command beside the container's own program that waits for it; empty when the container's own shell does. */
+  readonly command: string;
+  readonly call: ProgramCall;
+  /** Its part is in the world; before that its time has not come. */
+  readonly isRunning: boolean;
+}
+
+/** A command beside a container's program that waits for a program which talks to others. */
+export interface RunningCommand {
+  readonly container: string;
+  readonly process: Process;
+  readonly output: readonly Output[];
+  readonly stopsMain: boolean;
+  readonly leftOut: readonly string[];
+  /** When it is cut off; 0 = never. */
+  readonly deadlineUs: number;
+  readonly timeoutInSeconds: number;
+  /** It was typed to the shell that waits in the container: that shell goes on from where it ends. */
+  readonly isAttached: boolean;
+  readonly reply: Reply;
+}
+
+export interface ContainerRecord {
+  readonly info: CriContainer;
+  readonly spec: CriContainerSpec;
+  /** State of the chart `container`. */
+  readonly value: string;
+  readonly program: Program | null;
+  /** Next of the program's steps. */
+  readonly at: number;
+  /** A shell where it stands; null when another program runs. */
+  readonly shell: Process | null;
+  /** Files it wrote, other than on its mounts. */
+  readonly layer: Layer;
+  readonly listening: readonly Listener[];
+  /** The part that its program is for others; empty while it talks to nobody. */
+  readonly process: PartId;
+  /** When the step under way ends; 0 = it waits for nothing. */
+  readonly wakesAtUs: number;
+  /** CPU time of what its shell did. */
+  readonly cpuInUs: number;
+  /** Exit code it will have at `wakesAtUs`; -1 while it goes on. */
+  readonly endsWith: number;
+  /** The end of it: at least as much as is told to whoever reads it. */
+  readonly log: AppendList<CriLogLine>;
+  /** The same as files on the node; null while nobody reads those. */
+  readonly logFiles: LogFiles | null;
+  /** Who waits for StopContainer. */
+  readonly stopping: readonly Reply[];
+  /** Who follows the log. */
+  readonly followers: readonly Reply[];
+}
+
+/** A probe that somebody wants to hear of when its answer changes. */
+export interface ProbeWatch {
+  readonly container: string;
+  readonly target: CriTarget;
+  readonly timeoutInSeconds: number;
+  readonly reply: Reply;
+  readonly ok: boolean;
+  readonly output: string;
+}
+
+export interface Pull {
+  readonly image: string;
+  readonly full: string;
+  /** State of the chart `image`. */
+  readonly value: string;
+  readonly sizeInBytes: number;
+  readonly sinceUs: number;
+  readonly untilUs: number;
+  readonly waiters: readonly Reply[];
+}
+
+/** Who is below a runtime, and what it has asked them. */
+export interface OciChain {
+  readonly runtime: RuntimeConfig['name'];
+  readonly version: string;
+  readonly tools: OciTools;
+  readonly pendingCalls: PendingCalls<Timed>;
+  /** It is about to end and takes no calls. */
+  readonly isClosing: boolean;
+}
+
+export interface RuntimeState {
+  readonly machine: string;
+  /** Wall-clock second at which virtual time 0 was. */
+  readonly epochSeconds: number;
+  /** The node's kernel; empty where there is no network between Pods. */
+  readonly kernel: PartId;
+  readonly sandboxes: SortedMap<Sandbox>;
+  readonly containers: SortedMap<ContainerRecord>;
+  readonly images: SortedMap<CriImage>;
+  readonly pulls: SortedMap<Pull>;
+  /** Base address of the Pod range and its host bits; empty until the kubelet has told. */
+  readonly podCidr: string;
+  /** Offset of the address given last: host-local IPAM goes round. */
+  readonly lastIpOffset: number;
+  readonly usedIps: SortedMap<true>;
+  /** Who lists containers again and again. */
+  readonly pollers: readonly PartId[];
+  /** By the id of their part. */
+  readonly callers: SortedMap<Caller>;
+  /** By the request that began them. */
+  readonly commands: SortedMap<RunningCommand>;
+  /** What a person did to a server's process, by its part, as far as who asks it would notice. */
+  readonly troubles: SortedMap<SupervisedFault>;
+  readonly usage: Usage;
+  /** Volumes on the node's disk, by path. */
+  readonly disk: SortedMap<string>;
+  /** Programs that read log files; null before there was one. */
+  readonly logReaders: readonly PartId[] | null;
+  /** What programs that are modelled whole keep in volumes, by its place on the node's disk. */
+  readonly data: SortedMap<unknown>;
+  /** By Pod UID and number. */
+  readonly probes: SortedMap<ProbeWatch>;
+  /** UIDs of Pods in which a file or a port changed while the delivery under way was handled. */
+  readonly touched: readonly string[];
+  /** Only where the world has those who make processes. */
+  readonly below?: OciChain;
+}
+
+type Calls<R, M> = R extends { readonly method: infer N } ? (M extends N ? Omit<R, 'method'> : never) : never;
+
+/** The arguments of one CRI method. */
+export type Call<M extends CriRequest['method']> = Calls<CriRequest, M>;

@@ -1,0 +1,128 @@
+/**
+ * What containers use, read when somebody asks. Nothing is counted ahead of time: what a program does by itself follows from how long it runs, and servers are asked for
+ * what they did for others. Models container_stats_list.go, and the cgroups behind it.
+ */
+import { SortedMap } from '../../../base/collections/sorted-map.ts';
+import type { Context } from '../../sim/part.ts';
+import type { CriContainerStats } from '../../wires/cri.ts';
+import { PROGRAM_TIMERS } from '../../wires/program.ts';
+import { answer } from './answers.ts';
+import { draftOf } from './draft.ts';
+import { type Load, loadOf, loadOfPart } from './idle-load.ts';
+import { argvOf } from './programs.ts';
+import { imageOfContainer } from './container-env.ts';
+import type { ContainerRecord, Reply, RuntimeState } from './types.ts';
+
+/** What a server says that it used for others. */
+interface Served {
+  readonly cpuInUs: number;
+  readonly memoryInBytes: number;
+}
+
+export interface Usage {
+  /** Servers by their part, as they were heard last: one that is paused uses nothing more. */
+  readonly served: SortedMap<Served>;
+  /** CPU time of containers that have ended. */
+  readonly endedInUs: number;
+}
+
+export const NO_USAGE: Usage = { served: SortedMap.empty(), endedInUs: 0 };
+
+/** Servers answer at once; the files of a cgroup take this long to read. */
+const READ_IN_US = 2_000;
+/** A runtime, its shim and the program's own start. */
+const START_IN_US = 30_000;
+/** Kernel, kubelet, runtime and what else a node runs beside containers. */
+const NODE: Load = { idleInMilliCores: 60, memoryInBytes: 420 * 2 ** 20 };
+
+const isRunning = ({ info }: ContainerRecord) => info.state === 'RUNNING';
+
+/** What a container runs by itself, asked or not. */
+function ownLoad(record: ContainerRecord): Load {
+  const { part, shell } = record.program ?? {};
+  if (part !== undefined) return loadOfPart(part);
+  return loadOf(argvOf(record.spec, imageOfContainer(record)), Boolean(shell));
+}
+
+function cpuOf(record: ContainerRecord, { served }: Usage, nowUs: number): number {
+  const { idleInMilliCores } = ownLoad(record);
+  const { cpuLimitInCores = Number.POSITIVE_INFINITY } = record.spec;
+  const cores = Math.min(idleInMilliCores / 1000 + (record.program?.cores ?? 0), cpuLimitInCores);
+  const ran = nowUs - record.info.startedAtUs;
+  const forOthers = served.get(record.process)?.cpuInUs ?? 0;
+  return Math.round(START_IN_US + ran * cores + record.cpuInUs + forOthers);
+}
+
+function memoryOf(record: ContainerRecord, { served }: Usage): number {
+  const step = record.program?.steps[record.at];
+  const taken = step?.do === 'hog' && Number.isFinite(step.bytes) ? step.bytes : 0;
+  const held = served.get(record.process)?.memoryInBytes ?? 0;
+  return Math.round(ownLoad(record).memoryInBytes + taken + held);
+}
+
+/** What is left for a server below its container's limit; undefined without one. */
+export function memoryHeadroomOf(record: ContainerRecord): number | undefined {
+  const limit = record.spec.memoryLimitInBytes ?? 0;
+  return limit === 0 ? undefined : Math.max(0, limit - ownLoad(record).memoryInBytes);
+}
+
+function withUsage(state: RuntimeState, usage: Usage): RuntimeState {
+  const next = draftOf(state);
+  next.usage = usage;
+  return next;
+}
+
+/** ListContainerStats: servers are asked first. */
+export function listContainerStats(state: RuntimeState, reply: Reply, context: Context): RuntimeState {
+  for (const { process, program } of state.containers.values())
+    if (process !== '' && program?.whole === undefined) context.stir(process, PROGRAM_TIMERS.usage, '');
+  context.timer({
+    name: `stats/${reply.exchange}`,
+    afterInUs: context.work(READ_IN_US),
+    data: { step: 'stats', reply },
+  });
+  return state;
+}
+
+/** A server tells what it used; `from` is its part. */
+export function noteUsage(state: RuntimeState, from: string, data: string): RuntimeState {
+  const [cpuInUs = 0, memoryInBytes = 0] = data.split(' ').map(Number);
+  const served = state.usage.served.with(from, { cpuInUs, memoryInBytes });
+  return withUsage(state, { ...state.usage, served });
+}
+
+/** Every server had the time to say what it used. */
+export function answerStats(state: RuntimeState, reply: Reply, context: Context): RuntimeState {
+  const { usage } = state;
+  const { nowUs } = context;
+  const containers: CriContainerStats[] = [];
+  let cpuInUs = usage.endedInUs + Math.round((nowUs * NODE.idleInMilliCores) / 1000);
+  let { memoryInBytes } = NODE;
+  for (const record of state.containers.values()) {
+    const sandbox = state.sandboxes.get(record.info.sandbox);
+    if (!isRunning(record) || sandbox === undefined) continue;
+    const { podUid, name, startedAtUs } = record.info;
+    const used = { cpuInUs: cpuOf(record, usage, nowUs), memoryInBytes: memoryOf(record, usage) };
+    cpuInUs += used.cpuInUs;
+    memoryInBytes += used.memoryInBytes;
+    containers.push({
+      podUid,
+      namespace: sandbox.namespace,
+      pod: sandbox.name,
+      name,
+      startedAtUs,
+      ...used,
+    });
+  }
+  const node = { cpuInUs, memoryInBytes };
+  answer(context, reply, { method: 'ListContainerStats', id: reply.id, atUs: nowUs, containers, node });
+  return state;
+}
+
+/** The node's counter goes on where a container's ends. */
+export function withEnded(usage: Usage, record: ContainerRecord, atUs: number): Usage {
+  if (!isRunning(record)) return usage;
+  const endedInUs = usage.endedInUs + cpuOf(record, usage, atUs);
+  const served = record.process === '' ? usage.served : usage.served.without(record.process);
+  return { served, endedInUs };
+}

@@ -1,0 +1,71 @@
+/** Servers that show files: Apache, busybox' httpd, Python's http.server. */
+import { utf8Size } from '../../../base/encoding/utf8.ts';
+import type { Site } from '../../wires/program.ts';
+import type { WebResponse } from '../../wires/web.ts';
+import { httpDate, logDate, slashedDate, statusLine } from './http-text.ts';
+import { type SiteRequest, siteAnswerOf, type Header, type SiteAnswer } from './types.ts';
+
+type Files = Extract<Site, { kind: 'files' }>;
+
+const SERVERS: Readonly<Record<Files['server'], string>> = {
+  httpd: 'Apache/2.4.65 (Unix)',
+  busybox: '',
+  python: 'SimpleHTTP/0.6 Python/3.14.0',
+};
+
+const TYPES = new Map([
+  ['html', 'text/html'],
+  ['json', 'application/json'],
+  ['txt', 'text/plain'],
+  ['css', 'text/css'],
+  ['js', 'text/javascript'],
+]);
+
+const TEXTS: Readonly<Record<number, string>> = {
+  403: "You don't have permission to access this resource.",
+  404: 'The requested URL was not found on this server.',
+};
+
+function page({ server }: Files, code: number): string {
+  const reason = statusLine(code).slice('HTTP/1.1 404 '.length);
+  if (server === 'httpd')
+    return `<!DOCTYPE HTML PUBLIC "-//IETF//DTD HTML 2.0//EN">\n<html><head>\n<title>${code} ${reason}</title>\n</head><body>\n<h1>${reason}</h1>\n<p>${TEXTS[code] ?? ''}</p>\n</body></html>\n`;
+  return `<HTML><HEAD><TITLE>${code} ${reason}</TITLE></HEAD>\n<BODY><H1>${code} ${reason}</H1>\nThe requested URL was not found\n</BODY></HTML>\n`;
+}
+
+export function answerFiles(site: Files, { request, clock, shelf }: SiteRequest): SiteAnswer {
+  const path = request.path.split('?', 1)[0] || '/';
+  const full = `${site.root === '/' ? '' : site.root}${path}`.replace(/\/$/, '');
+  const name = shelf.read(full) === undefined ? `${full}/index.html` : full;
+  const found = shelf.read(name);
+  const code = found !== undefined ? 200 : path.endsWith('/') && shelf.isDirectory(full || '/') ? 403 : 404;
+  const body = found ?? page(site, code);
+  const type =
+    found === undefined
+      ? 'text/html'
+      : (TYPES.get(name.split('.').pop() ?? '') ?? 'application/octet-stream');
+  const server = SERVERS[site.server];
+  const headers: Header[] = [
+    ['Date', httpDate(clock)],
+    ...(server === '' ? [] : [['Server', server] as const]),
+    ['Content-Length', String(utf8Size(body))],
+    ['Content-Type', type],
+  ];
+  return siteAnswerOf(code, headers, body);
+}
+
+/** Its access log; busybox keeps none. */
+export function filesLogLine(
+  { server }: Files,
+  asked: SiteRequest,
+  response: WebResponse,
+): string | undefined {
+  const { request, client, clock } = asked;
+  const line = `"${request.method} ${request.path} HTTP/1.1"`;
+  if (server === 'httpd')
+    return `${client.address} - - [${logDate(clock)}] ${line} ${response.code} ${utf8Size(response.body)}`;
+  if (server === 'busybox') return undefined;
+  const [date = '', time = ''] = slashedDate(clock).split(' ');
+  const [, day] = /^(\S+):\d\d:\d\d:\d\d/.exec(logDate(clock)) ?? [];
+  return `${client.address} - - [${day ?? date} ${time}] ${line} ${response.code} -`;
+}

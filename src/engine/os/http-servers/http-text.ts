@@ -1,0 +1,75 @@
+/** How servers write dates, lengths and the words behind their codes, which HTTP lets each choose. */
+import { timeText } from '../../../kube/notation/time.ts';
+
+export interface Clock {
+  readonly nowUs: number;
+  /** Wall-clock second at virtual time 0. */
+  readonly epochSeconds: number;
+}
+
+const DAYS = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
+const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
+
+function partsOf({ nowUs, epochSeconds }: Clock) {
+  const text = timeText(nowUs, epochSeconds);
+  const seconds = epochSeconds + Math.floor(nowUs / 1_000_000);
+  return {
+    weekday: DAYS[(Math.floor(seconds / 86_400) + 4) % 7] as string,
+    day: text.slice(8, 10),
+    month: MONTHS[Number(text.slice(5, 7)) - 1] as string,
+    year: text.slice(0, 4),
+    time: text.slice(11, 19),
+    date: text.slice(0, 10),
+  };
+}
+
+/** `Mon, 05 Jan 2026 09:00:00 GMT` */
+export function httpDate(clock: Clock): string {
+  const { weekday, day, month, year, time } = partsOf(clock);
+  return `${weekday}, ${day} ${month} ${year} ${time} GMT`;
+}
+
+/** `05/Jan/2026:09:00:00 +0000`, as access logs have it. */
+export function logDate(clock: Clock): string {
+  const { day, month, year, time } = partsOf(clock);
+  return `${day}/${month}/${year}:${time} +0000`;
+}
+
+/** `2026/01/05 09:00:00` */
+export function slashedDate(clock: Clock): string {
+  const { date, time } = partsOf(clock);
+  return `${date.replaceAll('-', '/')} ${time}`;
+}
+
+const REASONS: Readonly<Record<number, string>> = {
+  200: 'OK',
+  201: 'Created',
+  204: 'No Content',
+  301: 'Moved Permanently',
+  302: 'Found',
+  303: 'See Other',
+  304: 'Not Modified',
+  307: 'Temporary Redirect',
+  308: 'Permanent Redirect',
+  400: 'Bad Request',
+  401: 'Unauthorized',
+  403: 'Forbidden',
+  404: 'Not Found',
+  405: 'Method Not Allowed',
+  413: 'Request Entity Too Large',
+  418: "I'm a teapot",
+  429: 'Too Many Requests',
+  500: 'Internal Server Error',
+  501: 'Not Implemented',
+  502: 'Bad Gateway',
+  503: 'Service Unavailable',
+  504: 'Gateway Timeout',
+};
+
+/** `HTTP/1.1 404 Not Found`; nginx has words of its own for two codes. */
+export function statusLine(code: number, server = ''): string {
+  const own = server.startsWith('nginx')
+    ? { 302: 'Moved Temporarily', 503: 'Service Temporarily Unavailable', 504: 'Gateway Time-out' }[code]
+    : undefined;
+  return `HTTP/1.1 ${`${code} ${own ?? REASONS[code] ?? ''}`.trimEnd()}`;
+}

@@ -1,0 +1,53 @@
+import type { WebRequest, WebResponse } from '../../wires/web.ts';
+import type { Clock } from './http-text.ts';
+
+/** Files that a server shows. */
+export interface DocumentRoot {
+  readonly read: (path: string) => string | undefined;
+  readonly isDirectory: (path: string) => boolean;
+}
+
+/** A request with all that an answer may depend on. */
+export interface SiteRequest {
+  readonly request: WebRequest;
+  readonly client: { readonly address: string; readonly port: number };
+  /** Where it arrived. */
+  readonly address: string;
+  readonly port: number;
+  readonly hostname: string;
+  readonly clock: Clock;
+  readonly shelf: DocumentRoot;
+}
+
+/** Another server that has to be asked first: one of `servers`, `catalogue:8080`. */
+export interface UpstreamRequest {
+  readonly servers: readonly string[];
+  readonly request: WebRequest;
+  readonly connectInUs: number;
+  readonly readInUs: number;
+  /** `http://catalogue:8080/` as the configuration names it. */
+  readonly url: string;
+}
+
+export type SiteAnswer =
+  | { readonly kind: 'answer'; readonly response: WebResponse }
+  /** It hangs up without a word, as what speaks no HTTP does. */
+  | { readonly kind: 'close' }
+  | { readonly kind: 'pass-on'; readonly to: UpstreamRequest }
+  /** A service of the shop asks these, all at once. */
+  | {
+      readonly kind: 'gather';
+      readonly service: string;
+      readonly asks: readonly (readonly [name: string, url: string])[];
+    };
+
+export type Header = readonly [name: string, value: string];
+
+export function siteAnswerOf(code: number, headers: readonly Header[], body: string): SiteAnswer {
+  return { kind: 'answer', response: { code, headers, body } };
+}
+
+export function headerOf(headers: readonly Header[], wanted: string): string | undefined {
+  const lower = wanted.toLowerCase();
+  return headers.find(([name]) => name.toLowerCase() === lower)?.[1];
+}

@@ -1,4 +1,0 @@
-import type { ProgramConfig } from '../../wires/program.ts';
-
-/** What the controller needs to know of its container; its runtime tells more. */
-export type Place = Pick<ProgramConfig, 'container' | 'kernel' | 'machine' | 'runtime' | 'address' | 'argv'>;

@@ -1,9 +1,0 @@
-import type { KubeObject } from '../../../../kube/value.ts';
-
-/** What `kubectl create KIND` makes of its line. */
-export interface Creation {
-  readonly object: KubeObject;
-  /** What stands before a refusal by the server. */
-  readonly failing: string;
-  readonly warnings?: readonly string[];
-}

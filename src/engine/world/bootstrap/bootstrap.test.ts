@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import type { IpAddress } from '../../../kube/types/administration.ts';
+import type { EndpointSlice, Service } from '../../../kube/types/service.ts';
+import { bootstrapObjects } from './bootstrap.ts';
+import { presetOf } from '../presets.ts';
+import { topologyOf } from '../topology.ts';
+
+test('a new cluster has it written down who has which address', () => {
+  const objects = bootstrapObjects({ ...topologyOf(1), addOns: ['dns'] }, 1).map(([, object]) => object);
+  const held = objects.flatMap((object) =>
+    object.kind === 'IPAddress'
+      ? [`${object.metadata.name} ${(object as IpAddress).spec?.parentRef?.name}`]
+      : [],
+  );
+  const had = objects.flatMap((object) =>
+    object.kind === 'Service' ? [`${(object as Service).spec.clusterIP} ${object.metadata.name}`] : [],
+  );
+  expect(had).toHaveLength(2);
+  expect(new Set(held)).toEqual(new Set(had));
+});
+
+test.each([
+  ['standard', ['192.0.2.1']],
+  ['ha+dns', ['192.0.2.1', '192.0.2.2', '192.0.2.3']],
+])('the Service kubernetes of "%s" has every kube-apiserver behind it', (preset, addresses) => {
+  const objects = new Map(bootstrapObjects(presetOf(preset), 1));
+  const slice = objects.get('/registry/endpointslices/default/kubernetes') as EndpointSlice;
+  expect(slice.endpoints?.flatMap((endpoint) => endpoint.addresses)).toEqual(addresses);
+  expect(objects.get('/registry/services/endpoints/default/kubernetes')).toMatchObject({
+    subsets: [{ addresses: addresses.map((ip) => ({ ip })) }],
+  });
+});

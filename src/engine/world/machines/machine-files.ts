@@ -1,0 +1,64 @@
+/** What lies on the disk of a machine when the world begins, as far as people look for it. */
+import { printYaml } from '../../../kube/printers/yaml-json.ts';
+import type { Part } from '../../sim/part.ts';
+import { kubeadmMachines, manifestsOf } from './static-pods.ts';
+import { type RuntimeChain, spareNodesOf, type Topology } from '../topology.ts';
+
+const MANIFESTS = '/etc/kubernetes/manifests';
+
+const SOCKETS: Readonly<Record<RuntimeChain, string>> = {
+  containerd: '/run/containerd/containerd.sock',
+  'cri-o': '/run/crio/crio.sock',
+  'cri-dockerd': '/run/cri-dockerd.sock',
+  dockershim: '/run/dockershim.sock',
+};
+
+/** Where CRI is spoken on a machine. */
+export function runtimeSocketOf(name: string, topology: Topology): string {
+  const node = [...topology.nodes, ...spareNodesOf(topology)].find((one) => one.name === name);
+  return SOCKETS[node?.road ?? 'containerd'];
+}
+
+/** What kubeadm tells every kubelet. Models kubeadm componentconfigs/kubelet.go. */
+const kubeletConfiguration = (isKubeadm: boolean, socket: string) => ({
+  apiVersion: 'kubelet.config.k8s.io/v1beta1',
+  authentication: {
+    anonymous: { enabled: false },
+    webhook: { cacheTTL: '0s', enabled: true },
+    x509: { clientCAFile: '/etc/kubernetes/pki/ca.crt' },
+  },
+  authorization: { mode: 'Webhook' },
+  cgroupDriver: 'systemd',
+  clusterDNS: ['10.96.0.10'],
+  clusterDomain: 'cluster.local',
+  containerRuntimeEndpoint: `unix:///var${socket}`,
+  kind: 'KubeletConfiguration',
+  rotateCertificates: true,
+  ...(isKubeadm ? { staticPodPath: MANIFESTS } : {}),
+});
+
+/** The files of a machine, by path. */
+export function filesOfMachine(
+  name: string,
+  addresses: ReadonlyMap<string, string>,
+  topology: Topology,
+  parts: readonly Part[],
+): Readonly<Record<string, string>> {
+  const isKubeadm = topology.isKubeadm === true;
+  const own = isKubeadm ? kubeadmMachines(topology, parts).get(name) : undefined;
+  const isNode = topology.nodes.some((node) => node.name === name);
+  const socket = runtimeSocketOf(name, topology);
+  return {
+    '/etc/hostname': `${name}\n`,
+    '/etc/hosts': `127.0.0.1 localhost\n${[...addresses].map(([host, address]) => `${address} ${host}\n`).join('')}`,
+    ...(isNode
+      ? {
+          '/etc/crictl.yaml': `runtime-endpoint: unix://${socket}\n`,
+          '/var/lib/kubelet/config.yaml': printYaml(kubeletConfiguration(isKubeadm, socket)),
+        }
+      : {}),
+    ...Object.fromEntries(
+      (own === undefined ? [] : manifestsOf(own)).map(({ file, pod }) => [file, printYaml(pod)]),
+    ),
+  };
+}

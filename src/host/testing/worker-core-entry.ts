@@ -1,0 +1,10 @@
+/**
+ * The engine code that the page's worker starts with. scripts/lazy-modules-plugin.test.ts builds it as a
+ * separate program.
+ */
+
+export { loadLazyModules } from '../../engine/world/lazy-modules.ts';
+export { createTimeline, createWorld } from '../../engine/world/world.ts';
+export { Inbox } from '../worker/inbox.ts';
+export { NotLoadedError } from '../../base/not-loaded.ts';
+export { SessionHost } from '../worker/session-host.ts';

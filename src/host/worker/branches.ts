@@ -1,0 +1,270 @@
+import type { Action, JournalEntry, SessionStep } from '../../protocol/action.ts';
+import type { BranchInfo } from '../../protocol/update.ts';
+import { createTimeline, type Timeline, type World } from '../../engine/world/world.ts';
+import { resolveActionTarget } from './action-target.ts';
+import { Recorder } from './recorder.ts';
+
+export interface Branch {
+  readonly id: string;
+  name: string;
+  readonly parent: string;
+  readonly forkAtUs: number;
+  readonly timeline: Timeline;
+  readonly recorder: Recorder;
+  /** Journal entries taken over from the parent; they cannot be undone here. */
+  readonly inherited: number;
+  redo: readonly JournalEntry[];
+  /** Events that it shares with the branch that it left: they are held once. */
+  readonly shared: number;
+  /** A fresh beginning leads back to the branch that was left for it. */
+  left?: Branch | undefined;
+  /** The fresh beginning that was taken back last: redo goes there again. */
+  begunHere?: Branch | undefined;
+}
+
+/** Stands in the journal for an act that found no target, so that what is undone after it is what was meant: heals a fault that there never is. */
+const NOTHING: Action = { kind: 'heal', fault: 0 };
+
+/** A command that asks for what cannot be; its message is a sentence for people. */
+export class CommandRefusal extends Error {}
+
+/** The futures of one session: which there are, which is current, and what each step makes of them. */
+export class Branches {
+  list: readonly Branch[];
+  current: Branch;
+  readonly world: World;
+  private count = 1;
+  private missed: readonly Action[] = [];
+
+  constructor(world: World) {
+    this.world = world;
+    this.current = {
+      id: 'main',
+      name: 'main',
+      parent: '',
+      forkAtUs: 0,
+      timeline: createTimeline(world),
+      recorder: new Recorder(world.objects),
+      inherited: 0,
+      shared: 0,
+      redo: [],
+    };
+    this.list = [this.current];
+  }
+
+  /** Carries out a step. Answers from which instant the current branch is another one, or -1. A step that needs code which is not loaded may be taken again. */
+  take(step: SessionStep): number {
+    switch (step.kind) {
+      case 'act':
+        return this.act(step.atUs, step.playedToUs, step.action);
+      case 'begin':
+        this.begin(step.atUs, step.name);
+        return -1;
+      case 'fork': {
+        const branch = this.fork(this.current, step.atUs);
+        branch.name = step.name ?? branch.name;
+        return -1;
+      }
+      case 'undo':
+        return this.undo();
+      case 'redo':
+        return this.redo();
+      default:
+        this.changeBranches(step);
+        return -1;
+    }
+  }
+
+  /** Acts that were left out, because what they were aimed at is not in this run, since this was asked last. */
+  takeMissed(): readonly Action[] {
+    const { missed } = this;
+    this.missed = [];
+    return missed;
+  }
+
+  /** What was refused when it was done is refused again, and does not stand in the way of the rest. */
+  takeAgain(step: SessionStep): void {
+    try {
+      this.take(step);
+    } catch (error) {
+      if (!(error instanceof CommandRefusal)) throw error;
+    }
+  }
+
+  private act(atUs: number, playedToUs: number, action: Action): number {
+    const { list, current, count } = this;
+    let branch = current;
+    if (atUs < playedToUs) branch = this.fork(branch, atUs);
+    else this.cutBack(branch, atUs);
+    branch.redo = [];
+    branch.begunHere = undefined;
+    const here = resolveActionTarget(branch.timeline.simulator, action);
+    try {
+      this.carryOut(branch, { atUs, action: here ?? NOTHING });
+    } catch (error) {
+      Object.assign(this, { list, current, count });
+      throw error;
+    }
+    if (here === null) this.missed = [...this.missed, action];
+    return atUs;
+  }
+
+  /** An act that throws is not in the journal. */
+  private carryOut(branch: Branch, { atUs, action }: JournalEntry): void {
+    const { timeline, recorder } = branch;
+    timeline.act(atUs, action);
+    try {
+      this.advance(branch, atUs);
+    } catch (error) {
+      timeline.undo();
+      recorder.rewind(atUs, timeline.simulator.trace.size);
+      throw error;
+    }
+  }
+
+  private fork(from: Branch, atUs: number): Branch {
+    this.advance(from, atUs);
+    this.count += 1;
+    const id = `branch-${this.count}`;
+    const timeline = from.timeline.fork(atUs);
+    const branch: Branch = {
+      id,
+      name: id,
+      parent: from.id,
+      forkAtUs: atUs,
+      timeline,
+      recorder: from.recorder.fork(atUs, timeline.simulator.trace.size),
+      inherited: timeline.journal.length,
+      shared: timeline.simulator.trace.size,
+      redo: [],
+    };
+    this.list = [...this.list, branch];
+    this.current = branch;
+    return branch;
+  }
+
+  private begin(atUs: number, name: string | undefined): void {
+    const id = `branch-${this.count + 1}`;
+    const branch: Branch = {
+      id,
+      name: name ?? id,
+      parent: '',
+      forkAtUs: 0,
+      timeline: createTimeline(this.world),
+      recorder: new Recorder(this.world.objects),
+      inherited: 0,
+      shared: 0,
+      redo: [],
+      left: this.current,
+    };
+    this.advance(branch, atUs);
+    this.count += 1;
+    this.list = [...this.list, branch];
+    this.current = branch;
+  }
+
+  /** Goes back to the branch that was left for a fresh beginning, if nothing is done in this one and that one still exists. */
+  private leaveBeginning(branch: Branch): void {
+    const { left } = branch;
+    if (left === undefined || !this.list.includes(left)) return;
+    left.begunHere = branch;
+    this.list = this.list.filter((b) => b !== branch);
+    this.current = left;
+  }
+
+  private beginAgain(branch: Branch): void {
+    if (branch.begunHere === undefined) return;
+    this.list = [...this.list, branch.begunHere];
+    this.current = branch.begunHere;
+    branch.begunHere = undefined;
+  }
+
+  private undo(): number {
+    const branch = this.current;
+    const undone = branch.timeline.journal.length > branch.inherited ? branch.timeline.undo() : undefined;
+    if (!undone) {
+      this.leaveBeginning(branch);
+      return -1;
+    }
+    branch.redo = [undone, ...branch.redo];
+    branch.recorder.rewind(undone.atUs, branch.timeline.simulator.trace.size);
+    // The undone action had changed faces at that very instant: draw them as they are without it.
+    branch.recorder.settle(branch.timeline.simulator);
+    return undone.atUs;
+  }
+
+  private redo(): number {
+    const branch = this.current;
+    const [entry, ...rest] = branch.redo;
+    if (!entry) {
+      this.beginAgain(branch);
+      return -1;
+    }
+    this.cutBack(branch, entry.atUs);
+    this.carryOut(branch, entry);
+    branch.redo = rest;
+    return entry.atUs;
+  }
+
+  private changeBranches(
+    step: Extract<SessionStep, { kind: 'switch-branch' | 'rename-branch' | 'delete-branch' }>,
+  ): void {
+    const branch = this.named(step.branch);
+    if (step.kind === 'rename-branch') branch.name = step.name;
+    else if (step.kind === 'delete-branch') this.deleteBranch(branch);
+    else {
+      this.advance(branch, step.untilUs);
+      this.current = branch;
+    }
+  }
+
+  private deleteBranch(branch: Branch): void {
+    if (this.list.length === 1)
+      throw new CommandRefusal('this is the only branch; start another one before you delete it');
+    this.list = this.list.filter((b) => b !== branch);
+    if (this.current === branch) this.current = this.list[0] as Branch;
+    // Nothing leads back to it any more: what it held is free.
+    for (const other of this.list) {
+      if (other.left === branch) other.left = undefined;
+      if (other.begunHere === branch) other.begunHere = undefined;
+    }
+  }
+
+  /** How many events all branches hold together: what a session takes of the memory grows with them. */
+  get eventsHeld(): number {
+    return this.list.reduce((sum, { timeline, shared }) => sum + timeline.simulator.trace.size - shared, 0);
+  }
+
+  /** Goes back on this branch: the unseen future is dropped. */
+  private cutBack(branch: Branch, atUs: number): void {
+    this.advance(branch, atUs);
+    branch.timeline.rewind(atUs);
+    branch.recorder.rewind(atUs, branch.timeline.simulator.trace.size);
+  }
+
+  advance(branch: Branch, untilUs: number, eventsMax = Number.POSITIVE_INFINITY): void {
+    const { timeline, recorder } = branch;
+    timeline.run(untilUs, eventsMax, () => recorder.look(timeline.simulator));
+    recorder.settle(timeline.simulator);
+  }
+
+  named(id: string): Branch {
+    const found = this.list.find((b) => b.id === id);
+    if (!found) throw new CommandRefusal(`there is no branch "${id}"; it may have been deleted`);
+    return found;
+  }
+
+  infos(): readonly BranchInfo[] {
+    return this.list.map((b) => ({
+      id: b.id,
+      name: b.name,
+      parent: b.parent,
+      forkAtUs: b.forkAtUs,
+      frontierUs: b.timeline.frontierUs,
+      journal: b.timeline.journal,
+      canUndo:
+        b.timeline.journal.length > b.inherited || (b.left !== undefined && this.list.includes(b.left)),
+      canRedo: b.redo.length > 0 || b.begunHere !== undefined,
+    }));
+  }
+}

@@ -1,0 +1,289 @@
+import { BOOT_UNTIL_US, DEFAULT_WORLD } from '../../protocol/default-world.ts';
+import { type Action, type SessionRecord, type SessionStep, stepsOf } from '../../protocol/action.ts';
+import type { Command } from '../../protocol/command.ts';
+import { RELEASE } from '../../protocol/release.ts';
+import type { Text } from '../../protocol/text.ts';
+import type { TraceUpdate, Update } from '../../protocol/update.ts';
+import { describeEvent } from '../../engine/inspect/event-detail.ts';
+import { queryLogs } from '../../engine/inspect/query-logs.ts';
+import { queryPrometheus } from '../../engine/inspect/query-prometheus.ts';
+import { faultImpactOf } from '../../engine/inspect/fault-impact/fault-impact.ts';
+import { createWorld, type World } from '../../engine/world/world.ts';
+import { BROWSER } from './action-target.ts';
+import { externalResponsesIn } from './external-bridge.ts';
+import { unsampledSpanOf } from './unsampled-span.ts';
+import { type Branch, Branches, CommandRefusal } from './branches.ts';
+import { NotLoadedError } from '../../base/not-loaded.ts';
+
+/** Queue entries between two looks at the inbox while the engine runs ahead. */
+const EVENTS_PER_RUN = 20_000;
+
+/** The same while nobody has asked for anything yet. */
+const EVENTS_AHEAD = 200;
+
+/**
+ * People outside may send requests until so many events are held, {@link Branches.eventsHeld}. A request is ten to fifteen, and each takes about 600 bytes:
+ * browsers end a tab that wants much more.
+ */
+const TRAFFIC_EVENTS_MAX = 2_000_000;
+
+type Start = Extract<Command, { kind: 'start' }>;
+
+/** The engine's side of one session: takes Commands, gives Updates. Knows neither a worker nor Node. */
+export class SessionHost {
+  private readonly post: (update: Update) => void;
+  private branches: Branches | undefined;
+  private world: Pick<SessionRecord, 'seed' | 'preset'> = { seed: 0, preset: '' };
+  /** Branch that is shown beside the current one; empty if none. */
+  private beside = '';
+  /** The start that is under way, and how many steps of its record are taken. */
+  private starting: { readonly command: Start; taken: number } | undefined;
+  /** The first world as far as it was booted before anybody asked. */
+  private ahead: Branches | undefined;
+  private readonly room: number;
+
+  constructor(post: (update: Update) => void, room = TRAFFIC_EVENTS_MAX) {
+    this.post = post;
+    this.room = room;
+  }
+
+  /**
+   * Carries out a command. One that cannot be carried out is answered `refused`, with a sentence; anything else that is thrown goes up to the
+   * shell. If that is code which is not loaded, the same command may be given again and goes on where it was.
+   */
+  handle(command: Command): void {
+    try {
+      this.carryOut(command);
+    } catch (error) {
+      if (!(error instanceof CommandRefusal)) throw error;
+      this.post({ kind: 'refused', id: command.id, message: error.message });
+    }
+  }
+
+  /** Boots the cluster of a first visit a little further, and tells nothing. False when that is done, or a world was asked for. */
+  bootAhead(): boolean {
+    if (this.branches !== undefined) return false;
+    this.ahead ??= new Branches(createWorld(DEFAULT_WORLD.preset, DEFAULT_WORLD.seed));
+    const { current } = this.ahead;
+    this.ahead.advance(current, BOOT_UNTIL_US, EVENTS_AHEAD);
+    return current.timeline.frontierUs < BOOT_UNTIL_US;
+  }
+
+  private carryOut(command: Command): void {
+    switch (command.kind) {
+      case 'start':
+        return this.start(command);
+      case 'run':
+        return this.run(command.untilUs, Math.min(command.eventsMax, EVENTS_PER_RUN), command.id);
+      case 'compare':
+        return this.compare(command.branch, command.untilUs);
+      case 'tell-again':
+        return this.tellAgain(command.id);
+      case 'act':
+      case 'begin':
+      case 'fork':
+      case 'undo':
+      case 'redo':
+      case 'switch-branch':
+      case 'rename-branch':
+      case 'delete-branch':
+        return this.take(command);
+      default:
+        return this.answer(command);
+    }
+  }
+
+  private answer(
+    command: Exclude<Command, { kind: 'start' | 'run' | 'compare' | 'tell-again' | SessionStep['kind'] }>,
+  ): void {
+    const branches = this.running();
+    const { timeline, recorder } = branches.current;
+    const { id } = command;
+    switch (command.kind) {
+      case 'inspect':
+        return this.post({ kind: 'detail', id, detail: describeEvent(timeline.simulator, command.event) });
+      case 'look-closely':
+        return this.post({ kind: 'close-up', id, closeUp: unsampledSpanOf(branches.current, command) });
+      case 'outside':
+        return this.post({
+          kind: 'outside',
+          id,
+          answers: externalResponsesIn(timeline.simulator.trace, command.events),
+        });
+      case 'state-hash': {
+        const hashes = timeline.at(command.atUs, (simulator) => ({
+          stateHash: simulator.stateHash(),
+          traceHash: simulator.trace.hashText(),
+        }));
+        return this.post({ kind: 'state-hash', id, atUs: command.atUs, ...hashes });
+      }
+      case 'get-object':
+        return this.post({
+          kind: 'object',
+          id,
+          key: command.key,
+          object: recorder.objectAt(command.key, command.atUs),
+        });
+      case 'fault-impact': {
+        const asked = command.branch === undefined ? timeline : branches.named(command.branch).timeline;
+        return this.post({
+          kind: 'fault-impact',
+          id,
+          rows: asked.at(command.atUs, (simulator) => faultImpactOf(simulator)),
+        });
+      }
+      case 'ask-prometheus': {
+        const { question } = command;
+        const answer = timeline.at(question.atUs, (simulator) => queryPrometheus(simulator, question));
+        return this.post({ kind: 'metrics', id, answer });
+      }
+      case 'ask-logs': {
+        const { question } = command;
+        const answer = timeline.at(question.atUs, (simulator) => queryLogs(simulator, question));
+        return this.post({ kind: 'logs', id, answer });
+      }
+      case 'record': {
+        const record = { version: 1, release: RELEASE, ...this.world, journal: timeline.journal } as const;
+        return this.post({ kind: 'record', id, record });
+      }
+      case 'misbehave':
+        if (command.how === 'throw') throw new Error('the page asked the engine to fail');
+        for (;;);
+    }
+  }
+
+  private start(command: Start): void {
+    if (this.starting?.command !== command) {
+      this.beginWorld(command);
+      this.starting = { command, taken: 0 };
+    }
+    const branches = this.running();
+    for (const step of stepsOf(command.record).slice(this.starting.taken)) {
+      branches.takeAgain(step);
+      this.starting.taken += 1;
+    }
+    branches.advance(branches.current, command.untilUs);
+    this.starting = undefined;
+    this.postBranches(command.id);
+    this.postTrace(branches.current, -1);
+    this.postMissed(command.id);
+  }
+
+  private beginWorld({ id, record, untilUs }: Start): void {
+    const isFirst = record.preset === DEFAULT_WORLD.preset && record.seed === DEFAULT_WORLD.seed;
+    const ahead =
+      isFirst && untilUs >= BOOT_UNTIL_US && stepsOf(record).length === 0 ? this.ahead : undefined;
+    this.ahead = undefined;
+    this.branches = ahead ?? new Branches(worldOf(record.preset, record.seed));
+    this.world = { seed: record.seed, preset: record.preset };
+    this.beside = '';
+    const { roster, links, charts, epochSeconds } = this.branches.world;
+    this.post({ kind: 'started', id, roster, links, charts, epochSeconds, branch: 'main' });
+  }
+
+  private take(step: SessionStep & { readonly id: number }): void {
+    const branches = this.running();
+    const before = branches.current;
+    const rewindToUs = branches.take(step);
+    this.postBranches(step.id);
+    if (branches.current !== before) this.postWhole(branches.current);
+    else if (rewindToUs >= 0) this.postTrace(before, rewindToUs);
+    this.postMissed(step.id);
+  }
+
+  /** Says which acts were left out; the first stands for the rest. */
+  private postMissed(id: number): void {
+    const missed = this.running().takeMissed();
+    const [first] = missed;
+    if (first === undefined) return;
+    const text = missedText(first, missed.length - 1);
+    const message = `what this was aimed at is not in this run: ${JSON.stringify(first)}`;
+    this.post({ kind: 'refused', id, message, text });
+  }
+
+  private run(untilUs: number, eventsMax: number, id: number): void {
+    const branches = this.running();
+    const { current } = branches;
+    branches.advance(current, untilUs, eventsMax);
+    this.tellBeside();
+    this.postTrace(current, -1);
+    const { frontierUs } = current.timeline;
+    const isFull = branches.eventsHeld >= this.room;
+    this.post({ kind: 'frontier', id, branch: current.id, frontierUs, ...(isFull ? { isFull } : {}) });
+  }
+
+  private tellAgain(id: number): void {
+    const { current } = this.running();
+    current.recorder.again();
+    this.post({ kind: 'told-again', id, trace: batchOf(current, 0) });
+  }
+
+  private compare(id: string, untilUs: number): void {
+    const branches = this.running();
+    this.beside = '';
+    if (id === '' || id === branches.current.id) return;
+    const branch = branches.named(id);
+    this.beside = id;
+    branch.recorder.again();
+    branches.advance(branch, untilUs);
+    this.tellBeside(0);
+  }
+
+  /** The branch beside the current one keeps up with it, so that both can be drawn at one instant. */
+  private tellBeside(rewindToUs = -1): void {
+    const branches = this.running();
+    const beside = branches.list.find((b) => b.id === this.beside);
+    if (beside === undefined || beside === branches.current) return;
+    branches.advance(beside, branches.current.timeline.frontierUs);
+    this.post({ kind: 'compared', trace: batchOf(beside, rewindToUs) });
+  }
+
+  private running(): Branches {
+    if (this.branches === undefined) throw new CommandRefusal('no world is running; send "start" first');
+    return this.branches;
+  }
+
+  private postBranches(id: number): void {
+    const branches = this.running();
+    this.post({ kind: 'branches', id, current: branches.current.id, branches: branches.infos() });
+  }
+
+  private postTrace(branch: Branch, rewindToUs: number): void {
+    this.post(batchOf(branch, rewindToUs));
+  }
+
+  private postWhole(branch: Branch): void {
+    branch.recorder.again();
+    this.postTrace(branch, 0);
+  }
+}
+
+function batchOf(branch: Branch, rewindToUs: number): TraceUpdate {
+  const { frontierUs, simulator } = branch.timeline;
+  const told = branch.recorder.take(simulator);
+  const hash = simulator.trace.hashText();
+  return { kind: 'trace', branch: branch.id, rewindToUs, ...told, frontierUs, hash };
+}
+
+function missedText(action: Action, more: number): Text {
+  if (action.kind === 'dashboard') return { code: 'share.missed.part', params: { part: BROWSER, more } };
+  const fault = action.kind === 'fault' ? action.fault : undefined;
+  if (fault !== undefined && 'hop' in fault) {
+    const { verb = '', from = '', to = '' } = fault.aim ?? {};
+    return { code: 'share.missed.message', params: { verb, from, to, more } };
+  }
+  const faults = action.kind === 'faults' ? action.begin : fault === undefined ? [] : [fault];
+  const names = faults
+    .flatMap(({ kind: _kind, ...target }) => Object.values<unknown>(target))
+    .filter((value) => typeof value === 'string');
+  return { code: 'share.missed.part', params: { part: names.join(' – '), more } };
+}
+
+function worldOf(preset: string, seed: number): World {
+  try {
+    return createWorld(preset, seed);
+  } catch (error) {
+    if (error instanceof NotLoadedError) throw error;
+    throw new CommandRefusal(error instanceof Error ? error.message : String(error));
+  }
+}

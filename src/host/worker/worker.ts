@@ -1,0 +1,53 @@
+import { DEFAULT_WORLD } from '../../protocol/default-world.ts';
+import type { Command } from '../../protocol/command.ts';
+import type { Update } from '../../protocol/update.ts';
+import { loadLazyModules } from '../../engine/world/lazy-modules.ts';
+import { Inbox } from './inbox.ts';
+import { NotLoadedError } from '../../base/not-loaded.ts';
+import { setDescriptionsUrl } from './request-descriptions.ts';
+import { SessionHost } from './session-host.ts';
+
+/** The browser's shell around the engine: Commands come in by message, Updates go out by message, and whatever breaks is said. */
+const scope = globalThis as unknown as DedicatedWorkerGlobalScope;
+
+function post(update: Update): void {
+  scope.postMessage(update);
+}
+
+function broken(error: unknown): void {
+  const known = error instanceof Error;
+  post({
+    kind: 'broken',
+    message: known ? error.message : String(error),
+    stack: known ? (error.stack ?? '') : '',
+  });
+}
+
+// An exception in an async handler reaches nobody on the page unless the worker says it itself.
+scope.addEventListener('error', (event) => broken(event.error ?? event.message));
+scope.addEventListener('unhandledrejection', (event) => broken(event.reason));
+
+const host = new SessionHost(post);
+const inbox = new Inbox((command) => {
+  try {
+    host.handle(command);
+  } catch (error) {
+    if (error instanceof NotLoadedError) throw error;
+    broken(error);
+  }
+}, loadLazyModules);
+scope.addEventListener('message', ({ data }: MessageEvent<Command | string>) => {
+  // Before its first command the page sends a plain address.
+  if (typeof data === 'string') setDescriptionsUrl(data);
+  else inbox.take(data);
+});
+
+/** In short pieces, so that the page's first command is heard at once. A message to oneself waits for no timer. */
+function bootAhead(): void {
+  const { port1, port2 } = new MessageChannel();
+  port1.addEventListener('message', () => (host.bootAhead() ? port2.postMessage(null) : port1.close()));
+  port1.start();
+  port2.postMessage(null);
+}
+
+void Promise.resolve(loadLazyModules(DEFAULT_WORLD.preset, 'first')).then(bootAhead);

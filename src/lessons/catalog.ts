@@ -1,0 +1,45 @@
+/** The lesson catalog: cards, levels and search terms of all lessons, and the loader for a single lesson. */
+import type { BuiltInCard, Lesson, LessonCard } from './format/lesson.ts';
+
+/** How far one has come with Kubernetes, by the numbers of the curriculum; `more` has lessons without a number. */
+export type Level = 'first' | 'working' | 'inside' | 'more';
+
+/** Each level ends with this number. */
+const LEVELS: readonly (readonly [Level, number])[] = [
+  ['first', 13],
+  ['working', 34],
+  ['inside', 99],
+];
+
+const cards = import.meta.glob<BuiltInCard>('./content/*/lesson.yaml', {
+  query: '?card',
+  import: 'default',
+  eager: true,
+});
+const lessons = import.meta.glob<Lesson>('./content/*/lesson.yaml', { import: 'default' });
+
+const levelOf = ({ number }: LessonCard): Level =>
+  number === '' ? 'more' : (LEVELS.find(([, last]) => Number.parseInt(number, 10) <= last)?.[0] ?? 'more');
+
+/** `9` before `9b` before `10`; who has no number comes last, by name. */
+function byNumber(a: LessonCard, b: LessonCard): number {
+  const place = ({ number }: LessonCard) =>
+    number === '' ? Number.POSITIVE_INFINITY : Number.parseInt(number, 10);
+  if (place(a) !== place(b)) return place(a) - place(b);
+  return `${a.number} ${a.id}` < `${b.number} ${b.id}` ? -1 : 1;
+}
+
+/** Every lesson in the order of the curriculum; all else of a lesson comes when it is opened. */
+export const lessonCards: readonly BuiltInCard[] = Object.values(cards).toSorted(byNumber);
+
+export const lessonLevels: readonly { readonly id: Level; readonly cards: readonly BuiltInCard[] }[] = [
+  ...LEVELS.map(([id]) => id),
+  'more' as const,
+]
+  .map((id) => ({ id, cards: lessonCards.filter((card) => levelOf(card) === id) }))
+  .filter(({ cards: ofLevel }) => ofLevel.length > 0);
+
+/** Fetches a lesson with its texts; undefined if there is none of this name. */
+export async function openLesson(id: string): Promise<Lesson | undefined> {
+  return lessons[`./content/${id}/lesson.yaml`]?.();
+}

@@ -1,0 +1,165 @@
+import type { Lesson, LessonLocale, LessonStep } from './lesson.ts';
+import type { LessonProblem } from './yaml-cursor.ts';
+
+type LinesOf = Readonly<Record<LessonLocale, ReadonlyMap<string, number>>>;
+
+const WORDS_MAX = 40;
+const LIGHTS_MAX = 7;
+const SENTENCES_MAX = 4;
+const LOCALES: readonly LessonLocale[] = ['en', 'zh-CN'];
+
+/** What every lesson has to be: one question, a guess before it matters, something to break, a check, short sentences, both languages. */
+export function checkLesson(lesson: Lesson, lines: LinesOf): readonly LessonProblem[] {
+  return [...planProblems(lesson), ...textProblems(lesson, lines)].map((problem) => ({
+    ...problem,
+    file: `${lesson.id}/${problem.file}`,
+  }));
+}
+
+/** What the answer to a misconception has to be: so short that nobody loses the lesson over it. */
+export function checkCounterexample(scene: Lesson, lines: LinesOf): readonly LessonProblem[] {
+  const { steps } = scene;
+  const isShort = steps.length >= 2 && steps.length <= SENTENCES_MAX;
+  const plan = [
+    isShort ? '' : `a counter-world is told in 2 to ${SENTENCES_MAX} sentences, not ${steps.length}`,
+    steps.every(({ kind }, i) => kind === (i === steps.length - 1 ? 'end' : 'say'))
+      ? ''
+      : 'a counter-world has steps "say", and "end" as the last',
+  ];
+  return [
+    ...plan.filter((text) => text !== '').map((text) => ({ file: 'scene.yaml', line: 1, text })),
+    ...textProblems(scene, lines),
+  ].map((problem) => ({ ...problem, file: `${scene.id}/${problem.file}` }));
+}
+
+const inPlan = (text: string): LessonProblem => ({ file: 'lesson.yaml', line: 1, text });
+
+function planProblems({ steps, goal }: Lesson): readonly LessonProblem[] {
+  const count = (kind: LessonStep['kind']) => steps.filter((step) => step.kind === kind).length;
+  const told = steps.map((step) => step.text);
+  const twice = told.find((text, i) => told.indexOf(text) !== i);
+  const found = [
+    count('question') !== 1 || steps[0]?.kind !== 'question'
+      ? 'a lesson has one question, and it is the first step'
+      : '',
+    count('end') !== 1 || steps.at(-1)?.kind !== 'end' ? 'a lesson has one end, and it is the last step' : '',
+    count('predict') === 0 ? 'a lesson asks for a prediction: add a step "predict"' : '',
+    count('break') === 0 ? 'a lesson gives something to break: add a step "break"' : '',
+    count('check') === 0 ? 'a lesson checks what was understood: add a step "check"' : '',
+    goal.length === 0 ? 'a lesson has a goal: how the cluster is at its end' : '',
+    twice === undefined ? '' : `two steps are called "${twice}"; each needs a text of its own`,
+    ...steps.map((_, i) => stepProblem(steps, i)),
+  ];
+  return found.filter((text) => text !== '').map(inPlan);
+}
+
+/** What is wrong with one step among the others; empty if nothing is. */
+function stepProblem(steps: readonly LessonStep[], i: number): string {
+  const step = steps[i] as LessonStep;
+  const at = step.ask?.at ?? '';
+  const decisive = at === '' ? steps[i + 1] : steps.slice(i + 1).find((later) => later.text === at);
+  if (at !== '' && decisive === undefined)
+    return `"${step.text}" has its answer at "${at}", which is no later step`;
+  const span = spanProblem(steps.slice(0, i + 1), step);
+  if (span !== '') return span;
+  const unknown = sincesOf(step).find((since) => !isBefore(steps, since, at === '' ? step.text : at));
+  if (unknown !== undefined) return `"${step.text}" counts since "${unknown}", which is no earlier step`;
+  const vague = stateProblem(step, steps[i + 1]);
+  if (vague !== '') return vague;
+  if (step.kind === 'predict' && !isEvent(decisive))
+    return `"${step.text}" is no prediction: the step that decides it neither does anything nor waits for an event`;
+  return step.lights.length > LIGHTS_MAX
+    ? `"${step.text}" lights ${step.lights.length} things; nobody can follow more than ${LIGHTS_MAX}`
+    : '';
+}
+
+/** Minutes and seconds lie between two steps. */
+function spanProblem(until: readonly LessonStep[], { text, ask }: LessonStep): string {
+  if (ask?.answer.kind !== 'minutes' && ask?.answer.kind !== 'seconds') return '';
+  const { kind, since } = ask.answer;
+  return isSpan(until, since, ask.at)
+    ? ''
+    : `"${text}" counts ${kind}: from an earlier step ("${kind}-since") to a later one ("at")`;
+}
+
+/** What is to be reached is a state of the cluster, and no passing event. */
+function stateProblem({ kind, text, until }: LessonStep, next: LessonStep | undefined): string {
+  if (kind === 'end' && until !== null && until.kind !== 'object')
+    return `"${text}" waits for the goal, and besides only for how things are: object or gone`;
+  return kind === 'try' && next?.until?.kind !== 'object' && next?.kind !== 'end'
+    ? `"${text}" can be reached in any way, so the step behind it waits for how things are: object or gone`
+    : '';
+}
+
+const isBefore = (steps: readonly LessonStep[], text: string, other: string): boolean =>
+  steps.some((step, i) => step.text === text && steps.slice(i + 1).some((later) => later.text === other));
+
+/** Steps since which this one counts messages. */
+const sincesOf = ({ ask, names }: LessonStep): readonly string[] =>
+  [ask?.answer, ...Object.values(names)].flatMap((measure) =>
+    typeof measure === 'object' && (measure.kind === 'messages' || measure.kind === 'receivers')
+      ? measure.since || []
+      : [],
+  );
+
+const isSpan = (before: readonly LessonStep[], since: string, at: string): boolean =>
+  at !== '' && before.some((step) => step.text === since);
+
+const isEvent = (step: LessonStep | undefined): boolean =>
+  step !== undefined && (step.acts.length > 0 || step.until !== null);
+
+/** Ids of all texts that a lesson needs. */
+function textIdsOf({ steps, course }: Lesson): ReadonlySet<string> {
+  return new Set([
+    ...course.asks,
+    ...steps.flatMap((step) => {
+      const choices = Array.isArray(step.ask?.places) ? step.ask.places.map((choice) => choice.text) : [];
+      const misconceptions = Object.values(step.ask?.wrong ?? {}).map((id) => `${step.text}.${id}`);
+      const after = step.ask === null ? [] : [`${step.text}.after`];
+      const offers = step.acts.map((act) => act.text);
+      const hints = Array.from({ length: step.hints }, (_, i) => `${step.text}.hint-${i + 1}`);
+      const stage = step.isStaged ? [`${step.text}.stage`] : [];
+      return [step.text, ...choices, ...misconceptions, ...after, ...offers, ...hints, ...stage].filter(
+        (id) => id !== '',
+      );
+    }),
+  ]);
+}
+
+function textProblems(lesson: Lesson, lines: LinesOf): readonly LessonProblem[] {
+  const wanted = textIdsOf(lesson);
+  const question = lesson.steps[0]?.text ?? '';
+  const nameable = new Set(['answer', 'said', ...lesson.steps.flatMap((step) => Object.keys(step.names))]);
+  return LOCALES.flatMap((locale) => {
+    const file = `${locale}.md`;
+    const { said } = lesson.texts[locale];
+    const missing = [...wanted].filter((id) => said[id] === undefined);
+    const problems = missing.map((id) => ({ file, line: 1, text: `the text "${id}" is missing` }));
+    for (const [id, { what, why }] of Object.entries(said)) {
+      const line = lines[locale].get(id) ?? 1;
+      const words = countWords(`${what} ${why}`);
+      const unknown = placeholdersIn(`${what} ${why}`).filter((name) => !nameable.has(name));
+      if (!wanted.has(id)) problems.push({ file, line, text: `no step says "${id}"` });
+      if (words > WORDS_MAX)
+        problems.push({ file, line, text: `"${id}" has ${words} words; ${WORDS_MAX} are allowed` });
+      for (const name of unknown)
+        problems.push({ file, line, text: `"${id}" speaks of {${name}}, which no step names` });
+      if (id === question && lesson.steps[0]?.kind === 'question' && !/[?？]$/.test(what))
+        problems.push({ file, line, text: `"${id}" is the lesson's question and ends with a question mark` });
+    }
+    return problems;
+  });
+}
+
+const placeholdersIn = (text: string): readonly string[] =>
+  [...text.matchAll(/\{(\w+)\}/g)].map((found) => found[1] ?? '');
+
+/** Two Chinese characters count as a word. */
+export function countWords(text: string): number {
+  const characters = text.match(/\p{Script=Han}/gu)?.length ?? 0;
+  const others = text
+    .replaceAll(/\p{Script=Han}/gu, ' ')
+    .split(/\s+/)
+    .filter((word) => /[\p{L}\p{N}]/u.test(word)).length;
+  return Math.ceil(characters / 2) + others;
+}

@@ -1,0 +1,259 @@
+import type { EventId } from '../../protocol/ids.ts';
+import type { TraceEvent } from '../../protocol/trace.ts';
+import { isAlreadyHealed, isMutatingAction, isEventOfAction, interpolateAction } from './lesson-action.ts';
+import {
+  holdsInState,
+  type ConditionMatch,
+  eventMeetsCondition,
+  interpolateCondition,
+  matchingObjectKeys,
+  requestsBefore,
+} from './condition.ts';
+import type { Condition, Lesson, LessonAction, LessonStep } from './lesson.ts';
+import { countBefore, type LessonTrace } from './lesson-trace.ts';
+import { evaluateMeasure } from './measure.ts';
+import { fieldAtPath, type LessonVariables, interpolateVariables } from './pattern.ts';
+
+/** A step of the lesson where it came true in the run. */
+export interface LessonMoment {
+  readonly step: LessonStep;
+  readonly atUs: number;
+  /** Where a reader who steps stands: for a message the middle of its way. */
+  readonly standUs: number;
+  readonly event: EventId;
+  readonly lights: readonly string[];
+  /** Everything that has a name by now. */
+  readonly names: LessonVariables;
+  /** How many acts that change something were taken on the way to it; looking is not counted. */
+  readonly actsTaken: number;
+}
+
+/** How far a lesson has come, and what the next step needs: one of these acts, only time, or nothing, since the lesson is over. */
+export interface LessonProgress {
+  readonly moments: readonly LessonMoment[];
+  readonly next: readonly LessonAction[] | 'time' | 'over';
+  /** When the reader last did something else that may lead to what the next step waits for, and has not yet; 0 = nothing. */
+  readonly triedAtUs: number;
+}
+
+/** Place of the search in the trace. */
+interface Search {
+  /** Events before this one are done with. */
+  at: number;
+  /** Instant of what was found last. */
+  sinceUs: number;
+  cause: TraceEvent | null;
+  hasActed: boolean;
+  actsTaken: number;
+  /** Since when the reader goes a way of their own to what the step waits for, and their last act on it; 0 = they do not. */
+  ownSinceUs: number;
+  triedAtUs: number;
+  /** Whether it was looked if the condition holds already. */
+  hasLooked: boolean;
+}
+
+/**
+ * Finds a lesson's steps in a run. What it answers follows from the trace alone, so it does not matter how fast the run was played, in what order
+ * it was looked at, or whether the page was opened again in between. It goes on where it stopped as long as nothing was taken back.
+ */
+export function followLesson(lesson: Lesson, fromUs: number): (trace: LessonTrace) => LessonProgress {
+  let moments: LessonMoment[] = [];
+  let search = beginAt(0, fromUs);
+  let known: LessonTrace | null = null;
+  let cuts = -1;
+  return (trace) => {
+    if (trace !== known || trace.cuts !== cuts) {
+      moments = [];
+      search = beginAt(countBefore(trace.events, fromUs), fromUs);
+      known = trace;
+      cuts = trace.cuts;
+    }
+    for (;;) {
+      const step = lesson.steps[moments.length];
+      if (step === undefined) return { moments: [...moments], next: 'over', triedAtUs: 0 };
+      if (trace.frontierUs < fromUs) return { moments: [], next: 'time', triedAtUs: 0 };
+      const names = moments.at(-1)?.names ?? {};
+      const acts = step.acts.map((act) => interpolateAction(act, names));
+      const conditions = () => conditionsOf(trace, search.sinceUs, { lesson, step, names });
+      const reached =
+        acts.length > 0 && !search.hasActed ? findAction(trace, search, acts, conditions()) : null;
+      if (acts.length > 0 && !search.hasActed && reached === null)
+        return { moments: [...moments], next: acts, triedAtUs: search.triedAtUs };
+      const met = reached ?? findStep(trace, search, conditions());
+      if (met === null) return { moments: [...moments], next: 'time', triedAtUs: 0 };
+      moments = withMoment(moments, momentOf(trace, step, met, { search, names, moments }));
+      search = { ...search, ...FRESH };
+    }
+  };
+}
+
+const FRESH = {
+  cause: null,
+  hasActed: false,
+  actsTaken: 0,
+  hasLooked: false,
+  ownSinceUs: 0,
+  triedAtUs: 0,
+} as const;
+
+const beginAt = (at: number, sinceUs: number): Search => ({ ...FRESH, at, sinceUs });
+
+/** The last step waits for everything that the lesson wants to have reached. */
+function conditionsOf(
+  trace: LessonTrace,
+  sinceUs: number,
+  {
+    lesson,
+    step,
+    names,
+  }: { readonly lesson: Lesson; readonly step: LessonStep; readonly names: LessonVariables },
+): readonly Condition[] {
+  const own = step.until === null ? [] : [step.until];
+  return (step.kind === 'end' ? [...own, ...lesson.goal] : own).map((condition) => {
+    if (condition.kind !== 'requests') return interpolateCondition(condition, names);
+    // The page counts them from the first; the step waits for so many more.
+    return { ...condition, count: condition.count + requestsBefore(trace, sinceUs + 1, condition.answer) };
+  });
+}
+
+/** The next event that is like this, up to an instant; a message must have arrived, so that one can stand in the middle of its way. */
+function findEvent<T>(
+  trace: LessonTrace,
+  search: Search,
+  untilUs: number,
+  look: (event: TraceEvent) => T | null,
+): T | null {
+  for (; search.at < trace.events.length; search.at += 1) {
+    const event = trace.events[search.at] as TraceEvent;
+    if (event.atUs > untilUs) return null;
+    const found = look(event);
+    if (found === null) continue;
+    if (event.kind === 'hop' && event.dueAtUs > trace.frontierUs) return null;
+    search.at += 1;
+    search.sinceUs = Math.max(search.sinceUs, event.atUs);
+    search.cause = event;
+    return found;
+  }
+  return null;
+}
+
+const NOTHING: ConditionMatch = { event: null, about: '' };
+const ACTED: ConditionMatch = { event: null, about: 'act' };
+
+/**
+ * Looks for one of the acts. Where the step waits for a state of the cluster, whatever else the reader does counts as well if it leads there: then that is
+ * what it answers, and the act is not needed. Null: nothing was found, or the act, which `search` tells.
+ */
+function findAction(
+  trace: LessonTrace,
+  search: Search,
+  acts: readonly LessonAction[],
+  conditions: readonly Condition[],
+): ConditionMatch | null {
+  if (acts.some((act) => isAlreadyHealed(trace, search.sinceUs, act))) {
+    search.hasActed = true;
+    return null;
+  }
+  const isAboutState = conditions.length > 0 && conditions.every(({ kind }) => kind === 'object');
+  // An act is known as soon as it is done, before time goes on.
+  const found = findEvent(trace, search, trace.frontierUs, (event) => {
+    if (isMutatingAction(event)) search.actsTaken += 1;
+    if (acts.some((act) => isEventOfAction(trace, event, act))) return ACTED;
+    if (!isAboutState) return null;
+    if (isMutatingAction(event)) {
+      if (search.ownSinceUs === 0 && !isAllSo(trace, event.atUs, conditions)) search.ownSinceUs = event.atUs;
+      search.triedAtUs = event.atUs;
+    }
+    return search.ownSinceUs === 0 ? null : meetsLast(trace, event, conditions);
+  });
+  search.hasActed = found === ACTED;
+  return found === ACTED ? null : found;
+}
+
+const isAllSo = (trace: LessonTrace, us: number, conditions: readonly Condition[]): boolean =>
+  conditions.every((condition) => holdsInState(trace, us, condition) !== null);
+
+/** Whether an event makes the last of the conditions true that was not so yet. */
+function meetsLast(
+  trace: LessonTrace,
+  event: TraceEvent,
+  conditions: readonly Condition[],
+): ConditionMatch | null {
+  const [first] = conditions;
+  if (first !== undefined && conditions.length === 1) return eventMeetsCondition(trace, event, first);
+  const met = conditions
+    .map((condition) => eventMeetsCondition(trace, event, condition))
+    .find((one) => one !== null);
+  return met !== undefined && isAllSo(trace, event.atUs, conditions) ? met : null;
+}
+
+function findStep(
+  trace: LessonTrace,
+  search: Search,
+  conditions: readonly Condition[],
+): ConditionMatch | null {
+  const [first] = conditions;
+  if (first === undefined) return NOTHING;
+  if (!search.hasLooked && isAllSo(trace, search.sinceUs, conditions))
+    return holdsInState(trace, search.sinceUs, first);
+  search.hasLooked = true;
+  return findEvent(trace, search, trace.frontierUs - 1, (event) => meetsLast(trace, event, conditions));
+}
+
+function momentOf(
+  trace: LessonTrace,
+  step: LessonStep,
+  met: ConditionMatch,
+  {
+    search,
+    names,
+    moments,
+  }: { readonly search: Search; readonly names: LessonVariables; readonly moments: readonly LessonMoment[] },
+): LessonMoment {
+  const event = met.event ?? search.cause;
+  const atUs = search.sinceUs;
+  const standUs = met.event?.kind === 'hop' ? Math.floor((atUs + met.event.dueAtUs) / 2) : atUs;
+  const object = trace.objectAt(met.about, atUs)?.object;
+  const called = Object.entries(step.names).map(([name, what]) => [
+    name,
+    typeof what === 'string'
+      ? String(fieldAtPath(object, what) ?? '')
+      : evaluateMeasure(trace, moments, atUs, { measure: what, names }),
+  ]);
+  const all: LessonVariables = { ...names, ...(Object.fromEntries(called) as Record<string, string>) };
+  const lights = [
+    ...lightsOf(met),
+    ...step.lights.flatMap((light) => keysLike(trace, atUs, interpolateVariables(light, all))),
+  ];
+  return {
+    step,
+    atUs,
+    standUs,
+    event: event?.id ?? 0,
+    lights: [...new Set(lights)],
+    names: all,
+    actsTaken: search.actsTaken,
+  };
+}
+
+function lightsOf({ event, about }: ConditionMatch): readonly string[] {
+  const subject = about === '' ? [] : [about];
+  if (event?.kind === 'hop') return [`hop:${event.id}`, event.from, event.to, ...subject];
+  return event?.kind === 'phase' ? [event.part, ...subject] : subject;
+}
+
+const keysLike = (trace: LessonTrace, us: number, light: string): readonly string[] =>
+  light.includes('*') ? matchingObjectKeys(trace, us, { key: light, has: {} }) : [light];
+
+/** Moments never share an instant: each can be stepped to, and each is told. */
+function withMoment(moments: readonly LessonMoment[], moment: LessonMoment): LessonMoment[] {
+  const before = moments.at(-1);
+  if (before === undefined) return [moment];
+  const stoodUs = Math.max(before.atUs, Math.min(before.standUs, moment.atUs - 1));
+  const atUs = Math.max(moment.atUs, stoodUs + 1);
+  return [
+    ...moments.slice(0, -1),
+    { ...before, standUs: stoodUs },
+    { ...moment, atUs, standUs: Math.max(atUs, moment.standUs) },
+  ];
+}

@@ -1,0 +1,192 @@
+import { basename } from 'node:path';
+import { expect, test } from 'vitest';
+import {
+  counterexampleFolders,
+  lessonFolders,
+  problemLine,
+  readLessonFolder,
+} from '../../../scripts/build/lesson-files.ts';
+import { readCounterexample, readLesson } from './read-lesson.ts';
+import { lessonCards, lessonLevels, openLesson } from '../catalog.ts';
+
+const EN = `# Title
+
+words for the shelf
+
+## q
+
+Why?
+
+## p
+
+Guess.
+
+## p.after
+
+So it was.
+
+## b
+
+Break it.
+
+## off
+
+Switch it off
+
+## c
+
+Who was it?
+
+## c.after
+
+That one.
+
+## e
+
+The end.
+`;
+
+const YAML = `minutes: 1
+goal:
+  - { object: nodes/node-1 }
+steps:
+  - question: q
+  - predict: p
+    choose: [1, 2]
+    answer: { count: "nodes/*" }
+  - break: b
+    offer:
+      - { text: off, stop: etcd-1 }
+  - check: c
+    click: part
+    answer: { sender: { message: POST } }
+  - end: e
+`;
+
+const problemsOf = (yaml: string, en = EN, chinese = en) =>
+  readLesson({ id: 'x', yaml, en, chinese }).problems.map(problemLine);
+
+test('what a lesson must not be is told with its place and with what may stand there', () => {
+  const sound = YAML.replace('  - break: b', '  - break: b\n    do: { kubectl: get pods }');
+  expect(problemsOf(sound)).toEqual([]);
+  expect(problemsOf(YAML)).toEqual([
+    'x/lesson.yaml, line 1: "p" is no prediction: the step that decides it neither does anything nor waits for an event',
+  ]);
+  expect(problemsOf(sound.replace('do:', 'doo:'))).toEqual([
+    'x/lesson.yaml, line 10: steps[2] has no field "doo"; it may have: question, say, predict, break, try, check, end, do, stage, until, names, lights, chapter, inside, xray, numbered, hints, click, choose, answer, wrong, offer, solution',
+  ]);
+  expect(problemsOf(sound.replace('minutes: 1', 'minutes: 11'))).toEqual([
+    'x/lesson.yaml, line 1: minutes must be a whole number from 1 to 10',
+  ]);
+  expect(problemsOf(sound.replace('object: nodes/node-1', 'objet: nodes/node-1'))).toContain(
+    'x/lesson.yaml, line 3: goal[0] must say one of: message, object, gone, state, prints, requests',
+  );
+  expect(problemsOf(`world: ha+istio\n${sound}`)[0]).toContain(
+    'x/lesson.yaml, line 1: there is no add-on "istio", which the preset "ha+istio" has; use "standard"',
+  );
+  expect(problemsOf('steps: [')[0]).toMatch(/^x\/lesson.yaml, line 1: this is no YAML: /);
+});
+
+test('minutes are counted from an earlier step to a later one', () => {
+  const counting = (answer: string) =>
+    problemsOf(
+      YAML.replace('- break: b', '- break: b\n    do: { power-off: node-1 }').replace(
+        '{ count: "nodes/*" }',
+        answer,
+      ),
+    );
+  expect(counting('{ minutes-since: q, at: c }')).toEqual([]);
+  const problem =
+    'x/lesson.yaml, line 1: "p" counts minutes: from an earlier step ("minutes-since") to a later one ("at")';
+  expect(counting('{ minutes-since: q }')).toEqual([problem]);
+  expect(counting('{ minutes-since: b, at: c }')).toEqual([problem]);
+});
+
+test('a lesson may say where it stands in the curriculum and which questions it answers', () => {
+  const sound = YAML.replace('  - break: b', '  - break: b\n    do: { kubectl: get pods }');
+  const placed = `number: 30b\nexams: [cka/networking]\nafter: [first-pod]\nasks: [why-so]\nkeywords: Service 503\n${sound}`;
+  const texts = `${EN}\n## why-so\n\nWhy is that so?\n`;
+  const { lesson, problems } = readLesson({ id: 'x', yaml: placed, en: texts, chinese: texts });
+  expect(problems).toEqual([]);
+  expect(lesson.course).toEqual({
+    number: '30b',
+    exams: ['cka/networking'],
+    after: ['first-pod'],
+    asks: ['why-so'],
+    keywords: 'Service 503',
+  });
+  expect(problemsOf(placed)).toContain('x/en.md, line 1: the text "why-so" is missing');
+  expect(problemsOf(placed.replace('30b', 'thirty'), texts)[0]).toBe(
+    'x/lesson.yaml, line 1: number is "thirty"; it must be like 30, or 30b for one more on the same matter',
+  );
+});
+
+test('both languages say the same things, shortly', () => {
+  const sound = YAML.replace('  - break: b', '  - break: b\n    do: { kubectl: get pods }');
+  const long = EN.replace('Guess.', `${'word '.repeat(41)}end.`);
+  expect(problemsOf(sound, long, EN)).toEqual(['x/en.md, line 9: "p" has 42 words; 40 are allowed']);
+  expect(problemsOf(sound, EN, EN.replace('## off', '## of'))).toEqual([
+    'x/zh-CN.md, line 1: the text "off" is missing',
+    'x/zh-CN.md, line 21: no step says "of"',
+  ]);
+  expect(problemsOf(sound, EN, EN.replace('Guess.', 'Guess {pod}.'))).toEqual([
+    'x/zh-CN.md, line 9: "p" speaks of {pod}, which no step names',
+  ]);
+  expect(problemsOf(sound, EN.replace('Why?', 'Because.'), EN)).toEqual([
+    'x/en.md, line 5: "q" is the lesson\'s question and ends with a question mark',
+  ]);
+});
+
+test('where the reader is waited for there may be hints, and what they are to reach can be reached', () => {
+  const trying = (step: string, next: string) =>
+    problemsOf(
+      YAML.replace('  - break: b', `  - try: t\n    ${step}\n  - say: s\n    ${next}\n  - break: b`),
+      `${EN}\n## t\n\nTry.\n\n## t.hint-1\n\nSo.\n\n## s\n\nDone.\n`,
+    ).filter((text) => !text.includes('no prediction'));
+  const solved = 'hints: 1\n    solution: { kubectl: get pods }';
+  expect(trying(solved, 'until: { object: pods/default/web }')).toEqual([]);
+  expect(trying(solved, 'until: { prints: web }')).toEqual([
+    'x/lesson.yaml, line 1: "t" can be reached in any way, so the step behind it waits for how things are: object or gone',
+  ]);
+  expect(trying('hints: 4\n    solution: { stop: etcd-1 }', 'until: { gone: pods/default/web }')).toEqual([
+    'x/lesson.yaml, line 10: steps[2].hints must be a whole number from 1 to 3',
+    'x/lesson.yaml, line 11: steps[2] needs a "solution" that can be typed: { kubectl: … }',
+  ]);
+});
+
+test('a counter-world is a few sentences', () => {
+  const scene = (steps: string) =>
+    readCounterexample({ id: 'M00', yaml: `steps:\n${steps}`, en: TEXTS, chinese: TEXTS }).problems.map(
+      problemLine,
+    );
+  const TEXTS = '# If so\n\nso\n\n## a\n\nSo.\n\n## b\n\nNot so.\n';
+  expect(scene('  - say: a\n  - end: b\n')).toEqual([]);
+  expect(scene('  - break: a\n    offer: [{ text: c, stop: etcd-1 }]\n  - end: b\n')[0]).toBe(
+    'M00/scene.yaml, line 1: a counter-world has steps "say", and "end" as the last',
+  );
+});
+
+test.each(counterexampleFolders().map((folder) => [basename(folder), folder]))('%s is sound', (_, folder) => {
+  expect(readLessonFolder(folder).problems.map(problemLine)).toEqual([]);
+});
+
+test.each(lessonFolders().map((folder) => [basename(folder), folder]))('%s is sound', (_, folder) => {
+  expect(readLessonFolder(folder).problems.map(problemLine)).toEqual([]);
+});
+
+test('the page gets plain data: a card for the shelf, the whole lesson when it is opened', async () => {
+  expect(lessonCards.map((card) => card.id).toSorted()).toEqual(
+    lessonFolders().map((folder) => folder.split('/').at(-1)),
+  );
+  expect(lessonLevels.flatMap(({ cards }) => cards)).toEqual(lessonCards);
+  expect(lessonLevels.every(({ cards }) => cards.length > 0)).toBe(true);
+  expect(lessonLevels.map(({ id }) => id)).toEqual(['first', 'working', 'inside']);
+  const numbers = lessonCards.map((card) => Number.parseInt(card.number, 10));
+  expect(numbers).toEqual(numbers.toSorted((a, b) => a - b));
+  const [first] = lessonCards;
+  const required = Object.keys(first ?? {}).filter((key) => key !== 'picture');
+  expect(required).toEqual(['id', 'number', 'minutes', 'title', 'line', 'scene', 'keywords']);
+  const lesson = await openLesson(first?.id ?? '');
+  expect(lesson?.steps[0]?.kind).toBe('question');
+  expect(await openLesson('no-such-lesson')).toBeUndefined();
+});

@@ -1,0 +1,235 @@
+import type { Traffic } from '../../protocol/action.ts';
+import type { DashboardClick } from '../../protocol/addons/dashboard.ts';
+import type { Fault } from '../../protocol/fault.ts';
+
+/** What is written in a lesson's folder, as plain data. README.md tells how to write one; `read-lesson.ts` makes this of it. */
+export interface Lesson {
+  readonly id: string;
+  /** How long it takes a person who reads everything. */
+  readonly minutes: number;
+  readonly course: Course;
+  /** The preset in which it takes place, by its one name (`protocol/presets.ts`). */
+  readonly world: string;
+  readonly steps: readonly LessonStep[];
+  /** How the cluster has to be before the last step is told. */
+  readonly goal: readonly Condition[];
+  readonly texts: Readonly<Record<LessonLocale, LessonTexts>>;
+}
+
+/** Where a lesson stands among the others. */
+export interface Course {
+  /** Its place in the curriculum: `30`, and `30b` for one more on the same matter. Empty: it has none. */
+  readonly number: string;
+  /** Exam domains that it serves. */
+  readonly exams: readonly ExamDomain[];
+  /** Lessons that are best done before it, by id. */
+  readonly after: readonly string[];
+  /** Text ids of the questions that learners ask and that it answers, in their words. */
+  readonly asks: readonly string[];
+  /** Search terms besides the title, separated by spaces. They are the same in every language. */
+  readonly keywords: string;
+}
+
+/** Domains of the two exams that most people learn for: Certified Kubernetes Administrator and Application Developer. */
+export const EXAM_DOMAINS = [
+  'cka/architecture',
+  'cka/workloads',
+  'cka/networking',
+  'cka/storage',
+  'cka/troubleshooting',
+  'ckad/design',
+  'ckad/deployment',
+  'ckad/observability',
+  'ckad/configuration',
+  'ckad/networking',
+] as const;
+
+export type ExamDomain = (typeof EXAM_DOMAINS)[number];
+
+export type LessonLocale = 'en' | 'zh-CN';
+
+export interface LessonTexts {
+  readonly title: string;
+  /** A few words beside the title on the shelf. */
+  readonly line: string;
+  /** By text id: what happens, and why. */
+  readonly said: Readonly<Record<string, StepCaption>>;
+}
+
+export interface StepCaption {
+  readonly what: string;
+  readonly why: string;
+}
+
+/** What the shelf shows of a lesson. */
+export interface LessonCard {
+  readonly id: string;
+  /** Its place in the curriculum, or empty. */
+  readonly number: string;
+  readonly minutes: number;
+  readonly title: Readonly<Record<LessonLocale, string>>;
+  readonly line: Readonly<Record<LessonLocale, string>>;
+  readonly scene: Scene;
+  /** The shapes of its `picture.svg`, if it has one. */
+  readonly picture?: readonly PictureShape[];
+}
+
+/** The card of a built-in lesson. Only these are searched. */
+export interface BuiltInCard extends LessonCard {
+  readonly keywords: string;
+}
+
+export const PICTURE_TAGS = ['rect', 'circle', 'path'] as const;
+
+/** One element of a lesson's `picture.svg`, with attribute names in camel case. */
+export type PictureShape = readonly [
+  tag: (typeof PICTURE_TAGS)[number],
+  attributes: Readonly<Record<string, string | number>>,
+];
+
+/** Where on the map a lesson takes place, as its plan says: enough for a small picture of it. */
+export interface Scene {
+  /** Places that it speaks of or waits at: `kube-apiserver`, `kube-scheduler`, `etcd-1`, `node-2` … */
+  readonly lit: readonly string[];
+  /** Places that go wrong on the way, or are switched off. */
+  readonly broken: readonly string[];
+  /** How many Pods there are to be at a time, as far as the plan says; at most three. */
+  readonly pods: number;
+}
+
+/** What the index of all lessons says of one beside its card. */
+export interface LessonOutline {
+  readonly exams: readonly ExamDomain[];
+  readonly after: readonly string[];
+  /** What learners ask and find answered, in their words. */
+  readonly asks: Readonly<Record<LessonLocale, readonly string[]>>;
+  readonly steps: readonly StepKind[];
+}
+
+/** The stations that the strip below the map knows. */
+export type StepChapter = 'ask' | 'store' | 'control' | 'choose' | 'start' | 'end';
+
+/** `question` opens the lesson, `end` closes it; `try` leaves something to the reader, who may reach it in any way. */
+export type StepKind = 'question' | 'say' | 'predict' | 'break' | 'try' | 'check' | 'end';
+
+export const HINTS_MAX = 3;
+
+/** What the X-ray of etcd can show: its members, the road of one request, or what its old and its new store make of the same changes. */
+export const XRAY_VIEWS = ['members', 'request', 'stores', 'v2', 'v3'] as const;
+
+export interface XrayView {
+  readonly part: string;
+  readonly view: (typeof XRAY_VIEWS)[number];
+}
+
+/** One moment of the lesson: what is done before it, which event it waits for, what is said then. */
+export interface LessonStep {
+  readonly kind: StepKind;
+  /** Id of its text, and its name within the lesson. */
+  readonly text: string;
+  /** One of these is done when the reader goes on behind the step before; without a choice it is the first. Empty: nothing is done. */
+  readonly acts: readonly LessonAction[];
+  readonly until: Condition | null;
+  /** Names for fields of the object that was waited for, or for what the run answers: `{pod}` in texts, acts and conditions from here on. */
+  readonly names: Readonly<Record<string, string | Measure>>;
+  /** What lights up beside what the event itself concerns. */
+  readonly lights: readonly string[];
+  readonly chapter: StepChapter;
+  /** Key of the Pod whose scheduling decision is told from inside during this step, or empty. */
+  readonly inside: string;
+  /** The part that is shown from inside during this step, and what of it; null = the map. */
+  readonly xray: XrayView | null;
+  readonly ask: Question | null;
+  /** How many hints there are where the reader is waited for: texts `<text>.hint-1` and on, each tells more than the one before. */
+  readonly hints: number;
+  /** False: addresses such as `first-pod@5` do not count it, since it came after they were given away. */
+  readonly isNumbered: boolean;
+  /** Its act is a stage direction: a fault that makes likely what is to be seen. The text `<text>.stage` says so. */
+  readonly isStaged: boolean;
+}
+
+/** Something a person does: the same acts as those of the page. `text` names it on its button, where there is a choice. */
+export type LessonAction = { readonly text: string } & (
+  | {
+      readonly kind: 'kubectl';
+      readonly line: string;
+      readonly session: string;
+      readonly files: Readonly<Record<string, string>>;
+    }
+  /** People outside the cluster begin to send requests, and stop what they sent before. */
+  | { readonly kind: 'traffic'; readonly traffic: Traffic }
+  /** A click on the page of the world's dashboard. */
+  | { readonly kind: 'dashboard'; readonly click: DashboardClick }
+  /** At one instant, and as one act: undone together. */
+  | { readonly kind: 'faults'; readonly faults: readonly Fault[] }
+  /** Ends every fault of these parts and machines, and for `links` those of all links; without a list, all there are. */
+  | { readonly kind: 'heal'; readonly parts: readonly string[] | null }
+);
+
+/** A prediction or a check. It is graded by what the run does, never by a key. */
+export interface Question {
+  /** Things on the map to click, or values to choose from. */
+  readonly places: 'node' | 'part' | readonly Choice[];
+  readonly answer: Measure;
+  /** Text id of the later step at which the answer stands; empty: a check has it already, a prediction as soon as the run shows one. */
+  readonly at: string;
+  /** Wrong answers that betray a misconception: answer → its id; there is a text `<question>.<id>`. */
+  readonly wrong: Readonly<Record<string, string>>;
+}
+
+export interface Choice {
+  /** `1+` stands for every number from 1 on; of seconds the nearest choice is right. May hold names: `{leader}`. */
+  readonly value: string;
+  /** Text id of the choice's name; empty: the value itself is shown. */
+  readonly text: string;
+}
+
+/** Fields by dotted path → what they must be; `*` stands for anything but nothing. */
+export type Fields = Readonly<Record<string, string | number | boolean>>;
+
+/** What an event or the cluster's state has to be like. Keys, parts and texts may hold `*`. */
+export type Condition =
+  /** A message leaves. */
+  | {
+      readonly kind: 'message';
+      readonly verb: string;
+      readonly from: string;
+      readonly to: string;
+      readonly about: string;
+    }
+  /** So many stored objects are like this; `count` null = at least one. */
+  | {
+      readonly kind: 'object';
+      readonly key: string;
+      readonly has: Fields;
+      readonly count: number | null;
+    }
+  /** Something goes into a state of a chart. */
+  | { readonly kind: 'state'; readonly chart: string; readonly to: string; readonly about: string }
+  /** kubectl prints this. */
+  | { readonly kind: 'prints'; readonly text: string; readonly session: string }
+  /** So many more requests from outside have come to this end: an HTTP code or an error. */
+  | { readonly kind: 'requests'; readonly answer: string; readonly count: number };
+
+export type MessageCondition = Extract<Condition, { readonly kind: 'message' }>;
+
+/** What the run says to a question. */
+export type Measure =
+  | { readonly kind: 'field'; readonly of: string; readonly path: string }
+  | { readonly kind: 'count'; readonly key: string; readonly has: Fields }
+  /** How many containers of these Pods (`default/shop-*`) run on their machines, whatever the API server knows of it. */
+  | { readonly kind: 'running'; readonly pods: string }
+  /** Whole minutes or seconds, rounded, that have passed in the cluster since an earlier step. */
+  | { readonly kind: 'minutes' | 'seconds'; readonly since: string }
+  /** Which part sent the first such message since the question's own lesson began. */
+  | { readonly kind: 'sender'; readonly message: MessageCondition }
+  /** How many such messages were sent, or to how many parts; since an earlier step, or since the lesson began. */
+  | {
+      readonly kind: 'messages' | 'receivers';
+      readonly message: MessageCondition;
+      readonly since: string;
+    }
+  /** How many requests from outside have come to such an end since they are sent. */
+  | { readonly kind: 'requests'; readonly answer: string }
+  /** Which part of a kind (`etcd`, `kube-scheduler`) leads the others; with `nth` the first, second … of those that run and do not. */
+  | { readonly kind: 'leader'; readonly of: string; readonly nth: number };

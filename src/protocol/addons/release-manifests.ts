@@ -1,0 +1,57 @@
+/**
+ * Addresses at which projects publish the manifest that installs them, as their own instructions have them. Those that publish none have the model's own, below a name
+ * that is reserved for examples.
+ */
+import type { AddOnName } from '../presets.ts';
+
+interface Published {
+  readonly addOn: AddOnName;
+  /** What a person types behind `-f`. */
+  readonly url: string;
+  /** Any release of it. */
+  readonly pattern: RegExp;
+  /** An object that is there when it is installed, by its key. */
+  readonly sign: string;
+  readonly needs?: AddOnName;
+  /** The key of an object of something else that has its place. */
+  readonly notBeside?: string;
+}
+
+export const RELEASE_MANIFESTS: readonly Published[] = [
+  {
+    addOn: 'dns',
+    url: 'https://raw.githubusercontent.com/coredns/deployment/master/kubernetes/coredns.yaml.sed',
+    pattern: /\/coredns\/deployment\/.*\/coredns\.yaml(\.sed)?$/,
+    sign: 'deployments.apps/kube-system/coredns',
+  },
+  {
+    addOn: 'metrics',
+    url: 'https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml',
+    pattern: /\/metrics-server\/releases\/.*\/(components|high-availability[^/]*)\.yaml$/,
+    sign: 'deployments.apps/kube-system/metrics-server',
+  },
+  {
+    addOn: 'ingress',
+    url: 'https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.15.1/deploy/static/provider/baremetal/deploy.yaml',
+    pattern: /\/ingress-nginx\/.*\/deploy\.yaml$/,
+    sign: 'deployments.apps/ingress-nginx/ingress-nginx-controller',
+  },
+  {
+    addOn: 'prometheus',
+    url: 'https://kube-orrery.example/prometheus.yaml',
+    pattern: /\/kube-orrery\.example\/prometheus\.yaml$/,
+    sign: 'deployments.apps/monitoring/prometheus',
+    notBeside: 'deployments.apps/monitoring/prometheus-operator',
+  },
+  {
+    addOn: 'logs',
+    url: 'https://kube-orrery.example/logs.yaml',
+    pattern: /\/kube-orrery\.example\/logs\.yaml$/,
+    sign: 'deployments.apps/logging/logstash',
+    needs: 'dns',
+  },
+];
+
+/** The add-on whose manifest lies at an address. */
+export const addOnAtUrl = (url: string): AddOnName | undefined =>
+  RELEASE_MANIFESTS.find(({ pattern }) => /^https?:\/\//.test(url) && pattern.test(url))?.addOn;

@@ -1,0 +1,644 @@
+/**
+ * View state: the small, serialisable description of a part that the page renders, with the details for each
+ * kind of part.
+ */
+import type { DashboardPage } from './addons/dashboard.ts';
+import type { EventId, PartId, PartKind } from './ids.ts';
+import type { Text } from './text.ts';
+
+/** The six states of ux.md's status set, and `stopped` for a part that a fault stopped. */
+export type Status = 'ready' | 'pending' | 'warning' | 'failed' | 'terminating' | 'unknown' | 'stopped';
+
+/** A bar: `value` of `max`, in `unit`. */
+export interface Gauge {
+  readonly name: string;
+  readonly value: number;
+  readonly max: number;
+  readonly unit: string;
+}
+
+/** A line of the generic card and inspector: a name from the translation files and a value as it is. */
+export interface ViewStateRow {
+  readonly name: string;
+  readonly value: string;
+}
+
+/** Which state of which chart is lit. `chart` names a ChartPicture. */
+export interface ViewStateChart {
+  readonly chart: string;
+  readonly subject: string;
+  readonly value: string;
+}
+
+/** A pending timer that a person may wait for. */
+export interface ViewStateTimer {
+  readonly name: string;
+  readonly sinceUs: number;
+  readonly dueAtUs: number;
+}
+
+/** A part as the page sees it: small, serialisable, enough for a generic card and inspector; `detail` feeds a bespoke picture. */
+export interface ViewState {
+  readonly id: PartId;
+  readonly kind: PartKind;
+  readonly title: string;
+  /** Machine it runs on: cp-1, node-2; empty for kubectl. */
+  readonly place: string;
+  readonly status: Status;
+  /** What it waits for, in words; null while it works. */
+  readonly waitingFor: Text | null;
+  readonly badges: readonly Text[];
+  readonly gauges: readonly Gauge[];
+  readonly rows: readonly ViewStateRow[];
+  readonly charts: readonly ViewStateChart[];
+  readonly timers: readonly ViewStateTimer[];
+  readonly detail: ViewStateDetail;
+}
+
+export type ViewStateDetail =
+  | { readonly kind: 'none' }
+  | KubectlDetail
+  | ApiserverDetail
+  | LoadBalancerDetail
+  | EtcdDetail
+  | SchedulerDetail
+  | ControllerManagerDetail
+  | KubeletDetail
+  | RuntimeDetail
+  | NodeKernelDetail
+  | ProcessDetail
+  | ElasticsearchDetail
+  | ClientsDetail
+  | BrowserDetail
+  | KarmadaDetail
+  | KarmadaSchedulerDetail
+  | LogAgentDetail
+  | LogstashDetail;
+
+export interface KubectlDetail {
+  readonly kind: 'kubectl';
+  readonly sessions: readonly {
+    readonly id: string;
+    readonly line: string;
+    /** The request it waits for (`POST /api/v1/namespaces/default/pods`), or empty. */
+    readonly waitsFor: string;
+    readonly running: boolean;
+  }[];
+  /** Its current context, in a world with several clusters. */
+  readonly context?: string;
+}
+
+/** One stage of the request pipeline: begun at `atUs`; the last has no later stage yet. */
+export interface StageMark {
+  readonly stage: string;
+  readonly atUs: number;
+}
+
+export interface RequestRow {
+  /** Event id of the hop that brought it. */
+  readonly exchange: number;
+  readonly verb: string;
+  readonly uri: string;
+  readonly user: string;
+  readonly agent: string;
+  readonly receivedAtUs: number;
+  readonly stages: readonly StageMark[];
+}
+
+export interface ApiserverDetail {
+  readonly kind: 'kube-apiserver';
+  /** Requests in flight, oldest first; long-running watches are counted, not listed. */
+  readonly requests: readonly RequestRow[];
+  readonly stageNames: readonly string[];
+  readonly watches: readonly { readonly client: PartId; readonly uri: string }[];
+  /** Watch cache per resource: objects held and the resourceVersion it has reached. */
+  readonly caches: readonly {
+    readonly resource: string;
+    readonly objects: number;
+    readonly resourceVersion: number;
+  }[];
+  readonly etcdEndpoint: PartId;
+}
+
+export interface LoadBalancerDetail {
+  readonly kind: 'load-balancer';
+  /** The kube-apiservers behind it, each with the clients that talk with it. */
+  readonly servers: readonly { readonly id: PartId; readonly clients: readonly PartId[] }[];
+}
+
+export interface EtcdDetail {
+  readonly kind: 'etcd';
+  readonly role: 'Follower' | 'PreCandidate' | 'Candidate' | 'Leader';
+  readonly term: number;
+  readonly leader: PartId;
+  /** Last entries of the log, oldest first (at most 8). */
+  readonly log: readonly {
+    readonly index: number;
+    readonly term: number;
+    readonly onDisk: boolean;
+    readonly about: string;
+  }[];
+  readonly firstIndex: number;
+  readonly lastIndex: number;
+  readonly onDiskIndex: number;
+  readonly committed: number;
+  readonly applied: number;
+  /** The fsync that is under way. */
+  readonly fsync: { readonly sinceUs: number; readonly untilUs: number; readonly entries: number } | null;
+  /** When it will start an election (followers) or send the next heartbeat (leader). */
+  readonly timer: {
+    readonly name: 'election' | 'heartbeat';
+    readonly sinceUs: number;
+    readonly dueAtUs: number;
+  } | null;
+  /** On the leader: how far each member is known to be. */
+  readonly progress: readonly {
+    readonly member: PartId;
+    readonly match: number;
+    readonly next: number;
+    readonly state: string;
+    readonly active: boolean;
+  }[];
+  readonly wal: { readonly segment: number; readonly usedInBytes: number; readonly segmentInBytes: number };
+  /** The last whole snapshot on its disk: where it ends, since when it is there, and whose store it was. */
+  readonly snapshotIndex: number;
+  readonly snapshotAtUs: number;
+  readonly snapshotFrom: 'self' | 'leader';
+  /** After so many entries more the next one is taken. */
+  readonly snapshotEvery: number;
+  /** Requests of clients that wait here (at most 8), each with its entry in the log; 0 = it has none, or not yet. */
+  readonly requests: readonly { readonly exchange: EventId; readonly index: number }[];
+  /** How it got back to where the others are, if it was ever started again. */
+  readonly recovery: EtcdRecovery | null;
+  readonly revision: number;
+  readonly compactedRevision: number;
+  readonly keys: number;
+  readonly watchers: number;
+  /** The newest revisions, for the picture of keys and revisions (at most 24). */
+  readonly recent: readonly {
+    readonly revision: number;
+    readonly key: string;
+    readonly version: number;
+    readonly deleted: boolean;
+  }[];
+}
+
+/** From what a member of etcd that was started again has recovered, in this order. Positions are indices of the log. */
+export interface EtcdRecovery {
+  readonly sinceUs: number;
+  /** The snapshot on its disk ends here. */
+  readonly snapshotIndex: number;
+  /** It read the records of its WAL up to here. */
+  readonly readIndex: number;
+  /** The leader sent a whole snapshot that ends here; 0 = none. */
+  readonly sentSnapshot: number;
+  /** What the cluster had committed when the leader was heard again; 0 = not heard yet. */
+  readonly aimIndex: number;
+  /** When all of that was applied; 0 = not yet. */
+  readonly doneAtUs: number;
+}
+
+/** An amount of CPU and memory. */
+export interface ResourceAmounts {
+  readonly milliCpu: number;
+  readonly memoryInBytes: number;
+}
+
+/** A resource of which a node has too little: CPU in thousandths, everything else in bytes or whole units. */
+export interface ResourceShortfall {
+  readonly resource: string;
+  readonly asked: number;
+  readonly free: number;
+}
+
+/** What one plugin said of one node. */
+export interface FilterVerdict {
+  readonly plugin: string;
+  readonly fits: boolean;
+  readonly reasons: readonly string[];
+  /** NodeResourcesFit's figures, when it refused. */
+  readonly lacks?: readonly ResourceShortfall[];
+  /** The first taint that is not tolerated (`gpu=yes:NoSchedule`), when TaintToleration refused. */
+  readonly taint?: string;
+}
+
+export interface PluginScore {
+  readonly plugin: string;
+  readonly raw: number;
+  /** After NormalizeScore, 0 to 100. */
+  readonly normalized: number;
+  readonly weight: number;
+}
+
+/** Pods that would have to go from a node so that another finds room there. */
+export interface Victims {
+  readonly node: string;
+  /** Keys, the most important first. */
+  readonly pods: readonly string[];
+}
+
+/** What preemption came to when no node fits. `chosen` is null when nobody is evicted. */
+export interface PreemptionResult {
+  readonly candidates: readonly Victims[];
+  readonly chosen: Victims | null;
+}
+
+/** One scheduling decision, whole: the table node × plugin. */
+export interface Decision {
+  readonly pod: string;
+  readonly attempt: number;
+  readonly startedAtUs: number;
+  /** What the Pod asks for. */
+  readonly asks: ResourceAmounts;
+  /** How many nodes there are; `nodes` has those that were looked at. */
+  readonly nodesInAll: number;
+  readonly nodes: readonly {
+    readonly name: string;
+    readonly filters: readonly FilterVerdict[];
+    readonly scores: readonly PluginScore[];
+    readonly total: number;
+    /** What Pods may ask for on it. */
+    readonly capacity: ResourceAmounts;
+    /** Milli-CPU and bytes not yet requested on it before this Pod. */
+    readonly freeMilliCpu: number;
+    readonly freeMemoryInBytes: number;
+  }[];
+  /** Plugins that had nothing to do for this Pod. */
+  readonly skippedFilters: readonly string[];
+  readonly skippedScores: readonly string[];
+  readonly chosen: string;
+  /** Names of the nodes that shared the highest total; more than one means that the choice was drawn. */
+  readonly tied: readonly string[];
+  /** Kubernetes' own sentence when no node fits: `0/3 nodes are available: …`. */
+  readonly message: string;
+  /** Null while a node fits, or when no node was even looked at. */
+  readonly preemption: PreemptionResult | null;
+}
+
+export interface QueuedPodRow {
+  readonly pod: string;
+  readonly attempts: number;
+  readonly sinceUs: number;
+  /** Back-off ends; 0 if none. */
+  readonly untilUs: number;
+  readonly reasons: readonly string[];
+  /** Plugins that refused it last: only what they wait for wakes it. */
+  readonly rejectors: readonly string[];
+}
+
+export interface SchedulerDetail {
+  readonly kind: 'kube-scheduler';
+  readonly leader: boolean;
+  readonly active: readonly QueuedPodRow[];
+  readonly backoff: readonly QueuedPodRow[];
+  readonly unschedulable: readonly QueuedPodRow[];
+  /** The Pod in the scheduling cycle with the extension points passed so far; null when idle. */
+  readonly cycle: {
+    readonly pod: string;
+    readonly points: readonly StageMark[];
+    /** False as soon as the decision is made. */
+    readonly isDeciding: boolean;
+  } | null;
+  readonly binding: readonly {
+    readonly pod: string;
+    readonly node: string;
+    readonly points: readonly StageMark[];
+  }[];
+  /**
+   * The latest decision. It is known whole from its cycle's begin on: whoever draws it shows only what the playhead has reached. One follows the other in this
+   * one place, so that only their difference crosses the wall.
+   */
+  readonly decision: Decision | null;
+  readonly profile: readonly { readonly point: string; readonly plugins: readonly string[] }[];
+}
+
+export interface ControllerManagerDetail {
+  readonly kind: 'kube-controller-manager';
+  readonly leader: boolean;
+  readonly controllers: readonly {
+    readonly name: string;
+    readonly queue: readonly string[];
+    readonly working: string;
+    readonly backoff: readonly {
+      readonly key: string;
+      readonly untilUs: number;
+      readonly failures: number;
+    }[];
+    readonly cached: number;
+    /** What the last reconcile saw and did, one line each. */
+    readonly last: readonly string[];
+    /** Requests that wait for the client's rate limit (20 a second, burst 30). */
+    readonly throttled: number;
+  }[];
+}
+
+export interface PodRow {
+  /** namespace/name */
+  readonly key: string;
+  readonly uid: string;
+  /** Printed STATUS, as kubectl's: ContainerCreating, Running, CrashLoopBackOff … */
+  readonly status: string;
+  readonly phase: string;
+  /** State of the Pod worker's chart. */
+  readonly worker: string;
+  readonly ready: string;
+  readonly containers: readonly {
+    readonly name: string;
+    readonly state: string;
+    readonly restarts: number;
+    readonly backoffUntilUs: number;
+  }[];
+}
+
+export interface KubeletDetail {
+  readonly kind: 'kubelet';
+  readonly node: string;
+  readonly pods: readonly PodRow[];
+  readonly allocatable: { readonly milliCpu: number; readonly memoryInBytes: number; readonly pods: number };
+  readonly requested: { readonly milliCpu: number; readonly memoryInBytes: number };
+  readonly podCidr: string;
+  readonly leaseRenewedAtUs: number;
+}
+
+export interface RuntimeDetail {
+  readonly kind: 'runtime';
+  readonly name: string;
+  readonly sandboxes: readonly {
+    readonly id: string;
+    readonly pod: string;
+    readonly state: string;
+    readonly ip: string;
+  }[];
+  readonly containers: readonly {
+    readonly id: string;
+    readonly pod: string;
+    readonly name: string;
+    readonly image: string;
+    readonly state: string;
+  }[];
+  readonly images: readonly { readonly name: string; readonly sizeInBytes: number }[];
+  readonly pulling: readonly {
+    readonly image: string;
+    readonly sinceUs: number;
+    readonly untilUs: number;
+    readonly sizeInBytes: number;
+  }[];
+}
+
+/** The kernel of a node: the connections that it opened or translated last, the newest first. */
+export interface NodeKernelDetail {
+  readonly kind: 'node-kernel';
+  readonly connections: readonly {
+    readonly protocol: string;
+    readonly from: string;
+    /** Where the program wanted to go. */
+    readonly asked: string;
+    /** Where it went. */
+    readonly became: string;
+  }[];
+  readonly pods: number;
+  readonly translations: number;
+}
+
+/** A rule of a node's kernel, and what it was to the first packet of one connection. */
+export interface TraversedRule {
+  /** Position in its chain, from 1 on. */
+  readonly place: number;
+  /** As its tool lists it, without the name of its chain. */
+  readonly text: string;
+  readonly outcome: 'passed-over' | 'matched' | 'not-read';
+  /** Connections that have matched it, this one included; null when the rules were written anew since and nobody knows any more. */
+  readonly count: number | null;
+  /** What was drawn for it, in [0, 1), where it leaves to chance. */
+  readonly drawn?: number;
+}
+
+/** A chain that the packet came through. Of a long one only the rules around those that matched are told. */
+export interface TraversedChain {
+  readonly table: string;
+  readonly name: string;
+  /** How many rules it has. */
+  readonly size: number;
+  readonly rules: readonly TraversedRule[];
+}
+
+/** Why a connection goes where it goes: the way of its first packet through the rules of the kernel that gave it other addresses. */
+export interface RuleTraversal {
+  readonly kernel: PartId;
+  /** The event with which the packet left that kernel, or reached a program on its node. */
+  readonly event: EventId;
+  readonly protocol: string;
+  /** Addresses as the packet had them, then as it got them. */
+  readonly from: string;
+  readonly to: string;
+  readonly newFrom: string;
+  readonly newTo: string;
+  /** In the order in which they were asked; those of which no rule matched are left out. */
+  readonly chains: readonly TraversedChain[];
+  /** Rules that were read for it, and rules that the kernel has. */
+  readonly readCount: number;
+  readonly ruleCount: number;
+  /** Rules were written since: what is told of neighbours is as it is now. */
+  readonly isRewritten: boolean;
+}
+
+/** A program in a container that talks to others. */
+export interface ProcessDetail {
+  readonly kind: 'process';
+  /** namespace/pod/container */
+  readonly container: string;
+  readonly address: string;
+  readonly command: string;
+  /** Ports on which it listens. */
+  readonly ports: readonly number[];
+  /** Requests under way. */
+  readonly open: number;
+  /** Answers given, by their code. */
+  readonly answers: readonly { readonly code: string; readonly count: number }[];
+}
+
+export type ElasticsearchHealth = 'green' | 'yellow' | 'red';
+
+/** A member of a cluster of Elasticsearch, with what it knows of the cluster. */
+export interface ElasticsearchDetail {
+  readonly kind: 'elasticsearch';
+  readonly cluster: string;
+  readonly name: string;
+  /** Empty while there is none. */
+  readonly master: string;
+  readonly term: number;
+  readonly members: readonly string[];
+  readonly health: ElasticsearchHealth;
+  /** The newest first; of many the others are only counted. */
+  readonly indices: readonly ElasticsearchIndexRow[];
+  readonly indexCount: number;
+  /** Copies of shards on this member's disk. */
+  readonly shards: readonly {
+    readonly index: string;
+    readonly shard: number;
+    readonly docs: number;
+    /** Written, and not found before the next refresh. */
+    readonly buffered: number;
+    readonly segments: number;
+    readonly sizeInBytes: number;
+    readonly isRecovering: boolean;
+  }[];
+  /** Bulk requests that wait, and how many may. */
+  readonly queue: number;
+  readonly queueMax: number;
+  readonly written: number;
+  readonly rejected: number;
+}
+
+export interface ElasticsearchIndexRow {
+  readonly name: string;
+  readonly health: ElasticsearchHealth;
+  readonly copies: readonly {
+    readonly shard: number;
+    readonly isPrimary: boolean;
+    readonly state: 'UNASSIGNED' | 'INITIALIZING' | 'STARTED';
+    /** Of one that nobody has: who had it last. */
+    readonly member: string;
+    /** Until when its place is kept for that member; 0: it is not. */
+    readonly keptUntilUs: number;
+  }[];
+}
+
+/** People outside the cluster who send requests. */
+export interface ClientsDetail {
+  readonly kind: 'clients';
+  readonly url: string;
+  readonly perSecond: number;
+  readonly keptConnections: number;
+  readonly sent: number;
+  /** Requests without an answer yet. */
+  readonly waiting: number;
+  /** By code, and by error for those that got none. */
+  readonly answers: readonly { readonly code: string; readonly count: number }[];
+}
+
+/** A person's browser with the dashboard's page in it. */
+export interface BrowserDetail {
+  readonly kind: 'browser';
+  readonly page: DashboardPage;
+}
+
+/** What ships the logs of a node: how far each file has come, and what holds it up. */
+export interface LogAgentDetail {
+  readonly kind: 'log-agent';
+  /** Those that are furthest behind first. */
+  readonly files: readonly {
+    /** `shop/web-1/nginx` */
+    readonly name: string;
+    readonly sizeInBytes: number;
+    readonly readInBytes: number;
+    /** Up to here the next one has it. */
+    readonly ackedInBytes: number;
+  }[];
+  readonly fileCount: number;
+  readonly queue: { readonly events: number; readonly max: number };
+  /** Events that were sent and are not acknowledged. */
+  readonly underWay: number;
+  /** `logstash:5044` */
+  readonly server: string;
+  /** `held-up`: it has no room for what was sent; `resting`: the last try to connect has failed. */
+  readonly link: 'closed' | 'connecting' | 'open' | 'held-up' | 'resting';
+  readonly readLines: number;
+  readonly ackedEvents: number;
+  readonly resentEvents: number;
+  readonly lostLines: number;
+  readonly lostInBytes: number;
+}
+
+/** A pipeline of logs between its senders and its outputs. */
+export interface LogstashDetail {
+  readonly kind: 'logstash';
+  /** Events of senders that find no room in the queue. */
+  readonly waiting: number;
+  readonly queue: { readonly events: number; readonly max: number };
+  readonly workers: readonly {
+    readonly phase: 'idle' | 'filtering' | 'sending' | 'resting';
+    readonly sinceUs: number;
+    readonly events: number;
+    /** Tries that have failed one after the other. */
+    readonly failures: number;
+  }[];
+  readonly outputs: readonly string[];
+  readonly inEvents: number;
+  readonly outEvents: number;
+  readonly droppedEvents: number;
+  readonly refusedEvents: number;
+}
+
+/** A state chart as a picture, made from the definition that drives the behaviour. */
+export interface ChartPicture {
+  readonly id: string;
+  readonly initial: string;
+  readonly states: readonly { readonly name: string; readonly parent: string; readonly final: boolean }[];
+  readonly transitions: readonly {
+    readonly from: string;
+    readonly to: string;
+    readonly event: string;
+    readonly guard: string;
+    readonly delay: string;
+  }[];
+}
+
+/** A member of a federation, as its control plane knows it. */
+export interface MemberRow {
+  readonly name: string;
+  /** Status of the condition Ready; empty before the first look. */
+  readonly ready: string;
+  /** `cluster.karmada.io/not-ready:NoSchedule` */
+  readonly taints: readonly string[];
+}
+
+/** What became of an object in one member. */
+export interface PlacementRow {
+  readonly cluster: string;
+  /** Null for what has no replicas. */
+  readonly replicas: number | null;
+  readonly readyReplicas: number;
+  /** The member has taken it. */
+  readonly applied: boolean;
+  /** Healthy, Unhealthy or Unknown. */
+  readonly health: string;
+  /** The cluster was given up, and keeps it until the others are healthy. */
+  readonly leaving: boolean;
+}
+
+export interface KarmadaDetail {
+  readonly kind: 'karmada-controller-manager';
+  readonly leader: boolean;
+  readonly members: readonly MemberRow[];
+  /** Templates that a policy sends to members. */
+  readonly bindings: readonly {
+    /** `deployments.apps/default/web` */
+    readonly template: string;
+    readonly policy: string;
+    readonly replicas: number | null;
+    readonly places: readonly PlacementRow[];
+  }[];
+}
+
+export interface KarmadaSchedulerDetail {
+  readonly kind: 'karmada-scheduler';
+  readonly leader: boolean;
+  readonly queue: readonly string[];
+  /** The last decisions, the newest first. */
+  readonly decisions: readonly {
+    readonly binding: string;
+    readonly atUs: number;
+    /** Karmada's own sentence when it could not be scheduled. */
+    readonly message: string;
+    readonly clusters: readonly {
+      readonly cluster: string;
+      /** Why it does not fit; empty when it does. */
+      readonly refused: string;
+      readonly score: number;
+      /** Replicas that it has room for. */
+      readonly room: number;
+      readonly replicas: number;
+    }[];
+  }[];
+}

@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest';
+import { clusterView, outageFaultsFor, clusterFaultIds } from './cluster-view.ts';
+import { messagesInFlight } from './messages.ts';
+import { memberClusterStatus, placementsOf } from './placement.ts';
+import { tracedFederation } from './testing/traced-federation.ts';
+
+const MEMBERS = ['east', 'north', 'west'];
+const SHOP = `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: shop}
+spec:
+  replicas: 5
+  selector: {matchLabels: {app: shop}}
+  template:
+    metadata: {labels: {app: shop}}
+    spec: {containers: [{name: nginx, image: "nginx:1.27"}]}
+---
+apiVersion: policy.karmada.io/v1alpha1
+kind: PropagationPolicy
+metadata: {name: shop}
+spec:
+  resourceSelectors: [{apiVersion: apps/v1, kind: Deployment, name: shop}]
+  placement:
+    clusterAffinity: {clusterNames: [east, north]}
+    replicaScheduling: {replicaSchedulingType: Divided, replicaDivisionPreference: Weighted}
+`;
+
+test('the map from afar tells who gets how much of what, and what is on its way', () => {
+  const { trace, world, act, pass } = tracedFederation();
+  const files = { 'shop.yaml': SHOP };
+  act({ kind: 'kubectl', session: 't1', line: 'kubectl apply -f shop.yaml', files });
+  pass(20);
+  const now = trace.frontierUs;
+  const [spread] = placementsOf(trace, now, 'karmada', MEMBERS);
+  expect(spread).toMatchObject({ kind: 'Deployment', name: 'shop', replicas: 5 });
+  const shares = MEMBERS.map((name) => spread?.shares[name]);
+  expect(shares.map((share) => share?.work)).toEqual(['there', 'there', 'none']);
+  const replicas = shares.map((share) => share?.replicas ?? 0);
+  expect([replicas.reduce((a, b) => a + b), replicas[2]]).toEqual([5, 0]);
+  const running = MEMBERS.map((name) =>
+    clusterView(trace, now, world, name).nodes.flatMap(({ pods }) =>
+      pods.filter(({ word }) => word === 'Running'),
+    ),
+  );
+  expect(running.map(({ length }) => length)).toEqual(replicas);
+  const subject = 'east:deployments.apps/default/shop';
+  const sent = trace.hops.find((hop) => hop.verb === 'POST' && hop.subject === subject);
+  expect(messagesInFlight(trace, sent?.atUs ?? 0, 'east', 'karmada')).toContainEqual(
+    expect.objectContaining({ verb: 'POST', what: 'shop', isInward: true, by: 'cluster' }),
+  );
+});
+
+test('a whole cluster is cut off, joined again and switched off, and Karmada notices', () => {
+  const { trace, world, act, pass } = tracedFederation();
+  const cutAtUs = trace.frontierUs;
+  const seen = (name: string) => clusterView(trace, trace.frontierUs, world, name);
+  const isReady = (name: string) => memberClusterStatus(trace, trace.frontierUs, 'karmada', name)?.isReady;
+  act({ kind: 'faults', begin: outageFaultsFor('cut', world, 'north'), heal: [] });
+  pass(100);
+  expect(seen('north')).toMatchObject({ outage: 'cut', sinceUs: cutAtUs, isUp: true });
+  expect([seen('east').outage, isReady('north'), isReady('east')]).toEqual([null, false, true]);
+  act({ kind: 'faults', begin: [], heal: clusterFaultIds(trace, trace.frontierUs, world, 'north') });
+  act({ kind: 'faults', begin: outageFaultsFor('off', world, 'east'), heal: [] });
+  pass(1);
+  expect(seen('north').outage).toBeNull();
+  expect(seen('east')).toMatchObject({ outage: 'off', isUp: false });
+});

@@ -1,0 +1,3 @@
+import { useHasServer } from '../../../widgets/server-query/use-has-server.ts';
+
+export const useHasPrometheus = (): boolean => useHasServer('prometheus', 'prometheus');

@@ -1,9 +1,0 @@
-import { expect, test } from 'vitest';
-import { placeOnMap } from './place-on-map.ts';
-
-test('a program is its Pod on the map, a kernel its node, and all else itself', () => {
-  expect(placeOnMap('process/node-1/default/web/nginx')).toBe('pods/default/web');
-  expect(placeOnMap('kernel/node-2')).toBe('nodes/node-2');
-  for (const id of ['kubelet/node-1', 'pods/default/web', 'etcd-1', '', 'a~b'])
-    expect(placeOnMap(id)).toBe(id);
-});

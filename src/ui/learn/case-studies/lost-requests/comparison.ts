@@ -1,0 +1,89 @@
+/** Puts the requests of two branches on one time axis and finds what differs between them. */
+import type { BranchInfo } from '../../../../protocol/update.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
+import { type BranchDifference, branchDifferenceOf, specOfPod } from './difference.ts';
+import { isSample, requestsBetween } from './requests.ts';
+import {
+  type PodLane,
+  podLanesOf,
+  terminationMarks,
+  lostRequestMarks,
+  type RequestAnalysis,
+  analyzeTermination,
+  analyzeRequestsSince,
+} from './request-analysis.ts';
+import { timeAxisOf, endOfAxis, startOfAxis, type TimeAxis } from './time-axis.ts';
+
+/** A branch whose requests are shown. */
+export interface RequestsBranch {
+  readonly letter: 'A' | 'B';
+  readonly branch: BranchInfo;
+  readonly trace: TraceWindow;
+}
+
+export type BranchPair = readonly [RequestsBranch, RequestsBranch];
+
+/** What is told of a branch, and its requests by Pod. */
+export interface BranchRequests {
+  readonly telling: RequestAnalysis;
+  readonly lanes: readonly PodLane[];
+  /** Of very many requests only some are known one by one. */
+  readonly isSample: boolean;
+}
+
+/** Two branches on one time axis, and what is not the same on them. */
+export interface RequestsComparison {
+  readonly sides: readonly [BranchRequests, BranchRequests];
+  readonly axis: TimeAxis;
+  readonly difference: BranchDifference;
+}
+
+/** What a person did last on either branch since they parted, besides sending requests; else where they parted. */
+export function lastActionAtUs([a, b]: BranchPair): number {
+  const partedAtUs = Math.max(a.branch.forkAtUs, b.branch.forkAtUs);
+  const acts = [...a.branch.journal, ...b.branch.journal].filter(
+    ({ atUs, action }) => atUs >= partedAtUs && action.kind !== 'traffic',
+  );
+  return Math.max(partedAtUs, ...acts.map(({ atUs }) => atUs));
+}
+
+/** True where people asked while a Pod ended, or since the last act. */
+export function hasRequests(sides: BranchPair): boolean {
+  const fromUs = lastActionAtUs(sides);
+  return sides.some(
+    ({ trace }) =>
+      analyzeTermination(trace, 0) !== null || requestsBetween(trace, fromUs, trace.frontierUs).length > 0,
+  );
+}
+
+/** Tells of the nth Pod that ended on each branch. Where none did, the requests of the same time stand beside it. */
+export function compareRequests(sides: BranchPair, nth: number): RequestsComparison {
+  const [a, b] = sides;
+  const endOfA = analyzeTermination(a.trace, nth);
+  const endOfB = analyzeTermination(b.trace, nth);
+  const zeroUs = endOfA?.zeroUs ?? endOfB?.zeroUs ?? lastActionAtUs(sides);
+  const one = endOfA ?? analyzeRequestsSince(a.trace, zeroUs);
+  const two = endOfB ?? analyzeRequestsSince(b.trace, zeroUs);
+  const chains = [one, two].flatMap((telling) => telling.chains ?? []);
+  const marks =
+    chains.length > 0
+      ? chains.flatMap(terminationMarks)
+      : sides.flatMap(({ trace }) => lostRequestMarks(trace, zeroUs));
+  const axis = timeAxisOf(marks);
+  const shownOf = ({ trace }: RequestsBranch, telling: RequestAnalysis): BranchRequests => {
+    const fromUs = telling.zeroUs + startOfAxis(axis);
+    const toUs = Math.min(trace.frontierUs, telling.zeroUs + endOfAxis(axis));
+    const lanes = podLanesOf(trace, telling, fromUs, toUs);
+    const kept = lanes.reduce((sum, { requests }) => sum + requests.length, 0);
+    return { telling, lanes, isSample: isSample(trace, fromUs, toUs, kept) };
+  };
+  const madeOf = ({ branch, trace }: RequestsBranch, { chains: ended }: RequestAnalysis) => ({
+    journal: branch.journal,
+    pod: ended === null ? undefined : specOfPod(trace, ended.ending.pod),
+  });
+  return {
+    sides: [shownOf(a, one), shownOf(b, two)],
+    axis,
+    difference: branchDifferenceOf(madeOf(a, one), madeOf(b, two)),
+  };
+}

@@ -1,0 +1,65 @@
+import './texts.ts';
+import { Eye } from 'lucide-react';
+import { useEffect, useRef } from 'react';
+import { Button } from '../../../kit/button.tsx';
+import { useText } from '../../../kit/i18n.ts';
+import { useSession, useSessionState, useThrottledAtPlayhead } from '../../../session/hooks.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
+import { useHasElasticsearch } from '../../../addons/logs/panel/use-has-elasticsearch.ts';
+import { useHasPrometheus } from '../../../addons/monitoring/panel/use-has-prometheus.ts';
+import { outageAt } from './outage-at.ts';
+import css from './outage-button.module.css';
+
+/** How many alerts Alertmanager holds, by its face. */
+function alertsAt(trace: TraceWindow, us: number): number {
+  const server = trace.dynamicComponents.presentAt(us).find(({ kind }) => kind === 'alertmanager');
+  const rows = server === undefined ? [] : (trace.viewStateAt(server.id, us)?.rows ?? []);
+  return Number(rows.find(({ name }) => name === 'alertmanagerAlerts')?.value ?? 0);
+}
+
+const isTyping = () => document.activeElement?.closest('input, textarea, [contenteditable="true"]') != null;
+
+/** Opens the view by itself when time comes to the instant at which an outage has raised an alert; a demo says itself what it shows, and who types is left alone. */
+function useOpensByItself(isBroken: boolean): void {
+  const session = useSession();
+  const alerts = useThrottledAtPlayhead(alertsAt);
+  const before = useRef(alerts);
+  useEffect(() => {
+    const isNew = before.current === 0 && alerts > 0;
+    before.current = alerts;
+    const { playing, lesson, xray, inside, depth } = session.state;
+    if (
+      isNew &&
+      isBroken &&
+      playing &&
+      lesson === null &&
+      xray === null &&
+      inside === null &&
+      depth < 3 &&
+      !isTyping()
+    )
+      session.set({ xray: 'outage' });
+  }, [alerts, isBroken, session]);
+}
+
+/** On the map of a world that somebody watches, once something is broken: leads to what each of them knew. */
+export function OutageButton() {
+  const t = useText();
+  const session = useSession();
+  const hasMetrics = useHasPrometheus();
+  const hasLogs = useHasElasticsearch();
+  const isWire = useSessionState((state) => state.depth === 3);
+  const isBroken = useThrottledAtPlayhead((trace, us) => outageAt(trace, us) !== null);
+  useOpensByItself(isBroken);
+  if (!isBroken || isWire || !(hasMetrics || hasLogs)) return null;
+  return (
+    <Button
+      className={css.corner}
+      icon={Eye}
+      title={t('outage.open.why')}
+      onClick={() => session.set({ xray: 'outage' })}
+    >
+      {t('outage.open')}
+    </Button>
+  );
+}

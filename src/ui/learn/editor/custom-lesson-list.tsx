@@ -1,0 +1,38 @@
+/** The imported lessons, listed after the built-in ones, and the button that creates a lesson. */
+import { PencilLine } from 'lucide-react';
+import { Button } from '../../kit/button.tsx';
+import { useText } from '../../kit/i18n.ts';
+import { useSession } from '../../session/hooks.ts';
+import type { Session } from '../../session/session.ts';
+import { startLesson } from '../player/lesson-lifecycle.ts';
+import { LessonFileButton } from './lesson-file-button.tsx';
+import css from './custom-lesson-list.module.css';
+import { customLessons } from './custom-lessons.ts';
+
+/** The first page shows this shelf, and needs nothing of what reads a lesson. */
+const openFile = async (session: Session, name: string, content: string): Promise<void> => {
+  const { openLessonFile } = await import('./open-lesson.ts');
+  await openLessonFile(session, name, content);
+};
+
+/** Behind the ready demos: those that came as files, and the way to make one. */
+export function CustomLessonList() {
+  const t = useText();
+  const session = useSession();
+  return (
+    <section className={css.own} aria-label={t('lessons.own')}>
+      {customLessons().map(({ card }) => (
+        <Button key={card.id} look="quiet" onClick={() => void startLesson(session, card.id)}>
+          {card.title[t.locale]}
+        </Button>
+      ))}
+      <Button look="quiet" icon={PencilLine} onClick={() => session.set({ overlay: 'lesson-maker' })}>
+        {t('lessons.make')}
+      </Button>
+      <LessonFileButton
+        label={t('lessons.openFile')}
+        onFile={(name, content) => void openFile(session, name, content)}
+      />
+    </section>
+  );
+}

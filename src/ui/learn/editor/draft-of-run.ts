@@ -1,0 +1,288 @@
+import type { DraftStep, LessonDraft } from '../../../lessons/format/lesson-draft.ts';
+import type { LessonLocale, StepCaption } from '../../../lessons/format/lesson.ts';
+import type { LessonTrace } from '../../../lessons/format/lesson-trace.ts';
+import type { JournalEntry } from '../../../protocol/action.ts';
+import type { Text } from '../../../protocol/text.ts';
+import { fieldsOfAction } from './action-fields.ts';
+import { type RunEffect, effectsBetween } from './effects.ts';
+import { podKeyPattern, nameOfKey } from './pod-key-pattern.ts';
+import { type QuestionCandidate, questionCandidatesAt } from './questions.ts';
+
+/** What was done in a session, and how to speak of it. */
+export interface RecordedRun {
+  readonly trace: LessonTrace;
+  readonly world: string;
+  readonly acts: readonly JournalEntry[];
+  /** Instants that the teacher named. */
+  readonly marks: readonly { readonly atUs: number; readonly name: string }[];
+  readonly untilUs: number;
+  readonly locale: LessonLocale;
+  readonly say: (text: Text) => string;
+  /** What the page told first or last of a stretch of the run; null if nothing. */
+  readonly told: (fromUs: number, toUs: number, which: 'first' | 'last') => StepCaption | null;
+}
+
+/** What a step could wait for instead, and what could be asked there. */
+export interface StepSuggestions {
+  readonly effects: readonly RunEffect[];
+  readonly askables: readonly QuestionCandidate[];
+}
+
+export interface GeneratedDraft {
+  readonly draft: LessonDraft;
+  /** By the text id of a step; those of the end are what can be asked when all is over. */
+  readonly offers: Readonly<Record<string, StepSuggestions>>;
+  /** Acts that lessons have no word for. */
+  readonly leftOut: readonly JournalEntry[];
+}
+
+/** A stretch of the run that begins with an act, or with an instant that was marked. */
+interface RunSegment {
+  readonly atUs: number;
+  readonly untilUs: number;
+  readonly act: DraftStep | null;
+  readonly name: string;
+}
+
+const SECONDS_A_STEP = 20;
+
+/** A lesson out of what was done: a step for each act and each mark, in their order, a question before, something to break, a check and an end. */
+export function draftOfRun(run: RecordedRun): GeneratedDraft {
+  const { trace, acts, world, locale } = run;
+  const leftOut = acts.filter(
+    ({ atUs, action }) => fieldsOfAction(action, trace.faultsAt(atUs - 1)) === null,
+  );
+  const stretches = segmentsOf(run);
+  const writer = new Writer(run);
+  const done = stretches.filter(({ act }) => act !== null);
+  // The reader breaks what the teacher broke; where that was nothing, the last act is the reader's.
+  const offered = done.find(({ act }) => act !== null && isFault(act)) ?? done.at(-1);
+  const asked = done.find((stretch) => stretch !== offered) ?? offered;
+  writer.question(done[0]?.act ?? null);
+  for (const stretch of stretches) {
+    if (stretch === asked) writer.askBefore(stretch);
+    writer.tell(stretch, stretch === offered);
+  }
+  writer.end();
+  const { steps, said, goal, offers } = writer;
+  const minutes = Math.min(10, Math.max(1, Math.round((steps.length * SECONDS_A_STEP) / 60)));
+  const plan = { minutes, ...(world === 'standard' ? {} : { world }), goal, steps };
+  return { draft: { plan, texts: { [locale]: { title: '', line: '', said } } }, offers, leftOut };
+}
+
+const isFault = (act: DraftStep): boolean =>
+  ['stop', 'crash', 'restart', 'isolate', 'power-off', 'cut'].some((kind) => kind in act);
+
+function segmentsOf({ trace, acts, marks, untilUs }: RecordedRun): readonly RunSegment[] {
+  const starts = [
+    ...acts.flatMap(({ atUs, action }) => {
+      const act = fieldsOfAction(action, trace.faultsAt(atUs - 1));
+      return act === null ? [] : [{ atUs, act, name: '' }];
+    }),
+    ...marks.map(({ atUs, name }) => ({ atUs, act: null, name })),
+  ].sort((one, other) => one.atUs - other.atUs);
+  return starts.map((start, i) => ({
+    ...start,
+    untilUs: starts[i + 1]?.atUs ?? Math.max(untilUs, start.atUs),
+  }));
+}
+
+/** Writes the steps of a draft and their texts, and gives names to what the cluster will call otherwise next time. */
+class Writer {
+  readonly steps: DraftStep[] = [];
+  readonly said: Record<string, StepCaption> = {};
+  readonly offers: Record<string, StepSuggestions> = {};
+  goal: readonly unknown[] = [];
+  private readonly run: RecordedRun;
+  private readonly ids = new Map<RunSegment, string>();
+  /** What a Pod was called → how the lesson calls it. */
+  private readonly names = new Map<string, string>();
+  private asked = '';
+
+  constructor(run: RecordedRun) {
+    this.run = run;
+  }
+
+  question(first: DraftStep | null): void {
+    const line = first === null ? '' : actionLabel(first);
+    this.add(
+      'question',
+      'question',
+      {},
+      this.sayOf(line === '' ? 'maker.first.none' : 'maker.first', { line }),
+    );
+  }
+
+  /** A question whose answer the stretch gives. */
+  askBefore(stretch: RunSegment): void {
+    const [askable] = questionCandidatesAt(this.run.trace, stretch.untilUs);
+    if (askable === undefined) return;
+    this.asked = askable.id;
+    this.ask('predict', askable, this.idOf(stretch));
+  }
+
+  private ask(kind: 'predict' | 'check', { fields, ask, after }: QuestionCandidate, at = ''): void {
+    const answer = { ...(fields['answer'] as object), ...(at === '' ? {} : { at }) };
+    const id = this.add(kind, kind, { ...fields, answer }, { what: this.run.say(ask), why: '' });
+    this.said[`${id}.after`] = { what: this.run.say(after), why: '' };
+  }
+
+  tell(stretch: RunSegment, isOffered: boolean): void {
+    const { trace, told } = this.run;
+    const { atUs, untilUs, act, name } = stretch;
+    const id = this.idOf(stretch);
+    // A mark speaks of what had come about by then.
+    const fromUs = act === null ? (this.beforeUs(atUs) ?? 0) : atUs;
+    const effects = effectsBetween(trace, fromUs, act === null ? atUs : untilUs);
+    const [effect] = effects;
+    const done = act === null ? {} : { do: this.named(act) };
+    const until = effect === undefined ? {} : { until: this.named(effect.until) };
+    this.offers[id] = { effects: this.sayable(effects), askables: questionCandidatesAt(trace, untilUs) };
+    // Where nothing came of it, the act itself is what there is to tell.
+    const own = told(fromUs, act === null ? atUs : untilUs, effect === undefined ? 'first' : 'last');
+    const said = { what: name || this.plain(own?.what ?? ''), why: this.plain(own?.why ?? '') };
+    if (isOffered && act !== null) {
+      const button = `${id}.do`;
+      this.add(
+        'break',
+        `${id}.you`,
+        { offer: [{ text: button, ...done.do }] },
+        this.sayOf('maker.yours', {}),
+      );
+      this.said[button] = { what: actionLabel(act), why: '' };
+      this.add('say', id, until, said);
+    } else this.add('say', id, { ...done, ...until }, said);
+  }
+
+  /** A name for the step that a person can read in the file. */
+  private idOf(stretch: RunSegment): string {
+    const known = this.ids.get(stretch);
+    if (known !== undefined) return known;
+    const { act, name } = stretch;
+    const words = this.withFamilies(act === null ? name : actionLabel(act));
+    const id = freeId(words, new Set(this.ids.values()));
+    this.ids.set(stretch, id);
+    return id;
+  }
+
+  private beforeUs(atUs: number): number | undefined {
+    const { acts, marks } = this.run;
+    return [...acts, ...marks]
+      .map((one) => one.atUs)
+      .filter((us) => us < atUs)
+      .sort((a, b) => b - a)[0];
+  }
+
+  end(): void {
+    const { trace, untilUs, acts } = this.run;
+    const askables = questionCandidatesAt(trace, untilUs);
+    this.offers['end'] = { effects: [], askables };
+    const check = askables.find(({ id }) => id !== this.asked) ?? askables[0];
+    if (check !== undefined) this.ask('check', check);
+    const state = effectsBetween(trace, acts[0]?.atUs ?? 0, untilUs).find(isState);
+    const node = trace.objectsAt(untilUs, 'nodes/')[0]?.key ?? 'nodes/*';
+    this.goal = [state === undefined ? { object: node } : this.named(state.until)];
+    this.add('end', 'end', {}, { what: '', why: '' });
+  }
+
+  private add(kind: string, id: string, fields: DraftStep, said: StepCaption): string {
+    this.steps.push({ [kind]: id, ...fields });
+    this.said[id] = said;
+    return id;
+  }
+
+  private sayOf(code: string, params: Readonly<Record<string, string>>): StepCaption {
+    return { what: this.run.say({ code, params }), why: '' };
+  }
+
+  /** Fields with the lesson's names in the place of those that this run made up. */
+  private named<T extends DraftStep>(fields: T): T {
+    const text = JSON.stringify(fields);
+    for (const { key, object } of this.run.trace.objectsAt(this.run.untilUs, 'pods/'))
+      this.learn(key, object, text);
+    for (const { key, object } of this.gonePods()) this.learn(key, object, text);
+    return this.renamed(fields);
+  }
+
+  private renamed<T extends DraftStep>(fields: T): T {
+    let text = JSON.stringify(fields);
+    for (const [name, called] of this.names) text = text.replaceAll(name, `{${called}}`);
+    return JSON.parse(text) as T;
+  }
+
+  /** Those that speak of nothing that another run would call otherwise. */
+  private sayable(effects: readonly RunEffect[]): readonly RunEffect[] {
+    const madeUp = this.gonePods().flatMap(({ key, object }) =>
+      podKeyPattern(key, object) === key ? [] : [key.split('/').at(-1) ?? key],
+    );
+    return effects
+      .map((effect) => ({ ...effect, until: this.renamed(effect.until) }))
+      .filter(({ until }) => !madeUp.some((name) => JSON.stringify(until).includes(name)));
+  }
+
+  /** Pods that were there when something was done. */
+  private gonePods(): readonly { readonly key: string; readonly object: unknown }[] {
+    const { trace, acts } = this.run;
+    return acts.flatMap(({ atUs }) => trace.objectsAt(atUs, 'pods/'));
+  }
+
+  /** A Pod that is spoken of by its own name gets one from the step that waited for its like. */
+  private learn(key: string, object: unknown, text: string): void {
+    const name = key.split('/').at(-1) ?? '';
+    const family = podKeyPattern(key, object);
+    if (family === key || this.names.has(name) || !text.includes(name)) return;
+    const called = this.names.size === 0 ? 'pod' : `pod${this.names.size + 1}`;
+    const at = this.steps.findLastIndex(
+      (step) => (step['until'] as Partial<Record<string, unknown>> | undefined)?.['object'] === family,
+    );
+    const step = this.steps[at];
+    if (step === undefined || step['names'] !== undefined) return;
+    this.steps[at] = { ...step, names: { [called]: 'metadata.name' } };
+    this.names.set(name, called);
+  }
+
+  /** A sentence of the page without names that nobody will see again. */
+  private plain(sentence: string): string {
+    let text = sentence;
+    for (const [name, called] of this.names) text = text.replaceAll(name, `{${called}}`);
+    return this.withFamilies(text);
+  }
+
+  /** `shop` for every Pod that the cluster has named after it. */
+  private withFamilies(sentence: string): string {
+    const { trace, untilUs } = this.run;
+    let text = sentence;
+    for (const { key, object } of [...this.gonePods(), ...trace.objectsAt(untilUs, 'pods/')]) {
+      const family = podKeyPattern(key, object);
+      if (family !== key) text = text.replaceAll(key.split('/').at(-1) ?? key, nameOfKey(family));
+    }
+    return text;
+  }
+}
+
+/** How things are, and no passing word. */
+const isState = ({ until }: RunEffect): boolean => 'object' in until || 'gone' in until;
+
+/** The act in a person's words, as they stand on its button. */
+function actionLabel(act: DraftStep): string {
+  const [kind, value] = Object.entries(act)[0] ?? ['', ''];
+  const what = Array.isArray(value) ? value.join(', ') : String(value);
+  return kind === 'terminal' || kind === 'traffic' ? what : `${kind} ${what}`;
+}
+
+const ID_MAX = 32;
+/** Steps that every lesson has. */
+const OWN_IDS: ReadonlySet<string> = new Set(['question', 'predict', 'check', 'end']);
+
+function freeId(words: string, taken: ReadonlySet<string>): string {
+  const line = words.replace(/^kubectl /, '').replaceAll(/\s-\S+/g, '');
+  const slug = line
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\p{N}]+/gu, '-')
+    .slice(0, ID_MAX);
+  const id = slug.replaceAll(/^-+|-+$/g, '') || 'mark';
+  for (let i = 1; ; i += 1) {
+    const free = i === 1 ? id : `${id}-${i}`;
+    if (!taken.has(free) && !OWN_IDS.has(free)) return free;
+  }
+}

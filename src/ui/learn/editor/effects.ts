@@ -1,0 +1,130 @@
+import { type HasConditions, isReady, readyCondition } from '../../../kube/api/ready-condition.ts';
+import { countBefore, type LessonTrace } from '../../../lessons/format/lesson-trace.ts';
+import type { Text } from '../../../protocol/text.ts';
+import { podKeyPattern, nameOfKey } from './pod-key-pattern.ts';
+
+/** Something that came about in the run and that a step can wait for. */
+export interface RunEffect {
+  /** As it stands behind `until` in the file. */
+  readonly until: Readonly<Record<string, unknown>>;
+  readonly text: Text;
+}
+
+/** What is written all the time, or follows from everything. */
+const UNTOLD =
+  /^(?:[\w-]+:)?(?:events|leases|endpoints|endpointslices|replicasets|secrets|configmaps)(?:\.|\/)/;
+const PRINTED_MAX = 60;
+const EFFECTS_MAX = 12;
+
+interface PodNow {
+  readonly status?: { readonly phase?: string };
+}
+
+/** What came about behind one instant, up to another: what a person would name first comes first. What was so before is no effect. */
+export function effectsBetween(trace: LessonTrace, fromUs: number, toUs: number): readonly RunEffect[] {
+  const changed = new Map<string, 'ADDED' | 'MODIFIED' | 'DELETED'>();
+  const printed: RunEffect[] = [];
+  for (let i = countBefore(trace.events, fromUs + 1); i < trace.events.length; i += 1) {
+    const event = trace.events[i];
+    if (event === undefined || event.atUs > toUs) break;
+    if (event.kind === 'object' && !UNTOLD.test(event.key))
+      changed.set(event.key, changed.get(event.key) === 'ADDED' ? 'ADDED' : event.verb);
+    if (event.kind === 'log' && event.stream === 'stderr' && /^t\d$/.test(event.source))
+      printed.push(printedEffect(event.source, event.text));
+  }
+  const isPod = (key: string) => /(?:^|:)pods\//.test(key);
+  const keys = [...changed.keys()];
+  return [
+    ...podEffects(trace, fromUs, toUs, keys.filter(isPod)),
+    ...keys
+      .filter((key) => /(?:^|:)nodes\//.test(key))
+      .flatMap((key) => nodeEffect(trace, fromUs, toUs, key)),
+    ...keys.flatMap((key) => (isPod(key) ? [] : objectEffect(trace, fromUs, toUs, key))),
+    ...printed,
+  ].slice(0, EFFECTS_MAX);
+}
+
+function printedEffect(session: string, text: string): RunEffect {
+  const start = text.slice(0, PRINTED_MAX);
+  return {
+    until: { prints: start, ...(session === 't1' ? {} : { session }) },
+    text: { code: 'maker.when.prints', params: { text: start } },
+  };
+}
+
+/** Pods of one maker count together. */
+function podEffects(
+  trace: LessonTrace,
+  fromUs: number,
+  us: number,
+  keys: readonly string[],
+): readonly RunEffect[] {
+  const families = new Set<string>();
+  const gone = keys.filter((key) => {
+    const stored = trace.objectAt(key, us);
+    if (stored !== undefined) families.add(podKeyPattern(key, stored.object));
+    return stored === undefined;
+  });
+  const there = [...families].flatMap((key) => {
+    const before = JSON.stringify(podPhaseEffects(trace, fromUs, key).map(({ until }) => until));
+    return podPhaseEffects(trace, us, key).filter(({ until }) => !before.includes(JSON.stringify(until)));
+  });
+  return [
+    ...there,
+    ...gone.map((key) => ({
+      until: { gone: key },
+      text: { code: 'maker.when.gone', params: { name: nameOfKey(key) } },
+    })),
+  ];
+}
+
+/** How many Pods of a family are in which phase. */
+export function podPhaseEffects(trace: LessonTrace, us: number, family: string): readonly RunEffect[] {
+  const counts = new Map<string, number>();
+  for (const { key, object } of trace.objectsAt(us, family.replace(/\*$/, ''))) {
+    const phase = (object as PodNow).status?.phase ?? 'Pending';
+    if (podKeyPattern(key, object) === family) counts.set(phase, (counts.get(phase) ?? 0) + 1);
+  }
+  return [...counts]
+    .sort(([one], [other]) => Number(other === 'Running') - Number(one === 'Running'))
+    .map(([phase, count]) => ({
+      until: {
+        object: family,
+        has: { 'status.phase': phase },
+        ...(family.endsWith('*') ? { count } : {}),
+      },
+      text: {
+        code: family.endsWith('*') ? 'maker.when.phases' : 'maker.when.phase',
+        params: { name: nameOfKey(family), phase, count },
+      },
+    }));
+}
+
+function nodeEffect(trace: LessonTrace, fromUs: number, toUs: number, key: string): readonly RunEffect[] {
+  const [before, now] = [fromUs, toUs].map(
+    (us) => trace.objectAt(key, us)?.object as HasConditions | undefined,
+  );
+  const ready = readyCondition(now);
+  if (ready === undefined || (readyCondition(before) && isReady(before) === isReady(now))) return [];
+  const at = now?.status?.conditions?.indexOf(ready) ?? -1;
+  const { status } = ready;
+  return [
+    {
+      until: { object: key, has: { [`status.conditions.${at}.status`]: status } },
+      text: {
+        code: isReady(now) ? 'maker.when.ready' : 'maker.when.notReady',
+        params: { name: nameOfKey(key) },
+      },
+    },
+  ];
+}
+
+function objectEffect(trace: LessonTrace, fromUs: number, toUs: number, key: string): readonly RunEffect[] {
+  const [was, is] = [trace.objectAt(key, fromUs), trace.objectAt(key, toUs)];
+  const name = key.replace(/^([^/]*)\/.*\//, '$1/');
+  if (was === undefined && is !== undefined)
+    return [{ until: { object: key }, text: { code: 'maker.when.there', params: { name } } }];
+  return was !== undefined && is === undefined
+    ? [{ until: { gone: key }, text: { code: 'maker.when.gone', params: { name } } }]
+    : [];
+}

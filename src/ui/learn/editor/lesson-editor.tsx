@@ -1,0 +1,211 @@
+/**
+ * The lesson editor, which builds a lesson from the session's actions. It also shows why a lesson file failed
+ * to open.
+ */
+import { useEffect, useMemo, useState } from 'react';
+import type { LessonDraft } from '../../../lessons/format/lesson-draft.ts';
+import { readDraft, writeDraft } from '../../../lessons/format/lesson-draft.ts';
+import { readLessonFile } from '../../../lessons/format/lesson-file.ts';
+import type { LessonLocale } from '../../../lessons/format/lesson.ts';
+import { Button } from '../../kit/button.tsx';
+import { useText } from '../../kit/i18n.ts';
+import { Sheet } from '../../kit/sheet.tsx';
+import { SegmentedControl } from '../../kit/tabs.tsx';
+import { useSession } from '../../session/hooks.ts';
+import { recordedRunOf } from './recorded-run.ts';
+import { draftOfRun } from './draft-of-run.ts';
+import { type DraftProblem, draftProblems } from './draft-problems.ts';
+import { draftTextsOf, withTexts } from './edit-draft.ts';
+import { saveDraft, loadDraft } from './draft-storage.ts';
+import css from './lesson-editor.module.css';
+import { LessonFileButton } from './lesson-file-button.tsx';
+import { TextAreaField } from './text-area-field.tsx';
+import { lessonLoadFailureOf, clearLessonLoadFailure, openLessonFile } from './open-lesson.ts';
+import { saveFile } from '../../kit/save-file.ts';
+import { StepCard } from './step-card.tsx';
+import { LessonLoadErrorView } from './lesson-load-error.tsx';
+import './texts.ts';
+
+/** A lesson made of what was done, without code; or why one that was to be opened does not open. */
+export function LessonEditor() {
+  const t = useText();
+  const session = useSession();
+  const [bad, setBad] = useState(() => lessonLoadFailureOf(session));
+  const [draft, setDraft] = useState(loadDraft);
+  useEffect(() => () => void clearLessonLoadFailure(session), [session]);
+  const change = (next: LessonDraft) => {
+    setDraft(next);
+    saveDraft(next);
+  };
+  const edit = (name: string, content: string) => {
+    const read = readDraft(name, content);
+    if (read.draft !== null) change(read.draft);
+    setBad(read.draft === null ? { text: null, problems: read.problems, name, content: '' } : null);
+  };
+  return (
+    <Sheet
+      open
+      title={t(bad === null ? 'lessons.make' : 'maker.unread')}
+      onOpenChange={(open) => !open && session.set({ overlay: null })}
+    >
+      {bad === null ? (
+        <Editor draft={draft} onChange={change} onFile={edit} />
+      ) : (
+        <LessonLoadErrorView bad={bad} onMend={() => edit(bad.name, bad.content)} onFile={edit} />
+      )}
+    </Sheet>
+  );
+}
+
+interface MakerProps {
+  readonly draft: LessonDraft | null;
+  readonly onChange: (draft: LessonDraft) => void;
+  readonly onFile: (name: string, content: string) => void;
+}
+
+function Editor({ draft, onChange, onFile }: MakerProps) {
+  const t = useText();
+  const session = useSession();
+  // Time stands still behind the sheet: what was done is what was done.
+  useEffect(() => session.playhead.pause(), [session]);
+  const run = useMemo(() => recordedRunOf(session, t), [session, t]);
+  const made = useMemo(() => draftOfRun(run), [run]);
+  const [before, setBefore] = useState<LessonDraft | null>(null);
+  const take = () => {
+    setBefore(draft);
+    onChange(made.draft);
+  };
+  const canTake = run.acts.length > 0;
+  return (
+    <div className={css.maker}>
+      <p>{t(draft === null && !canTake ? 'maker.nothing' : 'maker.intro')}</p>
+      <div className={css.row}>
+        {canTake && (
+          <Button look={draft === null ? 'primary' : 'plain'} onClick={take}>
+            {t(draft === null ? 'maker.take' : 'maker.take.again')}
+          </Button>
+        )}
+        {before !== null && (
+          <Button look="quiet" onClick={() => onChange(before)}>
+            {t('maker.before')}
+          </Button>
+        )}
+        <LessonFileButton label={t('maker.open')} onFile={onFile} />
+      </div>
+      {made.leftOut.length > 0 && <p>{t('maker.leftOut', { n: made.leftOut.length })}</p>}
+      {draft !== null && <Written draft={draft} offers={made.offers} onChange={onChange} />}
+    </div>
+  );
+}
+
+interface WrittenProps {
+  readonly draft: LessonDraft;
+  readonly offers: ReturnType<typeof draftOfRun>['offers'];
+  readonly onChange: (draft: LessonDraft) => void;
+}
+
+const LANGUAGES = ['en', 'zh-CN'] as const;
+
+/** The lesson's head, its steps, and what can be done with it. */
+function Written({ draft, offers, onChange }: WrittenProps) {
+  const t = useText();
+  const [locale, setLocale] = useState<LessonLocale>(() =>
+    draft.texts[t.locale] === undefined && draft.texts.en !== undefined ? 'en' : t.locale,
+  );
+  const texts = draftTextsOf(draft, locale);
+  const problems = draftProblems(draft, locale);
+  const of = (step: number) => problems.filter((problem) => problem.step === step);
+  return (
+    <>
+      <div className={css.row}>
+        <SegmentedControl
+          label={t('shell.language')}
+          options={LANGUAGES.map((id) => ({ id, label: t(`maker.in.${id}`) }))}
+          value={locale}
+          onChange={setLocale}
+        />
+        <label className={css.minutes}>
+          {t('maker.minutes')}
+          <input
+            type="number"
+            min={1}
+            max={10}
+            value={Number(draft.plan['minutes'])}
+            onChange={({ currentTarget }) =>
+              onChange({ ...draft, plan: { ...draft.plan, minutes: currentTarget.valueAsNumber || 1 } })
+            }
+          />
+        </label>
+      </div>
+      <TextAreaField
+        label={t('maker.name')}
+        value={texts.title}
+        onChange={(title) => onChange(withTexts(draft, locale, { title }))}
+      />
+      <TextAreaField
+        label={t('maker.line')}
+        value={texts.line}
+        onChange={(line) => onChange(withTexts(draft, locale, { line }))}
+      />
+      <Problems problems={of(-1)} />
+      <ol className={css.steps}>
+        {draft.plan.steps.map((step, at) => (
+          <StepCard
+            key={JSON.stringify(Object.values(step)[0])}
+            {...{ draft, at, locale, offers, onChange }}
+            problems={of(at)}
+          />
+        ))}
+      </ol>
+      <Footer draft={draft} title={texts.title} count={problems.length} />
+    </>
+  );
+}
+
+function Problems({ problems }: { readonly problems: readonly DraftProblem[] }) {
+  const t = useText();
+  return problems.map(({ text }) => (
+    <p key={text.code} className={css.problem}>
+      {t.say(text)}
+    </p>
+  ));
+}
+
+/** Whether the contract is kept, and the ways on: the contract has the last word, in its own. */
+function Footer({
+  draft,
+  title,
+  count,
+}: {
+  readonly draft: LessonDraft;
+  readonly title: string;
+  readonly count: number;
+}) {
+  const t = useText();
+  const session = useSession();
+  const name = fileNameOf(title);
+  const content = useMemo(() => writeDraft(draft), [draft]);
+  const broken = useMemo(() => readLessonFile('draft', name, content).problems, [name, content]);
+  const isSound = count === 0 && broken.length === 0;
+  return (
+    <div className={css.foot}>
+      <Button look="primary" disabled={!isSound} onClick={() => void openLessonFile(session, name, content)}>
+        {t('maker.try')}
+      </Button>
+      <Button onClick={() => saveFile(name, content)}>{t('maker.save')}</Button>
+      <span role="status">
+        {isSound
+          ? t('maker.sound', { address: `?lesson=${name}` })
+          : count > 0
+            ? t('maker.problems', { n: count })
+            : broken.map(({ line, text }) => `${line}: ${text}`).join(' · ')}
+      </span>
+    </div>
+  );
+}
+
+/** `What is a Pod?` → `what-is-a-pod.lesson`. */
+function fileNameOf(title: string): string {
+  const slug = title.toLowerCase().replaceAll(/[^\p{L}\p{N}]+/gu, '-');
+  return `${slug.replaceAll(/^-+|-+$/g, '') || 'my'}.lesson`;
+}

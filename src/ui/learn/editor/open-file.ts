@@ -1,0 +1,28 @@
+import { LESSON_FILE_MAX } from '../../../lessons/format/lesson-file.ts';
+import type { Session } from '../../session/session.ts';
+import { openLessonFile } from './open-lesson.ts';
+
+/** Opens a file of any kind that this page writes: a moment and a trace are JSON, a lesson is not. */
+export async function openFile(session: Session, file: File): Promise<void> {
+  const start = await file.slice(0, 100).text();
+  if (!/^\s*(?:\[\s*)?\{/.test(start)) {
+    // One byte more than is allowed, so that its length can be told.
+    return openLessonFile(session, file.name, await file.slice(0, LESSON_FILE_MAX * 4).text());
+  }
+  const [{ readMomentFile }, { openAsBranch }, { compareRuns, showLinkError }, { UnreadableLinkError }] =
+    await Promise.all([
+      import('../../panels/share/read-moment-file.ts'),
+      import('../../panels/share/open-as-branch.ts'),
+      import('../../session/open-moment.ts'),
+      import('../../storage/link/unreadable-link-error.ts'),
+    ]);
+  try {
+    const moment = await readMomentFile(file);
+    await openAsBranch(session, moment);
+    // Files are kept for long, and the run is computed again: a later release may come to another one.
+    await compareRuns(session, moment);
+  } catch (error) {
+    if (!(error instanceof UnreadableLinkError)) throw error;
+    showLinkError(session, error);
+  }
+}

@@ -1,0 +1,115 @@
+import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { readLessonFile } from '../../../lessons/format/lesson-file.ts';
+import type { LessonProblem } from '../../../lessons/format/yaml-cursor.ts';
+import type { Text } from '../../../protocol/text.ts';
+import { sceneOf } from '../../../lessons/format/scene.ts';
+import type { Session } from '../../session/session.ts';
+import { isPreset } from '../../storage/worlds.ts';
+import { startLesson } from '../player/lesson-lifecycle.ts';
+import { saveCustomLesson, customLessonId } from './custom-lessons.ts';
+import './texts.ts';
+
+/** A file or an address that is no lesson yet: why, and what may be mended. */
+export interface LessonLoadFailure {
+  readonly text: Text | null;
+  readonly problems: readonly LessonProblem[];
+  readonly name: string;
+  readonly content: string;
+}
+
+/** What could not be opened, until its sheet is closed. */
+const failures = new WeakMap<Session, LessonLoadFailure>();
+export const lessonLoadFailureOf = (session: Session): LessonLoadFailure | null =>
+  failures.get(session) ?? null;
+export const clearLessonLoadFailure = (session: Session): boolean => failures.delete(session);
+
+/** More nodes than that take a page minutes. */
+const NODES_MAX = 100;
+
+export function showLessonLoadFailure(session: Session, bad: Partial<LessonLoadFailure>): null {
+  failures.set(session, { text: null, problems: [], name: '', content: '', ...bad });
+  session.set({ overlay: 'lesson-maker' });
+  return null;
+}
+
+/** Puts a lesson's file among the lessons of this page; null, and a sheet that says why, if it is none. */
+export function importLessonFile(session: Session, name: string, content: string, from = ''): Lesson | null {
+  const id = customLessonId(name);
+  if (!name.endsWith('.lesson') && !/^--- +\S/m.test(content))
+    return showLessonLoadFailure(session, { name, text: { code: 'maker.unread.file', params: { name } } });
+  const { lesson, problems, locales } = readLessonFile(id, name, content);
+  if (problems.length > 0) return showLessonLoadFailure(session, { name, content, problems });
+  const { minutes, texts, world } = lesson;
+  if (!isPreset(world, NODES_MAX))
+    return showLessonLoadFailure(session, {
+      name,
+      content,
+      text: { code: 'maker.unread.world', params: { world } },
+    });
+  const { en, 'zh-CN': chinese } = texts;
+  const card = {
+    id,
+    number: '',
+    minutes,
+    title: { en: en.title, 'zh-CN': chinese.title },
+    line: { en: en.line, 'zh-CN': chinese.line },
+    scene: sceneOf(lesson),
+  };
+  saveCustomLesson({ card, content, locales, from });
+  const [first] = locales;
+  if (first !== undefined && !locales.includes(session.state.locale))
+    session.say({ id: 'lesson', tone: 'note', text: { code: `maker.only.${first}` } });
+  return lesson;
+}
+
+/** Begins the lesson that a file holds, in a fresh cluster; what was done before stays on its own branch. */
+export async function openLessonFile(
+  session: Session,
+  name: string,
+  content: string,
+  from = '',
+): Promise<void> {
+  const lesson = importLessonFile(session, name, content, from);
+  if (lesson === null) return;
+  session.set({ overlay: null });
+  await startLesson(session, lesson.id);
+}
+
+/** Fetches the lesson that `?lesson=` names from beside the page. Other hosts are not asked. */
+export async function fetchLesson(session: Session, from: string): Promise<Lesson | null> {
+  const address = URL.canParse(from, location.href) ? new URL(from, location.href) : null;
+  const name =
+    from
+      .replace(/[?#].*$/s, '')
+      .split('/')
+      .at(-1) || from;
+  if (address === null || address.origin !== location.origin)
+    return showLessonLoadFailure(session, {
+      name,
+      text: { code: 'maker.unread.elsewhere', params: { host: address?.host || from } },
+    });
+  const missing = (status: string | number) =>
+    showLessonLoadFailure(session, {
+      name,
+      text: { code: 'maker.unread.missing', params: { name: from, status } },
+    });
+  try {
+    const answer = await fetch(address);
+    if (!answer.ok) return missing(answer.status);
+    const content = await answer.text();
+    // A host may answer its own page for whatever it does not have.
+    return /^\s*<!doctype html/i.test(content)
+      ? missing('HTML')
+      : importLessonFile(session, name, content, from);
+  } catch (error) {
+    return missing(error instanceof Error ? error.message : String(error));
+  }
+}
+
+/** Opens what `?lesson=` names. `shown` is the lesson that a moment in the same address tells: that goes on where the moment stands. */
+export async function openLessonFromUrl(session: Session, from: string, shown: string | null): Promise<void> {
+  const lesson = await fetchLesson(session, from);
+  if (lesson === null) return;
+  if (shown === null) await startLesson(session, lesson.id);
+  else if (shown === lesson.id) session.set({ lesson: shown });
+}

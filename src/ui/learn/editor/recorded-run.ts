@@ -1,0 +1,28 @@
+/** Collects the actions and bookmarks of the current branch as input for a lesson draft. */
+import type { StepCaption } from '../../../lessons/format/lesson.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { userBookmarksOnBranch } from '../../session/user-bookmark-list.ts';
+import type { Session } from '../../session/session.ts';
+import type { RecordedRun } from './draft-of-run.ts';
+
+/** What was done on the branch that is shown, up to the latest instant that was seen. */
+export function recordedRunOf(session: Session, t: Translate): RecordedRun {
+  const { state, playhead, storySteps } = session;
+  const branch = state.branches.find(({ id }) => id === state.branch);
+  const untilUs = Math.floor(Math.max(playhead.us, playhead.playedToUs));
+  const told = (fromUs: number, toUs: number, which: 'first' | 'last'): StepCaption | null => {
+    const between = storySteps.filter(({ atUs }) => atUs >= fromUs && atUs < toUs);
+    const storyStep = between.at(which === 'first' ? 0 : -1);
+    return storyStep === undefined ? null : { what: t.say(storyStep.what), why: t.say(storyStep.why) };
+  };
+  return {
+    trace: session.wholeTrace,
+    world: state.world,
+    acts: (branch?.journal ?? []).filter(({ atUs }) => atUs <= untilUs),
+    marks: userBookmarksOnBranch(state).filter(({ atUs }) => atUs <= untilUs),
+    untilUs,
+    locale: t.locale,
+    say: t.say,
+    told,
+  };
+}

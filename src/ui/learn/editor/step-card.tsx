@@ -1,0 +1,207 @@
+import { Trash2 } from 'lucide-react';
+import type { DraftStep, LessonDraft } from '../../../lessons/format/lesson-draft.ts';
+import type { LessonLocale, StepCaption } from '../../../lessons/format/lesson.ts';
+import { Button } from '../../kit/button.tsx';
+import { useText } from '../../kit/i18n.ts';
+import { type DraftProblem, draftStepKind, textIdOf } from './draft-problems.ts';
+import type { StepSuggestions } from './draft-of-run.ts';
+import {
+  withQuestionFields,
+  draftTextsOf,
+  withWaitCondition,
+  withoutStep,
+  withQuestion,
+  withStepText,
+  withStep,
+} from './edit-draft.ts';
+import css from './lesson-editor.module.css';
+import { TextAreaField } from './text-area-field.tsx';
+
+interface Props {
+  readonly draft: LessonDraft;
+  readonly at: number;
+  readonly locale: LessonLocale;
+  readonly offers: Readonly<Record<string, StepSuggestions>>;
+  readonly problems: readonly DraftProblem[];
+  readonly onChange: (draft: LessonDraft) => void;
+}
+
+const NO_WORDS: StepCaption = { what: '', why: '' };
+
+/** One step of the draft: what is done, when it is told, and what is said. */
+export function StepCard(props: Props) {
+  const { draft, at, locale, offers, problems, onChange } = props;
+  const t = useText();
+  const step = draft.plan.steps[at] as DraftStep;
+  const kind = draftStepKind(step);
+  const id = textIdOf(step);
+  const said = draftTextsOf(draft, locale).said[id] ?? NO_WORDS;
+  const asks = kind === 'predict' || kind === 'check';
+  const askables = offers[id]?.askables ?? [];
+  const ask = () => {
+    const [first] = askables;
+    if (first !== undefined)
+      onChange(withQuestion(draft, at, first, { locale, ask: t.say(first.ask), after: t.say(first.after) }));
+  };
+  return (
+    <li className={css.step} data-kind={kind}>
+      {askables.length > 0 && (
+        <Button look="quiet" size="small" className={css.ask} onClick={ask}>
+          {t(kind === 'end' ? 'maker.addCheck' : 'maker.addAsk')}
+        </Button>
+      )}
+      <div className={css.head}>
+        <strong>
+          {at + 1} · {t(`maker.${kind}`)}
+        </strong>
+        {asks && (
+          <Button look="quiet" size="small" onClick={() => onChange(withoutStep(draft, at))}>
+            <Trash2 size={14} strokeWidth={1.75} aria-hidden />
+            {t('maker.remove')}
+          </Button>
+        )}
+      </div>
+      <StepAction step={step} />
+      {asks ? (
+        <StepQuestion {...props} step={step} />
+      ) : (
+        kind === 'say' && <WaitCondition {...props} step={step} />
+      )}
+      <TextAreaField
+        label={t(asks || kind === 'question' ? 'maker.asked' : 'maker.what')}
+        value={said.what}
+        onChange={(what) => onChange(withStepText(draft, locale, id, { what }))}
+      />
+      <TextAreaField
+        label={t('maker.why')}
+        value={said.why}
+        onChange={(why) => onChange(withStepText(draft, locale, id, { why }))}
+      />
+      {buttonsOf(step).map((text) => (
+        <TextAreaField
+          key={text}
+          label={t('maker.button')}
+          value={draftTextsOf(draft, locale).said[text]?.what ?? ''}
+          onChange={(what) => onChange(withStepText(draft, locale, text, { what }))}
+        />
+      ))}
+      {asks && (
+        <TextAreaField
+          label={t('maker.after')}
+          value={draftTextsOf(draft, locale).said[`${id}.after`]?.what ?? ''}
+          onChange={(what) => onChange(withStepText(draft, locale, `${id}.after`, { what }))}
+        />
+      )}
+      {problems.map(({ text }, i) => (
+        // oxlint-disable-next-line react/no-array-index-key -- the same may be wrong twice
+        <p key={i} className={css.problem}>
+          {t.say(text)}
+        </p>
+      ))}
+    </li>
+  );
+}
+
+/** What is done there, as it stands in the file. */
+function StepAction({ step }: { readonly step: DraftStep }) {
+  const { do: done, offer } = step;
+  const acts = Array.isArray(offer)
+    ? (offer as readonly DraftStep[])
+    : done === undefined
+      ? []
+      : [done as DraftStep];
+  return acts.map((act) => {
+    const { text: _text, files: _files, ...fields } = act;
+    const line = Object.entries(fields).map(([name, value]) => `${name} ${String(value)}`);
+    return <code key={line.join()}>{line.join(' · ')}</code>;
+  });
+}
+
+/** Text ids of what the reader can press. */
+function buttonsOf({ offer }: DraftStep): readonly string[] {
+  return Array.isArray(offer) ? (offer as readonly DraftStep[]).map(({ text }) => String(text)) : [];
+}
+
+interface OfStep extends Props {
+  readonly step: DraftStep;
+}
+
+/** What the step waits for: something that came about in the run. */
+function WaitCondition({ draft, at, step, offers, onChange }: OfStep) {
+  const t = useText();
+  const effects = offers[textIdOf(step)]?.effects ?? [];
+  const now = JSON.stringify(step['until'] ?? null);
+  const isOffered = now === 'null' || effects.some(({ until }) => JSON.stringify(until) === now);
+  const choose = (value: string) =>
+    onChange(withStep(draft, at, withWaitCondition(step, JSON.parse(value) as DraftStep | null)));
+  return (
+    <label className={css.when}>
+      {t('maker.when')}
+      <select value={now} onChange={(event) => choose(event.currentTarget.value)}>
+        <option value="null">{t('maker.when.done')}</option>
+        {!isOffered && <option value={now}>{t('maker.when.own', { until: now })}</option>}
+        {effects.map(({ until, text }) => (
+          <option key={JSON.stringify(until)} value={JSON.stringify(until)}>
+            {t.say(text)}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+/** What the run is asked; the wording follows as long as nobody has changed it. */
+function StepQuestion({ draft, at, step, offers, locale, onChange }: OfStep) {
+  const t = useText();
+  const id = textIdOf(step);
+  const { at: shownAt = 'end', ...measure } = Object(step['answer']) as { readonly at?: string };
+  const askables = offers[shownAt]?.askables ?? [];
+  const isSame = (answer: unknown) => JSON.stringify(answer) === JSON.stringify(measure);
+  const now = askables.find(({ fields }) => isSame(fields['answer']));
+  const choose = (wanted: string) => {
+    const askable = askables.find((one) => one.id === wanted);
+    if (askable === undefined) return;
+    const asked = withStep(draft, at, withQuestionFields(step, askable));
+    const worded = withStepText(asked, locale, id, { what: t.say(askable.ask) });
+    onChange(withStepText(worded, locale, `${id}.after`, { what: t.say(askable.after) }));
+  };
+  const choices = Array.isArray(step['choose']) && !step['choose'].some(isObject) ? step['choose'] : null;
+  return (
+    <>
+      <label className={css.when}>
+        {t('maker.answer')}
+        <select value={now?.id ?? ''} onChange={(event) => choose(event.currentTarget.value)}>
+          {now === undefined && <option value="">{JSON.stringify(measure)}</option>}
+          {askables.map((askable) => (
+            <option key={askable.id} value={askable.id}>
+              {t.say(askable.ask)}
+            </option>
+          ))}
+        </select>
+      </label>
+      {choices !== null && (
+        <label className={css.when}>
+          {t('maker.choices')}
+          <input
+            key={choices.join()}
+            defaultValue={choices.join(', ')}
+            onBlur={({ currentTarget }) =>
+              onChange(withStep(draft, at, { ...step, choose: choicesIn(currentTarget.value) }))
+            }
+          />
+        </label>
+      )}
+      {choices !== null && now?.now !== undefined && !choices.map(String).includes(now.now) && (
+        <p className={css.problem}>{t('maker.bad.choices', { now: now.now })}</p>
+      )}
+    </>
+  );
+}
+
+const isObject = (value: unknown): boolean => typeof value === 'object';
+
+/** `2, 3`: numbers stay numbers. */
+function choicesIn(text: string): readonly (string | number)[] {
+  const words = text.split(/[,，、]/).map((word) => word.trim());
+  return words.filter((word) => word !== '').map((word) => (/^\d{1,9}$/.test(word) ? Number(word) : word));
+}

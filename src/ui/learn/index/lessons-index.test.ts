@@ -1,0 +1,143 @@
+import { expect, test } from 'vitest';
+import { EXAM_DOMAINS } from '../../../lessons/format/lesson.ts';
+import { type ProgressByLesson, NO_PROGRESS } from '../player/progress.ts';
+import { filterLessons, EXAMS, totalMinutes } from './filter-lessons.ts';
+import { lessonEntries } from './entries.ts';
+import { createLessonFinder } from './find-lessons.ts';
+import { findJsonError } from './json-error-position.ts';
+import { serializeProgress, readProgressFile, mergeProgress, ProgressFileError } from './progress-file.ts';
+
+const find = createLessonFinder(lessonEntries);
+const first = (typed: string) => find(typed)[0]?.card.id;
+
+test('a question finds the lesson that answers it, in both languages and with a slip of the pen', () => {
+  expect(first('I deleted a pod, why does it come back?')).toBe('it-comes-back');
+  expect(first('Pod 删了怎么又回来？')).toBe('it-comes-back');
+  expect(first('dockershim')).toBe('is-docker-gone');
+  expect(find('schedulr').map(({ card }) => card.id)).toContain('how-the-scheduler-chooses');
+  expect(first('ping 不通')).toBe('ping-a-service');
+  expect(first('we see 502 after a deploy')).toBe('rolling-update-loses-requests');
+  expect(find('xyzzy')).toEqual([]);
+  expect(find('why?')).toEqual([]);
+});
+
+test.each([
+  ['Docker removed: do my images still run?', 'is-docker-gone'],
+  ['Signed in to the dashboard, everything forbidden', 'just-a-client'],
+  ['ServiceMonitor made, no target', 'monitor-without-targets'],
+  ['Deployment given to Karmada, no Pods', 'one-deployment-three-clusters'],
+  ['Where are the logs of a Pod that is gone?', 'where-logs-live'],
+])('"%s" leads to %s', (question, lesson) => {
+  expect(first(question)).toBe(lesson);
+});
+
+test('every question is found by its own words', () => {
+  const lost = lessonEntries.flatMap((entry) =>
+    Object.values(entry.outline.asks)
+      .flat()
+      .filter((asked) => !find(asked).slice(0, 3).includes(entry)),
+  );
+  expect(lost).toEqual([]);
+});
+
+test('the parts of each exam make a whole, and every domain is one of them', () => {
+  for (const domains of Object.values(EXAMS))
+    expect(domains.reduce((sum, [, share]) => sum + share, 0)).toBe(100);
+  expect(Object.values(EXAMS).flatMap((domains) => domains.map(([domain]) => domain))).toEqual(EXAM_DOMAINS);
+});
+
+test('an hour holds what fits into it, of one domain if one is chosen', () => {
+  const hour = filterLessons(lessonEntries, { domain: null, timeInMinutes: 60 });
+  expect(totalMinutes(hour)).toBeLessThanOrEqual(60);
+  expect(totalMinutes(hour)).toBeGreaterThan(50);
+  expect(hour[0]).toBe(lessonEntries[0]);
+  const networking = filterLessons(lessonEntries, { domain: 'cka/networking', timeInMinutes: 15 });
+  expect(networking.length).toBeGreaterThan(2);
+  expect(networking.every(({ outline }) => outline.exams.includes('cka/networking'))).toBe(true);
+});
+
+const DONE: ProgressByLesson = {
+  'first-pod': {
+    ...NO_PROGRESS,
+    branch: 'branch-2',
+    isDone: true,
+    step: 12,
+    right: { who: true, what: false },
+  },
+  canary: { ...NO_PROGRESS, branch: 'branch-3', step: 4 },
+};
+
+test('progress goes through a file, and nothing that was done is forgotten', () => {
+  const read = readProgressFile(serializeProgress(DONE));
+  expect(read['first-pod']).toEqual({ ...DONE['first-pod'], branch: '' });
+  const mine: ProgressByLesson = {
+    'first-pod': { ...NO_PROGRESS, branch: 'branch-9', step: 2, right: { what: true } },
+    'power-on': { ...NO_PROGRESS, isDone: true },
+  };
+  const both = mergeProgress(mine, read);
+  expect(both['first-pod']).toEqual({
+    ...NO_PROGRESS,
+    branch: 'branch-9',
+    step: 2,
+    isDone: true,
+    right: { who: true, what: true },
+  });
+  expect(both['power-on']?.isDone).toBe(true);
+  expect(both['canary']?.step).toBe(4);
+  expect(mergeProgress(both, read)).toEqual(both);
+});
+
+test('a file that cannot be read says what is wrong with it, and where', () => {
+  const problemOf = (text: string) => {
+    try {
+      readProgressFile(text);
+    } catch (error) {
+      if (error instanceof ProgressFileError) return error.text;
+      throw error;
+    }
+    return null;
+  };
+  const file = (lessons: unknown) => JSON.stringify({ kind: 'kube-orrery.lessons', version: 1, lessons });
+  expect(problemOf('{\n  "kind": x }')).toEqual({
+    code: 'index.file.noJson',
+    params: { line: 2, column: 11 },
+  });
+  expect(problemOf('')).toEqual({ code: 'index.file.noJson', params: { line: 1, column: 1 } });
+  expect(problemOf('[]')?.code).toBe('index.file.otherKind');
+  expect(problemOf('null')?.code).toBe('index.file.otherKind');
+  expect(problemOf(file([]))).toEqual({ code: 'index.file.noFields', params: { place: 'lessons' } });
+  expect(problemOf(file({ canary: { step: '3' } }))).toEqual({
+    code: 'index.file.noNumber',
+    params: { place: 'lessons.canary.step' },
+  });
+  expect(problemOf(file({ canary: { right: { a: 1 } } }))?.params).toEqual({
+    place: 'lessons.canary.right.a',
+  });
+  expect(problemOf(file({}).replace('1', '2'))?.code).toBe('index.file.otherVersion');
+  expect(problemOf(file({ __proto__: { done: true }, future: {} }))).toBeNull();
+});
+
+test('the place of a fault in JSON is found where there is one, and only there', () => {
+  const whole = JSON.stringify({ a: [1, -2.5e3, true, null, 'x"\\\n\u2028é'], b: { c: [], d: {} } }, null, 1);
+  let seed = 7;
+  const draw = (below: number) => {
+    seed = (seed * 48_271) % 2_147_483_647;
+    return seed % below;
+  };
+  const signs = ['', '"', ',', '}', ']', '{', '[', ':', '0', ' ', '\\', '\u0001', 'n', '-', '.'];
+  const isJson = (text: string) => {
+    try {
+      JSON.parse(text);
+      return true;
+    } catch {
+      return false;
+    }
+  };
+  const wrong: string[] = [];
+  for (let i = 0; i < 3_000; i += 1) {
+    const at = draw(whole.length);
+    const text = `${whole.slice(0, at)}${signs[draw(signs.length)] ?? ''}${whole.slice(at + draw(3))}`;
+    if ((findJsonError(text) === null) !== isJson(text)) wrong.push(text);
+  }
+  expect(wrong).toEqual([]);
+});

@@ -1,0 +1,74 @@
+/** The buttons of a lesson step that invite the reader to break something, shown next to their target. */
+import { Zap } from 'lucide-react';
+import type { RefObject } from 'react';
+import type { LessonMoment } from '../../../lessons/format/follow-lesson.ts';
+import type { LessonAction } from '../../../lessons/format/lesson.ts';
+import { Button } from '../../kit/button.tsx';
+import { useText } from '../../kit/i18n.ts';
+import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
+import { useAtPlayhead, useSession } from '../../session/hooks.ts';
+import css from './player.module.css';
+import { Hints } from './hints.tsx';
+import { lessonTextCode } from './lesson-narration.ts';
+import { Callout } from './callout.tsx';
+import type { LessonPlayer } from './play-lesson.ts';
+
+const NONE: readonly LessonAction[] = [];
+
+/** A kubelet has no card of its own in a Story: its node stands for it. */
+function cardIdsOfPart(part: string | undefined): readonly string[] {
+  if (part === undefined) return ['kubectl'];
+  return part.startsWith('kubelet/') ? [part, part.replace('kubelet/', 'nodes/')] : [part];
+}
+
+/** What it is done to, so that its button stands there. */
+function targetOf(act: LessonAction | undefined): readonly string[] {
+  if (act?.kind === 'heal') return cardIdsOfPart(act.parts?.[0]);
+  const fault = act?.kind === 'faults' ? act.faults[0] : undefined;
+  if (fault === undefined) return cardIdsOfPart(undefined);
+  return 'machine' in fault
+    ? [`nodes/${fault.machine}`]
+    : cardIdsOfPart('part' in fault ? fault.part : undefined);
+}
+
+/** Something to break: a button at the thing itself. The next step does it, too. */
+export function LessonFaultButtons({
+  layer,
+  played,
+  moment,
+}: {
+  readonly layer: RefObject<HTMLDivElement | null>;
+  readonly played: LessonPlayer;
+  readonly moment: LessonMoment;
+}) {
+  const t = useText();
+  const session = useSession();
+  const { lesson, reading } = played;
+  const next = useAtPlayhead(() => reading.progress(session.wholeTrace).next);
+  const isLast = reading.progress(session.wholeTrace).moments.at(-1)?.step === moment.step;
+  const acts = isLast && typeof next !== 'string' ? next : NONE;
+  if (acts.length === 0) return null;
+  return (
+    <Callout
+      layer={layer}
+      about={targetOf(acts[0])}
+      label={t.say({ code: lessonTextCode(lesson, moment.step.text), params: moment.names })}
+    >
+      <div className={css.offers}>
+        {acts.map((act) => (
+          <Button key={act.text} icon={Zap} size="large" onClick={() => played.act(act)}>
+            {t.say({ code: lessonTextCode(lesson, act.text) })}
+          </Button>
+        ))}
+        <CommandButton
+          commands={acts.flatMap((act) =>
+            act.kind === 'kubectl'
+              ? [{ ...act, title: t.say({ code: lessonTextCode(lesson, act.text) }), isAsIs: true }]
+              : [],
+          )}
+        />
+      </div>
+      <Hints lesson={lesson} moment={moment} />
+    </Callout>
+  );
+}

@@ -1,0 +1,69 @@
+import { ArrowRight, Check } from 'lucide-react';
+import { type RefObject, useEffect } from 'react';
+import type { LessonMoment } from '../../../lessons/format/follow-lesson.ts';
+import { feedbackOf, misconceptionOf, type Verdict } from '../../../lessons/format/measure.ts';
+import { Button } from '../../kit/button.tsx';
+import { useText } from '../../kit/i18n.ts';
+import { useSession } from '../../session/hooks.ts';
+import css from './player.module.css';
+import { continuePlayback } from './continue-playback.ts';
+import { lessonTextCode } from './lesson-narration.ts';
+import { Callout } from './callout.tsx';
+import type { LessonPlayer } from './play-lesson.ts';
+import { WhatIfButton } from './what-if-button.tsx';
+
+/** What the run did, said to who expected something: kindly, and at the thing that answered. */
+export function AnswerFeedback({
+  layer,
+  played,
+  question,
+  verdict,
+  said,
+  onRead,
+}: {
+  readonly layer: RefObject<HTMLDivElement | null>;
+  readonly played: LessonPlayer;
+  readonly question: LessonMoment;
+  readonly verdict: Verdict;
+  readonly said: string;
+  readonly onRead: () => void;
+}) {
+  const t = useText();
+  const session = useSession();
+  const { answer, moment } = verdict;
+  const isRight = said === answer;
+  const code = lessonTextCode(played.lesson, feedbackOf(question, said, answer));
+  const misconception = misconceptionOf(question, said, answer);
+  const params = { ...moment.names, answer, said };
+  // It can only be read when nothing else goes on.
+  useEffect(() => session.playhead.pause(), [session]);
+  return (
+    <Callout layer={layer} about={[...aboutOf(answer), ...moment.lights]} label={t('lessons.answer')}>
+      <p className={css.what} role="status">
+        {isRight && (
+          <span className={css.right}>
+            <Check size={18} strokeWidth={2.25} aria-hidden />
+            {t('lessons.right')}
+          </span>
+        )}
+        {t.say({ code, params })}
+      </p>
+      <p className={css.why}>{t.say({ code: `${code}.why`, params })}</p>
+      {misconception !== undefined && <WhatIfButton demo={played.lesson.id} misconception={misconception} />}
+      <Button
+        icon={ArrowRight}
+        size="large"
+        onClick={() => {
+          onRead();
+          continuePlayback(session);
+        }}
+      >
+        {t('lessons.on')}
+      </Button>
+    </Callout>
+  );
+}
+
+/** The card that was the answer, if it was one. */
+const aboutOf = (answer: string): readonly string[] =>
+  /^node-\d+$/.test(answer) ? [`nodes/${answer}`] : answer.includes('-') || answer === 'etcd' ? [answer] : [];

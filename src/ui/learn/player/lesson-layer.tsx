@@ -1,0 +1,115 @@
+/** The overlay of a running lesson: its question, the answer markers and the exit button. */
+import { Undo2, X } from 'lucide-react';
+import { type RefObject, useEffect, useRef } from 'react';
+import type { LessonMoment } from '../../../lessons/format/follow-lesson.ts';
+import { lessonCards } from '../../../lessons/catalog.ts';
+import { IconButton } from '../../kit/button.tsx';
+import { useText } from '../../kit/i18n.ts';
+import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
+import { SetupNote } from './setup-note.tsx';
+import { useWhatIfRun } from './what-if-run.ts';
+import { WhatIfLayer } from './what-if-layer.tsx';
+import css from './player.module.css';
+import { pendingVerdict } from './pending-verdict.ts';
+import { AnswerFeedback } from './feedback.tsx';
+import { LessonTitle, LessonExitSlot } from './lesson-slots.tsx';
+import { LessonFaultButtons } from './fault-buttons.tsx';
+import { resumeLesson, leaveLesson, setResumableLesson } from './lesson-lifecycle.ts';
+import { lessonMomentAt, type LessonPlayer } from './play-lesson.ts';
+import { type SavedLessonProgress, NO_PROGRESS, saveProgress, useSavedProgress } from './progress.ts';
+import { QuestionOnMap } from './question-on-map.tsx';
+import './texts.ts';
+import { useLessonPlayer } from './use-lesson-player.ts';
+import { GoalReached, YourTurn } from './your-turn.tsx';
+
+/** What a running demo lays over the map: its question, the places that answer it, the way out. */
+export function LessonLayer() {
+  const played = useLessonPlayer();
+  const aside = useWhatIfRun();
+  const branch = useSessionState((state) => state.branch);
+  if (played !== null) return <RunningLesson key={played.lesson.id} played={played} />;
+  return aside !== null && aside.branch === branch ? <WhatIfLayer aside={aside} /> : <ResumeButton />;
+}
+
+/** A demo that was left can be taken up again from anywhere, until the reader wants no more of it. */
+function ResumeButton() {
+  const t = useText();
+  const session = useSession();
+  const progress = useSavedProgress();
+  const isFree = useSessionState((state) => state.lesson === null && state.branches.length > 0);
+  const left = lessonCards.find(({ id }) => progress[id]?.isLeft === true && !progress[id].isDone);
+  if (!isFree || left === undefined) return null;
+  return (
+    <LessonExitSlot>
+      <button type="button" title={left.title[t.locale]} onClick={() => void resumeLesson(session, left.id)}>
+        <Undo2 size={16} strokeWidth={1.75} aria-hidden />
+        {t('lessons.back')}
+      </button>
+      <IconButton icon={X} label={t('lessons.noBack')} onClick={() => setResumableLesson(null)} />
+    </LessonExitSlot>
+  );
+}
+
+function RunningLesson({ played }: { readonly played: LessonPlayer }) {
+  const t = useText();
+  const session = useSession();
+  const layer = useRef<HTMLDivElement>(null);
+  const { lesson, reading } = played;
+  const progress = useSavedProgress()[lesson.id] ?? NO_PROGRESS;
+  const moment = useAtPlayhead((_, us) => lessonMomentAt(reading.progress(session.wholeTrace).moments, us));
+  const step = moment === undefined ? 0 : lesson.steps.indexOf(moment.step) + 1;
+  useEffect(() => {
+    if (step === 0) return;
+    saveProgress(lesson.id, { step, ...(step === lesson.steps.length ? { isDone: true } : {}) });
+  }, [lesson, step]);
+  return (
+    <div ref={layer} className={css.layer} data-demo={lesson.id} data-step={moment?.step.text}>
+      <LessonTitle title={lesson.texts[t.locale].title} />
+      <LessonExitSlot>
+        <button type="button" onClick={() => void leaveLesson(session)}>
+          <X size={16} strokeWidth={1.75} aria-hidden />
+          {t('lessons.leave')}
+        </button>
+      </LessonExitSlot>
+      {moment !== undefined && <AtMoment key={moment.step.text} {...{ layer, played, moment, progress }} />}
+    </div>
+  );
+}
+
+/** The step that tells what the reader's own turn has led to. */
+function isBehindTry({ lesson: { steps } }: LessonPlayer, { step }: LessonMoment): boolean {
+  return (step.kind === 'say' || step.kind === 'end') && steps[steps.indexOf(step) - 1]?.kind === 'try';
+}
+
+/** One thing at a time: what the run said to an answer, else what is asked or offered. */
+function AtMoment({
+  layer,
+  played,
+  moment,
+  progress,
+}: {
+  readonly layer: RefObject<HTMLDivElement | null>;
+  readonly played: LessonPlayer;
+  readonly moment: LessonMoment;
+  readonly progress: SavedLessonProgress;
+}) {
+  const session = useSession();
+  const { step } = moment;
+  const { said, read, right } = progress;
+  const trace = session.wholeTrace;
+  const due = pendingVerdict(trace, played.reading.progress(trace).moments, moment, progress);
+  if (due !== null) {
+    const { text } = due.question.step;
+    const isRight = right[text] === true || said[text] === due.verdict.answer;
+    const onRead = () =>
+      saveProgress(played.lesson.id, { read: [...read, text], right: { ...right, [text]: isRight } });
+    return <AnswerFeedback key={text} {...{ layer, played, ...due, onRead }} said={said[text] ?? ''} />;
+  }
+  if (isBehindTry(played, moment)) return <GoalReached {...{ layer, moment }} />;
+  if (step.kind === 'break') return <LessonFaultButtons {...{ layer, played, moment }} />;
+  if (step.kind === 'try') return <YourTurn {...{ layer, played, moment }} />;
+  if (step.isStaged) return <SetupNote {...{ layer, played, moment }} />;
+  return step.ask !== null && said[step.text] === undefined ? (
+    <QuestionOnMap {...{ layer, played, moment }} ask={step.ask} />
+  ) : null;
+}

@@ -1,0 +1,148 @@
+/** Starts, leaves and resumes lessons, each on its own branch. */
+import { BOOT_UNTIL_US } from '../../../protocol/default-world.ts';
+import { readPreset } from '../../../protocol/presets.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { translatorFor } from '../../kit/i18n.ts';
+import type { Session } from '../../session/session.ts';
+import { whenReady } from '../../session/when-ready.ts';
+import { allLessonCards, loadAnyLesson } from '../editor/custom-lessons.ts';
+import {
+  type ProgressByLesson,
+  allProgress,
+  savedProgressOf,
+  saveProgress,
+  replaceAllProgress,
+} from './progress.ts';
+
+/** Resolves when the page shows such a branch, computed to its first picture. */
+export function whenBranchShown(session: Session, isWanted: (branch: string) => boolean): Promise<void> {
+  const isThere = () => isWanted(session.trace.branch) && session.trace.frontierUs >= BOOT_UNTIL_US;
+  if (isThere()) return Promise.resolve();
+  return new Promise((done) => {
+    const stop = session.trace.subscribe(() => {
+      if (!isThere()) return;
+      stop();
+      done();
+    });
+  });
+}
+
+/** Begins a demo in a fresh cluster, on a branch that has its name. What was done before stays on its own. */
+export async function startLesson(session: Session, id: string): Promise<void> {
+  if ((await prepare(session, id)) !== undefined && !session.state.reducedMotion) session.playhead.play();
+}
+
+/** The same, up to its first sentence, where it stands still. Answers the lesson; undefined if there is none of this name. */
+async function prepare(session: Session, id: string): Promise<Lesson | undefined> {
+  const lesson = await loadAnyLesson(id);
+  if (lesson === undefined) return undefined;
+  const { hasActed } = session.state;
+  if (session.state.compare !== null) session.compare(null);
+  if (session.state.world !== lesson.world) await session.changeWorld(lesson.world);
+  if (session.state.engine === 'starting') await whenReady(session.store);
+  const before = session.trace.branch;
+  await session.begin(lesson.texts[session.state.locale].title);
+  await whenBranchShown(session, (branch) => branch !== before);
+  session.playhead.seek(BOOT_UNTIL_US);
+  const { branch } = session.trace;
+  setResumableLesson(null);
+  saveProgress(id, { branch, world: lesson.world, said: {}, read: [], step: 0 });
+  const xray = readPreset(lesson.world).addOns.includes('runtimes') ? 'runtimes' : null;
+  session.set({ lesson: id, depth: 1, hasActed: true, xray });
+  // Nothing was left behind: no need to say where it is.
+  if (!hasActed) for (const banner of ['world', 'branch']) session.unsay(banner);
+  return lesson;
+}
+
+/** True if the branch that a demo ran on is still there: then one can go on with it. */
+export function canResumeLesson(session: Session, id: string): boolean {
+  const { branch } = savedProgressOf(id);
+  const found = session.state.branches.find((known) => known.id === branch);
+  // Another session may have a branch of the same id; it does not have the demo's name.
+  return found !== undefined && isBranchOfLesson(session, branch, id);
+}
+
+/** Whether a branch was begun for this demo, here or where a link came from. */
+export function isBranchOfLesson(session: Session, branch: string, id: string): boolean {
+  const card = allLessonCards().find((known) => known.id === id);
+  return Object.values(card?.title ?? {}).some((title) => title === rootName(session, branch));
+}
+
+/** The name of the branch that this one came from in the end: acting in the past of a demo leaves it for a branch of its own. */
+function rootName(session: Session, id: string): string | undefined {
+  const { branches } = session.state;
+  let branch = branches.find((known) => known.id === id);
+  for (let i = 0; i < branches.length && branch !== undefined && branch.parent !== ''; i += 1) {
+    const { parent } = branch;
+    branch = branches.find((known) => known.id === parent);
+  }
+  return branch?.name;
+}
+
+/** Whether the reader is in the middle of a demo: on its branch here, in another world, or by what a file says of another browser. */
+export function isLessonInProgress(session: Session, id: string): boolean {
+  const { isDone, step } = savedProgressOf(id);
+  return !isDone && (step > 1 || canResumeLesson(session, id));
+}
+
+/** The way back is offered at once, and must not overtake the way out. */
+const leaving = new WeakMap<Session, Promise<void>>();
+
+/**
+ * Back to the step at which a demo was left, whatever was done meanwhile. Where its branch is gone, or never was in this browser, a new one is
+ * brought up to that step.
+ */
+export async function resumeLesson(session: Session, id: string): Promise<void> {
+  await leaving.get(session);
+  const { branch, world, step } = savedProgressOf(id);
+  if (session.state.compare !== null) session.compare(null);
+  if (world !== '' && world !== session.state.world) {
+    await session.changeWorld(world);
+    await whenReady(session.store);
+  }
+  if (!canResumeLesson(session, id)) {
+    const lesson = await prepare(session, id);
+    // Needed so rarely that the first page comes without it.
+    const { fastForwardLesson } = await import('./fast-forward.ts');
+    return lesson === undefined ? undefined : fastForwardLesson(session, lesson, Math.max(1, step));
+  }
+  const before = session.trace.branch;
+  if (branch !== before) {
+    session.switchBranch(branch);
+    await whenBranchShown(session, (shown) => shown === branch);
+    // The lesson says by itself where one is.
+    session.unsay('branch');
+  }
+  saveProgress(id, { isLeft: false });
+  session.set({ lesson: id, hasActed: true });
+}
+
+/** The demo that runs on a branch, the current one if none is named; undefined if none does. */
+export function lessonOnBranch(session: Session, branch = session.state.branch): string | undefined {
+  return allLessonCards().find(
+    ({ id }) => savedProgressOf(id).branch === branch && canResumeLesson(session, id),
+  )?.id;
+}
+
+/** The demo to which a way back is offered; null = none. */
+export function setResumableLesson(left: string | null): void {
+  const all = Object.entries(allProgress()).map(([id, demo]) => [id, { ...demo, isLeft: id === left }]);
+  replaceAllProgress(Object.fromEntries(all) as ProgressByLesson);
+}
+
+/** The same cluster at the same instant to play with, on a branch of its own; the free story tells of it. The demo stays as it is. */
+export async function leaveLesson(session: Session): Promise<void> {
+  const { lesson: id, locale, inside } = session.state;
+  if (id === null) return;
+  const { title } = allLessonCards().find((card) => card.id === id) ?? {};
+  setResumableLesson(id);
+  session.set({ lesson: null, ...(inside === null ? {} : { inside: null }) });
+  const before = session.trace.branch;
+  const left = session
+    .fork(translatorFor(locale)('lessons.own', { title: title?.[locale] ?? id }))
+    .then(() => whenBranchShown(session, (branch) => branch !== before));
+  leaving.set(session, left);
+  await left;
+  // The way back says it already.
+  session.unsay('branch');
+}

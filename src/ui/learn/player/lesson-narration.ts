@@ -1,0 +1,75 @@
+/** Registers a lesson's texts and turns its progress in a trace into story steps. */
+import { BOOT_UNTIL_US } from '../../../protocol/default-world.ts';
+import {
+  followLesson,
+  type LessonMoment,
+  type LessonProgress,
+} from '../../../lessons/format/follow-lesson.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { registerTexts } from '../../kit/catalog.ts';
+import type { StoryStep } from '../../narration/story-step.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+
+/** Code of a lesson's text in the catalogs; its reason has `.why` behind it. */
+export const lessonTextCode = (lesson: Lesson, text: string): string => `lesson.${lesson.id}.${text}`;
+
+/** From now on the lesson's texts can be said, in both languages. */
+export function registerLessonTexts(lesson: Lesson): void {
+  for (const locale of ['en', 'zh-CN'] as const) {
+    const { said } = lesson.texts[locale];
+    const texts = Object.entries(said).flatMap(([text, { what, why }]) => [
+      [lessonTextCode(lesson, text), what],
+      [`${lessonTextCode(lesson, text)}.why`, why],
+    ]);
+    registerTexts(locale, Object.fromEntries(texts) as Record<string, string>);
+  }
+}
+
+function storyStepOf(lesson: Lesson, moment: LessonMoment): StoryStep {
+  const { step, names, atUs, standUs, event, lights } = moment;
+  const code = lessonTextCode(lesson, step.text);
+  return {
+    atUs,
+    standUs,
+    what: { code, params: names },
+    why: { code: `${code}.why`, params: names },
+    event,
+    lights,
+    chapter: step.chapter,
+    // Behind a counter-world the demo goes on: nothing ends there.
+    ...(step.kind === 'end' && lesson.steps[0]?.kind === 'question' ? { ending: 'done' as const } : {}),
+    subject: lights.find((light) => light.startsWith('pods/') || light.startsWith('deployments')) ?? '',
+  };
+}
+
+/** A lesson in a session's trace: how far it is, and its moments as the page tells them. The same list while nothing changed. */
+export interface LessonNarration {
+  readonly progress: (trace: TraceWindow) => LessonProgress;
+  readonly storySteps: (trace: TraceWindow) => readonly StoryStep[];
+}
+
+export function lessonNarrationOf(lesson: Lesson): LessonNarration {
+  const follow = followLesson(lesson, BOOT_UNTIL_US);
+  let known: {
+    readonly version: number;
+    readonly progress: LessonProgress;
+    readonly storySteps: readonly StoryStep[];
+  } | null = null;
+  const read = (trace: TraceWindow) => {
+    if (known === null || known.version !== trace.version) {
+      const progress = follow(trace);
+      const same = known !== null && known.progress.moments.length === progress.moments.length;
+      const isSame = same && progress.moments.every((moment, i) => moment === known?.progress.moments[i]);
+      known = {
+        version: trace.version,
+        progress,
+        storySteps:
+          isSame && known !== null
+            ? known.storySteps
+            : progress.moments.map((moment) => storyStepOf(lesson, moment)),
+      };
+    }
+    return known;
+  };
+  return { progress: (trace) => read(trace).progress, storySteps: (trace) => read(trace).storySteps };
+}

@@ -1,0 +1,107 @@
+import { useSyncExternalStore } from 'react';
+
+/** What the browser remembers of a demo: the branch it runs on, whether it was ever finished, and what the reader said to its questions. */
+export interface SavedLessonProgress {
+  readonly branch: string;
+  /** The world of that branch; empty if it was begun before this was remembered. */
+  readonly world: string;
+  readonly isDone: boolean;
+  /** The reader left it to play on: a way back is offered. */
+  readonly isLeft: boolean;
+  readonly said: Readonly<Record<string, string>>;
+  /** Questions to which the run's own answer was read. */
+  readonly read: readonly string[];
+  /** How far the reader has come: the number of the step that was told last, 0 = none. */
+  readonly step: number;
+  /** Whether the reader was right, by question; what was right once stays so. */
+  readonly right: Readonly<Record<string, boolean>>;
+}
+
+export type ProgressByLesson = Readonly<Record<string, SavedLessonProgress>>;
+
+const KEY = 'kube-orrery.demos';
+export const NO_PROGRESS: SavedLessonProgress = {
+  branch: '',
+  world: '',
+  isDone: false,
+  isLeft: false,
+  said: {},
+  read: [],
+  step: 0,
+  right: {},
+};
+
+let all: ProgressByLesson | null = null;
+const listeners = new Set<() => void>();
+
+function known(): ProgressByLesson {
+  all ??= saved();
+  return all;
+}
+
+function saved(): ProgressByLesson {
+  try {
+    const value: unknown = JSON.parse(localStorage.getItem(KEY) ?? '{}');
+    if (typeof value !== 'object' || value === null) return {};
+    return Object.fromEntries(Object.entries(value).map(([id, demo]) => [id, progressOf(demo)]));
+  } catch {
+    return {};
+  }
+}
+
+/** Whatever stands in the storage, this is a progress. */
+function progressOf(value: unknown): SavedLessonProgress {
+  if (typeof value !== 'object' || value === null) return NO_PROGRESS;
+  const { branch, world, isDone, isLeft, said, read, step, right } = value as Readonly<
+    Record<string, unknown>
+  >;
+  const entriesOf = (answers: unknown) =>
+    typeof answers === 'object' && answers !== null ? Object.entries(answers) : [];
+  return {
+    branch: typeof branch === 'string' ? branch : '',
+    world: typeof world === 'string' ? world : '',
+    isDone: isDone === true,
+    isLeft: isLeft === true,
+    said: Object.fromEntries(entriesOf(said).map(([question, answer]) => [question, String(answer)])),
+    read: Array.isArray(read) ? read.map(String) : [],
+    step: Number.isSafeInteger(step) ? Math.max(0, Number(step)) : 0,
+    right: Object.fromEntries(entriesOf(right).map(([question, isRight]) => [question, isRight === true])),
+  };
+}
+
+export const allProgress = known;
+
+export const savedProgressOf = (id: string): SavedLessonProgress => known()[id] ?? NO_PROGRESS;
+
+export function saveProgress(id: string, change: Partial<SavedLessonProgress>): void {
+  replaceAllProgress({ ...known(), [id]: { ...savedProgressOf(id), ...change } });
+}
+
+/** Puts this in the place of all that is remembered. */
+export function replaceAllProgress(progress: ProgressByLesson): void {
+  all = progress;
+  try {
+    localStorage.setItem(KEY, JSON.stringify(all));
+  } catch {
+    // Storage is blocked: the progress holds for this page.
+  }
+  for (const listen of listeners) listen();
+}
+
+/** Another tab has written: what was done there must not be forgotten by the next thing that is remembered here. */
+function syncWithOtherTabs(event: StorageEvent): void {
+  if (event.key !== KEY && event.key !== null) return;
+  all = null;
+  for (const listen of listeners) listen();
+}
+if (typeof window !== 'undefined') window.addEventListener('storage', syncWithOtherTabs);
+
+function subscribe(listen: () => void): () => void {
+  listeners.add(listen);
+  return () => listeners.delete(listen);
+}
+
+/** The progress of every demo, by id. */
+export function useSavedProgress(): ProgressByLesson {
+  return useSyncExternalStore(subscribe, known, known);
+}

@@ -1,0 +1,131 @@
+import { Play } from 'lucide-react';
+import type { RefObject } from 'react';
+import type { LessonMoment } from '../../../lessons/format/follow-lesson.ts';
+import type { Question } from '../../../lessons/format/lesson.ts';
+import { choicesAt } from '../../../lessons/format/measure.ts';
+import { Button } from '../../kit/button.tsx';
+import { useText } from '../../kit/i18n.ts';
+import { useSession } from '../../session/hooks.ts';
+import css from './player.module.css';
+import { continuePlayback } from './continue-playback.ts';
+import { Hints } from './hints.tsx';
+import { lessonTextCode } from './lesson-narration.ts';
+import { Callout } from './callout.tsx';
+import type { LessonPlayer } from './play-lesson.ts';
+import { savedProgressOf, saveProgress } from './progress.ts';
+import { type CardBox, useCardBoxes } from './use-cards.ts';
+
+interface Props {
+  readonly layer: RefObject<HTMLDivElement | null>;
+  readonly played: LessonPlayer;
+  readonly moment: LessonMoment;
+  readonly ask: Question;
+}
+
+/**
+ * The caption asks; the answers are the things on the map themselves, or a few values beside it. Nobody has to answer:
+ * *Just show me*, the next step and playing all go on.
+ */
+export function QuestionOnMap({ layer, played, moment, ask }: Props) {
+  const t = useText();
+  const session = useSession();
+  const { lesson } = played;
+  const { text } = moment.step;
+  const answer = (value: string): void => {
+    saveProgress(lesson.id, { said: { ...savedProgressOf(lesson.id).said, [text]: value } });
+    // A check that is answered by what has been seen is answered here; all else has to happen first.
+    if (moment.step.kind !== 'check' || ask.at !== '') continuePlayback(session);
+  };
+  const question = t.say({ code: lessonTextCode(lesson, text), params: moment.names });
+  const show = () => {
+    played.show();
+    continuePlayback(session);
+  };
+  const skip = (
+    <Button look="quiet" icon={Play} onClick={show}>
+      {t('lessons.justShowMe')}
+    </Button>
+  );
+  if (typeof ask.places === 'string')
+    return (
+      <>
+        <AnswerMarkers layer={layer} kind={ask.places} question={question} onChoose={answer} />
+        <Callout label={t('lesson-aids.click')}>
+          <Asked question={question} />
+          <p className={css.why}>{t('lesson-aids.click')}</p>
+          <Hints lesson={lesson} moment={moment}>
+            {skip}
+          </Hints>
+        </Callout>
+      </>
+    );
+  return (
+    <Callout layer={layer} about={moment.lights} label={question}>
+      <Asked question={question} />
+      <div className={css.choices}>
+        {choicesAt(moment).map((choice) => (
+          <button
+            key={choice.value}
+            type="button"
+            className={css.choice}
+            onClick={() => answer(choice.value)}
+          >
+            {choice.text === '' ? choice.value : t.say({ code: lessonTextCode(lesson, choice.text) })}
+          </button>
+        ))}
+      </div>
+      <Hints lesson={lesson} moment={moment}>
+        {skip}
+      </Hints>
+    </Callout>
+  );
+}
+
+/** Once more above its answers, where those stand far from the caption. */
+function Asked({ question }: { readonly question: string }) {
+  return (
+    <p className={`${css.what} ${css.asked}`} aria-hidden>
+      {question}
+    </p>
+  );
+}
+
+/** What a click on a card says: a node's name, or the part that stands there; a node's own part is its kubelet. */
+const valueOf = (card: CardBox, kind: 'node' | 'part'): string =>
+  card.id.startsWith('machine/') ? (kind === 'node' ? card.id.slice('machine/'.length) : 'kubelet') : card.id;
+
+/** Room for Pods that wait and for a remark: nobody is to be chosen there. */
+const NO_PARTS: ReadonlySet<string> = new Set(['waiting', 'note']);
+
+function AnswerMarkers({
+  layer,
+  kind,
+  question,
+  onChoose,
+}: {
+  readonly layer: RefObject<HTMLDivElement | null>;
+  readonly kind: 'node' | 'part';
+  readonly question: string;
+  readonly onChoose: (value: string) => void;
+}) {
+  const cards = useCardBoxes(layer, true).filter(({ id }) =>
+    kind === 'part' ? !NO_PARTS.has(id) : id.startsWith('machine/'),
+  );
+  return (
+    <div role="group" aria-label={question}>
+      {cards.map((card) => (
+        <button
+          key={card.id}
+          type="button"
+          className={css.place}
+          aria-label={card.id.replace('machine/', '')}
+          data-place={valueOf(card, kind)}
+          style={{ left: card.x, top: card.y, width: card.width, height: card.height }}
+          onClick={() => onChoose(valueOf(card, kind))}
+        >
+          <span aria-hidden>?</span>
+        </button>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,157 @@
+import type { Lesson } from '../../../../lessons/format/lesson.ts';
+import { SessionHost } from '../../../../host/worker/session-host.ts';
+import type { Update } from '../../../../protocol/update.ts';
+import { translatorFor } from '../../../kit/i18n.ts';
+import { storyStepAt } from '../../../narration/story-step.ts';
+import type { FrameSource } from '../../../playback/frames.ts';
+import { memoryJournal } from '../../../storage/journal.ts';
+import { Session } from '../../../session/session.ts';
+import { runFirstAction } from '../run-first-action.ts';
+import { lessonMomentAt, type LessonPlayer, playLesson } from '../play-lesson.ts';
+
+/** How a person goes through it: playing at a speed, or by *Next step*. */
+export type PlaybackMode = 'step' | number;
+
+interface Reader {
+  readonly seed?: number;
+  /** Says *Just show me* wherever it stands still. */
+  readonly onlyLooks?: boolean;
+}
+
+export interface LessonRunResult {
+  readonly session: Session;
+  readonly played: LessonPlayer;
+  /** What was said, in order, with places instead of names: which node it was may depend on when it was asked. */
+  readonly said: readonly string[];
+  /** The same with its names. */
+  readonly told: readonly string[];
+  readonly isOver: boolean;
+  /** Where playing stood still, by the names of the steps. */
+  readonly stops: readonly string[];
+  /** Human seconds that it takes at the normal pace; 0 by steps. */
+  readonly seconds: number;
+}
+
+/** A page without a page: frames come when they are asked for. */
+class Frames implements FrameSource {
+  private nowMs = 0;
+  private waiting = new Set<(nowInMs: number) => void>();
+  nowInMs = (): number => this.nowMs;
+  request = (tick: (nowInMs: number) => void): (() => void) => {
+    this.waiting.add(tick);
+    return () => this.waiting.delete(tick);
+  };
+  next(): void {
+    this.nowMs += 100;
+    const due = this.waiting;
+    this.waiting = new Set();
+    for (const tick of due) tick(this.nowMs);
+  }
+}
+
+async function openSession(seed: number, preset: string, frames: Frames): Promise<Session> {
+  let listen: (update: Update) => void = () => undefined;
+  const host = new SessionHost((update) => listen(update));
+  const session = new Session({
+    port: {
+      post: (command) => queueMicrotask(() => host.handle(command)),
+      onUpdate: (fn) => {
+        listen = fn;
+      },
+      respawn: () => undefined,
+    },
+    frames,
+    journal: memoryJournal(),
+    seed,
+    preset,
+    settings: { depth: 1, reducedMotion: true },
+  });
+  await session.start();
+  while (session.state.engine !== 'ready') await turn();
+  return session;
+}
+
+const turn = async (): Promise<void> => {
+  for (let i = 0; i < 12; i += 1) await Promise.resolve();
+};
+
+/** More than any lesson takes: ten minutes of frames. */
+const FRAMES_MAX = 6_000;
+const STEPS_MAX = 200;
+
+/** Plays a lesson from its first to its last sentence, in a fresh cluster, without ever answering a question. */
+export async function runLesson(
+  lesson: Lesson,
+  manner: PlaybackMode,
+  { seed = 1, onlyLooks = false }: Reader = {},
+): Promise<LessonRunResult> {
+  const frames = new Frames();
+  const session = await openSession(seed, lesson.world, frames);
+  const played = playLesson(session, lesson, { frames });
+  if (lesson.steps[0]?.kind !== 'question' && manner !== 'step') await runFirstAction(session, lesson);
+  const t = translatorFor('en');
+  const said: string[] = [];
+  const told: string[] = [];
+  const listen = () => {
+    const storyStep = storyStepAt(played.reading.storySteps(session.wholeTrace), session.playhead.us);
+    if (storyStep === undefined) return;
+    const text = `${t.say({ code: storyStep.what.code })} ${t.say({ code: storyStep.why.code })}`;
+    if (said.at(-1) === text) return;
+    said.push(text);
+    told.push(`${t.say(storyStep.what)} ${t.say(storyStep.why)}`);
+  };
+  listen();
+  const isOver = () =>
+    lessonMomentAt(played.reading.progress(session.wholeTrace).moments, session.playhead.us)?.step.kind ===
+    'end';
+  const stops: string[] = [];
+  const goOn = () => {
+    stops.push(
+      lessonMomentAt(played.reading.progress(session.wholeTrace).moments, session.playhead.us)?.step.text ??
+        '',
+    );
+    if (onlyLooks) played.show();
+    session.playhead.play();
+  };
+  if (manner === 'step') await byStep(session, isOver, listen);
+  else await byPlaying(session, { isOver, listen, goOn, frames, speed: manner });
+  return {
+    session,
+    played,
+    said,
+    told,
+    isOver: isOver(),
+    stops,
+    seconds: manner === 'step' ? 0 : (frames.nowInMs() / 1000) * manner,
+  };
+}
+
+async function byStep(session: Session, isOver: () => boolean, listen: () => void): Promise<void> {
+  for (let i = 0; i < STEPS_MAX && !isOver(); i += 1) {
+    const toldUs = () => storyStepAt(session.storySteps, session.playhead.us)?.atUs;
+    const before = toldUs();
+    session.playhead.step(1, 'storyStep');
+    for (let j = 0; j < 4_000 && toldUs() === before; j += 1) await turn();
+    listen();
+  }
+}
+
+async function byPlaying(
+  session: Session,
+  how: {
+    readonly isOver: () => boolean;
+    readonly listen: () => void;
+    readonly goOn: () => void;
+    readonly frames: Frames;
+    readonly speed: number;
+  },
+): Promise<void> {
+  session.playhead.setPace({ speed: how.speed });
+  for (let i = 0; i < FRAMES_MAX && !how.isOver(); i += 1) {
+    // It stands still at its questions; whoever does not answer goes on.
+    if (!session.playhead.playing) how.goOn();
+    how.frames.next();
+    await turn();
+    how.listen();
+  }
+}

@@ -1,0 +1,86 @@
+/** Loads and plays the lesson that the session state names. */
+import { useEffect, useRef, useState } from 'react';
+import { useSession, useSessionState } from '../../session/hooks.ts';
+import { loadAnyLesson } from '../editor/custom-lessons.ts';
+import { pendingVerdict } from './pending-verdict.ts';
+import {
+  canResumeLesson,
+  lessonOnBranch,
+  isBranchOfLesson,
+  setResumableLesson,
+  whenBranchShown,
+} from './lesson-lifecycle.ts';
+import { playLesson, type LessonPlayer } from './play-lesson.ts';
+import { savedProgressOf, saveProgress } from './progress.ts';
+
+/** The demo that `state.lesson` names, once its texts are here; it tells what is seen as long as it is named. */
+export function useLessonPlayer(): LessonPlayer | null {
+  const session = useSession();
+  const id = useSessionState((state) => state.lesson);
+  const [played, setPlayed] = useState<LessonPlayer | null>(null);
+  useFollowedBranch(id);
+  useEffect(() => {
+    if (id === null) return undefined;
+    let isWanted = true;
+    let playing: LessonPlayer | null = null;
+    const open = async () => {
+      const lesson = await loadAnyLesson(id);
+      if (!isWanted) return;
+      if (lesson === undefined) session.set({ lesson: null });
+      else
+        playing = playLesson(session, lesson, {
+          stopsAt: (moment, moments) =>
+            pendingVerdict(session.wholeTrace, moments, moment, savedProgressOf(id)) !== null,
+        });
+      setPlayed(playing);
+    };
+    void open();
+    return () => {
+      isWanted = false;
+      playing?.close();
+      setPlayed(null);
+    };
+  }, [session, id]);
+  return id === null ? null : played;
+}
+
+/**
+ * A demo belongs to its branch, and tells whenever that branch is shown: also when a page is opened again, or by undo. Whoever acts in its past takes
+ * it along to the new branch; whoever goes to another branch leaves it.
+ */
+function useFollowedBranch(id: string | null): void {
+  const session = useSession();
+  const branch = useSessionState((state) => state.branch);
+  const ready = useSessionState((state) => state.engine === 'ready');
+  const seen = useRef('');
+  useEffect(() => {
+    if (!ready || seen.current === branch) return undefined;
+    const isFirst = seen.current === '';
+    seen.current = branch;
+    let isWanted = true;
+    // The name of a branch comes before what happened on it.
+    void whenBranchShown(session, (shown) => shown === branch).then(() => {
+      const here = lessonOnBranch(session);
+      if (!isWanted || session.state.lesson !== null || here === undefined) return;
+      // Earlier releases left a demo on its own branch.
+      if (isFirst && savedProgressOf(here).isLeft) return;
+      saveProgress(here, { isLeft: false });
+      session.set({ lesson: here });
+    });
+    return () => {
+      isWanted = false;
+    };
+  }, [session, ready, branch]);
+  useEffect(() => {
+    if (id === null || !ready || lessonOnBranch(session) === id) return;
+    const parent = session.state.branches.find((known) => known.id === branch)?.parent ?? '';
+    if (parent !== '' && lessonOnBranch(session, parent) === id) saveProgress(id, { branch });
+    // A link brought the lesson with its branch: it goes on here, and asks anew.
+    else if (!canResumeLesson(session, id) && isBranchOfLesson(session, branch, id))
+      saveProgress(id, { branch, world: session.state.world, isLeft: false, said: {}, read: [] });
+    else {
+      setResumableLesson(id);
+      session.set({ lesson: null });
+    }
+  }, [session, id, branch, ready]);
+}

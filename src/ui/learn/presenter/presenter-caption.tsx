@@ -1,0 +1,153 @@
+/** The caption below the map while presenting, with the steps and the touch buttons. */
+import { Ellipsis, Pause, Play } from 'lucide-react';
+import { type ReactNode, useRef } from 'react';
+import { useText } from '../../kit/i18n.ts';
+import { useTimeAttribute, useSessionState } from '../../session/hooks.ts';
+import { Announcer } from '../../panels/caption/announcer.tsx';
+import { type CaptionState, useCaptionState } from '../../panels/caption/caption-state.ts';
+import { useFitText } from '../../panels/caption/use-fit-text.ts';
+import { type PresenterController, usePresenterState } from './presenter-controller.ts';
+import { type PresenterCommand, presenterCommands, presenterTools } from './presenter-commands.ts';
+import { useKeyLabel } from './presenter-keys.ts';
+import css from './presenter.module.css';
+import { PresenterSteps } from './steps.tsx';
+
+/** What is said at the playhead, in the reader's language. Before anything was done: what one can do. */
+export function useCaptionText({ storyStep }: CaptionState): {
+  readonly id: string;
+  readonly what: string;
+  readonly why: string;
+} {
+  const t = useText();
+  const hasActed = useSessionState((state) => state.hasActed);
+  // A lesson tells of all clusters.
+  const cluster = useSessionState((state) => (state.lesson === null ? state.cluster : ''));
+  if (!hasActed || storyStep === undefined)
+    return { id: '', what: t('shell.first'), why: t('shell.first.why') };
+  const what = t.say(storyStep.what);
+  return {
+    id: `${storyStep.atUs} ${storyStep.what.code}`,
+    what: cluster === '' ? what : `${cluster} · ${what}`,
+    why: t.say(storyStep.why),
+  };
+}
+
+/** Below the map: one sentence what happens, one why, the steps; and the buttons that a finger needs. */
+export function PresenterCaption({ desk }: { readonly desk: PresenterController }) {
+  const t = useText();
+  const telling = useCaptionState();
+  const { id, what, why } = useCaptionText(telling);
+  const box = useRef<HTMLElement>(null);
+  useTimeAttribute(box);
+  const hasTools = usePresenterState(desk, (state) => state.hasTools);
+  return (
+    <section ref={box} className={css.said} aria-label={t('shell.caption')}>
+      <div className={css.mark} />
+      <Sentences what={what} why={why} />
+      <Announcer id={id} text={`${what} ${why}`} />
+      <Buttons desk={desk} />
+      <PresenterSteps telling={telling} />
+      {hasTools && <Tools desk={desk} />}
+    </section>
+  );
+}
+
+function Sentences({ what, why }: { readonly what: string; readonly why: string }) {
+  const box = useRef<HTMLDivElement>(null);
+  useFitText(box, `${what} ${why}`);
+  return (
+    <div ref={box} className={css.sentences}>
+      <p className={css.what}>{what}</p>
+      <p className={css.why}>{why}</p>
+    </div>
+  );
+}
+
+function Buttons({ desk }: { readonly desk: PresenterController }) {
+  const t = useText();
+  const playing = useSessionState((state) => state.playing);
+  const isFirst = useSessionState((state) => !state.hasActed && state.lesson === null);
+  const hasTools = usePresenterState(desk, (state) => state.hasTools);
+  const { back, play, next } = presenterCommands;
+  return (
+    <div className={css.buttons}>
+      {isFirst ? (
+        <button type="button" className={css.first} onClick={() => next.run(desk)}>
+          <Play aria-hidden />
+          {t('shell.runFirstPod')}
+        </button>
+      ) : (
+        <>
+          <RoundButton command={back} desk={desk} />
+          <RoundButton command={play} desk={desk} label={t(playing ? 'transport.pause' : 'transport.play')}>
+            {playing ? <Pause aria-hidden /> : <Play aria-hidden />}
+          </RoundButton>
+          <RoundButton command={next} desk={desk} />
+        </>
+      )}
+      <button
+        type="button"
+        aria-label={t('presenter.tools')}
+        title={t('presenter.tools')}
+        aria-expanded={hasTools}
+        onClick={() => desk.store.setState({ hasTools: !hasTools })}
+      >
+        <Ellipsis aria-hidden />
+      </button>
+    </div>
+  );
+}
+
+interface RoundButtonProps {
+  readonly command: PresenterCommand;
+  readonly desk: PresenterController;
+  readonly label?: string;
+  readonly children?: ReactNode;
+}
+
+function RoundButton({ command, desk, label, children }: RoundButtonProps) {
+  const shownKey = useKeyLabel();
+  const t = useText();
+  const name = label ?? t(command.name);
+  const Icon = command.icon;
+  return (
+    <button
+      type="button"
+      aria-label={name}
+      title={`${name} (${shownKey(command)})`}
+      onClick={() => command.run(desk)}
+    >
+      {children ?? <Icon aria-hidden />}
+    </button>
+  );
+}
+
+/** Everything that has a key, for fingers; it stays until it is closed. */
+function Tools({ desk }: { readonly desk: PresenterController }) {
+  const shownKey = useKeyLabel();
+  const t = useText();
+  const isPenOn = usePresenterState(desk, (state) => state.isPenOn);
+  const isAgain = usePresenterState(desk, (state) => state.isAgain);
+  const isBlocked = usePresenterState(desk, (state) => state.speaker === 'blocked');
+  const pressed: Readonly<Record<string, boolean>> = { pen: isPenOn, again: isAgain };
+  return (
+    <div className={css.tools} role="toolbar" aria-label={t('presenter.tools')}>
+      {isBlocked && <p role="alert">{t('presenter.window.blocked')}</p>}
+      {presenterTools.map((command) => {
+        const Icon = command.icon;
+        return (
+          <button
+            key={command.id}
+            type="button"
+            aria-pressed={pressed[command.id]}
+            onClick={() => command.run(desk)}
+          >
+            <Icon aria-hidden />
+            {t(command.name)}
+            <kbd aria-hidden>{shownKey(command)}</kbd>
+          </button>
+        );
+      })}
+    </div>
+  );
+}

@@ -1,0 +1,140 @@
+/** The commands that a presenter can run with a key, a clicker, touch or the speaker view. */
+import {
+  ChevronLeft,
+  ChevronRight,
+  Eraser,
+  type LucideIcon,
+  Maximize,
+  AppWindow,
+  MonitorOff,
+  Pen,
+  Play,
+  QrCode,
+  Repeat,
+  SkipBack,
+  X,
+} from 'lucide-react';
+import type { TextCode } from '../../kit/i18n.ts';
+import { toggleReplay } from './replay-action.ts';
+import { restartPresentation } from './restart.ts';
+import { type PresenterController, eraseDrawing } from './presenter-controller.ts';
+import { togglePresenting } from './presenting.ts';
+
+/** Something that a key, a clicker, a finger or the speaker's own window can ask for. */
+export interface PresenterCommand {
+  readonly id: string;
+  readonly name: TextCode;
+  readonly icon: LucideIcon;
+  /** Names of its keys as browsers say them; the first is the one that is shown. */
+  readonly keys: readonly string[];
+  /** The page's command that has the same single key: a reader chooses one for both. */
+  readonly twin?: string;
+  readonly run: (desk: PresenterController) => void;
+}
+
+/** Whoever steps has seen enough of what is shown again, and goes on from where the class was. */
+function step(desk: PresenterController, direction: 1 | -1): void {
+  const { session } = desk;
+  desk.stopAgain();
+  const { hasActed, lesson } = session.state;
+  // Before anything was done the clicker's key is the first screen's one button.
+  if (direction === 1 && !hasActed && lesson === null) void session.runFirstPod();
+  else session.playhead.step(direction, 'storyStep');
+}
+
+function toggleFullScreen(): void {
+  // A browser that refuses has told why in its own words.
+  if (document.fullscreenElement === null)
+    void document.documentElement.requestFullscreen().catch(() => undefined);
+  else void document.exitFullscreen();
+}
+
+const togglePen = ({ store }: PresenterController) =>
+  store.setState(({ isPenOn }) => ({ isPenOn: !isPenOn }));
+
+const toggleCode = ({ session }: PresenterController) =>
+  session.set({ overlay: session.state.overlay === 'code' ? null : 'code' });
+
+/** Esc closes what lies over the map first. */
+function leave(desk: PresenterController): void {
+  const { isPenOn, hasTools, isAgain } = desk.store.getState();
+  const { overlay, faultMenu } = desk.session.state;
+  if (overlay !== null || faultMenu !== null) desk.session.set({ overlay: null, faultMenu: null });
+  else if (isAgain) desk.stopAgain();
+  else if (hasTools || isPenOn) desk.store.setState({ hasTools: false, isPenOn: false });
+  else togglePresenting(desk.session);
+}
+
+export const presenterCommands = {
+  next: {
+    id: 'next',
+    name: 'presenter.next',
+    icon: ChevronRight,
+    keys: ['PageDown', 'ArrowRight', 'ArrowDown', ' ', 'n'],
+    twin: 'step-forward',
+    run: (desk) => step(desk, 1),
+  },
+  back: {
+    id: 'back',
+    name: 'presenter.back',
+    icon: ChevronLeft,
+    keys: ['PageUp', 'ArrowLeft', 'ArrowUp'],
+    run: (desk) => step(desk, -1),
+  },
+  play: {
+    id: 'play',
+    name: 'presenter.play',
+    icon: Play,
+    keys: ['k'],
+    run: ({ session }) => session.playhead.toggle(),
+  },
+  again: { id: 'again', name: 'presenter.again', icon: Repeat, keys: ['r'], run: toggleReplay },
+  pen: { id: 'pen', name: 'presenter.pen', icon: Pen, keys: ['d'], run: togglePen },
+  wipe: { id: 'wipe', name: 'presenter.wipe', icon: Eraser, keys: ['e'], run: eraseDrawing },
+  black: {
+    id: 'black',
+    name: 'presenter.black',
+    icon: MonitorOff,
+    keys: ['.', 'b'],
+    twin: 'blackout',
+    run: ({ session }) => session.set({ overlay: 'black' }),
+  },
+  code: { id: 'code', name: 'presenter.code', icon: QrCode, keys: ['q'], run: toggleCode },
+  start: {
+    id: 'start',
+    name: 'presenter.start',
+    icon: SkipBack,
+    keys: ['Home'],
+    run: (desk) => void restartPresentation(desk),
+  },
+  window: {
+    id: 'window',
+    name: 'presenter.window',
+    icon: AppWindow,
+    keys: ['w'],
+    run: (desk) => desk.openSpeaker(),
+  },
+  full: { id: 'full', name: 'presenter.full', icon: Maximize, keys: ['f'], run: toggleFullScreen },
+  leave: {
+    id: 'leave',
+    name: 'presenter.leave',
+    icon: X,
+    keys: ['p'],
+    twin: 'present',
+    run: ({ session }) => togglePresenting(session),
+  },
+  up: { id: 'up', name: 'shell.key.esc', icon: X, keys: ['Escape'], run: leave },
+} as const satisfies Readonly<Record<string, PresenterCommand>>;
+
+/** In the order of the tools; stepping and playing have buttons of their own. */
+export const presenterTools: readonly PresenterCommand[] = [
+  presenterCommands.pen,
+  presenterCommands.wipe,
+  presenterCommands.again,
+  presenterCommands.start,
+  presenterCommands.code,
+  presenterCommands.black,
+  presenterCommands.window,
+  presenterCommands.full,
+  presenterCommands.leave,
+];

@@ -1,0 +1,148 @@
+/** Keyboard and clicker handling while presenting. */
+import { useEffect } from 'react';
+import { pageCommands } from '../../panels/palette/commands.ts';
+import { commandOfKey, type KeyPress, keyPressOf, singleKeyLabel } from '../../panels/palette/keys.ts';
+import type { TextCode } from '../../kit/i18n.ts';
+import { useSessionState } from '../../session/hooks.ts';
+import type { CustomShortcuts } from '../../session/state.ts';
+import { type PresenterController, showPressedKey } from './presenter-controller.ts';
+import { type PresenterCommand, presenterCommands } from './presenter-commands.ts';
+
+const ALL: readonly PresenterCommand[] = Object.values(presenterCommands);
+
+/** Under which id a key of the reader's own is kept for it. */
+export const keyIdOf = (command: PresenterCommand): string => command.twin ?? command.id;
+
+/** The one of its keys that a reader may change. The others are those that clickers send. */
+export const singleKeyOf = ({ keys }: PresenterCommand): string | undefined =>
+  keys.find((key) => key.length === 1 && key !== ' ');
+
+function keysOf(command: PresenterCommand, own: CustomShortcuts): readonly string[] {
+  const single = singleKeyOf(command);
+  return command.keys.map((key) => (key === single ? (own[keyIdOf(command)] ?? key) : key));
+}
+
+/** Of the page's own commands these hold before a class, too. All other letters do nothing: a clicker must not open a terminal. */
+export const ALLOWED_PAGE_COMMANDS: ReadonlySet<string> = new Set([
+  'palette',
+  'undo',
+  'redo',
+  'shortcuts',
+  'zoom-in',
+  'zoom-out',
+  'fit',
+  'depth-1',
+  'depth-2',
+  'depth-3',
+]);
+const allowedPageCommands = new Map(
+  pageCommands.filter(({ id }) => ALLOWED_PAGE_COMMANDS.has(id)).map((one) => [one.id, one]),
+);
+
+/** What a key means while presenting, or null. Shift makes no difference: some clickers send it, and some keyboards need it for a full stop. */
+export function presenterCommandOf(press: KeyPress, own: CustomShortcuts = {}): PresenterCommand | null {
+  if (press.alt || press.ctrlOrMeta) return null;
+  const key = press.key.length === 1 ? press.key.toLowerCase() : press.key;
+  return ALL.find((command) => keysOf(command, own).includes(key)) ?? null;
+}
+
+/** Keys as they are printed on a keyboard. */
+const PRINTED: Readonly<Record<string, string>> = {
+  PageDown: 'PgDn',
+  PageUp: 'PgUp',
+  ArrowRight: '→',
+  ArrowDown: '↓',
+  ArrowLeft: '←',
+  ArrowUp: '↑',
+  Escape: 'Esc',
+  ' ': 'Space',
+};
+
+export const presenterKeyLabel = (key: string): string =>
+  PRINTED[key] ?? (key.length === 1 ? singleKeyLabel(key) : key);
+
+/** The key in force that is shown for a command. */
+export function useKeyLabel(): (command: PresenterCommand) => string {
+  const own = useSessionState((state) => state.ownKeys);
+  return (command) => presenterKeyLabel(keysOf(command, own)[0] ?? '');
+}
+
+const TYPED = 'input, textarea, select, [contenteditable="true"], [role="textbox"]';
+const OVER = '[role="dialog"], [role="menu"]';
+const isClicker = (key: string): boolean => key === 'PageDown' || key === 'PageUp';
+
+/** Whether a key is meant for what has the focus. A clicker's never is; Space and arrows are only for who came there by Tab. */
+function isTaken({ key, target }: KeyboardEvent, isTabbed: boolean): boolean {
+  const focused = (target as Node | null)?.ownerDocument?.activeElement;
+  if (isClicker(key) || !focused) return false;
+  if (focused.closest(TYPED) !== null || focused.closest(OVER) !== null) return true;
+  return isTabbed && (key === ' ' || key.startsWith('Arrow')) && focused !== focused.ownerDocument.body;
+}
+
+function leaveButton({ target }: KeyboardEvent): void {
+  const focused = (target as Node | null)?.ownerDocument?.activeElement;
+  if (focused?.matches('button')) (focused as HTMLElement).blur();
+}
+
+const isLetter = ({ key }: KeyPress): boolean => key.length === 1 && key !== ' ';
+
+interface Meaning {
+  readonly name: TextCode;
+  readonly run: () => void;
+}
+
+function meaningOf(press: KeyPress, desk: PresenterController): Meaning | null {
+  const { ownKeys } = desk.session.state;
+  const own = presenterCommandOf(press, ownKeys);
+  if (own !== null) return { name: own.name, run: () => own.run(desk) };
+  const kept = allowedPageCommands.get(commandOfKey(press, ownKeys) ?? '');
+  return kept === undefined ? null : { name: kept.name, run: () => kept.run(desk.session) };
+}
+
+function answer(event: KeyboardEvent, desk: PresenterController, isTabbed: boolean): void {
+  // An input method is composing: its keys are not for us.
+  if (event.isComposing || event.key === 'Process') return;
+  const { state } = desk.session;
+  const press = keyPressOf(event);
+  const isBlack = state.overlay === 'black';
+  const meaning = meaningOf(press, desk);
+  if (!isBlack && (meaning === null || isTaken(event, isTabbed))) return;
+  if (isLetter(press) && !press.ctrlOrMeta && !state.shortcutsOn && !isBlack) return;
+  event.preventDefault();
+  event.stopPropagation();
+  // A key that is held down is one press.
+  if (event.repeat) return;
+  // Behind a black screen nothing goes on: the key only brings the map back.
+  if (isBlack) return desk.session.set({ overlay: null });
+  if (meaning === null) return;
+  // Else a button that was only clicked would now wear the ring of the keyboard.
+  if (!isTabbed) leaveButton(event);
+  showPressedKey(
+    desk,
+    presenterKeyLabel(press.ctrlOrMeta ? `Ctrl ${event.key.toUpperCase()}` : event.key),
+    meaning.name,
+  );
+  meaning.run();
+}
+
+/** Listens to the keys of a window before anything in it does. Returns the way to stop. */
+export function listenToPresenterKeys(target: Window, desk: PresenterController): () => void {
+  let isTabbed = false;
+  const press = (event: KeyboardEvent): void => {
+    if (event.key === 'Tab') isTabbed = true;
+    answer(event, desk, isTabbed);
+  };
+  const point = (): void => {
+    isTabbed = false;
+  };
+  target.addEventListener('keydown', press, true);
+  target.addEventListener('pointerdown', point, true);
+  return () => {
+    target.removeEventListener('keydown', press, true);
+    target.removeEventListener('pointerdown', point, true);
+  };
+}
+
+export function usePresenterKeys(desk: PresenterController): void {
+  useEffect(() => listenToPresenterKeys(window, desk), [desk]);
+}

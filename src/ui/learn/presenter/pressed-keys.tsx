@@ -1,0 +1,23 @@
+import { useText } from '../../kit/i18n.ts';
+import { useSessionState } from '../../session/hooks.ts';
+import { type PresenterController, usePresenterState } from './presenter-controller.ts';
+import css from './presenter.module.css';
+
+/** The last keys that were pressed, and what they did: a class can follow, and do the same. */
+export function PressedKeys({ desk }: { readonly desk: PresenterController }) {
+  const t = useText();
+  const pressed = usePresenterState(desk, (state) => state.pressed);
+  const isAgain = usePresenterState(desk, (state) => state.isAgain);
+  const isInside = useSessionState((state) => state.inside !== null || state.xray !== null);
+  return (
+    <ul className={css.pressed} data-inside={isInside} aria-hidden>
+      {isAgain && <li className={css.again}>{t('presenter.again.slower')}</li>}
+      {pressed.map(({ id, key, does }) => (
+        <li key={id}>
+          <kbd>{key}</kbd>
+          {t(does)}
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,48 @@
+/** Restarts the presented lesson in a fresh cluster, or rewinds the free story to its last action. */
+import type { Session } from '../../session/session.ts';
+import { currentCaptionState } from '../../panels/caption/caption-state.ts';
+import { startLesson } from '../player/lesson-lifecycle.ts';
+import { savedProgressOf, saveProgress } from '../player/progress.ts';
+import type { PresenterController } from './presenter-controller.ts';
+import { restartSpeakerTimer } from './presenting.ts';
+
+/**
+ * A demo goes back to its clean first step, in a fresh cluster on a branch of its own: undo leads back to where the class was. The free story goes back to
+ * the first moment of what was done last. The speaker's time begins again.
+ */
+export async function restartPresentation(desk: PresenterController): Promise<void> {
+  const { session } = desk;
+  desk.stopAgain();
+  restartSpeakerTimer(session);
+  const { lesson, branch } = session.state;
+  if (lesson === null) {
+    const first = currentCaptionState(session).run.storySteps[0];
+    session.playhead.pause();
+    if (first !== undefined) session.playhead.seek(first.standUs);
+    return;
+  }
+  const left = savedProgressOf(lesson);
+  await startLesson(session, lesson);
+  // The speaker says when it goes on.
+  session.playhead.pause();
+  followUndo(session, lesson, new Map([[branch, left]]));
+}
+
+/** Undo and redo go between two runs of the demo: each has what was answered in it. */
+function followUndo(
+  session: Session,
+  lesson: string,
+  runs: Map<string, ReturnType<typeof savedProgressOf>>,
+): void {
+  let here = session.state.branch;
+  runs.set(here, savedProgressOf(lesson));
+  const stop = session.store.subscribe(({ branch }) => {
+    if (branch === here) return;
+    const run = runs.get(branch);
+    if (run === undefined) return stop();
+    runs.set(here, savedProgressOf(lesson));
+    here = branch;
+    saveProgress(lesson, run);
+    session.set({ lesson });
+  });
+}

@@ -1,0 +1,189 @@
+import { Check, Presentation, X } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import type { Lesson } from '../../../../lessons/format/lesson.ts';
+import { type TranslatableText, type Translate, useText } from '../../../kit/i18n.ts';
+import { useStoryStep, useStorySteps, useSessionState } from '../../../session/hooks.ts';
+import { useCaptionState } from '../../../panels/caption/caption-state.ts';
+import { lessonTextCode } from '../../player/lesson-narration.ts';
+import { type PresenterController, usePresenterState } from '../presenter-controller.ts';
+import { type PresenterCommand, presenterCommands } from '../presenter-commands.ts';
+import { useKeyLabel } from '../presenter-keys.ts';
+import { useCaptionText } from '../presenter-caption.tsx';
+import { useCurrentLesson } from '../steps.tsx';
+import { stepTextParams, questionAt } from './answers.ts';
+import { AudiencePreview } from './audience-preview.tsx';
+import type { Rehearsal } from './rehearse.ts';
+import css from './speaker.module.css';
+import { useRehearsal } from './use-rehearsal.ts';
+
+/** The speaker's own window: what is said now and next, what the run will answer, the time, and everything that has a key. */
+export function SpeakerView({ desk }: { readonly desk: PresenterController }) {
+  const t = useText();
+  const lesson = useCurrentLesson();
+  const rehearsal = useRehearsal(desk, lesson);
+  const at = useStepAt(lesson);
+  const telling = useCaptionState();
+  const { what, why } = useCaptionText(telling);
+  return (
+    <div className={css.window}>
+      <header className={css.head}>
+        <Presentation aria-hidden />
+        <h1>{t('presenter.window')}</h1>
+        <p>{t('speaker.hidden')}</p>
+        <Clock minutes={lesson?.minutes ?? 0} />
+      </header>
+      <main className={css.columns}>
+        <section>
+          <h2>{t('speaker.now')}</h2>
+          <p className={css.what}>{what}</p>
+          <p className={css.why}>{why}</p>
+        </section>
+        <section>
+          <AudiencePreview />
+          <h2>{t('speaker.next')}</h2>
+          <Next lesson={lesson} at={at} rehearsal={rehearsal} />
+        </section>
+        {lesson !== null && (
+          <section>
+            <Answers lesson={lesson} at={at} rehearsal={rehearsal} />
+          </section>
+        )}
+      </main>
+      <Buttons desk={desk} />
+    </div>
+  );
+}
+
+/** Index of the lesson's step that the class looks at; -1 before the first. */
+function useStepAt(lesson: Lesson | null): number {
+  const storySteps = useStorySteps();
+  const us = useStoryStep()?.atUs ?? -1;
+  const told = storySteps.findLast(({ atUs, what }) => atUs <= us && what.code.startsWith('lesson.'));
+  return lesson?.steps.findIndex(({ text }) => lessonTextCode(lesson, text) === told?.what.code) ?? -1;
+}
+
+/** Before the rehearsal is over some things have no name yet. */
+const sayKnown = (t: Translate, text: TranslatableText): string => t.say(text).replaceAll(/\{\w+\}/g, '…');
+
+interface LessonProps {
+  readonly lesson: Lesson;
+  readonly at: number;
+  readonly rehearsal: Rehearsal | null;
+}
+
+function Next({ lesson, at, rehearsal }: Omit<LessonProps, 'lesson'> & { readonly lesson: Lesson | null }) {
+  const t = useText();
+  const storySteps = useStorySteps();
+  const us = useStoryStep()?.atUs ?? -1;
+  const known = storySteps.find(({ atUs }) => atUs > us);
+  const step = lesson?.steps[at + 1];
+  if (known === undefined && (lesson === null || step === undefined))
+    return <p className={css.why}>{t(lesson === null ? 'speaker.next.open' : 'speaker.next.end')}</p>;
+  // A step that is still to be done is known from the rehearsal, and before that without its names.
+  const told =
+    known ??
+    (lesson === null || step === undefined
+      ? null
+      : {
+          what: { code: lessonTextCode(lesson, step.text), params: stepTextParams(step, rehearsal) },
+          why: { code: `${lessonTextCode(lesson, step.text)}.why`, params: stepTextParams(step, rehearsal) },
+        });
+  if (told === null) return null;
+  return (
+    <>
+      <p className={css.next}>{sayKnown(t, told.what)}</p>
+      <p className={css.why}>{sayKnown(t, told.why)}</p>
+    </>
+  );
+}
+
+/** The question that the class has, or the next one it gets, with what the run says to each answer. */
+function Answers({ lesson, at, rehearsal }: LessonProps) {
+  const t = useText();
+  const asked = questionAt(lesson, Math.max(0, at), rehearsal);
+  if (asked === null) return <p className={css.why}>{t('speaker.answers.none')}</p>;
+  const isNow = lesson.steps[at]?.ask != null;
+  return (
+    <>
+      <h2>{t(isNow ? 'speaker.answers' : 'speaker.answers.next')}</h2>
+      <p className={css.question}>{sayKnown(t, asked.what)}</p>
+      {asked.answers.length === 0 && (
+        <p className={css.why} role="status">
+          {t('speaker.answers.wait')}
+        </p>
+      )}
+      <ul className={css.answers}>
+        {asked.answers.map(({ value, isRight, name, said }) => (
+          <li key={value} data-right={isRight}>
+            {isRight ? <Check aria-label={t('speaker.right')} /> : <X aria-label={t('speaker.wrong')} />}
+            <strong>{t.say(name)}</strong>
+            {said.length > 0 && <span>{said.map((text) => t.say(text)).join(' ')}</span>}
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+const MINUTE_IN_MS = 60_000;
+
+/** What the clock says, how long the talk has lasted, and what is left of a demo's minutes. */
+function Clock({ minutes }: { readonly minutes: number }) {
+  const t = useText();
+  const sinceMs = useSessionState((state) => state.presenting?.sinceMs ?? 0);
+  const [nowMs, setNowMs] = useState(() => Date.now());
+  useEffect(() => {
+    const timer = setInterval(() => setNowMs(Date.now()), 1_000);
+    return () => clearInterval(timer);
+  }, []);
+  const passedMs = Math.max(0, nowMs - sinceMs);
+  const left = Math.ceil(minutes - passedMs / MINUTE_IN_MS);
+  const seconds = String(Math.floor(passedMs / 1_000) % 60).padStart(2, '0');
+  const time = new Intl.DateTimeFormat(t.locale, { hour: 'numeric', minute: '2-digit' }).format(nowMs);
+  return (
+    <div className={css.clock}>
+      <span>{time}</span>
+      <strong>
+        {Math.floor(passedMs / MINUTE_IN_MS)}:{seconds}
+      </strong>
+      {minutes > 0 && (
+        <span data-late={left < 0}>
+          {left >= 0 ? t('speaker.left', { n: left, minutes }) : t('speaker.over', { n: -left, minutes })}
+        </span>
+      )}
+    </div>
+  );
+}
+
+const { back, next, again, pen, wipe, black, code, start } = presenterCommands;
+const BUTTONS: readonly PresenterCommand[] = [back, next, again, pen, wipe, black, code, start];
+
+function Buttons({ desk }: { readonly desk: PresenterController }) {
+  const shownKey = useKeyLabel();
+  const t = useText();
+  const isPenOn = usePresenterState(desk, (state) => state.isPenOn);
+  const isAgain = usePresenterState(desk, (state) => state.isAgain);
+  const isBlack = useSessionState((state) => state.overlay === 'black');
+  const isCodeShown = useSessionState((state) => state.overlay === 'code');
+  const isOn: Readonly<Record<string, boolean>> = {
+    pen: isPenOn,
+    code: isCodeShown,
+    again: isAgain,
+    black: isBlack,
+  };
+  const press = (command: PresenterCommand) => {
+    // Behind a black screen nothing goes on.
+    if (isBlack) desk.session.set({ overlay: null });
+    else command.run(desk);
+  };
+  return (
+    <footer className={css.buttons}>
+      {BUTTONS.map((command) => (
+        <button key={command.id} type="button" aria-pressed={isOn[command.id]} onClick={() => press(command)}>
+          <kbd aria-hidden>{shownKey(command)}</kbd>
+          {t(command.name)}
+        </button>
+      ))}
+    </footer>
+  );
+}

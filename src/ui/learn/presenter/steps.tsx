@@ -1,0 +1,148 @@
+import { useEffect, useState } from 'react';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { openLesson } from '../../../lessons/catalog.ts';
+import { useText } from '../../kit/i18n.ts';
+import { useStoryStep, useStorySteps, useSession, useSessionState } from '../../session/hooks.ts';
+import { decisionStepsAround } from '../../panels/caption/decision-marks.tsx';
+import { groupDecisionStages } from '../../panels/caption/decision-stages.ts';
+import { goToMilestone } from '../../panels/caption/go-to-milestone.ts';
+import {
+  milestoneLabel,
+  FIRST_VISIT_MILESTONES,
+  useSubjectNode,
+} from '../../panels/caption/chapter-strip.tsx';
+import type { CaptionState } from '../../panels/caption/caption-state.ts';
+import { lessonTextCode } from '../player/lesson-narration.ts';
+import css from './presenter.module.css';
+
+/** A step of what is told, as a piece of the line below the sentence. */
+interface Mark {
+  readonly id: string;
+  /** Shown below it; empty where there are too many. */
+  readonly name: string;
+  readonly state: 'past' | 'now' | 'later';
+  /** Read aloud in place of a name. */
+  readonly says: string;
+  readonly go?: () => void;
+}
+
+/** The lesson that tells, once its text is here. */
+export function useCurrentLesson(): Lesson | null {
+  const id = useSessionState((state) => state.lesson);
+  const [lesson, setLesson] = useState<Lesson | null>(null);
+  useEffect(() => {
+    if (id === null) return undefined;
+    let isWanted = true;
+    void openLesson(id).then((found) => isWanted && setLesson(found ?? null));
+    return () => {
+      isWanted = false;
+    };
+  }, [id]);
+  return lesson?.id === id ? lesson : null;
+}
+
+/** Where one stands: the steps of a decision that is told from inside, of a demo, or the chapters of the run. */
+export function PresenterSteps({ telling }: { readonly telling: CaptionState }) {
+  const inside = useSessionState((state) => state.inside);
+  const lesson = useCurrentLesson();
+  if (inside !== null) return <DecisionSteps />;
+  return lesson === null ? <Chapters telling={telling} /> : <LessonSteps lesson={lesson} />;
+}
+
+function Line({ marks, label }: { readonly marks: readonly Mark[]; readonly label: string }) {
+  return (
+    <ol className={css.steps} aria-label={label} data-named={marks.some(({ name }) => name !== '')}>
+      {marks.map(({ id, name, state, says, go }) => (
+        <li key={id} data-state={state}>
+          <button
+            type="button"
+            disabled={go === undefined}
+            aria-current={state === 'now' ? 'step' : undefined}
+            aria-label={name === '' ? says : undefined}
+            onClick={go}
+          >
+            <span className={css.bar} />
+            {name !== '' && <span className={css.name}>{name}</span>}
+          </button>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+function Chapters({ telling }: { readonly telling: CaptionState }) {
+  const t = useText();
+  const session = useSession();
+  const node = useSubjectNode(telling);
+  const hasActed = useSessionState((state) => state.hasActed);
+  const stations = hasActed ? telling.stations : FIRST_VISIT_MILESTONES;
+  const marks = stations.map((station): Mark => {
+    const name = hasActed ? milestoneLabel(station, telling, node, t) : t(`story.chapter.${station.name}`);
+    const go = () => void goToMilestone(session, station.name);
+    return { id: station.name, name, says: name, state: station.state, ...(hasActed ? { go } : {}) };
+  });
+  return <Line marks={marks} label={t('story.chapters')} />;
+}
+
+/** One piece a step: a class sees how far it is, and how much is to come. */
+function LessonSteps({ lesson }: { readonly lesson: Lesson }) {
+  const t = useText();
+  const { playhead } = useSession();
+  const storySteps = useStorySteps();
+  const us = useStoryStep()?.atUs ?? 0;
+  const told = lesson.steps.map(({ text }) =>
+    storySteps.find(({ what }) => what.code === lessonTextCode(lesson, text)),
+  );
+  const now = told.findLastIndex((storyStep) => storyStep !== undefined && storyStep.atUs <= us);
+  const marks = lesson.steps.map(({ text }, i): Mark => {
+    const storyStep = told[i];
+    const go = () => {
+      playhead.pause();
+      if (storyStep !== undefined) playhead.seek(storyStep.standUs);
+    };
+    return {
+      id: text,
+      name: '',
+      // What comes is not told before it is there.
+      says: storyStep === undefined || i > now ? t('story.behind') : t.say(storyStep.what),
+      state: i < now ? 'past' : i === now ? 'now' : 'later',
+      ...(storyStep === undefined ? {} : { go }),
+    };
+  });
+  return (
+    <div className={css.line}>
+      <Line marks={marks} label={t('presenter.steps')} />
+      <p className={css.place}>
+        <strong>{t('presenter.step', { at: Math.max(1, now + 1), n: marks.length })}</strong>
+        <span>{lesson.texts[t.locale].title}</span>
+      </p>
+    </div>
+  );
+}
+
+function DecisionSteps() {
+  const t = useText();
+  const { playhead } = useSession();
+  const storySteps = useStorySteps();
+  const storyStep = useStoryStep();
+  const us = storyStep?.atUs ?? 0;
+  const marks = groupDecisionStages(decisionStepsAround(storySteps, storyStep), 1).map(
+    ({ name, storySteps: steps }): Mark => {
+      const at = storyStep === undefined ? -1 : steps.indexOf(storyStep);
+      const stage = t(`story.decision.${name}`);
+      const [first] = steps;
+      const go = () => {
+        playhead.pause();
+        if (first !== undefined) playhead.seek(first.standUs);
+      };
+      return {
+        id: `${name} ${first?.atUs}`,
+        name: at < 0 ? stage : t('story.decision.at', { stage, at: at + 1, n: steps.length }),
+        says: stage,
+        state: at >= 0 ? 'now' : (first?.atUs ?? 0) <= us ? 'past' : 'later',
+        go,
+      };
+    },
+  );
+  return <Line marks={marks} label={t('story.steps')} />;
+}

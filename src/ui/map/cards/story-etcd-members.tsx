@@ -1,0 +1,101 @@
+/** etcd on the Story map: one card while its members agree, otherwise one per member. */
+import type { ReactNode } from 'react';
+import type { PartId } from '../../../protocol/ids.ts';
+import { type Translate, useText } from '../../kit/i18n.ts';
+import { iconOf, PartIcon } from '../../kit/part-icon.tsx';
+import { useAtPlayhead, useSession } from '../../session/hooks.ts';
+import { STORY_SIZES } from '../graph/sizes.ts';
+import { pointerHandlers } from '../pointer-handlers.ts';
+import { etcdMembersViewAt, type EtcdMemberState } from '../view/etcd-members.ts';
+import card from './card.module.css';
+import type { CardProps } from './card-data.ts';
+import css from './story-card.module.css';
+import { useIsHighlighted, useIsSelected, useIsCaptionFocus } from './use-part.ts';
+
+const ROOM = {
+  left: STORY_SIZES.members.x - STORY_SIZES.etcd.x,
+  width: STORY_SIZES.members.width,
+  height: STORY_SIZES.members.height,
+} as const;
+
+/** etcd as one card while its members are of one mind; as soon as one differs, each of them, to be chosen and broken alone. */
+export function StoryEtcdMembers({ data, one }: CardProps & { readonly one: ReactNode }) {
+  const t = useText();
+  const { parts, title } = data.node;
+  const said = useAtPlayhead((trace, us) => {
+    const { agree, working, canWrite, states } = etcdMembersViewAt(trace, us, parts);
+    return agree ? '' : [working, canWrite, ...states.map(([, state]) => state)].join(' ');
+  });
+  if (said === '' || parts.length < 2) return one;
+  const [working = '', canWrite, ...states] = said.split(' ');
+  const sum = t('canvas.members.work', { n: Number(working), of: parts.length });
+  const consequence = canWrite === 'true' ? '' : t('canvas.members.noWrites');
+  return (
+    <section className={css.members} style={ROOM} aria-label={`${title}: ${sum}${consequence}`}>
+      <div className={css.membersHead}>
+        <PartIcon kind="etcd" size={20} />
+        <strong>{title}</strong>
+        <span>
+          {sum}
+          {consequence}
+        </span>
+      </div>
+      <div className={css.membersRow}>
+        {parts.map((part, index) => (
+          <Member key={part} part={part} state={(states[index] ?? 'waits') as EtcdMemberState} />
+        ))}
+      </div>
+    </section>
+  );
+}
+
+const WELL: ReadonlySet<EtcdMemberState> = new Set(['leads', 'follows', 'votes', 'waits']);
+
+function Member({ part, state }: { readonly part: PartId; readonly state: EtcdMemberState }) {
+  const t = useText();
+  const session = useSession();
+  const selected = useIsSelected([part]);
+  const lit = useIsHighlighted([part]);
+  const spokenOf = useIsCaptionFocus([part]);
+  const word = memberLabelOf(t, state);
+  const well = WELL.has(state);
+  const names = [
+    css.member,
+    well ? '' : css.broken,
+    selected ? card.selected : '',
+    lit ? card.lit : '',
+    spokenOf ? card.spokenOf : '',
+  ];
+  const Icon = iconOf(state === 'leads' ? 'leader' : state === 'cut' ? 'cut' : 'fault');
+  return (
+    <button
+      type="button"
+      tabIndex={-1}
+      className={names.filter(Boolean).join(' ')}
+      aria-label={t('canvas.label.member', { name: part, word })}
+      aria-pressed={selected}
+      aria-current={spokenOf ? 'step' : undefined}
+      data-focus={`part:${part}`}
+      {...pointerHandlers(session, { kind: 'part', id: part }, { kind: 'part', id: part })}
+    >
+      <strong>{part}</strong>
+      <span className={well ? undefined : card.fault}>
+        {(!well || state === 'leads') && <Icon size={15} strokeWidth={1.9} aria-hidden />}
+        {word}
+      </span>
+    </button>
+  );
+}
+
+function memberLabelOf(t: Translate, state: EtcdMemberState): string {
+  switch (state) {
+    case 'leads':
+    case 'follows':
+    case 'votes':
+    case 'waits':
+    case 'cut':
+      return t(`canvas.members.${state}`);
+    default:
+      return t(`canvas.fault.${state}`);
+  }
+}

@@ -1,0 +1,109 @@
+import { useMemo } from 'react';
+import type { KubeletDetail } from '../../../protocol/view-state.ts';
+import type { PartId } from '../../../protocol/ids.ts';
+import { useAtPlayhead, useViewState, useObject, useObjects, useSessionState } from '../../session/hooks.ts';
+import type { ObjectNow } from '../../trace/trace-window.ts';
+import { type PodFilter, podFilter } from '../view/pod-filter.ts';
+import type { GraphNode } from '../graph/graph-node.ts';
+import { nodeOf, type NodeView, nodeView, type PodView, podView } from '../view/pod-view.ts';
+import { crowdedOwners, podsByNode } from '../view/pods-by-node.ts';
+import { viewStateDetailOf } from '../view/view-state-detail.ts';
+import {
+  isKubeletUnreachable,
+  type MachineFault,
+  machineFaultOn,
+  type PartFault,
+} from '../view/part-fault.ts';
+import { usePartFault } from './use-part.ts';
+
+/** Everything that a machine's card shows, at the playhead. */
+export interface MachineView {
+  readonly kubelet: PartId;
+  readonly runtime: PartId;
+  /** Empty where no network is modelled. */
+  readonly proxy: PartId;
+  readonly kubeletDetail: KubeletDetail | undefined;
+  readonly kubeletFault: PartFault | null;
+  readonly runtimeFault: PartFault | null;
+  readonly machineFault: MachineFault | null;
+  readonly runtimeName: string;
+  readonly node: NodeView;
+  /** True while the cluster cannot hear its kubelet. */
+  readonly silent: boolean;
+  /** Those that the filter lets through. */
+  readonly pods: readonly PodView[];
+  readonly podsInAll: number;
+}
+
+export function useMachine(graphNode: GraphNode): MachineView {
+  const kubelet = graphNode.parts.find((part) => part.startsWith('kubelet')) ?? graphNode.parts[0] ?? '';
+  const proxy = graphNode.parts.find((part) => part.startsWith('kube-proxy')) ?? '';
+  const runtime =
+    graphNode.parts.find((part) => part !== kubelet && part !== proxy && !part.startsWith('kernel/')) ?? '';
+  const kubeletDetail = viewStateDetailOf(useViewState(kubelet), 'kubelet');
+  const runtimeDetail = viewStateDetailOf(useViewState(runtime), 'runtime');
+  const kubeletFault = usePartFault(kubelet);
+  const runtimeFault = usePartFault(runtime);
+  const machineFault = useAtPlayhead((trace, us) => machineFaultOn(trace, us, graphNode.machines[0] ?? ''));
+  const stored = useObject(`nodes/${graphNode.machines[0] ?? ''}`);
+  const node = nodeView(stored?.object);
+  const pods = useStoredOn(graphNode.machines);
+  const silent = useAtPlayhead((trace, us) => isKubeletUnreachable(trace, us, kubelet));
+  const rows = new Map(kubeletDetail?.pods.map((row) => [row.key, row] as const) ?? []);
+  const views = pods.map((pod) =>
+    podView(pod.key, pod.object, rows.get(pod.key.replace('pods/', '')), node.heard && !silent),
+  );
+  const shown = usePodFilter();
+  return {
+    kubelet,
+    runtime,
+    proxy,
+    kubeletDetail,
+    kubeletFault,
+    runtimeFault,
+    machineFault,
+    runtimeName: runtimeDetail?.name ?? 'containerd',
+    node,
+    silent,
+    pods: views.filter((view, index) => shown(view, pods[index]?.object)),
+    podsInAll: pods.length,
+  };
+}
+
+/** Pods bound to these machines, as the store has them: what their kubelets say is left out. */
+export function usePodsOn(machines: readonly string[]): readonly PodView[] {
+  const all = useObjects('pods/');
+  const shown = usePodFilter();
+  return useMemo(() => {
+    const wanted = new Set(machines);
+    return all.flatMap((pod) => {
+      const view = podView(pod.key, pod.object, undefined, true);
+      return wanted.has(nodeOf(pod.object)) && shown(view, pod.object) ? [view] : [];
+    });
+  }, [all, machines, shown]);
+}
+
+/** The filter that a person has set; the same function while it says the same. */
+export function usePodFilter(): PodFilter {
+  const text = useSessionState((state) => state.podFilter ?? '');
+  return useMemo(() => podFilter(text), [text]);
+}
+
+/** Pods of one machine at an instant: all cards of a picture share one sorting of them. */
+function useStoredOn(machines: readonly string[]): readonly ObjectNow[] {
+  const only = machines[0] ?? '';
+  return useAtPlayhead((trace, us) => podsByNode(trace, us).get(only) ?? NO_PODS);
+}
+
+/** Owners of so many Pods that a machine's card counts them. */
+export function useCrowdedOwners(): readonly string[] {
+  const crowded = useAtPlayhead(crowdedOwners);
+  return useMemo(() => (crowded === '' ? [] : crowded.split(' ')), [crowded]);
+}
+
+const NO_PODS: readonly ObjectNow[] = [];
+
+/** Whole seconds until an instant, for countdowns; 0 when it has passed. */
+export function useSecondsUntil(untilUs: number): number {
+  return useAtPlayhead((_, us) => (untilUs > us ? Math.ceil((untilUs - us) / 1_000_000) : 0));
+}

@@ -1,0 +1,123 @@
+import type { Node, NodeProps } from '@xyflow/react';
+import { memo } from 'react';
+import type { PartId } from '../../../protocol/ids.ts';
+import { type Translate, useText } from '../../kit/i18n.ts';
+import { StatusGlyph } from '../../kit/status-glyph.tsx';
+import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
+import type { ObjectNow } from '../../trace/trace-window.ts';
+import type { MapForm } from '../graph/model.ts';
+import { pointerHandlers } from '../pointer-handlers.ts';
+import { podView } from '../view/pod-view.ts';
+import { shortName } from '../view/short-name.ts';
+import { unscheduledPods, unscheduledReasons } from '../view/unscheduled-pods.ts';
+import card from './card.module.css';
+import { usePodFilter } from './use-machine.ts';
+import {
+  useIsHighlighted,
+  useIsCaptionFocus,
+  usePartFault,
+  useShownPart,
+  useCaptionFocus,
+} from './use-part.ts';
+import css from './waiting-pods.module.css';
+
+export type WaitingPodsNode = Node<
+  { readonly form: MapForm; readonly schedulers: readonly PartId[] },
+  'waiting'
+>;
+
+/** Letters of a name that there is room for. */
+const LETTERS_MAX = { story: 14, other: 18 } as const;
+
+/** Near the scheduler: the Pods that no node has been chosen for, and why. One is named; the others are counted, and a click goes through them. */
+export const WaitingPods = memo(function WaitingPods({ data }: NodeProps<WaitingPodsNode>) {
+  const all = useAtPlayhead(unscheduledPods);
+  const filter = usePodFilter();
+  const pods = all.filter((pod) => filter(podView(pod.key, pod.object, undefined, true), pod.object));
+  const chosen = useSessionState((state) => state.selection?.id ?? '');
+  const spokenOf = useCaptionFocus(pods.map((pod) => pod.key));
+  const shown = pods.find((pod) => pod.key === chosen) ?? pods.find((pod) => pod.key === spokenOf) ?? pods[0];
+  if (shown === undefined) return null;
+  return (
+    <div className={css.waiting} data-form={data.form === 'story' ? 'story' : 'other'}>
+      <Waiting key={shown.key} pod={shown} form={data.form} schedulers={data.schedulers} />
+      {pods.length > 1 && <Others pods={pods} shown={shown} />}
+    </div>
+  );
+});
+
+interface WaitingProps {
+  readonly pod: ObjectNow;
+  readonly form: MapForm;
+  readonly schedulers: readonly PartId[];
+}
+
+function Waiting({ pod, form, schedulers }: WaitingProps) {
+  const t = useText();
+  const session = useSession();
+  const selected = useSessionState((state) => state.selection?.id === pod.key);
+  const lit = useIsHighlighted([pod.key]);
+  const spokenOf = useIsCaptionFocus([pod.key]);
+  const fault = usePartFault(useShownPart(schedulers));
+  const { name, word, status } = podView(pod.key, pod.object, undefined, true);
+  const idle = fault === null || fault === 'slow' ? '' : t(`canvas.fault.${fault}`);
+  const why = reasonOf(t, pod.object, idle);
+  const names = [css.pod, selected ? card.selected : '', lit ? card.lit : '', spokenOf ? card.spokenOf : ''];
+  const full = t('canvas.label.waiting', { name, status: word, why });
+  const letters = form === 'story' ? LETTERS_MAX.story : LETTERS_MAX.other;
+  return (
+    <button
+      type="button"
+      tabIndex={-1}
+      className={names.filter(Boolean).join(' ')}
+      aria-label={full}
+      aria-pressed={selected}
+      aria-current={spokenOf ? 'step' : undefined}
+      title={full}
+      data-focus={pod.key}
+      data-pod={name}
+      {...pointerHandlers(session, { kind: 'pod', id: pod.key }, null)}
+    >
+      <strong>{shortName(name, letters)}</strong>
+      <StatusGlyph status={status} word={word} tiny={form !== 'story'} size={form === 'story' ? 18 : 13} />
+      <span className={css.why}>{why}</span>
+    </button>
+  );
+}
+
+/** In the scheduler's words; where it has said nothing yet, that it has not, or that it cannot. */
+function reasonOf(t: Translate, object: unknown, schedulerIs: string): string {
+  const reasons = unscheduledReasons(object).map((reason) => t.say(reason));
+  if (reasons.length > 0) return reasons.join(t('canvas.waiting.and'));
+  return schedulerIs === ''
+    ? t('canvas.waiting.scheduler')
+    : t('canvas.waiting.schedulerIs', { word: schedulerIs });
+}
+
+interface OthersProps {
+  readonly pods: readonly ObjectNow[];
+  readonly shown: ObjectNow;
+}
+
+function Others({ pods, shown }: OthersProps) {
+  const t = useText();
+  const session = useSession();
+  const next = pods[(pods.indexOf(shown) + 1) % pods.length] ?? shown;
+  const label = t('canvas.waiting.others', { n: pods.length - 1 });
+  return (
+    <button
+      type="button"
+      tabIndex={-1}
+      className={css.others}
+      aria-label={label}
+      title={label}
+      data-focus="waiting:others"
+      onClick={(event) => {
+        event.stopPropagation();
+        session.select({ kind: 'pod', id: next.key });
+      }}
+    >
+      +{pods.length - 1}
+    </button>
+  );
+}

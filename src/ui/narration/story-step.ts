@@ -1,0 +1,64 @@
+/** Story steps: the captioned moments of a story, and the interface that supplies them. */
+import type { EventId } from '../../protocol/ids.ts';
+import type { Text } from '../../protocol/text.ts';
+import { countUpTo } from '../trace/sorted-index.ts';
+import type { TraceWindow } from '../trace/trace-window.ts';
+
+/** The stations of a run, as the strip below the map names them: `story.chapter.<name>`. */
+export type Chapter = 'ask' | 'store' | 'control' | 'choose' | 'start' | 'end';
+
+/** How a run ends: what was asked for is so; it waits for something that may never come; it was refused. */
+export type Ending = 'done' | 'waits' | 'refused';
+
+/**
+ * One chosen moment of a telling: what the caption says from `atUs` until the next beat begins. A step stands at `standUs`, where picture and
+ * sentence are about the same thing (the middle of a message's way); atUs ≤ standUs < atUs of the next beat.
+ */
+export interface StoryStep {
+  readonly atUs: number;
+  readonly standUs: number;
+  readonly what: Text;
+  readonly why: Text;
+  /** The event it speaks of, or 0. */
+  readonly event: EventId;
+  /** What lights up on the map while it is said: part ids, object keys, `hop:12`. */
+  readonly lights: readonly string[];
+  readonly chapter: Chapter;
+  /** Set on the last beat of a run. */
+  readonly ending?: Ending;
+  /** The Pod, Deployment … that the run is about, as an object key; empty if none. */
+  readonly subject: string;
+}
+
+/** Whoever tells what is seen: the free story, a scheduling decision from inside, a lesson. Beats are sorted by time and pure functions of the trace. */
+export interface StorySource {
+  readonly storySteps: (trace: TraceWindow) => readonly StoryStep[];
+  /**
+   * Asked when a step, or playing, comes to the end of the last beat. True: more will come by itself, so go on looking. Without
+   * it the free story's rule holds: more comes until a beat with an ending.
+   */
+  readonly onward?: () => boolean;
+  /** Whether the next beat needs nothing but time: then it is looked for, were it minutes away. */
+  readonly awaits?: () => boolean;
+}
+
+const atOf = (storyStep: StoryStep) => storyStep.atUs;
+
+/** The beat that is told at an instant, or undefined before the first. */
+export function storyStepAt(storySteps: readonly StoryStep[], us: number): StoryStep | undefined {
+  return storySteps[countUpTo(storySteps, us, atOf) - 1];
+}
+
+const SECONDS_A_WORD = 0.25;
+/** Two Chinese characters are about one word. */
+const SECONDS_A_CHARACTER = 0.125;
+
+/** How long a person needs for a text: 250 ms a word. */
+export function readingSeconds(text: string): number {
+  const characters = text.match(/\p{Script=Han}/gu)?.length ?? 0;
+  const words = text
+    .replaceAll(/\p{Script=Han}/gu, ' ')
+    .split(/\s+/)
+    .filter((word) => /[\p{L}\p{N}]/u.test(word)).length;
+  return words * SECONDS_A_WORD + characters * SECONDS_A_CHARACTER;
+}

@@ -1,0 +1,73 @@
+/** Which parts and etcd members can work at a given time, given the active faults. */
+import { ANYONE, endsOfFault, type Fault } from '../../../protocol/fault.ts';
+import type { PartId } from '../../../protocol/ids.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+
+const endsIn = (fault: Fault): readonly PartId[] => {
+  const ends = endsOfFault(fault);
+  return ends === null ? [] : [ends.a, ends.b];
+};
+
+/** True if a fault keeps a part from its work: it does not run, or nobody hears of it. */
+function holds(fault: Fault, part: string): boolean {
+  switch (fault.kind) {
+    case 'stop':
+    case 'crash':
+    case 'pause':
+    case 'isolate':
+      return fault.part === part;
+    case 'cut': {
+      const ends = endsIn(fault);
+      return ends.includes(part) && ends.some((end) => end === ANYONE || end.startsWith('kube-apiserver'));
+    }
+    default:
+      return false;
+  }
+}
+
+/** The member of etcd that has its disk on a machine; empty if none has. */
+export function etcdMemberOn(trace: TraceWindow, machine: string, us: number): PartId {
+  for (let n = 1; ; n += 1) {
+    const viewState = trace.viewStateAt(`etcd-${n}`, us);
+    if (viewState === undefined) return '';
+    if (viewState.place === machine) return `etcd-${n}`;
+  }
+}
+
+/** Whether a part can do its work at an instant, as far as faults go. Without a place (`kube-scheduler`) it means any of its replicas. */
+export function isBlockedByFault(trace: TraceWindow, part: string, us: number): boolean {
+  return trace.faultsAt(us).some(({ fault }) => {
+    if (fault.kind === 'disk-full') return etcdMemberOn(trace, fault.machine, us) === part;
+    const ends = 'part' in fault ? [fault.part] : endsIn(fault);
+    return ends.some((end) => (end === part || end.startsWith(`${part}/`)) && holds(fault, end));
+  });
+}
+
+/** Members of etcd: how many there are, and which of them work together at an instant. */
+export function etcdMembersAt(
+  trace: TraceWindow,
+  us: number,
+): { readonly all: number; readonly working: number } {
+  let all = 0;
+  let working = 0;
+  while (trace.viewStateAt(`etcd-${all + 1}`, trace.frontierUs) !== undefined) {
+    all += 1;
+    if (!isBlockedByFault(trace, `etcd-${all}`, us)) working += 1;
+  }
+  return { all, working };
+}
+
+/** Whether another kube-apiserver does the work of one that is down. */
+export function hasApiserverPeer(trace: TraceWindow, part: PartId, us: number): boolean {
+  const detail = trace.viewStateAt('load-balancer', us)?.detail;
+  return (
+    detail?.kind === 'load-balancer' &&
+    detail.servers.some(({ id }) => id !== part && !isBlockedByFault(trace, id, us)) &&
+    detail.servers.some(({ id }) => id === part)
+  );
+}
+
+export function hasQuorum(trace: TraceWindow, us: number): boolean {
+  const { all, working } = etcdMembersAt(trace, us);
+  return working * 2 > all;
+}

@@ -1,0 +1,57 @@
+/** What controllers do about a node by their own clocks, long after it fell silent or was deleted. */
+import { type HasConditions, readyCondition } from '../../../kube/api/ready-condition.ts';
+import type { EventId } from '../../../protocol/ids.ts';
+import type { HopEvent, ObjectEvent, TraceEvent } from '../../../protocol/trace.ts';
+import { partLocationOf } from '../captions/caption-names.ts';
+import { newRun } from './run.ts';
+import { narrateEnding, type NarrationContext } from './narration.ts';
+
+export const isDeletionByController = (event: TraceEvent): boolean =>
+  event.kind === 'hop' && event.verb === 'DELETE' && event.from.startsWith('kube-controller-manager');
+
+function isSilent({ trace }: NarrationContext, key: string, us: number): boolean {
+  return readyCondition(trace.objectAt(key, us)?.object as HasConditions | undefined)?.status === 'Unknown';
+}
+
+/** Tells that a node has been given up for now. */
+export function onNode(telling: NarrationContext, { id, key, atUs }: ObjectEvent): void {
+  if (!isSilent(telling, key, atUs) || isSilent(telling, key, atUs - 1)) return;
+  const node = partLocationOf(key);
+  const hasPods = [...telling.memory.cluster.allPods()].some((pod) => pod.node === node);
+  narrateEnding(telling, newRun(id, 'own'), hasPods ? 'waits' : 'done', {
+    text: 'node-silent',
+    ...(hasPods ? { why: 'node-silent-pods' } : {}),
+    params: { node },
+    lights: [key],
+    subject: key,
+    event: id,
+    atUs,
+    untilUs: atUs,
+  });
+}
+
+/**
+ * The run of a request about a Pod where its causes do not say it: that of its node's deletion, or one that begins with the first Pod that is taken from a
+ * silent node. Undefined for all other messages. `root`: where its causes end.
+ */
+export function rootOnNode(telling: NarrationContext, hop: HopEvent, root: EventId): EventId | undefined {
+  const { cluster, runs } = telling.memory;
+  const pod = hop.role === 'request' ? cluster.pod(hop.subject) : undefined;
+  if (pod === undefined) return undefined;
+  const subject = `nodes/${pod.node}`;
+  if (runs.get(pod.run)?.taken.has(subject) === true) return pod.run;
+  if (
+    pod.isLeaving ||
+    !isDeletionByController(hop) ||
+    runs.get(root)?.kind === 'line' ||
+    !isSilent(telling, subject, hop.atUs)
+  )
+    return undefined;
+  for (const run of runs.values())
+    if (run.verb === EVICTED && run.subject === subject && run.ending !== 'done') return run.root;
+  runs.set(hop.id, { ...newRun(hop.id, 'line', EVICTED), subject, exit: '0' });
+  return hop.id;
+}
+
+/** What such a run has for a verb. */
+const EVICTED = 'evicted';

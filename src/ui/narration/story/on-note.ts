@@ -1,0 +1,54 @@
+import type { HopEvent, NoteEvent } from '../../../protocol/trace.ts';
+import { partName } from '../captions/caption-names.ts';
+import { kubectlSubcommandOf, newRun, type StoryRun } from './run.ts';
+import { narrateEnding, hasCaption, type StepDraft, narrate, type NarrationContext } from './narration.ts';
+
+const baseOf = (event: NoteEvent): Pick<StepDraft, 'atUs' | 'untilUs' | 'event' | 'subject'> => ({
+  atUs: event.atUs,
+  untilUs: event.atUs,
+  event: event.id,
+  subject: '',
+});
+
+/** A line was typed. */
+export function onAction(telling: NarrationContext, event: NoteEvent): void {
+  const line = String(event.params['line'] ?? '');
+  // Ctrl-C ends what another line began; that one tells it.
+  if (line === '^C') return;
+  const mark = String(event.params['run'] ?? '');
+  const [verb, detail] = kubectlSubcommandOf(line);
+  const run = newRun(event.id, 'line', verb, mark, detail);
+  const dry = /\s--dry-run(?:=(client|server))?(?:\s|$)/.exec(line);
+  if (dry !== null) run.dryRun = dry[1] === 'server' ? 'server' : 'client';
+  telling.memory.runs.set(event.id, run);
+  if (mark !== '') telling.memory.terminals.set(mark, event.id);
+  telling.memory.quietAtUs = event.atUs;
+  const own = run.isQuestion ? 'ask-question' : `ask-${run.verb}`;
+  const text = hasCaption(own) ? own : 'ask';
+  narrate(telling, run, { ...baseOf(event), moment: 'ask', text, lights: ['kubectl'] });
+}
+
+/** A machine joins the cluster, or is taken away. */
+export function onMachine(telling: NarrationContext, event: NoteEvent): void {
+  const run = newRun(event.id, 'own');
+  telling.memory.runs.set(event.id, run);
+  const machine = String(event.params['machine']);
+  const text = event.code === 'root.machine-added' ? 'machine-added' : 'machine-removed';
+  narrateEnding(telling, run, 'done', {
+    ...baseOf(event),
+    text,
+    params: { machine },
+    lights: [`nodes/${machine}`],
+  });
+}
+
+/** A message was lost on its way. */
+export function onLost(telling: NarrationContext, run: StoryRun, event: NoteEvent, hop: HopEvent): void {
+  narrate(telling, run, {
+    ...baseOf(event),
+    moment: 'lost',
+    text: 'lost',
+    params: { part: partName(hop.from), peer: partName(hop.to) },
+    lights: [hop.from, hop.to],
+  });
+}

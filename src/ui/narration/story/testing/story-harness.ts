@@ -1,0 +1,90 @@
+/** Test harness: a cluster and its trace, without a page. */
+import { SessionHost } from '../../../../host/worker/session-host.ts';
+import type { Action } from '../../../../protocol/action.ts';
+import type { Command } from '../../../../protocol/command.ts';
+import type { RosterEntry } from '../../../../protocol/update.ts';
+import type { StoryStep } from '../../story-step.ts';
+import type { Depth } from '../../../session/state.ts';
+import { storyOf } from '../../story.ts';
+import { TraceWindow } from '../../../trace/trace-window.ts';
+
+type Bare<T> = T extends { readonly id: number } ? Omit<T, 'id'> : never;
+
+const EVENTS_MAX = 20_000;
+/** The page begins here, too: the cluster has booted, and nobody has asked for anything. */
+const BOOTED_AT_US = 12_000_000;
+const STEP_IN_US = 1_000_000;
+/** A run that has not ended after so long never will. */
+const RUN_MAX_IN_US = 90_000_000;
+
+/** A cluster and what the page knows of it, without a page. */
+export interface StoryHarness {
+  readonly trace: TraceWindow;
+  readonly roster: readonly RosterEntry[];
+  /** Computes up to an instant. */
+  readonly runTo: (us: number) => void;
+  /** Does something, at the frontier or at an earlier instant: then what was known behind it is dropped. */
+  readonly act: (action: Action, atUs?: number) => void;
+  /** Does something, and lets time pass until the story of it has ended and all is quiet. Answers the beats told for it. */
+  readonly tell: (action: Action, depth: Depth) => readonly StoryStep[];
+}
+
+export function openStoryHarness(seed = 42, preset = 'standard'): StoryHarness {
+  const trace = new TraceWindow();
+  let roster: readonly RosterEntry[] = [];
+  const refusals: string[] = [];
+  const host = new SessionHost((update) => {
+    if (update.kind === 'trace') trace.apply(update);
+    else if (update.kind === 'started') roster = update.roster;
+    else if (update.kind === 'refused') refusals.push(update.message);
+  });
+  let id = 0;
+  const send = (command: Bare<Command>) => {
+    id += 1;
+    host.handle({ ...command, id } as Command);
+    const refusal = refusals.pop();
+    if (refusal !== undefined) throw new Error(refusal);
+  };
+  const runTo = (us: number) => {
+    while (trace.frontierUs < us) send({ kind: 'run', untilUs: us, eventsMax: EVENTS_MAX });
+  };
+  const act = (action: Action, atUs = trace.frontierUs) => {
+    send({ kind: 'act', atUs, playedToUs: atUs, action });
+  };
+  const tell = (action: Action, depth: Depth) => {
+    const fromUs = trace.frontierUs;
+    const told = storyOf(trace, depth).length;
+    act(action);
+    let endedAtUs = Number.POSITIVE_INFINITY;
+    while (trace.frontierUs < Math.min(endedAtUs + 2 * STEP_IN_US, fromUs + RUN_MAX_IN_US)) {
+      runTo(trace.frontierUs + STEP_IN_US);
+      const last = storyOf(trace, depth).slice(told).at(-1);
+      endedAtUs = last?.ending === undefined ? Number.POSITIVE_INFINITY : last.atUs;
+    }
+    return storyOf(trace, depth).slice(told);
+  };
+  send({ kind: 'start', record: { version: 2, seed, preset, steps: [] }, untilUs: 0 });
+  runTo(BOOTED_AT_US);
+  return { trace, roster, runTo, act, tell };
+}
+
+const FAULTS = new Set(['stop', 'crash', 'restart', 'pause', 'isolate']);
+
+/**
+ * What a line means: `crash etcd-1` and `heal` break and mend (a part's name may leave out its place: `stop kube-scheduler`), all else is typed for
+ * kubectl. Throws if there is no such part.
+ */
+export function actionFromLine(
+  line: string,
+  roster: readonly RosterEntry[],
+  files?: Readonly<Record<string, string>>,
+): Action {
+  const [verb = '', name = ''] = line.trim().split(/\s+/);
+  if (line.trim() === 'heal') return { kind: 'heal-all' };
+  if (!FAULTS.has(verb))
+    return { kind: 'kubectl', session: 't1', line, ...(files === undefined ? {} : { files }) };
+  const part = roster.find(({ id }) => id === name || id.startsWith(`${name}/`));
+  if (part === undefined)
+    throw new Error(`There is no part "${name}". There are: ${roster.map((one) => one.id).join(', ')}.`);
+  return { kind: 'fault', fault: { kind: verb as 'stop', part: part.id } };
+}

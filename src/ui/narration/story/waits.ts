@@ -1,0 +1,321 @@
+import { lastDecisionOf } from '../decision/last-decision.ts';
+import type { TraceEvent } from '../../../protocol/trace.ts';
+import { objectName } from '../captions/caption-names.ts';
+import { isKarmadaControlPlane, isPropagated } from './karmada.ts';
+import { type StoryClusterState, isWorkload, type PodSnapshot } from './cluster-state.ts';
+import { type EventTime, endRunIfComplete } from './endings.ts';
+import type { StoryRun } from './run.ts';
+import { isKilledByProbe, schedulingReasonsIn, stallReasonOf } from './stall-reasons.ts';
+import { narrateEnding, type NarrationContext } from './narration.ts';
+import { hasQuorum, isBlockedByFault, etcdMembersAt } from './availability.ts';
+
+/** What a run waits for, as the name of a text. */
+interface Wait {
+  readonly text: string;
+  /** The text of the second sentence, where it is another. */
+  readonly why?: string;
+  readonly params: Readonly<Record<string, string | number>>;
+  readonly lights: readonly string[];
+  readonly subject: string;
+}
+
+/** Tells what a run waits for, if something that is broken holds it up; once for each reason. */
+export function narrateWait(telling: NarrationContext, run: StoryRun, event: TraceEvent): boolean {
+  const wait = waitReasonOf(telling, run, event.atUs);
+  if (wait === undefined || run.ending === 'done') return false;
+  endWaiting(telling, run, wait, event);
+  return true;
+}
+
+/** A wait is told once, however often it is tried again in vain, and once for all Pods of a workload. */
+export function endWaiting(telling: NarrationContext, run: StoryRun, wait: Wait, event: EventTime): void {
+  const { cluster } = telling.memory;
+  const name = `${wait.text} ${cluster.topOf(cluster.pod(wait.subject)?.owner ?? '') || wait.subject}`;
+  if (run.ending === 'waits' && run.said.has(name)) return;
+  run.said.add(name);
+  narrateEnding(telling, run, 'waits', { ...wait, event: event.id, atUs: event.atUs, untilUs: event.atUs });
+}
+
+/** `isQuiet`: nothing has moved for long. Until then a Pod that has run is no reason while another is on its way in its place. */
+export function waitReasonOf(
+  telling: NarrationContext,
+  run: StoryRun,
+  us: number,
+  isQuiet = false,
+): Wait | undefined {
+  const { trace, memory } = telling;
+  if (trace.faultsAt(us).length === 0) return undefined;
+  if (run.kind === 'line' && run.exit === '') {
+    const wait = waitOfKubectl(telling, run, us);
+    // After a deletion kubectl stays until the object is gone.
+    if (wait !== undefined || !(run.said.has('marked') || run.said.has('removed'))) return wait;
+  }
+  const keys = [...run.goals.keys()];
+  const isReplacing = !isQuiet && keys.some((key) => lacksPods(memory.cluster, key));
+  for (const key of keys) {
+    const pod = memory.cluster.pod(key) ?? memory.cluster.unfinishedOf(key);
+    const ofPod =
+      pod === undefined || (pod.phase === 'Running' && isReplacing) ? undefined : waitOfPod(telling, pod, us);
+    const wait = ofPod ?? waitOfController(telling, key, us);
+    if (wait !== undefined) return wait;
+  }
+  return undefined;
+}
+
+function lacksPods(cluster: StoryClusterState, key: string): boolean {
+  const wanted = cluster.workload(key)?.wanted ?? 0;
+  return wanted > 0 && cluster.crewOf(key).ready < wanted;
+}
+
+function waitOfController({ trace, memory }: NarrationContext, key: string, us: number): Wait | undefined {
+  if (!needsController(memory.cluster, key) || !isBlockedByFault(trace, 'kube-controller-manager', us))
+    return undefined;
+  return {
+    text: 'wait-controller',
+    params: { object: objectName(key) },
+    lights: ['kube-controller-manager/cp-1', key],
+    subject: key,
+  };
+}
+
+/** A workload lacks Pods, or is gone and has left some. */
+function needsController(cluster: StoryClusterState, key: string): boolean {
+  const workload = cluster.workload(key);
+  if (workload === undefined) return isWorkload(key) && cluster.hasLeft(key);
+  return !workload.isSettled || cluster.crewOf(key).ready !== workload.wanted;
+}
+
+function waitOfKubectl(telling: NarrationContext, run: StoryRun, us: number): Wait | undefined {
+  if (!run.hasAsked || hasQuorum(telling.trace, us)) return undefined;
+  const { all, working } = etcdMembersAt(telling.trace, us);
+  const lights = Array.from({ length: all }, (_, i) => `etcd-${i + 1}`);
+  return {
+    text: 'wait-etcd',
+    params: { all, working, needed: Math.floor(all / 2) + 1 },
+    lights,
+    subject: run.subject,
+  };
+}
+
+function waitOfPod(telling: NarrationContext, pod: PodSnapshot, us: number): Wait | undefined {
+  const { trace } = telling;
+  const params = { object: objectName(pod.key), node: pod.node };
+  if (pod.node === '')
+    return isBlockedByFault(trace, 'kube-scheduler', us)
+      ? { text: 'wait-scheduler', params, lights: ['kube-scheduler/cp-1', pod.key], subject: pod.key }
+      : undefined;
+  if (pod.ready && !pod.isLeaving && !pod.isBehind) return undefined;
+  const hasRun = pod.phase === 'Running' && !pod.isBehind;
+  for (const program of ['kubelet', 'containerd', 'dockerd', 'cri-o']) {
+    const part = `${program}/${pod.node}`;
+    if (isBlockedByFault(trace, part, us))
+      return {
+        text: pod.isLeaving ? 'wait-leaving' : hasRun ? 'wait-unheard' : 'wait-node',
+        params: { ...params, part: part.slice(0, part.indexOf('/')) },
+        lights: [part, pod.key, `nodes/${pod.node}`],
+        subject: pod.key,
+      };
+  }
+  return undefined;
+}
+
+/** Why no node takes a Pod: Kubernetes' own reasons, each with the nodes that gave it. */
+export function narrateUnschedulable(
+  telling: NarrationContext,
+  run: StoryRun,
+  event: TraceEvent,
+  pod: string,
+): void {
+  if (event.kind !== 'phase') return;
+  const viewState = telling.trace.viewStateAt(event.part, event.atUs)?.detail;
+  const decision = lastDecisionOf(viewState);
+  const byReason = new Map<string, string[]>();
+  for (const node of decision?.nodes ?? []) {
+    const reason = node.filters.find((verdict) => !verdict.fits)?.reasons[0];
+    if (reason !== undefined) byReason.set(reason, [...(byReason.get(reason) ?? []), node.name]);
+  }
+  const reasons = [...byReason].map(([reason, nodes]) => `${nodeList(nodes)}: ${reason}`).slice(0, 3);
+  // Where no node was looked at, the reason is the Pod's own.
+  const own = schedulingReasonsIn(decision?.message ?? '');
+  const said = reasons.join('; ') || own;
+  const wait = {
+    text: said === '' ? 'wait-room' : 'wait-fit',
+    params: { object: objectName(pod), reasons: said },
+    lights: [event.part, pod],
+    subject: pod,
+  };
+  endWaiting(telling, run, wait, event);
+}
+
+/** Up to three names; of more, how many. */
+function nodeList(nodes: readonly string[]): string {
+  return nodes.length <= 3 ? nodes.join(', ') : `${nodes.slice(0, 2).join(', ')} +${nodes.length - 2}`;
+}
+
+/** A container that cannot be started or does not stay up. */
+export function narrateContainerFailure(
+  telling: NarrationContext,
+  run: StoryRun,
+  event: EventTime,
+  pod: PodSnapshot,
+): void {
+  const isImage = pod.waiting.includes('Image');
+  if (!isImage && pod.waiting !== 'CrashLoopBackOff' && !pod.waiting.endsWith('Error')) return;
+  const failure = pod.waiting === 'CrashLoopBackOff' ? 'wait-crash' : 'wait-container';
+  const text = isImage ? 'wait-image' : pod.container === '' ? failure : `${failure}-named`;
+  const { node, image, container, message, waiting: reason } = pod;
+  const params = { object: objectName(pod.key), node, image, container, reason, message };
+  const wait = { text, params, lights: [pod.key, `nodes/${node}`], subject: pod.key };
+  if (reason === 'CrashLoopBackOff')
+    return pod.isBehind ? undefined : narrateCrash(telling, run, event, pod, wait);
+  // What other errors add is the runtime's, and too long for a sentence.
+  const isConfig = reason === 'CreateContainerConfigError' && message !== '';
+  endWaiting(telling, run, isConfig ? { ...wait, why: 'wait-config' } : wait, event);
+}
+
+/** What has ended it, where that is not its own failure. */
+const CRASH_CAUSES: ReadonlyMap<string, string> = new Map([
+  ['Completed', 'wait-crash-completed'],
+  ['OOMKilled', 'wait-crash-memory'],
+]);
+
+function causeOfCrash({ trace }: NarrationContext, pod: PodSnapshot, us: number): string | undefined {
+  return isKilledByProbe(trace, pod.key, us)
+    ? 'wait-crash-probe'
+    : CRASH_CAUSES.get(pod.lastEnd?.reason ?? '');
+}
+
+function narrateCrash(
+  telling: NarrationContext,
+  run: StoryRun,
+  event: EventTime,
+  pod: PodSnapshot,
+  wait: Wait,
+): void {
+  run.trialUntilUs = 0;
+  run.said.add('crash');
+  const why = causeOfCrash(telling, pod, event.atUs);
+  endWaiting(telling, run, why === undefined ? wait : { ...wait, why }, event);
+}
+
+/** A Pod that was told to run was asked to stop, and nobody had deleted it. */
+export function narrateRestart(
+  telling: NarrationContext,
+  run: StoryRun,
+  { id, atUs }: TraceEvent,
+  pod: PodSnapshot,
+): void {
+  if (run.ending !== 'done' || run.heroes.get('out') !== pod.key || pod.isLeaving) return;
+  narrateEnding(telling, run, 'done', {
+    text: 'end-restarted',
+    ...(isKilledByProbe(telling.trace, pod.key, atUs) ? { why: 'end-restarted-probe' } : {}),
+    params: { object: objectName(pod.key), node: pod.node },
+    lights: [pod.key, `nodes/${pod.node}`],
+    subject: pod.key,
+    event: id,
+    atUs,
+    untilUs: atUs,
+  });
+}
+
+const TRIAL_MIN_IN_US = 60_000_000;
+
+/** A container in a crash loop is Running at every start. That is the end only when it lasts well beyond its last life. */
+export function awaitStableContainer(
+  { memory }: NarrationContext,
+  run: StoryRun,
+  event: TraceEvent,
+  { lastEnd }: PodSnapshot,
+): void {
+  if (lastEnd === undefined || !run.said.has('crash') || run.ending === 'done') return;
+  run.trialUntilUs = event.atUs + Math.max(TRIAL_MIN_IN_US, 2 * lastEnd.livedInUs);
+  memory.quietAtUs = Math.min(memory.quietAtUs, run.trialUntilUs);
+}
+
+const FIRST_PAUSE_IN_SECONDS = 10;
+const LONGEST_PAUSE_IN_SECONDS = 600;
+
+/** A Pod of a Job has failed: the Job waits, longer each time, and makes another. The last one is told as the end of the Job. */
+export function narrateJobRetry(
+  telling: NarrationContext,
+  run: StoryRun,
+  event: TraceEvent,
+  pod: PodSnapshot,
+): void {
+  const { cluster } = telling.memory;
+  const job = cluster.workload(pod.owner)?.job;
+  const failures = cluster.failuresOf(pod.owner);
+  if (job === undefined || pod.isLeaving || job.outcome !== '' || failures >= job.attempts) return;
+  const seconds = Math.min(LONGEST_PAUSE_IN_SECONDS, FIRST_PAUSE_IN_SECONDS * 2 ** (failures - 1));
+  const params = { object: objectName(pod.key), job: objectName(pod.owner), seconds };
+  const lights = [pod.key, `nodes/${pod.node}`];
+  endWaiting(telling, run, { text: 'wait-retry', params, lights, subject: pod.key }, event);
+}
+
+/** After so long without anything for a run, it is said to wait. */
+const QUIET_IN_US = 20_000_000;
+
+function longWaitOf({ trace }: NarrationContext, subject: string, us: number): string {
+  if (!isKarmadaControlPlane(trace, us)) return 'wait-long';
+  return isPropagated(trace, subject, us) ? 'wait-members' : 'wait-policy';
+}
+
+/** What holds up something that the run waits for. */
+function stallReasonOfRun({ trace, memory }: NarrationContext, run: StoryRun, us: number): Wait | undefined {
+  if (isKarmadaControlPlane(trace, us)) return undefined;
+  for (const key of run.goals.keys()) {
+    const found = stallReasonOf(trace, memory.cluster, key, us);
+    if (found === undefined) continue;
+    const { text, subject } = found;
+    const params = {
+      object: objectName(subject),
+      node: memory.cluster.pod(subject)?.node ?? '',
+      ...found.params,
+    };
+    return { text, params, lights: [subject], subject };
+  }
+  return undefined;
+}
+
+/** A Pod that an earlier run has made may be what this one waits for. */
+function narrateFailureAgain(telling: NarrationContext, run: StoryRun, atUs: number): boolean {
+  const { cluster } = telling.memory;
+  for (const key of run.goals.keys()) {
+    const pod = cluster.pod(key) ?? cluster.unfinishedOf(key);
+    if (pod !== undefined && !pod.isLeaving) narrateContainerFailure(telling, run, { id: 0, atUs }, pod);
+    if (run.ending !== '') return true;
+  }
+  return false;
+}
+
+/** Tells of runs for which nothing has moved for long, and for which no better reason was found. */
+export function narrateStalledRuns(telling: NarrationContext, us: number): void {
+  const { memory } = telling;
+  memory.quietAtUs = Number.POSITIVE_INFINITY;
+  for (const run of memory.runs.values()) {
+    if (run.trialUntilUs >= us) memory.quietAtUs = Math.min(memory.quietAtUs, run.trialUntilUs);
+    else if (run.trialUntilUs > 0) {
+      endRunIfComplete(telling, run, { id: 0, atUs: run.trialUntilUs });
+      run.trialUntilUs = 0;
+    }
+    if (run.kind !== 'line' || run.ending !== '' || run.trialUntilUs > 0) continue;
+    const atUs = run.busyUntilUs + QUIET_IN_US;
+    if (atUs >= us) {
+      memory.quietAtUs = Math.min(memory.quietAtUs, atUs);
+      continue;
+    }
+    if (narrateFailureAgain(telling, run, atUs)) continue;
+    const subject = run.subject || ([...run.goals.keys()][0] ?? '');
+    const isCleaning = run.verb === 'delete' && subject.startsWith('namespaces/');
+    const text =
+      run.exit !== '' ? longWaitOf(telling, subject, atUs) : isCleaning ? 'wait-cleaning' : 'wait-answer';
+    const params = { object: objectName(subject) };
+    const plain = { text, params, lights: ['kubectl', subject].filter(Boolean), subject };
+    endWaiting(
+      telling,
+      run,
+      waitReasonOf(telling, run, atUs, true) ?? stallReasonOfRun(telling, run, atUs) ?? plain,
+      { id: 0, atUs },
+    );
+  }
+}

@@ -1,0 +1,57 @@
+/** What the caption shows at the playhead: the story step, its run and the milestones of that run. */
+import { useMemo } from 'react';
+import { type StoryStep, storyStepAt } from '../../narration/story-step.ts';
+import { useAtPlayhead, useStoryStep, useStorySteps, useSession } from '../../session/hooks.ts';
+import { type Bookmark, bookmarksOf } from '../../playback/bookmarks.ts';
+import type { Session } from '../../session/session.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import { createsPods, type ActionRun, actionRunAt, type Milestone, milestonesOf } from './milestones.ts';
+
+/** What is told at an instant: the beat, the run it belongs to, and the marks of that run. */
+export interface CaptionState {
+  readonly storyStep: StoryStep | undefined;
+  readonly run: ActionRun;
+  readonly stations: readonly Milestone[];
+  /** The line that began the run, as typed; empty if it was a fault. */
+  readonly line: string;
+  /** Somebody broke or healed something instead of asking for it. */
+  readonly isFault: boolean;
+}
+
+function captionStateOf(
+  trace: TraceWindow,
+  storySteps: readonly StoryStep[],
+  marks: readonly Bookmark[],
+  storyStep: StoryStep | undefined,
+): CaptionState {
+  const us = storyStep?.atUs ?? 0;
+  const acts = marks.filter(({ kind }) => kind === 'action' || kind === 'fault');
+  const act = acts.findLast(({ atUs }) => atUs <= us);
+  const root = act === undefined ? undefined : trace.eventById(act.event);
+  const line = root?.kind === 'note' ? String(root.params['line'] ?? '') : '';
+  const run = actionRunAt(storySteps, acts, us);
+  return {
+    storyStep,
+    run,
+    line,
+    isFault: act?.kind === 'fault',
+    stations: milestonesOf(run.storySteps, us, createsPods(line)),
+  };
+}
+
+/** Now, outside React. */
+export function currentCaptionState(session: Session): CaptionState {
+  const { trace, storySteps, playhead } = session;
+  return captionStateOf(trace, storySteps, bookmarksOf(trace), storyStepAt(storySteps, playhead.us));
+}
+
+export function useCaptionState(): CaptionState {
+  const { trace } = useSession();
+  const storySteps = useStorySteps();
+  const storyStep = useStoryStep();
+  const marks = useAtPlayhead(bookmarksOf);
+  return useMemo(
+    () => captionStateOf(trace, storySteps, marks, storyStep),
+    [trace, storySteps, marks, storyStep],
+  );
+}

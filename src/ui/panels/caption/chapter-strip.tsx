@@ -1,0 +1,209 @@
+/** The strip below the caption that shows the chapters of the run and which of them have been reached. */
+import { Pause, Play, Scale, Share2 } from 'lucide-react';
+import { lazy, type ReactNode, Suspense } from 'react';
+import { Button, IconButton } from '../../kit/button.tsx';
+import { type Translate, useText } from '../../kit/i18n.ts';
+import { Slot } from '../../kit/slot.tsx';
+import { useObject, useSession, useSessionState } from '../../session/hooks.ts';
+import { DecisionMarks } from './decision-marks.tsx';
+import { goToMilestone } from './go-to-milestone.ts';
+import { createsPods, type ActionRun, type Milestone } from './milestones.ts';
+import css from './chapter-strip.module.css';
+import type { CaptionState } from './caption-state.ts';
+
+const LessonsButton = lazy(async () => ({
+  default: (await import('../suggestions/lessons-button.tsx')).LessonsButton,
+}));
+
+interface ChapterStripProps {
+  readonly telling: CaptionState;
+  readonly story: boolean;
+  /** The demos have a place beside the map. */
+  readonly hasColumn: boolean;
+  /** What stands at the right instead of the ways to look closer and to share. */
+  readonly children: ReactNode;
+}
+
+/** What the first visit promises. */
+export const FIRST_VISIT_MILESTONES = (['ask', 'store', 'choose', 'end'] as const).map(
+  (name): Milestone => ({ name, state: 'later', isDone: false, afterUs: 0 }),
+);
+
+/** The chapters of the run below its sentence: what was reached and when, where one stands, what comes. */
+export function ChapterStrip({ telling, story, hasColumn, children }: ChapterStripProps) {
+  const t = useText();
+  const hasActed = useSessionState((state) => state.hasActed);
+  const inside = useSessionState((state) => state.inside);
+  if (!hasActed)
+    return (
+      <div className={css.strip}>
+        <ol className={css.stations} aria-label={t('story.promise')}>
+          {FIRST_VISIT_MILESTONES.map((station) => (
+            <li key={station.name} data-state="later">
+              <span className={css.station}>
+                <span className={css.dot} />
+                <span className={css.name}>{t(`story.chapter.${station.name}`)}</span>
+              </span>
+            </li>
+          ))}
+        </ol>
+        {hasColumn ? (
+          <span className={css.length}>{t('story.aMinute')}</span>
+        ) : (
+          <Suspense fallback={null}>
+            <LessonsButton />
+          </Suspense>
+        )}
+        <Slot name="way" className={css.way} />
+      </div>
+    );
+  return (
+    <div className={css.strip} data-ended={Boolean(children)}>
+      {story && <PlayButton />}
+      {inside === null ? <Milestones telling={telling} /> : <DecisionMarks />}
+      <div className={css.end}>{children || <InspectOrShareButton telling={telling} story={story} />}</div>
+      <Slot name="way" className={css.way} />
+    </div>
+  );
+}
+
+function PlayButton() {
+  const t = useText();
+  const { playhead } = useSession();
+  const playing = useSessionState((state) => state.playing);
+  return (
+    <IconButton
+      round
+      look="plain"
+      className={css.play}
+      iconSize={20}
+      icon={playing ? Pause : Play}
+      label={t(playing ? 'transport.pause' : 'transport.play')}
+      keyName="Space"
+      onClick={() => playhead.toggle()}
+    />
+  );
+}
+
+/** While a node is chosen one can look inside; at any time one can share the moment. */
+function InspectOrShareButton({
+  telling,
+  story,
+}: {
+  readonly telling: CaptionState;
+  readonly story: boolean;
+}) {
+  const t = useText();
+  const session = useSession();
+  const inside = useSessionState((state) => state.inside);
+  const { storyStep } = telling;
+  if (inside === null && storyStep?.chapter === 'choose' && storyStep.subject.startsWith('pods/'))
+    return (
+      <Button
+        icon={Scale}
+        size={story ? 'large' : 'small'}
+        onClick={() => session.set({ inside: storyStep.subject })}
+      >
+        {t('story.lookInside')}
+      </Button>
+    );
+  return (
+    <Button
+      look="quiet"
+      size={story ? 'medium' : 'small'}
+      className={css.share}
+      icon={Share2}
+      onClick={() => session.set({ overlay: 'share' })}
+    >
+      {t('story.share')}
+    </Button>
+  );
+}
+
+function Milestones({ telling }: { readonly telling: CaptionState }) {
+  const t = useText();
+  const session = useSession();
+  const { run, stations, line } = telling;
+  const node = useSubjectNode(telling);
+  return (
+    <ol className={css.stations} aria-label={t('story.chapters')} data-count={stations.length}>
+      <OtherRun run={run} way="before" />
+      {stations.map((station) => (
+        <li key={station.name} data-state={station.state} data-done={station.isDone}>
+          <button
+            type="button"
+            className={css.station}
+            aria-current={station.state === 'now' ? 'step' : undefined}
+            onClick={() => void goToMilestone(session, station.name)}
+          >
+            <span className={css.dot} />
+            <span className={css.name}>{milestoneLabel(station, telling, node, t)}</span>
+            <span className={css.after} title={station.name === 'ask' ? line : undefined}>
+              {station.name === 'ask'
+                ? line
+                : station.isDone && t('story.after', { span: Math.max(1, station.afterUs) })}
+            </span>
+          </button>
+        </li>
+      ))}
+      <OtherRun run={run} way="behind" />
+    </ol>
+  );
+}
+
+/** Long stories keep to one run; the others are one click away. */
+function OtherRun({ run, way }: { readonly run: ActionRun; readonly way: 'before' | 'behind' }) {
+  const t = useText();
+  const { playhead } = useSession();
+  const us = way === 'before' ? run.beforeUs : run.behindUs;
+  if (us === undefined) return null;
+  return (
+    <li className={css.other}>
+      <button
+        type="button"
+        className={css.station}
+        onClick={() => {
+          playhead.pause();
+          playhead.seek(us);
+        }}
+      >
+        <span className={css.count}>{run[way]}</span>
+        <span className={css.name}>{t(`story.${way}`)}</span>
+      </button>
+    </li>
+  );
+}
+
+/** The Pod that is spoken of, if it is the one for which the run has looked for a node; else empty. */
+function chosenFor({ storyStep, run }: CaptionState): string {
+  const { subject = '' } = run.storySteps.find(({ chapter }) => chapter === 'choose') ?? {};
+  return subject === storyStep?.subject && subject.startsWith('pods/') ? subject : '';
+}
+
+/** The node on which that Pod stands at the playhead. */
+export function useSubjectNode(telling: CaptionState): string {
+  const pod = useObject(chosenFor(telling))?.object as
+    | { readonly spec?: { readonly nodeName?: string } }
+    | undefined;
+  return pod?.spec?.nodeName ?? '';
+}
+
+export function milestoneLabel(
+  { name, isDone, ending }: Milestone,
+  telling: CaptionState,
+  node: string,
+  t: Translate,
+): string {
+  if (name === 'ask' && telling.isFault) return t('story.reached.fault');
+  if (name === 'end' && isDone && ending !== undefined && ending !== 'done') return t(`story.end.${ending}`);
+  // Who reads, deletes or breaks something has asked for nothing that could run.
+  if (name === 'end' && !createsPods(telling.line)) return t('story.end.done');
+  if (!isDone) return t(`story.chapter.${name}`);
+  if (name === 'choose' && node !== '') return t('story.reached.node', { node });
+  if (name === 'choose' && isLeftWaiting(telling)) return t('story.reached.noNode');
+  return t(`story.reached.${name}`);
+}
+
+/** The Pod of the run has got no node, and that is how it ended. */
+const isLeftWaiting = (telling: CaptionState): boolean =>
+  telling.storyStep?.ending === 'waits' && chosenFor(telling) !== '';

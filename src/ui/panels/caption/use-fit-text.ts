@@ -1,0 +1,29 @@
+/** Shrinks a caption's text until it fits its box. */
+import { type RefObject, useLayoutEffect } from 'react';
+
+/** Steps of type from the size it is set in down to the smallest; the styles say what each means. */
+const STEPS = 4;
+
+/** Writes into `data-fit` the first step at which the text fits into its box, so that a long sentence gets smaller and the box never grows. */
+export function useFitText(box: RefObject<HTMLElement | null>, text: string): void {
+  useLayoutEffect(() => {
+    const element = box.current;
+    if (element === null) return;
+    fit(element);
+    let width = element.clientWidth;
+    const observer = new ResizeObserver(() => {
+      if (element.clientWidth === width) return;
+      width = element.clientWidth;
+      fit(element);
+    });
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, [box, text]);
+}
+
+function fit(element: HTMLElement): void {
+  for (let step = 0; step < STEPS; step += 1) {
+    element.setAttribute('data-fit', String(step));
+    if (element.scrollHeight <= element.clientHeight) return;
+  }
+}

@@ -1,7 +1,0 @@
-/** What a running demo says beside its own texts, in both languages: it comes with the demo. */
-import english from '../../kit/i18n/en/lesson-aids.json';
-import chinese from '../../kit/i18n/zh-CN/lesson-aids.json';
-import { learnTexts } from '../../kit/catalog.ts';
-
-learnTexts('en', english);
-learnTexts('zh-CN', chinese);

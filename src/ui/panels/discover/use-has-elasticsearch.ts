@@ -1,3 +1,0 @@
-import { useHasServer } from '../asking/use-has-server.ts';
-
-export const useHasElasticsearch = (): boolean => useHasServer('logs', 'elasticsearch');

@@ -1,0 +1,83 @@
+/** The row of the export sheet that creates a video. */
+import { Clapperboard } from 'lucide-react';
+import { useEffect, useMemo, useRef, useState } from 'react';
+import { Button } from '../../kit/button.tsx';
+import { useText } from '../../kit/i18n.ts';
+import { storyStepsIn } from '../../storage/export/run-span.ts';
+import { exportFileName } from '../../storage/export/file-name.ts';
+import { useSession } from '../../session/hooks.ts';
+import {
+  VIDEO_MAX_IN_SECONDS,
+  type VideoContainer,
+  supportedVideoContainers,
+  estimateVideoSeconds,
+  renderVideo,
+} from './video.ts';
+import { ExportRow, type ExportRowProps } from './export-row.tsx';
+import { saveFile } from '../../kit/save-file.ts';
+import css from './export.module.css';
+
+/** `1:05`. */
+const clockOf = (seconds: number): string =>
+  `${Math.floor(seconds / 60)}:${String(Math.floor(seconds % 60)).padStart(2, '0')}`;
+
+export function VideoRow({ run: { title, span }, onProblem }: ExportRowProps) {
+  const t = useText();
+  const session = useSession();
+  const [kinds, setKinds] = useState<readonly VideoContainer[] | null>(null);
+  const [done, setDone] = useState<number | null>(null);
+  const stop = useRef<AbortController | null>(null);
+  const seconds = useMemo(() => estimateVideoSeconds(session, span), [session, span]);
+  useEffect(() => {
+    void supportedVideoContainers().then(setKinds);
+    return () => stop.current?.abort();
+  }, []);
+  const make = async (kind: VideoContainer): Promise<void> => {
+    if (storyStepsIn(session.storySteps, span).length === 0) return onProblem(t('takeHome.empty'));
+    if (seconds > VIDEO_MAX_IN_SECONDS)
+      return onProblem(t('takeHome.film.tooLong', { most: clockOf(VIDEO_MAX_IN_SECONDS) }));
+    const { signal } = (stop.current = new AbortController());
+    onProblem('');
+    setDone(0);
+    try {
+      const film = await renderVideo(session, { kind, span, signal, onProgress: setDone });
+      if (film !== null) saveFile(exportFileName(title, 'film', span, kind), film);
+    } catch (error) {
+      onProblem(t('takeHome.failed', { reason: error instanceof Error ? error.message : String(error) }));
+    } finally {
+      setDone(null);
+    }
+  };
+  const length = clockOf(seconds);
+  const line =
+    kinds?.length === 0
+      ? t('takeHome.film.none')
+      : done === null
+        ? t('takeHome.film.line', { length })
+        : `${t('takeHome.film.progress', { done: clockOf(done), length })} · ${t('takeHome.film.tab')}`;
+  return (
+    <ExportRow icon={Clapperboard} title={t('takeHome.film')} line={line}>
+      {done === null ? (
+        kinds?.map((kind) => (
+          <Button
+            key={kind}
+            onClick={() => void make(kind)}
+            aria-label={`${t('takeHome.film.make')}, ${kind}`}
+          >
+            {kind === 'webm' ? 'WebM' : 'MP4'}
+          </Button>
+        ))
+      ) : (
+        <>
+          <progress
+            className={css.progress}
+            max={Math.max(seconds, done)}
+            value={done}
+            aria-label={t('takeHome.film')}
+          />
+          <Button onClick={() => stop.current?.abort()}>{t('takeHome.cancel')}</Button>
+        </>
+      )}
+    </ExportRow>
+  );
+}

@@ -1,0 +1,16 @@
+/** The state of the world at the playhead that the fault menus need. */
+import { useFaults, useRoster, useSession, useSessionState } from '../../session/hooks.ts';
+import { usePartNames } from '../inspector/part-names.ts';
+import type { FaultContext } from './fault-option.ts';
+
+/** The world at the playhead, as the menus of faults look at it; renders again when a fault comes or goes. */
+export function useFaultContext(): FaultContext {
+  const { trace } = useSession();
+  const { nameOf } = usePartNames();
+  const us = useSessionState((state) => state.playheadUs);
+  const roster = useRoster();
+  const links = useSessionState((state) => state.links);
+  const isStory = useSessionState((state) => state.depth === 1);
+  useFaults();
+  return { trace, us, roster, links, nameOf, isStory };
+}

@@ -1,7 +1,0 @@
-/** What the maker of lessons says, in both languages: it comes with it, as the first page does not need it. */
-import english from '../../kit/i18n/en/maker.json';
-import chinese from '../../kit/i18n/zh-CN/maker.json';
-import { learnTexts } from '../../kit/catalog.ts';
-
-learnTexts('en', english);
-learnTexts('zh-CN', chinese);

@@ -1,0 +1,23 @@
+/** Runs an action at a given time with playback paused, so that the result is the same everywhere. */
+import type { Action } from '../../../protocol/action.ts';
+import type { Session } from '../../session/session.ts';
+
+/** Everything that was sent to the engine is done and told. */
+function whenEngineIdle(session: Session): Promise<void> {
+  return new Promise((done) => {
+    session.ask({ kind: 'get-object', key: '', atUs: 0 }, (update) => {
+      if (update.kind === 'object') done();
+      return update.kind === 'object';
+    });
+  });
+}
+
+/** Does something at an instant, and stays there: nothing is played, so that it comes out alike wherever it is done. */
+export async function runActionAt(session: Session, us: number, action: Action): Promise<void> {
+  await session.waitForFrontier(us);
+  session.playhead.pause();
+  session.playhead.seek(us);
+  await session.actAsIs(action);
+  session.playhead.pause();
+  await whenEngineIdle(session);
+}

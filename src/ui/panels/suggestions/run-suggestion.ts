@@ -1,0 +1,45 @@
+/** Runs the actions of a suggestion, including those that wait for a Pod to be Running. */
+import { translatorFor } from '../../kit/i18n.ts';
+import type { Session } from '../../session/session.ts';
+import { rerunWithPreStop } from '../../learn/case-studies/lost-requests/rerun-with-pre-stop.ts';
+import type { Suggestion } from './suggestions.ts';
+
+/** So long a Pod is seen Running before what was asked for goes on. */
+const SEEN_FOR_MS = 3_000;
+
+/** Does it. What has to wait for a Pod comes by itself when the page shows that Pod Running, unless the person does something else first. */
+export async function runSuggestion(session: Session, { acts, then, isAgain }: Suggestion): Promise<void> {
+  if (isAgain) {
+    await rerunWithPreStop(session, translatorFor(session.state.locale)('compare.again.name'));
+    return;
+  }
+  for (const action of acts) await session.act(action);
+  if (then === undefined) return;
+  const mine = JSON.stringify(acts.at(-1));
+  const isLast = () => {
+    const { branch, branches } = session.state;
+    const journal = branches.find(({ id }) => id === branch)?.journal;
+    return JSON.stringify(journal?.at(-1)?.action) === mine;
+  };
+  let isTaken = false;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const stop = session.store.subscribe(() => {
+    if (isLast()) isTaken = true;
+    else if (isTaken) leave();
+    if (isTaken && timer === undefined && runs(session, then.pod)) timer = setTimeout(goOn, SEEN_FOR_MS);
+  });
+  const leave = () => {
+    stop();
+    clearTimeout(timer);
+  };
+  const goOn = () => {
+    leave();
+    if (runs(session, then.pod)) void session.act(then.action);
+  };
+}
+
+function runs(session: Session, pod: string): boolean {
+  return session.trace
+    .objectsAt(session.playhead.us, pod)
+    .some(({ object }) => (object as { status?: { phase?: string } } | null)?.status?.phase === 'Running');
+}

@@ -1,0 +1,51 @@
+/** The suggestions as a row or behind one button, for layouts without a sidebar. */
+import { Button } from '../../kit/button.tsx';
+import { useText } from '../../kit/i18n.ts';
+import { Menu } from '../../kit/menu.tsx';
+import { useSession } from '../../session/hooks.ts';
+import type { CaptionState } from '../caption/caption-state.ts';
+import css from './ending.module.css';
+import { SuggestionCommands } from './suggestion-commands.tsx';
+import { runSuggestion } from './run-suggestion.ts';
+import { useSuggestions } from './use-suggestions.ts';
+
+/** The same three things where there is no column for them: side by side, or behind one button where the row is short. */
+export function SuggestionRow({ telling }: { readonly telling: CaptionState }) {
+  const t = useText();
+  const session = useSession();
+  const tries = useSuggestions(telling);
+  if (tries.length === 0) return null;
+  return (
+    <div className={css.row}>
+      <div className={css.sideBySide} role="group" aria-label={t('story.tryNext')}>
+        <span aria-hidden>{t('story.tryNext')}</span>
+        {tries.map((entry) => (
+          <Button
+            key={entry.id}
+            size="small"
+            title={t.say(entry.hint)}
+            onClick={() => void runSuggestion(session, entry)}
+          >
+            {t.say(entry.title)}
+          </Button>
+        ))}
+      </div>
+      <div className={css.folded}>
+        <Menu
+          label={t('story.tryNext')}
+          align="end"
+          side="top"
+          lines={tries.map((entry) => ({
+            kind: 'item',
+            id: entry.id,
+            label: t.say(entry.title),
+            onSelect: () => void runSuggestion(session, entry),
+          }))}
+        >
+          <Button>{t('story.tryNext')}</Button>
+        </Menu>
+      </div>
+      <SuggestionCommands size="small" tries={tries} />
+    </div>
+  );
+}

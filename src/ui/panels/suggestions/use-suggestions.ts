@@ -1,0 +1,33 @@
+/** The suggestions for the current run, once it has finished. */
+import { useMemo } from 'react';
+import { useFaults, useObjects, useSession } from '../../session/hooks.ts';
+import type { CaptionState } from '../caption/caption-state.ts';
+import { canRerunWithPreStop } from '../../learn/case-studies/lost-requests/rerun-with-pre-stop.ts';
+import { suggestionsFor, type Suggestion } from './suggestions.ts';
+
+/** What to try after the run that is told; empty while it goes on. */
+export function useSuggestions({ storyStep, line }: CaptionState): readonly Suggestion[] {
+  const pods = useObjects('pods/');
+  const deployments = useObjects('deployments.apps/');
+  const nodes = useObjects('nodes/');
+  const faults = useFaults();
+  const ending = storyStep?.ending;
+  const subject = storyStep?.subject ?? '';
+  const session = useSession();
+  return useMemo(
+    () =>
+      ending === undefined
+        ? []
+        : suggestionsFor({
+            ending,
+            subject,
+            line,
+            pods,
+            deployments,
+            nodes,
+            faults,
+            canPause: canRerunWithPreStop(session),
+          }),
+    [session, ending, subject, line, pods, deployments, nodes, faults],
+  );
+}

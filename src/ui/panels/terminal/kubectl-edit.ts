@@ -1,0 +1,27 @@
+/** Handles `kubectl edit` by opening the object in the manifest editor. */
+import { findResource } from '../../../kube/kinds/kinds.ts';
+import { outputObject, printYaml } from '../../../kube/printers/yaml-json.ts';
+import { type JsonObject, objectKey } from '../../../kube/json/value.ts';
+import type { Session } from '../../session/session.ts';
+import { saveManifestText } from '../manifest/editor-draft.ts';
+
+/** The key of the object that `kubectl edit TYPE NAME` or `TYPE/NAME` means; undefined for any other line. */
+export function editTargetKey(line: string): string | undefined {
+  const [, namespace = 'default'] = /(?:-n|--namespace)[ =](\S+)/.exec(line) ?? [];
+  const words = line.replace(/(?:-n|--namespace)[ =]\S+/, '').split(/\s+/);
+  if (words[0] !== 'kubectl' || words[1] !== 'edit') return undefined;
+  const [type = '', name = ''] = words.slice(2).join('/').split('/');
+  const resource = findResource(type);
+  if (resource === undefined || name === '') return undefined;
+  const root = resource.group === '' ? resource.plural : `${resource.plural}.${resource.group}`;
+  return `${root}/${objectKey(resource.namespaced ? namespace : '', name)}`;
+}
+
+/** Opens the manifest editor with the object that the line wants to edit, if it is there. */
+export function openEditTarget(session: Session, line: string): void {
+  const key = editTargetKey(line);
+  const object = key === undefined ? undefined : session.trace.objectAt(key, session.playhead.us)?.object;
+  if (object === undefined || object === null) return;
+  saveManifestText(session, printYaml(outputObject([object as JsonObject], false)));
+  session.set({ bottomTab: 'manifest', bottomOpen: true });
+}

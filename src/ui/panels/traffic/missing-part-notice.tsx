@@ -1,0 +1,48 @@
+/** A notice on the map that a required component is not installed, with a link to a world that has it. */
+import { PackageOpen, X } from 'lucide-react';
+import { useMemo, useState } from 'react';
+import { Button, IconButton } from '../../kit/button.tsx';
+import { useText } from '../../kit/i18n.ts';
+import { useSession, useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
+import { clientsAt, isSending } from '../../trace/traffic/responses.ts';
+import { useSheetPosition } from '../faults/use-sheet-position.ts';
+import { type MissingPart, createMissingPartFinder } from './missing-part.ts';
+import { replayInWorld } from './replay-in-world.ts';
+import css from './traffic.module.css';
+
+/** Says on the map that nobody in this world does what was asked for, and leads to one where somebody does. The small map of Wire has no room for it. */
+export function MissingPartNotice() {
+  const find = useMemo(() => createMissingPartFinder(), []);
+  const missing = useThrottledAtPlayhead(find);
+  const isWire = useSessionState((state) => state.depth === 3);
+  const [read, setRead] = useState('');
+  if (missing === null || isWire) return null;
+  const id = `${missing.kind} ${missing.name}`;
+  return read === id ? null : <Note key={id} missing={missing} onRead={() => setRead(id)} />;
+}
+
+function Note({ missing, onRead }: { readonly missing: MissingPart; readonly onRead: () => void }) {
+  const t = useText();
+  const session = useSession();
+  const here = useSessionState((state) => state.world);
+  const depth = useSessionState((state) => state.depth);
+  const isSent = useThrottledAtPlayhead((trace, us) => isSending(clientsAt(trace, us)));
+  // Below the road of requests, and below a Story, there is room for one line; beside the parts for a narrow column.
+  const isLow = depth === 1 || isSent;
+  const { kind, name, world } = missing;
+  const box = useSheetPosition(`${kind} ${depth} ${isLow}`);
+  return (
+    <section ref={box} className={css.missing} data-low={isLow} aria-label={t('traffic.missing')}>
+      <p>
+        {t(`traffic.missing.${kind}`, { name })}
+        {!isLow && <small>{t(`traffic.missing.${kind}.why`)}</small>}
+      </p>
+      {here !== world && (
+        <Button icon={PackageOpen} onClick={() => void replayInWorld(session, world)}>
+          {t(`traffic.missing.${kind}.world`)}
+        </Button>
+      )}
+      <IconButton icon={X} label={t('shell.close')} onClick={onRead} />
+    </section>
+  );
+}

@@ -1,0 +1,436 @@
+import { type StoryStep, storyStepAt } from '../narration/story-step.ts';
+import { bookmarksOf } from './bookmarks.ts';
+import type { FrameSource } from './frames.ts';
+import type { PaceMap } from './pace.ts';
+import { advanceAtReadingPace } from './reading-pace.ts';
+import { countUpTo } from '../trace/sorted-index.ts';
+import { ShownTraces } from './shown-traces.ts';
+import { requestPoints, type StepSize, stepFrom } from './steps.ts';
+import type { TraceWindow } from '../trace/trace-window.ts';
+
+// The playhead is the page's own place in virtual time. The engine computes ahead of it; everything on the screen is drawn for the
+// playhead's instant. It has two paces: by `PaceMap` (a hop lasts as long as a person needs), or virtual seconds × speed. When nothing is
+// left to tell, it becomes ambient: it drifts through the heartbeats that go on all the time, so that the picture is alive, until there is news.
+
+export type PaceMode = 'human' | 'ratio';
+
+export interface PlayheadOptions {
+  readonly trace: TraceWindow;
+  /** The branch that is shown beside it, if any. */
+  readonly beside?: TraceWindow;
+  readonly frames: FrameSource;
+  /** Asks the engine to compute up to an instant; called again only after `ran()`. */
+  readonly run: (untilUs: number, eventsMax: number) => void;
+  /** The chosen moments of the current telling, by time. */
+  readonly storySteps?: () => readonly StoryStep[];
+  /** Those of the branch beside it: a step meets what is told of both. */
+  readonly besideStorySteps?: () => readonly StoryStep[];
+  /** How long a beat stays at the normal pace, so that it can be read. */
+  readonly secondsOf?: (storyStep: StoryStep) => number;
+  /** The telling's own answer to "does more come behind the last beat?"; null = the free story's rule. */
+  readonly onward?: () => boolean | null;
+  /** Whether what is told next comes by itself, however long the cluster takes. */
+  readonly awaits?: () => boolean;
+  /** Instants that the reader has marked on the current branch. */
+  readonly ownMarks?: () => readonly number[];
+  /** Where playing from one instant to another has to stand still, if anywhere. */
+  readonly stopBetween?: (fromUs: number, toUs: number) => number | null;
+  /** Whether messages behind or before an instant are only now being fetched; `fetched` tells that they have come. */
+  readonly fetches?: (us: number, direction: 1 | -1) => boolean;
+  /** A search went through all the time it may and found nothing to show. */
+  readonly nothingFound?: (searchedInUs: number) => void;
+}
+
+const HOPS_AHEAD = 60;
+const CHUNK_MIN_IN_US = 250_000;
+const CHUNK_MAX_IN_US = 20_000_000;
+const EVENTS_MAX = 4_000;
+/** So much quiet ahead means that nothing is left to tell; with a fault on, its consequences may take minutes. */
+const IDLE_AFTER_IN_US = 15_000_000;
+const IDLE_AFTER_FAULT_IN_US = 120_000_000;
+/** A step looks so far ahead for what it shall show: longer than any wait that ends by itself. */
+const SEARCH_MAX_IN_US: Readonly<Record<StepSize, number>> = {
+  hop: 60_000_000,
+  request: 60_000_000,
+  storyStep: 660_000_000,
+};
+const NO_STORY_STEPS: readonly StoryStep[] = [];
+
+export class Playhead {
+  us = 0;
+  playing = false;
+  /** Plays the background because nothing else is left. */
+  ambient = false;
+  /** Latest instant that was ever shown on this branch. */
+  playedToUs = 0;
+  mode: PaceMode = 'human';
+  hopInSeconds = 1;
+  /** Human pace: how many times faster; true ratio: virtual seconds per second. */
+  speed = 1;
+  /** Human seconds that were played, for "your clock". */
+  playedSeconds = 0;
+
+  private readonly options: PlayheadOptions;
+  private readonly shown: ShownTraces;
+  private running = false;
+  /** Between an action and its answer the known future is void: nothing may be played from it. */
+  private frozen = false;
+  private askedAtUs = 0;
+  private chunkInUs = CHUNK_MIN_IN_US;
+  private searching: StepSize | null = null;
+  /** A step that waits for the messages around the playhead. */
+  private waitingStep: 1 | -1 | null = null;
+  private stopFrame: (() => void) | null = null;
+  private lastMs = 0;
+  private lastStep: { readonly fromUs: number; readonly toUs: number; readonly key: string } | null = null;
+  private readonly listeners = new Set<() => void>();
+
+  constructor(options: PlayheadOptions) {
+    this.options = options;
+    this.shown = new ShownTraces(options.trace, options.beside);
+    options.trace.subscribe(() => this.traceChanged());
+    options.beside?.subscribe(() => this.traceChanged());
+  }
+
+  /** Called after every move of the playhead and every change of its state. */
+  subscribe(listen: () => void): () => void {
+    this.listeners.add(listen);
+    return () => this.listeners.delete(listen);
+  }
+
+  play(): void {
+    if (this.playing) return;
+    this.playing = true;
+    this.waitingStep = null;
+    this.lastMs = this.options.frames.nowInMs();
+    this.schedule();
+    this.changed();
+  }
+
+  pause(): void {
+    this.playing = false;
+    this.searching = null;
+    this.stopFrame?.();
+    this.stopFrame = null;
+    this.us = Math.floor(this.us);
+    this.changed();
+  }
+
+  toggle(): void {
+    if (this.playing) this.pause();
+    else this.play();
+  }
+
+  /** Goes to an instant that is computed (later ones are cut to the frontier). */
+  seek(us: number): void {
+    this.move(Math.max(0, Math.min(Math.floor(us), this.options.trace.frontierUs)));
+    this.wantMore();
+    this.changed();
+  }
+
+  /** Pauses and goes one step; at the end of what is known it asks the engine for more and goes on when that has come. */
+  step(direction: 1 | -1, size: StepSize): void {
+    this.pause();
+    const key = `${-direction}${size}`;
+    const back = this.lastStep;
+    if (back !== null && back.toUs === this.us && back.key === key) {
+      this.lastStep = null;
+      this.seek(back.fromUs);
+      return;
+    }
+    this.waitingStep = null;
+    if (size === 'hop' && this.options.fetches?.(this.us, direction) === true) {
+      this.waitingStep = direction;
+      return;
+    }
+    const fromUs = this.us;
+    // A sentence is told from the start of its message, and a step stands in the middle: who has read it by then wants the next one.
+    if (size === 'storyStep' && direction === 1)
+      this.move(Math.max(fromUs, storyStepAt(this.storySteps, fromUs)?.standUs ?? 0));
+    const next = stepFrom(this.stepPoints(size), this.us, direction);
+    if (next === undefined) {
+      if (direction === 1 && (size !== 'storyStep' || this.goesOn())) this.searchAhead(size);
+      else this.changed();
+      return;
+    }
+    this.lastStep = { fromUs, toUs: next, key: `${direction}${size}` };
+    this.ambient = false;
+    this.seek(next);
+  }
+
+  /** Something was done, and the trace does not know of it yet. */
+  get awaitsAnswer(): boolean {
+    return this.frozen;
+  }
+
+  /** The messages that a step was waiting for are there. */
+  fetched(): void {
+    if (this.waitingStep !== null) this.step(this.waitingStep, 'hop');
+  }
+
+  private stepPoints(size: StepSize): readonly number[] {
+    if (size === 'hop') return this.shown.stepPoints();
+    if (size === 'request') return requestPoints(this.options.trace);
+    const own = this.storySteps.map((storyStep) => storyStep.standUs);
+    const beside = this.options.besideStorySteps?.() ?? NO_STORY_STEPS;
+    return beside.length === 0
+      ? own
+      : [...own, ...beside.map((storyStep) => storyStep.standUs)].sort((a, b) => a - b);
+  }
+
+  private get awaits(): boolean {
+    return this.options.awaits?.() ?? false;
+  }
+
+  private get storySteps(): readonly StoryStep[] {
+    return this.options.storySteps?.() ?? NO_STORY_STEPS;
+  }
+
+  /** Whether more will be told behind the last beat: a demo knows by itself; else what was asked for has either come true or not yet. */
+  private goesOn(): boolean {
+    const told = this.options.onward?.() ?? null;
+    const ending = storyStepAt(this.storySteps, this.us)?.ending;
+    return told ?? (ending !== 'done' && ending !== 'refused');
+  }
+
+  toBookmark(direction: 1 | -1): void {
+    const found = stepFrom(this.marks(), this.us, direction);
+    if (found !== undefined) this.seek(found);
+  }
+
+  private marks(): readonly number[] {
+    const own = this.options.ownMarks?.() ?? [];
+    return [...bookmarksOf(this.options.trace).map((mark) => mark.atUs), ...own].sort((a, b) => a - b);
+  }
+
+  /** Another telling: what was stepped by the old one is no way back in the new. */
+  told(): void {
+    this.lastStep = null;
+    this.changed();
+  }
+
+  home(): void {
+    this.seek(0);
+  }
+
+  /** To the latest instant that was shown; if it is there already, one step on. */
+  end(): void {
+    if (Math.floor(this.us) < Math.floor(this.playedToUs)) this.seek(this.playedToUs);
+    else this.step(1, 'storyStep');
+  }
+
+  setPace(change: {
+    readonly mode?: PaceMode;
+    readonly hopInSeconds?: number;
+    readonly speed?: number;
+  }): void {
+    if (change.mode !== undefined) this.mode = change.mode;
+    if (change.speed !== undefined) this.speed = change.speed;
+    if (change.hopInSeconds !== undefined && change.hopInSeconds !== this.hopInSeconds) {
+      this.hopInSeconds = change.hopInSeconds;
+      this.shown.setHop(change.hopInSeconds);
+    }
+    this.changed();
+  }
+
+  /** The pace map of the foreground: for the timeline and its ⏩ marks. */
+  get paceMap(): PaceMap {
+    return this.shown.pace;
+  }
+
+  /** True while "next" looks for something to show in a future that is still computed. */
+  get isSearching(): boolean {
+    return this.searching !== null;
+  }
+
+  /** The engine answered a `run`. */
+  ran(): void {
+    this.running = false;
+    const grew = this.options.trace.frontierUs > this.askedAtUs;
+    if (grew && this.searching === null) this.wantMore();
+    if (this.searching === null) return;
+    if (grew || this.frozen) this.goOnSearching(this.searching);
+    else this.endSearch();
+  }
+
+  /** Another branch, or a new world: stands still at `us`. */
+  place(us: number, playedToUs: number): void {
+    this.us = us;
+    this.playedToUs = playedToUs;
+    this.waitingStep = null;
+    this.lastStep = null;
+    this.ambient = false;
+    this.running = false;
+    this.frozen = false;
+    this.chunkInUs = CHUNK_MIN_IN_US;
+    this.changed();
+  }
+
+  /** An action at the playhead opened the future again. */
+  acted(): void {
+    this.running = false;
+    this.ambient = false;
+    this.searching = null;
+    this.waitingStep = null;
+    this.lastStep = null;
+    this.chunkInUs = CHUNK_MIN_IN_US;
+    this.playedToUs = this.us;
+    this.frozen = true;
+  }
+
+  /** The engine answered the action: time may go on. */
+  answered(): void {
+    this.frozen = false;
+    this.wantMore();
+  }
+
+  private schedule(): void {
+    if (this.stopFrame !== null) return;
+    this.stopFrame = this.options.frames.request((nowInMs) => {
+      this.stopFrame = null;
+      if (!this.playing) return;
+      const seconds = Math.min(0.1, Math.max(0, (nowInMs - this.lastMs) / 1000));
+      this.lastMs = nowInMs;
+      this.advance(seconds);
+      this.schedule();
+    });
+  }
+
+  /** Plays for so many human seconds. Public for tests and films. */
+  advance(seconds: number): void {
+    if (this.frozen) return;
+    this.shown.layNew();
+    this.wantMore();
+    this.chooseAmbient();
+    const target = this.targetAfter(seconds);
+    if (target <= this.us) return;
+    this.playedSeconds += seconds;
+    const stopUs = this.options.stopBetween?.(this.us, target) ?? null;
+    this.move(stopUs ?? target);
+    if (stopUs === null) this.changed();
+    else this.pause();
+  }
+
+  private targetAfter(seconds: number): number {
+    const { frontierUs } = this.options.trace;
+    if (this.mode === 'ratio') return Math.min(frontierUs, this.us + seconds * this.speed * 1_000_000);
+    if (this.ambient)
+      return this.targetBy(this.shown.ambientPaceAt(this.us), this.us, seconds * this.speed, frontierUs);
+    // Quiet time is entered only when it is known what ends it: otherwise the playhead would run away with the frontier.
+    const limitUs = Math.min(frontierUs, this.shown.foregroundEndUs);
+    const read = advanceAtReadingPace(
+      {
+        storySteps: this.storySteps,
+        secondsOf: (storyStep) => (this.options.secondsOf?.(storyStep) ?? 0) * this.hopInSeconds,
+        pace: this.shown.pace,
+        knownUs: frontierUs,
+        quiet: frontierUs - this.us >= this.idleAfterInUs(),
+      },
+      this.us,
+      seconds * this.speed,
+    );
+    return read.rest > 0 ? this.targetBy(this.shown.pace, read.us, read.rest, limitUs) : read.us;
+  }
+
+  private targetBy(pace: PaceMap, fromUs: number, seconds: number, limitUs: number): number {
+    return Math.min(limitUs, Math.max(fromUs, pace.toUs(pace.toSeconds(fromUs) + seconds)));
+  }
+
+  private chooseAmbient(): void {
+    const next = this.shown.nextForeground(this.us);
+    const quietInUs = this.options.trace.frontierUs - this.us;
+    const nothing = next === undefined && this.shown.foregroundEndUs <= this.us;
+    const idle = nothing && quietInUs >= this.idleAfterInUs();
+    if (idle !== this.ambient && (idle || next !== undefined)) {
+      this.ambient = idle;
+    }
+  }
+
+  private idleAfterInUs(): number {
+    if (this.awaits) return SEARCH_MAX_IN_US.storyStep;
+    return this.shown.hasFaults(this.us) ? IDLE_AFTER_FAULT_IN_US : IDLE_AFTER_IN_US;
+  }
+
+  /** Keeps the engine ahead of the playhead by enough hops, or by enough quiet. */
+  private wantMore(): void {
+    if (this.running || this.frozen) return;
+    const trace = this.options.trace;
+    const aheadInUs = trace.frontierUs - this.us;
+    const hops = foregroundHopsAfter(trace, this.us, HOPS_AHEAD);
+    const needInUs =
+      this.mode === 'ratio' ? Math.max(2_000_000, this.speed * 2_000_000) : this.idleAfterInUs();
+    const enough =
+      this.searching === null
+        ? (hops >= HOPS_AHEAD && this.knowsNextStoryStep()) || aheadInUs >= needInUs + CHUNK_MIN_IN_US
+        : aheadInUs >= SEARCH_MAX_IN_US[this.searching];
+    if (enough) return;
+    // What is told next may be minutes away, whatever messages lie between.
+    const isNear = hops > 0 && !this.awaits && this.searching !== 'storyStep';
+    this.chunkInUs = isNear ? CHUNK_MIN_IN_US : Math.min(CHUNK_MAX_IN_US, this.chunkInUs * 2);
+    this.running = true;
+    this.askedAtUs = trace.frontierUs;
+    const missingInUs = this.searching === null ? needInUs + CHUNK_MIN_IN_US - aheadInUs : this.chunkInUs;
+    const spanInUs = Math.max(CHUNK_MIN_IN_US, Math.min(this.chunkInUs, Math.ceil(missingInUs)));
+    this.options.run(trace.frontierUs + spanInUs, EVENTS_MAX);
+  }
+
+  /** While a beat is told, the next one must be known: it says how long this one may last. */
+  private knowsNextStoryStep(): boolean {
+    const last = this.storySteps.at(-1);
+    return last === undefined || last.atUs > this.us || last.ending !== undefined;
+  }
+
+  private searchAhead(size: StepSize): void {
+    this.searching = size;
+    this.wantMore();
+    if (!this.running && !this.frozen) this.endSearch();
+    this.changed();
+  }
+
+  private goOnSearching(size: StepSize): void {
+    const after = stepFrom(this.stepPoints(size), this.us, 1);
+    if (after !== undefined) {
+      this.searching = null;
+      this.ambient = false;
+      this.lastStep = { fromUs: this.us, toUs: after, key: `1${size}` };
+      this.seek(after);
+      return;
+    }
+    this.wantMore();
+    // Between an act and its answer nothing is known of the future: the answer starts the engine again.
+    if (this.running || this.frozen) return;
+    this.endSearch();
+    this.changed();
+  }
+
+  private endSearch(): void {
+    this.searching = null;
+    this.options.nothingFound?.(this.options.trace.frontierUs - this.us);
+  }
+
+  private move(us: number): void {
+    this.us = us;
+    if (us > this.playedToUs) this.playedToUs = us;
+  }
+
+  private traceChanged(): void {
+    this.shown.layNew();
+    this.changed();
+  }
+
+  private changed(): void {
+    for (const listen of this.listeners) listen();
+  }
+}
+
+function foregroundHopsAfter(trace: TraceWindow, us: number, max: number): number {
+  let count = 0;
+  for (
+    let i = countUpTo(trace.foreground, us, (event) => event.atUs);
+    i < trace.foreground.length && count < max;
+    i += 1
+  ) {
+    if (trace.foreground[i]?.kind === 'hop') count += 1;
+  }
+  return count;
+}

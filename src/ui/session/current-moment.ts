@@ -1,0 +1,52 @@
+/** Builds the record of the moment at the playhead. */
+import type { SessionRecord } from '../../protocol/action.ts';
+import { userBookmarksOnBranch } from './user-bookmark-list.ts';
+import type { Session } from './session.ts';
+import {
+  INSTANT_MAX_US,
+  type MomentRecord,
+  type MomentView,
+  toMomentRecord,
+} from '../storage/link/moment-record.ts';
+import { localProvenance } from '../storage/link/run-fingerprint.ts';
+import { UnreadableLinkError } from '../storage/link/unreadable-link-error.ts';
+
+/** The playhead's instant on the current branch, as a record; what is `given` stands in it instead of what the session says. Throws Unreadable when nobody could open it. */
+export async function currentMomentRecord(
+  session: Session,
+  given: Partial<Pick<MomentView, 'by' | 'branch' | 'atUs' | 'inside'>> = {},
+): Promise<MomentRecord> {
+  const { clusters, trace, playhead } = session;
+  const atUs = given.atUs ?? Math.floor(playhead.us);
+  const playedToUs = Math.min(Math.floor(playhead.playedToUs), INSTANT_MAX_US);
+  const record = await branchRecord(session);
+  const { state } = session;
+  const view = {
+    atUs,
+    playedToUs,
+    branch: state.branches.find(({ id }) => id === state.branch)?.name ?? state.branch,
+    marks: userBookmarksOnBranch(state),
+    moves: state.arrangement.moves,
+    made: localProvenance(clusters.wholeOf(trace), atUs),
+    depth: state.depth,
+    locale: state.locale,
+    lesson: state.lesson,
+    inside: state.inside,
+    ...given,
+  };
+  const endUs = Math.max(atUs, record.journal.at(-1)?.atUs ?? 0);
+  if (endUs > INSTANT_MAX_US)
+    throw new UnreadableLinkError({ code: 'share.late', params: { most: INSTANT_MAX_US } });
+  return toMomentRecord(record, view);
+}
+
+/** What was done on the current branch, and in which world. */
+export function branchRecord(session: Session): Promise<SessionRecord & { readonly version: 1 }> {
+  return new Promise((done) => {
+    session.ask({ kind: 'record' }, (update) => {
+      if (update.kind !== 'record' || update.record.version !== 1) return false;
+      done(update.record);
+      return true;
+    });
+  });
+}

@@ -1,9 +1,0 @@
-import type { EventId } from '../../../protocol/ids.ts';
-
-/** An extension point that the cycle reached, and for how long it stayed. */
-export interface Mark {
-  readonly point: string;
-  readonly atUs: number;
-  readonly untilUs: number;
-  readonly event: EventId;
-}

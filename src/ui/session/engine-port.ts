@@ -1,0 +1,12 @@
+/** The message interface between the page and the engine. */
+import type { Command } from '../../protocol/command.ts';
+import type { Update } from '../../protocol/update.ts';
+
+/** The way to the engine: commands down, updates up, no promises. */
+export interface EnginePort {
+  readonly post: (command: Command) => void;
+  /** Only one listener: the session. */
+  readonly onUpdate: (listen: (update: Update) => void) => void;
+  /** Ends the engine, however stuck it is, and makes an empty one; what it was doing is lost. */
+  readonly respawn: () => void;
+}

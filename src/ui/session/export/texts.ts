@@ -1,7 +1,0 @@
-/** What is said in things that are taken home, and in their sheet, in both languages: no other part of the page needs it. */
-import english from '../../kit/i18n/en/take-home.json';
-import chinese from '../../kit/i18n/zh-CN/take-home.json';
-import { learnTexts } from '../../kit/catalog.ts';
-
-learnTexts('en', english);
-learnTexts('zh-CN', chinese);

@@ -1,0 +1,95 @@
+import type { ExternalMessage } from '../../../protocol/external-client.ts';
+import type { Session } from '../session.ts';
+import { type ExternalCall, headerOf } from './external-call.ts';
+import { ExternalCalls } from './external-calls.ts';
+import { BridgeConnection } from './bridge-connection.ts';
+import { type ExternalCommand, terminalStore } from './terminal-state.ts';
+
+const COMMANDS_MAX = 8;
+const BANNER = 'terminal';
+
+/** Opens the page to the kubectl of a real terminal, by way of the server that served it. `path` is where that server's door is. */
+export function connectTerminal(session: Session, path: string): void {
+  const calls = new ExternalCalls({
+    session,
+    say: (word) => line.say(word),
+    isHidden: () => document.visibilityState === 'hidden',
+    told: noteAnswer,
+    waits: sayWaiting(session),
+  });
+  const line = new BridgeConnection({
+    path,
+    lost: () => {
+      calls.endAll();
+      terminalStore.setState({ link: 'lost' });
+    },
+    hear: (order) => {
+      switch (order.kind) {
+        case 'welcome':
+          return terminalStore.setState({ link: 'connected', lines: order.lines });
+        case 'request':
+          return noteRequest(calls.take(order.call, order.request), session);
+        case 'hang-up':
+          return calls.hangUp(order.call);
+        case 'tick':
+          return calls.tick();
+        case 'elsewhere':
+          calls.endAll();
+          return terminalStore.setState({ link: 'elsewhere' });
+      }
+    },
+  });
+  // The page that was used last is the one that a person means.
+  for (const used of ['focus', 'pointerdown', 'keydown'])
+    window.addEventListener(used, () => void line.open(), { capture: true });
+  void line.open();
+}
+
+const requestOf = ({ request }: ExternalCall) => `${request.method} ${request.uri}`;
+const runOf = (call: ExternalCall) => headerOf(call, 'kubectl-session') || String(call.call);
+
+function noteRequest(call: ExternalCall, session: Session): void {
+  const run = runOf(call);
+  const { commands } = terminalStore.getState();
+  const known = commands.find((command) => command.run === run);
+  // What a command changes says more of it than what it looks up before and after.
+  const isAside = call.request.method === 'GET' && known !== undefined && !known.request.startsWith('GET');
+  const command: ExternalCommand = {
+    run,
+    name: headerOf(call, 'kubectl-command') || requestOf(call),
+    atUs: known?.atUs ?? Math.floor(session.playhead.us),
+    requests: (known?.requests ?? 0) + 1,
+    request: isAside ? known.request : requestOf(call),
+    code: isAside ? known.code : '',
+  };
+  const others = commands.filter((other) => other !== known);
+  terminalStore.setState({ commands: [command, ...others].slice(0, COMMANDS_MAX) });
+}
+
+function noteAnswer(call: ExternalCall, message: ExternalMessage | 'gone'): void {
+  if (message !== 'gone' && message !== null && message.kind !== 'response') return;
+  const code = message === 'gone' || message === null ? 'gone' : String(message.code);
+  const commands = terminalStore
+    .getState()
+    .commands.map((command) =>
+      command.run === runOf(call) && command.request === requestOf(call) ? { ...command, code } : command,
+    );
+  terminalStore.setState({ commands });
+}
+
+/** Whoever has paused should know that somebody waits for time to go on. Said once for each request: a closed banner stays closed. */
+function sayWaiting(session: Session): (call: ExternalCall | null) => void {
+  let said: ExternalCall | null = null;
+  return (call) => {
+    if (call === said) return;
+    said = call;
+    if (call === null) return session.unsay(BANNER);
+    const command = headerOf(call, 'kubectl-command') || requestOf(call);
+    session.say({
+      id: BANNER,
+      tone: 'note',
+      text: { code: 'terminal.waits', params: { command } },
+      back: { label: { code: 'transport.play' }, go: () => session.playhead.play() },
+    });
+  };
+}

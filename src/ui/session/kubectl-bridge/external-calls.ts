@@ -1,0 +1,261 @@
+/**
+ * Runs requests from real clients as session actions, and responds when the playhead reaches the response.
+ */
+import type { Action } from '../../../protocol/action.ts';
+import type { NoteEvent } from '../../../protocol/trace.ts';
+import {
+  endsExchange,
+  type ExternalMessage,
+  type TabToServerMessage,
+} from '../../../protocol/external-client.ts';
+import type { BranchInfo, ExternalResponse } from '../../../protocol/update.ts';
+import type { Session } from '../session.ts';
+import { type ExternalCall, clientOf, newExternalCall } from './external-call.ts';
+import { ResponseIndex } from './response-index.ts';
+
+const SECOND_IN_US = 1_000_000;
+
+type OutsideAction = Extract<Action, { readonly kind: 'http' | 'http-cancel' }>;
+
+export interface ExternalCallsOptions {
+  readonly session: Session;
+  readonly say: (word: TabToServerMessage) => void;
+  /** Nobody sees the page: it gets no frames, and nothing on it plays. */
+  readonly isHidden: () => boolean;
+  /** What a client was told; `gone`: the world that it asked is not shown any more. */
+  readonly told: (call: ExternalCall, message: ExternalMessage | 'gone') => void;
+  /** The first held call whose answer has not begun, while time stands still; null if none waits for that. */
+  readonly waits: (call: ExternalCall | null) => void;
+}
+
+/**
+ * Requests of real clients as acts of the session. Each is done at the playhead, and its answer goes out when the playhead passes the note that tells of it: who steps
+ * through a request holds the client. What the client has heard must be true of what is shown: when that is undone or left, the call ends.
+ */
+export class ExternalCalls {
+  private readonly options: ExternalCallsOptions;
+  private readonly handedOut: ResponseIndex;
+  private calls: readonly ExternalCall[] = [];
+  /** Clients that lost a call because the page went back. They ask again by themselves, and nobody wants another future made of that. */
+  private readonly leftBehind = new Set<string>();
+  /** What they ask until time has come again as far as it was. */
+  private postponed: readonly ExternalCall[] = [];
+  private lastId = 0;
+  private branches: readonly BranchInfo[] = [];
+  private branch = '';
+  /** One request after the other: an act drops whatever lies behind it, also what was just asked. */
+  private turn: Promise<void> = Promise.resolve();
+  /** An act that the engine has not taken yet. Whatever lies behind its instant will be dropped: nobody is told of it any more. */
+  private acting: {
+    readonly action: OutsideAction;
+    readonly atUs: number;
+    readonly taken: () => void;
+  } | null = null;
+  private isAsking = false;
+  private hasPlayed = false;
+
+  constructor(options: ExternalCallsOptions) {
+    this.options = options;
+    const { session } = options;
+    this.handedOut = new ResponseIndex(session.trace);
+    session.playhead.subscribe(() => this.look());
+    session.store.subscribe(({ branches, branch, engine }) => {
+      if (engine === 'broken') this.endAll();
+      else if (branches !== this.branches || branch !== this.branch) this.readJournal(branches, branch);
+    });
+  }
+
+  take(number: number, request: ExternalCall['request']): ExternalCall {
+    const call = newExternalCall(number, this.nextId(), request);
+    this.calls = [...this.calls, call];
+    if (call.isHeld && this.isBack() && this.leftBehind.has(clientOf(call)))
+      this.postponed = [...this.postponed, call];
+    else this.turn = this.turn.then(() => this.put(call));
+    return call;
+  }
+
+  /** The client has closed its connection. The world hears of it, unless the page shows an earlier instant: going on there would be another future. */
+  hangUp(number: number): void {
+    const call = this.calls.find((one) => one.call === number);
+    if (call === undefined) return;
+    call.hasHungUp = true;
+    if (call.atUs < 0) return;
+    this.drop(call);
+    this.turn = this.turn.then(async () => {
+      if (!this.isBack()) await this.act({ kind: 'http-cancel', request: call.id });
+    });
+  }
+
+  /** The server is gone, and all clients with it. */
+  endAll(): void {
+    const { calls } = this;
+    this.calls = [];
+    this.acting?.taken();
+    for (const call of calls) this.options.told(call, 'gone');
+    this.options.waits(null);
+  }
+
+  /** A second has passed on the clocks of those who wait. */
+  tick(): void {
+    const { playhead } = this.options.session;
+    if (this.options.isHidden() && playhead.playing) playhead.seek(playhead.us + SECOND_IN_US);
+  }
+
+  /** The page shows an instant before the latest that was seen. */
+  private isBack(): boolean {
+    const { us, playedToUs } = this.options.session.playhead;
+    return Math.floor(us) < Math.floor(playedToUs);
+  }
+
+  private nextId(): number {
+    const known = this.options.session.state.branches.flatMap(({ journal }) =>
+      journal.map(({ action }) => (action.kind === 'http' ? action.request.id : 0)),
+    );
+    this.lastId = known.reduce((a, b) => Math.max(a, b), this.lastId) + 1;
+    return this.lastId;
+  }
+
+  private async put(call: ExternalCall): Promise<void> {
+    if (call.hasHungUp || !this.calls.includes(call)) return this.drop(call);
+    if (this.options.session.state.engine === 'broken') return this.leave(call);
+    await this.act({ kind: 'http', request: { id: call.id, ...call.request } });
+    if (call.hasHungUp) this.hangUp(call.call);
+  }
+
+  /** A typed line sets time going. Who has paused waits for the next step, and so does the client; a page that never played was not paused by anybody. */
+  private async act(action: OutsideAction): Promise<void> {
+    const { playhead } = this.options.session;
+    const isPaused = this.hasPlayed && !playhead.playing;
+    const isTaken = new Promise<void>((taken) => {
+      this.acting = { action, atUs: Math.floor(playhead.us), taken };
+    });
+    await this.options.session.act(action);
+    if (isPaused) playhead.pause();
+    await isTaken;
+    this.acting = null;
+    this.look();
+  }
+
+  /** Finds the calls in the journal of the branch that is shown; what was there and is not any more was undone, or left. */
+  private readJournal(branches: readonly BranchInfo[], branch: string): void {
+    this.branches = branches;
+    this.branch = branch;
+    if (this.calls.length === 0 && this.acting === null) return;
+    const made = new Map<number, number>();
+    for (const { atUs, action } of branches.find(({ id }) => id === branch)?.journal ?? []) {
+      if (action.kind === 'http') made.set(action.request.id, atUs);
+      if (this.acting !== null && isSame(action, this.acting.action)) this.acting.taken();
+    }
+    for (const call of this.calls) {
+      const atUs = made.get(call.id);
+      if (atUs === undefined && call.atUs >= 0) this.leave(call);
+      else if (atUs !== undefined && call.atUs < 0) call.atUs = atUs;
+    }
+  }
+
+  private look(): void {
+    const { session, waits } = this.options;
+    const { playhead, trace } = session;
+    this.hasPlayed ||= playhead.playing;
+    const isUp = session.state.engine === 'ready' || session.state.engine === 'busy';
+    if (this.calls.length === 0 || !isUp) return;
+    const made = this.calls.filter((call) => call.atUs >= 0);
+    this.handedOut.read(Math.min(...made.map((call) => call.atUs)));
+    for (const call of made) {
+      const isBefore = playhead.us < call.atUs;
+      if ((isBefore && call.wasSeen) || this.isUntrue(call, trace.frontierUs)) this.leave(call);
+      call.wasSeen ||= !isBefore;
+    }
+    this.catchUp();
+    this.hurry();
+    this.handOut();
+    const waiting = playhead.playing
+      ? undefined
+      : this.calls.find((call) => call.isHeld && call.given === 0 && !call.hasHungUp);
+    waits(waiting ?? null);
+  }
+
+  private catchUp(): void {
+    if (this.leftBehind.size === 0 || this.isBack()) return;
+    this.leftBehind.clear();
+    for (const call of this.postponed) this.turn = this.turn.then(() => this.put(call));
+    this.postponed = [];
+  }
+
+  /** The last that the client has heard did not happen here. */
+  private isUntrue(call: ExternalCall, frontierUs: number): boolean {
+    if (call.given === 0) return false;
+    const last = this.handedOut.of(call.id)[call.given - 1];
+    return last === undefined ? frontierUs > call.givenAtUs : last.atUs !== call.givenAtUs;
+  }
+
+  /** Nobody sees the messages on their way: whoever waits for an answer gets it as soon as there is one. */
+  private hurry(): void {
+    const { session, isHidden } = this.options;
+    const { playhead } = session;
+    if (!playhead.playing || !isHidden()) return;
+    for (const call of this.calls) {
+      const first = call.given === 0 ? this.handedOut.of(call.id)[0] : undefined;
+      if (first !== undefined && first.atUs > playhead.us) return playhead.seek(first.atUs);
+    }
+  }
+
+  private due(): readonly NoteEvent[] {
+    const us = Math.min(this.options.session.playhead.us, this.acting?.atUs ?? Number.POSITIVE_INFINITY);
+    return this.calls.flatMap((call) =>
+      this.handedOut
+        .of(call.id)
+        .slice(call.given)
+        .filter((note) => !call.isHeld || note.atUs <= us),
+    );
+  }
+
+  /** Asks the engine for what is due; whatever comes due meanwhile is asked for next. */
+  private handOut(): void {
+    if (this.isAsking) return;
+    const due = this.due();
+    if (due.length === 0) return;
+    this.isAsking = true;
+    const asked = new Map(due.map((note) => [note.id, note]));
+    this.options.session.ask({ kind: 'outside', events: [...asked.keys()] }, (update) => {
+      // An engine that was replaced does not answer any more.
+      if (update.kind !== 'outside' && update.kind !== 'started') return false;
+      this.isAsking = false;
+      if (update.kind === 'started') return true;
+      // An act may have come between: then another message can stand at that number.
+      const meant = update.answers.filter(
+        ({ event, request }) => Number(asked.get(event)?.params['request']) === request,
+      );
+      for (const answer of meant) this.give(answer, asked.get(answer.event)?.atUs ?? 0);
+      if (meant.length > 0) this.handOut();
+      return true;
+    });
+  }
+
+  private give({ request, message }: ExternalResponse, atUs: number): void {
+    const call = this.calls.find((one) => one.id === request);
+    if (call === undefined) return;
+    call.given += 1;
+    call.givenAtUs = atUs;
+    if (endsExchange(message)) this.drop(call);
+    this.options.say({ call: call.call, message });
+    this.options.told(call, message);
+  }
+
+  private leave(call: ExternalCall): void {
+    this.drop(call);
+    this.leftBehind.add(clientOf(call));
+    this.options.say({ call: call.call, gone: true });
+    this.options.told(call, 'gone');
+  }
+
+  private drop(call: ExternalCall): void {
+    this.calls = this.calls.filter((one) => one !== call);
+    if (this.calls.length === 0) this.options.waits(null);
+  }
+}
+
+function isSame(a: Action, b: OutsideAction): boolean {
+  if (a.kind === 'http') return b.kind === 'http' && a.request.id === b.request.id;
+  return a.kind === 'http-cancel' && b.kind === 'http-cancel' && a.request === b.request;
+}

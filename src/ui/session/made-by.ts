@@ -1,7 +1,0 @@
-/** Who made a moment, and what came of the run there: enough to tell whether it comes out the same here. */
-export interface MadeBy {
-  /** Release of Kube Orrery. */
-  readonly release: string;
-  /** Fingerprint of the run up to the moment (link/run-print.ts). */
-  readonly run: string;
-}

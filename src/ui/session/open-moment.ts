@@ -1,0 +1,43 @@
+import type { Session } from './session.ts';
+import type { SharedMoment } from '../storage/shared-moment.ts';
+import { compareRun } from '../storage/link/compare-run.ts';
+import type { UnreadableLinkError } from '../storage/link/unreadable-link-error.ts';
+
+/** What could not be opened, until its sheet is closed. */
+const unread = new WeakMap<Session, UnreadableLinkError>();
+
+export const linkErrorOf = (session: Session): UnreadableLinkError | null => unread.get(session) ?? null;
+
+export function showLinkError(session: Session, problem: UnreadableLinkError | null): void {
+  if (problem === null) unread.delete(session);
+  else {
+    unread.set(session, problem);
+    session.set({ overlay: 'share' });
+  }
+}
+
+/** Opens a moment in a page that shows something else. */
+export async function openMoment(session: Session, moment: SharedMoment): Promise<void> {
+  session.set({ overlay: null });
+  await session.openShared(moment);
+  await compareRuns(session, moment);
+}
+
+/** Says so when the run came out otherwise than where the moment was shared. */
+export async function compareRuns(session: Session, { saved, made }: SharedMoment): Promise<void> {
+  if (made === undefined) return;
+  await standing(session);
+  compareRun(session, session.clusters.wholeOf(session.trace), saved.place.playheadUs, made);
+}
+
+/** Resolves when the session stands at its first picture. */
+function standing(session: Session): Promise<void> {
+  if (session.state.engine === 'ready') return Promise.resolve();
+  return new Promise((done) => {
+    const stop = session.store.subscribe(({ engine }) => {
+      if (engine !== 'ready') return;
+      stop();
+      done();
+    });
+  });
+}

@@ -1,0 +1,125 @@
+/** Derives a session's branches from its steps, without running the engine. */
+import type { SessionStep } from '../../protocol/action.ts';
+
+/** One branch: when something was done on it, and what undo and redo lead to. */
+interface Line {
+  readonly id: string;
+  acts: readonly number[];
+  readonly inherited: number;
+  undone: readonly number[];
+  readonly left?: Line;
+  begunHere?: Line | undefined;
+}
+
+/** What came of the steps of a session. */
+export interface BranchRegistry {
+  /** Branch that is current at the end. */
+  readonly current: string;
+  readonly branches: readonly string[];
+  /** How many branches were ever made: the next one is called after this number plus one. */
+  readonly made: number;
+  /** The steps that changed something, each with the branch that was current behind it. */
+  readonly taken: readonly { readonly step: SessionStep; readonly current: string }[];
+}
+
+/**
+ * Keeps book of the branches that steps make, by the rules of the engine's host (`worker/branches.ts`), without computing any of them: the page
+ * must know what a branch will be called before an engine has run the session.
+ */
+export function branchRegistryOf(steps: readonly SessionStep[]): BranchRegistry {
+  const book = new BranchRegistryBuilder();
+  const taken: { readonly step: SessionStep; readonly current: string }[] = [];
+  for (const step of steps) if (book.take(step)) taken.push({ step, current: book.current.id });
+  return { current: book.current.id, branches: book.lines.map(({ id }) => id), made: book.made, taken };
+}
+
+class BranchRegistryBuilder {
+  made = 1;
+  current: Line = { id: 'main', acts: [], inherited: 0, undone: [] };
+  lines: readonly Line[] = [this.current];
+
+  /** Answers whether the step changes anything. */
+  take(step: SessionStep): boolean {
+    switch (step.kind) {
+      case 'act':
+        this.act(step.atUs, step.playedToUs);
+        return true;
+      case 'begin':
+        this.open({ acts: [], inherited: 0, left: this.current });
+        return true;
+      case 'fork':
+        this.fork(step.atUs);
+        return true;
+      case 'undo':
+        return this.undo();
+      case 'redo':
+        return this.redo();
+      default:
+        return this.change(step);
+    }
+  }
+
+  private open(line: Pick<Line, 'acts' | 'inherited' | 'left'>): void {
+    this.made += 1;
+    this.current = { ...line, id: `branch-${this.made}`, undone: [] };
+    this.lines = [...this.lines, this.current];
+  }
+
+  private fork(atUs: number): void {
+    const acts = this.current.acts.filter((us) => us <= atUs);
+    this.open({ acts, inherited: acts.length });
+  }
+
+  private act(atUs: number, playedToUs: number): void {
+    const acts = this.current.acts.filter((us) => us <= atUs);
+    if (atUs < playedToUs) this.fork(atUs);
+    this.current.acts = [...acts, atUs];
+    this.current.undone = [];
+    this.current.begunHere = undefined;
+  }
+
+  private undo(): boolean {
+    const line = this.current;
+    const last = line.acts.length > line.inherited ? line.acts.at(-1) : undefined;
+    if (last !== undefined) {
+      line.acts = line.acts.slice(0, -1);
+      line.undone = [last, ...line.undone];
+      return true;
+    }
+    const { left } = line;
+    if (left === undefined || !this.lines.includes(left)) return false;
+    left.begunHere = line;
+    this.lines = this.lines.filter((other) => other !== line);
+    this.current = left;
+    return true;
+  }
+
+  private redo(): boolean {
+    const line = this.current;
+    const [next, ...rest] = line.undone;
+    if (next !== undefined) {
+      line.acts = [...line.acts.filter((us) => us <= next), next];
+      line.undone = rest;
+      return true;
+    }
+    const { begunHere } = line;
+    if (begunHere === undefined) return false;
+    line.begunHere = undefined;
+    this.lines = [...this.lines, begunHere];
+    this.current = begunHere;
+    return true;
+  }
+
+  private change(
+    step: Extract<SessionStep, { kind: 'switch-branch' | 'rename-branch' | 'delete-branch' }>,
+  ): boolean {
+    const line = this.lines.find(({ id }) => id === step.branch);
+    if (line === undefined) return false;
+    if (step.kind === 'switch-branch') this.current = line;
+    if (step.kind !== 'delete-branch') return true;
+    if (this.lines.length === 1) return false;
+    this.lines = this.lines.filter((other) => other !== line);
+    if (this.current === line) this.current = this.lines[0] as Line;
+    return true;
+  }
+}

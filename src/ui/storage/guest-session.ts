@@ -1,0 +1,13 @@
+/** Wraps a shared moment as a guest session, which never replaces the user's own. */
+import { Hasher, hashToHex } from '../../base/hashing/hash.ts';
+import type { SavedSession } from './journal.ts';
+import type { SharedMoment } from './shared-moment.ts';
+
+/** The session of a shared moment, marked as a guest: it never takes the place of the person's own. */
+export function guestSessionOf({ saved }: SharedMoment): SavedSession {
+  const { seed, preset, playheadUs, arrangement } = saved.place;
+  const hasher = new Hasher();
+  hasher.text(JSON.stringify([seed, preset, playheadUs, saved.steps]));
+  if (arrangement !== undefined) hasher.text(JSON.stringify(arrangement.moves));
+  return { ...saved, place: { ...saved.place, guest: hashToHex(hasher.value()) } };
+}

@@ -1,0 +1,79 @@
+/** Encodes a moment as a URL hash or a file, and decodes it again. */
+import { Hasher, hashToHex } from '../../../base/hashing/hash.ts';
+import type { SharedMoment } from '../shared-moment.ts';
+import type { Fields } from './fields.ts';
+import { parseMomentRecord } from './moment-record.ts';
+import { inflateText, deflateText } from './compress.ts';
+import { UnreadableLinkError } from './unreadable-link-error.ts';
+
+const VERSION = 1;
+/** Two thousand acts need a quarter of it. */
+export const URL_LENGTH_MAX = 32_768;
+/** A squeezed text of that length may hold a thousand times as much; nobody's moment does. */
+const TEXT_BYTES_MAX = 2_000_000;
+const LOG_MAX = 20_000;
+const CHECK_LENGTH = 6;
+
+/** Tells what was changed on the way from what lost its end. */
+function checksumOf(data: string): string {
+  const hasher = new Hasher();
+  hasher.text(data);
+  return hashToHex(hasher.value()).slice(-CHECK_LENGTH);
+}
+
+/** The part behind `#` that holds a moment: `v1.`, the squeezed record, a point, a check. */
+export async function encodeMomentHash(record: Fields): Promise<string> {
+  const data = await deflateText(JSON.stringify(record));
+  return `v${VERSION}.${data}.${checksumOf(data)}`;
+}
+
+/** Reads the part behind `#`. Null if it never was a moment; throws Unreadable with the reason if it was one. */
+export async function decodeMomentHash(hash: string): Promise<SharedMoment | null> {
+  const [, version, rest = ''] = /^#?v(\d{1,4})\.(.*)$/s.exec(hash) ?? [];
+  if (version === undefined) return null;
+  if (rest.length > URL_LENGTH_MAX)
+    throw new UnreadableLinkError({
+      code: 'share.bad.long',
+      params: { length: rest.length, most: URL_LENGTH_MAX },
+    });
+  // Mail programs break long addresses, and what ends a sentence sticks to them.
+  const [data = '', check = ''] = (/^[\w.-]*/.exec(rest.replaceAll(/%20|\s/g, '')) ?? [''])[0].split('.');
+  const { text, end } = await inflateText(data, TEXT_BYTES_MAX);
+  const log = text.slice(0, LOG_MAX);
+  if (Number(version) > VERSION) throw new UnreadableLinkError({ code: 'share.bad.newer' }, log);
+  if (end === 'too-much') throw new UnreadableLinkError({ code: 'share.bad.swollen' }, log);
+  if (check.length < CHECK_LENGTH) throw new UnreadableLinkError({ code: 'share.bad.torn' }, log);
+  if (end === 'torn' || check.slice(0, CHECK_LENGTH) !== checksumOf(data))
+    throw new UnreadableLinkError({ code: 'share.bad.changed' }, log);
+  return withLog(log, () => parseMomentRecord(JSON.parse(text)));
+}
+
+/** The same record as a file, for what is too long for an address. */
+export function encodeMomentFile(record: Fields): string {
+  return `${JSON.stringify({ version: VERSION, ...record }, null, 1)}\n`;
+}
+
+export function decodeMomentFile(content: string): SharedMoment {
+  const log = content.slice(0, LOG_MAX);
+  const record = parsed(content, log);
+  if (record.version === undefined) throw new UnreadableLinkError({ code: 'share.bad.file' }, log);
+  if (record.version !== VERSION) throw new UnreadableLinkError({ code: 'share.bad.newer' }, log);
+  return withLog(log, () => parseMomentRecord(record));
+}
+
+function parsed(content: string, log: string): { readonly version?: unknown } {
+  try {
+    return Object(JSON.parse(content)) as { readonly version?: unknown };
+  } catch {
+    throw new UnreadableLinkError({ code: 'share.bad.file' }, log);
+  }
+}
+
+function withLog<T>(log: string, read: () => T): T {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof UnreadableLinkError) throw new UnreadableLinkError(error.text, log);
+    throw new UnreadableLinkError({ code: 'share.bad.changed' }, log);
+  }
+}

@@ -1,0 +1,9 @@
+/** Which release computed a moment, and the fingerprint of its run. */
+
+/** Who made a moment, and what came of the run there: enough to tell whether it comes out the same here. */
+export interface RunProvenance {
+  /** Release of Kube Orrery. */
+  readonly release: string;
+  /** Fingerprint of the run up to the moment (link/run-fingerprint.ts). */
+  readonly run: string;
+}

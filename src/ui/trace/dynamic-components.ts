@@ -1,0 +1,130 @@
+/** Tracks the parts that start and stop while the world runs. */
+import type { PartId } from '../../protocol/ids.ts';
+import type { NoteEvent } from '../../protocol/trace.ts';
+import type { LinkEntry, RosterEntry } from '../../protocol/update.ts';
+import { countUpTo, lastUpTo } from './sorted-index.ts';
+
+/** A part that came while the world ran, for as long as it was there. */
+export interface PartLifetime {
+  readonly entry: RosterEntry;
+  readonly links: readonly LinkEntry[];
+  readonly atUs: number;
+  /** Infinity while nobody knows of its end. */
+  readonly leftAtUs: number;
+}
+
+interface Change {
+  readonly atUs: number;
+  readonly stay: PartLifetime;
+  readonly joins: boolean;
+}
+
+const timeOf = (entry: { readonly atUs: number }) => entry.atUs;
+const NOBODY: readonly never[] = [];
+
+/** `process/node-1/default/web/nginx` runs in `pods/default/web`. */
+const podOf = (part: PartId): string => {
+  const [kind, , namespace = '', pod = ''] = part.split('/');
+  return kind === 'process' ? `pods/${namespace}/${pod}` : '';
+};
+
+/**
+ * Who came and went while the world ran, from the notes that tell of it: the roster of the beginning has none of them. A question costs no more with thousands
+ * of them than with one.
+ */
+export class DynamicComponents {
+  private readonly stays = new Map<PartId, PartLifetime[]>();
+  private readonly partsOfPod = new Map<string, PartId[]>();
+  private changes: Change[] = [];
+  private present: { readonly epoch: number; readonly list: readonly RosterEntry[] } = {
+    epoch: 0,
+    list: NOBODY,
+  };
+
+  /** Must be called in order of time. */
+  add({ code, part, atUs, data }: NoteEvent): void {
+    if (code === 'part.joined') this.join(part, { ...(data as Pick<PartLifetime, 'entry' | 'links'>), atUs });
+    else if (code === 'part.left') this.leave(part, atUs);
+  }
+
+  private join(part: PartId, come: Omit<PartLifetime, 'leftAtUs'>): void {
+    const known = this.stays.get(part);
+    const stay = { ...come, leftAtUs: Number.POSITIVE_INFINITY };
+    if (known === undefined) {
+      this.stays.set(part, [stay]);
+      const pod = podOf(part);
+      const others = this.partsOfPod.get(pod);
+      if (others === undefined) this.partsOfPod.set(pod, [part]);
+      else if (!others.includes(part)) others.push(part);
+    } else known.push(stay);
+    this.changes.push({ atUs: come.atUs, stay, joins: true });
+  }
+
+  private leave(part: PartId, atUs: number): void {
+    const stays = this.stays.get(part);
+    const stay = stays?.pop();
+    if (stays === undefined || stay === undefined) return;
+    const over = { ...stay, leftAtUs: atUs };
+    stays.push(over);
+    this.changes.push({ atUs, stay: over, joins: false });
+  }
+
+  /** Who has this id at an instant, or had it last; undefined before it came for the first time. */
+  at(part: PartId, us: number): PartLifetime | undefined {
+    return lastUpTo(this.stays.get(part) ?? NOBODY, us, timeOf);
+  }
+
+  /** The programs of a Pod (`pods/default/web`) that are parts at an instant. */
+  inPod(pod: string, us: number): readonly PartId[] {
+    const parts = this.partsOfPod.get(pod) ?? NOBODY;
+    return parts.filter((part) => (this.at(part, us)?.leftAtUs ?? 0) > us);
+  }
+
+  /** Every time that a program ran in a Pod up to an instant, also those that are over. */
+  staysInPod(pod: string, us: number): readonly PartLifetime[] {
+    const parts = this.partsOfPod.get(pod) ?? NOBODY;
+    return parts.flatMap((part) => (this.stays.get(part) ?? NOBODY).filter(({ atUs }) => atUs <= us));
+  }
+
+  /** How many came or went up to an instant: equal numbers of one trace mean the same parts. */
+  epoch(us: number): number {
+    return countUpTo(this.changes, us, timeOf);
+  }
+
+  /** All that are there at an instant, as they came; the same list for as long as nobody comes or goes. */
+  presentAt(us: number): readonly RosterEntry[] {
+    const epoch = this.epoch(us);
+    if (this.present.epoch !== epoch) {
+      const found = new Map<PartId, RosterEntry>();
+      for (const { stay, joins } of this.changes.slice(0, epoch)) {
+        if (joins) found.set(stay.entry.id, stay.entry);
+        else found.delete(stay.entry.id);
+      }
+      this.present = { epoch, list: [...found.values()] };
+    }
+    return this.present.list;
+  }
+
+  /** Forgets what happened at or behind `us`. */
+  cut(us: number): void {
+    for (let last = this.changes.at(-1); last !== undefined && last.atUs >= us; last = this.changes.at(-1)) {
+      this.changes.pop();
+      this.takeBack(last);
+    }
+    this.present = { epoch: -1, list: NOBODY };
+  }
+
+  private takeBack({ stay, joins }: Change): void {
+    const part = stay.entry.id;
+    const stays = this.stays.get(part) ?? [];
+    stays.pop();
+    if (!joins) stays.push({ ...stay, leftAtUs: Number.POSITIVE_INFINITY });
+    if (stays.length === 0) {
+      this.stays.delete(part);
+      const pod = podOf(part);
+      const others = (this.partsOfPod.get(pod) ?? []).filter((other) => other !== part);
+      if (others.length === 0) this.partsOfPod.delete(pod);
+      else this.partsOfPod.set(pod, others);
+    }
+  }
+}

@@ -1,0 +1,470 @@
+import { withStructuralSharing } from '../../base/encoding/json-change.ts';
+import type { ViewState } from '../../protocol/view-state.ts';
+import type { ActiveFault } from '../../protocol/fault.ts';
+import type { EventId, PartId } from '../../protocol/ids.ts';
+import type { HopEvent, LogEvent, NoteEvent, PhaseEvent, TraceEvent } from '../../protocol/trace.ts';
+import type { UnsampledSpan, ViewStateAt, FaultsAt, ObjectAt, TraceUpdate } from '../../protocol/update.ts';
+import { EventIndex } from './event-index.ts';
+import { ViewStateTrack } from './view-state-track.ts';
+import { MachineHistory } from './machines.ts';
+import { DynamicComponents } from './dynamic-components.ts';
+import { StringPool } from './string-pool.ts';
+import { Tempo } from './tempo.ts';
+import { countUpTo, insertSorted, lastUpTo } from './sorted-index.ts';
+import { TrafficLog } from './traffic/traffic-log.ts';
+
+const timeOf = (entry: { readonly atUs: number }) => entry.atUs;
+const NO_EVENTS: readonly never[] = [];
+/** Two spans of sampled requests that lie nearer to each other are one. */
+const SAMPLED_GAP_IN_US = 1_000_000;
+
+/** An API object as it was at an instant. */
+export interface ObjectNow {
+  readonly key: string;
+  /** When this version was stored. */
+  readonly atUs: number;
+  readonly object: unknown;
+}
+
+/**
+ * Everything the page knows of the current branch, with the indexes that views need. Mutable and outside React on purpose: an update may
+ * bring a thousand events; views read it at the playhead through hooks (hooks.ts) that hand out stable references.
+ */
+export class TraceWindow {
+  /** Grows with every change; a cheap "is it still the same?". */
+  version = 0;
+  /** Grows when something that was known is dropped: what was derived from it is void. */
+  cuts = 0;
+  frontierUs = 0;
+  hash = '';
+  branch = '';
+
+  /** All events by time. */
+  readonly events: TraceEvent[] = [];
+  readonly hops: HopEvent[] = [];
+  readonly notes: NoteEvent[] = [];
+  /** Parts that come and go while the world runs. */
+  readonly dynamicComponents = new DynamicComponents();
+  readonly machines = new MachineHistory();
+  /** What goes over the cluster's network. */
+  readonly traffic = new TrafficLog();
+  /** Spans of time of which only a sample of the requests is here, by time. */
+  private readonly sampled: { readonly fromUs: number; toUs: number }[] = [];
+  /** One such span in full: whoever asks what happened there, or for one of its messages, is answered out of both. */
+  private closeUp: { readonly fromUs: number; readonly toUs: number; readonly trace: TraceWindow } | null =
+    null;
+  /** Events that are not background, by time. */
+  readonly foreground: TraceEvent[] = [];
+  /** Latest instant at which a known foreground event still lasts. */
+  foregroundEndUs = 0;
+  /** Requests in the foreground, for openRequests. */
+  private readonly requests: HopEvent[] = [];
+  /** Earliest instant from which the trace was dropped since `takeCut`, or -1. */
+  cutAtUs = -1;
+  private readonly byId = new EventIndex();
+  private readonly exchanges = new Map<EventId, HopEvent[]>();
+  private readonly phases = new Map<PartId, PhaseEvent[]>();
+  private readonly logs = new Map<string, LogEvent[]>();
+  private readonly viewStates = new Map<PartId, ViewStateTrack>();
+  private readonly objects = new Map<string, ObjectAt[]>();
+  private readonly newestOfKind = new Map<string, unknown>();
+  private readonly objectTimes: ObjectAt[] = [];
+  private keys: readonly string[] = [];
+  private keysOfCut = -1;
+  private readonly faults: FaultsAt[] = [];
+  /** dueMaxUs[i] = latest arrival among hops[0..i]: lets hopsInFlight stop looking back early. */
+  private dueMaxUs: number[] = [];
+  private readonly tempo = new Tempo();
+  private texts = new StringPool();
+  private readonly listeners = new Set<() => void>();
+
+  /** Calls `listen` after every change; returns the way out. */
+  subscribe(listen: () => void): () => void {
+    this.listeners.add(listen);
+    return () => this.listeners.delete(listen);
+  }
+
+  apply(update: TraceUpdate): void {
+    if (update.branch !== this.branch) this.clear();
+    this.branch = update.branch;
+    if (update.rewindToUs >= 0) this.dropFrom(update.rewindToUs, update.keptEvents);
+    for (const event of update.events) this.add(this.texts.in(event));
+    for (const { part, piece } of update.viewStatePieces ?? []) this.trackOf(part).addPiece(piece);
+    for (const { atUs, part, change } of update.viewStates) this.trackOf(part).add(atUs, change);
+    for (const { atUs, key, object } of update.objects) {
+      const versions = listOf(this.objects, key);
+      const kind = key.slice(0, key.indexOf('/'));
+      // Most of a new version is as it was, and most of a new Pod like the one before it; both came anew all the same.
+      const like = versions.at(-1)?.object ?? this.newestOfKind.get(kind);
+      const version = { atUs, key: this.texts.within(key), object: withStructuralSharing(like, object) };
+      if (versions.length === 0) this.newestOfKind.set(kind, version.object);
+      insertSorted(versions, version, timeOf);
+      insertSorted(this.objectTimes, version, timeOf);
+    }
+    for (const faults of update.faults) insertSorted(this.faults, faults, timeOf);
+    if (update.sampled !== undefined) this.addSampled(update.sampled);
+    this.frontierUs = update.frontierUs;
+    this.hash = update.hash;
+    this.changed();
+  }
+
+  private trackOf(part: PartId): ViewStateTrack {
+    let track = this.viewStates.get(part);
+    if (track === undefined) this.viewStates.set(part, (track = new ViewStateTrack()));
+    return track;
+  }
+
+  private addSampled({ fromUs, toUs }: NonNullable<TraceUpdate['sampled']>): void {
+    const last = this.sampled.at(-1);
+    if (last !== undefined && fromUs - last.toUs < SAMPLED_GAP_IN_US) last.toUs = Math.max(last.toUs, toUs);
+    else this.sampled.push({ fromUs, toUs });
+  }
+
+  /** True where more requests went by than are told here. */
+  isSampledAt(t: number): boolean {
+    return this.sampled.some(({ fromUs, toUs }) => fromUs <= t && t <= toUs);
+  }
+
+  /** Takes the place of the close-up before; null: nobody looks closely any more. */
+  lookClosely(closeUp: UnsampledSpan | null): void {
+    if (closeUp === null && this.closeUp === null) return;
+    if (closeUp === null) this.closeUp = null;
+    else {
+      const { branch, fromUs, toUs, events, viewStates } = closeUp;
+      const trace = new TraceWindow();
+      const rest = { objects: [], faults: [], frontierUs: toUs, hash: '' };
+      trace.apply({ kind: 'trace', branch, rewindToUs: -1, keptEvents: 0, events, viewStates, ...rest });
+      this.closeUp = { fromUs, toUs, trace };
+    }
+    this.traffic.closeUp = this.closeUp && { ...this.closeUp, log: this.closeUp.trace.traffic };
+    this.changed();
+  }
+
+  /** The span that is here in full. */
+  get closeSpan(): { readonly fromUs: number; readonly toUs: number } | null {
+    return this.closeUp;
+  }
+
+  /** Messages on their way within that span, beside those in `hops`. */
+  get closeHops(): readonly HopEvent[] {
+    return this.closeUp?.trace.hops ?? NO_EVENTS;
+  }
+
+  private closeAt(t: number): TraceWindow | undefined {
+    const { closeUp } = this;
+    return closeUp !== null && closeUp.fromUs <= t && t <= closeUp.toUs ? closeUp.trace : undefined;
+  }
+
+  clear(): void {
+    this.dropFrom(0);
+    this.frontierUs = 0;
+    this.branch = '';
+    this.texts = new StringPool();
+    this.changed();
+  }
+
+  /** How new a message is: 1 for the first of its sort after an action, less for those that were just seen. 1 for all other events. */
+  shareOf(id: EventId): number {
+    return this.byId.shareOf(id);
+  }
+
+  eventById(id: EventId): TraceEvent | undefined {
+    return this.byId.get(id) ?? this.closeUp?.trace.eventById(id);
+  }
+
+  hopById(id: EventId): HopEvent | undefined {
+    const event = this.eventById(id);
+    return event?.kind === 'hop' ? event : undefined;
+  }
+
+  /** Messages on the way at `t`: sent at or before, not yet arrived. Oldest first. */
+  hopsInFlight(t: number): readonly HopEvent[] {
+    const found: HopEvent[] = [];
+    for (let i = countUpTo(this.hops, t, timeOf) - 1; i >= 0; i -= 1) {
+      if ((this.dueMaxUs[i] as number) <= t) break;
+      const hop = this.hops[i] as HopEvent;
+      if (hop.dueAtUs > t) found.push(hop);
+    }
+    found.reverse();
+    return inOrder(found, this.closeAt(t)?.hopsInFlight(t));
+  }
+
+  /** Requests that wait for their answer at `t` (arrived or not, answer not yet sent), oldest first. Watches are among them. */
+  openRequests(t: number, foregroundOnly = true): readonly HopEvent[] {
+    const open: HopEvent[] = [];
+    for (const request of foregroundOnly ? this.requests : this.hops) {
+      if (request.atUs > t) break;
+      if (request.role !== 'request') continue;
+      const answer = this.answerOf(request.exchange);
+      if (answer === undefined || answer.atUs > t) open.push(request);
+    }
+    return open;
+  }
+
+  /** The hop that ended an exchange, if it is known. */
+  answerOf(exchange: EventId): HopEvent | undefined {
+    return this.byExchange(exchange).find((hop) => hop.role === 'answer');
+  }
+
+  /** All hops of an exchange, the request first. */
+  byExchange(exchange: EventId): readonly HopEvent[] {
+    return this.exchanges.get(exchange) ?? this.closeUp?.trace.byExchange(exchange) ?? NO_EVENTS;
+  }
+
+  /** From the event back to its root: the event itself first, the human action, timer, fault or boot last. */
+  causesOf(id: EventId): readonly TraceEvent[] {
+    const chain: TraceEvent[] = [];
+    for (let event = this.eventById(id); event !== undefined; event = this.eventById(event.cause)) {
+      chain.push(event);
+      if (event.cause === 0 || event.cause >= event.id) break;
+    }
+    return chain;
+  }
+
+  /** What an event caused directly, by time. */
+  effectsOf(id: EventId): readonly TraceEvent[] {
+    return inOrder(this.byId.effectsOf(id), this.closeUp?.trace.effectsOf(id));
+  }
+
+  /** All parts that something was told of, by name. */
+  parts(): readonly PartId[] {
+    return [...this.viewStates.keys()].sort();
+  }
+
+  phasesOf(part: PartId): readonly PhaseEvent[] {
+    return this.phases.get(part) ?? NO_EVENTS;
+  }
+
+  viewStateAt(part: PartId, t: number): ViewState | undefined {
+    return this.closeAt(t)?.viewStateAt(part, t) ?? this.viewStates.get(part)?.at(t);
+  }
+
+  /** The first face of a part that is so while the one before it was not. */
+  firstTurnOf(part: PartId, isSo: (viewState: ViewState) => boolean): ViewStateAt | undefined {
+    return this.viewStates.get(part)?.firstTurn(isSo);
+  }
+
+  /** The stored object at `t`; undefined if it did not exist (never, not yet, or no longer). */
+  objectAt(key: string, t: number): ObjectNow | undefined {
+    const found = lastUpTo(this.objects.get(key) ?? NO_EVENTS, t, timeOf);
+    return found === undefined || found.object === null ? undefined : found;
+  }
+
+  /** All versions of an object, with null for its deletion: for "deleted at …". */
+  objectHistory(key: string): readonly ObjectAt[] {
+    return this.objects.get(key) ?? NO_EVENTS;
+  }
+
+  /** Objects that exist at `t` whose key begins with `prefix` (`pods/`, `nodes/`), by key. */
+  objectsAt(t: number, prefix = ''): readonly ObjectNow[] {
+    const found: ObjectNow[] = [];
+    const keys = this.keysInOrder();
+    for (let i = firstFrom(keys, prefix); i < keys.length; i += 1) {
+      const key = keys[i] as string;
+      if (!key.startsWith(prefix)) break;
+      const object = this.objectAt(key, t);
+      if (object !== undefined) found.push(object);
+    }
+    return found;
+  }
+
+  /** Names of all objects there ever were; sorted again only when one is new. */
+  private keysInOrder(): readonly string[] {
+    if (this.keys.length !== this.objects.size || this.keysOfCut !== this.cuts) {
+      this.keys = [...this.objects.keys()].sort();
+      this.keysOfCut = this.cuts;
+    }
+    return this.keys;
+  }
+
+  /** How many object writes happened up to `t`: equal numbers of one version mean equal objects. */
+  objectEpoch(t: number): number {
+    return countUpTo(this.objectTimes, t, timeOf);
+  }
+
+  /** Lines that a source (terminal session, container) has printed up to `t`. */
+  logsOf(source: string, t: number): readonly LogEvent[] {
+    const lines = this.logs.get(source);
+    const printed = lines === undefined ? NO_EVENTS : lines.slice(0, countUpTo(lines, t, timeOf));
+    return inOrder(printed, this.closeAt(t)?.logsOf(source, t));
+  }
+
+  logCount(source: string, t: number): number {
+    const closely = this.closeAt(t)?.logCount(source, t) ?? 0;
+    return countUpTo(this.logs.get(source) ?? NO_EVENTS, t, timeOf) + closely;
+  }
+
+  logSources(): readonly string[] {
+    return [...this.logs.keys()].sort();
+  }
+
+  faultsAt(t: number): readonly ActiveFault[] {
+    return lastUpTo(this.faults, t, timeOf)?.faults ?? NO_EVENTS;
+  }
+
+  /** What was broken from when on, by time; a new entry whenever something breaks or is healed. */
+  get faultHistory(): readonly FaultsAt[] {
+    return this.faults;
+  }
+
+  /** Events with from < time ≤ to. */
+  eventsBetween(fromUs: number, toUs: number): readonly TraceEvent[] {
+    return this.events.slice(countUpTo(this.events, fromUs, timeOf), countUpTo(this.events, toUs, timeOf));
+  }
+
+  /** How many events lie at or before `t`. */
+  eventCount(t: number): number {
+    return countUpTo(this.events, t, timeOf);
+  }
+
+  /** Answers `cutAtUs` and sets it back. */
+  takeCut(): number {
+    const cutAtUs = this.cutAtUs;
+    this.cutAtUs = -1;
+    return cutAtUs;
+  }
+
+  private add(event: TraceEvent): void {
+    if (this.byId.get(event.id) !== undefined) return;
+    this.byId.add(event, event.background ? 1 : this.tempo.shareOf(event));
+    insertSorted(this.events, event, timeOf);
+    if (!event.background) {
+      insertSorted(this.foreground, event, timeOf);
+      this.foregroundEndUs = Math.max(this.foregroundEndUs, endOf(event));
+    }
+    if (event.kind === 'hop') this.addHop(event);
+    else if (event.kind === 'phase') insertSorted(listOf(this.phases, event.part), event, timeOf);
+    else if (event.kind === 'log') insertSorted(listOf(this.logs, event.source), event, timeOf);
+    else if (event.kind === 'note') {
+      insertSorted(this.notes, event, timeOf);
+      this.dynamicComponents.add(event);
+      this.machines.add(event);
+      this.traffic.addNote(event);
+    }
+  }
+
+  private addHop(hop: HopEvent): void {
+    if (!hop.background && hop.role === 'request') insertSorted(this.requests, hop, timeOf);
+    this.traffic.addHop(hop, this.hopById(hop.exchange));
+    const place = insertSorted(this.hops, hop, timeOf);
+    this.dueMaxUs.length = Math.min(this.dueMaxUs.length, place);
+    for (let i = this.dueMaxUs.length; i < this.hops.length; i += 1) {
+      this.dueMaxUs.push(Math.max(this.dueMaxUs[i - 1] ?? 0, (this.hops[i] as HopEvent).dueAtUs));
+    }
+    if (hop.exchange > 0) addTo(this.exchanges, hop.exchange, hop);
+  }
+
+  /**
+   * Forgets everything at or after `us`. The engine may have kept what happened at `us` itself and not tell it again: events older than
+   * the first that it tells (`firstId`) stay then, and so do faces and objects of that instant (a newer one of the same time wins).
+   */
+  private dropFrom(us: number, keptEvents = 0): void {
+    this.cuts += 1;
+    this.cutAtUs = this.cutAtUs < 0 ? us : Math.min(this.cutAtUs, us);
+    const stays = this.events
+      .slice(keptCount(this.events, us))
+      .filter((event) => event.atUs === us && event.id <= keptEvents);
+    this.dropEvents(us);
+    this.dropSampled(us);
+    const behind = us === 0 ? us : us + 1;
+    for (const [part, track] of this.viewStates) {
+      track.cut(behind);
+      if (track.isEmpty) this.viewStates.delete(part);
+    }
+    cutLists(this.objects, behind);
+    this.objectTimes.length = keptCount(this.objectTimes, behind);
+    this.faults.length = keptCount(this.faults, behind);
+    for (const event of stays) this.add(event);
+  }
+
+  private dropSampled(us: number): void {
+    while ((this.sampled.at(-1)?.fromUs ?? -1) >= us) this.sampled.pop();
+    const last = this.sampled.at(-1);
+    if (last !== undefined) last.toUs = Math.min(last.toUs, us);
+    if ((this.closeUp?.toUs ?? -1) < us) return;
+    this.closeUp = null;
+    this.traffic.closeUp = null;
+  }
+
+  private dropEvents(us: number): void {
+    const dropped = this.events.splice(keptCount(this.events, us));
+    this.byId.drop(dropped);
+    this.tempo.cut(us);
+    this.dynamicComponents.cut(us);
+    this.machines.cut(us);
+    this.traffic.cut(us);
+    this.hops.length = keptCount(this.hops, us);
+    this.dueMaxUs.length = this.hops.length;
+    this.notes.length = keptCount(this.notes, us);
+    this.foreground.length = keptCount(this.foreground, us);
+    this.foregroundEndUs = this.foreground.reduce((end, event) => Math.max(end, endOf(event)), 0);
+    this.requests.length = keptCount(this.requests, us);
+    cutLists(this.exchanges, us);
+    cutLists(this.phases, us);
+    cutLists(this.logs, us);
+  }
+
+  private changed(): void {
+    this.version += 1;
+    for (const listen of this.listeners) listen();
+  }
+}
+
+/** When an event is over: a message has arrived, work of known length is done. */
+function endOf(event: TraceEvent): number {
+  if (event.kind === 'hop') return event.dueAtUs;
+  return event.kind === 'phase' ? (event.untilUs ?? event.atUs) : event.atUs;
+}
+
+/** What is told of unasked and what is seen closely, as it happened; the first list itself when there is nothing to add. */
+function inOrder<T extends TraceEvent>(told: readonly T[], closely: readonly T[] | undefined): readonly T[] {
+  if (closely === undefined || closely.length === 0) return told;
+  return [...told, ...closely].sort((one, two) => one.id - two.id);
+}
+
+function listOf<K, T>(map: Map<K, T[]>, key: K): T[] {
+  const known = map.get(key);
+  if (known !== undefined) return known;
+  const list: T[] = [];
+  map.set(key, list);
+  return list;
+}
+
+/** Most lists get one or two entries, and `push` would make room for sixteen more at once. */
+function addTo<K, T>(map: Map<K, T[]>, key: K, entry: T): void {
+  const known = map.get(key);
+  if (known === undefined) map.set(key, [entry]);
+  else if (known.length === 1) map.set(key, [known[0] as T, entry]);
+  else known.push(entry);
+}
+
+/** Entries strictly before `us`. */
+function keptCount(list: readonly { readonly atUs: number }[], us: number): number {
+  let low = 0;
+  let high = list.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((list[middle] as { readonly atUs: number }).atUs < us) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** Place of the first of sorted `keys` that is not before `prefix`. */
+function firstFrom(keys: readonly string[], prefix: string): number {
+  let low = 0;
+  let high = keys.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((keys[middle] as string) < prefix) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+function cutLists<K, T extends { readonly atUs: number }>(map: Map<K, T[]>, us: number): void {
+  for (const [key, list] of map) {
+    list.length = keptCount(list, us);
+    if (list.length === 0) map.delete(key);
+  }
+}

@@ -1,0 +1,32 @@
+/** Reads the state of external clients and the response counts per Pod. */
+import type { ClientsDetail } from '../../../protocol/view-state.ts';
+import type { PartId } from '../../../protocol/ids.ts';
+import type { TraceWindow } from '../trace-window.ts';
+import { CLIENTS } from './traffic-log.ts';
+
+/** What people outside send at an instant; null before they ever did. */
+export function clientsAt(trace: TraceWindow, us: number): ClientsDetail | null {
+  const detail = trace.viewStateAt(CLIENTS, us)?.detail;
+  return detail?.kind === 'clients' && detail.url !== '' ? detail : null;
+}
+
+/** True while requests come, or an answer is waited for. */
+export const isSending = (detail: ClientsDetail | null): detail is ClientsDetail =>
+  detail !== null && (detail.perSecond > 0 || detail.waiting > 0);
+
+function answersOf(trace: TraceWindow, program: PartId, us: number): number {
+  const detail = trace.viewStateAt(program, us)?.detail;
+  return detail?.kind === 'process' ? detail.answers.reduce((sum, { count }) => sum + count, 0) : 0;
+}
+
+/** How many answers a Pod's programs gave since people outside began to send what they send now; one that was started anew counts from nothing. */
+export function responseCountOfPod(trace: TraceWindow, pod: string, us: number): number {
+  const sinceUs = trace.traffic.sinceUs(us);
+  return trace.dynamicComponents
+    .staysInPod(pod, us)
+    .filter(({ leftAtUs }) => leftAtUs > sinceUs)
+    .reduce((sum, { entry, atUs, leftAtUs }) => {
+      const before = atUs > sinceUs ? 0 : answersOf(trace, entry.id, sinceUs);
+      return sum + answersOf(trace, entry.id, Math.min(us, leftAtUs - 1)) - before;
+    }, 0);
+}

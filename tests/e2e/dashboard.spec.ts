@@ -1,0 +1,29 @@
+import { expect, test } from './support/test-fixture.ts';
+import { playAtMaxSpeed } from './support/time.ts';
+
+test.use({ depth: 2 });
+
+test('who may only look is refused a deletion, by the API server and not by the page', async ({
+  stage: page,
+}) => {
+  await page.keyboard.press('Control+k');
+  const search = page.getByRole('dialog', { name: 'Search and run' });
+  await search.getByRole('combobox').fill('headlamp');
+  await search.getByRole('option', { name: /^Dashboard .*accounts that may do more or less/ }).click();
+  await page.getByRole('tab', { name: 'Dashboard', exact: true }).click();
+  await playAtMaxSpeed(page);
+  const dashboard = page.getByRole('region', { name: 'Dashboard', exact: true });
+  // Its server has to start first: until then nobody answers.
+  await expect(page.getByRole('button', { name: /headlamp-.*Running/ })).toBeVisible();
+  await dashboard.getByRole('button', { name: 'View only' }).click();
+  await dashboard.getByRole('button', { name: /^headlamp-/ }).click();
+  await dashboard.getByRole('button', { name: 'Delete', exact: true }).click();
+  await expect(dashboard).toContainText('$ kubectl delete pod headlamp-');
+  await dashboard.getByRole('button', { name: 'Try it anyway' }).click();
+  const refusal = dashboard.getByRole('alert');
+  await expect(refusal).toContainText('kube-apiserver: 403');
+  await expect(refusal).toContainText(
+    'User "system:serviceaccount:headlamp:viewer" cannot delete resource "pods"',
+  );
+  await expect(refusal).toContainText('verbs: ["delete"]');
+});

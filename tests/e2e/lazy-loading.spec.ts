@@ -1,0 +1,60 @@
+/** End-to-end tests of lazily loaded engine code. */
+import type { Page } from '@playwright/test';
+import { waitForWorld } from '../../scripts/browser/moments.ts';
+import { expect, test } from './support/test-fixture.ts';
+import { actionCount, expectActionCount, advanceBy, hashesAt, nowUs } from './support/time.ts';
+
+/** Files of the worker that hold add-ons; CoreDNS, ingress, metrics-server and the dashboard each have an `in-container.ts`. */
+const ADD_ON =
+  /\/engine-(prometheus|alertmanager|log-agent|logstash|elasticsearch|in-container|cluster-dns|\w+-add-on|ask-\w+|queries)-/;
+
+/** Runs a line as the terminal does and stands still so many seconds later; answers what it printed. */
+async function ask(page: Page, line: string, seconds: number): Promise<string> {
+  const [acts, fromUs] = [await actionCount(page), await nowUs(page)];
+  await page.evaluate((words) => window.__orrery.kubectl(words), line);
+  await pass(page, acts + 1, seconds);
+  const said = await page.evaluate(() => window.__orrery.trace.logsOf('t1', window.__orrery.playhead.us));
+  return said.flatMap(({ atUs, text }) => (atUs > fromUs ? [text] : [])).join('\n');
+}
+
+/** Lets time pass behind the act of this number. */
+async function pass(page: Page, acts: number, seconds: number): Promise<void> {
+  await expectActionCount(page, acts);
+  await hashesAt(page, [0]);
+  await advanceBy(page, seconds * 1_000_000);
+}
+
+const openPresets = (page: Page) => page.evaluate(() => window.__orrery.set({ overlay: 'presets' }));
+
+test('the code of an add-on is fetched when a cluster comes to have it, and no sooner', async ({ page }) => {
+  const fetched = new Set<string>();
+  page.context().on('request', (request) => {
+    const name = ADD_ON.exec(request.url())?.[1];
+    if (name !== undefined) fetched.add(name);
+  });
+  await page.goto('/');
+  await waitForWorld(page);
+  await page.getByRole('button', { name: 'Run your first Pod' }).click();
+  await pass(page, 1, 10);
+  expect(await ask(page, 'kubectl get pod web', 1)).toContain('Running');
+  expect([...fetched]).toEqual([]);
+
+  await openPresets(page);
+  await page.getByRole('button', { name: 'Install metrics-server' }).click();
+  await pass(page, 3, 2);
+  await ask(page, 'kubectl set image pod/web web=prom/alertmanager', 40);
+  const works = async () => {
+    // Only Alertmanager itself misses its file.
+    expect(await ask(page, 'kubectl top nodes; kubectl logs web', 1)).toMatch(/node-3.*alertmanager\.yml/s);
+    expect([...fetched].sort()).toEqual(['alertmanager', 'in-container', 'metrics-add-on']);
+    await expect(page.getByRole('alert')).toHaveCount(0);
+  };
+  await works();
+
+  fetched.clear();
+  await page.reload();
+  await waitForWorld(page);
+  await works();
+  await openPresets(page);
+  await expect(page.getByRole('button', { name: 'Remove metrics-server' })).toBeVisible();
+});

@@ -1,0 +1,104 @@
+import type { Locator, Page } from '@playwright/test';
+import { lessonFolders, readLessonFolder } from '../../scripts/build/lesson-files.ts';
+import type { Lesson } from '../../src/lessons/format/lesson.ts';
+import { expect, test } from './support/test-fixture.ts';
+import { playAtMaxSpeed } from './support/time.ts';
+
+test.use({ depth: 1 });
+
+/** All of them with `npm run journeys -- lessons`; else eight, others every day (playwright.config.ts). */
+const LESSONS = lessonFolders().map((folder) => readLessonFolder(folder).lesson);
+const day = Number(process.env['LESSONS_OF_DAY']);
+const drawn = Number.isNaN(day)
+  ? LESSONS
+  : Array.from({ length: 8 }, (_, i) => LESSONS[(day * 8 + i) % LESSONS.length] as Lesson);
+
+const caption = (page: Page) => page.getByRole('region', { name: 'What happens and why' });
+const running = (page: Page) => page.locator('[data-step]');
+
+/** Presses the key of a clicker until the last sentence is told, and waits each time for what comes. */
+async function stepThrough(page: Page): Promise<void> {
+  const told = () =>
+    page.evaluate(() => {
+      const { storySteps, playhead, state } = window.__orrery;
+      if (state.lesson === null) throw new Error('the lesson is gone');
+      const storyStep = storySteps.findLast(({ atUs }) => atUs <= playhead.us);
+      return { atUs: storyStep?.atUs, isLast: storyStep?.ending !== undefined };
+    });
+  for (let now = await told(); !now.isLast; now = await told()) {
+    const { atUs } = now;
+    await page.keyboard.press('PageDown');
+    await expect.poll(async () => (await told()).atUs).not.toBe(atUs);
+  }
+}
+
+/** The cards of the map that something lies over. */
+const coveredBy = (thing: Locator): Promise<readonly string[]> =>
+  thing.evaluate((element) => {
+    const own = element.getBoundingClientRect();
+    return [...document.querySelectorAll<HTMLElement>('.react-flow__node')].flatMap((card) => {
+      const { left, right, top, bottom } = card.getBoundingClientRect();
+      const isUnder = left < own.right && own.left < right && top < own.bottom && own.top < bottom;
+      return isUnder ? [card.dataset['id'] ?? ''] : [];
+    });
+  });
+
+for (const { id, texts, steps } of drawn) {
+  test(`the lesson ${id} is gone through by keyboard`, async ({ stage: page }) => {
+    await page.keyboard.press('Control+k');
+    await page.getByRole('combobox').fill(texts.en.title);
+    await expect(page.getByRole('option', { name: texts.en.title }).first()).toBeVisible();
+    await page.keyboard.press('Enter');
+    await expect(running(page)).toBeAttached();
+    await playAtMaxSpeed(page);
+    await stepThrough(page);
+    // Beside the map, or below a view that takes the whole width.
+    await expect(page.getByText('Try next', { exact: true }).filter({ visible: true })).toBeVisible();
+    if (steps.at(-2)?.kind === 'try') await expect(page.getByText('Reached with one command')).toBeVisible();
+  });
+}
+
+test('a lesson is found by its question, answered on the map, left to play and taken up again, also after a reload', async ({
+  stage: page,
+}) => {
+  await page.getByRole('button', { name: 'All lessons' }).click();
+  const index = page.getByRole('dialog', { name: 'All lessons' });
+  await index.getByRole('searchbox').fill('What happens after I press Enter?');
+  await index
+    .getByRole('complementary', { name: 'The first Pod' })
+    .getByRole('button', { name: 'Begin' })
+    .click();
+  await expect(running(page)).toBeAttached();
+  await expect(caption(page)).toContainText('What happens between a command and a running Pod?');
+  await playAtMaxSpeed(page);
+  // It asks, and stands still for as long as one likes.
+  await page
+    .getByRole('group', { name: /^Who will start the container/ })
+    .getByRole('button', { name: 'kube-scheduler' })
+    .click();
+  const feedback = page.getByRole('group', { name: 'What the run did' });
+  await expect(feedback).toContainText(/The scheduler only chooses\. The kubelet on node-\d started it\./);
+  await expect(caption(page)).toContainText('web is Running.');
+  for (const width of [1024, 1366]) {
+    await page.setViewportSize({ width, height: 768 });
+    await expect.poll(() => coveredBy(feedback), `at ${width} px`).toEqual([]);
+    await expect(feedback).toBeInViewport({ ratio: 1 });
+  }
+
+  await page.getByRole('button', { name: 'Leave the path' }).click();
+  await expect(running(page)).toHaveCount(0);
+  await page.evaluate(() => window.__orrery.kubectl('kubectl delete pod web'));
+  await page.getByRole('button', { name: 'Back to the lesson' }).click();
+  await expect(feedback).toBeVisible();
+
+  await page.reload();
+  await expect(feedback).toBeVisible();
+  await feedback.getByRole('button', { name: /^See what/ }).click();
+  const detour = page.getByRole('group', { name: 'A short detour' });
+  await expect(detour).toBeVisible();
+  await expect(caption(page)).toHaveAttribute('data-caption', /^lesson\./);
+  await detour.getByRole('button', { name: 'Back to the lesson' }).click();
+  await feedback.getByRole('button', { name: 'Go on' }).click();
+  await page.getByRole('button', { name: 'Run “ngnix”' }).click();
+  await expect(caption(page)).toContainText('lost cannot start');
+});

@@ -1,0 +1,52 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Page } from '@playwright/test';
+import { withUnpacked, writeOfflineZip } from '../../scripts/build/offline.ts';
+import { waitForWorld } from '../../scripts/browser/moments.ts';
+import { expect, test } from './support/test-fixture.ts';
+
+test.use({ serviceWorkers: 'allow' });
+
+async function playFirstPod(page: Page): Promise<void> {
+  await waitForWorld(page);
+  await page.getByRole('button', { name: 'Run your first Pod' }).click();
+  await page.getByRole('list', { name: 'Chapters' }).getByRole('button', { name: 'It runs' }).click();
+  await expect(page.getByRole('region', { name: 'What happens and why' })).toContainText(
+    'Pod web is Running.',
+  );
+}
+
+/** Its code is fetched only now. */
+async function runAddOn(page: Page): Promise<void> {
+  const hasRun = await page.evaluate(async () => {
+    const session = window.__orrery;
+    await session.kubectl('kubectl run alerts --image=prom/alertmanager');
+    await session.waitForFrontier(session.playhead.us + 12_000_000);
+    const { trace } = session;
+    return JSON.stringify(trace.objectAt('pods/default/alerts', trace.frontierUs)).includes('startedAt');
+  });
+  expect(hasRun).toBe(true);
+}
+
+test('without a network the first Pod runs, after one visit and from a folder', async ({ page, context }) => {
+  await page.goto('/');
+  await page.evaluate(async () => void (await navigator.serviceWorker.ready));
+  await context.setOffline(true);
+  await page.reload();
+  await playFirstPod(page);
+  await runAddOn(page);
+
+  const folder = mkdtempSync(join(tmpdir(), 'offline-'));
+  const zip = join(folder, 'kube-orrery.zip');
+  try {
+    await writeOfflineZip(zip);
+    await withUnpacked(zip, async (address) => {
+      await page.goto(address);
+      await playFirstPod(page);
+      await runAddOn(page);
+    });
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+});

@@ -1,0 +1,49 @@
+import { expectAccessible, expectTranslated } from './support/axe.ts';
+import { expect, test } from './support/test-fixture.ts';
+import { runInTerminal } from './support/terminal.ts';
+import { advanceBy, goToInstant, playAtMaxSpeed, nowUs } from './support/time.ts';
+
+test.use({ depth: 2 });
+
+test('people outside reach a Service once it has a port, and every Pod answers some of them', async ({
+  stage: page,
+}) => {
+  await playAtMaxSpeed(page);
+  await expect(page.getByRole('button', { name: 'Send requests' })).toHaveCount(0);
+  expect(await runInTerminal(page, 'create deployment web --image=nginx:1.27 --replicas=3')).toBe(
+    'deployment.apps/web created',
+  );
+  await advanceBy(page, 15_000_000);
+  expect(await runInTerminal(page, 'expose deployment web --port=80')).toContain('service/web exposed');
+
+  await page.getByRole('button', { name: 'Send requests' }).click();
+  const panel = page.getByRole('dialog', { name: 'Requests from outside' });
+  await expect(panel).toContainText('Nobody outside the cluster reaches Service web.');
+  await panel.getByRole('button', { name: 'Open a port on every node' }).click();
+  await expect(panel).toContainText('To Service web');
+  const before = await nowUs(page);
+  await panel.getByRole('button', { name: 'Send requests' }).click();
+
+  const clients = page.getByRole('button', { name: /^Clients, 10 requests a second/ });
+  await expect(clients).toBeVisible();
+  await advanceBy(page, 10_000_000);
+  await expect(clients).toHaveAccessibleName(/, 200 \d+$/);
+  const service = page.getByRole('button', { name: /^Service web, / });
+  await expect(service).toHaveAccessibleName(/(web-\S+: [1-9]\d* answers?(, )?){3}$/);
+  await expect(page.getByText(/^0 of \d+ requests came here$/)).toBeVisible();
+  await expect(panel.getByRole('row', { name: /^200 \d+$/ })).toBeVisible();
+
+  await expectAccessible(page, 'requests on the map');
+  await expectTranslated(page, 'requests on the map');
+
+  const later = await nowUs(page);
+  // Where time stood still the act is of that very instant.
+  await goToInstant(page, before - 1_000);
+  await expect(clients).toHaveCount(0);
+  await goToInstant(page, later);
+  await expect(clients).toBeVisible();
+
+  await panel.getByRole('button', { name: 'Stop' }).click();
+  await expect(clients).toHaveCount(0);
+  await expect(panel.getByRole('row', { name: /^200 \d+$/ })).toBeVisible();
+});

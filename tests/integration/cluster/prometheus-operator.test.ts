@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest';
+import type { MetricsAnswer } from '../../../src/protocol/addons/metrics.ts';
+import { queryPrometheus } from '../../../src/engine/inspect/query-prometheus.ts';
+import { terminal } from '../../../src/engine/world/testing/terminal.ts';
+
+const SECOND = 1_000_000;
+
+const shop = (monitorLabels: string) => `
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: shop }
+spec:
+  replicas: 2
+  selector: { matchLabels: { app: shop } }
+  template:
+    metadata: { labels: { app: shop } }
+    spec: { containers: [{ name: shop, image: "nginx:1.27", ports: [{ name: web, containerPort: 80 }] }] }
+---
+apiVersion: v1
+kind: Service
+metadata: { name: shop, labels: { app: shop } }
+spec: { selector: { app: shop }, ports: [{ name: web, port: 80 }] }
+---
+apiVersion: monitoring.coreos.com/v1
+kind: ServiceMonitor
+metadata: { name: shop, labels: { ${monitorLabels} } }
+spec: { selector: { matchLabels: { app: shop } }, endpoints: [{ port: web }] }
+`;
+
+test('the operator makes a configuration of monitors, and Prometheus comes to scrape what they name', () => {
+  const { timeline, wait, type, apply } = terminal('standard+dns+prometheus-operator');
+  const jobsAt = (seconds: number) => {
+    const atUs = seconds * SECOND;
+    const question = { atUs, queries: [], fromUs: 0, stepInUs: SECOND };
+    const answer = timeline.at(atUs, (simulator) =>
+      queryPrometheus(simulator, question),
+    ) as MetricsAnswer | null;
+    return [...new Set(answer?.targets.map(({ job }) => job))].sort();
+  };
+  wait(76);
+  expect(type('kubectl get prometheus -n monitoring')).toMatch(/main +v3\.16\.0 +1 +1 +True +True/);
+  expect(jobsAt(80)).toEqual([
+    'serviceMonitor/monitoring/kube-apiserver/0',
+    'serviceMonitor/monitoring/prometheus/0',
+  ]);
+  // Everything is accepted, and nothing comes of it: Prometheus takes only what has its label.
+  expect(apply(shop('team: shop'))).toContain('servicemonitor.monitoring.coreos.com/shop created');
+  wait(150);
+  expect(jobsAt(230)).not.toContain('serviceMonitor/default/shop/0');
+  type('kubectl label servicemonitor shop release=main');
+  expect(
+    type("kubectl get secret prometheus-main -n monitoring -o jsonpath='{.data.prometheus\\.yaml}'").length,
+  ).toBeGreaterThan(1000);
+  wait(150);
+  expect(jobsAt(380)).toContain('serviceMonitor/default/shop/0');
+});
