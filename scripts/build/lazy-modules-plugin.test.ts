@@ -152,8 +152,8 @@ describe('code that nobody has loaded', () => {
     const without = await play(engine, commands);
     expect(without.missed).toEqual([
       'act metricsAddOnObjects',
-      'blast createAlertmanagerInContainer',
-      'blast createMetricsServerInContainer',
+      'fault-impact createAlertmanagerInContainer',
+      'fault-impact createMetricsServerInContainer',
       'act clusterDnsObjects',
       'run createCorednsInContainer',
     ]);
