@@ -1,5 +1,5 @@
 /**
- * The engine code that the page's worker starts with. scripts/lazy-modules-plugin.test.ts builds it as a
+ * The engine code that the page's worker starts with. The test of the lazy modules plugin builds it as a
  * separate program.
  */
 

@@ -1,5 +1,5 @@
 /**
- * Predicts the API calls of a kubectl command before it runs. `command-calls.test.ts` compares them with what
+ * Predicts the API calls of a kubectl command before it runs. Its integration test compares them with what
  * the engine's kubectl sends.
  */
 import { apiPathOf, findAmong, findResource, type Resource } from '../../../kube/kinds/kinds.ts';
