@@ -1,4 +1,3 @@
-import type { EventId } from '../../protocol/ids.ts';
 import type { TraceEvent } from '../../protocol/trace.ts';
 import { isAlreadyHealed, isMutatingAction, isEventOfAction, interpolateAction } from './lesson-action.ts';
 import {
@@ -13,20 +12,7 @@ import type { Condition, Lesson, LessonAction, LessonStep } from './lesson.ts';
 import { countBefore, type LessonTrace } from './lesson-trace.ts';
 import { evaluateMeasure } from './measure.ts';
 import { fieldAtPath, type LessonVariables, interpolateVariables } from './pattern.ts';
-
-/** A step of the lesson where it came true in the run. */
-export interface LessonMoment {
-  readonly step: LessonStep;
-  readonly atUs: number;
-  /** Where a reader who steps stands: for a message the middle of its way. */
-  readonly standUs: number;
-  readonly event: EventId;
-  readonly lights: readonly string[];
-  /** Everything that has a name by now. */
-  readonly names: LessonVariables;
-  /** How many acts that change something were taken on the way to it; looking is not counted. */
-  readonly actsTaken: number;
-}
+import type { LessonMoment } from './lesson-moment.ts';
 
 /** How far a lesson has come, and what the next step needs: one of these acts, only time, or nothing, since the lesson is over. */
 export interface LessonProgress {

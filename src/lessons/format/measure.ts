@@ -1,4 +1,3 @@
-import type { LessonMoment } from './follow-lesson.ts';
 import type { Choice, Measure, MessageCondition } from './lesson.ts';
 import {
   matchesMessage,
@@ -12,6 +11,7 @@ import type { ViewStateDetail } from '../../protocol/view-state.ts';
 import type { HopEvent } from '../../protocol/trace.ts';
 import { countBefore, type LessonTrace } from './lesson-trace.ts';
 import { fieldAtPath, matchesWildcard, type LessonVariables, interpolateVariables } from './pattern.ts';
+import type { LessonMoment } from './lesson-moment.ts';
 
 const UNIT_IN_US = { minutes: 60_000_000, seconds: 1_000_000 } as const;
 

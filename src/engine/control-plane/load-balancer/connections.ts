@@ -1,13 +1,7 @@
 /** Which client talks with which server, and whose turn it is. Models HAProxy's `balance roundrobin` in mode tcp. */
 import { SortedMap } from '../../../base/collections/sorted-map.ts';
 import type { PartId } from '../../../protocol/ids.ts';
-
-export interface LoadBalancerState {
-  /** Servers by their client. */
-  readonly connections: SortedMap<PartId>;
-  /** Place in the list of servers from which the next one is looked for. */
-  readonly turn: number;
-}
+import type { LoadBalancerState } from './types.ts';
 
 export const NO_CONNECTIONS: LoadBalancerState = { connections: SortedMap.empty(), turn: 0 };
 

@@ -1,13 +1,7 @@
-import type { PartId } from '../../../protocol/ids.ts';
 import type { Part } from '../../sim/part.ts';
-import { connect, disconnect, type LoadBalancerState, NO_CONNECTIONS } from './connections.ts';
+import { connect, disconnect, NO_CONNECTIONS } from './connections.ts';
 import { loadBalancerViewState } from './view-state.ts';
-
-export interface LoadBalancerConfig {
-  readonly id: PartId;
-  /** The kube-apiservers behind it, in the order in which they get connections. */
-  readonly servers: readonly PartId[];
-}
+import type { LoadBalancerConfig, LoadBalancerState } from './types.ts';
 
 /** Stands before several kube-apiservers and gives each connection to one of them. The kernel asks it whom a message is for (sim/balanced-connections.ts). */
 export function createLoadBalancer(config: LoadBalancerConfig): Part<LoadBalancerState> {

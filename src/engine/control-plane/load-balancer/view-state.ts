@@ -1,7 +1,6 @@
 /** The load balancer's view state: which clients each server has. */
 import type { ViewState } from '../../../protocol/view-state.ts';
-import type { LoadBalancerState } from './connections.ts';
-import type { LoadBalancerConfig } from './load-balancer.ts';
+import type { LoadBalancerConfig, LoadBalancerState } from './types.ts';
 
 /** The balancer as the page sees it: which clients each server has. */
 export function loadBalancerViewState(config: LoadBalancerConfig, state: LoadBalancerState): ViewState {

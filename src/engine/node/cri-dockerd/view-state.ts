@@ -1,6 +1,6 @@
 /** The view state of cri-dockerd or dockershim. */
 import type { ViewState } from '../../../protocol/view-state.ts';
-import type { AdapterConfig, AdapterState } from './cri-dockerd.ts';
+import type { AdapterConfig, AdapterState } from './types.ts';
 
 export const adapterViewState = (
   { id, kind, machine }: AdapterConfig,

@@ -1,6 +1,7 @@
 import type { ToolStep } from '../../wires/oci.ts';
 import type { Part } from '../../sim/part.ts';
-import { type ToolBehavior, createTool, type ToolConfig, type ToolState } from './tool.ts';
+import { createTool } from './tool.ts';
+import type { ToolBehavior, ToolConfig, ToolState } from './types.ts';
 
 /** The same words as those in which containerd itself is asked, one service below (api/runtime/task/v3). */
 const METHODS: Readonly<Partial<Record<ToolStep, string>>> = {

@@ -1,5 +1,6 @@
 import type { Part } from '../../sim/part.ts';
-import { type ToolBehavior, createTool, type ToolConfig, type ToolState } from './tool.ts';
+import { createTool } from './tool.ts';
+import type { ToolBehavior, ToolConfig, ToolState } from './types.ts';
 
 /** Namespaces, cgroup, mounts: most of what a start takes is `create`. */
 const RUNC: ToolBehavior = {

@@ -1,6 +1,7 @@
 import type { Part } from '../../sim/part.ts';
 import { runcCall } from '../../os/runc-call.ts';
-import { type ToolBehavior, createTool, type ToolConfig, type ToolState } from './tool.ts';
+import { createTool } from './tool.ts';
+import type { ToolBehavior, ToolConfig, ToolState } from './types.ts';
 
 const SHIM: ToolBehavior = {
   kind: 'shim',

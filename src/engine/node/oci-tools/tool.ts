@@ -1,14 +1,8 @@
 /** What containerd under Docker, the shims, conmon and runc have in common: asked for a step of a container's life, each does its part of it and asks the next below. */
 import { SortedMap } from '../../../base/collections/sorted-map.ts';
-import type { EventId, PartId, PartKind } from '../../../protocol/ids.ts';
+import type { PartId } from '../../../protocol/ids.ts';
 import type { Context, Delivery, Part } from '../../sim/part.ts';
-import {
-  type CallSpec,
-  beginPendingCall,
-  type PendingCalls,
-  handlePendingCalls,
-  noPendingCalls,
-} from '../../os/pending-calls.ts';
+import { beginPendingCall, handlePendingCalls, noPendingCalls } from '../../os/pending-calls.ts';
 import {
   TASK_EXIT,
   TASK_LIST,
@@ -19,50 +13,7 @@ import {
   type ToolStep,
 } from '../../wires/oci.ts';
 import { toolViewState } from './view-state.ts';
-
-export interface ToolConfig {
-  readonly id: PartId;
-  readonly machine: string;
-  /** Whom it asks; empty for runc, which asks the kernel. */
-  readonly below: PartId;
-  /** Who hears from it that processes have ended; left out where nobody does. */
-  readonly above?: PartId;
-}
-
-/** What makes one of these programs itself. */
-export interface ToolBehavior {
-  readonly kind: PartKind;
-  readonly title: string;
-  /** Its own work for a step. */
-  readonly workInUs: Readonly<Record<ToolStep, number>>;
-  /** What it asks of the one below for a step; null: it does it alone. */
-  readonly asks: (request: ToolRequest, below: PartId) => Omit<CallSpec, 'afterInUs'> | null;
-  /** Processes get their numbers when it makes them. */
-  readonly givesPids: boolean;
-  /** What it knows of containers is on the node's disk, and its next process reads it. */
-  readonly remembers: boolean;
-}
-
-/** A container as such a program knows it. */
-export interface TrackedContainer {
-  readonly name: string;
-  readonly status: 'prepared' | 'created' | 'running';
-  /** 0 = there is no process yet. */
-  readonly pid: number;
-}
-
-interface Asked {
-  readonly from: PartId;
-  readonly exchange: EventId;
-  readonly wire: 'task' | 'exec';
-  readonly request: ToolRequest;
-}
-
-export interface ToolState {
-  readonly containers: SortedMap<TrackedContainer>;
-  readonly pendingCalls: PendingCalls<Asked>;
-  readonly nextPid: number;
-}
+import type { ToolConfig, ToolBehavior, TrackedContainer, Asked, ToolState } from './types.ts';
 
 const FIRST_PID = 2_400;
 /** Numbers that other processes of the node get in the meantime. */

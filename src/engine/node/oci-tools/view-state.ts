@@ -1,6 +1,6 @@
 /** The view state of an OCI tool: containers with their processes. */
 import type { ViewState } from '../../../protocol/view-state.ts';
-import type { ToolBehavior, ToolConfig, ToolState } from './tool.ts';
+import type { ToolBehavior, ToolConfig, ToolState } from './types.ts';
 
 const ROWS_MAX = 40;
 

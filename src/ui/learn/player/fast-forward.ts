@@ -1,10 +1,11 @@
 /** Fast-forwards a newly started lesson to a given step. */
 import { BOOT_UNTIL_US } from '../../../protocol/default-world.ts';
 import { toEngineAction } from '../../../lessons/format/lesson-action.ts';
-import { followLesson, type LessonMoment } from '../../../lessons/format/follow-lesson.ts';
+import { followLesson } from '../../../lessons/format/follow-lesson.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import type { Session } from '../../session/session.ts';
 import { runActionAt } from '../../panels/share/run-action-at.ts';
+import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 
 const LOOK_EVERY_IN_US = 1_000_000;
 /** Longer than anything that a lesson waits for. */

@@ -1,7 +1,6 @@
 /** The buttons of a lesson step that invite the reader to break something, shown next to their target. */
 import { Zap } from 'lucide-react';
 import type { RefObject } from 'react';
-import type { LessonMoment } from '../../../lessons/format/follow-lesson.ts';
 import type { LessonAction } from '../../../lessons/format/lesson.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
@@ -12,6 +11,7 @@ import { Hints } from './hints.tsx';
 import { lessonTextCode } from './lesson-narration.ts';
 import { Callout } from './callout.tsx';
 import type { LessonPlayer } from './play-lesson.ts';
+import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 
 const NONE: readonly LessonAction[] = [];
 

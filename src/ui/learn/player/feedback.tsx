@@ -1,6 +1,5 @@
 import { ArrowRight, Check } from 'lucide-react';
 import { type RefObject, useEffect } from 'react';
-import type { LessonMoment } from '../../../lessons/format/follow-lesson.ts';
 import { feedbackOf, misconceptionOf, type Verdict } from '../../../lessons/format/measure.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
@@ -11,6 +10,7 @@ import { lessonTextCode } from './lesson-narration.ts';
 import { Callout } from './callout.tsx';
 import type { LessonPlayer } from './play-lesson.ts';
 import { WhatIfButton } from './what-if-button.tsx';
+import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 
 /** What the run did, said to who expected something: kindly, and at the thing that answered. */
 export function AnswerFeedback({

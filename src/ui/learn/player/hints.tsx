@@ -1,11 +1,11 @@
 import { Lightbulb } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import type { LessonMoment } from '../../../lessons/format/follow-lesson.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import css from './player.module.css';
 import { lessonTextCode } from './lesson-narration.ts';
+import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 
 /** Where the reader is waited for: one hint after the other, each says more than the one before; beside the button for the next stand the other ways on. */
 export function Hints({

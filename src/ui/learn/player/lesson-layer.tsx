@@ -1,7 +1,6 @@
 /** The overlay of a running lesson: its question, the answer markers and the exit button. */
 import { Undo2, X } from 'lucide-react';
 import { type RefObject, useEffect, useRef } from 'react';
-import type { LessonMoment } from '../../../lessons/format/follow-lesson.ts';
 import { lessonCards } from '../../../lessons/catalog.ts';
 import { IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
@@ -21,6 +20,7 @@ import { QuestionOnMap } from './question-on-map.tsx';
 import './texts.ts';
 import { useLessonPlayer } from './use-lesson-player.ts';
 import { GoalReached, YourTurn } from './your-turn.tsx';
+import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 
 /** What a running demo lays over the map: its question, the places that answer it, the way out. */
 export function LessonLayer() {

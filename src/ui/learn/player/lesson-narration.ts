@@ -1,14 +1,11 @@
 /** Registers a lesson's texts and turns its progress in a trace into story steps. */
 import { BOOT_UNTIL_US } from '../../../protocol/default-world.ts';
-import {
-  followLesson,
-  type LessonMoment,
-  type LessonProgress,
-} from '../../../lessons/format/follow-lesson.ts';
+import { followLesson, type LessonProgress } from '../../../lessons/format/follow-lesson.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { registerTexts } from '../../kit/catalog.ts';
 import type { StoryStep } from '../../narration/story-step.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
+import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 
 /** Code of a lesson's text in the catalogs; its reason has `.why` behind it. */
 export const lessonTextCode = (lesson: Lesson, text: string): string => `lesson.${lesson.id}.${text}`;

@@ -1,5 +1,4 @@
 import { toEngineAction } from '../../../lessons/format/lesson-action.ts';
-import type { LessonMoment } from '../../../lessons/format/follow-lesson.ts';
 import type { Lesson, LessonAction } from '../../../lessons/format/lesson.ts';
 import { interpolateVariables } from '../../../lessons/format/pattern.ts';
 import { translatorFor } from '../../kit/i18n.ts';
@@ -12,6 +11,7 @@ import {
   type LessonNarration,
   lessonNarrationOf,
 } from './lesson-narration.ts';
+import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 
 /** A lesson that tells what is seen. */
 export interface LessonPlayer {

@@ -1,6 +1,5 @@
 import { Play } from 'lucide-react';
 import type { RefObject } from 'react';
-import type { LessonMoment } from '../../../lessons/format/follow-lesson.ts';
 import type { Question } from '../../../lessons/format/lesson.ts';
 import { choicesAt } from '../../../lessons/format/measure.ts';
 import { Button } from '../../kit/button.tsx';
@@ -14,6 +13,7 @@ import { Callout } from './callout.tsx';
 import type { LessonPlayer } from './play-lesson.ts';
 import { savedProgressOf, saveProgress } from './progress.ts';
 import { type CardBox, useCardBoxes } from './use-cards.ts';
+import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 
 interface Props {
   readonly layer: RefObject<HTMLDivElement | null>;

@@ -1,11 +1,11 @@
 /** Tells the reader what a lesson has set up so that its effect occurs. */
 import type { RefObject } from 'react';
-import type { LessonMoment } from '../../../lessons/format/follow-lesson.ts';
 import { useText } from '../../kit/i18n.ts';
 import css from './player.module.css';
 import { lessonTextCode } from './lesson-narration.ts';
 import { Callout } from './callout.tsx';
 import type { LessonPlayer } from './play-lesson.ts';
+import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 
 /** A stage direction is no secret: what was arranged, so that the thing to be seen does happen. */
 export function SetupNote({

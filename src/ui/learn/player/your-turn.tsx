@@ -1,6 +1,5 @@
 import { Keyboard, Play, SquareTerminal } from 'lucide-react';
 import { type RefObject, useState } from 'react';
-import type { LessonMoment } from '../../../lessons/format/follow-lesson.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
@@ -12,6 +11,7 @@ import { lessonTextCode } from './lesson-narration.ts';
 import { Hints } from './hints.tsx';
 import { Callout } from './callout.tsx';
 import type { LessonPlayer } from './play-lesson.ts';
+import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 
 /** Something to reach, in whatever way: hints, a line that is typed but not entered, or the lesson does it. */
 export function YourTurn({

@@ -3,7 +3,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
-import { CommandFold, commandsOf } from '../../widgets/kubectl/command-button.tsx';
+import { CommandFold } from '../../widgets/kubectl/command-button.tsx';
 import { useSession } from '../../session/hooks.ts';
 import {
   type FaultTarget,
@@ -17,6 +17,7 @@ import type { FaultOption, FaultContext } from './fault-option.ts';
 import css from './faults.module.css';
 import { moveFocus, TargetMenu } from './target-menu.tsx';
 import { useFaultContext } from './use-fault-context.ts';
+import { commandsOf } from '../../widgets/kubectl/command.ts';
 
 /** So many lines are shown; of the rest only the number. */
 const LINES_MAX = 24;

@@ -3,7 +3,7 @@ import type { PartId } from '../../../protocol/ids.ts';
 import { Button, IconButton } from '../../kit/button.tsx';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
-import { CommandButton, commandsOf } from '../../widgets/kubectl/command-button.tsx';
+import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { Selection } from '../../session/state.ts';
 import { openSsh, sshCommand, sshMachineOf } from '../terminal/ssh.ts';
@@ -15,6 +15,7 @@ import { linkEndsOf, wireBetween } from './link-targets.ts';
 import css from './selection-sheet.module.css';
 import { useFaultContext } from './use-fault-context.ts';
 import { useSheetPosition } from './use-sheet-position.ts';
+import { commandsOf } from '../../widgets/kubectl/command.ts';
 
 /** What is selected, as the sheet on the map tells it. */
 interface SelectionInfo {

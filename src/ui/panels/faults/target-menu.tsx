@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { CommandFold, commandsOf } from '../../widgets/kubectl/command-button.tsx';
+import { CommandFold } from '../../widgets/kubectl/command-button.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { Selection } from '../../session/state.ts';
 import { openSsh, sshCommand, sshMachineOf } from '../terminal/ssh.ts';
@@ -10,6 +10,7 @@ import { applyFaultOption, FaultOptionGroup } from './fault-options.tsx';
 import { faultGroups } from './fault-targets.ts';
 import css from './faults.module.css';
 import { useFaultContext } from './use-fault-context.ts';
+import { commandsOf } from '../../widgets/kubectl/command.ts';
 
 /** What breaks is looked at from within its machine, too. */
 const terminalOption = (machine: string): FaultOption => ({

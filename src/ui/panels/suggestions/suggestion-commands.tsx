@@ -1,7 +1,8 @@
 /** The commands behind the suggestions, listed under their titles. */
 import { useText } from '../../kit/i18n.ts';
-import { CommandButton, commandsOf } from '../../widgets/kubectl/command-button.tsx';
+import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
 import type { Suggestion } from './suggestions.ts';
+import { commandsOf } from '../../widgets/kubectl/command.ts';
 
 /** The lines behind the things to try, under their titles. */
 export function SuggestionCommands({

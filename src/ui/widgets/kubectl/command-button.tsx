@@ -1,31 +1,12 @@
 import { Code } from 'lucide-react';
 import { lazy, Suspense, useState } from 'react';
-import type { Action } from '../../../protocol/action.ts';
 import { IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Popover } from '../../kit/popover.tsx';
+import type { Command } from './command.ts';
 import css from './command-button.module.css';
 
 const CommandList = lazy(async () => ({ default: (await import('./command-list.tsx')).CommandList }));
-
-/** A line for kubectl, with the files that it names. */
-export interface Command {
-  readonly line: string;
-  readonly files?: Readonly<Record<string, string>>;
-  /** What the button is called, where several are told of together. */
-  readonly title?: string;
-  /** It names its cluster itself, as the lines of lessons do. */
-  readonly isAsIs?: boolean;
-}
-
-/** Those of the acts that are lines for kubectl. */
-export const commandsOf = (
-  actions: readonly (Action | null | undefined)[],
-  title?: string,
-): readonly Command[] =>
-  actions.flatMap((action) =>
-    action?.kind === 'kubectl' ? [{ line: action.line, files: action.files, title }] : [],
-  );
 
 interface CommandsProps {
   readonly commands: readonly Command[];

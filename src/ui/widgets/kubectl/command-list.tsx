@@ -4,9 +4,9 @@ import { CopyButton } from '../../kit/copy-button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { commandForCluster } from '../../trace/clusters/cluster-lens.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import type { Command } from './command-button.tsx';
 import css from './command-list.module.css';
 import { apiCallsOfCommand } from './command-calls.ts';
+import type { Command } from './command.ts';
 import './texts.ts';
 
 const DEFINITIONS = 'customresourcedefinitions.apiextensions.k8s.io/';

@@ -4,7 +4,8 @@ import { nodesInOrder } from '../../narration/decision/checks.ts';
 import type { SchedulingCycle } from '../../narration/decision/cycles.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { plannedActions, WHAT_IFS, whatIfOf } from '../../session/what-if.ts';
-import { CommandButton, commandsOf } from '../../widgets/kubectl/command-button.tsx';
+import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
+import { commandsOf } from '../../widgets/kubectl/command.ts';
 
 /** The lines behind the what-ifs of a decision: the one that made this branch, then those that the table offers. */
 export function WhatIfCommands({ pod, cycle }: { readonly pod: string; readonly cycle: SchedulingCycle }) {

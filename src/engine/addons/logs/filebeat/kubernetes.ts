@@ -2,7 +2,7 @@
 import type { SortedMap } from '../../../../base/collections/sorted-map.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Json } from '../../../../kube/json/value.ts';
-import type { Event } from './types.ts';
+import type { Event, GonePod } from './types.ts';
 
 interface Owner {
   /** `namespace/name` */
@@ -27,11 +27,6 @@ export function ownerOf(path: string): Owner | null {
 
 /** What is known of a Pod that the API server has no more is kept for a minute: its last lines may not have been read. */
 const KEPT_IN_US = 60_000_000;
-
-export interface GonePod {
-  readonly pod: Pod;
-  readonly untilUs: number;
-}
 
 export function withGone(gone: SortedMap<GonePod>, key: string, pod: Pod, nowUs: number): SortedMap<GonePod> {
   let kept = gone;

@@ -6,7 +6,7 @@ import type { InformerSet } from '../../../client-go/informer.ts';
 import type { NameLookup } from '../../../os/net/name-lookup.ts';
 import type { ServerConfig } from '../../../wires/program.ts';
 import type { AgentConfig } from './config.ts';
-import type { GonePod } from './kubernetes.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
 
 export interface AgentOptions {
   readonly id: PartId;
@@ -104,4 +104,9 @@ export interface AgentState {
 export interface RegistryEntry {
   readonly offset: number;
   readonly lineCount: number;
+}
+
+export interface GonePod {
+  readonly pod: Pod;
+  readonly untilUs: number;
 }

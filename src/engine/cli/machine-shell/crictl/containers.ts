@@ -12,8 +12,8 @@ import {
 } from '../program.ts';
 import { instantText } from '../format.ts';
 import { call, requestOf, RpcError, unwrapCriResponse } from './calls.ts';
-import { containersOf, type Listed } from './lists.ts';
-import { imageMessage, jsonText, sandboxMessage, statusMessage } from './messages.ts';
+import { containersOf } from './lists.ts';
+import { imageMessage, jsonText, sandboxMessage, statusMessage, type Listed } from './messages.ts';
 
 const EMPTY = 'ID cannot be empty';
 const FOREVER = 0;

@@ -1,21 +1,14 @@
 /** `crictl ps`, `pods` and `images`. Models cmd/crictl container.go, sandbox.go and image.go. */
 import { type Flags, flagValue } from '../../../../base/getopt.ts';
-import type { CriContainer, CriImage, CriSandbox } from '../../../wires/cri.ts';
+import type { CriContainer, CriImage } from '../../../wires/cri.ts';
 import { compileRegexp } from '../../../../base/go/regexp.ts';
 import { ProgramError, type Subroutine, print, type ProgramContext } from '../program.ts';
 import { agoText, sizeText, wideColumns } from '../format.ts';
 import { call } from './calls.ts';
-import { containerMessage, imageMessage, jsonText, sandboxMessage } from './messages.ts';
+import { containerMessage, imageMessage, jsonText, sandboxMessage, type Listed } from './messages.ts';
 
 const SHOWN = 13;
 const short = (id: string) => id.replace(/^sha256:/, '').slice(0, SHOWN);
-
-/** A container with what labels say of its Pod, and the id of its image. */
-export interface Listed {
-  readonly container: CriContainer;
-  readonly sandbox: CriSandbox | undefined;
-  readonly image: string;
-}
 
 const imageIdOf = ({ imageId, image }: CriContainer, images: readonly CriImage[]): string =>
   images.find(({ repoDigest, id, name }) => repoDigest === imageId || id === imageId || name === image)?.id ??

@@ -1,8 +1,14 @@
 /** What `-o json` shows: messages of the CRI as protojson writes them. */
-import type { CriImage, CriSandbox } from '../../../wires/cri.ts';
+import type { CriImage, CriSandbox, CriContainer } from '../../../wires/cri.ts';
 import type { ProgramContext } from '../program.ts';
 import { instantText } from '../format.ts';
-import type { Listed } from './lists.ts';
+
+/** A container with its Pod sandbox and the ID of its image. */
+export interface Listed {
+  readonly container: CriContainer;
+  readonly sandbox: CriSandbox | undefined;
+  readonly image: string;
+}
 
 export const jsonText = (value: unknown): string => JSON.stringify(value, null, 2);
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { streamSeed, WordStream } from '../../../../base/hashing/random-stream.ts';
 import type { PacketAtHook, HookEnv } from '../netfilter.ts';
-import { setUseOf, verdictsOf } from './rule-check.ts';
 import { NO_RULES, type NftRules, type Table } from './rules.ts';
 import { runNft } from './transaction.ts';
 import { traverseNftables } from './traverse.ts';
+import { setUseOf, verdictsOf } from './references.ts';
 
 /** A small table of the same kind as kube-proxy's. */
 const TABLE = [

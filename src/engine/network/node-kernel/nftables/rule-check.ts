@@ -1,6 +1,7 @@
 /** Whether a rule fits the table that it is for. Models how nft evaluates references (src/evaluate.c). */
-import type { Field, KeyType, Rule, Statement, Verdict } from './rules.ts';
+import type { Field, KeyType, Rule } from './rules.ts';
 import type { TableDraft } from './table-draft.ts';
+import { type SetUse, setUseOf, verdictsOf } from './references.ts';
 
 const TYPE_OF: Readonly<Partial<Record<Field, KeyType>>> = {
   'ip saddr': 'ipv4_addr',
@@ -22,27 +23,6 @@ const TYPE_NAMES: Readonly<Record<KeyType, string>> = {
 function nameOf(types: readonly (KeyType | undefined)[]): string {
   const names = types.map((type) => (type === undefined ? 'another type' : TYPE_NAMES[type]));
   return names.length === 1 ? (names[0] as string) : `concatenation of (${names.join(', ')})`;
-}
-
-interface SetUse {
-  readonly name: string;
-  readonly kind: 'set' | 'map';
-  readonly fields: readonly Field[];
-}
-
-/** The named set or map that a statement asks or changes. */
-export function setUseOf(statement: Statement): SetUse | undefined {
-  if (statement.kind === 'verdict-map') return { name: statement.map, kind: 'map', fields: statement.fields };
-  if (statement.kind === 'update') return { name: statement.set, kind: 'set', fields: statement.fields };
-  return statement.kind === 'match' && statement.operand.kind === 'set'
-    ? { name: statement.operand.name, kind: 'set', fields: statement.fields }
-    : undefined;
-}
-
-/** All verdicts that a statement itself can give. */
-export function verdictsOf(statement: Statement): Iterable<Verdict> {
-  if (statement.kind === 'verdict') return [statement.verdict];
-  return statement.kind === 'random-verdict' ? statement.verdicts.values() : [];
 }
 
 /** `name`: the set or chain that is meant. */

@@ -2,8 +2,8 @@
 import { SortedMap } from '../../../../base/collections/sorted-map.ts';
 import { Changes } from './changes.ts';
 import { sharedChain } from './line-cache.ts';
-import { setUseOf, verdictsOf } from './rule-check.ts';
 import type { Chain, NamedSet, Rule, SetElement, Table, Verdict } from './rules.ts';
+import { setUseOf, verdictsOf } from './references.ts';
 
 /** No packet goes through more chains than this, one inside the other (NFT_JUMP_STACK_SIZE). */
 export const JUMP_DEPTH_MAX = 16;

@@ -1,4 +1,3 @@
-import type { LessonMoment } from '../../../../lessons/format/follow-lesson.ts';
 import type { Lesson } from '../../../../lessons/format/lesson.ts';
 import { type Verdict, verdictOf } from '../../../../lessons/format/measure.ts';
 import { storyStepAt } from '../../../narration/story-step.ts';
@@ -8,6 +7,7 @@ import { Session } from '../../../session/session.ts';
 import { whenReady } from '../../../session/when-ready.ts';
 import { playLesson } from '../../player/play-lesson.ts';
 import type { DisposableEngine } from '../presenter-controller.ts';
+import type { LessonMoment } from '../../../../lessons/format/lesson-moment.ts';
 
 /** How a demo goes from its first to its last step. */
 export interface Rehearsal {

@@ -1,7 +1,6 @@
 /** Whether the parts of an expression fit together. Models checkAST of promql/parser/parse.go of Prometheus. */
 import { quote } from '../go/quote.ts';
 import { compileMatcher } from '../store/matcher.ts';
-import type { ParseProblem } from './parser.ts';
 import {
   type Aggregation,
   type Binary,
@@ -12,8 +11,9 @@ import {
   type Range,
   type Selector,
   typeOf,
-  type ValueType,
+  type ParseProblem,
 } from './syntax.ts';
+import type { ValueType } from './signatures.ts';
 
 const DOCUMENTED: Readonly<Record<ValueType, string>> = {
   vector: 'instant vector',

@@ -9,7 +9,7 @@ import { CALENDAR } from './calendar.ts';
 import { histogramFraction, histogramQuantile } from './classic-histograms.ts';
 import { roundTo, VALUE_FUNCTIONS } from './instant-functions.ts';
 import { labelJoin, labelReplace } from './label-functions.ts';
-import { type ParseOptions, type ParseProblem, parseExpression } from './parser.ts';
+import { type ParseOptions, parseExpression } from './parser.ts';
 import { textPosition } from './position.ts';
 import { RANGE_FUNCTIONS, type RangeFunction } from './range-functions.ts';
 import { limitRatio } from './ratio.ts';
@@ -44,6 +44,7 @@ import {
   type Subquery,
   typeOf,
   unwrapped,
+  type ParseProblem,
 } from './syntax.ts';
 
 export interface QueryOptions extends ParseOptions {

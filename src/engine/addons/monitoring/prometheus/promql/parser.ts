@@ -20,12 +20,9 @@ import type {
   Selector,
   TimeShift,
   VectorMatching,
+  ParseProblem,
 } from './syntax.ts';
 import { describeToken, Lexer, type Token } from './tokens.ts';
-
-export interface ParseProblem extends Range {
-  readonly message: string;
-}
 
 export interface ParseOptions {
   /** As behind --enable-feature=promql-experimental-functions. */

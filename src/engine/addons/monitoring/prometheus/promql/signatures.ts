@@ -1,5 +1,6 @@
 /** What the functions of PromQL take and return. Models promql/parser/functions.go of Prometheus. */
-import type { ValueType } from './syntax.ts';
+
+export type ValueType = 'scalar' | 'vector' | 'matrix' | 'string';
 
 export interface FunctionSignature {
   readonly name: string;

@@ -1,12 +1,14 @@
 /** An expression as a tree. Models promql/parser/ast.go of Prometheus. Positions count characters of the text. */
 import type { Matcher } from '../store/matcher.ts';
-import type { FunctionSignature } from './signatures.ts';
-
-export type ValueType = 'scalar' | 'vector' | 'matrix' | 'string';
+import type { FunctionSignature, ValueType } from './signatures.ts';
 
 export interface Range {
   readonly start: number;
   readonly end: number;
+}
+
+export interface ParseProblem extends Range {
+  readonly message: string;
 }
 
 /** When a selector looks: shifted back, or at one time whatever the time of evaluation. */

@@ -11,10 +11,7 @@ import {
   request,
 } from '../../../../client-go/client.ts';
 import type { ScrapeRequest } from '../scrape/target.ts';
-import type { PrometheusOptions } from './types.ts';
-
-/** A client for each that was asked. */
-export type ComponentClients = SmallMap<PartId, ClientState>;
+import type { PrometheusOptions, ComponentClients } from './types.ts';
 
 export const NO_CLIENTS: ComponentClients = SmallMap.empty();
 const CHANNEL = 1;

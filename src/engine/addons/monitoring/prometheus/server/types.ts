@@ -10,8 +10,8 @@ import type { GroupState } from '../rules/group.ts';
 import type { ScrapeMemory } from '../scrape/scrape.ts';
 import type { Target } from '../scrape/target.ts';
 import type { Store } from '../store/store.ts';
-import type { ComponentClients } from './components.ts';
 import type { Flags } from './flags.ts';
+import type { ClientState } from '../../../../client-go/client.ts';
 
 export interface PrometheusOptions {
   readonly id: PartId;
@@ -75,3 +75,6 @@ export interface PrometheusState {
   /** Messages to Alertmanagers: all, and those that failed. */
   readonly notifications: { readonly sent: number; readonly failed: number };
 }
+
+/** One HTTP client per Kubernetes component that has been scraped. */
+export type ComponentClients = SmallMap<PartId, ClientState>;
