@@ -3,7 +3,7 @@ import { Button, IconButton } from '../ui/kit/button.tsx';
 import { useText } from '../ui/kit/i18n.ts';
 import { useSession, useSessionState } from '../ui/session/hooks.ts';
 import type { Banner, BannerAction } from '../ui/session/state.ts';
-import { ANY_TARGET } from '../ui/panels/faults/any-target.ts';
+import { ANY_TARGET } from '../ui/session/any-target.ts';
 import css from './shell.module.css';
 
 /** What the reader should know: the engine was replaced, nothing can be kept, another branch is current. `inCorner`: off the map. */

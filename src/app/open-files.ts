@@ -16,7 +16,7 @@ export function listenForDroppedFiles(session: Session): void {
       if (file === undefined || (isInEditor && !file.name.endsWith('.lesson'))) return;
       event.preventDefault();
       event.stopPropagation();
-      void import('../ui/learn/editor/open-file.ts').then(({ openFile }) => openFile(session, file));
+      void import('../ui/panels/share/open-file.ts').then(({ openFile }) => openFile(session, file));
     },
     { capture: true },
   );

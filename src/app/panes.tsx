@@ -21,7 +21,7 @@ const NodesTable = lazy(async () => ({
   default: (await import('../ui/panels/tables/nodes-table.tsx')).NodesTable,
 }));
 const EventsTable = lazy(async () => ({
-  default: (await import('../ui/panels/events/events-table.tsx')).EventsTable,
+  default: (await import('../ui/panels/tables/events-table.tsx')).EventsTable,
 }));
 const TraceView = lazy(async () => ({
   default: (await import('../ui/panels/trace/trace-view.tsx')).TraceView,

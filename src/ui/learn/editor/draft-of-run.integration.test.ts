@@ -8,7 +8,7 @@ import { encodeShareCode } from '../../storage/link/share-code.ts';
 import { Session } from '../../session/session.ts';
 import { realEngine } from '../../session/testing/real-engine.ts';
 import { catchUpToStep } from '../../panels/share/catch-up.ts';
-import { runActionAt } from '../../panels/share/run-action-at.ts';
+import { runActionAt } from '../../session/run-action-at.ts';
 import { openSharedState } from '../../panels/share/open-state.ts';
 import { recordedRunOf } from './recorded-run.ts';
 import { draftOfRun } from './draft-of-run.ts';

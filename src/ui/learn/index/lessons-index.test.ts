@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { EXAM_DOMAINS } from '../../../lessons/format/lesson.ts';
-import { type ProgressByLesson, NO_PROGRESS } from '../player/progress.ts';
+import { type ProgressByLesson, NO_PROGRESS } from '../state/progress.ts';
 import { filterLessons, EXAMS, totalMinutes } from './filter-lessons.ts';
 import { lessonEntries } from './entries.ts';
 import { createLessonFinder } from './find-lessons.ts';

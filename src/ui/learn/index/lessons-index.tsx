@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { Sheet } from '../../kit/sheet.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import { type ProgressByLesson, useSavedProgress } from '../player/progress.ts';
+import { type ProgressByLesson, useSavedProgress } from '../state/progress.ts';
 import { filterLessons } from './filter-lessons.ts';
 import { LessonDetails } from './lesson-details.tsx';
 import { lessonEntries } from './entries.ts';

@@ -1,5 +1,5 @@
 import type { TranslatableText } from '../../kit/i18n.ts';
-import { type ProgressByLesson, type SavedLessonProgress, NO_PROGRESS } from '../player/progress.ts';
+import { type ProgressByLesson, type SavedLessonProgress, NO_PROGRESS } from '../state/progress.ts';
 import { findJsonError } from './json-error-position.ts';
 
 export const PROGRESS_FILE_NAME = 'kube-orrery-lessons.json';

@@ -6,7 +6,7 @@ import { FileButton } from '../../kit/file-button.tsx';
 import { type TranslatableText, useText } from '../../kit/i18n.ts';
 import { saveFile } from '../../kit/save-file.ts';
 import { useSession } from '../../session/hooks.ts';
-import { type ProgressByLesson, NO_PROGRESS, replaceAllProgress } from '../player/progress.ts';
+import { type ProgressByLesson, NO_PROGRESS, replaceAllProgress } from '../state/progress.ts';
 import css from './saved-progress.module.css';
 import { lessonEntries } from './entries.ts';
 import {

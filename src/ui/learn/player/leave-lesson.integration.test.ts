@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { lessonFolders, readLessonFolder } from '../../../../scripts/build/lesson-files.ts';
-import { resumeLesson, isLessonInProgress, leaveLesson } from './lesson-lifecycle.ts';
+import { resumeLesson, isLessonInProgress, leaveLesson } from '../state/lesson-lifecycle.ts';
 import { lessonMomentAt } from './play-lesson.ts';
-import { NO_PROGRESS, savedProgressOf, saveProgress } from './progress.ts';
+import { NO_PROGRESS, savedProgressOf, saveProgress } from '../state/progress.ts';
 import { runLesson } from './testing/run-lesson.ts';
 
 const idle = async () => {

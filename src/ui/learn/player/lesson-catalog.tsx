@@ -6,11 +6,16 @@ import { type Level, lessonLevels } from '../../../lessons/catalog.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import { matchScore } from '../../panels/palette/match.ts';
+import { matchScore } from '../../kit/match-score.ts';
 import css from './player.module.css';
 import { LessonThumbnail } from './lesson-thumbnail.tsx';
-import { startLesson, resumeLesson, isLessonInProgress } from './lesson-lifecycle.ts';
-import { type SavedLessonProgress, NO_PROGRESS, savedProgressOf, useSavedProgress } from './progress.ts';
+import { startLesson, resumeLesson, isLessonInProgress } from '../state/lesson-lifecycle.ts';
+import {
+  type SavedLessonProgress,
+  NO_PROGRESS,
+  savedProgressOf,
+  useSavedProgress,
+} from '../state/progress.ts';
 
 const CustomLessonList = lazy(async () => ({
   default: (await import('../editor/custom-lesson-list.tsx')).CustomLessonList,

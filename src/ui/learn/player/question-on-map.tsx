@@ -11,7 +11,7 @@ import { Hints } from './hints.tsx';
 import { lessonTextCode } from './lesson-narration.ts';
 import { Callout } from './callout.tsx';
 import type { LessonPlayer } from './play-lesson.ts';
-import { savedProgressOf, saveProgress } from './progress.ts';
+import { savedProgressOf, saveProgress } from '../state/progress.ts';
 import { type CardBox, useCardBoxes } from './use-cards.ts';
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 

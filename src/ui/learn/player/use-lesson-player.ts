@@ -1,7 +1,7 @@
 /** Loads and plays the lesson that the session state names. */
 import { useEffect, useRef, useState } from 'react';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import { loadAnyLesson } from '../editor/custom-lessons.ts';
+import { loadAnyLesson } from '../state/custom-lessons.ts';
 import { pendingVerdict } from './pending-verdict.ts';
 import {
   canResumeLesson,
@@ -9,9 +9,9 @@ import {
   isBranchOfLesson,
   setResumableLesson,
   whenBranchShown,
-} from './lesson-lifecycle.ts';
+} from '../state/lesson-lifecycle.ts';
 import { playLesson, type LessonPlayer } from './play-lesson.ts';
-import { savedProgressOf, saveProgress } from './progress.ts';
+import { savedProgressOf, saveProgress } from '../state/progress.ts';
 
 /** The demo that `state.lesson` names, once its texts are here; it tells what is seen as long as it is named. */
 export function useLessonPlayer(): LessonPlayer | null {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readLessonFolder } from '../../../../scripts/build/lesson-files.ts';
 import { closeWhatIfRun, openWhatIfRun } from './what-if-run.ts';
-import { saveProgress } from './progress.ts';
+import { saveProgress } from '../state/progress.ts';
 import { runLesson } from './testing/run-lesson.ts';
 
 test('a counter-world runs on a branch of its own, and the demo goes on where it was', async () => {

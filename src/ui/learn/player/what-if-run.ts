@@ -4,8 +4,8 @@ import { useSyncExternalStore } from 'react';
 import { openCounterexample } from '../../../lessons/counterexamples.ts';
 import type { Session } from '../../session/session.ts';
 import { runFirstAction } from './run-first-action.ts';
-import { resumeLesson, whenBranchShown } from './lesson-lifecycle.ts';
-import { saveProgress } from './progress.ts';
+import { resumeLesson, whenBranchShown } from '../state/lesson-lifecycle.ts';
+import { saveProgress } from '../state/progress.ts';
 
 /** A counter-world that runs beside a demo, on a branch of its own. */
 export interface WhatIfRun {

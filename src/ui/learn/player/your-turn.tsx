@@ -4,7 +4,7 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
-import { pageCommands } from '../../panels/palette/commands.ts';
+import { pageCommands } from '../../panels/commands/commands.ts';
 import { terminalInputOf } from '../../panels/terminal/terminal-input.ts';
 import css from './player.module.css';
 import { lessonTextCode } from './lesson-narration.ts';

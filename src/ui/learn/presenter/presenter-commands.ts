@@ -18,7 +18,7 @@ import type { TextCode } from '../../kit/i18n.ts';
 import { toggleReplay } from './replay-action.ts';
 import { restartPresentation } from './restart.ts';
 import { type PresenterController, eraseDrawing } from './presenter-controller.ts';
-import { togglePresenting } from './presenting.ts';
+import { togglePresenting } from '../../session/presenting.ts';
 
 /** Something that a key, a clicker, a finger or the speaker's own window can ask for. */
 export interface PresenterCommand {

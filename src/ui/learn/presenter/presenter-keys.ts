@@ -1,7 +1,7 @@
 /** Keyboard and clicker handling while presenting. */
 import { useEffect } from 'react';
-import { pageCommands } from '../../panels/palette/commands.ts';
-import { commandOfKey, type KeyPress, keyPressOf, singleKeyLabel } from '../../panels/palette/keys.ts';
+import { pageCommands } from '../../panels/commands/commands.ts';
+import { commandOfKey, type KeyPress, keyPressOf, singleKeyLabel } from '../../panels/commands/keys.ts';
 import type { TextCode } from '../../kit/i18n.ts';
 import { useSessionState } from '../../session/hooks.ts';
 import type { CustomShortcuts } from '../../session/state.ts';

@@ -1,10 +1,10 @@
 /** Restarts the presented lesson in a fresh cluster, or rewinds the free story to its last action. */
 import type { Session } from '../../session/session.ts';
-import { currentCaptionState } from '../../panels/caption/caption-state.ts';
-import { startLesson } from '../player/lesson-lifecycle.ts';
-import { savedProgressOf, saveProgress } from '../player/progress.ts';
+import { currentCaptionState } from '../../widgets/caption/caption-state.ts';
+import { startLesson } from '../state/lesson-lifecycle.ts';
+import { savedProgressOf, saveProgress } from '../state/progress.ts';
 import type { PresenterController } from './presenter-controller.ts';
-import { restartSpeakerTimer } from './presenting.ts';
+import { restartSpeakerTimer } from '../../session/presenting.ts';
 
 /**
  * A demo goes back to its clean first step, in a fresh cluster on a branch of its own: undo leads back to where the class was. The free story goes back to

@@ -4,14 +4,14 @@ import { openLesson } from '../../../lessons/catalog.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useStoryStep, useStorySteps, useSession, useSessionState } from '../../session/hooks.ts';
 import { decisionStepsAround } from '../../panels/caption/decision-marks.tsx';
-import { groupDecisionStages } from '../../panels/caption/decision-stages.ts';
-import { goToMilestone } from '../../panels/caption/go-to-milestone.ts';
+import { groupDecisionStages } from '../../widgets/caption/decision-stages.ts';
+import { goToMilestone } from '../../widgets/caption/go-to-milestone.ts';
 import {
   milestoneLabel,
   FIRST_VISIT_MILESTONES,
   useSubjectNode,
 } from '../../panels/caption/chapter-strip.tsx';
-import type { CaptionState } from '../../panels/caption/caption-state.ts';
+import type { CaptionState } from '../../widgets/caption/caption-state.ts';
 import { lessonTextCode } from '../player/lesson-narration.ts';
 import css from './presenter.module.css';
 

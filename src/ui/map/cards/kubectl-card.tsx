@@ -3,12 +3,12 @@ import type { KubectlDetail } from '../../../protocol/view-state.ts';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
 import { useViewState } from '../../session/hooks.ts';
-import { resourceOf } from '../view/stage-view.ts';
 import { Card } from './card.tsx';
 import card from './card.module.css';
 import type { CardProps } from './card-data.ts';
 import css from './control-loop-card.module.css';
 import { viewStateDetailOf } from '../view/view-state-detail.ts';
+import { resourceOf } from '../../trace/request-resource.ts';
 
 /** kubectl: the line that runs now and the answer it waits for. */
 export const KubectlCard = memo(function KubectlCard({ data }: CardProps) {

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { durabilityOf, logCells } from './log-view.ts';
 import { nodeView, podView } from './pod-view.ts';
 import { nameOnNode, shortName } from './short-name.ts';
-import { pointAtInstant, railRequest, resourceOf, stagesAt } from './stage-view.ts';
+import { pointAtInstant, railRequest, stagesAt } from './stage-view.ts';
+import { resourceOf } from '../../trace/request-resource.ts';
 
 const STAGES = ['authn', 'authz', 'admit', 'etcd'];
 

@@ -6,11 +6,11 @@ import { useText } from '../../kit/i18n.ts';
 import { FirstPodCommand } from '../../widgets/kubectl/first-pod-button.tsx';
 import { useTimeAttribute, useSession, useSessionState } from '../../session/hooks.ts';
 import { highlightKeysOf, highlightHandlers } from '../../session/highlight.ts';
-import { Announcer } from './announcer.tsx';
+import { Announcer } from '../../widgets/caption/announcer.tsx';
 import css from './caption-bar.module.css';
 import { ChapterStrip } from './chapter-strip.tsx';
-import { type CaptionState, useCaptionState } from './caption-state.ts';
-import { useFitText } from './use-fit-text.ts';
+import { type CaptionState, useCaptionState } from '../../widgets/caption/caption-state.ts';
+import { useFitText } from '../../widgets/caption/use-fit-text.ts';
 
 // What is tried at an end is worked out from the whole cluster: the first picture needs none of it.
 const SuggestionRow = lazy(async () => ({

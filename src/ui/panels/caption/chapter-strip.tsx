@@ -6,13 +6,13 @@ import { type Translate, useText } from '../../kit/i18n.ts';
 import { Slot } from '../../kit/slot.tsx';
 import { useObject, useSession, useSessionState } from '../../session/hooks.ts';
 import { DecisionMarks } from './decision-marks.tsx';
-import { goToMilestone } from './go-to-milestone.ts';
-import { createsPods, type ActionRun, type Milestone } from './milestones.ts';
+import { goToMilestone } from '../../widgets/caption/go-to-milestone.ts';
+import { createsPods, type ActionRun, type Milestone } from '../../widgets/caption/milestones.ts';
 import css from './chapter-strip.module.css';
-import type { CaptionState } from './caption-state.ts';
+import type { CaptionState } from '../../widgets/caption/caption-state.ts';
 
 const LessonsButton = lazy(async () => ({
-  default: (await import('../suggestions/lessons-button.tsx')).LessonsButton,
+  default: (await import('./lessons-button.tsx')).LessonsButton,
 }));
 
 interface ChapterStripProps {

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import type { StoryStep } from '../../narration/story-step.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useStoryStep, useStorySteps, useSession } from '../../session/hooks.ts';
-import { type DecisionStage, groupDecisionStages } from './decision-stages.ts';
+import { type DecisionStage, groupDecisionStages } from '../../widgets/caption/decision-stages.ts';
 import css from './chapter-strip.module.css';
 
 /** More would be too thin to be hit. */

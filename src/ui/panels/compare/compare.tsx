@@ -10,13 +10,13 @@ import { SegmentedControl } from '../../kit/tabs.tsx';
 import { formatClock } from '../../kit/template.ts';
 import { SessionProvider, useFaults, useSession, useSessionState } from '../../session/hooks.ts';
 import { openReadOnlyView } from '../../session/read-only-view.ts';
-import { describeFault } from '../faults/fault-labels.ts';
-import { usePartNames } from '../inspector/part-names.ts';
+import { describeFault } from '../../narration/fault-labels.ts';
 import { LostRequests, useHasRequests } from '../../learn/case-studies/lost-requests/lost-requests.tsx';
 import { BranchFaultImpact } from './branch-fault-impact.tsx';
 import css from './compare.module.css';
 import { type MapDifference, mapDifferencesAt } from './differences.ts';
 import { PodsSideBySide } from './pods-side-by-side.tsx';
+import { usePartNames } from '../../session/use-part-names.ts';
 
 type View = 'requests' | 'map';
 

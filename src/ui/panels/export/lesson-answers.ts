@@ -3,7 +3,7 @@ import { feedbackOf, verdictOf } from '../../../lessons/format/measure.ts';
 
 import type { Session } from '../../session/session.ts';
 import { lessonTextCode, lessonNarrationOf } from '../../learn/player/lesson-narration.ts';
-import { loadAnyLesson } from '../../learn/editor/custom-lessons.ts';
+import { loadAnyLesson } from '../../learn/state/custom-lessons.ts';
 
 export interface LessonAnswerText {
   readonly what: Text;

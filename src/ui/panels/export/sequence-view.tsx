@@ -7,12 +7,12 @@ import { exportFileName } from '../../storage/export/file-name.ts';
 import { sequenceOf } from '../../storage/export/sequence.ts';
 import { sequencePages, sequenceSvg } from '../../storage/export/sequence-svg.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import { usePartNames } from '../inspector/part-names.ts';
 import { SvgHost, PrintPreview } from './print-preview.tsx';
 import css from './paper.module.css';
 import { svgToPng, svgFile } from './image-files.ts';
 import { saveFile } from '../../kit/save-file.ts';
 import type { ExportRun } from './use-export-run.ts';
+import { usePartNames } from '../../session/use-part-names.ts';
 
 const PNG_SCALE = 2;
 

@@ -1,7 +1,6 @@
 /** The run being exported, its actions and the selected time range. */
 import { useState } from 'react';
-import { describeEvent } from '../inspector/event-text.ts';
-import { usePartNames } from '../inspector/part-names.ts';
+import { describeEvent } from '../../narration/event-text.ts';
 import { isMachineNote } from '../../trace/machines.ts';
 import type { NoteEvent } from '../../../protocol/trace.ts';
 import { useText } from '../../kit/i18n.ts';
@@ -10,6 +9,7 @@ import type { RunSpan } from '../../storage/export/run-span.ts';
 import { useSession } from '../../session/hooks.ts';
 import { userBookmarksOnBranch } from '../../session/user-bookmark-list.ts';
 import type { Session } from '../../session/session.ts';
+import { usePartNames } from '../../session/use-part-names.ts';
 
 /** An instant at which a part of a run may begin or end. */
 export interface RangeMark {

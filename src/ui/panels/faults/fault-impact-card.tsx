@@ -6,8 +6,8 @@ import { type TranslatableText, type Translate, useText } from '../../kit/i18n.t
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { formatClock } from '../../kit/template.ts';
 import { useFaults, useSession, useSessionState } from '../../session/hooks.ts';
-import { usePartNames } from '../inspector/part-names.ts';
-import { linkEndNames } from './fault-labels.ts';
+import { linkEndNames } from '../../narration/fault-labels.ts';
+import { usePartNames } from '../../session/use-part-names.ts';
 import css from './faults.module.css';
 
 const GROUPS = [

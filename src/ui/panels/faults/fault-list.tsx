@@ -5,8 +5,8 @@ import { useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
 import { useFaults, useSession, useSessionState } from '../../session/hooks.ts';
 import type { Selection } from '../../session/state.ts';
-import { usePartNames } from '../inspector/part-names.ts';
-import { describeFault } from './fault-labels.ts';
+import { describeFault } from '../../narration/fault-labels.ts';
+import { usePartNames } from '../../session/use-part-names.ts';
 import css from './faults.module.css';
 
 /** The faults that are on, each with its age and a way to heal it. */

@@ -1,5 +1,5 @@
 import type { Selection } from '../../session/state.ts';
-import { ANY_TARGET } from './any-target.ts';
+import { ANY_TARGET } from '../../session/any-target.ts';
 import { BreakMenu } from './break-menu.tsx';
 import { TargetMenu } from './target-menu.tsx';
 

@@ -7,7 +7,7 @@ import type { Selection } from '../../session/state.ts';
 import { CLIENTS } from '../../trace/traffic/traffic-log.ts';
 import type { FaultOption, FaultContext } from './fault-option.ts';
 import { faultGroups } from './fault-targets.ts';
-import { linkEndNames } from './fault-labels.ts';
+import { linkEndNames } from '../../narration/fault-labels.ts';
 
 /** Something that can be broken, with its name as people look for it. */
 export interface FaultTarget {

@@ -11,7 +11,7 @@ import { describeFaultImpactRow } from './fault-impact-card.tsx';
 import { faultTargets, recommendedFaults, searchFaults, faultSearchText } from './fault-search.ts';
 import type { FaultContext } from './fault-option.ts';
 import { faultGroups, defaultFaultOption } from './fault-targets.ts';
-import { describeFault } from './fault-labels.ts';
+import { describeFault } from '../../narration/fault-labels.ts';
 
 await loadCatalog('zh-CN');
 

@@ -2,7 +2,7 @@ import { Plus, Zap } from 'lucide-react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useFaults, useSession, useSessionState } from '../../session/hooks.ts';
-import { ANY_TARGET } from './any-target.ts';
+import { ANY_TARGET } from '../../session/any-target.ts';
 import { FaultImpactCard } from './fault-impact-card.tsx';
 import { FaultList } from './fault-list.tsx';
 import css from './faults.module.css';

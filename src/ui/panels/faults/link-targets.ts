@@ -4,7 +4,7 @@ import type { TranslatableText } from '../../kit/i18n.ts';
 import { nodeNameOfPart } from '../../narration/captions/caption-names.ts';
 import { CLIENTS } from '../../trace/traffic/traffic-log.ts';
 import { type FaultGroup, type FaultOption, type FaultContext, faultOption } from './fault-option.ts';
-import { linkEndNames, describeFault, isNodeKernel } from './fault-labels.ts';
+import { linkEndNames, describeFault, isNodeKernel } from '../../narration/fault-labels.ts';
 
 const DELAYS_IN_US = [200_000, 2_000_000];
 const DELAY_IN_US = 200_000;

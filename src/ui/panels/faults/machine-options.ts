@@ -1,6 +1,6 @@
 /** What can go wrong with a whole machine: its power, its disk, its clock. */
 import { type FaultGroup, type FaultOption, type FaultContext, faultOption } from './fault-option.ts';
-import { clockSkewParams } from './fault-labels.ts';
+import { clockSkewParams } from '../../narration/fault-labels.ts';
 import { healOptions } from './link-targets.ts';
 
 /** Longer than any Lease lasts, and than the pause between two runs of a CronJob for every minute. */

@@ -6,15 +6,15 @@ import { PartIcon } from '../../kit/part-icon.tsx';
 import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { Selection } from '../../session/state.ts';
-import { openSsh, sshCommand, sshMachineOf } from '../terminal/ssh.ts';
+import { openSsh, sshCommand, sshMachineOf } from '../commands/ssh.ts';
 import { applyFaultOption, FAULT_ICONS } from './fault-options.tsx';
 import type { FaultOption, FaultContext } from './fault-option.ts';
 import { faultGroups, defaultFaultOption } from './fault-targets.ts';
-import { linkEndNames, isNodeKernel } from './fault-labels.ts';
+import { linkEndNames, isNodeKernel } from '../../narration/fault-labels.ts';
 import { linkEndsOf, wireBetween } from './link-targets.ts';
 import css from './selection-sheet.module.css';
 import { useFaultContext } from './use-fault-context.ts';
-import { useSheetPosition } from './use-sheet-position.ts';
+import { useSheetPosition } from '../../widgets/sheet-position/use-sheet-position.ts';
 import { commandsOf } from '../../widgets/kubectl/command.ts';
 
 /** What is selected, as the sheet on the map tells it. */

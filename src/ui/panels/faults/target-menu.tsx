@@ -4,7 +4,7 @@ import { useText } from '../../kit/i18n.ts';
 import { CommandFold } from '../../widgets/kubectl/command-button.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { Selection } from '../../session/state.ts';
-import { openSsh, sshCommand, sshMachineOf } from '../terminal/ssh.ts';
+import { openSsh, sshCommand, sshMachineOf } from '../commands/ssh.ts';
 import type { FaultOption } from './fault-option.ts';
 import { applyFaultOption, FaultOptionGroup } from './fault-options.tsx';
 import { faultGroups } from './fault-targets.ts';

@@ -1,7 +1,7 @@
 /** The state of the world at the playhead that the fault menus need. */
 import { useFaults, useRoster, useSession, useSessionState } from '../../session/hooks.ts';
-import { usePartNames } from '../inspector/part-names.ts';
 import type { FaultContext } from './fault-option.ts';
+import { usePartNames } from '../../session/use-part-names.ts';
 
 /** The world at the playhead, as the menus of faults look at it; renders again when a fault comes or goes. */
 export function useFaultContext(): FaultContext {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { loadCatalog } from '../../kit/catalog.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import { areas } from '../../kit/testing/areas.ts';
-import { matchScore } from '../palette/match.ts';
+import { matchScore } from '../../kit/match-score.ts';
 import { aliasesOf, definitionOf, createTermFinder, glossaryTerms } from './glossary.ts';
 
 await loadCatalog('zh-CN');

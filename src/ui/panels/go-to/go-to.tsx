@@ -7,8 +7,8 @@ import { Sheet } from '../../kit/sheet.tsx';
 import { formatClock } from '../../kit/template.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { userBookmarksOnBranch } from '../../session/user-bookmark-list.ts';
-import { describeEvent } from '../inspector/event-text.ts';
-import { partNames } from '../inspector/part-names.ts';
+import { describeEvent } from '../../narration/event-text.ts';
+import { partNames } from '../../narration/part-names.ts';
 import css from './go-to.module.css';
 import { type GoToResult, findGoToResults } from './search.ts';
 

@@ -10,11 +10,11 @@ import { highlightKeysOf, highlightHandlers } from '../../session/highlight.ts';
 import { isMachineNote } from '../../trace/machines.ts';
 import { effectLines, causeChainOf } from './cause-chain.ts';
 import { EventIcon } from './event-icon.tsx';
-import { describeEvent } from './event-text.ts';
+import { describeEvent } from '../../narration/event-text.ts';
 import { goToEvent } from './go-to-event.ts';
 import css from './inspector.module.css';
-import { usePartNames } from './part-names.ts';
 import { Section } from './section.tsx';
+import { usePartNames } from '../../session/use-part-names.ts';
 
 const EFFECTS_SHOWN = 6;
 const EFFECTS_MAX = 40;

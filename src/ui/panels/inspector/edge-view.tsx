@@ -2,14 +2,14 @@ import { ArrowLeftRight } from 'lucide-react';
 import { useText } from '../../kit/i18n.ts';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { useFaults, useSession, useSessionState } from '../../session/hooks.ts';
-import { describeFault } from '../faults/fault-labels.ts';
+import { describeFault } from '../../narration/fault-labels.ts';
 import { linkEndsOf, linkFaults } from '../faults/link-targets.ts';
 import css from './inspector.module.css';
 import { MessageList } from './message-list.tsx';
 import { PartLink } from './part-link.tsx';
-import { usePartNames } from './part-names.ts';
 import { BreakButton, recentHops } from './part-view.tsx';
 import { PropertyList, Section } from './section.tsx';
+import { usePartNames } from '../../session/use-part-names.ts';
 
 /** Two parts that talk: the wire, what is on it now, and whether it is whole. */
 export function EdgeView({ id }: { readonly id: string }) {

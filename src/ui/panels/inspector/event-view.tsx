@@ -4,11 +4,11 @@ import { formatClock } from '../../kit/template.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { BodyView, useEventDetail } from './body-view.tsx';
 import { CauseChainView } from './cause-chain-view.tsx';
-import { describeEvent } from './event-text.ts';
+import { describeEvent } from '../../narration/event-text.ts';
 import css from './inspector.module.css';
 import { PartLink } from './part-link.tsx';
-import { usePartNames } from './part-names.ts';
 import { PropertyList, Section } from './section.tsx';
+import { usePartNames } from '../../session/use-part-names.ts';
 
 type Inner = Exclude<TraceEvent, { readonly kind: 'hop' }>;
 

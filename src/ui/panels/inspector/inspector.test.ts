@@ -15,11 +15,11 @@ import { Session } from '../../session/session.ts';
 import type { Selection } from '../../session/state.ts';
 import { TraceWindow } from '../../trace/trace-window.ts';
 import { effectLines, causeChainOf } from './cause-chain.ts';
-import { describeEvent } from './event-text.ts';
+import { describeEvent } from '../../narration/event-text.ts';
 import { hopStatusAt } from './hop-status.ts';
 import { Inspector } from './inspector.tsx';
 import { objectVersionsAt } from './object-history.ts';
-import { partNames } from './part-names.ts';
+import { partNames } from '../../narration/part-names.ts';
 
 await loadCatalog('zh-CN');
 

@@ -9,15 +9,15 @@ import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { Selection } from '../../session/state.ts';
 import { EdgeView } from './edge-view.tsx';
 import { EventView } from './event-view.tsx';
-import { nameInKey } from './event-text.ts';
+import { nameInKey } from '../../narration/event-text.ts';
 import { hopStatusAt } from './hop-status.ts';
 import css from './inspector.module.css';
 import { MessageName, MessageStatus, MessageView } from './message-view.tsx';
 import { objectVersionsAt } from './object-history.ts';
 import { ObjectView } from './object-view.tsx';
-import { usePartNames } from './part-names.ts';
 import { PartView } from './part-view.tsx';
 import { type InspectorSubject, resolveSelection } from './subject.ts';
+import { usePartNames } from '../../session/use-part-names.ts';
 
 /** Everything there is to know of what is selected, at the playhead; also of what is over, gone or not yet there. */
 export function Inspector() {

@@ -9,7 +9,7 @@ import { isOnNetwork } from '../../xray/node-kernel/connections.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { BodyView, stageName, useEventDetail } from './body-view.tsx';
 import { CauseChainView } from './cause-chain-view.tsx';
-import { verbWithReason } from './event-text.ts';
+import { verbWithReason } from '../../narration/event-text.ts';
 import { type HopStatus, hopStatusAt } from './hop-status.ts';
 import css from './inspector.module.css';
 import { PartLink } from './part-link.tsx';

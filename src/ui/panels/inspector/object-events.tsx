@@ -4,7 +4,7 @@ import type { KubeObject } from '../../../kube/json/value.ts';
 import { StatusShape } from '../../kit/status-glyph.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useObjects, useSessionState } from '../../session/hooks.ts';
-import { nameInKey } from './event-text.ts';
+import { nameInKey } from '../../narration/event-text.ts';
 import css from './inspector.module.css';
 
 const SHOWN_MAX = 8;

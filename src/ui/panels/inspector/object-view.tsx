@@ -12,7 +12,7 @@ import { useObjects, useSession, useSessionState } from '../../session/hooks.ts'
 import { DiffBody, PlainBody } from './body-view.tsx';
 import { CauseChainView } from './cause-chain-view.tsx';
 import { ConditionList } from './condition-list.tsx';
-import { diffLines } from './diff-lines.ts';
+import { diffLines } from '../../widgets/diff/diff-lines.ts';
 import css from './inspector.module.css';
 import { podsOwnedBy, logSourcesOf } from './log-lines.ts';
 import { IngressFacts } from './ingress-facts.tsx';

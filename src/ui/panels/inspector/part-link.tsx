@@ -2,7 +2,7 @@ import { PartIcon } from '../../kit/part-icon.tsx';
 import { useSession } from '../../session/hooks.ts';
 import { highlightHandlers } from '../../session/highlight.ts';
 import css from './inspector.module.css';
-import { usePartNames } from './part-names.ts';
+import { usePartNames } from '../../session/use-part-names.ts';
 
 /** A part's icon and name; shows the part when pressed and lights it on the map while pointed at. */
 export function PartLink({ part }: { readonly part: string }) {

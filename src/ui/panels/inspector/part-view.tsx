@@ -10,14 +10,14 @@ import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
 import { useViewState, useFaults, useSession, useSessionState } from '../../session/hooks.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { activeFaultsOnPart } from '../faults/fault-targets.ts';
-import { describeFault } from '../faults/fault-labels.ts';
-import { openSsh, sshCommand, sshMachineOf } from '../terminal/ssh.ts';
+import { describeFault } from '../../narration/fault-labels.ts';
+import { openSsh, sshCommand, sshMachineOf } from '../commands/ssh.ts';
 import { detailRows } from './detail-rows.ts';
 import css from './inspector.module.css';
 import { MessageList } from './message-list.tsx';
-import { usePartNames } from './part-names.ts';
 import { PropertyList, Section } from './section.tsx';
 import { SimplifiedChip } from './simplified.tsx';
+import { usePartNames } from '../../session/use-part-names.ts';
 
 /** A part: where it stands, what it waits for, its states and timers, and its latest messages. */
 export function PartView({ part }: { readonly part: string }) {

@@ -12,13 +12,13 @@ import { useEndpointNames } from '../../xray/node-kernel/endpoint-names.ts';
 import { useRuleTraversal } from '../../xray/node-kernel/use-rule-traversal.ts';
 import { useFaults, useSession, useSessionState } from '../../session/hooks.ts';
 import { highlightHandlers } from '../../session/highlight.ts';
-import { verbWithReason } from './event-text.ts';
+import { verbWithReason } from '../../narration/event-text.ts';
 import css from './inspector.module.css';
-import { usePartNames } from './part-names.ts';
-import { type RequestPath, type RequestPathStop, requestPathOf } from './request-path.ts';
+import { type RequestPath, type RequestPathStop, requestPathOf } from '../../trace/traffic/request-path.ts';
 import { explainEndpointChoice } from './endpoint-choice.ts';
-import own from './request-path.module.css';
+import own from './request-path-view.module.css';
 import { Section } from './section.tsx';
+import { usePartNames } from '../../session/use-part-names.ts';
 
 /** The road of a request on the network: who had it when, why it went to this Pod, and who was never asked. */
 export function RequestPathView({ hop }: { readonly hop: HopEvent }) {

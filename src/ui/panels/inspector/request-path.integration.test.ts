@@ -5,7 +5,7 @@ import { translatorFor } from '../../kit/i18n.ts';
 import { requestsThrough, mostInformativeRequest } from '../../xray/node-kernel/connections.ts';
 import { recentSyncEnds, syncReasonOf } from '../../xray/node-kernel/proxy-syncs.ts';
 import { captionForEvent } from '../../narration/captions/caption-events.ts';
-import { requestPathOf } from './request-path.ts';
+import { requestPathOf } from '../../trace/traffic/request-path.ts';
 import { explainEndpointChoice } from './endpoint-choice.ts';
 import { traceWindowOf, trafficFixture } from './testing/traffic-fixture.ts';
 

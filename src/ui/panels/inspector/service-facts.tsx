@@ -4,7 +4,7 @@ import { useViewState, useRoster, useSession, useThrottledAtPlayhead } from '../
 import { highlightHandlers } from '../../session/highlight.ts';
 import { endpointsAt, serviceView } from '../../trace/traffic/services.ts';
 import css from './inspector.module.css';
-import own from './request-path.module.css';
+import own from './request-path-view.module.css';
 import { Section } from './section.tsx';
 import { SendRequests } from './send-requests.tsx';
 import { type ServiceAddress, serviceAddressesOf, formatServiceSelector } from './service-addresses.ts';

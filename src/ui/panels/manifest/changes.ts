@@ -8,7 +8,7 @@ import { createThreeWayPatch } from '../../../kube/patch/three-way.ts';
 import { outputObject, printYaml } from '../../../kube/printers/yaml-json.ts';
 import { isObject, type JsonObject, type KubeObject } from '../../../kube/json/value.ts';
 import type { DiffLine } from '../../../protocol/update.ts';
-import { diffLines } from '../inspector/diff-lines.ts';
+import { diffLines } from '../../widgets/diff/diff-lines.ts';
 import { decodeLikeServer } from './check-manifest.ts';
 
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';

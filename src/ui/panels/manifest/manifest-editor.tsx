@@ -19,7 +19,7 @@ import {
   withResourceVersion,
 } from './check-manifest.ts';
 import { manifestExamples } from './examples.ts';
-import { saveManifestText, savedManifestText } from './editor-draft.ts';
+import { saveManifestText, savedManifestText } from '../../session/manifest-draft.ts';
 import css from './manifest.module.css';
 import { useYamlEditor } from './use-yaml-editor.ts';
 import { goToDiagnostic, type EditorDiagnostic, replaceText, showDiagnostics } from './yaml-editor.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { CustomShortcuts } from '../../session/state.ts';
 import { presenterCommandOf } from '../../learn/presenter/presenter-keys.ts';
-import { pageCommands } from './commands.ts';
-import { commandOfKey, defaultKeys, type KeyPress, keyNamesOf, singleKeyLabel } from './keys.ts';
+import { pageCommands } from '../commands/commands.ts';
+import { commandOfKey, defaultKeys, type KeyPress, keyNamesOf, singleKeyLabel } from '../commands/keys.ts';
 import { rebindKey, boundKeyOf } from './key-bindings.ts';
 
 const press = (key: string, change: Partial<KeyPress> = {}): KeyPress => ({

@@ -8,8 +8,8 @@ import {
   keyIdOf,
   singleKeyOf,
 } from '../../learn/presenter/presenter-keys.ts';
-import { pageCommands } from './commands.ts';
-import { commandOfKey, defaultKeys, isSingleKey, type KeyPress } from './keys.ts';
+import { pageCommands } from '../commands/commands.ts';
+import { commandOfKey, defaultKeys, isSingleKey, type KeyPress } from '../commands/keys.ts';
 
 const presenterBindings: ReadonlyMap<string, PresenterCommand> = new Map(
   Object.values(presenterCommands).map((command: PresenterCommand) => [keyIdOf(command), command]),

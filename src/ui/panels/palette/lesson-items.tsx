@@ -4,7 +4,7 @@ import { lessonCards } from '../../../lessons/catalog.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useSessionState } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
-import { startLesson } from '../../learn/player/lesson-lifecycle.ts';
+import { startLesson } from '../../learn/state/lesson-lifecycle.ts';
 import css from './palette.module.css';
 
 /** The lessons, by their titles in both languages and by what else people look them up by. */

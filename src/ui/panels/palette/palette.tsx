@@ -16,10 +16,10 @@ import { useFaultContext } from '../faults/use-fault-context.ts';
 import { PresetItems } from '../presets/preset-items.tsx';
 import { aliasesOf, definitionOf, glossaryTerms } from '../glossary/glossary.ts';
 import { ClusterItems } from './cluster-items.tsx';
-import { type CommandGroup, pageCommands } from './commands.ts';
+import { type CommandGroup, pageCommands } from '../commands/commands.ts';
 import { LessonItems } from './lesson-items.tsx';
 import { PresenterItems } from '../../learn/presenter/presenter-items.tsx';
-import { matchScore } from './match.ts';
+import { matchScore } from '../../kit/match-score.ts';
 import { targetOfTerm } from './term-target.ts';
 import css from './palette.module.css';
 

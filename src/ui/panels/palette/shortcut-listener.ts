@@ -1,8 +1,8 @@
 import { useEffect } from 'react';
 import { useSession } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
-import { pageCommands } from './commands.ts';
-import { commandOfKey, isClickerKey, isSingleKey, keyPressOf } from './keys.ts';
+import { pageCommands } from '../commands/commands.ts';
+import { commandOfKey, isClickerKey, isSingleKey, keyPressOf } from '../commands/keys.ts';
 
 const commandById = new Map(pageCommands.map((command) => [command.id, command]));
 

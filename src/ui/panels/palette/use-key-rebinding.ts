@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
 import type { CustomShortcuts } from '../../session/state.ts';
-import { keyPressOf, singleKeyLabel } from './keys.ts';
+import { keyPressOf, singleKeyLabel } from '../commands/keys.ts';
 import { rebindKey, type RebindResult, boundKeyOf, commandNameOf } from './key-bindings.ts';
 
 /** Where the choice of a key stands. */

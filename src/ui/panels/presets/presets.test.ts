@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { readPreset } from '../../../protocol/presets.ts';
 import { loadCatalog } from '../../kit/catalog.ts';
 import { translatorFor } from '../../kit/i18n.ts';
-import { matchScore } from '../palette/match.ts';
+import { matchScore } from '../../kit/match-score.ts';
 import { baseDescription, presetChoiceOf, CLUSTER_SIZES, presetVariantsOf, presetLabel } from './choices.ts';
 
 await loadCatalog('zh-CN');

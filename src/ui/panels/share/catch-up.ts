@@ -1,8 +1,8 @@
 import { UnreadableLinkError } from '../../storage/link/unreadable-link-error.ts';
 import type { Session } from '../../session/session.ts';
-import { fastForwardLesson } from '../../learn/player/fast-forward.ts';
-import { startLesson } from '../../learn/player/lesson-lifecycle.ts';
-import { loadAnyLesson, customLessonId } from '../../learn/editor/custom-lessons.ts';
+import { fastForwardLesson } from '../../learn/state/fast-forward.ts';
+import { startLesson } from '../../learn/state/lesson-lifecycle.ts';
+import { loadAnyLesson, customLessonId } from '../../learn/state/custom-lessons.ts';
 import { type StepReference, lastStepNumber, stepsUpTo } from './step-reference.ts';
 import './texts.ts';
 

@@ -4,7 +4,7 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useStoryStep } from '../../session/hooks.ts';
 import '../embed/texts.ts';
-import { copyText } from './copy-text.ts';
+import { copyText } from '../../kit/copy-text.ts';
 import { iframeHtml } from './iframe-html.ts';
 import css from './share.module.css';
 

@@ -2,7 +2,7 @@
 import { BOOT_UNTIL_US } from '../../../protocol/default-world.ts';
 import { followLesson } from '../../../lessons/format/follow-lesson.ts';
 import type { Session } from '../../session/session.ts';
-import { loadAnyLesson, customLessons } from '../../learn/editor/custom-lessons.ts';
+import { loadAnyLesson, customLessons } from '../../learn/state/custom-lessons.ts';
 import { type StepReference, lastStepNumber } from './step-reference.ts';
 
 interface InLesson {

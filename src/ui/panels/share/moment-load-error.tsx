@@ -3,7 +3,7 @@ import { useRef } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import type { UnreadableLinkError } from '../../storage/link/unreadable-link-error.ts';
-import { copyText } from './copy-text.ts';
+import { copyText } from '../../kit/copy-text.ts';
 import { OpenFileButton } from './open-file-button.tsx';
 import css from './share.module.css';
 

@@ -5,7 +5,7 @@ import { openMoment } from '../../session/open-moment.ts';
 import type { Session } from '../../session/session.ts';
 import type { SharedMoment } from '../../storage/shared-moment.ts';
 import { translatorFor } from '../../kit/i18n.ts';
-import { runActionAt } from './run-action-at.ts';
+import { runActionAt } from '../../session/run-action-at.ts';
 import './texts.ts';
 
 /** Resolves when the page shows another branch than `before`, computed to its first picture. */

@@ -3,7 +3,7 @@ import { FileButton } from '../../kit/file-button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
 import { linkErrorOf } from '../../session/open-moment.ts';
-import { openFile } from '../../learn/editor/open-file.ts';
+import { openFile } from './open-file.ts';
 
 /** Opens a moment that was saved as a file, or a lesson. */
 export function OpenFileButton({ onProblem }: { readonly onProblem: () => void }) {

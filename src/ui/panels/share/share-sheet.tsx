@@ -7,7 +7,7 @@ import { Sheet } from '../../kit/sheet.tsx';
 import { formatClock } from '../../kit/template.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { showLinkError, linkErrorOf } from '../../session/open-moment.ts';
-import { copyText } from './copy-text.ts';
+import { copyText } from '../../kit/copy-text.ts';
 import { OpenFileButton } from './open-file-button.tsx';
 import { OpenField } from './open-field.tsx';
 import css from './share.module.css';

@@ -2,7 +2,7 @@
 import { useEffect, useRef } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
-import type { CaptionState } from '../caption/caption-state.ts';
+import type { CaptionState } from '../../widgets/caption/caption-state.ts';
 import css from './ending.module.css';
 
 /** The sentences of the run up to now: whoever missed one goes back to it. */

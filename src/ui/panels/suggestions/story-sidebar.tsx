@@ -3,7 +3,7 @@ import { ArrowRight, LayoutGrid } from 'lucide-react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
-import { type CaptionState, useCaptionState } from '../caption/caption-state.ts';
+import { type CaptionState, useCaptionState } from '../../widgets/caption/caption-state.ts';
 import css from './ending.module.css';
 import { StoryHistory } from './story-history.tsx';
 import { SuggestionCommands } from './suggestion-commands.tsx';

@@ -3,7 +3,7 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Menu } from '../../kit/menu.tsx';
 import { useSession } from '../../session/hooks.ts';
-import type { CaptionState } from '../caption/caption-state.ts';
+import type { CaptionState } from '../../widgets/caption/caption-state.ts';
 import css from './ending.module.css';
 import { SuggestionCommands } from './suggestion-commands.tsx';
 import { runSuggestion } from './run-suggestion.ts';

@@ -1,7 +1,7 @@
 /** The suggestions for the current run, once it has finished. */
 import { useMemo } from 'react';
 import { useFaults, useObjects, useSession } from '../../session/hooks.ts';
-import type { CaptionState } from '../caption/caption-state.ts';
+import type { CaptionState } from '../../widgets/caption/caption-state.ts';
 import { canRerunWithPreStop } from '../../learn/case-studies/lost-requests/rerun-with-pre-stop.ts';
 import { suggestionsFor, type Suggestion } from './suggestions.ts';
 

@@ -8,7 +8,7 @@ import { SegmentedControl } from '../../kit/tabs.tsx';
 import { formatClock } from '../../kit/template.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { type ExternalCommand, terminalStore } from '../../session/kubectl-bridge/terminal-state.ts';
-import { copyText } from '../share/copy-text.ts';
+import { copyText } from '../../kit/copy-text.ts';
 import css from './connect-sheet.module.css';
 
 const START = 'npm start';

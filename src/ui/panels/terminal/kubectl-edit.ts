@@ -3,7 +3,7 @@ import { findResource } from '../../../kube/kinds/kinds.ts';
 import { outputObject, printYaml } from '../../../kube/printers/yaml-json.ts';
 import { type JsonObject, objectKey } from '../../../kube/json/value.ts';
 import type { Session } from '../../session/session.ts';
-import { saveManifestText } from '../manifest/editor-draft.ts';
+import { saveManifestText } from '../../session/manifest-draft.ts';
 
 /** The key of the object that `kubectl edit TYPE NAME` or `TYPE/NAME` means; undefined for any other line. */
 export function editTargetKey(line: string): string | undefined {

@@ -1,6 +1,5 @@
 import '@xterm/xterm/css/xterm.css';
 import { lazy, Suspense, useEffect, useMemo, useRef, useSyncExternalStore } from 'react';
-import { resourceOf } from '../../map/view/stage-view.ts';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { onSystemColoursChange } from '../../kit/theme-colours.ts';
 import { useViewState, useLogs, useSession, useSessionState } from '../../session/hooks.ts';
@@ -11,6 +10,7 @@ import { type LiveLine, TerminalScreen } from './screen.ts';
 import css from './terminal.module.css';
 import { terminalInputOf } from './terminal-input.ts';
 import { dim, formatPrompt, terminalTranscriptOf, withoutColours } from './transcript.ts';
+import { resourceOf } from '../../trace/request-resource.ts';
 
 const LessonSuggestion = lazy(async () => ({
   default: (await import('./lesson-suggestion.tsx')).LessonSuggestion,

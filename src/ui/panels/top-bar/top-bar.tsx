@@ -9,7 +9,7 @@ import { containsMove } from '../../storage/card-arrangement.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { Depth } from '../../session/state.ts';
 import { FaultCount } from '../faults/fault-count.tsx';
-import { togglePresenting } from '../../learn/presenter/presenting.ts';
+import { togglePresenting } from '../../session/presenting.ts';
 import { Logo } from './logo.tsx';
 import css from './top-bar.module.css';
 

@@ -5,9 +5,9 @@ import { Button, IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession, useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { clientsAt, isSending } from '../../trace/traffic/responses.ts';
-import { useSheetPosition } from '../faults/use-sheet-position.ts';
+import { useSheetPosition } from '../../widgets/sheet-position/use-sheet-position.ts';
 import { type MissingPart, createMissingPartFinder } from './missing-part.ts';
-import { replayInWorld } from './replay-in-world.ts';
+import { replayInWorld } from '../../session/replay-in-world.ts';
 import css from './traffic.module.css';
 
 /** Says on the map that nobody in this world does what was asked for, and leads to one where somebody does. The small map of Wire has no room for it. */

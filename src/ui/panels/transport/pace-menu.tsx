@@ -13,7 +13,7 @@ import {
   SPEED_MAX,
   SPEED_MIN,
   speedAtSliderPosition,
-} from './speed.ts';
+} from '../../playback/speed.ts';
 
 const HOP_SECONDS = [0.25, 0.5, 1, 2, 4];
 const MODES = ['human', 'ratio'] as const;

@@ -3,7 +3,7 @@ import { PaceMap } from '../../playback/pace.ts';
 import { sampleUpdates } from '../../session/testing/sample-trace.ts';
 import { storyOf } from '../../narration/story.ts';
 import { TraceWindow } from '../../trace/trace-window.ts';
-import { formatSpeed, speedStep } from './speed.ts';
+import { formatSpeed, speedStep } from '../../playback/speed.ts';
 import { labelsThatFit, marksThatFit, chapterAt, skipsThatFit, timelineView } from './timeline-view.ts';
 
 function sampleView(us: number) {

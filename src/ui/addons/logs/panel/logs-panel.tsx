@@ -8,7 +8,7 @@ import { SegmentedControl } from '../../../kit/tabs.tsx';
 import { useSession } from '../../../session/hooks.ts';
 import { useGraphHeight } from '../../monitoring/panel/use-graph-height.ts';
 import { useTimeWindow } from '../../monitoring/panel/use-time-window.ts';
-import { replayInWorld } from '../../../panels/traffic/replay-in-world.ts';
+import { replayInWorld } from '../../../session/replay-in-world.ts';
 import { ResultSummary } from './result-summary.tsx';
 import css from './logs.module.css';
 import { FieldList } from './field-list.tsx';

@@ -3,7 +3,7 @@ import { countUpTo } from '../../../trace/sorted-index.ts';
 import { clientsAt } from '../../../trace/traffic/responses.ts';
 import { CLIENTS, isHandshake } from '../../../trace/traffic/traffic-log.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { requestPathOf } from '../../../panels/inspector/request-path.ts';
+import { requestPathOf } from '../../../trace/traffic/request-path.ts';
 
 /** A request from outside, as its sender knows it. */
 export interface SentRequest {

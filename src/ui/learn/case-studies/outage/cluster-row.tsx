@@ -6,12 +6,12 @@ import { useText } from '../../../kit/i18n.ts';
 import { StatusGlyph } from '../../../kit/status-glyph.tsx';
 import { formatDuration } from '../../../kit/template.ts';
 import { useFaults, useObjects, useSession, useSessionState } from '../../../session/hooks.ts';
-import { usePartNames } from '../../../panels/inspector/part-names.ts';
 import type { OutageAxis } from './axis.ts';
 import { ObserverRow } from './observer-row.tsx';
 import { Lane } from './lane.tsx';
 import { nodeLane, partLane, serviceLane, observedService, type LaneSegment } from './cluster-lanes.ts';
 import { machineOfFault, type Outage } from './outage-at.ts';
+import { usePartNames } from '../../../session/use-part-names.ts';
 import css from './outage.module.css';
 
 const NODES_MAX = 3;

@@ -5,7 +5,7 @@ import { useText } from '../../../kit/i18n.ts';
 import { formatDuration } from '../../../kit/template.ts';
 import { useSession, useSessionState } from '../../../session/hooks.ts';
 import { useLogs } from '../../../addons/logs/panel/use-logs.ts';
-import { replayInWorld } from '../../../panels/traffic/replay-in-world.ts';
+import { replayInWorld } from '../../../session/replay-in-world.ts';
 import { type OutageAxis, positionOnAxis } from './axis.ts';
 import { ObserverRow } from './observer-row.tsx';
 import { machineOfFault, type Outage } from './outage-at.ts';

@@ -9,7 +9,7 @@ import { useSession, useSessionState } from '../../../session/hooks.ts';
 import { formatMetricValue, gridValuesFor } from '../../../addons/monitoring/panel/graph-scale.ts';
 import { seriesLinePath } from '../../../addons/monitoring/panel/line-path.ts';
 import { seriesText } from '../../../addons/monitoring/panel/series-names.ts';
-import { replayInWorld } from '../../../panels/traffic/replay-in-world.ts';
+import { replayInWorld } from '../../../session/replay-in-world.ts';
 import { type OutageAxis, positionOnAxis } from './axis.ts';
 import type { AlertDelay } from './alert-delay.ts';
 import { ObserverRow } from './observer-row.tsx';

@@ -7,9 +7,8 @@ import { type Translate, useText } from '../../../kit/i18n.ts';
 import { formatDuration } from '../../../kit/template.ts';
 import { useTimeAttribute, usePlayhead, useSession, useSessionState } from '../../../session/hooks.ts';
 import { useHasElasticsearch } from '../../../addons/logs/panel/use-has-elasticsearch.ts';
-import { ANY_TARGET } from '../../../panels/faults/any-target.ts';
-import { describeFault } from '../../../panels/faults/fault-labels.ts';
-import { usePartNames } from '../../../panels/inspector/part-names.ts';
+import { ANY_TARGET } from '../../../session/any-target.ts';
+import { describeFault } from '../../../narration/fault-labels.ts';
 import { useHasPrometheus } from '../../../addons/monitoring/panel/use-has-prometheus.ts';
 import { type OutageAxis, positionOnAxis, outageAxisTicks } from './axis.ts';
 import type { AlertDelay, DelayStage } from './alert-delay.ts';
@@ -21,6 +20,7 @@ import css from './outage.module.css';
 import { runUntilNotified } from './run-until-notified.ts';
 import { type OutageData, useOutage } from './use-outage.ts';
 import { type AxisBounds, useAxisBounds } from './use-axis-bounds.ts';
+import { usePartNames } from '../../../session/use-part-names.ts';
 
 /** One outage as the cluster, Prometheus and the logs see it, over the transport's own axis; above them why it takes so long until anyone is told. */
 export function OutageView() {

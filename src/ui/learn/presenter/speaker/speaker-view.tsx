@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import type { Lesson } from '../../../../lessons/format/lesson.ts';
 import { type TranslatableText, type Translate, useText } from '../../../kit/i18n.ts';
 import { useStoryStep, useStorySteps, useSessionState } from '../../../session/hooks.ts';
-import { useCaptionState } from '../../../panels/caption/caption-state.ts';
+import { useCaptionState } from '../../../widgets/caption/caption-state.ts';
 import { lessonTextCode } from '../../player/lesson-narration.ts';
 import { type PresenterController, usePresenterState } from '../presenter-controller.ts';
 import { type PresenterCommand, presenterCommands } from '../presenter-commands.ts';

@@ -1,6 +1,6 @@
 /** Runs an action at a given time with playback paused, so that the result is the same everywhere. */
-import type { Action } from '../../../protocol/action.ts';
-import type { Session } from '../../session/session.ts';
+import type { Action } from '../../protocol/action.ts';
+import type { Session } from './session.ts';
 
 /** Everything that was sent to the engine is done and told. */
 function whenEngineIdle(session: Session): Promise<void> {

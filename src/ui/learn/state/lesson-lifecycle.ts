@@ -5,7 +5,7 @@ import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import type { Session } from '../../session/session.ts';
 import { whenReady } from '../../session/when-ready.ts';
-import { allLessonCards, loadAnyLesson } from '../editor/custom-lessons.ts';
+import { allLessonCards, loadAnyLesson } from './custom-lessons.ts';
 import {
   type ProgressByLesson,
   allProgress,

@@ -1,5 +1,5 @@
-import type { Session } from '../../session/session.ts';
-import type { SessionState } from '../../session/state.ts';
+import type { Session } from './session.ts';
+import type { SessionState } from './state.ts';
 
 /** Whether nothing is on the page but the map, its caption and the steps. Who goes deeper while presenting has the whole page, in large text. */
 export const isPresentationLayout = ({ presenting, depth, compare }: SessionState): boolean =>

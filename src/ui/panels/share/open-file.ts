@@ -1,6 +1,6 @@
 import { LESSON_FILE_MAX } from '../../../lessons/format/lesson-file.ts';
 import type { Session } from '../../session/session.ts';
-import { openLessonFile } from './open-lesson.ts';
+import { openLessonFile } from '../../learn/editor/open-lesson.ts';
 
 /** Opens a file of any kind that this page writes: a moment and a trace are JSON, a lesson is not. */
 export async function openFile(session: Session, file: File): Promise<void> {
@@ -11,8 +11,8 @@ export async function openFile(session: Session, file: File): Promise<void> {
   }
   const [{ readMomentFile }, { openAsBranch }, { compareRuns, showLinkError }, { UnreadableLinkError }] =
     await Promise.all([
-      import('../../panels/share/read-moment-file.ts'),
-      import('../../panels/share/open-as-branch.ts'),
+      import('./read-moment-file.ts'),
+      import('./open-as-branch.ts'),
       import('../../session/open-moment.ts'),
       import('../../storage/link/unreadable-link-error.ts'),
     ]);

@@ -1,5 +1,5 @@
 /** Holds the manifest editor's text for each session while the editor is closed. */
-import type { Session } from '../../session/session.ts';
+import type { Session } from './session.ts';
 
 /** The text of the editor outlives its panel, and others may put one there before it opens. */
 const texts = new WeakMap<Session, string>();

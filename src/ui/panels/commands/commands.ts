@@ -1,8 +1,8 @@
-import { ANY_TARGET } from '../faults/any-target.ts';
+import { ANY_TARGET } from '../../session/any-target.ts';
 import type { TextCode } from '../../kit/i18n.ts';
 import type { Session } from '../../session/session.ts';
-import { togglePresenting } from '../../learn/presenter/presenting.ts';
-import { speedStep } from '../transport/speed.ts';
+import { togglePresenting } from '../../session/presenting.ts';
+import { speedStep } from '../../playback/speed.ts';
 
 export type CommandGroup = 'do' | 'time' | 'view';
 

@@ -4,7 +4,7 @@ import { toEngineAction } from '../../../lessons/format/lesson-action.ts';
 import { followLesson } from '../../../lessons/format/follow-lesson.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import type { Session } from '../../session/session.ts';
-import { runActionAt } from '../../panels/share/run-action-at.ts';
+import { runActionAt } from '../../session/run-action-at.ts';
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 
 const LOOK_EVERY_IN_US = 1_000_000;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Action } from '../../../protocol/action.ts';
+import type { Action } from '../../protocol/action.ts';
 import { actionsToReplay } from './replay-in-world.ts';
 
 const line = (text: string): Action => ({ kind: 'kubectl', session: 't1', line: text });

@@ -6,8 +6,8 @@ import { useText } from '../../kit/i18n.ts';
 import { FirstPodButton } from '../../widgets/kubectl/first-pod-button.tsx';
 import { useObjects } from '../../session/hooks.ts';
 import type { ObjectNow } from '../../trace/trace-window.ts';
-import { FlagToggle, KubeTable } from '../tables/kube-table.tsx';
-import { useListing } from '../tables/use-listing.ts';
+import { FlagToggle, KubeTable } from './kube-table.tsx';
+import { useListing } from './use-listing.ts';
 
 const shapeOf = (_: string, header: string, cell: string) =>
   header === 'TYPE' && cell === 'Warning' ? 'warning' : null;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { samplePort } from '../../session/testing/sample-port.ts';
-import { memoryJournal } from '../../storage/journal.ts';
-import { Session } from '../../session/session.ts';
+import { samplePort } from './testing/sample-port.ts';
+import { memoryJournal } from '../storage/journal.ts';
+import { Session } from './session.ts';
 import { isPresentationLayout, restartSpeakerTimer, togglePresenting } from './presenting.ts';
 
 const open = () =>

@@ -6,10 +6,10 @@ import type {
   ObjectEvent,
   PhaseEvent,
   TraceEvent,
-} from '../../../protocol/trace.ts';
-import { resourceOf } from '../../map/view/stage-view.ts';
-import type { TranslatableText } from '../../kit/i18n.ts';
+} from '../../protocol/trace.ts';
+import type { TranslatableText } from '../kit/i18n.ts';
 import type { PartNames } from './part-names.ts';
+import { resourceOf } from '../trace/request-resource.ts';
 
 /** What a sentence about an event needs: names of parts, and which codes have a template. */
 export interface EventTextContext extends PartNames {

@@ -1,9 +1,9 @@
 /** Opens another world and repeats the actions that created objects in this one. */
-import { BOOT_UNTIL_US } from '../../../protocol/default-world.ts';
-import type { Action, JournalEntry } from '../../../protocol/action.ts';
-import type { Session } from '../../session/session.ts';
-import { whenReady } from '../../session/when-ready.ts';
-import { withAddOnOf } from '../../storage/worlds.ts';
+import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
+import type { Action, JournalEntry } from '../../protocol/action.ts';
+import type { Session } from './session.ts';
+import { whenReady } from './when-ready.ts';
+import { withAddOnOf } from '../storage/worlds.ts';
 
 /** What makes or changes objects. */
 const MAKES = /^(?:kubectl )?(?:create|apply|run|expose|scale|label|annotate|set|patch)\b/;

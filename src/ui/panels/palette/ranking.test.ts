@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { loadCatalog } from '../../kit/catalog.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import { aliasesOf, glossaryTerms } from '../glossary/glossary.ts';
-import { matchScore } from './match.ts';
+import { matchScore } from '../../kit/match-score.ts';
 
 await loadCatalog('zh-CN');
 

@@ -1,7 +1,7 @@
 /** Follows a request through the network, from the client to the server that answers. */
 import type { EventId, PartId } from '../../../protocol/ids.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
-import type { TraceWindow } from '../../trace/trace-window.ts';
+import type { TraceWindow } from '../trace-window.ts';
 
 /** A part that a request came to, by the first message that reached it. */
 export interface RequestPathStop {

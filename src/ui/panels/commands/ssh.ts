@@ -2,7 +2,7 @@
 import type { RosterEntry } from '../../../protocol/update.ts';
 import type { Session } from '../../session/session.ts';
 import type { Selection } from '../../session/state.ts';
-import { pageCommands } from '../palette/commands.ts';
+import { pageCommands } from './commands.ts';
 
 /** The machine that a selected thing is, or runs on; empty where nobody can log in. */
 export function sshMachineOf({ kind, id }: Selection, roster: readonly RosterEntry[]): string {

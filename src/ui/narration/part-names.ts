@@ -1,12 +1,7 @@
-import { useMemo } from 'react';
-import { ANYONE } from '../../../protocol/fault.ts';
-import type { PartId } from '../../../protocol/ids.ts';
-import type { RosterEntry } from '../../../protocol/update.ts';
-import { useText } from '../../kit/i18n.ts';
-import { partDisplayName } from '../../kit/part-display-name.ts';
-import { podNameOfProcess } from '../../narration/captions/caption-names.ts';
-import { useSessionState } from '../../session/hooks.ts';
-import { CLIENTS } from '../../trace/traffic/traffic-log.ts';
+import type { PartId } from '../../protocol/ids.ts';
+import type { RosterEntry } from '../../protocol/update.ts';
+import { partDisplayName } from '../kit/part-display-name.ts';
+import { podNameOfProcess } from './captions/caption-names.ts';
 
 /** What the panels call the parts. */
 export interface PartNames {
@@ -31,17 +26,4 @@ export function partNames(roster: readonly RosterEntry[]): PartNames {
     },
     kindOf: (part) => byId.get(part)?.kind ?? (podNameOfProcess(part) === undefined ? '' : 'process'),
   };
-}
-
-export function usePartNames(): PartNames {
-  const t = useText();
-  const roster = useSessionState((state) => state.roster);
-  return useMemo(() => {
-    const known = partNames(roster);
-    const words = new Map<PartId, string>([
-      [ANYONE, t('fault.anyone')],
-      [CLIENTS, t('traffic.clients')],
-    ]);
-    return { ...known, nameOf: (part) => words.get(part) ?? known.nameOf(part) };
-  }, [roster, t]);
 }

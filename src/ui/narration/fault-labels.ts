@@ -1,9 +1,9 @@
 /** Labels for active faults, link endpoints and clock skew. */
-import { ANYONE, endsOfFault, type Fault } from '../../../protocol/fault.ts';
-import type { PartId } from '../../../protocol/ids.ts';
-import type { TranslatableText } from '../../kit/i18n.ts';
-import { nodeNameOfPart } from '../../narration/captions/caption-names.ts';
-import { CLIENTS } from '../../trace/traffic/traffic-log.ts';
+import { ANYONE, endsOfFault, type Fault } from '../../protocol/fault.ts';
+import type { PartId } from '../../protocol/ids.ts';
+import type { TranslatableText } from '../kit/i18n.ts';
+import { nodeNameOfPart } from './captions/caption-names.ts';
+import { CLIENTS } from '../trace/traffic/traffic-log.ts';
 
 export const isNodeKernel = (part: PartId): boolean => part.startsWith('kernel/');
 
