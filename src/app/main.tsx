@@ -61,12 +61,12 @@ function boot(engine: EnginePort): void {
   });
 }
 
-/** Whoever served the page may have a door for real kubectl, and says so in the page. A page within another page is not the one that a person means. */
+/** Connects to the kubectl bridge if the server announces one in a meta tag. Embedded pages never connect. */
 function enableKubectlBridge(session: Session): void {
-  const door = document.querySelector<HTMLMetaElement>('meta[name="kubectl-door"]')?.content;
-  if (door === undefined || window.parent !== window) return;
+  const bridgePath = document.querySelector<HTMLMetaElement>('meta[name="kubectl-door"]')?.content;
+  if (bridgePath === undefined || window.parent !== window) return;
   void import('../ui/session/kubectl-bridge/connect-terminal.ts').then(({ connectTerminal }) =>
-    connectTerminal(session, door),
+    connectTerminal(session, bridgePath),
   );
 }
 

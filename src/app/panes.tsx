@@ -29,7 +29,7 @@ const TraceView = lazy(async () => ({
 const MetricsPanel = lazy(async () => ({
   default: (await import('../ui/addons/monitoring/panel/metrics-panel.tsx')).MetricsPanel,
 }));
-const DiscoverPanel = lazy(async () => ({
+const LogsPanel = lazy(async () => ({
   default: (await import('../ui/addons/logs/panel/logs-panel.tsx')).LogsPanel,
 }));
 const DashboardPanel = lazy(async () => ({
@@ -48,7 +48,7 @@ const panes = {
   events: EventsTable,
   trace: TraceView,
   metrics: MetricsPanel,
-  logs: DiscoverPanel,
+  logs: LogsPanel,
   dashboard: DashboardPanel,
   faults: FaultTray,
 } as const satisfies Record<BottomTab, unknown>;

@@ -14,19 +14,19 @@ const Presets = lazy(async () => ({
   default: (await import('../ui/panels/presets/presets.tsx')).Presets,
 }));
 const GoTo = lazy(async () => ({ default: (await import('../ui/panels/go-to/go-to.tsx')).GoTo }));
-const MarkSheet = lazy(async () => ({
+const BookmarkSheet = lazy(async () => ({
   default: (await import('../ui/panels/go-to/bookmark-sheet.tsx')).BookmarkSheet,
 }));
 const ShareSheet = lazy(async () => ({
   default: (await import('../ui/panels/share/share-sheet.tsx')).ShareSheet,
 }));
-const CodeSheet = lazy(async () => ({
+const QrCodeSheet = lazy(async () => ({
   default: (await import('../ui/panels/share/qr-code-sheet.tsx')).QrCodeSheet,
 }));
-const LessonMaker = lazy(async () => ({
+const LessonEditor = lazy(async () => ({
   default: (await import('../ui/learn/editor/lesson-editor.tsx')).LessonEditor,
 }));
-const TakeHome = lazy(async () => ({
+const ExportSheet = lazy(async () => ({
   default: (await import('../ui/panels/export/export-sheet.tsx')).ExportSheet,
 }));
 const Blackout = lazy(async () => ({
@@ -46,11 +46,11 @@ const sheets = {
   settings: Settings,
   presets: Presets,
   'go-to': GoTo,
-  mark: MarkSheet,
+  mark: BookmarkSheet,
   share: ShareSheet,
-  code: CodeSheet,
-  'lesson-maker': LessonMaker,
-  'take-home': TakeHome,
+  code: QrCodeSheet,
+  'lesson-maker': LessonEditor,
+  'take-home': ExportSheet,
   arrange: MovePad,
   black: Blackout,
   connect: ConnectSheet,

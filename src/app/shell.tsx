@@ -29,10 +29,10 @@ const ClusterCanvas = lazy(async () => ({ default: (await canvas).ClusterCanvas 
 const RequestList = lazy(async () => ({
   default: (await import('../ui/panels/trace/request-list.tsx')).RequestList,
 }));
-const Compare = lazy(async () => ({
+const CompareView = lazy(async () => ({
   default: (await import('../ui/panels/compare/compare.tsx')).CompareView,
 }));
-const LessonShelf = lazy(async () => ({
+const LessonCatalog = lazy(async () => ({
   default: (await import('../ui/learn/player/lesson-catalog.tsx')).LessonCatalog,
 }));
 // Both show nothing on a first visit, and have a place of their own over the map.
@@ -42,20 +42,20 @@ const LessonLayer = lazy(async () => ({
 const TrafficButton = lazy(async () => ({
   default: (await import('../ui/panels/traffic/traffic-button.tsx')).TrafficButton,
 }));
-const BesideStory = lazy(async () => ({
+const StorySidebar = lazy(async () => ({
   default: (await import('../ui/panels/suggestions/story-sidebar.tsx')).StorySidebar,
 }));
 const DecisionStory = lazy(async () => ({
   default: (await import('../ui/xray/scheduler/decision-story.tsx')).DecisionStory,
 }));
-const WordLayer = lazy(async () => ({
+const GlossaryTooltip = lazy(async () => ({
   default: (await import('../ui/panels/glossary/glossary-tooltip.tsx')).GlossaryTooltip,
 }));
 const Presenter = lazy(async () => ({
   default: (await import('../ui/learn/presenter/presenter.tsx')).Presenter,
 }));
 const XRay = lazy(async () => ({ default: (await import('../ui/xray/xray.tsx')).XRay }));
-const Outage = lazy(async () => ({
+const OutageView = lazy(async () => ({
   default: (await import('../ui/learn/case-studies/outage/outage.tsx')).OutageView,
 }));
 const OutageButton = lazy(async () => ({
@@ -180,7 +180,7 @@ function Shell() {
       <FaultMenuLayer />
       <Sheets />
       <Suspense fallback={null}>
-        <WordLayer />
+        <GlossaryTooltip />
       </Suspense>
     </div>
   );
@@ -218,16 +218,19 @@ function SelectedPane() {
   return useHasSelection() ? <InspectorPane /> : null;
 }
 
-/** On the first visit the demos stand beside the map; after that what was told, and what to try next. A lesson's plate stands above them. */
+/**
+ * On the first visit the lessons stand beside the map; after that what was told, and what to try next. A
+ * lesson's plate stands above them.
+ */
 function StoryColumn() {
   const t = useText();
   const hasActed = useSessionState((state) => state.hasActed);
   return (
     <aside className={css.column} aria-label={t(hasActed ? 'shell.beside' : 'lessons.title')}>
       <Slot name="plate" className={css.plate} />
-      <div className={css.told}>
+      <div className={css.columnContent}>
         <ErrorBoundary>
-          <Suspense fallback={null}>{hasActed ? <BesideStory /> : <LessonShelf />}</Suspense>
+          <Suspense fallback={null}>{hasActed ? <StorySidebar /> : <LessonCatalog />}</Suspense>
         </ErrorBoundary>
       </div>
     </aside>
@@ -241,7 +244,7 @@ function Comparison() {
     <main id="map" className={css.compare} aria-label={t('compare.label')} tabIndex={-1}>
       <ErrorBoundary>
         <Suspense fallback={<p className={css.loading}>{t('shell.loading')}</p>}>
-          <Compare />
+          <CompareView />
         </Suspense>
       </ErrorBoundary>
     </main>
@@ -280,8 +283,8 @@ function Requests() {
   );
 }
 
-/** Somebody keeps metrics or logs in it. */
-const isWatchedWorld = ({ world }: SessionState): boolean => /\+(?:prometheus|logs)\b/.test(world);
+/** Whether the world has Prometheus or the logging stack. */
+const hasObservability = ({ world }: SessionState): boolean => /\+(?:prometheus|logs)\b/.test(world);
 
 /** The map, one decision in slow motion, or one part from inside. */
 function Stage() {
@@ -290,8 +293,8 @@ function Stage() {
   const inside = useSessionState((state) => state.inside);
   const isShown = useSessionState(isPresentationLayout);
   const roster = useSessionState((state) => state.roster);
-  const hasRoads = useMemo(() => roster.some(({ kind }) => kind === 'runc'), [roster]);
-  const isWatched = useSessionState(isWatchedWorld);
+  const hasRuntimeChains = useMemo(() => roster.some(({ kind }) => kind === 'runc'), [roster]);
+  const isObservable = useSessionState(hasObservability);
   const box = useRef<HTMLElement>(null);
   useTimeAttribute(box);
   return (
@@ -307,13 +310,13 @@ function Stage() {
             {!isShown && <SelectionBar />}
             <Suspense fallback={null}>
               {!isShown && <TrafficButton />}
-              {hasRoads && <CompareRuntimesButton />}
-              {isWatched && <OutageButton />}
+              {hasRuntimeChains && <CompareRuntimesButton />}
+              {isObservable && <OutageButton />}
             </Suspense>
           </Suspense>
         ) : (
           <Suspense fallback={<p className={css.loading}>{t('shell.loading')}</p>}>
-            {xray === 'outage' ? <Outage /> : <XRay part={xray} />}
+            {xray === 'outage' ? <OutageView /> : <XRay part={xray} />}
           </Suspense>
         )}
         <Suspense fallback={null}>

@@ -35,10 +35,10 @@ export function missingMergeKey(item: JsonObject, mergeKey: string): PatchError 
   return new PatchError(`map: ${goText(item)} does not contain declared merge key: ${mergeKey}`);
 }
 
-function sortedBy(items: readonly unknown[], placeOf: IndexLookup): unknown[] {
-  const places = items.map(placeOf);
-  if (places.every((place, i) => i === 0 || (places[i - 1] as number) <= place)) return [...items];
-  const at = items.map((_, i) => i).sort((a, b) => (places[a] as number) - (places[b] as number));
+function sortedBy(items: readonly unknown[], indexOf: IndexLookup): unknown[] {
+  const indexes = items.map(indexOf);
+  if (indexes.every((index, i) => i === 0 || (indexes[i - 1] as number) <= index)) return [...items];
+  const at = items.map((_, i) => i).sort((a, b) => (indexes[a] as number) - (indexes[b] as number));
   return at.map((i) => items[i]);
 }
 
@@ -90,6 +90,6 @@ function weave(
 }
 
 function isBefore(a: unknown, b: unknown, onServer: IndexLookup): boolean {
-  const place = onServer(a);
-  return place >= 0 && place < onServer(b);
+  const index = onServer(a);
+  return index >= 0 && index < onServer(b);
 }

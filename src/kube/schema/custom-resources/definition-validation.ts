@@ -227,27 +227,27 @@ function validateVersion(
   out: FieldError[],
 ): void {
   const isFirst = path.endsWith('[0]');
-  /** Where a part stands; undefined when it was looked at with the first version. */
-  const placeOf = (part: keyof Shared, above: string, own: string) =>
+  /** The field path of a part; undefined if it is shared and was validated with the first version. */
+  const fieldPathOf = (part: keyof Shared, above: string, own: string) =>
     shared[part] ? (isFirst ? above : undefined) : `${path}.${own}`;
   const errors = dns1035LabelErrors(version.name);
   if (errors.length > 0) out.push(invalidValue(`${path}.name`, version.name, errors.join(',')));
   validateWarning(version, path, out);
   const schema = version.schema?.openAPIV3Schema;
-  const schemaPath = placeOf('schema', 'spec.validation', 'schema');
+  const schemaPath = fieldPathOf('schema', 'spec.validation', 'schema');
   const hasStatus = shared.schema ? anyStatus : version.subresources?.status !== undefined;
   if (schema === undefined) out.push(requiredValue(`${path}.schema.openAPIV3Schema`));
   else if (schemaPath !== undefined) validateSchema(schema, `${schemaPath}.openAPIV3Schema`, hasStatus, out);
-  const scalePath = placeOf('subresources', 'spec.subresources', 'subresources');
+  const scalePath = fieldPathOf('subresources', 'spec.subresources', 'subresources');
   if (scalePath !== undefined) validateScale(version, scalePath, out);
-  const columns = placeOf(
+  const columns = fieldPathOf(
     'additionalPrinterColumns',
     'spec.additionalPrinterColumns',
     'additionalPrinterColumns',
   );
   if (columns !== undefined)
     version.additionalPrinterColumns?.forEach((column, i) => validateColumn(column, `${columns}[${i}]`, out));
-  const selectable = placeOf('selectableFields', 'spec.selectableFields', 'selectableFields');
+  const selectable = fieldPathOf('selectableFields', 'spec.selectableFields', 'selectableFields');
   if (selectable !== undefined) validateSelectable(version, selectable, out);
 }
 

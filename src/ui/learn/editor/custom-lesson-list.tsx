@@ -15,7 +15,7 @@ const openFile = async (session: Session, name: string, content: string): Promis
   await openLessonFile(session, name, content);
 };
 
-/** Behind the ready demos: those that came as files, and the way to make one. */
+/** Behind the built-in lessons: those that came as files, and the way to make one. */
 export function CustomLessonList() {
   const t = useText();
   const session = useSession();

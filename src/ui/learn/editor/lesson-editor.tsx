@@ -57,13 +57,13 @@ export function LessonEditor() {
   );
 }
 
-interface MakerProps {
+interface EditorProps {
   readonly draft: LessonDraft | null;
   readonly onChange: (draft: LessonDraft) => void;
   readonly onFile: (name: string, content: string) => void;
 }
 
-function Editor({ draft, onChange, onFile }: MakerProps) {
+function Editor({ draft, onChange, onFile }: EditorProps) {
   const t = useText();
   const session = useSession();
   // Time stands still behind the sheet: what was done is what was done.
@@ -77,7 +77,7 @@ function Editor({ draft, onChange, onFile }: MakerProps) {
   };
   const canTake = run.acts.length > 0;
   return (
-    <div className={css.maker}>
+    <div className={css.lessonEditor}>
       <p>{t(draft === null && !canTake ? 'maker.nothing' : 'maker.intro')}</p>
       <div className={css.row}>
         {canTake && (

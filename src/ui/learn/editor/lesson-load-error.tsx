@@ -17,7 +17,7 @@ const PROBLEMS_MAX = 20;
 export function LessonLoadErrorView({ bad, onMend, onFile }: Props) {
   const t = useText();
   return (
-    <div className={css.maker}>
+    <div className={css.lessonEditor}>
       <div role="alert">
         {bad.text !== null && <p>{t.say(bad.text)}</p>}
         {bad.problems.slice(0, PROBLEMS_MAX).map(({ file, line, text }, i) => (

@@ -49,7 +49,9 @@ export function AnswerFeedback({
         {t.say({ code, params })}
       </p>
       <p className={css.why}>{t.say({ code: `${code}.why`, params })}</p>
-      {misconception !== undefined && <WhatIfButton demo={played.lesson.id} misconception={misconception} />}
+      {misconception !== undefined && (
+        <WhatIfButton lessonId={played.lesson.id} misconception={misconception} />
+      )}
       <Button
         icon={ArrowRight}
         size="large"

@@ -24,7 +24,7 @@ const CustomLessonList = lazy(async () => ({
 /** A level shows so many lessons at first: the next ones. */
 const ROWS = 6;
 
-/** What is to be read next: where a demo was begun, else the first level that is not done. */
+/** What is to be read next: where a lesson was begun, else the first level that is not done. */
 function levelToOpen(): Level | null {
   const isOf = (asked: (card: LessonCard) => boolean) => lessonLevels.find(({ cards }) => cards.some(asked));
   const begun = isOf(({ id }) => savedProgressOf(id).branch !== '' && !savedProgressOf(id).isDone);
@@ -34,7 +34,10 @@ function levelToOpen(): Level | null {
 const isFound = ({ keywords, title, line }: BuiltInCard, typed: string): boolean =>
   matchScore(Object.values(title).join(' '), typed, [keywords, ...Object.values(line)]) > 0;
 
-/** The ready demos by level, one level open; beside the map on the first visit, and in a sheet where there is no room beside it. */
+/**
+ * The built-in lessons by level, one level open; beside the map on the first visit, and in a sheet where
+ * there is no room beside it.
+ */
 export function LessonCatalog() {
   const t = useText();
   const session = useSession();
@@ -46,10 +49,10 @@ export function LessonCatalog() {
         .map((group) => ({ ...group, cards: group.cards.filter((card) => isFound(card, typed)) }))
         .filter(({ cards }) => cards.length > 0)
     : lessonLevels;
-  // The branches say whether a demo can be gone on with.
+  // The branches say whether a lesson can be gone on with.
   useSessionState((state) => state.branches);
   return (
-    <section className={css.shelf} aria-label={t('lessons.title')}>
+    <section className={css.catalog} aria-label={t('lessons.title')}>
       <header>
         <h2>{t('lessons.title')}</h2>
         <Button look="quiet" icon={LayoutGrid} onClick={() => session.set({ overlay: 'lessons' })}>
@@ -160,8 +163,8 @@ function CatalogItem({
     <>
       <button
         type="button"
-        className={css.demo}
-        data-demo={card.id}
+        className={css.lessonCard}
+        data-lesson-id={card.id}
         disabled={starting}
         onClick={goesOn ? () => void resumeLesson(session, card.id) : begin}
       >

@@ -22,16 +22,16 @@ import { useLessonPlayer } from './use-lesson-player.ts';
 import { GoalReached, YourTurn } from './your-turn.tsx';
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 
-/** What a running demo lays over the map: its question, the places that answer it, the way out. */
+/** What a running lesson lays over the map: its question, the places that answer it, the way out. */
 export function LessonLayer() {
   const played = useLessonPlayer();
-  const aside = useWhatIfRun();
+  const whatIf = useWhatIfRun();
   const branch = useSessionState((state) => state.branch);
   if (played !== null) return <RunningLesson key={played.lesson.id} played={played} />;
-  return aside !== null && aside.branch === branch ? <WhatIfLayer aside={aside} /> : <ResumeButton />;
+  return whatIf !== null && whatIf.branch === branch ? <WhatIfLayer whatIf={whatIf} /> : <ResumeButton />;
 }
 
-/** A demo that was left can be taken up again from anywhere, until the reader wants no more of it. */
+/** A lesson that was left can be taken up again from anywhere, until the reader wants no more of it. */
 function ResumeButton() {
   const t = useText();
   const session = useSession();
@@ -63,7 +63,7 @@ function RunningLesson({ played }: { readonly played: LessonPlayer }) {
     saveProgress(lesson.id, { step, ...(step === lesson.steps.length ? { isDone: true } : {}) });
   }, [lesson, step]);
   return (
-    <div ref={layer} className={css.layer} data-demo={lesson.id} data-step={moment?.step.text}>
+    <div ref={layer} className={css.layer} data-lesson-id={lesson.id} data-step={moment?.step.text}>
       <LessonTitle title={lesson.texts[t.locale].title} />
       <LessonExitSlot>
         <button type="button" onClick={() => void leaveLesson(session)}>

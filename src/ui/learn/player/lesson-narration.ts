@@ -33,7 +33,7 @@ function storyStepOf(lesson: Lesson, moment: LessonMoment): StoryStep {
     event,
     lights,
     chapter: step.chapter,
-    // Behind a counter-world the demo goes on: nothing ends there.
+    // Behind a counter-world the lesson goes on: nothing ends there.
     ...(step.kind === 'end' && lesson.steps[0]?.kind === 'question' ? { ending: 'done' as const } : {}),
     subject: lights.find((light) => light.startsWith('pods/') || light.startsWith('deployments')) ?? '',
   };

@@ -13,7 +13,10 @@ import {
 import { playLesson, type LessonPlayer } from './play-lesson.ts';
 import { savedProgressOf, saveProgress } from '../state/progress.ts';
 
-/** The demo that `state.lesson` names, once its texts are here; it tells what is seen as long as it is named. */
+/**
+ * The lesson that `state.lesson` names, once its texts are here; it tells what is seen as long as it is
+ * named.
+ */
 export function useLessonPlayer(): LessonPlayer | null {
   const session = useSession();
   const id = useSessionState((state) => state.lesson);
@@ -45,8 +48,8 @@ export function useLessonPlayer(): LessonPlayer | null {
 }
 
 /**
- * A demo belongs to its branch, and tells whenever that branch is shown: also when a page is opened again, or by undo. Whoever acts in its past takes
- * it along to the new branch; whoever goes to another branch leaves it.
+ * A lesson belongs to its branch and is active whenever that branch is shown, including after a reload or
+ * undo. Acting in its past carries it to the new branch; switching to another branch leaves it.
  */
 function useFollowedBranch(id: string | null): void {
   const session = useSession();
@@ -62,7 +65,7 @@ function useFollowedBranch(id: string | null): void {
     void whenBranchShown(session, (shown) => shown === branch).then(() => {
       const here = lessonOnBranch(session);
       if (!isWanted || session.state.lesson !== null || here === undefined) return;
-      // Earlier releases left a demo on its own branch.
+      // Earlier releases left a lesson on its own branch.
       if (isFirst && savedProgressOf(here).isLeft) return;
       saveProgress(here, { isLeft: false });
       session.set({ lesson: here });

@@ -11,10 +11,10 @@ import css from './player.module.css';
 
 /** Offers to see for oneself what would be if a misconception were true; nothing where it has no counter-world. */
 export function WhatIfButton({
-  demo,
+  lessonId,
   misconception,
 }: {
-  readonly demo: string;
+  readonly lessonId: string;
   readonly misconception: string;
 }) {
   const t = useText();
@@ -34,7 +34,7 @@ export function WhatIfButton({
     <Button
       className={css.whatIf}
       icon={Split}
-      onClick={() => void openWhatIfRun(session, demo, misconception)}
+      onClick={() => void openWhatIfRun(session, lessonId, misconception)}
     >
       {scene.texts[t.locale].title}
     </Button>

@@ -10,12 +10,12 @@ import css from './player.module.css';
 import { Callout } from './callout.tsx';
 import { playLesson, type LessonPlayer } from './play-lesson.ts';
 
-/** A counter-world beside the map: what it supposes, and the way back to the demo. */
-export function WhatIfLayer({ aside }: { readonly aside: WhatIfRun }) {
+/** A counter-world beside the map: what it supposes, and the way back to the lesson. */
+export function WhatIfLayer({ whatIf }: { readonly whatIf: WhatIfRun }) {
   const t = useText();
   const session = useSession();
   const [played, setPlayed] = useState<LessonPlayer | null>(null);
-  const { misconception } = aside;
+  const { misconception } = whatIf;
   useEffect(() => {
     let isWanted = true;
     let playing: LessonPlayer | null = null;
@@ -33,7 +33,7 @@ export function WhatIfLayer({ aside }: { readonly aside: WhatIfRun }) {
     <Callout label={t('lesson-aids.aside')}>
       <strong className={css.arranged}>{t('lesson-aids.aside')}</strong>
       {played !== null && <p className={css.what}>{played.lesson.texts[t.locale].line}</p>}
-      <Button size="large" icon={Undo2} onClick={() => void closeWhatIfRun(session, aside)}>
+      <Button size="large" icon={Undo2} onClick={() => void closeWhatIfRun(session, whatIf)}>
         {t('lessons.back')}
       </Button>
     </Callout>

@@ -4,7 +4,7 @@ import { closeWhatIfRun, openWhatIfRun } from './what-if-run.ts';
 import { saveProgress } from '../state/progress.ts';
 import { runLesson } from './testing/run-lesson.ts';
 
-test('a counter-world runs on a branch of its own, and the demo goes on where it was', async () => {
+test('a what-if run has its own branch, and the lesson resumes where it was left', async () => {
   const { lesson } = readLessonFolder('src/lessons/content/misconceptions/m03');
   const { session, played } = await runLesson(lesson, 'step');
   played.close();

@@ -7,9 +7,9 @@ import { runFirstAction } from './run-first-action.ts';
 import { resumeLesson, whenBranchShown } from '../state/lesson-lifecycle.ts';
 import { saveProgress } from '../state/progress.ts';
 
-/** A counter-world that runs beside a demo, on a branch of its own. */
+/** A what-if run, on a branch of its own beside the lesson. */
 export interface WhatIfRun {
-  /** Id of the demo that waits meanwhile. */
+  /** The ID of the paused lesson. The key is stored in the browser, so it keeps its name. */
   readonly demo: string;
   readonly misconception: string;
   readonly branch: string;
@@ -19,7 +19,7 @@ const KEY = 'kube-orrery.aside';
 let known: WhatIfRun | null | undefined;
 const listeners = new Set<() => void>();
 
-/** Whatever stands in the storage: an aside, or none. */
+/** The stored what-if run, if there is a valid one. */
 function saved(): WhatIfRun | null {
   try {
     const value: unknown = JSON.parse(localStorage.getItem(KEY) ?? 'null');
@@ -38,11 +38,11 @@ const currentWhatIfRun = (): WhatIfRun | null => {
   return known;
 };
 
-function setWhatIfRun(aside: WhatIfRun | null): void {
-  known = aside;
+function setWhatIfRun(whatIf: WhatIfRun | null): void {
+  known = whatIf;
   try {
-    if (aside === null) localStorage.removeItem(KEY);
-    else localStorage.setItem(KEY, JSON.stringify(aside));
+    if (whatIf === null) localStorage.removeItem(KEY);
+    else localStorage.setItem(KEY, JSON.stringify(whatIf));
   } catch {
     // Storage is blocked: it holds for this page.
   }
@@ -54,30 +54,34 @@ function subscribe(listen: () => void): () => void {
   return () => listeners.delete(listen);
 }
 
-/** The counter-world that was opened last; it is told as long as its branch is shown. */
+/** The what-if run that was opened last. It is narrated while its branch is shown. */
 export const useWhatIfRun = (): WhatIfRun | null =>
   useSyncExternalStore(subscribe, currentWhatIfRun, currentWhatIfRun);
 
-/** Begins the run that answers a misconception, in a fresh cluster of the same world; the demo waits where it is. */
-export async function openWhatIfRun(session: Session, demo: string, misconception: string): Promise<void> {
+/** Pauses the lesson and starts the run that tests a misconception, in a fresh cluster of the same world. */
+export async function openWhatIfRun(
+  session: Session,
+  lessonId: string,
+  misconception: string,
+): Promise<void> {
   const scene = await openCounterexample(misconception);
   if (scene === undefined) return;
   const before = session.trace.branch;
-  saveProgress(demo, { isLeft: true });
+  saveProgress(lessonId, { isLeft: true });
   await session.begin(scene.texts[session.state.locale].line);
   await whenBranchShown(session, (branch) => branch !== before);
   session.playhead.seek(BOOT_UNTIL_US);
   // The plate says where the reader is, and leads back.
   session.unsay('branch');
-  setWhatIfRun({ demo, misconception, branch: session.trace.branch });
+  setWhatIfRun({ demo: lessonId, misconception, branch: session.trace.branch });
   session.set({ lesson: null, depth: 1, hasActed: true });
   if (!(await runFirstAction(session, scene)) && !session.state.reducedMotion) session.playhead.play();
 }
 
-/** Back to the demo, at the step where it was left; the side branch has served. */
-export async function closeWhatIfRun(session: Session, { demo, branch }: WhatIfRun): Promise<void> {
+/** Resumes the lesson at the step where it was left, and deletes the what-if branch. */
+export async function closeWhatIfRun(session: Session, { demo: lessonId, branch }: WhatIfRun): Promise<void> {
   session.playhead.pause();
-  await resumeLesson(session, demo);
+  await resumeLesson(session, lessonId);
   setWhatIfRun(null);
   session.deleteBranch(branch);
   session.unsay('branch');

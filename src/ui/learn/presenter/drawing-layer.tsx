@@ -8,23 +8,23 @@ import css from './presenter.module.css';
 const ERASER = 32;
 
 /** What the speaker draws on lies on the glass, over map and words alike. */
-export function DrawingLayer({ desk }: { readonly desk: PresenterController }) {
+export function DrawingLayer({ controller }: { readonly controller: PresenterController }) {
   const glass = useRef<SVGSVGElement>(null);
-  const isPenOn = usePresenterState(desk, (state) => state.isPenOn);
-  const wipes = usePresenterState(desk, (state) => state.wipes);
+  const isPenOn = usePresenterState(controller, (state) => state.isPenOn);
+  const wipes = usePresenterState(controller, (state) => state.wipes);
   useEffect(() => {
     // Each wipe, also the first that finds nothing.
     if (wipes >= 0) glass.current?.replaceChildren();
   }, [wipes]);
-  useEffect(() => (glass.current === null ? undefined : draw(glass.current, desk)), [desk]);
+  useEffect(() => (glass.current === null ? undefined : draw(glass.current, controller)), [controller]);
   return <svg ref={glass} className={css.glass} data-pen={isPenOn} aria-hidden />;
 }
 
 /** Draws a line for every pointer that is down, without rendering. Returns the way to stop. */
-function draw(glass: SVGSVGElement, desk: PresenterController): () => void {
+function draw(glass: SVGSVGElement, controller: PresenterController): () => void {
   const lines = new Map<number, (event: PointerEvent) => void>();
   const down = (event: PointerEvent): void => {
-    if ((event.buttons & ERASER) !== 0) return eraseDrawing(desk);
+    if ((event.buttons & ERASER) !== 0) return eraseDrawing(controller);
     if (event.button !== 0) return;
     glass.setPointerCapture(event.pointerId);
     const line = document.createElementNS('http://www.w3.org/2000/svg', 'path');
@@ -43,7 +43,7 @@ function draw(glass: SVGSVGElement, desk: PresenterController): () => void {
   };
   const up = ({ pointerId }: PointerEvent): void => void lines.delete(pointerId);
   // Lines would lie beside what they were about.
-  const resized = (): void => eraseDrawing(desk);
+  const resized = (): void => eraseDrawing(controller);
   glass.addEventListener('pointerdown', down);
   glass.addEventListener('pointermove', move);
   glass.addEventListener('pointerup', up);

@@ -33,21 +33,21 @@ export function useCaptionText({ storyStep }: CaptionState): {
 }
 
 /** Below the map: one sentence what happens, one why, the steps; and the buttons that a finger needs. */
-export function PresenterCaption({ desk }: { readonly desk: PresenterController }) {
+export function PresenterCaption({ controller }: { readonly controller: PresenterController }) {
   const t = useText();
-  const telling = useCaptionState();
-  const { id, what, why } = useCaptionText(telling);
+  const caption = useCaptionState();
+  const { id, what, why } = useCaptionText(caption);
   const box = useRef<HTMLElement>(null);
   useTimeAttribute(box);
-  const hasTools = usePresenterState(desk, (state) => state.hasTools);
+  const hasTools = usePresenterState(controller, (state) => state.hasTools);
   return (
     <section ref={box} className={css.said} aria-label={t('shell.caption')}>
       <div className={css.mark} />
       <Sentences what={what} why={why} />
       <Announcer id={id} text={`${what} ${why}`} />
-      <Buttons desk={desk} />
-      <PresenterSteps telling={telling} />
-      {hasTools && <Tools desk={desk} />}
+      <Buttons controller={controller} />
+      <PresenterSteps caption={caption} />
+      {hasTools && <Tools controller={controller} />}
     </section>
   );
 }
@@ -63,26 +63,30 @@ function Sentences({ what, why }: { readonly what: string; readonly why: string 
   );
 }
 
-function Buttons({ desk }: { readonly desk: PresenterController }) {
+function Buttons({ controller }: { readonly controller: PresenterController }) {
   const t = useText();
   const playing = useSessionState((state) => state.playing);
   const isFirst = useSessionState((state) => !state.hasActed && state.lesson === null);
-  const hasTools = usePresenterState(desk, (state) => state.hasTools);
+  const hasTools = usePresenterState(controller, (state) => state.hasTools);
   const { back, play, next } = presenterCommands;
   return (
     <div className={css.buttons}>
       {isFirst ? (
-        <button type="button" className={css.first} onClick={() => next.run(desk)}>
+        <button type="button" className={css.first} onClick={() => next.run(controller)}>
           <Play aria-hidden />
           {t('shell.runFirstPod')}
         </button>
       ) : (
         <>
-          <RoundButton command={back} desk={desk} />
-          <RoundButton command={play} desk={desk} label={t(playing ? 'transport.pause' : 'transport.play')}>
+          <RoundButton command={back} controller={controller} />
+          <RoundButton
+            command={play}
+            controller={controller}
+            label={t(playing ? 'transport.pause' : 'transport.play')}
+          >
             {playing ? <Pause aria-hidden /> : <Play aria-hidden />}
           </RoundButton>
-          <RoundButton command={next} desk={desk} />
+          <RoundButton command={next} controller={controller} />
         </>
       )}
       <button
@@ -90,7 +94,7 @@ function Buttons({ desk }: { readonly desk: PresenterController }) {
         aria-label={t('presenter.tools')}
         title={t('presenter.tools')}
         aria-expanded={hasTools}
-        onClick={() => desk.store.setState({ hasTools: !hasTools })}
+        onClick={() => controller.store.setState({ hasTools: !hasTools })}
       >
         <Ellipsis aria-hidden />
       </button>
@@ -100,12 +104,12 @@ function Buttons({ desk }: { readonly desk: PresenterController }) {
 
 interface RoundButtonProps {
   readonly command: PresenterCommand;
-  readonly desk: PresenterController;
+  readonly controller: PresenterController;
   readonly label?: string;
   readonly children?: ReactNode;
 }
 
-function RoundButton({ command, desk, label, children }: RoundButtonProps) {
+function RoundButton({ command, controller, label, children }: RoundButtonProps) {
   const shownKey = useKeyLabel();
   const t = useText();
   const name = label ?? t(command.name);
@@ -115,7 +119,7 @@ function RoundButton({ command, desk, label, children }: RoundButtonProps) {
       type="button"
       aria-label={name}
       title={`${name} (${shownKey(command)})`}
-      onClick={() => command.run(desk)}
+      onClick={() => command.run(controller)}
     >
       {children ?? <Icon aria-hidden />}
     </button>
@@ -123,12 +127,12 @@ function RoundButton({ command, desk, label, children }: RoundButtonProps) {
 }
 
 /** Everything that has a key, for fingers; it stays until it is closed. */
-function Tools({ desk }: { readonly desk: PresenterController }) {
+function Tools({ controller }: { readonly controller: PresenterController }) {
   const shownKey = useKeyLabel();
   const t = useText();
-  const isPenOn = usePresenterState(desk, (state) => state.isPenOn);
-  const isAgain = usePresenterState(desk, (state) => state.isAgain);
-  const isBlocked = usePresenterState(desk, (state) => state.speaker === 'blocked');
+  const isPenOn = usePresenterState(controller, (state) => state.isPenOn);
+  const isAgain = usePresenterState(controller, (state) => state.isAgain);
+  const isBlocked = usePresenterState(controller, (state) => state.speaker === 'blocked');
   const pressed: Readonly<Record<string, boolean>> = { pen: isPenOn, again: isAgain };
   return (
     <div className={css.tools} role="toolbar" aria-label={t('presenter.tools')}>
@@ -140,7 +144,7 @@ function Tools({ desk }: { readonly desk: PresenterController }) {
             key={command.id}
             type="button"
             aria-pressed={pressed[command.id]}
-            onClick={() => command.run(desk)}
+            onClick={() => command.run(controller)}
           >
             <Icon aria-hidden />
             {t(command.name)}

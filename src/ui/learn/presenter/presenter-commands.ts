@@ -29,13 +29,13 @@ export interface PresenterCommand {
   readonly keys: readonly string[];
   /** The page's command that has the same single key: a reader chooses one for both. */
   readonly twin?: string;
-  readonly run: (desk: PresenterController) => void;
+  readonly run: (controller: PresenterController) => void;
 }
 
 /** Whoever steps has seen enough of what is shown again, and goes on from where the class was. */
-function step(desk: PresenterController, direction: 1 | -1): void {
-  const { session } = desk;
-  desk.stopAgain();
+function step(controller: PresenterController, direction: 1 | -1): void {
+  const { session } = controller;
+  controller.stopAgain();
   const { hasActed, lesson } = session.state;
   // Before anything was done the clicker's key is the first screen's one button.
   if (direction === 1 && !hasActed && lesson === null) void session.runFirstPod();
@@ -56,13 +56,13 @@ const toggleCode = ({ session }: PresenterController) =>
   session.set({ overlay: session.state.overlay === 'code' ? null : 'code' });
 
 /** Esc closes what lies over the map first. */
-function leave(desk: PresenterController): void {
-  const { isPenOn, hasTools, isAgain } = desk.store.getState();
-  const { overlay, faultMenu } = desk.session.state;
-  if (overlay !== null || faultMenu !== null) desk.session.set({ overlay: null, faultMenu: null });
-  else if (isAgain) desk.stopAgain();
-  else if (hasTools || isPenOn) desk.store.setState({ hasTools: false, isPenOn: false });
-  else togglePresenting(desk.session);
+function leave(controller: PresenterController): void {
+  const { isPenOn, hasTools, isAgain } = controller.store.getState();
+  const { overlay, faultMenu } = controller.session.state;
+  if (overlay !== null || faultMenu !== null) controller.session.set({ overlay: null, faultMenu: null });
+  else if (isAgain) controller.stopAgain();
+  else if (hasTools || isPenOn) controller.store.setState({ hasTools: false, isPenOn: false });
+  else togglePresenting(controller.session);
 }
 
 export const presenterCommands = {
@@ -72,14 +72,14 @@ export const presenterCommands = {
     icon: ChevronRight,
     keys: ['PageDown', 'ArrowRight', 'ArrowDown', ' ', 'n'],
     twin: 'step-forward',
-    run: (desk) => step(desk, 1),
+    run: (controller) => step(controller, 1),
   },
   back: {
     id: 'back',
     name: 'presenter.back',
     icon: ChevronLeft,
     keys: ['PageUp', 'ArrowLeft', 'ArrowUp'],
-    run: (desk) => step(desk, -1),
+    run: (controller) => step(controller, -1),
   },
   play: {
     id: 'play',
@@ -105,14 +105,14 @@ export const presenterCommands = {
     name: 'presenter.start',
     icon: SkipBack,
     keys: ['Home'],
-    run: (desk) => void restartPresentation(desk),
+    run: (controller) => void restartPresentation(controller),
   },
   window: {
     id: 'window',
     name: 'presenter.window',
     icon: AppWindow,
     keys: ['w'],
-    run: (desk) => desk.openSpeaker(),
+    run: (controller) => controller.openSpeaker(),
   },
   full: { id: 'full', name: 'presenter.full', icon: Maximize, keys: ['f'], run: toggleFullScreen },
   leave: {

@@ -49,9 +49,9 @@ export function presenterControllerOf(
   session: Session,
   connect: () => DisposableEngine,
 ): PresenterController {
-  const desk = controllers.get(session) ?? createController(session, connect);
-  controllers.set(session, desk);
-  return desk;
+  const controller = controllers.get(session) ?? createController(session, connect);
+  controllers.set(session, controller);
+  return controller;
 }
 
 /** The desk of a session that was presented; undefined before. */
@@ -72,8 +72,10 @@ function createController(session: Session, connect: () => DisposableEngine): Pr
 }
 
 /** A piece of what the speaker has in hand. The selector must not make new objects. */
-export const usePresenterState = <T>(desk: PresenterController, select: (state: PresenterState) => T): T =>
-  useStore(desk.store, select);
+export const usePresenterState = <T>(
+  controller: PresenterController,
+  select: (state: PresenterState) => T,
+): T => useStore(controller.store, select);
 
 export function eraseDrawing({ store }: PresenterController): void {
   store.setState(({ wipes }) => ({ wipes: wipes + 1 }));

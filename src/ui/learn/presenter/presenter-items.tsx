@@ -6,18 +6,18 @@ import { findPresenterController } from './presenter-controller.ts';
 import { type PresenterCommand, presenterCommands } from './presenter-commands.ts';
 import { useKeyLabel } from './presenter-keys.ts';
 
-interface DeskItemsProps {
+interface PresenterItemsProps {
   readonly session: Session;
   readonly close: (run: () => void) => () => void;
   readonly className: string | undefined;
 }
 
 /** In the palette: everything that a speaker can do, while a class is watching. */
-export function PresenterItems({ session, close, className }: DeskItemsProps) {
+export function PresenterItems({ session, close, className }: PresenterItemsProps) {
   const shownKey = useKeyLabel();
   const t = useText();
-  const desk = findPresenterController(session);
-  if (desk === undefined) return null;
+  const controller = findPresenterController(session);
+  if (controller === undefined) return null;
   return (
     <Command.Group heading={t('presenter.keys')}>
       {Object.values(presenterCommands).map((command: PresenterCommand) => (
@@ -25,7 +25,7 @@ export function PresenterItems({ session, close, className }: DeskItemsProps) {
           key={command.id}
           className={className}
           value={`${t(command.name)} presenter ${command.id}`}
-          onSelect={close(() => command.run(desk))}
+          onSelect={close(() => command.run(controller))}
         >
           {t(command.name)}
           <kbd>{shownKey(command)}</kbd>

@@ -91,21 +91,21 @@ interface Meaning {
   readonly run: () => void;
 }
 
-function meaningOf(press: KeyPress, desk: PresenterController): Meaning | null {
-  const { ownKeys } = desk.session.state;
+function meaningOf(press: KeyPress, controller: PresenterController): Meaning | null {
+  const { ownKeys } = controller.session.state;
   const own = presenterCommandOf(press, ownKeys);
-  if (own !== null) return { name: own.name, run: () => own.run(desk) };
+  if (own !== null) return { name: own.name, run: () => own.run(controller) };
   const kept = allowedPageCommands.get(commandOfKey(press, ownKeys) ?? '');
-  return kept === undefined ? null : { name: kept.name, run: () => kept.run(desk.session) };
+  return kept === undefined ? null : { name: kept.name, run: () => kept.run(controller.session) };
 }
 
-function answer(event: KeyboardEvent, desk: PresenterController, isTabbed: boolean): void {
+function answer(event: KeyboardEvent, controller: PresenterController, isTabbed: boolean): void {
   // An input method is composing: its keys are not for us.
   if (event.isComposing || event.key === 'Process') return;
-  const { state } = desk.session;
+  const { state } = controller.session;
   const press = keyPressOf(event);
   const isBlack = state.overlay === 'black';
-  const meaning = meaningOf(press, desk);
+  const meaning = meaningOf(press, controller);
   if (!isBlack && (meaning === null || isTaken(event, isTabbed))) return;
   if (isLetter(press) && !press.ctrlOrMeta && !state.shortcutsOn && !isBlack) return;
   event.preventDefault();
@@ -113,12 +113,12 @@ function answer(event: KeyboardEvent, desk: PresenterController, isTabbed: boole
   // A key that is held down is one press.
   if (event.repeat) return;
   // Behind a black screen nothing goes on: the key only brings the map back.
-  if (isBlack) return desk.session.set({ overlay: null });
+  if (isBlack) return controller.session.set({ overlay: null });
   if (meaning === null) return;
   // Else a button that was only clicked would now wear the ring of the keyboard.
   if (!isTabbed) leaveButton(event);
   showPressedKey(
-    desk,
+    controller,
     presenterKeyLabel(press.ctrlOrMeta ? `Ctrl ${event.key.toUpperCase()}` : event.key),
     meaning.name,
   );
@@ -126,11 +126,11 @@ function answer(event: KeyboardEvent, desk: PresenterController, isTabbed: boole
 }
 
 /** Listens to the keys of a window before anything in it does. Returns the way to stop. */
-export function listenToPresenterKeys(target: Window, desk: PresenterController): () => void {
+export function listenToPresenterKeys(target: Window, controller: PresenterController): () => void {
   let isTabbed = false;
   const press = (event: KeyboardEvent): void => {
     if (event.key === 'Tab') isTabbed = true;
-    answer(event, desk, isTabbed);
+    answer(event, controller, isTabbed);
   };
   const point = (): void => {
     isTabbed = false;
@@ -143,6 +143,6 @@ export function listenToPresenterKeys(target: Window, desk: PresenterController)
   };
 }
 
-export function usePresenterKeys(desk: PresenterController): void {
-  useEffect(() => listenToPresenterKeys(window, desk), [desk]);
+export function usePresenterKeys(controller: PresenterController): void {
+  useEffect(() => listenToPresenterKeys(window, controller), [controller]);
 }

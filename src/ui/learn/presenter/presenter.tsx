@@ -17,33 +17,33 @@ import './texts.ts';
 /** What a class sees below the map, and what the speaker lays over both: pen, halo, keys, a code for the last row. */
 export function Presenter({ connect }: { readonly connect: () => DisposableEngine }) {
   const session = useSession();
-  const [desk] = useState(() => presenterControllerOf(session, connect));
-  usePresenterKeys(desk);
-  useEraseOnStep(desk);
-  useEnd(desk);
+  const [controller] = useState(() => presenterControllerOf(session, connect));
+  usePresenterKeys(controller);
+  useEraseOnStep(controller);
+  useEnd(controller);
   return (
     <>
-      <PresenterCaption desk={desk} />
-      <DrawingLayer desk={desk} />
+      <PresenterCaption controller={controller} />
+      <DrawingLayer controller={controller} />
       <PointerHighlight />
-      <PressedKeys desk={desk} />
+      <PressedKeys controller={controller} />
     </>
   );
 }
 
 /** What was drawn belongs to what was said. */
-function useEraseOnStep(desk: PresenterController): void {
+function useEraseOnStep(controller: PresenterController): void {
   const storyStep = useStoryStep();
   const step = storyStep === undefined ? '' : `${storyStep.atUs} ${storyStep.what.code}`;
   useEffect(() => {
-    if (step !== '') eraseDrawing(desk);
-  }, [desk, step]);
+    if (step !== '') eraseDrawing(controller);
+  }, [controller, step]);
 }
 
 /** After a reload the speaker's window is taken up again; who looks deeper is where the class was. */
-function useEnd(desk: PresenterController): void {
+function useEnd(controller: PresenterController): void {
   useEffect(() => {
-    enableSpeakerView(desk);
-    return () => desk.stopAgain();
-  }, [desk]);
+    enableSpeakerView(controller);
+    return () => controller.stopAgain();
+  }, [controller]);
 }

@@ -4,10 +4,10 @@ import { type PresenterController, usePresenterState } from './presenter-control
 import css from './presenter.module.css';
 
 /** The last keys that were pressed, and what they did: a class can follow, and do the same. */
-export function PressedKeys({ desk }: { readonly desk: PresenterController }) {
+export function PressedKeys({ controller }: { readonly controller: PresenterController }) {
   const t = useText();
-  const pressed = usePresenterState(desk, (state) => state.pressed);
-  const isAgain = usePresenterState(desk, (state) => state.isAgain);
+  const pressed = usePresenterState(controller, (state) => state.pressed);
+  const isAgain = usePresenterState(controller, (state) => state.isAgain);
   const isInside = useSessionState((state) => state.inside !== null || state.xray !== null);
   return (
     <ul className={css.pressed} data-inside={isInside} aria-hidden>

@@ -162,9 +162,9 @@ function boundingBoxOf(about: readonly string[]): PageBox | null {
 const boxOnPage = (element: Element): PageBox => relativeBox(new DOMRect(), element);
 
 /** Shows the last act again, slower and nearer, and then the class is back where it was. Asked again meanwhile, it ends. */
-export function toggleReplay(desk: PresenterController): void {
-  const { session, store } = desk;
-  if (store.getState().isAgain) return desk.stopAgain();
+export function toggleReplay(controller: PresenterController): void {
+  const { session, store } = controller;
+  if (store.getState().isAgain) return controller.stopAgain();
   const { playhead, state } = session;
   const { us, playing } = playhead;
   const act = lastActionBefore(session.trace, session.storySteps, us);
@@ -174,13 +174,13 @@ export function toggleReplay(desk: PresenterController): void {
   playhead.seek(act.fromUs);
   session.set({ inside: null, xray: null });
   store.setState({ isAgain: true });
-  // A demo's questions are not asked again.
+  // A lesson's questions are not asked again.
   const { dataset } = document.documentElement;
   dataset['again'] = 'true';
   let stop = (): void => undefined;
   const end = (): void => {
     stop();
-    desk.stopAgain = () => undefined;
+    controller.stopAgain = () => undefined;
     store.setState({ isAgain: false });
     delete dataset['again'];
     session.view({ near: null });
@@ -188,7 +188,7 @@ export function toggleReplay(desk: PresenterController): void {
     session.set({ inside, xray });
     if (playing) playhead.play();
   };
-  desk.stopAgain = end;
+  controller.stopAgain = end;
   const begin = (): void => {
     const near = boundingBoxOf(act.about);
     if (near !== null) session.view({ near });

@@ -7,12 +7,12 @@ import type { PresenterController } from './presenter-controller.ts';
 import { restartSpeakerTimer } from '../../session/presenting.ts';
 
 /**
- * A demo goes back to its clean first step, in a fresh cluster on a branch of its own: undo leads back to where the class was. The free story goes back to
- * the first moment of what was done last. The speaker's time begins again.
+ * A lesson restarts in a fresh cluster on a new branch, so undo returns to where the class was. Without a
+ * lesson, the playhead goes back to the start of the last action. The speaker's timer restarts.
  */
-export async function restartPresentation(desk: PresenterController): Promise<void> {
-  const { session } = desk;
-  desk.stopAgain();
+export async function restartPresentation(controller: PresenterController): Promise<void> {
+  const { session } = controller;
+  controller.stopAgain();
   restartSpeakerTimer(session);
   const { lesson, branch } = session.state;
   if (lesson === null) {
@@ -28,7 +28,7 @@ export async function restartPresentation(desk: PresenterController): Promise<vo
   followUndo(session, lesson, new Map([[branch, left]]));
 }
 
-/** Undo and redo go between two runs of the demo: each has what was answered in it. */
+/** Undo and redo go between two runs of the lesson: each has what was answered in it. */
 function followUndo(
   session: Session,
   lesson: string,

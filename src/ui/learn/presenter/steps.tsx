@@ -41,12 +41,15 @@ export function useCurrentLesson(): Lesson | null {
   return lesson?.id === id ? lesson : null;
 }
 
-/** Where one stands: the steps of a decision that is told from inside, of a demo, or the chapters of the run. */
-export function PresenterSteps({ telling }: { readonly telling: CaptionState }) {
+/**
+ * Where one stands: the steps of a decision that is told from inside, of a lesson, or the chapters of the
+ * run.
+ */
+export function PresenterSteps({ caption }: { readonly caption: CaptionState }) {
   const inside = useSessionState((state) => state.inside);
   const lesson = useCurrentLesson();
   if (inside !== null) return <DecisionSteps />;
-  return lesson === null ? <Chapters telling={telling} /> : <LessonSteps lesson={lesson} />;
+  return lesson === null ? <Chapters caption={caption} /> : <LessonSteps lesson={lesson} />;
 }
 
 function Line({ marks, label }: { readonly marks: readonly Mark[]; readonly label: string }) {
@@ -70,16 +73,18 @@ function Line({ marks, label }: { readonly marks: readonly Mark[]; readonly labe
   );
 }
 
-function Chapters({ telling }: { readonly telling: CaptionState }) {
+function Chapters({ caption }: { readonly caption: CaptionState }) {
   const t = useText();
   const session = useSession();
-  const node = useSubjectNode(telling);
+  const node = useSubjectNode(caption);
   const hasActed = useSessionState((state) => state.hasActed);
-  const stations = hasActed ? telling.stations : FIRST_VISIT_MILESTONES;
-  const marks = stations.map((station): Mark => {
-    const name = hasActed ? milestoneLabel(station, telling, node, t) : t(`story.chapter.${station.name}`);
-    const go = () => void goToMilestone(session, station.name);
-    return { id: station.name, name, says: name, state: station.state, ...(hasActed ? { go } : {}) };
+  const milestones = hasActed ? caption.milestones : FIRST_VISIT_MILESTONES;
+  const marks = milestones.map((milestone): Mark => {
+    const name = hasActed
+      ? milestoneLabel(milestone, caption, node, t)
+      : t(`story.chapter.${milestone.name}`);
+    const go = () => void goToMilestone(session, milestone.name);
+    return { id: milestone.name, name, says: name, state: milestone.state, ...(hasActed ? { go } : {}) };
   });
   return <Line marks={marks} label={t('story.chapters')} />;
 }

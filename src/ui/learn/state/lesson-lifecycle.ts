@@ -27,7 +27,9 @@ export function whenBranchShown(session: Session, isWanted: (branch: string) => 
   });
 }
 
-/** Begins a demo in a fresh cluster, on a branch that has its name. What was done before stays on its own. */
+/**
+ * Begins a lesson in a fresh cluster, on a branch that has its name. What was done before stays on its own.
+ */
 export async function startLesson(session: Session, id: string): Promise<void> {
   if ((await prepare(session, id)) !== undefined && !session.state.reducedMotion) session.playhead.play();
 }
@@ -54,21 +56,24 @@ async function prepare(session: Session, id: string): Promise<Lesson | undefined
   return lesson;
 }
 
-/** True if the branch that a demo ran on is still there: then one can go on with it. */
+/** True if the branch that a lesson ran on is still there: then one can go on with it. */
 export function canResumeLesson(session: Session, id: string): boolean {
   const { branch } = savedProgressOf(id);
   const found = session.state.branches.find((known) => known.id === branch);
-  // Another session may have a branch of the same id; it does not have the demo's name.
+  // Another session may have a branch of the same id; it does not have the lesson's name.
   return found !== undefined && isBranchOfLesson(session, branch, id);
 }
 
-/** Whether a branch was begun for this demo, here or where a link came from. */
+/** Whether a branch was begun for this lesson, here or where a link came from. */
 export function isBranchOfLesson(session: Session, branch: string, id: string): boolean {
   const card = allLessonCards().find((known) => known.id === id);
   return Object.values(card?.title ?? {}).some((title) => title === rootName(session, branch));
 }
 
-/** The name of the branch that this one came from in the end: acting in the past of a demo leaves it for a branch of its own. */
+/**
+ * The name of the branch that this one came from in the end: acting in the past of a lesson leaves it for a
+ * branch of its own.
+ */
 function rootName(session: Session, id: string): string | undefined {
   const { branches } = session.state;
   let branch = branches.find((known) => known.id === id);
@@ -79,7 +84,10 @@ function rootName(session: Session, id: string): string | undefined {
   return branch?.name;
 }
 
-/** Whether the reader is in the middle of a demo: on its branch here, in another world, or by what a file says of another browser. */
+/**
+ * Whether the reader is in the middle of a lesson: on its branch here, in another world, or by what a file
+ * says of another browser.
+ */
 export function isLessonInProgress(session: Session, id: string): boolean {
   const { isDone, step } = savedProgressOf(id);
   return !isDone && (step > 1 || canResumeLesson(session, id));
@@ -89,8 +97,8 @@ export function isLessonInProgress(session: Session, id: string): boolean {
 const leaving = new WeakMap<Session, Promise<void>>();
 
 /**
- * Back to the step at which a demo was left, whatever was done meanwhile. Where its branch is gone, or never was in this browser, a new one is
- * brought up to that step.
+ * Resumes a lesson at the step where it was left. If its branch is gone, or was never in this browser, a new
+ * branch is fast-forwarded to that step.
  */
 export async function resumeLesson(session: Session, id: string): Promise<void> {
   await leaving.get(session);
@@ -117,20 +125,23 @@ export async function resumeLesson(session: Session, id: string): Promise<void> 
   session.set({ lesson: id, hasActed: true });
 }
 
-/** The demo that runs on a branch, the current one if none is named; undefined if none does. */
+/** The lesson that runs on a branch, the current one if none is named; undefined if none does. */
 export function lessonOnBranch(session: Session, branch = session.state.branch): string | undefined {
   return allLessonCards().find(
     ({ id }) => savedProgressOf(id).branch === branch && canResumeLesson(session, id),
   )?.id;
 }
 
-/** The demo to which a way back is offered; null = none. */
+/** The lesson to which a way back is offered; null = none. */
 export function setResumableLesson(left: string | null): void {
-  const all = Object.entries(allProgress()).map(([id, demo]) => [id, { ...demo, isLeft: id === left }]);
+  const all = Object.entries(allProgress()).map(([id, saved]) => [id, { ...saved, isLeft: id === left }]);
   replaceAllProgress(Object.fromEntries(all) as ProgressByLesson);
 }
 
-/** The same cluster at the same instant to play with, on a branch of its own; the free story tells of it. The demo stays as it is. */
+/**
+ * The same cluster at the same instant to play with, on a branch of its own; the free story tells of it. The
+ * lesson stays as it is.
+ */
 export async function leaveLesson(session: Session): Promise<void> {
   const { lesson: id, locale, inside } = session.state;
   if (id === null) return;

@@ -1,6 +1,9 @@
 import { useSyncExternalStore } from 'react';
 
-/** What the browser remembers of a demo: the branch it runs on, whether it was ever finished, and what the reader said to its questions. */
+/**
+ * What the browser remembers of a lesson: the branch it runs on, whether it was ever finished, and what the
+ * reader said to its questions.
+ */
 export interface SavedLessonProgress {
   readonly branch: string;
   /** The world of that branch; empty if it was begun before this was remembered. */
@@ -43,7 +46,7 @@ function saved(): ProgressByLesson {
   try {
     const value: unknown = JSON.parse(localStorage.getItem(KEY) ?? '{}');
     if (typeof value !== 'object' || value === null) return {};
-    return Object.fromEntries(Object.entries(value).map(([id, demo]) => [id, progressOf(demo)]));
+    return Object.fromEntries(Object.entries(value).map(([id, entry]) => [id, progressOf(entry)]));
   } catch {
     return {};
   }
@@ -101,7 +104,7 @@ function subscribe(listen: () => void): () => void {
   return () => listeners.delete(listen);
 }
 
-/** The progress of every demo, by id. */
+/** The progress of every lesson, by id. */
 export function useSavedProgress(): ProgressByLesson {
   return useSyncExternalStore(subscribe, known, known);
 }

@@ -27,11 +27,11 @@ interface CaptionBarProps {
 /** One sentence what happens, one why, the way on and back; below it the chapters of the run. Its height never changes. */
 export function CaptionBar({ story, hasColumn }: CaptionBarProps) {
   const t = useText();
-  const telling = useCaptionState();
+  const caption = useCaptionState();
   const box = useRef<HTMLElement>(null);
   useTimeAttribute(box);
   const hasActed = useSessionState((state) => state.hasActed);
-  const { storyStep } = telling;
+  const { storyStep } = caption;
   const first = !hasActed || storyStep === undefined;
   // A lesson tells of all clusters.
   const cluster = useSessionState((state) => (state.lesson === null ? state.cluster : ''));
@@ -52,7 +52,7 @@ export function CaptionBar({ story, hasColumn }: CaptionBarProps) {
         <Announcer id={first ? '' : `${storyStep.atUs} ${storyStep.what.code}`} text={`${what} ${why}`} />
         <div className={css.buttons}>
           {hasActed ? (
-            <StepButtons telling={telling} story={story} />
+            <StepButtons caption={caption} story={story} />
           ) : (
             <>
               <FirstPod story={story} />
@@ -61,10 +61,10 @@ export function CaptionBar({ story, hasColumn }: CaptionBarProps) {
           )}
         </div>
       </div>
-      <ChapterStrip telling={telling} story={story} hasColumn={hasColumn}>
+      <ChapterStrip caption={caption} story={story} hasColumn={hasColumn}>
         {!hasColumn && storyStep?.ending !== undefined && (
           <Suspense fallback={null}>
-            <SuggestionRow telling={telling} />
+            <SuggestionRow caption={caption} />
           </Suspense>
         )}
       </ChapterStrip>
@@ -104,12 +104,12 @@ const canContinue = ({ storyStep, run }: CaptionState): boolean =>
   storyStep.ending === 'waits' ||
   (run.storySteps.at(-1)?.atUs ?? 0) > storyStep.atUs;
 
-function StepButtons({ telling, story }: { readonly telling: CaptionState; readonly story: boolean }) {
+function StepButtons({ caption, story }: { readonly caption: CaptionState; readonly story: boolean }) {
   const t = useText();
   const { playhead } = useSession();
   const size = story ? 'large' : 'medium';
   const again = () => {
-    const first = telling.run.storySteps[0];
+    const first = caption.run.storySteps[0];
     if (first !== undefined) playhead.seek(first.atUs);
     playhead.play();
   };
@@ -124,7 +124,7 @@ function StepButtons({ telling, story }: { readonly telling: CaptionState; reado
       >
         {t('shell.back')}
       </Button>
-      {canContinue(telling) ? (
+      {canContinue(caption) ? (
         <Button
           key="next"
           look="primary"

@@ -16,9 +16,9 @@ const LessonsButton = lazy(async () => ({
 }));
 
 interface ChapterStripProps {
-  readonly telling: CaptionState;
+  readonly caption: CaptionState;
   readonly story: boolean;
-  /** The demos have a place beside the map. */
+  /** The lessons have a place beside the map. */
   readonly hasColumn: boolean;
   /** What stands at the right instead of the ways to look closer and to share. */
   readonly children: ReactNode;
@@ -30,19 +30,19 @@ export const FIRST_VISIT_MILESTONES = (['ask', 'store', 'choose', 'end'] as cons
 );
 
 /** The chapters of the run below its sentence: what was reached and when, where one stands, what comes. */
-export function ChapterStrip({ telling, story, hasColumn, children }: ChapterStripProps) {
+export function ChapterStrip({ caption, story, hasColumn, children }: ChapterStripProps) {
   const t = useText();
   const hasActed = useSessionState((state) => state.hasActed);
   const inside = useSessionState((state) => state.inside);
   if (!hasActed)
     return (
       <div className={css.strip}>
-        <ol className={css.stations} aria-label={t('story.promise')}>
-          {FIRST_VISIT_MILESTONES.map((station) => (
-            <li key={station.name} data-state="later">
-              <span className={css.station}>
+        <ol className={css.milestones} aria-label={t('story.promise')}>
+          {FIRST_VISIT_MILESTONES.map((milestone) => (
+            <li key={milestone.name} data-state="later">
+              <span className={css.milestone}>
                 <span className={css.dot} />
-                <span className={css.name}>{t(`story.chapter.${station.name}`)}</span>
+                <span className={css.name}>{t(`story.chapter.${milestone.name}`)}</span>
               </span>
             </li>
           ))}
@@ -60,8 +60,8 @@ export function ChapterStrip({ telling, story, hasColumn, children }: ChapterStr
   return (
     <div className={css.strip} data-ended={Boolean(children)}>
       {story && <PlayButton />}
-      {inside === null ? <Milestones telling={telling} /> : <DecisionMarks />}
-      <div className={css.end}>{children || <InspectOrShareButton telling={telling} story={story} />}</div>
+      {inside === null ? <Milestones caption={caption} /> : <DecisionMarks />}
+      <div className={css.end}>{children || <InspectOrShareButton caption={caption} story={story} />}</div>
       <Slot name="way" className={css.way} />
     </div>
   );
@@ -87,16 +87,16 @@ function PlayButton() {
 
 /** While a node is chosen one can look inside; at any time one can share the moment. */
 function InspectOrShareButton({
-  telling,
+  caption,
   story,
 }: {
-  readonly telling: CaptionState;
+  readonly caption: CaptionState;
   readonly story: boolean;
 }) {
   const t = useText();
   const session = useSession();
   const inside = useSessionState((state) => state.inside);
-  const { storyStep } = telling;
+  const { storyStep } = caption;
   if (inside === null && storyStep?.chapter === 'choose' && storyStep.subject.startsWith('pods/'))
     return (
       <Button
@@ -120,28 +120,28 @@ function InspectOrShareButton({
   );
 }
 
-function Milestones({ telling }: { readonly telling: CaptionState }) {
+function Milestones({ caption }: { readonly caption: CaptionState }) {
   const t = useText();
   const session = useSession();
-  const { run, stations, line } = telling;
-  const node = useSubjectNode(telling);
+  const { run, milestones, line } = caption;
+  const node = useSubjectNode(caption);
   return (
-    <ol className={css.stations} aria-label={t('story.chapters')} data-count={stations.length}>
+    <ol className={css.milestones} aria-label={t('story.chapters')} data-count={milestones.length}>
       <OtherRun run={run} way="before" />
-      {stations.map((station) => (
-        <li key={station.name} data-state={station.state} data-done={station.isDone}>
+      {milestones.map((milestone) => (
+        <li key={milestone.name} data-state={milestone.state} data-done={milestone.isDone}>
           <button
             type="button"
-            className={css.station}
-            aria-current={station.state === 'now' ? 'step' : undefined}
-            onClick={() => void goToMilestone(session, station.name)}
+            className={css.milestone}
+            aria-current={milestone.state === 'now' ? 'step' : undefined}
+            onClick={() => void goToMilestone(session, milestone.name)}
           >
             <span className={css.dot} />
-            <span className={css.name}>{milestoneLabel(station, telling, node, t)}</span>
-            <span className={css.after} title={station.name === 'ask' ? line : undefined}>
-              {station.name === 'ask'
+            <span className={css.name}>{milestoneLabel(milestone, caption, node, t)}</span>
+            <span className={css.after} title={milestone.name === 'ask' ? line : undefined}>
+              {milestone.name === 'ask'
                 ? line
-                : station.isDone && t('story.after', { span: Math.max(1, station.afterUs) })}
+                : milestone.isDone && t('story.after', { span: Math.max(1, milestone.afterUs) })}
             </span>
           </button>
         </li>
@@ -161,7 +161,7 @@ function OtherRun({ run, way }: { readonly run: ActionRun; readonly way: 'before
     <li className={css.other}>
       <button
         type="button"
-        className={css.station}
+        className={css.milestone}
         onClick={() => {
           playhead.pause();
           playhead.seek(us);
@@ -181,8 +181,8 @@ function chosenFor({ storyStep, run }: CaptionState): string {
 }
 
 /** The node on which that Pod stands at the playhead. */
-export function useSubjectNode(telling: CaptionState): string {
-  const pod = useObject(chosenFor(telling))?.object as
+export function useSubjectNode(caption: CaptionState): string {
+  const pod = useObject(chosenFor(caption))?.object as
     | { readonly spec?: { readonly nodeName?: string } }
     | undefined;
   return pod?.spec?.nodeName ?? '';
@@ -190,20 +190,20 @@ export function useSubjectNode(telling: CaptionState): string {
 
 export function milestoneLabel(
   { name, isDone, ending }: Milestone,
-  telling: CaptionState,
+  caption: CaptionState,
   node: string,
   t: Translate,
 ): string {
-  if (name === 'ask' && telling.isFault) return t('story.reached.fault');
+  if (name === 'ask' && caption.isFault) return t('story.reached.fault');
   if (name === 'end' && isDone && ending !== undefined && ending !== 'done') return t(`story.end.${ending}`);
   // Who reads, deletes or breaks something has asked for nothing that could run.
-  if (name === 'end' && !createsPods(telling.line)) return t('story.end.done');
+  if (name === 'end' && !createsPods(caption.line)) return t('story.end.done');
   if (!isDone) return t(`story.chapter.${name}`);
   if (name === 'choose' && node !== '') return t('story.reached.node', { node });
-  if (name === 'choose' && isLeftWaiting(telling)) return t('story.reached.noNode');
+  if (name === 'choose' && isLeftWaiting(caption)) return t('story.reached.noNode');
   return t(`story.reached.${name}`);
 }
 
 /** The Pod of the run has got no node, and that is how it ended. */
-const isLeftWaiting = (telling: CaptionState): boolean =>
-  telling.storyStep?.ending === 'waits' && chosenFor(telling) !== '';
+const isLeftWaiting = (caption: CaptionState): boolean =>
+  caption.storyStep?.ending === 'waits' && chosenFor(caption) !== '';

@@ -9,7 +9,7 @@ const LessonCatalog = lazy(async () => ({
   default: (await import('../../learn/player/lesson-catalog.tsx')).LessonCatalog,
 }));
 
-/** The demos where there is no column for them: behind a button. */
+/** The lessons where there is no column for them: behind a button. */
 export function LessonsButton() {
   const t = useText();
   const [open, setOpen] = useState(false);
@@ -20,7 +20,7 @@ export function LessonsButton() {
       </Button>
       <Sheet open={open} onOpenChange={setOpen} title={t('lessons.title')} place="right" bare>
         {/* Whatever is chosen there begins on the map behind the sheet. */}
-        {/* oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-static-element-interactions -- the demos in it are buttons */}
+        {/* oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-static-element-interactions -- the lessons in it are buttons */}
         <div style={{ padding: 20, overflow: 'auto' }} onClick={closeOnChoice(setOpen)}>
           <Suspense fallback={null}>
             <LessonCatalog />

@@ -23,7 +23,7 @@ export function BranchFaultImpact({
   const faultImpact = useFaultImpactOf(broken, us);
   if (broken === undefined) return null;
   return (
-    <section className={css.blast} aria-label={t('compare.blast', { letter: broken.letter })}>
+    <section className={css.faultImpact} aria-label={t('compare.blast', { letter: broken.letter })}>
       <h3 className="type-card">
         {t('compare.blast', { letter: broken.letter })}{' '}
         <span className={css.aside}>

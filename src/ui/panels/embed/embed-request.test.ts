@@ -6,8 +6,8 @@ import { parseEmbedRequest } from './embed-request.ts';
 
 const t = translatorFor('en');
 const said = (data: unknown): unknown => {
-  const wish = parseEmbedRequest(data);
-  return wish !== null && 'problem' in wish ? t.say(wish.problem) : wish;
+  const request = parseEmbedRequest(data);
+  return request !== null && 'problem' in request ? t.say(request.problem) : request;
 };
 
 test('every wish of the documented shape is read, and nothing else of it is taken along', () => {

@@ -29,13 +29,13 @@ const secondsOf = (us: number): number => Math.floor(us) / 1_000_000;
 /** Lets the surrounding page hear what a session that is ready shows from now on. Answers with what to do with its messages. */
 export function connectHostPage(
   session: Session,
-  tell: (news: EmbedNotification) => void,
+  notify: (news: EmbedNotification) => void,
   nowInMs: () => number = () => performance.now(),
 ): (data: unknown) => void {
   const { playhead } = session;
   let told = { step: '', instant: '', atMs: Number.NEGATIVE_INFINITY };
 
-  const tellStep = () => {
+  const notifyStep = () => {
     const storyStep = session.state.hasActed ? storyStepAt(session.storySteps, playhead.us) : undefined;
     const step = storyStep === undefined ? '' : `${storyStep.atUs} ${storyStep.what.code}`;
     if (step === told.step) return;
@@ -44,42 +44,42 @@ export function connectHostPage(
     if (storyStep === undefined || number === 0) return;
     const t = translatorFor(session.state.locale);
     const seconds = secondsOf(playhead.us);
-    tell({ orrery: 'step', number, sentence: t.say(storyStep.what), why: t.say(storyStep.why), seconds });
-    if (storyStep.ending !== undefined) tell({ orrery: 'end', seconds });
+    notify({ orrery: 'step', number, sentence: t.say(storyStep.what), why: t.say(storyStep.why), seconds });
+    if (storyStep.ending !== undefined) notify({ orrery: 'end', seconds });
   };
 
-  const tellInstant = () => {
+  const notifyInstant = () => {
     const { playing } = playhead;
     const instant = `${playing} ${Math.floor(playhead.us)}`;
     const isSoon = playing && told.instant.startsWith('true') && nowInMs() - told.atMs < INSTANT_EVERY_MS;
     if (instant === told.instant || isSoon) return;
     told = { ...told, instant, atMs: nowInMs() };
-    tell({ orrery: 'instant', seconds: secondsOf(playhead.us), playing });
+    notify({ orrery: 'instant', seconds: secondsOf(playhead.us), playing });
   };
 
-  tell({ orrery: 'ready', seconds: secondsOf(playhead.us) });
+  notify({ orrery: 'ready', seconds: secondsOf(playhead.us) });
   playhead.subscribe(() => {
-    tellStep();
-    tellInstant();
+    notifyStep();
+    notifyInstant();
   });
   return (data) => {
-    const wish = parseEmbedRequest(data);
-    if (wish === null) return;
-    if ('problem' in wish)
-      tell({ orrery: 'problem', text: translatorFor(session.state.locale).say(wish.problem) });
-    else void grant(session, wish);
+    const request = parseEmbedRequest(data);
+    if (request === null) return;
+    if ('problem' in request)
+      notify({ orrery: 'problem', text: translatorFor(session.state.locale).say(request.problem) });
+    else void grant(session, request);
   };
 }
 
-async function grant(session: Session, wish: EmbedRequest): Promise<void> {
+async function grant(session: Session, request: EmbedRequest): Promise<void> {
   const { playhead } = session;
-  if (wish.orrery === 'step') return goToStep(session, wish.number);
-  if (wish.orrery === 'seek') {
-    const us = Math.round(wish.seconds * 1_000_000);
+  if (request.orrery === 'step') return goToStep(session, request.number);
+  if (request.orrery === 'seek') {
+    const us = Math.round(request.seconds * 1_000_000);
     playhead.pause();
     await session.waitForFrontier(us);
     playhead.seek(us);
-  } else if (wish.orrery === 'next') playhead.step(1, 'storyStep');
-  else if (wish.orrery === 'back') playhead.step(-1, 'storyStep');
-  else playhead[wish.orrery]();
+  } else if (request.orrery === 'next') playhead.step(1, 'storyStep');
+  else if (request.orrery === 'back') playhead.step(-1, 'storyStep');
+  else playhead[request.orrery]();
 }

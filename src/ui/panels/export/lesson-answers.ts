@@ -10,7 +10,10 @@ export interface LessonAnswerText {
   readonly why: Text;
 }
 
-/** What the run said to each question of the demo that tells it, by the code of the question's own sentence. Empty where no demo does. */
+/**
+ * What the run said to each question of the lesson that tells it, by the code of the question's own sentence.
+ * Empty where no lesson does.
+ */
 export async function lessonAnswers(session: Session): Promise<ReadonlyMap<string, LessonAnswerText | null>> {
   const { lesson: id } = session.state;
   const lesson = id === null ? undefined : await loadAnyLesson(id);

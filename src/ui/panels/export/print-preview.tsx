@@ -30,7 +30,7 @@ export function PrintPreview({
             <Dialog.Title>{title}</Dialog.Title>
             {bar}
           </header>
-          <div className={css.desk}>{children}</div>
+          <div className={css.preview}>{children}</div>
         </Dialog.Content>
       </Dialog.Portal>
     </Dialog.Root>

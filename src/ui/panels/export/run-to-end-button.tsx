@@ -9,7 +9,7 @@ import type { Session } from '../../session/session.ts';
 import css from './export.module.css';
 import type { ExportRun } from './use-export-run.ts';
 
-/** More than any demo has. */
+/** More than any lesson has. */
 const STEPS_MAX = 200;
 const WAIT_MS = 50;
 /** A step that finds nothing for so long will find nothing. */
@@ -18,7 +18,10 @@ const PATIENCE_MS = 60_000;
 const hasEnded = ({ storySteps, playhead }: Session): boolean =>
   storyStepAt(storySteps, playhead.playedToUs)?.ending !== undefined;
 
-/** Takes the steps that a reader would take, to the last: a demo does its own acts on the way. The page then stands where it stood. */
+/**
+ * Takes the steps that a reader would take, to the last: a lesson does its own acts on the way. The page then
+ * stands where it stood.
+ */
 async function stepToEnd(
   session: Session,
   onStep: (count: number) => void,
@@ -43,7 +46,9 @@ async function stepToEnd(
   playhead.seek(stoodAtUs);
 }
 
-/** Offered while the run that is taken home has not come to its end: a booklet of half a demo helps nobody. */
+/**
+ * Offered while the run that is taken home has not come to its end: a booklet of half a lesson helps nobody.
+ */
 export function RunToEndButton({ run }: { readonly run: ExportRun }) {
   const t = useText();
   const session = useSession();

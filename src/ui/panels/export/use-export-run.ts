@@ -90,7 +90,7 @@ export function useExportRun(): ExportRun {
   const name = branches.find(({ id }) => id === branch)?.name ?? '';
   const first = acts.find(({ atUs }) => atUs >= span.fromUs && atUs <= span.toUs)?.line;
   return {
-    // A demo's title is its branch's name; a free run is called by the first thing that was asked for.
+    // A lesson's title is its branch's name; a free run is called by the first thing that was asked for.
     title: lesson === null ? (first ?? name) : name,
     acts,
     span,

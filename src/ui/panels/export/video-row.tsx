@@ -40,8 +40,8 @@ export function VideoRow({ run: { title, span }, onProblem }: ExportRowProps) {
     onProblem('');
     setDone(0);
     try {
-      const film = await renderVideo(session, { kind, span, signal, onProgress: setDone });
-      if (film !== null) saveFile(exportFileName(title, 'film', span, kind), film);
+      const video = await renderVideo(session, { kind, span, signal, onProgress: setDone });
+      if (video !== null) saveFile(exportFileName(title, 'film', span, kind), video);
     } catch (error) {
       onProblem(t('takeHome.failed', { reason: error instanceof Error ? error.message : String(error) }));
     } finally {

@@ -27,12 +27,12 @@ export function MessageView({ hop }: { readonly hop: HopEvent }) {
   const t = useText();
   const detail = useEventDetail(hop.id);
   const rows = (detail?.rows ?? []).filter((row) => !SHOWN_ELSEWHERE.has(row.name));
-  const isOnRoad = isOnNetwork(hop);
+  const isNetworkHop = isOnNetwork(hop);
   return (
     <>
       <div className={css.facts}>
-        {isOnRoad && <RequestPathView hop={hop} />}
-        <Section title={isOnRoad ? t('inspector.road.message') : undefined}>
+        {isNetworkHop && <RequestPathView hop={hop} />}
+        <Section title={isNetworkHop ? t('inspector.road.message') : undefined}>
           <div className={`${css.line} ${css.sideOnly}`}>
             <MessageName hop={hop} />
           </div>

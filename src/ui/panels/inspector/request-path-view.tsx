@@ -25,28 +25,28 @@ export function RequestPathView({ hop }: { readonly hop: HopEvent }) {
   const t = useText();
   const session = useSession();
   const us = useSessionState((state) => state.playheadUs);
-  const road = requestPathOf(session.trace, hop.exchange);
+  const requestPath = requestPathOf(session.trace, hop.exchange);
   // Each program on the way may have asked for a Service, and rules have chosen a Pod for it.
-  const first = useRuleTraversal(road?.exchanges[0]) ?? undefined;
-  const second = useRuleTraversal(road?.exchanges[1]) ?? undefined;
-  if (road === undefined) return null;
+  const first = useRuleTraversal(requestPath?.exchanges[0]) ?? undefined;
+  const second = useRuleTraversal(requestPath?.exchanges[1]) ?? undefined;
+  if (requestPath === undefined) return null;
   const passages = [first, second].filter((passage) => passage !== undefined);
-  const [start] = road.stops;
+  const [start] = requestPath.stops;
   const beganUs = start?.atUs ?? 0;
-  const isBack = road.answer !== undefined && road.answer.dueAtUs <= us;
-  const tookInUs = (isBack ? (road.answer?.dueAtUs ?? us) : Math.max(us, beganUs)) - beganUs;
+  const isBack = requestPath.answer !== undefined && requestPath.answer.dueAtUs <= us;
+  const tookInUs = (isBack ? (requestPath.answer?.dueAtUs ?? us) : Math.max(us, beganUs)) - beganUs;
   return (
     <>
       <Section>
         <div className={`${css.line} ${css.sideOnly}`}>
-          <WirePill wire="packet">{road.request.verb}</WirePill>
+          <WirePill wire="packet">{requestPath.request.verb}</WirePill>
           <bdi className={css.uri}>
             {start?.ends.split(' → ')[1] ?? ''}
-            {pathOf(road.request)}
+            {pathOf(requestPath.request)}
           </bdi>
         </div>
         <div className={css.line}>
-          <RequestPathStatus road={road} us={us} />
+          <RequestPathStatus requestPath={requestPath} us={us} />
         </div>
       </Section>
       <Section
@@ -57,20 +57,20 @@ export function RequestPathView({ hop }: { readonly hop: HopEvent }) {
           </span>
         }
       >
-        <ol className={own.road}>
-          {road.stops.map((stop, i) => (
+        <ol className={own.requestPath}>
+          {requestPath.stops.map((stop, i) => (
             <Stop
               key={`${stop.exchange} ${stop.part}`}
               stop={stop}
               number={i + 1}
               beganUs={beganUs}
               isLater={stop.atUs > us}
-              isLast={i === road.stops.length - 1}
+              isLast={i === requestPath.stops.length - 1}
               passage={passages.find(
                 ({ kernel, event }) =>
                   kernel === stop.part && session.trace.hopById(event)?.exchange === stop.exchange,
               )}
-              road={road}
+              requestPath={requestPath}
             />
           ))}
         </ol>
@@ -78,16 +78,16 @@ export function RequestPathView({ hop }: { readonly hop: HopEvent }) {
       {passages.map((passage) => (
         <EndpointChoice key={passage.event} passage={passage} />
       ))}
-      <NotAsked road={road} />
+      <NotAsked requestPath={requestPath} />
     </>
   );
 }
 
 function RequestPathStatus({
-  road: { answer, answeredAtUs, isFailed },
+  requestPath: { answer, answeredAtUs, isFailed },
   us,
 }: {
-  readonly road: RequestPath;
+  readonly requestPath: RequestPath;
   readonly us: number;
 }) {
   const t = useText();
@@ -106,16 +106,16 @@ interface StopProps {
   readonly isLater: boolean;
   readonly isLast: boolean;
   readonly passage: RuleTraversal | undefined;
-  readonly road: RequestPath;
+  readonly requestPath: RequestPath;
 }
 
-function Stop({ stop, number, beganUs, isLater, isLast, passage, road }: StopProps) {
+function Stop({ stop, number, beganUs, isLater, isLast, passage, requestPath }: StopProps) {
   const t = useText();
   const session = useSession();
   const names = usePartNames();
   const { part, ends } = stop;
   const [from = '', to = ''] = ends.split(' → ');
-  const next = road.stops[number];
+  const next = requestPath.stops[number];
   const isHandedOver = next !== undefined && names.kindOf(next.part) === 'process';
   return (
     <li data-later={isLater} data-last={isLast}>
@@ -140,7 +140,7 @@ function Stop({ stop, number, beganUs, isLater, isLast, passage, road }: StopPro
           </>
         ) : names.kindOf(part) === 'process' ? (
           t(isLast ? 'inspector.road.reads' : 'inspector.road.asksOn', {
-            request: `${road.request.verb} ${pathOf(road.request)}`,
+            request: `${requestPath.request.verb} ${pathOf(requestPath.request)}`,
           })
         ) : (
           from !== '' && t(isHandedOver ? 'inspector.road.handsOver' : 'inspector.road.passesOn')
@@ -178,12 +178,12 @@ function EndpointChoice({ passage }: { readonly passage: RuleTraversal }) {
 const CONTROL_PLANE = ['kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager'];
 
 /** Parts of the control plane that had nothing to do with the request, and the proof: without them it goes as well. */
-function NotAsked({ road }: { readonly road: RequestPath }) {
+function NotAsked({ requestPath }: { readonly requestPath: RequestPath }) {
   const t = useText();
   const session = useSession();
   const names = usePartNames();
   const faults = useFaults();
-  const asked = new Set(road.stops.map(({ part }) => names.kindOf(part)));
+  const asked = new Set(requestPath.stops.map(({ part }) => names.kindOf(part)));
   const left = CONTROL_PLANE.filter((kind) => !asked.has(kind));
   const parts = session.state.roster.filter(({ kind }) => left.includes(kind)).map(({ id }) => id);
   const stops = faults.filter(({ fault }) => fault.kind === 'stop' && parts.includes(fault.part));

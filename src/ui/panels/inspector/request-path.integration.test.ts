@@ -34,29 +34,29 @@ const hopsOf = (ways: readonly Way[]): readonly HopEvent[] =>
   });
 
 describe('the road of a request', () => {
-  const roads = requests.map((hop) => requestPathOf(trace, hop.exchange));
+  const requestPaths = requests.map((hop) => requestPathOf(trace, hop.exchange));
 
   test('leads from who asked by the kernels to the program, and back to who asked', () => {
-    const answered = roads.filter((road) => road?.answer?.verb === '200');
+    const answered = requestPaths.filter((requestPath) => requestPath?.answer?.verb === '200');
     expect(answered.length).toBeGreaterThan(20);
-    for (const road of answered) {
-      const parts = road?.stops.map(({ part }) => part) ?? [];
+    for (const requestPath of answered) {
+      const parts = requestPath?.stops.map(({ part }) => part) ?? [];
       expect(parts.slice(0, 2)).toEqual(['clients', 'kernel/node-1']);
       expect(parts.at(-1)).toMatch(/^process\/node-\d\/default\/web-/);
       expect(parts).toHaveLength(parts.at(-1)?.startsWith('process/node-1/') ? 3 : 4);
-      expect(road?.stops[0]?.ends).toContain(` → ${place}`);
-      expect(road?.request.verb).toBe('GET');
-      expect(road?.isFailed).toBe(false);
-      const times = road?.stops.map(({ atUs }) => atUs) ?? [];
+      expect(requestPath?.stops[0]?.ends).toContain(` → ${place}`);
+      expect(requestPath?.request.verb).toBe('GET');
+      expect(requestPath?.isFailed).toBe(false);
+      const times = requestPath?.stops.map(({ atUs }) => atUs) ?? [];
       expect(times).toEqual([...times].sort((a, b) => a - b));
     }
   });
 
   test('ends at the node when nobody listens', () => {
-    const refused = roads.filter((road) => road?.isFailed === true);
+    const refused = requestPaths.filter((requestPath) => requestPath?.isFailed === true);
     expect(refused.length).toBeGreaterThan(10);
-    for (const road of refused)
-      expect(road?.stops.map(({ part }) => part)).toEqual(['clients', 'kernel/node-1']);
+    for (const requestPath of refused)
+      expect(requestPath?.stops.map(({ part }) => part)).toEqual(['clients', 'kernel/node-1']);
   });
 
   test('goes on through a program that asks others, from whichever message one looks', () => {
@@ -77,15 +77,15 @@ describe('the road of a request', () => {
       ]),
     );
     for (const exchange of [1, 3]) {
-      const road = requestPathOf(own, exchange);
-      expect(road?.stops.map(({ part }) => part)).toEqual([
+      const requestPath = requestPathOf(own, exchange);
+      expect(requestPath?.stops.map(({ part }) => part)).toEqual([
         'clients',
         'kernel/node-3',
         ingress,
         'kernel/node-1',
         web,
       ]);
-      expect(road?.answer?.id).toBe(10);
+      expect(requestPath?.answer?.id).toBe(10);
     }
   });
 

@@ -21,13 +21,13 @@ export function ServiceFacts({ id, service }: { readonly id: string; readonly se
   const mode = useViewState(proxy)?.rows.find(({ name }) => name === 'mode')?.value ?? '';
   const ping = (PINGS as Readonly<Record<string, (typeof PINGS)[keyof typeof PINGS]>>)[mode] ?? 'ping';
   const selector = formatServiceSelector(service);
-  const doors = serviceAddressesOf(service);
+  const addresses = serviceAddressesOf(service);
   return (
     <>
       <Section title={t('inspector.service.doors')} end={<SendRequests />}>
-        <ol className={own.road}>
-          {doors.map((door, i) => (
-            <AddressLine key={door.kind} door={door} number={i + 1} isLast={i === doors.length - 1} />
+        <ol className={own.requestPath}>
+          {addresses.map((entry, i) => (
+            <AddressLine key={entry.kind} entry={entry} number={i + 1} isLast={i === addresses.length - 1} />
           ))}
         </ol>
         {view.clusterIP !== '' && (
@@ -52,16 +52,16 @@ export function ServiceFacts({ id, service }: { readonly id: string; readonly se
 }
 
 function AddressLine({
-  door,
+  entry,
   number,
   isLast,
 }: {
-  readonly door: ServiceAddress;
+  readonly entry: ServiceAddress;
   readonly number: number;
   readonly isLast: boolean;
 }) {
   const t = useText();
-  const { kind, address, why } = door;
+  const { kind, address, why } = entry;
   return (
     <li data-later={why !== null} data-last={isLast}>
       <span className={own.number}>{number}</span>

@@ -8,7 +8,7 @@ import type { ManifestObject } from './check-manifest.ts';
 import css from './manifest.module.css';
 
 /** Of a long manifest the first objects are told; the requests below name them all. */
-const TOLD_MAX = 12;
+const PREVIEWS_MAX = 12;
 
 interface ChangesViewProps {
   readonly objects: readonly ManifestObject[];
@@ -21,7 +21,7 @@ export function ChangesView({ objects, onVersion }: ChangesViewProps) {
   const t = useText();
   const session = useSession();
   useSessionState((state) => state.playheadUs);
-  const told = objects.slice(0, TOLD_MAX).flatMap((entry) => {
+  const previews = objects.slice(0, PREVIEWS_MAX).flatMap((entry) => {
     const key = storedKey(entry.object);
     if (key === undefined) return [];
     const live = session.trace.objectAt(key, session.playhead.us)?.object;
@@ -30,11 +30,11 @@ export function ChangesView({ objects, onVersion }: ChangesViewProps) {
       { key, entry, change: previewApply(entry.object, live as typeof entry.object | undefined, versions) },
     ];
   });
-  if (told.length === 0) return null;
+  if (previews.length === 0) return null;
   return (
     <>
       <h2 className="type-card">{t('panels.manifest.changes')}</h2>
-      {told.map(({ key, entry, change }, i) => (
+      {previews.map(({ key, entry, change }, i) => (
         <ChangeOf
           key={`${key} ${i}`}
           name={shortName(key)}
@@ -42,7 +42,9 @@ export function ChangesView({ objects, onVersion }: ChangesViewProps) {
           onVersion={(version) => onVersion(entry, version)}
         />
       ))}
-      {objects.length > TOLD_MAX && <p>{t('panels.manifest.more', { n: objects.length - TOLD_MAX })}</p>}
+      {objects.length > PREVIEWS_MAX && (
+        <p>{t('panels.manifest.more', { n: objects.length - PREVIEWS_MAX })}</p>
+      )}
     </>
   );
 }

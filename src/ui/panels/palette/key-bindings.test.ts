@@ -61,8 +61,8 @@ test('a key that is taken says by whom, also where it counts by its place or onl
 });
 
 test('whatever is chosen and swapped, every command is reached by the key that is shown for it', () => {
-  const desk = ['again', 'pen', 'wipe', 'window', 'full'];
-  const ids = [...defaultKeys.keys(), ...desk];
+  const presenterIds = ['again', 'pen', 'wipe', 'window', 'full'];
+  const ids = [...defaultKeys.keys(), ...presenterIds];
   const signs = 'abcdefghijklmnopqrstuvwxyz0123456789.,/?[]+-=';
   let own: CustomShortcuts = {};
   for (let i = 0; i < 600; i += 1) {
@@ -72,7 +72,9 @@ test('whatever is chosen and swapped, every command is reached by the key that i
     const pressFor = (id: string) => press(boundKeyOf(id, own));
     expect(
       ids.map((id) =>
-        desk.includes(id) ? presenterCommandOf(pressFor(id), own)?.id : commandOfKey(pressFor(id), own),
+        presenterIds.includes(id)
+          ? presenterCommandOf(pressFor(id), own)?.id
+          : commandOfKey(pressFor(id), own),
       ),
     ).toEqual(ids);
   }

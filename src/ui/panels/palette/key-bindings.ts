@@ -29,9 +29,9 @@ export const commandNameOf = (id: string): TextCode =>
 /** Other commands that hear a press wherever `id` is heard: on the page, before a class, or in both. */
 function conflictsOf(id: string, press: KeyPress, own: CustomShortcuts): readonly string[] {
   const onPage = commandOfKey(press, own);
-  const ofDesk = presenterCommandOf(press, own);
+  const presenterCommand = presenterCommandOf(press, own);
   const kept = onPage !== null && ALLOWED_PAGE_COMMANDS.has(onPage) ? onPage : null;
-  const beforeClass = ofDesk === null ? kept : keyIdOf(ofDesk);
+  const beforeClass = presenterCommand === null ? kept : keyIdOf(presenterCommand);
   const heard = [
     defaultKeys.has(id) ? onPage : null,
     presenterBindings.has(id) || ALLOWED_PAGE_COMMANDS.has(id) ? beforeClass : null,

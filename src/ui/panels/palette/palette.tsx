@@ -234,10 +234,10 @@ function GlossaryItems({ session, close }: ItemsProps) {
             value={`${word.name} ${word.id}`}
             keywords={[...aliasesOf(t, word)]}
             onSelect={close(() => {
-              const thing = targetOfTerm(word.id, roster, session);
-              if (thing === undefined)
+              const target = targetOfTerm(word.id, roster, session);
+              if (target === undefined)
                 session.say({ id: 'word', tone: 'note', text: { code: `words.${word.id}` } });
-              else session.select(thing);
+              else session.select(target);
             })}
           >
             <span>

@@ -6,11 +6,11 @@ import type { CaptionState } from '../../widgets/caption/caption-state.ts';
 import css from './ending.module.css';
 
 /** The sentences of the run up to now: whoever missed one goes back to it. */
-export function StoryHistory({ telling }: { readonly telling: CaptionState }) {
+export function StoryHistory({ caption }: { readonly caption: CaptionState }) {
   const t = useText();
   const session = useSession();
   const last = useRef<HTMLLIElement>(null);
-  const { storyStep, run } = telling;
+  const { storyStep, run } = caption;
   const told = storyStep === undefined ? [] : run.storySteps.filter(({ atUs }) => atUs <= storyStep.atUs);
   useEffect(() => {
     last.current?.scrollIntoView({ block: 'nearest' });
@@ -22,7 +22,7 @@ export function StoryHistory({ telling }: { readonly telling: CaptionState }) {
   return (
     <>
       <h2 className={css.title}>{t('story.soFar')}</h2>
-      <ol className={css.told}>
+      <ol className={css.history}>
         {told.map((entry) => (
           <li key={`${entry.atUs} ${entry.what.code}`} ref={entry === storyStep ? last : undefined}>
             <button

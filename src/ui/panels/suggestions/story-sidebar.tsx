@@ -13,18 +13,18 @@ import { useSuggestions } from './use-suggestions.ts';
 
 /** Beside the map of the story: what was told so far, and at the end what to try next. */
 export function StorySidebar() {
-  const telling = useCaptionState();
-  return telling.storyStep?.ending === undefined ? (
-    <StoryHistory telling={telling} />
+  const caption = useCaptionState();
+  return caption.storyStep?.ending === undefined ? (
+    <StoryHistory caption={caption} />
   ) : (
-    <Ending key={telling.storyStep.atUs} telling={telling} />
+    <Ending key={caption.storyStep.atUs} caption={caption} />
   );
 }
 
-function Ending({ telling }: { readonly telling: CaptionState }) {
+function Ending({ caption }: { readonly caption: CaptionState }) {
   const t = useText();
   const session = useSession();
-  const tries = useSuggestions(telling);
+  const tries = useSuggestions(caption);
   return (
     <>
       <div className={css.head}>

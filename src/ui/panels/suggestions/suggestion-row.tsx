@@ -10,10 +10,10 @@ import { runSuggestion } from './run-suggestion.ts';
 import { useSuggestions } from './use-suggestions.ts';
 
 /** The same three things where there is no column for them: side by side, or behind one button where the row is short. */
-export function SuggestionRow({ telling }: { readonly telling: CaptionState }) {
+export function SuggestionRow({ caption }: { readonly caption: CaptionState }) {
   const t = useText();
   const session = useSession();
-  const tries = useSuggestions(telling);
+  const tries = useSuggestions(caption);
   if (tries.length === 0) return null;
   return (
     <div className={css.row}>

@@ -74,10 +74,10 @@ test('nobody outside reaches a ClusterIP, and a command changes that', () => {
 });
 
 test('a selected node is the door', () => {
-  const doors = [
+  const entryPoints = [
     { node: 'node-1', address: '192.0.2.10' },
     { node: 'node-2', address: '192.0.2.11' },
   ];
-  expect(entryPointFor(doors, { kind: 'object', id: 'nodes/node-2' })?.address).toBe('192.0.2.11');
-  expect(entryPointFor(doors, null)?.node).toBe('node-1');
+  expect(entryPointFor(entryPoints, { kind: 'object', id: 'nodes/node-2' })?.address).toBe('192.0.2.11');
+  expect(entryPointFor(entryPoints, null)?.node).toBe('node-1');
 });

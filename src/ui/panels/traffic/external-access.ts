@@ -93,6 +93,7 @@ export function externalAccessTo(
 
 /** Through which node: the selected one, or the first. Any would do. */
 export const entryPointFor = (
-  doors: readonly NodeEntryPoint[],
+  entryPoints: readonly NodeEntryPoint[],
   selection: Selection | null,
-): NodeEntryPoint | undefined => doors.find(({ node }) => selection?.id === `nodes/${node}`) ?? doors[0];
+): NodeEntryPoint | undefined =>
+  entryPoints.find(({ node }) => selection?.id === `nodes/${node}`) ?? entryPoints[0];

@@ -51,7 +51,7 @@ function Open({ way }: { readonly way: Extract<ExternalAccess, { kind: 'open' }>
   const t = useText();
   const session = useSession();
   const selection = useSessionState((state) => state.selection);
-  const doors = useThrottledAtPlayhead(nodeEntryPointsAt);
+  const entryPoints = useThrottledAtPlayhead(nodeEntryPointsAt);
   const sending = useThrottledAtPlayhead((trace, us) => clientsAt(trace, us)?.perSecond ?? 0);
   const [node, setNode] = useState('');
   const [rate, setRate] = useState<RequestRate>('10');
@@ -59,10 +59,12 @@ function Open({ way }: { readonly way: Extract<ExternalAccess, { kind: 'open' }>
   const { service, nodePort, host, path } = way;
   const [balancer] = service.balancers;
   const isBalanced = balancer !== undefined && (node === BALANCER || (node === '' && !isNode(selection)));
-  const door = doors.find((one) => one.node === node) ?? entryPointFor(doors, selection);
-  if (door === undefined) return <p>{t('traffic.nothing')}</p>;
+  const entryPoint = entryPoints.find((one) => one.node === node) ?? entryPointFor(entryPoints, selection);
+  if (entryPoint === undefined) return <p>{t('traffic.nothing')}</p>;
   const port = service.ports[0]?.port ?? 80;
-  const url = isBalanced ? `http://${balancer}:${port}${path}` : `http://${door.address}:${nodePort}${path}`;
+  const url = isBalanced
+    ? `http://${balancer}:${port}${path}`
+    : `http://${entryPoint.address}:${nodePort}${path}`;
   const begin = (change: { readonly rate?: RequestRate; readonly connections?: ConnectionMode }) =>
     startTraffic(session, { url, host, rate, connections, ...change });
   return (
@@ -77,11 +79,11 @@ function Open({ way }: { readonly way: Extract<ExternalAccess, { kind: 'open' }>
         <label htmlFor="traffic-node">{t('traffic.through')}</label>
         <select
           id="traffic-node"
-          value={isBalanced ? BALANCER : door.node}
+          value={isBalanced ? BALANCER : entryPoint.node}
           onChange={(event) => setNode(event.target.value)}
         >
           {balancer !== undefined && <option value={BALANCER}>{t('traffic.balancer')}</option>}
-          {doors.map((one) => (
+          {entryPoints.map((one) => (
             <option key={one.node}>{one.node}</option>
           ))}
         </select>

@@ -16,8 +16,8 @@ function sampleView(us: number) {
 
 test('the window begins just before the first thing a person did', () => {
   const view = sampleView(12_003_000);
-  expect(view.placeOf(12_000_000)).toBeGreaterThan(0);
-  expect(view.placeOf(12_000_000)).toBeLessThan(0.05);
+  expect(view.fractionAt(12_000_000)).toBeGreaterThan(0);
+  expect(view.fractionAt(12_000_000)).toBeLessThan(0.05);
 });
 
 test('before the first action the window begins with the boot', () => {
@@ -27,7 +27,7 @@ test('before the first action the window begins with the boot', () => {
 test('places and instants lead to each other', () => {
   const view = sampleView(12_003_000);
   for (const us of [12_000_600, 12_002_000, 12_007_500, 13_000_000])
-    expect(view.usAt(view.placeOf(us))).toBeCloseTo(us, 0);
+    expect(view.usAt(view.fractionAt(us))).toBeCloseTo(us, 0);
 });
 
 test('each chapter ends where the next begins, and an instant has its chapter', () => {

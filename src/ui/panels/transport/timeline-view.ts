@@ -18,7 +18,8 @@ export interface ChapterSpan {
 export interface TimelineView {
   readonly fromUs: number;
   readonly toUs: number;
-  readonly placeOf: (us: number) => number;
+  /** The position of an instant on the timeline, from 0 to 1. */
+  readonly fractionAt: (us: number) => number;
   readonly usAt: (place: number) => number;
   readonly chapters: readonly ChapterSpan[];
   readonly skips: readonly { readonly segment: PaceSegment; readonly from: number; readonly to: number }[];
@@ -39,15 +40,15 @@ export function linearTimelineView(
   const marks = [...bookmarksOf(trace), ...own]
     .filter(({ atUs }) => atUs >= fromUs && atUs <= toUs)
     .sort((a, b) => a.atUs - b.atUs);
-  const placeOf = (at: number) => Math.min(1, Math.max(0, (at - fromUs) / (toUs - fromUs)));
+  const fractionAt = (at: number) => Math.min(1, Math.max(0, (at - fromUs) / (toUs - fromUs)));
   return {
     fromUs,
     toUs,
-    placeOf,
+    fractionAt,
     usAt: (place) => fromUs + place * (toUs - fromUs),
-    chapters: chapterSpans(storySteps, marks, fromUs, toUs, placeOf).filter((span) => span.fromUs < toUs),
+    chapters: chapterSpans(storySteps, marks, fromUs, toUs, fractionAt).filter((span) => span.fromUs < toUs),
     skips: [],
-    marks: marks.map((mark) => ({ mark, place: placeOf(mark.atUs) })),
+    marks: marks.map((mark) => ({ mark, place: fractionAt(mark.atUs) })),
   };
 }
 
@@ -76,22 +77,24 @@ export function timelineView(
     fromSeconds + 2 * TAIL_IN_SECONDS,
   );
   const length = toSeconds - fromSeconds;
-  const placeOf = (at: number) => Math.min(1, Math.max(0, (pace.toSeconds(at) - fromSeconds) / length));
+  const fractionAt = (at: number) => Math.min(1, Math.max(0, (pace.toSeconds(at) - fromSeconds) / length));
   const usAt = (place: number) => pace.toUs(fromSeconds + place * length);
   const fromUs = usAt(0);
   const toUs = Math.max(usAt(1), us, Math.min(playedToUs, trace.frontierUs));
   return {
     fromUs,
     toUs,
-    placeOf,
+    fractionAt,
     usAt,
-    chapters: chapterSpans(storySteps, marks, fromUs, toUs, placeOf),
+    chapters: chapterSpans(storySteps, marks, fromUs, toUs, fractionAt),
     skips: pace
       .skips()
       .filter((segment) => segment.toUs > fromUs && segment.fromUs < lastUs)
-      .map((segment) => ({ segment, from: placeOf(segment.fromUs), to: placeOf(segment.toUs) }))
+      .map((segment) => ({ segment, from: fractionAt(segment.fromUs), to: fractionAt(segment.toUs) }))
       .filter((skip) => skip.to - skip.from > SKIP_SHOWN_MIN),
-    marks: marks.filter((mark) => mark.atUs >= fromUs).map((mark) => ({ mark, place: placeOf(mark.atUs) })),
+    marks: marks
+      .filter((mark) => mark.atUs >= fromUs)
+      .map((mark) => ({ mark, place: fractionAt(mark.atUs) })),
   };
 }
 
@@ -100,7 +103,7 @@ function chapterSpans(
   marks: readonly Bookmark[],
   fromUs: number,
   toUs: number,
-  placeOf: (us: number) => number,
+  fractionAt: (us: number) => number,
 ): readonly ChapterSpan[] {
   const faults = new Set(marks.filter(({ kind }) => kind === 'fault').map(({ event }) => event));
   // What is broken when all was done begins something new, although both are told as an end.
@@ -115,8 +118,8 @@ function chapterSpans(
         chapter,
         isFault: faults.has(event),
         fromUs: atUs,
-        from: placeOf(atUs),
-        to: placeOf(endUs),
+        from: fractionAt(atUs),
+        to: fractionAt(endUs),
         toUs: endUs,
       });
   }

@@ -121,7 +121,7 @@ function Track({ view }: { readonly view: TimelineView }) {
   const lit = useRef<HTMLDivElement>(null);
   const session = useSession();
   const draw = (us: number) => {
-    const place = view.placeOf(us);
+    const place = view.fractionAt(us);
     const from = Math.min(place, chapterAt(view.chapters, us)?.from ?? place);
     if (head.current !== null) head.current.style.left = percent(place);
     if (played.current !== null) played.current.style.width = percent(place);

@@ -65,15 +65,15 @@ interface Told {
 /** A run as a time-sequence diagram. Story and Components have a row for each sentence that is told, Wire one for every message. */
 export function sequenceOf({ trace, storySteps, roster, depth, span }: Told): Sequence {
   const entries = new Map(roster.map((entry) => [entry.id, entry]));
-  const placeOf = (part: PartId): Lifeline => lifelineOf(part, entries.get(part), depth);
+  const lifelineFor = (part: PartId): Lifeline => lifelineOf(part, entries.get(part), depth);
   const drafts = depth === 3 ? messages(trace, span) : sentences(trace, storySteps, span);
   const shown = drafts.slice(0, ROWS_MAX);
   const known = new Map<string, Lifeline>();
   for (const { from, to } of shown)
-    for (const part of [from, to]) if (part !== '') known.set(placeOf(part).id, placeOf(part));
+    for (const part of [from, to]) if (part !== '') known.set(lifelineFor(part).id, lifelineFor(part));
   const lifelines = [...known.values()].sort((a, b) => rankOf(a) - rankOf(b) || (a.id < b.id ? -1 : 1));
   const indexes = new Map(lifelines.map(({ id }, i) => [id, i]));
-  const indexOf = (part: PartId): number => (part === '' ? -1 : (indexes.get(placeOf(part).id) ?? -1));
+  const indexOf = (part: PartId): number => (part === '' ? -1 : (indexes.get(lifelineFor(part).id) ?? -1));
   return {
     lifelines,
     rows: shown.map((draft) => ({ ...draft, from: indexOf(draft.from), to: indexOf(draft.to) })),

@@ -11,7 +11,7 @@ import { createsPods, type ActionRun, actionRunAt, type Milestone, milestonesOf 
 export interface CaptionState {
   readonly storyStep: StoryStep | undefined;
   readonly run: ActionRun;
-  readonly stations: readonly Milestone[];
+  readonly milestones: readonly Milestone[];
   /** The line that began the run, as typed; empty if it was a fault. */
   readonly line: string;
   /** Somebody broke or healed something instead of asking for it. */
@@ -35,7 +35,7 @@ function captionStateOf(
     run,
     line,
     isFault: act?.kind === 'fault',
-    stations: milestonesOf(run.storySteps, us, createsPods(line)),
+    milestones: milestonesOf(run.storySteps, us, createsPods(line)),
   };
 }
 

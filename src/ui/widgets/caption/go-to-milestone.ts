@@ -14,7 +14,7 @@ export async function goToMilestone(session: Session, name: MilestoneName): Prom
   const fromUs = session.playhead.us;
   const limitUs = session.trace.frontierUs + LOOK_MAX_IN_US;
   for (;;) {
-    const goal = currentCaptionState(session).stations.find((station) => station.name === name)?.goal;
+    const goal = currentCaptionState(session).milestones.find((milestone) => milestone.name === name)?.goal;
     if (goal !== undefined) {
       session.playhead.seek(goal.standUs);
       return;
@@ -24,6 +24,8 @@ export async function goToMilestone(session: Session, name: MilestoneName): Prom
     if (session.playhead.us !== fromUs || session.state.branch !== branch || session.playhead.playing) return;
   }
   // It never comes to that: what is known last is the nearest there is.
-  const last = currentCaptionState(session).stations.findLast((station) => station.goal !== undefined)?.goal;
+  const last = currentCaptionState(session).milestones.findLast(
+    (milestone) => milestone.goal !== undefined,
+  )?.goal;
   if (last !== undefined) session.playhead.seek(last.standUs);
 }

@@ -55,7 +55,7 @@ export function actionRunAt(
     while (isWordBefore(storySteps[first])) first += 1;
     return first;
   };
-  // An act of which nothing is told (a demo tells only what matters) begins no run.
+  // An act of which nothing is told (a lesson tells only what matters) begins no run.
   const starts = acts.filter((act, i) => firstStoryStepOf(act) < firstStoryStepOf(acts[i + 1]));
   const at = Math.max(0, countUpTo(starts, us, ({ atUs }) => atUs) - 1);
   const [beforeUs, behindUs] = [starts[at - 1]?.atUs, starts[at + 1]?.atUs];

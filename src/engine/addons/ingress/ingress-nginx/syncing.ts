@@ -115,8 +115,8 @@ function counts(change: Change): boolean {
   if (change.type === 'synced') return false;
   if (change.informer === 'secrets') return (change.object as Secret).type === 'kubernetes.io/tls';
   if (change.informer !== 'endpointslices' || change.type !== 'update') return true;
-  const wordsOf = ({ endpoints, ports }: EndpointSlice) => JSON.stringify([endpoints, ports]);
-  return wordsOf(change.old as EndpointSlice) !== wordsOf(change.object as EndpointSlice);
+  const serialize = ({ endpoints, ports }: EndpointSlice) => JSON.stringify([endpoints, ports]);
+  return serialize(change.old as EndpointSlice) !== serialize(change.object as EndpointSlice);
 }
 
 /** Says of an Ingress that it was seen, or why it is passed over. */

@@ -31,7 +31,7 @@ const WIDTH = 480;
 const BRIEF_BELOW = 430;
 
 interface ChartProps {
-  readonly telling: RequestAnalysis;
+  readonly analysis: RequestAnalysis;
   readonly lanes: readonly PodLane[];
   readonly axis: TimeAxis;
   /** The instant that is shown, as the branch counts it. What comes later is not drawn. */
@@ -48,8 +48,8 @@ interface ChartProps {
 /** Both chains of one ending and the requests around it, on the axis that all branches share. */
 export function BranchChart(props: ChartProps) {
   const t = useText();
-  const { telling, lanes, axis, us, perSecond, nodesMax, isLarge } = props;
-  const { chains, zeroUs } = telling;
+  const { analysis, lanes, axis, us, perSecond, nodesMax, isLarge } = props;
+  const { chains, zeroUs } = analysis;
   const { ref, width } = useWidth<HTMLDivElement>(WIDTH);
   const words = WORDS[isLarge ? 'large' : 'normal'];
   const ticks = timeAxisTicks(axis, words.time / width, words.act / width);
@@ -96,8 +96,8 @@ interface Ticks {
 }
 
 /** What goes through all rows. */
-function Field({ telling, axis, us, ticks }: ChartProps & Ticks) {
-  const { chains, zeroUs } = telling;
+function Field({ analysis, axis, us, ticks }: ChartProps & Ticks) {
+  const { chains, zeroUs } = analysis;
   const nowUs = us - zeroUs;
   return (
     <div className={css.field}>
@@ -141,7 +141,7 @@ function Band({
 
 /** The act, round times behind it, and how long the folded stretches are. */
 function Times({
-  telling,
+  analysis,
   axis,
   us,
   isLarge,
@@ -150,14 +150,14 @@ function Times({
   track,
 }: ChartProps & Ticks & { readonly track: RefObject<HTMLDivElement | null> }) {
   const t = useText();
-  const ending = telling.chains?.ending;
+  const ending = analysis.chains?.ending;
   const name = ending === undefined || isLarge ? '' : ` ${shortName(ending.name, NAME_MAX)}`;
   const chip = ending === undefined ? act : `${ending.verb}${name}`;
   return (
     <div className={css.row}>
       <span />
       <div ref={track} className={css.track}>
-        {us >= telling.zeroUs && chip !== '' && (
+        {us >= analysis.zeroUs && chip !== '' && (
           <span className={css.verb} style={{ left: percent(positionOnAxis(axis, 0)) }}>
             {chip}
           </span>

@@ -7,17 +7,17 @@ import { secondsText } from './captions.ts';
 /** The same as the chart, as a table for those who don't see it. */
 export function BranchTable({
   title,
-  telling,
+  analysis,
   lanes,
   us,
 }: {
   readonly title: string;
-  readonly telling: RequestAnalysis;
+  readonly analysis: RequestAnalysis;
   readonly lanes: readonly PodLane[];
   readonly us: number;
 }) {
   const t = useText();
-  const facts = telling.chains === null ? [] : factsOf(t, telling.chains);
+  const facts = analysis.chains === null ? [] : factsOf(t, analysis.chains);
   return (
     <table className="unseen">
       <caption>{title}</caption>
@@ -28,7 +28,7 @@ export function BranchTable({
           .map(([what, atUs]) => (
             <tr key={what}>
               <th scope="row">{what}</th>
-              <td>{t('compare.lost.after', { s: secondsText(atUs - telling.zeroUs) })}</td>
+              <td>{t('compare.lost.after', { s: secondsText(atUs - analysis.zeroUs) })}</td>
             </tr>
           ))}
         {lanes.map((lane) => (

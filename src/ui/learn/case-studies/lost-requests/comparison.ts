@@ -25,7 +25,7 @@ export type BranchPair = readonly [RequestsBranch, RequestsBranch];
 
 /** What is told of a branch, and its requests by Pod. */
 export interface BranchRequests {
-  readonly telling: RequestAnalysis;
+  readonly analysis: RequestAnalysis;
   readonly lanes: readonly PodLane[];
   /** Of very many requests only some are known one by one. */
   readonly isSample: boolean;
@@ -64,18 +64,18 @@ export function compareRequests(sides: BranchPair, nth: number): RequestsCompari
   const zeroUs = endOfA?.zeroUs ?? endOfB?.zeroUs ?? lastActionAtUs(sides);
   const one = endOfA ?? analyzeRequestsSince(a.trace, zeroUs);
   const two = endOfB ?? analyzeRequestsSince(b.trace, zeroUs);
-  const chains = [one, two].flatMap((telling) => telling.chains ?? []);
+  const chains = [one, two].flatMap((analysis) => analysis.chains ?? []);
   const marks =
     chains.length > 0
       ? chains.flatMap(terminationMarks)
       : sides.flatMap(({ trace }) => lostRequestMarks(trace, zeroUs));
   const axis = timeAxisOf(marks);
-  const shownOf = ({ trace }: RequestsBranch, telling: RequestAnalysis): BranchRequests => {
-    const fromUs = telling.zeroUs + startOfAxis(axis);
-    const toUs = Math.min(trace.frontierUs, telling.zeroUs + endOfAxis(axis));
-    const lanes = podLanesOf(trace, telling, fromUs, toUs);
+  const shownOf = ({ trace }: RequestsBranch, analysis: RequestAnalysis): BranchRequests => {
+    const fromUs = analysis.zeroUs + startOfAxis(axis);
+    const toUs = Math.min(trace.frontierUs, analysis.zeroUs + endOfAxis(axis));
+    const lanes = podLanesOf(trace, analysis, fromUs, toUs);
     const kept = lanes.reduce((sum, { requests }) => sum + requests.length, 0);
-    return { telling, lanes, isSample: isSample(trace, fromUs, toUs, kept) };
+    return { analysis, lanes, isSample: isSample(trace, fromUs, toUs, kept) };
   };
   const madeOf = ({ branch, trace }: RequestsBranch, { chains: ended }: RequestAnalysis) => ({
     journal: branch.journal,

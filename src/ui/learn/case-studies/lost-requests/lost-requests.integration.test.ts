@@ -24,37 +24,37 @@ beforeAll(async () => {
 
 /** The first Pod that ended on a branch, and the requests around it. */
 function endOn(trace: TraceWindow): {
-  readonly telling: NonNullable<ReturnType<typeof analyzeTermination>>;
+  readonly analysis: NonNullable<ReturnType<typeof analyzeTermination>>;
   readonly lanes: readonly PodLane[];
 } {
-  const telling = analyzeTermination(trace, firstTerminationWithLoss(trace));
-  if (telling === null) throw new Error('no Pod has ended');
-  const { askedAtUs } = telling.chains.ending;
-  return { telling, lanes: podLanesOf(trace, telling, askedAtUs - SECOND, askedAtUs + 1.5 * SECOND) };
+  const analysis = analyzeTermination(trace, firstTerminationWithLoss(trace));
+  if (analysis === null) throw new Error('no Pod has ended');
+  const { askedAtUs } = analysis.chains.ending;
+  return { analysis, lanes: podLanesOf(trace, analysis, askedAtUs - SECOND, askedAtUs + 1.5 * SECOND) };
 }
 
 test('both chains of a Pod that ends are read from the trace, in their order', () => {
-  const { telling } = endOn(session.trace);
-  const { askedAtUs, awayAtUs, termAtUs, exitAtUs, proxies, ...rest } = telling.chains.ending;
+  const { analysis } = endOn(session.trace);
+  const { askedAtUs, awayAtUs, termAtUs, exitAtUs, proxies, ...rest } = analysis.chains.ending;
   expect(rest).toMatchObject({ verb: 'DELETE', preStop: '' });
   expect([askedAtUs, termAtUs, exitAtUs]).toEqual([askedAtUs, termAtUs, exitAtUs].toSorted((a, b) => a - b));
   expect(proxies.map(({ node }) => node)).toEqual(['node-1', 'node-2', 'node-3']);
   for (const { writtenAtUs } of proxies) expect(writtenAtUs).toBeGreaterThan(awayAtUs);
-  expect(telling.chains.lastWrittenAtUs).toBe(Math.max(...proxies.map(({ writtenAtUs }) => writtenAtUs)));
-  expect(Math.min(...terminationMarks(telling.chains))).toBeGreaterThan(0);
+  expect(analysis.chains.lastWrittenAtUs).toBe(Math.max(...proxies.map(({ writtenAtUs }) => writtenAtUs)));
+  expect(Math.min(...terminationMarks(analysis.chains))).toBeGreaterThan(0);
 });
 
 test('requests are lost between the two ends, and only those for Pods that are gone', () => {
-  const { telling, lanes } = endOn(session.trace);
-  const { askedAtUs, termAtUs, pod } = telling.chains.ending;
-  expect(raceOutcomeAt(telling.chains, askedAtUs).kind).toBe('open');
-  expect(raceOutcomeAt(telling.chains, session.trace.frontierUs).kind).toBe('early');
+  const { analysis, lanes } = endOn(session.trace);
+  const { askedAtUs, termAtUs, pod } = analysis.chains.ending;
+  expect(raceOutcomeAt(analysis.chains, askedAtUs).kind).toBe('open');
+  expect(raceOutcomeAt(analysis.chains, session.trace.frontierUs).kind).toBe('early');
   const lostOf = (lane: PodLane | undefined) => lane?.requests.filter(({ isLost }) => isLost) ?? [];
   const own = lostOf(lanes.find((lane) => lane.pod === pod)).map(({ atUs }) => atUs);
   expect(own.length).toBeGreaterThan(3);
   // Whoever is on the way when the container hears of its end comes too late, too.
   expect(Math.min(...own)).toBeGreaterThan(termAtUs - SECOND / 100);
-  expect(Math.max(...own)).toBeLessThan(telling.chains.lastWrittenAtUs);
+  expect(Math.max(...own)).toBeLessThan(analysis.chains.lastWrittenAtUs);
   for (const lane of lanes) if (lane.toUs === Infinity) expect(lostOf(lane)).toEqual([]);
   // Nobody knows before it happens.
   expect(requestCountAt(lanes, askedAtUs).lost).toBe(0);
@@ -78,13 +78,13 @@ test('the same again with a pause: another branch on which the slower chain is f
   expect([branch, branches.find(({ id }) => id === compare)?.name]).toEqual(['main', 'with a pause']);
   const { beside, trace } = session;
   while (beside.frontierUs < trace.frontierUs) await new Promise((goOn) => setTimeout(goOn, 10));
-  const { telling, lanes } = endOn(beside);
-  expect(telling.chains.ending.preStop).toBe('sleep 5 s');
-  expect(raceOutcomeAt(telling.chains, beside.frontierUs).kind).toBe('spare');
+  const { analysis, lanes } = endOn(beside);
+  expect(analysis.chains.ending.preStop).toBe('sleep 5 s');
+  expect(raceOutcomeAt(analysis.chains, beside.frontierUs).kind).toBe('spare');
   expect(requestCountAt(lanes, Infinity).lost).toBe(0);
   const [a, b] = [trace, beside].map((side) => ({
     journal: [],
-    pod: specOfPod(side, endOn(side).telling.chains.ending.pod),
+    pod: specOfPod(side, endOn(side).analysis.chains.ending.pod),
   }));
   if (a === undefined || b === undefined) throw new Error('two sides');
   const { kind, rows } = branchDifferenceOf(a, b);
@@ -102,5 +102,5 @@ test('Pods that came by a command get their pause by another one', async () => {
   expect(lines).toHaveLength(5);
   expect(lines[1]).toMatchObject({ line: expect.stringMatching(/^kubectl patch deployment shop .*preStop/) });
   while (typed.beside.frontierUs < typed.trace.frontierUs) await new Promise((goOn) => setTimeout(goOn, 10));
-  expect(endOn(typed.beside).telling.chains.ending.preStop).toBe('sleep 5 s');
+  expect(endOn(typed.beside).analysis.chains.ending.preStop).toBe('sleep 5 s');
 }, 400_000);

@@ -104,7 +104,7 @@ function Half({ side, shown, at, count, head, us }: HalfProps) {
   const isLarge = useSessionState((state) => state.textSize === 'large');
   const rows = ROWS[isLarge ? 'large' : 'normal'];
   const { letter, branch, trace } = side;
-  const { telling, lanes: all, isSample } = shown.sides[at];
+  const { analysis, lanes: all, isSample } = shown.sides[at];
   const lanes = collapseLanes(all, rows.lanes);
   const title = t('compare.side', { letter, name: branch.name });
   const status = count.lost > 0 ? 'failed' : 'ready';
@@ -118,13 +118,13 @@ function Half({ side, shown, at, count, head, us }: HalfProps) {
         </span>,
       )}
       <BranchChart
-        {...{ telling, lanes, us, isLarge }}
+        {...{ analysis, lanes, us, isLarge }}
         axis={shown.axis}
-        perSecond={clientsAt(trace, telling.zeroUs)?.perSecond ?? 0}
-        act={shortActionLabel(branch.journal, telling.zeroUs)}
+        perSecond={clientsAt(trace, analysis.zeroUs)?.perSecond ?? 0}
+        act={shortActionLabel(branch.journal, analysis.zeroUs)}
         nodesMax={rows.nodes}
       />
-      <BranchTable {...{ title, telling, lanes, us }} />
+      <BranchTable {...{ title, analysis, lanes, us }} />
       <DifferenceView difference={shown.difference} side={at === 0 ? 'a' : 'b'} />
     </section>
   );
@@ -143,7 +143,7 @@ interface CaptionProps extends Pick<LostRequestsProps, 'sides' | 'us'> {
 function Caption({ sides, shown, us, counts, nth, ended, onChoose }: CaptionProps) {
   const t = useText();
   const told = sides.flatMap(({ letter }, i) => {
-    const chains = shown.sides[i]?.telling.chains ?? null;
+    const chains = shown.sides[i]?.analysis.chains ?? null;
     return chains === null ? [] : [{ letter, chains, outcome: raceOutcomeAt(chains, us) }];
   });
   return (

@@ -110,11 +110,11 @@ export function terminationMarks({ ending, lastWrittenAtUs }: TerminationTiming)
 /** The Pods that had a request between two instants, or could have had one: the one that ends, then the others as they came. */
 export function podLanesOf(
   trace: TraceWindow,
-  telling: RequestAnalysis,
+  analysis: RequestAnalysis,
   fromUs: number,
   toUs: number,
 ): readonly PodLane[] {
-  const { chains, seats, zeroUs } = telling;
+  const { chains, seats, zeroUs } = analysis;
   const ending = chains?.ending.pod ?? '';
   const near = seats.filter((seat) => seat.fromUs <= toUs && seat.awayAtUs >= fromUs);
   const byPod = new Map<string, SentRequest[]>(near.map(({ pod }) => [pod, []]));

@@ -56,15 +56,15 @@ export function isSample(trace: TraceWindow, fromUs: number, toUs: number, kept:
 }
 
 function requestOf(trace: TraceWindow, first: HopEvent): SentRequest {
-  const road = requestPathOf(trace, first.id);
-  const stops = road?.stops ?? [];
+  const path = requestPathOf(trace, first.id);
+  const stops = path?.stops ?? [];
   const program = stops.findLast(({ part }) => part.startsWith('process/'))?.part ?? '';
   const [, , namespace = '', pod = ''] = program.split('/');
   const last = stops.at(-1);
   const isPassedOn = last !== undefined && last.part !== first.to && last.part.startsWith('kernel/');
   return {
     atUs: first.atUs,
-    ...endOf(trace, first, road?.answer),
+    ...endOf(trace, first, path?.answer),
     pod: program === '' ? '' : `pods/${namespace}/${pod}`,
     address: isPassedOn ? addressIn(last.ends) : '',
     entry: first.to.slice(first.to.indexOf('/') + 1),

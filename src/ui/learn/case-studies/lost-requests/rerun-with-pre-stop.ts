@@ -59,23 +59,23 @@ interface RerunPlan {
 
 function rerunPlanOf(session: Session): RerunPlan | undefined {
   const { trace, state } = session;
-  const telling = analyzeTermination(trace, firstTerminationWithLoss(trace));
+  const analysis = analyzeTermination(trace, firstTerminationWithLoss(trace));
   const journal = state.branches.find(({ id }) => id === state.branch)?.journal ?? [];
-  const keeper = telling === null ? undefined : workloadOf(trace, telling.chains.ending);
-  if (telling === null || keeper === undefined || telling.chains.ending.preStop !== '') return undefined;
+  const keeper = analysis === null ? undefined : workloadOf(trace, analysis.chains.ending);
+  if (analysis === null || keeper === undefined || analysis.chains.ending.preStop !== '') return undefined;
   const at = journal.findLastIndex(
     ({ atUs, action }) => atUs <= keeper.madeAtUs && action.kind === 'kubectl',
   );
   const made = journal[at];
   if (made === undefined) return undefined;
-  const after = journal.slice(at + 1).filter(({ atUs }) => atUs <= telling.chains.ending.askedAtUs);
-  return { keeper, made, after, endedAtUs: telling.chains.ending.askedAtUs };
+  const after = journal.slice(at + 1).filter(({ atUs }) => atUs <= analysis.chains.ending.askedAtUs);
+  return { keeper, made, after, endedAtUs: analysis.chains.ending.askedAtUs };
 }
 
 /** True when a Pod was gone too early while people asked, and the session knows how its Pods came to be. */
 export function canRerunWithPreStop(session: Session): boolean {
-  const telling = analyzeTermination(session.trace, firstTerminationWithLoss(session.trace));
-  const isEarly = telling !== null && raceOutcomeAt(telling.chains, session.playhead.us).kind === 'early';
+  const analysis = analyzeTermination(session.trace, firstTerminationWithLoss(session.trace));
+  const isEarly = analysis !== null && raceOutcomeAt(analysis.chains, session.playhead.us).kind === 'early';
   return isEarly && rerunPlanOf(session) !== undefined;
 }
 
@@ -139,7 +139,7 @@ export async function rerunWithPreStop(session: Session, name: string): Promise<
   const [act, ...more] = await actionsWithPreStop(story);
   if (act === undefined) return false;
   session.say({ id: BANNER, tone: 'note', text: { code: 'compare.again.running' } });
-  // A demo goes along to a branch that leaves its own; this one is to stay where it is told.
+  // A lesson goes along to a branch that leaves its own; this one is to stay where it is told.
   session.set({ lesson: null });
   playhead.pause();
   await actAt(session, story.made.atUs - 1, act);
@@ -151,8 +151,8 @@ export async function rerunWithPreStop(session: Session, name: string): Promise<
   let endUs = story.endedAtUs + PRE_STOP_IN_US + AFTER_PAUSE_IN_US;
   for (let look = 0; look < LOOKS; look += 1, endUs += LATE_IN_US) {
     await session.waitForFrontier(endUs);
-    const telling = analyzeTermination(trace, 0);
-    if (telling !== null && raceOutcomeAt(telling.chains, trace.frontierUs).kind !== 'open') break;
+    const analysis = analyzeTermination(trace, 0);
+    if (analysis !== null && raceOutcomeAt(analysis.chains, trace.frontierUs).kind !== 'open') break;
   }
   await backTo(session, first);
   endUs = Math.max(backUs, endUs);

@@ -19,7 +19,10 @@ function alertsAt(trace: TraceWindow, us: number): number {
 
 const isTyping = () => document.activeElement?.closest('input, textarea, [contenteditable="true"]') != null;
 
-/** Opens the view by itself when time comes to the instant at which an outage has raised an alert; a demo says itself what it shows, and who types is left alone. */
+/**
+ * Opens the view by itself when time comes to the instant at which an outage has raised an alert; a lesson
+ * says itself what it shows, and who types is left alone.
+ */
 function useOpensByItself(isBroken: boolean): void {
   const session = useSession();
   const alerts = useThrottledAtPlayhead(alertsAt);

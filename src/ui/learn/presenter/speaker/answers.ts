@@ -58,6 +58,6 @@ export function questionAt(lesson: Lesson, at: number, rehearsal: Rehearsal | nu
   return { what, answers };
 }
 
-/** Everything that has a name at a step: known as soon as the demo was rehearsed. */
+/** Everything that has a name at a step: known as soon as the lesson was rehearsed. */
 export const stepTextParams = (step: LessonStep, rehearsal: Rehearsal | null) =>
   rehearsal?.moments.find((moment) => moment.step.text === step.text)?.names ?? {};

@@ -6,32 +6,34 @@ const LOOK = 'popup,width=1280,height=760';
 const KEPT = 'kube-orrery.speaker';
 
 /** From now on the desk can open the speaker's window. After a reload the class's page takes up the one that stayed. */
-export function enableSpeakerView(desk: PresenterController): void {
-  desk.openSpeaker = () => openSpeaker(desk);
-  if (!isKept() || desk.store.getState().speaker === 'open') return;
+export function enableSpeakerView(controller: PresenterController): void {
+  controller.openSpeaker = () => openSpeaker(controller);
+  if (!isKept() || controller.store.getState().speaker === 'open') return;
   const opened = window.open('', NAME, LOOK);
-  if (opened !== null) fill(desk, opened);
+  if (opened !== null) fill(controller, opened);
 }
 
 /** A browser that blocks the window is told of beside the button. */
-function openSpeaker(desk: PresenterController): void {
+function openSpeaker(controller: PresenterController): void {
   const opened = window.open('', NAME, LOOK);
-  if (opened === null) return desk.store.setState({ speaker: 'blocked', hasTools: true });
+  if (opened === null) return controller.store.setState({ speaker: 'blocked', hasTools: true });
   opened.focus();
-  fill(desk, opened);
+  fill(controller, opened);
 }
 
-function fill(desk: PresenterController, opened: Window): void {
-  if (desk.store.getState().speaker === 'open') return;
-  desk.store.setState({ speaker: 'open' });
+function fill(controller: PresenterController, opened: Window): void {
+  if (controller.store.getState().speaker === 'open') return;
+  controller.store.setState({ speaker: 'open' });
   keep(true);
   void import('./speaker-window.tsx').then(({ renderSpeakerWindow }) => {
-    const close = renderSpeakerWindow(opened, desk);
-    const stop = desk.session.store.subscribe(({ presenting }) => presenting === null && desk.closeSpeaker());
-    desk.closeSpeaker = () => {
+    const close = renderSpeakerWindow(opened, controller);
+    const stop = controller.session.store.subscribe(
+      ({ presenting }) => presenting === null && controller.closeSpeaker(),
+    );
+    controller.closeSpeaker = () => {
       stop();
-      desk.closeSpeaker = () => undefined;
-      desk.store.setState({ speaker: 'closed' });
+      controller.closeSpeaker = () => undefined;
+      controller.store.setState({ speaker: 'closed' });
       keep(false);
       close();
     };

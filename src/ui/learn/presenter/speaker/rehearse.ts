@@ -9,7 +9,7 @@ import { playLesson } from '../../player/play-lesson.ts';
 import type { DisposableEngine } from '../presenter-controller.ts';
 import type { LessonMoment } from '../../../../lessons/format/lesson-moment.ts';
 
-/** How a demo goes from its first to its last step. */
+/** How a lesson goes from its first to its last step. */
 export interface Rehearsal {
   readonly moments: readonly LessonMoment[];
   /** What the run says to each question, by the question's text id. */
@@ -46,8 +46,9 @@ function until(session: Session, isSo: () => boolean): Promise<boolean> {
 }
 
 /**
- * Plays a demo through in an engine of its own, which nobody sees, and so knows beforehand what will be said and what the run answers. With the same seed
- * the class's run comes out the same. Null if it did not come to its end, or nobody wants to know any more.
+ * Plays a lesson through in an engine of its own, which nobody sees, and so knows beforehand what will be
+ * said and what the run answers. With the same seed the class's run comes out the same. Null if it did not
+ * come to its end, or nobody wants to know any more.
  */
 export async function rehearse(
   lesson: Lesson,

@@ -17,13 +17,13 @@ import css from './speaker.module.css';
 import { useRehearsal } from './use-rehearsal.ts';
 
 /** The speaker's own window: what is said now and next, what the run will answer, the time, and everything that has a key. */
-export function SpeakerView({ desk }: { readonly desk: PresenterController }) {
+export function SpeakerView({ controller }: { readonly controller: PresenterController }) {
   const t = useText();
   const lesson = useCurrentLesson();
-  const rehearsal = useRehearsal(desk, lesson);
+  const rehearsal = useRehearsal(controller, lesson);
   const at = useStepAt(lesson);
-  const telling = useCaptionState();
-  const { what, why } = useCaptionText(telling);
+  const caption = useCaptionState();
+  const { what, why } = useCaptionText(caption);
   return (
     <div className={css.window}>
       <header className={css.head}>
@@ -49,7 +49,7 @@ export function SpeakerView({ desk }: { readonly desk: PresenterController }) {
           </section>
         )}
       </main>
-      <Buttons desk={desk} />
+      <Buttons controller={controller} />
     </div>
   );
 }
@@ -127,7 +127,7 @@ function Answers({ lesson, at, rehearsal }: LessonProps) {
 
 const MINUTE_IN_MS = 60_000;
 
-/** What the clock says, how long the talk has lasted, and what is left of a demo's minutes. */
+/** What the clock says, how long the talk has lasted, and what is left of a lesson's minutes. */
 function Clock({ minutes }: { readonly minutes: number }) {
   const t = useText();
   const sinceMs = useSessionState((state) => state.presenting?.sinceMs ?? 0);
@@ -158,11 +158,11 @@ function Clock({ minutes }: { readonly minutes: number }) {
 const { back, next, again, pen, wipe, black, code, start } = presenterCommands;
 const BUTTONS: readonly PresenterCommand[] = [back, next, again, pen, wipe, black, code, start];
 
-function Buttons({ desk }: { readonly desk: PresenterController }) {
+function Buttons({ controller }: { readonly controller: PresenterController }) {
   const shownKey = useKeyLabel();
   const t = useText();
-  const isPenOn = usePresenterState(desk, (state) => state.isPenOn);
-  const isAgain = usePresenterState(desk, (state) => state.isAgain);
+  const isPenOn = usePresenterState(controller, (state) => state.isPenOn);
+  const isAgain = usePresenterState(controller, (state) => state.isAgain);
   const isBlack = useSessionState((state) => state.overlay === 'black');
   const isCodeShown = useSessionState((state) => state.overlay === 'code');
   const isOn: Readonly<Record<string, boolean>> = {
@@ -173,8 +173,8 @@ function Buttons({ desk }: { readonly desk: PresenterController }) {
   };
   const press = (command: PresenterCommand) => {
     // Behind a black screen nothing goes on.
-    if (isBlack) desk.session.set({ overlay: null });
-    else command.run(desk);
+    if (isBlack) controller.session.set({ overlay: null });
+    else command.run(controller);
   };
   return (
     <footer className={css.buttons}>

@@ -10,7 +10,7 @@ import { SpeakerView } from './speaker-view.tsx';
  * Draws the speaker's view into another window of this page. It is drawn from here, with the very session that the class looks at: nothing has to be told
  * from window to window, and it works without a network. Returns the way to close it.
  */
-export function renderSpeakerWindow(opened: Window, desk: PresenterController): () => void {
+export function renderSpeakerWindow(opened: Window, controller: PresenterController): () => void {
   const paper = opened.document;
   // It may hold what a page before a reload has drawn.
   paper.head.replaceChildren();
@@ -23,14 +23,14 @@ export function renderSpeakerWindow(opened: Window, desk: PresenterController): 
   paper.body.replaceChildren(place);
   const page = createRoot(place);
   page.render(
-    <SessionProvider session={desk.session}>
+    <SessionProvider session={controller.session}>
       <Spoken>
-        <SpeakerView desk={desk} />
+        <SpeakerView controller={controller} />
       </Spoken>
     </SessionProvider>,
   );
-  const stops = [shareStyles(paper), listenToPresenterKeys(opened, desk), () => page.unmount()];
-  const closed = () => desk.closeSpeaker();
+  const stops = [shareStyles(paper), listenToPresenterKeys(opened, controller), () => page.unmount()];
+  const closed = () => controller.closeSpeaker();
   opened.addEventListener('pagehide', closed);
   return () => {
     opened.removeEventListener('pagehide', closed);

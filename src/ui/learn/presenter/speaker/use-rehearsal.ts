@@ -25,7 +25,7 @@ function whenCalm({ store }: Session): Promise<void> {
   });
 }
 
-/** How the demo will go, as soon as that is known; null before, and without a demo. */
+/** How the lesson will go, as soon as that is known; null before, and without a lesson. */
 export function useRehearsal(
   { session, connect }: PresenterController,
   lesson: Lesson | null,

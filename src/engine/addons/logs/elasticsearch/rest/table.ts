@@ -21,33 +21,35 @@ export function tableText(
   rows: readonly Row[],
   parameters: ReadonlyMap<string, string>,
 ): string {
-  const placeOf = (name: string) => columns.findIndex((column) => column.name === name);
+  const columnIndexOf = (name: string) => columns.findIndex((column) => column.name === name);
   const wanted = parameters
     .get('h')
     ?.split(',')
-    .map((name) => placeOf(name.trim()))
-    .filter((place) => place >= 0);
+    .map((name) => columnIndexOf(name.trim()))
+    .filter((columnIndex) => columnIndex >= 0);
   const shown = wanted ?? columns.map((_, i) => i);
   const sorted = [...rows];
   for (const key of (parameters.get('s') ?? '').split(',').filter(Boolean).reverse()) {
     const [name = '', way] = key.split(':');
-    const place = placeOf(name);
-    if (place < 0)
+    const columnIndex = columnIndexOf(name);
+    if (columnIndex < 0)
       throw new QueryProblem(
         `Unable to sort by unknown sort key \`${name}\``,
         'unsupported_operation_exception',
       );
     const sign = way === 'desc' ? -1 : 1;
-    sorted.sort((a, b) => sign * compared(a[place] ?? '', b[place] ?? ''));
+    sorted.sort((a, b) => sign * compared(a[columnIndex] ?? '', b[columnIndex] ?? ''));
   }
   const v = parameters.get('v');
   const lines = [...(v === '' || v === 'true' ? [columns.map(({ name }) => name)] : []), ...sorted];
-  const widths = shown.map((place) => Math.max(0, ...lines.map((line) => (line[place] ?? '').length)));
+  const widths = shown.map((columnIndex) =>
+    Math.max(0, ...lines.map((line) => (line[columnIndex] ?? '').length)),
+  );
   return lines
     .map((line) => {
-      const cells = shown.map((place, i) => {
-        const text = line[place] ?? '';
-        return columns[place]?.isFigure === true
+      const cells = shown.map((columnIndex, i) => {
+        const text = line[columnIndex] ?? '';
+        return columns[columnIndex]?.isFigure === true
           ? text.padStart(widths[i] ?? 0)
           : text.padEnd(widths[i] ?? 0);
       });

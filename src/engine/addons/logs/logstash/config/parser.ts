@@ -121,7 +121,7 @@ class Parser {
   private plugin(): PluginNode | undefined {
     const { scanner } = this;
     return scanner.attempt(() => {
-      const place = scanner.placeOf(scanner.at);
+      const place = scanner.positionAt(scanner.at);
       const name = this.name();
       if (name === undefined) return undefined;
       scanner.skip();
@@ -139,7 +139,7 @@ class Parser {
   private setting(): Setting | undefined {
     const { scanner } = this;
     return scanner.attempt(() => {
-      const place = scanner.placeOf(scanner.at);
+      const place = scanner.positionAt(scanner.at);
       const name = this.name();
       const value = name === undefined ? undefined : this.assigned();
       return name === undefined || value === undefined ? undefined : { name, value, place };

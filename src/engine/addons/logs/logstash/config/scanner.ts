@@ -66,7 +66,7 @@ export class Scanner {
     return this.at === this.text.length;
   }
 
-  placeOf(at: number): SourcePosition {
+  positionAt(at: number): SourcePosition {
     const before = this.text.slice(0, at);
     const line = before.split('\n').length;
     return { line, column: at - before.lastIndexOf('\n') };
@@ -75,7 +75,7 @@ export class Scanner {
   /** The sentence of Logstash's parser about the furthest that it came. */
   complaint(): string {
     const { furthest, expected, text } = this;
-    const { line, column } = this.placeOf(furthest);
+    const { line, column } = this.positionAt(furthest);
     const what = expected.length === 1 ? expected.join('') : `one of ${expected.join(', ')}`;
     const before = text.slice(0, furthest);
     const shown = before.length > SHOWN_MAX ? `…${before.slice(-SHOWN_MAX)}` : before;
