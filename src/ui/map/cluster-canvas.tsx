@@ -58,6 +58,7 @@ import { useMovedScene } from './use-moved-scene.ts';
 import { useScene } from './use-scene.ts';
 import { legibleAt, SMALLEST_COMPACT_TEXT, SMALLEST_TEXT } from './view/legible.ts';
 import { ZoomControls } from './zoom-controls.tsx';
+import { observeResize } from '../kit/resize.ts';
 
 const nodeTypes: NodeTypes = {
   apiserver: ApiserverCard,
@@ -267,8 +268,7 @@ function useCamera(root: RefObject<HTMLDivElement | null>, layout: Layout, bound
     let wasMoved = false;
     const pane = element.querySelector('.react-flow__pane');
     pane?.addEventListener('wheel', byHand, { passive: true });
-    const observer = new ResizeObserver(() => !moved.current && made.fit(false));
-    observer.observe(element);
+    const stopResize = observeResize([element], () => !moved.current && made.fit(false));
     const stopView = session.onView((command) => {
       if (typeof command === 'object') {
         // Nothing else moves the camera meanwhile.
@@ -286,7 +286,7 @@ function useCamera(root: RefObject<HTMLDivElement | null>, layout: Layout, bound
     });
     return () => {
       stopView();
-      observer.disconnect();
+      stopResize();
       pane?.removeEventListener('wheel', byHand);
     };
   }, [flow, root, session, isStill]);

@@ -19,6 +19,7 @@ import { readPalette } from './palette.ts';
 import { makeMessageButtons, type MessageButtons } from './message-buttons.ts';
 import { makeAdaptiveQuality } from './adaptive-quality.ts';
 import css from './message-layer.module.css';
+import { observeResize } from '../../kit/resize.ts';
 
 export type FramePicture = Omit<FrameScene, 'plateOf' | 'reads'>;
 
@@ -80,10 +81,8 @@ function useFrames({ picture, onFrame, scale, canvas, buttons }: Frames): void {
       onFrame,
       scale,
     });
-    const observer = new ResizeObserver(() => loop.resize(canvas.clientWidth, canvas.clientHeight));
-    observer.observe(canvas);
     const stops = [
-      () => observer.disconnect(),
+      observeResize([canvas], () => loop.resize(canvas.clientWidth, canvas.clientHeight)),
       loop.stop,
       tokenButtons.clear,
       flow.subscribe(loop.later),

@@ -1,6 +1,7 @@
 import { FitAddon } from '@xterm/addon-fit';
 import { type ITheme, Terminal as XTerm } from '@xterm/xterm';
 import { colourAt } from '../../kit/theme-colours.ts';
+import { observeResize } from '../../kit/resize.ts';
 
 /** The last line: what is typed, or what the command waits for. `cursor` counts columns from its left end, −1 hides the cursor at the end. */
 export interface LiveLine {
@@ -18,7 +19,7 @@ export class TerminalScreen {
   private lines: readonly string[] = [];
   private live: LiveLine = { text: '', columns: 0, cursor: 0 };
   private cursorRow = 0;
-  private readonly watch: ResizeObserver;
+  private readonly stopResize: () => void;
 
   constructor(host: HTMLElement, label: string) {
     this.xterm = new XTerm({
@@ -39,8 +40,7 @@ export class TerminalScreen {
     this.relabel(label);
     // It would say all of its text again at each repaint; who prints something says it (terminal-view.tsx).
     host.querySelector('.live-region')?.setAttribute('aria-live', 'off');
-    this.watch = new ResizeObserver(() => this.refit());
-    this.watch.observe(host);
+    this.stopResize = observeResize([host], () => this.refit());
   }
 
   relabel(label: string): void {
@@ -71,7 +71,7 @@ export class TerminalScreen {
   }
 
   dispose(): void {
-    this.watch.disconnect();
+    this.stopResize();
     this.xterm.dispose();
   }
 

@@ -1,7 +1,7 @@
 import { useText } from '../../kit/i18n.ts';
 import { formatClock, formatDuration } from '../../kit/template.ts';
 import { useSession } from '../../session/hooks.ts';
-import { useNoteScale } from '../../xray/use-note-scale.ts';
+import { useNoteScale } from '../../widgets/use-note-scale.ts';
 import { fitLabel, SPAN_HEIGHT } from './track-layout.ts';
 import type { PlacedSpan } from './span.ts';
 import css from './trace-view.module.css';

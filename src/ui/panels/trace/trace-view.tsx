@@ -13,6 +13,7 @@ import { lastPageStart, type PlacedTrack, tracksThatFit } from './track-layout.t
 import { type Track, type TrackModel, trackModel } from './track-model.ts';
 import type { PlacedSpan } from './span.ts';
 import { type VisibleRange, useVisibleRange } from './use-visible-range.ts';
+import { useSize } from '../../kit/resize.ts';
 
 const NAMES_WIDTH = 168;
 const MARGIN = 16;
@@ -22,7 +23,7 @@ export function TraceView() {
   const t = useText();
   const session = useSession();
   const whole = useRef<HTMLElement>(null);
-  const { ref, width, height } = useSize();
+  const { ref, width, height } = usePlotSize();
   const span = useVisibleRange();
   const plotWidth = Math.max(100, width - NAMES_WIDTH - MARGIN);
   const model = useModel(span, plotWidth);
@@ -260,18 +261,12 @@ function useWheel(ref: RefObject<HTMLElement | null>, span: VisibleRange, page: 
   }, [ref]);
 }
 
-function useSize() {
-  const ref = useRef<HTMLDivElement>(null);
-  const [size, setSize] = useState({ width: 900, height: 240 });
-  useEffect(() => {
-    const element = ref.current;
-    if (!element) return undefined;
-    const observer = new ResizeObserver(
-      ([entry]) =>
-        entry && setSize({ width: entry.contentRect.width, height: Math.floor(entry.contentRect.height) }),
-    );
-    observer.observe(element);
-    return () => observer.disconnect();
-  }, []);
+const measurePlot = ({ width, height }: DOMRectReadOnly) => ({ width, height: Math.floor(height) });
+
+function usePlotSize() {
+  const { ref, size } = useSize<HTMLDivElement, { width: number; height: number }>(
+    { width: 900, height: 240 },
+    measurePlot,
+  );
   return { ref, ...size };
 }

@@ -1,14 +1,5 @@
 import { Bookmark, Diamond, FastForward, TriangleAlert, UserRound, Zap } from 'lucide-react';
-import {
-  type KeyboardEvent,
-  type PointerEvent,
-  type RefObject,
-  useEffect,
-  useLayoutEffect,
-  useRef,
-  useState,
-  useSyncExternalStore,
-} from 'react';
+import { type KeyboardEvent, type PointerEvent, useLayoutEffect, useRef, useSyncExternalStore } from 'react';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { formatClock } from '../../kit/template.ts';
 import { userBookmarksOnBranch } from '../../session/user-bookmark-list.ts';
@@ -24,6 +15,7 @@ import {
   timelineView,
 } from './timeline-view.ts';
 import css from './timeline.module.css';
+import { useSize } from '../../kit/resize.ts';
 
 const MARK_ICONS = {
   own: Bookmark,
@@ -66,11 +58,10 @@ export function Timeline() {
   const t = useText();
   const session = useSession();
   const { playhead } = session;
-  const line = useRef<HTMLDivElement>(null);
+  const { ref: line, size: width } = useSize<HTMLDivElement, number>(0, roundedWidth);
   const view = useTimelineView();
   const playheadUs = useSessionState((state) => state.playheadUs);
   const current = chapterAt(view.chapters, playheadUs);
-  const width = useWidth(line);
   const scene = current === undefined ? t('transport.noScene') : chapterName(current, t);
 
   const scrub = (event: PointerEvent) => {
@@ -162,17 +153,7 @@ interface TimelineLabelsProps {
   readonly width: number;
 }
 
-/** Width of an element in pixels, kept up to date. */
-function useWidth(box: RefObject<HTMLElement | null>): number {
-  const [width, setWidth] = useState(0);
-  useEffect(() => {
-    if (box.current === null) return;
-    const observer = new ResizeObserver(([entry]) => setWidth(Math.round(entry?.contentRect.width ?? 0)));
-    observer.observe(box.current);
-    return () => observer.disconnect();
-  }, [box]);
-  return width;
-}
+const roundedWidth = (box: DOMRectReadOnly): number => Math.round(box.width);
 
 /** A chapter that began before the window is named only while it is the current one. */
 function namedChapters(view: TimelineView, current: ChapterSpan | undefined): readonly ChapterSpan[] {

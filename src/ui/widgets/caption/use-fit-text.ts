@@ -1,5 +1,6 @@
 /** Shrinks a caption's text until it fits its box. */
 import { type RefObject, useLayoutEffect } from 'react';
+import { observeResize } from '../../kit/resize.ts';
 
 /** Steps of type from the size it is set in down to the smallest; the styles say what each means. */
 const STEPS = 4;
@@ -11,13 +12,11 @@ export function useFitText(box: RefObject<HTMLElement | null>, text: string): vo
     if (element === null) return;
     fit(element);
     let width = element.clientWidth;
-    const observer = new ResizeObserver(() => {
+    return observeResize([element], () => {
       if (element.clientWidth === width) return;
       width = element.clientWidth;
       fit(element);
     });
-    observer.observe(element);
-    return () => observer.disconnect();
   }, [box, text]);
 }
 

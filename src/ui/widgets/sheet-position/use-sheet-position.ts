@@ -1,6 +1,7 @@
 /** Keeps a sheet positioned where it covers the least of the map. */
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 import { type Box, bestSheetPosition, type SheetSurroundings } from './sheet-position.ts';
+import { observeResize } from '../../kit/resize.ts';
 
 const WIRE_STEP_IN_PX = 16;
 /** While the camera moves the sheet stays: nothing may run along under a hand. */
@@ -68,9 +69,7 @@ export function useSheetPosition(key: string): RefObject<HTMLElement | null> {
       resting = setTimeout(place, REST_IN_MS);
     };
     place();
-    const sizes = new ResizeObserver(soon);
-    sizes.observe(sheet);
-    sizes.observe(map);
+    const stopResize = observeResize([sheet, map], soon);
     // The camera moves the cards under the sheet.
     const camera = new MutationObserver(whenAtRest);
     const view = map.querySelector('.react-flow__viewport');
@@ -78,7 +77,7 @@ export function useSheetPosition(key: string): RefObject<HTMLElement | null> {
     return () => {
       cancelAnimationFrame(frame);
       clearTimeout(resting);
-      sizes.disconnect();
+      stopResize();
       camera.disconnect();
     };
   }, [key]);

@@ -1,8 +1,8 @@
 import { useId, useMemo } from 'react';
 import type { ChartPicture } from '../../../protocol/view-state.ts';
 import { useText } from '../../kit/i18n.ts';
-import { useNoteScale } from '../use-note-scale.ts';
-import { useWidth } from '../use-width.ts';
+import { useNoteScale } from '../../widgets/use-note-scale.ts';
+import { useWidth } from '../../kit/resize.ts';
 import { GROUP_BOTTOM, GROUP_TOP, layoutChart } from './chart-layout.ts';
 import css from './chart-view.module.css';
 import { type PlacedChart, STATE_HEIGHT } from './placed-chart.ts';

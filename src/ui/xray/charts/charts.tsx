@@ -1,7 +1,7 @@
 import type { ChartPicture, ViewState } from '../../../protocol/view-state.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useViewState, useSessionState } from '../../session/hooks.ts';
-import { useNoteScale } from '../use-note-scale.ts';
+import { useNoteScale } from '../../widgets/use-note-scale.ts';
 import { naturalWidth } from './chart-layout.ts';
 import { ChartView, type ActiveChartState } from './chart-view.tsx';
 import css from './charts.module.css';

@@ -2,7 +2,7 @@ import { Check, TriangleAlert } from 'lucide-react';
 import type { RosterEntry } from '../../../protocol/update.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useFaults } from '../../session/hooks.ts';
-import { useWidth } from '../use-width.ts';
+import { useWidth } from '../../kit/resize.ts';
 import css from './etcd-xray.module.css';
 import { MemberCard } from './member-card.tsx';
 import { MemberLinks } from './member-links.tsx';

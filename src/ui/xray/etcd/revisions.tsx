@@ -2,8 +2,8 @@ import { Eye } from 'lucide-react';
 import type { EtcdDetail } from '../../../protocol/view-state.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
-import { useNoteScale } from '../use-note-scale.ts';
-import { useWidth } from '../use-width.ts';
+import { useNoteScale } from '../../widgets/use-note-scale.ts';
+import { useWidth } from '../../kit/resize.ts';
 import {
   type KeyChange,
   changesByKey,

@@ -1,5 +1,6 @@
 import { type RefObject, useEffect, useState } from 'react';
 import css from './kernel-xray.module.css';
+import { observeResize } from '../../kit/resize.ts';
 
 const CORNER = 8;
 /** Below the top of a card that a line leads to: the height of its name. */
@@ -54,10 +55,8 @@ export function ChainLinks({
     const element = box.current;
     if (element === null) return undefined;
     const draw = () => setPaths(pathsIn(element));
-    const observer = new ResizeObserver(draw);
-    observer.observe(element);
     draw();
-    return () => observer.disconnect();
+    return observeResize([element], draw);
   }, [box, of]);
   return (
     <svg className={css.links} aria-hidden>

@@ -19,6 +19,7 @@ import {
 } from './strip-model.ts';
 import { StripWires } from './strip-wires.tsx';
 import css from './strip.module.css';
+import { observeResize } from '../../kit/resize.ts';
 
 /** Lines of the strip, in px from its top. */
 const ABOVE = 15;
@@ -73,11 +74,9 @@ function useBoxPositions(
         found.set(box.dataset['stop'] ?? '', { left: box.offsetLeft, width: box.offsetWidth });
       setPlaces(found);
     };
-    const observer = new ResizeObserver(measure);
-    observer.observe(element);
     // The first widths may be those of a stand-in font.
     void document.fonts.ready.then(measure);
-    return () => observer.disconnect();
+    return observeResize([element], measure);
   }, [row, stops]);
   return places;
 }

@@ -1,9 +1,7 @@
 import type { LogField } from '../../../../protocol/addons/logs.ts';
 import { useText } from '../../../kit/i18n.ts';
-import { FilterButtons } from './filter-buttons.tsx';
+import { type AddFilter, FilterButtons } from './filter-buttons.tsx';
 import css from './logs.module.css';
-
-export type AddFilter = (name: string, value: string, isWanted: boolean) => void;
 
 interface FieldListProps {
   readonly fields: readonly LogField[];

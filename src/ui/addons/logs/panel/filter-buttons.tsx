@@ -3,7 +3,8 @@ import { Minus, Plus } from 'lucide-react';
 import { IconButton } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import css from './logs.module.css';
-import type { AddFilter } from './field-list.tsx';
+
+export type AddFilter = (name: string, value: string, isWanted: boolean) => void;
 
 interface ValueButtonsProps {
   readonly name: string;

@@ -6,8 +6,8 @@ import { useText } from '../../../kit/i18n.ts';
 import { formatClock } from '../../../kit/template.ts';
 import { useSession } from '../../../session/hooks.ts';
 import css from './logs.module.css';
-import type { AddFilter } from './field-list.tsx';
-import { FilterButtons } from './filter-buttons.tsx';
+import { type AddFilter, FilterButtons } from './filter-buttons.tsx';
+import { Notice } from '../../../widgets/server-query/query-panel.tsx';
 
 const SHOWN = 50;
 
@@ -33,9 +33,7 @@ export function LogLineList({ lines, total, onNarrow }: LineListProps) {
           {t('discover.showMore', { n: more })}
         </Button>
       ) : (
-        total > lines.length && (
-          <p className={css.nothing}>{t('metrics.more', { n: total - lines.length })}</p>
-        )
+        total > lines.length && <Notice>{t('query.more', { n: total - lines.length })}</Notice>
       )}
     </div>
   );

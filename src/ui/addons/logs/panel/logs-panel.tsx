@@ -4,10 +4,9 @@ import { type ReactNode, useState } from 'react';
 import type { LogsAnswer } from '../../../../protocol/addons/logs.ts';
 import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
-import { SegmentedControl } from '../../../kit/tabs.tsx';
 import { useSession } from '../../../session/hooks.ts';
-import { useGraphHeight } from '../../monitoring/panel/use-graph-height.ts';
-import { useTimeWindow } from '../../monitoring/panel/use-time-window.ts';
+import { useChartHeight } from '../../../widgets/time-chart/use-chart-height.ts';
+import { useTimeWindow } from '../../../widgets/time-chart/use-time-window.ts';
 import { replayInWorld } from '../../../session/replay-in-world.ts';
 import { ResultSummary } from './result-summary.tsx';
 import css from './logs.module.css';
@@ -18,9 +17,10 @@ import { withFilter } from './query-filter.ts';
 import { LogQueryForm } from './query-form.tsx';
 import { useHasElasticsearch } from './use-has-elasticsearch.ts';
 import { type LogResults, type LogSearch, useLogs } from './use-logs.ts';
+import { Notice, QueryPanel, TimeRangePicker } from '../../../widgets/server-query/query-panel.tsx';
 
-const MINUTE = 60_000_000;
-const WIDTHS = ['1', '5', '15'] as const;
+const MINUTE_IN_US = 60_000_000;
+const RANGES_IN_MINUTES = [1, 5, 15];
 /** Lines are what people look for: the histogram leaves them room in a low panel. */
 const HISTOGRAM_SHARE = 0.4;
 const HISTOGRAM_LEAST = 52;
@@ -47,28 +47,30 @@ function NoLogCollection() {
 function LogSearchView() {
   const t = useText();
   const [search, setSearch] = useState<LogSearch>({ query: '', language: 'kql' });
-  const [minutes, setMinutes] = useState<(typeof WIDTHS)[number]>('5');
-  const window = useTimeWindow(Number(minutes) * MINUTE);
+  const [minutes, setMinutes] = useState(5);
+  const window = useTimeWindow(minutes * MINUTE_IN_US);
   const known = useLogs(search, window);
-  const { ref, heightInPx } = useGraphHeight();
+  const { ref, heightInPx } = useChartHeight();
   const problem = known.now?.problem ?? null;
+  const toolbar = (
+    <>
+      <LogQueryForm
+        key={`${search.language} ${search.query}`}
+        search={search}
+        problem={problem}
+        onSearch={setSearch}
+      />
+      <TimeRangePicker choicesInMinutes={RANGES_IN_MINUTES} minutes={minutes} onChange={setMinutes} />
+    </>
+  );
   return (
-    <section ref={ref} className={css.pane} aria-label={t('shell.tab.logs')} data-t={known.now?.atUs}>
-      <div className={css.bar}>
-        <LogQueryForm
-          key={`${search.language} ${search.query}`}
-          search={search}
-          problem={problem}
-          onSearch={setSearch}
-        />
-        <SegmentedControl
-          small
-          label={t('metrics.width')}
-          value={minutes}
-          onChange={setMinutes}
-          options={WIDTHS.map((id) => ({ id, label: t('metrics.minutes', { n: id }) }))}
-        />
-      </div>
+    <QueryPanel
+      ref={ref}
+      className={css.panel}
+      label={t('shell.tab.logs')}
+      answerAtUs={known.now?.atUs}
+      toolbar={toolbar}
+    >
       <Content
         known={known}
         search={search}
@@ -82,7 +84,7 @@ function LogSearchView() {
           />
         )}
       />
-    </section>
+    </QueryPanel>
   );
 }
 
@@ -95,8 +97,8 @@ interface ContentProps {
 
 function Content({ known: { now }, search, onSearch, histogram }: ContentProps) {
   const t = useText();
-  if (now === undefined) return <p className={css.nothing}>{t('discover.asking')}</p>;
-  if (now === null) return <p className={css.nothing}>{t('discover.notRunning')}</p>;
+  if (now === undefined) return <Notice>{t('discover.asking')}</Notice>;
+  if (now === null) return <Notice>{t('discover.notRunning')}</Notice>;
   if (now.problem !== null) return null;
   const narrow = (name: string, value: string, isWanted: boolean) =>
     onSearch({ ...search, query: withFilter(search, name, value, isWanted) });
@@ -107,10 +109,10 @@ function Content({ known: { now }, search, onSearch, histogram }: ContentProps) 
         <ResultSummary answer={now} />
         {histogram(now)}
         {now.total === 0 ? (
-          <p className={css.nothing}>
+          <Notice>
             <SearchIcon size={14} strokeWidth={1.75} aria-hidden />{' '}
             {t(now.documents === 0 ? 'discover.empty' : 'discover.none')}
-          </p>
+          </Notice>
         ) : (
           <LogLineList lines={now.lines} total={now.total} onNarrow={narrow} />
         )}

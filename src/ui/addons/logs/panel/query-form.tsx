@@ -1,5 +1,5 @@
 import { Search as SearchIcon } from 'lucide-react';
-import { type FormEvent, useId, useState } from 'react';
+import { useId, useState } from 'react';
 import type { LogsAnswer } from '../../../../protocol/addons/logs.ts';
 import { IconButton } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
@@ -7,6 +7,7 @@ import { SegmentedControl } from '../../../kit/tabs.tsx';
 import css from './logs.module.css';
 import { KQL_EXAMPLES } from './examples.ts';
 import type { LogSearch } from './use-logs.ts';
+import { QUERY_INPUT_CLASS, QueryForm } from '../../../widgets/server-query/query-panel.tsx';
 
 interface QueryFormProps {
   readonly search: LogSearch;
@@ -20,20 +21,21 @@ const LANGUAGES = [
   { id: 'lucene', label: 'Lucene' },
 ] as const;
 
-/** Where a query is written in either language, or chosen from those that teach; below it what is wrong and where. */
+/** The KQL or Lucene input. A syntax error is shown below it, with its position marked. */
 export function LogQueryForm({ search, problem, onSearch }: QueryFormProps) {
   const t = useText();
   const hint = useId();
   const [query, setQuery] = useState(search.query);
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    onSearch({ ...search, query: query.trim() });
-  };
   return (
-    <form className={css.form} onSubmit={submit}>
+    <QueryForm
+      onSubmit={() => onSearch({ ...search, query: query.trim() })}
+      examplesLabel={t('discover.examples')}
+      examples={KQL_EXAMPLES}
+      onExample={(example) => onSearch({ query: example, language: 'kql' })}
+    >
       <span className={css.box}>
         <input
-          className={css.query}
+          className={QUERY_INPUT_CLASS}
           aria-label={t('discover.query')}
           aria-invalid={problem !== null}
           aria-describedby={problem === null ? undefined : hint}
@@ -62,21 +64,6 @@ export function LogQueryForm({ search, problem, onSearch }: QueryFormProps) {
         options={LANGUAGES}
       />
       <IconButton type="submit" icon={SearchIcon} label={t('discover.search')} />
-      <select
-        className={css.examples}
-        aria-label={t('discover.examples')}
-        value=""
-        onChange={(event) => onSearch({ query: event.currentTarget.value, language: 'kql' })}
-      >
-        <option value="" disabled>
-          {t('discover.examples')}
-        </option>
-        {KQL_EXAMPLES.map((example) => (
-          <option key={example.query} value={example.query}>
-            {t(example.why)}: {example.query}
-          </option>
-        ))}
-      </select>
-    </form>
+    </QueryForm>
   );
 }

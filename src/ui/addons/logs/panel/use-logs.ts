@@ -4,7 +4,7 @@ import {
   type QueryResults,
   useServerQuery,
 } from '../../../widgets/server-query/use-server-query.ts';
-import type { TimeWindow } from '../../monitoring/panel/use-time-window.ts';
+import type { TimeWindow } from '../../../widgets/time-chart/use-time-window.ts';
 
 export type LogResults = QueryResults<LogsAnswer>;
 

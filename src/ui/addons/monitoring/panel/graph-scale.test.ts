@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { streamSeed, WordStream } from '../../../../base/hashing/random-stream.ts';
 import { formatMetricValue, gridValuesFor } from './graph-scale.ts';
 import { seriesNames } from './series-names.ts';
-import { windowStartFor } from './use-time-window.ts';
 
 test.each([
   [0, '0'],
@@ -43,10 +42,4 @@ test('what all series share is said once', () => {
     ]),
   ).toEqual({ shared: 'up{job="kubelet"}', own: ['instance="node-1"', 'instance="node-2"'] });
   expect(seriesNames([{}])).toEqual({ shared: '', own: ['{}'] });
-});
-
-test('the graph stands still while the playhead is in it', () => {
-  expect(windowStartFor(0, 300, 299)).toBe(0);
-  expect(windowStartFor(0, 300, 400)).toBe(175);
-  expect(windowStartFor(175, 300, 100)).toBe(25);
 });

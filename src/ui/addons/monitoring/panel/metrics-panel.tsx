@@ -4,14 +4,14 @@ import { useText } from '../../../kit/i18n.ts';
 import { useObjects } from '../../../session/hooks.ts';
 import { SegmentedControl } from '../../../kit/tabs.tsx';
 import { OverviewGraphs, OVERVIEW_QUERIES } from './overview-graphs.tsx';
-import css from './metrics.module.css';
 import { PromqlQueryForm } from './query-form.tsx';
 import { QueryView } from './query-view.tsx';
 import { RulesView } from './rules-view.tsx';
 import { TargetsView } from './targets-view.tsx';
 import { type MetricsQueryResults, useMetrics } from './use-metrics.ts';
-import { useGraphHeight } from './use-graph-height.ts';
-import { type TimeWindow, useTimeWindow } from './use-time-window.ts';
+import { useChartHeight } from '../../../widgets/time-chart/use-chart-height.ts';
+import { type TimeWindow, useTimeWindow } from '../../../widgets/time-chart/use-time-window.ts';
+import { Notice, QueryPanel, TimeRangePicker } from '../../../widgets/server-query/query-panel.tsx';
 
 /** Only where the Prometheus Operator is. */
 const Monitors = lazy(async () => ({ default: (await import('./monitors/monitors-view.tsx')).MonitorsView }));
@@ -20,8 +20,8 @@ const VIEWS = ['query', 'board', 'targets', 'alerts', 'monitors'] as const;
 type View = (typeof VIEWS)[number];
 
 const PROMETHEUSES = 'prometheuses.monitoring.coreos.com/';
-const MINUTE = 60_000_000;
-const WIDTHS = ['5', '15', '60'] as const;
+const MINUTE_IN_US = 60_000_000;
+const RANGES_IN_MINUTES = [5, 15, 60];
 
 /** What asks for attention: targets that are down, alerts that are pending or firing. */
 function countsOf(answer: MetricsAnswer | null | undefined): Partial<Record<View, number>> {
@@ -37,8 +37,8 @@ export function MetricsPanel() {
   const t = useText();
   const [view, setView] = useState<View>('query');
   const [query, setQuery] = useState('up');
-  const [minutes, setMinutes] = useState<(typeof WIDTHS)[number]>('5');
-  const window = useTimeWindow(Number(minutes) * MINUTE);
+  const [minutes, setMinutes] = useState(5);
+  const window = useTimeWindow(minutes * MINUTE_IN_US);
   const queries = {
     query: query === '' ? [] : [query],
     board: OVERVIEW_QUERIES,
@@ -49,37 +49,33 @@ export function MetricsPanel() {
   const known = useMetrics(queries, window.startUs, window.stepInUs);
   const counts = countsOf(known.now);
   const hasOperator = useObjects(PROMETHEUSES).length > 0;
-  const { ref, heightInPx } = useGraphHeight();
+  const { ref, heightInPx } = useChartHeight();
   const show = (next: string) => {
     setQuery(next);
     setView('query');
   };
+  const toolbar = (
+    <>
+      <SegmentedControl
+        small
+        label={t('metrics.views')}
+        value={view}
+        onChange={setView}
+        options={VIEWS.filter((id) => id !== 'monitors' || hasOperator).map((id) => {
+          const count = counts[id] ?? 0;
+          return { id, label: t(`metrics.view.${id}`), ...(count > 0 ? { count } : {}) };
+        })}
+      />
+      {(view === 'query' || view === 'board') && (
+        <TimeRangePicker choicesInMinutes={RANGES_IN_MINUTES} minutes={minutes} onChange={setMinutes} />
+      )}
+      {view === 'query' && <PromqlQueryForm key={query} query={query} onQuery={show} />}
+    </>
+  );
   return (
-    <section ref={ref} className={css.pane} aria-label={t('shell.tab.metrics')} data-t={known.now?.atUs}>
-      <div className={css.bar}>
-        <SegmentedControl
-          small
-          label={t('metrics.views')}
-          value={view}
-          onChange={setView}
-          options={VIEWS.filter((id) => id !== 'monitors' || hasOperator).map((id) => {
-            const count = counts[id] ?? 0;
-            return { id, label: t(`metrics.view.${id}`), ...(count > 0 ? { count } : {}) };
-          })}
-        />
-        {(view === 'query' || view === 'board') && (
-          <SegmentedControl
-            small
-            label={t('metrics.width')}
-            value={minutes}
-            onChange={setMinutes}
-            options={WIDTHS.map((id) => ({ id, label: t('metrics.minutes', { n: id }) }))}
-          />
-        )}
-        {view === 'query' && <PromqlQueryForm key={query} query={query} onQuery={show} />}
-      </div>
+    <QueryPanel ref={ref} label={t('shell.tab.metrics')} answerAtUs={known.now?.atUs} toolbar={toolbar}>
       <Content height={heightInPx} view={view} known={known} window={window} query={query} onQuery={show} />
-    </section>
+    </QueryPanel>
   );
 }
 
@@ -102,8 +98,8 @@ function Content({ height, view, known, window, query, onQuery }: ContentProps) 
         <Monitors targets={now?.targets ?? []} />
       </Suspense>
     );
-  if (now === undefined) return <p className={css.nothing}>{t('metrics.asking')}</p>;
-  if (now === null) return <p className={css.nothing}>{t('metrics.notRunning')}</p>;
+  if (now === undefined) return <Notice>{t('metrics.asking')}</Notice>;
+  if (now === null) return <Notice>{t('metrics.notRunning')}</Notice>;
   if (view === 'targets') return <TargetsView {...now} />;
   if (view === 'alerts') return <RulesView rules={now.rules} onQuery={onQuery} />;
   if (view === 'board')

@@ -7,7 +7,7 @@ import css from './metrics.module.css';
 import { lineStyleOf } from './line-styles.ts';
 import { seriesText } from './series-names.ts';
 import type { MetricsQueryResults } from './use-metrics.ts';
-import type { TimeWindow } from './use-time-window.ts';
+import type { TimeWindow } from '../../../widgets/time-chart/use-time-window.ts';
 
 /** Each graph has its name above it and its series below. */
 const LABELS_HEIGHT = 48;

@@ -9,6 +9,7 @@ import { useEffect, useRef } from 'react';
 import { useSession } from '../../../session/hooks.ts';
 import { completionClient } from './completion-client.ts';
 import css from './metrics.module.css';
+import { QUERY_INPUT_CLASS } from '../../../widgets/server-query/query-panel.tsx';
 
 export interface PromqlEditorProps {
   readonly label: string;
@@ -86,5 +87,5 @@ export function PromqlEditor({ label, text, onChange, onSubmit }: PromqlEditorPr
     });
     return () => view.destroy();
   }, [session]);
-  return <div ref={host} className={css.query} />;
+  return <div ref={host} className={`${QUERY_INPUT_CLASS} ${css.query}`} />;
 }

@@ -1,8 +1,9 @@
-import { type FormEvent, lazy, Suspense, useState } from 'react';
+import { lazy, Suspense, useState } from 'react';
 import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { PROMQL_EXAMPLES } from './examples.ts';
 import css from './metrics.module.css';
+import { QUERY_INPUT_CLASS, QueryForm } from '../../../widgets/server-query/query-panel.tsx';
 
 const PromqlEditor = lazy(async () => ({ default: (await import('./promql-editor.tsx')).PromqlEditor }));
 
@@ -11,38 +12,24 @@ interface QueryFormProps {
   readonly onQuery: (query: string) => void;
 }
 
-/** Where an expression is written, or chosen from those that teach. */
+/** The PromQL input. The editor loads lazily; until then the query is shown as plain text. */
 export function PromqlQueryForm({ query, onQuery }: QueryFormProps) {
   const t = useText();
   const [text, setText] = useState(query);
   const show = () => onQuery(text.trim());
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    show();
-  };
   return (
-    <form className={css.form} onSubmit={submit}>
-      <Suspense fallback={<div className={css.query}>{text}</div>}>
+    <QueryForm
+      onSubmit={show}
+      examplesLabel={t('metrics.examples')}
+      examples={PROMQL_EXAMPLES}
+      onExample={onQuery}
+    >
+      <Suspense fallback={<div className={`${QUERY_INPUT_CLASS} ${css.query}`}>{text}</div>}>
         <PromqlEditor label={t('metrics.expression')} text={text} onChange={setText} onSubmit={show} />
       </Suspense>
       <Button type="submit" size="small">
         {t('metrics.run')}
       </Button>
-      <select
-        className={css.examples}
-        aria-label={t('metrics.examples')}
-        value=""
-        onChange={(event) => onQuery(event.currentTarget.value)}
-      >
-        <option value="" disabled>
-          {t('metrics.examples')}
-        </option>
-        {PROMQL_EXAMPLES.map((example) => (
-          <option key={example.query} value={example.query}>
-            {t(example.why)}: {example.query}
-          </option>
-        ))}
-      </select>
-    </form>
+    </QueryForm>
   );
 }

@@ -5,7 +5,7 @@ import { Graph } from './graph.tsx';
 import css from './metrics.module.css';
 import { SeriesTable } from './series-table.tsx';
 import type { MetricsQueryResults } from './use-metrics.ts';
-import type { TimeWindow } from './use-time-window.ts';
+import type { TimeWindow } from '../../../widgets/time-chart/use-time-window.ts';
 
 const NO_SERIES: readonly never[] = [];
 

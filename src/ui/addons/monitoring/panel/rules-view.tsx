@@ -5,6 +5,7 @@ import { formatClock, formatDuration } from '../../../kit/template.ts';
 import { useSession } from '../../../session/hooks.ts';
 import css from './metrics.module.css';
 import { seriesText } from './series-names.ts';
+import { Notice } from '../../../widgets/server-query/query-panel.tsx';
 
 const STATUS = { inactive: 'ready', pending: 'pending', firing: 'failed' } as const;
 
@@ -17,7 +18,7 @@ interface RulesViewProps {
 /** Rules with what they watch, and the alerts that are pending or firing. */
 export function RulesView({ rules, onQuery }: RulesViewProps) {
   const t = useText();
-  if (rules.length === 0) return <p className={css.nothing}>{t('metrics.noRules')}</p>;
+  if (rules.length === 0) return <Notice>{t('metrics.noRules')}</Notice>;
   return (
     <ul className={css.rules}>
       {rules.map((rule) => (

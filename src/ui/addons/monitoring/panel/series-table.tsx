@@ -4,6 +4,7 @@ import { formatMetricValue } from './graph-scale.ts';
 import css from './metrics.module.css';
 import { lineStyleOf } from './line-styles.ts';
 import { seriesNames, seriesText } from './series-names.ts';
+import { Notice } from '../../../widgets/server-query/query-panel.tsx';
 
 interface SeriesTableProps {
   readonly result: Exclude<MetricsResult, { readonly error: string }>;
@@ -45,7 +46,7 @@ export function SeriesTable({ result, onLight }: SeriesTableProps) {
   const rows = rowsOf(result);
   const names = seriesNames(rows.map(({ labels }) => labels));
   const more = Math.max(result.seriesCount, result.valueCount) - rows.length;
-  if (rows.length === 0) return <p className={css.nothing}>{t('metrics.noSeries')}</p>;
+  if (rows.length === 0) return <Notice>{t('metrics.noSeries')}</Notice>;
   return (
     <table className={css.table} onPointerLeave={() => onLight(-1)}>
       <thead>
@@ -75,7 +76,7 @@ export function SeriesTable({ result, onLight }: SeriesTableProps) {
           </tr>
         ))}
       </tbody>
-      {more > 0 && <caption>{t('metrics.more', { n: more })}</caption>}
+      {more > 0 && <caption>{t('query.more', { n: more })}</caption>}
     </table>
   );
 }

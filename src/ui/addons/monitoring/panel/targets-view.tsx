@@ -3,6 +3,7 @@ import { useText } from '../../../kit/i18n.ts';
 import { StatusGlyph } from '../../../kit/status-glyph.tsx';
 import { formatDuration } from '../../../kit/template.ts';
 import css from './metrics.module.css';
+import { Notice } from '../../../widgets/server-query/query-panel.tsx';
 
 const STATUS = { up: 'ready', down: 'failed', unknown: 'unknown' } as const;
 
@@ -11,7 +12,7 @@ export function TargetsView({ targets, targetCount, atUs }: MetricsAnswer) {
   const t = useText();
   const ago = ({ scrapedAtUs }: MetricsTarget) =>
     scrapedAtUs < 0 ? '–' : t('metrics.ago', { time: formatDuration(Math.max(0, atUs - scrapedAtUs)) });
-  if (targets.length === 0) return <p className={css.nothing}>{t('metrics.noTargets')}</p>;
+  if (targets.length === 0) return <Notice>{t('metrics.noTargets')}</Notice>;
   return (
     <table className={css.table}>
       <thead>
@@ -38,7 +39,7 @@ export function TargetsView({ targets, targetCount, atUs }: MetricsAnswer) {
         ))}
       </tbody>
       {targetCount > targets.length && (
-        <caption>{t('metrics.more', { n: targetCount - targets.length })}</caption>
+        <caption>{t('query.more', { n: targetCount - targets.length })}</caption>
       )}
     </table>
   );

@@ -4,7 +4,7 @@ import type { RefObject } from 'react';
 import { shortName } from '../../../map/view/short-name.ts';
 import { type Translate, useText } from '../../../kit/i18n.ts';
 import { StatusShape } from '../../../kit/status-glyph.tsx';
-import { useWidth } from '../../../xray/use-width.ts';
+import { useWidth } from '../../../kit/resize.ts';
 import { TerminationRows, TerminationGap } from './termination-rows.tsx';
 import { NAME_MAX, percent, ChartRow } from './chart-row.tsx';
 import css from './lost-requests.module.css';

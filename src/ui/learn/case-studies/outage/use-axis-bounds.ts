@@ -1,5 +1,6 @@
 /** Measures the transport's timeline so that the outage view's axis lines up with it. */
 import { type RefObject, useLayoutEffect, useState } from 'react';
+import { observeResize } from '../../../kit/resize.ts';
 
 /** Where the shared axis lies, in pixels from the left edge of the view. */
 export interface AxisBounds {
@@ -33,11 +34,7 @@ export function useAxisBounds(box: RefObject<HTMLElement | null>, hasTransport: 
       );
     };
     measure();
-    const observer = new ResizeObserver(measure);
-    observer.observe(element);
-    if (element.parentElement !== null) observer.observe(element.parentElement);
-    if (line !== null) observer.observe(line);
-    return () => observer.disconnect();
+    return observeResize([element, element.parentElement, line], measure);
   }, [box, hasTransport]);
   return track;
 }

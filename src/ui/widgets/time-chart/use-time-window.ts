@@ -1,8 +1,8 @@
-/** The time range that a graph shows. It moves when the playhead leaves it. */
+/** The time range that a chart shows. It moves when the playhead leaves it. */
 import { useState } from 'react';
-import { useSessionState } from '../../../session/hooks.ts';
+import { useSessionState } from '../../session/hooks.ts';
 
-/** Points across a graph: more than that nobody sees. */
+/** Data points across a chart. */
 const POINTS = 100;
 
 export interface TimeWindow {
@@ -11,7 +11,7 @@ export interface TimeWindow {
   readonly stepInUs: number;
 }
 
-/** A stretch of time with the playhead in it. It stands still, and moves on by a part of itself when the playhead leaves it. */
+/** The window stays put while it contains the playhead, and jumps when the playhead leaves it. */
 export function windowStartFor(startUs: number, widthUs: number, us: number): number {
   if (us >= startUs && us <= startUs + widthUs) return startUs;
   const share = us > startUs ? 0.75 : 0.25;
