@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { parseCommandLine } from '../../src/host/node/command-line.ts';
 import { type Locale, loadCatalog } from '../../src/ui/kit/catalog.ts';
 import { translatorFor } from '../../src/ui/kit/i18n.ts';
-import type { Depth } from '../../src/ui/session/state.ts';
+import type { Depth } from '../../src/ui/narration/depth.ts';
 import { actionFromLine, openStoryHarness } from '../../src/ui/narration/story/testing/story-harness.ts';
 
 const DEPTHS = new Map<string, Depth>([

@@ -1,5 +1,5 @@
 import type { StoryStep } from './story-step.ts';
-import type { Depth } from '../session/state.ts';
+import type { Depth } from './depth.ts';
 import { Narrator } from './story/narrator.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 

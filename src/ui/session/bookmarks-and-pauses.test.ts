@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { BranchInfo } from '../../protocol/update.ts';
-import { userBookmarksOnBranch } from './user-bookmark-list.ts';
+import { userBookmarksOnBranch } from '../storage/user-bookmark-list.ts';
 import { firstPause, type PauseCondition } from '../playback/pause-conditions.ts';
 import { TraceWindow } from '../trace/trace-window.ts';
 

@@ -1,6 +1,6 @@
 /** Builds the record of the moment at the playhead. */
 import type { SessionRecord } from '../../protocol/action.ts';
-import { userBookmarksOnBranch } from './user-bookmark-list.ts';
+import { userBookmarksOnBranch } from '../storage/user-bookmark-list.ts';
 import type { Session } from './session.ts';
 import {
   INSTANT_MAX_US,

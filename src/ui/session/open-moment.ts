@@ -1,6 +1,6 @@
 import type { Session } from './session.ts';
 import type { SharedMoment } from '../storage/shared-moment.ts';
-import { compareRun } from '../storage/link/compare-run.ts';
+import { compareRun } from './compare-run.ts';
 import type { UnreadableLinkError } from '../storage/link/unreadable-link-error.ts';
 
 /** What could not be opened, until its sheet is closed. */

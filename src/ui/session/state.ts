@@ -6,9 +6,8 @@ import { type CardArrangement, DEFAULT_ARRANGEMENT } from '../storage/card-arran
 import type { UserBookmark } from '../storage/user-bookmark.ts';
 import type { PauseCondition } from '../playback/pause-conditions.ts';
 import type { Locale, TranslatableText } from '../kit/i18n.ts';
+import type { Depth } from '../narration/depth.ts';
 
-/** 1 Story, 2 Components, 3 Wire. */
-export type Depth = 1 | 2 | 3;
 export type Theme = 'dark' | 'light';
 
 /**

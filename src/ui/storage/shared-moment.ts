@@ -1,13 +1,22 @@
-import type { RunProvenance } from './provenance.ts';
+import type { Locale } from '../kit/i18n.ts';
+import type { Depth } from '../narration/depth.ts';
 import type { SavedSession } from './journal.ts';
-import type { SessionState } from '../session/state.ts';
+import type { RunProvenance } from './provenance.ts';
 
-/** A moment that came by an address: a whole session, and how it is to be looked at. */
+/** The view settings that a link carries. They have the same names in the session state. */
+export interface SharedView {
+  readonly depth: Depth;
+  readonly locale: Locale;
+  readonly lesson: string | null;
+  readonly inside: string | null;
+}
+
+/** A moment opened from a link: a whole session and its view settings. */
 export interface SharedMoment {
   readonly saved: SavedSession;
-  readonly view: Partial<Pick<SessionState, 'depth' | 'locale' | 'lesson' | 'inside'>>;
-  /** The name of whoever shared it, if they gave one. */
+  readonly view: Partial<SharedView>;
+  /** The sender's name, if they gave one. */
   readonly by?: string;
-  /** Who computed it, and what came of it there. */
+  /** The sender's release and run fingerprint. */
   readonly made?: RunProvenance;
 }

@@ -1,6 +1,6 @@
 import { NumberRows } from '../../base/collections/number-rows.ts';
 import type { HopEvent, TraceEvent } from '../../protocol/trace.ts';
-import { urlPathOfLabel } from '../narration/captions/caption-names.ts';
+import { urlPathOfLabel } from './hop-path.ts';
 import { isMachineNote } from './machines.ts';
 import { isHandshake, isTraffic } from './traffic/traffic-log.ts';
 

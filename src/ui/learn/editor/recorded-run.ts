@@ -1,7 +1,7 @@
 /** Collects the actions and bookmarks of the current branch as input for a lesson draft. */
 import type { StepCaption } from '../../../lessons/format/lesson.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { userBookmarksOnBranch } from '../../session/user-bookmark-list.ts';
+import { userBookmarksOnBranch } from '../../storage/user-bookmark-list.ts';
 import type { Session } from '../../session/session.ts';
 import type { RecordedRun } from './draft-of-run.ts';
 

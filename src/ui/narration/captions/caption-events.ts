@@ -8,7 +8,8 @@ import type {
   TraceEvent,
 } from '../../../protocol/trace.ts';
 import { type CaptionLine, captionForHop } from './caption-hops.ts';
-import { hopSubjectName, objectName, partName, urlPathOfLabel, partLocationOf } from './caption-names.ts';
+import { hopSubjectName, objectName, partName, partLocationOf } from './caption-names.ts';
+import { urlPathOfLabel } from '../../trace/hop-path.ts';
 import { listAt, numberAt, textAt } from '../story/fields.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 

@@ -1,12 +1,6 @@
 import type { HopEvent } from '../../../protocol/trace.ts';
-import {
-  hopSubjectName,
-  kindOfPath,
-  partName,
-  urlPathOfLabel,
-  partLocationOf,
-  partRoleOf,
-} from './caption-names.ts';
+import { hopSubjectName, kindOfPath, partName, partLocationOf, partRoleOf } from './caption-names.ts';
+import { urlPathOfLabel } from '../../trace/hop-path.ts';
 import { captionForNetworkHop } from './caption-network.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 

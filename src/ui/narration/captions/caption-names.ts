@@ -1,6 +1,7 @@
 /** Display names of parts, objects and request paths, for captions. */
 import { resources } from '../../../kube/kinds/kinds.ts';
 import { partDisplayName } from '../../kit/part-display-name.ts';
+import { urlPathOfLabel } from '../../trace/hop-path.ts';
 
 /** Programs of containers go by the name of their Pod: `process/node-1/default/web/nginx` → `web`. */
 export const podNameOfProcess = (id: string): string | undefined =>
@@ -40,14 +41,6 @@ export function objectName(key: string): string {
   const kind = KINDS.get(resource) ?? resource;
   const name = parts.at(-1) ?? '';
   return `${kind} ${kind === 'Event' ? (name.split('.')[0] ?? '') : name}`;
-}
-
-/** Path of a label that may begin with a verb and end with a query: `/api/v1/namespaces/default/pods`. */
-export function urlPathOfLabel(label: string): string {
-  const slash = label.indexOf('/');
-  if (slash < 0) return label;
-  const end = label.slice(slash).search(/[? ]/);
-  return end < 0 ? label.slice(slash) : label.slice(slash, slash + end);
 }
 
 /** What a message is about: its subject, or else the last words of its path. */

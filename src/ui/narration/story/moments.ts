@@ -1,5 +1,5 @@
 import type { Chapter } from '../story-step.ts';
-import type { Depth } from '../../session/state.ts';
+import type { Depth } from '../depth.ts';
 
 export const CHAPTERS: readonly Chapter[] = ['ask', 'store', 'control', 'choose', 'start', 'end'];
 

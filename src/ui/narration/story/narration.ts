@@ -7,7 +7,7 @@ import { placeholdersOf } from '../../kit/template.ts';
 import type { StoryStep, Ending } from '../story-step.ts';
 import { captionForEvent } from '../captions/caption-events.ts';
 import { hopSubjectName } from '../captions/caption-names.ts';
-import type { Depth } from '../../session/state.ts';
+import type { Depth } from '../depth.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { StoryClusterState } from './cluster-state.ts';
 import {

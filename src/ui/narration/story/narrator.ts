@@ -1,7 +1,7 @@
 import type { EventId } from '../../../protocol/ids.ts';
 import type { HopEvent, LogEvent, NoteEvent, PhaseEvent, TraceEvent } from '../../../protocol/trace.ts';
 import type { StoryStep } from '../story-step.ts';
-import type { Depth } from '../../session/state.ts';
+import type { Depth } from '../depth.ts';
 import { isMachineNote } from '../../trace/machines.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { CLIENTS, isTraffic } from '../../trace/traffic/traffic-log.ts';

@@ -1,6 +1,7 @@
 /** Narrates the commands of a real kubectl. */
 import type { HopEvent } from '../../../protocol/trace.ts';
-import { hopSubjectName, urlPathOfLabel } from '../captions/caption-names.ts';
+import { hopSubjectName } from '../captions/caption-names.ts';
+import { urlPathOfLabel } from '../../trace/hop-path.ts';
 import { endRunIfComplete } from './endings.ts';
 import type { StoryRun } from './run.ts';
 import { narrateEnding, type NarrationContext } from './narration.ts';

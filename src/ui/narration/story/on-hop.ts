@@ -1,6 +1,7 @@
 import { lastDecisionOf } from '../decision/last-decision.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
-import { objectName, urlPathOfLabel, partLocationOf, partRoleOf } from '../captions/caption-names.ts';
+import { objectName, partLocationOf, partRoleOf } from '../captions/caption-names.ts';
+import { urlPathOfLabel } from '../../trace/hop-path.ts';
 import { isWorkload } from './cluster-state.ts';
 import { onController } from './on-controller.ts';
 import type { StoryRun } from './run.ts';

@@ -5,7 +5,7 @@ import type { Fault } from '../../../protocol/fault.ts';
 import { loadCatalog } from '../../kit/catalog.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import { type StoryStep, readingSeconds } from '../story-step.ts';
-import type { Depth } from '../../session/state.ts';
+import type { Depth } from '../depth.ts';
 import { storyOf } from '../story.ts';
 import { Narrator } from './narrator.ts';
 import { actionFromLine, openStoryHarness, type StoryHarness } from './testing/story-harness.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { type Locale, loadCatalog } from '../../kit/catalog.ts';
 import { translatorFor } from '../../kit/i18n.ts';
-import type { Depth } from '../../session/state.ts';
+import type { Depth } from '../depth.ts';
 import { actionFromLine, openStoryHarness } from './testing/story-harness.ts';
 
 await loadCatalog('zh-CN');

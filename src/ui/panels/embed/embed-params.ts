@@ -1,6 +1,6 @@
 /** Parses the parameters in an embedded page's URL fragment: lesson, step, depth and language. */
 import type { Locale, TranslatableText } from '../../kit/i18n.ts';
-import type { Depth } from '../../session/state.ts';
+import type { Depth } from '../../narration/depth.ts';
 import { isStepNumber } from './embed-request.ts';
 
 /** What an address asks an embedded page to show: `#lesson=first-pod&step=3&depth=2&lang=zh-CN`, each part as one likes. */

@@ -7,7 +7,7 @@ import { useText } from '../../kit/i18n.ts';
 import { formatClock } from '../../kit/template.ts';
 import type { RunSpan } from '../../storage/export/run-span.ts';
 import { useSession } from '../../session/hooks.ts';
-import { userBookmarksOnBranch } from '../../session/user-bookmark-list.ts';
+import { userBookmarksOnBranch } from '../../storage/user-bookmark-list.ts';
 import type { Session } from '../../session/session.ts';
 import { usePartNames } from '../../session/use-part-names.ts';
 

@@ -5,7 +5,7 @@ import { useText } from '../../kit/i18n.ts';
 import { Sheet } from '../../kit/sheet.tsx';
 import { formatClock } from '../../kit/template.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import { userBookmarkAt } from '../../session/user-bookmark-list.ts';
+import { userBookmarkAt } from '../../storage/user-bookmark-list.ts';
 import css from './go-to.module.css';
 
 /** Names the playhead's instant, or takes its name away. */

@@ -6,7 +6,7 @@ import { type Translate, useText } from '../../kit/i18n.ts';
 import { Sheet } from '../../kit/sheet.tsx';
 import { formatClock } from '../../kit/template.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import { userBookmarksOnBranch } from '../../session/user-bookmark-list.ts';
+import { userBookmarksOnBranch } from '../../storage/user-bookmark-list.ts';
 import { describeEvent } from '../../narration/event-text.ts';
 import { partNames } from '../../narration/part-names.ts';
 import css from './go-to.module.css';

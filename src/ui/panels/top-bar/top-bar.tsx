@@ -7,7 +7,7 @@ import { Slot } from '../../kit/slot.tsx';
 import { SegmentedControl } from '../../kit/tabs.tsx';
 import { containsMove } from '../../storage/card-arrangement.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import type { Depth } from '../../session/state.ts';
+import type { Depth } from '../../narration/depth.ts';
 import { FaultCount } from '../faults/fault-count.tsx';
 import { togglePresenting } from '../../session/presenting.ts';
 import { Logo } from './logo.tsx';

@@ -2,7 +2,7 @@ import { Bookmark, Diamond, FastForward, TriangleAlert, UserRound, Zap } from 'l
 import { type KeyboardEvent, type PointerEvent, useLayoutEffect, useRef, useSyncExternalStore } from 'react';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { formatClock } from '../../kit/template.ts';
-import { userBookmarksOnBranch } from '../../session/user-bookmark-list.ts';
+import { userBookmarksOnBranch } from '../../storage/user-bookmark-list.ts';
 import { usePlayhead, useSession, useSessionState } from '../../session/hooks.ts';
 import {
   labelsThatFit,

@@ -4,7 +4,7 @@ import type { TraceEvent } from '../../../protocol/trace.ts';
 import type { RosterEntry } from '../../../protocol/update.ts';
 import type { StoryStep, Chapter } from '../../narration/story-step.ts';
 import { hopGroupLabel, isAnswer } from '../../narration/hop-labels.ts';
-import type { Depth } from '../../session/state.ts';
+import type { Depth } from '../../narration/depth.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { storyStepsIn, foregroundIn, type RunSpan } from './run-span.ts';
 

@@ -1,9 +1,9 @@
 import type { Action, JournalEntry, SessionRecord, SessionStep } from '../../../protocol/action.ts';
 import { DEFAULT_ARRANGEMENT, type CardMoves } from '../card-arrangement.ts';
 import type { UserBookmark } from '../user-bookmark.ts';
-import type { SharedMoment } from '../shared-moment.ts';
+import type { SharedMoment, SharedView } from '../shared-moment.ts';
 import type { RunProvenance } from '../provenance.ts';
-import type { SessionState } from '../../session/state.ts';
+import type { Depth } from '../../narration/depth.ts';
 import { parseAction } from './action-fields.ts';
 import {
   ownField,
@@ -18,7 +18,7 @@ import { UnreadableLinkError } from './unreadable-link-error.ts';
 import { isPreset } from '../worlds.ts';
 
 /** What of a moment is written down beside the acts. */
-export interface MomentView extends Pick<SessionState, 'depth' | 'locale' | 'lesson' | 'inside'> {
+export interface MomentView extends SharedView {
   readonly atUs: number;
   /** Latest instant that was shown of the branch. */
   readonly playedToUs: number;
@@ -99,7 +99,7 @@ export function parseMomentRecord(value: unknown): SharedMoment {
     })),
   };
   const view = {
-    depth: expectInteger(ownField(of, 'depth'), 'depth', 1, 3) as SessionState['depth'],
+    depth: expectInteger(ownField(of, 'depth'), 'depth', 1, 3) as Depth,
     locale: expectEnum(ownField(of, 'locale'), 'locale', { en: 0, 'zh-CN': 0 }),
     lesson: orElse(of, 'lesson', null, expectString),
     inside: orElse(of, 'inside', null, expectString),

@@ -4,7 +4,7 @@ import type { Action } from '../../../../protocol/action.ts';
 import type { Command } from '../../../../protocol/command.ts';
 import type { RosterEntry } from '../../../../protocol/update.ts';
 import type { StoryStep } from '../../story-step.ts';
-import type { Depth } from '../../../session/state.ts';
+import type { Depth } from '../../depth.ts';
 import { storyOf } from '../../story.ts';
 import { TraceWindow } from '../../../trace/trace-window.ts';
 

@@ -1,7 +1,7 @@
-import type { Banner } from '../../session/state.ts';
-import type { TraceWindow } from '../../trace/trace-window.ts';
-import type { RunProvenance } from '../provenance.ts';
-import { runFingerprint } from './run-fingerprint.ts';
+import type { Banner } from './state.ts';
+import type { TraceWindow } from '../trace/trace-window.ts';
+import type { RunProvenance } from '../storage/provenance.ts';
+import { runFingerprint } from '../storage/link/run-fingerprint.ts';
 
 /** A session, as far as it can say something. */
 interface Speaker {

@@ -1,7 +1,7 @@
 /** Fetches the unsampled requests around the playhead while playback is paused or slow. */
 import type { EventId } from '../../protocol/ids.ts';
 import type { UnsampledSpan } from '../../protocol/update.ts';
-import type { Playhead } from '../playback/playhead.ts';
+import type { Playhead } from './playhead.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 
 /** What is asked for around the playhead: at a thousandth of true time it lasts a minute. */
