@@ -14,6 +14,8 @@ import { ErrorBoundary } from './error-boundary.tsx';
 import { makeSession } from './make-session.ts';
 import { readPreferences, writePreferences } from './preferences.ts';
 import { Page } from './shell.tsx';
+import { ADDONS } from '../ui/addons/addons.ts';
+import { registerAddons } from '../ui/widgets/addon-registry.ts';
 
 /** In development `?sample` shows a fixed story without an engine. */
 async function choosePort(): Promise<EnginePort> {
@@ -85,6 +87,7 @@ function keepThroughVisits(session: Session): void {
 /** `?embed=1` is for other pages to show: only the map, its sentence and the steps. */
 const isEmbedded = new URLSearchParams(location.search).get('embed') === '1';
 
+registerAddons(ADDONS);
 void choosePort().then(async (engine) =>
   isEmbedded ? (await import('./embed/embed.tsx')).bootEmbedded(engine) : boot(engine),
 );

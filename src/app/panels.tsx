@@ -3,28 +3,15 @@ import { type KeyboardEvent, type PointerEvent, useEffect, useState } from 'reac
 import { IconButton } from '../ui/kit/button.tsx';
 import { useText } from '../ui/kit/i18n.ts';
 import { Tabs } from '../ui/kit/tabs.tsx';
-import { useHasElasticsearch } from '../ui/addons/logs/panel/use-has-elasticsearch.ts';
-import { useHasPrometheus } from '../ui/addons/monitoring/panel/use-has-prometheus.ts';
 import { useFaults, useObjects, useSession, useSessionState } from '../ui/session/hooks.ts';
 import type { BottomTab } from '../ui/session/state.ts';
 import { defaultPanelSize, type PanelPosition } from './panel-layout.ts';
-import { Pane } from './panes.tsx';
+import { Pane, paneOf } from './panes.tsx';
 import { readPanelSize, writePanelSize } from './preferences.ts';
 import css from './shell.module.css';
 import { currentWindowSize } from './use-panel-layout.ts';
+import { addonPanels } from '../ui/widgets/addon-registry.ts';
 
-const TABS: readonly BottomTab[] = [
-  'terminal',
-  'manifest',
-  'pods',
-  'nodes',
-  'events',
-  'trace',
-  'metrics',
-  'logs',
-  'dashboard',
-  'faults',
-];
 const TABS_WITH_COUNTS = 7;
 const SIZE_MIN = { below: 96, beside: 320 } as const;
 const SIZE_STEP = 24;
@@ -34,7 +21,10 @@ interface PanelsProps {
   readonly wire: boolean;
 }
 
-/** Tabs below the transport or beside the map, one or two at a time. On narrow windows they are a sheet whose first tab is the inspector. */
+/**
+ * The tabbed panels below the transport or beside the map, one or two at a time. In a narrow window they are a
+ * sheet whose first tab is the inspector.
+ */
 export function Panels({ place, wire }: PanelsProps) {
   const t = useText();
   const open = useSessionState((state) => state.bottomOpen);
@@ -42,14 +32,9 @@ export function Panels({ place, wire }: PanelsProps) {
   const [size, setSize] = useSize(place, wire);
   useTraceAtWire(wire);
   useInspectorTab(place === 'sheet');
-  const hasMetrics = useHasPrometheus();
-  const hasDashboard = useSessionState((state) => state.roster.some(({ kind }) => kind === 'browser'));
-  const hasLogs = useHasElasticsearch();
-  // Where nobody collects logs the panel says how to come by them, once somebody has asked for it.
-  const isThere = { metrics: hasMetrics, dashboard: hasDashboard, logs: hasLogs || tab === 'logs' };
-  const isHere = (id: BottomTab) => !(id in isThere) || isThere[id as keyof typeof isThere];
-  const isHidden = (place !== 'sheet' && tab === 'inspector') || !isHere(tab);
-  const shown = isHidden ? 'terminal' : tab;
+  const offered = useOfferedTabs(tab);
+  const isOffered = tab === 'inspector' ? place === 'sheet' : offered.includes(tab);
+  const shown = isOffered ? tab : 'terminal';
   const beside = place === 'beside';
   const look = { below: '', beside: css.beside, sheet: css.sheet }[place];
   return (
@@ -58,7 +43,7 @@ export function Panels({ place, wire }: PanelsProps) {
       style={beside ? { width: size } : {}}
       aria-label={t('shell.panels')}
     >
-      <TabRow place={place} wire={wire} shown={shown} offered={TABS.filter(isHere)} />
+      <TabRow place={place} wire={wire} shown={shown} offered={offered} />
       {open && <Handle beside={beside} size={size} onSize={setSize} />}
       {open && (
         <div className={css.panes} style={beside ? {} : { height: size }}>
@@ -76,6 +61,15 @@ export function Panels({ place, wire }: PanelsProps) {
       )}
     </section>
   );
+}
+
+/** The built-in tabs and those of the installed add-ons, in order. */
+function useOfferedTabs(selected: BottomTab): readonly BottomTab[] {
+  // The list of add-ons is fixed before the first render, so their hooks always run in the same order.
+  const ofAddons = addonPanels()
+    .filter((panel) => panel.useIsInstalled() || (panel.opensWhenMissing === true && panel.id === selected))
+    .map(({ id }) => id);
+  return ['terminal', 'manifest', 'pods', 'nodes', 'events', 'trace', ...ofAddons, 'faults'];
 }
 
 /** Wire depth is about the trace; leaving it shows the terminal again. */
@@ -110,7 +104,7 @@ function SecondPane({ first }: { readonly first: BottomTab }) {
   const split = useSessionState((state) => state.splitTab);
   if (split === null || split === first) return null;
   return (
-    <section className={css.pane} aria-label={t(`shell.tab.${split}`)}>
+    <section className={css.pane} aria-label={t(paneOf(split).label)}>
       <Pane tab={split} />
     </section>
   );
@@ -132,7 +126,7 @@ function TabRow({ place, wire, shown, offered }: TabRowProps) {
   const isTight = place === 'beside' && (large || ids.length > TABS_WITH_COUNTS);
   const tabs = ids.map((id) => ({
     id,
-    label: t(`shell.tab.${id}`),
+    label: t(paneOf(id).label),
     ...(isTight ? {} : { count: counts[id] }),
   }));
   return (

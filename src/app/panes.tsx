@@ -1,10 +1,11 @@
 import { lazy, Suspense } from 'react';
 import { useText } from '../ui/kit/i18n.ts';
-import type { BottomTab } from '../ui/session/state.ts';
+import type { BottomTab, BuiltInTab } from '../ui/session/state.ts';
 import { ErrorBoundary } from './error-boundary.tsx';
 import css from './shell.module.css';
+import { type AddonPanel, addonPanels } from '../ui/widgets/addon-registry.ts';
 
-// Each comes in a chunk of its own: xterm and CodeMirror are heavy, and the first picture needs none of them.
+// Each is a separate chunk: xterm and CodeMirror are large, and the first render needs none of them.
 const Inspector = lazy(async () => ({
   default: (await import('../ui/panels/inspector/inspector.tsx')).Inspector,
 }));
@@ -26,20 +27,11 @@ const EventsTable = lazy(async () => ({
 const TraceView = lazy(async () => ({
   default: (await import('../ui/panels/trace/trace-view.tsx')).TraceView,
 }));
-const MetricsPanel = lazy(async () => ({
-  default: (await import('../ui/addons/monitoring/panel/metrics-panel.tsx')).MetricsPanel,
-}));
-const LogsPanel = lazy(async () => ({
-  default: (await import('../ui/addons/logs/panel/logs-panel.tsx')).LogsPanel,
-}));
-const DashboardPanel = lazy(async () => ({
-  default: (await import('../ui/addons/dashboard/panel/dashboard-panel.tsx')).DashboardPanel,
-}));
 const FaultTray = lazy(async () => ({
   default: (await import('../ui/panels/faults/fault-tray.tsx')).FaultTray,
 }));
 
-const panes = {
+const BUILT_IN = {
   inspector: Inspector,
   terminal: Terminal,
   manifest: ManifestEditor,
@@ -47,20 +39,25 @@ const panes = {
   nodes: NodesTable,
   events: EventsTable,
   trace: TraceView,
-  metrics: MetricsPanel,
-  logs: LogsPanel,
-  dashboard: DashboardPanel,
   faults: FaultTray,
-} as const satisfies Record<BottomTab, unknown>;
+} as const satisfies Record<BuiltInTab, unknown>;
+
+const isBuiltIn = (tab: BottomTab): tab is BuiltInTab => Object.hasOwn(BUILT_IN, tab);
+
+/** The label and content of a tab; the terminal's if no add-on has a panel with this id. */
+export function paneOf(tab: BottomTab): Pick<AddonPanel, 'label' | 'View'> {
+  if (isBuiltIn(tab)) return { label: `shell.tab.${tab}`, View: BUILT_IN[tab] };
+  return addonPanels().find(({ id }) => id === tab) ?? paneOf('terminal');
+}
 
 /** The content of a tab, loaded when it is first shown. */
 export function Pane({ tab }: { readonly tab: BottomTab }) {
   const t = useText();
-  const Content = panes[tab];
+  const { View } = paneOf(tab);
   return (
     <ErrorBoundary resetKey={tab}>
       <Suspense fallback={<p className={css.loading}>{t('shell.loading')}</p>}>
-        <Content />
+        <View />
       </Suspense>
     </ErrorBoundary>
   );

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { translationFiles } from '../../scripts/check/translation-files.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 
@@ -25,10 +26,9 @@ function codesSaid(): Set<string> {
 }
 
 function templates(language: string): Set<string> {
-  const folder = join(ROOT, 'src/ui/kit/i18n', language);
   return new Set(
-    filesBelow(folder, '.json').flatMap((file) =>
-      Object.keys(JSON.parse(readFileSync(file, 'utf8')) as object),
+    translationFiles(language).flatMap((file) =>
+      Object.keys(JSON.parse(readFileSync(join(ROOT, file), 'utf8')) as object),
     ),
   );
 }

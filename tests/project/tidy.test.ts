@@ -4,6 +4,7 @@ import { basename, extname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { PACKAGES, partOf } from '../../scripts/check/architecture.ts';
 import { placeholdersOf } from '../../src/ui/kit/template.ts';
+import { translationFiles } from '../../scripts/check/translation-files.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 
@@ -90,11 +91,8 @@ describe('sources', () => {
 });
 
 describe('translations', () => {
-  const I18N = 'src/ui/kit/i18n';
-  const catalogs = (language: string): string[] =>
-    filesBelow(`${I18N}/${language}`)
-      .filter((path) => extname(path) === '.json')
-      .map((path) => path.slice(`${I18N}/${language}/`.length));
+  const inChinese = (path: string): string => path.replace('/i18n/en/', '/i18n/zh-CN/');
+  const catalogs = translationFiles('en');
 
   /** Every text of a catalog as `key → text`, nested keys joined by dots. */
   function texts(value: unknown, path = ''): [string, string][] {
@@ -107,13 +105,14 @@ describe('translations', () => {
   const placeholders = placeholdersOf;
 
   test('en and zh-CN have the same catalogs', () => {
-    expect(catalogs('zh-CN')).toEqual(catalogs('en'));
-    expect(catalogs('en').length).toBeGreaterThan(0);
+    expect(translationFiles('zh-CN')).toEqual(catalogs.map(inChinese));
+    expect(catalogs).toContain('src/ui/kit/i18n/en/shell.json');
+    expect(catalogs).toContain('src/ui/addons/logs/i18n/en/views.json');
   });
 
-  test.each(catalogs('en'))('%s has equal keys and placeholders in both languages', (name) => {
-    const english = texts(JSON.parse(read(`${I18N}/en/${name}`)));
-    const chinese = new Map(texts(JSON.parse(read(`${I18N}/zh-CN/${name}`))));
+  test.each(catalogs)('%s has equal keys and placeholders in both languages', (name) => {
+    const english = texts(JSON.parse(read(name)));
+    const chinese = new Map(texts(JSON.parse(read(inChinese(name)))));
     expect([...chinese.keys()].sort()).toEqual(english.map(([key]) => key).sort());
     const unlike = english.filter(([key, text]) => {
       const other = chinese.get(key) ?? '';

@@ -2,11 +2,9 @@ import canvas from './i18n/zh-CN/canvas.json';
 import captions from './i18n/zh-CN/captions.json';
 import compare from './i18n/zh-CN/compare.json';
 import decision from './i18n/zh-CN/decision.json';
-import discover from './i18n/zh-CN/discover.json';
 import faults from './i18n/zh-CN/faults.json';
 import inspector from './i18n/zh-CN/inspector.json';
 import lessons from './i18n/zh-CN/lessons.json';
-import metrics from './i18n/zh-CN/metrics.json';
 import panels from './i18n/zh-CN/panels.json';
 import share from './i18n/zh-CN/share.json';
 import shell from './i18n/zh-CN/shell.json';
@@ -26,11 +24,9 @@ export const chinese: Readonly<Record<string, Readonly<Record<string, string>>>>
   captions,
   compare,
   decision,
-  discover,
   faults,
   inspector,
   lessons,
-  metrics,
   panels,
   share,
   shell,

@@ -2,10 +2,8 @@ import enCanvas from './i18n/en/canvas.json';
 import enCaptions from './i18n/en/captions.json';
 import type enCommand from './i18n/en/command.json';
 import enCompare from './i18n/en/compare.json';
-import type enDashboard from './i18n/en/dashboard.json';
 import type enLessonsIndex from './i18n/en/lessons-index.json';
 import enDecision from './i18n/en/decision.json';
-import enDiscover from './i18n/en/discover.json';
 import type enEmbed from './i18n/en/embed.json';
 import enFaults from './i18n/en/faults.json';
 import enInspector from './i18n/en/inspector.json';
@@ -13,8 +11,6 @@ import type enKeys from './i18n/en/keys.json';
 import type enLessonAids from './i18n/en/lesson-aids.json';
 import enLessons from './i18n/en/lessons.json';
 import type enMaker from './i18n/en/maker.json';
-import enMetrics from './i18n/en/metrics.json';
-import type enMonitors from './i18n/en/monitors.json';
 import type enOutage from './i18n/en/outage.json';
 import enPanels from './i18n/en/panels.json';
 import type enPresenter from './i18n/en/presenter.json';
@@ -31,55 +27,49 @@ import enTraffic from './i18n/en/traffic.json';
 import enTransport from './i18n/en/transport.json';
 import enWords from './i18n/en/words.json';
 import enXray from './i18n/en/xray.json';
+import type enXrayEtcd from './i18n/en/xray-etcd.json';
 
 export type Locale = 'en' | 'zh-CN';
 
-/** Every code that has a template; a code that is not here does not compile. */
+/** Each add-on declares its English translation files here, by module augmentation. */
+export interface AddonTexts {}
+
+/**
+ * Every code that has a template; any other code does not compile. The files that are imported as types only
+ * are registered by a `texts.ts` next to the lazy view that needs them.
+ */
 export type TextCode =
+  | { [File in keyof AddonTexts]: keyof AddonTexts[File] }[keyof AddonTexts]
   | keyof typeof enCanvas
   | keyof typeof enCaptions
-  // Learnt with the list that shows a command (widgets/kubectl/texts.ts).
   | keyof typeof enCommand
   | keyof typeof enCompare
-  // Learnt with its panel (dashboard/panel/texts.ts).
-  | keyof typeof enDashboard
-  // The same (learn/index/texts.ts).
   | keyof typeof enLessonsIndex
   | keyof typeof enDecision
-  | keyof typeof enDiscover
-  // Learnt with an embedded page (panels/embed/texts.ts).
   | keyof typeof enEmbed
   | keyof typeof enFaults
   | keyof typeof enInspector
-  // Learnt with the list of keys (panels/palette/texts.ts).
   | keyof typeof enKeys
-  // Learnt with the demo that runs (learn/player/texts.ts).
   | keyof typeof enLessonAids
   | keyof typeof enLessons
-  // Learnt with its panel (learn/editor/texts.ts).
   | keyof typeof enMaker
-  | keyof typeof enMetrics
-  // Learnt with their views (panels/metrics/monitors, panels/outage).
-  | keyof typeof enMonitors
   | keyof typeof enOutage
   | keyof typeof enPanels
-  // Learnt with its view (learn/presenter/texts.ts).
   | keyof typeof enPresenter
   | keyof typeof enShare
   | keyof typeof enShell
   | keyof typeof enSimplified
-  // Learnt with its panel (panels/share/texts.ts).
   | keyof typeof enState
   | keyof typeof enStorage
   | keyof typeof enStory
-  // Learnt with its sheet (storage/export/texts.ts).
   | keyof typeof enTakeHome
   | keyof typeof enTerminal
   | keyof typeof enTerms
   | keyof typeof enTraffic
   | keyof typeof enTransport
   | keyof typeof enWords
-  | keyof typeof enXray;
+  | keyof typeof enXray
+  | keyof typeof enXrayEtcd;
 
 type Catalog = Readonly<Record<string, string>>;
 
@@ -89,11 +79,9 @@ export const english: Readonly<Record<string, Catalog>> = {
   captions: enCaptions,
   compare: enCompare,
   decision: enDecision,
-  discover: enDiscover,
   faults: enFaults,
   inspector: enInspector,
   lessons: enLessons,
-  metrics: enMetrics,
   panels: enPanels,
   share: enShare,
   shell: enShell,
@@ -134,6 +122,14 @@ const learnt: Readonly<Record<Locale, Map<string, string>>> = { en: new Map(), '
 /** Adds texts that are no part of the page: nobody loads them before they are needed. */
 export function registerTexts(locale: Locale, texts: Readonly<Record<string, string>>): void {
   for (const [code, template] of Object.entries(texts)) learnt[locale].set(code, template);
+}
+
+/** The same texts in every language. */
+export type Translations = Readonly<Record<Locale, Catalog>>;
+
+export function registerTranslations(texts: Translations): void {
+  registerTexts('en', texts.en);
+  registerTexts('zh-CN', texts['zh-CN']);
 }
 
 /** The template of a code; English stands in for a missing one. */

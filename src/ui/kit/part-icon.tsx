@@ -1,6 +1,4 @@
 import {
-  AppWindow,
-  BookA,
   Box,
   CircleHelp,
   Container,
@@ -9,11 +7,8 @@ import {
   Database,
   Diamond,
   FastForward,
-  FileSearch,
-  Funnel,
   HeartPulse,
   KeyRound,
-  LayoutDashboard,
   Link,
   type LucideIcon,
   Network,
@@ -21,12 +16,10 @@ import {
   Route,
   Scale,
   Scissors,
-  ScrollText,
   Server,
   Shapes,
   ShieldCheck,
   Ship,
-  Signpost,
   Split,
   SquareCode,
   Terminal,
@@ -34,79 +27,47 @@ import {
   UsersRound,
   Zap,
 } from 'lucide-react';
+import { type PartIconSpec, registeredIconOf } from './icon-registry.ts';
 
-/** Icons by what a thing is; a kind that nobody named yet gets a question mark. */
-const icons: Readonly<Record<string, LucideIcon>> = {
-  kubectl: Terminal,
-  'kube-apiserver': Route,
-  'load-balancer': Split,
-  etcd: Database,
-  'kube-scheduler': Scale,
-  'kube-controller-manager': RotateCw,
-  kubelet: HeartPulse,
-  runtime: Container,
-  'kube-proxy': Network,
-  service: Network,
-  'node-kernel': Cpu,
-  coredns: BookA,
-  elasticsearch: FileSearch,
-  ingress: Signpost,
-  process: SquareCode,
-  'log-agent': ScrollText,
-  logstash: Funnel,
-  'machine-program': Terminal,
-  'network-agent': ShieldCheck,
-  'karmada-controller-manager': RotateCw,
-  'karmada-scheduler': Scale,
-  clients: UsersRound,
-  dashboard: LayoutDashboard,
-  browser: AppWindow,
-  dockershim: Shapes,
-  'cri-dockerd': Shapes,
-  containerd: Container,
-  shim: Link,
-  conmon: Link,
-  runc: Terminal,
-  dockerd: Ship,
-  node: Server,
-  pod: Box,
-  leader: Crown,
-  lease: KeyRound,
-  action: UserRound,
-  decision: Diamond,
-  fault: Zap,
-  cut: Scissors,
-  skip: FastForward,
+const BUILT_IN: Readonly<Record<string, PartIconSpec>> = {
+  kubectl: { icon: Terminal },
+  'kube-apiserver': { icon: Route, wire: 'http' },
+  'load-balancer': { icon: Split, wire: 'http' },
+  etcd: { icon: Database, wire: 'etcd' },
+  'kube-scheduler': { icon: Scale },
+  'kube-controller-manager': { icon: RotateCw },
+  kubelet: { icon: HeartPulse, wire: 'http' },
+  runtime: { icon: Container, wire: 'cri' },
+  'kube-proxy': { icon: Network, wire: 'netlink' },
+  service: { icon: Network },
+  'node-kernel': { icon: Cpu, wire: 'packet' },
+  process: { icon: SquareCode, wire: 'packet' },
+  'machine-program': { icon: Terminal },
+  'network-agent': { icon: ShieldCheck, wire: 'netlink' },
+  clients: { icon: UsersRound, wire: 'packet' },
+  dockershim: { icon: Shapes, wire: 'cri' },
+  'cri-dockerd': { icon: Shapes, wire: 'cri' },
+  containerd: { icon: Container, wire: 'cri' },
+  shim: { icon: Link, wire: 'cri' },
+  conmon: { icon: Link, wire: 'cri' },
+  runc: { icon: Terminal, wire: 'cri' },
+  dockerd: { icon: Ship },
+  node: { icon: Server },
+  pod: { icon: Box },
+  leader: { icon: Crown },
+  lease: { icon: KeyRound },
+  action: { icon: UserRound },
+  decision: { icon: Diamond },
+  fault: { icon: Zap },
+  cut: { icon: Scissors },
+  skip: { icon: FastForward },
 };
 
-const wireOfKind: Readonly<Record<string, string>> = {
-  'kube-apiserver': 'http',
-  'load-balancer': 'http',
-  etcd: 'etcd',
-  kubelet: 'http',
-  runtime: 'cri',
-  'kube-proxy': 'netlink',
-  'network-agent': 'netlink',
-  'node-kernel': 'packet',
-  process: 'packet',
-  clients: 'packet',
-  dockershim: 'cri',
-  'cri-dockerd': 'cri',
-  containerd: 'cri',
-  shim: 'cri',
-  conmon: 'cri',
-  runc: 'cri',
-  coredns: 'dns',
-  elasticsearch: 'packet',
-  ingress: 'packet',
-  dashboard: 'packet',
-  browser: 'packet',
-  'log-agent': 'packet',
-  logstash: 'packet',
-};
+const specOf = (kind: string): PartIconSpec | undefined => BUILT_IN[kind] ?? registeredIconOf(kind);
 
+/** A kind without an icon gets a question mark. */
 export function iconOf(kind: string): LucideIcon {
-  return icons[kind] ?? CircleHelp;
+  return specOf(kind)?.icon ?? CircleHelp;
 }
 
 interface PartIconProps {
@@ -119,7 +80,7 @@ interface PartIconProps {
 
 export function PartIcon({ kind, size = 16, coloured = false }: PartIconProps) {
   const Icon = iconOf(kind);
-  const wire = wireOfKind[kind];
+  const wire = specOf(kind)?.wire;
   return (
     <Icon
       size={size}

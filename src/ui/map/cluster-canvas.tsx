@@ -7,16 +7,7 @@ import {
   useReactFlow,
   useStore,
 } from '@xyflow/react';
-import {
-  type CSSProperties,
-  lazy,
-  type RefObject,
-  useCallback,
-  useEffect,
-  useMemo,
-  useRef,
-  useState,
-} from 'react';
+import { type CSSProperties, type RefObject, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { type Translate, useText } from '../kit/i18n.ts';
 import { useSession, useSessionState } from '../session/hooks.ts';
 import { type Camera, makeCamera, ZOOM_MAX, ZOOM_MIN } from './camera.ts';
@@ -59,6 +50,7 @@ import { useScene } from './use-scene.ts';
 import { legibleAt, SMALLEST_COMPACT_TEXT, SMALLEST_TEXT } from './view/legible.ts';
 import { ZoomControls } from './zoom-controls.tsx';
 import { observeResize } from '../kit/resize.ts';
+import { fromAddons } from '../widgets/addon-registry.ts';
 
 const nodeTypes: NodeTypes = {
   apiserver: ApiserverCard,
@@ -83,10 +75,6 @@ const nodeTypes: NodeTypes = {
   tile: TileCard,
   waiting: WaitingPods,
 };
-// Few worlds have several clusters.
-const federation = () => import('../addons/federation/map/federation-map.tsx');
-const FederationMap = lazy(async () => ({ default: (await federation()).FederationMap }));
-const WithinCluster = lazy(async () => ({ default: (await federation()).SingleClusterMap }));
 const proOptions = { hideAttribution: true };
 /** Above this only what is in sight is in the document. */
 const NODES_MANY = 160;
@@ -102,7 +90,7 @@ interface ClusterCanvasProps {
   readonly fixed?: boolean;
 }
 
-/** The cluster at the playhead: parts, wires between them, and messages on the wires. `beside` another one it takes half the width. */
+/** The map at the playhead: parts, wires and messages. With `beside` it is one half of a comparison. */
 export function ClusterCanvas({ beside = false, still = 0, fixed = false }: ClusterCanvasProps) {
   const isAmongOthers = useSessionState((state) => state.clusters.length > 0);
   const isFar = useSessionState((state) => state.allClusters);
@@ -111,8 +99,9 @@ export function ClusterCanvas({ beside = false, still = 0, fixed = false }: Clus
       <Picture beside={beside} still={still} fixed={fixed} />
     </ReactFlowProvider>
   );
-  if (beside || !isAmongOthers) return picture;
-  return isFar ? <FederationMap /> : <WithinCluster>{picture}</WithinCluster>;
+  const [views] = fromAddons(({ multiClusterMap }) => multiClusterMap);
+  if (beside || !isAmongOthers || views === undefined) return picture;
+  return isFar ? <views.Overview /> : <views.Frame>{picture}</views.Frame>;
 }
 
 /** What a finger can hit, in px of the screen. */

@@ -19,7 +19,7 @@ export interface Selection {
   readonly id: string;
 }
 
-export type BottomTab =
+export type BuiltInTab =
   | 'inspector'
   | 'terminal'
   | 'manifest'
@@ -27,10 +27,10 @@ export type BottomTab =
   | 'nodes'
   | 'events'
   | 'trace'
-  | 'metrics'
-  | 'logs'
-  | 'dashboard'
   | 'faults';
+
+/** A built-in tab, or the id of an add-on's panel. */
+export type BottomTab = BuiltInTab | (string & {});
 
 /** What the X-ray of etcd shows: all members, the road of one request, or what the two stores make of the same changes. */
 export type EtcdView = 'members' | 'request' | 'stores' | 'v2' | 'v3';

@@ -15,7 +15,6 @@ import {
 } from '../session/hooks.ts';
 import { Charts } from './charts/charts.tsx';
 import { roundPlayhead, formatTimeSpan } from './time-format.ts';
-import { ElasticsearchXray } from '../addons/logs/elasticsearch/elasticsearch-xray.tsx';
 import { EtcdXray } from './etcd/etcd-xray.tsx';
 import { useEtcdClusterSummary } from './etcd/use-cluster-summary.ts';
 import { GenericXray } from './generic/generic-xray.tsx';
@@ -23,6 +22,7 @@ import { KernelXray } from './node-kernel/kernel-xray.tsx';
 import { SchedulerXray } from './scheduler/scheduler-xray.tsx';
 import { Strip } from './strip/strip.tsx';
 import css from './xray.module.css';
+import { fromAddons } from '../widgets/addon-registry.ts';
 
 /** The inside of one part, in place of the map: the strip keeps the map's order, Esc and the button lead back. */
 export function XRay({ part }: { readonly part: string }) {
@@ -49,6 +49,7 @@ function PartXray({ part }: { readonly part: string }) {
   if (!entry) return null;
   const etcd = entry.kind === 'etcd';
   const bespoke = etcd || entry.kind === 'kube-scheduler';
+  const [AddonXray] = fromAddons(({ xrays }) => xrays?.[entry.kind]);
   return (
     <section className={css.whole} aria-label={t('xray.title', { part: entry.title })} data-xray={part}>
       <Strip part={part} />
@@ -77,8 +78,10 @@ function PartXray({ part }: { readonly part: string }) {
           <SchedulerXray part={part} />
         ) : entry.kind === 'node-kernel' ? (
           <KernelXray part={part} />
-        ) : entry.kind === 'elasticsearch' ? (
-          <ElasticsearchXray part={part} />
+        ) : AddonXray !== undefined ? (
+          <Suspense fallback={null}>
+            <AddonXray part={part} />
+          </Suspense>
         ) : (
           <GenericXray part={part} />
         )}

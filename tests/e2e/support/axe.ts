@@ -1,13 +1,14 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
+import { translationFiles } from '../../../scripts/check/translation-files.ts';
 
-const TEXTS = join(import.meta.dirname, '../../../src/ui/kit/i18n/en');
+const ROOT = join(import.meta.dirname, '../../..');
 
 /** Every code of the translation files, and what their codes begin with. */
-const codes = readdirSync(TEXTS).flatMap((file) =>
-  Object.keys(JSON.parse(readFileSync(join(TEXTS, file), 'utf8')) as Record<string, string>),
+const codes = translationFiles('en').flatMap((file) =>
+  Object.keys(JSON.parse(readFileSync(join(ROOT, file), 'utf8')) as Record<string, string>),
 );
 const areas = [...new Set(codes.map((code) => code.slice(0, code.indexOf('.'))))];
 

@@ -3,6 +3,8 @@ import type { TextCode } from '../../kit/i18n.ts';
 import type { Session } from '../../session/session.ts';
 import { togglePresenting } from '../../session/presenting.ts';
 import { speedStep } from '../../playback/speed.ts';
+import type { BottomTab } from '../../session/state.ts';
+import { addonPanels } from '../../widgets/addon-registry.ts';
 
 export type CommandGroup = 'do' | 'time' | 'view';
 
@@ -26,15 +28,13 @@ function command(
   return { id, group, name, keys, run };
 }
 
-const showTab =
-  (tab: 'terminal' | 'manifest' | 'pods' | 'nodes' | 'events' | 'trace' | 'logs' | 'faults') =>
-  (session: Session) =>
-    session.set({
-      bottomTab: tab,
-      bottomOpen: true,
-      xray: null,
-      depth: session.state.depth === 1 ? 2 : session.state.depth,
-    });
+const showTab = (tab: BottomTab) => (session: Session) =>
+  session.set({
+    bottomTab: tab,
+    bottomOpen: true,
+    xray: null,
+    depth: session.state.depth === 1 ? 2 : session.state.depth,
+  });
 
 const THERE_WITHIN_MS = 5_000;
 
@@ -147,7 +147,6 @@ export const pageCommands: readonly PageCommand[] = [
   command('nodes', 'view', 'shell.tab.nodes', '', showTab('nodes')),
   command('events', 'view', 'shell.tab.events', '', showTab('events')),
   command('trace', 'view', 'shell.tab.trace', '', showTab('trace')),
-  command('logs', 'view', 'shell.tab.logs', '', showTab('logs')),
   command('faults', 'view', 'shell.tab.faults', '', showTab('faults')),
   command('outage', 'view', 'shell.outage', '', (session) => session.set({ xray: 'outage' })),
   command('present', 'view', 'shell.present', 'P', togglePresenting),
@@ -163,3 +162,11 @@ export const pageCommands: readonly PageCommand[] = [
   command('palette', 'view', 'shell.search', 'Ctrl K', (session) => session.set({ overlay: 'palette' })),
   command('up', 'view', 'shell.key.esc', 'Esc', goUp),
 ];
+
+/** What the palette lists: the page's commands and, before Faults as in the tab row, the add-ons' panels. */
+export function paletteCommands(): readonly PageCommand[] {
+  const ofAddons = addonPanels()
+    .filter(({ opensWhenMissing }) => opensWhenMissing === true)
+    .map(({ id, label }) => command(id, 'view', label, '', showTab(id)));
+  return pageCommands.flatMap((each) => (each.id === 'faults' ? [...ofAddons, each] : [each]));
+}

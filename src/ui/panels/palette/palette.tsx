@@ -16,7 +16,7 @@ import { useFaultContext } from '../faults/use-fault-context.ts';
 import { PresetItems } from '../presets/preset-items.tsx';
 import { aliasesOf, definitionOf, glossaryTerms } from '../glossary/glossary.ts';
 import { ClusterItems } from './cluster-items.tsx';
-import { type CommandGroup, pageCommands } from '../commands/commands.ts';
+import { type CommandGroup, paletteCommands } from '../commands/commands.ts';
 import { LessonItems } from './lesson-items.tsx';
 import { PresenterItems } from '../../learn/presenter/presenter-items.tsx';
 import { matchScore } from '../../kit/match-score.ts';
@@ -98,7 +98,7 @@ function PaletteBody({ session }: { readonly session: Session }) {
           {isPresenting && <PresenterItems session={session} close={close} className={css.item} />}
           {GROUPS.map((group) => (
             <Command.Group key={group} heading={t(`shell.palette.group.${group}`)}>
-              {pageCommands
+              {paletteCommands()
                 .filter(
                   (command) => command.group === group && command.id !== 'palette' && command.id !== 'up',
                 )

@@ -1,18 +1,35 @@
-/** What can be chosen for a cluster, with its words, and the world that a choice leads to. */
-import { ADD_ONS, type AddOnName, presetName, readPreset, withAddOn } from '../../../protocol/presets.ts';
+/** The choices for a cluster, their texts, and the world that each choice leads to. */
+import {
+  ADD_ONS,
+  type AddOnName,
+  presetName,
+  PROXY_MODES,
+  readPreset,
+  RUNTIMES,
+  withAddOn,
+} from '../../../protocol/presets.ts';
 import type { Translate } from '../../kit/i18n.ts';
+import { fromAddons } from '../../widgets/addon-registry.ts';
 
-export const CLUSTER_SIZES = [
-  'ha',
-  'standard',
-  'nodes-1',
-  'nodes-10',
-  'nodes-50',
-  'nodes-100',
-  'kubeadm',
-  'federation',
-] as const;
-type Size = (typeof CLUSTER_SIZES)[number];
+const BUILT_IN_SIZES = ['ha', 'standard', 'nodes-1', 'nodes-10', 'nodes-50', 'nodes-100', 'kubeadm'] as const;
+
+/** Preset names that configure the cluster itself and so belong to no add-on. */
+const BUILT_IN_OPTIONS: readonly AddOnName[] = [
+  'cloud',
+  'short-log',
+  'standbys',
+  'etcd-4',
+  ...PROXY_MODES,
+  ...RUNTIMES,
+];
+
+export const clusterSizes = () => [...BUILT_IN_SIZES, ...fromAddons(({ bases }) => bases)];
+
+/** What can be added to a base, in the order in which a preset name lists it. */
+export function offeredAddOns(): readonly AddOnName[] {
+  const offered = new Set([...BUILT_IN_OPTIONS, ...fromAddons(({ presets }) => presets)]);
+  return ADD_ONS.filter((name) => offered.has(name));
+}
 
 /** A base, and what is installed. */
 export interface PresetChoice {
@@ -25,13 +42,11 @@ export function presetChoiceOf(world: string): PresetChoice {
   try {
     return readPreset(world);
   } catch {
-    return { base: CLUSTER_SIZES[0], addOns: [] };
+    return { base: BUILT_IN_SIZES[0], addOns: [] };
   }
 }
 
 export const worldOfChoice = ({ base, addOns }: PresetChoice): string => presetName(base, addOns);
-
-const isSize = (base: string): base is Size => CLUSTER_SIZES.some((size) => size === base);
 
 /** `10 nodes`; any base has such a name, also one that is not offered here. */
 export function baseLabel(t: Translate, base: string): string {
@@ -40,8 +55,10 @@ export function baseLabel(t: Translate, base: string): string {
 }
 
 /** What a size is good for; empty for one that is not offered. */
-export const baseDescription = (t: Translate, base: string): string =>
-  isSize(base) ? t(`shell.preset.${base}.why`) : '';
+export function baseDescription(t: Translate, base: string): string {
+  const size = clusterSizes().find((offered) => offered === base);
+  return size === undefined ? '' : t(`shell.preset.${size}.why`);
+}
 
 /** A cluster in a few words: `10 nodes · CoreDNS`. */
 export const presetLabel = (t: Translate, { base, addOns }: PresetChoice): string =>
@@ -60,19 +77,23 @@ export interface PresetVariant {
 /** Every other size with the same add-ons, and every add-on that is missing. */
 export function presetVariantsOf(t: Translate, world: string): readonly PresetVariant[] {
   const now = presetChoiceOf(world);
-  const sizes = CLUSTER_SIZES.filter((size) => size !== now.base).map((size) => ({
-    id: size,
-    name: baseLabel(t, size),
-    why: t(`shell.preset.${size}.why`),
-    also: t(`shell.preset.${size}.also`).split(' '),
-    world: worldOfChoice({ ...now, base: size }),
-  }));
-  const addOns = ADD_ONS.filter((name) => !now.addOns.includes(name)).map((name) => ({
-    id: name,
-    name: t(`shell.preset.${name}`),
-    why: t(`shell.preset.${name}.why`),
-    also: t(`shell.preset.${name}.also`).split(' '),
-    world: worldOfChoice({ ...now, addOns: withAddOn(now.addOns, name) }),
-  }));
+  const sizes = clusterSizes()
+    .filter((size) => size !== now.base)
+    .map((size) => ({
+      id: size,
+      name: baseLabel(t, size),
+      why: t(`shell.preset.${size}.why`),
+      also: t(`shell.preset.${size}.also`).split(' '),
+      world: worldOfChoice({ ...now, base: size }),
+    }));
+  const addOns = offeredAddOns()
+    .filter((name) => !now.addOns.includes(name))
+    .map((name) => ({
+      id: name,
+      name: t(`shell.preset.${name}`),
+      why: t(`shell.preset.${name}.why`),
+      also: t(`shell.preset.${name}.also`).split(' '),
+      world: worldOfChoice({ ...now, addOns: withAddOn(now.addOns, name) }),
+    }));
   return [...addOns, ...sizes];
 }

@@ -1,11 +1,26 @@
 import { expect, test } from 'vitest';
-import { readPreset } from '../../../protocol/presets.ts';
+import { ADD_ONS, readPreset } from '../../../protocol/presets.ts';
 import { loadCatalog } from '../../kit/catalog.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import { matchScore } from '../../kit/match-score.ts';
-import { baseDescription, presetChoiceOf, CLUSTER_SIZES, presetVariantsOf, presetLabel } from './choices.ts';
+import {
+  baseDescription,
+  presetChoiceOf,
+  clusterSizes,
+  offeredAddOns,
+  presetVariantsOf,
+  presetLabel,
+} from './choices.ts';
+import { ADDONS } from '../../addons/addons.ts';
+import { registerAddons } from '../../widgets/addon-registry.ts';
 
+registerAddons(ADDONS);
 await loadCatalog('zh-CN');
+
+test('every name of the preset grammar is offered, and so is the federation', () => {
+  expect(offeredAddOns()).toEqual(ADD_ONS);
+  expect(clusterSizes()).toContain('federation');
+});
 
 test.each(['ha', 'kubeadm-2+metrics', 'standard+dns+ingress+ipvs'])(
   'every step from "%s" leads to a world that there is, and to another one',
@@ -47,5 +62,5 @@ test('a cluster is told in a few words, also one that is not offered', () => {
   expect(presetLabel(t, presetChoiceOf('ingress'))).toBe('3 nodes · CoreDNS · ingress-nginx');
   expect(presetLabel(t, presetChoiceOf('nodes-7'))).toBe('7 nodes');
   expect(presetLabel(t, presetChoiceOf(''))).toBe('3 nodes, 3 API servers');
-  expect(CLUSTER_SIZES.filter((size) => baseDescription(t, size) === '')).toEqual([]);
+  expect(clusterSizes().filter((size) => baseDescription(t, size) === '')).toEqual([]);
 });

@@ -1,5 +1,5 @@
 import { type FormEvent, useState } from 'react';
-import { ADD_ONS, type AddOnName, PROXY_MODES, RUNTIMES, withAddOn } from '../../../protocol/presets.ts';
+import { type AddOnName, PROXY_MODES, RUNTIMES, withAddOn } from '../../../protocol/presets.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Sheet } from '../../kit/sheet.tsx';
@@ -10,7 +10,8 @@ import {
   baseDescription,
   type PresetChoice,
   presetChoiceOf,
-  CLUSTER_SIZES,
+  clusterSizes,
+  offeredAddOns,
   worldOfChoice,
 } from './choices.ts';
 import css from './presets.module.css';
@@ -44,9 +45,8 @@ function PresetForm() {
   const here = presetChoiceOf(world);
   const [chosen, setChosen] = useState<PresetChoice>(here);
   const isHere = worldOfChoice(chosen) === worldOfChoice(here);
-  const sizes = CLUSTER_SIZES.some((size) => size === here.base)
-    ? CLUSTER_SIZES
-    : [here.base, ...CLUSTER_SIZES];
+  const offered: readonly string[] = clusterSizes();
+  const sizes = offered.includes(here.base) ? offered : [here.base, ...offered];
   const without = (gone: (name: AddOnName) => boolean) => chosen.addOns.filter((name) => !gone(name));
   const submit = (event: FormEvent) => {
     event.preventDefault();
@@ -70,21 +70,23 @@ function PresetForm() {
       </fieldset>
       <fieldset>
         <legend>{t('shell.presets.addOns')}</legend>
-        {ADD_ONS.filter((name) => !isMode(name) && !isRuntime(name)).map((name) => (
-          <Choice
-            key={name}
-            type="checkbox"
-            name={t(`shell.preset.${name}`)}
-            why={t(`shell.preset.${name}.why`)}
-            on={chosen.addOns.includes(name)}
-            onChange={(on) =>
-              setChosen({
-                ...chosen,
-                addOns: on ? withAddOn(chosen.addOns, name) : without((one) => one === name),
-              })
-            }
-          />
-        ))}
+        {offeredAddOns()
+          .filter((name) => !isMode(name) && !isRuntime(name))
+          .map((name) => (
+            <Choice
+              key={name}
+              type="checkbox"
+              name={t(`shell.preset.${name}`)}
+              why={t(`shell.preset.${name}.why`)}
+              on={chosen.addOns.includes(name)}
+              onChange={(on) =>
+                setChosen({
+                  ...chosen,
+                  addOns: on ? withAddOn(chosen.addOns, name) : without((one) => one === name),
+                })
+              }
+            />
+          ))}
       </fieldset>
       <div className={css.row}>
         <span>

@@ -5,6 +5,7 @@ import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { EtcdView } from '../../session/state.ts';
 import css from './etcd-xray.module.css';
 import { Members } from './members.tsx';
+import './texts.ts';
 
 const WritePath = lazy(async () => ({ default: (await import('./write-path/write-path.tsx')).WritePath }));
 const StoreComparison = lazy(async () => ({

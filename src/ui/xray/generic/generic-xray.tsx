@@ -1,14 +1,12 @@
+import { type ComponentType, Suspense } from 'react';
 import type { ViewStateDetail } from '../../../protocol/view-state.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useViewState } from '../../session/hooks.ts';
 import { Charts } from '../charts/charts.tsx';
-import { LogAgent } from '../../addons/logs/pipeline/log-agent.tsx';
-import { Logstash } from '../../addons/logs/pipeline/logstash.tsx';
 import { ResponseCounts } from './response-counts.tsx';
 import { Apiserver, WatchCache } from './apiserver.tsx';
 import { Controllers } from './controllers.tsx';
 import css from './generic-xray.module.css';
-import { Karmada, KarmadaScheduler } from './karmada.tsx';
 import { KubeProxy } from './kube-proxy.tsx';
 import { Kubectl } from './kubectl.tsx';
 import { Kubelet } from './kubelet.tsx';
@@ -16,6 +14,7 @@ import { LoadBalancer } from './load-balancer.tsx';
 import { Process } from './process.tsx';
 import { Runtime } from './runtime.tsx';
 import { StatusCard } from './status-card.tsx';
+import { fromAddons } from '../../widgets/addon-registry.ts';
 
 /** A part from its face alone: at the left what it waits for, its timers and numbers; beside it what is in it, and its charts. */
 export function GenericXray({ part }: { readonly part: string }) {
@@ -54,17 +53,25 @@ function Lists({ part, detail }: { readonly part: string; readonly detail: ViewS
       return <Kubectl detail={detail} />;
     case 'process':
       return <Process part={part} detail={detail} />;
-    case 'karmada-controller-manager':
-      return <Karmada detail={detail} />;
-    case 'karmada-scheduler':
-      return <KarmadaScheduler detail={detail} />;
     case 'clients':
       return <ResponseCounts answers={detail.answers} />;
-    case 'log-agent':
-      return <LogAgent detail={detail} />;
-    case 'logstash':
-      return <Logstash detail={detail} />;
     default:
-      return null;
+      return <AddonCards detail={detail} />;
   }
+}
+
+interface AddonCardsProps {
+  readonly detail: ViewStateDetail;
+}
+
+function AddonCards({ detail }: AddonCardsProps) {
+  // The table is keyed by the detail's kind, so the component found takes this detail.
+  const [Cards] = fromAddons(
+    ({ xrayCards }) => xrayCards?.[detail.kind] as ComponentType<AddonCardsProps> | undefined,
+  );
+  return Cards === undefined ? null : (
+    <Suspense fallback={null}>
+      <Cards detail={detail} />
+    </Suspense>
+  );
 }

@@ -1,4 +1,4 @@
-import './texts.ts';
+import '../texts.ts';
 import {
   readClick,
   type DashboardClick,

@@ -7,6 +7,7 @@ import { ClusterBreadcrumb } from './cluster-breadcrumb.tsx';
 import css from './federation.module.css';
 import { KarmadaFrame } from './karmada-frame.tsx';
 import { Lane } from './lane.tsx';
+import '../texts.ts';
 
 /** All clusters from afar: the control plane above them, what goes from it to each, and each with its nodes and Pods, in one grid from top to bottom. */
 export function FederationMap() {

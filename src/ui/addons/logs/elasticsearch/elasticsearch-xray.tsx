@@ -8,6 +8,7 @@ import { roundPlayhead, formatTimeSpan } from '../../../xray/time-format.ts';
 import css from './elasticsearch-xray.module.css';
 import { healthStatus } from './health-status.ts';
 import { MemberHeader } from './member-header.tsx';
+import '../texts.ts';
 
 /** Ids of the members that run, as one text: the same for as long as they are the same. */
 function useMembers(): string {

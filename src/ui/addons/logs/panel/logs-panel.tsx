@@ -18,6 +18,7 @@ import { LogQueryForm } from './query-form.tsx';
 import { useHasElasticsearch } from './use-has-elasticsearch.ts';
 import { type LogResults, type LogSearch, useLogs } from './use-logs.ts';
 import { Notice, QueryPanel, TimeRangePicker } from '../../../widgets/server-query/query-panel.tsx';
+import '../texts.ts';
 
 const MINUTE_IN_US = 60_000_000;
 const RANGES_IN_MINUTES = [1, 5, 15];

@@ -5,6 +5,7 @@ import table from '../../../xray/generic/generic-xray.module.css';
 import { bytesText } from './bytes.ts';
 import { PipelineFlow, FlowStage, FlowLink } from './pipeline-flow.tsx';
 import css from './pipeline-flow.module.css';
+import '../texts.ts';
 
 /** What ships the logs of a node: files, the queue, the way to Logstash, and which of them holds up the others. */
 export function LogAgent({ detail }: { readonly detail: LogAgentDetail }) {

@@ -5,6 +5,7 @@ import { roundPlayhead } from '../../../xray/time-format.ts';
 import { Card } from '../../../xray/generic/card.tsx';
 import table from '../../../xray/generic/generic-xray.module.css';
 import { PipelineFlow, FlowStage, FlowLink } from './pipeline-flow.tsx';
+import '../texts.ts';
 
 type Worker = LogstashDetail['workers'][number];
 

@@ -12,6 +12,7 @@ import { type MetricsQueryResults, useMetrics } from './use-metrics.ts';
 import { useChartHeight } from '../../../widgets/time-chart/use-chart-height.ts';
 import { type TimeWindow, useTimeWindow } from '../../../widgets/time-chart/use-time-window.ts';
 import { Notice, QueryPanel, TimeRangePicker } from '../../../widgets/server-query/query-panel.tsx';
+import '../texts.ts';
 
 /** Only where the Prometheus Operator is. */
 const Monitors = lazy(async () => ({ default: (await import('./monitors/monitors-view.tsx')).MonitorsView }));

@@ -10,6 +10,7 @@ import { type OutageAxis, positionOnAxis } from './axis.ts';
 import { ObserverRow } from './observer-row.tsx';
 import { machineOfFault, type Outage } from './outage-at.ts';
 import css from './outage.module.css';
+import '../../../addons/logs/texts.ts';
 
 const BARS = 40;
 const SECOND = 1_000_000;

@@ -17,6 +17,7 @@ import { LaneBlock } from './lane.tsx';
 import css from './outage.module.css';
 import type { Scrape } from './scrapes.ts';
 import type { OutageData } from './use-outage.ts';
+import '../../../addons/monitoring/texts.ts';
 
 const GRAPH_LEAST = 64;
 /** Series that have their name in the graph. */

@@ -21,6 +21,7 @@ import { runUntilNotified } from './run-until-notified.ts';
 import { type OutageData, useOutage } from './use-outage.ts';
 import { type AxisBounds, useAxisBounds } from './use-axis-bounds.ts';
 import { usePartNames } from '../../../session/use-part-names.ts';
+import '../../../addons/monitoring/texts.ts';
 
 /** One outage as the cluster, Prometheus and the logs see it, over the transport's own axis; above them why it takes so long until anyone is told. */
 export function OutageView() {

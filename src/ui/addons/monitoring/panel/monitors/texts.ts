@@ -1,7 +1,12 @@
-/** What the view says, in both languages: it comes with the view, as only few worlds have one. */
-import { registerTexts } from '../../../../kit/catalog.ts';
-import english from '../../../../kit/i18n/en/monitors.json';
-import chinese from '../../../../kit/i18n/zh-CN/monitors.json';
+/** Registers the texts of the Monitors view, which only clusters with the Prometheus Operator load. */
+import { registerTranslations } from '../../../../kit/catalog.ts';
+import en from '../../i18n/en/monitors.json';
+import zhCN from '../../i18n/zh-CN/monitors.json';
 
-registerTexts('en', english);
-registerTexts('zh-CN', chinese);
+declare module '../../../../kit/catalog.ts' {
+  interface AddonTexts {
+    'monitoring/monitors': typeof en;
+  }
+}
+
+registerTranslations({ en, 'zh-CN': zhCN });
