@@ -1,44 +1,38 @@
 import { defineConfig } from 'vitest/config';
-import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { writeDescriptions } from './scripts/generate/descriptions.ts';
 import { lessonPlugin } from './scripts/build/lesson-files.ts';
+import { workerCount } from './scripts/check/worker-count.ts';
+import { writeDescriptions } from './scripts/generate/descriptions.ts';
 
 writeDescriptions();
 
-/** The longest files, longest first. */
-const LONG = [
-  'demos/demos.test.ts',
-  'host/shared-moments.test.ts',
-  'host/monkey.test.ts',
-  'host/decision.test.ts',
-  'story/transcripts.test.ts',
-  'host/tries.test.ts',
-];
+/** Tests that boot a whole cluster or start a process. */
+const INTEGRATION = ['tests/integration/**/*.test.ts', '{src,scripts,tests}/**/*.integration.test.ts'];
 
-/** A long file that is begun last keeps one processor busy while the other has nothing to do. */
-class LongestFirst extends BaseSequencer {
-  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const placeOf = ({ moduleId }: TestSpecification) =>
-      (LONG.findIndex((name) => moduleId.endsWith(name)) + LONG.length + 1) % (LONG.length + 1);
-    return (await super.sort(files)).sort((a, b) => placeOf(a) - placeOf(b));
-  }
-}
+/**
+ * Node loads the packages that need no Vite features itself, which is much faster than sending each of their
+ * files through vitest. Watch mode cannot do that, because vitest would not notice when those files change.
+ */
+const LOADED_BY_NODE = process.argv.includes('run')
+  ? [/\/src\/(base|kube|protocol|engine|host)\/(?!.*(\.test\.ts$|testing\/)).*\.ts$/]
+  : [];
 
 export default defineConfig({
   plugins: [lessonPlugin],
   test: {
-    include: ['src/**/*.test.ts', 'src/**/*.test.tsx', 'scripts/**/*.test.ts', 'tests/**/*.test.ts'],
+    projects: [
+      {
+        extends: true,
+        test: { name: 'unit', include: ['{src,scripts,tests}/**/*.test.{ts,tsx}'], exclude: INTEGRATION },
+      },
+      { extends: true, test: { name: 'integration', include: INTEGRATION } },
+    ],
     environment: 'node',
-    // Nothing that a test loads keeps state that could tell: one load of the modules serves a worker's whole share of the files.
+    // No module keeps state that a test could observe, so each worker loads the modules only once.
     isolate: false,
-    // Node itself loads the rooms that know no browser: two thousand files, which vitest would take one by one through its main process.
     execArgv: ['--enable-source-maps', '--import', './scripts/check/strip-types.mjs'],
-    server: {
-      deps: { external: [/\/src\/(base|kube|protocol|engine|host)\/(?!.*(\.test\.ts$|testing\/)).*\.ts$/] },
-    },
-    maxWorkers: 2,
-    sequence: { sequencer: LongestFirst },
-    // Generous: the whole run shares two cores with compiler and linter.
+    server: { deps: { external: LOADED_BY_NODE } },
+    maxWorkers: workerCount(),
+    // Generous, because the compiler and the linter may be running too.
     testTimeout: 120_000,
   },
 });

@@ -25,7 +25,7 @@ export const ALL_BROWSERS = [...KINDS.keys()].join(',');
 /** The browsers of a list such as `firefox,webkit`. Ends the program, before anything slow begins, with all that is unknown or has to be installed. */
 export function browsersNamed(list: string): readonly BrowserKind[] {
   const names = list.split(',');
-  const problems = names.flatMap(problemsOf);
+  const problems = names.flatMap(browserProblems);
   if (problems.length > 0) {
     console.error(problems.join('\n'));
     process.exit(2);
@@ -33,7 +33,8 @@ export function browsersNamed(list: string): readonly BrowserKind[] {
   return names.flatMap((name) => KINDS.get(name) ?? []);
 }
 
-function problemsOf(name: string): readonly string[] {
+/** Why a browser cannot be used, with what to install. Empty if it can. */
+export function browserProblems(name: string): readonly string[] {
   const kind = KINDS.get(name);
   if (kind === undefined) return [`There is no browser "${name}"; name some of ${ALL_BROWSERS}.`];
   try {

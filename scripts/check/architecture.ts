@@ -84,6 +84,23 @@ function featureCycles(imports: readonly (readonly [string, string])[]): readonl
   });
 }
 
+const WHOLE_CLUSTER = 'src/engine/world/world.ts';
+
+const isUnitTest = (path: string): boolean =>
+  /(?<!\.integration)\.test\.tsx?$/.test(path) && !path.startsWith('tests/integration/');
+
+/** Keeps `npm run test:unit` fast: a unit test must not load the whole cluster, not even indirectly. */
+function misnamedTests(graph: ImportGraph): readonly string[] {
+  const importers = new Map<string, string[]>();
+  for (const [from, imports] of graph)
+    for (const to of imports) importers.set(to, [...(importers.get(to) ?? []), from]);
+  const dependents = new Set([WHOLE_CLUSTER]);
+  for (const path of dependents) for (const importer of importers.get(path) ?? []) dependents.add(importer);
+  return [...dependents]
+    .filter(isUnitTest)
+    .map((path) => `a test that loads the whole cluster must be named *.integration.test.ts: ${path}`);
+}
+
 export function violationsIn(graph: ImportGraph): readonly string[] {
   const productImports = [...graph]
     .filter(([from]) => from.startsWith('src/') && !isTestCode(from))
@@ -95,6 +112,7 @@ export function violationsIn(graph: ImportGraph): readonly string[] {
     }),
     ...cyclesIn(graph).map((cycle) => `import cycle: ${cycle.join(' → ')}`),
     ...featureCycles(productImports),
+    ...misnamedTests(graph),
   ];
 }
 

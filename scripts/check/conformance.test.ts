@@ -2,8 +2,8 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { skipSummary } from './check.ts';
 import { conformance, workingKubectl } from './conformance.ts';
+import { skipSummary } from './stages.ts';
 import { readVitestSkips } from './tally.ts';
 
 const SET = 'tests/conformance';

@@ -1,4 +1,4 @@
-/** Runs named commands side by side, each with its output kept back until it fails. Times and outcomes come back as data. */
+/** Runs commands as child processes and returns their outcome, time and output. */
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { toolScript } from '../browser/programs.ts';
@@ -7,7 +7,7 @@ const ROOT = join(import.meta.dirname, '../..');
 
 export interface Step {
   readonly name: string;
-  /** A tool from one of the devDependencies, and its arguments. */
+  /** `node` or a tool from one of the devDependencies, and its arguments. */
   readonly command: readonly [string, ...string[]];
   readonly env?: Readonly<Record<string, string>>;
   /** Show what it prints while it runs. */
@@ -29,7 +29,7 @@ export function runStep(step: Step): Promise<Outcome> {
     let output = '';
     const done = (passed: boolean): void =>
       resolve({ name: step.name, passed, seconds: (Date.now() - startedAtMs) / 1000, output });
-    const child = spawn(process.execPath, [toolScript(program), ...words], {
+    const child = spawn(process.execPath, program === 'node' ? words : [toolScript(program), ...words], {
       cwd: ROOT,
       env: { ...process.env, ...step.env },
       stdio: step.loud === true ? 'inherit' : 'pipe',
@@ -47,7 +47,7 @@ export function runStep(step: Step): Promise<Outcome> {
   }).catch((error: unknown) => ({ name: step.name, passed: false, seconds: 0, output: String(error) }));
 }
 
-/** Runs the steps in order, at most `width` at once, and tells of each as it ends. */
+/** Runs the steps in order, at most `width` at once, and reports each as it ends. */
 export async function runSteps(
   steps: readonly Step[],
   width: number,

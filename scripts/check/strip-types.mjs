@@ -1,18 +1,42 @@
-/** `node --import` this, and Node loads TypeScript with the types left out. tsx would also look into every other file, and wrap each closure to keep its name. */
-import { readFileSync } from 'node:fs';
-import { register } from 'node:module';
+/**
+ * A module loader for `node --import` that only strips types. Code runs faster than under tsx, which wraps
+ * every closure to preserve its name. Results are cached by content in node_modules/.cache/strip-types.
+ */
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { createRequire, register } from 'node:module';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
 
-// Hooks run in a thread of their own, which loads this file again.
+const CACHE = join(import.meta.dirname, '../../node_modules/.cache/strip-types');
+const OPTIONS = { tsconfig: false, target: 'node20' };
+const COMPILER = JSON.stringify([createRequire(import.meta.url)('vite/package.json').version, OPTIONS]);
+
+// Hooks run in their own thread, which loads this file again.
 if (isMainThread) register(import.meta.url);
+else mkdirSync(CACHE, { recursive: true });
+
+/** @param {string} path */
+async function compile(path) {
+  const source = readFileSync(path, 'utf8');
+  const cached = join(CACHE, createHash('sha1').update(`${COMPILER}\n${path}\n${source}`).digest('hex'));
+  if (existsSync(cached)) return readFileSync(cached, 'utf8');
+  const { transformWithOxc } = await import('vite');
+  const { code, map } = await transformWithOxc(source, path, OPTIONS);
+  const inline = Buffer.from(JSON.stringify({ ...map, sourcesContent: undefined })).toString('base64');
+  const compiled = `${code}\n//# sourceMappingURL=data:application/json;base64,${inline}`;
+  // Renaming is atomic, so another process never reads half a file.
+  writeFileSync(`${cached}.${process.pid}`, compiled);
+  renameSync(`${cached}.${process.pid}`, cached);
+  return compiled;
+}
 
 /** @type {import('node:module').LoadHook} */
 export const load = async (url, context, next) => {
-  if (!url.startsWith('file:') || !url.endsWith('.ts')) return next(url, context);
-  const { transformWithOxc } = await import('vite');
-  const path = fileURLToPath(url);
-  const { code, map } = await transformWithOxc(readFileSync(path, 'utf8'), path, { tsconfig: false, target: 'node20' });
-  const inline = Buffer.from(JSON.stringify(map)).toString('base64');
-  return { format: 'module', shortCircuit: true, source: `${code}\n//# sourceMappingURL=data:application/json;base64,${inline}` };
+  if (url.startsWith('file:') && url.endsWith('.ts'))
+    return { format: 'module', shortCircuit: true, source: await compile(fileURLToPath(url)) };
+  // UI code imports JSON without `with { type: 'json' }`, which Vite allows and Node does not.
+  if (context.format === 'json') return next(url, { ...context, importAttributes: { type: 'json' } });
+  return next(url, context);
 };

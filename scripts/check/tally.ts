@@ -5,7 +5,15 @@ import { relative } from 'node:path';
 export interface Tally {
   readonly passed: number;
   readonly failed: number;
+  /** Lines that say what did not run, and why. */
+  readonly skipped?: readonly string[];
 }
+
+export const sumOf = (parts: readonly Tally[]): Tally => ({
+  passed: parts.reduce((sum, part) => sum + part.passed, 0),
+  failed: parts.reduce((sum, part) => sum + part.failed, 0),
+  skipped: parts.flatMap((part) => part.skipped ?? []),
+});
 
 const NOTHING: Tally = { passed: 0, failed: 0 };
 

@@ -1,57 +1,49 @@
-/**
- * Runs the checks, then the build and the end-to-end tests, with the conformance tests in parallel.
- * Run: `npm test`.
- */
+/** Runs test stages and prints a summary: `npm run check`, `npm test` and `npm run test:full`. */
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { findBrowser } from '../browser/browser.ts';
-import { check } from './check.ts';
-import { conformance, conformanceRegressions, messageOf } from './conformance.ts';
-import { runStep } from './steps.ts';
-import { readPlaywrightTally, type Tally } from './tally.ts';
+import { exitWithUsage, parseCommandLine } from '../../src/host/node/command-line.ts';
+import { messageOf } from './conformance.ts';
+import { type Stage, STAGE_GROUPS } from './stages.ts';
+import { sumOf, type Tally } from './tally.ts';
 
-const REPORT = join(import.meta.dirname, '../../node_modules/.cache/playwright.json');
+const NAMES = STAGE_GROUPS.flat().map(({ name }) => name);
+const COMMAND = {
+  name: 'npm test --',
+  operands: '[stage]...',
+  description: `Run the tests, or only the named stages: ${NAMES.join(', ')}.`,
+  flags: [{ name: 'full', description: 'Include the long runs, as "npm run test:full" does.' }],
+} as const;
 
-async function build(): Promise<Tally> {
-  const outcome = await runStep({ name: 'build', command: ['vite', 'build'], loud: true });
-  return outcome.passed ? { passed: 1, failed: 0 } : { passed: 0, failed: 1 };
-}
+const { values, positionals } = parseCommandLine(COMMAND);
+const unknown = positionals.find((name) => !NAMES.includes(name));
+if (unknown !== undefined)
+  exitWithUsage(COMMAND, `There is no stage "${unknown}". The stages are ${NAMES.join(', ')}.`);
 
-/** One test for each level that must not fall. If conformance cannot run, that is one failure. */
-async function judgement(): Promise<Tally> {
-  const shares = await conformance([], false).catch((error: unknown) => {
-    console.log(`✗ conformance: ${messageOf(error)}`);
-  });
-  if (shares === undefined) return { passed: 0, failed: 1 };
-  const below = conformanceRegressions(shares);
-  for (const line of below) console.log(`✗ conformance: ${line}`);
-  return { passed: Object.keys(shares).length - below.length, failed: below.length };
-}
+const isWanted = ({ name, isFullOnly = false }: Stage): boolean =>
+  positionals.length > 0 ? positionals.includes(name) : values.full || !isFullOnly;
 
-async function journeys(): Promise<Tally> {
+const secondsSince = (startedAtMs: number): number => Math.round((Date.now() - startedAtMs) / 1000);
+
+async function runStage({ name, run }: Stage): Promise<Tally & { readonly line: string }> {
   const startedAtMs = Date.now();
-  console.log(`journeys in ${findBrowser()}`);
-  const outcome = await runStep({
-    name: 'journeys',
-    command: ['playwright', 'test', '--reporter=list,json'],
-    env: { PLAYWRIGHT_JSON_OUTPUT_NAME: REPORT },
-    loud: true,
+  const tally = await run(values.full).catch((error: unknown): Tally => {
+    console.log(`✗ ${name}: ${messageOf(error)}`);
+    return { passed: 0, failed: 1 };
   });
-  const tally = readPlaywrightTally(REPORT, startedAtMs);
-  const silent = !outcome.passed && tally.failed === 0;
-  return silent ? { ...tally, failed: 1 } : tally;
+  const mark = tally.failed > 0 ? '✗' : tally.passed > 0 ? '✓' : '-';
+  return { ...tally, line: `${mark} ${name.padEnd(11)} ${secondsSince(startedAtMs)} s` };
 }
 
-async function inBrowser(): Promise<Tally> {
-  const built = await build();
-  return built.failed === 0 ? sumOf([built, await journeys()]) : built;
-}
+mkdirSync(join(import.meta.dirname, '../../node_modules/.cache'), { recursive: true });
+const startedAtMs = Date.now();
+const results = [];
+// oxlint-disable-next-line no-await-in-loop -- each group needs all cores
+for (const group of STAGE_GROUPS) results.push(...(await Promise.all(group.filter(isWanted).map(runStage))));
 
-const sumOf = (parts: readonly Tally[]): Tally => ({
-  passed: parts.reduce((sum, part) => sum + part.passed, 0),
-  failed: parts.reduce((sum, part) => sum + part.failed, 0),
-});
-
-// Judges and journeys each leave a processor idle much of the time.
-const { passed, failed } = sumOf([await check(), ...(await Promise.all([judgement(), inBrowser()]))]);
+const { passed, failed, skipped = [] } = sumOf(results);
+console.log(
+  ['', ...results.map(({ line }) => line), `  total       ${secondsSince(startedAtMs)} s`].join('\n'),
+);
+for (const line of skipped) console.log(line);
 console.log(`${passed} passed, ${failed} failed`);
 process.exitCode = failed === 0 ? 0 : 1;

@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { IS_FULL_RUN } from '../../src/base/testing/test-size.ts';
 import { type CommandSpec, ROOT_COMMAND } from '../../src/host/node/cli-commands.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -19,6 +20,12 @@ function run(args: readonly string[], env: Readonly<Record<string, string>> = {}
     timeout: 100_000,
   });
 }
+
+test('npm test refuses an unknown stage and lists the stages', () => {
+  const { status, stderr } = run(['scripts/check/test.ts', 'static', 'lesons']);
+  expect(stderr).toContain('There is no stage "lesons". The stages are static, vitest,');
+  expect(status).toBe(2);
+});
 
 describe('kube-orrery', () => {
   const entry = 'scripts/cli/command.ts';
@@ -58,20 +65,15 @@ describe('kube-orrery', () => {
   });
 });
 
-test.each([
-  'start',
-  'sim',
-  'serve',
-  'lessons',
-  'captions',
-  'offline',
-  'hashes',
-  'conformance',
-  'vectors',
-  'bench',
-  'pictures',
-])('npm run %s answers --help', (name) => {
-  const { status, stdout } = run([...(manifest.scripts[name] ?? '').split(' ').slice(1), '--help']);
-  expect(stdout).toContain(`Usage: npm ${name === 'start' ? name : `run ${name}`} -- [options]`);
-  expect(status).toBe(0);
-});
+const USER_SCRIPTS = ['start', 'sim', 'serve', 'lessons'];
+/** Each takes seconds to load, so only the full run starts them. */
+const DEVELOPER_SCRIPTS = ['captions', 'offline', 'hashes', 'conformance', 'vectors', 'bench', 'pictures'];
+
+test.each([...USER_SCRIPTS, ...(IS_FULL_RUN ? DEVELOPER_SCRIPTS : [])])(
+  'npm run %s answers --help',
+  (name) => {
+    const { status, stdout } = run([...(manifest.scripts[name] ?? '').split(' ').slice(1), '--help']);
+    expect(stdout).toContain(`Usage: npm ${name === 'start' ? name : `run ${name}`} -- [options]`);
+    expect(status).toBe(0);
+  },
+);

@@ -1,17 +1,15 @@
 import type { Locator, Page } from '@playwright/test';
 import { lessonFolders, readLessonFolder } from '../../scripts/build/lesson-files.ts';
-import type { Lesson } from '../../src/lessons/format/lesson.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { playAtMaxSpeed } from './support/time.ts';
 
 test.use({ depth: 1 });
 
-/** All of them with `npm run journeys -- lessons`; else eight, others every day (playwright.config.ts). */
 const LESSONS = lessonFolders().map((folder) => readLessonFolder(folder).lesson);
-const day = Number(process.env['LESSONS_OF_DAY']);
-const drawn = Number.isNaN(day)
-  ? LESSONS
-  : Array.from({ length: 8 }, (_, i) => LESSONS[(day * 8 + i) % LESSONS.length] as Lesson);
+/** `npm test` plays only these, unless LESSONS_OF_DAY=all is set. */
+const IN_EVERY_RUN = ['api-server-dies'];
+const isInEveryRun = (id: string): boolean =>
+  process.env['LESSONS_OF_DAY'] === 'all' || IN_EVERY_RUN.includes(id);
 
 const caption = (page: Page) => page.getByRole('region', { name: 'What happens and why' });
 const running = (page: Page) => page.locator('[data-step]');
@@ -43,8 +41,9 @@ const coveredBy = (thing: Locator): Promise<readonly string[]> =>
     });
   });
 
-for (const { id, texts, steps } of drawn) {
-  test(`the lesson ${id} is gone through by keyboard`, async ({ stage: page }) => {
+for (const { id, texts, steps } of LESSONS) {
+  const tag = isInEveryRun(id) ? [] : ['@full'];
+  test(`the lesson ${id} is gone through by keyboard`, { tag }, async ({ stage: page }) => {
     await page.keyboard.press('Control+k');
     await page.getByRole('combobox').fill(texts.en.title);
     await expect(page.getByRole('option', { name: texts.en.title }).first()).toBeVisible();

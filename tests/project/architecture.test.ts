@@ -42,6 +42,17 @@ test('finds a cycle between panels whose files form none', () => {
   ).toEqual([expect.stringContaining('ui/panels/faults → ui/panels/inspector → ui/panels/faults')]);
 });
 
+test('finds a unit test that loads the whole cluster', () => {
+  expect(
+    check({
+      'src/host/a.ts': "import '../engine/world/world.ts';",
+      'src/host/a.test.ts': "import './a.ts';",
+      'src/host/a.integration.test.ts': "import './a.ts';",
+      'tests/integration/a.test.ts': "import '../../src/host/a.ts';",
+    }),
+  ).toEqual([expect.stringContaining('must be named *.integration.test.ts: src/host/a.test.ts')]);
+});
+
 test('allows imports that follow the layers', () => {
   expect(
     check({

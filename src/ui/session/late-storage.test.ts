@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { testSize } from '../../base/testing/test-size.ts';
 import { streamSeed, WordStream } from '../../base/hashing/random-stream.ts';
 import type { Session } from './session.ts';
 import { kubectlCommandsOf, openPage } from './testing/open-page.ts';
@@ -190,7 +191,7 @@ async function putAway(
 }
 
 /** Whatever happens in whatever order: acts, late answers, pages that are closed, reloaded, killed, two at a time. */
-test.each(Array.from({ length: Number(process.env['SEEDS'] ?? 60) }, (_, i) => i + 1))(
+test.each(Array.from({ length: testSize('SEEDS', 20, 200) }, (_, i) => i + 1))(
   'no act is lost, none is doubled (seed %i)',
   async (seed) => {
     const roll = new WordStream(new Int32Array(streamSeed(seed, 'late-storage')), 0);

@@ -1,10 +1,11 @@
 import { describe, expect, test } from 'vitest';
+import { testSize } from '../../../src/base/testing/test-size.ts';
 import { BOOT_US, Monkey } from '../../../src/host/testing/monkey.ts';
 
-/** `MONKEY_SEEDS=500 MONKEY_ACTS=200 MONKEY_FROM=1000 npx vitest run src/host/monkey` plays for longer. */
-const SEEDS = Number(process.env['MONKEY_SEEDS'] ?? 6);
-const ACTS = Number(process.env['MONKEY_ACTS'] ?? 30);
-const FROM = Number(process.env['MONKEY_FROM'] ?? 1);
+/** `MONKEY_SEEDS=500 MONKEY_ACTS=200 MONKEY_FROM=1000 npx vitest run session/monkey` runs longer. */
+const SEEDS = testSize('MONKEY_SEEDS', 2, 6);
+const ACTS = testSize('MONKEY_ACTS', 30);
+const FROM = testSize('MONKEY_FROM', 1);
 
 /** What a failure needs to be told again. */
 function withStory<T>(monkey: Monkey, play: () => T): T {

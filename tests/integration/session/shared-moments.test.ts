@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { testSize } from '../../../src/base/testing/test-size.ts';
 import type { SessionRecord } from '../../../src/protocol/action.ts';
 import { encodeMomentHash, decodeMomentHash } from '../../../src/ui/storage/link/url-hash.ts';
 import { toMomentRecord } from '../../../src/ui/storage/link/moment-record.ts';
@@ -6,8 +7,8 @@ import { localProvenance } from '../../../src/ui/storage/link/run-fingerprint.ts
 import { SessionHost } from '../../../src/host/worker/session-host.ts';
 import { Monkey } from '../../../src/host/testing/monkey.ts';
 
-/** `MOMENTS=200 npx vitest run src/host/shared-moments` shares more of them. */
-const MOMENTS = Number(process.env['MOMENTS'] ?? 100);
+/** `MOMENTS=200 npx vitest run shared-moments` shares more of them. */
+const MOMENTS = testSize('MOMENTS', 20, 100);
 /** One session gives this many moments: each later one has more acts, more branches and more that was undone. */
 const EACH = 10;
 const STEPS = 3;

@@ -4,9 +4,9 @@ import { verdictOf } from '../../../lessons/format/measure.ts';
 import { answerProblems } from './testing/answer-problems.ts';
 import { runLesson } from './testing/run-lesson.ts';
 
-test.each(lessonFolders())(
+test.each(lessonFolders().map((folder) => [folder.split(/[/\\]/).at(-1), folder] as const))(
   '%s comes to its end by steps, with the answers that it explains',
-  async (folder) => {
+  async (_name, folder) => {
     const { lesson } = readLessonFolder(folder);
     // Another seed than the page's: other names, other lots, other delays.
     const run = await runLesson(lesson, 'step', { seed: 7 });

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { testSize } from '../../../base/testing/test-size.ts';
 import { streamSeed, WordStream } from '../../../base/hashing/random-stream.ts';
 import type { Action } from '../../../protocol/action.ts';
 import type { Fault } from '../../../protocol/fault.ts';
@@ -116,9 +117,9 @@ const LINES = [
   'heal',
 ];
 
-/** `STORY_SEEDS=200 STORY_ACTS=20 npx vitest run src/ui/narration/story/story.test.ts` tells more of them. */
-const SEEDS = Number(process.env['STORY_SEEDS'] ?? 4);
-const ACTS = Number(process.env['STORY_ACTS'] ?? 7);
+/** `STORY_SEEDS=200 STORY_ACTS=20 npx vitest run story/story` runs longer. */
+const SEEDS = testSize('STORY_SEEDS', 4, 12);
+const ACTS = testSize('STORY_ACTS', 7);
 
 /** Every sentence has its words in both languages, and its time. */
 function expectSound(storySteps: readonly StoryStep[]): void {

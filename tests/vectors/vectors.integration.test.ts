@@ -26,7 +26,7 @@ describe('npm run vectors', () => {
   const run = (...words: string[]) => {
     const { status, stdout, stderr } = spawnSync(
       process.execPath,
-      ['--import', 'tsx', 'scripts/check/vectors.ts', ...words],
+      ['--import', './scripts/check/strip-types.mjs', 'scripts/check/vectors.ts', ...words],
       { encoding: 'utf8' },
     );
     return { status, stdout, stderr };
