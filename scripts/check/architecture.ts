@@ -45,7 +45,8 @@ const packageOf = (path: string): string | undefined =>
 export const partOf = (path: string): string | undefined =>
   /^src\/(engine\/(?:control-plane|node|network|cli|addons\/[^/]+)\/[^/]+)\//.exec(path)?.[1];
 
-const addonOf = (path: string): string | undefined => /^src\/(engine\/addons\/[^/]+)\//.exec(path)?.[1];
+const addonOf = (path: string): string | undefined =>
+  /^src\/((?:engine|ui)\/addons\/[^/]+)\//.exec(path)?.[1];
 
 /** Panels, teaching tools and add-on views may use each other, but never in a cycle. */
 const featureOf = (path: string): string | undefined =>

@@ -25,6 +25,7 @@ test.each([
   ['engine/control-plane/etcd/raft/log/a.ts', '../../../apiserver/b.ts', 'no part may import another part'],
   ['engine/addons/logs/logstash/a.ts', '../elasticsearch/b.ts', 'no part may import another part'],
   ['engine/addons/logs/a.ts', '../dns/b.ts', 'no add-on may import another add-on'],
+  ['ui/addons/logs/panel/a.ts', '../../monitoring/b.ts', 'no add-on may import another add-on'],
   ['engine/node/kubelet/a.ts', '../../cli/kubectl/b.ts', 'engine/node must not import engine/cli'],
   ['ui/map/a.ts', '../../engine/sim/b.ts', 'ui/map must not import engine/sim'],
   ['kube/a.ts', './testing/b.ts', 'product code must not import test code'],
