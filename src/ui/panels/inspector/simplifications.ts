@@ -31,7 +31,7 @@ export const SIMPLIFICATIONS: readonly Simplification[] = [
     'sizes of entries are estimates',
     'https://etcd.io/docs/v3.6/learning/persistent-storage-files/',
   ),
-  entry('etcd.leases', 'etcd', 'Keep-alives of leases', 'https://etcd.io/docs/v3.6/learning/api/'),
+  entry('etcd.leases', 'etcd', 'Lease keep-alives', 'https://etcd.io/docs/v3.6/learning/api/'),
   entry('etcd.watches', 'etcd', 'Unsynced watchers', 'https://etcd.io/docs/v3.6/learning/api/'),
   entry(
     'apiserver.webhooks',
@@ -66,7 +66,7 @@ export const SIMPLIFICATIONS: readonly Simplification[] = [
   entry(
     'controllers.provisioner',
     'kube-controller-manager',
-    'the provisioner’s own Pods',
+    'own Pods',
     'https://v1-36.docs.kubernetes.io/docs/concepts/storage/dynamic-provisioning/',
   ),
   entry(
@@ -78,7 +78,7 @@ export const SIMPLIFICATIONS: readonly Simplification[] = [
   entry(
     'kubelet.eviction',
     'kubelet',
-    'how much of the disk',
+    'Disk usage per Pod',
     'https://v1-36.docs.kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/',
   ),
   entry(
@@ -120,7 +120,7 @@ export const SIMPLIFICATIONS: readonly Simplification[] = [
   entry(
     'proxy.metrics',
     'kube-proxy',
-    'of the metrics only those that its state tells are served',
+    'Metrics that cannot be derived from the current state',
     'https://v1-36.docs.kubernetes.io/docs/reference/networking/virtual-ips/',
   ),
   entry(
