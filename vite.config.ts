@@ -6,7 +6,8 @@ import { contentSecurityPolicy } from './scripts/build/content-security-policy.t
 import { writeDescriptions } from './scripts/generate/descriptions.ts';
 import { initialChunksPlugin } from './scripts/build/initial-chunks.ts';
 import { lessonPlugin } from './scripts/build/lesson-files.ts';
-import { releaseOnly } from './scripts/build/release-only.ts';
+import { LicenseNotices } from './scripts/build/license-notices.ts';
+import { releasePlugin } from './scripts/build/release-plugin.ts';
 import { serviceWorker } from './scripts/build/service-worker.ts';
 
 /** The policy as the head's first element, for hosts that cannot set headers. Not in dev: there Vite writes inline scripts. */
@@ -35,15 +36,25 @@ const descriptionsLater: Plugin = {
 /** What the worker begins without. */
 const LATER = join(import.meta.dirname, 'src/engine/world/lazy-modules.ts');
 
+const notices = new LicenseNotices();
+
 writeDescriptions();
 
 /** xterm, CodeMirror and yaml come by dynamic import, each in a chunk of its own; `npm run bench -- --only bundle` weighs the rest. */
 export default defineConfig({
   base: './',
-  plugins: [react(), policyTag, initialChunksPlugin, lessonPlugin, releaseOnly, serviceWorker],
+  plugins: [
+    react(),
+    policyTag,
+    initialChunksPlugin,
+    lessonPlugin,
+    releasePlugin(),
+    notices.emit(),
+    serviceWorker,
+  ],
   worker: {
     format: 'es',
-    plugins: () => [releaseOnly, descriptionsLater, lazyModulesPlugin(LATER)],
+    plugins: () => [notices.collect(), descriptionsLater, lazyModulesPlugin(LATER)],
     rolldownOptions: {
       output: {
         chunkFileNames: 'assets/engine-[name]-[hash].js',

@@ -1,5 +1,6 @@
 import { defineConfig } from 'vitest/config';
 import { lessonPlugin } from './scripts/build/lesson-files.ts';
+import { releasePlugin } from './scripts/build/release-plugin.ts';
 import { workerCount } from './scripts/check/worker-count.ts';
 import { writeDescriptions } from './scripts/generate/descriptions.ts';
 
@@ -17,7 +18,7 @@ const LOADED_BY_NODE = process.argv.includes('run')
   : [];
 
 export default defineConfig({
-  plugins: [lessonPlugin],
+  plugins: [lessonPlugin, releasePlugin()],
   test: {
     projects: [
       {

@@ -3,8 +3,9 @@ import { join } from 'node:path';
 import react from '@vitejs/plugin-react';
 import { build, normalizePath, type Plugin, type Rolldown } from 'vite';
 import { lessonPlugin } from './lesson-files.ts';
+import { LicenseNotices } from './license-notices.ts';
 import { offlinePage } from './offline-page.ts';
-import { releaseOnly } from './release-only.ts';
+import { releasePlugin } from './release-plugin.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const APP = join(ROOT, 'src/app');
@@ -26,14 +27,14 @@ interface Bundle {
   readonly style: string;
 }
 
-/** One classic script of a program and all that it would load later, with pictures and fonts in it. */
-async function bundle(entry: string): Promise<Bundle> {
+/** Bundles an entry point into one classic script, with its lazy chunks, images and fonts inlined. */
+async function bundle(entry: string, notices: LicenseNotices): Promise<Bundle> {
   const result = await build({
     root: ROOT,
     configFile: false,
     logLevel: 'error',
     publicDir: false,
-    plugins: [react(), ownEngine, lessonPlugin, releaseOnly],
+    plugins: [react(), ownEngine, lessonPlugin, releasePlugin(), notices.collect()],
     build: {
       write: false,
       target: 'es2023',
@@ -56,12 +57,13 @@ async function bundle(entry: string): Promise<Bundle> {
 }
 
 /** The worker's whole program, as it is shipped. */
-export const buildEngine = async (): Promise<string> => (await bundle('src/host/worker/worker.ts')).script;
+export const buildEngine = async (notices = new LicenseNotices()): Promise<string> =>
+  (await bundle('src/host/worker/worker.ts', notices)).script;
 
-/** The whole product as one HTML file that a browser opens from a folder. */
-export async function buildOfflinePage(): Promise<string> {
-  const engine = await buildEngine();
-  const { script, style } = await bundle('src/app/main.tsx');
+/** Builds the whole product as one HTML file, and records the bundled packages in `notices`. */
+export async function buildOfflinePage(notices: LicenseNotices): Promise<string> {
+  const engine = await buildEngine(notices);
+  const { script, style } = await bundle('src/app/main.tsx', notices);
   return offlinePage({
     html: read('index.html'),
     page: script,

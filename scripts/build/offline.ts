@@ -10,6 +10,7 @@ import { unzipSync, zipSync } from 'fflate';
 import { parseCommandLine } from '../../src/host/node/command-line.ts';
 import { RELEASE } from '../../src/protocol/release.ts';
 import { ALL_BROWSERS, browsersNamed } from '../browser/browser-kinds.ts';
+import { LicenseNotices, NOTICES_FILE } from './license-notices.ts';
 import { buildOfflinePage } from './offline-build.ts';
 import { smokeTestIn } from './offline-smoke.ts';
 
@@ -28,14 +29,17 @@ Kube Orrery ${RELEASE}：在浏览器标签页里运行的 Kubernetes 模型。
 你的操作会保存在浏览器里；如果浏览器不允许为本地文件保存数据，页面上会有说明。
 `;
 
-/** Writes the zip and gives its size in bytes. */
+/** Writes the zip and returns its size in bytes. */
 export async function writeOfflineZip(file: string): Promise<number> {
-  // Windows' older editors need the mark at the beginning to know the characters.
+  // Older Windows editors need the byte order mark to detect UTF-8.
   const readme = `\uFEFF${README}`.replaceAll('\n', '\r\n');
+  const notices = new LicenseNotices();
+  const page = await buildOfflinePage(notices);
   const zip = zipSync({
-    'index.html': Buffer.from(await buildOfflinePage()),
+    'index.html': Buffer.from(page),
     'README.txt': Buffer.from(readme),
     'LICENSE.txt': read('LICENSE'),
+    [NOTICES_FILE]: Buffer.from(notices.text()),
   });
   writeFileSync(file, zip);
   return zip.length;

@@ -1,29 +1,22 @@
-/** Makes what an installed package needs and a checkout does not: the built page and the command, in JavaScript that needs nothing but Node. */
-import { chmodSync } from 'node:fs';
+/** Builds the contents of the npm package: the page in dist/ and the bundled command in bin/cli/. */
 import { join } from 'node:path';
 import { build } from 'vite';
 import { buildIfStale } from '../cli/serve.ts';
-
-const ROOT = join(import.meta.dirname, '../..');
+import { LicenseNotices } from './license-notices.ts';
 
 buildIfStale();
 await build({
-  root: ROOT,
+  root: join(import.meta.dirname, '../..'),
   configFile: false,
   logLevel: 'warn',
   publicDir: false,
+  plugins: [new LicenseNotices().emit()],
   ssr: { noExternal: true },
   build: {
     ssr: 'scripts/cli/command.ts',
-    outDir: 'bin',
+    // As deep as scripts/cli, so that serve.ts finds dist/ by the same relative path.
+    outDir: 'bin/cli',
     target: 'node20',
-    rolldownOptions: {
-      output: {
-        entryFileNames: 'kube-orrery.js',
-        chunkFileNames: '[name].js',
-        banner: '#!/usr/bin/env node',
-      },
-    },
+    rolldownOptions: { output: { entryFileNames: '[name].js', chunkFileNames: '[name].js' } },
   },
 });
-chmodSync(join(ROOT, 'bin/kube-orrery.js'), 0o755);

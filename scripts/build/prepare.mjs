@@ -1,20 +1,59 @@
 /**
- * npm runs this after every `npm install` in a checkout, and before the package is packed or installed from git. Only a package needs the page and the
- * command built: a checkout builds when it is started, and gets the files that are made of installed packages. Plain JavaScript, since a checkout may be
- * installed without its tools.
+ * npm's `prepare` script. In a checkout it only generates the API descriptions. Before the package is packed
+ * or installed from Git, it also builds the page and the command. It is plain JavaScript because it can run
+ * before any tool is installed.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import { relative } from 'node:path';
+import { existsSync, lstatSync, mkdirSync, realpathSync, unlinkSync } from 'node:fs';
+import { isAbsolute, join, relative } from 'node:path';
 
-const { npm_command: command = '', INIT_CWD: startedIn = '', npm_config_global: isGlobal } = process.env;
-const isInside = !relative(process.cwd(), startedIn || '..').startsWith('..');
-const isCheckout = ['install', 'ci', 'update', 'uninstall'].includes(command) && isInside && isGlobal !== 'true';
+const TSX = 'node_modules/tsx/dist/cli.mjs';
+const { env } = process;
 
-const tsx = 'node_modules/tsx/dist/cli.mjs';
+const isGlobal = env.npm_config_global === 'true' || env.npm_config_location === 'global';
+const startedIn = relative(process.cwd(), env.INIT_CWD || '..');
+// On Windows, the path to another drive is absolute.
+const startedInside = !startedIn.startsWith('..') && !isAbsolute(startedIn);
+const isCheckout =
+  ['install', 'ci', 'update', 'uninstall'].includes(env.npm_command ?? '') && startedInside && !isGlobal;
 
-if (!isCheckout || existsSync(tsx)) {
-  const script = isCheckout ? 'scripts/generate/descriptions.ts' : 'scripts/build/package.ts';
-  const { status } = spawnSync(process.execPath, [tsx, script], { stdio: 'inherit' });
-  process.exitCode = status ?? 1;
+/**
+ * To install from Git, npm clones the repository, runs a nested `npm install` in the clone with this variable
+ * set, and then runs `prepare` once more before it packs the clone.
+ */
+const isNestedInstall = env._PACOTE_NO_PREPARE_ !== undefined && startedInside;
+
+if (isNestedInstall && isGlobal) removeLinkToClone();
+else if (isCheckout) {
+  if (existsSync(TSX)) node(TSX, 'scripts/generate/descriptions.ts');
+} else {
+  if (!existsSync(TSX)) installTools();
+  node(TSX, 'scripts/generate/descriptions.ts');
+  node(TSX, 'scripts/build/package.ts');
+}
+
+/**
+ * The nested install inherits `--global`, so it installs no dependencies and replaces the package's global
+ * folder with a link to the clone. npm would unpack through that link and then delete the clone.
+ */
+function removeLinkToClone() {
+  const modules = process.platform === 'win32' ? 'node_modules' : 'lib/node_modules';
+  const folder = join(env.npm_config_global_prefix ?? '', modules, env.npm_package_name ?? '');
+  const isLink = lstatSync(folder, { throwIfNoEntry: false })?.isSymbolicLink() === true;
+  if (!isLink || realpathSync(folder) !== realpathSync('.')) return;
+  unlinkSync(folder);
+  mkdirSync(folder);
+}
+
+/** The flags override the settings that the calling npm passes down in the environment. */
+function installTools() {
+  const local = ['--global=false', '--location=project', `--prefix=${process.cwd()}`, '--dry-run=false'];
+  const complete = ['--include=dev', '--include=optional'];
+  node(env.npm_execpath ?? '', 'ci', ...local, ...complete, '--ignore-scripts', '--no-audit', '--no-fund');
+}
+
+/** Output goes to stderr, so that the output of `npm pack --json` stays valid. */
+function node(...args) {
+  const { status } = spawnSync(process.execPath, args, { stdio: ['ignore', 2, 2] });
+  if (status !== 0) process.exit(status ?? 1);
 }

@@ -22,16 +22,25 @@ const TYPES: Readonly<Record<string, string>> = {
   '.css': 'text/css; charset=utf-8',
   '.json': 'application/json',
   '.lesson': 'text/plain; charset=utf-8',
+  '.txt': 'text/plain; charset=utf-8',
   '.svg': 'image/svg+xml',
   '.png': 'image/png',
   '.woff2': 'font/woff2',
   '.webmanifest': 'application/manifest+json',
 };
 
-/** Builds `dist` when it is missing or older than what it is made from. */
+/** Builds `dist` when it is missing or older than its sources. */
 export function buildIfStale(): void {
   const builtAtMs = existsSync(INDEX) ? statSync(INDEX).mtimeMs : 0;
-  const sources = ['src', 'public', 'index.html', 'vite.config.ts', 'package-lock.json'];
+  const sources = [
+    'src',
+    'public',
+    'index.html',
+    'vite.config.ts',
+    'scripts/build',
+    'package.json',
+    'package-lock.json',
+  ];
   if (builtAtMs > Math.max(...sources.map((name) => newestMs(join(ROOT, name))))) return;
   execFileSync(
     process.execPath,

@@ -1,89 +1,107 @@
-import { execFile, execFileSync, spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+/** Installs the package in each documented way, always into a temporary folder, and uses its command. */
+import { execFile, spawn } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
+import manifest from '../../package.json' with { type: 'json' };
 import { waitForWorld } from '../../scripts/browser/moments.ts';
+import { NOTICES_FILE } from '../../scripts/build/license-notices.ts';
+import { expectCurrentRelease, shareLink } from './support/share.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
-const SCENARIO = join(ROOT, 'src/engine/world/scenarios/first-pod.yaml');
-const run = promisify(execFile);
+const SIM_ARGS = [join(ROOT, 'src/engine/world/scenarios/first-pod.yaml'), '--seed', '42'];
 
-/** Outside the checkout, so that nothing of it can be found by walking up. */
-const place = mkdtempSync(join(tmpdir(), 'orrery-installed-'));
-test.afterAll(() => rmSync(place, { recursive: true, force: true }));
+// One worker runs these tests in order, so that they share the tarball and only one of them writes to bin/.
+test.describe.configure({ mode: 'default', timeout: 900_000 });
 
-async function tarball(): Promise<string> {
-  await run('npm', ['pack', '--pack-destination', place], { cwd: ROOT });
-  return join(place, readdirSync(place).find((name) => name.endsWith('.tgz')) ?? '');
+/** Outside the checkout, so that Node cannot find the checkout's packages in a parent folder. */
+let temp = '';
+test.beforeAll(() => {
+  temp = mkdtempSync(join(tmpdir(), 'orrery-installed-'));
+});
+test.afterAll(() => rmSync(temp, { recursive: true, force: true }));
+
+async function run(program: string, args: readonly string[], cwd = temp): Promise<string> {
+  const { stdout } = await promisify(execFile)(program, args, { cwd, maxBuffer: 1e8 });
+  return stdout.trimEnd();
 }
 
-/** A repository of the checkout as it is now, committed or not; the checkout's own is not touched. */
-async function repository(): Promise<string> {
-  const folder = join(place, 'repository');
-  const git = (...words: readonly string[]) =>
-    run('git', [
-      '--git-dir',
-      folder,
-      '--work-tree',
-      ROOT,
-      '-c',
-      'user.name=t',
-      '-c',
-      'user.email=t@localhost',
-      ...words,
-    ]);
+function once<T>(compute: () => Promise<T>): () => Promise<T> {
+  let result: Promise<T> | undefined;
+  return () => (result ??= compute());
+}
+
+const tarball = once(async () => {
+  const output = await run('npm', ['pack', '--json', '--pack-destination', temp], ROOT);
+  const [{ filename }] = JSON.parse(output) as [{ filename: string }];
+  return join(temp, filename);
+});
+
+/** A new repository with the working tree as it is, including uncommitted changes. */
+const gitUrl = once(async () => {
+  const folder = join(temp, 'repository');
+  const author = ['-c', 'user.name=test', '-c', 'user.email=test@localhost'];
+  const git = (...args: string[]) =>
+    run('git', ['--git-dir', folder, '--work-tree', ROOT, ...author, ...args]);
   await run('git', ['init', '--quiet', '--bare', folder]);
   await git('add', '--all');
-  await git('commit', '--quiet', '--no-verify', '-m', 'as it is');
-  return `git+file://${folder}`;
-}
+  await git('commit', '--quiet', '--no-verify', '--no-gpg-sign', '-m', 'snapshot');
+  return `git+${pathToFileURL(folder).href}`;
+});
 
-/** Installs it into an empty folder and answers the path of the command. What npm has in its cache is not fetched again. */
-async function install(name: string, source: string): Promise<string> {
-  const folder = join(place, name);
-  mkdirSync(folder);
+const lastLine = (text: string) => text.split('\n').at(-1);
+const expectedHash = once(async () =>
+  lastLine(await run(process.execPath, ['--import', 'tsx', 'src/host/node/sim.ts', ...SIM_ARGS], ROOT)),
+);
+
+async function install(source: string, scope: 'local' | 'global') {
+  const folder = mkdtempSync(join(temp, `${scope}-`));
+  const args = ['install', '--prefer-offline', '--no-audit', '--no-fund', source];
+  if (scope === 'global') {
+    await run('npm', [...args, '--global', '--prefix', folder]);
+    return { modules: join(folder, 'lib/node_modules'), command: join(folder, 'bin/kube-orrery') };
+  }
   writeFileSync(join(folder, 'package.json'), '{"private": true}\n');
-  await run('npm', ['install', '--prefer-offline', '--no-audit', '--no-fund', source], { cwd: folder });
-  expect(readdirSync(join(folder, 'node_modules')).filter((entry) => !entry.startsWith('.'))).toEqual([
-    'kube-orrery',
-  ]);
-  return join(folder, 'node_modules/.bin/kube-orrery');
+  await run('npm', args, folder);
+  return { modules: join(folder, 'node_modules'), command: join(folder, 'node_modules/.bin/kube-orrery') };
 }
 
-function hashOf(command: string, ...words: readonly string[]): string {
-  const printed = execFileSync(command, [...words, SCENARIO, '--seed', '42'], {
-    cwd: place,
-    encoding: 'utf8',
-    maxBuffer: 1e8,
-  });
-  return printed.trimEnd().split('\n').at(-1) ?? '';
-}
+// An install from Git downloads the build tools and builds the page.
+for (const [name, source, tag] of [
+  ['a tarball', tarball, []],
+  ['a Git URL', gitUrl, ['@full']],
+] as const)
+  for (const scope of ['local', 'global'] as const)
+    test(`a ${scope} install from ${name} serves the page and runs scenarios`, { tag: [...tag] }, async ({
+      page,
+    }) => {
+      const { modules, command } = await install(await source(), scope);
+      expect(readdirSync(modules).filter((entry) => !entry.startsWith('.'))).toEqual(['kube-orrery']);
+      const notices = (folder: string) =>
+        readFileSync(join(modules, 'kube-orrery', folder, NOTICES_FILE), 'utf8');
+      expect(notices('bin/cli')).toMatch(/^ws \d/m);
+      // One package each from the page, the worker and the fonts.
+      for (const bundled of ['react', 're2js', '@fontsource-variable/inter'])
+        expect(notices('dist')).toMatch(new RegExp(`^${bundled} \\d`, 'm'));
 
-for (const [name, source] of [
-  ['a packed package', tarball],
-  ['a git address', repository],
-] as const) {
-  test(`installed from ${name} it serves the page and runs scenarios`, async ({ page }) => {
-    test.setTimeout(240_000);
-    const command = await install(name.replaceAll(' ', '-'), await source());
-    const here = hashOf(
-      process.execPath,
-      join(ROOT, 'node_modules/tsx/dist/cli.mjs'),
-      join(ROOT, 'src/host/node/sim.ts'),
-    );
-    expect(here).toMatch(/^hash [0-9a-f]{16}$/);
-    expect(hashOf(command, 'sim')).toBe(here);
+      expect(await run(command, ['--version'])).toBe(manifest.version);
+      const hash = lastLine(await run(command, ['sim', ...SIM_ARGS]));
+      expect(hash).toMatch(/^hash [0-9a-f]{16}$/);
+      expect(hash).toBe(await expectedHash());
 
-    const server = spawn(command, ['--port', '0'], { cwd: place, stdio: ['ignore', 'pipe', 'inherit'] });
-    try {
-      const [said] = (await server.stdout.take(1).toArray()) as Buffer[];
-      await page.goto(/http:\S+/.exec(String(said))?.[0] ?? '');
-      await waitForWorld(page);
-      await expect(page.getByRole('button', { name: 'Run your first Pod' }).first()).toBeVisible();
-    } finally {
-      server.kill();
-    }
-  });
-}
+      const server = spawn(command, ['--port', '0'], { cwd: temp, stdio: ['ignore', 'pipe', 'inherit'] });
+      try {
+        const [output] = (await server.stdout.take(1).toArray()) as Buffer[];
+        await page.goto(/http:\S+/.exec(String(output))?.[0] ?? '');
+        await waitForWorld(page);
+        await expect(page.getByRole('button', { name: 'Run your first Pod' }).first()).toBeVisible();
+        await expectCurrentRelease(await shareLink(page));
+        // An open page would log an error when its server stops.
+        await page.close();
+      } finally {
+        server.kill();
+      }
+    });

@@ -1,9 +1,11 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
+import { NOTICES_FILE } from '../../scripts/build/license-notices.ts';
 import { withUnpacked, writeOfflineZip } from '../../scripts/build/offline.ts';
 import { waitForWorld } from '../../scripts/browser/moments.ts';
+import { expectCurrentRelease, shareLink } from './support/share.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 test.use({ serviceWorkers: 'allow' });
@@ -45,6 +47,8 @@ test('without a network the first Pod runs, after one visit and from a folder', 
       await page.goto(address);
       await playFirstPod(page);
       await runAddOn(page);
+      await expectCurrentRelease(await shareLink(page));
+      expect(readFileSync(new URL(NOTICES_FILE, address), 'utf8')).toMatch(/^react \d/m);
     });
   } finally {
     rmSync(folder, { recursive: true, force: true });

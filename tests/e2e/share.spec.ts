@@ -1,15 +1,8 @@
 import type { Browser, Page } from '@playwright/test';
 import { computeFirstPodLifecycle, waitForWorld } from '../../scripts/browser/moments.ts';
+import { shareLink } from './support/share.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { actionCount, expectActionCount, advanceBy, goToInstant, hashesAt, nowUs } from './support/time.ts';
-
-/** Opens the sheet as a person finds it, and answers the address in it. */
-async function share(page: Page): Promise<string> {
-  await page.evaluate(() => window.__orrery.set({ overlay: 'share' }));
-  const field = page.getByRole('textbox', { name: /^(Address of this moment|这一刻的地址)$/ });
-  await expect(field).toHaveValue(/#v1\./);
-  return field.inputValue();
-}
 
 /** An address in a profile that has never seen the page. */
 async function elsewhere(browser: Browser, address: string): Promise<Page> {
@@ -34,7 +27,7 @@ test('a shared moment opens in a fresh profile in the same state', async ({ stag
   await expectActionCount(page, 2);
   await advanceBy(page, 1_234_567);
   await page.evaluate(() => window.__orrery.set({ depth: 3, locale: 'zh-CN' }));
-  const address = await share(page);
+  const address = await shareLink(page);
   await expect(page.getByRole('dialog')).toContainText('共 2 步操作');
   const atUs = await nowUs(page);
 
@@ -67,7 +60,7 @@ test('an address pasted into an open tab opens, and the own session is one click
 }) => {
   await computeFirstPodLifecycle(page);
   const firstUs = await nowUs(page);
-  const address = await share(page);
+  const address = await shareLink(page);
   await page.keyboard.press('Escape');
   await page.evaluate(() => void window.__orrery.kubectl('kubectl run own --image=nginx:1.27'));
   await expectActionCount(page, 2);
@@ -87,7 +80,7 @@ test('an address that lost its end says so, shows what could be read, and harms 
 }) => {
   await computeFirstPodLifecycle(page);
   await goToInstant(page, 15_000_000);
-  const address = await share(page);
+  const address = await shareLink(page);
   await page.keyboard.press('Escape');
   await page.evaluate(
     (hash) => {
@@ -103,5 +96,5 @@ test('an address that lost its end says so, shows what could be read, and harms 
   await page.keyboard.press('Escape');
   await expect(sheet).toBeHidden();
   expect(await actionCount(page)).toBe(1);
-  await share(page);
+  await shareLink(page);
 });

@@ -1,7 +1,6 @@
 import { BOOT_UNTIL_US, DEFAULT_WORLD } from '../../protocol/default-world.ts';
 import { type Action, type SessionRecord, type SessionStep, stepsOf } from '../../protocol/action.ts';
 import type { Command } from '../../protocol/command.ts';
-import { RELEASE } from '../../protocol/release.ts';
 import type { Text } from '../../protocol/text.ts';
 import type { TraceUpdate, Update } from '../../protocol/update.ts';
 import { describeEvent } from '../../engine/inspect/event-detail.ts';
@@ -143,7 +142,7 @@ export class SessionHost {
         return this.post({ kind: 'logs', id, answer });
       }
       case 'record': {
-        const record = { version: 1, release: RELEASE, ...this.world, journal: timeline.journal } as const;
+        const record = { version: 1, ...this.world, journal: timeline.journal } as const;
         return this.post({ kind: 'record', id, record });
       }
       case 'misbehave':
