@@ -77,7 +77,9 @@ for (const locale of ['en', 'zh-CN'] as const) {
   });
 }
 
-test('no step of the first Pod shows a word without a translation', async ({ stage: page }) => {
+test('no step of the first Pod shows a word without a translation', { tag: '@full' }, async ({
+  stage: page,
+}) => {
   await computeFirstPodLifecycle(page);
   await page.evaluate(() => {
     window.__orrery.playhead.step(1, 'storyStep');

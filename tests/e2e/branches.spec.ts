@@ -23,9 +23,9 @@ async function twoFutures(page: Page): Promise<number> {
   return endUs;
 }
 
-test('a reload brings back every branch with its name, the current one, and the instant', async ({
-  stage: page,
-}) => {
+test('a reload brings back every branch with its name, the current one, and the instant', {
+  tag: '@full',
+}, async ({ stage: page }) => {
   const endUs = await twoFutures(page);
   await branchButton(page).click();
   await page.getByRole('menuitem', { name: 'Rename this branch …' }).click();
@@ -95,7 +95,7 @@ test('two branches side by side: in step, what differs ringed, counted and marke
   await expect(branchButton(page)).toContainText('1 of 2');
 });
 
-test('a fault on one of two branches says what it does there', async ({ stage: page }) => {
+test('a fault on one of two branches says what it does there', { tag: '@full' }, async ({ stage: page }) => {
   await computeFirstPodLifecycle(page);
   const actedUs = await nowUs(page);
   await goToInstant(page, actedUs + 9_000_000);

@@ -26,9 +26,9 @@ async function withPod(page: Page): Promise<string> {
   return nodeOf(page, 'web');
 }
 
-test('on the Story map a node is switched off by one click, and the count of faults opens their list', async ({
-  stage: page,
-}) => {
+test('on the Story map a node is switched off by one click, and the count of faults opens their list', {
+  tag: '@full',
+}, async ({ stage: page }) => {
   const node = await withPod(page);
   await depth(page, 'Story');
   await page.evaluate(() => window.__orrery.playhead.pause());
@@ -102,9 +102,9 @@ test('one menu has everything that can be broken, and finds it by its words', as
   await expect(page.getByRole('group', { name: 'Faults', exact: true })).toContainText('cut');
 });
 
-test('a machine that is switched off takes its etcd member along, in the inspector and from inside', async ({
-  stage: page,
-}) => {
+test('a machine that is switched off takes its etcd member along, in the inspector and from inside', {
+  tag: '@full',
+}, async ({ stage: page }) => {
   await depth(page, 'Components');
   await page.evaluate(() =>
     window.__orrery.act({ kind: 'fault', fault: { kind: 'power-off', machine: 'cp-3' } }),
@@ -119,9 +119,9 @@ test('a machine that is switched off takes its etcd member along, in the inspect
   await expect(inside).toContainText('2 of 3');
 });
 
-test('the chapters of a run say what came of it, and promise nothing that cannot come', async ({
-  stage: page,
-}) => {
+test('the chapters of a run say what came of it, and promise nothing that cannot come', {
+  tag: '@full',
+}, async ({ stage: page }) => {
   const node = await withPod(page);
   await depth(page, 'Story');
   const chapters = page.getByRole('list', { name: 'Chapters' });
@@ -136,9 +136,9 @@ test('the chapters of a run say what came of it, and promise nothing that cannot
   await expect(chapters.getByRole('listitem')).toHaveText([/earlier/, 'You stepped in']);
 });
 
-test('Next step leads from a silent node to the Pod that takes the place of its own', async ({
-  stage: page,
-}) => {
+test('Next step leads from a silent node to the Pod that takes the place of its own', {
+  tag: '@full',
+}, async ({ stage: page }) => {
   const line = 'kubectl create deployment shop --image=nginx:1.27 --replicas=3';
   await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 8_000_000);
   await page.evaluate(() =>

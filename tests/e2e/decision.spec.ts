@@ -90,9 +90,9 @@ test('a decision is guessed, walked to the binding and back, and made again with
   await expect(row('node-1')).toContainText('4 free, 2 asked');
 });
 
-test('a Pod that fits nowhere has no scores, but the sentence of its Event and what it waits for', async ({
-  stage: page,
-}) => {
+test('a Pod that fits nowhere has no scores, but the sentence of its Event and what it waits for', {
+  tag: '@full',
+}, async ({ stage: page }) => {
   await lookInside(page, '5');
   const steps = await walk(page, 'PageDown', 'decision.waits.what');
   expect(steps.filter((step) => step.startsWith('decision.score'))).toEqual([]);

@@ -71,9 +71,9 @@ test('the same journal gives the same hashes in Chromium and in Node, straight t
   expect(hashesInNode(journal.slice(1), [endUs])).not.toEqual([inChromium[0]]);
 });
 
-test('a scenario has one hash on the command line and in the page, and another with another seed', async ({
-  stage: page,
-}) => {
+test('a scenario has one hash on the command line and in the page, and another with another seed', {
+  tag: '@full',
+}, async ({ stage: page }) => {
   const sim = (seed: number): string => {
     const file = join(ROOT, 'src/engine/world/scenarios/first-pod.yaml');
     const words = [

@@ -67,9 +67,9 @@ test('one etcd member cut off: writes commit; two: they wait until one comes bac
   await expect(page.getByRole('button', { name: /^\d faults?/ })).toHaveCount(0);
 });
 
-test('a crashed kube-apiserver is not missed; without the load balancer kubectl prints its error, and healed nothing is lost', async ({
-  stage: page,
-}) => {
+test('a crashed kube-apiserver is not missed; without the load balancer kubectl prints its error, and healed nothing is lost', {
+  tag: '@full',
+}, async ({ stage: page }) => {
   await playAtMaxSpeed(page);
   expect(await runInTerminal(page, LINE)).toBe('pod/web created');
   await advanceBy(page, 8_000_000);
@@ -85,7 +85,9 @@ test('a crashed kube-apiserver is not missed; without the load balancer kubectl 
   expect(await runInTerminal(page, 'kubectl get pods')).toMatch(/\nweb +1\/1 +Running/);
 });
 
-test('a Pod bound to a node whose kubelet is dead never starts', async ({ stage: page }) => {
+test('a Pod bound to a node whose kubelet is dead never starts', { tag: '@full' }, async ({
+  stage: page,
+}) => {
   await playAtMaxSpeed(page);
   const nodes = ['node-1', 'node-2', 'node-3'];
   for (const node of nodes) await breakPart(page, `kubelet ${node}`, `Crash kubelet ${node}`);
@@ -104,7 +106,9 @@ test('a Pod bound to a node whose kubelet is dead never starts', async ({ stage:
   expect(await phaseOf(page, 'web')).toBe('Running');
 });
 
-test('a message on its way can be dropped by keyboard, and undo brings it back', async ({ stage: page }) => {
+test('a message on its way can be dropped by keyboard, and undo brings it back', { tag: '@full' }, async ({
+  stage: page,
+}) => {
   await computeFirstPodLifecycle(page);
   await goTo(page, { where: { kind: 'hop', verb: 'POST', from: 'kubectl' }, at: 0.5, select: true });
   const placeUs = await nowUs(page);
@@ -133,7 +137,9 @@ test('a message on its way can be dropped by keyboard, and undo brings it back',
   expect(await phaseOf(page, 'web')).toBe('Pending');
 });
 
-test('a link is cut by its own menu, and faults are part of the hash', async ({ stage: page }) => {
+test('a link is cut by its own menu, and faults are part of the hash', { tag: '@full' }, async ({
+  stage: page,
+}) => {
   await page.evaluate(() => window.__orrery.playhead.pause());
   const placeUs = await nowUs(page);
   await page.getByRole('button', { name: 'Raft from etcd-1 to etcd-2' }).focus();

@@ -54,7 +54,7 @@ test('the whole first Pod needs no mouse', async ({ stage: page }) => {
   expect((await hashesAt(page, [endUs]))[0]).toEqual(there);
 });
 
-test('Space plays, also right after a click on another button', async ({ stage: page }) => {
+test('Space plays, also right after a click on another button', { tag: '@full' }, async ({ stage: page }) => {
   await computeFirstPodLifecycle(page);
   await page.getByRole('button', { name: 'Next step' }).click();
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
@@ -62,9 +62,9 @@ test('Space plays, also right after a click on another button', async ({ stage: 
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
 });
 
-test('the black key of a clicker hides the page, and any key brings it back without a step', async ({
-  stage: page,
-}) => {
+test('the black key of a clicker hides the page, and any key brings it back without a step', {
+  tag: '@full',
+}, async ({ stage: page }) => {
   await computeFirstPodLifecycle(page);
   const beforeUs = await nowUs(page);
   const black = page.getByRole('button', { name: 'Back to the page' });
@@ -79,7 +79,9 @@ test('the black key of a clicker hides the page, and any key brings it back with
   await expect(black).toBeVisible();
 });
 
-test('arrows go by message, with Shift by step, and J and L go by bookmarks', async ({ stage: page }) => {
+test('arrows go by message, with Shift by step, and J and L go by bookmarks', { tag: '@full' }, async ({
+  stage: page,
+}) => {
   await computeFirstPodLifecycle(page);
   await goTo(page, { where: { kind: 'hop', verb: 'POST', from: 'kubectl' }, at: 0.5 });
   const placeUs = await nowUs(page);
@@ -99,7 +101,7 @@ test('arrows go by message, with Shift by step, and J and L go by bookmarks', as
   expect(await nowUs(page)).toBeGreaterThan(markUs);
 });
 
-test('arrows walk along the wires to a message, Enter inspects it, Escape goes up', async ({
+test('arrows walk along the wires to a message, Enter inspects it, Escape goes up', { tag: '@full' }, async ({
   stage: page,
 }) => {
   await computeFirstPodLifecycle(page);
@@ -118,7 +120,9 @@ test('arrows walk along the wires to a message, Enter inspects it, Escape goes u
   await expect(inspector).toHaveCount(0);
 });
 
-test('the palette opens the scheduler and etcd from inside, Escape closes them', async ({ stage: page }) => {
+test('the palette opens the scheduler and etcd from inside, Escape closes them', { tag: '@full' }, async ({
+  stage: page,
+}) => {
   await computeFirstPodLifecycle(page);
   await goTo(page, { where: { kind: 'phase', chart: 'binding-cycle' }, at: 0 });
   const xray = page.getByRole('region', { name: /^Inside / });

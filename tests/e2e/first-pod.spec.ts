@@ -49,7 +49,9 @@ test('one click leads from an empty cluster to a running Pod', async ({ page }) 
   expect(await nowUs(page)).toBe(latestUs);
 });
 
-test('the Pods table says what kubectl get pods prints at the same instant', async ({ stage: page }) => {
+test('the Pods table says what kubectl get pods prints at the same instant', { tag: '@full' }, async ({
+  stage: page,
+}) => {
   await computeFirstPodLifecycle(page);
   // In the middle of a second, so that no age turns between the question and the answer.
   await goToInstant(page, Math.floor((await nowUs(page)) / 1_000_000) * 1_000_000 + 8_300_000);
@@ -64,7 +66,7 @@ test('the Pods table says what kubectl get pods prints at the same instant', asy
   }
 });
 
-test('stepping back to the start and forward again leads through the same states', async ({
+test('stepping back to the start and forward again leads through the same states', { tag: '@full' }, async ({
   stage: page,
 }) => {
   await computeFirstPodLifecycle(page);
@@ -91,7 +93,9 @@ test('stepping back to the start and forward again leads through the same states
   expect(new Set(hashesBack.map((entry) => entry.stateHash)).size).toBeGreaterThan(10);
 });
 
-test('one press forward and one back is the same place, by message and by step', async ({ stage: page }) => {
+test('one press forward and one back is the same place, by message and by step', { tag: '@full' }, async ({
+  stage: page,
+}) => {
   await computeFirstPodLifecycle(page);
   await goTo(page, POST);
   const placeUs = await nowUs(page);
@@ -139,9 +143,9 @@ test('the inspector shows what was sent, what was stored, and why, back to the p
   await expectOneInstant(page);
 });
 
-test('a double click on a part shows it from inside; a click on a Pod, a wire and a message inspects it', async ({
-  stage: page,
-}) => {
+test('a double click on a part shows it from inside; a click on a Pod, a wire and a message inspects it', {
+  tag: '@full',
+}, async ({ stage: page }) => {
   // Where panels stand beside the map, it has room for the parts of a node.
   await page.setViewportSize({ width: 1366, height: 768 });
   await computeFirstPodLifecycle(page);

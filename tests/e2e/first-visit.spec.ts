@@ -40,7 +40,9 @@ test('one button, the demos and a promise; Next step alone leads to Running', as
   expect([...heights], 'the caption keeps its height').toHaveLength(1);
 });
 
-test('who is in a hurry is at the end in three clicks, and goes on from there', async ({ page }) => {
+test('who is in a hurry is at the end in three clicks, and goes on from there', { tag: '@full' }, async ({
+  page,
+}) => {
   await firstPod(page).click();
   await page.getByRole('list', { name: 'Chapters' }).getByRole('button', { name: 'It runs' }).click();
   await expect(caption(page)).toContainText('Pod web is Running.');
@@ -65,7 +67,7 @@ test('who is in a hurry is at the end in three clicks, and goes on from there', 
     .toBe(3);
 });
 
-test('a click before the cluster is there counts', async ({ page }) => {
+test('a click before the cluster is there counts', { tag: '@full' }, async ({ page }) => {
   await page.reload();
   await firstPod(page).click();
   await expectActionCount(page, 1);

@@ -4,10 +4,9 @@ test.use({ depth: 2, isSmooth: true });
 
 const FRAMES = 60;
 
-test('while the cluster plays, the clock and the timeline are painted anew and the map is not', async ({
-  stage: page,
-  browser,
-}) => {
+test('while the cluster plays, the clock and the timeline are painted anew and the map is not', {
+  tag: '@full',
+}, async ({ stage: page, browser }) => {
   const frames = () =>
     page.evaluate(async (count) => {
       for (let i = 0; i < count; i += 1) await new Promise(requestAnimationFrame);

@@ -54,9 +54,9 @@ test('a card is moved by hand, by keys and by clicks; undo, a reload and a butto
   expect(await cameraOf(page)).not.toBe(before);
 });
 
-test('a single key is given to another command, shown and kept; none counts while one composes or has switched them off', async ({
-  stage: page,
-}) => {
+test('a single key is given to another command, shown and kept; none counts while one composes or has switched them off', {
+  tag: '@full',
+}, async ({ stage: page }) => {
   const depth = () => page.evaluate(() => window.__orrery.state.depth);
   await page.keyboard.press('?');
   const list = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
@@ -134,9 +134,9 @@ const outOfReach = (page: Page): Promise<readonly string[]> =>
     });
   });
 
-test('a pause holds every pixel; at twice the size, and 320 px wide, nothing lies beyond the window in either language', async ({
-  stage: page,
-}) => {
+test('a pause holds every pixel; at twice the size, and 320 px wide, nothing lies beyond the window in either language', {
+  tag: '@full',
+}, async ({ stage: page }) => {
   await page.getByRole('button', { name: 'Run your first Pod' }).click();
   await expect(
     page.getByRole('group', { name: 'Messages on the way' }).getByRole('button').first(),

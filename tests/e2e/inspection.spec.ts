@@ -12,9 +12,9 @@ const RUNNING = {
   select: 'pod',
 } as const;
 
-test('every type of message opens in both languages, with what it is and why it was sent', async ({
-  stage: page,
-}) => {
+test('every type of message opens in both languages, with what it is and why it was sent', {
+  tag: '@full',
+}, async ({ stage: page }) => {
   await computeFirstPodLifecycle(page);
   await page.evaluate(() => window.__orrery.playhead.pause());
   const opened = await page.evaluate(async () => {
@@ -47,7 +47,9 @@ test('every type of message opens in both languages, with what it is and why it 
   expect(opened.types).toBeGreaterThan(30);
 });
 
-test('F goes to the chosen message and follows it, F again fits, Escape leaves', async ({ stage: page }) => {
+test('F goes to the chosen message and follows it, F again fits, Escape leaves', { tag: '@full' }, async ({
+  stage: page,
+}) => {
   await computeFirstPodLifecycle(page);
   await goTo(page, POST);
   const viewport = page.locator('.react-flow__viewport');
@@ -95,7 +97,7 @@ test('a Pod and every mention of it light each other, and its lines can be searc
   await expect(lines).toContainText('2026-01-05T09:00:');
 });
 
-test('a part says where it is simpler than the real one', async ({ stage: page }) => {
+test('a part says where it is simpler than the real one', { tag: '@full' }, async ({ stage: page }) => {
   await page.getByRole('button', { name: /^scheduler, / }).click();
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
   await inspector.getByText('≈ simplified').click();
@@ -106,7 +108,9 @@ test('a part says where it is simpler than the real one', async ({ stage: page }
   );
 });
 
-test('the inspector lists an init container, and says what it is', async ({ stage: page }) => {
+test('the inspector lists an init container, and says what it is', { tag: '@full' }, async ({
+  stage: page,
+}) => {
   const overrides = {
     spec: { initContainers: [{ name: 'prep', image: 'busybox:1.36', command: ['sleep', '99'] }] },
   };

@@ -4,9 +4,9 @@ import { waitForWorld } from '../../scripts/browser/moments.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { actionCount, expectActionCount, advanceBy, hashesAt, nowUs } from './support/time.ts';
 
-/** Files of the worker that hold add-ons; CoreDNS, ingress, metrics-server and the dashboard each have an `in-container.ts`. */
+/** The worker's add-on chunks. They are named after source files, and several add-ons use the same names. */
 const ADD_ON =
-  /\/engine-(prometheus|alertmanager|log-agent|logstash|elasticsearch|in-container|cluster-dns|\w+-add-on|ask-\w+|queries)-/;
+  /\/engine-(prometheus|alertmanager|log-agent|logstash|elasticsearch|in-container|(?:\w+-)?manifests|query-\w+|queries)-/;
 
 /** Runs a line as the terminal does and stands still so many seconds later; answers what it printed. */
 async function ask(page: Page, line: string, seconds: number): Promise<string> {
@@ -27,10 +27,10 @@ async function pass(page: Page, acts: number, seconds: number): Promise<void> {
 const openPresets = (page: Page) => page.evaluate(() => window.__orrery.set({ overlay: 'presets' }));
 
 test('the code of an add-on is fetched when a cluster comes to have it, and no sooner', async ({ page }) => {
-  const fetched = new Set<string>();
+  const fetched = new Map<string, string>();
   page.context().on('request', (request) => {
     const name = ADD_ON.exec(request.url())?.[1];
-    if (name !== undefined) fetched.add(name);
+    if (name !== undefined) fetched.set(request.url(), name);
   });
   await page.goto('/');
   await waitForWorld(page);
@@ -46,7 +46,7 @@ test('the code of an add-on is fetched when a cluster comes to have it, and no s
   const works = async () => {
     // Only Alertmanager itself misses its file.
     expect(await ask(page, 'kubectl top nodes; kubectl logs web', 1)).toMatch(/node-3.*alertmanager\.yml/s);
-    expect([...fetched].sort()).toEqual(['alertmanager', 'in-container', 'metrics-add-on']);
+    expect([...fetched.values()].sort()).toEqual(['alertmanager', 'in-container', 'manifests']);
     await expect(page.getByRole('alert')).toHaveCount(0);
   };
   await works();

@@ -14,9 +14,9 @@ async function open(page: Page, size: RegExp): Promise<void> {
   await page.getByRole('button', { name: 'Open this cluster' }).click();
 }
 
-test('a world of fifty nodes: Pods are counted, the trunk stands for all wires, and the first world is kept', async ({
-  stage: page,
-}) => {
+test('a world of fifty nodes: Pods are counted, the trunk stands for all wires, and the first world is kept', {
+  tag: '@full',
+}, async ({ stage: page }) => {
   // Only where something was done there is something to come back to.
   await page.evaluate(() => window.__orrery.kubectl('kubectl get nodes'));
   await open(page, /^50 nodes/);

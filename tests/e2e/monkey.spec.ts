@@ -93,10 +93,9 @@ async function anything(page: Page, roll: WordStream): Promise<string> {
   return `key ${key}`;
 }
 
-test('whatever is clicked and pressed, the page holds, and Reset brings the first cluster back', async ({
-  stage: page,
-  complaints,
-}) => {
+test('whatever is clicked and pressed, the page holds, and Reset brings the first cluster back', {
+  tag: '@full',
+}, async ({ stage: page, complaints }) => {
   test.setTimeout(60_000 + CLICKS * 1_000);
   const [first] = await hashesAt(page, [12_000_000]);
   const roll = new WordStream(new Int32Array(streamSeed(SEED, 'clicks')), 0);

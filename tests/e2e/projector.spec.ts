@@ -57,7 +57,9 @@ async function walkThrough(page: Page, views: Views): Promise<void> {
 // A recording of so many views would take longer than the journey.
 test.use({ trace: 'off' });
 
-test('with Present on nothing is under 14 px, and the choice is kept', async ({ stage: page }) => {
+test('with Present on nothing is under 14 px, and the choice is kept', { tag: '@full' }, async ({
+  stage: page,
+}) => {
   await page.getByRole('button', { name: 'Present' }).click();
   await expectReadable(page, 'first visit');
   await computeFirstPodLifecycle(page);

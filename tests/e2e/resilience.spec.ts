@@ -5,7 +5,9 @@ import { advanceBy, hashesAt, nowUs } from './support/time.ts';
 
 test.use({ depth: 2 });
 
-test('an engine that hangs is said so and replaced at the same instant', async ({ stage: page }) => {
+test('an engine that hangs is said so and replaced at the same instant', { tag: '@full' }, async ({
+  stage: page,
+}) => {
   await computeFirstPodLifecycle(page);
   await advanceBy(page, 8_000_000);
   const placeUs = await nowUs(page);
@@ -36,9 +38,9 @@ test('an engine that breaks is said so and replaced at the same instant', async 
   await advanceBy(page, 1_000_000);
 });
 
-test('a command that cannot be carried out is answered in words, and nothing else happens', async ({
-  stage: page,
-}) => {
+test('a command that cannot be carried out is answered in words, and nothing else happens', {
+  tag: '@full',
+}, async ({ stage: page }) => {
   await page.evaluate(() => window.__orrery.switchBranch('nowhere'));
   const said = page.getByRole('status').filter({ hasText: 'there is no branch "nowhere"' });
   await expect(said).toBeVisible();
@@ -47,7 +49,7 @@ test('a command that cannot be carried out is answered in words, and nothing els
   await advanceBy(page, 1_000_000);
 });
 
-test('a whole first Pod asks no host but its own', async ({ page, baseURL }) => {
+test('a whole first Pod asks no host but its own', { tag: '@full' }, async ({ page, baseURL }) => {
   const strangers: string[] = [];
   page.on('request', (request) => {
     const url = request.url();

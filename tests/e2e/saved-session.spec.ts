@@ -52,9 +52,9 @@ function linesOf(page: Page): Promise<readonly (readonly string[])[]> {
   );
 }
 
-test('a storage that answers after 5 s brings the session back, and the page says that it will', async ({
-  stage: page,
-}) => {
+test('a storage that answers after 5 s brings the session back, and the page says that it will', {
+  tag: '@full',
+}, async ({ stage: page }) => {
   await act(page, 'kubectl run web --image=nginx:1.27');
   await expectActionCount(page, 1);
   await page.evaluate(async () => {
@@ -76,9 +76,9 @@ test('a storage that answers after 5 s brings the session back, and the page say
 
 // The second is longer than the page takes for anything else it does meanwhile.
 for (const seconds of [1, 10]) {
-  test(`what is done while the storage takes ${seconds} s comes to lie behind the earlier session`, async ({
-    stage: page,
-  }) => {
+  test(`what is done while the storage takes ${seconds} s comes to lie behind the earlier session`, {
+    tag: '@full',
+  }, async ({ stage: page }) => {
     await act(page, 'kubectl run first --image=nginx:1.27');
     await expectActionCount(page, 1);
     await holdStorage(page, seconds * 1_000);
@@ -100,7 +100,9 @@ for (const seconds of [1, 10]) {
   });
 }
 
-test('a page on a processor that is twenty times slower has its session', async ({ stage: page }) => {
+test('a page on a processor that is twenty times slower has its session', { tag: '@full' }, async ({
+  stage: page,
+}) => {
   await act(page, 'kubectl run web --image=nginx:1.27');
   await expectActionCount(page, 1);
   const devtools = await page.context().newCDPSession(page);
@@ -129,10 +131,9 @@ test('a second tab says where the session is, and has it when the first is close
   await second.close();
 });
 
-test('a page that is only put away lets the next one have the session, and gets it back', async ({
-  stage: page,
-  context,
-}) => {
+test('a page that is only put away lets the next one have the session, and gets it back', {
+  tag: '@full',
+}, async ({ stage: page, context }) => {
   await act(page, 'kubectl run first --image=nginx:1.27');
   // What browsers do when a page goes into their back/forward cache, which Playwright switches off.
   await page.evaluate(() => dispatchEvent(new PageTransitionEvent('pagehide', { persisted: true })));
@@ -149,9 +150,9 @@ test('a page that is only put away lets the next one have the session, and gets 
     .toEqual([['kubectl run first --image=nginx:1.27', 'kubectl run second --image=nginx:1.27']]);
 });
 
-test('after a long session a reset begins at 12 s and stays there, and undo leads back', async ({
-  stage: page,
-}) => {
+test('after a long session a reset begins at 12 s and stays there, and undo leads back', {
+  tag: '@full',
+}, async ({ stage: page }) => {
   await act(page, 'kubectl create deployment shop --image=nginx:1.27 --replicas=3');
   await page.evaluate(async () => {
     const { playhead } = window.__orrery;

@@ -27,7 +27,7 @@ const PLACES = [
 ] as const;
 
 for (const { under, touch, least } of PLACES)
-  test(`terminals and requests can be hit by ${under}`, async ({ browser }) => {
+  test(`terminals and requests can be hit by ${under}`, { tag: '@full' }, async ({ browser }) => {
     const context = await browser.newContext({
       hasTouch: touch,
       isMobile: touch,

@@ -55,9 +55,9 @@ test('a shared moment opens in a fresh profile in the same state', async ({ stag
   await there.context().close();
 });
 
-test('an address pasted into an open tab opens, and the own session is one click away', async ({
-  stage: page,
-}) => {
+test('an address pasted into an open tab opens, and the own session is one click away', {
+  tag: '@full',
+}, async ({ stage: page }) => {
   await computeFirstPodLifecycle(page);
   const firstUs = await nowUs(page);
   const address = await shareLink(page);
@@ -75,9 +75,9 @@ test('an address pasted into an open tab opens, and the own session is one click
   await expect.poll(() => actionCount(page)).toBe(2);
 });
 
-test('an address that lost its end says so, shows what could be read, and harms nothing', async ({
-  stage: page,
-}) => {
+test('an address that lost its end says so, shows what could be read, and harms nothing', {
+  tag: '@full',
+}, async ({ stage: page }) => {
   await computeFirstPodLifecycle(page);
   await goToInstant(page, 15_000_000);
   const address = await shareLink(page);

@@ -4,7 +4,7 @@ import { runInTerminal, terminalOf, typeLine } from './support/terminal.ts';
 
 test.use({ depth: 2 });
 
-test('lines of teaching material work in the terminal', async ({ stage: page }) => {
+test('lines of teaching material work in the terminal', { tag: '@full' }, async ({ stage: page }) => {
   await playAtMaxSpeed(page);
   expect(await runInTerminal(page, 'kubectl create deployment shop --image=nginx:1.27 --replicas=2')).toBe(
     'deployment.apps/shop created',
@@ -29,7 +29,9 @@ test('lines of teaching material work in the terminal', async ({ stage: page }) 
   await expect(page.getByRole('button', { name: /^Nearest lesson: / })).toBeVisible();
 });
 
-test('kubectl edit opens the manifest editor with the object in it', async ({ stage: page }) => {
+test('kubectl edit opens the manifest editor with the object in it', { tag: '@full' }, async ({
+  stage: page,
+}) => {
   await playAtMaxSpeed(page);
   expect(await runInTerminal(page, 'kubectl create configmap words --from-literal=greeting=hello')).toBe(
     'configmap/words created',

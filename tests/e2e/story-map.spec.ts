@@ -35,9 +35,9 @@ async function actAndWait(page: Page, action: Action, seconds: number): Promise<
   await advanceBy(page, seconds * 1e6);
 }
 
-test('a Pod that fits nowhere stands near the scheduler at every depth, with the reason', async ({
-  stage: page,
-}) => {
+test('a Pod that fits nowhere stands near the scheduler at every depth, with the reason', {
+  tag: '@full',
+}, async ({ stage: page }) => {
   const files = { 'giant.yaml': TOO_LARGE };
   await actAndWait(page, { kind: 'kubectl', session: 't1', line: 'kubectl apply -f giant.yaml', files }, 3);
   const waiting = map(page).getByRole('button', { name: 'Pod giant, Pending: no node has 64 CPUs free' });
@@ -52,9 +52,9 @@ test('a Pod that fits nowhere stands near the scheduler at every depth, with the
     .toBe('pods/default/giant');
 });
 
-test('etcd is one card until a member differs; then each can be chosen and broken alone', async ({
-  stage: page,
-}) => {
+test('etcd is one card until a member differs; then each can be chosen and broken alone', {
+  tag: '@full',
+}, async ({ stage: page }) => {
   await page.evaluate(() => window.__orrery.set({ depth: 1 }));
   const one = map(page).getByRole('button', { name: "etcd: the cluster's memory" });
   const members = map(page).getByRole('button', { name: /^etcd-\d, / });

@@ -34,7 +34,7 @@ test('a line typed in the terminal leads to a running Pod, and to the rest of it
   await expect(podRow(page, 'a')).toHaveCount(0);
 });
 
-test('a Deployment is created and scaled from the terminal', async ({ stage: page }) => {
+test('a Deployment is created and scaled from the terminal', { tag: '@full' }, async ({ stage: page }) => {
   await playAtMaxSpeed(page);
   expect(await runInTerminal(page, 'create deployment shop --image=nginx:1.27 --replicas=2')).toBe(
     'deployment.apps/shop created',
@@ -50,7 +50,9 @@ test('a Deployment is created and scaled from the terminal', async ({ stage: pag
   await expect(podsTable(page)).toContainText('No Pods yet');
 });
 
-test('the terminal completes, recalls, watches and is interrupted', async ({ stage: page }) => {
+test('the terminal completes, recalls, watches and is interrupted', { tag: '@full' }, async ({
+  stage: page,
+}) => {
   await playAtMaxSpeed(page);
   await page.getByRole('textbox', { name: 'Type a kubectl command.' }).focus();
   await page.keyboard.type('kubectl get no');
@@ -120,9 +122,9 @@ test('the manifest editor leads to a running Pod through the same kubectl', asyn
   await expect(side).toContainText('pod/web configured');
 });
 
-test('a broken manifest gets its error with line and column, and what the server says', async ({
-  stage: page,
-}) => {
+test('a broken manifest gets its error with line and column, and what the server says', {
+  tag: '@full',
+}, async ({ stage: page }) => {
   await playAtMaxSpeed(page);
   await page.getByRole('tab', { name: 'Manifest' }).click();
   const editor = page.getByRole('region', { name: 'Manifest editor' });

@@ -53,9 +53,9 @@ test('go to a step, a time, a resourceVersion and a word', async ({ stage: page 
   await expectOneInstant(page);
 });
 
-test('what is chosen stays when it is gone; depth changes what is shown and never the instant', async ({
-  stage: page,
-}) => {
+test('what is chosen stays when it is gone; depth changes what is shown and never the instant', {
+  tag: '@full',
+}, async ({ stage: page }) => {
   await playAtMaxSpeed(page);
   await computeFirstPodLifecycle(page);
   const placeUs = await nowUs(page);
@@ -97,7 +97,9 @@ test('what is chosen stays when it is gone; depth changes what is shown and neve
   expect(await hashesAt(page, [us])).toEqual(hashes);
 });
 
-test('an own bookmark is named, met by J and L, kept over a reload, and deleted', async ({ stage: page }) => {
+test('an own bookmark is named, met by J and L, kept over a reload, and deleted', { tag: '@full' }, async ({
+  stage: page,
+}) => {
   await computeFirstPodLifecycle(page);
   await advanceBy(page, 4_321_000);
   const markedUs = await nowUs(page);
@@ -125,9 +127,9 @@ test('an own bookmark is named, met by J and L, kept over a reload, and deleted'
   await expect(mark).toHaveCount(0);
 });
 
-test('speed changes while it plays, and time stands still where a Pod becomes Running', async ({
-  stage: page,
-}) => {
+test('speed changes while it plays, and time stands still where a Pod becomes Running', {
+  tag: '@full',
+}, async ({ stage: page }) => {
   await page.getByRole('button', { name: /^Pace/ }).click();
   const pace = page.getByRole('dialog', { name: 'Pace' });
   await pace.getByRole('checkbox', { name: 'a Pod becomes Running' }).check();

@@ -77,9 +77,9 @@ test('where nodes differ, the scheduler says why each was not taken and what wou
   await expect(why).toContainText('With a toleration of gpu=yes:NoSchedule');
 });
 
-test('a link that is cut between members shows it, and the frame leaves out who hears nobody', async ({
-  stage: page,
-}) => {
+test('a link that is cut between members shows it, and the frame leaves out who hears nobody', {
+  tag: '@full',
+}, async ({ stage: page }) => {
   await page.evaluate(async () => {
     for (const a of ['etcd-1', 'etcd-2'])
       await window.__orrery.act({ kind: 'fault', fault: { kind: 'cut', a, b: 'etcd-3' } });
@@ -93,9 +93,9 @@ test('a link that is cut between members shows it, and the frame leaves out who 
   await expect(members.getByRole('article', { name: 'etcd-3' })).toContainText('asks again in');
 });
 
-test('the trace is walked by keys, its span moved in the overview, the requests are filtered', async ({
-  stage: page,
-}) => {
+test('the trace is walked by keys, its span moved in the overview, the requests are filtered', {
+  tag: '@full',
+}, async ({ stage: page }) => {
   await computeFirstPodLifecycle(page);
   await goTo(page, { where: { kind: 'hop', verb: '201', to: 'kubectl' }, at: 1 });
   await page.keyboard.press('3');
