@@ -1,12 +1,12 @@
 /**
- * Takes the pictures under docs/ from the real page. Run: `npm run pictures`, or `npm run pictures -- etcd light` for those whose
- * name holds one of the words.
+ * `npm run pictures` retakes the screenshots in docs/images from the built page. Other views can be requested by
+ * name and are written to .cache/pictures. To add one to the manual, move it from there to docs/images.
  */
-import { mkdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { parseScenario } from '../../src/engine/world/scenario-file/scenario.ts';
-import { parseCommandLine } from '../../src/host/node/command-line.ts';
+import { exitWithUsage, parseCommandLine } from '../../src/host/node/command-line.ts';
 import { toEngineAction } from '../../src/lessons/format/lesson-action.ts';
 import { readLessonFolder } from '../build/lesson-files.ts';
 import {
@@ -22,14 +22,19 @@ import {
 import { openPageHarness, type PageHarness } from '../browser/page.ts';
 import type { SessionState } from '../../src/ui/session/state.ts';
 
-const DOCS = join(import.meta.dirname, '../../docs');
+const ROOT = join(import.meta.dirname, '../..');
+const MANUAL_FOLDER = 'docs/images';
+const OTHER_FOLDER = '.cache/pictures';
+const manualNames = readdirSync(join(ROOT, MANUAL_FOLDER))
+  .filter((file) => file.endsWith('.png'))
+  .map((file) => basename(file, '.png'));
 
 interface Shot {
   readonly name: string;
   /** An event of the first Pod's life, or the part of a code by which the page tells a beat of it; without it nothing was done yet. */
   readonly moment?: Moment | string;
   /** People outside send requests to a Service. */
-  readonly isRoad?: true;
+  readonly hasTraffic?: true;
   /** The demo of lost requests was played, and its run again with a pause. */
   readonly isLost?: true;
   /** A run of `src/engine/world/scenarios`, up to an instant in seconds. */
@@ -124,11 +129,11 @@ const SHOTS: readonly Shot[] = [
   ...STORY,
   ...CLASS,
   ...THEMES.map((theme) => ({
-    name: `road-${theme}`,
-    isRoad: true as const,
+    name: `request-path-${theme}`,
+    hasTraffic: true as const,
     view: { theme, bottomOpen: false },
   })),
-  { name: 'road-lost-requests', isLost: true },
+  { name: 'lost-requests', isLost: true },
   ...THEMES.flatMap((theme): readonly Shot[] => [
     {
       name: `runtimes-${theme}`,
@@ -176,7 +181,7 @@ const SHOTS: readonly Shot[] = [
 /** What happened before the picture. */
 async function live(page: Page, shot: Shot): Promise<void> {
   if (shot.isLost) await liveLostRequests(page);
-  else if (shot.isRoad) await runServiceTraffic(page);
+  else if (shot.hasTraffic) await runServiceTraffic(page);
   else if (shot.scenario !== undefined) await liveScenario(page, ...shot.scenario);
   else if (shot.lesson !== undefined) await openLesson(page, shot.lesson);
   else if (shot.moment === undefined) await waitForWorld(page);
@@ -211,9 +216,10 @@ async function take(stage: PageHarness, shot: Shot): Promise<void> {
   if (shot.press !== undefined) await press(page, shot.press, overlay);
   // Presenting begins in the light theme.
   if (shot.press === 'p') await dress(page, { theme: view.theme });
-  await page.screenshot({ path: join(DOCS, `${shot.name}.png`), animations: 'disabled' });
+  const file = `${manualNames.includes(shot.name) ? MANUAL_FOLDER : OTHER_FOLDER}/${shot.name}.png`;
+  await page.screenshot({ path: join(ROOT, file), animations: 'disabled' });
   await page.context().close();
-  console.log(`docs/${shot.name}.png`);
+  console.log(file);
 }
 
 const PUBLISHED_AT = 'https://orrery.example/';
@@ -326,17 +332,31 @@ async function dress(page: Page, view: Partial<SessionState>): Promise<void> {
   await settle(page);
 }
 
-const { positionals: words } = parseCommandLine({
+const COMMAND = {
   name: 'npm run pictures --',
   operands: '[word]...',
   description:
-    'Take the screenshots for the documentation. With arguments, take only those whose name contains one of the words.',
-  flags: [],
-});
-const chosen = SHOTS.filter((shot) => words.length === 0 || words.some((word) => shot.name.includes(word)));
-if (chosen.length === 0)
-  throw new Error(`No picture is called so; there are ${SHOTS.map((shot) => shot.name).join(', ')}.`);
-mkdirSync(DOCS, { recursive: true });
+    `Retake the screenshots in ${MANUAL_FOLDER}. With arguments, take every view whose name contains one of ` +
+    `the words; views that the manual does not use go to ${OTHER_FOLDER}.`,
+  flags: [{ name: 'all', description: 'Take every view.' }],
+} as const;
+
+function chooseShots(words: readonly string[]): readonly Shot[] {
+  const names = SHOTS.map((shot) => shot.name);
+  const unknown =
+    words.length === 0
+      ? manualNames.find((name) => !names.includes(name))
+      : words.find((word) => !names.some((name) => name.includes(word)));
+  if (unknown !== undefined)
+    exitWithUsage(COMMAND, `No view matches "${unknown}". The views are: ${names.join(', ')}.`);
+  return SHOTS.filter(({ name }) =>
+    words.length === 0 ? manualNames.includes(name) : words.some((word) => name.includes(word)),
+  );
+}
+
+const { values, positionals } = parseCommandLine(COMMAND);
+const chosen = values.all ? SHOTS : chooseShots(positionals);
+mkdirSync(join(ROOT, OTHER_FOLDER), { recursive: true });
 const stage = await openPageHarness();
 try {
   for (const shot of chosen) await take(stage, shot);

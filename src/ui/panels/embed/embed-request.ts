@@ -1,7 +1,7 @@
-/** Parses and validates the requests that a host page sends to an embedded page. See docs/embed.md. */
+/** Parses the requests that a host page sends to an embedded page. See docs/guide/sharing-and-embedding.md. */
 import type { TranslatableText } from '../../kit/i18n.ts';
 
-/** What a surrounding page may ask for: `{ orrery: 'seek', seconds: 12.5 }`. docs/embed.md tells all of it. */
+/** A request from the host page, such as `{ orrery: 'seek', seconds: 12.5 }`. */
 export type EmbedRequest =
   | { readonly orrery: 'play' | 'pause' | 'next' | 'back' }
   | { readonly orrery: 'seek'; readonly seconds: number }
