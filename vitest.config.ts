@@ -13,7 +13,7 @@ const INTEGRATION = ['tests/integration/**/*.test.ts', '{src,scripts,tests}/**/*
  * Node loads the packages that need no Vite features itself, which is much faster than sending each of their
  * files through vitest. Watch mode cannot do that, because vitest would not notice when those files change.
  */
-const LOADED_BY_NODE = process.argv.includes('run')
+const LOADED_BY_NODE = process.argv.some((word) => word === 'run' || word === '--run')
   ? [/\/src\/(base|kube|protocol|engine|host)\/(?!.*(\.test\.ts$|testing\/)).*\.ts$/]
   : [];
 
