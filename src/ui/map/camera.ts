@@ -4,7 +4,7 @@ import { offsetBy } from './graph/moved-cards.ts';
 import type { Rect } from './graph/rect.ts';
 import { STORY_SIZES } from './graph/sizes.ts';
 import type { MapMessage } from './graph/messages.ts';
-import type { PageBox } from '../session/session.ts';
+import type { PageBox } from '../session/view-command.ts';
 import { type ViewportFrame, stableViewport, stableMapSize } from './stable-viewport.ts';
 
 export const ZOOM_MIN = 0.2;

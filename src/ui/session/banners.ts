@@ -1,10 +1,29 @@
+/** Shows and dismisses banners, and defines those of the session. */
 import type { TranslatableText } from '../kit/i18n.ts';
 import type { StorageNotice } from '../storage/journal.ts';
-import type { Banner } from './state.ts';
+import type { Banner, SessionStore } from './state.ts';
 
-/** Banners that go by themselves. */
-export const AUTO_DISMISS_BANNERS = new Set(['branch', 'search', 'pause', 'world']);
-export const AUTO_DISMISS_IN_MS = 8_000;
+const AUTO_DISMISS_BANNERS = new Set(['branch', 'search', 'pause', 'world']);
+const AUTO_DISMISS_IN_MS = 8_000;
+
+/** Replaces any banner with the same id. */
+export function showBanner(store: SessionStore, banner: Banner): void {
+  store.setState({ banners: [...store.getState().banners.filter(({ id }) => id !== banner.id), banner] });
+  if (AUTO_DISMISS_BANNERS.has(banner.id))
+    setTimeout(() => dismissBanner(store, banner.id), AUTO_DISMISS_IN_MS);
+}
+
+export function dismissBanner(store: SessionStore, id: string): void {
+  const { banners } = store.getState();
+  if (banners.some((banner) => banner.id === id))
+    store.setState({ banners: banners.filter((banner) => banner.id !== id) });
+}
+
+export const commandRefusedBanner = (message: string): Banner => ({
+  id: 'refused',
+  tone: 'problem',
+  text: { code: 'shell.banner.refused', params: { message } },
+});
 
 export const engineFailedBanner: Banner = {
   id: 'engine',
@@ -13,10 +32,9 @@ export const engineFailedBanner: Banner = {
   action: { kind: 'reset' },
 };
 
-/** People outside were stopped. */
 export const trafficStoppedBanner: Banner = { id: 'room', tone: 'problem', text: { code: 'traffic.noRoom' } };
 
-/** A search went through so much time and found nothing. */
+/** A step forward searched `span` microseconds and found nothing to show. */
 export const nothingFoundBanner = (span: number): Banner => ({
   id: 'search',
   tone: 'note',
@@ -24,7 +42,7 @@ export const nothingFoundBanner = (span: number): Banner => ({
   action: { kind: 'break' },
 });
 
-/** Another branch is current; the one that was left may be gone. */
+/** `left` is the previous branch, or undefined if it was deleted. */
 export const branchSwitchedBanner = (name: string, left: string | undefined): Banner => ({
   id: 'branch',
   tone: 'note',
@@ -48,7 +66,7 @@ export const restoreSessionBanner = (
   back: { label: { code: 'storage.back' }, go },
 });
 
-/** An earlier session is known to exist and is not here yet. */
+/** A saved session exists, but storage has not returned it yet. */
 export const storageWaitingBanner: Banner = {
   id: 'storage',
   tone: 'note',

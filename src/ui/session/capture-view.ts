@@ -1,6 +1,5 @@
 /** A view of the trace with its own playhead, for exporting images and videos. */
-import { readingSeconds } from '../narration/story-step.ts';
-import { translatorFor } from '../kit/i18n.ts';
+import { captionSeconds } from '../narration/current-story.ts';
 import type { FrameSource } from '../playback/frames.ts';
 import { memoryJournal } from '../storage/journal.ts';
 import { Playhead } from '../playback/playhead.ts';
@@ -32,11 +31,7 @@ function playheadOf(main: Session): Playhead {
     // Pictures show what is computed, and ask for no more.
     run: () => undefined,
     storySteps: () => main.storySteps,
-    secondsOf: (storyStep) => {
-      if (main.state.depth === 3) return 0;
-      const t = translatorFor(main.state.locale);
-      return readingSeconds(`${t.say(storyStep.what)} ${t.say(storyStep.why)}`);
-    },
+    secondsOf: (step) => captionSeconds(step, main.state),
   });
   playheads.set(main, made);
   return made;

@@ -1,16 +1,12 @@
-import type { Banner } from './state.ts';
-import type { TraceWindow } from '../trace/trace-window.ts';
-import type { RunProvenance } from '../storage/provenance.ts';
 import { runFingerprint } from '../storage/link/run-fingerprint.ts';
+import type { RunProvenance } from '../storage/provenance.ts';
+import type { TraceWindow } from '../trace/trace-window.ts';
+import { showBanner } from './banners.ts';
+import type { SessionStore } from './state.ts';
 
-/** A session, as far as it can say something. */
-interface Speaker {
-  say(banner: Banner): void;
-}
-
-/** Says so when the run came out otherwise than where it was left; `made` says what came of it there before `us`. */
-export function compareRun(session: Speaker, trace: TraceWindow, us: number, made: RunProvenance): void {
+/** Shows a banner if the run before `us` differs from the one that was saved or shared. */
+export function compareRun(store: SessionStore, trace: TraceWindow, us: number, made: RunProvenance): void {
   if (runFingerprint(trace, us) === made.run) return;
   const text = { code: 'share.differs', params: { release: made.release } };
-  session.say({ id: 'moment', tone: 'note', text });
+  showBanner(store, { id: 'moment', tone: 'note', text });
 }

@@ -2,7 +2,9 @@
 import type { Command } from '../../protocol/command.ts';
 import type { Update } from '../../protocol/update.ts';
 
-/** The way to the engine: commands down, updates up, no promises. */
+export type UpdateOf<Kind extends Update['kind']> = Extract<Update, { kind: Kind }>;
+
+/** Commands go to the engine and updates come back, as one-way messages. */
 export interface EnginePort {
   readonly post: (command: Command) => void;
   /** Only one listener: the session. */

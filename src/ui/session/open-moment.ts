@@ -27,7 +27,7 @@ export async function openMoment(session: Session, moment: SharedMoment): Promis
 export async function compareRuns(session: Session, { saved, made }: SharedMoment): Promise<void> {
   if (made === undefined) return;
   await standing(session);
-  compareRun(session, session.clusters.wholeOf(session.trace), saved.place.playheadUs, made);
+  compareRun(session.store, session.clusters.wholeOf(session.trace), saved.place.playheadUs, made);
 }
 
 /** Resolves when the session stands at its first picture. */

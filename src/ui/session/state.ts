@@ -1,3 +1,4 @@
+import type { StoreApi } from 'zustand/vanilla';
 import type { ChartPicture } from '../../protocol/view-state.ts';
 import type { FaultImpactRow } from '../../protocol/fault.ts';
 import type { EventId, PartId } from '../../protocol/ids.ts';
@@ -156,6 +157,8 @@ export interface SessionState {
   /** True once a person did something: the first screen's button gives way to the caption. */
   readonly hasActed: boolean;
 }
+
+export type SessionStore = StoreApi<SessionState>;
 
 export const initialState: SessionState = {
   engine: 'starting',

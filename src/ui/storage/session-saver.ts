@@ -13,16 +13,16 @@ const MOMENT_IN_MS = 100;
 /** So many visits are remembered, should a note of theirs turn up again. */
 const VISITS_MAX = 32;
 
-interface KeeperOptions {
+interface SaverOptions {
   readonly journal: Journal;
-  readonly placeNow: () => SessionPosition;
-  /** False while the session does not stand anywhere yet: then its place is not written. */
-  readonly stands: () => boolean;
+  readonly position: () => SessionPosition;
+  /** False while the world boots or is about to be replaced. The last known position is saved instead. */
+  readonly hasPosition: () => boolean;
   readonly isOffered: (preset: string) => boolean;
-  /** The storage has answered. Called between two steps, never within one. */
-  readonly arrived: (arrival: MergeEffect) => void;
-  /** What has to be taken for a step: the session may have changed since the person took it. */
-  readonly prepare: (step: SessionStep) => readonly SessionStep[];
+  /** Storage has responded. Called between two steps, never during one. */
+  readonly onOpened: (effect: MergeEffect) => void;
+  /** The steps to save in place of `step`: the session may have changed since the user took it. */
+  readonly translateStep: (step: SessionStep) => readonly SessionStep[];
 }
 
 /**
@@ -34,7 +34,7 @@ interface KeeperOptions {
  * given all steps in their order, each once.
  */
 export class SessionSaver {
-  private readonly options: KeeperOptions;
+  private readonly options: SaverOptions;
   private steps: readonly SessionStep[] = [];
   private aside: ReadonlyMap<string, SavedSession> = new Map();
   private taken: readonly string[] = [];
@@ -59,7 +59,7 @@ export class SessionSaver {
   private timer: ReturnType<typeof setTimeout> | undefined;
   private timerDueMs = 0;
 
-  constructor(options: KeeperOptions) {
+  constructor(options: SaverOptions) {
     this.options = options;
   }
 
@@ -83,9 +83,9 @@ export class SessionSaver {
     this.given = steps.length;
   }
 
-  /** Waits for the storage, brings together what it holds with what was done here, and says so by `arrived`. Rejects when it refuses. */
+  /** Waits for the storage, brings together what it holds with what was done here, and says so by `onOpened`. Rejects when it refuses. */
   async open(): Promise<void> {
-    const { journal, isOffered, arrived } = this.options;
+    const { journal, isOffered, onOpened } = this.options;
     this.question += 1;
     const { question } = this;
     const found = await journal.open();
@@ -104,7 +104,7 @@ export class SessionSaver {
       this.adopt(shelf, current, aside);
       this.isOpen = true;
       this.hasMet = true;
-      arrived(arrival);
+      onOpened(arrival);
       const isNews = this.steps.length > this.sure || this.unsure.size > 0 || shelf.notes.length > 0;
       if (!isNews) return;
       const done = this.write(current.place);
@@ -140,7 +140,7 @@ export class SessionSaver {
   /** Writes a step down and then carries it out; steps keep their order. */
   take(step: SessionStep, carryOut: (step: SessionStep) => void): Promise<void> {
     return this.inOrder(async () => {
-      const steps = this.options.prepare(step);
+      const steps = this.options.translateStep(step);
       this.steps = [...this.steps, ...steps];
       await this.written();
       for (const taken of steps) carryOut(taken);
@@ -159,11 +159,11 @@ export class SessionSaver {
   /** Resolves when all that was done, and where the session stands, is written. */
   async saveNow(): Promise<void> {
     this.stopTimer();
-    if (this.isOpen && this.options.stands()) await this.write(this.place());
+    if (this.isOpen && this.options.hasPosition()) await this.write(this.place());
   }
 
   /** The page may go for good, or come back: what the storage has not confirmed is noted, and others may have the storage. */
-  rest(): void {
+  close(): void {
     this.stopTimer();
     this.note(this.place());
     this.isOpen = false;
@@ -204,9 +204,9 @@ export class SessionSaver {
   }
 
   private place(): SessionPosition {
-    if (this.lastPlace === null || this.options.stands()) {
+    if (this.lastPlace === null || this.options.hasPosition()) {
       this.turn += 1;
-      this.lastPlace = { ...this.options.placeNow(), turn: this.turn };
+      this.lastPlace = { ...this.options.position(), turn: this.turn };
     }
     return this.lastPlace;
   }

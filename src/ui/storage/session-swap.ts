@@ -3,54 +3,56 @@ import type { Update } from '../../protocol/update.ts';
 import type { SavedSession } from './journal.ts';
 import type { UserBookmark } from './user-bookmark.ts';
 
-interface ChangeoverOptions {
-  /** The command that starts the other session. */
+interface SwapOptions {
+  /** The command that starts the replay. */
   readonly startId: number;
-  /** What a branch that is shown is called in the other session. */
+  /** Maps the id of a branch on screen to its id in the replayed session. */
   readonly rename: (branch: string) => string;
-  /** Bookmarks of the kept session. */
+  /** Bookmarks of the saved session. */
   readonly bookmarks: readonly UserBookmark[];
-  /** The session that will be shown; null = the page stays where it is, and only what lies behind it changes. */
-  readonly stand: SavedSession | null;
+  /** The session to show afterwards. With null, the page keeps its view and only gains earlier branches. */
+  readonly replacement: SavedSession | null;
 }
 
-/**
- * The engine computes the kept session while the page goes on showing what it shows. When the engine is done, the page takes note of all of it in
- * one go: nobody sees an empty map.
- */
+/** Holds the replay's updates back until they are complete, so that the map is never empty in between. */
 export class SessionSwap {
   readonly rename: (branch: string) => string;
-  readonly bookmarks: readonly UserBookmark[];
-  stand: SavedSession | null;
-  private readonly startId: number;
-  private fromId: number;
-  private hasStarted = false;
-  private isNear = false;
-  private held: readonly Update[] = [];
+  replacement: SavedSession | null;
+  readonly #bookmarks: readonly UserBookmark[];
+  readonly #startId: number;
+  #awaitedId: number;
+  #hasStarted = false;
+  #isCollecting = false;
+  #held: readonly Update[] = [];
 
-  constructor({ startId, rename, bookmarks, stand }: ChangeoverOptions) {
-    this.startId = startId;
-    this.fromId = startId;
+  constructor({ startId, rename, bookmarks, replacement }: SwapOptions) {
+    this.#startId = startId;
+    this.#awaitedId = startId;
     this.rename = rename;
-    this.bookmarks = bookmarks;
-    this.stand = stand;
+    this.#bookmarks = bookmarks;
+    this.replacement = replacement;
   }
 
-  /** The page will show what comes of this command, and nothing before it. */
+  /** The saved session's bookmarks, followed by the page's under their new branch ids. */
+  mergeBookmarks(onPage: readonly UserBookmark[]): readonly UserBookmark[] {
+    return [...this.#bookmarks, ...onPage.map((mark) => ({ ...mark, branch: this.rename(mark.branch) }))];
+  }
+
+  /** Completes the swap with the result of this command, and discards earlier results. */
   waitFor(id: number): void {
-    this.fromId = id;
-    this.isNear = false;
-    this.held = this.held.filter((update) => update.kind === 'started');
+    this.#awaitedId = id;
+    this.#isCollecting = false;
+    this.#held = this.#held.filter((update) => update.kind === 'started');
   }
 
-  /** What the page should take note of now: `update` itself, nothing yet, or all that was held back, with the new trace at its end. */
-  sift(update: Update): { readonly now: readonly Update[]; readonly isOver: boolean } {
-    if (update.kind === 'started' && update.id === this.startId) this.hasStarted = true;
-    const isTold = ['started', 'branches', 'trace', 'compared'].includes(update.kind);
-    if (!this.hasStarted || !isTold) return { now: [update], isOver: false };
-    if ('id' in update && update.id === this.fromId) this.isNear = true;
-    if (this.isNear || update.kind === 'started') this.held = [...this.held, update];
-    const isOver = this.isNear && update.kind === 'trace';
-    return { now: isOver ? this.held : [], isOver };
+  /** Returns the update itself, nothing yet, or all held updates with the new trace last. */
+  filter(update: Update): { readonly updates: readonly Update[]; readonly isDone: boolean } {
+    if (update.kind === 'started' && update.id === this.#startId) this.#hasStarted = true;
+    const isHeldKind = ['started', 'branches', 'trace', 'compared'].includes(update.kind);
+    if (!this.#hasStarted || !isHeldKind) return { updates: [update], isDone: false };
+    if ('id' in update && update.id === this.#awaitedId) this.#isCollecting = true;
+    if (this.#isCollecting || update.kind === 'started') this.#held = [...this.#held, update];
+    const isDone = this.#isCollecting && update.kind === 'trace';
+    return { updates: isDone ? this.#held : [], isDone };
   }
 }

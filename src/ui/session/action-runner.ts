@@ -1,0 +1,66 @@
+/** Runs the user's actions at the playhead. */
+import type { Action } from '../../protocol/action.ts';
+import type { CurrentStory } from '../narration/current-story.ts';
+import { afterEngineStep } from '../storage/card-arrangement.ts';
+import { withFaultTarget } from '../trace/fault-target.ts';
+import { clientsAt } from '../trace/traffic/responses.ts';
+import { showBanner, trafficStoppedBanner } from './banners.ts';
+import type { BranchHistory } from './branch-history.ts';
+import type { Core } from './session-core.ts';
+import type { Topology } from './topology.ts';
+import { whenReady } from './when-ready.ts';
+
+interface Deps extends Core<'store' | 'engine' | 'trace' | 'clusters' | 'playhead' | 'positions' | 'saver'> {
+  readonly story: CurrentStory;
+  readonly topology: Topology;
+  readonly history: BranchHistory;
+}
+
+export class ActionRunner {
+  readonly #deps: Deps;
+  /** True from the action that stops the traffic until the engine has applied it. */
+  #isStoppingTraffic = false;
+
+  constructor(deps: Deps) {
+    this.#deps = deps;
+  }
+
+  /** The action must use the world's names. It is saved before it is sent, so that a crash loses nothing. */
+  run(action: Action): Promise<void> {
+    const { store, engine, trace, clusters, playhead, positions, saver, story, topology, history } =
+      this.#deps;
+    const state = store.getState;
+    if (state().engine === 'starting') return whenReady(store).then(() => this.run(action));
+    // In the overview, the automatic narration follows the cluster of the latest action.
+    if (state().allClusters && story.source === null) topology.focus(clusters.concernedBy(action), true);
+    const atUs = Math.floor(playhead.us);
+    const playedToUs = Math.floor(playhead.playedToUs);
+    if (!state().hasActed && state().splitTab === 'nodes') store.setState({ splitTab: 'pods' });
+    store.setState({ hasActed: true, arrangement: afterEngineStep(state().arrangement) });
+    const step = { kind: 'act', atUs, playedToUs, action: withFaultTarget(trace, action, atUs) } as const;
+    return saver.take(step, (saved) => {
+      if (saved.kind !== 'act') return history.sendSaved(saved);
+      positions.markPlayed(history.engineBranch, playedToUs);
+      playhead.acted();
+      engine.send(saved);
+      if (!state().reducedMotion) playhead.play();
+    });
+  }
+
+  /** Stops the external clients when the engine is full, before the tab runs out of memory. */
+  stopTraffic(): void {
+    const { store, trace, clusters, playhead } = this.#deps;
+    const { us, playedToUs } = playhead;
+    const clients = clientsAt(trace, us);
+    if (this.#isStoppingTraffic || clients === null || clients.perSecond === 0 || us < playedToUs) return;
+    this.#isStoppingTraffic = true;
+    const { url, keptConnections } = clients;
+    const traffic = { url, perSecond: 0, keptConnections, headers: [] };
+    void this.run(clusters.meant({ kind: 'traffic', traffic }));
+    showBanner(store, trafficStoppedBanner);
+  }
+
+  onRewind(): void {
+    this.#isStoppingTraffic = false;
+  }
+}

@@ -1,0 +1,178 @@
+/** Loads a saved session into the page, and switches between sessions: shared links, other worlds, and back. */
+import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
+import { DEFAULT_ARRANGEMENT } from '../storage/card-arrangement.ts';
+import { guestSessionOf } from '../storage/guest-session.ts';
+import type { SavedSession, SessionPosition } from '../storage/journal.ts';
+import { localProvenance } from '../storage/link/run-fingerprint.ts';
+import type { SharedMoment } from '../storage/shared-moment.ts';
+import { sessionNameOf } from '../storage/storage-merge.ts';
+import { dismissBanner, restoreSessionBanner, showBanner } from './banners.ts';
+import type { Core } from './session-core.ts';
+import { freshWorldState } from './state.ts';
+import { whenReady } from './when-ready.ts';
+import type { WorldLifecycle } from './world-lifecycle.ts';
+
+interface Deps
+  extends Core<'options' | 'store' | 'engine' | 'trace' | 'clusters' | 'playhead' | 'positions' | 'saver'> {
+  readonly world: WorldLifecycle;
+  readonly applyLinkView: (view: SharedMoment['view']) => void;
+}
+
+interface SwitchOptions {
+  /** The session to load if none is saved under the name. */
+  readonly fallback?: SavedSession;
+  /** The session that the banner leads back to. */
+  readonly returnTo?: string;
+  /** Saves the current session under this name instead of its own. */
+  readonly saveAs?: string;
+}
+
+export class SessionSwitcher {
+  readonly #deps: Deps;
+  /** In the stored format: `guest` identifies the link that was opened, `left` the session that it displaced. */
+  #link: Pick<SessionPosition, 'guest' | 'left'> = {};
+
+  constructor(deps: Deps) {
+    this.#deps = deps;
+  }
+
+  /** Everything that is saved besides the steps. */
+  position(): SessionPosition {
+    const { store, trace, clusters, playhead, positions, world } = this.#deps;
+    const { branch, bookmarks, arrangement } = store.getState();
+    const { mode, hopInSeconds, speed } = playhead;
+    const { seed, preset, swap, isBooting } = world;
+    const playheadUs = Math.floor(playhead.us);
+    return {
+      ...this.#link,
+      seed,
+      preset,
+      playheadUs,
+      ...positions.snapshot(swap?.rename(branch) ?? branch),
+      bookmarks: swap?.mergeBookmarks(bookmarks) ?? bookmarks,
+      pace: { mode, hopInSeconds, speed },
+      ...(arrangement === DEFAULT_ARRANGEMENT ? {} : { arrangement }),
+      // A run that is still being computed has no fingerprint yet.
+      ...(isBooting || swap !== null ? {} : { made: localProvenance(clusters.wholeOf(trace), playheadUs) }),
+    };
+  }
+
+  /** The name under which the current session would be saved when another one is opened. */
+  currentName(): string {
+    return sessionNameOf(this.position());
+  }
+
+  /** Makes a session the current one. It appears with the next boot of the world. */
+  load({ steps, place: position }: SavedSession): void {
+    const { store, playhead, positions, world } = this.#deps;
+    const { seed, preset, playheadUs: us, bookmarks, guest, left, pace, made } = position;
+    world.seed = seed;
+    world.preset = preset;
+    this.#link = { ...(guest === undefined ? {} : { guest }), ...(left === undefined ? {} : { left }) };
+    positions.load(position);
+    world.resumeAt = { us, made };
+    store.setState({ bookmarks, arrangement: position.arrangement ?? DEFAULT_ARRANGEMENT });
+    if (pace !== undefined) playhead.setPace(pace);
+    if (steps.some((step) => step.kind === 'act')) store.setState({ hasActed: true, splitTab: 'pods' });
+  }
+
+  /** Drops the state that belongs to the session on screen. */
+  unload(): void {
+    const { store, world } = this.#deps;
+    world.resetFailures();
+    for (const id of ['engine', 'refused', 'branch']) dismissBanner(store, id);
+    store.setState(freshWorldState);
+  }
+
+  /** Loads a shared moment before the first start, without waiting for storage. */
+  loadShared(shared: SharedMoment): void {
+    const { saver, applyLinkView } = this.#deps;
+    this.load(guestSessionOf(shared));
+    saver.beginWith(shared.saved.steps);
+    applyLinkView(shared.view);
+  }
+
+  async openShared(shared: SharedMoment): Promise<void> {
+    const { engine, playhead, applyLinkView } = this.#deps;
+    const saved = guestSessionOf(shared);
+    const name = sessionNameOf(saved.place);
+    if (name === this.currentName()) {
+      await engine.waitForFrontier(saved.place.playheadUs);
+      playhead.pause();
+      playhead.seek(saved.place.playheadUs);
+    } else {
+      const returnTo = this.#link.left ?? this.currentName();
+      await this.#switchTo(name, saved.place, { fallback: saved, returnTo });
+    }
+    applyLinkView(shared.view);
+  }
+
+  async changeWorld(preset: string): Promise<void> {
+    const { store, world } = this.#deps;
+    // A lesson that opens with the page asks before the first boot has finished.
+    while (store.getState().engine === 'starting') await whenReady(store);
+    if (preset === world.preset) return;
+    const fresh = this.#freshPosition(preset);
+    const saved = await this.#switchTo(sessionNameOf(fresh), fresh);
+    showBanner(store, {
+      id: 'world',
+      tone: 'note',
+      text: { code: `shell.banner.world${saved ? 'Again' : ''}` },
+    });
+  }
+
+  /** Starts an empty session. The one that broke the engine is kept, because a later release may run it. */
+  async abandonFailed(): Promise<void> {
+    const saveAs = `failed ${this.currentName()}`;
+    await this.#switchTo('', this.#freshPosition(this.#deps.world.preset), { saveAs });
+    this.#offerReturn('failed', saveAs);
+  }
+
+  /** Storage holds a session of another world, or the user's own session while a link is open. */
+  onInactiveSession(name: string): void {
+    if (this.#link.guest === undefined) return this.#offerReturn('world', name);
+    this.#link = { ...this.#link, left: name };
+    this.updateLinkBanner();
+  }
+
+  /** While a link is open, a banner leads back to the user's own session. */
+  updateLinkBanner(): void {
+    const { guest, left } = this.#link;
+    if (guest === undefined || left === undefined) dismissBanner(this.#deps.store, 'session');
+    else this.#offerReturn('own', left);
+  }
+
+  #offerReturn(reason: 'own' | 'world' | 'failed', name: string): void {
+    const { store, options } = this.#deps;
+    const goBack = () => {
+      dismissBanner(store, 'session');
+      void this.#switchTo(name, this.#freshPosition(options.preset));
+    };
+    showBanner(store, restoreSessionBanner(reason, goBack));
+  }
+
+  /** Saves the current session and loads the named one. Returns null if it had to start a fresh one. */
+  async #switchTo(
+    name: string,
+    fresh: SessionPosition,
+    { fallback, returnTo, saveAs }: SwitchOptions = {},
+  ): Promise<SavedSession | null> {
+    const { store, playhead, saver, world } = this.#deps;
+    playhead.pause();
+    const exchanged = saver.exchange(name, fresh, fallback, saveAs);
+    // From now on, actions wait for the next session.
+    store.setState({ engine: 'starting' });
+    const next = await exchanged;
+    this.unload();
+    this.load(next ?? { steps: [], place: fresh });
+    if (returnTo !== undefined) this.#link = { ...this.#link, left: returnTo };
+    if (next === null) world.resumeAt = null;
+    world.start();
+    this.updateLinkBanner();
+    return next;
+  }
+
+  #freshPosition(preset: string): SessionPosition {
+    return { seed: this.#deps.world.seed, preset, playheadUs: BOOT_UNTIL_US, playedTo: {}, bookmarks: [] };
+  }
+}

@@ -1,0 +1,87 @@
+/** Applies the engine's updates to the trace, and routes the rest to the collaborator in charge. */
+import type { Update } from '../../protocol/update.ts';
+import type { ActionRunner } from './action-runner.ts';
+import { commandRefusedBanner, showBanner } from './banners.ts';
+import type { BranchHistory } from './branch-history.ts';
+import type { UpdateOf } from './engine-port.ts';
+import type { Inspection } from './inspection.ts';
+import type { Core } from './session-core.ts';
+import type { Topology } from './topology.ts';
+import type { WorldLifecycle } from './world-lifecycle.ts';
+
+interface Deps
+  extends Core<
+    'store' | 'engine' | 'trace' | 'beside' | 'clusters' | 'playhead' | 'positions' | 'detailLoader'
+  > {
+  readonly world: WorldLifecycle;
+  readonly topology: Topology;
+  readonly inspection: Inspection;
+  readonly history: BranchHistory;
+  readonly actions: ActionRunner;
+}
+
+export function handleUpdate(deps: Deps, update: Update): void {
+  const { store, engine, beside, clusters, playhead, detailLoader, world, topology, inspection } = deps;
+  if (!world.accept(update)) return;
+  switch (update.kind) {
+    case 'started':
+      return topology.onStarted(update);
+    case 'trace':
+      return onTrace(deps, update);
+    case 'told-again':
+      return topology.onTraceResent(update);
+    case 'compared':
+      if (update.trace.branch === store.getState().compare) beside.apply(clusters.seenBeside(update.trace));
+      return;
+    case 'branches':
+      return deps.history.onBranches(update);
+    case 'frontier':
+      return onFrontier(deps, update);
+    case 'close-up':
+      detailLoader?.came(clusters.seenClosely(update.closeUp));
+      return playhead.fetched();
+    case 'detail':
+      return inspection.onDetail(update);
+    case 'fault-impact':
+      return inspection.onFaultImpact(update);
+    case 'refused':
+      engine.endRun();
+      playhead.answered();
+      playhead.ran();
+      return showBanner(store, commandRefusedBanner(update.message));
+    case 'broken':
+      return world.recover('broken');
+    default:
+      return;
+  }
+}
+
+function onTrace(deps: Deps, update: UpdateOf<'trace'>): void {
+  const { store, engine, trace, clusters, playhead, positions, detailLoader, world } = deps;
+  const isFirst = trace.frontierUs === 0;
+  const isBranchSwitch = !isFirst && update.branch !== trace.branch;
+  const isRewind = update.rewindToUs >= 0;
+  if (isRewind) {
+    deps.inspection.dropDetailsFrom(update.rewindToUs);
+    detailLoader?.forget();
+    deps.actions.onRewind();
+  }
+  if (isBranchSwitch) positions.markPlayed(trace.branch, playhead.playedToUs);
+  trace.apply(clusters.seen(update));
+  store.setState({ frontierUs: update.frontierUs, branch: update.branch });
+  positions.follow(update, isBranchSwitch);
+  if (isRewind) playhead.answered();
+  if (world.isBooting) world.tryFinishBoot();
+  if (world.isBooting && isFirst) world.continueBoot();
+  engine.wakeWaiters();
+}
+
+function onFrontier({ store, engine, playhead, world, actions }: Deps, update: UpdateOf<'frontier'>): void {
+  engine.endRun(update.id);
+  if (world.isBooting) return world.continueBoot();
+  world.resetFailures();
+  playhead.ran();
+  store.setState({ frontierUs: update.frontierUs });
+  if (update.isFull === true) actions.stopTraffic();
+  engine.wakeWaiters();
+}

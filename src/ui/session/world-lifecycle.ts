@@ -1,0 +1,156 @@
+/** Starts the world in the engine, follows its boot, and restarts it when the engine fails. */
+import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
+import type { Update } from '../../protocol/update.ts';
+import type { RunProvenance } from '../storage/provenance.ts';
+import type { SessionSwap } from '../storage/session-swap.ts';
+import { engineFailedBanner, showBanner, storageWaitingBanner } from './banners.ts';
+import { compareRun } from './compare-run.ts';
+import type { Core } from './session-core.ts';
+
+type Deps = Core<
+  | 'options'
+  | 'store'
+  | 'engine'
+  | 'trace'
+  | 'beside'
+  | 'clusters'
+  | 'playhead'
+  | 'positions'
+  | 'detailLoader'
+  | 'saver'
+>;
+
+/** Updates that describe one particular world. */
+const WORLD_UPDATES: ReadonlySet<Update['kind']> = new Set([
+  'started',
+  'branches',
+  'trace',
+  'compared',
+  'frontier',
+  'close-up',
+  'told-again',
+]);
+const RESTARTS_MAX = 2;
+
+export class WorldLifecycle {
+  seed: number;
+  preset: string;
+  /** Where the playhead goes after the next boot, and the fingerprint expected there. Null for a fresh cluster. */
+  resumeAt: { readonly us: number; readonly made?: RunProvenance | undefined } | null = null;
+  /** Set while the engine replays a saved session in the background. A new start cancels it. */
+  swap: SessionSwap | null = null;
+  /** True from the start of a world until the playhead is placed in it. */
+  isBooting = false;
+  readonly #deps: Deps;
+  #startId = 0;
+  /** True until the engine confirms the latest start. Updates before that belong to the previous world. */
+  #isStartPending = false;
+  #failures = 0;
+
+  constructor(deps: Deps) {
+    this.#deps = deps;
+    this.seed = deps.options.seed;
+    this.preset = deps.options.preset;
+  }
+
+  get hasStarted(): boolean {
+    return this.#startId > 0;
+  }
+
+  get isReady(): boolean {
+    return this.#deps.store.getState().engine === 'ready' && !this.isBooting;
+  }
+
+  start(): void {
+    const { engine, saver, options } = this.#deps;
+    this.swap = null;
+    engine.endRun();
+    this.clear();
+    // If a saved session is expected, boot in small runs so that it can take over at any time.
+    const expectsSession = !saver.isHere && this.resumeAt === null && options.journal.expects();
+    this.#startId = this.replay(expectsSession ? 0 : Math.max(BOOT_UNTIL_US, this.resumeAt?.us ?? 0));
+    this.#isStartPending = true;
+  }
+
+  /** Has the engine run the saved steps from the beginning, and leaves the page as it is. */
+  replay(untilUs: number): number {
+    const { engine, saver } = this.#deps;
+    return engine.send({ kind: 'start', record: saver.recordOf(this.seed, this.preset), untilUs });
+  }
+
+  clear(): void {
+    const { store, trace, beside, playhead, detailLoader } = this.#deps;
+    trace.clear();
+    detailLoader?.forget();
+    beside.clear();
+    store.setState({ compare: null, world: this.preset });
+    playhead.place(0, 0);
+    this.isBooting = true;
+    if (store.getState().engine !== 'restarting') store.setState({ engine: 'starting' });
+  }
+
+  /** Must see every update. Returns false for those that belong to a previous world. */
+  accept(update: Update): boolean {
+    if (update.kind === 'started' && update.id === this.#startId) this.#isStartPending = false;
+    return !this.#isStartPending || !WORLD_UPDATES.has(update.kind);
+  }
+
+  continueBoot(): void {
+    this.#deps.engine.runUntil(BOOT_UNTIL_US);
+  }
+
+  /** Once the trace is long enough, shows the first frame: the resumed position, or the booted cluster playing. */
+  tryFinishBoot(): void {
+    const { store, trace, clusters, playhead, positions } = this.#deps;
+    const { resumeAt } = this;
+    const us = resumeAt?.us ?? BOOT_UNTIL_US;
+    if (trace.frontierUs < us) return;
+    const isFresh = resumeAt === null;
+    this.resumeAt = null;
+    // Not ready any earlier: an action would reach a cluster that has no leader yet.
+    this.isBooting = false;
+    store.setState({ engine: 'ready' });
+    this.#reportSlowStorage();
+    playhead.place(us, Math.max(us, isFresh ? 0 : positions.playedToUs(trace.branch)));
+    if (resumeAt?.made !== undefined) compareRun(store, clusters.wholeOf(trace), us, resumeAt.made);
+    if (isFresh && !store.getState().reducedMotion) playhead.play();
+    // Seeking makes the engine compute ahead, which the caption for this very instant depends on.
+    else playhead.seek(us);
+  }
+
+  /** A banner with the same id may already explain why the saved session is missing. */
+  #reportSlowStorage(): void {
+    const { store, saver, options } = this.#deps;
+    const isExplained = store.getState().banners.some(({ id }) => id === storageWaitingBanner.id);
+    if (!saver.isHere && !isExplained && options.journal.expects()) showBanner(store, storageWaitingBanner);
+  }
+
+  setBusy(isBusy: boolean): void {
+    const { store } = this.#deps;
+    if (store.getState().engine === (isBusy ? 'ready' : 'busy'))
+      store.setState({ engine: isBusy ? 'busy' : 'ready' });
+  }
+
+  resetFailures(): void {
+    this.#failures = 0;
+  }
+
+  /** Replaces the engine and replays the session up to the same time. Gives up at the third failure in a row. */
+  recover(reason: 'hang' | 'broken'): void {
+    const { store, playhead, positions, options } = this.#deps;
+    this.#failures += 1;
+    positions.markPlayed(store.getState().branch, Math.floor(playhead.playedToUs));
+    // During a boot the playhead has no position yet, so the original target stays.
+    if (!this.isBooting) this.resumeAt = { us: Math.floor(playhead.us) };
+    playhead.pause();
+    options.port.respawn();
+    if (this.#failures > RESTARTS_MAX) {
+      store.setState({ engine: 'broken' });
+      showBanner(store, engineFailedBanner);
+      return;
+    }
+    store.setState({ engine: 'restarting' });
+    showBanner(store, { id: 'engine', tone: 'problem', text: { code: `shell.banner.${reason}` } });
+    this.start();
+  }
+}
