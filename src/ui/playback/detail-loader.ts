@@ -26,63 +26,63 @@ interface CloserLookOptions {
  * span around the playhead; as soon as it runs fast again they are let go.
  */
 export class TrafficDetailLoader {
-  private readonly options: CloserLookOptions;
+  readonly #options: CloserLookOptions;
   /** Where the playhead was when a span was asked for that has not come yet. */
-  private askedAtUs: number | null = null;
+  #askedAtUs: number | null = null;
   /** What the engine could not tell last: it is not asked again for the same. */
-  private nothingAt = '';
+  #nothingAt = '';
   /** The message that was opened when it was asked last. */
-  private soughtId: EventId = 0;
+  #soughtId: EventId = 0;
 
   constructor(options: CloserLookOptions) {
-    this.options = options;
+    this.#options = options;
   }
 
   /** Looks whether something is to be fetched, or let go. */
   follow(): void {
-    const { trace, playhead } = this.options;
-    if (!this.isClose()) {
-      if (trace.closeSpan !== null && this.options.opened() === 0) trace.lookClosely(null);
+    const { trace, playhead } = this.#options;
+    if (!this.#isClose()) {
+      if (trace.closeSpan !== null && this.#options.opened() === 0) trace.lookClosely(null);
       return;
     }
-    if (this.askedAtUs !== null || !this.isMissing(playhead.us, 1)) return;
-    this.askFor(playhead.us);
+    if (this.#askedAtUs !== null || !this.#isMissing(playhead.us, 1)) return;
+    this.#askFor(playhead.us);
   }
 
   /** True when messages behind or before an instant are still to be fetched; then they are on their way. */
   fetches(us: number, direction: 1 | -1): boolean {
-    if (!this.isMissing(us, direction)) return false;
-    if (this.askedAtUs === null) this.askFor(us);
+    if (!this.#isMissing(us, direction)) return false;
+    if (this.#askedAtUs === null) this.#askFor(us);
     return true;
   }
 
   /** The engine answered. */
   came(closeUp: UnsampledSpan | null): void {
-    const askedAtUs = this.askedAtUs;
-    this.askedAtUs = null;
-    if (closeUp === null) this.nothingAt = this.stateAt(askedAtUs ?? 0);
-    else if (closeUp.branch === this.options.trace.branch) this.options.trace.lookClosely(closeUp);
+    const askedAtUs = this.#askedAtUs;
+    this.#askedAtUs = null;
+    if (closeUp === null) this.#nothingAt = this.#stateAt(askedAtUs ?? 0);
+    else if (closeUp.branch === this.#options.trace.branch) this.#options.trace.lookClosely(closeUp);
   }
 
   /** What was asked for belongs to a future or a branch that is gone. */
   forget(): void {
-    this.askedAtUs = null;
-    this.nothingAt = '';
-    this.soughtId = 0;
+    this.#askedAtUs = null;
+    this.#nothingAt = '';
+    this.#soughtId = 0;
   }
 
   /** At human pace the sample is followed, one request after the other: the time between two of them goes by too fast for an eye. */
-  private isClose(): boolean {
-    const { playing, mode, speed } = this.options.playhead;
+  #isClose(): boolean {
+    const { playing, mode, speed } = this.#options.playhead;
     return !playing || (mode === 'ratio' && speed < DETAIL_BELOW_SPEED);
   }
 
-  private isMissing(us: number, direction: 1 | -1): boolean {
-    const { trace } = this.options;
-    const opened = this.options.opened();
+  #isMissing(us: number, direction: 1 | -1): boolean {
+    const { trace } = this.#options;
+    const opened = this.#options.opened();
     // Who comes by a link may have a message open that was never told here.
-    if (opened > 0 && opened !== this.soughtId && trace.eventById(opened) === undefined) return true;
-    if (!trace.isSampledAt(us) || this.nothingAt === this.stateAt(us)) return false;
+    if (opened > 0 && opened !== this.#soughtId && trace.eventById(opened) === undefined) return true;
+    if (!trace.isSampledAt(us) || this.#nothingAt === this.#stateAt(us)) return false;
     const span = trace.closeSpan;
     if (span === null || us < span.fromUs || us > span.toUs) return true;
     const left = direction === 1 ? span.toUs - us : us - span.fromUs;
@@ -90,13 +90,17 @@ export class TrafficDetailLoader {
     return left < LEFT_IN_US && !isAtEnd;
   }
 
-  private askFor(us: number): void {
-    this.askedAtUs = us;
-    this.soughtId = this.options.opened();
-    this.options.ask(Math.max(0, Math.floor(us - BEFORE_IN_US)), Math.ceil(us + AHEAD_IN_US), this.soughtId);
+  #askFor(us: number): void {
+    this.#askedAtUs = us;
+    this.#soughtId = this.#options.opened();
+    this.#options.ask(
+      Math.max(0, Math.floor(us - BEFORE_IN_US)),
+      Math.ceil(us + AHEAD_IN_US),
+      this.#soughtId,
+    );
   }
 
-  private stateAt(us: number): string {
-    return `${Math.floor(us)} ${this.options.trace.frontierUs}`;
+  #stateAt(us: number): string {
+    return `${Math.floor(us)} ${this.#options.trace.frontierUs}`;
   }
 }

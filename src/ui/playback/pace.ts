@@ -48,32 +48,32 @@ const SPAN_SECONDS = 2;
 
 /** The map between virtual and human time; grows with the trace and never forgets, until `cut`. */
 export class PaceMap {
-  private readonly options: PaceOptions;
-  private readonly segments = new NumberRows(3);
+  readonly #options: PaceOptions;
+  readonly #segments = new NumberRows(3);
   /** Those that are passed over: the timeline asks for them in every frame. */
-  private readonly skipped: PaceSegment[] = [];
+  readonly #skipped: PaceSegment[] = [];
   /** Hops that reach over the end of what is laid out. */
-  private open: Span[] = [];
+  #open: Span[] = [];
   /** All hops that were laid out, for `cut`. */
-  private readonly spans = new NumberRows(3);
-  private workUntilUs = 0;
-  private endUs: number;
-  private endSeconds = 0;
+  readonly #spans = new NumberRows(3);
+  #workUntilUs = 0;
+  #endUs: number;
+  #endSeconds = 0;
   /** Of the last segment, if it is a hop. */
-  private secondsPerUs = 0;
+  #secondsPerUs = 0;
 
   constructor(options: PaceOptions, startUs = 0) {
-    this.options = options;
-    this.endUs = startUs;
+    this.#options = options;
+    this.#endUs = startUs;
   }
 
   /** Virtual time up to which the map is laid out; behind it the pace is not known yet. */
   get knownUs(): number {
-    return this.endUs;
+    return this.#endUs;
   }
 
   get knownSeconds(): number {
-    return this.endSeconds;
+    return this.#endSeconds;
   }
 
   /**
@@ -83,127 +83,127 @@ export class PaceMap {
   extend(events: readonly TraceEvent[], untilUs: number): void {
     let workEvents = 0;
     for (const event of events) {
-      if (!this.options.counts(event) || event.atUs < this.endUs) {
-        if (this.options.counts(event)) this.note(event);
+      if (!this.#options.counts(event) || event.atUs < this.#endUs) {
+        if (this.#options.counts(event)) this.#note(event);
         continue;
       }
       const moves = event.kind === 'hop' && event.dueAtUs > event.atUs;
       if (!moves) workEvents += 1;
-      if (moves || this.open.length > 0) {
-        this.layUntil(event.atUs, workEvents);
+      if (moves || this.#open.length > 0) {
+        this.#layUntil(event.atUs, workEvents);
         workEvents = 0;
-      } else if (event.atUs - this.endUs > QUIET_MAX_IN_US) {
-        this.layUntil(event.atUs, workEvents);
+      } else if (event.atUs - this.#endUs > QUIET_MAX_IN_US) {
+        this.#layUntil(event.atUs, workEvents);
         workEvents = 0;
       }
-      this.note(event);
+      this.#note(event);
     }
-    if (untilUs > this.endUs) this.layUntil(untilUs, workEvents);
+    if (untilUs > this.#endUs) this.#layUntil(untilUs, workEvents);
   }
 
-  private note(event: TraceEvent): void {
-    const share = this.options.shareOf?.(event) ?? 1;
+  #note(event: TraceEvent): void {
+    const share = this.#options.shareOf?.(event) ?? 1;
     if (event.kind === 'hop' && event.dueAtUs > event.atUs) {
-      const span = { fromUs: event.atUs, toUs: event.dueAtUs, seconds: share * this.options.hopInSeconds };
-      this.open.push(span);
-      this.spans.push(span.fromUs, span.toUs, span.seconds);
+      const span = { fromUs: event.atUs, toUs: event.dueAtUs, seconds: share * this.#options.hopInSeconds };
+      this.#open.push(span);
+      this.#spans.push(span.fromUs, span.toUs, span.seconds);
     }
     if (event.kind === 'phase' && event.untilUs !== undefined)
-      this.workUntilUs = Math.max(this.workUntilUs, event.untilUs);
+      this.#workUntilUs = Math.max(this.#workUntilUs, event.untilUs);
   }
 
   /** Lays segments from the end of the map to `us`. */
-  private layUntil(us: number, workEvents: number): void {
-    while (this.endUs < us) {
-      this.open = this.open.filter((span) => span.toUs > this.endUs);
-      if (this.open.length === 0) {
-        this.layQuiet(us, workEvents);
+  #layUntil(us: number, workEvents: number): void {
+    while (this.#endUs < us) {
+      this.#open = this.#open.filter((span) => span.toUs > this.#endUs);
+      if (this.#open.length === 0) {
+        this.#layQuiet(us, workEvents);
         return;
       }
       let toUs = us;
       let secondsPerUs = 0;
-      for (const span of this.open) {
+      for (const span of this.#open) {
         toUs = Math.min(toUs, span.toUs);
         secondsPerUs = Math.max(secondsPerUs, span.seconds / (span.toUs - span.fromUs));
       }
-      const seconds = (toUs - this.endUs) * secondsPerUs;
+      const seconds = (toUs - this.#endUs) * secondsPerUs;
       // While the same message is the slowest of those in flight, it is one segment.
-      if (secondsPerUs === this.secondsPerUs) {
-        this.endUs = toUs;
-        this.endSeconds += seconds;
-      } else this.push('hop', toUs, seconds);
-      this.secondsPerUs = secondsPerUs;
+      if (secondsPerUs === this.#secondsPerUs) {
+        this.#endUs = toUs;
+        this.#endSeconds += seconds;
+      } else this.#push('hop', toUs, seconds);
+      this.#secondsPerUs = secondsPerUs;
     }
   }
 
-  private layQuiet(us: number, workEvents: number): void {
-    const workTo = Math.min(us, this.workUntilUs);
-    if (workTo > this.endUs) this.push('work', workTo, workSeconds(workTo - this.endUs, workEvents));
-    const rest = us - this.endUs;
+  #layQuiet(us: number, workEvents: number): void {
+    const workTo = Math.min(us, this.#workUntilUs);
+    if (workTo > this.#endUs) this.#push('work', workTo, workSeconds(workTo - this.#endUs, workEvents));
+    const rest = us - this.#endUs;
     if (rest <= 0) return;
-    if (rest > QUIET_MAX_IN_US) this.push('skip', us, SKIP_IN_SECONDS);
-    else this.push('work', us, workSeconds(rest, workEvents));
+    if (rest > QUIET_MAX_IN_US) this.#push('skip', us, SKIP_IN_SECONDS);
+    else this.#push('work', us, workSeconds(rest, workEvents));
   }
 
-  private push(kind: PaceSegment['kind'], toUs: number, seconds: number): void {
+  #push(kind: PaceSegment['kind'], toUs: number, seconds: number): void {
     // A growing frontier must not add 0.3 s per batch to one and the same quiet span.
     const isLonger =
-      kind === 'skip' && this.segments.get(this.segments.length - 1, KIND) === KINDS.indexOf(kind);
+      kind === 'skip' && this.#segments.get(this.#segments.length - 1, KIND) === KINDS.indexOf(kind);
     if (!isLonger) {
-      this.segments.push(KINDS.indexOf(kind), this.endUs, this.endSeconds);
-      this.endSeconds += seconds;
+      this.#segments.push(KINDS.indexOf(kind), this.#endUs, this.#endSeconds);
+      this.#endSeconds += seconds;
     }
-    this.endUs = toUs;
-    this.secondsPerUs = 0;
+    this.#endUs = toUs;
+    this.#secondsPerUs = 0;
     if (kind !== 'skip') return;
-    if (isLonger) this.skipped.pop();
-    this.skipped.push(this.segment(this.segments.length - 1));
+    if (isLonger) this.#skipped.pop();
+    this.#skipped.push(this.#segment(this.#segments.length - 1));
   }
 
-  private segment(row: number): PaceSegment {
-    const isLast = row === this.segments.length - 1;
+  #segment(row: number): PaceSegment {
+    const isLast = row === this.#segments.length - 1;
     return {
-      kind: KINDS[this.segments.get(row, KIND)] as PaceSegment['kind'],
-      fromUs: this.segments.get(row, FROM_US),
-      toUs: isLast ? this.endUs : this.segments.get(row + 1, FROM_US),
-      fromSeconds: this.segments.get(row, FROM_SECONDS),
-      toSeconds: isLast ? this.endSeconds : this.segments.get(row + 1, FROM_SECONDS),
+      kind: KINDS[this.#segments.get(row, KIND)] as PaceSegment['kind'],
+      fromUs: this.#segments.get(row, FROM_US),
+      toUs: isLast ? this.#endUs : this.#segments.get(row + 1, FROM_US),
+      fromSeconds: this.#segments.get(row, FROM_SECONDS),
+      toSeconds: isLast ? this.#endSeconds : this.#segments.get(row + 1, FROM_SECONDS),
     };
   }
 
   /** Forgets what lies at or behind `us`; events from there on must be given to `extend` again. */
   cut(us: number): void {
-    this.secondsPerUs = 0;
-    for (let last = this.segments.length - 1; this.segments.get(last, FROM_US) >= us; last -= 1) {
-      this.endUs = this.segments.get(last, FROM_US);
-      this.endSeconds = this.segments.get(last, FROM_SECONDS);
-      this.segments.pop();
+    this.#secondsPerUs = 0;
+    for (let last = this.#segments.length - 1; this.#segments.get(last, FROM_US) >= us; last -= 1) {
+      this.#endUs = this.#segments.get(last, FROM_US);
+      this.#endSeconds = this.#segments.get(last, FROM_SECONDS);
+      this.#segments.pop();
     }
-    if (this.segments.length === 0) {
-      this.endUs = Math.min(us, this.endUs);
-      this.endSeconds = 0;
-    } else if (this.endUs > us) {
-      this.endSeconds = this.toSeconds(us);
-      this.endUs = us;
+    if (this.#segments.length === 0) {
+      this.#endUs = Math.min(us, this.#endUs);
+      this.#endSeconds = 0;
+    } else if (this.#endUs > us) {
+      this.#endSeconds = this.toSeconds(us);
+      this.#endUs = us;
     }
-    while ((this.skipped.at(-1)?.fromUs ?? -1) >= us) this.skipped.pop();
-    const last = this.segments.length > 0 ? this.segment(this.segments.length - 1) : undefined;
-    if (last?.kind === 'skip') this.skipped[this.skipped.length - 1] = last;
-    while (this.spans.get(this.spans.length - 1, SPAN_FROM_US) >= us) this.spans.pop();
-    this.open = this.spansOver(this.endUs);
-    this.workUntilUs = Math.min(this.workUntilUs, us);
+    while ((this.#skipped.at(-1)?.fromUs ?? -1) >= us) this.#skipped.pop();
+    const last = this.#segments.length > 0 ? this.#segment(this.#segments.length - 1) : undefined;
+    if (last?.kind === 'skip') this.#skipped[this.#skipped.length - 1] = last;
+    while (this.#spans.get(this.#spans.length - 1, SPAN_FROM_US) >= us) this.#spans.pop();
+    this.#open = this.#spansOver(this.#endUs);
+    this.#workUntilUs = Math.min(this.#workUntilUs, us);
   }
 
   /** Those that reach over an instant. */
-  private spansOver(us: number): Span[] {
+  #spansOver(us: number): Span[] {
     const found: Span[] = [];
-    for (let row = 0; row < this.spans.length; row += 1) {
-      const toUs = this.spans.get(row, SPAN_TO_US);
+    for (let row = 0; row < this.#spans.length; row += 1) {
+      const toUs = this.#spans.get(row, SPAN_TO_US);
       if (toUs > us)
         found.push({
-          fromUs: this.spans.get(row, SPAN_FROM_US),
+          fromUs: this.#spans.get(row, SPAN_FROM_US),
           toUs,
-          seconds: this.spans.get(row, SPAN_SECONDS),
+          seconds: this.#spans.get(row, SPAN_SECONDS),
         });
     }
     return found;
@@ -212,29 +212,29 @@ export class PaceMap {
   /** Human seconds at a virtual instant; instants behind the known end answer the end. */
   toSeconds(us: number): number {
     const segment = this.segmentAt(us);
-    if (segment === undefined) return us <= this.segments.get(0, FROM_US) ? 0 : this.endSeconds;
+    if (segment === undefined) return us <= this.#segments.get(0, FROM_US) ? 0 : this.#endSeconds;
     const share = (us - segment.fromUs) / (segment.toUs - segment.fromUs);
     return segment.fromSeconds + Math.min(1, share) * (segment.toSeconds - segment.fromSeconds);
   }
 
   /** Virtual time at a human instant. */
   toUs(seconds: number): number {
-    if (this.segments.length === 0) return this.endUs;
-    const segment = this.segment(Math.max(0, this.segments.countUpTo(FROM_SECONDS, seconds) - 1));
+    if (this.#segments.length === 0) return this.#endUs;
+    const segment = this.#segment(Math.max(0, this.#segments.countUpTo(FROM_SECONDS, seconds) - 1));
     const length = segment.toSeconds - segment.fromSeconds;
     const share = length === 0 ? 1 : Math.min(1, Math.max(0, (seconds - segment.fromSeconds) / length));
     return segment.fromUs + share * (segment.toUs - segment.fromUs);
   }
 
   segmentAt(us: number): PaceSegment | undefined {
-    const row = this.segments.countUpTo(FROM_US, us) - 1;
-    const segment = row < 0 ? undefined : this.segment(row);
+    const row = this.#segments.countUpTo(FROM_US, us) - 1;
+    const segment = row < 0 ? undefined : this.#segment(row);
     return segment === undefined || us > segment.toUs ? undefined : segment;
   }
 
   /** Quiet spans that are passed over, for the ⏩ marks. */
   skips(): readonly PaceSegment[] {
-    return this.skipped;
+    return this.#skipped;
   }
 }
 

@@ -70,50 +70,50 @@ export class Playhead {
   /** Human seconds that were played, for "your clock". */
   playedSeconds = 0;
 
-  private readonly options: PlayheadOptions;
-  private readonly shown: ShownTraces;
-  private running = false;
+  readonly #options: PlayheadOptions;
+  readonly #shown: ShownTraces;
+  #running = false;
   /** Between an action and its answer the known future is void: nothing may be played from it. */
-  private frozen = false;
-  private askedAtUs = 0;
-  private chunkInUs = CHUNK_MIN_IN_US;
-  private searching: StepSize | null = null;
+  #frozen = false;
+  #askedAtUs = 0;
+  #chunkInUs = CHUNK_MIN_IN_US;
+  #searching: StepSize | null = null;
   /** A step that waits for the messages around the playhead. */
-  private waitingStep: 1 | -1 | null = null;
-  private stopFrame: (() => void) | null = null;
-  private lastMs = 0;
-  private lastStep: { readonly fromUs: number; readonly toUs: number; readonly key: string } | null = null;
-  private readonly listeners = new Set<() => void>();
+  #waitingStep: 1 | -1 | null = null;
+  #stopFrame: (() => void) | null = null;
+  #lastMs = 0;
+  #lastStep: { readonly fromUs: number; readonly toUs: number; readonly key: string } | null = null;
+  readonly #listeners = new Set<() => void>();
 
   constructor(options: PlayheadOptions) {
-    this.options = options;
-    this.shown = new ShownTraces(options.trace, options.beside);
-    options.trace.subscribe(() => this.traceChanged());
-    options.beside?.subscribe(() => this.traceChanged());
+    this.#options = options;
+    this.#shown = new ShownTraces(options.trace, options.beside);
+    options.trace.subscribe(() => this.#traceChanged());
+    options.beside?.subscribe(() => this.#traceChanged());
   }
 
   /** Called after every move of the playhead and every change of its state. */
   subscribe(listen: () => void): () => void {
-    this.listeners.add(listen);
-    return () => this.listeners.delete(listen);
+    this.#listeners.add(listen);
+    return () => this.#listeners.delete(listen);
   }
 
   play(): void {
     if (this.playing) return;
     this.playing = true;
-    this.waitingStep = null;
-    this.lastMs = this.options.frames.nowInMs();
-    this.schedule();
-    this.changed();
+    this.#waitingStep = null;
+    this.#lastMs = this.#options.frames.nowInMs();
+    this.#schedule();
+    this.#changed();
   }
 
   pause(): void {
     this.playing = false;
-    this.searching = null;
-    this.stopFrame?.();
-    this.stopFrame = null;
+    this.#searching = null;
+    this.#stopFrame?.();
+    this.#stopFrame = null;
     this.us = Math.floor(this.us);
-    this.changed();
+    this.#changed();
   }
 
   toggle(): void {
@@ -123,90 +123,90 @@ export class Playhead {
 
   /** Goes to an instant that is computed (later ones are cut to the frontier). */
   seek(us: number): void {
-    this.move(Math.max(0, Math.min(Math.floor(us), this.options.trace.frontierUs)));
-    this.wantMore();
-    this.changed();
+    this.#move(Math.max(0, Math.min(Math.floor(us), this.#options.trace.frontierUs)));
+    this.#wantMore();
+    this.#changed();
   }
 
   /** Pauses and goes one step; at the end of what is known it asks the engine for more and goes on when that has come. */
   step(direction: 1 | -1, size: StepSize): void {
     this.pause();
     const key = `${-direction}${size}`;
-    const back = this.lastStep;
+    const back = this.#lastStep;
     if (back !== null && back.toUs === this.us && back.key === key) {
-      this.lastStep = null;
+      this.#lastStep = null;
       this.seek(back.fromUs);
       return;
     }
-    this.waitingStep = null;
-    if (size === 'hop' && this.options.fetches?.(this.us, direction) === true) {
-      this.waitingStep = direction;
+    this.#waitingStep = null;
+    if (size === 'hop' && this.#options.fetches?.(this.us, direction) === true) {
+      this.#waitingStep = direction;
       return;
     }
     const fromUs = this.us;
     // A sentence is told from the start of its message, and a step stands in the middle: who has read it by then wants the next one.
     if (size === 'storyStep' && direction === 1)
-      this.move(Math.max(fromUs, storyStepAt(this.storySteps, fromUs)?.standUs ?? 0));
-    const next = stepFrom(this.stepPoints(size), this.us, direction);
+      this.#move(Math.max(fromUs, storyStepAt(this.#storySteps, fromUs)?.standUs ?? 0));
+    const next = stepFrom(this.#stepPoints(size), this.us, direction);
     if (next === undefined) {
-      if (direction === 1 && (size !== 'storyStep' || this.goesOn())) this.searchAhead(size);
-      else this.changed();
+      if (direction === 1 && (size !== 'storyStep' || this.#goesOn())) this.#searchAhead(size);
+      else this.#changed();
       return;
     }
-    this.lastStep = { fromUs, toUs: next, key: `${direction}${size}` };
+    this.#lastStep = { fromUs, toUs: next, key: `${direction}${size}` };
     this.ambient = false;
     this.seek(next);
   }
 
   /** Something was done, and the trace does not know of it yet. */
   get awaitsAnswer(): boolean {
-    return this.frozen;
+    return this.#frozen;
   }
 
   /** The messages that a step was waiting for are there. */
   fetched(): void {
-    if (this.waitingStep !== null) this.step(this.waitingStep, 'hop');
+    if (this.#waitingStep !== null) this.step(this.#waitingStep, 'hop');
   }
 
-  private stepPoints(size: StepSize): readonly number[] {
-    if (size === 'hop') return this.shown.stepPoints();
-    if (size === 'request') return requestPoints(this.options.trace);
-    const own = this.storySteps.map((storyStep) => storyStep.standUs);
-    const beside = this.options.besideStorySteps?.() ?? NO_STORY_STEPS;
+  #stepPoints(size: StepSize): readonly number[] {
+    if (size === 'hop') return this.#shown.stepPoints();
+    if (size === 'request') return requestPoints(this.#options.trace);
+    const own = this.#storySteps.map((storyStep) => storyStep.standUs);
+    const beside = this.#options.besideStorySteps?.() ?? NO_STORY_STEPS;
     return beside.length === 0
       ? own
       : [...own, ...beside.map((storyStep) => storyStep.standUs)].sort((a, b) => a - b);
   }
 
-  private get awaits(): boolean {
-    return this.options.awaits?.() ?? false;
+  get #awaits(): boolean {
+    return this.#options.awaits?.() ?? false;
   }
 
-  private get storySteps(): readonly StoryStep[] {
-    return this.options.storySteps?.() ?? NO_STORY_STEPS;
+  get #storySteps(): readonly StoryStep[] {
+    return this.#options.storySteps?.() ?? NO_STORY_STEPS;
   }
 
   /** Whether more will be told behind the last beat: a demo knows by itself; else what was asked for has either come true or not yet. */
-  private goesOn(): boolean {
-    const told = this.options.onward?.() ?? null;
-    const ending = storyStepAt(this.storySteps, this.us)?.ending;
+  #goesOn(): boolean {
+    const told = this.#options.onward?.() ?? null;
+    const ending = storyStepAt(this.#storySteps, this.us)?.ending;
     return told ?? (ending !== 'done' && ending !== 'refused');
   }
 
   toBookmark(direction: 1 | -1): void {
-    const found = stepFrom(this.marks(), this.us, direction);
+    const found = stepFrom(this.#marks(), this.us, direction);
     if (found !== undefined) this.seek(found);
   }
 
-  private marks(): readonly number[] {
-    const own = this.options.ownMarks?.() ?? [];
-    return [...bookmarksOf(this.options.trace).map((mark) => mark.atUs), ...own].sort((a, b) => a - b);
+  #marks(): readonly number[] {
+    const own = this.#options.ownMarks?.() ?? [];
+    return [...bookmarksOf(this.#options.trace).map((mark) => mark.atUs), ...own].sort((a, b) => a - b);
   }
 
   /** Another telling: what was stepped by the old one is no way back in the new. */
   told(): void {
-    this.lastStep = null;
-    this.changed();
+    this.#lastStep = null;
+    this.#changed();
   }
 
   home(): void {
@@ -228,198 +228,198 @@ export class Playhead {
     if (change.speed !== undefined) this.speed = change.speed;
     if (change.hopInSeconds !== undefined && change.hopInSeconds !== this.hopInSeconds) {
       this.hopInSeconds = change.hopInSeconds;
-      this.shown.setHop(change.hopInSeconds);
+      this.#shown.setHop(change.hopInSeconds);
     }
-    this.changed();
+    this.#changed();
   }
 
   /** The pace map of the foreground: for the timeline and its ⏩ marks. */
   get paceMap(): PaceMap {
-    return this.shown.pace;
+    return this.#shown.pace;
   }
 
   /** True while "next" looks for something to show in a future that is still computed. */
   get isSearching(): boolean {
-    return this.searching !== null;
+    return this.#searching !== null;
   }
 
   /** The engine answered a `run`. */
   ran(): void {
-    this.running = false;
-    const grew = this.options.trace.frontierUs > this.askedAtUs;
-    if (grew && this.searching === null) this.wantMore();
-    if (this.searching === null) return;
-    if (grew || this.frozen) this.goOnSearching(this.searching);
-    else this.endSearch();
+    this.#running = false;
+    const grew = this.#options.trace.frontierUs > this.#askedAtUs;
+    if (grew && this.#searching === null) this.#wantMore();
+    if (this.#searching === null) return;
+    if (grew || this.#frozen) this.#goOnSearching(this.#searching);
+    else this.#endSearch();
   }
 
   /** Another branch, or a new world: stands still at `us`. */
   place(us: number, playedToUs: number): void {
     this.us = us;
     this.playedToUs = playedToUs;
-    this.waitingStep = null;
-    this.lastStep = null;
+    this.#waitingStep = null;
+    this.#lastStep = null;
     this.ambient = false;
-    this.running = false;
-    this.frozen = false;
-    this.chunkInUs = CHUNK_MIN_IN_US;
-    this.changed();
+    this.#running = false;
+    this.#frozen = false;
+    this.#chunkInUs = CHUNK_MIN_IN_US;
+    this.#changed();
   }
 
   /** An action at the playhead opened the future again. */
   acted(): void {
-    this.running = false;
+    this.#running = false;
     this.ambient = false;
-    this.searching = null;
-    this.waitingStep = null;
-    this.lastStep = null;
-    this.chunkInUs = CHUNK_MIN_IN_US;
+    this.#searching = null;
+    this.#waitingStep = null;
+    this.#lastStep = null;
+    this.#chunkInUs = CHUNK_MIN_IN_US;
     this.playedToUs = this.us;
-    this.frozen = true;
+    this.#frozen = true;
   }
 
   /** The engine answered the action: time may go on. */
   answered(): void {
-    this.frozen = false;
-    this.wantMore();
+    this.#frozen = false;
+    this.#wantMore();
   }
 
-  private schedule(): void {
-    if (this.stopFrame !== null) return;
-    this.stopFrame = this.options.frames.request((nowInMs) => {
-      this.stopFrame = null;
+  #schedule(): void {
+    if (this.#stopFrame !== null) return;
+    this.#stopFrame = this.#options.frames.request((nowInMs) => {
+      this.#stopFrame = null;
       if (!this.playing) return;
-      const seconds = Math.min(0.1, Math.max(0, (nowInMs - this.lastMs) / 1000));
-      this.lastMs = nowInMs;
+      const seconds = Math.min(0.1, Math.max(0, (nowInMs - this.#lastMs) / 1000));
+      this.#lastMs = nowInMs;
       this.advance(seconds);
-      this.schedule();
+      this.#schedule();
     });
   }
 
   /** Plays for so many human seconds. Public for tests and films. */
   advance(seconds: number): void {
-    if (this.frozen) return;
-    this.shown.layNew();
-    this.wantMore();
-    this.chooseAmbient();
-    const target = this.targetAfter(seconds);
+    if (this.#frozen) return;
+    this.#shown.layNew();
+    this.#wantMore();
+    this.#chooseAmbient();
+    const target = this.#targetAfter(seconds);
     if (target <= this.us) return;
     this.playedSeconds += seconds;
-    const stopUs = this.options.stopBetween?.(this.us, target) ?? null;
-    this.move(stopUs ?? target);
-    if (stopUs === null) this.changed();
+    const stopUs = this.#options.stopBetween?.(this.us, target) ?? null;
+    this.#move(stopUs ?? target);
+    if (stopUs === null) this.#changed();
     else this.pause();
   }
 
-  private targetAfter(seconds: number): number {
-    const { frontierUs } = this.options.trace;
+  #targetAfter(seconds: number): number {
+    const { frontierUs } = this.#options.trace;
     if (this.mode === 'ratio') return Math.min(frontierUs, this.us + seconds * this.speed * 1_000_000);
     if (this.ambient)
-      return this.targetBy(this.shown.ambientPaceAt(this.us), this.us, seconds * this.speed, frontierUs);
+      return this.#targetBy(this.#shown.ambientPaceAt(this.us), this.us, seconds * this.speed, frontierUs);
     // Quiet time is entered only when it is known what ends it: otherwise the playhead would run away with the frontier.
-    const limitUs = Math.min(frontierUs, this.shown.foregroundEndUs);
+    const limitUs = Math.min(frontierUs, this.#shown.foregroundEndUs);
     const read = advanceAtReadingPace(
       {
-        storySteps: this.storySteps,
-        secondsOf: (storyStep) => (this.options.secondsOf?.(storyStep) ?? 0) * this.hopInSeconds,
-        pace: this.shown.pace,
+        storySteps: this.#storySteps,
+        secondsOf: (storyStep) => (this.#options.secondsOf?.(storyStep) ?? 0) * this.hopInSeconds,
+        pace: this.#shown.pace,
         knownUs: frontierUs,
-        quiet: frontierUs - this.us >= this.idleAfterInUs(),
+        quiet: frontierUs - this.us >= this.#idleAfterInUs(),
       },
       this.us,
       seconds * this.speed,
     );
-    return read.rest > 0 ? this.targetBy(this.shown.pace, read.us, read.rest, limitUs) : read.us;
+    return read.rest > 0 ? this.#targetBy(this.#shown.pace, read.us, read.rest, limitUs) : read.us;
   }
 
-  private targetBy(pace: PaceMap, fromUs: number, seconds: number, limitUs: number): number {
+  #targetBy(pace: PaceMap, fromUs: number, seconds: number, limitUs: number): number {
     return Math.min(limitUs, Math.max(fromUs, pace.toUs(pace.toSeconds(fromUs) + seconds)));
   }
 
-  private chooseAmbient(): void {
-    const next = this.shown.nextForeground(this.us);
-    const quietInUs = this.options.trace.frontierUs - this.us;
-    const nothing = next === undefined && this.shown.foregroundEndUs <= this.us;
-    const idle = nothing && quietInUs >= this.idleAfterInUs();
+  #chooseAmbient(): void {
+    const next = this.#shown.nextForeground(this.us);
+    const quietInUs = this.#options.trace.frontierUs - this.us;
+    const nothing = next === undefined && this.#shown.foregroundEndUs <= this.us;
+    const idle = nothing && quietInUs >= this.#idleAfterInUs();
     if (idle !== this.ambient && (idle || next !== undefined)) {
       this.ambient = idle;
     }
   }
 
-  private idleAfterInUs(): number {
-    if (this.awaits) return SEARCH_MAX_IN_US.storyStep;
-    return this.shown.hasFaults(this.us) ? IDLE_AFTER_FAULT_IN_US : IDLE_AFTER_IN_US;
+  #idleAfterInUs(): number {
+    if (this.#awaits) return SEARCH_MAX_IN_US.storyStep;
+    return this.#shown.hasFaults(this.us) ? IDLE_AFTER_FAULT_IN_US : IDLE_AFTER_IN_US;
   }
 
   /** Keeps the engine ahead of the playhead by enough hops, or by enough quiet. */
-  private wantMore(): void {
-    if (this.running || this.frozen) return;
-    const trace = this.options.trace;
+  #wantMore(): void {
+    if (this.#running || this.#frozen) return;
+    const trace = this.#options.trace;
     const aheadInUs = trace.frontierUs - this.us;
     const hops = foregroundHopsAfter(trace, this.us, HOPS_AHEAD);
     const needInUs =
-      this.mode === 'ratio' ? Math.max(2_000_000, this.speed * 2_000_000) : this.idleAfterInUs();
+      this.mode === 'ratio' ? Math.max(2_000_000, this.speed * 2_000_000) : this.#idleAfterInUs();
     const enough =
-      this.searching === null
-        ? (hops >= HOPS_AHEAD && this.knowsNextStoryStep()) || aheadInUs >= needInUs + CHUNK_MIN_IN_US
-        : aheadInUs >= SEARCH_MAX_IN_US[this.searching];
+      this.#searching === null
+        ? (hops >= HOPS_AHEAD && this.#knowsNextStoryStep()) || aheadInUs >= needInUs + CHUNK_MIN_IN_US
+        : aheadInUs >= SEARCH_MAX_IN_US[this.#searching];
     if (enough) return;
     // What is told next may be minutes away, whatever messages lie between.
-    const isNear = hops > 0 && !this.awaits && this.searching !== 'storyStep';
-    this.chunkInUs = isNear ? CHUNK_MIN_IN_US : Math.min(CHUNK_MAX_IN_US, this.chunkInUs * 2);
-    this.running = true;
-    this.askedAtUs = trace.frontierUs;
-    const missingInUs = this.searching === null ? needInUs + CHUNK_MIN_IN_US - aheadInUs : this.chunkInUs;
-    const spanInUs = Math.max(CHUNK_MIN_IN_US, Math.min(this.chunkInUs, Math.ceil(missingInUs)));
-    this.options.run(trace.frontierUs + spanInUs, EVENTS_MAX);
+    const isNear = hops > 0 && !this.#awaits && this.#searching !== 'storyStep';
+    this.#chunkInUs = isNear ? CHUNK_MIN_IN_US : Math.min(CHUNK_MAX_IN_US, this.#chunkInUs * 2);
+    this.#running = true;
+    this.#askedAtUs = trace.frontierUs;
+    const missingInUs = this.#searching === null ? needInUs + CHUNK_MIN_IN_US - aheadInUs : this.#chunkInUs;
+    const spanInUs = Math.max(CHUNK_MIN_IN_US, Math.min(this.#chunkInUs, Math.ceil(missingInUs)));
+    this.#options.run(trace.frontierUs + spanInUs, EVENTS_MAX);
   }
 
   /** While a beat is told, the next one must be known: it says how long this one may last. */
-  private knowsNextStoryStep(): boolean {
-    const last = this.storySteps.at(-1);
+  #knowsNextStoryStep(): boolean {
+    const last = this.#storySteps.at(-1);
     return last === undefined || last.atUs > this.us || last.ending !== undefined;
   }
 
-  private searchAhead(size: StepSize): void {
-    this.searching = size;
-    this.wantMore();
-    if (!this.running && !this.frozen) this.endSearch();
-    this.changed();
+  #searchAhead(size: StepSize): void {
+    this.#searching = size;
+    this.#wantMore();
+    if (!this.#running && !this.#frozen) this.#endSearch();
+    this.#changed();
   }
 
-  private goOnSearching(size: StepSize): void {
-    const after = stepFrom(this.stepPoints(size), this.us, 1);
+  #goOnSearching(size: StepSize): void {
+    const after = stepFrom(this.#stepPoints(size), this.us, 1);
     if (after !== undefined) {
-      this.searching = null;
+      this.#searching = null;
       this.ambient = false;
-      this.lastStep = { fromUs: this.us, toUs: after, key: `1${size}` };
+      this.#lastStep = { fromUs: this.us, toUs: after, key: `1${size}` };
       this.seek(after);
       return;
     }
-    this.wantMore();
+    this.#wantMore();
     // Between an act and its answer nothing is known of the future: the answer starts the engine again.
-    if (this.running || this.frozen) return;
-    this.endSearch();
-    this.changed();
+    if (this.#running || this.#frozen) return;
+    this.#endSearch();
+    this.#changed();
   }
 
-  private endSearch(): void {
-    this.searching = null;
-    this.options.nothingFound?.(this.options.trace.frontierUs - this.us);
+  #endSearch(): void {
+    this.#searching = null;
+    this.#options.nothingFound?.(this.#options.trace.frontierUs - this.us);
   }
 
-  private move(us: number): void {
+  #move(us: number): void {
     this.us = us;
     if (us > this.playedToUs) this.playedToUs = us;
   }
 
-  private traceChanged(): void {
-    this.shown.layNew();
-    this.changed();
+  #traceChanged(): void {
+    this.#shown.layNew();
+    this.#changed();
   }
 
-  private changed(): void {
-    for (const listen of this.listeners) listen();
+  #changed(): void {
+    for (const listen of this.#listeners) listen();
   }
 }
 

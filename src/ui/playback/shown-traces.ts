@@ -12,71 +12,71 @@ const AMBIENT_HOPS = 128;
  * that neither is passed over where the other is quiet.
  */
 export class ShownTraces {
-  private readonly trace: TraceWindow;
-  private readonly beside: TraceWindow | undefined;
-  private hopInSeconds = 1;
+  readonly #trace: TraceWindow;
+  readonly #beside: TraceWindow | undefined;
+  #hopInSeconds = 1;
   /** Human pace through the foreground, with what was laid out so far. */
   pace: PaceMap;
-  private ambient: { readonly around: number; readonly pace: PaceMap } | undefined;
-  private laidVersion = -1;
-  private readonly laidEvents = new Map<TraceWindow, number>();
+  #ambient: { readonly around: number; readonly pace: PaceMap } | undefined;
+  #laidVersion = -1;
+  readonly #laidEvents = new Map<TraceWindow, number>();
 
   constructor(trace: TraceWindow, beside?: TraceWindow) {
-    this.trace = trace;
-    this.beside = beside;
-    this.pace = this.freshPace();
+    this.#trace = trace;
+    this.#beside = beside;
+    this.pace = this.#freshPace();
   }
 
   /** Pace through what goes on all the time, near an instant: messages only, so that nothing is passed over. */
   ambientPaceAt(us: number): PaceMap {
-    const { hops, frontierUs } = this.trace;
+    const { hops, frontierUs } = this.#trace;
     const around = countUpTo(hops, us, (hop) => hop.atUs);
-    if (this.ambient !== undefined && Math.abs(around - this.ambient.around) < AMBIENT_HOPS / 2)
-      return this.ambient.pace;
+    if (this.#ambient !== undefined && Math.abs(around - this.#ambient.around) < AMBIENT_HOPS / 2)
+      return this.#ambient.pace;
     const fromUs = hops[around - AMBIENT_HOPS]?.atUs ?? 0;
     const toUs = Math.min(frontierUs, hops[around + AMBIENT_HOPS]?.atUs ?? frontierUs);
-    const events = this.shown().flatMap((trace) => trace.eventsBetween(fromUs - 1, toUs));
-    const pace = new PaceMap({ hopInSeconds: this.hopInSeconds, counts: isHop }, fromUs);
+    const events = this.#shown().flatMap((trace) => trace.eventsBetween(fromUs - 1, toUs));
+    const pace = new PaceMap({ hopInSeconds: this.#hopInSeconds, counts: isHop }, fromUs);
     pace.extend(
       events.sort((a, b) => a.atUs - b.atUs),
       toUs,
     );
-    this.ambient = { around, pace };
+    this.#ambient = { around, pace };
     return pace;
   }
 
   setHop(seconds: number): void {
-    this.hopInSeconds = seconds;
-    this.pace = this.freshPace();
-    this.laidVersion = -1;
-    this.laidEvents.clear();
+    this.#hopInSeconds = seconds;
+    this.pace = this.#freshPace();
+    this.#laidVersion = -1;
+    this.#laidEvents.clear();
     this.layNew();
   }
 
   /** Gives the pace map what the traces have gained; what lost its future is laid anew from there. */
   layNew(): void {
-    const version = this.trace.version + (this.beside?.version ?? 0);
-    if (this.laidVersion === version) return;
-    this.laidVersion = version;
-    this.ambient = undefined;
+    const version = this.#trace.version + (this.#beside?.version ?? 0);
+    if (this.#laidVersion === version) return;
+    this.#laidVersion = version;
+    this.#ambient = undefined;
     const cutAtUs = Math.min(
-      ...this.known().map((trace) => (trace.cutAtUs < 0 ? Infinity : trace.takeCut())),
+      ...this.#known().map((trace) => (trace.cutAtUs < 0 ? Infinity : trace.takeCut())),
     );
-    if (Number.isFinite(cutAtUs)) this.cut(cutAtUs);
-    const { frontierUs } = this.trace;
-    const events = this.shown().flatMap((trace) => {
-      const from = this.laidEvents.get(trace) ?? 0;
-      const to = Math.max(from, trace === this.trace ? trace.events.length : trace.eventCount(frontierUs));
-      this.laidEvents.set(trace, to);
+    if (Number.isFinite(cutAtUs)) this.#cut(cutAtUs);
+    const { frontierUs } = this.#trace;
+    const events = this.#shown().flatMap((trace) => {
+      const from = this.#laidEvents.get(trace) ?? 0;
+      const to = Math.max(from, trace === this.#trace ? trace.events.length : trace.eventCount(frontierUs));
+      this.#laidEvents.set(trace, to);
       return trace.events.slice(from, to);
     });
-    if (this.shown().length > 1) events.sort((a, b) => a.atUs - b.atUs);
+    if (this.#shown().length > 1) events.sort((a, b) => a.atUs - b.atUs);
     this.pace.extend(events, frontierUs);
   }
 
   /** Time of the next foreground event behind `us`. */
   nextForeground(us: number): number | undefined {
-    const found = this.shown().flatMap(({ foreground }) => {
+    const found = this.#shown().flatMap(({ foreground }) => {
       const next = foreground[countUpTo(foreground, us, (event) => event.atUs)];
       return next === undefined ? [] : [next.atUs];
     });
@@ -85,36 +85,37 @@ export class ShownTraces {
 
   /** Latest instant at which a known foreground event still lasts. */
   get foregroundEndUs(): number {
-    return Math.max(...this.shown().map((trace) => trace.foregroundEndUs));
+    return Math.max(...this.#shown().map((trace) => trace.foregroundEndUs));
   }
 
   hasFaults(us: number): boolean {
-    return this.shown().some((trace) => trace.faultsAt(us).length > 0);
+    return this.#shown().some((trace) => trace.faultsAt(us).length > 0);
   }
 
   /** Where a step by messages may stand. */
   stepPoints(): readonly number[] {
-    const [own = [], other] = this.shown().map(messagePoints);
+    const [own = [], other] = this.#shown().map(messagePoints);
     return other === undefined ? own : [...new Set([...own, ...other])].sort((a, b) => a - b);
   }
 
-  private cut(us: number): void {
+  #cut(us: number): void {
     this.pace.cut(us);
-    for (const trace of this.known())
-      this.laidEvents.set(trace, Math.min(this.laidEvents.get(trace) ?? 0, trace.eventCount(us - 1)));
+    for (const trace of this.#known())
+      this.#laidEvents.set(trace, Math.min(this.#laidEvents.get(trace) ?? 0, trace.eventCount(us - 1)));
   }
 
-  private known(): readonly TraceWindow[] {
-    return this.beside === undefined ? [this.trace] : [this.trace, this.beside];
+  #known(): readonly TraceWindow[] {
+    return this.#beside === undefined ? [this.#trace] : [this.#trace, this.#beside];
   }
 
-  private shown(): readonly TraceWindow[] {
-    return this.known().filter((trace) => trace === this.trace || trace.branch !== '');
+  #shown(): readonly TraceWindow[] {
+    return this.#known().filter((trace) => trace === this.#trace || trace.branch !== '');
   }
 
-  private freshPace(): PaceMap {
-    const { hopInSeconds } = this;
-    const { trace, beside } = this;
+  #freshPace(): PaceMap {
+    const hopInSeconds = this.#hopInSeconds;
+    const trace = this.#trace;
+    const beside = this.#beside;
     const shareOf = (event: TraceEvent) =>
       (beside === undefined || trace.eventById(event.id) === event ? trace : beside).shareOf(event.id);
     return new PaceMap({ hopInSeconds, counts: isForeground, shareOf });

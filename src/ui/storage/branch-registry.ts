@@ -42,43 +42,43 @@ class BranchRegistryBuilder {
   take(step: SessionStep): boolean {
     switch (step.kind) {
       case 'act':
-        this.act(step.atUs, step.playedToUs);
+        this.#act(step.atUs, step.playedToUs);
         return true;
       case 'begin':
-        this.open({ acts: [], inherited: 0, left: this.current });
+        this.#open({ acts: [], inherited: 0, left: this.current });
         return true;
       case 'fork':
-        this.fork(step.atUs);
+        this.#fork(step.atUs);
         return true;
       case 'undo':
-        return this.undo();
+        return this.#undo();
       case 'redo':
-        return this.redo();
+        return this.#redo();
       default:
-        return this.change(step);
+        return this.#change(step);
     }
   }
 
-  private open(line: Pick<Line, 'acts' | 'inherited' | 'left'>): void {
+  #open(line: Pick<Line, 'acts' | 'inherited' | 'left'>): void {
     this.made += 1;
     this.current = { ...line, id: `branch-${this.made}`, undone: [] };
     this.lines = [...this.lines, this.current];
   }
 
-  private fork(atUs: number): void {
+  #fork(atUs: number): void {
     const acts = this.current.acts.filter((us) => us <= atUs);
-    this.open({ acts, inherited: acts.length });
+    this.#open({ acts, inherited: acts.length });
   }
 
-  private act(atUs: number, playedToUs: number): void {
+  #act(atUs: number, playedToUs: number): void {
     const acts = this.current.acts.filter((us) => us <= atUs);
-    if (atUs < playedToUs) this.fork(atUs);
+    if (atUs < playedToUs) this.#fork(atUs);
     this.current.acts = [...acts, atUs];
     this.current.undone = [];
     this.current.begunHere = undefined;
   }
 
-  private undo(): boolean {
+  #undo(): boolean {
     const line = this.current;
     const last = line.acts.length > line.inherited ? line.acts.at(-1) : undefined;
     if (last !== undefined) {
@@ -94,7 +94,7 @@ class BranchRegistryBuilder {
     return true;
   }
 
-  private redo(): boolean {
+  #redo(): boolean {
     const line = this.current;
     const [next, ...rest] = line.undone;
     if (next !== undefined) {
@@ -110,7 +110,7 @@ class BranchRegistryBuilder {
     return true;
   }
 
-  private change(
+  #change(
     step: Extract<SessionStep, { kind: 'switch-branch' | 'rename-branch' | 'delete-branch' }>,
   ): boolean {
     const line = this.lines.find(({ id }) => id === step.branch);

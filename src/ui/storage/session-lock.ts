@@ -8,51 +8,51 @@ const SAY_AFTER_MS = 1_000;
  * (an address without https), every tab is the only one.
  */
 export class SessionLock {
-  private readonly visit: string;
-  private readonly elsewhere: () => void;
-  private release: (() => void)[] = [];
-  private asked: AbortController | null = null;
+  readonly #visit: string;
+  readonly #elsewhere: () => void;
+  #release: (() => void)[] = [];
+  #asked: AbortController | null = null;
 
   constructor(visit: string, elsewhere: () => void) {
-    this.visit = visit;
-    this.elsewhere = elsewhere;
+    this.#visit = visit;
+    this.#elsewhere = elsewhere;
   }
 
   /** Resolves when this page has it. */
   async take(): Promise<void> {
     if (!('locks' in navigator)) return;
     const asked = new AbortController();
-    this.asked = asked;
-    this.hold(VISIT + this.visit, asked.signal).catch(() => undefined);
-    const timer = setTimeout(() => void this.sayIfHeld(), SAY_AFTER_MS);
+    this.#asked = asked;
+    this.#hold(VISIT + this.#visit, asked.signal).catch(() => undefined);
+    const timer = setTimeout(() => void this.#sayIfHeld(), SAY_AFTER_MS);
     try {
-      await this.hold(SESSION, asked.signal);
+      await this.#hold(SESSION, asked.signal);
     } finally {
       clearTimeout(timer);
     }
   }
 
   free(): void {
-    this.asked?.abort();
-    for (const release of this.release.splice(0)) release();
+    this.#asked?.abort();
+    for (const release of this.#release.splice(0)) release();
   }
 
-  private hold(name: string, signal: AbortSignal): Promise<void> {
+  #hold(name: string, signal: AbortSignal): Promise<void> {
     return new Promise((held, refused) => {
       navigator.locks
         .request(name, { signal }, () => {
           held();
           return new Promise<void>((release) => {
-            this.release.push(release);
+            this.#release.push(release);
           });
         })
         .catch(refused);
     });
   }
 
-  private async sayIfHeld(): Promise<void> {
+  async #sayIfHeld(): Promise<void> {
     const { held = [] } = await navigator.locks.query();
-    if (held.some(({ name }) => name === SESSION)) this.elsewhere();
+    if (held.some(({ name }) => name === SESSION)) this.#elsewhere();
   }
 }
 

@@ -34,115 +34,113 @@ interface SaverOptions {
  * given all steps in their order, each once.
  */
 export class SessionSaver {
-  private readonly options: SaverOptions;
-  private steps: readonly SessionStep[] = [];
-  private aside: ReadonlyMap<string, SavedSession> = new Map();
-  private taken: readonly string[] = [];
-  private isOpen = false;
-  private hasMet = false;
+  readonly #options: SaverOptions;
+  #steps: readonly SessionStep[] = [];
+  #aside: ReadonlyMap<string, SavedSession> = new Map();
+  #taken: readonly string[] = [];
+  #isOpen = false;
+  #hasMet = false;
   /** How many steps came with the page (a shared moment) and not from a person. */
-  private given = 0;
+  #given = 0;
   /** How many steps surely lie in the storage, and how many it was given. */
-  private sure = 0;
-  private handed = 0;
+  #sure = 0;
+  #handed = 0;
   /** An act has waited in vain, and the storage has not caught up since. */
-  private isStalled = false;
+  #isStalled = false;
   /** What is aside and was not confirmed; null = taken away. */
-  private readonly unsure = new Map<string, SavedSession | null>();
+  readonly #unsure = new Map<string, SavedSession | null>();
   /** Grows when another session takes the place of this one: answers to what was written before count no more. */
-  private epoch = 0;
+  #epoch = 0;
   /** Counts how often the storage was asked: only the last answer counts. */
-  private question = 0;
-  private turn = 0;
-  private lastPlace: SessionPosition | null = null;
-  private queue: Promise<void> = Promise.resolve();
-  private timer: ReturnType<typeof setTimeout> | undefined;
-  private timerDueMs = 0;
+  #question = 0;
+  #turn = 0;
+  #lastPlace: SessionPosition | null = null;
+  #queue: Promise<void> = Promise.resolve();
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #timerDueMs = 0;
 
   constructor(options: SaverOptions) {
-    this.options = options;
+    this.#options = options;
   }
 
   /** True once the storage has answered. */
   get isHere(): boolean {
-    return this.isOpen;
+    return this.#isOpen;
   }
 
   /** True if a person has done something that a session of its own must be made of. */
   get isTouched(): boolean {
-    return this.steps.length > Math.max(this.sure, this.given);
+    return this.#steps.length > Math.max(this.#sure, this.#given);
   }
 
   recordOf(seed: number, preset: string): SessionRecord {
-    return { version: 2, release: RELEASE, seed, preset, steps: this.steps };
+    return { version: 2, release: RELEASE, seed, preset, steps: this.#steps };
   }
 
   /** The page begins with a session that nobody has to fetch. */
   beginWith(steps: readonly SessionStep[]): void {
-    this.steps = steps;
-    this.given = steps.length;
+    this.#steps = steps;
+    this.#given = steps.length;
   }
 
   /** Waits for the storage, brings together what it holds with what was done here, and says so by `onOpened`. Rejects when it refuses. */
   async open(): Promise<void> {
-    const { journal, isOffered, onOpened } = this.options;
-    this.question += 1;
-    const { question } = this;
+    const { journal, isOffered, onOpened } = this.#options;
+    this.#question += 1;
+    const question = this.#question;
     const found = await journal.open();
-    await this.inOrder(async () => {
+    await this.#inOrder(async () => {
       // The page was left in the meantime: what was read then is old.
-      if (question !== this.question) return;
+      if (question !== this.#question) return;
       // A page that comes back goes on where it was: what others did in clusters of their own waits for the next visit.
-      const shelf = this.hasMet ? { ...found, notes: found.notes.filter((note) => note.hasMet) } : found;
+      const shelf = this.#hasMet ? { ...found, notes: found.notes.filter((note) => note.hasMet) } : found;
       const mine = {
-        saved: { steps: this.steps, place: this.place() },
-        known: Math.max(this.sure, this.given),
-        hasMet: this.hasMet,
-        aside: this.aside,
+        saved: { steps: this.#steps, place: this.#place() },
+        known: Math.max(this.#sure, this.#given),
+        hasMet: this.#hasMet,
+        aside: this.#aside,
       };
       const { arrival, current, aside } = mergeWithStorage(shelf, mine, isOffered);
-      this.adopt(shelf, current, aside);
-      this.isOpen = true;
-      this.hasMet = true;
+      this.#adopt(shelf, current, aside);
+      this.#isOpen = true;
+      this.#hasMet = true;
       onOpened(arrival);
-      const isNews = this.steps.length > this.sure || this.unsure.size > 0 || shelf.notes.length > 0;
+      const isNews = this.#steps.length > this.#sure || this.#unsure.size > 0 || shelf.notes.length > 0;
       if (!isNews) return;
-      const done = this.write(current.place);
+      const done = this.#write(current.place);
       void done.then((isWritten) => isWritten && journal.forget(shelf.notes));
-      if (!(await within(done, MOMENT_IN_MS))) this.note(current.place);
+      if (!(await within(done, MOMENT_IN_MS))) this.#note(current.place);
     });
   }
 
   /** From here on the session is what storage and page made of it together; what of that the storage does not hold yet is unsure. */
-  private adopt(
-    shelf: StoredSessions,
-    current: SavedSession,
-    aside: ReadonlyMap<string, SavedSession>,
-  ): void {
+  #adopt(shelf: StoredSessions, current: SavedSession, aside: ReadonlyMap<string, SavedSession>): void {
     const there = shelf.current?.steps ?? [];
     const isBehind = there.every((step, i) => step === current.steps[i]);
-    this.steps = current.steps;
-    this.sure = isBehind ? there.length : 0;
-    this.handed = this.sure;
-    this.given = 0;
-    this.epoch += 1;
-    this.turn = Math.max(this.turn, current.place.turn ?? 0, shelf.current?.place.turn ?? 0);
-    this.lastPlace = current.place;
+    this.#steps = current.steps;
+    this.#sure = isBehind ? there.length : 0;
+    this.#handed = this.#sure;
+    this.#given = 0;
+    this.#epoch += 1;
+    this.#turn = Math.max(this.#turn, current.place.turn ?? 0, shelf.current?.place.turn ?? 0);
+    this.#lastPlace = current.place;
     for (const [name, session] of aside)
-      if (shelf.aside.get(name) !== session) this.unsure.set(name, session);
-    for (const name of shelf.aside.keys()) if (!aside.has(name)) this.unsure.set(name, null);
-    this.aside = aside;
-    this.taken = [...shelf.taken, ...shelf.notes.map(({ visit }) => visit), this.options.journal.visit].slice(
-      -VISITS_MAX,
-    );
+      if (shelf.aside.get(name) !== session) this.#unsure.set(name, session);
+    for (const name of shelf.aside.keys()) if (!aside.has(name)) this.#unsure.set(name, null);
+    this.#aside = aside;
+    this.#taken = [
+      ...shelf.taken,
+      ...shelf.notes.map(({ visit }) => visit),
+      this.#options.journal.visit,
+    ].slice(-VISITS_MAX);
   }
 
   /** Writes a step down and then carries it out; steps keep their order. */
   take(step: SessionStep, carryOut: (step: SessionStep) => void): Promise<void> {
-    return this.inOrder(async () => {
-      const steps = this.options.translateStep(step);
-      this.steps = [...this.steps, ...steps];
-      await this.written();
+    return this.#inOrder(async () => {
+      const steps = this.#options.translateStep(step);
+      this.#steps = [...this.#steps, ...steps];
+      await this.#written();
       for (const taken of steps) carryOut(taken);
     });
   }
@@ -150,25 +148,25 @@ export class SessionSaver {
   /** Writes the place before long, and sooner if it stands still. */
   saveSoon(playing: boolean): void {
     const dueMs = performance.now() + (playing ? SAVE_PLAYING_EVERY_MS : SAVE_AFTER_MS);
-    if (this.timer !== undefined && this.timerDueMs <= dueMs) return;
-    clearTimeout(this.timer);
-    this.timerDueMs = dueMs;
-    this.timer = setTimeout(() => void this.saveNow(), dueMs - performance.now());
+    if (this.#timer !== undefined && this.#timerDueMs <= dueMs) return;
+    clearTimeout(this.#timer);
+    this.#timerDueMs = dueMs;
+    this.#timer = setTimeout(() => void this.saveNow(), dueMs - performance.now());
   }
 
   /** Resolves when all that was done, and where the session stands, is written. */
   async saveNow(): Promise<void> {
-    this.stopTimer();
-    if (this.isOpen && this.options.hasPosition()) await this.write(this.place());
+    this.#stopTimer();
+    if (this.#isOpen && this.#options.hasPosition()) await this.#write(this.#place());
   }
 
   /** The page may go for good, or come back: what the storage has not confirmed is noted, and others may have the storage. */
   close(): void {
-    this.stopTimer();
-    this.note(this.place());
-    this.isOpen = false;
-    this.question += 1;
-    this.options.journal.close();
+    this.#stopTimer();
+    this.#note(this.#place());
+    this.#isOpen = false;
+    this.#question += 1;
+    this.#options.journal.close();
   }
 
   /**
@@ -181,87 +179,91 @@ export class SessionSaver {
     other: SavedSession | null = null,
     as?: string,
   ): Promise<SavedSession | null> {
-    return this.inOrder(async () => {
-      const left = { steps: this.steps, place: this.place() };
-      const next = this.aside.get(name) ?? other;
-      const aside = new Map(this.aside);
-      if (aside.delete(name)) this.unsure.set(name, null);
+    return this.#inOrder(async () => {
+      const left = { steps: this.#steps, place: this.#place() };
+      const next = this.#aside.get(name) ?? other;
+      const aside = new Map(this.#aside);
+      if (aside.delete(name)) this.#unsure.set(name, null);
       if (!isEmptySession(left)) {
         const leftName = as ?? sessionNameOf(left.place);
         aside.set(leftName, left);
-        this.unsure.set(leftName, left);
+        this.#unsure.set(leftName, left);
       }
-      this.aside = aside;
-      this.steps = next?.steps ?? [];
-      this.given = next === other ? this.steps.length : 0;
-      this.epoch += 1;
-      this.sure = 0;
-      this.handed = 0;
-      this.lastPlace = next?.place ?? fresh;
-      await this.written(this.lastPlace);
+      this.#aside = aside;
+      this.#steps = next?.steps ?? [];
+      this.#given = next === other ? this.#steps.length : 0;
+      this.#epoch += 1;
+      this.#sure = 0;
+      this.#handed = 0;
+      this.#lastPlace = next?.place ?? fresh;
+      await this.#written(this.#lastPlace);
       return next;
     });
   }
 
-  private place(): SessionPosition {
-    if (this.lastPlace === null || this.options.hasPosition()) {
-      this.turn += 1;
-      this.lastPlace = { ...this.options.position(), turn: this.turn };
+  #place(): SessionPosition {
+    if (this.#lastPlace === null || this.#options.hasPosition()) {
+      this.#turn += 1;
+      this.#lastPlace = { ...this.#options.position(), turn: this.#turn };
     }
-    return this.lastPlace;
+    return this.#lastPlace;
   }
 
-  private stopTimer(): void {
-    clearTimeout(this.timer);
-    this.timer = undefined;
+  #stopTimer(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
   }
 
   /** Gives the storage what it lacks and waits for its answer; without one there is a note. */
-  private async written(place = this.place()): Promise<void> {
-    if (!this.isOpen) return this.note(place);
-    if (this.handed === this.sure) this.isStalled = false;
-    const done = this.write(place);
-    if (!this.isStalled && (await within(done, WRITE_MAX_IN_MS))) return;
-    this.isStalled = true;
-    this.note(place);
+  async #written(place = this.#place()): Promise<void> {
+    if (!this.#isOpen) return this.#note(place);
+    if (this.#handed === this.#sure) this.#isStalled = false;
+    const done = this.#write(place);
+    if (!this.#isStalled && (await within(done, WRITE_MAX_IN_MS))) return;
+    this.#isStalled = true;
+    this.#note(place);
   }
 
   /** Answers whether the storage has taken it. */
-  private async write(place: SessionPosition): Promise<boolean> {
-    const { journal } = this.options;
-    const { epoch, taken, handed: behind } = this;
-    const count = this.steps.length;
-    const aside = [...this.unsure];
-    this.handed = count;
+  async #write(place: SessionPosition): Promise<boolean> {
+    const { journal } = this.#options;
+    const epoch = this.#epoch;
+    const taken = this.#taken;
+    const behind = this.#handed;
+    const count = this.#steps.length;
+    const aside = [...this.#unsure];
+    this.#handed = count;
     try {
-      await journal.write({ behind, steps: this.steps.slice(behind), place, taken, aside });
+      await journal.write({ behind, steps: this.#steps.slice(behind), place, taken, aside });
     } catch {
       // The journal has said so. What is missing there is given to it again with the next step.
-      if (epoch === this.epoch) this.handed = this.sure;
+      if (epoch === this.#epoch) this.#handed = this.#sure;
       return false;
     }
-    for (const [name, session] of aside) if (this.unsure.get(name) === session) this.unsure.delete(name);
-    if (epoch !== this.epoch) return true;
-    this.sure = Math.max(this.sure, count);
-    if (this.sure === this.steps.length && this.isOpen) journal.note(null);
+    for (const [name, session] of aside) if (this.#unsure.get(name) === session) this.#unsure.delete(name);
+    if (epoch !== this.#epoch) return true;
+    this.#sure = Math.max(this.#sure, count);
+    if (this.#sure === this.#steps.length && this.#isOpen) journal.note(null);
     return true;
   }
 
-  private note(place: SessionPosition): void {
-    const { journal } = this.options;
-    const aside = [...this.unsure].flatMap(([name, session]) =>
+  #note(place: SessionPosition): void {
+    const { journal } = this.#options;
+    const aside = [...this.#unsure].flatMap(([name, session]) =>
       session === null ? [] : [[name, session] as const],
     );
-    const isNothing = !this.hasMet && !this.isTouched && aside.length === 0;
-    const { sure: behind, taken, hasMet } = this;
-    const steps = this.steps.slice(behind);
+    const isNothing = !this.#hasMet && !this.isTouched && aside.length === 0;
+    const behind = this.#sure;
+    const taken = this.#taken;
+    const hasMet = this.#hasMet;
+    const steps = this.#steps.slice(behind);
     journal.note(isNothing ? null : { visit: journal.visit, behind, steps, hasMet, place, aside, taken });
   }
 
   /** One thing after the other; what fails is told to whoever asked for it and does not stand in the way of the next. */
-  private inOrder<T>(work: () => Promise<T>): Promise<T> {
-    const done = this.queue.then(work);
-    this.queue = done.then(
+  #inOrder<T>(work: () => Promise<T>): Promise<T> {
+    const done = this.#queue.then(work);
+    this.#queue = done.then(
       () => undefined,
       () => undefined,
     );

@@ -33,98 +33,103 @@ const podOf = (part: PartId): string => {
  * of them than with one.
  */
 export class DynamicComponents {
-  private readonly stays = new Map<PartId, PartLifetime[]>();
-  private readonly partsOfPod = new Map<string, PartId[]>();
-  private changes: Change[] = [];
-  private present: { readonly epoch: number; readonly list: readonly RosterEntry[] } = {
+  readonly #stays = new Map<PartId, PartLifetime[]>();
+  readonly #partsOfPod = new Map<string, PartId[]>();
+  #changes: Change[] = [];
+  #present: { readonly epoch: number; readonly list: readonly RosterEntry[] } = {
     epoch: 0,
     list: NOBODY,
   };
 
   /** Must be called in order of time. */
   add({ code, part, atUs, data }: NoteEvent): void {
-    if (code === 'part.joined') this.join(part, { ...(data as Pick<PartLifetime, 'entry' | 'links'>), atUs });
-    else if (code === 'part.left') this.leave(part, atUs);
+    if (code === 'part.joined')
+      this.#join(part, { ...(data as Pick<PartLifetime, 'entry' | 'links'>), atUs });
+    else if (code === 'part.left') this.#leave(part, atUs);
   }
 
-  private join(part: PartId, come: Omit<PartLifetime, 'leftAtUs'>): void {
-    const known = this.stays.get(part);
+  #join(part: PartId, come: Omit<PartLifetime, 'leftAtUs'>): void {
+    const known = this.#stays.get(part);
     const stay = { ...come, leftAtUs: Number.POSITIVE_INFINITY };
     if (known === undefined) {
-      this.stays.set(part, [stay]);
+      this.#stays.set(part, [stay]);
       const pod = podOf(part);
-      const others = this.partsOfPod.get(pod);
-      if (others === undefined) this.partsOfPod.set(pod, [part]);
+      const others = this.#partsOfPod.get(pod);
+      if (others === undefined) this.#partsOfPod.set(pod, [part]);
       else if (!others.includes(part)) others.push(part);
     } else known.push(stay);
-    this.changes.push({ atUs: come.atUs, stay, joins: true });
+    this.#changes.push({ atUs: come.atUs, stay, joins: true });
   }
 
-  private leave(part: PartId, atUs: number): void {
-    const stays = this.stays.get(part);
+  #leave(part: PartId, atUs: number): void {
+    const stays = this.#stays.get(part);
     const stay = stays?.pop();
     if (stays === undefined || stay === undefined) return;
     const over = { ...stay, leftAtUs: atUs };
     stays.push(over);
-    this.changes.push({ atUs, stay: over, joins: false });
+    this.#changes.push({ atUs, stay: over, joins: false });
   }
 
   /** Who has this id at an instant, or had it last; undefined before it came for the first time. */
   at(part: PartId, us: number): PartLifetime | undefined {
-    return lastUpTo(this.stays.get(part) ?? NOBODY, us, timeOf);
+    return lastUpTo(this.#stays.get(part) ?? NOBODY, us, timeOf);
   }
 
   /** The programs of a Pod (`pods/default/web`) that are parts at an instant. */
   inPod(pod: string, us: number): readonly PartId[] {
-    const parts = this.partsOfPod.get(pod) ?? NOBODY;
+    const parts = this.#partsOfPod.get(pod) ?? NOBODY;
     return parts.filter((part) => (this.at(part, us)?.leftAtUs ?? 0) > us);
   }
 
   /** Every time that a program ran in a Pod up to an instant, also those that are over. */
   staysInPod(pod: string, us: number): readonly PartLifetime[] {
-    const parts = this.partsOfPod.get(pod) ?? NOBODY;
-    return parts.flatMap((part) => (this.stays.get(part) ?? NOBODY).filter(({ atUs }) => atUs <= us));
+    const parts = this.#partsOfPod.get(pod) ?? NOBODY;
+    return parts.flatMap((part) => (this.#stays.get(part) ?? NOBODY).filter(({ atUs }) => atUs <= us));
   }
 
   /** How many came or went up to an instant: equal numbers of one trace mean the same parts. */
   epoch(us: number): number {
-    return countUpTo(this.changes, us, timeOf);
+    return countUpTo(this.#changes, us, timeOf);
   }
 
   /** All that are there at an instant, as they came; the same list for as long as nobody comes or goes. */
   presentAt(us: number): readonly RosterEntry[] {
     const epoch = this.epoch(us);
-    if (this.present.epoch !== epoch) {
+    if (this.#present.epoch !== epoch) {
       const found = new Map<PartId, RosterEntry>();
-      for (const { stay, joins } of this.changes.slice(0, epoch)) {
+      for (const { stay, joins } of this.#changes.slice(0, epoch)) {
         if (joins) found.set(stay.entry.id, stay.entry);
         else found.delete(stay.entry.id);
       }
-      this.present = { epoch, list: [...found.values()] };
+      this.#present = { epoch, list: [...found.values()] };
     }
-    return this.present.list;
+    return this.#present.list;
   }
 
   /** Forgets what happened at or behind `us`. */
   cut(us: number): void {
-    for (let last = this.changes.at(-1); last !== undefined && last.atUs >= us; last = this.changes.at(-1)) {
-      this.changes.pop();
-      this.takeBack(last);
+    for (
+      let last = this.#changes.at(-1);
+      last !== undefined && last.atUs >= us;
+      last = this.#changes.at(-1)
+    ) {
+      this.#changes.pop();
+      this.#takeBack(last);
     }
-    this.present = { epoch: -1, list: NOBODY };
+    this.#present = { epoch: -1, list: NOBODY };
   }
 
-  private takeBack({ stay, joins }: Change): void {
+  #takeBack({ stay, joins }: Change): void {
     const part = stay.entry.id;
-    const stays = this.stays.get(part) ?? [];
+    const stays = this.#stays.get(part) ?? [];
     stays.pop();
     if (!joins) stays.push({ ...stay, leftAtUs: Number.POSITIVE_INFINITY });
     if (stays.length === 0) {
-      this.stays.delete(part);
+      this.#stays.delete(part);
       const pod = podOf(part);
-      const others = (this.partsOfPod.get(pod) ?? []).filter((other) => other !== part);
-      if (others.length === 0) this.partsOfPod.delete(pod);
-      else this.partsOfPod.set(pod, others);
+      const others = (this.#partsOfPod.get(pod) ?? []).filter((other) => other !== part);
+      if (others.length === 0) this.#partsOfPod.delete(pod);
+      else this.#partsOfPod.set(pod, others);
     }
   }
 }

@@ -28,23 +28,23 @@ function changed({ roster, links }: WorldTopology, { code, params, data }: NoteE
 
 /** Machines that came into the world and left it while it ran. */
 export class MachineHistory {
-  private notes: readonly NoteEvent[] = [];
+  #notes: readonly NoteEvent[] = [];
 
   add(note: NoteEvent): void {
     if (!isMachineNote(note.code)) return;
-    const notes = [...this.notes];
+    const notes = [...this.#notes];
     insertSorted(notes, note, timeOf);
-    this.notes = notes;
+    this.#notes = notes;
   }
 
   /** Forgets what happened at or behind `us`. */
   cut(us: number): void {
-    if (this.notes.some(({ atUs }) => atUs >= us)) this.notes = this.notes.filter(({ atUs }) => atUs < us);
+    if (this.#notes.some(({ atUs }) => atUs >= us)) this.#notes = this.#notes.filter(({ atUs }) => atUs < us);
   }
 
   /** The changes up to an instant; the last of them stands for all. */
   upTo(us: number): readonly NoteEvent[] {
-    return this.notes.slice(0, countUpTo(this.notes, us, timeOf));
+    return this.#notes.slice(0, countUpTo(this.#notes, us, timeOf));
   }
 
   /** Who is there at an instant, where `first` were there at the beginning. */

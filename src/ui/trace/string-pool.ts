@@ -6,7 +6,7 @@ import type { TraceEvent } from '../../protocol/trace.ts';
  * kept once.
  */
 export class StringPool {
-  private readonly texts = new Map<string, string>();
+  readonly #texts = new Map<string, string>();
 
   /** The same event with texts that others have, too. */
   in(event: TraceEvent): TraceEvent {
@@ -18,15 +18,15 @@ export class StringPool {
         atUs,
         cause,
         background,
-        from: this.one(event.from),
-        to: this.one(event.to),
-        wire: this.one(event.wire),
-        verb: this.one(event.verb),
-        label: this.one(event.label),
+        from: this.#one(event.from),
+        to: this.#one(event.to),
+        wire: this.#one(event.wire),
+        verb: this.#one(event.verb),
+        label: this.#one(event.label),
         dueAtUs: event.dueAtUs,
-        role: this.one(event.role),
+        role: this.#one(event.role),
         exchange: event.exchange,
-        subject: this.one(event.subject),
+        subject: this.#one(event.subject),
         sizeInBytes: event.sizeInBytes,
       };
     if (kind === 'phase') {
@@ -37,11 +37,11 @@ export class StringPool {
         atUs,
         cause,
         background,
-        part: this.one(event.part),
-        chart: this.one(event.chart),
-        subject: this.one(event.subject),
-        from: this.one(event.from),
-        to: this.one(event.to),
+        part: this.#one(event.part),
+        chart: this.#one(event.chart),
+        subject: this.#one(event.subject),
+        from: this.#one(event.from),
+        to: this.#one(event.to),
         untilUs,
         data: this.within(data),
       };
@@ -52,17 +52,17 @@ export class StringPool {
 
   /** Puts texts that others have, too, into a value that has just come over the wall. */
   within<T>(value: T): T {
-    if (typeof value === 'string') return this.one(value);
+    if (typeof value === 'string') return this.#one(value);
     if (typeof value !== 'object' || value === null) return value;
     const fields = value as Record<string, unknown>;
     for (const name in fields) fields[name] = this.within(fields[name]);
     return value;
   }
 
-  private one<T extends string>(text: T): T {
-    const known = this.texts.get(text);
+  #one<T extends string>(text: T): T {
+    const known = this.#texts.get(text);
     if (known !== undefined) return known as T;
-    this.texts.set(text, text);
+    this.#texts.set(text, text);
     return text;
   }
 }

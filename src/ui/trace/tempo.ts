@@ -45,12 +45,12 @@ const NEW_ACTION = -1;
  */
 export class Tempo {
   /** Sorts by name. They stay known, and there are few of them. */
-  private readonly numbers = new Map<string, number>();
+  readonly #numbers = new Map<string, number>();
   /** How often each sort was seen since the last action. */
-  private counts = new Map<number, number>();
+  #counts = new Map<number, number>();
   /** The counts that each action has ended. */
-  private readonly ended: Map<number, number>[] = [];
-  private readonly entries = new NumberRows(2);
+  readonly #ended: Map<number, number>[] = [];
+  readonly #entries = new NumberRows(2);
 
   /** Must be called once for each event, in order of time. */
   shareOf(event: TraceEvent): number {
@@ -58,30 +58,30 @@ export class Tempo {
       event.kind === 'note' &&
       (event.code === 'root.action' || event.code === 'root.fault' || isMachineNote(event.code))
     ) {
-      this.entries.push(event.atUs, NEW_ACTION);
-      this.ended.push(this.counts);
-      this.counts = new Map();
+      this.#entries.push(event.atUs, NEW_ACTION);
+      this.#ended.push(this.#counts);
+      this.#counts = new Map();
     }
     const sort = categoryOf(event);
     if (sort === null) return 1;
     if (event.kind === 'hop' && (event.verb.startsWith('MsgHeartbeat') || event.verb === 'BOOKMARK'))
       return HEARTBEAT_SHARE;
     if (event.kind === 'hop' && isTraffic(event.wire) && isHandshake(event)) return HEARTBEAT_SHARE;
-    const number = this.numbers.get(sort) ?? this.numbers.size;
-    if (number === this.numbers.size) this.numbers.set(sort, number);
-    const count = this.counts.get(number) ?? 0;
-    this.counts.set(number, count + 1);
-    this.entries.push(event.atUs, number);
+    const number = this.#numbers.get(sort) ?? this.#numbers.size;
+    if (number === this.#numbers.size) this.#numbers.set(sort, number);
+    const count = this.#counts.get(number) ?? 0;
+    this.#counts.set(number, count + 1);
+    this.#entries.push(event.atUs, number);
     return SHARES[Math.min(count, SHARES.length - 1)] as number;
   }
 
   /** Forgets what lies at or behind `us`. */
   cut(us: number): void {
-    for (let last = this.entries.length - 1; this.entries.get(last, AT_US) >= us; last -= 1) {
-      const sort = this.entries.get(last, SORT);
-      if (sort === NEW_ACTION) this.counts = this.ended.pop() ?? new Map();
-      else this.counts.set(sort, (this.counts.get(sort) ?? 1) - 1);
-      this.entries.pop();
+    for (let last = this.#entries.length - 1; this.#entries.get(last, AT_US) >= us; last -= 1) {
+      const sort = this.#entries.get(last, SORT);
+      if (sort === NEW_ACTION) this.#counts = this.#ended.pop() ?? new Map();
+      else this.#counts.set(sort, (this.#counts.get(sort) ?? 1) - 1);
+      this.#entries.pop();
     }
   }
 }

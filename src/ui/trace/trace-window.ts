@@ -49,127 +49,126 @@ export class TraceWindow {
   /** What goes over the cluster's network. */
   readonly traffic = new TrafficLog();
   /** Spans of time of which only a sample of the requests is here, by time. */
-  private readonly sampled: { readonly fromUs: number; toUs: number }[] = [];
+  readonly #sampled: { readonly fromUs: number; toUs: number }[] = [];
   /** One such span in full: whoever asks what happened there, or for one of its messages, is answered out of both. */
-  private closeUp: { readonly fromUs: number; readonly toUs: number; readonly trace: TraceWindow } | null =
-    null;
+  #closeUp: { readonly fromUs: number; readonly toUs: number; readonly trace: TraceWindow } | null = null;
   /** Events that are not background, by time. */
   readonly foreground: TraceEvent[] = [];
   /** Latest instant at which a known foreground event still lasts. */
   foregroundEndUs = 0;
   /** Requests in the foreground, for openRequests. */
-  private readonly requests: HopEvent[] = [];
+  readonly #requests: HopEvent[] = [];
   /** Earliest instant from which the trace was dropped since `takeCut`, or -1. */
   cutAtUs = -1;
-  private readonly byId = new EventIndex();
-  private readonly exchanges = new Map<EventId, HopEvent[]>();
-  private readonly phases = new Map<PartId, PhaseEvent[]>();
-  private readonly logs = new Map<string, LogEvent[]>();
-  private readonly viewStates = new Map<PartId, ViewStateTrack>();
-  private readonly objects = new Map<string, ObjectAt[]>();
-  private readonly newestOfKind = new Map<string, unknown>();
-  private readonly objectTimes: ObjectAt[] = [];
-  private keys: readonly string[] = [];
-  private keysOfCut = -1;
-  private readonly faults: FaultsAt[] = [];
+  readonly #byId = new EventIndex();
+  readonly #exchanges = new Map<EventId, HopEvent[]>();
+  readonly #phases = new Map<PartId, PhaseEvent[]>();
+  readonly #logs = new Map<string, LogEvent[]>();
+  readonly #viewStates = new Map<PartId, ViewStateTrack>();
+  readonly #objects = new Map<string, ObjectAt[]>();
+  readonly #newestOfKind = new Map<string, unknown>();
+  readonly #objectTimes: ObjectAt[] = [];
+  #keys: readonly string[] = [];
+  #keysOfCut = -1;
+  readonly #faults: FaultsAt[] = [];
   /** dueMaxUs[i] = latest arrival among hops[0..i]: lets hopsInFlight stop looking back early. */
-  private dueMaxUs: number[] = [];
-  private readonly tempo = new Tempo();
-  private texts = new StringPool();
-  private readonly listeners = new Set<() => void>();
+  #dueMaxUs: number[] = [];
+  readonly #tempo = new Tempo();
+  #texts = new StringPool();
+  readonly #listeners = new Set<() => void>();
 
   /** Calls `listen` after every change; returns the way out. */
   subscribe(listen: () => void): () => void {
-    this.listeners.add(listen);
-    return () => this.listeners.delete(listen);
+    this.#listeners.add(listen);
+    return () => this.#listeners.delete(listen);
   }
 
   apply(update: TraceUpdate): void {
     if (update.branch !== this.branch) this.clear();
     this.branch = update.branch;
-    if (update.rewindToUs >= 0) this.dropFrom(update.rewindToUs, update.keptEvents);
-    for (const event of update.events) this.add(this.texts.in(event));
-    for (const { part, piece } of update.viewStatePieces ?? []) this.trackOf(part).addPiece(piece);
-    for (const { atUs, part, change } of update.viewStates) this.trackOf(part).add(atUs, change);
+    if (update.rewindToUs >= 0) this.#dropFrom(update.rewindToUs, update.keptEvents);
+    for (const event of update.events) this.#add(this.#texts.in(event));
+    for (const { part, piece } of update.viewStatePieces ?? []) this.#trackOf(part).addPiece(piece);
+    for (const { atUs, part, change } of update.viewStates) this.#trackOf(part).add(atUs, change);
     for (const { atUs, key, object } of update.objects) {
-      const versions = listOf(this.objects, key);
+      const versions = listOf(this.#objects, key);
       const kind = key.slice(0, key.indexOf('/'));
       // Most of a new version is as it was, and most of a new Pod like the one before it; both came anew all the same.
-      const like = versions.at(-1)?.object ?? this.newestOfKind.get(kind);
-      const version = { atUs, key: this.texts.within(key), object: withStructuralSharing(like, object) };
-      if (versions.length === 0) this.newestOfKind.set(kind, version.object);
+      const like = versions.at(-1)?.object ?? this.#newestOfKind.get(kind);
+      const version = { atUs, key: this.#texts.within(key), object: withStructuralSharing(like, object) };
+      if (versions.length === 0) this.#newestOfKind.set(kind, version.object);
       insertSorted(versions, version, timeOf);
-      insertSorted(this.objectTimes, version, timeOf);
+      insertSorted(this.#objectTimes, version, timeOf);
     }
-    for (const faults of update.faults) insertSorted(this.faults, faults, timeOf);
-    if (update.sampled !== undefined) this.addSampled(update.sampled);
+    for (const faults of update.faults) insertSorted(this.#faults, faults, timeOf);
+    if (update.sampled !== undefined) this.#addSampled(update.sampled);
     this.frontierUs = update.frontierUs;
     this.hash = update.hash;
-    this.changed();
+    this.#changed();
   }
 
-  private trackOf(part: PartId): ViewStateTrack {
-    let track = this.viewStates.get(part);
-    if (track === undefined) this.viewStates.set(part, (track = new ViewStateTrack()));
+  #trackOf(part: PartId): ViewStateTrack {
+    let track = this.#viewStates.get(part);
+    if (track === undefined) this.#viewStates.set(part, (track = new ViewStateTrack()));
     return track;
   }
 
-  private addSampled({ fromUs, toUs }: NonNullable<TraceUpdate['sampled']>): void {
-    const last = this.sampled.at(-1);
+  #addSampled({ fromUs, toUs }: NonNullable<TraceUpdate['sampled']>): void {
+    const last = this.#sampled.at(-1);
     if (last !== undefined && fromUs - last.toUs < SAMPLED_GAP_IN_US) last.toUs = Math.max(last.toUs, toUs);
-    else this.sampled.push({ fromUs, toUs });
+    else this.#sampled.push({ fromUs, toUs });
   }
 
   /** True where more requests went by than are told here. */
   isSampledAt(t: number): boolean {
-    return this.sampled.some(({ fromUs, toUs }) => fromUs <= t && t <= toUs);
+    return this.#sampled.some(({ fromUs, toUs }) => fromUs <= t && t <= toUs);
   }
 
   /** Takes the place of the close-up before; null: nobody looks closely any more. */
   lookClosely(closeUp: UnsampledSpan | null): void {
-    if (closeUp === null && this.closeUp === null) return;
-    if (closeUp === null) this.closeUp = null;
+    if (closeUp === null && this.#closeUp === null) return;
+    if (closeUp === null) this.#closeUp = null;
     else {
       const { branch, fromUs, toUs, events, viewStates } = closeUp;
       const trace = new TraceWindow();
       const rest = { objects: [], faults: [], frontierUs: toUs, hash: '' };
       trace.apply({ kind: 'trace', branch, rewindToUs: -1, keptEvents: 0, events, viewStates, ...rest });
-      this.closeUp = { fromUs, toUs, trace };
+      this.#closeUp = { fromUs, toUs, trace };
     }
-    this.traffic.closeUp = this.closeUp && { ...this.closeUp, log: this.closeUp.trace.traffic };
-    this.changed();
+    this.traffic.closeUp = this.#closeUp && { ...this.#closeUp, log: this.#closeUp.trace.traffic };
+    this.#changed();
   }
 
   /** The span that is here in full. */
   get closeSpan(): { readonly fromUs: number; readonly toUs: number } | null {
-    return this.closeUp;
+    return this.#closeUp;
   }
 
   /** Messages on their way within that span, beside those in `hops`. */
   get closeHops(): readonly HopEvent[] {
-    return this.closeUp?.trace.hops ?? NO_EVENTS;
+    return this.#closeUp?.trace.hops ?? NO_EVENTS;
   }
 
-  private closeAt(t: number): TraceWindow | undefined {
-    const { closeUp } = this;
+  #closeAt(t: number): TraceWindow | undefined {
+    const closeUp = this.#closeUp;
     return closeUp !== null && closeUp.fromUs <= t && t <= closeUp.toUs ? closeUp.trace : undefined;
   }
 
   clear(): void {
-    this.dropFrom(0);
+    this.#dropFrom(0);
     this.frontierUs = 0;
     this.branch = '';
-    this.texts = new StringPool();
-    this.changed();
+    this.#texts = new StringPool();
+    this.#changed();
   }
 
   /** How new a message is: 1 for the first of its sort after an action, less for those that were just seen. 1 for all other events. */
   shareOf(id: EventId): number {
-    return this.byId.shareOf(id);
+    return this.#byId.shareOf(id);
   }
 
   eventById(id: EventId): TraceEvent | undefined {
-    return this.byId.get(id) ?? this.closeUp?.trace.eventById(id);
+    return this.#byId.get(id) ?? this.#closeUp?.trace.eventById(id);
   }
 
   hopById(id: EventId): HopEvent | undefined {
@@ -181,18 +180,18 @@ export class TraceWindow {
   hopsInFlight(t: number): readonly HopEvent[] {
     const found: HopEvent[] = [];
     for (let i = countUpTo(this.hops, t, timeOf) - 1; i >= 0; i -= 1) {
-      if ((this.dueMaxUs[i] as number) <= t) break;
+      if ((this.#dueMaxUs[i] as number) <= t) break;
       const hop = this.hops[i] as HopEvent;
       if (hop.dueAtUs > t) found.push(hop);
     }
     found.reverse();
-    return inOrder(found, this.closeAt(t)?.hopsInFlight(t));
+    return inOrder(found, this.#closeAt(t)?.hopsInFlight(t));
   }
 
   /** Requests that wait for their answer at `t` (arrived or not, answer not yet sent), oldest first. Watches are among them. */
   openRequests(t: number, foregroundOnly = true): readonly HopEvent[] {
     const open: HopEvent[] = [];
-    for (const request of foregroundOnly ? this.requests : this.hops) {
+    for (const request of foregroundOnly ? this.#requests : this.hops) {
       if (request.atUs > t) break;
       if (request.role !== 'request') continue;
       const answer = this.answerOf(request.exchange);
@@ -208,7 +207,7 @@ export class TraceWindow {
 
   /** All hops of an exchange, the request first. */
   byExchange(exchange: EventId): readonly HopEvent[] {
-    return this.exchanges.get(exchange) ?? this.closeUp?.trace.byExchange(exchange) ?? NO_EVENTS;
+    return this.#exchanges.get(exchange) ?? this.#closeUp?.trace.byExchange(exchange) ?? NO_EVENTS;
   }
 
   /** From the event back to its root: the event itself first, the human action, timer, fault or boot last. */
@@ -223,42 +222,42 @@ export class TraceWindow {
 
   /** What an event caused directly, by time. */
   effectsOf(id: EventId): readonly TraceEvent[] {
-    return inOrder(this.byId.effectsOf(id), this.closeUp?.trace.effectsOf(id));
+    return inOrder(this.#byId.effectsOf(id), this.#closeUp?.trace.effectsOf(id));
   }
 
   /** All parts that something was told of, by name. */
   parts(): readonly PartId[] {
-    return [...this.viewStates.keys()].sort();
+    return [...this.#viewStates.keys()].sort();
   }
 
   phasesOf(part: PartId): readonly PhaseEvent[] {
-    return this.phases.get(part) ?? NO_EVENTS;
+    return this.#phases.get(part) ?? NO_EVENTS;
   }
 
   viewStateAt(part: PartId, t: number): ViewState | undefined {
-    return this.closeAt(t)?.viewStateAt(part, t) ?? this.viewStates.get(part)?.at(t);
+    return this.#closeAt(t)?.viewStateAt(part, t) ?? this.#viewStates.get(part)?.at(t);
   }
 
   /** The first face of a part that is so while the one before it was not. */
   firstTurnOf(part: PartId, isSo: (viewState: ViewState) => boolean): ViewStateAt | undefined {
-    return this.viewStates.get(part)?.firstTurn(isSo);
+    return this.#viewStates.get(part)?.firstTurn(isSo);
   }
 
   /** The stored object at `t`; undefined if it did not exist (never, not yet, or no longer). */
   objectAt(key: string, t: number): ObjectNow | undefined {
-    const found = lastUpTo(this.objects.get(key) ?? NO_EVENTS, t, timeOf);
+    const found = lastUpTo(this.#objects.get(key) ?? NO_EVENTS, t, timeOf);
     return found === undefined || found.object === null ? undefined : found;
   }
 
   /** All versions of an object, with null for its deletion: for "deleted at …". */
   objectHistory(key: string): readonly ObjectAt[] {
-    return this.objects.get(key) ?? NO_EVENTS;
+    return this.#objects.get(key) ?? NO_EVENTS;
   }
 
   /** Objects that exist at `t` whose key begins with `prefix` (`pods/`, `nodes/`), by key. */
   objectsAt(t: number, prefix = ''): readonly ObjectNow[] {
     const found: ObjectNow[] = [];
-    const keys = this.keysInOrder();
+    const keys = this.#keysInOrder();
     for (let i = firstFrom(keys, prefix); i < keys.length; i += 1) {
       const key = keys[i] as string;
       if (!key.startsWith(prefix)) break;
@@ -269,42 +268,42 @@ export class TraceWindow {
   }
 
   /** Names of all objects there ever were; sorted again only when one is new. */
-  private keysInOrder(): readonly string[] {
-    if (this.keys.length !== this.objects.size || this.keysOfCut !== this.cuts) {
-      this.keys = [...this.objects.keys()].sort();
-      this.keysOfCut = this.cuts;
+  #keysInOrder(): readonly string[] {
+    if (this.#keys.length !== this.#objects.size || this.#keysOfCut !== this.cuts) {
+      this.#keys = [...this.#objects.keys()].sort();
+      this.#keysOfCut = this.cuts;
     }
-    return this.keys;
+    return this.#keys;
   }
 
   /** How many object writes happened up to `t`: equal numbers of one version mean equal objects. */
   objectEpoch(t: number): number {
-    return countUpTo(this.objectTimes, t, timeOf);
+    return countUpTo(this.#objectTimes, t, timeOf);
   }
 
   /** Lines that a source (terminal session, container) has printed up to `t`. */
   logsOf(source: string, t: number): readonly LogEvent[] {
-    const lines = this.logs.get(source);
+    const lines = this.#logs.get(source);
     const printed = lines === undefined ? NO_EVENTS : lines.slice(0, countUpTo(lines, t, timeOf));
-    return inOrder(printed, this.closeAt(t)?.logsOf(source, t));
+    return inOrder(printed, this.#closeAt(t)?.logsOf(source, t));
   }
 
   logCount(source: string, t: number): number {
-    const closely = this.closeAt(t)?.logCount(source, t) ?? 0;
-    return countUpTo(this.logs.get(source) ?? NO_EVENTS, t, timeOf) + closely;
+    const closely = this.#closeAt(t)?.logCount(source, t) ?? 0;
+    return countUpTo(this.#logs.get(source) ?? NO_EVENTS, t, timeOf) + closely;
   }
 
   logSources(): readonly string[] {
-    return [...this.logs.keys()].sort();
+    return [...this.#logs.keys()].sort();
   }
 
   faultsAt(t: number): readonly ActiveFault[] {
-    return lastUpTo(this.faults, t, timeOf)?.faults ?? NO_EVENTS;
+    return lastUpTo(this.#faults, t, timeOf)?.faults ?? NO_EVENTS;
   }
 
   /** What was broken from when on, by time; a new entry whenever something breaks or is healed. */
   get faultHistory(): readonly FaultsAt[] {
-    return this.faults;
+    return this.#faults;
   }
 
   /** Events with from < time ≤ to. */
@@ -324,17 +323,17 @@ export class TraceWindow {
     return cutAtUs;
   }
 
-  private add(event: TraceEvent): void {
-    if (this.byId.get(event.id) !== undefined) return;
-    this.byId.add(event, event.background ? 1 : this.tempo.shareOf(event));
+  #add(event: TraceEvent): void {
+    if (this.#byId.get(event.id) !== undefined) return;
+    this.#byId.add(event, event.background ? 1 : this.#tempo.shareOf(event));
     insertSorted(this.events, event, timeOf);
     if (!event.background) {
       insertSorted(this.foreground, event, timeOf);
       this.foregroundEndUs = Math.max(this.foregroundEndUs, endOf(event));
     }
-    if (event.kind === 'hop') this.addHop(event);
-    else if (event.kind === 'phase') insertSorted(listOf(this.phases, event.part), event, timeOf);
-    else if (event.kind === 'log') insertSorted(listOf(this.logs, event.source), event, timeOf);
+    if (event.kind === 'hop') this.#addHop(event);
+    else if (event.kind === 'phase') insertSorted(listOf(this.#phases, event.part), event, timeOf);
+    else if (event.kind === 'log') insertSorted(listOf(this.#logs, event.source), event, timeOf);
     else if (event.kind === 'note') {
       insertSorted(this.notes, event, timeOf);
       this.dynamicComponents.add(event);
@@ -343,70 +342,70 @@ export class TraceWindow {
     }
   }
 
-  private addHop(hop: HopEvent): void {
-    if (!hop.background && hop.role === 'request') insertSorted(this.requests, hop, timeOf);
+  #addHop(hop: HopEvent): void {
+    if (!hop.background && hop.role === 'request') insertSorted(this.#requests, hop, timeOf);
     this.traffic.addHop(hop, this.hopById(hop.exchange));
     const place = insertSorted(this.hops, hop, timeOf);
-    this.dueMaxUs.length = Math.min(this.dueMaxUs.length, place);
-    for (let i = this.dueMaxUs.length; i < this.hops.length; i += 1) {
-      this.dueMaxUs.push(Math.max(this.dueMaxUs[i - 1] ?? 0, (this.hops[i] as HopEvent).dueAtUs));
+    this.#dueMaxUs.length = Math.min(this.#dueMaxUs.length, place);
+    for (let i = this.#dueMaxUs.length; i < this.hops.length; i += 1) {
+      this.#dueMaxUs.push(Math.max(this.#dueMaxUs[i - 1] ?? 0, (this.hops[i] as HopEvent).dueAtUs));
     }
-    if (hop.exchange > 0) addTo(this.exchanges, hop.exchange, hop);
+    if (hop.exchange > 0) addTo(this.#exchanges, hop.exchange, hop);
   }
 
   /**
    * Forgets everything at or after `us`. The engine may have kept what happened at `us` itself and not tell it again: events older than
    * the first that it tells (`firstId`) stay then, and so do faces and objects of that instant (a newer one of the same time wins).
    */
-  private dropFrom(us: number, keptEvents = 0): void {
+  #dropFrom(us: number, keptEvents = 0): void {
     this.cuts += 1;
     this.cutAtUs = this.cutAtUs < 0 ? us : Math.min(this.cutAtUs, us);
     const stays = this.events
       .slice(keptCount(this.events, us))
       .filter((event) => event.atUs === us && event.id <= keptEvents);
-    this.dropEvents(us);
-    this.dropSampled(us);
+    this.#dropEvents(us);
+    this.#dropSampled(us);
     const behind = us === 0 ? us : us + 1;
-    for (const [part, track] of this.viewStates) {
+    for (const [part, track] of this.#viewStates) {
       track.cut(behind);
-      if (track.isEmpty) this.viewStates.delete(part);
+      if (track.isEmpty) this.#viewStates.delete(part);
     }
-    cutLists(this.objects, behind);
-    this.objectTimes.length = keptCount(this.objectTimes, behind);
-    this.faults.length = keptCount(this.faults, behind);
-    for (const event of stays) this.add(event);
+    cutLists(this.#objects, behind);
+    this.#objectTimes.length = keptCount(this.#objectTimes, behind);
+    this.#faults.length = keptCount(this.#faults, behind);
+    for (const event of stays) this.#add(event);
   }
 
-  private dropSampled(us: number): void {
-    while ((this.sampled.at(-1)?.fromUs ?? -1) >= us) this.sampled.pop();
-    const last = this.sampled.at(-1);
+  #dropSampled(us: number): void {
+    while ((this.#sampled.at(-1)?.fromUs ?? -1) >= us) this.#sampled.pop();
+    const last = this.#sampled.at(-1);
     if (last !== undefined) last.toUs = Math.min(last.toUs, us);
-    if ((this.closeUp?.toUs ?? -1) < us) return;
-    this.closeUp = null;
+    if ((this.#closeUp?.toUs ?? -1) < us) return;
+    this.#closeUp = null;
     this.traffic.closeUp = null;
   }
 
-  private dropEvents(us: number): void {
+  #dropEvents(us: number): void {
     const dropped = this.events.splice(keptCount(this.events, us));
-    this.byId.drop(dropped);
-    this.tempo.cut(us);
+    this.#byId.drop(dropped);
+    this.#tempo.cut(us);
     this.dynamicComponents.cut(us);
     this.machines.cut(us);
     this.traffic.cut(us);
     this.hops.length = keptCount(this.hops, us);
-    this.dueMaxUs.length = this.hops.length;
+    this.#dueMaxUs.length = this.hops.length;
     this.notes.length = keptCount(this.notes, us);
     this.foreground.length = keptCount(this.foreground, us);
     this.foregroundEndUs = this.foreground.reduce((end, event) => Math.max(end, endOf(event)), 0);
-    this.requests.length = keptCount(this.requests, us);
-    cutLists(this.exchanges, us);
-    cutLists(this.phases, us);
-    cutLists(this.logs, us);
+    this.#requests.length = keptCount(this.#requests, us);
+    cutLists(this.#exchanges, us);
+    cutLists(this.#phases, us);
+    cutLists(this.#logs, us);
   }
 
-  private changed(): void {
+  #changed(): void {
     this.version += 1;
-    for (const listen of this.listeners) listen();
+    for (const listen of this.#listeners) listen();
   }
 }
 

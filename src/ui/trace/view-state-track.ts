@@ -19,30 +19,30 @@ interface Run {
 
 /** How one part looked, from the first instant on. Faces change dozens of times a second and few are ever looked at: each is made when it is asked for. */
 export class ViewStateTrack {
-  private readonly log = new ChangeLog();
-  private newest: Run = { changes: this.log.loose, viewStates: [] };
-  private readonly open = new Map<ChangeChunk, Run>();
+  readonly #log = new ChangeLog();
+  #newest: Run = { changes: this.#log.loose, viewStates: [] };
+  readonly #open = new Map<ChangeChunk, Run>();
 
   get isEmpty(): boolean {
-    return this.log.length === 0;
+    return this.#log.length === 0;
   }
 
   add(atUs: number, change: JsonChange): void {
-    this.log.loose.push([atUs, change]);
+    this.#log.loose.push([atUs, change]);
   }
 
   /** Takes the place of the changes that came one by one since the piece before it. */
   addPiece(piece: ChangeChunk): void {
-    this.log.pieces.push(piece);
-    this.log.loose = [];
-    this.newest = { changes: this.log.loose, viewStates: [] };
+    this.#log.pieces.push(piece);
+    this.#log.loose = [];
+    this.#newest = { changes: this.#log.loose, viewStates: [] };
   }
 
   /** The face at an instant; the same object for as long as it is shown. */
   at(us: number): ViewState | undefined {
-    const isOld = (this.log.loose[0]?.[0] ?? Number.POSITIVE_INFINITY) > us;
-    const piece = isOld ? lastUpTo(this.log.pieces, us, timeOfPiece) : undefined;
-    const run = piece === undefined ? this.newest : this.opened(piece);
+    const isOld = (this.#log.loose[0]?.[0] ?? Number.POSITIVE_INFINITY) > us;
+    const piece = isOld ? lastUpTo(this.#log.pieces, us, timeOfPiece) : undefined;
+    const run = piece === undefined ? this.#newest : this.#opened(piece);
     const count = countUpTo(run.changes, us, timeOfChange);
     return count === 0 ? undefined : viewStateIn(run, count - 1).viewState;
   }
@@ -50,7 +50,7 @@ export class ViewStateTrack {
   /** The first face that is so while the one before it was not. What comes and goes within a piece may be passed over. */
   firstTurn(isSo: (viewState: ViewState) => boolean): ViewStateAt | undefined {
     let before: Run | undefined;
-    for (const run of this.runs()) {
+    for (const run of this.#runs()) {
       const isFirstSo = isSo(viewStateIn(run, 0).viewState);
       if (isFirstSo && before !== undefined) return firstIn(before, isSo) ?? viewStateIn(run, 0);
       before = isFirstSo ? undefined : run;
@@ -60,26 +60,26 @@ export class ViewStateTrack {
 
   /** Forgets everything at or after `us`. */
   cut(us: number): void {
-    const { changes, viewStates } = this.newest;
-    this.log.cut(us);
-    const { loose, pieces } = this.log;
-    this.newest = {
+    const { changes, viewStates } = this.#newest;
+    this.#log.cut(us);
+    const { loose, pieces } = this.#log;
+    this.#newest = {
       changes: loose,
       viewStates: loose[0] === changes[0] ? viewStates.slice(0, loose.length) : [],
     };
-    for (const piece of this.open.keys()) if (!pieces.includes(piece)) this.open.delete(piece);
+    for (const piece of this.#open.keys()) if (!pieces.includes(piece)) this.#open.delete(piece);
   }
 
-  private *runs(): Generator<Run> {
-    for (const piece of this.log.pieces) yield runOf(piece);
-    if (this.log.loose.length > 0) yield this.newest;
+  *#runs(): Generator<Run> {
+    for (const piece of this.#log.pieces) yield runOf(piece);
+    if (this.#log.loose.length > 0) yield this.#newest;
   }
 
-  private opened(piece: ChangeChunk): Run {
-    let run = this.open.get(piece);
+  #opened(piece: ChangeChunk): Run {
+    let run = this.#open.get(piece);
     if (run !== undefined) return run;
-    this.open.set(piece, (run = runOf(piece)));
-    if (this.open.size > OPEN_MAX) this.open.delete(this.open.keys().next().value as ChangeChunk);
+    this.#open.set(piece, (run = runOf(piece)));
+    if (this.#open.size > OPEN_MAX) this.#open.delete(this.#open.keys().next().value as ChangeChunk);
     return run;
   }
 }

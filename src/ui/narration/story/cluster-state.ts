@@ -87,87 +87,87 @@ const hasEnded = ({ phase }: PodSnapshot) => phase === 'Succeeded' || phase === 
 
 /** Pods and what made them, as far as they were written by the instant that is told. */
 export class StoryClusterState {
-  private readonly pods: Map<string, PodSnapshot>;
-  private readonly workloads: Map<string, WorkloadSnapshot>;
-  private readonly crews: Map<string, ReplicaCounts>;
+  readonly #pods: Map<string, PodSnapshot>;
+  readonly #workloads: Map<string, WorkloadSnapshot>;
+  readonly #crews: Map<string, ReplicaCounts>;
   /** The Deployment behind each ReplicaSet, also when both are gone: their Pods go last. */
-  private readonly tops: Map<string, string>;
+  readonly #tops: Map<string, string>;
 
   constructor(other?: StoryClusterState) {
-    this.tops = new Map(other?.tops);
-    this.pods = new Map(other?.pods);
-    this.workloads = new Map(other?.workloads);
-    this.crews = new Map(other?.crews);
+    this.#tops = new Map(other && other.#tops);
+    this.#pods = new Map(other && other.#pods);
+    this.#workloads = new Map(other && other.#workloads);
+    this.#crews = new Map(other && other.#crews);
   }
 
   pod(key: string): PodSnapshot | undefined {
-    return this.pods.get(key);
+    return this.#pods.get(key);
   }
 
   workload(key: string): WorkloadSnapshot | undefined {
-    return this.workloads.get(key);
+    return this.#workloads.get(key);
   }
 
   hasAny(): boolean {
-    return this.pods.size > 0 || this.workloads.size > 0;
+    return this.#pods.size > 0 || this.#workloads.size > 0;
   }
 
   allPods(): Iterable<PodSnapshot> {
-    return this.pods.values();
+    return this.#pods.values();
   }
 
   setPod(key: string, pod: PodSnapshot | undefined): void {
-    const before = this.pods.get(key);
-    if (before !== undefined) this.count(before, -1);
-    if (pod === undefined) this.pods.delete(key);
+    const before = this.#pods.get(key);
+    if (before !== undefined) this.#count(before, -1);
+    if (pod === undefined) this.#pods.delete(key);
     else {
-      this.pods.set(key, pod);
-      this.count(pod, 1);
+      this.#pods.set(key, pod);
+      this.#count(pod, 1);
     }
   }
 
   setWorkload(key: string, note: WorkloadSnapshot | undefined): void {
-    if (note === undefined) this.workloads.delete(key);
+    if (note === undefined) this.#workloads.delete(key);
     else {
-      this.workloads.set(key, note);
-      if (note.owner === '') this.tops.delete(key);
-      else this.tops.set(key, note.owner);
+      this.#workloads.set(key, note);
+      if (note.owner === '') this.#tops.delete(key);
+      else this.#tops.set(key, note.owner);
     }
   }
 
   /** The Deployment behind a ReplicaSet, or the owner itself. */
   topOf(owner: string): string {
-    return this.tops.get(owner) ?? owner;
+    return this.#tops.get(owner) ?? owner;
   }
 
   /** Whether a ReplicaSet is not all that there is to its Deployment: another one wants Pods, or the Deployment wants another number. */
   isOneOfSeveral({ key, owner, wanted }: WorkloadSnapshot): boolean {
-    const top = this.workloads.get(owner);
+    const top = this.#workloads.get(owner);
     if (top === undefined) return false;
     if (top.wanted !== wanted) return true;
-    for (const other of this.workloads.values())
+    for (const other of this.#workloads.values())
       if (other.owner === owner && other.key !== key && other.wanted > 0) return true;
     return false;
   }
 
   /** Whether a Deployment had ReplicaSets that were not taken from it. */
   hasMade(key: string): boolean {
-    for (const top of this.tops.values()) if (top === key) return true;
+    for (const top of this.#tops.values()) if (top === key) return true;
     return false;
   }
 
   /** Whether a Pod is left of what a deleted object had made. */
   hasLeft(key: string): boolean {
-    for (const { owner } of this.pods.values())
+    for (const { owner } of this.#pods.values())
       if (owner !== '' && (owner === key || this.topOf(owner) === key)) return true;
     return false;
   }
 
   /** Pods of a ReplicaSet, or of all ReplicaSets of a Deployment. */
   crewOf(key: string): ReplicaCounts {
-    let crew = this.crews.get(key) ?? NOBODY;
-    for (const workload of this.workloads.values())
-      if (workload.owner === key) crew = sumOf(crew, this.crews.get(workload.key) ?? NOBODY);
+    let crew = this.#crews.get(key) ?? NOBODY;
+    for (const workload of this.#workloads.values())
+      if (workload.owner === key) crew = sumOf(crew, this.#crews.get(workload.key) ?? NOBODY);
     return crew;
   }
 
@@ -175,7 +175,7 @@ export class StoryClusterState {
   unfinishedOf(key: string): PodSnapshot | undefined {
     if (!isWorkload(key)) return undefined;
     let leaving: PodSnapshot | undefined;
-    for (const pod of this.pods.values()) {
+    for (const pod of this.#pods.values()) {
       if (hasEnded(pod) || (pod.owner !== key && this.topOf(pod.owner) !== key)) continue;
       if (pod.isLeaving) leaving ??= pod;
       else if (!pod.ready) return pod;
@@ -186,14 +186,14 @@ export class StoryClusterState {
   /** How many Pods of a Job have failed. */
   failuresOf(job: string): number {
     let count = 0;
-    for (const pod of this.pods.values()) if (pod.owner === job && pod.phase === 'Failed') count += 1;
+    for (const pod of this.#pods.values()) if (pod.owner === job && pod.phase === 'Failed') count += 1;
     return count;
   }
 
-  private count(pod: PodSnapshot, sign: 1 | -1): void {
+  #count(pod: PodSnapshot, sign: 1 | -1): void {
     if (pod.owner === '') return;
-    const crew = this.crews.get(pod.owner) ?? NOBODY;
-    this.crews.set(pod.owner, {
+    const crew = this.#crews.get(pod.owner) ?? NOBODY;
+    this.#crews.set(pod.owner, {
       staying: crew.staying + (pod.isLeaving || hasEnded(pod) ? 0 : sign),
       ready: crew.ready + (pod.ready && !pod.isLeaving ? sign : 0),
       leaving: crew.leaving + (pod.isLeaving ? sign : 0),

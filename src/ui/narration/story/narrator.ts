@@ -45,41 +45,41 @@ const BOOT_IN_US = 1_000_000;
  * frontier are left for later, since more of that instant may follow.
  */
 export class Narrator {
-  private readonly telling: NarrationContext;
+  readonly #telling: NarrationContext;
   /** In which note the causes of an event end, by its id. */
-  private readonly roots: EventId[] = [];
-  private readonly marks: Mark[] = [];
-  private count = 0;
-  private cuts = -1;
-  private told: readonly StoryStep[] = [];
+  readonly #roots: EventId[] = [];
+  readonly #marks: Mark[] = [];
+  #count = 0;
+  #cuts = -1;
+  #told: readonly StoryStep[] = [];
 
   constructor(trace: TraceWindow, depth: Depth) {
-    this.telling = { trace, depth, memory: newNarratorState(), storySteps: [] };
+    this.#telling = { trace, depth, memory: newNarratorState(), storySteps: [] };
   }
 
   /** The beats up to the frontier; the same list while none is new. */
   storySteps(): readonly StoryStep[] {
-    const { trace, storySteps } = this.telling;
-    if (trace.cuts !== this.cuts) this.goBack();
+    const { trace, storySteps } = this.#telling;
+    if (trace.cuts !== this.#cuts) this.#goBack();
     const { events, frontierUs } = trace;
-    for (; this.count < events.length; this.count += 1) {
-      const event = events[this.count] as TraceEvent;
+    for (; this.#count < events.length; this.#count += 1) {
+      const event = events[this.#count] as TraceEvent;
       if (event.atUs >= frontierUs) break;
-      if (isActionEvent(event) || this.count % EVENTS_A_MARK === 0) this.mark();
-      this.passTime(event.atUs);
-      this.hear(event);
+      if (isActionEvent(event) || this.#count % EVENTS_A_MARK === 0) this.#mark();
+      this.#passTime(event.atUs);
+      this.#hear(event);
     }
-    this.passTime(frontierUs);
-    if (this.told.length !== storySteps.length || this.told.at(-1) !== storySteps.at(-1))
-      this.told = [...storySteps];
-    return this.told;
+    this.#passTime(frontierUs);
+    if (this.#told.length !== storySteps.length || this.#told.at(-1) !== storySteps.at(-1))
+      this.#told = [...storySteps];
+    return this.#told;
   }
 
-  private mark(): void {
-    const { memory, storySteps, trace } = this.telling;
-    const last = trace.events[this.count - 1];
-    this.marks.push({
-      count: this.count,
+  #mark(): void {
+    const { memory, storySteps, trace } = this.#telling;
+    const last = trace.events[this.#count - 1];
+    this.#marks.push({
+      count: this.#count,
       last,
       storySteps: storySteps.length,
       memory: copyNarratorState(memory),
@@ -87,114 +87,114 @@ export class Narrator {
   }
 
   /** To the latest mark before which nothing was dropped. */
-  private goBack(): void {
-    const { trace, storySteps } = this.telling;
-    this.cuts = trace.cuts;
-    let mark = this.marks.pop();
+  #goBack(): void {
+    const { trace, storySteps } = this.#telling;
+    this.#cuts = trace.cuts;
+    let mark = this.#marks.pop();
     while (
       mark !== undefined &&
       (mark.count > trace.events.length || trace.events[mark.count - 1] !== mark.last)
     )
-      mark = this.marks.pop();
-    this.count = mark?.count ?? 0;
+      mark = this.#marks.pop();
+    this.#count = mark?.count ?? 0;
     storySteps.length = mark?.storySteps ?? 0;
-    this.telling.memory = mark?.memory ?? newNarratorState();
+    this.#telling.memory = mark?.memory ?? newNarratorState();
   }
 
   /** Tells what was due before an instant, and what has come to nothing by then. */
-  private passTime(untilUs: number): void {
-    const { memory } = this.telling;
+  #passTime(untilUs: number): void {
+    const { memory } = this.#telling;
     for (let next = memory.later[0]; next !== undefined && next.said.atUs < untilUs; next = memory.later[0]) {
       memory.later = memory.later.slice(1);
       const run = memory.runs.get(next.run);
-      if (run !== undefined) narrate(this.telling, run, next.said);
+      if (run !== undefined) narrate(this.#telling, run, next.said);
     }
-    if (memory.quietAtUs < untilUs) narrateStalledRuns(this.telling, untilUs);
+    if (memory.quietAtUs < untilUs) narrateStalledRuns(this.#telling, untilUs);
   }
 
-  private hear(event: TraceEvent): void {
-    const root = this.rootOf(event);
-    this.roots[event.id] = root;
+  #hear(event: TraceEvent): void {
+    const root = this.#rootOf(event);
+    this.#roots[event.id] = root;
     if (event.background) return;
-    if (event.kind === 'note') return this.onNote(event, root);
+    if (event.kind === 'note') return this.#onNote(event, root);
     if (event.kind === 'phase' && event.chart === 'raft-role' && event.atUs > BOOT_IN_US)
-      return onElection(this.telling, event);
-    if (event.kind === 'hop' && this.isFromOutside(event)) return onRequest(this.telling, event);
-    if (event.kind === 'hop') this.tellClick(event, root);
-    const run = this.runOf(event, root);
+      return onElection(this.#telling, event);
+    if (event.kind === 'hop' && this.#isFromOutside(event)) return onRequest(this.#telling, event);
+    if (event.kind === 'hop') this.#tellClick(event, root);
+    const run = this.#runOf(event, root);
     if (run !== undefined) run.busyUntilUs = Math.max(run.busyUntilUs, eventEndUs(event));
-    if (event.kind === 'object') return onObject(this.telling, run, event);
-    if (run !== undefined && run.kind !== 'own') this.tell(run, event);
+    if (event.kind === 'object') return onObject(this.#telling, run, event);
+    if (run !== undefined && run.kind !== 'own') this.#tell(run, event);
   }
 
   /** What a click in the dashboard asks for may be about somebody else's Pod: it is the click's own all the same. */
-  private tellClick(hop: HopEvent, root: EventId): void {
-    const run = this.telling.memory.runs.get(root);
-    if (run?.verb === CLICK_VERB) onDashboardRequest(this.telling, run, hop);
+  #tellClick(hop: HopEvent, root: EventId): void {
+    const run = this.#telling.memory.runs.get(root);
+    if (run?.verb === CLICK_VERB) onDashboardRequest(this.#telling, run, hop);
   }
 
-  private isFromOutside(hop: HopEvent): boolean {
-    return isTraffic(hop.wire) && this.telling.trace.hopById(hop.exchange)?.from === CLIENTS;
+  #isFromOutside(hop: HopEvent): boolean {
+    return isTraffic(hop.wire) && this.#telling.trace.hopById(hop.exchange)?.from === CLIENTS;
   }
 
-  private rootOf(event: TraceEvent): EventId {
-    if (event.cause === 0) return this.firstOf(event);
-    const root = this.roots[event.cause] ?? 0;
-    return event.kind === 'hop' ? (rootOnNode(this.telling, event, root) ?? root) : root;
+  #rootOf(event: TraceEvent): EventId {
+    if (event.cause === 0) return this.#firstOf(event);
+    const root = this.#roots[event.cause] ?? 0;
+    return event.kind === 'hop' ? (rootOnNode(this.#telling, event, root) ?? root) : root;
   }
 
   /** A real kubectl does one thing by several requests, each an act of its own: all belong to the first. */
-  private firstOf(event: TraceEvent): EventId {
+  #firstOf(event: TraceEvent): EventId {
     const mark = event.kind === 'note' ? event.params['run'] : undefined;
-    return this.telling.memory.terminals.get(String(mark ?? '')) ?? event.id;
+    return this.#telling.memory.terminals.get(String(mark ?? '')) ?? event.id;
   }
 
-  private tell(run: StoryRun, event: HopEvent | PhaseEvent | LogEvent): void {
+  #tell(run: StoryRun, event: HopEvent | PhaseEvent | LogEvent): void {
     if (event.kind === 'log') {
-      if (event.part === 'kubectl') onLog(this.telling, run, event);
+      if (event.part === 'kubectl') onLog(this.#telling, run, event);
       return;
     }
-    const { storySteps, depth } = this.telling;
+    const { storySteps, depth } = this.#telling;
     const before = storySteps.length;
-    if (event.kind === 'hop') onHop(this.telling, run, event);
-    else onPhase(this.telling, run, event);
-    if (event.kind === 'hop' && run.terminal !== '') onExternalKubectl(this.telling, run, event);
-    if (depth === 3 && storySteps.length === before) narrateEvent(this.telling, run, event);
+    if (event.kind === 'hop') onHop(this.#telling, run, event);
+    else onPhase(this.#telling, run, event);
+    if (event.kind === 'hop' && run.terminal !== '') onExternalKubectl(this.#telling, run, event);
+    if (depth === 3 && storySteps.length === before) narrateEvent(this.#telling, run, event);
   }
 
   /** For what happens to a Pod the run that the Pod belongs to; for all else that of the act in which its causes end. */
-  private runOf(event: TraceEvent, root: EventId): StoryRun | undefined {
-    const { trace, memory } = this.telling;
+  #runOf(event: TraceEvent, root: EventId): StoryRun | undefined {
+    const { trace, memory } = this.#telling;
     const { runs, cluster, terminals } = memory;
     if (event.kind === 'log' && event.part === 'kubectl') {
       if (event.stream === 'prompt') terminals.set(event.source, root);
       return runs.get(terminals.get(event.source) ?? root);
     }
     // What sets an answer free may be something else than what was asked.
-    if (event.kind === 'hop' && event.to === 'kubectl') return runs.get(this.roots[event.exchange] ?? root);
+    if (event.kind === 'hop' && event.to === 'kubectl') return runs.get(this.#roots[event.exchange] ?? root);
     // A controller takes a Pod away for whoever has just changed something, not for who made it.
     if (isDeletionByController(event) && runs.get(root)?.kind === 'line') return runs.get(root);
     const pod = event.kind === 'hop' || event.kind === 'phase' ? cluster.pod(podOf(trace, event)) : undefined;
     return runs.get(pod?.run ?? 0) ?? runs.get(root);
   }
 
-  private onNote(event: NoteEvent, root: EventId): void {
-    if (event.code === 'root.boot') return this.sayIdle(event);
-    if (event.code === 'root.action' && event.part === CLIENTS) return onTraffic(this.telling, event);
-    if (event.code === 'root.action' && event.part === BROWSER) return onDashboardClick(this.telling, event);
-    if (event.code === 'root.action') return root === event.id ? onAction(this.telling, event) : undefined;
-    if (event.code === 'root.fault') return onFault(this.telling, event);
-    if (isMachineNote(event.code)) return onMachine(this.telling, event);
-    const run = this.telling.memory.runs.get(root);
-    const hop = this.telling.trace.hopById(event.of);
+  #onNote(event: NoteEvent, root: EventId): void {
+    if (event.code === 'root.boot') return this.#sayIdle(event);
+    if (event.code === 'root.action' && event.part === CLIENTS) return onTraffic(this.#telling, event);
+    if (event.code === 'root.action' && event.part === BROWSER) return onDashboardClick(this.#telling, event);
+    if (event.code === 'root.action') return root === event.id ? onAction(this.#telling, event) : undefined;
+    if (event.code === 'root.fault') return onFault(this.#telling, event);
+    if (isMachineNote(event.code)) return onMachine(this.#telling, event);
+    const run = this.#telling.memory.runs.get(root);
+    const hop = this.#telling.trace.hopById(event.of);
     if (event.code === 'fault.lost' && run !== undefined && hop !== undefined)
-      onLost(this.telling, run, event, hop);
+      onLost(this.#telling, run, event, hop);
   }
 
   /** Before anybody has asked for anything. */
-  private sayIdle(event: NoteEvent): void {
+  #sayIdle(event: NoteEvent): void {
     const run = newRun(event.id, 'own');
-    this.telling.memory.runs.set(event.id, run);
+    this.#telling.memory.runs.set(event.id, run);
     const atUs = event.atUs + BOOT_IN_US;
     const said = {
       moment: 'idle',
@@ -205,7 +205,7 @@ export class Narrator {
       lights: ['kubectl'],
       subject: '',
     } as const;
-    narrateLater(this.telling, { run: run.root, part: '', said });
+    narrateLater(this.#telling, { run: run.root, part: '', said });
   }
 }
 

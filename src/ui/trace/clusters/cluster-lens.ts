@@ -92,38 +92,38 @@ export class ClusterLens {
     this.cluster = cluster;
   }
 
-  private readonly own = (name: string): string => nameFor(this.cluster, name);
+  readonly #own = (name: string): string => nameFor(this.cluster, name);
 
   /** Whether something of this name is in the cluster, or outside of all. */
-  private isHere(name: string): boolean {
+  #isHere(name: string): boolean {
     const cluster = clusterOf(name);
     return cluster === '' || cluster === this.cluster;
   }
 
   roster(all: readonly RosterEntry[]): readonly RosterEntry[] {
     return all
-      .filter(({ id }) => this.isHere(id))
-      .map((entry) => renamed(entry, ['id', 'machine'], this.own));
+      .filter(({ id }) => this.#isHere(id))
+      .map((entry) => renamed(entry, ['id', 'machine'], this.#own));
   }
 
   links(all: readonly LinkEntry[]): readonly LinkEntry[] {
     return all
-      .filter(({ a, b }) => this.isHere(a) && this.isHere(b))
-      .map((link) => renamed(link, ['a', 'b'], this.own));
+      .filter(({ a, b }) => this.#isHere(a) && this.#isHere(b))
+      .map((link) => renamed(link, ['a', 'b'], this.#own));
   }
 
   trace(update: TraceUpdate): TraceUpdate {
     return {
       ...update,
-      events: this.events(update.events),
-      viewStatePieces: this.viewStates(update.viewStatePieces ?? []),
-      viewStates: this.viewStates(update.viewStates),
+      events: this.#events(update.events),
+      viewStatePieces: this.#viewStates(update.viewStatePieces ?? []),
+      viewStates: this.#viewStates(update.viewStates),
       objects: update.objects
         .filter(({ key }) => clusterOf(key) === this.cluster)
-        .map((object) => ({ ...object, key: this.own(object.key) })),
+        .map((object) => ({ ...object, key: this.#own(object.key) })),
       faults: update.faults.map(({ atUs, faults }) => ({
         atUs,
-        faults: faults.map((active) => ({ ...active, fault: faultBy(this.own, active.fault) })),
+        faults: faults.map((active) => ({ ...active, fault: faultBy(this.#own, active.fault) })),
       })),
     };
   }
@@ -132,55 +132,55 @@ export class ClusterLens {
     return (
       closeUp && {
         ...closeUp,
-        events: this.events(closeUp.events),
-        viewStates: this.viewStates(closeUp.viewStates),
+        events: this.#events(closeUp.events),
+        viewStates: this.#viewStates(closeUp.viewStates),
       }
     );
   }
 
-  private viewStates<T extends ViewStateChangeAt | ViewStateChunk>(changes: readonly T[]): readonly T[] {
+  #viewStates<T extends ViewStateChangeAt | ViewStateChunk>(changes: readonly T[]): readonly T[] {
     return changes
-      .filter(({ part }) => this.isHere(part))
-      .map((told) => ({ ...told, part: this.own(told.part) }));
+      .filter(({ part }) => this.#isHere(part))
+      .map((told) => ({ ...told, part: this.#own(told.part) }));
   }
 
-  private events(events: readonly TraceEvent[]): readonly TraceEvent[] {
+  #events(events: readonly TraceEvent[]): readonly TraceEvent[] {
     return events.flatMap((event) => {
-      const seen = this.event(event);
+      const seen = this.#event(event);
       return seen === null ? [] : [seen];
     });
   }
 
-  private event(event: TraceEvent): TraceEvent | null {
+  #event(event: TraceEvent): TraceEvent | null {
     if (event.kind === 'hop') {
       // What kubectl asks of another cluster is that cluster's business; what another cluster asks here is this one's.
       const [from, to] = [clusterOf(event.from), clusterOf(event.to)];
       const isSeen = from === this.cluster || to === this.cluster || (from === '' && to === '');
-      return isSeen ? renamed(event, NAMES_OF_MESSAGE, this.own) : null;
+      return isSeen ? renamed(event, NAMES_OF_MESSAGE, this.#own) : null;
     }
-    if (!this.isHere(event.part)) return null;
-    const part = this.own(event.part);
+    if (!this.#isHere(event.part)) return null;
+    const part = this.#own(event.part);
     switch (event.kind) {
       case 'object':
-        return { ...event, part, key: this.own(event.key) };
+        return { ...event, part, key: this.#own(event.key) };
       case 'log':
-        return { ...event, part, source: this.own(event.source) };
+        return { ...event, part, source: this.#own(event.source) };
       case 'phase':
         return part === event.part ? event : { ...event, part };
       case 'note':
-        return this.note(event, part);
+        return this.#note(event, part);
     }
   }
 
-  private note(note: NoteEvent, part: string): NoteEvent | null {
-    if (note.code === 'root.action' && this.isForOther(String(note.params['line'] ?? ''))) return null;
-    const params = renamed(note.params, Object.keys(note.params), this.own);
+  #note(note: NoteEvent, part: string): NoteEvent | null {
+    if (note.code === 'root.action' && this.#isForOther(String(note.params['line'] ?? ''))) return null;
+    const params = renamed(note.params, Object.keys(note.params), this.#own);
     return note.code === 'part.joined'
-      ? { ...note, part, params, data: joined(note, this.own) }
+      ? { ...note, part, params, data: joined(note, this.#own) }
       : { ...note, part, params };
   }
 
-  private isForOther(line: string): boolean {
+  #isForOther(line: string): boolean {
     const named = kubectlContextOf(line);
     return named !== '' && named !== this.cluster;
   }

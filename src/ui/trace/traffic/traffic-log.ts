@@ -24,30 +24,30 @@ const LOOK_BACK_MAX = 600;
 export class TrafficLog {
   readonly hops: HopEvent[] = [];
   /** When people outside began to send something else, or stopped. */
-  private readonly acts: NoteEvent[] = [];
+  readonly #acts: NoteEvent[] = [];
   /** What is missing here between two instants, where only a sample of the requests is told. */
   closeUp: { readonly fromUs: number; readonly toUs: number; readonly log: TrafficLog } | null = null;
   /** Messages to parts of the control plane that belong to a request from outside. */
-  private readonly strays: HopEvent[] = [];
+  readonly #strays: HopEvent[] = [];
 
   /** `opener`: the hop that began the exchange, if it is known. */
   addHop(hop: HopEvent, opener: HopEvent | undefined): void {
     if (isTraffic(hop.wire)) insertSorted(this.hops, hop, timeOf);
-    else if (opener !== undefined && opener.from === CLIENTS) insertSorted(this.strays, hop, timeOf);
+    else if (opener !== undefined && opener.from === CLIENTS) insertSorted(this.#strays, hop, timeOf);
   }
 
   addNote(note: NoteEvent): void {
-    if (note.part === CLIENTS && note.code === 'root.action') insertSorted(this.acts, note, timeOf);
+    if (note.part === CLIENTS && note.code === 'root.action') insertSorted(this.#acts, note, timeOf);
   }
 
   /** Since when people send what they send at an instant; 0 if they never did. */
   sinceUs(us: number): number {
-    return lastUpTo(this.acts, us, timeOf)?.atUs ?? 0;
+    return lastUpTo(this.#acts, us, timeOf)?.atUs ?? 0;
   }
 
   /** How many messages of requests from outside came to the control plane between two instants. */
   strayCount(fromUs: number, toUs: number): number {
-    return countUpTo(this.strays, toUs, timeOf) - countUpTo(this.strays, fromUs, timeOf);
+    return countUpTo(this.#strays, toUs, timeOf) - countUpTo(this.#strays, fromUs, timeOf);
   }
 
   /**
@@ -75,7 +75,7 @@ export class TrafficLog {
 
   /** Forgets what happened at or behind `us`. */
   cut(us: number): void {
-    for (const list of [this.hops, this.acts, this.strays])
+    for (const list of [this.hops, this.#acts, this.#strays])
       list.length = countUpTo<TimedEvent>(list, us - 1, timeOf);
   }
 }
