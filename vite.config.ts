@@ -33,9 +33,6 @@ const descriptionsLater: Plugin = {
       : undefined,
 };
 
-/** What the worker begins without. */
-const LATER = join(import.meta.dirname, 'src/engine/world/lazy-modules.ts');
-
 const notices = new LicenseNotices();
 
 writeDescriptions();
@@ -54,7 +51,7 @@ export default defineConfig({
   ],
   worker: {
     format: 'es',
-    plugins: () => [notices.collect(), descriptionsLater, lazyModulesPlugin(LATER)],
+    plugins: () => [notices.collect(), descriptionsLater, lazyModulesPlugin()],
     rolldownOptions: {
       output: {
         chunkFileNames: 'assets/engine-[name]-[hash].js',

@@ -3,10 +3,12 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { PRESET_SETTINGS } from '../../src/engine/world/preset-settings.ts';
 import type * as FirstCode from '../../src/host/testing/worker-core-entry.ts';
 import { RELEASE_MANIFESTS } from '../../src/protocol/addons/release-manifests.ts';
 import type { Action, SessionStep } from '../../src/protocol/action.ts';
 import type { Command } from '../../src/protocol/command.ts';
+import { ADD_ONS } from '../../src/protocol/presets.ts';
 import type { Update } from '../../src/protocol/update.ts';
 import { lazyModulesPlugin } from './lazy-modules-plugin.ts';
 
@@ -16,6 +18,8 @@ const BUILT = join(OUT, 'built');
 /** Longer than any world takes until all that it begins with runs. */
 const BEGINNING_IN_US = 40_000_000;
 
+const ADD_ON_PRESETS = ADD_ONS.filter((name) => !(name in PRESET_SETTINGS)).map((name) => `standard+${name}`);
+
 type Engine = typeof FirstCode;
 
 beforeAll(async () => {
@@ -23,7 +27,7 @@ beforeAll(async () => {
     root: ROOT,
     configFile: false,
     logLevel: 'error',
-    plugins: [lazyModulesPlugin(join(ROOT, 'src/engine/world/lazy-modules.ts'))],
+    plugins: [lazyModulesPlugin()],
     build: {
       ssr: join(ROOT, 'src/host/testing/worker-core-entry.ts'),
       outDir: BUILT,
@@ -48,11 +52,7 @@ test.each([
   'ipvs',
   'nftables',
   'kubeadm',
-  'standard+metrics',
-  'standard+prometheus',
-  'standard+prometheus-operator',
-  'standard+logs',
-  'standard+dashboard',
+  ...ADD_ON_PRESETS,
   'federation',
   'standard+runtimes',
 ])('a world "%s" begins with the code that is loaded first', async (preset) => {
@@ -66,15 +66,7 @@ test.each([
 test('what an add-on installs is not loaded for a world without it', async () => {
   const engine = await freshEngine('without');
   await engine.loadLazyModules('standard', 'soon');
-  for (const preset of [
-    'standard+dns',
-    'standard+ingress',
-    'standard+metrics',
-    'standard+prometheus',
-    'standard+prometheus-operator',
-    'standard+logs',
-    'standard+dashboard',
-  ])
+  for (const preset of ADD_ON_PRESETS)
     expect(() => engine.createWorld(preset, 1)).toThrow('is needed and not loaded yet');
   await engine.loadLazyModules('ha+dns+ingress+metrics', 'first');
   expect(engine.createWorld('ha+dns+ingress+metrics', 1).objects.length).toBeGreaterThan(0);

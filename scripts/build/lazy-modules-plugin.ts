@@ -1,25 +1,38 @@
 /**
- * Bundler plugin that leaves the modules listed in src/engine/world/lazy-modules.ts out of the worker's first
- * file, however they are imported elsewhere. Stubs replace their exports and get their values once the module
- * is loaded, so the sources use ordinary imports.
+ * Bundler plugin that keeps lazy modules out of the worker's first bundle. A module is lazy if one of the
+ * lists below names it in an `import()`. Static imports of it resolve to a stand-in, so the sources use
+ * ordinary imports. See docs/develop/lazy-loading.md.
  */
-import { readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { normalizePath, type Plugin } from 'vite';
 
 const STAND_IN = '?stand-in';
 const ARRIVAL = '?arrival';
-const NOT_LOADED = normalizePath(join(import.meta.dirname, '../../src/base/not-loaded.ts'));
+const SOURCES = join(import.meta.dirname, '../../src');
+const NOT_LOADED = normalizePath(join(SOURCES, 'base/not-loaded.ts'));
 
-/** Files that a table loads, with their whole paths. */
-function filesOf(table: string): ReadonlySet<string> {
-  const found = [...readFileSync(table, 'utf8').matchAll(/\bimport\('(\.[^']+)'\)/g)];
-  return new Set(found.map(([, path = '']) => normalizePath(join(dirname(table), path))));
+/** The files that list lazy modules: two tables, and the descriptor of each add-on. */
+function listFiles(): readonly string[] {
+  const addons = join(SOURCES, 'engine/addons');
+  return [
+    join(SOURCES, 'engine/world/lazy-modules.ts'),
+    join(SOURCES, 'host/worker/lazy-modules.ts'),
+    ...readdirSync(addons)
+      .map((name) => join(addons, name, 'addon.ts'))
+      .filter((path) => existsSync(path)),
+  ];
+}
+
+/** The absolute paths of a file's `import()` calls. */
+function dynamicImportsOf(file: string): readonly string[] {
+  const calls = [...readFileSync(file, 'utf8').matchAll(/\bimport\(\s*'(\.[^']+)'/g)];
+  return calls.map(([, path = '']) => normalizePath(join(dirname(file), path)));
 }
 
 /**
- * What others import meanwhile. Each name is the real thing as soon as that is there; who took it before, while modules were being loaded, has one
- * that hands everything on. Used too early, it throws, and says how it is loaded.
+ * The source of a stand-in. Each export is a proxy that throws NotLoadedError until the module has loaded.
+ * After that the export is the real value, and references to the proxy forward to it.
  */
 function standIn(path: string, names: readonly string[]): string {
   return `
@@ -41,16 +54,16 @@ export const arriveFrom = (real) => {
 // ${path}`;
 }
 
-export function lazyModulesPlugin(table: string): Plugin {
-  const later = filesOf(table);
+export function lazyModulesPlugin(): Plugin {
+  const lazy = new Set(listFiles().flatMap(dynamicImportsOf));
   return {
-    name: 'code-later',
+    name: 'lazy-modules',
     enforce: 'pre',
-    resolveId(source, importer) {
+    resolveId(source, importer, { kind }) {
       if (importer === undefined || !source.startsWith('.') || importer.includes('?')) return null;
       const path = normalizePath(join(dirname(importer), source));
-      if (!later.has(path)) return null;
-      return path + (normalizePath(importer) === normalizePath(table) ? ARRIVAL : STAND_IN);
+      if (!lazy.has(path)) return null;
+      return path + (kind === 'dynamic-import' ? ARRIVAL : STAND_IN);
     },
     async load(id) {
       const [path = ''] = id.split('?');

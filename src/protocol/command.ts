@@ -1,7 +1,6 @@
 import type { SessionRecord, SessionStep } from './action.ts';
 import type { EventId, PartId } from './ids.ts';
-import type { LogsQuery } from './addons/logs.ts';
-import type { MetricsQuery } from './addons/metrics.ts';
+import type { AddOnQuery } from './addons/queries.ts';
 
 /** Everything that goes down from the page to the engine. An answer is an Update with the Command's id. */
 export type Command =
@@ -41,10 +40,8 @@ export type Command =
   | { readonly kind: 'get-object'; readonly id: number; readonly atUs: number; readonly key: string }
   /** What the faults that are on at `atUs` do, on the current branch or a named one; answers `blast`. */
   | { readonly kind: 'fault-impact'; readonly id: number; readonly atUs: number; readonly branch?: string }
-  /** What the world's Prometheus knows at an instant of the current branch; answers `metrics`. */
-  | { readonly kind: 'ask-prometheus'; readonly id: number; readonly question: MetricsQuery }
-  /** What the world's Elasticsearch knows at an instant of the current branch; answers `logs`. */
-  | { readonly kind: 'ask-logs'; readonly id: number; readonly question: LogsQuery }
+  /** Queries a server of an add-on; answered by an `AddOnAnswer`. */
+  | (AddOnQuery & { readonly id: number })
   /** Only in test builds: makes the worker spin or throw, to show that the page notices. */
   | {
       readonly kind: 'misbehave';

@@ -1,11 +1,14 @@
+import type { AddOnPartKind } from './presets.ts';
+
 /** Names a part of the world: `etcd-2`, `kube-apiserver/cp-1`, `kubelet/node-1`, `kubectl`. */
 export type PartId = string;
 
 /** Position of an event in a branch's trace, counted from 1; 0 stands for "no event" (the cause of a root). */
 export type EventId = number;
 
-/** What a part is; decides its icon, its X-ray and its X menu. One word a component. */
+/** The type of a part. It determines the part's icon, X-ray view and fault menu. */
 export type PartKind =
+  | AddOnPartKind
   | 'kubectl'
   | 'kube-apiserver'
   | 'load-balancer'
@@ -16,18 +19,7 @@ export type PartKind =
   | 'runtime'
   | 'node-kernel'
   | 'kube-proxy'
-  | 'coredns'
-  | 'prometheus'
-  | 'alertmanager'
-  | 'prometheus-operator'
-  | 'elasticsearch'
   | 'process'
-  | 'ingress'
-  | 'log-agent'
-  | 'logstash'
-  | 'metrics-server'
-  | 'dashboard'
-  | 'browser'
   | 'network-agent'
   | 'machine-program'
   | 'karmada-controller-manager'

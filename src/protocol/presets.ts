@@ -3,27 +3,32 @@
  * this one grammar.
  */
 
-/** In the order in which a name has them. */
-export const ADD_ONS = [
-  'dns',
-  'ingress',
-  'cloud',
-  'metrics',
-  'prometheus',
-  'prometheus-operator',
-  'logs',
-  'dashboard',
-  'ipvs',
-  'nftables',
-  'short-log',
-  'standbys',
-  'etcd-4',
-  'runtimes',
-  'docker',
-  'docker-live-restore',
-  'cri-o',
-] as const;
-export type AddOnName = (typeof ADD_ONS)[number];
+/**
+ * The names that may follow a base, each with the kinds of part that it adds. The order is the one in which
+ * they appear in a preset name and are installed.
+ */
+const ADD_ON_PARTS = {
+  dns: ['coredns'],
+  ingress: ['ingress'],
+  cloud: [],
+  metrics: ['metrics-server'],
+  prometheus: ['prometheus', 'alertmanager'],
+  'prometheus-operator': ['prometheus-operator'],
+  logs: ['log-agent', 'logstash', 'elasticsearch'],
+  dashboard: ['dashboard', 'browser'],
+  ipvs: [],
+  nftables: [],
+  'short-log': [],
+  standbys: [],
+  'etcd-4': [],
+  runtimes: [],
+  docker: [],
+  'docker-live-restore': [],
+  'cri-o': [],
+} as const;
+export type AddOnName = keyof typeof ADD_ON_PARTS;
+export type AddOnPartKind = (typeof ADD_ON_PARTS)[AddOnName][number];
+export const ADD_ONS = Object.keys(ADD_ON_PARTS) as readonly AddOnName[];
 
 /** Modes of kube-proxy. It works in one of them; without one it writes iptables. */
 export const PROXY_MODES = ['ipvs', 'nftables'] as const satisfies readonly AddOnName[];

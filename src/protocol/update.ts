@@ -4,8 +4,7 @@ import type { JournalEntry, SessionRecord } from './action.ts';
 import type { ChartPicture, ViewState, RuleTraversal } from './view-state.ts';
 import type { ActiveFault, FaultImpactRow } from './fault.ts';
 import type { EventId, PartId, PartKind } from './ids.ts';
-import type { LogsAnswer } from './addons/logs.ts';
-import type { MetricsAnswer } from './addons/metrics.ts';
+import type { AddOnAnswer } from './addons/queries.ts';
 import type { ExternalMessage } from './external-client.ts';
 import type { Text } from './text.ts';
 import type { TraceEvent } from './trace.ts';
@@ -184,10 +183,7 @@ export type Update =
   | { readonly kind: 'record'; readonly id: number; readonly record: SessionRecord }
   | { readonly kind: 'object'; readonly id: number; readonly key: string; readonly object: unknown }
   | { readonly kind: 'fault-impact'; readonly id: number; readonly rows: readonly FaultImpactRow[] }
-  /** Null when no Prometheus runs at that instant. */
-  | { readonly kind: 'metrics'; readonly id: number; readonly answer: MetricsAnswer | null }
-  /** Null when no Elasticsearch runs at that instant. */
-  | { readonly kind: 'logs'; readonly id: number; readonly answer: LogsAnswer | null }
+  | (AddOnAnswer & { readonly id: number })
   /**
    * A command, or one step of the session that `start` took again, could not be carried out; `message` is a sentence that says what to do, `text` the
    * same for the reader's language where there is one.

@@ -5,6 +5,7 @@
 import { Simulator } from '../../src/engine/sim/simulator.ts';
 import type { Part } from '../../src/engine/sim/part.ts';
 import { createEtcd } from '../../src/engine/control-plane/etcd/etcd.ts';
+import { routeKubectlAction } from '../../src/engine/cli/kubectl/action-route.ts';
 import { createKubectl } from '../../src/engine/cli/kubectl/kubectl.ts';
 import { clusterId, memberId } from '../../src/engine/cli/machine-shell/etcdctl/identities.ts';
 import { createMachineProgram } from '../../src/engine/cli/machine-shell/machine-shell.ts';
@@ -132,6 +133,7 @@ class Stage {
       parts,
       links,
       latency: () => 100,
+      routeAction: routeKubectlAction,
       epochSeconds: 1_800_000_000,
       dynamicComponents: {
         'machine-program': (dynamicComponent) =>

@@ -1,6 +1,5 @@
-import { fail } from '../../base/assert.ts';
+import { fail, must } from '../../base/assert.ts';
 import type { Action } from '../../protocol/action.ts';
-import { clickText } from '../../protocol/addons/dashboard.ts';
 import { type ActiveFault, ANYONE, endsOfFault, type Fault } from '../../protocol/fault.ts';
 import type { EventId, PartId, Wire } from '../../protocol/ids.ts';
 import { balancedConnectionsOf, closeBalancedConnection } from './balanced-connections.ts';
@@ -32,18 +31,9 @@ const START_IN_US = 500_000;
 const WELL = 0;
 export const EXIT_CODE_KILLED = 137;
 
-/** Carries out what a person did. Faults are the kernel's own business; all else goes to the part it is for. */
+/** Applies a user's action. The simulator handles faults and machines, and delivers the rest to a part. */
 export function applyAction(simulator: SimulatorCore, action: Action): void {
   switch (action.kind) {
-    case 'kubectl':
-    case 'interrupt':
-    case 'http':
-    case 'http-cancel':
-      return handOver(simulator, action, 'kubectl');
-    case 'traffic':
-      return handOver(simulator, action, 'clients');
-    case 'dashboard':
-      return handOver(simulator, action, 'browser');
     case 'fault':
       begin(simulator, action.fault);
       return;
@@ -59,6 +49,8 @@ export function applyAction(simulator: SimulatorCore, action: Action): void {
       return removeMachine(simulator, action.machine);
     case 'faults':
       return severalAtOnce(simulator, action);
+    default:
+      return deliverAction(simulator, action);
   }
 }
 
@@ -97,43 +89,17 @@ function noteFault(
   return simulator.note('part' in fault ? fault.part : '', 'root.fault', params, cause);
 }
 
-type ClientAction = Extract<
-  Action,
-  { kind: 'kubectl' | 'interrupt' | 'http' | 'http-cancel' | 'traffic' | 'dashboard' }
->;
-
-/** What was asked, in a line. kubectl says in its headers which of its commands asks, and marks all requests of one `run`. */
-function actionNoteParams(action: ClientAction): Readonly<Record<string, string>> {
-  if (action.kind === 'kubectl') return { line: action.line };
-  if (action.kind === 'dashboard') return { line: clickText(action.click) };
-  if (action.kind === 'traffic') {
-    const { perSecond, url, keptConnections, headers } = action.traffic;
-    return {
-      line: `${perSecond}/s ${url}`,
-      ...(keptConnections > 0 ? { connections: String(keptConnections) } : {}),
-      ...(headers.length > 0
-        ? { headers: headers.map(([name, value]) => `${name}: ${value}`).join(', ') }
-        : {}),
-    };
-  }
-  if (action.kind !== 'http') return { line: '^C' };
-  const { id, method, uri, headers } = action.request;
-  const header = (wanted: string) => headers.find(([name]) => name === wanted)?.[1];
-  return {
-    line: header('kubectl-command') ?? `${method} ${uri}`,
-    run: header('kubectl-session') ?? String(id),
-  };
-}
-
-/** A line typed, Ctrl-C, or a request from outside: for the part that stands for this person, as soon as it takes anything. */
-function handOver(simulator: SimulatorCore, action: ClientAction, to: PartId): void {
+/** Delivers an action to the part that the config routes it to. A paused part gets it when it resumes. */
+function deliverAction(simulator: SimulatorCore, action: Action): void {
+  const route = simulator.config.routeAction?.(action);
+  const { part: to, params } = must(route, `the world routes actions of kind "${action.kind}" to a part`);
   const part = simulator.indexOf(to);
   const { nowUs } = simulator;
   if (
     simulator.holdIfPaused(part, { kind: 'action', dueUs: nowUs, sequence: simulator.nextSequence(), action })
   )
     return;
-  const cause = simulator.note(to, 'root.action', actionNoteParams(action), 0);
+  const cause = simulator.note(to, 'root.action', params, 0);
   if (simulator.runningOf(part).status === 'running')
     simulator.dispatch(part, { kind: 'action', action }, cause, false);
 }
@@ -176,7 +142,10 @@ function begin(simulator: SimulatorCore, fault: Fault, origin = ALONE): EventId 
   const active = [...simulator.faults.active, { id, fault, sinceUs: simulator.nowUs, lost: 0 }].filter(
     (known) => !endsPause(simulator, fault, known.fault),
   );
-  simulator.faults = { ...withActiveFaults(simulator.faults, active, simulator.kindOf), nextId: id + 1 };
+  simulator.faults = {
+    ...withActiveFaults(simulator.faults, active, simulator.sendsPackets),
+    nextId: id + 1,
+  };
   if (fault.kind === 'crash') endProcess(simulator, simulator.indexOf(fault.part), cause, EXIT_CODE_KILLED);
   else if (fault.kind === 'stop') requestTermination(simulator, simulator.indexOf(fault.part), cause);
   else if ('part' in fault) setProcess(simulator, fault.part);
@@ -414,7 +383,7 @@ function heal(simulator: SimulatorCore, id: number, origin = ALONE): EventId {
   const { fault } = healed;
   const cause = noteFault(simulator, fault, origin, { healed: 1 });
   const active = simulator.faults.active.filter((a) => a.id !== id);
-  simulator.faults = withActiveFaults(simulator.faults, active, simulator.kindOf);
+  simulator.faults = withActiveFaults(simulator.faults, active, simulator.sendsPackets);
   connectAgain(simulator);
   if (fault.kind === 'power-off') {
     const parts = simulator.partsOn(fault.machine).map((part) => simulator.indexOf(part));

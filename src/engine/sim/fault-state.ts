@@ -1,5 +1,5 @@
 import { type ActiveFault, ANYONE, endsOfFault, type Fault } from '../../protocol/fault.ts';
-import type { EventId, PartId, PartKind, Wire } from '../../protocol/ids.ts';
+import type { EventId, PartId, Wire } from '../../protocol/ids.ts';
 import type { Part } from './part.ts';
 import type { DeliverItem } from './queue-item.ts';
 
@@ -126,16 +126,13 @@ export function affectsLink(fault: Fault, from: Part, to: Part, wire: Wire): boo
   });
 }
 
-/** Who sends packets and gets them. */
-const ON_NETWORK: ReadonlySet<PartKind | undefined> = new Set(['node-kernel', 'clients', 'browser'] as const);
-
-/** The state with these faults on. `kindOf` is undefined for a part that has left. */
+/** The state with exactly these faults active. */
 export function withActiveFaults(
   state: FaultState,
   active: readonly ActiveFault[],
-  kindOf: (part: PartId) => PartKind | undefined,
+  sendsPackets: (part: PartId) => boolean,
 ): FaultState {
-  const isOnNetwork = (part: PartId) => part === ANYONE || ON_NETWORK.has(kindOf(part));
+  const isOnNetwork = (part: PartId) => part === ANYONE || sendsPackets(part);
   const losesPackets = active.some(
     ({ fault }) =>
       fault.kind === 'power-off' ||

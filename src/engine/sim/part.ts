@@ -55,7 +55,7 @@ export type Delivery =
       /** What it left for its keeper (Context.exit); undefined when it was ended. */
       readonly result: unknown;
     }
-  /** A person did something that concerns this part (only kubectl gets these). */
+  /** A user's action that `SimulatorConfig.routeAction` routed to this part. */
   | { readonly kind: 'action'; readonly action: Action };
 
 /** What a message is called on the page: a text, or what makes one of its body when somebody looks. Raft sends half of all messages, and few are looked at. */
@@ -226,7 +226,7 @@ export interface Part<S = unknown> {
   readonly id: PartId;
   readonly kind: PartKind;
   readonly title: string;
-  /** Machine it runs on; empty for kubectl. */
+  /** The machine it runs on; empty for a client outside the cluster. */
   readonly machine: string;
   /**
    * The part that starts this one's process, is told when it ends, and decides whether there is to be another. Left out by what its machine starts: then the
@@ -235,6 +235,8 @@ export interface Part<S = unknown> {
   readonly keeper?: PartId;
   /** It looks at its machine's free room every now and then, and is told when the next look will find none (DISK_FILLED). */
   readonly watchesDisk?: true;
+  /** It sends and receives IP packets, so a fault on its links can cause packet loss. */
+  readonly sendsPackets?: true;
   /** First start (`disk` undefined) or a restart with what `survive` left. */
   start(disk: unknown, context: Context): S;
   handle(state: S, delivery: Delivery, context: Context): S;

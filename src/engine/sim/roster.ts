@@ -19,7 +19,7 @@ export type Members = readonly Member[];
 
 /** Every message reads several fields of both its ends, and every kind of part is written in a shape of its own. */
 function inOneShape(part: Part): { readonly [F in keyof Required<Part>]: Part[F] } {
-  const { id, kind, title, machine, keeper, watchesDisk, charts, forwards, joinedTo } = part;
+  const { id, kind, title, machine, keeper, watchesDisk, sendsPackets, charts, forwards, joinedTo } = part;
   const { start, handle, retire, hasRetired, survive, afterPowerCut, viewState } = part;
   return {
     id,
@@ -28,6 +28,7 @@ function inOneShape(part: Part): { readonly [F in keyof Required<Part>]: Part[F]
     machine,
     keeper,
     watchesDisk,
+    sendsPackets,
     charts,
     forwards,
     joinedTo,

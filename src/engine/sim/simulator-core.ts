@@ -2,6 +2,7 @@
  * The interface that the network, faults and a part's context need from the simulator. They depend on this
  * file, and simulator.ts assembles them.
  */
+import type { Action } from '../../protocol/action.ts';
 import type { EventId, PartId, PartKind, Wire } from '../../protocol/ids.ts';
 import type { LinkEntry } from '../../protocol/update.ts';
 import type { FaultState } from './fault-state.ts';
@@ -12,6 +13,16 @@ import type { TraceLog } from './trace-log.ts';
 /** How long a message takes from one part to another, microseconds; `chance` in [0, 1) spreads it. */
 export type Latency = (from: Part, to: Part, wire: Wire, chance: number) => number;
 
+export interface ActionRoute {
+  /** The part that receives the action. */
+  readonly part: PartId;
+  /** Describes the action in the trace, as the parameters of its `root.action` note. */
+  readonly params: Readonly<Record<string, string>>;
+}
+
+/** Returns undefined for an action that it does not know. */
+export type ActionRouter = (action: Action) => ActionRoute | undefined;
+
 export interface SimulatorConfig {
   readonly seed: number;
   readonly parts: readonly Part[];
@@ -19,6 +30,8 @@ export interface SimulatorConfig {
   readonly latency: Latency;
   /** Wall-clock second at virtual time 0. */
   readonly epochSeconds: number;
+  /** Routes every action except faults and machine changes, which the simulator applies itself. */
+  readonly routeAction?: ActionRouter;
   /** Makes the parts that come while the world runs, by their kind. */
   readonly dynamicComponents?: Readonly<
     Partial<Record<PartKind, (dynamicComponent: DynamicComponent) => Part>>
@@ -62,6 +75,8 @@ export interface SimulatorCore {
   runningOf(part: number): ProcessState;
   /** Undefined for a part that is not in the world. */
   readonly kindOf: (id: PartId) => PartKind | undefined;
+  /** `Part.sendsPackets`; false for a part that is not in the world. */
+  readonly sendsPackets: (id: PartId) => boolean;
   linksOf(id: PartId): readonly LinkEntry[];
   allLinks(): readonly LinkEntry[];
   /** A part comes into the world while it runs; its process begins at once. */

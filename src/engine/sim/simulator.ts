@@ -127,6 +127,9 @@ export class Simulator implements SimulatorCore {
   kindOf = (id: PartId): PartKind | undefined =>
     this.roster.has(id) ? this.partAt(this.indexOf(id)).kind : undefined;
 
+  sendsPackets = (id: PartId): boolean =>
+    this.roster.has(id) && this.partAt(this.indexOf(id)).sendsPackets === true;
+
   linksOf(id: PartId): readonly LinkEntry[] {
     return this.roster.linksOf(id);
   }
@@ -172,7 +175,7 @@ export class Simulator implements SimulatorCore {
     if (this.runningOf(part).status !== 'stopped') closeProcessConnections(this, part, cause);
     this.roster.leave(part);
     const active = withoutPart(this.faults.active, id);
-    if (active !== this.faults.active) this.faults = withActiveFaults(this.faults, active, this.kindOf);
+    if (active !== this.faults.active) this.faults = withActiveFaults(this.faults, active, this.sendsPackets);
     this.running[part] = { ...FRESH, incarnation: this.runningOf(part).incarnation };
     this.tell(id, 'part.left', undefined, cause, background);
   }

@@ -1,54 +1,40 @@
-/** What can be put into any world beside its machines. The code of an add-on's objects is loaded where a world has it (lazy-modules.ts). */
-import type { InitialObject } from '../../kube/kinds/first-objects.ts';
-import type { AddOnName } from '../../protocol/presets.ts';
-import { clusterDnsObjects } from '../addons/dns/manifests.ts';
-import { dashboardAddOnObjects } from '../addons/dashboard/manifests.ts';
-import { ingressAddOnObjects } from '../addons/ingress/manifests.ts';
-import { logShippingObjects } from '../addons/logs/pipeline-manifests.ts';
-import { logsAddOnObjects } from '../addons/logs/elasticsearch-manifests.ts';
-import { metricsAddOnObjects } from '../addons/metrics/manifests.ts';
-import { prometheusAddOnObjects } from '../addons/monitoring/manifests.ts';
-import { prometheusOperatorObjects } from '../addons/monitoring/operator-manifests.ts';
+/** The tables that a world derives from the descriptors in addons/index.ts. */
+import { fail } from '../../base/assert.ts';
+import type { AddOnAnswer, AddOnQuery } from '../../protocol/addons/queries.ts';
+import type { AddOn, AddOnPreset, AddOnPresetName } from '../addons/descriptor.ts';
+import * as descriptors from '../addons/index.ts';
+import type { Catalogue } from '../os/catalogue.ts';
+import type { ActionRouter } from '../sim/simulator-core.ts';
+import type { Simulator } from '../sim/simulator.ts';
 import type { Topology } from './topology.ts';
 
-interface AddOn {
-  /** What is installed before anyone comes; its images are on every node. */
-  readonly objects?: () => readonly InitialObject[];
-  /** What parts of the world are told. */
-  readonly settings?: Partial<
-    Pick<
-      Topology,
-      'loadBalancerCidr' | 'proxyMode' | 'etcdLog' | 'roads' | 'liveRestore' | 'hasStandbys' | 'controlPlanes'
-    >
-  >;
-}
+const ADD_ONS: readonly AddOn[] = Object.values(descriptors);
 
-/** One line an add-on. */
-const ADD_ONS: Readonly<Record<AddOnName, AddOn>> = {
-  dns: { objects: () => clusterDnsObjects() },
-  ingress: { objects: () => ingressAddOnObjects() },
-  cloud: { settings: { loadBalancerCidr: '203.0.113.0/26' } },
-  metrics: { objects: () => metricsAddOnObjects() },
-  prometheus: { objects: () => prometheusAddOnObjects() },
-  'prometheus-operator': { objects: () => prometheusOperatorObjects() },
-  logs: { objects: () => [...logsAddOnObjects(), ...logShippingObjects()] },
-  dashboard: { objects: () => dashboardAddOnObjects() },
-  ipvs: { settings: { proxyMode: 'ipvs' } },
-  nftables: { settings: { proxyMode: 'nftables' } },
-  'short-log': { settings: { etcdLog: { snapshotEvery: 100, keepBehind: 50 } } },
-  standbys: { settings: { hasStandbys: true } },
-  'etcd-4': { settings: { controlPlanes: ['cp-1', 'cp-2', 'cp-3', 'cp-4'] } },
-  runtimes: { settings: { roads: ['dockershim', 'cri-dockerd', 'containerd', 'cri-o'] } },
-  docker: { settings: { roads: ['cri-dockerd'] } },
-  'docker-live-restore': { settings: { roads: ['cri-dockerd'], liveRestore: true } },
-  'cri-o': { settings: { roads: ['cri-o'] } },
+const PRESETS = new Map(ADD_ONS.flatMap(({ presets }) => Object.entries(presets)));
+
+export const ADD_ON_PROGRAMS = ADD_ONS.flatMap(({ programs = [] }) => programs);
+
+export const ADD_ON_CATALOGUE: Catalogue = {
+  images: new Map(ADD_ONS.flatMap(({ images = [] }) => images).map((image) => [image.repository, image])),
+  programs: new Map(ADD_ON_PROGRAMS.map((program) => [program.binary, program])),
 };
 
-export const addOnSettingsOf = (names: readonly AddOnName[]): AddOn['settings'] =>
-  Object.assign({}, ...names.map((name) => ADD_ONS[name].settings));
+export const PRELOADED_ADD_ON_IMAGES = ADD_ONS.flatMap(({ preloadedImages = [] }) => preloadedImages);
 
-export const addOnObjectsOf = (names: readonly AddOnName[]): readonly InitialObject[] =>
-  names.flatMap((name) => ADD_ONS[name].objects?.() ?? []);
+/** Skips the names that are only settings, such as `ipvs`. */
+export const addOnPresetsOf = (names: readonly AddOnPresetName[]): readonly AddOnPreset[] =>
+  names.flatMap((name) => PRESETS.get(name) ?? []);
 
-/** Whether it brings objects and Pods into the cluster, and is no mere setting. */
-export const isInstalled = (name: AddOnName): boolean => ADD_ONS[name].objects !== undefined;
+/** The add-ons that a cluster starts with, in the order of installation. */
+export const addOnsIn = ({ addOns, members }: Topology): readonly AddOnPreset[] =>
+  addOnPresetsOf(members === undefined ? addOns : ['federation']);
+
+export const browserIn = (topology: Topology): AddOnPreset['browser'] =>
+  addOnsIn(topology).find(({ browser }) => browser !== undefined)?.browser;
+
+export const routeAddOnAction: ActionRouter = (action) =>
+  ADD_ONS.flatMap(({ routeAction }) => routeAction?.(action) ?? [])[0];
+
+export const answerAddOnQuery = (query: AddOnQuery, simulator: Simulator): AddOnAnswer =>
+  ADD_ONS.flatMap(({ answerQuery }) => answerQuery?.(query, simulator) ?? [])[0] ??
+  fail(`an add-on answers the query "${query.kind}"`);

@@ -2,7 +2,7 @@
 import { readPreset } from '../../protocol/presets.ts';
 import { milliValueOf, quantityError } from '../../kube/notation/quantity.ts';
 import type { Taint } from '../../kube/types/node.ts';
-import { addOnSettingsOf } from './add-ons.ts';
+import { settingsOf } from './preset-settings.ts';
 import { EPOCH_SECONDS } from '../sim/epoch.ts';
 import {
   type NodeBackend,
@@ -83,8 +83,8 @@ function withRuntimeChains(world: Topology): Topology {
 export function presetOf(name: string): Topology {
   if (name.startsWith('{')) return ownWorld(name);
   const { kind, nodeCount, addOns } = readPreset(name);
-  if (kind === 'federation') return federationTopology(nodeCount, { ...addOnSettingsOf(addOns), addOns });
+  if (kind === 'federation') return federationTopology(nodeCount, { ...settingsOf(addOns), addOns });
   const world =
     kind === 'kubeadm' ? kubeadmTopology(nodeCount) : topologyOf(nodeCount, kind === 'ha' ? 3 : 1);
-  return withRuntimeChains({ ...world, ...addOnSettingsOf(addOns), addOns });
+  return withRuntimeChains({ ...world, ...settingsOf(addOns), addOns });
 }

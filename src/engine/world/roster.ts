@@ -7,31 +7,26 @@ import type { DynamicComponent, Part } from '../sim/part.ts';
 import { createApiserver } from '../control-plane/apiserver/apiserver.ts';
 import { createClients } from '../network/clients/clients.ts';
 import { createControllerManager } from '../control-plane/controller-manager/controller-manager.ts';
-import { createAlertmanagerInContainer } from '../addons/monitoring/alertmanager/alertmanager.ts';
-import { createPrometheusInContainer } from '../addons/monitoring/prometheus/prometheus.ts';
-import { createPrometheusOperatorInContainer } from '../addons/monitoring/prometheus-operator/prometheus-operator.ts';
-import { createElasticsearchInContainer } from '../addons/logs/elasticsearch/elasticsearch.ts';
-import { createBrowser } from '../addons/dashboard/headlamp/page/browser.ts';
-import { createDashboardInContainer } from '../addons/dashboard/headlamp/server/in-container.ts';
-import { createCorednsInContainer } from '../addons/dns/coredns/in-container.ts';
 import { createEtcd } from '../control-plane/etcd/etcd.ts';
 import { createKubectl } from '../cli/kubectl/kubectl.ts';
-import { createIngressInContainer } from '../addons/ingress/ingress-nginx/in-container.ts';
-import { createKarmadaControllerManager } from '../addons/federation/karmada/controller-manager.ts';
-import { createKarmadaScheduler } from '../addons/federation/karmada/scheduler.ts';
 import { createKubeProxy } from '../network/kube-proxy/kube-proxy.ts';
 import { createKubelet } from '../node/kubelet/kubelet.ts';
 import { createMachineProgram } from '../cli/machine-shell/machine-shell.ts';
 import { createLoadBalancer } from '../control-plane/load-balancer/load-balancer.ts';
-import { createLogAgentInContainer } from '../addons/logs/filebeat/log-agent.ts';
-import { createLogstashInContainer } from '../addons/logs/logstash/logstash.ts';
-import { createMetricsServerInContainer } from '../addons/metrics/metrics-server/in-container.ts';
 import { createNodeKernel } from '../network/node-kernel/node-kernel.ts';
 import { createNetworkAgent } from '../network/network-agent/network-agent.ts';
 import { createProcess } from '../node/process/process.ts';
 import { createRuntime } from '../node/runtime/runtime.ts';
 import type { RuntimeConfig } from '../node/runtime/types.ts';
 import { createScheduler } from '../control-plane/scheduler/scheduler.ts';
+import type { ClusterInfo } from '../addons/descriptor.ts';
+import {
+  ADD_ON_CATALOGUE,
+  ADD_ON_PROGRAMS,
+  addOnsIn,
+  browserIn,
+  PRELOADED_ADD_ON_IMAGES,
+} from './add-ons.ts';
 import type { BootstrapEntry } from './bootstrap/bootstrap.ts';
 import {
   criServerOf,
@@ -39,10 +34,7 @@ import {
   runtimeConfigOfChain,
   runtimeChainParts,
 } from './machines/runtime-chains.ts';
-import { COREDNS_IMAGE, DASHBOARD_PORT, INGRESS_IMAGE, PAUSE_IMAGE } from '../addons/images.ts';
 import {
-  BROWSER,
-  BROWSER_ADDRESS,
   CLIENTS,
   CLIENTS_ADDRESS,
   externalRoutesOf,
@@ -93,8 +85,11 @@ function etcdEndpoints(topology: Topology, machine: number): PartId[] {
 
 type Stock = Pick<RuntimeConfig, 'preloadedImages' | 'registries'>;
 
+/** Every node has it from the start, like any node that has ever run a Pod. */
+const PAUSE_IMAGE = 'registry.k8s.io/pause:3.10';
+
 const STOCKS: Readonly<Record<NodeBackend, Stock>> = {
-  whole: { preloadedImages: [PAUSE_IMAGE, COREDNS_IMAGE, INGRESS_IMAGE] },
+  whole: { preloadedImages: [PAUSE_IMAGE, ...PRELOADED_ADD_ON_IMAGES] },
   kwok: { preloadedImages: [PAUSE_IMAGE], registries: 'everything' },
   offline: { preloadedImages: [PAUSE_IMAGE, 'local/busybox:1'], registries: 'empty' },
 };
@@ -103,7 +98,6 @@ const STOCKS: Readonly<Record<NodeBackend, Stock>> = {
 const hasNetwork = ({ backing }: Topology) => backing === 'whole';
 
 const HAS_PODS = new Set(['Deployment', 'StatefulSet', 'DaemonSet', 'Job']);
-const hasDashboard = ({ addOns }: Topology) => addOns.includes('dashboard');
 
 /** Images of what was installed before anyone came: the nodes have run it for an hour. */
 const installedImages = (bootstrap: readonly BootstrapEntry[]): readonly string[] =>
@@ -129,6 +123,7 @@ function runtimeOf(
     id: `containerd/${node.name}`,
     machine: node.name,
     name: 'containerd',
+    catalogue: ADD_ON_CATALOGUE,
     ...(hasNetwork(topology) ? { kernel: kernelOf(node) } : {}),
     ...stock,
     ...(node.road === undefined ? {} : runtimeConfigOfChain(node, node.road, topology)),
@@ -248,39 +243,31 @@ function metricPortsOf(topology: Topology): ReadonlyMap<string, PartId> {
   ]);
 }
 
-/** Parts that come while a world runs; `parts` are those that were there from the start. */
+const clusterInfoOf = (topology: Topology): ClusterInfo => ({
+  apiserver: apiAddress(topology),
+  controlPlane: topology.controlPlanes[0] as string,
+  nodes: topology.nodes,
+  kubelets: kubeletsOf(topology),
+  metricsEndpoints: metricPortsOf(topology),
+  members: topology.members ?? new Map(),
+  routeFromOutside: externalRoutesOf(topology),
+});
+
+/** Factories for the parts that start while a world runs, by kind. `parts` are the initial parts. */
 export function dynamicComponentsOf(
   topology: Topology,
   parts: readonly Part[],
 ): SimulatorConfig['dynamicComponents'] {
-  const apiserver = apiAddress(topology);
-  const components = metricPortsOf(topology);
+  const cluster = clusterInfoOf(topology);
   const isFirst = (machine: string) => parts.some((part) => part.machine === machine);
   const makers = {
+    ...Object.fromEntries(
+      ADD_ON_PROGRAMS.flatMap(({ part }) => part ?? []).map(({ kind, create }) => [
+        kind,
+        (dynamicComponent: DynamicComponent) => create(dynamicComponent, cluster),
+      ]),
+    ),
     process: createProcess,
-    coredns: (dynamicComponent: DynamicComponent) => createCorednsInContainer(dynamicComponent, apiserver),
-    prometheus: (dynamicComponent: DynamicComponent) =>
-      createPrometheusInContainer(dynamicComponent, apiserver, components),
-    alertmanager: createAlertmanagerInContainer,
-    'prometheus-operator': (dynamicComponent: DynamicComponent) =>
-      createPrometheusOperatorInContainer(dynamicComponent, apiserver),
-    'log-agent': (dynamicComponent: DynamicComponent) =>
-      createLogAgentInContainer(dynamicComponent, apiserver),
-    logstash: createLogstashInContainer,
-    elasticsearch: createElasticsearchInContainer,
-    ingress: (dynamicComponent: DynamicComponent) => ({
-      ...createIngressInContainer(dynamicComponent, apiserver),
-      joinedTo: [{ peer: apiserver, wire: 'http' }],
-    }),
-    dashboard: (dynamicComponent: DynamicComponent) =>
-      createDashboardInContainer(dynamicComponent, apiserver),
-    'metrics-server': (dynamicComponent: DynamicComponent) =>
-      createMetricsServerInContainer(
-        dynamicComponent,
-        apiserver,
-        kubeletsOf(topology),
-        topology.nodes.map(({ name }) => `kubelet/${name}`),
-      ),
     'machine-program': (dynamicComponent: DynamicComponent) =>
       createMachineProgram(dynamicComponent, (name) =>
         machineOf(name, topology, isFirst(name) ? parts : (joiningMachineOf(topology)?.(name)?.parts ?? [])),
@@ -295,41 +282,7 @@ const isAlone = ({ network }: Topology): boolean => network === undefined;
 /** A control plane above other clusters makes none. */
 const makesPods = ({ members }: Topology): boolean => members === undefined;
 
-/** What Karmada lets kube-controller-manager run. Models the flag --controllers in its karmada-kube-controller-manager.yaml. */
-const KARMADA_CONTROLLERS = [
-  'namespace-controller',
-  'generic-garbage-collector',
-  'ttl-after-finished-controller',
-  'clusterrole-aggregation-controller',
-];
-
-/** Karmada's own parts, in the cluster `karmada` only. Its gate Failover is on, which does nothing until somebody writes a ClusterTaintPolicy. */
-function karmadaPartsOf(topology: Topology): readonly unknown[] {
-  const machine = topology.controlPlanes[0] as string;
-  const config = { machine, apiserver: apiAddress(topology), members: topology.members ?? new Map() };
-  return [
-    createKarmadaControllerManager({
-      ...config,
-      id: `karmada-controller-manager/${machine}`,
-      hasFailover: true,
-    }),
-    createKarmadaScheduler({ ...config, id: `karmada-scheduler/${machine}` }),
-  ];
-}
-
-/** Who of Karmada's parts talks to whom: only one of them asks the members. */
-function karmadaLinksOf(topology: Topology): readonly LinkEntry[] {
-  const machine = topology.controlPlanes[0] as string;
-  const apiserver = apiAddress(topology);
-  const manager = `karmada-controller-manager/${machine}`;
-  const members = [...(topology.members?.values() ?? [])];
-  return [
-    ...[apiserver, ...members].map((b) => ({ a: manager, b, wire: 'http' as const })),
-    { a: `karmada-scheduler/${machine}`, b: apiserver, wire: 'http' },
-  ];
-}
-
-/** Every part of a world, one line a component. Parts start in this order. */
+/** The initial parts of a cluster, in the order in which they start. Hashes depend on this order. */
 export function partsOf(topology: Topology, bootstrap: readonly BootstrapEntry[]): readonly Part[] {
   const cp = topology.controlPlanes;
   const members = etcdIds(topology);
@@ -337,6 +290,9 @@ export function partsOf(topology: Topology, bootstrap: readonly BootstrapEntry[]
   const apiserver = apiAddress(topology);
   const machine = cp[0] as string;
   const kubelets = kubeletsOf(topology);
+  const addOns = addOnsIn(topology);
+  const browser = browserIn(topology);
+  const controllers = addOns.find((addOn) => addOn.controllers !== undefined)?.controllers;
   const components = new Map([['controller-manager', `kube-controller-manager/${machine}`]]);
   if (makesPods(topology)) components.set('scheduler', `kube-scheduler/${machine}`);
   const controlPlane = [
@@ -355,7 +311,7 @@ export function partsOf(topology: Topology, bootstrap: readonly BootstrapEntry[]
         components,
         allowPrivileged: true,
         hasPeers: apiservers.length > 1,
-        hasOtherServers: topology.addOns.includes('metrics'),
+        hasOtherServers: addOns.some(({ hasAggregatedApi }) => hasAggregatedApi),
       }),
     ),
     ...(apiservers.length > 1 ? [createLoadBalancer({ id: LOAD_BALANCER, servers: apiservers })] : []),
@@ -367,14 +323,14 @@ export function partsOf(topology: Topology, bootstrap: readonly BootstrapEntry[]
         ...(topology.loadBalancerCidr === undefined
           ? {}
           : { cloud: { loadBalancerCidr: topology.loadBalancerCidr } }),
-        ...(makesPods(topology) ? {} : { controllers: KARMADA_CONTROLLERS }),
+        ...(controllers === undefined ? {} : { controllers }),
       }),
     ),
     ...(makesPods(topology)
       ? managersOf(topology).map((on) =>
           createScheduler({ id: `kube-scheduler/${on}`, machine: on, apiserver }),
         )
-      : karmadaPartsOf(topology)),
+      : []),
   ] as readonly unknown[] as readonly Part[];
   const own: ReadonlyMap<string, ControlPlaneMachine> = topology.isKubeadm
     ? kubeadmMachines(topology, controlPlane)
@@ -393,29 +349,19 @@ export function partsOf(topology: Topology, bootstrap: readonly BootstrapEntry[]
             apiserver,
             filesOnTheWeb: remoteManifestFiles,
             machineAt: (host) => machineAt(host, topology),
-            ...(hasDashboard(topology) ? { browser: BROWSER } : {}),
+            ...(browser === undefined ? {} : { browser: browser.id }),
           }),
         ]
       : []),
     ...(hasNetwork(topology) ? networkOf(topology, apiserver) : []),
     ...(hasNetwork(topology) && isAlone(topology) ? [clientsOf([{ name: '', topology }])] : []),
-    ...(hasDashboard(topology)
-      ? [
-          createBrowser({
-            id: BROWSER,
-            address: BROWSER_ADDRESS,
-            routeTo: externalRoutesOf(topology),
-            doors: topology.nodes.map(({ address }) => address),
-            port: DASHBOARD_PORT,
-          }),
-        ]
-      : []),
+    ...addOns.flatMap((addOn) => addOn.parts?.(clusterInfoOf(topology)) ?? []),
     ...topology.nodes.flatMap((node) => (node.road === undefined ? [] : runtimeChainParts(node, node.road))),
   ];
   return parts as readonly Part[];
 }
 
-/** Who talks to whom: the wires that exist, and no others. */
+/** The initial links between the parts of a cluster. */
 export function linksOf(topology: Topology): readonly LinkEntry[] {
   const members = etcdIds(topology);
   const links: LinkEntry[] = [];
@@ -448,7 +394,7 @@ export function linksOf(topology: Topology): readonly LinkEntry[] {
         links.push({ a, b: kernelOf(node), wire: 'netlink' });
       }
     }
-  if (!makesPods(topology)) links.push(...karmadaLinksOf(topology));
+  links.push(...addOnsIn(topology).flatMap((addOn) => addOn.links?.(clusterInfoOf(topology)) ?? []));
   return links;
 }
 

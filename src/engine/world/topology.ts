@@ -41,7 +41,7 @@ export interface Topology {
   readonly epochSeconds: number;
   /** Control-plane machines are nodes, too, and what runs on them are static Pods, as kubeadm sets a cluster up. */
   readonly isKubeadm?: true;
-  /** What is installed beside the machines; add-ons.ts says what each means. */
+  /** The names after the preset's base: add-ons (add-ons.ts) and settings (preset-settings.ts). */
   readonly addOns: readonly AddOnName[];
   /** Addresses that load balancers get, where the cluster runs in a cloud. */
   readonly loadBalancerCidr?: string;

@@ -2,6 +2,7 @@ import type { ChartPicture } from '../../protocol/view-state.ts';
 import type { LinkEntry, RosterEntry } from '../../protocol/update.ts';
 import type { SimulatorConfig } from '../sim/simulator-core.ts';
 import { Timeline } from '../sim/timeline.ts';
+import { routeAction } from './actions.ts';
 import { bootstrapObjects } from './bootstrap/bootstrap.ts';
 import { federationBlueprint, type WorldBlueprint } from './federation/federation.ts';
 import { latencyOf } from './network/latency.ts';
@@ -10,6 +11,8 @@ import { linksOf, joiningMachineOf, dynamicComponentsOf, partsOf } from './roste
 import { presetOf } from './presets.ts';
 import type { Topology } from './topology.ts';
 
+export { routeAction } from './actions.ts';
+export { answerAddOnQuery } from './add-ons.ts';
 export { Timeline } from '../sim/timeline.ts';
 export type { Simulator } from '../sim/simulator.ts';
 export { EXTERNAL_RESPONSE_CODE } from '../sim/part-context.ts';
@@ -50,7 +53,7 @@ export function createWorld(preset: string, seed: number): World {
   for (const part of parts) for (const picture of part.charts ?? []) charts.set(picture.id, picture);
   const { epochSeconds } = topology;
   return {
-    config: { seed, ...ground, epochSeconds },
+    config: { seed, ...ground, epochSeconds, routeAction },
     roster: parts.map(({ id, kind, title, machine, charts: own }) => ({
       id,
       kind,

@@ -3,7 +3,7 @@
  * separate program.
  */
 
-export { loadLazyModules } from '../../engine/world/lazy-modules.ts';
+export { loadLazyModules } from '../worker/lazy-modules.ts';
 export { createTimeline, createWorld } from '../../engine/world/world.ts';
 export { Inbox } from '../worker/inbox.ts';
 export { NotLoadedError } from '../../base/not-loaded.ts';

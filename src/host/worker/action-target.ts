@@ -2,21 +2,19 @@
 import type { Action } from '../../protocol/action.ts';
 import { ANYONE, endsOfFault, type Fault, type MessageTarget } from '../../protocol/fault.ts';
 import type { HopEvent } from '../../protocol/trace.ts';
-import type { Simulator } from '../../engine/world/world.ts';
-
-/** Where the dashboard's page is open; only worlds with that add-on have it. */
-export const BROWSER = 'browser';
+import { routeAction, type Simulator } from '../../engine/world/world.ts';
 
 /**
- * The action as it is to be done in this run, or null when what it was aimed at is not here. Parts go by their names; one message goes by its number
- * if the message of that number is the one that was meant, else by what it was: an engine of another release numbers its events otherwise.
+ * The action to apply in this run, or null if its target does not exist here. Parts are matched by name. A
+ * message is matched by number, or else by its description, because other releases number events differently.
  */
 export function resolveActionTarget(simulator: Simulator, action: Action): Action | null {
   if (action.kind === 'faults') {
     const begin = action.begin.flatMap((fault) => faultHere(simulator, fault) ?? []);
     return begin.length < action.begin.length ? null : { ...action, begin };
   }
-  if (action.kind === 'dashboard') return simulator.hasPart(BROWSER) ? action : null;
+  const route = routeAction(action);
+  if (route !== undefined) return simulator.hasPart(route.part) ? action : null;
   if (action.kind !== 'fault') return action;
   const fault = faultHere(simulator, action.fault);
   if (fault === action.fault) return action;

@@ -4,11 +4,8 @@ import type { Command } from '../../protocol/command.ts';
 import type { Text } from '../../protocol/text.ts';
 import type { TraceUpdate, Update } from '../../protocol/update.ts';
 import { describeEvent } from '../../engine/inspect/event-detail.ts';
-import { queryLogs } from '../../engine/inspect/query-logs.ts';
-import { queryPrometheus } from '../../engine/inspect/query-prometheus.ts';
 import { faultImpactOf } from '../../engine/inspect/fault-impact/fault-impact.ts';
-import { createWorld, type World } from '../../engine/world/world.ts';
-import { BROWSER } from './action-target.ts';
+import { answerAddOnQuery, createWorld, routeAction, type World } from '../../engine/world/world.ts';
 import { externalResponsesIn } from './external-bridge.ts';
 import { unsampledSpanOf } from './unsampled-span.ts';
 import { type Branch, Branches, CommandRefusal } from './branches.ts';
@@ -131,16 +128,6 @@ export class SessionHost {
           rows: asked.at(command.atUs, (simulator) => faultImpactOf(simulator)),
         });
       }
-      case 'ask-prometheus': {
-        const { question } = command;
-        const answer = timeline.at(question.atUs, (simulator) => queryPrometheus(simulator, question));
-        return this.post({ kind: 'metrics', id, answer });
-      }
-      case 'ask-logs': {
-        const { question } = command;
-        const answer = timeline.at(question.atUs, (simulator) => queryLogs(simulator, question));
-        return this.post({ kind: 'logs', id, answer });
-      }
       case 'record': {
         const record = { version: 1, ...this.world, journal: timeline.journal } as const;
         return this.post({ kind: 'record', id, record });
@@ -148,6 +135,12 @@ export class SessionHost {
       case 'misbehave':
         if (command.how === 'throw') throw new Error('the page asked the engine to fail');
         for (;;);
+      default: {
+        const answer = timeline.at(command.question.atUs, (simulator) =>
+          answerAddOnQuery(command, simulator),
+        );
+        return this.post({ ...answer, id });
+      }
     }
   }
 
@@ -265,7 +258,8 @@ function batchOf(branch: Branch, rewindToUs: number): TraceUpdate {
 }
 
 function missedText(action: Action, more: number): Text {
-  if (action.kind === 'dashboard') return { code: 'share.missed.part', params: { part: BROWSER, more } };
+  const route = routeAction(action);
+  if (route !== undefined) return { code: 'share.missed.part', params: { part: route.part, more } };
   const fault = action.kind === 'fault' ? action.fault : undefined;
   if (fault !== undefined && 'hop' in fault) {
     const { verb = '', from = '', to = '' } = fault.aim ?? {};

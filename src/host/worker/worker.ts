@@ -1,8 +1,8 @@
 import { DEFAULT_WORLD } from '../../protocol/default-world.ts';
 import type { Command } from '../../protocol/command.ts';
 import type { Update } from '../../protocol/update.ts';
-import { loadLazyModules } from '../../engine/world/lazy-modules.ts';
 import { Inbox } from './inbox.ts';
+import { loadLazyModules } from './lazy-modules.ts';
 import { NotLoadedError } from '../../base/not-loaded.ts';
 import { setDescriptionsUrl } from './request-descriptions.ts';
 import { SessionHost } from './session-host.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { LogsAnswer } from '../../../src/protocol/addons/logs.ts';
-import { queryLogs } from '../../../src/engine/inspect/query-logs.ts';
+import { queryLogs } from '../../../src/engine/addons/logs/query-logs.ts';
 import { terminal } from '../../../src/engine/world/testing/terminal.ts';
 
 const SECOND = 1_000_000;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { MetricsAnswer } from '../../../src/protocol/addons/metrics.ts';
-import { queryPrometheus } from '../../../src/engine/inspect/query-prometheus.ts';
+import { queryPrometheus } from '../../../src/engine/addons/monitoring/query-prometheus.ts';
 import { terminal } from '../../../src/engine/world/testing/terminal.ts';
 
 const SECOND = 1_000_000;

@@ -5,7 +5,9 @@
 import { applyDefaults } from '../../../kube/schema/defaults/defaults.ts';
 import { type InitialObject, withResources } from '../../../kube/kinds/first-objects.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
-import { DASHBOARD_PORT } from '../images.ts';
+
+/** The NodePort of the dashboard's Service. */
+export const DASHBOARD_PORT = 30_466;
 
 const NAME = 'headlamp';
 const RBAC = 'rbac.authorization.k8s.io';

@@ -1,7 +1,7 @@
 /** CoreDNS as kubeadm installs it: its Service, its Deployment, what it may see, and its Corefile. */
 import { type InitialObject, withResources } from '../../../kube/kinds/first-objects.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
-import { COREDNS_IMAGE } from '../images.ts';
+import { COREDNS_IMAGE } from './image.ts';
 
 const COREFILE = `.:53 {
     errors

@@ -9,7 +9,7 @@ import { type InitialObject, withResources } from '../../../kube/kinds/first-obj
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { establishedDefinition } from '../established-crd.ts';
 import { gatewayDefinitions } from './gateway-api/definitions.ts';
-import { INGRESS_IMAGE, INGRESS_VERSION } from '../images.ts';
+import { INGRESS_IMAGE, INGRESS_VERSION } from './image.ts';
 
 const NAME = 'ingress-nginx';
 const CONTROLLER = 'ingress-nginx-controller';

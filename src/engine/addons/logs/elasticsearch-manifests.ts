@@ -2,7 +2,9 @@
 import { applyDefaults } from '../../../kube/schema/defaults/defaults.ts';
 import { type InitialObject, withResources } from '../../../kube/kinds/first-objects.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
-import { CURL_IMAGE, ELASTICSEARCH_IMAGE } from '../images.ts';
+
+const ELASTICSEARCH_IMAGE = 'docker.elastic.co/elasticsearch/elasticsearch:9.2.3';
+const CURL_IMAGE = 'curlimages/curl:8.17.0';
 
 const NAME = 'elasticsearch';
 const HEADLESS = `${NAME}-headless`;

@@ -9,9 +9,10 @@ import { type InitialObject, withResources } from '../../../kube/kinds/first-obj
 import { MONITORING_GROUP } from '../../../protocol/addons/prometheus-operator/objects.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { establishedDefinition } from '../established-crd.ts';
-import { PROMETHEUS_OPERATOR_IMAGE } from '../images.ts';
 import { alertmanagerObjects, prometheusRbacObjects } from './manifests.ts';
 import { monitoringDefinitions } from './operator-crds.ts';
+
+const PROMETHEUS_OPERATOR_IMAGE = 'quay.io/prometheus-operator/prometheus-operator:v0.87.0';
 
 const NAME = 'prometheus-operator';
 const namespace = 'monitoring';

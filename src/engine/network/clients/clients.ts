@@ -227,6 +227,7 @@ export function createClients(config: ClientsConfig): Part<ClientsState> {
   return {
     id: config.id,
     kind: 'clients',
+    sendsPackets: true,
     title: 'Clients',
     machine: '',
     start: (_disk, context) => ({

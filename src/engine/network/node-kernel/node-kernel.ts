@@ -202,6 +202,7 @@ export function createNodeKernel(config: NodeKernelConfig): Part<NodeKernelState
   return {
     id: config.id,
     kind: 'node-kernel',
+    sendsPackets: true,
     title: 'kernel',
     machine: config.machine,
     start: () => ({

@@ -2,7 +2,7 @@
 import type { OciConfig } from '../../wires/oci.ts';
 import { imageOfContainer } from './container-env.ts';
 import { argvOf } from './programs.ts';
-import type { ContainerRecord, RuntimeConfig, Sandbox } from './types.ts';
+import type { ContainerRecord, RuntimeConfig, RuntimeState, Sandbox } from './types.ts';
 
 type Runtime = RuntimeConfig['name'];
 
@@ -55,14 +55,19 @@ function sharedNamespaces(runtime: Runtime, { id, pid = 0 }: Sandbox) {
   ];
 }
 
-export function containerConfig(runtime: Runtime, record: ContainerRecord, sandbox: Sandbox): OciConfig {
+export function containerConfig(
+  state: RuntimeState,
+  runtime: Runtime,
+  record: ContainerRecord,
+  sandbox: Sandbox,
+): OciConfig {
   const { spec, info } = record;
   const { memoryLimitInBytes = 0, cpuLimitInCores = 0, mounts = [], env, workingDir = '/' } = spec;
   const quota = Math.round(cpuLimitInCores * CPU_PERIOD_IN_US);
   return {
     ociVersion: '1.2.0',
     process: {
-      args: argvOf(spec, imageOfContainer(record)),
+      args: argvOf(spec, imageOfContainer(state, record)),
       env: [PATH, ...env.map(([name, value]) => `${name}=${value}`)],
       cwd: workingDir,
     },

@@ -6,13 +6,14 @@ import { responseFromText } from '../../os/http-servers/message-text.ts';
 import { answerSite } from '../../os/http-servers/site.ts';
 import type { Clock } from '../../os/http-servers/http-text.ts';
 import { type Files, isDirectory, listDirectory, readFile } from './files.ts';
-import { type CatalogueImage, catalogued } from './images.ts';
+import type { CatalogueImage } from '../../os/catalogue.ts';
+import { catalogued } from './images.ts';
 import { mountedLogsOf } from './log-paths.ts';
 import { APACHE_ROOT, argvOf, holdsProgram, type StartupEnv } from './programs.ts';
 import type { Listener, Site } from '../../wires/program.ts';
 import type { ProgramCall } from './shell.ts';
 import type { ProcessEnv } from './shell-utilities.ts';
-import type { ContainerRecord, RuntimeState, Sandbox } from './types.ts';
+import { CATALOGUE, type ContainerRecord, type RuntimeState, type Sandbox } from './types.ts';
 
 /** The page that an nginx without a site of its own shows. */
 const NGINX_PAGE = `<!DOCTYPE html>
@@ -87,10 +88,10 @@ function imageOfPart({ image, command }: CriContainerSpec): CatalogueImage {
   };
 }
 
-export function imageOfContainer(record: ContainerRecord): CatalogueImage | undefined {
+export function imageOfContainer(state: RuntimeState, record: ContainerRecord): CatalogueImage | undefined {
   if (record.program?.part !== undefined) return imageOfPart(record.spec);
   const reference = parseImageReference(record.spec.image);
-  return typeof reference === 'string' ? undefined : catalogued(reference);
+  return typeof reference === 'string' ? undefined : catalogued(state[CATALOGUE], reference);
 }
 
 /** The address that the container's programs have: the Pod's own, or its node's. */
@@ -120,7 +121,7 @@ export function filesOf(state: RuntimeState, record: ContainerRecord): Files {
     layer: record.layer,
     disk: state.disk,
     mounts: record.spec.mounts ?? [],
-    image: filesOfImage(sandbox, imageOfContainer(record)),
+    image: filesOfImage(sandbox, imageOfContainer(state, record)),
     logs: mountedLogsOf(state, record),
   };
 }
@@ -200,7 +201,7 @@ export function requestPodPort(
 
 export function processEnvOf(state: RuntimeState, record: ContainerRecord, context: Context): ProcessEnv {
   const sandbox = state.sandboxes.get(record.info.sandbox);
-  const image = imageOfContainer(record);
+  const image = imageOfContainer(state, record);
   const clock = { nowUs: context.nowUs, epochSeconds: context.epochSeconds };
   return {
     ...clock,

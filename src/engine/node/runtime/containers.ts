@@ -21,7 +21,14 @@ import { filesOf, imageOfContainer, startupEnvOf } from './container-env.ts';
 import { createLogFiles } from './log-files.ts';
 import { removeLog } from './log-readers.ts';
 import { withDisk } from './volumes.ts';
-import type { Call, ContainerRecord, Reply, RuntimeConfig, RuntimeState } from './types.ts';
+import {
+  CATALOGUE,
+  type Call,
+  type ContainerRecord,
+  type Reply,
+  type RuntimeConfig,
+  type RuntimeState,
+} from './types.ts';
 
 const CREATE_IN_US = 24_000;
 const START_IN_US = 58_000;
@@ -169,7 +176,12 @@ export function containerStarted(
   const part = processes?.[subject];
   const program =
     part === undefined
-      ? programOf(record.spec, imageOfContainer(record), startupEnvOf(filesOf(state, record), hostname))
+      ? programOf(
+          state[CATALOGUE],
+          record.spec,
+          imageOfContainer(state, record),
+          startupEnvOf(filesOf(state, record), hostname),
+        )
       : programOfPart(part, startupErrorOf(record.spec));
   if ('error' in program) return startFailed(state, record, program.error, reply, context);
   const value = move(context, containerChart, subject, record.value, 'started');

@@ -3,7 +3,7 @@
  * written out because a copy by spread of an object that was itself a copy costs ten times as much.
  */
 import type { CriContainer } from '../../wires/cri.ts';
-import type { ContainerRecord, RuntimeState, Sandbox } from './types.ts';
+import { CATALOGUE, type ContainerRecord, type RuntimeState, type Sandbox } from './types.ts';
 
 type Draft<T> = { -readonly [F in keyof T]: T[F] };
 
@@ -32,6 +32,7 @@ export function draftOf(s: RuntimeState): Draft<RuntimeState> {
     data,
     probes,
     touched,
+    [CATALOGUE]: s[CATALOGUE],
   };
   if (s.below !== undefined) copy.below = s.below;
   return copy;

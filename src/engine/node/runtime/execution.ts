@@ -16,7 +16,7 @@ import { containerChart, move } from './runtime.chart.ts';
 import { interrupted, type Output, type Process, runShell, withAnswer } from './shell.ts';
 import { filesOf, imageOfContainer, startupEnvOf, processEnvOf } from './container-env.ts';
 import { dateText } from './shell-utilities.ts';
-import type { ContainerRecord, RuntimeState } from './types.ts';
+import { CATALOGUE, type ContainerRecord, type RuntimeState } from './types.ts';
 import { withEnded } from './usage.ts';
 
 /** Lines kept of a container's log; the real limit is 10 MiB a file. */
@@ -157,9 +157,9 @@ function become(
   const env = record.shell?.env ?? new Map<string, string>();
   const name = argv[0]?.split('/').pop() ?? '';
   const files = filesOf(state, record);
-  const image = isInstalled(files, name) ? undefined : imageOfContainer(record);
+  const image = isInstalled(files, name) ? undefined : imageOfContainer(state, record);
   const place = startupEnvOf(files, env.get('HOSTNAME') ?? '');
-  const program = programOfArguments(argv, image, env, record.shell?.cwd, place);
+  const program = programOfArguments(state[CATALOGUE], argv, image, env, record.shell?.cwd, place);
   const next = draftOfRecord(record);
   next.shell = null;
   if ('error' in program) return withContainer(state, waitFor(next, context.work(EXIT_IN_US), 127, context));
@@ -382,7 +382,7 @@ export function endContainer(
   over.followers = [];
   const alone = dropCallers(killCommands(state, id, context), ({ container }) => container === id, context);
   const next = draftOf(withContainer(alone, over));
-  next.usage = withEnded(state.usage, record, atUs);
+  next.usage = withEnded(state, record, atUs);
   if (troubles.size > 0) next.troubles = troubles.without(record.process);
   return withoutReader(markProbesStale(withoutProbes(next, id), info.podUid), record.process);
 }

@@ -1,27 +1,8 @@
 import { fnv1a32 } from '../../../base/hashing/hash.ts';
+import { type Catalogue, type CatalogueImage, MB } from '../../os/catalogue.ts';
 import type { CriImage } from '../../wires/cri.ts';
 import type { ImageReference } from '../../../kube/notation/image-reference.ts';
 
-/** An image as a registry holds it: how much there is to fetch, and what runs when the Pod names no command. */
-export interface CatalogueImage {
-  /** `docker.io/library/nginx`. */
-  readonly repository: string;
-  readonly compressedInBytes: number;
-  /** Newest release, `major.minor`: a higher version tag does not exist. */
-  readonly newest: readonly [number, number];
-  /** Tags besides versions. */
-  readonly tags: readonly string[];
-  readonly entrypoint: readonly string[];
-  readonly cmd: readonly string[];
-  /** `none`: nothing but the image's own program is inside. */
-  readonly shell: 'busybox' | 'debian' | 'none';
-  /** Programs for the network that a Debian image has besides its own: most have none; on others, curl. */
-  readonly tools?: readonly string[];
-  /** Built on Alpine whatever its tag says. */
-  readonly isMusl?: boolean;
-}
-
-const MB = 1_000_000;
 const USUAL = ['latest', 'stable', 'alpine', 'slim'];
 /** Releases of Debian and Ubuntu, and other words that tags of official images are put together from. */
 const TAG_WORDS = new Set(
@@ -107,91 +88,6 @@ const IMAGE_CATALOGUE: readonly CatalogueImage[] = [
     shell: 'none',
   },
   {
-    repository: 'docker.io/prom/prometheus',
-    compressedInBytes: 130 * MB,
-    newest: [3, 16],
-    tags: ['latest'],
-    entrypoint: ['/bin/prometheus'],
-    cmd: ['--config.file=/etc/prometheus/prometheus.yml', '--storage.tsdb.path=/prometheus'],
-    shell: 'busybox',
-  },
-  {
-    repository: 'docker.io/prom/alertmanager',
-    compressedInBytes: 35 * MB,
-    newest: [0, 34],
-    tags: ['latest'],
-    entrypoint: ['/bin/alertmanager'],
-    cmd: ['--config.file=/etc/alertmanager/alertmanager.yml', '--storage.path=/alertmanager'],
-    shell: 'busybox',
-  },
-  {
-    repository: 'quay.io/prometheus-operator/prometheus-operator',
-    compressedInBytes: 24 * MB,
-    newest: [0, 87],
-    tags: ['latest'],
-    entrypoint: ['/bin/operator'],
-    cmd: [],
-    shell: 'busybox',
-  },
-  {
-    repository: 'docker.elastic.co/elasticsearch/elasticsearch',
-    compressedInBytes: 680 * MB,
-    newest: [9, 2],
-    tags: [],
-    entrypoint: ['docker-entrypoint.sh'],
-    cmd: ['eswrapper'],
-    shell: 'debian',
-    tools: ['curl'],
-  },
-  {
-    repository: 'docker.elastic.co/beats/filebeat',
-    compressedInBytes: 120 * MB,
-    newest: [9, 2],
-    tags: [],
-    entrypoint: ['filebeat'],
-    cmd: ['-environment', 'container'],
-    shell: 'debian',
-    tools: ['curl'],
-  },
-  {
-    repository: 'docker.elastic.co/logstash/logstash',
-    compressedInBytes: 470 * MB,
-    newest: [9, 2],
-    tags: [],
-    entrypoint: ['logstash'],
-    cmd: [],
-    shell: 'debian',
-    tools: ['curl'],
-  },
-  {
-    repository: 'registry.k8s.io/coredns/coredns',
-    compressedInBytes: 22 * MB,
-    newest: [1, 14],
-    tags: ['v1.14.2'],
-    entrypoint: ['/coredns'],
-    cmd: [],
-    shell: 'none',
-  },
-  {
-    repository: 'registry.k8s.io/metrics-server/metrics-server',
-    compressedInBytes: 21 * MB,
-    newest: [0, 9],
-    tags: ['v0.9.0'],
-    entrypoint: ['/metrics-server'],
-    cmd: [],
-    shell: 'none',
-  },
-  {
-    repository: 'ghcr.io/headlamp-k8s/headlamp',
-    compressedInBytes: 78 * MB,
-    newest: [0, 45],
-    tags: ['latest'],
-    entrypoint: ['/headlamp/headlamp-server', '-html-static-dir', '/headlamp/frontend'],
-    cmd: [],
-    shell: 'busybox',
-    isMusl: true,
-  },
-  {
     repository: 'registry.k8s.io/echoserver',
     compressedInBytes: 46 * MB,
     newest: [1, 10],
@@ -272,9 +168,10 @@ const IMAGE_CATALOGUE: readonly CatalogueImage[] = [
 
 const byRepository = new Map(IMAGE_CATALOGUE.map((image) => [image.repository, image]));
 
-/** The catalogue's entry for an image, if it is well known. */
-export function catalogued(reference: ImageReference): CatalogueImage | undefined {
-  return byRepository.get(`${reference.registry}/${reference.repository}`);
+/** Looks an image up in the given catalogue and among the built-in images. */
+export function catalogued(catalogue: Catalogue, reference: ImageReference): CatalogueImage | undefined {
+  const repository = `${reference.registry}/${reference.repository}`;
+  return catalogue.images.get(repository) ?? byRepository.get(repository);
 }
 
 /** `1.27-alpine` → [1, 27]; undefined when the tag does not begin with a number. */
@@ -338,10 +235,14 @@ function unreachable(reference: ImageReference, why: string, tookInUs: number): 
 }
 
 /**
- * Asks the registry for an image. The official images of Docker Hub are a closed set, so a misspelt name is refused; an image of any other
- * account or registry is taken to exist, with a size drawn from its name. `registries` says when it is otherwise .
+ * Asks the registry for an image. Docker Hub's official images are a closed set, so a misspelt name is
+ * refused. Any other image is assumed to exist, with a size derived from its name. `registries` overrides this.
  */
-export function resolveImage(reference: ImageReference, registries?: Registries): Resolution {
+export function resolveImage(
+  catalogue: Catalogue,
+  reference: ImageReference,
+  registries?: Registries,
+): Resolution {
   if (registries === 'everything') return { ok: true, compressedInBytes: 0 };
   const host = reference.registry.split(':', 1)[0] ?? '';
   if (RESERVED_DOMAINS.some((domain) => host.endsWith(domain)))
@@ -353,7 +254,7 @@ export function resolveImage(reference: ImageReference, registries?: Registries)
       2_000,
     );
   if (registries === 'empty') return notFound(reference);
-  const known = catalogued(reference);
+  const known = catalogued(catalogue, reference);
   if (known)
     return tagExists(known, reference.tag)
       ? { ok: true, compressedInBytes: sizeOf(known, reference.tag) }

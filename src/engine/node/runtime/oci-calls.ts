@@ -71,7 +71,7 @@ function requestOf(
     name: containerSubjectOf(state, what),
     bundle: bundleOf(runtime, id),
   };
-  return place === undefined ? request : { ...request, config: containerConfig(runtime, what, place) };
+  return place === undefined ? request : { ...request, config: containerConfig(state, runtime, what, place) };
 }
 
 /** Only who creates a container reads its bundle. */

@@ -100,7 +100,7 @@ function withPid(state: RuntimeState, { timed, pid }: OciCallResult): RuntimeSta
   const info = draftOfInfo(record.info);
   info.pid = pid;
   if (state.below?.runtime === 'dockerd')
-    info.command = argvOf(record.spec, imageOfContainer(record)).join(' ');
+    info.command = argvOf(record.spec, imageOfContainer(state, record)).join(' ');
   const next = draftOfRecord(record);
   next.info = info;
   return withContainer(state, next);

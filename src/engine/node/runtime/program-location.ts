@@ -9,11 +9,11 @@ import { addressOf, filesOf, imageOfContainer } from './container-env.ts';
 import type { ContainerRecord, RuntimeState } from './types.ts';
 
 /** The C library of the image; what is not built on Alpine has the GNU one. */
-function resolverOf(record: ContainerRecord): Resolver {
+function resolverOf(state: RuntimeState, record: ContainerRecord): Resolver {
   const reference = parseImageReference(record.spec.image);
   if (typeof reference === 'string') return 'glibc';
   const isMusl = /alpine|musl/.test(`${reference.repository}:${reference.tag}`);
-  return isMusl || imageOfContainer(record)?.isMusl === true ? 'musl' : 'glibc';
+  return isMusl || imageOfContainer(state, record)?.isMusl === true ? 'musl' : 'glibc';
 }
 
 /** Undefined where the node has no network, or the container no sandbox. */
@@ -35,7 +35,7 @@ export function programLocationOf(
     address: addressOf(sandbox),
     hostname: sandbox.names.hostname,
     argv,
-    resolver: resolverOf(record),
+    resolver: resolverOf(state, record),
     resolvConf: readFile(files, '/etc/resolv.conf') ?? '',
     hosts: readFile(files, '/etc/hosts') ?? '',
   };

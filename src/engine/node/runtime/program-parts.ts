@@ -61,14 +61,14 @@ export function exposeProgram(
     context.stir(record.process, PROGRAM_TIMERS.changed, JSON.stringify({ listeners, files }));
     return record;
   }
-  const argv = record.program?.whole?.argv ?? argvOf(record.spec, imageOfContainer(record));
+  const argv = record.program?.whole?.argv ?? argvOf(record.spec, imageOfContainer(state, record));
   const place = programLocationOf(state, record, argv, context);
   if (place === undefined) return record;
   const taken = new Set([...state.containers.values()].map(({ process }) => process));
   const id = freeId(place, '', (known) => taken.has(known));
   const isGraceful = record.program?.isGraceful === true;
   const { cpuLimitInCores } = record.spec;
-  const roomInBytes = memoryHeadroomOf(record);
+  const roomInBytes = memoryHeadroomOf(state, record);
   const data = loadVolumeData(state, record);
   const config: ServerConfig = {
     ...place,

@@ -1,18 +1,63 @@
 import { expect, test } from 'vitest';
 import { type ImageReference, parseImageReference } from '../../../kube/notation/image-reference.ts';
+import { type Catalogue, type CatalogueProgram, idleLoad, MB } from '../../os/catalogue.ts';
+import { fixedResponse, listen, stdout } from '../../os/program-steps.ts';
 import { catalogued } from './images.ts';
 import { programOfArguments } from './programs.ts';
 
+const OPERATOR = 'quay.io/prometheus-operator/prometheus-operator';
+const PROGRAMS: readonly CatalogueProgram[] = [
+  {
+    binary: 'operator',
+    onlyIn: '/prometheus-operator',
+    idle: idleLoad(2, 35),
+    start: () => ({ steps: [listen(8080)] }),
+    part: { kind: 'prometheus-operator' },
+  },
+  {
+    binary: 'greeter',
+    idle: idleLoad(1, 4),
+    start: (_, env) => ({ steps: [...stdout(`hello ${env.get('NAME')}`), listen(80, fixedResponse('hi'))] }),
+  },
+];
+const CATALOGUE: Catalogue = {
+  images: new Map([
+    [
+      OPERATOR,
+      {
+        repository: OPERATOR,
+        compressedInBytes: MB,
+        newest: [1, 0],
+        tags: [],
+        entrypoint: ['/bin/operator'],
+        cmd: [],
+        shell: 'none',
+      },
+    ],
+  ]),
+  programs: new Map(PROGRAMS.map((program) => [program.binary, program])),
+};
+
 const started = (image: string | null) =>
   programOfArguments(
+    CATALOGUE,
     ['/bin/operator'],
-    image === null ? undefined : catalogued(parseImageReference(image) as ImageReference),
+    image === null ? undefined : catalogued(CATALOGUE, parseImageReference(image) as ImageReference),
     new Map(),
   );
 
 test('an operator is the one of Prometheus only in its own image', () => {
-  expect(started('quay.io/prometheus-operator/prometheus-operator')).toMatchObject({
+  expect(started(OPERATOR)).toMatchObject({
     whole: { kind: 'prometheus-operator' },
   });
   expect(started(null)).not.toHaveProperty('whole');
+});
+
+test('a catalogue program without a part runs its steps and exits cleanly on SIGTERM', () => {
+  const program = programOfArguments(CATALOGUE, ['/greeter'], undefined, new Map([['NAME', 'Ada']]));
+  expect(program).toMatchObject({
+    steps: [{ text: 'hello Ada' }, { on: { port: 80 } }],
+    onTerm: { exitCode: 0 },
+  });
+  expect(program).not.toHaveProperty('whole');
 });

@@ -1,24 +1,26 @@
 import type { PartId, PartKind } from '../../../protocol/ids.ts';
+import type { Catalogue, CatalogueImage, CatalogueProgram, Startup } from '../../os/catalogue.ts';
+import {
+  fixedResponse,
+  listen,
+  type OnTerm,
+  stderr,
+  stdout,
+  type Step,
+  valueOfFlag,
+} from '../../os/program-steps.ts';
 import type { CriContainerSpec } from '../../wires/cri.ts';
 import type { StartupError } from './component-flags.ts';
-import type { CatalogueImage } from './images.ts';
 import { type ConfigurationFiles, type NginxConfiguration, readNginx } from './nginx-configuration.ts';
 import { readOneLiner } from './one-liner.ts';
 import { type Process, processOf, shellOf } from './shell.ts';
 import type { Site } from '../../wires/program.ts';
-import type { Step } from './step.ts';
 import { CLIENTS, TOOLS } from './shell-utilities.ts';
-
-/** What happens on SIGTERM; null = the process ignores it (PID 1 without a handler) and only SIGKILL ends it. */
-interface OnTerm {
-  readonly exitCode: number;
-  readonly afterInUs: number;
-  readonly lines: readonly string[];
-}
 
 /** What a container does: a list of steps, after which it just runs; or a shell. */
 export interface Program {
   readonly steps: readonly Step[];
+  /** Null: the process ignores SIGTERM, as PID 1 does without a handler, and only SIGKILL ends it. */
   readonly onTerm: OnTerm | null;
   readonly shell: Process | null;
   /** Asked to end, it first finishes what is under way: it ends by itself, not after a set time. */
@@ -57,10 +59,6 @@ interface StartFailure {
   readonly error: string;
 }
 
-const say = (...lines: readonly string[]): Step[] =>
-  lines.map((text) => ({ do: 'print', stream: 'stderr', text }));
-const out = (...lines: readonly string[]): Step[] =>
-  lines.map((text) => ({ do: 'print', stream: 'stdout', text }));
 const ends = (exitCode: number, afterInUs: number, ...lines: readonly string[]): OnTerm => ({
   exitCode,
   afterInUs,
@@ -77,26 +75,26 @@ function fails(steps: readonly Step[], code = 1): Program {
 
 /** A program that the model has whole, as a part of its own; unless its command line keeps it from running. */
 export function programOfPart(part: PartId, mistake?: StartupError): Program {
-  if (mistake !== undefined) return fails([{ do: 'sleep', inUs: mistake.afterInUs }, ...say(mistake.line)]);
-  const steps = out(`(Kube Orrery shows what ${part} does on its map and in its trace; its log is left out)`);
+  if (mistake !== undefined)
+    return fails([{ do: 'sleep', inUs: mistake.afterInUs }, ...stderr(mistake.line)]);
+  const steps = stdout(
+    `(Kube Orrery shows what ${part} does on its map and in its trace; its log is left out)`,
+  );
   return { steps, onTerm: null, shell: null, part };
 }
 
-const listen = (port: number, site: Site = { kind: 'other' }): Step => ({ do: 'listen', on: { port, site } });
 /** Where Apache's image keeps its pages. */
 export const APACHE_ROOT = '/usr/local/apache2/htdocs';
-
-const says = (body: string, code = 200): Site => ({ kind: 'fixed', code, body });
 
 /**
  * Of a program that we do not know we take it that it answers on the ports its manifest names. Its log says so: an empty one would look as if the real
  * program had nothing to say.
  */
 const unknownServer = (what: string): readonly Step[] => [
-  ...out(
+  ...stdout(
     `(Kube Orrery does not know what ${what} does: it runs, answers on every port, and ends on SIGTERM)`,
   ),
-  listen(0, says('')),
+  listen(0, fixedResponse('')),
 ];
 
 const NGINX_START = [
@@ -129,17 +127,17 @@ function lookUps({ hosts }: NginxConfiguration): readonly Step[] {
 const nginx: Maker = (_, __, { files }) => {
   const configuration = readNginx(files);
   if ('error' in configuration) {
-    const complaint = say(
+    const complaint = stderr(
       `$(nginx-date) [emerg] 1#1: ${configuration.error}`,
       `nginx: [emerg] ${configuration.error}`,
     );
-    return fails([...out(...NGINX_START), ...complaint]);
+    return fails([...stdout(...NGINX_START), ...complaint]);
   }
   const { servers, upstreams } = configuration;
   const steps = [
-    ...out(...NGINX_START),
+    ...stdout(...NGINX_START),
     ...lookUps(configuration),
-    ...say(...NGINX_NOTICES.map((text) => `$(nginx-date) [notice] 1#1: ${text}`)),
+    ...stderr(...NGINX_NOTICES.map((text) => `$(nginx-date) [notice] 1#1: ${text}`)),
     ...[...new Set(servers.map(({ port }) => port))].map((port) =>
       listen(port, { kind: 'nginx', servers: servers.filter((one) => one.port === port), upstreams }),
     ),
@@ -158,8 +156,8 @@ function needsPassword(
   ready: readonly string[],
   port: number,
 ): Program {
-  if (!names.some((name) => env.has(name))) return fails(say(...complaint));
-  return server([{ do: 'sleep', inUs: 900_000 }, ...say(...ready), listen(port)], ends(0, 400_000));
+  if (!names.some((name) => env.has(name))) return fails(stderr(...complaint));
+  return server([{ do: 'sleep', inUs: 900_000 }, ...stderr(...ready), listen(port)], ends(0, 400_000));
 }
 
 const UNITS: Readonly<Record<string, number>> = { K: 2 ** 10, M: 2 ** 20, G: 2 ** 30 };
@@ -175,7 +173,7 @@ function stress(argv: readonly string[]): Program {
   const text = valueOfFlag(argv, '--vm-bytes') ?? '';
   const each = Number.parseFloat(text) * (UNITS[text.slice(-1).toUpperCase()] ?? 1) || STRESS_IN_BYTES;
   const steps: Step[] = [
-    ...out(`stress: info: [1] dispatching hogs: ${cpu} cpu, 0 io, ${vm} vm, 0 hdd`),
+    ...stdout(`stress: info: [1] dispatching hogs: ${cpu} cpu, 0 io, ${vm} vm, 0 hdd`),
     { do: 'sleep', inUs: 120_000 },
     ...(vm === 0 ? [] : [{ do: 'hog', bytes: vm * each } as const]),
   ];
@@ -193,7 +191,7 @@ type Maker = (argv: readonly string[], env: ReadonlyMap<string, string>, place: 
 
 const apache: Maker = () => ({
   ...server([
-    ...say(
+    ...stderr(
       "AH00558: httpd: Could not reliably determine the server's fully qualified domain name",
       '[mpm_event:notice] AH00489: Apache/2.4.65 (Unix) configured -- resuming normal operations',
     ),
@@ -205,7 +203,7 @@ const apache: Maker = () => ({
 const redis: Maker = (argv) =>
   server(
     [
-      ...out(
+      ...stdout(
         '1:C * oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo',
         '1:M * Server initialized',
         '1:M * Ready to accept connections tcp',
@@ -253,35 +251,30 @@ const quietly =
   () =>
     server(ports.map((port) => listen(port)));
 
-const valueOfFlag = (argv: readonly string[], name: string): string | undefined => {
-  const at = argv.findIndex((word) => word === name || word.startsWith(`${name}=`));
-  return at < 0 ? undefined : argv[at]?.includes('=') ? argv[at]?.split('=', 2)[1] : argv[at + 1];
-};
-
 /** The test image of Kubernetes; `liveness` is healthy for ten seconds, as the documentation's example wants it. */
 const agnhost: Maker = (argv) => {
   const port = Number(valueOfFlag(argv, '--http-port') ?? valueOfFlag(argv, '--port') ?? 8080);
   switch (argv[1]) {
     case 'liveness':
       return server([
-        listen(8080, says('ok')),
+        listen(8080, fixedResponse('ok')),
         { do: 'sleep', inUs: 10_000_000 },
-        listen(8080, says('error: 10.', 500)),
+        listen(8080, fixedResponse('error: 10.', 500)),
       ]);
     case 'netexec':
       return server([
-        ...say(`Started HTTP server on port ${port}`),
+        ...stderr(`Started HTTP server on port ${port}`),
         listen(port, { kind: 'agnhost', command: 'netexec' }),
       ]);
     case 'serve-hostname':
       return server([
-        ...say('Serving on port 9376.'),
+        ...stderr('Serving on port 9376.'),
         listen(9376, { kind: 'agnhost', command: 'serve-hostname' }),
       ]);
     case 'test-webserver':
       return server([listen(port, { kind: 'files', root: '/', server: 'busybox' })]);
     case 'grpc-health-checking':
-      return server([listen(5000), listen(8080, says('ok'))]);
+      return server([listen(5000), listen(8080, fixedResponse('ok'))]);
     default:
       return server([]);
   }
@@ -290,7 +283,7 @@ const agnhost: Maker = (argv) => {
 /** The page of the documentation's example for autoscaling adds up a million square roots. */
 const hpaExample: Maker = () =>
   server([
-    ...say(
+    ...stderr(
       "AH00558: apache2: Could not reliably determine the server's fully qualified domain name",
       '[mpm_prefork:notice] AH00163: Apache/2.4.10 (Debian) PHP/5.6.14 configured -- resuming normal operations',
     ),
@@ -300,18 +293,18 @@ const hpaExample: Maker = () =>
 /** hashicorp/http-echo: one text, whatever is asked. */
 const httpEcho: Maker = (argv, env) => {
   const text = valueOfFlag(argv, '-text') ?? valueOfFlag(argv, '--text') ?? env.get('ECHO_TEXT');
-  if (text === undefined) return fails(say('Missing -text option!'), 127);
+  if (text === undefined) return fails(stderr('Missing -text option!'), 127);
   const where = valueOfFlag(argv, '-listen') ?? valueOfFlag(argv, '--listen') ?? ':5678';
   const port = Number(where.split(':').pop()) || 5678;
   return server([
-    ...out(`$(nginx-date) [INFO] server is listening on ${where}`),
-    listen(port, says(`${text}\n`)),
+    ...stdout(`$(nginx-date) [INFO] server is listening on ${where}`),
+    listen(port, fixedResponse(`${text}\n`)),
   ]);
 };
 
 const echoServer: Maker = (_, env) => {
   const port = Number(env.get('PORT')) || 80;
-  return server([...out(`Listening on port ${port}.`), listen(port, { kind: 'echo' })]);
+  return server([...stdout(`Listening on port ${port}.`), listen(port, { kind: 'echo' })]);
 };
 
 /** Who asks whom in the shop: names of variables with the address of a Service. */
@@ -327,7 +320,7 @@ const shop: Maker = (argv, env) => {
   const service = argv[1] ?? env.get('SERVICE') ?? '';
   const variables = SHOP.get(service);
   if (variables === undefined)
-    return fails(say(`shop: there is no service "${service}"; use front, cart, catalogue or payment`), 2);
+    return fails(stderr(`shop: there is no service "${service}"; use front, cart, catalogue or payment`), 2);
   const port = Number(env.get('PORT')) || 8080;
   const asks = variables.flatMap((name) => {
     const url = env.get(name);
@@ -337,99 +330,12 @@ const shop: Maker = (argv, env) => {
   const notes = missing.map((name) => `shop: ${name} is not set: ${service} asks nobody there`);
   const site: Site = { kind: 'shop', service, asks };
   return {
-    ...server([...out(...notes, `${service} listens on port ${port}`), listen(port, site)]),
+    ...server([...stdout(...notes, `${service} listens on port ${port}`), listen(port, site)]),
     isGraceful: true,
   };
 };
 
-const HELLO_STEPS: readonly Step[] = [...out(...HELLO), { do: 'exit', code: 0 }];
-
-/** The probes' ports are open from the start; what is said on the others is the part's own business. */
-const coredns: Maker = () => ({
-  ...server([listen(53), listen(9153), listen(8080, says('OK')), listen(8181, says('OK'))], null),
-  isGraceful: true,
-  whole: { kind: 'coredns', reads: ['/etc/coredns'] },
-});
-
-/** Its ports are its own business, but for the one that is probed. */
-const ingressController: Maker = () => ({
-  ...server([listen(80), listen(443), listen(10_254, says('ok'))], null),
-  isGraceful: true,
-  whole: { kind: 'ingress', reads: [] },
-});
-
-/** Probes ask at the port of its API. */
-const metricsServer: Maker = (argv) => ({
-  ...server([listen(Number(valueOfFlag(argv, '--secure-port')) || 443, says('ok'))], null),
-  isGraceful: true,
-  whole: { kind: 'metrics-server', reads: [] },
-});
-
-/** Their ports are their own business, but for the one that is probed. */
-const prometheus: Maker = () => ({
-  ...server([listen(9090, says('OK'))], null),
-  isGraceful: true,
-  whole: { kind: 'prometheus', reads: ['/etc/prometheus'] },
-});
-
-const alertmanager: Maker = () => ({
-  ...server([listen(9093, says('OK'))], null),
-  isGraceful: true,
-  whole: { kind: 'alertmanager', reads: ['/etc/alertmanager'] },
-});
-
-/** Its port serves only its own figures. */
-const prometheusOperator: Maker = () => ({
-  ...server([listen(8080, says('ok'))], null),
-  isGraceful: true,
-  whole: { kind: 'prometheus-operator', reads: [] },
-});
-
-/** Nobody connects to it; the port of its own figures is closed, as by default. */
-const filebeat: Maker = (argv) => {
-  const file = valueOfFlag(argv, '-c') ?? '';
-  const folder = file.startsWith('/')
-    ? file.slice(0, Math.max(1, file.lastIndexOf('/')))
-    : '/usr/share/filebeat';
-  return {
-    ...server([listen(5066)], null),
-    isGraceful: true,
-    whole: { kind: 'log-agent', reads: [folder] },
-  };
-};
-
-/** Its ports are its own business, but for that of its API. */
-const logstash: Maker = () => ({
-  ...server([
-    ...out('Using bundled JDK: /usr/share/logstash/jdk'),
-    // A virtual machine of Java and a Ruby in it have to come up first.
-    { do: 'sleep', inUs: 8_000_000 },
-    listen(9600, says('{"status":"green"}')),
-  ]),
-  isGraceful: true,
-  whole: { kind: 'logstash', reads: ['/usr/share/logstash/pipeline', '/usr/share/logstash/config'] },
-});
-
-/** A Java program takes its time to start. Its entrypoint makes settings of variables that have points in their names. */
-const elasticsearch: Maker = (_, env) => {
-  const settings = [...env].filter(([name]) => /^[a-z0-9_]+(?:\.[a-z0-9_]+)+$/.test(name));
-  return {
-    ...server([{ do: 'sleep', inUs: 4_000_000 }, listen(9300), listen(9200, says('{}'))], null),
-    isGraceful: true,
-    whole: {
-      kind: 'elasticsearch',
-      reads: [],
-      keeps: '/usr/share/elasticsearch/data',
-      argv: ['bin/elasticsearch', ...settings.map(([name, value]) => `-E${name}=${value}`)],
-    },
-  };
-};
-/** Probes ask for its page. */
-const headlamp: Maker = () => ({
-  ...server([listen(4466, says('OK'))], null),
-  isGraceful: true,
-  whole: { kind: 'dashboard', reads: [] },
-});
+const HELLO_STEPS: readonly Step[] = [...stdout(...HELLO), { do: 'exit', code: 0 }];
 
 /** Servers by the name of their binary. */
 const SERVERS = new Map<string, Maker>([
@@ -444,16 +350,6 @@ const SERVERS = new Map<string, Maker>([
   ['hello', () => ({ steps: HELLO_STEPS, onTerm: null, shell: null })],
   ['stress', stress],
   ['pause', quietly()],
-  ['coredns', coredns],
-  ['prometheus', prometheus],
-  ['alertmanager', alertmanager],
-  ['operator', prometheusOperator],
-  ['eswrapper', elasticsearch],
-  ['nginx-ingress-controller', ingressController],
-  ['metrics-server', metricsServer],
-  ['headlamp-server', headlamp],
-  ['filebeat', filebeat],
-  ['logstash', logstash],
   ['agnhost', agnhost],
   ['http-echo', httpEcho],
   ['echo-server', echoServer],
@@ -461,18 +357,30 @@ const SERVERS = new Map<string, Maker>([
   ['mongod', quietly(27017)],
   ['memcached', quietly(11211)],
   ['rabbitmq-server', quietly(5672, 15672)],
-  ['traefik', () => server([listen(80, says('404 page not found\n', 404)), listen(8080, says('ok'))])],
+  [
+    'traefik',
+    () => server([listen(80, fixedResponse('404 page not found\n', 404)), listen(8080, fixedResponse('ok'))]),
+  ],
 ]);
 
-/** Names that many programs have: these are what they are called here only in the image that ends so. */
-const ONLY_IN = new Map([
-  ['operator', '/prometheus-operator'],
-  ['eswrapper', '/elasticsearch'],
-]);
+function catalogueProgram({ part }: CatalogueProgram, { steps, onTerm, ...rest }: Startup): Program {
+  if (part === undefined) return server(steps, onTerm);
+  return {
+    ...server(steps, onTerm ?? null),
+    isGraceful: true,
+    whole: { kind: part.kind, reads: [], ...rest },
+  };
+}
 
-function serverNamed(name: string, image: CatalogueImage | undefined): Maker | undefined {
-  const home = ONLY_IN.get(name);
-  return home === undefined || image?.repository.endsWith(home) === true ? SERVERS.get(name) : undefined;
+function serverNamed(
+  catalogue: Catalogue,
+  name: string,
+  image: CatalogueImage | undefined,
+): Maker | undefined {
+  const program = catalogue.programs.get(name);
+  if (program === undefined || !(image?.repository ?? '').endsWith(program.onlyIn ?? ''))
+    return SERVERS.get(name);
+  return (argv, env) => catalogueProgram(program, program.start(argv, env));
 }
 
 const SHELLS = new Set(['sh', 'bash', 'ash', 'dash']);
@@ -580,8 +488,9 @@ const TOOLS_THAT_SERVE = new Map<string, (argv: readonly string[]) => Program | 
   ['httpd', (argv) => smallWebServer(argv, new Map(), EMPTY_STARTUP_ENV)],
 ]);
 
-/** What a program does that is started by its arguments. An image we know nothing of just runs, and ends in good order on SIGTERM. */
+/** The program that a command line starts. An unknown program just runs, and exits cleanly on SIGTERM. */
 export function programOfArguments(
+  catalogue: Catalogue,
   argv: readonly string[],
   image: CatalogueImage | undefined,
   env: ReadonlyMap<string, string>,
@@ -597,7 +506,8 @@ export function programOfArguments(
   if (script) return asProcess(shellOf(script, env, cwd));
   if (!holdsProgram(name, image)) return executableMissing(first);
   if (SHELLS.has(name)) return shellProgram(argv, env, cwd, readScript, isOpen);
-  const serving = serverNamed(name, image)?.(argv, env, place) ?? TOOLS_THAT_SERVE.get(name)?.(argv);
+  const serving =
+    serverNamed(catalogue, name, image)?.(argv, env, place) ?? TOOLS_THAT_SERVE.get(name)?.(argv);
   if (serving) return serving;
   if (TOOLS.has(name)) return asProcess(processOf(argv, env, cwd));
   return INTERPRETERS.has(name) ? interpreted(argv, cwd) : server(unknownServer(first), ends(0, 80_000));
@@ -621,6 +531,7 @@ function behindEntrypoint(
 
 /** What the container will do when it starts. */
 export function programOf(
+  catalogue: Catalogue,
   spec: CriContainerSpec,
   image: CatalogueImage | undefined,
   place: StartupEnv,
@@ -629,5 +540,5 @@ export function programOf(
   const argv = argvOf(spec, image);
   const own = argv[0]?.endsWith('entrypoint.sh') && argv.length > 1 ? behindEntrypoint(argv, image) : argv;
   const env = environmentOf(spec, place.hostname);
-  return programOfArguments(own, image, env, spec.workingDir ?? '/', place, spec.stdin ?? false);
+  return programOfArguments(catalogue, own, image, env, spec.workingDir ?? '/', place, spec.stdin ?? false);
 }

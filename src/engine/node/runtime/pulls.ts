@@ -3,7 +3,14 @@ import { answer, answerDone, answerError } from './answers.ts';
 import { parseImageReference, type ImageReference } from '../../../kube/notation/image-reference.ts';
 import { imageOf, resolveImage } from './images.ts';
 import { enter, imageChart, move } from './runtime.chart.ts';
-import type { Call, Pull, Reply, RuntimeConfig, RuntimeState } from './types.ts';
+import {
+  CATALOGUE,
+  type Call,
+  type Pull,
+  type Reply,
+  type RuntimeConfig,
+  type RuntimeState,
+} from './types.ts';
 
 const RESOLVE_IN_US = 450_000;
 /** Layers are unpacked to the snapshotter at about this many compressed bytes a second. */
@@ -134,7 +141,7 @@ function resolved(
   config: RuntimeConfig,
   context: Context,
 ): RuntimeState {
-  const answerOfRegistry = resolveImage(reference, config.registries);
+  const answerOfRegistry = resolveImage(state[CATALOGUE], reference, config.registries);
   if (!answerOfRegistry.ok) return failed(state, pull, answerOfRegistry, context);
   // The layers are there already: asking the registry was all there was to do.
   if (state.images.has(pull.full))

@@ -4,6 +4,7 @@ import { runUntil, scriptedPart, testSimulator } from '../../sim/testing/harness
 import type { Context, Delivery } from '../../sim/part.ts';
 import type { CriContainerSpec, CriRequest, CriResponse } from '../../wires/cri.ts';
 import { parseImageReference } from '../../../kube/notation/image-reference.ts';
+import { EMPTY_CATALOGUE } from '../../os/catalogue.ts';
 import { resolveImage } from './images.ts';
 import { EMPTY_STARTUP_ENV, programOf } from './programs.ts';
 import { createRuntime } from './runtime.ts';
@@ -197,7 +198,7 @@ describe('containerd over CRI', () => {
 describe('images', () => {
   const resolve = (image: string) => {
     const reference = parseImageReference(image);
-    return typeof reference === 'string' ? reference : resolveImage(reference);
+    return typeof reference === 'string' ? reference : resolveImage(EMPTY_CATALOGUE, reference);
   };
   it('writes a short name out in full', () => {
     expect(parseImageReference('nginx')).toMatchObject({ full: 'docker.io/library/nginx:latest' });
@@ -234,6 +235,7 @@ describe('what a container does', () => {
   it('asks a database for its password', () => {
     expect(
       programOf(
+        EMPTY_CATALOGUE,
         spec('mysql'),
         { entrypoint: ['docker-entrypoint.sh'], cmd: ['mysqld'] } as never,
         EMPTY_STARTUP_ENV,

@@ -6,6 +6,7 @@ import {
   type SupervisedFault,
   type Part,
 } from '../../sim/part.ts';
+import { EMPTY_CATALOGUE } from '../../os/catalogue.ts';
 import type { CriImage, CriRequest } from '../../wires/cri.ts';
 import type { FileCall } from '../../wires/files.ts';
 import { OUTPUT_TIMER, decodeProgramOutput, USAGE_TIMER } from '../../wires/program.ts';
@@ -37,7 +38,14 @@ import { answerVersionOrStatus } from './runtime-status.ts';
 import * as sandboxes from './sandboxes.ts';
 import { type Process, withAnswer } from './shell.ts';
 import { beginShutdown, hasStopped } from './shutdown.ts';
-import type { ContainerRecord, Reply, RuntimeConfig, RuntimeState, Timed } from './types.ts';
+import {
+  CATALOGUE,
+  type ContainerRecord,
+  type Reply,
+  type RuntimeConfig,
+  type RuntimeState,
+  type Timed,
+} from './types.ts';
 import * as usage from './usage.ts';
 import {
   initialOciChain,
@@ -52,7 +60,7 @@ function preloaded(config: RuntimeConfig): SortedMap<CriImage> {
   for (const name of config.preloadedImages ?? []) {
     const reference = parseImageReference(name);
     if (typeof reference === 'string') continue;
-    const found = resolveImage(reference);
+    const found = resolveImage(config.catalogue ?? EMPTY_CATALOGUE, reference);
     images = images.with(reference.full, imageOf(reference, found.ok ? found.compressedInBytes : 4_300_000));
   }
   return images;
@@ -378,6 +386,7 @@ export function createRuntime(config: RuntimeConfig): Part<RuntimeState> {
         data: SortedMap.empty(),
         probes: SortedMap.empty(),
         touched: [],
+        [CATALOGUE]: config.catalogue ?? EMPTY_CATALOGUE,
         ...(config.tools === undefined ? {} : initialOciChain(config)),
       };
     },

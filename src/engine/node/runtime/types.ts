@@ -18,7 +18,7 @@ import type { SupervisedFault } from '../../sim/part.ts';
 import type { PendingCalls } from '../../os/pending-calls.ts';
 import type { Listener } from '../../wires/program.ts';
 import type { Output, Process, ProgramCall } from './shell.ts';
-import type { Usage } from './usage.ts';
+import type { Catalogue } from '../../os/catalogue.ts';
 
 export interface RuntimeConfig {
   readonly id: PartId;
@@ -37,6 +37,8 @@ export interface RuntimeConfig {
   readonly preloadedImages?: readonly string[];
   /** What the registries have: the well-known images (when absent), nothing, or whatever is asked of them, there at once. */
   readonly registries?: Registries;
+  /** Images and programs in addition to the built-in ones. */
+  readonly catalogue?: Catalogue;
   /** Containers whose process is a part of the world, by `namespace/pod/container`: the rest only pretend to run something. */
   readonly processes?: Readonly<Record<string, PartId>>;
   /** The kernel of the node, where there is a network between Pods. */
@@ -179,7 +181,21 @@ export interface OciChain {
   readonly isClosing: boolean;
 }
 
+export interface Usage {
+  /** The usage that each server last reported, by part. A paused server reports nothing new. */
+  readonly served: SortedMap<{ readonly cpuInUs: number; readonly memoryInBytes: number }>;
+  /** CPU time of containers that have ended. */
+  readonly endedInUs: number;
+}
+
+/**
+ * The key of `RuntimeConfig.catalogue` in the state, where every handler can reach it. The catalogue is
+ * constant and contains functions, so its key is a symbol, which the state hash skips.
+ */
+export const CATALOGUE = Symbol('catalogue');
+
 export interface RuntimeState {
+  readonly [CATALOGUE]: Catalogue;
   readonly machine: string;
   /** Wall-clock second at which virtual time 0 was. */
   readonly epochSeconds: number;

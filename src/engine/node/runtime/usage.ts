@@ -3,28 +3,16 @@
  * what they did for others. Models container_stats_list.go, and the cgroups behind it.
  */
 import { SortedMap } from '../../../base/collections/sorted-map.ts';
+import type { Load } from '../../os/catalogue.ts';
 import type { Context } from '../../sim/part.ts';
 import type { CriContainerStats } from '../../wires/cri.ts';
 import { PROGRAM_TIMERS } from '../../wires/program.ts';
 import { answer } from './answers.ts';
 import { draftOf } from './draft.ts';
-import { type Load, loadOf, loadOfPart } from './idle-load.ts';
+import { loadOf, loadOfPart } from './idle-load.ts';
 import { argvOf } from './programs.ts';
 import { imageOfContainer } from './container-env.ts';
-import type { ContainerRecord, Reply, RuntimeState } from './types.ts';
-
-/** What a server says that it used for others. */
-interface Served {
-  readonly cpuInUs: number;
-  readonly memoryInBytes: number;
-}
-
-export interface Usage {
-  /** Servers by their part, as they were heard last: one that is paused uses nothing more. */
-  readonly served: SortedMap<Served>;
-  /** CPU time of containers that have ended. */
-  readonly endedInUs: number;
-}
+import { CATALOGUE, type ContainerRecord, type Reply, type RuntimeState, type Usage } from './types.ts';
 
 export const NO_USAGE: Usage = { served: SortedMap.empty(), endedInUs: 0 };
 
@@ -37,33 +25,33 @@ const NODE: Load = { idleInMilliCores: 60, memoryInBytes: 420 * 2 ** 20 };
 
 const isRunning = ({ info }: ContainerRecord) => info.state === 'RUNNING';
 
-/** What a container runs by itself, asked or not. */
-function ownLoad(record: ContainerRecord): Load {
+/** What a container uses while idle. */
+function ownLoad(state: RuntimeState, record: ContainerRecord): Load {
   const { part, shell } = record.program ?? {};
   if (part !== undefined) return loadOfPart(part);
-  return loadOf(argvOf(record.spec, imageOfContainer(record)), Boolean(shell));
+  return loadOf(state[CATALOGUE], argvOf(record.spec, imageOfContainer(state, record)), Boolean(shell));
 }
 
-function cpuOf(record: ContainerRecord, { served }: Usage, nowUs: number): number {
-  const { idleInMilliCores } = ownLoad(record);
+function cpuOf(state: RuntimeState, record: ContainerRecord, nowUs: number): number {
+  const { idleInMilliCores } = ownLoad(state, record);
   const { cpuLimitInCores = Number.POSITIVE_INFINITY } = record.spec;
   const cores = Math.min(idleInMilliCores / 1000 + (record.program?.cores ?? 0), cpuLimitInCores);
   const ran = nowUs - record.info.startedAtUs;
-  const forOthers = served.get(record.process)?.cpuInUs ?? 0;
+  const forOthers = state.usage.served.get(record.process)?.cpuInUs ?? 0;
   return Math.round(START_IN_US + ran * cores + record.cpuInUs + forOthers);
 }
 
-function memoryOf(record: ContainerRecord, { served }: Usage): number {
+function memoryOf(state: RuntimeState, record: ContainerRecord): number {
   const step = record.program?.steps[record.at];
   const taken = step?.do === 'hog' && Number.isFinite(step.bytes) ? step.bytes : 0;
-  const held = served.get(record.process)?.memoryInBytes ?? 0;
-  return Math.round(ownLoad(record).memoryInBytes + taken + held);
+  const held = state.usage.served.get(record.process)?.memoryInBytes ?? 0;
+  return Math.round(ownLoad(state, record).memoryInBytes + taken + held);
 }
 
 /** What is left for a server below its container's limit; undefined without one. */
-export function memoryHeadroomOf(record: ContainerRecord): number | undefined {
+export function memoryHeadroomOf(state: RuntimeState, record: ContainerRecord): number | undefined {
   const limit = record.spec.memoryLimitInBytes ?? 0;
-  return limit === 0 ? undefined : Math.max(0, limit - ownLoad(record).memoryInBytes);
+  return limit === 0 ? undefined : Math.max(0, limit - ownLoad(state, record).memoryInBytes);
 }
 
 function withUsage(state: RuntimeState, usage: Usage): RuntimeState {
@@ -102,7 +90,7 @@ export function answerStats(state: RuntimeState, reply: Reply, context: Context)
     const sandbox = state.sandboxes.get(record.info.sandbox);
     if (!isRunning(record) || sandbox === undefined) continue;
     const { podUid, name, startedAtUs } = record.info;
-    const used = { cpuInUs: cpuOf(record, usage, nowUs), memoryInBytes: memoryOf(record, usage) };
+    const used = { cpuInUs: cpuOf(state, record, nowUs), memoryInBytes: memoryOf(state, record) };
     cpuInUs += used.cpuInUs;
     memoryInBytes += used.memoryInBytes;
     containers.push({
@@ -119,10 +107,11 @@ export function answerStats(state: RuntimeState, reply: Reply, context: Context)
   return state;
 }
 
-/** The node's counter goes on where a container's ends. */
-export function withEnded(usage: Usage, record: ContainerRecord, atUs: number): Usage {
+/** Adds an ended container's CPU time to the node's counter, so that the counter never drops. */
+export function withEnded(state: RuntimeState, record: ContainerRecord, atUs: number): Usage {
+  const { usage } = state;
   if (!isRunning(record)) return usage;
-  const endedInUs = usage.endedInUs + cpuOf(record, usage, atUs);
+  const endedInUs = usage.endedInUs + cpuOf(state, record, atUs);
   const served = record.process === '' ? usage.served : usage.served.without(record.process);
   return { served, endedInUs };
 }

@@ -54,6 +54,7 @@ export function fakeNetwork(silent: ReadonlySet<string> = new Set()): Part<Socke
   return {
     id: NETWORK,
     kind: 'node-kernel',
+    sendsPackets: true,
     title: NETWORK,
     machine: '',
     start: () => NO_SOCKETS,

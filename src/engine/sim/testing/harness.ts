@@ -1,5 +1,6 @@
 import type { PartId } from '../../../protocol/ids.ts';
 import type { LinkEntry } from '../../../protocol/update.ts';
+import { routeKubectlAction } from '../../cli/kubectl/action-route.ts';
 import { Simulator } from '../simulator.ts';
 import type { Context, Delivery, Part } from '../part.ts';
 
@@ -44,6 +45,7 @@ export function testSimulator(parts: readonly Part[], seed = 42): Simulator {
     parts: parts as readonly Part[],
     links,
     latency: () => 100,
+    routeAction: routeKubectlAction,
     epochSeconds: 1_800_000_000,
   });
   simulator.boot();

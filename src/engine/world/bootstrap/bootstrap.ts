@@ -8,8 +8,7 @@ import type { Service } from '../../../kube/types/service.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { formatSeconds as rfc3339 } from '../../../kube/notation/time.ts';
 import { kwokNodeConditions } from '../../node/kubelet/kwok.ts';
-import { addOnObjectsOf } from '../add-ons.ts';
-import { karmadaObjects } from '../../addons/federation/manifests.ts';
+import { addOnsIn } from '../add-ons.ts';
 import { localPathObjects } from './local-path.ts';
 import { networkAgentObjects } from './network-agent-rbac.ts';
 import { versionsOf } from '../machines/runtime-versions.ts';
@@ -99,13 +98,14 @@ export function bootstrapObjects(topology: Topology, seed: number): readonly Boo
   return entries.sort((a, b) => (a[0] < b[0] ? -1 : 1));
 }
 
-/** What is installed into the cluster before anyone comes. */
-function installedIn({ backing, addOns, members }: Topology) {
-  // Nothing else is installed where no Pod can run.
-  if (members !== undefined) return karmadaObjects([...members.keys()]);
+/** The objects that are installed in the cluster from the start. */
+function installedIn(topology: Topology) {
+  const { backing, members } = topology;
+  // A federation's control plane runs no Pods, so it needs neither storage nor a network agent.
+  const runsPods = backing === 'whole' && members === undefined;
   return [
-    ...(backing === 'whole' ? [...localPathObjects(), ...networkAgentObjects()] : []),
-    ...addOnObjectsOf(addOns),
+    ...(runsPods ? [...localPathObjects(), ...networkAgentObjects()] : []),
+    ...addOnsIn(topology).flatMap(({ manifests }) => manifests([...(members?.keys() ?? [])])),
   ];
 }
 

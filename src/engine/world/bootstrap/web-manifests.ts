@@ -1,16 +1,18 @@
 /** What `kubectl apply -f https://…` finds on the web: the manifests of add-ons whose parts this model has. */
 import { addOnAtUrl } from '../../../protocol/addons/release-manifests.ts';
-import { addOnObjectsOf } from '../add-ons.ts';
+import { addOnPresetsOf } from '../add-ons.ts';
 
 const ADDRESS = /https?:\/\/[^\s'"|;&,]+/g;
 
-/** The files that a line names by their addresses, as far as they are known. */
+/** The manifests at the known URLs in a command line, by URL. */
 export function remoteManifestFiles(line: string): Readonly<Record<string, string>> {
   const files: Record<string, string> = {};
   for (const [url] of line.matchAll(ADDRESS)) {
     const addOn = addOnAtUrl(url);
     if (addOn === undefined) continue;
-    const items = addOnObjectsOf([addOn]).map(({ object }) => object);
+    const items = addOnPresetsOf([addOn])
+      .flatMap(({ manifests }) => manifests([]))
+      .map(({ object }) => object);
     files[url] = JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
   }
   return files;

@@ -1,6 +1,7 @@
 /** The ways between nodes: each node's kernel knows where the Pods of all others are, as a routed Pod network has it. */
 import { numberOfIp, parseIp } from '../../../kube/notation/ip-address.ts';
 import type { PartId } from '../../../protocol/ids.ts';
+import { browserIn } from '../add-ons.ts';
 import { type NodeSpec, spareNodesOf, type Topology } from '../topology.ts';
 
 /** Where all Pods' addresses lie: the ranges of the nodes are parts of it, and there are more than 256 of them only in large worlds. */
@@ -19,21 +20,18 @@ export const CLIENTS: PartId = 'clients';
 
 export const kernelOf = ({ name }: Pick<NodeSpec, 'name'>): PartId => `kernel/${name}`;
 
-/** Where the dashboard's page is open. */
-export const BROWSER_ADDRESS = '198.51.100.8';
-export const BROWSER: PartId = 'browser';
-
 const HOST_BITS = 8;
 const numberOf = (address: string): number | undefined => {
   const bytes = parseIp(address);
   return bytes === undefined ? undefined : numberOfIp(bytes);
 };
 
-/** Finds who gets the packets for an address: a node's kernel for its own address and the range of its Pods, of 256 addresses each; and the browser, where there is one. */
+/** Routes an address to the kernel of the node that has it or its /24 Pod range, or to an add-on's browser. */
 export function routesOf(topology: Topology): (address: string) => PartId | undefined {
   const nodes = [...topology.nodes, ...spareNodesOf(topology)];
   const hosts = new Map<string, PartId>(nodes.map((node) => [node.address, kernelOf(node)] as const));
-  if (topology.addOns.includes('dashboard')) hosts.set(BROWSER_ADDRESS, BROWSER);
+  const browser = browserIn(topology);
+  if (browser !== undefined) hosts.set(browser.address, browser.id);
   const ranges = new Map(
     nodes.map((node) => [(numberOf(firstOf(node.podCidr)) ?? 0) >>> HOST_BITS, kernelOf(node)] as const),
   );

@@ -125,6 +125,7 @@ export function createBrowser(config: BrowserConfig): Part<BrowserState> {
   return {
     id: config.id,
     kind: 'browser',
+    sendsPackets: true,
     title: 'Browser',
     machine: '',
     start: (_disk, { epochSeconds }) => ({ ...CLOSED, epochSeconds }),

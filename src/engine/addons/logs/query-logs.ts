@@ -2,10 +2,10 @@
  * Queries the Elasticsearch that runs in a world directly. No message is sent, so the query leaves nothing in
  * the trace.
  */
-import type { LogsAnswer, LogsQuery } from '../../protocol/addons/logs.ts';
-import type { Simulator } from '../sim/simulator.ts';
-import type { ElasticState } from '../addons/logs/elasticsearch/server/types.ts';
-import { logsPanelViewOf } from '../addons/logs/elasticsearch/server/view.ts';
+import type { LogsAnswer, LogsQuery } from '../../../protocol/addons/logs.ts';
+import type { Simulator } from '../../sim/simulator.ts';
+import type { ElasticState } from './elasticsearch/server/types.ts';
+import { logsPanelViewOf } from './elasticsearch/server/view.ts';
 
 /** Null when no member runs. */
 export function queryLogs(simulator: Simulator, question: LogsQuery): LogsAnswer | null {

@@ -2,12 +2,12 @@
  * Queries the Prometheus and Alertmanager that run in a world directly. No message is sent, so the query
  * leaves nothing in the trace.
  */
-import type { MetricsAnswer, MetricsQuery } from '../../protocol/addons/metrics.ts';
-import type { Simulator } from '../sim/simulator.ts';
-import type { AlertmanagerState } from '../addons/monitoring/alertmanager/server/types.ts';
-import { noticesOf } from '../addons/monitoring/alertmanager/server/view.ts';
-import type { PrometheusState } from '../addons/monitoring/prometheus/server/types.ts';
-import { metricsPanelViewOf } from '../addons/monitoring/prometheus/server/view.ts';
+import type { MetricsAnswer, MetricsQuery } from '../../../protocol/addons/metrics.ts';
+import type { Simulator } from '../../sim/simulator.ts';
+import type { AlertmanagerState } from './alertmanager/server/types.ts';
+import { noticesOf } from './alertmanager/server/view.ts';
+import type { PrometheusState } from './prometheus/server/types.ts';
+import { metricsPanelViewOf } from './prometheus/server/view.ts';
 
 /** The first that runs of a kind. */
 function stateOf<State extends { readonly phase: string }>(

@@ -1,0 +1,46 @@
+/** The resource metrics API with metrics-server. */
+import { idleLoad, MB } from '../../os/catalogue.ts';
+import { fixedResponse, listen, valueOfFlag } from '../../os/program-steps.ts';
+import type { AddOn } from '../descriptor.ts';
+import { metricsAddOnObjects } from './manifests.ts';
+import { createMetricsServerInContainer } from './metrics-server/in-container.ts';
+
+export const metrics: AddOn = {
+  presets: {
+    metrics: {
+      load: () => Promise.all([import('./manifests.ts'), import('./metrics-server/in-container.ts')]),
+      manifests: () => metricsAddOnObjects(),
+      hasAggregatedApi: true,
+    },
+  },
+  images: [
+    {
+      repository: 'registry.k8s.io/metrics-server/metrics-server',
+      compressedInBytes: 21 * MB,
+      newest: [0, 9],
+      tags: ['v0.9.0'],
+      entrypoint: ['/metrics-server'],
+      cmd: [],
+      shell: 'none',
+    },
+  ],
+  programs: [
+    {
+      binary: 'metrics-server',
+      idle: idleLoad(4, 21),
+      start: (argv) => ({
+        steps: [listen(Number(valueOfFlag(argv, '--secure-port')) || 443, fixedResponse('ok'))],
+      }),
+      part: {
+        kind: 'metrics-server',
+        create: (component, { apiserver, kubelets, nodes }) =>
+          createMetricsServerInContainer(
+            component,
+            apiserver,
+            kubelets,
+            nodes.map(({ name }) => `kubelet/${name}`),
+          ),
+      },
+    },
+  ],
+};

@@ -1,0 +1,96 @@
+/** Prometheus and Alertmanager, set up by plain manifests or by the Prometheus Operator. */
+import { idleLoad, MB } from '../../os/catalogue.ts';
+import { fixedResponse, listen } from '../../os/program-steps.ts';
+import type { AddOn } from '../descriptor.ts';
+import { createAlertmanagerInContainer } from './alertmanager/alertmanager.ts';
+import { prometheusAddOnObjects } from './manifests.ts';
+import { prometheusOperatorObjects } from './operator-manifests.ts';
+import { createPrometheusOperatorInContainer } from './prometheus-operator/prometheus-operator.ts';
+import { createPrometheusInContainer } from './prometheus/prometheus.ts';
+import { queryPrometheus } from './query-prometheus.ts';
+
+const loadServers = () =>
+  Promise.all([
+    import('./manifests.ts'),
+    import('./prometheus/prometheus.ts'),
+    import('./alertmanager/alertmanager.ts'),
+    import('./query-prometheus.ts'),
+    // The servers parse their YAML configuration at startup.
+    import('../../../kube/manifest/manifest.ts'),
+  ]);
+
+export const monitoring: AddOn = {
+  presets: {
+    prometheus: { load: loadServers, manifests: () => prometheusAddOnObjects() },
+    'prometheus-operator': {
+      load: () =>
+        Promise.all([
+          loadServers(),
+          import('./operator-manifests.ts'),
+          import('./prometheus-operator/prometheus-operator.ts'),
+        ]),
+      manifests: () => prometheusOperatorObjects(),
+    },
+  },
+  images: [
+    {
+      repository: 'docker.io/prom/prometheus',
+      compressedInBytes: 130 * MB,
+      newest: [3, 16],
+      tags: ['latest'],
+      entrypoint: ['/bin/prometheus'],
+      cmd: ['--config.file=/etc/prometheus/prometheus.yml', '--storage.tsdb.path=/prometheus'],
+      shell: 'busybox',
+    },
+    {
+      repository: 'docker.io/prom/alertmanager',
+      compressedInBytes: 35 * MB,
+      newest: [0, 34],
+      tags: ['latest'],
+      entrypoint: ['/bin/alertmanager'],
+      cmd: ['--config.file=/etc/alertmanager/alertmanager.yml', '--storage.path=/alertmanager'],
+      shell: 'busybox',
+    },
+    {
+      repository: 'quay.io/prometheus-operator/prometheus-operator',
+      compressedInBytes: 24 * MB,
+      newest: [0, 87],
+      tags: ['latest'],
+      entrypoint: ['/bin/operator'],
+      cmd: [],
+      shell: 'busybox',
+    },
+  ],
+  programs: [
+    {
+      binary: 'prometheus',
+      idle: idleLoad(5, 120),
+      start: () => ({ steps: [listen(9090, fixedResponse('OK'))], reads: ['/etc/prometheus'] }),
+      part: {
+        kind: 'prometheus',
+        create: (component, { apiserver, metricsEndpoints }) =>
+          createPrometheusInContainer(component, apiserver, metricsEndpoints),
+      },
+    },
+    {
+      binary: 'alertmanager',
+      idle: idleLoad(1, 8),
+      start: () => ({ steps: [listen(9093, fixedResponse('OK'))], reads: ['/etc/alertmanager'] }),
+      part: { kind: 'alertmanager', create: (component) => createAlertmanagerInContainer(component) },
+    },
+    {
+      binary: 'operator',
+      onlyIn: '/prometheus-operator',
+      idle: idleLoad(2, 35),
+      start: () => ({ steps: [listen(8080, fixedResponse('ok'))] }),
+      part: {
+        kind: 'prometheus-operator',
+        create: (component, { apiserver }) => createPrometheusOperatorInContainer(component, apiserver),
+      },
+    },
+  ],
+  answerQuery: (query, simulator) =>
+    query.kind === 'ask-prometheus'
+      ? { kind: 'metrics', answer: queryPrometheus(simulator, query.question) }
+      : undefined,
+};

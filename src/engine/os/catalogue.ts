@@ -1,0 +1,72 @@
+/** How images and programs are described to a container runtime. */
+import type { PartKind } from '../../protocol/ids.ts';
+import type { OnTerm, Step } from './program-steps.ts';
+
+/** An image in a registry: its download size, and what it runs when the Pod sets no command. */
+export interface CatalogueImage {
+  /** `docker.io/library/nginx`. */
+  readonly repository: string;
+  readonly compressedInBytes: number;
+  /** The newest release, `major.minor`. Higher version tags do not exist. */
+  readonly newest: readonly [number, number];
+  /** Tags other than versions. */
+  readonly tags: readonly string[];
+  readonly entrypoint: readonly string[];
+  readonly cmd: readonly string[];
+  /** `none`: the image contains only its own program. */
+  readonly shell: 'busybox' | 'debian' | 'none';
+  /** Extra network tools in a Debian image, such as curl. */
+  readonly tools?: readonly string[];
+  /** Built on Alpine, whatever its tag says. */
+  readonly isMusl?: boolean;
+}
+
+export const MB = 1_000_000;
+
+/** The CPU and memory that a program uses while it serves no requests. */
+export interface Load {
+  readonly idleInMilliCores: number;
+  readonly memoryInBytes: number;
+}
+
+export const idleLoad = (idleInMilliCores: number, mebibytes: number): Load => ({
+  idleInMilliCores,
+  memoryInBytes: mebibytes * 2 ** 20,
+});
+
+/** What a program does when its container starts. After the last step it keeps running. */
+export interface Startup {
+  readonly steps: readonly Step[];
+  /** By default a scripted program exits promptly, and a part decides for itself when to exit. */
+  readonly onTerm?: OnTerm;
+  /** For a part: the directories whose files it is given. */
+  readonly reads?: readonly string[];
+  /** For a part: its data directory, which outlives the container if a volume is mounted there. */
+  readonly keeps?: string;
+  /** For a part: its command line, if the image's entrypoint rewrites it. */
+  readonly argv?: readonly string[];
+}
+
+export interface CatalogueProgram {
+  /** The file name of the executable, without its directory. */
+  readonly binary: string;
+  /** For an ambiguous name such as `operator`: the suffix that the image's repository must have. */
+  readonly onlyIn?: string;
+  readonly idle: Load;
+  readonly start: (argv: readonly string[], env: ReadonlyMap<string, string>) => Startup;
+  /**
+   * Set if the program is modelled as a part. The runtime launches the part at the first `listen` step. The
+   * part serves the traffic, and the sites in the steps only answer the kubelet's probes.
+   */
+  readonly part?: { readonly kind: PartKind };
+}
+
+/** The images and programs that a runtime knows in addition to its built-in ones. */
+export interface Catalogue {
+  /** By repository. */
+  readonly images: ReadonlyMap<string, CatalogueImage>;
+  /** By binary. */
+  readonly programs: ReadonlyMap<string, CatalogueProgram>;
+}
+
+export const EMPTY_CATALOGUE: Catalogue = { images: new Map(), programs: new Map() };

@@ -1,0 +1,40 @@
+/** The steps of a scripted program in a container, and helpers for writing them. */
+import type { Listener, Site } from '../wires/program.ts';
+
+/** One thing that a program in a container does. */
+export type Step =
+  | { readonly do: 'print'; readonly stream: 'stdout' | 'stderr'; readonly text: string }
+  | { readonly do: 'sleep'; readonly inUs: number }
+  | { readonly do: 'exit'; readonly code: number }
+  | { readonly do: 'listen'; readonly on: Listener }
+  /** Continues if the name resolves; otherwise prints these lines and fails. */
+  | { readonly do: 'look-up'; readonly name: string; readonly otherwise: readonly string[] }
+  /** Allocates this much memory, if the limit allows it. */
+  | { readonly do: 'hog'; readonly bytes: number };
+
+/** How a program handles SIGTERM: it prints `lines` and exits after a delay. */
+export interface OnTerm {
+  readonly exitCode: number;
+  readonly afterInUs: number;
+  readonly lines: readonly string[];
+}
+
+export const stdout = (...lines: readonly string[]): Step[] =>
+  lines.map((text) => ({ do: 'print', stream: 'stdout', text }));
+
+export const stderr = (...lines: readonly string[]): Step[] =>
+  lines.map((text) => ({ do: 'print', stream: 'stderr', text }));
+
+export const listen = (port: number, site: Site = { kind: 'other' }): Step => ({
+  do: 'listen',
+  on: { port, site },
+});
+
+/** An HTTP server that gives the same response to every request. */
+export const fixedResponse = (body: string, code = 200): Site => ({ kind: 'fixed', code, body });
+
+/** The value of `--name=value` or `--name value`. */
+export const valueOfFlag = (argv: readonly string[], name: string): string | undefined => {
+  const at = argv.findIndex((word) => word === name || word.startsWith(`${name}=`));
+  return at < 0 ? undefined : argv[at]?.includes('=') ? argv[at]?.split('=', 2)[1] : argv[at + 1];
+};
