@@ -17,23 +17,29 @@ const LOADED_BY_NODE = process.argv.some((word) => word === 'run' || word === '-
   ? [/\/src\/(base|kube|protocol|engine|host)\/(?!.*(\.test\.ts$|testing\/)).*\.ts$/]
   : [];
 
-export default defineConfig({
+const project = (name: string, include: string[], exclude: string[] = []) => ({
   plugins: [lessonPlugin, releasePlugin()],
   test: {
-    projects: [
-      {
-        extends: true,
-        test: { name: 'unit', include: ['{src,scripts,tests}/**/*.test.{ts,tsx}'], exclude: INTEGRATION },
-      },
-      { extends: true, test: { name: 'integration', include: INTEGRATION } },
-    ],
+    name,
+    include,
+    exclude,
     environment: 'node',
     // No module keeps state that a test could observe, so each worker loads the modules only once.
     isolate: false,
     execArgv: ['--enable-source-maps', '--import', './scripts/check/strip-types.mjs'],
     server: { deps: { external: LOADED_BY_NODE } },
-    maxWorkers: workerCount(),
     // Generous, because the compiler and the linter may be running too.
     testTimeout: 120_000,
+  },
+});
+
+export default defineConfig({
+  test: {
+    projects: [
+      project('unit', ['{src,scripts,tests}/**/*.test.{ts,tsx}'], INTEGRATION),
+      project('integration', INTEGRATION),
+    ],
+    // Not in the projects: a value there would win over --maxWorkers.
+    maxWorkers: workerCount(),
   },
 });
