@@ -15,7 +15,7 @@ import terminal from './i18n/zh-CN/terminal.json';
 import terms from './i18n/zh-CN/terms.json';
 import traffic from './i18n/zh-CN/traffic.json';
 import transport from './i18n/zh-CN/transport.json';
-import words from './i18n/zh-CN/words.json';
+import glossaryEntries from './i18n/zh-CN/glossary-entries.json';
 import xray from './i18n/zh-CN/xray.json';
 
 /** Simplified Chinese, in a chunk of its own; the areas are those of English. */
@@ -37,6 +37,6 @@ export const chinese: Readonly<Record<string, Readonly<Record<string, string>>>>
   terms,
   traffic,
   transport,
-  words,
+  glossaryEntries,
   xray,
 };

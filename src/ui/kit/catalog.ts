@@ -10,7 +10,7 @@ import enInspector from './i18n/en/inspector.json';
 import type enKeys from './i18n/en/keys.json';
 import type enLessonAids from './i18n/en/lesson-aids.json';
 import enLessons from './i18n/en/lessons.json';
-import type enMaker from './i18n/en/maker.json';
+import type enLessonEditor from './i18n/en/lesson-editor.json';
 import type enOutage from './i18n/en/outage.json';
 import enPanels from './i18n/en/panels.json';
 import type enPresenter from './i18n/en/presenter.json';
@@ -20,12 +20,12 @@ import enSimplified from './i18n/en/simplified.json';
 import type enState from './i18n/en/state.json';
 import enStorage from './i18n/en/storage.json';
 import enStory from './i18n/en/story.json';
-import type enTakeHome from './i18n/en/take-home.json';
+import type enExport from './i18n/en/export.json';
 import enTerminal from './i18n/en/terminal.json';
 import enTerms from './i18n/en/terms.json';
 import enTraffic from './i18n/en/traffic.json';
 import enTransport from './i18n/en/transport.json';
-import enWords from './i18n/en/words.json';
+import enGlossaryEntries from './i18n/en/glossary-entries.json';
 import enXray from './i18n/en/xray.json';
 import type enXrayEtcd from './i18n/en/xray-etcd.json';
 
@@ -52,7 +52,7 @@ export type TextCode =
   | keyof typeof enKeys
   | keyof typeof enLessonAids
   | keyof typeof enLessons
-  | keyof typeof enMaker
+  | keyof typeof enLessonEditor
   | keyof typeof enOutage
   | keyof typeof enPanels
   | keyof typeof enPresenter
@@ -62,12 +62,12 @@ export type TextCode =
   | keyof typeof enState
   | keyof typeof enStorage
   | keyof typeof enStory
-  | keyof typeof enTakeHome
+  | keyof typeof enExport
   | keyof typeof enTerminal
   | keyof typeof enTerms
   | keyof typeof enTraffic
   | keyof typeof enTransport
-  | keyof typeof enWords
+  | keyof typeof enGlossaryEntries
   | keyof typeof enXray
   | keyof typeof enXrayEtcd;
 
@@ -92,7 +92,7 @@ export const english: Readonly<Record<string, Catalog>> = {
   terms: enTerms,
   traffic: enTraffic,
   transport: enTransport,
-  words: enWords,
+  words: enGlossaryEntries,
   xray: enXray,
 };
 

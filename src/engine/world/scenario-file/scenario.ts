@@ -4,7 +4,7 @@ import type { Action, Traffic } from '../../../protocol/action.ts';
 import { readClick } from '../../../protocol/addons/dashboard.ts';
 import { parseScenarioFault } from './scenario-fault.ts';
 
-/** A run told as data: a preset, and what is done at which instant. README.md has the form of the files. */
+/** A preset and a list of timed actions. See docs/reference/scenario-files.md. */
 export interface Scenario {
   readonly preset: string;
   readonly untilUs: number;

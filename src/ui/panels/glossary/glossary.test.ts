@@ -16,7 +16,7 @@ test.each(['en', 'zh-CN'] as const)(
       expect(aliasesOf(t, word).join('')).not.toMatch(/^words\./);
     }
     const known = new Set(glossaryTerms.flatMap(({ id }) => [`words.${id}`, `words.${id}.also`]));
-    const texts = Object.keys(areas['words']?.[locale] ?? {}).filter((code) => !known.has(code));
+    const texts = Object.keys(areas['glossary-entries']?.[locale] ?? {}).filter((code) => !known.has(code));
     expect(texts.sort()).toEqual(['words.notHere', 'words.title']);
   },
 );
