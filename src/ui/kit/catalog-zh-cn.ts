@@ -37,6 +37,6 @@ export const chinese: Readonly<Record<string, Readonly<Record<string, string>>>>
   terms,
   traffic,
   transport,
-  glossaryEntries,
+  'glossary-entries': glossaryEntries,
   xray,
 };

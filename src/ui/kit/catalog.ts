@@ -92,7 +92,7 @@ export const english: Readonly<Record<string, Catalog>> = {
   terms: enTerms,
   traffic: enTraffic,
   transport: enTransport,
-  words: enGlossaryEntries,
+  'glossary-entries': enGlossaryEntries,
   xray: enXray,
 };
 
