@@ -3,8 +3,8 @@
  * alternately, each in its own Node process, because a machine's speed drifts by more than most changes make.
  */
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
-import { mkdirSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { copyFileSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { bundle, HEAP_FLAG, OUT, ROOT } from './bundled.ts';
 import { RUNS, SIZES } from './pods-sizes.ts';
@@ -23,6 +23,20 @@ export function refusalOf(commit: string): string | undefined {
   return has(`${commit}:${ENTRY}`) ? undefined : `commit ${commit} has no ${ENTRY}.`;
 }
 
+/** Git ignores these generated files. Each is keyed by a tracked file in its folder, since folders move. */
+const GENERATED_BESIDE: ReadonlyMap<string, string> = new Map([
+  ['read-descriptions.ts', 'src/kube/kinds/descriptions.json'],
+  ['column-fields.json', 'src/engine/control-plane/apiserver/column-texts.json'],
+]);
+
+function copyGeneratedFiles(folder: string): void {
+  for (const path of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
+    const generated = GENERATED_BESIDE.get(basename(path));
+    if (generated !== undefined)
+      copyFileSync(join(ROOT, generated), join(folder, dirname(path), basename(generated)));
+  }
+}
+
 /** The commit's sources, at a place from which they find the packages of this checkout. */
 function unpack(commit: string): string {
   const folder = join(OUT, 'against-sources');
@@ -31,6 +45,7 @@ function unpack(commit: string): string {
   const archive = join(folder, 'sources.tar');
   execFileSync('git', ['archive', '-o', archive, commit, 'src', 'bench'], { cwd: ROOT });
   execFileSync('tar', ['-xf', archive, '-C', folder, '--exclude=tsconfig*.json']);
+  copyGeneratedFiles(folder);
   return folder;
 }
 
