@@ -1,6 +1,6 @@
 import { Document, isMap, isNode, isSeq, type Node, parse, visit } from 'yaml';
 import type { LessonLocale, LessonTexts, StepCaption } from './lesson.ts';
-import { splitLessonFile, TODO_PLACEHOLDER } from './lesson-file.ts';
+import { splitLessonFile, UNWRITTEN_TEXT } from './lesson-file.ts';
 import { readTexts } from './read-texts.ts';
 import type { LessonProblem } from './yaml-cursor.ts';
 
@@ -44,7 +44,7 @@ export function readDraft(
 }
 
 function withoutMarks({ title, line, said }: LessonTexts): LessonTexts {
-  const plain = (text: string) => (text === TODO_PLACEHOLDER ? '' : text);
+  const plain = (text: string) => (text === UNWRITTEN_TEXT ? '' : text);
   const texts = Object.entries(said).map(([id, { what, why }]) => [id, { what: plain(what), why }] as const);
   return { title: plain(title), line: plain(line), said: Object.fromEntries(texts) };
 }
@@ -61,7 +61,7 @@ export function writeDraft({ plan, texts }: LessonDraft): string {
 /** One paragraph; what would be read as a heading or as the mark of a language stays text by a blank that does not break. */
 function paragraph(text: string): string {
   const line = text.replaceAll(/[^\S\u00A0]+/g, ' ').trim();
-  return line === '' ? TODO_PLACEHOLDER : line.replace(/^(#+|---) /, '$1\u00A0');
+  return line === '' ? UNWRITTEN_TEXT : line.replace(/^(#+|---) /, '$1\u00A0');
 }
 
 function markdownOf({ title, line, said }: LessonTexts): string {

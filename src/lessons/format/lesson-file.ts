@@ -5,7 +5,7 @@ import type { LessonProblem } from './yaml-cursor.ts';
 /** Far more than a lesson of ten minutes needs, and little enough to be read at once. */
 export const LESSON_FILE_MAX = 100_000;
 /** Stands where something is still to be written. */
-export const TODO_PLACEHOLDER = '…';
+export const UNWRITTEN_TEXT = '…';
 const LOCALES: readonly LessonLocale[] = ['en', 'zh-CN'];
 const PLAN = 'lesson.yaml';
 
@@ -79,7 +79,7 @@ export function readLessonFile(id: string, name: string, content: string): ReadL
   });
   const unwritten = locales.flatMap((locale) =>
     Object.entries(read.lesson.texts[locale].said)
-      .filter(([, { what }]) => what === TODO_PLACEHOLDER)
+      .filter(([, { what }]) => what === UNWRITTEN_TEXT)
       .map(([text]) => ({
         file: name,
         line: lineOf(texts[locale]?.text ?? '', text),
