@@ -5,7 +5,16 @@ import { cyclesIn, type ImportGraph, readImportGraph } from './import-graph.ts';
 const SHARED = ['base', 'kube', 'protocol'];
 const PART_LIBRARIES = [...SHARED, 'engine/sim', 'engine/wires', 'engine/client-go', 'engine/os'];
 const PART_GROUPS = ['engine/control-plane', 'engine/node', 'engine/network', 'engine/cli', 'engine/addons'];
-const UI_STATE = [...SHARED, 'ui/kit', 'ui/trace', 'ui/narration', 'ui/playback', 'ui/storage', 'ui/session'];
+const UI_STATE = [
+  ...SHARED,
+  'diagnosis',
+  'ui/kit',
+  'ui/trace',
+  'ui/narration',
+  'ui/playback',
+  'ui/storage',
+  'ui/session',
+];
 const UI_VIEWS = [...UI_STATE, 'ui/widgets', 'ui/map', 'ui/xray'];
 const UI_FEATURES = [...UI_VIEWS, 'lessons', 'ui/panels', 'ui/learn', 'ui/addons'];
 
@@ -14,6 +23,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   base: [],
   kube: ['base'],
   protocol: ['base', 'kube'],
+  diagnosis: SHARED,
   lessons: SHARED,
   'engine/sim': SHARED,
   'engine/wires': [...SHARED, 'engine/sim'],
@@ -22,10 +32,10 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(PART_GROUPS.map((group) => [group, PART_LIBRARIES])),
   'engine/world': [...PART_LIBRARIES, ...PART_GROUPS],
   'engine/inspect': [...PART_LIBRARIES, ...PART_GROUPS, 'engine/world'],
-  host: [...SHARED, 'engine/sim', 'engine/wires', 'engine/world', 'engine/inspect'],
+  host: [...SHARED, 'diagnosis', 'engine/sim', 'engine/wires', 'engine/world', 'engine/inspect'],
   'ui/kit': ['base'],
-  'ui/trace': [...SHARED, 'ui/kit'],
-  'ui/narration': [...SHARED, 'ui/kit', 'ui/trace'],
+  'ui/trace': [...SHARED, 'diagnosis', 'ui/kit'],
+  'ui/narration': [...SHARED, 'diagnosis', 'ui/kit', 'ui/trace'],
   'ui/playback': [...SHARED, 'ui/kit', 'ui/trace', 'ui/narration'],
   'ui/storage': [...SHARED, 'ui/kit', 'ui/trace', 'ui/narration', 'ui/playback'],
   'ui/session': UI_STATE,

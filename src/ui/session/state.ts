@@ -36,6 +36,17 @@ export type BottomTab = BuiltInTab | (string & {});
 /** What the X-ray of etcd shows: all members, the road of one request, or what the two stores make of the same changes. */
 export type EtcdView = 'members' | 'request' | 'stores' | 'v2' | 'v3';
 
+/** Learn tells a story in slow motion; the Playground is a cluster with a terminal. */
+export type Mode = 'learn' | 'playground';
+
+/** What the canvas draws: components and nodes, or the API objects. */
+export type CanvasView = 'cluster' | 'objects';
+
+/** Real time, slow motion, or paused with one step per press. */
+export type Pace = 'live' | 'slow' | 'step';
+
+export type InspectorTab = 'diagnosis' | 'details' | 'yaml' | 'events';
+
 export type EngineState = 'starting' | 'ready' | 'busy' | 'restarting' | 'broken';
 
 /** Something the reader should know; stays until closed or replaced by one of the same id. */
@@ -93,6 +104,11 @@ export interface SessionState {
   readonly hopInSeconds: number;
   readonly speed: number;
   readonly playedSeconds: number;
+  readonly pace: Pace;
+  readonly mode: Mode;
+  readonly view: CanvasView;
+  /** Whether the views show the cluster's own Pods and objects, such as those in `kube-system`. */
+  readonly showSystem: boolean;
   readonly depth: Depth;
   readonly theme: Theme;
   readonly locale: Locale;
@@ -105,6 +121,8 @@ export interface SessionState {
   readonly shortcutsOn: boolean;
   readonly ownKeys: CustomShortcuts;
   readonly selection: Selection | null;
+  /** The inspector's tab for an object; null opens Diagnosis if it has a problem, else Details. */
+  readonly inspectorTab: InspectorTab | null;
   /** The selection stays although something else is clicked. */
   readonly pinned: boolean;
   /** Subjects to highlight everywhere: part ids, object keys, `hop:12`. */
@@ -181,6 +199,10 @@ export const initialState: SessionState = {
   hopInSeconds: 1,
   speed: 1,
   playedSeconds: 0,
+  pace: 'slow',
+  mode: 'learn',
+  view: 'cluster',
+  showSystem: false,
   depth: 2,
   theme: 'dark',
   locale: 'en',
@@ -190,6 +212,7 @@ export const initialState: SessionState = {
   shortcutsOn: true,
   ownKeys: {},
   selection: null,
+  inspectorTab: null,
   pinned: false,
   highlight: [],
   podFilter: null,

@@ -1,0 +1,46 @@
+import type { Action } from '../protocol/action.ts';
+import type { Text } from '../protocol/text.ts';
+
+/** One step from a symptom towards its root cause. */
+export interface Link {
+  /** The rule that found it: `service.no-endpoints`. */
+  readonly rule: string;
+  /** An object key, or the id of a component such as `etcd-2`. */
+  readonly subject: string;
+  /** Other objects in the same state, such as the other Pods of a ReplicaSet. */
+  readonly alike?: readonly string[];
+  /** The subject is referred to but does not exist. */
+  readonly isMissing?: boolean;
+  readonly claim: Text;
+  readonly evidence: readonly Evidence[];
+  /** The command that shows the evidence on a real cluster. */
+  readonly command: string;
+}
+
+/** Our own explanation, or an Event, condition or log line in Kubernetes' own words. */
+export type Evidence = { readonly text: Text } | { readonly label: string; readonly quote: string };
+
+export interface RootCause {
+  readonly subject: string;
+  /** The field at fault and its value, where one is. */
+  readonly field?: string;
+  readonly value?: string;
+  /** One sentence that names the object and the field or value. */
+  readonly text: Text;
+  /** No rule explains the last link; `text` says so. */
+  readonly isUnknown?: boolean;
+}
+
+/** A mechanical fix: actions that the page can run on a new branch. */
+export interface Fix {
+  readonly title: Text;
+  readonly note?: Text;
+  readonly actions: readonly Action[];
+}
+
+/** The links from a symptom to its root cause, symptom first. */
+export interface Chain {
+  readonly links: readonly Link[];
+  readonly rootCause: RootCause;
+  readonly fix?: Fix;
+}

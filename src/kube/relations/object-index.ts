@@ -1,0 +1,44 @@
+import type { KubeObject } from '../json/value.ts';
+
+/** An API object with its key: `pods/default/web`, `nodes/node-1`, `deployments.apps/default/shop`. */
+export interface KeyedObject<T = KubeObject> {
+  readonly key: string;
+  readonly object: T;
+}
+
+/** The API objects of one cluster at one instant, for lookup by key and by resource. */
+export class ObjectIndex {
+  readonly all: readonly KeyedObject[];
+  readonly #byKey = new Map<string, KubeObject>();
+  readonly #byScope = new Map<string, KeyedObject[]>();
+
+  constructor(objects: readonly KeyedObject[]) {
+    this.all = objects;
+    for (const entry of objects) {
+      this.#byKey.set(entry.key, entry.object);
+      const resource = resourceOfKey(entry.key);
+      const { namespace } = entry.object.metadata;
+      this.#add(resource, entry);
+      if (namespace !== undefined) this.#add(`${resource}/${namespace}`, entry);
+    }
+  }
+
+  get<T = KubeObject>(key: string): T | undefined {
+    return this.#byKey.get(key) as T | undefined;
+  }
+
+  /** The objects of a resource (`pods`, `deployments.apps`), in one namespace or in all. */
+  list<T = KubeObject>(resource: string, namespace?: string): readonly KeyedObject<T>[] {
+    const scope = namespace === undefined ? resource : `${resource}/${namespace}`;
+    return (this.#byScope.get(scope) ?? []) as readonly KeyedObject<unknown>[] as readonly KeyedObject<T>[];
+  }
+
+  #add(scope: string, entry: KeyedObject): void {
+    const entries = this.#byScope.get(scope);
+    if (entries === undefined) this.#byScope.set(scope, [entry]);
+    else entries.push(entry);
+  }
+}
+
+/** `deployments.apps/default/shop` → `deployments.apps`. */
+export const resourceOfKey = (key: string): string => key.slice(0, key.indexOf('/'));
