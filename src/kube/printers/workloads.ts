@@ -94,7 +94,8 @@ export const statefulSetPrinter: Printer = {
   ],
 };
 
-function jobStatus(object: KubeObject): string {
+/** The STATUS column of a Job. */
+export function jobStatus(object: KubeObject): string {
   const status = part(object, 'status') as { readonly conditions?: readonly Condition[] };
   if (isConditionTrue(status, 'Complete')) return 'Complete';
   if (isConditionTrue(status, 'Failed')) return 'Failed';

@@ -2,6 +2,7 @@ import { isPodReady, printedPodStatus } from '../../../kube/pods/pod-status.ts';
 import { readyCondition } from '../../../kube/api/ready-condition.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { PodRow, Status } from '../../../protocol/view-state.ts';
+import { podGlyph } from '../../widgets/objects/pod-glyph.ts';
 
 /** A Pod's chip: what `kubectl get pods` prints, and the shape that goes with it. */
 export interface PodView {
@@ -50,36 +51,13 @@ export function podView(key: string, object: unknown, row: PodRow | undefined, h
   return {
     key,
     name,
-    status: heard ? statusOf(printed, pod) : 'unknown',
+    status: heard ? podGlyph(printed, pod) : 'unknown',
     word: heard && printed === 'Running' && !isPodReady(pod) ? `${ready}/${total} ${printed}` : printed,
     restarts: printed === 'Running' ? restarts : 0,
     backoffUntilUs,
     heard,
     owner: ownerOf(object),
   };
-}
-
-const WAITING = new Set(['Pending', 'SchedulingGated', 'ContainerCreating', 'PodInitializing', 'NotReady']);
-const INITIALIZING = /^Init:\d+\/\d+$/;
-const RETRYING = new Set([
-  'CrashLoopBackOff',
-  'ImagePullBackOff',
-  'ErrImagePull',
-  'ErrImageNeverPull',
-  'CreateContainerConfigError',
-  'CreateContainerError',
-  'RunContainerError',
-]);
-
-/** Which of the six states a printed STATUS belongs to; anything unknown counts as failed, never as well. */
-function statusOf(printed: string, pod: Pod): Status {
-  if (printed === 'Unknown') return 'unknown';
-  // Once its containers have ended kubectl prints how, though the Pod is still on its way out.
-  if (pod.metadata.deletionTimestamp) return 'terminating';
-  if (printed === 'Running') return isPodReady(pod) ? 'ready' : 'pending';
-  if (printed === 'Completed' || printed === 'Succeeded') return 'ready';
-  if (WAITING.has(printed) || INITIALIZING.test(printed)) return 'pending';
-  return RETRYING.has(printed) || printed.startsWith('Init:') ? 'warning' : 'failed';
 }
 
 /** Printed STATUS in the few letters that a chip has room for; its tooltip and name say it in full. */
