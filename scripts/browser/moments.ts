@@ -140,3 +140,32 @@ export async function settle(page: Page): Promise<void> {
     await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
   });
 }
+
+/** Opens a lesson step by its short address, such as `first-pod@4`. */
+export async function openLesson(page: Page, typed: string): Promise<void> {
+  await page.evaluate((hash) => {
+    location.hash = hash;
+    location.reload();
+  }, typed);
+  await page.waitForFunction(
+    () => {
+      const { lesson, banners } = window.__orrery?.state ?? { lesson: null, banners: [] };
+      return lesson !== null && banners.every(({ id }) => id !== 'moment');
+    },
+    undefined,
+    { timeout: 120_000 },
+  );
+}
+
+/** Pauses at the first story step whose caption code contains `code`. */
+export async function goToStoryStep(page: Page, code: string): Promise<void> {
+  const found = await page.evaluate((wanted) => {
+    const { storySteps, playhead } = window.__orrery;
+    const storyStep = storySteps.find(({ what }) => what.code.includes(wanted));
+    playhead.pause();
+    if (storyStep !== undefined) playhead.seek(storyStep.standUs);
+    return storyStep !== undefined;
+  }, code);
+  if (!found) throw new Error(`No story step has the caption ${code}.`);
+  await settle(page);
+}

@@ -25,6 +25,8 @@ export async function openPageHarness(): Promise<PageHarness> {
         ...options,
         baseURL: url,
       });
+      // tsx wraps named functions in `__name`, also those that `page.evaluate` sends to the browser.
+      await context.addInitScript('window.__name = (fn) => fn');
       const page = await context.newPage();
       page.on('pageerror', (error) => errors.push(error.message));
       await prepare?.(page);

@@ -12,6 +12,8 @@ import { readLessonFolder } from '../build/lesson-files.ts';
 import {
   performAndAdvance,
   goTo,
+  goToStoryStep,
+  openLesson,
   computeFirstPodLifecycle,
   runServiceTraffic,
   settle,
@@ -203,7 +205,7 @@ async function take(stage: PageHarness, shot: Shot): Promise<void> {
   await live(page, shot);
   const { overlay = null, ...view } = shot.view ?? {};
   await dress(page, { theme: 'dark', locale: 'en', depth: 2, ...view });
-  if (typeof shot.moment === 'string') await standAt(page, shot.moment);
+  if (typeof shot.moment === 'string') await goToStoryStep(page, shot.moment);
   else if (shot.moment !== undefined) await goTo(page, shot.moment);
   if (view.xray !== undefined) await page.getByRole('button', { name: 'Map', exact: true }).waitFor();
   // Prometheus and Elasticsearch have to be asked first.
@@ -232,22 +234,6 @@ async function publish(page: Page): Promise<void> {
     await route.fulfill({ response: await route.fetch({ url }) });
   });
   await page.goto(PUBLISHED_AT);
-}
-
-/** Goes to a step of a lesson by its short text in the address. */
-async function openLesson(page: Page, typed: string): Promise<void> {
-  await page.evaluate((hash) => {
-    location.hash = hash;
-    location.reload();
-  }, typed);
-  await page.waitForFunction(
-    () => {
-      const { lesson, banners } = window.__orrery?.state ?? { lesson: null, banners: [] };
-      return lesson !== null && banners.every(({ id }) => id !== 'moment');
-    },
-    undefined,
-    { timeout: 120_000 },
-  );
 }
 
 /** Longer than three Pods take to be replaced one after the other. */
@@ -297,19 +283,6 @@ async function liveScenario(page: Page, name: string, untilInSeconds: number): P
       },
       [atUs, action] as const,
     );
-}
-
-/** Puts the playhead where the page tells a beat of that code. */
-async function standAt(page: Page, code: string): Promise<void> {
-  const found = await page.evaluate((wanted) => {
-    const { storySteps, playhead } = window.__orrery;
-    const storyStep = storySteps.find(({ what }) => what.code.includes(wanted));
-    playhead.pause();
-    if (storyStep !== undefined) playhead.seek(storyStep.standUs);
-    return storyStep !== undefined;
-  }, code);
-  if (!found) throw new Error(`The page tells nothing by ${code}.`);
-  await settle(page);
 }
 
 async function dress(page: Page, view: Partial<SessionState>): Promise<void> {

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { computeFirstPodLifecycle, settle } from '../../scripts/browser/moments.ts';
-import { smallTexts } from './support/small-texts.ts';
+import { smallTexts } from '../../scripts/browser/small-texts.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 test.use({ viewport: { width: 1920, height: 1080 }, trace: 'off' });

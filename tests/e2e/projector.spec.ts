@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { goTo, computeFirstPodLifecycle, settle } from '../../scripts/browser/moments.ts';
 import type { SessionState } from '../../src/ui/session/state.ts';
-import { smallTexts } from './support/small-texts.ts';
+import { smallTexts } from '../../scripts/browser/small-texts.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 /** As most projectors show it. */

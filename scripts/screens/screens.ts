@@ -1,0 +1,98 @@
+/** `npm run screens` renders named states of the page onto contact sheets and checks their text. */
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Page } from '@playwright/test';
+import { exitWithUsage, parseCommandLine } from '../../src/host/node/command-line.ts';
+import { settle } from '../browser/moments.ts';
+import { openPageHarness } from '../browser/page.ts';
+import { smallTexts } from '../browser/small-texts.ts';
+import { textProblems } from '../browser/text-problems.ts';
+import { type Screenshot, saveContactSheet } from './contact-sheet.ts';
+import { manifestState, type ScreenState, STATES } from './states.ts';
+
+const FOLDER = '.cache/screens';
+const OUTPUT = join(import.meta.dirname, '../..', FOLDER);
+const SMALLEST_TEXT_IN_PX = 11;
+
+const SIZES = [
+  { width: 1440, height: 900 },
+  { width: 1366, height: 768 },
+  { width: 1280, height: 720 },
+  { width: 390, height: 844 },
+] as const;
+
+const LOOKS = [
+  { theme: 'dark', locale: 'en' },
+  { theme: 'light', locale: 'zh-CN' },
+  { theme: 'light', locale: 'en' },
+  { theme: 'dark', locale: 'zh-CN' },
+] as const;
+
+const COMMAND = {
+  name: 'npm run screens --',
+  operands: '[word | manifest.yaml]...',
+  description:
+    `Render states of the page at four sizes, in both themes and languages, onto contact sheets in ${FOLDER}. ` +
+    'Fails if any text is clipped, overlaps other text or is too small. A word selects the states whose name ' +
+    'contains it; a manifest file is applied and shown in the Objects view.',
+  flags: [{ name: 'quick', description: 'Render only dark English and light Chinese.' }],
+} as const;
+
+function statesFor(operand: string): readonly ScreenState[] {
+  if (/\.(?:ya?ml|json)$/.test(operand)) return [manifestState(operand)];
+  const states = STATES.filter(({ name }) => name.includes(operand));
+  if (states.length > 0) return states;
+  throw new Error(
+    `No state matches "${operand}". The states are: ${STATES.map(({ name }) => name).join(', ')}.`,
+  );
+}
+
+function chooseStates(operands: readonly string[]): readonly ScreenState[] {
+  try {
+    return operands.length === 0 ? STATES : [...new Set(operands.flatMap(statesFor))];
+  } catch (error) {
+    return exitWithUsage(COMMAND, error);
+  }
+}
+
+/** Renders one state in every size and look. Returns each problem with the screenshots that have it. */
+async function render(page: Page, state: ScreenState, isQuick: boolean): Promise<Map<string, string[]>> {
+  await state.enter(page);
+  const looks = isQuick ? LOOKS.slice(0, 2) : LOOKS;
+  const rows = looks.map((): Screenshot[] => []);
+  const problems = new Map<string, string[]>();
+  for (const size of SIZES) {
+    await page.setViewportSize(size);
+    for (const [row, look] of looks.entries()) {
+      await page.evaluate((change) => window.__orrery.set(change), look);
+      await settle(page);
+      const caption = `${size.width}x${size.height}-${look.theme}-${look.locale}`;
+      const path = join(OUTPUT, state.name, `${caption}.png`);
+      const png = await page.screenshot({ path, animations: 'disabled' });
+      const small = (await smallTexts(page, SMALLEST_TEXT_IN_PX)).map((text) => `too small: ${text}`);
+      const found = [...(await textProblems(page)), ...small];
+      for (const problem of found) problems.set(problem, [...(problems.get(problem) ?? []), caption]);
+      rows[row]?.push({ caption, png, widthInPx: size.width, hasProblems: found.length > 0 });
+    }
+  }
+  await saveContactSheet(page, rows, join(OUTPUT, `${state.name}.png`));
+  return problems;
+}
+
+const { values, positionals } = parseCommandLine(COMMAND);
+const states = chooseStates(positionals);
+mkdirSync(OUTPUT, { recursive: true });
+const harness = await openPageHarness();
+try {
+  for (const state of states) {
+    const page = await harness.open({ reducedMotion: 'reduce' });
+    const problems = await render(page, state, values.quick);
+    await page.context().close();
+    console.log(`${problems.size === 0 ? '✓' : '✗'} ${FOLDER}/${state.name}.png`);
+    for (const [problem, [first, ...more]] of problems)
+      console.log(`    ${problem} in ${first}${more.length === 0 ? '' : ` and ${more.length} more`}`);
+    if (problems.size > 0) process.exitCode = 1;
+  }
+} finally {
+  await harness.close();
+}

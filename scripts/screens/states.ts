@@ -1,0 +1,113 @@
+/** The named states of the page that `npm run screens` renders. */
+import { readFileSync } from 'node:fs';
+import { basename, extname, join } from 'node:path';
+import type { Page } from '@playwright/test';
+import type { SessionState } from '../../src/ui/session/state.ts';
+import {
+  computeFirstPodLifecycle,
+  goToStoryStep,
+  openLesson,
+  performAndAdvance,
+  waitForWorld,
+} from '../browser/moments.ts';
+
+export interface ScreenState {
+  readonly name: string;
+  /** Brings a freshly opened page into the state. */
+  readonly enter: (page: Page) => Promise<void>;
+}
+
+const SHOP = readFileSync(join(import.meta.dirname, 'shop.yaml'), 'utf8');
+const WRONG_SELECTOR = SHOP.replace('selector: { app: api }', 'selector: { app: aip }');
+const MISSING_CLASS = SHOP.replace('  accessModes:', '  storageClassName: fast\n  accessModes:');
+const WITH_INGRESS = 'ha+dns+ingress+metrics';
+
+const SECOND_IN_US = 1_000_000;
+/** Long enough for images to be pulled and for failures to show. */
+const START_UP_IN_US = 90 * SECOND_IN_US;
+
+const show = (page: Page, change: Partial<SessionState>): Promise<void> =>
+  page.evaluate((state) => window.__orrery.set(state), change);
+
+const run = (page: Page, line: string, waitInUs = SECOND_IN_US): Promise<void> =>
+  performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, waitInUs);
+
+async function openPlayground(page: Page, query = '', preset?: string): Promise<void> {
+  await page.goto(`/?mode=playground${query}`);
+  await waitForWorld(page);
+  if (preset === undefined) return;
+  await page.evaluate((world) => window.__orrery.changeWorld(world), preset);
+  await waitForWorld(page);
+  await show(page, { banners: [] });
+}
+
+async function applyManifest(page: Page, manifest: string, view: SessionState['view']): Promise<void> {
+  await openPlayground(page, `&view=${view}`, WITH_INGRESS);
+  const files = { 'app.yaml': manifest };
+  const line = 'kubectl apply -f app.yaml';
+  await performAndAdvance(page, { kind: 'kubectl', session: 't1', line, files }, START_UP_IN_US);
+  await run(page, 'kubectl get pods');
+}
+
+async function inspect(page: Page, key: string, inspectorTab: SessionState['inspectorTab']): Promise<void> {
+  await page.evaluate((id) => window.__orrery.select({ kind: 'object', id }), key);
+  await show(page, { inspectorTab });
+}
+
+async function firstPodAt(page: Page, captionCode: string, view: Partial<SessionState> = {}): Promise<void> {
+  await computeFirstPodLifecycle(page);
+  await show(page, view);
+  await goToStoryStep(page, captionCode);
+}
+
+const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
+  'first-visit': waitForWorld,
+  'first-pod-story': (page) => firstPodAt(page, 'captions.story.end-pod'),
+  'first-pod-decision': (page) => firstPodAt(page, 'decision.winner', { inside: 'pods/default/web' }),
+  'first-pod-components': (page) => firstPodAt(page, 'captions.bind', { depth: 2 }),
+  'lesson-question': (page) => openLesson(page, 'node-unplugged@6'),
+  'lesson-rollout': (page) => openLesson(page, 'it-comes-back@6'),
+  async 'lessons-index'(page) {
+    await waitForWorld(page);
+    await show(page, { overlay: 'lessons' });
+  },
+  'playground-empty': (page) => openPlayground(page),
+  async 'playground-presets'(page) {
+    await openPlayground(page);
+    await show(page, { overlay: 'presets' });
+  },
+  'playground-cluster': (page) => applyManifest(page, SHOP, 'cluster'),
+  async 'playground-waiting'(page) {
+    await openPlayground(page);
+    await run(page, 'kubectl create deployment shop --image=nginx:1.27 --replicas=3', 3000);
+  },
+  async 'playground-search'(page) {
+    await applyManifest(page, SHOP, 'cluster');
+    await page.keyboard.press('Control+k');
+    await page.getByRole('dialog').getByRole('combobox').fill('service');
+  },
+  'objects-empty': (page) => openPlayground(page, '&view=objects'),
+  async 'objects-rollout'(page) {
+    await applyManifest(page, WRONG_SELECTOR, 'objects');
+    await run(page, 'kubectl set image deployment/web web=nginx:1.28');
+  },
+  async 'objects-details'(page) {
+    await applyManifest(page, SHOP, 'objects');
+    await inspect(page, 'deployments.apps/default/web', 'details');
+  },
+  async 'objects-diagnosis'(page) {
+    await applyManifest(page, MISSING_CLASS, 'objects');
+    await inspect(page, 'ingresses.networking.k8s.io/default/shop', 'diagnosis');
+  },
+};
+
+export const STATES: readonly ScreenState[] = Object.entries(ENTER).map(([name, enter]) => ({ name, enter }));
+
+/** The Objects view after applying a manifest file. Throws if the file cannot be read. */
+export function manifestState(path: string): ScreenState {
+  const manifest = readFileSync(path, 'utf8');
+  return {
+    name: `manifest-${basename(path, extname(path))}`,
+    enter: (page) => applyManifest(page, manifest, 'objects'),
+  };
+}
