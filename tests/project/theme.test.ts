@@ -80,6 +80,13 @@ describe.each([
     expect(tooWeak(colours, ['term-ink'], ['term-even'], 4.5)).toEqual([]);
   });
 
+  it('has eight app colours of 3:1 that stay apart with every kind of colour vision', () => {
+    const apps = named(colours, 'app-');
+    expect(apps).toHaveLength(8);
+    expect(tooWeak(colours, apps, GROUNDS, 3)).toEqual([]);
+    expect(tooAlike(colours, apps, 6)).toEqual([]);
+  });
+
   // Shape, pattern and word come first; colour must not say that two things are the same.
   it('keeps statuses apart, and wires, whichever colours an eye lacks', () => {
     expect(tooAlike(colours, statuses, 4)).toEqual([]);

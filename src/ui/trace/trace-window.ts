@@ -276,6 +276,11 @@ export class TraceWindow {
     return this.#keys;
   }
 
+  /** Every write and deletion of an object, oldest first. */
+  get objectWrites(): readonly ObjectAt[] {
+    return this.#objectTimes;
+  }
+
   /** How many object writes happened up to `t`: equal numbers of one version mean equal objects. */
   objectEpoch(t: number): number {
     return countUpTo(this.#objectTimes, t, timeOf);

@@ -4,7 +4,7 @@ import type { ControllerManagerDetail, ViewState, SchedulerDetail } from '../../
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { iconOf, PartIcon } from '../../kit/part-icon.tsx';
 import { useAtPlayhead, useViewState } from '../../session/hooks.ts';
-import { shortName } from '../view/short-name.ts';
+import { shortName } from '../../widgets/objects/short-name.ts';
 import { pointAtInstant } from '../view/stage-view.ts';
 import { Card, FaultMark } from './card.tsx';
 import card from './card.module.css';

@@ -8,7 +8,7 @@ import { pointerHandlers } from '../pointer-handlers.ts';
 import { PAIR_CHIPS_WIDTH } from '../graph/compare-layout.ts';
 import type { GraphNode } from '../graph/graph-node.ts';
 import { chipsThatFit, countByStatus, type PodView, ROW_LETTERS_MAX, ROW_WIDTH } from '../view/pod-view.ts';
-import { shortName } from '../view/short-name.ts';
+import { shortName } from '../../widgets/objects/short-name.ts';
 import card from './card.module.css';
 import type { CardProps } from './card-data.ts';
 import { MachineFaultNote } from './machine-fault-note.tsx';

@@ -15,7 +15,7 @@ import { isRequestPathForm, type RequestPathForm } from '../graph/request-path-g
 import { pointerHandlers } from '../pointer-handlers.ts';
 import { useIsRequestTarget } from '../view/request-target.ts';
 import { ingressBackendViews, isProxyPod } from '../view/ingress-backends.ts';
-import { shortName } from '../view/short-name.ts';
+import { shortName } from '../../widgets/objects/short-name.ts';
 import card from './card.module.css';
 import type { CardProps } from './card-data.ts';
 import css from './request-path-card.module.css';

@@ -8,7 +8,7 @@ import type { ObjectNow } from '../../trace/trace-window.ts';
 import type { MapForm } from '../graph/model.ts';
 import { pointerHandlers } from '../pointer-handlers.ts';
 import { podView } from '../view/pod-view.ts';
-import { shortName } from '../view/short-name.ts';
+import { shortName } from '../../widgets/objects/short-name.ts';
 import { unscheduledPods, unscheduledReasons } from '../view/unscheduled-pods.ts';
 import card from './card.module.css';
 import { usePodFilter } from './use-machine.ts';

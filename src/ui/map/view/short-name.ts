@@ -1,13 +1,5 @@
 import type { PodView } from './pod-view.ts';
 
-const TAIL = 5;
-
-/** A long name keeps its beginning and the end that tells it from its siblings: `shop…9nwwf`. */
-export function shortName(name: string, lettersMax: number): string {
-  if (name.length <= lettersMax) return name;
-  return `${name.slice(0, Math.max(1, lettersMax - TAIL - 1))}…${name.slice(-TAIL)}`;
-}
-
 /** For two lines: `coredns-589f44dc88-8lxyz` is `coredns-589f44dc88` and `8lxyz`; a name of one word has no tail. */
 export function splitNameSuffix(name: string): { readonly head: string; readonly tail: string } {
   const at = name.lastIndexOf('-');

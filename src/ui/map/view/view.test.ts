@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { durabilityOf, logCells } from './log-view.ts';
 import { nodeView, podView } from './pod-view.ts';
-import { nameOnNode, shortName } from './short-name.ts';
+import { nameOnNode } from './short-name.ts';
 import { pointAtInstant, railRequest, stagesAt } from './stage-view.ts';
 import { resourceOf } from '../../trace/request-resource.ts';
 
@@ -169,11 +169,6 @@ test('a node is Ready, NotReady, or not heard', () => {
   expect(of('False')).toMatchObject({ status: 'pending', word: 'NotReady', heard: true });
   expect(of('Unknown')).toMatchObject({ status: 'unknown', word: 'NotReady', heard: false });
   expect(nodeView(undefined).word).toBe('');
-});
-
-test('a long name is cut in its middle, so that siblings differ', () => {
-  expect(shortName('web', 10)).toBe('web');
-  expect(shortName('shop-64f4789bd-9nwwf', 10)).toBe('shop…9nwwf');
 });
 
 test('a static Pod is called by its own name on its node', () => {

@@ -1,7 +1,7 @@
 /** The chart of one branch: a Pod's termination and the requests around it. */
 import { Box, FastForward } from 'lucide-react';
 import type { RefObject } from 'react';
-import { shortName } from '../../../map/view/short-name.ts';
+import { shortName } from '../../../widgets/objects/short-name.ts';
 import { type Translate, useText } from '../../../kit/i18n.ts';
 import { StatusShape } from '../../../kit/status-glyph.tsx';
 import { useWidth } from '../../../kit/resize.ts';

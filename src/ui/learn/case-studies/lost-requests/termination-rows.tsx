@@ -3,7 +3,7 @@
  * shutdown.
  */
 import { HeartPulse, Network, RotateCw } from 'lucide-react';
-import { shortName } from '../../../map/view/short-name.ts';
+import { shortName } from '../../../widgets/objects/short-name.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { ChartMark, NAME_MAX, percent, ChartRow, MarkLabel, WaitBar } from './chart-row.tsx';
 import css from './lost-requests.module.css';

@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import { TraceWindow } from '../../trace/trace-window.ts';
+import { appColoursOf } from './app-colour.ts';
+
+function cluster() {
+  const trace = new TraceWindow();
+  let atUs = 0;
+  const write = (name: string, metadata: object | null, namespace = 'default') => {
+    atUs += 1;
+    const object = metadata && { kind: 'Deployment', metadata: { name, namespace, ...metadata } };
+    const objects = [{ atUs, key: `deployments.apps/${namespace}/${name}`, object }];
+    const rest = { events: [], viewStates: [], faults: [], keptEvents: 0, hash: '' };
+    trace.apply({ kind: 'trace', branch: 'main', rewindToUs: -1, frontierUs: atUs, objects, ...rest });
+  };
+  return { write, colourOf: (id: string) => appColoursOf(trace)({ id }) };
+}
+
+const EIGHT = ['h', 'g', 'f', 'e', 'd', 'c', 'b', 'a'];
+
+test('the first eight apps differ, and system apps take no colour', () => {
+  const { write, colourOf } = cluster();
+  write('coredns', { labels: { 'k8s-app': 'kube-dns' } }, 'kube-system');
+  for (const name of EIGHT) write(name, {});
+  expect(EIGHT.map((name) => colourOf(`default/${name}`))).toEqual(
+    EIGHT.map((_, i) => `var(--app-${i + 1})`),
+  );
+  expect(colourOf('kube-system/coredns')).toBe('var(--t3)');
+});
+
+test('an app keeps its colour, and the ninth takes one that a deleted app left', () => {
+  const { write, colourOf } = cluster();
+  for (const name of EIGHT) write(name, {});
+  write('f', null);
+  write('ninth', {});
+  expect(colourOf('default/ninth')).toBe('var(--app-3)');
+  expect(colourOf('default/a')).toBe('var(--app-8)');
+});
+
+test('an app label has the colour of the workload that carries it', () => {
+  const { write, colourOf } = cluster();
+  write('nginx-deployment', { labels: { app: 'nginx' } });
+  expect(colourOf('default/nginx')).toBe('var(--app-1)');
+});
