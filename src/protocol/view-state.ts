@@ -398,6 +398,8 @@ export interface NodeKernelDetail {
   }[];
   readonly pods: number;
   readonly translations: number;
+  /** The TCP ports that processes listen on, by IP address. Port 0 stands for every port. */
+  readonly listening: Readonly<Record<string, readonly number[]>>;
 }
 
 /** A rule of a node's kernel, and what it was to the first packet of one connection. */

@@ -17,9 +17,20 @@ export type BrokenReason =
       readonly reason: 'no-match';
       readonly selector: string;
       readonly closest?: string;
+      /** The Pod or workload that has the closest labels, and those labels. */
       readonly closestKey?: string;
+      readonly closestLabels?: Readonly<Record<string, string>>;
+      /** Another namespace in which the selector would match. */
+      readonly otherNamespace?: string;
     }
-  | { readonly reason: 'not-found'; readonly kind: string; readonly name: string; readonly closest?: string }
+  | {
+      readonly reason: 'not-found';
+      readonly kind: string;
+      readonly name: string;
+      readonly closest?: string;
+      /** Another namespace that has an object of this name. */
+      readonly otherNamespace?: string;
+    }
   /** The ConfigMap or Secret exists but lacks the key. */
   | { readonly reason: 'no-key'; readonly key: string; readonly closest?: string }
   /** The Service has no such port, or nothing in the Pod listens on the target port. */

@@ -1,9 +1,23 @@
 /** The view state of a node's Linux kernel. */
+import { memoizeByIdentity } from '../../../base/collections/memo.ts';
+import type { SortedMap } from '../../../base/collections/sorted-map.ts';
+import type { PartId } from '../../../protocol/ids.ts';
 import type { ViewState } from '../../../protocol/view-state.ts';
 import { endpointText } from '../../wires/packet.ts';
 import type { NodeKernelConfig, NodeKernelState } from './types.ts';
 
 const CONNECTIONS_MAX = 8;
+
+/** Listeners are keyed as `tcp 10.244.1.5:80`. They change rarely, the view state with every connection. */
+const listeningPortsOf = memoizeByIdentity((listeners: SortedMap<PartId>) => {
+  const ports: Record<string, number[]> = {};
+  for (const key of listeners.keys()) {
+    if (!key.startsWith('tcp ')) continue;
+    const colon = key.lastIndexOf(':');
+    (ports[key.slice('tcp '.length, colon)] ??= []).push(Number(key.slice(colon + 1)));
+  }
+  return ports;
+});
 
 /** The kernel as the page sees it. */
 export function nodeKernelViewState(config: NodeKernelConfig, state: NodeKernelState): ViewState {
@@ -32,6 +46,7 @@ export function nodeKernelViewState(config: NodeKernelConfig, state: NodeKernelS
       })),
       pods: state.pods.size,
       translations: state.translations,
+      listening: listeningPortsOf(state.sockets.listeners),
     },
   };
 }

@@ -1,3 +1,4 @@
+import { editDistance } from '../../../base/edit-distance.ts';
 import {
   type Schema,
   type SchemaField,
@@ -60,22 +61,4 @@ export function nearestField(schema: Schema | undefined, name: string): string |
     }
   }
   return best;
-}
-
-/** Levenshtein's distance of two short names. */
-function editDistance(a: string, b: string): number {
-  let row = Array.from({ length: b.length + 1 }, (_, i) => i);
-  for (let i = 1; i <= a.length; i += 1) {
-    const next = [i];
-    for (let j = 1; j <= b.length; j += 1)
-      next.push(
-        Math.min(
-          (row[j] as number) + 1,
-          (next[j - 1] as number) + 1,
-          (row[j - 1] as number) + (a[i - 1] === b[j - 1] ? 0 : 1),
-        ),
-      );
-    row = next;
-  }
-  return row[b.length] as number;
 }

@@ -1,3 +1,4 @@
+import { editDistance } from '../../../../base/edit-distance.ts';
 import { commandOf, COMMANDS } from '../../../../kube/cli/kubectl-grammar.ts';
 import { UNSUPPORTED_COMMANDS } from '../kubectl-unsupported.ts';
 import { isOn, parseCommand, positionalArgs, valueOfFlag, type CommandLine } from '../command-line.ts';
@@ -133,24 +134,6 @@ function* withSeparators(script: Script): Script {
   return step.value;
 }
 
-/** Steps of editing that turn one word into another. */
-function distance(a: string, b: string): number {
-  let row = Array.from({ length: b.length + 1 }, (_, i) => i);
-  for (let i = 1; i <= a.length; i += 1) {
-    const next = [i];
-    for (let j = 1; j <= b.length; j += 1)
-      next.push(
-        Math.min(
-          (row[j] as number) + 1,
-          (next[j - 1] as number) + 1,
-          (row[j - 1] as number) + (a[i - 1] === b[j - 1] ? 0 : 1),
-        ),
-      );
-    row = next;
-  }
-  return row[b.length] as number;
-}
-
 /** Models cobra's SuggestionsFor: near by editing, or by a common beginning. */
 function suggestions(word: string): readonly string[] {
   const known = [
@@ -160,7 +143,7 @@ function suggestions(word: string): readonly string[] {
     ]),
   ].sort();
   return known.filter(
-    (name) => distance(word.slice(0, 40).toLowerCase(), name) <= 2 || name.startsWith(word.toLowerCase()),
+    (name) => editDistance(word.slice(0, 40).toLowerCase(), name) <= 2 || name.startsWith(word.toLowerCase()),
   );
 }
 

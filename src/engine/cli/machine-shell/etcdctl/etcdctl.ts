@@ -1,4 +1,5 @@
 /** etcdctl 3.6: asks the members of etcd, the one on the same machine first. Models etcd etcdctl/ctlv3. */
+import { editDistance } from '../../../../base/edit-distance.ts';
 import { type Flags, type FlagSpec, flagValue, parseFlags } from '../../../../base/getopt.ts';
 import { durationError, parseDurationUs } from '../../../../base/go/duration.ts';
 import { type Subroutine, fail, print, type Program, type ProgramContext } from '../program.ts';
@@ -150,26 +151,10 @@ function* help(): Subroutine<number> {
   return 0;
 }
 
-/** Letters to be changed to make one word of another. */
-function distance(a: string, b: string): number {
-  let row = Array.from({ length: b.length + 1 }, (_, i) => i);
-  for (const [i, letter] of Array.from(a).entries()) {
-    const next = [i + 1];
-    for (let j = 1; j <= b.length; j += 1)
-      next[j] = Math.min(
-        (row[j] as number) + 1,
-        (next[j - 1] as number) + 1,
-        (row[j - 1] as number) + (letter === b[j - 1] ? 0 : 1),
-      );
-    row = next;
-  }
-  return row[b.length] as number;
-}
-
 function* unknownCommand(name: string): Subroutine<number> {
   const like = [...Object.keys(COMMANDS), ...NOT_YET]
     .sort()
-    .filter((known) => distance(name, known) <= 2 || known.startsWith(name));
+    .filter((known) => editDistance(name, known) <= 2 || known.startsWith(name));
   const hint = like.length === 0 ? '' : `\nDid you mean this?\n${like.map((one) => `\t${one}\n`).join('')}\n`;
   return yield* fail(
     `Error: unknown command ${JSON.stringify(name)} for "etcdctl"\n${hint}Run 'etcdctl --help' for usage.`,
