@@ -109,11 +109,13 @@ export function isSystemObject(object: KubeObject): boolean {
   return hasSystemLabels(metadata);
 }
 
-function hasSystemLabels({ namespace = '', labels = {} }: ObjectMeta): boolean {
+function hasSystemLabels({ namespace = '', labels = {}, generateName }: ObjectMeta): boolean {
   if (namespace === 'kube-system' && labels['tier'] === 'control-plane') return true;
+  // This Job's Pod has no app label.
+  if (namespace === 'logging' && generateName === 'index-templates-') return true;
   const addOns = ADD_ON_WORKLOADS.get(namespace) ?? [];
   // Not `app`: that is the label of `kubectl create deployment`, and no add-on uses it.
-  return ['app.kubernetes.io/name', 'app.kubernetes.io/managed-by', 'k8s-app', 'job-name'].some((label) =>
+  return ['app.kubernetes.io/name', 'app.kubernetes.io/managed-by', 'k8s-app'].some((label) =>
     addOns.includes(labels[label] ?? ''),
   );
 }
