@@ -1,11 +1,19 @@
 /** Entry point of the installed `kube-orrery` command. The engine loads only for subcommands that need it. */
-import { ROOT_COMMAND, SERVE_COMMAND, SIM_COMMAND } from '../../src/host/node/cli-commands.ts';
+import {
+  DIAGNOSE_COMMAND,
+  ROOT_COMMAND,
+  SERVE_COMMAND,
+  SIM_COMMAND,
+} from '../../src/host/node/cli-commands.ts';
 
 const args = process.argv.slice(2);
 
 if (args[0] === 'sim') {
   const { simulate } = await import('../../src/host/node/simulate.ts');
   simulate(args.slice(1), SIM_COMMAND.name);
+} else if (args[0] === 'diagnose') {
+  const { diagnoseScenario } = await import('../../src/host/node/diagnose-scenario.ts');
+  diagnoseScenario(args.slice(1), DIAGNOSE_COMMAND.name);
 } else if (args[0] === 'serve') {
   const { serveCluster } = await import('../../src/host/node/serve.ts');
   await serveCluster(args.slice(1), SERVE_COMMAND.name);

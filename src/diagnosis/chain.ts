@@ -43,4 +43,6 @@ export interface Chain {
   readonly links: readonly Link[];
   readonly rootCause: RootCause;
   readonly fix?: Fix;
+  /** Every subject that this root cause breaks, including those of other chains that lead to it. */
+  readonly affected: readonly string[];
 }

@@ -2,7 +2,7 @@
 import type { Definition } from '../../kube/schema/custom-resources/definition.ts';
 import { nextStatus } from '../../kube/schema/custom-resources/names-controller.ts';
 import { formatSeconds } from '../../kube/notation/time.ts';
-import { EPOCH_SECONDS } from '../sim/epoch.ts';
+import { EPOCH_SECONDS } from '../../protocol/epoch.ts';
 
 /** As old as the cluster is when a world begins. */
 const INSTALLED = formatSeconds(EPOCH_SECONDS - 3600);

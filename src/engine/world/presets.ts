@@ -3,7 +3,7 @@ import { readPreset } from '../../protocol/presets.ts';
 import { milliValueOf, quantityError } from '../../kube/notation/quantity.ts';
 import type { Taint } from '../../kube/types/node.ts';
 import { settingsOf } from './preset-settings.ts';
-import { EPOCH_SECONDS } from '../sim/epoch.ts';
+import { EPOCH_SECONDS } from '../../protocol/epoch.ts';
 import {
   type NodeBackend,
   federationTopology,

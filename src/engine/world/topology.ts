@@ -2,7 +2,7 @@ import { EVICTION_MEMORY_IN_BYTES, type NodeAmounts } from '../../kube/pods/node
 import type { AddOnName } from '../../protocol/presets.ts';
 import type { Taint } from '../../kube/types/node.ts';
 import { nameIn } from '../../protocol/cluster-id.ts';
-import { EPOCH_SECONDS } from '../sim/epoch.ts';
+import { EPOCH_SECONDS } from '../../protocol/epoch.ts';
 import type { PartId } from '../../protocol/ids.ts';
 
 /** Which machines a world has and what runs on them. */

@@ -36,6 +36,12 @@ const SEED_FLAG = {
   description: 'Seed for all random choices in the simulation.',
 } as const satisfies Flag;
 
+const UNTIL_FLAG = {
+  name: 'until',
+  value: 'DURATION',
+  description: 'Stop at this simulated time, such as 30s, instead of at the end of the scenario.',
+} as const satisfies Flag;
+
 export const SIM_COMMAND = {
   name: 'kube-orrery sim',
   operands: '<scenario.yaml>',
@@ -43,13 +49,18 @@ export const SIM_COMMAND = {
     'Run a scenario file without a browser. Prints one line per event, then the hash of the whole trace.',
   flags: [
     SEED_FLAG,
-    {
-      name: 'until',
-      value: 'DURATION',
-      description: 'Stop at this simulated time, such as 30s, instead of at the end of the scenario.',
-    },
+    UNTIL_FLAG,
     { name: 'format', value: 'text|jsonl', default: 'text', description: 'Output format for events.' },
   ],
+} as const satisfies CommandSpec;
+
+export const DIAGNOSE_COMMAND = {
+  name: 'kube-orrery diagnose',
+  operands: '<scenario.yaml>',
+  description:
+    'Run a scenario file and explain what is wrong at its end. Prints one chain from symptom to root cause ' +
+    'for each problem.',
+  flags: [SEED_FLAG, UNTIL_FLAG],
 } as const satisfies CommandSpec;
 
 export const SERVE_COMMAND = {
@@ -106,5 +117,5 @@ export const ROOT_COMMAND = {
     { name: 'lessons', value: 'FOLDER', description: 'Also serve the .lesson files in this folder.' },
     { name: 'version', short: 'v', description: 'Print the version.' },
   ],
-  subcommands: [SIM_COMMAND, SERVE_COMMAND],
+  subcommands: [SIM_COMMAND, DIAGNOSE_COMMAND, SERVE_COMMAND],
 } as const satisfies CommandSpec;

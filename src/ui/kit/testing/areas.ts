@@ -1,3 +1,4 @@
+import { DIAGNOSIS_TEXTS } from '../../../diagnosis/texts.ts';
 import { chinese } from '../catalog-zh-cn.ts';
 import { english, type Translations } from '../catalog.ts';
 
@@ -12,6 +13,7 @@ const areaOf = (path: string): string =>
 
 /** Every translation file in both languages. */
 export const areas: Readonly<Record<string, Translations>> = Object.fromEntries([
+  ['diagnosis-rules', DIAGNOSIS_TEXTS],
   ...Object.entries(files)
     .filter(([path]) => path.includes('/i18n/en/'))
     .map(

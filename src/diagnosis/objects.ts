@@ -1,0 +1,138 @@
+/** Helpers for rules: names, commands, Events and owners of API objects. */
+import type { Condition, KubeObject } from '../kube/json/value.ts';
+import { kindOf, qualifiedResource } from '../kube/kinds/kinds.ts';
+import { parseTimeUs } from '../kube/notation/time.ts';
+import { type KeyedObject, resourceOfKey } from '../kube/relations/object-index.ts';
+import type { Event } from '../kube/types/event.ts';
+import type { Action } from '../protocol/action.ts';
+import type { Evidence } from './chain.ts';
+import { perSnapshot, type Snapshot } from './snapshot.ts';
+
+/** Enough to name an object, which need not exist. */
+export interface Named {
+  readonly kind: string;
+  readonly metadata: { readonly name?: string | undefined; readonly namespace?: string | undefined };
+}
+
+/** ``Deployment `shop` ``, or ``Deployment `dev/shop` `` outside the default namespace. */
+export function titleOf({ kind, metadata: { name, namespace = 'default' } }: Named): string {
+  return `${kind} \`${namespace === 'default' ? '' : `${namespace}/`}${name}\``;
+}
+
+/** `` `a`, `b`, `c` ``, cut off after a few. */
+export function codeList(values: readonly string[], max = 5): string {
+  const shown = values.slice(0, max).map((value) => `\`${value}\``);
+  return [...shown, ...(values.length > max ? ['…'] : [])].join(', ');
+}
+
+/** ` -n dev`; empty for the default namespace and for cluster-scoped objects. */
+export function namespaceFlag(namespace: string | undefined): string {
+  return namespace === undefined || namespace === 'default' ? '' : ` -n ${namespace}`;
+}
+
+const SHORT_NAMES: Readonly<Record<string, string>> = {
+  PersistentVolumeClaim: 'pvc',
+  PersistentVolume: 'pv',
+  HorizontalPodAutoscaler: 'hpa',
+  PodDisruptionBudget: 'pdb',
+};
+
+/** `kubectl describe pod web -n dev`. */
+export function kubectl(verb: string, { kind, metadata }: Named, flags = ''): string {
+  const target = `${SHORT_NAMES[kind] ?? kind.toLowerCase()} ${metadata.name}`;
+  return `kubectl ${verb} ${target}${namespaceFlag(metadata.namespace)}${flags && ` ${flags}`}`;
+}
+
+/** The action that runs a command of a fix in the first terminal. */
+export function run(line: string, files?: Readonly<Record<string, string>>): Action {
+  return { kind: 'kubectl', session: 't1', line, ...(files && { files }) };
+}
+
+export type PatchOperation =
+  | { readonly op: 'add' | 'replace'; readonly path: string; readonly value: unknown }
+  | { readonly op: 'remove'; readonly path: string };
+
+/** `kubectl patch` with a JSON patch. */
+export function jsonPatch(object: Named, operations: readonly PatchOperation[]): Action {
+  const patch = JSON.stringify(operations).replaceAll("'", "'\\''");
+  return run(kubectl('patch', object, `--type=json -p '${patch}'`));
+}
+
+/** Seconds since a timestamp of an object; 0 if it has none. */
+export function secondsSince(time: string | null | undefined, { unixUs }: Snapshot): number {
+  return (unixUs - ((time ? parseTimeUs(time) : undefined) ?? unixUs)) / 1_000_000;
+}
+
+export const lastSeenOf = (event: Event): string | null | undefined =>
+  event.series?.lastObservedTime ?? event.lastTimestamp ?? event.eventTime;
+
+const eventsByUid = perSnapshot(({ objects }) => {
+  const events = objects.list<Event>('events').map(({ object }) => object);
+  events.sort((a, b) => Number(a.metadata.resourceVersion) - Number(b.metadata.resourceVersion));
+  const byUid = new Map<string | undefined, Event[]>();
+  for (const event of events)
+    byUid.set(event.involvedObject.uid, [...(byUid.get(event.involvedObject.uid) ?? []), event]);
+  return byUid;
+});
+
+/** The Events of an object, oldest first. */
+export function eventsOf({ metadata }: KubeObject, snapshot: Snapshot): readonly Event[] {
+  return eventsByUid(snapshot).get(metadata.uid) ?? [];
+}
+
+/** The newest Event of an object with one of these reasons. */
+export function lastEvent(object: KubeObject, snapshot: Snapshot, ...reasons: string[]): Event | undefined {
+  return eventsOf(object, snapshot).findLast(({ reason = '' }) => reasons.includes(reason));
+}
+
+/** An Event, condition or container state as evidence; nothing if it has no message. */
+export function quote(source: Pick<Condition, 'reason' | 'message'> | undefined): readonly Evidence[] {
+  return source?.message ? [{ label: source.reason ?? 'Message', quote: source.message }] : [];
+}
+
+const objectsByUid = perSnapshot(
+  ({ objects }) =>
+    new Map(
+      objects.all
+        .filter(({ key }) => resourceOfKey(key) !== 'events')
+        .map((entry) => [entry.object.metadata.uid, entry]),
+    ),
+);
+
+const controllerUidOf = ({ metadata }: KubeObject) =>
+  metadata.ownerReferences?.find(({ controller }) => controller)?.uid;
+
+export function controllerOf(object: KubeObject, snapshot: Snapshot): KeyedObject | undefined {
+  const uid = controllerUidOf(object);
+  return uid === undefined ? undefined : objectsByUid(snapshot).get(uid);
+}
+
+const objectsByController = perSnapshot(({ objects }) => {
+  const children = new Map<string | undefined, KeyedObject[]>();
+  for (const entry of objects.all) {
+    const uid = controllerUidOf(entry.object);
+    if (uid === undefined) continue;
+    if (!children.has(uid)) children.set(uid, []);
+    children.get(uid)?.push(entry);
+  }
+  return children;
+});
+
+/** The objects of one kind that an object controls. */
+export function controlledBy<T>(
+  owner: KubeObject,
+  kind: string,
+  snapshot: Snapshot,
+): readonly KeyedObject<T>[] {
+  const children = objectsByController(snapshot).get(owner.metadata.uid) ?? [];
+  return children.filter(
+    ({ object }) => object.kind === kind,
+  ) as readonly KeyedObject<unknown>[] as KeyedObject<T>[];
+}
+
+/** The key that an object of a built-in kind has, or would have. */
+export function keyFor(apiVersion: string, { kind, metadata: { name, namespace } }: Named): string {
+  const resource = kindOf(apiVersion, kind);
+  const scope = resource?.namespaced === false || namespace === undefined ? '' : `${namespace}/`;
+  return `${resource ? qualifiedResource(resource) : kind.toLowerCase()}/${scope}${name}`;
+}

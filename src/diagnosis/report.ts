@@ -1,0 +1,39 @@
+import type { Chain, Evidence, Link } from './chain.ts';
+import { inEnglish } from './texts.ts';
+
+/** Messages can contain line breaks, and only a chain's last line may start at column 0 with "Root cause:". */
+const oneLine = (text: string): string => text.replace(/\s*[\r\n]\s*/g, ' ').trim();
+
+const evidenceLine = (evidence: Evidence): string =>
+  'quote' in evidence ? `${evidence.label}: ${evidence.quote}` : inEnglish(evidence.text);
+
+function linkLines({ claim, alike = [], evidence, command }: Link, i: number): readonly string[] {
+  const others = alike.length === 0 ? '' : ` (and ${alike.length} more like it)`;
+  const details = [...evidence.map(evidenceLine), `$ ${command}`];
+  return [
+    `  ${i + 1}. ${oneLine(inEnglish(claim))}${others}`,
+    ...details.map((line) => `     ${oneLine(line)}`),
+  ];
+}
+
+function fixLines({ fix }: Chain): readonly string[] {
+  if (fix === undefined) return [];
+  const commands = fix.actions.flatMap((action) => (action.kind === 'kubectl' ? [`$ ${action.line}`] : []));
+  const details = [...(fix.note ? [inEnglish(fix.note)] : []), ...commands];
+  return [
+    `  Suggested fix: ${oneLine(inEnglish(fix.title))}`,
+    ...details.map((line) => `     ${oneLine(line)}`),
+  ];
+}
+
+/** The chains as plain English text, for the command line. */
+export function formatChains(chains: readonly Chain[]): string {
+  if (chains.length === 0) return 'No problems found.\n';
+  const blocks = chains.map((chain, i) => [
+    `Problem ${i + 1} of ${chains.length}`,
+    ...chain.links.flatMap(linkLines),
+    ...fixLines(chain),
+    `Root cause: ${oneLine(inEnglish(chain.rootCause.text))}`,
+  ]);
+  return `${blocks.map((lines) => lines.join('\n')).join('\n\n')}\n`;
+}

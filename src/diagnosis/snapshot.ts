@@ -1,0 +1,122 @@
+import type { KubeObject } from '../kube/json/value.ts';
+import { type KeyedObject, ObjectIndex } from '../kube/relations/object-index.ts';
+import type { ListeningPorts } from '../kube/relations/relation.ts';
+import type { Pod } from '../kube/types/pod.ts';
+import type { ActiveFault } from '../protocol/fault.ts';
+import type { PartId } from '../protocol/ids.ts';
+import type { LogEvent } from '../protocol/trace.ts';
+import type { ViewState } from '../protocol/view-state.ts';
+
+/** A cluster at one instant. Objects and the time are enough; a dump of a real cluster has nothing else. */
+export interface Snapshot {
+  /** Includes the Events. */
+  readonly objects: ObjectIndex;
+  /** Unix time, comparable with the timestamps in the objects. */
+  readonly unixUs: number;
+  readonly trace?: TraceEvidence;
+}
+
+/** What the simulator knows beyond the API objects. */
+export interface TraceEvidence {
+  /** Simulated time, comparable with the times of faults, log lines and commands. */
+  readonly nowUs: number;
+  readonly faults: readonly ActiveFault[];
+  /** The latest commands of each terminal, oldest first. */
+  readonly commands: readonly TerminalCommand[];
+  readonly listeningPorts: ListeningPorts;
+  /** The lines of all runs of a container. */
+  readonly logsOf: (podKey: string, container: string) => readonly LogEvent[];
+  /** The ids of the components, such as `etcd-2` and `kubelet/node-1`. */
+  readonly parts: () => readonly PartId[];
+  /** A component's state now or a while ago: etcd's role, the answers that `clients` has counted. */
+  readonly viewStateOf: (part: PartId, agoInUs?: number) => ViewState | undefined;
+}
+
+export interface TerminalCommand {
+  /** Its subject in a chain: `commands/<id of the prompt event>`. */
+  readonly key: string;
+  readonly line: string;
+  readonly startedAtUs: number;
+  /** Undefined while it runs. */
+  readonly exit?: { readonly code: number; readonly atUs: number };
+  readonly stdout: readonly string[];
+  readonly stderr: readonly string[];
+  /** No later command was typed in its terminal. */
+  readonly isLatest: boolean;
+}
+
+/** A recorded run. The page's TraceWindow is one; the command line reads the simulator. */
+export interface Recording {
+  objectsAt(us: number): readonly KeyedObject<unknown>[];
+  faultsAt(us: number): readonly ActiveFault[];
+  logSources(): readonly string[];
+  logsOf(source: string, us: number): readonly LogEvent[];
+  parts(): readonly PartId[];
+  viewStateAt(part: PartId, us: number): ViewState | undefined;
+}
+
+const COMMANDS_PER_TERMINAL = 20;
+
+function commandsIn(lines: readonly LogEvent[]): readonly TerminalCommand[] {
+  const starts = lines.flatMap((line, i) => (line.stream === 'prompt' ? [i] : []));
+  return starts.slice(-COMMANDS_PER_TERMINAL).map((start, i, kept) => {
+    const prompt = lines[start] as LogEvent;
+    const output = lines.slice(start + 1, kept[i + 1]);
+    const exit = output.findLast(({ stream }) => stream === 'exit');
+    const textOf = (stream: string) =>
+      output.filter((line) => line.stream === stream).map(({ text }) => text);
+    return {
+      key: `commands/${prompt.id}`,
+      line: prompt.text,
+      startedAtUs: prompt.atUs,
+      ...(exit && { exit: { code: Number(exit.text), atUs: exit.atUs } }),
+      stdout: textOf('stdout'),
+      stderr: textOf('stderr'),
+      isLatest: i === kept.length - 1,
+    };
+  });
+}
+
+function listeningPortsIn(recording: Recording, us: number, objects: ObjectIndex): ListeningPorts {
+  return (podKey) => {
+    const pod = objects.get<Pod>(podKey);
+    if (pod === undefined) return undefined;
+    const { nodeName, containers, initContainers = [] } = pod.spec;
+    const prefix = `process/${nodeName}/${pod.metadata.namespace}/${pod.metadata.name}`;
+    const details = [...initContainers, ...containers].flatMap(
+      ({ name }) => recording.viewStateAt(`${prefix}/${name}`, us)?.detail ?? [],
+    );
+    if (details.length === 0 || details.some(({ kind }) => kind !== 'process')) return undefined;
+    return details.flatMap((detail) => (detail.kind === 'process' ? detail.ports : []));
+  };
+}
+
+/** `epochSeconds` is the Unix time at which the run started. */
+export function snapshotOf(recording: Recording, us: number, epochSeconds: number): Snapshot {
+  const objects = new ObjectIndex(recording.objectsAt(us) as readonly KeyedObject<KubeObject>[]);
+  const terminals = recording.logSources().filter((source) => !source.includes('/'));
+  return {
+    objects,
+    unixUs: epochSeconds * 1_000_000 + us,
+    trace: {
+      nowUs: us,
+      faults: recording.faultsAt(us),
+      commands: terminals
+        .flatMap((terminal) => commandsIn(recording.logsOf(terminal, us)))
+        .sort((a, b) => a.startedAtUs - b.startedAtUs),
+      listeningPorts: listeningPortsIn(recording, us, objects),
+      logsOf: (podKey, container) => recording.logsOf(`${podKey}/${container}`, us),
+      parts: () => recording.parts(),
+      viewStateOf: (part, agoInUs = 0) => recording.viewStateAt(part, Math.max(0, us - agoInUs)),
+    },
+  };
+}
+
+/** Computes something once per snapshot, such as an index that many subjects need. */
+export function perSnapshot<T>(compute: (snapshot: Snapshot) => T): (snapshot: Snapshot) => T {
+  const known = new WeakMap<Snapshot, T>();
+  return (snapshot) => {
+    if (!known.has(snapshot)) known.set(snapshot, compute(snapshot));
+    return known.get(snapshot) as T;
+  };
+}

@@ -1,0 +1,100 @@
+/** Table-driven tests on a whole cluster: generate a healthy app, break one thing, check the diagnosis. */
+import { expect, test } from 'vitest';
+import { stringify } from 'yaml';
+import { createTimeline, createWorld } from '../../engine/world/world.ts';
+import { recordingOf } from '../../host/node/recording.ts';
+import type { Action } from '../../protocol/action.ts';
+import type { Chain } from '../chain.ts';
+import { diagnose } from '../diagnose.ts';
+import { run } from '../objects.ts';
+import { formatChains } from '../report.ts';
+import { type Snapshot, snapshotOf } from '../snapshot.ts';
+import { inEnglish } from '../texts.ts';
+import { type App, generateApp } from './app.ts';
+
+export interface TestCluster {
+  readonly act: (action: Action) => void;
+  readonly wait: (seconds: number) => void;
+  /** Runs a command and lets one second pass. */
+  readonly type: (line: string) => void;
+  readonly apply: (manifests: readonly object[]) => void;
+  readonly snapshot: () => Snapshot;
+}
+
+export function startCluster(preset: string, seed: number): TestCluster {
+  const world = createWorld(preset, seed);
+  const timeline = createTimeline(world);
+  const wait = (seconds: number) => void timeline.run(timeline.frontierUs + Math.round(seconds * 1_000_000));
+  const act = (action: Action) => timeline.act(timeline.frontierUs, action);
+  const type = (line: string, files?: Record<string, string>) => {
+    act(run(line, files));
+    wait(1);
+  };
+  wait(4);
+  return {
+    act,
+    wait,
+    type,
+    apply: (manifests) =>
+      type('kubectl apply -f app.yaml', { 'app.yaml': manifests.map((one) => stringify(one)).join('---\n') }),
+    snapshot: () => snapshotOf(recordingOf(world, timeline), timeline.frontierUs, world.epochSeconds),
+  };
+}
+
+export interface Breakage {
+  readonly name: string;
+  /** Default: `standard`. */
+  readonly preset?: string;
+  /** Edits the app's manifests before they are applied, or prepares the cluster. */
+  readonly before?: (app: App, cluster: TestCluster) => void;
+  /** Breaks something once the app has had time to start. */
+  readonly after?: (app: App, cluster: TestCluster) => void;
+  /** Simulated time between the breakage and the diagnosis. Default: 30. */
+  readonly waitInSeconds?: number;
+  /** What the sentence of the only root cause must contain: the object, and the field or value. */
+  readonly names: (app: App) => readonly string[];
+  /** If set, the chain must offer a fix, and no problem may remain this many seconds after it. */
+  readonly healsInSeconds?: number;
+}
+
+const STARTUP_IN_SECONDS = 20;
+
+/** Set DIAGNOSIS_SEED to try other apps, and DIAGNOSIS_PRINT to read the chains. */
+export const FIRST_SEED = Number(process.env['DIAGNOSIS_SEED'] ?? 1);
+
+function check(breakage: Breakage, seed: number): void {
+  const app = generateApp(seed);
+  const cluster = startCluster(breakage.preset ?? 'standard', seed);
+  breakage.before?.(app, cluster);
+  cluster.apply(app.manifests);
+  if (breakage.after !== undefined) {
+    cluster.wait(STARTUP_IN_SECONDS);
+    breakage.after(app, cluster);
+  }
+  cluster.wait(breakage.waitInSeconds ?? 30);
+  const chains = diagnose(cluster.snapshot());
+  const report = formatChains(chains);
+  if (process.env['DIAGNOSIS_PRINT']) process.stdout.write(`# ${breakage.name}\n${report}\n`);
+  expect(chains.length, report).toBe(1);
+  const { rootCause, fix } = chains[0] as Chain;
+  for (const name of breakage.names(app)) expect(inEnglish(rootCause.text), report).toContain(name);
+  expect(report, 'a text or placeholder is missing').not.toMatch(
+    /diagnosis\.[a-z]|[^%$]\{[a-zA-Z]+\}|undefined/,
+  );
+  if (breakage.healsInSeconds === undefined) return;
+  expect(fix, report).toBeDefined();
+  for (const action of fix?.actions ?? []) {
+    cluster.act(action);
+    cluster.wait(1);
+  }
+  cluster.wait(breakage.healsInSeconds);
+  expect(formatChains(diagnose(cluster.snapshot()))).toBe(formatChains([]));
+}
+
+/** Declares one test for each breakage, each with its own generated app. */
+export function testBreakages(breakages: readonly Breakage[]): void {
+  test.each(breakages.map((breakage, i) => [breakage.name, FIRST_SEED + i, breakage] as const))(
+    '%s (seed %i)',
+    (_name, seed, breakage) => check(breakage, seed),
+  );
+}

@@ -1,0 +1,35 @@
+import { diagnose } from '../../diagnosis/diagnose.ts';
+import { formatChains } from '../../diagnosis/report.ts';
+import { snapshotOf } from '../../diagnosis/snapshot.ts';
+import type { Timeline, World } from '../../engine/world/world.ts';
+import { clusterOf } from '../../protocol/cluster-id.ts';
+import { DIAGNOSE_COMMAND } from './cli-commands.ts';
+import { exitWithUsage, parseCommandLine } from './command-line.ts';
+import { recordingOf } from './recording.ts';
+import { runScenarioFile } from './run-scenario.ts';
+
+/** The diagnosis at the end of a run. A world of several clusters gets one section for each. */
+export function reportOn(world: World, timeline: Timeline): string {
+  const clusters = new Set(world.objects.map(([key]) => clusterOf(key)));
+  const sections = [...clusters].map((cluster) => {
+    const snapshot = snapshotOf(
+      recordingOf(world, timeline, cluster),
+      timeline.frontierUs,
+      world.epochSeconds,
+    );
+    return `${cluster === '' ? '' : `Cluster ${cluster}\n`}${formatChains(diagnose(snapshot))}`;
+  });
+  return sections.join('\n');
+}
+
+/** Runs the `diagnose` command. `name` is how the user invoked it, for help and error messages. */
+export function diagnoseScenario(args: readonly string[], name: string): void {
+  const command = { ...DIAGNOSE_COMMAND, name };
+  try {
+    const { values, positionals } = parseCommandLine(command, args);
+    const { world, timeline } = runScenarioFile(positionals[0], values);
+    process.stdout.write(reportOn(world, timeline));
+  } catch (error) {
+    exitWithUsage(command, error);
+  }
+}

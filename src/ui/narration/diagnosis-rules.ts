@@ -1,0 +1,8 @@
+/** The lazy chunk with the diagnosis rules and their texts. */
+import { DIAGNOSIS_TEXTS } from '../../diagnosis/texts.ts';
+import { registerTranslations } from '../kit/catalog.ts';
+
+export { diagnose, diagnoseSubject } from '../../diagnosis/diagnose.ts';
+export { snapshotOf } from '../../diagnosis/snapshot.ts';
+
+registerTranslations(DIAGNOSIS_TEXTS);
