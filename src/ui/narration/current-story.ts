@@ -11,12 +11,15 @@ export interface StorySettings {
   readonly locale: Locale;
   /** Key of the Pod whose scheduling decision is shown step by step, or null. */
   readonly inside: string | null;
+  /** A replay's steps take precedence over the narrator's and a lesson's. */
+  readonly replay: { readonly story: StorySource } | null;
 }
 
 export class CurrentStory {
   readonly #trace: TraceWindow;
   #source: StorySource | null = null;
   #cacheKey = '';
+  #cachedSource: StorySource | null = null;
   #steps: readonly StoryStep[] = [];
 
   constructor(trace: TraceWindow) {
@@ -33,13 +36,23 @@ export class CurrentStory {
     this.#cacheKey = '';
   }
 
+  /** The source that is shown, which is the replay's during a replay. */
+  activeSource({ replay }: StorySettings): StorySource | null {
+    return replay?.story ?? this.#source;
+  }
+
   /** Returns the same array until the trace, the source or the settings change. */
-  steps({ depth, inside }: StorySettings): readonly StoryStep[] {
+  steps(settings: StorySettings): readonly StoryStep[] {
+    const { depth, inside, replay } = settings;
+    const source = this.activeSource(settings);
     const trace = this.#trace;
     const key = `${trace.version} ${depth} ${inside ?? ''}`;
-    if (this.#cacheKey !== key) {
-      const steps = this.#source?.storySteps(trace) ?? storyOf(trace, depth);
-      this.#steps = withDecision(steps, inside === null ? [] : decisionStorySteps(trace, inside));
+    if (this.#cacheKey !== key || this.#cachedSource !== source) {
+      const steps = source?.storySteps(trace) ?? storyOf(trace, depth);
+      // A replay's steps already include its decision.
+      const decision = inside === null || replay !== null ? [] : decisionStorySteps(trace, inside);
+      this.#steps = withDecision(steps, decision);
+      this.#cachedSource = source;
       this.#cacheKey = key;
     }
     return this.#steps;

@@ -28,6 +28,8 @@ export interface StoryStep {
   readonly ending?: Ending;
   /** The Pod, Deployment … that the run is about, as an object key; empty if none. */
   readonly subject: string;
+  /** The action or fault that led to this step. Only the automatic narrator sets it. */
+  readonly root?: EventId;
 }
 
 /** Whoever tells what is seen: the free story, a scheduling decision from inside, a lesson. Beats are sorted by time and pure functions of the trace. */
@@ -40,6 +42,8 @@ export interface StorySource {
   readonly onward?: () => boolean;
   /** Whether the next beat needs nothing but time: then it is looked for, were it minutes away. */
   readonly awaits?: () => boolean;
+  /** How long a caption stays, if not for its full reading time. */
+  readonly secondsOf?: (storyStep: StoryStep) => number;
 }
 
 const atOf = (storyStep: StoryStep) => storyStep.atUs;

@@ -1,14 +1,21 @@
-/** Where frames come from; tests give their own. */
+/** The source of animation frames. Tests supply their own. */
 export interface FrameSource {
   readonly nowInMs: () => number;
-  /** Calls back once before the next painting; returns the way to take it back. */
-  readonly request: (tick: (nowInMs: number) => void) => () => void;
+  /** Calls `tick` once, before the first paint after the delay. Returns a function that cancels it. */
+  readonly request: (tick: (nowInMs: number) => void, delayInMs?: number) => () => void;
 }
 
 export const browserFrames: FrameSource = {
   nowInMs: () => performance.now(),
-  request: (tick) => {
-    const id = requestAnimationFrame(tick);
-    return () => cancelAnimationFrame(id);
+  request: (tick, delayInMs = 0) => {
+    let frame = 0;
+    const request = () => {
+      frame = requestAnimationFrame(tick);
+    };
+    const timer = delayInMs > 0 ? setTimeout(request, delayInMs) : void request();
+    return () => {
+      clearTimeout(timer);
+      cancelAnimationFrame(frame);
+    };
   },
 };

@@ -1,7 +1,9 @@
 import { type StoryStep, storyStepAt } from '../narration/story-step.ts';
 import { bookmarksOf } from './bookmarks.ts';
 import type { FrameSource } from './frames.ts';
+import { LiveClock } from './live-clock.ts';
 import type { PaceMap } from './pace.ts';
+import { type Pace, type PaceMode, paceOf, type PaceSettings } from './pace-settings.ts';
 import { advanceAtReadingPace } from './reading-pace.ts';
 import { countUpTo } from '../trace/sorted-index.ts';
 import { ShownTraces } from './shown-traces.ts';
@@ -11,8 +13,6 @@ import type { TraceWindow } from '../trace/trace-window.ts';
 // The playhead is the page's own place in virtual time. The engine computes ahead of it; everything on the screen is drawn for the
 // playhead's instant. It has two paces: by `PaceMap` (a hop lasts as long as a person needs), or virtual seconds × speed. When nothing is
 // left to tell, it becomes ambient: it drifts through the heartbeats that go on all the time, so that the picture is alive, until there is news.
-
-export type PaceMode = 'human' | 'ratio';
 
 export interface PlayheadOptions {
   readonly trace: TraceWindow;
@@ -44,6 +44,7 @@ export interface PlayheadOptions {
 const HOPS_AHEAD = 60;
 const CHUNK_MIN_IN_US = 250_000;
 const CHUNK_MAX_IN_US = 20_000_000;
+const LIVE_CHUNK_IN_US = 2_000_000;
 const EVENTS_MAX = 4_000;
 /** So much quiet ahead means that nothing is left to tell; with a fault on, its consequences may take minutes. */
 const IDLE_AFTER_IN_US = 15_000_000;
@@ -69,10 +70,17 @@ export class Playhead {
   speed = 1;
   /** Human seconds that were played, for "your clock". */
   playedSeconds = 0;
+  /** The Step pace: actions do not start playback. */
+  isStepping = false;
+  /** A replay may run past `playedToUs`, but does not move it. */
+  isReplaying = false;
 
   readonly #options: PlayheadOptions;
   readonly #shown: ShownTraces;
+  readonly #live = new LiveClock();
   #running = false;
+  /** Actions that have their time but are still being saved. */
+  #holds = 0;
   /** Between an action and its answer the known future is void: nothing may be played from it. */
   #frozen = false;
   #askedAtUs = 0;
@@ -98,8 +106,19 @@ export class Playhead {
     return () => this.#listeners.delete(listen);
   }
 
+  get pace(): Pace {
+    return paceOf(this);
+  }
+
+  /** Whether an action at the playhead would start a new branch. */
+  get isInPast(): boolean {
+    return Math.floor(this.us) < Math.floor(this.playedToUs);
+  }
+
+  /** Leaves the Step pace. */
   play(): void {
     if (this.playing) return;
+    this.isStepping = false;
     this.playing = true;
     this.#waitingStep = null;
     this.#lastMs = this.#options.frames.nowInMs();
@@ -110,20 +129,24 @@ export class Playhead {
   pause(): void {
     this.playing = false;
     this.#searching = null;
+    this.#live.backlogInUs = 0;
     this.#stopFrame?.();
     this.#stopFrame = null;
     this.us = Math.floor(this.us);
     this.#changed();
   }
 
+  /** The play button and the space bar. In Step, they go one step forward. */
   toggle(): void {
     if (this.playing) this.pause();
+    else if (this.isStepping) this.step(1, 'storyStep');
     else this.play();
   }
 
   /** Goes to an instant that is computed (later ones are cut to the frontier). */
   seek(us: number): void {
     this.#move(Math.max(0, Math.min(Math.floor(us), this.#options.trace.frontierUs)));
+    this.#restartClock();
     this.#wantMore();
     this.#changed();
   }
@@ -161,6 +184,19 @@ export class Playhead {
   /** Something was done, and the trace does not know of it yet. */
   get awaitsAnswer(): boolean {
     return this.#frozen;
+  }
+
+  /** True from an action until the engine has applied it. */
+  get isActing(): boolean {
+    return this.#holds > 0 || this.#frozen;
+  }
+
+  /** Keeps the playhead at an action's time until the action is sent. Returns a function that releases it. */
+  hold(): () => void {
+    this.#holds += 1;
+    return () => {
+      this.#holds -= 1;
+    };
   }
 
   /** The messages that a step was waiting for are there. */
@@ -213,17 +249,8 @@ export class Playhead {
     this.seek(0);
   }
 
-  /** To the latest instant that was shown; if it is there already, one step on. */
-  end(): void {
-    if (Math.floor(this.us) < Math.floor(this.playedToUs)) this.seek(this.playedToUs);
-    else this.step(1, 'storyStep');
-  }
-
-  setPace(change: {
-    readonly mode?: PaceMode;
-    readonly hopInSeconds?: number;
-    readonly speed?: number;
-  }): void {
+  setPace(change: Partial<PaceSettings> & { readonly hopInSeconds?: number }): void {
+    if (change.isStepping !== undefined) this.isStepping = change.isStepping;
     if (change.mode !== undefined) this.mode = change.mode;
     if (change.speed !== undefined) this.speed = change.speed;
     if (change.hopInSeconds !== undefined && change.hopInSeconds !== this.hopInSeconds) {
@@ -281,24 +308,38 @@ export class Playhead {
   /** The engine answered the action: time may go on. */
   answered(): void {
     this.#frozen = false;
+    this.#restartClock();
     this.#wantMore();
+  }
+
+  /** Live counts real time from here, and does not sit out the delay of an idle frame. */
+  #restartClock(): void {
+    if (!this.playing || this.pace !== 'live') return;
+    this.#live.backlogInUs = 0;
+    this.#lastMs = this.#options.frames.nowInMs();
+    this.#stopFrame?.();
+    this.#stopFrame = null;
+    this.#schedule();
   }
 
   #schedule(): void {
     if (this.#stopFrame !== null) return;
+    const isLive = this.pace === 'live';
+    const delayInMs = isLive ? this.#live.frameDelayInMs(this.#options.trace, this.us, this.speed) : 0;
     this.#stopFrame = this.#options.frames.request((nowInMs) => {
       this.#stopFrame = null;
       if (!this.playing) return;
-      const seconds = Math.min(0.1, Math.max(0, (nowInMs - this.#lastMs) / 1000));
+      const seconds = Math.max(0, (nowInMs - this.#lastMs) / 1000);
       this.#lastMs = nowInMs;
-      this.advance(seconds);
+      // Slow motion must not jump over a message after a slow frame; Live must keep up with real time.
+      this.advance(this.pace === 'live' ? seconds : Math.min(0.1, seconds));
       this.#schedule();
-    });
+    }, delayInMs);
   }
 
   /** Plays for so many human seconds. Public for tests and films. */
   advance(seconds: number): void {
-    if (this.#frozen) return;
+    if (this.isActing) return;
     this.#shown.layNew();
     this.#wantMore();
     this.#chooseAmbient();
@@ -313,6 +354,7 @@ export class Playhead {
 
   #targetAfter(seconds: number): number {
     const { frontierUs } = this.#options.trace;
+    if (this.pace === 'live') return this.#live.advance(this.us, seconds * 1_000_000, this.speed, frontierUs);
     if (this.mode === 'ratio') return Math.min(frontierUs, this.us + seconds * this.speed * 1_000_000);
     if (this.ambient)
       return this.#targetBy(this.#shown.ambientPaceAt(this.us), this.us, seconds * this.speed, frontierUs);
@@ -337,6 +379,10 @@ export class Playhead {
   }
 
   #chooseAmbient(): void {
+    if (this.isReplaying) {
+      this.ambient = false;
+      return;
+    }
     const next = this.#shown.nextForeground(this.us);
     const quietInUs = this.#options.trace.frontierUs - this.us;
     const nothing = next === undefined && this.#shown.foregroundEndUs <= this.us;
@@ -358,7 +404,9 @@ export class Playhead {
     const aheadInUs = trace.frontierUs - this.us;
     const hops = foregroundHopsAfter(trace, this.us, HOPS_AHEAD);
     const needInUs =
-      this.mode === 'ratio' ? Math.max(2_000_000, this.speed * 2_000_000) : this.#idleAfterInUs();
+      this.mode === 'ratio'
+        ? Math.max(2_000_000, this.speed * 2_000_000) + this.#live.backlogInUs
+        : this.#idleAfterInUs();
     const enough =
       this.#searching === null
         ? (hops >= HOPS_AHEAD && this.#knowsNextStoryStep()) || aheadInUs >= needInUs + CHUNK_MIN_IN_US
@@ -370,7 +418,9 @@ export class Playhead {
     this.#running = true;
     this.#askedAtUs = trace.frontierUs;
     const missingInUs = this.#searching === null ? needInUs + CHUNK_MIN_IN_US - aheadInUs : this.#chunkInUs;
-    const spanInUs = Math.max(CHUNK_MIN_IN_US, Math.min(this.#chunkInUs, Math.ceil(missingInUs)));
+    // Every run renders the page again, so an idle Live cluster is computed in longer ones.
+    const wantedInUs = this.pace === 'live' ? Math.max(LIVE_CHUNK_IN_US, missingInUs) : missingInUs;
+    const spanInUs = Math.max(CHUNK_MIN_IN_US, Math.min(this.#chunkInUs, Math.ceil(wantedInUs)));
     this.#options.run(trace.frontierUs + spanInUs, EVENTS_MAX);
   }
 
@@ -410,7 +460,7 @@ export class Playhead {
 
   #move(us: number): void {
     this.us = us;
-    if (us > this.playedToUs) this.playedToUs = us;
+    if (us > this.playedToUs && !this.isReplaying) this.playedToUs = us;
   }
 
   #traceChanged(): void {

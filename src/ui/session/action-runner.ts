@@ -6,6 +6,7 @@ import { withFaultTarget } from '../trace/fault-target.ts';
 import { clientsAt } from '../trace/traffic/responses.ts';
 import { showBanner, trafficStoppedBanner } from './banners.ts';
 import type { BranchHistory } from './branch-history.ts';
+import { endReplay } from './end-replay.ts';
 import type { Core } from './session-core.ts';
 import type { Topology } from './topology.ts';
 import { whenReady } from './when-ready.ts';
@@ -31,6 +32,9 @@ export class ActionRunner {
       this.#deps;
     const state = store.getState;
     if (state().engine === 'starting') return whenReady(store).then(() => this.run(action));
+    endReplay(this.#deps);
+    // In Live, only an action while paused in the past starts a branch.
+    if (playhead.pace === 'live' && playhead.playing && playhead.isInPast) playhead.seek(playhead.playedToUs);
     // In the overview, the automatic narration follows the cluster of the latest action.
     if (state().allClusters && story.source === null) topology.focus(clusters.concernedBy(action), true);
     const atUs = Math.floor(playhead.us);
@@ -38,19 +42,37 @@ export class ActionRunner {
     if (!state().hasActed && state().splitTab === 'nodes') store.setState({ splitTab: 'pods' });
     store.setState({ hasActed: true, arrangement: afterEngineStep(state().arrangement) });
     const step = { kind: 'act', atUs, playedToUs, action: withFaultTarget(trace, action, atUs) } as const;
-    return saver.take(step, (saved) => {
+    const release = playhead.hold();
+    const sent = saver.take(step, (saved) => {
       if (saved.kind !== 'act') return history.sendSaved(saved);
       positions.markPlayed(history.engineBranch, playedToUs);
       playhead.acted();
+      if (playhead.isStepping) return void engine.request(saved, () => this.#showFirstStep(atUs));
       engine.send(saved);
-      if (!state().reducedMotion) playhead.play();
+      if (playhead.pace === 'live' || !state().reducedMotion) playhead.play();
     });
+    void sent.then(release, release);
+    return sent;
+  }
+
+  /** In Step, goes to the first caption of the action at `atUs`. Returns false until that is computed. */
+  #showFirstStep(atUs: number): boolean {
+    const { store, trace, playhead, story } = this.#deps;
+    if (playhead.isActing || trace.frontierUs <= atUs) return false;
+    const steps = story
+      .steps(store.getState())
+      .filter(({ root = 0 }) => trace.eventById(root)?.atUs === atUs);
+    const latest = Math.max(...steps.map(({ root = 0 }) => root));
+    const first = steps.find(({ root }) => root === latest);
+    if (first !== undefined && playhead.us === atUs) playhead.seek(first.standUs);
+    return true;
   }
 
   /** Stops the external clients when the engine is full, before the tab runs out of memory. */
   stopTraffic(): void {
     const { store, trace, clusters, playhead } = this.#deps;
-    const { us, playedToUs } = playhead;
+    const { us, playedToUs, isReplaying } = playhead;
+    if (isReplaying) return;
     const clients = clientsAt(trace, us);
     if (this.#isStoppingTraffic || clients === null || clients.perSecond === 0 || us < playedToUs) return;
     this.#isStoppingTraffic = true;

@@ -9,6 +9,7 @@ import {
 } from '../storage/card-arrangement.ts';
 import { withUserBookmark } from '../storage/user-bookmark-list.ts';
 import { branchSwitchedBanner, showBanner } from './banners.ts';
+import { endReplay } from './end-replay.ts';
 import type { UpdateOf } from './engine-port.ts';
 import type { Core } from './session-core.ts';
 import { freshWorldState } from './state.ts';
@@ -35,6 +36,7 @@ export class BranchHistory {
 
   /** Saves a step, then sends it. */
   commit(step: SessionStep): Promise<void> {
+    endReplay(this.#deps);
     return this.#deps.saver.take(step, (saved) => this.sendSaved(saved));
   }
 
@@ -72,6 +74,7 @@ export class BranchHistory {
   async begin(name?: string): Promise<void> {
     const { store, playhead, positions } = this.#deps;
     if (store.getState().engine === 'starting') await whenReady(store);
+    endReplay(this.#deps);
     playhead.pause();
     positions.markLeft(this.engineBranch);
     store.setState({ ...freshWorldState, arrangement: afterEngineStep(store.getState().arrangement) });
@@ -81,6 +84,7 @@ export class BranchHistory {
   async fork(name: string): Promise<void> {
     const { store, playhead, positions } = this.#deps;
     if (store.getState().engine === 'starting') await whenReady(store);
+    endReplay(this.#deps);
     playhead.pause();
     positions.markLeft(this.engineBranch);
     await this.commit({ kind: 'fork', atUs: Math.floor(playhead.us), name });
@@ -88,6 +92,7 @@ export class BranchHistory {
 
   switchBranch(branch: string): void {
     const { playhead, positions } = this.#deps;
+    endReplay(this.#deps);
     playhead.pause();
     void this.commit({ kind: 'switch-branch', branch, untilUs: positions.resumeUs(branch) });
   }

@@ -46,7 +46,15 @@ export function openCaptureView(main: Session, look: Partial<SessionState>): Cap
     journal: memoryJournal(),
     seed: 0,
     preset: '',
-    settings: { ...main.state, selection: null, highlight: [], podFilter: null, overlay: null, ...look },
+    settings: {
+      ...main.state,
+      selection: null,
+      highlight: [],
+      podFilter: null,
+      overlay: null,
+      replay: null,
+      ...look,
+    },
     trace: main.trace,
     playhead,
   });

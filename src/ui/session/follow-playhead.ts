@@ -19,13 +19,16 @@ export function followPlayhead(deps: Deps): () => void {
     topology.followPlayhead();
     if (!world.isBooting) detailLoader?.follow();
     const nowMs = options.frames.nowInMs();
-    if (playhead.playing && store.getState().playing && nowMs - publishedAtMs < PUBLISH_EVERY_MS) return;
+    const { playing, paceMode, speed } = store.getState();
+    const isSteady = playing && playhead.playing && paceMode === playhead.mode && speed === playhead.speed;
+    if (isSteady && nowMs - publishedAtMs < PUBLISH_EVERY_MS) return;
     publishedAtMs = nowMs;
     store.setState({
       playheadUs: Math.floor(playhead.us),
       playing: playhead.playing,
       ambient: playhead.ambient,
       searching: playhead.isSearching,
+      pace: playhead.pace,
       paceMode: playhead.mode,
       hopInSeconds: playhead.hopInSeconds,
       speed: playhead.speed,

@@ -63,10 +63,10 @@ export class SessionRestorer {
 
   /** The user has already acted: the page stays as it is, and gains the saved session's branches. */
   #swapKeepingView(joined: JoinedSessions): void {
-    const { store, engine, trace, playhead, positions, world } = this.#deps;
+    const { store, engine, trace, positions, world, switcher } = this.#deps;
     const { rename, saved, earlier } = joined;
     positions.load(saved.place);
-    playhead.setPace(saved.place.pace ?? {});
+    switcher.restorePace(saved.place.pace);
     store.setState({ arrangement: saved.place.arrangement ?? DEFAULT_ARRANGEMENT });
     this.#offerEarlierBranch(joined);
     const untilUs = Math.min(engine.requestedUs, trace.frontierUs + AHEAD_MAX_IN_US);

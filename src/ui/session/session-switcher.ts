@@ -7,6 +7,7 @@ import { localProvenance } from '../storage/link/run-fingerprint.ts';
 import type { SharedMoment } from '../storage/shared-moment.ts';
 import { sessionNameOf } from '../storage/storage-merge.ts';
 import { dismissBanner, restoreSessionBanner, showBanner } from './banners.ts';
+import { endReplay } from './end-replay.ts';
 import type { Core } from './session-core.ts';
 import { freshWorldState } from './state.ts';
 import { whenReady } from './when-ready.ts';
@@ -39,10 +40,12 @@ export class SessionSwitcher {
   /** Everything that is saved besides the steps. */
   position(): SessionPosition {
     const { store, trace, clusters, playhead, positions, world } = this.#deps;
-    const { branch, bookmarks, arrangement } = store.getState();
-    const { mode, hopInSeconds, speed } = playhead;
+    const { branch, bookmarks, arrangement, replay } = store.getState();
+    // A reload during a replay resumes at now.
+    const { mode, speed } = replay?.returnPace ?? playhead;
+    const { hopInSeconds } = playhead;
     const { seed, preset, swap, isBooting } = world;
-    const playheadUs = Math.floor(playhead.us);
+    const playheadUs = replay?.returnUs ?? Math.floor(playhead.us);
     return {
       ...this.#link,
       seed,
@@ -64,16 +67,23 @@ export class SessionSwitcher {
 
   /** Makes a session the current one. It appears with the next boot of the world. */
   load({ steps, place: position }: SavedSession): void {
-    const { store, playhead, positions, world } = this.#deps;
+    const { store, positions, world } = this.#deps;
     const { seed, preset, playheadUs: us, bookmarks, guest, left, pace, made } = position;
     world.seed = seed;
     world.preset = preset;
     this.#link = { ...(guest === undefined ? {} : { guest }), ...(left === undefined ? {} : { left }) };
     positions.load(position);
-    world.resumeAt = { us, made };
+    world.resumeAt = { us, made, isLink: guest !== undefined };
     store.setState({ bookmarks, arrangement: position.arrangement ?? DEFAULT_ARRANGEMENT });
-    if (pace !== undefined) playhead.setPace(pace);
+    this.restorePace(pace);
     if (steps.some((step) => step.kind === 'act')) store.setState({ hasActed: true, splitTab: 'pods' });
+  }
+
+  /** The Playground keeps its own pace, whichever one the session was saved with. */
+  restorePace(pace: SessionPosition['pace']): void {
+    const { store, playhead } = this.#deps;
+    if (pace === undefined) return;
+    playhead.setPace(store.getState().mode === 'playground' ? { hopInSeconds: pace.hopInSeconds } : pace);
   }
 
   /** Drops the state that belongs to the session on screen. */
@@ -158,6 +168,7 @@ export class SessionSwitcher {
     { fallback, returnTo, saveAs }: SwitchOptions = {},
   ): Promise<SavedSession | null> {
     const { store, playhead, saver, world } = this.#deps;
+    endReplay(this.#deps);
     playhead.pause();
     const exchanged = saver.exchange(name, fresh, fallback, saveAs);
     // From now on, actions wait for the next session.

@@ -117,14 +117,15 @@ export class Session {
   }
 
   #createPlayhead({ frames }: SessionOptions): Playhead {
+    const source = () => this.#story.activeSource(this.state);
     return new Playhead({
       trace: this.trace,
       beside: this.beside,
       storySteps: () => this.storySteps,
       besideStorySteps: () => (this.state.compare === null ? [] : storyOf(this.beside, this.state.depth)),
-      secondsOf: (step) => captionSeconds(step, this.state),
-      onward: () => this.#story.source?.onward?.() ?? null,
-      awaits: () => this.#story.source?.awaits?.() ?? false,
+      secondsOf: (step) => source()?.secondsOf?.(step) ?? captionSeconds(step, this.state),
+      onward: () => source()?.onward?.() ?? null,
+      awaits: () => source()?.awaits?.() ?? false,
       ownMarks: () => userBookmarksOnBranch(this.state).map((mark) => mark.atUs),
       stopBetween: (fromUs, toUs) => this.#inspection.selectPauseEvent(fromUs, toUs),
       fetches: (us, direction) => this.#detailLoader?.fetches(us, direction) ?? false,

@@ -6,6 +6,9 @@ import type { BranchInfo, EventDetail, LinkEntry, RosterEntry } from '../../prot
 import { type CardArrangement, DEFAULT_ARRANGEMENT } from '../storage/card-arrangement.ts';
 import type { UserBookmark } from '../storage/user-bookmark.ts';
 import type { PauseCondition } from '../playback/pause-conditions.ts';
+import type { LogEvent } from '../../protocol/trace.ts';
+import type { StorySource } from '../narration/story-step.ts';
+import type { Pace, PaceMode, PaceSettings } from '../playback/pace-settings.ts';
 import type { Locale, TranslatableText } from '../kit/i18n.ts';
 import type { Depth } from '../narration/depth.ts';
 
@@ -42,8 +45,17 @@ export type Mode = 'learn' | 'playground';
 /** What the canvas draws: components and nodes, or the API objects. */
 export type CanvasView = 'cluster' | 'objects';
 
-/** Real time, slow motion, or paused with one step per press. */
-export type Pace = 'live' | 'slow' | 'step';
+/** A command that is being replayed in slow motion (`replay.ts`). */
+export interface Replay {
+  readonly prompt: LogEvent;
+  /** The command's `root.action` note. */
+  readonly root: EventId;
+  /** Now: where the playhead returns to. */
+  readonly returnUs: number;
+  readonly returnPace: PaceSettings;
+  readonly wasPlaying: boolean;
+  readonly story: StorySource;
+}
 
 export type InspectorTab = 'diagnosis' | 'details' | 'yaml' | 'events';
 
@@ -100,11 +112,13 @@ export interface SessionState {
   readonly ambient: boolean;
   readonly searching: boolean;
   readonly frontierUs: number;
-  readonly paceMode: 'human' | 'ratio';
+  readonly paceMode: PaceMode;
   readonly hopInSeconds: number;
   readonly speed: number;
   readonly playedSeconds: number;
+  /** Mirrors the playhead, like the fields above. Change it with `setPace`. */
   readonly pace: Pace;
+  readonly replay: Replay | null;
   readonly mode: Mode;
   readonly view: CanvasView;
   /** Whether the views show the cluster's own Pods and objects, such as those in `kube-system`. */
@@ -200,6 +214,7 @@ export const initialState: SessionState = {
   speed: 1,
   playedSeconds: 0,
   pace: 'slow',
+  replay: null,
   mode: 'learn',
   view: 'cluster',
   showSystem: false,

@@ -5,6 +5,7 @@ import type { RunProvenance } from '../storage/provenance.ts';
 import type { SessionSwap } from '../storage/session-swap.ts';
 import { engineFailedBanner, showBanner, storageWaitingBanner } from './banners.ts';
 import { compareRun } from './compare-run.ts';
+import { endReplay } from './end-replay.ts';
 import type { Core } from './session-core.ts';
 
 type Deps = Core<
@@ -36,7 +37,11 @@ export class WorldLifecycle {
   seed: number;
   preset: string;
   /** Where the playhead goes after the next boot, and the fingerprint expected there. Null for a fresh cluster. */
-  resumeAt: { readonly us: number; readonly made?: RunProvenance | undefined } | null = null;
+  resumeAt: {
+    readonly us: number;
+    readonly made?: RunProvenance | undefined;
+    readonly isLink?: boolean;
+  } | null = null;
   /** Set while the engine replays a saved session in the background. A new start cancels it. */
   swap: SessionSwap | null = null;
   /** True from the start of a world until the playhead is placed in it. */
@@ -113,7 +118,10 @@ export class WorldLifecycle {
     this.#reportSlowStorage();
     playhead.place(us, Math.max(us, isFresh ? 0 : positions.playedToUs(trace.branch)));
     if (resumeAt?.made !== undefined) compareRun(store, clusters.wholeOf(trace), us, resumeAt.made);
-    if (isFresh && !store.getState().reducedMotion) playhead.play();
+    const { mode, reducedMotion } = store.getState();
+    const isLive = mode === 'playground' && playhead.pace === 'live';
+    const plays = isLive ? !playhead.isInPast && resumeAt?.isLink !== true : isFresh && !reducedMotion;
+    if (plays && !playhead.isStepping) playhead.play();
     // Seeking makes the engine compute ahead, which the caption for this very instant depends on.
     else playhead.seek(us);
   }
@@ -139,6 +147,7 @@ export class WorldLifecycle {
   recover(reason: 'hang' | 'broken'): void {
     const { store, playhead, positions, options } = this.#deps;
     this.#failures += 1;
+    endReplay(this.#deps);
     positions.markPlayed(store.getState().branch, Math.floor(playhead.playedToUs));
     // During a boot the playhead has no position yet, so the original target stays.
     if (!this.isBooting) this.resumeAt = { us: Math.floor(playhead.us) };

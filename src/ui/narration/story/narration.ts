@@ -253,6 +253,7 @@ function add(
     chapter: CHAPTERS[run.chapter] ?? 'ask',
     ...(ending === undefined ? {} : { ending }),
     subject: said.subject,
+    root: run.root,
   });
   return true;
 }

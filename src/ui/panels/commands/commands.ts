@@ -2,6 +2,8 @@ import { ANY_TARGET } from '../../session/any-target.ts';
 import type { TextCode } from '../../kit/i18n.ts';
 import type { Session } from '../../session/session.ts';
 import { togglePresenting } from '../../session/presenting.ts';
+import { endReplay } from '../../session/end-replay.ts';
+import { goToLatest } from '../../session/skip.ts';
 import { speedStep } from '../../playback/speed.ts';
 import type { BottomTab } from '../../session/state.ts';
 import { addonPanels } from '../../widgets/addon-registry.ts';
@@ -62,6 +64,7 @@ function goUp(session: Session): void {
   const { faultMenu, overlay, compare, inside, xray, selection, allClusters } = session.state;
   if (overlay !== null) session.set({ overlay: null });
   else if (faultMenu !== null) session.set({ faultMenu: null });
+  else if (session.state.replay !== null) endReplay(session);
   else if (compare !== null) session.compare(null);
   else if (inside !== null) session.set({ inside: null });
   else if (xray !== null) session.set({ xray: null });
@@ -114,7 +117,7 @@ export const pageCommands: readonly PageCommand[] = [
   }),
   command('go-to', 'time', 'transport.goto', 'G', (session) => session.set({ overlay: 'go-to' })),
   command('home', 'time', 'transport.toStart', 'Home', (session) => session.playhead.home()),
-  command('end', 'time', 'transport.toEnd', 'End', (session) => session.playhead.end()),
+  command('end', 'time', 'transport.toEnd', 'End', (session) => void goToLatest(session)),
   command('slower', 'time', 'transport.pace.slower', '[', (session) =>
     session.playhead.setPace({ speed: speedStep(session.playhead.speed, -1) }),
   ),

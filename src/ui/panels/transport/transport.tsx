@@ -4,6 +4,7 @@ import { IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { formatClock } from '../../kit/template.ts';
 import { useTimeAttribute, usePlayhead, useSession, useSessionState } from '../../session/hooks.ts';
+import { goToLatest } from '../../session/skip.ts';
 import { BranchMenu } from './branch-menu.tsx';
 import { PaceMenu } from './pace-menu.tsx';
 import { Timeline } from './timeline.tsx';
@@ -12,7 +13,8 @@ import css from './transport.module.css';
 /** Play, step, both clocks, the timeline, branches and pace: always on the screen. */
 export function Transport() {
   const t = useText();
-  const { playhead } = useSession();
+  const session = useSession();
+  const { playhead } = session;
   const box = useRef<HTMLElement>(null);
   useTimeAttribute(box);
   const playing = useSessionState((state) => state.playing);
@@ -54,7 +56,7 @@ export function Transport() {
           icon={SkipForward}
           label={t('transport.toEnd')}
           keyName="End"
-          onClick={() => playhead.end()}
+          onClick={() => void goToLatest(session)}
         />
       </div>
       <Clock />

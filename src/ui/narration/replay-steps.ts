@@ -1,0 +1,61 @@
+/** The story steps of one command, from Enter until its effects have settled. */
+import type { EventId } from '../../protocol/ids.ts';
+import type { TraceWindow } from '../trace/trace-window.ts';
+import { type DecisionStoryStep, decisionStorySteps, withDecision } from './decision-story-steps.ts';
+import type { Depth } from './depth.ts';
+import type { Ending, StoryStep } from './story-step.ts';
+import { storyOf } from './story.ts';
+
+/** A step belongs to the replay if it follows the previous one within this time. */
+const FOLLOWS_WITHIN_IN_US: Readonly<Record<Ending | 'open', number>> = {
+  // A deleted Pod is gone before its replacement starts.
+  done: 2_000_000,
+  refused: 2_000_000,
+  // A Pod may be unschedulable only until its volume is provisioned.
+  waits: 15_000_000,
+  // Longer than the default grace period.
+  open: 60_000_000,
+};
+
+/** Bounds the replay of a command whose effects never settle. */
+export const REPLAY_MAX_IN_US = 300_000_000;
+
+export interface CommandSteps {
+  readonly steps: readonly StoryStep[];
+  /** False while computing further ahead may add steps. */
+  readonly isComplete: boolean;
+}
+
+/** `root` is the command's `root.action` note. Steps of other commands in the same period are left out. */
+export function commandSteps(trace: TraceWindow, depth: Depth, root: EventId): CommandSteps {
+  const limitUs = (trace.eventById(root)?.atUs ?? 0) + REPLAY_MAX_IN_US;
+  const steps: StoryStep[] = [];
+  let untilUs = limitUs;
+  for (const step of storyOf(trace, depth)) {
+    if (step.root !== root) continue;
+    if (step.atUs > untilUs) break;
+    steps.push(step);
+    untilUs = Math.min(limitUs, step.atUs + FOLLOWS_WITHIN_IN_US[step.ending ?? 'open']);
+  }
+  return { steps, isComplete: trace.frontierUs > untilUs };
+}
+
+export interface ReplaySteps {
+  readonly steps: readonly StoryStep[];
+  /** The steps of the scheduler's decision for the Pod that the story follows. Empty if there is none. */
+  readonly decision: readonly DecisionStoryStep[];
+}
+
+/** Adds the scheduler's last decision within the steps: earlier attempts found no node. */
+export function withSchedulingDecision(trace: TraceWindow, steps: readonly StoryStep[]): ReplaySteps {
+  const pod = steps.find(({ chapter, subject }) => chapter === 'choose' && subject.startsWith('pods/'));
+  const last = steps.at(-1);
+  if (pod === undefined || last === undefined) return { steps, decision: [] };
+  const checks = decisionStorySteps(trace, pod.subject).filter(
+    ({ atUs }) => atUs >= (steps[0]?.atUs ?? 0) && atUs <= last.standUs,
+  );
+  const attempt = checks.at(-1)?.attempt;
+  // The final caption stays, even if it begins together with the last check.
+  const decision = checks.filter((check) => check.attempt === attempt && check.atUs < last.atUs);
+  return { steps: [...withDecision(steps.slice(0, -1), decision), last], decision };
+}

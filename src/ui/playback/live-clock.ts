@@ -1,0 +1,35 @@
+/** Timing in Live: how far a frame advances, and how soon the next frame is needed. */
+import { countUpTo } from '../trace/sorted-index.ts';
+import type { TraceWindow } from '../trace/trace-window.ts';
+
+/** How long a wire glows after it has carried a message. */
+export const GLOW_IN_US = 900_000;
+/** An idle cluster needs frames only for its clock, which shows tenths of a second. */
+const IDLE_FRAME_IN_MS = 100;
+/** A longer gap between two frames means that the tab was hidden. */
+const FRAME_GAP_MAX_IN_US = 1_000_000;
+/** Lets a rollout finish in a hidden tab, without computing hours for a tab that was forgotten. */
+const CATCH_UP_MAX_IN_US = 60_000_000;
+
+export class LiveClock {
+  /** Time that passed in a hidden tab and has not been played yet. */
+  backlogInUs = 0;
+
+  /** Where the playhead is after `elapsedInUs` of real time. It never passes the frontier. */
+  advance(us: number, elapsedInUs: number, speed: number, frontierUs: number): number {
+    const wasHidden = elapsedInUs > FRAME_GAP_MAX_IN_US;
+    if (wasHidden) this.backlogInUs = Math.min(CATCH_UP_MAX_IN_US, this.backlogInUs + elapsedInUs * speed);
+    const dueUs = Math.min(frontierUs, wasHidden ? us : us + elapsedInUs * speed);
+    const caughtUpInUs = Math.min(this.backlogInUs, frontierUs - dueUs);
+    this.backlogInUs -= caughtUpInUs;
+    return dueUs + caughtUpInUs;
+  }
+
+  /** 0 while something moves or glows, or is about to. */
+  frameDelayInMs({ foreground, frontierUs }: TraceWindow, us: number, speed: number): number {
+    const untilUs = us + IDLE_FRAME_IN_MS * 1_000 * speed;
+    if (this.backlogInUs > 0 || frontierUs < untilUs) return 0;
+    const latest = foreground[countUpTo(foreground, untilUs, (event) => event.atUs) - 1];
+    return latest !== undefined && latest.atUs > us - GLOW_IN_US * speed ? 0 : IDLE_FRAME_IN_MS;
+  }
+}

@@ -1,0 +1,16 @@
+/** Chooses Live, Slow motion or Step. The playhead holds the settings; `state.pace` only mirrors them. */
+import { type Pace, settingsFor } from '../playback/pace-settings.ts';
+import { endReplay } from './end-replay.ts';
+import type { Session } from './session.ts';
+
+/** Live goes to now and plays, Slow motion plays from the playhead, and Step pauses. */
+export function setPace(session: Session, pace: Pace): void {
+  const { playhead } = session;
+  if (pace === 'live') endReplay(session);
+  playhead.setPace(settingsFor(pace, playhead));
+  // Playback starts when the cluster has booted.
+  if (session.state.engine !== 'ready' && session.state.engine !== 'busy') return;
+  if (pace === 'live') playhead.seek(playhead.playedToUs);
+  if (pace === 'step' || (pace === 'slow' && session.state.reducedMotion)) playhead.pause();
+  else playhead.play();
+}

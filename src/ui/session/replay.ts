@@ -1,0 +1,127 @@
+/** Replays a command in slow motion and returns to now. It only moves the playhead. */
+import type { EventId } from '../../protocol/ids.ts';
+import type { LogEvent } from '../../protocol/trace.ts';
+import { translatorFor } from '../kit/i18n.ts';
+import {
+  commandSteps,
+  REPLAY_MAX_IN_US,
+  type ReplaySteps,
+  withSchedulingDecision,
+} from '../narration/replay-steps.ts';
+import { readingSeconds, type StorySource, type StoryStep } from '../narration/story-step.ts';
+import { endReplay } from './end-replay.ts';
+import { lookAhead } from './look-ahead.ts';
+import type { Session } from './session.ts';
+import type { Replay } from './state.ts';
+
+/** A decision has dozens of checks, and its table shows them all, so their captions need little time. */
+const CHECK_IN_SECONDS = 0.1;
+
+/** `prompt` is the log event of the typed line. Resolves when the replay has started. */
+export async function replayCommand(session: Session, prompt: LogEvent): Promise<void> {
+  endReplay(session);
+  const { playhead, trace } = session;
+  if (playhead.isActing || session.wholeTrace.eventById(prompt.id)?.atUs !== prompt.atUs) return;
+  focusClusterOf(session, prompt);
+  const root = session.wholeTrace.causesOf(prompt.id).at(-1)?.id ?? 0;
+  const story = new ReplayStory(session, root);
+  const { mode, speed, isStepping, playing, playedToUs } = playhead;
+  const replay: Replay = {
+    prompt,
+    root,
+    returnUs: Math.floor(playedToUs),
+    returnPace: { mode, speed, isStepping },
+    wasPlaying: playing,
+    story,
+  };
+  playhead.pause();
+  playhead.isReplaying = true;
+  session.compare(null);
+  session.set({ replay, inside: null, xray: null });
+  playhead.setPace({ mode: 'human', speed: mode === 'human' ? speed : 1, isStepping: false });
+  playhead.told();
+  playhead.seek(session.storySteps[0]?.atUs ?? prompt.atUs);
+  const isOver = () => session.state.replay !== replay;
+  const isKnown = () => isOver() || commandSteps(trace, session.state.depth, root).isComplete;
+  const isValid = await lookAhead(session, prompt.atUs + REPLAY_MAX_IN_US, isKnown);
+  if (isOver()) return;
+  const [first] = session.storySteps;
+  if (!isValid || first === undefined) {
+    endReplay(session);
+    return session.say({ id: 'replay', tone: 'note', text: { code: 'transport.replay.nothing' } });
+  }
+  playhead.seek(first.atUs);
+  followReplay(session, replay, story);
+  if (!session.state.reducedMotion) playhead.play();
+}
+
+/** With several clusters, the narrator sees only the one in focus. */
+function focusClusterOf(session: Session, { source, text }: LogEvent): void {
+  const { cluster, clusters, allClusters } = session.state;
+  if (clusters.length === 0) return;
+  const target = session.clusters.concernedBy({ kind: 'kubectl', session: source, line: text });
+  if (target !== cluster) session.lookInto(target, { fromAfar: allClusters });
+}
+
+class ReplayStory implements StorySource {
+  readonly #session: Session;
+  readonly #root: EventId;
+  #cacheKey = '';
+  #known: ReplaySteps = { steps: [], decision: [] };
+
+  constructor(session: Session, root: EventId) {
+    this.#session = session;
+    this.#root = root;
+  }
+
+  get current(): ReplaySteps {
+    const { trace, state } = this.#session;
+    const key = `${trace.version} ${state.depth}`;
+    if (key === this.#cacheKey) return this.#known;
+    const { steps, decision } = withSchedulingDecision(
+      trace,
+      commandSteps(trace, state.depth, this.#root).steps,
+    );
+    // A caption lasts until the next step, so the last one is repeated. Reaching the copy ends the replay.
+    const end = steps
+      .slice(-1)
+      .map((last) => ({ ...last, atUs: last.standUs + 1, standUs: last.standUs + 1 }));
+    this.#cacheKey = key;
+    this.#known = { steps: [...steps, ...end], decision };
+    return this.#known;
+  }
+
+  readonly onward = (): boolean => true;
+
+  readonly storySteps = (): readonly StoryStep[] => this.current.steps;
+
+  /** Below Story depth there are three times as many steps, and only their first sentence is waited for. */
+  readonly secondsOf = (step: StoryStep): number => {
+    if ('attempt' in step) return CHECK_IN_SECONDS;
+    const { locale, depth } = this.#session.state;
+    const t = translatorFor(locale);
+    const isReadInFull = depth === 1 || step.ending !== undefined;
+    return readingSeconds(isReadInFull ? `${t.say(step.what)} ${t.say(step.why)}` : t.say(step.what));
+  };
+}
+
+/** Opens and closes the scheduler's decision, and ends the replay when the playhead leaves it. */
+function followReplay(session: Session, replay: Replay, story: ReplayStory): void {
+  const { playhead } = session;
+  let openPod: string | null = null;
+  const stop = playhead.subscribe(() => {
+    if (session.state.replay !== replay) return stop();
+    const { steps, decision } = story.current;
+    const { us } = playhead;
+    if (us < replay.prompt.atUs) return endReplay(session, { staysHere: true });
+    if (us >= (steps.at(-1)?.atUs ?? 0)) return endReplay(session);
+    const lastCheckUs = decision.at(-1)?.atUs ?? 0;
+    const closesAtUs = steps.find(({ atUs }) => atUs > lastCheckUs)?.atUs ?? 0;
+    const [first] = decision;
+    const pod = first !== undefined && us >= first.atUs && us < closesAtUs ? first.subject : null;
+    // Only on a change, so that the user can close the decision and keep watching the map.
+    if (pod === openPod) return;
+    openPod = pod;
+    session.set({ inside: pod });
+  });
+}

@@ -1,0 +1,75 @@
+/** Skips to the result of a command that is still running. */
+import type { LogEvent } from '../../protocol/trace.ts';
+import type { TraceWindow } from '../trace/trace-window.ts';
+import { nothingFoundBanner } from './banners.ts';
+import { endReplay } from './end-replay.ts';
+import { lookAhead } from './look-ahead.ts';
+import type { Session } from './session.ts';
+
+/** A command that prints something but has not exited by then, such as `get -w`, may never exit. */
+const EXIT_WITHIN_IN_US = 60_000_000;
+/** Longer than any timeout in the cluster. The longest is a rollout's progress deadline of ten minutes. */
+export const WAIT_MAX_IN_US = 660_000_000;
+
+/** The prompts of the commands that are running at `us`, in any terminal, oldest first. */
+export function runningCommandsAt(trace: TraceWindow, us: number): readonly LogEvent[] {
+  // Containers are log sources too, and their names are object keys.
+  const terminals = trace.logSources().filter((source) => !source.includes('/'));
+  return terminals
+    .flatMap((source) => {
+      const last = trace
+        .logsOf(source, us)
+        .findLast(({ stream }) => stream === 'prompt' || stream === 'exit');
+      return last?.stream === 'prompt' ? [last] : [];
+    })
+    .sort((a, b) => a.id - b.id);
+}
+
+/** What the command has printed up to the frontier, including its exit code. */
+function outputOf(trace: TraceWindow, prompt: LogEvent): readonly LogEvent[] {
+  const later = trace.logsOf(prompt.source, trace.frontierUs).filter(({ id }) => id > prompt.id);
+  const exit = later.findIndex(({ stream }) => stream === 'exit');
+  return exit < 0 ? later : later.slice(0, exit + 1);
+}
+
+const exitOf = (session: Session, prompt: LogEvent): LogEvent | undefined =>
+  outputOf(session.wholeTrace, prompt).find(({ stream }) => stream === 'exit');
+
+/** Resolves to false if the future has changed in the meantime. */
+function computeExit(session: Session, prompt: LogEvent): Promise<boolean> {
+  const untilUs = session.playhead.us + EXIT_WITHIN_IN_US;
+  return lookAhead(session, untilUs, () => exitOf(session, prompt) !== undefined);
+}
+
+function seekForward({ playhead }: Session, event: LogEvent | undefined): void {
+  if (event !== undefined && event.atUs > playhead.us) playhead.seek(event.atUs);
+}
+
+/** Goes to the command's exit or, if it does not exit soon, to its next output. The pace stays as it is. */
+export async function skipToResult(session: Session, prompt: LogEvent): Promise<void> {
+  endReplay(session);
+  const fromUs = session.playhead.us;
+  const result = () =>
+    exitOf(session, prompt) ?? outputOf(session.wholeTrace, prompt).find(({ atUs }) => atUs > fromUs);
+  if (!(await computeExit(session, prompt))) return;
+  if (!(await lookAhead(session, fromUs + WAIT_MAX_IN_US, () => result() !== undefined))) return;
+  if (result() === undefined) session.say(nothingFoundBanner(session.trace.frontierUs - fromUs));
+  seekForward(session, result());
+}
+
+/**
+ * Goes to the latest instant that was shown, and finishes a command that is waiting there. If the playhead is
+ * already there and no command is waiting, Live resumes and the other paces go one step forward.
+ */
+export async function goToLatest(session: Session): Promise<void> {
+  if (session.state.replay !== null) return endReplay(session);
+  const { playhead } = session;
+  const wasInPast = playhead.isInPast;
+  playhead.seek(playhead.playedToUs);
+  if (playhead.pace === 'live') playhead.play();
+  const prompt = runningCommandsAt(session.wholeTrace, playhead.us).at(-1);
+  if (prompt === undefined) {
+    if (!wasInPast && playhead.pace !== 'live') playhead.step(1, 'storyStep');
+  } else if (!wasInPast) await skipToResult(session, prompt);
+  else if (await computeExit(session, prompt)) seekForward(session, exitOf(session, prompt));
+}
