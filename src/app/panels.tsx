@@ -1,5 +1,7 @@
 import { ChevronDown, ChevronRight, ChevronUp, Columns2, Square } from 'lucide-react';
-import { type KeyboardEvent, type PointerEvent, useEffect, useState } from 'react';
+import { type KeyboardEvent, type PointerEvent, useEffect, useMemo, useState } from 'react';
+import type { KubeObject } from '../kube/json/value.ts';
+import { isSystemObject } from '../kube/relations/app.ts';
 import { IconButton } from '../ui/kit/button.tsx';
 import { useText } from '../ui/kit/i18n.ts';
 import { Tabs } from '../ui/kit/tabs.tsx';
@@ -69,7 +71,7 @@ function useOfferedTabs(selected: BottomTab): readonly BottomTab[] {
   const ofAddons = addonPanels()
     .filter((panel) => panel.useIsInstalled() || (panel.opensWhenMissing === true && panel.id === selected))
     .map(({ id }) => id);
-  return ['terminal', 'manifest', 'pods', 'nodes', 'events', 'trace', ...ofAddons, 'faults'];
+  return ['terminal', 'manifest', 'pods', 'nodes', 'events', 'resources', 'trace', ...ofAddons, 'faults'];
 }
 
 /** Wire depth is about the trace; leaving it shows the terminal again. */
@@ -182,11 +184,21 @@ function useSize(place: PanelPosition, wire: boolean): readonly [number, (size: 
   return [Math.min(size, max), change];
 }
 
+/** The number of rows in a table: system objects count only while they are shown. */
+function useListedCount(prefix: string): number {
+  const objects = useObjects(prefix);
+  const showSystem = useSessionState((state) => state.showSystem);
+  return useMemo(
+    () => objects.filter(({ object }) => showSystem || !isSystemObject(object as KubeObject)).length,
+    [objects, showSystem],
+  );
+}
+
 function useCounts(): Partial<Record<BottomTab, number>> {
   const faults = useFaults().length;
-  const pods = useObjects('pods/').length;
+  const pods = useListedCount('pods/');
   const nodes = useObjects('nodes/').length;
-  const events = useObjects('events').length;
+  const events = useListedCount('events');
   return { pods, nodes, events, ...(faults > 0 ? { faults } : {}) };
 }
 

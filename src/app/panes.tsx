@@ -16,13 +16,16 @@ const ManifestEditor = lazy(async () => ({
   default: (await import('../ui/panels/manifest/manifest-editor.tsx')).ManifestEditor,
 }));
 const PodsTable = lazy(async () => ({
-  default: (await import('../ui/panels/tables/pods-table.tsx')).PodsTable,
+  default: (await import('../ui/panels/tables/table-panels.tsx')).PodsTable,
 }));
 const NodesTable = lazy(async () => ({
-  default: (await import('../ui/panels/tables/nodes-table.tsx')).NodesTable,
+  default: (await import('../ui/panels/tables/table-panels.tsx')).NodesTable,
 }));
 const EventsTable = lazy(async () => ({
-  default: (await import('../ui/panels/tables/events-table.tsx')).EventsTable,
+  default: (await import('../ui/panels/tables/table-panels.tsx')).EventsTable,
+}));
+const ResourcesTable = lazy(async () => ({
+  default: (await import('../ui/panels/tables/table-panels.tsx')).ResourcesTable,
 }));
 const TraceView = lazy(async () => ({
   default: (await import('../ui/panels/trace/trace-view.tsx')).TraceView,
@@ -38,6 +41,7 @@ const BUILT_IN = {
   pods: PodsTable,
   nodes: NodesTable,
   events: EventsTable,
+  resources: ResourcesTable,
   trace: TraceView,
   faults: FaultTray,
 } as const satisfies Record<BuiltInTab, unknown>;

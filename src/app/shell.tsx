@@ -20,6 +20,7 @@ import type { PanelPosition } from './panel-layout.ts';
 import { Panels } from './panels.tsx';
 import { Pane } from './panes.tsx';
 import { Sheets } from './sheets.tsx';
+import { usePodHighlight } from '../ui/widgets/objects/use-pod-highlight.ts';
 import css from './shell.module.css';
 import { useHasSelection, usePanelPosition } from './use-panel-layout.ts';
 
@@ -153,6 +154,7 @@ function useArrangement(): Arrangement {
 function Shell() {
   const t = useText();
   usePageAttributes();
+  usePodHighlight();
   const { stage, comparing, story, wire, column, narrow, panels, corner } = useArrangement();
   useShortcuts(!stage);
   return (

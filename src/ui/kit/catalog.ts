@@ -21,6 +21,7 @@ import type enState from './i18n/en/state.json';
 import enStorage from './i18n/en/storage.json';
 import enStory from './i18n/en/story.json';
 import type enExport from './i18n/en/export.json';
+import type enTables from './i18n/en/tables.json';
 import enTerminal from './i18n/en/terminal.json';
 import enTerms from './i18n/en/terms.json';
 import enTraffic from './i18n/en/traffic.json';
@@ -63,6 +64,7 @@ export type TextCode =
   | keyof typeof enStorage
   | keyof typeof enStory
   | keyof typeof enExport
+  | keyof typeof enTables
   | keyof typeof enTerminal
   | keyof typeof enTerms
   | keyof typeof enTraffic

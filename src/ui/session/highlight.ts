@@ -1,6 +1,11 @@
 /** Highlights a part, wire or object everywhere while a mention of it is hovered or focused. */
 import type { TraceEvent } from '../../protocol/trace.ts';
 import type { Session } from './session.ts';
+import type { SessionState } from './state.ts';
+
+/** Whether a part or object is highlighted: it is pointed at, or is a Pod of the selected object. */
+export const isHighlighted = (state: SessionState, key: string): boolean =>
+  state.highlight.includes(key) || state.selectedPods.includes(key);
 
 /** What an event speaks of: its parts, the wire between them in both directions, and its object. */
 export function highlightKeysOf(event: TraceEvent | undefined): readonly string[] {

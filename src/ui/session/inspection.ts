@@ -12,6 +12,12 @@ type Deps = Core<'store' | 'engine' | 'trace' | 'playhead'>;
 export const selectedEventId = (selection: Selection | null): EventId | null =>
   selection?.kind === 'hop' || selection?.kind === 'event' ? Number(selection.id) : null;
 
+/** The selection for an object key. */
+export const objectSelection = (key: string): Selection => ({
+  kind: key.startsWith('pods/') ? 'pod' : 'object',
+  id: key,
+});
+
 export class Inspection {
   readonly #deps: Deps;
   #faultImpactAtUs = 0;
@@ -25,7 +31,7 @@ export class Inspection {
   select(selection: Selection | null): void {
     const { store, playhead } = this.#deps;
     if (selection?.kind === 'hop') playhead.pause();
-    store.setState({ selection, ...(selection === null ? { pinned: false } : {}) });
+    store.setState({ selection, ...(selection === null ? { pinned: false, inspectorTab: null } : {}) });
     const event = selectedEventId(selection);
     if (event !== null) this.inspect(event);
   }

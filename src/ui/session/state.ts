@@ -30,6 +30,7 @@ export type BuiltInTab =
   | 'pods'
   | 'nodes'
   | 'events'
+  | 'resources'
   | 'trace'
   | 'faults';
 
@@ -141,6 +142,10 @@ export interface SessionState {
   readonly pinned: boolean;
   /** Subjects to highlight everywhere: part ids, object keys, `hop:12`. */
   readonly highlight: readonly string[];
+  /** Keys of the Pods that the selected object owns, selects or is used by. They are highlighted too. */
+  readonly selectedPods: readonly string[];
+  /** The resource that the Resources panel lists: `deployments.apps`. */
+  readonly tableResource: string;
   /** Which Pods the map shows, `status:Running app=web`; empty = all, null = the filter is closed. */
   readonly podFilter: string | null;
   readonly xray: PartId | null;
@@ -230,6 +235,8 @@ export const initialState: SessionState = {
   inspectorTab: null,
   pinned: false,
   highlight: [],
+  selectedPods: [],
+  tableResource: 'deployments.apps',
   podFilter: null,
   xray: null,
   etcdView: 'members',

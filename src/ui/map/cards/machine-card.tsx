@@ -292,7 +292,7 @@ const OWNER_LETTERS_MAX = 16;
 /** Pods of an owner with very many, on this machine: counted by status. */
 function OwnerChip({ owner, pods }: { readonly owner: string; readonly pods: readonly PodView[] }) {
   const t = useText();
-  const lit = useSessionState((state) => pods.some((pod) => state.highlight.includes(pod.key)));
+  const lit = useIsHighlighted(pods.map((pod) => pod.key));
   const counts = countByStatus(pods);
   const said = counts.map(([status, n]) => `${n} ${t(`canvas.pod.${status}`)}`).join(', ');
   const label = t('canvas.label.owner', { owner: owner.replace('/', ' '), counts: said });

@@ -25,7 +25,7 @@ export const TileCard = memo(function TileCard({ data }: CardProps) {
   const key = `nodes/${data.node.machines[0] ?? ''}`;
   const holds = (id: string): boolean => id === key || machine.pods.some((pod) => pod.key === id);
   const selected = useSessionState((state) => state.selection !== null && holds(state.selection.id));
-  const lit = useSessionState((state) => state.highlight.some(holds));
+  const lit = useSessionState((state) => state.highlight.some(holds) || state.selectedPods.some(holds));
   const spokenOf = useIsCaptionFocus([key, ...data.node.parts, ...machine.pods.map((pod) => pod.key)]);
   const fault = machine.kubeletFault ?? machine.runtimeFault ?? machine.machineFault;
   const label = t('canvas.label.node', { name, status: node.word, pods: machine.podsInAll });

@@ -1,5 +1,6 @@
 import type { ViewState } from '../../../protocol/view-state.ts';
 import type { PartId } from '../../../protocol/ids.ts';
+import { isHighlighted } from '../../session/highlight.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
 import { partFaultOn, type PartFault } from '../view/part-fault.ts';
 import { captionFocusAt } from '../view/caption-focus.ts';
@@ -27,7 +28,7 @@ export function useIsSelected(parts: readonly PartId[]): boolean {
 }
 
 export function useIsHighlighted(keys: readonly string[]): boolean {
-  return useSessionState((state) => state.highlight.some((key) => keys.includes(key)));
+  return useSessionState((state) => keys.some((key) => isHighlighted(state, key)));
 }
 
 /** True while the caption speaks of one of these: part ids, object keys, `a~b`. */

@@ -1,4 +1,5 @@
 import { type HasConditions, readyCondition } from '../../../kube/api/ready-condition.ts';
+import { podPrinter } from '../../../kube/printers/pods.ts';
 import { podView } from '../../map/view/pod-view.ts';
 import type { GlyphStatus } from '../../kit/status-glyph.tsx';
 import type { ObjectNow } from '../../trace/trace-window.ts';
@@ -42,7 +43,7 @@ export function podPairs(
 }
 
 function halves(pods: readonly ObjectNow[], unixUs: number): ReadonlyMap<string, PodOnBranch> {
-  const { headers, rows } = listingOf('', 'Pod', pods, unixUs, { wide: true });
+  const { headers, rows } = listingOf(podPrinter, pods, unixUs, { wide: true });
   const found = new Map<string, PodOnBranch>();
   for (const [i, row] of rows.entries()) {
     const pod = pods[i];

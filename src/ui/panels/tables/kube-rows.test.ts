@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { podPrinter } from '../../../kube/printers/pods.ts';
+import { printerOf } from '../../../kube/printers/printers.ts';
 import { listingOf } from './kube-rows.ts';
 
 const now = Date.UTC(2026, 0, 5, 9, 0, 30) * 1000;
@@ -20,7 +22,7 @@ const pod = (name: string) => ({
 
 describe('a table', () => {
   it('is what kubectl prints, cell for cell', () => {
-    const listing = listingOf('', 'Pod', [pod('web')], now, {});
+    const listing = listingOf(podPrinter, [pod('web')], now, {});
     expect(listing.text).toBe(
       'NAME   READY   STATUS    RESTARTS   AGE\nweb    1/1     Running   0          30s\n',
     );
@@ -29,7 +31,7 @@ describe('a table', () => {
   });
 
   it('has more columns when it is wide, and the namespace in front with -A', () => {
-    const wide = listingOf('', 'Pod', [pod('web')], now, { wide: true, withNamespace: true });
+    const wide = listingOf(podPrinter, [pod('web')], now, { wide: true, withNamespace: true });
     expect(wide.headers).toEqual([
       'NAMESPACE',
       'NAME',
@@ -44,5 +46,16 @@ describe('a table', () => {
     ]);
     expect(wide.rows[0]?.cells.slice(0, 2)).toEqual(['default', 'web']);
     expect(wide.text.split('\n')[1]?.split(/ {3,}/)).toEqual(wide.rows[0]?.cells);
+  });
+
+  it('keeps each row with its object when the printer reorders them', () => {
+    const schema = (name: string, matchingPrecedence: number) => ({
+      key: name,
+      atUs: 0,
+      object: { metadata: { name }, spec: { matchingPrecedence } },
+    });
+    const printer = printerOf('flowcontrol.apiserver.k8s.io', 'FlowSchema');
+    const { rows } = listingOf(printer, [schema('a', 900), schema('b', 1)], now, {});
+    expect(rows.map(({ key, cells }) => `${key} ${cells[0]}`)).toEqual(['b b', 'a a']);
   });
 });

@@ -1,6 +1,6 @@
 import { type PrintTableOptions, printTable } from '../../../kube/printers/print-table.ts';
-import { tableOf } from '../../../kube/printers/printers.ts';
-import type { Table } from '../../../kube/printers/table.ts';
+import { tableWith } from '../../../kube/printers/printers.ts';
+import type { Printer, Table } from '../../../kube/printers/table.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { ObjectNow } from '../../trace/trace-window.ts';
 
@@ -8,24 +8,19 @@ import type { ObjectNow } from '../../trace/trace-window.ts';
 export interface KubeListing {
   readonly headers: readonly string[];
   readonly rows: readonly { readonly key: string; readonly cells: readonly string[] }[];
-  /** The very text of the command's output. */
+  /** The exact output of the command. */
   readonly text: string;
 }
 
-/** What `kubectl get` would print of these objects at `unixUs`, as cells and as text: both come from the same Table. */
+/** What `kubectl get` prints for these objects at `unixUs`, as cells and as text. */
 export function listingOf(
-  group: string,
-  kind: string,
+  printer: Printer,
   objects: readonly ObjectNow[],
   unixUs: number,
   options: PrintTableOptions,
 ): KubeListing {
-  const table = tableOf(
-    group,
-    kind,
-    objects.map((entry) => entry.object as KubeObject),
-    unixUs,
-  );
+  const keys = new Map(objects.map(({ key, object }) => [object as KubeObject, key]));
+  const table = tableWith(printer, [...keys.keys()], unixUs, { include: 'Object' });
   const shown = table.columnDefinitions.flatMap((column, i) =>
     column.priority === 0 || options.wide === true ? [i] : [],
   );
@@ -36,7 +31,8 @@ export function listingOf(
       ...shown.map((i) => (table.columnDefinitions[i]?.name ?? '').toUpperCase()),
     ],
     rows: table.rows.map((row, at) => ({
-      key: objects[at]?.key ?? '',
+      // A printer may reorder the rows.
+      key: keys.get(row.object as KubeObject) ?? '',
       cells: [...(namespaced ? [namespaceOf(table, at)] : []), ...shown.map((i) => cellText(row.cells[i]))],
     })),
     text: printTable(table, options),

@@ -4,7 +4,8 @@ import { useText } from '../../kit/i18n.ts';
 import { type GlyphStatus, StatusShape } from '../../kit/status-glyph.tsx';
 import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import { highlightHandlers } from '../../session/highlight.ts';
+import { highlightHandlers, isHighlighted } from '../../session/highlight.ts';
+import { objectSelection } from '../../session/inspection.ts';
 import type { KubeListing } from './kube-rows.ts';
 import css from './tables.module.css';
 
@@ -13,27 +14,30 @@ interface KubeTableProps {
   /** The command whose output this is. */
   readonly line: string;
   readonly listing: KubeListing;
-  /** Buttons at the right: -o wide, -A. */
+  /** Shown before the command. */
+  readonly picker?: ReactNode;
+  /** Controls at the right of the command. */
   readonly toggles: ReactNode;
-  /** What stands there when there are no rows. */
+  /** Shown in place of the table when there are no rows. */
   readonly empty: ReactNode;
+  readonly footer: ReactNode;
   /** Shape beside the STATUS (or TYPE) cell. */
   readonly shapeOf?: (key: string, header: string, cell: string) => GlyphStatus | null;
-  /** What a row is about: chosen and lit when the row is. Without it: the row's own object. */
-  readonly subjectOf?: (key: string) => string;
+  /** The key of the object that a row selects. */
+  readonly subjectOf: (key: string) => string;
 }
 
-const itself = (key: string): string => key;
-
-/** A table that says what kubectl would print at the playhead, row for row; rows and the map light each other. */
+/** A `kubectl get` table. Rows select their object, and share their highlight with the other views. */
 export function KubeTable({
   label,
   line,
   listing,
+  picker,
   toggles,
   empty,
+  footer,
   shapeOf,
-  subjectOf = itself,
+  subjectOf,
 }: KubeTableProps) {
   const t = useText();
   const us = useSessionState((state) => state.playheadUs);
@@ -46,6 +50,7 @@ export function KubeTable({
       data-text={listing.rows.length === 0 ? '' : listing.text}
     >
       <div className={css.bar}>
+        {picker}
         <span className={css.line}>
           <code>$ {line}</code>
           <CopyButton text={line} label={t('panels.copy')} />
@@ -69,13 +74,12 @@ export function KubeTable({
           <Rows listing={listing} shapeOf={shapeOf} subjectOf={subjectOf} />
         </table>
       )}
+      {footer}
     </section>
   );
 }
 
-type RowsProps = Pick<KubeTableProps, 'listing' | 'shapeOf'> & {
-  readonly subjectOf: (key: string) => string;
-};
+type RowsProps = Pick<KubeTableProps, 'listing' | 'shapeOf' | 'subjectOf'>;
 
 /** Every row is drawn again only when its own cells have changed: of hundreds of Pods few change at a time. */
 const Rows = memo(function Rows({ listing, shapeOf, subjectOf }: RowsProps) {
@@ -115,14 +119,14 @@ const KubeRow = memo(function KubeRow(props: KubeRowProps) {
       (state.selection?.kind === 'pod' || state.selection?.kind === 'object') &&
       state.selection.id === subject,
   );
-  const lit = useSessionState((state) => state.highlight.includes(subject));
+  const lit = useSessionState((state) => isHighlighted(state, subject));
   const light = highlightHandlers(session, [subject]);
   const place = useRef<HTMLTableRowElement>(null);
   // What was chosen on the map is brought into sight, too.
   useEffect(() => {
     if (chosen) place.current?.scrollIntoView({ block: 'nearest' });
   }, [chosen]);
-  const choose = () => session.select({ kind: subject.startsWith('pods/') ? 'pod' : 'object', id: subject });
+  const choose = () => session.select(objectSelection(subject));
   const nameAt = Math.max(0, headers.indexOf(headers.includes('NAME') ? 'NAME' : 'OBJECT'));
   return (
     // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions -- the name in the row is a button; the row is only a larger target for it

@@ -1,0 +1,80 @@
+/** The panels that show tables: Resources for any kind, and shortcuts for Pods, Nodes and Events. */
+import { type ReactNode, useMemo } from 'react';
+import { Button } from '../../kit/button.tsx';
+import { useText } from '../../kit/i18n.ts';
+import { useLogs, useObjects, useSession, useSessionState } from '../../session/hooks.ts';
+import { FirstPodButton } from '../../widgets/kubectl/first-pod-button.tsx';
+import { listedResources } from './listed-resources.ts';
+import { ResourcePicker } from './resource-picker.tsx';
+import { ResourceTable } from './resource-table.tsx';
+
+function useListedResources() {
+  const definitions = useObjects('customresourcedefinitions.apiextensions.k8s.io/');
+  return useMemo(() => listedResources(definitions), [definitions]);
+}
+
+export function ResourcesTable() {
+  const t = useText();
+  const session = useSession();
+  const listed = useListedResources();
+  const name = useSessionState((state) => state.tableResource);
+  // A custom resource disappears when the playhead is before its definition.
+  const resource = listed.get(name) ?? listed.get('customresourcedefinitions.apiextensions.k8s.io');
+  if (resource === undefined) return null;
+  const pick = (tableResource: string) => session.set({ tableResource });
+  return (
+    <ResourceTable
+      resource={resource}
+      listed={listed}
+      label={t('tables.label', { kind: resource.kind })}
+      picker={<ResourcePicker listed={listed} value={resource} onChange={pick} />}
+    />
+  );
+}
+
+interface FixedTableProps {
+  readonly name: 'pods' | 'nodes' | 'events';
+  /** Shown when there are no rows. */
+  readonly children: ReactNode;
+}
+
+function FixedTable({ name, children }: FixedTableProps) {
+  const t = useText();
+  const listed = useListedResources();
+  const resource = listed.get(name);
+  if (resource === undefined) return null;
+  return <ResourceTable resource={resource} listed={listed} label={t(`panels.${name}`)} empty={children} />;
+}
+
+export function PodsTable() {
+  const t = useText();
+  // A second command would interrupt the one that may be creating the Pod.
+  const isBusy = (useLogs('t1').at(-1)?.stream ?? 'exit') !== 'exit';
+  return (
+    <FixedTable name="pods">
+      <p>{t(isBusy ? 'panels.pods.soon' : 'panels.pods.none')}</p>
+      {!isBusy && <FirstPodButton />}
+    </FixedTable>
+  );
+}
+
+export function NodesTable() {
+  const t = useText();
+  const session = useSession();
+  return (
+    <FixedTable name="nodes">
+      <p>{t('panels.nodes.none')}</p>
+      <Button onClick={() => session.playhead.step(1, 'storyStep')}>{t('transport.stepForward')}</Button>
+    </FixedTable>
+  );
+}
+
+export function EventsTable() {
+  const t = useText();
+  return (
+    <FixedTable name="events">
+      <p>{t('panels.events.none')}</p>
+      <FirstPodButton />
+    </FixedTable>
+  );
+}
