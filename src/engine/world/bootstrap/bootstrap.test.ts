@@ -30,3 +30,15 @@ test.each([
     subsets: [{ addresses: addresses.map((ip) => ({ ip })) }],
   });
 });
+
+test.each(['prometheus', 'prometheus-operator'])(
+  'no two Services share a ClusterIP with %s and all other add-ons',
+  (monitoring) => {
+    const topology = presetOf(`standard+dns+ingress+metrics+${monitoring}+logs+dashboard`);
+    const ips = bootstrapObjects(topology, 1)
+      .flatMap(([, object]) => (object.kind === 'Service' ? ((object as Service).spec.clusterIPs ?? []) : []))
+      .filter((ip) => ip !== 'None');
+    expect(ips.length).toBeGreaterThan(6);
+    expect(ips).toEqual([...new Set(ips)]);
+  },
+);

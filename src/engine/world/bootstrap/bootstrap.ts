@@ -1,7 +1,7 @@
 import { STREAM_WORDS, streamSeed, WordStream } from '../../../base/hashing/random-stream.ts';
 import { addressClaim } from '../../../kube/api/cluster-ip.ts';
 import { CLUSTER_CA, ROOT_CA_ANNOTATIONS, ROOT_CA_CONFIG_MAP } from '../../../kube/api/cluster-ca.ts';
-import { initialObjects } from '../../../kube/kinds/first-objects.ts';
+import { type InitialObject, initialObjects } from '../../../kube/kinds/first-objects.ts';
 import { etcdKeyOf } from '../../../kube/kinds/kinds.ts';
 import { nodeResources } from '../../../kube/pods/node-resources.ts';
 import type { Service } from '../../../kube/types/service.ts';
@@ -105,8 +105,28 @@ function installedIn(topology: Topology) {
   const runsPods = backing === 'whole' && members === undefined;
   return [
     ...(runsPods ? [...localPathObjects(), ...networkAgentObjects()] : []),
-    ...addOnsIn(topology).flatMap(({ manifests }) => manifests([...(members?.keys() ?? [])])),
+    ...withUniqueClusterIps(
+      addOnsIn(topology).flatMap(({ manifests }) => manifests([...(members?.keys() ?? [])])),
+    ),
   ];
+}
+
+/**
+ * Add-ons choose their ClusterIPs independently, and saved runs depend on them. Where two collide, the later
+ * Service gets the next free address.
+ */
+function withUniqueClusterIps(objects: readonly InitialObject[]): readonly InitialObject[] {
+  const ipOf = ({ object }: InitialObject) =>
+    object.kind === 'Service' ? (object as Service).spec.clusterIP : undefined;
+  const ips = objects.map(ipOf);
+  return objects.map((entry, index) => {
+    let ip = ips[index];
+    if (ip === undefined || ip === 'None' || ips.indexOf(ip) === index) return entry;
+    while (ips.includes(ip)) ip = ip.replace(/\d+$/, (last) => String(Number(last) + 1));
+    ips[index] = ip;
+    const spec = { ...(entry.object as Service).spec, clusterIP: ip, clusterIPs: [ip] };
+    return { ...entry, object: { ...entry.object, spec } };
+  });
 }
 
 /** Who has which address of the cluster is written down for every Service. */
