@@ -1,7 +1,7 @@
 /** The cluster of a first visit, and how long it boots before it is shown. */
 
 /** The cluster of a first visit. The worker begins with it before the page has asked. */
-export const DEFAULT_WORLD = { preset: 'ha', seed: 1 } as const;
+export const DEFAULT_WORLD = { preset: 'ha+dns+fast-metrics', seed: 1 } as const;
 
 /** Virtual time that passes before the first picture: elections are over, Nodes are Ready. */
 export const BOOT_UNTIL_US = 12_000_000;

@@ -12,6 +12,7 @@ const ADD_ON_PARTS = {
   ingress: ['ingress'],
   cloud: [],
   metrics: ['metrics-server'],
+  'fast-metrics': ['metrics-server'],
   prometheus: ['prometheus', 'alertmanager'],
   'prometheus-operator': ['prometheus-operator'],
   logs: ['log-agent', 'logstash', 'elasticsearch'],
@@ -50,6 +51,7 @@ const MONITORING: readonly AddOnName[] = ['prometheus', 'prometheus-operator'];
 const CHOICES: readonly (readonly [readonly AddOnName[], string])[] = [
   [MODES, 'kube-proxy works in one mode'],
   [RUNTIME_NAMES, 'a node has one container runtime'],
+  [['metrics', 'fast-metrics'], 'a cluster has one metrics-server'],
   [MONITORING, 'one Prometheus watches the cluster'],
 ];
 

@@ -41,7 +41,8 @@ export async function bootEmbedded(engine: EnginePort): Promise<void> {
     journal: memoryJournal(),
     // As on a projector nothing stands beside the map, and its letters must be read from small pictures, too.
     settings: { theme, locale, reducedMotion, depth: place.depth ?? 1, textSize: 'large' },
-    ...(lesson === null ? {} : { preset: lesson.world }),
+    // Published embeds refer to steps of the first Pod's story in this cluster.
+    preset: lesson?.world ?? 'ha',
   });
   const [problem] = problems;
   if (problem !== undefined) session.say({ id: 'address', tone: 'problem', text: problem });

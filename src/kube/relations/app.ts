@@ -120,7 +120,8 @@ function hasSystemLabels({ namespace = '', labels = {}, generateName }: ObjectMe
   );
 }
 
-function isAboutAddOn(reference: unknown): boolean {
+/** Judges a `{ namespace, name }` reference by name alone, for when the object itself is not at hand. */
+export function isAboutAddOn(reference: unknown): boolean {
   const { namespace = '', name = '' } = (reference ?? {}) as Reference;
   return ADD_ON_WORKLOADS.get(namespace)?.some((workload) => `-${name}-`.includes(`-${workload}-`)) ?? false;
 }

@@ -1,10 +1,11 @@
 import type { JournalEntry } from '../../../src/protocol/action.ts';
+import { DEFAULT_WORLD } from '../../../src/protocol/default-world.ts';
 import type { Update } from '../../../src/protocol/update.ts';
 import { SessionHost } from '../../../src/host/worker/session-host.ts';
 import type { Hashes } from './time.ts';
 
 /** Seed and preset with which the page begins. */
-const WORLD = { version: 1, seed: 1, preset: 'ha' } as const;
+const WORLD = { version: 1, ...DEFAULT_WORLD } as const;
 
 /** Runs a journal in this process, without a browser, and answers the hashes at instants in the given order. */
 export function hashesInNode(

@@ -5,13 +5,13 @@ import type { AddOn } from '../descriptor.ts';
 import { metricsAddOnObjects } from './manifests.ts';
 import { createMetricsServerInContainer } from './metrics-server/in-container.ts';
 
+const load = () => Promise.all([import('./manifests.ts'), import('./metrics-server/in-container.ts')]);
+
 export const metrics: AddOn = {
   presets: {
-    metrics: {
-      load: () => Promise.all([import('./manifests.ts'), import('./metrics-server/in-container.ts')]),
-      manifests: () => metricsAddOnObjects(),
-      hasAggregatedApi: true,
-    },
+    metrics: { load, manifests: () => metricsAddOnObjects(), hasAggregatedApi: true },
+    // Has its two samples, and so answers `kubectl top`, by the time the page shows the cluster.
+    'fast-metrics': { load, manifests: () => metricsAddOnObjects('fast'), hasAggregatedApi: true },
   },
   images: [
     {

@@ -40,7 +40,14 @@ const probe = (path: string) => ({
   failureThreshold: 3,
 });
 
-const CONTAINER = {
+/** The published manifest's timing, and one with the shortest resolution that metrics-server accepts. */
+const TIMINGS = {
+  published: { resolution: '15s', readiness: { initialDelaySeconds: 20 } },
+  fast: { resolution: '10s', readiness: {} },
+} as const;
+type Timing = keyof typeof TIMINGS;
+
+const containerOf = (timing: Timing) => ({
   name: NAME,
   image: 'registry.k8s.io/metrics-server/metrics-server:v0.9.0',
   imagePullPolicy: 'IfNotPresent',
@@ -49,11 +56,11 @@ const CONTAINER = {
     `--secure-port=${PORT}`,
     '--kubelet-preferred-address-types=InternalIP,ExternalIP,Hostname',
     '--kubelet-use-node-status-port',
-    '--metric-resolution=15s',
+    `--metric-resolution=${TIMINGS[timing].resolution}`,
   ],
   resources: { requests: { cpu: '100m', memory: '200Mi' } },
   ports: [{ name: 'https', containerPort: PORT, protocol: 'TCP' }],
-  readinessProbe: { ...probe('/readyz'), initialDelaySeconds: 20 },
+  readinessProbe: { ...probe('/readyz'), ...TIMINGS[timing].readiness },
   livenessProbe: probe('/livez'),
   securityContext: {
     allowPrivilegeEscalation: false,
@@ -64,9 +71,9 @@ const CONTAINER = {
     seccompProfile: { type: 'RuntimeDefault' },
   },
   volumeMounts: [{ name: 'tmp-dir', mountPath: '/tmp' }],
-};
+});
 
-const OBJECTS: readonly KubeObject[] = [
+const objectsOf = (timing: Timing): readonly KubeObject[] => [
   { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: NAME, namespace, labels } },
   roleOf(
     'system:aggregated-metrics-reader',
@@ -104,7 +111,7 @@ const OBJECTS: readonly KubeObject[] = [
       template: {
         metadata: { labels },
         spec: {
-          containers: [CONTAINER],
+          containers: [containerOf(timing)],
           nodeSelector: { 'kubernetes.io/os': 'linux' },
           priorityClassName: 'system-cluster-critical',
           serviceAccountName: NAME,
@@ -131,5 +138,5 @@ const OBJECTS: readonly KubeObject[] = [
 ];
 
 /** The objects as etcd holds them, with what they are. */
-export const metricsAddOnObjects = (): readonly InitialObject[] =>
-  withResources(OBJECTS.map((object) => applyDefaults(object)));
+export const metricsAddOnObjects = (timing: Timing = 'published'): readonly InitialObject[] =>
+  withResources(objectsOf(timing).map((object) => applyDefaults(object)));

@@ -9,6 +9,6 @@ declare module '../../kit/catalog.ts' {
 }
 
 export const metrics: Addon = {
-  presets: ['metrics'],
+  presets: ['metrics', 'fast-metrics'],
   texts: { en, 'zh-CN': zhCN },
 };

@@ -26,6 +26,7 @@ import {
   narrateEvent,
   type NarrationContext,
 } from './narration.ts';
+import { affectedKeyOf, isSystemSideEffect } from './side-effects.ts';
 import { narrateStalledRuns } from './waits.ts';
 
 /** What was known before an event: where the story goes on from when what came behind it is dropped. */
@@ -121,7 +122,7 @@ export class Narrator {
       return onElection(this.#telling, event);
     if (event.kind === 'hop' && this.#isFromOutside(event)) return onRequest(this.#telling, event);
     if (event.kind === 'hop') this.#tellClick(event, root);
-    const run = this.#runOf(event, root);
+    const run = this.#tellingRunOf(event, root);
     if (run !== undefined) run.busyUntilUs = Math.max(run.busyUntilUs, eventEndUs(event));
     if (event.kind === 'object') return onObject(this.#telling, run, event);
     if (run !== undefined && run.kind !== 'own') this.#tell(run, event);
@@ -160,6 +161,13 @@ export class Narrator {
     else onPhase(this.#telling, run, event);
     if (event.kind === 'hop' && run.terminal !== '') onExternalKubectl(this.#telling, run, event);
     if (depth === 3 && storySteps.length === before) narrateEvent(this.#telling, run, event);
+  }
+
+  #tellingRunOf(event: TraceEvent, root: EventId): StoryRun | undefined {
+    const { trace } = this.#telling;
+    const run = this.#runOf(event, root);
+    const pod = event.kind === 'hop' || event.kind === 'phase' ? podOf(trace, event) : '';
+    return run !== undefined && isSystemSideEffect(run, pod || affectedKeyOf(event)) ? undefined : run;
   }
 
   /** For what happens to a Pod the run that the Pod belongs to; for all else that of the act in which its causes end. */

@@ -6,6 +6,7 @@ import { kindOfPath, objectName } from '../captions/caption-names.ts';
 import type { WorkloadSnapshot } from './cluster-state.ts';
 import { followWorkload, type StoryRun } from './run.ts';
 import { narrateHop, type NarrationContext } from './narration.ts';
+import { isSystemSideEffect } from './side-effects.ts';
 
 type Count = 'make-pod' | 'drop-pod';
 
@@ -49,7 +50,7 @@ function ownerBehind(
 function sayMake(telling: NarrationContext, run: StoryRun, hop: HopEvent): void {
   if (run.said.has('make-pod')) return sayAttempt(telling, run, hop);
   const owner = ownerBehind(telling, hop);
-  if (owner === undefined) return;
+  if (owner === undefined || isSystemSideEffect(run, owner.key)) return;
   const text = reasonToMake(telling, run, owner);
   // The Pods of a deleted owner of the same name count here, and not for the controller.
   if (text !== 'make-pod' || telling.memory.cluster.crewOf(owner.key).staying < owner.wanted)

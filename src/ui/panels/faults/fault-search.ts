@@ -1,4 +1,6 @@
 /** Lists all fault targets, recommends the most instructive faults and searches them. */
+import type { KubeObject } from '../../../kube/json/value.ts';
+import { isSystemObject } from '../../../kube/relations/app.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { RosterEntry } from '../../../protocol/update.ts';
 import { nodeOf } from '../../map/view/pod-view.ts';
@@ -103,6 +105,7 @@ function busyNode({ trace, us, roster }: FaultContext): string {
   const whole = nodes.filter((node) => !off.has(node));
   const busy = trace
     .objectsAt(us, 'pods/')
+    .filter((pod) => !isSystemObject(pod.object as KubeObject))
     .map((pod) => nodeOf(pod.object))
     .find((node) => whole.includes(node));
   return busy ?? whole[1] ?? whole[0] ?? '';
