@@ -8,6 +8,8 @@ import { storageNoticeBanner } from '../ui/session/banners.ts';
 import type { Session } from '../ui/session/session.ts';
 import { whenReady } from '../ui/session/when-ready.ts';
 import { watchUrl, readMomentFromUrl } from './url-state.ts';
+import { followUrlMode } from './url-mode.ts';
+import { initialState } from '../ui/session/state.ts';
 import { connectEngine } from './connect.ts';
 import { openNamedLesson, listenForDroppedFiles } from './open-files.ts';
 import { ErrorBoundary } from './error-boundary.tsx';
@@ -31,14 +33,15 @@ async function choosePort(): Promise<EnginePort> {
 
 /** Nothing that may be slow stands before the first picture: not the storage, not the reader's language. */
 function boot(engine: EnginePort): void {
-  const preferences = readPreferences();
+  const { playgroundDepth, ...preferences } = readPreferences();
   document.documentElement.dataset['theme'] = preferences.theme;
   document.documentElement.lang = preferences.locale;
   void loadCatalog(preferences.locale).catch(() => undefined);
   const session: Session = makeSession(engine, {
     journal: new IndexedDbJournal((news) => session.say(storageNoticeBanner(news))),
-    settings: preferences,
+    settings: { ...preferences, otherMode: { ...initialState.otherMode, depth: playgroundDepth } },
   });
+  followUrlMode(session);
   // Behind the first picture: what is kept for later must not delay it.
   if (import.meta.env.PROD)
     void whenReady(session.store)

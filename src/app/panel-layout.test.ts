@@ -1,26 +1,30 @@
 import { expect, test } from 'vitest';
-import { defaultPanelSize, panelPositionFor } from './panel-layout.ts';
+import { canSplit, defaultPanelHeight, type PanelContext } from './panel-layout.ts';
 
-const room = (widthInPx: number, heightInPx: number) => ({ widthInPx, heightInPx });
+const playground: PanelContext = {
+  mode: 'playground',
+  tab: 'terminal',
+  isWire: false,
+  isDrawer: false,
+  isNarrow: false,
+  isLargeText: false,
+};
 
 test.each([
-  [1920, 1080, 'below'],
-  [1440, 900, 'below'],
-  [1366, 768, 'beside'],
-  [1280, 720, 'beside'],
-  [1024, 768, 'sheet'],
-  [720, 450, 'sheet'],
-])('at %i×%i the panels stand %s', (width, height, place) => {
-  expect(panelPositionFor(room(width, height))).toBe(place);
+  [1366, true],
+  [1280, true],
+  [1366 - 400, false],
+  [1440 - 400, false],
+])('panels that are %i px wide can be split: %s', (width, expected) => {
+  expect(canSplit(width)).toBe(expected);
 });
 
-test('beside the map the panels are wide enough for what kubectl prints, and leave the map more', () => {
-  const width = defaultPanelSize('beside', false, room(1366, 768));
-  expect(width).toBeGreaterThan(500);
-  expect(width).toBeLessThan(1366 / 2);
+test('the panels grow with the window, up to ten rows', () => {
+  expect([720, 768, 1440].map((height) => defaultPanelHeight(height, playground))).toEqual([156, 179, 324]);
 });
 
-test('below the map they have ten rows as soon as the map can spare them', () => {
-  expect(defaultPanelSize('below', false, room(1920, 1080))).toBe(324);
-  expect(defaultPanelSize('below', false, room(1440, 900))).toBe(200);
+test('the editor gets more height than the terminal, and Learn leaves room for its caption', () => {
+  const terminal = defaultPanelHeight(720, playground);
+  expect(defaultPanelHeight(720, { ...playground, tab: 'manifest' })).toBeGreaterThan(terminal);
+  expect(defaultPanelHeight(720, { ...playground, mode: 'learn' })).toBeLessThan(terminal);
 });

@@ -1,37 +1,46 @@
-/** Chooses the position and default size of the panels from the window size. */
+/** Sizes of the panels below the canvas. */
+import type { BottomTab, Mode } from '../ui/session/state.ts';
 
-/** Where the panels stand: a sheet on a narrow window, beside the map on a low one, else below it. */
-export type PanelPosition = 'sheet' | 'beside' | 'below';
+/** Below this window width the panels are a sheet, and the inspector is its first tab. */
+export const NARROW_BELOW_IN_PX = 1200;
+export const PANEL_HEIGHT_MIN_IN_PX = 96;
+/** A command, a table header and ten rows. */
+const TEN_ROWS_IN_PX = 324;
+/** 100 columns of 7.2 px, the padding, the scrollbar and the buttons at the side. */
+export const TERMINAL_WIDTH_MIN_IN_PX = 800;
+const SECOND_PANE_WIDTH_MIN_IN_PX = 460;
 
-export interface WindowSize {
-  readonly widthInPx: number;
-  readonly heightInPx: number;
+/** Whether a second pane leaves the terminal 100 columns. */
+export const canSplit = (widthInPx: number): boolean =>
+  widthInPx >= TERMINAL_WIDTH_MIN_IN_PX + SECOND_PANE_WIDTH_MIN_IN_PX;
+
+export interface PanelContext {
+  readonly mode: Mode;
+  readonly tab: BottomTab;
+  readonly isWire: boolean;
+  readonly isDrawer: boolean;
+  readonly isNarrow: boolean;
+  readonly isLargeText: boolean;
 }
 
-const NARROW_BELOW = 1200;
-/** On a lower window ten rows and a map that can be read don't fit one above the other. */
-const LOW_BELOW = 860;
+/** These are useful with a few rows. An editor or a chart is not. */
+const LIST_TABS: ReadonlySet<BottomTab> = new Set([
+  'terminal',
+  'pods',
+  'nodes',
+  'events',
+  'resources',
+  'inspector',
+]);
 
-export function panelPositionFor({ widthInPx, heightInPx }: WindowSize): PanelPosition {
-  if (widthInPx < NARROW_BELOW) return 'sheet';
-  return heightInPx < LOW_BELOW ? 'beside' : 'below';
-}
-
-/** Height of a table with its command, its head and ten rows; twelve lines of YAML take less. */
-const TEN_ROWS = 324;
-const BARS_AND_MAP = 700;
-
-/** The size that the panels have until a person gives them another: a width beside the map, else a height. */
-export function defaultPanelSize(
-  place: PanelPosition,
-  wire: boolean,
-  { widthInPx, heightInPx }: WindowSize,
-  isPresenting = false,
-): number {
-  if (place === 'beside' && !wire) return Math.round(Math.min(620, widthInPx * 0.4));
-  // The words on the small map grow with it, and a class has to read them.
-  if (wire && isPresenting) return Math.round(heightInPx * 0.24);
-  if (wire) return Math.round(heightInPx * (place === 'sheet' ? 0.38 : 0.46));
-  if (place === 'sheet') return Math.round(heightInPx * 0.17);
-  return Math.max(200, Math.min(TEN_ROWS, heightInPx - BARS_AND_MAP));
+/** The height of the panels until the user resizes them. It leaves the map enough height to be legible. */
+export function defaultPanelHeight(windowHeightInPx: number, context: PanelContext): number {
+  const { mode, tab, isWire, isDrawer, isNarrow, isLargeText } = context;
+  const share = (fraction: number) => Math.round(windowHeightInPx * fraction);
+  if (isWire) return share(isLargeText ? 0.24 : 0.38);
+  if (isNarrow) return share(mode === 'playground' || isDrawer ? 0.22 : 0.17);
+  // Learn also has the caption and the chapters below the map.
+  const at720 = mode === 'learn' && !isDrawer ? 112 : 156;
+  const list = Math.round(at720 + Math.max(0, windowHeightInPx - 720) * 0.48);
+  return Math.min(TEN_ROWS_IN_PX, LIST_TABS.has(tab) ? list : Math.max(list, share(0.33)));
 }

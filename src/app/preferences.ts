@@ -1,4 +1,5 @@
 import type { Locale } from '../ui/kit/i18n.ts';
+import type { Depth } from '../ui/narration/depth.ts';
 import type { DisplaySettings, CustomShortcuts, Presenting, SessionState } from '../ui/session/state.ts';
 
 const KEY = 'kube-orrery.preferences';
@@ -11,10 +12,19 @@ const NAMES = [
   'shortcutsOn',
   'ownKeys',
   'depth',
+  'playgroundDepth',
   'presenting',
 ] as const;
 
-type Preferences = Pick<SessionState, (typeof NAMES)[number]>;
+/** `depth` is the depth of Learn. */
+type Preferences = Pick<SessionState & { readonly playgroundDepth: Depth }, (typeof NAMES)[number]>;
+
+function preferencesOf(state: SessionState): Preferences {
+  const [learn, playground] = state.mode === 'learn' ? [state, state.otherMode] : [state.otherMode, state];
+  return { ...state, depth: learn.depth, playgroundDepth: playground.depth };
+}
+
+const isDepth = (value: unknown): value is Depth => value === 1 || value === 2 || value === 3;
 
 /** What the reader chose last time, else what the browser says about theme, language and motion. Who never chose a depth begins with the story. */
 export function readPreferences(): Preferences {
@@ -26,12 +36,14 @@ export function readPreferences(): Preferences {
     shortcutsOn: true,
     ownKeys: {},
     depth: 1,
+    playgroundDepth: 2,
     presenting: null,
   };
   const saved = { ...read(own), ...read(lent) };
-  const { locale, reducedMotion } = saved;
+  const { locale, reducedMotion, playgroundDepth } = saved;
   return {
     ...displaySettingsOf(saved, browser),
+    playgroundDepth: isDepth(playgroundDepth) ? playgroundDepth : browser.playgroundDepth,
     locale: locale === 'en' || locale === 'zh-CN' ? locale : browser.locale,
     reducedMotion: typeof reducedMotion === 'boolean' ? reducedMotion : browser.reducedMotion,
     shortcutsOn: saved['shortcutsOn'] !== false,
@@ -60,13 +72,14 @@ function displaySettingsOf({ theme, textSize, depth }: Saved, browser: DisplaySe
   return {
     theme: theme === 'dark' || theme === 'light' ? theme : browser.theme,
     textSize: textSize === 'large' ? 'large' : 'normal',
-    depth: depth === 1 || depth === 2 || depth === 3 ? depth : browser.depth,
+    depth: isDepth(depth) ? depth : browser.depth,
   };
 }
 
 /** What a link asked for (`isLent`) holds for this tab, over reloads too; what the reader chooses, for every later visit. */
-export function writePreferences(state: Preferences, before: Preferences, isLent: boolean): void {
-  // What equals the browser's own wish is not written, so that it goes on following the browser.
+export function writePreferences(next: SessionState, previous: SessionState, isLent: boolean): void {
+  const [state, before] = [preferencesOf(next), preferencesOf(previous)];
+  // Only changes are written, so that the other settings keep following the browser.
   const changed = NAMES.filter((name) => state[name] !== before[name]);
   if (changed.length === 0) return;
   const values = Object.fromEntries(changed.map((name) => [name, state[name]]));
@@ -75,14 +88,14 @@ export function writePreferences(state: Preferences, before: Preferences, isLent
   write(lent, Object.fromEntries(Object.entries(read(lent)).filter(([name]) => !(name in values))));
 }
 
-/** How large the reader made the panels, in pixels: `below` the map a height, `beside` it a width; undefined while they never did. */
-export function readPanelSize(place: 'below' | 'beside'): number | undefined {
-  const size = read(own)[`panels-${place}`];
-  return typeof size === 'number' && Number.isFinite(size) ? size : undefined;
+/** The height in pixels that the user gave the panels, if any. */
+export function readPanelHeight(): number | undefined {
+  const height = read(own)['panels-below'];
+  return typeof height === 'number' && Number.isFinite(height) ? height : undefined;
 }
 
-export function writePanelSize(place: 'below' | 'beside', sizeInPx: number): void {
-  keep({ [`panels-${place}`]: sizeInPx });
+export function writePanelHeight(heightInPx: number): void {
+  keep({ 'panels-below': heightInPx });
 }
 
 /** The store itself is asked for late: where storage is blocked, even its name is an error. */

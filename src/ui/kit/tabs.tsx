@@ -1,10 +1,17 @@
-import { type KeyboardEvent, useRef } from 'react';
+import { Ellipsis, type LucideIcon } from 'lucide-react';
+import { type KeyboardEvent, type RefObject, useLayoutEffect, useRef, useState } from 'react';
+import { Button } from './button.tsx';
+import { useText } from './i18n.ts';
+import { Menu } from './menu.tsx';
+import { observeResize } from './resize.ts';
+import { overflowingTabs } from './tab-overflow.ts';
 import css from './tabs.module.css';
 
 export interface TabEntry<Id extends string> {
   readonly id: Id;
   readonly label: string;
-  readonly count?: number;
+  readonly count?: number | undefined;
+  readonly icon?: LucideIcon;
   /** Small text before the label: a key. */
   readonly hint?: string;
 }
@@ -37,36 +44,83 @@ function moved<Id extends string>(
   return tabs[(at + step + tabs.length) % tabs.length]?.id ?? null;
 }
 
-/** A row of tabs; the caller draws the panel and gives it `id={panelId} role="tabpanel"`. */
+/** The ids of the tabs that do not fit into the row. They stay in the document, hidden, to be measured. */
+function useOverflow(
+  row: RefObject<HTMLElement | null>,
+  ids: string,
+  value: string | null,
+): readonly string[] {
+  const [overflow, setOverflow] = useState('');
+  useLayoutEffect(() => {
+    const tabs = [...(row.current?.querySelectorAll<HTMLElement>('[role="tab"]') ?? [])];
+    const measure = () => {
+      const widths = tabs.map((tab) => ({ id: tab.dataset['tab'] ?? '', widthInPx: tab.offsetWidth }));
+      setOverflow(overflowingTabs(widths, value, row.current?.clientWidth ?? 0).join(' '));
+    };
+    measure();
+    return observeResize([row.current, ...tabs], measure);
+  }, [row, ids, value]);
+  return overflow.split(' ');
+}
+
+/**
+ * A row of tabs; those that do not fit are in a menu. The caller draws the panel and gives it
+ * `id={panelId} role="tabpanel"`.
+ */
 export function Tabs<Id extends string>({ tabs, value, onChange, label, panelId }: TabsProps<Id>) {
-  const bar = useRef<HTMLDivElement>(null);
+  const t = useText();
+  const row = useRef<HTMLDivElement>(null);
+  const overflow = useOverflow(row, tabs.map(({ id }) => id).join(' '), value);
+  const inMenu = tabs.filter(({ id }) => overflow.includes(id));
   const onKeyDown = (event: KeyboardEvent) => {
-    const next = moved(event, tabs, value);
+    const inRow = tabs.filter((tab) => !inMenu.includes(tab));
+    const next = moved(event, inRow, value);
     if (next === null) return;
     event.preventDefault();
     event.stopPropagation();
     onChange(next);
-    bar.current?.querySelector<HTMLElement>(`[data-tab="${next}"]`)?.focus();
+    row.current?.querySelector<HTMLElement>(`[data-tab="${next}"]`)?.focus();
   };
   return (
-    <div ref={bar} className={css.bar} role="tablist" aria-label={label} onKeyDown={onKeyDown}>
-      {tabs.map((tab, i) => (
-        <button
-          key={tab.id}
-          type="button"
-          role="tab"
-          id={`${panelId}-${tab.id}`}
-          data-tab={tab.id}
-          aria-selected={tab.id === value}
-          aria-controls={tab.id === value ? panelId : undefined}
-          tabIndex={tab.id === value || (value === null && i === 0) ? 0 : -1}
-          className={css.tab}
-          onClick={() => onChange(tab.id)}
+    <div ref={row} className={css.row}>
+      <div className={css.bar} role="tablist" aria-label={label} onKeyDown={onKeyDown}>
+        {tabs.map((tab, i) => (
+          <button
+            key={tab.id}
+            type="button"
+            role="tab"
+            id={`${panelId}-${tab.id}`}
+            data-tab={tab.id}
+            data-overflow={inMenu.includes(tab)}
+            aria-selected={tab.id === value}
+            aria-controls={tab.id === value ? panelId : undefined}
+            tabIndex={tab.id === value || (value === null && i === 0) ? 0 : -1}
+            className={css.tab}
+            onClick={() => onChange(tab.id)}
+          >
+            {tab.label}
+            {tab.count !== undefined && <span className={css.count}>{tab.count}</span>}
+          </button>
+        ))}
+      </div>
+      {inMenu.length > 0 && (
+        <Menu
+          label={t('shell.tabs.more')}
+          lines={inMenu.map(({ id, label: name }) => ({
+            kind: 'item',
+            id,
+            label: name,
+            onSelect: () => onChange(id),
+          }))}
         >
-          {tab.label}
-          {tab.count !== undefined && <span className={css.count}>{tab.count}</span>}
-        </button>
-      ))}
+          <Button
+            look="quiet"
+            icon={Ellipsis}
+            aria-label={t('shell.tabs.more')}
+            title={t('shell.tabs.more')}
+          />
+        </Menu>
+      )}
     </div>
   );
 }
@@ -110,6 +164,7 @@ export function SegmentedControl<Id extends string>({
           className={small ? `${css.segment} ${css.small}` : css.segment}
           onClick={() => onChange(option.id)}
         >
+          {option.icon !== undefined && <option.icon size={16} strokeWidth={1.75} aria-hidden />}
           {option.hint !== undefined && (
             <span className={css.hint} aria-hidden>
               {option.hint}

@@ -1,4 +1,5 @@
 import type { ReactFlowInstance, Viewport } from '@xyflow/react';
+import { avoidCorner } from './avoid-corner.ts';
 import type { Layout } from './graph/layout.ts';
 import { offsetBy } from './graph/moved-cards.ts';
 import type { Rect } from './graph/rect.ts';
@@ -92,6 +93,8 @@ export interface CameraOptions {
   readonly sizeOf: () => { readonly width: number; readonly height: number };
   /** Where the map stands on the page. */
   readonly roomOf: () => PageBox;
+  /** The top left corner that other controls cover. */
+  readonly cornerOf: () => { readonly width: number; readonly height: number };
   readonly layoutOf: () => Layout;
   /** What has to be seen: more than the layout's own size where cards were put outside it. */
   readonly boundsOf: () => Rect;
@@ -136,7 +139,16 @@ export function makeCamera(options: CameraOptions): Camera {
   };
   const wholeOf = (layout: Layout): Viewport => {
     const { width, height } = options.sizeOf();
-    if (layout.machineForm !== 'story') return fitViewport(layout, width, height);
+    if (layout.machineForm !== 'story') {
+      const cards = [...layout.cards.values(), ...(layout.controlPlane ? [layout.controlPlane] : [])];
+      return avoidCorner(
+        fitViewport(layout, width, height),
+        layout,
+        cards,
+        { width, height },
+        options.cornerOf(),
+      );
+    }
     const hasColumn = options.hasColumn();
     if (hasColumn !== hadColumn) kept = null;
     hadColumn = hasColumn;

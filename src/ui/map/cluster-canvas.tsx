@@ -10,6 +10,7 @@ import {
 import { type CSSProperties, type RefObject, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { type Translate, useText } from '../kit/i18n.ts';
 import { useSession, useSessionState } from '../session/hooks.ts';
+import { coveredCorner } from './avoid-corner.ts';
 import { type Camera, makeCamera, ZOOM_MAX, ZOOM_MIN } from './camera.ts';
 import css from './cluster-canvas.module.css';
 import { WireLayer } from './edges/wire-layer.tsx';
@@ -240,6 +241,7 @@ function useCamera(root: RefObject<HTMLDivElement | null>, layout: Layout, bound
       flow,
       sizeOf: () => ({ width: element.clientWidth, height: element.clientHeight }),
       roomOf: () => element.getBoundingClientRect(),
+      cornerOf: () => coveredCorner(element),
       layoutOf: () => current.current,
       boundsOf: () => seen.current,
       windowOf: () => ({ width: window.innerWidth, height: window.innerHeight }),

@@ -32,6 +32,8 @@ export async function currentMomentRecord(
     locale: state.locale,
     lesson: state.lesson,
     inside: state.inside,
+    mode: state.mode,
+    view: state.view,
     ...given,
   };
   const endUs = Math.max(atUs, record.journal.at(-1)?.atUs ?? 0);

@@ -1,5 +1,6 @@
 /** Loads a saved session into the page, and switches between sessions: shared links, other worlds, and back. */
 import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
+import { settingsFor } from '../playback/pace-settings.ts';
 import { DEFAULT_ARRANGEMENT } from '../storage/card-arrangement.ts';
 import { guestSessionOf } from '../storage/guest-session.ts';
 import type { SavedSession, SessionPosition } from '../storage/journal.ts';
@@ -42,7 +43,9 @@ export class SessionSwitcher {
     const { store, trace, clusters, playhead, positions, world } = this.#deps;
     const { branch, bookmarks, arrangement, replay } = store.getState();
     // A reload during a replay resumes at now.
-    const { mode, speed } = replay?.returnPace ?? playhead;
+    const current = replay?.returnPace ?? playhead;
+    // The saved pace is Learn's: the Playground always opens in Live.
+    const { mode, speed } = store.getState().mode === 'playground' ? settingsFor('slow', current) : current;
     const { hopInSeconds } = playhead;
     const { seed, preset, swap, isBooting } = world;
     const playheadUs = replay?.returnUs ?? Math.floor(playhead.us);

@@ -7,6 +7,7 @@ import type { StorySource, StoryStep } from '../narration/story-step.ts';
 import { storyOf } from '../narration/story.ts';
 import { BranchPositions } from '../playback/branch-positions.ts';
 import { TrafficDetailLoader } from '../playback/detail-loader.ts';
+import { settingsFor } from '../playback/pace-settings.ts';
 import { Playhead } from '../playback/playhead.ts';
 import type { CardMoves } from '../storage/card-arrangement.ts';
 import { SessionSaver } from '../storage/session-saver.ts';
@@ -26,7 +27,14 @@ import { Inspection, selectedEventId } from './inspection.ts';
 import type { SessionOptions } from './session-options.ts';
 import { SessionRestorer } from './session-restorer.ts';
 import { SessionSwitcher } from './session-switcher.ts';
-import { type Banner, initialState, type Selection, type SessionState, type SessionStore } from './state.ts';
+import {
+  type Banner,
+  initialState,
+  modeChange,
+  type Selection,
+  type SessionState,
+  type SessionStore,
+} from './state.ts';
 import { Topology } from './topology.ts';
 import { handleUpdate } from './updates.ts';
 import type { ViewCommand } from './view-command.ts';
@@ -145,8 +153,13 @@ export class Session {
   }
 
   #applyLinkView(view: SharedMoment['view']): void {
+    // A short code carries no view settings. A link without a mode is from Learn.
+    const defaults = view.depth === undefined ? this.state : initialState;
+    const { mode = defaults.mode, view: canvas = defaults.view } = view;
+    const change = modeChange(this.state, mode);
     this.isLending = true;
-    this.set(view);
+    this.set({ ...change, ...view, view: canvas });
+    if (change.pace !== undefined) this.playhead.setPace(settingsFor(change.pace, this.playhead));
     this.isLending = false;
   }
 

@@ -58,6 +58,9 @@ export interface Replay {
   readonly story: StorySource;
 }
 
+/** What each mode remembers while the other one is on. */
+export type ModeSettings = Pick<SessionState, 'depth' | 'view' | 'pace'>;
+
 export type InspectorTab = 'diagnosis' | 'details' | 'yaml' | 'events';
 
 export type EngineState = 'starting' | 'ready' | 'busy' | 'restarting' | 'broken';
@@ -122,6 +125,8 @@ export interface SessionState {
   readonly replay: Replay | null;
   readonly mode: Mode;
   readonly view: CanvasView;
+  /** The settings of the mode that is not on. */
+  readonly otherMode: ModeSettings;
   /** Whether the views show the cluster's own Pods and objects, such as those in `kube-system`. */
   readonly showSystem: boolean;
   readonly depth: Depth;
@@ -157,6 +162,8 @@ export interface SessionState {
   /** Id of the demo that tells what is seen, or null for the free story. */
   readonly lesson: string | null;
   readonly bottomOpen: boolean;
+  /** Takes the place of `bottomOpen` at Story depth and in X-rays, where the panels start closed. */
+  readonly drawerOpen: boolean;
   readonly bottomTab: BottomTab;
   /** The right half of a split bottom panel, or null. */
   readonly splitTab: BottomTab | null;
@@ -222,6 +229,7 @@ export const initialState: SessionState = {
   replay: null,
   mode: 'learn',
   view: 'cluster',
+  otherMode: { depth: 2, view: 'cluster', pace: 'live' },
   showSystem: false,
   depth: 2,
   theme: 'dark',
@@ -244,6 +252,7 @@ export const initialState: SessionState = {
   inside: null,
   lesson: null,
   bottomOpen: true,
+  drawerOpen: false,
   bottomTab: 'terminal',
   // A fresh cluster has Nodes and no Pods; with the first action the Pods take this place.
   splitTab: 'nodes',
@@ -272,3 +281,10 @@ export const freshWorldState: Partial<SessionState> = {
   faultImpact: null,
   highlight: [],
 };
+
+/** The state change that swaps the two modes' settings; empty if `mode` is already on. */
+export function modeChange(state: SessionState, mode: Mode): Partial<SessionState> {
+  if (state.mode === mode) return {};
+  const { depth, view, pace, otherMode } = state;
+  return { mode, ...otherMode, otherMode: { depth, view, pace } };
+}

@@ -9,6 +9,9 @@ export interface SharedView {
   readonly locale: Locale;
   readonly lesson: string | null;
   readonly inside: string | null;
+  /** Absent for Learn and the Cluster view, and so in all links from before there were modes. */
+  readonly mode?: 'learn' | 'playground';
+  readonly view?: 'cluster' | 'objects';
 }
 
 /** A moment opened from a link: a whole session and its view settings. */

@@ -1,6 +1,8 @@
 /** Loads and plays the lesson that the session state names. */
 import { useEffect, useRef, useState } from 'react';
 import { useSession, useSessionState } from '../../session/hooks.ts';
+import { setMode } from '../../session/mode.ts';
+import { switchMode } from '../state/switch-mode.ts';
 import { loadAnyLesson } from '../state/custom-lessons.ts';
 import { pendingVerdict } from './pending-verdict.ts';
 import {
@@ -69,6 +71,9 @@ function useFollowedBranch(id: string | null): void {
       if (isFirst && savedProgressOf(here).isLeft) return;
       saveProgress(here, { isLeft: false });
       session.set({ lesson: here });
+      // Lessons run in Learn, unless the address asked for the Playground.
+      if (isFirst && session.state.mode === 'playground') void switchMode(session, 'playground');
+      else setMode(session, 'learn');
     });
     return () => {
       isWanted = false;

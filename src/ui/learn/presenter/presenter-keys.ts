@@ -22,9 +22,10 @@ function keysOf(command: PresenterCommand, own: CustomShortcuts): readonly strin
   return command.keys.map((key) => (key === single ? (own[keyIdOf(command)] ?? key) : key));
 }
 
-/** Of the page's own commands these hold before a class, too. All other letters do nothing: a clicker must not open a terminal. */
+/** The page's commands that also work while presenting. Other letters do nothing, because clickers send some. */
 export const ALLOWED_PAGE_COMMANDS: ReadonlySet<string> = new Set([
   'palette',
+  'terminal',
   'undo',
   'redo',
   'shortcuts',

@@ -3,6 +3,8 @@ import { BOOT_UNTIL_US } from '../../../protocol/default-world.ts';
 import { readPreset } from '../../../protocol/presets.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { translatorFor } from '../../kit/i18n.ts';
+import { setMode } from '../../session/mode.ts';
+import { setPace } from '../../session/pace.ts';
 import type { Session } from '../../session/session.ts';
 import { whenReady } from '../../session/when-ready.ts';
 import { allLessonCards, loadAnyLesson } from './custom-lessons.ts';
@@ -27,9 +29,39 @@ export function whenBranchShown(session: Session, isWanted: (branch: string) => 
   });
 }
 
-/**
- * Begins a lesson in a fresh cluster, on a branch that has its name. What was done before stays on its own.
- */
+/** The world and branch that the Playground showed when the user left it for a lesson. */
+const playgroundPlaces = new WeakMap<Session, { readonly world: string; readonly branch: string }>();
+
+function enterLearn(session: Session): void {
+  const { mode, world, branch, hasActed } = session.state;
+  if (mode === 'playground' && hasActed) playgroundPlaces.set(session, { world, branch });
+  setMode(session, 'learn');
+  // Lessons are written for slow motion. A speed that the user chose in the finer settings stays.
+  if (session.state.pace === 'live' && session.state.speed === 1) setPace(session, 'slow');
+  session.playhead.pause();
+}
+
+/** Runs a change of world or branch that the page explains by itself, without the usual notices. */
+async function withoutNotices(session: Session, change: () => Promise<void>): Promise<void> {
+  const stop = session.store.subscribe(() => {
+    for (const id of ['world', 'branch']) session.unsay(id);
+  });
+  await change().finally(stop);
+}
+
+async function showBranch(session: Session, branch: string): Promise<void> {
+  if (branch === session.trace.branch) return;
+  session.switchBranch(branch);
+  await whenBranchShown(session, (shown) => shown === branch);
+}
+
+async function showWorld(session: Session, world: string): Promise<void> {
+  if (session.state.compare !== null) session.compare(null);
+  if (world !== '' && world !== session.state.world) await session.changeWorld(world);
+  if (session.state.engine === 'starting') await whenReady(session.store);
+}
+
+/** Starts a lesson in a fresh cluster, on a branch named after it. Earlier work stays on its own branch. */
 export async function startLesson(session: Session, id: string): Promise<void> {
   if ((await prepare(session, id)) !== undefined && !session.state.reducedMotion) session.playhead.play();
 }
@@ -38,21 +70,19 @@ export async function startLesson(session: Session, id: string): Promise<void> {
 async function prepare(session: Session, id: string): Promise<Lesson | undefined> {
   const lesson = await loadAnyLesson(id);
   if (lesson === undefined) return undefined;
-  const { hasActed } = session.state;
-  if (session.state.compare !== null) session.compare(null);
-  if (session.state.world !== lesson.world) await session.changeWorld(lesson.world);
-  if (session.state.engine === 'starting') await whenReady(session.store);
-  const before = session.trace.branch;
-  await session.begin(lesson.texts[session.state.locale].title);
-  await whenBranchShown(session, (branch) => branch !== before);
+  enterLearn(session);
+  await withoutNotices(session, async () => {
+    await showWorld(session, lesson.world);
+    const before = session.trace.branch;
+    await session.begin(lesson.texts[session.state.locale].title);
+    await whenBranchShown(session, (branch) => branch !== before);
+  });
   session.playhead.seek(BOOT_UNTIL_US);
   const { branch } = session.trace;
   setResumableLesson(null);
   saveProgress(id, { branch, world: lesson.world, said: {}, read: [], step: 0 });
   const xray = readPreset(lesson.world).addOns.includes('runtimes') ? 'runtimes' : null;
-  session.set({ lesson: id, depth: 1, hasActed: true, xray });
-  // Nothing was left behind: no need to say where it is.
-  if (!hasActed) for (const banner of ['world', 'branch']) session.unsay(banner);
+  session.set({ lesson: id, depth: 1, view: 'cluster', drawerOpen: false, hasActed: true, xray });
   return lesson;
 }
 
@@ -103,24 +133,15 @@ const leaving = new WeakMap<Session, Promise<void>>();
 export async function resumeLesson(session: Session, id: string): Promise<void> {
   await leaving.get(session);
   const { branch, world, step } = savedProgressOf(id);
-  if (session.state.compare !== null) session.compare(null);
-  if (world !== '' && world !== session.state.world) {
-    await session.changeWorld(world);
-    await whenReady(session.store);
-  }
+  enterLearn(session);
+  await withoutNotices(session, () => showWorld(session, world));
   if (!canResumeLesson(session, id)) {
     const lesson = await prepare(session, id);
     // Needed so rarely that the first page comes without it.
     const { fastForwardLesson } = await import('./fast-forward.ts');
     return lesson === undefined ? undefined : fastForwardLesson(session, lesson, Math.max(1, step));
   }
-  const before = session.trace.branch;
-  if (branch !== before) {
-    session.switchBranch(branch);
-    await whenBranchShown(session, (shown) => shown === branch);
-    // The lesson says by itself where one is.
-    session.unsay('branch');
-  }
+  await withoutNotices(session, () => showBranch(session, branch));
   saveProgress(id, { isLeft: false });
   session.set({ lesson: id, hasActed: true });
 }
@@ -157,3 +178,23 @@ export async function leaveLesson(session: Session): Promise<void> {
   // The way back says it already.
   session.unsay('branch');
 }
+
+/** Leaves the lesson for the Playground: for the cluster that the user had there, or else a copy of this one. */
+export async function suspendLesson(session: Session): Promise<void> {
+  const place = playgroundPlaces.get(session);
+  const { lesson, world, branches } = session.state;
+  const exists = (branch: string) => session.state.branches.some(({ id }) => id === branch);
+  const isDeleted = place?.world === world && !branches.some(({ id }) => id === place.branch);
+  if (place === undefined || isDeleted) return withoutNotices(session, () => leaveLesson(session));
+  setResumableLesson(lesson);
+  session.set({ lesson: null });
+  const left = withoutNotices(session, async () => {
+    await showWorld(session, place.world);
+    if (exists(place.branch)) await showBranch(session, place.branch);
+  });
+  leaving.set(session, left);
+  await left;
+}
+
+/** False once the user has dismissed the way back, or started another lesson. */
+export const isLessonSuspended = (id: string): boolean => savedProgressOf(id).isLeft;

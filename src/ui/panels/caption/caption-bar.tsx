@@ -8,7 +8,7 @@ import { useTimeAttribute, useSession, useSessionState } from '../../session/hoo
 import { highlightKeysOf, highlightHandlers } from '../../session/highlight.ts';
 import { Announcer } from '../../widgets/caption/announcer.tsx';
 import css from './caption-bar.module.css';
-import { ChapterStrip } from './chapter-strip.tsx';
+import { ChapterStrip, LookInsideButton } from './chapter-strip.tsx';
 import { type CaptionState, useCaptionState } from '../../widgets/caption/caption-state.ts';
 import { useFitText } from '../../widgets/caption/use-fit-text.ts';
 
@@ -17,15 +17,18 @@ const SuggestionRow = lazy(async () => ({
   default: (await import('../suggestions/suggestion-row.tsx')).SuggestionRow,
 }));
 
+/** `story` is large; `line` leaves room for panels; `slim` is the Playground's, without the chapters. */
+export type CaptionLook = 'story' | 'line' | 'slim';
+
 interface CaptionBarProps {
-  /** Large, as the story is told; else one line beside the panels. */
-  readonly story: boolean;
-  /** What to try at an end has a place of its own. */
+  readonly look: CaptionLook;
+  /** The story column shows the suggestions at the end, so the bar does not. */
   readonly hasColumn: boolean;
 }
 
-/** One sentence what happens, one why, the way on and back; below it the chapters of the run. Its height never changes. */
-export function CaptionBar({ story, hasColumn }: CaptionBarProps) {
+/** What happens and why, with the step buttons and the chapters of the run. Its height is fixed. */
+export function CaptionBar({ look, hasColumn }: CaptionBarProps) {
+  const story = look === 'story';
   const t = useText();
   const caption = useCaptionState();
   const box = useRef<HTMLElement>(null);
@@ -41,9 +44,9 @@ export function CaptionBar({ story, hasColumn }: CaptionBarProps) {
   return (
     <section
       ref={box}
-      className={story ? `${css.bar} ${css.story}` : css.bar}
+      className={look === 'line' ? css.bar : `${css.bar} ${css[look]}`}
       aria-label={t('shell.caption')}
-      data-look={story ? 'story' : 'line'}
+      data-look={look}
       data-caption={first ? 'shell.first' : storyStep.what.code}
     >
       <div className={css.say}>
@@ -51,6 +54,7 @@ export function CaptionBar({ story, hasColumn }: CaptionBarProps) {
         <Sentences event={first || story ? 0 : storyStep.event} what={what} why={why} />
         <Announcer id={first ? '' : `${storyStep.atUs} ${storyStep.what.code}`} text={`${what} ${why}`} />
         <div className={css.buttons}>
+          {look === 'slim' && <LookInsideButton caption={caption} size="medium" />}
           {hasActed ? (
             <StepButtons caption={caption} story={story} />
           ) : (
@@ -61,13 +65,15 @@ export function CaptionBar({ story, hasColumn }: CaptionBarProps) {
           )}
         </div>
       </div>
-      <ChapterStrip caption={caption} story={story} hasColumn={hasColumn}>
-        {!hasColumn && storyStep?.ending !== undefined && (
-          <Suspense fallback={null}>
-            <SuggestionRow caption={caption} />
-          </Suspense>
-        )}
-      </ChapterStrip>
+      {look !== 'slim' && (
+        <ChapterStrip caption={caption} story={story} hasColumn={hasColumn}>
+          {!hasColumn && storyStep?.ending !== undefined && (
+            <Suspense fallback={null}>
+              <SuggestionRow caption={caption} />
+            </Suspense>
+          )}
+        </ChapterStrip>
+      )}
     </section>
   );
 }

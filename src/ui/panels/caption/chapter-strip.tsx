@@ -1,6 +1,6 @@
 /** The strip below the caption that shows the chapters of the run and which of them have been reached. */
 import { Pause, Play, Scale, Share2 } from 'lucide-react';
-import { lazy, type ReactNode, Suspense } from 'react';
+import { lazy, type ReactNode, Suspense, useRef } from 'react';
 import { Button, IconButton } from '../../kit/button.tsx';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { Slot } from '../../kit/slot.tsx';
@@ -8,6 +8,9 @@ import { useObject, useSession, useSessionState } from '../../session/hooks.ts';
 import { DecisionMarks } from './decision-marks.tsx';
 import { goToMilestone } from '../../widgets/caption/go-to-milestone.ts';
 import { createsPods, type ActionRun, type Milestone } from '../../widgets/caption/milestones.ts';
+import { PlaygroundLink } from './playground-link.tsx';
+import { TerminalButton } from '../../widgets/terminal-button.tsx';
+import { useFitLabels } from './use-fit-labels.ts';
 import css from './chapter-strip.module.css';
 import type { CaptionState } from '../../widgets/caption/caption-state.ts';
 
@@ -34,9 +37,16 @@ export function ChapterStrip({ caption, story, hasColumn, children }: ChapterStr
   const t = useText();
   const hasActed = useSessionState((state) => state.hasActed);
   const inside = useSessionState((state) => state.inside);
+  // Above the Story map there is a free corner for the terminal button.
+  const isOffMap = useSessionState(
+    (state) => state.xray !== null || state.inside !== null || state.view !== 'cluster',
+  );
+  const terminal = isOffMap && <TerminalButton className={css.terminal} />;
+  const strip = useRef<HTMLDivElement>(null);
+  useFitLabels(strip);
   if (!hasActed)
     return (
-      <div className={css.strip}>
+      <div ref={strip} className={css.strip}>
         <ol className={css.milestones} aria-label={t('story.promise')}>
           {FIRST_VISIT_MILESTONES.map((milestone) => (
             <li key={milestone.name} data-state="later">
@@ -54,14 +64,24 @@ export function ChapterStrip({ caption, story, hasColumn, children }: ChapterStr
             <LessonsButton />
           </Suspense>
         )}
+        {terminal}
+        <PlaygroundLink className={css.playground} label={t('shell.playground.skip')} />
         <Slot name="way" className={css.way} />
       </div>
     );
   return (
-    <div className={css.strip} data-ended={Boolean(children)}>
+    <div ref={strip} className={css.strip} data-ended={Boolean(children)}>
       {story && <PlayButton />}
       {inside === null ? <Milestones caption={caption} /> : <DecisionMarks />}
-      <div className={css.end}>{children || <InspectOrShareButton caption={caption} story={story} />}</div>
+      <div className={css.end}>
+        {children ||
+          (decidedPodOf(caption, inside) === null ? (
+            <ShareButton story={story} />
+          ) : (
+            <LookInsideButton caption={caption} size={story ? 'large' : 'small'} />
+          ))}
+        {terminal}
+      </div>
       <Slot name="way" className={css.way} />
     </div>
   );
@@ -85,34 +105,40 @@ function PlayButton() {
   );
 }
 
-/** While a node is chosen one can look inside; at any time one can share the moment. */
-function InspectOrShareButton({
-  caption,
-  story,
-}: {
+/** The Pod whose scheduling decision the caption is about, unless that decision is already open. */
+const decidedPodOf = ({ storyStep }: CaptionState, inside: string | null): string | null =>
+  inside === null && storyStep?.chapter === 'choose' && storyStep.subject.startsWith('pods/')
+    ? storyStep.subject
+    : null;
+
+interface LookInsideProps {
   readonly caption: CaptionState;
-  readonly story: boolean;
-}) {
+  readonly size: 'small' | 'medium' | 'large';
+}
+
+/** Opens the scheduler's decision while the caption is about one. */
+export function LookInsideButton({ caption, size }: LookInsideProps) {
   const t = useText();
   const session = useSession();
-  const inside = useSessionState((state) => state.inside);
-  const { storyStep } = caption;
-  if (inside === null && storyStep?.chapter === 'choose' && storyStep.subject.startsWith('pods/'))
-    return (
-      <Button
-        icon={Scale}
-        size={story ? 'large' : 'small'}
-        onClick={() => session.set({ inside: storyStep.subject })}
-      >
-        {t('story.lookInside')}
-      </Button>
-    );
+  const pod = useSessionState((state) => decidedPodOf(caption, state.inside));
+  if (pod === null) return null;
+  return (
+    <Button icon={Scale} size={size} onClick={() => session.set({ inside: pod })}>
+      {t('story.lookInside')}
+    </Button>
+  );
+}
+
+function ShareButton({ story }: { readonly story: boolean }) {
+  const t = useText();
+  const session = useSession();
   return (
     <Button
       look="quiet"
       size={story ? 'medium' : 'small'}
       className={css.share}
       icon={Share2}
+      title={t('story.share')}
       onClick={() => session.set({ overlay: 'share' })}
     >
       {t('story.share')}
@@ -133,6 +159,7 @@ function Milestones({ caption }: { readonly caption: CaptionState }) {
           <button
             type="button"
             className={css.milestone}
+            title={milestoneLabel(milestone, caption, node, t)}
             aria-current={milestone.state === 'now' ? 'step' : undefined}
             onClick={() => void goToMilestone(session, milestone.name)}
           >

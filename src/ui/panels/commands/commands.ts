@@ -1,6 +1,10 @@
 import { ANY_TARGET } from '../../session/any-target.ts';
 import type { TextCode } from '../../kit/i18n.ts';
 import type { Session } from '../../session/session.ts';
+import { switchMode } from '../../learn/state/switch-mode.ts';
+import type { Depth } from '../../narration/depth.ts';
+import { setView } from '../../session/mode.ts';
+import { focusWhenMounted, openPanel, openTerminal } from '../../session/open-terminal.ts';
 import { togglePresenting } from '../../session/presenting.ts';
 import { endReplay } from '../../session/end-replay.ts';
 import { goToLatest } from '../../session/skip.ts';
@@ -30,27 +34,9 @@ function command(
   return { id, group, name, keys, run };
 }
 
-const showTab = (tab: BottomTab) => (session: Session) =>
-  session.set({
-    bottomTab: tab,
-    bottomOpen: true,
-    xray: null,
-    depth: session.state.depth === 1 ? 2 : session.state.depth,
-  });
+const showTab = (tab: BottomTab) => (session: Session) => openPanel(session, tab);
 
-const THERE_WITHIN_MS = 5_000;
-
-/** Panels load when they are first asked for: the focus goes to their text as soon as there is one. */
-function focusWhenThere(selector: string): void {
-  const untilMs = performance.now() + THERE_WITHIN_MS;
-  const look = () => {
-    const found = document.querySelector<HTMLElement>(selector);
-    if (found !== null) found.focus();
-    else if (performance.now() < untilMs) requestAnimationFrame(look);
-  };
-  // After this key: else its letter would be typed there.
-  requestAnimationFrame(look);
-}
+const showDepth = (depth: Depth) => (session: Session) => session.set({ depth, view: 'cluster' });
 
 /** X on the keyboard: the menu opens for what is selected, in the middle of the map. */
 function breakSelected(session: Session): void {
@@ -124,9 +110,15 @@ export const pageCommands: readonly PageCommand[] = [
   command('faster', 'time', 'transport.pace.faster', ']', (session) =>
     session.playhead.setPace({ speed: speedStep(session.playhead.speed, 1) }),
   ),
-  command('depth-1', 'view', 'shell.depth.1', '1', (session) => session.set({ depth: 1 })),
-  command('depth-2', 'view', 'shell.depth.2', '2', (session) => session.set({ depth: 2 })),
-  command('depth-3', 'view', 'shell.depth.3', '3', (session) => session.set({ depth: 3 })),
+  command('mode', 'view', 'shell.key.mode', 'S', (session) => {
+    void switchMode(session, session.state.mode === 'learn' ? 'playground' : 'learn');
+  }),
+  command('view', 'view', 'shell.key.view', 'V', (session) =>
+    setView(session, session.state.view === 'cluster' ? 'objects' : 'cluster'),
+  ),
+  command('depth-1', 'view', 'shell.depth.1', '1', showDepth(1)),
+  command('depth-2', 'view', 'shell.depth.2', '2', showDepth(2)),
+  command('depth-3', 'view', 'shell.depth.3', '3', showDepth(3)),
   command('follow', 'view', 'shell.key.follow', 'F', (session) => session.view('follow')),
   command('zoom-in', 'view', 'shell.zoomIn', '+', (session) => session.view('zoom-in')),
   command('zoom-out', 'view', 'shell.zoomOut', '−', (session) => session.view('zoom-out')),
@@ -138,13 +130,10 @@ export const pageCommands: readonly PageCommand[] = [
   command('filter', 'view', 'shell.key.filter', '/', (session) =>
     session.set({ podFilter: session.state.podFilter ?? '', xray: null }),
   ),
-  command('terminal', 'view', 'shell.tab.terminal', 'T', (session) => {
-    showTab('terminal')(session);
-    focusWhenThere('[data-session] .xterm-helper-textarea');
-  }),
+  command('terminal', 'view', 'shell.tab.terminal', 'T', (session) => openTerminal(session)),
   command('manifest', 'view', 'shell.tab.manifest', 'Y', (session) => {
     showTab('manifest')(session);
-    focusWhenThere('.cm-content');
+    focusWhenMounted('.cm-content');
   }),
   command('pods', 'view', 'shell.tab.pods', '', showTab('pods')),
   command('nodes', 'view', 'shell.tab.nodes', '', showTab('nodes')),

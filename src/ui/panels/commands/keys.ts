@@ -32,6 +32,8 @@ const byKey = new Map<string, string>([
   ['m', 'mark'],
   ['g', 'go-to'],
   ['n', 'step-forward'],
+  ['s', 'mode'],
+  ['v', 'view'],
   ['1', 'depth-1'],
   ['2', 'depth-2'],
   ['3', 'depth-3'],

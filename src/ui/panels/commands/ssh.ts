@@ -2,7 +2,7 @@
 import type { RosterEntry } from '../../../protocol/update.ts';
 import type { Session } from '../../session/session.ts';
 import type { Selection } from '../../session/state.ts';
-import { pageCommands } from './commands.ts';
+import { openTerminal } from '../../session/open-terminal.ts';
 
 /** The machine that a selected thing is, or runs on; empty where nobody can log in. */
 export function sshMachineOf({ kind, id }: Selection, roster: readonly RosterEntry[]): string {
@@ -14,6 +14,6 @@ export const sshCommand = (machine: string): string => `ssh ${machine}`;
 
 /** Opens the terminal with a shell on a machine. */
 export function openSsh(session: Session, machine: string): void {
-  pageCommands.find(({ id }) => id === 'terminal')?.run(session);
+  openTerminal(session);
   void session.kubectl(sshCommand(machine));
 }

@@ -23,7 +23,10 @@ export async function resolveEmbedContent(hash: string): Promise<EmbedContent> {
     const moment = await decodeMomentHash(hash);
     if (moment !== null) {
       const told = moment.view.lesson ?? null;
-      return { ...nothing, moment, lesson: told === null ? null : ((await openLesson(told)) ?? null) };
+      // An embedded page has only the map, in slow motion.
+      const { mode: _mode, view: _view, ...view } = moment.view;
+      const lesson = told === null ? null : ((await openLesson(told)) ?? null);
+      return { ...nothing, moment: { ...moment, view }, lesson };
     }
   } catch (error) {
     if (error instanceof UnreadableLinkError) return { ...nothing, problems: [error.text] };

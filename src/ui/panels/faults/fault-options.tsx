@@ -19,6 +19,7 @@ import {
   X,
 } from 'lucide-react';
 import { useText } from '../../kit/i18n.ts';
+import { usesDrawer } from '../../session/open-terminal.ts';
 import type { Session } from '../../session/session.ts';
 import type { FaultGroup, FaultOption } from './fault-option.ts';
 import css from './faults.module.css';
@@ -55,13 +56,11 @@ export function applyFaultOption(session: Session, option: FaultOption): void {
   void session.act(option.action);
 }
 
-/** What the fault does stands in the tray: beside the open panel if there is room for two. */
+/** Shows the fault's impact in the Faults tab: in the second pane if there is one. A drawer stays as it is. */
 function showTray(session: Session): void {
-  const { splitTab, bottomTab } = session.state;
-  if (bottomTab === 'faults' || splitTab === 'faults') session.set({ bottomOpen: true });
-  else if (splitTab === null || window.innerWidth < 1200)
-    session.set({ bottomTab: 'faults', bottomOpen: true });
-  else session.set({ splitTab: 'faults', bottomOpen: true });
+  if (usesDrawer(session.state)) return;
+  const isSplit = document.querySelector('#second-panel') !== null && session.state.bottomTab !== 'faults';
+  session.set(isSplit ? { splitTab: 'faults' } : { bottomTab: 'faults', bottomOpen: true });
 }
 
 interface OptionGroupProps {

@@ -27,6 +27,8 @@ const ROWS: readonly Row[] = [
   ['transport.goto', { of: 'go-to' }],
   ['shell.key.ends', 'Home', 'End'],
   ['shell.key.speed', { of: 'slower' }, { of: 'faster' }],
+  ['shell.key.mode', { of: 'mode' }],
+  ['shell.key.view', { of: 'view' }],
   ['shell.key.depth', { of: 'depth-1' }, { of: 'depth-2' }, { of: 'depth-3' }],
   ['shell.present', { of: 'present' }],
   ['shell.blackout', { of: 'blackout' }],

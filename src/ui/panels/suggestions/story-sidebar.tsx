@@ -1,7 +1,8 @@
 /** The column beside the story's map: the steps so far and, at the end, suggestions for what to try next. */
-import { ArrowRight, LayoutGrid } from 'lucide-react';
+import { ArrowRight, LayoutGrid, Terminal } from 'lucide-react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { switchMode } from '../../learn/state/switch-mode.ts';
 import { useSession } from '../../session/hooks.ts';
 import { type CaptionState, useCaptionState } from '../../widgets/caption/caption-state.ts';
 import css from './ending.module.css';
@@ -47,6 +48,14 @@ function Ending({ caption }: { readonly caption: CaptionState }) {
           </li>
         ))}
       </ul>
+      <Button
+        look="quiet"
+        className={css.more}
+        icon={Terminal}
+        onClick={() => void switchMode(session, 'playground')}
+      >
+        {t('shell.playground.continue')}
+      </Button>
       <Button
         look="quiet"
         className={css.more}

@@ -1,41 +1,51 @@
-import { Languages, Presentation, Redo2, RotateCcw, Search, Settings, Undo2 } from 'lucide-react';
+import {
+  BookOpen,
+  Languages,
+  Presentation,
+  Redo2,
+  RotateCcw,
+  Search,
+  Settings,
+  Terminal,
+  Undo2,
+} from 'lucide-react';
 import { Button, IconButton } from '../../kit/button.tsx';
 import { type Locale, useText } from '../../kit/i18n.ts';
-import { useKeyName } from '../../kit/key-names.ts';
 import { Menu } from '../../kit/menu.tsx';
 import { Slot } from '../../kit/slot.tsx';
 import { SegmentedControl } from '../../kit/tabs.tsx';
 import { containsMove } from '../../storage/card-arrangement.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import type { Depth } from '../../narration/depth.ts';
+import { switchMode } from '../../learn/state/switch-mode.ts';
 import { FaultCount } from '../faults/fault-count.tsx';
 import { togglePresenting } from '../../session/presenting.ts';
+import { ClusterButton } from './cluster-button.tsx';
 import { Logo } from './logo.tsx';
 import css from './top-bar.module.css';
 
-const DEPTHS = ['1', '2', '3'] as const;
 const LOCALES: readonly Locale[] = ['en', 'zh-CN'];
 
-/** Name, depth, the ways back (undo, redo, reset, heal), search, language, text size; what is rarely used is in the settings. */
+/** The cluster, the mode, undo and redo, search and language. Rarely used options are in the settings. */
 export function TopBar() {
   const t = useText();
   const session = useSession();
-  const depth = useSessionState((state) => state.depth);
-  const inForce = useKeyName();
-  const options = DEPTHS.map((id) => ({ id, label: t(`shell.depth.${id}`), hint: inForce(id) }));
+  const mode = useSessionState((state) => state.mode);
   return (
     <header className={css.bar}>
       <div className={css.brand}>
         <Logo />
         <h1>{t('shell.title')}</h1>
+        <ClusterButton />
         <Slot name="title" className={css.lesson} />
-        <Tagline />
       </div>
       <SegmentedControl
-        label={t('shell.depth')}
-        options={options}
-        value={String(depth) as (typeof DEPTHS)[number]}
-        onChange={(id) => session.set({ depth: Number(id) as Depth })}
+        label={t('shell.mode')}
+        options={[
+          { id: 'learn', label: t('shell.mode.learn'), icon: BookOpen },
+          { id: 'playground', label: t('shell.mode.playground'), icon: Terminal },
+        ]}
+        value={mode}
+        onChange={(id) => void switchMode(session, id)}
       />
       <div className={css.right}>
         <UndoControls />
@@ -62,14 +72,7 @@ export function TopBar() {
   );
 }
 
-/** What the product is, until something was done; then there are more useful things to say. */
-function Tagline() {
-  const t = useText();
-  const hasActed = useSessionState((state) => state.hasActed || state.lesson !== null);
-  return hasActed ? null : <span className={css.tagline}>{t('shell.tagline')}</span>;
-}
-
-/** From the first act on, also when it was taken back. */
+/** Shown from the first action on, even if it was undone. */
 function UndoControls() {
   const t = useText();
   const session = useSession();

@@ -7,10 +7,7 @@ import { FirstPodButton } from '../../widgets/kubectl/first-pod-button.tsx';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
 import { countUpTo } from '../../trace/sorted-index.ts';
 import css from './request-list.module.css';
-import { type RequestFilter, requestRows } from './request-rows.ts';
-
-const LOOK_BACK = 2000;
-const LOOK_AHEAD = 200;
+import { type RequestFilter, requestRows, requestsAround } from './request-rows.ts';
 
 const ANY: RequestFilter = { wire: '', verb: '' };
 
@@ -20,13 +17,8 @@ export function RequestList() {
   const session = useSession();
   const picked = useSessionState((s) => (s.selection?.kind === 'hop' ? s.selection.id : ''));
   const [filter, setFilter] = useState(ANY);
-  const place = useAtPlayhead(
-    (trace, us) => `${trace.version} ${countUpTo(trace.hops, us, (hop) => hop.atUs)}`,
-  );
-  const at = Number(place.split(' ')[1]);
-  const sent = session.trace.hops
-    .slice(Math.max(0, at - LOOK_BACK), at + LOOK_AHEAD)
-    .filter((hop) => hop.role !== 'answer' && !hop.background);
+  useAtPlayhead((trace, us) => `${trace.version} ${countUpTo(trace.hops, us, (hop) => hop.atUs)}`);
+  const sent = requestsAround(session.trace.foreground, session.playhead.us);
   const us = session.playhead.us;
   const { later, played } = requestRows(sent, us, filter);
   return (

@@ -1,6 +1,7 @@
 /** The time range that the trace view shows, with pan and zoom. */
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import { usePlayhead, useSession } from '../../session/hooks.ts';
+import { followedUs } from './request-rows.ts';
 
 const SPAN_FIRST_IN_US = 40_000;
 const SPAN_MIN_IN_US = 400;
@@ -22,9 +23,17 @@ export interface VisibleRange {
 export function useVisibleRange(): VisibleRange {
   const session = useSession();
   const [widthUs, setWidthUs] = useState(SPAN_FIRST_IN_US);
-  const [startUs, setStartUs] = useState(() => Math.max(0, session.playhead.us - SPAN_FIRST_IN_US / 2));
+  const followed = (us: number) => followedUs(session.trace.foreground, us, widthUs);
+  const [startUs, setStartUs] = useState(() =>
+    Math.max(0, followed(session.playhead.us) - SPAN_FIRST_IN_US / 2),
+  );
   const moveTo = (us: number) => setStartUs(Math.max(0, us));
-  usePlayhead((us) => {
+  const lastFollowedUs = useRef(-1);
+  usePlayhead((playheadUs) => {
+    const us = followed(playheadUs);
+    // While the cluster is idle, the user can pan away.
+    if (us === lastFollowedUs.current && us !== playheadUs) return;
+    lastFollowedUs.current = us;
     if (us < startUs || us > startUs + widthUs * 0.9) moveTo(us - widthUs * 0.5);
   });
   return {
@@ -34,7 +43,7 @@ export function useVisibleRange(): VisibleRange {
     pan: (share) => moveTo(startUs + widthUs * share),
     zoom: (factor) => {
       const next = Math.min(SPAN_MAX_IN_US, Math.max(SPAN_MIN_IN_US, widthUs * factor));
-      const { us } = session.playhead;
+      const us = followed(session.playhead.us);
       moveTo(us - (us - startUs) * (next / widthUs));
       setWidthUs(next);
     },

@@ -69,6 +69,8 @@ export function toMomentRecord(
     locale,
     ...(lesson === null ? {} : { lesson }),
     ...(inside === null ? {} : { inside }),
+    ...(view.mode === 'playground' ? { mode: view.mode } : {}),
+    ...(view.view === 'objects' ? { view: view.view } : {}),
     ...(by === '' ? {} : { by }),
   };
 }
@@ -103,6 +105,8 @@ export function parseMomentRecord(value: unknown): SharedMoment {
     locale: expectEnum(ownField(of, 'locale'), 'locale', { en: 0, 'zh-CN': 0 }),
     lesson: orElse(of, 'lesson', null, expectString),
     inside: orElse(of, 'inside', null, expectString),
+    ...orElse(of, 'mode', {}, (mode) => ({ mode: expectEnum(mode, 'mode', { learn: 0, playground: 0 }) })),
+    ...orElse(of, 'view', {}, (name) => ({ view: expectEnum(name, 'view', { cluster: 0, objects: 0 }) })),
   };
   const by = orElse(of, 'by', undefined, expectString);
   const made = { release, run: expectString(ownField(of, 'run'), 'run') };

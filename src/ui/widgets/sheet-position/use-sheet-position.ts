@@ -16,7 +16,7 @@ function measureSurroundings(map: HTMLElement, sheet: HTMLElement): SheetSurroun
   };
   const things = [...map.querySelectorAll('[data-focus]:not([data-focus^="hop:"])')];
   const wires = things.filter((thing) => thing instanceof SVGElement);
-  const controls = [...map.querySelectorAll('button:not([data-focus]), ul')].filter(
+  const controls = [...(map.closest('main') ?? map).querySelectorAll('button:not([data-focus]), ul')].filter(
     (control) => !sheet.contains(control) && control.closest('[data-focus], .react-flow__viewport') === null,
   );
   const chosen = things.find((thing) => thing.getAttribute('aria-pressed') === 'true');

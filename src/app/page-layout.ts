@@ -1,0 +1,61 @@
+/** Decides what the page shows for a mode, depth and view. */
+import { arePanelsOpen, usesDrawer } from '../ui/session/open-terminal.ts';
+import { isPresentationLayout } from '../ui/session/presenting.ts';
+import type { SessionState } from '../ui/session/state.ts';
+import type { CaptionLook } from '../ui/panels/caption/caption-bar.tsx';
+
+export interface PageLayout {
+  /** Only the map, the presenter's caption and, if it was opened, the terminal. */
+  readonly isPresentation: boolean;
+  readonly isComparison: boolean;
+  /** The small map with the request list beside it. */
+  readonly isWire: boolean;
+  readonly caption: CaptionLook | null;
+  readonly hasTransport: boolean;
+  /** `collapsed` leaves the row of tabs. */
+  readonly panels: 'open' | 'collapsed' | null;
+  readonly isDrawer: boolean;
+  /** What is to the right of the canvas, at full height. */
+  readonly side: 'story' | 'inspector' | 'xray-inspector' | null;
+}
+
+export interface LayoutInput {
+  /** In a narrow window the inspector is a tab, and there is no story column. */
+  readonly isNarrow: boolean;
+  readonly hasSelection: boolean;
+}
+
+export function pageLayoutOf(state: SessionState, input: LayoutInput): PageLayout {
+  const isPresentation = isPresentationLayout(state);
+  const isComparison = state.compare !== null;
+  const isDrawer = usesDrawer(state);
+  const isOpen = arePanelsOpen(state);
+  const isPlayground = state.mode === 'playground' && !isPresentation;
+  const isWire = state.depth === 3 && state.view === 'cluster' && !isDrawer;
+  const isStory = !isPlayground && !isComparison && (state.depth === 1 || state.inside !== null);
+  const closedPanels = isDrawer && !isPlayground ? null : 'collapsed';
+  return {
+    isPresentation,
+    isComparison,
+    isWire,
+    caption: isPresentation || isWire || isComparison ? null : captionOf(state, isStory && !isOpen),
+    hasTransport: !isStory,
+    panels: isOpen ? 'open' : closedPanels,
+    isDrawer,
+    side: isPresentation || isComparison ? null : sideOf(state, input),
+  };
+}
+
+function captionOf({ mode, pace, inside }: SessionState, isLarge: boolean): CaptionLook | null {
+  if (mode === 'learn') return isLarge ? 'story' : 'line';
+  return pace === 'live' && inside === null ? null : 'slim';
+}
+
+function sideOf(state: SessionState, { isNarrow, hasSelection }: LayoutInput): PageLayout['side'] {
+  if (state.inside !== null) return null;
+  if (state.xray !== null) return 'xray-inspector';
+  if (!usesDrawer(state)) return hasSelection && !isNarrow ? 'inspector' : null;
+  // The Story map describes its selection in place; the Objects view needs the inspector.
+  if (state.view === 'objects' && hasSelection) return 'inspector';
+  return isNarrow || state.textSize === 'large' ? null : 'story';
+}

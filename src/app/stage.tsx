@@ -1,0 +1,111 @@
+/** The canvas: the Cluster or Objects view, an X-ray, or a scheduling decision. */
+import { lazy, Suspense, useMemo, useRef } from 'react';
+import { useText } from '../ui/kit/i18n.ts';
+import { SelectionBar } from '../ui/panels/faults/selection-bar.tsx';
+import { useSessionState, useTimeAttribute } from '../ui/session/hooks.ts';
+import { isPresentationLayout } from '../ui/session/presenting.ts';
+import type { SessionState } from '../ui/session/state.ts';
+import { TerminalButton } from '../ui/widgets/terminal-button.tsx';
+import { ErrorBoundary } from './error-boundary.tsx';
+import css from './stage.module.css';
+import { ViewSwitch } from './view-switch.tsx';
+
+// The map is half of the page's weight. It starts loading at once, but the first button does not wait for it.
+const canvas = import('../ui/map/cluster-canvas.tsx');
+const ClusterCanvas = lazy(async () => ({ default: (await canvas).ClusterCanvas }));
+const LessonLayer = lazy(async () => ({
+  default: (await import('../ui/learn/player/lesson-layer.tsx')).LessonLayer,
+}));
+const TrafficButton = lazy(async () => ({
+  default: (await import('../ui/panels/traffic/traffic-button.tsx')).TrafficButton,
+}));
+const DecisionStory = lazy(async () => ({
+  default: (await import('../ui/xray/scheduler/decision-story.tsx')).DecisionStory,
+}));
+const XRay = lazy(async () => ({ default: (await import('../ui/xray/xray.tsx')).XRay }));
+const OutageView = lazy(async () => ({
+  default: (await import('../ui/learn/case-studies/outage/outage.tsx')).OutageView,
+}));
+const OutageButton = lazy(async () => ({
+  default: (await import('../ui/learn/case-studies/outage/outage-button.tsx')).OutageButton,
+}));
+const CompareRuntimesButton = lazy(async () => ({
+  default: (await import('../ui/xray/runtimes/compare-runtimes-button.tsx')).CompareRuntimesButton,
+}));
+
+/**
+ * The view switch gets a row of its own, or floats over the canvas: the Components map needs all the height,
+ * and the Objects view puts its toolbar in the same row.
+ */
+function switchPlacementOf(state: SessionState): 'row' | 'floating' | 'none' {
+  if (state.xray !== null || state.inside !== null || isPresentationLayout(state)) return 'none';
+  return state.view === 'objects' || (state.depth === 2 && state.clusters.length === 0) ? 'floating' : 'row';
+}
+
+export function Stage() {
+  const t = useText();
+  const placement = useSessionState(switchPlacementOf);
+  const shown = useSessionState((state) => state.inside ?? state.xray ?? state.view);
+  const box = useRef<HTMLElement>(null);
+  useTimeAttribute(box);
+  return (
+    <main
+      ref={box}
+      id="map"
+      className={css.stage}
+      aria-label={t('shell.map')}
+      tabIndex={-1}
+      data-switch={placement}
+    >
+      {placement !== 'none' && <ViewSwitch />}
+      {placement === 'row' && <TerminalButton className={css.terminal} />}
+      <div className={css.canvas}>
+        <ErrorBoundary resetKey={shown}>
+          <CurrentView />
+          <Suspense fallback={null}>
+            <LessonLayer />
+          </Suspense>
+        </ErrorBoundary>
+      </div>
+    </main>
+  );
+}
+
+function CurrentView() {
+  const t = useText();
+  const xray = useSessionState((state) => state.xray);
+  const inside = useSessionState((state) => state.inside);
+  const loading = <p className={css.loading}>{t('shell.loading')}</p>;
+  if (inside !== null)
+    return (
+      <Suspense fallback={loading}>
+        <DecisionStory pod={inside} />
+      </Suspense>
+    );
+  if (xray !== null)
+    return (
+      <Suspense fallback={loading}>{xray === 'outage' ? <OutageView /> : <XRay part={xray} />}</Suspense>
+    );
+  return <ClusterView />;
+}
+
+/** Whether the world has Prometheus or the logging stack. */
+const hasObservability = ({ world }: SessionState): boolean => /\+(?:prometheus|logs)\b/.test(world);
+
+function ClusterView() {
+  const isPresentation = useSessionState(isPresentationLayout);
+  const roster = useSessionState((state) => state.roster);
+  const hasRuntimeChains = useMemo(() => roster.some(({ kind }) => kind === 'runc'), [roster]);
+  const isObservable = useSessionState(hasObservability);
+  return (
+    <Suspense fallback={null}>
+      <ClusterCanvas />
+      {!isPresentation && <SelectionBar />}
+      <Suspense fallback={null}>
+        {!isPresentation && <TrafficButton />}
+        {hasRuntimeChains && <CompareRuntimesButton />}
+        {isObservable && <OutageButton />}
+      </Suspense>
+    </Suspense>
+  );
+}

@@ -1,0 +1,34 @@
+/** Hooks for the window size and the state that decide the layout. */
+import { useEffect, useState, useSyncExternalStore } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import { useSessionState } from '../ui/session/hooks.ts';
+import { type PageLayout, pageLayoutOf } from './page-layout.ts';
+import { NARROW_BELOW_IN_PX } from './panel-layout.ts';
+
+function onResize(listen: () => void): () => void {
+  window.addEventListener('resize', listen);
+  return () => window.removeEventListener('resize', listen);
+}
+
+export const useIsNarrow = (): boolean =>
+  useSyncExternalStore(onResize, () => window.innerWidth < NARROW_BELOW_IN_PX);
+
+export const useWindowHeight = (): number => useSyncExternalStore(onResize, () => window.innerHeight);
+
+export function usePageLayout(): PageLayout {
+  const input = { isNarrow: useIsNarrow(), hasSelection: useHasSelection() };
+  return useSessionState(useShallow((state) => pageLayoutOf(state, input)));
+}
+
+/** The inspector opens after this delay, so that the map does not move during a double click. */
+const DOUBLE_CLICK_IN_MS = 300;
+
+function useHasSelection(): boolean {
+  const selected = useSessionState((state) => state.selection !== null);
+  const [settled, setSettled] = useState(selected);
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(selected), selected ? DOUBLE_CLICK_IN_MS : 0);
+    return () => clearTimeout(timer);
+  }, [selected]);
+  return selected && settled;
+}

@@ -1,0 +1,95 @@
+/** Which tabs the panels offer, and which one is in front. */
+import { useEffect, useMemo } from 'react';
+import type { KubeObject } from '../kube/json/value.ts';
+import { isSystemObject } from '../kube/relations/app.ts';
+import { useFaults, useObjects, useSession, useSessionState } from '../ui/session/hooks.ts';
+import { openPanel } from '../ui/session/open-terminal.ts';
+import type { BottomTab } from '../ui/session/state.ts';
+import { addonPanels } from '../ui/widgets/addon-registry.ts';
+import type { PageLayout } from './page-layout.ts';
+
+const SECOND_PANE_TABS: readonly BottomTab[] = ['nodes', 'pods'];
+const DRAWER_TABS: readonly BottomTab[] = ['terminal', 'manifest'];
+
+export interface PaneTabs {
+  readonly tabs: readonly BottomTab[];
+  readonly shown: BottomTab;
+}
+
+/** Distributes the tabs over one or two panes. No tab is in both. */
+export function usePanes(
+  { isDrawer }: PageLayout,
+  isSplittable: boolean,
+  hasInspectorTab: boolean,
+): { readonly first: PaneTabs; readonly second: PaneTabs | null } {
+  const session = useSession();
+  const selected = useSessionState((state) => state.bottomTab);
+  const splitTab = useSessionState((state) => (isSplittable ? state.splitTab : null));
+  const isLearn = useSessionState((state) => state.mode === 'learn');
+  const secondTabs = splitTab === null ? [] : [...new Set([...SECOND_PANE_TABS, splitTab])];
+  const tabs = [...(hasInspectorTab ? ['inspector'] : []), ...useInstalledTabs(selected)]
+    .filter((tab) => !secondTabs.includes(tab))
+    .filter((tab) => !(isDrawer && isLearn) || DRAWER_TABS.includes(tab) || tab === selected);
+  const isInSecond = secondTabs.includes(selected);
+  useEffect(() => {
+    if (isInSecond) session.set({ splitTab: selected, bottomTab: 'terminal' });
+  }, [isInSecond, selected, session]);
+  return {
+    first: { tabs, shown: tabs.includes(selected) ? selected : 'terminal' },
+    second: splitTab === null ? null : { tabs: secondTabs, shown: splitTab },
+  };
+}
+
+/** The built-in tabs and those of the installed add-ons, in order. */
+function useInstalledTabs(selected: BottomTab): readonly BottomTab[] {
+  // The list of add-ons is fixed before the first render, so their hooks always run in the same order.
+  const ofAddons = addonPanels()
+    .filter((panel) => panel.useIsInstalled() || (panel.opensWhenMissing === true && panel.id === selected))
+    .map(({ id }) => id);
+  return ['terminal', 'manifest', 'pods', 'nodes', 'events', 'resources', 'trace', ...ofAddons, 'faults'];
+}
+
+/** The number of rows in a table: system objects count only while they are shown. */
+function useListedCount(prefix: string): number {
+  const objects = useObjects(prefix);
+  const showSystem = useSessionState((state) => state.showSystem);
+  return useMemo(
+    () => objects.filter(({ object }) => showSystem || !isSystemObject(object as KubeObject)).length,
+    [objects, showSystem],
+  );
+}
+
+export function useCounts(): Partial<Record<BottomTab, number>> {
+  const faults = useFaults().length;
+  const pods = useListedCount('pods/');
+  const nodes = useObjects('nodes/').length;
+  const events = useListedCount('events');
+  return { pods, nodes, events, ...(faults > 0 ? { faults } : {}) };
+}
+
+/** In Learn, Wire depth opens the trace, and leaving it shows the terminal again. */
+export function useTraceAtWire(isWire: boolean): void {
+  const session = useSession();
+  useEffect(() => {
+    if (!isWire || session.state.mode === 'playground') return;
+    openPanel(session, 'trace');
+    return () => {
+      if (session.state.bottomTab === 'trace') session.set({ bottomTab: 'terminal' });
+    };
+  }, [isWire, session]);
+}
+
+/** Where the inspector is a tab, it is in front while something is selected. */
+export function useInspectorTab(isTab: boolean): void {
+  const session = useSession();
+  const selected = useSessionState((state) => state.selection !== null);
+  useEffect(() => {
+    if (!isTab || !selected) return;
+    const { bottomTab } = session.state;
+    openPanel(session, 'inspector');
+    return () => {
+      if (session.state.bottomTab === 'inspector')
+        session.set({ bottomTab: bottomTab === 'inspector' ? 'terminal' : bottomTab });
+    };
+  }, [isTab, selected, session]);
+}

@@ -1,0 +1,55 @@
+/** The controls at the canvas's top left: Cluster or Objects and, for the Cluster view, its depth. */
+import { Server, Workflow } from 'lucide-react';
+import { useLayoutEffect, useRef } from 'react';
+import { useText } from '../ui/kit/i18n.ts';
+import { observeResize } from '../ui/kit/resize.ts';
+import { SegmentedControl } from '../ui/kit/tabs.tsx';
+import type { Depth } from '../ui/narration/depth.ts';
+import { useSession, useSessionState } from '../ui/session/hooks.ts';
+import { setView } from '../ui/session/mode.ts';
+import css from './stage.module.css';
+
+const DEPTHS = ['1', '2', '3'] as const;
+
+export function ViewSwitch() {
+  const t = useText();
+  const session = useSession();
+  const view = useSessionState((state) => state.view);
+  const depth = useSessionState((state) => state.depth);
+  const isFirstScreen = useSessionState((state) => state.mode === 'learn' && !state.hasActed);
+  const ref = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const element = ref.current;
+    if (element === null) return;
+    publishBounds(element);
+    return observeResize([element], () => publishBounds(element));
+  }, []);
+  return (
+    <div ref={ref} className={css.switches} data-view-switch data-quiet={isFirstScreen && depth === 1}>
+      <SegmentedControl
+        label={t('shell.view')}
+        options={[
+          { id: 'cluster', label: t('shell.view.cluster'), icon: Server },
+          { id: 'objects', label: t('shell.view.objects'), icon: Workflow },
+        ]}
+        value={view}
+        onChange={(id) => setView(session, id)}
+      />
+      {view === 'cluster' && (
+        <SegmentedControl
+          small
+          label={t('shell.depth')}
+          options={DEPTHS.map((id) => ({ id, label: t(`shell.depth.${id}`) }))}
+          value={String(depth) as (typeof DEPTHS)[number]}
+          onChange={(id) => session.set({ depth: Number(id) as Depth })}
+        />
+      )}
+    </div>
+  );
+}
+
+/** Other controls on the canvas place themselves beside or below the switch with these variables. */
+function publishBounds({ parentElement, offsetLeft, offsetWidth, offsetHeight }: HTMLElement): void {
+  parentElement?.style.setProperty('--view-switch-end', `${offsetLeft + offsetWidth}px`);
+  parentElement?.style.setProperty('--view-switch-h', `${offsetHeight}px`);
+}

@@ -1,0 +1,18 @@
+/** Switches between Learn and Playground. Each mode keeps its own depth, view and pace. */
+import { endReplay } from './end-replay.ts';
+import { setPace } from './pace.ts';
+import type { Session } from './session.ts';
+import { type CanvasView, type Mode, modeChange } from './state.ts';
+
+/** Changes the mode on the same cluster. `switchMode` in `ui/learn` also suspends and resumes a lesson. */
+export function setMode(session: Session, mode: Mode): void {
+  if (mode === session.state.mode) return;
+  endReplay(session);
+  const { pace } = session.state.otherMode;
+  session.set({ ...modeChange(session.state, mode), xray: null, inside: null });
+  setPace(session, pace);
+}
+
+export function setView(session: Session, view: CanvasView): void {
+  session.set({ view, xray: null, inside: null });
+}

@@ -1,0 +1,50 @@
+/** Opens a panel without leaving the current view. */
+import type { Session } from './session.ts';
+import type { BottomTab, SessionState } from './state.ts';
+
+/** Whether the view needs the whole height, so that the panels are a drawer that starts closed. */
+export const usesDrawer = ({ xray, inside, compare, depth, mode, presenting }: SessionState): boolean =>
+  xray !== null ||
+  inside !== null ||
+  compare !== null ||
+  (depth === 1 && (mode === 'learn' || presenting !== null));
+
+export const arePanelsOpen = (state: SessionState): boolean =>
+  usesDrawer(state) ? state.drawerOpen : state.bottomOpen;
+
+export function setPanelsOpen(session: Session, isOpen: boolean): void {
+  session.set(usesDrawer(session.state) ? { drawerOpen: isOpen } : { bottomOpen: isOpen });
+}
+
+export function openPanel(session: Session, tab: BottomTab): void {
+  session.set({ bottomTab: tab });
+  setPanelsOpen(session, true);
+}
+
+/** Shows the terminal at any depth and, unless `focus` is false, puts the cursor in it. */
+export function openTerminal(session: Session, { focus = true } = {}): void {
+  openPanel(session, 'terminal');
+  if (focus) focusWhenMounted('[data-session] .xterm-helper-textarea');
+}
+
+const MOUNT_TIMEOUT_IN_MS = 10_000;
+
+/** Panels load lazily, so this waits for the element. A click or an open dialog cancels it. */
+export function focusWhenMounted(selector: string): void {
+  // Sessions also run in Node, in tests.
+  if (typeof document === 'undefined') return;
+  let deadlineInMs = performance.now() + MOUNT_TIMEOUT_IN_MS;
+  const cancel = () => {
+    deadlineInMs = 0;
+  };
+  const poll = () => {
+    const element = document.querySelector<HTMLElement>(selector);
+    const isWanted = performance.now() < deadlineInMs;
+    if (isWanted && element === null) return void requestAnimationFrame(poll);
+    window.removeEventListener('pointerdown', cancel, true);
+    if (isWanted && !document.activeElement?.closest('[role="dialog"]')) element?.focus();
+  };
+  window.addEventListener('pointerdown', cancel, true);
+  // Wait a frame, or the letter of the shortcut would be typed into the element.
+  requestAnimationFrame(poll);
+}
