@@ -12,6 +12,7 @@ const BENCHES: readonly (readonly [name: string, run: Bench])[] = [
   ['bundle', async () => (await import('./bundle.ts')).run()],
   ['first-load', async () => (await import('./page.ts')).runFirstLoad()],
   ['memory', async () => (await import('./page.ts')).runMemory()],
+  ['commands', async () => (await import('./commands.ts')).run()],
   ['frames', async () => (await import('./frames.ts')).run()],
 ];
 

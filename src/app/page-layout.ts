@@ -34,12 +34,14 @@ export function pageLayoutOf(state: SessionState, input: LayoutInput): PageLayou
   const isWire = state.depth === 3 && state.view === 'cluster' && !isDrawer;
   const isStory = !isPlayground && !isComparison && (state.depth === 1 || state.inside !== null);
   const closedPanels = isDrawer && !isPlayground ? null : 'collapsed';
+  const isReplay = state.replay !== null;
+  const hasCaption = !isPresentation && !isComparison && (!isWire || isReplay);
   return {
     isPresentation,
     isComparison,
     isWire,
-    caption: isPresentation || isWire || isComparison ? null : captionOf(state, isStory && !isOpen),
-    hasTransport: !isStory,
+    caption: hasCaption ? captionOf(state, isStory && !isOpen) : null,
+    hasTransport: !isStory || isReplay,
     panels: isOpen ? 'open' : closedPanels,
     isDrawer,
     side: isPresentation || isComparison ? null : sideOf(state, input),

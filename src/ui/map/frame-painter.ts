@@ -17,6 +17,7 @@ import { isBackgroundHop, layoutMessages, type RequestPosition, type MapMessage 
 import { drawMessages, type EdgeLabel, type Viewport } from './overlay/draw-messages.ts';
 import { pendingRequestReader, lostMessageReader } from './overlay/open-requests.ts';
 import type { Palette } from './overlay/palette.ts';
+import { isVisibleInLive, type WireGlow, wireGlowsAt } from './overlay/wire-glow.ts';
 import { makeRates } from './overlay/rates.ts';
 import { dashboardReader } from './overlay/dashboard-requests.ts';
 import { podRequestReader } from './overlay/pod-requests.ts';
@@ -43,6 +44,8 @@ export interface FrameMoment {
   readonly playing: boolean;
   /** Time runs so fast that nobody could follow a message. */
   readonly hurries: boolean;
+  /** The speed while Live is running, or else 0. */
+  readonly liveSpeed: number;
   readonly ambient: boolean;
   readonly selected: EventId;
   /** The message that the caption speaks of, or 0. */
@@ -76,13 +79,16 @@ export function makeFramePainter(trace: TraceWindow, scene: FrameScene, palette:
     setPalette: (next) => stamps.reset(next),
     paint: (context, moment) => {
       const isFaint = (hop: HopEvent): boolean => isBackgroundHop(hop, scene.depth, moment.ambient);
-      const all = trace.hopsInFlight(moment.us);
+      const { liveSpeed } = moment;
+      const visible = (hops: readonly HopEvent[]) =>
+        liveSpeed === 0 ? hops : hops.filter((hop) => isVisibleInLive(hop, moment.us, liveSpeed));
+      const all = visible(trace.hopsInFlight(moment.us));
       const told = moment.thrifty
         ? all.filter((hop) => !isFaint(hop) || hop.id === moment.selected || hop.id === moment.spokenOf)
         : all;
       const flying = painter.extra.length > 0 ? [...told, ...painter.extra] : told;
-      const held = heldAt(moment.us);
-      const rates = ratesAt({ ...moment, isFaint });
+      const held = visible(heldAt(moment.us));
+      const rates = ratesAt({ ...moment, playing: moment.playing && liveSpeed === 0, isFaint });
       const flows =
         moment.playing && moment.hurries
           ? joined(road.flowsAt(moment.us), betweenPods.flowsAt(moment.us))
@@ -119,6 +125,7 @@ export function makeFramePainter(trace: TraceWindow, scene: FrameScene, palette:
       const sprites = stamps.at(moment.viewport.zoom * moment.viewport.deviceScale);
       drawMessages(context, {
         tokens,
+        glows: glowsOf(trace, scene, moment),
         plates: platesOf(scene, held, moment).filter((plate) => !isUnder(plate, tokens)),
         routes: scene.routes,
         surfaces,
@@ -131,6 +138,14 @@ export function makeFramePainter(trace: TraceWindow, scene: FrameScene, palette:
     },
   };
   return painter;
+}
+
+const NO_GLOWS: ReadonlyMap<string, WireGlow> = new Map();
+
+function glowsOf(trace: TraceWindow, { graph, reducedMotion }: FrameScene, { us, liveSpeed }: FrameMoment) {
+  return liveSpeed === 0
+    ? NO_GLOWS
+    : wireGlowsAt(trace.foreground, graph, us, { speed: liveSpeed, reducedMotion });
 }
 
 const NO_FLOWS: ReadonlyMap<string, number> = new Map();

@@ -12,7 +12,8 @@ export const browserFrames: FrameSource = {
     const request = () => {
       frame = requestAnimationFrame(tick);
     };
-    const timer = delayInMs > 0 ? setTimeout(request, delayInMs) : void request();
+    const timer = delayInMs > 0 ? setTimeout(request, delayInMs) : undefined;
+    if (timer === undefined) request();
     return () => {
       clearTimeout(timer);
       cancelAnimationFrame(frame);

@@ -39,6 +39,8 @@ export interface PlayheadOptions {
   readonly fetches?: (us: number, direction: 1 | -1) => boolean;
   /** A search went through all the time it may and found nothing to show. */
   readonly nothingFound?: (searchedInUs: number) => void;
+  /** Live has paused itself, because nobody has used the page for a long time. */
+  readonly pausedUnattended?: () => void;
 }
 
 const HOPS_AHEAD = 60;
@@ -74,6 +76,8 @@ export class Playhead {
   isStepping = false;
   /** A replay may run past `playedToUs`, but does not move it. */
   isReplaying = false;
+  /** In Live, frames are far apart while nothing moves. */
+  isIdle = false;
 
   readonly #options: PlayheadOptions;
   readonly #shown: ShownTraces;
@@ -129,7 +133,7 @@ export class Playhead {
   pause(): void {
     this.playing = false;
     this.#searching = null;
-    this.#live.backlogInUs = 0;
+    this.#live.reset();
     this.#stopFrame?.();
     this.#stopFrame = null;
     this.us = Math.floor(this.us);
@@ -315,7 +319,7 @@ export class Playhead {
   /** Live counts real time from here, and does not sit out the delay of an idle frame. */
   #restartClock(): void {
     if (!this.playing || this.pace !== 'live') return;
-    this.#live.backlogInUs = 0;
+    this.#live.reset();
     this.#lastMs = this.#options.frames.nowInMs();
     this.#stopFrame?.();
     this.#stopFrame = null;
@@ -326,6 +330,7 @@ export class Playhead {
     if (this.#stopFrame !== null) return;
     const isLive = this.pace === 'live';
     const delayInMs = isLive ? this.#live.frameDelayInMs(this.#options.trace, this.us, this.speed) : 0;
+    this.isIdle = delayInMs > 0;
     this.#stopFrame = this.#options.frames.request((nowInMs) => {
       this.#stopFrame = null;
       if (!this.playing) return;
@@ -333,7 +338,10 @@ export class Playhead {
       this.#lastMs = nowInMs;
       // Slow motion must not jump over a message after a slow frame; Live must keep up with real time.
       this.advance(this.pace === 'live' ? seconds : Math.min(0.1, seconds));
-      this.#schedule();
+      if (this.#live.isUnattended) {
+        this.pause();
+        this.#options.pausedUnattended?.();
+      } else this.#schedule();
     }, delayInMs);
   }
 
@@ -359,7 +367,8 @@ export class Playhead {
     if (this.ambient)
       return this.#targetBy(this.#shown.ambientPaceAt(this.us), this.us, seconds * this.speed, frontierUs);
     // Quiet time is entered only when it is known what ends it: otherwise the playhead would run away with the frontier.
-    const limitUs = Math.min(frontierUs, this.#shown.foregroundEndUs);
+    // A replay knows where it ends, which may be just after the last event.
+    const limitUs = this.isReplaying ? frontierUs : Math.min(frontierUs, this.#shown.foregroundEndUs);
     const read = advanceAtReadingPace(
       {
         storySteps: this.#storySteps,

@@ -58,7 +58,7 @@ export class ActionRunner {
   /** In Step, goes to the first caption of the action at `atUs`. Returns false until that is computed. */
   #showFirstStep(atUs: number): boolean {
     const { store, trace, playhead, story } = this.#deps;
-    if (playhead.isActing || trace.frontierUs <= atUs) return false;
+    if (playhead.awaitsAnswer || trace.frontierUs <= atUs) return false;
     const steps = story
       .steps(store.getState())
       .filter(({ root = 0 }) => trace.eventById(root)?.atUs === atUs);

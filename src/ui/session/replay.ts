@@ -11,6 +11,7 @@ import {
 import { readingSeconds, type StorySource, type StoryStep } from '../narration/story-step.ts';
 import { endReplay } from './end-replay.ts';
 import { lookAhead } from './look-ahead.ts';
+import { whenEngineIdle } from './run-action-at.ts';
 import type { Session } from './session.ts';
 import type { Replay } from './state.ts';
 
@@ -19,10 +20,10 @@ const CHECK_IN_SECONDS = 0.1;
 
 /** `prompt` is the log event of the typed line. Resolves when the replay has started. */
 export async function replayCommand(session: Session, prompt: LogEvent): Promise<void> {
-  endReplay(session);
   const { playhead, trace } = session;
+  if (focusClusterOf(session, prompt) || playhead.isActing) await whenEngineIdle(session);
+  endReplay(session);
   if (playhead.isActing || session.wholeTrace.eventById(prompt.id)?.atUs !== prompt.atUs) return;
-  focusClusterOf(session, prompt);
   const root = session.wholeTrace.causesOf(prompt.id).at(-1)?.id ?? 0;
   const story = new ReplayStory(session, root);
   const { mode, speed, isStepping, playing, playedToUs } = playhead;
@@ -55,12 +56,13 @@ export async function replayCommand(session: Session, prompt: LogEvent): Promise
   if (!session.state.reducedMotion) playhead.play();
 }
 
-/** With several clusters, the narrator sees only the one in focus. */
-function focusClusterOf(session: Session, { source, text }: LogEvent): void {
+/** With several clusters, the narrator sees only the one in focus. Returns true if the focus changes. */
+function focusClusterOf(session: Session, { source, text }: LogEvent): boolean {
   const { cluster, clusters, allClusters } = session.state;
-  if (clusters.length === 0) return;
+  if (clusters.length === 0) return false;
   const target = session.clusters.concernedBy({ kind: 'kubectl', session: source, line: text });
   if (target !== cluster) session.lookInto(target, { fromAfar: allClusters });
+  return target !== cluster;
 }
 
 class ReplayStory implements StorySource {

@@ -2,8 +2,8 @@
 import type { Action } from '../../protocol/action.ts';
 import type { Session } from './session.ts';
 
-/** Everything that was sent to the engine is done and told. */
-function whenEngineIdle(session: Session): Promise<void> {
+/** Resolves when the engine has responded to everything that was sent before. */
+export function whenEngineIdle(session: Session): Promise<void> {
   return new Promise((done) => {
     session.ask({ kind: 'get-object', key: '', atUs: 0 }, (update) => {
       if (update.kind === 'object') done();

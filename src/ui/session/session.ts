@@ -139,6 +139,8 @@ export class Session {
       fetches: (us, direction) => this.#detailLoader?.fetches(us, direction) ?? false,
       frames,
       run: (untilUs, eventsMax) => this.#engine.runUntil(Math.floor(untilUs), eventsMax),
+      pausedUnattended: () =>
+        this.say({ id: 'pause', tone: 'note', text: { code: 'transport.live.unattended' } }),
       nothingFound: (span) => this.say(nothingFoundBanner(span)),
     });
   }

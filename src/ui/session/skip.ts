@@ -9,7 +9,7 @@ import type { Session } from './session.ts';
 /** A command that prints something but has not exited by then, such as `get -w`, may never exit. */
 const EXIT_WITHIN_IN_US = 60_000_000;
 /** Longer than any timeout in the cluster. The longest is a rollout's progress deadline of ten minutes. */
-export const WAIT_MAX_IN_US = 660_000_000;
+const WAIT_MAX_IN_US = 660_000_000;
 
 /** The prompts of the commands that are running at `us`, in any terminal, oldest first. */
 export function runningCommandsAt(trace: TraceWindow, us: number): readonly LogEvent[] {

@@ -4,6 +4,7 @@ import type { Rect } from '../graph/rect.ts';
 import type { MapMessage } from '../graph/messages.ts';
 import type { Palette } from './palette.ts';
 import type { SpriteCache } from './sprites.ts';
+import type { WireGlow } from './wire-glow.ts';
 
 /** Where the picture lies on the screen: React Flow's transform, and the size of the overlay in CSS px. */
 export interface Viewport {
@@ -24,6 +25,8 @@ export interface EdgeLabel {
 
 export interface DrawScene {
   readonly tokens: readonly MapMessage[];
+  /** By edge id. */
+  readonly glows: ReadonlyMap<string, WireGlow>;
   readonly plates: readonly EdgeLabel[];
   readonly routes: ReadonlyMap<string, Route>;
   /** Areas that have the panel's colour behind them; elsewhere the canvas shows. */
@@ -41,7 +44,7 @@ const blank = new WeakSet<CanvasRenderingContext2D>();
 /** Paints one instant. */
 export function drawMessages(paint: CanvasRenderingContext2D, scene: DrawScene): void {
   const { viewport } = scene;
-  if (scene.tokens.length + scene.plates.length > 0) blank.delete(paint);
+  if (scene.tokens.length + scene.plates.length + scene.glows.size > 0) blank.delete(paint);
   else if (blank.has(paint)) return;
   else blank.add(paint);
   paint.setTransform(1, 0, 0, 1, 0, 0);
@@ -55,6 +58,7 @@ export function drawMessages(paint: CanvasRenderingContext2D, scene: DrawScene):
     viewport.x * viewport.deviceScale,
     viewport.y * viewport.deviceScale,
   );
+  drawGlows(paint, scene);
   for (const token of scene.tokens) if (token.kind === 'band') drawBand(paint, scene, token);
   for (const plate of scene.plates) drawEdgeLabel(paint, scene, plate);
   paint.setTransform(1, 0, 0, 1, 0, 0);
@@ -90,6 +94,28 @@ function drawBand(paint: CanvasRenderingContext2D, scene: DrawScene, token: MapM
   paint.lineDashOffset = -free;
   paint.stroke(pathOf(route));
   paint.setLineDash([]);
+}
+
+/** A halo and a core. A canvas shadow would look the same and cost far more. */
+const GLOW_STROKES = [
+  { width: 14, alpha: 0.12 },
+  { width: 8, alpha: 0.25 },
+  { width: 2.5, alpha: 1 },
+] as const;
+
+function drawGlows(paint: CanvasRenderingContext2D, { glows, routes, palette, tokens }: DrawScene): void {
+  paint.lineCap = 'round';
+  for (const [edge, { wire, strength }] of glows) {
+    const route = routes.get(edge);
+    if (route === undefined || tokens.some((token) => token.kind === 'band' && token.edge === edge)) continue;
+    paint.strokeStyle = palette.wires[wire];
+    for (const { width, alpha } of GLOW_STROKES) {
+      paint.lineWidth = width;
+      paint.globalAlpha = alpha * strength;
+      paint.stroke(pathOf(route));
+    }
+  }
+  paint.globalAlpha = 1;
 }
 
 const STOP_RADIUS = 14;

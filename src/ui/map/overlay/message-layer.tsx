@@ -197,11 +197,11 @@ function makeLoop(options: LoopOptions): Loop {
     const [x, y, zoom] = options.transform();
     const nowInMs = performance.now();
     // What is drawn for a film has everything in every frame.
-    const thrifty = options.scale === 0 && session.playhead.playing && thrift.next(nowInMs);
+    const { us, playing, ambient, isIdle, pace, speed } = session.playhead;
+    const thrifty = options.scale === 0 && playing && !isIdle && thrift.next(nowInMs);
     const deviceScale = options.scale || (thrifty ? 1 : globalThis.devicePixelRatio || 1);
     fitCanvas(canvas, Math.round(size.width * deviceScale), Math.round(size.height * deviceScale));
     const { selection } = session.state;
-    const { us, playing, ambient } = session.playhead;
     const hurries = isTooFastToFollow(session.playhead);
     const selected = selection?.kind === 'hop' ? Number(selection.id) : 0;
     const viewport = { x, y, zoom, ...size, deviceScale };
@@ -209,6 +209,7 @@ function makeLoop(options: LoopOptions): Loop {
       us,
       playing,
       hurries,
+      liveSpeed: playing && pace === 'live' ? speed : 0,
       ambient,
       selected,
       spokenOf: captionFocusHop(captionFocusAt(session, us)),

@@ -16,9 +16,14 @@ export interface TrafficOptions {
   readonly connections: ConnectionMode;
 }
 
-/** People outside begin. One request a second can be followed at human pace; more of them are a stream, and that takes true time. */
+/** In Learn, one request a second is followed in slow motion, and more run in real time. */
+function choosePace({ state, playhead }: Session, isStream: boolean): void {
+  if (state.mode === 'playground') return;
+  playhead.setPace(isStream ? { mode: 'ratio', speed: 1, isStepping: false } : { mode: 'human' });
+}
+
 export function startTraffic(session: Session, { url, host, rate, connections }: TrafficOptions): void {
-  session.playhead.setPace(rate === '1' ? { mode: 'human' } : { mode: 'ratio', speed: 1 });
+  choosePace(session, rate !== '1');
   const keptConnections = connections === 'kept' ? KEPT : 0;
   const headers = host === '' ? [] : [['Host', host] as const];
   const traffic = { url, perSecond: Number(rate), keptConnections, headers };
@@ -29,6 +34,6 @@ export function stopTraffic(session: Session): void {
   const now = clientsAt(session.trace, session.playhead.us);
   if (now === null) return;
   const { url, keptConnections } = now;
-  session.playhead.setPace({ mode: 'human' });
+  choosePace(session, false);
   void session.act({ kind: 'traffic', traffic: { url, perSecond: 0, keptConnections, headers: [] } });
 }

@@ -24,7 +24,9 @@ export function BranchMenu() {
       <Menu label={t('transport.branch')} lines={lines} align="end" side="top">
         <Button icon={GitBranch} aria-label={`${t('transport.branch')}: ${name}`}>
           <b className={css.name}>{name}</b>{' '}
-          {at >= 0 && <span>{t('transport.branchOf', { at: at + 1, n: branches.length })}</span>}
+          {branches.length > 1 && (
+            <span className={css.count}>{t('transport.branchOf', { at: at + 1, n: branches.length })}</span>
+          )}
         </Button>
       </Menu>
       <RenameSheet

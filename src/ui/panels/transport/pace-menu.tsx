@@ -1,4 +1,4 @@
-import { CirclePause, Gauge } from 'lucide-react';
+import { CirclePause, SlidersHorizontal } from 'lucide-react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Popover } from '../../kit/popover.tsx';
@@ -18,7 +18,7 @@ import {
 const HOP_SECONDS = [0.25, 0.5, 1, 2, 4];
 const MODES = ['human', 'ratio'] as const;
 
-/** How fast, by hops or in true ratio, on one logarithmic scale; and what makes time stand still. Everything can be changed while it plays. */
+/** The finer settings behind the pace control, and the pause conditions. They can be changed during playback. */
 export function PaceMenu() {
   const t = useText();
   const mode = useSessionState((state) => state.paceMode);
@@ -36,8 +36,14 @@ export function PaceMenu() {
       align="end"
       side="top"
       trigger={
-        <Button icon={Gauge} aria-label={`${t('transport.pace')}: ${name}`}>
-          {said}
+        <Button
+          look="quiet"
+          icon={SlidersHorizontal}
+          className={css.trigger}
+          aria-label={`${t('transport.pace.settings')}: ${name}`}
+          title={`${t('transport.pace.settings')}: ${name}`}
+        >
+          {speed !== 1 && `${formatSpeed(speed)}×`}
           {pauses > 0 && (
             <span className={css.pausing}>
               <CirclePause size={14} strokeWidth={1.75} aria-hidden />
@@ -65,7 +71,7 @@ function Mode() {
     <div>
       <SegmentedControl
         small
-        label={t('transport.pace')}
+        label={t('transport.pace.timing')}
         value={mode}
         options={MODES.map((id) => ({ id, label: t(`transport.pace.mode.${id}`) }))}
         onChange={(id) => playhead.setPace({ mode: id })}

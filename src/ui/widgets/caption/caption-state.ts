@@ -1,7 +1,14 @@
 /** What the caption shows at the playhead: the story step, its run and the milestones of that run. */
 import { useMemo } from 'react';
+import type { EventId } from '../../../protocol/ids.ts';
 import { type StoryStep, storyStepAt } from '../../narration/story-step.ts';
-import { useAtPlayhead, useStoryStep, useStorySteps, useSession } from '../../session/hooks.ts';
+import {
+  useAtPlayhead,
+  useStoryStep,
+  useStorySteps,
+  useSession,
+  useSessionState,
+} from '../../session/hooks.ts';
 import { type Bookmark, bookmarksOf } from '../../playback/bookmarks.ts';
 import type { Session } from '../../session/session.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
@@ -23,9 +30,13 @@ function captionStateOf(
   storySteps: readonly StoryStep[],
   marks: readonly Bookmark[],
   storyStep: StoryStep | undefined,
+  replayed: EventId | undefined,
 ): CaptionState {
   const us = storyStep?.atUs ?? 0;
-  const acts = marks.filter(({ kind }) => kind === 'action' || kind === 'fault');
+  // A replay shows one command, even if others ran in the meantime.
+  const acts = marks.filter(({ kind, event }) =>
+    replayed === undefined ? kind === 'action' || kind === 'fault' : event === replayed,
+  );
   const act = acts.findLast(({ atUs }) => atUs <= us);
   const root = act === undefined ? undefined : trace.eventById(act.event);
   const line = root?.kind === 'note' ? String(root.params['line'] ?? '') : '';
@@ -41,8 +52,14 @@ function captionStateOf(
 
 /** Now, outside React. */
 export function currentCaptionState(session: Session): CaptionState {
-  const { trace, storySteps, playhead } = session;
-  return captionStateOf(trace, storySteps, bookmarksOf(trace), storyStepAt(storySteps, playhead.us));
+  const { trace, storySteps, playhead, state } = session;
+  return captionStateOf(
+    trace,
+    storySteps,
+    bookmarksOf(trace),
+    storyStepAt(storySteps, playhead.us),
+    state.replay?.root,
+  );
 }
 
 export function useCaptionState(): CaptionState {
@@ -50,8 +67,9 @@ export function useCaptionState(): CaptionState {
   const storySteps = useStorySteps();
   const storyStep = useStoryStep();
   const marks = useAtPlayhead(bookmarksOf);
+  const replayed = useSessionState((state) => state.replay?.root);
   return useMemo(
-    () => captionStateOf(trace, storySteps, marks, storyStep),
-    [trace, storySteps, marks, storyStep],
+    () => captionStateOf(trace, storySteps, marks, storyStep, replayed),
+    [trace, storySteps, marks, storyStep, replayed],
   );
 }

@@ -1,0 +1,123 @@
+import { describe, expect, test } from 'vitest';
+import { storyStepAt } from '../narration/story-step.ts';
+import { memoryJournal } from '../storage/journal.ts';
+import { setPace } from './pace.ts';
+import { TimedSession } from './testing/timed-session.ts';
+
+const SECOND = 1_000_000;
+
+describe('Live', () => {
+  test('an idle cluster runs in real time, on ten frames a second', async () => {
+    const page = await TimedSession.open('live');
+    await page.wait(2);
+    const { playhead, state } = page.session;
+    const [fromUs, frames] = [playhead.us, page.frames.count];
+    await page.wait(4);
+    expect(state).toMatchObject({ pace: 'live', playing: true, paceMode: 'ratio', speed: 1 });
+    expect(playhead.us - fromUs).toBe(4 * SECOND);
+    expect(page.frames.count - frames).toBe(40);
+  });
+
+  test.each(['kubectl get nodes', 'kubectl create deployment web --image=nginx:1.27'])(
+    '%s exits after as much playback as it took in the cluster',
+    async (line) => {
+      const page = await TimedSession.open('live');
+      await page.wait(2);
+      await page.type(line);
+      await page.wait(0.2);
+      expect(page.logs().at(-1)).toMatchObject({ stream: 'exit', text: '0' });
+    },
+  );
+
+  test('commands that are typed while time runs all stay on one branch', async () => {
+    const page = await TimedSession.open('live');
+    const sent = [];
+    for (const name of ['a', 'b', 'c']) {
+      sent.push(page.session.kubectl(`kubectl create configmap ${name}`, name));
+      const atUs = page.session.playhead.us;
+      page.frames.next(100);
+      expect(page.session.playhead.us).toBe(atUs);
+    }
+    await Promise.all(sent);
+    await page.wait(1);
+    expect(page.session.state.branches.map(({ journal }) => journal.length)).toEqual([3]);
+  });
+
+  test('a command in the past runs at now while playing, and branches while paused', async () => {
+    const page = await TimedSession.open('live');
+    const { playhead } = page.session;
+    await page.wait(3, 100);
+    const nowUs = playhead.us;
+    playhead.seek(nowUs - 2 * SECOND);
+    expect((await page.type('kubectl get pods')).atUs).toBe(nowUs);
+    expect(page.session.state.branches).toHaveLength(1);
+    playhead.pause();
+    playhead.seek(nowUs - 2 * SECOND);
+    await page.type('kubectl get nodes');
+    expect(page.session.state.branches).toHaveLength(2);
+  });
+
+  test('choosing Live in the past goes to now', async () => {
+    const page = await TimedSession.open('live');
+    const { session } = page;
+    await page.wait(2, 100);
+    const nowUs = session.playhead.us;
+    setPace(session, 'step');
+    session.playhead.seek(nowUs - SECOND);
+    setPace(session, 'live');
+    expect(session.state).toMatchObject({ pace: 'live', playing: true, playheadUs: nowUs });
+  });
+
+  test.each([
+    [20, 20],
+    [7_200, 60],
+  ])('after %i s in a hidden tab, the cluster catches up by %i s', async (hiddenInSeconds, expected) => {
+    const page = await TimedSession.open('live');
+    await page.wait(1, 100);
+    const fromUs = page.session.playhead.us;
+    page.frames.next(hiddenInSeconds * 1000);
+    await page.wait(1, 100);
+    expect((page.session.playhead.us - fromUs) / SECOND).toBeCloseTo(expected + 1, 0);
+  });
+
+  test('a reload resumes Live, also with reduced motion', async () => {
+    const journal = memoryJournal();
+    const first = await TimedSession.open('slow', journal);
+    await first.type('kubectl get nodes');
+    await first.session.saveNow();
+    const { session } = await TimedSession.open('live', journal);
+    expect(session.state).toMatchObject({ pace: 'live', playing: true, hasActed: true });
+    session.set({ reducedMotion: true });
+    session.playhead.pause();
+    await session.kubectl('kubectl get pods');
+    expect(session.state.playing).toBe(true);
+  });
+});
+
+test('the finer settings decide the pace that is shown', async () => {
+  const { session } = await TimedSession.open('live');
+  session.playhead.setPace({ speed: 0.1 });
+  expect(session.state.pace).toBe('slow');
+  session.playhead.setPace({ speed: 10 });
+  expect(session.state.pace).toBe('live');
+  setPace(session, 'slow');
+  expect(session.state).toMatchObject({ pace: 'slow', paceMode: 'human', speed: 1, playing: true });
+});
+
+test('in Step, an action shows its first step, and each press shows the next', async () => {
+  const page = await TimedSession.open('step');
+  const { session } = page;
+  const shown = () => storyStepAt(session.storySteps, session.playhead.us);
+  for (const line of ['kubectl get nodes', 'kubectl run web --image=nginx:1.27']) {
+    const prompt = await page.type(line);
+    await page.wait(0.2);
+    const steps = session.storySteps.filter(({ root }) => root === prompt.cause);
+    for (const [i, step] of steps.slice(0, 8).entries()) {
+      if (i > 0) session.playhead.toggle();
+      await page.wait(0.1);
+      expect(shown()).toEqual(step);
+    }
+    expect(steps.length).toBeGreaterThan(2);
+    expect(session.state).toMatchObject({ pace: 'step', playing: false });
+  }
+});

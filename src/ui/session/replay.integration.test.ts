@@ -1,0 +1,158 @@
+import { expect, test } from 'vitest';
+import type { LogEvent } from '../../protocol/trace.ts';
+import { translatorFor } from '../kit/i18n.ts';
+import { type StoryStep, storyStepAt } from '../narration/story-step.ts';
+import { memoryJournal } from '../storage/journal.ts';
+import { endReplay } from './end-replay.ts';
+import { setPace } from './pace.ts';
+import { replayCommand } from './replay.ts';
+import { TimedSession } from './testing/timed-session.ts';
+
+const CREATE = 'kubectl create deployment web --image=nginx:1.27 --replicas=2';
+const t = translatorFor('en');
+
+/** What a replay must leave as it is. */
+function snapshotOf({ session }: TimedSession) {
+  const { branches, branch, pace, playing, inside, replay } = session.state;
+  const { us, playedToUs, speed } = session.playhead;
+  const journals = branches.map(({ journal }) => journal);
+  return { journals, branch, pace, playing, inside, replay, us, playedToUs, speed };
+}
+
+/** Plays a replay to its end, checks that nothing has changed, and returns what was shown. */
+async function watch(page: TimedSession, prompt: LogEvent) {
+  const { session } = page;
+  const before = snapshotOf(page);
+  await replayCommand(session, prompt);
+  expect(session.state).toMatchObject({ pace: 'slow', replay: { prompt, returnUs: before.us } });
+  const planned = session.storySteps.slice(0, -1);
+  const steps = new Set<StoryStep | undefined>();
+  const decisions = new Set<string | null>();
+  let phases: readonly string[] = [];
+  session.playhead.setPace({ speed: 8 });
+  for (let frame = 0; frame < 1_000 && session.state.replay !== null; frame += 1) {
+    const shown = storyStepAt(session.storySteps, session.playhead.us);
+    steps.add(planned.find(({ atUs }) => atUs === shown?.atUs));
+    decisions.add(session.state.inside);
+    phases = page.podPhases();
+    await page.wait(0.1, 100);
+  }
+  expect(snapshotOf(page)).toEqual(before);
+  expect([...steps]).toEqual(planned);
+  decisions.delete(null);
+  const captions = planned.map(({ what }) => t.say(what));
+  return { captions, ending: planned.at(-1)?.ending, decisions: [...decisions], phases };
+}
+
+test('a replay shows every step until the Pods run, with one decision, and can be repeated', async () => {
+  const page = await TimedSession.open('live');
+  const prompt = await page.type(CREATE);
+  await page.wait(20, 500);
+  const shown = await watch(page, prompt);
+  expect(shown).toMatchObject({ ending: 'done', phases: ['Running', 'Running'] });
+  expect(shown.decisions).toEqual([expect.stringMatching(/^pods\/default\/web-/)]);
+  expect(shown.captions.join('\n')).toMatch(/ReplicaSet[^]*TaintToleration/);
+  expect(await watch(page, prompt)).toEqual(shown);
+});
+
+test('effects that are still going on are played to their end, and now does not move', async () => {
+  const page = await TimedSession.open('live');
+  page.session.set({ depth: 1 });
+  const prompt = await page.type(CREATE);
+  await page.wait(0.3, 100);
+  expect((await watch(page, prompt)).phases).toEqual(['Running', 'Running']);
+  expect(page.podPhases()).toEqual(['Pending', 'Pending']);
+  await page.type('kubectl get pods');
+  expect(page.session.state.branches).toHaveLength(1);
+});
+
+test('overlapping commands are replayed one at a time', async () => {
+  const page = await TimedSession.open('live');
+  page.session.set({ depth: 1 });
+  const first = await page.type('kubectl run first --image=nginx:1.27');
+  const second = await page.type('kubectl run second --image=redis:7', 't2');
+  await page.wait(20, 500);
+  for (const [prompt, name, other] of [
+    [first, 'first', 'second'],
+    [second, 'second', 'first'],
+  ] as const) {
+    const { captions, decisions, ending } = await watch(page, prompt);
+    expect({ decisions, ending }).toEqual({ decisions: [`pods/default/${name}`], ending: 'done' });
+    expect(captions.join('\n')).not.toContain(`Pod ${other}`);
+  }
+});
+
+test.each([
+  ['kubectl get nodes', 'done'],
+  ['kubectl get pod missing', 'refused'],
+  ['nonsense', 'refused'],
+  ['kubectl get pods -w', 'done'],
+  ['kubectl run typo --image=ngnix:nope', 'waits'],
+])('the replay of %s ends', async (line, ending) => {
+  const page = await TimedSession.open('live');
+  page.session.set({ depth: 1 });
+  const prompt = await page.type(line);
+  await page.wait(1, 100);
+  setPace(page.session, 'step');
+  expect((await watch(page, prompt)).ending).toBe(ending);
+});
+
+test('a command that is typed during a replay runs at now, also in slow motion', async () => {
+  const page = await TimedSession.open('live');
+  const prompt = await page.type(CREATE);
+  await page.wait(2, 100);
+  setPace(page.session, 'slow');
+  const nowUs = page.session.playhead.us;
+  await replayCommand(page.session, prompt);
+  await page.wait(3, 100);
+  expect((await page.type('kubectl get pods')).atUs).toBe(nowUs);
+  expect(page.session.state).toMatchObject({ replay: null, branches: [{ id: 'main' }] });
+});
+
+test('a replay that interrupts another one still returns to now, and so does a reload', async () => {
+  const journal = memoryJournal();
+  const page = await TimedSession.open('live', journal);
+  const prompt = await page.type(CREATE);
+  await page.wait(10, 500);
+  const before = snapshotOf(page);
+  await Promise.all([replayCommand(page.session, prompt), replayCommand(page.session, prompt)]);
+  await page.wait(3, 100);
+  await page.session.saveNow();
+  const reloaded = await TimedSession.open('live', journal);
+  endReplay(page.session);
+  expect(snapshotOf(page)).toEqual(before);
+  expect(snapshotOf(reloaded)).toEqual(before);
+  expect((await watch(reloaded, reloaded.logs()[0] as LogEvent)).phases).toEqual(['Running', 'Running']);
+});
+
+test('stepping through a replay ends it, and going back before it leaves it', async () => {
+  const page = await TimedSession.open('live');
+  const { session } = page;
+  const prompt = await page.type('kubectl get nodes');
+  await page.wait(1, 100);
+  const before = snapshotOf(page);
+  await replayCommand(session, prompt);
+  for (let left = session.storySteps.length - 1; left > 0; left -= 1) {
+    expect(session.state.replay).not.toBeNull();
+    session.playhead.step(1, 'storyStep');
+  }
+  expect(snapshotOf(page)).toEqual(before);
+  await replayCommand(session, prompt);
+  session.playhead.home();
+  expect(session.state).toMatchObject({ replay: null, playheadUs: 0, playing: false });
+});
+
+test('with several clusters, a replay follows the cluster of its command', async () => {
+  const page = await TimedSession.open('live', memoryJournal(), 'federation');
+  const [first = '', member = ''] = page.session.state.clusters;
+  page.session.set({ depth: 1 });
+  await page.session.actAsIs({
+    kind: 'kubectl',
+    session: 't1',
+    line: `kubectl --context ${member} run web --image=nginx:1.27`,
+  });
+  await page.wait(1, 100);
+  page.session.lookInto(first);
+  await page.wait(0.5, 100);
+  expect((await watch(page, page.logs()[0] as LogEvent)).phases).toEqual(['Running']);
+});
