@@ -9,9 +9,12 @@ import { type AddonPanel, addonPanels } from '../ui/widgets/addon-registry.ts';
 const Inspector = lazy(async () => ({
   default: (await import('../ui/panels/inspector/inspector.tsx')).Inspector,
 }));
-const Terminal = lazy(async () => ({
-  default: (await import('../ui/panels/terminal/terminal.tsx')).Terminal,
-}));
+const Terminal = lazy(async () => {
+  // xterm measures its font once, when it opens, and nothing else on the page may have loaded that font yet.
+  const font = document.fonts.load('12px "JetBrains Mono Variable"').catch(() => undefined);
+  const [module] = await Promise.all([import('../ui/panels/terminal/terminal.tsx'), font]);
+  return { default: module.Terminal };
+});
 const ManifestEditor = lazy(async () => ({
   default: (await import('../ui/panels/manifest/manifest-editor.tsx')).ManifestEditor,
 }));

@@ -29,8 +29,8 @@ export function ViewSwitch() {
       <SegmentedControl
         label={t('shell.view')}
         options={[
-          { id: 'cluster', label: t('shell.view.cluster'), icon: Server },
-          { id: 'objects', label: t('shell.view.objects'), icon: Workflow },
+          { id: 'cluster', label: t('shell.view.cluster'), icon: Server, keyName: 'V' },
+          { id: 'objects', label: t('shell.view.objects'), icon: Workflow, keyName: 'V' },
         ]}
         value={view}
         onChange={(id) => setView(session, id)}
@@ -39,7 +39,7 @@ export function ViewSwitch() {
         <SegmentedControl
           small
           label={t('shell.depth')}
-          options={DEPTHS.map((id) => ({ id, label: t(`shell.depth.${id}`) }))}
+          options={DEPTHS.map((id) => ({ id, label: t(`shell.depth.${id}`), keyName: id }))}
           value={String(depth) as (typeof DEPTHS)[number]}
           onChange={(id) => session.set({ depth: Number(id) as Depth })}
         />

@@ -66,7 +66,7 @@ test('a single key is given to another command, shown and kept; none counts whil
   await page.keyboard.press('u');
   await expect(list.getByRole('status')).toHaveText('“Wire” is now U.');
   await page.reload();
-  await expect(page.getByRole('radio', { name: 'Wire' })).toHaveText(/^U/);
+  await expect(page.getByRole('radio', { name: 'Wire' })).toHaveAttribute('title', 'Wire (U)');
   await page.keyboard.press('3');
   await page.locator('body').dispatchEvent('keydown', { key: 'u', isComposing: true });
   await page.evaluate(() => window.__orrery.set({ shortcutsOn: false }));

@@ -2,6 +2,7 @@ import { Ellipsis, type LucideIcon } from 'lucide-react';
 import { type KeyboardEvent, type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import { Button } from './button.tsx';
 import { useText } from './i18n.ts';
+import { useKeyName } from './key-names.ts';
 import { Menu } from './menu.tsx';
 import { observeResize } from './resize.ts';
 import { overflowingTabs } from './tab-overflow.ts';
@@ -12,8 +13,8 @@ export interface TabEntry<Id extends string> {
   readonly label: string;
   readonly count?: number | undefined;
   readonly icon?: LucideIcon;
-  /** Small text before the label: a key. */
-  readonly hint?: string;
+  /** The shortcut, shown in the tooltip. */
+  readonly keyName?: string;
 }
 
 interface TabsProps<Id extends string> {
@@ -133,7 +134,7 @@ interface SegmentsProps<Id extends string> {
   readonly small?: boolean;
 }
 
-/** One of a few: depth, Sent/Stored/Diff. A radio group that looks like one button in pieces. */
+/** A radio group that looks like a row of joined buttons. */
 export function SegmentedControl<Id extends string>({
   options,
   value,
@@ -141,6 +142,7 @@ export function SegmentedControl<Id extends string>({
   label,
   small = false,
 }: SegmentsProps<Id>) {
+  const keyInUse = useKeyName();
   const bar = useRef<HTMLDivElement>(null);
   const onKeyDown = (event: KeyboardEvent) => {
     const next = moved(event, options, value);
@@ -153,23 +155,20 @@ export function SegmentedControl<Id extends string>({
   return (
     <div ref={bar} className={css.segments} role="radiogroup" aria-label={label} onKeyDown={onKeyDown}>
       {options.map((option) => (
-        // biome-ignore lint/a11y/useSemanticElements: a native radio cannot hold the key hint and the roving look
+        // biome-ignore lint/a11y/useSemanticElements: a native radio cannot hold an icon and a label
         <button
           key={option.id}
           type="button"
           role="radio"
           data-tab={option.id}
           aria-checked={option.id === value}
+          aria-keyshortcuts={option.keyName && keyInUse(option.keyName)}
+          title={option.keyName && `${option.label} (${keyInUse(option.keyName)})`}
           tabIndex={option.id === value ? 0 : -1}
           className={small ? `${css.segment} ${css.small}` : css.segment}
           onClick={() => onChange(option.id)}
         >
           {option.icon !== undefined && <option.icon size={16} strokeWidth={1.75} aria-hidden />}
-          {option.hint !== undefined && (
-            <span className={css.hint} aria-hidden>
-              {option.hint}
-            </span>
-          )}
           {option.label}
           {option.count !== undefined && <span className={css.hint}>{option.count}</span>}
         </button>

@@ -7,7 +7,7 @@ import { presetChoiceOf } from './choices.ts';
 import { nodeMachines } from './node-machines.ts';
 
 /** Nearly every cluster has these, so they would only make the name longer. */
-const UNNAMED: ReadonlySet<string> = new Set(['dns', 'metrics', 'storage']);
+const UNNAMED: ReadonlySet<AddOnName> = new Set(['dns', 'metrics', 'fast-metrics']);
 const NAMED_MAX = 2;
 
 export interface RunningState {

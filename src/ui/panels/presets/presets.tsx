@@ -17,7 +17,7 @@ import {
 import css from './presets.module.css';
 import { RunningCluster } from './running-cluster.tsx';
 
-/** How large the cluster is and what is installed in it: the choice opens as another session. */
+/** Changes the running cluster, or opens another one with a different size and add-ons. */
 export function Presets() {
   const t = useText();
   const session = useSession();
@@ -55,6 +55,7 @@ function PresetForm() {
   };
   return (
     <form className={css.form} onSubmit={submit}>
+      <h3>{t('shell.presets.another')}</h3>
       <fieldset>
         <legend>{t('shell.presets.size')}</legend>
         {sizes.map((base) => (

@@ -41,8 +41,8 @@ export function TopBar() {
       <SegmentedControl
         label={t('shell.mode')}
         options={[
-          { id: 'learn', label: t('shell.mode.learn'), icon: BookOpen },
-          { id: 'playground', label: t('shell.mode.playground'), icon: Terminal },
+          { id: 'learn', label: t('shell.mode.learn'), icon: BookOpen, keyName: 'S' },
+          { id: 'playground', label: t('shell.mode.playground'), icon: Terminal, keyName: 'S' },
         ]}
         value={mode}
         onChange={(id) => void switchMode(session, id)}

@@ -9,7 +9,7 @@ import { sampleRoster } from '../../session/testing/sample-view-states.ts';
 import { samplePort } from '../../session/testing/sample-port.ts';
 import { Session } from '../../session/session.ts';
 import { RequestList } from './request-list.tsx';
-import { requestRows } from './request-rows.ts';
+import { followedUs, requestRows, requestsAround } from './request-rows.ts';
 
 async function sessionAt(us: number): Promise<Session> {
   const session = new Session({
@@ -53,4 +53,14 @@ it('has no current row before the first message, nor where a filter fits nothing
   const { hops } = session.trace;
   expect(requestRows(hops, 12_006_000, { wire: 'docker', verb: '' })).toEqual({ later: [], played: [] });
   expect(requestRows(hops, 0, { wire: '', verb: '' }).played).toEqual([]);
+});
+
+it('keeps the latest requests in the list and in the trace view long after they ended', async () => {
+  const { foreground, foregroundEndUs } = (await sessionAt(0)).trace;
+  const laterUs = foregroundEndUs + 600_000_000;
+  const requests = requestsAround(foreground, laterUs);
+  expect(requests.map((hop) => hop.verb)).toContain('POST');
+  expect(followedUs(foreground, laterUs, 40_000)).toBe(requests.at(-1)?.atUs);
+  const busyUs = (requests[0]?.atUs ?? 0) + 1;
+  expect(followedUs(foreground, busyUs, 40_000)).toBe(busyUs);
 });

@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest';
+import { initialState, type SessionState } from '../ui/session/state.ts';
+import { pageLayoutOf } from './page-layout.ts';
+
+const layoutOf = (change: Partial<SessionState>, hasSelection = false) =>
+  pageLayoutOf({ ...initialState, ...change }, { isNarrow: false, hasSelection });
+
+const presenting = { before: { depth: 1, textSize: 'normal', theme: 'dark' }, sinceMs: 0 } as const;
+
+test('a first visit has the large caption and the lessons, and no panels or transport', () => {
+  expect(layoutOf({ depth: 1 })).toMatchObject({
+    caption: 'story',
+    side: 'story',
+    panels: null,
+    hasTransport: false,
+  });
+});
+
+test.each<Partial<SessionState>>([
+  { depth: 1 },
+  { depth: 2, xray: 'etcd-1' },
+  { depth: 1, inside: 'pods/default/web' },
+  { depth: 1, presenting },
+  { depth: 1, presenting, mode: 'playground' },
+])('the drawer starts closed and can be opened: %o', (state) => {
+  expect(layoutOf(state).panels).toBeNull();
+  expect(layoutOf({ ...state, drawerOpen: true }).panels).toBe('open');
+});
+
+test.each([1, 2, 3] as const)(
+  'at depth %i the Playground has the transport, panels and inspector',
+  (depth) => {
+    expect(layoutOf({ mode: 'playground', pace: 'live', depth }, true)).toMatchObject({
+      caption: null,
+      hasTransport: true,
+      panels: 'open',
+      side: 'inspector',
+    });
+  },
+);
+
+test('the Playground shows a caption in slow motion', () => {
+  expect(layoutOf({ mode: 'playground', pace: 'slow' }).caption).toBe('slim');
+});
+
+test('the Objects view has an inspector at Story depth, and no request list at Wire depth', () => {
+  expect(layoutOf({ view: 'objects', depth: 1 }, true).side).toBe('inspector');
+  expect(layoutOf({ view: 'objects', depth: 3 }).isWire).toBe(false);
+});

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { avoidCorner } from './avoid-corner.ts';
+import { fitViewport } from './camera.ts';
+
+const picture = { width: 780, height: 420 };
+const frame = { x: 130, y: 0, width: 350, height: 410 };
+
+function place(width: number, corner: { width: number; height: number }) {
+  const fitted = fitViewport(picture, width, 424);
+  return { fitted, placed: avoidCorner(fitted, picture, [frame], { width, height: 424 }, corner) };
+}
+
+test('a map that is clear of the corner stays where it is', () => {
+  const { fitted, placed } = place(1280, { width: 200, height: 70 });
+  expect(placed).toEqual(fitted);
+});
+
+test('a map moves aside at the same size where there is room', () => {
+  const { fitted, placed } = place(1280, { width: 450, height: 40 });
+  expect(placed.zoom).toBe(fitted.zoom);
+  expect(placed.x + frame.x * placed.zoom).toBeGreaterThanOrEqual(450);
+});
+
+test('otherwise it shrinks until it fits below the corner', () => {
+  const { placed } = place(800, { width: 450, height: 40 });
+  expect(placed.y).toBeGreaterThanOrEqual(40);
+  expect(placed.y + picture.height * placed.zoom).toBeLessThanOrEqual(424);
+});
