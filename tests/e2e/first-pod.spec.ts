@@ -136,8 +136,8 @@ test('the inspector shows what was sent, what was stored, and why, back to the p
   await expect(diff).toContainText('+');
   await expect(diff).toContainText('kube-api-access-');
   await expect(inspector).toContainText('kubectl run web --image=nginx:1.27');
-  await expect(inspector.getByRole('heading', { name: 'What next?' })).toBeVisible();
-  await inspector.getByRole('button', { name: 'back to you' }).click();
+  await expect(inspector.getByRole('heading', { name: 'Effects' })).toBeVisible();
+  await inspector.getByRole('button', { name: 'Go to your action' }).click();
   await expect(inspector).toContainText('You ran: kubectl run web --image=nginx:1.27');
   await advanceBy(page, 0);
   await expectOneInstant(page);

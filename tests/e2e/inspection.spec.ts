@@ -29,7 +29,7 @@ test('every type of message opens in both languages, with what it is and why it 
         for (let wait = 0; wait < 100 && !session.state.details[hop.id]; wait += 1)
           await new Promise((done) => setTimeout(done, 20));
         await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
-        const why = locale === 'en' ? 'Why?' : '为什么';
+        const why = locale === 'en' ? 'Caused by' : '起因';
         // The inspector comes with what is first selected, a language when it is first asked for.
         for (let wait = 0; wait < 100 && !shown().includes(why); wait += 1)
           await new Promise((done) => setTimeout(done, 20));
@@ -89,9 +89,9 @@ test('a Pod and every mention of it light each other, and its lines can be searc
   await chip.click();
   const lines = inspector.getByRole('group', { name: 'Logs' });
   await expect(lines).toContainText('nginx/1.27');
-  await inspector.getByRole('searchbox', { name: 'Search the lines' }).fill('nothing says this');
+  await inspector.getByRole('searchbox', { name: 'Search the logs' }).fill('nothing says this');
   await expect(lines).toHaveText('No lines.');
-  await inspector.getByRole('searchbox', { name: 'Search the lines' }).fill('worker');
+  await inspector.getByRole('searchbox', { name: 'Search the logs' }).fill('worker');
   await expect(inspector).toContainText(/Showing [1-9]\d* of \d+ lines/);
   await inspector.getByRole('button', { name: /^--timestamps/ }).click();
   await expect(lines).toContainText('2026-01-05T09:00:');

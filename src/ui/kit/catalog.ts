@@ -11,6 +11,7 @@ import type enKeys from './i18n/en/keys.json';
 import type enLessonAids from './i18n/en/lesson-aids.json';
 import enLessons from './i18n/en/lessons.json';
 import type enLessonEditor from './i18n/en/lesson-editor.json';
+import type enObjectInspector from './i18n/en/object-inspector.json';
 import type enOutage from './i18n/en/outage.json';
 import enPanels from './i18n/en/panels.json';
 import type enPresenter from './i18n/en/presenter.json';
@@ -54,6 +55,7 @@ export type TextCode =
   | keyof typeof enLessonAids
   | keyof typeof enLessons
   | keyof typeof enLessonEditor
+  | keyof typeof enObjectInspector
   | keyof typeof enOutage
   | keyof typeof enPanels
   | keyof typeof enPresenter

@@ -121,8 +121,8 @@ export function plannedActions(
   return whatIfs.map((whatIf) => ({ whatIf, acts: whatIfActions(session, whatIf, origin.atUs - 1) }));
 }
 
-/** Everything that was sent to the engine is done and told. */
-function answered(session: Session): Promise<void> {
+/** Resolves when the engine has answered every command sent so far. */
+export function answered(session: Session): Promise<void> {
   return new Promise((done) => {
     session.ask({ kind: 'get-object', key: '', atUs: 0 }, (update) => {
       if (update.kind === 'object') done();
@@ -131,8 +131,8 @@ function answered(session: Session): Promise<void> {
   });
 }
 
-/** Does something at the playhead, and stays there. */
-async function applyActionHere(session: Session, action: Action): Promise<void> {
+/** Runs an action at the playhead and stays paused there. */
+export async function applyActionHere(session: Session, action: Action): Promise<void> {
   await session.act(action);
   session.playhead.pause();
   await answered(session);

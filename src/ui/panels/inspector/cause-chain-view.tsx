@@ -19,17 +19,23 @@ import { usePartNames } from '../../session/use-part-names.ts';
 const EFFECTS_SHOWN = 6;
 const EFFECTS_MAX = 40;
 
-/** Why it happened, back to a person, a timer, a fault or the boot; and what came, or will come, of it. */
-export function CauseChainView({ event }: { readonly event: EventId }) {
+interface CauseChainProps {
+  readonly event: EventId;
+  /** Replaces the heading of the causes. */
+  readonly title?: string | undefined;
+}
+
+/** The causes of an event, back to a command, timer, fault or the boot, and its effects. */
+export function CauseChainView({ event, title }: CauseChainProps) {
   return (
     <>
-      <Why event={event} />
-      <WhatNext event={event} />
+      <Causes event={event} title={title} />
+      <Effects event={event} />
     </>
   );
 }
 
-function Why({ event }: { readonly event: EventId }) {
+function Causes({ event, title }: CauseChainProps) {
   const t = useText();
   const session = useSession();
   const [wholeOf, setWholeOf] = useState(0);
@@ -47,7 +53,7 @@ function Why({ event }: { readonly event: EventId }) {
     </>
   );
   return (
-    <Section title={t('inspector.why')} end={end}>
+    <Section title={title ?? t('inspector.why')} end={end}>
       <ol className={`${css.steps} ${css.why}`}>
         {events.map((cause) => (
           <li key={cause.id}>
@@ -78,7 +84,7 @@ function rootCode(root: TraceEvent) {
   return root.code === 'root.timer' ? 'inspector.why.timer' : 'inspector.why.back';
 }
 
-function WhatNext({ event }: { readonly event: EventId }) {
+function Effects({ event }: { readonly event: EventId }) {
   const t = useText();
   const session = useSession();
   const us = useSessionState((state) => state.playheadUs);

@@ -5,16 +5,16 @@ import css from './inspector.module.css';
 import { Section } from './section.tsx';
 import { SendRequests } from './send-requests.tsx';
 
-/** An Ingress: which Service gets what, and whether anybody carries it out. */
+/** The rules of an Ingress, and whether a controller implements them. */
 export function IngressFacts({ id, ingress }: { readonly id: string; readonly ingress: unknown }) {
   const t = useText();
   const session = useSession();
   const classes = useObjects('ingressclasses');
   const namespace = id.split('/')[1] ?? '';
   const name = ingressClassOf(ingress);
-  const isDone = classes.some(({ key }) => key.endsWith(`/${name}`));
+  const hasController = classes.some(({ key }) => key.endsWith(`/${name}`));
   return (
-    <Section title={t('inspector.ingress')} end={isDone && <SendRequests />}>
+    <Section title={t('inspector.ingress')} end={hasController && <SendRequests />}>
       {ingressRoutesOf(ingress).map(({ host, path, service, port }) => (
         <div key={`${host}${path} ${service}`} className={css.line}>
           <span className="mono">
@@ -30,7 +30,9 @@ export function IngressFacts({ id, ingress }: { readonly id: string; readonly in
           </button>
         </div>
       ))}
-      <p className={css.note}>{t(isDone ? 'inspector.ingress.done' : 'inspector.ingress.wish', { name })}</p>
+      <p className={css.note}>
+        {t(hasController ? 'inspector.ingress.controller' : 'inspector.ingress.noController', { name })}
+      </p>
     </Section>
   );
 }

@@ -1,25 +1,25 @@
-import { Boxes, Crosshair, Pin, PinOff, X } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
-import { Button, IconButton } from '../../kit/button.tsx';
+import { useEffect, useMemo, useRef, useState } from 'react';
+import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { PartIcon } from '../../kit/part-icon.tsx';
-import { formatClock } from '../../kit/template.ts';
-import { isOnNetwork } from '../../xray/node-kernel/connections.ts';
-import { useSession, useSessionState } from '../../session/hooks.ts';
-import type { Selection } from '../../session/state.ts';
+import { Tabs } from '../../kit/tabs.tsx';
+import { useObjects, useSession, useSessionState } from '../../session/hooks.ts';
+import type { InspectorTab, Selection } from '../../session/state.ts';
+import { DiagnosisTab } from './diagnosis/diagnosis-tab.tsx';
+import { useSelectionDiagnosis } from './diagnosis/use-selection-diagnosis.ts';
 import { EdgeView } from './edge-view.tsx';
 import { EventView } from './event-view.tsx';
-import { nameInKey } from '../../narration/event-text.ts';
-import { hopStatusAt } from './hop-status.ts';
+import { eventsAbout } from './events-about.ts';
+import { InspectorHead } from './inspector-head.tsx';
 import css from './inspector.module.css';
-import { MessageName, MessageStatus, MessageView } from './message-view.tsx';
-import { objectVersionsAt } from './object-history.ts';
+import { MessageView } from './message-view.tsx';
+import { ObjectSubtitle } from './object-title.tsx';
 import { ObjectView } from './object-view.tsx';
 import { PartView } from './part-view.tsx';
 import { type InspectorSubject, resolveSelection } from './subject.ts';
-import { usePartNames } from '../../session/use-part-names.ts';
+import './texts.ts';
+import { useObjectVersions } from './use-object-versions.ts';
 
-/** Everything there is to know of what is selected, at the playhead; also of what is over, gone or not yet there. */
+/** Shows the selection at the playhead, also if it no longer exists or does not exist yet. */
 export function Inspector() {
   const t = useText();
   const session = useSession();
@@ -29,15 +29,9 @@ export function Inspector() {
   const selection = pinned && chosen !== null ? (kept ?? chosen) : chosen;
   const us = useSessionState((state) => state.playheadUs);
   useSessionState((state) => state.frontierUs);
-  const box = useRef<HTMLDivElement>(null);
-  const id = selection === null ? '' : `${selection.kind}:${selection.id}`;
-  // Name and status stand at the top: another thing begins there.
-  useEffect(() => {
-    box.current?.parentElement?.scrollTo({ top: 0 });
-  }, [id]);
   if (selection === null) {
     return (
-      <div ref={box} className={css.inspector} data-t={us}>
+      <div className={css.inspector} data-t={us}>
         <div className={css.head}>
           <h2 className="type-title">{t('shell.inspector')}</h2>
         </div>
@@ -48,12 +42,75 @@ export function Inspector() {
       </div>
     );
   }
+  return <Selected selection={selection} us={us} onPin={() => setKept(selection)} />;
+}
+
+interface SelectedProps {
+  readonly selection: Selection;
+  readonly us: number;
+  readonly onPin: () => void;
+}
+
+const OBJECT_TABS = ['diagnosis', 'details', 'yaml', 'events'] as const;
+const PANEL_ID = 'inspector-panel';
+
+function Selected({ selection, us, onPin }: SelectedProps) {
+  const t = useText();
+  const session = useSession();
+  const id = `${selection.kind}:${selection.id}`;
   const subject = resolveSelection(session.trace, selection);
+  const isObject = subject.kind === 'object';
+  const { diagnosed, chains, hasFailed, hadProblem } = useSelectionDiagnosis(id, subject, us);
+  const { object } = useObjectVersions(isObject ? subject.key : '');
+  const storedEvents = useObjects('events');
+  const events = useMemo(
+    () => (object === undefined ? [] : eventsAbout(object, storedEvents)),
+    [object, storedEvents],
+  );
+
+  const tabs: readonly InspectorTab[] = isObject
+    ? OBJECT_TABS
+    : OBJECT_TABS.slice(0, hadProblem || hasFailed ? 2 : 0);
+  const picked = useSessionState((state) => state.inspectorTab);
+  const tab = tabs.find((one) => one === picked) ?? (hadProblem ? 'diagnosis' : 'details');
+  const counts: Partial<Record<InspectorTab, number>> = { diagnosis: chains.length, events: events.length };
+
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    box.current?.parentElement?.scrollTo({ top: 0 });
+  }, [id, tab]);
+  const panelProps = tabs.length > 0 && {
+    id: PANEL_ID,
+    role: 'tabpanel',
+    'aria-labelledby': `${PANEL_ID}-${tab}`,
+  };
   return (
     <div ref={box} className={css.inspector} data-t={us} data-selection={id}>
-      <Head selection={selection} subject={subject} us={us} onPin={() => setKept(selection)} />
-      <div className={css.columns}>
-        <SubjectView subject={subject} />
+      <div className={css.top} data-tabs={tabs.length > 0}>
+        <InspectorHead selection={selection} subject={subject} us={us} onPin={onPin} />
+        {isObject && <ObjectSubtitle id={subject.key} hasProblem={chains.length > 0} />}
+        {tabs.length > 0 && (
+          <Tabs
+            label={t('object.tabs')}
+            panelId={PANEL_ID}
+            tabs={tabs.map((one) => ({
+              id: one,
+              label: t(`object.tab.${one}`),
+              ...(counts[one] ? { count: counts[one] } : {}),
+            }))}
+            value={tab}
+            onChange={(inspectorTab) => session.set({ inspectorTab })}
+          />
+        )}
+      </div>
+      <div className={tab === 'diagnosis' ? css.fill : css.columns} {...panelProps}>
+        {tab === 'diagnosis' ? (
+          <DiagnosisTab subject={diagnosed} chains={chains} isObject={isObject} hasFailed={hasFailed} />
+        ) : isObject ? (
+          <ObjectView id={subject.key} tab={tab} events={events} />
+        ) : (
+          <SubjectView subject={subject} />
+        )}
       </div>
     </div>
   );
@@ -69,7 +126,7 @@ function selectNext(session: ReturnType<typeof useSession>): void {
   if (hop !== undefined) session.select({ kind: 'hop', id: String(hop.id) });
 }
 
-function SubjectView({ subject }: { readonly subject: InspectorSubject }) {
+function SubjectView({ subject }: { readonly subject: Exclude<InspectorSubject, { kind: 'object' }> }) {
   const t = useText();
   switch (subject.kind) {
     case 'message':
@@ -78,109 +135,9 @@ function SubjectView({ subject }: { readonly subject: InspectorSubject }) {
       return <EventView event={subject.event} />;
     case 'part':
       return <PartView part={subject.part} />;
-    case 'object':
-      return <ObjectView id={subject.key} />;
     case 'edge':
       return <EdgeView id={subject.id} />;
     case 'unknown':
       return <p className={`${css.note} ${css.facts}`}>{t('inspector.unknown')}</p>;
   }
-}
-
-interface HeadProps {
-  readonly selection: Selection;
-  readonly subject: InspectorSubject;
-  readonly us: number;
-  /** The reader wants to keep what is shown now. */
-  readonly onPin: () => void;
-}
-
-function Head({ selection, subject, us, onPin }: HeadProps) {
-  const t = useText();
-  const session = useSession();
-  const names = usePartNames();
-  const pinned = useSessionState((state) => state.pinned);
-  const ghost = useGhost(subject, us);
-  const title = titleOf(subject, names.nameOf);
-  const togglePin = () => {
-    onPin();
-    session.set({ pinned: !pinned });
-  };
-  return (
-    <div className={css.head}>
-      {subject.kind === 'part' && <PartIcon kind={names.kindOf(subject.part)} coloured />}
-      {subject.kind === 'object' && <ObjectIcon id={subject.key} />}
-      {subject.kind === 'message' && (
-        <span className={css.headline}>
-          <MessageName hop={subject.hop} />
-          <MessageStatus hop={subject.hop} />
-        </span>
-      )}
-      <h2
-        className={subject.kind === 'message' ? `type-title ${css.sideOnly}` : 'type-title'}
-        title={selection.id}
-      >
-        {typeof title === 'string' ? <bdi>{title}</bdi> : t.say(title)}
-      </h2>
-      {ghost !== null && <span className={css.ghost}>{t.say(ghost)}</span>}
-      <IconButton
-        icon={Crosshair}
-        label={t('inspector.follow')}
-        keyName="F"
-        onClick={() => session.view('follow')}
-      />
-      <IconButton
-        icon={pinned ? PinOff : Pin}
-        label={t(pinned ? 'inspector.unpin' : 'inspector.pin')}
-        pressed={pinned}
-        onClick={() => togglePin()}
-      />
-      <IconButton icon={X} label={t('shell.close')} keyName="Esc" onClick={() => session.select(null)} />
-    </div>
-  );
-}
-
-function ObjectIcon({ id }: { readonly id: string }) {
-  if (id.startsWith('pods/')) return <PartIcon kind="pod" />;
-  if (id.startsWith('nodes/')) return <PartIcon kind="node" />;
-  return <Boxes size={16} strokeWidth={1.75} aria-hidden />;
-}
-
-function titleOf(subject: InspectorSubject, nameOf: (part: string) => string) {
-  switch (subject.kind) {
-    case 'message':
-      return {
-        code: isOnNetwork(subject.hop) ? 'inspector.title.road' : `inspector.title.${subject.hop.role}`,
-      };
-    case 'event':
-      return { code: `inspector.title.${subject.event.kind}` };
-    case 'part':
-      return nameOf(subject.part);
-    case 'object':
-      return nameInKey(subject.key);
-    case 'edge':
-      return { code: 'inspector.title.edge' };
-    case 'unknown':
-      return { code: 'shell.inspector' };
-  }
-}
-
-/** What to say of a thing that is over or gone, so that it stays readable. */
-function useGhost(subject: InspectorSubject, us: number) {
-  const { trace } = useSession();
-  if (subject.kind === 'message') {
-    // The road says what became of the whole request.
-    if (isOnNetwork(subject.hop)) return null;
-    const status = hopStatusAt(trace, subject.hop, us);
-    if (status.kind === 'later') return { code: 'inspector.later' };
-    if (status.kind === 'arrived' || status.kind === 'answered')
-      return { code: 'inspector.ghost.arrived', params: { clock: formatClock(subject.hop.dueAtUs) } };
-    return null;
-  }
-  if (subject.kind !== 'object') return null;
-  const { deletedAtUs, notYet } = objectVersionsAt(trace.objectHistory(subject.key), us);
-  if (notYet) return { code: 'inspector.ghost.notYet' };
-  return deletedAtUs >= 0
-    ? { code: 'inspector.ghost.deleted', params: { clock: formatClock(deletedAtUs) } }
-    : null;
 }

@@ -1,44 +1,34 @@
 import { ageOf } from '../../../kube/notation/duration.ts';
-import { eventView } from '../../../kube/printers/events.ts';
-import type { KubeObject } from '../../../kube/json/value.ts';
-import { StatusShape } from '../../kit/status-glyph.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { useObjects, useSessionState } from '../../session/hooks.ts';
-import { nameInKey } from '../../narration/event-text.ts';
+import { StatusShape } from '../../kit/status-glyph.tsx';
+import { useSessionState } from '../../session/hooks.ts';
+import type { ObjectEvent } from './events-about.ts';
 import css from './inspector.module.css';
+import own from './object.module.css';
+import { Section } from './section.tsx';
 
-const SHOWN_MAX = 8;
-
-/** Kubernetes' own Events about an object at the playhead, newest first. */
-export function ObjectEvents({ id }: { readonly id: string }) {
+export function ObjectEvents({ events }: { readonly events: readonly ObjectEvent[] }) {
   const t = useText();
-  const epochSeconds = useSessionState((state) => state.epochSeconds);
-  const us = useSessionState((state) => state.playheadUs);
-  const name = nameInKey(id);
-  const parts = id.split('/');
-  const namespace = parts.length > 2 ? parts[1] : undefined;
-  const events = useObjects('events')
-    .map((entry) => ({ key: entry.key, view: eventView(entry.object as KubeObject) }))
-    .filter(
-      ({ view }) =>
-        view.object.name === name && (namespace === undefined || view.object.namespace === namespace),
-    )
-    .sort((a, b) => ((a.view.lastSeen ?? '') < (b.view.lastSeen ?? '') ? 1 : -1));
-  if (events.length === 0) return <p className={css.note}>{t('inspector.events.none')}</p>;
+  const unixUs = useSessionState((state) => state.epochSeconds * 1_000_000 + state.playheadUs);
   return (
-    <div>
-      {events.slice(0, SHOWN_MAX).map(({ key, view }) => (
-        <p key={key} className={css.note}>
-          {view.type === 'Warning' && (
-            <StatusShape status="warning" size={12} label={t('shell.status.warning')} />
-          )}{' '}
-          <b>{view.reason}</b>{' '}
-          <span className="t3">{ageOf(view.lastSeen, epochSeconds * 1_000_000 + us)}</span>
-          {view.count > 1 && <span className="t3"> ×{view.count}</span>}
-          <br />
-          <bdi>{view.message}</bdi>
-        </p>
+    <Section>
+      {events.length === 0 && <p className={css.note}>{t('object.events.none')}</p>}
+      {events.map(({ key, type, reason, message, component, count, lastSeen }) => (
+        <div key={key} className={own.event}>
+          <div>
+            {type === 'Warning' && (
+              <StatusShape status="warning" size={13} label={t('shell.status.warning')} />
+            )}
+            <b>{reason}</b>
+            {count > 1 && <span className="t3">×{count}</span>}
+            <span className={own.eventSource}>
+              {component !== '' && `${component} · `}
+              {t('object.events.ago', { age: ageOf(lastSeen, unixUs) })}
+            </span>
+          </div>
+          <bdi>{message}</bdi>
+        </div>
       ))}
-    </div>
+    </Section>
   );
 }

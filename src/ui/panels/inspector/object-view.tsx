@@ -1,67 +1,115 @@
-import { ChevronLeft, ChevronRight } from 'lucide-react';
-import { useMemo, useState } from 'react';
-import { outputObject, printYaml } from '../../../kube/printers/yaml-json.ts';
-import { isObject, type KubeObject } from '../../../kube/json/value.ts';
+import { useMemo } from 'react';
+import { isObject, type KubeObject, parseApiVersion } from '../../../kube/json/value.ts';
+import { printerOf } from '../../../kube/printers/printers.ts';
+import { resourceOfKey } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import type { ObjectAt } from '../../../protocol/update.ts';
-import { IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { SegmentedControl } from '../../kit/tabs.tsx';
-import { formatClock } from '../../kit/template.ts';
 import { useObjects, useSession, useSessionState } from '../../session/hooks.ts';
-import { DiffBody, PlainBody } from './body-view.tsx';
+import type { InspectorTab } from '../../session/state.ts';
+import { ActionBar } from './action-bar.tsx';
 import { CauseChainView } from './cause-chain-view.tsx';
 import { ConditionList } from './condition-list.tsx';
-import { diffLines } from '../../widgets/diff/diff-lines.ts';
-import css from './inspector.module.css';
-import { podsOwnedBy, logSourcesOf } from './log-lines.ts';
+import type { ObjectEvent } from './events-about.ts';
 import { IngressFacts } from './ingress-facts.tsx';
+import css from './inspector.module.css';
+import { logSourcesOf, podsOwnedBy } from './log-lines.ts';
 import { LogView } from './log-view.tsx';
 import { ObjectEvents } from './object-events.tsx';
-import { type ObjectVersions, objectVersionsAt, findWriteEvent } from './object-history.ts';
+import { findWriteEvent } from './object-history.ts';
+import { ObjectYaml } from './object-yaml.tsx';
+import own from './object.module.css';
 import { PodFacts } from './pod-facts.tsx';
+import { RelatedObjects } from './related-objects.tsx';
 import { PropertyList, Section } from './section.tsx';
-import { RequestsByNode } from './send-requests.tsx';
+import { RequestsByNode, RequestsToPod } from './send-requests.tsx';
 import { ServiceFacts } from './service-facts.tsx';
+import { useObjectVersions } from './use-object-versions.ts';
 
-/** An API object as the store holds it at the playhead; when it is gone, its last version. */
-export function ObjectView({ id }: { readonly id: string }) {
+interface ObjectViewProps {
+  readonly id: string;
+  readonly tab: InspectorTab;
+  readonly events: readonly ObjectEvent[];
+}
+
+/** The Details, YAML or Events tab of an object. A deleted object shows its last version. */
+export function ObjectView({ id, tab, events }: ObjectViewProps) {
   const t = useText();
-  const session = useSession();
-  const us = useSessionState((state) => state.playheadUs);
-  const standing = objectVersionsAt(session.trace.objectHistory(id), us);
-  const { shown } = standing;
-  if (shown === null) return <p className={`${css.note} ${css.facts}`}>{t('inspector.object.unknown')}</p>;
-  const write = findWriteEvent(
-    session.trace,
-    id,
-    standing.deletedAtUs >= 0 ? standing.deletedAtUs : shown.atUs,
-  );
+  const { trace } = useSession();
+  const versions = useObjectVersions(id);
+  const { object, shown, deletedAtUs, notYet } = versions;
+  if (object === undefined || shown === null)
+    return (
+      <div className={css.facts}>
+        <Section>
+          <p className={css.note}>{t('object.missing')}</p>
+        </Section>
+        <RelatedObjects id={id} />
+      </div>
+    );
+  if (tab === 'yaml')
+    return (
+      <div className={`${css.facts} ${css.wide} ${own.yaml}`}>
+        <ObjectYaml versions={versions} />
+      </div>
+    );
+  if (tab === 'details')
+    return <Details key={id} id={id} object={object} exists={deletedAtUs < 0 && !notYet} />;
+  const write = findWriteEvent(trace, id, deletedAtUs >= 0 ? deletedAtUs : shown.atUs);
   return (
     <>
       <div className={css.facts}>
-        {id.startsWith('pods/') ? (
-          <PodFacts id={id} pod={shown.object as Pod} />
-        ) : (
-          <ObjectFacts id={id} object={shown.object} />
-        )}
-        <Network id={id} object={shown.object} />
-        {OWNERS.test(id) && <OwnersLogs owner={shown.object as KubeObject} />}
-        <Section title={t('inspector.events')}>
-          <ObjectEvents id={id} />
-        </Section>
+        <ObjectEvents events={events} />
       </div>
       <div className={css.middle}>
-        <Versions standing={standing} />
+        {write !== undefined && <CauseChainView event={write.id} title={t('object.lastChange')} />}
       </div>
-      <div className={css.chain}>{write !== undefined && <CauseChainView event={write.id} />}</div>
     </>
   );
 }
 
-/** How requests come to an object, or by way of it. */
-function Network({ id, object }: { readonly id: string; readonly object: unknown }) {
-  switch (id.slice(0, id.indexOf('/'))) {
+interface ObjectProps {
+  readonly id: string;
+  readonly object: KubeObject;
+}
+
+/** Kinds whose Pods have logs. */
+const OWNERS = /^(deployments|replicasets|statefulsets|daemonsets|jobs)\b/;
+
+function Details({ id, object, exists }: ObjectProps & { readonly exists: boolean }) {
+  const t = useText();
+  const isPod = id.startsWith('pods/');
+  const conditions = isObject(object['status']) ? object['status']['conditions'] : undefined;
+  return (
+    <>
+      <div className={css.facts}>
+        {exists && (
+          <Section>
+            <ActionBar id={id} object={object} />
+          </Section>
+        )}
+        {isPod ? <PodFacts pod={object as Pod} /> : <Summary object={object} />}
+        <Network id={id} object={object} />
+      </div>
+      <div className={css.middle}>
+        <RelatedObjects id={id} />
+        {(isPod || OWNERS.test(id)) && <Logs id={id} object={object} />}
+      </div>
+      <div className={css.chain}>
+        {Array.isArray(conditions) && conditions.length > 0 && (
+          <Section title={t('inspector.conditions')}>
+            <ConditionList conditions={conditions} />
+          </Section>
+        )}
+        {isPod && <RequestsToPod id={id} />}
+        <Metadata id={id} object={object} />
+      </div>
+    </>
+  );
+}
+
+/** How requests reach an object or pass through it. */
+function Network({ id, object }: ObjectProps) {
+  switch (resourceOfKey(id)) {
     case 'nodes':
       return <RequestsByNode />;
     case 'services':
@@ -73,132 +121,55 @@ function Network({ id, object }: { readonly id: string; readonly object: unknown
   }
 }
 
-/** Kinds whose Pods print. */
-const OWNERS = /^(deployments|replicasets|statefulsets|daemonsets|jobs)\b/;
-
-/** What all Pods of a Deployment have printed, by time. */
-function OwnersLogs({ owner }: { readonly owner: KubeObject }) {
+/** The logs of a Pod, or of all Pods of a workload in order of time. */
+function Logs({ id, object }: ObjectProps) {
   const pods = useObjects('pods/');
   const replicaSets = useObjects('replicasets');
+  const isPod = id.startsWith('pods/');
   const sources = useMemo(
     () =>
-      podsOwnedBy(owner, pods, replicaSets).flatMap(({ key, object }) => logSourcesOf(key, object as Pod)),
-    [owner, pods, replicaSets],
+      (isPod ? [{ key: id, object }] : podsOwnedBy(object, pods, replicaSets)).flatMap((pod) =>
+        logSourcesOf(pod.key, pod.object as Pod),
+      ),
+    [id, isPod, object, pods, replicaSets],
   );
-  return <LogView sources={sources} named />;
+  return <LogView sources={sources} named={!isPod || sources.length > 1} />;
 }
 
-function ObjectFacts({ id, object }: { readonly id: string; readonly object: unknown }) {
-  const t = useText();
-  if (!isObject(object)) return null;
-  const metadata = isObject(object['metadata']) ? object['metadata'] : {};
-  const status = isObject(object['status']) ? object['status'] : {};
-  const text = (value: unknown) => (typeof value === 'string' ? value : '');
-  const counts = ['replicas', 'readyReplicas', 'availableReplicas', 'observedGeneration'].filter(
-    (name) => typeof status[name] === 'number',
-  );
+/** The columns of `kubectl get -o wide`. */
+function Summary({ object }: { readonly object: KubeObject }) {
+  const unixUs = useSessionState((state) => state.epochSeconds * 1_000_000 + state.playheadUs);
+  const printer = printerOf(parseApiVersion(object.apiVersion).group, object.kind);
+  const cells = printer.cells(object, unixUs);
+  const rows = printer.columns
+    .map(({ name }, i) => ({ name: name.toUpperCase(), value: String(cells[i] ?? '') }))
+    .filter(({ name, value }) => name !== 'NAME' && value !== '');
   return (
-    <>
-      <Section>
-        <PropertyList
-          rows={[
-            { name: 'kind', value: `${text(object['kind'])} ${text(object['apiVersion'])}` },
-            { name: 'key', value: id },
-            { name: 'resourceVersion', value: text(metadata['resourceVersion']) },
-            ...counts.map((name) => ({ name, value: String(status[name]) })),
-          ]}
-        />
-      </Section>
-      {Array.isArray(status['conditions']) && status['conditions'].length > 0 && (
-        <Section title={t('inspector.conditions')}>
-          <ConditionList conditions={status['conditions']} />
-        </Section>
-      )}
-    </>
-  );
-}
-
-type BodyKind = 'yaml' | 'diff';
-
-/** YAML of the shown version, or what it changed; and the way to the versions before and after. */
-function Versions({ standing }: { readonly standing: ObjectVersions }) {
-  const t = useText();
-  const [view, setView] = useState<BodyKind>('yaml');
-  const { shown, before } = standing;
-  const shownView = before === null ? 'yaml' : view;
-  const text = useMemo(() => yamlOf(shown), [shown]);
-  const diff = useMemo(() => (before === null ? [] : diffLines(yamlOf(before), text)), [before, text]);
-  const changed = diff.filter((line) => line.sign !== ' ').length;
-  const options = [
-    { id: 'yaml' as const, label: t('inspector.object.yaml') },
-    ...(before === null ? [] : [{ id: 'diff' as const, label: t('inspector.body.diff', { n: changed }) }]),
-  ];
-  return (
-    <Section
-      title={t('inspector.object.version', { at: standing.at, of: standing.of })}
-      end={
-        <SegmentedControl
-          small
-          label={t('inspector.body')}
-          options={options}
-          value={shownView}
-          onChange={setView}
-        />
-      }
-    >
-      <VersionSteps standing={standing} />
-      {shownView === 'yaml' ? <PlainBody text={text} /> : <DiffBody lines={diff} />}
+    <Section>
+      <PropertyList rows={rows} />
     </Section>
   );
 }
 
-/** As `kubectl get -o yaml` prints it. */
-function yamlOf(version: ObjectAt | null): string {
-  return version !== null && isObject(version.object) ? printYaml(outputObject([version.object], false)) : '';
-}
-
-function VersionSteps({ standing }: { readonly standing: ObjectVersions }) {
+function Metadata({ id, object: { apiVersion, metadata, status } }: ObjectProps) {
   const t = useText();
-  const session = useSession();
-  const { shown, before } = standing;
-  if (shown === null) return null;
-  const to = (us: number) => {
-    session.playhead.pause();
-    session.playhead.seek(us);
-  };
+  const { labels = {}, finalizers = [], resourceVersion, generation } = metadata;
+  const lines = (list: readonly string[]) => list.map((line) => <div key={line}>{line}</div>);
+  const labelLines = Object.entries(labels).map((label) => label.join('='));
+  const observed = isObject(status) ? status['observedGeneration'] : undefined;
   return (
-    <div className={css.line}>
-      <IconButton
-        size="small"
-        icon={ChevronLeft}
-        label={t('inspector.object.older')}
-        disabled={before === null}
-        onClick={() => before !== null && to(before.atUs)}
+    <Section title={t('object.metadata')}>
+      <PropertyList
+        rows={[
+          ...(labelLines.length > 0 ? [{ name: 'labels', value: lines(labelLines) }] : []),
+          ...(finalizers.length > 0 ? [{ name: 'finalizers', value: lines(finalizers) }] : []),
+          { name: 'apiVersion', value: apiVersion },
+          { name: 'key', value: id },
+          { name: 'resourceVersion', value: resourceVersion },
+          ...(generation === undefined ? [] : [{ name: 'generation', value: generation }]),
+          ...(typeof observed === 'number' ? [{ name: 'observedGeneration', value: observed }] : []),
+        ]}
       />
-      <span className={css.aside}>{t('inspector.object.since', { clock: formatClock(shown.atUs) })}</span>
-      <NextVersion standing={standing} to={to} />
-    </div>
-  );
-}
-
-function NextVersion({
-  standing,
-  to,
-}: {
-  readonly standing: ObjectVersions;
-  readonly to: (us: number) => void;
-}) {
-  const t = useText();
-  const session = useSession();
-  const key = standing.shown?.key ?? '';
-  const next = session.trace.objectHistory(key).find((entry) => entry.atUs > (standing.shown?.atUs ?? 0));
-  return (
-    <IconButton
-      size="small"
-      icon={ChevronRight}
-      label={t('inspector.object.newer')}
-      disabled={next === undefined}
-      onClick={() => next !== undefined && to(next.atUs)}
-    />
+    </Section>
   );
 }

@@ -132,16 +132,16 @@ describe('the road of a request', () => {
   });
 });
 
-test('why this Pod is said with the number that was drawn', () => {
+test('explains the choice of Pod with the random number', () => {
   const sentences = requests
     .flatMap(({ id }) => passageOf(id) ?? [])
     .map((passage) => en.say(explainEndpointChoice(passage, (endpoint) => endpoint)));
-  expect(sentences.some((text) => /drew 0\.\d{3}, 0\.\d{3}: too high for the other Pods\./.test(text))).toBe(
-    true,
-  );
-  expect(sentences.some((text) => /drew 2 times: .* is below 0\.500, and that is 10\.244/.test(text))).toBe(
-    true,
-  );
+  expect(
+    sentences.some((text) => /picked 0\.\d{3}, 0\.\d{3} at random: too high for the other Pods\./.test(text)),
+  ).toBe(true);
+  expect(
+    sentences.some((text) => /picked 2 random numbers: .* is below 0\.500, which selects 10\.244/.test(text)),
+  ).toBe(true);
   expect(sentences.every((text) => !/[{}]/.test(text))).toBe(true);
 });
 

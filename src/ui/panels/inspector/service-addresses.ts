@@ -5,7 +5,7 @@
 
 export interface ServiceAddress {
   readonly kind: 'balancer' | 'nodePort' | 'clusterIP' | 'pods';
-  /** Address and port; empty where the Service has no such door. */
+  /** Address and port; empty where the Service has no such address. */
   readonly address: string;
   /** Why there is no address; null where there is one. */
   readonly why: 'onlyBalancer' | 'pending' | 'onlyNodePort' | 'headless' | null;
@@ -31,7 +31,7 @@ export const formatServiceSelector = (service: unknown): string =>
     .map(([name, value]) => `${name}=${value}`)
     .join(',');
 
-/** From the outermost door to the Pods. */
+/** From the load balancer to the Pods. */
 export function serviceAddressesOf(service: unknown): readonly ServiceAddress[] {
   const { spec, status } = service as ServiceLike;
   const ports = spec?.ports ?? [];

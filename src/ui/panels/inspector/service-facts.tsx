@@ -3,16 +3,17 @@ import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { useViewState, useRoster, useSession, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { highlightHandlers } from '../../session/highlight.ts';
 import { endpointsAt, serviceView } from '../../trace/traffic/services.ts';
+import { useRelations } from '../../widgets/objects/relations-at.ts';
 import css from './inspector.module.css';
 import own from './request-path-view.module.css';
 import { Section } from './section.tsx';
 import { SendRequests } from './send-requests.tsx';
 import { type ServiceAddress, serviceAddressesOf, formatServiceSelector } from './service-addresses.ts';
 
-/** What a ping to the cluster IP finds depends on who wrote the rules. */
+/** The result of a ping to the cluster IP depends on kube-proxy's mode. */
 const PINGS = { ipvs: 'pingIpvs', nftables: 'pingNftables' } as const;
 
-/** A Service: the doors through which it is reached, each leading to the next, and the Pods behind them. */
+/** A Service's addresses and ports from the outside in, and its endpoints. */
 export function ServiceFacts({ id, service }: { readonly id: string; readonly service: unknown }) {
   const t = useText();
   const view = serviceView(id, service);
@@ -22,9 +23,15 @@ export function ServiceFacts({ id, service }: { readonly id: string; readonly se
   const ping = (PINGS as Readonly<Record<string, (typeof PINGS)[keyof typeof PINGS]>>)[mode] ?? 'ping';
   const selector = formatServiceSelector(service);
   const addresses = serviceAddressesOf(service);
+  const edges = useRelations().relations.filter(({ type, from }) => type === 'selects' && from === id);
+  const closedPorts = new Map(
+    edges.flatMap(({ to, broken }) => (broken?.reason === 'no-port' ? [[to, broken] as const] : [])),
+  );
+  const [closed] = closedPorts.values();
+  const ready = endpoints.filter(({ isReady }) => isReady).length;
   return (
     <>
-      <Section title={t('inspector.service.doors')} end={<SendRequests />}>
+      <Section title={t('inspector.service.addresses')} end={<SendRequests />}>
         <ol className={own.requestPath}>
           {addresses.map((entry, i) => (
             <AddressLine key={entry.kind} entry={entry} number={i + 1} isLast={i === addresses.length - 1} />
@@ -34,17 +41,35 @@ export function ServiceFacts({ id, service }: { readonly id: string; readonly se
           <p className={css.note}>{t(`inspector.service.${ping}`, { ip: view.clusterIP })}</p>
         )}
       </Section>
-      <Section
-        title={t('inspector.service.endpoints', { n: endpoints.filter(({ isReady }) => isReady).length })}
-      >
+      <Section title={t('inspector.service.endpoints', { n: ready })}>
         {selector !== '' && (
           <p className={css.note}>
             {t('inspector.service.selector')} <code>{selector}</code>
           </p>
         )}
-        {endpoints.length === 0 && <p className={css.note}>{t('inspector.service.nobody')}</p>}
+        {selector !== '' && !edges.some(({ to }) => to.startsWith('pods/')) && (
+          <p className={css.note}>{t('inspector.service.noMatch')}</p>
+        )}
+        {closed !== undefined && (
+          <p className={css.line}>
+            <StatusGlyph
+              tiny
+              status="failed"
+              word={t('inspector.service.closedPort', {
+                port: closed.port,
+                available: closed.available.length === 0 ? t('inspector.none') : closed.available.join(', '),
+              })}
+            />
+          </p>
+        )}
         {endpoints.map(({ address, pod, name, isReady }) => (
-          <Endpoint key={address} pod={pod} name={name} isReady={isReady} />
+          <Endpoint
+            key={address}
+            pod={pod}
+            name={name}
+            isReady={isReady}
+            closedPort={closedPorts.get(pod)?.port}
+          />
         ))}
       </Section>
     </>
@@ -65,10 +90,10 @@ function AddressLine({
   return (
     <li data-later={why !== null} data-last={isLast}>
       <span className={own.number}>{number}</span>
-      <b>{t(`inspector.service.door.${kind}`)}</b>
+      <b>{t(`inspector.service.address.${kind}`)}</b>
       <span />
       <span className={own.what}>
-        {why === null ? <span className="mono">{address}</span> : t(`inspector.service.door.${why}`)}
+        {why === null ? <span className="mono">{address}</span> : t(`inspector.service.address.${why}`)}
       </span>
     </li>
   );
@@ -78,7 +103,10 @@ function Endpoint({
   pod,
   name,
   isReady,
+  closedPort,
 }: {
+  /** The target port, if the Pod does not listen on it. */
+  readonly closedPort: string | undefined;
   readonly pod: string;
   readonly name: string;
   readonly isReady: boolean;
@@ -87,11 +115,15 @@ function Endpoint({
   const session = useSession();
   return (
     <div className={css.line}>
-      <StatusGlyph
-        tiny
-        status={isReady ? 'ready' : 'pending'}
-        word={t(isReady ? 'inspector.service.ready' : 'inspector.service.notReady')}
-      />
+      {closedPort === undefined ? (
+        <StatusGlyph
+          tiny
+          status={isReady ? 'ready' : 'pending'}
+          word={t(isReady ? 'inspector.service.ready' : 'inspector.service.notReady')}
+        />
+      ) : (
+        <StatusGlyph tiny status="failed" word={t('inspector.service.refuses', { port: closedPort })} />
+      )}
       <button
         type="button"
         className={css.link}

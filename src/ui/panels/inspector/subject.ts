@@ -1,3 +1,5 @@
+import { findResource } from '../../../kube/kinds/kinds.ts';
+import { resourceOfKey } from '../../../kube/relations/object-index.ts';
 import type { HopEvent, TraceEvent } from '../../../protocol/trace.ts';
 import type { Selection } from '../../session/state.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
@@ -12,6 +14,13 @@ export type InspectorSubject =
   /** An event that this future does not have. */
   | { readonly kind: 'unknown' };
 
+/** The diagnosis names a command by this prefix and the id of its prompt event. */
+export const COMMAND_PREFIX = 'commands/';
+
+/** The kind of an object that is known only by its key. */
+export const kindOfKey = (key: string): string =>
+  findResource(resourceOfKey(key))?.kind ?? resourceOfKey(key);
+
 export function resolveSelection(trace: TraceWindow, selection: Selection): InspectorSubject {
   switch (selection.kind) {
     case 'hop':
@@ -24,7 +33,9 @@ export function resolveSelection(trace: TraceWindow, selection: Selection): Insp
       return { kind: 'part', part: selection.id };
     case 'pod':
     case 'object':
-      return { kind: 'object', key: selection.id };
+      return selection.id.startsWith(COMMAND_PREFIX)
+        ? resolveSelection(trace, { kind: 'event', id: selection.id.slice(COMMAND_PREFIX.length) })
+        : { kind: 'object', key: selection.id };
     case 'edge':
       return { kind: 'edge', id: selection.id };
   }

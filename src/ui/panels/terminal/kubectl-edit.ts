@@ -20,7 +20,12 @@ export function editTargetKey(line: string): string | undefined {
 /** Opens the manifest editor with the object that the line wants to edit, if it is there. */
 export function openEditTarget(session: Session, line: string): void {
   const key = editTargetKey(line);
-  const object = key === undefined ? undefined : session.trace.objectAt(key, session.playhead.us)?.object;
+  if (key !== undefined) editObject(session, key);
+}
+
+/** Opens the manifest editor with an object as it is at the playhead. */
+export function editObject(session: Session, key: string): void {
+  const object = session.trace.objectAt(key, session.playhead.us)?.object;
   if (object === undefined || object === null) return;
   saveManifestText(session, printYaml(outputObject([object as JsonObject], false)));
   session.set({ bottomTab: 'manifest', bottomOpen: true });

@@ -135,7 +135,11 @@ function restingViewStates(story: Story): void {
         pulling: [],
       }),
     );
-    story.objects.push({ atUs: 0, key: `nodes/${node}`, object: { kind: 'Node', metadata: { name: node } } });
+    story.objects.push({
+      atUs: 0,
+      key: `nodes/${node}`,
+      object: { apiVersion: 'v1', kind: 'Node', metadata: { name: node } },
+    });
   }
 }
 

@@ -1,0 +1,65 @@
+/** Maps between what the user selects and the subjects of a diagnosis. */
+import type { Chain } from '../../../../diagnosis/chain.ts';
+import type { HopEvent, LogEvent } from '../../../../protocol/trace.ts';
+import { objectSelection } from '../../../session/inspection.ts';
+import type { Session } from '../../../session/session.ts';
+import type { Selection } from '../../../session/state.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
+import { requestPathOf } from '../../../trace/traffic/request-path.ts';
+import { servicesAt } from '../../../trace/traffic/services.ts';
+import { isOnNetwork } from '../../../xray/node-kernel/connections.ts';
+import { COMMAND_PREFIX, type InspectorSubject } from '../subject.ts';
+
+/** Identifies a chain by its root cause, which stays the same from whichever object it is seen. */
+export const chainId = ({ rootCause: { subject, field = '', value = '', text } }: Chain): string =>
+  `${subject} ${field} ${value} ${text.code}`;
+
+export function selectionOfSubject({ trace }: Session, subject: string): Selection {
+  if (subject.startsWith(COMMAND_PREFIX)) return { kind: 'event', id: subject.slice(COMMAND_PREFIX.length) };
+  if (trace.parts().includes(subject)) return { kind: 'part', id: subject };
+  // Any other name without a resource is a machine.
+  return objectSelection(subject.includes('/') ? subject : `nodes/${subject}`);
+}
+
+export interface DiagnosisTarget {
+  /** The subjects whose chains would explain the selection, best first. */
+  readonly subjects: readonly string[];
+  /** The selection is a request or command that has failed, whether or not a chain explains it. */
+  readonly hasFailed: boolean;
+}
+
+const NOTHING: DiagnosisTarget = { subjects: [], hasFailed: false };
+
+function commandTarget(trace: TraceWindow, line: LogEvent, us: number): DiagnosisTarget {
+  const lines = trace.logsOf(line.source, us);
+  const prompt = lines.findLast(({ id, stream }) => stream === 'prompt' && id <= line.id);
+  if (prompt === undefined) return NOTHING;
+  const exit = lines.find(({ id, stream }) => stream === 'exit' && id > prompt.id);
+  return { subjects: [COMMAND_PREFIX + prompt.id], hasFailed: exit !== undefined && exit.text !== '0' };
+}
+
+function requestTarget(trace: TraceWindow, hop: HopEvent, us: number): DiagnosisTarget {
+  const path = isOnNetwork(hop) ? requestPathOf(trace, hop.exchange) : undefined;
+  if (path === undefined || path.answeredAtUs > us) return NOTHING;
+  if (!path.isFailed && !(Number.parseInt(path.answer?.verb ?? '', 10) >= 400)) return NOTHING;
+  const destinations = path.stops.map(({ ends }) => ends.split(' → ')[1]?.split(':')[0]);
+  const services = servicesAt(trace, us).filter(({ clusterIP }) => destinations.includes(clusterIP));
+  const sender = path.stops.slice(0, 1).map(({ part }) => part);
+  return { subjects: [...services.map(({ key }) => key), ...sender], hasFailed: true };
+}
+
+export function diagnosisTargetOf(
+  trace: TraceWindow,
+  subject: InspectorSubject,
+  us: number,
+): DiagnosisTarget {
+  if (subject.kind === 'object') return { subjects: [subject.key], hasFailed: false };
+  if (subject.kind === 'message') return requestTarget(trace, subject.hop, us);
+  if (subject.kind === 'event' && subject.event.kind === 'log')
+    return commandTarget(trace, subject.event, us);
+  if (subject.kind !== 'part') return NOTHING;
+  // kubectl stands for its latest command.
+  const latest = subject.part === 'kubectl' ? trace.logsOf('t1', us).at(-1) : undefined;
+  const commands = latest === undefined ? [] : commandTarget(trace, latest, us).subjects;
+  return { subjects: [subject.part, ...commands], hasFailed: false };
+}

@@ -1,0 +1,14 @@
+import type { Session } from '../../session/session.ts';
+
+/** Whether a terminal's input goes to a shell in a container or on a node. */
+export function isInShell({ wholeTrace, playhead }: Session, terminal: string): boolean {
+  const prompt = wholeTrace.logsOf(terminal, playhead.us).findLast(({ stream }) => stream === 'shell');
+  return (prompt?.text ?? '') !== '';
+}
+
+/** Shows the terminal and runs a command in it, after leaving an open shell. */
+export async function runInTerminal(session: Session, line: string): Promise<void> {
+  session.set({ bottomTab: 'terminal', bottomOpen: true });
+  if (isInShell(session, 't1')) await session.kubectl('exit');
+  await session.kubectl(line);
+}
