@@ -26,7 +26,12 @@ async function stepThrough(page: Page): Promise<void> {
   for (let now = await told(); !now.isLast; now = await told()) {
     const { atUs } = now;
     await page.keyboard.press('PageDown');
-    await expect.poll(async () => (await told()).atUs).not.toBe(atUs);
+    const hasMoved = async () => (await told()).atUs !== atUs;
+    // At a task, the first press only asks for confirmation.
+    const confirmation = page.getByText('Press Next step again');
+    await expect.poll(async () => (await hasMoved()) || confirmation.isVisible()).toBe(true);
+    if (!(await hasMoved())) await page.keyboard.press('PageDown');
+    await expect.poll(hasMoved).toBe(true);
   }
 }
 
@@ -53,7 +58,7 @@ for (const { id, texts, steps } of LESSONS) {
     await stepThrough(page);
     // Beside the map, or below a view that takes the whole width.
     await expect(page.getByText('Try next', { exact: true }).filter({ visible: true })).toBeVisible();
-    if (steps.at(-2)?.kind === 'try') await expect(page.getByText('Reached with one command')).toBeVisible();
+    if (steps.at(-2)?.kind === 'try') await expect(page.getByText('Solved with one command')).toBeVisible();
   });
 }
 

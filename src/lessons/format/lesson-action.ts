@@ -73,13 +73,25 @@ export function isAlreadyHealed(trace: LessonTrace, us: number, act: LessonActio
   return act.kind === 'heal' && healedBy(act, trace.faultsAt(us)).length === 0;
 }
 
-const ONLY_LOOKS = /^kubectl (get|describe|logs|top|events|explain|api-|version|cluster-info)/;
+const READ_ONLY_COMMAND =
+  /^(get|describe|logs|top|events|explain|diff|wait|help|api-|version|cluster-info|config |auth (can-i|whoami)|rollout (status|history))/;
+const CHANGES_NOTHING = /^(echo|sleep|alias|export|exit)\b|\s(--help|-h|--dry-run(=client|=server)?)(\s|$)/;
 
-/** Somebody has done something that may change the cluster, and has not only looked. */
+/** Whether no command in a line can change the cluster. */
+function isReadOnly(line: string): boolean {
+  return line.split(/;|&&|\|/).every((part, i) => {
+    if (CHANGES_NOTHING.test(part.trim())) return true;
+    const [, words] = /\bkubectl\s+(?:(?:-n|--namespace|--context)[ =]\S+\s+)*(.*)/s.exec(part) ?? [];
+    // After the first command, anything but kubectl is a text filter.
+    return words === undefined ? i > 0 : READ_ONLY_COMMAND.test(words);
+  });
+}
+
+/** Whether the event is an action that may change the cluster. */
 export function isMutatingAction(event: TraceEvent): boolean {
   if (event.kind !== 'note') return false;
   const { code, params } = event;
-  return code === 'root.fault' || (code === 'root.action' && !ONLY_LOOKS.test(String(params['line'] ?? '')));
+  return code === 'root.fault' || (code === 'root.action' && !isReadOnly(String(params['line'] ?? '')));
 }
 
 /** Whether an event is the trace of this act: who did it, the lesson or the reader, makes no difference. */

@@ -14,4 +14,6 @@ export interface LessonMoment {
   readonly names: LessonVariables;
   /** How many mutating actions it took to get here. */
   readonly actsTaken: number;
+  /** Set if the step is shown late because of a learner's command. Answers are measured at the original. */
+  readonly postponedFrom?: LessonMoment;
 }

@@ -138,7 +138,9 @@ export interface Verdict {
   readonly moment: LessonMoment;
 }
 
-/** What the run says to the question of a moment; null as long as it has not come so far. */
+const originalOf = (moment: LessonMoment): LessonMoment => moment.postponedFrom ?? moment;
+
+/** The run's answer to a question; null until the run has come that far. */
 export function verdictOf(
   trace: LessonTrace,
   moments: readonly LessonMoment[],
@@ -149,7 +151,7 @@ export function verdictOf(
   const at = moments.findIndex(({ step }) => step === question.step);
   const later = moments.slice(at + (kind === 'check' && ask.at === '' ? 0 : 1));
   for (const moment of ask.at === '' ? later : later.filter(({ step }) => step.text === ask.at)) {
-    const answer = evaluateMeasure(trace, moments, moment.standUs, {
+    const answer = evaluateMeasure(trace, moments.map(originalOf), originalOf(moment).standUs, {
       measure: ask.answer,
       names: moment.names,
     });

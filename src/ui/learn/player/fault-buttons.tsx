@@ -68,7 +68,7 @@ export function LessonFaultButtons({
           )}
         />
       </div>
-      <Hints lesson={lesson} moment={moment} />
+      <Hints played={played} moment={moment} />
     </Callout>
   );
 }

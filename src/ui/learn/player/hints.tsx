@@ -1,25 +1,29 @@
 import { Lightbulb } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
-import type { Lesson } from '../../../lessons/format/lesson.ts';
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import css from './player.module.css';
 import { lessonTextCode } from './lesson-narration.ts';
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
+import type { LessonPlayer } from './play-lesson.ts';
 
-/** Where the reader is waited for: one hint after the other, each says more than the one before; beside the button for the next stand the other ways on. */
+/** A step's hints, opened one at a time. `children` are further buttons in the same row. */
 export function Hints({
-  lesson,
+  played: { lesson, store },
   moment,
   children,
 }: {
-  readonly lesson: Lesson;
+  readonly played: LessonPlayer;
   readonly moment: LessonMoment;
   readonly children?: ReactNode;
 }) {
   const t = useText();
-  const [shown, setShown] = useState(0);
   const { step, names } = moment;
+  // Kept in the player, because this component remounts when an action recomputes the trace.
+  const shown = useStore(store, ({ hintsShown }) => hintsShown[step.text] ?? 0);
+  const showNext = () =>
+    store.setState(({ hintsShown }) => ({ hintsShown: { ...hintsShown, [step.text]: shown + 1 } }));
   const hint = (n: number) =>
     t.say({ code: lessonTextCode(lesson, `${step.text}.hint-${n}`), params: names });
   return (
@@ -34,7 +38,7 @@ export function Hints({
       {(shown < step.hints || children !== undefined) && (
         <div className={css.ways}>
           {shown < step.hints && (
-            <Button look="quiet" icon={Lightbulb} onClick={() => setShown(shown + 1)}>
+            <Button look="quiet" icon={Lightbulb} onClick={showNext}>
               {t('lesson-aids.hint', { n: shown + 1, of: step.hints })}
             </Button>
           )}

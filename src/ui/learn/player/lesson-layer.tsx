@@ -14,7 +14,8 @@ import { AnswerFeedback } from './feedback.tsx';
 import { LessonTitle, LessonExitSlot } from './lesson-slots.tsx';
 import { LessonFaultButtons } from './fault-buttons.tsx';
 import { resumeLesson, leaveLesson, setResumableLesson } from '../state/lesson-lifecycle.ts';
-import { lessonMomentAt, type LessonPlayer } from './play-lesson.ts';
+import { lessonMomentAt } from './lesson-narration.ts';
+import type { LessonPlayer } from './play-lesson.ts';
 import { type SavedLessonProgress, NO_PROGRESS, saveProgress, useSavedProgress } from '../state/progress.ts';
 import { QuestionOnMap } from './question-on-map.tsx';
 import './texts.ts';
@@ -56,7 +57,10 @@ function RunningLesson({ played }: { readonly played: LessonPlayer }) {
   const layer = useRef<HTMLDivElement>(null);
   const { lesson, reading } = played;
   const progress = useSavedProgress()[lesson.id] ?? NO_PROGRESS;
-  const moment = useAtPlayhead((_, us) => lessonMomentAt(reading.progress(session.wholeTrace).moments, us));
+  const moment = useAtPlayhead((_, us) =>
+    lessonMomentAt(reading.progress(session.wholeTrace).moments, session.state.replay?.returnUs ?? us),
+  );
+  const isReplaying = useSessionState((state) => state.replay !== null);
   const step = moment === undefined ? 0 : lesson.steps.indexOf(moment.step) + 1;
   useEffect(() => {
     if (step === 0) return;
@@ -71,7 +75,9 @@ function RunningLesson({ played }: { readonly played: LessonPlayer }) {
           {t('lessons.leave')}
         </button>
       </LessonExitSlot>
-      {moment !== undefined && <AtMoment key={moment.step.text} {...{ layer, played, moment, progress }} />}
+      {moment !== undefined && !isReplaying && (
+        <AtMoment key={moment.step.text} {...{ layer, played, moment, progress }} />
+      )}
     </div>
   );
 }

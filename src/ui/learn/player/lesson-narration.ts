@@ -6,6 +6,7 @@ import { registerTexts } from '../../kit/catalog.ts';
 import type { StoryStep } from '../../narration/story-step.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
+import { type LearnerCommand, learnerCommandsOf, postponeSteps } from './learner-commands.ts';
 
 /** Code of a lesson's text in the catalogs; its reason has `.why` behind it. */
 export const lessonTextCode = (lesson: Lesson, text: string): string => `lesson.${lesson.id}.${text}`;
@@ -39,11 +40,20 @@ function storyStepOf(lesson: Lesson, moment: LessonMoment): StoryStep {
   };
 }
 
-/** A lesson in a session's trace: how far it is, and its moments as the page tells them. The same list while nothing changed. */
+/** The step that is current at `us`. */
+export function lessonMomentAt(moments: readonly LessonMoment[], us: number): LessonMoment | undefined {
+  return moments.findLast((moment) => moment.atUs <= us);
+}
+
+/** A lesson's progress in a trace. Each function returns the same value while the trace is unchanged. */
 export interface LessonNarration {
   readonly progress: (trace: TraceWindow) => LessonProgress;
   readonly storySteps: (trace: TraceWindow) => readonly StoryStep[];
+  readonly commands: (trace: TraceWindow) => readonly LearnerCommand[];
 }
+
+const isSameMoment = (a: LessonMoment, b: LessonMoment | undefined): boolean =>
+  a.atUs === b?.atUs && (a.postponedFrom ?? a) === (b.postponedFrom ?? b);
 
 export function lessonNarrationOf(lesson: Lesson): LessonNarration {
   const follow = followLesson(lesson, BOOT_UNTIL_US);
@@ -51,22 +61,30 @@ export function lessonNarrationOf(lesson: Lesson): LessonNarration {
     readonly version: number;
     readonly progress: LessonProgress;
     readonly storySteps: readonly StoryStep[];
+    readonly commands: readonly LearnerCommand[];
   } | null = null;
   const read = (trace: TraceWindow) => {
-    if (known === null || known.version !== trace.version) {
-      const progress = follow(trace);
-      const same = known !== null && known.progress.moments.length === progress.moments.length;
-      const isSame = same && progress.moments.every((moment, i) => moment === known?.progress.moments[i]);
-      known = {
-        version: trace.version,
-        progress,
-        storySteps:
-          isSame && known !== null
-            ? known.storySteps
-            : progress.moments.map((moment) => storyStepOf(lesson, moment)),
-      };
-    }
+    if (known?.version === trace.version) return known;
+    const found = follow(trace);
+    const commands = learnerCommandsOf(lesson, found.moments, trace);
+    const moments = postponeSteps(found.moments, commands);
+    const next = moments.length < found.moments.length ? 'time' : found.next;
+    const before = known?.progress.moments ?? [];
+    const same =
+      before.length === moments.length && moments.every((one, i) => isSameMoment(one, before[i]))
+        ? known
+        : null;
+    known = {
+      version: trace.version,
+      progress: { ...found, next, moments: same?.progress.moments ?? moments },
+      storySteps: same?.storySteps ?? moments.map((moment) => storyStepOf(lesson, moment)),
+      commands,
+    };
     return known;
   };
-  return { progress: (trace) => read(trace).progress, storySteps: (trace) => read(trace).storySteps };
+  return {
+    progress: (trace) => read(trace).progress,
+    storySteps: (trace) => read(trace).storySteps,
+    commands: (trace) => read(trace).commands,
+  };
 }

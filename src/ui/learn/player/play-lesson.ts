@@ -1,247 +1,197 @@
+import { createStore, type StoreApi } from 'zustand/vanilla';
 import { toEngineAction } from '../../../lessons/format/lesson-action.ts';
+import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 import type { Lesson, LessonAction } from '../../../lessons/format/lesson.ts';
-import { interpolateVariables } from '../../../lessons/format/pattern.ts';
-import { translatorFor } from '../../kit/i18n.ts';
-import { readingSeconds } from '../../narration/story-step.ts';
 import { browserFrames, type FrameSource } from '../../playback/frames.ts';
 import type { Session } from '../../session/session.ts';
+import { answerCommands, type CommandAnswers } from './answer-commands.ts';
+import { freeTerminalFor } from './free-terminal.ts';
 import {
-  lessonTextCode,
-  registerLessonTexts,
+  lessonMomentAt,
   type LessonNarration,
   lessonNarrationOf,
+  registerLessonTexts,
 } from './lesson-narration.ts';
-import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
+import { continueAfterReading, followSteps } from './playback-hooks.ts';
 
-/** A lesson that tells what is seen. */
-export interface LessonPlayer {
-  readonly lesson: Lesson;
-  readonly reading: LessonNarration;
-  /** Does what comes next; one of the offered acts if the reader chose. */
-  readonly act: (act: LessonAction) => void;
-  /** The reader only wants to see: what is to be broken next is broken without asking. */
-  readonly show: () => void;
-  readonly close: () => void;
+/** What the player remembers besides the trace. */
+export interface PlayerState {
+  /** How many hints are open, by step. */
+  readonly hintsShown: Readonly<Record<string, number>>;
+  /** The task at which Next step was pressed once; a second press runs its solution. */
+  readonly skipRequestedAt: string | null;
 }
 
 export interface PlayLessonOptions {
-  /** Where the reader's seconds come from. */
+  /** The clock for reading time. */
   readonly frames?: FrameSource;
-  /** Playing stops there, too: something has come to light that the reader wants to read. */
+  /** Further steps at which playback pauses, such as feedback on an answer. */
   readonly stopsAt?: (moment: LessonMoment, moments: readonly LessonMoment[]) => boolean;
+  /** The learner can type. Without a terminal, as in an embed, continuing at a task runs its solution. */
+  readonly hasTerminal?: boolean;
 }
 
-/** The moment that is told at an instant. */
-export function lessonMomentAt(moments: readonly LessonMoment[], us: number): LessonMoment | undefined {
-  return moments.findLast((moment) => moment.atUs <= us);
-}
-
-/** So long in the cluster's time a way of the reader's own may take. */
-const OWN_WAY_IN_US = 30_000_000;
-
-/** Where it is the reader's turn: playing stops there, and goes on when the reader says so. */
-interface Turns {
-  readonly isTurn: (moment: Pick<LessonMoment, 'step'>) => boolean;
-  readonly show: () => void;
-  /** A question is the reader's again, whatever was only shown before. */
-  readonly stopped: (moment: LessonMoment) => void;
-}
-
-function turnsOf(): Turns {
-  let isShown = false;
-  return {
-    isTurn: ({ step }) => step.ask !== null || ((step.kind === 'break' || step.kind === 'try') && !isShown),
-    show: () => {
-      isShown = true;
-    },
-    stopped: ({ step }) => {
-      if (step.ask !== null) isShown = false;
-    },
-  };
-}
+/** The simulated time that the learner's own solution may take to reach the goal. */
+const ATTEMPT_MAX_IN_US = 30_000_000;
 
 /**
- * Lets a lesson tell what is seen on the current branch. It does its own acts when the reader goes on behind what is told, stops playing where it is
- * the reader's turn, and shows a decision or a part from inside where it wants to. How far it is, it never remembers: that stands in the trace.
+ * Narrates the current branch with a lesson. It runs the lesson's actions as the learner continues, and pauses
+ * where it is the learner's turn. The current step is derived from the trace.
  */
-export function playLesson(
-  session: Session,
-  lesson: Lesson,
-  { frames = browserFrames, stopsAt = () => false }: PlayLessonOptions = {},
-): LessonPlayer {
-  registerLessonTexts(lesson);
-  const reading = lessonNarrationOf(lesson);
-  const { playhead, trace } = session;
-  let cutsBefore = -1;
+export class LessonPlayer {
+  readonly lesson: Lesson;
+  readonly reading: LessonNarration;
+  readonly store: StoreApi<PlayerState> = createStore<PlayerState>(() => ({
+    hintsShown: {},
+    skipRequestedAt: null,
+  }));
+  readonly #session: Session;
+  readonly #hasTerminal: boolean;
+  readonly #answers: CommandAnswers;
+  readonly #stops: readonly (() => void)[];
+  /** `trace.cuts` when the lesson last sent an action. */
+  #cutsAtAction = -1;
+  /** True from an action of the lesson until the engine has applied it. */
+  #isSending = false;
+  #isOnlyWatching = false;
 
-  /** Until the engine has taken an act, the trace does not know of it: it must not be done twice, nor on top of the reader's own. */
-  const isActing = () =>
-    playhead.awaitsAnswer ||
-    (cutsBefore === trace.cuts && !session.state.banners.some((banner) => banner.id === 'refused'));
+  constructor(session: Session, lesson: Lesson, options: PlayLessonOptions) {
+    const { frames = browserFrames, stopsAt = () => false, hasTerminal = false } = options;
+    registerLessonTexts(lesson);
+    const reading = lessonNarrationOf(lesson);
+    this.lesson = lesson;
+    this.reading = reading;
+    this.#session = session;
+    this.#hasTerminal = hasTerminal;
+    this.#answers = answerCommands(session, reading, {
+      isLessonAction: () => this.#isSending,
+      onAnswered: (wasPlaying) => void this.#afterCommand(wasPlaying),
+    });
+    this.#stops = [
+      this.#answers.stop,
+      session.playhead.subscribe(() => {
+        if (!this.#isActing()) this.#isSending = false;
+      }),
+      followSteps(session, reading, {
+        pausesAt: (moment, moments) => this.#isTurn(moment) || stopsAt(moment, moments),
+        onPaused: ({ step }) => {
+          if (step.ask !== null) this.#isOnlyWatching = false;
+        },
+      }),
+      continueAfterReading(session, lesson, {
+        reading,
+        frames,
+        isRead: (moment) => this.#isTurn(moment),
+        onRead: () => this.#continue('playback'),
+      }),
+    ];
+    session.tellBy({
+      storySteps: () => reading.storySteps(session.wholeTrace),
+      onward: () => this.#continue('step'),
+      awaits: () => this.#progress.next === 'time' || this.#isTrying(),
+    });
+  }
 
-  const act = (chosen: LessonAction): void => {
-    if (isActing()) return;
+  /** Runs the lesson's next action, or the one that the learner chose. */
+  act(chosen: LessonAction): void {
+    if (this.#isActing()) return;
+    const session = this.#session;
+    const { playhead } = session;
     const wasPlaying = playhead.playing;
-    cutsBefore = trace.cuts;
-    // Acting in the shown past would make a branch of its own.
+    this.#cutsAtAction = session.trace.cuts;
+    this.#isSending = true;
+    this.store.setState({ skipRequestedAt: null });
+    // Acting in the past would start a new branch.
     if (playhead.us < playhead.playedToUs) playhead.seek(playhead.playedToUs);
-    void session.actAsIs(toEngineAction(chosen, session.wholeTrace.faultsAt(playhead.us))).then(() => {
+    const action = freeTerminalFor(session, this, chosen) ?? chosen;
+    void session.actAsIs(toEngineAction(action, session.wholeTrace.faultsAt(playhead.us))).then(() => {
       if (!wasPlaying) playhead.step(1, 'storyStep');
     });
-  };
+  }
 
-  /** The reader did something of their own, and it is not yet computed where that leads: the lesson does not do it for them. */
-  const isTrying = (): boolean => {
-    const { triedAtUs } = reading.progress(session.wholeTrace);
-    return triedAtUs > 0 && trace.frontierUs < triedAtUs + OWN_WAY_IN_US;
-  };
+  /** The learner only wants to watch: faults are injected without asking, until the next question. */
+  show(): void {
+    this.#isOnlyWatching = true;
+  }
 
-  const onward = (): boolean => {
-    const { next } = reading.progress(session.wholeTrace);
-    if (isTrying()) return true;
-    const [first] = typeof next === 'string' ? [] : next;
-    if (first === undefined || isActing()) return next !== 'over';
-    // The act steps on by itself. To look ahead while it is written down would compute a future that it drops, and make it wait for that.
-    act(first);
+  close(): void {
+    for (const stop of this.#stops) stop();
+    this.#session.tellBy(null);
+  }
+
+  get #progress() {
+    return this.reading.progress(this.#session.wholeTrace);
+  }
+
+  #isTurn({ step }: LessonMoment): boolean {
+    if (step.ask !== null || (step.kind === 'try' && this.#hasTerminal)) return true;
+    return (step.kind === 'break' || step.kind === 'try') && !this.#isOnlyWatching;
+  }
+
+  /** An action that the trace does not show yet must not be repeated, nor run on top of the learner's. */
+  #isActing(): boolean {
+    const { playhead, trace, state } = this.#session;
+    return (
+      playhead.awaitsAnswer ||
+      (this.#cutsAtAction === trace.cuts && !state.banners.some((banner) => banner.id === 'refused'))
+    );
+  }
+
+  /** The learner changed something, and the trace does not yet show whether that reaches the goal. */
+  #isTrying(): boolean {
+    const { triedAtUs } = this.#progress;
+    return triedAtUs > 0 && this.#session.trace.frontierUs < triedAtUs + ATTEMPT_MAX_IN_US;
+  }
+
+  /** Continues after the latest step. Returns whether the next one comes without another action. */
+  #continue(by: 'playback' | 'step'): boolean {
+    const { next, moments } = this.#progress;
+    const [action] = typeof next === 'string' ? [] : next;
+    if (this.#isTrying()) return true;
+    if (action === undefined || this.#isActing()) return next !== 'over';
+    if (this.#answers.isPending()) return false;
+    const step = moments.at(-1)?.step;
+    if (step?.kind === 'try' && this.#hasTerminal && (by === 'playback' || !this.#confirmSkip(step.text)))
+      return false;
+    if (by === 'playback' && freeTerminalFor(this.#session, this, action) === null)
+      this.#session.playhead.pause();
+    // `act` steps on by itself. Searching ahead now would compute a future that the action discards.
+    else this.act(action);
     return false;
-  };
+  }
 
-  let restedFor = 0;
-  /** A way of the reader's own that led nowhere is not passed over: playing rests once, so that they can try again. */
-  const rests = (): boolean => {
-    const { triedAtUs, moments } = reading.progress(session.wholeTrace);
-    if (moments.at(-1)?.step.kind !== 'try' || triedAtUs === restedFor || isTrying()) return false;
-    restedFor = triedAtUs;
-    return triedAtUs > 0;
-  };
+  /** One press too many on Next step must not give the solution away. A presenter or an export means it. */
+  #confirmSkip(task: string): boolean {
+    const { presenting, overlay } = this.#session.state;
+    if (presenting !== null || overlay !== null || this.store.getState().skipRequestedAt === task)
+      return true;
+    this.store.setState({ skipRequestedAt: task });
+    return false;
+  }
 
-  const turns = turnsOf();
-  const attention = attendTo(session, reading, { turns, stopsAt });
-  const reader = readOn(session, lesson, { reading, frames, turns, onward, rests });
-  const stops = [playhead.subscribe(attention), playhead.subscribe(reader.look), reader.stop];
-  session.tellBy({
-    storySteps: () => reading.storySteps(session.wholeTrace),
-    onward,
-    awaits: () => reading.progress(session.wholeTrace).next === 'time' || isTrying(),
-  });
-  return {
-    lesson,
-    reading,
-    act,
-    show: turns.show,
-    close: () => {
-      for (const stop of stops) stop();
-      session.tellBy(null);
-    },
-  };
-}
-
-/** An act cuts off what lay ahead, and with it for a moment a message that was told of: to find that again is no new turn. */
-const isCutOff = (before: LessonMoment | undefined, now: LessonMoment | undefined, us: number): boolean =>
-  before !== undefined && before.atUs <= us && (now?.atUs ?? 0) < before.atUs;
-
-/** What a moment showed from inside is closed behind it. */
-function leaveInside(session: Session, { step }: LessonMoment): void {
-  if (step.inside !== '' && session.state.inside !== null) session.set({ inside: null });
-  if (step.xray && session.state.xray === step.xray.part) session.set({ xray: null });
-}
-
-/** What a moment wants of the page when the playhead comes to it: time for the reader's turn, or a look inside. */
-function attendTo(
-  session: Session,
-  reading: LessonNarration,
-  { turns, stopsAt }: { readonly turns: Turns; readonly stopsAt: NonNullable<PlayLessonOptions['stopsAt']> },
-): () => void {
-  const { playhead } = session;
-  let told = lessonMomentAt(reading.progress(session.wholeTrace).moments, playhead.us);
-  return () => {
-    const { moments } = reading.progress(session.wholeTrace);
-    const before = told;
-    const now = lessonMomentAt(moments, playhead.us);
-    if (now?.step === before?.step) return;
-    if (playhead.playing && isCutOff(before, now, playhead.us)) return;
-    told = now;
-    if (before !== undefined) leaveInside(session, before);
-    const passed = playhead.playing
-      ? moments.filter(({ atUs }) => atUs > (before?.atUs ?? 0) && atUs <= (now?.atUs ?? 0))
-      : [];
-    const turn = passed.find((moment) => turns.isTurn(moment) || stopsAt(moment, moments));
-    if (turn !== undefined) {
-      told = turn;
-      turns.stopped(turn);
-      playhead.pause();
-      playhead.seek(turn.standUs);
+  /** An attempt at a task plays on to its outcome. After any other command, a paused lesson pauses again. */
+  async #afterCommand(wasPlaying: boolean): Promise<void> {
+    const session = this.#session;
+    const { playhead } = session;
+    this.store.setState({ skipRequestedAt: null });
+    const { moments, triedAtUs } = this.#progress;
+    const moment = lessonMomentAt(moments, playhead.us);
+    const isSolved = () => {
+      const now = this.#progress;
+      return now.next === 'time' || now.moments.at(-1)?.step !== moment?.step;
+    };
+    const enteredAtUs = this.reading.commands(session.wholeTrace).at(-1)?.prompt.atUs ?? 0;
+    if (moment?.step.kind !== 'try' || (triedAtUs < enteredAtUs && !isSolved())) {
+      if (!wasPlaying) playhead.pause();
+    } else if (!playhead.playing) {
+      // With reduced motion nothing plays, so the lesson steps to the outcome if there is one.
+      const { us } = playhead;
+      if (!isSolved()) await session.waitForFrontier(triedAtUs + ATTEMPT_MAX_IN_US);
+      if (playhead.us === us && isSolved()) playhead.step(1, 'storyStep');
     }
-    if (told !== undefined && told.step.inside !== '')
-      session.set({ inside: interpolateVariables(told.step.inside, told.names) });
-    if (told?.step.xray) session.set({ xray: told.step.xray.part, etcdView: told.step.xray.view });
-  };
+  }
 }
 
-/** After the words, time to look at the picture. */
-const LOOK_IN_SECONDS = 1.2;
-const FRAME_MAX_IN_SECONDS = 0.1;
-
-/** A playing page goes on behind the last thing that is told once it was read; until then there is nothing to wait for but the reader. */
-function readOn(
-  session: Session,
-  lesson: Lesson,
-  {
-    reading,
-    frames,
-    turns,
-    onward,
-    rests,
-  }: {
-    readonly reading: LessonNarration;
-    readonly frames: FrameSource;
-    readonly turns: Turns;
-    readonly onward: () => boolean;
-    readonly rests: () => boolean;
-  },
-): { readonly look: () => void; readonly stop: () => void } {
-  const { playhead } = session;
-  let stopFrame: (() => void) | null = null;
-  let read = { step: '', seconds: 0, atMs: 0 };
-
-  const lastTold = (): LessonMoment | null => {
-    const { moments, next } = reading.progress(session.wholeTrace);
-    const now = lessonMomentAt(moments, playhead.us);
-    return playhead.playing && typeof next !== 'string' && now !== undefined && now === moments.at(-1)
-      ? now
-      : null;
-  };
-
-  const secondsOf = ({ step, names }: LessonMoment): number => {
-    // What it was the reader's turn for was read while the page stood still.
-    if (turns.isTurn({ step })) return 0;
-    const t = translatorFor(session.state.locale);
-    const code = lessonTextCode(lesson, step.text);
-    const text = `${t.say({ code, params: names })} ${t.say({ code: `${code}.why`, params: names })}`;
-    return readingSeconds(text) * playhead.hopInSeconds + LOOK_IN_SECONDS;
-  };
-
-  const tick = (nowInMs: number): void => {
-    stopFrame = null;
-    const moment = lastTold();
-    if (moment === null) return;
-    const seconds = Math.min(FRAME_MAX_IN_SECONDS, Math.max(0, (nowInMs - read.atMs) / 1000));
-    read = { ...read, seconds: read.seconds + seconds * playhead.speed, atMs: nowInMs };
-    if (read.seconds >= secondsOf(moment)) {
-      if (rests()) playhead.pause();
-      else onward();
-    }
-    stopFrame = frames.request(tick);
-  };
-
-  return {
-    look: () => {
-      const moment = lastTold();
-      if (moment === null || stopFrame !== null) return;
-      const { text } = moment.step;
-      read = { step: text, seconds: read.step === text ? read.seconds : 0, atMs: frames.nowInMs() };
-      stopFrame = frames.request(tick);
-    },
-    stop: () => stopFrame?.(),
-  };
+export function playLesson(session: Session, lesson: Lesson, options: PlayLessonOptions = {}): LessonPlayer {
+  return new LessonPlayer(session, lesson, options);
 }

@@ -53,7 +53,7 @@ export function QuestionOnMap({ layer, played, moment, ask }: Props) {
         <Callout label={t('lesson-aids.click')}>
           <Asked question={question} />
           <p className={css.why}>{t('lesson-aids.click')}</p>
-          <Hints lesson={lesson} moment={moment}>
+          <Hints played={played} moment={moment}>
             {skip}
           </Hints>
         </Callout>
@@ -74,7 +74,7 @@ export function QuestionOnMap({ layer, played, moment, ask }: Props) {
           </button>
         ))}
       </div>
-      <Hints lesson={lesson} moment={moment}>
+      <Hints played={played} moment={moment}>
         {skip}
       </Hints>
     </Callout>

@@ -34,6 +34,7 @@ export function useLessonPlayer(): LessonPlayer | null {
       if (lesson === undefined) session.set({ lesson: null });
       else
         playing = playLesson(session, lesson, {
+          hasTerminal: true,
           stopsAt: (moment, moments) =>
             pendingVerdict(session.wholeTrace, moments, moment, savedProgressOf(id)) !== null,
         });

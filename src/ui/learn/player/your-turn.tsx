@@ -1,10 +1,11 @@
 import { Keyboard, Play, SquareTerminal } from 'lucide-react';
 import { type RefObject, useState } from 'react';
+import { useStore } from 'zustand';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
-import { pageCommands } from '../../panels/commands/commands.ts';
+import { arePanelsOpen, openTerminal } from '../../session/open-terminal.ts';
 import { terminalInputOf } from '../../panels/terminal/terminal-input.ts';
 import css from './player.module.css';
 import { lessonTextCode } from './lesson-narration.ts';
@@ -13,7 +14,7 @@ import { Callout } from './callout.tsx';
 import type { LessonPlayer } from './play-lesson.ts';
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 
-/** Something to reach, in whatever way: hints, a line that is typed but not entered, or the lesson does it. */
+/** A task that the learner can solve in any way, with hints and the lesson's own solution on request. */
 export function YourTurn({
   layer,
   played,
@@ -26,20 +27,20 @@ export function YourTurn({
   const t = useText();
   const session = useSession();
   const [isTyped, setTyped] = useState(false);
-  const isStory = useSessionState((state) => state.depth === 1);
+  const isTerminalShown = useSessionState((state) => arePanelsOpen(state) && state.bottomTab === 'terminal');
   const { lesson, reading } = played;
   const next = useAtPlayhead(() => reading.progress(session.wholeTrace).next);
   const hasTried = useAtPlayhead(() => reading.progress(session.wholeTrace).triedAtUs > 0);
+  const isSkipRequested = useStore(played.store, (state) => state.skipRequestedAt === moment.step.text);
   const [solution] = typeof next === 'string' ? [] : next;
   if (solution?.kind !== 'kubectl') return null;
-  // A Story has no room for a terminal: it stands below the components, and takes the keys so that Enter is its own.
-  const openTerminal = () => pageCommands.find(({ id }) => id === 'terminal')?.run(session);
   const type = () => {
     terminalInputOf(session, solution.session).write(solution.line);
-    openTerminal();
+    openTerminal(session);
     setTyped(true);
   };
-  const said = isTyped ? 'lesson-aids.typed' : hasTried ? 'lesson-aids.tried' : null;
+  const progress = isTyped ? 'lesson-aids.typed' : hasTried ? 'lesson-aids.tried' : null;
+  const said = isSkipRequested ? 'lesson-aids.confirmSkip' : progress;
   return (
     <Callout
       layer={layer}
@@ -51,17 +52,17 @@ export function YourTurn({
           {t(said)}
         </p>
       )}
-      {isStory && (
-        <Button icon={SquareTerminal} size="large" onClick={openTerminal}>
+      {!isTerminalShown && (
+        <Button icon={SquareTerminal} size="large" onClick={() => openTerminal(session)}>
           {t('lesson-aids.terminal')}
         </Button>
       )}
-      <Hints lesson={lesson} moment={moment}>
+      <Hints played={played} moment={moment}>
         <Button look="quiet" icon={Keyboard} onClick={type}>
           {t('lesson-aids.solution')}
         </Button>
         <Button look="quiet" icon={Play} onClick={() => played.act(solution)}>
-          {t('lessons.justShowMe')}
+          {t('lesson-aids.showSolution')}
         </Button>
         <CommandButton commands={[{ ...solution, isAsIs: true }]} />
       </Hints>
@@ -69,7 +70,7 @@ export function YourTurn({
   );
 }
 
-/** The goal is reached: how many acts that took, beside the one line that the lesson knows. */
+/** Says how many commands it took to solve the task. */
 export function GoalReached({
   layer,
   moment,

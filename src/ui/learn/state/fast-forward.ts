@@ -1,11 +1,11 @@
 /** Fast-forwards a newly started lesson to a given step. */
 import { BOOT_UNTIL_US } from '../../../protocol/default-world.ts';
 import { toEngineAction } from '../../../lessons/format/lesson-action.ts';
-import { followLesson } from '../../../lessons/format/follow-lesson.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import type { Session } from '../../session/session.ts';
 import { runActionAt } from '../../session/run-action-at.ts';
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
+import { lessonNarrationOf } from '../player/lesson-narration.ts';
 
 const LOOK_EVERY_IN_US = 1_000_000;
 /** Longer than anything that a lesson waits for. */
@@ -16,7 +16,7 @@ const WAIT_MAX_IN_US = 1_800_000_000;
  * same state. Answers the moment of the step; undefined if the lesson does not come so far.
  */
 async function goThrough(session: Session, lesson: Lesson, step: number): Promise<LessonMoment | undefined> {
-  const follow = followLesson(lesson, BOOT_UNTIL_US);
+  const follow = lessonNarrationOf(lesson).progress;
   let since = BOOT_UNTIL_US;
   for (;;) {
     const { moments, next } = follow(session.wholeTrace);

@@ -7,7 +7,8 @@ import type { FrameSource } from '../../../playback/frames.ts';
 import { memoryJournal } from '../../../storage/journal.ts';
 import { Session } from '../../../session/session.ts';
 import { runFirstAction } from '../run-first-action.ts';
-import { lessonMomentAt, type LessonPlayer, playLesson } from '../play-lesson.ts';
+import { lessonMomentAt } from '../lesson-narration.ts';
+import { type LessonPlayer, playLesson } from '../play-lesson.ts';
 
 /** How a person goes through it: playing at a speed, or by *Next step*. */
 export type PlaybackMode = 'step' | number;
@@ -33,7 +34,7 @@ export interface LessonRunResult {
 }
 
 /** A page without a page: frames come when they are asked for. */
-class Frames implements FrameSource {
+export class Frames implements FrameSource {
   private nowMs = 0;
   private waiting = new Set<(nowInMs: number) => void>();
   nowInMs = (): number => this.nowMs;
@@ -49,7 +50,7 @@ class Frames implements FrameSource {
   }
 }
 
-async function openSession(seed: number, preset: string, frames: Frames): Promise<Session> {
+export async function openSession(seed: number, preset: string, frames: Frames): Promise<Session> {
   let listen: (update: Update) => void = () => undefined;
   const host = new SessionHost((update) => listen(update));
   const session = new Session({
@@ -71,7 +72,7 @@ async function openSession(seed: number, preset: string, frames: Frames): Promis
   return session;
 }
 
-const turn = async (): Promise<void> => {
+export const turn = async (): Promise<void> => {
   for (let i = 0; i < 12; i += 1) await Promise.resolve();
 };
 

@@ -65,7 +65,7 @@ export async function rehearse(
   try {
     await session.start();
     await whenReady(session.store);
-    const { reading, close } = playLesson(session, lesson, { frames: stillFrames });
+    const player = playLesson(session, lesson, { frames: stillFrames });
     const told = () => storyStepAt(session.storySteps, session.playhead.us);
     for (let i = 0; i < STEPS_MAX && told()?.ending === undefined; i += 1) {
       await calm();
@@ -74,8 +74,8 @@ export async function rehearse(
       if (!(await until(session, () => told()?.atUs !== before)) || !isWanted()) return null;
     }
     const trace = session.wholeTrace;
-    const { moments } = reading.progress(trace);
-    close();
+    const { moments } = player.reading.progress(trace);
+    player.close();
     const answers = moments.flatMap((moment): readonly (readonly [string, Verdict])[] => {
       const verdict = verdictOf(trace, moments, moment);
       return verdict === null ? [] : [[moment.step.text, verdict]];

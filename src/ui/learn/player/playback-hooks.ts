@@ -1,0 +1,119 @@
+/** What a lesson does as the playhead moves: it pauses for the learner, opens views and continues by itself. */
+import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { interpolateVariables } from '../../../lessons/format/pattern.ts';
+import { translatorFor } from '../../kit/i18n.ts';
+import { readingSeconds } from '../../narration/story-step.ts';
+import type { FrameSource } from '../../playback/frames.ts';
+import type { Session } from '../../session/session.ts';
+import { lessonMomentAt, type LessonNarration, lessonTextCode } from './lesson-narration.ts';
+
+/** An action discards the computed future, and with it briefly the current step. Finding it again is no news. */
+const isCutOff = (before: LessonMoment | undefined, now: LessonMoment | undefined, us: number): boolean =>
+  before !== undefined && before.atUs <= us && (now?.atUs ?? 0) < before.atUs;
+
+function closeViewsOf(session: Session, { step }: LessonMoment): void {
+  if (step.inside !== '' && session.state.inside !== null) session.set({ inside: null });
+  if (step.xray && session.state.xray === step.xray.part) session.set({ xray: null });
+}
+
+interface StepOptions {
+  readonly pausesAt: (moment: LessonMoment, moments: readonly LessonMoment[]) => boolean;
+  readonly onPaused: (moment: LessonMoment) => void;
+}
+
+/** Pauses at steps that need the learner, and opens the views that a step asks for. Returns a stop function. */
+export function followSteps(
+  session: Session,
+  reading: LessonNarration,
+  { pausesAt, onPaused }: StepOptions,
+): () => void {
+  const { playhead } = session;
+  let current = lessonMomentAt(reading.progress(session.wholeTrace).moments, playhead.us);
+  return playhead.subscribe(() => {
+    if (session.state.replay !== null) return;
+    const { moments } = reading.progress(session.wholeTrace);
+    const before = current;
+    const now = lessonMomentAt(moments, playhead.us);
+    if (now?.step === before?.step) return;
+    if (playhead.playing && isCutOff(before, now, playhead.us)) return;
+    current = now;
+    if (before !== undefined) closeViewsOf(session, before);
+    const passed = playhead.playing
+      ? moments.filter(({ atUs }) => atUs > (before?.atUs ?? 0) && atUs <= (now?.atUs ?? 0))
+      : [];
+    const stop = passed.find((moment) => pausesAt(moment, moments));
+    if (stop !== undefined) {
+      current = stop;
+      onPaused(stop);
+      playhead.pause();
+      playhead.seek(stop.standUs);
+    }
+    if (current !== undefined && current.step.inside !== '')
+      session.set({ inside: interpolateVariables(current.step.inside, current.names) });
+    if (current?.step.xray) session.set({ xray: current.step.xray.part, etcdView: current.step.xray.view });
+  });
+}
+
+/** Time to look at the picture after reading the caption. */
+const LOOK_IN_SECONDS = 1.2;
+const FRAME_MAX_IN_SECONDS = 0.1;
+
+interface ReadingOptions {
+  readonly reading: LessonNarration;
+  readonly frames: FrameSource;
+  /** True for a step whose caption was read while playback was paused. */
+  readonly isRead: (moment: LessonMoment) => boolean;
+  readonly onRead: () => void;
+}
+
+/** During playback, calls `onRead` in every frame once the latest step has been read. Returns a stop function. */
+export function continueAfterReading(
+  session: Session,
+  lesson: Lesson,
+  { reading, frames, isRead, onRead }: ReadingOptions,
+): () => void {
+  const { playhead } = session;
+  let stopFrame: (() => void) | null = null;
+  let read = { step: '', seconds: 0, atMs: 0 };
+
+  const latestStep = (): LessonMoment | null => {
+    if (session.state.replay !== null) return null;
+    const { moments, next } = reading.progress(session.wholeTrace);
+    const now = lessonMomentAt(moments, playhead.us);
+    return playhead.playing && typeof next !== 'string' && now !== undefined && now === moments.at(-1)
+      ? now
+      : null;
+  };
+
+  const secondsOf = (moment: LessonMoment): number => {
+    if (isRead(moment)) return 0;
+    const t = translatorFor(session.state.locale);
+    const code = lessonTextCode(lesson, moment.step.text);
+    const params = moment.names;
+    const text = `${t.say({ code, params })} ${t.say({ code: `${code}.why`, params })}`;
+    return readingSeconds(text) * playhead.hopInSeconds + LOOK_IN_SECONDS;
+  };
+
+  const tick = (nowInMs: number): void => {
+    stopFrame = null;
+    const moment = latestStep();
+    if (moment === null) return;
+    const seconds = Math.min(FRAME_MAX_IN_SECONDS, Math.max(0, (nowInMs - read.atMs) / 1000));
+    read = { ...read, seconds: read.seconds + seconds * playhead.speed, atMs: nowInMs };
+    if (read.seconds >= secondsOf(moment)) onRead();
+    stopFrame ??= frames.request(tick);
+  };
+
+  const unsubscribe = playhead.subscribe(() => {
+    const moment = latestStep();
+    if (moment === null || stopFrame !== null) return;
+    const { text } = moment.step;
+    read = { step: text, seconds: read.step === text ? read.seconds : 0, atMs: frames.nowInMs() };
+    stopFrame = frames.request(tick);
+  });
+  return () => {
+    unsubscribe();
+    stopFrame?.();
+  };
+}

@@ -1,0 +1,30 @@
+/** Groups a terminal session's log into commands. */
+import type { LogEvent } from '../../protocol/trace.ts';
+import type { TraceWindow } from './trace-window.ts';
+
+export const TERMINALS = ['t1', 't2'] as const;
+
+export interface TerminalCommand {
+  readonly prompt: LogEvent;
+  readonly output: readonly LogEvent[];
+  /** Its text is the exit code. Null while the command runs. */
+  readonly exit: LogEvent | null;
+}
+
+export function commandsIn(logs: readonly LogEvent[]): readonly TerminalCommand[] {
+  const commands: { prompt: LogEvent; output: LogEvent[]; exit: LogEvent | null }[] = [];
+  for (const log of logs) {
+    const last = commands.at(-1);
+    if (log.stream === 'prompt') commands.push({ prompt: log, output: [], exit: null });
+    else if (last === undefined || log.stream === 'shell') continue;
+    else if (log.stream === 'exit') last.exit = log;
+    else last.output.push(log);
+  }
+  return commands;
+}
+
+/** The prompt event of the command that is running in a terminal at `us`. */
+export function runningPrompt(trace: TraceWindow, terminal: string, us: number): LogEvent | null {
+  const last = trace.logsOf(terminal, us).findLast(({ stream }) => stream === 'prompt' || stream === 'exit');
+  return last?.stream === 'prompt' ? last : null;
+}
