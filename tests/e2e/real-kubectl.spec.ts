@@ -69,7 +69,7 @@ function kubectl(words: string): Started {
 
 const pause = (page: Page) => page.getByRole('button', { name: 'Pause', exact: true }).click();
 const waits = (page: Page, command: string) =>
-  page.getByText(`${command} in your terminal waits for its answer: it comes when time goes on.`);
+  page.getByText(`${command} in your terminal is waiting. It continues when you resume playback.`);
 
 test('without an open page kubectl is told which one to open', async () => {
   expect(await kubectl('get nodes').end).toBe(
@@ -83,8 +83,8 @@ test('real kubectl talks to the open page, waits while a class watches, and is n
   await page.goto(address);
   await waitForWorld(page);
   await page.getByRole('button', { name: 'Connect your terminal' }).click();
-  await expect(page.getByRole('textbox', { name: 'Line for your terminal' })).toHaveValue(line);
-  await expect(page.getByText('This page answers.')).toBeVisible();
+  await expect(page.getByRole('textbox', { name: 'Command for your terminal' })).toHaveValue(line);
+  await expect(page.getByText('Connected to this tab.')).toBeVisible();
   await page.keyboard.press('Escape');
 
   await pause(page);

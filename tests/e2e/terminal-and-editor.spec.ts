@@ -68,7 +68,7 @@ test('the terminal completes, recalls, watches and is interrupted', { tag: '@ful
   await page.keyboard.press('Control+c');
   await typeLine(page, 'get pods -w');
   await expect(page.locator('[data-session="t1"]')).toHaveAttribute('data-running', 'true');
-  await expect(terminalOf(page)).toContainText('watches; Ctrl+C ends it');
+  await expect(terminalOf(page)).toContainText('Watching for changes. Press Ctrl+C to stop.');
   await page.keyboard.press('Control+c');
   await expect(page.locator('[data-session="t1"]')).toHaveAttribute('data-running', 'false');
 });

@@ -24,6 +24,7 @@ import enStory from './i18n/en/story.json';
 import type enExport from './i18n/en/export.json';
 import type enTables from './i18n/en/tables.json';
 import enTerminal from './i18n/en/terminal.json';
+import type enTerminalPanel from './i18n/en/terminal-panel.json';
 import enTerms from './i18n/en/terms.json';
 import enTraffic from './i18n/en/traffic.json';
 import enTransport from './i18n/en/transport.json';
@@ -68,6 +69,7 @@ export type TextCode =
   | keyof typeof enExport
   | keyof typeof enTables
   | keyof typeof enTerminal
+  | keyof typeof enTerminalPanel
   | keyof typeof enTerms
   | keyof typeof enTraffic
   | keyof typeof enTransport

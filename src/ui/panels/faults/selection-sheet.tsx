@@ -5,6 +5,7 @@ import { type Translate, useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
 import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
+import { openTerminal } from '../../session/open-terminal.ts';
 import type { Selection } from '../../session/state.ts';
 import { openSsh, sshCommand, sshMachineOf } from '../commands/ssh.ts';
 import { applyFaultOption, FAULT_ICONS } from './fault-options.tsx';
@@ -106,6 +107,11 @@ function ChosenSheet({ selection, chosen, scene }: ChosenSheetProps) {
       <PartIcon kind={chosen.kind} coloured />
       <h2>{chosen.name}</h2>
       <div className={css.acts}>
+        {chosen.kind === 'kubectl' && (
+          <Button icon={Terminal} onClick={() => openTerminal(session)}>
+            {t('terminal.open')}
+          </Button>
+        )}
         {likely !== undefined && (
           <Button
             icon={FAULT_ICONS[likely.kind]}

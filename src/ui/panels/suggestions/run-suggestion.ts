@@ -1,5 +1,6 @@
 /** Runs the actions of a suggestion, including those that wait for a Pod to be Running. */
 import { translatorFor } from '../../kit/i18n.ts';
+import { openTerminal } from '../../session/open-terminal.ts';
 import type { Session } from '../../session/session.ts';
 import { rerunWithPreStop } from '../../learn/case-studies/lost-requests/rerun-with-pre-stop.ts';
 import type { Suggestion } from './suggestions.ts';
@@ -7,12 +8,17 @@ import type { Suggestion } from './suggestions.ts';
 /** So long a Pod is seen Running before what was asked for goes on. */
 const SEEN_FOR_MS = 3_000;
 
-/** Does it. What has to wait for a Pod comes by itself when the page shows that Pod Running, unless the person does something else first. */
-export async function runSuggestion(session: Session, { acts, then, isAgain }: Suggestion): Promise<void> {
+/** A follow-up action runs once its Pod is shown Running, unless the user does something else first. */
+export async function runSuggestion(
+  session: Session,
+  { acts, then, isAgain, picture }: Suggestion,
+): Promise<void> {
   if (isAgain) {
     await rerunWithPreStop(session, translatorFor(session.state.locale)('compare.again.name'));
     return;
   }
+  // A command that only looks is run for its output. The others tell their story on the map.
+  if (picture === 'look') openTerminal(session, { focus: false });
   for (const action of acts) await session.act(action);
   if (then === undefined) return;
   const mine = JSON.stringify(acts.at(-1));

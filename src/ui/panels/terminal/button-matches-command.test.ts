@@ -12,7 +12,7 @@ test('the line of a button, typed into the terminal, gives the engine the very s
   await vi.advanceTimersByTimeAsync(400);
   const input = terminalInputOf(typed.session, 't1');
   input.write(kubectlCommandsOf(clicked.engine.steps()).join());
-  input.press('\r', { running: false, isInside: false }, { help: '', notHere: () => '' }, () => undefined);
+  input.press('\r');
   await vi.advanceTimersByTimeAsync(400);
   expect(typed.engine.steps()).toHaveLength(1);
   expect(typed.engine.steps()).toEqual(clicked.engine.steps());

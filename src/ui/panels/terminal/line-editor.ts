@@ -1,3 +1,5 @@
+import { sanitizeTerminalText } from './plain-text.ts';
+
 /** The line that is being typed. `cursor` counts UTF-16 units from the left. */
 export interface InputLine {
   readonly text: string;
@@ -10,7 +12,8 @@ export const EMPTY_LINE: InputLine = { text: '', cursor: 0 };
 export type LineCommand = 'enter' | 'interrupt' | 'complete' | 'older' | 'newer' | 'clear' | 'leave';
 
 export type KeyResult =
-  | { readonly kind: 'line'; readonly line: InputLine }
+  /** `above` has the lines that a multi-line paste completed. */
+  | { readonly kind: 'line'; readonly line: InputLine; readonly above: readonly string[] }
   | { readonly kind: 'command'; readonly command: LineCommand };
 
 const LINE_MAX = 4_000;
@@ -89,28 +92,27 @@ const COMMANDS: Readonly<Record<string, LineCommand>> = {
   '\x1b': 'leave',
 };
 
-/** What a terminal's input (one key, a paste, a composed word) does to the line. Line breaks of a paste become spaces: nothing runs by itself. */
+/** Applies one key, a paste or a composed word to the line. */
 export function applyInput(line: InputLine, data: string): KeyResult {
   const command = COMMANDS[data];
   if (command !== undefined) return { kind: 'command', command };
   const edit = EDITS[data];
-  if (edit !== undefined) return { kind: 'line', line: edit(line) };
-  if (data.startsWith('\x1b')) return { kind: 'line', line };
-  return { kind: 'line', line: insertText(line, onOneLine(data)) };
+  if (edit !== undefined) return { kind: 'line', line: edit(line), above: [] };
+  if (data.startsWith('\x1b')) return { kind: 'line', line, above: [] };
+  const [first = '', ...others] = data
+    .replace(/[\r\n]+$/, '')
+    .split(/\r\n|\r|\n/)
+    .map(printable);
+  const last = others.pop();
+  if (last === undefined) return { kind: 'line', line: insertText(line, first), above: [] };
+  return {
+    kind: 'line',
+    line: insertText({ text: line.text.slice(line.cursor), cursor: 0 }, last),
+    above: [line.text.slice(0, line.cursor) + first, ...others],
+  };
 }
 
-function onOneLine(data: string): string {
-  let typed = '';
-  let breaks = false;
-  for (const character of data) {
-    const code = character.charCodeAt(0);
-    const isBreak = code === 10 || code === 13;
-    breaks ||= isBreak;
-    if (isBreak || code === 9) typed += typed.endsWith(' ') ? '' : ' ';
-    else if (code >= 32 && code !== 127) typed += character;
-  }
-  return breaks ? typed.trimEnd() : typed;
-}
+const printable = (text: string): string => sanitizeTerminalText(text).replaceAll('\t', ' ');
 
 /** First and last code points of what takes two columns in a terminal, rising. */
 const WIDE: readonly (readonly [number, number])[] = [

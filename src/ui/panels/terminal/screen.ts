@@ -1,24 +1,53 @@
 import { FitAddon } from '@xterm/addon-fit';
 import { type ITheme, Terminal as XTerm } from '@xterm/xterm';
-import { colourAt } from '../../kit/theme-colours.ts';
+import { createStore, type StoreApi } from 'zustand/vanilla';
 import { observeResize } from '../../kit/resize.ts';
+import { colourAt } from '../../kit/theme-colours.ts';
+import { displayWidth } from './line-editor.ts';
+import { commandRows, endOf, roomForCommand, type VisibleRow, withRoom } from './screen-layout.ts';
+import type { TranscriptLine } from './transcript.ts';
 
-/** The last line: what is typed, or what the command waits for. `cursor` counts columns from its left end, −1 hides the cursor at the end. */
-export interface LiveLine {
-  /** With our own colours. */
-  readonly text: string;
-  /** Columns that the text takes. */
-  readonly columns: number;
-  readonly cursor: number;
+/** What follows the scrollback and is redrawn in place. The texts have our own colours. */
+export interface LiveArea {
+  /** What the running command waits for, and the columns that its buttons need. */
+  readonly status: { readonly text: string; readonly room: number } | null;
+  /** Queued commands and the earlier lines of a multi-line command. */
+  readonly above: readonly string[];
+  readonly input: string;
+  readonly beforeCursor: string;
 }
 
-/** An xterm that always shows a given transcript and one live line below it. */
+/** Where buttons belong, in rows and columns of the viewport. */
+export interface Anchors {
+  readonly commands: ReturnType<typeof commandRows>;
+  readonly status: VisibleRow | null;
+  readonly columns: number;
+  readonly cell: { readonly width: number; readonly height: number };
+}
+
+const CLEAR_ALL = '\x1b[2J\x1b[3J\x1b[H';
+const NO_INPUT: LiveArea = { status: null, above: [], input: '', beforeCursor: '' };
+const up = (rows: number) => (rows > 0 ? `\x1b[${rows}A` : '');
+
+/** An xterm that shows a transcript with a live area below it. */
 export class TerminalScreen {
   readonly xterm: XTerm;
+  readonly anchors: StoreApi<Anchors> = createStore<Anchors>(() => ({
+    commands: [],
+    status: null,
+    columns: 0,
+    cell: { width: 0, height: 0 },
+  }));
   private readonly fit = new FitAddon();
-  private lines: readonly string[] = [];
-  private live: LiveLine = { text: '', columns: 0, cursor: 0 };
-  private cursorRow = 0;
+  private lines: readonly TranscriptLine[] = [];
+  /** The lines as they were written, for the current width. */
+  private texts: readonly string[] = [];
+  private live = NO_INPUT;
+  /** Rows from the start of the live area to the cursor; null if the screen must be rewritten. */
+  private cursorRow: number | null = null;
+  /** What xterm has parsed so far, since it writes asynchronously. */
+  private parsed = { lines: this.lines, count: 0, hasStatus: false, rowsBelowCursor: 0 };
+  private cell = { width: 0, height: 0 };
   private readonly stopResize: () => void;
 
   constructor(host: HTMLElement, label: string) {
@@ -38,8 +67,9 @@ export class TerminalScreen {
     this.xterm.loadAddon(this.fit);
     this.xterm.open(host);
     this.relabel(label);
-    // It would say all of its text again at each repaint; who prints something says it (terminal-view.tsx).
+    // xterm would announce all of its text at each repaint. terminal-view.tsx announces only new lines.
     host.querySelector('.live-region')?.setAttribute('aria-live', 'off');
+    this.xterm.onRender(() => this.placeAnchors());
     this.stopResize = observeResize([host], () => this.refit());
   }
 
@@ -47,7 +77,7 @@ export class TerminalScreen {
     this.xterm.textarea?.setAttribute('aria-label', label);
   }
 
-  /** Takes the colours of the page's theme, and the size for a projector. */
+  /** Applies the page's theme and text size. */
   recolour(large: boolean): void {
     this.xterm.options.theme = themeOf();
     const fontSize = large ? 16 : 12;
@@ -56,18 +86,37 @@ export class TerminalScreen {
     this.refit();
   }
 
-  show(lines: readonly string[], live: LiveLine): void {
-    const known = this.lines;
-    const goesOn = known.length <= lines.length && known.every((line, i) => line === lines[i]);
-    // Whoever looks ten times a second mostly sees the same: to write it again would lay out the whole terminal.
-    const { text, columns, cursor } = this.live;
-    const isSame = text === live.text && columns === live.columns && cursor === live.cursor;
-    if (isSame && goesOn && known.length > 0 && known.length === lines.length) return;
-    let out = this.eraseLive();
-    if (!goesOn) out = '\x1b[2J\x1b[3J\x1b[H';
-    for (const line of goesOn ? lines.slice(known.length) : lines) out += `${line}\r\n`;
+  show(lines: readonly TranscriptLine[], live: LiveArea): void {
+    const { cols } = this.xterm;
+    const known = this.texts;
+    const { cursorRow } = this;
+    if (lines !== this.lines || cursorRow === null)
+      this.texts = lines.map((line) =>
+        line.isPrompt === true ? withRoom(line.text, roomForCommand(line, cols), cols) : line.text,
+      );
+    const isAppend =
+      cursorRow !== null && (known === this.texts || known.every((text, i) => text === this.texts[i]));
+    let out = isAppend ? `${up(cursorRow)}\r\x1b[0J` : CLEAR_ALL;
+    const status = live.status === null ? [] : [withRoom(live.status.text, live.status.room, cols)];
+    const above = [...status, ...live.above];
+    for (const text of [...this.texts.slice(isAppend ? known.length : 0), ...above]) out += `${text}\r\n`;
+    // The trailing space makes a full row wrap, so that the cursor always has a cell.
+    const end = endOf(`${live.input} `, cols);
+    const cursor = endOf(`${live.beforeCursor} `, cols);
+    const rowsAbove = above.reduce((sum, text) => sum + endOf(text, cols).row + 1, 0);
+    // The cursor cannot move up into the scrollback, so a live area that is too tall cannot be erased.
+    this.cursorRow = rowsAbove + end.row < this.xterm.rows ? rowsAbove + cursor.row : null;
     this.lines = lines;
-    this.xterm.write(out + this.drawLive(live));
+    this.live = live;
+    const rowsBelowCursor = end.row - cursor.row;
+    this.xterm.write(`${out}${live.input} ${up(rowsBelowCursor)}\x1b[${cursor.column}G`, () => {
+      this.parsed = {
+        lines,
+        count: lines.length + above.length + 1,
+        hasStatus: status.length > 0,
+        rowsBelowCursor,
+      };
+    });
   }
 
   dispose(): void {
@@ -75,32 +124,52 @@ export class TerminalScreen {
     this.xterm.dispose();
   }
 
-  /** A terminal wraps lines anew when its width changes, so everything is written again. */
+  /** Wrapping and the room for buttons depend on the width, so a new width rewrites everything. */
   private refit(): void {
-    const columns = this.xterm.cols;
+    const { cols, rows } = this.xterm;
     this.fit.fit();
-    if (this.xterm.cols === columns) return;
-    const { lines, live } = this;
-    this.lines = [];
-    this.cursorRow = 0;
-    this.xterm.write('\x1b[2J\x1b[3J\x1b[H');
-    this.show(lines, live);
+    const box = this.xterm.element?.querySelector<HTMLElement>('.xterm-screen');
+    if (box)
+      this.cell = { width: box.offsetWidth / this.xterm.cols, height: box.offsetHeight / this.xterm.rows };
+    if (this.xterm.cols === cols && (this.xterm.rows >= rows || this.cursorRow === 0))
+      return this.placeAnchors();
+    this.cursorRow = null;
+    this.show(this.lines, this.live);
   }
 
-  private eraseLive(): string {
-    return `${this.cursorRow > 0 ? `\x1b[${this.cursorRow}A` : ''}\r\x1b[0J`;
+  /** Walks up from the cursor, so the cost does not grow with the scrollback unless the user scrolls up. */
+  private visibleRows(): readonly VisibleRow[] {
+    const buffer = this.xterm.buffer.active;
+    const rows: VisibleRow[] = [];
+    let line = this.parsed.count - 1;
+    let isEndOfLine = true;
+    for (let y = buffer.baseY + buffer.cursorY + this.parsed.rowsBelowCursor; y >= buffer.viewportY; y -= 1) {
+      const content = buffer.getLine(y);
+      const row = y - buffer.viewportY;
+      if (row < this.xterm.rows)
+        rows.unshift({
+          row,
+          line,
+          isEndOfLine,
+          used: displayWidth(content?.translateToString().trimEnd() ?? ''),
+        });
+      isEndOfLine = content?.isWrapped !== true;
+      if (isEndOfLine) line -= 1;
+    }
+    return rows;
   }
 
-  /** A space behind the text makes a full row wrap, so that the row of the cursor is always columns ÷ width. */
-  private drawLive(live: LiveLine): string {
-    const width = Math.max(1, this.xterm.cols);
-    const cursor = live.cursor < 0 ? live.columns : live.cursor;
-    const endRow = Math.floor(live.columns / width);
-    this.cursorRow = Math.floor(cursor / width);
-    this.live = live;
-    const up = endRow - this.cursorRow;
-    const place = `${up > 0 ? `\x1b[${up}A` : ''}\x1b[${(cursor % width) + 1}G`;
-    return `${live.cursor < 0 ? '\x1b[?25l' : '\x1b[?25h'}${live.text} ${place}`;
+  private placeAnchors(): void {
+    const { lines, hasStatus } = this.parsed;
+    const rows = this.visibleRows();
+    const columns = this.xterm.cols;
+    const status = hasStatus ? rows.find((row) => row.line === lines.length && row.isEndOfLine) : undefined;
+    this.anchors.setState({
+      commands: commandRows(rows, lines, columns),
+      status: status ?? null,
+      columns,
+      cell: this.cell,
+    });
   }
 }
 

@@ -1,66 +1,78 @@
+/** A terminal's input: the line being edited, the history and the queue of commands that were typed ahead. */
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import { translatorFor } from '../../kit/i18n.ts';
 import type { Session } from '../../session/session.ts';
-import { builtInOf, completeLine, suggestAlternative, normalizeKubectlLine } from './completion.ts';
+import { runningPrompt } from '../../trace/terminal-commands.ts';
+import { builtInOf, completeLine, normalizeKubectlLine, suggestAlternative } from './completion.ts';
 import { openEditTarget } from './kubectl-edit.ts';
-import { EMPTY_LINE, type InputLine, type LineCommand, applyInput } from './line-editor.ts';
+import { applyInput, EMPTY_LINE, type InputLine, type LineCommand } from './line-editor.ts';
+import { splitCommands } from './split-commands.ts';
 import type { LocalEntry } from './transcript.ts';
 
-/** What a terminal session holds beside the trace. Replaced, never edited. */
 export interface InputState {
   readonly line: InputLine;
-  /** What the page itself said in it. */
+  /** The lines above `line`, in a paste or an unfinished command. They run together with it. */
+  readonly earlierLines: readonly string[];
+  /** Entered commands that wait for the running one. */
+  readonly queue: readonly string[];
   readonly local: readonly LocalEntry[];
-  /** Lines typed in this visit. */
+  /** Commands typed since the page was opened. */
   readonly typed: readonly string[];
-  /** How many lines back Up has gone; 0 = the line that is being typed. */
+  /** How many commands back Up has gone; 0 is the line being typed. */
   readonly recall: number;
-  /** What Tab could mean. */
+  /** Completions to choose from. */
   readonly candidates: readonly string[];
-  /** Lines that were entered while a command ran: they follow it, as in a shell. */
-  readonly ahead: readonly string[];
-}
-
-/** What the page itself answers in a terminal, in the reader's language. */
-export interface TerminalTexts {
-  readonly help: string;
-  /** For a program that is not here, with the line that does the same. */
-  readonly notHere: (name: string, line: string) => string;
-}
-
-/** Where a key is pressed. */
-interface At {
-  readonly running: boolean;
-  /** The line is for a shell in a container. */
-  readonly isInside: boolean;
 }
 
 const TYPED_MAX = 200;
+const NO_INPUT = { line: EMPTY_LINE, earlierLines: [], candidates: [], recall: 0 } as const;
 
-/** The input of one terminal session; outlives the panel that shows it. */
+/** Outlives the panel that shows it, so queued commands also run while the panel is closed. */
 export class TerminalInput {
+  readonly store: StoreApi<InputState> = createStore<InputState>(() => ({
+    ...NO_INPUT,
+    queue: [],
+    local: [],
+    typed: [],
+  }));
   private readonly session: Session;
   private readonly id: string;
-  private readonly listeners = new Set<() => void>();
-  state: InputState = { line: EMPTY_LINE, local: [], typed: [], recall: 0, candidates: [], ahead: [] };
+  /** A command that the trace does not show yet. */
+  private sent: { isSaved: boolean } | null = null;
 
   constructor(session: Session, id: string) {
     this.session = session;
     this.id = id;
+    session.playhead.subscribe(() => {
+      this.checkSent();
+      // Not during the playhead's notification, whose other listeners do not expect an action.
+      if (this.state.queue.length > 0) queueMicrotask(() => this.runQueue());
+    });
+    session.store.subscribe((state, before) => {
+      if (state.world !== before.world) this.set({ queue: [] });
+    });
   }
 
-  readonly subscribe = (listen: () => void): (() => void) => {
-    this.listeners.add(listen);
-    return () => this.listeners.delete(listen);
-  };
-
-  /** One key, a paste or a composed word; `leave` is called for Escape. */
-  press(data: string, at: At, words: TerminalTexts, leave: () => void): void {
-    const result = applyInput(this.state.line, data);
-    if (result.kind === 'line') this.set({ line: result.line, candidates: [] });
-    else if (result.command === 'leave') leave();
-    else this.obey(result.command, at, words);
+  get state(): InputState {
+    return this.store.getState();
   }
 
-  /** Puts a candidate in place of the word at the cursor. */
+  /** Handles a key, a paste or a composed word. A paste never runs before Enter. */
+  press(data: string, onEscape: () => void = () => undefined): void {
+    const { line, earlierLines } = this.state;
+    const lastEarlier = earlierLines.at(-1);
+    if (data === '\x7f' && line.cursor === 0 && lastEarlier !== undefined) {
+      const joined = { text: lastEarlier + line.text, cursor: lastEarlier.length };
+      return this.set({ line: joined, earlierLines: earlierLines.slice(0, -1) });
+    }
+    const result = applyInput(line, data);
+    if (result.kind === 'line')
+      this.set({ line: result.line, earlierLines: [...earlierLines, ...result.above], candidates: [] });
+    else if (result.command === 'leave') onEscape();
+    else this.handle(result.command);
+  }
+
+  /** Replaces the word at the cursor with a completion. */
   take(candidate: string): void {
     const { text, cursor } = this.state.line;
     const start = text.slice(0, cursor).lastIndexOf(' ') + 1;
@@ -74,96 +86,114 @@ export class TerminalInput {
     });
   }
 
-  /** Puts a line there that nobody has entered yet. */
-  write(text: string): void {
-    this.set({ line: { text, cursor: text.length }, candidates: [], recall: 0 });
+  /** Replaces the input without running it. */
+  write(command: string): void {
+    const earlierLines = command.split('\n');
+    const text = earlierLines.pop() ?? '';
+    this.set({ ...NO_INPUT, earlierLines, line: { text, cursor: text.length } });
   }
 
-  private obey(command: LineCommand, { running, isInside }: At, words: TerminalTexts): void {
+  /** Runs commands as if they were typed: at once, or after the running one. */
+  submit(...commands: readonly string[]): void {
+    this.set({ queue: [...this.state.queue, ...commands] });
+    this.runQueue({ mayBranch: true });
+  }
+
+  private handle(command: LineCommand): void {
     switch (command) {
-      case 'enter':
-        if (running) this.enterAhead();
-        else this.enter(words, isInside);
-        break;
+      case 'enter': {
+        const lines = [...this.state.earlierLines, this.state.line.text];
+        const commands = splitCommands(lines);
+        this.set({ ...NO_INPUT, earlierLines: commands === null ? lines : [] });
+        return this.submit(...(commands ?? []));
+      }
       case 'interrupt':
-        if (running) void this.session.act({ kind: 'interrupt', session: this.id });
-        this.set({ line: EMPTY_LINE, candidates: [], recall: 0, ahead: [] });
-        break;
+        this.set({ ...NO_INPUT, queue: [] });
+        if (this.isBusy()) void this.session.act({ kind: 'interrupt', session: this.id });
+        return;
       case 'complete':
-        if (isInside) break;
-        this.set(completeLine(this.state.line, this.session.namesFor(this.state.line.text)));
-        break;
+        if (!this.isInShell())
+          this.set(completeLine(this.state.line, this.session.namesFor(this.state.line.text)));
+        return;
       case 'older':
-        this.recall(1);
-        break;
+        return this.recall(1);
       case 'newer':
-        this.recall(-1);
-        break;
+        return this.recall(-1);
       case 'clear':
-        this.say({ kind: 'clear', atUs: this.nowUs() });
-        break;
+        return this.say({ kind: 'clear', atUs: this.nowUs() });
       default:
-        break;
+        return;
     }
   }
 
-  private enterAhead(): void {
-    const text = this.state.line.text.trim();
-    const ahead = text === '' ? this.state.ahead : [...this.state.ahead, text];
-    this.set({ line: EMPTY_LINE, candidates: [], recall: 0, ahead });
+  /** The prompt of a command that was sent appears only when the engine has computed past it. */
+  private checkSent(): void {
+    const { trace, playhead } = this.session;
+    if (this.sent?.isSaved === true && !playhead.awaitsAnswer && trace.frontierUs > this.nowUs())
+      this.sent = null;
   }
 
-  /** The command before has ended: the next line that was entered meanwhile runs. */
-  goOn(words: TerminalTexts, isInside: boolean): void {
-    const [text, ...ahead] = this.state.ahead;
-    if (text === undefined) return;
-    this.set({ ahead });
-    this.run(text, words, isInside);
+  private isBusy(): boolean {
+    // `reset` must work when the engine does not.
+    if (this.session.state.engine === 'broken') return false;
+    this.checkSent();
+    return this.sent !== null || runningPrompt(this.session.trace, this.id, this.nowUs()) !== null;
   }
 
-  private enter(words: TerminalTexts, isInside: boolean): void {
-    const text = this.state.line.text.trim();
-    this.set({ line: EMPTY_LINE, candidates: [], recall: 0 });
-    if (text !== '') this.run(text, words, isInside);
+  private isInShell(): boolean {
+    const logs = this.session.trace.logsOf(this.id, this.nowUs());
+    return (logs.findLast(({ stream }) => stream === 'shell')?.text ?? '') !== '';
   }
 
-  private run(text: string, words: TerminalTexts, isInside: boolean): void {
-    const instead = isInside ? null : suggestAlternative(text);
-    if (instead !== null) {
-      this.set({ typed: [...this.state.typed, text].slice(-TYPED_MAX) });
-      const said = words.notHere(instead.name, instead.line);
-      this.say({ kind: 'said', atUs: this.nowUs(), line: text, text: said });
-      return;
+  /** Only Enter may start a branch: rewinding past the running command must not release the queue. */
+  private runQueue({ mayBranch = false } = {}): void {
+    const { playhead } = this.session;
+    if (!mayBranch && Math.floor(playhead.us) < Math.floor(playhead.playedToUs)) return;
+    for (;;) {
+      const [command, ...queue] = this.state.queue;
+      if (command === undefined || this.isBusy()) return;
+      this.set({ queue });
+      this.run(command);
     }
+  }
+
+  private run(text: string): void {
+    const t = translatorFor(this.session.state.locale);
+    const isInShell = this.isInShell();
+    const instead = isInShell ? null : suggestAlternative(text);
     const builtIn = builtInOf(text);
-    const line = builtIn ?? (isInside ? text : normalizeKubectlLine(text));
+    const line = builtIn ?? (isInShell || instead !== null ? text : normalizeKubectlLine(text));
     this.set({ typed: [...this.state.typed, line].slice(-TYPED_MAX) });
+    if (instead !== null)
+      return this.say({ kind: 'said', atUs: this.nowUs(), line, text: t('words.notHere', instead) });
     switch (builtIn) {
       case undefined:
-        openEditTarget(this.session, line);
-        void this.session.actAsIs({ kind: 'kubectl', session: this.id, line });
-        break;
+        return this.send(line);
       case 'clear':
-        this.say({ kind: 'clear', atUs: this.nowUs() });
-        break;
+        return this.say({ kind: 'clear', atUs: this.nowUs() });
       case 'help':
-        this.say({ kind: 'said', atUs: this.nowUs(), line, text: words.help });
-        break;
+        return this.say({ kind: 'said', atUs: this.nowUs(), line, text: t('panels.terminal.help') });
       case 'undo':
-        this.session.undo();
-        break;
+        return this.session.undo();
       case 'redo':
-        this.session.redo();
-        break;
+        return this.session.redo();
       case 'reset':
-        this.set({ local: [] });
-        void this.session.reset();
-        break;
+        this.set({ local: [], queue: [] });
+        return void this.session.reset();
     }
   }
 
-  /** Lines to recall, oldest first: what the branch's journal holds for this session and what was typed since. */
-  history(): readonly string[] {
+  private send(line: string): void {
+    const sent = { isSaved: false };
+    this.sent = sent;
+    openEditTarget(this.session, line);
+    void this.session.actAsIs({ kind: 'kubectl', session: this.id, line }).finally(() => {
+      sent.isSaved = true;
+    });
+  }
+
+  /** Oldest first: this terminal's commands in the branch's journal, then those typed since. */
+  private history(): readonly string[] {
     const { branches, branch } = this.session.state;
     const journal = branches.find((entry) => entry.id === branch)?.journal ?? [];
     const done = journal.flatMap(({ action }) =>
@@ -176,27 +206,26 @@ export class TerminalInput {
   private recall(step: 1 | -1): void {
     const history = this.history();
     const recall = Math.max(0, Math.min(history.length, this.state.recall + step));
-    const text = recall === 0 ? '' : (history[history.length - recall] ?? '');
-    this.set({ recall, line: { text, cursor: text.length }, candidates: [] });
+    this.write(history[history.length - recall] ?? '');
+    this.set({ recall });
   }
 
   private say(entry: LocalEntry): void {
     this.set({ local: [...this.state.local, entry] });
   }
 
+  /** The time that the terminal shows. During a replay, that is where the replay returns to. */
   private nowUs(): number {
-    return Math.floor(this.session.playhead.us);
+    return this.session.state.replay?.returnUs ?? Math.floor(this.session.playhead.us);
   }
 
   private set(change: Partial<InputState>): void {
-    this.state = { ...this.state, ...change };
-    for (const listen of this.listeners) listen();
+    this.store.setState(change);
   }
 }
 
 const inputs = new WeakMap<Session, Map<string, TerminalInput>>();
 
-/** The input of a terminal session of a page's session. */
 export function terminalInputOf(session: Session, id: string): TerminalInput {
   const all = inputs.get(session) ?? new Map<string, TerminalInput>();
   inputs.set(session, all);

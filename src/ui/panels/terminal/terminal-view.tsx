@@ -1,16 +1,19 @@
 import '@xterm/xterm/css/xterm.css';
-import { lazy, Suspense, useEffect, useMemo, useRef, useSyncExternalStore } from 'react';
-import { type Translate, useText } from '../../kit/i18n.ts';
+import { lazy, Suspense, useEffect, useMemo, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { useText } from '../../kit/i18n.ts';
 import { onSystemColoursChange } from '../../kit/theme-colours.ts';
-import { useViewState, useLogs, useSession, useSessionState } from '../../session/hooks.ts';
-import type { Session } from '../../session/session.ts';
-import { displayWidth, type InputLine } from './line-editor.ts';
+import { useSession, useSessionState, useViewState } from '../../session/hooks.ts';
+import { FirstCommands } from './first-commands.tsx';
+import { liveAreaOf } from './live-area.ts';
 import { nearestLesson } from './nearest-lesson.ts';
-import { type LiveLine, TerminalScreen } from './screen.ts';
+import { RowButtons } from './row-buttons.tsx';
+import { TerminalScreen } from './screen.ts';
 import css from './terminal.module.css';
 import { terminalInputOf } from './terminal-input.ts';
-import { dim, formatPrompt, terminalTranscriptOf, withoutColours } from './transcript.ts';
-import { resourceOf } from '../../trace/request-resource.ts';
+import './texts.ts';
+import { dim, type TranscriptLine, withoutColours } from './transcript.ts';
+import { useCommandStatus, useTranscript } from './use-transcript.ts';
 
 const LessonSuggestion = lazy(async () => ({
   default: (await import('./lesson-suggestion.tsx')).LessonSuggestion,
@@ -21,88 +24,91 @@ interface TerminalViewProps {
   readonly id: string;
 }
 
-/** Where there are several clusters, the one that kubectl talks to stands before the line. */
+/** With several clusters, the prompt names kubectl's current context. */
 function useContextPrompt(): string {
   const detail = useViewState('kubectl')?.detail;
   return detail?.kind === 'kubectl' && detail.context !== undefined ? `${detail.context} $ ` : '';
 }
 
-/** One terminal session: what was printed up to the playhead, and a line to type. */
+/** One terminal session: its output up to the playhead, and the input line. */
 export function TerminalView({ id }: TerminalViewProps) {
   const t = useText();
   const session = useSession();
   const input = terminalInputOf(session, id);
-  const { line, local, candidates } = useSyncExternalStore(input.subscribe, () => input.state);
+  const { line, earlierLines, queue, local, candidates } = useStore(input.store);
   const us = useSessionState((state) => state.playheadUs);
-  const theme = useSessionState((state) => state.theme);
-  const large = useSessionState((state) => state.textSize === 'large');
-  const logs = useLogs(id);
+  const isPlayground = useSessionState((state) => state.mode === 'playground');
   const context = useContextPrompt();
+  const { logs, lines, running, sign } = useTranscript(id, local);
   const lesson = useMemo(() => nearestLesson(logs), [logs]);
-  const { lines, running, sign } = useMemo(() => terminalTranscriptOf(logs, local, us), [logs, local, us]);
-  const live = running ? aheadLine(line, waitText(t, session, id, us)) : typedLine(line, sign || context);
-  const shown = useMemo(() => (lines.length === 0 ? [dim(t('panels.terminal.welcome'))] : lines), [lines, t]);
+  const status = useCommandStatus(running);
+  const prompt = running === null ? sign || context : null;
+  const live = useMemo(
+    () => liveAreaOf(t, { line, earlierLines, queue }, prompt, status),
+    [t, line, earlierLines, queue, prompt, status],
+  );
+  const shown = useMemo(
+    () => (lines.length === 0 ? [{ text: dim(t('panels.terminal.welcome')) }] : lines),
+    [lines, t],
+  );
 
-  const words = useMemo(
-    () => ({
-      help: t('panels.terminal.help'),
-      notHere: (name: string, instead: string) => t('words.notHere', { name, line: instead }),
-    }),
-    [t],
-  );
-  useEffect(() => {
-    if (!running) input.goOn(words, sign !== '');
-  }, [running, input, words, sign]);
-  const onData = (data: string) => input.press(data, { running, isInside: sign !== '' }, words, leave);
+  const onData = (data: string) => input.press(data, leave);
   const { host, screen } = useScreen(onData, t('panels.terminal.hint'), () => input.state.line.text === '');
-  useEffect(() => {
-    const recolour = () => screen.current?.recolour(large);
-    recolour();
-    return onSystemColoursChange(recolour);
-  }, [screen, theme, large]);
-  useEffect(
-    () => screen.current?.show(shown, { text: live.text, columns: live.columns, cursor: live.cursor }),
-    [screen, shown, live.text, live.columns, live.cursor],
-  );
+  useEffect(() => screen?.show(shown, live), [screen, shown, live]);
 
   const take = (candidate: string) => {
     input.take(candidate);
-    screen.current?.xterm.focus();
+    screen?.xterm.focus();
+  };
+  const run = (command: string) => {
+    input.submit(command);
+    screen?.xterm.focus();
   };
   return (
-    <div className={css.session} data-t={us} data-session={id} data-running={running}>
-      <div ref={host} className={css.host} />
+    <div className={css.session} data-t={us} data-session={id} data-running={running !== null}>
+      <div className={css.screen}>
+        <div ref={host} className={css.host} />
+        {screen !== null && <RowButtons screen={screen} running={running} status={status} />}
+      </div>
       <Candidates candidates={candidates} onTake={take} />
+      {isPlayground && logs.length === 0 && candidates.length === 0 && <FirstCommands onRun={run} />}
       <Suspense fallback={null}>{lesson !== null && <LessonSuggestion id={lesson} />}</Suspense>
       <NewLines lines={lines} />
+      <div className="unseen" aria-live="polite">
+        {status?.text.code === 'terminal.status.paused' && t.say(status.text)}
+      </div>
     </div>
   );
 }
 
-/** An xterm in a host element; made once, it hears the newest handlers. */
+/** Creates the xterm once, and keeps its handlers, label and theme up to date. */
 function useScreen(onData: (data: string) => void, label: string, isEmpty: () => boolean) {
   const host = useRef<HTMLDivElement>(null);
-  const screen = useRef<TerminalScreen | null>(null);
+  const [screen, setScreen] = useState<TerminalScreen | null>(null);
+  const theme = useSessionState((state) => state.theme);
+  const large = useSessionState((state) => state.textSize === 'large');
   const latest = useRef({ onData, isEmpty, label });
   useEffect(() => {
     latest.current = { onData, isEmpty, label };
-    screen.current?.relabel(label);
   });
   useEffect(() => {
     if (host.current === null) return;
     const made = new TerminalScreen(host.current, latest.current.label);
-    screen.current = made;
     made.xterm.onData((data) => latest.current.onData(data));
     made.xterm.attachCustomKeyEventHandler((event) => isForTerminal(event, made, latest.current.isEmpty()));
-    return () => {
-      made.dispose();
-      screen.current = null;
-    };
+    setScreen(made);
+    return () => made.dispose();
   }, []);
+  useEffect(() => screen?.relabel(label), [screen, label]);
+  useEffect(() => {
+    const recolour = () => screen?.recolour(large);
+    recolour();
+    return onSystemColoursChange(recolour);
+  }, [screen, theme, large]);
   return { host, screen };
 }
 
-/** Shift+Tab always leaves, Tab leaves an empty line; the page's palette, copying and pasting are the browser's. */
+/** Shift+Tab always leaves, and Tab leaves an empty line. The palette key, copy and paste go to the browser. */
 function isForTerminal(event: KeyboardEvent, screen: TerminalScreen, empty: boolean): boolean {
   const key = event.key.toLowerCase();
   const control = event.ctrlKey || event.metaKey;
@@ -118,59 +124,25 @@ function leave(): void {
   else if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
 }
 
-function waitText(t: Translate, session: Session, id: string, us: number): string {
-  const part = session.state.roster.find((entry) => entry.kind === 'kubectl')?.id ?? 'kubectl';
-  const detail = session.trace.viewStateAt(part, us)?.detail;
-  const what =
-    detail?.kind === 'kubectl' ? (detail.sessions.find((entry) => entry.id === id)?.waitsFor ?? '') : '';
-  if (what === '') return t('panels.terminal.runs');
-  if (what.includes('watch=true') || what.includes('watch=1') || what.includes('follow=true'))
-    return t('panels.terminal.waitsForever');
-  return t('panels.terminal.waits', { what: shortRequest(what) });
-}
-
-/** `POST /api/v1/namespaces/default/pods?…` → `POST pods`. */
-function shortRequest(request: string): string {
-  const space = request.indexOf(' ');
-  return `${request.slice(0, space)} ${resourceOf(request.slice(space + 1))}`;
-}
-
-/** While a command runs: what it waits for, and what is already typed for the time after it. */
-function aheadLine({ text, cursor }: InputLine, waits: string): LiveLine {
-  if (text === '')
-    return { text: `\x1b[97m█\x1b[0m ${dim(waits)}`, columns: 2 + displayWidth(waits), cursor: -1 };
-  return {
-    text: `\x1b[97m${text}\x1b[0m  ${dim(waits)}`,
-    columns: displayWidth(text) + 2 + displayWidth(waits),
-    cursor: displayWidth(text.slice(0, cursor)),
-  };
-}
-
-function typedLine(line: InputLine, sign: string): LiveLine {
-  const before = sign === '' ? 2 : displayWidth(sign);
-  return {
-    text: `${formatPrompt(sign)}\x1b[97m${line.text}\x1b[0m`,
-    columns: before + displayWidth(line.text),
-    cursor: before + displayWidth(line.text.slice(0, line.cursor)),
-  };
-}
-
-/** Screen readers hear what was printed last, once; the terminal itself would read itself out again with every repaint. */
-function NewLines({ lines }: { readonly lines: readonly string[] }) {
+/** Announces new output to screen readers once. xterm would repeat all of it at each repaint. */
+function NewLines({ lines }: { readonly lines: readonly TranscriptLine[] }) {
   const known = useRef(lines);
   const region = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const before = known.current;
     known.current = lines;
     if (lines.length <= before.length || region.current === null) return;
-    region.current.textContent = lines.slice(before.length).map(withoutColours).join('\n');
+    region.current.textContent = lines
+      .slice(before.length)
+      .map(({ text }) => withoutColours(text))
+      .join('\n');
   }, [lines]);
   return <div ref={region} className="unseen" role="log" aria-live="polite" />;
 }
 
 const SHOWN_MAX = 40;
 
-/** What Tab could mean. */
+/** The completions that Tab found. */
 function Candidates({
   candidates,
   onTake,

@@ -4,7 +4,9 @@ import { completeLine, normalizeKubectlLine } from './completion.ts';
 import { editTargetKey } from './kubectl-edit.ts';
 import { displayWidth, EMPTY_LINE, type InputLine, applyInput } from './line-editor.ts';
 import { sanitizeTerminalText } from './plain-text.ts';
-import { terminalTranscriptOf } from './transcript.ts';
+import { commandRows, endOf, type VisibleRow, withRoom } from './screen-layout.ts';
+import { splitCommands } from './split-commands.ts';
+import { terminalTranscriptOf, type TranscriptLine } from './transcript.ts';
 
 function typed(...keys: readonly string[]): InputLine {
   return keys.reduce<InputLine>((line, key) => {
@@ -65,10 +67,12 @@ describe('the line that is typed', () => {
     expect(typed('🚀x', '\x7f', '\x7f')).toEqual(EMPTY_LINE);
   });
 
-  it('does not run what is pasted', () => {
-    expect(typed('kubectl get pods\rkubectl delete pod web\r').text).toBe(
-      'kubectl get pods kubectl delete pod web',
-    );
+  it('keeps the lines of a paste apart, and does not run them', () => {
+    expect(applyInput({ text: 'k -A', cursor: 2 }, 'get pods\r\n  two\rthree \r')).toEqual({
+      kind: 'line',
+      above: ['k get pods', '  two'],
+      line: { text: 'three -A', cursor: 6 },
+    });
   });
 
   it('counts wide signs as two columns', () => {
@@ -123,25 +127,76 @@ describe('the scrollback', () => {
     log(2, 20, 'stdout', 'NAME\nweb'),
     log(3, 30, 'exit', '0'),
   ];
-  const bare = (lines: readonly string[]) => lines.map(sanitizeTerminalText);
+  const bare = (lines: readonly TranscriptLine[]) => lines.map(({ text }) => sanitizeTerminalText(text));
 
   it('is what was printed, command by command', () => {
-    expect(bare(terminalTranscriptOf(logs, [], 40).lines)).toEqual(['$ kubectl get pods', 'NAME', 'web']);
+    expect(bare(terminalTranscriptOf(logs, []).lines)).toEqual(['$ kubectl get pods', 'NAME', 'web']);
   });
 
   it('knows that a command runs until its exit', () => {
-    expect(terminalTranscriptOf(logs.slice(0, 2), [], 25).running).toBe(true);
-    expect(terminalTranscriptOf(logs, [], 40).running).toBe(false);
+    expect(terminalTranscriptOf(logs.slice(0, 2), []).running).toBe(logs[0]);
+    expect(terminalTranscriptOf(logs, []).running).toBeNull();
   });
 
-  it('is empty behind clear, and full again before it', () => {
-    expect(terminalTranscriptOf(logs, [{ kind: 'clear', atUs: 35 }], 40).lines).toEqual([]);
-    expect(terminalTranscriptOf(logs, [{ kind: 'clear', atUs: 35 }], 33).lines).toHaveLength(3);
+  it('is empty after clear', () => {
+    expect(terminalTranscriptOf(logs, [{ kind: 'clear', atUs: 35 }]).lines).toEqual([]);
   });
 
   it('holds what the page said, where it said it', () => {
     expect(
-      bare(terminalTranscriptOf(logs, [{ kind: 'said', atUs: 5, line: 'help', text: 'a\nb' }], 40).lines),
+      bare(terminalTranscriptOf(logs, [{ kind: 'said', atUs: 5, line: 'help', text: 'a\nb' }]).lines),
     ).toEqual(['$ help', 'a', 'b', '$ kubectl get pods', 'NAME', 'web']);
+  });
+
+  it('keeps its first line while a long history grows, so that output is only appended', () => {
+    const many = Array.from({ length: 1_100 }, (_, i) => [
+      log(3 * i, i, 'prompt', `echo ${i}`),
+      log(3 * i + 1, i, 'stdout', `${i}`),
+      log(3 * i + 2, i, 'exit', '0'),
+    ]).flat();
+    const first = (count: number) => terminalTranscriptOf(many.slice(0, 3 * count), []).lines[0]?.text;
+    expect(first(1_100)).toBe(first(1_099));
+  });
+
+  it('places the buttons after the prompt line, or beside the output when that has scrolled away', () => {
+    const { lines } = terminalTranscriptOf(logs, []);
+    const row = (at: number, line: number, used: number, isEndOfLine = true) => ({
+      row: at,
+      line,
+      used,
+      isEndOfLine,
+    });
+    const placed = (...rows: readonly VisibleRow[]) => commandRows(rows, lines, 100).map((one) => one.row);
+    expect(placed(row(0, 0, 10, false), row(1, 0, 0), row(2, 1, 4))).toEqual([1]);
+    expect(placed(row(0, 1, 90), row(1, 2, 3))).toEqual([1]);
+    expect(placed(row(0, 1, 90))).toEqual([]);
+  });
+
+  it.each([10, 68, 69, 100, 101, 190])(
+    'leaves room for the buttons after a command of %i columns',
+    (length) => {
+      const padded = withRoom('x'.repeat(length), 32, 100);
+      expect(endOf(padded, 100).column).toBeLessThanOrEqual(68);
+      expect(padded.trimEnd()).toHaveLength(length);
+    },
+  );
+});
+
+describe('splitting input into commands', () => {
+  it.each([
+    ['a tutorial', '$ get pods\n\n# then\nget svc', ['get pods', 'get svc']],
+    ['continued lines', 'run a \\\n  --image=x |\n wc\nget pods', ['run a --image=x | wc', 'get pods']],
+    ['a quote over two lines', "patch -p '{\n}'", ["patch -p '{\n}'"]],
+    [
+      'a here-document',
+      "apply -f - <<EOF\n# it's\n  a: b\nEOF\nget pods",
+      ["apply -f - <<EOF\n# it's\n  a: b\nEOF", 'get pods'],
+    ],
+    ['an apostrophe in a comment', "get pods # it's fine", ["get pods # it's fine"]],
+    ['an open here-document', 'cat <<EOF | kubectl apply -f -\nkind: Pod', null],
+    ['an open quote', 'echo "a', null],
+    ['a trailing backslash', 'get pods \\', null],
+  ])('handles %s', (_, text, commands) => {
+    expect(splitCommands(text.split('\n'))).toEqual(commands);
   });
 });

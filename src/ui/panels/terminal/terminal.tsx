@@ -3,13 +3,13 @@ import { type KeyboardEvent, useState } from 'react';
 import { IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
+import { TERMINALS } from '../../trace/terminal-commands.ts';
 import css from './terminal.module.css';
 import { TerminalView } from './terminal-view.tsx';
 
-const SESSIONS = ['t1', 't2'] as const;
-type SessionId = (typeof SESSIONS)[number];
+type SessionId = (typeof TERMINALS)[number];
 
-/** kubectl's terminals: two sessions, one at a time or side by side. */
+/** Two terminal sessions, shown one at a time or side by side. */
 export function Terminal() {
   const t = useText();
   const session = useSession();
@@ -26,7 +26,7 @@ export function Terminal() {
   return (
     <div className={css.terminal}>
       <div className={css.sessions} id="terminal-sessions">
-        {(split ? SESSIONS : [shown]).map((id) => (
+        {(split ? TERMINALS : [shown]).map((id) => (
           <TerminalView key={id} id={id} />
         ))}
       </div>
@@ -40,7 +40,7 @@ export function Terminal() {
             tabIndex={-1}
             onKeyDown={onKeyDown}
           >
-            {SESSIONS.map((id) => (
+            {TERMINALS.map((id) => (
               <button
                 key={id}
                 type="button"

@@ -1,66 +1,87 @@
+/** Builds a terminal's scrollback from the trace's log events and the page's own messages. */
 import type { LogEvent } from '../../../protocol/trace.ts';
+import { commandsIn, type TerminalCommand } from '../../trace/terminal-commands.ts';
 import { sanitizeTerminalText } from './plain-text.ts';
 
-/** Something the page itself said in a terminal; the engine knows nothing of it. */
+/** Something that the page itself printed; the engine knows nothing of it. */
 export type LocalEntry =
   | { readonly kind: 'said'; readonly atUs: number; readonly line: string; readonly text: string }
-  /** Everything before it is hidden. */
+  /** Hides everything before it. */
   | { readonly kind: 'clear'; readonly atUs: number };
 
+export interface TranscriptLine {
+  /** With our own colours. */
+  readonly text: string;
+  /** The command that the line belongs to. */
+  readonly command?: TerminalCommand;
+  /** The first line of that command. */
+  readonly isPrompt?: boolean;
+}
+
 export interface Transcript {
-  /** Lines as they go to the terminal, with our own colours. */
-  readonly lines: readonly string[];
-  /** A command has begun and not ended. */
-  readonly running: boolean;
-  /** What stands before the next line: the sign of a shell in a container; empty for the terminal's own. */
+  readonly lines: readonly TranscriptLine[];
+  /** The prompt event of the running command. */
+  readonly running: LogEvent | null;
+  /** The prompt of a shell in a container or on a machine; empty for the terminal's own. */
   readonly sign: string;
 }
 
-// Our own colours, by ANSI number; the theme says what they are.
+// ANSI colour numbers, which the theme maps to its own colours.
 const DIM = '\x1b[90m';
 const BRIGHT = '\x1b[97m';
 const OFF = '\x1b[0m';
 const LINES_MAX = 2_000;
+/** Old lines are dropped in blocks, because each drop rewrites the whole screen. */
+const DROP_BLOCK = 500;
 
-/** What stands before a line, coloured. */
-export const formatPrompt = (sign: string) =>
-  `${DIM}${sign === '' ? '$ ' : sanitizeTerminalText(sign)}${OFF}`;
-/** A line of a transcript without our own colours. */
-export const withoutColours = (line: string) =>
+export const CONTINUATION_SIGN = '> ';
+
+export const dim = (text: string): string => `${DIM}${text}${OFF}`;
+export const withoutColours = (line: string): string =>
   line.replaceAll(DIM, '').replaceAll(BRIGHT, '').replaceAll(OFF, '');
-export const dim = (text: string) => `${DIM}${text}${OFF}`;
 
-/** What a terminal session shows at the playhead, from the lines printed so far and what the page said itself. */
-export function terminalTranscriptOf(
-  logs: readonly LogEvent[],
-  local: readonly LocalEntry[],
-  us: number,
-): Transcript {
-  let lines: string[] = [];
-  let running = false;
+/** One line of input after its prompt. */
+export const formatInput = (sign: string, text: string): string =>
+  `${dim(sign === '' ? '$ ' : sanitizeTerminalText(sign))}${BRIGHT}${text}${OFF}`;
+
+function commandLines(command: string, sign: string): readonly string[] {
+  const lines = sanitizeTerminalText(command).replaceAll('\t', ' ').split('\n');
+  return lines.map((line, i) => formatInput(i === 0 ? sign : CONTINUATION_SIGN, line));
+}
+
+const formatted = new WeakMap<LogEvent, readonly string[]>();
+
+function linesOf(log: LogEvent, sign: string): readonly string[] {
+  const lines =
+    formatted.get(log) ??
+    (log.stream === 'prompt' ? commandLines(log.text, sign) : sanitizeTerminalText(log.text).split('\n'));
+  formatted.set(log, lines);
+  return lines;
+}
+
+export function terminalTranscriptOf(logs: readonly LogEvent[], local: readonly LocalEntry[]): Transcript {
+  const commands = new Map(commandsIn(logs).map((command) => [command.prompt, command]));
+  let lines: TranscriptLine[] = [];
+  let command: TerminalCommand | undefined;
   let sign = '';
   let next = 0;
-  const seen = local.filter((entry) => entry.atUs <= us);
-  const say = (untilUs: number) => {
-    for (; next < seen.length && (seen[next] as LocalEntry).atUs < untilUs; next += 1) {
-      const entry = seen[next] as LocalEntry;
+  const addLocalBefore = (us: number) => {
+    for (let entry = local[next]; entry !== undefined && entry.atUs < us; entry = local[next]) {
+      next += 1;
       if (entry.kind === 'clear') lines = [];
-      else lines.push(commandLine(entry.line), ...entry.text.split('\n'));
+      else
+        lines.push(...[...commandLines(entry.line, ''), ...entry.text.split('\n')].map((text) => ({ text })));
     }
   };
   for (const log of logs) {
-    say(log.atUs);
-    if (log.stream === 'exit') running = false;
-    else if (log.stream === 'shell') sign = log.text;
-    else if (log.stream === 'prompt') {
-      running = true;
-      lines.push(commandLine(log.text, sign));
-    } else lines.push(...sanitizeTerminalText(log.text).split('\n'));
+    addLocalBefore(log.atUs);
+    command = commands.get(log) ?? command;
+    if (log.stream === 'shell') sign = log.text;
+    else if (log.stream !== 'exit')
+      for (const [i, text] of linesOf(log, sign).entries())
+        lines.push({ text, ...(command && { command }), isPrompt: i === 0 && log.stream === 'prompt' });
   }
-  say(Number.POSITIVE_INFINITY);
-  return { lines: lines.slice(-LINES_MAX), running, sign };
-}
-
-function commandLine(line: string, sign = ''): string {
-  return `${formatPrompt(sign)}${BRIGHT}${sanitizeTerminalText(line).replaceAll('\n', ' ')}${OFF}`;
+  addLocalBefore(Number.POSITIVE_INFINITY);
+  const dropped = Math.floor(Math.max(0, lines.length - LINES_MAX) / DROP_BLOCK) * DROP_BLOCK;
+  return { lines: lines.slice(dropped), running: command?.exit === null ? command.prompt : null, sign };
 }

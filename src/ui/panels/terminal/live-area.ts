@@ -1,0 +1,42 @@
+/** Formats what is below the scrollback: the running command's status, queued commands and the input line. */
+import type { Translate } from '../../kit/i18n.ts';
+import type { CommandStatus } from './command-status.ts';
+import type { LiveArea } from './screen.ts';
+import type { InputState } from './terminal-input.ts';
+import { CONTINUATION_SIGN, dim, formatInput } from './transcript.ts';
+
+const QUEUED_SHOWN_MAX = 3;
+const SKIP_COLUMNS = 22;
+const WHY_COLUMNS = 9;
+
+function queuedLines(t: Translate, queue: readonly string[]): readonly string[] {
+  const more = queue.length - QUEUED_SHOWN_MAX;
+  const shown = queue
+    .slice(0, QUEUED_SHOWN_MAX)
+    .map((command) => formatInput(`${t('terminal.queued')} `, command.replace(/\n.*/s, ' …')));
+  return more > 0 ? [...shown, dim(t('terminal.queued.more', { n: more }))] : shown;
+}
+
+/** `sign` is the prompt, or null while a command runs. */
+export function liveAreaOf(
+  t: Translate,
+  { line, earlierLines, queue }: Pick<InputState, 'line' | 'earlierLines' | 'queue'>,
+  sign: string | null,
+  status: CommandStatus | null,
+): LiveArea {
+  const format = (text: string, index: number) => {
+    if (index > 0) return formatInput(CONTINUATION_SIGN, text);
+    return sign === null && line.text === '' && earlierLines.length === 0
+      ? ''
+      : formatInput(sign ?? '', text);
+  };
+  return {
+    status: status && {
+      text: dim(t.say(status.text)),
+      room: (status.canSkip ? SKIP_COLUMNS : 0) + (status.isStuck ? WHY_COLUMNS : 0),
+    },
+    above: [...queuedLines(t, queue), ...earlierLines.map(format)],
+    input: format(line.text, earlierLines.length),
+    beforeCursor: format(line.text.slice(0, line.cursor), earlierLines.length),
+  };
+}

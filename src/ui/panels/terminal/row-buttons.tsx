@@ -1,0 +1,90 @@
+/** The buttons over the terminal's rows. Only the visible rows have any, however long the scrollback is. */
+import { FastForward, Snail } from 'lucide-react';
+import { useStore } from 'zustand';
+import type { LogEvent } from '../../../protocol/trace.ts';
+import { useText } from '../../kit/i18n.ts';
+import { formatDuration } from '../../kit/template.ts';
+import { endReplay } from '../../session/end-replay.ts';
+import { useSession, useSessionState } from '../../session/hooks.ts';
+import { replayCommand } from '../../session/replay.ts';
+import { skipToResult } from '../../session/skip.ts';
+import type { TerminalCommand } from '../../trace/terminal-commands.ts';
+import type { CommandStatus } from './command-status.ts';
+import type { TerminalScreen } from './screen.ts';
+import { hasFailed, isCompact } from './screen-layout.ts';
+import css from './terminal.module.css';
+import { WhyButton } from './why-button.tsx';
+
+interface RowButtonsProps {
+  readonly screen: TerminalScreen;
+  readonly running: LogEvent | null;
+  readonly status: CommandStatus | null;
+}
+
+export function RowButtons({ screen, running, status }: RowButtonsProps) {
+  const t = useText();
+  const session = useSession();
+  const { commands, status: statusRow, columns, cell } = useStore(screen.anchors);
+  const replayed = useSessionState((state) => state.replay?.prompt.id);
+  const placeOf = (row: number) => ({ top: row * cell.height, height: cell.height });
+  const skip = (prompt: LogEvent) => {
+    void skipToResult(session, prompt);
+    // The button is about to disappear.
+    screen.xterm.focus();
+  };
+  return (
+    <div className={css.rows} style={{ width: columns * cell.width }}>
+      {commands.map(({ row, line: { command } }) => {
+        if (command === undefined || command.exit === null) return null;
+        const isReplayed = command.prompt.id === replayed;
+        return (
+          <div key={command.prompt.id} className={css.row} style={placeOf(row)} data-replayed={isReplayed}>
+            <span className={`${css.duration} numbers`} title={t('terminal.duration')}>
+              {formatDuration(command.exit.atUs - command.prompt.atUs)}
+            </span>
+            {hasFailed({ command }) && <WhyButton prompt={command.prompt} />}
+            <ReplayButton command={command} isReplayed={isReplayed} isIconOnly={isCompact(columns)} />
+          </div>
+        );
+      })}
+      {running !== null && status !== null && statusRow !== null && (
+        <div
+          className={css.statusRow}
+          style={{ ...placeOf(statusRow.row), left: (statusRow.used + 1) * cell.width }}
+        >
+          {status.isStuck && <WhyButton prompt={running} />}
+          {status.canSkip && (
+            <button type="button" className={css.rowButton} onClick={() => skip(running)}>
+              <FastForward size={12} strokeWidth={1.75} aria-hidden />
+              {t('terminal.skip')}
+            </button>
+          )}
+        </div>
+      )}
+    </div>
+  );
+}
+
+interface ReplayButtonProps {
+  readonly command: TerminalCommand;
+  readonly isReplayed: boolean;
+  readonly isIconOnly: boolean;
+}
+
+function ReplayButton({ command: { prompt }, isReplayed, isIconOnly }: ReplayButtonProps) {
+  const t = useText();
+  const session = useSession();
+  const label = t(isReplayed ? 'terminal.replay.stop' : 'terminal.replay');
+  return (
+    <button
+      type="button"
+      className={css.rowButton}
+      aria-label={`${label}: ${prompt.text.split('\n', 1).join('')}`}
+      title={isIconOnly ? label : undefined}
+      onClick={() => (isReplayed ? endReplay(session) : void replayCommand(session, prompt))}
+    >
+      <Snail size={12} strokeWidth={1.75} aria-hidden />
+      {!isIconOnly && label}
+    </button>
+  );
+}

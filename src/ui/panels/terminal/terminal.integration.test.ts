@@ -1,0 +1,113 @@
+import { expect, test } from 'vitest';
+import { translatorFor } from '../../kit/i18n.ts';
+import { Frames, openSession, turn } from '../../learn/player/testing/run-lesson.ts';
+import { setPace } from '../../session/pace.ts';
+import { skipToResult } from '../../session/skip.ts';
+import { commandsIn, runningPrompt } from '../../trace/terminal-commands.ts';
+import { commandStatusOf } from './command-status.ts';
+import { terminalInputOf } from './terminal-input.ts';
+import './texts.ts';
+
+async function open(pace: 'live' | 'slow') {
+  const frames = new Frames();
+  const session = await openSession(1, 'standard', frames);
+  const { trace, playhead } = session;
+  session.set({ reducedMotion: false, depth: 2 });
+  setPace(session, pace);
+  const input = terminalInputOf(session, 't1');
+  const running = () => runningPrompt(trace, 't1', playhead.us);
+  const status = () => {
+    const prompt = running();
+    const found = prompt && commandStatusOf(trace, prompt, session.state);
+    return found && { ...found, text: translatorFor('en').say(found.text) };
+  };
+  const play = async (count: number, isDone = () => false) => {
+    for (let i = 0; i < count && !isDone(); i += 1) {
+      frames.next();
+      for (let j = 0; j < 5; j += 1) await turn();
+    }
+  };
+  const enter = (text: string) => {
+    input.press(text);
+    input.press('\r');
+  };
+  const finished = () =>
+    commandsIn(trace.logsOf('t1', playhead.us)).flatMap(({ output, exit }) =>
+      exit === null ? [] : [output.map(({ text }) => text).join('\n')],
+    );
+  return { session, input, running, status, play, enter, finished };
+}
+
+test('in slow motion, the status follows the request to etcd and back', async () => {
+  const { status, play, enter, finished } = await open('slow');
+  enter('create configmap a');
+  const seen = new Set<string | undefined>();
+  await play(3_000, () => {
+    seen.add(status()?.text);
+    return finished().length > 0;
+  });
+  expect([...seen]).toEqual(
+    expect.arrayContaining([
+      'Slow motion: the request is on its way to kube-apiserver.',
+      'Slow motion: the request is at etcd.',
+      'Slow motion: the response is on its way back.',
+    ]),
+  );
+});
+
+test('a paused command says so, and skipping to its result runs the queued one', async () => {
+  const { session, input, running, status, play, enter, finished } = await open('slow');
+  enter('create configmap a');
+  enter('get configmap a -o name');
+  await play(3);
+  session.playhead.pause();
+  expect(status()).toEqual({
+    text: 'Paused. The command continues when time does.',
+    canSkip: true,
+    isStuck: false,
+  });
+  expect(input.state.queue).toEqual(['get configmap a -o name']);
+  const prompt = running();
+  if (prompt === null) throw new Error('the command is not running');
+  session.playhead.seek(prompt.atUs - 1);
+  await play(3);
+  expect(input.state.queue, 'rewinding releases nothing').toHaveLength(1);
+  session.playhead.seek(prompt.atUs);
+  await skipToResult(session, prompt);
+  await play(3);
+  expect([finished(), running()?.text]).toEqual([['configmap/a created'], 'kubectl get configmap a -o name']);
+  expect(session.state.branches).toHaveLength(1);
+});
+
+test('a pasted script waits for Enter, then runs command by command', async () => {
+  const { input, play, finished } = await open('live');
+  const manifest = 'apiVersion: v1\rkind: ConfigMap\rmetadata:\r  name: a';
+  input.press(
+    `cat <<EOF | kubectl apply -f -\r${manifest}\rEOF\r$ kubectl get cm a \\\r  -o name\recho done\r`,
+  );
+  await play(3);
+  expect(finished()).toEqual([]);
+  input.press('\r');
+  await play(30);
+  expect(finished()).toEqual(['configmap/a created', 'configmap/a', 'done']);
+});
+
+test('in Live, a wait is explained after a second and counts as stuck later, but a watch never does', async () => {
+  const { input, status, play, enter } = await open('live');
+  enter('create deployment a --image=no-such-image');
+  enter('rollout status deployment/a');
+  await play(6);
+  expect(status()).toBeNull();
+  await play(70);
+  expect(status()).toMatchObject({ text: expect.stringContaining('Waiting for the cluster'), isStuck: true });
+  enter('echo dropped');
+  input.press('\x03');
+  enter('get pods -w');
+  await play(70);
+  expect(status()).toEqual({
+    text: 'Watching for changes. Press Ctrl+C to stop.',
+    canSkip: false,
+    isStuck: false,
+  });
+  expect(input.state.typed).not.toContain('echo dropped');
+});

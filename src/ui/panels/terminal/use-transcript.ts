@@ -1,0 +1,40 @@
+import { useCallback, useMemo, useRef } from 'react';
+import type { LogEvent } from '../../../protocol/trace.ts';
+import { useAtPlayhead, useSession, useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import { type CommandStatus, commandStatusOf } from './command-status.ts';
+import { type LocalEntry, terminalTranscriptOf, type Transcript } from './transcript.ts';
+
+/** A terminal's scrollback at the playhead. During a replay, it stays as it was before the replay. */
+export function useTranscript(
+  id: string,
+  local: readonly LocalEntry[],
+): Transcript & { readonly logs: readonly LogEvent[] } {
+  const frozenAtUs = useSessionState((state) => state.replay?.returnUs);
+  const known = useRef<{ readonly key: string; readonly logs: readonly LogEvent[] } | null>(null);
+  const logs = useAtPlayhead((trace, playheadUs) => {
+    const us = frozenAtUs ?? playheadUs;
+    const key = `${id} ${trace.cuts} ${trace.logCount(id, us)}`;
+    if (known.current?.key !== key) known.current = { key, logs: trace.logsOf(id, us) };
+    return known.current.logs;
+  });
+  const localCount = useAtPlayhead((_, us) => local.filter(({ atUs }) => atUs <= (frozenAtUs ?? us)).length);
+  return useMemo(() => {
+    const shown = local.toSorted((a, b) => a.atUs - b.atUs).slice(0, localCount);
+    return { ...terminalTranscriptOf(logs, shown), logs };
+  }, [logs, local, localCount]);
+}
+
+/** Why the running command has not finished. A replay has its own captions, so there is no status during one. */
+export function useCommandStatus(running: LogEvent | null): CommandStatus | null {
+  const session = useSession();
+  const playing = useSessionState((state) => state.playing);
+  const pace = useSessionState((state) => state.pace);
+  const prompt = useSessionState((state) => (state.replay === null ? running : null));
+  const read = useCallback(
+    (trace: TraceWindow, playheadUs: number) =>
+      prompt && commandStatusOf(trace, prompt, { pace, playing, playheadUs, roster: session.state.roster }),
+    [session, prompt, pace, playing],
+  );
+  return useThrottledAtPlayhead(read);
+}
