@@ -15,7 +15,7 @@ const UI_STATE = [
   'ui/storage',
   'ui/session',
 ];
-const UI_VIEWS = [...UI_STATE, 'ui/widgets', 'ui/map', 'ui/xray'];
+const UI_VIEWS = [...UI_STATE, 'ui/widgets', 'ui/map', 'ui/objects', 'ui/xray'];
 const UI_FEATURES = [...UI_VIEWS, 'lessons', 'ui/panels', 'ui/learn', 'ui/addons'];
 
 /** Package under src/ → the other packages it may import. */
@@ -41,6 +41,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'ui/session': UI_STATE,
   'ui/widgets': UI_STATE,
   'ui/map': [...UI_STATE, 'ui/widgets'],
+  'ui/objects': [...UI_STATE, 'ui/widgets'],
   'ui/xray': [...UI_STATE, 'ui/widgets'],
   'ui/panels': UI_FEATURES,
   'ui/learn': UI_FEATURES,

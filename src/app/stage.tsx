@@ -13,6 +13,9 @@ import { ViewSwitch } from './view-switch.tsx';
 // The map is half of the page's weight. It starts loading at once, but the first button does not wait for it.
 const canvas = import('../ui/map/cluster-canvas.tsx');
 const ClusterCanvas = lazy(async () => ({ default: (await canvas).ClusterCanvas }));
+const ObjectsView = lazy(async () => ({
+  default: (await import('../ui/objects/objects-view.tsx')).ObjectsView,
+}));
 const LessonLayer = lazy(async () => ({
   default: (await import('../ui/learn/player/lesson-layer.tsx')).LessonLayer,
 }));
@@ -75,6 +78,7 @@ function CurrentView() {
   const t = useText();
   const xray = useSessionState((state) => state.xray);
   const inside = useSessionState((state) => state.inside);
+  const view = useSessionState((state) => state.view);
   const loading = <p className={css.loading}>{t('shell.loading')}</p>;
   if (inside !== null)
     return (
@@ -85,6 +89,12 @@ function CurrentView() {
   if (xray !== null)
     return (
       <Suspense fallback={loading}>{xray === 'outage' ? <OutageView /> : <XRay part={xray} />}</Suspense>
+    );
+  if (view === 'objects')
+    return (
+      <Suspense fallback={loading}>
+        <ObjectsView />
+      </Suspense>
     );
   return <ClusterView />;
 }

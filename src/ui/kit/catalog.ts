@@ -12,6 +12,7 @@ import type enLessonAids from './i18n/en/lesson-aids.json';
 import enLessons from './i18n/en/lessons.json';
 import type enLessonEditor from './i18n/en/lesson-editor.json';
 import type enObjectInspector from './i18n/en/object-inspector.json';
+import type enObjects from './i18n/en/objects.json';
 import type enOutage from './i18n/en/outage.json';
 import enPanels from './i18n/en/panels.json';
 import type enPresenter from './i18n/en/presenter.json';
@@ -57,6 +58,7 @@ export type TextCode =
   | keyof typeof enLessons
   | keyof typeof enLessonEditor
   | keyof typeof enObjectInspector
+  | keyof typeof enObjects
   | keyof typeof enOutage
   | keyof typeof enPanels
   | keyof typeof enPresenter

@@ -1,0 +1,42 @@
+/** The geometry of scrolling and of the arrow keys. */
+import type { Point, Rect } from '../layout/types.ts';
+
+const REVEAL_MARGIN = 24;
+
+/** The top left corner of the nearest view that shows `target`, or its start if it is too large. */
+export function reveal(view: Rect, target: Rect): Point {
+  const along = (start: number, size: number, from: number, length: number) =>
+    from >= start && from + length <= start + size
+      ? start
+      : Math.min(from - REVEAL_MARGIN, Math.max(start, from + length + REVEAL_MARGIN - size));
+  return {
+    x: along(view.x, view.width, target.x, target.width),
+    y: along(view.y, view.height, target.y, target.height),
+  };
+}
+
+export function boundsOf(rects: readonly Rect[]): Rect {
+  const [x, y] = [Math.min(...rects.map((rect) => rect.x)), Math.min(...rects.map((rect) => rect.y))];
+  const right = Math.max(...rects.map((rect) => rect.x + rect.width));
+  const bottom = Math.max(...rects.map((rect) => rect.y + rect.height));
+  return { x, y, width: right - x, height: bottom - y };
+}
+
+export const DIRECTIONS: ReadonlyMap<string, Point> = new Map([
+  ['ArrowLeft', { x: -1, y: 0 }],
+  ['ArrowRight', { x: 1, y: 0 }],
+  ['ArrowUp', { x: 0, y: -1 }],
+  ['ArrowDown', { x: 0, y: 1 }],
+]);
+
+/** The nearest card in a direction. Up and down stay in the column as long as it has cards. */
+export function nextCard(cards: ReadonlyMap<string, Rect>, from: Rect, direction: Point): string | undefined {
+  let [best, bestCost] = [undefined as string | undefined, Infinity];
+  for (const [id, rect] of cards) {
+    const [dx, dy] = [rect.x - from.x, rect.y + rect.height / 2 - from.y - from.height / 2];
+    if (dx * direction.x + dy * direction.y <= 0) continue;
+    const cost = direction.x === 0 ? Math.abs(dy) + 1000 * Math.abs(dx) : Math.abs(dx) + 2 * Math.abs(dy);
+    if (cost < bestCost) [best, bestCost] = [id, cost];
+  }
+  return best;
+}

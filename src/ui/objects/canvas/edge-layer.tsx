@@ -1,0 +1,138 @@
+/** The edges. They are not React Flow edges, which know only their two handles and would cross cards. */
+import { useStore, ViewportPortal } from '@xyflow/react';
+import { memo } from 'react';
+import type { Relation } from '../../../kube/relations/relation.ts';
+import { StatusShape } from '../../kit/status-glyph.tsx';
+import type { Point, Route } from '../layout/types.ts';
+import type { Scene, SceneEdge } from '../scene.ts';
+import css from './edge.module.css';
+
+const RADIUS = 8;
+const LABEL_LINE_HEIGHT = 13;
+/** Edges are culled in bands of this height, so that scrolling rarely renders the layer again. */
+const BAND = 400;
+
+const distance = (a: Point, b: Point): number => Math.abs(a.x - b.x) + Math.abs(a.y - b.y);
+const towards = (from: Point, to: Point, length: number): Point => ({
+  x: from.x + Math.sign(to.x - from.x) * length,
+  y: from.y + Math.sign(to.y - from.y) * length,
+});
+const at = ({ x, y }: Point): string => `${x} ${y}`;
+
+function roundedPath(points: readonly Point[]): string {
+  return points
+    .map((point, i) => {
+      const [before, after] = [points[i - 1], points[i + 1]];
+      if (before === undefined) return `M${at(point)}`;
+      if (after === undefined) return `L${at(point)}`;
+      const radius = Math.min(RADIUS, distance(before, point) / 2, distance(point, after) / 2);
+      return `L${at(towards(point, before, radius))}Q${at(point)} ${at(towards(point, after, radius))}`;
+    })
+    .join('');
+}
+
+function arrowHead(before: Point, tip: Point): string {
+  const base = towards(tip, before, 7);
+  const [dx, dy] = base.y === tip.y ? [0, 3.5] : [3.5, 0];
+  return `M${at(tip)}L${base.x + dx} ${base.y + dy}L${base.x - dx} ${base.y - dy}Z`;
+}
+
+interface ArrowProps extends Pick<Route, 'points' | 'joinsAtEnd'> {
+  readonly type: Relation['type'];
+  readonly hasHead?: boolean;
+}
+
+/** A line in the pattern of its type. The legend draws it too. */
+export function Arrow({ type, points, joinsAtEnd, hasHead = true }: ArrowProps) {
+  const [start, before, tip] = [points[0], points.at(-2), points.at(-1)];
+  if (start === undefined || before === undefined || tip === undefined) return null;
+  const line = [...points.slice(0, -1), towards(tip, before, 5)];
+  return (
+    <g className={css.arrow} data-type={type}>
+      <path className={css.line} d={roundedPath(joinsAtEnd ? line.reverse() : line)} />
+      {type === 'owns' && <circle cx={start.x} cy={start.y} r={3.5} />}
+      {hasHead && <path d={arrowHead(before, tip)} />}
+    </g>
+  );
+}
+
+type Tone = 'plain' | 'lit' | 'broken';
+
+interface EdgeProps {
+  readonly edge: SceneEdge;
+  readonly route: Route;
+  readonly tone: Tone;
+  readonly hasLabel: boolean;
+}
+
+const signatureOf = ({ edge, route, tone, hasLabel }: EdgeProps): string =>
+  `${tone} ${hasLabel} ${edge.labelLines.join()} ${route.joinsAtEnd} ${route.points.map(at).join()}`;
+
+const Edge = memo(
+  function Edge({ edge, route, tone, hasLabel }: EdgeProps) {
+    const { label, points } = route;
+    const end = edge.to === '' ? points.at(-1) : undefined;
+    const top =
+      (label?.y ?? 0) +
+      (label?.isBeside === true ? 4 : -6 - (edge.labelLines.length - 1) * LABEL_LINE_HEIGHT);
+    return (
+      <g className={css.edge} data-tone={tone} data-edge={edge.id}>
+        <Arrow type={edge.type} points={points} joinsAtEnd={route.joinsAtEnd} hasHead={end === undefined} />
+        {end !== undefined && (
+          <g transform={`translate(${end.x - 7} ${end.y - 4})`}>
+            <StatusShape status="failed" />
+          </g>
+        )}
+        {hasLabel &&
+          edge.labelLines.map((line, i) => (
+            <text key={line} x={label?.x} y={top + i * LABEL_LINE_HEIGHT} textAnchor={label?.anchor}>
+              {line}
+            </text>
+          ))}
+      </g>
+    );
+  },
+  (a, b) => signatureOf(a) === signatureOf(b),
+);
+
+/** Later tones are drawn on top, where edges share a trunk. */
+const TONES: readonly Tone[] = ['plain', 'lit', 'broken'];
+
+export function EdgeLayer({ scene, lit }: { readonly scene: Scene; readonly lit: ReadonlySet<string> }) {
+  const top = useStore(({ transform: [, y, zoom] }) => Math.floor(-y / zoom / BAND) * BAND);
+  const bottom = useStore(
+    ({ transform: [, y, zoom], height }) => Math.ceil((height - y) / zoom / BAND) * BAND,
+  );
+  const labelled = new Set<string>();
+  const visible = scene.edges.flatMap((edge): EdgeProps[] => {
+    const route = scene.layout.routes.get(edge.id);
+    if (
+      route === undefined ||
+      route.points.every(({ y }) => y < top) ||
+      route.points.every(({ y }) => y > bottom)
+    )
+      return [];
+    // Edges that share a port share its label.
+    const spot = route.label === undefined || edge.labelLines.length === 0 ? '' : at(route.label);
+    const hasLabel = spot !== '' && !labelled.has(spot);
+    labelled.add(spot);
+    return [
+      {
+        edge,
+        route,
+        hasLabel,
+        tone: edge.broken !== undefined ? 'broken' : lit.has(edge.id) ? 'lit' : 'plain',
+      },
+    ];
+  });
+  visible.sort((a, b) => TONES.indexOf(a.tone) - TONES.indexOf(b.tone));
+  return (
+    <ViewportPortal>
+      <svg className={css.layer} aria-hidden>
+        {visible.map((props) => (
+          <Edge key={props.edge.id} {...props} />
+        ))}
+      </svg>
+    </ViewportPortal>
+  );
+}

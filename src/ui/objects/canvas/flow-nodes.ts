@@ -1,0 +1,78 @@
+import type { Node } from '@xyflow/react';
+import { jsonEqual } from '../../../kube/json/value.ts';
+import type { AppColours } from '../../widgets/objects/app-colour.ts';
+import type { CardData } from '../cards/object-card.tsx';
+import { HEADING_HEIGHT, MARGIN } from '../layout/layout.ts';
+import { COLUMN, type Rect } from '../layout/types.ts';
+import type { Marks } from '../marks.ts';
+import type { Scene, SceneCard } from '../scene.ts';
+
+export interface NodeOptions {
+  readonly marks: Marks;
+  readonly colours: AppColours;
+  readonly focused: string | null;
+  /** Lanes reach to the right edge of the view, even if their cards do not. */
+  readonly width: number;
+}
+
+const INTERACTIVE = { pointerEvents: 'all' } as const;
+
+function nodeOf(id: string, type: string, { x, y, width, height }: Rect, data: object): Node {
+  const size = { width, height };
+  const layer = type === 'card' ? { zIndex: 2, style: INTERACTIVE } : {};
+  return {
+    id: `${type} ${id}`,
+    type,
+    position: { x, y },
+    ...size,
+    measured: size,
+    handles: [],
+    data: { ...data },
+    ...layer,
+  };
+}
+
+function cardData({ id, content, size, members, lane, column }: SceneCard, options: NodeOptions): CardData {
+  const [{ object, namespace }] = members;
+  // Entries and cluster-scoped objects may serve several apps.
+  const app = column === COLUMN.entry || namespace === '' ? undefined : lane.app;
+  return {
+    id,
+    content,
+    nameLines: size.nameLines,
+    look: members.length > 1 ? 'stack' : object === undefined ? 'missing' : 'object',
+    colour: app && object && options.colours(app),
+    hasFocus: id === options.focused,
+    ...options.marks.ofCard(id),
+  };
+}
+
+/** React Flow's nodes. One that has not changed keeps its identity, so that it does not render again. */
+export function flowNodesOf(
+  { cards, lanes, layout }: Scene,
+  options: NodeOptions,
+  previous: readonly Node[],
+): Node[] {
+  const known = new Map(previous.map((node) => [node.id, node]));
+  const right = Math.max(layout.width, options.width) - MARGIN;
+  return [
+    ...[...layout.headings].map(([namespace, y]) =>
+      nodeOf(
+        namespace,
+        'heading',
+        { x: MARGIN, y, width: right - MARGIN, height: HEADING_HEIGHT },
+        { namespace },
+      ),
+    ),
+    ...lanes.map((lane) => {
+      const rect = layout.lanes.get(lane.id) as Rect;
+      return nodeOf(lane.id, 'lane', { ...rect, width: right - rect.x }, lane);
+    }),
+    ...cards.map((card) =>
+      nodeOf(card.id, 'card', layout.cards.get(card.id) as Rect, cardData(card, options)),
+    ),
+  ].map((node) => {
+    const old = known.get(node.id);
+    return old !== undefined && jsonEqual(old, node) ? old : node;
+  });
+}

@@ -1,0 +1,165 @@
+import '@xyflow/react/dist/base.css';
+import { type CoordinateExtent, type Node, type NodeTypes, ReactFlow, useStore } from '@xyflow/react';
+import {
+  type KeyboardEvent,
+  type MouseEvent,
+  useEffect,
+  useEffectEvent,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
+import { useText } from '../../kit/i18n.ts';
+import { useSession } from '../../session/hooks.ts';
+import { useAppColours } from '../../widgets/objects/app-colour.ts';
+import { ObjectCard } from '../cards/object-card.tsx';
+import type { Folding } from '../graph/fold.ts';
+import type { Rect } from '../layout/types.ts';
+import { type Emphasis, marksOf } from '../marks.ts';
+import type { Scene } from '../scene.ts';
+import { DIRECTIONS, nextCard } from './camera.ts';
+import css from './canvas.module.css';
+import { EdgeLayer } from './edge-layer.tsx';
+import { flowNodesOf } from './flow-nodes.ts';
+import { Heading, Lane } from './lane.tsx';
+import { Scrollbar } from './scrollbar.tsx';
+import { useCamera, ZOOM_MAX, ZOOM_MIN } from './use-camera.ts';
+
+const nodeTypes = { card: ObjectCard, lane: Lane, heading: Heading } as unknown as NodeTypes;
+const proOptions = { hideAttribution: true };
+const ZOOM_KEYS = ['Control', 'Meta'];
+
+interface GraphCanvasProps {
+  readonly scene: Scene;
+  readonly emphasis: Emphasis;
+  /** The keys to bring into view when they change, most important first. */
+  readonly wanted: readonly string[];
+  readonly room: Pick<Rect, 'width' | 'height'>;
+  readonly baseZoom: number;
+  readonly onFold: (lane: string, folding: Folding) => void;
+}
+
+export function GraphCanvas({ scene, emphasis, wanted, room, baseZoom, onFold }: GraphCanvasProps) {
+  const t = useText();
+  const session = useSession();
+  const colours = useAppColours();
+  const root = useRef<HTMLDivElement>(null);
+  const { layout } = scene;
+  const zoom = useStore(({ transform }) => transform[2]);
+  const [width, height] = [room.width / zoom, room.height / zoom];
+  const camera = useCamera(layout, room, baseZoom);
+  const [focused, setFocused] = useState<string | null>(null);
+
+  const marks = useMemo(() => marksOf(scene, emphasis), [scene, emphasis]);
+  const previous = useRef<Node[]>([]);
+  const nodes = useMemo(
+    () => (previous.current = flowNodesOf(scene, { marks, colours, focused, width }, previous.current)),
+    [scene, marks, colours, focused, width],
+  );
+  const extent = useMemo(
+    (): CoordinateExtent => [
+      [0, 0],
+      [Math.max(layout.width, width), Math.max(layout.height, height)],
+    ],
+    [layout.width, layout.height, width, height],
+  );
+
+  const wantedCards = wanted.flatMap((key) => scene.cardOf.get(key) ?? []);
+  const showWanted = useEffectEvent(() => camera.show(wantedCards));
+  const wantedStamp = `${wantedCards.join()} ${room.width} ${room.height}`;
+  useEffect(() => showWanted(), [wantedStamp]);
+  // Removing the focused card would drop the focus out of the graph.
+  const isFocusLost = focused !== null && !layout.cards.has(focused);
+  useEffect(() => {
+    if (isFocusLost && document.activeElement === document.body) root.current?.focus();
+  }, [isFocusLost]);
+
+  const toggleLane = (id: string | undefined) => {
+    const lane = scene.lanes.find((one) => one.id === id);
+    if (lane?.action !== undefined) onFold(lane.id, lane.action === 'expand' ? 'expanded' : 'collapsed');
+  };
+  const cardAt = (target: EventTarget) => {
+    const id = (target as Element).closest<HTMLElement>('[data-card]')?.dataset['card'];
+    return scene.cards.find((card) => card.id === id);
+  };
+  const onClick = ({ target }: MouseEvent) => {
+    toggleLane((target as Element).closest<HTMLElement>('[data-lane]')?.dataset['lane']);
+    const card = cardAt(target);
+    if (card === undefined) return;
+    const [{ key, kind, object }, second] = card.members;
+    if (second !== undefined) return onFold(card.lane.id, 'expanded');
+    // A missing object has nothing to inspect, but the object that refers to it explains it.
+    const referrer = scene.edges.find(({ to }) => to === card.id)?.from;
+    const id = object === undefined ? scene.cards.find((one) => one.id === referrer)?.members[0].key : key;
+    if (id !== undefined)
+      session.select({ kind: kind === 'Pod' || id.startsWith('pods/') ? 'pod' : 'object', id });
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.altKey || event.ctrlKey || event.metaKey) return;
+    const card = cardAt(event.target);
+    const direction = DIRECTIONS.get(event.key);
+    if (event.key === 'Enter' && event.shiftKey) toggleLane(card?.lane.id);
+    else if (direction === undefined || event.shiftKey) return;
+    else {
+      const from = layout.cards.get(card?.id ?? '');
+      const start =
+        wantedCards[0] ?? nextCard(layout.cards, { x: -1, y: 0, width: 0, height: 0 }, { x: 1, y: 0 });
+      const next = (from === undefined ? start : nextCard(layout.cards, from, direction)) ?? card?.id ?? null;
+      setFocused(next);
+      camera.show(next === null ? [] : [next]);
+    }
+    event.preventDefault();
+  };
+
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- handles the events of the cards' buttons
+    <div
+      ref={root}
+      className={css.root}
+      role="application"
+      aria-label={t('objects.label')}
+      aria-describedby="objects-help"
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- one tab stop, with arrow keys inside
+      tabIndex={0}
+      data-own-arrows
+      onClick={onClick}
+      onKeyDown={onKeyDown}
+      onBlur={({ currentTarget, relatedTarget }) =>
+        relatedTarget !== null && !currentTarget.contains(relatedTarget) && setFocused(null)
+      }
+      onPointerDownCapture={() => setFocused(null)}
+    >
+      <p id="objects-help" className="unseen">
+        {t('objects.help')}
+      </p>
+      <ReactFlow
+        id="objects"
+        nodes={nodes}
+        nodeTypes={nodeTypes}
+        proOptions={proOptions}
+        minZoom={ZOOM_MIN}
+        maxZoom={ZOOM_MAX}
+        translateExtent={extent}
+        nodesDraggable={false}
+        nodesConnectable={false}
+        nodesFocusable={false}
+        elementsSelectable={false}
+        disableKeyboardA11y
+        onlyRenderVisibleElements
+        panOnScroll
+        panOnScrollSpeed={1}
+        zoomOnDoubleClick={false}
+        zoomActivationKeyCode={ZOOM_KEYS}
+        panActivationKeyCode={null}
+        deleteKeyCode={null}
+        selectionKeyCode={null}
+        multiSelectionKeyCode={null}
+        onPaneClick={() => !session.state.pinned && session.select(null)}
+      >
+        <EdgeLayer scene={scene} lit={marks.litEdges} />
+      </ReactFlow>
+      <Scrollbar axis="x" layout={layout} scrollTo={camera.scrollTo} />
+      <Scrollbar axis="y" layout={layout} scrollTo={camera.scrollTo} />
+    </div>
+  );
+}

@@ -1,0 +1,57 @@
+import { useReactFlow, useStoreApi } from '@xyflow/react';
+import { useCallback, useEffect, useEffectEvent } from 'react';
+import { useSession } from '../../session/hooks.ts';
+import type { Layout, Point, Rect } from '../layout/types.ts';
+import { boundsOf, reveal } from './camera.ts';
+
+export const ZOOM_MIN = 0.4;
+export const ZOOM_MAX = 2;
+const ZOOM_STEP = 1.25;
+
+export interface Camera {
+  /** Scrolls as little as possible to show the first card, and the others too if they fit. */
+  readonly show: (ids: readonly string[]) => void;
+  readonly scrollTo: (corner: Partial<Point>) => void;
+}
+
+/** The graph scrolls like a page. It never zooms out by itself, so that its text stays legible. */
+export function useCamera(layout: Layout, room: Pick<Rect, 'width' | 'height'>, baseZoom: number): Camera {
+  const session = useSession();
+  const flow = useReactFlow();
+  const store = useStoreApi();
+  const viewNow = useCallback(() => {
+    const [x, y, zoom] = store.getState().transform;
+    return { x: -x / zoom, y: -y / zoom, width: room.width / zoom, height: room.height / zoom, zoom };
+  }, [store, room.width, room.height]);
+  const move = useCallback(
+    (corner: Partial<Point>, newZoom?: number) => {
+      const view = viewNow();
+      const zoom = newZoom ?? view.zoom;
+      const offset = (wanted: number, size: number, roomSize: number) =>
+        -Math.round(Math.max(0, Math.min(wanted * zoom, size * zoom - roomSize)));
+      const x = offset(corner.x ?? view.x, layout.width, room.width);
+      void flow.setViewport({ x, y: offset(corner.y ?? view.y, layout.height, room.height), zoom });
+    },
+    [flow, viewNow, layout.width, layout.height, room.width, room.height],
+  );
+  // The graph may have shrunk under the view.
+  useEffect(() => move({}), [move]);
+  const zoomTo = useEffectEvent((zoom: number) => move({}, Math.min(ZOOM_MAX, Math.max(ZOOM_MIN, zoom))));
+  useEffect(() => {
+    zoomTo(baseZoom);
+    return session.onView((command) => {
+      const zoom = store.getState().transform[2];
+      if (command === 'fit') zoomTo(baseZoom);
+      else if (command === 'zoom-in') zoomTo(zoom * ZOOM_STEP);
+      else if (command === 'zoom-out') zoomTo(zoom / ZOOM_STEP);
+    });
+  }, [session, store, baseZoom]);
+  const show = (ids: readonly string[]) => {
+    const rects = ids.flatMap((id) => layout.cards.get(id) ?? []);
+    const [first] = rects;
+    if (first === undefined) return;
+    const view = viewNow();
+    move(reveal({ ...view, ...reveal(view, boundsOf(rects)) }, first));
+  };
+  return { show, scrollTo: move };
+}

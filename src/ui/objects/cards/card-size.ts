@@ -1,0 +1,100 @@
+/** The size that a card needs to show its content uncut. The numbers mirror card.module.css. */
+import type { CardContent, Line } from './content.ts';
+
+/** The width of a text in px, in a CSS font such as `600 13px`. */
+export type Measure = (text: string, font: Font) => number;
+export type Font = 'name' | 'slim-name' | 'body' | 'strong' | 'note' | 'status' | 'mono';
+
+const PADDING = 10;
+const TILE = 36;
+const HEADER_HEIGHT = 48;
+const SLIM_HEIGHT = 44;
+const LINE_HEIGHT = 20;
+const NAME_LINE_HEIGHT = 16;
+const PATH_HEIGHT = 26;
+const GLYPH = 18;
+const GAP = 8;
+/** A longer name wraps. */
+const NAME_WIDTH_MAX = 232;
+/** Wide enough for the statuses that every Pod goes through, so that its column does not move meanwhile. */
+const POD_WIDTH = 212;
+const WIDTH_MIN = 124;
+/** More replicas than this are drawn as one bar. */
+export const CELLS_MAX = 8;
+const FAULT_GAP = 10;
+const FAULT_LINE_HEIGHT = 16;
+
+export interface CardSize {
+  readonly width: number;
+  readonly height: number;
+  /** The name, broken into lines. */
+  readonly nameLines: readonly string[];
+  /** The distance from the top to the middle of each path row. */
+  readonly pathOffsets: readonly number[];
+}
+
+/** Breaks after a separator where it can, and inside a word where it must. */
+function wrap(text: string, width: number, measure: (text: string) => number): readonly string[] {
+  if (measure(text) <= width) return [text];
+  const words = text
+    .split(/(?<=[-.:, ])/)
+    .flatMap((word) => (measure(word) > width ? word.split('') : [word]));
+  const lines = [''];
+  for (const word of words) {
+    const longer = `${lines.at(-1)}${word}`;
+    if (measure(longer) <= width) lines[lines.length - 1] = longer;
+    else lines.push(word);
+  }
+  return lines;
+}
+
+function lineWidth({ cells, status, strong, text, end }: Line, isSlim: boolean, measure: Measure): number {
+  const count = Math.min(cells?.desired ?? 0, CELLS_MAX);
+  // Cells get narrower to make room for the text at the end.
+  const cellsWidth = count === 0 ? 0 : (end === undefined ? count * 12 : Math.min(count * 12, 40)) + 4;
+  return (
+    cellsWidth +
+    (status === undefined ? 0 : GLYPH + measure(status.word, isSlim ? 'note' : 'status')) +
+    (strong === undefined ? 0 : measure(strong, 'strong') + 4) +
+    (text === undefined ? 0 : measure(text, isSlim ? 'note' : 'body')) +
+    (end === undefined ? 0 : GAP + measure(end, 'note'))
+  );
+}
+
+export function cardSize(content: CardContent, measure: Measure): CardSize {
+  const { kind, name, note, aside, lines = [], paths = [], isSlim = false } = content;
+  const font = isSlim ? 'slim-name' : 'name';
+  const nameLines = wrap(name, NAME_WIDTH_MAX, (text) => measure(text, font));
+  const extra = (text: string | undefined) => (text ? GAP + measure(text, 'note') : 0);
+  const widths = [
+    TILE + Math.max(...nameLines.map((line) => measure(line, font))) + extra(aside),
+    isSlim ? 0 : TILE + measure(kind, 'note') + extra(note),
+    ...lines.map((line) => (isSlim ? TILE : 0) + lineWidth(line, isSlim, measure)),
+    ...paths.flatMap(({ host = '', path, status }) => [
+      measure(host, 'mono'),
+      12 + measure(path, 'mono') + GAP + GLYPH + measure(status.word, 'note'),
+    ]),
+  ];
+  const needed = Math.ceil((Math.max(...widths) + 2 * PADDING) / 4) * 4;
+  let height =
+    (nameLines.length - 1) * NAME_LINE_HEIGHT +
+    (isSlim ? SLIM_HEIGHT : HEADER_HEIGHT + lines.length * LINE_HEIGHT);
+  const pathOffsets = paths.map(({ host }) => {
+    height += (host === undefined ? 0 : LINE_HEIGHT) + PATH_HEIGHT;
+    return height - 19;
+  });
+  return { width: Math.max(needed, kind === 'Pod' ? POD_WIDTH : WIDTH_MIN), height, nameLines, pathOffsets };
+}
+
+/** The height of the note under a card, with the gap above it. Code, between backticks, is in a wider font. */
+export function faultHeight(faults: readonly string[], width: number, measure: Measure): number {
+  if (faults.length === 0) return 0;
+  const room = width - 2 * PADDING;
+  const lines = faults.map((fault) => {
+    const total = fault
+      .split('`')
+      .reduce((sum, part, i) => sum + measure(part, i % 2 === 0 ? 'note' : 'mono'), 0);
+    return Math.ceil(total / room);
+  });
+  return FAULT_GAP + 10 + lines.reduce((a, b) => a + b, 0) * FAULT_LINE_HEIGHT;
+}

@@ -1,0 +1,100 @@
+/** Endpoints and paths, for the kinds that route traffic. */
+import type { KubeObject } from '../../../kube/json/value.ts';
+import { fieldsAt, stringIn } from '../../../kube/relations/fields.ts';
+import { referencesOf } from '../../../kube/relations/references.ts';
+import { objectStatus } from '../../widgets/objects/object-status.ts';
+import type { Line, PathRow, Status } from './content.ts';
+import type { Describe, DescribeContext } from './describe-workloads.ts';
+
+interface ServiceSpec {
+  readonly type?: string;
+  readonly clusterIP?: string;
+  readonly externalName?: string;
+}
+
+interface Slice extends KubeObject {
+  readonly endpoints?: readonly { readonly conditions?: { readonly ready?: boolean } }[] | null;
+}
+
+const specOf = (service: KubeObject): ServiceSpec => service['spec'] ?? {};
+
+function endpointsOf({ metadata }: KubeObject, { index }: DescribeContext) {
+  const all = index
+    .list<Slice>('endpointslices.discovery.k8s.io', metadata.namespace)
+    .filter(({ object }) => object.metadata.labels?.['kubernetes.io/service-name'] === metadata.name)
+    .flatMap(({ object }) => object.endpoints ?? []);
+  return { total: all.length, ready: all.filter(({ conditions }) => conditions?.ready !== false).length };
+}
+
+export const describeService: Describe = (object, _, context) => {
+  const { t } = context;
+  const { type, clusterIP, externalName } = specOf(object);
+  const note = clusterIP === 'None' ? 'headless' : type === 'ClusterIP' ? undefined : type;
+  if (type === 'ExternalName') return { note, lines: [{ text: externalName }] };
+  const { ready, total } = endpointsOf(object, context);
+  const endpoints: Line =
+    ready > 0
+      ? { strong: String(ready), text: t('objects.card.endpoints', { n: ready }) }
+      : {
+          status: {
+            glyph: 'failed',
+            word: t(total > 0 ? 'objects.card.no-ready-endpoints' : 'objects.card.no-endpoints'),
+          },
+        };
+  const own = objectStatus(object);
+  const status = own?.word === 'Pending' ? { ...own, word: t('objects.card.no-external-ip') } : own;
+  return { note, lines: status === undefined ? [endpoints] : [endpoints, { status }] };
+};
+
+function backendStatus(from: string, field: string, key: string, context: DescribeContext): Status {
+  const { t, index, relationsFrom } = context;
+  const service = index.get(key);
+  if (service === undefined) return { glyph: 'failed', word: t('objects.card.not-found') };
+  const backend = field.slice(0, field.lastIndexOf('.'));
+  const edges = [
+    ...relationsFrom(from).filter((edge) => edge.field.startsWith(backend)),
+    ...relationsFrom(key),
+  ];
+  if (edges.some(({ broken }) => broken?.reason === 'no-port'))
+    return { glyph: 'failed', word: t('objects.path.wrong-port') };
+  const isServed = specOf(service).type === 'ExternalName' || endpointsOf(service, context).ready > 0;
+  return isServed
+    ? { glyph: 'ready', word: t('objects.path.ready') }
+    : { glyph: 'failed', word: t('objects.path.down') };
+}
+
+/** An Ingress or an HTTPRoute. A path's status is that of its backend. */
+export const describeRoutes: Describe = (object, key, context) => {
+  const { t } = context;
+  const root = { path: '', value: object };
+  const rules = fieldsAt(root, 'spec.rules[]');
+  const { hostnames } = (object['spec'] ?? {}) as { hostnames?: unknown };
+  const hostOf = (field: string) =>
+    Array.isArray(hostnames)
+      ? hostnames.join(', ')
+      : stringIn(
+          rules.find(({ path }) => field.startsWith(path)),
+          'host',
+        );
+  const backends = referencesOf({ key, object }).filter(({ kind }) => kind === 'Service');
+  const paths = backends.map(({ field, label = '/', namespace, name }, i): PathRow => {
+    const [host, previous] = [hostOf(field), hostOf(backends[i - 1]?.field ?? '')];
+    return {
+      host: i === 0 ? host : host === previous ? undefined : (host ?? '*'),
+      path: label,
+      field: field.slice(0, field.lastIndexOf('.')),
+      status: backendStatus(key, field, `services/${namespace}/${name}`, context),
+    };
+  });
+  const own = objectStatus(object);
+  const hasNoAddress =
+    object.kind === 'Ingress' && fieldsAt(root, 'status.loadBalancer.ingress[]').length === 0;
+  const status = hasNoAddress ? ({ glyph: 'pending', word: t('objects.card.no-address') } as const) : own;
+  return { paths, lines: status === undefined || status.glyph === 'ready' ? [] : [{ status }] };
+};
+
+export const describeNetworkPolicy: Describe = (object, key, { t, relationsFrom }) => {
+  const { policyTypes = [] } = (object['spec'] ?? {}) as { policyTypes?: readonly string[] };
+  const n = relationsFrom(key).filter(({ to }) => to.startsWith('pods/')).length;
+  return { lines: [{ text: t('objects.card.pods', { n }), end: policyTypes.join(', ') }] };
+};

@@ -1,0 +1,139 @@
+/** Turns objects into cards. Many replicas become one stack, and a collapsed app becomes one row. */
+import { groupBy } from '../../../base/collections/group-by.ts';
+import type { Relation } from '../../../kube/relations/relation.ts';
+import { objectStatus } from '../../widgets/objects/object-status.ts';
+import { COLUMN } from '../layout/types.ts';
+import type { GraphNode } from './object-graph.ts';
+import type { LaneInfo, Place, PlacedGraph } from './places.ts';
+
+/** `stacked` folds even two alike Pods; `collapsed` also folds configuration, storage and access. */
+export type Folding = 'expanded' | 'normal' | 'stacked' | 'collapsed';
+
+export interface Card extends Place {
+  readonly id: string;
+  /** One object, or several in a stack. */
+  readonly members: readonly [GraphNode, ...GraphNode[]];
+  readonly owner?: string;
+}
+
+export interface CardEdge extends Relation {
+  readonly id: string;
+  /** How many Pods use the claim that this edge leads to, if it stands for several. */
+  readonly sharedBy?: number;
+}
+
+export interface FoldedGraph {
+  readonly cards: readonly Card[];
+  readonly edges: readonly CardEdge[];
+  /** The id of the first card that shows an object. */
+  readonly cardOf: ReadonlyMap<string, string>;
+}
+
+/** Up to this many Pods of one owner are drawn one by one. */
+export const PODS_UNFOLDED_MAX = 4;
+/** Likewise for objects of one kind that have no edges. */
+const LOOSE_UNFOLDED_MAX = 8;
+
+const isSupport = ({ section, column, beside }: Place): boolean =>
+  section !== 'main' || column === COLUMN.config || beside !== undefined;
+
+/** Names the stack that each node would join. A stack of one is drawn as an ordinary card. */
+function stacksOf(graph: PlacedGraph, foldingOf: (lane: LaneInfo) => Folding, pinned: ReadonlySet<string>) {
+  const { nodes, places } = graph;
+  const placeOf = (id: string) => places.get(id) as Place;
+  const stackOf = new Map<string, string>();
+  const peers = groupBy(nodes, ([id, { kind, owner }]) =>
+    kind === 'Pod' ? (owner ?? id) : placeOf(id).section === 'loose' ? `${placeOf(id).lane.id} ${kind}` : id,
+  );
+  for (const [name, members] of peers)
+    for (const [id, { key, kind, object }] of members) {
+      const place = placeOf(id);
+      const folding = foldingOf(place.lane);
+      if (folding === 'expanded' || pinned.has(key) || object === undefined) continue;
+      const limit = folding === 'normal' ? (kind === 'Pod' ? PODS_UNFOLDED_MAX : LOOSE_UNFOLDED_MAX) : 1;
+      if (
+        folding === 'collapsed' &&
+        place.lane.app !== undefined &&
+        isSupport(place) &&
+        place.column !== COLUMN.entry
+      )
+        stackOf.set(id, `more ${place.lane.id}`);
+      else if (members.length > limit) stackOf.set(id, `stack ${name} ${objectStatus(object)?.word ?? ''}`);
+    }
+  // Claims and volumes fold with their Pods. A pinned one keeps its whole row.
+  const leaderOf = (id: string): string => {
+    const { beside } = placeOf(id);
+    return beside === undefined || !nodes.has(beside) ? id : leaderOf(beside);
+  };
+  const followers = [...nodes].filter(([id]) => leaderOf(id) !== id);
+  for (const [id, { key, object }] of followers)
+    if (pinned.has(key) || object === undefined) stackOf.delete(leaderOf(id));
+  for (const [id, { kind }] of followers) {
+    const stack = stackOf.get(leaderOf(id));
+    if (stack !== undefined && !stackOf.has(id)) stackOf.set(id, `${stack} ${kind}`);
+  }
+  return stackOf;
+}
+
+/** Several Pods that share a claim get one edge, from the Pod next to it. */
+function withSharedClaims(edges: readonly CardEdge[], cards: ReadonlyMap<string, Card>): readonly CardEdge[] {
+  const isMount = ({ from, to, broken }: CardEdge) =>
+    cards.get(from)?.members[0].kind === 'Pod' &&
+    cards.get(to)?.section === 'storage' &&
+    cards.get(from)?.lane === cards.get(to)?.lane &&
+    broken?.reason !== 'no-key';
+  const order = [...cards.keys()];
+  const shared = [...groupBy(edges.filter(isMount), ({ to }) => to).values()].map((mounts) => {
+    const last = mounts.reduce((a, b) => (order.indexOf(b.from) > order.indexOf(a.from) ? b : a));
+    const sharedBy = mounts.reduce((sum, { from }) => sum + (cards.get(from)?.members.length ?? 0), 0);
+    return sharedBy > 1 ? { ...last, sharedBy } : last;
+  });
+  return [...edges.filter((edge) => !isMount(edge)), ...shared];
+}
+
+export function fold(
+  graph: PlacedGraph,
+  foldingOf: (lane: LaneInfo) => Folding,
+  pinned: ReadonlySet<string>,
+): FoldedGraph {
+  const stackOf = stacksOf(graph, foldingOf, pinned);
+  const groups = groupBy(graph.nodes, ([id]) => stackOf.get(id) ?? id);
+  const idOf = new Map<string, string>();
+  for (const [stack, members] of groups)
+    for (const [id] of members) idOf.set(id, members.length > 1 ? stack : id);
+
+  const cards = new Map<string, Card>();
+  const cardOf = new Map<string, string>();
+  for (const [stack, entries] of groups) {
+    const [firstId, first] = entries[0] as [string, GraphNode];
+    const id = idOf.get(firstId) as string;
+    const place = graph.places.get(firstId) as Place;
+    const members = entries.map(([, node]) => node) as [GraphNode, ...GraphNode[]];
+    for (const { key } of members) if (!cardOf.has(key)) cardOf.set(key, id);
+    cards.set(
+      id,
+      stack.startsWith('more ')
+        ? { id, members, lane: place.lane, section: 'main', column: COLUMN.config }
+        : { ...place, id, members, owner: idOf.get(first.owner ?? ''), beside: idOf.get(place.beside ?? '') },
+    );
+  }
+
+  const edges = new Map<string, CardEdge>();
+  for (const edge of graph.edges) {
+    const [from = '', to = ''] = [idOf.get(edge.from), idOf.get(edge.to)];
+    // The Pods of a collapsed app reach their claims through the workload.
+    const source = stackOf.get(edge.to)?.startsWith('more ') === true ? topOwnerOf(from, cards) : from;
+    const row = cards.get(from)?.column === COLUMN.entry ? edge.field : '';
+    const id = `${source} ${edge.type} ${to} ${row}`;
+    if (source !== to && (!edges.has(id) || edge.broken !== undefined))
+      edges.set(id, { ...edge, id, from: source, to });
+  }
+  return { cards: [...cards.values()], edges: withSharedClaims([...edges.values()], cards), cardOf };
+}
+
+function topOwnerOf(id: string, cards: ReadonlyMap<string, Card>): string {
+  const [card, owner] = [cards.get(id), cards.get(cards.get(id)?.owner ?? '')];
+  const isAbove =
+    card !== undefined && owner !== undefined && owner.column > card.column && owner.column < COLUMN.config;
+  return isAbove ? topOwnerOf(owner.id, cards) : id;
+}

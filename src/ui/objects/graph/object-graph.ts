@@ -1,0 +1,146 @@
+/** Chooses the objects and edges that are worth drawing. */
+import { groupBy } from '../../../base/collections/group-by.ts';
+import type { KubeObject } from '../../../kube/json/value.ts';
+import { isSystemObject, isWorkload } from '../../../kube/relations/app.ts';
+import type { ObjectIndex } from '../../../kube/relations/object-index.ts';
+import type { BrokenReason, Relation } from '../../../kube/relations/relation.ts';
+
+export interface GraphNode {
+  readonly key: string;
+  readonly kind: string;
+  readonly name: string;
+  /** Empty for a cluster-scoped object. */
+  readonly namespace: string;
+  /** Undefined for an object that is referred to but does not exist. */
+  readonly object?: KubeObject;
+  readonly missing?: Extract<BrokenReason, { reason: 'not-found' }>;
+  readonly owner?: string;
+}
+
+export interface ObjectGraph {
+  /** In the order of creation, so that a new object never moves ahead of an older one. */
+  readonly nodes: ReadonlyMap<string, GraphNode>;
+  readonly edges: readonly Relation[];
+}
+
+export interface GraphOptions {
+  readonly showSystem: boolean;
+  /** Keys that are drawn even if they would be hidden. */
+  readonly pinned: ReadonlySet<string>;
+  readonly createdAtUs: (key: string) => number;
+}
+
+/** Bookkeeping that has no card: Services count their endpoints, and the Cluster view draws the nodes. */
+const UNDRAWN_KINDS = new Set([
+  'ControllerRevision',
+  'CSINode',
+  'Endpoints',
+  'EndpointSlice',
+  'Event',
+  'IPAddress',
+  'Lease',
+  'Namespace',
+  'Node',
+]);
+/** Every Ingress or Gateway names its class, which would add a card that explains nothing. */
+const CLASS_KINDS = new Set(['IngressClass', 'GatewayClass']);
+const CLAIM = 'PersistentVolumeClaim';
+
+function ownersOf(index: ObjectIndex, relations: readonly Relation[]): ReadonlyMap<string, string> {
+  const owners = new Map<string, string>();
+  for (const { type, from, to } of relations)
+    if (type === 'owns' && !owners.has(to) && !UNDRAWN_KINDS.has(index.get(from)?.kind ?? ''))
+      owners.set(to, from);
+  return owners;
+}
+
+/** A ReplicaSet that its Deployment keeps only for rollbacks. */
+function isRetired(object: KubeObject, owner: KubeObject | undefined): boolean {
+  const revisionOf = (one: KubeObject) => one.metadata.annotations?.['deployment.kubernetes.io/revision'];
+  const { spec } = object as { spec?: { replicas?: number } };
+  if (object.kind !== 'ReplicaSet' || owner === undefined || spec?.replicas !== 0) return false;
+  return Number(revisionOf(object)) < Number(revisionOf(owner));
+}
+
+/**
+ * A Deployment, its ReplicaSets and its Pods all name the same ConfigMap: one edge from the topmost of them says
+ * it. Claims are the other way round, because each Pod may have its own.
+ */
+function withoutRepeats(
+  index: ObjectIndex,
+  relations: readonly Relation[],
+  owners: ReadonlyMap<string, string>,
+): readonly Relation[] {
+  const references = relations.filter(({ type }) => type === 'references');
+  const made = new Set(references.map(({ from, to }) => `${from} ${to}`));
+  const claimedByPods = new Set(references.flatMap(({ from, to }) => (from.startsWith('pods/') ? [to] : [])));
+  const workloadOwnerOf = (key: string): string | undefined => {
+    const owner = owners.get(key);
+    const object = index.get(owner ?? '');
+    return object !== undefined && isWorkload(object) ? owner : undefined;
+  };
+  const isRepeat = ({ from, to, field, broken }: Relation): boolean => {
+    if (field === 'spec.serviceName') return broken === undefined;
+    if (to.startsWith('persistentvolumeclaims/') && claimedByPods.has(to)) return !from.startsWith('pods/');
+    // A bound claim reaches its class through its volume.
+    const volume = (index.get(from) as { spec?: { volumeName?: string } } | undefined)?.spec?.volumeName;
+    if (index.get(from)?.kind === CLAIM && made.has(`persistentvolumes/${volume} ${to}`)) return true;
+    const owner = workloadOwnerOf(from);
+    return owner !== undefined && made.has(`${owner} ${to}`);
+  };
+  return relations.filter((edge) => edge.from !== edge.to && (edge.type !== 'references' || !isRepeat(edge)));
+}
+
+function missingNode(key: string, missing: NonNullable<GraphNode['missing']>): GraphNode {
+  const parts = key.split('/');
+  return {
+    key,
+    kind: missing.kind,
+    name: missing.name,
+    namespace: parts.length > 2 ? (parts[1] ?? '') : '',
+    missing,
+  };
+}
+
+export function objectGraphOf(
+  index: ObjectIndex,
+  relations: readonly Relation[],
+  options: GraphOptions,
+): ObjectGraph {
+  const { showSystem, pinned, createdAtUs } = options;
+  const owners = ownersOf(index, relations);
+  const hasDependents = new Set(owners.values());
+  const edges = withoutRepeats(index, relations, owners);
+  const shown = new Set<string>();
+  for (const { key, object } of index.all) {
+    const isHidden =
+      (!showSystem && isSystemObject(object)) ||
+      (!hasDependents.has(key) && isRetired(object, index.get(owners.get(key) ?? '')));
+    if (!UNDRAWN_KINDS.has(object.kind) && (!isHidden || pinned.has(key))) shown.add(key);
+  }
+  // The loop also visits what it adds, so a claim brings its volume and the volume its class.
+  const outgoing = groupBy(edges, ({ from }) => from);
+  for (const key of shown) {
+    const owner = owners.get(key);
+    if (owner !== undefined) shown.add(owner);
+    for (const { type, to } of outgoing.get(key) ?? []) {
+      const kind = index.get(to)?.kind;
+      if (type === 'references' && kind !== undefined && !CLASS_KINDS.has(kind) && !UNDRAWN_KINDS.has(kind))
+        shown.add(to);
+    }
+  }
+
+  const nodes = new Map<string, GraphNode>();
+  const byAge = [...shown].map((key) => ({ key, atUs: createdAtUs(key) }));
+  for (const { key } of byAge.sort((a, b) => a.atUs - b.atUs || (a.key < b.key ? -1 : 1))) {
+    const object = index.get(key) as KubeObject;
+    const { name = '', namespace = '' } = object.metadata;
+    nodes.set(key, { key, kind: object.kind, name, namespace, object, owner: owners.get(key) });
+  }
+  const drawn = edges.filter(
+    ({ from, to, broken }) => shown.has(from) && (shown.has(to) || broken !== undefined),
+  );
+  for (const { to, broken } of drawn)
+    if (broken?.reason === 'not-found' && !nodes.has(to)) nodes.set(to, missingNode(to, broken));
+  return { nodes, edges: drawn.filter(({ to }) => to === '' || nodes.has(to)) };
+}

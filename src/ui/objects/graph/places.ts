@@ -1,0 +1,177 @@
+/** Assigns each object to a lane, a band of that lane and a column. */
+import { groupBy } from '../../../base/collections/group-by.ts';
+import { type App, appOf, isWorkload } from '../../../kube/relations/app.ts';
+import type { Relation } from '../../../kube/relations/relation.ts';
+import { COLUMN, type Section } from '../layout/types.ts';
+import type { GraphNode, ObjectGraph } from './object-graph.ts';
+
+export interface LaneInfo {
+  readonly id: string;
+  /** Empty for cluster-scoped objects that no app uses. */
+  readonly namespace: string;
+  /** Undefined for the lane of the objects that belong to no app. */
+  readonly app?: App;
+}
+
+export interface Place {
+  readonly lane: LaneInfo;
+  readonly section: Section;
+  readonly column: number;
+  readonly beside?: string;
+}
+
+export interface PlacedGraph extends ObjectGraph {
+  readonly places: ReadonlyMap<string, Place>;
+  /** Apps in the order of creation, then the lanes without an app. */
+  readonly lanes: readonly LaneInfo[];
+}
+
+const { entry, service, pod, replicaSet, workload, config } = COLUMN;
+const HOMES = new Map<string, readonly [Section, number]>(
+  Object.entries({
+    Ingress: ['main', entry],
+    IngressClass: ['main', entry],
+    HTTPRoute: ['main', entry],
+    Gateway: ['main', entry],
+    GatewayClass: ['main', entry],
+    ServiceMonitor: ['main', entry],
+    Service: ['main', service],
+    NetworkPolicy: ['main', service],
+    PodDisruptionBudget: ['main', service],
+    Pod: ['main', pod],
+    ReplicaSet: ['main', replicaSet],
+    PersistentVolumeClaim: ['storage', pod],
+    PersistentVolume: ['storage', replicaSet],
+    StorageClass: ['storage', workload],
+    Role: ['access', pod],
+    ClusterRole: ['access', pod],
+    RoleBinding: ['access', replicaSet],
+    ClusterRoleBinding: ['access', replicaSet],
+    ServiceAccount: ['access', workload],
+  } as const),
+);
+/** Each lane that uses one of these gets its own copy, instead of an edge across the whole canvas. */
+const SHARED_KINDS = new Set(['StorageClass', 'ClusterRole']);
+
+const isApp = ({ object }: GraphNode): boolean => object !== undefined && isWorkload(object);
+
+/** Lanes spread from the workloads along the edges, nearest first. */
+function assignLanes({ nodes, edges }: ObjectGraph): ReadonlyMap<string, LaneInfo> {
+  const lanes = new Map<string, LaneInfo>();
+  const laneOf = new Map<string, LaneInfo>();
+  const join = (key: string, lane: LaneInfo) => {
+    if (!lanes.has(lane.id)) lanes.set(lane.id, lane);
+    laneOf.set(key, lanes.get(lane.id) as LaneInfo);
+  };
+  const pairs = edges.flatMap(({ from, to, broken }) => {
+    const other = broken?.reason === 'no-match' ? (broken.closestKey ?? '') : to;
+    return [[from, other] as const, [other, from] as const];
+  });
+  const neighbours = groupBy(pairs, ([key]) => key);
+  const spread = (start: readonly string[]) => {
+    const queue = [...start];
+    for (const key of queue) {
+      const [lane, kind] = [laneOf.get(key) as LaneInfo, nodes.get(key)?.kind ?? ''];
+      if (SHARED_KINDS.has(kind) || (lane.app !== undefined && HOMES.get(kind)?.[1] === entry)) continue;
+      for (const [, other] of neighbours.get(key) ?? []) {
+        const namespace = nodes.get(other)?.namespace;
+        if (laneOf.has(other) || (namespace !== '' && namespace !== lane.namespace)) continue;
+        laneOf.set(other, lane);
+        queue.push(other);
+      }
+    }
+  };
+  for (const { key, object } of nodes.values()) {
+    if (object === undefined || !isWorkload(object)) continue;
+    const app = appOf(object);
+    join(key, { id: app.id, namespace: app.namespace, app });
+  }
+  const order = [...lanes.values()];
+  const byLane = groupBy(laneOf.keys(), (key) => laneOf.get(key));
+  spread(order.flatMap((lane) => byLane.get(lane) ?? []));
+  const rest = [...nodes.values()].filter(({ key }) => !laneOf.has(key));
+  for (const { key, namespace } of rest.toSorted((a, b) => Number(!a.namespace) - Number(!b.namespace))) {
+    if (laneOf.has(key)) continue;
+    join(key, { id: `${namespace}/`, namespace });
+    spread([key]);
+  }
+  return laneOf;
+}
+
+/** A policy for a whole namespace would have an edge to every Pod in it. Its card counts them instead. */
+function withoutBlanketPolicies({ nodes, edges }: ObjectGraph): readonly Relation[] {
+  const policies = edges.filter(({ from, to }) => to !== '' && nodes.get(from)?.kind === 'NetworkPolicy');
+  const blanket = new Set<string>();
+  for (const [key, own] of groupBy(policies, ({ from }) => from)) {
+    const apps = new Set(
+      own.flatMap(({ to }) => nodes.get(to)?.object ?? []).map((object) => appOf(object).id),
+    );
+    if (apps.size > 1) blanket.add(key);
+  }
+  return blanket.size === 0 ? edges : edges.filter(({ from }) => !blanket.has(from));
+}
+
+/** The id of an object's extra card in another lane is `KEY@LANE`. */
+function copySharedNodes(graph: ObjectGraph, laneOf: Map<string, LaneInfo>): ObjectGraph {
+  const nodes = new Map(graph.nodes);
+  const edges = graph.edges.map((edge) => {
+    const [target, lane] = [nodes.get(edge.to), laneOf.get(edge.from)];
+    if (target === undefined || lane === undefined || !SHARED_KINDS.has(target.kind)) return edge;
+    if (laneOf.get(edge.to) === lane) return edge;
+    const to = `${edge.to}@${lane.id}`;
+    nodes.set(to, target);
+    laneOf.set(to, lane);
+    return { ...edge, to };
+  });
+  return { nodes, edges };
+}
+
+export function placeObjects(input: ObjectGraph): PlacedGraph {
+  const trimmed = { nodes: input.nodes, edges: withoutBlanketPolicies(input) };
+  const laneOf = new Map(assignLanes(trimmed));
+  const { nodes, edges } = copySharedNodes(trimmed, laneOf);
+  const incoming = groupBy(edges, ({ to }) => to);
+  const sources = new Set(edges.map(({ from }) => from));
+  const usersOf = (id: string) =>
+    (incoming.get(id) ?? []).flatMap(({ type, from }) =>
+      type === 'references' ? (nodes.get(from) ?? []) : [],
+    );
+
+  /** A StatefulSet Pod's own claim, and that claim's volume, continue the Pod's row. */
+  const taken = new Set<string>();
+  const besides = new Map<string, string>();
+  for (const kind of ['PersistentVolumeClaim', 'PersistentVolume'])
+    for (const [id, node] of nodes) {
+      if (node.kind !== kind) continue;
+      const [user, ...others] = usersOf(id);
+      if (user === undefined || others.length > 0 || laneOf.get(user.key) !== laneOf.get(id)) continue;
+      const isInRow =
+        kind === 'PersistentVolume'
+          ? besides.has(user.key)
+          : nodes.get(user.owner ?? '')?.kind === 'StatefulSet';
+      if (!isInRow || taken.has(user.key)) continue;
+      taken.add(user.key);
+      besides.set(id, user.key);
+    }
+
+  const homeOf = (id: string, node: GraphNode): readonly [Section, number] => {
+    const users = usersOf(id);
+    if (besides.has(id)) return ['main', node.kind === 'PersistentVolume' ? workload : replicaSet];
+    if (node.kind === 'StorageClass' && users.some(({ key }) => besides.has(key))) return ['main', config];
+    if (node.kind === 'Job' && nodes.get(node.owner ?? '')?.kind === 'CronJob') return ['main', replicaSet];
+    const home = HOMES.get(node.kind) ?? [
+      'main',
+      isApp(node) || users[0]?.kind === 'HorizontalPodAutoscaler' ? workload : config,
+    ];
+    if (!isApp(node) && !sources.has(id) && !incoming.has(id)) return ['loose', config];
+    // A TLS Secret stays with its Ingress.
+    const isForEntries = users.length > 0 && users.every(({ kind }) => HOMES.get(kind)?.[1] === entry);
+    return node.kind === 'Secret' && isForEntries ? ['main', entry] : home;
+  };
+  const places = new Map<string, Place>();
+  for (const [id, node] of nodes) {
+    const [section, column] = homeOf(id, node);
+    places.set(id, { lane: laneOf.get(id) as LaneInfo, section, column, beside: besides.get(id) });
+  }
+  return { nodes, edges, places, lanes: [...new Set(laneOf.values())] };
+}

@@ -1,0 +1,117 @@
+import { groupBy } from '../../../base/collections/group-by.ts';
+import { routeLinks } from './routes.ts';
+import { placeColumn, placeSection, type RowContext } from './rows.ts';
+import {
+  type Box,
+  COLUMN,
+  COLUMN_COUNT,
+  type Group,
+  type Lane,
+  type Layout,
+  type Link,
+  type Rect,
+  type Row,
+  SECTIONS,
+} from './types.ts';
+
+export const MARGIN = 16;
+export const HEADING_HEIGHT = 28;
+const TITLE_HEIGHT = 22;
+const LANE_GAP = 8;
+const LANE_PADDING = 10;
+const LANE_INSET = 12;
+/** Room for the lane's collapse button, right of the last column. */
+const LANE_END = 32;
+const SECTION_GAP = 28;
+const LOOSE_COLUMNS = 4;
+
+/** Deals the loose cards of each lane out to the columns that are in use anyway, and to those on their right. */
+function dealLooseCards(groups: readonly Group[]): readonly Group[] {
+  const boxes = groups.flatMap(({ lanes }) => lanes.flatMap((lane) => lane.boxes));
+  const used = boxes.filter(({ section }) => section !== 'loose').map(({ column }) => column);
+  const columns = [...new Set(used)].sort((a, b) => a - b);
+  for (let next = (columns.at(-1) ?? 0) + 1; next < COLUMN_COUNT && columns.length < LOOSE_COLUMNS; next += 1)
+    columns.push(next);
+  const deal = (lane: Lane): Lane => {
+    let dealt = 0;
+    const move = (box: Box): Box => ({ ...box, column: columns[dealt++ % columns.length] ?? COLUMN.pod });
+    return { ...lane, boxes: lane.boxes.map((box) => (box.section === 'loose' ? move(box) : box)) };
+  };
+  return groups.map((group) => ({ ...group, lanes: group.lanes.map(deal) }));
+}
+
+function columnWidthsOf(groups: readonly Group[]): readonly number[] {
+  const widths = Array.from({ length: COLUMN_COUNT }, () => 0);
+  for (const { entries, lanes } of groups)
+    for (const { column, width } of [...entries, ...lanes.flatMap(({ boxes }) => boxes)])
+      widths[column] = Math.max(widths[column] ?? 0, width);
+  return widths;
+}
+
+const bottomOf = (rows: readonly Row[], least: number): number =>
+  Math.max(least, ...rows.map(({ y, fullHeight }) => y + fullHeight));
+
+/** Places the bands of a lane below each other, and returns the bottom of the lane. */
+function placeLane(lane: Lane, top: number, context: RowContext, rows: Map<string, Row>): number {
+  let y = top + LANE_PADDING + (lane.hasTitle ? TITLE_HEIGHT : 0);
+  let bottom = y;
+  for (const section of SECTIONS) {
+    const boxes = lane.boxes.filter((box) => box.section === section);
+    if (boxes.length === 0) continue;
+    const placed = placeSection(section, boxes, y, context);
+    for (const row of placed) rows.set(row.id, row);
+    bottom = bottomOf(placed, y);
+    y = bottom + SECTION_GAP;
+  }
+  return bottom + LANE_PADDING;
+}
+
+/** Lays cards out in fixed columns, one lane below the other. `isCompact` narrows the gaps between columns. */
+export function layOut(input: readonly Group[], links: readonly Link[], isCompact: boolean): Layout {
+  const groups = dealLooseCards(input);
+  const widths = columnWidthsOf(groups);
+  const ends = links.flatMap(({ from, to }) => [[from, to] as const, [to, from] as const]);
+  const neighbours = groupBy(ends, ([id]) => id);
+  const context: RowContext = {
+    fullHeightOf: (box) => box.height + (box.noteHeight?.(widths[box.column] ?? 0) ?? 0),
+    neighboursOf: (id) => neighbours.get(id)?.map(([, other]) => other) ?? [],
+  };
+
+  const rows = new Map<string, Row>();
+  const headings = new Map<string, number>();
+  const spans: { id: string; y: number; height: number }[] = [];
+  let y = 2;
+  for (const group of groups) {
+    if (group.hasHeading) headings.set(group.id, y);
+    const top = y + (group.hasHeading ? HEADING_HEIGHT : 0);
+    y = top;
+    for (const lane of group.lanes) {
+      const bottom = placeLane(lane, y, context, rows);
+      spans.push({ id: lane.id, y, height: bottom - y });
+      y = bottom + LANE_GAP;
+    }
+    const entries = placeColumn(group.entries, context, rows, top + LANE_PADDING);
+    for (const row of entries) rows.set(row.id, row);
+    y = bottomOf(entries, y - LANE_GAP) + LANE_GAP;
+  }
+
+  const hasEntries = groups.some(({ entries }) => entries.length > 0);
+  const spacing = { left: hasEntries ? MARGIN : MARGIN + LANE_INSET, stub: isCompact ? 16 : 26 };
+  const { columnXs, right, routes } = routeLinks(links, rows, widths, spacing);
+  const laneX = (columnXs[COLUMN.service] ?? 0) - LANE_INSET;
+  const laneWidth = Math.max(0, right + LANE_END - laneX);
+  const rectOf = (row: Row): Rect => ({
+    x: columnXs[row.column] ?? 0,
+    y: row.y,
+    width: widths[row.column] ?? 0,
+    height: row.height,
+  });
+  return {
+    width: right + LANE_END + MARGIN,
+    height: y,
+    cards: new Map([...rows].map(([id, row]) => [id, rectOf(row)])),
+    lanes: new Map(spans.map(({ id, ...span }) => [id, { x: laneX, width: laneWidth, ...span }])),
+    headings,
+    routes,
+  };
+}

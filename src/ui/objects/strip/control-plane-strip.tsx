@@ -1,0 +1,123 @@
+import { memo, type ReactNode } from 'react';
+import type { RosterEntry } from '../../../protocol/update.ts';
+import { useText } from '../../kit/i18n.ts';
+import { partDisplayName } from '../../kit/part-display-name.ts';
+import { PartIcon } from '../../kit/part-icon.tsx';
+import { StatusShape } from '../../kit/status-glyph.tsx';
+import { useAtPlayhead, useRosterEntry, useSession, useSessionState } from '../../session/hooks.ts';
+import type { Activity } from './activity.ts';
+import css from './control-plane-strip.module.css';
+import { controllerName, sentenceOf } from './sentence.ts';
+
+const MANAGER = 'kube-controller-manager';
+const COMPONENTS = ['kube-apiserver', 'etcd', 'kube-scheduler'];
+/** The controllers that have a chip while they wait, by the kind that they reconcile. */
+const CONTROLLER_OF_KIND = Object.entries({
+  Deployment: 'deployment',
+  ReplicaSet: 'replicaset',
+  StatefulSet: 'statefulset',
+  DaemonSet: 'daemonset',
+  CronJob: 'cronjob',
+  Job: 'job',
+  Service: 'endpointslice',
+  HorizontalPodAutoscaler: 'horizontalpodautoscaler',
+});
+const CHIPS_MAX = 5;
+
+interface ComponentProps {
+  readonly kind: string;
+  readonly actor: RosterEntry | undefined;
+  readonly isLit: boolean;
+}
+
+function Component({ kind, actor, isLit }: ComponentProps) {
+  const t = useText();
+  const session = useSession();
+  const replicas = useSessionState((state) => state.roster).filter((entry) => entry.kind === kind);
+  const isDown = useAtPlayhead(
+    (trace, us) =>
+      replicas.length > 0 && replicas.every(({ id }) => trace.viewStateAt(id, us)?.status === 'stopped'),
+  );
+  const id = actor?.kind === kind ? actor.id : replicas[0]?.id;
+  if (id === undefined) return null;
+  return (
+    <button
+      type="button"
+      className={css.component}
+      data-kind={kind}
+      aria-current={isLit}
+      title={partDisplayName(kind)}
+      onClick={() => session.select({ kind: 'part', id })}
+    >
+      {isDown ? (
+        <StatusShape status="stopped" label={t('shell.status.stopped')} />
+      ) : (
+        <PartIcon kind={kind} size={14} coloured={!isLit} />
+      )}
+      <span className={css.name}>{partDisplayName(kind)}</span>
+    </button>
+  );
+}
+
+function Chip({ isLit, children }: { readonly isLit: boolean; readonly children: ReactNode }) {
+  return (
+    <span className={css.chip} aria-current={isLit}>
+      {children}
+    </span>
+  );
+}
+
+interface StripProps {
+  readonly activity: Activity | null;
+  /** The kinds of the drawn objects, separated by spaces. */
+  readonly kinds: string;
+}
+
+/** Lights the component that is writing to the API, and says what it did. */
+export const ControlPlaneStrip = memo(function ControlPlaneStrip({ activity, kinds }: StripProps) {
+  const t = useText();
+  const actor = useRosterEntry(activity?.part ?? '');
+  const active = actor?.kind === MANAGER ? activity?.controller : undefined;
+  const waiting = CONTROLLER_OF_KIND.filter(([kind]) => kinds.split(' ').includes(kind)).map(
+    ([, name]) => name,
+  );
+  const chips = waiting.slice(0, CHIPS_MAX);
+  if (active !== undefined && !chips.includes(active)) chips.splice(CHIPS_MAX - 1, 1, active);
+  const isOutside = actor !== undefined && actor.kind !== MANAGER && !COMPONENTS.includes(actor.kind);
+  const [what, detail] =
+    activity === null
+      ? []
+      : sentenceOf(activity, actor ?? { kind: '', title: activity.part, machine: '' }, t);
+  return (
+    <section className={css.strip} aria-label={t('objects.strip.title')}>
+      <span className={css.title}>{t('objects.strip.title')}</span>
+      {COMPONENTS.map((kind) => (
+        <Component key={kind} kind={kind} actor={actor} isLit={actor?.kind === kind} />
+      ))}
+      <span className={css.manager}>
+        <Component kind={MANAGER} actor={actor} isLit={actor?.kind === MANAGER && active === undefined} />
+        {chips.map((name) => (
+          <Chip key={name} isLit={name === active}>
+            {controllerName(name)}
+          </Chip>
+        ))}
+      </span>
+      {isOutside && <Chip isLit>{actor.kind === 'kubelet' ? actor.kind : actor.title}</Chip>}
+      {activity !== null && (
+        <span className={css.verb} data-answered={activity.code !== undefined}>
+          {activity.code ?? activity.method}
+        </span>
+      )}
+      <p className={css.sentence}>
+        {what === undefined ? (
+          t('objects.strip.idle')
+        ) : (
+          <>
+            <strong>{what}</strong>
+            {detail}
+          </>
+        )}
+      </p>
+    </section>
+  );
+});
