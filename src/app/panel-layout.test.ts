@@ -6,6 +6,7 @@ const playground: PanelContext = {
   tab: 'terminal',
   isWire: false,
   isDrawer: false,
+  hasTransport: true,
   isNarrow: false,
   isLargeText: false,
 };

@@ -19,6 +19,7 @@ export interface PanelContext {
   readonly tab: BottomTab;
   readonly isWire: boolean;
   readonly isDrawer: boolean;
+  readonly hasTransport: boolean;
   readonly isNarrow: boolean;
   readonly isLargeText: boolean;
 }
@@ -35,12 +36,12 @@ const LIST_TABS: ReadonlySet<BottomTab> = new Set([
 
 /** The height of the panels until the user resizes them. It leaves the map enough height to be legible. */
 export function defaultPanelHeight(windowHeightInPx: number, context: PanelContext): number {
-  const { mode, tab, isWire, isDrawer, isNarrow, isLargeText } = context;
+  const { mode, tab, isWire, isDrawer, hasTransport, isNarrow, isLargeText } = context;
   const share = (fraction: number) => Math.round(windowHeightInPx * fraction);
   if (isWire) return share(isLargeText ? 0.24 : 0.38);
   if (isNarrow) return share(mode === 'playground' || isDrawer ? 0.22 : 0.17);
-  // Learn also has the caption and the chapters below the map.
-  const at720 = mode === 'learn' && !isDrawer ? 112 : 156;
+  // Below Story depth, Learn has both the caption and the transport.
+  const at720 = mode === 'learn' && hasTransport ? 112 : 156;
   const list = Math.round(at720 + Math.max(0, windowHeightInPx - 720) * 0.48);
   return Math.min(TEN_ROWS_IN_PX, LIST_TABS.has(tab) ? list : Math.max(list, share(0.33)));
 }

@@ -155,7 +155,7 @@ function useMaximized(isOpen: boolean): readonly [boolean, (isMaximized: boolean
 }
 
 /** The height that the user chose, which is saved for the next visit, or else the default for this window. */
-function usePanelHeight({ isWire, isDrawer }: PageLayout, tab: BottomTab) {
+function usePanelHeight({ isWire, isDrawer, hasTransport }: PageLayout, tab: BottomTab) {
   const isNarrow = useIsNarrow();
   const windowHeight = useWindowHeight();
   const mode = useSessionState((state) => state.mode);
@@ -168,6 +168,6 @@ function usePanelHeight({ isWire, isDrawer }: PageLayout, tab: BottomTab) {
     setChosen(clamp(height));
     if (isSaved) writePanelHeight(clamp(height));
   };
-  const context = { mode, tab, isWire, isDrawer, isNarrow, isLargeText };
+  const context = { mode, tab, isWire, isDrawer, hasTransport, isNarrow, isLargeText };
   return { height: clamp(chosen ?? defaultPanelHeight(windowHeight, context)), maxHeight, onResize };
 }

@@ -81,7 +81,9 @@ function Shell() {
   const isNarrow = useIsNarrow();
   const { isPresentation, isComparison, isWire, caption, panels, side } = layout;
   useShortcuts(!isPresentation);
-  const captionBar = caption !== null && <CaptionBar look={caption} hasColumn={side === 'story'} />;
+  const captionBar = caption !== null && (
+    <CaptionBar look={caption} hasColumn={side === 'story'} hasTransport={layout.hasTransport} />
+  );
   return (
     <div className={css.page} data-stage={isPresentation}>
       <a className={css.skip} href="#map">

@@ -22,7 +22,9 @@ export function fitViewport(
   width: number,
   height: number,
 ): Viewport {
-  const free = Math.min((width - MARGIN * 2) / layout.width, (height - MARGIN * 2) / layout.height);
+  // A low canvas needs its height for the text.
+  const marginY = height < layout.height + MARGIN * 2 ? MARGIN / 2 : MARGIN;
+  const free = Math.min((width - MARGIN * 2) / layout.width, (height - marginY * 2) / layout.height);
   const snug = layout.width <= width - 8 && layout.height <= height - MARGIN;
   const zoom = Math.min(FIT_ZOOM_MAX, snug ? Math.max(1, free) : Math.max(ZOOM_MIN, free));
   return {

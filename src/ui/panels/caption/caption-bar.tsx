@@ -24,10 +24,12 @@ interface CaptionBarProps {
   readonly look: CaptionLook;
   /** The story column shows the suggestions at the end, so the bar does not. */
   readonly hasColumn: boolean;
+  /** Without a transport, the bar has the play button. */
+  readonly hasTransport: boolean;
 }
 
 /** What happens and why, with the step buttons and the chapters of the run. Its height is fixed. */
-export function CaptionBar({ look, hasColumn }: CaptionBarProps) {
+export function CaptionBar({ look, hasColumn, hasTransport }: CaptionBarProps) {
   const story = look === 'story';
   const t = useText();
   const caption = useCaptionState();
@@ -66,7 +68,7 @@ export function CaptionBar({ look, hasColumn }: CaptionBarProps) {
         </div>
       </div>
       {look !== 'slim' && (
-        <ChapterStrip caption={caption} story={story} hasColumn={hasColumn}>
+        <ChapterStrip caption={caption} story={story} hasColumn={hasColumn} hasTransport={hasTransport}>
           {!hasColumn && storyStep?.ending !== undefined && (
             <Suspense fallback={null}>
               <SuggestionRow caption={caption} />

@@ -23,6 +23,7 @@ interface ChapterStripProps {
   readonly story: boolean;
   /** The lessons have a place beside the map. */
   readonly hasColumn: boolean;
+  readonly hasTransport: boolean;
   /** What stands at the right instead of the ways to look closer and to share. */
   readonly children: ReactNode;
 }
@@ -33,7 +34,7 @@ export const FIRST_VISIT_MILESTONES = (['ask', 'store', 'choose', 'end'] as cons
 );
 
 /** The chapters of the run below its sentence: what was reached and when, where one stands, what comes. */
-export function ChapterStrip({ caption, story, hasColumn, children }: ChapterStripProps) {
+export function ChapterStrip({ caption, story, hasColumn, hasTransport, children }: ChapterStripProps) {
   const t = useText();
   const hasActed = useSessionState((state) => state.hasActed);
   const inside = useSessionState((state) => state.inside);
@@ -70,8 +71,8 @@ export function ChapterStrip({ caption, story, hasColumn, children }: ChapterStr
       </div>
     );
   return (
-    <div ref={strip} className={css.strip} data-ended={Boolean(children)}>
-      {story && <PlayButton />}
+    <div ref={strip} className={css.strip}>
+      {!hasTransport && <PlayButton />}
       {inside === null ? <Milestones caption={caption} /> : <DecisionMarks />}
       <div className={css.end}>
         {children ||
@@ -165,7 +166,7 @@ function Milestones({ caption }: { readonly caption: CaptionState }) {
           >
             <span className={css.dot} />
             <span className={css.name}>{milestoneLabel(milestone, caption, node, t)}</span>
-            <span className={css.after} title={milestone.name === 'ask' ? line : undefined}>
+            <span className={css.after} data-detail title={milestone.name === 'ask' ? line : undefined}>
               {milestone.name === 'ask'
                 ? line
                 : milestone.isDone && t('story.after', { span: Math.max(1, milestone.afterUs) })}

@@ -32,6 +32,10 @@ function fit(strip: HTMLElement): void {
   const list = strip.querySelector('ol');
   for (let level = 0; level < LEVELS; level += 1) {
     strip.dataset['fit'] = String(level);
-    if (list === null || list.scrollWidth <= list.clientWidth) return;
+    // The typed command may end in an ellipsis, but only after the buttons have made room.
+    const details = level === 0 ? [...strip.querySelectorAll('[data-detail]')] : [];
+    if (list === null || [list, ...details].every(fits)) return;
   }
 }
+
+const fits = (element: Element): boolean => element.scrollWidth <= element.clientWidth;

@@ -52,10 +52,10 @@ test('a key that is taken says by whom, also where it counts by its place or onl
   });
   expect(rebindKey({}, 'present', press('d'))).toMatchObject({ by: 'pen' });
   expect(rebindKey({}, 'pen', press('b'))).toMatchObject({ by: 'blackout', swapped: null });
-  // The pen is not on the page, and the terminal not before a class.
+  // The pen exists only while presenting, and the manifest editor's key does not.
   const own = chosen({}, 'pen', press('y'));
-  expect([commandOfKey(press('t'), own), presenterCommandOf(press('t'), own)?.id]).toEqual([
-    'terminal',
+  expect([commandOfKey(press('y'), own), presenterCommandOf(press('y'), own)?.id]).toEqual([
+    'manifest',
     'pen',
   ]);
 });
