@@ -27,12 +27,6 @@ export function openTerminal(session: Session, { focus = true } = {}): void {
   if (focus) focusWhenMounted('[data-session] .xterm-helper-textarea');
 }
 
-/** Runs a command whose output the user wants to read. The focus stays where it is. */
-export function runInTerminal(session: Session, line: string): void {
-  openTerminal(session, { focus: false });
-  void session.kubectl(line);
-}
-
 const MOUNT_TIMEOUT_IN_MS = 10_000;
 
 /** Panels load lazily, so this waits for the element. A click or an open dialog cancels it. */

@@ -1,5 +1,6 @@
 /** Skips to the result of a command that is still running. */
 import type { LogEvent } from '../../protocol/trace.ts';
+import { runningPrompt } from '../trace/terminal-commands.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { nothingFoundBanner } from './banners.ts';
 import { endReplay } from './end-replay.ts';
@@ -15,14 +16,7 @@ const WAIT_MAX_IN_US = 660_000_000;
 export function runningCommandsAt(trace: TraceWindow, us: number): readonly LogEvent[] {
   // Containers are log sources too, and their names are object keys.
   const terminals = trace.logSources().filter((source) => !source.includes('/'));
-  return terminals
-    .flatMap((source) => {
-      const last = trace
-        .logsOf(source, us)
-        .findLast(({ stream }) => stream === 'prompt' || stream === 'exit');
-      return last?.stream === 'prompt' ? [last] : [];
-    })
-    .sort((a, b) => a.id - b.id);
+  return terminals.flatMap((source) => runningPrompt(trace, source, us) ?? []).sort((a, b) => a.id - b.id);
 }
 
 /** What the command has printed up to the frontier, including its exit code. */

@@ -1,5 +1,5 @@
 import { Keyboard, Play, SquareTerminal } from 'lucide-react';
-import { type RefObject, useState } from 'react';
+import type { RefObject } from 'react';
 import { useStore } from 'zustand';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
@@ -26,18 +26,19 @@ export function YourTurn({
 }) {
   const t = useText();
   const session = useSession();
-  const [isTyped, setTyped] = useState(false);
   const isTerminalShown = useSessionState((state) => arePanelsOpen(state) && state.bottomTab === 'terminal');
   const { lesson, reading } = played;
   const next = useAtPlayhead(() => reading.progress(session.wholeTrace).next);
   const hasTried = useAtPlayhead(() => reading.progress(session.wholeTrace).triedAtUs > 0);
   const isSkipRequested = useStore(played.store, (state) => state.skipRequestedAt === moment.step.text);
   const [solution] = typeof next === 'string' ? [] : next;
+  const command = solution?.kind === 'kubectl' ? solution : undefined;
+  const input = terminalInputOf(session, command?.session ?? 't1');
+  const isTyped = useStore(input.store, ({ line }) => line.text === command?.line);
   if (solution?.kind !== 'kubectl') return null;
   const type = () => {
-    terminalInputOf(session, solution.session).write(solution.line);
+    input.write(solution.line);
     openTerminal(session);
-    setTyped(true);
   };
   const progress = isTyped ? 'lesson-aids.typed' : hasTried ? 'lesson-aids.tried' : null;
   const said = isSkipRequested ? 'lesson-aids.confirmSkip' : progress;

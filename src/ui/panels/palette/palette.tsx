@@ -9,7 +9,7 @@ import { Sheet } from '../../kit/sheet.tsx';
 import { CommandFold } from '../../widgets/kubectl/command-button.tsx';
 import { useFirstPodCommand } from '../../widgets/kubectl/first-pod-button.tsx';
 import { useObjects, useRoster, useSession, useSessionState } from '../../session/hooks.ts';
-import { runInTerminal } from '../../session/open-terminal.ts';
+import { runTypedCommand } from '../terminal/run-typed-command.ts';
 import type { Session } from '../../session/session.ts';
 import { searchFaults, faultSearchText } from '../faults/fault-search.ts';
 import { applyFaultOption } from '../faults/fault-options.tsx';
@@ -89,7 +89,7 @@ function PaletteBody({ session }: { readonly session: Session }) {
                 forceMount
                 className={css.item}
                 value={line}
-                onSelect={close(() => runInTerminal(session, line))}
+                onSelect={close(() => runTypedCommand(session, line))}
               >
                 <PartIcon kind="kubectl" size={14} />
                 {t('shell.palette.run', { line })}

@@ -37,7 +37,10 @@ function whereIs(
   const us = playback.playheadUs;
   const open = trace.openRequests(us).filter(({ atUs }) => atUs >= prompt.atUs);
   const own = open.findLast(({ from, label }) => from === prompt.part && request.endsWith(label));
-  if (own === undefined) return { code: 'terminal.status.returning' };
+  if (own === undefined) {
+    const isReturning = trace.hopsInFlight(us).some(({ to }) => to === prompt.part);
+    return { code: isReturning ? 'terminal.status.returning' : 'terminal.status.preparing' };
+  }
   const inner = open.findLast(({ from, id }) => from === own.to && trace.causesOf(id).includes(own)) ?? own;
   const { nameOf, kindOf } = partNames(playback.roster);
   const part = kindOf(inner.to) === 'etcd' ? 'etcd' : nameOf(inner.to);

@@ -3,7 +3,7 @@ import css from './terminal.module.css';
 
 const FIRST_COMMANDS = [
   'kubectl get nodes',
-  'kubectl create deployment shop --image=nginx:1.27 --replicas=3',
+  'kubectl create deployment shop --image=nginx',
   'kubectl get pods -A',
 ];
 

@@ -57,11 +57,13 @@ export function commandRows(
   columns: number,
 ): readonly { readonly row: number; readonly line: TranscriptLine }[] {
   const placed = new Set<unknown>();
-  return rows.flatMap(({ row, line: index, isEndOfLine, used }) => {
+  const found = rows.flatMap(({ row, line: index, isEndOfLine, used }) => {
     const line = lines[index];
     if (line?.command === undefined || placed.has(line.command)) return [];
     if (line.isPrompt === true ? !isEndOfLine : used + roomForCommand(line, columns) > columns) return [];
     placed.add(line.command);
     return [{ row, line }];
   });
+  // A command with a single visible row of output is as good as gone, and its button would crowd the next one.
+  return found.filter(({ row, line }, i) => line.isPrompt === true || found[i + 1]?.row !== row + 1);
 }

@@ -3,6 +3,7 @@ import { lazy, Suspense, useEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useText } from '../../kit/i18n.ts';
 import { onSystemColoursChange } from '../../kit/theme-colours.ts';
+import { endReplay } from '../../session/end-replay.ts';
 import { useSession, useSessionState, useViewState } from '../../session/hooks.ts';
 import { FirstCommands } from './first-commands.tsx';
 import { liveAreaOf } from './live-area.ts';
@@ -52,7 +53,8 @@ export function TerminalView({ id }: TerminalViewProps) {
     [lines, t],
   );
 
-  const onData = (data: string) => input.press(data, leave);
+  const onData = (data: string) =>
+    input.press(data, session.state.replay === null ? leave : () => endReplay(session));
   const { host, screen } = useScreen(onData, t('panels.terminal.hint'), () => input.state.line.text === '');
   useEffect(() => screen?.show(shown, live), [screen, shown, live]);
 

@@ -46,6 +46,7 @@ test('in slow motion, the status follows the request to etcd and back', async ()
     seen.add(status()?.text);
     return finished().length > 0;
   });
+  expect([...seen].find((text) => text !== undefined)).toBe('Slow motion: kubectl is preparing the request.');
   expect([...seen]).toEqual(
     expect.arrayContaining([
       'Slow motion: the request is on its way to kube-apiserver.',

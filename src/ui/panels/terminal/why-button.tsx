@@ -2,6 +2,7 @@ import { CircleHelp } from 'lucide-react';
 import type { LogEvent } from '../../../protocol/trace.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
+import { usesDrawer } from '../../session/open-terminal.ts';
 import { useDiagnosisOf } from '../../widgets/diagnosis/use-diagnosis.ts';
 import css from './terminal.module.css';
 
@@ -9,15 +10,13 @@ import css from './terminal.module.css';
 export function WhyButton({ prompt }: { readonly prompt: LogEvent }) {
   const t = useText();
   const session = useSession();
-  const [chain] = useDiagnosisOf(`commands/${prompt.id}`);
-  const subject = chain?.links.find((link) => !link.subject.startsWith('commands/'))?.subject;
-  if (subject === undefined) return null;
+  const chains = useDiagnosisOf(`commands/${prompt.id}`);
+  if (chains.length === 0) return null;
   const open = () => {
-    const isComponent = session.state.roster.some(({ id }) => id === subject);
-    session.select({
-      kind: isComponent ? 'part' : subject.startsWith('pods/') ? 'pod' : 'object',
-      id: subject,
-    });
+    // The views in which the terminal is a drawer have no inspector.
+    if (usesDrawer(session.state))
+      session.set({ depth: session.state.depth === 1 ? 2 : session.state.depth, xray: null, inside: null });
+    session.select({ kind: 'event', id: String(prompt.id) });
     session.set({ inspectorTab: 'diagnosis' });
   };
   return (

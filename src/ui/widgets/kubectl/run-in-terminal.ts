@@ -1,3 +1,4 @@
+import { openTerminal } from '../../session/open-terminal.ts';
 import type { Session } from '../../session/session.ts';
 
 /** Whether a terminal's input goes to a shell in a container or on a node. */
@@ -8,7 +9,7 @@ export function isInShell({ wholeTrace, playhead }: Session, terminal: string): 
 
 /** Shows the terminal and runs a command in it, after leaving an open shell. */
 export async function runInTerminal(session: Session, line: string): Promise<void> {
-  session.set({ bottomTab: 'terminal', bottomOpen: true });
+  openTerminal(session, { focus: false });
   if (isInShell(session, 't1')) await session.kubectl('exit');
   await session.kubectl(line);
 }
