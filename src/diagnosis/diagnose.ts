@@ -8,6 +8,15 @@ type Path = Omit<Chain, 'affected'>;
 
 const RULES = RULE_SETS.flatMap(({ rules }) => rules);
 
+const rulesByResource = new Map<string, readonly Rule[]>();
+
+function rulesFor(resource: string): readonly Rule[] {
+  const rules =
+    rulesByResource.get(resource) ?? RULES.filter((rule) => [resource, '*'].includes(rule.resource));
+  rulesByResource.set(resource, rules);
+  return rules;
+}
+
 const causeIdOf = ({ subject, field = '', value = '', text }: RootCause): string =>
   `${subject} ${field} ${value} ${text.code}`;
 
@@ -40,7 +49,7 @@ function mergeAlike(paths: readonly Path[]): readonly Path[] {
 }
 
 /** Follows the rules from every subject, and visits each subject once. */
-function allPaths(rules: readonly Rule[], snapshot: Snapshot): readonly Path[] {
+function allPaths(snapshot: Snapshot): readonly Path[] {
   const known = new Map<string, readonly Path[]>();
   const follow = ({ links, next = [], rootCause, fix }: Finding): readonly Path[] => {
     const tails = mergeAlike(next.flatMap(pathsFrom));
@@ -52,15 +61,18 @@ function allPaths(rules: readonly Rule[], snapshot: Snapshot): readonly Path[] {
     if (paths !== undefined) return paths;
     // Ends a cycle, such as a Pod that waits for a claim that waits for the Pod.
     known.set(subject, []);
-    const resource = resourceOfKey(subject);
-    paths = rules
-      .filter((rule) => rule.resource === resource || rule.resource === '*')
-      .flatMap((rule) => rule.check(subject, snapshot) ?? [])
-      .flatMap(follow);
+    const applicable = rulesFor(resourceOfKey(subject));
+    const apply = (isFallback: boolean) =>
+      applicable
+        .filter((rule) => (rule.isFallback ?? false) === isFallback)
+        .flatMap((rule) => rule.check(subject, snapshot) ?? [])
+        .flatMap(follow);
+    paths = apply(false);
+    if (paths.length === 0) paths = apply(true);
     known.set(subject, paths);
     return paths;
   }
-  return [...new Set(rules.flatMap((rule) => rule.subjects(snapshot)))].flatMap(pathsFrom);
+  return [...new Set(RULES.flatMap((rule) => rule.subjects(snapshot)))].flatMap(pathsFrom);
 }
 
 const longestOf = (paths: readonly Path[]): Path | undefined =>
@@ -68,7 +80,7 @@ const longestOf = (paths: readonly Path[]): Path | undefined =>
 
 /** For each root cause, the paths that lead to it and the subjects on them. */
 const causesIn = perSnapshot((snapshot) =>
-  groupBy(allPaths(RULES, snapshot), ({ rootCause }) => causeIdOf(rootCause)).map((paths) => {
+  groupBy(allPaths(snapshot), ({ rootCause }) => causeIdOf(rootCause)).map((paths) => {
     const subjects = paths.flatMap(({ links, rootCause }) => [
       ...links.flatMap(subjectsOf),
       rootCause.subject,

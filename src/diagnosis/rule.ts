@@ -27,6 +27,8 @@ export interface Rule {
   /** The subjects at which chains may start. */
   readonly subjects: (snapshot: Snapshot) => readonly string[];
   readonly check: (subject: string, snapshot: Snapshot) => Findings;
+  /** Runs only if the other rules explain nothing about the subject. */
+  readonly isFallback?: boolean;
 }
 
 /** A rule for every API object of a resource. */

@@ -31,7 +31,7 @@ const WORDS = ['amber', 'basalt', 'cobalt', 'dune', 'ember', 'fjord', 'garnet', 
 const SERVERS = [
   { image: 'nginx:1.27', targetPort: 80 },
   { image: 'httpd:2.4', targetPort: 80 },
-  { image: 'nginxinc/nginx-unprivileged:1.27', targetPort: 8080 },
+  { image: 'nginx:1.28-alpine', targetPort: 80 },
 ];
 
 export function generateApp(seed: number): App {

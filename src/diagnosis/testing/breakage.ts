@@ -21,7 +21,7 @@ export interface TestCluster {
   readonly snapshot: () => Snapshot;
 }
 
-export function startCluster(preset: string, seed: number): TestCluster {
+export function startCluster(preset: string, seed: number, bootInSeconds = 4): TestCluster {
   const world = createWorld(preset, seed);
   const timeline = createTimeline(world);
   const wait = (seconds: number) => void timeline.run(timeline.frontierUs + Math.round(seconds * 1_000_000));
@@ -30,7 +30,7 @@ export function startCluster(preset: string, seed: number): TestCluster {
     act(run(line, files));
     wait(1);
   };
-  wait(4);
+  wait(bootInSeconds);
   return {
     act,
     wait,

@@ -1,0 +1,96 @@
+/** Objects that admission control keeps a controller or a user from creating. */
+import type { KubeObject } from '../../../kube/json/value.ts';
+import { isPodActive } from '../../../kube/pods/pod-status.ts';
+import type { Job } from '../../../kube/types/batch.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import type { DaemonSet, ReplicaSet } from '../../../kube/types/workload.ts';
+import { excerpt, linkAt, linkTo } from '../../findings.ts';
+import { controlledBy, lastEvent, quote, titleOf } from '../../objects.ts';
+import { podSourceOf } from '../../pod-source.ts';
+import { isJobFinished, isSuperseded } from '../../revisions.ts';
+import { objectRule, type Rule } from '../../rule.ts';
+import type { Snapshot, TerminalCommand } from '../../snapshot.ts';
+import { explainRefusal } from './plugins.ts';
+import { text } from './text.ts';
+
+function lacksPods(workload: KubeObject, snapshot: Snapshot): boolean {
+  const active = controlledBy<Pod>(workload, 'Pod', snapshot).filter(({ object }) =>
+    isPodActive(object),
+  ).length;
+  if (workload.kind === 'DaemonSet')
+    return active < ((workload as DaemonSet).status?.desiredNumberScheduled || 1);
+  if (workload.kind === 'Job') return active === 0 && !isJobFinished(workload as Job);
+  return active < ((workload as ReplicaSet).spec.replicas ?? 1);
+}
+
+const cannotCreatePods = (resource: string): Rule =>
+  objectRule(resource, (subject, snapshot) => {
+    const { object } = subject;
+    const event = lastEvent(object, snapshot, 'FailedCreate');
+    if (event === undefined || !lacksPods(object, snapshot) || isSuperseded(object, snapshot))
+      return undefined;
+    // An update of the template may have removed the cause.
+    if (
+      object.kind !== 'ReplicaSet' &&
+      lastEvent(object, snapshot, 'FailedCreate', 'SuccessfulCreate') !== event &&
+      !event.message?.includes('quota')
+    )
+      return undefined;
+    const finding = explainRefusal(event.message ?? '', podSourceOf(subject, snapshot), snapshot);
+    const link = linkTo(subject, text('workload.cannot-create', { object: titleOf(object) }), quote(event));
+    return finding && { ...finding, links: [link, ...finding.links] };
+  });
+
+const READ_ONLY = /^kubectl (get|describe|logs|top|events|explain|auth)\b/;
+
+/** Failed commands after which the user has only looked around. */
+function unresolvedCommands({ trace }: Snapshot): readonly TerminalCommand[] {
+  const last = trace?.commands.findLast(({ line }) => !READ_ONLY.test(line));
+  return last?.exit !== undefined && last.exit.code !== 0 ? [last] : [];
+}
+
+const REFUSED = /(\w+)(?:\.[\w.]+)? "([^"]+)" is (?:forbidden|invalid): (?!User )/;
+const KINDS: Readonly<Record<string, string>> = {
+  pods: 'Pod',
+  persistentvolumeclaims: 'PersistentVolumeClaim',
+  services: 'Service',
+  deployments: 'Deployment',
+};
+
+const refusedCommand: Rule = {
+  resource: 'commands',
+  subjects: (snapshot) => unresolvedCommands(snapshot).map(({ key }) => key),
+  check: (key, snapshot) => {
+    const command = unresolvedCommands(snapshot).find((one) => one.key === key);
+    return command?.stderr.flatMap((message) => {
+      const [, resource = '', name] = REFUSED.exec(message) ?? [];
+      if (name === undefined) return [];
+      const namespace = /(?:-n|--namespace)[= ]+(\S+)/.exec(command.line)?.[1];
+      const object = {
+        apiVersion: 'v1',
+        kind: KINDS[resource] ?? resource,
+        metadata: { name, ...(namespace && { namespace }) },
+      };
+      const source = {
+        key: `${resource}/${namespace ?? 'default'}/${name}`,
+        object,
+        title: titleOf(object),
+        specPath: 'spec',
+      };
+      const finding = explainRefusal(message, source, snapshot);
+      if (finding === undefined || finding.rootCause?.isUnknown) return [];
+      const claim = text('command.refused', { line: excerpt(command.line, 60) });
+      return {
+        ...finding,
+        links: [linkAt(key, claim, [{ label: 'Error', quote: message }], command.line), ...finding.links],
+      };
+    });
+  },
+};
+
+export const refusalRules: readonly Rule[] = [
+  refusedCommand,
+  ...['replicasets.apps', 'replicationcontrollers', 'statefulsets.apps', 'daemonsets.apps', 'jobs.batch'].map(
+    cannotCreatePods,
+  ),
+];

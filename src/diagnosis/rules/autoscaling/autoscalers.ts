@@ -1,0 +1,172 @@
+import { closestName } from '../../../base/edit-distance.ts';
+import type { Condition } from '../../../kube/json/value.ts';
+import { conditionOf } from '../../../kube/pods/pod-status.ts';
+import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import { referencesOf } from '../../../kube/relations/references.ts';
+import type { HorizontalPodAutoscaler } from '../../../kube/types/autoscaling.ts';
+import type { Deployment } from '../../../kube/types/workload.ts';
+import type { Link } from '../../chain.ts';
+import { causeAt, linkAt, linkTo } from '../../findings.ts';
+import { jsonPatch, namespaceFlag, quote, secondsSince, titleOf } from '../../objects.ts';
+import { specField, templateFix } from '../../pod-rule.ts';
+import { podSourceOf } from '../../pod-source.ts';
+import { type Finding, objectRule, type Rule } from '../../rule.ts';
+import type { Snapshot } from '../../snapshot.ts';
+import { text } from './text.ts';
+
+type Autoscaler = KeyedObject<HorizontalPodAutoscaler>;
+
+/** A manifest may create an autoscaler a moment before its target. */
+const PATIENCE_IN_SECONDS = 2;
+
+function missingTarget(hpa: Autoscaler, resource: string, symptom: Link, { objects }: Snapshot): Finding {
+  const { namespace } = hpa.object.metadata;
+  const { kind = '', name = '' } = hpa.object.spec.scaleTargetRef;
+  const value = closestName(
+    name,
+    objects.list(resource, namespace).map(({ object }) => object.metadata.name ?? ''),
+  );
+  const claim = text('hpa.target-not-found', { object: titleOf({ kind, metadata: { name, namespace } }) });
+  const link = linkAt(
+    `${resource}/${namespace}/${name}`,
+    claim,
+    [],
+    `kubectl get ${kind.toLowerCase()}${namespaceFlag(namespace)}`,
+  );
+  const params = { object: titleOf(hpa.object), field: 'spec.scaleTargetRef', value: `${kind}/${name}` };
+  const actions = [jsonPatch(hpa.object, [{ op: 'replace', path: '/spec/scaleTargetRef/name', value }])];
+  return {
+    links: [symptom, { ...link, isMissing: true }],
+    rootCause: causeAt(hpa.key, text('cause.hpa-target', params)),
+    ...(value !== undefined && { fix: { title: text('fix.hpa-target', { value }), actions } }),
+  };
+}
+
+/** Utilization is a percentage of the request, so every container needs one. */
+function missingRequest(
+  hpa: Autoscaler,
+  target: KeyedObject<Deployment>,
+  symptom: Link,
+  snapshot: Snapshot,
+): readonly Finding[] {
+  const source = podSourceOf(target, snapshot);
+  const containers = (target.object.spec as Partial<Deployment['spec']>).template?.spec.containers ?? [];
+  const message = hpaCondition(hpa, 'ScalingActive')?.message ?? '';
+  // A LimitRange may fill the request in; then only the controller's message can tell.
+  const hasDefaults = snapshot.objects.list('limitranges', hpa.object.metadata.namespace).length > 0;
+  return (hpa.object.spec.metrics ?? []).flatMap(({ resource: metric }) => {
+    const resource = metric?.name ?? '';
+    const i = containers.findIndex(
+      ({ resources }) => !(resources?.requests?.[resource] ?? resources?.limits?.[resource]),
+    );
+    if (
+      metric?.target?.type !== 'Utilization' ||
+      i < 0 ||
+      (hasDefaults && !message.includes('missing request'))
+    )
+      return [];
+    const { resources, name } = containers[i] ?? { name: '' };
+    const params = {
+      ...specField(source, `containers[${i}].resources.requests.${resource}`, resource),
+      container: name,
+      hpa: titleOf(hpa.object),
+    };
+    const amount = resource === 'cpu' ? '100m' : '128Mi';
+    const value = { ...resources, requests: { ...resources?.requests, [resource]: amount } };
+    return {
+      links: [symptom, linkTo(target, text('hpa.no-request', params))],
+      rootCause: causeAt(source.key, text('cause.hpa-request', params)),
+      ...templateFix({ source }, text('fix.hpa-request', { resource, amount }), {
+        op: 'add',
+        path: `/containers/${i}/resources`,
+        value,
+      }),
+    };
+  });
+}
+
+const METRICS_APIS: Readonly<Record<string, string>> = {
+  Resource: 'metrics.k8s.io',
+  ContainerResource: 'metrics.k8s.io',
+  Pods: 'custom.metrics.k8s.io',
+  Object: 'custom.metrics.k8s.io',
+  External: 'external.metrics.k8s.io',
+};
+
+function missingMetrics(hpa: Autoscaler, symptom: Link, { objects }: Snapshot): readonly Finding[] {
+  const groups = new Set(
+    (hpa.object.spec.metrics ?? []).flatMap(({ type = '' }) => METRICS_APIS[type] ?? []),
+  );
+  const resource = 'apiservices.apiregistration.k8s.io';
+  return [...groups].flatMap((group): Finding | readonly Finding[] => {
+    const api = objects
+      .list(resource)
+      .find(({ object }) => object.metadata.name?.replace(/^[^.]+\./, '') === group);
+    const service = (api?.object['spec'] as { service?: { namespace: string; name: string } } | undefined)
+      ?.service;
+    if (api !== undefined) {
+      const isFailing = hpaCondition(hpa, 'ScalingActive')?.status === 'False';
+      const backends = ['deployments.apps', 'services'].map(
+        (kind) => `${kind}/${service?.namespace}/${service?.name}`,
+      );
+      return isFailing ? { links: [symptom], next: backends } : [];
+    }
+    const params = { object: titleOf(hpa.object), value: group };
+    const key = `${resource}/v1beta1.${group}`;
+    const link = linkAt(key, text('hpa.no-api', params), [], 'kubectl get apiservices');
+    const code = group === 'metrics.k8s.io' ? 'cause.no-metrics-server' : 'cause.no-metrics-adapter';
+    return { links: [symptom, { ...link, isMissing: true }], rootCause: causeAt(key, text(code, params)) };
+  });
+}
+
+function hpaCondition({ object }: Autoscaler, type: string): Condition | undefined {
+  return conditionOf(object['status'] as { conditions?: readonly Condition[] } | undefined, type);
+}
+
+function atMaximum(hpa: Autoscaler): readonly Finding[] {
+  const limited = hpaCondition(hpa, 'ScalingLimited');
+  if (limited?.status !== 'True' || limited.reason !== 'TooManyReplicas') return [];
+  const params = {
+    object: titleOf(hpa.object),
+    field: 'spec.maxReplicas',
+    value: hpa.object.spec.maxReplicas ?? 0,
+  };
+  return [
+    {
+      links: [linkTo(hpa, text('hpa.at-max', params), quote(limited))],
+      rootCause: causeAt(hpa.key, text('cause.hpa-max', params)),
+    },
+  ];
+}
+
+const autoscaler = objectRule<HorizontalPodAutoscaler>(
+  'horizontalpodautoscalers.autoscaling',
+  (hpa, snapshot) => {
+    const { namespace, creationTimestamp } = hpa.object.metadata;
+    // Karmada's API server only stores templates.
+    if (
+      secondsSince(creationTimestamp, snapshot) < PATIENCE_IN_SECONDS ||
+      snapshot.objects.list('nodes').length === 0
+    )
+      return undefined;
+    const failure = ['AbleToScale', 'ScalingActive']
+      .map((type) => hpaCondition(hpa, type))
+      .find((one) => one?.status === 'False');
+    const symptom = linkTo(hpa, text('hpa.inactive', { object: titleOf(hpa.object) }), quote(failure));
+    const { kind = '', name } = hpa.object.spec.scaleTargetRef;
+    const resource = referencesOf(hpa)[0]?.resource;
+    const key = `${resource}/${namespace}/${name}`;
+    const object = snapshot.objects.get<Deployment>(key);
+    if (object === undefined)
+      return resource !== undefined || failure?.reason === 'FailedGetScale'
+        ? missingTarget(hpa, resource ?? kind.toLowerCase(), symptom, snapshot)
+        : undefined;
+    return [
+      ...missingMetrics(hpa, symptom, snapshot),
+      ...missingRequest(hpa, { key, object }, symptom, snapshot),
+      ...atMaximum(hpa),
+    ];
+  },
+);
+
+export const autoscalerRules: readonly Rule[] = [autoscaler];

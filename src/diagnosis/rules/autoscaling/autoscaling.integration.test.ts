@@ -1,0 +1,55 @@
+import type { App } from '../../testing/app.ts';
+import { testBreakages } from '../../testing/breakage.ts';
+
+function addAutoscaler({ manifests, object, word, replicas }: App, name: string): void {
+  const metrics = [
+    { type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 50 } } },
+  ];
+  const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name };
+  manifests.push(
+    object('autoscaling/v2', 'HorizontalPodAutoscaler', word, {
+      spec: { scaleTargetRef, maxReplicas: replicas, metrics },
+    }),
+  );
+}
+
+testBreakages([
+  {
+    name: 'an autoscaler without metrics-server',
+    before: (app) => addAutoscaler(app, app.name),
+    names: ({ word }) => ['metrics-server', word],
+  },
+  {
+    name: 'an autoscaler whose target has no CPU request',
+    preset: 'standard+metrics',
+    before: (app) => {
+      delete app.container['resources'];
+      addAutoscaler(app, app.name);
+    },
+    names: ({ name }) => [name, 'resources.requests.cpu'],
+    healsInSeconds: 45,
+  },
+  {
+    name: 'an autoscaler with a misspelt target',
+    preset: 'standard+metrics',
+    before: (app) => addAutoscaler(app, `${app.name}x`),
+    names: ({ name, word }) => [word, 'scaleTargetRef', `${name}x`],
+    healsInSeconds: 45,
+  },
+  {
+    name: 'an autoscaler at its maximum',
+    preset: 'standard+metrics',
+    before: (app) => {
+      const busy = {
+        name: 'busy',
+        image: 'polinux/stress',
+        command: ['stress', '--cpu', '1'],
+        resources: { requests: { cpu: '100m' } },
+      };
+      app.podSpec['containers'] = [app.container, busy];
+      addAutoscaler(app, app.name);
+    },
+    waitInSeconds: 120,
+    names: ({ word }) => [word, 'spec.maxReplicas'],
+  },
+]);

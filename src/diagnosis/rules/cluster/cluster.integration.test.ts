@@ -1,0 +1,85 @@
+import type { Fault } from '../../../protocol/fault.ts';
+import type { App } from '../../testing/app.ts';
+import { type Breakage, testBreakages } from '../../testing/breakage.ts';
+
+/** Injects faults, then optionally runs a command that suffers from them. */
+const inject =
+  (faults: readonly Fault[], line?: (app: App) => string): NonNullable<Breakage['after']> =>
+  (app, { act, type, wait }) => {
+    for (const fault of faults) act({ kind: 'fault', fault });
+    wait(1);
+    if (line !== undefined) type(line(app));
+  };
+const scaleUp = ({ name, namespace }: App) => `kubectl scale deployment ${name} --replicas=6 -n ${namespace}`;
+const onEveryNode = ({ deployment }: App) => (deployment.spec['replicas'] = 3);
+
+testBreakages([
+  {
+    name: 'a Pod that stays Terminating on a node without power',
+    before: onEveryNode,
+    after: inject([{ kind: 'power-off', machine: 'node-2' }]),
+    waitInSeconds: 400,
+    names: () => ['node-2', 'powered off'],
+    healsInSeconds: 60,
+  },
+  {
+    name: 'a stopped kubelet',
+    after: inject([{ kind: 'stop', part: 'kubelet/node-1' }], scaleUp),
+    waitInSeconds: 70,
+    names: () => ['kubelet/node-1', 'stopped'],
+    healsInSeconds: 40,
+  },
+  {
+    name: 'a stopped container runtime',
+    after: inject([{ kind: 'stop', part: 'containerd/node-3' }], scaleUp),
+    waitInSeconds: 70,
+    names: () => ['containerd/node-3'],
+    healsInSeconds: 60,
+  },
+  {
+    name: 'a node that is cut off from the API server',
+    before: onEveryNode,
+    after: inject([{ kind: 'cut', a: 'kubelet/node-2', b: 'kube-apiserver/cp-1' }]),
+    waitInSeconds: 70,
+    names: () => ['kubelet/node-2', 'cut'],
+    healsInSeconds: 60,
+  },
+  {
+    name: 'a full disk',
+    before: onEveryNode,
+    after: inject([{ kind: 'disk-full', machine: 'node-1' }]),
+    names: () => ['node-1', 'disk-full'],
+  },
+  {
+    name: 'a stopped scheduler',
+    after: inject([{ kind: 'stop', part: 'kube-scheduler/cp-1' }], scaleUp),
+    names: () => ['kube-scheduler/cp-1'],
+    healsInSeconds: 40,
+  },
+  {
+    name: 'a stopped controller manager',
+    after: inject([{ kind: 'stop', part: 'kube-controller-manager/cp-1' }], scaleUp),
+    names: () => ['kube-controller-manager/cp-1'],
+    healsInSeconds: 40,
+  },
+  {
+    name: 'a stopped API server',
+    after: inject([{ kind: 'stop', part: 'kube-apiserver/cp-1' }], scaleUp),
+    names: () => ['kube-apiserver/cp-1'],
+    healsInSeconds: 40,
+  },
+  {
+    name: 'lost quorum as the cause of a hanging command',
+    preset: 'ha',
+    after: inject(
+      [
+        { kind: 'power-off', machine: 'cp-2' },
+        { kind: 'power-off', machine: 'cp-3' },
+      ],
+      scaleUp,
+    ),
+    waitInSeconds: 3,
+    names: () => ['quorum', 'etcd-2', 'etcd-3'],
+    healsInSeconds: 40,
+  },
+]);

@@ -1,0 +1,48 @@
+/** Commands that hang or time out. They lead to the API server, or to the objects that they wait for. */
+import { excerpt, linkAt } from '../../findings.ts';
+import { API_SERVER, faultKey, outagesOf } from '../../outages.ts';
+import type { Rule } from '../../rule.ts';
+import type { Snapshot, TerminalCommand } from '../../snapshot.ts';
+import { text } from './text.ts';
+
+const HANGING_IN_US = 1_000_000;
+const NO_ANSWER = /timed? ?out|deadline|refused|Unable to connect|unable to handle|etcdserver|EOF/i;
+const AWAITED = ['deployments.apps', 'statefulsets.apps', 'daemonsets.apps', 'jobs.batch', 'pods'];
+
+function stalledCommands({ trace }: Snapshot): readonly TerminalCommand[] {
+  return (trace?.commands ?? []).filter(({ isLatest, line, exit, startedAtUs, stderr }) => {
+    if (!isLatest || !line.includes('kubectl')) return false;
+    if (exit === undefined) return (trace?.nowUs ?? 0) - startedAtUs >= HANGING_IN_US;
+    return exit.code !== 0 && stderr.some((message) => NO_ANSWER.test(message));
+  });
+}
+
+function awaitedBy({ line, stdout }: TerminalCommand, { objects }: Snapshot): readonly string[] {
+  const words = new Set([line, ...stdout].join(' ').split(/[\s/"]+/));
+  const namespace = /(?:-n|--namespace)[= ]+(\S+)/.exec(line)?.[1] ?? 'default';
+  const candidates = /\b(delete|drain)\b/.test(line)
+    ? objects.all.filter(({ object }) => object.metadata.deletionTimestamp)
+    : /\b(wait|rollout status|run|attach)\b/.test(line)
+      ? AWAITED.flatMap((resource) => objects.list(resource, namespace))
+      : [];
+  return candidates.filter(({ object }) => words.has(object.metadata.name ?? '')).map(({ key }) => key);
+}
+
+const stalled: Rule = {
+  resource: 'commands',
+  subjects: (snapshot) => stalledCommands(snapshot).map(({ key }) => key),
+  check: (key, snapshot) => {
+    const command = stalledCommands(snapshot).find((one) => one.key === key);
+    if (command === undefined) return undefined;
+    const claim = text(command.exit === undefined ? 'command.hangs' : 'command.no-answer', {
+      line: excerpt(command.line, 60),
+    });
+    const evidence = command.stderr.slice(-1).map((quote) => ({ label: 'Error', quote }));
+    return {
+      links: [linkAt(key, claim, evidence, command.line)],
+      next: [API_SERVER, ...outagesOf('kubectl', snapshot).map(faultKey), ...awaitedBy(command, snapshot)],
+    };
+  },
+};
+
+export const commandRules: readonly Rule[] = [stalled];

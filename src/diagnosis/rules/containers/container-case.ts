@@ -1,0 +1,106 @@
+import type { TextParams } from '../../../base/template.ts';
+import { parseTimeUs } from '../../../kube/notation/time.ts';
+import { isPodReady, isSidecar } from '../../../kube/pods/pod-status.ts';
+import type { Event } from '../../../kube/types/event.ts';
+import type { Container, ContainerStatus, Pod } from '../../../kube/types/pod.ts';
+import type { RootCause } from '../../chain.ts';
+import { causeAt, excerpt } from '../../findings.ts';
+import { eventsOf } from '../../objects.ts';
+import { type PodCase, podRule, rollbackFix, specField } from '../../pod-rule.ts';
+import type { Finding, Rule } from '../../rule.ts';
+import { text } from './text.ts';
+
+/** One container of a Pod under examination. */
+export interface ContainerCase {
+  readonly pod: PodCase;
+  readonly spec: Container;
+  readonly status: ContainerStatus;
+  /** Its path in the Pod spec: `containers[0]`. */
+  readonly path: string;
+  /** An init container that has to finish; a sidecar is not one. */
+  readonly isInit: boolean;
+  /** `object` and `container`, for claims. */
+  readonly names: TextParams;
+}
+
+const hasRestarted = ({ status }: Pod) =>
+  [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])].some(
+    ({ restartCount }) => restartCount,
+  );
+
+/** A rule for each container that the kubelet has reported on. A rollback is offered if it has no better fix. */
+export function containerRule(check: (container: ContainerCase) => Finding | undefined): Rule {
+  return podRule(
+    (pod) => !isPodReady(pod) || hasRestarted(pod) || pod.spec.containers.some((one) => one.livenessProbe),
+    (pod) => {
+      const { spec, status } = pod.object;
+      const statuses = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
+      return (['initContainers', 'containers'] as const).flatMap((list) =>
+        (spec[list] ?? []).flatMap((container, i) => {
+          const own = statuses.find(({ name }) => name === container.name);
+          const isInit = list === 'initContainers' && !isSidecar(container);
+          const names = { object: pod.title, container: container.name };
+          const finding =
+            own && check({ pod, spec: container, status: own, path: `${list}[${i}]`, isInit, names });
+          return finding
+            ? { ...rollbackFix(pod, text('fix.rollback', { object: pod.source.title })), ...finding }
+            : [];
+        }),
+      );
+    },
+  );
+}
+
+/** A root cause in a field of the container. */
+export function blame(
+  { pod: { source }, spec, path }: ContainerCase,
+  code: Parameters<typeof text>[0],
+  field: string,
+  value: string | number,
+  more: TextParams = {},
+): RootCause {
+  const params = { ...specField(source, `${path}.${field}`, value), container: spec.name, ...more };
+  return causeAt(source.key, text(code, params));
+}
+
+/** The container's newest Event with this reason whose message contains `words`. */
+export function containerEvent({ pod, spec }: ContainerCase, reason: string, words = ''): Event | undefined {
+  return eventsOf(pod.object, pod.snapshot).findLast(
+    (event) =>
+      event.reason === reason &&
+      event.involvedObject.fieldPath?.endsWith(`{${spec.name}}`) === true &&
+      event.message?.includes(words) === true,
+  );
+}
+
+export const commandLineOf = ({ command = [], args = [] }: Container): string =>
+  [...command, ...args].join(' ');
+
+/** The field that decides what the container runs, and its value. */
+export function programOf(spec: Container): readonly [field: string, value: string] {
+  if (spec.command === undefined && spec.args === undefined) return ['image', spec.image ?? ''];
+  const words = [...(spec.command ?? []), ...(spec.args ?? [])];
+  return [
+    spec.command === undefined ? 'args' : 'command',
+    excerpt(words.map((word) => (/\s/.test(word) ? `'${word}'` : word)).join(' ')),
+  ];
+}
+
+const LOG_LINES = 30;
+
+/** The last lines that the container printed in the run between these times. */
+export function logOf(
+  { pod, spec }: ContainerCase,
+  from?: string | null,
+  to?: string | null,
+): readonly string[] {
+  const { trace, unixUs } = pod.snapshot;
+  if (trace === undefined) return [];
+  const simulated = (time: string) => (parseTimeUs(time) ?? 0) - unixUs + trace.nowUs;
+  const [fromUs, toUs] = [from ? simulated(from) : 0, to ? simulated(to) + 1_000_000 : trace.nowUs];
+  return trace
+    .logsOf(pod.key, spec.name)
+    .filter((line) => line.atUs >= fromUs && line.atUs <= toUs && line.text.trim() !== '')
+    .slice(-LOG_LINES)
+    .map((line) => line.text.trim());
+}

@@ -1,0 +1,198 @@
+/** Containers that exit, or that the kubelet or the kernel kills. */
+import { valueOf } from '../../../kube/notation/quantity.ts';
+import { restartsAfter } from '../../../kube/pods/pod-status.ts';
+import type { Node } from '../../../kube/types/node.ts';
+import type { ContainerStateTerminated } from '../../../kube/types/pod.ts';
+import type { Evidence } from '../../chain.ts';
+import { causeAt, excerpt, linkTo } from '../../findings.ts';
+import { namespaceFlag, quote, secondsSince, titleOf } from '../../objects.ts';
+import { pointerOf, templateFix } from '../../pod-rule.ts';
+import type { Finding, Rule } from '../../rule.ts';
+import { amountText } from '../scheduling/resources.ts';
+import {
+  blame,
+  type ContainerCase,
+  containerEvent,
+  containerRule,
+  logOf,
+  programOf,
+} from './container-case.ts';
+import { explainDependency } from './dependencies.ts';
+import { explainProbe, probeFailureOf } from './probes.ts';
+import { text } from './text.ts';
+
+/** SIGKILL and SIGTERM, or a clean exit in response. */
+const EXITS_ON_REQUEST = [0, 137, 143];
+/** After this long, the kubelet forgets a container's crashes too. */
+const STABLE_IN_SECONDS = 600;
+
+const killingProbeOf = (container: ContainerCase) =>
+  (['liveness', 'startup'] as const).find((kind) =>
+    containerEvent(container, 'Killing', `failed ${kind} probe`),
+  );
+
+/** The exit that the container has not recovered from. */
+export function unrecoveredExit(container: ContainerCase): ContainerStateTerminated | undefined {
+  const { pod, spec, status, isInit } = container;
+  const { state, lastState, restartCount = 0 } = status;
+  const exit = state?.terminated ?? lastState?.terminated;
+  // "Unknown" is what a reboot of the node leaves behind.
+  if (exit === undefined || exit.reason?.includes('Unknown')) return undefined;
+  if (exit.exitCode === 0 && (isInit || !restartsAfter(spec, pod.object.spec, 0))) return undefined;
+  if (state?.waiting?.reason?.match(/Image|Config/)) return undefined;
+  const isRequested =
+    EXITS_ON_REQUEST.includes(exit.exitCode) && exit.reason !== 'OOMKilled' && !killingProbeOf(container);
+  if (isRequested && containerEvent(container, 'Killing', 'definition changed')) return undefined;
+  const lastedInSeconds =
+    secondsSince(exit.startedAt, pod.snapshot) - secondsSince(exit.finishedAt, pod.snapshot);
+  const isOneOff = isRequested && restartCount < 2 && (exit.exitCode !== 0 || lastedInSeconds > 60);
+  if (isOneOff && pod.object.status?.phase !== 'Failed') return undefined;
+  if (state?.running === undefined) return exit;
+  // A run that outlasts the previous one counts as a recovery.
+  const limitInSeconds = Math.min(STABLE_IN_SECONDS, Math.max(0, lastedInSeconds) + 15);
+  return secondsSince(state.running.startedAt, pod.snapshot) < limitInSeconds ? exit : undefined;
+}
+
+const startErrorOf = (container: ContainerCase, { reason, message }: ContainerStateTerminated) =>
+  message ?? (reason === 'StartError' ? containerEvent(container, 'Failed', 'Error: ')?.message : undefined);
+
+function outOfMemory(container: ContainerCase): Omit<Finding, 'links'> {
+  const { pod, spec } = container;
+  const limit = spec.resources?.limits?.['memory'];
+  const node = pod.snapshot.objects.get<Node>(`nodes/${pod.object.spec.nodeName}`);
+  const nodeInBytes = valueOf(node?.status?.allocatable?.['memory']);
+  const code = limit === undefined || valueOf(limit) > nodeInBytes ? 'cause.oom-node' : 'cause.oom-limit';
+  const more = { memory: amountText('memory', nodeInBytes) };
+  return { rootCause: blame(container, code, 'resources.limits.memory', limit ?? '<unset>', more) };
+}
+
+/** A variable that the log asks for and that the container does not set. */
+function missingVariable({ spec }: ContainerCase, log: readonly string[]): string | undefined {
+  const start = log.findIndex((line) =>
+    /specif|not set|unset|required|missing|must|unbound variable/i.test(line),
+  );
+  const names =
+    start < 0
+      ? []
+      : (log
+          .slice(start)
+          .join('\n')
+          .match(/\b[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)+\b/g) ?? []);
+  return names.find((name) => !spec.env?.some((one) => one.name === name && (one.value || one.valueFrom)));
+}
+
+/** The ConfigMap behind a mounted file that an error message names. */
+function faultyConfigMap(
+  { pod, spec }: ContainerCase,
+  line: string,
+): { key: string; title: string } | undefined {
+  const mount = spec.volumeMounts?.find(({ mountPath }) => mountPath.length > 1 && line.includes(mountPath));
+  const volume = pod.object.spec.volumes?.find(({ name }) => name === mount?.name);
+  const key = `configmaps/${pod.object.metadata.namespace}/${(volume?.['configMap'] as { name?: string } | undefined)?.name}`;
+  const object = pod.snapshot.objects.get(key);
+  return object && { key, title: titleOf(object) };
+}
+
+function completed(container: ContainerCase): Omit<Finding, 'links'> {
+  const [field, value] = programOf(container.spec);
+  if (field !== 'image') return { rootCause: blame(container, 'cause.completes', field, value) };
+  const sleep = {
+    op: 'add',
+    path: pointerOf(`${container.path}.command`),
+    value: ['sleep', 'infinity'],
+  } as const;
+  const hasShell = /^(busybox|alpine|ubuntu|debian|python|node|golang|centos|fedora)\b/.test(value);
+  return {
+    rootCause: blame(container, 'cause.no-command', 'command', value),
+    ...(hasShell && templateFix(container.pod, text('fix.sleep'), sleep)),
+  };
+}
+
+function explainExit(
+  container: ContainerCase,
+  exit: ContainerStateTerminated,
+  log: readonly string[],
+  line: string,
+): Partial<Finding> {
+  const [field, value] = programOf(container.spec);
+  const { exitCode } = exit;
+  if (exit.reason === 'OOMKilled') return outOfMemory(container);
+  if (containerEvent(container, 'FailedPostStartHook')) {
+    const hook = container.spec.lifecycle?.postStart;
+    return {
+      rootCause: blame(
+        container,
+        'cause.post-start',
+        'lifecycle.postStart',
+        excerpt(hook?.exec?.command?.join(' ') ?? JSON.stringify(hook)),
+      ),
+    };
+  }
+  const program =
+    /exec: "([^"]+)"/.exec(startErrorOf(container, exit) ?? '')?.[1] ??
+    (exitCode === 127 ? /([^\s:]+): (?:command )?not found/.exec(line)?.[1] : undefined);
+  if (program !== undefined)
+    return {
+      rootCause: blame(container, 'cause.no-executable', field, value, {
+        program,
+        image: container.spec.image ?? '',
+      }),
+    };
+  if (exitCode === 0) return completed(container);
+  const variable = missingVariable(container, log);
+  if (variable !== undefined) return { rootCause: blame(container, 'cause.missing-env', 'env', variable) };
+  const rootCause = blame(container, line ? 'cause.exit-logged' : 'cause.exit', field, value, {
+    exitCode,
+    line: excerpt(line),
+  });
+  const isNetworkError = /resolve|bad address|can't find|host not found|refused|timed out|connect/i.test(
+    line,
+  );
+  const dependency = isNetworkError ? explainDependency(container, log) : undefined;
+  if (dependency !== undefined) return { rootCause, ...dependency };
+  const config = faultyConfigMap(container, line);
+  if (config === undefined) return { rootCause };
+  const params = { ...container.names, object: config.title, field: 'data', line: excerpt(line, 200) };
+  return { rootCause: causeAt(config.key, text('cause.bad-config', params)) };
+}
+
+const crash = containerRule((container) => {
+  const exit = unrecoveredExit(container);
+  const { pod, spec, status, names } = container;
+  // The kubelet ended the whole Pod; failed-pods.ts explains that.
+  if (exit === undefined || pod.object.status?.reason !== undefined) return undefined;
+  const probe =
+    exit.reason !== 'OOMKilled' && EXITS_ON_REQUEST.includes(exit.exitCode)
+      ? killingProbeOf(container)
+      : undefined;
+  if (probe !== undefined) {
+    const failure = probeFailureOf(container, probe);
+    const link = linkTo(
+      pod,
+      text('container.killed-by-probe', { ...names, probe: `${probe}Probe` }),
+      quote(failure),
+    );
+    return { links: [link], ...explainProbe(container, probe, failure?.message ?? '', exit) };
+  }
+  const log = logOf(container, exit.startedAt, exit.finishedAt);
+  const line =
+    log.findLast((one) => /error|fatal|emerg|panic|not found|denied/i.test(one)) ?? log.at(-1) ?? '';
+  const evidence: readonly Evidence[] = [
+    {
+      label: exit.reason ?? 'Terminated',
+      quote: startErrorOf(container, exit) ?? `exit code ${exit.exitCode}`,
+    },
+    ...(line && exit.reason !== 'OOMKilled' ? [{ label: 'Log', quote: line }] : []),
+  ];
+  const previous = status.state?.running === undefined ? '' : ' --previous';
+  const { name, namespace } = pod.object.metadata;
+  const logs = `kubectl logs ${name} -c ${spec.name}${previous}${namespaceFlag(namespace)}`;
+  const code = restartsAfter(spec, pod.object.spec, exit.exitCode)
+    ? 'container.restarts'
+    : 'container.failed';
+  const link = linkTo(pod, text(code, names), evidence, evidence.length > 1 ? logs : undefined);
+  const explanation = explainExit(container, exit, log, line);
+  return { ...explanation, links: [link, ...(explanation.links ?? [])] };
+});
+
+export const crashRules: readonly Rule[] = [crash];

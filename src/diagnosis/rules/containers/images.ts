@@ -1,0 +1,88 @@
+import { closestName } from '../../../base/edit-distance.ts';
+import { parseImageReference } from '../../../kube/notation/image-reference.ts';
+import { causeAt, linkTo } from '../../findings.ts';
+import { quote } from '../../objects.ts';
+import { pointerOf, specField, templateFix } from '../../pod-rule.ts';
+import type { Finding, Rule } from '../../rule.ts';
+import { blame, type ContainerCase, containerEvent, containerRule } from './container-case.ts';
+import { text } from './text.ts';
+
+/** Official images whose names are worth suggesting for a misspelt one. */
+const POPULAR =
+  'nginx httpd busybox alpine ubuntu debian redis postgres mysql mariadb mongo python node golang memcached rabbitmq wordpress'.split(
+    ' ',
+  );
+
+function explainDenied(container: ContainerCase, image: string): Omit<Finding, 'links'> {
+  const { pod, path } = container;
+  const { metadata, spec } = pod.object;
+  const i = spec.imagePullSecrets?.findIndex(
+    ({ name }) => pod.snapshot.objects.get(`secrets/${metadata.namespace}/${name}`) === undefined,
+  );
+  const secret = spec.imagePullSecrets?.[i ?? -1]?.name;
+  const [name = ''] = image.split(':');
+  const closest = closestName(name, POPULAR);
+  if (closest !== undefined) {
+    const value = image.replace(name, closest);
+    return {
+      rootCause: blame(container, 'cause.image-misspelt', 'image', image, { closest }),
+      ...templateFix(pod, text('fix.set', { field: 'image', value }), {
+        op: 'replace',
+        path: pointerOf(`${path}.image`),
+        value,
+      }),
+    };
+  }
+  if (secret === undefined) return { rootCause: blame(container, 'cause.image-denied', 'image', image) };
+  const params = { ...specField(pod.source, `imagePullSecrets[${i}].name`, secret), image };
+  return { rootCause: causeAt(pod.source.key, text('cause.pull-secret', params)) };
+}
+
+function explain(container: ContainerCase, reason: string, message: string): Omit<Finding, 'links'> {
+  const { pod, spec, path } = container;
+  const { image = '' } = spec;
+  const reference = parseImageReference(image);
+  if (reason === 'ErrImageNeverPull') {
+    const change = {
+      op: 'replace',
+      path: pointerOf(`${path}.imagePullPolicy`),
+      value: 'IfNotPresent',
+    } as const;
+    return {
+      rootCause: blame(container, 'cause.never-pull', 'imagePullPolicy', 'Never', { image }),
+      ...templateFix(pod, text('fix.set', { field: 'imagePullPolicy', value: change.value }), change),
+    };
+  }
+  if (typeof reference === 'string')
+    return { rootCause: blame(container, 'cause.image-invalid', 'image', image) };
+  const { tag, digest, registry } = reference;
+  if (message.includes('no space left')) return { next: [`nodes/${pod.object.spec.nodeName}`] };
+  if (/access denied|unauthorized|authorization failed/i.test(message))
+    return explainDenied(container, image);
+  if (message.includes('not found'))
+    return {
+      rootCause: blame(container, 'cause.image-tag', 'image', image, { tag: digest || tag || 'latest' }),
+    };
+  if (message.includes('dial tcp'))
+    return { rootCause: blame(container, 'cause.registry', 'image', image, { registry }) };
+  return { rootCause: blame(container, 'cause.image-pull', 'image', image) };
+}
+
+const FAILURES = ['ErrImagePull', 'ImagePullBackOff', 'InvalidImageName', 'ErrImageNeverPull'];
+
+const imagePull = containerRule((container) => {
+  const { pod, spec, status, names } = container;
+  const waiting = status.state?.waiting;
+  const event = containerEvent(container, 'Failed', `Failed to pull image "${spec.image}"`);
+  if (waiting === undefined) return undefined;
+  // After the image of a Pod was changed, its status is about the old one for a moment.
+  const isCurrent = event !== undefined || waiting.message?.includes(`"${spec.image}"`) === true;
+  if (!FAILURES.includes(waiting.reason ?? '') || !isCurrent) return undefined;
+  const claim = text('container.no-image', { ...names, reason: waiting.reason ?? '' });
+  return {
+    links: [linkTo(pod, claim, quote(event ?? waiting))],
+    ...explain(container, waiting.reason ?? '', (event ?? waiting).message ?? ''),
+  };
+});
+
+export const imageRules: readonly Rule[] = [imagePull];

@@ -1,0 +1,149 @@
+/** Containers that run but keep their Pod from becoming ready. */
+import { conditionOf, isConditionTrue, isPodReady } from '../../../kube/pods/pod-status.ts';
+import { causeAt, linkTo } from '../../findings.ts';
+import { lastSeenOf, namespaceFlag, quote, secondsSince } from '../../objects.ts';
+import { podRule, specField } from '../../pod-rule.ts';
+import type { Finding, Rule } from '../../rule.ts';
+import {
+  blame,
+  commandLineOf,
+  type ContainerCase,
+  containerRule,
+  logOf,
+  programOf,
+} from './container-case.ts';
+import { unrecoveredExit } from './crashes.ts';
+import { explainDependency } from './dependencies.ts';
+import { explainProbe, explainWrongPort, type ProbeKind, probeFailureOf } from './probes.ts';
+import { text } from './text.ts';
+
+/** How long a program may take to start before a failing probe counts as a problem. */
+const STARTUP_IN_SECONDS = 15;
+/** A wait that is longer than this is not a start-up delay. */
+const LONG_IN_SECONDS = 300;
+
+/** The time that the container's command spends in `sleep` before it does its work. */
+function plannedDelayInSeconds({ spec }: ContainerCase): number {
+  const sleeps = [...commandLineOf(spec).matchAll(/\bsleep (\d+)\s*(?:;|&&|\n)\s*(?!done)\S/g)].map((match) =>
+    Number(match[1]),
+  );
+  return sleeps.filter((seconds) => seconds < LONG_IN_SECONDS).reduce((sum, seconds) => sum + seconds, 0);
+}
+
+function failingProbe(
+  container: ContainerCase,
+  kind: ProbeKind,
+  runningInSeconds: number,
+): Finding | undefined {
+  const { pod, spec, names } = container;
+  const probe = spec[`${kind}Probe`];
+  if (probe === undefined) return undefined;
+  const { initialDelaySeconds = 0, periodSeconds = 10 } = probe;
+  const failure = probeFailureOf(container, kind);
+  const message = failure?.message ?? '';
+  const links = [
+    linkTo(
+      pod,
+      text(kind === 'liveness' ? 'container.unhealthy' : 'container.not-ready', {
+        ...names,
+        probe: `${kind}Probe`,
+      }),
+      quote(failure),
+    ),
+  ];
+  if (failure === undefined) {
+    if (
+      kind === 'liveness' ||
+      initialDelaySeconds < LONG_IN_SECONDS ||
+      runningInSeconds > initialDelaySeconds
+    )
+      return undefined;
+    return {
+      links,
+      rootCause: blame(
+        container,
+        'cause.probe-delay',
+        `${kind}Probe.initialDelaySeconds`,
+        initialDelaySeconds,
+      ),
+    };
+  }
+  // No status says that a liveness probe has recovered; its Events just stop.
+  if (kind === 'liveness' && secondsSince(lastSeenOf(failure), pod.snapshot) > periodSeconds + 1)
+    return undefined;
+  const delayInSeconds = plannedDelayInSeconds(container);
+  const isMisconfigured =
+    /statuscode: 404|HTTPS client|executable file not found/.test(message) ||
+    explainWrongPort(container, kind) !== undefined;
+  const unreadyInSeconds = secondsSince(
+    conditionOf(pod.object.status, 'Ready')?.lastTransitionTime,
+    pod.snapshot,
+  );
+  const wasReady = unreadyInSeconds < runningInSeconds - 1;
+  // Liveness and startup probes are allowed to fail until the kubelet restarts the container.
+  const isOverdue =
+    kind === 'readiness' &&
+    (wasReady || runningInSeconds > initialDelaySeconds + delayInSeconds + STARTUP_IN_SECONDS);
+  if (!isOverdue && !(isMisconfigured && runningInSeconds > delayInSeconds + 2)) return undefined;
+  return { links, ...explainProbe(container, kind, message) };
+}
+
+function waitingInit(container: ContainerCase, runningInSeconds: number): Finding | undefined {
+  const { pod, spec, status, names } = container;
+  const command = commandLineOf(spec);
+  const isLoop = /\b(until|while|for)\b/.test(command);
+  const sleepInSeconds = Number(/\bsleep (\d+)/.exec(command)?.[1] ?? 0);
+  const isEndless =
+    /sleep infinity|tail -f|while (true|:)(?!.*\b(break|exit)\b)/s.test(command) ||
+    sleepInSeconds >= 2 * LONG_IN_SECONDS;
+  if (runningInSeconds < 5) return undefined;
+  const log = logOf(container, status.state?.running?.startedAt);
+  const { name, namespace } = pod.object.metadata;
+  const evidence = log.slice(-1).map((line) => ({ label: 'Log', quote: line }));
+  const link = linkTo(
+    pod,
+    text('container.init-waits', names),
+    evidence,
+    `kubectl logs ${name} -c ${spec.name}${namespaceFlag(namespace)}`,
+  );
+  const dependency = isLoop ? explainDependency(container, log) : undefined;
+  const limitInSeconds = isLoop || command === '' ? 60 : LONG_IN_SECONDS + sleepInSeconds;
+  const isStuck = isEndless || runningInSeconds > limitInSeconds;
+  return {
+    ...(isStuck && { rootCause: blame(container, 'cause.init-stuck', ...programOf(spec)) }),
+    ...dependency,
+    links: [link, ...(dependency?.links ?? [])],
+  };
+}
+
+const running = containerRule((container) => {
+  const { pod, spec, status, isInit } = container;
+  const startedAt = status.state?.running?.startedAt;
+  if (startedAt === undefined || unrecoveredExit(container) !== undefined) return undefined;
+  const runningInSeconds = secondsSince(startedAt, pod.snapshot);
+  if (isInit) return waitingInit(container, runningInSeconds);
+  if (status.started === false && spec.startupProbe)
+    return failingProbe(container, 'startup', runningInSeconds);
+  const unready = status.ready ? undefined : failingProbe(container, 'readiness', runningInSeconds);
+  return unready ?? failingProbe(container, 'liveness', runningInSeconds);
+});
+
+const readinessGate = podRule(
+  (pod) => pod.spec.readinessGates !== undefined && !isPodReady(pod),
+  (pod) => {
+    const { spec, status } = pod.object;
+    const containers = conditionOf(status, 'ContainersReady');
+    const gate = spec.readinessGates?.find(({ conditionType }) => !isConditionTrue(status, conditionType));
+    if (gate === undefined || containers?.status !== 'True') return undefined;
+    if (secondsSince(containers.lastTransitionTime, pod.snapshot) < STARTUP_IN_SECONDS) return undefined;
+    return {
+      links: [linkTo(pod, text('pod.gated', { object: pod.title }), quote(conditionOf(status, 'Ready')))],
+      rootCause: causeAt(
+        pod.source.key,
+        text('cause.readiness-gate', specField(pod.source, 'readinessGates', gate.conditionType)),
+      ),
+    };
+  },
+);
+
+export const readinessRules: readonly Rule[] = [running, readinessGate];
