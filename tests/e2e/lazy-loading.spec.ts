@@ -28,19 +28,24 @@ const openPresets = (page: Page) => page.evaluate(() => window.__orrery.set({ ov
 
 test('the code of an add-on is fetched when a cluster comes to have it, and no sooner', async ({ page }) => {
   const fetched = new Map<string, string>();
+  const ofFirstCluster = new Set<string>();
   page.context().on('request', (request) => {
     const name = ADD_ON.exec(request.url())?.[1];
-    if (name !== undefined) fetched.set(request.url(), name);
+    if (name !== undefined && !ofFirstCluster.has(request.url())) fetched.set(request.url(), name);
   });
   await page.goto('/');
   await waitForWorld(page);
+  // CoreDNS and metrics-server are there from the start.
+  expect(new Set(fetched.values())).toEqual(new Set(['in-container', 'manifests']));
+  for (const url of fetched.keys()) ofFirstCluster.add(url);
+  fetched.clear();
   await page.getByRole('button', { name: 'Run your first Pod' }).click();
   await pass(page, 1, 10);
   expect(await ask(page, 'kubectl get pod web', 1)).toContain('Running');
   expect([...fetched]).toEqual([]);
 
   await openPresets(page);
-  await page.getByRole('button', { name: 'Install metrics-server' }).click();
+  await page.getByRole('button', { name: 'Install ingress-nginx' }).click();
   await pass(page, 3, 2);
   await ask(page, 'kubectl set image pod/web web=prom/alertmanager', 40);
   const works = async () => {
@@ -56,5 +61,5 @@ test('the code of an add-on is fetched when a cluster comes to have it, and no s
   await waitForWorld(page);
   await works();
   await openPresets(page);
-  await expect(page.getByRole('button', { name: 'Remove metrics-server' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Remove ingress-nginx' })).toBeVisible();
 });

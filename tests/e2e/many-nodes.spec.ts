@@ -30,14 +30,15 @@ test('a world of fifty nodes: Pods are counted, the trunk stands for all wires, 
   await expect(map.getByRole('region', { name: '50 nodes' })).toContainText('60 Pods');
   await expect(map.getByRole('region', { name: '50 nodes' })).toContainText('60 Running');
 
-  // A filter leaves the nodes where they are and says how many Pods of how many it shows.
+  // A filter leaves the nodes where they are and says how many Pods of how many it shows,
+  // including the three system Pods.
   await map.focus();
   await page.keyboard.press('/');
   const filter = page.getByRole('textbox', { name: 'Filter Pods' });
   await filter.fill('owner:nobody');
-  await expect(map.getByRole('status')).toHaveText('Showing 0 of 60 Pods');
+  await expect(map.getByRole('status')).toHaveText('Showing 0 of 63 Pods');
   await filter.fill('app=web status:Running');
-  await expect(map.getByRole('status')).toHaveText('Showing 60 of 60 Pods');
+  await expect(map.getByRole('status')).toHaveText('Showing 60 of 63 Pods');
   await filter.press('Escape');
   await expect(filter).toHaveCount(0);
 

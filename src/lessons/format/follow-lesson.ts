@@ -207,9 +207,11 @@ function momentOf(
       : evaluateMeasure(trace, moments, atUs, { measure: what, names }),
   ]);
   const all: LessonVariables = { ...names, ...(Object.fromEntries(called) as Record<string, string>) };
+  const named = step.lights.flatMap((light) => keysLike(trace, atUs, interpolateVariables(light, all)));
   const lights = [
     ...lightsOf(met),
-    ...step.lights.flatMap((light) => keysLike(trace, atUs, interpolateVariables(light, all))),
+    ...(step.until?.kind === 'requests' ? lastReceiverOf(trace, atUs, named) : []),
+    ...named,
   ];
   return {
     step,
@@ -226,6 +228,19 @@ function lightsOf({ event, about }: ConditionMatch): readonly string[] {
   const subject = about === '' ? [] : [about];
   if (event?.kind === 'hop') return [`hop:${event.id}`, event.from, event.to, ...subject];
   return event?.kind === 'phase' ? [event.part, ...subject] : subject;
+}
+
+/** The first light is the one that the map marks. After requests, that should be a Pod that got them. */
+function lastReceiverOf(trace: LessonTrace, us: number, keys: readonly string[]): readonly string[] {
+  if (!keys.some((key) => key.startsWith('pods/'))) return [];
+  for (let i = countBefore(trace.events, us) - 1; i >= 0; i -= 1) {
+    const event = trace.events[i];
+    if (event?.kind !== 'hop' || !event.to.startsWith('process/')) continue;
+    const [, , namespace, name] = event.to.split('/');
+    const pod = `pods/${namespace}/${name}`;
+    if (keys.includes(pod)) return [pod];
+  }
+  return [];
 }
 
 const keysLike = (trace: LessonTrace, us: number, light: string): readonly string[] =>

@@ -25,8 +25,9 @@ export function fitViewport(
   // A low canvas needs its height for the text.
   const marginY = height < layout.height + MARGIN * 2 ? MARGIN / 2 : MARGIN;
   const free = Math.min((width - MARGIN * 2) / layout.width, (height - marginY * 2) / layout.height);
-  const snug = layout.width <= width - 8 && layout.height <= height - MARGIN;
-  const zoom = Math.min(FIT_ZOOM_MAX, snug ? Math.max(1, free) : Math.max(ZOOM_MIN, free));
+  // Below its own size, legibility matters more than margins.
+  const snug = Math.min(1, (width - 8) / layout.width, (height - MARGIN) / layout.height);
+  const zoom = Math.min(FIT_ZOOM_MAX, Math.max(ZOOM_MIN, free, snug));
   return {
     x: Math.round((width - layout.width * zoom) / 2),
     y: Math.round((height - layout.height * zoom) / 2),

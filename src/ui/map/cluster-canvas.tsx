@@ -37,7 +37,7 @@ import { CompareCard } from './cards/compare-card.tsx';
 import { PodSummary } from './cards/pod-summary.tsx';
 import { OtherMachinesCard } from './cards/other-machines-card.tsx';
 import { ServiceCard } from './cards/service-card.tsx';
-import { UnreachableNote } from './cards/unreachable-note.tsx';
+import { SystemPodsNote } from './cards/system-pods.tsx';
 import { SmallCard } from './cards/small-card.tsx';
 import { StoryCard } from './cards/story-card.tsx';
 import { TileCard } from './cards/tile-card.tsx';
@@ -64,7 +64,7 @@ const nodeTypes: NodeTypes = {
   loop: ControlLoopCard,
   machine: MachineCard,
   nodesFrame: NodesFrame,
-  note: UnreachableNote,
+  note: SystemPodsNote,
   onDisk: OnDiskLine,
   packetLine: PacketLine,
   pair: CompareCard,

@@ -60,11 +60,11 @@ export function flowNodes(graph: Graph, layout: Layout): Node[] {
   return nodes;
 }
 
-/** A remark on the machines, or on a road what the newest packet says. */
+/** The toggle for system Pods, or on the request path the addresses of the newest packet. */
 const noteNode = (graph: Graph, rect: Rect): Node =>
   isRequestPathForm(graph.form)
     ? fixed('note', 'packetLine', rect, {}, LAYERS.card)
-    : fixed('note', 'note', rect, { machines: kubeletsOf(graph) }, LAYERS.card);
+    : fixed('note', 'note', rect, {}, LAYERS.card);
 
 const TYPE_OF_KIND: Readonly<Record<GraphNode['kind'], string>> = {
   kubectl: 'kubectl',
@@ -79,7 +79,12 @@ const TYPE_OF_KIND: Readonly<Record<GraphNode['kind'], string>> = {
 };
 
 function cardNode(graph: Graph, layout: Layout, node: GraphNode, rect: Rect): Node {
-  const data: CardNode['data'] = { node, form: graph.form, machineForm: layout.machineForm };
+  const data: CardNode['data'] = {
+    node,
+    form: graph.form,
+    machineForm: layout.machineForm,
+    isLow: graph.isLow,
+  };
   return fixed(node.id, typeOf(graph, layout, node), rect, data, LAYERS.card);
 }
 
@@ -115,13 +120,6 @@ function fixed(id: string, type: string, rect: Rect, data: Record<string, unknow
     focusable: false,
   };
 }
-
-const kubeletsOf = (graph: Graph): readonly { readonly name: string; readonly kubelet: string }[] =>
-  graph.nodes
-    .filter((node) => node.kind === 'machine')
-    .flatMap((node) => node.parts)
-    .filter((part) => part.startsWith('kubelet/'))
-    .map((kubelet) => ({ name: kubelet.slice('kubelet/'.length), kubelet }));
 
 const controlPlaneMachines = (graph: Graph): readonly string[] => [
   ...new Set(graph.nodes.filter((node) => node.kind !== 'machine').flatMap((node) => node.machines)),

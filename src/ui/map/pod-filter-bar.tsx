@@ -2,9 +2,9 @@ import { ListFilter, X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { IconButton } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
-import { useObjects, useSession, useSessionState } from '../session/hooks.ts';
+import { useSession, useSessionState } from '../session/hooks.ts';
 import css from './pod-filter-bar.module.css';
-import { usePodFilter } from './cards/use-machine.ts';
+import { usePodFilter, useUnfoldedPods } from './cards/use-machine.ts';
 import { podView } from './view/pod-view.ts';
 
 /** Which Pods the map shows, and how many of how many. Machines and their owners stay where they are. */
@@ -18,7 +18,7 @@ function Bar() {
   const session = useSession();
   const text = useSessionState((state) => state.podFilter ?? '');
   const filter = usePodFilter();
-  const pods = useObjects('pods/');
+  const pods = useUnfoldedPods();
   const shown = pods.filter((pod) =>
     filter(podView(pod.key, pod.object, undefined, true), pod.object),
   ).length;

@@ -20,8 +20,12 @@ import { captionFocusAt } from './view/caption-focus.ts';
 import { mostReadable, SMALLEST_COMPACT_TEXT, SMALLEST_TEXT, type TextSize } from './view/legible.ts';
 
 const DEPTHS: readonly Depth[] = ['story', 'components', 'wire'];
-/** Of every part's map, the fullest first. */
-const PART_FORMS = ['wide', 'compact'] as const;
+/** The forms of the Components depth, the fullest first. */
+const PART_FORMS = [
+  { form: 'wide', isLow: false },
+  { form: 'compact', isLow: true },
+  { form: 'compact', isLow: false },
+] as const;
 
 export interface Scene extends FramePicture {
   readonly nodes: ReturnType<typeof flowNodes>;
@@ -35,7 +39,7 @@ export function useScene(beside: boolean): Scene {
   const depth = beside && chosen === 'story' ? 'components' : chosen;
   const reducedMotion = useSessionState((state) => state.reducedMotion);
   const textSize = useSessionState((state) => state.textSize);
-  const readable = useReadableForm(textSize);
+  const { form: readable, isLow } = useReadableForm(textSize);
   const entry = useEntryKernel();
   const isOnRoad = entry !== null && !beside;
   const road = useReadableRequestPathForm(textSize);
@@ -49,6 +53,7 @@ export function useScene(beside: boolean): Scene {
       roster,
       links,
       form,
+      isLow,
       etcdEndpoints: endpoints === '' ? [] : endpoints.split(' '),
       machinesShown: concerned === '' ? [] : concerned.split(' '),
       entry: entry ?? '',
@@ -62,7 +67,7 @@ export function useScene(beside: boolean): Scene {
     const states = makeEdgeStates();
     const nodes = flowNodes(graph, layout);
     return { graph, layout, routes, depth, states, reducedMotion, textSize, nodes };
-  }, [roster, links, form, endpoints, concerned, entry, depth, reducedMotion, textSize]);
+  }, [roster, links, form, isLow, endpoints, concerned, entry, depth, reducedMotion, textSize]);
 }
 
 /** The picture while people outside send requests. */
@@ -84,25 +89,25 @@ function useReadableRequestPathForm(textSize: TextSize): RequestPathForm {
 
 const FORMS: Readonly<Partial<Record<Depth, MapForm>>> = { story: 'story', wire: 'small' };
 
-const SMALLEST_IN_FORMS = PART_FORMS.map((form) =>
+const SMALLEST_IN_FORMS = PART_FORMS.map(({ form }) =>
   form === 'compact' ? SMALLEST_COMPACT_TEXT : SMALLEST_TEXT,
 );
 
 /** The fullest form for which there is room: what would be too small to read is left out instead. */
-function useReadableForm(textSize: TextSize): MapForm {
+function useReadableForm(textSize: TextSize): (typeof PART_FORMS)[number] {
   const roster = useSessionState((state) => state.roster);
   const links = useSessionState((state) => state.links);
   const sizes = useMemo(
     () =>
       PART_FORMS.map((form) => {
-        const { width, height } = layoutGraph(buildGraph({ roster, links, form, etcdEndpoints: [] }));
+        const { width, height } = layoutGraph(buildGraph({ roster, links, ...form, etcdEndpoints: [] }));
         return { width, height };
       }),
     [roster, links],
   );
   return useStore(({ width, height }) => {
     const zooms = sizes.map((size) => fitViewport(size, width, height).zoom);
-    return PART_FORMS[mostReadable(zooms, SMALLEST_IN_FORMS, textSize)] ?? 'wide';
+    return PART_FORMS[mostReadable(zooms, SMALLEST_IN_FORMS, textSize)] ?? PART_FORMS[0];
   });
 }
 

@@ -8,6 +8,7 @@ export interface CardData extends Record<string, unknown> {
   readonly node: GraphNode;
   readonly form: MapForm;
   readonly machineForm: MachineForm;
+  readonly isLow: boolean;
 }
 
 export type CardNode = Node<CardData, 'card'>;

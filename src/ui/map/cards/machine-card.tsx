@@ -5,30 +5,38 @@ import { PartIcon } from '../../kit/part-icon.tsx';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { pointerHandlers } from '../pointer-handlers.ts';
-import { PAIR_CHIPS_WIDTH } from '../graph/compare-layout.ts';
 import type { GraphNode } from '../graph/graph-node.ts';
-import { chipsThatFit, countByStatus, type PodView, ROW_LETTERS_MAX, ROW_WIDTH } from '../view/pod-view.ts';
-import { shortName } from '../../widgets/objects/short-name.ts';
 import card from './card.module.css';
 import type { CardProps } from './card-data.ts';
 import { MachineFaultNote } from './machine-fault-note.tsx';
 import css from './machine-card.module.css';
-import { PodChip, PodCount } from './pod-chip.tsx';
-import { type MachineView, useCrowdedOwners, useMachine } from './use-machine.ts';
+import { PodSlots } from './pod-slots.tsx';
+import { SystemPodsToggle } from './system-pods.tsx';
+import { type MachineView, useMachine } from './use-machine.ts';
 import { type PartFault } from '../view/part-fault.ts';
 import { useIsHighlighted, useIsSelected, useIsCaptionFocus, usePartFault } from './use-part.ts';
 import { mapElementOf } from '../view/map-element.ts';
 
-const PODS_NAMED_MAX = 3;
-/** Letters of a name for which one, two or three chips have room. */
-const CARD_LETTERS_MAX = [36, 17, 9];
-/** Above this a card counts by status and names none. */
-const PODS_COUNTED_FROM = 16;
-const countedFrom = ({ form }: CardProps['data']): number =>
-  form === 'small-road' ? PODS_NAMED_MAX : PODS_COUNTED_FROM;
+/** Where a card's Pods begin, and the room below them, in px. */
+function podBand({ form, machineForm, isLow }: CardProps['data']): { top: number; bottom: number } {
+  if (machineForm === 'row' || form === 'small-road') return { top: isLow ? 26 : 28, bottom: isLow ? 3 : 4 };
+  if (form === 'road') return { top: 60, bottom: 8 };
+  if (isLow) return { top: 61, bottom: 6 };
+  return { top: 70, bottom: form === 'wide' ? 27 : 7 };
+}
+
+const SIDE_PADDING = 12;
+
+/** How much room a card's header has for the system Pods' toggle. */
+type Toggle = 'none' | 'brief' | 'full';
+
+function toggleOf({ form, isLow }: CardProps['data'], hasFoot: boolean): Toggle {
+  if (hasFoot || form === 'small-road' || form === 'pair') return 'none';
+  return form === 'compact' && !isLow ? 'brief' : 'full';
+}
 
 /** A node of the cluster: what runs on it, and how full it is. */
-export const MachineCard = memo(function MachineCard({ data }: CardProps) {
+export const MachineCard = memo(function MachineCard({ data, width = 0, height = 0 }: CardProps) {
   const t = useText();
   const machine = useMachine(data.node);
   const key = `nodes/${data.node.machines[0] ?? ''}`;
@@ -36,6 +44,8 @@ export const MachineCard = memo(function MachineCard({ data }: CardProps) {
   // Where its parts have no chips, the card stands for them.
   const spokenOf = useIsCaptionFocus(data.machineForm === 'row' ? [key, ...data.node.parts] : [key]);
   const row = data.machineForm === 'row';
+  const { top, bottom } = podBand(data);
+  const hasFoot = data.form === 'wide' && !row;
   return (
     <section
       className={[css.machine, row ? css.asRow : '', lit ? card.lit : '', spokenOf ? card.spokenOf : ''].join(
@@ -43,39 +53,56 @@ export const MachineCard = memo(function MachineCard({ data }: CardProps) {
       )}
       aria-label={labelOf(t, data.node, machine)}
       aria-current={spokenOf ? 'step' : undefined}
+      data-low={data.isLow}
     >
-      <Header node={data.node} machine={machine} row={row} />
-      {!row && <Parts machine={machine} isWhole={data.machineForm === 'road'} />}
-      <Pods
-        pods={machine.pods}
-        inAll={machine.podsInAll}
-        form={row ? 'row' : 'card'}
-        width={data.form === 'pair' ? PAIR_CHIPS_WIDTH : ROW_WIDTH}
-        countedFrom={countedFrom(data)}
+      <Header
+        node={data.node}
+        machine={machine}
+        row={row}
+        hasBars={hasFoot}
+        toggle={toggleOf(data, hasFoot)}
       />
-      {!row && (
-        <div className={css.foot}>
-          <span className="mono">{machine.node.podCidr || machine.kubeletDetail?.podCidr}</span>
-          <span>
-            {t('canvas.node.pods', {
-              n: machine.podsInAll,
-              max: machine.node.maxPods || (machine.kubeletDetail?.allocatable.pods ?? 0),
-            })}
-          </span>
-        </div>
-      )}
+      {!row && <Parts machine={machine} isWhole={data.machineForm === 'road'} />}
+      <div className={css.pods} style={{ top }}>
+        <PodSlots
+          machine={machine}
+          area={{ width: width - 2 * SIDE_PADDING, height: height - top - bottom - 2, fontSize: 12 }}
+          keepsLegible={data.form !== 'pair'}
+        />
+      </div>
+      {hasFoot && <Foot machine={machine} />}
     </section>
   );
 });
+
+function Foot({ machine }: { readonly machine: MachineView }) {
+  const t = useText();
+  return (
+    <div className={css.foot}>
+      <span className="mono">{machine.node.podCidr || machine.kubeletDetail?.podCidr}</span>
+      <SystemPodsToggle count={machine.systemPodCount} />
+      <span>
+        {t('canvas.node.pods', {
+          n: machine.storedPodCount,
+          max: machine.node.maxPods || (machine.kubeletDetail?.allocatable.pods ?? 0),
+        })}
+      </span>
+    </div>
+  );
+}
 
 function Header({
   node,
   machine,
   row,
+  hasBars,
+  toggle,
 }: {
   readonly node: GraphNode;
   readonly machine: MachineView;
   readonly row: boolean;
+  readonly hasBars: boolean;
+  readonly toggle: Toggle;
 }) {
   const t = useText();
   const session = useSession();
@@ -83,6 +110,8 @@ function Header({
   const selected = useSessionState((state) => mapElementOf(state.selection?.id ?? '') === key);
   const names = [css.header, selected ? card.selected : ''];
   const fault = machine.kubeletFault ?? machine.runtimeFault;
+  // A longer status needs the whole line.
+  const isCalm = !fault && !machine.silent && !machine.node.unschedulable && machine.node.status === 'ready';
   return (
     <div className={css.headRow}>
       <button
@@ -102,21 +131,14 @@ function Header({
         {machine.node.word !== '' && <NodeStatus machine={machine} />}
         {machine.node.unschedulable && <span className={card.third}>{t('canvas.node.cordoned')}</span>}
       </button>
-      {row ? (
-        <span className={card.end}>
-          {fault
-            ? t(`canvas.fault.${fault}`)
-            : t('canvas.node.parts', { n: node.parts.filter(isProgram).length })}
-        </span>
-      ) : (
-        <Bars machine={machine} />
+      {row && fault && <span className={card.end}>{t(`canvas.fault.${fault}`)}</span>}
+      {hasBars && <Bars machine={machine} />}
+      {toggle !== 'none' && isCalm && (
+        <SystemPodsToggle count={machine.systemPodCount} isBrief={toggle === 'brief'} />
       )}
     </div>
   );
 }
-
-/** The kernel is the node itself. */
-const isProgram = (part: PartId): boolean => !part.startsWith('kernel/');
 
 /** As kubectl prints it; a silent node's word is old, and its tooltip says why it is not newer. */
 function NodeStatus({ machine }: { readonly machine: MachineView }) {
@@ -238,92 +260,6 @@ function PartChip({ part, kind, name, fault }: PartChipProps) {
       <span className={card.clip}>{fault ? word : name}</span>
     </button>
   );
-}
-
-interface PodsProps {
-  readonly pods: readonly PodView[];
-  readonly inAll: number;
-  readonly form: 'card' | 'row';
-  /** Width that a row's chips may take. */
-  readonly width: number;
-  /** So many are counted by status, and none is named. */
-  readonly countedFrom: number;
-}
-
-function Pods({ pods, inAll, form, width, countedFrom: countedMin }: PodsProps) {
-  const t = useText();
-  const crowded = useCrowdedOwners();
-  if (pods.length >= countedMin) {
-    return (
-      <div className={css.pods}>
-        {countByStatus(pods).map(([status, n]) => (
-          <PodCount key={status} status={status} n={n} />
-        ))}
-      </div>
-    );
-  }
-  if (pods.length === 0)
-    return (
-      <div className={`${css.pods} ${css.none}`}>
-        {inAll > 0 ? t('canvas.filter.shown', { n: 0, of: inAll }) : t('canvas.node.noPods')}
-      </div>
-    );
-  const counted = crowded.filter((owner) => pods.some((pod) => pod.owner === owner));
-  const single = pods.filter((pod) => !counted.includes(pod.owner));
-  const room = counted.length > 0 ? 1 : PODS_NAMED_MAX;
-  const named = namedPods(single, form, width).slice(0, room);
-  const short = form === 'row' || named.length + counted.length > 2;
-  const lettersMax = form === 'row' ? ROW_LETTERS_MAX : (CARD_LETTERS_MAX[named.length - 1] ?? 9);
-  return (
-    <div className={css.pods}>
-      {counted.map((owner) => (
-        <OwnerChip key={owner} owner={owner} pods={pods.filter((pod) => pod.owner === owner)} />
-      ))}
-      {named.map((pod) => (
-        <PodChip key={pod.key} pod={pod} form={form} short={short} lettersMax={lettersMax} />
-      ))}
-      {single.length > named.length && <span className={css.more}>+{single.length - named.length}</span>}
-    </div>
-  );
-}
-
-const OWNER_LETTERS_MAX = 16;
-
-/** Pods of an owner with very many, on this machine: counted by status. */
-function OwnerChip({ owner, pods }: { readonly owner: string; readonly pods: readonly PodView[] }) {
-  const t = useText();
-  const lit = useIsHighlighted(pods.map((pod) => pod.key));
-  const counts = countByStatus(pods);
-  const said = counts.map(([status, n]) => `${n} ${t(`canvas.pod.${status}`)}`).join(', ');
-  const label = t('canvas.label.owner', { owner: owner.replace('/', ' '), counts: said });
-  return (
-    <span
-      className={lit ? `${css.owner} ${card.lit}` : css.owner}
-      title={label}
-      role="img"
-      aria-label={label}
-    >
-      <span className={card.clip}>{shortName(owner.slice(owner.indexOf('/') + 1), OWNER_LETTERS_MAX)}</span>
-      {counts.map(([status, n]) => (
-        <PodCount key={status} status={status} n={n} bare />
-      ))}
-    </span>
-  );
-}
-
-function namedPods(pods: readonly PodView[], form: 'card' | 'row', width: number): readonly PodView[] {
-  const room = (list: readonly PodView[]): number =>
-    form === 'row' ? chipsThatFit(list, width) : PODS_NAMED_MAX;
-  if (pods.length <= room(pods)) return pods;
-  const sorted = unwellFirst(pods);
-  return sorted.slice(0, room(sorted));
-}
-
-/** Where not all fit, those that are not well come first: they are why a person looks. */
-function unwellFirst(pods: readonly PodView[]): readonly PodView[] {
-  const unwell = pods.filter((pod) => pod.status !== 'ready');
-  const well = pods.filter((pod) => pod.status === 'ready');
-  return [...unwell, ...well];
 }
 
 function labelOf(t: Translate, node: GraphNode, machine: MachineView): string {

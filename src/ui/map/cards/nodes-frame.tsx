@@ -2,9 +2,9 @@ import type { Node, NodeProps } from '@xyflow/react';
 import { memo } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
-import { useObjects } from '../../session/hooks.ts';
 import { countByStatus, nodeOf, podView } from '../view/pod-view.ts';
-import { usePodFilter } from './use-machine.ts';
+import { AllSystemPodsToggle } from './system-pods.tsx';
+import { usePodFilter, useUnfoldedPods } from './use-machine.ts';
 import card from './card.module.css';
 import css from './tile-card.module.css';
 
@@ -13,7 +13,7 @@ export type NodesFrameNode = Node<{ readonly machines: readonly string[] }, 'nod
 /** The frame around many nodes: how many, and all Pods by status, which is the legend of the shapes inside. */
 export const NodesFrame = memo(function NodesFrame({ data }: NodeProps<NodesFrameNode>) {
   const t = useText();
-  const all = useObjects('pods/');
+  const all = useUnfoldedPods();
   const filter = usePodFilter();
   const pods = all.filter((pod) => filter(podView(pod.key, pod.object, undefined, true), pod.object));
   const homeless = pods.filter((pod) => nodeOf(pod.object) === '').length;
@@ -31,6 +31,7 @@ export const NodesFrame = memo(function NodesFrame({ data }: NodeProps<NodesFram
           <StatusGlyph key={status} status={status} word={`${n} ${t(`canvas.pod.${status}`)}`} tiny />
         ))}
         {homeless > 0 && <span className={css.end}>{t('canvas.summary.homeless', { n: homeless })}</span>}
+        <AllSystemPodsToggle />
       </div>
     </section>
   );

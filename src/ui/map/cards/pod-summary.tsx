@@ -3,8 +3,8 @@ import { memo } from 'react';
 import type { Status } from '../../../protocol/view-state.ts';
 import { useText } from '../../kit/i18n.ts';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
-import { useObjects } from '../../session/hooks.ts';
 import { countByStatus, nodeOf, podView } from '../view/pod-view.ts';
+import { useUnfoldedPods } from './use-machine.ts';
 import css from './card.module.css';
 
 export type PodSummaryNode = Node<Record<string, never>, 'podSummary'>;
@@ -14,7 +14,7 @@ const SHOWN: readonly Status[] = ['ready', 'terminating', 'warning', 'pending', 
 /** All Pods by status: the legend of the shapes in the rows above it. */
 export const PodSummary = memo(function PodSummary() {
   const t = useText();
-  const pods = useObjects('pods/');
+  const pods = useUnfoldedPods();
   const views = pods.map((pod) => podView(pod.key, pod.object, undefined, true));
   const counts = new Map(countByStatus(views));
   const homeless = pods.filter((pod) => nodeOf(pod.object) === '').length;

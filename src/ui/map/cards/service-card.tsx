@@ -13,13 +13,14 @@ import {
 } from '../../trace/traffic/services.ts';
 import { isRequestPathForm, type RequestPathForm } from '../graph/request-path-graph.ts';
 import { pointerHandlers } from '../pointer-handlers.ts';
+import { foldEndpoints } from '../view/endpoint-rows.ts';
 import { useIsRequestTarget } from '../view/request-target.ts';
 import { ingressBackendViews, isProxyPod } from '../view/ingress-backends.ts';
 import { shortName } from '../../widgets/objects/short-name.ts';
 import card from './card.module.css';
 import type { CardProps } from './card-data.ts';
 import css from './request-path-card.module.css';
-import { useIsHighlighted } from './use-part.ts';
+import { useCaptionFocus, useIsHighlighted } from './use-part.ts';
 
 /** Letters of a Pod's name for which there is room; beside the words of one that is not ready there is less. */
 const NAME_MAX: Readonly<Record<RequestPathForm, { readonly ready: number; readonly not: number }>> = {
@@ -79,8 +80,7 @@ function Asked({ service, url, form }: AskedProps) {
   );
   const isIngress = rows.some((row) => row.handsOn);
   const further = useThrottledAtPlayhead((trace, us) => (isIngress ? ingressBackendViews(trace, us) : []));
-  const shown = rows.length > ROWS_MAX[form] ? rows.slice(0, ROWS_MAX[form] - 1) : rows;
-  const rest = rows.slice(shown.length);
+  const { shown, rest } = foldEndpoints(rows, ROWS_MAX[form], useCaptionFocus(rows.map(({ pod }) => pod)));
   const names = [card.card, css.road, selected ? card.selected : '', lit ? card.lit : ''];
   return (
     <button

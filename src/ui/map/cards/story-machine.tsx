@@ -4,16 +4,15 @@ import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { STORY_SIZES } from '../graph/sizes.ts';
 import { pointerHandlers } from '../pointer-handlers.ts';
-import type { PodView } from '../view/pod-view.ts';
-import { podChipCapacity } from '../view/story-pod-layout.ts';
+import type { PodArea } from '../view/pod-slots.ts';
 import { MachineFaultNote } from './machine-fault-note.tsx';
 import { FaultMark } from './card.tsx';
 import card from './card.module.css';
 import type { CardProps } from './card-data.ts';
 import css from './story-card.module.css';
-import { StoryPod } from './story-pod.tsx';
+import { PodSlots } from './pod-slots.tsx';
 import { type MachineView, useMachine } from './use-machine.ts';
-import { useIsHighlighted, useIsCaptionFocus, useCaptionFocus } from './use-part.ts';
+import { useIsHighlighted, useIsCaptionFocus } from './use-part.ts';
 import { mapElementOf } from '../view/map-element.ts';
 
 /** Below this a node's Pods stand beside its name and not under it. */
@@ -31,6 +30,8 @@ export function StoryMachine({ data, height = STORY_SIZES.machines.cardHeightMax
   const lit = useIsHighlighted([key]);
   const spokenOf = useIsCaptionFocus([key, ...data.node.parts]);
   const beside = height < TALL_FROM;
+  const isStaleReady = machine.silent && machine.node.status === 'ready';
+  const hasNote = isStaleReady && height >= LOOSE_FROM;
   const names = [
     css.machine,
     beside ? css.beside : height < LOOSE_FROM ? css.tight : '',
@@ -52,6 +53,7 @@ export function StoryMachine({ data, height = STORY_SIZES.machines.cardHeightMax
         aria-pressed={selected}
         aria-current={spokenOf ? 'step' : undefined}
         aria-label={label}
+        title={isStaleReady ? t('canvas.node.unmarked') : undefined}
         data-focus={key}
         {...pointerHandlers(session, { kind: 'object', id: key }, { kind: 'part', id: machine.kubelet })}
       >
@@ -59,13 +61,24 @@ export function StoryMachine({ data, height = STORY_SIZES.machines.cardHeightMax
         <strong>{data.node.title}</strong>
         {!beside && <State machine={machine} />}
       </button>
-      <Place machine={machine} width={beside ? PLACE_BESIDE : PLACE_BELOW} />
+      <div className={css.place}>
+        <PodSlots machine={machine} area={podAreaOf(height, hasNote, machine.pods.length)} />
+        {hasNote && <p className={css.note}>{t('canvas.node.stillReady')}</p>}
+      </div>
     </section>
   );
 }
 
-const PLACE_BELOW = STORY_SIZES.machines.width - 30;
-const PLACE_BESIDE = 130;
+const NOTE_HEIGHT = 22;
+
+/** Matches `.place` in the style sheet. */
+function podAreaOf(cardHeight: number, hasNote: boolean, podCount: number): PodArea {
+  const { width } = STORY_SIZES.machines;
+  if (cardHeight < TALL_FROM) return { width: width - 126, height: cardHeight - 12, fontSize: 16 };
+  const fontSize = podCount <= 1 && cardHeight >= LOOSE_FROM ? 18 : 16;
+  const header = cardHeight < LOOSE_FROM ? 34 : 38;
+  return { width: width - 20, height: cardHeight - header - 10 - (hasNote ? NOTE_HEIGHT : 0), fontSize };
+}
 
 /** What is wrong with a node; a well one says nothing. */
 function State({ machine }: { readonly machine: MachineView }) {
@@ -89,43 +102,4 @@ function State({ machine }: { readonly machine: MachineView }) {
   return node.word === '' || node.status === 'ready' ? null : (
     <StatusGlyph status={node.status} word={node.word} size={18} />
   );
-}
-
-function Place({ machine, width }: { readonly machine: MachineView; readonly width: number }) {
-  const t = useText();
-  const { pods, podsInAll } = machine;
-  const room = podChipCapacity(pods, width);
-  const first = useFirst(pods, room.named);
-  if (pods.length === 0)
-    return (
-      <div className={`${css.place} ${css.none}`}>
-        {podsInAll > 0 ? t('canvas.filter.shown', { n: 0, of: podsInAll }) : t('canvas.node.noPods')}
-      </div>
-    );
-  const more = pods.length - first.length;
-  return (
-    <div className={css.place}>
-      {first.map((pod) => (
-        <StoryPod key={pod.key} pod={pod} widthInPx={room.each} />
-      ))}
-      {more > 0 && (
-        <span className={css.more} role="img" aria-label={t('canvas.story.more', { n: more })}>
-          +{more}
-        </span>
-      )}
-    </div>
-  );
-}
-
-const NO_KEYS: readonly string[] = [];
-
-/** Where not all Pods have room: what is spoken of or chosen, then what is not well. */
-function useFirst(pods: readonly PodView[], max: number): readonly PodView[] {
-  const selected = useSessionState((state) => state.selection?.id ?? '');
-  const spokenOf = useCaptionFocus(pods.length > max ? pods.map((pod) => pod.key) : NO_KEYS);
-  if (pods.length <= max) return pods;
-  const weight = (pod: PodView): number =>
-    (pod.key === spokenOf ? 4 : 0) + (pod.key === selected ? 2 : 0) + (pod.status === 'ready' ? 0 : 1);
-  const kept = new Set([...pods].sort((one, two) => weight(two) - weight(one)).slice(0, max));
-  return pods.filter((pod) => kept.has(pod));
 }

@@ -7,7 +7,7 @@ import { pointerHandlers } from '../pointer-handlers.ts';
 import { countByStatus, type PodView } from '../view/pod-view.ts';
 import card from './card.module.css';
 import type { CardProps } from './card-data.ts';
-import { PodCount } from './pod-chip.tsx';
+import { PodCount } from './pod-count.tsx';
 import css from './tile-card.module.css';
 import { useMachine } from './use-machine.ts';
 import { useIsCaptionFocus } from './use-part.ts';

@@ -1,12 +1,17 @@
 import { useMemo } from 'react';
 import type { KubeletDetail } from '../../../protocol/view-state.ts';
 import type { PartId } from '../../../protocol/ids.ts';
+import { isHighlighted } from '../../session/highlight.ts';
+import { clientsAt } from '../../trace/traffic/responses.ts';
 import { useAtPlayhead, useViewState, useObject, useObjects, useSessionState } from '../../session/hooks.ts';
 import type { ObjectNow } from '../../trace/trace-window.ts';
 import { type PodFilter, podFilter } from '../view/pod-filter.ts';
 import type { GraphNode } from '../graph/graph-node.ts';
-import { nodeOf, type NodeView, nodeView, type PodView, podView } from '../view/pod-view.ts';
-import { crowdedOwners, podsByNode } from '../view/pods-by-node.ts';
+import { isProxyPod } from '../view/ingress-backends.ts';
+import { mapElementOf } from '../view/map-element.ts';
+import type { PodEmphasis } from '../view/pod-slots.ts';
+import { isFoldable, nodeOf, type NodeView, nodeView, type PodView, podView } from '../view/pod-view.ts';
+import { podsByNode } from '../view/pods-by-node.ts';
 import { viewStateDetailOf } from '../view/view-state-detail.ts';
 import {
   isKubeletUnreachable,
@@ -14,7 +19,7 @@ import {
   machineFaultOn,
   type PartFault,
 } from '../view/part-fault.ts';
-import { usePartFault } from './use-part.ts';
+import { useCaptionFocus, usePartFault } from './use-part.ts';
 
 /** Everything that a machine's card shows, at the playhead. */
 export interface MachineView {
@@ -30,9 +35,13 @@ export interface MachineView {
   readonly node: NodeView;
   /** True while the cluster cannot hear its kubelet. */
   readonly silent: boolean;
-  /** Those that the filter lets through. */
+  /** The Pods that are neither filtered out nor folded away. */
   readonly pods: readonly PodView[];
+  /** Before the filter, without the folded ones. */
   readonly podsInAll: number;
+  readonly storedPodCount: number;
+  readonly systemPodCount: number;
+  readonly emphasis: PodEmphasis;
 }
 
 export function useMachine(graphNode: GraphNode): MachineView {
@@ -54,6 +63,15 @@ export function useMachine(graphNode: GraphNode): MachineView {
     podView(pod.key, pod.object, rows.get(pod.key.replace('pods/', '')), node.heard && !silent),
   );
   const shown = usePodFilter();
+  const emphasis = useEmphasis(pods.map(({ key }) => key));
+  const proxies = useAtPlayhead((trace, us) =>
+    clientsAt(trace, us)?.url
+      ? views.flatMap(({ key, isSystem }) => (isSystem && isProxyPod(trace, us, key) ? [key] : [])).join(' ')
+      : '',
+  );
+  const revealed = [...emphasis.pinned, ...emphasis.highlighted, ...proxies.split(' ')];
+  const isFolding = useIsFoldingSystem();
+  const isUnfolded = (view: PodView) => !isFolding || !isFoldable(view) || revealed.includes(view.key);
   return {
     kubelet,
     runtime,
@@ -65,14 +83,52 @@ export function useMachine(graphNode: GraphNode): MachineView {
     runtimeName: runtimeDetail?.name ?? 'containerd',
     node,
     silent,
-    pods: views.filter((view, index) => shown(view, pods[index]?.object)),
-    podsInAll: pods.length,
+    pods: views.filter((view, index) => isUnfolded(view) && shown(view, pods[index]?.object)),
+    podsInAll: views.filter(isUnfolded).length,
+    storedPodCount: pods.length,
+    systemPodCount: views.filter((view) => isFoldable(view) && !revealed.includes(view.key)).length,
+    emphasis,
   };
+}
+
+function useEmphasis(keys: readonly string[]): PodEmphasis {
+  const selected = useSessionState((state) => {
+    const key = mapElementOf(state.selection?.id ?? '');
+    return keys.includes(key) ? key : '';
+  });
+  // One string, so that the card renders only when the set changes.
+  const highlighted = useSessionState((state) => keys.filter((key) => isHighlighted(state, key)).join(' '));
+  return { pinned: [selected, useCaptionFocus(keys)], highlighted: highlighted.split(' ') };
+}
+
+/** A lesson has only the add-ons that it is about, and a filter searches all Pods. */
+export const useCanFoldSystem = (): boolean =>
+  useSessionState(({ lesson, podFilter: text }) => lesson === null && !text);
+
+export function useIsFoldingSystem(): boolean {
+  const showSystem = useSessionState((state) => state.showSystem);
+  return useCanFoldSystem() && !showSystem;
+}
+
+/** The stored Pods of the whole cluster, without the folded ones. */
+export function useUnfoldedPods(): readonly ObjectNow[] {
+  const all = useObjects('pods/');
+  const isFolding = useIsFoldingSystem();
+  return useMemo(
+    () =>
+      isFolding
+        ? all.filter(
+            ({ key, object }) =>
+              key.startsWith('pods/default/') || !isFoldable(podView(key, object, undefined, true)),
+          )
+        : all,
+    [all, isFolding],
+  );
 }
 
 /** Pods bound to these machines, as the store has them: what their kubelets say is left out. */
 export function usePodsOn(machines: readonly string[]): readonly PodView[] {
-  const all = useObjects('pods/');
+  const all = useUnfoldedPods();
   const shown = usePodFilter();
   return useMemo(() => {
     const wanted = new Set(machines);
@@ -93,12 +149,6 @@ export function usePodFilter(): PodFilter {
 function useStoredOn(machines: readonly string[]): readonly ObjectNow[] {
   const only = machines[0] ?? '';
   return useAtPlayhead((trace, us) => podsByNode(trace, us).get(only) ?? NO_PODS);
-}
-
-/** Owners of so many Pods that a machine's card counts them. */
-export function useCrowdedOwners(): readonly string[] {
-  const crowded = useAtPlayhead(crowdedOwners);
-  return useMemo(() => (crowded === '' ? [] : crowded.split(' ')), [crowded]);
 }
 
 const NO_PODS: readonly ObjectNow[] = [];

@@ -1,5 +1,5 @@
 import type { Node, NodeProps } from '@xyflow/react';
-import { memo } from 'react';
+import { type CSSProperties, memo } from 'react';
 import type { PartId } from '../../../protocol/ids.ts';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
@@ -7,11 +7,11 @@ import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.
 import type { ObjectNow } from '../../trace/trace-window.ts';
 import type { MapForm } from '../graph/model.ts';
 import { pointerHandlers } from '../pointer-handlers.ts';
-import { podView } from '../view/pod-view.ts';
+import { podView, shortStatus } from '../view/pod-view.ts';
 import { shortName } from '../../widgets/objects/short-name.ts';
 import { unscheduledPods, unscheduledReasons } from '../view/unscheduled-pods.ts';
 import card from './card.module.css';
-import { usePodFilter } from './use-machine.ts';
+import { useIsFoldingSystem, usePodFilter } from './use-machine.ts';
 import {
   useIsHighlighted,
   useIsCaptionFocus,
@@ -27,19 +27,36 @@ export type WaitingPodsNode = Node<
 >;
 
 /** Letters of a name that there is room for. */
-const LETTERS_MAX = { story: 14, other: 18 } as const;
+const LETTERS_MAX = { story: 16, other: 13 } as const;
+
+/** The name, the status and the padding above the reason, in px. */
+const HEAD_HEIGHT = 45;
+const LINE_HEIGHT = 16;
 
 /** Near the scheduler: the Pods that no node has been chosen for, and why. One is named; the others are counted, and a click goes through them. */
-export const WaitingPods = memo(function WaitingPods({ data }: NodeProps<WaitingPodsNode>) {
-  const all = useAtPlayhead(unscheduledPods);
+export const WaitingPods = memo(function WaitingPods({ data, height = 0 }: NodeProps<WaitingPodsNode>) {
+  const isFolding = useIsFoldingSystem();
+  // A system Pod appears once the scheduler has found no node for it.
+  const all = useAtPlayhead(unscheduledPods).filter(
+    ({ key, object }) =>
+      !isFolding || !podView(key, object, undefined, true).isSystem || unscheduledReasons(object).length > 0,
+  );
   const filter = usePodFilter();
   const pods = all.filter((pod) => filter(podView(pod.key, pod.object, undefined, true), pod.object));
   const chosen = useSessionState((state) => state.selection?.id ?? '');
   const spokenOf = useCaptionFocus(pods.map((pod) => pod.key));
   const shown = pods.find((pod) => pod.key === chosen) ?? pods.find((pod) => pod.key === spokenOf) ?? pods[0];
   if (shown === undefined) return null;
+  const lines = Math.max(
+    1,
+    Math.floor((height - HEAD_HEIGHT - (pods.length > 1 ? LINE_HEIGHT : 0)) / LINE_HEIGHT),
+  );
   return (
-    <div className={css.waiting} data-form={data.form === 'story' ? 'story' : 'other'}>
+    <div
+      className={css.waiting}
+      data-form={data.form === 'story' ? 'story' : 'other'}
+      style={{ '--lines': lines } as CSSProperties}
+    >
       <Waiting key={shown.key} pod={shown} form={data.form} schedulers={data.schedulers} />
       {pods.length > 1 && <Others pods={pods} shown={shown} />}
     </div>
@@ -79,7 +96,12 @@ function Waiting({ pod, form, schedulers }: WaitingProps) {
       {...pointerHandlers(session, { kind: 'pod', id: pod.key }, null)}
     >
       <strong>{shortName(name, letters)}</strong>
-      <StatusGlyph status={status} word={word} tiny={form !== 'story'} size={form === 'story' ? 18 : 13} />
+      <StatusGlyph
+        status={status}
+        word={form === 'story' ? word : shortStatus(word)}
+        tiny={form !== 'story'}
+        size={form === 'story' ? 18 : 13}
+      />
       <span className={css.why}>{why}</span>
     </button>
   );

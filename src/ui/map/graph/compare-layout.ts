@@ -19,8 +19,6 @@ const PAIR = {
 } as const;
 /** From the apiserver's corners to its first and last port. */
 export const PAIR_PORT_PAD = 8;
-/** Room for chips in a machine of that width. */
-export const PAIR_CHIPS_WIDTH = 222;
 
 const COLUMN: readonly GraphNode['kind'][] = [
   'etcd',

@@ -19,7 +19,8 @@ function scenes(): {
   readonly layout: Layout;
   readonly routes: readonly Route[];
 }[] {
-  const forms: readonly MapForm[] = [
+  const forms: readonly (MapForm | 'low')[] = [
+    'low',
     'wide',
     'compact',
     'small',
@@ -43,7 +44,12 @@ function scenes(): {
   return forms.flatMap((form) =>
     sizes.flatMap(([members, nodes]) =>
       ['etcd-1', 'etcd-2', 'etcd-3'].slice(0, members).map((endpoint) => {
-        const graph = buildGraph({ ...fixtureRoster(members, nodes), form, etcdEndpoints: [endpoint] });
+        const graph = buildGraph({
+          ...fixtureRoster(members, nodes),
+          form: form === 'low' ? 'compact' : form,
+          isLow: form === 'low',
+          etcdEndpoints: [endpoint],
+        });
         const layout = layoutGraph(graph);
         return {
           name: `${form}, ${members} etcd, ${nodes} nodes, store ${endpoint}`,

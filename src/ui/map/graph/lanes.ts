@@ -7,7 +7,7 @@ import { areApart, PAIR_PORT_PAD, routeAround } from './compare-layout.ts';
 import { type Point, roundedPath, svgPath } from './path.ts';
 import { routeRequestPath } from './request-path-layout.ts';
 import { isRequestPathForm } from './request-path-graph.ts';
-import { CANVAS_SIZES, type CanvasSizes, STORY_SIZES } from './sizes.ts';
+import { CANVAS_SIZES, type CanvasSizes, LOW_SIZES, STORY_SIZES } from './sizes.ts';
 import { routeGrid } from './trunk.ts';
 
 /** An edge with its way: from a port of its `a` to a port of its `b`. */
@@ -62,7 +62,8 @@ export function routeEdges(graph: Graph, layout: Layout): ReadonlyMap<string, Ro
   return routes;
 }
 
-function sizesOf({ form }: Graph): CanvasSizes {
+function sizesOf({ form, isLow }: Graph): CanvasSizes {
+  if (isLow) return LOW_SIZES;
   if (form === 'story') return { ...CANVAS_SIZES.wide, portPad: STORY_SIZES.portPad };
   return CANVAS_SIZES[form === 'pair' || isRequestPathForm(form) ? 'wide' : form];
 }

@@ -5,7 +5,7 @@ import type { GraphNode } from './graph-node.ts';
 import { layoutCompareHalf } from './compare-layout.ts';
 import { foldedControlPlaneRect, packetLineRect, layoutRequestPath } from './request-path-layout.ts';
 import { isRequestPathForm } from './request-path-graph.ts';
-import { CANVAS_SIZES, type CanvasSizes, GRID_SIZES, SMALL_CHIP, STORY_SIZES } from './sizes.ts';
+import { CANVAS_SIZES, type CanvasSizes, GRID_SIZES, LOW_SIZES, SMALL_CHIP, STORY_SIZES } from './sizes.ts';
 
 export type MachineForm = 'card' | 'row' | 'tile' | 'small' | 'story' | 'road';
 
@@ -24,7 +24,7 @@ export interface Layout {
   readonly summary: Rect | null;
   /** Room near the scheduler for Pods that have no node; null in a comparison. */
   readonly waiting: Rect | null;
-  /** Room for a remark about the machines; null where their cards hold it. */
+  /** Room for the system Pods' toggle or the packet line. */
   readonly note: Rect | null;
   readonly machineForm: MachineForm;
   readonly width: number;
@@ -56,7 +56,9 @@ export function layoutGraph(graph: Graph): Layout {
       note: packetLineRect(graph.form),
       machineForm: graph.form === 'story-road' ? 'story' : 'road',
     });
-  return graph.form === 'story' ? layoutStory(graph) : layoutParts(graph, CANVAS_SIZES[graph.form]);
+  return graph.form === 'story'
+    ? layoutStory(graph)
+    : layoutParts(graph, graph.isLow ? LOW_SIZES : CANVAS_SIZES[graph.form]);
 }
 
 const ofKind = (graph: Graph, kind: GraphNode['kind']): readonly GraphNode[] =>
@@ -269,8 +271,8 @@ function placeMachines(
   // Cards share the height of the control plane; rows keep together at the top, where a summary may follow.
   const gap = Math.floor(
     machineForm === 'row'
-      ? Math.max(12, Math.min(20, spread))
-      : Math.max(machineForm === 'card' ? 16 : 8, spread),
+      ? Math.max(Math.min(12, sizes.machineGapMin), Math.min(20, spread))
+      : Math.max(machineForm === 'card' ? sizes.machineGapMin : 8, spread),
   );
   machines.forEach((node, index) => {
     cards.set(node.id, { x: column.x, y: index * (height + gap), width, height });
@@ -335,7 +337,7 @@ function finish(
 
 /** The runtime's chip sits at the right end of the parts row, the kubelet's at the left; the wire between them is CRI's lane. */
 function placeChips(graph: Graph, cards: ReadonlyMap<string, Rect>, anchors: Map<string, Rect>): void {
-  const sizes = CANVAS_SIZES[graph.form === 'compact' ? 'compact' : 'wide'];
+  const sizes = graph.isLow ? LOW_SIZES : CANVAS_SIZES[graph.form === 'compact' ? 'compact' : 'wide'];
   for (const node of ofKind(graph, 'machine')) {
     const card = cards.get(node.id);
     if (!card) continue;

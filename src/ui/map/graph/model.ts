@@ -21,6 +21,8 @@ export type MapForm = 'wide' | 'compact' | 'small' | 'story' | 'pair' | RequestP
 
 export interface Graph {
   readonly form: MapForm;
+  /** The compact form in its wide, low arrangement, for a map above the terminal. */
+  readonly isLow: boolean;
   readonly nodes: readonly GraphNode[];
   readonly edges: readonly GraphEdge[];
   /** Anchor that stands for a part; parts that are not drawn are absent. */
@@ -33,6 +35,7 @@ export interface GraphInput {
   readonly roster: readonly RosterEntry[];
   readonly links: readonly LinkEntry[];
   readonly form: MapForm;
+  readonly isLow?: boolean;
   /** The members that apiservers really talk to; links to other members are not drawn. */
   readonly etcdEndpoints: readonly PartId[];
   /** Where not every machine can have a card: those that have one. */
@@ -60,7 +63,14 @@ export function buildGraph(input: GraphInput): Graph {
     ? requestPathEdges(nodes, input.entry ?? '', buildEdges(input, anchorOf))
     : buildEdges(input, anchorOf);
   const edgeOf = new Map(edges.map((edge) => [laneKey(edge.a, edge.b, edge.wire), edge] as const));
-  return { form: input.form, nodes, edges, anchorOf, edgeOf };
+  return {
+    form: input.form,
+    isLow: input.form === 'compact' && input.isLow === true,
+    nodes,
+    edges,
+    anchorOf,
+    edgeOf,
+  };
 }
 
 function buildNodes({ roster, form, machinesShown = [] }: GraphInput): GraphNode[] {

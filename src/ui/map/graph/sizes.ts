@@ -32,6 +32,7 @@ export interface CanvasSizes {
   readonly laneStep: number;
   readonly machineWidth: number;
   readonly machineHeight: number;
+  readonly machineGapMin: number;
   readonly machineRowWidth: number;
   readonly machineRowHeight: number;
   readonly partsRowY: number;
@@ -63,12 +64,61 @@ const WIDE: CanvasSizes = {
   corridor: 112,
   laneStep: 24,
   machineWidth: 288,
-  machineHeight: 152,
+  machineHeight: 160,
+  machineGapMin: 12,
   machineRowWidth: 296,
   machineRowHeight: 72,
   partsRowY: 36,
   kubeletChipWidth: 80,
   runtimeChipWidth: 98,
+};
+
+/** For a map of about 800 × 440 px, beside panels on a laptop. */
+const COMPACT: CanvasSizes = {
+  ...WIDE,
+  kubectlWidth: 72,
+  kubectlHeight: 56,
+  kubectlGap: 62,
+  ringLaneYs: [31, 54],
+  memberY: 70,
+  memberWidth: 104,
+  memberGap: 10,
+  memberHeight: 80,
+  etcdGap: 44,
+  etcdLaneDrop: 13,
+  onDiskRise: 18,
+  apiserverWidth: 332,
+  apiserverHeight: 98,
+  portPad: 14,
+  stageStep: 32,
+  loopGap: 52,
+  loopHeight: 54,
+  loopSpace: 10,
+  framePad: 10,
+  corridor: 72,
+  laneStep: 14,
+  machineWidth: 232,
+  machineHeight: 128,
+  machineRowWidth: 232,
+};
+
+/** For a map of about 960 × 360 px, above the terminal. */
+export const LOW_SIZES: CanvasSizes = {
+  ...COMPACT,
+  ringLaneYs: [27, 45],
+  memberY: 58,
+  memberHeight: 76,
+  etcdGap: 40,
+  apiserverHeight: 94,
+  portPad: 12,
+  loopGap: 30,
+  loopHeight: 50,
+  machineWidth: 384,
+  machineHeight: 114,
+  machineGapMin: 6,
+  machineRowWidth: 384,
+  machineRowHeight: 54,
+  partsRowY: 28,
 };
 
 export const CANVAS_SIZES: {
@@ -77,34 +127,7 @@ export const CANVAS_SIZES: {
   readonly small: CanvasSizes;
 } = {
   wide: WIDE,
-  // For a map of about 760 × 440 px, beside panels on a laptop.
-  compact: {
-    ...WIDE,
-    kubectlWidth: 72,
-    kubectlHeight: 56,
-    kubectlGap: 62,
-    ringLaneYs: [31, 54],
-    memberY: 70,
-    memberWidth: 104,
-    memberGap: 10,
-    memberHeight: 80,
-    etcdGap: 44,
-    etcdLaneDrop: 13,
-    onDiskRise: 18,
-    apiserverWidth: 332,
-    apiserverHeight: 98,
-    portPad: 14,
-    stageStep: 32,
-    loopGap: 52,
-    loopHeight: 54,
-    loopSpace: 10,
-    framePad: 10,
-    corridor: 72,
-    laneStep: 14,
-    machineWidth: 232,
-    machineHeight: 128,
-    machineRowWidth: 232,
-  },
+  compact: COMPACT,
   small: {
     ...WIDE,
     kubectlWidth: 84,
@@ -147,10 +170,10 @@ export const STORY_SIZES = {
   scheduler: { x: 112, y: 320, width: 204, height: 92 },
   controllerManager: { x: 332, y: 320, width: 268, height: 92 },
   /** Below the scheduler: Pods that have no node. */
-  waiting: { x: 112, y: 420, width: 488, height: 44 },
-  machines: { x: 676, width: 266, height: 412, cardHeightMax: 126, gapMin: 10 },
-  /** Below the machines: what should be known of them. */
-  note: { x: 676, y: 418, width: 266, height: 46 },
+  waiting: { x: 112, y: 420, width: 552, height: 44 },
+  machines: { x: 676, width: 306, height: 412, cardHeightMax: 126, gapMin: 10 },
+  /** Below the machines: the toggle for system Pods. */
+  note: { x: 676, y: 418, width: 306, height: 46 },
   /** From the apiserver's corners to its first and last port: six machines have one each. */
   portPad: 10,
   /** The widest token that passes between the cards on a lane to a machine. */

@@ -1,5 +1,7 @@
 import { isPodReady, printedPodStatus } from '../../../kube/pods/pod-status.ts';
 import { readyCondition } from '../../../kube/api/ready-condition.ts';
+import type { KubeObject } from '../../../kube/json/value.ts';
+import { type App, appOf, isSystemObject } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { PodRow, Status } from '../../../protocol/view-state.ts';
 import { podGlyph } from '../../widgets/objects/pod-glyph.ts';
@@ -20,6 +22,8 @@ export interface PodView {
   readonly heard: boolean;
   /** Key of what made it, `ReplicaSet/web-6d4b`; empty if a person did. */
   readonly owner: string;
+  readonly app: App;
+  readonly isSystem: boolean;
 }
 
 const NO_POD: Pod = { apiVersion: 'v1', kind: 'Pod', metadata: {}, spec: { containers: [] } };
@@ -36,7 +40,7 @@ function asPod(object: unknown): Pod {
 export const nodeOf = (object: unknown): string => asPod(object).spec.nodeName ?? '';
 
 /** What controls a stored Pod, `ReplicaSet/web-6d4b`; empty if nothing does. */
-export function ownerOf(object: unknown): string {
+function ownerOf(object: unknown): string {
   const owner = asPod(object).metadata.ownerReferences?.find((reference) => reference.controller === true);
   return owner ? `${owner.kind}/${owner.name}` : '';
 }
@@ -57,8 +61,14 @@ export function podView(key: string, object: unknown, row: PodRow | undefined, h
     backoffUntilUs,
     heard,
     owner: ownerOf(object),
+    app: appOf(pod as unknown as KubeObject),
+    isSystem: isSystemObject(pod as unknown as KubeObject),
   };
 }
+
+/** A system Pod can be folded away unless it is failing. Static Pods stay: they are what a kubeadm cluster is about. */
+export const isFoldable = ({ isSystem, status, owner }: PodView): boolean =>
+  isSystem && status !== 'warning' && status !== 'failed' && !owner.startsWith('Node/');
 
 /** Printed STATUS in the few letters that a chip has room for; its tooltip and name say it in full. */
 const SHORT_WORDS: ReadonlyMap<string, string> = new Map([
@@ -70,28 +80,14 @@ const SHORT_WORDS: ReadonlyMap<string, string> = new Map([
   ['CreateContainerConfigError', 'Config error'],
   ['CreateContainerError', 'Create error'],
   ['RunContainerError', 'Run error'],
+  ['InvalidImageName', 'Bad image'],
+  ['ErrImageNeverPull', 'No image'],
+  ['ContainerStatusUnknown', 'Unknown'],
+  ['SchedulingGated', 'Gated'],
 ]);
 
-export const shortStatus = (printed: string): string => SHORT_WORDS.get(printed) ?? printed;
-
-export const ROW_WIDTH = 270;
-/** Letters of a name on a row's chip. */
-export const ROW_LETTERS_MAX = 14;
-const MORE_WIDTH = 30;
-
-/** How many chips a row has room for, by the letters they hold; what runs shows its name alone. */
-export function chipsThatFit(pods: readonly PodView[], width = ROW_WIDTH): number {
-  let taken = 0;
-  let count = 0;
-  for (const pod of pods) {
-    const word = pod.status === 'ready' ? 0 : shortStatus(pod.word).length * 6.4 + 6;
-    taken += 36 + Math.min(pod.name.length, ROW_LETTERS_MAX) * 6.9 + word + 6;
-    const more = count + 1 < pods.length ? MORE_WIDTH : 0;
-    if (count > 0 && taken + more > width) break;
-    count += 1;
-  }
-  return count;
-}
+export const shortStatus = (printed: string): string =>
+  printed.replace(/\w+$/, (reason) => SHORT_WORDS.get(reason) ?? reason);
 
 export interface NodeView {
   readonly status: Status;

@@ -32,8 +32,11 @@ function findTargetPod({ trace }: Session, us: number): string {
   return name === undefined ? '' : `pods/${namespace}/${name}`;
 }
 
-/** True while the newest request is for this Pod. */
-export function useIsRequestTarget(pod: string): boolean {
+/** True while the newest request is for one of these Pods. */
+export function useIsRequestTarget(...pods: readonly string[]): boolean {
   const session = useSession();
-  return useAtPlayhead((_, us) => targetPod(session, us) === pod && pod !== '');
+  return useAtPlayhead((_, us) => {
+    const target = targetPod(session, us);
+    return target !== '' && pods.includes(target);
+  });
 }

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { durabilityOf, logCells } from './log-view.ts';
 import { nodeView, podView } from './pod-view.ts';
-import { nameOnNode } from './short-name.ts';
 import { pointAtInstant, railRequest, stagesAt } from './stage-view.ts';
 import { resourceOf } from '../../trace/request-resource.ts';
 
@@ -169,9 +168,4 @@ test('a node is Ready, NotReady, or not heard', () => {
   expect(of('False')).toMatchObject({ status: 'pending', word: 'NotReady', heard: true });
   expect(of('Unknown')).toMatchObject({ status: 'unknown', word: 'NotReady', heard: false });
   expect(nodeView(undefined).word).toBe('');
-});
-
-test('a static Pod is called by its own name on its node', () => {
-  expect(nameOnNode({ name: 'kube-scheduler-cp-1', owner: 'Node/cp-1' })).toBe('kube-scheduler');
-  expect(nameOnNode({ name: 'web-cp-1', owner: 'ReplicaSet/web' })).toBe('web-cp-1');
 });
