@@ -65,13 +65,14 @@ interface Timing {
 
 /** Runs in the page. Measures from the Enter key event to the frame after the output is in the terminal. */
 function timeOutput({ terminal, output }: { terminal: string; output: string }): Promise<Timing> {
-  return new Promise((resolve) => {
+  return new Promise((resolve, reject) => {
+    const shown = () => document.querySelector(`${terminal} .xterm-rows`)?.textContent ?? '';
+    setTimeout(() => reject(new Error(`"${output}" did not appear in the terminal:\n${shown()}`)), 30_000);
     const start = ({ key, timeStamp }: KeyboardEvent) => {
       if (key !== 'Enter') return;
       window.removeEventListener('keydown', start, true);
       const check = () => {
-        const isShown = document.querySelector(`${terminal} .xterm-rows`)?.textContent.includes(output);
-        if (isShown !== true) return void requestAnimationFrame(check);
+        if (!shown().includes(output)) return void requestAnimationFrame(check);
         const { trace, playhead } = window.__orrery;
         const logs = trace.logsOf('t1', playhead.us);
         const promptUs = logs.findLast(({ stream }) => stream === 'prompt')?.atUs ?? 0;

@@ -14,7 +14,7 @@ const CATCH_UP_MAX_IN_US = 60_000_000;
 const UNATTENDED_MAX_IN_US = 1_800_000_000;
 
 export class LiveClock {
-  /** Time that passed in a hidden tab and has not been played yet. */
+  /** Real time that has not been played yet: it passed in a hidden tab, or while an action was applied. */
   backlogInUs = 0;
   #unattendedInUs = 0;
 

@@ -85,6 +85,7 @@ export class Playhead {
   #running = false;
   /** Actions that have their time but are still being saved. */
   #holds = 0;
+  #heldAtMs = 0;
   /** Between an action and its answer the known future is void: nothing may be played from it. */
   #frozen = false;
   #askedAtUs = 0;
@@ -198,6 +199,7 @@ export class Playhead {
   /** Keeps the playhead at an action's time until the action is sent. Returns a function that releases it. */
   hold(): () => void {
     this.#holds += 1;
+    this.#heldAtMs = this.#options.frames.nowInMs();
     return () => {
       this.#holds -= 1;
     };
@@ -311,14 +313,34 @@ export class Playhead {
 
   /** The engine answered the action: time may go on. */
   answered(): void {
+    const wasFrozen = this.#frozen;
     this.#frozen = false;
     this.#restartClock();
+    // The time since Enter counts toward the command's duration, or the user would wait for both.
+    if (wasFrozen && this.#isRunningLive)
+      this.#live.backlogInUs = Math.min(CHUNK_MIN_IN_US, (this.#lastMs - this.#heldAtMs) * 1_000);
     this.#wantMore();
+  }
+
+  /** Asks for an action's first effects right behind the action, which saves a round trip to the worker. */
+  runAfterAction(): void {
+    this.#running = true;
+    this.#askedAtUs = this.us;
+    this.#options.run(this.us + CHUNK_MIN_IN_US, EVENTS_MAX);
+  }
+
+  /** The trace has grown. If Live is behind real time, it advances without waiting for the next frame. */
+  catchUp(): void {
+    if (this.#isRunningLive && this.#live.backlogInUs > 0) this.advance(0);
+  }
+
+  get #isRunningLive(): boolean {
+    return this.playing && this.pace === 'live';
   }
 
   /** Live counts real time from here, and does not sit out the delay of an idle frame. */
   #restartClock(): void {
-    if (!this.playing || this.pace !== 'live') return;
+    if (!this.#isRunningLive) return;
     this.#live.reset();
     this.#lastMs = this.#options.frames.nowInMs();
     this.#stopFrame?.();

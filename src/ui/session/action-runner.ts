@@ -49,6 +49,7 @@ export class ActionRunner {
       playhead.acted();
       if (playhead.isStepping) return void engine.request(saved, () => this.#showFirstStep(atUs));
       engine.send(saved);
+      if (playhead.pace === 'live') playhead.runAfterAction();
       if (playhead.pace === 'live' || !state().reducedMotion) playhead.play();
     });
     void sent.then(release, release);

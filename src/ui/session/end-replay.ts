@@ -4,14 +4,13 @@ import type { Core } from './session-core.ts';
 /** Restores the pace from before the replay and, unless `staysHere`, returns to now. No-op without a replay. */
 export function endReplay({ store, playhead }: Core<'store' | 'playhead'>, { staysHere = false } = {}): void {
   const { replay } = store.getState();
-  if (replay === null) return;
-  // The terminal follows the playhead again as soon as `replay` is null, so both change in one task.
-  store.setState({ replay: null, inside: null });
-  playhead.pause();
+  if (replay === null || !playhead.isReplaying) return;
   playhead.isReplaying = false;
+  playhead.pause();
   playhead.setPace(replay.returnPace);
+  if (!staysHere) playhead.seek(replay.returnUs);
+  // Last, because the terminal and a lesson follow the playhead again as soon as `replay` is null.
+  store.setState({ replay: null, inside: null });
   playhead.told();
-  if (staysHere) return;
-  playhead.seek(replay.returnUs);
-  if (replay.wasPlaying) playhead.play();
+  if (!staysHere && replay.wasPlaying) playhead.play();
 }

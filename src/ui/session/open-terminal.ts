@@ -3,9 +3,18 @@ import type { Session } from './session.ts';
 import type { BottomTab, SessionState } from './state.ts';
 
 /** Whether the view needs the whole height, so that the panels are a drawer that starts closed. */
-export const usesDrawer = ({ xray, inside, compare, depth, mode, presenting }: SessionState): boolean =>
+export const usesDrawer = ({
+  xray,
+  inside,
+  replay,
+  compare,
+  depth,
+  mode,
+  presenting,
+}: SessionState): boolean =>
   xray !== null ||
-  inside !== null ||
+  // A replay opens the decision by itself, and must not take the terminal away from the user.
+  (inside !== null && replay === null) ||
   compare !== null ||
   (depth === 1 && (mode === 'learn' || presenting !== null));
 

@@ -29,6 +29,14 @@ describe('Live', () => {
     },
   );
 
+  test('the time that it takes to apply a command counts toward its duration', async () => {
+    const page = await TimedSession.open('live');
+    const typed = page.type('kubectl get nodes');
+    page.frames.next(100);
+    await typed;
+    expect(page.logs().at(-1)).toMatchObject({ stream: 'exit', text: '0' });
+  });
+
   test('commands that are typed while time runs all stay on one branch', async () => {
     const page = await TimedSession.open('live');
     const sent = [];

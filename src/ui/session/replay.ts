@@ -97,12 +97,12 @@ class ReplayStory implements StorySource {
 
   readonly storySteps = (): readonly StoryStep[] => this.current.steps;
 
-  /** Below Story depth there are three times as many steps, and only their first sentence is waited for. */
+  /** Where there are many steps, in a decision and below Story depth, only the first sentence is waited for. */
   readonly secondsOf = (step: StoryStep): number => {
-    if ('attempt' in step) return CHECK_IN_SECONDS;
+    if ('isPerNode' in step && step.isPerNode === true) return CHECK_IN_SECONDS;
     const { locale, depth } = this.#session.state;
     const t = translatorFor(locale);
-    const isReadInFull = depth === 1 || step.ending !== undefined;
+    const isReadInFull = (depth === 1 && !('attempt' in step)) || step.ending !== undefined;
     return readingSeconds(isReadInFull ? `${t.say(step.what)} ${t.say(step.why)}` : t.say(step.what));
   };
 }
@@ -112,7 +112,7 @@ function followReplay(session: Session, replay: Replay, story: ReplayStory): voi
   const { playhead } = session;
   let openPod: string | null = null;
   const stop = playhead.subscribe(() => {
-    if (session.state.replay !== replay) return stop();
+    if (session.state.replay !== replay || !playhead.isReplaying) return stop();
     const { steps, decision } = story.current;
     const { us } = playhead;
     if (us < replay.prompt.atUs) return endReplay(session, { staysHere: true });

@@ -1,6 +1,6 @@
 /** Skips to the result of a command that is still running. */
 import type { LogEvent } from '../../protocol/trace.ts';
-import { runningPrompt } from '../trace/terminal-commands.ts';
+import { commandsIn, runningPrompt, type TerminalCommand } from '../trace/terminal-commands.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { nothingFoundBanner } from './banners.ts';
 import { endReplay } from './end-replay.ts';
@@ -19,15 +19,14 @@ export function runningCommandsAt(trace: TraceWindow, us: number): readonly LogE
   return terminals.flatMap((source) => runningPrompt(trace, source, us) ?? []).sort((a, b) => a.id - b.id);
 }
 
-/** What the command has printed up to the frontier, including its exit code. */
-function outputOf(trace: TraceWindow, prompt: LogEvent): readonly LogEvent[] {
-  const later = trace.logsOf(prompt.source, trace.frontierUs).filter(({ id }) => id > prompt.id);
-  const exit = later.findIndex(({ stream }) => stream === 'exit');
-  return exit < 0 ? later : later.slice(0, exit + 1);
+/** The command as far as it is computed. */
+function commandOf({ wholeTrace }: Session, prompt: LogEvent): TerminalCommand | undefined {
+  const logs = wholeTrace.logsOf(prompt.source, wholeTrace.frontierUs);
+  return commandsIn(logs.filter(({ id }) => id >= prompt.id))[0];
 }
 
 const exitOf = (session: Session, prompt: LogEvent): LogEvent | undefined =>
-  outputOf(session.wholeTrace, prompt).find(({ stream }) => stream === 'exit');
+  commandOf(session, prompt)?.exit ?? undefined;
 
 /** Resolves to false if the future has changed in the meantime. */
 function computeExit(session: Session, prompt: LogEvent): Promise<boolean> {
@@ -44,7 +43,7 @@ export async function skipToResult(session: Session, prompt: LogEvent): Promise<
   endReplay(session);
   const fromUs = session.playhead.us;
   const result = () =>
-    exitOf(session, prompt) ?? outputOf(session.wholeTrace, prompt).find(({ atUs }) => atUs > fromUs);
+    exitOf(session, prompt) ?? commandOf(session, prompt)?.output.find(({ atUs }) => atUs > fromUs);
   if (!(await computeExit(session, prompt))) return;
   if (!(await lookAhead(session, fromUs + WAIT_MAX_IN_US, () => result() !== undefined))) return;
   if (result() === undefined) session.say(nothingFoundBanner(session.trace.frontierUs - fromUs));

@@ -71,6 +71,7 @@ function onTrace(deps: Deps, update: UpdateOf<'trace'>): void {
   store.setState({ frontierUs: update.frontierUs, branch: update.branch });
   positions.follow(update, isBranchSwitch);
   if (isRewind) playhead.answered();
+  else playhead.catchUp();
   if (world.isBooting) world.tryFinishBoot();
   if (world.isBooting && isFirst) world.continueBoot();
   engine.wakeWaiters();

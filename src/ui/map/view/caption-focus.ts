@@ -33,7 +33,9 @@ interface Known {
 const known = new WeakMap<Session, Known>();
 
 function findCaptionFocus(session: Session, us: number): string {
-  const { depth, hasActed, lesson } = session.state;
+  const { depth, hasActed, lesson, mode, pace } = session.state;
+  // The Playground shows no caption in Live.
+  if (mode === 'playground' && pace === 'live') return '';
   if (depth === 3 || !(hasActed || lesson !== null)) return '';
   for (const light of storyStepAt(session.storySteps, us)?.lights ?? []) {
     const shown = mapElementOf(light.startsWith(HOP) ? holderOf(session, us, light) : light);
