@@ -132,7 +132,9 @@ test('acting in the past opens a branch, and the first future stays as it was', 
   // It is said at once, and passes.
   await Promise.all([
     runInTerminal(page, 'kubectl delete pod web --now'),
-    expect(page.getByRole('status').filter({ hasText: 'The other future is kept' })).toBeVisible(),
+    expect(
+      page.getByRole('status').filter({ hasText: 'The previous branch is in the branch menu' }),
+    ).toBeVisible(),
   ]);
   const branch = page.getByRole('button', { name: /^Branch: / });
   await expect(branch).toContainText('2 of 2');

@@ -15,6 +15,8 @@ async function tabTo(page: Page, name: string): Promise<void> {
     await page.keyboard.press('Tab');
     const focused = await page.evaluate(() => {
       const element = document.activeElement;
+      // The view switch has a radio button with the map's name.
+      if (element?.role === 'radio') return '';
       return element?.getAttribute('aria-label') ?? element?.textContent ?? '';
     });
     if (focused === name) return;

@@ -8,8 +8,7 @@ test.use({ depth: 2 });
 
 /** Opens the cluster of another size. */
 async function open(page: Page, size: RegExp): Promise<void> {
-  await page.getByRole('button', { name: 'Settings' }).click();
-  await page.getByRole('button', { name: 'Choose …' }).click();
+  await page.getByRole('button', { name: /^Cluster: / }).click();
   await page.getByRole('radio', { name: size }).check();
   await page.getByRole('button', { name: 'Open this cluster' }).click();
 }
@@ -54,6 +53,6 @@ test('a world of fifty nodes: Pods are counted, the trunk stands for all wires, 
   await expect(map.getByRole('img', { name: 'Whole picture in small' })).toBeVisible();
 
   await open(page, /^3 nodes, 3 API servers/);
-  await expect(page.getByText('Back in the session that you left in this cluster.')).toBeVisible();
+  await expect(page.getByText('Your earlier work in this cluster has been restored.')).toBeVisible();
   await expect(map.getByRole('button', { name: /^node-3/ })).toBeVisible();
 });

@@ -17,6 +17,7 @@ export function TerminalButton({ className }: { readonly className?: string }) {
       look="quiet"
       icon={Terminal}
       keyName="T"
+      title={t('shell.tab.terminal')}
       className={className}
       onClick={() => openTerminal(session)}
     >

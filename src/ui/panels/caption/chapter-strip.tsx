@@ -156,7 +156,12 @@ function Milestones({ caption }: { readonly caption: CaptionState }) {
     <ol className={css.milestones} aria-label={t('story.chapters')} data-count={milestones.length}>
       <OtherRun run={run} way="before" />
       {milestones.map((milestone) => (
-        <li key={milestone.name} data-state={milestone.state} data-done={milestone.isDone}>
+        <li
+          key={milestone.name}
+          data-name={milestone.name}
+          data-state={milestone.state}
+          data-done={milestone.isDone}
+        >
           <button
             type="button"
             className={css.milestone}
