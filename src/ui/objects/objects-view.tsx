@@ -5,7 +5,8 @@ import type { App } from '../../kube/relations/app.ts';
 import { useSize } from '../kit/resize.ts';
 import { useSession, useSessionState, useThrottledAtPlayhead } from '../session/hooks.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
-import { useDiagnosis, useDiagnosisOf } from '../widgets/diagnosis/use-diagnosis.ts';
+import { useShownChain } from '../widgets/diagnosis/shown-chain.ts';
+import { useDiagnosis } from '../widgets/diagnosis/use-diagnosis.ts';
 import { GraphCanvas } from './canvas/graph-canvas.tsx';
 import { NoMatches, NoObjects } from './empty-state.tsx';
 import type { Filter } from './graph/filter.ts';
@@ -51,7 +52,7 @@ export function ObjectsView() {
   const selectedPods = useSessionState((state) => state.selectedPods);
   const baseZoom = useSessionState((state) => (state.textSize === 'large' ? LARGE_TEXT_ZOOM : 1));
   const chains = useDiagnosis();
-  const [chain] = useDiagnosisOf(selected ?? '');
+  const chain = useShownChain(selected ?? '');
   const activity = useActivity();
   const { ref, size } = useSize<HTMLDivElement, typeof NO_ROOM>(NO_ROOM, roomOf);
   const room = useMemo(

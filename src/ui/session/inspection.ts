@@ -31,7 +31,10 @@ export class Inspection {
   select(selection: Selection | null): void {
     const { store, playhead } = this.#deps;
     if (selection?.kind === 'hop') playhead.pause();
-    store.setState({ selection, ...(selection === null ? { pinned: false, inspectorTab: null } : {}) });
+    store.setState({
+      selection,
+      ...(selection === null ? { pinned: false, inspectorTab: null, followedChain: null } : {}),
+    });
     const event = selectedEventId(selection);
     if (event !== null) this.inspect(event);
   }

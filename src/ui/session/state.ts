@@ -1,4 +1,5 @@
 import type { StoreApi } from 'zustand/vanilla';
+import type { Chain } from '../../diagnosis/chain.ts';
 import type { ChartPicture } from '../../protocol/view-state.ts';
 import type { FaultImpactRow } from '../../protocol/fault.ts';
 import type { EventId, PartId } from '../../protocol/ids.ts';
@@ -143,6 +144,8 @@ export interface SessionState {
   readonly selection: Selection | null;
   /** The inspector's tab for an object; null opens Diagnosis if it has a problem, else Details. */
   readonly inspectorTab: InspectorTab | null;
+  /** The chain in which the user last clicked, and the subject to which the click led. */
+  readonly followedChain: { readonly subject: string; readonly chain: Chain } | null;
   /** The selection stays although something else is clicked. */
   readonly pinned: boolean;
   /** Subjects to highlight everywhere: part ids, object keys, `hop:12`. */
@@ -241,6 +244,7 @@ export const initialState: SessionState = {
   ownKeys: {},
   selection: null,
   inspectorTab: null,
+  followedChain: null,
   pinned: false,
   highlight: [],
   selectedPods: [],

@@ -60,7 +60,7 @@ function Selected({ selection, us, onPin }: SelectedProps) {
   const id = `${selection.kind}:${selection.id}`;
   const subject = resolveSelection(session.trace, selection);
   const isObject = subject.kind === 'object';
-  const { diagnosed, chains, hasFailed, hadProblem } = useSelectionDiagnosis(id, subject, us);
+  const { diagnosed, chains, progress, hadProblem } = useSelectionDiagnosis(id, subject, us);
   const { object } = useObjectVersions(isObject ? subject.key : '');
   const storedEvents = useObjects('events');
   const events = useMemo(
@@ -70,7 +70,7 @@ function Selected({ selection, us, onPin }: SelectedProps) {
 
   const tabs: readonly InspectorTab[] = isObject
     ? OBJECT_TABS
-    : OBJECT_TABS.slice(0, hadProblem || hasFailed ? 2 : 0);
+    : OBJECT_TABS.slice(0, hadProblem || progress !== undefined ? 2 : 0);
   const picked = useSessionState((state) => state.inspectorTab);
   const tab = tabs.find((one) => one === picked) ?? (hadProblem ? 'diagnosis' : 'details');
   const counts: Partial<Record<InspectorTab, number>> = { diagnosis: chains.length, events: events.length };
@@ -105,7 +105,7 @@ function Selected({ selection, us, onPin }: SelectedProps) {
       </div>
       <div className={tab === 'diagnosis' ? css.fill : css.columns} {...panelProps}>
         {tab === 'diagnosis' ? (
-          <DiagnosisTab subject={diagnosed} chains={chains} isObject={isObject} hasFailed={hasFailed} />
+          <DiagnosisTab subject={diagnosed} chains={chains} isObject={isObject} progress={progress} />
         ) : isObject ? (
           <ObjectView id={subject.key} tab={tab} events={events} />
         ) : (

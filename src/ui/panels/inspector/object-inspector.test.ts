@@ -125,7 +125,7 @@ it('lists each related object once, also one that does not exist', () => {
     { name: 'selectedBy', entries: [{ key: service.key }] },
     {
       name: 'references',
-      entries: [{ key: 'configmaps/default/settings', relation: { broken: { reason: 'not-found' } } }],
+      entries: [{ key: 'configmaps/default/settings', broken: { reason: 'not-found' } }],
     },
   ]);
 });

@@ -1,3 +1,4 @@
+import { useMemo } from 'react';
 import { ageOf } from '../../../kube/notation/duration.ts';
 import { appOf } from '../../../kube/relations/app.ts';
 import { useText } from '../../kit/i18n.ts';
@@ -7,6 +8,8 @@ import { useSessionState } from '../../session/hooks.ts';
 import { useAppColours } from '../../widgets/objects/app-colour.ts';
 import { KindIcon } from '../../widgets/objects/kind-icon.tsx';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
+import { podsOf } from '../../widgets/objects/pods-of.ts';
+import { useRelations } from '../../widgets/objects/relations-at.ts';
 import css from './inspector.module.css';
 import own from './object.module.css';
 import { kindOfKey } from './subject.ts';
@@ -15,12 +18,18 @@ import { useObjectVersions } from './use-object-versions.ts';
 /** The kind's icon on a tile in the app's colour. */
 export function ObjectTile({ id }: { readonly id: string }) {
   const { object } = useObjectVersions(id);
+  const { index, relations } = useRelations();
+  // A ConfigMap or a claim belongs to the app that uses it, if there is exactly one.
+  const users = useMemo(() => {
+    const pods = id.startsWith('nodes/')
+      ? []
+      : podsOf(id, index, relations).flatMap((key) => index.get(key) ?? []);
+    return [...new Set(pods.map((pod) => appOf(pod).id))];
+  }, [id, index, relations]);
+  const app = users.length === 1 ? users[0] : object && appOf(object).id;
   const colourOf = useAppColours();
   return (
-    <span
-      className={own.tile}
-      style={{ color: object === undefined ? 'var(--t3)' : colourOf(appOf(object)) }}
-    >
+    <span className={own.tile} style={{ color: colourOf({ id: app ?? '' }) }}>
       <KindIcon kind={object?.kind ?? kindOfKey(id)} />
     </span>
   );

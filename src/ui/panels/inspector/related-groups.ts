@@ -1,9 +1,9 @@
-import type { Relation } from '../../../kube/relations/relation.ts';
+import type { BrokenReason, Relation } from '../../../kube/relations/relation.ts';
 
 export interface RelatedGroup {
-  readonly name: 'ownedBy' | 'owns' | 'selectedBy' | 'selects' | 'references' | 'referencedBy';
-  /** One edge for each related object. `key` is empty for a selector that matches nothing. */
-  readonly entries: readonly { readonly key: string; readonly relation: Relation }[];
+  readonly name: (typeof GROUPS)[number][0] | 'hosts';
+  /** One entry for each related object. `key` is empty for a selector that matches nothing. */
+  readonly entries: readonly { readonly key: string; readonly broken?: BrokenReason | undefined }[];
 }
 
 const GROUPS = [
@@ -22,7 +22,7 @@ export function relatedGroups(key: string, relations: readonly Relation[]): read
     const edges = relations.filter((relation) => relation.type === type && relation[end] === key);
     for (const relation of edges.sort((a, b) => Number(!a.broken) - Number(!b.broken))) {
       const other = end === 'to' ? relation.from : relation.to;
-      if (!entries.has(other)) entries.set(other, { key: other, relation });
+      if (!entries.has(other)) entries.set(other, { key: other, broken: relation.broken });
     }
     return entries.size === 0 ? [] : [{ name, entries: [...entries.values()] }];
   });

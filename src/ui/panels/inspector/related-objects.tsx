@@ -9,6 +9,7 @@ import { useSession } from '../../session/hooks.ts';
 import { objectSelection } from '../../session/inspection.ts';
 import { KindIcon } from '../../widgets/objects/kind-icon.tsx';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
+import { podsOf } from '../../widgets/objects/pods-of.ts';
 import { useRelations } from '../../widgets/objects/relations-at.ts';
 import css from './inspector.module.css';
 import own from './object.module.css';
@@ -27,6 +28,8 @@ export function RelatedObjects({ id }: { readonly id: string }) {
   const groups = relatedGroups(id, relations).filter(
     ({ name }) => name !== 'selects' || !id.startsWith('services/'),
   );
+  const pods = id.startsWith('nodes/') ? podsOf(id, index, relations) : [];
+  if (pods.length > 0) groups.unshift({ name: 'hosts', entries: pods.map((key) => ({ key })) });
   if (groups.length === 0) return null;
   return (
     <Section title={t('object.related')}>
@@ -35,8 +38,8 @@ export function RelatedObjects({ id }: { readonly id: string }) {
         return (
           <div key={name} className={own.group}>
             <h4>{t(`object.related.${name}`)}</h4>
-            {shown.map(({ key, relation }) => (
-              <ObjectLink key={key} id={key} object={index.get(key)} broken={relation.broken} />
+            {shown.map(({ key, broken }) => (
+              <ObjectLink key={key} id={key} object={index.get(key)} broken={broken} />
             ))}
             {shown.length < entries.length && (
               <button type="button" className={css.link} onClick={() => setExpanded(name)}>

@@ -13,7 +13,7 @@ import { type ServiceAddress, serviceAddressesOf, formatServiceSelector } from '
 /** The result of a ping to the cluster IP depends on kube-proxy's mode. */
 const PINGS = { ipvs: 'pingIpvs', nftables: 'pingNftables' } as const;
 
-/** A Service's addresses and ports from the outside in, and its endpoints. */
+/** A Service's endpoints, and its addresses and ports from the outside in. */
 export function ServiceFacts({ id, service }: { readonly id: string; readonly service: unknown }) {
   const t = useText();
   const view = serviceView(id, service);
@@ -31,16 +31,6 @@ export function ServiceFacts({ id, service }: { readonly id: string; readonly se
   const ready = endpoints.filter(({ isReady }) => isReady).length;
   return (
     <>
-      <Section title={t('inspector.service.addresses')} end={<SendRequests />}>
-        <ol className={own.requestPath}>
-          {addresses.map((entry, i) => (
-            <AddressLine key={entry.kind} entry={entry} number={i + 1} isLast={i === addresses.length - 1} />
-          ))}
-        </ol>
-        {view.clusterIP !== '' && (
-          <p className={css.note}>{t(`inspector.service.${ping}`, { ip: view.clusterIP })}</p>
-        )}
-      </Section>
       <Section title={t('inspector.service.endpoints', { n: ready })}>
         {selector !== '' && (
           <p className={css.note}>
@@ -71,6 +61,16 @@ export function ServiceFacts({ id, service }: { readonly id: string; readonly se
             closedPort={closedPorts.get(pod)?.port}
           />
         ))}
+      </Section>
+      <Section title={t('inspector.service.addresses')} end={<SendRequests />}>
+        <ol className={own.requestPath}>
+          {addresses.map((entry, i) => (
+            <AddressLine key={entry.kind} entry={entry} number={i + 1} isLast={i === addresses.length - 1} />
+          ))}
+        </ol>
+        {view.clusterIP !== '' && (
+          <p className={css.note}>{t(`inspector.service.${ping}`, { ip: view.clusterIP })}</p>
+        )}
       </Section>
     </>
   );

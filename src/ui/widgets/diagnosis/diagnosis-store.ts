@@ -29,7 +29,9 @@ function createStore(session: Session): DiagnosisStore {
     for (const listen of listeners) listen();
   };
   const schedule = () => {
-    timer ??= setTimeout(update, Math.max(0, earliestInMs - performance.now()));
+    // A paused page has time to spare, and would show an outdated diagnosis for seconds.
+    const maxInMs = session.playhead.playing ? Number.POSITIVE_INFINITY : MIN_INTERVAL_IN_MS;
+    timer ??= setTimeout(update, Math.min(maxInMs, Math.max(0, earliestInMs - performance.now())));
   };
 
   return {

@@ -55,11 +55,6 @@ export function ChainView({ chain: { links, rootCause }, selected, onSelect }: C
             {link.evidence.map((evidence, at) => (
               <EvidenceLine key={at} evidence={evidence} />
             ))}
-            {isLast && (
-              <p className={css.rootCause}>
-                <CodeText text={rootCause.text} />
-              </p>
-            )}
             <CommandLine line={link.command} />
           </li>
         );

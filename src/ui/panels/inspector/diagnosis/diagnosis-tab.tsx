@@ -1,16 +1,18 @@
-import { useState } from 'react';
+import { useSyncExternalStore } from 'react';
 import type { Chain } from '../../../../diagnosis/chain.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { type GlyphStatus, StatusShape } from '../../../kit/status-glyph.tsx';
 import { SegmentedControl } from '../../../kit/tabs.tsx';
 import { useSession } from '../../../session/hooks.ts';
 import { CodeText } from '../../../widgets/diagnosis/code-text.tsx';
+import { diagnosisStoreOf } from '../../../widgets/diagnosis/diagnosis-store.ts';
+import { chainId, useShownChain } from '../../../widgets/diagnosis/shown-chain.ts';
 import { useRelations } from '../../../widgets/objects/relations-at.ts';
 import { describeCommand } from '../object-actions.ts';
 import { ChainView, CommandLine } from './chain-view.tsx';
 import css from './diagnosis.module.css';
 import { FixPanel } from './fix-panel.tsx';
-import { chainId, selectionOfSubject } from './subjects.ts';
+import { type DiagnosisTarget, selectionOfSubject } from './subjects.ts';
 import { type Waiting, waitingFor } from './waiting.ts';
 
 interface DiagnosisTabProps {
@@ -18,41 +20,30 @@ interface DiagnosisTabProps {
   readonly subject: string;
   readonly chains: readonly Chain[];
   readonly isObject: boolean;
-  /** The subject is a request or command that has failed. */
-  readonly hasFailed: boolean;
+  readonly progress: DiagnosisTarget['progress'];
 }
 
 /** "Why isn't this working?" for the selection. */
-export function DiagnosisTab({ subject, chains, isObject, hasFailed }: DiagnosisTabProps) {
+export function DiagnosisTab({ subject, chains, isObject, progress }: DiagnosisTabProps) {
   const t = useText();
   const session = useSession();
-  const [pickedId, setPickedId] = useState('');
-  // The chain in which the user clicked. Seen from the clicked object, it could start at another symptom.
-  const [followed, setFollowed] = useState<{ readonly subject: string; readonly chain: Chain } | null>(null);
-  const current = chains.find((one) => chainId(one) === pickedId) ?? chains[0];
-  const keepsFollowed =
-    current !== undefined &&
-    followed?.subject === subject &&
-    chainId(followed.chain) === chainId(current) &&
-    followed.chain.links[0]?.subject !== current.links[0]?.subject &&
-    followed.chain.links.every((link) => current.affected.includes(link.subject));
-  const chain = keepsFollowed ? followed.chain : current;
+  const chain = useShownChain(subject);
   const follow = (next: string) => {
     if (chain === undefined) return;
-    setPickedId(chainId(chain));
-    setFollowed({ subject: next, chain });
-    session.set({ inspectorTab: 'diagnosis' });
+    session.set({ inspectorTab: 'diagnosis', followedChain: { subject: next, chain } });
     session.select(selectionOfSubject(session, next));
   };
   return (
     <>
       <div className={css.diagnosis}>
         {chain === undefined ? (
-          <NoChain subject={subject} isObject={isObject} hasFailed={hasFailed} />
+          <NoChain subject={subject} isObject={isObject} progress={progress} />
         ) : (
           <>
-            <h3 className="type-title">{t('object.diagnosis.title')}</h3>
-            <p className={css.lead}>{t('object.diagnosis.lead')}</p>
+            <div className={css.title}>
+              <h3 className="type-title">{t('object.diagnosis.title')}</h3>
+              <span>{t('object.diagnosis.lead')}</span>
+            </div>
             {chains.length > 1 && (
               <div className={css.causes}>
                 <SegmentedControl
@@ -62,8 +53,10 @@ export function DiagnosisTab({ subject, chains, isObject, hasFailed }: Diagnosis
                     id: String(i),
                     label: t('object.diagnosis.cause', { n: i + 1, of: chains.length }),
                   }))}
-                  value={String(chains.indexOf(current ?? chain))}
-                  onChange={(i) => setPickedId(chainId(chains[Number(i)] ?? chain))}
+                  value={String(chains.findIndex((one) => chainId(one) === chainId(chain)))}
+                  onChange={(i) =>
+                    session.set({ followedChain: { subject, chain: chains[Number(i)] ?? chain } })
+                  }
                 />
               </div>
             )}
@@ -76,10 +69,16 @@ export function DiagnosisTab({ subject, chains, isObject, hasFailed }: Diagnosis
   );
 }
 
-function NoChain({ subject, isObject, hasFailed }: Omit<DiagnosisTabProps, 'chains'>) {
+function NoChain({ subject, isObject, progress }: Omit<DiagnosisTabProps, 'chains'>) {
   const related = useRelations();
   const object = related.index.get(subject);
-  if (hasFailed) return <Verdict glyph="unknown" code="object.diagnosis.failed" />;
+  const store = diagnosisStoreOf(useSession());
+  const readIsLoaded = () => store.current() !== undefined;
+  const isLoaded = useSyncExternalStore(store.subscribe, readIsLoaded, readIsLoaded);
+  // Until the rules have run, an empty list of chains does not mean healthy.
+  if (!isLoaded) return <Verdict glyph="pending" code="object.diagnosis.checking" />;
+  if (progress === 'running') return <Verdict glyph="pending" code="object.diagnosis.running" />;
+  if (progress === 'failed') return <Verdict glyph="unknown" code="object.diagnosis.failed" />;
   if (isObject && object === undefined) return <Verdict glyph="unknown" code="object.diagnosis.absent" />;
   const waiting = waitingFor(subject, related);
   if (waiting === undefined || object === undefined)

@@ -21,16 +21,23 @@ function useFixTrial(): FixTrial | null {
   return trial?.outcome === null || trial?.branch === branch ? trial : null;
 }
 
-/** Pinned below the chain: the result of the fix that was tried, and the fix to try next. */
+/** Pinned below the chain, which may scroll: the result of the last trial, the root cause and its fix. */
 export function FixPanel({ chain }: { readonly chain: Chain | undefined }) {
   const trial = useFixTrial();
   const offersFix = trial === null || trial.outcome === 'otherProblem' || trial.outcome === 'fixed';
   const fix = offersFix ? chain?.fix : undefined;
-  if (trial === null && fix === undefined) return null;
+  if (trial === null && chain === undefined) return null;
   return (
     <div className={css.pinned}>
       {trial !== null && <TrialResult trial={trial} />}
-      {chain !== undefined && fix !== undefined && <SuggestedFix chain={chain} fix={fix} />}
+      {chain !== undefined && trial?.outcome !== null && (
+        <div className={css.fix}>
+          <p className={css.rootCause} data-unknown={chain.rootCause.isUnknown}>
+            <CodeText text={chain.rootCause.text} />
+          </p>
+          {fix !== undefined && <SuggestedFix chain={chain} fix={fix} />}
+        </div>
+      )}
     </div>
   );
 }
@@ -44,7 +51,7 @@ function SuggestedFix({ chain, fix }: { readonly chain: Chain; readonly fix: Fix
   const blocks = [commands.map(({ line }) => line).join('\n'), ...files.map(([, text]) => text.trimEnd())];
   const branchName = t('object.fix.branch', { name: nameInKey(chain.rootCause.subject) });
   return (
-    <section className={css.fix} aria-label={t('object.fix')}>
+    <section aria-label={t('object.fix')}>
       <h3>
         <Wrench size={14} strokeWidth={1.75} aria-hidden />
         <span>

@@ -1,5 +1,4 @@
 /** Maps between what the user selects and the subjects of a diagnosis. */
-import type { Chain } from '../../../../diagnosis/chain.ts';
 import type { HopEvent, LogEvent } from '../../../../protocol/trace.ts';
 import { objectSelection } from '../../../session/inspection.ts';
 import type { Session } from '../../../session/session.ts';
@@ -10,13 +9,9 @@ import { servicesAt } from '../../../trace/traffic/services.ts';
 import { isOnNetwork } from '../../../xray/node-kernel/connections.ts';
 import { COMMAND_PREFIX, type InspectorSubject } from '../subject.ts';
 
-/** Identifies a chain by its root cause, which stays the same from whichever object it is seen. */
-export const chainId = ({ rootCause: { subject, field = '', value = '', text } }: Chain): string =>
-  `${subject} ${field} ${value} ${text.code}`;
-
-export function selectionOfSubject({ trace }: Session, subject: string): Selection {
+export function selectionOfSubject({ trace, playhead }: Session, subject: string): Selection {
   if (subject.startsWith(COMMAND_PREFIX)) return { kind: 'event', id: subject.slice(COMMAND_PREFIX.length) };
-  if (trace.parts().includes(subject)) return { kind: 'part', id: subject };
+  if (trace.viewStateAt(subject, playhead.us) !== undefined) return { kind: 'part', id: subject };
   // Any other name without a resource is a machine.
   return objectSelection(subject.includes('/') ? subject : `nodes/${subject}`);
 }
@@ -24,28 +19,34 @@ export function selectionOfSubject({ trace }: Session, subject: string): Selecti
 export interface DiagnosisTarget {
   /** The subjects whose chains would explain the selection, best first. */
   readonly subjects: readonly string[];
-  /** The selection is a request or command that has failed, whether or not a chain explains it. */
-  readonly hasFailed: boolean;
+  /** Set for a command and a failed request. They get a Diagnosis tab even if no chain explains them. */
+  readonly progress?: 'running' | 'failed' | 'succeeded';
 }
 
-const NOTHING: DiagnosisTarget = { subjects: [], hasFailed: false };
+const NOTHING: DiagnosisTarget = { subjects: [] };
 
 function commandTarget(trace: TraceWindow, line: LogEvent, us: number): DiagnosisTarget {
   const lines = trace.logsOf(line.source, us);
   const prompt = lines.findLast(({ id, stream }) => stream === 'prompt' && id <= line.id);
   if (prompt === undefined) return NOTHING;
   const exit = lines.find(({ id, stream }) => stream === 'exit' && id > prompt.id);
-  return { subjects: [COMMAND_PREFIX + prompt.id], hasFailed: exit !== undefined && exit.text !== '0' };
+  return {
+    subjects: [COMMAND_PREFIX + prompt.id],
+    progress: exit === undefined ? 'running' : exit.text === '0' ? 'succeeded' : 'failed',
+  };
 }
 
 function requestTarget(trace: TraceWindow, hop: HopEvent, us: number): DiagnosisTarget {
-  const path = isOnNetwork(hop) ? requestPathOf(trace, hop.exchange) : undefined;
+  // The system call that starts a request is not part of its exchange, but gives it its id.
+  const exchange = hop.exchange === 0 ? hop.id : hop.exchange;
+  const path = isOnNetwork({ ...hop, exchange }) ? requestPathOf(trace, exchange) : undefined;
   if (path === undefined || path.answeredAtUs > us) return NOTHING;
   if (!path.isFailed && !(Number.parseInt(path.answer?.verb ?? '', 10) >= 400)) return NOTHING;
   const destinations = path.stops.map(({ ends }) => ends.split(' → ')[1]?.split(':')[0]);
   const services = servicesAt(trace, us).filter(({ clusterIP }) => destinations.includes(clusterIP));
-  const sender = path.stops.slice(0, 1).map(({ part }) => part);
-  return { subjects: [...services.map(({ key }) => key), ...sender], hasFailed: true };
+  // A process sends for its Pod.
+  const sender = (path.stops[0]?.part ?? '').replace(/^process\/[^/]+\/([^/]+\/[^/]+)\/.*/, 'pods/$1');
+  return { subjects: [...services.map(({ key }) => key), sender], progress: 'failed' };
 }
 
 export function diagnosisTargetOf(
@@ -53,7 +54,7 @@ export function diagnosisTargetOf(
   subject: InspectorSubject,
   us: number,
 ): DiagnosisTarget {
-  if (subject.kind === 'object') return { subjects: [subject.key], hasFailed: false };
+  if (subject.kind === 'object') return { subjects: [subject.key] };
   if (subject.kind === 'message') return requestTarget(trace, subject.hop, us);
   if (subject.kind === 'event' && subject.event.kind === 'log')
     return commandTarget(trace, subject.event, us);
@@ -61,5 +62,5 @@ export function diagnosisTargetOf(
   // kubectl stands for its latest command.
   const latest = subject.part === 'kubectl' ? trace.logsOf('t1', us).at(-1) : undefined;
   const commands = latest === undefined ? [] : commandTarget(trace, latest, us).subjects;
-  return { subjects: [subject.part, ...commands], hasFailed: false };
+  return { subjects: [subject.part, ...commands] };
 }

@@ -7,9 +7,10 @@ import type { Session } from '../../../session/session.ts';
 import { runningCommandsAt, skipToResult } from '../../../session/skip.ts';
 import type { Selection } from '../../../session/state.ts';
 import { answered, applyActionHere } from '../../../session/what-if.ts';
+import { chainId } from '../../../widgets/diagnosis/shown-chain.ts';
 import { isInShell } from '../../../widgets/kubectl/run-in-terminal.ts';
 import { relationsAt } from '../../../widgets/objects/relations-at.ts';
-import { chainId, selectionOfSubject } from './subjects.ts';
+import { selectionOfSubject } from './subjects.ts';
 import { waitingFor } from './waiting.ts';
 
 export type FixOutcome = 'fixed' | 'unchanged' | 'otherProblem' | 'notReady' | 'commandFailed' | 'noBranch';

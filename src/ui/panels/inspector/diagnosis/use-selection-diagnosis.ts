@@ -3,25 +3,25 @@ import type { Chain } from '../../../../diagnosis/chain.ts';
 import { useSession } from '../../../session/hooks.ts';
 import { useDiagnosis, useDiagnosisOf } from '../../../widgets/diagnosis/use-diagnosis.ts';
 import type { InspectorSubject } from '../subject.ts';
-import { diagnosisTargetOf } from './subjects.ts';
+import { type DiagnosisTarget, diagnosisTargetOf } from './subjects.ts';
 
 export interface SelectionDiagnosis {
   /** The subject to which the chains belong. For a request, it is the Service or the sender. */
   readonly diagnosed: string;
   readonly chains: readonly Chain[];
-  readonly hasFailed: boolean;
+  readonly progress: DiagnosisTarget['progress'];
   /** Stays true when the problem goes away, so that the Diagnosis tab can show that it has. */
   readonly hadProblem: boolean;
 }
 
 /** `id` identifies the selection. */
 export function useSelectionDiagnosis(id: string, subject: InspectorSubject, us: number): SelectionDiagnosis {
-  const { subjects, hasFailed } = diagnosisTargetOf(useSession().trace, subject, us);
+  const { subjects, progress } = diagnosisTargetOf(useSession().trace, subject, us);
   const all = useDiagnosis();
   const diagnosed =
     subjects.find((key) => all.some(({ affected }) => affected.includes(key))) ?? subjects[0] ?? '';
   const chains = useDiagnosisOf(diagnosed);
   const [lastWithProblem, setLastWithProblem] = useState('');
   if (chains.length > 0 && lastWithProblem !== id) setLastWithProblem(id);
-  return { diagnosed, chains, hasFailed, hadProblem: lastWithProblem === id };
+  return { diagnosed, chains, progress, hadProblem: lastWithProblem === id };
 }
