@@ -1,7 +1,9 @@
-/** Chooses the terminal for a lesson's command, so that it does not interrupt a command of the learner. */
+/** Chooses where and when a lesson's command runs, so that it does not interrupt another one. */
 import type { Lesson, LessonAction } from '../../../lessons/format/lesson.ts';
 import type { Session } from '../../session/session.ts';
-import { runningPrompt, TERMINALS } from '../../trace/terminal-commands.ts';
+import { commandsIn, runningPrompt, TERMINALS } from '../../trace/terminal-commands.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import { FIRST_OUTPUT_IN_US } from './learner-commands.ts';
 import type { LessonNarration } from './lesson-narration.ts';
 
 /**
@@ -23,4 +25,12 @@ export function freeTerminalFor(
   );
   const free = TERMINALS.find((terminal) => runningPrompt(trace, terminal, playhead.us) === null);
   return needsOutput || free === undefined ? null : { ...action, session: free };
+}
+
+/** A step can come just before the previous command prints its result. Returns when that one ends, or `us`. */
+export function startTimeOf(trace: TraceWindow, action: LessonAction, us: number): number {
+  if (action.kind !== 'kubectl') return us;
+  const running = runningPrompt(trace, action.session, us);
+  const commands = commandsIn(trace.logsOf(action.session, us + FIRST_OUTPUT_IN_US));
+  return commands.find(({ prompt }) => prompt === running)?.exit?.atUs ?? us;
 }

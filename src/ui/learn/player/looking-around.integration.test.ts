@@ -63,6 +63,10 @@ test.each(WITH_TASK)('$id: looking around neither cancels nor solves the task', 
   const solution = await goToTask();
   const task = step();
   const before = commands().length;
+  expect(
+    commands().map(({ exit }) => exit?.text),
+    'the lesson interrupts none of its own commands',
+  ).not.toContain('130');
   const lines = ['kubectl get rs', 'kubectl -n default get pods | wc -l', 'kubectl auth can-i get pods'];
   for (const line of lines) {
     await enter(line);

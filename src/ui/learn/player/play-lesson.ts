@@ -5,7 +5,7 @@ import type { Lesson, LessonAction } from '../../../lessons/format/lesson.ts';
 import { browserFrames, type FrameSource } from '../../playback/frames.ts';
 import type { Session } from '../../session/session.ts';
 import { answerCommands, type CommandAnswers } from './answer-commands.ts';
-import { freeTerminalFor } from './free-terminal.ts';
+import { freeTerminalFor, startTimeOf } from './free-terminal.ts';
 import {
   lessonMomentAt,
   type LessonNarration,
@@ -104,6 +104,8 @@ export class LessonPlayer {
     // Acting in the past would start a new branch.
     if (playhead.us < playhead.playedToUs) playhead.seek(playhead.playedToUs);
     const action = freeTerminalFor(session, this, chosen) ?? chosen;
+    const atUs = startTimeOf(session.wholeTrace, action, playhead.us);
+    if (atUs > playhead.us) playhead.seek(atUs);
     void session.actAsIs(toEngineAction(action, session.wholeTrace.faultsAt(playhead.us))).then(() => {
       if (!wasPlaying) playhead.step(1, 'storyStep');
     });

@@ -5,6 +5,8 @@ import type { Lesson } from '../../../lessons/format/lesson.ts';
 import type { Session } from '../../session/session.ts';
 import { runActionAt } from '../../session/run-action-at.ts';
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
+import { startTimeOf } from '../player/free-terminal.ts';
+import { FIRST_OUTPUT_IN_US } from '../player/learner-commands.ts';
 import { lessonNarrationOf } from '../player/lesson-narration.ts';
 
 const LOOK_EVERY_IN_US = 1_000_000;
@@ -30,11 +32,9 @@ async function goThrough(session: Session, lesson: Lesson, step: number): Promis
     }
     const [first] = next;
     if (first === undefined || last === undefined) return undefined;
-    await runActionAt(
-      session,
-      last.standUs,
-      toEngineAction(first, session.wholeTrace.faultsAt(last.standUs)),
-    );
+    await session.waitForFrontier(last.standUs + FIRST_OUTPUT_IN_US);
+    const atUs = startTimeOf(session.wholeTrace, first, last.standUs);
+    await runActionAt(session, atUs, toEngineAction(first, session.wholeTrace.faultsAt(atUs)));
     since = last.standUs;
   }
 }
