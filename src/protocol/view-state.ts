@@ -5,6 +5,7 @@
 import type { DashboardPage } from './addons/dashboard.ts';
 import type { EventId, PartId, PartKind } from './ids.ts';
 import type { Text } from './text.ts';
+import type { DeniedRequest, PodRequest } from './request-outcome.ts';
 
 /** The six states of ux.md's status set, and `stopped` for a part that a fault stopped. */
 export type Status = 'ready' | 'pending' | 'warning' | 'failed' | 'terminating' | 'unknown' | 'stopped';
@@ -118,6 +119,8 @@ export interface ApiserverDetail {
     readonly resourceVersion: number;
   }[];
   readonly etcdEndpoint: PartId;
+  /** The latest requests that authorization refused, oldest first. */
+  readonly denied?: readonly DeniedRequest[];
 }
 
 export interface LoadBalancerDetail {
@@ -400,6 +403,8 @@ export interface NodeKernelDetail {
   readonly translations: number;
   /** The TCP ports that processes listen on, by IP address. Port 0 stands for every port. */
   readonly listening: Readonly<Record<string, readonly number[]>>;
+  /** The latest requests of the node's Pods, except those of add-ons. */
+  readonly requests: readonly PodRequest[];
 }
 
 /** A rule of a node's kernel, and what it was to the first packet of one connection. */
@@ -515,6 +520,11 @@ export interface ClientsDetail {
   readonly sent: number;
   /** Requests without an answer yet. */
   readonly waiting: number;
+  /** The Host header, if the requests set one. It and `recent` are kept when the traffic stops. */
+  readonly host: string;
+  /** The status codes or errors of the last few requests, oldest first, and when the last one ended. */
+  readonly recent: readonly string[];
+  readonly recentAtUs: number;
   /** By code, and by error for those that got none. */
   readonly answers: readonly { readonly code: string; readonly count: number }[];
 }

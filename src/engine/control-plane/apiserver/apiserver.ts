@@ -101,6 +101,7 @@ function start(config: ApiserverConfig, context: Context, known: string): State 
     nextWatcher: 0,
     eventLease: NO_LEASE,
     totals: NO_TOTALS,
+    denied: [],
     compaction: NO_COMPACTION,
   };
   const env: Env = { config, context, draft };

@@ -27,6 +27,7 @@ import { DispatchWorld } from './stages/world.ts';
 import { callWith, type Cache, type Call, type Env, type RequestInfo, workingCallOf } from './types.ts';
 import { openWatch, watchWantsLatest } from './watches.ts';
 import { writeTxnOf, type WritePlan } from './writes.ts';
+import { recordDenial } from './denied-requests.ts';
 
 const NOBODY = { name: '', groups: [] };
 
@@ -106,6 +107,7 @@ export function advance(env: Env, given: Call): void {
   if (end === 'refused') {
     // A role may allow it: that is known as soon as the caches are filled.
     if (refusal?.code === 403 && !knowsRoles(draft)) return waitForCaches(env, from);
+    if (refusal?.code === 403) recordDenial(env, call, refusal);
     // What the cache holds may be old: a refusal because of it counts only after a look into etcd.
     if (isStale(call))
       return sendToEtcd(

@@ -11,6 +11,7 @@ import type { EventId, PartId } from '../../../protocol/ids.ts';
 import type { Context } from '../../sim/part.ts';
 import type { EtcdRequest } from '../../wires/etcd.ts';
 import type { HttpRequest, HttpResponse } from '../../wires/http.ts';
+import type { DeniedRequest } from '../../../protocol/request-outcome.ts';
 
 /** Which machine it runs on, which etcd members it knows (preferred first), and where the kubelets are. */
 export interface ApiserverConfig {
@@ -355,6 +356,7 @@ export interface State {
   readonly compaction: Compaction;
   /** Requests that were answered, by their labels in /metrics. */
   readonly totals: RequestTotals;
+  readonly denied: readonly DeniedRequest[];
 }
 
 /** The state under work in one dispatch: fields are replaced, what they hold is never edited. */

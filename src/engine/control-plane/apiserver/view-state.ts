@@ -64,6 +64,7 @@ function detailOf(config: ApiserverConfig, state: State): ApiserverDetail {
     stageNames: STAGE_NAMES,
     ...cachesOf(state.caches),
     etcdEndpoint: config.etcd[state.endpoint % config.etcd.length] ?? '',
+    ...(state.denied.length > 0 && { denied: state.denied }),
   };
 }
 

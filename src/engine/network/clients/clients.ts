@@ -25,8 +25,12 @@ import { type UrlTarget, parseTargetUrl } from './url.ts';
 const PATIENCE_IN_US = 10_000_000;
 const LOOK_EVERY_IN_US = 1_000_000;
 
-const count = (state: ClientsState, code: string): ClientsState => ({
+const RECENT_COUNT = 10;
+
+const count = (state: ClientsState, code: string, recentAtUs: number): ClientsState => ({
   ...state,
+  recent: [...state.recent.slice(1 - RECENT_COUNT), code],
+  recentAtUs,
   answers: state.answers.with(code, (state.answers.get(code) ?? 0) + 1),
 });
 
@@ -96,24 +100,24 @@ function ask(
   };
 }
 
-function hear(state: ClientsState, { event }: SocketNotification): ClientsState {
+function hear(state: ClientsState, { event }: SocketNotification, nowUs: number): ClientsState {
   const { socket } = event;
   const isWaiting = state.waiting.has(socket);
   const now = { ...state, waiting: state.waiting.without(socket) };
   if (event.event === 'data') {
     const idle = event.ended ? state.idle : [...state.idle, socket];
-    return isWaiting ? count({ ...now, idle }, event.payload.verb) : now;
+    return isWaiting ? count({ ...now, idle }, event.payload.verb, nowUs) : now;
   }
   const idle = state.idle.filter((other) => other !== socket);
   const why = event.event === 'failed' ? event.why : 'ECONNRESET';
-  return isWaiting ? count({ ...now, idle }, why) : { ...now, idle };
+  return isWaiting ? count({ ...now, idle }, why, nowUs) : { ...now, idle };
 }
 
 function heed(state: ClientsState, step: SocketStep, config: ClientsConfig, context: Context): ClientsState {
   let now: ClientsState = { ...state, sockets: sendAll(step, config, context) };
   for (const heard of step.heard) {
     // What was opened from the cluster is for a server outside; the rest is for people.
-    if (!isAccepted(heard.event.socket)) now = hear(now, heard);
+    if (!isAccepted(heard.event.socket)) now = hear(now, heard, context.nowUs);
     else if (heard.event.event === 'data') now = serve(now, heard, config, context);
   }
   return now;
@@ -137,7 +141,7 @@ function loseHeart(state: ClientsState, config: ClientsConfig, context: Context)
   for (const [socket, untilUs] of state.waiting) {
     if (untilUs > context.nowUs) continue;
     const step = callSocket(now.sockets, config.id, { call: 'close', socket }, 0, context);
-    now = count(heed({ ...now, waiting: now.waiting.without(socket) }, step, config, context), 'ETIMEDOUT');
+    now = count(heed({ ...now, waiting: now.waiting.without(socket) }, step, config, context), 'ETIMEDOUT', context.nowUs);
   }
   return now;
 }
@@ -167,8 +171,13 @@ function begin(state: ClientsState, traffic: Traffic, config: ClientsConfig, con
     context.note('clients.nowhere', { url: traffic.url });
     return state;
   }
+  const host = traffic.headers.findLast(([name]) => name.toLowerCase() === 'host')?.[1] ?? '';
+  // Requests that were still waiting when the traffic stopped have timed out, as far as anyone will know.
+  const hasStalled = [...state.waiting.values()].some((untilUs) => untilUs - PATIENCE_IN_US + LOOK_EVERY_IN_US < context.nowUs);
+  const isStop = traffic.perSecond === 0 && traffic.url === state.traffic?.url;
   const next: ClientsState = {
     ...hangUp(state, config, context),
+    ...(isStop ? hasStalled && { recent: ['ETIMEDOUT'], recentAtUs: context.nowUs } : { host, recent: [], recentAtUs: context.nowUs }),
     traffic,
     sent: 0,
     waiting: SortedMap.empty(),
@@ -241,6 +250,9 @@ export function createClients(config: ClientsConfig): Part<ClientsState> {
       waiting: SortedMap.empty(),
       idle: [],
       answers: SmallMap.empty(),
+      host: '',
+      recent: [],
+      recentAtUs: 0,
     }),
     handle: (state, delivery, context) => {
       const now = handle(state, delivery, config, context);

@@ -25,4 +25,8 @@ export interface ClientsState {
   /** Open connections that nobody uses now. */
   readonly idle: readonly string[];
   readonly answers: SmallMap<string, number>;
+  /** As in `ClientsDetail`. */
+  readonly host: string;
+  readonly recent: readonly string[];
+  readonly recentAtUs: number;
 }

@@ -3,7 +3,7 @@ import type { ViewState } from '../../../protocol/view-state.ts';
 import type { ClientsConfig, ClientsState } from './types.ts';
 
 export function clientsViewState({ id }: ClientsConfig, state: ClientsState): ViewState {
-  const { traffic, sent, waiting, answers } = state;
+  const { traffic, sent, waiting, answers, host, recent, recentAtUs } = state;
   return {
     id,
     kind: 'clients',
@@ -23,6 +23,9 @@ export function clientsViewState({ id }: ClientsConfig, state: ClientsState): Vi
       keptConnections: traffic?.keptConnections ?? 0,
       sent,
       waiting: waiting.size,
+      host,
+      recent,
+      recentAtUs,
       answers: [...answers].map(([code, count]) => ({ code, count })),
     },
   };

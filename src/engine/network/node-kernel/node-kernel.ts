@@ -19,6 +19,7 @@ import { nodeKernelViewState } from './view-state.ts';
 import { forwardPacket, isLocalAddress, type Origin, type NodeRoutes } from './forwarding.ts';
 import { answerRules, boundAddresses, createRules, type Rules } from './rules.ts';
 import type { NodeKernelConfig, NodeKernelState } from './types.ts';
+import { withOutcome, withRequest } from './request-log.ts';
 
 const SWEEP_IN_US = 30_000_000;
 
@@ -103,7 +104,8 @@ function hearAll(
   translation?: Translation,
 ): NodeKernelState {
   for (const one of heard) emitSocketEvent(one, context, translation);
-  return table === state.sockets ? state : { ...state, sockets: table };
+  const requests = heard.reduce(withOutcome, state.requests);
+  return table === state.sockets && requests === state.requests ? state : { ...state, sockets: table, requests };
 }
 
 function take(
@@ -195,7 +197,10 @@ function handle(
     return settle(state, config, [[numbered, 'wire']], context);
   }
   const flow = exchange === 0 ? hop : exchange;
-  return take(state, config, callSocket(state.sockets, from, body as Syscall, flow, context), context);
+  const call = body as Syscall;
+  const requests = call.call === 'connect' ? withRequest(state.requests, from, call, context.nowUs) : state.requests;
+  const logged = requests === state.requests ? state : { ...state, requests };
+  return take(logged, config, callSocket(state.sockets, from, call, flow, context), context);
 }
 
 export function createNodeKernel(config: NodeKernelConfig): Part<NodeKernelState> {
@@ -214,6 +219,7 @@ export function createNodeKernel(config: NodeKernelConfig): Part<NodeKernelState
       bound: new Set(),
       translations: 0,
       recent: [],
+      requests: [],
     }),
     handle: (state, delivery, context) => {
       const now = handle(state, delivery, config, context);

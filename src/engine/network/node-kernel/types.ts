@@ -3,6 +3,7 @@ import type { PartId } from '../../../protocol/ids.ts';
 import type { SocketTable } from '../../os/net/sockets-table.ts';
 import type { Endpoint, Translation, TransportProtocol } from '../../wires/packet.ts';
 import type { Rules } from './rules.ts';
+import type { LoggedRequest } from './request-log.ts';
 
 export interface NodeKernelConfig {
   readonly id: PartId;
@@ -57,6 +58,7 @@ export interface NodeKernelState {
   readonly translations: number;
   /** The last connections that began here, the newest first. */
   readonly recent: readonly RecentConnection[];
+  readonly requests: readonly LoggedRequest[];
 }
 
 export interface RecentConnection {

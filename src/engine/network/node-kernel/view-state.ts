@@ -19,6 +19,8 @@ const listeningPortsOf = memoizeByIdentity((listeners: SortedMap<PartId>) => {
   return ports;
 });
 
+const requestsOf = memoizeByIdentity((log: NodeKernelState['requests']) => log.map(({ request }) => request));
+
 /** The kernel as the page sees it. */
 export function nodeKernelViewState(config: NodeKernelConfig, state: NodeKernelState): ViewState {
   return {
@@ -47,6 +49,7 @@ export function nodeKernelViewState(config: NodeKernelConfig, state: NodeKernelS
       pods: state.pods.size,
       translations: state.translations,
       listening: listeningPortsOf(state.sockets.listeners),
+      requests: requestsOf(state.requests),
     },
   };
 }

@@ -7,7 +7,7 @@ import type { SortedMap } from '../../../../base/collections/sorted-map.ts';
 import type { PolicyRule, Role, RoleBinding, Subject } from '../../../../kube/types/rbac.ts';
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import type { User } from '../types.ts';
-import { allows, type Attributes } from './rules.ts';
+import { allows, type Attributes } from '../../../../kube/api/rbac-rules.ts';
 
 /** The watch caches. */
 export interface PolicyObjects {

@@ -1,6 +1,6 @@
 import { notAuthorized, pathForbidden, type Status } from '../../../../kube/api/status.ts';
 import { type Decision, isSuperuser, rbacDecision } from '../rbac/policy.ts';
-import type { Attributes } from '../rbac/rules.ts';
+import type { Attributes } from '../../../../kube/api/rbac-rules.ts';
 import { NO_STAGE_OUTPUT, type RequestInfo, type Stage, type StageWorld, type User } from '../types.ts';
 import { isNodeAuthorized } from './node-authorizer.ts';
 

@@ -4,7 +4,7 @@ import { forbidden, notFound, type Status } from '../../../../kube/api/status.ts
 import type { PolicyRule, Role, RoleBinding } from '../../../../kube/types/rbac.ts';
 import { jsonEqual, type KubeObject } from '../../../../kube/json/value.ts';
 import { isSuperuser, rulesFor, rulesOfRole } from '../rbac/policy.ts';
-import { missingRights } from '../rbac/rules.ts';
+import { missingRights } from '../../../../kube/api/rbac-rules.ts';
 import type { Call, StageWorld } from '../types.ts';
 import { attributesOf, decisionOn } from './authorization.ts';
 

@@ -7,7 +7,7 @@ import { fieldValueText } from '../../../../kube/api/field-error.ts';
 import { badRequest, forbidden, type Status } from '../../../../kube/api/status.ts';
 import type { HttpRequest } from '../../../wires/http.ts';
 import { rulesFor } from '../rbac/policy.ts';
-import type { Attributes } from '../rbac/rules.ts';
+import type { Attributes } from '../../../../kube/api/rbac-rules.ts';
 import type { RequestInfo, StageWorld, User } from '../types.ts';
 import { attributesOf, decisionOn, refusalOf } from './authorization.ts';
 

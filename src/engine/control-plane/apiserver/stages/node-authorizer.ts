@@ -1,4 +1,4 @@
-import type { Attributes } from '../rbac/rules.ts';
+import type { Attributes } from '../../../../kube/api/rbac-rules.ts';
 
 const READ = ['get', 'list', 'watch'];
 const READS_ANY = [

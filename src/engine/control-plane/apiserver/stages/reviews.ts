@@ -4,7 +4,7 @@ import { badRequest, invalid, type Status } from '../../../../kube/api/status.ts
 import { timeText } from '../../../../kube/notation/time.ts';
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { rulesFor } from '../rbac/policy.ts';
-import type { Attributes } from '../rbac/rules.ts';
+import type { Attributes } from '../../../../kube/api/rbac-rules.ts';
 import { authenticateToken, SERVER_AUDIENCES } from '../tokens.ts';
 import type { Call, Plan, StageWorld, User } from '../types.ts';
 import { decisionOn } from './authorization.ts';

@@ -1,5 +1,5 @@
 /** What a rule allows, and whether some rules hold everything that others do. Models pkg/apis/rbac/v1 evaluation_helpers.go and component-helpers policy_comparator.go. */
-import type { PolicyRule } from '../../../../kube/types/rbac.ts';
+import type { PolicyRule } from '../types/rbac.ts';
 
 /** What somebody wants to do. Models authorizer.Attributes. */
 export interface Attributes {
