@@ -6,6 +6,7 @@ import type { ActiveFault } from '../protocol/fault.ts';
 import type { PartId } from '../protocol/ids.ts';
 import type { LogEvent } from '../protocol/trace.ts';
 import type { ViewState } from '../protocol/view-state.ts';
+import { listeningPortsOf } from './listening-ports.ts';
 
 /** A cluster at one instant. Objects and the time are enough; a dump of a real cluster has nothing else. */
 export interface Snapshot {
@@ -80,14 +81,7 @@ function commandsIn(lines: readonly LogEvent[]): readonly TerminalCommand[] {
 function listeningPortsIn(recording: Recording, us: number, objects: ObjectIndex): ListeningPorts {
   return (podKey) => {
     const pod = objects.get<Pod>(podKey);
-    if (pod === undefined) return undefined;
-    const { nodeName, containers, initContainers = [] } = pod.spec;
-    const prefix = `process/${nodeName}/${pod.metadata.namespace}/${pod.metadata.name}`;
-    const details = [...initContainers, ...containers].flatMap(
-      ({ name }) => recording.viewStateAt(`${prefix}/${name}`, us)?.detail ?? [],
-    );
-    if (details.length === 0 || details.some(({ kind }) => kind !== 'process')) return undefined;
-    return details.flatMap((detail) => (detail.kind === 'process' ? detail.ports : []));
+    return pod && listeningPortsOf(pod, (part) => recording.viewStateAt(part, us));
   };
 }
 

@@ -44,3 +44,13 @@ export interface DeniedRequest {
 /** True for an HTTP error status, a socket error, a failed DNS query and a missing response. */
 export const isFailedOutcome = (outcome: string): boolean =>
   /^([45]\d\d|E[A-Z]{4,}|NXDOMAIN|SERVFAIL|REFUSED|pending)$/.test(outcome);
+
+/** External requests are waiting, and none has ended for much longer than the gap between two of them. */
+export const isStalled = (
+  {
+    waiting,
+    recentAtUs,
+    perSecond,
+  }: { readonly waiting: number; readonly recentAtUs: number; readonly perSecond: number },
+  nowUs: number,
+): boolean => waiting > 0 && nowUs - recentAtUs > 900_000 + 2_000_000 / Math.max(1, perSecond);

@@ -5,6 +5,7 @@ import { specField } from '../../pod-rule.ts';
 import type { Finding } from '../../rule.ts';
 import { commandLineOf, type ContainerCase, programOf } from './container-case.ts';
 import { text } from './text.ts';
+import { requestsOfPod } from '../network/attempts.ts';
 
 const HOST_PATTERNS = [
   /(?:bad address|can't resolve|can't find|resolve host:?|host not found in upstream) ['"]?([a-z][\w.-]*)/,
@@ -34,6 +35,8 @@ export function explainDependency(container: ContainerCase, log: readonly string
   if (service === undefined) return undefined;
   const key = `services/${service.namespace}/${service.name}`;
   const title = titleOf({ kind: 'Service', metadata: service });
+  // The requests that the Pod really made say more than its command and log do.
+  const next = requestsOfPod(pod.key, pod.snapshot);
   if (objects.get(key) === undefined) {
     const command = `kubectl get services${namespaceFlag(service.namespace)}`;
     const [field] = programOf(spec);
@@ -42,6 +45,7 @@ export function explainDependency(container: ContainerCase, log: readonly string
       container: spec.name,
       service: title,
     };
+    if (next.length > 0) return { links: [], next };
     return {
       links: [
         { ...linkAt(key, text('reference.not-found', { object: title }), [], command), isMissing: true },
@@ -50,7 +54,7 @@ export function explainDependency(container: ContainerCase, log: readonly string
     };
   }
   const dns = 'services/kube-system/kube-dns';
-  if (objects.get(dns) !== undefined) return { links: [], next: [key, dns] };
+  if (objects.get(dns) !== undefined || next.length > 0) return { links: [], next: [key, dns, ...next] };
   const link = linkAt(dns, text('dns.absent'), [], 'kubectl get services -n kube-system');
   return {
     links: [{ ...link, isMissing: true }],

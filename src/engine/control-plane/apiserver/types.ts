@@ -404,6 +404,7 @@ export function draftOf(from: State): Draft {
     eventLease: from.eventLease,
     compaction: from.compaction,
     totals: from.totals,
+    denied: from.denied,
   };
 }
 

@@ -141,7 +141,11 @@ function loseHeart(state: ClientsState, config: ClientsConfig, context: Context)
   for (const [socket, untilUs] of state.waiting) {
     if (untilUs > context.nowUs) continue;
     const step = callSocket(now.sockets, config.id, { call: 'close', socket }, 0, context);
-    now = count(heed({ ...now, waiting: now.waiting.without(socket) }, step, config, context), 'ETIMEDOUT', context.nowUs);
+    now = count(
+      heed({ ...now, waiting: now.waiting.without(socket) }, step, config, context),
+      'ETIMEDOUT',
+      context.nowUs,
+    );
   }
   return now;
 }
@@ -173,11 +177,15 @@ function begin(state: ClientsState, traffic: Traffic, config: ClientsConfig, con
   }
   const host = traffic.headers.findLast(([name]) => name.toLowerCase() === 'host')?.[1] ?? '';
   // Requests that were still waiting when the traffic stopped have timed out, as far as anyone will know.
-  const hasStalled = [...state.waiting.values()].some((untilUs) => untilUs - PATIENCE_IN_US + LOOK_EVERY_IN_US < context.nowUs);
+  const hasStalled = [...state.waiting.values()].some(
+    (untilUs) => untilUs - PATIENCE_IN_US + LOOK_EVERY_IN_US < context.nowUs,
+  );
   const isStop = traffic.perSecond === 0 && traffic.url === state.traffic?.url;
   const next: ClientsState = {
     ...hangUp(state, config, context),
-    ...(isStop ? hasStalled && { recent: ['ETIMEDOUT'], recentAtUs: context.nowUs } : { host, recent: [], recentAtUs: context.nowUs }),
+    ...(isStop
+      ? hasStalled && { recent: ['ETIMEDOUT'], recentAtUs: context.nowUs }
+      : { host, recent: [], recentAtUs: context.nowUs }),
     traffic,
     sent: 0,
     waiting: SortedMap.empty(),

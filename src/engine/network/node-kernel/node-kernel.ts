@@ -105,7 +105,9 @@ function hearAll(
 ): NodeKernelState {
   for (const one of heard) emitSocketEvent(one, context, translation);
   const requests = heard.reduce(withOutcome, state.requests);
-  return table === state.sockets && requests === state.requests ? state : { ...state, sockets: table, requests };
+  return table === state.sockets && requests === state.requests
+    ? state
+    : { ...state, sockets: table, requests };
 }
 
 function take(
@@ -198,7 +200,8 @@ function handle(
   }
   const flow = exchange === 0 ? hop : exchange;
   const call = body as Syscall;
-  const requests = call.call === 'connect' ? withRequest(state.requests, from, call, context.nowUs) : state.requests;
+  const requests =
+    call.call === 'connect' ? withRequest(state.requests, from, call, context.nowUs) : state.requests;
   const logged = requests === state.requests ? state : { ...state, requests };
   return take(logged, config, callSocket(state.sockets, from, call, flow, context), context);
 }

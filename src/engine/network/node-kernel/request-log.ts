@@ -21,29 +21,49 @@ const ADDRESS_QUERY = 'A?';
 
 type Connect = Extract<Syscall, { call: 'connect' }>;
 
+/** What a connection asks for: a DNS name, or the host and path of an HTTP request. */
+function subjectOf({ payload }: Connect): Pick<PodRequest, 'lookup' | 'host' | 'path'> {
+  if (payload?.verb === ADDRESS_QUERY) return { lookup: payload.label };
+  if (!isWebRequest(payload?.body)) return {};
+  const { headers, host, path } = payload.body;
+  return { host: headers.findLast(([header]) => header === 'Host')?.[1] ?? host, path };
+}
+
+/** Until a request ends, the outcome is that of the one before. */
+function outcomeAfter(known: PodRequest | undefined, nowUs: number): Pick<PodRequest, 'outcome' | 'sinceUs'> {
+  if (known === undefined) return { outcome: PENDING, sinceUs: nowUs };
+  const hasTimedOut = known.isOpen && known.outcome !== PENDING;
+  return hasTimedOut
+    ? { outcome: PENDING, sinceUs: known.atUs }
+    : { outcome: known.outcome, sinceUs: known.sinceUs };
+}
+
+/** Pings and DNS queries for anything but an IPv4 address are left out. */
+const isLogged = ({ protocol, to, payload }: Connect): boolean =>
+  protocol !== 'icmp' && (to.port !== 53 || payload === null || payload.verb === ADDRESS_QUERY);
+
 /** A process, named `process/NODE/NAMESPACE/POD/CONTAINER`, opens a connection. */
-export function withRequest(log: readonly LoggedRequest[], owner: PartId, call: Connect, nowUs: number): readonly LoggedRequest[] {
-  const { protocol, to, payload } = call;
-  const isLookup = payload?.verb === ADDRESS_QUERY;
-  if (protocol === 'icmp' || (to.port === 53 && payload !== null && !isLookup)) return log;
-  const [, , namespace = '', name] = owner.split('/');
-  if (name === undefined || isAboutAddOn({ namespace, name })) return log;
-  const id = `${namespace}/${name} ${isLookup ? payload.label : `${protocol} ${to.address}:${to.port}`}`;
+export function withRequest(
+  log: readonly LoggedRequest[],
+  owner: PartId,
+  call: Connect,
+  nowUs: number,
+): readonly LoggedRequest[] {
+  const [, , namespace, name] = owner.split('/');
+  if (name === undefined || !isLogged(call) || isAboutAddOn({ namespace, name })) return log;
+  const subject = subjectOf(call);
+  const { address, port } = call.to;
+  const id = `${namespace}/${name} ${subject.lookup ?? `${call.protocol} ${address}:${port}`}`;
   const known = log.find((entry) => entry.id === id);
-  if (known !== undefined && known.socket !== '' && nowUs - known.request.atUs < OVERLAP_IN_US) return log;
-  const web = isWebRequest(payload?.body) ? payload.body : undefined;
+  if (known?.request.isOpen && nowUs - known.request.atUs < OVERLAP_IN_US) return log;
   const request: PodRequest = {
     pod: `pods/${namespace}/${name}`,
-    protocol: protocol === 'tcp' ? 'TCP' : 'UDP',
-    address: to.address,
-    port: to.port,
-    ...(isLookup && { lookup: payload.label }),
-    ...(web && { host: web.headers.findLast(([header]) => header === 'Host')?.[1] ?? web.host, path: web.path }),
+    protocol: call.protocol === 'tcp' ? 'TCP' : 'UDP',
+    address,
+    port,
+    ...subject,
     atUs: nowUs,
-    // Until this one ends, the outcome is that of the one before.
-    ...(known === undefined || known.socket !== ''
-      ? { outcome: PENDING, sinceUs: known?.request.outcome === PENDING ? known.request.sinceUs : nowUs }
-      : { outcome: known.request.outcome, sinceUs: known.request.sinceUs }),
+    ...outcomeAfter(known?.request, nowUs),
     isOpen: true,
   };
   const entry = { id, socket: `${owner} ${call.socket}`, request };
@@ -53,12 +73,16 @@ export function withRequest(log: readonly LoggedRequest[], owner: PartId, call: 
 }
 
 /** A process hears the first response or error on a connection that it opened. */
-export function withOutcome(log: readonly LoggedRequest[], { owner, event }: SocketNotification): readonly LoggedRequest[] {
+export function withOutcome(
+  log: readonly LoggedRequest[],
+  { owner, event }: SocketNotification,
+): readonly LoggedRequest[] {
   if (log.length === 0 || isAccepted(event.socket)) return log;
   const socket = `${owner} ${event.socket}`;
   const known = log.find((entry) => entry.socket === socket);
   if (known === undefined) return log;
-  const outcome = event.event === 'data' ? event.payload.verb : event.event === 'failed' ? event.why : 'closed';
+  const outcome =
+    event.event === 'data' ? event.payload.verb : event.event === 'failed' ? event.why : 'closed';
   const sinceUs = outcome === known.request.outcome ? known.request.sinceUs : known.request.atUs;
   const request = { ...known.request, outcome, sinceUs, isOpen: false };
   return log.with(log.indexOf(known), { id: known.id, socket: '', request });

@@ -1,0 +1,75 @@
+/** What would not work if a manifest were applied, as far as the objects alone can tell. */
+import { appOf, isWorkload } from '../kube/relations/app.ts';
+import { type KeyedObject, ObjectIndex } from '../kube/relations/object-index.ts';
+import type { Relation } from '../kube/relations/relation.ts';
+import type { RootCause } from './chain.ts';
+import { titleOf } from './objects.ts';
+import { relationsFrom } from './relations.ts';
+import type { KeyedService } from './rules/network/endpoints.ts';
+import { text } from './rules/network/findings.ts';
+import { admissionFindings } from './rules/network/ingress-class.ts';
+import { referenceFinding } from './rules/network/references.ts';
+import { serviceFindings } from './rules/network/services.ts';
+import type { Snapshot } from './snapshot.ts';
+
+/** The cluster after the apply. The Pods of a workload in the manifest would be replaced, so its template counts. */
+function overlay(typed: readonly KeyedObject[], cluster: ObjectIndex): ObjectIndex {
+  const keys = new Set(typed.map(({ key }) => key));
+  const apps = new Set(
+    typed.filter(({ object }) => isWorkload(object)).map(({ object }) => appOf(object).id),
+  );
+  const kept = cluster.all.filter(
+    ({ key, object }) => !keys.has(key) && !(isWorkload(object) && apps.has(appOf(object).id)),
+  );
+  return new ObjectIndex([...typed, ...kept]);
+}
+
+function edgeFault(entry: KeyedObject, edge: Relation, { objects }: Snapshot): RootCause | undefined {
+  const { field, broken } = edge;
+  if (broken?.reason !== 'no-key' && broken?.reason !== 'no-match')
+    return broken && referenceFinding(entry, edge).rootCause;
+  const value = broken.reason === 'no-key' ? broken.key : broken.selector;
+  const target = objects.get(edge.to);
+  const params = {
+    object: titleOf(entry.object),
+    field,
+    value,
+    target: target === undefined ? '' : titleOf(target),
+  };
+  return { subject: entry.key, field, value, text: text(`reference.${broken.reason}.cause`, params) };
+}
+
+/** Admission gives an Ingress without a class the default one. */
+const getsDefaultClass = ({ object }: KeyedObject, { objects }: Snapshot): boolean =>
+  (object['spec'] as { ingressClassName?: string } | undefined)?.ingressClassName === undefined &&
+  objects
+    .list('ingressclasses.networking.k8s.io')
+    .some(
+      (one) => one.object.metadata.annotations?.['ingressclass.kubernetes.io/is-default-class'] === 'true',
+    );
+
+function faultsOf(entry: KeyedObject, snapshot: Snapshot): readonly (RootCause | undefined)[] {
+  const { kind } = entry.object;
+  if (kind === 'Service')
+    return serviceFindings(entry as KeyedService, snapshot, false).map(({ rootCause }) => rootCause);
+  const atClass =
+    kind === 'Ingress' && !getsDefaultClass(entry, snapshot) ? admissionFindings(entry, snapshot) : [];
+  const edges = [
+    ...relationsFrom(entry.key, 'selects', snapshot),
+    ...relationsFrom(entry.key, 'references', snapshot),
+  ];
+  return [
+    ...atClass.map(({ rootCause }) => rootCause),
+    ...edges
+      .filter(({ field }) => field !== 'spec.ingressClassName')
+      .map((edge) => edgeFault(entry, edge, snapshot)),
+  ];
+}
+
+/** `typed` are valid objects with their defaults. Each fault's subject is one of them. */
+export function manifestFaults(typed: readonly KeyedObject[], cluster: ObjectIndex): readonly RootCause[] {
+  const snapshot = { objects: overlay(typed, cluster), unixUs: 0 };
+  return typed.flatMap((entry) =>
+    faultsOf(entry, snapshot).flatMap((fault) => (fault?.subject === entry.key ? [fault] : [])),
+  );
+}

@@ -1,0 +1,250 @@
+/** Follows a failed request through the current objects. If they would let it pass, it has been repaired. */
+import { isPodActive } from '../../../kube/pods/pod-status.ts';
+import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import { declaredPortsOf, targetPortIn } from '../../../kube/relations/service-ports.ts';
+import type { Node } from '../../../kube/types/node.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import type { Service } from '../../../kube/types/service.ts';
+import { codeList, kubectl, titleOf } from '../../objects.ts';
+import { podSourceOf } from '../../pod-source.ts';
+import { servingPortsOf } from '../../relations.ts';
+import type { Finding } from '../../rule.ts';
+import type { Snapshot } from '../../snapshot.ts';
+import { type Attempt, CLIENTS, requestsOfPod } from './attempts.ts';
+import { type KeyedService, readyEndpointsOf, readyPodsOf } from './endpoints.ts';
+import { after, link, nameOf, text } from './findings.ts';
+import { backendFindings, backendOf, routeLink, unmatchedFinding } from './ingress.ts';
+import { admissionFindings, controllerArgsOf } from './ingress-class.ts';
+import { nodeFindings } from './nodes.ts';
+import { policyFindings } from './policies.ts';
+import type { Peer } from './policy-verdict.ts';
+import { type PortOfService, portsOf, protocolOf, wrongProtocol } from './ports.ts';
+import { allRoutes, routesFor } from './routes.ts';
+import { serviceFindings } from './services.ts';
+
+const peerOf = (pod: KeyedObject<Pod>): Peer => ({ address: pod.object.status?.podIP ?? '', pod });
+const isHttpError = ({ outcome }: Attempt): boolean => /^\d/.test(outcome);
+
+/** The request reached the application, so the error is its own or that of a service that it calls. */
+function applicationFindings(
+  pods: readonly KeyedObject<Pod>[],
+  attempt: Attempt,
+  snapshot: Snapshot,
+): readonly Finding[] {
+  const [pod] = pods;
+  if (pod === undefined) return [];
+  if (!isHttpError(attempt)) return [{ links: [], next: pods.map(({ key }) => key) }];
+  const source = podSourceOf(pod, snapshot);
+  const params = { workload: source.title, code: attempt.outcome, path: attempt.path };
+  const links = [
+    link(pod.key, text('request.application', params), kubectl('logs', pod.object).replace(' pod ', ' ')),
+  ];
+  const next = attempt.outcome.startsWith('5') ? pods.flatMap(({ key }) => requestsOfPod(key, snapshot)) : [];
+  // These come from a proxy or report a dependency, so the Pod that sent them is not at fault.
+  const isGatewayError = ['502', '503', '504'].includes(attempt.outcome);
+  if (isGatewayError || !attempt.isCurrent) return [{ links, next }];
+  return [
+    {
+      links,
+      next,
+      rootCause: {
+        subject: source.key,
+        value: attempt.path,
+        text: text('request.application.cause', params),
+      },
+    },
+  ];
+}
+
+function throughIngress(
+  controller: KeyedObject<Pod>,
+  attempt: Attempt,
+  snapshot: Snapshot,
+): readonly Finding[] {
+  const { host, path, outcome } = attempt;
+  const all = allRoutes(snapshot);
+  const served = all.filter(({ owner }) => admissionFindings(owner, snapshot).length === 0);
+  const routes = routesFor(served, host, path);
+  if (routes.length === 0) {
+    const ignored = routesFor(all, host, path).flatMap(({ owner }) => admissionFindings(owner, snapshot));
+    return ignored.length > 0 || outcome !== '404'
+      ? ignored
+      : [unmatchedFinding(served, host, path, controller)];
+  }
+  return routes.flatMap((route) => {
+    const broken = backendFindings(route, snapshot);
+    const backend = backendOf(route, snapshot);
+    if (broken.length > 0 || backend === undefined) return broken;
+    // The controller connects to Pods directly, without kube-proxy.
+    const forwarded = { ...attempt, from: peerOf(controller), node: undefined, isForwarded: true };
+    return after([routeLink(route)], throughService(backend, forwarded, snapshot));
+  });
+}
+
+function blockedFindings(at: PortOfService, attempt: Attempt, snapshot: Snapshot): readonly Finding[] {
+  const { from, protocol } = attempt;
+  const pods = readyPodsOf(at.service, snapshot);
+  // The endpoints of a Service without a selector are plain addresses.
+  const ends: readonly Peer[] =
+    pods.length > 0
+      ? pods.map(peerOf)
+      : readyEndpointsOf(at.service, snapshot).map(({ addresses }) => ({ address: addresses[0] ?? '' }));
+  return ends.flatMap((to) => {
+    const port = targetPortIn(at.port, to.pod ? declaredPortsOf(to.pod) : []);
+    return port === undefined ? [] : policyFindings({ from, to, protocol, port }, snapshot);
+  });
+}
+
+export function throughService(at: PortOfService, attempt: Attempt, snapshot: Snapshot): readonly Finding[] {
+  const pods = readyPodsOf(at.service, snapshot);
+  const controller = attempt.isForwarded ? undefined : pods.find((pod) => controllerArgsOf(pod));
+  const faults = [
+    ...serviceFindings(at.service, snapshot, true, [at]),
+    ...blockedFindings(at, attempt, snapshot),
+  ];
+  if (faults.length > 0) return faults;
+  const atNode = isHttpError(attempt) ? [] : nodeFindings(at.service, attempt, snapshot);
+  if (atNode.length > 0) return atNode;
+  return controller === undefined
+    ? applicationFindings(pods, attempt, snapshot)
+    : throughIngress(controller, attempt, snapshot);
+}
+
+function toServicePort(service: KeyedService, attempt: Attempt, snapshot: Snapshot): readonly Finding[] {
+  const numbered = portsOf(service).filter(({ port }) => port.port === attempt.port);
+  if (numbered.length > 0) return toOneOf(numbered, attempt, snapshot);
+  const ports = portsOf(service).map(({ port }) => String(port.port));
+  const params = { service: titleOf(service.object), port: attempt.port, ports: codeList(ports) };
+  return attempt.isSuperseded
+    ? []
+    : [
+        {
+          links: [
+            link(
+              service.key,
+              text('request.no-port', params),
+              kubectl('get', service.object),
+              text('reference.no-port.why'),
+            ),
+          ],
+          rootCause: {
+            subject: service.key,
+            field: 'spec.ports',
+            value: ports.join(),
+            text: text('request.no-port.cause', params),
+          },
+        },
+      ];
+}
+
+function toOneOf(ports: readonly PortOfService[], attempt: Attempt, snapshot: Snapshot): readonly Finding[] {
+  const usable = ports.find((one) => protocolOf(one) === attempt.protocol);
+  return usable
+    ? throughService(usable, attempt, snapshot)
+    : ports.slice(0, 1).map((one) => wrongProtocol(one, attempt.protocol));
+}
+
+function toNodePort(
+  services: readonly KeyedService[],
+  attempt: Attempt,
+  snapshot: Snapshot,
+): readonly Finding[] {
+  const all = services.flatMap(portsOf).filter(({ port }) => port.nodePort);
+  const ports = all.filter(({ port }) => port.nodePort === attempt.port);
+  if (ports.length > 0) return toOneOf(ports, attempt, snapshot);
+  if (isHttpError(attempt) || attempt.isSuperseded) return [];
+  const own = services.filter(
+    ({ key }) => key !== 'services/default/kubernetes' && !key.startsWith('services/kube-system/'),
+  );
+  const list = own.map(
+    (service) =>
+      `${nameOf(service)}: ${
+        portsOf(service)
+          .flatMap(({ port }) => port.nodePort ?? [])
+          .join() || `type ${service.object.spec.type}`
+      }`,
+  );
+  const params = { port: attempt.port, n: list.length, services: codeList(list) };
+  const subject = attempt.from.pod?.key ?? CLIENTS;
+  return [
+    {
+      links: [link(subject, text('request.no-node-port', params), 'kubectl get services -A')],
+      rootCause: {
+        subject,
+        field: 'nodePort',
+        value: String(attempt.port),
+        text: text('request.no-node-port.cause', params),
+      },
+    },
+  ];
+}
+
+function toPod(pod: KeyedObject<Pod>, attempt: Attempt, snapshot: Snapshot): readonly Finding[] {
+  const { from, protocol, port } = attempt;
+  const blocked = policyFindings({ from, to: peerOf(pod), protocol, port }, snapshot);
+  if (blocked.length > 0) return blocked;
+  const open = servingPortsOf(pod.key, snapshot);
+  if (protocol !== 'TCP' || open === undefined || open.includes(port))
+    return applicationFindings([pod], attempt, snapshot);
+  if (attempt.isSuperseded) return [];
+  const source = podSourceOf(pod, snapshot);
+  const params = {
+    pod: titleOf(pod.object),
+    workload: source.title,
+    target: port,
+    n: open.length,
+    open: codeList(open.map(String)),
+  };
+  return [
+    {
+      links: [
+        link(
+          pod.key,
+          text('service.not-listening', params),
+          kubectl('describe', pod.object),
+          text('service.not-listening.why', params),
+        ),
+      ],
+      rootCause: {
+        subject: source.key,
+        value: String(port),
+        text: text('request.not-listening.cause', params),
+      },
+    },
+  ];
+}
+
+/** Finds out what has the address that a request went to, and follows the request from there. */
+export function connectionFindings(attempt: Attempt, snapshot: Snapshot): readonly Finding[] {
+  const { objects } = snapshot;
+  const { address, from, protocol, port } = attempt;
+  const services = objects.list<Service>('services');
+  const exposed = services.find(
+    ({ object: { spec, status } }) =>
+      spec.externalIPs?.includes(address) || status?.loadBalancer?.ingress?.some(({ ip }) => ip === address),
+  );
+  if (exposed !== undefined) return toServicePort(exposed, { ...attempt, isExternal: true }, snapshot);
+  const node = objects
+    .list<Node>('nodes')
+    .find(({ object }) => object.status?.addresses?.some((one) => one.address === address));
+  if (node !== undefined)
+    return toNodePort(services, { ...attempt, node: nameOf(node), isExternal: true }, snapshot);
+  const service = services.find(({ object }) => object.spec.clusterIP === address);
+  const pod = objects
+    .list<Pod>('pods')
+    .find(({ object }) => object.status?.podIP === address && isPodActive(object));
+  const inside = service ?? pod;
+  if (inside !== undefined && from.pod === undefined) {
+    const params = { address, object: titleOf(inside.object) };
+    return [
+      {
+        links: [link(inside.key, text('request.internal', params), kubectl('get', inside.object, '-o wide'))],
+        rootCause: { subject: inside.key, value: address, text: text('request.internal.cause', params) },
+      },
+    ];
+  }
+  if (service !== undefined) return toServicePort(service, attempt, snapshot);
+  return pod === undefined
+    ? policyFindings({ from, to: { address }, protocol, port }, snapshot)
+    : toPod(pod, attempt, snapshot);
+}

@@ -1,0 +1,259 @@
+/** Why a Pod's DNS query failed. */
+import { closestName } from '../../../base/edit-distance.ts';
+import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import type { Service } from '../../../kube/types/service.ts';
+import { isFailedOutcome } from '../../../protocol/request-outcome.ts';
+import { kubectl, titleOf } from '../../objects.ts';
+import { podSourceOf } from '../../pod-source.ts';
+import type { Finding } from '../../rule.ts';
+import type { Snapshot } from '../../snapshot.ts';
+import { type Attempt, podRequestsIn } from './attempts.ts';
+import { connectionFindings } from './connections.ts';
+import { endpointsFinding, type KeyedService, readyEndpointsOf, serviceAt } from './endpoints.ts';
+import { link, nameOf, namespaceOf, setField, text } from './findings.ts';
+import { DNS_SERVICE } from './services.ts';
+
+const DOMAIN = 'cluster.local';
+/** The queries of one lookup are sent within this time, unless they time out. */
+const LOOKUP_IN_US = 1_000_000;
+
+type KeyedPod = KeyedObject<Pod>;
+
+const searchDomainsOf = (pod: KeyedPod): readonly string[] => [
+  `.${namespaceOf(pod)}.svc.${DOMAIN}`,
+  `.svc.${DOMAIN}`,
+  `.${DOMAIN}`,
+];
+const withoutDot = (name: string): string => name.replace(/\.$/, '');
+
+/** The name that the program asked for, before the resolver added a search domain. */
+export function askedName(query: string, pod: KeyedPod): string {
+  const name = withoutDot(query);
+  const domain = searchDomainsOf(pod).find((one) => name.endsWith(one)) ?? '';
+  const asked = name.slice(0, name.length - domain.length);
+  // A full name is also tried with each search domain; all those queries are one lookup.
+  return asked.replace(new RegExp(`\\.svc(\\.${DOMAIN})?$`), '');
+}
+
+/** Whether the Pod has resolved a name, with any search domain, since a time. */
+function hasResolved(pod: KeyedPod, name: string, sinceUs: number, snapshot: Snapshot): boolean {
+  const forms = [name, ...searchDomainsOf(pod).map((domain) => name + domain)];
+  return podRequestsIn(snapshot).some(
+    ({ pod: key, lookup = '', outcome, atUs }) =>
+      key === pod.key && atUs >= sinceUs && !isFailedOutcome(outcome) && forms.includes(withoutDot(lookup)),
+  );
+}
+
+/** `web`, `web.dev`, and a Pod's name under a headless Service: `web-0.web`, `web-0.web.dev`. */
+function parseName(
+  name: string,
+  pod: KeyedPod,
+  snapshot: Snapshot,
+): { service: string; namespace: string; hostname?: string } {
+  const [first = '', second, third] = name.split('.');
+  const own = namespaceOf(pod);
+  if (second === undefined) return { service: first, namespace: own };
+  if (third !== undefined) return { hostname: first, service: second, namespace: third };
+  const isHostname =
+    snapshot.objects.get(`namespaces/${second}`) === undefined &&
+    serviceAt(own, second, snapshot) !== undefined;
+  return isHostname
+    ? { hostname: first, service: second, namespace: own }
+    : { service: first, namespace: second };
+}
+
+function wrongResolver(pod: KeyedPod, attempt: Attempt, snapshot: Snapshot): Finding | undefined {
+  const { dnsPolicy = 'ClusterFirst', hostNetwork } = pod.object.spec;
+  const usesClusterDns =
+    dnsPolicy === 'ClusterFirstWithHostNet' || (dnsPolicy === 'ClusterFirst' && !hostNetwork);
+  if (usesClusterDns) return undefined;
+  const source = podSourceOf(pod, snapshot);
+  const field = `${source.specPath}.dnsPolicy`;
+  const meant = hostNetwork ? 'ClusterFirstWithHostNet' : 'ClusterFirst';
+  const params = { workload: source.title, field, value: dnsPolicy, meant, server: attempt.address };
+  const command = `${kubectl('exec', pod.object).replace(' pod ', ' ')} -- cat /etc/resolv.conf`;
+  return {
+    links: [link(pod.key, text('dns.policy', params), command)],
+    rootCause: {
+      subject: source.key,
+      field,
+      value: dnsPolicy,
+      text: text(hostNetwork ? 'dns.policy.host.cause' : 'dns.policy.cause', params),
+    },
+    ...(source.key !== pod.key && { fix: setField(source.object, field, meant) }),
+  };
+}
+
+const noClusterDns = (): Finding => ({
+  links: [
+    {
+      ...link(DNS_SERVICE, text('dns.missing'), 'kubectl get service kube-dns -n kube-system'),
+      isMissing: true,
+    },
+  ],
+  rootCause: { subject: DNS_SERVICE, text: text('dns.missing.cause') },
+});
+
+/** The environment variable or argument in which the Pod's workload has a host name. */
+function fieldWith(name: string, pod: KeyedPod, snapshot: Snapshot) {
+  const source = podSourceOf(pod, snapshot);
+  const isHost = (value: string) => value.split(/[^\w.-]+/).some((word) => askedName(word, pod) === name);
+  const fields = pod.object.spec.containers.flatMap(({ env = [], command = [], args = [] }, c) => {
+    const at = `${source.specPath}.containers[${c}]`;
+    return [
+      ...env.map(({ name: label, value = '' }, i) => ({ field: `${at}.env[${i}].value`, label, value })),
+      ...command.map((value, i) => ({ field: `${at}.command[${i}]`, label: 'command', value })),
+      ...args.map((value, i) => ({ field: `${at}.args[${i}]`, label: 'args', value })),
+    ];
+  });
+  return fields.find(({ value }) => isHost(value));
+}
+
+/** The Service that a name was probably meant to be. */
+function meantService(service: string, namespace: string, snapshot: Snapshot): KeyedService | undefined {
+  const all = snapshot.objects.list<Service>('services');
+  const near = all.filter((one) => namespaceOf(one) === namespace);
+  const closest = closestName(service, near.map(nameOf));
+  return all.find((one) => nameOf(one) === service) ?? near.find((one) => nameOf(one) === closest);
+}
+
+function unknownName(name: string, pod: KeyedPod, attempt: Attempt, snapshot: Snapshot): Finding | undefined {
+  const { service, namespace } = parseName(name, pod, snapshot);
+  const meant = meantService(service, namespace, snapshot);
+  const better =
+    meant === undefined
+      ? ''
+      : namespaceOf(meant) === namespaceOf(pod)
+        ? nameOf(meant)
+        : `${nameOf(meant)}.${namespaceOf(meant)}`;
+  const written = fieldWith(name, pod, snapshot);
+  if (
+    meant !== undefined &&
+    written === undefined &&
+    hasResolved(pod, `${nameOf(meant)}.${namespaceOf(meant)}`, attempt.atUs, snapshot)
+  )
+    return undefined;
+  const source = podSourceOf(pod, snapshot);
+  const variant = meant === undefined ? 'none' : nameOf(meant) === service ? 'elsewhere' : 'closest';
+  const params = {
+    workload: written ? `${source.title} (\`${written.label}\`)` : source.title,
+    name,
+    service,
+    namespace,
+    better,
+    other: meant ? namespaceOf(meant) : '',
+  };
+  const missing = link(
+    `services/${namespace}/${service}`,
+    text('dns.no-service', params),
+    'kubectl get services -A',
+    text('dns.no-service.why'),
+  );
+  const fixed = written?.value.replace(/[\w.-]+/g, (word) => (askedName(word, pod) === name ? better : word));
+  const isFixable =
+    written !== undefined &&
+    meant !== undefined &&
+    source.key !== pod.key &&
+    written.field.endsWith('.value');
+  return {
+    links: [{ ...missing, isMissing: true }],
+    rootCause: {
+      subject: source.key,
+      ...(written && { field: written.field }),
+      value: name,
+      text: text(`dns.${variant}.cause`, params),
+    },
+    ...(isFixable && { fix: setField(source.object, written.field, fixed) }),
+  };
+}
+
+/** The name is that of an existing Service, yet DNS has no record for it. */
+function recordFindings(
+  service: KeyedService,
+  hostname: string | undefined,
+  snapshot: Snapshot,
+): readonly Finding[] {
+  const { key, object } = service;
+  const { clusterIP = '', type, externalName = '' } = object.spec;
+  const params = { service: titleOf(object), hostname: hostname ?? '', clusterIP, externalName };
+  const fault = (
+    code: 'dns.not-headless' | 'dns.no-hostname' | 'dns.external-name',
+    field: string,
+    value: string,
+  ) => [
+    {
+      links: [link(key, text(code, params), kubectl('describe', object))],
+      rootCause: { subject: key, field, value, text: text(`${code}.cause`, params) },
+    },
+  ];
+  if (type === 'ExternalName') {
+    const [name = '', namespace = ''] = externalName.split('.');
+    return serviceAt(namespace, name, snapshot) && externalName.includes(`.svc.${DOMAIN}`)
+      ? []
+      : fault('dns.external-name', 'spec.externalName', externalName);
+  }
+  if (clusterIP !== 'None')
+    return hostname === undefined ? [] : fault('dns.not-headless', 'spec.clusterIP', clusterIP);
+  const empty = endpointsFinding(service, snapshot, true);
+  if (empty !== undefined) return [empty];
+  if (hostname === undefined || readyEndpointsOf(service, snapshot).some((one) => one.hostname === hostname))
+    return [];
+  const named = snapshot.objects.get<Pod>(`pods/${namespaceOf(service)}/${hostname}`);
+  const isStarting = named === undefined || named.spec.subdomain === nameOf(service);
+  return isStarting
+    ? [{ links: [], next: [`pods/${namespaceOf(service)}/${hostname}`] }]
+    : fault('dns.no-hostname', 'subdomain', hostname);
+}
+
+function corefileFindings({ objects }: Snapshot): readonly Finding[] {
+  const key = 'configmaps/kube-system/coredns';
+  const corefile = objects.get<{ data?: Record<string, string> }>(key)?.data?.['Corefile'];
+  if (corefile === undefined || /^\s*kubernetes\s+(.*\s)?(cluster\.local|\{)/m.test(corefile)) return [];
+  return [
+    {
+      links: [link(key, text('dns.corefile'), 'kubectl get configmap coredns -n kube-system -o yaml')],
+      rootCause: { subject: key, field: 'data.Corefile', text: text('dns.corefile.cause') },
+    },
+  ];
+}
+
+export function lookupFindings(
+  query: string,
+  pod: KeyedPod,
+  attempt: Attempt,
+  snapshot: Snapshot,
+): readonly Finding[] {
+  const name = askedName(query, pod);
+  // A resolver tries the search domains in turn, so a lookup that succeeds can include queries that fail.
+  if (hasResolved(pod, name, attempt.atUs - LOOKUP_IN_US, snapshot)) return [];
+  const { service: serviceName, namespace, hostname } = parseName(name, pod, snapshot);
+  const service = serviceAt(namespace, serviceName, snapshot);
+  const isAnswered = attempt.outcome === 'NXDOMAIN';
+  const resolver = service !== undefined || !isAnswered ? wrongResolver(pod, attempt, snapshot) : undefined;
+  const server = snapshot.objects.get<Service>(DNS_SERVICE);
+  if (resolver !== undefined && (service !== undefined || attempt.address !== server?.spec.clusterIP))
+    return [resolver];
+  if (server === undefined) return [noClusterDns()];
+  if (!isAnswered) return connectionFindings(attempt, snapshot);
+  if (service !== undefined)
+    return [...corefileFindings(snapshot), ...recordFindings(service, hostname, snapshot)];
+  // An external name is known to have failed only once the query without a search domain has.
+  const isExternal =
+    name.includes('.') &&
+    snapshot.objects.get(`namespaces/${namespace}`) === undefined &&
+    meantService(serviceName, namespace, snapshot) === undefined;
+  if (!isExternal) return [unknownName(name, pod, attempt, snapshot) ?? []].flat();
+  if (withoutDot(query) !== name) return [];
+  const source = podSourceOf(pod, snapshot);
+  return [
+    {
+      links: [],
+      rootCause: {
+        subject: source.key,
+        value: name,
+        text: text('dns.external.cause', { workload: source.title, name }),
+      },
+    },
+  ];
+}

@@ -1,0 +1,58 @@
+/** Why the node at which a request enters a Service does not forward it. */
+import { kubectl, namespaceFlag, titleOf } from '../../objects.ts';
+import type { Finding } from '../../rule.ts';
+import type { Snapshot } from '../../snapshot.ts';
+import type { Attempt } from './attempts.ts';
+import { type KeyedService, readyEndpointsOf } from './endpoints.ts';
+import { link, namespaceOf, setField, text } from './findings.ts';
+import { API_ENDPOINTS, faultKey, outagesOf } from '../../outages.ts';
+
+function localPolicy(
+  service: KeyedService,
+  node: string,
+  isExternal: boolean,
+  snapshot: Snapshot,
+): Finding | undefined {
+  const name = isExternal ? 'externalTrafficPolicy' : 'internalTrafficPolicy';
+  const { key, object } = service;
+  if (
+    object.spec[name] !== 'Local' ||
+    readyEndpointsOf(service, snapshot).some(({ nodeName }) => nodeName === node)
+  )
+    return undefined;
+  const field = `spec.${name}`;
+  const params = { service: titleOf(object), node, field };
+  return {
+    links: [
+      link(
+        key,
+        text('service.local', params),
+        `kubectl get pods${namespaceFlag(namespaceOf(service))} -o wide`,
+      ),
+    ],
+    rootCause: { subject: key, field, value: 'Local', text: text('service.local.cause', params) },
+    fix: setField(object, field, 'Cluster'),
+  };
+}
+
+function nodeOutage(service: KeyedService, node: string, snapshot: Snapshot): Finding | undefined {
+  const ofKernel = outagesOf(`kernel/${node}`, snapshot, /^(kernel|clients)/);
+  if (ofKernel.length > 0) return { links: [], next: ofKernel.map(faultKey) };
+  const ofProxy = outagesOf(`kube-proxy/${node}`, snapshot, API_ENDPOINTS);
+  if (ofProxy.length === 0) return undefined;
+  const claim = text('service.stale-rules', { service: titleOf(service.object), node });
+  return {
+    links: [link(service.key, claim, kubectl('describe', service.object), text('service.stale-rules.why'))],
+    next: ofProxy.map(faultKey),
+  };
+}
+
+export function nodeFindings(
+  service: KeyedService,
+  { node, isExternal }: Attempt,
+  snapshot: Snapshot,
+): readonly Finding[] {
+  if (node === undefined) return [];
+  const finding = localPolicy(service, node, isExternal, snapshot) ?? nodeOutage(service, node, snapshot);
+  return finding === undefined ? [] : [finding];
+}

@@ -1,0 +1,52 @@
+import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import type { Relation } from '../../../kube/relations/relation.ts';
+import { codeList, kubectl, namespaceFlag, titleOf } from '../../objects.ts';
+import type { Finding } from '../../rule.ts';
+import { link, setField, text } from './findings.ts';
+
+/** Explains a reference to an object that does not exist, or to a port that a Service does not have. */
+export function referenceFinding({ key, object }: KeyedObject, { to, field, broken }: Relation): Finding {
+  const [, first = '', second] = to.split('/');
+  const metadata = second === undefined ? { name: first } : { namespace: first, name: second };
+  const kind = broken?.reason === 'not-found' ? broken.kind : 'Service';
+  const params = { object: titleOf(object), target: titleOf({ kind, metadata }), field };
+  const refers = link(key, text('reference', params), kubectl('describe', object));
+  if (broken?.reason === 'no-port') {
+    const { port: value, available } = broken;
+    const more = { ...params, value, n: available.length, available: codeList(available) };
+    const [meant] = available;
+    return {
+      links: [
+        refers,
+        link(
+          to,
+          text('reference.no-port', more),
+          kubectl('get', { kind, metadata }),
+          text('reference.no-port.why'),
+        ),
+      ],
+      rootCause: { subject: key, field, value, text: text('reference.no-port.cause', more) },
+      ...(meant !== undefined && {
+        fix: setField(object, field, field.endsWith('.name') ? meant : Number(meant)),
+      }),
+    };
+  }
+  const { closest, otherNamespace } = broken?.reason === 'not-found' ? broken : {};
+  const variant = closest !== undefined ? 'closest' : otherNamespace !== undefined ? 'elsewhere' : 'none';
+  const more = { ...params, value: metadata.name, closest: closest ?? '', other: otherNamespace ?? '' };
+  const missing = link(
+    to,
+    text('reference.missing', params),
+    `kubectl get ${kind.toLowerCase()}${namespaceFlag(metadata.namespace)}`,
+  );
+  return {
+    links: [refers, { ...missing, isMissing: true }],
+    rootCause: {
+      subject: key,
+      field,
+      value: metadata.name,
+      text: text(`reference.missing.${variant}.cause`, more),
+    },
+    ...(closest !== undefined && { fix: setField(object, field, closest) }),
+  };
+}

@@ -1,0 +1,95 @@
+/** Starts a chain at each request that failed. */
+import { isFailedOutcome, PENDING } from '../../../protocol/request-outcome.ts';
+import type { Text } from '../../../protocol/text.ts';
+import type { Link } from '../../chain.ts';
+import { kubectl, titleOf } from '../../objects.ts';
+import type { Finding, Rule } from '../../rule.ts';
+import type { Snapshot } from '../../snapshot.ts';
+import { type Attempt, attemptsIn, CLIENTS, clientsIn, REQUESTS } from './attempts.ts';
+import { connectionFindings } from './connections.ts';
+import { askedName, lookupFindings } from './dns.ts';
+import { after, link, text } from './findings.ts';
+
+const OUTCOMES = {
+  [PENDING]: 'timeout',
+  ETIMEDOUT: 'timeout',
+  ECONNREFUSED: 'refused',
+  ECONNRESET: 'reset',
+  NXDOMAIN: 'nxdomain',
+} as const;
+
+function outcomeText({ outcome }: Attempt): Text {
+  const known = (OUTCOMES as Readonly<Record<string, (typeof OUTCOMES)[keyof typeof OUTCOMES]>>)[outcome];
+  return text(`request.outcome.${known ?? (/^\d/.test(outcome) ? 'status' : 'other')}`, { outcome });
+}
+
+function symptomOf(attempt: Attempt): Link {
+  const { from, host, address, port, path, lookup } = attempt;
+  const url = `${host || address}${port === 80 ? '' : `:${port}`}${path === '/' ? '' : path}`;
+  if (from.pod === undefined) {
+    const header = host === address ? '' : ` -H 'Host: ${host}'`;
+    return link(
+      CLIENTS,
+      text('request.external', { url }),
+      `curl -i${header} http://${address}:${port}${path}`,
+      outcomeText(attempt),
+    );
+  }
+  const pod = titleOf(from.pod.object);
+  const exec = `${kubectl('exec', from.pod.object).replace(' pod ', ' ')} --`;
+  if (lookup !== undefined) {
+    const name = askedName(lookup, from.pod);
+    return link(
+      from.pod.key,
+      text('request.lookup', { pod, name }),
+      `${exec} nslookup ${name}`,
+      outcomeText(attempt),
+    );
+  }
+  const command = host === '' ? `nc -z -w 2 ${address} ${port}` : `wget -qO- -T 2 ${url}`;
+  return link(from.pod.key, text('request.pod', { pod, url }), `${exec} ${command}`, outcomeText(attempt));
+}
+
+/** External traffic that keeps failing is reported even if no rule can say why. */
+function isPersistent({ from, isCurrent }: Attempt, snapshot: Snapshot): boolean {
+  const clients = clientsIn(snapshot);
+  return (
+    from.pod === undefined &&
+    isCurrent &&
+    clients !== undefined &&
+    clients.perSecond > 0 &&
+    clients.recent.length > 2 &&
+    clients.recent.every(isFailedOutcome)
+  );
+}
+
+function check(subject: string, snapshot: Snapshot): readonly Finding[] {
+  const attempt = attemptsIn(snapshot).get(subject);
+  if (attempt === undefined) return [];
+  const { lookup, from } = attempt;
+  const symptom = symptomOf(attempt);
+  const findings =
+    lookup !== undefined && from.pod
+      ? lookupFindings(lookup, from.pod, attempt, snapshot)
+      : connectionFindings(attempt, snapshot);
+  if (findings.some(({ rootCause }) => rootCause) || !isPersistent(attempt, snapshot))
+    return after([symptom], findings);
+  const rootCause = {
+    subject: CLIENTS,
+    isUnknown: true,
+    text: text('request.unknown.cause', {
+      address: `${attempt.address}:${attempt.port}`,
+      outcome: attempt.outcome,
+    }),
+  };
+  // Pods that are merely not ready yet explain the failures without being at fault.
+  const [first = { links: [] }, ...rest] = findings;
+  const isStarting = first.links.some(({ rule }) => rule === 'service.no-endpoints');
+  return after([symptom], [isStarting ? first : { ...first, rootCause }, ...rest]);
+}
+
+export const requestRule: Rule = {
+  resource: REQUESTS,
+  subjects: (snapshot) => [...attemptsIn(snapshot).keys()],
+  check,
+};

@@ -1,0 +1,68 @@
+/** The faults of a Service that show without any request. */
+import { isSystemObject } from '../../../kube/relations/app.ts';
+import type { Service } from '../../../kube/types/service.ts';
+import { kubectl, secondsSince, titleOf } from '../../objects.ts';
+import { type Finding, objectRule, type Rule } from '../../rule.ts';
+import type { Snapshot } from '../../snapshot.ts';
+import { endpointsFinding, type KeyedService } from './endpoints.ts';
+import { link, SETTLE_IN_SECONDS, setField, text } from './findings.ts';
+import { portFinding, portsOf } from './ports.ts';
+
+export const DNS_SERVICE = 'services/kube-system/kube-dns';
+/** A cloud controller assigns an address well within this time. */
+const BALANCER_IN_SECONDS = 10;
+
+/** What keeps a Service from serving: its endpoints, or else the given ports. */
+export function serviceFindings(
+  service: KeyedService,
+  snapshot: Snapshot,
+  isNeeded: boolean,
+  ports = portsOf(service),
+): readonly Finding[] {
+  const endpoints = endpointsFinding(service, snapshot, isNeeded);
+  const atPorts = ports.flatMap((port) => portFinding(port, snapshot, isNeeded) ?? []);
+  return endpoints === undefined ? atPorts : [endpoints, ...atPorts];
+}
+
+function pendingBalancer({ key, object }: KeyedService, snapshot: Snapshot): Finding | undefined {
+  const { type, externalIPs = [] } = object.spec;
+  if (type !== 'LoadBalancer' || externalIPs.length > 0 || object.status?.loadBalancer?.ingress?.length)
+    return undefined;
+  // The type may have been changed long after the Service was created.
+  const times = [
+    object.metadata.creationTimestamp,
+    ...(object.metadata.managedFields ?? []).map(({ time }) => time),
+  ];
+  if (times.some((time) => secondsSince(time, snapshot) < BALANCER_IN_SECONDS)) return undefined;
+  const params = { service: titleOf(object) };
+  return {
+    links: [
+      link(
+        key,
+        text('service.balancer-pending', params),
+        kubectl('get', object),
+        text('service.balancer-pending.why'),
+      ),
+    ],
+    rootCause: {
+      subject: key,
+      field: 'spec.type',
+      value: 'LoadBalancer',
+      text: text('service.balancer-pending.cause', params),
+    },
+    fix: setField(object, 'spec.type', 'NodePort'),
+  };
+}
+
+export const serviceRule: Rule = objectRule<Service>('services', (service, snapshot) => {
+  const { key, object } = service;
+  if (
+    object.metadata.deletionTimestamp ||
+    secondsSince(object.metadata.creationTimestamp, snapshot) < SETTLE_IN_SECONDS
+  )
+    return undefined;
+  // Every Pod depends on the cluster's DNS, even before a lookup has failed.
+  if (key === DNS_SERVICE) return endpointsFinding(service, snapshot, true);
+  if (isSystemObject(object)) return undefined;
+  return [...serviceFindings(service, snapshot, false), ...[pendingBalancer(service, snapshot) ?? []].flat()];
+});
