@@ -3,6 +3,7 @@ import { DIAGNOSIS_TEXTS } from '../../diagnosis/texts.ts';
 import { registerTranslations } from '../kit/catalog.ts';
 
 export { diagnose, diagnoseSubject } from '../../diagnosis/diagnose.ts';
+export { manifestFaults } from '../../diagnosis/manifest.ts';
 export { snapshotOf } from '../../diagnosis/snapshot.ts';
 
 registerTranslations(DIAGNOSIS_TEXTS);

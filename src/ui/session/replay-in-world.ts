@@ -4,6 +4,8 @@ import type { Action, JournalEntry } from '../../protocol/action.ts';
 import type { Session } from './session.ts';
 import { whenReady } from './when-ready.ts';
 import { withAddOnOf } from '../storage/worlds.ts';
+import { setPace } from './pace.ts';
+import { runningCommandsAt, skipToResult } from './skip.ts';
 
 /** What makes or changes objects. */
 const MAKES = /^(?:kubectl )?(?:create|apply|run|expose|scale|label|annotate|set|patch)\b/;
@@ -12,6 +14,10 @@ const PAUSE_MAX_IN_US = 12_000_000;
 
 const RUNS = /^(?:kubectl )?run (\S+)/;
 const ASKS = /^(?:kubectl )?exec (?:-\S+ )*(\S+)/;
+/** `deploy/shop` names a Pod in any world; a generated Pod name does not. */
+const WORKLOAD = /^(?:deploy|sts|statefulset|ds|daemonset|svc|service)\w*\//;
+/** Long enough for a command to print its prompt. */
+const START_IN_US = 1_000;
 
 const lineOf = (action: Action): string => (action.kind === 'kubectl' ? action.line : '');
 
@@ -21,13 +27,22 @@ export function actionsToReplay(journal: readonly JournalEntry[]): readonly Jour
   return journal.filter(({ action }) => {
     const line = lineOf(action);
     const asked = ASKS.exec(line)?.[1];
-    return MAKES.test(line) || (asked !== undefined && named.has(asked));
+    return MAKES.test(line) || (asked !== undefined && (named.has(asked) || WORKLOAD.test(asked)));
   });
 }
 
-/** Opens another world and does there again what was made in this one. */
+/** Skips to the end of the command that was just started. */
+async function finishCommand(session: Session): Promise<void> {
+  const startedUs = session.playhead.us + START_IN_US;
+  await session.waitForFrontier(startedUs);
+  session.playhead.seek(startedUs);
+  const prompt = runningCommandsAt(session.wholeTrace, startedUs).at(-1);
+  if (prompt !== undefined) await skipToResult(session, prompt);
+}
+
+/** Opens another world, repeats this one's commands there, and continues at the same pace once they have finished. */
 export async function replayInWorld(session: Session, world: string): Promise<void> {
-  const { branch, branches } = session.state;
+  const { branch, branches, pace } = session.state;
   const journal = branches.find(({ id }) => id === branch)?.journal ?? [];
   const acts = actionsToReplay(journal);
   await session.changeWorld(withAddOnOf(session.state.world, world));
@@ -35,8 +50,8 @@ export async function replayInWorld(session: Session, world: string): Promise<vo
   await session.waitForFrontier(BOOT_UNTIL_US);
   const isFresh =
     (session.state.branches.find(({ id }) => id === session.state.branch)?.journal.length ?? 0) === 0;
-  // Who comes back to a world finds it as it was.
-  if (!isFresh) return;
+  // A world that was visited before keeps its own history.
+  if (!isFresh) return setPace(session, pace);
   session.playhead.pause();
   session.playhead.seek(BOOT_UNTIL_US);
   for (const [i, { atUs, action }] of acts.entries()) {
@@ -48,5 +63,6 @@ export async function replayInWorld(session: Session, world: string): Promise<vo
     await session.waitForFrontier(toUs);
     session.playhead.seek(toUs);
   }
-  session.playhead.play();
+  await finishCommand(session);
+  setPace(session, pace);
 }

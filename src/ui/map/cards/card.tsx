@@ -15,11 +15,13 @@ interface CardProps {
   readonly label: string;
   readonly className?: string;
   readonly style?: CSSProperties;
+  /** Called before the click selects the part. */
+  readonly onClickCapture?: () => void;
   readonly children: ReactNode;
 }
 
 /** A card that is one button: click selects its part, double click opens its X-ray, right click its fault menu. */
-export function Card({ parts, shown, label, className, style, children }: CardProps) {
+export function Card({ parts, shown, label, className, style, onClickCapture, children }: CardProps) {
   const session = useSession();
   const selected = useIsSelected(parts);
   const lit = useIsHighlighted(parts);
@@ -40,6 +42,7 @@ export function Card({ parts, shown, label, className, style, children }: CardPr
       tabIndex={-1}
       className={names.filter(Boolean).join(' ')}
       style={style}
+      onClickCapture={onClickCapture}
       aria-label={label}
       aria-pressed={selected}
       aria-current={spokenOf ? 'step' : undefined}

@@ -7,26 +7,30 @@ import { CLIENTS } from '../../trace/traffic/traffic-log.ts';
 import { Card } from './card.tsx';
 import card from './card.module.css';
 import type { CardProps } from './card-data.ts';
+import { isFailedOutcome } from '../../../protocol/request-outcome.ts';
+import { useTrafficDiagnosis } from '../../widgets/diagnosis/use-traffic-diagnosis.ts';
 import css from './request-path-card.module.css';
 
-/** So many kinds of answers have a line. */
+/** The most frequent codes get a row each. */
 const CODES_MAX = 4;
 
-/** People outside the cluster: how much they ask, and what they were answered. */
+/** The external clients: their request rate, whether requests succeed, and the responses by code. */
 export const ClientsCard = memo(function ClientsCard({ data }: CardProps) {
   const t = useText();
   const detail = useThrottledAtPlayhead(clientsAt);
   const answers = [...(detail?.answers ?? [])].sort((one, two) => two.count - one.count).slice(0, CODES_MAX);
   const most = answers[0]?.count ?? 1;
   const rate = t('traffic.rate', { n: detail?.perSecond ?? 0 });
-  const waiting = t('traffic.waiting', { n: detail?.waiting ?? 0 });
+  const { health, isFailing, showDiagnosis } = useTrafficDiagnosis();
+  const status = t(`traffic.health.${health}`);
   const said = answers.map(({ code, count }) => `${codeWord(t, code)} ${count}`);
   return (
     <Card
       parts={data.node.parts}
       shown={CLIENTS}
-      label={[t('traffic.clients'), rate, waiting, ...said].join(', ')}
-      className={css.road ?? ''}
+      label={[t('traffic.clients'), rate, status, ...said].join(', ')}
+      className={`${css.road} ${isFailing ? css.failing : ''}`}
+      {...(isFailing && { onClickCapture: showDiagnosis })}
     >
       <span className={css.title}>
         <PartIcon kind="clients" size={data.form === 'story-road' ? 20 : 16} />
@@ -34,11 +38,13 @@ export const ClientsCard = memo(function ClientsCard({ data }: CardProps) {
       </span>
       <span className={css.third}>{t('traffic.clients.where')}</span>
       <span className={`${css.rate} numbers`}>{rate}</span>
-      <span className={`${css.second} numbers`}>{waiting}</span>
+      <span className={css.second} data-health={health}>
+        {status} {isFailing && <span className={css.why}>{t('traffic.why')}</span>}
+      </span>
       <span className={css.answers}>
         <span className={css.third}>{t('traffic.answers')}</span>
         {answers.map(({ code, count }) => (
-          <span key={code} className={css.answer}>
+          <span key={code} className={css.answer} data-failed={isFailedOutcome(code)}>
             <span className={/^\d/.test(code) ? 'mono' : card.clip}>{codeWord(t, code)}</span>
             <span className={css.bar} aria-hidden>
               <span style={{ width: `${(count / most) * 100}%` }} />
@@ -53,7 +59,7 @@ export const ClientsCard = memo(function ClientsCard({ data }: CardProps) {
 
 const ERRORS = { ECONNREFUSED: 'refused', ECONNRESET: 'reset', ETIMEDOUT: 'timedOut' } as const;
 
-/** A code as it is; what the kernel calls an error, in a word. */
+/** A status code as it is, or a socket error in plain words. */
 function codeWord(t: Translate, code: string): string {
   const error = ERRORS[code as keyof typeof ERRORS] as (typeof ERRORS)[keyof typeof ERRORS] | undefined;
   return error === undefined ? code : t(`traffic.error.${error}`);

@@ -21,6 +21,9 @@ import card from './card.module.css';
 import type { CardProps } from './card-data.ts';
 import css from './request-path-card.module.css';
 import { useCaptionFocus, useIsHighlighted } from './use-part.ts';
+import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
+import { useTrafficDiagnosis } from '../../widgets/diagnosis/use-traffic-diagnosis.ts';
+import { StatusShape } from '../../kit/status-glyph.tsx';
 
 /** Letters of a Pod's name for which there is room; beside the words of one that is not ready there is less. */
 const NAME_MAX: Readonly<Record<RequestPathForm, { readonly ready: number; readonly not: number }>> = {
@@ -28,10 +31,10 @@ const NAME_MAX: Readonly<Record<RequestPathForm, { readonly ready: number; reado
   'story-road': { ready: 12, not: 8 },
   'small-road': { ready: 0, not: 0 },
 };
-/** So many have a row; where there are more, the last row is for the rest. */
+/** If there are more endpoints than rows, the last row sums up the rest. */
 const ROWS_MAX: Readonly<Record<RequestPathForm, number>> = { road: 4, 'story-road': 3, 'small-road': 4 };
 
-/** The Service that is asked: a rule in every kernel, and those to whom it leads. */
+/** The Service that external requests go to, with its endpoints and what keeps it from serving them. */
 export const ServiceCard = memo(function ServiceCard({ data }: CardProps) {
   const t = useText();
   const url = useThrottledAtPlayhead((trace, us) => clientsAt(trace, us)?.url ?? '');
@@ -59,7 +62,7 @@ export const ServiceCard = memo(function ServiceCard({ data }: CardProps) {
 
 interface AskedProps {
   readonly service: ServiceView;
-  /** What people outside ask. */
+  /** The address that external clients use. */
   readonly url: string;
   readonly form: RequestPathForm;
 }
@@ -78,19 +81,30 @@ function Asked({ service, url, form }: AskedProps) {
       handsOn: isProxyPod(trace, us, endpoint.pod),
     })),
   );
-  const isIngress = rows.some((row) => row.handsOn);
-  const further = useThrottledAtPlayhead((trace, us) => (isIngress ? ingressBackendViews(trace, us) : []));
-  const { shown, rest } = foldEndpoints(rows, ROWS_MAX[form], useCaptionFocus(rows.map(({ pod }) => pod)));
-  const names = [card.card, css.road, selected ? card.selected : '', lit ? card.lit : ''];
+  const { chain, showDiagnosis } = useTrafficDiagnosis();
+  const problem = chain?.links.at(-1)?.claim;
+  const names = [
+    card.card,
+    css.road,
+    selected ? card.selected : '',
+    lit ? card.lit : '',
+    problem ? css.failing : '',
+  ];
+  const words = [
+    `Service ${name}`,
+    ...(problem ? [t.say(problem)] : []),
+    ...rows.map((row) => endpointWords(t, row)),
+  ];
   return (
     <button
       type="button"
       tabIndex={-1}
       className={names.filter(Boolean).join(' ')}
-      aria-label={[`Service ${name}`, ...rows.map((row) => endpointWords(t, row))].join(', ')}
+      aria-label={words.join(', ')}
       aria-pressed={selected}
       data-focus={key}
       {...pointerHandlers(session, { kind: 'object', id: key }, null)}
+      {...(problem && { onClick: showDiagnosis })}
     >
       <span className={css.title}>
         <PartIcon kind="service" size={form === 'story-road' ? 20 : 16} />
@@ -102,27 +116,64 @@ function Asked({ service, url, form }: AskedProps) {
           {clusterIP}:{ports[0]?.port}
         </span>
       )}
-      <span className={css.endpoints}>
-        {rows.length === 0 && <span className={css.none}>{t('traffic.noEndpoints')}</span>}
-        {shown.map((row) => (
-          <Endpoint key={row.address} row={row} form={form} />
-        ))}
-        {rest.length > 0 && <Rest rows={rest} />}
-        {further.slice(0, ROWS_MAX[form] - shown.length).map((next) => (
-          <span key={next.key} className={`${css.endpoint} ${css.further}`}>
-            <span>→ {next.name}</span>
-            <span className="mono">{next.answers.toLocaleString('en')}</span>
+      <Backends rows={rows} form={form} broken={chain?.affected} />
+      {problem === undefined ? (
+        <span className={`${css.third} ${css.foot}`}>{t('traffic.service.what')}</span>
+      ) : (
+        <span className={css.problem} title={chain && t.say(chain.rootCause.text)}>
+          <StatusShape status="failed" />
+          <span>
+            <CodeText text={problem} />
           </span>
-        ))}
-      </span>
-      <span className={`${css.third} ${css.foot}`}>{t('traffic.service.what')}</span>
+        </span>
+      )}
     </button>
   );
 }
 
 type Row = EndpointView & { readonly answers: number; readonly handsOn: boolean };
 
-function Endpoint({ row, form }: { readonly row: Row; readonly form: AskedProps['form'] }) {
+interface BackendsProps {
+  readonly rows: readonly Row[];
+  readonly form: RequestPathForm;
+  /** The subjects that a problem affects, if there is one. */
+  readonly broken: readonly string[] | undefined;
+}
+
+/** The Service's endpoints and, behind an ingress controller, the Services that it forwards to. */
+function Backends({ rows, form, broken }: BackendsProps) {
+  const t = useText();
+  const isIngress = rows.some((row) => row.handsOn);
+  const further = useThrottledAtPlayhead((trace, us) => (isIngress ? ingressBackendViews(trace, us) : []));
+  const isBroken = (subject: string) => broken?.includes(subject) === true;
+  // The description of a problem needs the room of some rows.
+  const rowCount = ROWS_MAX[form] - (broken === undefined ? 0 : 1);
+  const { shown, rest } = foldEndpoints(rows, rowCount, useCaptionFocus(rows.map(({ pod }) => pod)));
+  const backends = further.toSorted((a, b) => Number(isBroken(b.key)) - Number(isBroken(a.key)));
+  return (
+    <span className={css.endpoints}>
+      {rows.length === 0 && <span className={css.none}>{t('traffic.noEndpoints')}</span>}
+      {shown.map((row) => (
+        <Endpoint key={row.address} row={row} form={form} isBroken={isBroken(row.pod)} />
+      ))}
+      {rest.length > 0 && <Rest rows={rest} />}
+      {backends.slice(0, rowCount - shown.length).map((next) => (
+        <span key={next.key} className={`${css.endpoint} ${css.further}`} data-broken={isBroken(next.key)}>
+          <span>→ {next.name}</span>
+          <span className="mono">{next.answers.toLocaleString('en')}</span>
+        </span>
+      ))}
+    </span>
+  );
+}
+
+interface EndpointProps {
+  readonly row: Row;
+  readonly form: RequestPathForm;
+  readonly isBroken: boolean;
+}
+
+function Endpoint({ row, form, isBroken }: EndpointProps) {
   const t = useText();
   const lit = useIsHighlighted([row.pod]);
   const asked = useIsRequestTarget(row.pod);
@@ -133,7 +184,7 @@ function Endpoint({ row, form }: { readonly row: Row; readonly form: AskedProps[
     asked ? css.chosen : '',
   ];
   return (
-    <span className={names.filter(Boolean).join(' ')} title={endpointWords(t, row)}>
+    <span className={names.filter(Boolean).join(' ')} title={endpointWords(t, row)} data-broken={isBroken}>
       {form !== 'small-road' && (
         <span>{shortName(row.name, NAME_MAX[form][row.isReady && !row.handsOn ? 'ready' : 'not'])}</span>
       )}
@@ -149,7 +200,7 @@ function Endpoint({ row, form }: { readonly row: Row; readonly form: AskedProps[
   );
 }
 
-/** Those for whom there is no row, together. */
+/** One row for the endpoints that do not fit. */
 function Rest({ rows }: { readonly rows: readonly Row[] }) {
   const t = useText();
   const answers = rows.reduce((sum, row) => sum + row.answers, 0);

@@ -20,6 +20,8 @@ export interface WireProps {
   readonly states: EdgeStates;
   /** True where a quiet watch says so beside its wire. */
   readonly says: boolean;
+  /** Of the request path: requests on it fail, or this is the link at which they do. */
+  readonly failure?: 'failing' | 'broken' | undefined;
 }
 
 const PATTERNS: Readonly<
@@ -39,7 +41,7 @@ const PATTERNS: Readonly<
 };
 
 /** A wire: thin and grey while idle, in its colour while a message is on it or a request is open. */
-export const WireEdge = memo(function WireEdge({ route, states, says }: WireProps) {
+export const WireEdge = memo(function WireEdge({ route, states, says, failure }: WireProps) {
   const t = useText();
   const session = useSession();
   const state = useEdgeState(states, route.edge.id);
@@ -66,7 +68,7 @@ export const WireEdge = memo(function WireEdge({ route, states, says }: WireProp
     >
       {(selected || lit) && <path d={route.d} className={css.lamp} />}
       <path d={route.d} className={css.touch} />
-      <Line route={route} state={state} cut={fault === 'cut'} />
+      <Line route={route} state={state} cut={fault === 'cut'} failure={failure} />
       {fault !== '' && <FaultOnWire t={t} fault={fault} route={route} />}
       {says && !state && fault === '' && <Quiet route={route} t={t} />}
     </g>
@@ -79,15 +81,18 @@ const isQuiet = ({ trunkInPx, edge }: Route): boolean => trunkInPx > 0 || edge.i
 export function Line({
   route,
   state,
-  cut,
+  cut: isCut,
+  failure,
 }: {
   readonly route: Route;
   readonly state: EdgeState;
   readonly cut: boolean;
+  readonly failure?: WireProps['failure'];
 }) {
+  const cut = isCut || failure === 'broken';
   const pattern = PATTERNS[state ?? route.edge.pattern];
   const idle = state ? `var(--w-${route.edge.wire})` : 'var(--line3)';
-  const colour = cut ? 'var(--st-failed)' : idle;
+  const colour = cut || (failure && state) ? 'var(--st-failed)' : idle;
   return (
     <>
       <path

@@ -4,6 +4,8 @@ import type { Route } from '../graph/lanes.ts';
 import { TRUNK } from '../graph/trunk.ts';
 import type { MapForm } from '../graph/model.ts';
 import type { EdgeStates } from './edge-state.ts';
+import { useTrafficDiagnosis } from '../../widgets/diagnosis/use-traffic-diagnosis.ts';
+import { CLIENTS_CARD_ID } from '../graph/request-path-graph.ts';
 import { TrunkEdge } from './trunk-edge.tsx';
 import { WireEdge } from './wire-edge.tsx';
 import css from './wire-edge.module.css';
@@ -27,15 +29,29 @@ export const WireLayer = memo(function WireLayer({ routes, states, form }: WireL
         {trunk && <TrunkEdge route={trunk} states={states} nodes={branches} />}
         {[...routes.values()]
           .filter((route) => route !== trunk)
-          .map((route) => (
-            <WireEdge
-              key={route.edge.id}
-              route={route}
-              states={states}
-              says={form === 'wide' && route.edge.pattern === 'watch' && route.points.length === 2}
-            />
-          ))}
+          .map((route) =>
+            route.edge.wire === 'packet' ? (
+              <RequestWire key={route.edge.id} route={route} states={states} />
+            ) : (
+              <WireEdge
+                key={route.edge.id}
+                route={route}
+                states={states}
+                says={form === 'wide' && route.edge.pattern === 'watch' && route.points.length === 2}
+              />
+            ),
+          )}
       </svg>
     </ViewportPortal>
   );
 });
+
+/** A wire of the request path, which turns red while every request fails. */
+function RequestWire({ route, states }: { readonly route: Route; readonly states: EdgeStates }) {
+  const { health, chain } = useTrafficDiagnosis();
+  // If the chain names no object after the request itself, the request never reached a Service.
+  const isBrokenAtEntry = chain?.links.every(({ subject }) => subject === CLIENTS_CARD_ID);
+  const isBroken = isBrokenAtEntry === (route.edge.a === CLIENTS_CARD_ID);
+  const failure = health !== 'failing' ? undefined : isBroken ? 'broken' : 'failing';
+  return <WireEdge route={route} states={states} says={false} failure={failure} />;
+}

@@ -15,6 +15,7 @@ const MOMENTS = {
   'request-passed': ['ask', ALL],
   'request-served': ['ask', ALL],
   'request-answered': ['ask', ALL],
+  'request-failed': ['ask', ALL],
   'request-refused': ['ask', ALL],
   fault: ['ask', ALL],
   election: ['ask', ALL],

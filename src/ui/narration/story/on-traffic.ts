@@ -39,6 +39,7 @@ export function onRequest(telling: NarrationContext, hop: HopEvent): void {
 
 function momentOf(hop: HopEvent): Moment | null {
   if (hop.from === CLIENTS) return 'request-sent';
+  if (hop.to === CLIENTS && Number(hop.verb) >= 400) return 'request-failed';
   if (hop.to === CLIENTS)
     return hop.verb === 'RST' || hop.verb === 'unreachable' ? 'request-refused' : 'request-answered';
   if (hop.wire !== 'syscall') return null;

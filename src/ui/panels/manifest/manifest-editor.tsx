@@ -23,6 +23,9 @@ import { saveManifestText, savedManifestText } from '../../session/manifest-draf
 import css from './manifest.module.css';
 import { useYamlEditor } from './use-yaml-editor.ts';
 import { goToDiagnostic, type EditorDiagnostic, replaceText, showDiagnostics } from './yaml-editor.ts';
+import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
+import { manifestWarnings } from './manifest-warnings.ts';
+import { useRelations } from '../../widgets/objects/relations-at.ts';
 
 const APPLY_LINE = `kubectl apply -f ${MANIFEST_NAME}`;
 const DRY_RUN_LINE = `${APPLY_LINE} --dry-run=server`;
@@ -39,9 +42,18 @@ export function ManifestEditor() {
   const check = useMemo(() => checkManifest(text), [text]);
   const refusal = useServerError(sent, text, check);
   const issues = useMemo(() => [...check.issues, ...refusal.issues], [check, refusal]);
+  const warnings = useWarnings(check);
   const marks = useMemo(
-    () => issues.map((issue): EditorDiagnostic => ({ ...issue.position, message: t.say(issue.text) })),
-    [issues, t],
+    (): readonly Mark[] => [
+      ...issues.map(({ position, text }) => ({ ...position, text, message: t.say(text) })),
+      ...warnings.map(({ position, text }) => ({
+        ...position,
+        text,
+        message: t.say(text).replaceAll('`', ''),
+        isWarning: true,
+      })),
+    ],
+    [issues, warnings, t],
   );
   const change = (next: string) => {
     saveManifestText(session, next);
@@ -60,7 +72,7 @@ export function ManifestEditor() {
   };
   return (
     <section className={css.pane} aria-label={t('panels.manifest')} data-t={us}>
-      <Bar text={text} problems={issues.length} onPick={pick} onApply={apply} />
+      <Bar text={text} problems={issues.length} warnings={warnings.length} onPick={pick} onApply={apply} />
       <div ref={host} className={css.host} />
       <Side
         check={check}
@@ -74,16 +86,26 @@ export function ManifestEditor() {
   );
 }
 
+type Mark = EditorDiagnostic & Pick<ManifestIssue, 'text'>;
+
+/** The same list until the warnings change, so that a write in the cluster does not close the editor's tooltip. */
+function useWarnings(check: ManifestCheck): readonly ManifestIssue[] {
+  const { index } = useRelations();
+  const serialized = useMemo(() => JSON.stringify(manifestWarnings(check, index)), [check, index]);
+  return useMemo(() => JSON.parse(serialized) as readonly ManifestIssue[], [serialized]);
+}
+
 interface BarProps {
   readonly text: string;
   readonly problems: number;
+  readonly warnings: number;
   readonly onPick: (example: string) => void;
   /** With the kubectl line that is to be run. */
   readonly onApply: (line: string) => void;
 }
 
 /** Examples, the verdict on the text, and the command that sends it. */
-function Bar({ text, problems, onPick, onApply }: BarProps) {
+function Bar({ text, problems, warnings, onPick, onApply }: BarProps) {
   const t = useText();
   const files = { [MANIFEST_NAME]: text };
   return (
@@ -101,10 +123,9 @@ function Bar({ text, problems, onPick, onApply }: BarProps) {
           {t('panels.manifest.examples')}
         </Button>
       </Menu>
-      <StatusGlyph
-        status={problems === 0 ? 'ready' : 'failed'}
-        word={problems === 0 ? t('panels.manifest.ok') : t('panels.manifest.problems', { n: problems })}
-      />
+      {problems > 0 && <StatusGlyph status="failed" word={t('panels.manifest.problems', { n: problems })} />}
+      {warnings > 0 && <StatusGlyph status="warning" word={t('panels.manifest.warnings', { n: warnings })} />}
+      {problems + warnings === 0 && <StatusGlyph status="ready" word={t('panels.manifest.ok')} />}
       <span className={css.end}>
         <code>$ {APPLY_LINE}</code>
         <CopyButton text={APPLY_LINE} label={t('panels.copy')} />
@@ -151,7 +172,7 @@ function useServerError(
 interface SideProps {
   readonly check: ManifestCheck;
   readonly issues: readonly ManifestIssue[];
-  readonly marks: readonly EditorDiagnostic[];
+  readonly marks: readonly Mark[];
   readonly said: readonly string[];
   readonly onGo: (mark: EditorDiagnostic) => void;
   readonly onVersion: (of: ManifestObject, version: string) => void;
@@ -172,6 +193,9 @@ function Side({ check, issues, marks, said, onGo, onVersion }: SideProps) {
       {issues.length > 0 && (
         <h2 className="type-card">{t('panels.manifest.problems', { n: issues.length })}</h2>
       )}
+      {issues.length === 0 && marks.length > 0 && (
+        <h2 className="type-card">{t('panels.manifest.warnings', { n: marks.length })}</h2>
+      )}
       {marks.map((mark, i) => (
         <button
           key={`${mark.line}-${mark.column}-${i}`}
@@ -179,7 +203,7 @@ function Side({ check, issues, marks, said, onGo, onVersion }: SideProps) {
           className={css.problem}
           onClick={() => onGo(mark)}
         >
-          <bdi>{mark.message}</bdi>{' '}
+          <bdi>{mark.isWarning ? <CodeText text={mark.text} /> : mark.message}</bdi>{' '}
           <span>{t('panels.manifest.at', { line: mark.line, column: mark.column })}</span>
         </button>
       ))}

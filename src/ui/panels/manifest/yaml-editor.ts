@@ -14,6 +14,8 @@ export interface EditorDiagnostic {
   readonly line: number;
   readonly column: number;
   readonly message: string;
+  /** The API server would accept it, but it would not work. */
+  readonly isWarning?: boolean;
 }
 
 interface EditorOptions {
@@ -49,6 +51,8 @@ const look = EditorView.theme({
   '.cm-completionDetail': { color: 'var(--t3)', fontStyle: 'normal' },
   '.cm-diagnostic-error': { borderLeftColor: 'var(--st-failed)' },
   '.cm-lintRange-error': { backgroundImage: 'none', textDecoration: 'underline wavy var(--st-failed)' },
+  '.cm-diagnostic-warning': { borderLeftColor: 'var(--st-warning)' },
+  '.cm-lintRange-warning': { backgroundImage: 'none', textDecoration: 'underline wavy var(--st-warning)' },
   '.cm-key': { color: 'var(--t1)', fontWeight: '600' },
   '.cm-value': { color: 'var(--t2)' },
   '.cm-remark': { color: 'var(--t3)' },
@@ -91,7 +95,11 @@ export function replaceText(view: EditorView, text: string): void {
 /** Marks problems at their lines, from the column to the end of the word. */
 export function showDiagnostics(view: EditorView, marks: readonly EditorDiagnostic[]): void {
   const diagnostics = marks.map(
-    (mark): Diagnostic => ({ ...rangeOf(view.state.doc, mark), severity: 'error', message: mark.message }),
+    (mark): Diagnostic => ({
+      ...rangeOf(view.state.doc, mark),
+      severity: mark.isWarning ? 'warning' : 'error',
+      message: mark.message,
+    }),
   );
   view.dispatch(
     setDiagnostics(

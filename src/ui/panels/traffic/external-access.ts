@@ -1,6 +1,6 @@
 /** Finds how external clients reach the selection: by NodePort, load balancer or Ingress. */
 import { isProxyPod } from '../../map/view/ingress-backends.ts';
-import { ingressRoutesOf } from '../../map/view/ingress-routes.ts';
+import { type IngressRouteView, ingressRoutesOf } from '../../map/view/ingress-routes.ts';
 import type { Selection } from '../../session/state.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import {
@@ -9,65 +9,101 @@ import {
   servicesAt,
   type ServiceView,
 } from '../../trace/traffic/services.ts';
+import { isAboutAddOn } from '../../../kube/relations/app.ts';
 
-/** How people outside get to what is selected. */
+/** How external clients reach the selection. */
 export type ExternalAccess =
-  /** By this port of every node, or the addresses of its balancer; `host` and `path` where an ingress controller stands before it. */
+  /** Through a node port or a load balancer. `host` and `path` select a route of an ingress controller. */
   | {
       readonly kind: 'open';
+      /** The id of its `TrafficTarget`. */
+      readonly target: string;
       readonly service: ServiceView;
       readonly nodePort: number;
       readonly host: string;
       readonly path: string;
     }
-  /** Nobody outside reaches it; `remedy` is the command that changes this. */
-  | { readonly kind: 'closed'; readonly name: string; readonly remedy: string }
-  /** There is nothing yet that could be asked. */
+  /** It is not exposed; `remedy` is the command that exposes it. */
+  | { readonly kind: 'closed'; readonly target?: string; readonly name: string; readonly remedy: string }
+  /** There is no Service yet. */
   | { readonly kind: 'nothing' };
 
 const OWN = 'services/default/kubernetes';
-/** Where a cluster's own Services are: nobody made them to be asked. */
-const ADD_ONS = new Set(['kube-system', 'ingress-nginx', 'monitoring']);
 
 const nodePortOf = ({ ports }: ServiceView): number =>
   ports.find(({ nodePort }) => nodePort > 0)?.nodePort ?? 0;
 
 const inNamespace = (namespace: string): string => (namespace === 'default' ? '' : ` -n ${namespace}`);
 
-/** By way of an ingress controller, to what an Ingress says; undefined where there is no controller, or no such Ingress. */
-function byIngress(
-  trace: TraceWindow,
-  us: number,
-  isWanted: (ingress: string, service: string) => boolean,
-): ExternalAccess | undefined {
-  const found = trace.objectsAt(us, 'ingresses').flatMap(({ key, object }) => {
-    const namespace = key.split('/')[1] ?? '';
-    return ingressRoutesOf(object).filter(({ service }) => isWanted(key, `services/${namespace}/${service}`));
-  })[0];
-  if (found === undefined) return undefined;
-  const controller = servicesAt(trace, us).find(
+interface IngressTarget extends IngressRouteView {
+  /** The key of the Ingress, and the number of the route in it. */
+  readonly id: string;
+  readonly ingress: string;
+  readonly backend: string;
+}
+
+const ingressTargetsAt = (trace: TraceWindow, us: number): readonly IngressTarget[] =>
+  trace.objectsAt(us, 'ingresses').flatMap(({ key, object }) =>
+    ingressRoutesOf(object).map((route, i) => ({
+      ...route,
+      id: `${key}#${i}`,
+      ingress: key,
+      backend: `services/${key.split('/')[1]}/${route.service}`,
+    })),
+  );
+
+const controllerAt = (trace: TraceWindow, us: number): ServiceView | undefined =>
+  servicesAt(trace, us).find(
     (service) =>
       nodePortOf(service) > 0 &&
       endpointsAt(trace, us, service).some(({ pod }) => isProxyPod(trace, us, pod)),
   );
-  if (controller === undefined) return undefined;
-  const { host, path } = found;
-  return { kind: 'open', service: controller, nodePort: nodePortOf(controller), host, path };
+
+/** Access through the ingress controller; undefined if there is no controller or no such route. */
+function byIngress(
+  trace: TraceWindow,
+  us: number,
+  isWanted: (route: IngressTarget) => boolean,
+): ExternalAccess | undefined {
+  const found = ingressTargetsAt(trace, us).find(isWanted);
+  const controller = found && controllerAt(trace, us);
+  if (found === undefined || controller === undefined) return undefined;
+  const { id, host, path } = found;
+  return { kind: 'open', target: id, service: controller, nodePort: nodePortOf(controller), host, path };
+}
+
+export interface TrafficTarget {
+  readonly id: string;
+  readonly label: string;
+}
+
+/** What requests can be sent to: each route of an Ingress, and the user's Services. */
+export function trafficTargetsAt(trace: TraceWindow, us: number): readonly TrafficTarget[] {
+  const nameOf = (key: string) => key.slice(key.indexOf('/') + 1).replace(/^default\//, '');
+  const routes = controllerAt(trace, us) === undefined ? [] : ingressTargetsAt(trace, us);
+  const services = servicesAt(trace, us).filter((service) => service.key !== OWN && !isAboutAddOn(service));
+  return [
+    ...routes.map(({ id, ingress, host, path }) => ({
+      id,
+      label: `Ingress ${nameOf(ingress)}: ${host}${path}`,
+    })),
+    ...services.map(({ key }) => ({ id: key, label: `Service ${nameOf(key)}` })),
+  ];
 }
 
 function accessToService(trace: TraceWindow, us: number, service: ServiceView): ExternalAccess {
   const nodePort = nodePortOf(service);
   const isController = endpointsAt(trace, us, service).some(({ pod }) => isProxyPod(trace, us, pod));
-  const behind = byIngress(trace, us, (_, key) => isController || key === service.key);
+  const behind = byIngress(trace, us, ({ backend }) => isController || backend === service.key);
   if (behind !== undefined && (isController || nodePort === 0)) return behind;
-  if (nodePort > 0) return { kind: 'open', service, nodePort, host: '', path: '/' };
+  if (nodePort > 0) return { kind: 'open', target: service.key, service, nodePort, host: '', path: '/' };
   const { name, namespace } = service;
   const patch = `'{"spec":{"type":"NodePort"}}'`;
   const remedy = `kubectl patch service ${name}${inNamespace(namespace)} -p ${patch}`;
-  return { kind: 'closed', name: `Service ${name}`, remedy };
+  return { kind: 'closed', target: service.key, name: `Service ${name}`, remedy };
 }
 
-/** The way to what is selected; with something else selected to the first Service that has one. */
+/** Access to the selected Service, Ingress or Pod; otherwise to the first one that is exposed. */
 export function externalAccessTo(
   trace: TraceWindow,
   us: number,
@@ -77,7 +113,7 @@ export function externalAccessTo(
   const id = selection?.id ?? '';
   const chosen = services.find(({ key }) => key === id);
   if (chosen !== undefined) return accessToService(trace, us, chosen);
-  const ingress = byIngress(trace, us, (key) => key === id);
+  const ingress = byIngress(trace, us, (route) => route.id === id || route.ingress === id);
   if (ingress !== undefined) return ingress;
   if (selection?.kind === 'pod') {
     const before = services.find((service) => endpointsAt(trace, us, service).some(({ pod }) => pod === id));
@@ -86,12 +122,15 @@ export function externalAccessTo(
     const remedy = `kubectl expose pod ${name}${inNamespace(namespace)} --port=80 --type=NodePort`;
     return { kind: 'closed', name: `Pod ${name}`, remedy };
   }
-  const own = services.filter(({ namespace }) => !ADD_ONS.has(namespace));
-  const first = own.find((service) => nodePortOf(service) > 0) ?? own[0] ?? services.find(nodePortOf);
+  const own = services.filter((service) => !isAboutAddOn(service));
+  const exposed = own.find((service) => nodePortOf(service) > 0);
+  const routed = exposed === undefined ? byIngress(trace, us, () => true) : undefined;
+  if (routed !== undefined) return routed;
+  const first = exposed ?? own[0] ?? services.find(nodePortOf);
   return first === undefined ? { kind: 'nothing' } : accessToService(trace, us, first);
 }
 
-/** Through which node: the selected one, or the first. Any would do. */
+/** The node that requests enter by: the selected one, or else the first. */
 export const entryPointFor = (
   entryPoints: readonly NodeEntryPoint[],
   selection: Selection | null,

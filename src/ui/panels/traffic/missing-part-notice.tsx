@@ -10,7 +10,7 @@ import { type MissingPart, createMissingPartFinder } from './missing-part.ts';
 import { replayInWorld } from '../../session/replay-in-world.ts';
 import css from './traffic.module.css';
 
-/** Says on the map that nobody in this world does what was asked for, and leads to one where somebody does. The small map of Wire has no room for it. */
+/** Not shown at Wire depth, whose small map has no room for it. */
 export function MissingPartNotice() {
   const find = useMemo(() => createMissingPartFinder(), []);
   const missing = useThrottledAtPlayhead(find);

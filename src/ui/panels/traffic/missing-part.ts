@@ -1,4 +1,4 @@
-/** What was asked for and nobody in this world does: a balancer's address, an Ingress, a name, a route of the Gateway API. */
+/** Finds components that the cluster needs but lacks: a load balancer, an ingress controller, DNS, the Gateway API. */
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { serviceView } from '../../trace/traffic/services.ts';

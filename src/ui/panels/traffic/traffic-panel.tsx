@@ -11,16 +11,39 @@ import { nodeEntryPointsAt } from '../../trace/traffic/services.ts';
 import { ResponseCounts } from './response-counts.tsx';
 import { startTraffic, type ConnectionMode, type RequestRate, REQUEST_RATES, stopTraffic } from './send.ts';
 import css from './traffic.module.css';
-import { entryPointFor, type ExternalAccess, externalAccessTo } from './external-access.ts';
+import { entryPointFor, type ExternalAccess, externalAccessTo, trafficTargetsAt } from './external-access.ts';
+import { TrafficVerdict } from './traffic-verdict.tsx';
 
-/** To whom people outside send requests, how many a second, and what they are answered. */
+/** Chooses the target and rate of external requests, and shows the responses. */
 export function TrafficPanel() {
   const t = useText();
   const selection = useSessionState((state) => state.selection);
-  const way = useThrottledAtPlayhead((trace, us) => externalAccessTo(trace, us, selection));
+  const [picked, setPicked] = useState('');
+  const targets = useThrottledAtPlayhead(trafficTargetsAt);
+  const wanted: Selection | null = targets.some(({ id }) => id === picked)
+    ? { kind: 'object', id: picked }
+    : selection;
+  const way = useThrottledAtPlayhead((trace, us) => externalAccessTo(trace, us, wanted));
+  const shown = wanted?.id === picked ? picked : way.kind === 'nothing' ? '' : (way.target ?? '');
   return (
     <div className={css.panel}>
       <h2 className="type-title">{t('traffic.title')}</h2>
+      <TrafficVerdict />
+      {targets.length > 1 && (
+        <div className={css.row}>
+          <label htmlFor="traffic-target">{t('traffic.target')}</label>
+          <select id="traffic-target" value={shown} onChange={(event) => setPicked(event.target.value)}>
+            {!targets.some(({ id }) => id === shown) && (
+              <option value={shown}>{t('traffic.target.selection')}</option>
+            )}
+            {targets.map(({ id, label }) => (
+              <option key={id} value={id}>
+                {label}
+              </option>
+            ))}
+          </select>
+        </div>
+      )}
       {way.kind === 'nothing' && <p>{t('traffic.nothing')}</p>}
       {way.kind === 'closed' && <Closed name={way.name} remedy={way.remedy} />}
       {way.kind === 'open' && <Open way={way} />}
@@ -43,7 +66,7 @@ function Closed({ name, remedy }: { readonly name: string; readonly remedy: stri
   );
 }
 
-/** Stands among the nodes as another way in. */
+/** The load balancer's value in the list of nodes. */
 const BALANCER = 'balancer';
 const isNode = (selection: Selection | null): boolean => selection?.id.startsWith('nodes/') === true;
 
@@ -53,6 +76,9 @@ function Open({ way }: { readonly way: Extract<ExternalAccess, { kind: 'open' }>
   const selection = useSessionState((state) => state.selection);
   const entryPoints = useThrottledAtPlayhead(nodeEntryPointsAt);
   const sending = useThrottledAtPlayhead((trace, us) => clientsAt(trace, us)?.perSecond ?? 0);
+  const current = useThrottledAtPlayhead(
+    (trace, us) => `${clientsAt(trace, us)?.host} ${clientsAt(trace, us)?.url}`,
+  );
   const [node, setNode] = useState('');
   const [rate, setRate] = useState<RequestRate>('10');
   const [connections, setConnections] = useState<ConnectionMode>('new');
@@ -117,13 +143,13 @@ function Open({ way }: { readonly way: Extract<ExternalAccess, { kind: 'open' }>
           }}
         />
       </div>
-      {sending > 0 ? (
+      {sending > 0 && current === `${host} ${url}` ? (
         <Button icon={Square} onClick={() => stopTraffic(session)}>
           {t('traffic.stop')}
         </Button>
       ) : (
         <Button icon={Play} look="fill" onClick={() => begin({})}>
-          {t('traffic.send')}
+          {t(sending > 0 ? 'traffic.switch' : 'traffic.send')}
         </Button>
       )}
     </>

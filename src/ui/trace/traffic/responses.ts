@@ -3,6 +3,7 @@ import type { ClientsDetail } from '../../../protocol/view-state.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { TraceWindow } from '../trace-window.ts';
 import { CLIENTS } from './traffic-log.ts';
+import { isFailedOutcome, isStalled } from '../../../protocol/request-outcome.ts';
 
 /** What people outside send at an instant; null before they ever did. */
 export function clientsAt(trace: TraceWindow, us: number): ClientsDetail | null {
@@ -13,6 +14,18 @@ export function clientsAt(trace: TraceWindow, us: number): ClientsDetail | null 
 /** True while requests come, or an answer is waited for. */
 export const isSending = (detail: ClientsDetail | null): detail is ClientsDetail =>
   detail !== null && (detail.perSecond > 0 || detail.waiting > 0);
+
+export type TrafficHealth = 'waiting' | 'ok' | 'degraded' | 'failing';
+
+/** How the last few external requests ended. The counts by code also include failures that have been fixed. */
+export function trafficHealthAt(trace: TraceWindow, us: number): TrafficHealth {
+  const clients = clientsAt(trace, us);
+  if (clients === null) return 'waiting';
+  if (isStalled(clients, us)) return 'failing';
+  if (clients.recent.length === 0) return 'waiting';
+  if (clients.recent.every(isFailedOutcome)) return 'failing';
+  return clients.recent.some(isFailedOutcome) ? 'degraded' : 'ok';
+}
 
 function answersOf(trace: TraceWindow, program: PartId, us: number): number {
   const detail = trace.viewStateAt(program, us)?.detail;
