@@ -375,7 +375,7 @@ export class Playhead {
     this.#chooseAmbient();
     const target = this.#targetAfter(seconds);
     if (target <= this.us) return;
-    this.playedSeconds += seconds;
+    if (this.pace !== 'live') this.playedSeconds += seconds;
     const stopUs = this.#options.stopBetween?.(this.us, target) ?? null;
     this.#move(stopUs ?? target);
     if (stopUs === null) this.#changed();

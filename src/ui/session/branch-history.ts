@@ -79,6 +79,7 @@ export class BranchHistory {
     positions.markLeft(this.engineBranch);
     store.setState({ ...freshWorldState, arrangement: afterEngineStep(store.getState().arrangement) });
     await this.commit({ kind: 'begin', atUs: BOOT_UNTIL_US, ...(name === undefined ? {} : { name }) });
+    if (store.getState().mode === 'playground' && playhead.pace === 'live') playhead.play();
   }
 
   async fork(name: string): Promise<void> {

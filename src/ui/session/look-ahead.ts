@@ -4,8 +4,24 @@ import type { Session } from './session.ts';
 const FIRST_SPAN_IN_US = 1_000_000;
 /** Short runs keep the engine responsive, and little is wasted when the user acts. */
 const SPAN_MAX_IN_US = 10_000_000;
+const EVENTS_PER_RUN = 1_000;
 /** Under heavy traffic, this limit is reached long before the time limit. */
 const EVENTS_AHEAD_MAX = 100_000;
+
+/**
+ * Resolves to false if the engine has failed. `waitForFrontier` is not used, because after an action it would
+ * compute all the way to its target again, and delay the command's output.
+ */
+function runOnce(session: Session, untilUs: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const id = session.ask({ kind: 'run', untilUs, eventsMax: EVENTS_PER_RUN }, (update) => {
+      const isOwn = 'id' in update && update.id === id;
+      const isOver = isOwn || update.kind === 'started' || update.kind === 'broken';
+      if (isOver) resolve(update.kind === 'frontier');
+      return isOver;
+    });
+  });
+}
 
 /**
  * Resolves when `isDone` holds, or the trace reaches `untilUs` or its size limit. The result is false if an
@@ -18,7 +34,7 @@ export async function lookAhead(session: Session, untilUs: number, isDone: () =>
   const hasRoom = () => trace.events.length - trace.eventCount(playhead.playedToUs) < EVENTS_AHEAD_MAX;
   let spanInUs = FIRST_SPAN_IN_US;
   while (isValid() && !isDone() && trace.frontierUs < untilUs && hasRoom()) {
-    await session.waitForFrontier(Math.min(Math.ceil(untilUs), trace.frontierUs + spanInUs));
+    if (!(await runOnce(session, Math.min(Math.ceil(untilUs), trace.frontierUs + spanInUs)))) return false;
     spanInUs = Math.min(SPAN_MAX_IN_US, spanInUs * 2);
   }
   return isValid();

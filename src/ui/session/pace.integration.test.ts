@@ -88,6 +88,17 @@ describe('Live', () => {
     expect((page.session.playhead.us - fromUs) / SECOND).toBeCloseTo(expected + 1, 0);
   });
 
+  test('a reset starts a fresh cluster that keeps running', async () => {
+    const page = await TimedSession.open('live');
+    const bootedUs = page.session.playhead.us;
+    await page.type('kubectl run web --image=nginx:1.27');
+    await page.wait(5, 500);
+    await page.session.reset();
+    await page.wait(2, 100);
+    expect((page.session.playhead.us - bootedUs) / SECOND).toBeCloseTo(2, 0);
+    expect(page.podPhases()).toEqual([]);
+  });
+
   test('a reload resumes Live, also with reduced motion', async () => {
     const journal = memoryJournal();
     const first = await TimedSession.open('slow', journal);

@@ -66,6 +66,18 @@ test('effects that are still going on are played to their end, and now does not 
   expect(page.session.state.branches).toHaveLength(1);
 });
 
+test('the replay of a deletion includes the grace period and the replacement', async () => {
+  const page = await TimedSession.open('live');
+  page.session.set({ depth: 1 });
+  await page.type('kubectl create deployment idle --image=busybox:1.36 -- sleep 3600');
+  await page.wait(10, 500);
+  const prompt = await page.type('kubectl delete pods -l app=idle');
+  await page.wait(1, 100);
+  const { decisions, ending, phases } = await watch(page, prompt);
+  expect({ ending, phases }).toEqual({ ending: 'done', phases: ['Running'] });
+  expect(decisions).toHaveLength(1);
+});
+
 test('overlapping commands are replayed one at a time', async () => {
   const page = await TimedSession.open('live');
   page.session.set({ depth: 1 });

@@ -10,8 +10,8 @@ import { runningCommandsAt } from './skip.ts';
 const WAIT_MIN_IN_US = 2_000_000;
 /** Covers the longest back-off, and the five minutes until Pods are evicted from a dead node. */
 const WAIT_MAX_IN_US = 330_000_000;
-/** An action discards what was computed ahead, so looking far ahead starts only after a short calm. */
-const CALM_IN_US = 500_000;
+/** An action discards what was computed ahead, so the search reaches further the longer the user waits. */
+const REACH_PER_SECOND_WAITED = 40;
 const BOOKKEEPING = /^(?:events|leases)[./]/;
 
 export type SkipTarget = ObjectEvent | LogEvent;
@@ -59,9 +59,10 @@ export async function findSkipTarget(session: Session): Promise<SkipTarget | und
   if (playhead.pace !== 'live' || !isWaiting(session)) return undefined;
   const next = () => nextChange(trace, playhead.us);
   const actedAtUs = session.state.branches.find(({ id }) => id === trace.branch)?.journal.at(-1)?.atUs ?? 0;
-  const isCalm = !playhead.playing || playhead.us - actedAtUs >= CALM_IN_US;
+  const reachInUs = playhead.playing ? (playhead.us - actedAtUs) * REACH_PER_SECOND_WAITED : WAIT_MAX_IN_US;
+  const untilUs = playhead.us + Math.min(WAIT_MAX_IN_US, reachInUs);
   const isDone = () => next() !== undefined || playhead.pace !== 'live';
-  if (isCalm && !(await lookAhead(session, playhead.us + WAIT_MAX_IN_US, isDone))) return undefined;
+  if (!(await lookAhead(session, untilUs, isDone))) return undefined;
   const target = next();
   return target !== undefined && target.atUs - playhead.us >= WAIT_MIN_IN_US ? target : undefined;
 }

@@ -76,18 +76,20 @@ describe('Skip ahead', () => {
     expect(seconds).toBeCloseTo(29, 0);
   });
 
-  test('goes to the next restart in a crash loop', async () => {
+  test('skips the back-offs of a crash loop', async () => {
     const page = await TimedSession.open('live');
     await page.type('kubectl run crash --image=busybox:1.36 -- false');
-    await page.wait(40, 500);
-    const { target, seconds } = await skip(page);
-    expect(target).toMatchObject({ key: 'pods/default/crash' });
-    expect(seconds).toBeGreaterThan(2);
+    const skips = [];
+    for (let i = 0; i < 12; i += 1) skips.push(await skip(page));
+    const long = skips.filter(({ seconds }) => seconds > 8);
+    expect(long.length).toBeGreaterThan(1);
+    for (const { target } of long) expect(target).toMatchObject({ key: 'pods/default/crash' });
   });
 
   test('goes to the moment when a dead node is marked as not ready', async () => {
     const page = await TimedSession.open('live');
     await page.session.act({ kind: 'fault', fault: { kind: 'crash', part: 'kubelet/node-1' } });
+    await page.wait(1, 100);
     const { target, seconds } = await skip(page);
     expect(target).toMatchObject({ key: 'nodes/node-1' });
     expect(seconds).toBeGreaterThan(30);

@@ -7,6 +7,7 @@ import { setView } from '../../session/mode.ts';
 import { focusWhenMounted, openPanel, openTerminal } from '../../session/open-terminal.ts';
 import { togglePresenting } from '../../session/presenting.ts';
 import { endReplay } from '../../session/end-replay.ts';
+import { setPace } from '../../session/pace.ts';
 import { goToLatest } from '../../session/skip.ts';
 import { speedStep } from '../../playback/speed.ts';
 import type { BottomTab } from '../../session/state.ts';
@@ -104,6 +105,9 @@ export const pageCommands: readonly PageCommand[] = [
   command('go-to', 'time', 'transport.goto', 'G', (session) => session.set({ overlay: 'go-to' })),
   command('home', 'time', 'transport.toStart', 'Home', (session) => session.playhead.home()),
   command('end', 'time', 'transport.toEnd', 'End', (session) => void goToLatest(session)),
+  command('live', 'time', 'transport.pace.live.command', '', (session) => setPace(session, 'live')),
+  command('slow', 'time', 'transport.pace.slow.command', '', (session) => setPace(session, 'slow')),
+  command('step', 'time', 'transport.pace.step.command', '', (session) => setPace(session, 'step')),
   command('slower', 'time', 'transport.pace.slower', '[', (session) =>
     session.playhead.setPace({ speed: speedStep(session.playhead.speed, -1) }),
   ),

@@ -58,7 +58,7 @@ export function ReplayControls({ replay }: { readonly replay: Replay }) {
           onChange={(id) => playhead.setPace({ speed: Number(id) })}
         />
       </div>
-      <Button look="fill" className={css.back} keyName="Esc" onClick={() => endReplay(session)}>
+      <Button className={css.back} keyName="Esc" onClick={() => endReplay(session)}>
         {t('transport.replay.back')}
       </Button>
     </>

@@ -184,7 +184,9 @@ function Ending({ shown, guessKey: key }: { readonly shown: DecisionProgress; re
   const waits = checkProgressOf(shown, 'waits') !== 'later';
   const told = waits || checkProgressOf(shown, 'winner', '', decision.chosen) !== 'later';
   const said = told ? guessFeedback(decision, guess) : null;
-  const bound = checkOf(shown)?.kind === 'bound';
+  // A replay closes the decision by itself.
+  const isReplay = useSessionState((state) => state.replay !== null);
+  const bound = !isReplay && checkOf(shown)?.kind === 'bound';
   if (said === null && !waits && !bound) return null;
   return (
     <div className={css.ending}>
