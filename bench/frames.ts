@@ -1,11 +1,10 @@
 import { chromium, type Page } from '@playwright/test';
 import { BROWSER_FLAGS, findBrowser } from '../scripts/browser/browser.ts';
 import { buildIfStale, serve } from '../scripts/cli/serve.ts';
+import { FRAMES, type Frames, type FrameTimer, giveTimer, WARM_FRAMES, withWork } from './frame-timer.ts';
 
 const PORT = 4192;
 const TOKENS = 500;
-const WARM_FRAMES = 120;
-const FRAMES = 600;
 const NODES = 50;
 const PODS = 500;
 /** By then all Pods are Running. */
@@ -18,21 +17,6 @@ const EVERY_ADD_ON = 'ha+dns+ingress+cloud+metrics+prometheus+logs+dashboard';
 const INSTALLED_IN_US = 90_000_000;
 /** Speeds at which people look at requests: true time, as the panel "Send requests" sets it, slower, and so slow that one request can be followed. */
 const SPEEDS = [1, 0.1, 0.01, 0.001] as const;
-
-interface Frames {
-  readonly p50_ms: number;
-  readonly p95_ms: number;
-  readonly max_ms: number;
-}
-
-/** Of the page's own thread, for each frame: unlike the time between frames it says how much is left. */
-interface Work {
-  readonly work_ms: number;
-  readonly script_ms: number;
-}
-
-/** Times the gaps between frames, after `warm` of them, doing `each` in every one. */
-type FrameTimer = (warm: number, frames: number, each: (nowInMs: number) => void) => Promise<Frames>;
 
 /** What the page holds for benchmarks: see src/ui/map/overlay/bench-hook.ts and src/app/main.tsx. */
 interface BenchWindow {
@@ -188,56 +172,6 @@ function requestFrames(page: Page, speed: number): Promise<Frames & { readonly k
     },
     { warm: WARM_FRAMES, frames: FRAMES, pace: speed },
   );
-}
-
-/**
- * Adds the work of the page's own thread for each frame. It is counted in time on the processor: where other programs keep that busy, it still tells one page from
- * another while the time between frames does not.
- */
-async function withWork(page: Page, measure: (page: Page) => Promise<Frames>): Promise<Frames & Work> {
-  const browser = await page.context().newCDPSession(page);
-  await browser.send('Performance.enable', { timeDomain: 'threadTicks' });
-  const secondsNow = async () => {
-    const { metrics } = await browser.send('Performance.getMetrics');
-    const secondsOf = (name: string): number => metrics.find((metric) => metric.name === name)?.value ?? 0;
-    return { work: secondsOf('TaskDuration'), script: secondsOf('ScriptDuration') };
-  };
-  const before = await secondsNow();
-  const times = await measure(page);
-  const after = await secondsNow();
-  await browser.detach();
-  const perFrame = (seconds: number): number => Math.round((seconds * 10_000) / (WARM_FRAMES + FRAMES)) / 10;
-  return {
-    ...times,
-    work_ms: perFrame(after.work - before.work),
-    script_ms: perFrame(after.script - before.script),
-  };
-}
-
-/** Runs in the page before anything else does. */
-function giveTimer(): void {
-  const timer: FrameTimer = (warm, frames, each) =>
-    new Promise((done) => {
-      const gaps: number[] = [];
-      let last = 0;
-      let seen = 0;
-      const frame = (nowInMs: number): void => {
-        each(nowInMs);
-        if (seen > warm) gaps.push(nowInMs - last);
-        last = nowInMs;
-        seen += 1;
-        if (gaps.length < frames) {
-          requestAnimationFrame(frame);
-          return;
-        }
-        gaps.sort((a, b) => a - b);
-        const of = (share: number): number =>
-          Math.round((gaps[Math.min(gaps.length - 1, Math.floor(gaps.length * share))] ?? 0) * 10) / 10;
-        done({ p50_ms: of(0.5), p95_ms: of(0.95), max_ms: of(1) });
-      };
-      requestAnimationFrame(frame);
-    });
-  (globalThis as unknown as { __timeFrames: FrameTimer }).__timeFrames = timer;
 }
 
 function blankFrames(page: Page): Promise<Frames> {

@@ -14,6 +14,7 @@ const BENCHES: readonly (readonly [name: string, run: Bench])[] = [
   ['memory', async () => (await import('./page.ts')).runMemory()],
   ['commands', async () => (await import('./commands.ts')).run()],
   ['frames', async () => (await import('./frames.ts')).run()],
+  ['objects', async () => (await import('./objects.ts')).run()],
 ];
 
 function refuse(sentence: string): never {

@@ -27,6 +27,9 @@ export interface Marks {
   readonly litEdges: ReadonlySet<string>;
 }
 
+/** The subject of a chain's last link, which the inspector also marks as the root cause. */
+export const rootOf = ({ links, rootCause }: Chain): string => links.at(-1)?.subject ?? rootCause.subject;
+
 export function marksOf({ cardOf, edges }: Scene, emphasis: Emphasis): Marks {
   const { selected, highlighted, activity, chain, rootCauses } = emphasis;
   const cardsOf = (keys: readonly (string | null | undefined)[]) =>

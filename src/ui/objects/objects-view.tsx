@@ -1,9 +1,10 @@
 import './texts.ts';
 import { ReactFlowProvider } from '@xyflow/react';
 import { useCallback, useMemo, useState } from 'react';
-import type { App } from '../../kube/relations/app.ts';
+import type { Chain } from '../../diagnosis/chain.ts';
 import { useSize } from '../kit/resize.ts';
-import { useSession, useSessionState, useThrottledAtPlayhead } from '../session/hooks.ts';
+import { useSession, useSessionState, useStoryStep, useThrottledAtPlayhead } from '../session/hooks.ts';
+import type { Session } from '../session/session.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { useShownChain } from '../widgets/diagnosis/shown-chain.ts';
 import { useDiagnosis } from '../widgets/diagnosis/use-diagnosis.ts';
@@ -11,8 +12,8 @@ import { GraphCanvas } from './canvas/graph-canvas.tsx';
 import { NoMatches, NoObjects } from './empty-state.tsx';
 import type { Filter } from './graph/filter.ts';
 import type { Folding } from './graph/fold.ts';
-import { COLUMN } from './layout/types.ts';
-import type { Emphasis } from './marks.ts';
+import type { PlacedGraph } from './graph/places.ts';
+import { type Emphasis, rootOf } from './marks.ts';
 import css from './objects-view.module.css';
 import { type Activity, activityAt } from './strip/activity.ts';
 import { ControlPlaneStrip } from './strip/control-plane-strip.tsx';
@@ -25,15 +26,16 @@ const NO_ROOM = { width: 0, height: 0 };
 const LARGE_TEXT_ZOOM = 1.28;
 /** A highlight of more objects than this marks their stacks instead of opening them. */
 const HIGHLIGHTS_PINNED_MAX = 4;
+const RECENT_IN_US = 2_000_000;
 
 const roomOf = ({ width, height }: DOMRectReadOnly) => ({
   width: Math.floor(width),
   height: Math.floor(height),
 });
 
-function useActivity(): Activity | null {
+function useActivity(isLive: boolean): Activity | null {
   const showSystem = useSessionState((state) => state.showSystem);
-  const isLive = useSessionState((state) => state.pace === 'live' && state.playing);
+
   return useThrottledAtPlayhead(
     useCallback(
       (trace: TraceWindow, us: number) => activityAt(trace, us, { showSystem, isLive }),
@@ -42,18 +44,45 @@ function useActivity(): Activity | null {
   );
 }
 
+/** What is pointed at elsewhere on the page, or else what the current step of a lesson is about. */
+function useHighlight(): readonly string[] {
+  const highlight = useSessionState((state) => state.highlight);
+  const isInLesson = useSessionState((state) => state.lesson !== null);
+  const step = useStoryStep();
+  return highlight.length === 0 && isInLesson && step !== undefined ? step.lights : highlight;
+}
+
+const selectionOf = (selected: string | null, chain: Chain | undefined): readonly string[] =>
+  selected === null ? [] : [selected, ...(chain?.links.map(({ subject }) => subject) ?? [])];
+
+const touchedBy = (activity: Activity | null): readonly string[] =>
+  activity === null ? [] : [activity.key, activity.reconciled ?? ''];
+
+/** The objects of the user's latest command, if it was just now. Objects with an owner come from controllers. */
+function justCreated({ nodes }: PlacedGraph, { trace, playhead }: Session): readonly string[] {
+  const createdAtUs = (key: string) => trace.objectHistory(key)[0]?.atUs ?? 0;
+  const own = [...nodes.values()]
+    .filter(({ object, owner, namespace }) => object && !owner && namespace)
+    .map(({ key }) => key);
+  const latestUs = createdAtUs(own.at(-1) ?? '');
+  return playhead.us - latestUs > RECENT_IN_US
+    ? []
+    : own.filter((key) => latestUs - createdAtUs(key) < RECENT_IN_US);
+}
+
 /** A live graph of the API objects at the playhead. */
 export function ObjectsView() {
   const session = useSession();
   const selected = useSessionState(({ selection }) =>
     selection?.kind === 'object' || selection?.kind === 'pod' ? selection.id : null,
   );
-  const highlight = useSessionState((state) => state.highlight);
+  const highlight = useHighlight();
   const selectedPods = useSessionState((state) => state.selectedPods);
   const baseZoom = useSessionState((state) => (state.textSize === 'large' ? LARGE_TEXT_ZOOM : 1));
   const chains = useDiagnosis();
   const chain = useShownChain(selected ?? '');
-  const activity = useActivity();
+  const isLive = useSessionState((state) => state.pace === 'live' && state.playing);
+  const activity = useActivity(isLive);
   const { ref, size } = useSize<HTMLDivElement, typeof NO_ROOM>(NO_ROOM, roomOf);
   const room = useMemo(
     () => ({ width: size.width / baseZoom, height: size.height / baseZoom }),
@@ -69,8 +98,7 @@ export function ObjectsView() {
   const onFold = (lane: string, folding: Folding) => setChoices(new Map(choices).set(lane, folding));
 
   const mentioned = highlight.filter((key) => key.includes('/')).slice(0, HIGHLIGHTS_PINNED_MAX);
-  const selection =
-    selected === null ? [] : [selected, ...(chain?.links.map(({ subject }) => subject) ?? [])];
+  const selection = selectionOf(selected, chain);
   const { graph, scene } = useScene({
     filter,
     chains,
@@ -84,10 +112,15 @@ export function ObjectsView() {
       highlighted: [...highlight, ...selectedPods],
       activity,
       chain,
-      rootCauses: chains.map(({ rootCause }) => rootCause.subject),
+      rootCauses: chains.map(rootOf),
     }),
     [selected, highlight, selectedPods, activity, chain, chains],
   );
+
+  // In Live, following every write would scroll the graph away while it is being read.
+  const changed = isLive ? justCreated(graph, session) : touchedBy(activity);
+  const wanted =
+    [mentioned, selection, changed].find((keys) => keys.some((key) => scene.cardOf.has(key))) ?? [];
 
   // An object that is selected elsewhere, such as in the search, must not stay hidden behind a filter.
   const [lastSelected, setLastSelected] = useState(selected);
@@ -96,39 +129,20 @@ export function ObjectsView() {
     if (selected !== null && graph.nodes.has(selected) && !scene.cardOf.has(selected)) setFilter(NO_FILTER);
   }
 
-  const namespaces = useMemo(
-    () => [...new Set(graph.lanes.map(({ namespace }) => namespace))].filter(Boolean).sort(),
-    [graph],
-  );
-  const apps = useMemo(() => scene.lanes.flatMap(({ app }) => app ?? []), [scene]);
   const kinds = useMemo(
     () => [...new Set([...graph.nodes.values()].map(({ kind }) => kind))].join(' '),
     [graph],
-  );
-  const onShowApp = useCallback(
-    (app: App) => {
-      const own = scene.cards.filter(
-        ({ lane, section, beside }) => lane.id === app.id && section === 'main' && beside === undefined,
-      );
-      const top = [COLUMN.workload, COLUMN.replicaSet, COLUMN.pod].flatMap((column) =>
-        own.filter((card) => card.column === column),
-      );
-      const node = top[0]?.members[0];
-      if (node !== undefined) session.select({ kind: node.kind === 'Pod' ? 'pod' : 'object', id: node.key });
-    },
-    [scene, session],
   );
 
   return (
     <div className={css.view} data-objects-view>
       <Toolbar
-        namespaces={namespaces}
-        apps={apps}
-        problemCount={chains.length}
-        selected={scene.cardOf.has(selected ?? '') ? selected : null}
+        graph={graph}
+        scene={scene}
+        chains={chains}
+        selected={selected}
         filter={filter}
         onFilter={setFilter}
-        onShowApp={onShowApp}
       />
       <div ref={ref} className={css.graph}>
         {graph.nodes.size === 0 ? (
@@ -141,7 +155,7 @@ export function ObjectsView() {
               <GraphCanvas
                 scene={scene}
                 emphasis={emphasis}
-                wanted={mentioned.some((key) => scene.cardOf.has(key)) ? mentioned : selection}
+                wanted={wanted}
                 room={size}
                 baseZoom={baseZoom}
                 onFold={onFold}

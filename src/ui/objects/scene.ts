@@ -1,24 +1,16 @@
 /** Puts the steps together: fold the graph, describe and measure the cards, and lay them out. */
 import { groupBy } from '../../base/collections/group-by.ts';
-import type { Translate } from '../kit/i18n.ts';
+
 import { objectStatus } from '../widgets/objects/object-status.ts';
-import { type CardSize, cardSize, faultHeight, type Measure } from './cards/card-size.ts';
-import type { CardContent } from './cards/content.ts';
+import { cardSize, faultHeight, type Measure } from './cards/card-size.ts';
+
 import type { DescribeContext } from './cards/describe-workloads.ts';
 import { describeCard } from './cards/describe.ts';
-import { type Card, type CardEdge, fold, type Folding, PODS_UNFOLDED_MAX } from './graph/fold.ts';
+import { type Card, fold, type Folding, isSupport, peersOf, PODS_UNFOLDED_MAX } from './graph/fold.ts';
 import type { LaneInfo, PlacedGraph } from './graph/places.ts';
 import { layOut } from './layout/layout.ts';
-import { type Box, COLUMN, type Group, type Layout, type Link, NOTE_OVERHANG } from './layout/types.ts';
-
-export interface SceneCard extends Card {
-  readonly content: CardContent;
-  readonly size: CardSize;
-}
-
-export interface SceneEdge extends CardEdge {
-  readonly labelLines: readonly string[];
-}
+import { type Box, COLUMN, type Group, type Layout, NOTE_OVERHANG } from './layout/types.ts';
+import { type Labels, type SceneCard, type SceneEdge, sceneEdgeOf } from './scene-edges.ts';
 
 export interface SceneLane extends LaneInfo {
   /** What the lane's button does, if there is anything to expand or collapse. */
@@ -46,7 +38,8 @@ export interface SceneOptions extends DescribeContext {
 
 /** With more apps than this, the healthy ones take one row each. */
 const APPS_OPEN_MAX = 6;
-const LABEL_LENGTH_MAX = 24;
+/** Labels that cost less width than this are kept. */
+const LABEL_WORTH = 16;
 
 /** Healthy apps make room for the others, but only when room is short. */
 function foldingRule(
@@ -75,15 +68,6 @@ function foldingRule(
     apps > APPS_OPEN_MAX ? 'collapsed' : apps > 1 && height > room.height ? 'stacked' : 'normal';
   return (lane) =>
     choices.get(lane.id) ?? (unsettled.has(lane) || lane.app === undefined ? 'normal' : healthy);
-}
-
-function labelLinesOf({ type, label, sharedBy, field }: CardEdge, t: Translate): readonly string[] {
-  if (sharedBy !== undefined) return [t('objects.edge.shared', { n: sharedBy })];
-  if (label === undefined) return field === 'spec.storageClassName' ? ['storageClassName'] : [];
-  if (type !== 'selects') return [label];
-  const terms = label.replaceAll('app.kubernetes.io/', '…/').split(/,(?![^(]*\))/);
-  const fits = terms.length <= 2 && terms.every((term) => term.length <= LABEL_LENGTH_MAX);
-  return fits ? terms : [t('objects.edge.labels', { n: terms.length })];
 }
 
 function groupsOf(
@@ -121,21 +105,15 @@ function groupsOf(
   }));
 }
 
-function actionOf(cards: readonly Card[], lane: LaneInfo): SceneLane['action'] {
-  if (cards.some(({ members }) => members.length > 1)) return 'expand';
-  const peers = groupBy(cards, ({ column, section, members: [{ kind }], owner }) =>
-    lane.app === undefined
-      ? `${section} ${kind}`
-      : section !== 'main' || column === COLUMN.config
-        ? 'support'
-        : `${kind} ${owner}`,
+function canCollapse(cards: readonly Card[]): boolean {
+  const stacks = cards.flatMap((card) =>
+    isSupport(card) ? 'support' : (peersOf(card.members[0], card) ?? []),
   );
-  const foldable = [...peers].filter(([name]) => /^(?:support|Pod |loose )/.test(name));
-  return foldable.some(([, own]) => own.length > 1) ? 'collapse' : undefined;
+  return new Set(stacks).size < stacks.length || cards.some(({ members }) => members[0].isRetired === true);
 }
 
 export function buildScene(graph: PlacedGraph, options: SceneOptions): Scene {
-  const { t, measure, room } = options;
+  const { measure, room } = options;
   const folded = fold(graph, foldingRule(graph, options), options.pinned);
   const edgesFrom = groupBy(folded.edges, ({ from }) => from);
   const cards = folded.cards.map((card): SceneCard => {
@@ -144,44 +122,28 @@ export function buildScene(graph: PlacedGraph, options: SceneOptions): Scene {
   });
   const byId = new Map(cards.map((card) => [card.id, card]));
   const groups = groupsOf(cards, graph.lanes, measure);
-
-  // Without room for everything, only broken edges and those that need no gap keep their labels.
-  const arrange = (isCompact: boolean) => {
-    const edges: SceneEdge[] = [];
-    const links = folded.edges.map((edge): Link => {
-      const [source, target] = [byId.get(edge.from), byId.get(edge.to)];
-      const row = source?.content.paths?.findIndex(({ field }) => edge.field.startsWith(field)) ?? -1;
-      const lines =
-        row >= 0 || ((target?.members.length ?? 1) > 1 && edge.type !== 'selects')
-          ? []
-          : labelLinesOf(edge, t);
-      const width = Math.max(0, ...lines.map((line) => measure(line, 'mono')));
-      const isStub = edge.to === '';
-      const isShown = isStub
-        ? lines.length === 1 && width <= NOTE_OVERHANG - 16
-        : source?.column === target?.column || (!isCompact && edge.field !== 'spec.storageClassName');
-      const labelLines = isShown ? lines : [];
-      edges.push({ ...edge, labelLines });
-      const label =
-        labelLines.length === 0
-          ? undefined
-          : ({ width, at: edge.type === 'selects' ? 'from' : 'to' } as const);
-      return {
-        id: edge.id,
-        from: edge.from,
-        to: edge.to,
-        type: edge.type,
-        fromOffset: source?.size.pathOffsets[row],
-        label,
-      };
-    });
-    return { edges, layout: layOut(groups, links, isCompact) };
+  const arrange = (labels: Labels) => {
+    const edges = folded.edges.map((edge) => sceneEdgeOf(edge, byId, labels, options));
+    return {
+      edges,
+      layout: layOut(
+        groups,
+        edges.map(({ link }) => link),
+        labels !== 'all',
+      ),
+    };
   };
-  const roomy = arrange(false);
-  const { edges, layout } = roomy.layout.width <= room.width ? roomy : arrange(true);
+  // Labels give way before the graph has to scroll sideways.
+  let arranged = arrange('all');
+  for (const labels of ['selectors', 'none'] as const) {
+    const tighter = arranged.layout.width > room.width ? arrange(labels) : arranged;
+    if (tighter.layout.width < arranged.layout.width - LABEL_WORTH) arranged = tighter;
+  }
   const inLane = groupBy(cards, ({ lane }) => lane);
+  const actionOf = (lane: LaneInfo): SceneLane['action'] =>
+    folded.foldedLanes.has(lane) ? 'expand' : canCollapse(inLane.get(lane) ?? []) ? 'collapse' : undefined;
   const lanes = graph.lanes
-    .filter(({ id }) => layout.lanes.has(id))
-    .map((lane) => ({ ...lane, action: actionOf(inLane.get(lane) ?? [], lane) }));
-  return { cards, edges, lanes, cardOf: folded.cardOf, layout };
+    .filter(({ id }) => arranged.layout.lanes.has(id))
+    .map((lane) => ({ ...lane, action: actionOf(lane) }));
+  return { ...arranged, cards, lanes, cardOf: folded.cardOf };
 }

@@ -1,6 +1,8 @@
 import { ChevronDown, Cog, Focus } from 'lucide-react';
 import { memo } from 'react';
-import type { App } from '../../kube/relations/app.ts';
+import { groupBy } from '../../base/collections/group-by.ts';
+import type { Chain } from '../../diagnosis/chain.ts';
+import { type App, isWorkload } from '../../kube/relations/app.ts';
 import { Button } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
 import { Menu, type MenuEntry } from '../kit/menu.tsx';
@@ -10,7 +12,9 @@ import { useSession, useSessionState } from '../session/hooks.ts';
 import { useAppColours } from '../widgets/objects/app-colour.ts';
 import { Arrow } from './canvas/edge-layer.tsx';
 import type { Filter } from './graph/filter.ts';
+import type { PlacedGraph } from './graph/places.ts';
 import css from './objects-view.module.css';
+import type { Scene } from './scene.ts';
 
 const EDGE_TYPES = ['owns', 'selects', 'references'] as const;
 const SAMPLE_LINE = [
@@ -19,21 +23,67 @@ const SAMPLE_LINE = [
 ];
 
 interface ToolbarProps {
-  readonly namespaces: readonly string[];
-  readonly apps: readonly App[];
-  readonly problemCount: number;
-  /** The key of the selected object, if it has a card. */
+  /** Before filtering. */
+  readonly graph: PlacedGraph;
+  readonly scene: Scene;
+  readonly chains: readonly Chain[];
+  /** The key of the selected object. */
   readonly selected: string | null;
   readonly filter: Filter;
   readonly onFilter: (filter: Filter) => void;
-  readonly onShowApp: (app: App) => void;
 }
 
-function NamespaceMenu({
-  namespaces,
-  filter,
-  onFilter,
-}: Pick<ToolbarProps, 'namespaces' | 'filter' | 'onFilter'>) {
+/** Clicking an app selects its workload, which also scrolls to it. */
+function AppLegend({ scene }: Pick<ToolbarProps, 'scene'>) {
+  const t = useText();
+  const session = useSession();
+  const colours = useAppColours();
+  const apps = scene.lanes.flatMap(({ app }) => app ?? []);
+  const namesakes = groupBy(apps, ({ name }) => name);
+  const select = ({ id }: App) => {
+    const nodes = scene.cards.filter(({ lane }) => lane.id === id).map(({ members }) => members[0]);
+    const top = nodes.find(({ object }) => object !== undefined && isWorkload(object));
+    if (top !== undefined) session.select({ kind: top.kind === 'Pod' ? 'pod' : 'object', id: top.key });
+  };
+  return (
+    <div className={css.apps} role="group" aria-label={t('objects.apps')}>
+      <span />
+      {apps.map((app) => (
+        <button key={app.id} type="button" tabIndex={-1} onClick={() => select(app)}>
+          <i style={{ background: colours(app) }} />
+          {namesakes.get(app.name)?.length === 1 ? app.name : `${app.namespace}/${app.name}`}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+function ProblemsButton({ graph, chains, filter, onFilter }: ToolbarProps) {
+  const t = useText();
+  const session = useSession();
+  const onClick = () => {
+    const id = chains[0]?.rootCause.subject ?? '';
+    const isDrawn = chains.some(({ affected }) => affected.some((key) => graph.nodes.has(key)));
+    if (isDrawn || filter.onlyProblems) return onFilter({ ...filter, onlyProblems: !filter.onlyProblems });
+    // A stopped component or a dead node has no card to filter to, so open its diagnosis.
+    session.select({ kind: session.state.roster.some((part) => part.id === id) ? 'part' : 'object', id });
+  };
+  return (
+    <Tooltip text={t('objects.problems.hint')}>
+      <Button
+        className={`${css.control} ${css.problems}`}
+        aria-pressed={filter.onlyProblems}
+        onClick={onClick}
+      >
+        <StatusShape status="failed" />
+        {t('objects.problems', { n: chains.length })}
+      </Button>
+    </Tooltip>
+  );
+}
+
+function NamespaceMenu({ graph, filter, onFilter }: ToolbarProps) {
+  const namespaces = [...new Set(graph.lanes.map(({ namespace }) => namespace))].filter(Boolean).sort();
   const t = useText();
   const lines = [null, ...namespaces].map(
     (namespace): MenuEntry => ({
@@ -57,10 +107,9 @@ function NamespaceMenu({
 }
 
 export const Toolbar = memo(function Toolbar(props: ToolbarProps) {
-  const { apps, problemCount, selected, filter, onFilter, onShowApp } = props;
+  const { scene, chains, selected, filter, onFilter } = props;
   const t = useText();
   const session = useSession();
-  const colours = useAppColours();
   const showSystem = useSessionState((state) => state.showSystem);
   return (
     <div className={css.toolbar} role="group" aria-label={t('objects.toolbar')}>
@@ -76,7 +125,7 @@ export const Toolbar = memo(function Toolbar(props: ToolbarProps) {
           <span className={css.label}>{t('objects.system')}</span>
         </Button>
       </Tooltip>
-      {(selected !== null || filter.around !== null) && (
+      {(scene.cardOf.has(selected ?? '') || filter.around !== null) && (
         <Tooltip text={t('objects.related.hint')}>
           <Button
             look="quiet"
@@ -89,27 +138,8 @@ export const Toolbar = memo(function Toolbar(props: ToolbarProps) {
           </Button>
         </Tooltip>
       )}
-      {problemCount > 0 && (
-        <Tooltip text={t('objects.problems.hint')}>
-          <Button
-            className={`${css.control} ${css.problems}`}
-            aria-pressed={filter.onlyProblems}
-            onClick={() => onFilter({ ...filter, onlyProblems: !filter.onlyProblems })}
-          >
-            <StatusShape status="failed" />
-            {t('objects.problems', { n: problemCount })}
-          </Button>
-        </Tooltip>
-      )}
-      <div className={css.apps} role="group" aria-label={t('objects.apps')}>
-        <span />
-        {apps.map((app) => (
-          <button key={app.id} type="button" tabIndex={-1} onClick={() => onShowApp(app)}>
-            <i style={{ background: colours(app) }} />
-            {app.name}
-          </button>
-        ))}
-      </div>
+      {chains.length > 0 && <ProblemsButton {...props} />}
+      <AppLegend scene={scene} />
       <ul className={css.legend} aria-label={t('objects.legend')}>
         {EDGE_TYPES.map((type) => (
           <li key={type}>

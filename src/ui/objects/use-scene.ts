@@ -9,6 +9,7 @@ import { createMeasure } from './cards/measure-text.ts';
 import { applyFilter, type Filter } from './graph/filter.ts';
 import { objectGraphOf } from './graph/object-graph.ts';
 import { type PlacedGraph, placeObjects } from './graph/places.ts';
+import { rootOf } from './marks.ts';
 import { buildScene, type Scene, type SceneOptions } from './scene.ts';
 import { useSnapshot } from './use-snapshot.ts';
 
@@ -45,7 +46,7 @@ export function useScene({ filter, chains, pinnedKeys, room, choices }: SceneInp
   const measure = useMeasure();
   const showSystem = useSessionState((state) => state.showSystem);
   const { index, relations, atUs } = useSnapshot();
-  const pinned = useKeySet([...pinnedKeys, ...chains.map(({ rootCause }) => rootCause.subject)]);
+  const pinned = useKeySet([...pinnedKeys, ...chains.map(rootOf)]);
   const graph = useMemo(() => {
     const createdAtUs = (key: string) => trace.objectHistory(key)[0]?.atUs ?? 0;
     return placeObjects(objectGraphOf(index, relations, { showSystem, pinned, createdAtUs }));

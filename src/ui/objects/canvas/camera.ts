@@ -40,3 +40,7 @@ export function nextCard(cards: ReadonlyMap<string, Rect>, from: Rect, direction
   }
   return best;
 }
+
+/** The card nearest to the top left corner. */
+export const firstCard = (cards: ReadonlyMap<string, Rect>): string | undefined =>
+  nextCard(cards, { x: -1, y: 0, width: 0, height: 0 }, { x: 1, y: 0 });

@@ -4,7 +4,8 @@ import { memo } from 'react';
 import type { Relation } from '../../../kube/relations/relation.ts';
 import { StatusShape } from '../../kit/status-glyph.tsx';
 import type { Point, Route } from '../layout/types.ts';
-import type { Scene, SceneEdge } from '../scene.ts';
+import type { SceneEdge } from '../scene-edges.ts';
+import type { Scene } from '../scene.ts';
 import css from './edge.module.css';
 
 const RADIUS = 8;
@@ -56,6 +57,16 @@ export function Arrow({ type, points, joinsAtEnd, hasHead = true }: ArrowProps) 
   );
 }
 
+/** Up to two lines of a label are above its edge, and the rest below. */
+function baselineOf(label: Route['label'], line: number, count: number): number {
+  const { y = 0, isBeside = false } = label ?? {};
+  const above = Math.min(2, count);
+  if (isBeside) return y + 4;
+  return line < above
+    ? y - 6 - (above - 1 - line) * LABEL_LINE_HEIGHT
+    : y + 14 + (line - above) * LABEL_LINE_HEIGHT;
+}
+
 type Tone = 'plain' | 'lit' | 'broken';
 
 interface EdgeProps {
@@ -72,9 +83,6 @@ const Edge = memo(
   function Edge({ edge, route, tone, hasLabel }: EdgeProps) {
     const { label, points } = route;
     const end = edge.to === '' ? points.at(-1) : undefined;
-    const top =
-      (label?.y ?? 0) +
-      (label?.isBeside === true ? 4 : -6 - (edge.labelLines.length - 1) * LABEL_LINE_HEIGHT);
     return (
       <g className={css.edge} data-tone={tone} data-edge={edge.id}>
         <Arrow type={edge.type} points={points} joinsAtEnd={route.joinsAtEnd} hasHead={end === undefined} />
@@ -85,7 +93,12 @@ const Edge = memo(
         )}
         {hasLabel &&
           edge.labelLines.map((line, i) => (
-            <text key={line} x={label?.x} y={top + i * LABEL_LINE_HEIGHT} textAnchor={label?.anchor}>
+            <text
+              key={line}
+              x={label?.x}
+              y={baselineOf(label, i, edge.labelLines.length)}
+              textAnchor={label?.anchor}
+            >
               {line}
             </text>
           ))}

@@ -1,11 +1,13 @@
 import type { Node } from '@xyflow/react';
+import { useMemo, useState } from 'react';
 import { jsonEqual } from '../../../kube/json/value.ts';
 import type { AppColours } from '../../widgets/objects/app-colour.ts';
 import type { CardData } from '../cards/object-card.tsx';
 import { HEADING_HEIGHT, MARGIN } from '../layout/layout.ts';
 import { COLUMN, type Rect } from '../layout/types.ts';
 import type { Marks } from '../marks.ts';
-import type { Scene, SceneCard } from '../scene.ts';
+import type { SceneCard } from '../scene-edges.ts';
+import type { Scene } from '../scene.ts';
 
 export interface NodeOptions {
   readonly marks: Marks;
@@ -40,6 +42,7 @@ function cardData({ id, content, size, members, lane, column }: SceneCard, optio
     id,
     content,
     nameLines: size.nameLines,
+    isNameSmall: size.isNameSmall,
     look: members.length > 1 ? 'stack' : object === undefined ? 'missing' : 'object',
     colour: app && object && options.colours(app),
     hasFocus: id === options.focused,
@@ -47,14 +50,8 @@ function cardData({ id, content, size, members, lane, column }: SceneCard, optio
   };
 }
 
-/** React Flow's nodes. One that has not changed keeps its identity, so that it does not render again. */
-export function flowNodesOf(
-  { cards, lanes, layout }: Scene,
-  options: NodeOptions,
-  previous: readonly Node[],
-): Node[] {
-  const known = new Map(previous.map((node) => [node.id, node]));
-  const right = Math.max(layout.width, options.width) - MARGIN;
+function flowNodesOf({ cards, lanes, layout }: Scene, options: NodeOptions): readonly Node[] {
+  const right = Math.max(layout.width, options.width - MARGIN);
   return [
     ...[...layout.headings].map(([namespace, y]) =>
       nodeOf(
@@ -71,8 +68,25 @@ export function flowNodesOf(
     ...cards.map((card) =>
       nodeOf(card.id, 'card', layout.cards.get(card.id) as Rect, cardData(card, options)),
     ),
-  ].map((node) => {
-    const old = known.get(node.id);
-    return old !== undefined && jsonEqual(old, node) ? old : node;
-  });
+  ];
+}
+
+/** Returns the previous version of each node that has not changed, so that it does not render again. */
+function createReuser(): (nodes: readonly Node[]) => Node[] {
+  let known = new Map<string, Node>();
+  return (nodes) => {
+    const reused = nodes.map((node) =>
+      jsonEqual(known.get(node.id), node) ? (known.get(node.id) as Node) : node,
+    );
+    known = new Map(reused.map((node) => [node.id, node]));
+    return reused;
+  };
+}
+
+export function useFlowNodes(scene: Scene, { marks, colours, focused, width }: NodeOptions): Node[] {
+  const [reuse] = useState(createReuser);
+  return useMemo(
+    () => reuse(flowNodesOf(scene, { marks, colours, focused, width })),
+    [reuse, scene, marks, colours, focused, width],
+  );
 }

@@ -1,5 +1,5 @@
 import '@xyflow/react/dist/base.css';
-import { type CoordinateExtent, type Node, type NodeTypes, ReactFlow, useStore } from '@xyflow/react';
+import { type CoordinateExtent, type NodeTypes, ReactFlow, useStore } from '@xyflow/react';
 import {
   type KeyboardEvent,
   type MouseEvent,
@@ -14,13 +14,13 @@ import { useSession } from '../../session/hooks.ts';
 import { useAppColours } from '../../widgets/objects/app-colour.ts';
 import { ObjectCard } from '../cards/object-card.tsx';
 import type { Folding } from '../graph/fold.ts';
-import type { Rect } from '../layout/types.ts';
+import type { Point, Rect } from '../layout/types.ts';
 import { type Emphasis, marksOf } from '../marks.ts';
 import type { Scene } from '../scene.ts';
-import { DIRECTIONS, nextCard } from './camera.ts';
+import { DIRECTIONS, firstCard, nextCard } from './camera.ts';
 import css from './canvas.module.css';
 import { EdgeLayer } from './edge-layer.tsx';
-import { flowNodesOf } from './flow-nodes.ts';
+import { useFlowNodes } from './flow-nodes.ts';
 import { Heading, Lane } from './lane.tsx';
 import { Scrollbar } from './scrollbar.tsx';
 import { useCamera, ZOOM_MAX, ZOOM_MIN } from './use-camera.ts';
@@ -51,11 +51,7 @@ export function GraphCanvas({ scene, emphasis, wanted, room, baseZoom, onFold }:
   const [focused, setFocused] = useState<string | null>(null);
 
   const marks = useMemo(() => marksOf(scene, emphasis), [scene, emphasis]);
-  const previous = useRef<Node[]>([]);
-  const nodes = useMemo(
-    () => (previous.current = flowNodesOf(scene, { marks, colours, focused, width }, previous.current)),
-    [scene, marks, colours, focused, width],
-  );
+  const nodes = useFlowNodes(scene, { marks, colours, focused, width });
   const extent = useMemo(
     (): CoordinateExtent => [
       [0, 0],
@@ -86,28 +82,27 @@ export function GraphCanvas({ scene, emphasis, wanted, room, baseZoom, onFold }:
     toggleLane((target as Element).closest<HTMLElement>('[data-lane]')?.dataset['lane']);
     const card = cardAt(target);
     if (card === undefined) return;
-    const [{ key, kind, object }, second] = card.members;
+    const [{ key, object }, second] = card.members;
     if (second !== undefined) return onFold(card.lane.id, 'expanded');
     // A missing object has nothing to inspect, but the object that refers to it explains it.
     const referrer = scene.edges.find(({ to }) => to === card.id)?.from;
     const id = object === undefined ? scene.cards.find((one) => one.id === referrer)?.members[0].key : key;
-    if (id !== undefined)
-      session.select({ kind: kind === 'Pod' || id.startsWith('pods/') ? 'pod' : 'object', id });
+    if (id !== undefined) session.select({ kind: id.startsWith('pods/') ? 'pod' : 'object', id });
+  };
+  const moveFocus = (from: string | undefined, direction: Point) => {
+    const rect = layout.cards.get(from ?? '');
+    const next = rect ? nextCard(layout.cards, rect, direction) : (wantedCards[0] ?? firstCard(layout.cards));
+    if (next === undefined) return;
+    setFocused(next);
+    camera.show([next]);
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
     const card = cardAt(event.target);
     const direction = DIRECTIONS.get(event.key);
-    if (event.key === 'Enter' && event.shiftKey) toggleLane(card?.lane.id);
-    else if (direction === undefined || event.shiftKey) return;
-    else {
-      const from = layout.cards.get(card?.id ?? '');
-      const start =
-        wantedCards[0] ?? nextCard(layout.cards, { x: -1, y: 0, width: 0, height: 0 }, { x: 1, y: 0 });
-      const next = (from === undefined ? start : nextCard(layout.cards, from, direction)) ?? card?.id ?? null;
-      setFocused(next);
-      camera.show(next === null ? [] : [next]);
-    }
+    if (event.shiftKey && event.key === 'Enter') toggleLane(card?.lane.id);
+    else if (!event.shiftKey && direction !== undefined) moveFocus(card?.id, direction);
+    else return;
     event.preventDefault();
   };
 

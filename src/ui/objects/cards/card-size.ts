@@ -14,8 +14,10 @@ const NAME_LINE_HEIGHT = 16;
 const PATH_HEIGHT = 26;
 const GLYPH = 18;
 const GAP = 8;
-/** A longer name wraps. */
-const NAME_WIDTH_MAX = 232;
+/** A longer name gets a smaller font, and wraps. */
+const NAME_WIDTH_MAX = 228;
+/** A provisioned volume is named by a UID, which would make the workloads' column twice as wide. */
+const VOLUME_NAME_WIDTH_MAX = 160;
 /** Wide enough for the statuses that every Pod goes through, so that its column does not move meanwhile. */
 const POD_WIDTH = 212;
 const WIDTH_MIN = 124;
@@ -29,6 +31,7 @@ export interface CardSize {
   readonly height: number;
   /** The name, broken into lines. */
   readonly nameLines: readonly string[];
+  readonly isNameSmall: boolean;
   /** The distance from the top to the middle of each path row. */
   readonly pathOffsets: readonly number[];
 }
@@ -63,8 +66,10 @@ function lineWidth({ cells, status, strong, text, end }: Line, isSlim: boolean, 
 
 export function cardSize(content: CardContent, measure: Measure): CardSize {
   const { kind, name, note, aside, lines = [], paths = [], isSlim = false } = content;
-  const font = isSlim ? 'slim-name' : 'name';
-  const nameLines = wrap(name, NAME_WIDTH_MAX, (text) => measure(text, font));
+  const room = kind === 'PersistentVolume' ? VOLUME_NAME_WIDTH_MAX : NAME_WIDTH_MAX;
+  const isNameSmall = isSlim || measure(name, 'name') > room;
+  const font = isNameSmall ? 'slim-name' : 'name';
+  const nameLines = wrap(name, room, (text) => measure(text, font));
   const extra = (text: string | undefined) => (text ? GAP + measure(text, 'note') : 0);
   const widths = [
     TILE + Math.max(...nameLines.map((line) => measure(line, font))) + extra(aside),
@@ -83,7 +88,13 @@ export function cardSize(content: CardContent, measure: Measure): CardSize {
     height += (host === undefined ? 0 : LINE_HEIGHT) + PATH_HEIGHT;
     return height - 19;
   });
-  return { width: Math.max(needed, kind === 'Pod' ? POD_WIDTH : WIDTH_MIN), height, nameLines, pathOffsets };
+  return {
+    width: Math.max(needed, kind === 'Pod' ? POD_WIDTH : WIDTH_MIN),
+    height,
+    nameLines,
+    isNameSmall,
+    pathOffsets,
+  };
 }
 
 /** The height of the note under a card, with the gap above it. Code, between backticks, is in a wider font. */

@@ -64,7 +64,7 @@ function replicaLines(object: KubeObject, key: string, { t, versionsOf }: Descri
   )
     return [counts, { status: { glyph, word: t('objects.card.rolling') } }];
   // The cells already say these.
-  const isPlain = ['Ready', 'NotReady', 'Progressing'].includes(word);
+  const isPlain = ['Ready', 'NotReady', 'Progressing', 'Complete'].includes(word);
   return isPlain ? [counts] : [counts, { status: { glyph, word } }];
 }
 
@@ -72,19 +72,28 @@ export const describeWorkload: Describe = (object, key, context) => ({
   lines: replicaLines(object, key, context),
 });
 
+const revisionOf = (object: KubeObject | undefined) => Number(object?.metadata.annotations?.[REVISION]);
+
+/** The image that tells a ReplicaSet from its siblings, or its revision if the image's name is long. */
+function versionOf(object: KubeObject, t: Translate): string {
+  const image = (object as Workload).spec?.template?.spec?.containers?.[0]?.image?.split('/').at(-1) ?? '';
+  const revision = revisionOf(object);
+  if (image.length <= IMAGE_LENGTH_MAX) return image;
+  return Number.isNaN(revision) ? '' : t('objects.card.revision', { revision });
+}
+
 export const describeReplicaSet: Describe = (object, key, context) => {
   const { t, index, relationsFrom } = context;
-  const { namespace, ownerReferences, annotations } = object.metadata;
+  const { namespace, ownerReferences } = object.metadata;
   const owner = `deployments.apps/${namespace}/${ownerReferences?.[0]?.name}`;
-  const revision = annotations?.[REVISION] ?? '';
   const hasPods = (set: string) => relationsFrom(set).some(({ type }) => type === 'owns');
   const hasRival = relationsFrom(owner).some(({ type, to }) => type === 'owns' && to !== key && hasPods(to));
-  const isOld = Number(revision) < Number(index.get(owner)?.metadata.annotations?.[REVISION]);
+  const isOld = revisionOf(object) < revisionOf(index.get(owner));
   const age = isOld ? t('objects.card.old') : hasRival ? t('objects.card.new') : '';
-  const image = (object as Workload).spec?.template?.spec?.containers?.[0]?.image?.split('/').at(-1) ?? '';
-  const version =
-    image.length <= IMAGE_LENGTH_MAX ? image : revision && t('objects.card.revision', { revision });
-  return { note: [age, version].filter(Boolean).join(' · '), lines: replicaLines(object, key, context) };
+  return {
+    note: [age, versionOf(object, t)].filter(Boolean).join(' · '),
+    lines: replicaLines(object, key, context),
+  };
 };
 
 export const describeCronJob: Describe = (object, _, { t }) => {
@@ -104,14 +113,16 @@ interface Metric {
   };
 }
 
+const firstResource = (metrics: readonly Metric[] | null | undefined) => metrics?.[0]?.resource ?? {};
+
 export const describeAutoscaler: Describe = (object, _, { t }) => {
   const { spec, status } = object as {
     spec?: { minReplicas?: number; maxReplicas?: number; metrics?: readonly Metric[] };
     status?: { currentMetrics?: readonly Metric[] | null };
   };
   const aside = t('objects.card.range', { min: spec?.minReplicas ?? 1, max: spec?.maxReplicas ?? 1 });
-  const { name = '', target } = spec?.metrics?.[0]?.resource ?? {};
-  const current = status?.currentMetrics?.[0]?.resource?.current?.averageUtilization;
+  const { name = '', target } = firstResource(spec?.metrics);
+  const current = firstResource(status?.currentMetrics).current?.averageUtilization;
   if (current === undefined || target?.averageUtilization === undefined)
     return { aside, lines: [{ status: objectStatus(object) }] };
   const text = t('objects.card.target', { target: target.averageUtilization });

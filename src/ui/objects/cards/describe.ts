@@ -1,6 +1,8 @@
 /** Writes the content of each card. */
 import { groupBy } from '../../../base/collections/group-by.ts';
+import { IS_DEFAULT } from '../../../kube/api/storage-class.ts';
 import { isObject, type KubeObject } from '../../../kube/json/value.ts';
+import { resourceOfKey } from '../../../kube/relations/object-index.ts';
 import type { Relation } from '../../../kube/relations/relation.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
@@ -55,7 +57,7 @@ const describeBudget: Describe = (object, _, { t }) => {
 };
 
 const describeClass: Describe = (object, _, { t }) => {
-  const isDefault = object.metadata.annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true';
+  const isDefault = object.metadata.annotations?.[IS_DEFAULT] === 'true';
   return { note: isDefault ? t('objects.card.default') : undefined };
 };
 
@@ -99,9 +101,22 @@ function nodesOf(members: readonly GraphNode[], t: Translate): string {
   return names.length === 0 ? t('objects.card.no-node') : names.sort().join(', ');
 }
 
+const pluralOf = (kind: string): string =>
+  kind
+    .replace(/s$/, 'se')
+    .replace(/(?<![aeo])y$/, 'ie')
+    .concat('s');
+
 function describeStack({ members }: Card, t: Translate): CardContent {
-  const [{ kind }] = members;
+  const [{ kind, isRetired }] = members;
   const n = members.length;
+  if (isRetired === true)
+    return {
+      kind,
+      name: t('objects.stack.retired', { n }),
+      isSlim: true,
+      lines: [{ text: t('objects.stack.empty') }],
+    };
   const kinds = new Set(members.map((member) => member.kind));
   if (kinds.size > 1)
     return {
@@ -119,7 +134,13 @@ function describeStack({ members }: Card, t: Translate): CardContent {
     status === undefined
       ? { text: t('objects.stack.expand') }
       : { status: { glyph: status.glyph, word: status.word } };
-  if (kind !== 'Pod') return { kind, name: `${n} × ${kind}`, isSlim: true, lines: [line] };
+  if (kind !== 'Pod')
+    return {
+      kind,
+      name: t('objects.stack.kind', { n, kind: t.locale === 'en' ? pluralOf(kind) : kind }),
+      isSlim: true,
+      lines: [line],
+    };
   return {
     kind,
     name: t('objects.card.pods', { n }),
@@ -128,11 +149,17 @@ function describeStack({ members }: Card, t: Translate): CardContent {
   };
 }
 
-function describeMissing({ kind, name, missing }: GraphNode, t: Translate): CardContent {
+function describeMissing(
+  { key, kind, name, missing }: GraphNode,
+  { t, index }: DescribeContext,
+): CardContent {
   const { closest, otherNamespace } = missing ?? {};
+  const [only, second] = kind.endsWith('Class') ? index.list(resourceOfKey(key)) : [];
+  const available =
+    only && !second ? t('objects.fault.available', { names: only.object.metadata.name ?? '' }) : undefined;
   const hint =
     otherNamespace === undefined
-      ? closest && t('objects.fault.closest', { closest })
+      ? (available ?? (closest && t('objects.fault.closest', { closest })))
       : t('objects.fault.other-namespace', { namespace: otherNamespace });
   const status = { glyph: 'failed', word: t('objects.card.not-found') } as const;
   return { kind, name, lines: hint === undefined ? [{ status }] : [{ status }, { text: hint }] };
@@ -146,7 +173,7 @@ function faultLines({ type, broken }: Relation, t: Translate): readonly string[]
     const isNamed = Number.isNaN(Number(broken.port));
     const code = type !== 'selects' ? 'service-port' : isNamed ? 'port-name' : 'target-port';
     const available = t(code === 'target-port' ? 'objects.fault.listening' : 'objects.fault.available', {
-      ports,
+      names: ports,
     });
     return [t(`objects.fault.${code}`, { port: `\`${broken.port}\`` }), ...(ports === '' ? [] : [available])];
   }
@@ -164,7 +191,7 @@ export function describeCard(card: Card, edges: readonly Relation[], context: De
   const [node] = card.members;
   const { key, kind, name, object } = node;
   if (card.members.length > 1) return describeStack(card, t);
-  if (object === undefined) return describeMissing(node, t);
+  if (object === undefined) return describeMissing(node, context);
   const faults = [...new Set(edges.flatMap((edge) => faultLines(edge, t)))];
   const describe = isBuiltIn(object) ? BY_KIND.get(kind) : undefined;
   if (kind !== 'Pod')

@@ -12,6 +12,7 @@ export interface CardData extends CardMarks {
   readonly id: string;
   readonly content: CardContent;
   readonly nameLines: readonly string[];
+  readonly isNameSmall: boolean;
   readonly look: 'object' | 'stack' | 'missing';
   /** The app's colour, as a CSS value. */
   readonly colour?: string;
@@ -76,10 +77,37 @@ function accessibleName({ content, look, step, isRootCause }: CardData, t: Trans
     .join(', ');
 }
 
+/** What is drawn around a card. Screen readers get it with the card's name. */
+function Annotations({ data }: { readonly data: CardData }) {
+  const t = useText();
+  const { faults = [] } = data.content;
+  return (
+    <>
+      {data.step !== undefined && (
+        <span className={css.step} aria-hidden>
+          {data.step}
+        </span>
+      )}
+      {data.isRootCause && (
+        <span className={css.rootCause} aria-hidden>
+          {t('objects.card.root-cause')}
+        </span>
+      )}
+      {faults.length > 0 && (
+        <div className={css.fault} aria-hidden>
+          {faults.map((fault) => (
+            <div key={fault}>{withCode(fault)}</div>
+          ))}
+        </div>
+      )}
+    </>
+  );
+}
+
 export const ObjectCard = memo(function ObjectCard({ data }: { readonly data: CardData }) {
   const t = useText();
   const { content, nameLines, look, colour, hasFocus } = data;
-  const { kind, note, aside, lines = [], paths = [], faults = [], isSlim = false } = content;
+  const { kind, note, aside, lines = [], paths = [], isSlim = false } = content;
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => {
     if (hasFocus) button.current?.focus({ preventScroll: true });
@@ -114,7 +142,9 @@ export const ObjectCard = memo(function ObjectCard({ data }: { readonly data: Ca
               </span>
             )}
             <span className={css.nameRow}>
-              <span className={css.name}>{nameLines.join('\n')}</span>
+              <span className={css.name} data-small={data.isNameSmall}>
+                {nameLines.join('\n')}
+              </span>
               {aside !== undefined && <span className={css.end}>{aside}</span>}
             </span>
             {isSlim && lineElements}
@@ -131,23 +161,7 @@ export const ObjectCard = memo(function ObjectCard({ data }: { readonly data: Ca
           </Fragment>
         ))}
       </button>
-      {data.step !== undefined && (
-        <span className={css.step} aria-hidden>
-          {data.step}
-        </span>
-      )}
-      {data.isRootCause && (
-        <span className={css.rootCause} aria-hidden>
-          {t('objects.card.root-cause')}
-        </span>
-      )}
-      {faults.length > 0 && (
-        <div className={css.fault} aria-hidden>
-          {faults.map((fault) => (
-            <div key={fault}>{withCode(fault)}</div>
-          ))}
-        </div>
-      )}
+      <Annotations data={data} />
     </>
   );
 });

@@ -27,6 +27,8 @@ export interface FoldedGraph {
   readonly edges: readonly CardEdge[];
   /** The id of the first card that shows an object. */
   readonly cardOf: ReadonlyMap<string, string>;
+  /** The lanes in which something is folded. */
+  readonly foldedLanes: ReadonlySet<LaneInfo>;
 }
 
 /** Up to this many Pods of one owner are drawn one by one. */
@@ -34,31 +36,37 @@ export const PODS_UNFOLDED_MAX = 4;
 /** Likewise for objects of one kind that have no edges. */
 const LOOSE_UNFOLDED_MAX = 8;
 
-const isSupport = ({ section, column, beside }: Place): boolean =>
-  section !== 'main' || column === COLUMN.config || beside !== undefined;
+/** The stack of the old ReplicaSets of an app that is short of room. It has no card. */
+const OMITTED = 'omitted';
+
+/** Configuration, storage and access. */
+export const isSupport = ({ lane, section, column, beside }: Place): boolean =>
+  lane.app !== undefined && (section !== 'main' || column === COLUMN.config || beside !== undefined);
+
+/** Names the objects that can be stacked with a node, if any can. */
+export function peersOf({ kind, owner, isRetired }: GraphNode, { lane, section }: Place): string | undefined {
+  if (kind === 'Pod' || isRetired === true) return owner && `${owner} ${kind}`;
+  return section === 'loose' ? `${lane.id} ${kind}` : undefined;
+}
+
+function stackFor(node: GraphNode, place: Place, folding: Folding, peerCount: number): string | undefined {
+  if (folding === 'expanded' || node.object === undefined) return undefined;
+  if (folding === 'collapsed' && isSupport(place)) return `more ${place.lane.id}`;
+  if (node.isRetired === true) return folding === 'normal' ? `stack ${peersOf(node, place)}` : OMITTED;
+  const limit = node.kind === 'Pod' ? PODS_UNFOLDED_MAX : LOOSE_UNFOLDED_MAX;
+  if (peerCount <= (folding === 'normal' ? limit : 1)) return undefined;
+  return `stack ${peersOf(node, place)} ${objectStatus(node.object)?.word ?? ''}`;
+}
 
 /** Names the stack that each node would join. A stack of one is drawn as an ordinary card. */
 function stacksOf(graph: PlacedGraph, foldingOf: (lane: LaneInfo) => Folding, pinned: ReadonlySet<string>) {
   const { nodes, places } = graph;
   const placeOf = (id: string) => places.get(id) as Place;
   const stackOf = new Map<string, string>();
-  const peers = groupBy(nodes, ([id, { kind, owner }]) =>
-    kind === 'Pod' ? (owner ?? id) : placeOf(id).section === 'loose' ? `${placeOf(id).lane.id} ${kind}` : id,
-  );
-  for (const [name, members] of peers)
-    for (const [id, { key, kind, object }] of members) {
-      const place = placeOf(id);
-      const folding = foldingOf(place.lane);
-      if (folding === 'expanded' || pinned.has(key) || object === undefined) continue;
-      const limit = folding === 'normal' ? (kind === 'Pod' ? PODS_UNFOLDED_MAX : LOOSE_UNFOLDED_MAX) : 1;
-      if (
-        folding === 'collapsed' &&
-        place.lane.app !== undefined &&
-        isSupport(place) &&
-        place.column !== COLUMN.entry
-      )
-        stackOf.set(id, `more ${place.lane.id}`);
-      else if (members.length > limit) stackOf.set(id, `stack ${name} ${objectStatus(object)?.word ?? ''}`);
+  for (const peers of groupBy(nodes, ([id, node]) => peersOf(node, placeOf(id)) ?? id).values())
+    for (const [id, node] of peers) {
+      const stack = stackFor(node, placeOf(id), foldingOf(placeOf(id).lane), peers.length);
+      if (stack !== undefined && !pinned.has(node.key)) stackOf.set(id, stack);
     }
   // Claims and volumes fold with their Pods. A pinned one keeps its whole row.
   const leaderOf = (id: string): string => {
@@ -91,6 +99,27 @@ function withSharedClaims(edges: readonly CardEdge[], cards: ReadonlyMap<string,
   return [...edges.filter((edge) => !isMount(edge)), ...shared];
 }
 
+function foldEdges(
+  graph: PlacedGraph,
+  cards: ReadonlyMap<string, Card>,
+  idOf: ReadonlyMap<string, string>,
+): readonly CardEdge[] {
+  const edges = new Map<string, CardEdge>();
+  for (const edge of graph.edges) {
+    const [from, to] = [idOf.get(edge.from), edge.to && idOf.get(edge.to)];
+    if (from === undefined || to === undefined) continue;
+    // The Pods of a collapsed app reach their claims through the workload.
+    const isFoldedAway =
+      cards.get(to)?.column !== graph.places.get(edge.to)?.column || to.startsWith('more ');
+    const source = isFoldedAway ? topOwnerOf(from, cards) : from;
+    const row = cards.get(from)?.column === COLUMN.entry ? edge.field : '';
+    const id = `${source} ${edge.type} ${to} ${row}`;
+    if (source !== to && (!edges.has(id) || edge.broken !== undefined))
+      edges.set(id, { ...edge, id, from: source, to });
+  }
+  return withSharedClaims([...edges.values()], cards);
+}
+
 export function fold(
   graph: PlacedGraph,
   foldingOf: (lane: LaneInfo) => Folding,
@@ -98,6 +127,9 @@ export function fold(
 ): FoldedGraph {
   const stackOf = stacksOf(graph, foldingOf, pinned);
   const groups = groupBy(graph.nodes, ([id]) => stackOf.get(id) ?? id);
+  const placeOf = (id: string) => graph.places.get(id) as Place;
+  const foldedLanes = new Set(groups.get(OMITTED)?.map(([id]) => placeOf(id).lane));
+  groups.delete(OMITTED);
   const idOf = new Map<string, string>();
   for (const [stack, members] of groups)
     for (const [id] of members) idOf.set(id, members.length > 1 ? stack : id);
@@ -105,30 +137,20 @@ export function fold(
   const cards = new Map<string, Card>();
   const cardOf = new Map<string, string>();
   for (const [stack, entries] of groups) {
-    const [firstId, first] = entries[0] as [string, GraphNode];
+    const [firstId, { owner = '' }] = entries[0] as [string, GraphNode];
     const id = idOf.get(firstId) as string;
-    const place = graph.places.get(firstId) as Place;
+    const place = placeOf(firstId);
     const members = entries.map(([, node]) => node) as [GraphNode, ...GraphNode[]];
     for (const { key } of members) if (!cardOf.has(key)) cardOf.set(key, id);
+    if (members.length > 1) foldedLanes.add(place.lane);
     cards.set(
       id,
       stack.startsWith('more ')
         ? { id, members, lane: place.lane, section: 'main', column: COLUMN.config }
-        : { ...place, id, members, owner: idOf.get(first.owner ?? ''), beside: idOf.get(place.beside ?? '') },
+        : { ...place, id, members, owner: idOf.get(owner), beside: idOf.get(place.beside ?? '') },
     );
   }
-
-  const edges = new Map<string, CardEdge>();
-  for (const edge of graph.edges) {
-    const [from = '', to = ''] = [idOf.get(edge.from), idOf.get(edge.to)];
-    // The Pods of a collapsed app reach their claims through the workload.
-    const source = stackOf.get(edge.to)?.startsWith('more ') === true ? topOwnerOf(from, cards) : from;
-    const row = cards.get(from)?.column === COLUMN.entry ? edge.field : '';
-    const id = `${source} ${edge.type} ${to} ${row}`;
-    if (source !== to && (!edges.has(id) || edge.broken !== undefined))
-      edges.set(id, { ...edge, id, from: source, to });
-  }
-  return { cards: [...cards.values()], edges: withSharedClaims([...edges.values()], cards), cardOf };
+  return { cards: [...cards.values()], edges: foldEdges(graph, cards, idOf), cardOf, foldedLanes };
 }
 
 function topOwnerOf(id: string, cards: ReadonlyMap<string, Card>): string {

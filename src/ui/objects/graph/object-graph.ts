@@ -15,6 +15,8 @@ export interface GraphNode {
   readonly object?: KubeObject;
   readonly missing?: Extract<BrokenReason, { reason: 'not-found' }>;
   readonly owner?: string;
+  /** An empty ReplicaSet that its Deployment keeps only for rollbacks. */
+  readonly isRetired?: boolean;
 }
 
 export interface ObjectGraph {
@@ -54,8 +56,7 @@ function ownersOf(index: ObjectIndex, relations: readonly Relation[]): ReadonlyM
   return owners;
 }
 
-/** A ReplicaSet that its Deployment keeps only for rollbacks. */
-function isRetired(object: KubeObject, owner: KubeObject | undefined): boolean {
+function isScaledDown(object: KubeObject, owner: KubeObject | undefined): boolean {
   const revisionOf = (one: KubeObject) => one.metadata.annotations?.['deployment.kubernetes.io/revision'];
   const { spec } = object as { spec?: { replicas?: number } };
   if (object.kind !== 'ReplicaSet' || owner === undefined || spec?.replicas !== 0) return false;
@@ -86,7 +87,7 @@ function withoutRepeats(
     const volume = (index.get(from) as { spec?: { volumeName?: string } } | undefined)?.spec?.volumeName;
     if (index.get(from)?.kind === CLAIM && made.has(`persistentvolumes/${volume} ${to}`)) return true;
     const owner = workloadOwnerOf(from);
-    return owner !== undefined && made.has(`${owner} ${to}`);
+    return owner !== undefined && [owner, workloadOwnerOf(owner)].some((one) => made.has(`${one} ${to}`));
   };
   return relations.filter((edge) => edge.from !== edge.to && (edge.type !== 'references' || !isRepeat(edge)));
 }
@@ -102,44 +103,48 @@ function missingNode(key: string, missing: NonNullable<GraphNode['missing']>): G
   };
 }
 
+/** The user's objects, and the system objects that they need. */
+function shownKeys(
+  index: ObjectIndex,
+  edges: readonly Relation[],
+  owners: ReadonlyMap<string, string>,
+  { showSystem, pinned }: GraphOptions,
+): ReadonlySet<string> {
+  const shown = new Set<string>();
+  for (const { key, object } of index.all)
+    if (!UNDRAWN_KINDS.has(object.kind) && (showSystem || pinned.has(key) || !isSystemObject(object)))
+      shown.add(key);
+  const isNeeded = ({ type, to }: Relation): boolean => {
+    const kind = type === 'references' ? index.get(to)?.kind : undefined;
+    return kind !== undefined && !CLASS_KINDS.has(kind) && !UNDRAWN_KINDS.has(kind);
+  };
+  const needs = groupBy(edges.filter(isNeeded), ({ from }) => from);
+  // The loop also visits what it adds, so a claim brings its volume and the volume its class.
+  for (const key of shown) {
+    shown.add(owners.get(key) ?? key);
+    for (const { to } of needs.get(key) ?? []) shown.add(to);
+  }
+  return shown;
+}
+
 export function objectGraphOf(
   index: ObjectIndex,
   relations: readonly Relation[],
   options: GraphOptions,
 ): ObjectGraph {
-  const { showSystem, pinned, createdAtUs } = options;
   const owners = ownersOf(index, relations);
   const hasDependents = new Set(owners.values());
   const edges = withoutRepeats(index, relations, owners);
-  const shown = new Set<string>();
-  for (const { key, object } of index.all) {
-    const isHidden =
-      (!showSystem && isSystemObject(object)) ||
-      (!hasDependents.has(key) && isRetired(object, index.get(owners.get(key) ?? '')));
-    if (!UNDRAWN_KINDS.has(object.kind) && (!isHidden || pinned.has(key))) shown.add(key);
-  }
-  // The loop also visits what it adds, so a claim brings its volume and the volume its class.
-  const outgoing = groupBy(edges, ({ from }) => from);
-  for (const key of shown) {
-    const owner = owners.get(key);
-    if (owner !== undefined) shown.add(owner);
-    for (const { type, to } of outgoing.get(key) ?? []) {
-      const kind = index.get(to)?.kind;
-      if (type === 'references' && kind !== undefined && !CLASS_KINDS.has(kind) && !UNDRAWN_KINDS.has(kind))
-        shown.add(to);
-    }
-  }
-
+  const shown = shownKeys(index, edges, owners, options);
   const nodes = new Map<string, GraphNode>();
-  const byAge = [...shown].map((key) => ({ key, atUs: createdAtUs(key) }));
+  const byAge = [...shown].map((key) => ({ key, atUs: options.createdAtUs(key) }));
   for (const { key } of byAge.sort((a, b) => a.atUs - b.atUs || (a.key < b.key ? -1 : 1))) {
-    const object = index.get(key) as KubeObject;
+    const [object, owner] = [index.get(key) as KubeObject, owners.get(key)];
     const { name = '', namespace = '' } = object.metadata;
-    nodes.set(key, { key, kind: object.kind, name, namespace, object, owner: owners.get(key) });
+    const isRetired = !hasDependents.has(key) && isScaledDown(object, index.get(owner ?? ''));
+    nodes.set(key, { key, kind: object.kind, name, namespace, object, owner, isRetired });
   }
-  const drawn = edges.filter(
-    ({ from, to, broken }) => shown.has(from) && (shown.has(to) || broken !== undefined),
-  );
+  const drawn = edges.filter(({ from }) => shown.has(from));
   for (const { to, broken } of drawn)
     if (broken?.reason === 'not-found' && !nodes.has(to)) nodes.set(to, missingNode(to, broken));
   return { nodes, edges: drawn.filter(({ to }) => to === '' || nodes.has(to)) };

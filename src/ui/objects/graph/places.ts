@@ -126,51 +126,64 @@ function copySharedNodes(graph: ObjectGraph, laneOf: Map<string, LaneInfo>): Obj
   return { nodes, edges };
 }
 
+/** The objects that refer to a node by name. */
+type UsersOf = (id: string) => readonly GraphNode[];
+
+/** A StatefulSet Pod's own claim, and that claim's volume, continue the Pod's row. */
+function assignRows(
+  nodes: ObjectGraph['nodes'],
+  usersOf: UsersOf,
+  laneOf: ReadonlyMap<string, LaneInfo>,
+): ReadonlyMap<string, string> {
+  const besides = new Map<string, string>();
+  const follow = (kind: string, isInRow: (user: GraphNode) => boolean) => {
+    const taken = new Set<string>();
+    for (const [id, node] of nodes) {
+      const [user, ...others] = node.kind === kind ? usersOf(id) : [];
+      if (user === undefined || others.length > 0 || laneOf.get(user.key) !== laneOf.get(id)) continue;
+      if (isInRow(user) && !taken.has(user.key)) besides.set(id, user.key);
+      taken.add(user.key);
+    }
+  };
+  follow('PersistentVolumeClaim', ({ owner = '' }) => nodes.get(owner)?.kind === 'StatefulSet');
+  follow('PersistentVolume', ({ key }) => besides.has(key));
+  return besides;
+}
+
+function homeOf(
+  node: GraphNode,
+  owner: GraphNode | undefined,
+  users: readonly GraphNode[],
+): readonly [Section, number] {
+  if (node.kind === 'Job' && owner?.kind === 'CronJob') return ['main', replicaSet];
+  // A TLS Secret stays with its Ingress.
+  const isForEntries = users.length > 0 && users.every(({ kind }) => HOMES.get(kind)?.[1] === entry);
+  if (node.kind === 'Secret' && isForEntries) return ['main', entry];
+  const isScaled = users.some(({ kind }) => kind === 'HorizontalPodAutoscaler');
+  return HOMES.get(node.kind) ?? ['main', isApp(node) || isScaled ? workload : config];
+}
+
 export function placeObjects(input: ObjectGraph): PlacedGraph {
   const trimmed = { nodes: input.nodes, edges: withoutBlanketPolicies(input) };
   const laneOf = new Map(assignLanes(trimmed));
   const { nodes, edges } = copySharedNodes(trimmed, laneOf);
-  const incoming = groupBy(edges, ({ to }) => to);
-  const sources = new Set(edges.map(({ from }) => from));
-  const usersOf = (id: string) =>
-    (incoming.get(id) ?? []).flatMap(({ type, from }) =>
-      type === 'references' ? (nodes.get(from) ?? []) : [],
-    );
-
-  /** A StatefulSet Pod's own claim, and that claim's volume, continue the Pod's row. */
-  const taken = new Set<string>();
-  const besides = new Map<string, string>();
-  for (const kind of ['PersistentVolumeClaim', 'PersistentVolume'])
-    for (const [id, node] of nodes) {
-      if (node.kind !== kind) continue;
-      const [user, ...others] = usersOf(id);
-      if (user === undefined || others.length > 0 || laneOf.get(user.key) !== laneOf.get(id)) continue;
-      const isInRow =
-        kind === 'PersistentVolume'
-          ? besides.has(user.key)
-          : nodes.get(user.owner ?? '')?.kind === 'StatefulSet';
-      if (!isInRow || taken.has(user.key)) continue;
-      taken.add(user.key);
-      besides.set(id, user.key);
-    }
-
-  const homeOf = (id: string, node: GraphNode): readonly [Section, number] => {
-    const users = usersOf(id);
+  const references = groupBy(
+    edges.filter(({ type }) => type === 'references'),
+    ({ to }) => to,
+  );
+  const usersOf: UsersOf = (id) => (references.get(id) ?? []).flatMap(({ from }) => nodes.get(from) ?? []);
+  const besides = assignRows(nodes, usersOf, laneOf);
+  const linked = new Set(edges.flatMap(({ from, to }) => [from, to]));
+  const spotOf = (id: string, node: GraphNode): readonly [Section, number] => {
+    if (!isApp(node) && !linked.has(id)) return ['loose', config];
     if (besides.has(id)) return ['main', node.kind === 'PersistentVolume' ? workload : replicaSet];
-    if (node.kind === 'StorageClass' && users.some(({ key }) => besides.has(key))) return ['main', config];
-    if (node.kind === 'Job' && nodes.get(node.owner ?? '')?.kind === 'CronJob') return ['main', replicaSet];
-    const home = HOMES.get(node.kind) ?? [
-      'main',
-      isApp(node) || users[0]?.kind === 'HorizontalPodAutoscaler' ? workload : config,
-    ];
-    if (!isApp(node) && !sources.has(id) && !incoming.has(id)) return ['loose', config];
-    // A TLS Secret stays with its Ingress.
-    const isForEntries = users.length > 0 && users.every(({ kind }) => HOMES.get(kind)?.[1] === entry);
-    return node.kind === 'Secret' && isForEntries ? ['main', entry] : home;
+    if (node.kind === 'StorageClass' && usersOf(id).some(({ key }) => besides.has(key)))
+      return ['main', config];
+    return homeOf(node, nodes.get(node.owner ?? ''), usersOf(id));
   };
   const places = new Map<string, Place>();
   for (const [id, node] of nodes) {
-    const [section, column] = homeOf(id, node);
+    const [section, column] = spotOf(id, node);
     places.set(id, { lane: laneOf.get(id) as LaneInfo, section, column, beside: besides.get(id) });
   }
   return { nodes, edges, places, lanes: [...new Set(laneOf.values())] };

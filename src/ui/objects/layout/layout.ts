@@ -21,7 +21,7 @@ const LANE_GAP = 8;
 const LANE_PADDING = 10;
 const LANE_INSET = 12;
 /** Room for the lane's collapse button, right of the last column. */
-const LANE_END = 32;
+const LANE_END = 24;
 const SECTION_GAP = 28;
 const LOOSE_COLUMNS = 4;
 
@@ -96,7 +96,7 @@ export function layOut(input: readonly Group[], links: readonly Link[], isCompac
   }
 
   const hasEntries = groups.some(({ entries }) => entries.length > 0);
-  const spacing = { left: hasEntries ? MARGIN : MARGIN + LANE_INSET, stub: isCompact ? 16 : 26 };
+  const spacing = { left: hasEntries ? MARGIN : MARGIN + LANE_INSET, stub: isCompact ? 14 : 26 };
   const { columnXs, right, routes } = routeLinks(links, rows, widths, spacing);
   const laneX = (columnXs[COLUMN.service] ?? 0) - LANE_INSET;
   const laneWidth = Math.max(0, right + LANE_END - laneX);
@@ -107,7 +107,7 @@ export function layOut(input: readonly Group[], links: readonly Link[], isCompac
     height: row.height,
   });
   return {
-    width: right + LANE_END + MARGIN,
+    width: right + LANE_END,
     height: y,
     cards: new Map([...rows].map(([id, row]) => [id, rectOf(row)])),
     lanes: new Map(spans.map(({ id, ...span }) => [id, { x: laneX, width: laneWidth, ...span }])),

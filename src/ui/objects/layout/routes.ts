@@ -9,6 +9,7 @@ import { COLUMN_COUNT, type Link, NOTE_OVERHANG, type Point, type Route, type Ro
 const TRACK_SPACING = 8;
 const CLEARANCE = 4;
 const LABEL_INSET = 12;
+const LABEL_HEIGHT = 32;
 const STUB_DROP = 18;
 
 /** A vertical line in a gap, shared by the links of one port. */
@@ -34,6 +35,13 @@ interface Gap {
 }
 
 const gapOf = ({ row, side }: Port): number => (side === 'right' ? row.column : row.column - 1);
+
+function rowsBetween(columns: ReadonlyMap<number, readonly Row[]>, from: Port, to: Port): readonly Row[] {
+  const [first, last] = [Math.min(gapOf(from), gapOf(to)), Math.max(gapOf(from), gapOf(to))];
+  return first === last
+    ? []
+    : [...columns].flatMap(([column, rows]) => (column > first && column <= last ? rows : []));
+}
 
 function nearestFreeY(
   obstacles: readonly Row[],
@@ -85,9 +93,7 @@ function planTurns(connections: readonly Connection[], columns: ReadonlyMap<numb
       return [{ trunk, y }];
     };
     const [first, last] = [gapOf(from), gapOf(to)];
-    const obstacles = [...columns].flatMap(([column, rows]) =>
-      column > Math.min(first, last) && column <= Math.max(first, last) ? rows : [],
-    );
+    const obstacles = rowsBetween(columns, from, to);
     if (obstacles.length === 0) return turn(Math.min(first, last), from.y, to.y);
     const y = nearestFreeY(obstacles, hub === from ? [from.y, to.y] : [to.y, from.y], channels);
     channels.add(y);
@@ -133,7 +139,7 @@ export function routeLinks(
     if (one.shape === 'vertical') continue;
     const port = one.shape === 'sides' && one.link.label?.at === 'to' ? one.to : one.from;
     const [gap, zone] = [gapAt(gapOf(port)), port.side === 'right' ? 'left' : 'right'] as const;
-    const room = one.link.label === undefined ? 0 : one.link.label.width + LABEL_INSET + CLEARANCE;
+    const room = one.link.label?.isOptional === false ? one.link.label.width + LABEL_INSET + CLEARANCE : 0;
     gap[zone] = Math.max(gap[zone], room, one.shape === 'stub' ? NOTE_OVERHANG : 0);
     gap.isUsed = true;
   }
@@ -158,6 +164,12 @@ export function routeLinks(
     anchor: port.side === 'right' ? 'start' : 'end',
   });
 
+  const hasRoomAbove = (from: Port, to: Port, width: number): boolean =>
+    Math.abs(pointOf(from).x - pointOf(to).x) >= width + 2 * LABEL_INSET &&
+    rowsBetween(columns, from, to).every(
+      ({ y, fullHeight }) => y > to.y || y + fullHeight < to.y - LABEL_HEIGHT,
+    );
+
   const routeOf = (one: Connection, bends: readonly Turn[]): Route => {
     if (one.shape === 'vertical') {
       const middle = edgeOf(one.from.column, 0.25);
@@ -166,7 +178,7 @@ export function routeLinks(
       const end = { x: middle, y: one.to.y + (isDown ? 0 : one.to.height) };
       const label = {
         x: middle + 10,
-        y: end.y + (isDown ? -14 : 14),
+        y: start.y + (isDown ? 12 : -12),
         anchor: 'start',
         isBeside: true,
       } as const;
@@ -181,7 +193,9 @@ export function routeLinks(
     for (const { trunk, y } of bends)
       points.push({ x: trackOf(trunk), y: points.at(-1)?.y ?? y }, { x: trackOf(trunk), y });
     points.push(pointOf(one.to));
-    const label = labelAt(one.link.label?.at === 'to' ? one.to : one.from);
+    const { width = 0, at, isOptional } = one.link.label ?? {};
+    const fits = isOptional === false || (bends.length === 0 && hasRoomAbove(one.from, one.to, width));
+    const label = fits ? labelAt(at === 'to' ? one.to : one.from) : undefined;
     return { points, joinsAtEnd: hubOf(one.from, one.to) === one.to, label };
   };
   const routes = new Map(connections.map((one, i) => [one.link.id, routeOf(one, turns[i] ?? [])]));

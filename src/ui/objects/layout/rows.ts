@@ -25,10 +25,12 @@ const sum = (values: readonly number[]): number => values.reduce((total, value) 
 function placeOwnerTrees(boxes: readonly Box[], context: RowContext, rows: Map<string, Row>): void {
   const byId = new Map(boxes.map((box) => [box.id, box]));
   const followers = new Map<string, Box>();
-  for (const box of boxes) if (box.beside !== undefined) followers.set(box.beside, box);
-  const members = boxes.filter(
-    ({ column, beside }) => column >= COLUMN.pod && column <= COLUMN.workload && beside === undefined,
-  );
+  const inTree = boxes.filter(({ column }) => column >= COLUMN.pod && column <= COLUMN.workload);
+  for (const box of inTree) {
+    const leader = byId.get(box.beside ?? '');
+    if (leader?.column === box.column - 1) followers.set(leader.id, box);
+  }
+  const members = inTree.filter((box) => followers.get(box.beside ?? '') !== box);
   const children = groupBy(members, ({ owner = '', column }) => {
     const ownerColumn = byId.get(owner)?.column ?? -1;
     return ownerColumn > column && ownerColumn <= COLUMN.workload ? owner : '';

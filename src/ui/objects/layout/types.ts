@@ -45,7 +45,8 @@ export interface Link {
   readonly type: string;
   /** Distance from the top of `from` at which the link leaves, such as the row of an Ingress path. */
   readonly fromOffset?: number;
-  readonly label?: { readonly width: number; readonly at: 'from' | 'to' };
+  /** An optional label does not widen a gap. It is placed only on a straight edge that has room for it. */
+  readonly label?: { readonly width: number; readonly at: 'from' | 'to'; readonly isOptional: boolean };
 }
 
 export interface Point {

@@ -129,35 +129,57 @@ function countOf(trace: TraceWindow, ownerKey: string, us: number): Activity['de
   return found === desired ? undefined : { code: 'found', params: { found, desired } };
 }
 
-function activityOf(trace: TraceWindow, request: HopEvent, us: number): Activity {
+const keyOf = (request: HopEvent, answer: HopEvent | undefined): string => answer?.subject || request.subject;
+
+function controllerOf(trace: TraceWindow, request: HopEvent): Pick<Activity, 'controller' | 'reconciled'> {
+  const [controller, ...rest] = reconcileOf(trace, request)?.split('/') ?? [];
+  const resource = RECONCILED_RESOURCES.get(controller ?? '');
+  return { controller, reconciled: resource && `${resource}/${rest.join('/')}` };
+}
+
+function kindOf({ label }: HopEvent, object: KubeObject | undefined): string {
+  const [plural = ''] = resourceOf(label).split('/');
+  return object?.kind ?? findResource(plural)?.kind ?? plural;
+}
+
+/** The write as far as it is known at `us`. */
+function writeOf(trace: TraceWindow, request: HopEvent, us: number) {
   const answer = trace.answerOf(request.exchange);
   const code = answer !== undefined && answer.atUs <= us ? Number(answer.verb) : undefined;
-  const key = answer?.subject || request.subject;
+  const key = keyOf(request, answer);
   const objectAt = (atUs: number) => trace.objectAt(key, atUs)?.object as KubeObject | undefined;
   const [before, after] = [objectAt(request.atUs), objectAt(answer?.atUs ?? us)];
   const operation = operationOf(request, before, after);
-  const [controller, ...rest] = reconcileOf(trace, request)?.split('/') ?? [];
-  const resource = RECONCILED_RESOURCES.get(controller ?? '');
-  const reconciled = resource === undefined ? undefined : `${resource}/${rest.join('/')}`;
-  const [plural = ''] = resourceOf(request.label).split('/');
-  const kind = (after ?? before)?.kind ?? findResource(plural)?.kind ?? plural;
-  const isCounting =
-    reconciled !== undefined && kind === 'Pod' && (operation === 'create' || operation === 'delete');
   const isDone = code !== undefined && code < 400;
-  const isNamed = isDone || request.subject === key;
-  const result = isDone && after !== undefined ? resultOf(operation, before, after) : undefined;
+  const object = after ?? before;
   return {
-    part: request.from,
-    controller,
-    operation,
-    method: request.verb,
+    key,
     code,
-    kind,
-    name: isNamed && (after ?? before) !== undefined ? key.split('/').at(-1) : undefined,
-    key: kind === 'EndpointSlice' ? (reconciled ?? key) : key,
-    reconciled: reconciled === key ? undefined : reconciled,
-    detail: isCounting ? countOf(trace, reconciled, request.atUs) : result,
+    operation,
+    kind: kindOf(request, object),
+    name: isDone || request.subject === key ? object?.metadata.name : undefined,
+    detail: isDone && after !== undefined ? resultOf(operation, before, after) : undefined,
   };
+}
+
+function activityOf(trace: TraceWindow, request: HopEvent, us: number): Activity {
+  const write = writeOf(trace, request, us);
+  const { controller, reconciled } = controllerOf(trace, request);
+  const activity = { ...write, part: request.from, method: request.verb, controller };
+  if (reconciled === undefined || reconciled === write.key) return activity;
+  if (write.kind === 'EndpointSlice') return { ...activity, key: reconciled };
+  const isCounting = write.kind === 'Pod' && (write.operation === 'create' || write.operation === 'delete');
+  return {
+    ...activity,
+    reconciled,
+    detail: isCounting ? countOf(trace, reconciled, request.atUs) : write.detail,
+  };
+}
+
+function isAboutSystem(trace: TraceWindow, request: HopEvent): boolean {
+  const [first] = trace.objectHistory(keyOf(request, trace.answerOf(request.exchange)));
+  const object = first?.object as KubeObject | null | undefined;
+  return object ? object.kind !== 'Node' && isSystemObject(object) : false;
 }
 
 export interface ActivityOptions {
@@ -173,20 +195,17 @@ export function activityAt(
 ): Activity | null {
   const { foreground } = trace;
   const end = countUpTo(foreground, us, timeOf);
+  const start = Math.max(end - EVENTS_SEARCHED_MAX, countUpTo(foreground, us - LINGER_IN_US, timeOf));
   let minor: HopEvent | undefined;
-  for (let i = end - 1; i >= Math.max(0, end - EVENTS_SEARCHED_MAX); i -= 1) {
+  for (let i = end - 1; i >= start; i -= 1) {
     const event = foreground[i] as TraceEvent;
-    if (us - event.atUs > LINGER_IN_US) break;
-    if (!isWrite(event)) continue;
-    const answer = trace.answerOf(event.exchange);
-    const written = trace.objectHistory(answer?.subject || event.subject)[0]?.object as
-      | KubeObject
-      | undefined;
-    if (!showSystem && written && written.kind !== 'Node' && isSystemObject(written)) continue;
+    if (!isWrite(event) || (!showSystem && isAboutSystem(trace, event))) continue;
+    const { verb, dueAtUs = us } = trace.answerOf(event.exchange) ?? {};
     // A conflict is routine: the controller reads the object again and retries.
-    const isMinor = resourceOf(event.label).endsWith('/status') || answer?.verb === '409';
-    if (!isLive || !isMinor) return activityOf(trace, event, us);
-    if (answer?.verb !== '409') minor ??= event;
+    if (verb === '409' && isLive) continue;
+    if (resourceOf(event.label).endsWith('/status')) minor ??= event;
+    // A status update gives way to another write that is still under way.
+    else return activityOf(trace, isLive || dueAtUs >= us ? event : (minor ?? event), us);
   }
   return minor === undefined ? null : activityOf(trace, minor, us);
 }

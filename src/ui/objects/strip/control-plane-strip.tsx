@@ -67,6 +67,30 @@ function Chip({ isLit, children }: { readonly isLit: boolean; readonly children:
   );
 }
 
+function chipsOf(kinds: string, active: string | undefined): readonly string[] {
+  const waiting = CONTROLLER_OF_KIND.filter(([kind]) => kinds.split(' ').includes(kind));
+  const chips = waiting.slice(0, CHIPS_MAX).map(([, name]) => name);
+  return active === undefined || chips.includes(active) ? chips : chips.toSpliced(CHIPS_MAX - 1, 1, active);
+}
+
+function Sentence({ activity, actor }: { readonly activity: Activity; readonly actor?: RosterEntry }) {
+  const t = useText();
+  const [what, detail] = sentenceOf(activity, actor ?? { kind: '', title: activity.part, machine: '' }, t);
+  // A name stays on one line, although it has hyphens.
+  const words = what.split(/(\S+-\S+)/).map((part, i) => (i % 2 === 0 ? part : <span key={i}>{part}</span>));
+  return (
+    <>
+      <span className={css.verb} data-answered={activity.code !== undefined}>
+        {activity.code ?? activity.method}
+      </span>
+      <p className={css.sentence}>
+        <strong>{words}</strong>
+        {detail}
+      </p>
+    </>
+  );
+}
+
 interface StripProps {
   readonly activity: Activity | null;
   /** The kinds of the drawn objects, separated by spaces. */
@@ -78,16 +102,7 @@ export const ControlPlaneStrip = memo(function ControlPlaneStrip({ activity, kin
   const t = useText();
   const actor = useRosterEntry(activity?.part ?? '');
   const active = actor?.kind === MANAGER ? activity?.controller : undefined;
-  const waiting = CONTROLLER_OF_KIND.filter(([kind]) => kinds.split(' ').includes(kind)).map(
-    ([, name]) => name,
-  );
-  const chips = waiting.slice(0, CHIPS_MAX);
-  if (active !== undefined && !chips.includes(active)) chips.splice(CHIPS_MAX - 1, 1, active);
   const isOutside = actor !== undefined && actor.kind !== MANAGER && !COMPONENTS.includes(actor.kind);
-  const [what, detail] =
-    activity === null
-      ? []
-      : sentenceOf(activity, actor ?? { kind: '', title: activity.part, machine: '' }, t);
   return (
     <section className={css.strip} aria-label={t('objects.strip.title')}>
       <span className={css.title}>{t('objects.strip.title')}</span>
@@ -96,28 +111,18 @@ export const ControlPlaneStrip = memo(function ControlPlaneStrip({ activity, kin
       ))}
       <span className={css.manager}>
         <Component kind={MANAGER} actor={actor} isLit={actor?.kind === MANAGER && active === undefined} />
-        {chips.map((name) => (
+        {chipsOf(kinds, active).map((name) => (
           <Chip key={name} isLit={name === active}>
             {controllerName(name)}
           </Chip>
         ))}
       </span>
       {isOutside && <Chip isLit>{actor.kind === 'kubelet' ? actor.kind : actor.title}</Chip>}
-      {activity !== null && (
-        <span className={css.verb} data-answered={activity.code !== undefined}>
-          {activity.code ?? activity.method}
-        </span>
+      {activity === null ? (
+        <p className={css.sentence}>{t('objects.strip.idle')}</p>
+      ) : (
+        <Sentence activity={activity} actor={actor} />
       )}
-      <p className={css.sentence}>
-        {what === undefined ? (
-          t('objects.strip.idle')
-        ) : (
-          <>
-            <strong>{what}</strong>
-            {detail}
-          </>
-        )}
-      </p>
     </section>
   );
 });

@@ -1,0 +1,147 @@
+import { describe, expect, test } from 'vitest';
+import { streamSeed, WordStream } from '../../base/hashing/random-stream.ts';
+import { testSize } from '../../base/testing/test-size.ts';
+import { faultHeight } from './cards/card-size.ts';
+import type { Folding } from './graph/fold.ts';
+import { NOTE_OVERHANG, type Point, type Rect } from './layout/types.ts';
+import type { Scene } from './scene.ts';
+import { objectOf, randomObjects } from './testing/random-objects.ts';
+import { sceneOf } from './testing/scene-of.ts';
+
+const overlap = (a: Rect, b: Rect): boolean =>
+  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+
+const segment = (a: Point, b: Point): Rect => ({
+  x: Math.min(a.x, b.x),
+  y: Math.min(a.y, b.y),
+  width: Math.abs(a.x - b.x),
+  height: Math.abs(a.y - b.y),
+});
+
+/** The cards and the notes under them. */
+function obstaclesOf({ cards, layout }: Scene): readonly (Rect & { readonly id: string })[] {
+  return cards.flatMap(({ id, content }) => {
+    const card = { id, ...(layout.cards.get(id) as Rect) };
+    const width = card.width + NOTE_OVERHANG;
+    const height = faultHeight(content.faults ?? [], width, (text) => text.length * 7) - 10;
+    return height < 0
+      ? [card]
+      : [card, { id: `note of ${id}`, x: card.x, y: card.y + card.height + 10, width, height }];
+  });
+}
+
+function defectsOf(scene: Scene): readonly string[] {
+  const { cards, edges, layout } = scene;
+  const obstacles = obstaclesOf(scene);
+  const hits = (rect: Rect) =>
+    obstacles.filter((other) => other !== rect && overlap(rect, other)).map(({ id }) => id);
+  const isOutside = ({ x, y, width, height }: Rect) =>
+    !(x >= 0 && y >= 0 && x + width <= layout.width && y + height <= layout.height);
+  return [
+    ...obstacles.flatMap((rect) => hits(rect).map((id) => `${rect.id} overlaps ${id}`)),
+    ...obstacles.filter(isOutside).map(({ id }) => `${id} is outside the graph`),
+    ...cards.flatMap(({ id, size }) =>
+      (layout.cards.get(id)?.width ?? 0) < size.width ? [`${id} is cut`] : [],
+    ),
+    ...edges.flatMap(({ id }) => {
+      const points = layout.routes.get(id)?.points ?? [];
+      const segments = points.slice(1).map((point, i) => segment(points[i] as Point, point));
+      if (segments.length === 0 || segments.some(({ width, height }) => width > 0 && height > 0))
+        return [`${id} has no orthogonal route`];
+      return segments.flatMap(hits).map((other) => `${id} crosses ${other}`);
+    }),
+  ];
+}
+
+const SEEDS = Array.from({ length: testSize('OBJECTS_SEEDS', 20, 600) }, (_, i) => i + 1);
+const randomOf = (seed: number) => new WordStream(Int32Array.from(streamSeed(seed, 'objects')), 0);
+
+describe('the layout of random clusters', () => {
+  test('has no overlapping cards, and no edge crosses a card', () => {
+    for (const seed of SEEDS) {
+      const random = randomOf(seed);
+      const objects = randomObjects(random);
+      const foldings: readonly Folding[] = ['expanded', 'normal', 'stacked', 'collapsed'];
+      const scene = sceneOf(objects, {
+        choices: new Map(sceneOf(objects).lanes.map(({ id }) => [id, random.pick(foldings)])),
+        pinned: new Set([random.pick(objects).key]),
+        room: { width: random.pick([960, 3000]), height: 400 },
+        filter: { around: random.next() < 0.2 ? random.pick(objects).key : null },
+      });
+      expect(defectsOf(scene), `seed ${seed}`).toEqual([]);
+    }
+  });
+
+  test('shows every object, and a pinned one on its own card', () => {
+    for (const seed of SEEDS) {
+      const random = randomOf(seed);
+      const objects = randomObjects(random);
+      const { key } = random.pick(objects);
+      const choices = new Map(sceneOf(objects).lanes.map(({ id }) => [id, 'collapsed'] as const));
+      const { cardOf } = sceneOf(objects, { choices, pinned: new Set([key]) });
+      expect(
+        objects.filter((entry) => !cardOf.has(entry.key)),
+        `seed ${seed}`,
+      ).toEqual([]);
+      expect(cardOf.get(key), `seed ${seed}`).toBe(key);
+    }
+  });
+
+  test('keeps the order of the workloads and Pods when objects are added', () => {
+    for (const seed of SEEDS) {
+      const random = randomOf(seed);
+      const objects = randomObjects(random);
+      const choices = new Map(sceneOf(objects).lanes.map(({ id }) => [id, 'expanded'] as const));
+      const earlier = objects.slice(0, random.between(1, objects.length));
+      const [before, after] = [sceneOf(earlier, { choices }), sceneOf(objects, { choices })];
+      for (const kind of ['Pod', 'ReplicaSet', 'Deployment', 'StatefulSet']) {
+        const keys = earlier.filter(({ object }) => object.kind === kind).map(({ key }) => key);
+        const orderIn = ({ layout }: Scene) =>
+          keys.toSorted((a, b) => Number(layout.cards.get(a)?.y) - Number(layout.cards.get(b)?.y));
+        expect(orderIn(after), `seed ${seed}`).toEqual(orderIn(before));
+      }
+    }
+  });
+});
+
+test('unused columns take no room', () => {
+  const { layout } = sceneOf([objectOf('Pod', 'default', 'web', { spec: { containers: [] } })]);
+  expect(layout.width).toBeLessThan(300);
+});
+
+test('a long name wraps and loses nothing', () => {
+  const name = `${'a'.repeat(70)}-config.example`;
+  const [card] = sceneOf([objectOf('ConfigMap', 'default', name)]).cards;
+  expect(card?.size.nameLines.join('')).toBe(name);
+  expect(card?.size.width).toBeLessThan(340);
+});
+
+test('a Service explains a target port on which nothing listens', () => {
+  const { cards, edges } = sceneOf(
+    [
+      objectOf('Pod', 'default', 'web', { spec: { containers: [] } }, { labels: { app: 'web' } }),
+      objectOf('Service', 'default', 'web', {
+        spec: { selector: { app: 'web' }, ports: [{ port: 80, targetPort: 8080 }] },
+      }),
+    ],
+    { ports: () => [80] },
+  );
+  expect(cards.at(-1)?.content.faults).toEqual([
+    'Nothing listens on targetPort `8080`',
+    'The Pods listen on `80`',
+  ]);
+  expect(edges).toMatchObject([{ to: 'pods/default/web', broken: { reason: 'no-port' } }]);
+});
+
+test('a name that does not exist gets a card with the closest name', () => {
+  const containers = [{ envFrom: [{ configMapRef: { name: 'app-confg' } }] }];
+  const { cards } = sceneOf([
+    objectOf('ConfigMap', 'default', 'app-config'),
+    objectOf('Pod', 'default', 'web', { spec: { containers } }),
+  ]);
+  expect(cards.at(-1)?.content).toMatchObject({
+    kind: 'ConfigMap',
+    name: 'app-confg',
+    lines: [{ status: { word: 'Not found' } }, { text: 'Closest: app-config' }],
+  });
+});
