@@ -48,6 +48,14 @@ describe('kube-orrery', () => {
     },
   );
 
+  test('diagnose prints one root cause for a fault and none once it is healed, and exits with 0', () => {
+    const args = [entry, 'diagnose', 'src/engine/world/scenarios/scheduler-stopped.yaml'];
+    const broken = run([...args, '--until', '11s']);
+    expect(broken.status).toBe(0);
+    expect(broken.stdout.match(/^Root cause:.*/gm)).toEqual([expect.stringContaining('kube-scheduler/cp-1')]);
+    expect(run(args)).toMatchObject({ status: 0, stdout: 'No problems found.\n' });
+  });
+
   test('--version prints the version', () => {
     expect(run([entry, '--version'])).toMatchObject({ status: 0, stdout: `${manifest.version}\n` });
   });
@@ -65,7 +73,7 @@ describe('kube-orrery', () => {
   });
 });
 
-const USER_SCRIPTS = ['start', 'sim', 'serve', 'lessons'];
+const USER_SCRIPTS = ['start', 'sim', 'diagnose', 'serve', 'lessons'];
 /** Each takes seconds to load, so only the full run starts them. */
 const DEVELOPER_SCRIPTS = ['captions', 'offline', 'hashes', 'conformance', 'vectors', 'bench', 'pictures'];
 

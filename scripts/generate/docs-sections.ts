@@ -5,6 +5,7 @@
 import { UNSUPPORTED_COMMANDS } from '../../src/engine/cli/kubectl/kubectl-unsupported.ts';
 import {
   type CommandSpec,
+  DIAGNOSE_COMMAND,
   type Flag,
   ROOT_COMMAND,
   SERVE_COMMAND,
@@ -92,6 +93,7 @@ function leftOutSections(page: string): string {
 const SECTIONS: Readonly<Record<string, (page: string) => string>> = {
   'cli-page': () => commandSection(ROOT_COMMAND),
   'cli-sim': () => commandSection(SIM_COMMAND),
+  'cli-diagnose': () => commandSection(DIAGNOSE_COMMAND),
   'cli-serve': () => commandSection(SERVE_COMMAND),
   'preset-bases': () =>
     table(

@@ -70,6 +70,7 @@ test('independent faults give one chain each, whatever the number of replicas', 
   const cluster = startCluster('standard', FIRST_SEED);
   cluster.type('kubectl create deployment web --image=nginx:1.999 --replicas=30');
   cluster.type('kubectl create deployment db --image=mysql:8');
+  cluster.apply([{ apiVersion: 'v1', kind: 'Event', metadata: { name: 'about-nothing' } }]);
   cluster.wait(90);
   const snapshot = cluster.snapshot();
   const [db, web, ...others] = diagnose(snapshot);

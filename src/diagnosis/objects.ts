@@ -70,8 +70,13 @@ const eventsByUid = perSnapshot(({ objects }) => {
   const events = objects.list<Event>('events').map(({ object }) => object);
   events.sort((a, b) => Number(a.metadata.resourceVersion) - Number(b.metadata.resourceVersion));
   const byUid = new Map<string | undefined, Event[]>();
-  for (const event of events)
-    byUid.set(event.involvedObject.uid, [...(byUid.get(event.involvedObject.uid) ?? []), event]);
+  for (const event of events) {
+    // The API accepts an Event that names no object.
+    const uid = (event as Partial<Event>).involvedObject?.uid;
+    if (uid === undefined) continue;
+    if (!byUid.has(uid)) byUid.set(uid, []);
+    byUid.get(uid)?.push(event);
+  }
   return byUid;
 });
 

@@ -45,7 +45,10 @@ export function unrecoveredExit(container: ContainerCase): ContainerStateTermina
   if (isRequested && containerEvent(container, 'Killing', 'definition changed')) return undefined;
   const lastedInSeconds =
     secondsSince(exit.startedAt, pod.snapshot) - secondsSince(exit.finishedAt, pod.snapshot);
-  const isOneOff = isRequested && restartCount < 2 && (exit.exitCode !== 0 || lastedInSeconds > 60);
+  // A server that is asked to stop exits with 0 too, so a single clean exit is suspect only if it came early.
+  const isScript = programOf(spec)[0] !== 'image' && !pod.object.metadata.annotations?.['kubernetes.io/config.mirror'];
+  const exits = restartCount + (state?.running === undefined ? 1 : 0);
+  const isOneOff = isRequested && exits < 2 && (exit.exitCode !== 0 || lastedInSeconds > (isScript ? 60 : 3));
   if (isOneOff && pod.object.status?.phase !== 'Failed') return undefined;
   if (state?.running === undefined) return exit;
   // A run that outlasts the previous one counts as a recovery.
