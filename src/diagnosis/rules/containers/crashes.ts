@@ -26,6 +26,9 @@ const EXITS_ON_REQUEST = [0, 137, 143];
 /** After this long, the kubelet forgets a container's crashes too. */
 const STABLE_IN_SECONDS = 600;
 
+const NETWORK_ERROR = /resolve|bad address|can't find|host not found|refused|timed out|connect/i;
+const PUBLIC_HOST = /\b[\w-]+\.(com|org|net|io|ch|cn)\b/;
+
 const killingProbeOf = (container: ContainerCase) =>
   (['liveness', 'startup'] as const).find((kind) =>
     containerEvent(container, 'Killing', `failed ${kind} probe`),
@@ -46,7 +49,8 @@ export function unrecoveredExit(container: ContainerCase): ContainerStateTermina
   const lastedInSeconds =
     secondsSince(exit.startedAt, pod.snapshot) - secondsSince(exit.finishedAt, pod.snapshot);
   // A server that is asked to stop exits with 0 too, so a single clean exit is suspect only if it came early.
-  const isScript = programOf(spec)[0] !== 'image' && !pod.object.metadata.annotations?.['kubernetes.io/config.mirror'];
+  const isScript =
+    programOf(spec)[0] !== 'image' && !pod.object.metadata.annotations?.['kubernetes.io/config.mirror'];
   const exits = restartCount + (state?.running === undefined ? 1 : 0);
   const isOneOff = isRequested && exits < 2 && (exit.exitCode !== 0 || lastedInSeconds > (isScript ? 60 : 3));
   if (isOneOff && pod.object.status?.phase !== 'Failed') return undefined;
@@ -148,10 +152,7 @@ function explainExit(
     exitCode,
     line: excerpt(line),
   });
-  const isNetworkError = /resolve|bad address|can't find|host not found|refused|timed out|connect/i.test(
-    line,
-  );
-  const dependency = isNetworkError ? explainDependency(container, log) : undefined;
+  const dependency = NETWORK_ERROR.test(line) ? explainDependency(container, log) : undefined;
   if (dependency !== undefined) return { rootCause, ...dependency };
   const config = faultyConfigMap(container, line);
   if (config === undefined) return { rootCause };
@@ -186,6 +187,7 @@ const crash = containerRule((container) => {
       quote: startErrorOf(container, exit) ?? `exit code ${exit.exitCode}`,
     },
     ...(line && exit.reason !== 'OOMKilled' ? [{ label: 'Log', quote: line }] : []),
+    ...(NETWORK_ERROR.test(line) && PUBLIC_HOST.test(line) ? [{ text: text('container.no-internet') }] : []),
   ];
   const previous = status.state?.running === undefined ? '' : ' --previous';
   const { name, namespace } = pod.object.metadata;

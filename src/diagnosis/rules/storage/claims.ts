@@ -5,7 +5,7 @@ import { claimNamesOf, classNameOf, findMatchingVolume, hasClass } from '../../.
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../kube/types/storage.ts';
 import { causeAt, excerpt, linkAt, linkTo, unknownCauseAt } from '../../findings.ts';
-import { codeList, lastEvent, quote, run, secondsSince, titleOf } from '../../objects.ts';
+import { codeList, eventsOf, lastEvent, quote, run, secondsSince, titleOf } from '../../objects.ts';
 import { CONTROLLER_MANAGER } from '../../outages.ts';
 import { type Finding, objectRule, type Rule } from '../../rule.ts';
 import { blame, type ClaimCase, claimCaseOf } from './claim-case.ts';
@@ -52,16 +52,20 @@ function missingClass(claim: ClaimCase, name: string): Finding {
   return { ...finding, fix };
 }
 
+const PROVISIONING_REASONS = ['ExternalProvisioning', 'ProvisioningFailed', 'ProvisioningSucceeded'];
+
+/** The Events about provisioning, without those from before the StorageClass was created. */
+const currentEvents = ({ object, snapshot }: ClaimCase) =>
+  eventsOf(object, snapshot).filter(
+    ({ reason = '', message = '' }) =>
+      PROVISIONING_REASONS.includes(reason) && !/^storageclass.* not found/.test(message),
+  );
+
 function provisioning(claim: ClaimCase, key: string, storageClass: StorageClass): Finding | undefined {
   const { object, snapshot } = claim;
-  const event = lastEvent(
-    object,
-    snapshot,
-    'ProvisioningFailed',
-    'ExternalProvisioning',
-    'ProvisioningSucceeded',
-  );
-  const failure = lastEvent(object, snapshot, 'ProvisioningFailed')?.message ?? '';
+  const event = currentEvents(claim).at(-1);
+  const failure =
+    currentEvents(claim).findLast(({ reason }) => reason === 'ProvisioningFailed')?.message ?? '';
   const { provisioner = '' } = storageClass;
   const names = { class: storageClass.metadata.name ?? '', provisioner };
   if (event === undefined || event.reason === 'ProvisioningSucceeded')
@@ -90,7 +94,6 @@ function provisioning(claim: ClaimCase, key: string, storageClass: StorageClass)
   }
   const isUnclaimed =
     failure.includes('no volume plugin') || lastEvent(object, snapshot, 'Provisioning') === undefined;
-  if (failure.includes('not found')) return undefined;
   if (failure !== '' && !isUnclaimed)
     return {
       links: [link],
@@ -171,14 +174,16 @@ const unbound = objectRule<PersistentVolumeClaim>('persistentvolumeclaims', (sub
   if (secondsSince(metadata.creationTimestamp, snapshot) < PATIENCE_IN_SECONDS) return undefined;
   const claim = claimCaseOf(subject, snapshot);
   const event =
+    currentEvents(claim).findLast(({ type }) => type === 'Warning') ??
     lastEvent(
       subject.object,
       snapshot,
+      'ExternalProvisioning',
       'ProvisioningFailed',
       'FailedBinding',
       'VolumeMismatch',
       'ClaimLost',
-    ) ?? lastEvent(subject.object, snapshot, 'ExternalProvisioning');
+    );
   const link = linkTo(
     subject,
     text('claim.unbound', { object: titleOf(subject.object), phase }),

@@ -64,16 +64,18 @@ testBreakages([
     names: ({ name }) => [`${name}-data`, 'accessModes', 'ReadWriteMany'],
   },
   {
-    name: 'a provisioner that is not installed',
-    before: (app) => {
-      app.manifests.push({
-        apiVersion: 'storage.k8s.io/v1',
-        kind: 'StorageClass',
-        metadata: { name: app.word },
-        provisioner: 'ebs.csi.aws.com',
-      });
-      addClaim(app, { storageClassName: app.word });
-    },
+    name: 'a provisioner that is not installed, in a class created after the claim',
+    before: (app) => addClaim(app, { storageClassName: app.word }),
+    after: ({ word }, { apply }) =>
+      apply([
+        {
+          apiVersion: 'storage.k8s.io/v1',
+          kind: 'StorageClass',
+          metadata: { name: word },
+          provisioner: 'ebs.csi.aws.com',
+        },
+      ]),
+    waitInSeconds: 40,
     names: ({ word }) => [word, 'provisioner', 'ebs.csi.aws.com'],
   },
   {
