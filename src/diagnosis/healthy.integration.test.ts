@@ -66,6 +66,21 @@ test.each([
   expectNoProblems(startCluster(preset, FIRST_SEED, 0), 45, preset),
 );
 
+test('a rollout whose surge Pod has to wait for a free node is not a problem', () => {
+  const { manifests, deployment, podSpec, labels, name, namespace } = generateApp(FIRST_SEED);
+  const term = { labelSelector: { matchLabels: labels }, topologyKey: 'kubernetes.io/hostname' };
+  podSpec['affinity'] = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } };
+  Object.assign(deployment.spec, {
+    replicas: 3,
+    strategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 1 } },
+  });
+  const cluster = startCluster('standard', FIRST_SEED);
+  cluster.apply(manifests);
+  cluster.wait(20);
+  cluster.type(`kubectl rollout restart deployment ${name} -n ${namespace}`);
+  expectNoProblems(cluster, 30, 'the rollout');
+});
+
 test('independent faults give one chain each, whatever the number of replicas', () => {
   const cluster = startCluster('standard', FIRST_SEED);
   cluster.type('kubectl create deployment web --image=nginx:1.999 --replicas=30');

@@ -2,7 +2,8 @@
 import { conditionOf } from '../kube/pods/pod-status.ts';
 import type { Node } from '../kube/types/node.ts';
 import type { Pod } from '../kube/types/pod.ts';
-import { type ActiveFault, ANYONE, endsOfFault } from '../protocol/fault.ts';
+import { clusterOf } from '../protocol/cluster-id.ts';
+import { type ActiveFault, ANYONE, endsOfFault, type Fault } from '../protocol/fault.ts';
 import type { PartId } from '../protocol/ids.ts';
 import { perSnapshot, type Snapshot } from './snapshot.ts';
 
@@ -13,9 +14,19 @@ export const ETCD = 'components/etcd';
 
 export const faultKey = ({ id }: ActiveFault): string => `faults/${id}`;
 
+/** In a federation, the names of another cluster's components carry its prefix. */
+function isInThisCluster(fault: Fault): boolean {
+  const ends = endsOfFault(fault);
+  const names = ends
+    ? [ends.a, ends.b]
+    : ['part' in fault ? fault.part : 'machine' in fault ? fault.machine : ''];
+  return names.some((name) => name !== ANYONE && clusterOf(name) === '');
+}
+
 /** Faults that last. A crashed component that its supervisor has restarted no longer counts. */
 export const lastingFaults = perSnapshot(({ trace }) =>
   (trace?.faults ?? []).filter(({ fault }) => {
+    if (!isInThisCluster(fault)) return false;
     if (fault.kind === 'stop' || fault.kind === 'crash')
       return trace?.viewStateOf(fault.part)?.status === 'stopped';
     return fault.kind !== 'restart' && !('hop' in fault);

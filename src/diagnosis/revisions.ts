@@ -1,9 +1,10 @@
 /** Tells the Pods and ReplicaSets of a workload's current template from those that it is replacing. */
 import type { KubeObject } from '../kube/json/value.ts';
-import { isConditionTrue } from '../kube/pods/pod-status.ts';
+import { conditionOf, isConditionTrue, isPodReady } from '../kube/pods/pod-status.ts';
 import type { Job } from '../kube/types/batch.ts';
+import type { Pod } from '../kube/types/pod.ts';
 import type { StatefulSet } from '../kube/types/workload.ts';
-import { controlledBy, controllerOf } from './objects.ts';
+import { controlledBy, controllerOf, secondsSince } from './objects.ts';
 import type { Snapshot } from './snapshot.ts';
 
 const revisionOf = ({ metadata }: KubeObject): number =>
@@ -40,4 +41,20 @@ export function isBehindStatefulSet(pod: KubeObject, { spec, status }: StatefulS
   if (ordinal < (spec.updateStrategy?.rollingUpdate?.partition ?? 0)) return false;
   const revision = pod.metadata.labels?.['controller-revision-hash'];
   return status?.updateRevision !== undefined && revision !== status.updateRevision;
+}
+
+/**
+ * A Deployment is replacing Pods and has not come to a halt. Its surge Pods may then have to wait for the room
+ * or the quota of old ones.
+ */
+export function isRolloutAdvancing(set: KubeObject | undefined, snapshot: Snapshot): boolean {
+  if (set?.kind !== 'ReplicaSet') return false;
+  const podsOf = (owner: KubeObject) => controlledBy<Pod>(owner, 'Pod', snapshot).map(({ object }) => object);
+  const old = earlierRevisionsOf(set, snapshot).flatMap(podsOf);
+  const isStarting = (pod: Pod) =>
+    pod.spec.nodeName !== undefined &&
+    (!isPodReady(pod) || secondsSince(conditionOf(pod.status, 'Ready')?.lastTransitionTime, snapshot) < 2);
+  return (
+    old.length > 0 && (old.some(({ metadata }) => metadata.deletionTimestamp) || podsOf(set).some(isStarting))
+  );
 }

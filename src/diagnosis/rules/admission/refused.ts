@@ -7,7 +7,7 @@ import type { DaemonSet, ReplicaSet } from '../../../kube/types/workload.ts';
 import { excerpt, linkAt, linkTo } from '../../findings.ts';
 import { controlledBy, lastEvent, quote, titleOf } from '../../objects.ts';
 import { podSourceOf } from '../../pod-source.ts';
-import { isJobFinished, isSuperseded } from '../../revisions.ts';
+import { isJobFinished, isRolloutAdvancing, isSuperseded } from '../../revisions.ts';
 import { objectRule, type Rule } from '../../rule.ts';
 import type { Snapshot, TerminalCommand } from '../../snapshot.ts';
 import { explainRefusal } from './plugins.ts';
@@ -29,6 +29,7 @@ const cannotCreatePods = (resource: string): Rule =>
     const event = lastEvent(object, snapshot, 'FailedCreate');
     if (event === undefined || !lacksPods(object, snapshot) || isSuperseded(object, snapshot))
       return undefined;
+    if (event.message?.includes('exceeded quota') && isRolloutAdvancing(object, snapshot)) return undefined;
     // An update of the template may have removed the cause.
     if (
       object.kind !== 'ReplicaSet' &&

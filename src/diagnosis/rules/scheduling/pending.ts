@@ -5,9 +5,10 @@ import type { Pod } from '../../../kube/types/pod.ts';
 import type { PersistentVolumeClaim } from '../../../kube/types/storage.ts';
 import type { Evidence } from '../../chain.ts';
 import { causeAt, linkTo, unknownCauseAt } from '../../findings.ts';
-import { lastEvent, quote, secondsSince } from '../../objects.ts';
+import { controllerOf, lastEvent, quote, secondsSince } from '../../objects.ts';
 import { SCHEDULER } from '../../outages.ts';
 import { type PodCase, podRule, specField, templateFix } from '../../pod-rule.ts';
+import { isRolloutAdvancing } from '../../revisions.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import { explainNoFit } from './filters.ts';
 import { text } from './text.ts';
@@ -72,6 +73,9 @@ function unschedulable(pod: PodCase, message: string): Finding | undefined {
   if (/persistentvolumeclaim "|unbound immediate|persistent volumes to bind|non-existent pv/.test(reasons)) {
     return waitingForClaims(pod, evidence);
   }
+  const isForLackOfRoom = /Insufficient|Too many pods|anti-affinity|free ports|topology spread/.test(reasons);
+  if (isForLackOfRoom && isRolloutAdvancing(controllerOf(object, snapshot)?.object, snapshot))
+    return undefined;
   const explanation = explainNoFit(pod, reasons);
   if (explanation !== 'unknown')
     return explanation && { ...explanation, links: [...links, ...explanation.links] };
