@@ -77,8 +77,10 @@ function Selected({ selection, us, onPin }: SelectedProps) {
 
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    box.current?.parentElement?.scrollTo({ top: 0 });
-  }, [id, tab]);
+    // A click in a chain selects another object, but the list must not jump.
+    const isInChain = tab === 'diagnosis' && session.state.followedChain?.subject === selection.id;
+    if (!isInChain) box.current?.parentElement?.scrollTo({ top: 0 });
+  }, [session, selection.id, tab]);
   const panelProps = tabs.length > 0 && {
     id: PANEL_ID,
     role: 'tabpanel',

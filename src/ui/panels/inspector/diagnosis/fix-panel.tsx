@@ -23,6 +23,7 @@ function useFixTrial(): FixTrial | null {
 
 /** Pinned below the chain, which may scroll: the result of the last trial, the root cause and its fix. */
 export function FixPanel({ chain }: { readonly chain: Chain | undefined }) {
+  const t = useText();
   const trial = useFixTrial();
   const offersFix = trial === null || trial.outcome === 'otherProblem' || trial.outcome === 'fixed';
   const fix = offersFix ? chain?.fix : undefined;
@@ -33,6 +34,7 @@ export function FixPanel({ chain }: { readonly chain: Chain | undefined }) {
       {chain !== undefined && trial?.outcome !== null && (
         <div className={css.fix}>
           <p className={css.rootCause} data-unknown={chain.rootCause.isUnknown}>
+            {!chain.rootCause.isUnknown && <b>{t('object.diagnosis.rootLabel')}</b>}
             <CodeText text={chain.rootCause.text} />
           </p>
           {fix !== undefined && <SuggestedFix chain={chain} fix={fix} />}
