@@ -111,6 +111,7 @@ test('a machine that is switched off takes its etcd member along, in the inspect
   );
   await expectActionCount(page, 1);
   await advanceBy(page, 3_000_000);
+  await page.evaluate(() => window.__orrery.set({ inspectorTab: 'details' }));
   await page.evaluate(() => window.__orrery.select({ kind: 'part', id: 'etcd-3' }));
   await expect(page.getByRole('complementary', { name: 'Inspector' })).toContainText('cp-3 switched off');
   await selected(page, 'etcd-3').getByRole('button', { name: 'Look inside' }).click();
