@@ -74,6 +74,7 @@ test('a Pod and every mention of it light each other, and its lines can be searc
   await computeFirstPodLifecycle(page);
   await goTo(page, RUNNING);
   const chip = page.getByRole('button', { name: /^Pod web, / });
+  await page.getByRole('tab', { name: /^Pods/ }).click();
   await chip.hover();
   await expect(podRow(page, 'web')).toHaveAttribute('data-lit', 'true');
   await podRow(page, 'web').hover();
