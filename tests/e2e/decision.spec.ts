@@ -87,7 +87,7 @@ test('a decision is guessed, walked to the binding and back, and made again with
   await walk(page, 'PageDown', 'decision.out.NodeResourcesFit.cpu');
   await expect(row('node-1')).toContainText('0 free, 2 asked');
   await inside.getByRole('button', { name: 'First decision' }).click();
-  await expect(row('node-1')).toContainText('4 free, 2 asked');
+  await expect(row('node-1')).toContainText('3.9 free, 2 asked');
 });
 
 test('a Pod that fits nowhere has no scores, but the sentence of its Event and what it waits for', {

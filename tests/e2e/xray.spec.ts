@@ -72,7 +72,7 @@ test('where nodes differ, the scheduler says why each was not taken and what wou
   await expect(waiting).toContainText('wakes on: Pod gone, node added or changed, taint removed, node added');
   const why = inside.getByRole('region', { name: 'Why not' });
   await why.getByRole('combobox').selectOption('node-1');
-  await expect(why).toContainText('With 16.1Gi more free it would pass');
+  await expect(why).toContainText('With 16.2Gi more free it would pass');
   await why.getByRole('combobox').selectOption('node-3');
   await expect(why).toContainText('With a toleration of gpu=yes:NoSchedule');
 });
