@@ -61,5 +61,5 @@ test('the code of an add-on is fetched when a cluster comes to have it, and no s
   await waitForWorld(page);
   await works();
   await openPresets(page);
-  await expect(page.getByRole('button', { name: 'Remove ingress-nginx' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Uninstall ingress-nginx' })).toBeVisible();
 });
