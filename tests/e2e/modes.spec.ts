@@ -72,6 +72,15 @@ test('a lesson and the Playground each come back as they were left', { tag: '@fu
   await radio(page, 'Learn').click();
   await expect(lesson).toHaveAttribute('data-step', step ?? '');
   expect(await page.evaluate(() => window.__orrery.state.banners)).toEqual([]);
+
+  // An address that asks for the Playground suspends the saved lesson too, and a reload remembers that.
+  await page.goto('/?mode=playground');
+  await expect(page.getByRole('button', { name: 'Back to the lesson' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
+  await page.reload();
+  await waitForWorld(page);
+  await radio(page, 'Learn').click();
+  await expect(lesson).toHaveAttribute('data-step', step ?? '');
 });
 
 for (const viewport of [

@@ -117,6 +117,8 @@ export interface SessionState {
   readonly ambient: boolean;
   readonly searching: boolean;
   readonly frontierUs: number;
+  /** Where the playhead was placed when the world finished booting. */
+  readonly openedAtUs: number;
   readonly paceMode: PaceMode;
   readonly hopInSeconds: number;
   readonly speed: number;
@@ -224,6 +226,7 @@ export const initialState: SessionState = {
   ambient: false,
   searching: false,
   frontierUs: 0,
+  openedAtUs: 0,
   paceMode: 'human',
   hopInSeconds: 1,
   speed: 1,

@@ -114,7 +114,7 @@ export class WorldLifecycle {
     this.resumeAt = null;
     // Not ready any earlier: an action would reach a cluster that has no leader yet.
     this.isBooting = false;
-    store.setState({ engine: 'ready' });
+    store.setState({ engine: 'ready', openedAtUs: us });
     this.#reportSlowStorage();
     playhead.place(us, Math.max(us, isFresh ? 0 : positions.playedToUs(trace.branch)));
     if (resumeAt?.made !== undefined) compareRun(store, clusters.wholeOf(trace), us, resumeAt.made);

@@ -73,8 +73,11 @@ function useFollowedBranch(id: string | null): void {
       saveProgress(here, { isLeft: false });
       session.set({ lesson: here });
       // Lessons run in Learn, unless the address asked for the Playground.
-      if (isFirst && session.state.mode === 'playground') void switchMode(session, 'playground');
-      else setMode(session, 'learn');
+      if (!isFirst || session.state.mode === 'learn') return setMode(session, 'learn');
+      // Live has been playing since the boot, but the lesson must stay at its step.
+      session.playhead.pause();
+      session.playhead.seek(session.state.openedAtUs);
+      void switchMode(session, 'playground');
     });
     return () => {
       isWanted = false;
