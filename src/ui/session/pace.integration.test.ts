@@ -39,6 +39,7 @@ describe('Live', () => {
 
   test('commands that are typed while time runs all stay on one branch', async () => {
     const page = await TimedSession.open('live');
+    await page.wait(1, 100);
     const sent = [];
     for (const name of ['a', 'b', 'c']) {
       sent.push(page.session.kubectl(`kubectl create configmap ${name}`, name));
