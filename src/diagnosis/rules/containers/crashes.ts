@@ -3,9 +3,9 @@ import { valueOf } from '../../../kube/notation/quantity.ts';
 import { restartsAfter } from '../../../kube/pods/pod-status.ts';
 import type { Node } from '../../../kube/types/node.ts';
 import type { ContainerStateTerminated } from '../../../kube/types/pod.ts';
-import type { Evidence } from '../../chain.ts';
+import type { Evidence, Link } from '../../chain.ts';
 import { causeAt, excerpt, linkTo } from '../../findings.ts';
-import { namespaceFlag, quote, secondsSince, titleOf } from '../../objects.ts';
+import { namespaceFlag, quote, titleOf } from '../../objects.ts';
 import { pointerOf, templateFix } from '../../pod-rule.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import { amountText } from '../scheduling/resources.ts';
@@ -18,47 +18,12 @@ import {
   programOf,
 } from './container-case.ts';
 import { explainDependency } from './dependencies.ts';
+import { killingProbeOf, unrecoveredExit } from './exits.ts';
 import { explainProbe, probeFailureOf } from './probes.ts';
 import { text } from './text.ts';
 
-/** SIGKILL and SIGTERM, or a clean exit in response. */
-const EXITS_ON_REQUEST = [0, 137, 143];
-/** After this long, the kubelet forgets a container's crashes too. */
-const STABLE_IN_SECONDS = 600;
-
 const NETWORK_ERROR = /resolve|bad address|can't find|host not found|refused|timed out|connect/i;
 const PUBLIC_HOST = /\b[\w-]+\.(com|org|net|io|ch|cn)\b/;
-
-const killingProbeOf = (container: ContainerCase) =>
-  (['liveness', 'startup'] as const).find((kind) =>
-    containerEvent(container, 'Killing', `failed ${kind} probe`),
-  );
-
-/** The exit that the container has not recovered from. */
-export function unrecoveredExit(container: ContainerCase): ContainerStateTerminated | undefined {
-  const { pod, spec, status, isInit } = container;
-  const { state, lastState, restartCount = 0 } = status;
-  const exit = state?.terminated ?? lastState?.terminated;
-  // "Unknown" is what a reboot of the node leaves behind.
-  if (exit === undefined || exit.reason?.includes('Unknown')) return undefined;
-  if (exit.exitCode === 0 && (isInit || !restartsAfter(spec, pod.object.spec, 0))) return undefined;
-  if (state?.waiting?.reason?.match(/Image|Config/)) return undefined;
-  const isRequested =
-    EXITS_ON_REQUEST.includes(exit.exitCode) && exit.reason !== 'OOMKilled' && !killingProbeOf(container);
-  if (isRequested && containerEvent(container, 'Killing', 'definition changed')) return undefined;
-  const lastedInSeconds =
-    secondsSince(exit.startedAt, pod.snapshot) - secondsSince(exit.finishedAt, pod.snapshot);
-  // A server that is asked to stop exits with 0 too, so a single clean exit is suspect only if it came early.
-  const isScript =
-    programOf(spec)[0] !== 'image' && !pod.object.metadata.annotations?.['kubernetes.io/config.mirror'];
-  const exits = restartCount + (state?.running === undefined ? 1 : 0);
-  const isOneOff = isRequested && exits < 2 && (exit.exitCode !== 0 || lastedInSeconds > (isScript ? 60 : 3));
-  if (isOneOff && pod.object.status?.phase !== 'Failed') return undefined;
-  if (state?.running === undefined) return exit;
-  // A run that outlasts the previous one counts as a recovery.
-  const limitInSeconds = Math.min(STABLE_IN_SECONDS, Math.max(0, lastedInSeconds) + 15);
-  return secondsSince(state.running.startedAt, pod.snapshot) < limitInSeconds ? exit : undefined;
-}
 
 const startErrorOf = (container: ContainerCase, { reason, message }: ContainerStateTerminated) =>
   message ?? (reason === 'StartError' ? containerEvent(container, 'Failed', 'Error: ')?.message : undefined);
@@ -115,15 +80,11 @@ function completed(container: ContainerCase): Omit<Finding, 'links'> {
   };
 }
 
-function explainExit(
+function explainFailedStart(
   container: ContainerCase,
   exit: ContainerStateTerminated,
-  log: readonly string[],
   line: string,
-): Partial<Finding> {
-  const [field, value] = programOf(container.spec);
-  const { exitCode } = exit;
-  if (exit.reason === 'OOMKilled') return outOfMemory(container);
+): Omit<Finding, 'links'> | undefined {
   if (containerEvent(container, 'FailedPostStartHook')) {
     const hook = container.spec.lifecycle?.postStart;
     return {
@@ -137,14 +98,28 @@ function explainExit(
   }
   const program =
     /exec: "([^"]+)"/.exec(startErrorOf(container, exit) ?? '')?.[1] ??
-    (exitCode === 127 ? /([^\s:]+): (?:command )?not found/.exec(line)?.[1] : undefined);
+    (exit.exitCode === 127 ? /([^\s:]+): (?:command )?not found/.exec(line)?.[1] : undefined);
   if (program !== undefined)
     return {
-      rootCause: blame(container, 'cause.no-executable', field, value, {
+      rootCause: blame(container, 'cause.no-executable', ...programOf(container.spec), {
         program,
         image: container.spec.image ?? '',
       }),
     };
+  return undefined;
+}
+
+function explainExit(
+  container: ContainerCase,
+  exit: ContainerStateTerminated,
+  log: readonly string[],
+  line: string,
+): Partial<Finding> {
+  const [field, value] = programOf(container.spec);
+  const { exitCode } = exit;
+  if (exit.reason === 'OOMKilled') return outOfMemory(container);
+  const failedStart = explainFailedStart(container, exit, line);
+  if (failedStart !== undefined) return failedStart;
   if (exitCode === 0) return completed(container);
   const variable = missingVariable(container, log);
   if (variable !== undefined) return { rootCause: blame(container, 'cause.missing-env', 'env', variable) };
@@ -160,27 +135,8 @@ function explainExit(
   return { rootCause: causeAt(config.key, text('cause.bad-config', params)) };
 }
 
-const crash = containerRule((container) => {
-  const exit = unrecoveredExit(container);
+function exitLink(container: ContainerCase, exit: ContainerStateTerminated, line: string): Link {
   const { pod, spec, status, names } = container;
-  // The kubelet ended the whole Pod; failed-pods.ts explains that.
-  if (exit === undefined || pod.object.status?.reason !== undefined) return undefined;
-  const probe =
-    exit.reason !== 'OOMKilled' && EXITS_ON_REQUEST.includes(exit.exitCode)
-      ? killingProbeOf(container)
-      : undefined;
-  if (probe !== undefined) {
-    const failure = probeFailureOf(container, probe);
-    const link = linkTo(
-      pod,
-      text('container.killed-by-probe', { ...names, probe: `${probe}Probe` }),
-      quote(failure),
-    );
-    return { links: [link], ...explainProbe(container, probe, failure?.message ?? '', exit) };
-  }
-  const log = logOf(container, exit.startedAt, exit.finishedAt);
-  const line =
-    log.findLast((one) => /error|fatal|emerg|panic|not found|denied/i.test(one)) ?? log.at(-1) ?? '';
   const evidence: readonly Evidence[] = [
     {
       label: exit.reason ?? 'Terminated',
@@ -195,9 +151,29 @@ const crash = containerRule((container) => {
   const code = restartsAfter(spec, pod.object.spec, exit.exitCode)
     ? 'container.restarts'
     : 'container.failed';
-  const link = linkTo(pod, text(code, names), evidence, evidence.length > 1 ? logs : undefined);
+  return linkTo(pod, text(code, names), evidence, evidence.length > 1 ? logs : undefined);
+}
+
+const crash = containerRule((container) => {
+  const exit = unrecoveredExit(container);
+  const { pod, names } = container;
+  // The kubelet ended the whole Pod; failed-pods.ts explains that.
+  if (exit === undefined || pod.object.status?.reason !== undefined) return undefined;
+  const probe = killingProbeOf(container, exit);
+  if (probe !== undefined) {
+    const failure = probeFailureOf(container, probe);
+    const link = linkTo(
+      pod,
+      text('container.killed-by-probe', { ...names, probe: `${probe}Probe` }),
+      quote(failure),
+    );
+    return { links: [link], ...explainProbe(container, probe, failure?.message ?? '', exit) };
+  }
+  const log = logOf(container, exit.startedAt, exit.finishedAt);
+  const line =
+    log.findLast((one) => /error|fatal|emerg|panic|not found|denied/i.test(one)) ?? log.at(-1) ?? '';
   const explanation = explainExit(container, exit, log, line);
-  return { ...explanation, links: [link, ...(explanation.links ?? [])] };
+  return { ...explanation, links: [exitLink(container, exit, line), ...(explanation.links ?? [])] };
 });
 
 export const crashRules: readonly Rule[] = [crash];

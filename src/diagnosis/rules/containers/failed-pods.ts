@@ -48,6 +48,23 @@ const UNEXPLAINED_IN_SECONDS = 20;
 /** The kubelet retries with a backoff of up to two minutes. */
 const RETRY_IN_SECONDS = 130;
 
+function latestErrorOf({
+  object,
+  snapshot,
+}: PodCase): { readonly reason?: string; readonly message?: string } | undefined {
+  const statuses = [
+    ...(object.status?.initContainerStatuses ?? []),
+    ...(object.status?.containerStatuses ?? []),
+  ];
+  const waiting = statuses.map(({ state }) => state?.waiting).find((one) => one?.reason?.endsWith('Error'));
+  const newest = eventsOf(object, snapshot).at(-1);
+  const isWarning = newest?.type === 'Warning' && newest.reason !== 'FailedScheduling';
+  return (
+    waiting ??
+    (isWarning && secondsSince(lastSeenOf(newest), snapshot) < RETRY_IN_SECONDS ? newest : undefined)
+  );
+}
+
 const unexplained = podRule(
   (pod) =>
     pod.status?.phase === 'Pending' &&
@@ -56,16 +73,7 @@ const unexplained = podRule(
     !isPodReady(pod),
   (pod) => {
     const { object, snapshot } = pod;
-    const statuses = [
-      ...(object.status?.initContainerStatuses ?? []),
-      ...(object.status?.containerStatuses ?? []),
-    ];
-    const waiting = statuses.map(({ state }) => state?.waiting).find((one) => one?.reason?.endsWith('Error'));
-    const newest = eventsOf(object, snapshot).at(-1);
-    const isWarning = newest?.type === 'Warning' && newest.reason !== 'FailedScheduling';
-    const report =
-      waiting ??
-      (isWarning && secondsSince(lastSeenOf(newest), snapshot) < RETRY_IN_SECONDS ? newest : undefined);
+    const report = latestErrorOf(pod);
     if (report === undefined || secondsSince(object.status?.startTime, snapshot) < UNEXPLAINED_IN_SECONDS)
       return undefined;
     // The missing object has been created since, and the kubelet will retry.

@@ -41,21 +41,38 @@ export function explainWrongPort(
   const declared = spec.ports ?? [];
   const number = typeof port === 'number' ? port : declared.find(({ name }) => name === port)?.containerPort;
   const ports = openPorts(container, run) ?? declared.map(({ containerPort }) => containerPort);
-  if (ports.length === 0 || ports.includes(number ?? -1) || (number !== undefined && ports.includes(0)))
-    return undefined;
   const field = `${kind}Probe.${handler}.port`;
-  if (number === undefined && ports.includes(0))
-    return { rootCause: blame(container, 'cause.probe-port-name', field, port) };
-  const code = number === undefined ? 'cause.probe-port-name' : 'cause.probe-port';
+  if (number === undefined) return { rootCause: blame(container, 'cause.probe-port-name', field, port) };
+  // Port 0 stands for an image that the simulator lets answer on every port.
+  if (ports.length === 0 || ports.includes(number) || ports.includes(0)) return undefined;
   const value = ports[0] as number;
   return {
-    rootCause: blame(container, code, field, port, { ports: codeList(ports.map(String)) }),
+    rootCause: blame(container, 'cause.probe-port', field, port, { ports: codeList(ports.map(String)) }),
     ...templateFix(pod, text('fix.set', { field, value }), {
       op: 'replace',
       path: pointerOf(`${path}.${field}`),
       value,
     }),
   };
+}
+
+/** Nothing listens on the probe's port, and no other port is a better guess. */
+function explainClosedPort(
+  container: ContainerCase,
+  kind: ProbeKind,
+  run?: ContainerStateTerminated,
+): Omit<Finding, 'links'> {
+  const name = `${kind}Probe` as const;
+  const probe: Probe = container.spec[name] ?? {};
+  const { httpGet, initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 } = probe;
+  const port = (httpGet ?? probe.tcpSocket ?? probe.grpc)?.port ?? '';
+  if (run === undefined) return { rootCause: blame(container, 'cause.probe-closed', name, port) };
+  const more = { port, seconds: initialDelaySeconds + periodSeconds * failureThreshold };
+  const [field, value] =
+    kind === 'startup'
+      ? ['failureThreshold', failureThreshold]
+      : ['initialDelaySeconds', initialDelaySeconds];
+  return { rootCause: blame(container, 'cause.probe-early', `${name}.${field}`, value, more) };
 }
 
 /** `run` is the run that the probe ended, if it did. */
@@ -67,14 +84,7 @@ export function explainProbe(
 ): Omit<Finding, 'links'> {
   const name = `${kind}Probe` as const;
   const probe: Probe = container.spec[name] ?? {};
-  const {
-    httpGet,
-    exec,
-    initialDelaySeconds = 0,
-    periodSeconds = 10,
-    failureThreshold = 3,
-    timeoutSeconds = 1,
-  } = probe;
+  const { httpGet, exec, timeoutSeconds = 1 } = probe;
   const status = /statuscode: (\d+)/.exec(message)?.[1];
   if (status !== undefined) {
     const code = status.startsWith('4') ? 'cause.probe-path' : 'cause.probe-status';
@@ -93,14 +103,5 @@ export function explainProbe(
     };
   if (message.includes('HTTPS client'))
     return { rootCause: blame(container, 'cause.probe-scheme', `${name}.httpGet.scheme`, 'HTTPS') };
-  const wrongPort = explainWrongPort(container, kind, run);
-  if (wrongPort !== undefined) return wrongPort;
-  const port = (httpGet ?? probe.tcpSocket ?? probe.grpc)?.port ?? '';
-  if (run === undefined) return { rootCause: blame(container, 'cause.probe-closed', name, port) };
-  const more = { port, seconds: initialDelaySeconds + periodSeconds * failureThreshold };
-  const [field, value] =
-    kind === 'startup'
-      ? ['failureThreshold', failureThreshold]
-      : ['initialDelaySeconds', initialDelaySeconds];
-  return { rootCause: blame(container, 'cause.probe-early', `${name}.${field}`, value, more) };
+  return explainWrongPort(container, kind, run) ?? explainClosedPort(container, kind, run);
 }

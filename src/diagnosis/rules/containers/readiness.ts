@@ -12,7 +12,7 @@ import {
   logOf,
   programOf,
 } from './container-case.ts';
-import { unrecoveredExit } from './crashes.ts';
+import { unrecoveredExit } from './exits.ts';
 import { explainDependency } from './dependencies.ts';
 import { explainProbe, explainWrongPort, type ProbeKind, probeFailureOf } from './probes.ts';
 import { text } from './text.ts';
@@ -30,6 +30,20 @@ function plannedDelayInSeconds({ spec }: ContainerCase): number {
   return sleeps.filter((seconds) => seconds < LONG_IN_SECONDS).reduce((sum, seconds) => sum + seconds, 0);
 }
 
+function longDelay(
+  container: ContainerCase,
+  kind: ProbeKind,
+  runningInSeconds: number,
+  links: Finding['links'],
+): Finding | undefined {
+  const seconds = container.spec[`${kind}Probe`]?.initialDelaySeconds ?? 0;
+  if (kind === 'liveness' || seconds < LONG_IN_SECONDS || runningInSeconds > seconds) return undefined;
+  return {
+    links,
+    rootCause: blame(container, 'cause.probe-delay', `${kind}Probe.initialDelaySeconds`, seconds),
+  };
+}
+
 function failingProbe(
   container: ContainerCase,
   kind: ProbeKind,
@@ -40,7 +54,6 @@ function failingProbe(
   if (probe === undefined) return undefined;
   const { initialDelaySeconds = 0, periodSeconds = 10 } = probe;
   const failure = probeFailureOf(container, kind);
-  const message = failure?.message ?? '';
   const links = [
     linkTo(
       pod,
@@ -51,26 +64,11 @@ function failingProbe(
       quote(failure),
     ),
   ];
-  if (failure === undefined) {
-    if (
-      kind === 'liveness' ||
-      initialDelaySeconds < LONG_IN_SECONDS ||
-      runningInSeconds > initialDelaySeconds
-    )
-      return undefined;
-    return {
-      links,
-      rootCause: blame(
-        container,
-        'cause.probe-delay',
-        `${kind}Probe.initialDelaySeconds`,
-        initialDelaySeconds,
-      ),
-    };
-  }
+  if (failure === undefined) return longDelay(container, kind, runningInSeconds, links);
   // No status says that a liveness probe has recovered; its Events just stop.
   if (kind === 'liveness' && secondsSince(lastSeenOf(failure), pod.snapshot) > periodSeconds + 1)
     return undefined;
+  const { message = '' } = failure;
   const delayInSeconds = plannedDelayInSeconds(container);
   const isMisconfigured =
     /statuscode: 404|HTTPS client|executable file not found/.test(message) ||

@@ -26,10 +26,12 @@ const loadByNode = perSnapshot((snapshot) => {
       isBeingVacated: false,
     };
     nodes.set(pod.spec.nodeName, load);
-    for (const [name, amount] of requestsOf(pod))
-      load.requested.set(name, (load.requested.get(name) ?? 0) + amount);
     const { deletionTimestamp } = pod.metadata;
-    if (deletionTimestamp && secondsSince(deletionTimestamp, snapshot) < 5) load.isBeingVacated = true;
+    // A terminating Pod gives its requests back soon, or as soon as its node works again.
+    if (deletionTimestamp) load.isBeingVacated ||= secondsSince(deletionTimestamp, snapshot) < 5;
+    else
+      for (const [name, amount] of requestsOf(pod))
+        load.requested.set(name, (load.requested.get(name) ?? 0) + amount);
   }
   return nodes;
 });

@@ -2,6 +2,7 @@
 import { closestName } from '../../../base/edit-distance.ts';
 import { conditionOf } from '../../../kube/pods/pod-status.ts';
 import { claimNamesOf, classNameOf, findMatchingVolume, hasClass } from '../../../kube/pods/volumes.ts';
+import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../kube/types/storage.ts';
 import { causeAt, excerpt, linkAt, linkTo, unknownCauseAt } from '../../findings.ts';
@@ -61,6 +62,14 @@ const currentEvents = ({ object, snapshot }: ClaimCase) =>
       PROVISIONING_REASONS.includes(reason) && !/^storageclass.* not found/.test(message),
   );
 
+function unsupportedField(
+  { spec }: PersistentVolumeClaim,
+  failure: string,
+): readonly [string, string] | undefined {
+  if (failure.includes('access modes')) return ['accessModes', spec.accessModes?.join() ?? ''];
+  return failure.includes('Selector') ? ['selector', JSON.stringify(spec.selector)] : undefined;
+}
+
 function provisioning(claim: ClaimCase, key: string, storageClass: StorageClass): Finding | undefined {
   const { object, snapshot } = claim;
   const event = currentEvents(claim).at(-1);
@@ -70,22 +79,9 @@ function provisioning(claim: ClaimCase, key: string, storageClass: StorageClass)
   const names = { class: storageClass.metadata.name ?? '', provisioner };
   if (event === undefined || event.reason === 'ProvisioningSucceeded')
     return { links: [], next: [CONTROLLER_MANAGER] };
-  if (failure.includes('access modes'))
-    return {
-      links: [],
-      rootCause: blame(
-        claim,
-        'cause.unsupported',
-        'accessModes',
-        object.spec.accessModes?.join() ?? '',
-        names,
-      ),
-    };
-  if (failure.includes('Selector'))
-    return {
-      links: [],
-      rootCause: blame(claim, 'cause.unsupported', 'selector', JSON.stringify(object.spec.selector), names),
-    };
+  const unsupported = unsupportedField(object, failure);
+  if (unsupported !== undefined)
+    return { links: [], rootCause: blame(claim, 'cause.unsupported', ...unsupported, names) };
   const title = titleOf(storageClass);
   const link = linkTo({ key, object: storageClass }, text('class.no-volume', { object: title }));
   if (failure.includes('no node was specified')) {
@@ -126,6 +122,31 @@ function isWantedInVain({ object, snapshot }: ClaimCase): boolean {
     );
 }
 
+/** For a claim that only an existing volume could satisfy. */
+function explainNoMatch(
+  claim: ClaimCase,
+  volumes: readonly KeyedObject<PersistentVolume>[],
+  classExists: boolean,
+): Finding | undefined {
+  const { object } = claim;
+  const name = classNameOf(object);
+  const ofClass = volumes.filter((volume) => classNameOf(volume.object) === name);
+  if (ofClass.length > 0) return explainNoVolume(claim, ofClass);
+  const free = volumes.filter((volume) => volume.object.status?.phase === 'Available');
+  if (free.length > 0) return explainNoVolume(claim, free);
+  if (!classExists && name !== '') return missingClass(claim, name);
+  const link = linkAt(claim.key, text('volumes.none'), [], 'kubectl get pv,storageclass');
+  return {
+    links: [link],
+    rootCause: blame(
+      claim,
+      hasClass(object) ? 'cause.no-volume' : 'cause.no-default-class',
+      'storageClassName',
+      name || '""',
+    ),
+  };
+}
+
 function explainPending(claim: ClaimCase): Finding | undefined {
   const { object, snapshot } = claim;
   const volumes = snapshot.objects.list<PersistentVolume>('persistentvolumes');
@@ -150,21 +171,7 @@ function explainPending(claim: ClaimCase): Finding | undefined {
   if (storageClass !== undefined && storageClass.provisioner !== NO_PROVISIONER)
     return provisioning(claim, key, storageClass);
   if (isDelayed && !isWantedInVain(claim)) return undefined;
-  const ofClass = volumes.filter((volume) => classNameOf(volume.object) === name);
-  if (ofClass.length > 0) return explainNoVolume(claim, ofClass);
-  const free = volumes.filter((volume) => volume.object.status?.phase === 'Available');
-  if (free.length > 0) return explainNoVolume(claim, free);
-  if (storageClass === undefined && name !== '') return missingClass(claim, name);
-  const link = linkAt(claim.key, text('volumes.none'), [], 'kubectl get pv,storageclass');
-  return {
-    links: [link],
-    rootCause: blame(
-      claim,
-      hasClass(object) ? 'cause.no-volume' : 'cause.no-default-class',
-      'storageClassName',
-      name || '""',
-    ),
-  };
+  return explainNoMatch(claim, volumes, storageClass !== undefined);
 }
 
 const unbound = objectRule<PersistentVolumeClaim>('persistentvolumeclaims', (subject, snapshot) => {

@@ -1,0 +1,56 @@
+/** Tells a container that keeps failing from one that exited once for a good reason. */
+import { restartsAfter } from '../../../kube/pods/pod-status.ts';
+import type { ContainerStateTerminated as Exit } from '../../../kube/types/pod.ts';
+import { secondsSince } from '../../objects.ts';
+import { type ContainerCase, containerEvent, programOf } from './container-case.ts';
+
+/** After this long, the kubelet forgets a container's crashes too. */
+const STABLE_IN_SECONDS = 600;
+
+/** SIGKILL or SIGTERM, or a clean exit in response. */
+const mayBeRequested = ({ exitCode, reason }: Exit) =>
+  [0, 137, 143].includes(exitCode) && reason !== 'OOMKilled';
+
+const lastedInSeconds = ({ pod }: ContainerCase, { startedAt, finishedAt }: Exit) =>
+  Math.max(0, secondsSince(startedAt, pod.snapshot) - secondsSince(finishedAt, pod.snapshot));
+
+/** The probe for which the kubelet ended the container, if it did. */
+export function killingProbeOf(container: ContainerCase, exit: Exit): 'liveness' | 'startup' | undefined {
+  if (!mayBeRequested(exit)) return undefined;
+  return (['liveness', 'startup'] as const).find((kind) =>
+    containerEvent(container, 'Killing', `failed ${kind} probe`),
+  );
+}
+
+/** Someone stopped the container once, or changed its image. */
+function isOneOff(container: ContainerCase, exit: Exit): boolean {
+  const { pod, spec, status } = container;
+  if (!mayBeRequested(exit) || killingProbeOf(container, exit) !== undefined) return false;
+  if (containerEvent(container, 'Killing', 'definition changed')) return true;
+  const exits = (status.restartCount ?? 0) + (status.state?.running ? 0 : 1);
+  if (exits >= 2 || pod.object.status?.phase === 'Failed') return false;
+  // A server that is asked to stop exits with 0 too, so a single clean exit is suspect only if it came early.
+  const isScript =
+    programOf(spec)[0] !== 'image' && !pod.object.metadata.annotations?.['kubernetes.io/config.mirror'];
+  return exit.exitCode !== 0 || lastedInSeconds(container, exit) > (isScript ? 60 : 3);
+}
+
+function isFailure(container: ContainerCase, exit: Exit): boolean {
+  const { pod, spec, isInit } = container;
+  // "Unknown" is what a reboot of the node leaves behind.
+  if (exit.reason?.includes('Unknown')) return false;
+  if (exit.exitCode === 0 && (isInit || !restartsAfter(spec, pod.object.spec, 0))) return false;
+  return !isOneOff(container, exit);
+}
+
+/** The exit that the container has not recovered from. */
+export function unrecoveredExit(container: ContainerCase): Exit | undefined {
+  const { state = {}, lastState } = container.status;
+  const exit = state.terminated ?? lastState?.terminated;
+  if (exit === undefined || !isFailure(container, exit) || /Image|Config/.test(state.waiting?.reason ?? ''))
+    return undefined;
+  if (state.running === undefined) return exit;
+  // A run that outlasts the previous one counts as a recovery.
+  const limitInSeconds = Math.min(STABLE_IN_SECONDS, lastedInSeconds(container, exit) + 15);
+  return secondsSince(state.running.startedAt, container.pod.snapshot) < limitInSeconds ? exit : undefined;
+}
