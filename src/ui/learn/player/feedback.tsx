@@ -6,7 +6,7 @@ import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
 import css from './player.module.css';
 import { continuePlayback } from './continue-playback.ts';
-import { lessonTextCode } from './lesson-narration.ts';
+import { lessonTextCode } from '../state/lesson-narration.ts';
 import { Callout } from './callout.tsx';
 import type { LessonPlayer } from './play-lesson.ts';
 import { WhatIfButton } from './what-if-button.tsx';

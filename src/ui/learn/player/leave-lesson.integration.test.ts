@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { lessonFolders, readLessonFolder } from '../../../../scripts/build/lesson-files.ts';
 import { resumeLesson, isLessonInProgress, leaveLesson } from '../state/lesson-lifecycle.ts';
-import { lessonMomentAt } from './lesson-narration.ts';
+import { lessonMomentAt } from '../state/lesson-narration.ts';
 import { NO_PROGRESS, savedProgressOf, saveProgress } from '../state/progress.ts';
 import { runLesson } from './testing/run-lesson.ts';
 

@@ -14,7 +14,7 @@ import { AnswerFeedback } from './feedback.tsx';
 import { LessonTitle, LessonExitSlot } from './lesson-slots.tsx';
 import { LessonFaultButtons } from './fault-buttons.tsx';
 import { resumeLesson, leaveLesson, setResumableLesson } from '../state/lesson-lifecycle.ts';
-import { lessonMomentAt } from './lesson-narration.ts';
+import { lessonMomentAt } from '../state/lesson-narration.ts';
 import type { LessonPlayer } from './play-lesson.ts';
 import { type SavedLessonProgress, NO_PROGRESS, saveProgress, useSavedProgress } from '../state/progress.ts';
 import { QuestionOnMap } from './question-on-map.tsx';

@@ -8,7 +8,7 @@ import { useSession } from '../../session/hooks.ts';
 import css from './player.module.css';
 import { continuePlayback } from './continue-playback.ts';
 import { Hints } from './hints.tsx';
-import { lessonTextCode } from './lesson-narration.ts';
+import { lessonTextCode } from '../state/lesson-narration.ts';
 import { Callout } from './callout.tsx';
 import type { LessonPlayer } from './play-lesson.ts';
 import { savedProgressOf, saveProgress } from '../state/progress.ts';

@@ -8,7 +8,7 @@ import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.
 import { arePanelsOpen, openTerminal } from '../../session/open-terminal.ts';
 import { terminalInputOf } from '../../panels/terminal/terminal-input.ts';
 import css from './player.module.css';
-import { lessonTextCode } from './lesson-narration.ts';
+import { lessonTextCode } from '../state/lesson-narration.ts';
 import { Hints } from './hints.tsx';
 import { Callout } from './callout.tsx';
 import type { LessonPlayer } from './play-lesson.ts';

@@ -12,7 +12,7 @@ import {
   useSubjectNode,
 } from '../../panels/caption/chapter-strip.tsx';
 import type { CaptionState } from '../../widgets/caption/caption-state.ts';
-import { lessonTextCode } from '../player/lesson-narration.ts';
+import { lessonTextCode } from '../state/lesson-narration.ts';
 import css from './presenter.module.css';
 
 /** A step of what is told, as a piece of the line below the sentence. */

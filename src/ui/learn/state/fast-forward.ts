@@ -5,9 +5,9 @@ import type { Lesson } from '../../../lessons/format/lesson.ts';
 import type { Session } from '../../session/session.ts';
 import { runActionAt } from '../../session/run-action-at.ts';
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
-import { startTimeOf } from '../player/free-terminal.ts';
-import { FIRST_OUTPUT_IN_US } from '../player/learner-commands.ts';
-import { lessonNarrationOf } from '../player/lesson-narration.ts';
+import { startTimeOf } from './free-terminal.ts';
+import { FIRST_OUTPUT_IN_US } from './learner-commands.ts';
+import { lessonNarrationOf } from './lesson-narration.ts';
 
 const LOOK_EVERY_IN_US = 1_000_000;
 /** Longer than anything that a lesson waits for. */

@@ -1,6 +1,6 @@
 import type { Lesson, LessonStep, Question } from '../../../../lessons/format/lesson.ts';
 import type { TranslatableText } from '../../../kit/i18n.ts';
-import { lessonTextCode } from '../../player/lesson-narration.ts';
+import { lessonTextCode } from '../../state/lesson-narration.ts';
 import type { Rehearsal } from './rehearse.ts';
 
 /** What somebody in the class may answer. */

@@ -4,7 +4,7 @@ import type { Lesson } from '../../../../lessons/format/lesson.ts';
 import { type TranslatableText, type Translate, useText } from '../../../kit/i18n.ts';
 import { useStoryStep, useStorySteps, useSessionState } from '../../../session/hooks.ts';
 import { useCaptionState } from '../../../widgets/caption/caption-state.ts';
-import { lessonTextCode } from '../../player/lesson-narration.ts';
+import { lessonTextCode } from '../../state/lesson-narration.ts';
 import { type PresenterController, usePresenterState } from '../presenter-controller.ts';
 import { type PresenterCommand, presenterCommands } from '../presenter-commands.ts';
 import { useKeyLabel } from '../presenter-keys.ts';
