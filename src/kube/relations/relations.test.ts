@@ -74,6 +74,11 @@ test('target ports are checked by name, and by number where the listening ports 
   expect(faults([pod('shop'), service('shop', 'http')], () => [80])).toEqual([]);
 });
 
+test('the port numbers of a headless Service are not checked', () => {
+  const spec = { clusterIP: 'None', selector: { app: 'shop' }, ports: [{ port: 1234 }] };
+  expect(faults([pod('shop'), make('Service', 'shop', { spec })], () => [80])).toEqual([]);
+});
+
 test('missing objects and keys are broken unless the reference is optional', () => {
   const envFrom = [{ configMapRef: { name: 'app-confg' } }, { secretRef: { name: 'extra', optional: true } }];
   const env = [{ name: 'A', valueFrom: { configMapKeyRef: { name: 'app-config', key: 'colour' } } }];

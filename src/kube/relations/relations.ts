@@ -74,7 +74,9 @@ function serviceEdges(
   )
     return [];
   const edges = podSelections(index, service, 'spec.selector', { matchLabels });
-  return withPortChecks(index, service, edges, listeningPorts);
+  // Clients of a headless Service connect to the Pods directly, so its port numbers are often placeholders.
+  const isHeadless = stringIn(spec, 'clusterIP') === 'None';
+  return withPortChecks(index, service, edges, isHeadless ? undefined : listeningPorts);
 }
 
 function referenceEdges(

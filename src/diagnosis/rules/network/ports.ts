@@ -198,7 +198,8 @@ export function portFinding(at: PortOfService, snapshot: Snapshot, isNeeded: boo
   const isBroken = relationsFrom(service.key, 'selects', snapshot).some(
     ({ field }) => field === `spec.ports[${i}].targetPort`,
   );
-  if (!isBroken && !isNeeded && snapshot.trace !== undefined) return undefined;
+  const isUndeclared = snapshot.trace === undefined && service.object.spec.clusterIP !== 'None';
+  if (!isBroken && !isNeeded && !isUndeclared) return undefined;
   const backend = serving ?? targets.find(({ open }) => open === undefined);
   if (backend && podSourceOf(backend.entry, snapshot).key !== podSourceOf(closed.entry, snapshot).key)
     return selectorTooWide(at, closed.entry, backend.entry, snapshot);
