@@ -6,6 +6,8 @@ import { clientsAt } from '../../trace/traffic/responses.ts';
 import { MissingPartNotice } from './missing-part-notice.tsx';
 import { RequestsPopover } from './requests-popover.tsx';
 import { stopTraffic } from './send.ts';
+import type { KubeObject } from '../../../kube/json/value.ts';
+import { isSystemObject } from '../../../kube/relations/app.ts';
 import css from './traffic.module.css';
 
 /** What the map says and offers of requests. */
@@ -18,13 +20,14 @@ export function TrafficButton() {
   );
 }
 
-/** As soon as there is a Service besides the cluster's own: opens the panel from which people outside send requests, and stops them. */
+/** Opens the traffic panel and stops the requests. Shown once the user has created a Service. */
 function SendersButton() {
   const t = useText();
   const services = useObjects('services/');
   const perSecond = useThrottledAtPlayhead((trace, us) => clientsAt(trace, us)?.perSecond ?? 0);
   const wire = useSessionState((state) => state.depth === 3);
-  if (services.length < 2 && perSecond === 0) return null;
+  const hasOwnService = services.some(({ object }) => !isSystemObject(object as KubeObject));
+  if (!hasOwnService && perSecond === 0) return null;
   const rate = perSecond > 0 ? t('traffic.rate', { n: perSecond }) : t('traffic.send');
   return (
     <div className={wire ? css.beside : css.corner}>
