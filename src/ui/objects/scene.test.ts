@@ -145,3 +145,28 @@ test('a name that does not exist gets a card with the closest name', () => {
     lines: [{ status: { word: 'Not found' } }, { text: 'Closest: app-config' }],
   });
 });
+
+test('an HTTPRoute lists its paths, and links to its Gateway and its Service', () => {
+  const gatewayObject = (kind: string, spec: object) => ({
+    key: `${kind.toLowerCase()}s.gateway.networking.k8s.io/default/shop`,
+    object: {
+      apiVersion: 'gateway.networking.k8s.io/v1',
+      kind,
+      metadata: { name: 'shop', namespace: 'default' },
+      spec,
+    },
+  });
+  const rules = [{ matches: [{ path: { value: '/api' } }], backendRefs: [{ name: 'api', port: 80 }] }];
+  const route = gatewayObject('HTTPRoute', {
+    parentRefs: [{ name: 'shop' }],
+    hostnames: ['shop.test'],
+    rules,
+  });
+  const gateway = gatewayObject('Gateway', {});
+  const scene = sceneOf([gateway, route]);
+  expect(scene.cards[1]?.content.paths).toMatchObject([
+    { host: 'shop.test', path: '/api', status: { word: 'Not found' } },
+  ]);
+  expect(scene.edges.map(({ to }) => to)).toEqual([gateway.key, 'services/default/api']);
+  expect(defectsOf(scene)).toEqual([]);
+});

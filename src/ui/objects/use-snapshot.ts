@@ -11,8 +11,8 @@ export interface Snapshot extends RelatedObjects {
 
 /** These are written all the time and have no card. */
 const ROUTINE = /^(?:events|leases|nodes)[./]/;
-/** While playing, a cluster of 1,000 objects is drawn again once a second, and a small one ten times. */
-const INTERVAL_PER_OBJECT_IN_MS = 1;
+/** While playing, a cluster of 500 Pods is drawn again once a second, and a small one ten times. */
+const INTERVAL_PER_POD_IN_MS = 2;
 const INTERVAL_MIN_IN_MS = 100;
 
 /** Everything that the graph is computed from. Comparing it is much cheaper than computing the graph. */
@@ -38,8 +38,8 @@ export function useSnapshot(): Snapshot {
     let inputs: ReturnType<typeof inputsAt> = [];
     let stamp = '';
     let checkedInMs = -Infinity;
+    let intervalInMs = 0;
     const update = () => {
-      const intervalInMs = Math.max(INTERVAL_MIN_IN_MS, inputs.length * INTERVAL_PER_OBJECT_IN_MS);
       if (playhead.playing && performance.now() - checkedInMs < intervalInMs) return;
       // A process can open a port without a write to the API.
       const now = `${trace.cuts} ${trace.objectEpoch(playhead.us)} ${Math.floor(playhead.us / 1_000_000)}`;
@@ -48,7 +48,9 @@ export function useSnapshot(): Snapshot {
       const fresh = inputsAt(session, playhead.us);
       if (fresh.length === inputs.length && fresh.every((input, i) => input === inputs[i])) return;
       inputs = fresh;
-      setSnapshot(snapshotOf(session));
+      const next = snapshotOf(session);
+      intervalInMs = Math.max(INTERVAL_MIN_IN_MS, next.index.list('pods').length * INTERVAL_PER_POD_IN_MS);
+      setSnapshot(next);
     };
     update();
     const stops = [playhead.subscribe(update), session.store.subscribe(update)];

@@ -9,7 +9,7 @@ import type { Marks } from '../marks.ts';
 import type { SceneCard } from '../scene-edges.ts';
 import type { Scene } from '../scene.ts';
 
-export interface NodeOptions {
+interface NodeOptions {
   readonly marks: Marks;
   readonly colours: AppColours;
   readonly focused: string | null;

@@ -8,7 +8,7 @@ export const ZOOM_MIN = 0.4;
 export const ZOOM_MAX = 2;
 const ZOOM_STEP = 1.25;
 
-export interface Camera {
+interface Camera {
   /** Scrolls as little as possible to show the first card, and the others too if they fit. */
   readonly show: (ids: readonly string[]) => void;
   readonly scrollTo: (corner: Partial<Point>) => void;

@@ -34,7 +34,7 @@ const IMAGE_LENGTH_MAX = 18;
 const REVISION = 'deployment.kubernetes.io/revision';
 
 /** The desired count before the change that is under way, if one is. */
-export function desiredBefore(versions: readonly (KubeObject | null)[]): number | undefined {
+function desiredBefore(versions: readonly (KubeObject | null)[]): number | undefined {
   const desiredOf = (object: KubeObject) => (object as Workload).spec?.replicas;
   const now = versions.at(-1);
   for (const version of versions.toReversed()) {

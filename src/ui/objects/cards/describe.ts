@@ -29,7 +29,9 @@ const textAt = (object: KubeObject, path: string): string | undefined => {
 
 function withStatus(object: KubeObject, end?: string): Details {
   const status = objectStatus(object);
-  return status === undefined ? { aside: end } : { lines: [{ status, end }] };
+  if (status !== undefined) return { lines: [{ status, end }] };
+  // Whichever line is shorter has room for it.
+  return (object.metadata.name ?? '').length > object.kind.length ? { note: end } : { aside: end };
 }
 
 const describeData: Describe = (object, _, { t }) =>

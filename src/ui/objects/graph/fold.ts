@@ -22,7 +22,7 @@ export interface CardEdge extends Relation {
   readonly sharedBy?: number;
 }
 
-export interface FoldedGraph {
+interface FoldedGraph {
   readonly cards: readonly Card[];
   readonly edges: readonly CardEdge[];
   /** The id of the first card that shows an object. */

@@ -25,7 +25,7 @@ export interface ObjectGraph {
   readonly edges: readonly Relation[];
 }
 
-export interface GraphOptions {
+interface GraphOptions {
   readonly showSystem: boolean;
   /** Keys that are drawn even if they would be hidden. */
   readonly pinned: ReadonlySet<string>;

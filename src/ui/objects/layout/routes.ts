@@ -103,14 +103,14 @@ function planTurns(connections: readonly Connection[], columns: ReadonlyMap<numb
   return { turns, trunks: [...trunks.values()] };
 }
 
-export interface Routing {
+interface Routing {
   /** The left edge of each column. */
   readonly columnXs: readonly number[];
   readonly right: number;
   readonly routes: ReadonlyMap<string, Route>;
 }
 
-export interface Spacing {
+interface Spacing {
   readonly left: number;
   /** The least distance between a card and a vertical segment. */
   readonly stub: number;

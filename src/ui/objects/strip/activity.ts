@@ -9,7 +9,7 @@ import { countUpTo } from '../../trace/sorted-index.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 
-export type Operation = 'create' | 'update' | 'status' | 'delete' | 'bind' | 'scale' | 'evict';
+type Operation = 'create' | 'update' | 'status' | 'delete' | 'bind' | 'scale' | 'evict';
 
 export interface Activity {
   readonly part: PartId;
@@ -182,7 +182,7 @@ function isAboutSystem(trace: TraceWindow, request: HopEvent): boolean {
   return object ? object.kind !== 'Node' && isSystemObject(object) : false;
 }
 
-export interface ActivityOptions {
+interface ActivityOptions {
   readonly showSystem: boolean;
   /** In real time a burst of writes is over at once, and the status updates at its end would hide what it did. */
   readonly isLive: boolean;

@@ -24,7 +24,7 @@ const CONTROLLER_NAMES = new Map(
 export const controllerName = (controller: string): string => CONTROLLER_NAMES.get(controller) ?? controller;
 
 /** The component that sent a request, as the roster describes it. */
-export interface Actor {
+interface Actor {
   readonly kind: string;
   readonly title: string;
   readonly machine: string;
