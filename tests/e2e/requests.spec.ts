@@ -61,6 +61,7 @@ test('failing requests are marked on the map and lead to their diagnosis', async
   await expect(panel).toContainText('Service other is not reachable');
   await panel.getByLabel('Target').selectOption({ label: 'Service web' });
   await panel.getByRole('button', { name: 'Send requests' }).click();
+  await expect(page.getByRole('button', { name: /^Clients, / })).toBeVisible();
   await advanceBy(page, 5_000_000);
 
   await expect(page.getByRole('button', { name: /^Clients, .*All requests fail/ })).toBeVisible();
