@@ -14,7 +14,7 @@ const STEPS = [
   // Pressed while the first sentences come, the chapter is not gone to: then it is pressed again.
   {
     name: 'a running Pod',
-    body: `return document.body.innerText.includes('Pod web is Running.') || void press('It runs')`,
+    body: `return document.body.innerText.includes('Pod web is Running.') || void press('Running')`,
   },
 ];
 

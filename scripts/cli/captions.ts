@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs';
 import { parseCommandLine } from '../../src/host/node/command-line.ts';
 import { type Locale, loadCatalog } from '../../src/ui/kit/catalog.ts';
-import { translatorFor } from '../../src/ui/kit/i18n.ts';
 import type { Depth } from '../../src/ui/narration/depth.ts';
 import { actionFromLine, openStoryHarness } from '../../src/ui/narration/story/testing/story-harness.ts';
 
@@ -12,6 +11,8 @@ const DEPTHS = new Map<string, Depth>([
   ['wire', 3],
 ]);
 const LOCALES: readonly Locale[] = ['en', 'zh-CN'];
+/** The diagnosis gives a new object some seconds before it reports a problem. */
+const SETTLE_IN_US = 15_000_000;
 const USAGE =
   "npm run captions -- 'kubectl run web --image=nginx:1.27' [--depth story] [--locale en] [--seed 42]";
 
@@ -42,7 +43,7 @@ async function main(): Promise<void> {
     description:
       'Run commands in a simulated cluster, one after another, and print the captions that the page would ' +
       'show, with their times in simulated seconds. A command is a quoted kubectl command line or a fault ' +
-      'such as "crash etcd-1", "stop kube-scheduler" or "heal". Files named with -f are read from disk.',
+      'such as "crash etcd-1", "power-off node-1" or "heal". Files named with -f are read from disk.',
     flags: [
       { name: 'depth', value: 'story|components|wire', default: 'story', description: 'Level of detail.' },
       { name: 'locale', value: 'en|zh-CN', default: 'en', description: 'Language of the captions.' },
@@ -59,17 +60,16 @@ async function main(): Promise<void> {
   const locale = oneOf('locale', values.locale, LOCALES);
   if (!/^\d+$/.test(values.seed)) throw new Error(`--seed takes a whole number, not "${values.seed}".`);
   await loadCatalog(locale);
-  const t = translatorFor(locale);
-  const gap = locale === 'en' ? ' ' : '';
   const play = openStoryHarness(Number(values.seed));
-  for (const line of positionals) {
+  const runs = positionals.map((line) => ({
+    line,
+    steps: play.tell(actionFromLine(line, play.roster, filesOf(line)), depth),
+  }));
+  play.runTo(play.trace.frontierUs + SETTLE_IN_US);
+  for (const { line, steps } of runs) {
     console.log(`$ ${line}`);
-    for (const storyStep of play.tell(actionFromLine(line, play.roster, filesOf(line)), depth)) {
-      const mark = storyStep.ending === undefined ? '' : ` [${storyStep.ending}]`;
-      console.log(
-        `${(storyStep.standUs / 1_000_000).toFixed(4).padStart(9)}  ${t.say(storyStep.what)}${gap}${t.say(storyStep.why)}${mark}`,
-      );
-    }
+    for (const step of steps)
+      console.log(`${(step.standUs / 1_000_000).toFixed(4).padStart(9)}  ${play.read(step, depth, locale)}`);
     console.log('');
   }
 }

@@ -251,7 +251,7 @@ async function liveLostRequests(page: Page): Promise<void> {
     window.__orrery.renameBranch(window.__orrery.state.branch, title);
     window.__orrery.set({ depth: 1 });
   }, lesson.texts.en.title);
-  await page.getByRole('button', { name: 'The same again, with a pause' }).click();
+  await page.getByRole('button', { name: 'Rerun with a preStop delay' }).click();
   await page
     .getByText(/of \d+ lost/)
     .last()

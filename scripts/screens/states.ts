@@ -60,11 +60,21 @@ async function firstPodAt(page: Page, captionCode: string, view: Partial<Session
   await goToStoryStep(page, captionCode);
 }
 
+async function failToPull(page: Page, view: Partial<SessionState>): Promise<void> {
+  await waitForWorld(page);
+  await show(page, view);
+  const line = 'kubectl create deployment shop --image=myapp:dev';
+  await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 8_000_000);
+  await page.locator('[data-caption] [data-problem="true"]').waitFor();
+}
+
 const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
   'first-visit': waitForWorld,
   'first-pod-story': (page) => firstPodAt(page, 'captions.story.end-pod'),
   'first-pod-decision': (page) => firstPodAt(page, 'decision.winner', { inside: 'pods/default/web' }),
   'first-pod-components': (page) => firstPodAt(page, 'captions.bind', { depth: 2 }),
+  'caption-root-cause': (page) => failToPull(page, {}),
+  'caption-root-cause-playground': (page) => failToPull(page, { mode: 'playground', pace: 'slow', depth: 2 }),
   'lesson-question': (page) => openLesson(page, 'node-unplugged@6'),
   'lesson-rollout': (page) => openLesson(page, 'it-comes-back@6'),
   async 'lessons-index'(page) {

@@ -126,7 +126,7 @@ test('the chapters of a run say what came of it, and promise nothing that cannot
   const node = await withPod(page);
   await depth(page, 'Story');
   const chapters = page.getByRole('list', { name: 'Chapters' });
-  await expect(chapters).toContainText('It runs');
+  await expect(chapters).toContainText('Running');
   const before = await actionCount(page);
   await page.evaluate(
     (machine) => window.__orrery.act({ kind: 'fault', fault: { kind: 'power-off', machine } }),
@@ -134,7 +134,7 @@ test('the chapters of a run say what came of it, and promise nothing that cannot
   );
   await expectActionCount(page, before + 1);
   await advanceBy(page, 2_000_000);
-  await expect(chapters.getByRole('listitem')).toHaveText([/earlier/, 'You stepped in']);
+  await expect(chapters.getByRole('listitem')).toHaveText([/earlier/, 'Fault changed']);
 });
 
 test('Next step leads from a silent node to the Pod that takes the place of its own', {
@@ -149,10 +149,10 @@ test('Next step leads from a silent node to the Pod that takes the place of its 
   const next = page.getByRole('button', { name: 'Next step' });
   await expect(caption).toContainText('You crashed kubelet');
   await next.click();
-  await expect(caption).toContainText('node-1 counts as NotReady now.');
+  await expect(caption).toContainText('node-1 is now NotReady.');
   await next.click();
-  await expect(caption).toContainText('A Pod of Deployment shop may not stay on its node.');
+  await expect(caption).toContainText('A Pod of Deployment shop is evicted from its node.');
   await advanceBy(page, 5_000_000);
-  await expect(caption).toContainText('waits for node-1 to stop it');
-  await expect(page.getByText('A node was chosen')).toBeVisible();
+  await expect(caption).toContainText('node-1 cannot confirm that it stopped');
+  await expect(page.getByRole('list', { name: 'Chapters' }).getByText('Scheduled')).toBeVisible();
 });

@@ -67,7 +67,7 @@ test('a decision is guessed, walked to the binding and back, and made again with
   const forth = await walk(page, 'PageDown', 'decision.bound.what');
   expect(forth.length).toBeGreaterThan(25);
   await expect(inside.getByRole('row', { name: /chosen/ })).toHaveCount(1);
-  await expect(inside.getByRole('status')).toContainText(/Your guess was right|just as good/);
+  await expect(inside.getByRole('status')).toContainText(/Your guess was right|picked at random/);
   const back = await walk(page, 'PageUp', 'decision.ask.what');
   expect(back).toEqual([...forth].reverse());
   await expect(inside.getByText('chosen')).toHaveCount(0);

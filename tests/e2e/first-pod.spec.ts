@@ -27,7 +27,7 @@ test('one click leads from an empty cluster to a running Pod', async ({ page }) 
 
   // Within five seconds a request is on its way from kubectl, and it moves.
   const token = page
-    .getByRole('group', { name: 'Messages on the way' })
+    .getByRole('group', { name: 'Messages in flight' })
     .getByRole('button', { name: /^GET \/api.* from kubectl/ });
   await expect(token).toBeVisible();
   const first = await token.first().boundingBox();
@@ -152,7 +152,7 @@ test('a double click on a part shows it from inside; a click on a Pod, a wire an
   await goTo(page, { where: { kind: 'hop', wire: 'cri', verb: 'PullImage' }, at: 0.5 });
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
   await page
-    .getByRole('group', { name: 'Messages on the way' })
+    .getByRole('group', { name: 'Messages in flight' })
     .getByRole('button', { name: /^PullImage/ })
     .click();
   await expect(inspector).toContainText('PullImage');

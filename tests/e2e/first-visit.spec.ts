@@ -44,7 +44,7 @@ test('who is in a hurry is at the end in three clicks, and goes on from there', 
   page,
 }) => {
   await firstPod(page).click();
-  await page.getByRole('list', { name: 'Chapters' }).getByRole('button', { name: 'It runs' }).click();
+  await page.getByRole('list', { name: 'Chapters' }).getByRole('button', { name: 'Running' }).click();
   await expect(caption(page)).toContainText('Pod web is Running.');
 
   const beside = page.getByRole('complementary', { name: 'The story' });
@@ -55,7 +55,7 @@ test('who is in a hurry is at the end in three clicks, and goes on from there', 
   await expect(nextStep(page)).toBeVisible();
   await page
     .getByRole('list', { name: 'Chapters' })
-    .getByRole('button', { name: /^It runs/ })
+    .getByRole('button', { name: /^Running/ })
     .click();
   await expect
     .poll(() =>

@@ -41,7 +41,7 @@ test('a card is moved by hand, by keys and by clicks; undo, a reload and a butto
 
   await page.reload();
   await expect.poll(place).toBe(dragged);
-  await page.getByRole('button', { name: 'Put all cards back' }).click();
+  await page.getByRole('button', { name: 'Reset the layout' }).click();
   await expect.poll(place).toBe(given);
   await page.evaluate(() => window.__orrery.set({ overlay: 'arrange' }));
   await card(page, 'kubectl').getByRole('button').click();
@@ -98,7 +98,7 @@ test.describe('under fingers', () => {
     await touch('touchStart', from);
     for (const up of [30, 60, 90]) await touch('touchMove', { ...from, y: from.y - up });
     await touch('touchEnd');
-    await expect(page.getByRole('button', { name: 'Put all cards back' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Reset the layout' })).toBeVisible();
     expect(await cardTransformOf(page, 'kubectl')).not.toBe(given);
     expect(await cameraOf(page)).toBe(camera);
 
@@ -139,7 +139,7 @@ test('a pause holds every pixel; at twice the size, and 320 px wide, nothing lie
 }, async ({ stage: page }) => {
   await page.getByRole('button', { name: 'Run your first Pod' }).click();
   await expect(
-    page.getByRole('group', { name: 'Messages on the way' }).getByRole('button').first(),
+    page.getByRole('group', { name: 'Messages in flight' }).getByRole('button').first(),
   ).toBeVisible();
   await page.keyboard.press('k');
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();

@@ -54,7 +54,7 @@ test('F goes to the chosen message and follows it, F again fits, Escape leaves',
   await goTo(page, POST);
   const viewport = page.locator('.react-flow__viewport');
   const fitted = (await viewport.getAttribute('style')) ?? '';
-  const follow = page.getByRole('button', { name: 'Follow the chosen message' });
+  const follow = page.getByRole('button', { name: 'Follow the selected message' });
   await page.locator('#map').focus();
   await page.keyboard.press('f');
   await expect(follow).toHaveAttribute('aria-pressed', 'true');
@@ -65,7 +65,7 @@ test('F goes to the chosen message and follows it, F again fits, Escape leaves',
   await page.keyboard.press('f');
   await expect(follow).toHaveAttribute('aria-pressed', 'true');
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('button', { name: 'Follow the chosen message' })).toHaveCount(0);
+  await expect(page.getByRole('button', { name: 'Follow the selected message' })).toHaveCount(0);
 });
 
 test('a Pod and every mention of it light each other, and its lines can be searched', async ({

@@ -48,9 +48,9 @@ test('a world of fifty nodes: Pods are counted, the trunk stands for all wires, 
   await page.getByRole('radio', { name: /Components/ }).click();
 
   // What is too near to be seen whole has a map of its own.
-  await expect(map.getByRole('img', { name: 'Whole picture in small' })).toHaveCount(0);
+  await expect(map.getByRole('img', { name: 'Minimap' })).toHaveCount(0);
   for (let step = 0; step < 4; step += 1) await map.getByRole('button', { name: 'Zoom in' }).click();
-  await expect(map.getByRole('img', { name: 'Whole picture in small' })).toBeVisible();
+  await expect(map.getByRole('img', { name: 'Minimap' })).toBeVisible();
 
   await open(page, /^3 nodes, 3 API servers/);
   await expect(page.getByText('Your earlier work in this cluster has been restored.')).toBeVisible();

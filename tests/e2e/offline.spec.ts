@@ -13,7 +13,7 @@ test.use({ serviceWorkers: 'allow' });
 async function playFirstPod(page: Page): Promise<void> {
   await waitForWorld(page);
   await page.getByRole('button', { name: 'Run your first Pod' }).click();
-  await page.getByRole('list', { name: 'Chapters' }).getByRole('button', { name: 'It runs' }).click();
+  await page.getByRole('list', { name: 'Chapters' }).getByRole('button', { name: 'Running' }).click();
   await expect(page.getByRole('region', { name: 'What happens and why' })).toContainText(
     'Pod web is Running.',
   );

@@ -92,7 +92,7 @@ test('real kubectl talks to the open page, waits while a class watches, and is n
   const created = kubectl('create deployment shop --image=nginx:1.27');
   await expect(waits(page, 'kubectl create deployment')).toBeVisible();
   const post = page
-    .getByRole('group', { name: 'Messages on the way' })
+    .getByRole('group', { name: 'Messages in flight' })
     .getByRole('button', { name: /^POST .* from kubectl/ });
   await expect(async () => {
     await page.keyboard.press('ArrowRight');

@@ -69,7 +69,7 @@ test('what is chosen stays when it is gone; depth changes what is shown and neve
   await expect(inspector).toContainText(/deleted at \d+\.\d{3} \d{3} s/);
 
   await goToMoment(page, { where: { kind: 'hop', verb: 'POST', from: 'kubectl' }, at: 0.5 });
-  const tokens = page.getByRole('group', { name: 'Messages on the way' }).getByRole('button');
+  const tokens = page.getByRole('group', { name: 'Messages in flight' }).getByRole('button');
   await tokens
     .and(page.getByRole('button', { name: /^POST / }))
     .first()

@@ -30,6 +30,8 @@ export interface StoryStep {
   readonly subject: string;
   /** The action or fault that led to this step. Only the automatic narrator sets it. */
   readonly root?: EventId;
+  /** Objects and commands whose diagnosis takes precedence over this caption. See diagnosed-caption.ts. */
+  readonly concerns?: readonly string[];
 }
 
 /** Whoever tells what is seen: the free story, a scheduling decision from inside, a lesson. Beats are sorted by time and pure functions of the trace. */

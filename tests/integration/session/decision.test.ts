@@ -125,7 +125,7 @@ describe('a decision told from inside', () => {
     expect(storySteps.map(({ what }) => what.code)).not.toContain('decision.left.what');
     expect(storySteps.slice(-3).map(({ what }) => t.say(what))).toEqual([
       'node-3 is out: 4 CPUs free, web asks for 5.',
-      'No node can take web.',
+      'No node can run web.',
       'web waits. 0/3 nodes are available: 3 Insufficient cpu.',
     ]);
     expect(storySteps.at(-1)?.ending).toBe('waits');
@@ -146,18 +146,18 @@ describe('a decision told from inside', () => {
     const t = translatorFor('en');
     const storySteps = decisionStorySteps(session.trace, WEB).map(({ what }) => t.say(what));
     const first = storySteps.slice(
-      storySteps.indexOf('No node can take web.'),
+      storySteps.indexOf('No node can run web.'),
       storySteps.indexOf('Which node will web get?', 1),
     );
     expect(first.map((text) => text.replace(/low-\S+?(?=\.$)/, 'low'))).toEqual([
-      'No node can take web.',
+      'No node can run web.',
       'node-1 would have room without one Pod: low.',
       'node-2 would have room without one Pod: low.',
       'node-3 would have room without one Pod: low.',
-      expect.stringMatching(/^One Pod has to leave node-\d for web: low\.$/),
-      expect.stringMatching(/^web waits for its room on node-\d\.$/),
+      expect.stringMatching(/^One Pod is preempted on node-\d for web: low\.$/),
+      expect.stringMatching(/^web is nominated for node-\d\.$/),
     ]);
-    expect(storySteps.at(-1)).toMatch(/^Written down: web belongs to node-\d\.$/);
+    expect(storySteps.at(-1)).toMatch(/^web is bound to node-\d\.$/);
   });
 
   test('with many nodes takes a filter at a step', async () => {

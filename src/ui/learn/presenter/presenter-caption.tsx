@@ -4,7 +4,8 @@ import { type ReactNode, useRef } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { useTimeAttribute, useSessionState } from '../../session/hooks.ts';
 import { Announcer } from '../../widgets/caption/announcer.tsx';
-import { type CaptionState, useCaptionState } from '../../widgets/caption/caption-state.ts';
+import { useCaptionState } from '../../widgets/caption/caption-state.ts';
+import { useCaptionText } from '../../widgets/caption/use-caption-text.ts';
 import { useFitText } from '../../widgets/caption/use-fit-text.ts';
 import { type PresenterController, usePresenterState } from './presenter-controller.ts';
 import { type PresenterCommand, presenterCommands, presenterTools } from './presenter-commands.ts';
@@ -12,31 +13,11 @@ import { useKeyLabel } from './presenter-keys.ts';
 import css from './presenter.module.css';
 import { PresenterSteps } from './steps.tsx';
 
-/** What is said at the playhead, in the reader's language. Before anything was done: what one can do. */
-export function useCaptionText({ storyStep }: CaptionState): {
-  readonly id: string;
-  readonly what: string;
-  readonly why: string;
-} {
-  const t = useText();
-  const hasActed = useSessionState((state) => state.hasActed);
-  // A lesson tells of all clusters.
-  const cluster = useSessionState((state) => (state.lesson === null ? state.cluster : ''));
-  if (!hasActed || storyStep === undefined)
-    return { id: '', what: t('shell.first'), why: t('shell.first.why') };
-  const what = t.say(storyStep.what);
-  return {
-    id: `${storyStep.atUs} ${storyStep.what.code}`,
-    what: cluster === '' ? what : `${cluster} · ${what}`,
-    why: t.say(storyStep.why),
-  };
-}
-
 /** Below the map: one sentence what happens, one why, the steps; and the buttons that a finger needs. */
 export function PresenterCaption({ controller }: { readonly controller: PresenterController }) {
   const t = useText();
   const caption = useCaptionState();
-  const { id, what, why } = useCaptionText(caption);
+  const { id, what, why } = useCaptionText(caption.storyStep);
   const box = useRef<HTMLElement>(null);
   useTimeAttribute(box);
   const hasTools = usePresenterState(controller, (state) => state.hasTools);

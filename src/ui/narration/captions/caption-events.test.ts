@@ -22,12 +22,12 @@ describe('event captions', () => {
   test.each([
     'kubectl sends a POST for Pod web.',
     'kube-apiserver sends etcd a write for Pod web.',
-    'The etcd leader copies the entry to etcd-3.',
-    'etcd-2 writes the entry to its disk.',
-    'kubectl gets its answer: 201.',
-    'The watch tells the scheduler of Pod web.',
+    'The etcd leader replicates the entry to etcd-3.',
+    'etcd-2 writes the entry to disk.',
+    'kubectl gets the response: 201.',
+    'The scheduler gets a watch event for Pod web.',
     'The scheduler binds Pod web to its node.',
-    'The watch tells kubelet (node-2) of Pod web.',
+    'kubelet (node-2) gets a watch event for Pod web.',
   ])('include: %s', (expected) => {
     expect(sampleCaptions().map(({ what }) => translatorFor('en').say(what))).toContain(expected);
   });

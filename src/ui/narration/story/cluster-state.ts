@@ -20,8 +20,6 @@ export interface PodSnapshot {
   readonly isBehind: boolean;
   /** Why a container waits (ImagePullBackOff, CrashLoopBackOff …); empty if none does. */
   readonly waiting: string;
-  /** What its kubelet adds to that reason. */
-  readonly message: string;
   /** The image of that container. */
   readonly image: string;
   /** Its name, if it is not the Pod's only one. */
@@ -35,7 +33,6 @@ export interface PodSnapshot {
 }
 
 interface LastEnd {
-  readonly reason: string;
   readonly livedInUs: number;
 }
 
@@ -228,20 +225,19 @@ function lastEndAmong(containers: readonly PodContainer[]): LastEnd | undefined 
       : [end];
   });
   if (ends[0] === undefined) return undefined;
-  const { reason = '', startedAt, finishedAt } = ends[0];
+  const { startedAt, finishedAt } = ends[0];
   const [fromUs, toUs] = [parseTimeUs(startedAt ?? ''), parseTimeUs(finishedAt ?? '')];
-  return { reason, livedInUs: fromUs === undefined || toUs === undefined ? 0 : toUs - fromUs };
+  return { livedInUs: fromUs === undefined || toUs === undefined ? 0 : toUs - fromUs };
 }
 
 function troubleAmong(
   containers: readonly PodContainer[],
   isAlways: boolean,
-): Pick<PodSnapshot, 'waiting' | 'message' | 'image' | 'container'> {
+): Pick<PodSnapshot, 'waiting' | 'image' | 'container'> {
   const troubled = containers.find((container) => troubleOf(container, isAlways) !== '');
-  if (troubled === undefined) return { waiting: '', message: '', image: '', container: '' };
+  if (troubled === undefined) return { waiting: '', image: '', container: '' };
   return {
     waiting: troubleOf(troubled, isAlways),
-    message: troubled.status?.state?.waiting?.message ?? '',
     image: troubled.spec.image ?? '',
     container: containers.length > 1 ? troubled.spec.name : '',
   };

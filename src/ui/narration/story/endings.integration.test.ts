@@ -1,7 +1,6 @@
 import { storyOf } from '../story.ts';
 import { expect, test } from 'vitest';
 import { loadCatalog } from '../../kit/catalog.ts';
-import { translatorFor } from '../../kit/i18n.ts';
 import { actionFromLine, openStoryHarness } from './testing/story-harness.ts';
 
 await loadCatalog('zh-CN');
@@ -21,12 +20,9 @@ function toldOf(lines: readonly string[], manifest = ''): readonly string[] {
   const play = openStoryHarness();
   const all = lines.map((line) => play.tell(actionFromLine(line, play.roster, { 'it.yaml': manifest }), 1));
   const storySteps = all.at(-1) ?? [];
-  const inLanguage = (locale: 'en' | 'zh-CN') => {
-    const t = translatorFor(locale);
-    return storySteps.map(
-      ({ what, why, ending }) => `${t.say(what)} ${why ? t.say(why) : ''} [${ending ?? ''}]`,
-    );
-  };
+  // The diagnosis gives a slow start some time before it reports a problem.
+  if (storySteps.at(-1)?.ending === 'waits') play.runTo(play.trace.frontierUs + 15_000_000);
+  const inLanguage = (locale: 'en' | 'zh-CN') => storySteps.map((step) => play.read(step, 1, locale));
   expect(inLanguage('zh-CN').join('\n')).not.toMatch(/[{}]|captions\./);
   return inLanguage('en');
 }
@@ -34,34 +30,34 @@ function toldOf(lines: readonly string[], manifest = ''): readonly string[] {
 const told = (manifest: string) => toldOf(['kubectl apply -f it.yaml'], manifest);
 
 test.each([
-  ['cannot get the image busybox:nope', init('image: "busybox:nope"')],
-  ['cannot get the image busybox:nope', `containers: [{${WEB}}, {name: two, image: "busybox:nope"}]`],
-  ['The container prep of Pod web does not stay up', init(shell('exit 1'))],
+  ['cannot pull the image busybox:nope', init('image: "busybox:nope"')],
+  ['cannot pull the image busybox:nope', `containers: [{${WEB}}, {name: two, image: "busybox:nope"}]`],
+  ['The container prep of Pod web keeps exiting', init(shell('exit 1'))],
   ['waits for its init container prep', init(shell('sleep 9999'))],
   [
-    'cannot start the container prep of Pod web: CreateContainerConfigError. configmap "nope" not found',
+    'CreateContainerConfigError. Pod `web` refers to ConfigMap `nope`',
     init(`${shell('true')}, envFrom: [{configMapRef: {name: nope}}]`),
   ],
   [
-    'configmap "nope" not found',
+    'refers to ConfigMap `nope` in `spec.volumes[0]',
     `containers: [{${WEB}, volumeMounts: [{name: v, mountPath: /v}]}], volumes: [{name: v, configMap: {name: nope}}]`,
   ],
-  ['Its readinessProbe has not passed', probed('readinessProbe')],
-  ['Its startupProbe has not passed', probed('startupProbe')],
+  ['readinessProbe.httpGet.path` to `/nope`', probed('readinessProbe')],
+  ['startupProbe.httpGet.path` to `/nope`', probed('startupProbe')],
   [
-    'readiness gate example.com/lb',
+    '`example.com/lb` in `spec.readinessGates',
     `containers: [{${WEB}}], readinessGates: [{conditionType: example.com/lb}]`,
   ],
   [
-    'scheduling gate example.com/quota',
+    'scheduling gate `example.com/quota`',
     `containers: [{${WEB}}], schedulingGates: [{name: example.com/quota}]`,
   ],
   [
-    'persistentvolumeclaim "nope" not found',
+    'refers to PersistentVolumeClaim `nope`',
     `containers: [{${WEB}}], volumes: [{name: v, persistentVolumeClaim: {claimName: nope}}]`,
   ],
-  ['waits for the scheduler mine', `containers: [{${WEB}}], schedulerName: mine`],
-  ['names the node node-9, which does not exist', `containers: [{${WEB}}], nodeName: node-9`],
+  ['`spec.schedulerName` to `mine`', `containers: [{${WEB}}], schedulerName: mine`],
+  ['`node-9`, but there is no such node', `containers: [{${WEB}}], nodeName: node-9`],
 ])('the story of a Pod that gets no further ends with its reason: %s', (reason, spec) => {
   const last = told(POD(spec)).at(-1);
   expect(last).toContain(reason);
@@ -69,7 +65,9 @@ test.each([
 });
 
 test('so does that of a Deployment', () => {
-  expect(told(DEPLOYMENT(probed('readinessProbe'))).at(-1)).toContain('Its readinessProbe has not passed');
+  expect(told(DEPLOYMENT(probed('readinessProbe'))).at(-1)).toContain(
+    'readinessProbe.httpGet.path` to `/nope`',
+  );
 });
 
 test.each([
@@ -78,7 +76,7 @@ test.each([
 ])("the %s is told apart from the Pod's own container", (role, spec) => {
   expect(told(POD(spec)).slice(-3)).toEqual([
     expect.stringContaining(`starts the ${role} prep of Pod web.`),
-    expect.stringContaining('starts the container of Pod web. What had to come first is done.'),
+    expect.stringContaining('starts the container of Pod web. Initialization is done.'),
     expect.stringContaining('Pod web is Running.'),
   ]);
 });
@@ -89,60 +87,66 @@ const KEEP = `-p '{"metadata":{"finalizers":["example.com/keep"]}}'`;
 const RESTRICT = 'label ns default pod-security.kubernetes.io/enforce=restricted';
 
 test.each([
-  [/refuses a Pod of Deployment shop. exceeded quota: q.*\[waits/, ['create quota q --hard=pods=2', SHOP]],
+  [/ResourceQuota `q`.*\[waits/, ['create quota q --hard=pods=2', SHOP]],
+  [/Job j .*restricted.*\[waits/, [RESTRICT, 'create job j --image=busybox:1.36']],
   [
-    /refuses a Pod of Job j. violates PodSecurity "restricted:latest". .*\[waits/,
-    [RESTRICT, 'create job j --image=busybox:1.36'],
-  ],
-  [
-    /Deployment shop is paused.*\[waits/,
+    /`spec.paused` set to `true`.*\[waits/,
     [SHOP, 'rollout pause deployment shop', 'set image deployment shop nginx=nginx:1.26'],
   ],
-  [/Job j is at work.*\[waits/, ['create job j --image=busybox:1.36 -- sleep 300']],
+  [/Job j is running.*\[waits/, ['create job j --image=busybox:1.36 -- sleep 300']],
   [
-    /may not be evicted now.*\[waits/,
+    /cannot be evicted now. PodDisruptionBudget `b`.*\[waits/,
     [SHOP, 'create pdb b --selector=app=shop --min-available=3', 'drain node-1'],
   ],
-  [/Pod web is marked .* example.com\/keep. \[waits/, [RUN, `patch pod web ${KEEP}`, 'delete pod web']],
   [
-    /ConfigMap c is marked .*\[waits/,
+    /Pod web is stuck in Terminating.*example.com\/keep.*\[waits/,
+    [RUN, `patch pod web ${KEEP}`, 'delete pod web'],
+  ],
+  [
+    /ConfigMap c is stuck in Terminating.*\[waits/,
     ['create configmap c', `patch configmap c ${KEEP}`, 'delete configmap c --wait=false'],
   ],
   [/Deployment shop has all 3 Pods again.*\[done/, [SHOP, 'taint node node-2 a=b:NoExecute']],
-  [/Pod web does not come back.*\[done/, [RUN, 'taint node --all a=b:NoExecute']],
+  [/Pod web is not recreated.*\[done/, [RUN, 'taint node --all a=b:NoExecute']],
   [/Pod web is Running.*\[done/, [RUN, 'set image pod/web web=nginx:1.26']],
-  [/Pod c has failed.*\[done/, ['run c --image=busybox:1.36 --restart=Never -- false']],
+  [/Pod c failed.*exits with code 1.*\[done/, ['run c --image=busybox:1.36 --restart=Never -- false']],
   [/Deployment shop has all 3 Pods again.*\[done/, [SHOP, 'delete pod --all --force']],
   [
-    /Deployment shop is gone, and all that belonged to it.*\[done/,
+    /Deployment shop and its dependents are gone.*\[done/,
     [SHOP, 'delete deployment shop --cascade=foreground'],
   ],
-  [/CronJob t waits for its time.*\[done/, [`create cronjob t --image=busybox:1.36 --schedule='0 0 1 1 *'`]],
+  [
+    /CronJob t waits for its schedule.*\[done/,
+    [`create cronjob t --image=busybox:1.36 --schedule='0 0 1 1 *'`],
+  ],
   [/Deployment shop has all 3 Pods again.*\[done/, [SHOP, 'label pod --all app=other --overwrite']],
   [/Deployment shop has all 3 Pods again.*\[done/, [SHOP, 'delete rs --all']],
-  [/set the number back. \[done/, [SHOP, 'scale rs --all --replicas=5']],
-  [/what it had made stays.*\[done/, [SHOP, 'delete deployment shop --cascade=orphan']],
+  [/reset its replica count. \[done/, [SHOP, 'scale rs --all --replicas=5']],
+  [/its dependents remain.*\[done/, [SHOP, 'delete deployment shop --cascade=orphan']],
   [/Service shop selects 3 Pods/, [SHOP, 'expose deployment shop --port=80']],
-  [/None in its namespace has the labels app=x/, ['create service clusterip x --tcp=80:80']],
-  [/ServiceAccount default is back/, ['delete serviceaccount default']],
   [
-    /Pod web is marked .*\[waits/,
+    /is `app=x`, and no Pod in namespace `default` has these labels/,
+    ['create service clusterip x --tcp=80:80'],
+  ],
+  [/ServiceAccount default is recreated/, ['delete serviceaccount default']],
+  [
+    /Pod web is stuck in Terminating.*\[waits/,
     [RUN, `patch pod web ${KEEP}`, 'delete pod web --wait=false', 'delete pod web'],
   ],
-  [/Pod web is changed/, [RUN, 'label pod web a=b']],
+  [/Pod web is updated/, [RUN, 'label pod web a=b']],
   [/Pod web is Running/, [`get nodes && kubectl ${RUN}`]],
-  [/Pod web does not come back/, [`${RUN}; kubectl delete pod web`]],
+  [/Pod web is not recreated/, [`${RUN}; kubectl delete pod web`]],
   [/dry run/, [RUN, 'delete pod web --dry-run=server']],
   [/dry run/, [`${RUN} --dry-run=server`]],
   [/The answer is no.*\[done/, ['auth can-i create pods --as=jane']],
   [/prints the token/, ['create token default']],
-  [/in the container ends with exit code 1/, [RUN, 'exec web -- false']],
-  [/what you waited for is not so/, [RUN, 'wait --for=delete pod/web --timeout=5s']],
+  [/in the container exits with code 1/, [RUN, 'exec web -- false']],
+  [/condition was not met in time/, [RUN, 'wait --for=delete pod/web --timeout=5s']],
   [/There is no such log/, [RUN, 'logs web --previous']],
-  [/prints each new line of the log/, [RUN, 'logs web -f']],
-  [/does not dare to evict/, [RUN, 'drain -l kubernetes.io/os=linux']],
-  [/exit code 1. Nothing has reported an error/, ['get pods | grep nope']],
-  [/That is all for ResourceQuota q/, ['create quota q --hard=pods=2']],
+  [/prints each new log line/, [RUN, 'logs web -f']],
+  [/refuses to evict/, [RUN, 'drain -l kubernetes.io/os=linux']],
+  [/code 1. No error was printed/, ['get pods | grep nope']],
+  [/ResourceQuota q has been saved/, ['create quota q --hard=pods=2']],
 ])('a story ends with %s', (ending, lines) => {
   expect(toldOf(lines.map((line) => `kubectl ${line}`)).at(-1)).toMatch(ending);
 });
@@ -188,10 +192,10 @@ test.each([
     '',
   ],
   [['end-pod', 'wait-crash'], [APPLY], ONLY(shell('sleep 5; exit 1'))],
-  [['end-pod', 'wait-crash wait-crash-completed'], [APPLY], ONLY('image: "busybox:1.36"')],
+  [['end-pod', 'wait-crash'], [APPLY], ONLY('image: "busybox:1.36"')],
   [['end-pod', 'wait-crash', 'end-pod end-stays-up'], [APPLY], POD(COUNTS_STARTS)],
   [
-    ['end-pod', 'end-restarted end-restarted-probe', 'wait-crash wait-crash-probe'],
+    ['end-pod', 'end-restarted end-restarted-probe', 'wait-crash'],
     [APPLY],
     POD(`containers: [{${WEB}, livenessProbe: {httpGet: {path: /nope, port: 80}, periodSeconds: 3}}]`),
   ],
@@ -210,13 +214,13 @@ test('a silent node is told when it turns NotReady, and its Pods when they are r
 test('what a dry run prints, and a pipe hands on, is really asked for', () => {
   const story = toldOf([`kubectl ${RUN} --dry-run=client -o yaml | kubectl apply -f -`]).join('\n');
   expect(story).toContain('kubectl asks kube-apiserver to create Pod web.');
-  expect(story).not.toContain('would become of');
+  expect(story).not.toContain('dry run');
 });
 
 test('a rollout does not give the number of a ReplicaSet as that of its Deployment', () => {
   const story = toldOf([`kubectl ${SHOP}`, 'kubectl rollout restart deployment shop']).join('\n');
-  expect(story).toMatch(/asks for a Pod of the new version[^]*lets a Pod of the old version go/);
-  expect(story).not.toContain('Deployment shop wants');
+  expect(story).toMatch(/adds a Pod of the new revision[^]*removes a Pod of the old revision/);
+  expect(story).not.toContain('Deployment shop needs');
 });
 
 test('a suspended Job says so', () => {

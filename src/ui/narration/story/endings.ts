@@ -34,6 +34,11 @@ function isReached(
   return workload.isSettled && ready === workload.wanted && staying === workload.wanted && leaving === 0;
 }
 
+/** The first object that is not yet in the state that the run asked for. */
+export function unreachedGoalOf(telling: NarrationContext, run: StoryRun, us: number): string | undefined {
+  return [...run.goals].find((goal) => !isReached(telling, run, goal, us))?.[0];
+}
+
 /** Tells the end of a run as soon as all that it was to bring about is so. */
 export function endRunIfComplete(telling: NarrationContext, run: StoryRun, { id, atUs }: EventTime): void {
   const isOver = run.ending === 'done' || (run.ending === 'refused' && run.goals.size === 0);

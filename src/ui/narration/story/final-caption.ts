@@ -5,7 +5,7 @@ import type { Service } from '../../../kube/types/service.ts';
 import { objectName } from '../captions/caption-names.ts';
 import { isKarmadaControlPlane, isPropagationPolicy } from './karmada.ts';
 import type { JobSnapshot, PodSnapshot, WorkloadSnapshot } from './cluster-state.ts';
-import { listAt } from './fields.ts';
+import { listAt, textAt } from './fields.ts';
 import type { StoryRun } from './run.ts';
 import type { StepDraft, NarrationContext } from './narration.ts';
 
@@ -21,7 +21,8 @@ export function finalCaption(telling: NarrationContext, run: StoryRun, us: numbe
     keys.find((one) => cluster.pod(one)) ??
     keys.find((one) => one.startsWith('pods/') && run.subject.startsWith('nodes/')) ??
     keys[0];
-  if (key === undefined) return { text: withoutChange(run), lights: ['kubectl'], subject: run.subject };
+  if (key === undefined)
+    return { text: withoutChange(telling, run), lights: ['kubectl'], subject: run.subject };
   if (keys.length > 1 && keys.every((one) => run.goals.get(one) === 'there')) {
     const text = run.said.has('create') || run.verb === 'apply' ? 'end-several' : 'end-several-changed';
     return { text, params: { n: keys.length }, lights: keys, subject: key };
@@ -47,8 +48,11 @@ const WITHOUT_CHANGE: ReadonlyMap<string, string> = new Map([
   ['help', 'end-known'],
 ]);
 
-function withoutChange(run: StoryRun): string {
-  if (run.isInside) return 'end-inside';
+function withoutChange({ trace }: NarrationContext, run: StoryRun): string {
+  if (run.isInside && run.verb !== '') return 'end-inside';
+  const action = trace.eventById(run.root);
+  if (run.isInside && action?.kind === 'note' && /^\s*ssh\s/.test(String(action.params['line'])))
+    return 'end-ssh';
   if (run.dryRun !== '') return 'end-dry-run';
   if (run.said.has('make-token')) return 'end-token';
   if (run.isQuestion) return run.hasAsked ? 'end-printed' : 'end-known';
@@ -64,7 +68,21 @@ function ofObject(telling: NarrationContext, run: StoryRun, key: string, us: num
   if (pod !== undefined) return ofPod(run, pod);
   const workload = cluster.workload(key);
   if (workload !== undefined) return ofWorkload(telling, run, workload, us);
+  if (key.startsWith('persistentvolumeclaims/') && waitsForConsumer(telling, key, us))
+    return { text: 'end-claim-waits' };
   return key.startsWith('services/') ? ofService(telling, key, us) : { text: ofKept(key) };
+}
+
+function waitsForConsumer({ trace }: NarrationContext, key: string, us: number): boolean {
+  const claim = trace.objectAt(key, us)?.object;
+  const storageClass = trace.objectAt(
+    `storageclasses.storage.k8s.io/${textAt(claim, 'spec', 'storageClassName')}`,
+    us,
+  );
+  return (
+    textAt(claim, 'spec', 'volumeName') === '' &&
+    textAt(storageClass?.object, 'volumeBindingMode') === 'WaitForFirstConsumer'
+  );
 }
 
 function ofPod(run: StoryRun, { node, phase, reason, run: maker }: PodSnapshot): Words {

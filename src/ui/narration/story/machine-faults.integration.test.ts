@@ -3,7 +3,7 @@ import type { Action } from '../../../protocol/action.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import { openStoryHarness } from './testing/story-harness.ts';
 
-test('a full disk and a wrong clock are told by whom they hit, and so is their healing', () => {
+test('the captions of a full disk and a clock skew name what is affected', () => {
   const { tell } = openStoryHarness();
   const t = translatorFor('en');
   const said = (action: Action) =>
@@ -13,13 +13,13 @@ test('a full disk and a wrong clock are told by whom they hit, and so is their h
       .join(' ');
   const fill = (machine: string) => said({ kind: 'fault', fault: { kind: 'disk-full', machine } });
   expect(fill('node-1')).toBe(
-    'You filled the disk of node-1. Its kubelet will notice, and evict Pods to make room.',
+    'You filled the disk of node-1. Its kubelet will report DiskPressure and evict Pods.',
   );
-  expect(said({ kind: 'heal-all' })).toContain('waits five more minutes');
+  expect(said({ kind: 'heal-all' })).toContain('waits five minutes');
   expect(
     said({ kind: 'fault', fault: { kind: 'clock-skew', machine: 'cp-1', offsetInSeconds: 9 } }),
-  ).toContain('You set the clock of cp-1 wrong.');
-  expect(said({ kind: 'heal-all' })).toContain('jumps to the right time');
-  expect(fill('cp-3')).toContain('ends at its next write. 2 of 3 work');
+  ).toContain('You skewed the clock of cp-1.');
+  expect(said({ kind: 'heal-all' })).toContain('clock is correct again');
+  expect(fill('cp-3')).toContain('exits on the next write. 2 of 3 remain');
   expect(fill('cp-2')).toContain('1 of 3');
 });

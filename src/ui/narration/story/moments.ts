@@ -78,6 +78,13 @@ export function podDirectionOf(moment: Moment): PodDirection | undefined {
 /** What is the same for every change: the plain story explains it once a session, and then goes on to what is new. */
 export const EXPLAINED_ONCE: ReadonlySet<Moment> = new Set<Moment>(['checks', 'write']);
 
+/** Steps that explain the next ones. They are kept even if the previous caption outlasts their message. */
+export const ESSENTIAL: ReadonlySet<Moment> = new Set<Moment>(['make-pod', 'drop-pod', 'filter', 'bind']);
+
+/** True for what a controller, the scheduler or a kubelet does in response to a write. */
+export const isReaction = (moment: Moment): boolean =>
+  moment === 'stop' || chapterIndexOf(moment) > CHAPTERS.indexOf('store');
+
 export function isNarratedAtDepth(moment: Moment, depth: Depth): boolean {
   return (MOMENTS[moment][1] as readonly Depth[]).includes(depth);
 }

@@ -6,15 +6,17 @@ import { templateOf } from '../../kit/catalog.ts';
 import { placeholdersOf } from '../../kit/template.ts';
 import type { StoryStep, Ending } from '../story-step.ts';
 import { captionForEvent } from '../captions/caption-events.ts';
-import { hopSubjectName } from '../captions/caption-names.ts';
+import { hopSubjectName, objectName } from '../captions/caption-names.ts';
 import type { Depth } from '../depth.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { StoryClusterState } from './cluster-state.ts';
 import {
+  ESSENTIAL,
   EXPLAINED_ONCE,
   CHAPTERS,
   chapterIndexOf,
   isNarratedAtDepth,
+  isReaction,
   type Moment,
   podDirectionOf,
 } from './moments.ts';
@@ -39,6 +41,7 @@ export interface StepDraft {
   readonly untilUs: number;
   /** Stands so long after its beginning, instead of in its middle: something else begins soon. */
   readonly standInUs?: number;
+  readonly concerns?: readonly string[];
 }
 
 /** What is known ahead (a stage's begin) and told when its instant has come. */
@@ -135,12 +138,23 @@ export function narrate(telling: NarrationContext, run: StoryRun, said: StepDraf
     run.heroes.set(way, hero);
     if (said.subject !== hero) return;
   }
+  if (isReaction(moment)) narrateUnconfirmedWrite(telling, run, said.atUs);
   if (!add(telling, run, said, chapterIndexOf(moment))) return;
   run.said.add(name);
   // Something moves again: it may wait anew.
   if (run.ending === 'waits') run.ending = '';
   memory.quietAtUs = Math.min(memory.quietAtUs, said.atUs);
   if (EXPLAINED_ONCE.has(moment)) memory.explained.add(moment);
+}
+
+/** A watch can be faster than kubectl's response. The story still shows the write before its effects. */
+function narrateUnconfirmedWrite(telling: NarrationContext, run: StoryRun, atUs: number): void {
+  const write = run.unconfirmedWrite;
+  if (write === undefined) return;
+  run.unconfirmedWrite = undefined;
+  const { subject } = write;
+  const params = { object: objectName(subject) };
+  narrate(telling, run, { ...write, params, lights: [subject], event: 0, atUs, untilUs: atUs });
 }
 
 /** What a rule says otherwise than its event would. */
@@ -203,7 +217,9 @@ export function narrateEnding(
   said: Omit<StepDraft, 'moment'>,
 ): void {
   run.ending = ending;
-  add(telling, run, said, ending === 'done' ? CHAPTERS.length - 1 : run.chapter, ending);
+  const subjects = [said.subject, ...run.goals.keys(), run.command].filter(Boolean);
+  const draft = run.kind === 'line' ? { ...said, concerns: [...new Set(subjects)] } : said;
+  add(telling, run, draft, ending === 'done' ? CHAPTERS.length - 1 : run.chapter, ending);
 }
 
 function stepCaptionOf({ trace, depth }: NarrationContext, said: Wording): Pick<StoryStep, 'what' | 'why'> {
@@ -237,23 +253,26 @@ function add(
   const { storySteps } = telling;
   const last = storySteps.at(-1);
   const atUs = Math.max(said.atUs, last === undefined ? 0 : last.standUs + 1);
-  // A message that has arrived meanwhile is not seen any more.
-  if (ending === undefined && said.untilUs > said.atUs && atUs >= said.untilUs) return false;
+  // The message has already arrived, so there is nothing to show. The story needs some steps regardless.
+  const isLate = ending === undefined && said.untilUs > said.atUs && atUs >= said.untilUs;
+  if (isLate && !(said.moment !== undefined && ESSENTIAL.has(said.moment))) return false;
   const words = stepCaptionOf(telling, said);
   if (ending === undefined && last !== undefined && isSame(last, words)) return false;
   const half = Math.floor((said.untilUs - said.atUs) / 2);
   const middle = said.atUs + Math.min(said.standInUs ?? STAND_MAX_IN_US, half);
+  run.narratedAtUs = atUs;
   run.chapter = Math.max(run.chapter, chapter);
   storySteps.push({
     atUs,
     standUs: Math.max(atUs, middle),
     ...words,
-    event: said.event,
+    event: isLate ? 0 : said.event,
     lights: said.lights,
     chapter: CHAPTERS[run.chapter] ?? 'ask',
     ...(ending === undefined ? {} : { ending }),
     subject: said.subject,
     root: run.root,
+    ...(said.concerns && { concerns: said.concerns }),
   });
   return true;
 }

@@ -116,7 +116,8 @@ export class Narrator {
   #hear(event: TraceEvent): void {
     const root = this.#rootOf(event);
     this.#roots[event.id] = root;
-    if (event.background) return;
+    // A timeout can end a command through a background timer, and the story must still end with it.
+    if (event.background && !(event.kind === 'log' && event.part === 'kubectl')) return;
     if (event.kind === 'note') return this.#onNote(event, root);
     if (event.kind === 'phase' && event.chart === 'raft-role' && event.atUs > BOOT_IN_US)
       return onElection(this.#telling, event);

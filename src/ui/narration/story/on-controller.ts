@@ -131,6 +131,7 @@ function sayCount(
     text,
     params: {
       object: objectName(isOwnCount ? owner.key : top),
+      controller: objectName(owner.key).split(' ')[0] ?? '',
       wanted: owner.wanted,
       have: cluster.crewOf(owner.key).staying,
     },

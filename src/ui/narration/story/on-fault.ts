@@ -88,6 +88,8 @@ function consequenceOf(telling: NarrationContext, deed: FaultOperation): string 
   if (ON_RUNNING_MACHINE.has(kind)) return consequenceOnMachine(telling, deed);
   if (isHealed) return isMember && !hasLeader(telling, atUs) ? 'healed-member' : 'healed';
   if (RESENT.has(kind) && !isRaft(ends, hop)) return 'fault-resent';
+  if (kind === 'power-off' && etcdMemberOn(trace, part, atUs) !== '' && !hasQuorum(trace, atUs))
+    return 'without-majority';
   if (!DOWN.has(kind)) return `fault-${kind}`;
   if (hasApiserverPeer(trace, part, atUs)) return 'without-peer';
   if (!isMember) return withoutRole(partRoleOf(part));

@@ -2,10 +2,10 @@ import { lastDecisionOf } from '../decision/last-decision.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { objectName, partLocationOf, partRoleOf } from '../captions/caption-names.ts';
 import { urlPathOfLabel } from '../../trace/hop-path.ts';
-import { isWorkload } from './cluster-state.ts';
 import { onController } from './on-controller.ts';
 import type { StoryRun } from './run.ts';
 import { narrateEnding, type StepOverrides, narrateHop, type NarrationContext } from './narration.ts';
+import { storedStepOf } from './stored-step.ts';
 import { endWaiting, narrateWait } from './waits.ts';
 
 const kindOf = (key: string) => key.slice(0, key.indexOf('/'));
@@ -60,6 +60,11 @@ function onRuntime(telling: NarrationContext, run: StoryRun, hop: HopEvent): voi
 function onWatch(telling: NarrationContext, run: StoryRun, hop: HopEvent): void {
   if (hop.verb === 'BOOKMARK') return;
   const isPod = hop.subject.startsWith('pods/');
+  // Another kube-apiserver can notify its watchers before the one that took the write has heard from etcd.
+  const isOwnWrite =
+    telling.depth === 1 && run.exit === '' && hop.subject === run.subject && run.taken.size === 0;
+  if (isOwnWrite && (hop.verb === 'ADDED' || (hop.verb === 'MODIFIED' && !isPod)))
+    run.unconfirmedWrite ??= storedStepOf(hop.subject, hop.verb === 'ADDED');
   switch (partRoleOf(hop.to)) {
     case 'kube-scheduler':
       if (isPod && hop.verb === 'ADDED') narrateHop(telling, run, hop, 'scheduler-hears');
@@ -95,6 +100,7 @@ function onAnswer(telling: NarrationContext, run: StoryRun, hop: HopEvent): void
   if (hop.to !== 'kubectl') return;
   const asked = telling.trace.hopById(hop.exchange);
   if (asked === undefined || asked.verb === 'GET') return;
+  run.unconfirmedWrite = undefined;
   if (!hop.verb.startsWith('2')) return onRefused(telling, run, hop, asked);
   // The watches hear of it a moment later: a step stands before that.
   const extra = { standInUs: 40, params: { object: objectName(hop.subject), code: hop.verb } };
@@ -130,11 +136,10 @@ function sayStored(
   verb: string,
   extra: StepOverrides,
 ): void {
-  const runs = hop.subject.startsWith('pods/') || isWorkload(hop.subject);
-  const plain = verb !== 'POST' ? 'changed' : runs ? 'stored' : 'kept';
+  const { name, text } = storedStepOf(hop.subject, verb === 'POST');
   const isNode = hop.subject.startsWith('nodes/');
-  const own = telling.depth === 1 ? { text: plain, ...(isNode ? { why: 'changed-node' } : {}) } : {};
-  narrateHop(telling, run, hop, 'stored', { ...extra, ...own, name: `stored ${kindOf(hop.subject)}` });
+  const own = telling.depth === 1 ? { text, ...(isNode ? { why: 'changed-node' } : {}) } : {};
+  narrateHop(telling, run, hop, 'stored', { ...extra, ...own, name });
 }
 
 function onKubectl(telling: NarrationContext, run: StoryRun, hop: HopEvent, path: string): void {

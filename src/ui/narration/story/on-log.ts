@@ -33,6 +33,7 @@ function narrateExitCode(
 /** kubectl says something, and at last how it ended. */
 export function onLog(telling: NarrationContext, run: StoryRun, event: LogEvent): void {
   if (event.stream === 'stderr' && !NO_ERROR.test(event.text)) run.error = event.text;
+  if (event.stream === 'prompt') run.command = `commands/${event.id}`;
   if (event.stream === 'shell') run.isInside = event.text !== '';
   if (event.stream === 'exit') onExit(telling, run, event);
 }

@@ -5,6 +5,7 @@ import { endRunIfComplete, endCompletedRuns } from './endings.ts';
 import { onNode } from './on-node.ts';
 import { followWorkload, reopenRun, type StoryRun, takeOverGoal } from './run.ts';
 import { narrate, type NarrationContext } from './narration.ts';
+import { storedStepOf } from './stored-step.ts';
 import {
   awaitStableContainer,
   narrateContainerFailure,
@@ -20,11 +21,19 @@ export function onObject(telling: NarrationContext, cause: StoryRun | undefined,
   const isAsked = event.manager.startsWith('kubectl');
   const run = isAsked ? (askerOf(telling, key) ?? cause) : cause;
   if (run !== undefined && isAsked && !run.isQuestion) aim(telling, run, event);
+  if (run?.exit === '' && run.subject === key && telling.depth === 1) noteWrite(run, event, isAsked);
   if (verb === 'DELETED') forget(telling, key, run);
   const object = telling.trace.objectAt(key, event.atUs)?.object;
   if (verb === 'ADDED' && !isAsked) onMadeAgain(telling, key);
   if (key.startsWith('pods/')) onPod(telling, run, event, object);
   else onOther(telling, run, event, object);
+}
+
+function noteWrite(run: StoryRun, { key, verb }: ObjectEvent, isAsked: boolean): void {
+  if (!isAsked || verb === 'DELETED') return;
+  if (!run.taken.has(key)) run.unconfirmedWrite = storedStepOf(key, verb === 'ADDED');
+  else if (key.startsWith('pods/'))
+    run.unconfirmedWrite = { moment: 'marked', name: 'marked', text: 'marked', subject: key };
 }
 
 function onOther(

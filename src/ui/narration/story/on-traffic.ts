@@ -63,6 +63,7 @@ function sayHop(telling: NarrationContext, run: StoryRun, hop: HopEvent, moment:
     untilUs: hop.dueAtUs,
     event: hop.id,
     subject: '',
+    ...(hop.to === CLIENTS && { concerns: [CLIENTS] }),
     // With the answer all is told: nothing stays lit while the others come and go.
     lights: isAtPod ? [key, `hop:${hop.id}`] : moment === 'request-answered' ? [] : [`hop:${hop.id}`],
   };

@@ -1,13 +1,20 @@
 import type { EventId } from '../../../protocol/ids.ts';
 import type { Ending } from '../story-step.ts';
 import { isWorkload } from './cluster-state.ts';
-import type { PodDirection } from './moments.ts';
+import type { Moment, PodDirection } from './moments.ts';
 
 /**
  * `there`, `gone`: kubectl asked for that. `follows`: nobody asked for anything of this workload, but it makes or loses Pods by what was done. `back`: it
  * was deleted, and a controller has made it again.
  */
 export type RunGoal = 'there' | 'gone' | 'follows' | 'back';
+
+export interface UnconfirmedWrite {
+  readonly moment: Moment;
+  readonly name: string;
+  readonly text: string;
+  readonly subject: string;
+}
 
 /** What a person did, and what is told of it. Changed while the trace is walked, copied for checkpoints. */
 export interface StoryRun {
@@ -35,14 +42,20 @@ export interface StoryRun {
   dryRun: '' | 'client' | 'server';
   /** kubectl's exit code; empty while it is at work. */
   exit: string;
-  /** The line opened a shell in a container. */
+  /** The command changed the prompt: it opened a shell, or changed the directory in one. */
   isInside: boolean;
+  /** The command's subject in a diagnosis, `commands/<id of its prompt>`. Empty if none was typed. */
+  command: string;
+  /** A write that kubectl has no response to yet. It is narrated early if a component reacts to it first. */
+  unconfirmedWrite: UnconfirmedWrite | undefined;
   /** What kubectl said last on stderr. */
   error: string;
   /** Number of the last chapter that was told. */
   chapter: number;
   /** Latest instant at which something of it is known to move. */
   busyUntilUs: number;
+  /** Time of its latest story step. */
+  narratedAtUs: number;
   /** Until then a container that was crashing has to stay up, before it counts as running; 0 if none is on trial. */
   trialUntilUs: number;
   ending: Ending | '';
@@ -134,9 +147,12 @@ export function newRun(
     dryRun: '',
     exit: '',
     isInside: false,
+    command: '',
+    unconfirmedWrite: undefined,
     error: '',
     chapter: 0,
     busyUntilUs: 0,
+    narratedAtUs: 0,
     trialUntilUs: 0,
     ending: '',
   };

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { type Locale, loadCatalog } from '../../kit/catalog.ts';
-import { translatorFor } from '../../kit/i18n.ts';
 import type { Depth } from '../depth.ts';
 import { actionFromLine, openStoryHarness } from './testing/story-harness.ts';
 
@@ -134,13 +133,8 @@ test.each(RUNS)('the story of $name reads well', async ({ name, depth = 1, lines
     storySteps: play.tell(actionFromLine(line, play.roster, FILES), depth),
   }));
   for (const locale of ['en', 'zh-CN'] satisfies Locale[]) {
-    const t = translatorFor(locale);
-    const gap = locale === 'en' ? ' ' : '';
     const text = told.map(({ line, storySteps }) => {
-      const sentences = storySteps.map(
-        ({ what, why, ending }) =>
-          `${t.say(what)}${gap}${t.say(why)}${ending === undefined ? '' : ` [${ending}]`}`,
-      );
+      const sentences = storySteps.map((step) => play.read(step, depth, locale));
       return [`$ ${line}`, ...sentences, ''].join('\n');
     });
     await expect(text.join('\n')).toMatchFileSnapshot(`transcripts/${locale}/${name}.txt`);

@@ -1,19 +1,19 @@
 import { lastDecisionOf } from '../decision/last-decision.ts';
+import type { Event } from '../../../kube/types/event.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
 import type { TraceEvent } from '../../../protocol/trace.ts';
 import { objectName } from '../captions/caption-names.ts';
 import { isKarmadaControlPlane, isPropagated } from './karmada.ts';
 import { type StoryClusterState, isWorkload, type PodSnapshot } from './cluster-state.ts';
-import { type EventTime, endRunIfComplete } from './endings.ts';
+import { type EventTime, endRunIfComplete, unreachedGoalOf } from './endings.ts';
 import type { StoryRun } from './run.ts';
-import { isKilledByProbe, schedulingReasonsIn, stallReasonOf } from './stall-reasons.ts';
+import { expectedWaitOf } from './expected-waits.ts';
 import { narrateEnding, type NarrationContext } from './narration.ts';
 import { hasQuorum, isBlockedByFault, etcdMembersAt } from './availability.ts';
 
 /** What a run waits for, as the name of a text. */
 interface Wait {
   readonly text: string;
-  /** The text of the second sentence, where it is another. */
-  readonly why?: string;
   readonly params: Readonly<Record<string, string | number>>;
   readonly lights: readonly string[];
   readonly subject: string;
@@ -136,7 +136,7 @@ export function narrateUnschedulable(
   }
   const reasons = [...byReason].map(([reason, nodes]) => `${nodeList(nodes)}: ${reason}`).slice(0, 3);
   // Where no node was looked at, the reason is the Pod's own.
-  const own = schedulingReasonsIn(decision?.message ?? '');
+  const own = /available: (.+?)\.(?: |$)/.exec(decision?.message ?? '')?.[1] ?? '';
   const said = reasons.join('; ') || own;
   const wait = {
     text: said === '' ? 'wait-room' : 'wait-fit',
@@ -163,39 +163,29 @@ export function narrateContainerFailure(
   if (!isImage && pod.waiting !== 'CrashLoopBackOff' && !pod.waiting.endsWith('Error')) return;
   const failure = pod.waiting === 'CrashLoopBackOff' ? 'wait-crash' : 'wait-container';
   const text = isImage ? 'wait-image' : pod.container === '' ? failure : `${failure}-named`;
-  const { node, image, container, message, waiting: reason } = pod;
-  const params = { object: objectName(pod.key), node, image, container, reason, message };
+  const { node, image, container, waiting: reason } = pod;
+  const params = { object: objectName(pod.key), node, image, container, reason };
   const wait = { text, params, lights: [pod.key, `nodes/${node}`], subject: pod.key };
-  if (reason === 'CrashLoopBackOff')
-    return pod.isBehind ? undefined : narrateCrash(telling, run, event, pod, wait);
-  // What other errors add is the runtime's, and too long for a sentence.
-  const isConfig = reason === 'CreateContainerConfigError' && message !== '';
-  endWaiting(telling, run, isConfig ? { ...wait, why: 'wait-config' } : wait, event);
+  if (reason === 'CrashLoopBackOff') {
+    if (pod.isBehind) return;
+    run.trialUntilUs = 0;
+    run.said.add('crash');
+  }
+  endWaiting(telling, run, wait, event);
 }
 
-/** What has ended it, where that is not its own failure. */
-const CRASH_CAUSES: ReadonlyMap<string, string> = new Map([
-  ['Completed', 'wait-crash-completed'],
-  ['OOMKilled', 'wait-crash-memory'],
-]);
-
-function causeOfCrash({ trace }: NarrationContext, pod: PodSnapshot, us: number): string | undefined {
-  return isKilledByProbe(trace, pod.key, us)
-    ? 'wait-crash-probe'
-    : CRASH_CAUSES.get(pod.lastEnd?.reason ?? '');
-}
-
-function narrateCrash(
-  telling: NarrationContext,
-  run: StoryRun,
-  event: EventTime,
-  pod: PodSnapshot,
-  wait: Wait,
-): void {
-  run.trialUntilUs = 0;
-  run.said.add('crash');
-  const why = causeOfCrash(telling, pod, event.atUs);
-  endWaiting(telling, run, why === undefined ? wait : { ...wait, why }, event);
+/** The kubelet reports a failed probe only in an Event. */
+function isKilledByProbe({ trace }: NarrationContext, key: string, us: number): boolean {
+  const {
+    namespace = '',
+    name = '',
+    uid,
+  } = (trace.objectAt(key, us)?.object as Pod | undefined)?.metadata ?? {};
+  const killing = trace
+    .objectsAt(us, `events/${namespace}/${name}.`)
+    .map(({ object }) => object as Event)
+    .findLast(({ reason, involvedObject }) => reason === 'Killing' && involvedObject.uid === uid);
+  return killing?.message?.includes(' probe') === true;
 }
 
 /** A Pod that was told to run was asked to stop, and nobody had deleted it. */
@@ -208,7 +198,7 @@ export function narrateRestart(
   if (run.ending !== 'done' || run.heroes.get('out') !== pod.key || pod.isLeaving) return;
   narrateEnding(telling, run, 'done', {
     text: 'end-restarted',
-    ...(isKilledByProbe(telling.trace, pod.key, atUs) ? { why: 'end-restarted-probe' } : {}),
+    ...(isKilledByProbe(telling, pod.key, atUs) ? { why: 'end-restarted-probe' } : {}),
     params: { object: objectName(pod.key), node: pod.node },
     lights: [pod.key, `nodes/${pod.node}`],
     subject: pod.key,
@@ -255,26 +245,28 @@ export function narrateJobRetry(
 /** After so long without anything for a run, it is said to wait. */
 const QUIET_IN_US = 20_000_000;
 
-function longWaitOf({ trace }: NarrationContext, subject: string, us: number): string {
-  if (!isKarmadaControlPlane(trace, us)) return 'wait-long';
-  return isPropagated(trace, subject, us) ? 'wait-members' : 'wait-policy';
-}
+/** The namespace controller retries for as long as something is left, which is not progress. */
+const lastProgressUs = ({ subject, taken, narratedAtUs, busyUntilUs }: StoryRun): number =>
+  subject.startsWith('namespaces/') && taken.has(subject) ? narratedAtUs : busyUntilUs;
 
-/** What holds up something that the run waits for. */
-function stallReasonOfRun({ trace, memory }: NarrationContext, run: StoryRun, us: number): Wait | undefined {
-  if (isKarmadaControlPlane(trace, us)) return undefined;
-  for (const key of run.goals.keys()) {
-    const found = stallReasonOf(trace, memory.cluster, key, us);
-    if (found === undefined) continue;
-    const { text, subject } = found;
-    const params = {
-      object: objectName(subject),
-      node: memory.cluster.pod(subject)?.node ?? '',
-      ...found.params,
-    };
-    return { text, params, lights: [subject], subject };
+/** The caption for a run that makes no progress. If something is wrong, the diagnosis replaces it. */
+function stallOf(telling: NarrationContext, run: StoryRun, us: number): Wait {
+  const { trace, memory } = telling;
+  const isKarmada = isKarmadaControlPlane(trace, us);
+  for (const key of isKarmada ? [] : run.goals.keys()) {
+    const expected = expectedWaitOf(trace, memory.cluster, key, us);
+    if (expected !== undefined) return { ...expected, lights: [expected.subject] };
   }
-  return undefined;
+  const subject = unreachedGoalOf(telling, run, us) ?? run.subject;
+  const wait = {
+    params: { object: objectName(subject) },
+    lights: ['kubectl', subject].filter(Boolean),
+    subject,
+  };
+  if (run.goals.get(subject) === 'gone') return { ...wait, text: 'wait-deleting' };
+  if (run.exit === '') return { ...wait, text: 'wait-answer' };
+  if (!isKarmada) return { ...wait, text: 'wait-long' };
+  return { ...wait, text: isPropagated(trace, subject, us) ? 'wait-members' : 'wait-policy' };
 }
 
 /** A Pod that an earlier run has made may be what this one waits for. */
@@ -299,23 +291,13 @@ export function narrateStalledRuns(telling: NarrationContext, us: number): void 
       run.trialUntilUs = 0;
     }
     if (run.kind !== 'line' || run.ending !== '' || run.trialUntilUs > 0) continue;
-    const atUs = run.busyUntilUs + QUIET_IN_US;
+    const atUs = lastProgressUs(run) + QUIET_IN_US;
     if (atUs >= us) {
       memory.quietAtUs = Math.min(memory.quietAtUs, atUs);
       continue;
     }
     if (narrateFailureAgain(telling, run, atUs)) continue;
-    const subject = run.subject || ([...run.goals.keys()][0] ?? '');
-    const isCleaning = run.verb === 'delete' && subject.startsWith('namespaces/');
-    const text =
-      run.exit !== '' ? longWaitOf(telling, subject, atUs) : isCleaning ? 'wait-cleaning' : 'wait-answer';
-    const params = { object: objectName(subject) };
-    const plain = { text, params, lights: ['kubectl', subject].filter(Boolean), subject };
-    endWaiting(
-      telling,
-      run,
-      waitReasonOf(telling, run, atUs, true) ?? stallReasonOfRun(telling, run, atUs) ?? plain,
-      { id: 0, atUs },
-    );
+    const wait = waitReasonOf(telling, run, atUs, true) ?? stallOf(telling, run, atUs);
+    endWaiting(telling, run, wait, { id: 0, atUs });
   }
 }

@@ -1,8 +1,11 @@
-import { ChevronLeft, Play } from 'lucide-react';
+import { ChevronLeft, CircleHelp, Play } from 'lucide-react';
 import { lazy, Suspense, useRef, useState } from 'react';
 import type { EventId } from '../../../protocol/ids.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
+import { openDiagnosis } from '../../widgets/diagnosis/open-diagnosis.ts';
+import { type CaptionText, useCaptionText } from '../../widgets/caption/use-caption-text.ts';
 import { FirstPodCommand } from '../../widgets/kubectl/first-pod-button.tsx';
 import { useTimeAttribute, useSession, useSessionState } from '../../session/hooks.ts';
 import { highlightKeysOf, highlightHandlers } from '../../session/highlight.ts';
@@ -38,11 +41,7 @@ export function CaptionBar({ look, hasColumn, hasTransport }: CaptionBarProps) {
   const hasActed = useSessionState((state) => state.hasActed);
   const { storyStep } = caption;
   const first = !hasActed || storyStep === undefined;
-  // A lesson tells of all clusters.
-  const cluster = useSessionState((state) => (state.lesson === null ? state.cluster : ''));
-  const said = first ? t('shell.first') : t.say(storyStep.what);
-  const what = cluster === '' ? said : `${cluster} · ${said}`;
-  const why = first ? t('shell.first.why') : t.say(storyStep.why);
+  const text = useCaptionText(storyStep);
   return (
     <section
       ref={box}
@@ -53,8 +52,8 @@ export function CaptionBar({ look, hasColumn, hasTransport }: CaptionBarProps) {
     >
       <div className={css.say}>
         <div className={css.mark} />
-        <Sentences event={first || story ? 0 : storyStep.event} what={what} why={why} />
-        <Announcer id={first ? '' : `${storyStep.atUs} ${storyStep.what.code}`} text={`${what} ${why}`} />
+        <Sentences event={first || story ? 0 : storyStep.event} text={text} />
+        <Announcer id={text.id} text={`${text.what} ${text.why}`} />
         <div className={css.buttons}>
           {look === 'slim' && <LookInsideButton caption={caption} size="medium" />}
           {hasActed ? (
@@ -154,17 +153,30 @@ function StepButtons({ caption, story }: { readonly caption: CaptionState; reado
 interface SentencesProps {
   /** The event that the sentence shows when it is pressed, or 0. */
   readonly event: EventId;
-  readonly what: string;
-  readonly why: string;
+  readonly text: CaptionText;
 }
 
-function Sentences({ event, what, why }: SentencesProps) {
+function Sentences({ event, text: { what, why, problem } }: SentencesProps) {
+  const t = useText();
+  const session = useSession();
   const box = useRef<HTMLDivElement>(null);
-  useFitText(box, `${what} ${why}`);
+  useFitText(box, `${what} ${why} ${problem?.subject ?? ''}`);
   return (
-    <div ref={box} className={css.text}>
-      <p className={css.what}>{event === 0 ? what : <Mention event={event} text={what} />}</p>
-      <p className={css.why}>{why}</p>
+    <div ref={box} className={css.text} data-problem={problem !== undefined}>
+      <p className={css.what}>
+        {event === 0 || problem !== undefined ? what : <Mention event={event} text={what} />}
+        {problem !== undefined && (
+          <button
+            type="button"
+            className={css.diagnose}
+            onClick={() => openDiagnosis(session, problem.subject)}
+          >
+            <CircleHelp size="1em" strokeWidth={2} aria-hidden />
+            {t('story.diagnose')}
+          </button>
+        )}
+      </p>
+      <p className={css.why}>{problem === undefined ? why : <CodeText text={problem.why} />}</p>
     </div>
   );
 }

@@ -7,6 +7,7 @@ import { useStoryStep, useTimeAttribute, useSession, useSessionState } from '../
 import { UnreadableLinkError } from '../../storage/link/unreadable-link-error.ts';
 import type { Session } from '../../session/session.ts';
 import { Announcer } from '../../widgets/caption/announcer.tsx';
+import { useCaptionText } from '../../widgets/caption/use-caption-text.ts';
 import { useFitText } from '../../widgets/caption/use-fit-text.ts';
 import { fullPageUrl } from './full-page-url.ts';
 import css from './embed.module.css';
@@ -20,9 +21,7 @@ export function EmbedBar() {
   useTimeAttribute(box);
   const hasActed = useSessionState((state) => state.hasActed);
   const storyStep = useStoryStep();
-  const isFirst = !hasActed || storyStep === undefined;
-  const what = isFirst ? t('shell.first') : t.say(storyStep.what);
-  const why = isFirst ? t('shell.first.why') : t.say(storyStep.why);
+  const { id, what, why } = useCaptionText(storyStep);
   const banners = useSessionState((state) => state.banners);
   const isRunning = useSessionState((state) => state.engine === 'ready' || state.engine === 'busy');
   useFitText(text, `${what} ${why}`);
@@ -32,7 +31,7 @@ export function EmbedBar() {
         <p className={css.what}>{what}</p>
         <p className={css.why}>{why}</p>
       </div>
-      <Announcer id={isFirst ? '' : `${storyStep.atUs} ${storyStep.what.code}`} text={`${what} ${why}`} />
+      <Announcer id={id} text={`${what} ${why}`} />
       <div className={css.buttons}>
         {hasActed ? <Steps isOver={storyStep?.ending === 'done'} /> : <FirstPod />}
         <FullPage />

@@ -3,6 +3,7 @@ import { resourceOfKey } from '../../../kube/relations/object-index.ts';
 import type { HopEvent, TraceEvent } from '../../../protocol/trace.ts';
 import type { Selection } from '../../session/state.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
+import { COMMAND_PREFIX } from '../../widgets/diagnosis/open-diagnosis.ts';
 
 /** What a selection means in the trace that is known now. */
 export type InspectorSubject =
@@ -13,9 +14,6 @@ export type InspectorSubject =
   | { readonly kind: 'edge'; readonly id: string }
   /** An event that this future does not have. */
   | { readonly kind: 'unknown' };
-
-/** The diagnosis names a command by this prefix and the id of its prompt event. */
-export const COMMAND_PREFIX = 'commands/';
 
 /** The kind of an object that is known only by its key. */
 export const kindOfKey = (key: string): string =>

@@ -31,9 +31,9 @@ describe('the transcript', () => {
   test('has the command, then each sentence with its instant under its chapter', () => {
     const text = transcriptOf({ title, storySteps, lines, span }, en);
     expect(text).toContain('```console\n$ kubectl run web --image=nginx:1.27\n```');
-    expect(text).toContain('## You ask');
+    expect(text).toContain('## Request');
     expect(text.match(/^- `\d+\.\d{3} \d{3}` \*\*.+\*\* /gm)).toHaveLength(storySteps.length);
-    expect(text.indexOf('```')).toBeLessThan(text.indexOf('## You ask'));
+    expect(text.indexOf('```')).toBeLessThan(text.indexOf('## Request'));
   });
 
   test('speaks Chinese, too', () => {

@@ -7,13 +7,16 @@ import { diagnosisStoreOf } from './diagnosis-store.ts';
 
 const NO_CHAINS: readonly Chain[] = [];
 
+const subscribeToNothing = () => () => undefined;
+
 /** Renders again only when the selected chains change. */
-function useChains(subject: string | undefined): readonly Chain[] {
+function useChains(subject: string | undefined, isEnabled = true): readonly Chain[] {
   const store = diagnosisStoreOf(useSession());
   const known = useRef<{ from?: Diagnosis; subject?: string | undefined; chains: readonly Chain[] }>({
     chains: NO_CHAINS,
   });
   const read = () => {
+    if (!isEnabled) return NO_CHAINS;
     const from = store.current();
     const last = known.current;
     if (from === undefined || (last.from === from && last.subject === subject)) return last.chains;
@@ -21,12 +24,12 @@ function useChains(subject: string | undefined): readonly Chain[] {
     known.current = { from, subject, chains: jsonEqual(fresh, last.chains) ? last.chains : fresh };
     return known.current.chains;
   };
-  return useSyncExternalStore(store.subscribe, read, read);
+  return useSyncExternalStore(isEnabled ? store.subscribe : subscribeToNothing, read, read);
 }
 
-/** All chains at the playhead, one for each root cause. Empty while the rules are loading. */
-export function useDiagnosis(): readonly Chain[] {
-  return useChains(undefined);
+/** All chains at the playhead, one for each root cause. Empty while the rules are loading, or if disabled. */
+export function useDiagnosis(isEnabled = true): readonly Chain[] {
+  return useChains(undefined, isEnabled);
 }
 
 /** The chains through one object (`pods/default/web`), component (`etcd-2`) or command. */

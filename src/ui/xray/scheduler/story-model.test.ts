@@ -74,9 +74,9 @@ test('a refusal is known from its own check on', () => {
 
 test.each([
   ['node-3', 'Your guess was right.'],
-  ['node-4', 'node-4 was just as good. The lot fell on node-3.'],
-  ['node-2', 'node-2 was a fair guess, but NodeResourcesFit took it out.'],
-  ['node-1', 'node-1 can take it, too, but has 20 points less than node-3.'],
+  ['node-4', 'node-4 tied. node-3 was picked at random.'],
+  ['node-2', 'node-2 was a fair guess, but NodeResourcesFit rejected it.'],
+  ['node-1', 'node-1 also fits, but scores 20 points less than node-3.'],
 ])('a guess of %s is answered kindly and with the reason', (guess, said) => {
   const text = guessFeedback(decision, guess);
   expect(text && translatorFor('en').say(text)).toBe(said);

@@ -8,7 +8,7 @@ import { lessonTextCode } from '../../state/lesson-narration.ts';
 import { type PresenterController, usePresenterState } from '../presenter-controller.ts';
 import { type PresenterCommand, presenterCommands } from '../presenter-commands.ts';
 import { useKeyLabel } from '../presenter-keys.ts';
-import { useCaptionText } from '../presenter-caption.tsx';
+import { useCaptionText } from '../../../widgets/caption/use-caption-text.ts';
 import { useCurrentLesson } from '../steps.tsx';
 import { stepTextParams, questionAt } from './answers.ts';
 import { AudiencePreview } from './audience-preview.tsx';
@@ -23,7 +23,7 @@ export function SpeakerView({ controller }: { readonly controller: PresenterCont
   const rehearsal = useRehearsal(controller, lesson);
   const at = useStepAt(lesson);
   const caption = useCaptionState();
-  const { what, why } = useCaptionText(caption);
+  const { what, why } = useCaptionText(caption.storyStep);
   return (
     <div className={css.window}>
       <header className={css.head}>

@@ -53,9 +53,6 @@ const CLAIMS: Readonly<Record<string, Claim>> = {
   'end-gone': isGone,
   'end-deleted': isGone,
   'end-collected': isGone,
-  // There is always a better reason.
-  'wait-long': () => false,
-  'wait-answer': () => false,
 };
 
 /** Long enough for what comes by a controller's own clock. */
@@ -73,6 +70,8 @@ export function findStoryErrors(lines: readonly string[], seed: number): readonl
     const place = `at ${(storyStep.atUs / 1_000_000).toFixed(1)} s: ${sentence}`;
     const claim = CLAIMS[storyStep.what.code.split('.')[2] ?? ''];
     if (/^ | [ .,]|[{}]|captions\./.test(sentence)) return [`a gap ${place}`];
+    const isVague = /\.wait-(long|answer|deleting)\./.test(storyStep.what.code);
+    if (isVague && play.read(storyStep).startsWith(sentence)) return [`no reason ${place}`];
     if (claim?.(play.trace, storyStep) === false) return [`false ${place}`];
     return i === storySteps.length - 1 && storyStep.ending === undefined ? [`no end ${place}`] : [];
   });

@@ -3,10 +3,15 @@ import { SessionHost } from '../../../../host/worker/session-host.ts';
 import type { Action } from '../../../../protocol/action.ts';
 import type { Command } from '../../../../protocol/command.ts';
 import type { RosterEntry } from '../../../../protocol/update.ts';
+import { type Locale, translatorFor } from '../../../kit/i18n.ts';
+import { diagnosedCaption, needsDiagnosis } from '../../diagnosed-caption.ts';
+import { diagnosisAt, loadDiagnosis } from '../../diagnosis-at.ts';
 import type { StoryStep } from '../../story-step.ts';
 import type { Depth } from '../../depth.ts';
 import { storyOf } from '../../story.ts';
 import { TraceWindow } from '../../../trace/trace-window.ts';
+
+await loadDiagnosis();
 
 type Bare<T> = T extends { readonly id: number } ? Omit<T, 'id'> : never;
 
@@ -27,6 +32,8 @@ export interface StoryHarness {
   readonly act: (action: Action, atUs?: number) => void;
   /** Does something, and lets time pass until the story of it has ended and all is quiet. Answers the beats told for it. */
   readonly tell: (action: Action, depth: Depth) => readonly StoryStep[];
+  /** A step's caption with its diagnosis, as the page shows it just before the next step. */
+  readonly read: (step: StoryStep, depth?: Depth, locale?: Locale) => string;
 }
 
 export function openStoryHarness(seed = 42, preset = 'standard'): StoryHarness {
@@ -63,9 +70,17 @@ export function openStoryHarness(seed = 42, preset = 'standard'): StoryHarness {
     }
     return storyOf(trace, depth).slice(told);
   };
+  const read = (step: StoryStep, depth: Depth = 1, locale: Locale = 'en') => {
+    const t = translatorFor(locale);
+    const untilUs = storyOf(trace, depth).find(({ atUs }) => atUs > step.atUs)?.atUs ?? trace.frontierUs;
+    const diagnosis = needsDiagnosis(step) ? diagnosisAt(trace, untilUs - 1) : undefined;
+    const { what, why } = diagnosedCaption(step, diagnosis?.chains ?? [], t);
+    const ending = step.ending === undefined ? '' : ` [${step.ending}]`;
+    return `${what}${locale === 'en' ? ' ' : ''}${t.say(why)}${ending}`;
+  };
   send({ kind: 'start', record: { version: 2, seed, preset, steps: [] }, untilUs: 0 });
   runTo(BOOTED_AT_US);
-  return { trace, roster, runTo, act, tell };
+  return { trace, roster, runTo, act, tell, read };
 }
 
 const FAULTS = new Set(['stop', 'crash', 'restart', 'pause', 'isolate']);
@@ -81,6 +96,7 @@ export function actionFromLine(
 ): Action {
   const [verb = '', name = ''] = line.trim().split(/\s+/);
   if (line.trim() === 'heal') return { kind: 'heal-all' };
+  if (verb === 'power-off') return { kind: 'fault', fault: { kind: verb, machine: name } };
   if (!FAULTS.has(verb))
     return { kind: 'kubectl', session: 't1', line, ...(files === undefined ? {} : { files }) };
   const part = roster.find(({ id }) => id === name || id.startsWith(`${name}/`));

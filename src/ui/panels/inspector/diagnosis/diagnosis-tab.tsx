@@ -12,7 +12,8 @@ import { describeCommand } from '../object-actions.ts';
 import { ChainView, CommandLine } from './chain-view.tsx';
 import css from './diagnosis.module.css';
 import { FixPanel } from './fix-panel.tsx';
-import { type DiagnosisTarget, selectionOfSubject } from './subjects.ts';
+import { selectionOfSubject } from '../../../widgets/diagnosis/open-diagnosis.ts';
+import type { DiagnosisTarget } from './subjects.ts';
 import { type Waiting, waitingFor } from './waiting.ts';
 
 interface DiagnosisTabProps {

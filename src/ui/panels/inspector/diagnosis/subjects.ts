@@ -1,20 +1,11 @@
-/** Maps between what the user selects and the subjects of a diagnosis. */
+/** Maps what the user selects to the subjects of a diagnosis. */
 import type { HopEvent, LogEvent } from '../../../../protocol/trace.ts';
-import { objectSelection } from '../../../session/inspection.ts';
-import type { Session } from '../../../session/session.ts';
-import type { Selection } from '../../../session/state.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { requestPathOf } from '../../../trace/traffic/request-path.ts';
 import { servicesAt } from '../../../trace/traffic/services.ts';
 import { isOnNetwork } from '../../../xray/node-kernel/connections.ts';
-import { COMMAND_PREFIX, type InspectorSubject } from '../subject.ts';
-
-export function selectionOfSubject({ trace, playhead }: Session, subject: string): Selection {
-  if (subject.startsWith(COMMAND_PREFIX)) return { kind: 'event', id: subject.slice(COMMAND_PREFIX.length) };
-  if (trace.viewStateAt(subject, playhead.us) !== undefined) return { kind: 'part', id: subject };
-  // Any other name without a resource is a machine.
-  return objectSelection(subject.includes('/') ? subject : `nodes/${subject}`);
-}
+import { COMMAND_PREFIX } from '../../../widgets/diagnosis/open-diagnosis.ts';
+import type { InspectorSubject } from '../subject.ts';
 
 export interface DiagnosisTarget {
   /** The subjects whose chains would explain the selection, best first. */

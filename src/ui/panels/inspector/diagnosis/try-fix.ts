@@ -10,7 +10,7 @@ import { answered, applyActionHere } from '../../../session/what-if.ts';
 import { chainId } from '../../../widgets/diagnosis/shown-chain.ts';
 import { isInShell } from '../../../widgets/kubectl/run-in-terminal.ts';
 import { relationsAt } from '../../../widgets/objects/relations-at.ts';
-import { selectionOfSubject } from './subjects.ts';
+import { selectionOfSubject } from '../../../widgets/diagnosis/open-diagnosis.ts';
 import { waitingFor } from './waiting.ts';
 
 export type FixOutcome = 'fixed' | 'unchanged' | 'otherProblem' | 'notReady' | 'commandFailed' | 'noBranch';

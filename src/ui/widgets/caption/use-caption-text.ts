@@ -1,0 +1,33 @@
+import type { Text } from '../../../protocol/text.ts';
+import { useText } from '../../kit/i18n.ts';
+import { diagnosedCaption, needsDiagnosis } from '../../narration/diagnosed-caption.ts';
+import type { StoryStep } from '../../narration/story-step.ts';
+import { useSessionState } from '../../session/hooks.ts';
+import { useDiagnosis } from '../diagnosis/use-diagnosis.ts';
+
+export interface CaptionText {
+  /** Changes when there is something new to announce. Empty before the first action. */
+  readonly id: string;
+  readonly what: string;
+  readonly why: string;
+  /** The subject whose diagnosis explains a problem, and `why` with its code marks. */
+  readonly problem?: { readonly subject: string; readonly why: Text };
+}
+
+/** A step's caption in the user's language, with the diagnosis at the playhead. */
+export function useCaptionText(step: StoryStep | undefined): CaptionText {
+  const t = useText();
+  const hasActed = useSessionState((state) => state.hasActed);
+  // A lesson's captions cover all clusters.
+  const cluster = useSessionState((state) => (state.lesson === null ? state.cluster : ''));
+  const chains = useDiagnosis(hasActed && needsDiagnosis(step));
+  if (!hasActed || step === undefined) return { id: '', what: t('shell.first'), why: t('shell.first.why') };
+  const { what, why, problem } = diagnosedCaption(step, chains, t);
+  const text = {
+    id: `${step.atUs} ${step.what.code} ${why.code}`,
+    what: cluster === '' ? what : `${cluster} · ${what}`,
+    why: t.say(why),
+  };
+  if (problem === undefined) return text;
+  return { ...text, why: text.why.replaceAll('`', ''), problem: { subject: problem, why } };
+}
