@@ -7,7 +7,7 @@ const frame = { x: 130, y: 0, width: 350, height: 410 };
 
 function place(width: number, corner: { width: number; height: number }) {
   const fitted = fitViewport(picture, width, 424);
-  return { fitted, placed: avoidCorner(fitted, picture, [frame], { width, height: 424 }, corner) };
+  return { fitted, placed: avoidCorner(fitted, picture, [frame], { width, height: 424 }, [corner]) };
 }
 
 test('a map that is clear of the corner stays where it is', () => {
@@ -25,4 +25,16 @@ test('otherwise it shrinks until it fits below the corner', () => {
   const { placed } = place(800, { width: 450, height: 40 });
   expect(placed.y).toBeGreaterThanOrEqual(40);
   expect(placed.y + picture.height * placed.zoom).toBeLessThanOrEqual(424);
+});
+
+test('a card beside the zoom buttons moves clear of them, too', () => {
+  const kubectl = { x: 0, y: 140, width: 80, height: 60 };
+  const room = { width: 840, height: 424 };
+  const controls = [
+    { width: 100, height: 40 },
+    { width: 50, height: 170 },
+  ];
+  const fitted = fitViewport(picture, room.width, room.height);
+  expect(fitted.x).toBeLessThan(50);
+  expect(avoidCorner(fitted, picture, [frame, kubectl], room, controls).x).toBeGreaterThanOrEqual(50);
 });

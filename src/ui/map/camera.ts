@@ -97,7 +97,7 @@ export interface CameraOptions {
   /** Where the map stands on the page. */
   readonly roomOf: () => PageBox;
   /** The top left corner that other controls cover. */
-  readonly cornerOf: () => { readonly width: number; readonly height: number };
+  readonly cornerOf: () => readonly { readonly width: number; readonly height: number }[];
   readonly layoutOf: () => Layout;
   /** What has to be seen: more than the layout's own size where cards were put outside it. */
   readonly boundsOf: () => Rect;

@@ -10,7 +10,7 @@ import {
 import { type CSSProperties, type RefObject, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { type Translate, useText } from '../kit/i18n.ts';
 import { useSession, useSessionState } from '../session/hooks.ts';
-import { coveredCorner } from './avoid-corner.ts';
+import { cornerControls, coveredCorner } from './avoid-corner.ts';
 import { type Camera, makeCamera, ZOOM_MAX, ZOOM_MIN } from './camera.ts';
 import css from './cluster-canvas.module.css';
 import { WireLayer } from './edges/wire-layer.tsx';
@@ -259,7 +259,11 @@ function useCamera(root: RefObject<HTMLDivElement | null>, layout: Layout, bound
     let wasMoved = false;
     const pane = element.querySelector('.react-flow__pane');
     pane?.addEventListener('wheel', byHand, { passive: true });
-    const stopResize = observeResize([element], () => !moved.current && made.fit(false));
+    // The view switch changes its width with the language.
+    const stopResize = observeResize(
+      [element, ...cornerControls(element)],
+      () => !moved.current && made.fit(false),
+    );
     const stopView = session.onView((command) => {
       if (typeof command === 'object') {
         // Nothing else moves the camera meanwhile.

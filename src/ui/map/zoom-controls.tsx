@@ -20,6 +20,7 @@ export function ZoomControls({ following, canPutBack, level }: ZoomControlsProps
   return (
     <div
       className={level ? `${css.controls} ${css.level}` : css.controls}
+      data-zoom-controls
       role="group"
       aria-label={t('canvas.zoom')}
     >

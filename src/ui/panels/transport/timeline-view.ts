@@ -86,7 +86,7 @@ export function timelineView(
     toUs,
     fractionAt,
     usAt,
-    chapters: chapterSpans(storySteps, marks, fromUs, toUs, fractionAt),
+    chapters: firstDone === undefined ? [] : chapterSpans(storySteps, marks, fromUs, toUs, fractionAt),
     skips: pace
       .skips()
       .filter((segment) => segment.toUs > fromUs && segment.fromUs < lastUs)
