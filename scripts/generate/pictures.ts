@@ -22,6 +22,7 @@ import {
   type EventFilter,
 } from '../browser/moments.ts';
 import { openPageHarness, type PageHarness } from '../browser/page.ts';
+import { STATES } from '../screens/states.ts';
 import type { SessionState } from '../../src/ui/session/state.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -41,6 +42,8 @@ interface Shot {
   readonly isLost?: true;
   /** A run of `src/engine/world/scenarios`, up to an instant in seconds. */
   readonly scenario?: readonly [name: string, untilInSeconds: number];
+  /** A state of `npm run screens`. */
+  readonly state?: string;
   /** A lesson at one of its steps, as people type it: `first-pod@4`. */
   readonly lesson?: string;
   /** The page has an address that others could open: on `localhost` it offers no QR code. */
@@ -128,6 +131,9 @@ const CLASS: readonly Shot[] = [
 ];
 
 const SHOTS: readonly Shot[] = [
+  { name: 'playground-dark', state: 'objects-rollout' },
+  { name: 'playground-light', state: 'objects-diagnosis', view: { theme: 'light' }, size: LAPTOP },
+  { name: 'playground-zh', state: 'objects-diagnosis', view: { theme: 'light', locale: 'zh-CN' } },
   ...STORY,
   ...CLASS,
   ...THEMES.map((theme) => ({
@@ -182,7 +188,9 @@ const SHOTS: readonly Shot[] = [
 
 /** What happened before the picture. */
 async function live(page: Page, shot: Shot): Promise<void> {
-  if (shot.isLost) await liveLostRequests(page);
+  const state = STATES.find(({ name }) => name === shot.state);
+  if (state !== undefined) await state.enter(page);
+  else if (shot.isLost) await liveLostRequests(page);
   else if (shot.hasTraffic) await runServiceTraffic(page);
   else if (shot.scenario !== undefined) await liveScenario(page, ...shot.scenario);
   else if (shot.lesson !== undefined) await openLesson(page, shot.lesson);

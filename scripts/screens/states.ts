@@ -87,6 +87,18 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
     await show(page, { overlay: 'presets' });
   },
   'playground-cluster': (page) => applyManifest(page, SHOP, 'cluster'),
+  async 'playground-traffic'(page) {
+    await applyManifest(page, WRONG_SELECTOR, 'cluster');
+    await page.getByRole('button', { name: 'Send requests' }).click();
+    await inspect(page, 'services/default/api', 'diagnosis');
+  },
+  async 'playground-replay'(page) {
+    await openPlayground(page);
+    await run(page, 'kubectl create deployment shop --image=nginx:1.27 --replicas=3', START_UP_IN_US);
+    await page.getByRole('button', { name: /Replay/ }).click();
+    await page.getByRole('button', { name: 'Back to now' }).waitFor();
+    await goToStoryStep(page, 'create');
+  },
   async 'playground-waiting'(page) {
     await openPlayground(page);
     await run(page, 'kubectl create deployment shop --image=nginx:1.27 --replicas=3', 3000);
