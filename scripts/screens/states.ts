@@ -63,7 +63,7 @@ async function firstPodAt(page: Page, captionCode: string, view: Partial<Session
 async function failToPull(page: Page, view: Partial<SessionState>): Promise<void> {
   await waitForWorld(page);
   await show(page, view);
-  const line = 'kubectl create deployment shop --image=myapp:dev';
+  const line = 'kubectl run web --image=myapp:dev';
   await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 8_000_000);
   await page.locator('[data-caption] [data-problem="true"]').waitFor();
 }
