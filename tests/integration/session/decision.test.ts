@@ -124,7 +124,7 @@ describe('a decision told from inside', () => {
     const t = translatorFor('en');
     expect(storySteps.map(({ what }) => what.code)).not.toContain('decision.left.what');
     expect(storySteps.slice(-3).map(({ what }) => t.say(what))).toEqual([
-      'node-3 is out: 4 CPUs free, web asks for 5.',
+      'node-3 is out: 4 CPUs free, web requests 5.',
       'No node can run web.',
       'web waits. 0/3 nodes are available: 3 Insufficient cpu.',
     ]);
