@@ -28,7 +28,7 @@ export function smallTexts(page: Page, leastInPx: number): Promise<readonly stri
       if (!parent.checkVisibility({ opacityProperty: true, visibilityProperty: true })) continue;
       const size = Number.parseFloat(getComputedStyle(parent).fontSize) * scaleOf(parent);
       // Browsers round what a zoom makes of a size.
-      if (size < least - 0.05) {
+      if (size > 0 && size < least - 0.05) {
         const box = parent.closest('[class]')?.getAttribute('class') ?? '';
         found.add(`${size.toFixed(1)} px: ${text.slice(0, 60)} (${box})`);
       }

@@ -20,6 +20,9 @@ const SIZES = [
   { width: 1280, height: 720 },
   { width: 390, height: 844 },
 ] as const;
+type Size = (typeof SIZES)[number];
+/** Narrower windows are rendered with a touch screen, whose controls are larger. */
+const TOUCH_BELOW_IN_PX = 600;
 
 const LOOKS = [
   { theme: 'dark', locale: 'en' },
@@ -35,7 +38,10 @@ const COMMAND = {
     `Render states of the page at four sizes, in both themes and languages, onto contact sheets in ${FOLDER}. ` +
     'Fails if any text is clipped, overlaps other text or is too small. A word selects the states whose name ' +
     'contains it; a manifest file is applied and shown in the Objects view.',
-  flags: [{ name: 'quick', description: 'Render only dark English and light Chinese.' }],
+  flags: [
+    { name: 'quick', description: 'Render only dark English and light Chinese.' },
+    { name: 'size', value: 'WIDTH', description: 'Render only the size with this width, such as 390.' },
+  ],
 } as const;
 
 function statesFor(operand: string): readonly ScreenState[] {
@@ -55,14 +61,30 @@ function chooseStates(operands: readonly string[]): readonly ScreenState[] {
   }
 }
 
+function chooseSizes(width: string | undefined): readonly Size[] {
+  const sizes = SIZES.filter((size) => width === undefined || String(size.width) === width);
+  if (sizes.length > 0) return sizes;
+  return exitWithUsage(
+    COMMAND,
+    `--size takes ${SIZES.map((size) => size.width).join(', ')}, not "${width}".`,
+  );
+}
+
 /** Renders one state in every size and look. Returns each problem with the screenshots that have it. */
-async function render(page: Page, state: ScreenState, isQuick: boolean): Promise<Map<string, string[]>> {
+async function render(
+  page: Page,
+  state: ScreenState,
+  sizes: readonly Size[],
+  isQuick: boolean,
+): Promise<Map<string, string[]>> {
   await state.enter(page);
   const looks = isQuick ? LOOKS.slice(0, 2) : LOOKS;
   const rows = looks.map((): Screenshot[] => []);
   const problems = new Map<string, string[]>();
-  for (const size of SIZES) {
+  const devTools = await page.context().newCDPSession(page);
+  for (const size of sizes) {
     await page.setViewportSize(size);
+    await devTools.send('Emulation.setTouchEmulationEnabled', { enabled: size.width < TOUCH_BELOW_IN_PX });
     for (const [row, look] of looks.entries()) {
       await page.evaluate((change) => window.__orrery.set(change), look);
       await settle(page);
@@ -81,12 +103,13 @@ async function render(page: Page, state: ScreenState, isQuick: boolean): Promise
 
 const { values, positionals } = parseCommandLine(COMMAND);
 const states = chooseStates(positionals);
+const sizes = chooseSizes(values.size);
 mkdirSync(OUTPUT, { recursive: true });
 const harness = await openPageHarness();
 try {
   for (const state of states) {
-    const page = await harness.open({ reducedMotion: 'reduce' });
-    const problems = await render(page, state, values.quick);
+    const page = await harness.open({ reducedMotion: 'reduce', viewport: sizes[0] });
+    const problems = await render(page, state, sizes, values.quick);
     await page.context().close();
     console.log(`${problems.size === 0 ? '✓' : '✗'} ${FOLDER}/${state.name}.png`);
     for (const [problem, [first, ...more]] of problems)
