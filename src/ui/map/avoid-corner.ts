@@ -1,8 +1,6 @@
 /** Keeps the fitted map clear of the view switch and the zoom buttons, which float over its top left corner. */
 import type { Viewport } from '@xyflow/react';
-import type { Rect } from './graph/rect.ts';
-
-type Size = Pick<Rect, 'width' | 'height'>;
+import type { Rect, Size } from './graph/rect.ts';
 
 const GAP_IN_PX = 4;
 const SHRINK_STEP = 0.98;

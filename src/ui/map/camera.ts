@@ -2,6 +2,7 @@ import type { ReactFlowInstance, Viewport } from '@xyflow/react';
 import { avoidCorner } from './avoid-corner.ts';
 import type { Layout } from './graph/layout.ts';
 import { offsetBy } from './graph/moved-cards.ts';
+import { PORTRAIT_MARGIN } from './graph/portrait-layout.ts';
 import type { Rect } from './graph/rect.ts';
 import { STORY_SIZES } from './graph/sizes.ts';
 import type { MapMessage } from './graph/messages.ts';
@@ -142,6 +143,10 @@ export function makeCamera(options: CameraOptions): Camera {
   };
   const wholeOf = (layout: Layout): Viewport => {
     const { width, height } = options.sizeOf();
+    if (layout.machineForm === 'portrait') {
+      const y = Math.max(PORTRAIT_MARGIN, Math.round((height - layout.height) / 2));
+      return { x: Math.round((width - layout.width) / 2), y, zoom: 1 };
+    }
     if (layout.machineForm !== 'story') {
       const cards = [...layout.cards.values(), ...(layout.controlPlane ? [layout.controlPlane] : [])];
       return avoidCorner(

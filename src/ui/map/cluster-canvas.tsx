@@ -35,6 +35,7 @@ import { OnDiskLine } from './cards/on-disk-line.tsx';
 import { PacketLine } from './cards/packet-line.tsx';
 import { CompareCard } from './cards/compare-card.tsx';
 import { PodSummary } from './cards/pod-summary.tsx';
+import { PortraitCard } from './cards/portrait-card.tsx';
 import { OtherMachinesCard } from './cards/other-machines-card.tsx';
 import { ServiceCard } from './cards/service-card.tsx';
 import { SystemPodsNote } from './cards/system-pods.tsx';
@@ -69,6 +70,7 @@ const nodeTypes: NodeTypes = {
   packetLine: PacketLine,
   pair: CompareCard,
   podSummary: PodSummary,
+  portrait: PortraitCard,
   rest: OtherMachinesCard,
   service: ServiceCard,
   small: SmallCard,
@@ -116,8 +118,9 @@ function Picture({ beside, still, fixed }: Required<ClusterCanvasProps>) {
   const t = useText();
   const session = useSession();
   const root = useRef<HTMLDivElement>(null);
-  const { scene, bounds, hasMoves } = useMovedScene(useScene(beside), root, still === 0 && !fixed);
+  const { scene, bounds, hasMoves } = useMovedScene(useScene(beside, still > 0), root, still === 0 && !fixed);
   const { form } = scene.graph;
+  const isPortrait = scene.graph.portrait !== null;
   const textSize = useSessionState((state) => state.textSize);
   const legible = useStore((flow) => legibleAt(flow.transform[2], textSize));
   const finger = useStore((flow) => Math.ceil(FINGER / flow.transform[2]));
@@ -137,7 +140,7 @@ function Picture({ beside, still, fixed }: Required<ClusterCanvasProps>) {
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- an application has its own keys: one tab stop, arrows inside
       tabIndex={0}
       data-depth={scene.depth}
-      data-form={form}
+      data-form={isPortrait ? 'portrait' : form}
       data-distant={isFar && legible > DISTANT_ABOVE}
       data-far={isFar}
       style={{ '--legible': `${legible}px`, '--finger': `${finger}px` } as CSSProperties}
@@ -172,7 +175,7 @@ function Picture({ beside, still, fixed }: Required<ClusterCanvasProps>) {
         <DotBackground />
         <WireLayer routes={scene.routes} states={scene.states} form={form} />
         <MessageLayer picture={scene} onFrame={track} scale={still} />
-        {still === 0 && <Minimap layout={scene.layout} bounds={bounds} />}
+        {still === 0 && !isPortrait && <Minimap layout={scene.layout} bounds={bounds} />}
       </ReactFlow>
       {still === 0 && (
         <OverMap

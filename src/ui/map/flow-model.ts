@@ -7,7 +7,7 @@ import { isRequestPathForm, type RequestPathForm } from './graph/request-path-gr
 import type { CardNode } from './cards/card-data.ts';
 
 /** Frames lie below cards; the wires lie above both, see WireLayer. */
-const LAYERS = { frame: 0, card: 1 } as const;
+const LAYERS = { frame: 0, card: 1, onCard: 2 } as const;
 
 /** Where the line about the disks stands between two wires, and has room for its count only; px. */
 const BARE_BELOW = 170;
@@ -49,7 +49,8 @@ export function flowNodes(graph: Graph, layout: Layout): Node[] {
   }
   if (layout.waiting) {
     const schedulers = graph.nodes.find((node) => node.kind === 'kube-scheduler')?.parts ?? [];
-    nodes.push(fixed('waiting', 'waiting', layout.waiting, { form: graph.form, schedulers }, LAYERS.card));
+    const data = { form: graph.portrait === null ? graph.form : 'portrait', schedulers };
+    nodes.push(fixed('waiting', 'waiting', layout.waiting, data, LAYERS.onCard));
   }
   if (layout.note) nodes.push(noteNode(graph, layout.note));
   if (layout.summary) nodes.push(fixed('pod-summary', 'podSummary', layout.summary, {}, LAYERS.card));
@@ -91,6 +92,7 @@ function cardNode(graph: Graph, layout: Layout, node: GraphNode, rect: Rect): No
 function typeOf(graph: Graph, layout: Layout, node: GraphNode): string {
   if (node.rest) return 'rest';
   if (node.kind === 'browser') return node.kind;
+  if (graph.portrait !== null && node.kind !== 'clients' && node.kind !== 'service') return 'portrait';
   if (isRequestPathForm(graph.form)) return typeOnRequestPath(graph.form, node);
   if (graph.form === 'story' || graph.form === 'small') return graph.form;
   if (graph.form === 'pair' && node.kind !== 'machine') return 'pair';

@@ -168,8 +168,8 @@ function followedOn(
   return stands.find(({ hop }) => exchange > 0 && hop.exchange === exchange)?.hop.id ?? selected;
 }
 
-function pillAt({ depth, textSize }: FrameScene, zoom: number): PillSize {
-  if (depth === 'story') return 'story';
+function pillAt({ depth, textSize, graph }: FrameScene, zoom: number): PillSize {
+  if (depth === 'story') return graph.portrait === null ? 'story' : 'portrait';
   return depth === 'components' && legibleAt(zoom, textSize) > SMALLEST_TEXT ? 'large' : 'plain';
 }
 
@@ -284,6 +284,7 @@ const LONG_RUN_MIN = 150;
 
 /** Words that rest on wires whose request is open. */
 function platesOf(scene: FrameScene, held: readonly HopEvent[], moment: FrameMoment): readonly EdgeLabel[] {
+  if (scene.graph.portrait !== null) return [];
   if (scene.depth === 'story' || legibleAt(moment.viewport.zoom, scene.textSize) > PLATE_TEXT) return [];
   const plates = new Map<string, EdgeLabel>();
   for (const hop of held) {

@@ -1,6 +1,7 @@
 import { useStore } from '@xyflow/react';
 import { useMemo } from 'react';
 import type { PartId } from '../../protocol/ids.ts';
+import { useIsPhone } from '../kit/use-is-phone.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../session/hooks.ts';
 import { fitViewport } from './camera.ts';
 import { makeEdgeStates } from './edges/edge-state.ts';
@@ -11,6 +12,8 @@ import { layoutGraph } from './graph/layout.ts';
 import { buildGraph, type Depth, type MapForm } from './graph/model.ts';
 import { browserRoutes } from './graph/browser-routes.ts';
 import { podRoutes } from './graph/pod-routes.ts';
+import { portraitRoutes } from './graph/portrait-routes.ts';
+import type { Size } from './graph/rect.ts';
 import { requestPathSize } from './graph/request-path-layout.ts';
 import type { RequestPathForm } from './graph/request-path-graph.ts';
 import type { FramePicture } from './overlay/message-layer.tsx';
@@ -32,7 +35,7 @@ export interface Scene extends FramePicture {
 }
 
 /** Everything that only a change of topology, depth or width makes anew. */
-export function useScene(beside: boolean): Scene {
+export function useScene(beside: boolean, isStill: boolean): Scene {
   const roster = useSessionState((state) => state.roster);
   const links = useSessionState((state) => state.links);
   const chosen = DEPTHS[useSessionState((state) => state.depth) - 1] ?? 'components';
@@ -43,7 +46,10 @@ export function useScene(beside: boolean): Scene {
   const entry = useEntryKernel();
   const isOnRoad = entry !== null && !beside;
   const road = useReadableRequestPathForm(textSize);
-  const form = beside ? 'pair' : isOnRoad ? (REQUEST_PATH_FORMS[depth] ?? road) : (FORMS[depth] ?? readable);
+  const portrait = usePortraitCanvas(!beside && !isStill);
+  // A phone has room only for Story's cards; the depth still decides which messages are shown.
+  const cards = portrait === null ? depth : 'story';
+  const form = beside ? 'pair' : isOnRoad ? (REQUEST_PATH_FORMS[cards] ?? road) : (FORMS[cards] ?? readable);
   const endpoints = useEndpoints();
   const asked = useAtPlayhead(useMemo(() => backendMachinesReader(), []));
   const shown = useRelevantMachines(form === 'story' || form === 'small');
@@ -54,20 +60,29 @@ export function useScene(beside: boolean): Scene {
       links,
       form,
       isLow,
+      portrait,
       etcdEndpoints: endpoints === '' ? [] : endpoints.split(' '),
       machinesShown: concerned === '' ? [] : concerned.split(' '),
       entry: entry ?? '',
     });
     const layout = layoutGraph(graph);
     const routes = new Map([
-      ...routeEdges(graph, layout),
+      ...(portrait === null ? routeEdges : portraitRoutes)(graph, layout),
       ...podRoutes(graph, layout),
       ...browserRoutes(graph, layout),
     ]);
     const states = makeEdgeStates();
     const nodes = flowNodes(graph, layout);
     return { graph, layout, routes, depth, states, reducedMotion, textSize, nodes };
-  }, [roster, links, form, isLow, endpoints, concerned, entry, depth, reducedMotion, textSize]);
+  }, [roster, links, form, isLow, portrait, endpoints, concerned, entry, depth, reducedMotion, textSize]);
+}
+
+/** The canvas's size on a phone that is held upright; otherwise null. */
+function usePortraitCanvas(isAllowed: boolean): Size | null {
+  const isPortrait = useIsPhone() && isAllowed && window.innerHeight > window.innerWidth;
+  const width = useStore((flow) => (isPortrait ? flow.width || window.innerWidth : 0));
+  const height = useStore((flow) => (isPortrait ? flow.height : 0));
+  return useMemo(() => (width === 0 ? null : { width, height }), [width, height]);
 }
 
 /** The picture while people outside send requests. */

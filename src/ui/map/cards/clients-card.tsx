@@ -33,7 +33,7 @@ export const ClientsCard = memo(function ClientsCard({ data }: CardProps) {
       {...(isFailing && { onClickCapture: showDiagnosis })}
     >
       <span className={css.title}>
-        <PartIcon kind="clients" size={data.form === 'story-road' ? 20 : 16} />
+        <PartIcon kind="clients" size={data.machineForm === 'story' ? 20 : 16} />
         <strong>{t('traffic.clients')}</strong>
       </span>
       <span className={css.third}>{t('traffic.clients.where')}</span>

@@ -14,7 +14,7 @@ export const OtherMachinesCard = memo(function RestCard({ data }: CardProps) {
   const t = useText();
   const pods = usePodsOn(data.node.machines);
   const title = t('canvas.node.rest', { n: data.node.machines.length });
-  const big = data.form === 'story';
+  const big = data.machineForm === 'story' && data.form === 'story';
   const spokenOf = useIsCaptionFocus([
     ...data.node.parts,
     ...data.node.machines.map((machine) => `nodes/${machine}`),

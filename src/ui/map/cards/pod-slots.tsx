@@ -51,7 +51,7 @@ export function PodSlots({ machine, area, keepsLegible = false }: PodSlotsProps)
   const [next] = hidden;
   const more = t('canvas.story.more', { n: hidden.length });
   return (
-    <div className={css.area} style={style}>
+    <div className={area.isNarrow ? `${css.area} ${css.narrow}` : css.area} style={style}>
       <div className={css.slots}>
         {slots.map((slot) => (
           <Slot key={slot.first.key} slot={slot} size={size} />

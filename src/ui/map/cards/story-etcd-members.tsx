@@ -9,6 +9,7 @@ import { pointerHandlers } from '../pointer-handlers.ts';
 import { etcdMembersViewAt, type EtcdMemberState } from '../view/etcd-members.ts';
 import card from './card.module.css';
 import type { CardProps } from './card-data.ts';
+import portrait from './portrait.module.css';
 import css from './story-card.module.css';
 import { useIsHighlighted, useIsSelected, useIsCaptionFocus } from './use-part.ts';
 
@@ -30,8 +31,29 @@ export function StoryEtcdMembers({ data, one }: CardProps & { readonly one: Reac
   const [working = '', canWrite, ...states] = said.split(' ');
   const sum = t('canvas.members.work', { n: Number(working), of: parts.length });
   const consequence = canWrite === 'true' ? '' : t('canvas.members.noWrites');
+  const isPortrait = data.machineForm === 'portrait';
+  const label = `${title}: ${sum}${consequence}`;
+  const members = parts.map((part, index) => (
+    <Member
+      key={part}
+      part={part}
+      state={(states[index] ?? 'waits') as EtcdMemberState}
+      isBrief={isPortrait}
+    />
+  ));
+  if (isPortrait)
+    return (
+      <section className={portrait.members} aria-label={label}>
+        <strong>{title}</strong>
+        <span className={portrait.consequence}>
+          {sum}
+          {consequence}
+        </span>
+        <div className={portrait.memberRow}>{members}</div>
+      </section>
+    );
   return (
-    <section className={css.members} style={ROOM} aria-label={`${title}: ${sum}${consequence}`}>
+    <section className={css.members} style={ROOM} aria-label={label}>
       <div className={css.membersHead}>
         <PartIcon kind="etcd" size={20} />
         <strong>{title}</strong>
@@ -40,18 +62,21 @@ export function StoryEtcdMembers({ data, one }: CardProps & { readonly one: Reac
           {consequence}
         </span>
       </div>
-      <div className={css.membersRow}>
-        {parts.map((part, index) => (
-          <Member key={part} part={part} state={(states[index] ?? 'waits') as EtcdMemberState} />
-        ))}
-      </div>
+      <div className={css.membersRow}>{members}</div>
     </section>
   );
 }
 
 const WELL: ReadonlySet<EtcdMemberState> = new Set(['leads', 'follows', 'votes', 'waits']);
 
-function Member({ part, state }: { readonly part: PartId; readonly state: EtcdMemberState }) {
+interface MemberProps {
+  readonly part: PartId;
+  readonly state: EtcdMemberState;
+  /** Only its number and the icon of its state. */
+  readonly isBrief: boolean;
+}
+
+function Member({ part, state, isBrief }: MemberProps) {
   const t = useText();
   const session = useSession();
   const selected = useIsSelected([part]);
@@ -60,7 +85,7 @@ function Member({ part, state }: { readonly part: PartId; readonly state: EtcdMe
   const word = memberLabelOf(t, state);
   const well = WELL.has(state);
   const names = [
-    css.member,
+    isBrief ? portrait.member : css.member,
     well ? '' : css.broken,
     selected ? card.selected : '',
     lit ? card.lit : '',
@@ -78,10 +103,10 @@ function Member({ part, state }: { readonly part: PartId; readonly state: EtcdMe
       data-focus={`part:${part}`}
       {...pointerHandlers(session, { kind: 'part', id: part }, { kind: 'part', id: part })}
     >
-      <strong>{part}</strong>
+      <strong>{isBrief ? part.split('-').at(-1) : part}</strong>
       <span className={well ? undefined : card.fault}>
         {(!well || state === 'leads') && <Icon size={15} strokeWidth={1.9} aria-hidden />}
-        {word}
+        {!isBrief && word}
       </span>
     </button>
   );

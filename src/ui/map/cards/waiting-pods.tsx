@@ -22,7 +22,7 @@ import {
 import css from './waiting-pods.module.css';
 
 export type WaitingPodsNode = Node<
-  { readonly form: MapForm; readonly schedulers: readonly PartId[] },
+  { readonly form: MapForm | 'portrait'; readonly schedulers: readonly PartId[] },
   'waiting'
 >;
 
@@ -54,7 +54,7 @@ export const WaitingPods = memo(function WaitingPods({ data, height = 0 }: NodeP
   return (
     <div
       className={css.waiting}
-      data-form={data.form === 'story' ? 'story' : 'other'}
+      data-form={data.form === 'story' || data.form === 'portrait' ? data.form : 'other'}
       style={{ '--lines': lines } as CSSProperties}
     >
       <Waiting key={shown.key} pod={shown} form={data.form} schedulers={data.schedulers} />
@@ -65,7 +65,7 @@ export const WaitingPods = memo(function WaitingPods({ data, height = 0 }: NodeP
 
 interface WaitingProps {
   readonly pod: ObjectNow;
-  readonly form: MapForm;
+  readonly form: MapForm | 'portrait';
   readonly schedulers: readonly PartId[];
 }
 

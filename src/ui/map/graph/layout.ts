@@ -3,11 +3,12 @@ import { gridOf } from './grid.ts';
 import { type Graph, hasMachineCards, MACHINE_CARDS_MAX } from './model.ts';
 import type { GraphNode } from './graph-node.ts';
 import { layoutCompareHalf } from './compare-layout.ts';
+import { layoutPortrait } from './portrait-layout.ts';
 import { foldedControlPlaneRect, packetLineRect, layoutRequestPath } from './request-path-layout.ts';
 import { isRequestPathForm } from './request-path-graph.ts';
 import { CANVAS_SIZES, type CanvasSizes, GRID_SIZES, LOW_SIZES, SMALL_CHIP, STORY_SIZES } from './sizes.ts';
 
-export type MachineForm = 'card' | 'row' | 'tile' | 'small' | 'story' | 'road';
+export type MachineForm = 'card' | 'row' | 'tile' | 'small' | 'story' | 'road' | 'portrait';
 
 export interface Layout {
   /** Cards by node id. */
@@ -36,6 +37,11 @@ export interface Layout {
  * scheduler and controller-manager below, nodes right. Nothing here looks at live state, so that places never move.
  */
 export function layoutGraph(graph: Graph): Layout {
+  if (graph.portrait !== null) {
+    const { cards, ...rest } = layoutPortrait(graph, graph.portrait);
+    const frames = { controlPlane: null, nodesFrame: null, onDisk: null, summary: null };
+    return finish(graph, cards, { ...rest, ...frames, machineForm: 'portrait' });
+  }
   if (graph.form === 'pair')
     return finish(graph, layoutCompareHalf(graph), {
       controlPlane: null,
@@ -323,7 +329,7 @@ function finish(
     rest.controlPlane,
     rest.nodesFrame,
     rest.waiting,
-    isRequestPathForm(graph.form) ? rest.note : null,
+    isRequestPathForm(graph.form) || graph.portrait !== null ? rest.note : null,
   ].filter((frame) => frame !== null);
   const all = [...cards.values(), ...frames];
   return {

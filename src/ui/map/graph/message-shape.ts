@@ -50,8 +50,8 @@ export function arrowOf(route: Route, along: number, forward: boolean): Arrow {
   return y > 0 ? '↓' : '↑';
 }
 
-/** What a pill is set in: a Story's words, a verb, or a verb that is read from afar. */
-export type PillSize = 'story' | 'plain' | 'large';
+/** A pill's type: Story's words at full size or on a phone, a verb, or a verb on a zoomed-out map. */
+export type PillSize = 'story' | 'portrait' | 'plain' | 'large';
 
 interface Pill {
   readonly height: number;
@@ -62,9 +62,10 @@ interface Pill {
   readonly padding: number;
 }
 
-/** In px: Inter at 18 px, JetBrains Mono at 11 and at 14. */
+/** In px: Inter at 18 and at 13, JetBrains Mono at 11 and at 14. */
 const PILLS: Readonly<Record<PillSize, Pill>> = {
   story: { height: 44, letter: 10.3, character: 18.5, arrow: 22, padding: 26 },
+  portrait: { height: 28, letter: 7.4, character: 13.4, arrow: 14, padding: 14 },
   plain: { height: 22, letter: 6.6, character: 11.4, arrow: 12, padding: 16 },
   large: { height: 26, letter: 8.4, character: 14.4, arrow: 14, padding: 14 },
 };

@@ -3,6 +3,7 @@ import type { PartId, PartKind, Wire } from '../../../protocol/ids.ts';
 import type { LinkEntry, RosterEntry } from '../../../protocol/update.ts';
 import { foldMachines, STORY_MACHINES_MAX } from './fold.ts';
 import type { GraphEdge, EdgePattern } from './graph-edge.ts';
+import type { Size } from './rect.ts';
 import {
   isRequestPathForm,
   type RequestPathForm,
@@ -23,6 +24,8 @@ export interface Graph {
   readonly form: MapForm;
   /** The compact form in its wide, low arrangement, for a map above the terminal. */
   readonly isLow: boolean;
+  /** On a phone, the canvas that the `story` or `story-road` cards are arranged to fill. */
+  readonly portrait: Size | null;
   readonly nodes: readonly GraphNode[];
   readonly edges: readonly GraphEdge[];
   /** Anchor that stands for a part; parts that are not drawn are absent. */
@@ -36,6 +39,7 @@ export interface GraphInput {
   readonly links: readonly LinkEntry[];
   readonly form: MapForm;
   readonly isLow?: boolean;
+  readonly portrait?: Size | null;
   /** The members that apiservers really talk to; links to other members are not drawn. */
   readonly etcdEndpoints: readonly PartId[];
   /** Where not every machine can have a card: those that have one. */
@@ -66,6 +70,7 @@ export function buildGraph(input: GraphInput): Graph {
   return {
     form: input.form,
     isLow: input.form === 'compact' && input.isLow === true,
+    portrait: input.portrait ?? null,
     nodes,
     edges,
     anchorOf,
@@ -73,10 +78,10 @@ export function buildGraph(input: GraphInput): Graph {
   };
 }
 
-function buildNodes({ roster, form, machinesShown = [] }: GraphInput): GraphNode[] {
+function buildNodes({ roster, form, portrait, machinesShown = [] }: GraphInput): GraphNode[] {
   const byCard = new Map<string, { kind: NodeKind; title: string; entries: RosterEntry[] }>();
   for (const entry of roster) {
-    if (isLeftOut(entry.kind, form)) continue;
+    if (isLeftOut(entry.kind, form) || (portrait && entry.kind === 'browser')) continue;
     const card = cardOf(entry, form);
     const known = byCard.get(card.id);
     if (known) known.entries.push(entry);

@@ -23,9 +23,9 @@ const MAPS: Readonly<Record<MapForm, readonly [name: string, scale: number] | nu
   pair: null,
 };
 
-/** Nodes in a grid stay: they hang on one trunk, and there a drag has to move the map. */
+/** Nodes in a grid share one trunk, so a drag on them pans the map. The portrait map has no room to spare. */
 export const movableCards = (graph: Graph, layout: Layout): readonly string[] =>
-  MAPS[graph.form] === null
+  MAPS[graph.form] === null || graph.portrait !== null
     ? []
     : graph.nodes.filter(({ kind }) => kind !== 'machine' || layout.nodesFrame === null).map(({ id }) => id);
 

@@ -20,6 +20,7 @@ const PODS_AT = 0.68;
 const NAME_WIDTH = 0.46;
 const NAME_MIDDLE = 30;
 const RIGHT_PAD = 12;
+const RAIL_RISE = 18;
 
 /** The rail from one machine's card to another's, or to itself. */
 export function podRouteBetween(graph: Graph, from: string, to: string): PodRoute {
@@ -33,7 +34,8 @@ const railId = (a: string, b: string): string => `rail:${a}~${b}`;
 /** Rails take no room and are only drawn while a request is on them. */
 export function podRoutes(graph: Graph, layout: Layout): ReadonlyMap<string, Route> {
   const routes = new Map<string, Route>();
-  if (layout.machineForm !== 'story') return routes;
+  const isPortrait = layout.machineForm === 'portrait';
+  if (layout.machineForm !== 'story' && !isPortrait) return routes;
   const machines = graph.nodes.flatMap(({ id, kind, parts }) => {
     const card = layout.cards.get(id);
     const kernel = parts.find((part) => part.startsWith('kernel/')) ?? '';
@@ -50,7 +52,8 @@ export function podRoutes(graph: Graph, layout: Layout): ReadonlyMap<string, Rou
         pairs: [[a.kernel, b.kernel]],
         isQuiet: true,
       };
-      routes.set(edge.id, routeThrough(edge, a === b ? besideName(a.card) : alongBorders(a.card, b.card)));
+      const beside = a === b ? besideName(a.card) : alongBorders(a.card, b.card);
+      routes.set(edge.id, routeThrough(edge, isPortrait ? aboveCards(a.card, b.card) : beside));
     }
   });
   return routes;
@@ -58,6 +61,14 @@ export function podRoutes(graph: Graph, layout: Layout): ReadonlyMap<string, Rou
 
 const portOf = ({ x, y, height }: Rect): Point => ({ x, y: Math.round(y + height * PODS_AT) });
 const alongBorders = (a: Rect, b: Rect): readonly Point[] => [portOf(a), portOf(b)];
+
+/** On the portrait map the nodes are side by side, and the rail runs above them. */
+function aboveCards(a: Rect, b: Rect): readonly Point[] {
+  const from = { x: Math.round(a.x + a.width * (a === b ? 0.15 : 0.75)), y: a.y };
+  const to = { x: Math.round(b.x + b.width * (a === b ? 0.85 : 0.25)), y: b.y };
+  const y = Math.min(a.y, b.y) - RAIL_RISE;
+  return [from, { x: from.x, y }, { x: to.x, y }, to];
+}
 
 function besideName({ x, y, width, height }: Rect): readonly Point[] {
   const middle = y + Math.min(NAME_MIDDLE, Math.round(height / 2));

@@ -5,6 +5,8 @@ export interface Rect {
   readonly height: number;
 }
 
+export type Size = Pick<Rect, 'width' | 'height'>;
+
 export const overlap = (a: Rect, b: Rect): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 

@@ -1,3 +1,4 @@
+import { pillHeight } from '../graph/message-shape.ts';
 import type { MapMessage } from '../graph/messages.ts';
 import type { Palette } from './palette.ts';
 
@@ -87,7 +88,10 @@ function drawLabel(paint: CanvasRenderingContext2D, token: MapMessage, palette: 
   const story = token.height >= 44;
   const large = token.height > 22;
   const solid = token.filled && token.state !== 'ghost';
-  paint.font = story ? `600 18px ${palette.ui}` : `600 ${large ? 14 : 11}px ${palette.mono}`;
+  const isWords = token.height >= pillHeight('portrait');
+  paint.font = isWords
+    ? `600 ${story ? 18 : 13}px ${palette.ui}`
+    : `600 ${large ? 14 : 11}px ${palette.mono}`;
   paint.fillStyle = solid ? palette.ink : palette.wires[token.wire];
   paint.textBaseline = 'alphabetic';
   paint.textAlign = 'left';

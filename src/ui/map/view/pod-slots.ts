@@ -7,6 +7,8 @@ export interface PodArea {
   readonly width: number;
   readonly height: number;
   readonly fontSize: number;
+  /** On a phone: a stripe replaces the icon tile, and "+3" is above the area. */
+  readonly isNarrow?: boolean;
 }
 
 /** One Pod, or several of one app that have the same status. */
@@ -21,6 +23,7 @@ export interface SlotSize {
   readonly fontSize: number;
   /** The status is below the name, not beside it. */
   readonly isStacked: boolean;
+  readonly isNarrow?: boolean;
 }
 
 export interface PodSlots {
@@ -41,10 +44,12 @@ export const SLOT_GAP = 3;
 const EM = {
   letter: 0.59,
   tile: 2.4,
+  stripe: 0.6,
   glyph: 1.6,
   more: 2.4,
   row: 1.42,
   stacked: 2.75,
+  stackedTight: 2.4,
   heightMax: 3.5,
 } as const;
 /** More letters than this of a name are welcome, but not worth a slot. */
@@ -53,7 +58,7 @@ const NAME_LETTERS_WANTED = 10;
 const widthInLetters = (text: string): number => text.length + (text.match(/[^ -\u2fff]/g)?.length ?? 0);
 
 function nameRoom(size: SlotSize, word: string): number {
-  const letters = (size.width / size.fontSize - EM.tile) / EM.letter;
+  const letters = (size.width / size.fontSize - (size.isNarrow ? EM.stripe : EM.tile)) / EM.letter;
   const status = EM.glyph / EM.letter + widthInLetters(word);
   if (!size.isStacked) return Math.floor(letters - status);
   return status <= letters ? Math.floor(letters) : 0;
@@ -91,7 +96,7 @@ interface Grid {
 }
 
 /** All ways to divide an area, those with the fewest slots first. */
-function gridsOf({ width, height, fontSize }: PodArea): readonly Grid[] {
+function gridsOf({ width, height, fontSize, isNarrow }: PodArea): readonly Grid[] {
   const share = (whole: number, parts: number) => Math.floor((whole - (parts - 1) * SLOT_GAP) / parts);
   const rowsMax = Math.max(1, Math.floor((height + SLOT_GAP) / (fontSize * EM.row + SLOT_GAP)));
   const grids = [1, 2].flatMap((columns) =>
@@ -101,7 +106,8 @@ function gridsOf({ width, height, fontSize }: PodArea): readonly Grid[] {
         width: share(width, columns),
         height: own,
         fontSize,
-        isStacked: own >= fontSize * EM.stacked,
+        isStacked: own >= fontSize * (isNarrow ? EM.stackedTight : EM.stacked),
+        isNarrow,
       };
       return { capacity: columns * (index + 1), size };
     }),
@@ -149,7 +155,8 @@ export function arrangePods(pods: readonly PodView[], area: PodArea, emphasis: P
     if (grid !== undefined) return { size: grid.size, slots, hidden: [] };
   }
   const ranked = groups.toSorted((a, b) => importanceOf(b, emphasis) - importanceOf(a, emphasis));
-  const narrower = gridsOf({ ...area, width: area.width - area.fontSize * EM.more - SLOT_GAP });
+  const countWidth = area.isNarrow ? 0 : area.fontSize * EM.more + SLOT_GAP;
+  const narrower = gridsOf({ ...area, width: area.width - countWidth });
   const usable = narrower.filter(
     (one) =>
       one.capacity === 1 || (one.capacity < groups.length && fitsIn(one, ranked.slice(0, one.capacity))),
