@@ -1,16 +1,21 @@
 import { X } from 'lucide-react';
 import { Button, IconButton } from '../ui/kit/button.tsx';
 import { useText } from '../ui/kit/i18n.ts';
+import { useIsPhone } from '../ui/kit/use-is-phone.ts';
 import { useSession, useSessionState } from '../ui/session/hooks.ts';
 import type { Banner, BannerAction } from '../ui/session/state.ts';
 import { ANY_TARGET } from '../ui/session/any-target.ts';
 import css from './shell.module.css';
+
+/** On a phone, notes about having switched the branch or the cluster would cover the map. */
+const DESKTOP_ONLY: ReadonlySet<string> = new Set(['branch', 'world']);
 
 /** What the reader should know: the engine was replaced, nothing can be kept, another branch is current. `inCorner`: off the map. */
 export function Banners({ inCorner }: { readonly inCorner: boolean }) {
   const t = useText();
   const session = useSession();
   const banners = useSessionState((state) => state.banners);
+  const isPhone = useIsPhone();
   const busy = useSessionState((state) => state.engine === 'busy');
   return (
     <div className={css.banners} role="status" data-corner={inCorner}>
@@ -19,23 +24,25 @@ export function Banners({ inCorner }: { readonly inCorner: boolean }) {
           <p>{t('shell.banner.busy')}</p>
         </div>
       )}
-      {banners.map((banner) => (
-        <div key={banner.id} className={css.banner} data-tone={banner.tone}>
-          <p>{t.say(banner.text)}</p>
-          {banner.action !== undefined && <Action banner={banner} action={banner.action} />}
-          {banner.back !== undefined && (
-            <Button size="small" onClick={banner.back.go}>
-              {t.say(banner.back.label)}
-            </Button>
-          )}
-          <IconButton
-            icon={X}
-            size="small"
-            label={t('shell.close')}
-            onClick={() => session.unsay(banner.id)}
-          />
-        </div>
-      ))}
+      {banners
+        .filter(({ id }) => !(isPhone && DESKTOP_ONLY.has(id)))
+        .map((banner) => (
+          <div key={banner.id} className={css.banner} data-tone={banner.tone}>
+            <p>{t.say(banner.text)}</p>
+            {banner.action !== undefined && <Action banner={banner} action={banner.action} />}
+            {banner.back !== undefined && (
+              <Button size="small" onClick={banner.back.go}>
+                {t.say(banner.back.label)}
+              </Button>
+            )}
+            <IconButton
+              icon={X}
+              size="small"
+              label={t('shell.close')}
+              onClick={() => session.unsay(banner.id)}
+            />
+          </div>
+        ))}
     </div>
   );
 }

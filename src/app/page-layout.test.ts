@@ -3,7 +3,7 @@ import { initialState, type SessionState } from '../ui/session/state.ts';
 import { pageLayoutOf } from './page-layout.ts';
 
 const layoutOf = (change: Partial<SessionState>, hasSelection = false) =>
-  pageLayoutOf({ ...initialState, ...change }, { isNarrow: false, hasSelection });
+  pageLayoutOf({ ...initialState, ...change }, { isNarrow: false, isPhone: false, hasSelection });
 
 const presenting = { before: { depth: 1, textSize: 'normal', theme: 'dark' }, sinceMs: 0 } as const;
 
@@ -14,6 +14,15 @@ test('a first visit has the large caption and the lessons, and no panels or tran
     panels: null,
     hasTransport: false,
   });
+});
+
+test('on a phone, Learn drops the transport wherever it has a caption', () => {
+  const hasTransport = (change: Partial<SessionState>) =>
+    pageLayoutOf({ ...initialState, ...change }, { isNarrow: true, isPhone: true, hasSelection: false })
+      .hasTransport;
+  expect(hasTransport({ depth: 2 })).toBe(false);
+  expect(hasTransport({ depth: 3 })).toBe(true);
+  expect(hasTransport({ depth: 2, mode: 'playground' })).toBe(true);
 });
 
 test.each<Partial<SessionState>>([

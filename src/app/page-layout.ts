@@ -22,6 +22,8 @@ export interface PageLayout {
 export interface LayoutInput {
   /** In a narrow window the inspector is a tab, and there is no story column. */
   readonly isNarrow: boolean;
+  /** On a phone, Learn has no room for the transport beside its caption. */
+  readonly isPhone: boolean;
   readonly hasSelection: boolean;
 }
 
@@ -41,7 +43,7 @@ export function pageLayoutOf(state: SessionState, input: LayoutInput): PageLayou
     isComparison,
     isWire,
     caption: hasCaption ? captionOf(state, isStory && !isOpen) : null,
-    hasTransport: !isStory || isReplay,
+    hasTransport: isReplay || !(isStory || (input.isPhone && hasCaption && !isPlayground)),
     panels: isOpen ? 'open' : closedPanels,
     isDrawer,
     side: isPresentation || isComparison ? null : sideOf(state, input),

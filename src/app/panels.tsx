@@ -4,6 +4,7 @@ import { IconButton } from '../ui/kit/button.tsx';
 import { useText } from '../ui/kit/i18n.ts';
 import { useSize } from '../ui/kit/resize.ts';
 import { Tabs } from '../ui/kit/tabs.tsx';
+import { useIsPhone } from '../ui/kit/use-is-phone.ts';
 import { useSession, useSessionState } from '../ui/session/hooks.ts';
 import { openPanel, setPanelsOpen } from '../ui/session/open-terminal.ts';
 import type { BottomTab } from '../ui/session/state.ts';
@@ -35,7 +36,7 @@ export function Panels({ layout }: { readonly layout: PageLayout }) {
   const hasInspectorTab = isNarrow && !layout.isDrawer;
   const { first, second } = usePanes(layout, isSplittable, hasInspectorTab);
   const size = usePanelHeight(layout, first.shown);
-  const [isMaximized, setMaximized] = useMaximized(isOpen);
+  const [isMaximized, setMaximized] = useMaximized(isOpen, first.shown);
   useTraceAtWire(layout.isWire);
   useInspectorTab(hasInspectorTab);
   const controls = (
@@ -143,15 +144,20 @@ function CollapseButton({ layout }: { readonly layout: PageLayout }) {
   );
 }
 
-/** Maximized panels hide the canvas, so they are restored when the user asks for something to watch. */
-function useMaximized(isOpen: boolean): readonly [boolean, (isMaximized: boolean) => void] {
-  const context = useSessionState(
-    ({ mode, view, depth, pace, lesson, xray }) =>
-      `${isOpen} ${[mode, view, depth, pace, lesson, xray].join()}`,
+/**
+ * Maximized panels hide the canvas, so they are restored when the user asks for something to watch.
+ * A phone shows one pane at a time: only the terminal, or the panel of a lesson, starts below the map.
+ */
+function useMaximized(isOpen: boolean, tab: BottomTab): readonly [boolean, (isMaximized: boolean) => void] {
+  const isPhone = useIsPhone();
+  const isInLesson = useSessionState((state) => state.lesson !== null);
+  const context = useSessionState(({ mode, view, depth, pace, lesson, xray }) =>
+    [isOpen, isPhone && tab, mode, view, depth, pace, lesson, xray].join(),
   );
-  const [maximizedIn, setMaximizedIn] = useState<string | null>(null);
-  if (maximizedIn !== null && maximizedIn !== context) setMaximizedIn(null);
-  return [maximizedIn === context, (isMaximized) => setMaximizedIn(isMaximized ? context : null)];
+  const [chosen, setChosen] = useState<{ context: string; isMaximized: boolean } | null>(null);
+  if (chosen !== null && chosen.context !== context) setChosen(null);
+  const byDefault = isPhone && isOpen && !isInLesson && tab !== 'terminal' && tab !== 'trace';
+  return [chosen?.isMaximized ?? byDefault, (isMaximized) => setChosen({ context, isMaximized })];
 }
 
 /** The height that the user chose, which is saved for the next visit, or else the default for this window. */

@@ -1,6 +1,7 @@
 /** The canvas: the Cluster or Objects view, an X-ray, or a scheduling decision. */
 import { lazy, Suspense, useMemo, useRef } from 'react';
 import { useText } from '../ui/kit/i18n.ts';
+import { useIsPhone } from '../ui/kit/use-is-phone.ts';
 import { SelectionBar } from '../ui/panels/faults/selection-bar.tsx';
 import { useSessionState, useTimeAttribute } from '../ui/session/hooks.ts';
 import { isPresentationLayout } from '../ui/session/presenting.ts';
@@ -40,14 +41,16 @@ const CompareRuntimesButton = lazy(async () => ({
  * The view switch gets a row of its own, or floats over the canvas: the Components map needs all the height,
  * and the Objects view puts its toolbar in the same row.
  */
-function switchPlacementOf(state: SessionState): 'row' | 'floating' | 'none' {
+function switchPlacementOf(state: SessionState, isPhone: boolean): 'row' | 'floating' | 'none' {
   if (state.xray !== null || state.inside !== null || isPresentationLayout(state)) return 'none';
-  return state.view === 'objects' || (state.depth === 2 && state.clusters.length === 0) ? 'floating' : 'row';
+  const isComponents = state.depth === 2 && state.clusters.length === 0 && !isPhone;
+  return state.view === 'objects' || isComponents ? 'floating' : 'row';
 }
 
 export function Stage() {
   const t = useText();
-  const placement = useSessionState(switchPlacementOf);
+  const isPhone = useIsPhone();
+  const placement = useSessionState((state) => switchPlacementOf(state, isPhone));
   const shown = useSessionState((state) => state.inside ?? state.xray ?? state.view);
   const box = useRef<HTMLElement>(null);
   useTimeAttribute(box);

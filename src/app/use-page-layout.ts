@@ -1,6 +1,7 @@
 /** Hooks for the window size and the state that decide the layout. */
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { useIsPhone } from '../ui/kit/use-is-phone.ts';
 import { useSessionState } from '../ui/session/hooks.ts';
 import { type PageLayout, pageLayoutOf } from './page-layout.ts';
 import { NARROW_BELOW_IN_PX } from './panel-layout.ts';
@@ -16,7 +17,7 @@ export const useIsNarrow = (): boolean =>
 export const useWindowHeight = (): number => useSyncExternalStore(onResize, () => window.innerHeight);
 
 export function usePageLayout(): PageLayout {
-  const input = { isNarrow: useIsNarrow(), hasSelection: useHasSelection() };
+  const input = { isNarrow: useIsNarrow(), isPhone: useIsPhone(), hasSelection: useHasSelection() };
   return useSessionState(useShallow((state) => pageLayoutOf(state, input)));
 }
 

@@ -27,7 +27,7 @@ export function Callout({
   // The list is made anew with each rendering; what it holds is what counts.
   const line = useLeaderLine(layer, plate, about.join(' '));
   return createPortal(
-    <div ref={plate} className={css.plate} role="group" aria-label={label}>
+    <div ref={plate} className={css.plate} role="group" aria-label={label} data-lesson-card>
       {children}
       {line !== '' &&
         // Outside the plate's room, which would cut it off.

@@ -2,6 +2,8 @@
 import type { ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { useSlot } from '../../kit/slot.tsx';
+import { useIsPhone } from '../../kit/use-is-phone.ts';
+import { useSessionState } from '../../session/hooks.ts';
 import css from './player.module.css';
 
 export function LessonTitle({ title }: { readonly title: string }) {
@@ -9,10 +11,12 @@ export function LessonTitle({ title }: { readonly title: string }) {
   return slot && createPortal(<strong title={title}>{title}</strong>, slot);
 }
 
-/** The way out of a lesson, or back to it: at the end of the strip. Wire has no strip: there it stands in the top bar. */
+/** The exit or resume button ends the chapter strip. It is in the top bar if there is no strip, and beside the title on a phone. */
 export function LessonExitSlot({ children }: { readonly children: ReactNode }) {
   const inStrip = useSlot('way');
   const inTopBar = useSlot('title');
-  const slot = inStrip ?? inTopBar;
+  const isInLesson = useSessionState((state) => state.lesson !== null);
+  const isBesideTitle = useIsPhone() && isInLesson;
+  const slot = isBesideTitle ? (inTopBar ?? inStrip) : (inStrip ?? inTopBar);
   return slot && createPortal(<div className={css.bar}>{children}</div>, slot);
 }

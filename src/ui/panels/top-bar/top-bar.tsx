@@ -14,14 +14,16 @@ import { type Locale, useText } from '../../kit/i18n.ts';
 import { Menu } from '../../kit/menu.tsx';
 import { Slot } from '../../kit/slot.tsx';
 import { SegmentedControl } from '../../kit/tabs.tsx';
-import { containsMove } from '../../storage/card-arrangement.ts';
+import { useIsPhone } from '../../kit/use-is-phone.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { switchMode } from '../../learn/state/switch-mode.ts';
 import { FaultCount } from '../faults/fault-count.tsx';
 import { togglePresenting } from '../../session/presenting.ts';
 import { ClusterButton } from './cluster-button.tsx';
 import { Logo } from './logo.tsx';
+import { MoreMenu } from './more-menu.tsx';
 import css from './top-bar.module.css';
+import { useUndoState } from './use-undo-state.ts';
 
 const LOCALES: readonly Locale[] = ['en', 'zh-CN'];
 
@@ -30,6 +32,7 @@ export function TopBar() {
   const t = useText();
   const session = useSession();
   const mode = useSessionState((state) => state.mode);
+  const isPhone = useIsPhone();
   return (
     <header className={css.bar}>
       <div className={css.brand}>
@@ -48,7 +51,7 @@ export function TopBar() {
         onChange={(id) => void switchMode(session, id)}
       />
       <div className={css.right}>
-        <UndoControls />
+        {!isPhone && <UndoControls />}
         <button
           type="button"
           className={css.search}
@@ -61,12 +64,18 @@ export function TopBar() {
           <kbd aria-hidden>Ctrl K</kbd>
         </button>
         <LanguageMenu />
-        <PresentButton />
-        <IconButton
-          icon={Settings}
-          label={t('shell.settings')}
-          onClick={() => session.set({ overlay: 'settings' })}
-        />
+        {isPhone ? (
+          <MoreMenu />
+        ) : (
+          <>
+            <PresentButton />
+            <IconButton
+              icon={Settings}
+              label={t('shell.settings')}
+              onClick={() => session.set({ overlay: 'settings' })}
+            />
+          </>
+        )}
       </div>
     </header>
   );
@@ -76,12 +85,8 @@ export function TopBar() {
 function UndoControls() {
   const t = useText();
   const session = useSession();
-  const branch = useSessionState((state) => state.branches.find((entry) => entry.id === state.branch));
   const isFresh = useSessionState((state) => !state.hasActed && state.branches.length < 2);
-  const canUndo =
-    useSessionState((state) => containsMove(state.arrangement.done)) || branch?.canUndo === true;
-  const canRedo =
-    useSessionState((state) => containsMove(state.arrangement.undone)) || branch?.canRedo === true;
+  const { canUndo, canRedo } = useUndoState();
   if (isFresh && !canUndo && !canRedo) return null;
   return (
     <>

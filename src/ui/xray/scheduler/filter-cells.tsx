@@ -46,7 +46,7 @@ export function FilterCells({ node, shown, guessKey }: CellProps & { readonly gu
         </td>
       ) : (
         <>
-          <td>
+          <td className={css.capacity}>
             <CapacityBar node={node} shown={shown} />
           </td>
           <td className={css.later}>

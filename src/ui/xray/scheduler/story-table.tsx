@@ -50,7 +50,7 @@ export function StoryTable({ shown, guessKey, onWhatIf }: StoryTableProps) {
       role="region"
       aria-label={t('xray.scheduler.table', { pod: podDisplayName(shown.cycle.decision.pod) })}
     >
-      <table className={css.table} data-dense={nodes.length > ROOMY_MAX}>
+      <table className={css.table} data-dense={nodes.length > ROOMY_MAX} data-scoring={isScoring(shown)}>
         {isScoring(shown) ? <ScoreHead shown={shown} /> : <FilterHead shown={shown} />}
         <tbody>
           {nodes.map((node) => (
@@ -96,7 +96,7 @@ const WHAT_IF_ICONS = { full: BatteryFull, tainted: ShieldX, off: Power } as con
 function WhatIfs({ node, onWhatIf }: Pick<StoryTableProps, 'onWhatIf'> & { readonly node: DecidedNode }) {
   const t = useText();
   return WHAT_IFS.map((kind) => (
-    <td key={kind} className={css.whatIf}>
+    <td key={kind} className={css.whatIf} data-label={t(`decision.whatIf.${kind}`)}>
       <IconButton
         icon={WHAT_IF_ICONS[kind]}
         iconSize={20}
@@ -148,7 +148,7 @@ function FilterHead({ shown }: { readonly shown: DecisionProgress }) {
       {shown.cycle.filters.map((plugin) => (
         <Plugin key={plugin} plugin={plugin} lit={check?.plugin === plugin} />
       ))}
-      <th scope="col" rowSpan={2}>
+      <th scope="col" rowSpan={2} className={css.capacity}>
         <Asked shown={shown} />
       </th>
       <th scope="col" rowSpan={2} className={css.later}>

@@ -1,0 +1,57 @@
+import {
+  Ellipsis,
+  LayoutGrid,
+  Presentation,
+  Redo2,
+  RotateCcw,
+  Settings,
+  Share2,
+  Undo2,
+  Zap,
+} from 'lucide-react';
+import { Button } from '../../kit/button.tsx';
+import { useText } from '../../kit/i18n.ts';
+import { Menu, type MenuEntry } from '../../kit/menu.tsx';
+import { useFaults, useSession } from '../../session/hooks.ts';
+import { openPanel } from '../../session/open-terminal.ts';
+import { togglePresenting } from '../../session/presenting.ts';
+import css from './top-bar.module.css';
+import { useUndoState } from './use-undo-state.ts';
+
+/** What a phone's top bar has no room for. While faults are active, its button shows their icon. */
+export function MoreMenu() {
+  const t = useText();
+  const session = useSession();
+  const { canUndo, canRedo } = useUndoState();
+  const faults = useFaults().length;
+  const item = (label: string, icon: typeof Zap, onSelect: () => void, disabled = false): MenuEntry => ({
+    kind: 'item',
+    id: label,
+    label,
+    icon,
+    onSelect,
+    disabled,
+  });
+  const lines: readonly MenuEntry[] = [
+    item(t('lessons.all'), LayoutGrid, () => session.set({ overlay: 'lessons' })),
+    item(t('story.share'), Share2, () => session.set({ overlay: 'share' })),
+    ...(faults > 0 ? [item(t('shell.faults', { n: faults }), Zap, () => openPanel(session, 'faults'))] : []),
+    { kind: 'rule', id: 'history' },
+    item(t('shell.undo'), Undo2, () => session.undo(), !canUndo),
+    item(t('shell.redo'), Redo2, () => session.redo(), !canRedo),
+    item(t('shell.reset'), RotateCcw, () => void session.reset()),
+    { kind: 'rule', id: 'options' },
+    item(t('shell.present'), Presentation, () => togglePresenting(session)),
+    item(t('shell.settings'), Settings, () => session.set({ overlay: 'settings' })),
+  ];
+  return (
+    <Menu label={t('shell.menu')} lines={lines} align="end">
+      <Button
+        look="quiet"
+        icon={faults > 0 ? Zap : Ellipsis}
+        className={faults > 0 ? css.faults : undefined}
+        aria-label={t('shell.menu')}
+      />
+    </Menu>
+  );
+}
