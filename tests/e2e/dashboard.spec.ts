@@ -9,7 +9,7 @@ test('who may only look is refused a deletion, by the API server and not by the 
   await page.keyboard.press('Control+k');
   const search = page.getByRole('dialog', { name: 'Search and run' });
   await search.getByRole('combobox').fill('headlamp');
-  await search.getByRole('option', { name: /^Dashboard .*accounts that may do more or less/ }).click();
+  await search.getByRole('option', { name: /^Open a cluster with Dashboard/ }).click();
   await page.getByRole('tab', { name: 'Dashboard', exact: true }).click();
   await playAtMaxSpeed(page);
   const dashboard = page.getByRole('region', { name: 'Dashboard', exact: true });

@@ -1,24 +1,47 @@
 import type { Locator } from '@playwright/test';
 import { expect, test } from './support/test-fixture.ts';
 
-test('the search finds one fault by its name and carries it out; what it does not know leads back to everything', async ({
+test('the search says when nothing matches, previews a kubectl command and injects a fault', async ({
   stage: page,
 }) => {
   await page.keyboard.press('Control+k');
   const search = page.getByRole('dialog', { name: 'Search and run' });
   const line = search.getByRole('combobox');
   await line.fill('xyzzy');
-  await search.getByRole('button', { name: 'Show everything' }).click();
+  await expect(search.getByRole('status')).toContainText('Nothing matches “xyzzy”');
+  await search.getByRole('button', { name: 'Show all commands' }).click();
   await expect(line).toHaveValue('');
-  // An item that runs a line tells it first.
   await line.fill('kubectl cordon node-2');
-  await expect(search.getByRole('button', { name: 'Show everything' })).toHaveCount(0);
+  await expect(search.getByRole('button', { name: 'Show all commands' })).toHaveCount(0);
   await search.getByText('The command and its API calls').click();
   await expect(search.getByRole('list', { name: 'API calls' })).toContainText('PATCH /api/v1/nodes/node-2');
   await line.fill('crash etcd-2');
   await search.getByRole('option', { name: 'Crash etcd-2' }).click();
   await expect(search).toHaveCount(0);
   await expect(page.getByRole('main').getByRole('button', { name: 'etcd-2, crashed' })).toBeVisible();
+});
+
+test('the search opens objects, tables and problems, and understands Chinese in the English page', async ({
+  stage: page,
+}) => {
+  const search = page.getByRole('dialog', { name: 'Search and run' });
+  const choose = async (query: string, first: RegExp) => {
+    await page.keyboard.press('Control+k');
+    await search.getByRole('combobox').fill(query);
+    await expect(search.getByRole('option', { selected: true })).toHaveText(first);
+    await page.keyboard.press('Enter');
+    await expect(search).toHaveCount(0);
+  };
+  await choose('练习场', /^Open the Playground/);
+  await choose('kubectl create deployment shop --image=ngnix', /^Run: kubectl create/);
+  await choose('deploy/shop', /^shop Deployment/);
+  await expect
+    .poll(() => page.evaluate(() => [window.__orrery.state.view, window.__orrery.state.selection?.id]))
+    .toEqual(['objects', 'deployments.apps/default/shop']);
+  await choose('list replicasets', /^List all replicasets/);
+  await expect(page.getByRole('tabpanel', { name: /^Resources/ })).toContainText(/shop-\w+/);
+  await choose('why is shop not working', /ngnix.*Problem$/);
+  await expect(page.getByRole('tab', { name: /^Diagnosis/ })).toHaveAttribute('aria-selected', 'true');
 });
 
 const PLACES = [

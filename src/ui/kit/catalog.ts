@@ -16,6 +16,7 @@ import type enObjects from './i18n/en/objects.json';
 import type enOutage from './i18n/en/outage.json';
 import enPanels from './i18n/en/panels.json';
 import type enPresenter from './i18n/en/presenter.json';
+import type enSearch from './i18n/en/search.json';
 import enShare from './i18n/en/share.json';
 import enShell from './i18n/en/shell.json';
 import enSimplified from './i18n/en/simplified.json';
@@ -62,6 +63,7 @@ export type TextCode =
   | keyof typeof enOutage
   | keyof typeof enPanels
   | keyof typeof enPresenter
+  | keyof typeof enSearch
   | keyof typeof enShare
   | keyof typeof enShell
   | keyof typeof enSimplified

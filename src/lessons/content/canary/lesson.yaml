@@ -3,7 +3,7 @@ number: 33
 exams: [cka/networking, ckad/design, ckad/deployment]
 after: [typo-in-a-selector, rolling-update]
 asks: [only-ten-percent, back-at-once]
-keywords: Ingress ingress-nginx canary-weight HTTPRoute Gateway API
+keywords: Ingress ingress-nginx canary-weight HTTPRoute Gateway API rollout traffic split
 world: ingress
 goal:
   - { object: deployments.apps/default/new, has: { status.readyReplicas: 1 } }

@@ -3,7 +3,7 @@ number: 29
 exams: [cka/networking, ckad/networking]
 after: [typo-in-a-selector]
 asks: [across-namespaces, only-some-pods]
-keywords: NetworkPolicy firewall timeout
+keywords: NetworkPolicy firewall timeout block traffic isolation
 goal:
   - { object: "networkpolicies.networking.k8s.io/default/*", count: 2 }
 steps:

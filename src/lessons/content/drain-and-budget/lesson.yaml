@@ -3,7 +3,7 @@ number: 38
 exams: [cka/troubleshooting]
 after: [it-comes-back]
 asks: [drain-hangs, would-violate]
-keywords: drain cordon PodDisruptionBudget eviction
+keywords: drain cordon PodDisruptionBudget eviction stuck
 goal:
   - { object: "pods/default/shop-*", has: { status.phase: Running } }
 steps:

@@ -3,7 +3,7 @@ number: 45
 exams: [cka/architecture, cka/troubleshooting]
 after: [api-server-dies]
 asks: [why-three, two-are-dead]
-keywords: Raft quorum majority leader
+keywords: Raft quorum majority leader control plane nodes scale down cluster 3 1
 goal:
   - { object: pods/default/two, has: { status.phase: Running } }
 steps:

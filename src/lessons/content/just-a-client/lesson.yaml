@@ -3,7 +3,7 @@ number: 13
 exams: [cka/architecture, ckad/configuration]
 after: [first-pod]
 asks: [it-says-forbidden, dashboard-is-down]
-keywords: Dashboard Headlamp web UI RBAC 403 Forbidden token ServiceAccount
+keywords: Dashboard Headlamp web UI RBAC 403 Forbidden token ServiceAccount sign in login
 world: standard+dashboard
 goal:
   - { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }

@@ -3,7 +3,7 @@ number: 22
 exams: [cka/workloads]
 after: [how-the-scheduler-chooses]
 asks: [why-not-there, keep-a-node-free]
-keywords: taint toleration nodeSelector NoSchedule NoExecute dedicated node GPU
+keywords: taint toleration nodeSelector NoSchedule NoExecute dedicated node GPU node affinity
 goal:
   - { object: pods/default/render, has: { status.phase: Running, spec.nodeName: node-3 } }
 steps:

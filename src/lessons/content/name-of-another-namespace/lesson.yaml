@@ -3,7 +3,7 @@ number: 31
 exams: [cka/networking, ckad/networking]
 after: [typo-in-a-selector]
 asks: [it-says-bad-address, reach-the-other]
-keywords: DNS CoreDNS FQDN search resolv.conf bad address
+keywords: DNS CoreDNS FQDN search resolv.conf bad address Service namespace resolve
 world: add-ons
 goal:
   - { object: pods/default/visitor, has: { status.phase: Running } }

@@ -3,7 +3,7 @@ number: 37
 exams: [cka/troubleshooting]
 after: [it-comes-back]
 asks: [dead-yet-running, why-so-late, stuck-in-terminating]
-keywords: NotReady Lease eviction toleration taint
+keywords: NotReady Lease eviction toleration taint node down failure Terminating stuck
 goal:
   - { object: nodes/node-1, has: { status.conditions.3.status: "True" } }
   - { object: "pods/default/shop-*", count: 3 }

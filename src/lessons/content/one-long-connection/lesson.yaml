@@ -3,7 +3,7 @@ number: 30b
 exams: [cka/networking, ckad/networking]
 after: [kube-proxy-stopped]
 asks: [one-pod-does-it-all, requests-or-connections]
-keywords: keep-alive gRPC HTTP/2 load balancing
+keywords: keep-alive gRPC HTTP/2 load balancing traffic uneven
 goal:
   - { object: deployments.apps/default/shop, has: { status.readyReplicas: 4 } }
 steps:

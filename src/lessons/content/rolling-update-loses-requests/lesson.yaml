@@ -3,7 +3,7 @@ number: 39
 exams: [cka/troubleshooting, ckad/deployment]
 after: [rolling-update, kube-proxy-stopped]
 asks: [errors-at-each-deploy, lose-none]
-keywords: 502 503 SIGTERM preStop terminationGracePeriodSeconds graceful shutdown
+keywords: 502 503 SIGTERM preStop terminationGracePeriodSeconds graceful shutdown zero downtime Deployment
 goal:
   - { object: "pods/default/shop-*", has: { status.phase: Running, spec.containers.0.image: "nginx:1.28" }, count: 3 }
 steps:

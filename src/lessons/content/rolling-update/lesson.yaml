@@ -3,7 +3,7 @@ number: 11
 exams: [cka/workloads, ckad/design, ckad/deployment]
 after: [it-comes-back]
 asks: [no-downtime, image-is-missing]
-keywords: Deployment rollout undo maxSurge maxUnavailable
+keywords: Deployment rollout undo maxSurge maxUnavailable rollback zero downtime
 goal:
   - { object: "pods/default/shop-*", has: { status.phase: Running, spec.containers.0.image: "nginx:1.28" }, count: 3 }
   - { object: "pods/default/shop-*", has: { spec.containers.0.image: "ngnix:*" }, count: 0 }

@@ -3,7 +3,7 @@ number: 10
 exams: [cka/workloads, ckad/configuration]
 after: [first-pod]
 asks: [still-the-old-value, is-a-secret-secret]
-keywords: ConfigMap Secret env volume subPath base64 CreateContainerConfigError rollout restart
+keywords: ConfigMap Secret env volume subPath base64 CreateContainerConfigError rollout restart config change update ignored
 goal:
   - { object: pods/default/shop, has: { status.phase: Running } }
   - { object: pods/default/second, has: { status.phase: Running } }

@@ -1,6 +1,6 @@
 /** Filters lessons by exam domain and available time. */
 import type { ExamDomain } from '../../../lessons/format/lesson.ts';
-import type { LessonIndexEntry } from './find-lessons.ts';
+import type { LessonIndexEntry } from './entries.ts';
 
 export type Exam = 'cka' | 'ckad';
 

@@ -2,9 +2,8 @@ import { Search } from 'lucide-react';
 import { useText } from '../../kit/i18n.ts';
 import { SegmentedControl } from '../../kit/tabs.tsx';
 import { type LessonFilter, type Exam, EXAMS, totalMinutes, TIMES_IN_MINUTES } from './filter-lessons.ts';
-import { lessonEntries } from './entries.ts';
+import { lessonEntries, type LessonIndexEntry } from './entries.ts';
 import css from './filters.module.css';
-import type { LessonIndexEntry } from './find-lessons.ts';
 
 export interface FilterValues extends LessonFilter {
   readonly typed: string;

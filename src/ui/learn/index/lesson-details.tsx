@@ -8,8 +8,7 @@ import { LessonThumbnail } from '../player/lesson-thumbnail.tsx';
 import { startLesson, resumeLesson, isLessonInProgress } from '../state/lesson-lifecycle.ts';
 import { type ProgressByLesson, type SavedLessonProgress, NO_PROGRESS } from '../state/progress.ts';
 import css from './lesson-details.module.css';
-import { lessonEntries } from './entries.ts';
-import type { LessonIndexEntry } from './find-lessons.ts';
+import { lessonEntries, type LessonIndexEntry } from './entries.ts';
 
 interface Props {
   readonly entry: LessonIndexEntry;

@@ -5,7 +5,7 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { LessonThumbnail } from '../player/lesson-thumbnail.tsx';
 import type { ProgressByLesson, SavedLessonProgress } from '../state/progress.ts';
-import type { LessonIndexEntry } from './find-lessons.ts';
+import type { LessonIndexEntry } from './entries.ts';
 import css from './lesson-list.module.css';
 import { neighborIndex } from './grid-navigation.ts';
 
@@ -13,6 +13,7 @@ interface Props {
   readonly entries: readonly LessonIndexEntry[];
   /** The best first, and not by level. */
   readonly isRanked: boolean;
+  readonly isOnlyRelated: boolean;
   readonly typed: string;
   readonly chosen: string;
   readonly progress: ProgressByLesson;
@@ -47,13 +48,17 @@ export function LessonList(props: Props) {
         <Button onClick={onClear}>{t('index.clear')}</Button>
       </div>
     );
+  const heading = t(props.isOnlyRelated ? 'index.related' : 'index.found', {
+    n: entries.length,
+    text: typed,
+  });
   return (
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- the lessons in it are buttons, and the keys go from one to the next
     <div ref={list} className={css.list} onKeyDown={onKeyDown}>
       {isRanked ? (
-        <section aria-label={t('index.found', { n: entries.length, text: typed })}>
+        <section aria-label={heading}>
           <h3>
-            <span>{t('index.found', { n: entries.length, text: typed })}</span>
+            <span>{heading}</span>
           </h3>
           <Tiles {...props} />
         </section>

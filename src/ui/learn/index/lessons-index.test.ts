@@ -1,13 +1,20 @@
 import { expect, test } from 'vitest';
 import { EXAM_DOMAINS } from '../../../lessons/format/lesson.ts';
+import { loadCatalog } from '../../kit/catalog.ts';
+import { knowledgeIndex } from '../../panels/search/knowledge.ts';
 import { type ProgressByLesson, NO_PROGRESS } from '../state/progress.ts';
 import { filterLessons, EXAMS, totalMinutes } from './filter-lessons.ts';
 import { lessonEntries } from './entries.ts';
-import { createLessonFinder } from './find-lessons.ts';
+import { findLessons } from './find-lessons.ts';
 import { findJsonError } from './json-error-position.ts';
 import { serializeProgress, readProgressFile, mergeProgress, ProgressFileError } from './progress-file.ts';
 
-const find = createLessonFinder(lessonEntries);
+await loadCatalog('zh-CN');
+
+function find(typed: string) {
+  const { entries, isOnlyRelated } = findLessons(typed, knowledgeIndex());
+  return isOnlyRelated ? [] : entries;
+}
 const first = (typed: string) => find(typed)[0]?.card.id;
 
 test('a question finds the lesson that answers it, in both languages and with a slip of the pen', () => {
@@ -29,6 +36,23 @@ test.each([
   ['Where are the logs of a Pod that is gone?', 'where-logs-live'],
 ])('"%s" leads to %s', (question, lesson) => {
   expect(first(question)).toBe(lesson);
+});
+
+test('a question without a lesson gets a glossary term, and no lesson is offered as its answer', () => {
+  const { isOnlyRelated, term, entries } = findLessons(
+    'OOMKilled but node has free memory',
+    knowledgeIndex(),
+  );
+  expect([isOnlyRelated, term?.id]).toEqual([true, 'oom-killed']);
+  expect(entries.map(({ card }) => card.id)).not.toContain('let-in-not-drawn-in');
+});
+
+test('a lesson is found by its number', () => {
+  expect(['30b', 'lesson 45', '第3课'].map(first)).toEqual([
+    'one-long-connection',
+    'etcd-loses-members',
+    'it-comes-back',
+  ]);
 });
 
 test('every question is found by its own words', () => {

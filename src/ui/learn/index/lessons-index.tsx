@@ -2,13 +2,14 @@ import './texts.ts';
 import { useEffect, useMemo, useState } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { Sheet } from '../../kit/sheet.tsx';
+import { useKnowledge } from '../../panels/search/use-knowledge.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { type ProgressByLesson, useSavedProgress } from '../state/progress.ts';
 import { filterLessons } from './filter-lessons.ts';
 import { LessonDetails } from './lesson-details.tsx';
-import { lessonEntries } from './entries.ts';
+import { lessonEntries, type LessonIndexEntry } from './entries.ts';
 import { type FilterValues, LessonFilters } from './filters.tsx';
-import { type LessonIndexEntry, createLessonFinder } from './find-lessons.ts';
+import { findLessons } from './find-lessons.ts';
 import { SavedProgress } from './saved-progress.tsx';
 import { lessonInUrl, setLessonInUrl } from './lesson-url.ts';
 import css from './lessons-index.module.css';
@@ -45,13 +46,12 @@ function Index({ running }: { readonly running: string | null }) {
   const progress = useSavedProgress();
   const [chosen, setChosen] = useState(ALL);
   const [wanted, setWanted] = useState(() => lessonInUrl() || likely(progress, running));
-  const find = useMemo(() => createLessonFinder(lessonEntries), []);
+  const t = useText();
+  const knowledge = useKnowledge();
   const isNarrow = useIsNarrow();
   const typed = chosen.typed.trim();
-  const found = useMemo(
-    () => filterLessons(typed === '' ? lessonEntries : find(typed), chosen),
-    [find, typed, chosen],
-  );
+  const { entries, isOnlyRelated, term } = useMemo(() => findLessons(typed, knowledge), [typed, knowledge]);
+  const found = filterLessons(entries, chosen);
   // What is shown of one lesson is of one that is in sight.
   const shown = found.find(({ card }) => card.id === wanted) ?? found[0];
   const id = shown?.card.id;
@@ -78,9 +78,17 @@ function Index({ running }: { readonly running: string | null }) {
     <div className={css.index}>
       <div className={css.all}>
         <LessonFilters chosen={chosen} found={found} onChange={setChosen} />
+        {term !== undefined && (
+          <div role="note" aria-label={t('index.term')}>
+            <p className={css.term}>
+              <strong>{term.title(t)}</strong> {term.detail?.(t)}
+            </p>
+          </div>
+        )}
         <LessonList
           entries={found}
           isRanked={typed !== ''}
+          isOnlyRelated={isOnlyRelated}
           chosen={id ?? ''}
           progress={progress}
           onChoose={choose}

@@ -6,7 +6,7 @@ import { type Level, lessonLevels } from '../../../lessons/catalog.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import { matchScore } from '../../kit/match-score.ts';
+import { useFoundLessonIds } from './use-found-lesson-ids.ts';
 import css from './player.module.css';
 import { LessonThumbnail } from './lesson-thumbnail.tsx';
 import { startLesson, resumeLesson, isLessonInProgress } from '../state/lesson-lifecycle.ts';
@@ -31,9 +31,6 @@ function levelToOpen(): Level | null {
   return (begun ?? isOf(({ id }) => !savedProgressOf(id).isDone) ?? lessonLevels[0])?.id ?? null;
 }
 
-const isFound = ({ keywords, title, line }: BuiltInCard, typed: string): boolean =>
-  matchScore(Object.values(title).join(' '), typed, [keywords, ...Object.values(line)]) > 0;
-
 /**
  * The built-in lessons by level, one level open; beside the map on the first visit, and in a sheet where
  * there is no room beside it.
@@ -43,10 +40,11 @@ export function LessonCatalog() {
   const session = useSession();
   const [open, setOpen] = useState(levelToOpen);
   const [typed, setTyped] = useState('');
-  const isSearching = typed.trim() !== '';
+  const foundIds = useFoundLessonIds(typed.trim());
+  const isSearching = foundIds !== null;
   const groups = isSearching
     ? lessonLevels
-        .map((group) => ({ ...group, cards: group.cards.filter((card) => isFound(card, typed)) }))
+        .map((group) => ({ ...group, cards: group.cards.filter(({ id }) => foundIds.includes(id)) }))
         .filter(({ cards }) => cards.length > 0)
     : lessonLevels;
   // The branches say whether a lesson can be gone on with.

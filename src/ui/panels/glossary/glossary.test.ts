@@ -2,8 +2,9 @@ import { expect, test } from 'vitest';
 import { loadCatalog } from '../../kit/catalog.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import { areas } from '../../kit/testing/areas.ts';
-import { matchScore } from '../../kit/match-score.ts';
+import { knowledgeIndex, searchKnowledge } from '../search/knowledge.ts';
 import { aliasesOf, definitionOf, createTermFinder, glossaryTerms } from './glossary.ts';
+import { searchOnlyTerms } from './search-only-terms.ts';
 
 await loadCatalog('zh-CN');
 
@@ -11,13 +12,17 @@ test.each(['en', 'zh-CN'] as const)(
   'every word has a sentence and aliases in %s, and every text a word',
   (locale) => {
     const t = translatorFor(locale);
-    for (const word of glossaryTerms) {
+    const terms = [...glossaryTerms, ...searchOnlyTerms];
+    for (const word of terms) {
       expect(definitionOf(t, word)).not.toMatch(/^words\./);
       expect(aliasesOf(t, word).join('')).not.toMatch(/^words\./);
     }
-    const known = new Set(glossaryTerms.flatMap(({ id }) => [`words.${id}`, `words.${id}.also`]));
-    const texts = Object.keys(areas['glossary-entries']?.[locale] ?? {}).filter((code) => !known.has(code));
-    expect(texts.sort()).toEqual(['words.notHere', 'words.title']);
+    const known = new Set(terms.flatMap(({ id }) => [`words.${id}`, `words.${id}.also`]));
+    const codes = Object.keys({
+      ...areas['glossary-entries']?.[locale],
+      ...areas['glossary-search']?.[locale],
+    });
+    expect(codes.filter((code) => !known.has(code))).toEqual(['words.notHere']);
   },
 );
 
@@ -45,8 +50,7 @@ const DRAWN = {
 } as const;
 
 test.each(['en', 'zh-CN'] as const)('every part that textbooks draw is found by its name in %s', (locale) => {
-  const t = translatorFor(locale);
   const isFound = (name: string) =>
-    glossaryTerms.some((word) => matchScore(word.name, name, aliasesOf(t, word)) > 0);
+    searchKnowledge(name, knowledgeIndex()).answers.some(({ type }) => type === 'term');
   expect(DRAWN[locale].split(', ').filter((name) => !isFound(name))).toEqual([]);
 });

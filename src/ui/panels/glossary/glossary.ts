@@ -1,7 +1,7 @@
 /** The glossary terms, with their definitions and aliases. */
 import type { Translate } from '../../kit/i18n.ts';
 
-/** A word that readers meet: `words.<id>` says in one sentence what it is, `words.<id>.also` under which other words it is looked for. */
+/** `words.<id>` is its definition, and `words.<id>.also` lists its search keywords. */
 export interface GlossaryTerm {
   readonly id: string;
   /** As Kubernetes writes it, the same in every language. */
@@ -102,7 +102,7 @@ export const glossaryTerms: readonly GlossaryTerm[] = TERMS.map(([id, name]) => 
 
 export const definitionOf = (t: Translate, word: GlossaryTerm): string => t.say({ code: `words.${word.id}` });
 
-/** Other words under which it is found, in the reader's language and in English. */
+/** The search keywords of a term. */
 export const aliasesOf = (t: Translate, word: GlossaryTerm): readonly string[] =>
   t.say({ code: `words.${word.id}.also` }).split(' ');
 

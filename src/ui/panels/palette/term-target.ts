@@ -3,7 +3,7 @@ import type { RosterEntry } from '../../../protocol/update.ts';
 import type { Session } from '../../session/session.ts';
 import type { Selection } from '../../session/state.ts';
 
-/** Words that are said of objects, and where the keys of these begin. */
+/** Terms that name a kind of object, with the prefix of its keys. */
 const OBJECTS: Readonly<Record<string, string>> = {
   service: 'services/',
   'cluster-ip': 'services/',
@@ -12,7 +12,7 @@ const OBJECTS: Readonly<Record<string, string>> = {
   ingress: 'ingresses.networking.k8s.io/',
 };
 
-/** Words for what goes on inside a part. */
+/** Terms for what happens inside a component, with its kind. */
 const INSIDE: Readonly<Record<string, string>> = {
   iptables: 'node-kernel',
   ipvs: 'node-kernel',
@@ -27,10 +27,10 @@ const INSIDE: Readonly<Record<string, string>> = {
   etcdctl: 'etcd',
 };
 
-/** The cluster has these for itself; whoever looks for a Service means one of their own. */
+/** Someone who looks for a Service means one of their own. */
 const isUserObject = (key: string) => !/\/(?:kubernetes|kube-dns)(?:-|$)/.test(key);
 
-/** What a word leads to in this world at this moment; undefined when there is none of it. */
+/** What to select for a term, or undefined if the cluster has nothing of that kind. */
 export function targetOfTerm(
   word: string,
   roster: readonly RosterEntry[],

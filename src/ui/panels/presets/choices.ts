@@ -67,6 +67,7 @@ export const presetLabel = (t: Translate, { base, addOns }: PresetChoice): strin
 /** One step from the cluster that is open to another. */
 export interface PresetVariant {
   readonly id: string;
+  readonly isAddOn: boolean;
   readonly name: string;
   readonly why: string;
   /** Other words under which it is looked for. */
@@ -81,6 +82,7 @@ export function presetVariantsOf(t: Translate, world: string): readonly PresetVa
     .filter((size) => size !== now.base)
     .map((size) => ({
       id: size,
+      isAddOn: false,
       name: baseLabel(t, size),
       why: t(`shell.preset.${size}.why`),
       also: t(`shell.preset.${size}.also`).split(' '),
@@ -90,6 +92,7 @@ export function presetVariantsOf(t: Translate, world: string): readonly PresetVa
     .filter((name) => !now.addOns.includes(name))
     .map((name) => ({
       id: name,
+      isAddOn: true,
       name: t(`shell.preset.${name}`),
       why: t(`shell.preset.${name}.why`),
       also: t(`shell.preset.${name}.also`).split(' '),

@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
 import { ADD_ONS, readPreset } from '../../../protocol/presets.ts';
-import { loadCatalog } from '../../kit/catalog.ts';
 import { translatorFor } from '../../kit/i18n.ts';
-import { matchScore } from '../../kit/match-score.ts';
 import {
   baseDescription,
   presetChoiceOf,
@@ -18,7 +16,6 @@ import { ADDONS } from '../../addons/addons.ts';
 import { registerAddons } from '../../widgets/addon-registry.ts';
 
 registerAddons(ADDONS);
-await loadCatalog('zh-CN');
 
 test('every name of the preset grammar is offered, and so is the federation', () => {
   expect(offeredAddOns()).toEqual(ADD_ONS);
@@ -34,31 +31,6 @@ test.each(['ha', 'kubeadm-2+metrics', 'standard+dns+ingress+ipvs'])(
     for (const next of worlds) expect(readPreset(next).nodeCount).toBeGreaterThan(0);
   },
 );
-
-/** What people type into the palette, and where the first entry leads from the page's first world. */
-test.each([
-  ['en', 'metrics', 'ha+metrics'],
-  ['en', 'DNS', 'ha+dns'],
-  ['en', 'CoreDNS', 'ha+dns'],
-  ['en', 'autoscaling', 'ha+metrics'],
-  ['en', 'load balancer', 'ha+cloud'],
-  ['en', 'ingress', 'ha+ingress'],
-  ['en', '50 nodes', 'nodes-50'],
-  ['en', 'single node', 'nodes-1'],
-  ['zh-CN', '负载均衡', 'ha+cloud'],
-  ['zh-CN', '自动伸缩', 'ha+metrics'],
-  ['zh-CN', '域名', 'ha+dns'],
-  ['zh-CN', '灰度', 'ha+ingress'],
-  ['zh-CN', '单节点', 'nodes-1'],
-] as const)('in %s "%s" finds the way to "%s"', (locale, typed, world) => {
-  const scored = presetVariantsOf(translatorFor(locale), 'ha').map((step) => ({
-    ...step,
-    score: matchScore(`${step.name} preset ${step.id}`, typed, step.also),
-  }));
-  const best = Math.max(...scored.map(({ score }) => score));
-  expect(best).toBeGreaterThan(0);
-  expect(scored.find(({ score }) => score === best)?.world).toBe(world);
-});
 
 test('a cluster is told in a few words, also one that is not offered', () => {
   const t = translatorFor('en');
