@@ -85,9 +85,9 @@ test('a decision is guessed, walked to the binding and back, and made again with
   // The branch has its name before the decision is made again on it: a key until then would be lost.
   await expect.poll(() => told(page)).toBe('decision.ask.what');
   await walk(page, 'PageDown', 'decision.out.NodeResourcesFit.cpu');
-  await expect(row('node-1')).toContainText('0 free, 2 asked');
+  await expect(row('node-1')).toContainText('0 free, needs 2');
   await inside.getByRole('button', { name: 'First decision' }).click();
-  await expect(row('node-1')).toContainText('3.9 free, 2 asked');
+  await expect(row('node-1')).toContainText('3.9 free, needs 2');
 });
 
 test('a Pod that fits nowhere has no scores, but the sentence of its Event and what it waits for', {

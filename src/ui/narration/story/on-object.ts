@@ -21,7 +21,7 @@ export function onObject(telling: NarrationContext, cause: StoryRun | undefined,
   const isAsked = event.manager.startsWith('kubectl');
   const run = isAsked ? (askerOf(telling, key) ?? cause) : cause;
   if (run !== undefined && isAsked && !run.isQuestion) aim(telling, run, event);
-  if (run?.exit === '' && run.subject === key && telling.depth === 1) noteWrite(run, event, isAsked);
+  if (isAsked && telling.depth === 1) noteWrite(run, event);
   if (verb === 'DELETED') forget(telling, key, run);
   const object = telling.trace.objectAt(key, event.atUs)?.object;
   if (verb === 'ADDED' && !isAsked) onMadeAgain(telling, key);
@@ -29,8 +29,8 @@ export function onObject(telling: NarrationContext, cause: StoryRun | undefined,
   else onOther(telling, run, event, object);
 }
 
-function noteWrite(run: StoryRun, { key, verb }: ObjectEvent, isAsked: boolean): void {
-  if (!isAsked || verb === 'DELETED') return;
+function noteWrite(run: StoryRun | undefined, { key, verb }: ObjectEvent): void {
+  if (run?.exit !== '' || run.subject !== key || verb === 'DELETED') return;
   if (!run.taken.has(key)) run.unconfirmedWrite = storedStepOf(key, verb === 'ADDED');
   else if (key.startsWith('pods/'))
     run.unconfirmedWrite = { moment: 'marked', name: 'marked', text: 'marked', subject: key };
