@@ -1,7 +1,7 @@
 /** The built-in lessons by level, shown beside the map or in a sheet. */
 import { Check, ChevronRight, LayoutGrid, Search } from 'lucide-react';
 import { lazy, Suspense, useState } from 'react';
-import type { BuiltInCard, LessonCard } from '../../../lessons/format/lesson.ts';
+import type { LessonCard } from '../../../lessons/format/lesson.ts';
 import { type Level, lessonLevels } from '../../../lessons/catalog.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';

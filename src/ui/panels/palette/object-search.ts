@@ -56,27 +56,32 @@ function nameScore(name: string, { text, tokens }: Word): number {
 
 /** Every word must be the object's kind, namespace or status, or part of its name. */
 function objectScore(object: KubeObject, words: readonly Word[], kindWord: Word | undefined): number {
-  const { name = '', namespace } = object.metadata;
+  const { name = '' } = object.metadata;
   let score = kindWord === undefined ? 0 : SCORES.kindOnly;
   let isComplete = true;
   for (const word of words) {
     if (word === kindWord) continue;
     const inName = nameScore(name, word);
-    const isDescribed = inName === 0 && (word.text === namespace || hasStatus(object, word));
+    const isDescribed = inName === 0 && isNamespaceOrStatus(object, word);
     score = Math.max(score, isDescribed ? SCORES.kindOnly : inName);
     if (inName === 0 && !isDescribed && word.tokens.length > 0) isComplete = false;
   }
   if (score === 0 || (!isComplete && score < SCORES.name)) return 0;
   if (!isSystem(object)) return isComplete ? score : SCORES.mentioned;
-  if (!isComplete || (kindWord === undefined && score < SCORES.namePrefix)) return 0;
-  return kindWord === undefined || words.length > 1 ? SYSTEM_SCORES.named : SYSTEM_SCORES.other;
+  return isComplete ? systemScore(score, kindWord !== undefined, words.length) : 0;
+}
+
+function systemScore(score: number, hasKind: boolean, wordCount: number): number {
+  if (!hasKind) return score < SCORES.namePrefix ? 0 : SYSTEM_SCORES.named;
+  return wordCount > 1 ? SYSTEM_SCORES.named : SYSTEM_SCORES.other;
 }
 
 /** Nodes are system objects, but people look for them as for their own. */
 const isSystem = (object: KubeObject) => object.kind !== 'Node' && isSystemObject(object);
 
-const hasStatus = (object: KubeObject, { text }: Word) =>
-  object.kind === 'Pod' && objectStatus(object)?.word.toLowerCase() === text;
+const isNamespaceOrStatus = (object: KubeObject, { text }: Word) =>
+  text === object.metadata.namespace ||
+  (object.kind === 'Pod' && objectStatus(object)?.word.toLowerCase() === text);
 
 export function searchObjects(
   query: string,

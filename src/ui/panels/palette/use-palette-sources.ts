@@ -82,6 +82,15 @@ function faultEntries(context: FaultContext, query: string): readonly Entry[] {
   }));
 }
 
+/** Remembers its last answer, because the search repeats whenever an object changes. */
+function createFaultFinder(context: FaultContext): PaletteSources['findFaults'] {
+  let last: { readonly query: string; readonly faults: readonly Entry[] } | undefined;
+  return (query) => {
+    if (last?.query !== query) last = { query, faults: faultEntries(context, query) };
+    return last.faults;
+  };
+}
+
 function podsOfOtherClusters({ clusters, state, playhead }: Session): readonly KeyedObject<unknown>[] {
   return state.clusters
     .filter((name) => name !== state.cluster)
@@ -106,12 +115,7 @@ export function usePaletteSources(groups: readonly EntryGroup[]): PaletteSources
       ...kindEntries(listed),
       ...presetEntries(state.world, (key) => trace.objectAt(key, playhead.us) !== undefined),
     ]);
-    let last: { readonly query: string; readonly faults: readonly Entry[] } | undefined;
-    const findFaults = (query: string) => {
-      if (last?.query !== query) last = { query, faults: faultEntries(faultContext, query) };
-      return last.faults;
-    };
-    return { knowledge, page, listed, findFaults };
+    return { knowledge, page, listed, findFaults: createFaultFinder(faultContext) };
   }, [session, groups, faultContext, listed, knowledge]);
   return useMemo(() => {
     const objects = [...own, ...podsOfOtherClusters(session)] as readonly KeyedObject[];
