@@ -70,6 +70,7 @@ function NodeRow({ node, shown, guessKey, onWhatIf }: StoryTableProps & { readon
   const won = decision.chosen === node.name && checkProgressOf(shown, 'winner', '', node.name) !== 'later';
   return (
     <tr
+      data-what-if={t('decision.whatIf')}
       data-now={check?.node === node.name || won}
       data-out={filterRejectionAt(shown, node) !== undefined && check?.node !== node.name}
     >
