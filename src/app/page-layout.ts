@@ -34,20 +34,26 @@ export function pageLayoutOf(state: SessionState, input: LayoutInput): PageLayou
   const isOpen = arePanelsOpen(state);
   const isPlayground = state.mode === 'playground' && !isPresentation;
   const isWire = state.depth === 3 && state.view === 'cluster' && !isDrawer;
-  const isStory = !isPlayground && !isComparison && (state.depth === 1 || state.inside !== null);
   const closedPanels = isDrawer && !isPlayground ? null : 'collapsed';
-  const isReplay = state.replay !== null;
-  const hasCaption = !isPresentation && !isComparison && (!isWire || isReplay);
+  const hasCaption = !isPresentation && !isComparison && (!isWire || state.replay !== null);
+  const isStory = !isPlayground && isStoryShown(state);
   return {
     isPresentation,
     isComparison,
     isWire,
     caption: hasCaption ? captionOf(state, isStory && !isOpen) : null,
-    hasTransport: isReplay || !(isStory || (input.isPhone && hasCaption && !isPlayground)),
+    hasTransport: hasTransportOf(state, isStory, input.isPhone && hasCaption),
     panels: isOpen ? 'open' : closedPanels,
     isDrawer,
     side: isPresentation || isComparison ? null : sideOf(state, input),
   };
+}
+
+const isStoryShown = ({ compare, depth, inside }: SessionState): boolean =>
+  compare === null && (depth === 1 || inside !== null);
+
+function hasTransportOf({ mode, replay }: SessionState, isStory: boolean, hasPhoneCaption: boolean): boolean {
+  return replay !== null || !(isStory || (hasPhoneCaption && mode === 'learn'));
 }
 
 function captionOf({ mode, pace, inside }: SessionState, isLarge: boolean): CaptionLook | null {

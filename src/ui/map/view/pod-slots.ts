@@ -61,7 +61,8 @@ function nameRoom(size: SlotSize, word: string): number {
   const letters = (size.width / size.fontSize - (size.isNarrow ? EM.stripe : EM.tile)) / EM.letter;
   const status = EM.glyph / EM.letter + widthInLetters(word);
   if (!size.isStacked) return Math.floor(letters - status);
-  return status <= letters ? Math.floor(letters) : 0;
+  // A status has narrower letters than the estimate, which matters only where there are so few.
+  return status <= letters + (size.isNarrow ? 2 : 0) ? Math.floor(letters) : 0;
 }
 
 /** On its node a static Pod does not need the node's name: `etcd-cp-1` is `etcd` there. */
