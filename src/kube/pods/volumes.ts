@@ -16,7 +16,8 @@ export const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by';
 /** The node for which the scheduler wants a volume made. */
 export const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
 
-const CLASS_ANNOTATION = 'volume.beta.kubernetes.io/storage-class';
+/** The deprecated form of `storageClassName`. It wins where both are set. */
+export const CLASS_ANNOTATION = 'volume.beta.kubernetes.io/storage-class';
 
 /** As much of a claim as the choice depends on. */
 interface Asking extends KubeObject {

@@ -1,6 +1,7 @@
 /** The names that an object uses to refer to other objects. */
 import { memoizeByIdentity } from '../../base/collections/memo.ts';
 import { findResource, qualifiedResource } from '../kinds/kinds.ts';
+import { CLASS_ANNOTATION } from '../pods/volumes.ts';
 import { type Field, fieldsAt, stringIn } from './fields.ts';
 import { type KeyedObject, resourceOfKey } from './object-index.ts';
 import { podTemplateOf } from './workloads.ts';
@@ -171,13 +172,20 @@ function bindingReferences(binding: Field): readonly Found[] {
   ];
 }
 
+function classReferences(root: Field, isOptional: boolean): readonly Found[] {
+  const name = stringIn(fieldsAt(root, 'metadata.annotations')[0], CLASS_ANNOTATION);
+  return name === undefined
+    ? fieldsAt(root, 'spec').flatMap((spec) =>
+        named('StorageClass', spec, 'storageClassName', { isOptional }),
+      )
+    : [{ kind: 'StorageClass', name, field: `metadata.annotations[${CLASS_ANNOTATION}]`, isOptional }];
+}
+
 /** A class name may be a mere tag that pairs a claim with a volume, so a bound claim needs no StorageClass. */
-const claimReferences = (spec: Field): readonly Found[] => [
-  ...named('PersistentVolume', spec, 'volumeName'),
-  ...named('StorageClass', spec, 'storageClassName', {
-    isOptional: stringIn(spec, 'volumeName') !== undefined,
-  }),
-];
+function claimReferences(root: Field): readonly Found[] {
+  const volume = fieldsAt(root, 'spec').flatMap((spec) => named('PersistentVolume', spec, 'volumeName'));
+  return [...volume, ...classReferences(root, volume.length > 0)];
+}
 
 const autoscalerReferences = (target: Field): readonly Found[] =>
   named(stringIn(target, 'kind') ?? '', target, 'name', { label: 'scales' });
@@ -192,11 +200,8 @@ const READERS: ReadonlyMap<string, (root: Field) => readonly Found[]> = new Map(
   [`httproutes.${GATEWAY_API}`, inSpec(routeReferences)],
   [`gateways.${GATEWAY_API}`, inSpec(gatewayReferences)],
   ['statefulsets.apps', inSpec((spec) => named('Service', spec, 'serviceName', { label: 'serviceName' }))],
-  ['persistentvolumeclaims', inSpec(claimReferences)],
-  [
-    'persistentvolumes',
-    inSpec((spec) => named('StorageClass', spec, 'storageClassName', { isOptional: true })),
-  ],
+  ['persistentvolumeclaims', claimReferences],
+  ['persistentvolumes', (root) => classReferences(root, true)],
   ['horizontalpodautoscalers.autoscaling', inSpec(autoscalerReferences, 'spec.scaleTargetRef')],
   ['rolebindings.rbac.authorization.k8s.io', bindingReferences],
   ['clusterrolebindings.rbac.authorization.k8s.io', bindingReferences],

@@ -110,6 +110,20 @@ test('a class that only pairs a claim with a volume need not exist', () => {
   expect(faults([claim, make('PersistentVolume', 'disk', { spec })])).toEqual([]);
 });
 
+test('the deprecated class annotation wins over storageClassName', () => {
+  const annotations = { 'volume.beta.kubernetes.io/storage-class': 'fast' };
+  const claim = make(
+    'PersistentVolumeClaim',
+    'data',
+    { spec: { storageClassName: 'slow' } },
+    { annotations },
+  );
+  expect(faults([claim])).toMatchObject([
+    { name: 'fast', field: 'metadata.annotations[volume.beta.kubernetes.io/storage-class]' },
+  ]);
+  expect(faults([claim, make('PersistentVolume', 'disk', { spec: {} }, { annotations })])).toEqual([]);
+});
+
 test('objects of the wrong shape make no edges', () => {
   const kinds = ['Pod', 'Service', 'Deployment', 'Ingress', 'HTTPRoute', 'NetworkPolicy', 'RoleBinding'];
   const specs = [

@@ -2,7 +2,6 @@
 import { closestName } from '../../base/edit-distance.ts';
 import { objectKey } from '../json/value.ts';
 import type { Labels } from '../notation/labels.ts';
-import type { PersistentVolume } from '../types/storage.ts';
 import { fieldsAt, stringIn } from './fields.ts';
 import { type KeyedObject, type ObjectIndex, resourceOfKey } from './object-index.ts';
 import { type Reference, referencesOf } from './references.ts';
@@ -116,8 +115,8 @@ function referenceEdges(
 const isStaticClass = (index: ObjectIndex, { kind, name }: Reference): boolean =>
   kind === 'StorageClass' &&
   index
-    .list<Partial<PersistentVolume>>('persistentvolumes')
-    .some(({ object }) => object.spec?.storageClassName === name);
+    .list('persistentvolumes')
+    .some((volume) => referencesOf(volume).some((reference) => reference.name === name));
 
 function notFound(index: ObjectIndex, { kind, resource, namespace, name }: Reference): BrokenReason {
   const names = index.list(resource, namespace).map(({ object }) => object.metadata.name ?? '');

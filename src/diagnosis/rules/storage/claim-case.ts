@@ -1,4 +1,5 @@
 import type { TextParams } from '../../../base/template.ts';
+import { CLASS_ANNOTATION } from '../../../kube/pods/volumes.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { PersistentVolumeClaim } from '../../../kube/types/storage.ts';
 import type { StatefulSet } from '../../../kube/types/workload.ts';
@@ -28,14 +29,16 @@ export function claimCaseOf(claim: KeyedObject<PersistentVolumeClaim>, snapshot:
 
 /** A root cause in a field of the claim's spec. */
 export function blame(
-  { source, specPath }: ClaimCase,
+  { object, source, specPath }: ClaimCase,
   code: Parameters<typeof text>[0],
   field: string,
   value: string,
   more: TextParams = {},
 ): RootCause {
-  return causeAt(
-    source.key,
-    text(code, { object: titleOf(source.object), field: `${specPath}.${field}`, value, ...more }),
-  );
+  const isAnnotated =
+    field === 'storageClassName' && object.metadata.annotations?.[CLASS_ANNOTATION] !== undefined;
+  const path = isAnnotated
+    ? specPath.replace(/spec$/, `metadata.annotations[${CLASS_ANNOTATION}]`)
+    : `${specPath}.${field}`;
+  return causeAt(source.key, text(code, { object: titleOf(source.object), field: path, value, ...more }));
 }
