@@ -119,18 +119,35 @@ export function useObject(key: string): ObjectNow | undefined {
   return useAtPlayhead((trace, us) => trace.objectAt(key, us));
 }
 
-/** All objects whose key begins with `prefix`, at the playhead, by key. */
+interface KnownObjects {
+  readonly cuts: number;
+  readonly prefix: string;
+  readonly list: readonly ObjectNow[];
+  readonly listedAtMs: number;
+  epoch: number;
+}
+
+/** While playing, a longer list is refreshed at most once per `LIST_INTERVAL_IN_MS`. */
+const SHORT_LIST_MAX = 100;
+const LIST_INTERVAL_IN_MS = 500;
+
+/** All objects at the playhead whose key begins with `prefix`, sorted by key. */
 export function useObjects(prefix: string): readonly ObjectNow[] {
-  const known = useRef<{ version: number; epoch: number; prefix: string; list: readonly ObjectNow[] } | null>(
-    null,
-  );
+  const { playhead } = useSession();
+  const known = useRef<KnownObjects | null>(null);
   return useAtPlayhead((trace, us) => {
     const epoch = trace.objectEpoch(us);
     const last = known.current;
-    if (last !== null && last.prefix === prefix && last.epoch === epoch && last.version === trace.cuts)
-      return last.list;
+    if (last?.prefix === prefix && last.cuts === trace.cuts) {
+      const isThrottled = playhead.playing && last.list.length > SHORT_LIST_MAX;
+      if (isThrottled && performance.now() - last.listedAtMs < LIST_INTERVAL_IN_MS) return last.list;
+      if (!trace.hasWriteBetween(last.epoch, epoch, (key) => key.startsWith(prefix))) {
+        last.epoch = epoch;
+        return last.list;
+      }
+    }
     const list = sameOr(last?.list, trace.objectsAt(us, prefix));
-    known.current = { version: trace.cuts, epoch, prefix, list };
+    known.current = { cuts: trace.cuts, epoch, prefix, list, listedAtMs: performance.now() };
     return list;
   });
 }

@@ -286,6 +286,13 @@ export class TraceWindow {
     return countUpTo(this.#objectTimes, t, timeOf);
   }
 
+  /** Whether a write between two epochs, in either order, has a key that passes `test`. */
+  hasWriteBetween(epoch: number, otherEpoch: number, test: (key: string) => boolean): boolean {
+    for (let i = Math.min(epoch, otherEpoch); i < Math.max(epoch, otherEpoch); i += 1)
+      if (test(this.#objectTimes[i]?.key ?? '')) return true;
+    return false;
+  }
+
   /** Lines that a source (terminal session, container) has printed up to `t`. */
   logsOf(source: string, t: number): readonly LogEvent[] {
     const lines = this.#logs.get(source);

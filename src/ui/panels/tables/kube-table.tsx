@@ -8,6 +8,7 @@ import { highlightHandlers, isHighlighted } from '../../session/highlight.ts';
 import { objectSelection } from '../../session/inspection.ts';
 import type { KubeListing } from './kube-rows.ts';
 import css from './tables.module.css';
+import { useRowLimit } from './use-row-limit.ts';
 
 interface KubeTableProps {
   readonly label: string;
@@ -41,6 +42,9 @@ export function KubeTable({
 }: KubeTableProps) {
   const t = useText();
   const us = useSessionState((state) => state.playheadUs);
+  const selected = useSessionState((state) => state.selection?.id);
+  const { limit, endRef } = useRowLimit(listing.rows.findIndex(({ key }) => key === selected));
+  const hasMore = listing.rows.length > limit;
   return (
     <section
       className={css.pane}
@@ -61,7 +65,7 @@ export function KubeTable({
       {listing.rows.length === 0 ? (
         <div className={css.empty}>{empty}</div>
       ) : (
-        <table className={css.table}>
+        <table className={css.table} aria-rowcount={listing.rows.length + 1}>
           <thead>
             <tr>
               {listing.headers.map((header) => (
@@ -71,22 +75,23 @@ export function KubeTable({
               ))}
             </tr>
           </thead>
-          <Rows listing={listing} shapeOf={shapeOf} subjectOf={subjectOf} />
+          <Rows listing={listing} limit={limit} shapeOf={shapeOf} subjectOf={subjectOf} />
         </table>
       )}
+      {hasMore && <div ref={endRef} className={css.more} />}
       {footer}
     </section>
   );
 }
 
-type RowsProps = Pick<KubeTableProps, 'listing' | 'shapeOf' | 'subjectOf'>;
+type RowsProps = Pick<KubeTableProps, 'listing' | 'shapeOf' | 'subjectOf'> & { readonly limit: number };
 
-/** Every row is drawn again only when its own cells have changed: of hundreds of Pods few change at a time. */
-const Rows = memo(function Rows({ listing, shapeOf, subjectOf }: RowsProps) {
+/** A row renders again only when its own cells change. */
+const Rows = memo(function Rows({ listing, limit, shapeOf, subjectOf }: RowsProps) {
   const headers = listing.headers.join('\n');
   return (
     <tbody>
-      {listing.rows.map((row) => (
+      {listing.rows.slice(0, limit).map((row) => (
         <KubeRow
           key={row.key}
           cells={row.cells.join('\n')}

@@ -1,3 +1,4 @@
+import { memoizeByIdentity } from '../../../base/collections/memo.ts';
 import { type Condition, isObject, type JsonObject, type KubeObject } from '../../../kube/json/value.ts';
 import { isPodReady, printedPodStatus } from '../../../kube/pods/pod-status.ts';
 import { nodeStatusText } from '../../../kube/printers/nodes.ts';
@@ -190,7 +191,9 @@ const BY_KIND: ReadonlyMap<string, (object: KubeObject) => ObjectStatus | undefi
  * The status that an object reports, or undefined if it has none, like a ConfigMap. It reads only the object:
  * a Service without endpoints has no status here, and the diagnosis reports it.
  */
-export function objectStatus(object: KubeObject): ObjectStatus | undefined {
+export const objectStatus: (object: KubeObject) => ObjectStatus | undefined = memoizeByIdentity(readStatus);
+
+function readStatus(object: KubeObject): ObjectStatus | undefined {
   const status = (BY_KIND.get(`${object.apiVersion}/${object.kind}`) ?? genericStatus)(object);
   if (!object.metadata.deletionTimestamp || object.kind === 'Pod') return status;
   return { ...status, ...fromWord('Terminating'), since: object.metadata.deletionTimestamp };
