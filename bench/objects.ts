@@ -6,7 +6,7 @@ import { FRAMES, type Frames, type FrameTimer, giveTimer, WARM_FRAMES, withWork 
 
 const APPS = 30;
 const PODS = 500;
-const START_UP_IN_US = 90_000_000;
+const START_UP_IN_US = 45_000_000;
 const SCROLL_PER_FRAME = 8;
 
 function manifestOf(i: number): readonly object[] {

@@ -1,8 +1,9 @@
 import { Button } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
-import { useSession } from '../session/hooks.ts';
+import { useSession, useThrottledAtPlayhead } from '../session/hooks.ts';
 import { CommandButton } from '../widgets/kubectl/command-button.tsx';
 import css from './objects-view.module.css';
+import { rejectionAt } from './rejection.ts';
 
 const SAMPLE_APP = `apiVersion: v1
 kind: ConfigMap
@@ -49,10 +50,17 @@ const APPLY = { line: 'kubectl apply -f sample-app.yaml', files: { 'sample-app.y
 export function NoObjects() {
   const t = useText();
   const session = useSession();
+  const rejection = useThrottledAtPlayhead(rejectionAt);
   return (
     <div className={css.empty}>
-      <h2 className="type-title">{t('objects.empty.title')}</h2>
-      <p>{t('objects.empty.text')}</p>
+      <h2 className="type-title">
+        {t(rejection === null ? 'objects.empty.title' : 'objects.rejected.title')}
+      </h2>
+      <p>{t(rejection === null ? 'objects.empty.text' : 'objects.rejected.text')}</p>
+      {rejection !== null && (
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a long error scrolls
+        <pre tabIndex={0}>{`$ ${rejection.line}\n${rejection.error}`}</pre>
+      )}
       <div>
         <Button onClick={() => void session.kubectl(APPLY.line, 't1', APPLY.files)}>
           {t('objects.empty.sample')}

@@ -27,8 +27,12 @@ export interface Marks {
   readonly litEdges: ReadonlySet<string>;
 }
 
-/** The subject of a chain's last link, which the inspector also marks as the root cause. */
-export const rootOf = ({ links, rootCause }: Chain): string => links.at(-1)?.subject ?? rootCause.subject;
+/** The object that is missing, or else the one whose field is at fault, such as the Service with a wrong port. */
+export function rootOf({ links, rootCause }: Chain): string {
+  const last = links.at(-1);
+  const isLinked = links.some(({ subject }) => subject === rootCause.subject);
+  return last === undefined || (isLinked && last.isMissing !== true) ? rootCause.subject : last.subject;
+}
 
 export function marksOf({ cardOf, edges }: Scene, emphasis: Emphasis): Marks {
   const { selected, highlighted, activity, chain, rootCauses } = emphasis;

@@ -3,7 +3,8 @@ import { ReactFlowProvider } from '@xyflow/react';
 import { useCallback, useMemo, useState } from 'react';
 import type { Chain } from '../../diagnosis/chain.ts';
 import { useSize } from '../kit/resize.ts';
-import { useSession, useSessionState, useStoryStep, useThrottledAtPlayhead } from '../session/hooks.ts';
+import { storyStepAt } from '../narration/story-step.ts';
+import { useAtPlayhead, useSession, useSessionState, useThrottledAtPlayhead } from '../session/hooks.ts';
 import type { Session } from '../session/session.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { useShownChain } from '../widgets/diagnosis/shown-chain.ts';
@@ -48,12 +49,18 @@ function useActivity(isLive: boolean): Activity | null {
 function useHighlight(): readonly string[] {
   const highlight = useSessionState((state) => state.highlight);
   const isInLesson = useSessionState((state) => state.lesson !== null);
-  const step = useStoryStep();
-  return highlight.length === 0 && isInLesson && step !== undefined ? step.lights : highlight;
+  const session = useSession();
+  // Outside a lesson the story is not needed, and it is costly for a large cluster.
+  const step = useAtPlayhead((_, us) => (isInLesson ? storyStepAt(session.storySteps, us) : undefined));
+  return highlight.length === 0 && step !== undefined ? step.lights : highlight;
 }
 
-const selectionOf = (selected: string | null, chain: Chain | undefined): readonly string[] =>
-  selected === null ? [] : [selected, ...(chain?.links.map(({ subject }) => subject) ?? [])];
+/** The selection and its diagnosis, most important first. */
+function selectionOf(selected: string | null, chain: Chain | undefined): readonly string[] {
+  if (selected === null) return [];
+  if (chain === undefined) return [selected];
+  return [rootOf(chain), selected, ...chain.links.map(({ subject }) => subject).reverse()];
+}
 
 const touchedBy = (activity: Activity | null): readonly string[] =>
   activity === null ? [] : [activity.key, activity.reconciled ?? ''];
@@ -99,12 +106,13 @@ export function ObjectsView() {
 
   const mentioned = highlight.filter((key) => key.includes('/')).slice(0, HIGHLIGHTS_PINNED_MAX);
   const selection = selectionOf(selected, chain);
-  const { graph, scene } = useScene({
+  const { graph, scene, measure } = useScene({
     filter,
     chains,
     pinnedKeys: [...selection, ...mentioned],
     room,
     choices,
+    hasChain: chain !== undefined,
   });
   const emphasis = useMemo(
     (): Emphasis => ({
@@ -139,6 +147,7 @@ export function ObjectsView() {
       <Toolbar
         graph={graph}
         scene={scene}
+        measure={measure}
         chains={chains}
         selected={selected}
         filter={filter}
@@ -164,7 +173,12 @@ export function ObjectsView() {
           )
         )}
       </div>
-      <ControlPlaneStrip activity={activity} kinds={kinds} />
+      <ControlPlaneStrip
+        activity={activity}
+        kinds={kinds}
+        problem={chain ?? chains[0]}
+        problemCount={chains.length}
+      />
     </div>
   );
 }

@@ -6,6 +6,7 @@ import { realEngine } from '../session/testing/real-engine.ts';
 import { TraceWindow } from '../trace/trace-window.ts';
 import { relationsAt } from '../widgets/objects/relations-at.ts';
 import { marksOf } from './marks.ts';
+import { rejectionAt } from './rejection.ts';
 import { type Activity, activityAt } from './strip/activity.ts';
 import { sentenceOf } from './strip/sentence.ts';
 import { sceneOf } from './testing/scene-of.ts';
@@ -13,12 +14,15 @@ import { SHOP } from './testing/shop.ts';
 
 const SECOND = 1_000_000;
 const WEB = 'deployments.apps/default/web';
+const CLAIM = 'persistentvolumeclaims/default/data-db-0';
 const SCRIPT = [
   [12, 'apply -f shop.yaml'],
   [50, 'scale deployment web --replicas=3'],
   [70, 'scale deployment web --replicas=9'],
   [90, 'rollout restart deployment api'],
   [110, 'rollout restart deployment api'],
+  [150, 'create deployment Shop --image=nginx'],
+  [155, 'get pods'],
 ] as const;
 const END = 160;
 const trace = new TraceWindow();
@@ -99,6 +103,29 @@ describe('the graph', () => {
     const short = { room: { width: 960, height: 300 }, problems: new Set(['services/default/api']) };
     expect(namesOf(49, short).filter((name) => /^Pod (?:\d|api)/.test(name))).toHaveLength(3);
     expect(namesOf(49)).not.toContain('Pod 2 Pods');
+  });
+
+  test('leaves out volumes but not claims when height is short, unless one is selected', () => {
+    const room = { width: 2000, height: 300 };
+    const { cards, lanes, edges } = sceneAt(49, { room });
+    expect(cards.filter(({ id }) => /^(?:persistent|storage)/.test(id)).map(({ id }) => id)).toEqual([CLAIM]);
+    expect(edges.find(({ to }) => to === CLAIM)?.from).toBe('statefulsets.apps/default/db');
+    expect(lanes.find(({ id }) => id === 'default/db')).toMatchObject({ action: 'expand', omittedCount: 2 });
+    expect(namesOf(49, { room, pinned: new Set([CLAIM]) })).toContain('StorageClass local-path');
+  });
+
+  test('makes room for a diagnosis by leaving out unrelated configuration', () => {
+    const config = 'configmaps/default/web-config';
+    const narrow = { room: { width: 880, height: 2000 }, pinned: new Set([config]) };
+    expect(namesOf(49, narrow)).toContain('Secret db-credentials');
+    const { layout } = sceneAt(49, { ...narrow, hasChain: true });
+    expect(layout.cards.has('secrets/default/db-credentials')).toBe(false);
+    expect(layout.cards.get(config)?.x).toBe(layout.cards.get(WEB)?.x);
+  });
+
+  test('reports a rejected command, also after commands that only read', () => {
+    expect(rejectionAt(trace, 149 * SECOND)).toBeNull();
+    expect(rejectionAt(trace, END * SECOND)?.error).toContain('Invalid value: "Shop"');
   });
 
   test('filters to the apps with a problem, or to the neighbours of an object', () => {

@@ -23,10 +23,10 @@ function obstaclesOf({ cards, layout }: Scene): readonly (Rect & { readonly id: 
   return cards.flatMap(({ id, content }) => {
     const card = { id, ...(layout.cards.get(id) as Rect) };
     const width = card.width + NOTE_OVERHANG;
-    const height = faultHeight(content.faults ?? [], width, (text) => text.length * 7) - 10;
+    const height = faultHeight(content.faults ?? [], width, (text) => text.length * 7) - 6;
     return height < 0
       ? [card]
-      : [card, { id: `note of ${id}`, x: card.x, y: card.y + card.height + 10, width, height }];
+      : [card, { id: `note of ${id}`, x: card.x, y: card.y + card.height + 6, width, height }];
   });
 }
 
@@ -62,10 +62,12 @@ describe('the layout of random clusters', () => {
       const random = randomOf(seed);
       const objects = randomObjects(random);
       const foldings: readonly Folding[] = ['expanded', 'normal', 'stacked', 'collapsed'];
+      const chosen = sceneOf(objects).lanes.filter(() => random.next() < 0.5);
       const scene = sceneOf(objects, {
-        choices: new Map(sceneOf(objects).lanes.map(({ id }) => [id, random.pick(foldings)])),
+        choices: new Map(chosen.map(({ id }) => [id, random.pick(foldings)])),
         pinned: new Set([random.pick(objects).key]),
         room: { width: random.pick([960, 3000]), height: 400 },
+        hasChain: random.next() < 0.5,
         filter: { around: random.next() < 0.2 ? random.pick(objects).key : null },
       });
       expect(defectsOf(scene), `seed ${seed}`).toEqual([]);

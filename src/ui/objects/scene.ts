@@ -1,20 +1,22 @@
 /** Puts the steps together: fold the graph, describe and measure the cards, and lay them out. */
 import { groupBy } from '../../base/collections/group-by.ts';
-
 import { objectStatus } from '../widgets/objects/object-status.ts';
 import { cardSize, faultHeight, type Measure } from './cards/card-size.ts';
-
 import type { DescribeContext } from './cards/describe-workloads.ts';
 import { describeCard } from './cards/describe.ts';
-import { type Card, fold, type Folding, isSupport, peersOf, PODS_UNFOLDED_MAX } from './graph/fold.ts';
-import type { LaneInfo, PlacedGraph } from './graph/places.ts';
+import { type Density, fit } from './fit.ts';
+import { condense } from './graph/condense.ts';
+import { type Card, fold, type Folding, isSupport, peersOf } from './graph/fold.ts';
+import type { LaneInfo, Place, PlacedGraph } from './graph/places.ts';
 import { layOut } from './layout/layout.ts';
 import { type Box, COLUMN, type Group, type Layout, NOTE_OVERHANG } from './layout/types.ts';
-import { type Labels, type SceneCard, type SceneEdge, sceneEdgeOf } from './scene-edges.ts';
+import { type SceneCard, type SceneEdge, sceneEdgeOf } from './scene-edges.ts';
 
 export interface SceneLane extends LaneInfo {
   /** What the lane's button does, if there is anything to expand or collapse. */
   readonly action?: 'expand' | 'collapse';
+  /** How many of its objects are left out for lack of room. */
+  readonly omittedCount: number;
 }
 
 export interface Scene {
@@ -25,7 +27,7 @@ export interface Scene {
   readonly layout: Layout;
 }
 
-export interface SceneOptions extends DescribeContext {
+export interface SceneOptions extends Omit<DescribeContext, 'isBrief'> {
   readonly measure: Measure;
   readonly room: { readonly width: number; readonly height: number };
   /** The lanes that the user has expanded or collapsed. */
@@ -34,40 +36,22 @@ export interface SceneOptions extends DescribeContext {
   readonly pinned: ReadonlySet<string>;
   /** Keys of the objects that have a problem. */
   readonly problems: ReadonlySet<string>;
+  /** The diagnosis of the selection is shown. */
+  readonly hasChain: boolean;
 }
 
-/** With more apps than this, the healthy ones take one row each. */
-const APPS_OPEN_MAX = 6;
-/** Labels that cost less width than this are kept. */
-const LABEL_WORTH = 16;
-
-/** Healthy apps make room for the others, but only when room is short. */
-function foldingRule(
-  graph: PlacedGraph,
-  { room, choices, problems }: SceneOptions,
-): (lane: LaneInfo) => Folding {
-  const byLane = groupBy(graph.nodes, ([id]) => graph.places.get(id)?.lane);
-  const unsettled = new Set<LaneInfo | undefined>();
-  let height = 0;
-  for (const [lane, entries] of byLane) {
-    const nodes = entries
-      .filter(([id]) => graph.places.get(id)?.column !== COLUMN.entry)
-      .map(([, node]) => node);
-    const pods = nodes.filter(({ kind }) => kind === 'Pod');
-    if (
-      nodes.some(({ key }) => problems.has(key)) ||
-      pods.some(({ object }) => object && objectStatus(object)?.glyph !== 'ready')
-    )
-      unsettled.add(lane);
-    const hasSecondBand = entries.some(([id]) => graph.places.get(id)?.section !== 'main');
-    height +=
-      20 + Math.max(76, pods.length > PODS_UNFOLDED_MAX ? 0 : pods.length * 52) + (hasSecondBand ? 96 : 0);
+/** The lanes with a problem, or with Pods that are starting or stopping. They are not folded to make room. */
+function unsettledLanes(
+  { nodes, places }: PlacedGraph,
+  problems: ReadonlySet<string>,
+): ReadonlySet<LaneInfo> {
+  const lanes = new Set<LaneInfo>();
+  for (const [id, { key, kind, object }] of nodes) {
+    const { lane, column } = places.get(id) as Place;
+    const isChanging = kind === 'Pod' && object !== undefined && objectStatus(object)?.glyph !== 'ready';
+    if (column !== COLUMN.entry && (isChanging || problems.has(key))) lanes.add(lane);
   }
-  const apps = [...byLane.keys()].filter((lane) => lane?.app !== undefined).length;
-  const healthy =
-    apps > APPS_OPEN_MAX ? 'collapsed' : apps > 1 && height > room.height ? 'stacked' : 'normal';
-  return (lane) =>
-    choices.get(lane.id) ?? (unsettled.has(lane) || lane.app === undefined ? 'normal' : healthy);
+  return lanes;
 }
 
 function groupsOf(
@@ -112,38 +96,53 @@ function canCollapse(cards: readonly Card[]): boolean {
   return new Set(stacks).size < stacks.length || cards.some(({ members }) => members[0].isRetired === true);
 }
 
-export function buildScene(graph: PlacedGraph, options: SceneOptions): Scene {
-  const { measure, room } = options;
-  const folded = fold(graph, foldingRule(graph, options), options.pinned);
+function sceneAt(
+  graph: PlacedGraph,
+  { labels, isBrief, omit, healthy }: Density,
+  unsettled: ReadonlySet<LaneInfo>,
+  options: SceneOptions,
+): Scene {
+  const { measure, choices, pinned, problems } = options;
+  const condensed = condense(graph, {
+    omit,
+    isNeeded: (key) => pinned.has(key) || problems.has(key),
+    isChosen: ({ id }) => choices.has(id),
+  });
+  const foldingOf = (lane: LaneInfo): Folding =>
+    choices.get(lane.id) ?? (unsettled.has(lane) || lane.app === undefined ? 'normal' : healthy);
+  const folded = fold(condensed, foldingOf, pinned);
   const edgesFrom = groupBy(folded.edges, ({ from }) => from);
+  const context = { ...options, isBrief };
   const cards = folded.cards.map((card): SceneCard => {
-    const content = describeCard(card, edgesFrom.get(card.id) ?? [], options);
-    return { ...card, content, size: cardSize(content, measure) };
+    const content = describeCard(card, edgesFrom.get(card.id) ?? [], context);
+    return { ...card, content, size: cardSize(content, measure, isBrief) };
   });
   const byId = new Map(cards.map((card) => [card.id, card]));
-  const groups = groupsOf(cards, graph.lanes, measure);
-  const arrange = (labels: Labels) => {
-    const edges = folded.edges.map((edge) => sceneEdgeOf(edge, byId, labels, options));
-    return {
-      edges,
-      layout: layOut(
-        groups,
-        edges.map(({ link }) => link),
-        labels !== 'all',
-      ),
-    };
-  };
-  // Labels give way before the graph has to scroll sideways.
-  let arranged = arrange('all');
-  for (const labels of ['selectors', 'none'] as const) {
-    const tighter = arranged.layout.width > room.width ? arrange(labels) : arranged;
-    if (tighter.layout.width < arranged.layout.width - LABEL_WORTH) arranged = tighter;
-  }
+  const edges = folded.edges.map((edge) => sceneEdgeOf(edge, byId, labels, options));
+  const links = edges.map(({ link }) => link);
+  const layout = layOut(groupsOf(cards, graph.lanes, measure), links, labels !== 'all');
   const inLane = groupBy(cards, ({ lane }) => lane);
-  const actionOf = (lane: LaneInfo): SceneLane['action'] =>
-    folded.foldedLanes.has(lane) ? 'expand' : canCollapse(inLane.get(lane) ?? []) ? 'collapse' : undefined;
+  const omitted = groupBy(
+    [...graph.nodes.keys()].filter((id) => !condensed.nodes.has(id)),
+    (id) => graph.places.get(id)?.lane,
+  );
+  const actionOf = (lane: LaneInfo): SceneLane['action'] => {
+    if (folded.foldedLanes.has(lane) || omitted.has(lane)) return 'expand';
+    return canCollapse(inLane.get(lane) ?? []) ? 'collapse' : undefined;
+  };
   const lanes = graph.lanes
-    .filter(({ id }) => arranged.layout.lanes.has(id))
-    .map((lane) => ({ ...lane, action: actionOf(lane) }));
-  return { ...arranged, cards, lanes, cardOf: folded.cardOf };
+    .filter(({ id }) => layout.lanes.has(id))
+    .map((lane) => ({ ...lane, action: actionOf(lane), omittedCount: omitted.get(lane)?.length ?? 0 }));
+  return { cards, edges, lanes, layout, cardOf: folded.cardOf };
+}
+
+export function buildScene(graph: PlacedGraph, options: SceneOptions): Scene {
+  const { room, hasChain, problems } = options;
+  const unsettled = unsettledLanes(graph, problems);
+  const apps = new Set([...graph.nodes.keys()].flatMap((id) => graph.places.get(id)?.lane.app?.id ?? []));
+  return fit((density) => sceneAt(graph, density, unsettled, options), {
+    room,
+    hasChain,
+    appCount: apps.size,
+  });
 }

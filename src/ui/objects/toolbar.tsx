@@ -1,16 +1,15 @@
 import { ChevronDown, Cog, Focus } from 'lucide-react';
 import { memo } from 'react';
-import { groupBy } from '../../base/collections/group-by.ts';
 import type { Chain } from '../../diagnosis/chain.ts';
-import { type App, isWorkload } from '../../kube/relations/app.ts';
 import { Button } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
 import { Menu, type MenuEntry } from '../kit/menu.tsx';
 import { StatusShape } from '../kit/status-glyph.tsx';
 import { Tooltip } from '../kit/tooltip.tsx';
 import { useSession, useSessionState } from '../session/hooks.ts';
-import { useAppColours } from '../widgets/objects/app-colour.ts';
+import { AppLegend } from './app-legend.tsx';
 import { Arrow } from './canvas/edge-layer.tsx';
+import type { Measure } from './cards/card-size.ts';
 import type { Filter } from './graph/filter.ts';
 import type { PlacedGraph } from './graph/places.ts';
 import css from './objects-view.module.css';
@@ -26,36 +25,12 @@ interface ToolbarProps {
   /** Before filtering. */
   readonly graph: PlacedGraph;
   readonly scene: Scene;
+  readonly measure: Measure;
   readonly chains: readonly Chain[];
   /** The key of the selected object. */
   readonly selected: string | null;
   readonly filter: Filter;
   readonly onFilter: (filter: Filter) => void;
-}
-
-/** Clicking an app selects its workload, which also scrolls to it. */
-function AppLegend({ scene }: Pick<ToolbarProps, 'scene'>) {
-  const t = useText();
-  const session = useSession();
-  const colours = useAppColours();
-  const apps = scene.lanes.flatMap(({ app }) => app ?? []);
-  const namesakes = groupBy(apps, ({ name }) => name);
-  const select = ({ id }: App) => {
-    const nodes = scene.cards.filter(({ lane }) => lane.id === id).map(({ members }) => members[0]);
-    const top = nodes.find(({ object }) => object !== undefined && isWorkload(object));
-    if (top !== undefined) session.select({ kind: top.kind === 'Pod' ? 'pod' : 'object', id: top.key });
-  };
-  return (
-    <div className={css.apps} role="group" aria-label={t('objects.apps')}>
-      <span />
-      {apps.map((app) => (
-        <button key={app.id} type="button" tabIndex={-1} onClick={() => select(app)}>
-          <i style={{ background: colours(app) }} />
-          {namesakes.get(app.name)?.length === 1 ? app.name : `${app.namespace}/${app.name}`}
-        </button>
-      ))}
-    </div>
-  );
 }
 
 function ProblemsButton({ graph, chains, filter, onFilter }: ToolbarProps) {
@@ -107,7 +82,7 @@ function NamespaceMenu({ graph, filter, onFilter }: ToolbarProps) {
 }
 
 export const Toolbar = memo(function Toolbar(props: ToolbarProps) {
-  const { scene, chains, selected, filter, onFilter } = props;
+  const { scene, measure, chains, selected, filter, onFilter } = props;
   const t = useText();
   const session = useSession();
   const showSystem = useSessionState((state) => state.showSystem);
@@ -139,7 +114,7 @@ export const Toolbar = memo(function Toolbar(props: ToolbarProps) {
         </Tooltip>
       )}
       {chains.length > 0 && <ProblemsButton {...props} />}
-      <AppLegend scene={scene} />
+      <AppLegend scene={scene} measure={measure} />
       <ul className={css.legend} aria-label={t('objects.legend')}>
         {EDGE_TYPES.map((type) => (
           <li key={type}>

@@ -29,7 +29,7 @@ function useKeySet(keys: readonly string[]): ReadonlySet<string> {
   return useMemo(() => new Set(joined.split('\n')), [joined]);
 }
 
-interface SceneInput extends Pick<SceneOptions, 'room' | 'choices'> {
+interface SceneInput extends Pick<SceneOptions, 'room' | 'choices' | 'hasChain'> {
   readonly filter: Filter;
   readonly chains: readonly Chain[];
   /** Keys that must have a card of their own. */
@@ -37,9 +37,10 @@ interface SceneInput extends Pick<SceneOptions, 'room' | 'choices'> {
 }
 
 /** The scene at the playhead, and the graph before it was filtered. */
-export function useScene({ filter, chains, pinnedKeys, room, choices }: SceneInput): {
+export function useScene({ filter, chains, pinnedKeys, room, choices, hasChain }: SceneInput): {
   readonly graph: PlacedGraph;
   readonly scene: Scene;
+  readonly measure: Measure;
 } {
   const t = useText();
   const { trace } = useSession();
@@ -70,7 +71,8 @@ export function useScene({ filter, chains, pinnedKeys, room, choices }: SceneInp
       choices,
       pinned,
       problems,
+      hasChain,
     });
-  }, [t, trace, index, relations, atUs, graph, filter, measure, room, choices, pinned, problems]);
-  return { graph, scene };
+  }, [t, trace, index, relations, atUs, graph, filter, measure, room, choices, pinned, problems, hasChain]);
+  return { graph, scene, measure };
 }

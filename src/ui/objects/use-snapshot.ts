@@ -2,7 +2,6 @@ import { useEffect, useState } from 'react';
 import { useSession } from '../session/hooks.ts';
 import type { Session } from '../session/session.ts';
 import { listeningPortsAt } from '../trace/listening-ports.ts';
-import type { ObjectNow } from '../trace/trace-window.ts';
 import { type RelatedObjects, relationsAt } from '../widgets/objects/relations-at.ts';
 
 export interface Snapshot extends RelatedObjects {
@@ -15,14 +14,13 @@ const ROUTINE = /^(?:events|leases|nodes)[./]/;
 const INTERVAL_PER_POD_IN_MS = 2;
 const INTERVAL_MIN_IN_MS = 100;
 
-/** Everything that the graph is computed from. Comparing it is much cheaper than computing the graph. */
-function inputsAt({ trace }: Session, us: number): readonly (ObjectNow | string)[] {
-  const portsOf = listeningPortsAt(trace, us);
-  const objects = trace.objectsAt(us).filter(({ key }) => !ROUTINE.test(key));
-  return [
-    ...objects,
-    objects.map(({ key }) => (key.startsWith('pods/') ? (portsOf(key) ?? '?') : '')).join(' '),
-  ];
+/** A process can open a port without a write to the API. */
+function portsAt({ trace, playhead }: Session): string {
+  const portsOf = listeningPortsAt(trace, playhead.us);
+  return trace
+    .objectsAt(playhead.us, 'pods/')
+    .map(({ key }) => portsOf(key) ?? '?')
+    .join(' ');
 }
 
 function snapshotOf({ trace, playhead }: Session): Snapshot {
@@ -35,19 +33,20 @@ export function useSnapshot(): Snapshot {
   const [snapshot, setSnapshot] = useState(() => snapshotOf(session));
   useEffect(() => {
     const { trace, playhead } = session;
-    let inputs: ReturnType<typeof inputsAt> = [];
-    let stamp = '';
-    let checkedInMs = -Infinity;
+    let seen = { cuts: -1, epoch: 0, second: -1, ports: '' };
+    let drawnAtMs = -Infinity;
     let intervalInMs = 0;
     const update = () => {
-      if (playhead.playing && performance.now() - checkedInMs < intervalInMs) return;
-      // A process can open a port without a write to the API.
-      const now = `${trace.cuts} ${trace.objectEpoch(playhead.us)} ${Math.floor(playhead.us / 1_000_000)}`;
-      if (now === stamp) return;
-      [stamp, checkedInMs] = [now, performance.now()];
-      const fresh = inputsAt(session, playhead.us);
-      if (fresh.length === inputs.length && fresh.every((input, i) => input === inputs[i])) return;
-      inputs = fresh;
+      if (playhead.playing && performance.now() - drawnAtMs < intervalInMs) return;
+      const { cuts } = trace;
+      const [epoch, second] = [trace.objectEpoch(playhead.us), Math.floor(playhead.us / 1_000_000)];
+      const isWritten =
+        cuts !== seen.cuts || trace.hasWriteBetween(seen.epoch, epoch, (key) => !ROUTINE.test(key));
+      const ports = isWritten || second !== seen.second ? portsAt(session) : seen.ports;
+      const hasChanged = isWritten || ports !== seen.ports;
+      seen = { cuts, epoch, second, ports };
+      if (!hasChanged) return;
+      drawnAtMs = performance.now();
       const next = snapshotOf(session);
       intervalInMs = Math.max(INTERVAL_MIN_IN_MS, next.index.list('pods').length * INTERVAL_PER_POD_IN_MS);
       setSnapshot(next);

@@ -1,25 +1,41 @@
 /** The geometry of scrolling and of the arrow keys. */
 import type { Point, Rect } from '../layout/types.ts';
 
-const REVEAL_MARGIN = 24;
+const REVEAL_MARGIN = 16;
+/** A smaller offset only cuts off the first row or column, so it is undone if the target allows. */
+const OFFSET_MIN = 64;
 
 /** The top left corner of the nearest view that shows `target`, or its start if it is too large. */
-export function reveal(view: Rect, target: Rect): Point {
-  const along = (start: number, size: number, from: number, length: number) =>
-    from >= start && from + length <= start + size
+function reveal(view: Rect, target: Rect): Point {
+  const along = (start: number, size: number, from: number, length: number) => {
+    if (start < OFFSET_MIN && from + length <= size) return 0;
+    const margin = length > size ? REVEAL_MARGIN : Math.min(REVEAL_MARGIN, (size - length) / 2);
+    return from >= start && from + length <= start + size
       ? start
-      : Math.min(from - REVEAL_MARGIN, Math.max(start, from + length + REVEAL_MARGIN - size));
+      : Math.min(from - margin, Math.max(start, from + length + margin - size));
+  };
   return {
     x: along(view.x, view.width, target.x, target.width),
     y: along(view.y, view.height, target.y, target.height),
   };
 }
 
-export function boundsOf(rects: readonly Rect[]): Rect {
+function boundsOf(rects: readonly Rect[]): Rect {
   const [x, y] = [Math.min(...rects.map((rect) => rect.x)), Math.min(...rects.map((rect) => rect.y))];
   const right = Math.max(...rects.map((rect) => rect.x + rect.width));
   const bottom = Math.max(...rects.map((rect) => rect.y + rect.height));
   return { x, y, width: right - x, height: bottom - y };
+}
+
+/** Like `reveal`, for as many targets as fit into the view together. Earlier targets matter more. */
+export function revealMost(view: Rect, [first, ...others]: readonly Rect[]): Point {
+  if (first === undefined) return view;
+  let shown = first;
+  for (const other of others) {
+    const both = boundsOf([shown, other]);
+    if (both.width <= view.width && both.height <= view.height) shown = both;
+  }
+  return reveal(view, shown);
 }
 
 export const DIRECTIONS: ReadonlyMap<string, Point> = new Map([

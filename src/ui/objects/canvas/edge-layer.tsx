@@ -59,8 +59,8 @@ export function Arrow({ type, points, joinsAtEnd, hasHead = true }: ArrowProps) 
 
 /** Up to two lines of a label are above its edge, and the rest below. */
 function baselineOf(label: Route['label'], line: number, count: number): number {
-  const { y = 0, isBeside = false } = label ?? {};
-  const above = Math.min(2, count);
+  const { y = 0, isBeside = false, isBelow = false } = label ?? {};
+  const above = isBelow ? 0 : Math.min(2, count);
   if (isBeside) return y + 4;
   return line < above
     ? y - 6 - (above - 1 - line) * LABEL_LINE_HEIGHT
@@ -77,7 +77,7 @@ interface EdgeProps {
 }
 
 const signatureOf = ({ edge, route, tone, hasLabel }: EdgeProps): string =>
-  `${tone} ${hasLabel} ${edge.labelLines.join()} ${route.joinsAtEnd} ${route.points.map(at).join()}`;
+  `${tone} ${hasLabel} ${edge.labelLines.join()} ${route.label?.isBelow} ${route.joinsAtEnd} ${route.points.map(at).join()}`;
 
 const Edge = memo(
   function Edge({ edge, route, tone, hasLabel }: EdgeProps) {

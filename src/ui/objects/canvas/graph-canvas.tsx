@@ -62,7 +62,8 @@ export function GraphCanvas({ scene, emphasis, wanted, room, baseZoom, onFold }:
 
   const wantedCards = wanted.flatMap((key) => scene.cardOf.get(key) ?? []);
   const showWanted = useEffectEvent(() => camera.show(wantedCards));
-  const wantedStamp = `${wantedCards.join()} ${room.width} ${room.height}`;
+  // Cards move when a diagnosis arrives and unrelated objects make room for it.
+  const wantedStamp = `${wantedCards.join()} ${room.width} ${room.height} ${emphasis.chain?.links.length}`;
   useEffect(() => showWanted(), [wantedStamp]);
   // Removing the focused card would drop the focus out of the graph.
   const isFocusLost = focused !== null && !layout.cards.has(focused);

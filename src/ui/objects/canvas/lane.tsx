@@ -7,7 +7,7 @@ import css from './canvas.module.css';
 
 /** The background of an app, with the button that expands or collapses it. */
 export const Lane = memo(function Lane({
-  data: { id, app, namespace, action },
+  data: { id, app, namespace, action, omittedCount },
 }: {
   readonly data: SceneLane;
 }) {
@@ -28,6 +28,7 @@ export const Lane = memo(function Lane({
           data-lane={id}
         >
           <Icon size={14} strokeWidth={1.75} aria-hidden />
+          {omittedCount > 0 && `+${omittedCount}`}
         </button>
       )}
     </div>

@@ -2,14 +2,14 @@ import { useReactFlow, useStoreApi } from '@xyflow/react';
 import { useCallback, useEffect, useEffectEvent } from 'react';
 import { useSession } from '../../session/hooks.ts';
 import type { Layout, Point, Rect } from '../layout/types.ts';
-import { boundsOf, reveal } from './camera.ts';
+import { revealMost } from './camera.ts';
 
 export const ZOOM_MIN = 0.4;
 export const ZOOM_MAX = 2;
 const ZOOM_STEP = 1.25;
 
 interface Camera {
-  /** Scrolls as little as possible to show the first card, and the others too if they fit. */
+  /** Scrolls as little as possible to show the first card, and as many of the others as fit. */
   readonly show: (ids: readonly string[]) => void;
   readonly scrollTo: (corner: Partial<Point>) => void;
 }
@@ -48,10 +48,8 @@ export function useCamera(layout: Layout, room: Pick<Rect, 'width' | 'height'>, 
   }, [session, store, baseZoom]);
   const show = (ids: readonly string[]) => {
     const rects = ids.flatMap((id) => layout.cards.get(id) ?? []);
-    const [first] = rects;
-    if (first === undefined) return;
-    const view = viewNow();
-    move(reveal({ ...view, ...reveal(view, boundsOf(rects)) }, first));
+    const withNotes = rects.map((rect) => ({ ...rect, height: rect.fullHeight }));
+    if (rects.length > 0) move(revealMost(viewNow(), withNotes));
   };
   return { show, scrollTo: move };
 }

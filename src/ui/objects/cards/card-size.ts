@@ -5,11 +5,11 @@ import type { CardContent, Line } from './content.ts';
 export type Measure = (text: string, font: Font) => number;
 export type Font = 'name' | 'slim-name' | 'body' | 'strong' | 'note' | 'status' | 'mono';
 
-const PADDING = 10;
-const TILE = 36;
-const HEADER_HEIGHT = 48;
-const SLIM_HEIGHT = 44;
-const LINE_HEIGHT = 20;
+const PADDING = 8;
+const TILE = 30;
+const HEADER_HEIGHT = 44;
+const SLIM_HEIGHT = 42;
+const LINE_HEIGHT = 18;
 const NAME_LINE_HEIGHT = 16;
 const PATH_HEIGHT = 26;
 const GLYPH = 18;
@@ -19,11 +19,12 @@ const NAME_WIDTH_MAX = 228;
 /** A provisioned volume is named by a UID, which would make the workloads' column twice as wide. */
 const VOLUME_NAME_WIDTH_MAX = 160;
 /** Wide enough for the statuses that every Pod goes through, so that its column does not move meanwhile. */
-const POD_WIDTH = 212;
-const WIDTH_MIN = 124;
+const POD_WIDTH = 204;
+const BRIEF_POD_WIDTH = 176;
+const WIDTH_MIN = 108;
 /** More replicas than this are drawn as one bar. */
 export const CELLS_MAX = 8;
-const FAULT_GAP = 10;
+const FAULT_GAP = 6;
 const FAULT_LINE_HEIGHT = 16;
 
 export interface CardSize {
@@ -54,7 +55,7 @@ function wrap(text: string, width: number, measure: (text: string) => number): r
 function lineWidth({ cells, status, strong, text, end }: Line, isSlim: boolean, measure: Measure): number {
   const count = Math.min(cells?.desired ?? 0, CELLS_MAX);
   // Cells get narrower to make room for the text at the end.
-  const cellsWidth = count === 0 ? 0 : (end === undefined ? count * 12 : Math.min(count * 12, 40)) + 4;
+  const cellsWidth = count === 0 ? 0 : (end === undefined ? count * 12 : Math.min(count * 12, 56)) + 6;
   return (
     cellsWidth +
     (status === undefined ? 0 : GLYPH + measure(status.word, isSlim ? 'note' : 'status')) +
@@ -64,7 +65,7 @@ function lineWidth({ cells, status, strong, text, end }: Line, isSlim: boolean, 
   );
 }
 
-export function cardSize(content: CardContent, measure: Measure): CardSize {
+export function cardSize(content: CardContent, measure: Measure, isBrief: boolean): CardSize {
   const { kind, name, note, aside, lines = [], paths = [], isSlim = false } = content;
   const room = kind === 'PersistentVolume' ? VOLUME_NAME_WIDTH_MAX : NAME_WIDTH_MAX;
   const isNameSmall = isSlim || measure(name, 'name') > room;
@@ -80,16 +81,17 @@ export function cardSize(content: CardContent, measure: Measure): CardSize {
       12 + measure(path, 'mono') + GAP + GLYPH + measure(status.word, 'note'),
     ]),
   ];
-  const needed = Math.ceil((Math.max(...widths) + 2 * PADDING) / 4) * 4;
+  const needed = Math.ceil((Math.max(...widths) + 2 * PADDING) / 2) * 2;
+  const podWidth = isBrief ? BRIEF_POD_WIDTH : POD_WIDTH;
   let height =
     (nameLines.length - 1) * NAME_LINE_HEIGHT +
     (isSlim ? SLIM_HEIGHT : HEADER_HEIGHT + lines.length * LINE_HEIGHT);
   const pathOffsets = paths.map(({ host }) => {
     height += (host === undefined ? 0 : LINE_HEIGHT) + PATH_HEIGHT;
-    return height - 19;
+    return height - 17;
   });
   return {
-    width: Math.max(needed, kind === 'Pod' ? POD_WIDTH : WIDTH_MIN),
+    width: Math.max(needed, kind === 'Pod' ? podWidth : WIDTH_MIN),
     height,
     nameLines,
     isNameSmall,

@@ -77,13 +77,19 @@ export const describeRoutes: Describe = (object, key, context) => {
           'host',
         );
   const backends = referencesOf({ key, object }).filter(({ kind }) => kind === 'Service');
+  const statusOf = (field: string, service: string): Status => {
+    const status = backendStatus(key, field, service, context);
+    return context.isBrief && status.glyph === 'failed'
+      ? { ...status, word: t('objects.path.failing') }
+      : status;
+  };
   const paths = backends.map(({ field, label = '/', namespace, name }, i): PathRow => {
     const [host, previous] = [hostOf(field), hostOf(backends[i - 1]?.field ?? '')];
     return {
       host: i === 0 ? host : host === previous ? undefined : (host ?? '*'),
       path: label,
       field: field.slice(0, field.lastIndexOf('.')),
-      status: backendStatus(key, field, `services/${namespace}/${name}`, context),
+      status: statusOf(field, `services/${namespace}/${name}`),
     };
   });
   const own = objectStatus(object);

@@ -9,6 +9,8 @@ import type { Details, Line } from './content.ts';
 export interface DescribeContext {
   readonly t: Translate;
   readonly index: ObjectIndex;
+  /** Width is short: leave out details that would widen a column. */
+  readonly isBrief: boolean;
   /** All edges from an object, including those that are not drawn. */
   readonly relationsFrom: (key: string) => readonly Relation[];
   /** An object's versions up to the playhead, oldest first. */
@@ -83,15 +85,17 @@ function versionOf(object: KubeObject, t: Translate): string {
 }
 
 export const describeReplicaSet: Describe = (object, key, context) => {
-  const { t, index, relationsFrom } = context;
+  const { t, index, relationsFrom, isBrief } = context;
   const { namespace, ownerReferences } = object.metadata;
   const owner = `deployments.apps/${namespace}/${ownerReferences?.[0]?.name}`;
   const hasPods = (set: string) => relationsFrom(set).some(({ type }) => type === 'owns');
   const hasRival = relationsFrom(owner).some(({ type, to }) => type === 'owns' && to !== key && hasPods(to));
   const isOld = revisionOf(object) < revisionOf(index.get(owner));
   const age = isOld ? t('objects.card.old') : hasRival ? t('objects.card.new') : '';
+  const version = versionOf(object, t);
+  const tag = age && version.split(':')[1];
   return {
-    note: [age, versionOf(object, t)].filter(Boolean).join(' · '),
+    note: [age, isBrief ? tag : version].filter(Boolean).join(' · '),
     lines: replicaLines(object, key, context),
   };
 };

@@ -19,6 +19,9 @@ import {
   describeWorkload,
 } from './describe-workloads.ts';
 
+/** On a brief card, a longer status of a Pod takes the place of its node. */
+const BRIEF_STATUS_LENGTH_MAX = 11;
+
 const valueAt = (object: unknown, path: string): unknown =>
   path.split('.').reduce((value, name) => (isObject(value) ? value[name] : undefined), object);
 const countAt = (object: KubeObject, path: string): number => Object.keys(valueAt(object, path) ?? {}).length;
@@ -95,11 +98,11 @@ const BY_KIND = new Map<string, Describe>(
 const isBuiltIn = ({ apiVersion }: KubeObject): boolean =>
   /^(?:[a-z]+\/|[a-z.]+\.k8s\.io\/)?v[^/]+$/.test(apiVersion);
 
-function nodesOf(members: readonly GraphNode[], t: Translate): string {
+function nodesOf(members: readonly GraphNode[], { t, isBrief }: DescribeContext): string {
   const names = [
     ...new Set(members.flatMap(({ object }) => (object && textAt(object, 'spec.nodeName')) ?? [])),
   ];
-  if (names.length > 2) return t('objects.card.nodes', { n: names.length });
+  if (names.length > (isBrief ? 1 : 2)) return t('objects.card.nodes', { n: names.length });
   return names.length === 0 ? t('objects.card.no-node') : names.sort().join(', ');
 }
 
@@ -109,7 +112,8 @@ const pluralOf = (kind: string): string =>
     .replace(/(?<![aeo])y$/, 'ie')
     .concat('s');
 
-function describeStack({ members }: Card, t: Translate): CardContent {
+function describeStack({ members }: Card, context: DescribeContext): CardContent {
+  const { t } = context;
   const [{ kind, isRetired }] = members;
   const n = members.length;
   if (isRetired === true)
@@ -147,7 +151,7 @@ function describeStack({ members }: Card, t: Translate): CardContent {
     kind,
     name: t('objects.card.pods', { n }),
     isSlim: true,
-    lines: [{ ...line, end: nodesOf(members, t) }],
+    lines: [{ ...line, end: nodesOf(members, context) }],
   };
 }
 
@@ -192,11 +196,18 @@ export function describeCard(card: Card, edges: readonly Relation[], context: De
   const { t } = context;
   const [node] = card.members;
   const { key, kind, name, object } = node;
-  if (card.members.length > 1) return describeStack(card, t);
+  if (card.members.length > 1) return describeStack(card, context);
   if (object === undefined) return describeMissing(node, context);
   const faults = [...new Set(edges.flatMap((edge) => faultLines(edge, t)))];
   const describe = isBuiltIn(object) ? BY_KIND.get(kind) : undefined;
   if (kind !== 'Pod')
     return { kind, name, faults, ...(describe?.(object, key, context) ?? withStatus(object)) };
-  return { kind, name, faults, isSlim: true, ...withStatus(object, nodesOf([node], t)) };
+  const isTight = context.isBrief && (objectStatus(object)?.word.length ?? 0) > BRIEF_STATUS_LENGTH_MAX;
+  return {
+    kind,
+    name,
+    faults,
+    isSlim: true,
+    ...withStatus(object, isTight ? undefined : nodesOf([node], context)),
+  };
 }

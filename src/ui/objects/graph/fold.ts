@@ -32,9 +32,11 @@ interface FoldedGraph {
 }
 
 /** Up to this many Pods of one owner are drawn one by one. */
-export const PODS_UNFOLDED_MAX = 4;
+const PODS_UNFOLDED_MAX = 4;
 /** Likewise for objects of one kind that have no edges. */
 const LOOSE_UNFOLDED_MAX = 8;
+/** Likewise for the claims of an app whose volumes are left out. */
+const CLAIMS_UNFOLDED_MAX = 2;
 
 /** The stack of the old ReplicaSets of an app that is short of room. It has no card. */
 const OMITTED = 'omitted';
@@ -44,16 +46,21 @@ export const isSupport = ({ lane, section, column, beside }: Place): boolean =>
   lane.app !== undefined && (section !== 'main' || column === COLUMN.config || beside !== undefined);
 
 /** Names the objects that can be stacked with a node, if any can. */
-export function peersOf({ kind, owner, isRetired }: GraphNode, { lane, section }: Place): string | undefined {
+export function peersOf(
+  { kind, owner, isRetired }: GraphNode,
+  { lane, section, column }: Place,
+): string | undefined {
   if (kind === 'Pod' || isRetired === true) return owner && `${owner} ${kind}`;
-  return section === 'loose' ? `${lane.id} ${kind}` : undefined;
+  const isListedClaim = kind === 'PersistentVolumeClaim' && column === COLUMN.config;
+  return section === 'loose' || isListedClaim ? `${lane.id} ${kind}` : undefined;
 }
 
 function stackFor(node: GraphNode, place: Place, folding: Folding, peerCount: number): string | undefined {
   if (folding === 'expanded' || node.object === undefined) return undefined;
   if (folding === 'collapsed' && isSupport(place)) return `more ${place.lane.id}`;
   if (node.isRetired === true) return folding === 'normal' ? `stack ${peersOf(node, place)}` : OMITTED;
-  const limit = node.kind === 'Pod' ? PODS_UNFOLDED_MAX : LOOSE_UNFOLDED_MAX;
+  const linkedLimit = node.kind === 'Pod' ? PODS_UNFOLDED_MAX : CLAIMS_UNFOLDED_MAX;
+  const limit = place.section === 'loose' ? LOOSE_UNFOLDED_MAX : linkedLimit;
   if (peerCount <= (folding === 'normal' ? limit : 1)) return undefined;
   return `stack ${peersOf(node, place)} ${objectStatus(node.object)?.word ?? ''}`;
 }
@@ -108,10 +115,9 @@ function foldEdges(
   for (const edge of graph.edges) {
     const [from, to] = [idOf.get(edge.from), edge.to && idOf.get(edge.to)];
     if (from === undefined || to === undefined) continue;
-    // The Pods of a collapsed app reach their claims through the workload.
-    const isFoldedAway =
-      cards.get(to)?.column !== graph.places.get(edge.to)?.column || to.startsWith('more ');
-    const source = isFoldedAway ? topOwnerOf(from, cards) : from;
+    // Pods reach a claim that is listed with the configuration through their workload.
+    const isListed = cards.get(to)?.column === COLUMN.config && edge.to.startsWith('persistentvolumeclaims/');
+    const source = isListed || to.startsWith('more ') ? topOwnerOf(from, cards) : from;
     const row = cards.get(from)?.column === COLUMN.entry ? edge.field : '';
     const id = `${source} ${edge.type} ${to} ${row}`;
     if (source !== to && (!edges.has(id) || edge.broken !== undefined))

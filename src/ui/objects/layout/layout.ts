@@ -3,26 +3,26 @@ import { routeLinks } from './routes.ts';
 import { placeColumn, placeSection, type RowContext } from './rows.ts';
 import {
   type Box,
+  type CardRect,
   COLUMN,
   COLUMN_COUNT,
   type Group,
   type Lane,
   type Layout,
   type Link,
-  type Rect,
   type Row,
   SECTIONS,
 } from './types.ts';
 
-export const MARGIN = 16;
+export const MARGIN = 12;
 export const HEADING_HEIGHT = 28;
 const TITLE_HEIGHT = 22;
-const LANE_GAP = 8;
-const LANE_PADDING = 10;
-const LANE_INSET = 12;
+const LANE_GAP = 6;
+const LANE_PADDING = 8;
+const LANE_INSET = 8;
 /** Room for the lane's collapse button, right of the last column. */
 const LANE_END = 24;
-const SECTION_GAP = 28;
+const SECTION_GAP = 24;
 const LOOSE_COLUMNS = 4;
 
 /** Deals the loose cards of each lane out to the columns that are in use anyway, and to those on their right. */
@@ -53,17 +53,21 @@ const bottomOf = (rows: readonly Row[], least: number): number =>
 
 /** Places the bands of a lane below each other, and returns the bottom of the lane. */
 function placeLane(lane: Lane, top: number, context: RowContext, rows: Map<string, Row>): number {
-  let y = top + LANE_PADDING + (lane.hasTitle ? TITLE_HEIGHT : 0);
-  let bottom = y;
+  const start = top + LANE_PADDING + (lane.hasTitle ? TITLE_HEIGHT : 0);
+  const above: Row[] = [];
   for (const section of SECTIONS) {
     const boxes = lane.boxes.filter((box) => box.section === section);
     if (boxes.length === 0) continue;
-    const placed = placeSection(section, boxes, y, context);
-    for (const row of placed) rows.set(row.id, row);
-    bottom = bottomOf(placed, y);
-    y = bottom + SECTION_GAP;
+    // A band may start beside a note or a long list of configuration, if it has no card in that column.
+    const inTheWay = above.filter(
+      ({ column }) =>
+        (column > COLUMN.service && column < COLUMN.config) || boxes.some((box) => box.column === column),
+    );
+    const y = above.length === 0 ? start : bottomOf(inTheWay, start) + SECTION_GAP;
+    above.push(...placeSection(section, boxes, y, context));
   }
-  return bottom + LANE_PADDING;
+  for (const row of above) rows.set(row.id, row);
+  return bottomOf(above, start) + LANE_PADDING;
 }
 
 /** Lays cards out in fixed columns, one lane below the other. `isCompact` narrows the gaps between columns. */
@@ -80,7 +84,7 @@ export function layOut(input: readonly Group[], links: readonly Link[], isCompac
   const rows = new Map<string, Row>();
   const headings = new Map<string, number>();
   const spans: { id: string; y: number; height: number }[] = [];
-  let y = 2;
+  let y = 4;
   for (const group of groups) {
     if (group.hasHeading) headings.set(group.id, y);
     const top = y + (group.hasHeading ? HEADING_HEIGHT : 0);
@@ -96,19 +100,20 @@ export function layOut(input: readonly Group[], links: readonly Link[], isCompac
   }
 
   const hasEntries = groups.some(({ entries }) => entries.length > 0);
-  const spacing = { left: hasEntries ? MARGIN : MARGIN + LANE_INSET, stub: isCompact ? 14 : 26 };
+  const spacing = { left: hasEntries ? MARGIN : MARGIN + LANE_INSET, stub: isCompact ? 12 : 24 };
   const { columnXs, right, routes } = routeLinks(links, rows, widths, spacing);
   const laneX = (columnXs[COLUMN.service] ?? 0) - LANE_INSET;
   const laneWidth = Math.max(0, right + LANE_END - laneX);
-  const rectOf = (row: Row): Rect => ({
+  const rectOf = (row: Row): CardRect => ({
     x: columnXs[row.column] ?? 0,
     y: row.y,
     width: widths[row.column] ?? 0,
     height: row.height,
+    fullHeight: row.fullHeight,
   });
   return {
     width: right + LANE_END,
-    height: y,
+    height: y - LANE_GAP,
     cards: new Map([...rows].map(([id, row]) => [id, rectOf(row)])),
     lanes: new Map(spans.map(({ id, ...span }) => [id, { x: laneX, width: laneWidth, ...span }])),
     headings,

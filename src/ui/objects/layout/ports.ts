@@ -16,6 +16,8 @@ export interface Port {
   y: number;
   /** No other port is on this side, so it can slide to make its link straight. */
   canSlide: boolean;
+  /** Another port is just above it, so its label goes below its link. */
+  isLower?: boolean;
 }
 
 export type Connection =
@@ -37,6 +39,7 @@ function spread(ports: readonly Port[]): void {
     for (const [i, port] of side.entries()) {
       const spacing = Math.min(PORT_SPACING, (port.row.height - CORNER) / side.length);
       port.y = centreOf(port.row) + Math.round((i - (side.length - 1) / 2) * spacing);
+      port.isLower = i > 0;
       port.canSlide = side.length === 1 && port.targets.length === 1;
     }
   }

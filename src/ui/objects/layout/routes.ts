@@ -7,7 +7,7 @@ import { type Connection, connect, type Port } from './ports.ts';
 import { COLUMN_COUNT, type Link, NOTE_OVERHANG, type Point, type Route, type Row } from './types.ts';
 
 const TRACK_SPACING = 8;
-const CLEARANCE = 4;
+const CLEARANCE = 3;
 const LABEL_INSET = 12;
 const LABEL_HEIGHT = 32;
 const STUB_DROP = 18;
@@ -54,15 +54,16 @@ function nearestFreeY(
   if (direct !== undefined) return direct;
   const [first = 0, second = 0] = wanted;
   const cost = (y: number) => Math.abs(y - first) + Math.abs(y - second) + (taken.has(y) ? 100 : 0);
+  // Squeezing between two cards is worth a detour of some length.
   const candidates = obstacles.flatMap((row) =>
-    [10, 16, CLEARANCE].flatMap((distance) => [row.y - distance, row.y + row.fullHeight + distance]),
+    [7, 14, CLEARANCE].flatMap((distance) =>
+      [row.y - distance, row.y + row.fullHeight + distance].map((y) => ({
+        y,
+        price: cost(y) + (distance === CLEARANCE ? 16 : 0),
+      })),
+    ),
   );
-  return (
-    candidates
-      .filter((y) => y > 0)
-      .sort((a, b) => cost(a) - cost(b))
-      .find(isFree) ?? first
-  );
+  return candidates.sort((a, b) => a.price - b.price).find(({ y }) => y > 0 && isFree(y))?.y ?? first;
 }
 
 /** Gives overlapping trunks different tracks, and returns how many the gap needs. */
@@ -162,6 +163,7 @@ export function routeLinks(
     x: pointOf(port).x + (port.side === 'right' ? LABEL_INSET : -LABEL_INSET),
     y: port.y,
     anchor: port.side === 'right' ? 'start' : 'end',
+    isBelow: port.isLower,
   });
 
   const hasRoomAbove = (from: Port, to: Port, width: number): boolean =>

@@ -2,7 +2,7 @@
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { type Box, COLUMN, type Row, type Section } from './types.ts';
 
-const CARD_GAP = 8;
+const CARD_GAP = 6;
 /** Room for the arrow between two cards that are linked within a column. */
 const LINKED_GAP = 28;
 

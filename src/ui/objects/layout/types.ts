@@ -59,6 +59,11 @@ export interface Rect extends Point {
   readonly height: number;
 }
 
+export interface CardRect extends Rect {
+  /** The height with the note under the card. */
+  readonly fullHeight: number;
+}
+
 /** A card whose row is known. */
 export interface Row {
   readonly id: string;
@@ -74,13 +79,17 @@ export interface Route {
   readonly points: readonly Point[];
   /** The trunk is at the `to` end. Dashes that start there coincide where edges overlap. */
   readonly joinsAtEnd: boolean;
-  readonly label?: Point & { readonly anchor: 'start' | 'end'; readonly isBeside?: boolean };
+  readonly label?: Point & {
+    readonly anchor: 'start' | 'end';
+    readonly isBeside?: boolean;
+    readonly isBelow?: boolean;
+  };
 }
 
 export interface Layout {
   readonly width: number;
   readonly height: number;
-  readonly cards: ReadonlyMap<string, Rect>;
+  readonly cards: ReadonlyMap<string, CardRect>;
   readonly lanes: ReadonlyMap<string, Rect>;
   /** The top of each group that has a heading. */
   readonly headings: ReadonlyMap<string, number>;

@@ -1,10 +1,13 @@
 import { memo, type ReactNode } from 'react';
+import type { Chain } from '../../../diagnosis/chain.ts';
 import type { RosterEntry } from '../../../protocol/update.ts';
 import { useText } from '../../kit/i18n.ts';
 import { partDisplayName } from '../../kit/part-display-name.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
 import { StatusShape } from '../../kit/status-glyph.tsx';
-import { useAtPlayhead, useRosterEntry, useSession, useSessionState } from '../../session/hooks.ts';
+import { useRosterEntry, useSession, useSessionState } from '../../session/hooks.ts';
+import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
+import { openDiagnosis } from '../../widgets/diagnosis/open-diagnosis.ts';
 import type { Activity } from './activity.ts';
 import css from './control-plane-strip.module.css';
 import { controllerName, sentenceOf } from './sentence.ts';
@@ -30,14 +33,20 @@ interface ComponentProps {
   readonly isLit: boolean;
 }
 
+/** Decoding a component's view state is costly in a large cluster, so Live reads it once a second. */
+function useIsDown(replicas: readonly RosterEntry[]): boolean {
+  const { trace } = useSession();
+  const us = useSessionState(({ playheadUs, playing, pace }) =>
+    playing && pace === 'live' ? playheadUs - (playheadUs % 1_000_000) : playheadUs,
+  );
+  return replicas.length > 0 && replicas.every(({ id }) => trace.viewStateAt(id, us)?.status === 'stopped');
+}
+
 function Component({ kind, actor, isLit }: ComponentProps) {
   const t = useText();
   const session = useSession();
   const replicas = useSessionState((state) => state.roster).filter((entry) => entry.kind === kind);
-  const isDown = useAtPlayhead(
-    (trace, us) =>
-      replicas.length > 0 && replicas.every(({ id }) => trace.viewStateAt(id, us)?.status === 'stopped'),
-  );
+  const isDown = useIsDown(replicas);
   const id = actor?.kind === kind ? actor.id : replicas[0]?.id;
   if (id === undefined) return null;
   return (
@@ -91,14 +100,44 @@ function Sentence({ activity, actor }: { readonly activity: Activity; readonly a
   );
 }
 
+/** While nothing is written, the strip names a problem and opens its diagnosis. */
+function IdleSentence({ problem, problemCount }: Pick<StripProps, 'problem' | 'problemCount'>) {
+  const t = useText();
+  const session = useSession();
+  if (problem === undefined) return <p className={css.sentence}>{t('objects.strip.idle')}</p>;
+  const { links, rootCause } = problem;
+  return (
+    <button
+      type="button"
+      className={`${css.sentence} ${css.problem}`}
+      onClick={() => openDiagnosis(session, links[0]?.subject ?? rootCause.subject)}
+    >
+      <StatusShape status="failed" />
+      <div>
+        <strong>
+          <CodeText text={links.at(-1)?.claim ?? rootCause.text} />
+        </strong>
+        {problemCount > 1 && ` ${t('objects.strip.more-problems', { n: problemCount - 1 })}`}
+      </div>
+    </button>
+  );
+}
+
 interface StripProps {
   readonly activity: Activity | null;
   /** The kinds of the drawn objects, separated by spaces. */
   readonly kinds: string;
+  /** The selection's problem, or else the first one. */
+  readonly problem: Chain | undefined;
+  readonly problemCount: number;
 }
 
 /** Lights the component that is writing to the API, and says what it did. */
-export const ControlPlaneStrip = memo(function ControlPlaneStrip({ activity, kinds }: StripProps) {
+export const ControlPlaneStrip = memo(function ControlPlaneStrip({
+  activity,
+  kinds,
+  ...problems
+}: StripProps) {
   const t = useText();
   const actor = useRosterEntry(activity?.part ?? '');
   const active = actor?.kind === MANAGER ? activity?.controller : undefined;
@@ -118,11 +157,7 @@ export const ControlPlaneStrip = memo(function ControlPlaneStrip({ activity, kin
         ))}
       </span>
       {isOutside && <Chip isLit>{actor.kind === 'kubelet' ? actor.kind : actor.title}</Chip>}
-      {activity === null ? (
-        <p className={css.sentence}>{t('objects.strip.idle')}</p>
-      ) : (
-        <Sentence activity={activity} actor={actor} />
-      )}
+      {activity === null ? <IdleSentence {...problems} /> : <Sentence activity={activity} actor={actor} />}
     </section>
   );
 });

@@ -30,6 +30,7 @@ export function sceneOf(objects: readonly KeyedObject[], options: Options = {}):
     measure: (text) => text.length * 7,
     room: { width: 2000, height: 10_000 },
     choices: new Map(),
+    hasChain: false,
     ...options,
     pinned,
     problems,
