@@ -207,7 +207,7 @@ const READERS: ReadonlyMap<string, (root: Field) => readonly Found[]> = new Map(
   ['clusterrolebindings.rbac.authorization.k8s.io', bindingReferences],
 ]);
 
-const cacheOf = memoizeByIdentity((_: object): { references?: readonly Reference[] } => ({}));
+const cacheOf = memoizeByIdentity<object, { references?: readonly Reference[] }>(() => ({}));
 
 /** Every reference that an object makes by name, whether or not its target exists. */
 export function referencesOf(entry: KeyedObject): readonly Reference[] {
