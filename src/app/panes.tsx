@@ -12,8 +12,9 @@ const Inspector = lazy(async () => ({
 const Terminal = lazy(async () => {
   // xterm measures its font once, when it opens, and nothing else on the page may have loaded that font yet.
   const font = document.fonts.load('12px "JetBrains Mono Variable"').catch(() => undefined);
-  const [module] = await Promise.all([import('../ui/panels/terminal/terminal.tsx'), font]);
-  return { default: module.Terminal };
+  const { Terminal: loaded } = await import('../ui/panels/terminal/terminal.tsx');
+  await font;
+  return { default: loaded };
 });
 const ManifestEditor = lazy(async () => ({
   default: (await import('../ui/panels/manifest/manifest-editor.tsx')).ManifestEditor,

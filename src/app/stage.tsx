@@ -23,6 +23,9 @@ const LessonLayer = lazy(async () => ({
 const TrafficButton = lazy(async () => ({
   default: (await import('../ui/panels/traffic/traffic-button.tsx')).TrafficButton,
 }));
+const ProblemsButton = lazy(async () => ({
+  default: (await import('../ui/widgets/diagnosis/problems-button.tsx')).ProblemsButton,
+}));
 const DecisionStory = lazy(async () => ({
   default: (await import('../ui/xray/scheduler/decision-story.tsx')).DecisionStory,
 }));
@@ -110,12 +113,14 @@ function ClusterView() {
   const roster = useSessionState((state) => state.roster);
   const hasRuntimeChains = useMemo(() => roster.some(({ kind }) => kind === 'runc'), [roster]);
   const isObservable = useSessionState(hasObservability);
+  const isPlayground = useSessionState((state) => state.mode === 'playground');
   return (
     <Suspense fallback={null}>
       <ClusterCanvas />
       {!isPresentation && <SelectionBar />}
       <Suspense fallback={null}>
         {!isPresentation && <TrafficButton />}
+        {isPlayground && !isPresentation && <ProblemsButton />}
         {hasRuntimeChains && <CompareRuntimesButton />}
         {isObservable && <OutageButton />}
       </Suspense>

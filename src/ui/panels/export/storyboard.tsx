@@ -8,6 +8,7 @@ import type { StoryStep } from '../../narration/story-step.ts';
 import { storyStepsIn, type RunSpan } from '../../storage/export/run-span.ts';
 import { useSession } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
+import { exportedSteps } from './exported-steps.ts';
 import { SvgHost, PrintPreview } from './print-preview.tsx';
 import { type LessonAnswerText, lessonAnswers } from './lesson-answers.ts';
 import { openOffscreenMap } from './offscreen-map.tsx';
@@ -39,9 +40,9 @@ function usePanels({ fromUs, toUs }: RunSpan): Drawn {
   const [drawn, setDrawn] = useState<Drawn>({ panels: [], answers: new Map(), problem: '' });
   useEffect(() => {
     const stop = new AbortController();
-    const storySteps = storyStepsIn(session.storySteps, { fromUs, toUs }).slice(0, PANELS_MAX);
     const add = (panel: Panel) => setDrawn((known) => ({ ...known, panels: [...known.panels, panel] }));
     const draw = async (): Promise<void> => {
+      const storySteps = storyStepsIn(await exportedSteps(session), { fromUs, toUs }).slice(0, PANELS_MAX);
       const answers = await lessonAnswers(session);
       if (!stop.signal.aborted) setDrawn((known) => ({ ...known, answers }));
       await drawPanels(session, storySteps, { add, signal: stop.signal });

@@ -6,6 +6,7 @@ import { exportFileName } from '../../storage/export/file-name.ts';
 import { storyStepsIn } from '../../storage/export/run-span.ts';
 import { transcriptOf } from '../../storage/export/transcript.ts';
 import { useSession } from '../../session/hooks.ts';
+import { exportedSteps } from './exported-steps.ts';
 import { ExportRow, type ExportRowProps } from './export-row.tsx';
 import { saveFile } from '../../kit/save-file.ts';
 import { traceFile } from './trace-file.ts';
@@ -14,8 +15,8 @@ export function TranscriptRow({ run, onProblem }: ExportRowProps) {
   const t = useText();
   const session = useSession();
   const { title, acts: lines, span } = run;
-  const save = (): void => {
-    const { storySteps } = session;
+  const save = async (): Promise<void> => {
+    const storySteps = await exportedSteps(session);
     if (storyStepsIn(storySteps, span).length === 0) return onProblem(t('takeHome.empty'));
     onProblem('');
     const text = transcriptOf({ title, storySteps, lines, span }, t);
@@ -23,7 +24,11 @@ export function TranscriptRow({ run, onProblem }: ExportRowProps) {
   };
   return (
     <ExportRow icon={FileText} title={t('takeHome.transcript')} line={t('takeHome.transcript.line')}>
-      <Button icon={Download} onClick={save} aria-label={`${t('takeHome.transcript')}, Markdown`}>
+      <Button
+        icon={Download}
+        onClick={() => void save().catch((error: unknown) => onProblem(String(error)))}
+        aria-label={`${t('takeHome.transcript')}, Markdown`}
+      >
         Markdown
       </Button>
     </ExportRow>

@@ -12,6 +12,7 @@ import { translatorFor } from '../../kit/i18n.ts';
 import { storyStepAt, readingSeconds } from '../../narration/story-step.ts';
 import type { RunSpan } from '../../storage/export/run-span.ts';
 import type { Session } from '../../session/session.ts';
+import { exportedSteps } from './exported-steps.ts';
 import { CAPTION_HEIGHT, VIDEO_FORMAT, type FramePicture, paintFrame } from './video-frame.ts';
 import { type OffscreenMap, openOffscreenMap } from './offscreen-map.tsx';
 import { loadSvgImage, svgFile } from './image-files.ts';
@@ -67,6 +68,7 @@ export async function renderVideo(
   const output = new Output({ format, target });
   const source = new CanvasSource(canvas, { codec, quality: new Quality('high') });
   output.addVideoTrack(source, { frameRate: framesPerSecond });
+  const storySteps = await exportedSteps(session);
   await output.start();
   const stage = await openOffscreenMap(session, {
     size: { width, height: height - CAPTION_HEIGHT },
@@ -74,7 +76,6 @@ export async function renderVideo(
     tokenScale: 1,
   });
   const t = translatorFor(session.state.locale);
-  const { storySteps } = session;
   const pictures = readPictures(stage);
   try {
     let frame = 0;
