@@ -44,7 +44,7 @@ export function ChapterStrip({ caption, story, hasColumn, hasTransport, children
   );
   const terminal = isOffMap && <TerminalButton className={css.terminal} />;
   const strip = useRef<HTMLDivElement>(null);
-  useFitLabels(strip);
+  useFitLabels(strip, story);
   if (!hasActed)
     return (
       <div ref={strip} className={css.strip}>

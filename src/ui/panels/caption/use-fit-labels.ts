@@ -5,7 +5,7 @@ import { observeResize } from '../../kit/resize.ts';
 const LEVELS = 4;
 
 /** Sets `data-fit` to the first level at which the strip's list fits, so that a label is dropped but never cut. */
-export function useFitLabels(strip: RefObject<HTMLElement | null>): void {
+export function useFitLabels(strip: RefObject<HTMLElement | null>, isLarge: boolean): void {
   useLayoutEffect(() => {
     const element = strip.current;
     if (element === null) return;
@@ -25,7 +25,8 @@ export function useFitLabels(strip: RefObject<HTMLElement | null>): void {
       changes.disconnect();
       stopResize();
     };
-  }, [strip]);
+    // On a phone, the text size can change while the strip keeps its size.
+  }, [strip, isLarge]);
 }
 
 function fit(strip: HTMLElement): void {
