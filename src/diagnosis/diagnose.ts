@@ -1,12 +1,10 @@
 import { resourceOfKey } from '../kube/relations/object-index.ts';
 import type { Chain, Link, RootCause } from './chain.ts';
 import type { Finding, Rule } from './rule.ts';
-import { RULE_SETS } from './rules/index.ts';
+import { RULES } from './rules/index.ts';
 import { perSnapshot, type Snapshot } from './snapshot.ts';
 
 type Path = Omit<Chain, 'affected'>;
-
-const RULES = RULE_SETS.flatMap(({ rules }) => rules);
 
 const rulesByResource = new Map<string, readonly Rule[]>();
 

@@ -6,11 +6,11 @@ import type { RootCause } from './chain.ts';
 import { titleOf } from './objects.ts';
 import { relationsFrom } from './relations.ts';
 import type { KeyedService } from './rules/network/endpoints.ts';
-import { text } from './rules/network/findings.ts';
 import { admissionFindings } from './rules/network/ingress-class.ts';
-import { referenceFinding } from './rules/network/references.ts';
 import { serviceFindings } from './rules/network/services.ts';
+import { referenceFinding } from './rules/references/broken-edges.ts';
 import type { Snapshot } from './snapshot.ts';
+import { text } from './texts.ts';
 
 /** The cluster after the apply. The Pods of a workload in the manifest would be replaced, so its template counts. */
 function overlay(typed: readonly KeyedObject[], cluster: ObjectIndex): ObjectIndex {

@@ -14,6 +14,9 @@ export interface Named {
   readonly metadata: { readonly name?: string | undefined; readonly namespace?: string | undefined };
 }
 
+export const nameOf = ({ object }: KeyedObject<Named>): string => object.metadata.name ?? '';
+export const namespaceOf = ({ object }: KeyedObject<Named>): string => object.metadata.namespace ?? 'default';
+
 /** ``Deployment `shop` ``, or ``Deployment `dev/shop` `` outside the default namespace. */
 export function titleOf({ kind, metadata: { name, namespace = 'default' } }: Named): string {
   return `${kind} \`${namespace === 'default' ? '' : `${namespace}/`}${name}\``;
@@ -37,9 +40,12 @@ const SHORT_NAMES: Readonly<Record<string, string>> = {
   PodDisruptionBudget: 'pdb',
 };
 
-/** `kubectl describe pod web -n dev`. */
+export const resourceNameOf = (kind: string): string => SHORT_NAMES[kind] ?? kind.toLowerCase();
+
+/** `kubectl describe pod web -n dev`, or `kubectl logs web`. */
 export function kubectl(verb: string, { kind, metadata }: Named, flags = ''): string {
-  const target = `${SHORT_NAMES[kind] ?? kind.toLowerCase()} ${metadata.name}`;
+  const separator = verb === 'logs' || verb === 'exec' ? '/' : ' ';
+  const target = `${resourceNameOf(kind)}${separator}${metadata.name}`.replace(/^pod\//, '');
   return `kubectl ${verb} ${target}${namespaceFlag(metadata.namespace)}${flags && ` ${flags}`}`;
 }
 
@@ -52,11 +58,18 @@ export type PatchOperation =
   | { readonly op: 'add' | 'replace'; readonly path: string; readonly value: unknown }
   | { readonly op: 'remove'; readonly path: string };
 
+/** `containers[0].image` → `/containers/0/image`. */
+export const pointerOf = (field: string): string =>
+  `/${field.replace(/\[(\d+)\]/g, '.$1').replaceAll('.', '/')}`;
+
 /** `kubectl patch` with a JSON patch. */
 export function jsonPatch(object: Named, operations: readonly PatchOperation[]): Action {
   const patch = JSON.stringify(operations).replaceAll("'", "'\\''");
   return run(kubectl('patch', object, `--type=json -p '${patch}'`));
 }
+
+/** Objects that are applied together reach the API server one at a time. */
+export const SETTLE_IN_SECONDS = 2;
 
 /** Seconds since a timestamp of an object; 0 if it has none. */
 export function secondsSince(time: string | null | undefined, { unixUs }: Snapshot): number {

@@ -4,7 +4,7 @@ import type { Pod } from '../kube/types/pod.ts';
 import type { ReplicaSet, StatefulSet } from '../kube/types/workload.ts';
 import type { Text } from '../protocol/text.ts';
 import type { Fix } from './chain.ts';
-import { controllerOf, jsonPatch, kubectl, type PatchOperation, run, titleOf } from './objects.ts';
+import { controllerOf, jsonPatch, kubectl, type PatchOperation, pointerOf, run, titleOf } from './objects.ts';
 import { outagesUnder } from './outages.ts';
 import { type PodSource, podSourceOf } from './pod-source.ts';
 import { earlierRevisionsOf, isBehindStatefulSet, isSuperseded } from './revisions.ts';
@@ -39,10 +39,6 @@ export function podRule(applies: (pod: Pod) => boolean, check: (pod: PodCase) =>
 export function specField(source: PodSource, field: string, value: string | number): TextParams {
   return { object: source.title, field: `${source.specPath}.${field}`, value };
 }
-
-/** `containers[0].image` → `/containers/0/image`. */
-export const pointerOf = (field: string): string =>
-  `/${field.replace(/\[(\d+)\]/g, '.$1').replaceAll('.', '/')}`;
 
 const MUTABLE_IN_POD = /\/image$|^\/tolerations|^\/schedulingGates/;
 

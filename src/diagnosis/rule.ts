@@ -1,7 +1,5 @@
-import type { TextParams } from '../base/template.ts';
 import type { KubeObject } from '../kube/json/value.ts';
 import type { KeyedObject } from '../kube/relations/object-index.ts';
-import type { Text } from '../protocol/text.ts';
 import type { Fix, Link, RootCause } from './chain.ts';
 import type { Snapshot } from './snapshot.ts';
 
@@ -45,18 +43,4 @@ export function objectRule<T = KubeObject>(
       return object === undefined ? undefined : check({ key, object }, snapshot);
     },
   };
-}
-
-export const TEXT_PREFIX = 'diagnosis.';
-
-/** `const text = textsOf<typeof english>()` makes texts whose codes are checked against a folder's en.json. */
-export function textsOf<Catalog>(): (code: keyof Catalog & string, params?: TextParams) => Text {
-  return (code, params) => ({ code: TEXT_PREFIX + code, ...(params && { params }) });
-}
-
-/** What a folder under rules/ exports. */
-export interface RuleSet {
-  readonly rules: readonly Rule[];
-  readonly english: Readonly<Record<string, string>>;
-  readonly chinese: Readonly<Record<string, string>>;
 }

@@ -1,25 +1,52 @@
-import type { RuleSet } from '../rule.ts';
-import { access } from './access/index.ts';
-import { admission } from './admission/index.ts';
-import { autoscaling } from './autoscaling/index.ts';
-import { cluster } from './cluster/index.ts';
-import { containers } from './containers/index.ts';
-import { deletion } from './deletion/index.ts';
-import { network } from './network/index.ts';
-import { scheduling } from './scheduling/index.ts';
-import { storage } from './storage/index.ts';
-import { workloads } from './workloads/index.ts';
+import type { Rule } from '../rule.ts';
+import { bindingRules } from './access/bindings.ts';
+import { forbiddenCommandRule, forbiddenRule } from './access/forbidden.ts';
+import { refusalRules } from './admission/refused.ts';
+import { autoscalerRules } from './autoscaling/autoscalers.ts';
+import { commandRules } from './cluster/commands.ts';
+import { controlPlaneRules } from './cluster/control-plane.ts';
+import { faultRules } from './cluster/faults.ts';
+import { nodeRules } from './cluster/nodes.ts';
+import { crashRules } from './containers/crashes.ts';
+import { failedPodRules } from './containers/failed-pods.ts';
+import { imageRules } from './containers/images.ts';
+import { readinessRules } from './containers/readiness.ts';
+import { drainRules } from './deletion/drains.ts';
+import { finalizerRules } from './deletion/finalizers.ts';
+import { execRule } from './network/commands.ts';
+import { ingressRules } from './network/ingress.ts';
+import { requestRule } from './network/requests.ts';
+import { serviceRule } from './network/services.ts';
+import { referenceRules } from './references/pods.ts';
+import { pendingRules } from './scheduling/pending.ts';
+import { claimRules } from './storage/claims.ts';
+import { jobRules } from './workloads/jobs.ts';
+import { replicaRules } from './workloads/replicas.ts';
 
-/** Among chains of equal length to one root cause, the one that starts in an earlier set is shown. */
-export const RULE_SETS: readonly RuleSet[] = [
-  network,
-  access,
-  workloads,
-  autoscaling,
-  admission,
-  scheduling,
-  containers,
-  storage,
-  deletion,
-  cluster,
+/** Among chains of equal length to one root cause, the one that starts at an earlier rule is shown. */
+export const RULES: readonly Rule[] = [
+  execRule,
+  requestRule,
+  ...ingressRules,
+  serviceRule,
+  forbiddenCommandRule,
+  forbiddenRule,
+  ...bindingRules,
+  ...replicaRules,
+  ...jobRules,
+  ...autoscalerRules,
+  ...refusalRules,
+  ...pendingRules,
+  ...imageRules,
+  ...referenceRules,
+  ...crashRules,
+  ...readinessRules,
+  ...failedPodRules,
+  ...claimRules,
+  ...drainRules,
+  ...finalizerRules,
+  ...commandRules,
+  ...nodeRules,
+  ...controlPlaneRules,
+  ...faultRules,
 ];

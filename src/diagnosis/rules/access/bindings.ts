@@ -4,15 +4,13 @@ import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Relation } from '../../../kube/relations/relation.ts';
 import type { RoleBinding } from '../../../kube/types/rbac.ts';
 import type { Fix } from '../../chain.ts';
-import { kubectl, run, secondsSince, titleOf } from '../../objects.ts';
+import { setField } from '../../findings.ts';
+import { kubectl, run, secondsSince, SETTLE_IN_SECONDS, titleOf } from '../../objects.ts';
 import { relationsFrom } from '../../relations.ts';
-import { type Finding, objectRule, type Rule, textsOf } from '../../rule.ts';
+import { type Finding, objectRule, type Rule } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
-import { SETTLE_IN_SECONDS, setField } from '../network/findings.ts';
-import { referenceFinding } from '../network/references.ts';
-import type english from './en.json';
-
-export const text = textsOf<typeof english>();
+import { text } from '../../texts.ts';
+import { referenceFinding } from '../references/broken-edges.ts';
 
 export const RBAC = 'rbac.authorization.k8s.io';
 export type KeyedBinding = KeyedObject<RoleBinding>;

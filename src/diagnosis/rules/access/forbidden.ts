@@ -6,13 +6,14 @@ import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { PolicyRule, Role, RoleBinding, Subject } from '../../../kube/types/rbac.ts';
 import type { DeniedRequest } from '../../../protocol/request-outcome.ts';
 import type { Fix, Link } from '../../chain.ts';
+import { after, linkAt, setField } from '../../findings.ts';
 import { codeList, jsonPatch, kubectl, namespaceFlag, run, titleOf } from '../../objects.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import { perSnapshot, type Snapshot } from '../../snapshot.ts';
+import { text } from '../../texts.ts';
 import { FORGET_IN_US } from '../network/attempts.ts';
-import { after, link, setField } from '../network/findings.ts';
-import { bindingFindings, type KeyedBinding, RBAC, text } from './bindings.ts';
 import { commandRule } from '../network/commands.ts';
+import { bindingFindings, type KeyedBinding, RBAC } from './bindings.ts';
 
 const ACCOUNT = 'system:serviceaccount:';
 
@@ -82,7 +83,7 @@ function symptomOf(denial: DeniedRequest): Link {
   const [kind, , podNamespace, pod] = client.split('/');
   const scope = namespace === '' ? ' -A' : namespaceFlag(namespace);
   const command = `kubectl auth can-i ${verb} ${resource}${group && `.${group}`}${subresource && ` --subresource=${subresource}`}${scope} --as ${user}`;
-  return link(
+  return linkAt(
     kind === 'process' ? `pods/${podNamespace}/${pod}` : client,
     text('access.forbidden', paramsOf(denial)),
     command,
@@ -154,8 +155,8 @@ function lackingRole(
     : { path: '/rules', value: [rule] };
   return {
     links: [
-      link(binding.key, text('access.bound', params), kubectl('describe', binding.object)),
-      link(role.key, text('access.lacks', params), kubectl('describe', role.object)),
+      linkAt(binding.key, text('access.bound', params), kubectl('describe', binding.object)),
+      linkAt(role.key, text('access.lacks', params), kubectl('describe', role.object)),
     ],
     rootCause: {
       subject: isBuiltIn ? binding.key : role.key,
@@ -179,7 +180,7 @@ function outOfScope(binding: KeyedBinding, denial: DeniedRequest): Finding {
   const value = binding.object.metadata.namespace ?? '';
   const params = { ...paramsOf(denial), binding: titleOf(binding.object), value };
   return {
-    links: [link(binding.key, text('access.scope', params), 'kubectl get rolebindings -A -o wide')],
+    links: [linkAt(binding.key, text('access.scope', params), 'kubectl get rolebindings -A -o wide')],
     rootCause: {
       subject: binding.key,
       field: 'metadata.namespace',
@@ -208,7 +209,7 @@ function wrongSubject(binding: KeyedBinding, denial: DeniedRequest): Finding | u
   const meant = account ? { kind: 'ServiceAccount', ...account } : { apiGroup: RBAC, kind: 'User', name };
   const fix = setField(object, field, meant, name);
   return {
-    links: [link(key, text('access.subject', params), kubectl('describe', object))],
+    links: [linkAt(key, text('access.subject', params), kubectl('describe', object))],
     rootCause: { subject: key, field, value, text: text('access.subject.cause', params) },
     fix: { ...fix, actions: [jsonPatch(object, [{ op: 'replace', path: `/subjects/${i}`, value: meant }])] },
   };
@@ -220,7 +221,7 @@ function unbound(denial: DeniedRequest, subject: string): Finding {
   const key = account ? `serviceaccounts/${account.namespace}/${account.name}` : subject;
   return {
     links: [
-      link(key, text('access.unbound', params), 'kubectl get rolebindings,clusterrolebindings -A -o wide'),
+      linkAt(key, text('access.unbound', params), 'kubectl get rolebindings,clusterrolebindings -A -o wide'),
     ],
     rootCause: {
       subject: key,

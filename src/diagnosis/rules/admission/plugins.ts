@@ -6,13 +6,13 @@ import { closestName } from '../../../base/edit-distance.ts';
 import { addQuantities, compareQuantities, parseQuantity } from '../../../kube/notation/quantity.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { ResourceQuota } from '../../../kube/types/policy.ts';
-import { causeAt, excerpt, linkAt, linkTo, unknownCauseAt } from '../../findings.ts';
+import { causeAt, excerpt, linkTo, missingLink, unknownCauseAt } from '../../findings.ts';
 import { namespaceFlag, run, secondsSince, titleOf } from '../../objects.ts';
 import { specField, templateFix } from '../../pod-rule.ts';
 import type { PodSource } from '../../pod-source.ts';
 import type { Finding } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
-import { text } from './text.ts';
+import { text } from '../../texts.ts';
 
 type Reader = (match: readonly string[], source: PodSource, snapshot: Snapshot) => Finding | undefined;
 
@@ -144,21 +144,15 @@ const missing =
       objects.list(resource, namespace).map(({ object }) => object.metadata.name ?? ''),
     );
     const title = titleOf({ kind, metadata: { name, namespace } });
-    const evidence = closest === undefined ? [] : [{ text: text('admission.closest', { closest }) }];
-    const link = linkAt(
-      key,
-      text('admission.not-found', { object: title }),
-      evidence,
-      `kubectl get ${kind.toLowerCase()}${namespaceFlag(namespace)}`,
-    );
+    const hints = closest === undefined ? [] : [text('reference.closest', { closest })];
     const create = {
       title: text('fix.create', { object: title }),
       actions: [run(`kubectl create serviceaccount ${name}${namespaceFlag(namespace)}`)],
     };
     const rename = (value: string) =>
-      templateFix({ source }, text('fix.use', { value }), { op: 'replace', path: `/${field}`, value });
+      templateFix({ source }, text('fix.rename', { value }), { op: 'replace', path: `/${field}`, value });
     return {
-      links: [{ ...link, isMissing: true }],
+      links: [missingLink(key, { kind, metadata: { name, namespace } }, ...hints)],
       rootCause: causeAt(
         source.key,
         text('cause.admission-not-found', { ...specField(source, field, name), kind }),

@@ -10,8 +10,8 @@ import { podSourceOf } from '../../pod-source.ts';
 import { isJobFinished, isRolloutAdvancing, isSuperseded } from '../../revisions.ts';
 import { objectRule, type Rule } from '../../rule.ts';
 import type { Snapshot, TerminalCommand } from '../../snapshot.ts';
+import { text } from '../../texts.ts';
 import { explainRefusal } from './plugins.ts';
-import { text } from './text.ts';
 
 function lacksPods(workload: KubeObject, snapshot: Snapshot): boolean {
   const active = controlledBy<Pod>(workload, 'Pod', snapshot).filter(({ object }) =>
@@ -83,7 +83,7 @@ const refusedCommand: Rule = {
       const claim = text('command.refused', { line: excerpt(command.line, 60) });
       return {
         ...finding,
-        links: [linkAt(key, claim, [{ label: 'Error', quote: message }], command.line), ...finding.links],
+        links: [linkAt(key, claim, command.line, { label: 'Error', quote: message }), ...finding.links],
       };
     });
   },

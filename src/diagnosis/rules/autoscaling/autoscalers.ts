@@ -6,18 +6,15 @@ import { referencesOf } from '../../../kube/relations/references.ts';
 import type { HorizontalPodAutoscaler } from '../../../kube/types/autoscaling.ts';
 import type { Deployment } from '../../../kube/types/workload.ts';
 import type { Link } from '../../chain.ts';
-import { causeAt, linkAt, linkTo } from '../../findings.ts';
-import { jsonPatch, namespaceFlag, quote, secondsSince, titleOf } from '../../objects.ts';
+import { causeAt, linkAt, linkTo, missingLink } from '../../findings.ts';
+import { jsonPatch, quote, secondsSince, SETTLE_IN_SECONDS, titleOf } from '../../objects.ts';
 import { specField, templateFix } from '../../pod-rule.ts';
 import { podSourceOf } from '../../pod-source.ts';
 import { type Finding, objectRule, type Rule } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
-import { text } from './text.ts';
+import { text } from '../../texts.ts';
 
 type Autoscaler = KeyedObject<HorizontalPodAutoscaler>;
-
-/** A manifest may create an autoscaler a moment before its target. */
-const PATIENCE_IN_SECONDS = 2;
 
 function missingTarget(hpa: Autoscaler, resource: string, symptom: Link, { objects }: Snapshot): Finding {
   const { namespace } = hpa.object.metadata;
@@ -26,17 +23,11 @@ function missingTarget(hpa: Autoscaler, resource: string, symptom: Link, { objec
     name,
     objects.list(resource, namespace).map(({ object }) => object.metadata.name ?? ''),
   );
-  const claim = text('hpa.target-not-found', { object: titleOf({ kind, metadata: { name, namespace } }) });
-  const link = linkAt(
-    `${resource}/${namespace}/${name}`,
-    claim,
-    [],
-    `kubectl get ${kind.toLowerCase()}${namespaceFlag(namespace)}`,
-  );
+  const link = missingLink(`${resource}/${namespace}/${name}`, { kind, metadata: { name, namespace } });
   const params = { object: titleOf(hpa.object), field: 'spec.scaleTargetRef', value: `${kind}/${name}` };
   const actions = [jsonPatch(hpa.object, [{ op: 'replace', path: '/spec/scaleTargetRef/name', value }])];
   return {
-    links: [symptom, { ...link, isMissing: true }],
+    links: [symptom, link],
     rootCause: causeAt(hpa.key, text('cause.hpa-target', params)),
     ...(value !== undefined && { fix: { title: text('fix.hpa-target', { value }), actions } }),
   };
@@ -113,7 +104,7 @@ function missingMetrics(hpa: Autoscaler, symptom: Link, { objects }: Snapshot): 
     }
     const params = { object: titleOf(hpa.object), value: group };
     const key = `${resource}/v1beta1.${group}`;
-    const link = linkAt(key, text('hpa.no-api', params), [], 'kubectl get apiservices');
+    const link = linkAt(key, text('hpa.no-api', params), 'kubectl get apiservices');
     const code = group === 'metrics.k8s.io' ? 'cause.no-metrics-server' : 'cause.no-metrics-adapter';
     return { links: [symptom, { ...link, isMissing: true }], rootCause: causeAt(key, text(code, params)) };
   });
@@ -145,7 +136,7 @@ const autoscaler = objectRule<HorizontalPodAutoscaler>(
     const { namespace, creationTimestamp } = hpa.object.metadata;
     // Karmada's API server only stores templates.
     if (
-      secondsSince(creationTimestamp, snapshot) < PATIENCE_IN_SECONDS ||
+      secondsSince(creationTimestamp, snapshot) < SETTLE_IN_SECONDS ||
       snapshot.objects.list('nodes').length === 0
     )
       return undefined;

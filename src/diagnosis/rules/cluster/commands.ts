@@ -3,7 +3,7 @@ import { excerpt, linkAt } from '../../findings.ts';
 import { API_SERVER, faultKey, outagesOf } from '../../outages.ts';
 import type { Rule } from '../../rule.ts';
 import type { Snapshot, TerminalCommand } from '../../snapshot.ts';
-import { text } from './text.ts';
+import { text } from '../../texts.ts';
 
 const HANGING_IN_US = 1_000_000;
 const NO_ANSWER = /timed? ?out|deadline|refused|Unable to connect|unable to handle|etcdserver|EOF/i;
@@ -39,7 +39,7 @@ const stalled: Rule = {
     });
     const evidence = command.stderr.slice(-1).map((quote) => ({ label: 'Error', quote }));
     return {
-      links: [linkAt(key, claim, evidence, command.line)],
+      links: [linkAt(key, claim, command.line, ...evidence)],
       next: [API_SERVER, ...outagesOf('kubectl', snapshot).map(faultKey), ...awaitedBy(command, snapshot)],
     };
   },

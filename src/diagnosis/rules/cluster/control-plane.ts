@@ -13,9 +13,9 @@ import {
 } from '../../outages.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
+import { text } from '../../texts.ts';
 import { faultClaim } from './faults.ts';
 import { quorumOf } from './quorum.ts';
-import { text } from './text.ts';
 
 /** A static Pod takes a few seconds to start or restart. */
 const RESTART_IN_US = 15_000_000;
@@ -35,7 +35,7 @@ function staticPod(name: string, part: PartId): Finding {
   const machine = machineOf(part);
   const params = { part, machine, value: `/etc/kubernetes/manifests/${name}.yaml` };
   return {
-    links: [linkAt(part, text('component.not-running', params), [], `ssh ${machine} crictl ps -a`)],
+    links: [linkAt(part, text('component.not-running', params), `ssh ${machine} crictl ps -a`)],
     next: [`pods/kube-system/${name}-${machine}`],
     rootCause: causeAt(part, text('cause.static-pod', params)),
   };
@@ -49,8 +49,8 @@ function etcd(snapshot: Snapshot): readonly Finding[] {
   const link = linkAt(
     down[0] ?? '',
     text('etcd.no-quorum', counts),
-    evidence,
     'etcdctl endpoint status --cluster -w table',
+    ...evidence,
   );
   return [{ links: [link], rootCause, fix }];
 }
@@ -77,7 +77,7 @@ function component(key: string, snapshot: Snapshot): readonly Finding[] {
       : `kubectl get lease ${name} -n kube-system -o yaml`;
   const effect =
     key === API_SERVER ? 'api-server.down' : key === SCHEDULER ? 'scheduler.down' : 'controller-manager.down';
-  const links = [linkAt(first, text(effect), [], command)];
+  const links = [linkAt(first, text(effect), command)];
   // The scheduler and the controllers work only through the API server, which needs etcd.
   const below = key === API_SERVER ? (quorumOf(snapshot) ? [ETCD] : []) : [API_SERVER];
   return [

@@ -5,8 +5,8 @@ import { causeAt, linkAt } from '../../findings.ts';
 import { faultKey, lastingFaults, machineOf } from '../../outages.ts';
 import type { Rule } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
+import { text } from '../../texts.ts';
 import { quorumOf } from './quorum.ts';
-import { text } from './text.ts';
 
 function targetOf(fault: Fault): string {
   if ('part' in fault) return fault.part;
@@ -64,7 +64,7 @@ const injected: Rule = {
     const subject =
       'machine' in fault && snapshot.objects.get(`nodes/${target}`) ? `nodes/${target}` : target;
     const claim = faultClaim(active);
-    const links = [linkAt(subject, claim, [], commandFor(fault, snapshot))];
+    const links = [linkAt(subject, claim, commandFor(fault, snapshot))];
     // The faults that together cost etcd its quorum are one root cause.
     const quorum = quorumOf(snapshot);
     if (quorum?.faults.includes(active)) return { links, rootCause: quorum.rootCause, fix: quorum.fix };

@@ -8,7 +8,7 @@ import { kubectl, quote, secondsSince, titleOf } from '../../objects.ts';
 import { API_SERVER, faultKey, lastingFaults, nodeOutagesOf, outagesUnder } from '../../outages.ts';
 import { type Finding, objectRule, type Rule } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
-import { text } from './text.ts';
+import { text } from '../../texts.ts';
 
 /** A node that has just joined, or whose fault has just ended, needs a moment to report Ready. */
 const RECOVERY_IN_SECONDS = 20;

@@ -4,7 +4,7 @@ import { causeAt } from '../../findings.ts';
 import { codeList } from '../../objects.ts';
 import { lastingFaults, outagesOf } from '../../outages.ts';
 import { perSnapshot } from '../../snapshot.ts';
-import { text } from './text.ts';
+import { text } from '../../texts.ts';
 
 interface LostQuorum {
   readonly down: readonly string[];

@@ -8,7 +8,7 @@ import { causeAt, excerpt } from '../../findings.ts';
 import { eventsOf } from '../../objects.ts';
 import { type PodCase, podRule, rollbackFix, specField } from '../../pod-rule.ts';
 import type { Finding, Rule } from '../../rule.ts';
-import { text } from './text.ts';
+import { text, type TextCode } from '../../texts.ts';
 
 /** One container of a Pod under examination. */
 export interface ContainerCase {
@@ -54,7 +54,7 @@ export function containerRule(check: (container: ContainerCase) => Finding | und
 /** A root cause in a field of the container. */
 export function blame(
   { pod: { source }, spec, path }: ContainerCase,
-  code: Parameters<typeof text>[0],
+  code: TextCode,
   field: string,
   value: string | number,
   more: TextParams = {},

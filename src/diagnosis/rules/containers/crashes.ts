@@ -5,9 +5,10 @@ import type { Node } from '../../../kube/types/node.ts';
 import type { ContainerStateTerminated } from '../../../kube/types/pod.ts';
 import type { Evidence, Link } from '../../chain.ts';
 import { causeAt, excerpt, linkTo } from '../../findings.ts';
-import { namespaceFlag, quote, titleOf } from '../../objects.ts';
-import { pointerOf, templateFix } from '../../pod-rule.ts';
+import { namespaceFlag, pointerOf, quote, titleOf } from '../../objects.ts';
+import { templateFix } from '../../pod-rule.ts';
 import type { Finding, Rule } from '../../rule.ts';
+import { text } from '../../texts.ts';
 import { amountText } from '../scheduling/resources.ts';
 import {
   blame,
@@ -20,7 +21,6 @@ import {
 import { explainDependency } from './dependencies.ts';
 import { killingProbeOf, unrecoveredExit } from './exits.ts';
 import { explainProbe, probeFailureOf } from './probes.ts';
-import { text } from './text.ts';
 
 const NETWORK_ERROR = /resolve|bad address|can't find|host not found|refused|timed out|connect/i;
 const PUBLIC_HOST = /\b[\w-]+\.(com|org|net|io|ch|cn)\b/;

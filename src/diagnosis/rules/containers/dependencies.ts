@@ -1,11 +1,13 @@
 /** Services that a container waits for or fails to reach, read from its command and its log. */
-import { causeAt, linkAt } from '../../findings.ts';
-import { namespaceFlag, titleOf } from '../../objects.ts';
+import { causeAt, missingLink } from '../../findings.ts';
+import { titleOf } from '../../objects.ts';
 import { specField } from '../../pod-rule.ts';
 import type { Finding } from '../../rule.ts';
-import { commandLineOf, type ContainerCase, programOf } from './container-case.ts';
-import { text } from './text.ts';
+import { text } from '../../texts.ts';
 import { requestsOfPod } from '../network/attempts.ts';
+import { noClusterDns } from '../network/dns.ts';
+import { DNS_SERVICE } from '../network/services.ts';
+import { commandLineOf, type ContainerCase, programOf } from './container-case.ts';
 
 const HOST_PATTERNS = [
   /(?:bad address|can't resolve|can't find|resolve host:?|host not found in upstream) ['"]?([a-z][\w.-]*)/,
@@ -38,7 +40,6 @@ export function explainDependency(container: ContainerCase, log: readonly string
   // The requests that the Pod really made say more than its command and log do.
   const next = requestsOfPod(pod.key, pod.snapshot);
   if (objects.get(key) === undefined) {
-    const command = `kubectl get services${namespaceFlag(service.namespace)}`;
     const [field] = programOf(spec);
     const params = {
       ...specField(pod.source, `${path}.${field}`, service.name),
@@ -47,17 +48,10 @@ export function explainDependency(container: ContainerCase, log: readonly string
     };
     if (next.length > 0) return { links: [], next };
     return {
-      links: [
-        { ...linkAt(key, text('reference.not-found', { object: title }), [], command), isMissing: true },
-      ],
+      links: [missingLink(key, { kind: 'Service', metadata: service })],
       rootCause: causeAt(pod.source.key, text('cause.no-service', params)),
     };
   }
-  const dns = 'services/kube-system/kube-dns';
-  if (objects.get(dns) !== undefined || next.length > 0) return { links: [], next: [key, dns, ...next] };
-  const link = linkAt(dns, text('dns.absent'), [], 'kubectl get services -n kube-system');
-  return {
-    links: [{ ...link, isMissing: true }],
-    rootCause: causeAt(dns, text('cause.no-dns', { service: title })),
-  };
+  const isResolvable = objects.get(DNS_SERVICE) !== undefined || next.length > 0;
+  return isResolvable ? { links: [], next: [key, DNS_SERVICE, ...next] } : noClusterDns();
 }

@@ -5,7 +5,7 @@ import { controllerOf, eventsOf, lastSeenOf, quote, secondsSince } from '../../o
 import { API_SERVER } from '../../outages.ts';
 import { type PodCase, podRule, specField } from '../../pod-rule.ts';
 import type { Finding, Rule } from '../../rule.ts';
-import { text } from './text.ts';
+import { text, type TextCode } from '../../texts.ts';
 
 /** A controller replaces a failed Pod but keeps it. After this long it is only a record. */
 const RECENT_IN_SECONDS = 300;
@@ -13,7 +13,7 @@ const RECENT_IN_SECONDS = 300;
 function explain({ object, source }: PodCase): Omit<Finding, 'links'> {
   const { reason = '', message = '' } = object.status ?? {};
   const { nodeName = '', containers, activeDeadlineSeconds = 0 } = object.spec;
-  const blame = (code: Parameters<typeof text>[0], field: string, value: string | number) => ({
+  const blame = (code: TextCode, field: string, value: string | number) => ({
     rootCause: causeAt(
       source.key,
       text(code, { ...specField(source, field, value), node: nodeName, reason }),

@@ -1,11 +1,11 @@
 import { closestName } from '../../../base/edit-distance.ts';
 import { parseImageReference } from '../../../kube/notation/image-reference.ts';
 import { causeAt, linkTo } from '../../findings.ts';
-import { quote } from '../../objects.ts';
-import { pointerOf, specField, templateFix } from '../../pod-rule.ts';
+import { pointerOf, quote } from '../../objects.ts';
+import { specField, templateFix } from '../../pod-rule.ts';
 import type { Finding, Rule } from '../../rule.ts';
+import { text } from '../../texts.ts';
 import { blame, type ContainerCase, containerEvent, containerRule } from './container-case.ts';
-import { text } from './text.ts';
 
 /** Official images whose names are worth suggesting for a misspelt one. */
 const POPULAR =

@@ -2,11 +2,11 @@
 import type { Event } from '../../../kube/types/event.ts';
 import type { ContainerStateTerminated, Probe } from '../../../kube/types/pod.ts';
 import { excerpt } from '../../findings.ts';
-import { codeList, secondsSince } from '../../objects.ts';
-import { pointerOf, templateFix } from '../../pod-rule.ts';
+import { codeList, pointerOf, secondsSince } from '../../objects.ts';
+import { templateFix } from '../../pod-rule.ts';
 import type { Finding } from '../../rule.ts';
+import { text } from '../../texts.ts';
 import { blame, type ContainerCase, containerEvent } from './container-case.ts';
-import { text } from './text.ts';
 
 export type ProbeKind = 'liveness' | 'readiness' | 'startup';
 

@@ -4,6 +4,7 @@ import { causeAt, linkTo } from '../../findings.ts';
 import { lastSeenOf, namespaceFlag, quote, secondsSince } from '../../objects.ts';
 import { podRule, specField } from '../../pod-rule.ts';
 import type { Finding, Rule } from '../../rule.ts';
+import { text } from '../../texts.ts';
 import {
   blame,
   commandLineOf,
@@ -12,10 +13,9 @@ import {
   logOf,
   programOf,
 } from './container-case.ts';
-import { unrecoveredExit } from './exits.ts';
 import { explainDependency } from './dependencies.ts';
-import { explainProbe, explainWrongPort, type ProbeKind, probeFailureOf } from './probes.ts';
-import { text } from './text.ts';
+import { unrecoveredExit } from './exits.ts';
+import { explainProbe, explainWrongPort, probeFailureOf, type ProbeKind } from './probes.ts';
 
 /** How long a program may take to start before a failing probe counts as a problem. */
 const STARTUP_IN_SECONDS = 15;

@@ -10,7 +10,7 @@ import { causeAt, excerpt, linkAt, linkTo } from '../../findings.ts';
 import { jsonPatch, kubectl, titleOf } from '../../objects.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
-import { text } from './text.ts';
+import { text } from '../../texts.ts';
 
 function blockedBy(
   budget: KeyedObject<PodDisruptionBudget>,
@@ -52,7 +52,7 @@ const blockedDrain: Rule = {
     const message = command?.stderr.findLast((line) => line.includes('disruption budget'));
     if (command === undefined || message === undefined) return undefined;
     const claim = text('drain.blocked', { line: excerpt(command.line, 60) });
-    const symptom = linkAt(key, claim, [{ label: 'Error', quote: message }], 'kubectl get pdb -A');
+    const symptom = linkAt(key, claim, 'kubectl get pdb -A', { label: 'Error', quote: message });
     const isToBeEvicted = ({ object }: KeyedObject<Pod>) =>
       objects.get<Node>(`nodes/${object.spec.nodeName}`)?.spec.unschedulable === true &&
       command.stderr.some((line) => line.includes(`"${object.metadata.name}"`));

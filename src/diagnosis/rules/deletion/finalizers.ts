@@ -10,7 +10,7 @@ import { jsonPatch, kubectl, quote, secondsSince, titleOf } from '../../objects.
 import { CONTROLLER_MANAGER } from '../../outages.ts';
 import { type Finding, objectRule, type Rule } from '../../rule.ts';
 import { perSnapshot, type Snapshot } from '../../snapshot.ts';
-import { text } from './text.ts';
+import { text } from '../../texts.ts';
 
 /** How long a controller may take to remove its finalizer. */
 const PATIENCE_IN_SECONDS = 3;

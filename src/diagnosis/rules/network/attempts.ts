@@ -1,14 +1,14 @@
 /** The failed requests that the simulator has recorded: those of external clients and those of Pods. */
 import { parseTimeUs } from '../../../kube/notation/time.ts';
+import { conditionOf } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { workloadsIn } from '../../../kube/relations/workloads.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { isFailedOutcome, isStalled, PENDING, type PodRequest } from '../../../protocol/request-outcome.ts';
 import type { ClientsDetail } from '../../../protocol/view-state.ts';
+import { nameOf } from '../../objects.ts';
 import { perSnapshot, type Snapshot } from '../../snapshot.ts';
-import { nameOf } from './findings.ts';
 import type { Peer } from './policy-verdict.ts';
-import { conditionOf } from '../../../kube/pods/pod-status.ts';
 
 export const CLIENTS = 'clients';
 export const REQUESTS = 'requests';

@@ -1,9 +1,10 @@
 /** Leads from a terminal command that failed to the requests that it made. */
 import { excerpt, linkAt } from '../../findings.ts';
+import { nameOf } from '../../objects.ts';
 import type { Rule } from '../../rule.ts';
 import type { Snapshot, TerminalCommand } from '../../snapshot.ts';
+import { text } from '../../texts.ts';
 import { attemptsIn } from './attempts.ts';
-import { nameOf, text } from './findings.ts';
 
 /** `subjectsOf` finds the failed requests of a command. */
 export function commandRule(
@@ -19,7 +20,7 @@ export function commandRule(
       const claim = text(command.exit ? 'request.command' : 'request.command.waiting', {
         line: excerpt(command.line, 60),
       });
-      return { links: [linkAt(key, claim, [], command.line)], next: subjectsOf(command, snapshot) };
+      return { links: [linkAt(key, claim, command.line)], next: subjectsOf(command, snapshot) };
     },
   };
 }

@@ -5,16 +5,17 @@ import { declaredPortsOf, targetPortIn } from '../../../kube/relations/service-p
 import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Service } from '../../../kube/types/service.ts';
-import { codeList, kubectl, titleOf } from '../../objects.ts';
+import { after, linkAt } from '../../findings.ts';
+import { codeList, kubectl, nameOf, titleOf } from '../../objects.ts';
 import { podSourceOf } from '../../pod-source.ts';
 import { servingPortsOf } from '../../relations.ts';
 import type { Finding } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
+import { text } from '../../texts.ts';
 import { type Attempt, CLIENTS, requestsOfPod } from './attempts.ts';
 import { type KeyedService, readyEndpointsOf, readyPodsOf } from './endpoints.ts';
-import { after, link, nameOf, text } from './findings.ts';
-import { backendFindings, backendOf, routeLink, unmatchedFinding } from './ingress.ts';
 import { admissionFindings, controllerArgsOf } from './ingress-class.ts';
+import { backendFindings, backendOf, routeLink, unmatchedFinding } from './ingress.ts';
 import { nodeFindings } from './nodes.ts';
 import { policyFindings } from './policies.ts';
 import type { Peer } from './policy-verdict.ts';
@@ -36,9 +37,7 @@ function applicationFindings(
   if (!isHttpError(attempt)) return [{ links: [], next: pods.map(({ key }) => key) }];
   const source = podSourceOf(pod, snapshot);
   const params = { workload: source.title, code: attempt.outcome, path: attempt.path };
-  const links = [
-    link(pod.key, text('request.application', params), kubectl('logs', pod.object).replace(' pod ', ' ')),
-  ];
+  const links = [linkAt(pod.key, text('request.application', params), kubectl('logs', pod.object))];
   const next = attempt.outcome.startsWith('5') ? pods.flatMap(({ key }) => requestsOfPod(key, snapshot)) : [];
   // These come from a proxy or report a dependency, so the Pod that sent them is not at fault.
   const isGatewayError = ['502', '503', '504'].includes(attempt.outcome);
@@ -120,7 +119,7 @@ function toServicePort(service: KeyedService, attempt: Attempt, snapshot: Snapsh
     : [
         {
           links: [
-            link(
+            linkAt(
               service.key,
               text('request.no-port', params),
               kubectl('get', service.object),
@@ -168,7 +167,7 @@ function toNodePort(
   const subject = attempt.from.pod?.key ?? CLIENTS;
   return [
     {
-      links: [link(subject, text('request.no-node-port', params), 'kubectl get services -A')],
+      links: [linkAt(subject, text('request.no-node-port', params), 'kubectl get services -A')],
       rootCause: {
         subject,
         field: 'nodePort',
@@ -198,7 +197,7 @@ function toPod(pod: KeyedObject<Pod>, attempt: Attempt, snapshot: Snapshot): rea
   return [
     {
       links: [
-        link(
+        linkAt(
           pod.key,
           text('service.not-listening', params),
           kubectl('describe', pod.object),
@@ -238,7 +237,9 @@ export function connectionFindings(attempt: Attempt, snapshot: Snapshot): readon
     const params = { address, object: titleOf(inside.object) };
     return [
       {
-        links: [link(inside.key, text('request.internal', params), kubectl('get', inside.object, '-o wide'))],
+        links: [
+          linkAt(inside.key, text('request.internal', params), kubectl('get', inside.object, '-o wide')),
+        ],
         rootCause: { subject: inside.key, value: address, text: text('request.internal.cause', params) },
       },
     ];

@@ -4,14 +4,15 @@ import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Service } from '../../../kube/types/service.ts';
 import { isFailedOutcome } from '../../../protocol/request-outcome.ts';
-import { kubectl, titleOf } from '../../objects.ts';
+import { linkAt, setField } from '../../findings.ts';
+import { kubectl, nameOf, namespaceOf, titleOf } from '../../objects.ts';
 import { podSourceOf } from '../../pod-source.ts';
 import type { Finding } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
+import { text } from '../../texts.ts';
 import { type Attempt, podRequestsIn } from './attempts.ts';
 import { connectionFindings } from './connections.ts';
 import { endpointsFinding, type KeyedService, readyEndpointsOf, serviceAt } from './endpoints.ts';
-import { link, nameOf, namespaceOf, setField, text } from './findings.ts';
 import { DNS_SERVICE } from './services.ts';
 
 const DOMAIN = 'cluster.local';
@@ -72,9 +73,9 @@ function wrongResolver(pod: KeyedPod, attempt: Attempt, snapshot: Snapshot): Fin
   const field = `${source.specPath}.dnsPolicy`;
   const meant = hostNetwork ? 'ClusterFirstWithHostNet' : 'ClusterFirst';
   const params = { workload: source.title, field, value: dnsPolicy, meant, server: attempt.address };
-  const command = `${kubectl('exec', pod.object).replace(' pod ', ' ')} -- cat /etc/resolv.conf`;
+  const command = `${kubectl('exec', pod.object)} -- cat /etc/resolv.conf`;
   return {
-    links: [link(pod.key, text('dns.policy', params), command)],
+    links: [linkAt(pod.key, text('dns.policy', params), command)],
     rootCause: {
       subject: source.key,
       field,
@@ -85,10 +86,10 @@ function wrongResolver(pod: KeyedPod, attempt: Attempt, snapshot: Snapshot): Fin
   };
 }
 
-const noClusterDns = (): Finding => ({
+export const noClusterDns = (): Finding => ({
   links: [
     {
-      ...link(DNS_SERVICE, text('dns.missing'), 'kubectl get service kube-dns -n kube-system'),
+      ...linkAt(DNS_SERVICE, text('dns.missing'), 'kubectl get service kube-dns -n kube-system'),
       isMissing: true,
     },
   ],
@@ -144,7 +145,7 @@ function unknownName(name: string, pod: KeyedPod, attempt: Attempt, snapshot: Sn
     better,
     other: meant ? namespaceOf(meant) : '',
   };
-  const missing = link(
+  const missing = linkAt(
     `services/${namespace}/${service}`,
     text('dns.no-service', params),
     'kubectl get services -A',
@@ -183,7 +184,7 @@ function recordFindings(
     value: string,
   ) => [
     {
-      links: [link(key, text(code, params), kubectl('describe', object))],
+      links: [linkAt(key, text(code, params), kubectl('describe', object))],
       rootCause: { subject: key, field, value, text: text(`${code}.cause`, params) },
     },
   ];
@@ -212,7 +213,7 @@ function corefileFindings({ objects }: Snapshot): readonly Finding[] {
   if (corefile === undefined || /^\s*kubernetes\s+(.*\s)?(cluster\.local|\{)/m.test(corefile)) return [];
   return [
     {
-      links: [link(key, text('dns.corefile'), 'kubectl get configmap coredns -n kube-system -o yaml')],
+      links: [linkAt(key, text('dns.corefile'), 'kubectl get configmap coredns -n kube-system -o yaml')],
       rootCause: { subject: key, field: 'data.Corefile', text: text('dns.corefile.cause') },
     },
   ];

@@ -6,13 +6,14 @@ import type { BrokenReason } from '../../../kube/relations/relation.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Endpoint, EndpointSlice, Service } from '../../../kube/types/service.ts';
 import type { Link } from '../../chain.ts';
-import { kubectl, namespaceFlag, run, titleOf } from '../../objects.ts';
+import { linkAt, setField } from '../../findings.ts';
+import { kubectl, nameOf, namespaceFlag, namespaceOf, run, titleOf } from '../../objects.ts';
+import { CONTROLLER_MANAGER } from '../../outages.ts';
 import { podSourceOf } from '../../pod-source.ts';
 import { relationsFrom } from '../../relations.ts';
 import type { Finding } from '../../rule.ts';
 import { perSnapshot, type Snapshot } from '../../snapshot.ts';
-import { link, nameOf, namespaceOf, setField, text } from './findings.ts';
-import { CONTROLLER_MANAGER } from '../../outages.ts';
+import { text } from '../../texts.ts';
 
 export type KeyedService = KeyedObject<Service>;
 
@@ -51,7 +52,7 @@ const slicesCommand = (service: KeyedService): string =>
   `kubectl get endpointslices${namespaceFlag(namespaceOf(service))} -l kubernetes.io/service-name=${nameOf(service)}`;
 
 function noEndpoints(service: KeyedService, ...evidence: Link['evidence']): Link {
-  return link(
+  return linkAt(
     service.key,
     text('service.no-endpoints', { service: titleOf(service.object) }),
     slicesCommand(service),
@@ -89,7 +90,7 @@ function selectorMismatch(service: KeyedService, broken: NoMatch, snapshot: Snap
   return {
     links: [
       noEndpoints(service),
-      link(
+      linkAt(
         service.key,
         text('service.selector', params),
         `kubectl get pods${isElsewhere ? ' -A' : namespaceFlag(namespace)} --show-labels`,
@@ -134,7 +135,7 @@ export const isScaledToZero = ({ object }: KeyedObject): boolean =>
 export function scaledToZero({ key, object }: KeyedObject): Finding {
   const params = { workload: titleOf(object) };
   return {
-    links: [link(key, text('service.scaled-to-zero', params), kubectl('get', object))],
+    links: [linkAt(key, text('service.scaled-to-zero', params), kubectl('get', object))],
     rootCause: {
       subject: key,
       field: 'spec.replicas',

@@ -4,12 +4,13 @@ import { fieldsAt, stringIn } from '../../../kube/relations/fields.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { podTemplateOf, workloadsIn } from '../../../kube/relations/workloads.ts';
 import type { Ingress, IngressClass } from '../../../kube/types/network.ts';
-import { codeList, kubectl, quote, titleOf } from '../../objects.ts';
+import { after, linkAt, setField } from '../../findings.ts';
+import { codeList, kubectl, nameOf, quote, titleOf } from '../../objects.ts';
 import { relationsFrom } from '../../relations.ts';
 import type { Finding } from '../../rule.ts';
 import { perSnapshot, type Snapshot } from '../../snapshot.ts';
-import { after, link, nameOf, setField, text } from './findings.ts';
-import { referenceFinding } from './references.ts';
+import { text } from '../../texts.ts';
+import { referenceFinding } from '../references/broken-edges.ts';
 
 const NGINX_CONTROLLER = 'k8s.io/ingress-nginx';
 const CLASS_ANNOTATION = 'kubernetes.io/ingress.class';
@@ -78,7 +79,7 @@ function ingressFinding({ key, object }: KeyedObject<Ingress>, snapshot: Snapsho
   };
   return {
     links: [
-      link(
+      linkAt(
         key,
         text('ingress.unserved', params),
         'kubectl get ingressclasses',
@@ -104,7 +105,7 @@ export function refusalOf({ object }: KeyedObject, type: string): Condition | un
 
 function gatewayFindings(route: KeyedObject, gateway: KeyedObject, snapshot: Snapshot): readonly Finding[] {
   const params = { route: titleOf(route.object), gateway: titleOf(gateway.object) };
-  const attached = link(route.key, text('route.attached', params), kubectl('describe', route.object));
+  const attached = linkAt(route.key, text('route.attached', params), kubectl('describe', route.object));
   const edge = relationsFrom(gateway.key, 'references', snapshot).find(
     ({ field }) => field === 'spec.gatewayClassName',
   );
@@ -116,7 +117,7 @@ function gatewayFindings(route: KeyedObject, gateway: KeyedObject, snapshot: Sna
   const more = { gatewayClass: titleOf(gatewayClass), value };
   return [
     {
-      links: [attached, link(edge.to, text('route.no-controller', more), kubectl('get', gatewayClass))],
+      links: [attached, linkAt(edge.to, text('route.no-controller', more), kubectl('get', gatewayClass))],
       rootCause: {
         subject: edge.to,
         field: 'spec.controllerName',
@@ -140,7 +141,7 @@ export function refusedRoute({ key, object }: KeyedObject, condition: Condition)
     reason === 'RefNotPermitted' ? 'backendRefs' : JSON.stringify(spec[field.slice('spec.'.length)]);
   const params = { route: titleOf(object), field, value, reason, message };
   return {
-    links: [link(key, text('route.refused', params), kubectl('describe', object), ...quote(condition))],
+    links: [linkAt(key, text('route.refused', params), kubectl('describe', object), ...quote(condition))],
     rootCause: { subject: key, field, value, text: text('route.refused.cause', params) },
   };
 }

@@ -2,15 +2,16 @@
 import { closestName } from '../../../base/edit-distance.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Link } from '../../chain.ts';
-import { codeList, kubectl, secondsSince, titleOf } from '../../objects.ts';
+import { after, linkAt, setField } from '../../findings.ts';
+import { codeList, kubectl, secondsSince, SETTLE_IN_SECONDS, titleOf } from '../../objects.ts';
 import { relationsFrom } from '../../relations.ts';
 import { type Finding, objectRule, type Rule } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
+import { text } from '../../texts.ts';
+import { referenceFinding } from '../references/broken-edges.ts';
 import { isScaledToZero, scaledToZero, serviceAt } from './endpoints.ts';
-import { after, link, SETTLE_IN_SECONDS, setField, text } from './findings.ts';
 import { admissionFindings, controllersIn, refusalOf, refusedRoute } from './ingress-class.ts';
 import { type PortOfService, portsOf } from './ports.ts';
-import { referenceFinding } from './references.ts';
 import { allRoutes, HTTP_ROUTES, INGRESSES, matchesHost, type Route } from './routes.ts';
 import { serviceFindings } from './services.ts';
 
@@ -20,7 +21,7 @@ export function routeLink({ owner, host, path, namespace, service }: Route): Lin
     route: `${host}${path}`,
     service: titleOf({ kind: 'Service', metadata: { namespace, name: service } }),
   };
-  return link(owner.key, text('ingress.routes', params), kubectl('describe', owner.object));
+  return linkAt(owner.key, text('ingress.routes', params), kubectl('describe', owner.object));
 }
 
 export function backendOf(
@@ -49,7 +50,7 @@ function controllerFindings({ key, object }: KeyedObject, snapshot: Snapshot): r
   const [first] = controllers;
   if (first === undefined) return [];
   const links = [
-    link(
+    linkAt(
       key,
       text('ingress.controller', { object: titleOf(object), controller: titleOf(first.object) }),
       kubectl('get', first.object),
@@ -103,7 +104,7 @@ export function unmatchedFinding(
   if (route === undefined)
     return {
       links: [
-        link(
+        linkAt(
           controller.key,
           text('ingress.no-rule', { route: `${host}${path}` }),
           'kubectl get ingresses -A',
@@ -125,7 +126,7 @@ export function unmatchedFinding(
   const isTypo = closest !== undefined && route.match !== 'exact';
   return {
     links: [
-      link(
+      linkAt(
         key,
         text('ingress.no-rule', { route: `${host}${path}` }),
         kubectl('describe', object),

@@ -1,11 +1,12 @@
 /** Why the node at which a request enters a Service does not forward it. */
-import { kubectl, namespaceFlag, titleOf } from '../../objects.ts';
+import { linkAt, setField } from '../../findings.ts';
+import { kubectl, namespaceFlag, namespaceOf, titleOf } from '../../objects.ts';
+import { API_ENDPOINTS, faultKey, outagesOf } from '../../outages.ts';
 import type { Finding } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
+import { text } from '../../texts.ts';
 import type { Attempt } from './attempts.ts';
 import { type KeyedService, readyEndpointsOf } from './endpoints.ts';
-import { link, namespaceOf, setField, text } from './findings.ts';
-import { API_ENDPOINTS, faultKey, outagesOf } from '../../outages.ts';
 
 function localPolicy(
   service: KeyedService,
@@ -24,7 +25,7 @@ function localPolicy(
   const params = { service: titleOf(object), node, field };
   return {
     links: [
-      link(
+      linkAt(
         key,
         text('service.local', params),
         `kubectl get pods${namespaceFlag(namespaceOf(service))} -o wide`,
@@ -42,7 +43,7 @@ function nodeOutage(service: KeyedService, node: string, snapshot: Snapshot): Fi
   if (ofProxy.length === 0) return undefined;
   const claim = text('service.stale-rules', { service: titleOf(service.object), node });
   return {
-    links: [link(service.key, claim, kubectl('describe', service.object), text('service.stale-rules.why'))],
+    links: [linkAt(service.key, claim, kubectl('describe', service.object), text('service.stale-rules.why'))],
     next: ofProxy.map(faultKey),
   };
 }

@@ -4,12 +4,13 @@ import { formatLabels, formatLabelSelector, type Labels } from '../../../kube/no
 import { podLabelsOf } from '../../../kube/relations/workloads.ts';
 import type { NetworkPolicyPeer, NetworkPolicyRule } from '../../../kube/types/network.ts';
 import type { Fix, RootCause } from '../../chain.ts';
-import { codeList, kubectl, run, titleOf } from '../../objects.ts';
+import { linkAt, setField } from '../../findings.ts';
+import { codeList, kubectl, nameOf, namespaceOf, run, titleOf } from '../../objects.ts';
 import { podSourceOf } from '../../pod-source.ts';
 import { relationsFrom } from '../../relations.ts';
 import type { Finding } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
-import { link, nameOf, namespaceOf, setField, text } from './findings.ts';
+import { text } from '../../texts.ts';
 import {
   type Blocked,
   type Connection,
@@ -158,7 +159,12 @@ export function policyFindings(connection: Connection, snapshot: Snapshot): read
     const claim = text(`policy.${direction}`, { ...params, policy: titleOf(policy.object) });
     return {
       links: [
-        link(policy.key, claim, kubectl('describe', policy.object), text(`policy.${direction}.why`, params)),
+        linkAt(
+          policy.key,
+          claim,
+          kubectl('describe', policy.object),
+          text(`policy.${direction}.why`, params),
+        ),
       ],
       ...(mistypedPolicy(blocked, params, snapshot) ?? {
         rootCause,

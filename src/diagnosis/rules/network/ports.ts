@@ -5,13 +5,14 @@ import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { declaredPortsOf, targetPortIn } from '../../../kube/relations/service-ports.ts';
 import { podLabelsOf } from '../../../kube/relations/workloads.ts';
 import type { ServicePort } from '../../../kube/types/service.ts';
+import { linkAt, setField } from '../../findings.ts';
 import { codeList, kubectl, titleOf } from '../../objects.ts';
 import { podSourceOf } from '../../pod-source.ts';
 import { relationsFrom, servingPortsOf } from '../../relations.ts';
 import type { Finding } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
+import { text } from '../../texts.ts';
 import { type KeyedService, selectedBy } from './endpoints.ts';
-import { link, setField, text } from './findings.ts';
 
 /** A port of a Service, with its place in `spec.ports`. */
 export interface PortOfService {
@@ -38,7 +39,7 @@ export function wrongProtocol(at: PortOfService, wanted: string): Finding {
     wanted,
   };
   return {
-    links: [link(service.key, text('service.protocol', params), describe(at))],
+    links: [linkAt(service.key, text('service.protocol', params), describe(at))],
     rootCause: {
       subject: service.key,
       field,
@@ -73,7 +74,7 @@ function unknownPortName(at: PortOfService, target: KeyedObject, snapshot: Snaps
   const meant = closestName(name, names) ?? only;
   return {
     links: [
-      link(
+      linkAt(
         service.key,
         text('service.port-name', params),
         describe(at),
@@ -106,7 +107,7 @@ function closedPort(
     n: open.length,
     open: codeList(open.map(String)),
   };
-  const forwards = link(service.key, text('service.target-port', params), describe(at));
+  const forwards = linkAt(service.key, text('service.target-port', params), describe(at));
   if (snapshot.trace === undefined)
     return {
       links: [forwards],
@@ -117,10 +118,10 @@ function closedPort(
         text: text('service.target-port.undeclared.cause', params),
       },
     };
-  const refuses = link(
+  const refuses = linkAt(
     target.key,
     text('service.not-listening', { ...params, pod: titleOf(target.object) }),
-    kubectl('logs', target.object).replace(' pod ', ' '),
+    kubectl('logs', target.object),
     text('service.not-listening.why', params),
   );
   // A named port takes its number from the container, so that is where the mistake is.
@@ -154,7 +155,7 @@ function selectorTooWide(
   };
   const labels = podLabelsOf(podSourceOf(backend, snapshot));
   return {
-    links: [link(service.key, text('service.selector-wide', params), describe(at))],
+    links: [linkAt(service.key, text('service.selector-wide', params), describe(at))],
     rootCause: {
       subject: service.key,
       field: 'spec.selector',

@@ -2,13 +2,14 @@
 import { isFailedOutcome, PENDING } from '../../../protocol/request-outcome.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { Link } from '../../chain.ts';
+import { after, linkAt } from '../../findings.ts';
 import { kubectl, titleOf } from '../../objects.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
+import { text } from '../../texts.ts';
 import { type Attempt, attemptsIn, CLIENTS, clientsIn, REQUESTS } from './attempts.ts';
 import { connectionFindings } from './connections.ts';
 import { askedName, lookupFindings } from './dns.ts';
-import { after, link, text } from './findings.ts';
 
 const OUTCOMES = {
   [PENDING]: 'timeout',
@@ -28,7 +29,7 @@ function symptomOf(attempt: Attempt): Link {
   const url = `${host || address}${port === 80 ? '' : `:${port}`}${path === '/' ? '' : path}`;
   if (from.pod === undefined) {
     const header = host === address ? '' : ` -H 'Host: ${host}'`;
-    return link(
+    return linkAt(
       CLIENTS,
       text('request.external', { url }),
       `curl -i${header} http://${address}:${port}${path}`,
@@ -36,10 +37,10 @@ function symptomOf(attempt: Attempt): Link {
     );
   }
   const pod = titleOf(from.pod.object);
-  const exec = `${kubectl('exec', from.pod.object).replace(' pod ', ' ')} --`;
+  const exec = `${kubectl('exec', from.pod.object)} --`;
   if (lookup !== undefined) {
     const name = askedName(lookup, from.pod);
-    return link(
+    return linkAt(
       from.pod.key,
       text('request.lookup', { pod, name }),
       `${exec} nslookup ${name}`,
@@ -47,7 +48,7 @@ function symptomOf(attempt: Attempt): Link {
     );
   }
   const command = host === '' ? `nc -z -w 2 ${address} ${port}` : `wget -qO- -T 2 ${url}`;
-  return link(from.pod.key, text('request.pod', { pod, url }), `${exec} ${command}`, outcomeText(attempt));
+  return linkAt(from.pod.key, text('request.pod', { pod, url }), `${exec} ${command}`, outcomeText(attempt));
 }
 
 /** External traffic that keeps failing is reported even if no rule can say why. */

@@ -1,8 +1,8 @@
 /** The routes of Ingresses and HTTPRoutes in one form, and which of them serves a request. */
 import { type Field, fieldsAt, stringIn } from '../../../kube/relations/fields.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import { namespaceOf } from '../../objects.ts';
 import { perSnapshot } from '../../snapshot.ts';
-import { namespaceOf } from './findings.ts';
 
 export const INGRESSES = 'ingresses.networking.k8s.io';
 export const HTTP_ROUTES = 'httproutes.gateway.networking.k8s.io';

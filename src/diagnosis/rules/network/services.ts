@@ -1,11 +1,12 @@
 /** The faults of a Service that show without any request. */
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import type { Service } from '../../../kube/types/service.ts';
-import { kubectl, secondsSince, titleOf } from '../../objects.ts';
+import { linkAt, setField } from '../../findings.ts';
+import { kubectl, secondsSince, SETTLE_IN_SECONDS, titleOf } from '../../objects.ts';
 import { type Finding, objectRule, type Rule } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
+import { text } from '../../texts.ts';
 import { endpointsFinding, type KeyedService } from './endpoints.ts';
-import { link, SETTLE_IN_SECONDS, setField, text } from './findings.ts';
 import { portFinding, portsOf } from './ports.ts';
 
 export const DNS_SERVICE = 'services/kube-system/kube-dns';
@@ -37,7 +38,7 @@ function pendingBalancer({ key, object }: KeyedService, snapshot: Snapshot): Fin
   const params = { service: titleOf(object) };
   return {
     links: [
-      link(
+      linkAt(
         key,
         text('service.balancer-pending', params),
         kubectl('get', object),

@@ -14,9 +14,9 @@ import { causeAt, linkTo } from '../../findings.ts';
 import { codeList, run, titleOf } from '../../objects.ts';
 import { type PodCase, specField, templateFix } from '../../pod-rule.ts';
 import type { Finding } from '../../rule.ts';
+import { text, type TextCode } from '../../texts.ts';
 import { explainNodeSelector, termsText } from './node-selector.ts';
 import { explainResources, hasRoomFor, isBeingVacated } from './resources.ts';
-import { text } from './text.ts';
 
 type Nodes = readonly KeyedObject<Node>[];
 
@@ -98,7 +98,7 @@ function explainConstraint(
   reasons: string,
   count: number,
 ): Finding | undefined {
-  const blame = (code: Parameters<typeof text>[0], field: string, value: string, more = {}): Finding => ({
+  const blame = (code: TextCode, field: string, value: string, more = {}): Finding => ({
     links: [],
     rootCause: causeAt(source.key, text(code, { ...specField(source, field, value), count, ...more })),
   });

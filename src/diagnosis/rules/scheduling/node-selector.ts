@@ -8,7 +8,7 @@ import { codeList } from '../../objects.ts';
 import { specField, templateFix } from '../../pod-rule.ts';
 import type { PodSource } from '../../pod-source.ts';
 import type { Finding } from '../../rule.ts';
-import { text } from './text.ts';
+import { text } from '../../texts.ts';
 
 /** `disktype In (ssd,nvme)`. */
 export function termsText({ nodeSelectorTerms }: NodeSelector): string {
@@ -46,7 +46,7 @@ export function explainNodeSelector(
   const remove = { op: 'remove', path: `/${field.replace('.', '/')}` } as const;
   return {
     links: [
-      linkAt(source.key, text('nodes.no-match', { value }), evidence, 'kubectl get nodes --show-labels'),
+      linkAt(source.key, text('nodes.no-match', { value }), 'kubectl get nodes --show-labels', ...evidence),
     ],
     rootCause: causeAt(source.key, text('cause.node-selector', specField(source, field, value))),
     ...templateFix({ source, ...(pod && { object: pod }) }, text('fix.node-selector', { field }), remove),

@@ -10,8 +10,8 @@ import { SCHEDULER } from '../../outages.ts';
 import { type PodCase, podRule, specField, templateFix } from '../../pod-rule.ts';
 import { isRolloutAdvancing } from '../../revisions.ts';
 import type { Finding, Rule } from '../../rule.ts';
+import { text } from '../../texts.ts';
 import { explainNoFit } from './filters.ts';
-import { text } from './text.ts';
 
 /** How long another scheduler, or the controller that removes a gate, may take. */
 const PATIENCE_IN_SECONDS = 2;

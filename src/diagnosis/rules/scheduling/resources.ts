@@ -10,7 +10,7 @@ import { secondsSince, titleOf } from '../../objects.ts';
 import { type PodCase, specField } from '../../pod-rule.ts';
 import type { Finding } from '../../rule.ts';
 import { perSnapshot, type Snapshot } from '../../snapshot.ts';
-import { text } from './text.ts';
+import { text } from '../../texts.ts';
 
 const requestsOf = (pod: Pod): readonly (readonly [string, number])[] => [
   ...[...podRequestNumbers(pod)].filter(([, amount]) => amount > 0),

@@ -7,7 +7,7 @@ import type { RootCause } from '../../chain.ts';
 import { causeAt } from '../../findings.ts';
 import { titleOf } from '../../objects.ts';
 import type { Snapshot } from '../../snapshot.ts';
-import { text } from './text.ts';
+import { text, type TextCode } from '../../texts.ts';
 
 /** A claim under examination, with the object that defines its spec: itself, or a StatefulSet. */
 export interface ClaimCase extends KeyedObject<PersistentVolumeClaim> {
@@ -30,7 +30,7 @@ export function claimCaseOf(claim: KeyedObject<PersistentVolumeClaim>, snapshot:
 /** A root cause in a field of the claim's spec. */
 export function blame(
   { object, source, specPath }: ClaimCase,
-  code: Parameters<typeof text>[0],
+  code: TextCode,
   field: string,
   value: string,
   more: TextParams = {},

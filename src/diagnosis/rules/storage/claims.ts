@@ -5,13 +5,13 @@ import { claimNamesOf, classNameOf, findMatchingVolume, hasClass } from '../../.
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../kube/types/storage.ts';
-import { causeAt, excerpt, linkAt, linkTo, unknownCauseAt } from '../../findings.ts';
+import { causeAt, excerpt, linkAt, linkTo, missingLink, unknownCauseAt } from '../../findings.ts';
 import { codeList, eventsOf, lastEvent, quote, run, secondsSince, titleOf } from '../../objects.ts';
 import { CONTROLLER_MANAGER } from '../../outages.ts';
 import { type Finding, objectRule, type Rule } from '../../rule.ts';
+import { text } from '../../texts.ts';
 import { blame, type ClaimCase, claimCaseOf } from './claim-case.ts';
 import { explainNoVolume } from './static-volumes.ts';
-import { text } from './text.ts';
 
 const CLASSES = 'storageclasses.storage.k8s.io';
 const NO_PROVISIONER = 'kubernetes.io/no-provisioner';
@@ -22,15 +22,9 @@ const PROVISIONING_IN_SECONDS = 15;
 function missingClass(claim: ClaimCase, name: string): Finding {
   const classes = claim.snapshot.objects.list<StorageClass>(CLASSES).map(({ object }) => object);
   const names = classes.map(({ metadata }) => metadata.name ?? '');
-  const evidence = names.length === 0 ? [] : [{ text: text('class.available', { names: codeList(names) }) }];
-  const link = linkAt(
-    `${CLASSES}/${name}`,
-    text('class.not-found', { name }),
-    evidence,
-    'kubectl get storageclass',
-  );
+  const hints = names.length === 0 ? [] : [text('class.available', { names: codeList(names) })];
   const finding = {
-    links: [{ ...link, isMissing: true }],
+    links: [missingLink(`${CLASSES}/${name}`, { kind: 'StorageClass', metadata: { name } }, ...hints)],
     rootCause: blame(claim, 'cause.no-class', 'storageClassName', name),
   };
   const dynamic = classes.filter(({ provisioner }) => provisioner !== NO_PROVISIONER);
@@ -135,7 +129,7 @@ function explainNoMatch(
   const free = volumes.filter((volume) => volume.object.status?.phase === 'Available');
   if (free.length > 0) return explainNoVolume(claim, free);
   if (!classExists && name !== '') return missingClass(claim, name);
-  const link = linkAt(claim.key, text('volumes.none'), [], 'kubectl get pv,storageclass');
+  const link = linkAt(claim.key, text('volumes.none'), 'kubectl get pv,storageclass');
   return {
     links: [link],
     rootCause: blame(

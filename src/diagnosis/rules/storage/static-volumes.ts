@@ -12,9 +12,9 @@ import type { PersistentVolume, PersistentVolumeClaim } from '../../../kube/type
 import { causeAt, linkTo } from '../../findings.ts';
 import { jsonPatch, titleOf } from '../../objects.ts';
 import type { Finding } from '../../rule.ts';
+import { text } from '../../texts.ts';
 import { termsText } from '../scheduling/node-selector.ts';
 import { blame, type ClaimCase } from './claim-case.ts';
-import { text } from './text.ts';
 
 type Mismatch = readonly [field: string, wanted: string, offered: string];
 

@@ -9,8 +9,8 @@ import { specField } from '../../pod-rule.ts';
 import { podSourceOf } from '../../pod-source.ts';
 import { isSuperseded } from '../../revisions.ts';
 import { type Finding, objectRule, type Rule } from '../../rule.ts';
+import { text } from '../../texts.ts';
 import { programOf } from '../containers/container-case.ts';
-import { text } from './text.ts';
 
 function suspended(subject: KeyedObject): Finding {
   const params = { object: titleOf(subject.object), field: 'spec.suspend', value: 'true' };

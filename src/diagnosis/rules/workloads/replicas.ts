@@ -14,8 +14,8 @@ import { podSourceOf } from '../../pod-source.ts';
 import { isBehindStatefulSet } from '../../revisions.ts';
 import { type Finding, objectRule, type Rule } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
+import { text } from '../../texts.ts';
 import { explainNodeSelector } from '../scheduling/node-selector.ts';
-import { text } from './text.ts';
 
 type Pods = readonly KeyedObject<Pod>[];
 

@@ -1,8 +1,9 @@
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Relation } from '../../../kube/relations/relation.ts';
-import { codeList, kubectl, namespaceFlag, titleOf } from '../../objects.ts';
+import { linkAt, missingLink, setField } from '../../findings.ts';
+import { codeList, kubectl, titleOf } from '../../objects.ts';
 import type { Finding } from '../../rule.ts';
-import { link, setField, text } from './findings.ts';
+import { text } from '../../texts.ts';
 
 /** Explains a reference to an object that does not exist, or to a port that a Service does not have. */
 export function referenceFinding({ key, object }: KeyedObject, { to, field, broken }: Relation): Finding {
@@ -10,7 +11,7 @@ export function referenceFinding({ key, object }: KeyedObject, { to, field, brok
   const metadata = second === undefined ? { name: first } : { namespace: first, name: second };
   const kind = broken?.reason === 'not-found' ? broken.kind : 'Service';
   const params = { object: titleOf(object), target: titleOf({ kind, metadata }), field };
-  const refers = link(key, text('reference', params), kubectl('describe', object));
+  const refers = linkAt(key, text('reference', params), kubectl('describe', object));
   if (broken?.reason === 'no-port') {
     const { port: value, available } = broken;
     const more = { ...params, value, n: available.length, available: codeList(available) };
@@ -18,7 +19,7 @@ export function referenceFinding({ key, object }: KeyedObject, { to, field, brok
     return {
       links: [
         refers,
-        link(
+        linkAt(
           to,
           text('reference.no-port', more),
           kubectl('get', { kind, metadata }),
@@ -34,13 +35,8 @@ export function referenceFinding({ key, object }: KeyedObject, { to, field, brok
   const { closest, otherNamespace } = broken?.reason === 'not-found' ? broken : {};
   const variant = closest !== undefined ? 'closest' : otherNamespace !== undefined ? 'elsewhere' : 'none';
   const more = { ...params, value: metadata.name, closest: closest ?? '', other: otherNamespace ?? '' };
-  const missing = link(
-    to,
-    text('reference.missing', params),
-    `kubectl get ${kind.toLowerCase()}${namespaceFlag(metadata.namespace)}`,
-  );
   return {
-    links: [refers, { ...missing, isMissing: true }],
+    links: [refers, missingLink(to, { kind, metadata })],
     rootCause: {
       subject: key,
       field,

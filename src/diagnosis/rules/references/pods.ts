@@ -4,14 +4,21 @@ import type { KubeObject } from '../../../kube/json/value.ts';
 import { isPodActive, isPodReady } from '../../../kube/pods/pod-status.ts';
 import { type Reference, referencesOf } from '../../../kube/relations/references.ts';
 import type { Link } from '../../chain.ts';
-import { causeAt, linkAt, linkTo } from '../../findings.ts';
-import { codeList, kubectl, lastEvent, namespaceFlag, quote, secondsSince, titleOf } from '../../objects.ts';
-import { type PodCase, podRule, pointerOf, templateFix } from '../../pod-rule.ts';
+import { causeAt, linkAt, linkTo, missingLink } from '../../findings.ts';
+import {
+  codeList,
+  kubectl,
+  lastEvent,
+  pointerOf,
+  quote,
+  secondsSince,
+  SETTLE_IN_SECONDS,
+  titleOf,
+} from '../../objects.ts';
+import { type PodCase, podRule, templateFix } from '../../pod-rule.ts';
 import type { Finding, Rule } from '../../rule.ts';
-import { text } from './text.ts';
+import { text } from '../../texts.ts';
 
-/** `kubectl apply` may create a Pod a moment before its ConfigMap. */
-const PATIENCE_IN_SECONDS = 2;
 const NEEDED_KINDS = ['ConfigMap', 'Secret', 'PersistentVolumeClaim'];
 
 function renameFix(pod: PodCase, field: string, value: string | undefined): Pick<Finding, 'fix'> {
@@ -39,17 +46,14 @@ function missingObject(
       ? []
       : [text('reference.elsewhere', { namespace: elsewhere.metadata.namespace ?? '' })]),
   ];
-  const claim = text('reference.not-found', { object: titleOf({ kind, metadata: { name, namespace } }) });
-  const evidence = hints.map((hint) => ({ text: hint }));
-  const link = linkAt(
+  const link = missingLink(
     `${resource}/${namespace}/${name}`,
-    claim,
-    evidence,
-    `kubectl get ${resource}${namespaceFlag(namespace)}`,
+    { kind, metadata: { name, namespace } },
+    ...hints,
   );
   const params = { object: pod.source.title, kind, field, value: name, namespace: namespace ?? '' };
   return {
-    links: [symptom, { ...link, isMissing: true }],
+    links: [symptom, link],
     rootCause: causeAt(pod.source.key, text('cause.not-found', params)),
     ...renameFix(pod, field, closest),
   };
@@ -68,7 +72,7 @@ function missingKey(
   const evidence = keys.length === 0 ? [] : [{ text: text('reference.keys', { keys: codeList(keys) }) }];
   const claim = text('reference.no-key', { object: target, key: dataKey.value });
   return {
-    links: [symptom, linkAt(key, claim, evidence, kubectl('describe', object))],
+    links: [symptom, linkAt(key, claim, kubectl('describe', object), ...evidence)],
     rootCause: causeAt(
       pod.source.key,
       text('cause.no-key', { object: pod.source.title, target, ...dataKey }),
@@ -89,7 +93,7 @@ const missingReferences = podRule(
       ?.state?.waiting;
     // A running Pod keeps what it has read, even if the object is deleted.
     if (object.status?.phase !== 'Pending' && refusal === undefined) return undefined;
-    if (secondsSince(object.metadata.creationTimestamp, snapshot) < PATIENCE_IN_SECONDS) return undefined;
+    if (secondsSince(object.metadata.creationTimestamp, snapshot) < SETTLE_IN_SECONDS) return undefined;
     const reports = [
       refusal,
       lastEvent(object, snapshot, 'FailedMount'),

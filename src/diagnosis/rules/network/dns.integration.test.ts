@@ -1,0 +1,67 @@
+import { testBreakages } from '../../testing/breakage.ts';
+import {
+  addClient,
+  DNS,
+  exposeOnNodes,
+  get,
+  NODE_PORT,
+  nothing,
+  ownUrl,
+  send,
+  setPort,
+  withClient,
+} from '../../testing/network.ts';
+
+testBreakages([
+  withClient('no CoreDNS', nothing, () => ['CoreDNS'], { preset: 'standard' }),
+  withClient('CoreDNS scaled to zero', nothing, () => ['coredns', 'spec.replicas'], {
+    after: (app, cluster) => {
+      cluster.type('kubectl scale deployment coredns -n kube-system --replicas=0');
+      cluster.wait(10);
+      get(ownUrl)(app, cluster);
+    },
+    healsInSeconds: 30,
+  }),
+  withClient('misspelt name', nothing, ({ name }) => [`\`x${name}\``, `\`${name}\``], {
+    after: get((app) => `x${ownUrl(app)}`),
+  }),
+  {
+    name: 'short name from another namespace',
+    preset: DNS,
+    before: (app) => addClient(app, 'kube-public'),
+    after: get(ownUrl, 'kube-public'),
+    names: ({ name, namespace }) => [`${name}.${namespace}`],
+  },
+  {
+    name: 'dnsPolicy Default',
+    preset: DNS,
+    before: (app) => addClient(app, app.namespace, { dnsPolicy: 'Default' }),
+    after: get(ownUrl),
+    names: () => ['client', 'dnsPolicy', 'Default'],
+  },
+  {
+    name: 'misspelt name in a variable of the app',
+    preset: DNS,
+    before: (app) => {
+      exposeOnNodes(app);
+      setPort(app, { nodePort: NODE_PORT, targetPort: 8080 });
+      const env = [{ name: 'PAYMENT_URL', value: 'http://paymnet:8080' }];
+      app.podSpec['containers'] = [{ name: 'cart', image: 'kubeorrery/shop:1.0', args: ['cart'], env }];
+      const containers = [{ name: 'payment', image: 'kubeorrery/shop:1.0', args: ['payment'] }];
+      app.manifests.push(
+        {
+          apiVersion: 'v1',
+          kind: 'Pod',
+          metadata: { name: 'payment', namespace: app.namespace, labels: { app: 'payment' } },
+          spec: { containers },
+        },
+        app.object('v1', 'Service', 'payment', {
+          spec: { selector: { app: 'payment' }, ports: [{ port: 8080 }] },
+        }),
+      );
+    },
+    after: (_app, cluster) => send(cluster, NODE_PORT),
+    names: ({ name }) => [name, 'PAYMENT_URL', 'paymnet'],
+    healsInSeconds: 30,
+  },
+]);

@@ -1,0 +1,106 @@
+import type { Draft } from '../../testing/app.ts';
+import { testBreakages } from '../../testing/breakage.ts';
+import {
+  exposeOnNodes,
+  get,
+  HEALS,
+  NODE_PORT,
+  nothing,
+  send,
+  setPort,
+  withClient,
+} from '../../testing/network.ts';
+
+testBreakages([
+  {
+    name: 'misspelt selector',
+    before: (app) => void (app.service.spec['selector'] = { app: `${app.name}p` }),
+    names: ({ name }) => ['spec.selector', `app=${name}p`],
+    ...HEALS,
+  },
+  {
+    name: 'Service in another namespace than its Pods',
+    before: (app) => void (app.service['metadata'] = { name: app.name, namespace: 'kube-public' }),
+    names: ({ name, namespace }) => [`kube-public/${name}`, `namespace \`${namespace}\``],
+  },
+  {
+    name: 'no selector',
+    before: (app) => void delete app.service.spec['selector'],
+    names: ({ name }) => [name, 'spec.selector'],
+    ...HEALS,
+  },
+  {
+    name: 'wrong targetPort',
+    before: (app) => setPort(app, { targetPort: 9090 }),
+    names: ({ name }) => [name, 'targetPort', '9090'],
+    ...HEALS,
+  },
+  {
+    name: 'unknown port name',
+    before: (app) => setPort(app, { targetPort: app.word }),
+    names: ({ word }) => ['targetPort', word],
+    ...HEALS,
+  },
+  {
+    name: 'UDP for a web server',
+    before: (app) => setPort(app, { protocol: 'UDP' }),
+    names: () => ['protocol', 'UDP'],
+    ...HEALS,
+  },
+  {
+    name: 'LoadBalancer without a cloud',
+    before: (app) => void (app.service.spec['type'] = 'LoadBalancer'),
+    names: ({ name }) => [name, 'LoadBalancer'],
+    ...HEALS,
+  },
+  withClient(
+    'request to a workload with no replicas',
+    (app) => void (app.deployment.spec['replicas'] = 0),
+    ({ name }) => [name, 'spec.replicas'],
+    HEALS,
+  ),
+  withClient(
+    'request to a port that the Service lacks',
+    nothing,
+    ({ name, port }) => [name, '81', String(port)],
+    { after: get(({ name }) => `${name}:81`) },
+  ),
+  withClient(
+    'selector that also matches the client',
+    (app) => {
+      app.service.spec['selector'] = { role: 'client' };
+      Object.assign(app.deployment.spec['template'] as Draft, {
+        metadata: { labels: { ...app.labels, role: 'client' } },
+      });
+    },
+    () => ['spec.selector', 'role=client', 'client'],
+    HEALS,
+  ),
+  {
+    name: 'externalTrafficPolicy Local on a node without Pods',
+    before: (app) => {
+      exposeOnNodes(app);
+      app.service.spec['externalTrafficPolicy'] = 'Local';
+      app.podSpec['nodeName'] = 'node-2';
+    },
+    after: (_app, cluster) => send(cluster, NODE_PORT),
+    names: () => ['externalTrafficPolicy', 'node-1'],
+    ...HEALS,
+  },
+  {
+    name: 'stopped kube-proxy',
+    before: (app, cluster) => {
+      exposeOnNodes(app);
+      cluster.act({ kind: 'fault', fault: { kind: 'stop', part: 'kube-proxy/node-1' } });
+    },
+    after: (_app, cluster) => send(cluster, NODE_PORT),
+    names: () => ['kube-proxy', 'node-1'],
+    ...HEALS,
+  },
+  {
+    name: 'wrong node port',
+    before: exposeOnNodes,
+    after: (_app, cluster) => send(cluster, 30_501),
+    names: ({ name }) => ['30501', name],
+  },
+]);
