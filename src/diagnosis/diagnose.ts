@@ -1,5 +1,6 @@
 import { resourceOfKey } from '../kube/relations/object-index.ts';
 import type { Chain, Link, RootCause } from './chain.ts';
+import { healthyPodsIn } from './healthy-pods.ts';
 import type { Finding, Rule } from './rule.ts';
 import { RULES } from './rules/index.ts';
 import { perSnapshot, type Snapshot } from './snapshot.ts';
@@ -49,8 +50,11 @@ function mergeAlike(paths: readonly Path[]): readonly Path[] {
 /** Follows the rules from every subject, and visits each subject once. */
 function allPaths(snapshot: Snapshot): readonly Path[] {
   const known = new Map<string, readonly Path[]>();
+  const healthy = healthyPodsIn(snapshot);
+  const pathsFromAll = (subjects: readonly string[]) =>
+    subjects.filter((subject) => !healthy.has(subject)).flatMap(pathsFrom);
   const follow = ({ links, next = [], rootCause, fix }: Finding): readonly Path[] => {
-    const tails = mergeAlike(next.flatMap(pathsFrom));
+    const tails = mergeAlike(pathsFromAll(next));
     if (tails.length > 0) return tails.map((tail) => ({ ...tail, links: [...links, ...tail.links] }));
     return rootCause === undefined ? [] : [{ links, rootCause, ...(fix && { fix }) }];
   };
@@ -70,7 +74,9 @@ function allPaths(snapshot: Snapshot): readonly Path[] {
     known.set(subject, paths);
     return paths;
   }
-  return [...new Set(RULES.flatMap((rule) => rule.subjects(snapshot)))].flatMap(pathsFrom);
+  const subjects = new Set<string>();
+  for (const rule of RULES) for (const subject of rule.subjects(snapshot)) subjects.add(subject);
+  return pathsFromAll([...subjects]);
 }
 
 const longestOf = (paths: readonly Path[]): Path | undefined =>

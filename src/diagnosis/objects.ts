@@ -2,7 +2,7 @@
 import type { Condition, KubeObject } from '../kube/json/value.ts';
 import { kindOf, qualifiedResource } from '../kube/kinds/kinds.ts';
 import { parseTimeUs } from '../kube/notation/time.ts';
-import { type KeyedObject, resourceOfKey } from '../kube/relations/object-index.ts';
+import type { KeyedObject } from '../kube/relations/object-index.ts';
 import type { Event } from '../kube/types/event.ts';
 import type { Action } from '../protocol/action.ts';
 import type { Evidence } from './chain.ts';
@@ -80,10 +80,8 @@ export const lastSeenOf = (event: Event): string | null | undefined =>
   event.series?.lastObservedTime ?? event.lastTimestamp ?? event.eventTime;
 
 const eventsByUid = perSnapshot(({ objects }) => {
-  const events = objects.list<Event>('events').map(({ object }) => object);
-  events.sort((a, b) => Number(a.metadata.resourceVersion) - Number(b.metadata.resourceVersion));
   const byUid = new Map<string | undefined, Event[]>();
-  for (const event of events) {
+  for (const { object: event } of objects.list<Event>('events')) {
     // The API accepts an Event that names no object.
     const uid = (event as Partial<Event>).involvedObject?.uid;
     if (uid === undefined) continue;
@@ -95,7 +93,8 @@ const eventsByUid = perSnapshot(({ objects }) => {
 
 /** The Events of an object, oldest first. */
 export function eventsOf({ metadata }: KubeObject, snapshot: Snapshot): readonly Event[] {
-  return eventsByUid(snapshot).get(metadata.uid) ?? [];
+  const events = eventsByUid(snapshot).get(metadata.uid) ?? [];
+  return events.sort((a, b) => Number(a.metadata.resourceVersion) - Number(b.metadata.resourceVersion));
 }
 
 /** The newest Event of an object with one of these reasons. */
@@ -108,13 +107,13 @@ export function quote(source: Pick<Condition, 'reason' | 'message'> | undefined)
   return source?.message ? [{ label: source.reason ?? 'Message', quote: source.message }] : [];
 }
 
+/** Most objects are Events, which own nothing and have no owner. */
+const exceptEvents = perSnapshot(({ objects }) =>
+  objects.all.filter(({ key }) => !key.startsWith('events/')),
+);
+
 const objectsByUid = perSnapshot(
-  ({ objects }) =>
-    new Map(
-      objects.all
-        .filter(({ key }) => resourceOfKey(key) !== 'events')
-        .map((entry) => [entry.object.metadata.uid, entry]),
-    ),
+  (snapshot) => new Map(exceptEvents(snapshot).map((entry) => [entry.object.metadata.uid, entry])),
 );
 
 const controllerUidOf = ({ metadata }: KubeObject) =>
@@ -125,9 +124,9 @@ export function controllerOf(object: KubeObject, snapshot: Snapshot): KeyedObjec
   return uid === undefined ? undefined : objectsByUid(snapshot).get(uid);
 }
 
-const objectsByController = perSnapshot(({ objects }) => {
+const objectsByController = perSnapshot((snapshot) => {
   const children = new Map<string | undefined, KeyedObject[]>();
-  for (const entry of objects.all) {
+  for (const entry of exceptEvents(snapshot)) {
     const uid = controllerUidOf(entry.object);
     if (uid === undefined) continue;
     if (!children.has(uid)) children.set(uid, []);

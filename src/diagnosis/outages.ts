@@ -71,6 +71,7 @@ export function outagesUnder({ metadata, spec }: Pod, snapshot: Snapshot): reado
   const node = snapshot.objects.get<Node>(`nodes/${spec.nodeName}`);
   if (node === undefined) return [];
   if (isNodeDown(node, snapshot)) return [`nodes/${spec.nodeName}`];
+  if (lastingFaults(snapshot).length === 0) return [];
   const prefix = `process/${spec.nodeName}/${metadata.namespace}/${metadata.name}/`;
   const isItsPart = (part: PartId) =>
     part.startsWith(prefix) ||

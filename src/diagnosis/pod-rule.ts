@@ -6,7 +6,7 @@ import type { Text } from '../protocol/text.ts';
 import type { Fix } from './chain.ts';
 import { controllerOf, jsonPatch, kubectl, type PatchOperation, pointerOf, run, titleOf } from './objects.ts';
 import { outagesUnder } from './outages.ts';
-import { type PodSource, podSourceOf } from './pod-source.ts';
+import { isMirrorPod, type PodSource, podSourceOf } from './pod-source.ts';
 import { earlierRevisionsOf, isBehindStatefulSet, isSuperseded } from './revisions.ts';
 import { type Findings, objectRule, type Rule } from './rule.ts';
 import type { Snapshot } from './snapshot.ts';
@@ -26,7 +26,7 @@ function isExcused(pod: Pod, snapshot: Snapshot): boolean {
   return (owner !== undefined && isSuperseded(owner, snapshot)) || outagesUnder(pod, snapshot).length > 0;
 }
 
-/** A rule about what is wrong with a Pod's spec. `applies` is a cheap test that skips healthy Pods. */
+/** A rule about what is wrong with a Pod's spec. `applies` is a cheap test for the Pods that it is about. */
 export function podRule(applies: (pod: Pod) => boolean, check: (pod: PodCase) => Findings): Rule {
   return objectRule<Pod>('pods', (subject, snapshot) => {
     if (!applies(subject.object) || isExcused(subject.object, snapshot)) return undefined;
@@ -44,7 +44,7 @@ const MUTABLE_IN_POD = /\/image$|^\/tolerations|^\/schedulingGates/;
 
 /**
  * A fix that patches the Pod template; paths are relative to the Pod spec. Undefined where the API forbids
- * the change: in a Job, and in most fields of a Pod.
+ * the change: in a Job, in a static Pod, and in most fields of any other Pod.
  */
 export function templateFix(
   { source, object: pod }: Pick<PodCase, 'source'> & { readonly object?: Pod },
@@ -54,7 +54,7 @@ export function templateFix(
   const { kind } = source.object;
   const isMutable =
     kind === 'Pod' ? operations.every(({ path }) => MUTABLE_IN_POD.test(path)) : kind !== 'Job';
-  if (!isMutable) return {};
+  if (!isMutable || isMirrorPod(source.object)) return {};
   const prefixed = operations.map((one) => ({ ...one, path: pointerOf(source.specPath) + one.path }));
   // These controllers do not replace a Pod that is stuck.
   const isKept = pod !== undefined && ['StatefulSet', 'ReplicaSet', 'ReplicationController'].includes(kind);

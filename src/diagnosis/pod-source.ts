@@ -1,5 +1,6 @@
 import type { KubeObject } from '../kube/json/value.ts';
 import type { KeyedObject } from '../kube/relations/object-index.ts';
+import type { Deployment } from '../kube/types/workload.ts';
 import { controllerOf, titleOf } from './objects.ts';
 import type { Snapshot } from './snapshot.ts';
 
@@ -21,6 +22,18 @@ const SPEC_PATHS: Readonly<Record<string, string>> = {
   CronJob: 'spec.jobTemplate.spec.template.spec',
 };
 
+/** The API object of a static Pod, which the kubelet runs from a file. Editing the object changes nothing. */
+export const isMirrorPod = ({ metadata }: KubeObject): boolean =>
+  metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined;
+
+/** kubeadm names the manifest of a control plane Pod after its component. */
+function manifestFileOf(object: KubeObject): string | undefined {
+  const { tier, component } = object.metadata.labels ?? {};
+  return tier === 'control-plane' && component && isMirrorPod(object)
+    ? `/etc/kubernetes/manifests/${component}.yaml`
+    : undefined;
+}
+
 /** Of a Pod, or of a workload that another one controls. */
 export function podSourceOf({ key, object }: KeyedObject<KubeObject>, snapshot: Snapshot): PodSource {
   let source = { key, object };
@@ -29,5 +42,7 @@ export function podSourceOf({ key, object }: KeyedObject<KubeObject>, snapshot: 
     const owner = controllerOf(source.object, snapshot);
     if (owner !== undefined && owner.object.kind in SPEC_PATHS) source = owner;
   }
-  return { ...source, title: titleOf(source.object), specPath: SPEC_PATHS[source.object.kind] ?? 'spec' };
+  const file = manifestFileOf(source.object);
+  const title = `${titleOf(source.object)}${file === undefined ? '' : ` (\`${file}\`)`}`;
+  return { ...source, title, specPath: SPEC_PATHS[source.object.kind] ?? 'spec' };
 }

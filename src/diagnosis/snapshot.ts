@@ -106,6 +106,13 @@ export function snapshotOf(recording: Recording, us: number, epochSeconds: numbe
   };
 }
 
+const FORGET_IN_US = 15 * 60 * 1_000_000;
+
+/** A one-off failure stops being a symptom once the user has moved on: a command was typed long after it. */
+export function isForgotten(atUs: number, { trace }: Snapshot): boolean {
+  return (trace?.commands.at(-1)?.startedAtUs ?? 0) - atUs > FORGET_IN_US;
+}
+
 /** Computes something once per snapshot, such as an index that many subjects need. */
 export function perSnapshot<T>(compute: (snapshot: Snapshot) => T): (snapshot: Snapshot) => T {
   const known = new WeakMap<Snapshot, T>();

@@ -16,7 +16,7 @@ import { finalizerRules } from './deletion/finalizers.ts';
 import { execRule } from './network/commands.ts';
 import { ingressRules } from './network/ingress.ts';
 import { requestRule } from './network/requests.ts';
-import { serviceRule } from './network/services.ts';
+import { dnsServiceRule, serviceRule } from './network/services.ts';
 import { referenceRules } from './references/pods.ts';
 import { pendingRules } from './scheduling/pending.ts';
 import { claimRules } from './storage/claims.ts';
@@ -29,6 +29,7 @@ export const RULES: readonly Rule[] = [
   requestRule,
   ...ingressRules,
   serviceRule,
+  dnsServiceRule,
   forbiddenCommandRule,
   forbiddenRule,
   ...bindingRules,

@@ -11,15 +11,22 @@ export class ObjectIndex {
   readonly all: readonly KeyedObject[];
   readonly #byKey = new Map<string, KubeObject>();
   readonly #byScope = new Map<string, KeyedObject[]>();
+  readonly #splitResources = new Set<string>();
 
   constructor(objects: readonly KeyedObject[]) {
     this.all = objects;
+    let prefix = '/';
+    let entries: KeyedObject[] = [];
     for (const entry of objects) {
       this.#byKey.set(entry.key, entry.object);
-      const resource = resourceOfKey(entry.key);
-      const { namespace } = entry.object.metadata;
-      this.#add(resource, entry);
-      if (namespace !== undefined) this.#add(`${resource}/${namespace}`, entry);
+      // Keys usually come sorted, so the resource rarely changes from one to the next.
+      if (!entry.key.startsWith(prefix)) {
+        const resource = resourceOfKey(entry.key);
+        prefix = `${resource}/`;
+        entries = this.#byScope.get(resource) ?? [];
+        this.#byScope.set(resource, entries);
+      }
+      entries.push(entry);
     }
   }
 
@@ -29,14 +36,22 @@ export class ObjectIndex {
 
   /** The objects of a resource (`pods`, `deployments.apps`), in one namespace or in all. */
   list<T = KubeObject>(resource: string, namespace?: string): readonly KeyedObject<T>[] {
+    if (namespace !== undefined) this.#splitByNamespace(resource);
     const scope = namespace === undefined ? resource : `${resource}/${namespace}`;
     return (this.#byScope.get(scope) ?? []) as readonly KeyedObject<unknown>[] as readonly KeyedObject<T>[];
   }
 
-  #add(scope: string, entry: KeyedObject): void {
-    const entries = this.#byScope.get(scope);
-    if (entries === undefined) this.#byScope.set(scope, [entry]);
-    else entries.push(entry);
+  #splitByNamespace(resource: string): void {
+    if (this.#splitResources.has(resource)) return;
+    this.#splitResources.add(resource);
+    for (const entry of this.list(resource)) {
+      const { namespace } = entry.object.metadata;
+      if (namespace === undefined) continue;
+      const scope = `${resource}/${namespace}`;
+      const entries = this.#byScope.get(scope);
+      if (entries === undefined) this.#byScope.set(scope, [entry]);
+      else entries.push(entry);
+    }
   }
 }
 

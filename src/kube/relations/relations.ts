@@ -23,6 +23,15 @@ export function relationsOf(index: ObjectIndex, listeningPorts?: ListeningPorts)
   ]);
 }
 
+/** The `selects` and `references` edges that start at one object. */
+export function relationsFromObject(
+  index: ObjectIndex,
+  entry: KeyedObject,
+  listeningPorts?: ListeningPorts,
+): Relation[] {
+  return [...selectorEdges(index, entry, listeningPorts), ...referenceEdges(index, entry, new Map())];
+}
+
 function ownerEdges(
   { key, object }: KeyedObject,
   keysByUid: ReadonlyMap<string | undefined, string>,

@@ -1,4 +1,5 @@
 /** Checks a Service's target ports against the Pods that it selects. */
+import { memoizeByIdentity } from '../../base/collections/memo.ts';
 import type { ContainerPort } from '../types/pod.ts';
 import type { ServicePort } from '../types/service.ts';
 import { fieldsAt } from './fields.ts';
@@ -6,8 +7,14 @@ import type { KeyedObject, ObjectIndex } from './object-index.ts';
 import type { ListeningPorts, Relation } from './relation.ts';
 import { podTemplateOf } from './workloads.ts';
 
+const cacheOf = memoizeByIdentity((_: object): { ports?: readonly ContainerPort[] } => ({}));
+
 /** The ports that the containers of a Pod or of a workload's template declare. */
 export function declaredPortsOf(entry: KeyedObject): readonly ContainerPort[] {
+  return (cacheOf(entry.object).ports ??= readDeclaredPorts(entry));
+}
+
+function readDeclaredPorts(entry: KeyedObject): readonly ContainerPort[] {
   const template = podTemplateOf(entry);
   if (template === undefined) return [];
   return ['spec.containers[].ports[]', 'spec.initContainers[].ports[]']

@@ -9,15 +9,15 @@ import type { Fix, Link } from '../../chain.ts';
 import { after, linkAt, setField } from '../../findings.ts';
 import { codeList, jsonPatch, kubectl, namespaceFlag, run, titleOf } from '../../objects.ts';
 import type { Finding, Rule } from '../../rule.ts';
-import { perSnapshot, type Snapshot } from '../../snapshot.ts';
+import { isForgotten, perSnapshot, type Snapshot } from '../../snapshot.ts';
 import { text } from '../../texts.ts';
-import { FORGET_IN_US } from '../network/attempts.ts';
 import { commandRule } from '../network/commands.ts';
 import { bindingFindings, type KeyedBinding, RBAC } from './bindings.ts';
 
 const ACCOUNT = 'system:serviceaccount:';
 
-const denialsIn = perSnapshot(({ trace }): ReadonlyMap<string, DeniedRequest> => {
+const denialsIn = perSnapshot((snapshot): ReadonlyMap<string, DeniedRequest> => {
+  const { trace } = snapshot;
   const servers = trace?.parts().filter((part) => part.includes('apiserver')) ?? [];
   const denials = servers
     .flatMap((part) => {
@@ -25,9 +25,7 @@ const denialsIn = perSnapshot(({ trace }): ReadonlyMap<string, DeniedRequest> =>
       return detail?.kind === 'kube-apiserver' ? (detail.denied ?? []) : [];
     })
     // The Node authorizer, not RBAC, decides what a kubelet may do.
-    .filter(
-      ({ groups, atUs }) => !groups.includes('system:nodes') && (trace?.nowUs ?? 0) - atUs < FORGET_IN_US,
-    );
+    .filter(({ groups, atUs }) => !groups.includes('system:nodes') && !isForgotten(atUs, snapshot));
   return new Map(denials.map((denial, i) => [`denials/${i}`, denial]));
 });
 

@@ -88,4 +88,13 @@ testBreakages([
     before: ({ podSpec, word }) => (podSpec['runtimeClassName'] = word),
     names: ({ name, word }) => [name, 'runtimeClassName', word],
   },
+  {
+    name: 'a Pod that a quota refused, followed by an unrelated command',
+    after: ({ word, namespace, replicas }, { type }) => {
+      type(`kubectl create quota ${word} --hard=pods=${replicas} -n ${namespace}`);
+      type(`kubectl run extra --image=nginx -n ${namespace}`);
+      type('kubectl create namespace other');
+    },
+    names: ({ word }) => [word, 'spec.hard.pods', 'extra'],
+  },
 ]);

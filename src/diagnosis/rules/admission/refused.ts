@@ -5,11 +5,11 @@ import type { Job } from '../../../kube/types/batch.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { DaemonSet, ReplicaSet } from '../../../kube/types/workload.ts';
 import { excerpt, linkAt, linkTo } from '../../findings.ts';
-import { controlledBy, lastEvent, quote, titleOf } from '../../objects.ts';
+import { controlledBy, lastEvent, type Named, nameOf, quote, titleOf } from '../../objects.ts';
 import { podSourceOf } from '../../pod-source.ts';
 import { isJobFinished, isRolloutAdvancing, isSuperseded } from '../../revisions.ts';
 import { objectRule, type Rule } from '../../rule.ts';
-import type { Snapshot, TerminalCommand } from '../../snapshot.ts';
+import { isForgotten, type Snapshot, type TerminalCommand } from '../../snapshot.ts';
 import { text } from '../../texts.ts';
 import { explainRefusal } from './plugins.ts';
 
@@ -44,13 +44,22 @@ const cannotCreatePods = (resource: string): Rule =>
 
 const READ_ONLY = /^kubectl (get|describe|logs|top|events|explain|auth)\b/;
 
-/** Failed commands after which the user has only looked around. */
-function unresolvedCommands({ trace }: Snapshot): readonly TerminalCommand[] {
-  const last = trace?.commands.findLast(({ line }) => !READ_ONLY.test(line));
-  return last?.exit !== undefined && last.exit.code !== 0 ? [last] : [];
+const failedCommands = (snapshot: Snapshot): readonly TerminalCommand[] =>
+  (snapshot.trace?.commands ?? []).filter(({ exit }) => exit?.code && !isForgotten(exit.atUs, snapshot));
+
+/** The user has only looked around since, or the object that the command was to create is still missing. */
+function isUnresolved(
+  command: TerminalCommand,
+  object: Named,
+  resource: string,
+  { objects, trace }: Snapshot,
+): boolean {
+  if (command === trace?.commands.findLast(({ line }) => !READ_ONLY.test(line))) return true;
+  const existing = objects.list(resource, object.metadata.namespace);
+  return !existing.some((one) => nameOf(one) === object.metadata.name);
 }
 
-const REFUSED = /(\w+)(?:\.[\w.]+)? "([^"]+)" is (?:forbidden|invalid): (?!User )/;
+const REFUSED = /(\w+)(\.[\w.]+)? "([^"]+)" is (?:forbidden|invalid): (?!User )/;
 const KINDS: Readonly<Record<string, string>> = {
   pods: 'Pod',
   persistentvolumeclaims: 'PersistentVolumeClaim',
@@ -60,11 +69,11 @@ const KINDS: Readonly<Record<string, string>> = {
 
 const refusedCommand: Rule = {
   resource: 'commands',
-  subjects: (snapshot) => unresolvedCommands(snapshot).map(({ key }) => key),
+  subjects: (snapshot) => failedCommands(snapshot).map(({ key }) => key),
   check: (key, snapshot) => {
-    const command = unresolvedCommands(snapshot).find((one) => one.key === key);
+    const command = failedCommands(snapshot).find((one) => one.key === key);
     return command?.stderr.flatMap((message) => {
-      const [, resource = '', name] = REFUSED.exec(message) ?? [];
+      const [, resource = '', group = '', name] = REFUSED.exec(message) ?? [];
       if (name === undefined) return [];
       const namespace = /(?:-n|--namespace)[= ]+(\S+)/.exec(command.line)?.[1];
       const object = {
@@ -72,6 +81,7 @@ const refusedCommand: Rule = {
         kind: KINDS[resource] ?? resource,
         metadata: { name, ...(namespace && { namespace }) },
       };
+      if (!isUnresolved(command, object, resource + group, snapshot)) return [];
       const source = {
         key: `${resource}/${namespace ?? 'default'}/${name}`,
         object,

@@ -6,13 +6,14 @@ import { referencesOf } from '../../../kube/relations/references.ts';
 import type { HorizontalPodAutoscaler } from '../../../kube/types/autoscaling.ts';
 import type { Deployment } from '../../../kube/types/workload.ts';
 import type { Link } from '../../chain.ts';
-import { causeAt, linkAt, linkTo, missingLink } from '../../findings.ts';
+import { after, causeAt, linkAt, linkTo, missingLink } from '../../findings.ts';
 import { jsonPatch, quote, secondsSince, SETTLE_IN_SECONDS, titleOf } from '../../objects.ts';
 import { specField, templateFix } from '../../pod-rule.ts';
 import { podSourceOf } from '../../pod-source.ts';
 import { type Finding, objectRule, type Rule } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
 import { text } from '../../texts.ts';
+import { endpointsFinding, serviceAt } from '../network/endpoints.ts';
 
 type Autoscaler = KeyedObject<HorizontalPodAutoscaler>;
 
@@ -84,7 +85,8 @@ const METRICS_APIS: Readonly<Record<string, string>> = {
   External: 'external.metrics.k8s.io',
 };
 
-function missingMetrics(hpa: Autoscaler, symptom: Link, { objects }: Snapshot): readonly Finding[] {
+function missingMetrics(hpa: Autoscaler, symptom: Link, snapshot: Snapshot): readonly Finding[] {
+  const { objects } = snapshot;
   const groups = new Set(
     (hpa.object.spec.metrics ?? []).flatMap(({ type = '' }) => METRICS_APIS[type] ?? []),
   );
@@ -96,11 +98,11 @@ function missingMetrics(hpa: Autoscaler, symptom: Link, { objects }: Snapshot): 
     const service = (api?.object['spec'] as { service?: { namespace: string; name: string } } | undefined)
       ?.service;
     if (api !== undefined) {
-      const isFailing = hpaCondition(hpa, 'ScalingActive')?.status === 'False';
-      const backends = ['deployments.apps', 'services'].map(
-        (kind) => `${kind}/${service?.namespace}/${service?.name}`,
-      );
-      return isFailing ? { links: [symptom], next: backends } : [];
+      if (service === undefined || hpaCondition(hpa, 'ScalingActive')?.status !== 'False') return [];
+      const backend = serviceAt(service.namespace, service.name, snapshot);
+      const finding = backend && endpointsFinding(backend, snapshot, true);
+      const server = `deployments.apps/${service.namespace}/${service.name}`;
+      return after([symptom], [finding ?? { links: [], next: [server] }]);
     }
     const params = { object: titleOf(hpa.object), value: group };
     const key = `${resource}/v1beta1.${group}`;

@@ -52,4 +52,11 @@ testBreakages([
     waitInSeconds: 120,
     names: ({ word }) => [word, 'spec.maxReplicas'],
   },
+  {
+    name: 'an autoscaler whose metrics-server is scaled to zero',
+    preset: 'standard+metrics',
+    before: (app) => addAutoscaler(app, app.name),
+    after: (_, { type }) => type('kubectl scale deployment metrics-server -n kube-system --replicas=0'),
+    names: () => ['kube-system/metrics-server', 'spec.replicas'],
+  },
 ]);

@@ -82,4 +82,12 @@ testBreakages([
     names: () => ['quorum', 'etcd-2', 'etcd-3'],
     healsInSeconds: 40,
   },
+  {
+    name: 'a misspelt flag in the manifest of a static Pod',
+    preset: 'kubeadm-1',
+    after: (_, { type }) =>
+      type('ssh cp-1 sed -i s/--leader-elect/--leader-elekt/ /etc/kubernetes/manifests/kube-scheduler.yaml'),
+    waitInSeconds: 60,
+    names: () => ['/etc/kubernetes/manifests/kube-scheduler.yaml', 'passes `--leader-elekt'],
+  },
 ]);

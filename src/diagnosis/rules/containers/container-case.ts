@@ -1,8 +1,8 @@
 import type { TextParams } from '../../../base/template.ts';
 import { parseTimeUs } from '../../../kube/notation/time.ts';
-import { isPodReady, isSidecar } from '../../../kube/pods/pod-status.ts';
+import { isSidecar } from '../../../kube/pods/pod-status.ts';
 import type { Event } from '../../../kube/types/event.ts';
-import type { Container, ContainerStatus, Pod } from '../../../kube/types/pod.ts';
+import type { Container, ContainerStatus } from '../../../kube/types/pod.ts';
 import type { RootCause } from '../../chain.ts';
 import { causeAt, excerpt } from '../../findings.ts';
 import { eventsOf } from '../../objects.ts';
@@ -23,15 +23,10 @@ export interface ContainerCase {
   readonly names: TextParams;
 }
 
-const hasRestarted = ({ status }: Pod) =>
-  [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])].some(
-    ({ restartCount }) => restartCount,
-  );
-
 /** A rule for each container that the kubelet has reported on. A rollback is offered if it has no better fix. */
 export function containerRule(check: (container: ContainerCase) => Finding | undefined): Rule {
   return podRule(
-    (pod) => !isPodReady(pod) || hasRestarted(pod) || pod.spec.containers.some((one) => one.livenessProbe),
+    (pod) => pod.spec.nodeName !== undefined,
     (pod) => {
       const { spec, status } = pod.object;
       const statuses = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];

@@ -65,6 +65,16 @@ function faultyConfigMap(
   return object && { key, title: titleOf(object) };
 }
 
+/** The flag on the container's command line that an error message names. */
+function rejectedFlag({ spec }: ContainerCase, line: string): { field: string; value: string } | undefined {
+  const named = new Set(
+    /unknown|invalid|unrecognized|not defined/i.test(line) ? line.match(/--?[a-z][\w-]+/gi) : [],
+  );
+  return (['command', 'args'] as const)
+    .flatMap((list) => (spec[list] ?? []).map((value, i) => ({ field: `${list}[${i}]`, value })))
+    .find(({ value }) => named.has(value.split('=')[0] ?? ''));
+}
+
 function completed(container: ContainerCase): Omit<Finding, 'links'> {
   const [field, value] = programOf(container.spec);
   if (field !== 'image') return { rootCause: blame(container, 'cause.completes', field, value) };
@@ -121,6 +131,11 @@ function explainExit(
   const failedStart = explainFailedStart(container, exit, line);
   if (failedStart !== undefined) return failedStart;
   if (exitCode === 0) return completed(container);
+  const flag = rejectedFlag(container, line);
+  if (flag !== undefined)
+    return {
+      rootCause: blame(container, 'cause.bad-flag', flag.field, excerpt(flag.value), { line: excerpt(line) }),
+    };
   const variable = missingVariable(container, log);
   if (variable !== undefined) return { rootCause: blame(container, 'cause.missing-env', 'env', variable) };
   const rootCause = blame(container, line ? 'cause.exit-logged' : 'cause.exit', field, value, {

@@ -5,8 +5,7 @@ import { specField } from '../../pod-rule.ts';
 import type { Finding } from '../../rule.ts';
 import { text } from '../../texts.ts';
 import { requestsOfPod } from '../network/attempts.ts';
-import { noClusterDns } from '../network/dns.ts';
-import { DNS_SERVICE } from '../network/services.ts';
+import { DNS_SERVICE, noClusterDns } from '../network/services.ts';
 import { commandLineOf, type ContainerCase, programOf } from './container-case.ts';
 
 const HOST_PATTERNS = [
@@ -53,5 +52,5 @@ export function explainDependency(container: ContainerCase, log: readonly string
     };
   }
   const isResolvable = objects.get(DNS_SERVICE) !== undefined || next.length > 0;
-  return isResolvable ? { links: [], next: [key, DNS_SERVICE, ...next] } : noClusterDns();
+  return isResolvable ? { links: [], next: [key, DNS_SERVICE, ...next] } : noClusterDns(pod.snapshot);
 }

@@ -2,6 +2,7 @@
 import { restartsAfter } from '../../../kube/pods/pod-status.ts';
 import type { ContainerStateTerminated as Exit } from '../../../kube/types/pod.ts';
 import { secondsSince } from '../../objects.ts';
+import { isMirrorPod } from '../../pod-source.ts';
 import { type ContainerCase, containerEvent, programOf } from './container-case.ts';
 
 /** After this long, the kubelet forgets a container's crashes too. */
@@ -30,8 +31,7 @@ function isOneOff(container: ContainerCase, exit: Exit): boolean {
   const exits = (status.restartCount ?? 0) + (status.state?.running ? 0 : 1);
   if (exits >= 2 || pod.object.status?.phase === 'Failed') return false;
   // A server that is asked to stop exits with 0 too, so a single clean exit is suspect only if it came early.
-  const isScript =
-    programOf(spec)[0] !== 'image' && !pod.object.metadata.annotations?.['kubernetes.io/config.mirror'];
+  const isScript = programOf(spec)[0] !== 'image' && !isMirrorPod(pod.object);
   return exit.exitCode !== 0 || lastedInSeconds(container, exit) > (isScript ? 60 : 3);
 }
 

@@ -2,6 +2,7 @@
 import type { Event } from '../../../kube/types/event.ts';
 import type { ContainerStateTerminated, Probe } from '../../../kube/types/pod.ts';
 import { excerpt } from '../../findings.ts';
+import { ANY_PORT } from '../../listening-ports.ts';
 import { codeList, pointerOf, secondsSince } from '../../objects.ts';
 import { templateFix } from '../../pod-rule.ts';
 import type { Finding } from '../../rule.ts';
@@ -43,8 +44,8 @@ export function explainWrongPort(
   const ports = openPorts(container, run) ?? declared.map(({ containerPort }) => containerPort);
   const field = `${kind}Probe.${handler}.port`;
   if (number === undefined) return { rootCause: blame(container, 'cause.probe-port-name', field, port) };
-  // Port 0 stands for an image that the simulator lets answer on every port.
-  if (ports.length === 0 || ports.includes(number) || ports.includes(0)) return undefined;
+
+  if (ports.length === 0 || ports.includes(number) || ports.includes(ANY_PORT)) return undefined;
   const value = ports[0] as number;
   return {
     rootCause: blame(container, 'cause.probe-port', field, port, { ports: codeList(ports.map(String)) }),

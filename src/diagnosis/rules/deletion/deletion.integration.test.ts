@@ -49,4 +49,14 @@ testBreakages([
     names: ({ word }) => ['PodDisruptionBudget', word, 'spec.minAvailable'],
     healsInSeconds: 30,
   },
+  {
+    name: 'a drain that needs a flag',
+    before: ({ podSpec, deployment }) => {
+      deployment.spec['replicas'] = 3;
+      podSpec['volumes'] = [{ name: 'cache', emptyDir: {} }];
+    },
+    after: (_, { type }) => type('kubectl drain node-1'),
+    names: ({ name }) => [name, 'node-1', '--delete-emptydir-data'],
+    healsInSeconds: 30,
+  },
 ]);

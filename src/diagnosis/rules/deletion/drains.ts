@@ -1,4 +1,4 @@
-/** `kubectl drain` that a PodDisruptionBudget blocks. */
+/** `kubectl drain` that a PodDisruptionBudget blocks, or that refuses to evict a Pod. */
 import { matchesLabelSelector } from '../../../kube/notation/labels.ts';
 import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
@@ -7,10 +7,10 @@ import type { Pod } from '../../../kube/types/pod.ts';
 import type { PodDisruptionBudget } from '../../../kube/types/policy.ts';
 import type { Link } from '../../chain.ts';
 import { causeAt, excerpt, linkAt, linkTo } from '../../findings.ts';
-import { jsonPatch, kubectl, titleOf } from '../../objects.ts';
+import { jsonPatch, kubectl, run, titleOf } from '../../objects.ts';
 import type { Finding, Rule } from '../../rule.ts';
-import type { Snapshot } from '../../snapshot.ts';
-import { text } from '../../texts.ts';
+import type { Snapshot, TerminalCommand } from '../../snapshot.ts';
+import { text, type TextCode } from '../../texts.ts';
 
 function blockedBy(
   budget: KeyedObject<PodDisruptionBudget>,
@@ -43,6 +43,9 @@ function blockedBy(
 const drainsIn = ({ trace }: Snapshot) =>
   (trace?.commands ?? []).filter(({ line, exit }) => /\bdrain\b/.test(line) && exit?.code !== 0);
 
+const isOnCordonedNode = ({ spec }: Pod, { objects }: Snapshot): boolean =>
+  objects.get<Node>(`nodes/${spec.nodeName}`)?.spec.unschedulable === true;
+
 const blockedDrain: Rule = {
   resource: 'commands',
   subjects: (snapshot) => drainsIn(snapshot).map(({ key }) => key),
@@ -54,7 +57,7 @@ const blockedDrain: Rule = {
     const claim = text('drain.blocked', { line: excerpt(command.line, 60) });
     const symptom = linkAt(key, claim, 'kubectl get pdb -A', { label: 'Error', quote: message });
     const isToBeEvicted = ({ object }: KeyedObject<Pod>) =>
-      objects.get<Node>(`nodes/${object.spec.nodeName}`)?.spec.unschedulable === true &&
+      isOnCordonedNode(object, snapshot) &&
       command.stderr.some((line) => line.includes(`"${object.metadata.name}"`));
     return objects.list<PodDisruptionBudget>('poddisruptionbudgets.policy').flatMap((budget) => {
       const { metadata, spec, status } = budget.object;
@@ -70,4 +73,47 @@ const blockedDrain: Rule = {
   },
 };
 
-export const drainRules: readonly Rule[] = [blockedDrain];
+const REFUSAL = /^cannot delete .*\(use (--[\w-]+) to \w+\): (.*)/gm;
+const REFUSAL_CAUSES: Readonly<Record<string, TextCode>> = {
+  '--force': 'cause.drain-unmanaged',
+  '--ignore-daemonsets': 'cause.drain-daemon-set',
+  '--delete-emptydir-data': 'cause.drain-empty-dir',
+};
+
+/** The flags that the command had, and those that it asked for. */
+function flagsFor({ line, stderr }: TerminalCommand): string {
+  const output = stderr.join('\n');
+  return Object.keys(REFUSAL_CAUSES)
+    .filter((flag) => line.includes(flag) || output.includes(flag))
+    .join(' ');
+}
+
+/** kubectl evicts nothing if it finds a Pod that needs a flag. Only the last drain counts, which may have had it. */
+const refusedDrain: Rule = {
+  ...blockedDrain,
+  check: (key, snapshot) => {
+    const { objects, trace } = snapshot;
+    const command = trace?.commands.findLast(({ line }) => /\bdrain\b/.test(line));
+    if (command?.key !== key) return undefined;
+    return [...command.stderr.join('\n').matchAll(REFUSAL)].flatMap(([message, flag = '', names = '']) => {
+      const code = REFUSAL_CAUSES[flag];
+      const [pod] = names.split(', ').flatMap((name) => {
+        const object = objects.get<Pod>(`pods/${name}`);
+        return object && isOnCordonedNode(object, snapshot) ? [{ key: `pods/${name}`, object }] : [];
+      });
+      if (code === undefined || pod === undefined) return [];
+      const claim = text('drain.blocked', { line: excerpt(command.line, 60) });
+      const params = { object: titleOf(pod.object), node: pod.object.spec.nodeName ?? '', value: flag };
+      return {
+        links: [linkAt(key, claim, command.line, { label: 'Error', quote: message })],
+        rootCause: causeAt(pod.key, text(code, params)),
+        fix: {
+          title: text('fix.drain', params),
+          actions: [run(`kubectl drain ${params.node} ${flagsFor(command)}`)],
+        },
+      };
+    });
+  },
+};
+
+export const drainRules: readonly Rule[] = [blockedDrain, refusedDrain];

@@ -7,15 +7,13 @@ import type { Pod } from '../../../kube/types/pod.ts';
 import { isFailedOutcome, isStalled, PENDING, type PodRequest } from '../../../protocol/request-outcome.ts';
 import type { ClientsDetail } from '../../../protocol/view-state.ts';
 import { nameOf } from '../../objects.ts';
-import { perSnapshot, type Snapshot } from '../../snapshot.ts';
+import { isForgotten, perSnapshot, type Snapshot } from '../../snapshot.ts';
 import type { Peer } from './policy-verdict.ts';
 
 export const CLIENTS = 'clients';
 export const REQUESTS = 'requests';
 export const EXTERNAL_REQUESTS = `${REQUESTS}/external`;
 
-/** A one-off failure stops being a symptom after this long. */
-export const FORGET_IN_US = 15 * 60 * 1_000_000;
 /** A request that has waited this long is not about to be answered. */
 const STALLED_IN_US = 900_000;
 const CLIENTS_ADDRESS = '198.51.100.7';
@@ -106,7 +104,7 @@ function podAttempt(request: PodRequest, snapshot: Snapshot): Attempt | undefine
   const hasStalled =
     request.isOpen && nowUs - (request.outcome === PENDING ? request.sinceUs : atUs) > STALLED_IN_US;
   const outcome = hasStalled ? PENDING : request.outcome;
-  if (!isFailedOutcome(outcome) || (outcome === PENDING && !hasStalled) || nowUs - atUs > FORGET_IN_US)
+  if (!isFailedOutcome(outcome) || (outcome === PENDING && !hasStalled) || isForgotten(atUs, snapshot))
     return undefined;
   const pod = senderOf(request.pod, snapshot);
   if (pod === undefined) return undefined;
@@ -157,7 +155,7 @@ function externalAttempt(snapshot: Snapshot): Attempt | undefined {
   if (
     clients === undefined ||
     outcome === undefined ||
-    (clients.perSecond === 0 && nowUs - clients.recentAtUs > FORGET_IN_US)
+    (clients.perSecond === 0 && isForgotten(clients.recentAtUs, snapshot))
   )
     return undefined;
   const [, address = '', port = '80', path = '/'] =

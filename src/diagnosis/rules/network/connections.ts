@@ -101,7 +101,8 @@ export function throughService(at: PortOfService, attempt: Attempt, snapshot: Sn
     ...serviceFindings(at.service, snapshot, true, [at]),
     ...blockedFindings(at, attempt, snapshot),
   ];
-  if (faults.length > 0) return faults;
+  // The simulator forwards to an undeclared port, so that alone does not explain a failure.
+  if (faults.some(({ links }) => links.at(-1)?.rule !== 'service.undeclared')) return faults;
   const atNode = isHttpError(attempt) ? [] : nodeFindings(at.service, attempt, snapshot);
   if (atNode.length > 0) return atNode;
   return controller === undefined

@@ -64,4 +64,20 @@ testBreakages([
     names: ({ name }) => [name, 'PAYMENT_URL', 'paymnet'],
     healsInSeconds: 30,
   },
+  {
+    name: 'deleted kube-dns Service',
+    preset: DNS,
+    after: (_app, { type }) => type('kubectl delete service kube-dns -n kube-system'),
+    names: () => ['kube-system/kube-dns', 'cannot reach CoreDNS'],
+  },
+  withClient(
+    'StatefulSet whose serviceName is not its headless Service',
+    (app) => {
+      app.deployment['kind'] = 'StatefulSet';
+      app.deployment.spec['serviceName'] = app.word;
+      app.service.spec['clusterIP'] = 'None';
+    },
+    ({ name, word }) => ['StatefulSet', name, 'spec.serviceName', word],
+    { after: get(({ name }) => `${name}-0.${name}`) },
+  ),
 ]);

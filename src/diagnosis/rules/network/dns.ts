@@ -4,7 +4,7 @@ import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Service } from '../../../kube/types/service.ts';
 import { isFailedOutcome } from '../../../protocol/request-outcome.ts';
-import { linkAt, setField } from '../../findings.ts';
+import { causeAt, linkAt, linkTo, setField } from '../../findings.ts';
 import { kubectl, nameOf, namespaceOf, titleOf } from '../../objects.ts';
 import { podSourceOf } from '../../pod-source.ts';
 import type { Finding } from '../../rule.ts';
@@ -13,7 +13,7 @@ import { text } from '../../texts.ts';
 import { type Attempt, podRequestsIn } from './attempts.ts';
 import { connectionFindings } from './connections.ts';
 import { endpointsFinding, type KeyedService, readyEndpointsOf, serviceAt } from './endpoints.ts';
-import { DNS_SERVICE } from './services.ts';
+import { DNS_SERVICE, noClusterDns } from './services.ts';
 
 const DOMAIN = 'cluster.local';
 /** The queries of one lookup are sent within this time, unless they time out. */
@@ -86,22 +86,17 @@ function wrongResolver(pod: KeyedPod, attempt: Attempt, snapshot: Snapshot): Fin
   };
 }
 
-export const noClusterDns = (): Finding => ({
-  links: [
-    {
-      ...linkAt(DNS_SERVICE, text('dns.missing'), 'kubectl get service kube-dns -n kube-system'),
-      isMissing: true,
-    },
-  ],
-  rootCause: { subject: DNS_SERVICE, text: text('dns.missing.cause') },
-});
-
 /** The environment variable or argument in which the Pod's workload has a host name. */
 function fieldWith(name: string, pod: KeyedPod, snapshot: Snapshot) {
   const source = podSourceOf(pod, snapshot);
   const isHost = (value: string) => value.split(/[^\w.-]+/).some((word) => askedName(word, pod) === name);
-  const fields = pod.object.spec.containers.flatMap(({ env = [], command = [], args = [] }, c) => {
-    const at = `${source.specPath}.containers[${c}]`;
+  const containers = (['initContainers', 'containers'] as const).flatMap((list) =>
+    (pod.object.spec[list] ?? []).map((container, c) => ({
+      ...container,
+      at: `${source.specPath}.${list}[${c}]`,
+    })),
+  );
+  const fields = containers.flatMap(({ env = [], command = [], args = [], at }) => {
     return [
       ...env.map(({ name: label, value = '' }, i) => ({ field: `${at}.env[${i}].value`, label, value })),
       ...command.map((value, i) => ({ field: `${at}.command[${i}]`, label: 'command', value })),
@@ -178,11 +173,7 @@ function recordFindings(
   const { key, object } = service;
   const { clusterIP = '', type, externalName = '' } = object.spec;
   const params = { service: titleOf(object), hostname: hostname ?? '', clusterIP, externalName };
-  const fault = (
-    code: 'dns.not-headless' | 'dns.no-hostname' | 'dns.external-name',
-    field: string,
-    value: string,
-  ) => [
+  const fault = (code: 'dns.not-headless' | 'dns.external-name', field: string, value: string) => [
     {
       links: [linkAt(key, text(code, params), kubectl('describe', object))],
       rootCause: { subject: key, field, value, text: text(`${code}.cause`, params) },
@@ -200,11 +191,18 @@ function recordFindings(
   if (empty !== undefined) return [empty];
   if (hostname === undefined || readyEndpointsOf(service, snapshot).some((one) => one.hostname === hostname))
     return [];
-  const named = snapshot.objects.get<Pod>(`pods/${namespaceOf(service)}/${hostname}`);
-  const isStarting = named === undefined || named.spec.subdomain === nameOf(service);
-  return isStarting
-    ? [{ links: [], next: [`pods/${namespaceOf(service)}/${hostname}`] }]
-    : fault('dns.no-hostname', 'subdomain', hostname);
+  const podKey = `pods/${namespaceOf(service)}/${hostname}`;
+  const named = snapshot.objects.get<Pod>(podKey);
+  if (named === undefined || named.spec.subdomain === nameOf(service)) return [{ links: [], next: [podKey] }];
+  const source = podSourceOf({ key: podKey, object: named }, snapshot);
+  const field = source.object.kind === 'StatefulSet' ? 'spec.serviceName' : `${source.specPath}.subdomain`;
+  const more = { ...params, workload: source.title, field, value: named.spec.subdomain ?? '<unset>' };
+  return [
+    {
+      links: [linkTo(service, text('dns.no-hostname', params))],
+      rootCause: causeAt(source.key, text('dns.no-hostname.cause', more)),
+    },
+  ];
 }
 
 function corefileFindings({ objects }: Snapshot): readonly Finding[] {
@@ -235,7 +233,7 @@ export function lookupFindings(
   const server = snapshot.objects.get<Service>(DNS_SERVICE);
   if (resolver !== undefined && (service !== undefined || attempt.address !== server?.spec.clusterIP))
     return [resolver];
-  if (server === undefined) return [noClusterDns()];
+  if (server === undefined) return [noClusterDns(snapshot)];
   if (!isAnswered) return connectionFindings(attempt, snapshot);
   if (service !== undefined)
     return [...corefileFindings(snapshot), ...recordFindings(service, hostname, snapshot)];

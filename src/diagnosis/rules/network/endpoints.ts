@@ -25,10 +25,9 @@ export function serviceAt(namespace: string, name: string, { objects }: Snapshot
 
 /** The Pods that a Service selects or, while there are none, the workloads that would create them. */
 export function selectedBy({ key }: KeyedObject, snapshot: Snapshot): readonly KeyedObject[] {
-  return relationsFrom(key, 'selects', snapshot).flatMap(({ to }) => {
-    const object = snapshot.objects.get(to);
-    return object === undefined ? [] : [{ key: to, object }];
-  });
+  return relationsFrom(key, 'selects', snapshot)
+    .map(({ to }) => ({ key: to, object: snapshot.objects.get(to) }))
+    .filter((entry): entry is KeyedObject => entry.object !== undefined);
 }
 
 export const readyPodsOf = (service: KeyedService, snapshot: Snapshot): readonly KeyedObject<Pod>[] =>
@@ -84,6 +83,7 @@ function selectorMismatch(service: KeyedService, broken: NoMatch, snapshot: Snap
     namespace,
     closest: closest ?? '',
     workload: workload?.title ?? '',
+    isPod: Number(workload?.object.kind === 'Pod'),
     other: otherNamespace ?? '',
   };
   const variant = isElsewhere ? 'elsewhere' : isMeant ? 'closest' : 'none';

@@ -50,4 +50,10 @@ testBreakages([
     ({ word, name }) => [word, 'spec.podSelector', `${name}x`],
     HEALS,
   ),
+  withClient(
+    'request that was blocked long ago, with no command since',
+    (app) => addPolicy(app, app.word, { podSelector: {} }),
+    ({ word }) => [word, 'ingress'],
+    { waitInSeconds: 920 },
+  ),
 ]);

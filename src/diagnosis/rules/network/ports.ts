@@ -13,6 +13,7 @@ import type { Finding } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
 import { text } from '../../texts.ts';
 import { type KeyedService, selectedBy } from './endpoints.ts';
+import { undeclaredPortFinding } from './undeclared-ports.ts';
 
 /** A port of a Service, with its place in `spec.ports`. */
 export interface PortOfService {
@@ -108,16 +109,6 @@ function closedPort(
     open: codeList(open.map(String)),
   };
   const forwards = linkAt(service.key, text('service.target-port', params), describe(at));
-  if (snapshot.trace === undefined)
-    return {
-      links: [forwards],
-      rootCause: {
-        subject: service.key,
-        field,
-        value,
-        text: text('service.target-port.undeclared.cause', params),
-      },
-    };
   const refuses = linkAt(
     target.key,
     text('service.not-listening', { ...params, pod: titleOf(target.object) }),
@@ -166,20 +157,14 @@ function selectorTooWide(
   };
 }
 
-/** Without a trace, as for a manifest or a dump, the declared ports are all there is to go by. */
-function openPortsOf(target: KeyedObject, snapshot: Snapshot): readonly number[] | undefined {
-  if (snapshot.trace !== undefined) return servingPortsOf(target.key, snapshot);
-  const declared = declaredPortsOf(target).map(({ containerPort }) => containerPort);
-  return declared.length === 0 ? undefined : declared;
-}
-
 /** `isNeeded`: a request to this port failed, so even a port that looks merely unused is at fault. */
 export function portFinding(at: PortOfService, snapshot: Snapshot, isNeeded: boolean): Finding | undefined {
   const { service, port, i } = at;
-  const targets = selectedBy(service, snapshot).map((entry) => ({
+  const selected = selectedBy(service, snapshot);
+  const targets = selected.map((entry) => ({
     entry,
     number: targetPortIn(port, declaredPortsOf(entry)),
-    open: openPortsOf(entry, snapshot),
+    open: snapshot.trace && servingPortsOf(entry.key, snapshot),
   }));
   const [first] = targets;
   if (first === undefined) return undefined;
@@ -195,12 +180,12 @@ export function portFinding(at: PortOfService, snapshot: Snapshot, isNeeded: boo
     return isTcpOnly && !hasTcpTwin ? wrongProtocol(at, 'TCP') : undefined;
   }
   const closed = targets.find(({ number, open }) => number !== undefined && open?.includes(number) === false);
-  if (closed?.open === undefined) return undefined;
+  if (closed?.open === undefined) return undeclaredPortFinding(service, i, selected, snapshot);
   const isBroken = relationsFrom(service.key, 'selects', snapshot).some(
     ({ field }) => field === `spec.ports[${i}].targetPort`,
   );
-  const isUndeclared = snapshot.trace === undefined && service.object.spec.clusterIP !== 'None';
-  if (!isBroken && !isNeeded && !isUndeclared) return undefined;
+
+  if (!isBroken && !isNeeded) return undefined;
   const backend = serving ?? targets.find(({ open }) => open === undefined);
   if (backend && podSourceOf(backend.entry, snapshot).key !== podSourceOf(closed.entry, snapshot).key)
     return selectorTooWide(at, closed.entry, backend.entry, snapshot);

@@ -103,4 +103,14 @@ testBreakages([
     after: (_app, cluster) => send(cluster, 30_501),
     names: ({ name }) => ['30501', name],
   },
+  {
+    name: 'targetPort that an image unknown to the simulator does not declare',
+    before: (app) => {
+      app.podSpec['containers'] = [
+        { name: 'app', image: 'ghcr.io/acme/orders:2.3', ports: [{ containerPort: 3000 }] },
+      ];
+    },
+    names: ({ name, targetPort }) => [name, 'targetPort', `\`${targetPort}\``, '`3000` as `containerPort`'],
+    ...HEALS,
+  },
 ]);

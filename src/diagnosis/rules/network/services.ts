@@ -1,7 +1,8 @@
 /** The faults of a Service that show without any request. */
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import type { Service } from '../../../kube/types/service.ts';
-import { linkAt, setField } from '../../findings.ts';
+import type { Deployment } from '../../../kube/types/workload.ts';
+import { causeAt, linkAt, setField } from '../../findings.ts';
 import { kubectl, secondsSince, SETTLE_IN_SECONDS, titleOf } from '../../objects.ts';
 import { type Finding, objectRule, type Rule } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
@@ -10,6 +11,7 @@ import { endpointsFinding, type KeyedService } from './endpoints.ts';
 import { portFinding, portsOf } from './ports.ts';
 
 export const DNS_SERVICE = 'services/kube-system/kube-dns';
+const DNS_DEPLOYMENT = 'deployments.apps/kube-system/coredns';
 /** A cloud controller assigns an address well within this time. */
 const BALANCER_IN_SECONDS = 10;
 
@@ -67,3 +69,21 @@ export const serviceRule: Rule = objectRule<Service>('services', (service, snaps
   if (isSystemObject(object)) return undefined;
   return [...serviceFindings(service, snapshot, false), ...[pendingBalancer(service, snapshot) ?? []].flat()];
 });
+
+/** For a cluster in which the DNS Service does not exist. */
+export function noClusterDns({ objects }: Snapshot): Finding {
+  const link = linkAt(DNS_SERVICE, text('dns.missing'), 'kubectl get service kube-dns -n kube-system');
+  const code = objects.get(DNS_DEPLOYMENT) === undefined ? 'dns.missing.cause' : 'dns.no-dns-service.cause';
+  return { links: [{ ...link, isMissing: true }], rootCause: causeAt(DNS_SERVICE, text(code)) };
+}
+
+/** A cluster may have no DNS at all, but CoreDNS without its Service is a fault even before a lookup fails. */
+export const dnsServiceRule: Rule = {
+  resource: 'services',
+  subjects: () => [DNS_SERVICE],
+  check: (key, snapshot) => {
+    if (key !== DNS_SERVICE || snapshot.objects.get(key) !== undefined) return undefined;
+    const server = snapshot.objects.get<Deployment>(DNS_DEPLOYMENT);
+    return server?.status?.readyReplicas ? noClusterDns(snapshot) : undefined;
+  },
+};

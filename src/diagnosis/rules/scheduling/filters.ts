@@ -4,6 +4,7 @@
  */
 import { formatLabelSelector } from '../../../kube/notation/labels.ts';
 import { matchesNodeSelector, matchesRequiredNodeAffinity } from '../../../kube/pods/node-selector.ts';
+import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import { tolerates } from '../../../kube/pods/tolerations.ts';
 import { claimKeysOf } from '../../../kube/pods/volumes.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
@@ -24,7 +25,7 @@ const namesOf = (nodes: Nodes) => nodes.map(({ object }) => object.metadata.name
 const isConditionTaint = ({ key }: Taint) => key.startsWith('node.kubernetes.io/');
 const isControlPlaneTaint = ({ key }: Taint) => key === 'node-role.kubernetes.io/control-plane';
 
-function untolerated({ spec }: Pod, node: Node): readonly Taint[] {
+function untolerated({ spec }: Pick<Pod, 'spec'>, node: Node): readonly Taint[] {
   const cordon = node.spec.unschedulable
     ? [{ key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' }]
     : [];
@@ -53,9 +54,18 @@ function explainUnavailable(nodes: Nodes): Finding {
   };
 }
 
-function explainTaints(pod: PodCase, nodes: Nodes): Finding {
+/** The Pod tolerates the taints that users have set on the node. */
+export const isPermittedOn = (pod: Pick<Pod, 'spec'>, node: Node): boolean =>
+  untolerated(pod, node).every(isConditionTaint);
+
+/** For a Pod, or a template, that is permitted on none of these nodes. */
+export function explainTaints(
+  pod: Parameters<typeof templateFix>[0],
+  template: Pick<Pod, 'spec'>,
+  nodes: Nodes,
+): Finding {
   const taints = nodes
-    .flatMap(({ object }) => untolerated(pod.object, object))
+    .flatMap(({ object }) => untolerated(template, object))
     .filter((one) => !isConditionTaint(one));
   const { key, value, effect } = taints.find((one) => !isControlPlaneTaint(one)) ?? (taints[0] as Taint);
   const tainted = nodes.filter(({ object }) => object.spec.taints?.some((one) => one.key === key));
@@ -64,7 +74,7 @@ function explainTaints(pod: PodCase, nodes: Nodes): Finding {
   const first = tainted[0] as KeyedObject<Node>;
   const link = linkTo(first, text('node.tainted', { object: titleOf(first.object), taint }));
   const params = { ...specField(pod.source, 'tolerations', taint), nodes: codeList(namesOf(tainted)) };
-  const tolerations = [...(pod.object.spec.tolerations ?? []), toleration];
+  const tolerations = [...(template.spec.tolerations ?? []), toleration];
   return {
     links: [{ ...link, alike: tainted.slice(1).map((node) => node.key) }],
     rootCause: causeAt(pod.source.key, text('cause.taint', params)),
@@ -127,6 +137,31 @@ function explainConstraint(
     : blame('cause.spread-key', `${field}.topologyKey`, spread.topologyKey);
 }
 
+/** A ReadWriteOncePod claim that another Pod uses; undefined once that Pod is going. */
+function explainClaimInUse({ object, source, snapshot }: PodCase): Finding | undefined {
+  const others = snapshot.objects
+    .list<Pod>('pods', object.metadata.namespace)
+    .filter((other) => other.object.spec.nodeName && isPodActive(other.object));
+  for (const name of claimKeysOf(object)) {
+    const key = `persistentvolumeclaims/${name}`;
+    const claim = snapshot.objects.get<PersistentVolumeClaim>(key);
+    const user = others.find((other) => claimKeysOf(other.object).includes(name));
+    if (!claim?.spec.accessModes?.includes('ReadWriteOncePod') || user === undefined) continue;
+    const params = {
+      object: titleOf(claim),
+      field: 'spec.accessModes',
+      value: 'ReadWriteOncePod',
+      user: titleOf(user.object),
+      workload: source.title,
+    };
+    return {
+      links: [linkTo({ key, object: claim }, text('claim.in-use', params))],
+      rootCause: causeAt(key, text('cause.claim-in-use', params)),
+    };
+  }
+  return undefined;
+}
+
 /** Reasons that are recomputed here. If none of them holds any more, the scheduler is about to retry. */
 const RECOMPUTED = /node affinity|taint|unschedulable|Insufficient|Too many pods|no nodes available/;
 /** Reasons that one more node would not remove. */
@@ -137,6 +172,7 @@ export function explainNoFit(pod: PodCase, reasons: string): Finding | 'unknown'
   const { object, snapshot } = pod;
   const all = snapshot.objects.list<Node>('nodes');
   if (all.length === 0) return 'unknown';
+  if (reasons.includes('ReadWriteOncePod')) return explainClaimInUse(pod);
   let matching = all.filter((node) => matchesRequiredNodeAffinity(object.spec, node.object));
   if (matching.length === 0) return explainNodeSelector(pod.source, object.spec, all, object);
   for (const volume of pinnedVolumesOf(pod)) {
@@ -151,8 +187,8 @@ export function explainNoFit(pod: PodCase, reasons: string): Finding | 'unknown'
       ),
     };
   }
-  const permitted = matching.filter((node) => untolerated(object, node.object).every(isConditionTaint));
-  if (permitted.length === 0) return explainTaints(pod, matching);
+  const permitted = matching.filter((node) => isPermittedOn(object, node.object));
+  if (permitted.length === 0) return explainTaints(pod, object, matching);
   const open = permitted.filter((node) => untolerated(object, node.object).length === 0);
   const unavailable = permitted.filter(
     (node) => !open.includes(node) && hasRoomFor(object, node.object, snapshot),

@@ -117,4 +117,14 @@ testBreakages([
     names: ({ name, word }) => [name, 'nodeName', word],
     healsInSeconds: 25,
   },
+  {
+    name: 'replicas that share a ReadWriteOncePod claim',
+    before: ({ manifests, object, podSpec, deployment, word }) => {
+      const spec = { accessModes: ['ReadWriteOncePod'], resources: { requests: { storage: '1Gi' } } };
+      manifests.push(object('v1', 'PersistentVolumeClaim', word, { spec }));
+      podSpec['volumes'] = [{ name: 'data', persistentVolumeClaim: { claimName: word } }];
+      deployment.spec['replicas'] = 2;
+    },
+    names: ({ word }) => [word, 'spec.accessModes', 'ReadWriteOncePod'],
+  },
 ]);

@@ -15,6 +15,7 @@ import { isBehindStatefulSet } from '../../revisions.ts';
 import { type Finding, objectRule, type Rule } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
 import { text } from '../../texts.ts';
+import { explainTaints, isPermittedOn } from '../scheduling/filters.ts';
 import { explainNodeSelector } from '../scheduling/node-selector.ts';
 
 type Pods = readonly KeyedObject<Pod>[];
@@ -117,13 +118,17 @@ const daemonSet = objectRule<DaemonSet>('daemonsets.apps', (subject, snapshot) =
   const { object } = subject;
   const nodes = snapshot.objects.list<Node>('nodes');
   const { template } = object.spec;
-  if (nodes.length === 0 || nodes.some((node) => matchesRequiredNodeAffinity(template.spec, node.object)))
-    return viaPods(
-      subject,
-      controlledBy<Pod>(object, 'Pod', snapshot),
-      object.status?.desiredNumberScheduled ?? 0,
-    );
-  const finding = explainNodeSelector(podSourceOf(subject, snapshot), template.spec, nodes);
+  const pods = controlledBy<Pod>(object, 'Pod', snapshot);
+  const matching = nodes.filter((node) => matchesRequiredNodeAffinity(template.spec, node.object));
+  // A NoSchedule taint does not remove the Pods that are already there.
+  const hasNode = matching.some((node) => pods.length > 0 || isPermittedOn(template, node.object));
+  if (nodes.length === 0 || hasNode)
+    return viaPods(subject, pods, object.status?.desiredNumberScheduled ?? 0);
+  const source = podSourceOf(subject, snapshot);
+  const finding =
+    matching.length === 0
+      ? explainNodeSelector(source, template.spec, nodes)
+      : explainTaints({ source }, template, matching);
   const link = linkTo(
     subject,
     text('daemon-set.no-nodes', { object: titleOf(object) }),

@@ -85,4 +85,14 @@ testBreakages([
       'backup',
     ],
   },
+  {
+    name: 'a DaemonSet that tolerates the taint of no node',
+    before: ({ deployment, word }, { type }) => {
+      deployment['kind'] = 'DaemonSet';
+      delete deployment.spec['replicas'];
+      type(`kubectl taint nodes --all dedicated=${word}:NoSchedule`);
+    },
+    names: ({ name, word }) => ['DaemonSet', name, `dedicated=${word}`],
+    healsInSeconds: 30,
+  },
 ]);
