@@ -51,32 +51,40 @@ function mergeAlike(paths: readonly Path[]): readonly Path[] {
 function allPaths(snapshot: Snapshot): readonly Path[] {
   const known = new Map<string, readonly Path[]>();
   const healthy = healthyPodsIn(snapshot);
-  const pathsFromAll = (subjects: readonly string[]) =>
-    subjects.filter((subject) => !healthy.has(subject)).flatMap(pathsFrom);
-  const follow = ({ links, next = [], rootCause, fix }: Finding): readonly Path[] => {
-    const tails = mergeAlike(pathsFromAll(next));
-    if (tails.length > 0) return tails.map((tail) => ({ ...tail, links: [...links, ...tail.links] }));
+  // These two run thousands of times, and loops are several times faster than flatMap.
+  function pathsFromAll(subjects: Iterable<string>): readonly Path[] {
+    const paths: Path[] = [];
+    for (const subject of subjects) if (!healthy.has(subject)) paths.push(...pathsFrom(subject));
+    return paths;
+  }
+  function applyRules(subject: string, isFallback: boolean): readonly Path[] {
+    const paths: Path[] = [];
+    for (const rule of rulesFor(resourceOfKey(subject))) {
+      const findings = (rule.isFallback ?? false) === isFallback ? rule.check(subject, snapshot) : undefined;
+      if (findings === undefined) continue;
+      for (const finding of 'links' in findings ? [findings] : findings) paths.push(...follow(finding));
+    }
+    return paths;
+  }
+  function follow({ links, next = [], rootCause, fix }: Finding): readonly Path[] {
+    const tails = pathsFromAll(next);
+    if (tails.length > 0)
+      return mergeAlike(tails).map((tail) => ({ ...tail, links: [...links, ...tail.links] }));
     return rootCause === undefined ? [] : [{ links, rootCause, ...(fix && { fix }) }];
-  };
+  }
   function pathsFrom(subject: string): readonly Path[] {
     let paths = known.get(subject);
     if (paths !== undefined) return paths;
     // Ends a cycle, such as a Pod that waits for a claim that waits for the Pod.
     known.set(subject, []);
-    const applicable = rulesFor(resourceOfKey(subject));
-    const apply = (isFallback: boolean) =>
-      applicable
-        .filter((rule) => (rule.isFallback ?? false) === isFallback)
-        .flatMap((rule) => rule.check(subject, snapshot) ?? [])
-        .flatMap(follow);
-    paths = apply(false);
-    if (paths.length === 0) paths = apply(true);
+    paths = applyRules(subject, false);
+    if (paths.length === 0) paths = applyRules(subject, true);
     known.set(subject, paths);
     return paths;
   }
   const subjects = new Set<string>();
   for (const rule of RULES) for (const subject of rule.subjects(snapshot)) subjects.add(subject);
-  return pathsFromAll([...subjects]);
+  return pathsFromAll(subjects);
 }
 
 const longestOf = (paths: readonly Path[]): Path | undefined =>

@@ -33,6 +33,10 @@ export function namespaceFlag(namespace: string | undefined): string {
   return namespace === undefined || namespace === 'default' ? '' : ` -n ${namespace}`;
 }
 
+/** The namespace that a command line names. */
+export const namespaceIn = ({ line }: { readonly line: string }): string | undefined =>
+  /\s(?:-n|--namespace)[= ]+(\S+)/.exec(line)?.[1];
+
 const SHORT_NAMES: Readonly<Record<string, string>> = {
   PersistentVolumeClaim: 'pvc',
   PersistentVolume: 'pv',

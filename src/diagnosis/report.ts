@@ -26,14 +26,15 @@ function fixLines({ fix }: Chain): readonly string[] {
   ];
 }
 
-/** The chains as plain English text, for the command line. */
-export function formatChains(chains: readonly Chain[]): string {
+/** The chains as plain English text, for the command line. `cluster` is the name of one of several clusters. */
+export function formatChains(chains: readonly Chain[], cluster = ''): string {
+  const place = cluster === '' ? '' : `In cluster \`${cluster}\`: `;
   if (chains.length === 0) return 'No problems found.\n';
   const blocks = chains.map((chain, i) => [
     `Problem ${i + 1} of ${chains.length}`,
     ...chain.links.flatMap(linkLines),
     ...fixLines(chain),
-    `Root cause: ${oneLine(inEnglish(chain.rootCause.text))}`,
+    `Root cause: ${place}${oneLine(inEnglish(chain.rootCause.text))}`,
   ]);
   return `${blocks.map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }

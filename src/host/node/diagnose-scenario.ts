@@ -17,7 +17,7 @@ export function reportOn(world: World, timeline: Timeline): string {
       timeline.frontierUs,
       world.epochSeconds,
     );
-    return `${cluster === '' ? '' : `Cluster ${cluster}\n`}${formatChains(diagnose(snapshot))}`;
+    return `${cluster === '' ? '' : `Cluster ${cluster}\n`}${formatChains(diagnose(snapshot), cluster)}`;
   });
   return sections.join('\n');
 }

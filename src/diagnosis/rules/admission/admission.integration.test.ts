@@ -97,4 +97,13 @@ testBreakages([
     },
     names: ({ word }) => [word, 'spec.hard.pods', 'extra'],
   },
+  {
+    name: 'a Deployment whose selector does not match its template',
+    before: ({ deployment, manifests, word }) => {
+      manifests.pop();
+      deployment.spec['selector'] = { matchLabels: { app: word } };
+    },
+    waitInSeconds: 1,
+    names: ({ name }) => ['Deployment', name, 'spec.template.metadata.labels'],
+  },
 ]);

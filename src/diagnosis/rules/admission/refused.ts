@@ -4,11 +4,12 @@ import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import type { Job } from '../../../kube/types/batch.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { DaemonSet, ReplicaSet } from '../../../kube/types/workload.ts';
-import { excerpt, linkAt, linkTo } from '../../findings.ts';
-import { controlledBy, lastEvent, type Named, nameOf, quote, titleOf } from '../../objects.ts';
+import type { Link } from '../../chain.ts';
+import { causeAt, excerpt, linkAt, linkTo } from '../../findings.ts';
+import { controlledBy, lastEvent, type Named, nameOf, namespaceIn, quote, titleOf } from '../../objects.ts';
 import { podSourceOf } from '../../pod-source.ts';
 import { isJobFinished, isRolloutAdvancing, isSuperseded } from '../../revisions.ts';
-import { objectRule, type Rule } from '../../rule.ts';
+import { type Finding, objectRule, type Rule } from '../../rule.ts';
 import { isForgotten, type Snapshot, type TerminalCommand } from '../../snapshot.ts';
 import { text } from '../../texts.ts';
 import { explainRefusal } from './plugins.ts';
@@ -47,15 +48,21 @@ const READ_ONLY = /^kubectl (get|describe|logs|top|events|explain|auth)\b/;
 const failedCommands = (snapshot: Snapshot): readonly TerminalCommand[] =>
   (snapshot.trace?.commands ?? []).filter(({ exit }) => exit?.code && !isForgotten(exit.atUs, snapshot));
 
+const isLastChange = (command: TerminalCommand, { trace }: Snapshot): boolean =>
+  command === trace?.commands.findLast(({ line }) => !READ_ONLY.test(line));
+
+const refusalLink = ({ key, line }: TerminalCommand, message: string): Link =>
+  linkAt(key, text('command.refused', { line: excerpt(line, 60) }), line, { label: 'Error', quote: message });
+
 /** The user has only looked around since, or the object that the command was to create is still missing. */
 function isUnresolved(
   command: TerminalCommand,
   object: Named,
   resource: string,
-  { objects, trace }: Snapshot,
+  snapshot: Snapshot,
 ): boolean {
-  if (command === trace?.commands.findLast(({ line }) => !READ_ONLY.test(line))) return true;
-  const existing = objects.list(resource, object.metadata.namespace);
+  if (isLastChange(command, snapshot)) return true;
+  const existing = snapshot.objects.list(resource, object.metadata.namespace);
   return !existing.some((one) => nameOf(one) === object.metadata.name);
 }
 
@@ -67,15 +74,30 @@ const KINDS: Readonly<Record<string, string>> = {
   deployments: 'Deployment',
 };
 
+const INVALID = /(\w+)(?:\.[\w.]+)? "([^"]+)" is invalid:[\s*[]+([\w.[\]/-]+): (.*)/;
+
+/** An object that failed validation. The rest of the cluster shows no sign of it. */
+function invalidObject(command: TerminalCommand, snapshot: Snapshot): Finding | undefined {
+  const [message = '', kind = '', name, field = '', error = ''] =
+    INVALID.exec(command.stderr.join('\n')) ?? [];
+  if (name === undefined || !isLastChange(command, snapshot)) return undefined;
+  const object = titleOf({ kind, metadata: { name, namespace: namespaceIn(command) } });
+  return {
+    links: [refusalLink(command, message)],
+    rootCause: causeAt(command.key, text('cause.invalid', { object, field, error: excerpt(error, 240) })),
+  };
+}
+
 const refusedCommand: Rule = {
   resource: 'commands',
   subjects: (snapshot) => failedCommands(snapshot).map(({ key }) => key),
   check: (key, snapshot) => {
     const command = failedCommands(snapshot).find((one) => one.key === key);
-    return command?.stderr.flatMap((message) => {
+    if (command === undefined) return undefined;
+    const refusals = command.stderr.flatMap((message) => {
       const [, resource = '', group = '', name] = REFUSED.exec(message) ?? [];
       if (name === undefined) return [];
-      const namespace = /(?:-n|--namespace)[= ]+(\S+)/.exec(command.line)?.[1];
+      const namespace = namespaceIn(command);
       const object = {
         apiVersion: 'v1',
         kind: KINDS[resource] ?? resource,
@@ -90,12 +112,9 @@ const refusedCommand: Rule = {
       };
       const finding = explainRefusal(message, source, snapshot);
       if (finding === undefined || finding.rootCause?.isUnknown) return [];
-      const claim = text('command.refused', { line: excerpt(command.line, 60) });
-      return {
-        ...finding,
-        links: [linkAt(key, claim, command.line, { label: 'Error', quote: message }), ...finding.links],
-      };
+      return { ...finding, links: [refusalLink(command, message), ...finding.links] };
     });
+    return refusals.length > 0 ? refusals : invalidObject(command, snapshot);
   },
 };
 

@@ -169,4 +169,26 @@ testBreakages([
     },
     names: ({ name, word }) => [name, 'volumes[0].secret.secretName', word],
   },
+  {
+    name: 'a failed liveness probe, while the kubelet waits for the container to stop',
+    before: ({ podSpec, manifests, word }) => {
+      manifests.pop();
+      const livenessProbe = { exec: { command: ['cat', `/tmp/${word}`] }, periodSeconds: 1 };
+      podSpec['containers'] = [
+        { name: 'app', image: 'busybox:1.36', command: ['sleep', '600'], livenessProbe },
+      ];
+    },
+    waitInSeconds: 20,
+    names: ({ word }) => ['livenessProbe.exec.command', word],
+  },
+  {
+    name: 'an init container that exits because a host name does not resolve',
+    preset: 'standard+dns',
+    before: ({ podSpec, word }) => {
+      podSpec['initContainers'] = [
+        { name: 'fetch', image: 'busybox:1.36', command: ['wget', `http://www.${word}.ch`] },
+      ];
+    },
+    names: ({ name, word }) => [name, `www.${word}.ch`],
+  },
 ]);

@@ -9,6 +9,7 @@ import { namespaceFlag, pointerOf, quote, titleOf } from '../../objects.ts';
 import { templateFix } from '../../pod-rule.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import { text } from '../../texts.ts';
+import { requestsOfPod } from '../network/attempts.ts';
 import { amountText } from '../scheduling/resources.ts';
 import {
   blame,
@@ -144,6 +145,8 @@ function explainExit(
   });
   const dependency = NETWORK_ERROR.test(line) ? explainDependency(container, log) : undefined;
   if (dependency !== undefined) return { rootCause, ...dependency };
+  const requests = NETWORK_ERROR.test(line) ? requestsOfPod(container.pod.key, container.pod.snapshot) : [];
+  if (requests.length > 0) return { rootCause, next: requests };
   const config = faultyConfigMap(container, line);
   if (config === undefined) return { rootCause };
   const params = { ...container.names, object: config.title, field: 'data', line: excerpt(line, 200) };

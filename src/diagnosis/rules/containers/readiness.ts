@@ -9,6 +9,7 @@ import {
   blame,
   commandLineOf,
   type ContainerCase,
+  containerEvent,
   containerRule,
   logOf,
   programOf,
@@ -65,6 +66,10 @@ function failingProbe(
     ),
   ];
   if (failure === undefined) return longDelay(container, kind, runningInSeconds, links);
+  // The kubelet stops probing while it waits out the grace period of a container that it is killing.
+  const killing = containerEvent(container, 'Killing', `failed ${kind} probe`);
+  if (killing !== undefined && secondsSince(lastSeenOf(killing), pod.snapshot) < runningInSeconds)
+    return { links, ...explainProbe(container, kind, failure.message ?? '') };
   // No status says that a liveness probe has recovered; its Events just stop.
   if (kind === 'liveness' && secondsSince(lastSeenOf(failure), pod.snapshot) > periodSeconds + 1)
     return undefined;
