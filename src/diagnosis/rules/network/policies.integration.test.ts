@@ -1,4 +1,3 @@
-import type { Pod } from '../../../kube/types/pod.ts';
 import { testBreakages } from '../../testing/breakage.ts';
 import { addPolicy, HEALS, withClient } from '../../testing/network.ts';
 
