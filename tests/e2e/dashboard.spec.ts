@@ -13,7 +13,8 @@ test('who may only look is refused a deletion, by the API server and not by the 
   await page.getByRole('tab', { name: 'Dashboard', exact: true }).click();
   await playAtMaxSpeed(page);
   const dashboard = page.getByRole('region', { name: 'Dashboard', exact: true });
-  // Its server has to start first: until then nobody answers.
+  // Headlamp cannot answer until its Pod is running.
+  await page.getByRole('button', { name: '+2 system Pods' }).click();
   await expect(page.getByRole('button', { name: /headlamp-.*Running/ })).toBeVisible();
   await dashboard.getByRole('button', { name: 'View only' }).click();
   await dashboard.getByRole('button', { name: /^headlamp-/ }).click();

@@ -46,11 +46,12 @@ test('one etcd member cut off: writes commit; two: they wait until one comes bac
   stage: page,
 }) => {
   await playAtMaxSpeed(page);
-  await breakPart(page, 'etcd-3', 'Cut etcd-3 off');
-  await expect(tray(page)).toContainText('etcd-3 cut off');
+  // Not etcd-3: kubectl's next connection goes to the API server that uses it, and that write would time out.
+  await breakPart(page, 'etcd-2', 'Cut etcd-2 off');
+  await expect(tray(page)).toContainText('etcd-2 cut off');
   expect(await runInTerminal(page, LINE)).toBe('pod/web created');
 
-  await breakPart(page, 'etcd-2', 'Cut etcd-2 off');
+  await breakPart(page, 'etcd-3', 'Cut etcd-3 off');
   await expect(page.getByRole('group', { name: 'What these faults do' })).toContainText(
     'Nothing can be written',
   );
@@ -59,7 +60,7 @@ test('one etcd member cut off: writes commit; two: they wait until one comes bac
   await expect(page.locator('[data-session="t1"]')).toHaveAttribute('data-running', 'true');
   expect(await phaseOf(page, 'late')).toBe('none');
 
-  await heal(page, 'etcd-2 cut off');
+  await heal(page, 'etcd-3 cut off');
   await advanceBy(page, 60_000_000);
   expect(await runInTerminal(page, 'kubectl run again --image=nginx:1.27')).toBe('pod/again created');
   await openFaults(page);

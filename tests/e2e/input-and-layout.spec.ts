@@ -50,7 +50,11 @@ test('a card is moved by hand, by keys and by clicks; undo, a reload and a butto
   expect(await actionCount(page)).toBe(0);
 
   const before = await cameraOf(page);
-  await drag(page, { x: 640, y: 120 }, 60);
+  const emptySpot = {
+    ...(await middleOf(card(page, 'kubectl'))),
+    y: (await middleOf(page.getByRole('region', { name: /^node-3,/ }))).y,
+  };
+  await drag(page, emptySpot, 60);
   expect(await cameraOf(page)).not.toBe(before);
 });
 
