@@ -55,6 +55,20 @@ test('a replay shows every step until the Pods run, with one decision, and can b
   expect(await watch(page, prompt)).toEqual(shown);
 });
 
+test('the Objects view replays the main steps, whatever depth the map was left at', async () => {
+  const page = await TimedSession.open('live');
+  const prompt = await page.type(CREATE);
+  await page.wait(20, 500);
+  const stepCountIn = async (view: 'cluster' | 'objects', depth: 1 | 2) => {
+    page.session.set({ view, depth });
+    await replayCommand(page.session, prompt);
+    return page.session.storySteps.length;
+  };
+  const inObjects = await stepCountIn('objects', 2);
+  expect(inObjects).toBe(await stepCountIn('cluster', 1));
+  expect(inObjects).toBeLessThan(await stepCountIn('cluster', 2));
+});
+
 test('effects that are still going on are played to their end, and now does not move', async () => {
   const page = await TimedSession.open('live');
   page.session.set({ depth: 1 });

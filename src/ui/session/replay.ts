@@ -2,6 +2,7 @@
 import type { EventId } from '../../protocol/ids.ts';
 import type { LogEvent } from '../../protocol/trace.ts';
 import { translatorFor } from '../kit/i18n.ts';
+import type { Depth } from '../narration/depth.ts';
 import {
   commandSteps,
   REPLAY_MAX_IN_US,
@@ -13,10 +14,13 @@ import { endReplay } from './end-replay.ts';
 import { lookAhead } from './look-ahead.ts';
 import { whenEngineIdle } from './run-action-at.ts';
 import type { Session } from './session.ts';
-import type { Replay } from './state.ts';
+import type { Replay, SessionState } from './state.ts';
 
 /** A decision has dozens of checks, and its table shows them all, so their captions need little time. */
 const CHECK_IN_SECONDS = 0.1;
+
+/** The Objects view cannot show Raft or the API server's stages, so it replays only the main steps. */
+const replayDepthOf = ({ view, depth }: SessionState): Depth => (view === 'objects' ? 1 : depth);
 
 /** `prompt` is the log event of the typed line. Resolves when the replay has started. */
 export async function replayCommand(session: Session, prompt: LogEvent): Promise<void> {
@@ -43,7 +47,7 @@ export async function replayCommand(session: Session, prompt: LogEvent): Promise
   playhead.told();
   playhead.seek(session.storySteps[0]?.atUs ?? prompt.atUs);
   const isOver = () => session.state.replay !== replay;
-  const isKnown = () => isOver() || commandSteps(trace, session.state.depth, root).isComplete;
+  const isKnown = () => isOver() || commandSteps(trace, replayDepthOf(session.state), root).isComplete;
   const isValid = await lookAhead(session, prompt.atUs + REPLAY_MAX_IN_US, isKnown);
   if (isOver()) return;
   const [first] = session.storySteps;
@@ -78,11 +82,11 @@ class ReplayStory implements StorySource {
 
   get current(): ReplaySteps {
     const { trace, state } = this.#session;
-    const key = `${trace.version} ${state.depth}`;
+    const key = `${trace.version} ${replayDepthOf(state)}`;
     if (key === this.#cacheKey) return this.#known;
     const { steps, decision } = withSchedulingDecision(
       trace,
-      commandSteps(trace, state.depth, this.#root).steps,
+      commandSteps(trace, replayDepthOf(state), this.#root).steps,
     );
     // A caption lasts until the next step, so the last one is repeated. Reaching the copy ends the replay.
     const end = steps
@@ -100,8 +104,8 @@ class ReplayStory implements StorySource {
   /** Where there are many steps, in a decision and below Story depth, only the first sentence is waited for. */
   readonly secondsOf = (step: StoryStep): number => {
     if ('isPerNode' in step && step.isPerNode === true) return CHECK_IN_SECONDS;
-    const { locale, depth } = this.#session.state;
-    const t = translatorFor(locale);
+    const depth = replayDepthOf(this.#session.state);
+    const t = translatorFor(this.#session.state.locale);
     const isReadInFull = (depth === 1 && !('attempt' in step)) || step.ending !== undefined;
     return readingSeconds(isReadInFull ? `${t.say(step.what)} ${t.say(step.why)}` : t.say(step.what));
   };
