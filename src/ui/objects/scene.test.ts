@@ -111,6 +111,18 @@ test('unused columns take no room', () => {
   expect(layout.width).toBeLessThan(300);
 });
 
+test("the user's namespaces are above those of the system", () => {
+  const system = objectOf(
+    'Pod',
+    'kube-system',
+    'etcd',
+    { spec: { containers: [] } },
+    { labels: { tier: 'control-plane' } },
+  );
+  const { layout } = sceneOf([system, objectOf('ConfigMap', 'dev', 'settings')], { showSystem: true });
+  expect([...layout.headings.keys()]).toEqual(['dev', 'kube-system']);
+});
+
 test('a long name wraps and loses nothing', () => {
   const name = `${'a'.repeat(70)}-config.example`;
   const [card] = sceneOf([objectOf('ConfigMap', 'default', name)]).cards;

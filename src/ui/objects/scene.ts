@@ -1,5 +1,6 @@
 /** Puts the steps together: fold the graph, describe and measure the cards, and lay them out. */
 import { groupBy } from '../../base/collections/group-by.ts';
+import { isSystemObject } from '../../kube/relations/app.ts';
 import { objectStatus } from '../widgets/objects/object-status.ts';
 import { cardSize, faultHeight, type Measure } from './cards/card-size.ts';
 import type { DescribeContext } from './cards/describe-workloads.ts';
@@ -70,10 +71,13 @@ function groupsOf(
     noteHeight: (width) => faultHeight(faults, width + NOTE_OVERHANG, measure),
   });
   const inLane = groupBy(cards, ({ lane, column }) => (column === COLUMN.entry ? lane.namespace : lane));
-  // The user's first namespace comes first, and cluster-scoped objects last.
+  // The user's namespaces come first, then those of the system, then cluster-scoped objects.
+  const isOwn = ({ members: [{ object }] }: SceneCard) => object !== undefined && !isSystemObject(object);
+  const usersNamespaces = new Set(cards.filter(isOwn).map(({ lane }) => lane.namespace));
+  const rankOf = (namespace: string) => (namespace === '' ? 2 : Number(!usersNamespaces.has(namespace)));
   const used = lanes.filter((lane) => inLane.has(lane) || inLane.has(lane.namespace));
   const byNamespace = [...groupBy(used, ({ namespace }) => namespace)].sort(
-    ([a], [b]) => Number(!a) - Number(!b),
+    ([a], [b]) => rankOf(a) - rankOf(b),
   );
   return byNamespace.map(([namespace, own]) => ({
     id: namespace,

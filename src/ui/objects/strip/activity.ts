@@ -34,6 +34,7 @@ type Detail = 'found' | 'node' | 'replicas' | 'ready' | 'status' | 'endpoints';
 
 /** A write stays in view this long, which is what makes it readable in Live. */
 const LINGER_IN_US = 2_500_000;
+const CONFLICT_LINGER_IN_US = 50_000;
 const EVENTS_SEARCHED_MAX = 4000;
 const METHODS = new Set(['POST', 'PUT', 'PATCH', 'DELETE']);
 /** Bookkeeping, and requests that store nothing. Endpoints repeat what the EndpointSlices say. */
@@ -202,7 +203,7 @@ export function activityAt(
     if (!isWrite(event) || (!showSystem && isAboutSystem(trace, event))) continue;
     const { verb, dueAtUs = us } = trace.answerOf(event.exchange) ?? {};
     // A conflict is routine: the controller reads the object again and retries.
-    if (verb === '409' && isLive) continue;
+    if (verb === '409' && (isLive || us - dueAtUs > CONFLICT_LINGER_IN_US)) continue;
     if (resourceOf(event.label).endsWith('/status')) minor ??= event;
     // A status update gives way to another write that is still under way.
     else return activityOf(trace, isLive || dueAtUs >= us ? event : (minor ?? event), us);
