@@ -89,8 +89,13 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
   'playground-cluster': (page) => applyManifest(page, SHOP, 'cluster'),
   async 'playground-traffic'(page) {
     await applyManifest(page, WRONG_SELECTOR, 'cluster');
-    await page.getByRole('button', { name: 'Send requests' }).click();
-    await inspect(page, 'services/default/api', 'diagnosis');
+    const traffic = {
+      url: 'http://192.0.2.10:30080/api',
+      perSecond: 10,
+      keptConnections: 0,
+      headers: [['Host', 'shop.example.com'] as const],
+    };
+    await performAndAdvance(page, { kind: 'traffic', traffic }, 5 * SECOND_IN_US);
   },
   async 'playground-replay'(page) {
     await openPlayground(page);

@@ -89,7 +89,7 @@ test('a lesson is found by its question, answered on the map, left to play and t
     await expect(feedback).toBeInViewport({ ratio: 1 });
   }
 
-  await page.getByRole('button', { name: 'Leave the path' }).click();
+  await page.getByRole('button', { name: 'Exit lesson' }).click();
   await expect(running(page)).toHaveCount(0);
   await page.evaluate(() => window.__orrery.kubectl('kubectl delete pod web'));
   await page.getByRole('button', { name: 'Back to the lesson' }).click();

@@ -5,6 +5,7 @@ import { Button, IconButton } from '../../kit/button.tsx';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { Slot } from '../../kit/slot.tsx';
 import { useObject, useSession, useSessionState } from '../../session/hooks.ts';
+import { shortCommand } from './short-command.ts';
 import { DecisionMarks } from './decision-marks.tsx';
 import { goToMilestone } from '../../widgets/caption/go-to-milestone.ts';
 import { createsPods, type ActionRun, type Milestone } from '../../widgets/caption/milestones.ts';
@@ -173,7 +174,7 @@ function Milestones({ caption }: { readonly caption: CaptionState }) {
             <span className={css.name}>{milestoneLabel(milestone, caption, node, t)}</span>
             <span className={css.after} data-detail title={milestone.name === 'ask' ? line : undefined}>
               {milestone.name === 'ask'
-                ? line
+                ? shortCommand(line)
                 : milestone.isDone && t('story.after', { span: Math.max(1, milestone.afterUs) })}
             </span>
           </button>
