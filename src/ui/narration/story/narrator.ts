@@ -9,7 +9,7 @@ import { BROWSER, CLICK_VERB, onDashboardClick, onDashboardRequest } from './on-
 import { onElection, onFault } from './on-fault.ts';
 import { onHop } from './on-hop.ts';
 import { onLog } from './on-log.ts';
-import { isDeletionByController, rootOnNode } from './on-node.ts';
+import { evictionRootOf, isDeletionByController, rootOnNode } from './on-node.ts';
 import { onAction, onLost, onMachine } from './on-note.ts';
 import { onObject } from './on-object.ts';
 import { onExternalKubectl } from './on-external-kubectl.ts';
@@ -141,7 +141,9 @@ export class Narrator {
 
   #rootOf(event: TraceEvent): EventId {
     if (event.cause === 0) return this.#firstOf(event);
-    const root = this.#roots[event.cause] ?? 0;
+    const traced = this.#roots[event.cause] ?? 0;
+    const isOfRun = this.#telling.memory.runs.has(traced);
+    const root = isOfRun ? traced : (evictionRootOf(this.#telling, event) ?? traced);
     return event.kind === 'hop' ? (rootOnNode(this.#telling, event, root) ?? root) : root;
   }
 

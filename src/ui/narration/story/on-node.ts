@@ -3,8 +3,10 @@ import { type HasConditions, readyCondition } from '../../../kube/api/ready-cond
 import type { EventId } from '../../../protocol/ids.ts';
 import type { HopEvent, ObjectEvent, TraceEvent } from '../../../protocol/trace.ts';
 import { partLocationOf } from '../captions/caption-names.ts';
-import { newRun } from './run.ts';
+import { podSnapshotOf } from './cluster-state.ts';
+import { newRun, type StoryRun } from './run.ts';
 import { narrateEnding, type NarrationContext } from './narration.ts';
+import { isSystemSideEffect } from './side-effects.ts';
 
 export const isDeletionByController = (event: TraceEvent): boolean =>
   event.kind === 'hop' && event.verb === 'DELETE' && event.from.startsWith('kube-controller-manager');
@@ -47,10 +49,30 @@ export function rootOnNode(telling: NarrationContext, hop: HopEvent, root: Event
     !isSilent(telling, subject, hop.atUs)
   )
     return undefined;
-  for (const run of runs.values())
-    if (run.verb === EVICTED && run.subject === subject && run.ending !== 'done') return run.root;
-  runs.set(hop.id, { ...newRun(hop.id, 'line', EVICTED), subject, exit: '0' });
-  return hop.id;
+  const started = openEvictions(telling).find((run) => run.subject === subject);
+  const run = started ?? { ...newRun(hop.id, 'line', EVICTED), subject, exit: '0' };
+  runs.set(run.root, run);
+  if (!isSystemSideEffect(run, pod.key)) run.goals.set(pod.key, 'gone');
+  return run.root;
+}
+
+const openEvictions = ({ memory }: NarrationContext): readonly StoryRun[] =>
+  [...memory.runs.values()].filter((run) => run.verb === EVICTED && run.ending !== 'done');
+
+/**
+ * The eviction that a Pod's write or watch event belongs to. A node's Pods are evicted at the same time, so
+ * etcd commits their writes in one batch, and the trace names only one of them as the cause of all.
+ */
+export function evictionRootOf(telling: NarrationContext, event: TraceEvent): EventId | undefined {
+  const isWatchEvent = event.kind === 'hop' && event.role === 'event';
+  const key = isWatchEvent ? event.subject : event.kind === 'object' ? event.key : '';
+  if (!key.startsWith('pods/')) return undefined;
+  const evictions = openEvictions(telling);
+  if (evictions.length === 0) return undefined;
+  if (event.kind !== 'object' || event.verb !== 'ADDED')
+    return evictions.find(({ goals }) => goals.get(key) === 'gone')?.root;
+  const { owner } = podSnapshotOf(key, telling.trace.objectAt(key, event.atUs)?.object ?? {}, 0);
+  return evictions.find(({ goals }) => goals.has(telling.memory.cluster.topOf(owner)))?.root;
 }
 
 /** What such a run has for a verb. */

@@ -116,3 +116,17 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])(
     ]);
   },
 );
+
+test('the story follows the replacement of a Pod that is evicted together with CoreDNS', () => {
+  const { act, runTo, roster, trace, read } = openCluster([]);
+  act(actionFromLine(SHOP, roster));
+  runTo(20_000_000);
+  act(actionFromLine('crash kubelet/node-1', roster));
+  runTo(371_000_000);
+  const steps = storyOf(trace, 1).filter(({ atUs }) => atUs > 300_000_000);
+  expect(steps.map(({ what }) => what.code)).toEqual(
+    expect.arrayContaining(['evict-pod', 'replace-pod', 'bind'].map((name) => `captions.story.${name}.what`)),
+  );
+  expect(steps.filter(({ subject }) => subject.includes('kube-system'))).toEqual([]);
+  expect(read(steps.at(-1) as StoryStep)).toMatch(/stays Terminating: node-1 cannot confirm/);
+});
