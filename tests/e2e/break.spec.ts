@@ -48,7 +48,7 @@ test('on the Story map a node is switched off by one click, and the count of fau
   await expect(list).toContainText(`${node} switched off`);
   await expect(list).toContainText(`Pods on ${node} do not start`);
   await expect(list).toContainText('Pods on the other nodes start');
-  await expect(list).toContainText('web died with the machine');
+  await expect(list).toContainText(/web and coredns-\S+ died with the machine/);
   await expect(list).toContainText(/in .+ node-\d will be NotReady, and 5 minutes later/);
   // Looking heals nothing.
   expect(await actionCount(page)).toBe(before + 1);
