@@ -3,6 +3,7 @@ import { goToStoryStep, settle } from '../../scripts/browser/moments.ts';
 import { smallTexts } from '../../scripts/browser/small-texts.ts';
 import { textProblems } from '../../scripts/browser/text-problems.ts';
 import { expect, test } from './support/test-fixture.ts';
+import { advanceBy, expectActionCount } from './support/time.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
@@ -17,9 +18,8 @@ test('the first Pod is readable on a phone, from the first tap to Running', asyn
   await expectReadable(page);
 
   await page.getByRole('button', { name: 'Run your first Pod' }).tap();
-  await page.waitForFunction(() =>
-    window.__orrery.storySteps.some(({ what }) => what.code.includes('story.end-pod')),
-  );
+  await expectActionCount(page, 1);
+  await advanceBy(page, 10_000_000);
   await page.evaluate(() => window.__orrery.set({ inside: 'pods/default/web' }));
   await goToStoryStep(page, 'decision.winner');
   await expect(page.getByRole('columnheader', { name: 'Total' })).toBeInViewport({ ratio: 1 });
