@@ -113,14 +113,14 @@ function ClusterView() {
   const roster = useSessionState((state) => state.roster);
   const hasRuntimeChains = useMemo(() => roster.some(({ kind }) => kind === 'runc'), [roster]);
   const isObservable = useSessionState(hasObservability);
-  const isPlayground = useSessionState((state) => state.mode === 'playground');
+  const isLive = useSessionState((state) => state.pace === 'live');
   return (
     <Suspense fallback={null}>
       <ClusterCanvas />
       {!isPresentation && <SelectionBar />}
       <Suspense fallback={null}>
         {!isPresentation && <TrafficButton />}
-        {isPlayground && !isPresentation && <ProblemsButton />}
+        {isLive && !isPresentation && <ProblemsButton />}
         {hasRuntimeChains && <CompareRuntimesButton />}
         {isObservable && <OutageButton />}
       </Suspense>
