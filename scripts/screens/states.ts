@@ -77,6 +77,10 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
   'caption-root-cause-playground': (page) => failToPull(page, { mode: 'playground', pace: 'slow', depth: 2 }),
   'lesson-question': (page) => openLesson(page, 'node-unplugged@6'),
   'lesson-rollout': (page) => openLesson(page, 'it-comes-back@6'),
+  'lesson-objects-rollout': (page) => openLesson(page, 'why-three-objects@7'),
+  'lesson-objects-rbac': (page) => openLesson(page, 'who-are-you-may-you@7'),
+  'lesson-objects-storage': (page) => openLesson(page, 'what-stays-the-same@4'),
+  'lesson-objects-namespaces': (page) => openLesson(page, 'name-of-another-namespace@3'),
   async 'lessons-index'(page) {
     await waitForWorld(page);
     await show(page, { overlay: 'lessons' });

@@ -139,6 +139,8 @@ export interface LessonStep {
   readonly inside: string;
   /** The part that is shown from inside during this step, and what of it; null = the map. */
   readonly xray: XrayView | null;
+  /** What the canvas shows during this step. */
+  readonly view: 'cluster' | 'objects';
   readonly ask: Question | null;
   /** How many hints there are where the reader is waited for: texts `<text>.hint-1` and on, each tells more than the one before. */
   readonly hints: number;

@@ -39,7 +39,7 @@ export interface LessonFiles {
 
 const KINDS: readonly StepKind[] = ['question', 'say', 'predict', 'break', 'try', 'check', 'end'];
 const CHAPTERS: readonly StepChapter[] = ['ask', 'store', 'control', 'choose', 'start', 'end'];
-const OF_ALL = ['do', 'stage', 'until', 'names', 'lights', 'chapter', 'inside', 'xray', 'numbered'];
+const OF_ALL = ['do', 'stage', 'until', 'names', 'lights', 'chapter', 'inside', 'xray', 'view', 'numbered'];
 /** Where the reader is waited for. */
 const OF_TURNS = ['hints'];
 const OF_QUESTIONS = ['click', 'choose', 'answer', 'wrong'];
@@ -153,6 +153,7 @@ function readStep(
   const chapter = fields.get('chapter');
   const inside = fields.get('inside');
   const lights = fields.get('lights');
+  const view = fields.get('view');
   const usual = endsWith(kind) ?? before.chapter;
   const step: LessonStep = {
     kind: kind ?? 'say',
@@ -164,6 +165,7 @@ function readStep(
     chapter: chapter === undefined ? usual : yamlEnum(chapter, CHAPTERS),
     inside: textOrNone(inside),
     xray: readXray(fields.get('xray')),
+    view: view === undefined ? 'cluster' : yamlEnum(view, ['cluster', 'objects'] as const),
     ask: asks ? readQuestion(place, fields) : null,
     hints: readHints(fields.get('hints')),
     isNumbered: isNumbered(fields.get('numbered')),

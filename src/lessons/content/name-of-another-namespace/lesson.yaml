@@ -11,6 +11,7 @@ steps:
   - question: why-not-for-me
 
   - say: a-bakery
+    view: objects
     do:
       kubectl: apply -f bakery.yaml
       files:
@@ -46,6 +47,7 @@ steps:
     lights: ["pods/bakery/*"]
 
   - say: two-who-ask
+    view: objects
     do:
       kubectl: apply -f two.yaml
       files:

@@ -10,6 +10,7 @@ steps:
   - question: what-is-kept
 
   - say: the-first
+    view: objects
     do:
       kubectl: apply -f db.yaml
       files:
@@ -44,10 +45,12 @@ steps:
     until: { object: pods/default/db-0, has: { status.phase: Running } }
 
   - say: one-by-one
+    view: objects
     until: { object: statefulsets.apps/default/db, has: { status.readyReplicas: 3 } }
     lights: ["pods/default/db-*"]
 
   - predict: who-comes-then
+    view: objects
     chapter: control
     choose: [db-1, db-3]
     answer: { field: metadata.name, of: "pods/default/{new}", at: same-name }
@@ -55,15 +58,18 @@ steps:
     lights: [pods/default/db-1]
 
   - say: first-it-ends
+    view: objects
     do: { kubectl: "delete pod db-1 --wait=false" }
     until: { object: pods/default/db-1, has: { metadata.deletionTimestamp: "*" } }
 
   - say: same-name
+    view: objects
     until: { object: "pods/default/db-*", has: { status.phase: Pending } }
     names: { new: metadata.name }
     lights: ["kube-controller-manager/cp-1"]
 
   - say: same-disk
+    view: objects
     chapter: start
     until: { object: pods/default/db-1, has: { status.phase: Running } }
     names: { disk: spec.volumes.0.persistentVolumeClaim.claimName, node: spec.nodeName }

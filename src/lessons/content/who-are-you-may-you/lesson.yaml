@@ -16,6 +16,7 @@ steps:
     until: { object: pods/default/web, has: { status.phase: Running } }
 
   - say: an-account
+    view: objects
     do: { kubectl: "create serviceaccount anna" }
     until: { object: serviceaccounts/default/anna }
 
@@ -36,6 +37,7 @@ steps:
     until: { message: "403", to: "process/*/headlamp/*" }
 
   - say: a-role
+    view: objects
     do: { kubectl: "create rolebinding anna --clusterrole=view --serviceaccount=default:anna" }
     until: { object: rolebindings.rbac.authorization.k8s.io/default/anna }
 
@@ -48,9 +50,11 @@ steps:
       - { text: delete-the-account, kubectl: "delete serviceaccount anna" }
 
   - say: it-is-gone
+    view: objects
     until: { gone: serviceaccounts/default/anna }
 
   - say: a-name-is-left
+    view: objects
     do: { terminal: "sleep 10; kubectl get rolebindings" }
     until: { prints: anna }
     lights: [kubectl]

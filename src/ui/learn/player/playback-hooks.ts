@@ -17,6 +17,12 @@ function closeViewsOf(session: Session, { step }: LessonMoment): void {
   if (step.xray && session.state.xray === step.xray.part) session.set({ xray: null });
 }
 
+/** Only where the lesson changes the view, so that the learner's own choice lasts until then. */
+function showViewOf(session: Session, now: LessonMoment | undefined, before: LessonMoment | undefined): void {
+  const view = now?.step.view ?? 'cluster';
+  if (view !== (before?.step.view ?? 'cluster')) session.set({ view });
+}
+
 interface StepOptions {
   readonly pausesAt: (moment: LessonMoment, moments: readonly LessonMoment[]) => boolean;
   readonly onPaused: (moment: LessonMoment) => void;
@@ -30,6 +36,7 @@ export function followSteps(
 ): () => void {
   const { playhead } = session;
   let current = lessonMomentAt(reading.progress(session.wholeTrace).moments, playhead.us);
+  showViewOf(session, current, undefined);
   return playhead.subscribe(() => {
     if (session.state.replay !== null) return;
     const { moments } = reading.progress(session.wholeTrace);
@@ -49,6 +56,7 @@ export function followSteps(
       playhead.pause();
       playhead.seek(stop.standUs);
     }
+    showViewOf(session, current, before);
     if (current !== undefined && current.step.inside !== '')
       session.set({ inside: interpolateVariables(current.step.inside, current.names) });
     if (current?.step.xray) session.set({ xray: current.step.xray.part, etcdView: current.step.xray.view });
