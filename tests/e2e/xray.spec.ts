@@ -101,6 +101,11 @@ test('the trace is walked by keys, its span moved in the overview, the requests 
   await page.keyboard.press('3');
   const trace = page.getByRole('region', { name: 'Trace: one track a part' });
   const disk = trace.getByRole('button', { name: /^etcd-2: WAL fsync/ }).first();
+  // The tracks of three API servers come first.
+  await expect(async () => {
+    await trace.getByRole('button', { name: /more below/ }).click();
+    await expect(disk).toBeVisible({ timeout: 2000 });
+  }).toPass();
   await disk.click();
   await expect(trace.getByText('caused by MsgApp from etcd-1')).toBeVisible();
   const before = await page.evaluate(() => window.__orrery.state.selection?.id);

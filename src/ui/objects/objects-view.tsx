@@ -86,7 +86,8 @@ export function ObjectsView() {
   const highlight = useHighlight();
   const selectedPods = useSessionState((state) => state.selectedPods);
   const baseZoom = useSessionState((state) => (state.textSize === 'large' ? LARGE_TEXT_ZOOM : 1));
-  const chains = useDiagnosis();
+  // A lesson explains its own problems, and a root cause could give its answer away.
+  const chains = useDiagnosis(useSessionState((state) => state.lesson === null));
   const chain = useShownChain(selected ?? '');
   const isLive = useSessionState((state) => state.pace === 'live' && state.playing);
   const activity = useActivity(isLive);
