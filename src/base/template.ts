@@ -39,11 +39,11 @@ function fillPlaceholder(place: string, params: TextParams, locale: string): str
   if (comma < 0) return String(value);
   const rest = place.slice(comma + 1).trim();
   if (rest === 'duration') return formatDuration(Number(value));
-  if (rest === 'number') return new Intl.NumberFormat(locale).format(Number(value));
+  if (rest === 'number') return withThousands(Number(value));
   if (!rest.startsWith('plural')) return String(value);
   const cases = pluralCases(rest.slice(rest.indexOf(',') + 1));
   const n = Number(value);
-  const chosen = cases.get(`=${n}`) ?? cases.get(pluralRules(locale).select(n)) ?? cases.get('other') ?? '';
+  const chosen = cases.get(`=${n}`) ?? cases.get(pluralCategory(n, locale)) ?? cases.get('other') ?? '';
   return fillTemplate(chosen.replaceAll('#', String(n)), params, locale);
 }
 
@@ -61,14 +61,13 @@ function pluralCases(text: string): ReadonlyMap<string, string> {
   return cases;
 }
 
-const rulesByLocale = new Map<string, Intl.PluralRules>();
-function pluralRules(locale: string): Intl.PluralRules {
-  const known = rulesByLocale.get(locale);
-  if (known !== undefined) return known;
-  const rules = new Intl.PluralRules(locale);
-  rulesByLocale.set(locale, rules);
-  return rules;
-}
+// Not `Intl`, whose answers depend on the host. English has a singular and Chinese has none.
+const pluralCategory = (n: number, locale: string): string =>
+  locale === 'en' && Math.abs(n) === 1 ? 'one' : 'other';
+
+/** `12,345.678`, in both languages. */
+const withThousands = (n: number): string =>
+  String(Number(n.toFixed(3))).replace(/\d+/, (whole) => whole.replace(/\B(?=(\d{3})+$)/g, ','));
 
 /**
  * Names of the places in a template, for the test that both languages have the same ones. A number that only

@@ -1,6 +1,5 @@
 import type { KubeObject } from '../kube/json/value.ts';
 import type { KeyedObject } from '../kube/relations/object-index.ts';
-import type { Deployment } from '../kube/types/workload.ts';
 import { controllerOf, titleOf } from './objects.ts';
 import type { Snapshot } from './snapshot.ts';
 

@@ -7,7 +7,7 @@ import type { KeyedObject, ObjectIndex } from './object-index.ts';
 import type { ListeningPorts, Relation } from './relation.ts';
 import { podTemplateOf } from './workloads.ts';
 
-const cacheOf = memoizeByIdentity((_: object): { ports?: readonly ContainerPort[] } => ({}));
+const cacheOf = memoizeByIdentity<object, { ports?: readonly ContainerPort[] }>(() => ({}));
 
 /** The ports that the containers of a Pod or of a workload's template declare. */
 export function declaredPortsOf(entry: KeyedObject): readonly ContainerPort[] {

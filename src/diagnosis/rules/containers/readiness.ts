@@ -53,7 +53,7 @@ function failingProbe(
   const { pod, spec, names } = container;
   const probe = spec[`${kind}Probe`];
   if (probe === undefined) return undefined;
-  const { initialDelaySeconds = 0, periodSeconds = 10 } = probe;
+  const { periodSeconds = 10 } = probe;
   const failure = probeFailureOf(container, kind);
   const links = [
     linkTo(
@@ -74,6 +74,19 @@ function failingProbe(
   if (kind === 'liveness' && secondsSince(lastSeenOf(failure), pod.snapshot) > periodSeconds + 1)
     return undefined;
   const { message = '' } = failure;
+  if (!isLasting(container, kind, message, runningInSeconds)) return undefined;
+  return { links, ...explainProbe(container, kind, message) };
+}
+
+/** Whether a probe's failure is more than a container that is still starting. */
+function isLasting(
+  container: ContainerCase,
+  kind: ProbeKind,
+  message: string,
+  runningInSeconds: number,
+): boolean {
+  const { pod, spec } = container;
+  const initialDelaySeconds = spec[`${kind}Probe`]?.initialDelaySeconds ?? 0;
   const delayInSeconds = plannedDelayInSeconds(container);
   const isMisconfigured =
     /statuscode: 404|HTTPS client|executable file not found/.test(message) ||
@@ -87,8 +100,7 @@ function failingProbe(
   const isOverdue =
     kind === 'readiness' &&
     (wasReady || runningInSeconds > initialDelaySeconds + delayInSeconds + STARTUP_IN_SECONDS);
-  if (!isOverdue && !(isMisconfigured && runningInSeconds > delayInSeconds + 2)) return undefined;
-  return { links, ...explainProbe(container, kind, message) };
+  return isOverdue || (isMisconfigured && runningInSeconds > delayInSeconds + 2);
 }
 
 function waitingInit(container: ContainerCase, runningInSeconds: number): Finding | undefined {

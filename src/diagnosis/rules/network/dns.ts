@@ -191,6 +191,12 @@ function recordFindings(
   if (empty !== undefined) return [empty];
   if (hostname === undefined || readyEndpointsOf(service, snapshot).some((one) => one.hostname === hostname))
     return [];
+  return hostnameFindings(service, hostname, snapshot);
+}
+
+/** A headless Service has ready endpoints, but none with this hostname. */
+function hostnameFindings(service: KeyedService, hostname: string, snapshot: Snapshot): readonly Finding[] {
+  const params = { service: titleOf(service.object), hostname };
   const podKey = `pods/${namespaceOf(service)}/${hostname}`;
   const named = snapshot.objects.get<Pod>(podKey);
   if (named === undefined || named.spec.subdomain === nameOf(service)) return [{ links: [], next: [podKey] }];

@@ -71,19 +71,17 @@ function selectorMismatch(service: KeyedService, broken: NoMatch, snapshot: Snap
     snapshot.objects
       .list('services', namespace)
       .some((other) => selectedBy(other, snapshot).some((pod) => podSourceOf(pod, snapshot).key === key));
-  const isElsewhere =
-    otherNamespace !== undefined && (workload === undefined || nameOf(workload) !== nameOf(service));
-  const isMeant =
-    !isElsewhere &&
-    workload !== undefined &&
-    (nameOf(workload) === nameOf(service) || !isTaken(workload.key));
+  const isNamesake = workload !== undefined && nameOf(workload) === nameOf(service);
+  const isElsewhere = otherNamespace !== undefined && !isNamesake;
+  const isMeant = !isElsewhere && workload !== undefined && (isNamesake || !isTaken(workload.key));
   const params = {
     service: titleOf(service.object),
     selector,
     namespace,
     closest: closest ?? '',
-    workload: workload?.title ?? '',
-    isPod: Number(workload?.object.kind === 'Pod'),
+    ...(workload
+      ? { workload: workload.title, isPod: Number(workload.object.kind === 'Pod') }
+      : { workload: '', isPod: 0 }),
     other: otherNamespace ?? '',
   };
   const variant = isElsewhere ? 'elsewhere' : isMeant ? 'closest' : 'none';
