@@ -25,6 +25,11 @@ import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
 import { useTrafficDiagnosis } from '../../widgets/diagnosis/use-traffic-diagnosis.ts';
 import { StatusShape } from '../../kit/status-glyph.tsx';
 
+const NAME_WITH_KIND_MAX = 14;
+
+/** A long name needs the room, and the icon shows the kind. */
+const titleOf = (name: string): string => (name.length > NAME_WITH_KIND_MAX ? name : `Service ${name}`);
+
 /** Letters of a Pod's name for which there is room; beside the words of one that is not ready there is less. */
 const NAME_MAX: Readonly<Record<RequestPathForm, { readonly ready: number; readonly not: number }>> = {
   road: { ready: 14, not: 20 },
@@ -108,7 +113,7 @@ function Asked({ service, url, form }: AskedProps) {
     >
       <span className={css.title}>
         <PartIcon kind="service" size={form === 'story-road' ? 20 : 16} />
-        <strong className={card.clip}>{`Service ${name}`}</strong>
+        <strong className={card.clip}>{titleOf(name)}</strong>
       </span>
       {form !== 'story-road' && (
         <span className={`${css.doors} mono`}>
