@@ -207,7 +207,9 @@ function momentOf(
       : evaluateMeasure(trace, moments, atUs, { measure: what, names }),
   ]);
   const all: LessonVariables = { ...names, ...(Object.fromEntries(called) as Record<string, string>) };
-  const named = step.lights.flatMap((light) => keysLike(trace, atUs, interpolateVariables(light, all)));
+  const named = [...step.subjects, ...step.lights].flatMap((light) =>
+    keysLike(trace, atUs, interpolateVariables(light, all)),
+  );
   const lights = [
     ...lightsOf(met),
     ...(step.until?.kind === 'requests' ? lastReceiverOf(trace, atUs, named) : []),

@@ -1,6 +1,7 @@
 import type { Traffic } from '../../protocol/action.ts';
 import type { DashboardClick } from '../../protocol/addons/dashboard.ts';
 import type { Fault } from '../../protocol/fault.ts';
+import type { ARCHITECTURE_LAYERS, CANVAS_VIEWS, Exhibit, MAP_DEPTHS } from '../../protocol/step-view.ts';
 
 /** What is written in a lesson's folder, as plain data. README.md tells how to write one; `read-lesson.ts` makes this of it. */
 export interface Lesson {
@@ -114,12 +115,24 @@ export type StepKind = 'question' | 'say' | 'predict' | 'break' | 'try' | 'check
 
 export const HINTS_MAX = 3;
 
-/** What the X-ray of etcd can show: its members, the road of one request, or what its old and its new store make of the same changes. */
-export const XRAY_VIEWS = ['members', 'request', 'stores', 'v2', 'v3'] as const;
+/** The views within X-rays that a step can ask for. */
+export const XRAY_VIEWS: readonly string[] = [
+  // etcd
+  ...['members', 'request', 'stores', 'v2', 'v3'],
+  // kube-apiserver
+  // kube-controller-manager
+  // kubelet
+  // CoreDNS, Ingress, Dashboard
+  // Prometheus, logs
+];
 
 export interface XrayView {
+  /** A part's ID or kind, or the key of the Pod that it runs in. */
   readonly part: string;
-  readonly view: (typeof XRAY_VIEWS)[number];
+  /** Empty for the part's default view. */
+  readonly view: string;
+  /** What the view follows, such as an object key or a query. */
+  readonly about: string;
 }
 
 /** One moment of the lesson: what is done before it, which event it waits for, what is said then. */
@@ -140,7 +153,13 @@ export interface LessonStep {
   /** The part that is shown from inside during this step, and what of it; null = the map. */
   readonly xray: XrayView | null;
   /** What the canvas shows during this step. */
-  readonly view: 'cluster' | 'objects';
+  readonly view: (typeof CANVAS_VIEWS)[number];
+  readonly layer: (typeof ARCHITECTURE_LAYERS)[number];
+  readonly depth: (typeof MAP_DEPTHS)[number] | null;
+  /** What the text is about. The view must draw these, and the page outlines them. */
+  readonly subjects: readonly string[];
+  /** Shown in place of the canvas. */
+  readonly show: readonly Exhibit[];
   readonly ask: Question | null;
   /** How many hints there are where the reader is waited for: texts `<text>.hint-1` and on, each tells more than the one before. */
   readonly hints: number;

@@ -10,12 +10,11 @@ import {
   type Question,
   type StepChapter,
   type StepKind,
-  XRAY_VIEWS,
-  type XrayView,
 } from './lesson.ts';
 import { readLessonAction } from './read-action.ts';
 import { readCondition, readMeasure } from './read-condition.ts';
 import { COURSE_FIELDS, readCourse } from './read-course.ts';
+import { readStepView, VIEW_FIELDS } from './read-step-view.ts';
 import { readTexts } from './read-texts.ts';
 import {
   reportProblem,
@@ -39,7 +38,7 @@ export interface LessonFiles {
 
 const KINDS: readonly StepKind[] = ['question', 'say', 'predict', 'break', 'try', 'check', 'end'];
 const CHAPTERS: readonly StepChapter[] = ['ask', 'store', 'control', 'choose', 'start', 'end'];
-const OF_ALL = ['do', 'stage', 'until', 'names', 'lights', 'chapter', 'inside', 'xray', 'view', 'numbered'];
+const OF_ALL = ['do', 'stage', 'until', 'names', 'chapter', ...VIEW_FIELDS, 'numbered'];
 /** Where the reader is waited for. */
 const OF_TURNS = ['hints'];
 const OF_QUESTIONS = ['click', 'choose', 'answer', 'wrong'];
@@ -151,9 +150,6 @@ function readStep(
   }
   const until = fields.get('until');
   const chapter = fields.get('chapter');
-  const inside = fields.get('inside');
-  const lights = fields.get('lights');
-  const view = fields.get('view');
   const usual = endsWith(kind) ?? before.chapter;
   const step: LessonStep = {
     kind: kind ?? 'say',
@@ -161,11 +157,8 @@ function readStep(
     acts: readActions(place, fields, before.offered),
     until: until === undefined ? null : readCondition(until),
     names: readNames(fields.get('names')),
-    lights: lights ? yamlItems(lights).map(yamlString) : [],
     chapter: chapter === undefined ? usual : yamlEnum(chapter, CHAPTERS),
-    inside: textOrNone(inside),
-    xray: readXray(fields.get('xray')),
-    view: view === undefined ? 'cluster' : yamlEnum(view, ['cluster', 'objects'] as const),
+    ...readStepView(fields),
     ask: asks ? readQuestion(place, fields) : null,
     hints: readHints(fields.get('hints')),
     isNumbered: isNumbered(fields.get('numbered')),
@@ -203,16 +196,6 @@ function readOffered(
 }
 
 const textOrNone = (place: YamlCursor | undefined): string => (place === undefined ? '' : yamlString(place));
-
-/** `{ part: etcd-1, view: v2 }`; without a view the part's first. */
-function readXray(place: YamlCursor | undefined): XrayView | null {
-  if (place === undefined) return null;
-  const fields = yamlFields(place, ['part', 'view']);
-  const part = fields.get('part');
-  const view = fields.get('view');
-  if (part === undefined) reportProblem(place, `${place.path} needs a "part", such as etcd-1`);
-  return { part: textOrNone(part), view: view === undefined ? XRAY_VIEWS[0] : yamlEnum(view, XRAY_VIEWS) };
-}
 
 /** The last step has a chapter of its own. */
 const endsWith = (kind: string | undefined): StepChapter | undefined => (kind === 'end' ? 'end' : undefined);

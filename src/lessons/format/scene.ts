@@ -49,7 +49,12 @@ function podsOf({ until, acts }: LessonStep): number {
 export function sceneOf({ steps }: Pick<Lesson, 'steps'>): Scene {
   const acts = steps.flatMap((step) => step.acts);
   const broken = new Set(acts.flatMap(brokenBy).flatMap(mapLocationsOf));
-  const named = steps.flatMap((step) => [...step.lights, ...partsOf(step.until), ...askedOf(step)]);
+  const named = steps.flatMap((step) => [
+    ...step.subjects,
+    ...step.lights,
+    ...partsOf(step.until),
+    ...askedOf(step),
+  ]);
   const lit = new Set(named.flatMap(mapLocationsOf));
   return {
     lit: [...lit].filter((place) => !broken.has(place)).toSorted(),

@@ -14,5 +14,5 @@ export function setMode(session: Session, mode: Mode): void {
 }
 
 export function setView(session: Session, view: CanvasView): void {
-  session.set({ view, xray: null, inside: null });
+  session.set({ view, xray: null, inside: null, exhibits: [] });
 }

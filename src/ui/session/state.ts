@@ -1,5 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Chain } from '../../diagnosis/chain.ts';
+import type { ARCHITECTURE_LAYERS, CANVAS_VIEWS, Exhibit } from '../../protocol/step-view.ts';
 import type { ChartPicture } from '../../protocol/view-state.ts';
 import type { FaultImpactRow } from '../../protocol/fault.ts';
 import type { EventId, PartId } from '../../protocol/ids.ts';
@@ -38,14 +39,14 @@ export type BuiltInTab =
 /** A built-in tab, or the id of an add-on's panel. */
 export type BottomTab = BuiltInTab | (string & {});
 
-/** What the X-ray of etcd shows: all members, the road of one request, or what the two stores make of the same changes. */
-export type EtcdView = 'members' | 'request' | 'stores' | 'v2' | 'v3';
-
 /** Learn tells a story in slow motion; the Playground is a cluster with a terminal. */
 export type Mode = 'learn' | 'playground';
 
-/** What the canvas draws: components and nodes, or the API objects. */
-export type CanvasView = 'cluster' | 'objects';
+/** What the canvas draws: components and nodes, the API objects, or the whole architecture. */
+export type CanvasView = (typeof CANVAS_VIEWS)[number];
+
+/** The family of flows that the Architecture view lights. */
+export type ArchitectureLayer = (typeof ARCHITECTURE_LAYERS)[number];
 
 /** A command that is being replayed in slow motion (`replay.ts`). */
 export interface Replay {
@@ -128,6 +129,7 @@ export interface SessionState {
   readonly replay: Replay | null;
   readonly mode: Mode;
   readonly view: CanvasView;
+  readonly layer: ArchitectureLayer;
   /** The settings of the mode that is not on. */
   readonly otherMode: ModeSettings;
   /** Whether the views show the cluster's own Pods and objects, such as those in `kube-system`. */
@@ -159,7 +161,14 @@ export interface SessionState {
   /** Which Pods the map shows, `status:Running app=web`; empty = all, null = the filter is closed. */
   readonly podFilter: string | null;
   readonly xray: PartId | null;
-  readonly etcdView: EtcdView;
+  /** The view within the X-ray; empty or unknown for the part's default. */
+  readonly xrayView: string;
+  /** What the X-ray follows, such as an object key or a query; empty lets the view choose. */
+  readonly xrayAbout: string;
+  /** What the current lesson step is about: part IDs, object keys, wires (`a~b`) and names that views define. */
+  readonly subjects: readonly string[];
+  /** What the current lesson step shows in place of the canvas. */
+  readonly exhibits: readonly Exhibit[];
   /** The stretch of time that the timeline shows evenly, because a picture above it shares that axis; null = laid out by what takes a person's time. */
   readonly axis: { readonly fromUs: number; readonly toUs: number } | null;
   /** Key of the Pod whose scheduling decision is told from inside, step by step; null = it is told in a sentence or two. */
@@ -235,6 +244,7 @@ export const initialState: SessionState = {
   replay: null,
   mode: 'learn',
   view: 'cluster',
+  layer: 'control',
   otherMode: { depth: 2, view: 'cluster', pace: 'live' },
   showSystem: false,
   depth: 2,
@@ -254,7 +264,10 @@ export const initialState: SessionState = {
   tableResource: 'deployments.apps',
   podFilter: null,
   xray: null,
-  etcdView: 'members',
+  xrayView: '',
+  xrayAbout: '',
+  subjects: [],
+  exhibits: [],
   axis: null,
   inside: null,
   lesson: null,
@@ -282,6 +295,9 @@ export const freshWorldState: Partial<SessionState> = {
   selection: null,
   pinned: false,
   xray: null,
+  xrayAbout: '',
+  subjects: [],
+  exhibits: [],
   inside: null,
   lesson: null,
   details: {},

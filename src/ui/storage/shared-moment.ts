@@ -11,7 +11,7 @@ export interface SharedView {
   readonly inside: string | null;
   /** Absent for Learn and the Cluster view, and so in all links from before there were modes. */
   readonly mode?: 'learn' | 'playground';
-  readonly view?: 'cluster' | 'objects';
+  readonly view?: 'cluster' | 'objects' | 'architecture';
 }
 
 /** A moment opened from a link: a whole session and its view settings. */

@@ -5,6 +5,7 @@ import { lessonCards } from '../../../lessons/catalog.ts';
 import { IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
+import { SubjectHighlight } from '../../widgets/subjects/subject-highlight.tsx';
 import { SetupNote } from './setup-note.tsx';
 import { useWhatIfRun } from './what-if-run.ts';
 import { WhatIfLayer } from './what-if-layer.tsx';
@@ -25,6 +26,15 @@ import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 
 /** What a running lesson lays over the map: its question, the places that answer it, the way out. */
 export function LessonLayer() {
+  return (
+    <>
+      <SubjectHighlight />
+      <LessonControls />
+    </>
+  );
+}
+
+function LessonControls() {
   const played = useLessonPlayer();
   const whatIf = useWhatIfRun();
   const branch = useSessionState((state) => state.branch);

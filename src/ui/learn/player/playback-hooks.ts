@@ -1,27 +1,16 @@
 /** What a lesson does as the playhead moves: it pauses for the learner, opens views and continues by itself. */
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
-import { interpolateVariables } from '../../../lessons/format/pattern.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import { readingSeconds } from '../../narration/story-step.ts';
 import type { FrameSource } from '../../playback/frames.ts';
 import type { Session } from '../../session/session.ts';
 import { lessonMomentAt, type LessonNarration, lessonTextCode } from '../state/lesson-narration.ts';
+import { directView } from './direct-view.ts';
 
 /** An action discards the computed future, and with it briefly the current step. Finding it again is no news. */
 const isCutOff = (before: LessonMoment | undefined, now: LessonMoment | undefined, us: number): boolean =>
   before !== undefined && before.atUs <= us && (now?.atUs ?? 0) < before.atUs;
-
-function closeViewsOf(session: Session, { step }: LessonMoment): void {
-  if (step.inside !== '' && session.state.inside !== null) session.set({ inside: null });
-  if (step.xray && session.state.xray === step.xray.part) session.set({ xray: null });
-}
-
-/** Only where the lesson changes the view, so that the learner's own choice lasts until then. */
-function showViewOf(session: Session, now: LessonMoment | undefined, before: LessonMoment | undefined): void {
-  const view = now?.step.view ?? 'cluster';
-  if (view !== (before?.step.view ?? 'cluster')) session.set({ view });
-}
 
 interface StepOptions {
   readonly pausesAt: (moment: LessonMoment, moments: readonly LessonMoment[]) => boolean;
@@ -36,8 +25,8 @@ export function followSteps(
 ): () => void {
   const { playhead } = session;
   let current = lessonMomentAt(reading.progress(session.wholeTrace).moments, playhead.us);
-  showViewOf(session, current, undefined);
-  return playhead.subscribe(() => {
+  directView(session, current, undefined);
+  const unsubscribe = playhead.subscribe(() => {
     if (session.state.replay !== null) return;
     const { moments } = reading.progress(session.wholeTrace);
     const before = current;
@@ -45,7 +34,6 @@ export function followSteps(
     if (now?.step === before?.step) return;
     if (playhead.playing && isCutOff(before, now, playhead.us)) return;
     current = now;
-    if (before !== undefined) closeViewsOf(session, before);
     const passed = playhead.playing
       ? moments.filter(({ atUs }) => atUs > (before?.atUs ?? 0) && atUs <= (now?.atUs ?? 0))
       : [];
@@ -56,11 +44,12 @@ export function followSteps(
       playhead.pause();
       playhead.seek(stop.standUs);
     }
-    showViewOf(session, current, before);
-    if (current !== undefined && current.step.inside !== '')
-      session.set({ inside: interpolateVariables(current.step.inside, current.names) });
-    if (current?.step.xray) session.set({ xray: current.step.xray.part, etcdView: current.step.xray.view });
+    directView(session, current, before);
   });
+  return () => {
+    unsubscribe();
+    session.set({ subjects: [], exhibits: [] });
+  };
 }
 
 /** Time to look at the picture after reading the caption. */

@@ -2,7 +2,6 @@ import { lazy, Suspense, useState } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { SegmentedControl } from '../../kit/tabs.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import type { EtcdView } from '../../session/state.ts';
 import css from './etcd-xray.module.css';
 import { Members } from './members.tsx';
 import './texts.ts';
@@ -12,7 +11,7 @@ const StoreComparison = lazy(async () => ({
   default: (await import('./v2/store-comparison.tsx')).StoreComparison,
 }));
 
-const VIEWS = ['members', 'request', 'v2', 'stores', 'v3'] as const satisfies readonly EtcdView[];
+const VIEWS = ['members', 'request', 'v2', 'stores', 'v3'] as const;
 /** How long a watch may have been away, in seconds. */
 const AWAY = [10, 60, 180, 600] as const;
 
@@ -20,7 +19,7 @@ const AWAY = [10, 60, 180, 600] as const;
 export function EtcdXray() {
   const t = useText();
   const session = useSession();
-  const view = useSessionState((s) => s.etcdView);
+  const view = useSessionState((s) => VIEWS.find((id) => id === s.xrayView) ?? VIEWS[0]);
   const roster = useSessionState((s) => s.roster);
   const [awayInSeconds, setAway] = useState<number>(180);
   const members = roster.filter((part) => part.kind === 'etcd');
@@ -33,7 +32,7 @@ export function EtcdXray() {
           label={t('xray.etcd.views')}
           options={VIEWS.map((id) => ({ id, label: t(`xray.etcd.view.${id}`) }))}
           value={view}
-          onChange={(etcdView) => session.set({ etcdView })}
+          onChange={(xrayView) => session.set({ xrayView })}
         />
         {isStores && (
           <>

@@ -1,0 +1,49 @@
+/** Outlines the subjects of the current lesson step in whichever view draws them. */
+import { useEffect } from 'react';
+import { subjectSelector } from '../../kit/subject.ts';
+import { useSubjects } from './use-subjects.ts';
+
+const SVG_SHAPES = ':is(path, line, polyline, rect, circle)';
+
+const styleSheetOf = (selector: string): string => `
+  ${selector}:not(${SVG_SHAPES}, g) { outline: 2px solid var(--now) !important; outline-offset: 1px !important; }
+  ${selector}${SVG_SHAPES}, g${selector} > ${SVG_SHAPES}:not(.react-flow__edge-interaction) {
+    stroke-width: 3.5px !important;
+    opacity: 1 !important;
+  }`;
+
+/** Scrolls only boxes that have a scrollbar; `scrollIntoView` would also shift a canvas that clips its content. */
+function scrollTo(element: Element): void {
+  for (let box = element.parentElement; box !== null; box = box.parentElement) {
+    if (!/auto|scroll/.test(getComputedStyle(box).overflow)) continue;
+    const inner = element.getBoundingClientRect();
+    const outer = box.getBoundingClientRect();
+    const margin = 8;
+    const distance = (start: number, end: number) => (start < 0 ? start : Math.max(0, Math.min(start, end)));
+    box.scrollBy(
+      distance(inner.left - outer.left - margin, inner.right - outer.right + margin),
+      distance(inner.top - outer.top - margin, inner.bottom - outer.bottom + margin),
+    );
+  }
+}
+
+/** Views load lazily and lay themselves out after that, so scrolling is repeated for a moment. */
+const SCROLL_DELAYS_IN_MS = [0, 150, 500, 1500];
+
+export function SubjectHighlight() {
+  const subjects = useSubjects();
+  useEffect(() => {
+    if (subjects.length === 0) return undefined;
+    const selector = `:is(${subjects.map(subjectSelector).join(', ')})`;
+    const style = document.createElement('style');
+    document.head.append(style);
+    for (const rule of styleSheetOf(selector).split(/(?<=\})/)) style.sheet?.insertRule(rule);
+    const reveal = () => [...document.querySelectorAll(`#map ${selector}`)].toReversed().forEach(scrollTo);
+    const timers = SCROLL_DELAYS_IN_MS.map((delay) => setTimeout(reveal, delay));
+    return () => {
+      style.remove();
+      timers.forEach(clearTimeout);
+    };
+  }, [subjects]);
+  return null;
+}
