@@ -31,6 +31,7 @@ import enTerms from './i18n/en/terms.json';
 import enTraffic from './i18n/en/traffic.json';
 import enTransport from './i18n/en/transport.json';
 import enGlossaryEntries from './i18n/en/glossary-entries.json';
+import type enXrayFrame from './i18n/en/xray-frame.json';
 import enXray from './i18n/en/xray.json';
 import type enXrayEtcd from './i18n/en/xray-etcd.json';
 
@@ -78,6 +79,7 @@ export type TextCode =
   | keyof typeof enTraffic
   | keyof typeof enTransport
   | keyof typeof enGlossaryEntries
+  | keyof typeof enXrayFrame
   | keyof typeof enXray
   | keyof typeof enXrayEtcd;
 

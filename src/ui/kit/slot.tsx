@@ -2,8 +2,8 @@ import { type ReactNode, useCallback } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 
-/** Places that the page keeps for what a lesson has to say: its name, its plate, and the way out of it or back. */
-type SlotName = 'title' | 'plate' | 'way';
+/** A lesson's title, callout and exit button, and the controls in an X-ray's header. */
+type SlotName = 'title' | 'plate' | 'way' | 'xray-controls';
 
 const slots = createStore<Partial<Record<SlotName, HTMLElement>>>(() => ({}));
 

@@ -6,6 +6,7 @@ import { Button, IconButton } from '../kit/button.tsx';
 import { type Translate, useText } from '../kit/i18n.ts';
 import { partDisplayName } from '../kit/part-display-name.ts';
 import { PartIcon } from '../kit/part-icon.tsx';
+import { Slot } from '../kit/slot.tsx';
 import {
   useAtPlayhead,
   useViewState,
@@ -15,16 +16,13 @@ import {
 } from '../session/hooks.ts';
 import { Charts } from './charts/charts.tsx';
 import { roundPlayhead, formatTimeSpan } from './time-format.ts';
-import { EtcdXray } from './etcd/etcd-xray.tsx';
 import { useEtcdClusterSummary } from './etcd/use-cluster-summary.ts';
-import { GenericXray } from './generic/generic-xray.tsx';
-import { KernelXray } from './node-kernel/kernel-xray.tsx';
-import { SchedulerXray } from './scheduler/scheduler-xray.tsx';
 import { Strip } from './strip/strip.tsx';
+import { useIsGuided, XrayBody, XrayFrame } from './frame/frame.tsx';
+import { xrayViewOf } from './views.ts';
 import css from './xray.module.css';
-import { fromAddons } from '../widgets/addon-registry.ts';
 
-/** The inside of one part, in place of the map: the strip keeps the map's order, Esc and the button lead back. */
+/** The inside of one part, shown in place of the map. */
 export function XRay({ part }: { readonly part: string }) {
   return part === RUNTIMES ? (
     <Suspense fallback={null}>
@@ -35,64 +33,68 @@ export function XRay({ part }: { readonly part: string }) {
   );
 }
 
-/** In the place of a part's id: the ways from all kubelets to their containers, side by side. */
+/** Used instead of a part id to show the runtime chains of all nodes side by side. */
 const RUNTIMES = 'runtimes';
 const Runtimes = lazy(async () => ({ default: (await import('./runtimes/runtimes.tsx')).Runtimes }));
 
+/** These views show no state charts of their own. */
+const WITH_CHARTS = new Set(['etcd', 'kube-scheduler']);
+
 function PartXray({ part }: { readonly part: string }) {
   const t = useText();
-  const session = useSession();
   const entry = useRosterEntry(part);
-  const viewState = useViewState(part);
-  const close = () => session.set({ xray: null });
-  const cluster = useEtcdClusterSummary();
+  const isGuided = useIsGuided();
   if (!entry) return null;
-  const etcd = entry.kind === 'etcd';
-  const bespoke = etcd || entry.kind === 'kube-scheduler';
-  const [AddonXray] = fromAddons(({ xrays }) => xrays?.[entry.kind]);
+  const View = xrayViewOf(entry.kind);
   return (
-    <section className={css.whole} aria-label={t('xray.title', { part: entry.title })} data-xray={part}>
-      <Strip part={part} />
-      <header className={css.head}>
-        <Button icon={ChevronLeft} look="fill" onClick={close}>
-          {t('xray.map')}
-        </Button>
-        <PartIcon kind={entry.kind} size={24} coloured />
-        <h2 className="type-xray">{etcd ? t('xray.etcd.title') : titleOf(t, entry)}</h2>
-        <span className={css.where}>
-          {etcd
-            ? cluster
-            : entry.kind === 'node-kernel'
-              ? t('xray.kernel.hint')
-              : whereText(t, entry.machine, viewState)}
-        </span>
-        <Neighbour part={part} machine={entry.machine} kind={entry.kind} />
-        <span className={css.waits}>{!etcd && viewState?.waitingFor ? t.say(viewState.waitingFor) : ''}</span>
-        {!etcd && viewState && <NextTimer viewState={viewState} />}
-        <IconButton icon={X} label={t('xray.close')} onClick={close} />
-      </header>
-      <div className={css.body}>
-        {etcd ? (
-          <EtcdXray />
-        ) : entry.kind === 'kube-scheduler' ? (
-          <SchedulerXray part={part} />
-        ) : entry.kind === 'node-kernel' ? (
-          <KernelXray part={part} />
-        ) : AddonXray !== undefined ? (
-          <Suspense fallback={null}>
-            <AddonXray part={part} />
-          </Suspense>
-        ) : (
-          <GenericXray part={part} />
-        )}
-        {bespoke && (
+    <XrayFrame id={part} label={t('xray.title', { part: entry.title })}>
+      {!isGuided && <Strip part={part} />}
+      <Header entry={entry} isGuided={isGuided} />
+      <XrayBody>
+        <Suspense fallback={null}>
+          <View part={part} />
+        </Suspense>
+        {!isGuided && WITH_CHARTS.has(entry.kind) && (
           <details className={css.charts}>
             <summary>{t('xray.charts')}</summary>
             <Charts part={part} />
           </details>
         )}
-      </div>
-    </section>
+      </XrayBody>
+    </XrayFrame>
+  );
+}
+
+function Header({ entry, isGuided }: { readonly entry: RosterEntry; readonly isGuided: boolean }) {
+  const t = useText();
+  const session = useSession();
+  const viewState = useViewState(entry.id);
+  const cluster = useEtcdClusterSummary();
+  const close = () => session.set({ xray: null });
+  const isEtcd = entry.kind === 'etcd';
+  const where = entry.kind === 'node-kernel' ? t('xray.kernel.hint') : whereText(t, entry.machine, viewState);
+  return (
+    <header className={css.head}>
+      <Button icon={ChevronLeft} look="fill" onClick={close}>
+        {t('xray.map')}
+      </Button>
+      <PartIcon kind={entry.kind} size={24} coloured />
+      <h2 className="type-xray">{isEtcd ? t('xray.etcd.title') : titleOf(t, entry)}</h2>
+      <span className={css.where} data-subject={isEtcd ? 'cluster-summary' : undefined}>
+        {isEtcd ? cluster : where}
+      </span>
+      <Slot name="xray-controls" className={css.controls} />
+      {!isGuided && (
+        <>
+          <Neighbour part={entry.id} machine={entry.machine} kind={entry.kind} />
+          {!isEtcd && viewState?.waitingFor && (
+            <span className={css.waits}>{t.say(viewState.waitingFor)}</span>
+          )}
+          {!isEtcd && viewState && <NextTimer viewState={viewState} />}
+          <IconButton icon={X} label={t('xray.close')} onClick={close} />
+        </>
+      )}
+    </header>
   );
 }
 

@@ -1,7 +1,8 @@
 import { lazy, Suspense, useState } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { SegmentedControl } from '../../kit/tabs.tsx';
-import { useSession, useSessionState } from '../../session/hooks.ts';
+import { useSessionState } from '../../session/hooks.ts';
+import { useXrayView, XrayViewSwitch } from '../frame/view-switch.tsx';
 import css from './etcd-xray.module.css';
 import { Members } from './members.tsx';
 import './texts.ts';
@@ -18,8 +19,7 @@ const AWAY = [10, 60, 180, 600] as const;
 /** etcd from inside: its members, one request on its way through them, and the old store beside the new one. */
 export function EtcdXray() {
   const t = useText();
-  const session = useSession();
-  const view = useSessionState((s) => VIEWS.find((id) => id === s.xrayView) ?? VIEWS[0]);
+  const view = useXrayView(VIEWS);
   const roster = useSessionState((s) => s.roster);
   const [awayInSeconds, setAway] = useState<number>(180);
   const members = roster.filter((part) => part.kind === 'etcd');
@@ -27,31 +27,24 @@ export function EtcdXray() {
   const isStores = view !== 'members' && view !== 'request';
   return (
     <div className={css.whole}>
-      <div className={css.views}>
-        <SegmentedControl
-          label={t('xray.etcd.views')}
-          options={VIEWS.map((id) => ({ id, label: t(`xray.etcd.view.${id}`) }))}
-          value={view}
-          onChange={(xrayView) => session.set({ xrayView })}
-        />
-        {isStores && (
-          <>
-            <span>{t('xray.etcd.away')}</span>
-            <SegmentedControl
-              label={t('xray.etcd.away')}
-              options={AWAY.map((seconds) => ({
-                id: String(seconds),
-                label:
-                  seconds < 60
-                    ? t('xray.etcd.seconds', { count: seconds })
-                    : t('xray.etcd.minutes', { count: seconds / 60 }),
-              }))}
-              value={String(awayInSeconds)}
-              onChange={(seconds) => setAway(Number(seconds))}
-            />
-          </>
-        )}
-      </div>
+      <XrayViewSwitch views={VIEWS} labelOf={(id) => t(`xray.etcd.view.${id}`)} />
+      {isStores && (
+        <div className={css.views}>
+          <span>{t('xray.etcd.away')}</span>
+          <SegmentedControl
+            label={t('xray.etcd.away')}
+            options={AWAY.map((seconds) => ({
+              id: String(seconds),
+              label:
+                seconds < 60
+                  ? t('xray.etcd.seconds', { count: seconds })
+                  : t('xray.etcd.minutes', { count: seconds / 60 }),
+            }))}
+            value={String(awayInSeconds)}
+            onChange={(seconds) => setAway(Number(seconds))}
+          />
+        </div>
+      )}
       <Suspense fallback={null}>
         {view === 'members' ? (
           <Members members={members} />

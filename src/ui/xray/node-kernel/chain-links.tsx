@@ -29,9 +29,13 @@ export function pathBetween(from: Box, row: Box, to: Box): string {
 
 function pathsIn(box: HTMLElement): readonly string[] {
   const own = box.getBoundingClientRect();
+  // Client rectangles include the frame's scale; the SVG's coordinates do not.
+  const scale = own.width / box.offsetWidth || 1;
+  const x = (clientX: number) => (clientX - own.left) / scale;
+  const y = (clientY: number) => (clientY - own.top) / scale;
   const within = (element: Element): Box => {
     const { left, right, top, bottom } = element.getBoundingClientRect();
-    return { left: left - own.left, right: right - own.left, top: top - own.top, bottom: bottom - own.top };
+    return { left: x(left), right: x(right), top: y(top), bottom: y(bottom) };
   };
   const steps = [...box.querySelectorAll('[data-step]')];
   return steps.slice(1).map((step, i) => {

@@ -1,0 +1,50 @@
+import type { CSSProperties, ReactNode } from 'react';
+import { useSize } from '../../kit/resize.ts';
+import { useSessionState } from '../../session/hooks.ts';
+import type { SessionState } from '../../session/state.ts';
+import css from './frame.module.css';
+import { type XrayContext, xrayScale } from './scale.ts';
+
+function contextOf({ presenting, lesson }: SessionState): XrayContext {
+  if (presenting !== null) return 'presenting';
+  return lesson === null ? 'normal' : 'lesson';
+}
+
+/** True in lessons and in Present, where an X-ray leaves out its debugging aids and must fit without scrolling. */
+export function useIsGuided(): boolean {
+  return useSessionState((state) => contextOf(state) !== 'normal');
+}
+
+const UNMEASURED = { width: 0, height: 0 };
+const sizeOf = ({ width, height }: DOMRectReadOnly): typeof UNMEASURED => ({ width, height });
+
+interface FrameProps {
+  readonly id: string;
+  readonly label: string;
+  readonly children: ReactNode;
+}
+
+/** Fills the canvas and enlarges its content with the space, whatever units the content uses. */
+export function XrayFrame({ id, label, children }: FrameProps): ReactNode {
+  const context = useSessionState(contextOf);
+  const { ref, size } = useSize<HTMLElement, typeof UNMEASURED>(UNMEASURED, sizeOf);
+  const scale = xrayScale(context, size.width, size.height);
+  return (
+    <section
+      ref={ref}
+      className={css.frame}
+      aria-label={label}
+      data-xray={id}
+      data-guided={context !== 'normal'}
+    >
+      <div className={css.scaled} style={{ '--xray-scale': scale } as CSSProperties}>
+        {children}
+      </div>
+    </section>
+  );
+}
+
+/** The scrolling area below the header. */
+export function XrayBody({ children }: { readonly children: ReactNode }): ReactNode {
+  return <div className={css.body}>{children}</div>;
+}

@@ -1,0 +1,19 @@
+import { type ComponentType, lazy } from 'react';
+import { fromAddons } from '../widgets/addon-registry.ts';
+import { GenericXray } from './generic/generic-xray.tsx';
+
+type PartView = ComponentType<{ readonly part: string }>;
+
+/** By part kind. Add-ons list theirs in their descriptors. */
+const VIEWS: Readonly<Record<string, PartView>> = {
+  etcd: lazy(async () => ({ default: (await import('./etcd/etcd-xray.tsx')).EtcdXray })),
+  'kube-scheduler': lazy(async () => ({
+    default: (await import('./scheduler/scheduler-xray.tsx')).SchedulerXray,
+  })),
+  'node-kernel': lazy(async () => ({ default: (await import('./node-kernel/kernel-xray.tsx')).KernelXray })),
+};
+
+/** The view of a kind of part; the generic one if it has none of its own. */
+export function xrayViewOf(kind: string): PartView {
+  return VIEWS[kind] ?? fromAddons(({ xrays }) => xrays?.[kind])[0] ?? GenericXray;
+}
