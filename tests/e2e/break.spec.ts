@@ -75,7 +75,7 @@ test('every member of etcd can be broken from the Story map, by keyboard alone',
   await page.keyboard.press('Enter');
   const more = page.getByRole('region', { name: /^Selected: etcd-/ }).getByRole('button', { name: 'More …' });
   await more.press('Enter');
-  const menu = page.getByRole('dialog', { name: 'Break the selected thing' });
+  const menu = page.getByRole('dialog', { name: 'Break the selected item' });
   for (const member of ['etcd-1', 'etcd-2', 'etcd-3'])
     await expect(menu.getByRole('menuitem', { name: `Crash ${member}` })).toBeVisible();
   await expect(menu.getByRole('menuitem').first()).toBeFocused();
@@ -87,7 +87,7 @@ test('one menu has everything that can be broken, and finds it by its words', as
   await depth(page, 'Components');
   await page.getByRole('tab', { name: /^Faults/ }).click();
   await page.getByRole('button', { name: 'Break something' }).click();
-  const menu = page.getByRole('dialog', { name: 'Break the selected thing' });
+  const menu = page.getByRole('dialog', { name: 'Break the selected item' });
   await expect(menu.getByRole('menuitem').first()).toHaveText(/^Switch off node-\d/);
   const search = menu.getByRole('searchbox');
   await expect(search).toBeFocused();

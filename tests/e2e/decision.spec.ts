@@ -98,5 +98,5 @@ test('a Pod that fits nowhere has no scores, but the sentence of its Event and w
   expect(steps.filter((step) => step.startsWith('decision.score'))).toEqual([]);
   const inside = page.getByRole('region', { name: 'Which node for Pod web?' });
   await expect(inside).toContainText('FailedScheduling 0/3 nodes are available: 3 Insufficient cpu.');
-  await expect(inside).toContainText('Waits for: Pod gone, node added or changed.');
+  await expect(inside).toContainText('Waits for: Pod deleted, node added or changed.');
 });

@@ -19,7 +19,7 @@ const LINE = 'kubectl run web --image=nginx:1.27';
 test('without a scheduler a Pod waits Pending; healed, it is bound and runs', async ({ stage: page }) => {
   await playAtMaxSpeed(page);
   await page.getByRole('button', { name: /^scheduler, / }).click({ button: 'right' });
-  const menu = page.getByRole('dialog', { name: 'Break the selected thing' });
+  const menu = page.getByRole('dialog', { name: 'Break the selected item' });
   await menu.getByRole('menuitem', { name: 'Stop scheduler' }).click();
   await expect(menu).toHaveCount(0);
   expect(await runInTerminal(page, LINE)).toBe('pod/web created');
@@ -116,7 +116,7 @@ test('a message on its way can be dropped by keyboard, and undo brings it back',
   const token = page.getByRole('button', { name: /^POST .* from kubectl/ });
   await token.focus();
   await page.keyboard.press('Shift+F10');
-  const menu = page.getByRole('dialog', { name: 'Break the selected thing' });
+  const menu = page.getByRole('dialog', { name: 'Break the selected item' });
   await expect(menu.getByRole('menuitem').first()).toBeFocused();
   await expect(menu.getByRole('menuitem', { name: 'Deliver it twice' })).toHaveCount(0);
   await page.keyboard.press('Escape');

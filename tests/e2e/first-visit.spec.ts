@@ -47,7 +47,7 @@ test('who is in a hurry is at the end in three clicks, and goes on from there', 
   await page.getByRole('list', { name: 'Chapters' }).getByRole('button', { name: 'Running' }).click();
   await expect(caption(page)).toContainText('Pod web is Running.');
 
-  const beside = page.getByRole('complementary', { name: 'The story' });
+  const beside = page.getByRole('complementary', { name: 'Story so far' });
   await expect(beside.getByRole('heading', { name: 'Try next' })).toBeVisible();
   await expect(beside.getByRole('button', { name: 'Switch its node off' })).toBeVisible();
   await beside.getByRole('button', { name: 'Scale it to three' }).click();

@@ -18,7 +18,7 @@ const columnsOf = (page: Page): Promise<number> =>
 
 test('the address opens and follows the mode and view, and switching loses nothing', async ({ page }) => {
   await page.goto('/?mode=playground&view=pods');
-  await expect(page.getByText('Ignored “view=pods” in the address.')).toBeVisible();
+  await expect(page.getByText('Ignored “view=pods” in the URL.')).toBeVisible();
   await expect(prompt(page)).toBeFocused();
   await expect
     .poll(() => page.evaluate(() => [window.__orrery.state.pace, window.__orrery.state.playing]))

@@ -14,12 +14,12 @@ test('an engine that hangs is said so and replaced at the same instant', { tag: 
   const before = await hashesAt(page, [placeUs]);
   await page.evaluate(() => window.__orrery.ask({ kind: 'misbehave', how: 'spin' }, () => true));
   const status = page.getByRole('status');
-  await expect(status.filter({ hasText: 'The engine is busy.' })).toBeVisible();
-  await expect(status.filter({ hasText: 'did not answer for ten seconds' })).toBeVisible();
+  await expect(status.filter({ hasText: 'The simulator is busy.' })).toBeVisible();
+  await expect(status.filter({ hasText: 'did not respond for 10 seconds' })).toBeVisible();
   await expect(podRow(page, 'web')).toContainText('Running');
   expect(await nowUs(page)).toBe(placeUs);
   expect(await hashesAt(page, [placeUs])).toEqual(before);
-  await expect(status.filter({ hasText: 'The engine is busy.' })).toHaveCount(0);
+  await expect(status.filter({ hasText: 'The simulator is busy.' })).toHaveCount(0);
   await advanceBy(page, 1_000_000);
 });
 
@@ -30,7 +30,7 @@ test('an engine that breaks is said so and replaced at the same instant', async 
   const before = await hashesAt(page, [placeUs]);
   await page.evaluate(() => window.__orrery.ask({ kind: 'misbehave', how: 'throw' }, () => true));
   await expect(
-    page.getByRole('status').filter({ hasText: 'The engine failed and was replaced.' }),
+    page.getByRole('status').filter({ hasText: 'The simulator crashed and was restarted.' }),
   ).toBeVisible();
   await expect(podRow(page, 'web')).toContainText('Running');
   expect(await nowUs(page)).toBe(placeUs);

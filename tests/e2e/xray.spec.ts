@@ -33,7 +33,7 @@ test('the strip shows what travels and leads from part to part', async ({ stage:
   await goTo(page, { where: { kind: 'hop', verb: '201', to: 'kubectl' }, at: 0.5 });
   await page.evaluate(() => window.__orrery.set({ xray: 'kube-scheduler/cp-1' }));
   const inside = page.getByRole('region', { name: /^Inside / });
-  const strip = page.getByRole('navigation', { name: 'Parts of the cluster' });
+  const strip = page.getByRole('navigation', { name: 'Cluster components' });
   await expect(strip.getByRole('button', { name: 'scheduler', exact: true })).toHaveAttribute(
     'aria-current',
     'page',
@@ -42,9 +42,9 @@ test('the strip shows what travels and leads from part to part', async ({ stage:
   await expect(page.getByRole('complementary', { name: 'Inspector' })).toContainText('201');
 
   await strip.getByRole('button', { name: 'etcd ×3' }).click();
-  await expect(inside).toContainText('Quorum: 3 of 3 hear each other');
+  await expect(inside).toContainText('Quorum: 3 of 3 members are connected');
   await expect(inside.getByRole('region', { name: 'Keys and revisions' })).toContainText(
-    'Watches of kube-apiserver',
+    'kube-apiserver watches',
   );
 
   await strip.getByRole('button', { name: 'node-3' }).click();
@@ -69,12 +69,14 @@ test('where nodes differ, the scheduler says why each was not taken and what wou
   const inside = page.getByRole('region', { name: /^Inside / });
   const waiting = inside.getByRole('region', { name: 'unschedulable' });
   await expect(waiting).toContainText('big');
-  await expect(waiting).toContainText('wakes on: Pod gone, node added or changed, taint removed, node added');
+  await expect(waiting).toContainText(
+    'retried on: Pod deleted, node added or changed, taint removed, node added',
+  );
   const why = inside.getByRole('region', { name: 'Why not' });
   await why.getByRole('combobox').selectOption('node-1');
-  await expect(why).toContainText('With 16.2Gi more free it would pass');
+  await expect(why).toContainText('needs 16.2Gi more to pass');
   await why.getByRole('combobox').selectOption('node-3');
-  await expect(why).toContainText('With a toleration of gpu=yes:NoSchedule');
+  await expect(why).toContainText('if the Pod tolerated gpu=yes:NoSchedule');
 });
 
 test('a link that is cut between members shows it, and the frame leaves out who hears nobody', {
@@ -88,9 +90,9 @@ test('a link that is cut between members shows it, and the frame leaves out who 
   await expectActionCount(page, 2);
   await advanceBy(page, 4_000_000);
   const members = page.getByRole('region', { name: 'Members' });
-  await expect(members).toContainText('Quorum: 2 of 3 hear each other, so writes go on');
+  await expect(members).toContainText('Quorum: 2 of 3 members are connected, so writes succeed');
   await expect(members.getByText(/^[1-9]\d* lost$/)).toHaveCount(2);
-  await expect(members.getByRole('article', { name: 'etcd-3' })).toContainText('asks again in');
+  await expect(members.getByRole('article', { name: 'etcd-3' })).toContainText('retry in');
 });
 
 test('the trace is walked by keys, its span moved in the overview, the requests are filtered', {

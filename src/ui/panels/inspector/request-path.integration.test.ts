@@ -164,7 +164,7 @@ test('of them the last is shown for which a rule had to choose a Pod', () => {
 test('when kube-proxy wrote rules, and why, is known from the trace', () => {
   const writings = recentSyncEnds(trace, 'kube-proxy/node-1', trace.frontierUs, 8);
   const reasons = writings.map((writing) => en.say(syncReasonOf(trace, writing).words));
-  expect(reasons.at(-1)).toBe('its lists were complete');
+  expect(reasons.at(-1)).toBe('initial list complete');
   expect(reasons.some((text) => /^watch: ADDED (?:Service web|EndpointSlice web-\w+)$/.test(text))).toBe(
     true,
   );

@@ -33,12 +33,12 @@ describe('a rule in the words of a person', () => {
     ],
     [
       '-p tcp -m comment --comment "default/web" -m tcp -j DNAT --to-destination 10.244.1.2:80',
-      ['DNAT to 10.244.1.2:80', 'default/web', '10.244.1.2:80', 'new destination'],
+      ['DNAT to 10.244.1.2:80', 'default/web', '10.244.1.2:80', 'DNAT'],
     ],
-    ['-m set --match-set KUBE-CLUSTER-IP dst,dst -j ACCEPT', ['in KUBE-CLUSTER-IP', '', '', 'let through']],
-    ['ip daddr . meta l4proto . th dport vmap @service-ips', ['look-up in service-ips', '', '', '']],
-    ['meta l4proto tcp dnat to 10.244.1.3:80', ['every packet', '', '10.244.1.3:80', 'new destination']],
-    ['TCP  10.96.0.1:80 rr -> 10.244.1.3:80', ['10.244.1.3:80', '', '10.244.1.3:80', 'in turn']],
+    ['-m set --match-set KUBE-CLUSTER-IP dst,dst -j ACCEPT', ['in KUBE-CLUSTER-IP', '', '', 'accept']],
+    ['ip daddr . meta l4proto . th dport vmap @service-ips', ['lookup in service-ips', '', '', '']],
+    ['meta l4proto tcp dnat to 10.244.1.3:80', ['every packet', '', '10.244.1.3:80', 'DNAT']],
+    ['TCP  10.96.0.1:80 rr -> 10.244.1.3:80', ['10.244.1.3:80', '', '10.244.1.3:80', 'round robin']],
   ])('%s', (text, wanted) => {
     expect(said(text)).toEqual(wanted);
   });

@@ -62,27 +62,25 @@ describe('why another node was not taken', () => {
     const last = (scores: Readonly<Record<string, readonly [number, number]>>) =>
       say(explainLowerScore(node('node-1', scores), chosen)).at(-1);
     expect(last({ Fit: [40, 1], Taint: [100, 3], Image: [0, 1] })).toBe(
-      'Without Fit it would tie: 300 against 300.',
+      'Without Fit it would tie, 300 to 300.',
     );
     expect(last({ Fit: [40, 1], Taint: [100, 3], Image: [9, 1] })).toBe(
-      'Without Fit it would win: 309 against 300.',
+      'Without Fit it would win, 309 to 300.',
     );
     expect(last({ Fit: [40, 1], Taint: [99, 3], Image: [0, 1] })).toBe(
-      'Without Fit it would still lose: 297 against 300.',
+      'Without Fit it would still lose, 297 to 300.',
     );
-    expect(last({ Fit: [90, 1], Taint: [100, 3], Image: [0, 1] })).toContain(
-      'the scheduler drew between them',
-    );
+    expect(last({ Fit: [90, 1], Taint: [100, 3], Image: [0, 1] })).toContain('Ties are broken at random');
   });
 
   test('a refusal says what would let the Pod pass', () => {
     const otherwise = (plugin: string, object: Node) =>
       say(explainRejection(node('node-1', {}, plugin), pod, object))[1];
     expect(otherwise('NodeResourcesFit', stored({}))).toBe(
-      'With 200m CPU, 1.0Gi more free it would pass; free are 300m CPU, 2.0Gi.',
+      'It has 300m CPU, 2.0Gi free and needs 200m CPU, 1.0Gi more to pass.',
     );
     const taints = [{ key: 'gpu', value: 'yes', effect: 'NoSchedule' }];
-    expect(otherwise('TaintToleration', stored({ taints }))).toContain('a toleration of gpu=yes:NoSchedule');
+    expect(otherwise('TaintToleration', stored({ taints }))).toContain('tolerated gpu=yes:NoSchedule');
     expect(otherwise('NodeAffinity', stored({}, { disk: 'hdd' }))).toContain('the label disk=ssd');
     expect(otherwise('NodeUnschedulable', stored({ unschedulable: true }))).toContain(
       'kubectl uncordon node-1',
