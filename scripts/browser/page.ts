@@ -6,7 +6,11 @@ import { buildIfStale, serve } from '../cli/serve.ts';
 
 export interface PageHarness {
   /** A page in a context of its own: nothing of an earlier one is left. `prepare` gets it while it is blank. Errors on the page are thrown by `close`. */
-  open(options?: BrowserContextOptions, prepare?: (page: Page) => Promise<void>): Promise<Page>;
+  open(
+    options?: BrowserContextOptions,
+    prepare?: (page: Page) => Promise<void>,
+    path?: string,
+  ): Promise<Page>;
   close(): Promise<void>;
 }
 
@@ -17,7 +21,7 @@ export async function openPageHarness(): Promise<PageHarness> {
   const browser = await chromium.launch({ executablePath: findBrowser(), args: BROWSER_FLAGS });
   const errors: string[] = [];
   return {
-    async open(options = {}, prepare) {
+    async open(options = {}, prepare, path = '/') {
       const context = await browser.newContext({
         viewport: { width: 1440, height: 900 },
         // What is kept for a visit without network would be fetched while something is measured.
@@ -30,7 +34,7 @@ export async function openPageHarness(): Promise<PageHarness> {
       const page = await context.newPage();
       page.on('pageerror', (error) => errors.push(error.message));
       await prepare?.(page);
-      await page.goto('/');
+      await page.goto(path);
       return page;
     },
     close: () => strike(browser, server, errors),

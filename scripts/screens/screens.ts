@@ -3,11 +3,14 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { exitWithUsage, parseCommandLine } from '../../src/host/node/command-line.ts';
+import type { Lesson } from '../../src/lessons/format/lesson.ts';
 import { settle } from '../browser/moments.ts';
-import { openPageHarness } from '../browser/page.ts';
+import { openPageHarness, type PageHarness } from '../browser/page.ts';
 import { smallTexts } from '../browser/small-texts.ts';
 import { textProblems } from '../browser/text-problems.ts';
+import { lessonFolders, readLessonFolder } from '../build/lesson-files.ts';
 import { type Screenshot, saveContactSheet } from './contact-sheet.ts';
+import { renderLessonSheet } from './lesson-sheets.ts';
 import { manifestState, type ScreenState, STATES } from './states.ts';
 
 const FOLDER = '.cache/screens';
@@ -33,14 +36,17 @@ const LOOKS = [
 
 const COMMAND = {
   name: 'npm run screens --',
-  operands: '[word | manifest.yaml]...',
+  operands: '[word | manifest.yaml]... | lessons [id]...',
   description:
     `Render states of the page at four sizes, in both themes and languages, onto contact sheets in ${FOLDER}. ` +
     'Fails if any text is clipped, overlaps other text or is too small. A word selects the states whose name ' +
-    'contains it; a manifest file is applied and shown in the Objects view.',
+    'contains it; a manifest file is applied and shown in the Objects view. "lessons" renders one sheet per ' +
+    "lesson with all its steps at 1280×720, and also fails if a step's subjects are not shown.",
   flags: [
     { name: 'quick', description: 'Render only dark English and light Chinese.' },
     { name: 'size', value: 'WIDTH', description: 'Render only the size with this width, such as 390.' },
+    { name: 'present', description: 'Render lessons in presenter mode.' },
+    { name: 'chinese', description: 'Render lessons in light Chinese instead of dark English.' },
   ],
 } as const;
 
@@ -101,21 +107,52 @@ async function render(
   return problems;
 }
 
+function chooseLessons(ids: readonly string[]): readonly Lesson[] {
+  const lessons = lessonFolders().map((folder) => readLessonFolder(folder).lesson);
+  const unknown = ids.find((id) => lessons.every((lesson) => lesson.id !== id));
+  if (unknown !== undefined) return exitWithUsage(COMMAND, `There is no lesson "${unknown}".`);
+  return lessons.filter(({ id }) => ids.length === 0 || ids.includes(id));
+}
+
+function report(sheet: string, problems: readonly string[]): void {
+  console.log(`${problems.length === 0 ? '✓' : '✗'} ${FOLDER}/${sheet}.png`);
+  for (const problem of problems) console.log(`    ${problem}`);
+  if (problems.length > 0) process.exitCode = 1;
+}
+
 const { values, positionals } = parseCommandLine(COMMAND);
-const states = chooseStates(positionals);
-const sizes = chooseSizes(values.size);
+const isLessons = positionals[0] === 'lessons';
+const states = isLessons ? [] : chooseStates(positionals);
+const lessons = isLessons ? chooseLessons(positionals.slice(1)) : [];
+const sizes = chooseSizes(values.size ?? (isLessons ? '1280' : undefined));
+
+async function renderState(harness: PageHarness, state: ScreenState): Promise<void> {
+  const page = await harness.open({ reducedMotion: 'reduce', viewport: sizes[0] });
+  const problems = await render(page, state, sizes, values.quick);
+  await page.context().close();
+  const lines = [...problems].map(
+    ([problem, [first, ...more]]) =>
+      `${problem} in ${first}${more.length === 0 ? '' : ` and ${more.length} more`}`,
+  );
+  report(state.name, lines);
+}
+
+async function renderLesson(harness: PageHarness, lesson: Lesson): Promise<void> {
+  const name = `lessons${values.present ? '-present' : ''}${values.chinese ? '-chinese' : ''}`;
+  const problems = await renderLessonSheet(harness, lesson, {
+    folder: join(OUTPUT, name),
+    size: sizes[0] ?? SIZES[0],
+    look: LOOKS[values.chinese ? 1 : 0],
+    isPresenting: values.present,
+  });
+  report(`${name}/${lesson.id}`, problems);
+}
+
 mkdirSync(OUTPUT, { recursive: true });
 const harness = await openPageHarness();
 try {
-  for (const state of states) {
-    const page = await harness.open({ reducedMotion: 'reduce', viewport: sizes[0] });
-    const problems = await render(page, state, sizes, values.quick);
-    await page.context().close();
-    console.log(`${problems.size === 0 ? '✓' : '✗'} ${FOLDER}/${state.name}.png`);
-    for (const [problem, [first, ...more]] of problems)
-      console.log(`    ${problem} in ${first}${more.length === 0 ? '' : ` and ${more.length} more`}`);
-    if (problems.size > 0) process.exitCode = 1;
-  }
+  for (const state of states) await renderState(harness, state);
+  for (const lesson of lessons) await renderLesson(harness, lesson);
 } finally {
   await harness.close();
 }

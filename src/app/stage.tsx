@@ -17,6 +17,9 @@ const ClusterCanvas = lazy(async () => ({ default: (await canvas).ClusterCanvas 
 const ObjectsView = lazy(async () => ({
   default: (await import('../ui/objects/objects-view.tsx')).ObjectsView,
 }));
+const Exhibits = lazy(async () => ({
+  default: (await import('../ui/learn/exhibits/exhibits.tsx')).Exhibits,
+}));
 const LessonLayer = lazy(async () => ({
   default: (await import('../ui/learn/player/lesson-layer.tsx')).LessonLayer,
 }));
@@ -85,7 +88,14 @@ function CurrentView() {
   const xray = useSessionState((state) => state.xray);
   const inside = useSessionState((state) => state.inside);
   const view = useSessionState((state) => state.view);
+  const hasExhibits = useSessionState((state) => state.exhibits.length > 0);
   const loading = <p className={css.loading}>{t('shell.loading')}</p>;
+  if (hasExhibits && xray === null && inside === null)
+    return (
+      <Suspense fallback={loading}>
+        <Exhibits />
+      </Suspense>
+    );
   if (inside !== null)
     return (
       <Suspense fallback={loading}>

@@ -29,14 +29,20 @@ function byNumber(a: LessonCard, b: LessonCard): number {
   return `${a.number} ${a.id}` < `${b.number} ${b.id}` ? -1 : 1;
 }
 
-/** Every lesson in the order of the curriculum; all else of a lesson comes when it is opened. */
-export const lessonCards: readonly BuiltInCard[] = Object.values(cards).toSorted(byNumber);
+const ordered = Object.values(cards).toSorted(byNumber);
+const levels = ordered.map(levelOf);
+
+/** Every lesson in curriculum order, numbered consecutively. The `number` in a lesson's file only sets its place. */
+export const lessonCards: readonly BuiltInCard[] = ordered.map((card, i) => ({
+  ...card,
+  number: String(i + 1),
+}));
 
 export const lessonLevels: readonly { readonly id: Level; readonly cards: readonly BuiltInCard[] }[] = [
   ...LEVELS.map(([id]) => id),
   'more' as const,
 ]
-  .map((id) => ({ id, cards: lessonCards.filter((card) => levelOf(card) === id) }))
+  .map((id) => ({ id, cards: lessonCards.filter((_, i) => levels[i] === id) }))
   .filter(({ cards: ofLevel }) => ofLevel.length > 0);
 
 /** Fetches a lesson with its texts; undefined if there is none of this name. */

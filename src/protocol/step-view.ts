@@ -16,6 +16,14 @@ export type Exhibit = { readonly marks: readonly string[] } & (
   | { readonly kind: 'events' | 'logs'; readonly of: string }
   /** Numeric fields of an object over time. `marks` are dotted paths. */
   | { readonly kind: 'graph'; readonly of: string }
+  /** The summary of the lesson `of`. Its last step shows it without asking. */
+  | {
+      readonly kind: 'summary';
+      readonly of: string;
+      readonly termCodes: readonly string[];
+      readonly commands: readonly string[];
+      readonly docs: string;
+    }
 );
 
 export const EXHIBIT_KINDS = ['yaml', 'output', 'table', 'events', 'logs', 'graph'] as const;

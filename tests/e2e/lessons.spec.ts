@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
+import { playLessonSteps } from '../../scripts/browser/lesson-steps.ts';
 import { lessonFolders, readLessonFolder } from '../../scripts/build/lesson-files.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { playAtMaxSpeed } from './support/time.ts';
@@ -14,27 +15,6 @@ const isInEveryRun = (id: string): boolean =>
 const caption = (page: Page) => page.getByRole('region', { name: 'What happens and why' });
 const running = (page: Page) => page.locator('[data-step]');
 
-/** Presses the key of a clicker until the last sentence is told, and waits each time for what comes. */
-async function stepThrough(page: Page): Promise<void> {
-  const told = () =>
-    page.evaluate(() => {
-      const { storySteps, playhead, state } = window.__orrery;
-      if (state.lesson === null) throw new Error('the lesson is gone');
-      const storyStep = storySteps.findLast(({ atUs }) => atUs <= playhead.us);
-      return { atUs: storyStep?.atUs, isLast: storyStep?.ending !== undefined };
-    });
-  for (let now = await told(); !now.isLast; now = await told()) {
-    const { atUs } = now;
-    await page.keyboard.press('PageDown');
-    const hasMoved = async () => (await told()).atUs !== atUs;
-    // At a task, the first press only asks for confirmation.
-    const confirmation = page.getByText('Press Next step again');
-    await expect.poll(async () => (await hasMoved()) || confirmation.isVisible()).toBe(true);
-    if (!(await hasMoved())) await page.keyboard.press('PageDown');
-    await expect.poll(hasMoved).toBe(true);
-  }
-}
-
 /** The cards of the map that something lies over. */
 const coveredBy = (thing: Locator): Promise<readonly string[]> =>
   thing.evaluate((element) => {
@@ -46,19 +26,24 @@ const coveredBy = (thing: Locator): Promise<readonly string[]> =>
     });
   });
 
-for (const { id, texts, steps } of LESSONS) {
+for (const lesson of LESSONS) {
+  const { id, texts, steps } = lesson;
   const tag = isInEveryRun(id) ? [] : ['@full'];
-  test(`the lesson ${id} is gone through by keyboard`, { tag }, async ({ stage: page }) => {
+  test(`the lesson ${id} shows the subjects of every step`, { tag }, async ({ stage: page }) => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.evaluate(() => window.__orrery.set({ reducedMotion: true }));
     await page.keyboard.press('Control+k');
     await page.getByRole('combobox').fill(texts.en.title);
     await expect(page.getByRole('option', { name: texts.en.title }).first()).toBeVisible();
     await page.keyboard.press('Enter');
-    await expect(running(page)).toBeAttached();
-    await playAtMaxSpeed(page);
-    await stepThrough(page);
-    // Beside the map, or below a view that takes the whole width.
+    await expect(running(page)).toHaveAttribute('data-lesson-id', id);
+    await playLessonSteps(page, lesson, async (step, problems) => {
+      expect.soft(problems, step.text).toEqual([]);
+      if (steps[steps.indexOf(step) - 1]?.kind === 'try' && ['say', 'end'].includes(step.kind))
+        await expect(page.getByText('Solved with one command')).toBeVisible();
+    });
     await expect(page.getByText('Try next', { exact: true }).filter({ visible: true })).toBeVisible();
-    if (steps.at(-2)?.kind === 'try') await expect(page.getByText('Solved with one command')).toBeVisible();
   });
 }
 

@@ -4,6 +4,7 @@ import type { LessonProblem } from './yaml-cursor.ts';
 type LinesOf = Readonly<Record<LessonLocale, ReadonlyMap<string, number>>>;
 
 const WORDS_MAX = 40;
+const NOTES_WORDS_MAX = 120;
 const LIGHTS_MAX = 7;
 const SENTENCES_MAX = 4;
 const LOCALES: readonly LessonLocale[] = ['en', 'zh-CN'];
@@ -68,8 +69,9 @@ function stepProblem(steps: readonly LessonStep[], i: number): string {
   if (vague !== '') return vague;
   if (step.kind === 'predict' && !isEvent(decisive))
     return `"${step.text}" is no prediction: the step that decides it neither does anything nor waits for an event`;
-  return step.lights.length > LIGHTS_MAX
-    ? `"${step.text}" lights ${step.lights.length} things; nobody can follow more than ${LIGHTS_MAX}`
+  const lit = step.lights.length + step.subjects.length;
+  return lit > LIGHTS_MAX
+    ? `"${step.text}" lights ${lit} things; nobody can follow more than ${LIGHTS_MAX}`
     : '';
 }
 
@@ -109,9 +111,10 @@ const isEvent = (step: LessonStep | undefined): boolean =>
   step !== undefined && (step.acts.length > 0 || step.until !== null);
 
 /** Ids of all texts that a lesson needs. */
-function textIdsOf({ steps, course }: Lesson): ReadonlySet<string> {
+function textIdsOf({ steps, course, summary }: Lesson): ReadonlySet<string> {
   return new Set([
     ...course.asks,
+    ...summary.terms,
     ...steps.flatMap((step) => {
       const choices = Array.isArray(step.ask?.places) ? step.ask.places.map((choice) => choice.text) : [];
       const misconceptions = Object.values(step.ask?.wrong ?? {}).map((id) => `${step.text}.${id}`);
@@ -128,8 +131,14 @@ function textIdsOf({ steps, course }: Lesson): ReadonlySet<string> {
 
 function textProblems(lesson: Lesson, lines: LinesOf): readonly LessonProblem[] {
   const wanted = textIdsOf(lesson);
+  const notes = new Set(lesson.steps.map((step) => `${step.text}.notes`));
   const question = lesson.steps[0]?.text ?? '';
-  const nameable = new Set(['answer', 'said', ...lesson.steps.flatMap((step) => Object.keys(step.names))]);
+  const nameable = new Set([
+    'answer',
+    'said',
+    ...Object.keys(lesson.renamed),
+    ...lesson.steps.flatMap((step) => Object.keys(step.names)),
+  ]);
   return LOCALES.flatMap((locale) => {
     const file = `${locale}.md`;
     const { said } = lesson.texts[locale];
@@ -139,9 +148,10 @@ function textProblems(lesson: Lesson, lines: LinesOf): readonly LessonProblem[] 
       const line = lines[locale].get(id) ?? 1;
       const words = countWords(`${what} ${why}`);
       const unknown = placeholdersIn(`${what} ${why}`).filter((name) => !nameable.has(name));
-      if (!wanted.has(id)) problems.push({ file, line, text: `no step says "${id}"` });
-      if (words > WORDS_MAX)
-        problems.push({ file, line, text: `"${id}" has ${words} words; ${WORDS_MAX} are allowed` });
+      const wordsMax = notes.has(id) ? NOTES_WORDS_MAX : WORDS_MAX;
+      if (!wanted.has(id) && !notes.has(id)) problems.push({ file, line, text: `no step says "${id}"` });
+      if (words > wordsMax)
+        problems.push({ file, line, text: `"${id}" has ${words} words; ${wordsMax} are allowed` });
       for (const name of unknown)
         problems.push({ file, line, text: `"${id}" speaks of {${name}}, which no step names` });
       if (id === question && lesson.steps[0]?.kind === 'question' && !/[?？]$/.test(what))

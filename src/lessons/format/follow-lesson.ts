@@ -43,6 +43,26 @@ interface Search {
  * it was looked at, or whether the page was opened again in between. It goes on where it stopped as long as nothing was taken back.
  */
 export function followLesson(lesson: Lesson, fromUs: number): (trace: LessonTrace) => LessonProgress {
+  const current = followWith(lesson, fromUs, initialNames(lesson, 'now'));
+  if (Object.keys(lesson.renamed).length === 0) return current;
+  const former = followWith(lesson, fromUs, initialNames(lesson, 'was'));
+  return (trace) => {
+    const [now, was] = [current(trace), former(trace)];
+    const hasProgressed = was.moments.length > now.moments.length;
+    const hasActed = was.moments.length === now.moments.length && was.next === 'time' && now.next !== 'time';
+    return hasProgressed || hasActed ? was : now;
+  };
+}
+
+/** The variables that a lesson starts with: the current or the former names of its objects. */
+export const initialNames = ({ renamed }: Lesson, which: 'now' | 'was' = 'now'): LessonVariables =>
+  Object.fromEntries(Object.entries(renamed).map(([variable, names]) => [variable, names[which]]));
+
+function followWith(
+  lesson: Lesson,
+  fromUs: number,
+  initial: LessonVariables,
+): (trace: LessonTrace) => LessonProgress {
   let moments: LessonMoment[] = [];
   let search = beginAt(0, fromUs);
   let known: LessonTrace | null = null;
@@ -58,7 +78,7 @@ export function followLesson(lesson: Lesson, fromUs: number): (trace: LessonTrac
       const step = lesson.steps[moments.length];
       if (step === undefined) return { moments: [...moments], next: 'over', triedAtUs: 0 };
       if (trace.frontierUs < fromUs) return { moments: [], next: 'time', triedAtUs: 0 };
-      const names = moments.at(-1)?.names ?? {};
+      const names = moments.at(-1)?.names ?? initial;
       const acts = step.acts.map((act) => interpolateAction(act, names));
       const conditions = () => conditionsOf(trace, search.sinceUs, { lesson, step, names });
       const reached =

@@ -73,7 +73,7 @@ test('what a lesson must not be is told with its place and with what may stand t
     'x/lesson.yaml, line 1: "p" is no prediction: the step that decides it neither does anything nor waits for an event',
   ]);
   expect(problemsOf(sound.replace('do:', 'doo:'))).toEqual([
-    'x/lesson.yaml, line 10: steps[2] has no field "doo"; it may have: question, say, predict, break, try, check, end, do, stage, until, names, lights, chapter, inside, xray, view, numbered, hints, click, choose, answer, wrong, offer, solution',
+    'x/lesson.yaml, line 10: steps[2] has no field "doo"; it may have: question, say, predict, break, try, check, end, do, stage, until, names, chapter, lights, subjects, inside, xray, view, layer, depth, show, numbered, hints, click, choose, answer, wrong, offer, solution',
   ]);
   expect(problemsOf(sound.replace('minutes: 1', 'minutes: 11'))).toEqual([
     'x/lesson.yaml, line 1: minutes must be a whole number from 1 to 10',

@@ -14,7 +14,20 @@ export interface Lesson {
   readonly steps: readonly LessonStep[];
   /** How the cluster has to be before the last step is told. */
   readonly goal: readonly Condition[];
+  readonly summary: LessonSummary;
+  /** Variables for object names that have changed, so that links and saved work with the old names still play. */
+  readonly renamed: Readonly<Record<string, { readonly now: string; readonly was: string }>>;
   readonly texts: Readonly<Record<LessonLocale, LessonTexts>>;
+}
+
+/** What the last step shows. A lesson without terms has no summary. */
+export interface LessonSummary {
+  /** Text IDs; each text is a term and its definition. */
+  readonly terms: readonly string[];
+  /** Commands to try on a real cluster. */
+  readonly commands: readonly string[];
+  /** The URL of the official documentation, or empty. */
+  readonly docs: string;
 }
 
 /** Where a lesson stands among the others. */

@@ -15,6 +15,7 @@ import { readLessonAction } from './read-action.ts';
 import { readCondition, readMeasure } from './read-condition.ts';
 import { COURSE_FIELDS, readCourse } from './read-course.ts';
 import { readStepView, VIEW_FIELDS } from './read-step-view.ts';
+import { readSummary, SUMMARY_FIELDS } from './read-summary.ts';
 import { readTexts } from './read-texts.ts';
 import {
   reportProblem,
@@ -76,17 +77,27 @@ function readFiles(
   return { lesson, problems };
 }
 
-type Plan = Pick<Lesson, 'minutes' | 'course' | 'world' | 'goal' | 'steps'>;
+type Plan = Omit<Lesson, 'id' | 'texts'>;
 const EMPTY: Plan = {
   minutes: 1,
   course: readCourse(new Map()),
   world: 'standard',
   goal: [],
+  summary: readSummary(new Map()),
+  renamed: {},
   steps: [],
 };
 
 function readPlan(whole: YamlCursor): Plan {
-  const fields = yamlFields(whole, ['minutes', ...COURSE_FIELDS, 'world', 'goal', 'steps']);
+  const fields = yamlFields(whole, [
+    'minutes',
+    ...COURSE_FIELDS,
+    'world',
+    'goal',
+    'steps',
+    ...SUMMARY_FIELDS,
+    'renamed',
+  ]);
   for (const name of ['minutes', 'goal', 'steps'])
     if (!fields.has(name)) reportProblem(whole, `the lesson needs "${name}"`);
   const minutes = fields.get('minutes');
@@ -95,6 +106,8 @@ function readPlan(whole: YamlCursor): Plan {
   return {
     minutes: minutes === undefined ? 1 : yamlNumber(minutes, 1, 10),
     course: readCourse(fields),
+    summary: readSummary(fields),
+    renamed: readRenamed(fields.get('renamed')),
     world: world === undefined ? 'standard' : readWorld(world),
     goal: (goal === undefined ? [] : yamlItems(goal)).flatMap((item) => {
       const condition = readCondition(item);
@@ -104,6 +117,17 @@ function readPlan(whole: YamlCursor): Plan {
     }),
     steps: readSteps(fields.get('steps')),
   };
+}
+
+function readRenamed(renamed: YamlCursor | undefined): Lesson['renamed'] {
+  if (renamed === undefined) return {};
+  return Object.fromEntries(
+    [...yamlFields(renamed)].map(([name, place]) => {
+      const fields = yamlFields(place, ['now', 'was']);
+      if (fields.size < 2) reportProblem(place, `${place.path} needs "now" and "was"`);
+      return [name, { now: textOrNone(fields.get('now')), was: textOrNone(fields.get('was')) }];
+    }),
+  );
 }
 
 function readScene(whole: YamlCursor): Plan {

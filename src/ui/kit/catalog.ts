@@ -8,6 +8,7 @@ import type enEmbed from './i18n/en/embed.json';
 import enFaults from './i18n/en/faults.json';
 import enInspector from './i18n/en/inspector.json';
 import type enKeys from './i18n/en/keys.json';
+import type enExhibit from './i18n/en/exhibit.json';
 import type enLessonAids from './i18n/en/lesson-aids.json';
 import enLessons from './i18n/en/lessons.json';
 import type enLessonEditor from './i18n/en/lesson-editor.json';
@@ -56,6 +57,7 @@ export type TextCode =
   | keyof typeof enFaults
   | keyof typeof enInspector
   | keyof typeof enKeys
+  | keyof typeof enExhibit
   | keyof typeof enLessonAids
   | keyof typeof enLessons
   | keyof typeof enLessonEditor
@@ -153,3 +155,6 @@ export function templateOf(code: string, locale: Locale): string | undefined {
     learnt.en.get(code)
   );
 }
+
+/** A text that is also shown without markup keeps its backticks under this second code. */
+export const markedCode = (code: string): string => `${code}#marked`;

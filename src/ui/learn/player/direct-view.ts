@@ -1,10 +1,12 @@
 /** Opens the view that a lesson step asks for, and resolves its subjects against the run. */
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { interpolateVariables, matchesWildcard } from '../../../lessons/format/pattern.ts';
 import { type Exhibit, exhibitSubjects } from '../../../protocol/step-view.ts';
 import type { RosterEntry } from '../../../protocol/update.ts';
 import type { Session } from '../../session/session.ts';
 import type { SessionState } from '../../session/state.ts';
+import { lessonTextCode } from '../state/lesson-narration.ts';
 
 const partsAt = ({ state, trace }: Session, us: number): readonly RosterEntry[] => [
   ...state.roster,
@@ -47,8 +49,18 @@ function resolvePart(session: Session, { standUs, lights }: LessonMoment, name: 
   return candidates.find((id) => lights.includes(id)) ?? candidates.find(isLeader) ?? candidates[0] ?? name;
 }
 
-function stateOf(session: Session, moment: LessonMoment): Partial<SessionState> {
+function summaryOf(lesson: Lesson): Exhibit {
+  const { terms, commands, docs } = lesson.summary;
+  const termCodes = terms.map((id) => lessonTextCode(lesson, id));
+  return { kind: 'summary', of: lesson.id, marks: [], termCodes, commands, docs };
+}
+
+function stateOf(session: Session, lesson: Lesson, moment: LessonMoment): Partial<SessionState> {
   const { step, names, standUs } = moment;
+  if (step.kind === 'end' && lesson.summary.terms.length > 0) {
+    const summary = [summaryOf(lesson)];
+    return { subjects: exhibitSubjects(summary), exhibits: summary };
+  }
   const fill = (text: string) => interpolateVariables(text, names);
   const exhibits = step.show.map(
     (one): Exhibit => ({ ...one, of: fill(one.of), marks: one.marks.map(fill) }),
@@ -87,12 +99,13 @@ function changes(now: LessonMoment | undefined, before: LessonMoment | undefined
 
 export function directView(
   session: Session,
+  lesson: Lesson,
   now: LessonMoment | undefined,
   before: LessonMoment | undefined,
 ): void {
   session.set({
     ...(before && closing(before)),
     ...changes(now, before),
-    ...(now && stateOf(session, now)),
+    ...(now && stateOf(session, lesson, now)),
   });
 }

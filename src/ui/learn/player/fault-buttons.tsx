@@ -57,13 +57,19 @@ export function LessonFaultButtons({
       <div className={css.offers}>
         {acts.map((act) => (
           <Button key={act.text} icon={Zap} size="large" onClick={() => played.act(act)}>
-            {t.say({ code: lessonTextCode(lesson, act.text) })}
+            {t.say({ code: lessonTextCode(lesson, act.text), params: moment.names })}
           </Button>
         ))}
         <CommandButton
           commands={acts.flatMap((act) =>
             act.kind === 'kubectl'
-              ? [{ ...act, title: t.say({ code: lessonTextCode(lesson, act.text) }), isAsIs: true }]
+              ? [
+                  {
+                    ...act,
+                    title: t.say({ code: lessonTextCode(lesson, act.text), params: moment.names }),
+                    isAsIs: true,
+                  },
+                ]
               : [],
           )}
         />

@@ -4,6 +4,7 @@ import { feedbackOf, misconceptionOf, type Verdict } from '../../../lessons/form
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
+import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
 import css from './player.module.css';
 import { continuePlayback } from './continue-playback.ts';
 import { lessonTextCode } from '../state/lesson-narration.ts';
@@ -46,9 +47,11 @@ export function AnswerFeedback({
             {t('lessons.right')}
           </span>
         )}
-        {t.say({ code, params })}
+        <CodeText text={{ code, params }} />
       </p>
-      <p className={css.why}>{t.say({ code: `${code}.why`, params })}</p>
+      <p className={css.why}>
+        <CodeText text={{ code: `${code}.why`, params }} />
+      </p>
       {misconception !== undefined && (
         <WhatIfButton lessonId={played.lesson.id} misconception={misconception} />
       )}

@@ -72,7 +72,7 @@ export class LessonPlayer {
       session.playhead.subscribe(() => {
         if (!this.#isActing()) this.#isSending = false;
       }),
-      followSteps(session, reading, {
+      followSteps(session, lesson, reading, {
         pausesAt: (moment, moments) => this.#isTurn(moment) || stopsAt(moment, moments),
         onPaused: ({ step }) => {
           if (step.ask !== null) this.#isOnlyWatching = false;

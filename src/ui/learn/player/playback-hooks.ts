@@ -20,12 +20,13 @@ interface StepOptions {
 /** Pauses at steps that need the learner, and opens the views that a step asks for. Returns a stop function. */
 export function followSteps(
   session: Session,
+  lesson: Lesson,
   reading: LessonNarration,
   { pausesAt, onPaused }: StepOptions,
 ): () => void {
   const { playhead } = session;
   let current = lessonMomentAt(reading.progress(session.wholeTrace).moments, playhead.us);
-  directView(session, current, undefined);
+  directView(session, lesson, current, undefined);
   const unsubscribe = playhead.subscribe(() => {
     if (session.state.replay !== null) return;
     const { moments } = reading.progress(session.wholeTrace);
@@ -44,7 +45,7 @@ export function followSteps(
       playhead.pause();
       playhead.seek(stop.standUs);
     }
-    directView(session, current, before);
+    directView(session, lesson, current, before);
   });
   return () => {
     unsubscribe();

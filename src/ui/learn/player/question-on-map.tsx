@@ -70,7 +70,9 @@ export function QuestionOnMap({ layer, played, moment, ask }: Props) {
             className={css.choice}
             onClick={() => answer(choice.value)}
           >
-            {choice.text === '' ? choice.value : t.say({ code: lessonTextCode(lesson, choice.text) })}
+            {choice.text === ''
+              ? choice.value
+              : t.say({ code: lessonTextCode(lesson, choice.text), params: moment.names })}
           </button>
         ))}
       </div>

@@ -2,7 +2,7 @@
 import { BOOT_UNTIL_US } from '../../../protocol/default-world.ts';
 import { followLesson, type LessonProgress } from '../../../lessons/format/follow-lesson.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
-import { registerTexts } from '../../kit/catalog.ts';
+import { markedCode, registerTexts } from '../../kit/catalog.ts';
 import type { StoryStep } from '../../narration/story-step.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
@@ -15,11 +15,13 @@ export const lessonTextCode = (lesson: Lesson, text: string): string => `lesson.
 export function registerLessonTexts(lesson: Lesson): void {
   for (const locale of ['en', 'zh-CN'] as const) {
     const { said } = lesson.texts[locale];
-    const texts = Object.entries(said).flatMap(([text, { what, why }]) => [
+    const texts = Object.entries(said).flatMap(([text, { what, why }]): (readonly [string, string])[] => [
       [lessonTextCode(lesson, text), what],
       [`${lessonTextCode(lesson, text)}.why`, why],
     ]);
-    registerTexts(locale, Object.fromEntries(texts) as Record<string, string>);
+    const plain = texts.map(([code, text]) => [code, text.replaceAll(/`([^`]*)`/g, '$1')]);
+    const marked = texts.map(([code, text]) => [markedCode(code), text]);
+    registerTexts(locale, Object.fromEntries([...plain, ...marked]) as Record<string, string>);
   }
 }
 

@@ -1,5 +1,5 @@
 import { ChevronLeft, CircleHelp, Play } from 'lucide-react';
-import { lazy, Suspense, useRef, useState } from 'react';
+import { lazy, type ReactNode, Suspense, useRef, useState } from 'react';
 import type { EventId } from '../../../protocol/ids.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
@@ -156,15 +156,17 @@ interface SentencesProps {
   readonly text: CaptionText;
 }
 
-function Sentences({ event, text: { what, why, problem } }: SentencesProps) {
+function Sentences({ event, text: { what, why, problem, marked } }: SentencesProps) {
   const t = useText();
   const session = useSession();
   const box = useRef<HTMLDivElement>(null);
   useFitText(box, `${what} ${why} ${problem?.subject ?? ''}`);
+  const sentence = marked === undefined ? what : <CodeText text={marked.what} />;
+  const reason = problem?.why ?? marked?.why;
   return (
     <div ref={box} className={css.text} data-problem={problem !== undefined}>
       <p className={css.what}>
-        {event === 0 || problem !== undefined ? what : <Mention event={event} text={what} />}
+        {event === 0 || problem !== undefined ? sentence : <Mention event={event} text={sentence} />}
         {problem !== undefined && (
           <button
             type="button"
@@ -176,13 +178,13 @@ function Sentences({ event, text: { what, why, problem } }: SentencesProps) {
           </button>
         )}
       </p>
-      <p className={css.why}>{problem === undefined ? why : <CodeText text={problem.why} />}</p>
+      <p className={css.why}>{reason === undefined ? why : <CodeText text={reason} />}</p>
     </div>
   );
 }
 
 /** The sentence is a mention, too: it lights what it speaks of while pointed at, and pressed it shows that. */
-function Mention({ event, text }: { readonly event: EventId; readonly text: string }) {
+function Mention({ event, text }: { readonly event: EventId; readonly text: ReactNode }) {
   const t = useText();
   const session = useSession();
   const show = () => {

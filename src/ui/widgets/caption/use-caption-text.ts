@@ -1,4 +1,5 @@
 import type { Text } from '../../../protocol/text.ts';
+import { markedCode } from '../../kit/catalog.ts';
 import { useText } from '../../kit/i18n.ts';
 import { diagnosedCaption, needsDiagnosis } from '../../narration/diagnosed-caption.ts';
 import type { StoryStep } from '../../narration/story-step.ts';
@@ -10,6 +11,8 @@ export interface CaptionText {
   readonly id: string;
   readonly what: string;
   readonly why: string;
+  /** The two sentences of a lesson step, which may mark code. */
+  readonly marked?: Pick<StoryStep, 'what' | 'why'>;
   /** The subject whose diagnosis explains a problem, and `why` with its code marks. */
   readonly problem?: { readonly subject: string; readonly why: Text };
 }
@@ -28,6 +31,6 @@ export function useCaptionText(step: StoryStep | undefined): CaptionText {
     what: cluster === '' ? what : `${cluster} · ${what}`,
     why: t.say(why),
   };
-  if (problem === undefined) return text;
+  if (problem === undefined) return t.has(markedCode(step.what.code)) ? { ...text, marked: step } : text;
   return { ...text, why: text.why.replaceAll('`', ''), problem: { subject: problem, why } };
 }

@@ -1,0 +1,59 @@
+/** Checks that the page shows what the current lesson step says it is about. */
+import type { Page } from '@playwright/test';
+
+/** One line for each subject that has no visible, highlighted and unclipped element. */
+export function subjectProblems(page: Page): Promise<readonly string[]> {
+  return page.evaluate(() => {
+    const TOLERANCE_IN_PX = 2;
+    const SHAPES = 'path, line, polyline, rect, circle';
+
+    const isClipped = (element: Element): boolean => {
+      const own = element.getBoundingClientRect();
+      const boxes = [new DOMRect(0, 0, innerWidth, innerHeight)];
+      for (let at = element.parentElement; at !== null; at = at.parentElement) {
+        const { overflow, display } = getComputedStyle(at);
+        if (overflow !== 'visible' && !['inline', 'contents'].includes(display))
+          boxes.push(at.getBoundingClientRect());
+      }
+      return boxes.some(
+        ({ left, top, right, bottom }) =>
+          Math.max(left - own.left, top - own.top, own.right - right, own.bottom - bottom) > TOLERANCE_IN_PX,
+      );
+    };
+
+    const isHighlighted = (element: Element): boolean => {
+      if (!element.matches(`g, ${SHAPES}`)) return getComputedStyle(element).outlineStyle === 'solid';
+      return [element, ...element.children].some(
+        (shape) => shape.matches(SHAPES) && Number.parseFloat(getComputedStyle(shape).strokeWidth) >= 3,
+      );
+    };
+
+    const isVisible = (element: Element): boolean => {
+      const { width, height } = element.getBoundingClientRect();
+      return (
+        Math.max(width, height) >= 8 &&
+        element.checkVisibility({ opacityProperty: true, visibilityProperty: true })
+      );
+    };
+
+    const marked = [...document.querySelectorAll('#map [data-subject]')];
+    return window.__orrery.state.subjects.flatMap((subject) => {
+      const drawn = marked.filter((element) =>
+        element.getAttribute('data-subject')?.split(' ').includes(subject),
+      );
+      const visible = drawn.filter(isVisible);
+      const whole = visible.filter((element) => !isClipped(element));
+      if (whole.some(isHighlighted)) return [];
+      if (visible.length === 0) return [`${subject} is not ${drawn.length === 0 ? 'drawn' : 'visible'}`];
+      return [`${subject} is ${whole.length === 0 ? 'clipped' : 'not highlighted'}`];
+    });
+  });
+}
+
+/** Every subject that the canvas offers at this moment, for an author who needs a name. */
+export function drawnSubjects(page: Page): Promise<readonly string[]> {
+  return page.evaluate(() => {
+    const marked = [...document.querySelectorAll('#map [data-subject]')];
+    return [...new Set(marked.flatMap((element) => element.getAttribute('data-subject')?.split(' ') ?? []))];
+  });
+}

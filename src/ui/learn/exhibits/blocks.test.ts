@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { markLines } from './blocks.ts';
+
+test('adjacent marked lines form one block', () => {
+  expect(
+    markLines(['NAME', 'a Running', 'b Pending', 'c Failed'], ['Running', 'Pending'], { linesMax: 9 }),
+  ).toEqual([
+    { lines: ['NAME'], marks: [] },
+    { lines: ['a Running', 'b Pending'], marks: [0, 1] },
+    { lines: ['c Failed'], marks: [] },
+  ]);
+});
+
+test('a long text keeps its heading, its marked lines and its end', () => {
+  const lines = Array.from({ length: 100 }, (_, i) => `line ${i}.`);
+  const blocks = markLines(lines, ['line 7.'], { linesMax: 4, headingLines: 1 });
+  expect(blocks.map((block) => block.lines)).toEqual([
+    ['line 0.', '…'],
+    ['line 7.'],
+    ['…', 'line 98.', 'line 99.'],
+  ]);
+});

@@ -1,0 +1,43 @@
+/** Text as an exhibit shows it: runs of lines, some of which a lesson step has marked. */
+
+export interface TextBlock {
+  readonly lines: readonly string[];
+  /** The indexes of the marks that point at these lines. */
+  readonly marks: readonly number[];
+}
+
+const OMITTED = '…';
+
+/**
+ * Marks each line that contains one of `marks`. Of a long text it keeps the heading lines, the marked lines
+ * (the latest first) and as much of the end as fits.
+ */
+export function markLines(
+  lines: readonly string[],
+  marks: readonly string[],
+  { linesMax, headingLines = 0 }: { readonly linesMax: number; readonly headingLines?: number },
+): readonly TextBlock[] {
+  const marksAt = lines.map((line) => marks.flatMap((mark, i) => (line.includes(mark) ? [i] : [])));
+  const latestFirst = [...lines.keys()].toReversed();
+  const byPriority = [
+    ...[...lines.keys()].slice(0, headingLines),
+    ...marks.flatMap((_, mark) => latestFirst.find((i) => marksAt[i]?.includes(mark)) ?? []),
+    ...latestFirst.filter((i) => marksAt[i]?.length !== 0),
+    ...latestFirst,
+  ];
+  const kept = new Set([...new Set(byPriority)].slice(0, linesMax));
+  const blocks: { lines: string[]; marks: number[] }[] = [];
+  for (const [i, line] of lines.entries()) {
+    if (!kept.has(i) && i > 0 && !kept.has(i - 1)) continue;
+    const own = kept.has(i) ? (marksAt[i] ?? []) : [];
+    const text = kept.has(i) ? line : OMITTED;
+    const last = blocks.at(-1);
+    if (last === undefined || last.marks.length > 0 !== own.length > 0)
+      blocks.push({ lines: [text], marks: own });
+    else {
+      last.lines.push(text);
+      last.marks = [...new Set([...last.marks, ...own])];
+    }
+  }
+  return blocks;
+}

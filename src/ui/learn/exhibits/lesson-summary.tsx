@@ -1,0 +1,61 @@
+/** The last picture of a lesson: its key terms, commands to try on a real cluster and the official docs. */
+import { BookOpen, ExternalLink, Terminal } from 'lucide-react';
+import { type Exhibit, exhibitSubject } from '../../../protocol/step-view.ts';
+import { type Locale, useText } from '../../kit/i18n.ts';
+import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
+import css from './exhibits.module.css';
+
+/** kubernetes.io has the same paths in Chinese. */
+const localUrl = (url: string, locale: Locale): string =>
+  locale === 'zh-CN'
+    ? url.replace(/^https:\/\/kubernetes\.io\/docs\//, 'https://kubernetes.io/zh-cn/docs/')
+    : url;
+
+export function LessonSummary({ summary }: { readonly summary: Extract<Exhibit, { kind: 'summary' }> }) {
+  const t = useText();
+  const url = localUrl(summary.docs, t.locale);
+  return (
+    <div className={css.summary}>
+      <section data-subject={exhibitSubject(0)}>
+        <h2>
+          <BookOpen size="1em" aria-hidden />
+          {t('exhibit.terms')}
+        </h2>
+        <dl>
+          {summary.termCodes.map((code) => (
+            <div key={code}>
+              <dt>
+                <CodeText text={{ code }} />
+              </dt>
+              <dd>
+                <CodeText text={{ code: `${code}.why` }} />
+              </dd>
+            </div>
+          ))}
+        </dl>
+      </section>
+      <section>
+        {summary.commands.length > 0 && (
+          <h2>
+            <Terminal size="1em" aria-hidden />
+            {t('exhibit.commands')}
+          </h2>
+        )}
+        {summary.commands.map((command) => (
+          <pre key={command}>{command}</pre>
+        ))}
+        {url !== '' && (
+          <>
+            <h2>
+              <ExternalLink size="1em" aria-hidden />
+              {t('exhibit.docs')}
+            </h2>
+            <a href={url} target="_blank" rel="noreferrer">
+              {url.replace('https://', '')}
+            </a>
+          </>
+        )}
+      </section>
+    </div>
+  );
+}

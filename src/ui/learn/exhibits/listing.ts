@@ -1,0 +1,149 @@
+/** Computes what a text exhibit shows at one instant: the kubectl command, and what it would print. */
+import type { KubeObject } from '../../../kube/json/value.ts';
+import { resourceOfKey } from '../../../kube/relations/object-index.ts';
+import { matchesWildcard } from '../../../lessons/format/pattern.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import type { Exhibit } from '../../../protocol/step-view.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { eventsAbout } from '../../panels/inspector/events-about.ts';
+import { logSourcesOf } from '../../panels/inspector/log-lines.ts';
+import { listingOf } from '../../panels/tables/kube-rows.ts';
+import { listedResources, printerFor } from '../../panels/tables/listed-resources.ts';
+import { sanitizeTerminalText } from '../../panels/terminal/plain-text.ts';
+import { commandsIn, TERMINALS } from '../../trace/terminal-commands.ts';
+import type { ObjectNow, TraceWindow } from '../../trace/trace-window.ts';
+import { markLines, type TextBlock } from './blocks.ts';
+import { yamlExcerpt } from './yaml-excerpt.ts';
+
+export interface Listing {
+  readonly command: string;
+  readonly blocks: readonly TextBlock[];
+}
+
+export interface ListingInput {
+  readonly trace: TraceWindow;
+  readonly us: number;
+  readonly epochSeconds: number;
+  readonly linesMax: number;
+  readonly t: Translate;
+}
+
+export const objectsLike = (trace: TraceWindow, us: number, pattern: string): readonly ObjectNow[] =>
+  trace.objectsAt(us, pattern.split('*')[0] ?? '').filter(({ key }) => matchesWildcard(key, pattern));
+
+/** The parts of an object key as kubectl takes them. */
+function argumentsOf(key: string): {
+  readonly resource: string;
+  readonly name: string;
+  readonly scope: string;
+} {
+  const [qualified = '', ...rest] = key.split('/');
+  const namespace = rest.length > 1 ? rest[0] : 'default';
+  const scope = namespace === 'default' ? '' : namespace === '*' ? ' -A' : ` -n ${namespace}`;
+  return { resource: qualified.split('.')[0] ?? '', name: rest.at(-1) ?? '', scope };
+}
+
+const note = (text: string): readonly TextBlock[] => [{ lines: [text], marks: [] }];
+const splitLines = (text: string): readonly string[] =>
+  sanitizeTerminalText(text).replace(/\n$/, '').split('\n');
+
+function outputOf({ of, marks }: Exhibit, { trace, us, linesMax, t }: ListingInput): Listing {
+  const command = TERMINALS.flatMap((id) => commandsIn(trace.logsOf(id, us)))
+    .filter(({ prompt }) => prompt.text.includes(of))
+    .toSorted((a, b) => a.prompt.atUs - b.prompt.atUs)
+    .at(-1);
+  if (command === undefined) return { command: of, blocks: note(t('exhibit.notRun')) };
+  const lines = command.output.flatMap(({ text }) => splitLines(text));
+  const [first = ''] = splitLines(command.prompt.text);
+  const empty = note(t(command.exit === null ? 'exhibit.running' : 'exhibit.noOutput'));
+  return {
+    command: first,
+    blocks: lines.length === 0 ? empty : markLines(lines, marks, { linesMax, headingLines: 1 }),
+  };
+}
+
+function tableOf({ of, marks }: Exhibit, wide: boolean, input: ListingInput): Listing {
+  const { trace, us, epochSeconds, linesMax } = input;
+  const { resource: word, name, scope } = argumentsOf(of);
+  const command = `kubectl get ${word}${name.includes('*') ? '' : ` ${name}`}${scope}${wide ? ' -o wide' : ''}`;
+  const resource = listedResources(trace.objectsAt(us, 'customresourcedefinitions.')).get(resourceOfKey(of));
+  const objects = objectsLike(trace, us, of);
+  if (resource === undefined || objects.length === 0) return { command, blocks: note('No resources found') };
+  const options = { wide, withNamespace: scope === ' -A' };
+  const { headers, rows } = listingOf(printerFor(resource), objects, epochSeconds * 1_000_000 + us, options);
+  // These two are nearly always "<none>", and cost a third of the width.
+  const shown = [...headers.keys()].filter(
+    (i) =>
+      !['NOMINATED NODE', 'READINESS GATES'].includes(headers[i] ?? '') ||
+      rows.some(({ cells }) => cells[i] !== '<none>'),
+  );
+  const lines = alignColumns(
+    [headers, ...rows.map(({ cells }) => cells)].map((cells) => shown.map((i) => cells[i] ?? '')),
+  );
+  return { command, blocks: markLines(lines, marks, { linesMax, headingLines: 1 }) };
+}
+
+function alignColumns(rows: readonly (readonly string[])[]): readonly string[] {
+  const widthOf = (column: number) => Math.max(...rows.map((cells) => cells[column]?.length ?? 0));
+  return rows.map((cells) =>
+    cells
+      .map((cell, i) => cell.padEnd(widthOf(i)))
+      .join('   ')
+      .trimEnd(),
+  );
+}
+
+/** A deleted Pod's Events and log are still worth showing. */
+const lastVersionOf = (trace: TraceWindow, us: number, key: string): KubeObject | undefined =>
+  trace.objectHistory(key).findLast(({ atUs, object }) => atUs <= us && object !== null)?.object as
+    | KubeObject
+    | undefined;
+
+function eventsOf(key: string, marks: readonly string[], { trace, us, linesMax }: ListingInput): Listing {
+  const { resource, name, scope } = argumentsOf(key);
+  const object = lastVersionOf(trace, us, key);
+  const events = object === undefined ? [] : eventsAbout(object, trace.objectsAt(us, 'events')).toReversed();
+  const rows = events.map(({ type, reason, message, count }) => [
+    type,
+    count > 1 ? `${reason} (x${count})` : reason,
+    message.trim(),
+  ]);
+  const lines =
+    rows.length === 0 ? ['No events found'] : alignColumns([['TYPE', 'REASON', 'MESSAGE'], ...rows]);
+  return {
+    command: `kubectl events --for ${resource}/${name}${scope}`,
+    blocks: markLines(lines, marks, { linesMax, headingLines: 1 }),
+  };
+}
+
+/** `key` is a Pod's key, optionally followed by a container's name. */
+function logsOf(key: string, marks: readonly string[], { trace, us, linesMax, t }: ListingInput): Listing {
+  const [, namespace, name, container] = key.split('/');
+  const podKey = `pods/${namespace}/${name}`;
+  const pod = lastVersionOf(trace, us, podKey) as Pod | undefined;
+  const sources = pod === undefined ? [] : logSourcesOf(podKey, pod);
+  const source = container === undefined ? sources.at(-1)?.id : key;
+  const lines = trace.logsOf(source ?? '', us).flatMap(({ text }) => splitLines(text));
+  return {
+    command: `kubectl logs ${name}${container === undefined ? '' : ` -c ${container}`}${argumentsOf(podKey).scope}`,
+    blocks: lines.length === 0 ? note(t('exhibit.noOutput')) : markLines(lines, marks, { linesMax }),
+  };
+}
+
+export function listingAt(exhibit: Exhibit, input: ListingInput): Listing {
+  const { trace, us, t } = input;
+  if (exhibit.kind === 'output') return outputOf(exhibit, input);
+  if (exhibit.kind === 'table') return tableOf(exhibit, exhibit.isWide, input);
+  const [found] = objectsLike(trace, us, exhibit.of);
+  const key = found?.key ?? exhibit.of;
+  if (exhibit.kind === 'events') return eventsOf(key, exhibit.marks, input);
+  if (exhibit.kind !== 'yaml') return logsOf(key, exhibit.marks, input);
+  const { resource, name, scope } = argumentsOf(key);
+  return {
+    command: `kubectl get ${resource} ${name}${scope} -o yaml`,
+    blocks:
+      found === undefined
+        ? note(t('exhibit.missing'))
+        : yamlExcerpt(found.object, exhibit.marks, exhibit.context, t('exhibit.notSet')),
+  };
+}
