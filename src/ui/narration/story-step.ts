@@ -28,6 +28,8 @@ export interface StoryStep {
   readonly ending?: Ending;
   /** The Pod, Deployment … that the run is about, as an object key; empty if none. */
   readonly subject: string;
+  /** In a lesson: which step this is, from 1, and how many there are. */
+  readonly position?: { readonly step: number; readonly of: number };
   /** The action or fault that led to this step. Only the automatic narrator sets it. */
   readonly root?: EventId;
   /** Objects and commands whose diagnosis takes precedence over this caption. See diagnosed-caption.ts. */

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { lessonCards } from '../../../lessons/catalog.ts';
 import { EXAM_DOMAINS } from '../../../lessons/format/lesson.ts';
 import { loadCatalog } from '../../kit/catalog.ts';
 import { knowledgeIndex } from '../../panels/search/knowledge.ts';
@@ -47,12 +48,11 @@ test('a question without a lesson gets a glossary term, and no lesson is offered
   expect(entries.map(({ card }) => card.id)).not.toContain('let-in-not-drawn-in');
 });
 
-test('a lesson is found by its number', () => {
-  expect(['30b', 'lesson 45', '第3课'].map(first)).toEqual([
-    'one-long-connection',
-    'etcd-loses-members',
-    'it-comes-back',
-  ]);
+test('lessons are numbered consecutively, and found by their numbers', () => {
+  expect(lessonCards.map(({ number }) => Number(number))).toEqual(lessonCards.map((_, i) => i + 1));
+  expect(['30', 'lesson 45', '第3课'].map(first)).toEqual(
+    [30, 45, 3].map((number) => lessonCards[number - 1]?.id),
+  );
 });
 
 test('every question is found by its own words', () => {

@@ -36,6 +36,7 @@ function storyStepOf(lesson: Lesson, moment: LessonMoment): StoryStep {
     event,
     lights,
     chapter: step.chapter,
+    position: { step: lesson.steps.indexOf(step) + 1, of: lesson.steps.length },
     // Behind a counter-world the lesson goes on: nothing ends there.
     ...(step.kind === 'end' && lesson.steps[0]?.kind === 'question' ? { ending: 'done' as const } : {}),
     subject: lights.find((light) => light.startsWith('pods/') || light.startsWith('deployments')) ?? '',

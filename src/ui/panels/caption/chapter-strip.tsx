@@ -9,6 +9,7 @@ import { shortCommand } from './short-command.ts';
 import { DecisionMarks } from './decision-marks.tsx';
 import { goToMilestone } from '../../widgets/caption/go-to-milestone.ts';
 import { createsPods, type ActionRun, type Milestone } from '../../widgets/caption/milestones.ts';
+import { LessonProgress } from './lesson-progress.tsx';
 import { PlaygroundLink } from './playground-link.tsx';
 import { TerminalButton } from '../../widgets/terminal-button.tsx';
 import { useFitLabels } from './use-fit-labels.ts';
@@ -74,7 +75,7 @@ export function ChapterStrip({ caption, story, hasColumn, hasTransport, children
   return (
     <div ref={strip} className={css.strip}>
       {!hasTransport && <PlayButton />}
-      {inside === null ? <Milestones caption={caption} /> : <DecisionMarks />}
+      <Progress caption={caption} isDecision={inside !== null} />
       <div className={css.end}>
         {children ||
           (decidedPodOf(caption, inside) === null ? (
@@ -87,6 +88,12 @@ export function ChapterStrip({ caption, story, hasColumn, hasTransport, children
       <Slot name="way" className={css.way} />
     </div>
   );
+}
+
+function Progress({ caption, isDecision }: { readonly caption: CaptionState; readonly isDecision: boolean }) {
+  const position = caption.storyStep?.position;
+  if (isDecision) return <DecisionMarks />;
+  return position === undefined ? <Milestones caption={caption} /> : <LessonProgress {...position} />;
 }
 
 function PlayButton() {

@@ -1,8 +1,9 @@
 /** The captions of the run so far. Each one links back to its step. */
 import { useEffect, useRef } from 'react';
 import { useText } from '../../kit/i18n.ts';
-import { useSession } from '../../session/hooks.ts';
+import { useSession, useStorySteps } from '../../session/hooks.ts';
 import type { CaptionState } from '../../widgets/caption/caption-state.ts';
+import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
 import css from './ending.module.css';
 
 /** The sentences of the run up to now: whoever missed one goes back to it. */
@@ -11,7 +12,10 @@ export function StoryHistory({ caption }: { readonly caption: CaptionState }) {
   const session = useSession();
   const last = useRef<HTMLLIElement>(null);
   const { storyStep, run } = caption;
-  const told = storyStep === undefined ? [] : run.storySteps.filter(({ atUs }) => atUs <= storyStep.atUs);
+  const all = useStorySteps();
+  // A lesson is one story, however many commands it runs.
+  const steps = storyStep?.position === undefined ? run.storySteps : all;
+  const told = storyStep === undefined ? [] : steps.filter(({ atUs }) => atUs <= storyStep.atUs);
   useEffect(() => {
     last.current?.scrollIntoView({ block: 'nearest' });
   }, [storyStep]);
@@ -30,7 +34,7 @@ export function StoryHistory({ caption }: { readonly caption: CaptionState }) {
               aria-current={entry === storyStep ? 'step' : undefined}
               onClick={() => goTo(entry.standUs)}
             >
-              {t.say(entry.what)}
+              <CodeText text={entry.what} />
             </button>
           </li>
         ))}
