@@ -36,11 +36,14 @@ export async function renderLessonSheet(
     if (isPresenting) await page.keyboard.press('p');
     await page.evaluate((change) => window.__orrery.set(change), look);
     await playLessonSteps(page, lesson, async ({ text }, missing) => {
+      // Steps are taken without motion, but reduced motion also draws messages differently.
+      await page.evaluate(() => window.__orrery.set({ reducedMotion: false }));
       await page.waitForTimeout(SETTLE_IN_MS);
       const caption = `${shots.length + 1}-${text}`;
       const png = await page.screenshot({ path: join(own, `${caption}.png`), animations: 'disabled' });
       writeFileSync(join(own, `${caption}.txt`), `${(await drawnSubjects(page)).join('\n')}\n`);
       const problems = [...missing, ...(await textProblems(page))];
+      await page.evaluate(() => window.__orrery.set({ reducedMotion: true }));
       found.push(...problems.map((problem) => `${caption}: ${problem}`));
       shots.push({ caption, png, widthInPx: size.width, hasProblems: problems.length > 0 });
     });
