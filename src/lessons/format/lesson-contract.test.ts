@@ -190,3 +190,19 @@ test('the page gets plain data: a card for the shelf, the whole lesson when it i
   expect(lesson?.steps[0]?.kind).toBe('question');
   expect(await openLesson('no-such-lesson')).toBeUndefined();
 });
+
+test.each([
+  ['layer: logs', 'steps[2].layer needs "view: architecture"'],
+  ['show: { yaml: nodes/node-1 }', 'steps[2].show needs "mark": the fields to show, such as spec.replicas'],
+  ['show: { mark: a }', 'steps[2].show needs exactly one of: yaml, output, table, events, logs, graph'],
+  ['show: [{ logs: a }, { logs: b }, { logs: c }]', 'steps[2].show has 3 items; at most 2 fit on the page'],
+])('a step with "%s" is refused with its line', (field, problem) => {
+  const yaml = YAML.replace('  - break: b', `  - break: b\n    ${field}\n    do: { kubectl: get pods }`);
+  expect(problemsOf(yaml)).toEqual([`x/lesson.yaml, line 10: ${problem}`]);
+});
+
+test('a summary links only to https pages', () => {
+  expect(problemsOf(`terms: [q]\ndocs: "javascript:alert(1)"\n${YAML}`)).toEqual([
+    'x/lesson.yaml, line 2: docs must be a URL that starts with https://',
+  ]);
+});

@@ -1,0 +1,53 @@
+import { beforeAll, expect, test } from 'vitest';
+import type { Exhibit } from '../../../protocol/step-view.ts';
+import { translatorFor } from '../../kit/i18n.ts';
+import type { Session } from '../../session/session.ts';
+import { Frames, openSession } from '../player/testing/run-lesson.ts';
+import { listingAt } from './listing.ts';
+import './texts.ts';
+
+let session: Session;
+let beforeUs = 0;
+let afterUs = 0;
+
+beforeAll(async () => {
+  session = await openSession(1, 'standard', new Frames());
+  beforeUs = session.playhead.us - 1;
+  afterUs = beforeUs + 30_000_000;
+  await session.act({ kind: 'kubectl', session: 't1', line: 'kubectl run web --image=nginx:1.27' });
+  await session.waitForFrontier(afterUs);
+});
+
+function shown(exhibit: Exhibit, us = afterUs): string {
+  const { trace, state } = session;
+  const input = { trace, us, epochSeconds: state.epochSeconds, linesMax: 12, t: translatorFor('en') };
+  const { command, blocks } = listingAt(exhibit, input);
+  return [
+    command,
+    ...blocks.flatMap(({ lines, marks }) => lines.map((line) => `${marks.length > 0 ? '> ' : ''}${line}`)),
+  ].join('\n');
+}
+
+test('output is that of the command that ran, and only after it ran', () => {
+  const exhibit = { kind: 'output', of: 'run web', marks: ['created'] } as const;
+  expect(shown(exhibit)).toBe('kubectl run web --image=nginx:1.27\n> pod/web created');
+  expect(shown(exhibit, beforeUs)).toContain('has not run yet');
+});
+
+test('a table has the columns of kubectl get', () => {
+  expect(shown({ kind: 'table', of: 'pods/default/*', marks: ['Running'], isWide: true })).toMatch(
+    /^kubectl get pods -o wide\nNAME +READY +STATUS +RESTARTS +AGE +IP +NODE\n> web +1\/1 +Running/,
+  );
+});
+
+test('Events are listed oldest first', () => {
+  expect(shown({ kind: 'events', of: 'pods/default/web', marks: ['Started'] })).toMatch(
+    /Scheduled[^]*Pulling[^]*\n> Normal +Started/,
+  );
+});
+
+test('a log is that of the Pod’s container', () => {
+  expect(shown({ kind: 'logs', of: 'pods/default/w*', marks: ['worker process'] })).toMatch(
+    /^kubectl logs web\n[^]*> .*worker process/,
+  );
+});
