@@ -71,17 +71,17 @@ test('two branches side by side: in step, what differs ringed, counted and marke
     compare.getByRole('group', { name: new RegExp(`^Map of branch ${letter}`) });
   await expect(compare.getByRole('region', { name: 'A · main' })).toBeVisible();
   await advanceBy(page, 3_000_000);
-  await expect(compare.getByRole('status')).toHaveText(/^1 place differs/);
-  await expect(compare.getByRole('status')).toContainText('Not the same on both: node-');
+  await expect(compare.getByRole('status')).toHaveText(/^1 difference/);
+  await expect(compare.getByRole('status')).toContainText('Differences: node-');
   await expect(mapOf('A').getByRole('button', { name: 'Pod web, Running' })).toBeVisible();
   await expect(mapOf('B').getByRole('button', { name: /^Pod web/ })).toHaveCount(0);
   const pods = compare.getByRole('table', { name: 'Pods of A and B' });
-  await expect(pods.getByRole('row', { name: /^web 1\/1 Running .* not there$/ })).toBeVisible();
+  await expect(pods.getByRole('row', { name: /^web 1\/1 Running .* absent$/ })).toBeVisible();
   await expectOneInstant(page);
   await expectAccessible(page, 'the comparison');
 
   await page.evaluate(() => window.__orrery.playhead.seek(13_000_000));
-  await expect(compare.getByText('No place differs')).toBeVisible();
+  await expect(compare.getByText('No differences')).toBeVisible();
   await page.keyboard.press('ArrowRight');
   await expectOneInstant(page);
 
@@ -90,7 +90,7 @@ test('two branches side by side: in step, what differs ringed, counted and marke
   await expect(branchButton(page)).toContainText('2 of 2');
   await branchButton(page).click();
   await page.getByRole('menuitem', { name: 'Compare with main' }).click();
-  await compare.getByRole('region', { name: 'A · main' }).getByRole('button', { name: 'Open alone' }).click();
+  await compare.getByRole('region', { name: 'A · main' }).getByRole('button', { name: 'Open this branch' }).click();
   await expect(compare).toHaveCount(0);
   await expect(branchButton(page)).toContainText('1 of 2');
 });
@@ -108,9 +108,9 @@ test('a fault on one of two branches says what it does there', { tag: '@full' },
   await page.evaluate(() => window.__orrery.compare('main'));
   const compare = page.getByRole('region', { name: 'Compare two branches' });
   await expect(compare.getByRole('region', { name: 'B · branch-2' })).toContainText('scheduler stopped');
-  const faultImpact = compare.getByRole('region', { name: 'Blast radius of B' });
+  const faultImpact = compare.getByRole('region', { name: 'Fault impact in B' });
   await expect(faultImpact).toContainText('New objects are stored');
-  await expect(faultImpact).toContainText('New Pods get no node');
+  await expect(faultImpact).toContainText('New Pods are not scheduled');
   await expect(compare.getByRole('status')).toContainText('kube-scheduler');
 });
 

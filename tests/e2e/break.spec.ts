@@ -48,8 +48,8 @@ test('on the Story map a node is switched off by one click, and the count of fau
   await expect(list).toContainText(`${node} switched off`);
   await expect(list).toContainText(`Pods on ${node} do not start`);
   await expect(list).toContainText('Pods on the other nodes start');
-  await expect(list).toContainText(/web and coredns-\S+ died with the machine/);
-  await expect(list).toContainText(/in .+ node-\d will be NotReady, and 5 minutes later/);
+  await expect(list).toContainText(/web and coredns-\S+ stopped with the machine/);
+  await expect(list).toContainText(/in .+ node-\d will be NotReady\. Pods there are evicted 5 minutes later/);
   // Looking heals nothing.
   expect(await actionCount(page)).toBe(before + 1);
   await list.getByRole('button', { name: `Heal: ${node} switched off` }).click();
@@ -92,7 +92,7 @@ test('one menu has everything that can be broken, and finds it by its words', as
   const search = menu.getByRole('searchbox');
   await expect(search).toBeFocused();
   await search.fill('no such thing');
-  await expect(menu).toContainText('Nothing to break matches');
+  await expect(menu).toContainText('No faults match');
   await search.fill('cut etcd-1 etcd-2');
   // In both directions first, then in each of them.
   await expect(menu.getByRole('menuitem')).toHaveCount(3);
@@ -134,7 +134,7 @@ test('the chapters of a run say what came of it, and promise nothing that cannot
   );
   await expectActionCount(page, before + 1);
   await advanceBy(page, 2_000_000);
-  await expect(chapters.getByRole('listitem')).toHaveText([/earlier/, 'Fault changed']);
+  await expect(chapters.getByRole('listitem')).toHaveText([/earlier/, 'Fault event']);
 });
 
 test('Next step leads from a silent node to the Pod that takes the place of its own', {

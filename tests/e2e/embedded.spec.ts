@@ -34,7 +34,7 @@ test('another page shows the first Pod in a sandbox, asks for its steps and hear
   expect((await heard('step'))?.sentence).toBe('Pod web is Running.');
   expect(await heard('end')).toBeDefined();
   await ask({ orrery: 'dance' });
-  await expect.poll(async () => (await heard('problem'))?.text).toContain('“dance” is none of');
+  await expect.poll(async () => (await heard('problem'))?.text).toContain('Unknown command “dance”');
 
   // The wheel over the map is the page's own.
   await inside.getByRole('main').hover();

@@ -31,11 +31,11 @@ test('without a scheduler a Pod waits Pending; healed, it is bound and runs', as
 
   await openFaults(page);
   await expect(tray(page)).toContainText('scheduler stopped');
-  const faultImpact = page.getByRole('group', { name: 'What these faults do' });
+  const faultImpact = page.getByRole('group', { name: 'Fault impact' });
   await expect(faultImpact).toContainText('New objects are stored');
-  await expect(faultImpact).toContainText('New Pods get no node');
+  await expect(faultImpact).toContainText('New Pods are not scheduled');
   await heal(page, 'scheduler stopped');
-  await expect(tray(page)).toContainText('Nothing is broken.');
+  await expect(tray(page)).toContainText('No active faults.');
   await advanceBy(page, 40_000_000);
   expect(await nodeOf(page, 'web')).toMatch(/^node-\d$/);
   await page.getByRole('tab', { name: /^Pods/ }).click();
@@ -52,8 +52,8 @@ test('one etcd member cut off: writes commit; two: they wait until one comes bac
   expect(await runInTerminal(page, LINE)).toBe('pod/web created');
 
   await breakPart(page, 'etcd-3', 'Cut etcd-3 off');
-  await expect(page.getByRole('group', { name: 'What these faults do' })).toContainText(
-    'Nothing can be written',
+  await expect(page.getByRole('group', { name: 'Fault impact' })).toContainText(
+    'Writes fail',
   );
   await typeLine(page, 'kubectl run late --image=nginx:1.27');
   await advanceBy(page, 5_000_000);
@@ -99,7 +99,7 @@ test('a Pod bound to a node whose kubelet is dead never starts', { tag: '@full' 
   expect(await phaseOf(page, 'web')).toBe('Pending');
   const node = await nodeOf(page, 'web');
   await openFaults(page);
-  await expect(page.getByRole('group', { name: 'What these faults do' })).toContainText(
+  await expect(page.getByRole('group', { name: 'Fault impact' })).toContainText(
     'New Pods do not start',
   );
   await heal(page, `kubelet ${node} crashed`);

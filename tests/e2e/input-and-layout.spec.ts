@@ -66,7 +66,7 @@ test('a single key is given to another command, shown and kept; none counts whil
   const list = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
   await list.getByRole('button', { name: /^Wire: 3/ }).click();
   await page.keyboard.press('x');
-  await expect(list.getByRole('status')).toContainText('X already means “Break the selected item”');
+  await expect(list.getByRole('status')).toContainText('X is already used for “Break the selected item”');
   await page.keyboard.press('u');
   await expect(list.getByRole('status')).toHaveText('“Wire” is now U.');
   await page.reload();

@@ -102,7 +102,7 @@ test('a part says where it is simpler than the real one', { tag: '@full' }, asyn
   await page.getByRole('button', { name: /^scheduler, / }).click();
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
   await inspector.getByText('≈ simplified').click();
-  await expect(inspector).toContainText('The real scheduler can also choose a certain device for a Pod');
+  await expect(inspector).toContainText('The real scheduler can also allocate a specific device');
   await expect(inspector.getByRole('link').first()).toHaveAttribute(
     'href',
     /^https:\/\/v1-36\.docs\.kubernetes\.io\//,

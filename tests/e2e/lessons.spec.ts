@@ -55,7 +55,7 @@ test('a lesson is found by its question, answered on the map, left to play and t
   await index.getByRole('searchbox').fill('What happens after I press Enter?');
   await index
     .getByRole('complementary', { name: 'The first Pod' })
-    .getByRole('button', { name: 'Begin' })
+    .getByRole('button', { name: 'Start', exact: true })
     .click();
   await expect(running(page)).toBeAttached();
   await expect(caption(page)).toContainText('What happens between a command and a running Pod?');
@@ -65,7 +65,7 @@ test('a lesson is found by its question, answered on the map, left to play and t
     .getByRole('group', { name: /^Who will start the container/ })
     .getByRole('button', { name: 'kube-scheduler' })
     .click();
-  const feedback = page.getByRole('group', { name: 'What the run did' });
+  const feedback = page.getByRole('group', { name: 'What happened' });
   await expect(feedback).toContainText(/The scheduler only chooses\. The kubelet on node-\d started it\./);
   await expect(caption(page)).toContainText('web is Running.');
   for (const width of [1024, 1366]) {
@@ -87,7 +87,7 @@ test('a lesson is found by its question, answered on the map, left to play and t
   await expect(detour).toBeVisible();
   await expect(caption(page)).toHaveAttribute('data-caption', /^lesson\./);
   await detour.getByRole('button', { name: 'Back to the lesson' }).click();
-  await feedback.getByRole('button', { name: 'Go on' }).click();
+  await feedback.getByRole('button', { name: 'Continue' }).click();
   await page.getByRole('button', { name: 'Run “ngnix”' }).click();
   await expect(caption(page)).toContainText('lost cannot start');
 });

@@ -65,12 +65,12 @@ test('a storage that answers after 5 s brings the session back, and the page say
   await holdStorage(page, 5_000);
   await page.reload();
   await waitForWorld(page);
-  await expect(banner(page, 'still being fetched')).toBeVisible();
+  await expect(banner(page, 'Loading your previous session')).toBeVisible();
   expect(await linesOf(page)).toEqual([[]]);
   await letAnswer(page);
   await expect.poll(() => linesOf(page)).toEqual([['kubectl run web --image=nginx:1.27']]);
   expect(await nowUs(page)).toBe(14_000_000);
-  await expect(banner(page, 'still being fetched')).toHaveCount(0);
+  await expect(banner(page, 'Loading your previous session')).toHaveCount(0);
   await expect(podsTable(page).getByRole('button', { name: 'web' })).toBeVisible();
 });
 
@@ -87,7 +87,7 @@ for (const seconds of [1, 10]) {
     await act(page, 'kubectl run second --image=nginx:1.27');
     const placeUs = await nowUs(page);
     await letAnswer(page);
-    await expect(banner(page, 'Your earlier session is here again')).toBeVisible();
+    await expect(banner(page, 'Your previous session was restored')).toBeVisible();
     await expect
       .poll(() => linesOf(page))
       .toEqual([['kubectl run first --image=nginx:1.27'], ['kubectl run second --image=nginx:1.27']]);
@@ -111,7 +111,7 @@ test('a page on a processor that is twenty times slower has its session', { tag:
   await page.waitForFunction(() => window.__orrery?.state.branches[0]?.journal.length === 1);
   await devtools.send('Emulation.setCPUThrottlingRate', { rate: 1 });
   await waitForWorld(page);
-  await expect(banner(page, 'keeps nothing')).toHaveCount(0);
+  await expect(banner(page, 'Browser storage is unavailable')).toHaveCount(0);
 });
 
 test('a second tab says where the session is, and has it when the first is closed', async ({

@@ -71,7 +71,7 @@ test('an address pasted into an open tab opens, and the own session is one click
   await expect.poll(() => actionCount(page)).toBe(1);
   await expect.poll(() => nowUs(page)).toBe(firstUs);
   await expect.poll(() => new URL(page.url()).hash).toBe('');
-  await page.getByRole('status').getByRole('button', { name: 'Go back to it' }).click();
+  await page.getByRole('status').getByRole('button', { name: 'Return to that session' }).click();
   await expect.poll(() => actionCount(page)).toBe(2);
 });
 

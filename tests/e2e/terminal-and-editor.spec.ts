@@ -113,11 +113,11 @@ test('the manifest editor leads to a running Pod through the same kubectl', asyn
   await page.keyboard.insertText('nginx:1.28');
   const side = editor.getByRole('group', { name: 'Calls' });
   await expect(side).toContainText(
-    /changed on the server:.*theirs.*your text changes:.*nginx:1\.27.*nginx:1\.28/,
+    /Changes on the server since version \d+:.*theirs.*Changes to .*:.*nginx:1\.27.*nginx:1\.28/,
   );
   await editor.getByRole('button', { name: 'Apply', exact: true }).click();
   await expect(side).toContainText('Error from server (Conflict)');
-  await side.getByRole('button', { name: /^Put my text on version/ }).click();
+  await side.getByRole('button', { name: /^Base my edit on version/ }).click();
   await editor.getByRole('button', { name: 'Apply', exact: true }).click();
   await expect(side).toContainText('pod/web configured');
 });
@@ -129,7 +129,7 @@ test('a broken manifest gets its error with line and column, and what the server
   await page.getByRole('tab', { name: 'Manifest' }).click();
   const editor = page.getByRole('region', { name: 'Manifest editor' });
   await editor.getByRole('button', { name: 'Examples' }).click();
-  await page.getByRole('menuitem', { name: 'Manifest with a typing error' }).click();
+  await page.getByRole('menuitem', { name: 'Manifest with a typo' }).click();
   await expect(
     editor.getByRole('button', { name: /Unknown field .*imagee.* Did you mean image\? Line 8, column 5/ }),
   ).toBeVisible();

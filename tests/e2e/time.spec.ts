@@ -104,8 +104,8 @@ test('an own bookmark is named, met by J and L, kept over a reload, and deleted'
   await advanceBy(page, 4_321_000);
   const markedUs = await nowUs(page);
   await page.keyboard.press('m');
-  const sheet = page.getByRole('dialog', { name: /^Mark / });
-  await sheet.getByRole('textbox', { name: 'Name of the bookmark' }).fill('the image comes');
+  const sheet = page.getByRole('dialog', { name: /^Bookmark at / });
+  await sheet.getByRole('textbox', { name: 'Bookmark name' }).fill('the image comes');
   await page.keyboard.press('Enter');
   await expect(sheet).toHaveCount(0);
   const mark = page.getByRole('button', { name: /^the image comes, marked at / });

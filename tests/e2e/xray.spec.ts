@@ -101,7 +101,7 @@ test('the trace is walked by keys, its span moved in the overview, the requests 
   await computeFirstPodLifecycle(page);
   await goTo(page, { where: { kind: 'hop', verb: '201', to: 'kubectl' }, at: 1 });
   await page.keyboard.press('3');
-  const trace = page.getByRole('region', { name: 'Trace: one track a part' });
+  const trace = page.getByRole('region', { name: 'Trace: one track per component' });
   const disk = trace.getByRole('button', { name: /^etcd-2: WAL fsync/ }).first();
   // The tracks of three API servers come first.
   await expect(async () => {

@@ -20,7 +20,7 @@ export function CustomLessonList() {
   const t = useText();
   const session = useSession();
   return (
-    <section className={css.own} aria-label={t('lessons.own')}>
+    <section className={css.own} aria-label={t('lessons.custom')}>
       {customLessons().map(({ card }) => (
         <Button key={card.id} look="quiet" onClick={() => void startLesson(session, card.id)}>
           {card.title[t.locale]}

@@ -18,7 +18,7 @@ test('every wish of the documented shape is read, and nothing else of it is take
 
 test('messages for others get no answer, wrong ones a sentence with the cause', () => {
   for (const data of [null, 'play', 7, [], {}, { type: 'resize' }]) expect(said(data)).toBeNull();
-  expect(said({ orrery: 'stop' })).toBe('“stop” is none of play, pause, next, back, step and seek.');
+  expect(said({ orrery: 'stop' })).toBe('Unknown command “stop”. Use play, pause, next, back, step or seek.');
   for (const seconds of [-1, Number.NaN, Number.POSITIVE_INFINITY, '12', undefined, 3601])
     expect(said({ orrery: 'seek', seconds })).toMatch(/^“seconds” should be a number from 0 to 3,600, not “/);
   for (const number of [0, 1.5, '3', null, 1001])

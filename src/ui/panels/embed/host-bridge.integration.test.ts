@@ -62,7 +62,7 @@ test('the page around it hears each step with its sentence, goes on, and hears o
   ask({ orrery: 'halt' });
   expect(await until('problem')).toEqual({
     orrery: 'problem',
-    text: '“halt” is none of play, pause, next, back, step and seek.',
+    text: 'Unknown command “halt”. Use play, pause, next, back, step or seek.',
   });
 });
 

@@ -309,7 +309,7 @@ describe('what faults do', () => {
 
   it('is said of the nodes and Pods that it concerns', () => {
     expect(say('blast.write', 'works', { inMs: 46 })).toBe('New objects are stored (after 46 ms)');
-    expect(say('blast.schedule', 'stopped', {})).toBe('New Pods get no node');
+    expect(say('blast.schedule', 'stopped', {})).toBe('New Pods are not scheduled');
     expect(say('blast.start-on', 'stopped', { nodes: 'node-2', n: 1 })).toBe('Pods on node-2 do not start');
     expect(say('blast.start-on', 'stopped', { nodes: 'node-1 node-2', n: 2 })).toBe(
       'Pods on node-1 and node-2 do not start',
@@ -380,11 +380,11 @@ describe('packets between nodes', () => {
 
   it('can be lost at a node, as they leave or as they come, and between it and any other', () => {
     expect(network(withNetwork(3)).map((option) => t.say(option.label))).toEqual([
-      'Lose all packets from and to node-2',
-      'Lose what node-2 sends',
-      'Lose what is sent to node-2',
-      'Delay packets from and to node-2 by 200 ms',
-      'Lose 30 % of the packets from and to node-2',
+      'Drop all packets to and from node-2',
+      'Drop packets from node-2',
+      'Drop packets to node-2',
+      'Delay packets to and from node-2 by 200 ms',
+      'Drop 30% of packets to and from node-2',
       'node-2 ↔ node-1 …',
       'node-2 ↔ node-3 …',
       'node-2 ↔ clients …',

@@ -123,8 +123,8 @@ describe('the trace as tracks', () => {
   test('stages stand under their request; runs of those too short for a word are told by their number', () => {
     const stages = (usPerPixel: number) =>
       model(usPerPixel).tracks[1]?.spans.filter((s) => s.lane === 1) ?? [];
-    expect(stages(1).map(says)).toEqual(['authn', 'audit', 'etcd, waits for the commit']);
-    expect(stages(10).map(says)).toEqual(['2 stages', 'etcd, waits for the commit']);
+    expect(stages(1).map(says)).toEqual(['authn', 'audit', 'etcd, waiting for commit']);
+    expect(stages(10).map(says)).toEqual(['2 stages', 'etcd, waiting for commit']);
     expect(stages(10).map((s) => [s.fromUs, s.toUs, s.kind])).toEqual([
       [1100, 1200, 'work'],
       [1200, 4000, 'wait'],
