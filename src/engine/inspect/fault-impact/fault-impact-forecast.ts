@@ -5,6 +5,7 @@
 import { nameIn } from '../../../protocol/cluster-id.ts';
 import type { FaultImpactRow } from '../../../protocol/fault.ts';
 import type { Simulator } from '../../sim/simulator.ts';
+import { evictionLimitsOf } from './eviction-limits.ts';
 import { LEASES, type Trial } from './fault-impact-trial.ts';
 import { summarizeNames } from './name-summary.ts';
 
@@ -16,8 +17,8 @@ const NOTICED_IN_US = 2_500_000;
 const SILENCE_IN_US = GRACE_IN_US + NOTICED_IN_US;
 
 /**
- * Nodes from which nobody hears any more: after the grace period the node lifecycle controller finds them NotReady, and five minutes later their
- * Pods are evicted. The experiment does not look so far ahead. Without controllers, or when every node is silent, nobody is evicted.
+ * Unreachable nodes become NotReady after the grace period, and their Pods are evicted five minutes later unless
+ * their zone limits evictions. The trial does not run that long. If every node is unreachable, nothing is evicted.
  */
 export function unreachableNodeRows(
   simulator: Simulator,
@@ -31,11 +32,16 @@ export function unreachableNodeRows(
     ...mute.map((node) => lastHeardUs(simulator, nameIn(cluster, `${LEASES}${node}`))),
   );
   const inMs = Math.round((heardAtUs + SILENCE_IN_US - simulator.nowUs) / 1000);
-  const params = summarizeNames('nodes', mute);
+  const row = (code: string, names: readonly string[]): readonly FaultImpactRow[] => {
+    const params = { ...summarizeNames('nodes', names), ...(inMs > 0 && { inMs }) };
+    return names.length === 0 ? [] : [{ effect: 'will-happen', code, params }];
+  };
+  const { none, slowed, stopped } = evictionLimitsOf(simulator, cluster, mute);
   return [
-    inMs > 0
-      ? { effect: 'will-happen', code: 'blast.not-ready', params: { ...params, inMs } }
-      : { effect: 'will-happen', code: 'blast.not-ready-by-now', params },
+    ...row(inMs > 0 ? 'blast.not-ready' : 'blast.not-ready-by-now', none),
+    ...row('blast.not-ready-only', inMs > 0 ? [...slowed, ...stopped] : []),
+    ...row('blast.eviction-slowed', slowed),
+    ...row('blast.eviction-stopped', stopped),
   ];
 }
 

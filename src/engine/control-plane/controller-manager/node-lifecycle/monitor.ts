@@ -7,12 +7,11 @@ import { cacheOf, type Plan, type View } from '../../../client-go/controller.ts'
 import type { EventSpec } from '../../../client-go/event-recorder.ts';
 import type { NodeHealth, NodeLifecycleMemory, Zone } from './memory.ts';
 import { hasTaint, NOT_READY, reachableSwap, UNREACHABLE } from './taints.ts';
-import { handleDisruption, newZone, type Tally, zoneOf } from './zones.ts';
+import { countsForZone, handleDisruption, newZone, type Tally, zoneOf } from './zones.ts';
 
 /** --node-monitor-grace-period and --node-startup-grace-period. */
 const GRACE_IN_US = 50_000_000;
 const STARTUP_GRACE_IN_US = 60_000_000;
-const EXCLUDED = 'node.kubernetes.io/exclude-disruption';
 
 /** The health of a node after this look: any sign of life since the last one counts from now. */
 function healthOf(
@@ -61,7 +60,7 @@ function lookAt(name: string, node: Node, health: NodeHealth, look: Look): void 
   const isLost = isOverdue(node, health, view.nowUs);
   if ((isLost && status !== 'Unknown') || view.memory.unmarked.has(name)) wake.push(`health ${name}`);
   const ready = isLost ? 'Unknown' : status;
-  if (node.metadata.labels?.[EXCLUDED] === undefined) {
+  if (countsForZone(node)) {
     const zone = zoneOf(node);
     const tally = tallies.get(zone) ?? { ready: 0, all: 0 };
     tallies.set(zone, { ready: tally.ready + (ready === 'True' ? 1 : 0), all: tally.all + 1 });

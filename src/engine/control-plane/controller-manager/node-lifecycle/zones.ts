@@ -1,4 +1,7 @@
-/** How fast nodes may be emptied when many are silent at once: then the fault is more likely here than there. Models handleDisruption. */
+/**
+ * Limits the eviction rate when many nodes of a zone are unreachable at once, because the fault is then more
+ * likely in the network or the control plane. Models handleDisruption.
+ */
 import { SortedMap } from '../../../../base/collections/sorted-map.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import { takeToken, tokenBucket, tokenWaitInUs } from '../../../client-go/rate-limiter.ts';
@@ -16,6 +19,10 @@ export function zoneOf(node: Node): string {
   const zone = node.metadata.labels?.['topology.kubernetes.io/zone'] ?? '';
   return region === '' && zone === '' ? '' : `${region}:${zone}`;
 }
+
+/** False for a node that is labelled to stay out of its zone's health. */
+export const countsForZone = (node: Node): boolean =>
+  node.metadata.labels?.['node.kubernetes.io/exclude-disruption'] === undefined;
 
 export function newZone(): Zone {
   return { state: 'Initial', qps: EVICTION_QPS, bucket: tokenBucket(EVICTION_QPS, 1), waiting: [] };
@@ -37,6 +44,13 @@ export function zoneStateOf({ ready, all }: Tally): ZoneState {
 function qpsOf(state: ZoneState, size: number): number {
   if (state !== 'PartialDisruption') return EVICTION_QPS;
   return size > LARGE_CLUSTER ? SECONDARY_EVICTION_QPS : 0;
+}
+
+/** How a zone with this many ready nodes limits evictions, while some node of the cluster is ready. */
+export function evictionLimitOf(tally: Tally): 'none' | 'slowed' | 'stopped' {
+  const qps = qpsOf(zoneStateOf(tally), tally.all);
+  if (qps === EVICTION_QPS) return 'none';
+  return qps === 0 ? 'stopped' : 'slowed';
 }
 
 /** The zone at another pace; who waited for a token goes on waiting. Models RateLimitedTimedQueue.SwapLimiter. */
