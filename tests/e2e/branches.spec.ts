@@ -90,7 +90,10 @@ test('two branches side by side: in step, what differs ringed, counted and marke
   await expect(branchButton(page)).toContainText('2 of 2');
   await branchButton(page).click();
   await page.getByRole('menuitem', { name: 'Compare with main' }).click();
-  await compare.getByRole('region', { name: 'A · main' }).getByRole('button', { name: 'Open this branch' }).click();
+  await compare
+    .getByRole('region', { name: 'A · main' })
+    .getByRole('button', { name: 'Open this branch' })
+    .click();
   await expect(compare).toHaveCount(0);
   await expect(branchButton(page)).toContainText('1 of 2');
 });

@@ -47,20 +47,18 @@ test('one etcd member cut off: writes commit; two: they wait until one comes bac
 }) => {
   await playAtMaxSpeed(page);
   // Not etcd-3: kubectl's next connection goes to the API server that uses it, and that write would time out.
-  await breakPart(page, 'etcd-2', 'Cut etcd-2 off');
-  await expect(tray(page)).toContainText('etcd-2 cut off');
+  await breakPart(page, 'etcd-2', 'Isolate etcd-2');
+  await expect(tray(page)).toContainText('etcd-2 isolated');
   expect(await runInTerminal(page, LINE)).toBe('pod/web created');
 
-  await breakPart(page, 'etcd-3', 'Cut etcd-3 off');
-  await expect(page.getByRole('group', { name: 'Fault impact' })).toContainText(
-    'Writes fail',
-  );
+  await breakPart(page, 'etcd-3', 'Isolate etcd-3');
+  await expect(page.getByRole('group', { name: 'Fault impact' })).toContainText('Writes fail');
   await typeLine(page, 'kubectl run late --image=nginx:1.27');
   await advanceBy(page, 5_000_000);
   await expect(page.locator('[data-session="t1"]')).toHaveAttribute('data-running', 'true');
   expect(await phaseOf(page, 'late')).toBe('none');
 
-  await heal(page, 'etcd-3 cut off');
+  await heal(page, 'etcd-3 isolated');
   await advanceBy(page, 60_000_000);
   expect(await runInTerminal(page, 'kubectl run again --image=nginx:1.27')).toBe('pod/again created');
   await openFaults(page);
@@ -99,9 +97,7 @@ test('a Pod bound to a node whose kubelet is dead never starts', { tag: '@full' 
   expect(await phaseOf(page, 'web')).toBe('Pending');
   const node = await nodeOf(page, 'web');
   await openFaults(page);
-  await expect(page.getByRole('group', { name: 'Fault impact' })).toContainText(
-    'New Pods do not start',
-  );
+  await expect(page.getByRole('group', { name: 'Fault impact' })).toContainText('New Pods do not start');
   await heal(page, `kubelet ${node} crashed`);
   await advanceBy(page, 40_000_000);
   expect(await phaseOf(page, 'web')).toBe('Running');

@@ -188,10 +188,12 @@ describe('the menu of what can go wrong', () => {
     expect(at(post.id, post.dueAtUs)).toEqual(['cut', 'delay', 'delay', 'loss']);
   });
 
-  it('offers for a Pod its deletion and what runs on its node', () => {
-    const kinds = offered({ kind: 'pod', id: 'pods/default/web' }, scene(39_000_000));
-    expect(kinds[0]).toBe('kubectl');
-    expect(kinds).toContain('crash');
+  it('offers for a Pod only its deletion and a link to the menu of its node', () => {
+    const where = scene(39_000_000);
+    const pod: Selection = { kind: 'pod', id: 'pods/default/web' };
+    expect(offered(pod, where)).toEqual(['kubectl', 'open']);
+    const node = faultGroups(pod, where)[0]?.options[1]?.opens ?? pod;
+    expect(offered(node, where)).toEqual(expect.arrayContaining([...MACHINE, 'crash']));
   });
 
   it.each(['en', 'zh-CN'] as const)('says every line in %s', (locale) => {
@@ -265,7 +267,7 @@ describe('the menu of everything', () => {
     const first = recommendedFaults(scene(39_000_000)).map((option) => t.say(option.label));
     expect(first[0]).toMatch(/^Switch off node-\d$/);
     expect(first).toContain('Crash kube-scheduler/cp-1');
-    expect(first).toContain('Cut etcd-1 off');
+    expect(first).toContain('Isolate etcd-1');
     const later = recommendedFaults(scene(0, [{ kind: 'crash', part: 'kube-scheduler/cp-1' }]));
     expect(later.map((option) => t.say(option.label))).not.toContain('Crash kube-scheduler/cp-1');
   });
@@ -352,7 +354,7 @@ describe('what faults do', () => {
       'a ↔ b delayed by 200 ms',
     );
     expect(t.say(describeFault({ kind: 'loss', a: 'a', b: 'b', share: 0.3 }, (id) => id))).toBe(
-      'a ↔ b loses 30 %',
+      'a ↔ b: 30% packet loss',
     );
   });
 });

@@ -225,9 +225,20 @@ function kubectlOption(line: string, code: string, name: string): FaultOption {
   };
 }
 
+/** The faults of the Pod's node are in a menu of their own, so that this one stays about the Pod. */
 function podGroups(key: string, scene: FaultContext): readonly FaultGroup[] {
   const node = nodeOf(scene.trace.objectAt(key, scene.us)?.object);
-  return [deleteGroup(key), ...(node === '' ? [] : machineGroups(node, scene))];
+  const group = deleteGroup(key);
+  if (node === '') return [group];
+  const openNode: FaultOption = {
+    id: 'open-node',
+    kind: 'open',
+    label: { code: 'fault.do.node', params: { node } },
+    hint: { code: 'fault.hint.node' },
+    action: null,
+    opens: { kind: 'object', id: `nodes/${node}` },
+  };
+  return [{ ...group, options: [...group.options, openNode] }];
 }
 
 function deleteGroup(key: string): FaultGroup {
