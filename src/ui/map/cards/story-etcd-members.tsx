@@ -24,13 +24,14 @@ export function StoryEtcdMembers({ data, one }: CardProps & { readonly one: Reac
   const t = useText();
   const { parts, title } = data.node;
   const said = useAtPlayhead((trace, us) => {
-    const { agree, working, canWrite, states } = etcdMembersViewAt(trace, us, parts);
-    return agree ? '' : [working, canWrite, ...states.map(([, state]) => state)].join(' ');
+    const { agree, working, canWrite, isElecting, states } = etcdMembersViewAt(trace, us, parts);
+    return agree ? '' : [working, canWrite, isElecting, ...states.map(([, state]) => state)].join(' ');
   });
   if (said === '' || parts.length < 2) return one;
-  const [working = '', canWrite, ...states] = said.split(' ');
+  const [working = '', canWrite, isElecting, ...states] = said.split(' ');
   const sum = t('canvas.members.work', { n: Number(working), of: parts.length });
-  const consequence = canWrite === 'true' ? '' : t('canvas.members.noWrites');
+  const blocked = t(isElecting === 'true' ? 'canvas.members.electing' : 'canvas.members.noWrites');
+  const consequence = canWrite === 'true' ? '' : blocked;
   const isPortrait = data.machineForm === 'portrait';
   const label = `${title}: ${sum}${consequence}`;
   const members = parts.map((part, index) => (

@@ -40,7 +40,12 @@ test('one alone writes nothing', () => {
     { kind: 'crash', part: 'etcd-1' },
     { kind: 'pause', part: 'etcd-2' },
   ]);
-  expect(etcdMembersViewAt(trace, 0, IDS)).toMatchObject({ agree: false, working: 1, canWrite: false });
+  expect(etcdMembersViewAt(trace, 0, IDS)).toMatchObject({
+    agree: false,
+    working: 1,
+    canWrite: false,
+    isElecting: false,
+  });
   expect(statesOf(trace)).toEqual(['crash', 'pause', 'waits']);
 });
 
@@ -62,5 +67,6 @@ test('an election shows who asks for votes', () => {
     agree: false,
     working: 3,
     canWrite: false,
+    isElecting: true,
   });
 });

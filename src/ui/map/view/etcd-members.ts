@@ -15,6 +15,8 @@ export interface EtcdMembersView {
   readonly working: number;
   /** True while a leader and a majority can take writes. */
   readonly canWrite: boolean;
+  /** True while a majority is up but has no leader yet, as at startup. */
+  readonly isElecting: boolean;
   readonly states: readonly (readonly [PartId, EtcdMemberState])[];
 }
 
@@ -43,6 +45,7 @@ export function etcdMembersViewAt(
     agree: leaders.size === 1 && states.every(([, state]) => state === 'leads' || state === 'follows'),
     working: working.length,
     canWrite: leads && working.length >= majority,
+    isElecting: !leads && working.length >= majority,
     states,
   };
 }
