@@ -52,6 +52,18 @@ export const SIMPLIFICATIONS: readonly Simplification[] = [
     'https://v1-36.docs.kubernetes.io/docs/reference/using-api/api-concepts/',
   ),
   entry(
+    'apiserver.caches',
+    'kube-apiserver',
+    'watch cache for every resource',
+    'https://v1-36.docs.kubernetes.io/docs/reference/using-api/api-concepts/',
+  ),
+  entry(
+    'apiserver.etcd',
+    'kube-apiserver',
+    'Balancing over etcd members',
+    'https://v1-36.docs.kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/',
+  ),
+  entry(
     'scheduler.devices',
     'kube-scheduler',
     'DynamicResources',
@@ -80,6 +92,30 @@ export const SIMPLIFICATIONS: readonly Simplification[] = [
     'kubelet',
     'Disk usage per Pod',
     'https://v1-36.docs.kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/',
+  ),
+  entry(
+    'kubelet.securityContext',
+    'kubelet',
+    'securityContext',
+    'https://v1-36.docs.kubernetes.io/docs/tasks/configure-pod-container/security-context/',
+  ),
+  entry(
+    'kubelet.admission',
+    'kubelet',
+    'host port conflicts',
+    'https://v1-36.docs.kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/',
+  ),
+  entry(
+    'kubelet.fields',
+    'kubelet',
+    'Port mappings for `hostPort`',
+    'https://v1-36.docs.kubernetes.io/docs/reference/kubernetes-api/',
+  ),
+  entry(
+    'kubelet.events',
+    'kubelet',
+    'Node Events',
+    'https://v1-36.docs.kubernetes.io/docs/reference/node/node-status/',
   ),
   entry(
     'runtime.layers',
