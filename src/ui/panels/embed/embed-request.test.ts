@@ -34,7 +34,7 @@ test('an address names lesson, step, depth and language; what it does not mean i
   expect(parseEmbedParams('')).toEqual({ place: {}, problems: [] });
   const { place, problems } = parseEmbedParams('#lesson=../etc&step=-1&depth=2&__proto__=1');
   expect(place).toEqual({ depth: 2 });
-  expect(problems.map((problem) => t.say(problem).split(' in the address')[0])).toEqual([
+  expect(problems.map((problem) => t.say(problem).match(/“.*”/)?.[0])).toEqual([
     '“lesson=../etc”',
     '“step=-1”',
     '“__proto__=1”',

@@ -114,7 +114,7 @@ describe('the trace as tracks', () => {
     expect(works).toMatchObject({ fromUs: 1100, toUs: 4000, kind: 'work' });
     expect(says(works)).toBe('POST default/pods, 201');
     expect(waits).toMatchObject({ fromUs: 1000, toUs: 4100, kind: 'wait' });
-    expect(says(waits)).toBe('waits for POST default/pods');
+    expect(says(waits)).toBe('waiting for POST default/pods');
     expect(disk).toMatchObject({ fromUs: 1200, toUs: 3200 });
     expect(says(disk)).toBe('WAL fsync 2.0 ms');
     expect(flows).toHaveLength(2);
