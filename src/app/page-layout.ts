@@ -36,7 +36,7 @@ export function pageLayoutOf(state: SessionState, input: LayoutInput): PageLayou
   const isWire = state.depth === 3 && state.view === 'cluster' && !isDrawer;
   const closedPanels = isDrawer && !isPlayground ? null : 'collapsed';
   const hasCaption = !isPresentation && !isComparison && (!isWire || state.replay !== null);
-  const isStory = !isPlayground && isStoryShown(state);
+  const isStory = isPresentation || (!isPlayground && isStoryShown(state));
   return {
     isPresentation,
     isComparison,

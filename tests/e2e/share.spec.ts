@@ -88,11 +88,9 @@ test('an address that lost its end says so, shows what could be read, and harms 
     },
     new URL(address).hash.slice(0, -12),
   );
-  const sheet = page.getByRole('dialog', { name: 'This moment cannot be opened' });
-  await expect(sheet.getByRole('alert')).toContainText('The end of the address is missing.');
-  await expect(sheet.getByRole('textbox', { name: 'What could be read of it' })).toHaveValue(
-    /kubectl run web/,
-  );
+  const sheet = page.getByRole('dialog', { name: 'Cannot open this link or file' });
+  await expect(sheet.getByRole('alert')).toContainText('The link is incomplete.');
+  await expect(sheet.getByRole('textbox', { name: 'Readable content' })).toHaveValue(/kubectl run web/);
   await page.keyboard.press('Escape');
   await expect(sheet).toBeHidden();
   expect(await actionCount(page)).toBe(1);

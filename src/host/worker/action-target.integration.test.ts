@@ -63,7 +63,7 @@ describe('an act on one message', () => {
     const gone = delayed(3, { ...aim, verb: 'MsgNever' });
     const { hash, said } = afterActing(gone);
     expect(said).toEqual([
-      expect.stringMatching(/^Left out: an act on the message MsgNever from .* not on its way/),
+      expect.stringMatching(/^Skipped an action on the MsgNever message from .* not in flight/),
     ]);
     const untouched = new Monkey(1);
     untouched.act(RUN);
@@ -79,9 +79,9 @@ describe('an act on one message', () => {
 
   test('or on a part or a machine that this world does not have', () => {
     const cut = afterActing({ kind: 'fault', fault: { kind: 'cut', a: 'etcd-1', b: 'coredns' } });
-    expect(cut.said).toEqual(['Left out: an act on etcd-1 – coredns. This world has no such part.']);
+    expect(cut.said).toEqual(['Skipped an action on etcd-1 – coredns: this cluster has no such component.']);
     const off = afterActing({ kind: 'fault', fault: { kind: 'power-off', machine: 'node-9' } });
-    expect(off.said).toEqual(['Left out: an act on node-9. This world has no such part.']);
+    expect(off.said).toEqual(['Skipped an action on node-9: this cluster has no such component.']);
   });
 });
 

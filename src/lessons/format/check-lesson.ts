@@ -132,6 +132,8 @@ function textIdsOf({ steps, course, summary }: Lesson): ReadonlySet<string> {
 function textProblems(lesson: Lesson, lines: LinesOf): readonly LessonProblem[] {
   const wanted = textIdsOf(lesson);
   const notes = new Set(lesson.steps.map((step) => `${step.text}.notes`));
+  // `ID.name` is the step's label in presenter mode.
+  const allowed = new Set([...wanted, ...notes, ...lesson.steps.map((step) => `${step.text}.name`)]);
   const question = lesson.steps[0]?.text ?? '';
   const nameable = new Set([
     'answer',
@@ -149,7 +151,7 @@ function textProblems(lesson: Lesson, lines: LinesOf): readonly LessonProblem[] 
       const words = countWords(`${what} ${why}`);
       const unknown = placeholdersIn(`${what} ${why}`).filter((name) => !nameable.has(name));
       const wordsMax = notes.has(id) ? NOTES_WORDS_MAX : WORDS_MAX;
-      if (!wanted.has(id) && !notes.has(id)) problems.push({ file, line, text: `no step says "${id}"` });
+      if (!allowed.has(id)) problems.push({ file, line, text: `no step says "${id}"` });
       if (words > wordsMax)
         problems.push({ file, line, text: `"${id}" has ${words} words; ${wordsMax} are allowed` });
       for (const name of unknown)

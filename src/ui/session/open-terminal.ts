@@ -1,22 +1,16 @@
 /** Opens a panel without leaving the current view. */
+import { isPresentationLayout } from './presenting.ts';
 import type { Session } from './session.ts';
 import type { BottomTab, SessionState } from './state.ts';
 
 /** Whether the view needs the whole height, so that the panels are a drawer that starts closed. */
-export const usesDrawer = ({
-  xray,
-  inside,
-  replay,
-  compare,
-  depth,
-  mode,
-  presenting,
-}: SessionState): boolean =>
-  xray !== null ||
+export const usesDrawer = (state: SessionState): boolean =>
+  state.xray !== null ||
   // A replay opens the decision by itself, and must not take the terminal away from the user.
-  (inside !== null && replay === null) ||
-  compare !== null ||
-  (depth === 1 && (mode === 'learn' || presenting !== null));
+  (state.inside !== null && state.replay === null) ||
+  state.compare !== null ||
+  (state.depth === 1 && state.mode === 'learn') ||
+  isPresentationLayout(state);
 
 export const arePanelsOpen = (state: SessionState): boolean =>
   usesDrawer(state) ? state.drawerOpen : state.bottomOpen;

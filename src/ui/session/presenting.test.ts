@@ -43,3 +43,10 @@ test("what presenting changes is lent for this tab, and what it gives back is th
   togglePresenting(session);
   expect(lent).toEqual([true, false]);
 });
+
+test('a lesson step at Components depth keeps the presentation layout', () => {
+  const session = open();
+  togglePresenting(session);
+  session.set({ depth: 2, lesson: 'first-pod' });
+  expect(isPresentationLayout(session.state)).toBe(true);
+});

@@ -1,9 +1,12 @@
 import type { Session } from './session.ts';
 import type { SessionState } from './state.ts';
 
-/** Whether nothing is on the page but the map, its caption and the steps. Who goes deeper while presenting has the whole page, in large text. */
-export const isPresentationLayout = ({ presenting, depth, compare }: SessionState): boolean =>
-  presenting !== null && depth === 1 && compare === null;
+/**
+ * Whether the page shows only the canvas, the caption and the steps. Going deeper while presenting brings back
+ * the whole page, except for Components in a lesson, which a step may ask for.
+ */
+export const isPresentationLayout = ({ presenting, depth, compare, lesson }: SessionState): boolean =>
+  presenting !== null && compare === null && (depth === 1 || (depth === 2 && lesson !== null));
 
 /** For this tab, over reloads: the next visit begins as the reader likes it. */
 function setTemporarily(session: Session, change: Partial<SessionState>): void {

@@ -7,7 +7,7 @@ import { expect } from './test-fixture.ts';
 /** Opens the Share dialog and returns its link. */
 export async function shareLink(page: Page): Promise<string> {
   await page.evaluate(() => window.__orrery.set({ overlay: 'share' }));
-  const field = page.getByRole('textbox', { name: /^(Address of this moment|这一刻的地址)$/ });
+  const field = page.getByRole('textbox', { name: /^(Link to this moment|这一刻的链接)$/ });
   await expect(field).toHaveValue(/#v1\./);
   return field.inputValue();
 }

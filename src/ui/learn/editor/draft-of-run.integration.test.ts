@@ -81,7 +81,7 @@ test('what was done becomes a lesson that plays to its end, and a state that oth
 
   const typed = encodeShareCode(await currentMomentRecord(session));
   await openSharedState(session, typed);
-  expect(branches(session)).toEqual(['main 3', 'What was shared 3']);
+  expect(branches(session)).toEqual(['main 3', 'Shared state 3']);
   expect(session.playhead.us).toBe(us);
   expect(await hashAt(session, us)).toBe(hash);
 
@@ -90,7 +90,7 @@ test('what was done becomes a lesson that plays to its end, and a state that oth
   const texts = { en: { title: 'Who counts?', line: 'a try', said } };
   expect(importLessonFile(session, 'mine.lesson', writeDraft({ ...draft, texts }))?.id).toBe('~mine');
   await catchUpToStep(session, { lesson: 'mine', step: steps.length });
-  expect(branches(session)).toEqual(['main 3', 'What was shared 3', 'Who counts? 3']);
+  expect(branches(session)).toEqual(['main 3', 'Shared state 3', 'Who counts? 3']);
   expect(session.state.lesson).toBe('~mine');
   await expect(openSharedState(session, 'mine@9')).rejects.toMatchObject({ text: { params: { most: 8 } } });
 });

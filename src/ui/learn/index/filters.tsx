@@ -26,6 +26,8 @@ export function LessonFilters({ chosen, found, onChange }: Props) {
         <Search size={16} strokeWidth={1.75} aria-hidden />
         <input
           type="search"
+          // oxlint-disable-next-line jsx-a11y/no-autofocus -- a dialog's first field; not where a keyboard would pop up
+          autoFocus={!matchMedia('(pointer: coarse)').matches}
           aria-label={t('index.search')}
           placeholder={t('index.search')}
           value={typed}

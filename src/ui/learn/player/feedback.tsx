@@ -8,6 +8,7 @@ import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
 import css from './player.module.css';
 import { continuePlayback } from './continue-playback.ts';
 import { lessonTextCode } from '../state/lesson-narration.ts';
+import { NO_ANSWER } from '../state/progress.ts';
 import { Callout } from './callout.tsx';
 import type { LessonPlayer } from './play-lesson.ts';
 import { WhatIfButton } from './what-if-button.tsx';
@@ -40,6 +41,13 @@ export function AnswerFeedback({
   useEffect(() => session.playhead.pause(), [session]);
   return (
     <Callout layer={layer} about={[...aboutOf(answer), ...moment.lights]} label={t('lessons.answer')}>
+      {said === NO_ANSWER && moment.step !== question.step && (
+        <p className={css.why}>
+          <CodeText
+            text={{ code: lessonTextCode(played.lesson, question.step.text), params: question.names }}
+          />
+        </p>
+      )}
       <p className={css.what} role="status">
         {isRight && (
           <span className={css.right}>
@@ -47,6 +55,7 @@ export function AnswerFeedback({
             {t('lessons.right')}
           </span>
         )}
+        {said === NO_ANSWER && <span className={css.right}>{t('lesson-aids.revealed')}</span>}
         <CodeText text={{ code, params }} />
       </p>
       <p className={css.why}>

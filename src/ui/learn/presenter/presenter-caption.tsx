@@ -107,7 +107,7 @@ function RoundButton({ command, controller, label, children }: RoundButtonProps)
   );
 }
 
-/** Everything that has a key, for fingers; it stays until it is closed. */
+/** The commands as buttons, for mouse and touch. Choosing one closes the menu. */
 function Tools({ controller }: { readonly controller: PresenterController }) {
   const shownKey = useKeyLabel();
   const t = useText();
@@ -125,7 +125,10 @@ function Tools({ controller }: { readonly controller: PresenterController }) {
             key={command.id}
             type="button"
             aria-pressed={pressed[command.id]}
-            onClick={() => command.run(controller)}
+            onClick={() => {
+              controller.store.setState({ hasTools: false });
+              command.run(controller);
+            }}
           >
             <Icon aria-hidden />
             {t(command.name)}

@@ -17,7 +17,8 @@ import {
 import type { TextCode } from '../../kit/i18n.ts';
 import { toggleReplay } from './replay-action.ts';
 import { restartPresentation } from './restart.ts';
-import { type PresenterController, eraseDrawing } from './presenter-controller.ts';
+import { hideAnswer, reopenQuestions, revealAnswer } from './reveal.ts';
+import { type PresenterController, eraseDrawing, presentedLesson } from './presenter-controller.ts';
 import { togglePresenting } from '../../session/presenting.ts';
 
 /** Something that a key, a clicker, a finger or the speaker's own window can ask for. */
@@ -32,14 +33,29 @@ export interface PresenterCommand {
   readonly run: (controller: PresenterController) => void;
 }
 
-/** Whoever steps has seen enough of what is shown again, and goes on from where the class was. */
-function step(controller: PresenterController, direction: 1 | -1): void {
+function forward(controller: PresenterController): void {
   const { session } = controller;
+  const lesson = presentedLesson(controller);
+  if (lesson !== null && revealAnswer(session, lesson)) return;
+  // On the first screen, the clicker presses its only button.
+  if (!session.state.hasActed && session.state.lesson === null) void session.runFirstPod();
+  else session.playhead.step(1, 'storyStep');
+}
+
+function backward(controller: PresenterController): void {
+  const { session } = controller;
+  const lesson = presentedLesson(controller);
+  if (lesson !== null && hideAnswer(session, lesson)) return;
+  session.playhead.step(-1, 'storyStep');
+  if (lesson !== null) reopenQuestions(session, lesson);
+}
+
+/** Stepping ends a replay and closes the tools. */
+function step(controller: PresenterController, direction: 1 | -1): void {
   controller.stopAgain();
-  const { hasActed, lesson } = session.state;
-  // Before anything was done the clicker's key is the first screen's one button.
-  if (direction === 1 && !hasActed && lesson === null) void session.runFirstPod();
-  else session.playhead.step(direction, 'storyStep');
+  controller.store.setState({ hasTools: false });
+  if (direction === 1) forward(controller);
+  else backward(controller);
 }
 
 function toggleFullScreen(): void {

@@ -1,6 +1,7 @@
 /** The presenter's state and controls for a session: pen, pressed keys, replay and speaker view. */
 import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
 import type { TextCode } from '../../kit/i18n.ts';
 import type { EnginePort } from '../../session/engine-port.ts';
 import type { Session } from '../../session/session.ts';
@@ -28,6 +29,8 @@ interface PresenterState {
   /** The last act is shown again. */
   readonly isAgain: boolean;
   readonly speaker: 'closed' | 'open' | 'blocked';
+  /** The lesson that was loaded last. Commands need it without waiting. */
+  readonly lesson: Lesson | null;
 }
 
 export interface PresenterController {
@@ -66,6 +69,7 @@ function createController(session: Session, connect: () => DisposableEngine): Pr
     pressed: [],
     isAgain: false,
     speaker: 'closed',
+    lesson: null,
   }));
   const nothing = (): void => undefined;
   return { session, store, connect, stopAgain: nothing, openSpeaker: nothing, closeSpeaker: nothing };
@@ -76,6 +80,12 @@ export const usePresenterState = <T>(
   controller: PresenterController,
   select: (state: PresenterState) => T,
 ): T => useStore(controller.store, select);
+
+/** The running lesson; null if there is none, or it is still loading. */
+export function presentedLesson({ store, session }: PresenterController): Lesson | null {
+  const { lesson } = store.getState();
+  return lesson?.id === session.state.lesson ? lesson : null;
+}
 
 export function eraseDrawing({ store }: PresenterController): void {
   store.setState(({ wipes }) => ({ wipes: wipes + 1 }));

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useStoryStep, useSession } from '../../session/hooks.ts';
+import { useCurrentLesson } from '../state/current-lesson.ts';
 import {
   type PresenterController,
   presenterControllerOf,
@@ -18,6 +19,8 @@ import './texts.ts';
 export function Presenter({ connect }: { readonly connect: () => DisposableEngine }) {
   const session = useSession();
   const [controller] = useState(() => presenterControllerOf(session, connect));
+  const lesson = useCurrentLesson();
+  useEffect(() => controller.store.setState({ lesson }), [controller, lesson]);
   usePresenterKeys(controller);
   useEraseOnStep(controller);
   useEnd(controller);

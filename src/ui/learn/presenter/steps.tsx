@@ -1,6 +1,5 @@
-import { useEffect, useState } from 'react';
+/** The progress bar below the caption in presenter mode. */
 import type { Lesson } from '../../../lessons/format/lesson.ts';
-import { openLesson } from '../../../lessons/catalog.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useStoryStep, useStorySteps, useSession, useSessionState } from '../../session/hooks.ts';
 import { decisionStepsAround } from '../../panels/caption/decision-marks.tsx';
@@ -13,7 +12,10 @@ import {
 } from '../../panels/caption/chapter-strip.tsx';
 import type { CaptionState } from '../../widgets/caption/caption-state.ts';
 import { lessonTextCode } from '../state/lesson-narration.ts';
+import { stepIndexAt, useCurrentLesson } from '../state/current-lesson.ts';
 import css from './presenter.module.css';
+import { reopenQuestions } from './reveal.ts';
+import { stepGroupsOf } from './step-groups.ts';
 
 /** A step of what is told, as a piece of the line below the sentence. */
 interface Mark {
@@ -24,21 +26,6 @@ interface Mark {
   /** Read aloud in place of a name. */
   readonly says: string;
   readonly go?: () => void;
-}
-
-/** The lesson that tells, once its text is here. */
-export function useCurrentLesson(): Lesson | null {
-  const id = useSessionState((state) => state.lesson);
-  const [lesson, setLesson] = useState<Lesson | null>(null);
-  useEffect(() => {
-    if (id === null) return undefined;
-    let isWanted = true;
-    void openLesson(id).then((found) => isWanted && setLesson(found ?? null));
-    return () => {
-      isWanted = false;
-    };
-  }, [id]);
-  return lesson?.id === id ? lesson : null;
 }
 
 /**
@@ -89,37 +76,44 @@ function Chapters({ caption }: { readonly caption: CaptionState }) {
   return <Line marks={marks} label={t('story.chapters')} />;
 }
 
-/** One piece a step: a class sees how far it is, and how much is to come. */
+/** One bar per step, in named groups. */
 function LessonSteps({ lesson }: { readonly lesson: Lesson }) {
   const t = useText();
-  const { playhead } = useSession();
+  const session = useSession();
   const storySteps = useStorySteps();
-  const us = useStoryStep()?.atUs ?? 0;
-  const told = lesson.steps.map(({ text }) =>
-    storySteps.find(({ what }) => what.code === lessonTextCode(lesson, text)),
-  );
-  const now = told.findLastIndex((storyStep) => storyStep !== undefined && storyStep.atUs <= us);
-  const marks = lesson.steps.map(({ text }, i): Mark => {
-    const storyStep = told[i];
+  const now = stepIndexAt(lesson, storySteps, useStoryStep()?.atUs ?? 0);
+  const markOf = (index: number): Mark => {
+    const id = lesson.steps[index]?.text ?? '';
+    const storyStep = storySteps.find(({ what }) => what.code === lessonTextCode(lesson, id));
     const go = () => {
-      playhead.pause();
-      if (storyStep !== undefined) playhead.seek(storyStep.standUs);
+      session.playhead.pause();
+      if (storyStep !== undefined) session.playhead.seek(storyStep.standUs);
+      reopenQuestions(session, lesson);
     };
     return {
-      id: text,
+      id,
       name: '',
-      // What comes is not told before it is there.
-      says: storyStep === undefined || i > now ? t('story.behind') : t.say(storyStep.what),
-      state: i < now ? 'past' : i === now ? 'now' : 'later',
+      // Later captions would give answers away.
+      says: storyStep === undefined || index > now ? t('story.behind') : t.say(storyStep.what),
+      state: index < now ? 'past' : index === now ? 'now' : 'later',
       ...(storyStep === undefined ? {} : { go }),
     };
-  });
+  };
   return (
     <div className={css.line}>
-      <Line marks={marks} label={t('presenter.steps')} />
+      <div className={css.groups} role="group" aria-label={t('presenter.steps')}>
+        {stepGroupsOf(lesson, t, 0, lesson.steps.length - 1).map(({ name, steps }) => (
+          <div key={steps[0]} style={{ flexGrow: steps.length }} data-current={steps.includes(now)}>
+            <Line marks={steps.map(markOf)} label={name} />
+            <span className={css.name} aria-hidden>
+              {name}
+            </span>
+          </div>
+        ))}
+      </div>
       <p className={css.place}>
-        <strong>{t('presenter.step', { at: Math.max(1, now + 1), n: marks.length })}</strong>
         <span>{lesson.texts[t.locale].title}</span>
+        <strong>{t('presenter.step', { at: Math.max(1, now + 1), n: lesson.steps.length })}</strong>
       </p>
     </div>
   );

@@ -36,8 +36,9 @@ function enterLearn(session: Session): void {
   const { mode, world, branch, hasActed } = session.state;
   if (mode === 'playground' && hasActed) playgroundPlaces.set(session, { world, branch });
   setMode(session, 'learn');
-  // Lessons are written for slow motion. A speed that the user chose in the finer settings stays.
-  if (session.state.pace === 'live' && session.state.speed === 1) setPace(session, 'slow');
+  // Lessons are written for slow motion: at a higher speed they would be over before anyone had read them.
+  if (session.state.pace === 'live') setPace(session, 'slow');
+  if (session.playhead.speed > 1) session.playhead.setPace({ mode: 'human', speed: 1 });
   session.playhead.pause();
 }
 

@@ -22,6 +22,9 @@ export interface SavedLessonProgress {
 
 export type ProgressByLesson = Readonly<Record<string, SavedLessonProgress>>;
 
+/** Stands in `said` for a question whose answer the presenter revealed. */
+export const NO_ANSWER = '';
+
 const KEY = 'kube-orrery.demos';
 export const NO_PROGRESS: SavedLessonProgress = {
   branch: '',

@@ -50,11 +50,13 @@ function Large({ shared: { address: whole, typed, step } }: { readonly shared: S
         </div>
       )}
       {isLocal ? (
-        <p className={css.local}>{t('share.local', { host: location.hostname })}</p>
+        <p className={css.local}>
+          {t(isTyped ? 'state.large.local' : 'state.large.local.long', { host: location.hostname })}
+        </p>
       ) : (
         <p className={css.host}>{isScanned ? location.host + location.pathname : t('state.large.none')}</p>
       )}
-      {isTyped && <output className={css.letters}>{typed}</output>}
+      {isTyped && <output className={css.letters}>{isLocal ? `#${typed}` : typed}</output>}
       {isTyped && <p>{isScanned ? t('state.large.how') : own}</p>}
     </>
   );

@@ -45,17 +45,21 @@ describe('a file', () => {
   });
 
   test.each([
-    ['a foreign trace', () => JSON.stringify({ traceEvents: trace.traceEvents }), 'another program wrote it'],
-    ['a bare list of events', () => JSON.stringify(trace.traceEvents), 'another program wrote it'],
+    [
+      'a foreign trace',
+      () => JSON.stringify({ traceEvents: trace.traceEvents }),
+      'comes from another program',
+    ],
+    ['a bare list of events', () => JSON.stringify(trace.traceEvents), 'comes from another program'],
     ['a trace of too long a run', () => JSON.stringify(traceOf(null)), 'saved without'],
     [
       'a trace of too large a moment',
       () => JSON.stringify(traceOf(recordWith('网'.repeat(MOMENT_BYTES_MAX / 2)))),
       'saved without',
     ],
-    ['a trace that ends in its moment', () => text.slice(0, 80), 'cut off'],
-    ['large and something else', () => `{"a":"${'x'.repeat(MOMENT_BYTES_MAX)}"}`, 'has 6 MB'],
-    ['other JSON', () => '{"a":1}', 'holds no moment'],
+    ['a trace that ends in its moment', () => text.slice(0, 80), 'truncated'],
+    ['large and something else', () => `{"a":"${'x'.repeat(MOMENT_BYTES_MAX)}"}`, 'is 6 MB'],
+    ['other JSON', () => '{"a":1}', 'is not a saved'],
   ])('that is %s is refused with the cause', async (_name, content, words) => {
     const said = await read(content()).catch((error: UnreadableLinkError) =>
       translatorFor('en').say(error.text),

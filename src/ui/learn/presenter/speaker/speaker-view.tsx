@@ -9,19 +9,21 @@ import { type PresenterController, usePresenterState } from '../presenter-contro
 import { type PresenterCommand, presenterCommands } from '../presenter-commands.ts';
 import { useKeyLabel } from '../presenter-keys.ts';
 import { useCaptionText } from '../../../widgets/caption/use-caption-text.ts';
-import { useCurrentLesson } from '../steps.tsx';
-import { stepTextParams, questionAt } from './answers.ts';
+import { stepIndexAt, useCurrentLesson } from '../../state/current-lesson.ts';
+import { stepNotes, stepTextParams, questionAt } from './answers.ts';
 import { AudiencePreview } from './audience-preview.tsx';
 import type { Rehearsal } from './rehearse.ts';
 import css from './speaker.module.css';
 import { useRehearsal } from './use-rehearsal.ts';
 
-/** The speaker's own window: what is said now and next, what the run will answer, the time, and everything that has a key. */
+/** The speaker view: notes, a preview of the screen, the next step, the answers, a timer and the commands. */
 export function SpeakerView({ controller }: { readonly controller: PresenterController }) {
   const t = useText();
   const lesson = useCurrentLesson();
   const rehearsal = useRehearsal(controller, lesson);
-  const at = useStepAt(lesson);
+  const storySteps = useStorySteps();
+  const us = useStoryStep()?.atUs ?? -1;
+  const at = lesson === null ? -1 : stepIndexAt(lesson, storySteps, us);
   const caption = useCaptionState();
   const { what, why } = useCaptionText(caption.storyStep);
   return (
@@ -34,12 +36,13 @@ export function SpeakerView({ controller }: { readonly controller: PresenterCont
       </header>
       <main className={css.columns}>
         <section>
-          <h2>{t('speaker.now')}</h2>
-          <p className={css.what}>{what}</p>
-          <p className={css.why}>{why}</p>
+          <Notes lesson={lesson} at={at} rehearsal={rehearsal} />
         </section>
         <section>
           <AudiencePreview />
+          <p className={`${css.why} ${css.caption}`}>
+            {what} {why}
+          </p>
           <h2>{t('speaker.next')}</h2>
           <Next lesson={lesson} at={at} rehearsal={rehearsal} />
         </section>
@@ -54,14 +57,6 @@ export function SpeakerView({ controller }: { readonly controller: PresenterCont
   );
 }
 
-/** Index of the lesson's step that the class looks at; -1 before the first. */
-function useStepAt(lesson: Lesson | null): number {
-  const storySteps = useStorySteps();
-  const us = useStoryStep()?.atUs ?? -1;
-  const told = storySteps.findLast(({ atUs, what }) => atUs <= us && what.code.startsWith('lesson.'));
-  return lesson?.steps.findIndex(({ text }) => lessonTextCode(lesson, text) === told?.what.code) ?? -1;
-}
-
 /** Before the rehearsal is over some things have no name yet. */
 const sayKnown = (t: Translate, text: TranslatableText): string => t.say(text).replaceAll(/\{\w+\}/g, '…');
 
@@ -69,6 +64,22 @@ interface LessonProps {
   readonly lesson: Lesson;
   readonly at: number;
   readonly rehearsal: Rehearsal | null;
+}
+
+/** What the lesson's author suggests saying at this step. */
+function Notes({ lesson, at, rehearsal }: Omit<LessonProps, 'lesson'> & { readonly lesson: Lesson | null }) {
+  const t = useText();
+  const step = lesson?.steps[at];
+  const paragraphs = lesson === null || step === undefined ? [] : stepNotes(lesson, step, rehearsal);
+  const notes = paragraphs.filter(({ code }) => t.has(code)).map((text) => sayKnown(t, text));
+  return (
+    <>
+      <h2>{t('speaker.notes')}</h2>
+      <p className={notes.length === 0 ? css.why : css.notes}>
+        {notes.join('\n\n').trim() || t('speaker.notes.none')}
+      </p>
+    </>
+  );
 }
 
 function Next({ lesson, at, rehearsal }: Omit<LessonProps, 'lesson'> & { readonly lesson: Lesson | null }) {
@@ -102,10 +113,9 @@ function Answers({ lesson, at, rehearsal }: LessonProps) {
   const t = useText();
   const asked = questionAt(lesson, Math.max(0, at), rehearsal);
   if (asked === null) return <p className={css.why}>{t('speaker.answers.none')}</p>;
-  const isNow = lesson.steps[at]?.ask != null;
   return (
     <>
-      <h2>{t(isNow ? 'speaker.answers' : 'speaker.answers.next')}</h2>
+      <h2>{t(asked.isAsked ? 'speaker.answers' : 'speaker.answers.next')}</h2>
       <p className={css.question}>{sayKnown(t, asked.what)}</p>
       {asked.answers.length === 0 && (
         <p className={css.why} role="status">
