@@ -16,7 +16,7 @@ const UI_STATE = [
   'ui/session',
 ];
 const UI_VIEWS = [...UI_STATE, 'ui/widgets', 'ui/map', 'ui/objects', 'ui/xray'];
-const UI_FEATURES = [...UI_VIEWS, 'lessons', 'ui/panels', 'ui/learn', 'ui/addons'];
+const UI_FEATURES = [...UI_VIEWS, 'lessons', 'ui/panels', 'ui/learn', 'ui/addons', 'ui/architecture'];
 
 /** Package under src/ → the other packages it may import. */
 export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
@@ -46,6 +46,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'ui/panels': UI_FEATURES,
   'ui/learn': UI_FEATURES,
   'ui/addons': UI_FEATURES,
+  'ui/architecture': UI_FEATURES,
   app: UI_FEATURES,
 };
 

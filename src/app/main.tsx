@@ -8,7 +8,7 @@ import { storageNoticeBanner } from '../ui/session/banners.ts';
 import type { Session } from '../ui/session/session.ts';
 import { whenReady } from '../ui/session/when-ready.ts';
 import { watchUrl, readMomentFromUrl } from './url-state.ts';
-import { followUrlMode } from './url-mode.ts';
+import { asksForFullCluster, followUrlMode } from './url-mode.ts';
 import { initialState } from '../ui/session/state.ts';
 import { connectEngine } from './connect.ts';
 import { openNamedLesson, listenForDroppedFiles } from './open-files.ts';
@@ -17,6 +17,7 @@ import { makeSession } from './make-session.ts';
 import { readPreferences, writePreferences } from './preferences.ts';
 import { Page } from './shell.tsx';
 import { ADDONS } from '../ui/addons/addons.ts';
+import { showFullArchitecture } from '../ui/architecture/show-full-architecture.ts';
 import { registerAddons } from '../ui/widgets/addon-registry.ts';
 
 /** In development `?sample` shows a fixed story without an engine. */
@@ -41,6 +42,7 @@ function boot(engine: EnginePort): void {
     journal: new IndexedDbJournal((news) => session.say(storageNoticeBanner(news))),
     settings: { ...preferences, otherMode: { ...initialState.otherMode, depth: playgroundDepth } },
   });
+  const opensFullCluster = asksForFullCluster(location.search);
   followUrlMode(session);
   // Behind the first picture: what is kept for later must not delay it.
   if (import.meta.env.PROD)
@@ -60,7 +62,9 @@ function boot(engine: EnginePort): void {
   );
   const address = readMomentFromUrl().catch(() => null);
   void address.then((shared) => {
-    void session.start(shared);
+    void session.start(shared).then(() => {
+      if (opensFullCluster && shared === null) showFullArchitecture(session);
+    });
     void openNamedLesson(session, shared);
     return watchUrl(session, shared);
   });

@@ -35,8 +35,8 @@ export function pageLayoutOf(state: SessionState, input: LayoutInput): PageLayou
   const isPlayground = state.mode === 'playground' && !isPresentation;
   const isWire = state.depth === 3 && state.view === 'cluster' && !isDrawer;
   const closedPanels = isDrawer && !isPlayground ? null : 'collapsed';
-  const hasCaption = !isPresentation && !isComparison && (!isWire || state.replay !== null);
-  const isStory = isPresentation || (!isPlayground && isStoryShown(state));
+  const hasCaption = !isPresentation && !isComparison && needsCaption(state, isWire);
+  const isStory = isPresentation || (hasCaption && !isPlayground && isStoryShown(state));
   return {
     isPresentation,
     isComparison,
@@ -48,6 +48,13 @@ export function pageLayoutOf(state: SessionState, input: LayoutInput): PageLayou
     side: isPresentation || isComparison ? null : sideOf(state, input),
   };
 }
+
+/** Outside lessons, the Architecture view has its own caption and describes its selection in place. */
+const isArchitectureAlone = ({ view, lesson, xray, inside }: SessionState): boolean =>
+  view === 'architecture' && lesson === null && xray === null && inside === null;
+
+const needsCaption = (state: SessionState, isWire: boolean): boolean =>
+  state.replay !== null || !(isWire || isArchitectureAlone(state));
 
 const isStoryShown = ({ compare, depth, inside }: SessionState): boolean =>
   compare === null && (depth === 1 || inside !== null);
@@ -62,7 +69,7 @@ function captionOf({ mode, pace, inside }: SessionState, isLarge: boolean): Capt
 }
 
 function sideOf(state: SessionState, { isNarrow, hasSelection }: LayoutInput): PageLayout['side'] {
-  if (state.inside !== null) return null;
+  if (state.inside !== null || isArchitectureAlone(state)) return null;
   if (state.xray !== null) return 'xray-inspector';
   if (!usesDrawer(state)) return hasSelection && !isNarrow ? 'inspector' : null;
   // The Story map describes its selection in place; the Objects view needs the inspector.

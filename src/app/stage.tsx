@@ -1,4 +1,4 @@
-/** The canvas: the Cluster or Objects view, an X-ray, or a scheduling decision. */
+/** The canvas: the Cluster, Objects or Architecture view, an X-ray, or a scheduling decision. */
 import { lazy, Suspense, useMemo, useRef } from 'react';
 import { useText } from '../ui/kit/i18n.ts';
 import { useIsPhone } from '../ui/kit/use-is-phone.ts';
@@ -19,6 +19,9 @@ const ObjectsView = lazy(async () => ({
 }));
 const Exhibits = lazy(async () => ({
   default: (await import('../ui/learn/exhibits/exhibits.tsx')).Exhibits,
+}));
+const ArchitectureView = lazy(async () => ({
+  default: (await import('../ui/architecture/architecture-view.tsx')).ArchitectureView,
 }));
 const LessonLayer = lazy(async () => ({
   default: (await import('../ui/learn/player/lesson-layer.tsx')).LessonLayer,
@@ -45,10 +48,11 @@ const CompareRuntimesButton = lazy(async () => ({
 
 /**
  * The view switch gets a row of its own, or floats over the canvas: the Components map needs all the height,
- * and the Objects view puts its toolbar in the same row.
+ * and the Objects and Architecture views put their toolbars in the same row.
  */
 function switchPlacementOf(state: SessionState, isPhone: boolean): 'row' | 'floating' | 'none' {
   if (state.xray !== null || state.inside !== null || isPresentationLayout(state)) return 'none';
+  if (state.view === 'architecture') return state.lesson === null ? 'floating' : 'row';
   const isComponents = state.depth === 2 && state.clusters.length === 0 && !isPhone;
   return state.view === 'objects' || isComponents ? 'floating' : 'row';
 }
@@ -110,6 +114,12 @@ function CurrentView() {
     return (
       <Suspense fallback={loading}>
         <ObjectsView />
+      </Suspense>
+    );
+  if (view === 'architecture')
+    return (
+      <Suspense fallback={loading}>
+        <ArchitectureView />
       </Suspense>
     );
   return <ClusterView />;

@@ -1,10 +1,12 @@
 /** Keeps `?mode=` and `?view=` in the address in step with the page. */
+import { FULL_PRESET } from '../protocol/default-world.ts';
+import { CANVAS_VIEWS } from '../protocol/step-view.ts';
 import { setMode } from '../ui/session/mode.ts';
 import { openTerminal } from '../ui/session/open-terminal.ts';
 import type { Session } from '../ui/session/session.ts';
 import type { Banner, CanvasView, Mode } from '../ui/session/state.ts';
 
-const VALUES = { mode: ['learn', 'playground'], view: ['cluster', 'objects'] } as const;
+const VALUES = { mode: ['learn', 'playground'], view: CANVAS_VIEWS } as const;
 const SHOWN_VALUE_LENGTH_MAX = 40;
 
 export interface UrlMode {
@@ -19,11 +21,12 @@ export function parseUrlMode(search: string): UrlMode {
   const params = new URLSearchParams(search);
   const view = VALUES.view.find((value) => value === params.get('view')) ?? 'cluster';
   const mode = VALUES.mode.find((value) => value === params.get('mode')) ?? impliedMode(view);
-  const notices = Object.entries(VALUES).flatMap(([name, [first, second]]): Banner[] => {
+  const notices = Object.entries(VALUES).flatMap(([name, values]): Banner[] => {
     const value = params.get(name);
-    if (value === null || value === first || value === second) return [];
+    if (value === null || values.some((one) => one === value)) return [];
+    const choices = values.map((one) => `${name}=${one}`);
     const given = `${name}=${value.slice(0, SHOWN_VALUE_LENGTH_MAX)}`;
-    const known = { first: `${name}=${first}`, second: `${name}=${second}` };
+    const known = { first: choices.slice(0, -1).join(', '), second: choices.at(-1) ?? '' };
     return [
       { id: `url-${name}`, tone: 'problem', text: { code: 'shell.banner.url', params: { given, ...known } } },
     ];
@@ -31,17 +34,30 @@ export function parseUrlMode(search: string): UrlMode {
   return { mode, view, notices };
 }
 
-const impliedMode = (view: CanvasView): Mode => (view === 'objects' ? 'playground' : 'learn');
+const impliedMode = (view: CanvasView): Mode => (view === 'cluster' ? 'learn' : 'playground');
+
+/** `?view=architecture` alone opens the full cluster. With a mode, it draws the user's own. */
+export function asksForFullCluster(search: string): boolean {
+  const params = new URLSearchParams(search);
+  return params.get('view') === 'architecture' && !params.has('mode');
+}
 
 /** The query for a mode and view. It keeps the other parameters, and is empty on a first visit. */
-export function searchWithMode(search: string, { mode, view }: Omit<UrlMode, 'notices'>): string {
+export function searchWithMode(
+  search: string,
+  { mode, view, world }: Omit<UrlMode, 'notices'> & { readonly world?: string },
+): string {
   const others = search
     .replace(/^\?/, '')
     .split('&')
     .filter((pair) => !/^(?:$|(?:mode|view)(?:=|$))/.test(pair));
-  const own =
-    view === 'objects' ? [`mode=${mode}`, 'view=objects'] : mode === 'learn' ? [] : [`mode=${mode}`];
-  const pairs = [...others, ...own];
+  const isModeImplied =
+    mode === impliedMode(view) && (view === 'cluster' || (view === 'architecture' && world === FULL_PRESET));
+  const pairs = [
+    ...others,
+    ...(isModeImplied ? [] : [`mode=${mode}`]),
+    ...(view === 'cluster' ? [] : [`view=${view}`]),
+  ];
   return pairs.length === 0 ? '' : `?${pairs.join('&')}`;
 }
 
@@ -50,10 +66,10 @@ export function followUrlMode(session: Session): void {
   const { mode, view, notices } = parseUrlMode(location.search);
   setMode(session, mode);
   session.set({ view });
-  if (mode === 'playground') openTerminal(session);
+  if (mode === 'playground' && view !== 'architecture') openTerminal(session);
   for (const notice of notices) session.say(notice);
   session.store.subscribe((state, before) => {
-    if (state.mode === before.mode && state.view === before.view) return;
+    if (state.mode === before.mode && state.view === before.view && state.world === before.world) return;
     const search = searchWithMode(location.search, state);
     history.replaceState(history.state, '', location.pathname + search + location.hash);
   });

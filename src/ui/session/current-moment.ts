@@ -34,6 +34,7 @@ export async function currentMomentRecord(
     inside: state.inside,
     mode: state.mode,
     view: state.view,
+    layer: state.layer,
     ...given,
   };
   const endUs = Math.max(atUs, record.journal.at(-1)?.atUs ?? 0);

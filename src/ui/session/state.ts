@@ -130,6 +130,8 @@ export interface SessionState {
   readonly mode: Mode;
   readonly view: CanvasView;
   readonly layer: ArchitectureLayer;
+  /** The step of the Architecture view's guided tour, or null. */
+  readonly tour: number | null;
   /** The settings of the mode that is not on. */
   readonly otherMode: ModeSettings;
   /** Whether the views show the cluster's own Pods and objects, such as those in `kube-system`. */
@@ -245,6 +247,7 @@ export const initialState: SessionState = {
   mode: 'learn',
   view: 'cluster',
   layer: 'control',
+  tour: null,
   otherMode: { depth: 2, view: 'cluster', pace: 'live' },
   showSystem: false,
   depth: 2,

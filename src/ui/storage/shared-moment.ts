@@ -1,3 +1,4 @@
+import type { ARCHITECTURE_LAYERS } from '../../protocol/step-view.ts';
 import type { Locale } from '../kit/i18n.ts';
 import type { Depth } from '../narration/depth.ts';
 import type { SavedSession } from './journal.ts';
@@ -12,6 +13,7 @@ export interface SharedView {
   /** Absent for Learn and the Cluster view, and so in all links from before there were modes. */
   readonly mode?: 'learn' | 'playground';
   readonly view?: 'cluster' | 'objects' | 'architecture';
+  readonly layer?: (typeof ARCHITECTURE_LAYERS)[number];
 }
 
 /** A moment opened from a link: a whole session and its view settings. */

@@ -77,7 +77,7 @@ function siteAt(listeners: readonly Listener[], port: number): Site | undefined 
 
 function askedOf(
   config: ServerConfig,
-  { files }: ServerState,
+  { files, answers }: ServerState,
   { request, client, port, atUs }: Pick<OpenRequest, 'request' | 'client' | 'port' | 'atUs'>,
   { epochSeconds }: Context,
 ): SiteRequest {
@@ -90,6 +90,7 @@ function askedOf(
     port,
     hostname,
     clock: { nowUs: atUs, epochSeconds },
+    responses: answers,
     shelf: {
       read: (path) => (Object.hasOwn(files, path) ? files[path] : undefined),
       isDirectory: (path) => Object.keys(files).some((name) => name.startsWith(`${path}/`)),

@@ -83,13 +83,19 @@ export function answerFixed(asked: SiteRequest, code: number, body: string, type
   return plain(asked, code, body, type);
 }
 
-/** A service of the shop: it is well as long as it runs; all else needs those that it asks. */
+function shopMetrics({ responses = [] }: SiteRequest): string {
+  const samples = [...responses].map(([code, count]) => `http_requests_total{code="${code}"} ${count}\n`);
+  return `# TYPE http_requests_total counter\n${samples.join('')}`;
+}
+
+/** A service of the shop. Only `/healthz` and `/metrics` are answered without calling its dependencies. */
 export function answerShop(
   service: string,
   asks: readonly (readonly [string, string])[],
   asked: SiteRequest,
 ): SiteAnswer {
   if (asked.request.path === '/healthz') return plain(asked, 200, 'ok\n');
+  if (asked.request.path === '/metrics') return plain(asked, 200, shopMetrics(asked));
   if (asks.length > 0) return { kind: 'gather', service, asks };
   return plain(asked, 200, `${JSON.stringify({ service, host: asked.hostname })}\n`, 'application/json');
 }

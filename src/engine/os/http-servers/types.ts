@@ -17,6 +17,8 @@ export interface SiteRequest {
   readonly hostname: string;
   readonly clock: Clock;
   readonly shelf: DocumentRoot;
+  /** How many responses the server has sent, by status code. */
+  readonly responses?: Iterable<readonly [code: string, count: number]>;
 }
 
 /** Another server that has to be asked first: one of `servers`, `catalogue:8080`. */

@@ -1,6 +1,7 @@
 /** The caption below the map while presenting, with the steps and the touch buttons. */
 import { Ellipsis, Pause, Play } from 'lucide-react';
 import { type ReactNode, useRef } from 'react';
+import { useArchitectureCaption } from '../../architecture/use-architecture-caption.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useTimeAttribute, useSessionState } from '../../session/hooks.ts';
 import { Announcer } from '../../widgets/caption/announcer.tsx';
@@ -17,7 +18,9 @@ import { PresenterSteps } from './steps.tsx';
 export function PresenterCaption({ controller }: { readonly controller: PresenterController }) {
   const t = useText();
   const caption = useCaptionState();
-  const { id, what, why } = useCaptionText(caption.storyStep);
+  const narrated = useCaptionText(caption.storyStep);
+  const architecture = useArchitectureCaption();
+  const { id, what, why } = architecture ?? narrated;
   const box = useRef<HTMLElement>(null);
   useTimeAttribute(box);
   const hasTools = usePresenterState(controller, (state) => state.hasTools);
@@ -27,7 +30,7 @@ export function PresenterCaption({ controller }: { readonly controller: Presente
       <Sentences what={what} why={why} />
       <Announcer id={id} text={`${what} ${why}`} />
       <Buttons controller={controller} />
-      <PresenterSteps caption={caption} />
+      {architecture === null && <PresenterSteps caption={caption} />}
       {hasTools && <Tools controller={controller} />}
     </section>
   );

@@ -14,6 +14,7 @@ import {
   SkipBack,
   X,
 } from 'lucide-react';
+import { stepTour } from '../../architecture/tour.ts';
 import type { TextCode } from '../../kit/i18n.ts';
 import { toggleReplay } from './replay-action.ts';
 import { restartPresentation } from './restart.ts';
@@ -54,6 +55,7 @@ function backward(controller: PresenterController): void {
 function step(controller: PresenterController, direction: 1 | -1): void {
   controller.stopAgain();
   controller.store.setState({ hasTools: false });
+  if (stepTour(controller.session, direction)) return;
   if (direction === 1) forward(controller);
   else backward(controller);
 }

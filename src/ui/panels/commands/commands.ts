@@ -35,6 +35,15 @@ function command(
   return { id, group, name, keys, run };
 }
 
+/** While the Architecture view's tour is on screen, the step keys move through it instead of through time. */
+const step = (direction: 1 | -1, size: 'storyStep' | 'hop') => (session: Session) => {
+  const stepInTime = () => session.playhead.step(direction, size);
+  if (session.state.tour === null) return stepInTime();
+  void import('../../architecture/tour.ts').then(
+    ({ stepTour }) => stepTour(session, direction) || stepInTime(),
+  );
+};
+
 const showTab = (tab: BottomTab) => (session: Session) => openPanel(session, tab);
 
 const showDepth = (depth: Depth) => (session: Session) => session.set({ depth, view: 'cluster' });
@@ -76,16 +85,10 @@ export const pageCommands: readonly PageCommand[] = [
   command('take-home', 'do', 'shell.takeHome', '', (session) => session.set({ overlay: 'take-home' })),
   command('connect', 'do', 'terminal.title', '', (session) => session.set({ overlay: 'connect' })),
   command('play', 'time', 'shell.key.play', 'Space K', (session) => session.playhead.toggle()),
-  command('step-forward', 'time', 'transport.stepForward', 'PgDn N', (session) =>
-    session.playhead.step(1, 'storyStep'),
-  ),
-  command('step-back', 'time', 'transport.stepBack', 'PgUp', (session) =>
-    session.playhead.step(-1, 'storyStep'),
-  ),
-  command('hop-forward', 'time', 'transport.messageForward', '→', (session) =>
-    session.playhead.step(1, 'hop'),
-  ),
-  command('hop-back', 'time', 'transport.messageBack', '←', (session) => session.playhead.step(-1, 'hop')),
+  command('step-forward', 'time', 'transport.stepForward', 'PgDn N', step(1, 'storyStep')),
+  command('step-back', 'time', 'transport.stepBack', 'PgUp', step(-1, 'storyStep')),
+  command('hop-forward', 'time', 'transport.messageForward', '→', step(1, 'hop')),
+  command('hop-back', 'time', 'transport.messageBack', '←', step(-1, 'hop')),
   command('request-forward', 'time', 'transport.requestForward', 'Ctrl →', (session) =>
     session.playhead.step(1, 'request'),
   ),

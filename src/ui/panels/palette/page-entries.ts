@@ -3,6 +3,7 @@ import type { Resource } from '../../../kube/kinds/kinds.ts';
 import { RUNTIMES } from '../../../protocol/presets.ts';
 import type { RosterEntry } from '../../../protocol/update.ts';
 import type { TextCode } from '../../kit/i18n.ts';
+import { openArchitecture } from '../../architecture/open-architecture.ts';
 import { switchMode } from '../../learn/state/switch-mode.ts';
 import { setView } from '../../session/mode.ts';
 import { openPanel } from '../../session/open-terminal.ts';
@@ -38,6 +39,12 @@ export function searchOnlyCommands(roster: readonly RosterEntry[]): readonly Ent
     entry('playground', 'search.playground', (session) => void switchMode(session, 'playground')),
     entry('learn', 'search.learn', (session) => void switchMode(session, 'learn')),
     entry('objects', 'search.objects', (session) => setView(session, 'objects')),
+    entry('architecture', 'search.architecture', (session) => void openArchitecture(session)),
+    entry(
+      'architecture-tour',
+      'search.architecture-tour',
+      (session) => void openArchitecture(session, { tour: true }),
+    ),
     entry('cluster', 'search.cluster', (session) => setView(session, 'cluster')),
     ...(machine === undefined
       ? []

@@ -70,7 +70,8 @@ export function toMomentRecord(
     ...(lesson === null ? {} : { lesson }),
     ...(inside === null ? {} : { inside }),
     ...(view.mode === 'playground' ? { mode: view.mode } : {}),
-    ...(view.view === 'objects' ? { view: view.view } : {}),
+    ...(view.view === undefined || view.view === 'cluster' ? {} : { view: view.view }),
+    ...(view.view === 'architecture' && view.layer !== undefined ? { layer: view.layer } : {}),
     ...(by === '' ? {} : { by }),
   };
 }
@@ -106,7 +107,12 @@ export function parseMomentRecord(value: unknown): SharedMoment {
     lesson: orElse(of, 'lesson', null, expectString),
     inside: orElse(of, 'inside', null, expectString),
     ...orElse(of, 'mode', {}, (mode) => ({ mode: expectEnum(mode, 'mode', { learn: 0, playground: 0 }) })),
-    ...orElse(of, 'view', {}, (name) => ({ view: expectEnum(name, 'view', { cluster: 0, objects: 0 }) })),
+    ...orElse(of, 'view', {}, (name) => ({
+      view: expectEnum(name, 'view', { cluster: 0, objects: 0, architecture: 0 }),
+    })),
+    ...orElse(of, 'layer', {}, (name) => ({
+      layer: expectEnum(name, 'layer', { control: 0, traffic: 0, metrics: 0, logs: 0, federation: 0 }),
+    })),
   };
   const by = orElse(of, 'by', undefined, expectString);
   const made = { release, run: expectString(ownField(of, 'run'), 'run') };

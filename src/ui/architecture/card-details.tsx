@@ -1,0 +1,100 @@
+/** The selected component: what it does, and where to go from here. */
+import { GraduationCap, ScanSearch, X, Zap } from 'lucide-react';
+import { type KeyboardEvent, type MouseEvent, useEffect, useLayoutEffect, useRef } from 'react';
+import { lessonCards } from '../../lessons/catalog.ts';
+import { Button, IconButton } from '../kit/button.tsx';
+import { useText } from '../kit/i18n.ts';
+import { startLesson } from '../learn/state/lesson-lifecycle.ts';
+import { useSession, useSessionState } from '../session/hooks.ts';
+import css from './architecture-view.module.css';
+import { LESSONS, lookInside, partsOf, selectionOf } from './card-actions.ts';
+import { nameOf } from './card-look.ts';
+import { type Card, clamp } from './layout/geometry.ts';
+
+const GAP = 10;
+
+const elementOf = (id: string) => document.querySelector<HTMLElement>(`[data-card="${CSS.escape(id)}"]`);
+
+/** Beside the card, on the side with more room, and within the view. */
+function placeBeside(popover: HTMLElement, anchor: HTMLElement): void {
+  const view = popover.offsetParent?.getBoundingClientRect() ?? new DOMRect();
+  const card = anchor.getBoundingClientRect();
+  const { offsetWidth: width, offsetHeight: height } = popover;
+  const isLeft = card.left - view.left > view.right - card.right;
+  const left = (isLeft ? card.left - width - GAP : card.right + GAP) - view.left;
+  popover.style.left = `${clamp(left, GAP, view.width - width - GAP)}px`;
+  popover.style.top = `${clamp(card.top - view.top - GAP, GAP, view.height - height - GAP)}px`;
+}
+
+export function CardDetails({ card }: { readonly card: Card }) {
+  const t = useText();
+  const session = useSession();
+  const isInLesson = useSessionState((state) => state.lesson !== null);
+  const ref = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const anchor = elementOf(card.id);
+    if (ref.current !== null && anchor !== null) placeBeside(ref.current, anchor);
+  });
+  useEffect(() => ref.current?.focus({ preventScroll: true }), []);
+  const close = () => {
+    elementOf(card.id)?.focus();
+    session.select(null);
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== 'Escape') return;
+    event.stopPropagation();
+    close();
+  };
+  const openFaultMenu = ({ currentTarget }: MouseEvent) => {
+    const { left, bottom } = currentTarget.getBoundingClientRect();
+    session.openFaultMenu(selectionOf(card), left, bottom + 4);
+  };
+  const look = lookInside(session, card);
+  const canBreak =
+    selectionOf(card).kind !== 'part' || partsOf(session.trace, session.playhead.us, card).length > 0;
+  const lessons = (isInLesson ? [] : (LESSONS[card.kind] ?? [])).flatMap((id) =>
+    lessonCards.filter((lesson) => lesson.id === id),
+  );
+  const name = card.kind === 'apiserver' ? 'kube-apiserver' : nameOf(card, t);
+  return (
+    <div
+      ref={ref}
+      className={css.details}
+      role="dialog"
+      aria-label={name}
+      tabIndex={-1}
+      onKeyDown={onKeyDown}
+    >
+      <header>
+        <h2>{name}</h2>
+        <IconButton icon={X} size="small" label={t('architecture.close')} onClick={close} />
+      </header>
+      {card.id.includes('/') && !card.isAbsent && card.kind !== 'more-pods' && <code>{card.id}</code>}
+      <p>{t(`architecture.about.${card.kind}`)}</p>
+      <div className={css.actions}>
+        {look && (
+          <Button icon={ScanSearch} onClick={look}>
+            {t('architecture.lookInside')}
+          </Button>
+        )}
+        {canBreak && (
+          <Button icon={Zap} onClick={openFaultMenu}>
+            {t('architecture.break')}
+          </Button>
+        )}
+      </div>
+      {lessons.length > 0 && (
+        <ul aria-label={t('lessons.title')}>
+          {lessons.map(({ id, title }) => (
+            <li key={id}>
+              <button type="button" onClick={() => void startLesson(session, id)}>
+                <GraduationCap size={16} strokeWidth={1.75} aria-hidden />
+                {title[t.locale]}
+              </button>
+            </li>
+          ))}
+        </ul>
+      )}
+    </div>
+  );
+}

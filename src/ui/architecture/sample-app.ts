@@ -1,0 +1,115 @@
+/** The cluster that the Architecture view opens, and the application that runs in it. */
+import type { Traffic } from '../../protocol/action.ts';
+
+export const SAMPLE_APP_KEY = 'deployments.apps/default/web';
+
+/** `web` looks up `api` by name for every request. The CronJob keeps the scheduler and the kubelets busy. */
+export const SAMPLE_APP = `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: web }
+spec:
+  replicas: 2
+  selector: { matchLabels: { app: web } }
+  template:
+    metadata:
+      labels: { app: web }
+      annotations: { prometheus.io/scrape: "true", prometheus.io/port: "8080" }
+    spec:
+      containers:
+        - name: web
+          image: kubeorrery/shop:1.0
+          args: [front]
+          env:
+            - { name: CATALOGUE_URL, value: "http://api:8080" }
+          ports: [{ containerPort: 8080 }]
+          resources: { requests: { cpu: 100m, memory: 64Mi } }
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: api }
+spec:
+  selector: { matchLabels: { app: api } }
+  template:
+    metadata:
+      labels: { app: api }
+      annotations: { prometheus.io/scrape: "true", prometheus.io/port: "8080" }
+    spec:
+      containers:
+        - name: api
+          image: kubeorrery/shop:1.0
+          args: [catalogue]
+          ports: [{ containerPort: 8080 }]
+          resources: { requests: { cpu: 100m, memory: 64Mi } }
+---
+apiVersion: v1
+kind: Service
+metadata: { name: web }
+spec: { selector: { app: web }, ports: [{ port: 80, targetPort: 8080 }] }
+---
+apiVersion: v1
+kind: Service
+metadata: { name: api }
+spec: { selector: { app: api }, ports: [{ port: 8080 }] }
+---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: { name: web }
+spec:
+  ingressClassName: nginx
+  rules:
+    - host: shop.example
+      http:
+        paths:
+          - path: /
+            pathType: Prefix
+            backend: { service: { name: web, port: { number: 80 } } }
+---
+apiVersion: batch/v1
+kind: CronJob
+metadata: { name: report }
+spec:
+  schedule: "* * * * *"
+  jobTemplate:
+    spec:
+      ttlSecondsAfterFinished: 10
+      template:
+        spec:
+          restartPolicy: Never
+          containers:
+            - name: report
+              image: busybox:1.37
+              command: [sh, -c, "echo report started; sleep 15; echo report done"]
+`;
+
+/** Users reach the Ingress controller through its NodePort on node-1. */
+export const SAMPLE_TRAFFIC: Traffic = {
+  url: 'http://192.0.2.10:30080/',
+  perSecond: 1,
+  keptConnections: 0,
+  headers: [['Host', 'shop.example']],
+};
+
+export const FEDERATED_APP_KEY = 'karmada:deployments.apps/default/web';
+
+/** Karmada divides the replicas among the member clusters. */
+export const FEDERATED_APP = `apiVersion: policy.karmada.io/v1alpha1
+kind: PropagationPolicy
+metadata: { name: web }
+spec:
+  resourceSelectors: [{ apiVersion: apps/v1, kind: Deployment, name: web }]
+  placement:
+    replicaScheduling:
+      replicaSchedulingType: Divided
+      replicaDivisionPreference: Weighted
+      weightPreference: { dynamicWeight: AvailableReplicas }
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: web }
+spec:
+  replicas: 6
+  selector: { matchLabels: { app: web } }
+  template:
+    metadata: { labels: { app: web } }
+    spec: { containers: [{ name: web, image: "nginx:1.27" }] }
+`;

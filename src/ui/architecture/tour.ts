@@ -1,0 +1,57 @@
+/** The guided tour, which builds the picture one component at a time. */
+import type { Session } from '../session/session.ts';
+import type { ArchitectureLayer } from '../session/state.ts';
+import type { ComponentKind } from './model/components.ts';
+
+interface TourStep {
+  readonly id: string;
+  readonly layer: ArchitectureLayer;
+  readonly adds: readonly ComponentKind[];
+}
+
+export const TOUR = [
+  { id: 'apiserver', layer: 'control', adds: ['apiserver'] },
+  { id: 'kubectl', layer: 'control', adds: ['kubectl', 'load-balancer'] },
+  { id: 'etcd', layer: 'control', adds: ['etcd'] },
+  { id: 'controller-manager', layer: 'control', adds: ['controller-manager'] },
+  { id: 'scheduler', layer: 'control', adds: ['scheduler', 'unscheduled'] },
+  { id: 'kubelet', layer: 'control', adds: ['node', 'kubelet', 'more-nodes'] },
+  { id: 'runtime', layer: 'control', adds: ['runtime', 'app', 'more-pods'] },
+  { id: 'kube-proxy', layer: 'control', adds: ['kube-proxy', 'kernel'] },
+  { id: 'dashboard', layer: 'control', adds: ['dashboard', 'browser'] },
+  { id: 'coredns', layer: 'traffic', adds: ['coredns'] },
+  { id: 'ingress', layer: 'traffic', adds: ['ingress', 'users'] },
+  { id: 'metrics-server', layer: 'metrics', adds: ['metrics-server'] },
+  { id: 'prometheus', layer: 'metrics', adds: ['prometheus', 'alertmanager', 'prometheus-operator'] },
+  { id: 'filebeat', layer: 'logs', adds: ['filebeat'] },
+  { id: 'elasticsearch', layer: 'logs', adds: ['logstash', 'elasticsearch', 'kibana'] },
+  { id: 'karmada', layer: 'federation', adds: ['karmada', 'member'] },
+  { id: 'all', layer: 'control', adds: [] },
+] as const satisfies readonly TourStep[];
+
+export const revealedAt = (step: number): ReadonlySet<ComponentKind> =>
+  new Set(TOUR.slice(0, step + 1).flatMap(({ adds }): readonly ComponentKind[] => adds));
+
+const endListeners = new WeakMap<Session, (() => void) | undefined>();
+
+function showStep(session: Session, step: number): void {
+  session.set({ tour: step, layer: TOUR[step]?.layer ?? 'control', selection: null });
+}
+
+/** `onEnd` is called when Next is pressed on the last step. */
+export function startTour(session: Session, onEnd?: () => void): void {
+  endListeners.set(session, onEnd);
+  showStep(session, 0);
+}
+
+/** Goes to the next or previous step. Returns false if no tour is on screen. */
+export function stepTour(session: Session, direction: 1 | -1): boolean {
+  const { tour, view, xray, lesson } = session.state;
+  if (tour === null || view !== 'architecture' || xray !== null || lesson !== null) return false;
+  if (tour + direction < TOUR.length) showStep(session, Math.max(0, tour + direction));
+  else {
+    session.set({ tour: null });
+    endListeners.get(session)?.();
+  }
+  return true;
+}
