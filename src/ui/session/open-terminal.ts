@@ -6,6 +6,7 @@ import type { BottomTab, SessionState } from './state.ts';
 /** Whether the view needs the whole height, so that the panels are a drawer that starts closed. */
 export const usesDrawer = (state: SessionState): boolean =>
   state.xray !== null ||
+  state.view === 'architecture' ||
   // A replay opens the decision by itself, and must not take the terminal away from the user.
   (state.inside !== null && state.replay === null) ||
   state.compare !== null ||
