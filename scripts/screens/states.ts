@@ -10,6 +10,7 @@ import {
   performAndAdvance,
   waitForWorld,
 } from '../browser/moments.ts';
+import { KUBELET_STATES } from './kubelet-states.ts';
 
 export interface ScreenState {
   readonly name: string;
@@ -70,6 +71,7 @@ async function failToPull(page: Page, view: Partial<SessionState>): Promise<void
 
 const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
   'first-visit': waitForWorld,
+  ...KUBELET_STATES,
   'first-pod-story': (page) => firstPodAt(page, 'captions.story.end-pod'),
   'first-pod-decision': (page) => firstPodAt(page, 'decision.winner', { inside: 'pods/default/web' }),
   'first-pod-components': (page) => firstPodAt(page, 'captions.bind', { depth: 2 }),

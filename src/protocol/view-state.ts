@@ -335,6 +335,39 @@ export interface ControllerManagerDetail {
   }[];
 }
 
+export interface ProbeRow {
+  readonly kind: 'startup' | 'liveness' | 'readiness';
+  /** The probe runs whole periods after this instant. */
+  readonly sinceUs: number;
+  readonly periodInUs: number;
+  readonly failureThreshold: number;
+  /** The latest result, and how often it has occurred in a row; null before the first. */
+  readonly last: boolean | null;
+  readonly streak: number;
+  /** True while it keeps succeeding. The kubelet does not record these runs one by one. */
+  readonly isSteady: boolean;
+}
+
+export interface ContainerRow {
+  readonly name: string;
+  readonly state: string;
+  readonly restarts: number;
+  readonly backoffUntilUs: number;
+  /** Absent for an app container. */
+  readonly kind?: 'init' | 'sidecar';
+  readonly isReady?: true;
+  readonly isPulling?: true;
+  /** The length of the current CrashLoopBackOff. */
+  readonly backoffInUs?: number;
+  /** Why it is waiting. */
+  readonly message?: string;
+  /** How the latest attempt ended, if it has. */
+  readonly exit?: { readonly atUs: number; readonly code: number; readonly reason: string };
+  /** `hook`: preStop runs; `turn`: a sidecar waits for the other containers; `stop`: it has been signalled. */
+  readonly stopping?: { readonly phase: 'hook' | 'turn' | 'stop'; readonly deadlineUs: number };
+  readonly probes?: readonly ProbeRow[];
+}
+
 export interface PodRow {
   /** namespace/name */
   readonly key: string;
@@ -345,12 +378,14 @@ export interface PodRow {
   /** State of the Pod worker's chart. */
   readonly worker: string;
   readonly ready: string;
-  readonly containers: readonly {
-    readonly name: string;
-    readonly state: string;
-    readonly restarts: number;
-    readonly backoffUntilUs: number;
-  }[];
+  readonly containers: readonly ContainerRow[];
+  readonly isMounted?: true;
+  /** The sandbox's address. */
+  readonly ip?: string;
+  /** Why the kubelet rejected or evicted the Pod. */
+  readonly message?: string;
+  /** The first few files of its ConfigMap volumes as they are on the node, with shortened contents. */
+  readonly files?: readonly (readonly [volume: string, path: string, text: string])[];
 }
 
 export interface KubeletDetail {
@@ -361,6 +396,16 @@ export interface KubeletDetail {
   readonly requested: { readonly milliCpu: number; readonly memoryInBytes: number };
   readonly podCidr: string;
   readonly leaseRenewedAtUs: number;
+  readonly memoryCapacityInBytes: number;
+  readonly hasMemoryPressure: boolean;
+  /** After failed image pulls. The key is `POD-UID_IMAGE`. */
+  readonly pullBackoffs: readonly {
+    readonly key: string;
+    readonly delayInUs: number;
+    readonly untilUs: number;
+  }[];
+  /** The files of its static Pods, by the Pod's namespace/name. */
+  readonly manifests: readonly { readonly pod: string; readonly file: string }[];
 }
 
 export interface RuntimeDetail {
@@ -378,6 +423,8 @@ export interface RuntimeDetail {
     readonly name: string;
     readonly image: string;
     readonly state: string;
+    /** What its processes use or are trying to allocate; 0 unless it runs. */
+    readonly memoryInBytes: number;
   }[];
   readonly images: readonly { readonly name: string; readonly sizeInBytes: number }[];
   readonly pulling: readonly {

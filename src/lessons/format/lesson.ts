@@ -135,6 +135,7 @@ export const XRAY_VIEWS: readonly string[] = [
   // kube-apiserver
   // kube-controller-manager
   // kubelet
+  ...['timeline', 'volumes', 'network', 'memory', 'details'],
   // CoreDNS, Ingress, Dashboard
   // Prometheus, logs
 ];

@@ -33,6 +33,7 @@ import enTraffic from './i18n/en/traffic.json';
 import enTransport from './i18n/en/transport.json';
 import enGlossaryEntries from './i18n/en/glossary-entries.json';
 import type enXrayFrame from './i18n/en/xray-frame.json';
+import type enXrayKubelet from './i18n/en/xray-kubelet.json';
 import enXray from './i18n/en/xray.json';
 import type enXrayEtcd from './i18n/en/xray-etcd.json';
 
@@ -82,6 +83,7 @@ export type TextCode =
   | keyof typeof enTransport
   | keyof typeof enGlossaryEntries
   | keyof typeof enXrayFrame
+  | keyof typeof enXrayKubelet
   | keyof typeof enXray
   | keyof typeof enXrayEtcd;
 

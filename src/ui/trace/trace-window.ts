@@ -243,6 +243,11 @@ export class TraceWindow {
     return this.#viewStates.get(part)?.firstTurn(isSo);
   }
 
+  /** A part's view states from an instant on, oldest first. */
+  viewStatesFrom(part: PartId, t: number): Iterable<ViewStateAt> {
+    return this.#viewStates.get(part)?.from(t) ?? NO_EVENTS;
+  }
+
   /** The stored object at `t`; undefined if it did not exist (never, not yet, or no longer). */
   objectAt(key: string, t: number): ObjectNow | undefined {
     const found = lastUpTo(this.#objects.get(key) ?? NO_EVENTS, t, timeOf);

@@ -58,6 +58,18 @@ export class ViewStateTrack {
     return before && firstIn(before, isSo);
   }
 
+  /** Every view state at or after `us`, oldest first. */
+  *from(us: number): Generator<ViewStateAt> {
+    const { pieces } = this.#log;
+    // Chunks are not kept open here, because that would evict the ones that are on screen.
+    for (let i = Math.max(0, countUpTo(pieces, us - 1, timeOfPiece) - 1); i <= pieces.length; i += 1) {
+      const piece = pieces[i];
+      const run = piece === undefined ? this.#newest : runOf(piece);
+      for (let place = countUpTo(run.changes, us - 1, timeOfChange); place < run.changes.length; place += 1)
+        yield viewStateIn(run, place);
+    }
+  }
+
   /** Forgets everything at or after `us`. */
   cut(us: number): void {
     const { changes, viewStates } = this.#newest;

@@ -10,6 +10,7 @@ const VIEWS: Readonly<Record<string, PartView>> = {
   'kube-scheduler': lazy(async () => ({
     default: (await import('./scheduler/scheduler-xray.tsx')).SchedulerXray,
   })),
+  kubelet: lazy(async () => ({ default: (await import('./kubelet/kubelet-xray.tsx')).KubeletXray })),
   'node-kernel': lazy(async () => ({ default: (await import('./node-kernel/kernel-xray.tsx')).KernelXray })),
 };
 

@@ -79,7 +79,9 @@ function Header({ entry, isGuided }: { readonly entry: RosterEntry; readonly isG
         {t('xray.map')}
       </Button>
       <PartIcon kind={entry.kind} size={24} coloured />
-      <h2 className="type-xray">{isEtcd ? t('xray.etcd.title') : titleOf(t, entry)}</h2>
+      <h2 className="type-xray" data-subject={isEtcd ? undefined : entry.id}>
+        {isEtcd ? t('xray.etcd.title') : titleOf(t, entry)}
+      </h2>
       <span className={css.where} data-subject={isEtcd ? 'cluster-summary' : undefined}>
         {isEtcd ? cluster : where}
       </span>

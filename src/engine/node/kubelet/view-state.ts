@@ -1,50 +1,9 @@
 /** The kubelet's view state. */
-import { memoizeByIdentity } from '../../../base/collections/memo.ts';
-import type { ViewState, PodRow } from '../../../protocol/view-state.ts';
-import { isReady, phaseOf } from './pod-status.ts';
-import type { ContainerView, KubeletConfig, KubeletState, PodWorker } from './types.ts';
+import type { ViewState } from '../../../protocol/view-state.ts';
+import { podRow } from './pod-row.ts';
+import type { KubeletConfig, KubeletState } from './types.ts';
 
 const ROWS_MAX = 110;
-
-function containerText(view: ContainerView): string {
-  if (view.live?.state === 'RUNNING') return 'Running';
-  if (view.waiting) return view.waiting.reason;
-  return view.live?.state === 'EXITED' ? view.live.reason : 'ContainerCreating';
-}
-
-function statusText(worker: PodWorker, phase: string): string {
-  if (worker.rejected) return worker.rejected.reason;
-  if (worker.pod.metadata.deletionTimestamp) return 'Terminating';
-  const init = worker.containers.filter((v) => v.kind !== 'main');
-  const done = init.filter(
-    (v) => v.kind === 'sidecar' || (v.live?.state === 'EXITED' && v.live.exitCode === 0),
-  ).length;
-  if (done < init.length && phase === 'Pending') return `Init:${done}/${init.length}`;
-  const stuck = worker.containers.find((v) => v.kind === 'main' && v.live?.state !== 'RUNNING');
-  if (phase === 'Running' && !stuck) return 'Running';
-  return stuck ? containerText(stuck) : phase;
-}
-
-/** One Pod of this node. */
-const podRow = memoizeByIdentity((worker: PodWorker): PodRow => {
-  const phase = worker.rejected ? 'Failed' : phaseOf(worker, worker.terminated);
-  const counted = worker.containers.filter((v) => v.kind !== 'init');
-  const ready = counted.filter(isReady).length;
-  return {
-    key: worker.key,
-    uid: worker.uid,
-    status: statusText(worker, phase),
-    phase,
-    worker: worker.value,
-    ready: `${ready}/${counted.length}`,
-    containers: worker.containers.map((v) => ({
-      name: v.name,
-      state: containerText(v),
-      restarts: v.restarts,
-      backoffUntilUs: v.backoffUntilUs,
-    })),
-  };
-});
 
 /** The kubelet as the page sees it. */
 export function kubeletViewState(config: KubeletConfig, state: KubeletState, nowUs: number): ViewState {
@@ -90,6 +49,16 @@ export function kubeletViewState(config: KubeletConfig, state: KubeletState, now
       requested: { milliCpu: state.milliCpu, memoryInBytes: state.memoryInBytes },
       podCidr: config.podCidr,
       leaseRenewedAtUs: agent.leaseRenewedAtUs,
+      memoryCapacityInBytes: allocatable.memoryInBytes + (config.keptBackInBytes ?? 0),
+      hasMemoryPressure: agent.pressureSince !== '',
+      pullBackoffs: [...state.imageBackoff.keys()].flatMap((key) => {
+        const { delayInUs = 0, untilUs = 0 } = state.imageBackoff.get(key) ?? {};
+        return state.pods.has(key.slice(0, key.indexOf('_'))) ? [{ key, delayInUs, untilUs }] : [];
+      }),
+      manifests: (state.manifests ?? config.manifests ?? []).map(({ file, pod: { metadata } }) => ({
+        pod: `${metadata.namespace ?? 'default'}/${metadata.name}-${config.node}`,
+        file,
+      })),
     },
   };
 }

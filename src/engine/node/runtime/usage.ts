@@ -25,8 +25,17 @@ const NODE: Load = { idleInMilliCores: 60, memoryInBytes: 420 * 2 ** 20 };
 
 const isRunning = ({ info }: ContainerRecord) => info.state === 'RUNNING';
 
+/** The view state asks for the load of every container whenever one of them changes. */
+const knownLoads = new WeakMap<ContainerRecord, Load>();
+
 /** What a container uses while idle. */
 function ownLoad(state: RuntimeState, record: ContainerRecord): Load {
+  let load = knownLoads.get(record);
+  if (load === undefined) knownLoads.set(record, (load = lookUpLoad(state, record)));
+  return load;
+}
+
+function lookUpLoad(state: RuntimeState, record: ContainerRecord): Load {
   const { part, shell } = record.program ?? {};
   if (part !== undefined) return loadOfPart(part);
   return loadOf(state[CATALOGUE], argvOf(record.spec, imageOfContainer(state, record)), Boolean(shell));
@@ -41,7 +50,7 @@ function cpuOf(state: RuntimeState, record: ContainerRecord, nowUs: number): num
   return Math.round(START_IN_US + ran * cores + record.cpuInUs + forOthers);
 }
 
-function memoryOf(state: RuntimeState, record: ContainerRecord): number {
+export function memoryOf(state: RuntimeState, record: ContainerRecord): number {
   const step = record.program?.steps[record.at];
   const taken = step?.do === 'hog' && Number.isFinite(step.bytes) ? step.bytes : 0;
   const held = state.usage.served.get(record.process)?.memoryInBytes ?? 0;

@@ -2,6 +2,7 @@
 import type { ViewState } from '../../../protocol/view-state.ts';
 import { podOf } from './answers.ts';
 import type { RuntimeConfig, RuntimeState } from './types.ts';
+import { memoryOf } from './usage.ts';
 
 const ROWS_MAX = 120;
 
@@ -50,6 +51,7 @@ export function runtimeViewState(config: RuntimeConfig, state: RuntimeState): Vi
         name: c.info.name,
         image: c.info.image,
         state: c.value,
+        memoryInBytes: c.info.state === 'RUNNING' ? memoryOf(state, c) : 0,
       })),
       images: [...state.images.values()].map((image) => ({
         name: image.name,

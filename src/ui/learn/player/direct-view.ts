@@ -1,7 +1,7 @@
 /** Opens the view that a lesson step asks for, and resolves its subjects against the run. */
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
-import { interpolateVariables, matchesWildcard } from '../../../lessons/format/pattern.ts';
+import { fieldAtPath, interpolateVariables, matchesWildcard } from '../../../lessons/format/pattern.ts';
 import { type Exhibit, exhibitSubjects } from '../../../protocol/step-view.ts';
 import type { RosterEntry } from '../../../protocol/update.ts';
 import type { Session } from '../../session/session.ts';
@@ -55,6 +55,16 @@ function summaryOf(lesson: Lesson): Exhibit {
   return { kind: 'summary', of: lesson.id, marks: [], termCodes, commands, docs };
 }
 
+/** A kubelet's view is about one Pod: the newest one that matches `about`, on whichever node it is. */
+function kubeletOfPod({ trace }: Session, us: number, part: string, about: string): Partial<SessionState> {
+  if (!part.startsWith('kubelet') || about === '') return {};
+  const writes = trace.objectWrites.filter(({ atUs, key }) => atUs <= us && matchesWildcard(key, about));
+  const newest = [...new Set(writes.map(({ key }) => key))].at(-1);
+  const bound = writes.findLast(({ key, object }) => key === newest && object !== null);
+  const node = fieldAtPath(bound?.object, 'spec.nodeName');
+  return typeof node === 'string' ? { xray: `kubelet/${node}`, xrayAbout: newest ?? about } : {};
+}
+
 function stateOf(session: Session, lesson: Lesson, moment: LessonMoment): Partial<SessionState> {
   const { step, names, standUs } = moment;
   if (step.kind === 'end' && lesson.summary.terms.length > 0) {
@@ -74,6 +84,7 @@ function stateOf(session: Session, lesson: Lesson, moment: LessonMoment): Partia
       xray: resolvePart(session, moment, fill(step.xray.part)),
       xrayView: step.xray.view,
       xrayAbout: fill(step.xray.about),
+      ...kubeletOfPod(session, standUs, step.xray.part, fill(step.xray.about)),
     }),
     ...(step.view === 'architecture' ? { layer: step.layer } : {}),
   };

@@ -1,0 +1,58 @@
+/** The kubelet X-ray at one instant, as plain data. */
+import type { TraceWindow } from '../../../trace/trace-window.ts';
+import { type ContainerMemory, containerMemoryOf, type NodeMemory, nodeMemoryOf } from './memory.ts';
+import { type PodNetwork, podNetworkOf } from './network.ts';
+import { pickPod, podHistories, podKeyOf, type PodSample, sampleAt } from './pod-history.ts';
+import { type NodeParts, podSceneAt } from './pod-scene.ts';
+import { problemOf, type Stage, stagesOf } from './stages.ts';
+import { type Timeline, timelineOf } from './timeline.ts';
+import { type DataPath, dataPathsOf } from './volumes.ts';
+
+export interface PodPicture {
+  readonly key: string;
+  /** The Pods to choose from, including this one. */
+  readonly choices: readonly string[];
+  readonly presence: PodSample['presence'];
+  readonly status: string;
+  readonly ready: string;
+  readonly restarts: number;
+  readonly qosClass: string;
+  readonly problem: string;
+  readonly stages: readonly Stage[];
+  readonly timeline: Timeline;
+  readonly dataPaths: readonly DataPath[];
+  readonly network: PodNetwork;
+  readonly containerMemory: readonly ContainerMemory[];
+  readonly nodeMemory: NodeMemory | undefined;
+}
+
+/** `wanted` lists Pod keys in order of preference. Null if the node has had no Pod yet. */
+export function podPictureAt(
+  trace: TraceWindow,
+  parts: NodeParts,
+  wanted: readonly string[],
+  us: number,
+): PodPicture | null {
+  const histories = podHistories(trace, parts.kubelet, us);
+  const history = pickPod(histories, wanted, us);
+  if (history === undefined) return null;
+  const scene = podSceneAt(trace, parts, history, us);
+  const { row } = scene;
+  const present = histories.filter((one) => one === history || sampleAt(one, us).presence !== 'gone');
+  return {
+    key: podKeyOf(history),
+    choices: [...new Set(present.map(podKeyOf))].sort(),
+    presence: scene.now.presence,
+    status: row.status,
+    ready: row.ready,
+    restarts: row.containers.reduce((sum, { restarts }) => sum + restarts, 0),
+    qosClass: scene.pod?.status?.qosClass ?? '',
+    problem: problemOf(scene),
+    stages: stagesOf(scene),
+    timeline: timelineOf(scene),
+    dataPaths: dataPathsOf(scene),
+    network: podNetworkOf(scene),
+    containerMemory: containerMemoryOf(scene),
+    nodeMemory: nodeMemoryOf(scene),
+  };
+}

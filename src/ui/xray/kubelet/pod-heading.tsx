@@ -1,0 +1,77 @@
+import { Box, ChevronRight } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useText } from '../../kit/i18n.ts';
+import { type GlyphStatus, StatusShape } from '../../kit/status-glyph.tsx';
+import { useSession } from '../../session/hooks.ts';
+import css from './kubelet-xray.module.css';
+import type { PodPicture } from './model/pod-picture.ts';
+import type { Stage } from './model/stages.ts';
+
+function glyphOf({ status, ready, presence }: PodPicture): GlyphStatus {
+  if (presence === 'unobserved') return 'unknown';
+  if (presence === 'gone' || status === 'Terminating') return 'terminating';
+  if (status === 'Running') return ready.split('/')[0] === ready.split('/')[1] ? 'ready' : 'warning';
+  if (status === 'Completed') return 'ready';
+  return /^(Init:\d|ContainerCreating|PodInitializing|Pending)/.test(status) ? 'pending' : 'failed';
+}
+
+/** The Pod picker, and the columns that `kubectl get pods` prints once the kubelet has reported them. */
+export function PodHeading({ picture }: { readonly picture: PodPicture }): ReactNode {
+  const t = useText();
+  const session = useSession();
+  const glyph = glyphOf(picture);
+  return (
+    <div className={css.heading}>
+      <label className={css.pod} data-subject={picture.key}>
+        <Box size="1.1em" aria-hidden />
+        <select
+          aria-label="Pod"
+          value={picture.key}
+          onChange={(event) => session.set({ xrayAbout: event.target.value })}
+        >
+          {picture.choices.map((key) => (
+            <option key={key} value={key}>
+              {key.replace(/^pods\/(default\/)?/, '')}
+            </option>
+          ))}
+        </select>
+      </label>
+      <b className={css.fact} data-subject="status" style={{ color: `var(--st-${glyph})` }}>
+        <StatusShape status={glyph} size={18} />
+        {picture.presence === 'gone' ? t('xray.kubelet.gone') : picture.status}
+      </b>
+      <span className={css.fact} data-subject="ready">
+        <small>READY</small> <b>{picture.ready}</b>
+      </span>
+      <span className={css.fact} data-subject="restarts">
+        <small>RESTARTS</small> <b>{picture.restarts}</b>
+      </span>
+    </div>
+  );
+}
+
+const STAGE_IDS: readonly Stage['id'][] = ['source', 'volumes', 'sandbox', 'image', 'containers'];
+const GLYPHS = { now: 'pending', done: 'ready', failed: 'failed', ended: 'terminating' } as const;
+
+/** The order in which the kubelet starts a Pod. Without a Pod, each stage says what it is for. */
+export function Stages({ stages = [] }: { readonly stages?: readonly Stage[] }): ReactNode {
+  const t = useText();
+  return (
+    <ol className={css.stages}>
+      {STAGE_IDS.map((id, i) => {
+        const { progress = 'ahead', text, value = '' } = stages[i] ?? {};
+        return (
+          <li key={id} data-subject={id} data-progress={progress}>
+            {i > 0 && <ChevronRight className={css.arrow} aria-hidden />}
+            <h3>
+              {t(`xray.kubelet.stage.${id}`)}
+              {progress !== 'ahead' && <StatusShape status={GLYPHS[progress]} size={16} />}
+            </h3>
+            <span className={css.state}>{text ? t.say(text) : t(`xray.kubelet.stage.${id}.purpose`)}</span>
+            {text && <code title={value}>{id === 'image' ? value.split('/').at(-1) : value}</code>}
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
