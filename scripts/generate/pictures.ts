@@ -218,7 +218,10 @@ async function take(stage: PageHarness, shot: Shot): Promise<void> {
   if (view.xray !== undefined) await page.getByRole('button', { name: 'Map', exact: true }).waitFor();
   // Prometheus and Elasticsearch have to be asked first.
   if (view.xray === 'outage')
-    for (const known of [page.getByText('until anyone is told'), page.locator('figure svg rect').first()])
+    for (const known of [
+      page.getByText('from failure to notification'),
+      page.locator('figure svg rect').first(),
+    ])
       await known.waitFor({ timeout: 120_000 });
   // A sheet speaks of the instant at which it was opened.
   if (overlay !== null) await dress(page, { overlay });

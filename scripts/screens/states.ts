@@ -11,6 +11,7 @@ import {
   waitForWorld,
 } from '../browser/moments.ts';
 import { KUBELET_STATES } from './kubelet-states.ts';
+import { OBSERVABILITY_STATES } from './observability-states.ts';
 
 export interface ScreenState {
   readonly name: string;
@@ -134,7 +135,9 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
   },
 };
 
-export const STATES: readonly ScreenState[] = Object.entries(ENTER).map(([name, enter]) => ({ name, enter }));
+export const STATES: readonly ScreenState[] = Object.entries({ ...ENTER, ...OBSERVABILITY_STATES }).map(
+  ([name, enter]) => ({ name, enter }),
+);
 
 /** The Objects view after applying a manifest file. Throws if the file cannot be read. */
 export function manifestState(path: string): ScreenState {

@@ -39,6 +39,9 @@ const XRay = lazy(async () => ({ default: (await import('../ui/xray/xray.tsx')).
 const OutageView = lazy(async () => ({
   default: (await import('../ui/learn/case-studies/outage/outage.tsx')).OutageView,
 }));
+const TerminationView = lazy(async () => ({
+  default: (await import('../ui/learn/case-studies/lost-requests/termination-view.tsx')).TerminationView,
+}));
 const OutageButton = lazy(async () => ({
   default: (await import('../ui/learn/case-studies/outage/outage-button.tsx')).OutageButton,
 }));
@@ -108,7 +111,15 @@ function CurrentView() {
     );
   if (xray !== null)
     return (
-      <Suspense fallback={loading}>{xray === 'outage' ? <OutageView /> : <XRay part={xray} />}</Suspense>
+      <Suspense fallback={loading}>
+        {xray === 'outage' ? (
+          <OutageView />
+        ) : xray === 'lost-requests' ? (
+          <TerminationView />
+        ) : (
+          <XRay part={xray} />
+        )}
+      </Suspense>
     );
   if (view === 'objects')
     return (

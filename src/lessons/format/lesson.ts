@@ -138,6 +138,7 @@ export const XRAY_VIEWS: readonly string[] = [
   ...['timeline', 'volumes', 'network', 'memory', 'details'],
   // CoreDNS, Ingress, Dashboard
   // Prometheus, logs
+  ...['pipeline', 'monitors', 'graph', 'line', 'search', 'shards', 'details'],
 ];
 
 export interface XrayView {

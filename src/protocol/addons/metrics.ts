@@ -44,8 +44,16 @@ export interface MetricsTarget {
   readonly health: 'unknown' | 'up' | 'down';
   /** Why the last scrape failed, or empty. */
   readonly error: string;
-  /** When the last scrape ended; −1 before the first. */
+  /** When the last completed scrape started; −1 before the first. */
   readonly scrapedAtUs: number;
+  readonly intervalInUs: number;
+}
+
+/** A scrape job of the loaded configuration. */
+export interface MetricsJob {
+  readonly name: string;
+  /** The roles of its `kubernetes_sd_configs`; empty if its targets are static. */
+  readonly roles: readonly string[];
 }
 
 export type MetricsAlertState = 'inactive' | 'pending' | 'firing';
@@ -83,6 +91,9 @@ export interface MetricsRule {
   readonly state: MetricsAlertState;
   /** How long the expression must have a result before the alert fires. */
   readonly holdInUs: number;
+  readonly intervalInUs: number;
+  /** −1 before the first evaluation. */
+  readonly evaluatedAtUs: number;
   readonly error: string;
   readonly alerts: readonly MetricsAlert[];
 }
@@ -94,6 +105,7 @@ export interface MetricsAnswer {
   /** Those that are down come first; of very many the rest is only counted. */
   readonly targets: readonly MetricsTarget[];
   readonly targetCount: number;
+  readonly jobs: readonly MetricsJob[];
   readonly rules: readonly MetricsRule[];
   /** Empty where no Alertmanager runs. */
   readonly notices: readonly MetricsNotice[];

@@ -11,6 +11,8 @@ declare module '../../kit/catalog.ts' {
   }
 }
 
+const Xray = lazy(async () => ({ default: (await import('./xray/logs-xray.tsx')).LogsXray }));
+
 export const logs: Addon = {
   presets: ['logs'],
   texts: { en, 'zh-CN': zhCN },
@@ -26,11 +28,7 @@ export const logs: Addon = {
     opensWhenMissing: true,
     View: lazy(async () => ({ default: (await import('./panel/logs-panel.tsx')).LogsPanel })),
   },
-  xrays: {
-    elasticsearch: lazy(async () => ({
-      default: (await import('./elasticsearch/elasticsearch-xray.tsx')).ElasticsearchXray,
-    })),
-  },
+  xrays: { 'log-agent': Xray, logstash: Xray, elasticsearch: Xray },
   xrayCards: {
     'log-agent': lazy(async () => ({ default: (await import('./pipeline/log-agent.tsx')).LogAgent })),
     logstash: lazy(async () => ({ default: (await import('./pipeline/logstash.tsx')).Logstash })),

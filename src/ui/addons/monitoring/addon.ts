@@ -1,3 +1,4 @@
+import { BellRing, ChartLine, FileCog } from 'lucide-react';
 import { lazy } from 'react';
 import type { Addon } from '../../widgets/addon-registry.ts';
 import en from './i18n/en/addon.json';
@@ -10,13 +11,21 @@ declare module '../../kit/catalog.ts' {
   }
 }
 
+const Xray = lazy(async () => ({ default: (await import('./xray/prometheus-xray.tsx')).PrometheusXray }));
+
 export const monitoring: Addon = {
   presets: ['prometheus', 'prometheus-operator'],
   texts: { en, 'zh-CN': zhCN },
+  icons: {
+    prometheus: { icon: ChartLine, wire: 'http' },
+    alertmanager: { icon: BellRing, wire: 'http' },
+    'prometheus-operator': { icon: FileCog, wire: 'http' },
+  },
   panel: {
     id: 'metrics',
     label: 'shell.tab.metrics',
     useIsInstalled: useHasPrometheus,
     View: lazy(async () => ({ default: (await import('./panel/metrics-panel.tsx')).MetricsPanel })),
   },
+  xrays: { prometheus: Xray, alertmanager: Xray, 'prometheus-operator': Xray },
 };

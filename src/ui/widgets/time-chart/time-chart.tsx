@@ -28,6 +28,8 @@ interface TimeChartProps {
   readonly height: number;
   /** Space for the labels, in pixels. Left and bottom grow with the text size. */
   readonly margins: { readonly left: number; readonly top: number; readonly bottom: number };
+  /** For a chart whose container sets its own `--fs-note`: that size relative to the normal one. */
+  readonly textScale?: number | undefined;
   /** How far an arrow key moves the playhead. */
   readonly keyStepInUs: number;
   /** Draws the value axis and the data, as SVG. */
@@ -35,10 +37,12 @@ interface TimeChartProps {
 }
 
 /** A chart with a time axis and the playhead. Clicking, dragging and the arrow keys move the playhead. */
-export function TimeChart({ label, window, height, margins, keyStepInUs, children }: TimeChartProps) {
+export function TimeChart(props: TimeChartProps) {
+  const { label, window, height, margins, keyStepInUs, children } = props;
   const t = useText();
   const session = useSession();
-  const textScale = useNoteScale();
+  const noteScale = useNoteScale();
+  const textScale = props.textScale ?? noteScale;
   const { ref, width } = useWidth<HTMLDivElement>(INITIAL_WIDTH_IN_PX);
   const us = useSessionState((state) => state.playheadUs);
   const { startUs, widthUs } = window;
@@ -53,8 +57,10 @@ export function TimeChart({ label, window, height, margins, keyStepInUs, childre
   };
   const onPointer = (event: PointerEvent<HTMLDivElement>) => {
     if (event.buttons !== 1) return;
-    const { left: edge } = event.currentTarget.getBoundingClientRect();
-    seek(startUs + ((event.clientX - edge - left) / plotWidth) * widthUs);
+    // An X-ray may be enlarged by a transform, so screen pixels are converted to the chart's own.
+    const box = event.currentTarget.getBoundingClientRect();
+    const x = ((event.clientX - box.left) / box.width) * width;
+    seek(startUs + ((x - left) / plotWidth) * widthUs);
   };
   const onKeyDown = (event: KeyboardEvent) => {
     const direction = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;

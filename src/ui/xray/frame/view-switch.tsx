@@ -21,6 +21,8 @@ export function XrayControls({ children }: { readonly children: ReactNode }): Re
 interface ViewSwitchProps<View extends string> {
   readonly views: readonly [View, ...View[]];
   readonly labelOf: (view: View) => string;
+  /** Switching resets `xrayAbout`, for views in which it means different things. */
+  readonly clearsAbout?: boolean;
   /** Further controls, shown after the switch. */
   readonly children?: ReactNode;
 }
@@ -29,6 +31,7 @@ interface ViewSwitchProps<View extends string> {
 export function XrayViewSwitch<View extends string>({
   views,
   labelOf,
+  clearsAbout = false,
   children,
 }: ViewSwitchProps<View>): ReactNode {
   const t = useText();
@@ -41,7 +44,7 @@ export function XrayViewSwitch<View extends string>({
         label={t('xray.frame.views')}
         options={views.map((id) => ({ id, label: labelOf(id) }))}
         value={view}
-        onChange={(xrayView) => session.set({ xrayView })}
+        onChange={(xrayView) => session.set(clearsAbout ? { xrayView, xrayAbout: '' } : { xrayView })}
       />
       {children}
     </XrayControls>

@@ -25,7 +25,7 @@ interface Seen {
   readonly detail: ElasticsearchDetail;
 }
 
-/** The whole cluster from inside: its health, who is master, and which member has which copy of which shard. */
+/** The cluster's health, its master, and which member has which copy of each shard. */
 export function ElasticsearchXray({ part }: { readonly part: string }) {
   const t = useText();
   const ids = useMembers();
@@ -41,23 +41,25 @@ export function ElasticsearchXray({ part }: { readonly part: string }) {
   );
   const seen = useThrottledAtPlayhead(read);
   const own = seen.find(({ id }) => id === part)?.detail;
-  // Who has no master knows only how it was.
-  const teller = own?.master ? own : (seen.find(({ detail }) => detail.master !== '')?.detail ?? own);
-  if (teller === undefined) return <p className="t3">{t('xray.stopped')}</p>;
+  // A member without a master may have an outdated cluster state.
+  const reporter = own?.master
+    ? own
+    : (seen.find(({ detail }) => detail.master !== '')?.detail ?? own ?? seen[0]?.detail);
+  if (reporter === undefined) return <p className="t3">{t('xray.stopped')}</p>;
   const members = seen
-    .filter(({ detail }) => detail.cluster === teller.cluster)
+    .filter(({ detail }) => detail.cluster === reporter.cluster)
     .sort((a, b) => (a.detail.name < b.detail.name ? -1 : 1));
-  const hasMaster = teller.master !== '';
+  const hasMaster = reporter.master !== '';
   return (
     <div className={css.whole}>
-      <p className={css.health}>
+      <p className={css.health} data-subject="health">
         <StatusGlyph
-          status={hasMaster ? healthStatus(teller.health) : 'failed'}
-          word={<b>{t(hasMaster ? `discover.health.${teller.health}` : 'discover.noMaster')}</b>}
+          status={hasMaster ? healthStatus(reporter.health) : 'failed'}
+          word={<b>{t(hasMaster ? `discover.health.${reporter.health}` : 'discover.noMaster')}</b>}
         />
-        <span>{t(hasMaster ? `discover.health.${teller.health}.why` : 'discover.noMaster.why')}</span>
+        <span>{t(hasMaster ? `discover.health.${reporter.health}.why` : 'discover.noMaster.why')}</span>
       </p>
-      <table className={css.table}>
+      <table className={css.table} data-subject="shards">
         <thead>
           <tr>
             <th scope="col">{t('discover.index')}</th>
@@ -67,21 +69,23 @@ export function ElasticsearchXray({ part }: { readonly part: string }) {
                 id={id}
                 machine={machine}
                 detail={detail}
-                isMaster={detail.name === teller.master}
+                isMaster={detail.name === reporter.master}
               />
             ))}
             <th scope="col">{t('discover.nowhere')}</th>
           </tr>
         </thead>
         <tbody>
-          {teller.indices.map((index) => (
+          {reporter.indices.map((index) => (
             <IndexRow key={index.name} index={index} members={members} />
           ))}
         </tbody>
       </table>
-      {teller.indexCount === 0 && <p className="t3">{t('discover.noIndex')}</p>}
-      {teller.indexCount > teller.indices.length && (
-        <p className="t3">{t('xray.showing', { shown: teller.indices.length, all: teller.indexCount })}</p>
+      {reporter.indexCount === 0 && <p className="t3">{t('discover.noIndex')}</p>}
+      {reporter.indexCount > reporter.indices.length && (
+        <p className="t3">
+          {t('xray.showing', { shown: reporter.indices.length, all: reporter.indexCount })}
+        </p>
       )}
     </div>
   );
@@ -117,7 +121,7 @@ function IndexRow({ index: { name, health, copies }, members }: IndexRowProps) {
       ))}
       <td>
         {lost.map(({ shard, isPrimary, member, keptUntilUs }, i) => (
-          <span key={`${shard} ${i}`} className={css.shard} data-state="lost">
+          <span key={`${shard} ${i}`} className={css.shard} data-state="lost" data-subject="unassigned">
             {t(isPrimary ? 'discover.primary' : 'discover.replica', { n: shard })}
             <Kept member={member} untilUs={keptUntilUs} />
           </span>
@@ -138,7 +142,11 @@ interface ShardProps {
 function Shard({ number, isPrimary, isComing, docs }: ShardProps) {
   const t = useText();
   return (
-    <span className={css.shard} data-state={isComing ? 'coming' : isPrimary ? 'primary' : 'replica'}>
+    <span
+      className={css.shard}
+      data-subject={isPrimary ? 'primary' : 'replica'}
+      data-state={isComing ? 'coming' : isPrimary ? 'primary' : 'replica'}
+    >
       {t(isPrimary ? 'discover.primary' : 'discover.replica', { n: number })}
       <small>
         {isComing ? t('discover.coming') : docs === undefined ? '' : t('discover.documents', { n: docs })}

@@ -16,10 +16,12 @@ interface GraphProps {
   readonly window: TimeWindow;
   readonly height: number;
   readonly series: readonly MetricSeries[];
-  /** What was known later: drawn faintly behind the playhead. */
+  /** Data from later in the run, drawn faintly after the playhead. */
   readonly later: readonly MetricSeries[];
-  /** Which of the series is meant just now; −1: none. */
+  /** The index of the highlighted series, or −1. */
   readonly lit: number;
+  /** See `TimeChart`. */
+  readonly textScale?: number;
 }
 
 const behind = (series: MetricSeries, us: number): MetricSeries => {
@@ -30,7 +32,7 @@ const behind = (series: MetricSeries, us: number): MetricSeries => {
 };
 
 /** A line for each series. */
-export function Graph({ label, window, height, series, later, lit }: GraphProps) {
+export function Graph({ label, window, height, series, later, lit, textScale }: GraphProps) {
   const us = useSessionState((state) => state.playheadUs);
   const gridValues = gridValuesFor([...series, ...later].flatMap(({ values }) => values));
   const low = gridValues[0] as number;
@@ -66,7 +68,8 @@ export function Graph({ label, window, height, series, later, lit }: GraphProps)
       label={label}
       window={window}
       height={height}
-      margins={MARGINS}
+      margins={{ ...MARGINS, top: MARGINS.top * (textScale ?? 1) }}
+      textScale={textScale}
       keyStepInUs={SCRAPE_INTERVAL_IN_US}
     >
       {draw}

@@ -59,22 +59,24 @@ export function BranchChart(props: ChartProps) {
       <Field {...props} ticks={ticks} />
       <Times {...props} ticks={ticks} track={ref} />
       {chains !== null && <TerminationRows {...{ chains, axis, us, nodesMax, isLarge, isBrief }} />}
-      <div className={`${css.row} ${css.title}`}>
-        <span>{t('compare.lost.requests', { n: perSecond })}</span>
-        <div className={css.track}>
-          {chains !== null && <TerminationGap chains={chains} axis={axis} us={us} />}
+      <div data-subject="requests">
+        <div className={`${css.row} ${css.title}`}>
+          <span>{t('compare.lost.requests', { n: perSecond })}</span>
+          <div className={css.track}>
+            {chains !== null && <TerminationGap chains={chains} axis={axis} us={us} />}
+          </div>
         </div>
+        {lanes.map((lane) => (
+          <ChartRow
+            key={lane.pod}
+            icon={Box}
+            name={laneName(t, lane, NAME_MAX)}
+            aside={isLarge ? '' : laneRoleLabel(t, lane)}
+          >
+            <Requests lane={lane} axis={axis} us={us} zero={zeroUs} />
+          </ChartRow>
+        ))}
       </div>
-      {lanes.map((lane) => (
-        <ChartRow
-          key={lane.pod}
-          icon={Box}
-          name={laneName(t, lane, NAME_MAX)}
-          aside={isLarge ? '' : laneRoleLabel(t, lane)}
-        >
-          <Requests lane={lane} axis={axis} us={us} zero={zeroUs} />
-        </ChartRow>
-      ))}
     </div>
   );
 }

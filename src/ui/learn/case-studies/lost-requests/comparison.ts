@@ -56,7 +56,20 @@ export function hasRequests(sides: BranchPair): boolean {
   );
 }
 
-/** Tells of the nth Pod that ended on each branch. Where none did, the requests of the same time stand beside it. */
+/** The requests that fall on the axis, by Pod. */
+export function requestsOnAxis(
+  trace: TraceWindow,
+  analysis: RequestAnalysis,
+  axis: TimeAxis,
+): BranchRequests {
+  const fromUs = analysis.zeroUs + startOfAxis(axis);
+  const toUs = Math.min(trace.frontierUs, analysis.zeroUs + endOfAxis(axis));
+  const lanes = podLanesOf(trace, analysis, fromUs, toUs);
+  const kept = lanes.reduce((sum, { requests }) => sum + requests.length, 0);
+  return { analysis, lanes, isSample: isSample(trace, fromUs, toUs, kept) };
+}
+
+/** Compares the nth terminated Pod of each branch. A branch without one shows its requests of the same time. */
 export function compareRequests(sides: BranchPair, nth: number): RequestsComparison {
   const [a, b] = sides;
   const endOfA = analyzeTermination(a.trace, nth);
@@ -70,19 +83,12 @@ export function compareRequests(sides: BranchPair, nth: number): RequestsCompari
       ? chains.flatMap(terminationMarks)
       : sides.flatMap(({ trace }) => lostRequestMarks(trace, zeroUs));
   const axis = timeAxisOf(marks);
-  const shownOf = ({ trace }: RequestsBranch, analysis: RequestAnalysis): BranchRequests => {
-    const fromUs = analysis.zeroUs + startOfAxis(axis);
-    const toUs = Math.min(trace.frontierUs, analysis.zeroUs + endOfAxis(axis));
-    const lanes = podLanesOf(trace, analysis, fromUs, toUs);
-    const kept = lanes.reduce((sum, { requests }) => sum + requests.length, 0);
-    return { analysis, lanes, isSample: isSample(trace, fromUs, toUs, kept) };
-  };
   const madeOf = ({ branch, trace }: RequestsBranch, { chains: ended }: RequestAnalysis) => ({
     journal: branch.journal,
     pod: ended === null ? undefined : specOfPod(trace, ended.ending.pod),
   });
   return {
-    sides: [shownOf(a, one), shownOf(b, two)],
+    sides: [requestsOnAxis(a.trace, one, axis), requestsOnAxis(b.trace, two, axis)],
     axis,
     difference: branchDifferenceOf(madeOf(a, one), madeOf(b, two)),
   };

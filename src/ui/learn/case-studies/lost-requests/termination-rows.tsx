@@ -35,44 +35,50 @@ export function TerminationRows(props: ChainsProps) {
     .sort((a, b) => (a.node < b.node ? -1 : 1));
   return (
     <>
-      <p className={`${css.row} ${css.title}`}>
-        {t('compare.lost.away')}
-        {last.length > 1 &&
-          last.length < ending.proxies.length &&
-          ` · ${t('compare.lost.nodes', { n: last.length, of: ending.proxies.length })}`}
-      </p>
-      <ChartRow icon={RotateCw} name="EndpointSlice">
-        {ending.awayAtUs <= us && (
-          <>
-            <ChartMark at={at(ending.awayAtUs)} look={css.slice} />
-            <MarkLabel at={at(ending.awayAtUs)}>
-              {isLarge
-                ? t('compare.lost.notReady.short')
-                : t('compare.lost.notReady', { name: shortName(ending.name, NAME_MAX) })}
-            </MarkLabel>
-          </>
-        )}
-      </ChartRow>
-      {last.map(({ node, writtenAtUs }) => (
-        <ChartRow
-          key={node}
-          icon={Network}
-          name={isLarge ? t('compare.lost.lastProxy') : 'kube-proxy'}
-          aside={isLarge ? '' : node}
-        >
-          {ending.awayAtUs <= us && <WaitBar from={at(ending.awayAtUs)} to={at(Math.min(writtenAtUs, us))} />}
-          {writtenAtUs <= us && (
+      <div data-subject="endpoint-removal">
+        <p className={`${css.row} ${css.title}`}>
+          {t('compare.lost.away')}
+          {last.length > 1 &&
+            last.length < ending.proxies.length &&
+            ` · ${t('compare.lost.nodes', { n: last.length, of: ending.proxies.length })}`}
+        </p>
+        <ChartRow icon={RotateCw} name="EndpointSlice">
+          {ending.awayAtUs <= us && (
             <>
-              <ChartMark at={at(writtenAtUs)} look={css.proxy} />
-              <MarkLabel at={at(writtenAtUs)}>
-                {t('compare.lost.seconds', { s: secondsText(writtenAtUs - zero) })}
+              <ChartMark at={at(ending.awayAtUs)} look={css.slice} />
+              <MarkLabel at={at(ending.awayAtUs)}>
+                {isLarge
+                  ? t('compare.lost.notReady.short')
+                  : t('compare.lost.notReady', { name: shortName(ending.name, NAME_MAX) })}
               </MarkLabel>
             </>
           )}
         </ChartRow>
-      ))}
-      <p className={`${css.row} ${css.title}`}>{t('compare.lost.container')}</p>
-      <Kubelet {...props} />
+        {last.map(({ node, writtenAtUs }) => (
+          <ChartRow
+            key={node}
+            icon={Network}
+            name={isLarge ? t('compare.lost.lastProxy') : 'kube-proxy'}
+            aside={isLarge ? '' : node}
+          >
+            {ending.awayAtUs <= us && (
+              <WaitBar from={at(ending.awayAtUs)} to={at(Math.min(writtenAtUs, us))} />
+            )}
+            {writtenAtUs <= us && (
+              <>
+                <ChartMark at={at(writtenAtUs)} look={css.proxy} />
+                <MarkLabel at={at(writtenAtUs)}>
+                  {t('compare.lost.seconds', { s: secondsText(writtenAtUs - zero) })}
+                </MarkLabel>
+              </>
+            )}
+          </ChartRow>
+        ))}
+      </div>
+      <div data-subject="container-shutdown">
+        <p className={`${css.row} ${css.title}`}>{t('compare.lost.container')}</p>
+        <Kubelet {...props} />
+      </div>
     </>
   );
 }

@@ -20,6 +20,8 @@ const ruleOf = (...alerts: readonly MetricsAlert[]): MetricsRule => ({
   expression: 'up == 0',
   state: 'pending',
   holdInUs: 60 * S,
+  intervalInUs: 15 * S,
+  evaluatedAtUs: 0,
   error: '',
   alerts,
 });

@@ -19,6 +19,8 @@ export interface DelayStage {
 export interface AlertDelay {
   readonly rule: MetricsRule;
   readonly labels: MetricLabels;
+  /** Prometheus fires an alert a moment before Alertmanager knows of it. */
+  readonly isFiring: boolean;
   /** One after the other, without gaps, from the outage on. */
   readonly waits: readonly DelayStage[];
   /** When a receiver is told; it may lie ahead. Infinity while no Alertmanager knows of the alert. */
@@ -81,6 +83,7 @@ export function alertDelayOf(
   return {
     rule,
     labels: alert.labels,
+    isFiring: alert.state === 'firing',
     waits,
     toldAtUs: notice?.toldAtUs ?? Number.POSITIVE_INFINITY,
     receiver: notice?.receiver ?? '',

@@ -40,6 +40,7 @@ export function ClusterRow({ outage, axis, isLarge }: ClusterRowProps) {
   const last = lane.at(-1);
   return (
     <ObserverRow
+      subject="cluster-state"
       icon={MapIcon}
       name={t('outage.map')}
       hint={t('outage.map.hint')}

@@ -45,6 +45,7 @@ export function LogsRow({ outage, axis, widthInPx, isLarge, spareInPx }: LogsRow
   const last = lines[0];
   return (
     <ObserverRow
+      subject="logs"
       icon={ScrollText}
       name={t('shell.tab.logs')}
       hint={t('outage.logs.hint')}
@@ -136,6 +137,7 @@ export function NoLogs() {
   const session = useSession();
   return (
     <ObserverRow
+      subject="logs"
       icon={ScrollText}
       name={t('shell.tab.logs')}
       hint={t('outage.logs.hint')}

@@ -35,7 +35,14 @@ export function MetricsRow(known: MetricsRowProps) {
   const { now } = known.metrics;
   if (now) return <KnownMetrics {...known} />;
   return (
-    <ObserverRow icon={ChartLine} name="Prometheus" hint={t('outage.metrics.hint')} left={null} right={null}>
+    <ObserverRow
+      subject="metrics"
+      icon={ChartLine}
+      name="Prometheus"
+      hint={t('outage.metrics.hint')}
+      left={null}
+      right={null}
+    >
       <p className={css.nothing}>{t(now === null ? 'outage.metrics.dead' : 'metrics.asking')}</p>
     </ObserverRow>
   );
@@ -50,6 +57,7 @@ function KnownMetrics(known: MetricsRowProps) {
   const series = graph === undefined || 'error' in graph ? [] : graph.series;
   return (
     <ObserverRow
+      subject="metrics"
       icon={ChartLine}
       name="Prometheus"
       hint={t('outage.metrics.hint')}
@@ -98,7 +106,14 @@ export function NoMetrics() {
   const t = useText();
   const session = useSession();
   return (
-    <ObserverRow icon={ChartLine} name="Prometheus" hint={t('outage.metrics.hint')} left={null} right={null}>
+    <ObserverRow
+      subject="metrics"
+      icon={ChartLine}
+      name="Prometheus"
+      hint={t('outage.metrics.hint')}
+      left={null}
+      right={null}
+    >
       <p className={css.nothing}>
         {t('outage.metrics.missing')}
         <Button
@@ -209,7 +224,7 @@ function Scrapes({
   const t = useText();
   const turns = scrapes.filter((one, i) => i === 0 || scrapes[i - 1]?.isUp !== one.isUp);
   return (
-    <ul className={css.lane} aria-label="up">
+    <ul className={css.lane} aria-label="up" data-subject="up">
       {turns.map(({ atUs, isUp }, i) => (
         <LaneBlock
           key={atUs}
@@ -237,14 +252,14 @@ function AlertLane({ rule, delay, axis, us }: AlertLaneProps) {
   const alert = rule?.alerts.find(({ labels }) => seriesText(labels) === seriesText(delay?.labels ?? {}));
   const fired = alert === undefined || alert.firedAtUs < 0 ? us : alert.firedAtUs;
   return (
-    <ul className={css.lane} aria-label={rule?.name ?? ''}>
+    <ul className={css.lane} aria-label={rule?.name ?? ''} data-subject="alert">
       {alert !== undefined && (
         <LaneBlock axis={axis} fromUs={alert.activeAtUs} toUs={fired} look="wait" title="pending">
-          <StatusGlyph status="pending" word="pending" />
+          {alert.state === 'pending' ? <StatusGlyph status="pending" word="pending" /> : 'pending'}
         </LaneBlock>
       )}
-      {alert !== undefined && fired < us && (
-        <LaneBlock axis={axis} fromUs={fired} toUs={us} look="plain" title="firing">
+      {alert?.state === 'firing' && (
+        <LaneBlock axis={axis} fromUs={fired} toUs={us} look="firing" title="firing">
           <StatusGlyph status="failed" word="firing" />
         </LaneBlock>
       )}

@@ -9,6 +9,8 @@ import css from './outage.module.css';
 interface ObserverRowProps {
   readonly icon: LucideIcon;
   readonly name: string;
+  /** The value of `data-subject`. */
+  readonly subject: string;
   /** What this one sees. */
   readonly hint: string;
   readonly left: ReactNode;
@@ -19,9 +21,9 @@ interface ObserverRowProps {
 }
 
 /** One who looks at the cluster: its name and what it shows, the axis, and what it knows now. */
-export function ObserverRow({ icon: Icon, name, hint, left, right, children }: ObserverRowProps) {
+export function ObserverRow({ icon: Icon, name, subject, hint, left, right, children }: ObserverRowProps) {
   return (
-    <section className={css.eye} aria-label={`${name}: ${hint}`}>
+    <section className={css.eye} data-subject={subject} aria-label={`${name}: ${hint}`}>
       <div className={css.left}>
         <h3>
           <Icon size={16} strokeWidth={1.75} aria-hidden />

@@ -23,7 +23,7 @@ import { type AxisBounds, useAxisBounds } from './use-axis-bounds.ts';
 import { usePartNames } from '../../../session/use-part-names.ts';
 import '../../../addons/monitoring/texts.ts';
 
-/** One outage as the cluster, Prometheus and the logs see it, over the transport's own axis; above them why it takes so long until anyone is told. */
+/** One outage as Kubernetes, Prometheus and the logs see it, below the delays that precede the notification. */
 export function OutageView() {
   const t = useText();
   const session = useSession();
@@ -104,7 +104,7 @@ function ObserverRows({ known }: { readonly known: OutageData }) {
   );
 }
 
-/** How long it takes until anyone is told, or how long nobody has been. */
+/** The time from the failure to the notification, or the alert's state so far. */
 function headline(
   t: Translate,
   delay: AlertDelay | null,
@@ -116,7 +116,8 @@ function headline(
     return t('outage.answer', { time: formatDuration(delay.toldAtUs - sinceUs) });
   const time = formatDuration(Math.floor(Math.max(0, us - sinceUs) / 1_000_000) * 1_000_000);
   if (answer === null) return t('outage.answer.nobody', { time });
-  return t(delay === null ? 'outage.answer.unnoticed' : 'outage.answer.waiting', { time });
+  if (delay === null) return t('outage.answer.unnoticed', { time });
+  return t(delay.isFiring ? 'outage.answer.firing' : 'outage.answer.waiting', { time });
 }
 
 interface HeadProps {
@@ -125,7 +126,7 @@ interface HeadProps {
   readonly isLarge: boolean;
 }
 
-/** The answer first: how long it takes until anyone is told, and what takes so long. */
+/** The time to the notification, and the delays that it consists of. */
 function Head({ known: { outage, axis, delay, metrics }, track, isLarge }: HeadProps) {
   const t = useText();
   const us = useSessionState((state) => state.playheadUs);
@@ -133,6 +134,11 @@ function Head({ known: { outage, axis, delay, metrics }, track, isLarge }: HeadP
   const session = useSession();
   const isAhead = Boolean(metrics.now) && (delay?.toldAtUs ?? Number.POSITIVE_INFINITY) > us;
   const scale = isLarge ? 1.6 : 1;
+  const ticks = outageAxisTicks(axis, track.width, scale).filter(
+    (at) =>
+      Math.abs(positionOnAxis(axis, at) - positionOnAxis(axis, us)) * track.width >
+      PLAYHEAD_CLEARANCE_IN_PX * scale,
+  );
   return (
     <header className={css.head}>
       <div className={css.left}>
@@ -146,7 +152,7 @@ function Head({ known: { outage, axis, delay, metrics }, track, isLarge }: HeadP
         </p>
       </div>
       <div className={css.plot}>
-        <p className={css.answer}>
+        <p className={css.answer} data-subject="time-to-notify">
           {headline(t, delay, metrics.now, { sinceUs: outage.sinceUs, us })}
           {isAhead && (
             <Button
@@ -160,7 +166,7 @@ function Head({ known: { outage, axis, delay, metrics }, track, isLarge }: HeadP
         </p>
         <Waits {...{ delay, axis, track, scale, us }} />
         <div className={css.ticks} aria-hidden>
-          {outageAxisTicks(axis, track.width, scale).map((at) => (
+          {ticks.map((at) => (
             <span key={at} style={{ left: `${positionOnAxis(axis, at) * 100}%` }}>
               {at === 0 ? '0' : formatDuration(at)}
             </span>
@@ -172,6 +178,10 @@ function Head({ known: { outage, axis, delay, metrics }, track, isLarge }: HeadP
   );
 }
 
+/** The labels of the waits grow less than other text, because their bars are short. */
+const WAIT_SCALE_MAX = 1.25;
+/** Axis labels closer than this to the playhead would be half covered by its label. */
+const PLAYHEAD_CLEARANCE_IN_PX = 62;
 const LETTER = 7.2;
 const CHINESE_LETTER = 12;
 /** About how wide a word is, in pixels. */
@@ -205,12 +215,14 @@ function Waits({ delay, axis, track, scale, us }: WaitsProps) {
     if (us <= trace.frontierUs) playhead.seek(us);
   };
   return (
-    <div className={css.waits}>
+    <div className={css.waits} data-subject="delays">
       {(delay?.waits ?? []).map((wait) => {
         const word = stageLabel(t, wait);
         const length = formatDuration(wait.toUs - wait.fromUs);
         const room = (positionOnAxis(axis, wait.toUs) - positionOnAxis(axis, wait.fromUs)) * track.width;
-        const shown = [word, length].find((each) => widthOf(each) * scale + 12 < room);
+        const shown = [word, length].find(
+          (each) => widthOf(each) * Math.min(scale, WAIT_SCALE_MAX) + 12 < room,
+        );
         return (
           <button
             key={wait.cause}

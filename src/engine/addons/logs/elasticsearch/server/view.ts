@@ -26,8 +26,8 @@ interface Piece {
   readonly segment: Segment;
 }
 
-/** Whom a person would ask: somebody who has a master, if there is one. */
-const askedOf = (members: readonly ElasticState[]): ElasticState | undefined =>
+/** The member to query: one that has a master, if there is one. */
+export const queriedMemberOf = (members: readonly ElasticState[]): ElasticState | undefined =>
   members.find(({ leader, applied }) => leader !== '' && applied !== null) ??
   members.find(({ applied }) => applied !== null) ??
   members[0];
@@ -57,6 +57,12 @@ function piecesOf(state: ClusterState, members: readonly ElasticState[]) {
     }
   }
   return { pieces, missing, documents };
+}
+
+/** Whether the running members have a usable copy of every shard. */
+export function hasAllShards(members: readonly ElasticState[]): boolean {
+  const state = queriedMemberOf(members)?.applied ?? null;
+  return state !== null && piecesOf(state, members).missing.length === 0;
 }
 
 interface Found {
@@ -126,7 +132,7 @@ export function logsPanelViewOf(
   const { atUs, query: text, language, fromUs, toUs, barInUs } = question;
   const epochMs = epochSeconds * 1000;
   const nowMs = epochMs + atUs / 1000;
-  const state = askedOf(members)?.applied ?? null;
+  const state = queriedMemberOf(members)?.applied ?? null;
   const health: ElasticsearchHealth = state === null ? 'red' : healthOf(state, nowMs).status;
   const { pieces, missing, documents } =
     state === null ? { pieces: [], missing: [], documents: 0 } : piecesOf(state, members);

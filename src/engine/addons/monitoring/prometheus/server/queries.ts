@@ -52,6 +52,8 @@ export interface RuleView {
   readonly alerts: readonly Alert[];
   readonly error: string;
   readonly evaluatedAtMs: number;
+  /** Undefined if the group uses the global `evaluation_interval`. */
+  readonly intervalInMs: number | undefined;
 }
 
 const isShown = ({ state }: Alert) => state !== 'inactive';
@@ -68,6 +70,7 @@ export function rulesOf({ groups }: Pick<PrometheusState, 'groups'>): readonly R
         alerts: [...(status?.alerts.values() ?? [])].filter(isShown),
         error: status?.error ?? '',
         evaluatedAtMs,
+        intervalInMs: state.group.intervalInMs,
       };
     }),
   );

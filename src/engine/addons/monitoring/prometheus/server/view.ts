@@ -8,6 +8,7 @@ import type {
 } from '../../../../../protocol/addons/metrics.ts';
 import { recordOf } from '../labels.ts';
 import { printExpression } from '../promql/print.ts';
+import { timingOf } from '../scrape/target.ts';
 import { queryAt, queryOver, type RuleView, rulesOf, targetsOf, type TargetView } from './queries.ts';
 import type { PrometheusState } from './types.ts';
 
@@ -65,14 +66,21 @@ const targetOf = (
   health,
   error,
   scrapedAtUs: scrapedAtMs === 0 ? -1 : usOf(scrapedAtMs),
+  intervalInUs: timingOf(target).intervalInMs * 1000,
 });
 
-const ruleOf = ({ rule, group, state, alerts, error }: RuleView, { usOf }: Clock): MetricsRule => ({
+const ruleOf = (
+  { rule, group, state, alerts, error, evaluatedAtMs, intervalInMs }: RuleView,
+  defaultIntervalInMs: number,
+  { usOf }: Clock,
+): MetricsRule => ({
   name: rule.name,
   group,
   expression: printExpression(rule.expr),
   state,
   holdInUs: rule.kind === 'alerting' ? rule.holdInMs * 1000 : 0,
+  intervalInUs: (intervalInMs ?? defaultIntervalInMs) * 1000,
+  evaluatedAtUs: evaluatedAtMs === 0 ? -1 : usOf(evaluatedAtMs),
   error,
   alerts: alerts.map((alert) => ({
     state: alert.state,
@@ -97,6 +105,7 @@ export function metricsPanelViewOf(
     results: question.queries.map((query) => resultOf(state, query, question, clock)),
     targets: targets.slice(0, TARGETS_MAX).map((target) => targetOf(target, clock)),
     targetCount: targets.length,
-    rules: rulesOf(state).map((rule) => ruleOf(rule, clock)),
+    rules: rulesOf(state).map((rule) => ruleOf(rule, state.config.evaluationIntervalInMs, clock)),
+    jobs: state.jobs.map(({ name, discoveries }) => ({ name, roles: discoveries.map(({ role }) => role) })),
   };
 }

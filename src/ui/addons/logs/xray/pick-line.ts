@@ -1,0 +1,64 @@
+/** Chooses the log line that the X-ray follows. */
+import type { Pod } from '../../../../kube/types/pod.ts';
+import type { PrintedLine } from '../../../../protocol/addons/logs.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
+
+export interface PickedLine {
+  /** The Pod's object key. */
+  readonly key: string;
+  readonly node: string;
+  readonly isDeleted: boolean;
+  /** Undefined until the Pod has printed that line. */
+  readonly line: (PrintedLine & { readonly stream: string }) | undefined;
+  /** Counts from 1. */
+  readonly number: number;
+  readonly lineCount: number;
+}
+
+/** Filebeat's configuration excludes its own namespace. */
+const UNCOLLECTED = 'pods/logging/';
+
+const podOf = (source: string): string => source.slice(0, source.lastIndexOf('/'));
+
+export const isCollected = (key: string): boolean => !key.startsWith(UNCOLLECTED);
+
+/** The keys of the Pods that have printed something, with the user's own before the system's. */
+export function podsWithLogs(trace: TraceWindow, us: number): readonly string[] {
+  const sources = trace
+    .logSources()
+    .filter((source) => source.startsWith('pods/') && trace.logCount(source, us) > 0);
+  const isSystem = (key: string) => Number(!key.startsWith('pods/default/'));
+  return [...new Set(sources.map(podOf))].filter(isCollected).sort((a, b) => isSystem(a) - isSystem(b));
+}
+
+/** `about` is a Pod's key, optionally followed by `#N` or `#last`. The default is the first line of the first Pod. */
+export function pickLine(trace: TraceWindow, us: number, about: string): PickedLine | undefined {
+  const [named = '', position = '1'] = about.startsWith('pods/') ? about.split('#') : [];
+  const key = named || podsWithLogs(trace, us)[0];
+  if (key === undefined) return undefined;
+  const lines = trace
+    .logSources()
+    .filter((source) => podOf(source) === key)
+    .flatMap((source) => trace.logsOf(source, us))
+    .sort((a, b) => a.id - b.id)
+    .flatMap(({ source, atUs, stream, text }) =>
+      text
+        .split('\n')
+        .filter(Boolean)
+        .map((each) => ({
+          pod: key.slice('pods/'.length),
+          container: source.slice(key.length + 1),
+          atUs,
+          stream,
+          text: each,
+        })),
+    );
+  const number =
+    position === 'last' ? Math.max(1, lines.length) : Math.max(1, Math.trunc(Number(position)) || 1);
+  const line = lines[number - 1];
+  const now = trace.objectAt(key, us)?.object as Pod | undefined;
+  // A Pod of the same name may since have been created on another node.
+  const then = line && (trace.objectAt(key, line.atUs)?.object as Pod | undefined);
+  const isDeleted = then !== undefined && then.metadata.uid !== now?.metadata.uid;
+  return { key, node: (then ?? now)?.spec.nodeName ?? '', isDeleted, line, number, lineCount: lines.length };
+}

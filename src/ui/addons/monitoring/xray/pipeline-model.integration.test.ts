@@ -1,0 +1,86 @@
+import { expect, test } from 'vitest';
+import { queryPrometheus } from '../../../../engine/addons/monitoring/query-prometheus.ts';
+import { terminal } from '../../../../engine/world/testing/terminal.ts';
+import type { MetricsAnswer, MetricsTarget } from '../../../../protocol/addons/metrics.ts';
+import { monitorProgressOf } from './monitor-model.ts';
+import { alertPipelineOf, sampleQueriesOf, samplesOf } from './pipeline-model.ts';
+
+const SECOND = 1_000_000;
+
+function monitored(preset: string) {
+  const world = terminal(preset);
+  const answerAt = (atUs: number, queries: readonly string[] = []) =>
+    world.timeline.at(atUs, (simulator) =>
+      queryPrometheus(simulator, { atUs, queries, fromUs: 0, stepInUs: 7.5 * SECOND }),
+    ) as MetricsAnswer;
+  return { ...world, answerAt };
+}
+
+test('a failed node goes through scrape, rule, pending, firing and notification at the predicted times', () => {
+  const { act, wait, list, answerAt, timeline } = monitored('standard+prometheus');
+  const used = list<{ spec: { nodeName: string } }>('pods -n monitoring').map(({ spec }) => spec.nodeName);
+  const node = ['node-1', 'node-2', 'node-3'].find((name) => !used.includes(name)) as string;
+  wait(40);
+  act({ kind: 'fault', fault: { kind: 'power-off', machine: node } });
+  wait(150);
+  const at = (us: number, about = node) => alertPipelineOf(answerAt(us), about);
+
+  expect(at(44 * SECOND)).toMatchObject({
+    stage: 'scrape',
+    target: { health: 'up', intervalInUs: 15 * SECOND },
+  });
+  expect(at(44 * SECOND).sources).toContainEqual({ role: 'node', targetCount: 6, isFollowed: true });
+
+  const pending = at(90 * SECOND, '');
+  expect(pending).toMatchObject({
+    stage: 'alert',
+    target: { labels: { instance: node } },
+    alert: { state: 'pending' },
+  });
+  expect(at(pending.firesAtUs - SECOND).alert?.state).toBe('pending');
+  const firing = at(pending.firesAtUs + SECOND);
+  expect(firing).toMatchObject({
+    stage: 'notification',
+    alert: { state: 'firing' },
+    firesAtUs: pending.firesAtUs,
+  });
+  expect(firing.notice?.toldAtUs).toBeGreaterThan(pending.firesAtUs + SECOND);
+
+  const healthy = used[0] as string;
+  expect(at(190 * SECOND, healthy)).toMatchObject({ stage: 'scrape', alert: undefined });
+  expect(at(190 * SECOND, 'NodeNotReady')).toMatchObject({
+    rule: { name: 'NodeNotReady' },
+    alert: { state: 'firing' },
+  });
+  expect(at(190 * SECOND, 'no-such-job')).toMatchObject({
+    stage: 'discovery',
+    target: undefined,
+    alert: undefined,
+  });
+
+  const { results } = answerAt(190 * SECOND, sampleQueriesOf(firing.target as MetricsTarget));
+  const samples = samplesOf(results, timeline.simulator.config.epochSeconds);
+  expect(samples.map(({ isUp }) => isUp)).toEqual(samples.map(({ atUs }) => atUs < 45 * SECOND));
+  const gaps = samples.slice(1).map(({ atUs }, i) => Math.round((atUs - (samples[i]?.atUs ?? 0)) / SECOND));
+  expect(new Set(gaps)).toEqual(new Set([15]));
+});
+
+test('a ServiceMonitor that loses its label leaves the Secret first, and Prometheus later', () => {
+  const { wait, type, list, answerAt, timeline } = monitored('standard+dns+prometheus-operator');
+  const chains = [{ monitor: 'monitoring/kube-apiserver', gates: [], targets: 0 }];
+  const progress = (about = 'servicemonitors.monitoring.coreos.com/monitoring/kube-apiserver') => {
+    const secrets = list('secrets -n monitoring');
+    return monitorProgressOf(chains, secrets, answerAt(timeline.simulator.nowUs), about);
+  };
+  wait(60);
+  expect(progress()).toMatchObject({
+    secret: 'prometheus-main',
+    isLoaded: true,
+    targets: [{ health: 'up' }],
+  });
+  expect(progress('default/kube-apiserver')).toBeUndefined();
+  type('kubectl label servicemonitor -n monitoring kube-apiserver release=mian --overwrite');
+  expect(progress()).toMatchObject({ secret: undefined, isLoaded: true });
+  wait(180);
+  expect(progress()).toMatchObject({ secret: undefined, isLoaded: false, targets: [] });
+});
