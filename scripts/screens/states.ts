@@ -10,6 +10,7 @@ import {
   performAndAdvance,
   waitForWorld,
 } from '../browser/moments.ts';
+import { CONTROL_PLANE_STATES } from './control-plane-states.ts';
 import { KUBELET_STATES } from './kubelet-states.ts';
 import { OBSERVABILITY_STATES } from './observability-states.ts';
 
@@ -72,6 +73,7 @@ async function failToPull(page: Page, view: Partial<SessionState>): Promise<void
 
 const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
   'first-visit': waitForWorld,
+  ...CONTROL_PLANE_STATES,
   ...KUBELET_STATES,
   'first-pod-story': (page) => firstPodAt(page, 'captions.story.end-pod'),
   'first-pod-decision': (page) => firstPodAt(page, 'decision.winner', { inside: 'pods/default/web' }),

@@ -6,6 +6,7 @@ import type { ActiveFault, FaultImpactRow } from './fault.ts';
 import type { EventId, PartId, PartKind } from './ids.ts';
 import type { AddOnAnswer } from './addons/queries.ts';
 import type { ExternalMessage } from './external-client.ts';
+import type { RequestFacts } from './request-facts.ts';
 import type { Text } from './text.ts';
 import type { TraceEvent } from './trace.ts';
 
@@ -62,6 +63,8 @@ export interface EventDetail {
   readonly diff: readonly DiffLine[];
   /** Why a request on the network went where it went; only with messages of one whose addresses were changed. */
   readonly passage?: RuleTraversal;
+  /** Only for a phase of kube-apiserver's request pipeline. */
+  readonly request?: RequestFacts;
 }
 
 /** A message for a client outside the world, and the number of the request that it answers. */

@@ -359,7 +359,8 @@ function nextBatch<M>(
   };
   const { to } = reconcileChart.step(run.value, event, (guard) => facts[guard] === true);
   const subject = `${controller.name}/${key}`;
-  if (to !== run.value) context.phase({ chart: 'reconcile', subject, from: run.value, to, cause });
+  if (to !== run.value)
+    context.phase({ chart: 'reconcile', subject, from: run.value, to, cause, data: summaryOf(batch) });
   const now = draftOfRun(run);
   now.value = to;
   if (batch === undefined) return finish(controller, withMemory(loop, memory), key, now, context);
@@ -388,6 +389,12 @@ function nextBatch<M>(
   next.client = client;
   next.runs = loop.runs.with(key, now);
   return next;
+}
+
+/** Lets the page tell which requests belong to which reconcile when one event starts several. */
+function summaryOf(batch: Batch | undefined): unknown {
+  const first = batch?.actions[0];
+  return first && { method: first.method, target: first.subject, count: batch.actions.length };
 }
 
 function bodyOf(action: Action, batch: Batch, run: Run): unknown {

@@ -1,11 +1,12 @@
 import { diffArrays } from 'diff';
 import { stringify } from 'yaml';
 import type { EventId } from '../../protocol/ids.ts';
-import type { HopEvent, TraceEvent } from '../../protocol/trace.ts';
+import type { HopEvent, PhaseEvent, TraceEvent } from '../../protocol/trace.ts';
 import type { DiffLine, EventDetail } from '../../protocol/update.ts';
 import type { Simulator } from '../sim/simulator.ts';
 import { type HttpMessage, type HttpRequest, type HttpResponse, queryValue, uriOf } from '../wires/http.ts';
 import { describeNetworkMessage } from './packet-detail.ts';
+import { type PipelineData, requestFactsOf } from './request-facts.ts';
 import { describeRuntimeChainMessage } from './runtime-chain-detail.ts';
 
 type Row = EventDetail['rows'][number];
@@ -25,6 +26,7 @@ export function describeEvent(simulator: Simulator, id: EventId): EventDetail | 
     rows.push({ name: 'part', value: event.part }, { name: 'chart', value: event.chart });
     if (event.subject) rows.push({ name: 'subject', value: event.subject });
     rows.push({ name: 'from', value: event.from }, { name: 'to', value: event.to });
+    if (event.chart === 'request-pipeline') return describePipelinePhase(simulator, event, rows);
   } else if (event.kind === 'log')
     rows.push({ name: 'part', value: event.part }, { name: 'stream', value: event.stream });
   else for (const [name, value] of Object.entries(event.params)) rows.push({ name, value: String(value) });
@@ -36,6 +38,14 @@ export function describeEvent(simulator: Simulator, id: EventId): EventDetail | 
     stored: '',
     diff: [],
   };
+}
+
+function describePipelinePhase(simulator: Simulator, phase: PhaseEvent, rows: readonly Row[]): EventDetail {
+  const data = phase.data as PipelineData;
+  const request = simulator.trace.payloadOf(Number(phase.subject.slice('req '.length))) as HttpRequest;
+  const sent = textOf({ ...data, info: undefined });
+  const facts = requestFactsOf(request, data);
+  return { event: phase.id, title: titleOf(phase), rows, sent, stored: '', diff: [], request: facts };
 }
 
 function titleOf(event: TraceEvent): string {
@@ -119,13 +129,6 @@ function answerOf(simulator: Simulator, hop: HopEvent): HttpResponse | null {
   return null;
 }
 
-/** The object as the apiserver keeps it for the inspector: as decoded, after defaulting, after mutating admission. */
-interface PipelineData {
-  readonly sent?: unknown;
-  readonly defaulted?: unknown;
-  readonly mutated?: unknown;
-}
-
 /** How the body looked after each stage of the pipeline that changes it, oldest first. */
 function stagesOf(
   simulator: Simulator,
@@ -136,7 +139,7 @@ function stagesOf(
     const event = simulator.trace.otherAt(i);
     if (event?.kind !== 'phase' || event.chart !== 'request-pipeline' || event.subject !== `req ${exchange}`)
       continue;
-    const { defaulted, mutated } = (simulator.trace.payloadOf(event.id) ?? {}) as PipelineData;
+    const { defaulted, mutated } = (simulator.trace.payloadOf(event.id) ?? {}) as Partial<PipelineData>;
     if (defaulted) stages.push(['decode-and-default', linesOf(defaulted)]);
     if (mutated) stages.push(['mutating-admission', linesOf(mutated)]);
   }

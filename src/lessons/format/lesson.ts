@@ -133,7 +133,9 @@ export const XRAY_VIEWS: readonly string[] = [
   // etcd
   ...['members', 'request', 'stores', 'v2', 'v3'],
   // kube-apiserver
+  ...['request', 'watches', 'details'],
   // kube-controller-manager
+  ...['loop', 'details'],
   // kubelet
   ...['timeline', 'volumes', 'network', 'memory', 'details'],
   // CoreDNS, Ingress, Dashboard

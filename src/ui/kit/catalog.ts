@@ -34,6 +34,8 @@ import enTransport from './i18n/en/transport.json';
 import enGlossaryEntries from './i18n/en/glossary-entries.json';
 import type enXrayFrame from './i18n/en/xray-frame.json';
 import type enXrayKubelet from './i18n/en/xray-kubelet.json';
+import type enXrayApiserver from './i18n/en/xray-apiserver.json';
+import type enXrayControllers from './i18n/en/xray-controllers.json';
 import enXray from './i18n/en/xray.json';
 import type enXrayEtcd from './i18n/en/xray-etcd.json';
 
@@ -84,6 +86,8 @@ export type TextCode =
   | keyof typeof enGlossaryEntries
   | keyof typeof enXrayFrame
   | keyof typeof enXrayKubelet
+  | keyof typeof enXrayApiserver
+  | keyof typeof enXrayControllers
   | keyof typeof enXray
   | keyof typeof enXrayEtcd;
 

@@ -7,6 +7,12 @@ type PartView = ComponentType<{ readonly part: string }>;
 /** By part kind. Add-ons list theirs in their descriptors. */
 const VIEWS: Readonly<Record<string, PartView>> = {
   etcd: lazy(async () => ({ default: (await import('./etcd/etcd-xray.tsx')).EtcdXray })),
+  'kube-apiserver': lazy(async () => ({
+    default: (await import('./apiserver/apiserver-xray.tsx')).ApiserverXray,
+  })),
+  'kube-controller-manager': lazy(async () => ({
+    default: (await import('./controllers/controllers-xray.tsx')).ControllersXray,
+  })),
   'kube-scheduler': lazy(async () => ({
     default: (await import('./scheduler/scheduler-xray.tsx')).SchedulerXray,
   })),

@@ -93,7 +93,7 @@ export function respond(
   });
 }
 
-/** Tells the trace which states a request has gone through; `code` is the answer's, 0 while there is none. */
+/** Records the stages that a request has passed. `code` is the response's, or 0 while there is none. */
 export function tracePhases(
   call: Call,
   context: Context,
@@ -102,10 +102,13 @@ export function tracePhases(
   code = 0,
   message = '',
 ): number {
-  const { request, object, defaulted, mutated, user, level, stages } = call;
+  const { request, object, defaulted, mutated, user, level, stages, info, plan } = call;
   const data = {
     stages,
     user: user.name,
+    groups: user.groups,
+    info,
+    expectedRevision: plan.kind === 'write' ? plan.revision : undefined,
     level,
     sent: request.body,
     defaulted,

@@ -2,6 +2,7 @@ import type { ApiserverDetail, RequestRow } from '../../../protocol/view-state.t
 import { useText } from '../../kit/i18n.ts';
 import { partDisplayName } from '../../kit/part-display-name.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
+import { podNameOfProcess } from '../../narration/captions/caption-names.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
 import { roundPlayhead, formatTimeSpan } from '../time-format.ts';
 import { Card } from './card.tsx';
@@ -72,7 +73,7 @@ export function WatchCache({ detail }: { readonly detail: ApiserverDetail }) {
         <tbody className={css.tight}>
           {detail.caches.map((cache) => (
             <tr key={cache.resource}>
-              <th scope="row" title={cache.resource}>
+              <th scope="row" title={cache.resource} className={css.breaking}>
                 {cache.resource.split('.')[0]}
               </th>
               <td className={css.number}>{cache.objects}</td>
@@ -130,10 +131,11 @@ function Watches({ watches }: { readonly watches: ApiserverDetail['watches'] }) 
       <ul className={css.columns}>
         {[...byClient].map(([client, uris]) => {
           const [kind = client, machine = ''] = client.split('/');
+          const pod = podNameOfProcess(client);
           return (
             <li key={client}>
               <button type="button" onClick={() => session.select({ kind: 'part', id: client })}>
-                <PartIcon kind={kind} size={14} coloured /> {partDisplayName(kind)}
+                <PartIcon kind={kind} size={14} coloured /> {pod ?? partDisplayName(kind)}
                 <small className="t3">{machine}</small>
               </button>
               <em className={css.uris}>

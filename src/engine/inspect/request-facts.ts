@@ -1,0 +1,75 @@
+/** Extracts the user, the attributes and the changed fields from a phase of the request pipeline. */
+import { isObject, jsonEqual, type KubeObject } from '../../kube/json/value.ts';
+import type { FieldChange, RequestFacts } from '../../protocol/request-facts.ts';
+import { attributesOf } from '../control-plane/apiserver/stages/authorization.ts';
+import { isNodeAuthorized } from '../control-plane/apiserver/stages/node-authorizer.ts';
+import type { RequestInfo } from '../control-plane/apiserver/types.ts';
+import type { HttpRequest } from '../wires/http.ts';
+
+/** What kube-apiserver records with each phase. */
+export interface PipelineData {
+  readonly user: string;
+  readonly groups: readonly string[];
+  readonly info: RequestInfo;
+  readonly sent: unknown;
+  readonly defaulted: KubeObject | undefined;
+  readonly mutated: KubeObject | undefined;
+}
+
+/** Set by the server on every write, and neither a default nor the work of admission. */
+const BOOKKEEPING = /^(apiVersion|kind|status|metadata\.(?!labels|annotations|finalizers))/;
+
+export function requestFactsOf(request: HttpRequest, data: PipelineData): RequestFacts {
+  const { user, groups, info, sent, defaulted, mutated } = data;
+  const attributes = attributesOf(info);
+  const isWhole = request.method === 'POST' || request.method === 'PUT';
+  return {
+    credential: credentialKindOf(request.credential),
+    user,
+    groups,
+    attributes,
+    isNodeAuthorized: groups.includes('system:nodes') && isNodeAuthorized(user, attributes),
+    // Decoding also drops empty and unknown fields, which is not defaulting.
+    defaults: isWhole ? changesBetween(sent, defaulted).filter(({ sign }) => sign !== '-') : null,
+    mutations: changesBetween(defaulted, mutated),
+    sentVersion: String((sent as Partial<KubeObject> | null)?.metadata?.resourceVersion ?? ''),
+  };
+}
+
+function credentialKindOf(credential: string): RequestFacts['credential'] {
+  if (credential === '') return 'none';
+  return /^(Bearer |system:serviceaccount:)/i.test(credential) ? 'token' : 'certificate';
+}
+
+function changesBetween(before: unknown, after: unknown): readonly FieldChange[] {
+  if (!isObject(before) || !isObject(after)) return [];
+  const depthOf = ({ path }: FieldChange) => path.split('.').length;
+  return changesAt('', before, after)
+    .filter(({ path, value }) => value !== '' && !BOOKKEEPING.test(path))
+    .sort((a, b) => depthOf(a) - depthOf(b));
+}
+
+function changesAt(path: string, before: unknown, after: unknown): FieldChange[] {
+  if (jsonEqual(before, after)) return [];
+  if (after === undefined) return [{ sign: '-', path, value: shortForm(before) }];
+  if (isObject(after)) {
+    const old = isObject(before) ? before : {};
+    return [...new Set([...Object.keys(after), ...Object.keys(old)])].flatMap((name) =>
+      changesAt(path === '' ? name : `${path}.${name}`, old[name], after[name]),
+    );
+  }
+  if (Array.isArray(before) && Array.isArray(after)) {
+    const added = shortForm(after.slice(before.length));
+    const kept = before.flatMap((item: unknown, i) => changesAt(`${path}[${i}]`, item, after[i]));
+    return [...kept, { sign: '+', path, value: added }];
+  }
+  return [{ sign: before === undefined ? '+' : '~', path, value: shortForm(after) }];
+}
+
+/** List items go by their name or key. */
+function shortForm(value: unknown): string {
+  if (value === undefined || value === null) return '';
+  if (Array.isArray(value)) return value.map(shortForm).join(', ');
+  const named = isObject(value) ? (value['name'] ?? value['key'] ?? value) : value;
+  return typeof named === 'string' ? named : JSON.stringify(named);
+}

@@ -1,0 +1,23 @@
+import type { Attributes } from '../kube/api/rbac-rules.ts';
+
+/** A field that a stage of kube-apiserver added (`+`), removed (`-`) or changed (`~`). */
+export interface FieldChange {
+  readonly sign: '+' | '-' | '~';
+  readonly path: string;
+  /** The new value in short form; for a removed field the old one. */
+  readonly value: string;
+}
+
+/** What kube-apiserver had found out about a request by one phase of its pipeline. */
+export interface RequestFacts {
+  readonly credential: 'certificate' | 'token' | 'none';
+  readonly user: string;
+  readonly groups: readonly string[];
+  readonly attributes: Attributes;
+  readonly isNodeAuthorized: boolean;
+  /** Null for a patch or a deletion, whose body is not the object. */
+  readonly defaults: readonly FieldChange[] | null;
+  readonly mutations: readonly FieldChange[];
+  /** The resourceVersion in the body; empty if there is none. */
+  readonly sentVersion: string;
+}

@@ -1,0 +1,90 @@
+import type { ReactNode } from 'react';
+import type { FieldChange } from '../../../protocol/request-facts.ts';
+import { useText } from '../../kit/i18n.ts';
+import { StageMark } from '../stages/stage-card.tsx';
+import css from './request.module.css';
+import { Refusal, type StageProps } from './stage-parts.tsx';
+
+const LINES_MAX = 4;
+/** The fields that explain the most, shown first. */
+const NOTABLE =
+  /(serviceAccountName|restartPolicy|schedulerName|tolerations|volumes|replicas|strategy\.type|resources\..*)$/;
+
+export function Mutation({ model, facts }: StageProps): ReactNode {
+  const t = useText();
+  const { defaulting, 'mutating-admission': admission } = model.steps;
+  if (defaulting === 'failed' || admission === 'failed')
+    return (
+      <div data-subject="defaulting mutating-admission">
+        <Refusal model={model} lines={6} />
+      </div>
+    );
+  const defaults = facts.defaults ?? [];
+  const mutations = admission === 'ahead' ? null : facts.mutations;
+  const defaultLines = Math.min(defaults.length, (mutations ?? []).length > 0 ? 1 : LINES_MAX);
+  return (
+    <>
+      <Changes
+        subject="defaulting"
+        title={t('xray.api.defaults')}
+        changes={facts.defaults}
+        lines={defaultLines}
+      />
+      <Changes
+        subject="mutating-admission"
+        title={t('xray.api.plugins')}
+        changes={mutations}
+        lines={LINES_MAX - defaultLines}
+      />
+    </>
+  );
+}
+
+interface ChangesProps {
+  readonly subject: string;
+  readonly title: string;
+  /** Null if they are not known. */
+  readonly changes: readonly FieldChange[] | null;
+  readonly lines: number;
+}
+
+function Changes({ subject, title, changes, lines }: ChangesProps): ReactNode {
+  const t = useText();
+  const sorted =
+    changes?.toSorted((a, b) => Number(NOTABLE.test(b.path)) - Number(NOTABLE.test(a.path))) ?? [];
+  const all = sorted.map(({ sign, path, value }) => `${sign} ${path}: ${value}`).join('\n');
+  return (
+    <div className={css.changes} data-subject={subject} title={all}>
+      <h4>
+        {title} {changes !== null && <span>{t('xray.api.fields', { count: changes.length })}</span>}
+      </h4>
+      <ul>
+        {sorted.slice(0, lines).map(({ sign, path, value }) => (
+          <li key={path} data-sign={sign}>
+            <code>
+              {sign} {path.replace(/^spec\.(template\.spec\.)?(containers\[\d+\]\.)?/, '')}: <b>{value}</b>
+            </code>
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+export function Validation({ model }: StageProps): ReactNode {
+  const t = useText();
+  const hasFailed = model.steps.validation === 'failed' || model.steps['validating-admission'] === 'failed';
+  return (['validation', 'validating-admission'] as const).map((step) => {
+    const state = model.steps[step];
+    return (
+      <div key={step} className={css.check} data-subject={step} data-state={state}>
+        <h4>
+          {t(`xray.api.step.${step}`)} <StageMark state={state} />
+          <span className={state === 'unreached' ? undefined : 'unseen'}>{t(`xray.stage.${state}`)}</span>
+        </h4>
+        {state === 'failed' && <Refusal model={model} lines={4} />}
+        {!hasFailed && <p className={css.note}>{t(`xray.api.step.${step}.about`)}</p>}
+      </div>
+    );
+  });
+}

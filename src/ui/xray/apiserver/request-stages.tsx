@@ -1,0 +1,74 @@
+/** The six cards of the request view. */
+import type { ReactNode } from 'react';
+import type { RequestFacts } from '../../../protocol/request-facts.ts';
+import { useText } from '../../kit/i18n.ts';
+import { StageCard } from '../stages/stage-card.tsx';
+import type { StageState } from '../stages/stage-state.ts';
+import { Authentication, Authorization } from './access-stages.tsx';
+import { Mutation, Validation } from './admission-stages.tsx';
+import css from './request.module.css';
+import { jointState, type RequestModel } from './request-model.ts';
+import { FanOut, Storage } from './storage-stages.tsx';
+
+const CARDS = [
+  ['authentication', Authentication],
+  ['authorization', Authorization],
+  ['mutation', Mutation],
+  ['checks', Validation],
+  ['storage', Storage],
+  ['watch', FanOut],
+] as const;
+type Card = (typeof CARDS)[number][0];
+
+/** A card that has nothing to show yet stands in for the subjects inside it. */
+const INNER_SUBJECTS: Partial<Record<Card, string>> = {
+  mutation: 'defaulting mutating-admission',
+  checks: 'validation validating-admission',
+};
+
+function stateOf(card: Card, { steps }: RequestModel): StageState {
+  if (card === 'mutation') return jointState(steps.defaulting, steps['mutating-admission']);
+  return card === 'checks' ? jointState(steps.validation, steps['validating-admission']) : steps[card];
+}
+
+interface RequestStagesProps {
+  readonly model: RequestModel | null;
+  readonly facts: RequestFacts | undefined;
+}
+
+export function RequestStages({ model, facts }: RequestStagesProps): ReactNode {
+  const t = useText();
+  return (
+    <ol className={css.stages} aria-label={t('xray.api.stages')}>
+      {CARDS.map(([card, Content], index) => {
+        const state = model === null ? 'ahead' : stateOf(card, model);
+        const isActive = state === 'now' || state === 'done' || state === 'failed';
+        return (
+          <StageCard
+            key={card}
+            number={index + 1}
+            title={t(`xray.api.${card}`)}
+            state={state}
+            subject={isActive ? card : `${card} ${INNER_SUBJECTS[card] ?? ''}`.trim()}
+            className={index === 3 ? css.wraps : undefined}
+            {...(index % 3 > 0 && { arrow: 'left' })}
+          >
+            {model !== null && facts !== undefined && isActive ? (
+              <Content model={model} facts={facts} />
+            ) : (
+              <>
+                <p>{t(`xray.api.${card}.about`)}</p>
+                {state === 'unreached' && <p className={css.verdict}>{t('xray.api.unreached')}</p>}
+                {state === 'skipped' && (
+                  <p className={css.verdict}>
+                    {t(model?.request.verb === 'GET' ? 'xray.api.skippedForRead' : 'xray.api.skipped')}
+                  </p>
+                )}
+              </>
+            )}
+          </StageCard>
+        );
+      })}
+    </ol>
+  );
+}

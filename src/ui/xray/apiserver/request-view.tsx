@@ -1,0 +1,106 @@
+import { type ReactNode, useEffect, useRef } from 'react';
+import type { RequestFacts } from '../../../protocol/request-facts.ts';
+import type { HopEvent } from '../../../protocol/trace.ts';
+import { useText } from '../../kit/i18n.ts';
+import { PartIcon } from '../../kit/part-icon.tsx';
+import { subjectAttribute } from '../../kit/subject.ts';
+import { useSession, useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
+import { resourceOf } from '../../trace/request-resource.ts';
+import { XrayControls } from '../frame/view-switch.tsx';
+import { parseAbout } from '../stages/about.ts';
+import { clientKind, clientName } from '../stages/names.ts';
+import { Picker, useChoice } from '../stages/picker.tsx';
+import { formatTimeSpan } from '../time-format.ts';
+import css from './request.module.css';
+import { type RequestModel, requestModelOf } from './request-model.ts';
+import { RequestStages } from './request-stages.tsx';
+import { answerAt, isApiRequest, recentRequests, requestAt } from './requests.ts';
+import { statusText } from './status-text.ts';
+
+/** One request, from the client through the stages to the watchers. */
+export function RequestView(): ReactNode {
+  const t = useText();
+  const about = useSessionState((state) => state.xrayAbout);
+  const selected = useSessionState(({ selection }) => (selection?.kind === 'hop' ? selection.id : ''));
+  const [picked, pick] = useChoice(`${about} ${selected}`);
+  const { model, options } = useThrottledAtPlayhead((trace, us) => {
+    const hop = trace.hopById(trace.hopById(Number(picked || selected))?.exchange ?? 0);
+    const chosen = hop !== undefined && isApiRequest(hop) && hop.atUs <= us ? hop : undefined;
+    const request = chosen ?? requestAt(trace, parseAbout(about), us);
+    const listed = new Set([...recentRequests(trace, us), ...(chosen ? [chosen] : [])]);
+    return {
+      model: request === undefined ? null : requestModelOf(trace, request, us),
+      options: [...listed].map((one) => ({
+        value: String(one.id),
+        label: optionLabel(one, answerAt(trace, one, us)),
+      })),
+    };
+  });
+  const facts = useRequestFacts(model);
+  return (
+    <>
+      <XrayControls>
+        <Picker
+          label={t('xray.api.pick')}
+          value={picked}
+          options={[{ value: '', label: t('xray.api.latest') }, ...options]}
+          onChange={pick}
+        />
+      </XrayControls>
+      {model === null ? (
+        <p className={css.line} data-subject="request response">
+          {about === '' ? t('xray.api.none') : t('xray.api.noMatch', { about })}
+        </p>
+      ) : (
+        <RequestLine model={model} />
+      )}
+      <RequestStages model={model} facts={facts} />
+    </>
+  );
+}
+
+function optionLabel({ from, verb, label, subject }: HopEvent, answer: HopEvent | undefined): string {
+  const name = subject.split('/')[2] ?? '';
+  return [`${clientName(from)}:`, verb, resourceOf(label), name, answer ? `→ ${answer.verb}` : ''].join(' ');
+}
+
+/** Fetches the facts from the engine. Those of the request's previous phase stand in until they arrive. */
+function useRequestFacts(model: RequestModel | null): RequestFacts | undefined {
+  const session = useSession();
+  const phase = model?.phase ?? 0;
+  const detail = useSessionState((state) => state.details[phase]);
+  useEffect(() => {
+    if (phase !== 0 && detail === undefined) session.inspect(phase);
+  }, [session, phase, detail]);
+  const last = useRef<{ request: HopEvent | undefined; facts: RequestFacts }>(null);
+  if (detail?.request !== undefined) last.current = { request: model?.request, facts: detail.request };
+  return last.current?.request?.id === model?.request.id ? last.current?.facts : undefined;
+}
+
+function RequestLine({ model }: { readonly model: RequestModel }): ReactNode {
+  const t = useText();
+  const { request, code, durationInUs } = model;
+  const hasReplicas = useSessionState(
+    ({ roster }) => roster.filter(({ kind }) => kind === 'kube-apiserver').length > 1,
+  );
+  return (
+    <div className={css.line}>
+      <span className={css.client} data-subject={subjectAttribute('client', request.from)}>
+        <PartIcon kind={clientKind(request.from)} size={18} /> {clientName(request.from)}
+      </span>
+      <span className={css.request} data-subject="request">
+        <b>{request.verb}</b>
+        <code title={request.label}>{request.label.split('?')[0]}</code>
+      </span>
+      {hasReplicas && (
+        <span className={css.note} data-subject={subjectAttribute('server', request.to)}>
+          {t('xray.api.servedBy', { machine: request.to.split('/')[1] ?? '' })}
+        </span>
+      )}
+      <span className={css.note}>{formatTimeSpan(durationInUs)}</span>
+      <span className={css.response} data-subject="response" data-class={code.charAt(0)}>
+        {code === '' ? t('xray.api.pending') : statusText(code)}
+      </span>
+    </div>
+  );
+}

@@ -1,0 +1,49 @@
+/** What the contents of the request view's cards share. */
+import type { ReactNode } from 'react';
+import type { RequestFacts } from '../../../protocol/request-facts.ts';
+import css from './request.module.css';
+import type { RequestModel } from './request-model.ts';
+import { statusText } from './status-text.ts';
+
+export interface StageProps {
+  readonly model: RequestModel;
+  readonly facts: RequestFacts;
+}
+
+interface RefusalProps {
+  readonly model: RequestModel;
+  readonly lines: number;
+  /** Replaces the server's message. */
+  readonly children?: string;
+}
+
+export function Refusal({ model, lines, children }: RefusalProps): ReactNode {
+  // The request line already names the object.
+  const message = model.message.replace(/^.{0,120}? is (forbidden|invalid): /, '');
+  return (
+    <p
+      className={css.refusal}
+      style={{ WebkitLineClamp: lines }}
+      title={model.message}
+      data-subject="refusal"
+    >
+      <b>{statusText(model.code)}</b> {children ?? message}
+    </p>
+  );
+}
+
+interface RowProps {
+  readonly label: string;
+  readonly subject?: string;
+  readonly children: string;
+}
+
+/** A label and a value, on one line. */
+export function Row({ label, subject, children }: RowProps): ReactNode {
+  return (
+    <p className={css.row} data-subject={subject}>
+      <span>{label}</span>
+      <code title={children}>{children}</code>
+    </p>
+  );
+}

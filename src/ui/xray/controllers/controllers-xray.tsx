@@ -1,0 +1,85 @@
+import type { ReactNode } from 'react';
+import { useText } from '../../kit/i18n.ts';
+import { useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
+import { resourceOf } from '../../trace/request-resource.ts';
+import { useXrayView, XrayControls, XrayViewSwitch } from '../frame/view-switch.tsx';
+import { GenericXray } from '../generic/generic-xray.tsx';
+import { parseAbout } from '../stages/about.ts';
+import { nameOfKey } from '../stages/names.ts';
+import { Picker, useChoice } from '../stages/picker.tsx';
+import { roundPlayhead } from '../time-format.ts';
+import { CONTROLLER_KINDS, controllerTitle } from './controller-kinds.ts';
+import { Loop } from './loop.tsx';
+import { isReconciling, loopModelOf } from './loop-model.ts';
+import { matchingRuns, pickRun } from './pick-run.ts';
+import { type Run, runsOf } from './runs.ts';
+import './texts.ts';
+
+const VIEWS = ['loop', 'details'] as const;
+const RUNS_LISTED = 12;
+
+/** kube-controller-manager from inside: one controller's reconcile loop. */
+export function ControllersXray({ part }: { readonly part: string }): ReactNode {
+  const t = useText();
+  const view = useXrayView(VIEWS);
+  return (
+    <>
+      <XrayViewSwitch
+        views={VIEWS}
+        labelOf={(id) => t(id === 'details' ? 'xray.frame.details' : 'xray.loop.view')}
+      />
+      {view === 'details' ? <GenericXray part={part} /> : <LoopView />}
+    </>
+  );
+}
+
+function runLabel({ startUs, key, requests }: Run, us: number): string {
+  const first = requests.find(({ verb, atUs }) => verb !== 'GET' && atUs <= us);
+  const write = first === undefined ? '' : `: ${first.verb} ${resourceOf(first.label)}`;
+  return `${(startUs / 1_000_000).toFixed(3)} s ${nameOfKey(key)}${write}`;
+}
+
+function LoopView(): ReactNode {
+  const t = useText();
+  const aboutText = useSessionState((state) => state.xrayAbout);
+  const roster = useSessionState((state) => state.roster);
+  const [controller, pickController] = useChoice(aboutText);
+  const [chosen, choose] = useChoice(`${aboutText} ${controller}`);
+  const parts = roster.filter(({ kind }) => kind === 'kube-controller-manager').map(({ id }) => id);
+  const about = parseAbout(controller === '' ? aboutText : `controller:${controller}`);
+  const { model, names, options, isRunning, nowUs } = useThrottledAtPlayhead((trace, us) => {
+    const runs = matchingRuns(trace, about, us);
+    const picked = runs.find(({ id }) => String(id) === chosen);
+    const run = picked ?? pickRun(runs, about);
+    const listed = new Set([...(picked ? [picked] : []), ...runs.slice(-RUNS_LISTED)]);
+    const acted = runsOf(trace).flatMap((one) => (one.startUs <= us ? [one.controller] : []));
+    return {
+      model: run === undefined ? null : loopModelOf(trace, run, us),
+      names: [...new Set([...CONTROLLER_KINDS.keys(), ...acted])],
+      options: [...listed].reverse().map((one) => ({ value: String(one.id), label: runLabel(one, us) })),
+      isRunning: isReconciling(trace, parts, us),
+      nowUs: roundPlayhead(us, 100_000),
+    };
+  });
+  const controllers = names.map((name) => ({ value: name, label: controllerTitle(name) }));
+  return (
+    <>
+      <XrayControls>
+        <Picker
+          label={t('xray.loop.pickController')}
+          value={controller}
+          options={[{ value: '', label: t('xray.loop.anyController') }, ...controllers]}
+          onChange={pickController}
+        />
+      </XrayControls>
+      <Loop model={model} isRunning={isRunning} isFiltered={aboutText + controller !== ''} us={nowUs}>
+        <Picker
+          label={t('xray.loop.pickRun')}
+          value={chosen}
+          options={[{ value: '', label: t('xray.loop.latestRun') }, ...options]}
+          onChange={choose}
+        />
+      </Loop>
+    </>
+  );
+}

@@ -1,0 +1,30 @@
+/** Links a write to the watch events that it caused. */
+import { groupBy } from '../../../base/collections/group-by.ts';
+import type { HopEvent, ObjectEvent, TraceEvent } from '../../../protocol/trace.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+
+/** How far apart kube-apiservers may learn of one write and still be matched to it. */
+const SKEW_IN_US = 50_000;
+
+const nearest = <T extends TraceEvent>(events: readonly T[], us: number): T | undefined =>
+  events.toSorted((a, b) => Math.abs(a.atUs - us) - Math.abs(b.atUs - us))[0];
+
+/** The stored write that a response reports. Both are effects of the same message from etcd. */
+export function writeOf(trace: TraceWindow, answer: HopEvent): ObjectEvent | undefined {
+  const phase = trace.eventById(answer.cause);
+  if (phase === undefined || !answer.verb.startsWith('2')) return undefined;
+  return trace.effectsOf(phase.cause).find((event) => event.kind === 'object');
+}
+
+/** The watch events that report a write, from all kube-apiservers. */
+export function watchEventsOf(trace: TraceWindow, write: ObjectEvent): readonly HopEvent[] {
+  const committedAtUs = trace.eventById(write.cause)?.atUs ?? write.atUs;
+  const feeds = trace
+    .eventsBetween(committedAtUs - SKEW_IN_US, committedAtUs + SKEW_IN_US)
+    .filter((event): event is HopEvent => event.kind === 'hop' && event.subject === write.key)
+    .filter(({ wire, role }) => wire === 'etcd' && role === 'event');
+  return [...groupBy(feeds, ({ to }) => to).values()]
+    .flatMap((ofServer) => trace.effectsOf(nearest(ofServer, committedAtUs)?.id ?? -1))
+    .filter((event): event is HopEvent => event.kind === 'hop' && event.subject === write.key)
+    .filter(({ wire, role }) => wire === 'http' && role === 'event');
+}

@@ -1,0 +1,140 @@
+import { expect, test } from 'vitest';
+import { engineIdle } from '../../../src/host/testing/whole-session.ts';
+import { authorizationOf } from '../../../src/ui/xray/apiserver/authorization.ts';
+import { requestModelOf } from '../../../src/ui/xray/apiserver/request-model.ts';
+import { requestAt } from '../../../src/ui/xray/apiserver/requests.ts';
+import { watchesModelOf } from '../../../src/ui/xray/apiserver/watches-model.ts';
+import { parseAbout } from '../../../src/ui/xray/stages/about.ts';
+import { startRun, type XrayRun } from './xray-run.ts';
+
+const SERVER = 'kube-apiserver/cp-1';
+const SCHEDULER = 'kube-scheduler/cp-1';
+
+async function shown({ session }: XrayRun, about = '') {
+  const { trace, playhead } = session;
+  const request = requestAt(trace, parseAbout(about), playhead.us);
+  if (request === undefined) throw new Error(`No request matches "${about}".`);
+  const model = requestModelOf(trace, request, playhead.us);
+  session.inspect(model.phase);
+  await engineIdle(session);
+  const facts = session.state.details[model.phase]?.request;
+  if (facts === undefined) throw new Error('The engine sent no facts.');
+  return { ...model, facts, decision: authorizationOf(trace, facts, request.dueAtUs) };
+}
+
+const watches = ({ session }: XrayRun) => watchesModelOf(session.trace, SERVER, 'pods', session.playhead.us);
+
+test('a new Pod passes every stage in order, is changed by admission and reaches its watchers', async () => {
+  const run = await startRun();
+  await run.kubectl('run web --image=nginx:1.27');
+  const { request, steps, code, facts, etcd, written, notified, decision } = await shown(run);
+  expect(new Set(Object.values(steps))).toEqual(new Set(['done']));
+  expect({ code, user: facts.user, by: decision.by }).toEqual({
+    code: '201',
+    user: 'kubernetes-admin',
+    by: 'superuser',
+  });
+  expect(facts.mutations).toContainEqual({ sign: '+', path: 'spec.serviceAccountName', value: 'default' });
+  expect(facts.defaults).toContainEqual({
+    sign: '+',
+    path: 'spec.schedulerName',
+    value: 'default-scheduler',
+  });
+  expect(etcd).toEqual({ verb: 'Txn', label: 'put /registry/pods/default/web', expects: 0 });
+  const [first] = run.session.trace.objectHistory('pods/default/web');
+  expect(first?.object).toMatchObject({ metadata: { resourceVersion: String(written?.resourceVersion) } });
+  expect(notified.map(({ client }) => client).sort()).toEqual(['kube-controller-manager/cp-1', SCHEDULER]);
+
+  const current = new Set<string>();
+  for (let us = request.atUs; us < request.atUs + 20_000; us += 20) {
+    const model = requestModelOf(run.session.trace, request, us);
+    if (model.steps.storage === 'ahead')
+      expect(model).toMatchObject({ written: null, code: '', notified: [] });
+    for (const [step, state] of Object.entries(model.steps)) if (state === 'now') current.add(step);
+  }
+  expect([...current]).toEqual(Object.keys(steps));
+
+  const binding = await shown(run, 'from:kube-scheduler/* pods/default/web');
+  expect(binding.decision).toMatchObject({ by: 'rbac', grant: { role: { name: 'system:kube-scheduler' } } });
+  expect(binding.notified.find(({ client }) => client.startsWith('kubelet/'))?.type).toBe('ADDED');
+  expect((await shown(run, 'PATCH from:kubelet/* pods/*')).decision.by).toBe('node');
+
+  await run.kubectl('delete pod web', 5);
+  expect((await shown(run)).request.verb).toBe('DELETE');
+});
+
+test('a rejected request stops at the stage that rejected it', async () => {
+  const run = await startRun();
+  await run.kubectl('label namespace default pod-security.kubernetes.io/enforce=restricted');
+  await run.kubectl('run Shop --image=nginx:1.27');
+  expect(await shown(run)).toMatchObject({
+    code: '422',
+    steps: { 'mutating-admission': 'done', validation: 'failed', 'validating-admission': 'unreached' },
+  });
+  await run.kubectl('run shop --image=nginx:1.27');
+  expect(await shown(run)).toMatchObject({
+    code: '403',
+    message: expect.stringContaining('violates PodSecurity'),
+    steps: { validation: 'done', 'validating-admission': 'failed', storage: 'unreached', watch: 'unreached' },
+  });
+  await run.kubectl('create configmap note');
+  const stale =
+    'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: note, resourceVersion: "7" }\ndata: { a: b }';
+  for (const command of ['apply', 'replace']) {
+    await run.kubectl(`${command} -f app.yaml`, 10, stale);
+    expect(await shown(run, '409 configmaps/*')).toMatchObject({
+      facts: { sentVersion: '7' },
+      storedVersion: expect.stringMatching(/^\d{3}$/),
+      steps: { storage: 'failed', watch: 'unreached' },
+    });
+  }
+  await run.kubectl('get pod nobody');
+  expect((await shown(run)).steps).toMatchObject({ defaulting: 'skipped', storage: 'failed' });
+});
+
+test('authorization names the binding, role and rule, or says that none matched', async () => {
+  const run = await startRun();
+  const asAnna = 'get pods --as=system:serviceaccount:default:anna';
+  await run.kubectl(asAnna);
+  expect(await shown(run)).toMatchObject({
+    code: '403',
+    steps: { authorization: 'failed' },
+    decision: { by: 'nobody' },
+  });
+  await run.kubectl('create rolebinding anna --clusterrole=view --serviceaccount=default:anna');
+  await run.kubectl(asAnna);
+  expect((await shown(run)).decision).toMatchObject({
+    grant: {
+      binding: { kind: 'RoleBinding', name: 'anna' },
+      role: { kind: 'ClusterRole', name: 'view' },
+      rule: { resources: expect.arrayContaining(['pods']) },
+    },
+  });
+  expect((await shown(run, '403')).decision.by).toBe('nobody');
+});
+
+test('with three servers, each watcher is notified once', async () => {
+  const run = await startRun('ha');
+  await run.kubectl('run web --image=nginx:1.27');
+  const clients = (await shown(run)).notified.map(({ client }) => client);
+  const watching = watches(run).watchers.filter(({ selector }) => !selector.includes('spec.nodeName'));
+  expect(clients.length).toBeGreaterThan(1);
+  expect(clients.sort()).toEqual(watching.map(({ client }) => client).sort());
+});
+
+test('a kubelet receives only its own Pods, and a watch that is too old is listed again', async () => {
+  const run = await startRun();
+  await run.kubectl('run web --image=nginx:1.27', 15);
+  const { changes, watchers } = watches(run);
+  expect(changes.map(({ key }) => key)).toContain('pods/default/web');
+  const kubelets = watchers.filter(({ client }) => client.startsWith('kubelet/'));
+  expect(kubelets).toHaveLength(3);
+  expect(kubelets.filter(({ received }) => received.some((type) => type !== ''))).toHaveLength(1);
+  const stateOfScheduler = () => watches(run).watchers.find(({ client }) => client === SCHEDULER)?.state;
+  expect(stateOfScheduler()).toBe('listed');
+
+  await run.act({ kind: 'fault', fault: { kind: 'stop', part: SERVER } }, 1);
+  expect(['closed', 'connecting']).toContain(stateOfScheduler());
+  await run.act({ kind: 'heal-all' }, 30);
+  expect(stateOfScheduler()).toBe('relisted');
+});
