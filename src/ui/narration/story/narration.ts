@@ -152,6 +152,8 @@ function narrateUnconfirmedWrite(telling: NarrationContext, run: StoryRun, atUs:
   const write = run.unconfirmedWrite;
   if (write === undefined) return;
   run.unconfirmedWrite = undefined;
+  // etcd's own response would now come after the effects of the write.
+  run.said.add('committed');
   const { subject } = write;
   const params = { object: objectName(subject) };
   narrate(telling, run, { ...write, params, lights: [subject], event: 0, atUs, untilUs: atUs });

@@ -15,7 +15,7 @@ import { onObject } from './on-object.ts';
 import { onExternalKubectl } from './on-external-kubectl.ts';
 import { onPhase } from './on-phase.ts';
 import { onRequest, onTraffic } from './on-traffic.ts';
-import { newRun, type StoryRun } from './run.ts';
+import { runOfPod, newRun, type StoryRun } from './run.ts';
 import {
   copyNarratorState,
   eventEndUs,
@@ -186,7 +186,7 @@ export class Narrator {
     // A controller takes a Pod away for whoever has just changed something, not for who made it.
     if (isDeletionByController(event) && runs.get(root)?.kind === 'line') return runs.get(root);
     const pod = event.kind === 'hop' || event.kind === 'phase' ? cluster.pod(podOf(trace, event)) : undefined;
-    return runs.get(pod?.run ?? 0) ?? runs.get(root);
+    return runOfPod(pod, runs.get(root), runs);
   }
 
   #onNote(event: NoteEvent, root: EventId): void {

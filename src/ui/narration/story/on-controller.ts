@@ -100,9 +100,24 @@ const isRolling = (
   !run.goals.has(owner.key) &&
   run.goals.get(owner.owner) === 'there';
 
+/**
+ * An owner's Pods as its controller sees them. With several API servers, it can react to a deletion before
+ * the trace records the write.
+ */
+function crewSeenBy(
+  { memory: { cluster } }: NarrationContext,
+  run: StoryRun,
+  owner: WorkloadSnapshot,
+): { readonly staying: number; readonly leaving: number } {
+  const crew = cluster.crewOf(owner.key);
+  const isUnrecorded =
+    crew.leaving === 0 && [...run.taken].some((key) => cluster.pod(key)?.owner === owner.key);
+  return isUnrecorded ? { staying: crew.staying - 1, leaving: 1 } : crew;
+}
+
 function reasonToMake(telling: NarrationContext, run: StoryRun, owner: WorkloadSnapshot): string {
   if (owner.key.startsWith('daemonsets')) return 'daemon-pod';
-  if (telling.memory.cluster.crewOf(owner.key).leaving > 0) return 'replace-pod';
+  if (crewSeenBy(telling, run, owner).leaving > 0) return 'replace-pod';
   return isRolling(telling, run, owner) ? 'roll-in' : 'make-pod';
 }
 
@@ -133,7 +148,7 @@ function sayCount(
       object: objectName(isOwnCount ? owner.key : top),
       controller: objectName(owner.key).split(' ')[0] ?? '',
       wanted: owner.wanted,
-      have: cluster.crewOf(owner.key).staying,
+      have: crewSeenBy(telling, run, owner).staying,
     },
     lights: [`hop:${hop.id}`, hop.from, top],
     subject: top,

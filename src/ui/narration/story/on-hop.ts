@@ -2,10 +2,11 @@ import { lastDecisionOf } from '../decision/last-decision.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { objectName, partLocationOf, partRoleOf } from '../captions/caption-names.ts';
 import { urlPathOfLabel } from '../../trace/hop-path.ts';
+import { chapterIndexOf } from './moments.ts';
 import { onController } from './on-controller.ts';
 import type { StoryRun } from './run.ts';
 import { narrateEnding, type StepOverrides, narrateHop, type NarrationContext } from './narration.ts';
-import { storedStepOf } from './stored-step.ts';
+import { markedStepOf, storedStepOf } from './stored-step.ts';
 import { endWaiting, narrateWait } from './waits.ts';
 
 const kindOf = (key: string) => key.slice(0, key.indexOf('/'));
@@ -57,20 +58,29 @@ function onRuntime(telling: NarrationContext, run: StoryRun, hop: HopEvent): voi
   if (hop.verb === 'StopContainer' && !isAfterEnd) narrateHop(telling, run, hop, 'stop', extra);
 }
 
+/** Another kube-apiserver can notify its watchers before the one that took the write has heard from etcd. */
+function noteWatchedWrite(run: StoryRun, { subject, verb }: HopEvent): void {
+  if (run.exit !== '' || subject !== run.subject) return;
+  const isPod = subject.startsWith('pods/');
+  if (run.taken.size === 0) {
+    if (verb === 'ADDED' || (verb === 'MODIFIED' && !isPod))
+      run.unconfirmedWrite ??= storedStepOf(subject, verb === 'ADDED');
+  } else if (isPod && verb === 'MODIFIED' && run.verb === 'delete' && !run.said.has('removed'))
+    run.unconfirmedWrite ??= markedStepOf(subject);
+}
+
 function onWatch(telling: NarrationContext, run: StoryRun, hop: HopEvent): void {
   if (hop.verb === 'BOOKMARK') return;
   const isPod = hop.subject.startsWith('pods/');
-  // Another kube-apiserver can notify its watchers before the one that took the write has heard from etcd.
-  const isOwnWrite =
-    telling.depth === 1 && run.exit === '' && hop.subject === run.subject && run.taken.size === 0;
-  if (isOwnWrite && (hop.verb === 'ADDED' || (hop.verb === 'MODIFIED' && !isPod)))
-    run.unconfirmedWrite ??= storedStepOf(hop.subject, hop.verb === 'ADDED');
+  if (telling.depth < 3) noteWatchedWrite(run, hop);
   switch (partRoleOf(hop.to)) {
     case 'kube-scheduler':
       if (isPod && hop.verb === 'ADDED') narrateHop(telling, run, hop, 'scheduler-hears');
       return;
     case 'kube-controller-manager':
-      if (!isPod) narrateHop(telling, run, hop, 'controller-hears');
+      // Once the story has reached the scheduler, these are only status updates.
+      if (!isPod && run.chapter <= chapterIndexOf('controller-hears'))
+        narrateHop(telling, run, hop, 'controller-hears');
       return;
     case 'kubelet':
       if (isPod && hop.verb === 'ADDED')

@@ -5,7 +5,7 @@ import { endRunIfComplete, endCompletedRuns } from './endings.ts';
 import { onNode } from './on-node.ts';
 import { followWorkload, reopenRun, type StoryRun, takeOverGoal } from './run.ts';
 import { narrate, type NarrationContext } from './narration.ts';
-import { storedStepOf } from './stored-step.ts';
+import { markedStepOf, storedStepOf } from './stored-step.ts';
 import {
   awaitStableContainer,
   narrateContainerFailure,
@@ -32,8 +32,7 @@ export function onObject(telling: NarrationContext, cause: StoryRun | undefined,
 function noteWrite(run: StoryRun | undefined, { key, verb }: ObjectEvent): void {
   if (run?.exit !== '' || run.subject !== key || verb === 'DELETED') return;
   if (!run.taken.has(key)) run.unconfirmedWrite = storedStepOf(key, verb === 'ADDED');
-  else if (key.startsWith('pods/'))
-    run.unconfirmedWrite = { moment: 'marked', name: 'marked', text: 'marked', subject: key };
+  else if (key.startsWith('pods/')) run.unconfirmedWrite = markedStepOf(key);
 }
 
 function onOther(

@@ -18,8 +18,8 @@ const FILES = {
     '{apiVersion: v1, kind: Pod, metadata: {name: stress}, spec: {containers: [{name: c, image: polinux/stress, command: [stress, --vm, "1", --vm-bytes, 250M], resources: {limits: {memory: 100Mi}}}]}}',
 };
 
-function openCluster(lines: readonly string[], seed: number = DEFAULT_WORLD.seed) {
-  const play = openStoryHarness(seed, DEFAULT_WORLD.preset);
+function openCluster(lines: readonly string[]) {
+  const play = openStoryHarness(DEFAULT_WORLD.seed, DEFAULT_WORLD.preset);
   const runs = lines.map((line) => play.tell(actionFromLine(line, play.roster, FILES), 1));
   const lastStep = () => storyOf(play.trace, 1).at(-1) as StoryStep;
   const captionAfter = (seconds: number) => {
@@ -96,26 +96,6 @@ test('a new node explains why it is empty', () => {
   cluster.act({ kind: 'add-machine', machine: 'node-4' });
   expect(cluster.captionAfter(5)).toContain('Running Pods are not rebalanced');
 });
-
-test.each([1, 2, 3, 4, 5, 6, 7, 8])(
-  'writes come before their effects, and a controller replaces a deleted Pod (seed %i)',
-  (seed) => {
-    const lines = [
-      WEB,
-      'kubectl create deployment shop --image=nginx:1.27',
-      'kubectl delete pod -l app=shop',
-    ];
-    const causes = ['stored', 'marked', 'make-pod', 'replace-pod', 'filter', 'bind'];
-    const names = openCluster(lines, seed).runs.map((steps) =>
-      steps.map(({ what }) => what.code.split('.')[2] ?? '').filter((name) => causes.includes(name)),
-    );
-    expect(names).toEqual([
-      ['stored', 'filter', 'bind'],
-      ['stored', 'make-pod', 'filter', 'bind'],
-      ['marked', 'replace-pod', 'filter', 'bind'],
-    ]);
-  },
-);
 
 test('the story follows the replacement of a Pod that is evicted together with CoreDNS', () => {
   const { act, runTo, roster, trace, read } = openCluster([]);

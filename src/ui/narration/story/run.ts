@@ -1,6 +1,6 @@
 import type { EventId } from '../../../protocol/ids.ts';
 import type { Ending } from '../story-step.ts';
-import { isWorkload } from './cluster-state.ts';
+import { isWorkload, type PodSnapshot } from './cluster-state.ts';
 import type { Moment, PodDirection } from './moments.ts';
 
 /**
@@ -166,4 +166,16 @@ export function copyRun(run: StoryRun): StoryRun {
     heroes: new Map(run.heroes),
     said: new Set(run.said),
   };
+}
+
+/** The run that narrates an event about a Pod. `cause` is the run in which the event's causes end. */
+export function runOfPod(
+  pod: PodSnapshot | undefined,
+  cause: StoryRun | undefined,
+  runs: ReadonlyMap<EventId, StoryRun>,
+): StoryRun | undefined {
+  if (pod === undefined) return cause;
+  // With several API servers, components can react to a deletion before the trace records the write.
+  const isBeingDeleted = !pod.isLeaving && cause?.exit === '' && cause.taken.has(pod.key);
+  return isBeingDeleted ? cause : (runs.get(pod.run) ?? cause);
 }
