@@ -1,9 +1,11 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import type { Service } from '../../kube/types/network.ts';
 import { ADD_ONS } from '../../protocol/presets.ts';
 import * as descriptors from '../addons/index.ts';
 import { PRESET_SETTINGS } from './preset-settings.ts';
+import { terminal } from './testing/terminal.ts';
 
 const addOns = Object.values(descriptors);
 
@@ -27,4 +29,31 @@ test('no image, binary or part kind is declared twice', () => {
     programs.flatMap(({ part }) => part?.kind ?? []),
   ])
     expect(names).toEqual([...new Set(names)]);
+});
+
+test('no two add-on Services share a ClusterIP or a node port', () => {
+  const objects = addOns.flatMap(({ presets }) =>
+    Object.values(presets).flatMap(({ manifests }) => manifests([])),
+  );
+  const services = objects.flatMap(({ object }) => (object.kind === 'Service' ? [object as Service] : []));
+  const owners = new Map<string | number, string>([['10.96.0.1', 'default/kubernetes']]);
+  for (const { metadata, spec } of services)
+    for (const taken of [spec.clusterIP, ...(spec.ports ?? []).map(({ nodePort }) => nodePort)]) {
+      if (taken === undefined || taken === 'None') continue;
+      const name = `${metadata.namespace}/${metadata.name}`;
+      expect(owners.get(taken) ?? name, String(taken)).toBe(name);
+      owners.set(taken, name);
+    }
+  expect(owners.size).toBeGreaterThan(8);
+});
+
+test('the logs add-on installs into a running dashboard cluster', () => {
+  const { type, list } = terminal('standard+dns+dashboard');
+  expect(type('kubectl apply -f https://kube-orrery.example/logs.yaml', 3)).toContain(
+    'service/elasticsearch created',
+  );
+  const addresses = list<Service>('services -A').flatMap(({ spec: { clusterIP } }) =>
+    clusterIP === 'None' ? [] : [clusterIP],
+  );
+  expect(addresses).toEqual([...new Set(addresses)]);
 });

@@ -11,7 +11,7 @@ export const DASHBOARD_PORT = 30_466;
 
 const NAME = 'headlamp';
 const RBAC = 'rbac.authorization.k8s.io';
-const CLUSTER_IP = '10.96.0.93';
+const CLUSTER_IP = '10.96.0.95';
 const selector = { 'app.kubernetes.io/name': NAME, 'app.kubernetes.io/instance': NAME };
 const labels = { ...selector, 'app.kubernetes.io/version': '0.45.0' };
 
