@@ -25,3 +25,22 @@ test.each([1, 2, 3] as const)('a click in the dashboard is told to the answer, a
     ['dashboard-refused', 'refused'],
   ]);
 });
+
+test.each([1, 2, 3] as const)(
+  'a request that writes nothing never reaches "Stored in etcd", at depth %d',
+  (depth) => {
+    for (const line of [
+      'kubectl create token default',
+      'kubectl auth can-i list pods',
+      'kubectl run web --image=nginx:1.27 --dry-run=server',
+      'kubectl run web --image=nginx:1.27 --as=nobody',
+    ]) {
+      const play = openStoryHarness();
+      play.runTo(12_000_000);
+      const chapters = play
+        .tell({ kind: 'kubectl', session: 't1', line }, depth)
+        .flatMap(({ chapter, ending }) => (ending ? [] : [chapter]));
+      expect(chapters, line).not.toContain('store');
+    }
+  },
+);
