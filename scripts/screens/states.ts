@@ -13,6 +13,7 @@ import {
 import { CONTROL_PLANE_STATES } from './control-plane-states.ts';
 import { KUBELET_STATES } from './kubelet-states.ts';
 import { OBSERVABILITY_STATES } from './observability-states.ts';
+import { NETWORK_STATES } from './network-states.ts';
 
 export interface ScreenState {
   readonly name: string;
@@ -122,6 +123,7 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
     await page.keyboard.press('Control+k');
     await page.getByRole('dialog').getByRole('combobox').fill('service');
   },
+  ...NETWORK_STATES,
   'objects-empty': (page) => openPlayground(page, '&view=objects'),
   async 'objects-rollout'(page) {
     await applyManifest(page, WRONG_SELECTOR, 'objects');

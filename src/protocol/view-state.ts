@@ -3,6 +3,8 @@
  * kind of part.
  */
 import type { DashboardPage } from './addons/dashboard.ts';
+import type { CorednsDetail } from './addons/dns.ts';
+import type { IngressDetail } from './addons/ingress.ts';
 import type { EventId, PartId, PartKind } from './ids.ts';
 import type { Text } from './text.ts';
 import type { DeniedRequest, PodRequest } from './request-outcome.ts';
@@ -71,6 +73,8 @@ export type ViewStateDetail =
   | ElasticsearchDetail
   | ClientsDetail
   | BrowserDetail
+  | CorednsDetail
+  | IngressDetail
   | KarmadaDetail
   | KarmadaSchedulerDetail
   | LogAgentDetail

@@ -2,7 +2,7 @@
 import type { PartKind } from '../../protocol/ids.ts';
 
 /** Parts that a thousand requests a second change a thousand times; a runtime takes a line of a container's log for each. */
-const BUSY: ReadonlySet<PartKind> = new Set(['clients', 'process', 'node-kernel', 'runtime']);
+const BUSY: ReadonlySet<PartKind> = new Set(['clients', 'process', 'node-kernel', 'runtime', 'ingress']);
 
 /** True for a part whose face may be told only once a span. */
 export const isThrottledKind = (kind: PartKind): boolean => BUSY.has(kind);

@@ -16,6 +16,15 @@ export interface NodeDns {
   readonly hostname: string;
 }
 
+/** Every node has kubeadm's `clusterDNS` and `clusterDomain`, and the name server of the nodes' network. */
+export const nodeDnsOf = (hostname: string): NodeDns => ({
+  clusterDns: ['10.96.0.10'],
+  clusterDomain: 'cluster.local',
+  resolvConf: 'nameserver 192.0.2.254\n',
+  hosts: '127.0.0.1\tlocalhost\n',
+  hostname,
+});
+
 interface DnsConfig {
   readonly servers: readonly string[];
   readonly searches: readonly string[];

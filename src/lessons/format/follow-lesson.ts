@@ -1,4 +1,4 @@
-import type { TraceEvent } from '../../protocol/trace.ts';
+import type { HopEvent, TraceEvent } from '../../protocol/trace.ts';
 import { isAlreadyHealed, isMutatingAction, isEventOfAction, interpolateAction } from './lesson-action.ts';
 import {
   holdsInState,
@@ -143,6 +143,10 @@ function findEvent<T>(
   return null;
 }
 
+/** A step pauses halfway along its message. The dashboard's page shows a response only once it has arrived. */
+const pauseDuring = ({ to, dueAtUs }: HopEvent, atUs: number): number =>
+  to === 'browser' ? dueAtUs : Math.floor((atUs + dueAtUs) / 2);
+
 const NOTHING: ConditionMatch = { event: null, about: '' };
 const ACTED: ConditionMatch = { event: null, about: 'act' };
 
@@ -218,7 +222,7 @@ function momentOf(
 ): LessonMoment {
   const event = met.event ?? search.cause;
   const atUs = search.sinceUs;
-  const standUs = met.event?.kind === 'hop' ? Math.floor((atUs + met.event.dueAtUs) / 2) : atUs;
+  const standUs = met.event?.kind === 'hop' ? pauseDuring(met.event, atUs) : atUs;
   const object = trace.objectAt(met.about, atUs)?.object;
   const called = Object.entries(step.names).map(([name, what]) => [
     name,

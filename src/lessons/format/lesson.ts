@@ -139,6 +139,7 @@ export const XRAY_VIEWS: readonly string[] = [
   // kubelet
   ...['timeline', 'volumes', 'network', 'memory', 'details'],
   // CoreDNS, Ingress, Dashboard
+  ...['lookup', 'routing', 'layers', 'page', 'details'],
   // Prometheus, logs
   ...['pipeline', 'monitors', 'graph', 'line', 'search', 'shards', 'details'],
 ];

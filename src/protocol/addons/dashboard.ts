@@ -51,6 +51,10 @@ export function readClick(line: string): DashboardClick | undefined {
   return DEEDS.has(deed) ? { do: deed as DashboardOperation, on, value: words.join(' ') } : undefined;
 }
 
+/** Whether the page offers Scale for a resource or an object, such as `deployments.apps/default/web`. */
+export const isScalable = (on: string): boolean =>
+  /^(deployments|replicasets|statefulsets)\.apps(\/|$)/.test(on);
+
 /** A rule that a role would have to have, as RBAC writes it. */
 export interface MissingRule {
   readonly apiGroups: readonly string[];
@@ -116,6 +120,11 @@ export interface DashboardRequest {
   readonly uri: string;
   /** 0 while there is no answer; a word when there is none to come. */
   readonly end: number | string;
+  readonly atUs: number;
+  /** The subject that the request's token claims; empty without a token or with a malformed one. */
+  readonly user: string;
+  /** The click that caused it, as `clickText` writes it; empty for watches and access reviews. */
+  readonly click: string;
 }
 
 export interface DashboardPage {

@@ -4,7 +4,10 @@ import { highlightHandlers } from '../session/highlight.ts';
 import type { Session } from '../session/session.ts';
 import type { Selection } from '../session/state.ts';
 
-/** Handlers that make an element select something on click and offer the fault menu of `menu`; a part also opens its X-ray on double click. While it is pointed at, every mention of it is lit. */
+/**
+ * A click selects, a right click opens the fault menu of `menu`, and hovering highlights every mention. A double
+ * click opens the X-ray of a part or of an add-on's Pod.
+ */
 export function pointerHandlers(session: Session, selection: Selection, menu: Selection | null) {
   return {
     ...highlightHandlers(session, [selection.id]),
@@ -14,7 +17,9 @@ export function pointerHandlers(session: Session, selection: Selection, menu: Se
     },
     onDoubleClick: (event: MouseEvent) => {
       event.stopPropagation();
-      if (selection.kind === 'part') session.set({ xray: selection.id });
+      const { kind, id } = selection;
+      const xray = kind === 'part' ? id : session.trace.dynamicComponents.addonInPod(id, session.playhead.us);
+      if (xray !== undefined) session.set({ xray });
     },
     onContextMenu: (event: MouseEvent) => {
       if (!menu) return;

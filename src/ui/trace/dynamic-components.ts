@@ -23,7 +23,7 @@ const timeOf = (entry: { readonly atUs: number }) => entry.atUs;
 const NOBODY: readonly never[] = [];
 
 /** `process/node-1/default/web/nginx` runs in `pods/default/web`. */
-const podOf = (part: PartId): string => {
+export const podOfProcess = (part: PartId): string => {
   const [kind, , namespace = '', pod = ''] = part.split('/');
   return kind === 'process' ? `pods/${namespace}/${pod}` : '';
 };
@@ -53,7 +53,7 @@ export class DynamicComponents {
     const stay = { ...come, leftAtUs: Number.POSITIVE_INFINITY };
     if (known === undefined) {
       this.#stays.set(part, [stay]);
-      const pod = podOf(part);
+      const pod = podOfProcess(part);
       const others = this.#partsOfPod.get(pod);
       if (others === undefined) this.#partsOfPod.set(pod, [part]);
       else if (!others.includes(part)) others.push(part);
@@ -79,6 +79,11 @@ export class DynamicComponents {
   inPod(pod: string, us: number): readonly PartId[] {
     const parts = this.#partsOfPod.get(pod) ?? NOBODY;
     return parts.filter((part) => (this.at(part, us)?.leftAtUs ?? 0) > us);
+  }
+
+  /** The add-on component that runs in a Pod, such as CoreDNS; undefined for an ordinary Pod. */
+  addonInPod(pod: string, us: number): PartId | undefined {
+    return this.inPod(pod, us).find((part) => this.at(part, us)?.entry.kind !== 'process');
   }
 
   /** Every time that a program ran in a Pod up to an instant, also those that are over. */
@@ -126,7 +131,7 @@ export class DynamicComponents {
     if (!joins) stays.push({ ...stay, leftAtUs: Number.POSITIVE_INFINITY });
     if (stays.length === 0) {
       this.#stays.delete(part);
-      const pod = podOf(part);
+      const pod = podOfProcess(part);
       const others = (this.#partsOfPod.get(pod) ?? []).filter((other) => other !== part);
       if (others.length === 0) this.#partsOfPod.delete(pod);
       else this.#partsOfPod.set(pod, others);

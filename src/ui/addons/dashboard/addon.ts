@@ -14,6 +14,10 @@ declare module '../../kit/catalog.ts' {
 const useHasBrowser = (): boolean =>
   useSessionState((state) => state.roster.some(({ kind }) => kind === 'browser'));
 
+const DashboardXray = lazy(async () => ({
+  default: (await import('./xray/dashboard-xray.tsx')).DashboardXray,
+}));
+
 export const dashboard: Addon = {
   presets: ['dashboard'],
   texts: { en, 'zh-CN': zhCN },
@@ -21,6 +25,7 @@ export const dashboard: Addon = {
     dashboard: { icon: LayoutDashboard, wire: 'packet' },
     browser: { icon: AppWindow, wire: 'packet' },
   },
+  xrays: { dashboard: DashboardXray, browser: DashboardXray },
   panel: {
     id: 'dashboard',
     label: 'shell.tab.dashboard',

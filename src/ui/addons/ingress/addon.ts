@@ -1,4 +1,5 @@
 import { Signpost } from 'lucide-react';
+import { lazy } from 'react';
 import type { Addon } from '../../widgets/addon-registry.ts';
 import en from './i18n/en/addon.json';
 import zhCN from './i18n/zh-CN/addon.json';
@@ -13,4 +14,5 @@ export const ingress: Addon = {
   presets: ['ingress'],
   texts: { en, 'zh-CN': zhCN },
   icons: { ingress: { icon: Signpost, wire: 'packet' } },
+  xrays: { ingress: lazy(async () => ({ default: (await import('./xray/ingress-xray.tsx')).IngressXray })) },
 };

@@ -42,6 +42,11 @@ function resolvePart(session: Session, { standUs, lights }: LessonMoment, name: 
     ({ id, kind }) => kind === name || matchesWildcard(id, name),
   );
   const candidates = [...inPods, ...matching.map(({ id }) => id)];
+  // A step may show a component that no longer runs, such as CoreDNS scaled to zero.
+  if (candidates.length === 0)
+    candidates.push(
+      ...trace.parts().filter((id) => trace.dynamicComponents.at(id, standUs)?.entry.kind === name),
+    );
   const isLeader = (id: string) => {
     const detail = trace.viewStateAt(id, standUs)?.detail;
     return detail !== undefined && 'leader' in detail && detail.leader === true;

@@ -7,6 +7,7 @@ import {
   Pencil,
   RotateCw,
   Scaling,
+  ScanSearch,
   ScrollText,
   Terminal,
   Trash2,
@@ -19,7 +20,7 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Popover } from '../../kit/popover.tsx';
 import { Tooltip } from '../../kit/tooltip.tsx';
-import { useSession } from '../../session/hooks.ts';
+import { useAtPlayhead, useSession } from '../../session/hooks.ts';
 import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
 import { runInTerminal } from '../../widgets/kubectl/run-in-terminal.ts';
 import { editObject } from '../terminal/kubectl-edit.ts';
@@ -54,8 +55,14 @@ export function ActionBar({ id, object }: ObjectProps) {
     ...action,
     title: t(`object.action.${action.id}`),
   }));
+  const xray = useAtPlayhead((trace, us) => trace.dynamicComponents.addonInPod(id, us));
   return (
     <div className={`${css.buttons} ${own.actions}`}>
+      {xray !== undefined && (
+        <Button size="small" icon={ScanSearch} onClick={() => session.set({ xray })}>
+          {t('inspector.xray')}
+        </Button>
+      )}
       {actions.map(({ id: action, line, title }) =>
         action === 'scale' ? (
           <Popover

@@ -90,6 +90,8 @@ export function detailRows(detail: ViewStateDetail, t: Translate): readonly Prop
     case 'process':
     case 'clients':
     case 'browser':
+    case 'coredns':
+    case 'ingress':
     case 'none':
       return [];
   }

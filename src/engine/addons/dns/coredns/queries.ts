@@ -2,11 +2,12 @@
  * Carries out the server function's results: sends replies, forwards queries to upstream name servers, and
  * times out those that do not answer.
  */
+import type { AnsweredQuestion } from '../../../../protocol/addons/dns.ts';
 import type { Context } from '../../../sim/part.ts';
 import { type DnsMessage, queryOf } from '../../../wires/dns.ts';
 import type { Endpoint, IncomingPacket } from './process-io.ts';
 import { answer, resume } from './server.ts';
-import type { AnsweredQuestion, CorednsOptions, CorednsState } from './state.ts';
+import type { CorednsOptions, CorednsState } from './state.ts';
 import type { DnsRequest, DnsServer, ServeResult, UpstreamReply } from './types.ts';
 
 export const UPSTREAM_TIMER = 'upstream/';

@@ -1,5 +1,6 @@
 /** What the part keeps. */
 import type { SortedMap } from '../../../../base/collections/sorted-map.ts';
+import type { AnsweredQuestion } from '../../../../protocol/addons/dns.ts';
 import type { PartId, PartKind } from '../../../../protocol/ids.ts';
 import type { InformerSet } from '../../../client-go/informer.ts';
 import type { ProcessIo } from './process-io.ts';
@@ -18,18 +19,6 @@ export interface CorednsOptions {
   readonly corefile: string;
   readonly resolvConf: string;
   readonly outside: ProcessIo;
-}
-
-/** A question that was answered, for whoever looks on. */
-export interface AnsweredQuestion {
-  readonly atUs: number;
-  readonly from: string;
-  readonly name: string;
-  readonly type: string;
-  readonly rcode: string;
-  /** Data of the records: `10.96.0.1`. */
-  readonly answers: readonly string[];
-  readonly isFromCache: boolean;
 }
 
 export type Phase =

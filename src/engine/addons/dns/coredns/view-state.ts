@@ -1,8 +1,9 @@
 /** CoreDNS's view state. */
+import type { AnsweredQuestion } from '../../../../protocol/addons/dns.ts';
 import type { ViewState, ViewStateRow, Status } from '../../../../protocol/view-state.ts';
 import type { Text } from '../../../../protocol/text.ts';
 import { cacheHits } from './queries.ts';
-import type { AnsweredQuestion, CorednsOptions, CorednsState, Phase } from './state.ts';
+import type { CorednsOptions, CorednsState, Phase } from './state.ts';
 
 const STATUS: Readonly<Record<Phase, Status>> = {
   starting: 'pending',
@@ -59,6 +60,6 @@ export function corednsViewState({ id, kind, machine }: CorednsOptions, state: C
     rows,
     charts: [],
     timers: [],
-    detail: { kind: 'none' },
+    detail: { kind: 'coredns', answered },
   };
 }

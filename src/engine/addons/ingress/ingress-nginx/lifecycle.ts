@@ -36,6 +36,8 @@ const NO_TRAFFIC: Traffic = {
   answers: SortedMap.empty(),
   shares: SortedMap.empty(),
   opened: 0,
+  latest: null,
+  counts: SortedMap.empty(),
 };
 
 /** `place` is the upstream line that says it. */

@@ -15,6 +15,7 @@ import {
   storeOf,
 } from '../../../client-go/informer.ts';
 import { endpointText } from '../../../wires/packet.ts';
+import { keptCounts } from './rule-list.ts';
 import type { Flags } from './flags.ts';
 import {
   type Gateway,
@@ -290,6 +291,10 @@ export function applyConfig(state: IngressState): IngressState {
     ...state,
     table,
     syncing: { ...syncing, next: null },
-    traffic: { ...traffic, turns: keptTurns(traffic.turns, old, table) },
+    traffic: {
+      ...traffic,
+      turns: keptTurns(traffic.turns, old, table),
+      counts: keptCounts(traffic.counts, old, table),
+    },
   };
 }

@@ -3,10 +3,12 @@
  * canaries.
  */
 import type { SortedMap } from '../../../../base/collections/sorted-map.ts';
+import type { IngressDetail } from '../../../../protocol/addons/ingress.ts';
 import type { ViewState, ViewStateRow, Status } from '../../../../protocol/view-state.ts';
 import type { Text } from '../../../../protocol/text.ts';
 import type { GatewayTable } from './gateway/table.ts';
 import type { Phase, Share } from './proxy/types.ts';
+import { ruleListOf } from './rule-list.ts';
 import { type Backend, CATCH_ALL, type Location, type RoutingTable, type Server } from './table/types.ts';
 import type { IngressOptions, IngressState } from './types.ts';
 
@@ -97,6 +99,20 @@ function shareRows(shares: SortedMap<Share>): readonly ViewStateRow[] {
   }));
 }
 
+/** The rule of the latest request is always included, however many rules there are. */
+function detailOf({ table, traffic: { latest, counts } }: IngressState): IngressDetail {
+  const all = ruleListOf(table).rules;
+  const rules =
+    all.length <= ROUTES_MAX ? all : all.filter(({ id }, i) => i < ROUTES_MAX || id === latest?.rule);
+  return {
+    kind: 'ingress',
+    rules,
+    moreRules: all.length - rules.length,
+    latest,
+    counts: Object.fromEntries(rules.flatMap(({ id }) => counts.range(`${id} `, `${id}!`))),
+  };
+}
+
 function waitingFor({ phase }: IngressState): Text | null {
   return phase === 'starting' ? { code: 'waiting.apiserver' } : null;
 }
@@ -121,6 +137,6 @@ export function ingressViewState({ id, kind, config }: IngressOptions, state: In
     ],
     charts: [],
     timers: [],
-    detail: { kind: 'none' },
+    detail: detailOf(state),
   };
 }

@@ -4,11 +4,11 @@ import css from './dashboard.module.css';
 import { MissingRbacRule } from './request-error.tsx';
 
 interface ForbiddenNoticeProps {
-  readonly view: DashboardView;
+  readonly view: Pick<DashboardView, 'on' | 'access'>;
   readonly deed: string;
 }
 
-/** What a review has said of a button, where it said no. */
+/** Shown when the access review for an operation was denied. */
 export function ForbiddenNotice({ view, deed }: ForbiddenNoticeProps) {
   const t = useText();
   const access = view.access.find((one) => one.deed === deed);

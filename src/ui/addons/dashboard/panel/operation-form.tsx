@@ -20,12 +20,11 @@ interface Known {
 
 interface OperationFormProps {
   readonly deed: Operation;
-  readonly view: DashboardView;
+  readonly view: Pick<DashboardView, 'on' | 'object' | 'access'>;
   /** Closes it when it was sent; a shell stays for the next line. */
   readonly onDone: (() => void) | undefined;
 }
 
-/** What a deed still wants to know, and the same as a line for kubectl. */
 export function OperationForm({ deed, view, onDone }: OperationFormProps) {
   const t = useText();
   const click = useDashboardClick();

@@ -4,7 +4,7 @@ import { useText } from '../../../kit/i18n.ts';
 import { StatusGlyph } from '../../../kit/status-glyph.tsx';
 import css from './dashboard.module.css';
 
-/** As it would stand in a Role. */
+/** As it would be written in a Role. */
 const ruleText = ({ apiGroups, resources, verbs }: MissingRule): string =>
   [
     `- apiGroups: ${JSON.stringify(apiGroups)}`,
@@ -33,12 +33,11 @@ interface RefusalProps {
   readonly url: string;
 }
 
-/** Why something came to nothing: in the words of kube-apiserver, with the rule that would have allowed it. */
 export function RequestError({ refusal, url }: RefusalProps) {
   const t = useText();
   const { code, message, missing, namespace } = refusal;
   return (
-    <div className={css.refusal} role="alert">
+    <div className={css.refusal} role="alert" data-subject="error">
       {code === 0 ? (
         <p>{t('dashboard.noAnswer', { url, why: message })}</p>
       ) : (

@@ -84,3 +84,7 @@ export function customKinds(definitions: readonly ObjectNow[]): readonly Listabl
         ];
   });
 }
+
+/** `system:serviceaccount:headlamp:viewer` → `headlamp/viewer` */
+export const shortUser = (user: string): string =>
+  user.replace('system:serviceaccount:', '').replace(':', '/');

@@ -1,5 +1,5 @@
 import { Eye, House, ShieldAlert } from 'lucide-react';
-import { useState } from 'react';
+import { useId, useState } from 'react';
 import type { DashboardPage } from '../../../../protocol/addons/dashboard.ts';
 import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
@@ -21,11 +21,12 @@ const NAMESPACE = 'headlamp';
 const createTokenCommand = (name: string): string =>
   kubectlEquivalent({ do: 'sign-in', on: `${NAMESPACE}/${name}`, value: '' });
 
-/** The first page: it wants a token. For the accounts that are there kubectl prints one, and it is pasted. */
+/** The sign-in page. For the add-on's own accounts, a button runs `kubectl create token` and pastes the result. */
 export function SignIn({ page }: { readonly page: DashboardPage }) {
   const t = useText();
   const session = useSession();
   const click = useDashboardClick();
+  const tokenId = useId();
   const [token, setToken] = useState('');
   const use = (name: string) => {
     const on = `${NAMESPACE}/${name}`;
@@ -33,10 +34,7 @@ export function SignIn({ page }: { readonly page: DashboardPage }) {
   };
   const refusal = page.outcome?.refusal ?? null;
   return (
-    <div className={css.signIn}>
-      <div className={css.address}>
-        <bdi>{page.url}</bdi>
-      </div>
+    <div className={css.signIn} data-subject="sign-in">
       <h2 className="type-title">{t('dashboard.signIn')}</h2>
       <p>{t('dashboard.signIn.why')}</p>
       {refusal !== null && <RequestError refusal={refusal} url={page.url} />}
@@ -70,9 +68,9 @@ export function SignIn({ page }: { readonly page: DashboardPage }) {
               if (token.trim() !== '') click('sign-in', '', token.trim());
             }}
           >
-            <label htmlFor="dashboard-token">{t('dashboard.token')}</label>
+            <label htmlFor={tokenId}>{t('dashboard.token')}</label>
             <input
-              id="dashboard-token"
+              id={tokenId}
               className={css.input}
               value={token}
               autoComplete="off"

@@ -66,16 +66,35 @@ export interface PageRequest {
   readonly isOwn?: boolean;
   /** Instead of the one that the page is signed in with. */
   readonly token?: string;
+  /** The subject of that token. */
+  readonly user?: string;
 }
 
 export const serverEndpointOf = ({ doors, port }: BrowserConfig, { door }: BrowserState): string =>
   `${doors[door % doors.length] ?? ''}:${port}`;
 
-/** Sends a request to the dashboard's server, which passes it on. */
+/** The click that a request is for; empty for those that the page sends on its own. */
+function clickOf(purpose: Purpose, { view }: BrowserState): string {
+  if (ASIDE.has(purpose.for)) return '';
+  if (purpose.for === 'change') return purpose.click;
+  if (purpose.for === 'sign-in' || view === null) return purpose.for;
+  return `${purpose.for === 'list' && view.place.name !== '' ? 'open' : purpose.for} ${view.on}`;
+}
+
+/** Sends a request to the dashboard's server, which proxies it to kube-apiserver. */
 export function sendPageRequest(
   config: BrowserConfig,
   state: BrowserState,
-  { method, uri, purpose, body, contentType = 'application/json', isOwn, token = state.token }: PageRequest,
+  {
+    method,
+    uri,
+    purpose,
+    body,
+    contentType = 'application/json',
+    isOwn,
+    token = state.token,
+    user = state.user,
+  }: PageRequest,
   context: Context,
 ): BrowserState {
   const number = state.sent + 1;
@@ -112,7 +131,10 @@ export function sendPageRequest(
     sockets,
     sent: number,
     calls: state.calls.with(socket, { purpose, method, uri, view: state.viewNumber, number }),
-    requests: [{ number, method, uri, end: 0 }, ...state.requests].slice(0, REQUESTS_MAX),
+    requests: [
+      { number, method, uri, end: 0, atUs: context.nowUs, user, click: clickOf(purpose, state) },
+      ...state.requests,
+    ].slice(0, REQUESTS_MAX),
   };
 }
 

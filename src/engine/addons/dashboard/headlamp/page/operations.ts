@@ -2,10 +2,11 @@
  * The operations that the page offers on an object: the request for each, and the RBAC rule that an account
  * needs for it.
  */
-import type {
-  DashboardClick,
-  DashboardOperation,
-  MissingRule,
+import {
+  type DashboardClick,
+  type DashboardOperation,
+  isScalable,
+  type MissingRule,
 } from '../../../../../protocol/addons/dashboard.ts';
 import { type ResourceLocation, pathOf, type ServedResource } from '../paths.ts';
 import type { PageRequest } from './connections.ts';
@@ -29,12 +30,10 @@ const RIGHTS: Readonly<Partial<Record<DashboardOperation, Right>>> = {
   exec: { verb: 'create', subresource: 'exec', besides: 'get' },
 };
 
-const SCALED: ReadonlySet<string> = new Set(['deployments', 'replicasets', 'statefulsets']);
-
 /** What there is to be done with an object of a kind, in the order of the page's buttons. */
 export function operationsFor({ group, plural }: ServedResource): readonly DashboardOperation[] {
   return [
-    ...(group === 'apps' && SCALED.has(plural) ? (['scale'] as const) : []),
+    ...(isScalable(`${plural}.${group}`) ? (['scale'] as const) : []),
     ...(group === '' && plural === 'pods' ? (['logs', 'exec'] as const) : []),
     'edit',
     'delete',

@@ -63,6 +63,7 @@ export function trySignIn(config: BrowserConfig, state: BrowserState, context: C
         spec: { namespace: 'default' },
       },
       token,
+      user: subjectOfToken(token),
     },
     context,
   );

@@ -99,7 +99,7 @@ export function browserViewState(config: BrowserConfig, state: BrowserState, now
     isSigningIn,
     outcome,
     view: view === null ? null : drawnView(view, epochSeconds * 1_000_000 + nowUs),
-    requests: requests.map(({ method, uri, end }) => ({ method, uri, end })),
+    requests: requests.map(({ number: _number, ...request }) => request),
   };
   return {
     id: config.id,

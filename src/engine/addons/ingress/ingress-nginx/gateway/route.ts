@@ -9,7 +9,7 @@ import { applyFilters } from './filters.ts';
 import type { HeaderFilter, HttpRouteMatch } from './objects.ts';
 import type { Entry, GatewayBackend, GatewayTable, HostRules } from './table.ts';
 
-export type GatewayRouted =
+type GatewayRouted =
   | { readonly kind: 'answer'; readonly code: number; readonly redirect: string }
   | {
       readonly kind: 'pass';
@@ -20,6 +20,9 @@ export type GatewayRouted =
       /** To be applied to the answer. */
       readonly responseFilters: readonly HeaderFilter[];
     };
+
+/** The outcome together with the rule that matched. */
+export type GatewayMatch = GatewayRouted & { readonly entry: Entry };
 
 type ValueMatch = NonNullable<HttpRouteMatch['headers']>[number];
 
@@ -101,7 +104,7 @@ export function routeByGateway(
   port: number,
   request: WebRequest,
   chance: () => number,
-): GatewayRouted | undefined {
+): GatewayMatch | undefined {
   const rules = table.ports.get(port);
   if (rules === undefined || rules.isTls !== (request.isTls === true)) return undefined;
   for (const name of namesFor(hostOf(request.host))) {
@@ -109,7 +112,7 @@ export function routeByGateway(
     if (hosts === undefined) continue;
     // The most specific listener has the request, whether or not it knows what to do with it.
     const entry = entryFor(hosts, request);
-    return entry === undefined ? undefined : passOn(entry, request, port, chance);
+    return entry === undefined ? undefined : { ...passOn(entry, request, port, chance), entry };
   }
   return undefined;
 }

@@ -19,8 +19,8 @@ export interface Dispatch {
 
 /** Written out, since that is the fast way to copy. */
 export function draftOf(traffic: Traffic): Dispatch['traffic'] {
-  const { passages, askers, pool, turns, answers, shares, opened } = traffic;
-  return { passages, askers, pool, turns, answers, shares, opened };
+  const { passages, askers, pool, turns, answers, shares, opened, latest, counts } = traffic;
+  return { passages, askers, pool, turns, answers, shares, opened, latest, counts };
 }
 
 /** Asks the kernel below for something. `exchange`: the client's request that it answers. */

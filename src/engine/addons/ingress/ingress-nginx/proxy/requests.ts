@@ -4,7 +4,7 @@ import type { EventId } from '../../../../../protocol/ids.ts';
 import type { SocketEvent } from '../../../../wires/syscall.ts';
 import { isWebRequest, type WebRequest } from '../../../../wires/web.ts';
 import type { HeaderFilter } from '../gateway/objects.ts';
-import { type GatewayRouted, routeByGateway } from '../gateway/route.ts';
+import { type GatewayMatch, routeByGateway } from '../gateway/route.ts';
 import type { GatewayBackend } from '../gateway/table.ts';
 import { headerOf } from '../headers.ts';
 import { route } from '../route.ts';
@@ -16,6 +16,7 @@ import { healthPage } from './health.ts';
 import { plainAtTlsPort } from './pages.ts';
 import { forgetIdle } from './pool.ts';
 import { closeSocket, type Dispatch } from './dispatch.ts';
+import { recordRouting } from './routing-record.ts';
 import type { ClientRequest } from './types.ts';
 import { attempt, onClientGone, onResponse, onUpstreamError } from './upstream.ts';
 
@@ -61,8 +62,10 @@ function onRequest(turn: Dispatch, event: DataEvent, exchange: EventId): void {
   const byGateway = routeByGateway(table.gateways, event.to.port, request, chance);
   if (byGateway !== undefined) return followRoute(turn, asker, byGateway);
   const routed = route(table, request, chance);
-  if (routed.kind === 'answer')
+  if (routed.kind === 'answer') {
+    recordRouting(turn, asker, routed.location);
     return respondLocally(turn, asker, routed.code, routed.redirect, routed.location?.backend);
+  }
   const { location, backend, alternative, path } = routed;
   noteShare(traffic, table.backends.get(location.backend), alternative);
   attempt(
@@ -78,11 +81,15 @@ function onRequest(turn: Dispatch, event: DataEvent, exchange: EventId): void {
     },
     backend,
   );
+  recordRouting(turn, asker, location);
 }
 
 /** An HTTPRoute says where a request goes. */
-function followRoute(turn: Dispatch, asker: ClientRequest, routed: GatewayRouted): void {
-  if (routed.kind === 'answer') return respondLocally(turn, asker, routed.code, routed.redirect);
+function followRoute(turn: Dispatch, asker: ClientRequest, routed: GatewayMatch): void {
+  if (routed.kind === 'answer') {
+    recordRouting(turn, asker, routed.entry);
+    return respondLocally(turn, asker, routed.code, routed.redirect);
+  }
   const { backend, backends, request, responseFilters } = routed;
   const { host } = asker.request;
   const settings =
@@ -101,6 +108,7 @@ function followRoute(turn: Dispatch, asker: ClientRequest, routed: GatewayRouted
     },
     must(turn.table.backends.get(backend.name), 'the backends of all routes are in the table'),
   );
+  recordRouting(turn, asker, routed.entry);
 }
 
 function noteShares(

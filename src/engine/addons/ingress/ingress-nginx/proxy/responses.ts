@@ -15,8 +15,14 @@ import type { ClientRequest, Attempt } from './types.ts';
 const WORK_IN_US = 120;
 const DEFAULT_SERVER: Endpoint = { address: '127.0.0.1', port: 8181 };
 
-/** The names of hosts come from the table: what clients make up counts under `_`. */
-export function countResponse({ traffic, table }: Dispatch, { request }: ClientRequest, code: number): void {
+/** Hosts that the table does not know are counted under `_`, which keeps the number of keys bounded. */
+export function countResponse(
+  { traffic, table }: Dispatch,
+  { request, exchange }: ClientRequest,
+  code: number,
+): void {
+  if (traffic.latest?.exchange === exchange && traffic.latest.code === 0)
+    traffic.latest = { ...traffic.latest, code };
   const key = `${knownHost(table, hostOf(request.host))} ${code}`;
   traffic.answers = traffic.answers.with(key, (traffic.answers.get(key) ?? 0) + 1);
 }

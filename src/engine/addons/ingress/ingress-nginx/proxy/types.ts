@@ -1,5 +1,6 @@
 /** Requests on their way through the controller. */
 import type { SortedMap } from '../../../../../base/collections/sorted-map.ts';
+import type { RoutedRequest } from '../../../../../protocol/addons/ingress.ts';
 import type { EventId } from '../../../../../protocol/ids.ts';
 import type { Endpoint } from '../../../../wires/packet.ts';
 import type { WebRequest } from '../../../../wires/web.ts';
@@ -78,4 +79,7 @@ export interface Traffic {
   readonly shares: SortedMap<Share>;
   /** Connections opened so far: names the next one. */
   readonly opened: number;
+  readonly latest: RoutedRequest | null;
+  /** Requests by `endpointCountKey`. */
+  readonly counts: SortedMap<number>;
 }

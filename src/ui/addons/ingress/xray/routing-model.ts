@@ -1,0 +1,123 @@
+/** The controller's rules, its latest request and the measured split, joined with the API objects they refer to. */
+import {
+  endpointCountKey,
+  type IngressBackend,
+  type IngressDetail,
+  type IngressRule,
+  type RoutedRequest,
+} from '../../../../protocol/addons/ingress.ts';
+import type { PartId } from '../../../../protocol/ids.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
+import { clientsAt } from '../../../trace/traffic/responses.ts';
+import { endpointsAt, hostAndPort, servicesAt, serviceView } from '../../../trace/traffic/services.ts';
+
+export interface PodShare {
+  readonly address: string;
+  /** Empty if no Pod has the address any more. */
+  readonly key: string;
+  readonly count: number;
+  readonly isChosen: boolean;
+}
+
+export interface BackendShare extends Omit<IngressBackend, 'addresses'> {
+  readonly key: string;
+  readonly pods: readonly PodShare[];
+  readonly count: number;
+  readonly isChosen: boolean;
+  /** Why it has no endpoints. `not-synced`: the Service has some, but the controller has not loaded them yet. */
+  readonly problem: 'no-service' | 'no-endpoints' | 'not-synced' | null;
+}
+
+export type Verdict =
+  | 'proxied'
+  | 'no-host'
+  | 'no-path'
+  | 'no-endpoints'
+  | 'redirect'
+  | 'upstream-error'
+  | 'rejected';
+
+export interface Routing {
+  readonly rules: readonly IngressRule[];
+  readonly moreRules: number;
+  readonly request: RoutedRequest | null;
+  readonly verdict: Verdict | null;
+  /** The rule whose backends are shown. */
+  readonly shown: IngressRule | null;
+  readonly backends: readonly BackendShare[];
+  readonly total: number;
+}
+
+function coversHost({ host }: IngressRule, asked: string): boolean {
+  return host === '*' || host === asked || (host.startsWith('*.') && asked.endsWith(host.slice(1)));
+}
+
+function verdictOf({ rule, backend, code, host }: RoutedRequest, rules: readonly IngressRule[]): Verdict {
+  if (backend !== '') return code === 502 || code === 504 ? 'upstream-error' : 'proxied';
+  if (code >= 300 && code < 400) return 'redirect';
+  if (code === 503) return 'no-endpoints';
+  if (code !== 404 || rule !== '') return 'rejected';
+  return rules.some((one) => coversHost(one, host)) ? 'no-path' : 'no-host';
+}
+
+function backendShareOf(
+  trace: TraceWindow,
+  us: number,
+  { counts, latest }: IngressDetail,
+  rule: string,
+  { addresses, ...backend }: IngressBackend,
+): BackendShare {
+  const key = `services/${backend.service}`;
+  const service = trace.objectAt(key, us);
+  const endpoints = service === undefined ? [] : endpointsAt(trace, us, serviceView(key, service.object));
+  const isChosen = latest?.rule === rule && latest.backend === backend.name;
+  const pods = addresses.map((address) => ({
+    address,
+    key: endpoints.find((endpoint) => endpoint.address === address)?.pod ?? '',
+    count: counts[endpointCountKey(rule, backend.name, address)] ?? 0,
+    isChosen: isChosen && latest.address === address,
+  }));
+  const missing = endpoints.some(({ isReady }) => isReady) ? 'not-synced' : 'no-endpoints';
+  const problem = pods.length > 0 ? null : service === undefined ? 'no-service' : missing;
+  return { ...backend, key, pods, count: pods.reduce((sum, { count }) => sum + count, 0), isChosen, problem };
+}
+
+/** `about` is a rule's id or the key of an Ingress or HTTPRoute. Null while the controller is not running. */
+export function routingAt(trace: TraceWindow, us: number, part: PartId, about = ''): Routing | null {
+  const detail = trace.viewStateAt(part, us)?.detail;
+  if (detail?.kind !== 'ingress' || (trace.dynamicComponents.at(part, us)?.leftAtUs ?? 0) <= us) return null;
+  const { rules, moreRules, latest } = detail;
+  const wanted = rules.filter(({ id, source }) => id === about || source === about);
+  const matched = (wanted.length > 0 ? wanted : rules).find(({ id }) => id === latest?.rule);
+  const shown = matched ?? wanted[0] ?? (latest === null ? rules[0] : undefined) ?? null;
+  const backends = shown?.backends.map((one) => backendShareOf(trace, us, detail, shown.id, one)) ?? [];
+  return {
+    rules,
+    moreRules,
+    request: latest,
+    verdict: latest && verdictOf(latest, rules),
+    shown,
+    backends,
+    total: backends.reduce((sum, { count }) => sum + count, 0),
+  };
+}
+
+/** The layer 4 hop before the controller. */
+export interface ServiceHop {
+  /** The address and port that the client connected to; empty if it is not known. */
+  readonly dialled: string;
+  /** The key of the controller's own Service; empty if it has none. */
+  readonly service: string;
+}
+
+export function serviceHopAt(trace: TraceWindow, us: number, request: RoutedRequest): ServiceHop {
+  const [own] = request.receivedOn.split(':');
+  const service = servicesAt(trace, us).find((one) =>
+    endpointsAt(trace, us, one).some(({ address }) => address === own),
+  );
+  const first = trace.hopById(request.exchange);
+  // Under heavy traffic the trace holds only a sample, and then the requests are those of the external clients.
+  const { host, port } = hostAndPort(first === undefined ? (clientsAt(trace, us)?.url ?? '') : '');
+  const dialled = host === '' ? (/→ (\S+)$/.exec(first?.label ?? '')?.[1] ?? '') : `${host}:${port}`;
+  return { dialled, service: service?.key ?? '' };
+}
