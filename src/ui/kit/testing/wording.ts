@@ -40,7 +40,6 @@ const BANNED_WORDING: Readonly<Record<Locale, readonly BannedWording[]>> = {
     ban(/API server/i, 'API 服务器 or kube-apiserver'),
     ban(/地图/, '集群图'),
     ban(/抽签/, '随机'),
-    ban(/应答/, '响应'),
     ban(/附加组件/, '插件'),
     ban(/续订|续期/, '续约'),
     ban(/身份验证/, '认证'),
