@@ -31,6 +31,7 @@ import { KubectlCard } from './cards/kubectl-card.tsx';
 import { ControlLoopCard } from './cards/control-loop-card.tsx';
 import { MachineCard } from './cards/machine-card.tsx';
 import { NodesFrame } from './cards/nodes-frame.tsx';
+import { ObjectTray } from './cards/object-tray.tsx';
 import { OnDiskLine } from './cards/on-disk-line.tsx';
 import { PacketLine } from './cards/packet-line.tsx';
 import { CompareCard } from './cards/compare-card.tsx';
@@ -66,6 +67,7 @@ const nodeTypes: NodeTypes = {
   machine: MachineCard,
   nodesFrame: NodesFrame,
   note: SystemPodsNote,
+  objectTray: ObjectTray,
   onDisk: OnDiskLine,
   packetLine: PacketLine,
   pair: CompareCard,
@@ -173,7 +175,7 @@ function Picture({ beside, still, fixed }: Required<ClusterCanvasProps>) {
         onPaneClick={() => !session.state.pinned && session.select(null)}
       >
         <DotBackground />
-        <WireLayer routes={scene.routes} states={scene.states} form={form} />
+        <WireLayer routes={scene.routes} states={scene.states} graph={scene.graph} />
         <MessageLayer picture={scene} onFrame={track} scale={still} />
         {still === 0 && !isPortrait && <Minimap layout={scene.layout} bounds={bounds} />}
       </ReactFlow>

@@ -5,6 +5,7 @@ import type { Graph } from './graph/model.ts';
 import type { GraphNode } from './graph/graph-node.ts';
 import { isRequestPathForm, type RequestPathForm } from './graph/request-path-graph.ts';
 import type { CardNode } from './cards/card-data.ts';
+import { STORY_SIZES } from './graph/sizes.ts';
 
 /** Frames lie below cards; the wires lie above both, see WireLayer. */
 const LAYERS = { frame: 0, card: 1, onCard: 2 } as const;
@@ -49,10 +50,15 @@ export function flowNodes(graph: Graph, layout: Layout): Node[] {
   }
   if (layout.waiting) {
     const schedulers = graph.nodes.find((node) => node.kind === 'kube-scheduler')?.parts ?? [];
-    const data = { form: graph.portrait === null ? graph.form : 'portrait', schedulers };
+    const form = layout.machineForm === 'story' ? 'story' : graph.form;
+    const data = { form: graph.portrait === null ? form : 'portrait', schedulers };
     nodes.push(fixed('waiting', 'waiting', layout.waiting, data, LAYERS.onCard));
   }
   if (layout.note) nodes.push(noteNode(graph, layout.note));
+  if (layout.machineForm === 'story') {
+    const data = { isRequestPath: isRequestPathForm(graph.form) };
+    nodes.push(fixed('objects', 'objectTray', STORY_SIZES.note, data, LAYERS.frame));
+  }
   if (layout.summary) nodes.push(fixed('pod-summary', 'podSummary', layout.summary, {}, LAYERS.card));
   for (const node of graph.nodes) {
     const rect = layout.cards.get(node.id);

@@ -24,6 +24,7 @@ import { podRequestReader } from './overlay/pod-requests.ts';
 import { requestPathReader } from './overlay/external-requests.ts';
 import { makeSpriteCache, type SpriteCache } from './overlay/sprites.ts';
 import { legibleAt, SMALLEST_TEXT, type TextSize } from './view/legible.ts';
+import type { StepFocus } from './view/subjects.ts';
 
 /** The picture that frames are drawn of; replaced when the topology, the depth or the language changes. */
 export interface FrameScene {
@@ -50,6 +51,8 @@ export interface FrameMoment {
   readonly selected: EventId;
   /** The message that the caption speaks of, or 0. */
   readonly spokenOf: EventId;
+  /** What the current lesson step is about; null shows every message. */
+  readonly focus: StepFocus | null;
   readonly viewport: Viewport;
   readonly nowInMs: number;
   /** The machine cannot keep up: what goes on all the time is left out. */
@@ -82,12 +85,16 @@ export function makeFramePainter(trace: TraceWindow, scene: FrameScene, palette:
       const { liveSpeed } = moment;
       const visible = (hops: readonly HopEvent[]) =>
         liveSpeed === 0 ? hops : hops.filter((hop) => isVisibleInLive(hop, moment.us, liveSpeed));
-      const all = visible(trace.hopsInFlight(moment.us));
+      const isRelevant = (hop: HopEvent): boolean =>
+        hop.id === moment.selected || (moment.focus?.isAbout(hop) ?? true);
+      // On the way to the next step, messages in flight show how the cluster gets there.
+      const isShownInFlight = (hop: HopEvent): boolean => moment.playing || isRelevant(hop);
+      const all = visible(trace.hopsInFlight(moment.us)).filter(isShownInFlight);
       const told = moment.thrifty
         ? all.filter((hop) => !isFaint(hop) || hop.id === moment.selected || hop.id === moment.spokenOf)
         : all;
       const flying = painter.extra.length > 0 ? [...told, ...painter.extra] : told;
-      const held = visible(heldAt(moment.us));
+      const held = visible(heldAt(moment.us)).filter(isRelevant);
       const rates = ratesAt({ ...moment, playing: moment.playing && liveSpeed === 0, isFaint });
       const flows =
         moment.playing && moment.hurries
@@ -96,7 +103,11 @@ export function makeFramePainter(trace: TraceWindow, scene: FrameScene, palette:
       const stands =
         flows.size > 0
           ? NO_STANDS
-          : [...road.standsAt(moment.us), ...betweenPods.standsAt(moment.us), ...dashboard(moment.us)];
+          : [
+              ...road.standsAt(moment.us),
+              ...betweenPods.standsAt(moment.us, moment.focus),
+              ...dashboard(moment.us).filter(({ hop }) => isShownInFlight(hop)),
+            ];
       const tokens = layoutMessages({
         graph: scene.graph,
         routes: scene.routes,
@@ -247,7 +258,13 @@ function statesOf(
     const hop = token.hops[0];
     if (token.kind === 'band') states.set(token.edge, token.wire);
     if (token.edge === TRUNK) lightBranches(scene, token, states);
-    if (!hop || token.state === 'ghost') continue;
+    // A request lights the edges that it lists itself.
+    if (
+      !hop ||
+      token.state === 'ghost' ||
+      stands.some((stand) => stand.hop === hop && stand.way.length === 0)
+    )
+      continue;
     const streams = hop.wire === 'http' && (hop.role === 'event' || isStream(hop));
     if (!streams || !states.has(token.edge)) states.set(token.edge, streams ? 'watch' : token.wire);
   }

@@ -21,6 +21,7 @@ import { relevantMachines } from './view/relevant-machines.ts';
 import { backendMachinesReader, entryKernelReader } from './view/request-entry.ts';
 import { captionFocusAt } from './view/caption-focus.ts';
 import { mostReadable, SMALLEST_COMPACT_TEXT, SMALLEST_TEXT, type TextSize } from './view/legible.ts';
+import { useSubjectEnds } from './cards/use-subject.ts';
 
 const DEPTHS: readonly Depth[] = ['story', 'components', 'wire'];
 /** The forms of the Components depth, the fullest first. */
@@ -51,9 +52,10 @@ export function useScene(beside: boolean, isStill: boolean): Scene {
   const cards = portrait === null ? depth : 'story';
   const form = beside ? 'pair' : isOnRoad ? (REQUEST_PATH_FORMS[cards] ?? road) : (FORMS[cards] ?? readable);
   const endpoints = useEndpoints();
+  const isDirected = useSubjectEnds().length > 0;
   const asked = useAtPlayhead(useMemo(() => backendMachinesReader(), []));
-  const shown = useRelevantMachines(form === 'story' || form === 'small');
-  const concerned = isOnRoad ? asked : shown;
+  const shown = useRelevantMachines(form === 'story' || form === 'small' || (isOnRoad && isDirected));
+  const concerned = isOnRoad && shown === '' ? asked : shown;
   return useMemo(() => {
     const graph = buildGraph({
       roster,
@@ -163,9 +165,10 @@ function useRelevantMachines(few: boolean): string {
   );
   const fold = few && new Set(machineOf.values()).size > MACHINES_SHOWN_MAX;
   const session = useSession();
+  const subjects = useSubjectEnds();
   return useAtPlayhead((trace, us) => {
     if (!fold) return '';
-    const concern = { trace, us, selection, spokenOf: captionFocusAt(session, us), machineOf };
+    const concern = { trace, us, selection, subjects, spokenOf: captionFocusAt(session, us), machineOf };
     return relevantMachines({ ...concern, max: MACHINES_SHOWN_MAX - 1 }).join(' ');
   });
 }

@@ -55,6 +55,7 @@ export const ApiserverCard = memo(function ApiserverCard({ data }: CardProps) {
         parts={data.node.parts}
         shown={shown}
         label={labelOf(t, place, request, names, states)}
+        subjects={isReplicated ? [data.node.id] : undefined}
         className={request ? css.busy : ''}
       >
         <Title title={data.node.title} place={place} servers={data.node.parts}>

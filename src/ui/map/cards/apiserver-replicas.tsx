@@ -82,6 +82,7 @@ function ReplicaButton({ id, label, isShown = false, children }: ReplicaButtonPr
       aria-label={words}
       aria-pressed={isSelected}
       aria-current={isSpokenOf ? 'step' : undefined}
+      data-subject={id}
       data-shown={isShown}
       data-down={fault !== null}
       {...pointerHandlers(session, { kind: 'part', id }, { kind: 'part', id })}

@@ -7,12 +7,16 @@ import { pointerHandlers } from '../pointer-handlers.ts';
 import css from './card.module.css';
 import { type PartFault } from '../view/part-fault.ts';
 import { useIsHighlighted, useIsSelected, useIsCaptionFocus, usePartFault } from './use-part.ts';
+import { subjectAttribute } from '../../kit/subject.ts';
+import { componentOf } from '../view/subjects.ts';
 
 interface CardProps {
   readonly parts: readonly PartId[];
   readonly shown: PartId;
   /** Everything the card says, in one sentence, for who cannot see it. */
   readonly label: string;
+  /** The lesson subjects that it draws; by default its parts and their kind, such as `etcd`. */
+  readonly subjects?: readonly string[];
   readonly className?: string;
   readonly style?: CSSProperties;
   /** Called before the click selects the part. */
@@ -21,7 +25,16 @@ interface CardProps {
 }
 
 /** A card that is one button: click selects its part, double click opens its X-ray, right click its fault menu. */
-export function Card({ parts, shown, label, className, style, onClickCapture, children }: CardProps) {
+export function Card({
+  parts,
+  shown,
+  label,
+  subjects,
+  className,
+  style,
+  onClickCapture,
+  children,
+}: CardProps) {
   const session = useSession();
   const selected = useIsSelected(parts);
   const lit = useIsHighlighted(parts);
@@ -47,6 +60,7 @@ export function Card({ parts, shown, label, className, style, onClickCapture, ch
       aria-pressed={selected}
       aria-current={spokenOf ? 'step' : undefined}
       data-focus={`part:${shown}`}
+      data-subject={subjectAttribute(...(subjects ?? [...parts, componentOf(shown)]))}
       {...pointerHandlers(session, { kind: 'part', id: shown }, { kind: 'part', id: shown })}
     >
       {children}

@@ -14,7 +14,7 @@ export const ControlPlane = memo(function ControlPlane({ data }: NodeProps<Contr
   const t = useText();
   const list = data.machines.join(', ');
   return (
-    <div className={css.group}>
+    <div className={css.group} data-subject="control-plane">
       <div className={css.groupTitle}>
         <span>{t('canvas.controlPlane')}</span>
         {data.countsRequests && <ControlPlaneRequests isShort={data.short} />}

@@ -14,8 +14,9 @@ import { PodSlots } from './pod-slots.tsx';
 import { SystemPodsToggle } from './system-pods.tsx';
 import { type MachineView, useMachine } from './use-machine.ts';
 import { type PartFault } from '../view/part-fault.ts';
-import { useIsHighlighted, useIsSelected, useIsCaptionFocus, usePartFault } from './use-part.ts';
+import { useIsHighlighted, useIsSelected, useIsCaptionFocus } from './use-part.ts';
 import { mapElementOf } from '../view/map-element.ts';
+import { subjectAttribute } from '../../kit/subject.ts';
 
 /** Where a card's Pods begin, and the room below them, in px. */
 function podBand({ form, machineForm, isLow }: CardProps['data']): { top: number; bottom: number } {
@@ -46,6 +47,8 @@ export const MachineCard = memo(function MachineCard({ data, width = 0, height =
   const row = data.machineForm === 'row';
   const { top, bottom } = podBand(data);
   const hasFoot = data.form === 'wide' && !row;
+  const hasProxy = data.machineForm === 'road';
+  const chips = row ? [] : [machine.kubelet, machine.runtime, hasProxy ? machine.proxy : ''];
   return (
     <section
       className={[css.machine, row ? css.asRow : '', lit ? card.lit : '', spokenOf ? card.spokenOf : ''].join(
@@ -54,15 +57,17 @@ export const MachineCard = memo(function MachineCard({ data, width = 0, height =
       aria-label={labelOf(t, data.node, machine)}
       aria-current={spokenOf ? 'step' : undefined}
       data-low={data.isLow}
+      data-subject={subjectAttribute(key, ...data.node.parts.filter((part) => !chips.includes(part)))}
     >
       <Header
         node={data.node}
         machine={machine}
         row={row}
         hasBars={hasFoot}
+        hasProxy={hasProxy}
         toggle={toggleOf(data, hasFoot)}
       />
-      {!row && <Parts machine={machine} isWhole={data.machineForm === 'road'} />}
+      {!row && <Parts machine={machine} isWhole={hasProxy} />}
       <div className={css.pods} style={{ top }}>
         <PodSlots
           machine={machine}
@@ -96,12 +101,14 @@ function Header({
   machine,
   row,
   hasBars,
+  hasProxy,
   toggle,
 }: {
   readonly node: GraphNode;
   readonly machine: MachineView;
   readonly row: boolean;
   readonly hasBars: boolean;
+  readonly hasProxy: boolean;
   readonly toggle: Toggle;
 }) {
   const t = useText();
@@ -110,8 +117,14 @@ function Header({
   const selected = useSessionState((state) => mapElementOf(state.selection?.id ?? '') === key);
   const names = [css.header, selected ? card.selected : ''];
   const fault = machine.kubeletFault ?? machine.runtimeFault;
-  // A longer status needs the whole line.
-  const isCalm = !fault && !machine.silent && !machine.node.unschedulable && machine.node.status === 'ready';
+  // Only the request path has a chip for kube-proxy.
+  const proxyFault = hasProxy || fault ? null : machine.proxyFault;
+  const isCalm =
+    !fault &&
+    !proxyFault &&
+    !machine.silent &&
+    !machine.node.unschedulable &&
+    machine.node.status === 'ready';
   return (
     <div className={css.headRow}>
       <button
@@ -132,7 +145,12 @@ function Header({
         {machine.node.unschedulable && <span className={card.third}>{t('canvas.node.cordoned')}</span>}
       </button>
       {row && fault && <span className={card.end}>{t(`canvas.fault.${fault}`)}</span>}
-      {hasBars && <Bars machine={machine} />}
+      {proxyFault && (
+        <span className={`${card.end} ${card.fault}`}>
+          {t('canvas.story.partFault', { part: 'kube-proxy', word: t(`canvas.fault.${proxyFault}`) })}
+        </span>
+      )}
+      {hasBars && !proxyFault && <Bars machine={machine} />}
       {toggle !== 'none' && isCalm && (
         <SystemPodsToggle count={machine.systemPodCount} isBrief={toggle === 'brief'} />
       )}
@@ -188,12 +206,11 @@ function Bar({
 
 /** `isWhole`: with kube-proxy, which has something to do only while requests come. */
 function Parts({ machine, isWhole }: { readonly machine: MachineView; readonly isWhole: boolean }) {
-  const proxyFault = usePartFault(machine.proxy);
   return (
     <div className={css.parts}>
       <PartChips machine={machine} />
       {isWhole && machine.proxy !== '' && (
-        <PartChip part={machine.proxy} kind="kube-proxy" name="kube-proxy" fault={proxyFault} />
+        <PartChip part={machine.proxy} kind="kube-proxy" name="kube-proxy" fault={machine.proxyFault} />
       )}
     </div>
   );
@@ -254,6 +271,7 @@ function PartChip({ part, kind, name, fault }: PartChipProps) {
       aria-current={spokenOf ? 'step' : undefined}
       title={word === '' ? part : `${part}: ${word}`}
       data-focus={`part:${part}`}
+      data-subject={part}
       {...pointerHandlers(session, { kind: 'part', id: part }, { kind: 'part', id: part })}
     >
       <PartIcon kind={fault ? 'fault' : kind} size={14} coloured={!fault} />

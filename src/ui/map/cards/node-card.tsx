@@ -58,20 +58,27 @@ export function useNodeCard(node: GraphNode): NodeCard {
 
 /** What is wrong with a node; null for a healthy one. */
 export function nodeStateOf(t: Translate, machine: MachineView): ReactNode {
-  const { node, kubeletFault, runtimeFault, silent } = machine;
-  const fault = kubeletFault ?? runtimeFault;
-  if (fault === 'power-off') return <FaultMark fault={fault} />;
-  if (fault)
+  const { kubeletFault, runtimeFault, proxyFault } = machine;
+  const fault = kubeletFault ?? runtimeFault ?? proxyFault;
+  if (fault && fault !== 'power-off')
     return (
       <span className={card.fault}>
         <PartIcon kind="fault" />
         {t('canvas.story.partFault', {
-          part: kubeletFault ? 'kubelet' : machine.runtimeName,
+          part: kubeletFault ? 'kubelet' : runtimeFault ? machine.runtimeName : 'kube-proxy',
           word: t(`canvas.fault.${fault}`),
         })}
       </span>
     );
-  if (silent) return <StatusGlyph status="unknown" word={t('canvas.pod.unheardShort')} size={18} />;
+  return nodeStatusOf(t, machine);
+}
+
+/** The same without the faults of the node's components, for a card that marks those itself. */
+export function nodeStatusOf(t: Translate, machine: MachineView): ReactNode {
+  const { node, kubeletFault, silent } = machine;
+  if (kubeletFault === 'power-off') return <FaultMark fault={kubeletFault} />;
+  if (silent && !kubeletFault)
+    return <StatusGlyph status="unknown" word={t('canvas.pod.unheardShort')} size={18} />;
   if (machine.machineFault) return <MachineFaultNote fault={machine.machineFault} />;
   if (node.unschedulable) return <span className={card.third}>{t('canvas.node.cordoned')}</span>;
   return node.word === '' || node.status === 'ready' ? null : (

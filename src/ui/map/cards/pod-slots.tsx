@@ -10,6 +10,7 @@ import { legibleAt } from '../view/legible.ts';
 import { mapElementOf } from '../view/map-element.ts';
 import {
   arrangePods,
+  halfOf,
   type PodArea,
   type PodSlot,
   SLOT_GAP,
@@ -23,6 +24,7 @@ import css from './pod-slots.module.css';
 import { podStatusLabel } from './pod-status-label.ts';
 import { type MachineView, useSecondsUntil } from './use-machine.ts';
 import { useIsCaptionFocus, useIsHighlighted } from './use-part.ts';
+import { usePodSubject } from './use-subject.ts';
 
 interface PodSlotsProps {
   readonly machine: MachineView;
@@ -50,32 +52,35 @@ export function PodSlots({ machine, area, keepsLegible = false }: PodSlotsProps)
   const { slots, size, hidden } = arrangePods(pods, { ...area, fontSize }, emphasis);
   const [next] = hidden;
   const more = t('canvas.story.more', { n: hidden.length });
+  const counter = next !== undefined && (
+    <button
+      type="button"
+      tabIndex={-1}
+      className={css.more}
+      aria-label={more}
+      title={[...new Set(hidden.map(({ app }) => app.name))].join(', ')}
+      data-focus={`more:${machine.kubelet}`}
+      onClick={(event) => {
+        event.stopPropagation();
+        // Selecting pins a Pod, so repeated clicks go through all of them.
+        const selected = session.state.selection?.id ?? '';
+        const keys = hidden.map(({ key }) => key).sort();
+        session.select({ kind: 'pod', id: keys.find((key) => key > selected) ?? keys[0] ?? next.key });
+      }}
+    >
+      +{hidden.length}
+    </button>
+  );
+  const names = [css.area, (area.isNarrow || size.isDense) && css.striped, area.isNarrow && css.narrow];
   return (
-    <div className={area.isNarrow ? `${css.area} ${css.narrow}` : css.area} style={style}>
+    <div className={names.filter(Boolean).join(' ')} style={{ ...style, fontSize: size.fontSize }}>
       <div className={css.slots}>
         {slots.map((slot) => (
           <Slot key={slot.first.key} slot={slot} size={size} />
         ))}
+        {size.isDense && counter}
       </div>
-      {next !== undefined && (
-        <button
-          type="button"
-          tabIndex={-1}
-          className={css.more}
-          aria-label={more}
-          title={[...new Set(hidden.map(({ app }) => app.name))].join(', ')}
-          data-focus={`more:${machine.kubelet}`}
-          onClick={(event) => {
-            event.stopPropagation();
-            // Selecting pins a Pod, so repeated clicks go through all of them.
-            const selected = session.state.selection?.id ?? '';
-            const keys = hidden.map(({ key }) => key).sort();
-            session.select({ kind: 'pod', id: keys.find((key) => key > selected) ?? keys[0] ?? next.key });
-          }}
-        >
-          +{hidden.length}
-        </button>
-      )}
+      {!size.isDense && counter}
     </div>
   );
 }
@@ -101,6 +106,7 @@ function Slot({ slot, size }: { readonly slot: PodSlot; readonly size: SlotSize 
   const pod = isGroup ? { ...first, restarts: 0, backoffUntilUs: 0 } : first;
   const keys = pods.map(({ key }) => key);
   const selected = useSessionState((state) => mapElementOf(state.selection?.id ?? '') === pod.key);
+  const subject = usePodSubject(keys);
   const spokenOf = useIsCaptionFocus(keys);
   const names = [
     css.slot,
@@ -122,12 +128,19 @@ function Slot({ slot, size }: { readonly slot: PodSlot; readonly size: SlotSize 
       type="button"
       tabIndex={-1}
       className={names.filter(Boolean).join(' ')}
-      style={{ width: size.width, height: size.height, '--app': colour } as CSSProperties}
+      style={
+        {
+          width: (slot.isHalf ? halfOf(size) : size).width,
+          height: size.height,
+          '--app': colour,
+        } as CSSProperties
+      }
       aria-label={label}
       aria-pressed={selected}
       aria-current={spokenOf ? 'step' : undefined}
       title={isGroup ? label : `${pod.app.namespace}/${pod.name}: ${status}`}
       data-focus={pod.key}
+      data-subject={subject}
       data-pod={isGroup ? undefined : pod.name}
       {...pointerHandlers(session, { kind: 'pod', id: pod.key }, null)}
     >
@@ -136,7 +149,7 @@ function Slot({ slot, size }: { readonly slot: PodSlot; readonly size: SlotSize 
       </span>
       <span className={css.words}>
         <span className={card.clip}>{name}</span>
-        <StatusGlyph status={pod.status} word={word} size={size.fontSize} />
+        <StatusGlyph status={pod.status} word={word === '' ? null : word} size={size.fontSize} />
       </span>
     </button>
   );

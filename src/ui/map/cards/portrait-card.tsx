@@ -10,6 +10,7 @@ import { PodSlots } from './pod-slots.tsx';
 import css from './portrait.module.css';
 import { StoryEtcdMembers } from './story-etcd-members.tsx';
 import { usePartFault, useShownPart } from './use-part.ts';
+import { subjectAttribute } from '../../kit/subject.ts';
 
 /** A role with more letters than this needs three lines. */
 const SHORT_ROLE_MAX = 20;
@@ -62,7 +63,11 @@ function PortraitMachine({ data: { node }, width = 0, height = 0 }: CardProps) {
   const fontSize = room >= machine.pods.length * ROOMY_SLOT_HEIGHT ? 13 : 12;
   const area = { width: width - NODE_INSET.width, height: room, fontSize, isNarrow: true };
   return (
-    <section className={`${css.node} ${emphasis}`} aria-label={label}>
+    <section
+      className={`${css.node} ${emphasis}`}
+      aria-label={label}
+      data-subject={subjectAttribute(button['data-focus'], ...node.parts)}
+    >
       <button type="button" className={css.nodeButton} {...button}>
         <strong>
           <PartIcon kind="node" size={14} />

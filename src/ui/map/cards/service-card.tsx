@@ -1,3 +1,4 @@
+import { Signpost } from 'lucide-react';
 import { memo, useMemo } from 'react';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
@@ -15,7 +16,15 @@ import { isRequestPathForm, type RequestPathForm } from '../graph/request-path-g
 import { pointerHandlers } from '../pointer-handlers.ts';
 import { foldEndpoints } from '../view/endpoint-rows.ts';
 import { useIsRequestTarget } from '../view/request-target.ts';
-import { ingressBackendViews, isProxyPod } from '../view/ingress-backends.ts';
+import {
+  type CountedBackend,
+  ingressCardAt,
+  type IngressRule,
+  isProxyPod,
+} from '../view/ingress-backends.ts';
+import { IngressRules } from './ingress-rules.tsx';
+import { useSubjectEnds } from './use-subject.ts';
+import { subjectAttribute } from '../../kit/subject.ts';
 import { shortName } from '../../widgets/objects/short-name.ts';
 import card from './card.module.css';
 import type { CardProps } from './card-data.ts';
@@ -54,7 +63,7 @@ export const ServiceCard = memo(function ServiceCard({ data }: CardProps) {
   );
   if (service === undefined)
     return (
-      <section className={`${card.card} ${css.road} ${css.nobody}`}>
+      <section className={`${card.card} ${css.road} ${css.nobody}`} data-subject="service">
         <span className={css.title}>
           <PartIcon kind="service" size={data.form === 'story-road' ? 20 : 16} />
           <strong>{t('traffic.noService')}</strong>
@@ -75,8 +84,7 @@ interface AskedProps {
 function Asked({ service, url, form }: AskedProps) {
   const t = useText();
   const session = useSession();
-  const { key, name, clusterIP, ports } = service;
-  const { host, port } = hostAndPort(url);
+  const { key, name } = service;
   const selected = useSessionState((state) => state.selection?.id === key);
   const lit = useIsHighlighted([key]);
   const rows = useThrottledAtPlayhead((trace, us) =>
@@ -88,6 +96,10 @@ function Asked({ service, url, form }: AskedProps) {
   );
   const { chain, showDiagnosis } = useTrafficDiagnosis();
   const problem = chain?.links.at(-1)?.claim;
+  const isIngress = rows.some((row) => row.handsOn);
+  const ingress = useThrottledAtPlayhead((trace, us) =>
+    isIngress ? ingressCardAt(trace, us, chain?.affected) : null,
+  );
   const names = [
     card.card,
     css.road,
@@ -96,9 +108,11 @@ function Asked({ service, url, form }: AskedProps) {
     problem ? css.failing : '',
   ];
   const words = [
-    `Service ${name}`,
+    isIngress ? 'Ingress' : `Service ${name}`,
     ...(problem ? [t.say(problem)] : []),
-    ...rows.map((row) => endpointWords(t, row)),
+    ...(ingress === null
+      ? rows.map((row) => endpointWords(t, row))
+      : ingress.rules.flatMap((rule) => ruleWords(t, rule))),
   ];
   return (
     <button
@@ -108,22 +122,20 @@ function Asked({ service, url, form }: AskedProps) {
       aria-label={words.join(', ')}
       aria-pressed={selected}
       data-focus={key}
+      data-subject={subjectAttribute(key, isIngress ? 'ingress' : 'service')}
       {...pointerHandlers(session, { kind: 'object', id: key }, null)}
       {...(problem && { onClick: showDiagnosis })}
     >
-      <span className={css.title}>
-        <PartIcon kind="service" size={form === 'story-road' ? 20 : 16} />
-        <strong className={card.clip}>{titleOf(name)}</strong>
-      </span>
-      {form !== 'story-road' && (
-        <span className={`${css.doors} mono`}>
-          {form === 'road' && `${host}:${port} → `}
-          {clusterIP}:{ports[0]?.port}
-        </span>
+      <Heading service={service} url={url} form={form} isIngress={isIngress} />
+      {ingress === null ? (
+        <Backends rows={rows} form={form} broken={chain?.affected} />
+      ) : (
+        <IngressRules {...ingress} broken={chain?.affected} />
       )}
-      <Backends rows={rows} form={form} broken={chain?.affected} />
       {problem === undefined ? (
-        <span className={`${css.third} ${css.foot}`}>{t('traffic.service.what')}</span>
+        <span className={`${css.third} ${css.foot}`}>
+          {t(isIngress ? 'traffic.ingress.what' : 'traffic.service.what')}
+        </span>
       ) : (
         <span className={css.problem} title={chain && t.say(chain.rootCause.text)}>
           <StatusShape status="failed" />
@@ -136,6 +148,39 @@ function Asked({ service, url, form }: AskedProps) {
   );
 }
 
+function Heading({ service, url, form, isIngress }: AskedProps & { readonly isIngress: boolean }) {
+  const { host, port } = hostAndPort(url);
+  const size = form === 'story-road' ? 20 : 16;
+  return (
+    <>
+      <span className={css.title}>
+        {isIngress ? (
+          <Signpost size={size} strokeWidth={1.75} aria-hidden />
+        ) : (
+          <PartIcon kind="service" size={size} />
+        )}
+        <strong className={card.clip}>{isIngress ? 'Ingress' : titleOf(service.name)}</strong>
+      </span>
+      {form !== 'story-road' && !isIngress && (
+        <span className={`${css.doors} mono`}>
+          {form === 'road' && `${host}:${port} → `}
+          {service.clusterIP}:{service.ports[0]?.port}
+        </span>
+      )}
+    </>
+  );
+}
+
+const ruleWords = (
+  t: Translate,
+  { host, path, backends }: IngressRule<CountedBackend>,
+): readonly string[] => [
+  host + path,
+  ...backends.map(({ name, weight, answers }) =>
+    t('traffic.endpoint', { name: weight === undefined ? name : `${name} ${weight}%`, n: answers }),
+  ),
+];
+
 type Row = EndpointView & { readonly answers: number; readonly handsOn: boolean };
 
 interface BackendsProps {
@@ -145,16 +190,14 @@ interface BackendsProps {
   readonly broken: readonly string[] | undefined;
 }
 
-/** The Service's endpoints and, behind an ingress controller, the Services that it forwards to. */
 function Backends({ rows, form, broken }: BackendsProps) {
   const t = useText();
-  const isIngress = rows.some((row) => row.handsOn);
-  const further = useThrottledAtPlayhead((trace, us) => (isIngress ? ingressBackendViews(trace, us) : []));
   const isBroken = (subject: string) => broken?.includes(subject) === true;
   // The description of a problem needs the room of some rows.
   const rowCount = ROWS_MAX[form] - (broken === undefined ? 0 : 1);
-  const { shown, rest } = foldEndpoints(rows, rowCount, useCaptionFocus(rows.map(({ pod }) => pod)));
-  const backends = further.toSorted((a, b) => Number(isBroken(b.key)) - Number(isBroken(a.key)));
+  const pods = rows.map(({ pod }) => pod);
+  const subject = useSubjectEnds().find((key) => pods.includes(key));
+  const { shown, rest } = foldEndpoints(rows, rowCount, useCaptionFocus(pods) || (subject ?? ''));
   return (
     <span className={css.endpoints}>
       {rows.length === 0 && <span className={css.none}>{t('traffic.noEndpoints')}</span>}
@@ -162,12 +205,6 @@ function Backends({ rows, form, broken }: BackendsProps) {
         <Endpoint key={row.address} row={row} form={form} isBroken={isBroken(row.pod)} />
       ))}
       {rest.length > 0 && <Rest rows={rest} />}
-      {backends.slice(0, rowCount - shown.length).map((next) => (
-        <span key={next.key} className={`${css.endpoint} ${css.further}`} data-broken={isBroken(next.key)}>
-          <span>→ {next.name}</span>
-          <span className="mono">{next.answers.toLocaleString('en')}</span>
-        </span>
-      ))}
     </span>
   );
 }
@@ -191,15 +228,15 @@ function Endpoint({ row, form, isBroken }: EndpointProps) {
   return (
     <span className={names.filter(Boolean).join(' ')} title={endpointWords(t, row)} data-broken={isBroken}>
       {form !== 'small-road' && (
-        <span>{shortName(row.name, NAME_MAX[form][row.isReady && !row.handsOn ? 'ready' : 'not'])}</span>
+        <span>{shortName(row.name, NAME_MAX[form][row.isReady ? 'ready' : 'not'])}</span>
       )}
-      {(form === 'small-road' || (form === 'road' && row.isReady && !row.handsOn)) && (
+      {(form === 'small-road' || (form === 'road' && row.isReady)) && (
         <span className={`${css.third} mono`}>{row.address}</span>
       )}
-      {row.isReady && !row.handsOn ? (
+      {row.isReady ? (
         <span className="mono">{row.answers.toLocaleString('en')}</span>
       ) : (
-        <span>{t(row.isReady ? 'traffic.handsOn' : 'traffic.notReady')}</span>
+        <span>{t('traffic.notReady')}</span>
       )}
     </span>
   );

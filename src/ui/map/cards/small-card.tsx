@@ -13,6 +13,7 @@ import { useMachine } from './use-machine.ts';
 import { viewStateDetailOf } from '../view/view-state-detail.ts';
 import { useIsHighlighted, usePartFault, useShownPart } from './use-part.ts';
 import { mapElementOf } from '../view/map-element.ts';
+import { subjectAttribute } from '../../kit/subject.ts';
 
 /** A part beside the lists of Wire: its icon and its name; what it does stands in the lists. */
 export const SmallCard = memo(function SmallCard(props: CardProps) {
@@ -64,7 +65,14 @@ function SmallMachine({ data }: CardProps) {
   });
   const well = machine.node.status === 'ready';
   return (
-    <section className={lit ? `${css.machine} ${card.lit}` : css.machine} aria-label={label}>
+    <section
+      className={lit ? `${css.machine} ${card.lit}` : css.machine}
+      aria-label={label}
+      data-subject={subjectAttribute(
+        key,
+        ...data.node.parts.filter((part) => part !== machine.kubelet && part !== machine.runtime),
+      )}
+    >
       <button
         type="button"
         tabIndex={-1}

@@ -7,17 +7,22 @@ import css from './story-card.module.css';
 import { StoryMachine } from './story-machine.tsx';
 import { StoryEtcdMembers } from './story-etcd-members.tsx';
 import { usePartFault, useShownPart } from './use-part.ts';
+import { StoryReplicas, useListsReplicas } from './story-replicas.tsx';
 
 /** One of the big cards of a Story: who it is and what it is for. */
 export const StoryCard = memo(function StoryCard(props: CardProps) {
+  return props.data.node.kind === 'machine' ? <StoryMachine {...props} /> : <StoryComponent {...props} />;
+});
+
+function StoryComponent(props: CardProps) {
   const { kind } = props.data.node;
-  if (kind === 'machine') return <StoryMachine {...props} />;
+  if (useListsReplicas(props.data.node)) return <StoryReplicas node={props.data.node} />;
   return kind === 'etcd' ? (
     <StoryEtcdMembers {...props} one={<StoryPart {...props} />} />
   ) : (
     <StoryPart {...props} />
   );
-});
+}
 
 function StoryPart({ data }: CardProps) {
   const t = useText();

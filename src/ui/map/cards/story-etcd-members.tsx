@@ -12,6 +12,7 @@ import type { CardProps } from './card-data.ts';
 import portrait from './portrait.module.css';
 import css from './story-card.module.css';
 import { useIsHighlighted, useIsSelected, useIsCaptionFocus } from './use-part.ts';
+import { useSubjectEnds } from './use-subject.ts';
 
 const ROOM = {
   left: STORY_SIZES.members.x - STORY_SIZES.etcd.x,
@@ -19,13 +20,16 @@ const ROOM = {
   height: STORY_SIZES.members.height,
 } as const;
 
-/** etcd as one card while its members are of one mind; as soon as one differs, each of them, to be chosen and broken alone. */
+/** One card, unless the members differ or a lesson step is about one of them. */
 export function StoryEtcdMembers({ data, one }: CardProps & { readonly one: ReactNode }) {
   const t = useText();
   const { parts, title } = data.node;
+  const isSubject = useSubjectEnds().some((key) => parts.includes(key));
   const said = useAtPlayhead((trace, us) => {
     const { agree, working, canWrite, isElecting, states } = etcdMembersViewAt(trace, us, parts);
-    return agree ? '' : [working, canWrite, isElecting, ...states.map(([, state]) => state)].join(' ');
+    return agree && !isSubject
+      ? ''
+      : [working, canWrite, isElecting, ...states.map(([, state]) => state)].join(' ');
   });
   if (said === '' || parts.length < 2) return one;
   const [working = '', canWrite, isElecting, ...states] = said.split(' ');
@@ -44,7 +48,7 @@ export function StoryEtcdMembers({ data, one }: CardProps & { readonly one: Reac
   ));
   if (isPortrait)
     return (
-      <section className={portrait.members} aria-label={label}>
+      <section className={portrait.members} aria-label={label} data-subject="etcd">
         <strong>{title}</strong>
         <span className={portrait.consequence}>
           {sum}
@@ -54,7 +58,7 @@ export function StoryEtcdMembers({ data, one }: CardProps & { readonly one: Reac
       </section>
     );
   return (
-    <section className={css.members} style={ROOM} aria-label={label}>
+    <section className={css.members} style={ROOM} aria-label={label} data-subject="etcd">
       <div className={css.membersHead}>
         <PartIcon kind="etcd" size={20} />
         <strong>{title}</strong>
@@ -102,6 +106,7 @@ function Member({ part, state, isBrief }: MemberProps) {
       aria-pressed={selected}
       aria-current={spokenOf ? 'step' : undefined}
       data-focus={`part:${part}`}
+      data-subject={part}
       {...pointerHandlers(session, { kind: 'part', id: part }, { kind: 'part', id: part })}
     >
       <strong>{isBrief ? part.split('-').at(-1) : part}</strong>

@@ -1,46 +1,65 @@
 import { useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
 import { STORY_SIZES } from '../graph/sizes.ts';
+import { CHIP_ROW_HEIGHT, placeChips } from '../view/node-chips.ts';
 import type { PodArea } from '../view/pod-slots.ts';
 import type { CardProps } from './card-data.ts';
-import { isStaleReady, nodeStateOf, useNodeCard } from './node-card.tsx';
+import { isStaleReady, nodeStatusOf, useNodeCard } from './node-card.tsx';
+import { NodeChipRow, useNodeChips } from './node-chips.tsx';
 import { PodSlots } from './pod-slots.tsx';
 import css from './story-card.module.css';
 
-/** Below this a node's Pods stand beside its name and not under it. */
+/** On a lower card the Pods are beside the node's name. */
 const TALL_FROM = 90;
-/** Below this its name and its Pods keep closer together. */
+/** A lower card has less padding. */
 const LOOSE_FROM = 110;
+const NOTE_HEIGHT = 22;
+const POD_ROW_HEIGHT = 20;
 
-/** A node in a Story: its name, and a place for its Pods. All of it is one button; its Pods are buttons on it. */
+/** The room right of a node's icon and name. */
+const headerWidthOf = (name: string): number => STORY_SIZES.machines.width - 54 - name.length * 11;
+
+/** A node at Story depth. The whole card is one button, with buttons for its Pods and components on top. */
 export function StoryMachine({ data, height = STORY_SIZES.machines.cardHeightMax }: CardProps) {
   const t = useText();
   const { machine, label, emphasis, button } = useNodeCard(data.node);
   const beside = height < TALL_FROM;
-  const hasNote = isStaleReady(machine) && height >= LOOSE_FROM;
+  const status = beside ? null : nodeStatusOf(t, machine);
+  const area = podAreaOf(height, machine.pods.length);
+  const headerWidth = beside || status !== null ? 0 : headerWidthOf(data.node.title);
+  const chips = placeChips(useNodeChips(data.node, machine), headerWidth, area.width);
+  const hasNote = isStaleReady(machine) && height >= LOOSE_FROM && chips.rows === 0;
+  const taken = hasNote ? NOTE_HEIGHT : chips.rows * CHIP_ROW_HEIGHT;
   const names = [css.machine, beside ? css.beside : height < LOOSE_FROM ? css.tight : '', emphasis];
   return (
-    <section className={names.filter(Boolean).join(' ')} aria-label={label}>
+    <section
+      className={names.filter(Boolean).join(' ')}
+      aria-label={label}
+      data-subject={button['data-focus']}
+    >
       <button type="button" className={css.machineFace} {...button}>
         <PartIcon kind="node" size={20} />
         <strong>{data.node.title}</strong>
-        {!beside && nodeStateOf(t, machine)}
+        {status}
       </button>
+      {chips.rows === 0 && <NodeChipRow {...chips} />}
       <div className={css.place}>
-        <PodSlots machine={machine} area={podAreaOf(height, hasNote, machine.pods.length)} />
+        {chips.rows > 0 && <NodeChipRow {...chips} />}
+        <PodSlots
+          machine={machine}
+          area={{ ...area, height: Math.max(POD_ROW_HEIGHT, area.height - taken) }}
+        />
         {hasNote && <p className={css.note}>{t('canvas.node.stillReady')}</p>}
       </div>
     </section>
   );
 }
 
-const NOTE_HEIGHT = 22;
-
-/** Matches `.place` in the style sheet. */
-function podAreaOf(cardHeight: number, hasNote: boolean, podCount: number): PodArea {
+/** Matches `.place` in the style sheet, inside the wider border of a highlighted card. */
+function podAreaOf(cardHeight: number, podCount: number): PodArea {
   const { width } = STORY_SIZES.machines;
-  if (cardHeight < TALL_FROM) return { width: width - 126, height: cardHeight - 12, fontSize: 16 };
+  if (cardHeight < TALL_FROM) return { width: width - 128, height: cardHeight - 12, fontSize: 16 };
   const fontSize = podCount <= 1 && cardHeight >= LOOSE_FROM ? 18 : 16;
   const header = cardHeight < LOOSE_FROM ? 34 : 38;
-  return { width: width - 20, height: cardHeight - header - 10 - (hasNote ? NOTE_HEIGHT : 0), fontSize };
+  return { width: width - 22, height: cardHeight - header - 10, fontSize };
 }

@@ -11,6 +11,7 @@ import { PodCount } from './pod-count.tsx';
 import css from './tile-card.module.css';
 import { useMachine } from './use-machine.ts';
 import { useIsCaptionFocus } from './use-part.ts';
+import { subjectAttribute } from '../../kit/subject.ts';
 
 /** A status more would not fit; the tooltip says them all. */
 const COUNTS_MAX = 2;
@@ -46,6 +47,7 @@ export const TileCard = memo(function TileCard({ data }: CardProps) {
       aria-current={spokenOf ? 'step' : undefined}
       title={`${label}: ${counted(machine.pods)}`}
       data-focus={key}
+      data-subject={subjectAttribute(key, ...data.node.parts, ...machine.pods.map((pod) => pod.key))}
       {...pointerHandlers(session, { kind: 'object', id: key }, { kind: 'part', id: machine.kubelet })}
     >
       <span className={css.head}>

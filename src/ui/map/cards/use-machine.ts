@@ -20,6 +20,10 @@ import {
   type PartFault,
 } from '../view/part-fault.ts';
 import { useCaptionFocus, usePartFault } from './use-part.ts';
+import { useSubjectEnds } from './use-subject.ts';
+import { drawnKeyOf } from '../view/subjects.ts';
+import { subjectWires } from '../../widgets/subjects/subject-keys.ts';
+import { useSubjects } from '../../widgets/subjects/use-subjects.ts';
 
 /** Everything that a machine's card shows, at the playhead. */
 export interface MachineView {
@@ -30,6 +34,7 @@ export interface MachineView {
   readonly kubeletDetail: KubeletDetail | undefined;
   readonly kubeletFault: PartFault | null;
   readonly runtimeFault: PartFault | null;
+  readonly proxyFault: PartFault | null;
   readonly machineFault: MachineFault | null;
   readonly runtimeName: string;
   readonly node: NodeView;
@@ -53,6 +58,7 @@ export function useMachine(graphNode: GraphNode): MachineView {
   const runtimeDetail = viewStateDetailOf(useViewState(runtime), 'runtime');
   const kubeletFault = usePartFault(kubelet);
   const runtimeFault = usePartFault(runtime);
+  const proxyFault = usePartFault(proxy);
   const machineFault = useAtPlayhead((trace, us) => machineFaultOn(trace, us, graphNode.machines[0] ?? ''));
   const stored = useObject(`nodes/${graphNode.machines[0] ?? ''}`);
   const node = nodeView(stored?.object);
@@ -69,7 +75,12 @@ export function useMachine(graphNode: GraphNode): MachineView {
       ? views.flatMap(({ key, isSystem }) => (isSystem && isProxyPod(trace, us, key) ? [key] : [])).join(' ')
       : '',
   );
-  const revealed = [...emphasis.pinned, ...emphasis.highlighted, ...proxies.split(' ')];
+  const revealed = [
+    ...emphasis.pinned,
+    ...emphasis.highlighted,
+    ...(emphasis.subjects ?? []),
+    ...proxies.split(' '),
+  ];
   const isFolding = useIsFoldingSystem();
   const isUnfolded = (view: PodView) => !isFolding || !isFoldable(view) || revealed.includes(view.key);
   return {
@@ -79,6 +90,7 @@ export function useMachine(graphNode: GraphNode): MachineView {
     kubeletDetail,
     kubeletFault,
     runtimeFault,
+    proxyFault,
     machineFault,
     runtimeName: runtimeDetail?.name ?? 'containerd',
     node,
@@ -98,7 +110,9 @@ function useEmphasis(keys: readonly string[]): PodEmphasis {
   });
   // One string, so that the card renders only when the set changes.
   const highlighted = useSessionState((state) => keys.filter((key) => isHighlighted(state, key)).join(' '));
-  return { pinned: [selected, useCaptionFocus(keys)], highlighted: highlighted.split(' ') };
+  const subjects = useSubjectEnds();
+  const linked = subjectWires(useSubjects()).flat().map(drawnKeyOf);
+  return { pinned: [selected, useCaptionFocus(keys)], highlighted: highlighted.split(' '), subjects, linked };
 }
 
 /** A lesson has only the add-ons that it is about, and a filter searches all Pods. */

@@ -20,6 +20,8 @@ import {
   useCaptionFocus,
 } from './use-part.ts';
 import css from './waiting-pods.module.css';
+import { groupBy } from '../../../base/collections/group-by.ts';
+import { usePodSubject, useSubjectEnds } from './use-subject.ts';
 
 export type WaitingPodsNode = Node<
   { readonly form: MapForm | 'portrait'; readonly schedulers: readonly PartId[] },
@@ -33,7 +35,9 @@ const LETTERS_MAX = { story: 16, other: 13 } as const;
 const HEAD_HEIGHT = 45;
 const LINE_HEIGHT = 16;
 
-/** Near the scheduler: the Pods that no node has been chosen for, and why. One is named; the others are counted, and a click goes through them. */
+const appIdOf = ({ key, object }: ObjectNow): string => podView(key, object, undefined, true).app.id;
+
+/** The unscheduled Pods and the reason. One is named; the others are counted, and a click goes through them. */
 export const WaitingPods = memo(function WaitingPods({ data, height = 0 }: NodeProps<WaitingPodsNode>) {
   const isFolding = useIsFoldingSystem();
   // A system Pod appears once the scheduler has found no node for it.
@@ -45,8 +49,13 @@ export const WaitingPods = memo(function WaitingPods({ data, height = 0 }: NodeP
   const pods = all.filter((pod) => filter(podView(pod.key, pod.object, undefined, true), pod.object));
   const chosen = useSessionState((state) => state.selection?.id ?? '');
   const spokenOf = useCaptionFocus(pods.map((pod) => pod.key));
-  const shown = pods.find((pod) => pod.key === chosen) ?? pods.find((pod) => pod.key === spokenOf) ?? pods[0];
-  if (shown === undefined) return null;
+  const subjects = useSubjectEnds();
+  const wanted = pods.filter(({ key }) => subjects.includes(key));
+  const first = [chosen, spokenOf].flatMap((id) => pods.filter(({ key }) => key === id))[0] ?? pods[0];
+  if (first === undefined) return null;
+  // Every subject is named; replicas of one app share a chip.
+  const groups = wanted.length === 0 ? [[first]] : [...groupBy(wanted, appIdOf).values()];
+  const others = pods.filter((pod) => !groups.flat().includes(pod));
   const lines = Math.max(
     1,
     Math.floor((height - HEAD_HEIGHT - (pods.length > 1 ? LINE_HEIGHT : 0)) / LINE_HEIGHT),
@@ -57,26 +66,42 @@ export const WaitingPods = memo(function WaitingPods({ data, height = 0 }: NodeP
       data-form={data.form === 'story' || data.form === 'portrait' ? data.form : 'other'}
       style={{ '--lines': lines } as CSSProperties}
     >
-      <Waiting key={shown.key} pod={shown} form={data.form} schedulers={data.schedulers} />
-      {pods.length > 1 && <Others pods={pods} shown={shown} />}
+      {groups.map(
+        ([pod, ...alike]) =>
+          pod && (
+            <Waiting
+              key={pod.key}
+              pod={pod}
+              alike={alike}
+              hasReason={groups.length === 1}
+              form={data.form}
+              schedulers={data.schedulers}
+            />
+          ),
+      )}
+      {others.length > 0 && <Others others={others} shown={first} />}
     </div>
   );
 });
 
 interface WaitingProps {
   readonly pod: ObjectNow;
+  /** Other Pods of its app that share the chip. */
+  readonly alike: readonly ObjectNow[];
+  readonly hasReason: boolean;
   readonly form: MapForm | 'portrait';
   readonly schedulers: readonly PartId[];
 }
 
-function Waiting({ pod, form, schedulers }: WaitingProps) {
+function Waiting({ pod, alike, hasReason, form, schedulers }: WaitingProps) {
   const t = useText();
   const session = useSession();
   const selected = useSessionState((state) => state.selection?.id === pod.key);
   const lit = useIsHighlighted([pod.key]);
   const spokenOf = useIsCaptionFocus([pod.key]);
   const fault = usePartFault(useShownPart(schedulers));
-  const { name, word, status } = podView(pod.key, pod.object, undefined, true);
+  const subject = usePodSubject([pod, ...alike].map(({ key }) => key));
+  const { name, word, status, app } = podView(pod.key, pod.object, undefined, true);
   const idle = fault === null || fault === 'slow' ? '' : t(`canvas.fault.${fault}`);
   const why = reasonOf(t, pod.object, idle);
   const names = [css.pod, selected ? card.selected : '', lit ? card.lit : '', spokenOf ? card.spokenOf : ''];
@@ -93,16 +118,17 @@ function Waiting({ pod, form, schedulers }: WaitingProps) {
       title={full}
       data-focus={pod.key}
       data-pod={name}
+      data-subject={subject}
       {...pointerHandlers(session, { kind: 'pod', id: pod.key }, null)}
     >
-      <strong>{shortName(name, letters)}</strong>
+      <strong>{alike.length > 0 ? `${app.name} ×${alike.length + 1}` : shortName(name, letters)}</strong>
       <StatusGlyph
         status={status}
         word={form === 'story' ? word : shortStatus(word)}
         tiny={form !== 'story'}
         size={form === 'story' ? 18 : 13}
       />
-      <span className={css.why}>{why}</span>
+      {hasReason && <span className={css.why}>{why}</span>}
     </button>
   );
 }
@@ -117,15 +143,15 @@ function reasonOf(t: Translate, object: unknown, schedulerIs: string): string {
 }
 
 interface OthersProps {
-  readonly pods: readonly ObjectNow[];
+  readonly others: readonly ObjectNow[];
   readonly shown: ObjectNow;
 }
 
-function Others({ pods, shown }: OthersProps) {
+function Others({ others, shown }: OthersProps) {
   const t = useText();
   const session = useSession();
-  const next = pods[(pods.indexOf(shown) + 1) % pods.length] ?? shown;
-  const label = t('canvas.waiting.others', { n: pods.length - 1 });
+  const next = others.find(({ key }) => key > shown.key) ?? others[0] ?? shown;
+  const label = t('canvas.waiting.others', { n: others.length });
   return (
     <button
       type="button"
@@ -139,7 +165,7 @@ function Others({ pods, shown }: OthersProps) {
         session.select({ kind: 'pod', id: next.key });
       }}
     >
-      +{pods.length - 1}
+      +{others.length}
     </button>
   );
 }

@@ -14,12 +14,15 @@ import { type EdgeState, type EdgeStates, useEdgeState } from './edge-state.ts';
 import { CLIENTS_CARD_ID, stopAt } from '../graph/request-path-graph.ts';
 import { captionFocusAt } from '../view/caption-focus.ts';
 import css from './wire-edge.module.css';
+import { subjectAttribute } from '../../kit/subject.ts';
 
 export interface WireProps {
   readonly route: Route;
   readonly states: EdgeStates;
   /** True where a quiet watch says so beside its wire. */
   readonly says: boolean;
+  /** The wire subjects of the current lesson step that it draws, as in `data-subject`. */
+  readonly subjects: string;
   /** Of the request path: requests on it fail, or this is the link at which they do. */
   readonly failure?: 'failing' | 'broken' | undefined;
 }
@@ -41,10 +44,10 @@ const PATTERNS: Readonly<
 };
 
 /** A wire: thin and grey while idle, in its colour while a message is on it or a request is open. */
-export const WireEdge = memo(function WireEdge({ route, states, says, failure }: WireProps) {
+export const WireEdge = memo(function WireEdge({ route, states, says, subjects, failure }: WireProps) {
   const t = useText();
   const session = useSession();
-  const state = useEdgeState(states, route.edge.id);
+  const state = useEdgeState(states, route.edge.id) ?? (subjects === '' ? null : route.edge.pattern);
   const fault = useEdgeFault(route.edge);
   const id = selectionOf(route.edge);
   const selected = useSessionState(
@@ -68,7 +71,9 @@ export const WireEdge = memo(function WireEdge({ route, states, says, failure }:
     >
       {(selected || lit) && <path d={route.d} className={css.lamp} />}
       <path d={route.d} className={css.touch} />
-      <Line route={route} state={state} cut={fault === 'cut'} failure={failure} />
+      <g data-subject={`${subjectAttribute(...route.edge.pairs.map((pair) => pair.join('~')))} ${subjects}`}>
+        <Line route={route} state={state} cut={fault === 'cut'} failure={failure} />
+      </g>
       {fault !== '' && <FaultOnWire t={t} fault={fault} route={route} />}
       {says && !state && fault === '' && <Quiet route={route} t={t} />}
     </g>

@@ -1,26 +1,33 @@
 import { ViewportPortal } from '@xyflow/react';
-import { memo } from 'react';
+import { lazy, memo, Suspense } from 'react';
 import type { Route } from '../graph/lanes.ts';
 import { TRUNK } from '../graph/trunk.ts';
-import type { MapForm } from '../graph/model.ts';
+import type { Graph } from '../graph/model.ts';
 import type { EdgeStates } from './edge-state.ts';
 import { useTrafficDiagnosis } from '../../widgets/diagnosis/use-traffic-diagnosis.ts';
 import { CLIENTS_CARD_ID } from '../graph/request-path-graph.ts';
 import { TrunkEdge } from './trunk-edge.tsx';
-import { WireEdge } from './wire-edge.tsx';
+import { WireEdge, type WireProps } from './wire-edge.tsx';
 import css from './wire-edge.module.css';
+import { subjectAttribute } from '../../kit/subject.ts';
+import { useSubjects } from '../../widgets/subjects/use-subjects.ts';
+import { subjectsOnEdge } from '../view/subjects.ts';
+
+const SubjectLinks = lazy(async () => ({ default: (await import('./subject-links.tsx')).SubjectLinks }));
 
 interface WireLayerProps {
   readonly routes: ReadonlyMap<string, Route>;
   readonly states: EdgeStates;
-  readonly form: MapForm;
+  readonly graph: Graph;
 }
 
 /**
  * All wires in one drawing above the cards, whose borders carry the ports. They are not React Flow's edges: those would look for a handle
  * on each card to begin at, while these know their whole way from the lanes.
  */
-export const WireLayer = memo(function WireLayer({ routes, states, form }: WireLayerProps) {
+export const WireLayer = memo(function WireLayer({ routes, states, graph }: WireLayerProps) {
+  const subjects = useSubjects();
+  const subjectsOf = ({ edge }: Route) => subjectAttribute(...subjectsOnEdge(graph, edge, subjects));
   const trunk = routes.get(TRUNK);
   const branches = [...routes.values()].filter((route) => route.trunkInPx > 0).length;
   return (
@@ -31,27 +38,33 @@ export const WireLayer = memo(function WireLayer({ routes, states, form }: WireL
           .filter((route) => route !== trunk)
           .map((route) =>
             route.edge.wire === 'packet' ? (
-              <RequestWire key={route.edge.id} route={route} states={states} />
+              <RequestWire key={route.edge.id} route={route} states={states} subjects={subjectsOf(route)} />
             ) : (
               <WireEdge
                 key={route.edge.id}
                 route={route}
                 states={states}
-                says={form === 'wide' && route.edge.pattern === 'watch' && route.points.length === 2}
+                subjects={subjectsOf(route)}
+                says={graph.form === 'wide' && route.edge.pattern === 'watch' && route.points.length === 2}
               />
             ),
           )}
       </svg>
+      {subjects.some((subject) => subject.includes('~')) && (
+        <Suspense>
+          <SubjectLinks subjects={subjects} />
+        </Suspense>
+      )}
     </ViewportPortal>
   );
 });
 
 /** A wire of the request path, which turns red while every request fails. */
-function RequestWire({ route, states }: { readonly route: Route; readonly states: EdgeStates }) {
+function RequestWire({ route, states, subjects }: Pick<WireProps, 'route' | 'states' | 'subjects'>) {
   const { health, chain } = useTrafficDiagnosis();
   // If the chain names no object after the request itself, the request never reached a Service.
   const isBrokenAtEntry = chain?.links.every(({ subject }) => subject === CLIENTS_CARD_ID);
   const isBroken = isBrokenAtEntry === (route.edge.a === CLIENTS_CARD_ID);
   const failure = health !== 'failing' ? undefined : isBroken ? 'broken' : 'failing';
-  return <WireEdge route={route} states={states} says={false} failure={failure} />;
+  return <WireEdge route={route} states={states} says={false} subjects={subjects} failure={failure} />;
 }

@@ -58,7 +58,7 @@ export function layoutGraph(graph: Graph): Layout {
       nodesFrame: null,
       onDisk: null,
       summary: null,
-      waiting: null,
+      waiting: graph.form === 'story-road' ? STORY_SIZES.waitingBelowService : null,
       note: packetLineRect(graph.form),
       machineForm: graph.form === 'story-road' ? 'story' : 'road',
     });

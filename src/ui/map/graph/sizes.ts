@@ -170,9 +170,11 @@ export const STORY_SIZES = {
   scheduler: { x: 112, y: 320, width: 204, height: 92 },
   controllerManager: { x: 332, y: 320, width: 268, height: 92 },
   /** Below the scheduler: Pods that have no node. */
-  waiting: { x: 112, y: 420, width: 552, height: 44 },
+  waiting: { x: 140, y: 420, width: 528, height: 44 },
+  /** The same on the request path, clear of the traffic buttons. */
+  waitingBelowService: { x: 290, y: 420, width: 378, height: 44 },
   machines: { x: 676, width: 306, height: 412, cardHeightMax: 126, gapMin: 10 },
-  /** Below the machines: the toggle for system Pods. */
+  /** Below the machines: the toggle for system Pods, or the objects that a lesson step is about. */
   note: { x: 676, y: 418, width: 306, height: 46 },
   /** From the apiserver's corners to its first and last port: six machines have one each. */
   portPad: 10,

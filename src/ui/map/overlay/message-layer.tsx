@@ -8,11 +8,12 @@ import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { type FramePainter, type FrameScene, makeFramePainter } from '../frame-painter.ts';
-import type { Depth } from '../graph/model.ts';
+import type { Depth, Graph } from '../graph/model.ts';
 import type { ReadLabels } from '../graph/message-labels.ts';
 import type { MapMessage } from '../graph/messages.ts';
 import { isTooFastToFollow } from '../view/playback-speed.ts';
-import { captionFocusHop, captionFocusAt } from '../view/caption-focus.ts';
+import { captionFocusHop, captionFocusAt, stepHopAt } from '../view/caption-focus.ts';
+import { stepFocusOf } from '../view/subjects.ts';
 import { registerBenchHook } from './bench-hook.ts';
 import { isStuck } from './open-requests.ts';
 import { readPalette } from './palette.ts';
@@ -76,6 +77,7 @@ function useFrames({ picture, onFrame, scale, canvas, buttons }: Frames): void {
       canvas,
       context,
       painter,
+      graph: picture.graph,
       buttons: tokenButtons,
       transform: () => flow.getState().transform,
       onFrame,
@@ -88,7 +90,7 @@ function useFrames({ picture, onFrame, scale, canvas, buttons }: Frames): void {
       flow.subscribe(loop.later),
       session.playhead.subscribe(loop.now),
       session.store.subscribe((state, before) => {
-        if (state.selection !== before.selection) loop.later();
+        if (state.selection !== before.selection || state.subjects !== before.subjects) loop.later();
       }),
       listenForMessages(buttons, session),
       registerBenchHook(painter, loop.later),
@@ -169,6 +171,7 @@ interface LoopOptions {
   readonly canvas: HTMLCanvasElement;
   readonly context: CanvasRenderingContext2D;
   readonly painter: FramePainter;
+  readonly graph: Graph;
   readonly buttons: MessageButtons;
   readonly transform: () => readonly [number, number, number];
   readonly onFrame: (tokens: readonly MapMessage[], playing: boolean) => void;
@@ -201,7 +204,7 @@ function makeLoop(options: LoopOptions): Loop {
     const thrifty = options.scale === 0 && playing && !isIdle && thrift.next(nowInMs);
     const deviceScale = options.scale || (thrifty ? 1 : globalThis.devicePixelRatio || 1);
     fitCanvas(canvas, Math.round(size.width * deviceScale), Math.round(size.height * deviceScale));
-    const { selection } = session.state;
+    const { selection, subjects } = session.state;
     const hurries = isTooFastToFollow(session.playhead);
     const selected = selection?.kind === 'hop' ? Number(selection.id) : 0;
     const viewport = { x, y, zoom, ...size, deviceScale };
@@ -213,6 +216,7 @@ function makeLoop(options: LoopOptions): Loop {
       ambient,
       selected,
       spokenOf: captionFocusHop(captionFocusAt(session, us)),
+      focus: subjects.length === 0 ? null : stepFocusOf(options.graph, subjects, stepHopAt(session, us)),
       viewport,
       nowInMs,
       thrifty,

@@ -6,6 +6,7 @@ import { layoutGraph } from '../graph/layout.ts';
 import { buildGraph } from '../graph/model.ts';
 import { podRoutes } from '../graph/pod-routes.ts';
 import { podRequestReader } from './pod-requests.ts';
+import { stepFocusOf } from '../view/subjects.ts';
 
 const ASKING = 'process/node-1/default/client/client/wget';
 const NEXT_DOOR = 'process/node-1/default/web-a/nginx';
@@ -94,4 +95,11 @@ test('what came in the last second is counted, and there is a way for every pair
   const routes = podRoutes(graph, layoutGraph(graph));
   expect(routes.size).toBe(6);
   for (const edge of flows.keys()) expect(routes.has(edge)).toBe(true);
+});
+
+test('a lesson step shows the requests between its subjects, even DNS queries, and no others', () => {
+  const focus = stepFocusOf(graph, ['pods/default/client', 'pods/kube-system/coredns-1'], 0);
+  const countOf = (server: string) =>
+    podRequestReader(traceOf(toFar(server)), graph, 'story').standsAt(350, focus).length;
+  expect([countOf(NAMES), countOf(FAR)]).toEqual([1, 0]);
 });

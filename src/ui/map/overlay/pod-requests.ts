@@ -7,8 +7,9 @@ import type { Depth, Graph } from '../graph/model.ts';
 import { podRouteBetween } from '../graph/pod-routes.ts';
 import type { RequestPosition } from '../graph/messages.ts';
 import type { RequestPathReader } from './external-requests.ts';
+import type { StepFocus } from '../view/subjects.ts';
 
-/** What the cluster asks itself, names above all, stays aside in a Story. */
+/** Requests to and from system Pods, mostly DNS queries, are shown only if a lesson step is about them. */
 const ASIDE = 'kube-system';
 /** A band counts what was answered in the last second, and does so anew as often as its number can be read. */
 const COUNT_EVERY_IN_US = 250_000;
@@ -17,6 +18,7 @@ const COUNTED_OVER_IN_US = 1_000_000;
 /** Two programs in Pods, the one that asks first, and the cards of their nodes. */
 interface Pair {
   readonly client: PartId;
+  readonly server: PartId;
   readonly from: string;
   readonly to: string;
 }
@@ -25,8 +27,20 @@ const isProgram = (part: PartId): boolean => part.startsWith('process/');
 /** `process/node-1/default/web/nginx` → `node-1`, `default`. */
 const partIdSegments = (part: PartId): readonly string[] => part.split('/').slice(1);
 
+const isAside = ({ client, server }: Pair): boolean =>
+  [client, server].some((part) => partIdSegments(part)[1] === ASIDE);
+
+const isShown = (hop: HopEvent, pair: Pair, focus: StepFocus | null): boolean =>
+  focus === null
+    ? !hop.background && !isAside(pair)
+    : focus.isAbout(hop) || focus.isBetween(pair.client, pair.server);
+
+interface PodRequestReader extends Pick<RequestPathReader, 'flowsAt'> {
+  readonly standsAt: (us: number, focus?: StepFocus | null) => readonly RequestPosition[];
+}
+
 /** Reads requests between Pods for a Story: one token for each, from the Pod that asks to the container that answers, and back. */
-export function podRequestReader(trace: TraceWindow, graph: Graph, depth: Depth): RequestPathReader {
+export function podRequestReader(trace: TraceWindow, graph: Graph, depth: Depth): PodRequestReader {
   const machineOf = (program: PartId): string | undefined =>
     graph.anchorOf.get(`kernel/${partIdSegments(program)[0] ?? ''}`);
   /** Null for what is no request between Pods, or has not found its container yet. */
@@ -36,20 +50,20 @@ export function podRequestReader(trace: TraceWindow, graph: Graph, depth: Depth)
     const server = trace
       .byExchange(exchange)
       .find(({ to, from }) => isProgram(to) && to !== client && !isProgram(from))?.to;
-    if (server === undefined || [client, server].some((part) => partIdSegments(part)[1] === ASIDE))
-      return null;
+    if (server === undefined) return null;
     const [from, to] = [machineOf(client), machineOf(server)];
-    return from === undefined || to === undefined ? null : { client, from, to };
+    return from === undefined || to === undefined ? null : { client, server, from, to };
   };
-  const standOf = (hop: HopEvent, us: number): readonly RequestPosition[] => {
+  const standOf = (hop: HopEvent, us: number, focus: StepFocus | null): readonly RequestPosition[] => {
     const pair = pairOf(hop.exchange);
-    if (pair === null || hop.background || (hop.to === pair.client && hop.dueAtUs <= us)) return [];
+    if (pair === null || !isShown(hop, pair, focus) || (hop.to === pair.client && hop.dueAtUs <= us))
+      return [];
     const rail = podRouteBetween(graph, pair.from, pair.to);
     const way = wayOf(hop, pair);
     const isFlying = hop.dueAtUs > us;
     const travelled = isFlying ? (us - hop.atUs) / (hop.dueAtUs - hop.atUs) : 1;
     const share = way === 'there' ? travelled : way === 'back' ? 1 - travelled : way === 'at-server' ? 1 : 0;
-    const isAnswer = way === 'back';
+    const isAnswer = way === 'back' || hop.to === pair.client;
     return [
       {
         hop,
@@ -57,7 +71,7 @@ export function podRequestReader(trace: TraceWindow, graph: Graph, depth: Depth)
         forward: rail.forward !== isAnswer,
         share: rail.forward ? share : 1 - share,
         state: isFlying ? 'flying' : 'held',
-        way: [rail.edge],
+        way: focus?.hasWire(pair.client, pair.server) ? [] : [rail.edge],
       },
     ];
   };
@@ -71,7 +85,7 @@ export function podRequestReader(trace: TraceWindow, graph: Graph, depth: Depth)
       // What brings the answer to who asked comes once in each request.
       if (!isProgram(hop.to) || hop.background || isHandshake(hop)) continue;
       const pair = pairOf(hop.exchange);
-      if (pair === null || hop.to !== pair.client) continue;
+      if (pair === null || isAside(pair) || hop.to !== pair.client) continue;
       const { edge } = podRouteBetween(graph, pair.from, pair.to);
       flows.set(edge, (flows.get(edge) ?? 0) + 1);
     }
@@ -79,10 +93,10 @@ export function podRequestReader(trace: TraceWindow, graph: Graph, depth: Depth)
   };
   let known = { untilUs: -1, version: -1, flows: new Map<string, number>() as ReadonlyMap<string, number> };
   return {
-    standsAt: (us) =>
+    standsAt: (us, focus = null) =>
       trace.traffic
         .carriersAt(us, (exchange) => isProgram(trace.hopById(exchange)?.from ?? ''))
-        .flatMap((hop) => standOf(hop, us)),
+        .flatMap((hop) => standOf(hop, us, focus)),
     flowsAt: (us) => {
       const untilUs = us - (us % COUNT_EVERY_IN_US);
       if (known.untilUs !== untilUs || known.version !== trace.cuts)

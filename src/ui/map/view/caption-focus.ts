@@ -32,13 +32,16 @@ interface Known {
 /** Every card asks in every frame: it is looked up once. */
 const known = new WeakMap<Session, Known>();
 
+/** The Playground shows no caption in Live. */
+const hasCaption = ({ depth, hasActed, lesson, mode, pace }: SessionState): boolean =>
+  !(mode === 'playground' && pace === 'live') && depth !== 3 && (hasActed || lesson !== null);
+
 function findCaptionFocus(session: Session, us: number): string {
-  const { depth, hasActed, lesson, mode, pace } = session.state;
-  // The Playground shows no caption in Live.
-  if (mode === 'playground' && pace === 'live') return '';
-  if (depth === 3 || !(hasActed || lesson !== null)) return '';
-  for (const light of storyStepAt(session.storySteps, us)?.lights ?? []) {
+  const { subjects } = session.state;
+  for (const light of stepActorsAt(session, us)) {
     const shown = mapElementOf(light.startsWith(HOP) ? holderOf(session, us, light) : light);
+    // A second highlight would compete with the step's subjects.
+    if (subjects.length > 0 && !shown.startsWith(HOP) && !subjects.includes(shown)) continue;
     if (isOnMap(session, us, shown)) return shown;
   }
   return '';
@@ -66,3 +69,11 @@ function isOnMap(session: Session, us: number, key: string): boolean {
 /** The message that is spoken of, or 0. */
 export const captionFocusHop = (key: string): EventId =>
   key.startsWith(HOP) ? Number(key.slice(HOP.length)) : 0;
+
+/** The message at which the current step stands, even if it has arrived; 0 if there is none. */
+export const stepHopAt = (session: Session, us: number): EventId =>
+  captionFocusHop(storyStepAt(session.storySteps, us)?.lights.find((light) => light.startsWith(HOP)) ?? '');
+
+/** What takes part in the step that the caption describes. */
+export const stepActorsAt = (session: Session, us: number): readonly string[] =>
+  hasCaption(session.state) ? (storyStepAt(session.storySteps, us)?.lights ?? []) : [];

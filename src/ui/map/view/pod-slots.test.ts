@@ -24,11 +24,16 @@ function replicas(app: string, count: number, namespace = 'default'): PodView[] 
   );
 }
 
-function shown(pods: readonly PodView[], area: PodArea, pinned: readonly string[] = []): readonly string[] {
-  const { slots, size, hidden } = arrangePods(pods, area, { pinned, highlighted: [] });
+function shown(
+  pods: readonly PodView[],
+  area: PodArea,
+  pinned: readonly string[] = [],
+  subjects: readonly string[] = [],
+): readonly string[] {
+  const { slots, size, hidden } = arrangePods(pods, area, { pinned, highlighted: [], subjects });
   const lines = slots.map((slot) => {
     const { name, word } = slotText(slot, size, [slot.first.word, shortStatus(slot.first.word)]);
-    return `${name} ${word}`;
+    return `${name} ${word}`.trim();
   });
   return hidden.length > 0 ? [...lines, `+${hidden.length}`] : lines;
 }
@@ -86,4 +91,44 @@ test('a system Pod can be folded away unless it fails or is a static Pod', () =>
     false,
   ]);
   expect(shown([etcd], COMPACT)).toEqual(['etcd Running']);
+});
+
+const addon = (app: string, namespace: string): PodView[] =>
+  replicas(app, 1, namespace).map((one) => ({ ...one, isSystem: true }));
+const ADDONS = [
+  ...addon('coredns', 'kube-system'),
+  ...addon('ingress-nginx-controller', 'ingress-nginx'),
+  ...addon('prometheus', 'monitoring'),
+  ...addon('filebeat', 'logging'),
+  ...addon('logstash', 'logging'),
+];
+
+test('add-on Pods are all shown by their whole names, in a denser grid if need be', () => {
+  expect(shown(ADDONS.slice(0, 2), STORY)).toEqual(['CoreDNS Running', 'Ingress controller Running']);
+  expect(shown(ADDONS, STORY)).toEqual([
+    'Ingress controller Running',
+    'CoreDNS',
+    'Prometheus',
+    'Filebeat',
+    'Logstash',
+  ]);
+});
+
+test('the subjects of a lesson step are never counted behind "+3"', () => {
+  const pods = ['api', 'billing', 'cart', 'db', 'mail', 'queue', 'web'].flatMap((app) => replicas(app, 3));
+  for (let count = 1; count <= 18; count += 1) {
+    const subjects = pods.slice(-count).map(({ key }) => key);
+    const { hidden } = arrangePods(pods, STORY, { pinned: [], highlighted: [], subjects });
+    expect(hidden.filter(({ key }) => subjects.includes(key))).toEqual([]);
+  }
+});
+
+test("a subject's name is not cut, and a Pod at the end of a wire has a row to itself", () => {
+  const pods = [pod('a'), pod('b'), pod('c'), pod('checkout-worker')];
+  const keys = ['pods/default/checkout-worker'];
+  expect(shown(pods, STORY, [], keys).join()).toContain('checkout-worker');
+  const linked = ['pods/default/b'];
+  const { slots, size } = arrangePods(pods, STORY, { pinned: [], highlighted: [], subjects: linked, linked });
+  expect(size.width).toBeGreaterThan(STORY.width / 2);
+  expect(slots.find(({ first }) => first.name === 'b')).not.toHaveProperty('isHalf', true);
 });

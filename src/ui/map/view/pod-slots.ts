@@ -1,6 +1,8 @@
 /** Decides how a node's Pods share the room on its card: one by one, grouped by app, or partly counted. */
 import { shortName } from '../../widgets/objects/short-name.ts';
 import { type PodView, shortStatus } from './pod-view.ts';
+import { groupBy } from '../../../base/collections/group-by.ts';
+import { addonNameOf, addonPodNameOf } from './addon-name.ts';
 
 /** The room for Pods on a card, in the map's px. */
 export interface PodArea {
@@ -15,6 +17,12 @@ export interface PodArea {
 export interface PodSlot {
   readonly first: PodView;
   readonly pods: readonly PodView[];
+  /** A lesson step is about it, so its app's name is never shortened. */
+  readonly isSubject?: boolean;
+  /** A wire ends at its left edge, so it takes a whole row. */
+  readonly isLinked?: boolean;
+  /** In a dense grid: it takes half a row, and `Running` is shown by its glyph alone. */
+  readonly isHalf?: boolean;
 }
 
 export interface SlotSize {
@@ -24,6 +32,8 @@ export interface SlotSize {
   /** The status is below the name, not beside it. */
   readonly isStacked: boolean;
   readonly isNarrow?: boolean;
+  /** Smaller text, and a stripe in place of the icon tile. `width` is that of a whole row. */
+  readonly isDense?: boolean;
 }
 
 export interface PodSlots {
@@ -37,6 +47,9 @@ export interface PodEmphasis {
   /** Keys of the Pods that must be shown by name: the selection and the subject of the caption. */
   readonly pinned: readonly string[];
   readonly highlighted: readonly string[];
+  /** The subjects of the current lesson step, and those of them at which a wire ends. */
+  readonly subjects?: readonly string[];
+  readonly linked?: readonly string[];
 }
 
 export const SLOT_GAP = 3;
@@ -48,6 +61,7 @@ const EM = {
   glyph: 1.6,
   more: 2.4,
   row: 1.42,
+  denseRow: 1.3,
   stacked: 2.75,
   stackedTight: 2.4,
   heightMax: 3.5,
@@ -58,7 +72,8 @@ const NAME_LETTERS_WANTED = 10;
 const widthInLetters = (text: string): number => text.length + (text.match(/[^ -\u2fff]/g)?.length ?? 0);
 
 function nameRoom(size: SlotSize, word: string): number {
-  const letters = (size.width / size.fontSize - (size.isNarrow ? EM.stripe : EM.tile)) / EM.letter;
+  const letters =
+    (size.width / size.fontSize - (size.isNarrow || size.isDense ? EM.stripe : EM.tile)) / EM.letter;
   const status = EM.glyph / EM.letter + widthInLetters(word);
   if (!size.isStacked) return Math.floor(letters - status);
   // A status has narrower letters than the estimate, which matters only where there are so few.
@@ -69,17 +84,30 @@ function nameRoom(size: SlotSize, word: string): number {
 const nameOnNode = ({ name, owner, app }: PodView): string => (owner.startsWith('Node/') ? app.name : name);
 
 function labelOf({ first, pods }: PodSlot, letters: number): string {
-  if (pods.length === 1) return shortName(nameOnNode(first), letters);
+  if (pods.length === 1) return addonPodNameOf(first) ?? shortName(nameOnNode(first), letters);
   const { namespace, name } = first.app;
   const count = ` ×${pods.length}`;
+  const addon = addonNameOf(first);
+  if (addon !== undefined) return addon + count;
   const qualified = `${namespace}/${name}`;
   const hasRoom = namespace !== 'default' && qualified.length + count.length <= letters;
   return (hasRoom ? qualified : shortName(name, letters - count.length)) + count;
 }
 
+/** `EM.letter` allows for the digits of a hash. Words are narrower. */
+const WORD_LETTER_SHARE = 0.85;
+
 /** Room for the app's name and a little of the suffix or count. */
-const lettersWanted = (slot: PodSlot): number =>
-  Math.min(labelOf(slot, 99).length, slot.first.app.name.length + 5, NAME_LETTERS_WANTED);
+function lettersWanted(slot: PodSlot): number {
+  const { length } = labelOf(slot, 99);
+  if (addonNameOf(slot.first) !== undefined) return Math.ceil(length * WORD_LETTER_SHARE);
+  return Math.min(length, slot.first.app.name.length + 5, slot.isSubject ? length : NAME_LETTERS_WANTED);
+}
+
+export const halfOf = (size: SlotSize): SlotSize => ({
+  ...size,
+  width: Math.floor((size.width - SLOT_GAP) / 2),
+});
 
 /** Picks the first of `words` that leaves room for the name, or else the last. Only the name is ever shortened. */
 export function slotText(
@@ -87,12 +115,14 @@ export function slotText(
   size: SlotSize,
   words: readonly string[],
 ): { name: string; word: string } {
+  if (slot.isHalf) return { name: labelOf(slot, nameRoom(halfOf(size), '')), word: '' };
   const word = words.find((one) => nameRoom(size, one) >= lettersWanted(slot)) ?? words.at(-1) ?? '';
   return { name: labelOf(slot, Math.max(nameRoom(size, word), 6)), word };
 }
 
 interface Grid {
   readonly capacity: number;
+  readonly columns: number;
   readonly size: SlotSize;
 }
 
@@ -110,30 +140,38 @@ function gridsOf({ width, height, fontSize, isNarrow }: PodArea): readonly Grid[
         isStacked: own >= fontSize * (isNarrow ? EM.stackedTight : EM.stacked),
         isNarrow,
       };
-      return { capacity: columns * (index + 1), size };
+      return { capacity: columns * (index + 1), columns, size };
     }),
   );
   return grids.sort((a, b) => a.capacity - b.capacity);
 }
 
-const fitsIn = ({ size }: Grid, slots: readonly PodSlot[]): boolean =>
+const fitsIn = ({ size, columns }: Grid, slots: readonly PodSlot[]): boolean =>
   slots.every(
     (slot) =>
+      (columns === 1 || !slot.isLinked) &&
       nameRoom(size, slot.first.heard ? shortStatus(slot.first.word) : 'unheard') >= lettersWanted(slot),
   );
 
-function groupByApp(pods: readonly PodView[], pinned: readonly string[]): readonly PodSlot[] {
-  const groups = new Map<string, { first: PodView; pods: PodView[] }>();
-  for (const pod of pods) {
-    const id = pinned.includes(pod.key) ? pod.key : `${pod.app.id} ${pod.word}`;
-    const group = groups.get(id) ?? { first: pod, pods: [] };
-    group.pods.push(pod);
-    groups.set(id, group);
-  }
-  return [...groups.values()];
+/** Groups Pods by app and status, except those that `isAlone` picks. Subjects share a slot only with subjects. */
+function slotsOf(
+  all: readonly PodView[],
+  { subjects = [], linked = [] }: PodEmphasis,
+  isAlone: (key: string) => boolean,
+): readonly PodSlot[] {
+  const groups = groupBy(all, ({ key, app, word }) =>
+    isAlone(key) ? key : `${app.id} ${word} ${subjects.includes(key)}`,
+  );
+  return [...groups.values()].map((pods) => ({
+    first: pods[0] as PodView,
+    pods,
+    isSubject: pods.some(({ key }) => subjects.includes(key)),
+    isLinked: pods.some(({ key }) => linked.includes(key)),
+  }));
 }
 
-function importanceOf({ first, pods }: PodSlot, { pinned, highlighted }: PodEmphasis): number {
+function importanceOf({ first, pods, isSubject }: PodSlot, { pinned, highlighted }: PodEmphasis): number {
+  if (isSubject) return 32;
   if (pinned.includes(first.key)) return 16;
   const isHighlighted = pods.some(({ key }) => highlighted.includes(key));
   const isFailing = first.status === 'warning' || first.status === 'failed';
@@ -146,10 +184,10 @@ function importanceOf({ first, pods }: PodSlot, { pinned, highlighted }: PodEmph
 }
 
 /** Slots keep the order of `pods`, so that they do not jump when a status changes. */
-export function arrangePods(pods: readonly PodView[], area: PodArea, emphasis: PodEmphasis): PodSlots {
-  const groups = groupByApp(pods, emphasis.pinned);
+function arrangeInGrid(pods: readonly PodView[], area: PodArea, emphasis: PodEmphasis): PodSlots {
+  const groups = slotsOf(pods, emphasis, (key) => emphasis.pinned.includes(key));
   const grids = gridsOf(area);
-  for (const slots of [pods.map((pod) => ({ first: pod, pods: [pod] })), groups]) {
+  for (const slots of [slotsOf(pods, emphasis, () => true), groups]) {
     const grid = grids.find(
       (one) => one.capacity >= slots.length && (slots.length === 1 || fitsIn(one, slots)),
     );
@@ -169,4 +207,46 @@ export function arrangePods(pods: readonly PodView[], area: PodArea, emphasis: P
     slots: groups.filter((slot) => shown.includes(slot)),
     hidden: ranked.slice(grid.capacity).flatMap((slot) => slot.pods),
   };
+}
+
+const DENSE_FONT_SIZES = [14, 13] as const;
+
+function arrangeDensely(pods: readonly PodView[], area: PodArea, emphasis: PodEmphasis): PodSlots {
+  const { width, fontSize } = area;
+  const rows = Math.max(1, Math.floor((area.height + SLOT_GAP) / (fontSize * EM.denseRow + SLOT_GAP)));
+  const height = Math.floor((area.height + SLOT_GAP) / rows) - SLOT_GAP;
+  const size = { width, height, fontSize, isStacked: false, isDense: true };
+  const groups = slotsOf(pods, emphasis, (key) => emphasis.pinned.includes(key)).map((slot) => ({
+    ...slot,
+    isHalf:
+      slot.first.heard &&
+      slot.first.word === 'Running' &&
+      !slot.isLinked &&
+      nameRoom(halfOf(size), '') >= lettersWanted(slot),
+  }));
+  const cellsOf = (slots: readonly PodSlot[]) => slots.reduce((sum, { isHalf }) => sum + (isHalf ? 1 : 2), 0);
+  const shown = groups.toSorted((a, b) => importanceOf(b, emphasis) - importanceOf(a, emphasis));
+  // "+3" takes half a row.
+  while (cellsOf(shown) + Number(shown.length < groups.length) > 2 * rows) shown.pop();
+  return {
+    size,
+    // Whole rows come first, so that no half row stays empty.
+    slots: groups.filter((slot) => shown.includes(slot)).sort((a, b) => Number(a.isHalf) - Number(b.isHalf)),
+    hidden: groups.filter((slot) => !shown.includes(slot)).flatMap((slot) => slot.pods),
+  };
+}
+
+/** Text shrinks only to show a lesson step's subjects or, if there are none, the add-ons. */
+export function arrangePods(pods: readonly PodView[], area: PodArea, emphasis: PodEmphasis): PodSlots {
+  const { subjects = [] } = emphasis;
+  const isNeeded = (pod: PodView) =>
+    subjects.length > 0 ? subjects.includes(pod.key) : !pod.isSystem || addonNameOf(pod) !== undefined;
+  const lossOf = ({ hidden }: PodSlots) => hidden.filter(isNeeded).length;
+  let best = arrangeInGrid(pods, area, emphasis);
+  if (area.isNarrow || (subjects.length === 0 && !pods.some(addonNameOf))) return best;
+  for (const fontSize of area.fontSize > DENSE_FONT_SIZES[0] ? DENSE_FONT_SIZES : [area.fontSize]) {
+    const dense = lossOf(best) > 0 ? arrangeDensely(pods, { ...area, fontSize }, emphasis) : best;
+    if (lossOf(dense) < lossOf(best)) best = dense;
+  }
+  return best;
 }

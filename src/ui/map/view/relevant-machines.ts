@@ -16,15 +16,18 @@ export interface RelevanceInput {
   readonly selection: Selection | null;
   /** What the caption speaks of: a part's id, an object's key or `hop:12`; empty if nothing. */
   readonly spokenOf: string;
+  /** What the current lesson step is about. */
+  readonly subjects?: readonly string[];
   /** Machine of a part; nothing for parts that stand on none that is drawn. */
   readonly machineOf: ReadonlyMap<PartId, string>;
   readonly max: number;
 }
 
-/** The machines that the playhead's instant is about: what is chosen first, then what is spoken of, what goes on, then what went on last. */
+/** In order of priority: a lesson's subjects, the selection, the caption's focus, then recent activity. */
 export function relevantMachines(concern: RelevanceInput): readonly string[] {
   const { trace, us, max } = concern;
-  const found = new Set<string>([...chosenMachines(concern), ...captionMachines(concern)]);
+  const directed = (concern.subjects ?? []).flatMap((key) => machinesOfKey(key, concern));
+  const found = new Set<string>([...directed, ...chosenMachines(concern), ...captionMachines(concern)]);
   const events = trace.foreground;
   const end = countUpTo(events, us, (event) => event.atUs);
   for (let index = end - 1; index >= Math.max(0, end - LOOK_BACK) && found.size < max; index -= 1) {
@@ -54,7 +57,9 @@ function captionMachines(concern: RelevanceInput): readonly string[] {
 function machinesOfKey(key: string, { trace, us, machineOf }: RelevanceInput): readonly string[] {
   if (key.startsWith('pods/')) return known([nodeOf(trace.objectAt(key, us)?.object)]);
   if (key.startsWith('nodes/')) return [key.slice('nodes/'.length)];
-  return known(key.split('~').map((part) => machineOf.get(part)));
+  return known(
+    key.split('~').map((part) => machineOf.get(part) ?? machineOf.get(part.replace(/^[^/]+/, 'kubelet'))),
+  );
 }
 
 function machinesOf(event: TraceEvent, { machineOf }: RelevanceInput): readonly string[] {
