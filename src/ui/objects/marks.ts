@@ -16,6 +16,8 @@ export interface Emphasis {
   readonly selected: string | null;
   readonly highlighted: readonly string[];
   readonly activity: Activity | null;
+  /** The subjects of the current lesson step. */
+  readonly subjects?: readonly string[];
   /** The chain of the selected object. */
   readonly chain: Chain | undefined;
   readonly rootCauses: readonly string[];
@@ -34,8 +36,11 @@ export function rootOf({ links, rootCause }: Chain): string {
   return last === undefined || (isLinked && last.isMissing !== true) ? rootCause.subject : last.subject;
 }
 
+/** An object's extra card in another lane has the id `KEY@LANE`. */
+export const keyOfCard = (id: string): string => id.split('@')[0] ?? id;
+
 export function marksOf({ cardOf, edges }: Scene, emphasis: Emphasis): Marks {
-  const { selected, highlighted, activity, chain, rootCauses } = emphasis;
+  const { selected, highlighted, activity, chain, rootCauses, subjects = [] } = emphasis;
   const cardsOf = (keys: readonly (string | null | undefined)[]) =>
     new Set(keys.flatMap((key) => cardOf.get(key ?? '') ?? []));
   const subjectsOf = ({ subject, alike = [] }: Link) => [subject, ...alike];
@@ -54,8 +59,15 @@ export function marksOf({ cardOf, edges }: Scene, emphasis: Emphasis): Marks {
   // A write that failed or is under way may have no card yet. Then its owner is lit.
   const touched = cardOf.get(activity?.key ?? '');
   const reconciled = cardOf.get(activity?.reconciled ?? '');
+  const isSubject = (from: string, to: string) =>
+    subjects.includes(`${from}~${to}`) ||
+    subjects.includes(`${to}~${from}`) ||
+    (subjects.includes(from) && subjects.includes(to));
   const lit = edges.filter(
-    ({ from, to }) => (inChain.has(from) && inChain.has(to)) || (from === reconciled && to === touched),
+    ({ from, to }) =>
+      isSubject(from, keyOfCard(to)) ||
+      (inChain.has(from) && inChain.has(to)) ||
+      (from === reconciled && to === touched),
   );
   const [highlights, roots] = [cardsOf(highlighted), cardsOf(rootCauses)];
   return {

@@ -20,6 +20,9 @@ import { type Activity, activityAt } from './strip/activity.ts';
 import { ControlPlaneStrip } from './strip/control-plane-strip.tsx';
 import { Toolbar } from './toolbar.tsx';
 import { useScene } from './use-scene.ts';
+import { subjectEnds } from '../widgets/subjects/subject-keys.ts';
+import { useSubjects } from '../widgets/subjects/use-subjects.ts';
+import { fillingZoom } from './canvas/camera.ts';
 
 const NO_FILTER: Filter = { namespace: null, onlyProblems: false, around: null };
 const NO_ROOM = { width: 0, height: 0 };
@@ -45,10 +48,10 @@ function useActivity(isLive: boolean): Activity | null {
   );
 }
 
-/** What is pointed at elsewhere on the page, or else what the current step of a lesson is about. */
+/** What is pointed at elsewhere on the page, or else the lights of a lesson step that has no subjects. */
 function useHighlight(): readonly string[] {
   const highlight = useSessionState((state) => state.highlight);
-  const isInLesson = useSessionState((state) => state.lesson !== null);
+  const isInLesson = useSessionState((state) => state.lesson !== null && state.subjects.length === 0);
   const session = useSession();
   // Outside a lesson the story is not needed, and it is costly for a large cluster.
   const step = useAtPlayhead((_, us) => (isInLesson ? storyStepAt(session.storySteps, us) : undefined));
@@ -85,7 +88,11 @@ export function ObjectsView() {
   );
   const highlight = useHighlight();
   const selectedPods = useSessionState((state) => state.selectedPods);
+  const subjects = useSubjects();
+  const subjectKeys = useMemo(() => subjectEnds(subjects), [subjects]);
+  const isDirected = subjects.length > 0;
   const baseZoom = useSessionState((state) => (state.textSize === 'large' ? LARGE_TEXT_ZOOM : 1));
+  const fills = useSessionState((state) => state.lesson !== null || state.textSize === 'large');
   // A lesson explains its own problems, and a root cause could give its answer away.
   const chains = useDiagnosis(useSessionState((state) => state.lesson === null));
   const chain = useShownChain(selected ?? '');
@@ -99,8 +106,9 @@ export function ObjectsView() {
   const [chosenFilter, setFilter] = useState(NO_FILTER);
   const hasProblems = chains.length > 0;
   const filter = useMemo(
-    () => (hasProblems ? chosenFilter : { ...chosenFilter, onlyProblems: false }),
-    [chosenFilter, hasProblems],
+    () =>
+      isDirected ? NO_FILTER : { ...chosenFilter, onlyProblems: hasProblems && chosenFilter.onlyProblems },
+    [chosenFilter, hasProblems, isDirected],
   );
   const [choices, setChoices] = useState<ReadonlyMap<string, Folding>>(new Map());
   const onFold = (lane: string, folding: Folding) => setChoices(new Map(choices).set(lane, folding));
@@ -111,6 +119,7 @@ export function ObjectsView() {
     filter,
     chains,
     pinnedKeys: [...selection, ...mentioned],
+    subjectKeys,
     room,
     choices,
     hasChain: chain !== undefined,
@@ -119,17 +128,20 @@ export function ObjectsView() {
     (): Emphasis => ({
       selected,
       highlighted: [...highlight, ...selectedPods],
-      activity,
+      // A second highlight would compete with the step's subjects.
+      activity: isDirected ? null : activity,
+      subjects,
       chain,
       rootCauses: chains.map(rootOf),
     }),
-    [selected, highlight, selectedPods, activity, chain, chains],
+    [selected, highlight, selectedPods, activity, isDirected, subjects, chain, chains],
   );
 
   // In Live, following every write would scroll the graph away while it is being read.
   const changed = isLive ? justCreated(graph, session) : touchedBy(activity);
   const wanted =
-    [mentioned, selection, changed].find((keys) => keys.some((key) => scene.cardOf.has(key))) ?? [];
+    [subjectKeys, mentioned, selection, changed].find((keys) => keys.some((key) => scene.cardOf.has(key))) ??
+    [];
 
   // An object that is selected elsewhere, such as in the search, must not stay hidden behind a filter.
   const [lastSelected, setLastSelected] = useState(selected);
@@ -167,7 +179,8 @@ export function ObjectsView() {
                 emphasis={emphasis}
                 wanted={wanted}
                 room={size}
-                baseZoom={baseZoom}
+                baseZoom={fills ? fillingZoom(scene, size, baseZoom, subjectKeys) : baseZoom}
+                isCentred={fills}
                 onFold={onFold}
               />
             </ReactFlowProvider>

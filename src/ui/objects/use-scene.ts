@@ -34,10 +34,11 @@ interface SceneInput extends Pick<SceneOptions, 'room' | 'choices' | 'hasChain'>
   readonly chains: readonly Chain[];
   /** Keys that must have a card of their own. */
   readonly pinnedKeys: readonly string[];
+  readonly subjectKeys: readonly string[];
 }
 
 /** The scene at the playhead, and the graph before it was filtered. */
-export function useScene({ filter, chains, pinnedKeys, room, choices, hasChain }: SceneInput): {
+export function useScene({ filter, chains, pinnedKeys, subjectKeys, room, choices, hasChain }: SceneInput): {
   readonly graph: PlacedGraph;
   readonly scene: Scene;
   readonly measure: Measure;
@@ -46,12 +47,13 @@ export function useScene({ filter, chains, pinnedKeys, room, choices, hasChain }
   const { trace } = useSession();
   const measure = useMeasure();
   const showSystem = useSessionState((state) => state.showSystem);
-  const { index, relations, atUs } = useSnapshot();
-  const pinned = useKeySet([...pinnedKeys, ...chains.map(rootOf)]);
+  const subjects = useKeySet(subjectKeys);
+  const { index, relations, atUs } = useSnapshot(subjects);
+  const pinned = useKeySet([...pinnedKeys, ...subjectKeys, ...chains.map(rootOf)]);
   const graph = useMemo(() => {
     const createdAtUs = (key: string) => trace.objectHistory(key)[0]?.atUs ?? 0;
-    return placeObjects(objectGraphOf(index, relations, { showSystem, pinned, createdAtUs }));
-  }, [trace, index, relations, showSystem, pinned]);
+    return placeObjects(objectGraphOf(index, relations, { showSystem, pinned, subjects, createdAtUs }));
+  }, [trace, index, relations, showSystem, pinned, subjects]);
   const problems = useKeySet([
     ...chains.flatMap(({ affected, rootCause }) => [...affected, rootCause.subject]),
     ...graph.edges.flatMap(({ from, to, broken }) => (broken === undefined ? [] : [from, to])),

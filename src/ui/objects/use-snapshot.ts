@@ -8,7 +8,7 @@ export interface Snapshot extends RelatedObjects {
   readonly atUs: number;
 }
 
-/** These are written all the time and have no card. */
+/** These are written all the time and have no card, unless a lesson step is about them. */
 const ROUTINE = /^(?:events|leases|nodes)[./]/;
 /** While playing, a cluster of 500 Pods is drawn again once a second, and a small one ten times. */
 const INTERVAL_PER_POD_IN_MS = 2;
@@ -28,7 +28,7 @@ function snapshotOf({ trace, playhead }: Session): Snapshot {
 }
 
 /** The objects and their relations at the playhead. The result changes only when they do, and is throttled. */
-export function useSnapshot(): Snapshot {
+export function useSnapshot(subjects: ReadonlySet<string>): Snapshot {
   const session = useSession();
   const [snapshot, setSnapshot] = useState(() => snapshotOf(session));
   useEffect(() => {
@@ -41,7 +41,8 @@ export function useSnapshot(): Snapshot {
       const { cuts } = trace;
       const [epoch, second] = [trace.objectEpoch(playhead.us), Math.floor(playhead.us / 1_000_000)];
       const isWritten =
-        cuts !== seen.cuts || trace.hasWriteBetween(seen.epoch, epoch, (key) => !ROUTINE.test(key));
+        cuts !== seen.cuts ||
+        trace.hasWriteBetween(seen.epoch, epoch, (key) => !ROUTINE.test(key) || subjects.has(key));
       const ports = isWritten || second !== seen.second ? portsAt(session) : seen.ports;
       const hasChanged = isWritten || ports !== seen.ports;
       seen = { cuts, epoch, second, ports };
@@ -56,6 +57,6 @@ export function useSnapshot(): Snapshot {
     return () => {
       for (const stop of stops) stop();
     };
-  }, [session]);
+  }, [session, subjects]);
   return snapshot;
 }

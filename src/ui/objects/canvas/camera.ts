@@ -1,16 +1,20 @@
 /** The geometry of scrolling and of the arrow keys. */
 import type { Point, Rect } from '../layout/types.ts';
+import type { Scene } from '../scene.ts';
 
 const REVEAL_MARGIN = 16;
+/** Room for the outline of a card. */
+const OUTLINE = 4;
 /** A smaller offset only cuts off the first row or column, so it is undone if the target allows. */
 const OFFSET_MIN = 64;
 
 /** The top left corner of the nearest view that shows `target`, or its start if it is too large. */
 function reveal(view: Rect, target: Rect): Point {
   const along = (start: number, size: number, from: number, length: number) => {
-    if (start < OFFSET_MIN && from + length <= size) return 0;
+    if (start < OFFSET_MIN && from + length + OUTLINE <= size) return 0;
     const margin = length > size ? REVEAL_MARGIN : Math.min(REVEAL_MARGIN, (size - length) / 2);
-    return from >= start && from + length <= start + size
+    return from >= start + Math.min(margin, OUTLINE) &&
+      from + length + Math.min(margin, OUTLINE) <= start + size
       ? start
       : Math.min(from - margin, Math.max(start, from + length + margin - size));
   };
@@ -36,6 +40,26 @@ export function revealMost(view: Rect, [first, ...others]: readonly Rect[]): Poi
     if (both.width <= view.width && both.height <= view.height) shown = both;
   }
   return reveal(view, shown);
+}
+
+const FILLING_ZOOM_MAX = 2;
+/** Zoom changes in steps, so that the graph does not move with every new card. */
+const ZOOM_STEPS_PER_UNIT = 10;
+
+/** The zoom at which the graph fills the room. It is below `baseZoom` only to show all of `subjects` at once. */
+export function fillingZoom(
+  { layout, cardOf }: Pick<Scene, 'layout' | 'cardOf'>,
+  room: Pick<Rect, 'width' | 'height'>,
+  baseZoom: number,
+  subjects: readonly string[],
+): number {
+  const zoomFor = ({ width, height }: Pick<Rect, 'width' | 'height'>) =>
+    Math.min(room.width / (width + 2 * OUTLINE), room.height / (height + 2 * OUTLINE));
+  const whole = Math.floor(zoomFor(layout) * ZOOM_STEPS_PER_UNIT) / ZOOM_STEPS_PER_UNIT;
+  const zoom = Math.min(FILLING_ZOOM_MAX, Math.max(baseZoom, whole));
+  const rects = subjects.flatMap((key) => layout.cards.get(cardOf.get(key) ?? '') ?? []);
+  if (rects.length === 0) return zoom;
+  return Math.min(zoom, zoomFor(boundsOf(rects.map((rect) => ({ ...rect, height: rect.fullHeight })))));
 }
 
 export const DIRECTIONS: ReadonlyMap<string, Point> = new Map([

@@ -7,6 +7,8 @@ import type { Point, Route } from '../layout/types.ts';
 import type { SceneEdge } from '../scene-edges.ts';
 import type { Scene } from '../scene.ts';
 import css from './edge.module.css';
+import { subjectAttribute } from '../../kit/subject.ts';
+import { keyOfCard } from '../marks.ts';
 
 const RADIUS = 8;
 const LABEL_LINE_HEIGHT = 13;
@@ -41,15 +43,17 @@ function arrowHead(before: Point, tip: Point): string {
 interface ArrowProps extends Pick<Route, 'points' | 'joinsAtEnd'> {
   readonly type: Relation['type'];
   readonly hasHead?: boolean;
+  /** The value of `data-subject`. */
+  readonly subject?: string;
 }
 
 /** A line in the pattern of its type. The legend draws it too. */
-export function Arrow({ type, points, joinsAtEnd, hasHead = true }: ArrowProps) {
+export function Arrow({ type, points, joinsAtEnd, hasHead = true, subject }: ArrowProps) {
   const [start, before, tip] = [points[0], points.at(-2), points.at(-1)];
   if (start === undefined || before === undefined || tip === undefined) return null;
   const line = [...points.slice(0, -1), towards(tip, before, 5)];
   return (
-    <g className={css.arrow} data-type={type}>
+    <g className={css.arrow} data-type={type} data-subject={subject}>
       <path className={css.line} d={roundedPath(joinsAtEnd ? line.reverse() : line)} />
       {type === 'owns' && <circle cx={start.x} cy={start.y} r={3.5} />}
       {hasHead && <path d={arrowHead(before, tip)} />}
@@ -83,9 +87,18 @@ const Edge = memo(
   function Edge({ edge, route, tone, hasLabel }: EdgeProps) {
     const { label, points } = route;
     const end = edge.to === '' ? points.at(-1) : undefined;
+    // The ids of stacks contain spaces, and name no object.
+    const wire = `${edge.from}~${keyOfCard(edge.to)}`;
+    const subject = wire.includes(' ') ? undefined : subjectAttribute(wire);
     return (
       <g className={css.edge} data-tone={tone} data-edge={edge.id}>
-        <Arrow type={edge.type} points={points} joinsAtEnd={route.joinsAtEnd} hasHead={end === undefined} />
+        <Arrow
+          type={edge.type}
+          points={points}
+          joinsAtEnd={route.joinsAtEnd}
+          hasHead={end === undefined}
+          subject={subject}
+        />
         {end !== undefined && (
           <g transform={`translate(${end.x - 7} ${end.y - 4})`}>
             <StatusShape status="failed" />

@@ -8,6 +8,7 @@ import { COLUMN, type Rect } from '../layout/types.ts';
 import type { Marks } from '../marks.ts';
 import type { SceneCard } from '../scene-edges.ts';
 import type { Scene } from '../scene.ts';
+import { subjectAttribute } from '../../kit/subject.ts';
 
 interface NodeOptions {
   readonly marks: Marks;
@@ -40,6 +41,7 @@ function cardData({ id, content, size, members, lane, column }: SceneCard, optio
   const app = column === COLUMN.entry || namespace === '' ? undefined : lane.app;
   return {
     id,
+    subject: subjectAttribute(...members.map(({ key }) => key)),
     content,
     nameLines: size.nameLines,
     isNameSmall: size.isNameSmall,

@@ -36,10 +36,19 @@ interface GraphCanvasProps {
   readonly wanted: readonly string[];
   readonly room: Pick<Rect, 'width' | 'height'>;
   readonly baseZoom: number;
+  readonly isCentred: boolean;
   readonly onFold: (lane: string, folding: Folding) => void;
 }
 
-export function GraphCanvas({ scene, emphasis, wanted, room, baseZoom, onFold }: GraphCanvasProps) {
+export function GraphCanvas({
+  scene,
+  emphasis,
+  wanted,
+  room,
+  baseZoom,
+  isCentred,
+  onFold,
+}: GraphCanvasProps) {
   const t = useText();
   const session = useSession();
   const colours = useAppColours();
@@ -47,23 +56,35 @@ export function GraphCanvas({ scene, emphasis, wanted, room, baseZoom, onFold }:
   const { layout } = scene;
   const zoom = useStore(({ transform }) => transform[2]);
   const [width, height] = [room.width / zoom, room.height / zoom];
-  const camera = useCamera(layout, room, baseZoom);
+  const camera = useCamera(layout, room, baseZoom, isCentred);
   const [focused, setFocused] = useState<string | null>(null);
 
   const marks = useMemo(() => marksOf(scene, emphasis), [scene, emphasis]);
-  const nodes = useFlowNodes(scene, { marks, colours, focused, width });
-  const extent = useMemo(
-    (): CoordinateExtent => [
-      [0, 0],
-      [Math.max(layout.width, width), Math.max(layout.height, height)],
-    ],
-    [layout.width, layout.height, width, height],
-  );
+  const nodes = useFlowNodes(scene, { marks, colours, focused, width: isCentred ? 0 : width });
+  const extent = useMemo((): CoordinateExtent => {
+    const spare = (free: number) => (isCentred ? Math.max(0, free / 2) : 0);
+    const [x, y] = [spare(width - layout.width), spare(height - layout.height)];
+    return [
+      [-x, -y],
+      [Math.max(layout.width, width) - x, Math.max(layout.height, height) - y],
+    ];
+  }, [layout.width, layout.height, width, height, isCentred]);
 
   const wantedCards = wanted.flatMap((key) => scene.cardOf.get(key) ?? []);
   const showWanted = useEffectEvent(() => camera.show(wantedCards));
   // Cards move when a diagnosis arrives and unrelated objects make room for it.
-  const wantedStamp = `${wantedCards.join()} ${room.width} ${room.height} ${emphasis.chain?.links.length}`;
+  // A lesson's subjects also stay in view when other cards push them.
+  const places = emphasis.subjects?.length
+    ? wantedCards.map((id) => JSON.stringify(layout.cards.get(id)))
+    : [];
+  const wantedStamp = [
+    wantedCards,
+    places,
+    room.width,
+    room.height,
+    baseZoom,
+    emphasis.chain?.links.length,
+  ].join();
   useEffect(() => showWanted(), [wantedStamp]);
   // Removing the focused card would drop the focus out of the graph.
   const isFocusLost = focused !== null && !layout.cards.has(focused);

@@ -14,8 +14,13 @@ interface Camera {
   readonly scrollTo: (corner: Partial<Point>) => void;
 }
 
-/** The graph scrolls like a page. It never zooms out by itself, so that its text stays legible. */
-export function useCamera(layout: Layout, room: Pick<Rect, 'width' | 'height'>, baseZoom: number): Camera {
+/** The graph scrolls like a page. With `isCentred`, a graph that is smaller than the room is in its middle. */
+export function useCamera(
+  layout: Layout,
+  room: Pick<Rect, 'width' | 'height'>,
+  baseZoom: number,
+  isCentred: boolean,
+): Camera {
   const session = useSession();
   const flow = useReactFlow();
   const store = useStoreApi();
@@ -28,11 +33,13 @@ export function useCamera(layout: Layout, room: Pick<Rect, 'width' | 'height'>, 
       const view = viewNow();
       const zoom = newZoom ?? view.zoom;
       const offset = (wanted: number, size: number, roomSize: number) =>
-        -Math.round(Math.max(0, Math.min(wanted * zoom, size * zoom - roomSize)));
+        isCentred && size * zoom < roomSize
+          ? Math.round((roomSize - size * zoom) / 2)
+          : -Math.round(Math.max(0, Math.min(wanted * zoom, size * zoom - roomSize)));
       const x = offset(corner.x ?? view.x, layout.width, room.width);
       void flow.setViewport({ x, y: offset(corner.y ?? view.y, layout.height, room.height), zoom });
     },
-    [flow, viewNow, layout.width, layout.height, room.width, room.height],
+    [flow, viewNow, layout.width, layout.height, room.width, room.height, isCentred],
   );
   // The graph may have shrunk under the view.
   useEffect(() => move({}), [move]);

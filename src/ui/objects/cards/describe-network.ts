@@ -13,7 +13,13 @@ interface ServiceSpec {
 }
 
 interface Slice extends KubeObject {
-  readonly endpoints?: readonly { readonly conditions?: { readonly ready?: boolean } }[] | null;
+  readonly endpoints?:
+    | readonly {
+        readonly addresses?: readonly string[];
+        readonly conditions?: { readonly ready?: boolean };
+      }[]
+    | null;
+  readonly ports?: readonly { readonly port?: number }[] | null;
 }
 
 const specOf = (service: KubeObject): ServiceSpec => service['spec'] ?? {};
@@ -44,6 +50,28 @@ export const describeService: Describe = (object, _, context) => {
   const own = objectStatus(object);
   const status = own?.word === 'Pending' ? { ...own, word: t('objects.card.no-external-ip') } : own;
   return { note, lines: status === undefined ? [endpoints] : [endpoints, { status }] };
+};
+
+const ENDPOINTS_LISTED_MAX = 4;
+
+export const describeEndpointSlice: Describe = (object, _, { t }) => {
+  const { endpoints, ports } = object as Slice;
+  const port = ports?.[0]?.port === undefined ? '' : `:${ports[0].port}`;
+  const lines = (endpoints ?? []).map(
+    ({ addresses, conditions }): Line => ({
+      status:
+        conditions?.ready === false
+          ? { glyph: 'pending', word: t('objects.card.not-ready') }
+          : { glyph: 'ready', word: t('objects.card.ready') },
+      end: `${addresses?.[0]}${port}`,
+    }),
+  );
+  if (lines.length === 0) return { lines: [{ text: t('objects.card.no-endpoints') }] };
+  if (lines.length <= ENDPOINTS_LISTED_MAX) return { lines };
+  const listed = lines.slice(0, ENDPOINTS_LISTED_MAX - 1);
+  return {
+    lines: [...listed, { text: t('objects.card.more-endpoints', { n: lines.length - listed.length }) }],
+  };
 };
 
 function backendStatus(from: string, field: string, key: string, context: DescribeContext): Status {

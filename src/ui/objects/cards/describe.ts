@@ -9,7 +9,12 @@ import { objectStatus } from '../../widgets/objects/object-status.ts';
 import type { Card } from '../graph/fold.ts';
 import type { GraphNode } from '../graph/object-graph.ts';
 import type { CardContent, Details } from './content.ts';
-import { describeNetworkPolicy, describeRoutes, describeService } from './describe-network.ts';
+import {
+  describeEndpointSlice,
+  describeNetworkPolicy,
+  describeRoutes,
+  describeService,
+} from './describe-network.ts';
 import {
   type Describe,
   type DescribeContext,
@@ -77,6 +82,8 @@ const BY_KIND = new Map<string, Describe>(
     CronJob: describeCronJob,
     HorizontalPodAutoscaler: describeAutoscaler,
     Service: describeService,
+    EndpointSlice: describeEndpointSlice,
+    Lease: (object) => ({ lines: [{ text: textAt(object, 'spec.holderIdentity')?.split('_')[0] }] }),
     Ingress: describeRoutes,
     HTTPRoute: describeRoutes,
     NetworkPolicy: describeNetworkPolicy,
@@ -192,12 +199,32 @@ function faultLines({ type, broken }: Relation, t: Translate): readonly string[]
   return [t('objects.fault.no-match', { selector: `\`${broken.selector}\`` }), ...hint];
 }
 
+/** An object that is being deleted says so, and names the finalizers that keep it. */
+function withFinalizers(content: CardContent, object: KubeObject, t: Translate): CardContent {
+  const { deletionTimestamp, finalizers = [] } = object.metadata;
+  if (!deletionTimestamp || finalizers.length === 0) return content;
+  const { lines = [] } = content;
+  const terminating = { status: { glyph: 'terminating', word: 'Terminating' } } as const;
+  const status = lines.some((line) => line.status?.word === 'Terminating') ? [] : [terminating];
+  const names = finalizers.map((name) => ({ text: t('objects.card.finalizer', { name }) }));
+  return { ...content, isSlim: false, lines: [...lines, ...status, ...names] };
+}
+
 export function describeCard(card: Card, edges: readonly Relation[], context: DescribeContext): CardContent {
-  const { t } = context;
   const [node] = card.members;
-  const { key, kind, name, object } = node;
   if (card.members.length > 1) return describeStack(card, context);
-  if (object === undefined) return describeMissing(node, context);
+  if (node.object === undefined) return describeMissing(node, context);
+  return withFinalizers(describeObject(node, node.object, edges, context), node.object, context.t);
+}
+
+function describeObject(
+  node: GraphNode,
+  object: KubeObject,
+  edges: readonly Relation[],
+  context: DescribeContext,
+): CardContent {
+  const { t } = context;
+  const { key, kind, name } = node;
   const faults = [...new Set(edges.flatMap((edge) => faultLines(edge, t)))];
   const describe = isBuiltIn(object) ? BY_KIND.get(kind) : undefined;
   if (kind !== 'Pod')

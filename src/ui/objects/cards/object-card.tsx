@@ -10,6 +10,8 @@ import type { CardContent, Line, Status } from './content.ts';
 
 export interface CardData extends CardMarks {
   readonly id: string;
+  /** The value of `data-subject`. */
+  readonly subject: string;
   readonly content: CardContent;
   readonly nameLines: readonly string[];
   readonly isNameSmall: boolean;
@@ -126,6 +128,7 @@ export const ObjectCard = memo(function ObjectCard({ data }: { readonly data: Ca
         aria-expanded={look === 'stack' ? false : undefined}
         aria-current={data.isLit ? 'step' : undefined}
         data-card={data.id}
+        data-subject={data.subject}
         data-look={look}
         data-slim={isSlim}
         data-highlighted={data.isHighlighted}

@@ -91,12 +91,17 @@ function stacksOf(graph: PlacedGraph, foldingOf: (lane: LaneInfo) => Folding, pi
 }
 
 /** Several Pods that share a claim get one edge, from the Pod next to it. */
-function withSharedClaims(edges: readonly CardEdge[], cards: ReadonlyMap<string, Card>): readonly CardEdge[] {
+function withSharedClaims(
+  edges: readonly CardEdge[],
+  cards: ReadonlyMap<string, Card>,
+  pinned: ReadonlySet<string>,
+): readonly CardEdge[] {
   const isMount = ({ from, to, broken }: CardEdge) =>
     cards.get(from)?.members[0].kind === 'Pod' &&
     cards.get(to)?.section === 'storage' &&
     cards.get(from)?.lane === cards.get(to)?.lane &&
-    broken?.reason !== 'no-key';
+    broken?.reason !== 'no-key' &&
+    !(pinned.has(from) && pinned.has(to));
   const order = [...cards.keys()];
   const shared = [...groupBy(edges.filter(isMount), ({ to }) => to).values()].map((mounts) => {
     const last = mounts.reduce((a, b) => (order.indexOf(b.from) > order.indexOf(a.from) ? b : a));
@@ -110,6 +115,7 @@ function foldEdges(
   graph: PlacedGraph,
   cards: ReadonlyMap<string, Card>,
   idOf: ReadonlyMap<string, string>,
+  pinned: ReadonlySet<string>,
 ): readonly CardEdge[] {
   const edges = new Map<string, CardEdge>();
   for (const edge of graph.edges) {
@@ -123,7 +129,7 @@ function foldEdges(
     if (source !== to && (!edges.has(id) || edge.broken !== undefined))
       edges.set(id, { ...edge, id, from: source, to });
   }
-  return withSharedClaims([...edges.values()], cards);
+  return withSharedClaims([...edges.values()], cards, pinned);
 }
 
 export function fold(
@@ -156,7 +162,7 @@ export function fold(
         : { ...place, id, members, owner: idOf.get(owner), beside: idOf.get(place.beside ?? '') },
     );
   }
-  return { cards: [...cards.values()], edges: foldEdges(graph, cards, idOf), cardOf, foldedLanes };
+  return { cards: [...cards.values()], edges: foldEdges(graph, cards, idOf, pinned), cardOf, foldedLanes };
 }
 
 function topOwnerOf(id: string, cards: ReadonlyMap<string, Card>): string {

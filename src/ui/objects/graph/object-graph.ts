@@ -29,6 +29,8 @@ interface GraphOptions {
   readonly showSystem: boolean;
   /** Keys that are drawn even if they would be hidden. */
   readonly pinned: ReadonlySet<string>;
+  /** The subjects of a lesson step. They are drawn whatever their kind, and so are the edges between them. */
+  readonly subjects?: ReadonlySet<string>;
   readonly createdAtUs: (key: string) => number;
 }
 
@@ -71,6 +73,7 @@ function withoutRepeats(
   index: ObjectIndex,
   relations: readonly Relation[],
   owners: ReadonlyMap<string, string>,
+  subjects: GraphOptions['subjects'],
 ): readonly Relation[] {
   const references = relations.filter(({ type }) => type === 'references');
   const made = new Set(references.map(({ from, to }) => `${from} ${to}`));
@@ -89,7 +92,9 @@ function withoutRepeats(
     const owner = workloadOwnerOf(from);
     return owner !== undefined && [owner, workloadOwnerOf(owner)].some((one) => made.has(`${one} ${to}`));
   };
-  return relations.filter((edge) => edge.from !== edge.to && (edge.type !== 'references' || !isRepeat(edge)));
+  const isKept = (edge: Relation): boolean =>
+    edge.type !== 'references' || (subjects?.has(edge.from) && subjects.has(edge.to)) || !isRepeat(edge);
+  return relations.filter((edge) => edge.from !== edge.to && isKept(edge));
 }
 
 function missingNode(key: string, missing: NonNullable<GraphNode['missing']>): GraphNode {
@@ -108,11 +113,14 @@ function shownKeys(
   index: ObjectIndex,
   edges: readonly Relation[],
   owners: ReadonlyMap<string, string>,
-  { showSystem, pinned }: GraphOptions,
+  { showSystem, pinned, subjects }: GraphOptions,
 ): ReadonlySet<string> {
   const shown = new Set<string>();
   for (const { key, object } of index.all)
-    if (!UNDRAWN_KINDS.has(object.kind) && (showSystem || pinned.has(key) || !isSystemObject(object)))
+    if (
+      subjects?.has(key) ||
+      (!UNDRAWN_KINDS.has(object.kind) && (showSystem || pinned.has(key) || !isSystemObject(object)))
+    )
       shown.add(key);
   const isNeeded = ({ type, to }: Relation): boolean => {
     const kind = type === 'references' ? index.get(to)?.kind : undefined;
@@ -134,7 +142,7 @@ export function objectGraphOf(
 ): ObjectGraph {
   const owners = ownersOf(index, relations);
   const hasDependents = new Set(owners.values());
-  const edges = withoutRepeats(index, relations, owners);
+  const edges = withoutRepeats(index, relations, owners, options.subjects);
   const shown = shownKeys(index, edges, owners, options);
   const nodes = new Map<string, GraphNode>();
   const byAge = [...shown].map((key) => ({ key, atUs: options.createdAtUs(key) }));

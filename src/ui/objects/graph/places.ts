@@ -36,6 +36,7 @@ const HOMES = new Map<string, readonly [Section, number]>(
     GatewayClass: ['main', entry],
     ServiceMonitor: ['main', entry],
     Service: ['main', service],
+    EndpointSlice: ['main', service],
     NetworkPolicy: ['main', service],
     PodDisruptionBudget: ['main', service],
     Pod: ['main', pod],

@@ -10,17 +10,18 @@ import { buildScene, type Scene, type SceneOptions } from '../scene.ts';
 
 interface Options extends Partial<SceneOptions> {
   readonly showSystem?: boolean;
+  readonly subjects?: ReadonlySet<string>;
   readonly filter?: Partial<Filter>;
   readonly ports?: ListeningPorts;
 }
 
 /** The scene of some objects, created in the order of the list. Every character is 7 px wide. */
 export function sceneOf(objects: readonly KeyedObject[], options: Options = {}): Scene {
-  const { showSystem = false, pinned = new Set<string>(), problems = new Set<string>() } = options;
+  const { showSystem = false, subjects, pinned = new Set(subjects), problems = new Set<string>() } = options;
   const index = new ObjectIndex(objects);
   const relations = relationsOf(index, options.ports);
   const createdAtUs = (key: string) => objects.findIndex((entry) => entry.key === key);
-  const graph = placeObjects(objectGraphOf(index, relations, { showSystem, pinned, createdAtUs }));
+  const graph = placeObjects(objectGraphOf(index, relations, { showSystem, pinned, subjects, createdAtUs }));
   const filter = { namespace: null, onlyProblems: false, around: null, ...options.filter };
   return buildScene(applyFilter(graph, filter, problems), {
     t: translatorFor('en'),
