@@ -7,13 +7,14 @@ import type { RosterEntry } from '../../../protocol/update.ts';
 import type { Session } from '../../session/session.ts';
 import type { SessionState } from '../../session/state.ts';
 import { lessonTextCode } from '../state/lesson-narration.ts';
+import { clusterOf } from '../../../protocol/cluster-id.ts';
 
 const partsAt = ({ state, trace }: Session, us: number): readonly RosterEntry[] => [
   ...state.roster,
   ...trace.dynamicComponents.presentAt(us),
 ];
 
-function objectKeysLike({ trace }: Session, us: number, pattern: string): readonly string[] {
+function objectKeysLike({ trace }: Pick<Session, 'trace'>, us: number, pattern: string): readonly string[] {
   const objects = trace.objectsAt(us, pattern.split('*')[0] ?? '');
   return objects.map(({ key }) => key).filter((key) => matchesWildcard(key, pattern));
 }
@@ -24,8 +25,15 @@ function expand(session: Session, us: number, subject: string): readonly string[
   const [from = '', to] = subject.split('~');
   if (to !== undefined)
     return expand(session, us, from).flatMap((a) => expand(session, us, to).map((b) => `${a}~${b}`));
-  const parts = partsAt(session, us).filter(({ id }) => matchesWildcard(id, subject));
-  const found = [...parts.map(({ id }) => id), ...objectKeysLike(session, us, subject)];
+  // A name such as `east:pods/default/web` may be outside the cluster in focus.
+  const isGlobal = clusterOf(subject) !== '';
+  const parts = (isGlobal ? session.clusters.world.roster : partsAt(session, us)).filter(({ id }) =>
+    matchesWildcard(id, subject),
+  );
+  const found = [
+    ...parts.map(({ id }) => id),
+    ...objectKeysLike(isGlobal ? session.clusters : session, us, subject),
+  ];
   return found.length > 0 ? found : [subject];
 }
 

@@ -19,20 +19,23 @@ import {
 } from './cluster-view.ts';
 import { ClusterName } from './cluster-name.tsx';
 import css from './federation.module.css';
+import { useSubjects } from '../../../widgets/subjects/use-subjects.ts';
+import { subjectEnds } from '../../../widgets/subjects/subject-keys.ts';
+import { nameIn } from '../../../../protocol/cluster-id.ts';
+import { shortName } from '../../../widgets/objects/short-name.ts';
+import { shortStatus } from '../../../map/view/pod-view.ts';
+import { ControlPlaneParts } from './control-plane-parts.tsx';
+import { ObjectChips } from './object-chips.tsx';
+import { subjectObjectsOf } from './object-summaries.ts';
 
 const PODS_NAMED_MAX = 3;
-/** The end of a name, which tells a Pod from its siblings, is never cut. */
-const TAIL = 5;
-const TITLES: Readonly<Record<string, string>> = {
-  'kube-scheduler': 'scheduler',
-  'kube-controller-manager': 'controllers',
-};
+const POD_NAME_LETTERS = 9;
 
-/** A whole cluster: its control plane in a row, its nodes with their Pods. One click tells of it, Enter or a double click looks into it. */
+/** A member cluster with its control plane, nodes and Pods. A click selects it; Enter or a double click opens it. */
 export function ClusterCard({ name, world }: { readonly name: string; readonly world: WorldParts }) {
   const t = useText();
   const session = useSession();
-  const isTold = useSessionState((state) => state.cluster === name);
+  const isTold = useSessionState((state) => state.cluster === name && state.subjects.length === 0);
   const read = useCallback(
     (trace: TraceWindow, us: number) => clusterView(trace, us, world, name),
     [world, name],
@@ -43,6 +46,7 @@ export function ClusterCard({ name, world }: { readonly name: string; readonly w
     <section
       className={[css.cluster, view.outage === null ? '' : css.lost, isTold ? css.told : ''].join(' ')}
       aria-label={name}
+      data-subject={name}
     >
       <header className={css.head}>
         <ClusterName cluster={name} title={name} icon={Globe} />
@@ -59,17 +63,11 @@ export function ClusterCard({ name, world }: { readonly name: string; readonly w
           />
         </span>
       </header>
-      <ul className={css.parts}>
-        {view.parts.map(({ kind, isDown }) => (
-          <li key={kind} data-down={isDown}>
-            <PartIcon kind={isDown ? 'fault' : kind} size={14} />
-            <span>{TITLES[kind] ?? kind}</span>
-          </li>
-        ))}
-      </ul>
+      <ControlPlaneParts cluster={name} parts={view.parts} />
+      <ObjectChips cluster={name} read={subjectObjectsOf} />
       <div className={css.nodes}>
         {view.nodes.map((node) => (
-          <NodeBox key={node.name} node={node} isHeard={view.outage === null} />
+          <NodeBox key={node.name} cluster={name} node={node} isHeard={view.outage === null} />
         ))}
       </div>
       {view.waiting.length > 0 && <Pods pods={view.waiting} isHeard={view.outage === null} />}
@@ -121,10 +119,16 @@ function OutageButton({ outage, view, world }: OutageButtonProps) {
 const labelOf = (t: Translate, outage: Outage, isOn: boolean, name: string): string =>
   t(isOn ? `canvas.clusters.${outage}.end` : `canvas.clusters.${outage}`, { name });
 
-function NodeBox({ node, isHeard }: { readonly node: NodeOfCluster; readonly isHeard: boolean }) {
+interface NodeBoxProps {
+  readonly cluster: string;
+  readonly node: NodeOfCluster;
+  readonly isHeard: boolean;
+}
+
+function NodeBox({ cluster, node, isHeard }: NodeBoxProps) {
   const t = useText();
   return (
-    <section className={css.node} aria-label={node.name}>
+    <section className={css.node} aria-label={node.name} data-subject={nameIn(cluster, `nodes/${node.name}`)}>
       <h4>
         <PartIcon kind="node" size={14} />
         {node.name}
@@ -139,16 +143,29 @@ function NodeBox({ node, isHeard }: { readonly node: NodeOfCluster; readonly isH
 
 function Pods({ pods, isHeard }: { readonly pods: readonly PodOfCluster[]; readonly isHeard: boolean }) {
   const t = useText();
-  const named = pods.length > PODS_NAMED_MAX ? pods.slice(0, PODS_NAMED_MAX - 1) : pods;
+  const subjects = subjectEnds(useSubjects());
+  // Several running Pods take one line each.
+  const isBrief = (word: string) => pods.length > 1 && isHeard && word === 'Running';
+  const named = pods.filter(
+    ({ key }, i) => pods.length <= PODS_NAMED_MAX || i < PODS_NAMED_MAX - 1 || subjects.includes(key),
+  );
   return (
     <ul className={css.pods}>
       {named.map(({ key, name, status, word }) => (
-        <li key={key} className={css.pod} title={name} data-heard={isHeard}>
-          <span className={css.podName}>
-            <span>{name.slice(0, -TAIL)}</span>
-            {name.slice(-TAIL)}
-          </span>
-          <StatusGlyph status={status} word={isHeard ? word : t('canvas.pod.unheard', { word })} tiny />
+        <li
+          key={key}
+          className={css.pod}
+          title={`${name}: ${word}`}
+          data-heard={isHeard}
+          data-brief={isBrief(word)}
+          data-subject={key}
+        >
+          <span className={css.podName}>{shortName(name, POD_NAME_LETTERS)}</span>
+          <StatusGlyph
+            status={status}
+            word={isBrief(word) ? null : isHeard ? shortStatus(word) : t('canvas.pod.unheard', { word })}
+            tiny
+          />
         </li>
       ))}
       {named.length < pods.length && (

@@ -18,6 +18,8 @@ export type Outage = 'cut' | 'off';
 
 export interface PartOfCluster {
   readonly kind: PartKind;
+  /** Its replicas. */
+  readonly ids: readonly PartId[];
   readonly isDown: boolean;
 }
 
@@ -53,6 +55,8 @@ const CONTROL_PLANE: readonly PartKind[] = [
   'etcd',
   'kube-scheduler',
   'kube-controller-manager',
+  'karmada-scheduler',
+  'karmada-controller-manager',
 ];
 
 /** Where messages come into a cluster or leave it. */
@@ -113,14 +117,23 @@ export function outageOf(
   return { outage: null, sinceUs: 0 };
 }
 
-export function clusterView(trace: TraceWindow, us: number, world: WorldParts, cluster: string): ClusterView {
-  const outage = outageOf(trace, us, world, cluster);
+export function controlPlaneOf(
+  trace: TraceWindow,
+  us: number,
+  world: WorldParts,
+  cluster: string,
+): readonly PartOfCluster[] {
   const own = world.roster.filter(({ id }) => clusterOf(id) === cluster);
   const isDown = (id: PartId) => trace.viewStateAt(id, us)?.status === 'stopped';
-  const parts = CONTROL_PLANE.flatMap((kind) => {
+  return CONTROL_PLANE.flatMap((kind) => {
     const ids = own.filter((entry) => entry.kind === kind).map(({ id }) => id);
-    return ids.length === 0 ? [] : [{ kind, isDown: ids.every(isDown) }];
+    return ids.length === 0 ? [] : [{ kind, ids, isDown: ids.every(isDown) }];
   });
+}
+
+export function clusterView(trace: TraceWindow, us: number, world: WorldParts, cluster: string): ClusterView {
+  const outage = outageOf(trace, us, world, cluster);
+  const parts = controlPlaneOf(trace, us, world, cluster);
   const byNode = new Map<string, PodOfCluster[]>();
   for (const { key, object } of trace.objectsAt(us, nameIn(cluster, 'pods/'))) {
     const { name, status, word } = podView(localName(key), object, undefined, outage.outage === null);

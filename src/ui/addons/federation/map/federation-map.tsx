@@ -29,7 +29,7 @@ export function FederationMap() {
             <kbd>Enter</kbd>
           </span>
         </div>
-        <KarmadaFrame name={above} members={members} />
+        <KarmadaFrame name={above} members={members} world={world} />
         <div className={css.columns}>
           {members.map((name) => (
             <Lane key={name} cluster={name} above={above} world={world} />

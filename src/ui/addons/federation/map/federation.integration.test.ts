@@ -3,6 +3,7 @@ import { clusterView, outageFaultsFor, clusterFaultIds } from './cluster-view.ts
 import { messagesInFlight } from './messages.ts';
 import { memberClusterStatus, placementsOf } from './placement.ts';
 import { tracedFederation } from './testing/traced-federation.ts';
+import { karmadaInputsOf, subjectObjectsOf } from './object-summaries.ts';
 
 const MEMBERS = ['east', 'north', 'west'];
 const SHOP = `apiVersion: apps/v1
@@ -33,6 +34,12 @@ test('the map from afar tells who gets how much of what, and what is on its way'
   const now = trace.frontierUs;
   const [spread] = placementsOf(trace, now, 'karmada', MEMBERS);
   expect(spread).toMatchObject({ kind: 'Deployment', name: 'shop', replicas: 5 });
+  expect(karmadaInputsOf(trace, now, 'karmada', [])).toMatchObject([
+    { kind: 'Deployment', name: 'shop', replicas: 5 },
+    { kind: 'PropagationPolicy', name: 'shop', placement: 'divided' },
+  ]);
+  const copies = ['east', 'west'].map((name) => `${name}:deployments.apps/default/shop`);
+  expect(['east', 'west'].map((name) => subjectObjectsOf(trace, now, name, copies).length)).toEqual([1, 0]);
   const shares = MEMBERS.map((name) => spread?.shares[name]);
   expect(shares.map((share) => share?.work)).toEqual(['there', 'there', 'none']);
   const replicas = shares.map((share) => share?.replicas ?? 0);

@@ -14,16 +14,30 @@ import {
   type TemplatePlacement,
   placementsOf,
 } from './placement.ts';
+import { useSubjects } from '../../../widgets/subjects/use-subjects.ts';
+import { subjectEnds } from '../../../widgets/subjects/subject-keys.ts';
+import { nameIn } from '../../../../protocol/cluster-id.ts';
+import { controlPlaneOf, type WorldParts } from './cluster-view.ts';
+import { ControlPlaneParts } from './control-plane-parts.tsx';
+import { ObjectChips } from './object-chips.tsx';
+import { karmadaInputsOf } from './object-summaries.ts';
 
 interface KarmadaFrameProps {
   readonly name: string;
   readonly members: readonly string[];
+  readonly world: WorldParts;
 }
 
-/** The control plane above the others: what it has to spread, how much of it each cluster gets, and the Work that goes there. */
-export function KarmadaFrame({ name, members }: KarmadaFrameProps) {
+/** Karmada's control plane: its templates and policies, each member's share, and the Work sent to that member. */
+export function KarmadaFrame({ name, members, world }: KarmadaFrameProps) {
   const t = useText();
-  const isTold = useSessionState((state) => state.cluster === name);
+  const isTold = useSessionState((state) => state.cluster === name && state.subjects.length === 0);
+  const subjects = subjectEnds(useSubjects());
+  const readParts = useCallback(
+    (trace: TraceWindow, us: number) => controlPlaneOf(trace, us, world, name),
+    [world, name],
+  );
+  const parts = useAllClusters(readParts, 'sometimes');
   const readSpreads = useCallback(
     (trace: TraceWindow, us: number) => placementsOf(trace, us, name, members),
     [name, members],
@@ -35,17 +49,27 @@ export function KarmadaFrame({ name, members }: KarmadaFrameProps) {
   const spreads = useAllClusters(readSpreads, 'sometimes');
   const words = useAllClusters(readWords, 'sometimes');
   return (
-    <section className={isTold ? `${css.karmada} ${css.told}` : css.karmada} aria-label={name}>
+    <section
+      className={isTold ? `${css.karmada} ${css.told}` : css.karmada}
+      aria-label={name}
+      data-subject={name}
+    >
       <header className={css.head}>
         <ClusterName cluster={name} title="Karmada" icon={Layers} />
-        <span className={css.third}>{t('canvas.clusters.own')}</span>
+        <ControlPlaneParts
+          cluster={name}
+          parts={parts.filter(({ kind }) => kind !== 'kube-controller-manager')}
+        />
         <b className={css.end}>{t('canvas.clusters.noPods')}</b>
       </header>
+      <ObjectChips cluster={name} read={karmadaInputsOf} />
       {spreads.length === 0 && <p className={css.empty}>{t('canvas.clusters.nothing')}</p>}
       {spreads.map((spread) => (
-        <PlacementRow key={spread.key} spread={spread} members={members} />
+        <PlacementRow key={spread.key} subject={nameIn(name, spread.key)} spread={spread} members={members} />
       ))}
-      {words.some((word) => word !== null && (!word.isReady || word.taints.length > 0)) && (
+      {words.some(
+        (word) => word !== null && (!word.isReady || word.taints.length > 0 || subjects.includes(word.key)),
+      ) && (
         <div className={css.columns}>
           {members.map((member, i) => (
             <MemberStatusLabel key={member} member={member} word={words[i] ?? null} />
@@ -58,22 +82,23 @@ export function KarmadaFrame({ name, members }: KarmadaFrameProps) {
 
 /** A binding: one column a cluster, with a square for each replica. */
 function PlacementRow({
+  subject,
   spread,
   members,
 }: {
+  readonly subject: string;
   readonly spread: TemplatePlacement;
   readonly members: readonly string[];
 }) {
   const t = useText();
   const us = useSessionState((state) => state.playheadUs);
   return (
-    <div className={css.spread}>
+    <div className={css.spread} data-subject={subject}>
       <div className={css.spreadHead}>
         <Split size={14} strokeWidth={1.75} aria-hidden />
-        <b>
-          {spread.kind} {spread.name}
-        </b>
-        {spread.replicas !== null && <span>{t('canvas.clusters.replicas', { n: spread.replicas })}</span>}
+        <span>
+          ResourceBinding <b>{spread.key.split('/').at(-1)}</b>
+        </span>
         <span className={css.end}>{t('canvas.clusters.divided', { since: us - spread.atUs })}</span>
       </div>
       <div className={css.columns}>
@@ -90,7 +115,7 @@ const SQUARES_MAX = 8;
 function ShareOf({ member, share }: { readonly member: string; readonly share: ClusterShare | undefined }) {
   const t = useText();
   if (share === undefined) return null;
-  const { replicas, before, work } = share;
+  const { replicas, before, work, workKey } = share;
   const [now, was] = [replicas ?? 0, before ?? replicas ?? 0];
   const squares = Math.min(SQUARES_MAX, Math.max(now, was));
   return (
@@ -106,7 +131,7 @@ function ShareOf({ member, share }: { readonly member: string; readonly share: C
       <span>
         {before === null || before === replicas ? now : t('canvas.clusters.was', { n: now, before: was })}
       </span>
-      <span className={css.work} data-work={work}>
+      <span className={css.work} data-work={work} data-subject={workKey}>
         <Box size={12} strokeWidth={1.75} aria-hidden />
         {t(`canvas.clusters.work.${work}`)}
       </span>
@@ -125,14 +150,16 @@ function MemberStatusLabel({
   const t = useText();
   if (word === null) return <span />;
   return (
-    <span className={css.memberWord}>
-      Cluster {member}
+    <span className={css.memberWord} data-subject={word.key}>
+      Cluster <span className="unseen">{member}</span>
       <StatusGlyph
         status={word.isReady ? 'ready' : 'failed'}
         word={word.isReady ? 'Ready' : t('canvas.clusters.notReady')}
         tiny
       />
-      {word.taints.length > 0 && <span>{word.taints.join(', ')}</span>}
+      {word.taints.length > 0 && (
+        <span>{word.taints.includes('NoExecute') ? 'NoExecute' : word.taints[0]}</span>
+      )}
     </span>
   );
 }

@@ -7,6 +7,10 @@ import { useAllClusters } from './use-all-clusters.ts';
 import { outageOf, type WorldParts } from './cluster-view.ts';
 import css from './federation.module.css';
 import { type InFlightMessage, messagesInFlight } from './messages.ts';
+import { subjectAttribute } from '../../../kit/subject.ts';
+import { useSubjects } from '../../../widgets/subjects/use-subjects.ts';
+import { subjectWires } from '../../../widgets/subjects/subject-keys.ts';
+import { clusterOf } from '../../../../protocol/cluster-id.ts';
 
 interface LaneProps {
   readonly cluster: string;
@@ -28,11 +32,15 @@ export function Lane({ cluster, above, world }: LaneProps) {
   );
   const { outage, sinceUs } = useAllClusters(readOutage, 'sometimes');
   const us = useSessionState((state) => (outage === null ? 0 : state.playheadUs));
+  const wires = subjectWires(useSubjects()).filter((wire) =>
+    [above, cluster].every((name) => wire.some((end) => end === name || clusterOf(end) === name)),
+  );
+  const subject = subjectAttribute(`${above}~${cluster}`, ...wires.map((wire) => wire.join('~')));
   const own = messages.filter(({ by }) => by === 'cluster');
   const typed = messages.filter(({ by }) => by === 'kubectl');
   return (
     <div className={css.lane} data-outage={outage ?? undefined}>
-      <span className={css.wire} data-busy={own.length > 0} />
+      <span className={css.wire} data-busy={own.length > 0 || wires.length > 0} data-subject={subject} />
       {outage !== null && (
         <span className={css.cut}>
           <Scissors size={14} strokeWidth={1.75} aria-hidden />

@@ -53,10 +53,13 @@ export interface ClusterShare {
   readonly before: number | null;
   /** Its Work: what goes to the cluster. */
   readonly work: 'none' | 'there' | 'going';
+  readonly workKey?: string;
 }
 
 /** How Karmada sees a member. */
 export interface MemberClusterStatus {
+  /** The key of its Cluster object. */
+  readonly key: string;
   readonly isReady: boolean;
   readonly taints: readonly string[];
 }
@@ -97,13 +100,14 @@ function workOf(
   top: string,
   member: string,
   resource: Reference,
-): ClusterShare['work'] {
+): Pick<ClusterShare, 'work' | 'workKey'> {
   const works = trace.objectsAt(us, nameIn(top, `works.work.karmada.io/karmada-es-${member}/`));
   const work = works.find(({ object }) =>
     (object as WorkLike).spec?.workload?.manifests?.some((manifest) => isSame(manifest, resource)),
   );
-  if (work === undefined) return 'none';
-  return (work.object as WorkLike).metadata?.deletionTimestamp === undefined ? 'there' : 'going';
+  if (work === undefined) return { work: 'none' };
+  const isGoing = (work.object as WorkLike).metadata?.deletionTimestamp !== undefined;
+  return { work: isGoing ? 'going' : 'there', workKey: work.key };
 }
 
 /** The bindings that were decided last, newest first. */
@@ -129,7 +133,7 @@ export function placementsOf(
         {
           replicas: now.has(member) ? (now.get(member) ?? replicas) : 0,
           before: before.has(member) ? (before.get(member) ?? replicas) : before.size > 0 ? 0 : null,
-          work: workOf(trace, us, top, member, resource),
+          ...workOf(trace, us, top, member, resource),
         },
       ]);
       return {
@@ -150,10 +154,12 @@ export function memberClusterStatus(
   top: string,
   member: string,
 ): MemberClusterStatus | null {
-  const found = trace.objectAt(nameIn(top, `clusters.cluster.karmada.io/${member}`), us);
+  const key = nameIn(top, `clusters.cluster.karmada.io/${member}`);
+  const found = trace.objectAt(key, us);
   if (found === undefined) return null;
   const cluster = found.object as ClusterLike;
   return {
+    key,
     isReady: isReady(cluster),
     taints: (cluster.spec?.taints ?? []).map(({ effect }) => effect),
   };
