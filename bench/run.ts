@@ -15,6 +15,7 @@ const BENCHES: readonly (readonly [name: string, run: Bench])[] = [
   ['commands', async () => (await import('./commands.ts')).run()],
   ['frames', async () => (await import('./frames.ts')).run()],
   ['objects', async () => (await import('./objects.ts')).run()],
+  ['architecture', async () => (await import('./architecture.ts')).run()],
 ];
 
 function refuse(sentence: string): never {

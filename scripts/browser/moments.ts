@@ -169,3 +169,16 @@ export async function goToStoryStep(page: Page, code: string): Promise<void> {
   if (!found) throw new Error(`No story step has the caption ${code}.`);
   await settle(page);
 }
+
+/** Waits until the Architecture view's cluster has served the sample app's first requests. */
+export async function waitForArchitecture(page: Page): Promise<void> {
+  await page.waitForFunction(
+    () => {
+      const session = window.__orrery as Session | undefined;
+      const clients = session?.trace.viewStateAt('clients', session.playhead.us)?.detail;
+      return clients?.kind === 'clients' && clients.sent > 1;
+    },
+    undefined,
+    { timeout: 120_000 },
+  );
+}

@@ -10,6 +10,7 @@ import {
   performAndAdvance,
   waitForWorld,
 } from '../browser/moments.ts';
+import { ARCHITECTURE_STATES } from './architecture-states.ts';
 import { CONTROL_PLANE_STATES } from './control-plane-states.ts';
 import { KUBELET_STATES } from './kubelet-states.ts';
 import { OBSERVABILITY_STATES } from './observability-states.ts';
@@ -139,9 +140,11 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
   },
 };
 
-export const STATES: readonly ScreenState[] = Object.entries({ ...ENTER, ...OBSERVABILITY_STATES }).map(
-  ([name, enter]) => ({ name, enter }),
-);
+export const STATES: readonly ScreenState[] = Object.entries({
+  ...ENTER,
+  ...ARCHITECTURE_STATES,
+  ...OBSERVABILITY_STATES,
+}).map(([name, enter]) => ({ name, enter }));
 
 /** The Objects view after applying a manifest file. Throws if the file cannot be read. */
 export function manifestState(path: string): ScreenState {

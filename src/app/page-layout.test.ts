@@ -16,6 +16,14 @@ test('a first visit has the large caption and the lessons, and no panels or tran
   });
 });
 
+test('outside lessons, the Architecture view has the whole canvas, with the transport', () => {
+  for (const mode of ['learn', 'playground'] as const) {
+    const layout = layoutOf({ view: 'architecture', mode, depth: 1 }, true);
+    expect(layout).toMatchObject({ caption: null, side: null, hasTransport: true, isDrawer: true });
+  }
+  expect(layoutOf({ view: 'architecture', depth: 1, lesson: 'first-pod' }).caption).toBe('story');
+});
+
 test('on a phone, Learn drops the transport wherever it has a caption', () => {
   const hasTransport = (change: Partial<SessionState>) =>
     pageLayoutOf({ ...initialState, ...change }, { isNarrow: true, isPhone: true, hasSelection: false })

@@ -10,10 +10,9 @@ import { CardDetails } from './card-details.tsx';
 import { ControlPlaneFrame, NodeFrame } from './frames.tsx';
 import type { Size } from './layout/geometry.ts';
 import { fitPicture } from './layout/layout.ts';
-import type { ComponentKind } from './model/components.ts';
 import { API_GROUP } from './model/links.ts';
 import { TokenLayer } from './token-layer.tsx';
-import { TOUR } from './tour.ts';
+import { addedAt } from './tour.ts';
 import { usePicture } from './use-picture.ts';
 import { Legend, WireLayer } from './wire-layer.tsx';
 import wires from './wires.module.css';
@@ -53,7 +52,6 @@ function Picture({ space }: { readonly space: Size }) {
   const picture = usePicture(size, tour);
   const { layout, scene } = picture;
   const { cards, nodes } = scene;
-  const added: readonly ComponentKind[] = TOUR[tour ?? -1]?.adds ?? [];
   const selected = [...cards, ...nodes.map(({ frame }) => frame)].find(({ id }) => id === selectedId);
   const cardsIn = (node: string) =>
     cards
@@ -62,8 +60,8 @@ function Picture({ space }: { readonly space: Size }) {
         <CardButton
           key={card.id}
           card={card}
-          isLit={scene.litCards.has(card.id) || added.includes(card.kind)}
-          isNew={added.includes(card.kind)}
+          isLit={scene.litCards.has(card.id)}
+          isNew={addedAt(tour).includes(card.kind)}
           isSelected={card === selected}
         />
       ));

@@ -80,6 +80,7 @@ function OpenWorldButton() {
   const target = layer === 'federation' ? 'federation' : world === FULL_PRESET ? 'app' : 'full';
   return (
     <Button
+      data-open-world
       look={layer === 'federation' ? 'primary' : 'plain'}
       onClick={() => void openArchitecture(session, { layer })}
     >

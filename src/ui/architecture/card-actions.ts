@@ -12,10 +12,13 @@ export function selectionOf({ id, kind }: Card): Selection {
 }
 
 /** The simulated parts behind a card: none for Kibana, several for a Pod with several containers. */
-export function partsOf(trace: TraceWindow, us: number, { id, kind }: Card): readonly string[] {
+function partsOf(trace: TraceWindow, us: number, { id, kind }: Card): readonly string[] {
   if (isPodKind(kind)) return trace.dynamicComponents.inPod(id, us);
   return trace.viewStateAt(id, us) === undefined ? [] : [id];
 }
+
+export const canBreak = ({ trace, playhead }: Session, card: Card): boolean =>
+  selectionOf(card).kind !== 'part' || partsOf(trace, playhead.us, card).length > 0;
 
 export function faultOn(trace: TraceWindow, us: number, card: Card): PartFault | MachineFault | null {
   const isOff = trace

@@ -1,13 +1,13 @@
 /** One component: its name, what it does or how it is, and any fault on it. */
 import { Crown, Zap } from 'lucide-react';
-import { type MouseEvent, memo, useCallback } from 'react';
+import { type ButtonHTMLAttributes, type MouseEvent, memo, useCallback } from 'react';
 import { type Translate, useText } from '../kit/i18n.ts';
 import { StatusShape } from '../kit/status-glyph.tsx';
 import { subjectAttribute } from '../kit/subject.ts';
 import { useSession, useThrottledAtPlayhead } from '../session/hooks.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { shortName } from '../widgets/objects/short-name.ts';
-import { faultOn, lookInside, selectionOf } from './card-actions.ts';
+import { canBreak, faultOn, lookInside, selectionOf } from './card-actions.ts';
 import { boundsStyle, CARD_LOOKS, nameOf } from './card-look.ts';
 import css from './cards.module.css';
 import { EtcdLayers, useEtcdState } from './etcd-layers.tsx';
@@ -23,10 +23,22 @@ interface CardButtonProps {
 }
 
 const TWO_LINES_MIN = 33;
+/** The icon, its gap and the card's padding. */
+const ICON_ROOM = 27;
 
 /** The longest of the texts that fits, or none. */
 const fitting = (texts: readonly string[], width: number): string =>
   texts.find((text) => textWidth(text, 10.4) <= width) ?? '';
+
+/** Shortens a generated suffix so that the icon fits, but never the part of the name that a person chose. */
+function podName({ name, width }: Card): string {
+  const candidates = Array.from({ length: 20 }, (_, i) => shortName(name, 26 - i));
+  const keepsStem = (short: string) => short === name || /-…\w/.test(short);
+  const fits = (room: number) => (short: string) => textWidth(short, 12) + room <= width;
+  return (
+    candidates.filter(keepsStem).find(fits(ICON_ROOM)) ?? candidates.find(fits(10)) ?? shortName(name, 7)
+  );
+}
 
 function roleOf({ kind, width, height }: Card, t: Translate): string {
   const text = (size: string) => {
@@ -62,7 +74,8 @@ function Title({
   readonly hasFault: boolean;
 }) {
   const [Icon] = CARD_LOOKS[card.kind];
-  const hasRoom = textWidth(name, 12) + 30 <= card.width && card.kind !== 'more-pods';
+  const hasRoom =
+    textWidth(name, 12) + ICON_ROOM <= card.width && card.kind !== 'more-pods' && card.kind !== 'member';
   const Shown = hasFault ? Zap : Icon;
   return (
     <span className={css.title}>
@@ -85,18 +98,14 @@ export function useFaultText(card: Card): string {
 }
 
 /** Click selects, double click looks inside, and the context menu breaks, as on the map. */
-export function useCardHandlers(card: Card, isSelected: boolean) {
+export function useCardHandlers(card: Card, isSelected: boolean): ButtonHTMLAttributes<HTMLButtonElement> {
   const session = useSession();
   return {
     'aria-expanded': isSelected,
     onClick: () => session.select(selectionOf(card)),
     onDoubleClick: () => lookInside(session, card)?.(),
     onContextMenu: (event: MouseEvent) => {
-      if (
-        selectionOf(card).kind === 'part' &&
-        session.trace.viewStateAt(card.id, session.playhead.us) === undefined
-      )
-        return;
+      if (!canBreak(session, card)) return;
       event.preventDefault();
       session.openFaultMenu(selectionOf(card), event.clientX, event.clientY);
     },
@@ -106,8 +115,7 @@ export function useCardHandlers(card: Card, isSelected: boolean) {
 export const CardButton = memo(function CardButton({ card, isLit, isSelected, isNew }: CardButtonProps) {
   const t = useText();
   const fault = useFaultText(card);
-  const name =
-    card.kind === 'app' ? shortName(card.name, Math.floor((card.width - 10) / 7.4)) : nameOf(card, t);
+  const name = card.kind === 'app' ? podName(card) : nameOf(card, t);
   const hasSecondLine = card.height >= TWO_LINES_MIN && card.kind !== 'etcd';
   return (
     <button

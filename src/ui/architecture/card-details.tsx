@@ -7,7 +7,7 @@ import { useText } from '../kit/i18n.ts';
 import { startLesson } from '../learn/state/lesson-lifecycle.ts';
 import { useSession, useSessionState } from '../session/hooks.ts';
 import css from './architecture-view.module.css';
-import { LESSONS, lookInside, partsOf, selectionOf } from './card-actions.ts';
+import { canBreak, LESSONS, lookInside, selectionOf } from './card-actions.ts';
 import { nameOf } from './card-look.ts';
 import { type Card, clamp } from './layout/geometry.ts';
 
@@ -50,8 +50,6 @@ export function CardDetails({ card }: { readonly card: Card }) {
     session.openFaultMenu(selectionOf(card), left, bottom + 4);
   };
   const look = lookInside(session, card);
-  const canBreak =
-    selectionOf(card).kind !== 'part' || partsOf(session.trace, session.playhead.us, card).length > 0;
   const lessons = (isInLesson ? [] : (LESSONS[card.kind] ?? [])).flatMap((id) =>
     lessonCards.filter((lesson) => lesson.id === id),
   );
@@ -77,7 +75,7 @@ export function CardDetails({ card }: { readonly card: Card }) {
             {t('architecture.lookInside')}
           </Button>
         )}
-        {canBreak && (
+        {canBreak(session, card) && (
           <Button icon={Zap} onClick={openFaultMenu}>
             {t('architecture.break')}
           </Button>

@@ -26,8 +26,10 @@ export interface ArchitectureOptions {
   readonly onTourEnd?: () => void;
 }
 
-/** Long enough for the sample app's images to be pulled, so that the first request succeeds. */
-const APP_START_IN_US = 4_000_000;
+/** Long enough for the Pods to start and the Ingress controller to reload, so that the first request succeeds. */
+const APP_START_IN_US = 6_000_000;
+/** The picture opens with requests already on their way. */
+const TRAFFIC_START_IN_US = 4_000_000;
 
 const kubectl = (line: string, files?: Readonly<Record<string, string>>): Action => ({
   kind: 'kubectl',
@@ -49,7 +51,7 @@ async function deploySampleApp(session: Session): Promise<void> {
   await runFor(session, kubectl('kubectl apply -f shop.yaml', { 'shop.yaml': SAMPLE_APP }), APP_START_IN_US);
   await runFor(session, kubectl('kubectl create token viewer -n headlamp'), 100_000);
   await session.act({ kind: 'dashboard', click: { do: 'sign-in', on: 'headlamp/viewer', value: '' } });
-  await runFor(session, { kind: 'traffic', traffic: SAMPLE_TRAFFIC }, APP_START_IN_US);
+  await runFor(session, { kind: 'traffic', traffic: SAMPLE_TRAFFIC }, TRAFFIC_START_IN_US);
 }
 
 async function showWorld(session: Session, preset: string): Promise<void> {

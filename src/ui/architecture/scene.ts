@@ -3,7 +3,7 @@ import type { ArchitectureLayer } from '../session/state.ts';
 import type { Card, Point } from './layout/geometry.ts';
 import type { Layout } from './layout/layout.ts';
 import { routeOf } from './layout/routes.ts';
-import { FLOW_LAYERS } from './model/components.ts';
+import { type ComponentKind, FLOW_LAYERS } from './model/components.ts';
 import { API_GROUP, type Link, legsBetween, linkId, standingLinks } from './model/links.ts';
 
 export interface Wire extends Link {
@@ -19,6 +19,8 @@ export interface Focus {
   readonly subjects: readonly string[];
   /** The tour hides what it has not introduced yet. */
   readonly isShown: (card: Card) => boolean;
+  /** The kinds that the tour's step introduces; empty outside the tour. */
+  readonly added: readonly ComponentKind[];
 }
 
 export interface Scene {
@@ -73,7 +75,11 @@ export function wiresOf(layout: Layout, observed: readonly Link[], subjects: rea
 export const subjectsOfCard = ({ id, aliases, kind }: Card): readonly string[] =>
   kind === 'apiserver' ? [id] : [...new Set([id, ...aliases, kind])];
 
-function isLit(wire: Wire, { layer, subjects }: Focus, { index }: Layout): boolean {
+function isLit(wire: Wire, { layer, subjects, added }: Focus, { index }: Layout): boolean {
+  // Control has so many wires that a tour step lights only its own.
+  const isNew = (id: string) => added.some((kind) => kind === index.get(id)?.kind);
+  if (layer === 'control' && added.length > 0)
+    return FLOW_LAYERS[wire.flow] === layer && (isNew(wire.from) || isNew(wire.to));
   if (subjects.length === 0) return FLOW_LAYERS[wire.flow] === layer;
   const isSubject = (id: string) => subjects.includes(id) || subjects.includes(index.get(id)?.kind ?? '');
   return (
@@ -82,15 +88,19 @@ function isLit(wire: Wire, { layer, subjects }: Focus, { index }: Layout): boole
 }
 
 export function sceneOf(layout: Layout, allWires: readonly Wire[], focus: Focus): Scene {
-  const { isShown, subjects, layer } = focus;
+  const { isShown, subjects, layer, added } = focus;
   const cards = layout.cards.filter(isShown);
   const nodes = layout.nodes.filter(({ frame }) => isShown(frame));
   const shown = new Set([API_GROUP, ...[...cards, ...nodes.map(({ frame }) => frame)].map(({ id }) => id)]);
-  const wires = allWires.filter(({ from, to }) => shown.has(from) && shown.has(to));
+  // The tour keeps the control wires as a skeleton, and draws other layers only while it is about them.
+  const isTold = ({ flow }: Wire) => added.length === 0 || [layer, 'control'].includes(FLOW_LAYERS[flow]);
+  const wires = allWires.filter((wire) => shown.has(wire.from) && shown.has(wire.to) && isTold(wire));
   const lit = wires.filter((wire) => isLit(wire, focus, layout));
+  const isFederated = layer === 'federation' && layout.index.get('karmada')?.isAbsent === false;
+  const lightsApps = added.length === 0 && (layer === 'control' || isFederated);
   const isAbout = (card: Card) =>
     subjects.length === 0
-      ? layer === 'control' && card.kind === 'app'
+      ? added.includes(card.kind) || (lightsApps && card.kind === 'app')
       : subjectsOfCard(card).some((name) => subjects.includes(name));
   return {
     cards,

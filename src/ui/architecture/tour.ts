@@ -1,4 +1,5 @@
 /** The guided tour, which builds the picture one component at a time. */
+import { FULL_PRESET } from '../../protocol/default-world.ts';
 import type { Session } from '../session/session.ts';
 import type { ArchitectureLayer } from '../session/state.ts';
 import type { ComponentKind } from './model/components.ts';
@@ -7,17 +8,29 @@ interface TourStep {
   readonly id: string;
   readonly layer: ArchitectureLayer;
   readonly adds: readonly ComponentKind[];
+  /** Gives a component that is otherwise idle something to do. */
+  readonly command?: string;
 }
 
-export const TOUR = [
+export const TOUR: readonly TourStep[] = [
   { id: 'apiserver', layer: 'control', adds: ['apiserver'] },
-  { id: 'kubectl', layer: 'control', adds: ['kubectl', 'load-balancer'] },
+  { id: 'kubectl', layer: 'control', adds: ['kubectl', 'load-balancer'], command: 'kubectl get pods' },
   { id: 'etcd', layer: 'control', adds: ['etcd'] },
   { id: 'controller-manager', layer: 'control', adds: ['controller-manager'] },
   { id: 'scheduler', layer: 'control', adds: ['scheduler', 'unscheduled'] },
   { id: 'kubelet', layer: 'control', adds: ['node', 'kubelet', 'more-nodes'] },
-  { id: 'runtime', layer: 'control', adds: ['runtime', 'app', 'more-pods'] },
-  { id: 'kube-proxy', layer: 'control', adds: ['kube-proxy', 'kernel'] },
+  {
+    id: 'runtime',
+    layer: 'control',
+    adds: ['runtime', 'app', 'more-pods'],
+    command: 'kubectl scale deployment web --replicas=3',
+  },
+  {
+    id: 'kube-proxy',
+    layer: 'control',
+    adds: ['kube-proxy', 'kernel'],
+    command: 'kubectl scale deployment web --replicas=2',
+  },
   { id: 'dashboard', layer: 'control', adds: ['dashboard', 'browser'] },
   { id: 'coredns', layer: 'traffic', adds: ['coredns'] },
   { id: 'ingress', layer: 'traffic', adds: ['ingress', 'users'] },
@@ -27,15 +40,21 @@ export const TOUR = [
   { id: 'elasticsearch', layer: 'logs', adds: ['logstash', 'elasticsearch', 'kibana'] },
   { id: 'karmada', layer: 'federation', adds: ['karmada', 'member'] },
   { id: 'all', layer: 'control', adds: [] },
-] as const satisfies readonly TourStep[];
+];
+
+export const addedAt = (step: number | null): readonly ComponentKind[] => TOUR[step ?? -1]?.adds ?? [];
 
 export const revealedAt = (step: number): ReadonlySet<ComponentKind> =>
-  new Set(TOUR.slice(0, step + 1).flatMap(({ adds }): readonly ComponentKind[] => adds));
+  new Set(TOUR.slice(0, step + 1).flatMap(({ adds }) => adds));
 
 const endListeners = new WeakMap<Session, (() => void) | undefined>();
 
 function showStep(session: Session, step: number): void {
-  session.set({ tour: step, layer: TOUR[step]?.layer ?? 'control', selection: null });
+  const { layer = 'control', command } = TOUR[step] ?? {};
+  session.set({ tour: step, layer, selection: null });
+  // While paused or rewound, a command would resume playback or start a branch.
+  const isLive = session.state.pace === 'live' && session.playhead.playing && !session.playhead.isInPast;
+  if (command !== undefined && isLive && session.state.world === FULL_PRESET) void session.kubectl(command);
 }
 
 /** `onEnd` is called when Next is pressed on the last step. */

@@ -17,7 +17,7 @@ import { type Link, legsOf, linkId } from './model/links.ts';
 import { MessageLog } from './model/message-log.ts';
 import { type Message, SECOND_IN_US } from './model/messages.ts';
 import { type Scene, sceneOf, wiresOf } from './scene.ts';
-import { revealedAt } from './tour.ts';
+import { addedAt, revealedAt } from './tour.ts';
 
 /** A wire stays for this long after its last message: two of Prometheus's scrape intervals. */
 const OBSERVED_IN_SECONDS = 30;
@@ -129,7 +129,7 @@ export function usePicture({ width, height }: Size, tour: number | null): Pictur
     // A lesson shows the outline of a federation only where that is its topic.
     const hidesAbsent = isInLesson && layer !== 'federation';
     const isShown = ({ kind, isAbsent }: Card) => revealed?.has(kind) ?? !(hidesAbsent && isAbsent);
-    return sceneOf(layout, wires, { layer, subjects, isShown });
+    return sceneOf(layout, wires, { layer, subjects, isShown, added: addedAt(tour) });
   }, [layout, wires, layer, subjects, tour, isInLesson]);
   return { layout, scene, log };
 }

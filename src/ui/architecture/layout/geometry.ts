@@ -49,7 +49,7 @@ export function spread(components: readonly Component[], row: Box, gap: number, 
 export function textWidth(text: string, fontSizeInPx: number): number {
   let ems = 0;
   for (const letter of text) {
-    if (letter > '\u2e7f') ems += 1;
+    if (letter > '\u2000') ems += 1;
     else if (/[mwMW]/.test(letter)) ems += 0.92;
     else if (/[ijl .,:]/.test(letter)) ems += 0.28;
     else ems += /[ftrI-]/.test(letter) ? 0.41 : /[A-Z]/.test(letter) ? 0.7 : 0.61;

@@ -19,16 +19,21 @@ export interface Layout extends Size {
 }
 
 /** Below this size the picture scrolls. */
-export const SIZE_MIN: Size = { width: 870, height: 420 };
+const SIZE_MIN: Size = { width: 870, height: 420 };
 const MARGIN = 8;
 const NODE_HEIGHT_MAX = 180;
 
 /** The picture is laid out at `size` and then magnified. A cluster with many add-ons needs more width. */
 export function fitPicture(space: Size, isCrowded: boolean): Size & { readonly scale: number } {
-  const scale = clamp(Math.min(space.width / (isCrowded ? 1240 : 1000), space.height / 450), 1, 3);
+  const wanted = isCrowded ? 1240 : 1000;
+  const scale = clamp(Math.min(space.width / wanted, space.height / 450), 1, 3);
   return {
     scale,
-    width: Math.floor(clamp(space.width / scale, SIZE_MIN.width, 1500)),
+    // Where it scrolls anyway, it need not fold any Pods.
+    width:
+      space.width < SIZE_MIN.width && isCrowded
+        ? wanted
+        : Math.floor(clamp(space.width / scale, SIZE_MIN.width, 1500)),
     height: Math.floor(clamp(space.height / scale, SIZE_MIN.height, 640)),
   };
 }

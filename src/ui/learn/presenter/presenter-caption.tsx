@@ -25,7 +25,12 @@ export function PresenterCaption({ controller }: { readonly controller: Presente
   useTimeAttribute(box);
   const hasTools = usePresenterState(controller, (state) => state.hasTools);
   return (
-    <section ref={box} className={css.said} aria-label={t('shell.caption')}>
+    <section
+      ref={box}
+      className={css.said}
+      data-short={architecture !== null}
+      aria-label={t('shell.caption')}
+    >
       <div className={css.mark} />
       <Sentences what={what} why={why} />
       <Announcer id={id} text={`${what} ${why}`} />
