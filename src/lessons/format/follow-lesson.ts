@@ -1,4 +1,4 @@
-import type { HopEvent, TraceEvent } from '../../protocol/trace.ts';
+import type { TraceEvent } from '../../protocol/trace.ts';
 import { isAlreadyHealed, isMutatingAction, isEventOfAction, interpolateAction } from './lesson-action.ts';
 import {
   holdsInState,
@@ -136,16 +136,14 @@ function findEvent<T>(
     if (found === null) continue;
     if (event.kind === 'hop' && event.dueAtUs > trace.frontierUs) return null;
     search.at += 1;
-    search.sinceUs = Math.max(search.sinceUs, event.atUs);
+    // The dashboard's page shows a response only once it has arrived.
+    const atUs = event.kind === 'hop' && event.to === 'browser' ? event.dueAtUs : event.atUs;
+    search.sinceUs = Math.max(search.sinceUs, atUs);
     search.cause = event;
     return found;
   }
   return null;
 }
-
-/** A step pauses halfway along its message. The dashboard's page shows a response only once it has arrived. */
-const pauseDuring = ({ to, dueAtUs }: HopEvent, atUs: number): number =>
-  to === 'browser' ? dueAtUs : Math.floor((atUs + dueAtUs) / 2);
 
 const NOTHING: ConditionMatch = { event: null, about: '' };
 const ACTED: ConditionMatch = { event: null, about: 'act' };
@@ -222,7 +220,7 @@ function momentOf(
 ): LessonMoment {
   const event = met.event ?? search.cause;
   const atUs = search.sinceUs;
-  const standUs = met.event?.kind === 'hop' ? pauseDuring(met.event, atUs) : atUs;
+  const standUs = met.event?.kind === 'hop' ? Math.floor((atUs + met.event.dueAtUs) / 2) : atUs;
   const object = trace.objectAt(met.about, atUs)?.object;
   const called = Object.entries(step.names).map(([name, what]) => [
     name,

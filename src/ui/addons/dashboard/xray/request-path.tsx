@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import { readClick } from '../../../../protocol/addons/dashboard.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { StatusGlyph } from '../../../kit/status-glyph.tsx';
@@ -62,6 +62,17 @@ function CheckRow({
   );
 }
 
+/** A long path wraps at its slashes. */
+function Path({ uri }: { readonly uri: string }) {
+  const [path = ''] = uri.split('?');
+  return path.split(/(?=\/)/).map((segment, i) => (
+    <Fragment key={`${i} ${segment}`}>
+      <wbr />
+      {segment}
+    </Fragment>
+  ));
+}
+
 function ClickCard({ request }: { readonly request: ClickRequest | null }) {
   const t = useText();
   const click = readClick(request?.click ?? '');
@@ -80,7 +91,7 @@ function ClickCard({ request }: { readonly request: ClickRequest | null }) {
       ) : (
         <>
           <code>
-            <b>{request.method}</b> {request.uri.split('?')[0]}
+            <b>{request.method}</b> <Path uri={request.uri} />
           </code>
           {request.user !== '' && (
             <p data-subject="identity">

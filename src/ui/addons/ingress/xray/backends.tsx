@@ -76,9 +76,11 @@ export function Backends({ routing: { backends, total, shown } }: { readonly rou
                 />
                 {isSplit && <Bar name="weight" share={share} />}
                 {isSplit && <Bar name="measured" share={total === 0 ? null : count / total} />}
-                <p className="numbers">
-                  {t(isSplit ? 'ingress.countOf' : 'ingress.count', { n: count, total })}
-                </p>
+                {backend.problem === null && (
+                  <p className="numbers">
+                    {t(isSplit ? 'ingress.countOf' : 'ingress.count', { n: count, total })}
+                  </p>
+                )}
                 <Pods backend={backend} max={isSplit ? PODS_SHOWN.split : PODS_SHOWN.single} />
               </div>
             </li>

@@ -41,9 +41,10 @@ function Picture({ part, view }: { readonly part: string; readonly view: 'routin
       </FlowCanvas>
     );
   if (view === 'layers') return <Layers routing={routing} />;
-  const { request } = routing;
+  const { request, rules, backends } = routing;
+  const isCrowded = rules.length > 3 || backends.length + backends.flatMap(({ pods }) => pods).length > 5;
   return (
-    <FlowCanvas className={css.routing}>
+    <FlowCanvas className={isCrowded ? css.routing : `${css.routing} ${css.roomy}`}>
       <RequestCard routing={routing} />
       <div className={css.link}>
         <FlowArrow wire="packet" state={request === null ? 'ahead' : 'done'} />

@@ -47,7 +47,9 @@ function act(
   const text = clickText(click);
   const place = objectAt(click.on);
   const question =
-    place === undefined ? `"${click.on}" names no object` : operationRequestOf(click, place, text);
+    place === undefined
+      ? `"${click.on}" is not the key of an object`
+      : operationRequestOf(click, place, text);
   if (typeof question === 'string') {
     const refusal = { code: 400, message: question, missing: null, namespace: '' };
     return { ...state, outcome: { click: text, refusal } };

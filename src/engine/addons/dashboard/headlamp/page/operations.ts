@@ -103,11 +103,11 @@ export function operationRequestOf(
     case 'scale':
       return /^\d{1,9}$/.test(value)
         ? { ...patch, uri: pathOf(place, 'scale'), body: { spec: { replicas: Number(value) } } }
-        : `a number of replicas is a whole number from 0 on, and "${value}" is none`;
+        : `replicas must be a non-negative integer, not "${value}"`;
     case 'edit': {
       const body = objectIn(value);
       return body === undefined
-        ? 'the change is no JSON merge patch: it has to be one JSON object'
+        ? 'the change must be a JSON merge patch: a single JSON object'
         : { ...patch, uri: pathOf(place), body };
     }
     case 'delete':
@@ -133,7 +133,7 @@ export function operationRequestOf(
       return { method: 'GET', uri: `${pathOf(place, 'exec')}?${query}`, purpose: { for: 'exec' } };
     }
     default:
-      return `"${deed}" is nothing that is done with an object`;
+      return `"${deed}" is not an operation on an object`;
   }
 }
 
