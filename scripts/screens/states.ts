@@ -13,6 +13,7 @@ import {
 import { ARCHITECTURE_STATES } from './architecture-states.ts';
 import { CONTROL_PLANE_STATES } from './control-plane-states.ts';
 import { KUBELET_STATES } from './kubelet-states.ts';
+import { LECTURE_STATES } from './lecture-states.ts';
 import { OBSERVABILITY_STATES } from './observability-states.ts';
 import { NETWORK_STATES } from './network-states.ts';
 
@@ -143,6 +144,7 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
 export const STATES: readonly ScreenState[] = Object.entries({
   ...ENTER,
   ...ARCHITECTURE_STATES,
+  ...LECTURE_STATES,
   ...OBSERVABILITY_STATES,
 }).map(([name, enter]) => ({ name, enter }));
 

@@ -11,7 +11,7 @@ import { watchUrl, readMomentFromUrl } from './url-state.ts';
 import { asksForFullCluster, followUrlMode } from './url-mode.ts';
 import { initialState } from '../ui/session/state.ts';
 import { connectEngine } from './connect.ts';
-import { openNamedLesson, listenForDroppedFiles } from './open-files.ts';
+import { openNamedLesson, openNamedPlaylist, listenForDroppedFiles } from './open-files.ts';
 import { ErrorBoundary } from './error-boundary.tsx';
 import { makeSession } from './make-session.ts';
 import { readPreferences, writePreferences } from './preferences.ts';
@@ -66,6 +66,7 @@ function boot(engine: EnginePort): void {
       if (opensFullCluster && shared === null) showFullArchitecture(session);
     });
     void openNamedLesson(session, shared);
+    openNamedPlaylist(session);
     return watchUrl(session, shared);
   });
 }

@@ -54,3 +54,19 @@ async function openShort(session: Session): Promise<void> {
   const { openStateFromUrl } = await import('../ui/panels/share/open-from-url.ts');
   await openStateFromUrl(session, hash);
 }
+
+/** Opens `?playlist=architecture` or `#playlist=…`, now and whenever such a link is pasted into the address bar. */
+export function openNamedPlaylist(session: Session): void {
+  const open = async () => {
+    const url = new URL(location.href);
+    if (!url.searchParams.has('playlist') && !url.hash.startsWith('#playlist=')) return;
+    // A reload must return to the place in the lecture, not to this link.
+    const rest = new URL(url);
+    rest.searchParams.delete('playlist');
+    history.replaceState(history.state, '', rest.pathname + rest.search);
+    const { openPlaylistFromUrl } = await import('../ui/learn/playlist/open-playlist.ts');
+    await openPlaylistFromUrl(session, url);
+  };
+  window.addEventListener('hashchange', () => void open());
+  void open();
+}

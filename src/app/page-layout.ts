@@ -15,6 +15,8 @@ export interface PageLayout {
   /** `collapsed` leaves the row of tabs. */
   readonly panels: 'open' | 'collapsed' | null;
   readonly isDrawer: boolean;
+  /** The lesson editor takes the right of the window, and only the canvas is beside it. */
+  readonly isDocked?: true;
   /** What is to the right of the canvas, at full height. */
   readonly side: 'story' | 'inspector' | 'xray-inspector' | null;
 }
@@ -27,7 +29,22 @@ export interface LayoutInput {
   readonly hasSelection: boolean;
 }
 
-export function pageLayoutOf(state: SessionState, input: LayoutInput): PageLayout {
+const BESIDE_EDITOR: PageLayout = {
+  isPresentation: false,
+  isComparison: false,
+  isWire: false,
+  caption: null,
+  hasTransport: false,
+  panels: null,
+  isDrawer: true,
+  isDocked: true,
+  side: null,
+};
+
+export const pageLayoutOf = (state: SessionState, input: LayoutInput): PageLayout =>
+  state.overlay === 'lesson-maker' ? BESIDE_EDITOR : usualLayoutOf(state, input);
+
+function usualLayoutOf(state: SessionState, input: LayoutInput): PageLayout {
   const isPresentation = isPresentationLayout(state);
   const isComparison = state.compare !== null;
   const isDrawer = usesDrawer(state);

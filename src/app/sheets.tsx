@@ -38,6 +38,9 @@ const ConnectSheet = lazy(async () => ({
 const LessonsIndex = lazy(async () => ({
   default: (await import('../ui/learn/index/lessons-index.tsx')).LessonsIndex,
 }));
+const PlaylistSheet = lazy(async () => ({
+  default: (await import('../ui/learn/playlist/playlist-sheet.tsx')).PlaylistSheet,
+}));
 const MovePad = lazy(async () => ({ default: (await import('../ui/map/move-pad.tsx')).MovePad }));
 
 const sheets = {
@@ -55,6 +58,7 @@ const sheets = {
   black: Blackout,
   connect: ConnectSheet,
   lessons: LessonsIndex,
+  playlists: PlaylistSheet,
 } as const satisfies Record<NonNullable<SessionState['overlay']>, unknown>;
 
 /** The sheet that lies over the page, if any. */

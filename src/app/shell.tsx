@@ -91,7 +91,7 @@ function Shell() {
       </a>
       {!isPresentation && <TopBar />}
       <Banners inCorner={!isNarrow && !isPresentation && (side === 'story' || panels === 'open')} />
-      <div className={css.body}>
+      <div className={css.body} data-docked={layout.isDocked}>
         <div className={isWire ? `${css.left} ${css.wire}` : css.left}>
           {isComparison ? <Comparison /> : <CanvasRow isWire={isWire} hasColumn={side === 'story'} />}
           {isPresentation && (

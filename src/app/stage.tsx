@@ -96,7 +96,11 @@ function CurrentView() {
   const inside = useSessionState((state) => state.inside);
   const view = useSessionState((state) => state.view);
   const hasExhibits = useSessionState((state) => state.exhibits.length > 0);
-  const loading = <p className={css.loading}>{t('shell.loading')}</p>;
+  const loading = (
+    <p className={css.loading} aria-busy>
+      {t('shell.loading')}
+    </p>
+  );
   if (hasExhibits && xray === null && inside === null)
     return (
       <Suspense fallback={loading}>

@@ -49,7 +49,7 @@ export const revealedAt = (step: number): ReadonlySet<ComponentKind> =>
 
 const endListeners = new WeakMap<Session, (() => void) | undefined>();
 
-function showStep(session: Session, step: number): void {
+export function showTourStep(session: Session, step: number): void {
   const { layer = 'control', command } = TOUR[step] ?? {};
   session.set({ tour: step, layer, selection: null });
   // While paused or rewound, a command would resume playback or start a branch.
@@ -60,14 +60,14 @@ function showStep(session: Session, step: number): void {
 /** `onEnd` is called when Next is pressed on the last step. */
 export function startTour(session: Session, onEnd?: () => void): void {
   endListeners.set(session, onEnd);
-  showStep(session, 0);
+  showTourStep(session, 0);
 }
 
 /** Goes to the next or previous step. Returns false if no tour is on screen. */
 export function stepTour(session: Session, direction: 1 | -1): boolean {
   const { tour, view, xray, lesson } = session.state;
   if (tour === null || view !== 'architecture' || xray !== null || lesson !== null) return false;
-  if (tour + direction < TOUR.length) showStep(session, Math.max(0, tour + direction));
+  if (tour + direction < TOUR.length) showTourStep(session, Math.max(0, tour + direction));
   else {
     session.set({ tour: null });
     endListeners.get(session)?.();

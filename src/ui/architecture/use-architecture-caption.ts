@@ -1,5 +1,5 @@
 /** The two lines below the picture: the tour's step, or what the lit layer shows. */
-import { useText } from '../kit/i18n.ts';
+import { type Translate, useText } from '../kit/i18n.ts';
 import { useSessionState } from '../session/hooks.ts';
 import type { SessionState } from '../session/state.ts';
 import { TOUR } from './tour.ts';
@@ -26,10 +26,14 @@ export interface ArchitectureCaption {
   readonly why: string;
 }
 
-/** Null unless the view is on screen outside a lesson. */
-export function useArchitectureCaption(): ArchitectureCaption | null {
-  const t = useText();
-  const id = useSessionState(captionIdOf);
+function captionOf(id: string | null, t: Translate): ArchitectureCaption | null {
   const text = (line: string) => t.say({ code: `architecture.${id}.${line}` });
   return id === null ? null : { id, what: text('what'), why: text('why') };
 }
+
+/** Null unless the view is on screen outside a lesson. */
+export const architectureCaption = (state: SessionState, t: Translate): ArchitectureCaption | null =>
+  captionOf(captionIdOf(state), t);
+
+export const useArchitectureCaption = (): ArchitectureCaption | null =>
+  captionOf(useSessionState(captionIdOf), useText());

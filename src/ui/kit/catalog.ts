@@ -16,6 +16,7 @@ import type enObjectInspector from './i18n/en/object-inspector.json';
 import type enObjects from './i18n/en/objects.json';
 import type enOutage from './i18n/en/outage.json';
 import enPanels from './i18n/en/panels.json';
+import type enPlaylist from './i18n/en/playlist.json';
 import type enPresenter from './i18n/en/presenter.json';
 import type enSearch from './i18n/en/search.json';
 import enShare from './i18n/en/share.json';
@@ -68,6 +69,7 @@ export type TextCode =
   | keyof typeof enObjects
   | keyof typeof enOutage
   | keyof typeof enPanels
+  | keyof typeof enPlaylist
   | keyof typeof enPresenter
   | keyof typeof enSearch
   | keyof typeof enShare

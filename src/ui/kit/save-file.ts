@@ -7,3 +7,9 @@ export function saveFile(name: string, content: Blob | string, type = 'text/plai
   link.click();
   setTimeout(() => URL.revokeObjectURL(address), 10_000);
 }
+
+/** `What is a Pod?` with the extension `lesson` becomes `what-is-a-pod.lesson`. */
+export function fileNameOf(title: string, extension: string): string {
+  const slug = title.toLowerCase().replaceAll(/[^\p{L}\p{N}]+/gu, '-');
+  return `${slug.replaceAll(/^-+|-+$/g, '') || 'my'}.${extension}`;
+}

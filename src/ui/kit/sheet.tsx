@@ -9,8 +9,8 @@ interface SheetProps {
   readonly open: boolean;
   readonly onOpenChange: (open: boolean) => void;
   readonly title: string;
-  /** `page`: over all of it. */
-  readonly place?: 'center' | 'right' | 'page';
+  /** `page` covers the window. `dock` takes its right side and leaves the canvas in plain view. */
+  readonly place?: 'center' | 'right' | 'page' | 'dock';
   /** Hides the title bar; the title stays for screen readers. */
   readonly bare?: boolean;
   readonly children: ReactNode;
@@ -22,10 +22,11 @@ export function Sheet({ open, onOpenChange, title, place = 'center', bare = fals
   return (
     <Dialog.Root open={open} onOpenChange={onOpenChange}>
       <Dialog.Portal>
-        <Dialog.Overlay className={css.shade} />
+        {place !== 'dock' && <Dialog.Overlay className={css.shade} />}
         <Dialog.Content
           className={`${css.sheet} ${css[place]}`}
           aria-describedby={undefined}
+          onInteractOutside={(event) => place === 'dock' && event.preventDefault()}
           onOpenAutoFocus={(event) => {
             // The first button would open its tooltip, and Esc would then close only that.
             if (bare || !(event.currentTarget instanceof HTMLElement)) return;

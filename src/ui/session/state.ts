@@ -198,6 +198,7 @@ export interface SessionState {
     | 'take-home'
     | 'connect'
     | 'lessons'
+    | 'playlists'
     | 'arrange'
     | 'black'
     | null;

@@ -1,5 +1,5 @@
 /** The imported lessons, listed after the built-in ones, and the button that creates a lesson. */
-import { PencilLine } from 'lucide-react';
+import { ListVideo, PencilLine } from 'lucide-react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
@@ -28,6 +28,9 @@ export function CustomLessonList() {
       ))}
       <Button look="quiet" icon={PencilLine} onClick={() => session.set({ overlay: 'lesson-maker' })}>
         {t('lessons.make')}
+      </Button>
+      <Button look="quiet" icon={ListVideo} onClick={() => session.set({ overlay: 'playlists' })}>
+        {t('lessons.playlists')}
       </Button>
       <LessonFileButton
         label={t('lessons.openFile')}

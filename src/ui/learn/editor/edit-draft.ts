@@ -28,6 +28,17 @@ export function withStepText(
   return withTexts(draft, locale, { said: { ...said, [id]: { ...(said[id] ?? NO_WORDS), ...change } } });
 }
 
+/** Sets a text that a step may lack, such as its speaker notes. An empty one is removed. */
+export function withOptionalText(
+  draft: LessonDraft,
+  locale: LessonLocale,
+  id: string,
+  what: string,
+): LessonDraft {
+  const { [id]: _before, ...said } = draftTextsOf(draft, locale).said;
+  return withTexts(draft, locale, { said: what.trim() === '' ? said : { ...said, [id]: { what, why: '' } } });
+}
+
 export const withSteps = (draft: LessonDraft, steps: readonly DraftStep[]): LessonDraft => ({
   ...draft,
   plan: { ...draft.plan, steps },

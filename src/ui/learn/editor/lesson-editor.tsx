@@ -21,8 +21,9 @@ import css from './lesson-editor.module.css';
 import { LessonFileButton } from './lesson-file-button.tsx';
 import { TextAreaField } from './text-area-field.tsx';
 import { lessonLoadFailureOf, clearLessonLoadFailure, openLessonFile } from './open-lesson.ts';
-import { saveFile } from '../../kit/save-file.ts';
+import { fileNameOf, saveFile } from '../../kit/save-file.ts';
 import { StepCard } from './step-card.tsx';
+import { useRestoredView } from './step-view-fields.tsx';
 import { LessonLoadErrorView } from './lesson-load-error.tsx';
 import './texts.ts';
 
@@ -45,6 +46,7 @@ export function LessonEditor() {
   return (
     <Sheet
       open
+      place={bad === null ? 'dock' : 'center'}
       title={t(bad === null ? 'lessons.make' : 'maker.unread')}
       onOpenChange={(open) => !open && session.set({ overlay: null })}
     >
@@ -66,7 +68,8 @@ interface EditorProps {
 function Editor({ draft, onChange, onFile }: EditorProps) {
   const t = useText();
   const session = useSession();
-  // Time stands still behind the sheet: what was done is what was done.
+  useRestoredView();
+  // The draft is made of the run so far, so the run must not change meanwhile.
   useEffect(() => session.playhead.pause(), [session]);
   const run = useMemo(() => recordedRunOf(session, t), [session, t]);
   const made = useMemo(() => draftOfRun(run), [run]);
@@ -183,7 +186,7 @@ function Footer({
 }) {
   const t = useText();
   const session = useSession();
-  const name = fileNameOf(title);
+  const name = fileNameOf(title, 'lesson');
   const content = useMemo(() => writeDraft(draft), [draft]);
   const broken = useMemo(() => readLessonFile('draft', name, content).problems, [name, content]);
   const isSound = count === 0 && broken.length === 0;
@@ -202,10 +205,4 @@ function Footer({
       </span>
     </div>
   );
-}
-
-/** `What is a Pod?` → `what-is-a-pod.lesson`. */
-function fileNameOf(title: string): string {
-  const slug = title.toLowerCase().replaceAll(/[^\p{L}\p{N}]+/gu, '-');
-  return `${slug.replaceAll(/^-+|-+$/g, '') || 'my'}.lesson`;
 }

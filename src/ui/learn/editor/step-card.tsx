@@ -3,18 +3,21 @@ import type { DraftStep, LessonDraft } from '../../../lessons/format/lesson-draf
 import type { LessonLocale, StepCaption } from '../../../lessons/format/lesson.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { useSession } from '../../session/hooks.ts';
 import { type DraftProblem, draftStepKind, textIdOf } from './draft-problems.ts';
 import type { StepSuggestions } from './draft-of-run.ts';
 import {
   withQuestionFields,
   draftTextsOf,
   withWaitCondition,
+  withOptionalText,
   withoutStep,
   withQuestion,
   withStepText,
   withStep,
 } from './edit-draft.ts';
 import css from './lesson-editor.module.css';
+import { previewStep, StepViewFields } from './step-view-fields.tsx';
 import { TextAreaField } from './text-area-field.tsx';
 
 interface Props {
@@ -28,10 +31,11 @@ interface Props {
 
 const NO_WORDS: StepCaption = { what: '', why: '' };
 
-/** One step of the draft: what is done, when it is told, and what is said. */
+/** One step of the draft: its action, timing, texts and view. The canvas previews the step that has the focus. */
 export function StepCard(props: Props) {
   const { draft, at, locale, offers, problems, onChange } = props;
   const t = useText();
+  const session = useSession();
   const step = draft.plan.steps[at] as DraftStep;
   const kind = draftStepKind(step);
   const id = textIdOf(step);
@@ -44,7 +48,7 @@ export function StepCard(props: Props) {
       onChange(withQuestion(draft, at, first, { locale, ask: t.say(first.ask), after: t.say(first.after) }));
   };
   return (
-    <li className={css.step} data-kind={kind}>
+    <li className={css.step} data-kind={kind} onFocus={() => previewStep(session, step)}>
       {askables.length > 0 && (
         <Button look="quiet" size="small" className={css.ask} onClick={ask}>
           {t(kind === 'end' ? 'maker.addCheck' : 'maker.addAsk')}
@@ -92,6 +96,11 @@ export function StepCard(props: Props) {
           onChange={(what) => onChange(withStepText(draft, locale, `${id}.after`, { what }))}
         />
       )}
+      <StepViewFields step={step} onChange={(next) => onChange(withStep(draft, at, next))} />
+      <div className={css.fields}>
+        <OptionalText {...props} id={`${id}.notes`} label={t('maker.notes')} />
+        <OptionalText {...props} id={`${id}.name`} label={t('maker.stepName')} />
+      </div>
       {problems.map(({ text }, i) => (
         // oxlint-disable-next-line react/no-array-index-key -- the same may be wrong twice
         <p key={i} className={css.problem}>
@@ -99,6 +108,23 @@ export function StepCard(props: Props) {
         </p>
       ))}
     </li>
+  );
+}
+
+function OptionalText({
+  draft,
+  locale,
+  onChange,
+  id,
+  label,
+}: Props & { readonly id: string; readonly label: string }) {
+  const { what, why } = draftTextsOf(draft, locale).said[id] ?? NO_WORDS;
+  return (
+    <TextAreaField
+      label={label}
+      value={why === '' ? what : `${what} ${why}`}
+      onChange={(value) => onChange(withOptionalText(draft, locale, id, value))}
+    />
   );
 }
 

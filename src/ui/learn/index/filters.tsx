@@ -1,6 +1,8 @@
-import { Search } from 'lucide-react';
+import { ListVideo, Search } from 'lucide-react';
+import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { SegmentedControl } from '../../kit/tabs.tsx';
+import { useSession } from '../../session/hooks.ts';
 import { type LessonFilter, type Exam, EXAMS, totalMinutes, TIMES_IN_MINUTES } from './filter-lessons.ts';
 import { lessonEntries, type LessonIndexEntry } from './entries.ts';
 import css from './filters.module.css';
@@ -19,6 +21,7 @@ interface Props {
 /** What one looks for: a word or a question, a part of an exam, as much as fits into an hour. */
 export function LessonFilters({ chosen, found, onChange }: Props) {
   const t = useText();
+  const session = useSession();
   const { typed, exam, timeInMinutes } = chosen;
   return (
     <search className={css.filters}>
@@ -48,6 +51,9 @@ export function LessonFilters({ chosen, found, onChange }: Props) {
         </select>
         <span role="status">{t('index.time.sum', { n: found.length, minutes: totalMinutes(found) })}</span>
       </label>
+      <Button icon={ListVideo} onClick={() => session.set({ overlay: 'playlists' })}>
+        {t('lessons.playlists')}
+      </Button>
       <div className={css.exams}>
         <SegmentedControl
           label={t('index.exam')}

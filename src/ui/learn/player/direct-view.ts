@@ -3,64 +3,10 @@ import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { fieldAtPath, interpolateVariables, matchesWildcard } from '../../../lessons/format/pattern.ts';
 import { type Exhibit, exhibitSubjects } from '../../../protocol/step-view.ts';
-import type { RosterEntry } from '../../../protocol/update.ts';
 import type { Session } from '../../session/session.ts';
 import type { SessionState } from '../../session/state.ts';
 import { lessonTextCode } from '../state/lesson-narration.ts';
-import { clusterOf } from '../../../protocol/cluster-id.ts';
-
-const partsAt = ({ state, trace }: Session, us: number): readonly RosterEntry[] => [
-  ...state.roster,
-  ...trace.dynamicComponents.presentAt(us),
-];
-
-function objectKeysLike({ trace }: Pick<Session, 'trace'>, us: number, pattern: string): readonly string[] {
-  const objects = trace.objectsAt(us, pattern.split('*')[0] ?? '');
-  return objects.map(({ key }) => key).filter((key) => matchesWildcard(key, pattern));
-}
-
-/** A pattern that matches nothing stays as it is, so that the check of subjects reports it. */
-function expand(session: Session, us: number, subject: string): readonly string[] {
-  if (!subject.includes('*')) return [subject];
-  const [from = '', to] = subject.split('~');
-  if (to !== undefined)
-    return expand(session, us, from).flatMap((a) => expand(session, us, to).map((b) => `${a}~${b}`));
-  // A name such as `east:pods/default/web` may be outside the cluster in focus.
-  const isGlobal = clusterOf(subject) !== '';
-  const parts = (isGlobal ? session.clusters.world.roster : partsAt(session, us)).filter(({ id }) =>
-    matchesWildcard(id, subject),
-  );
-  const found = [
-    ...parts.map(({ id }) => id),
-    ...objectKeysLike(isGlobal ? session.clusters : session, us, subject),
-  ];
-  return found.length > 0 ? found : [subject];
-}
-
-/**
- * `name` is a part's ID or kind, or the key of the Pod that it runs in. Among replicas, the one that the
- * step's event involves wins, then the leader.
- */
-function resolvePart(session: Session, { standUs, lights }: LessonMoment, name: string): string {
-  const { trace } = session;
-  const inPods = name.startsWith('pods/')
-    ? objectKeysLike(session, standUs, name).flatMap((pod) => trace.dynamicComponents.inPod(pod, standUs))
-    : [];
-  const matching = partsAt(session, standUs).filter(
-    ({ id, kind }) => kind === name || matchesWildcard(id, name),
-  );
-  const candidates = [...inPods, ...matching.map(({ id }) => id)];
-  // A step may show a component that no longer runs, such as CoreDNS scaled to zero.
-  if (candidates.length === 0)
-    candidates.push(
-      ...trace.parts().filter((id) => trace.dynamicComponents.at(id, standUs)?.entry.kind === name),
-    );
-  const isLeader = (id: string) => {
-    const detail = trace.viewStateAt(id, standUs)?.detail;
-    return detail !== undefined && 'leader' in detail && detail.leader === true;
-  };
-  return candidates.find((id) => lights.includes(id)) ?? candidates.find(isLeader) ?? candidates[0] ?? name;
-}
+import { expandSubject, findPart } from '../state/resolve-names.ts';
 
 function summaryOf(lesson: Lesson): Exhibit {
   const { terms, commands, docs } = lesson.summary;
@@ -88,13 +34,13 @@ function stateOf(session: Session, lesson: Lesson, moment: LessonMoment): Partia
   const exhibits = step.show.map(
     (one): Exhibit => ({ ...one, of: fill(one.of), marks: one.marks.map(fill) }),
   );
-  const subjects = step.subjects.flatMap((subject) => expand(session, standUs, fill(subject)));
+  const subjects = step.subjects.flatMap((subject) => expandSubject(session, standUs, fill(subject)));
   return {
     subjects: [...new Set([...subjects, ...exhibitSubjects(exhibits)])],
     exhibits,
     ...(step.inside === '' ? {} : { inside: fill(step.inside) }),
     ...(step.xray && {
-      xray: resolvePart(session, moment, fill(step.xray.part)),
+      xray: findPart(session, moment, fill(step.xray.part)) ?? fill(step.xray.part),
       xrayView: step.xray.view,
       xrayAbout: fill(step.xray.about),
       ...kubeletOfPod(session, standUs, step.xray.part, fill(step.xray.about)),

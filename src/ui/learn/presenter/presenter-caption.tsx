@@ -3,24 +3,42 @@ import { Ellipsis, Pause, Play } from 'lucide-react';
 import { type ReactNode, useRef } from 'react';
 import { useArchitectureCaption } from '../../architecture/use-architecture-caption.ts';
 import { useText } from '../../kit/i18n.ts';
+import type { StoryStep } from '../../narration/story-step.ts';
 import { useTimeAttribute, useSessionState } from '../../session/hooks.ts';
 import { Announcer } from '../../widgets/caption/announcer.tsx';
 import { useCaptionState } from '../../widgets/caption/caption-state.ts';
-import { useCaptionText } from '../../widgets/caption/use-caption-text.ts';
+import { type CaptionText, useCaptionText } from '../../widgets/caption/use-caption-text.ts';
 import { useFitText } from '../../widgets/caption/use-fit-text.ts';
+import { itemTitle } from '../playlist/item-title.ts';
+import { PlaylistStage } from '../playlist/playlist-stage.tsx';
+import { textIn } from '../playlist/playlist.ts';
+import { isCovered, type PlaylistRun, useActiveRun } from '../playlist/run.ts';
 import { type PresenterController, usePresenterState } from './presenter-controller.ts';
 import { type PresenterCommand, presenterCommands, presenterTools } from './presenter-commands.ts';
 import { useKeyLabel } from './presenter-keys.ts';
 import css from './presenter.module.css';
 import { PresenterSteps } from './steps.tsx';
 
-/** Below the map: one sentence what happens, one why, the steps; and the buttons that a finger needs. */
+const hasOwnCaption = (run: PlaylistRun): boolean => run.item.kind === 'component' || isCovered(run);
+
+/** The story step's caption, unless the Architecture view or a playlist item has its own. */
+export function usePresenterCaption(step: StoryStep | undefined): CaptionText {
+  const t = useText();
+  const run = useActiveRun();
+  const narrated = useCaptionText(step);
+  const architecture = useArchitectureCaption();
+  if (run === null || !hasOwnCaption(run)) return architecture ?? narrated;
+  const why = 'caption' in run.item ? textIn(run.item.caption, t.locale) : '';
+  return { id: `item ${run.index}`, what: itemTitle(run.item, t), why };
+}
+
 export function PresenterCaption({ controller }: { readonly controller: PresenterController }) {
   const t = useText();
   const caption = useCaptionState();
-  const narrated = useCaptionText(caption.storyStep);
+  const run = useActiveRun();
+  const { id, what, why } = usePresenterCaption(caption.storyStep);
   const architecture = useArchitectureCaption();
-  const { id, what, why } = architecture ?? narrated;
+  const hasSteps = architecture === null && (run === null || !hasOwnCaption(run));
   const box = useRef<HTMLElement>(null);
   useTimeAttribute(box);
   const hasTools = usePresenterState(controller, (state) => state.hasTools);
@@ -35,7 +53,8 @@ export function PresenterCaption({ controller }: { readonly controller: Presente
       <Sentences what={what} why={why} />
       <Announcer id={id} text={`${what} ${why}`} />
       <Buttons controller={controller} />
-      {architecture === null && <PresenterSteps caption={caption} />}
+      {hasSteps && <PresenterSteps caption={caption} />}
+      {run !== null && <PlaylistStage run={run} />}
       {hasTools && <Tools controller={controller} />}
     </section>
   );
@@ -55,7 +74,8 @@ function Sentences({ what, why }: { readonly what: string; readonly why: string 
 function Buttons({ controller }: { readonly controller: PresenterController }) {
   const t = useText();
   const playing = useSessionState((state) => state.playing);
-  const isFirst = useSessionState((state) => !state.hasActed && state.lesson === null);
+  const run = useActiveRun();
+  const isFirst = useSessionState((state) => run === null && !state.hasActed && state.lesson === null);
   const hasTools = usePresenterState(controller, (state) => state.hasTools);
   const { back, play, next } = presenterCommands;
   return (

@@ -3,6 +3,7 @@ import {
   ChevronLeft,
   ChevronRight,
   Eraser,
+  ListVideo,
   type LucideIcon,
   Maximize,
   AppWindow,
@@ -16,6 +17,8 @@ import {
 } from 'lucide-react';
 import { stepTour } from '../../architecture/tour.ts';
 import type { TextCode } from '../../kit/i18n.ts';
+import { activeRun, goToItem, isCovered } from '../playlist/run.ts';
+import { hasStep } from '../playlist/show-item.ts';
 import { toggleReplay } from './replay-action.ts';
 import { restartPresentation } from './restart.ts';
 import { hideAnswer, reopenQuestions, revealAnswer } from './reveal.ts';
@@ -34,30 +37,41 @@ export interface PresenterCommand {
   readonly run: (controller: PresenterController) => void;
 }
 
-function forward(controller: PresenterController): void {
+/** Shows or hides an answer. Returns false if there is none at this step. */
+function toggleAnswer(controller: PresenterController, direction: 1 | -1): boolean {
+  const lesson = presentedLesson(controller);
+  return lesson !== null && (direction === 1 ? revealAnswer : hideAnswer)(controller.session, lesson);
+}
+
+function moveStep(controller: PresenterController, direction: 1 | -1): void {
   const { session } = controller;
   const lesson = presentedLesson(controller);
-  if (lesson !== null && revealAnswer(session, lesson)) return;
+  if (stepTour(session, direction)) return;
   // On the first screen, the clicker presses its only button.
-  if (!session.state.hasActed && session.state.lesson === null) void session.runFirstPod();
-  else session.playhead.step(1, 'storyStep');
+  if (direction === 1 && !session.state.hasActed && session.state.lesson === null) void session.runFirstPod();
+  else session.playhead.step(direction, 'storyStep');
+  if (direction === -1 && lesson !== null) reopenQuestions(session, lesson);
 }
 
-function backward(controller: PresenterController): void {
-  const { session } = controller;
-  const lesson = presentedLesson(controller);
-  if (lesson !== null && hideAnswer(session, lesson)) return;
-  session.playhead.step(-1, 'storyStep');
-  if (lesson !== null) reopenQuestions(session, lesson);
-}
-
-/** Stepping ends a replay and closes the tools. */
+/** One press of the clicker: reveals an answer, or else goes to the next step, or else to the next playlist item. */
 function step(controller: PresenterController, direction: 1 | -1): void {
+  const { session } = controller;
   controller.stopAgain();
   controller.store.setState({ hasTools: false });
-  if (stepTour(controller.session, direction)) return;
-  if (direction === 1) forward(controller);
-  else backward(controller);
+  const run = activeRun(session);
+  if (run?.shown === null) return;
+  const isHidden = run !== null && isCovered(run);
+  if (!isHidden && toggleAnswer(controller, direction)) return;
+  if (run === null || (!isHidden && hasStep(session, run.item, presentedLesson(controller), direction)))
+    moveStep(controller, direction);
+  else void goToItem(session, run, run.index + direction, direction === 1 ? 'start' : 'end');
+}
+
+/** In a playlist, only the current item restarts and the clock keeps running. */
+function restart(controller: PresenterController): void {
+  const run = activeRun(controller.session);
+  controller.stopAgain();
+  void (run === null ? restartPresentation(controller) : goToItem(controller.session, run, run.index));
 }
 
 function toggleFullScreen(): void {
@@ -123,7 +137,7 @@ export const presenterCommands = {
     name: 'presenter.start',
     icon: SkipBack,
     keys: ['Home'],
-    run: (controller) => void restartPresentation(controller),
+    run: restart,
   },
   window: {
     id: 'window',
@@ -131,6 +145,13 @@ export const presenterCommands = {
     icon: AppWindow,
     keys: ['w'],
     run: (controller) => controller.openSpeaker(),
+  },
+  playlists: {
+    id: 'playlists',
+    name: 'lessons.playlists',
+    icon: ListVideo,
+    keys: ['l'],
+    run: ({ session }) => session.set({ overlay: 'playlists' }),
   },
   full: { id: 'full', name: 'presenter.full', icon: Maximize, keys: ['f'], run: toggleFullScreen },
   leave: {
@@ -153,6 +174,7 @@ export const presenterTools: readonly PresenterCommand[] = [
   presenterCommands.code,
   presenterCommands.black,
   presenterCommands.window,
+  presenterCommands.playlists,
   presenterCommands.full,
   presenterCommands.leave,
 ];

@@ -95,11 +95,13 @@ const SHOWN_MAX = 3;
 const SHOWN_FOR_MS = 2_600;
 let lastId = 0;
 
-/** Shows the class which key did what; it goes by itself. */
+/** Briefly shows which key did what. A repeated key is listed once, so that it does not cover the map. */
 export function showPressedKey({ store }: PresenterController, key: string, does: TextCode): void {
   lastId += 1;
   const id = lastId;
-  store.setState(({ pressed }) => ({ pressed: [...pressed, { id, key, does }].slice(-SHOWN_MAX) }));
+  store.setState(({ pressed }) => ({
+    pressed: [...pressed.filter((shown) => shown.key !== key), { id, key, does }].slice(-SHOWN_MAX),
+  }));
   setTimeout(
     () => store.setState(({ pressed }) => ({ pressed: pressed.filter((known) => known.id !== id) })),
     SHOWN_FOR_MS,

@@ -131,7 +131,8 @@ export function listenToPresenterKeys(target: Window, controller: PresenterContr
   let isTabbed = false;
   const press = (event: KeyboardEvent): void => {
     if (event.key === 'Tab') isTabbed = true;
-    answer(event, controller, isTabbed);
+    // The playlist page covers the lecture, and may be stepping through it to make slides.
+    if (controller.session.state.overlay !== 'playlists') answer(event, controller, isTabbed);
   };
   const point = (): void => {
     isTabbed = false;

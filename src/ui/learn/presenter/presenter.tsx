@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useStoryStep, useSession } from '../../session/hooks.ts';
+import { useActiveRun } from '../playlist/run.ts';
 import { useCurrentLesson } from '../state/current-lesson.ts';
 import {
   type PresenterController,
@@ -37,7 +38,8 @@ export function Presenter({ connect }: { readonly connect: () => DisposableEngin
 /** What was drawn belongs to what was said. */
 function useEraseOnStep(controller: PresenterController): void {
   const storyStep = useStoryStep();
-  const step = storyStep === undefined ? '' : `${storyStep.atUs} ${storyStep.what.code}`;
+  const item = useActiveRun()?.index ?? '';
+  const step = storyStep === undefined ? `${item}` : `${item} ${storyStep.atUs} ${storyStep.what.code}`;
   useEffect(() => {
     if (step !== '') eraseDrawing(controller);
   }, [controller, step]);

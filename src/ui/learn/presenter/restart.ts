@@ -12,7 +12,6 @@ import { restartSpeakerTimer } from '../../session/presenting.ts';
  */
 export async function restartPresentation(controller: PresenterController): Promise<void> {
   const { session } = controller;
-  controller.stopAgain();
   restartSpeakerTimer(session);
   const { lesson, branch } = session.state;
   if (lesson === null) {

@@ -11,6 +11,8 @@ import {
   useSubjectNode,
 } from '../../panels/caption/chapter-strip.tsx';
 import type { CaptionState } from '../../widgets/caption/caption-state.ts';
+import { stepRangeOf } from '../playlist/references.ts';
+import { useActiveRun } from '../playlist/run.ts';
 import { lessonTextCode } from '../state/lesson-narration.ts';
 import { stepIndexAt, useCurrentLesson } from '../state/current-lesson.ts';
 import css from './presenter.module.css';
@@ -82,6 +84,8 @@ function LessonSteps({ lesson }: { readonly lesson: Lesson }) {
   const session = useSession();
   const storySteps = useStorySteps();
   const now = stepIndexAt(lesson, storySteps, useStoryStep()?.atUs ?? 0);
+  const item = useActiveRun()?.item;
+  const [first, last] = item?.kind === 'lesson' ? stepRangeOf(item, lesson) : [0, lesson.steps.length - 1];
   const markOf = (index: number): Mark => {
     const id = lesson.steps[index]?.text ?? '';
     const storyStep = storySteps.find(({ what }) => what.code === lessonTextCode(lesson, id));
@@ -102,7 +106,7 @@ function LessonSteps({ lesson }: { readonly lesson: Lesson }) {
   return (
     <div className={css.line}>
       <div className={css.groups} role="group" aria-label={t('presenter.steps')}>
-        {stepGroupsOf(lesson, t, 0, lesson.steps.length - 1).map(({ name, steps }) => (
+        {stepGroupsOf(lesson, t, first, last).map(({ name, steps }) => (
           <div key={steps[0]} style={{ flexGrow: steps.length }} data-current={steps.includes(now)}>
             <Line marks={steps.map(markOf)} label={name} />
             <span className={css.name} aria-hidden>
@@ -113,7 +117,7 @@ function LessonSteps({ lesson }: { readonly lesson: Lesson }) {
       </div>
       <p className={css.place}>
         <span>{lesson.texts[t.locale].title}</span>
-        <strong>{t('presenter.step', { at: Math.max(1, now + 1), n: lesson.steps.length })}</strong>
+        <strong>{t('presenter.step', { at: Math.max(1, now - first + 1), n: last - first + 1 })}</strong>
       </p>
     </div>
   );

@@ -62,6 +62,19 @@ async function showWorld(session: Session, world: string): Promise<void> {
   if (session.state.engine === 'starting') await whenReady(session.store);
 }
 
+/** Leaves the running lesson for a freshly booted cluster, paused, on a new branch with this name. */
+export async function startCluster(session: Session, world: string, name: string): Promise<void> {
+  enterLearn(session);
+  await withoutNotices(session, async () => {
+    await showWorld(session, world);
+    const before = session.trace.branch;
+    await session.begin(name);
+    await whenBranchShown(session, (branch) => branch !== before);
+  });
+  session.set({ lesson: null });
+  session.playhead.seek(BOOT_UNTIL_US);
+}
+
 /** Starts a lesson in a fresh cluster, on a branch named after it. Earlier work stays on its own branch. */
 export async function startLesson(session: Session, id: string): Promise<void> {
   if ((await prepare(session, id)) !== undefined && !session.state.reducedMotion) session.playhead.play();
@@ -71,14 +84,7 @@ export async function startLesson(session: Session, id: string): Promise<void> {
 async function prepare(session: Session, id: string): Promise<Lesson | undefined> {
   const lesson = await loadAnyLesson(id);
   if (lesson === undefined) return undefined;
-  enterLearn(session);
-  await withoutNotices(session, async () => {
-    await showWorld(session, lesson.world);
-    const before = session.trace.branch;
-    await session.begin(lesson.texts[session.state.locale].title);
-    await whenBranchShown(session, (branch) => branch !== before);
-  });
-  session.playhead.seek(BOOT_UNTIL_US);
+  await startCluster(session, lesson.world, lesson.texts[session.state.locale].title);
   const { branch } = session.trace;
   setResumableLesson(null);
   saveProgress(id, { branch, world: lesson.world, said: {}, read: [], step: 0 });

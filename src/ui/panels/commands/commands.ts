@@ -79,6 +79,7 @@ export const pageCommands: readonly PageCommand[] = [
   command('reset', 'do', 'shell.reset', '', (session) => void session.reset()),
   command('presets', 'do', 'shell.presets', '', (session) => session.set({ overlay: 'presets' })),
   command('lessons', 'do', 'lessons.all', 'I', (session) => session.set({ overlay: 'lessons' })),
+  command('playlists', 'do', 'lessons.playlists', '', (session) => session.set({ overlay: 'playlists' })),
   command('share', 'do', 'share.title', '', (session) => session.set({ overlay: 'share' })),
   command('code', 'do', 'share.large', 'Q', (session) => session.set({ overlay: 'code' })),
   command('make-lesson', 'do', 'lessons.make', '', (session) => session.set({ overlay: 'lesson-maker' })),

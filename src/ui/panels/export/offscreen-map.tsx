@@ -114,7 +114,7 @@ export async function openOffscreenMap(
       await waitForPaint();
       await waitForPaint();
     },
-    svg: (extent, options = {}) => svgOf(root, extent, options),
+    svg: (extent, options = {}) => snapshotOf(root, extent, options),
     zoom: () => zoomOf(root),
     tokens: () => root.querySelector('canvas'),
     close,
@@ -151,7 +151,12 @@ function zoomOf(root: HTMLElement): number {
 
 const MARGIN = 12;
 
-function svgOf(root: HTMLElement, extent: 'whole' | 'drawn', options: SvgOptions): SVGSVGElement {
+/** An element of the page as an SVG picture. */
+export function snapshotOf(
+  root: HTMLElement,
+  extent: 'whole' | 'drawn',
+  options: SvgOptions = {},
+): SVGSVGElement {
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
   const { left, top, width, height } = root.getBoundingClientRect();
   const box =

@@ -7,13 +7,11 @@ import { storyStepAt } from '../../narration/story-step.ts';
 import { useSession } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
 import css from './export.module.css';
+import { takeStoryStep } from './take-story-step.ts';
 import type { ExportRun } from './use-export-run.ts';
 
 /** More than any lesson has. */
 const STEPS_MAX = 200;
-const WAIT_MS = 50;
-/** A step that finds nothing for so long will find nothing. */
-const PATIENCE_MS = 60_000;
 
 const hasEnded = ({ storySteps, playhead }: Session): boolean =>
   storyStepAt(storySteps, playhead.playedToUs)?.ending !== undefined;
@@ -30,16 +28,8 @@ async function stepToEnd(
   const { playhead } = session;
   const stoodAtUs = playhead.us;
   playhead.seek(playhead.playedToUs);
-  const toldUs = () => storyStepAt(session.storySteps, playhead.us)?.atUs;
-  for (let count = 1; count <= STEPS_MAX && !hasEnded(session) && !signal.aborted; count += 1) {
-    const before = toldUs();
-    playhead.step(1, 'storyStep');
-    const untilMs = performance.now() + PATIENCE_MS;
-    while (toldUs() === before && !signal.aborted && performance.now() < untilMs)
-      await new Promise((done) => {
-        setTimeout(done, WAIT_MS);
-      });
-    if (toldUs() === before) break;
+  for (let count = 1; count <= STEPS_MAX && !hasEnded(session); count += 1) {
+    if (!(await takeStoryStep(session, signal))) break;
     onStep(count);
   }
   playhead.pause();

@@ -1,6 +1,7 @@
 import {
   Ellipsis,
   LayoutGrid,
+  ListVideo,
   Presentation,
   Redo2,
   RotateCcw,
@@ -34,6 +35,7 @@ export function MoreMenu() {
   });
   const lines: readonly MenuEntry[] = [
     item(t('lessons.all'), LayoutGrid, () => session.set({ overlay: 'lessons' })),
+    item(t('lessons.playlists'), ListVideo, () => session.set({ overlay: 'playlists' })),
     item(t('story.share'), Share2, () => session.set({ overlay: 'share' })),
     ...(faults > 0 ? [item(t('shell.faults', { n: faults }), Zap, () => openPanel(session, 'faults'))] : []),
     { kind: 'rule', id: 'history' },

@@ -21,14 +21,14 @@ function checksumOf(data: string): string {
   return hashToHex(hasher.value()).slice(-CHECK_LENGTH);
 }
 
-/** The part behind `#` that holds a moment: `v1.`, the squeezed record, a point, a check. */
-export async function encodeMomentHash(record: Fields): Promise<string> {
-  const data = await deflateText(JSON.stringify(record));
+/** A text for the part of a URL after `#`: `v1.`, the compressed text, a dot and a checksum. */
+export async function encodeHashText(text: string): Promise<string> {
+  const data = await deflateText(text);
   return `v${VERSION}.${data}.${checksumOf(data)}`;
 }
 
-/** Reads the part behind `#`. Null if it never was a moment; throws Unreadable with the reason if it was one. */
-export async function decodeMomentHash(hash: string): Promise<SharedMoment | null> {
+/** Null if the hash is not in this format. Throws UnreadableLinkError if it is, but is damaged. */
+export async function decodeHashText(hash: string): Promise<string | null> {
   const [, version, rest = ''] = /^#?v(\d{1,4})\.(.*)$/s.exec(hash) ?? [];
   if (version === undefined) return null;
   if (rest.length > URL_LENGTH_MAX)
@@ -45,7 +45,15 @@ export async function decodeMomentHash(hash: string): Promise<SharedMoment | nul
   if (check.length < CHECK_LENGTH) throw new UnreadableLinkError({ code: 'share.bad.torn' }, log);
   if (end === 'torn' || check.slice(0, CHECK_LENGTH) !== checksumOf(data))
     throw new UnreadableLinkError({ code: 'share.bad.changed' }, log);
-  return withLog(log, () => parseMomentRecord(JSON.parse(text)));
+  return text;
+}
+
+export const encodeMomentHash = (record: Fields): Promise<string> => encodeHashText(JSON.stringify(record));
+
+/** Null if the hash holds no moment. Throws UnreadableLinkError if it holds a damaged one. */
+export async function decodeMomentHash(hash: string): Promise<SharedMoment | null> {
+  const text = await decodeHashText(hash);
+  return text === null ? null : withLog(text.slice(0, LOG_MAX), () => parseMomentRecord(JSON.parse(text)));
 }
 
 /** The same record as a file, for what is too long for an address. */

@@ -1,6 +1,6 @@
 import { Check, Presentation, X } from 'lucide-react';
-import { useEffect, useState } from 'react';
 import type { Lesson } from '../../../../lessons/format/lesson.ts';
+import { TOUR } from '../../../architecture/tour.ts';
 import { type TranslatableText, type Translate, useText } from '../../../kit/i18n.ts';
 import { useStoryStep, useStorySteps, useSessionState } from '../../../session/hooks.ts';
 import { useCaptionState } from '../../../widgets/caption/caption-state.ts';
@@ -8,7 +8,12 @@ import { lessonTextCode } from '../../state/lesson-narration.ts';
 import { type PresenterController, usePresenterState } from '../presenter-controller.ts';
 import { type PresenterCommand, presenterCommands } from '../presenter-commands.ts';
 import { useKeyLabel } from '../presenter-keys.ts';
-import { useCaptionText } from '../../../widgets/caption/use-caption-text.ts';
+import { usePresenterCaption } from '../presenter-caption.tsx';
+import { itemTitle } from '../../playlist/item-title.ts';
+import { textIn } from '../../playlist/playlist.ts';
+import { isCovered, type PlaylistRun, useActiveRun } from '../../playlist/run.ts';
+import { hasStep } from '../../playlist/show-item.ts';
+import { Clock } from './clock.tsx';
 import { stepIndexAt, useCurrentLesson } from '../../state/current-lesson.ts';
 import { stepNotes, stepTextParams, questionAt } from './answers.ts';
 import { AudiencePreview } from './audience-preview.tsx';
@@ -19,24 +24,26 @@ import { useRehearsal } from './use-rehearsal.ts';
 /** The speaker view: notes, a preview of the screen, the next step, the answers, a timer and the commands. */
 export function SpeakerView({ controller }: { readonly controller: PresenterController }) {
   const t = useText();
-  const lesson = useCurrentLesson();
+  const run = useActiveRun();
+  const running = useCurrentLesson();
+  const lesson = run !== null && isCovered(run) ? null : running;
   const rehearsal = useRehearsal(controller, lesson);
   const storySteps = useStorySteps();
   const us = useStoryStep()?.atUs ?? -1;
   const at = lesson === null ? -1 : stepIndexAt(lesson, storySteps, us);
   const caption = useCaptionState();
-  const { what, why } = useCaptionText(caption.storyStep);
+  const { what, why } = usePresenterCaption(caption.storyStep);
   return (
     <div className={css.window}>
       <header className={css.head}>
         <Presentation aria-hidden />
         <h1>{t('presenter.window')}</h1>
         <p>{t('speaker.hidden')}</p>
-        <Clock minutes={lesson?.minutes ?? 0} />
+        <Clock minutes={lesson?.minutes ?? 0} run={run} />
       </header>
       <main className={css.columns}>
         <section>
-          <Notes lesson={lesson} at={at} rehearsal={rehearsal} />
+          <Notes lesson={lesson} at={at} rehearsal={rehearsal} run={run} />
         </section>
         <section>
           <AudiencePreview />
@@ -44,7 +51,11 @@ export function SpeakerView({ controller }: { readonly controller: PresenterCont
             {what} {why}
           </p>
           <h2>{t('speaker.next')}</h2>
-          <Next lesson={lesson} at={at} rehearsal={rehearsal} />
+          {run === null || (!isCovered(run) && hasStep(controller.session, run.item, lesson, 1)) ? (
+            <Next lesson={lesson} at={at} rehearsal={rehearsal} />
+          ) : (
+            <NextItem run={run} />
+          )}
         </section>
         {lesson !== null && (
           <section>
@@ -66,20 +77,40 @@ interface LessonProps {
   readonly rehearsal: Rehearsal | null;
 }
 
-/** What the lesson's author suggests saying at this step. */
-function Notes({ lesson, at, rehearsal }: Omit<LessonProps, 'lesson'> & { readonly lesson: Lesson | null }) {
+interface NotesProps extends Omit<LessonProps, 'lesson'> {
+  readonly lesson: Lesson | null;
+  readonly run: PlaylistRun | null;
+}
+
+/** The lesson author's notes on this step, then the teacher's notes on the playlist item. */
+function Notes({ lesson, at, rehearsal, run }: NotesProps) {
   const t = useText();
   const step = lesson?.steps[at];
   const paragraphs = lesson === null || step === undefined ? [] : stepNotes(lesson, step, rehearsal);
-  const notes = paragraphs.filter(({ code }) => t.has(code)).map((text) => sayKnown(t, text));
+  const ofStep = paragraphs.flatMap((text) => (t.has(text.code) ? [sayKnown(t, text)] : [])).join('\n\n');
   return (
     <>
-      <h2>{t('speaker.notes')}</h2>
-      <p className={notes.length === 0 ? css.why : css.notes}>
-        {notes.join('\n\n').trim() || t('speaker.notes.none')}
-      </p>
+      {(ofStep !== '' || run === null) && (
+        <>
+          <h2>{t('speaker.notes')}</h2>
+          <p className={ofStep === '' ? css.why : css.notes}>{ofStep.trim() || t('speaker.notes.none')}</p>
+        </>
+      )}
+      {run !== null && (
+        <>
+          <h2>{t('speaker.notes.item', { title: itemTitle(run.item, t), minutes: run.item.minutes })}</h2>
+          <p className={css.notes}>{textIn(run.item.notes, t.locale)}</p>
+        </>
+      )}
     </>
   );
+}
+
+function NextItem({ run: { playlist, index } }: { readonly run: PlaylistRun }) {
+  const t = useText();
+  const item = playlist.items[index + 1];
+  if (item === undefined) return <p className={css.why}>{t('speaker.next.end')}</p>;
+  return <p className={css.next}>{itemTitle(item, t)}</p>;
 }
 
 function Next({ lesson, at, rehearsal }: Omit<LessonProps, 'lesson'> & { readonly lesson: Lesson | null }) {
@@ -88,6 +119,11 @@ function Next({ lesson, at, rehearsal }: Omit<LessonProps, 'lesson'> & { readonl
   const us = useStoryStep()?.atUs ?? -1;
   const known = storySteps.find(({ atUs }) => atUs > us);
   const step = lesson?.steps[at + 1];
+  const nextInTour = useSessionState(({ tour, view }) =>
+    tour === null || view !== 'architecture' ? undefined : TOUR[tour + 1]?.id,
+  );
+  if (lesson === null && nextInTour !== undefined)
+    return <p className={css.next}>{t.say({ code: `architecture.tour.${nextInTour}.what` })}</p>;
   if (known === undefined && (lesson === null || step === undefined))
     return <p className={css.why}>{t(lesson === null ? 'speaker.next.open' : 'speaker.next.end')}</p>;
   // A step that is still to be done is known from the rehearsal, and before that without its names.
@@ -132,36 +168,6 @@ function Answers({ lesson, at, rehearsal }: LessonProps) {
         ))}
       </ul>
     </>
-  );
-}
-
-const MINUTE_IN_MS = 60_000;
-
-/** What the clock says, how long the talk has lasted, and what is left of a lesson's minutes. */
-function Clock({ minutes }: { readonly minutes: number }) {
-  const t = useText();
-  const sinceMs = useSessionState((state) => state.presenting?.sinceMs ?? 0);
-  const [nowMs, setNowMs] = useState(() => Date.now());
-  useEffect(() => {
-    const timer = setInterval(() => setNowMs(Date.now()), 1_000);
-    return () => clearInterval(timer);
-  }, []);
-  const passedMs = Math.max(0, nowMs - sinceMs);
-  const left = Math.ceil(minutes - passedMs / MINUTE_IN_MS);
-  const seconds = String(Math.floor(passedMs / 1_000) % 60).padStart(2, '0');
-  const time = new Intl.DateTimeFormat(t.locale, { hour: 'numeric', minute: '2-digit' }).format(nowMs);
-  return (
-    <div className={css.clock}>
-      <span>{time}</span>
-      <strong>
-        {Math.floor(passedMs / MINUTE_IN_MS)}:{seconds}
-      </strong>
-      {minutes > 0 && (
-        <span data-late={left < 0}>
-          {left >= 0 ? t('speaker.left', { n: left, minutes }) : t('speaker.over', { n: -left, minutes })}
-        </span>
-      )}
-    </div>
   );
 }
 

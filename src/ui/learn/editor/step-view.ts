@@ -1,0 +1,54 @@
+/** Reads and changes the view and the subjects of a draft step, in the fields of the lesson format. */
+import type { DraftStep } from '../../../lessons/format/lesson-draft.ts';
+
+export interface DraftView {
+  /** `cluster`, `components`, `objects`, `architecture:LAYER` or `xray:PART`; `custom` for `show` and `inside`. */
+  readonly choice: string;
+  /** The view within an X-ray, or empty. */
+  readonly xrayView: string;
+  readonly subjects: readonly string[];
+}
+
+const xrayOf = (step: DraftStep) => Object(step['xray']) as Readonly<Record<string, string | undefined>>;
+
+function choiceOf(step: DraftStep): string {
+  const { view = 'cluster', layer = 'control', depth } = step as Readonly<Record<string, string | undefined>>;
+  if ('xray' in step) return `xray:${xrayOf(step)['part']}`;
+  if ('show' in step || 'inside' in step) return 'custom';
+  if (view === 'architecture') return `architecture:${layer}`;
+  return view === 'cluster' && depth === 'components' ? 'components' : view;
+}
+
+export const draftViewOf = (step: DraftStep): DraftView => ({
+  choice: choiceOf(step),
+  xrayView: xrayOf(step)['view'] ?? '',
+  subjects: [step['subjects'] ?? []].flat().map(String),
+});
+
+/** Replaces whatever the step showed before. */
+export function withView(step: DraftStep, choice: string): DraftStep {
+  const {
+    view: _view,
+    layer: _layer,
+    depth: _depth,
+    xray: _xray,
+    inside: _inside,
+    show: _show,
+    ...rest
+  } = step;
+  const [kind, value] = choice.split(/:(.*)/);
+  if (kind === 'xray') return { ...rest, xray: { part: value } };
+  if (kind === 'architecture') return { ...rest, view: kind, layer: value };
+  if (kind === 'components') return { ...rest, depth: kind };
+  return kind === 'objects' ? { ...rest, view: kind } : rest;
+}
+
+export function withXrayView(step: DraftStep, view: string): DraftStep {
+  const { view: _view, ...xray } = xrayOf(step);
+  return { ...step, xray: view === '' ? xray : { ...xray, view } };
+}
+
+export function withSubjects(step: DraftStep, subjects: readonly string[]): DraftStep {
+  const { subjects: _subjects, ...rest } = step;
+  return subjects.length === 0 ? rest : { ...rest, subjects: [...new Set(subjects)] };
+}

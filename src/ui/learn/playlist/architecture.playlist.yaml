@@ -1,0 +1,473 @@
+playlist: 1
+title:
+  en: Kubernetes architecture in 90 minutes
+  zh-CN: 90 分钟了解 Kubernetes 架构
+items:
+  - slide:
+      en: Kubernetes architecture in 90 minutes
+      zh-CN: 90 分钟了解 Kubernetes 架构
+    caption:
+      en: |-
+        1. The control plane
+        2. Nodes and networking
+        3. Observability and multiple clusters
+      zh-CN: |-
+        1. 控制平面
+        2. 节点与网络
+        3. 可观测性与多集群
+    minutes: 2
+    notes:
+      en: |-
+        Ask for a show of hands: who has run kubectl apply? Who can name everything that happens next?
+
+        Write two questions on the board and return to them for each component: "What does it watch?" and "What breaks when it stops?"
+
+        Say that this is a simulation of Kubernetes v1.36: every message on screen is computed, and students can repeat each lesson in a browser.
+      zh-CN: |-
+        请学生举手：谁用过 kubectl apply？谁能说出之后发生的每一件事？
+
+        在黑板上写两个问题，每讲一个组件都回头问一遍：“它监视什么？”“它停了会怎样？”
+
+        说明这是对 Kubernetes v1.36 的模拟：屏幕上的每条消息都是计算出来的，学生课后可以在浏览器里重做每一节课。
+
+  - architecture: tour
+    minutes: 9
+    notes:
+      en: |-
+        Allow about 30 seconds per component. This is the map for the rest of the lecture, so postpone detailed questions.
+
+        Before you add each component, ask what is still missing: "We can store a Pod. Who decides where it runs?"
+
+        Point out that the control wires all end at kube-apiserver, and that nothing else talks to etcd.
+
+        Misconception: the control plane sends orders to the nodes. In fact, each component opens a watch and acts on what it reads.
+      zh-CN: |-
+        每个组件讲 30 秒左右。这张图是整堂课的地图，细节问题留到后面。
+
+        每添加一个组件之前，先问还缺什么：“现在能保存 Pod 了，谁来决定它在哪里运行？”
+
+        指出控制流的连线都汇到 kube-apiserver，而且只有它访问 etcd。
+
+        常见误解：控制平面向节点下达命令。实际上，每个组件都是自己发起 watch，再根据读到的内容行动。
+
+  - lesson: first-pod
+    to: runs
+    minutes: 4
+    notes:
+      en: |-
+        Stop when kubectl prints "created" and ask: "Is anything running now?" Most will say yes. The Pod is only a record in etcd.
+
+        Take a vote on who starts the container before you move on.
+
+        Have the class count the writers: kubectl creates the Pod, the scheduler binds it, the kubelet reports its status. None of them calls another.
+
+        Misconception: the scheduler starts Pods. It only chooses the node.
+      zh-CN: |-
+        kubectl 输出 created 时停下来问：“现在有东西在运行吗？”多数人会说有，其实 Pod 还只是 etcd 里的一条记录。
+
+        继续之前，让全班投票：是谁启动了容器？
+
+        请学生数一数有几方写过这个 Pod：kubectl 创建，调度器绑定，kubelet 上报状态。它们之间从不互相调用。
+
+        常见误解：调度器负责启动 Pod。它只负责选节点。
+
+  - slide:
+      en: 1. The control plane
+      zh-CN: 1. 控制平面
+    caption:
+      en: kube-apiserver, the controller manager, the scheduler and etcd
+      zh-CN: kube-apiserver、控制器管理器、调度器和 etcd
+    minutes: 1
+    notes:
+      en: |-
+        Ask: "If the whole control plane goes down, does your website go down too?" Note the vote.
+
+        It does not: running Pods keep serving. What stops is change, such as scheduling, scaling and replacing failed Pods.
+      zh-CN: |-
+        提问：“整个控制平面都宕机了，你的网站会跟着宕机吗？”记下投票结果。
+
+        答案是不会：已经在运行的 Pod 照常提供服务。停下来的是各种变更，比如调度、扩缩容和替换故障 Pod。
+
+  - lesson: between-you-and-etcd
+    to: how-many-stored
+    minutes: 5
+    notes:
+      en: |-
+        Write the order on the board: authentication, authorization, mutating admission, validation, validating admission, storage. The first stage that fails ends the request.
+
+        Ask which stage returns 401, 403 and 422. Both RBAC and admission can return 403, so students must read the message.
+
+        Point at a stored field that nobody typed. It explains why kubectl get -o yaml is longer than the manifest.
+
+        Misconception: a new admission policy removes Pods that violate it. It only checks new requests.
+      zh-CN: |-
+        把顺序写在黑板上：认证、鉴权、变更性准入、校验、验证性准入、存储。请求在第一个失败的阶段就结束。
+
+        提问：401、403、422 分别来自哪个阶段？RBAC 和准入控制都可能返回 403，所以必须看错误信息。
+
+        指出一个没人写过却被保存下来的字段。这就是 kubectl get -o yaml 的输出比清单长的原因。
+
+        常见误解：新的准入策略会清除违规的 Pod。它只检查新的请求。
+
+  - lesson: it-comes-back
+    minutes: 6
+    notes:
+      en: |-
+        Draw the loop: observe, compare actual state with desired state, act, repeat. Every controller works this way, and so does every operator.
+
+        While the controller manager is off, ask: "It missed the deletion. How will it find out?" It lists the current state when it starts. This is called level-triggered reconciliation.
+
+        Point at the new Pod's name and IP address.
+
+        Misconception: Kubernetes restarts or moves a deleted Pod. The ReplicaSet controller creates a different one.
+      zh-CN: |-
+        画出控制循环：观察，比较实际状态与期望状态，行动，再重复。每个控制器都这样工作，Operator 也一样。
+
+        控制器管理器停止期间提问：“它错过了删除事件，之后怎么知道？”它启动时会重新 list 当前状态，这叫水平触发的调谐。
+
+        指出新 Pod 的名称和 IP 地址。
+
+        常见误解：Kubernetes 会重启或迁移被删除的 Pod。其实是 ReplicaSet 控制器另建了一个。
+
+  - lesson: how-the-scheduler-chooses
+    to: chosen
+    minutes: 5
+    notes:
+      en: |-
+        Let students work out the free CPU on each node and commit to an answer.
+
+        Keep the two phases apart. Filtering is yes or no, and no score can rescue a node that failed it. Scoring ranks the rest.
+
+        Ask: "What if no node passes?" The Pod stays Pending, unless it can preempt Pods with lower priority.
+
+        Misconception: the scheduler looks at CPU usage. It adds up requests, so an idle node can be full.
+      zh-CN: |-
+        让学生先算出每个节点的剩余 CPU，再给出答案。
+
+        分清两个阶段：过滤只有通过和不通过，没通过的节点不参与打分；打分只给剩下的节点排序。
+
+        提问：“如果没有节点通过过滤呢？”Pod 会保持 Pending，除非它能抢占优先级更低的 Pod。
+
+        常见误解：调度器看的是 CPU 实际用量。它累加的是 requests，所以空闲的节点也可能已经排满。
+
+  - lesson: when-a-write-is-safe
+    minutes: 6
+    notes:
+      en: |-
+        Name the terms as they appear: Raft, leader, write-ahead log, quorum. Point at the moment when the second disk has the entry: that is the commit.
+
+        Ask how many failures 3, 4 and 5 members tolerate. The answers are 1, 1 and 2, which is why clusters have an odd size.
+
+        Every write waits for fsync, so a slow etcd disk slows down the whole API.
+
+        Misconception: more members make etcd faster. They add fault tolerance, and make writes slower.
+      zh-CN: |-
+        术语出现时逐个点明：Raft、Leader、预写日志（WAL）、法定人数（quorum）。指出第二块磁盘写入完成的那一刻，这就是提交。
+
+        提问：3、4、5 个成员分别能容忍几个故障？答案是 1、1、2，所以成员数通常是奇数。
+
+        每次写入都要等 fsync，因此 etcd 的磁盘一慢，整个 API 都会变慢。
+
+        常见误解：成员越多 etcd 越快。增加成员提高的是容错能力，写入反而更慢。
+
+  - lesson: watch-from-the-past
+    to: the-old-store
+    minutes: 4
+    notes:
+      en: |-
+        Connect the revision to something that students have seen: it is the resourceVersion in every object's metadata.
+
+        Ask: "Your watch broke at revision 500. What do you request when you reconnect?" Everything after 500.
+
+        If that history has been compacted, the client gets 410 Gone and lists again. Informers do this automatically.
+
+        Misconception: components poll the API server. They list once and then watch.
+      zh-CN: |-
+        把 revision 和学生见过的东西联系起来：它就是每个对象 metadata 里的 resourceVersion。
+
+        提问：“watch 在 revision 500 处断开了，重连时该请求什么？”500 之后的所有变更。
+
+        如果这段历史已被压缩，客户端会收到 410 Gone，然后重新 list。Informer 会自动完成这些。
+
+        常见误解：各组件在轮询 API 服务器。它们先 list 一次，之后一直 watch。
+
+  - component: etcd-1
+    view: stores
+    caption:
+      en: The same writes in etcd v2 and v3. v2 keeps the last 1,000 events; v3 keeps every revision until compaction.
+      zh-CN: 同样的写入在 etcd v2 和 v3 中的样子：v2 只保留最近 1000 个事件，v3 在压缩之前保留每个 revision。
+    minutes: 2
+    notes:
+      en: |-
+        Compare the two sides. v2 is an in-memory tree behind an HTTP and JSON API. v3 is a flat, multi-version key space on disk behind gRPC.
+
+        Ask why a fixed number of events fails at scale. The busier the cluster, the less time they cover, so watchers fall behind and all list at once.
+
+        Misconception: v3 replaced Raft. Both versions use it. Kubernetes has defaulted to v3 since 1.6, and dropped v2 in 1.13.
+      zh-CN: |-
+        对比两边：v2 是内存中的树，接口是 HTTP 加 JSON；v3 是磁盘上扁平的多版本键空间，接口是 gRPC。
+
+        提问：为什么固定的事件数量撑不住大集群？集群越忙，这些事件覆盖的时间越短，watch 一旦落后，客户端就会同时重新 list。
+
+        常见误解：v3 换掉了 Raft。两个版本都用 Raft。Kubernetes 从 1.6 起默认使用 v3，在 1.13 移除了对 v2 的支持。
+
+  - slide:
+      en: 2. Nodes and networking
+      zh-CN: 2. 节点与网络
+    caption:
+      en: The kubelet, container runtimes, kube-proxy, CoreDNS and Ingress
+      zh-CN: kubelet、容器运行时、kube-proxy、CoreDNS 和 Ingress
+    minutes: 1
+    notes:
+      en: |-
+        This is the halfway point and the best place for a break.
+
+        Ask one student to summarize the control plane in three verbs. A good answer: store, reconcile, schedule. None of them runs a container.
+      zh-CN: |-
+        课程到这里过半，适合安排休息。
+
+        请一位学生用三个动词概括控制平面。参考答案：存储、调谐、调度。其中没有一个是运行容器。
+
+  - lesson: two-probes
+    to: started-anew
+    minutes: 5
+    notes:
+      en: |-
+        Stress that the kubelet runs the probes and restarts containers by itself, without the control plane.
+
+        Point at the READY and RESTARTS values: each probe changes a different one.
+
+        Ask: "Should a liveness probe check the database?" No: a database outage would restart every replica and fix nothing.
+
+        Misconception: a failed readiness probe restarts the container. It only takes the Pod out of its Services.
+      zh-CN: |-
+        强调探针由 kubelet 执行，重启容器也由它独立完成，不需要控制平面参与。
+
+        指出 READY 和 RESTARTS 两个值，对比两种探针各自造成的变化。
+
+        提问：“存活探针应该检查数据库吗？”不应该：数据库一出故障，所有副本都会被重启，问题却解决不了。
+
+        常见误解：就绪探针失败会重启容器。它只会让 Service 不再把流量发给这个 Pod。
+
+  - lesson: is-docker-gone
+    to: built-with-docker
+    minutes: 5
+    notes:
+      en: |-
+        Ask who heard that "Kubernetes dropped Docker", and what they thought they had to change.
+
+        Trace the longest path with the pen, then the shortest. Both start with the same CRI call and end in runc.
+
+        Separate the two standards. CRI is the API between the kubelet and a runtime. OCI specifies images and how to run them.
+
+        Misconception: images must be rebuilt. What does break is tooling that uses the node's Docker socket; use crictl on nodes instead.
+      zh-CN: |-
+        提问：谁听说过“Kubernetes 弃用了 Docker”？当时以为要改什么？
+
+        用画笔先描出最长的调用链，再描最短的。两者都从同一个 CRI 调用开始，到 runc 结束。
+
+        分清两个标准：CRI 是 kubelet 与运行时之间的接口，OCI 规定镜像格式和运行方式。
+
+        常见误解：镜像必须重新构建。真正受影响的是依赖节点上 Docker socket 的工具；在节点上请改用 crictl。
+
+  - architecture: traffic
+    minutes: 2
+    notes:
+      en: |-
+        Follow one request with the pen, from the users to a Pod.
+
+        Ask: "Which control plane components did it pass through?" None. The control plane configures this path but is not on it.
+
+        Announce the next three topics in this picture: Service rules in the kernel, DNS, and the Ingress controller.
+      zh-CN: |-
+        用画笔跟踪一个请求，从用户一直到 Pod。
+
+        提问：“它经过了哪些控制平面组件？”一个也没有。控制平面负责配置这条路径，自己并不在路径上。
+
+        在图上预告接下来的三个主题：内核中的 Service 规则、DNS 和 Ingress 控制器。
+
+  - lesson: kube-proxy-stopped
+    minutes: 6
+    notes:
+      en: |-
+        Take a vote before you stop kube-proxy. The name leads most people to expect an outage.
+
+        Point at the addresses in the kernel's rules, then at the new Pods' addresses. Rules that nobody updates are the whole failure.
+
+        Ask how they would notice this in production: only one node fails, and only after a rollout.
+
+        Misconception: packets pass through kube-proxy. It writes iptables, IPVS or nftables rules, and the kernel forwards the packets.
+      zh-CN: |-
+        停止 kube-proxy 之前先投票。因为名字里有 proxy，多数人会以为服务要中断。
+
+        先指出内核规则里的地址，再指出新 Pod 的地址。故障的全部原因就是规则没人更新。
+
+        提问：在生产环境里怎么发现这个问题？特征是只有一个节点出错，而且发生在滚动更新之后。
+
+        常见误解：数据包要经过 kube-proxy。它只写入 iptables、IPVS 或 nftables 规则，转发由内核完成。
+
+  - lesson: an-outside-name
+    to: found
+    minutes: 4
+    notes:
+      en: |-
+        Have the class count the queries aloud. With ndots:5, a name with fewer than five dots is tried with each search domain first.
+
+        Ask what the search list is good for. It lets a Pod reach a Service by its short name.
+
+        Give the two remedies for external names: a trailing dot, or a lower ndots in dnsConfig.
+
+        Misconception: lookups go to the API server. CoreDNS watches Services and answers from memory.
+      zh-CN: |-
+        让全班一起数查询次数。在 ndots:5 的设置下，少于五个点的域名会先依次拼上各个搜索域。
+
+        提问：搜索域有什么用？它让 Pod 可以用短名称访问 Service。
+
+        给出优化外部域名解析的两种办法：在末尾加一个点，或在 dnsConfig 中调低 ndots。
+
+        常见误解：域名解析要经过 API 服务器。CoreDNS 监视 Service，直接用内存中的数据应答。
+
+  - lesson: canary
+    to: counted
+    minutes: 4
+    notes:
+      en: |-
+        Contrast this with the Service from before. A Service balances connections at layer 4. An Ingress controller reads HTTP, so it can route each request by host, path or weight.
+
+        Ask how to get 10% with a Service alone. You would need nine old Pods for each new one.
+
+        The canary annotations belong to ingress-nginx. In the Gateway API, weights are a standard field.
+
+        Misconception: an Ingress object routes traffic. Without a controller, it does nothing.
+      zh-CN: |-
+        与前面的 Service 对比：Service 在四层按连接分流；Ingress 控制器能读懂 HTTP，可以按域名、路径或权重分配每个请求。
+
+        提问：只用 Service 怎么做 10% 的灰度？每个新版本 Pod 得配九个旧版本 Pod。
+
+        灰度注解是 ingress-nginx 特有的；在 Gateway API 中，权重是标准字段。
+
+        常见误解：Ingress 对象自己会转发流量。没有控制器，它不起任何作用。
+
+  - slide:
+      en: 3. Observability and multiple clusters
+      zh-CN: 3. 可观测性与多集群
+    caption:
+      en: Prometheus, the log pipeline, the dashboard and federation
+      zh-CN: Prometheus、日志管道、Dashboard 和集群联邦
+    minutes: 1
+    notes:
+      en: |-
+        Ask which of these four ship with Kubernetes. None does: they are applications that use the same API as everyone else.
+
+        If you are behind schedule, skip the dashboard or federation. Nothing later depends on them.
+      zh-CN: |-
+        提问：这四样里哪些是 Kubernetes 自带的？一个也不是，它们都是普通应用，用的是同一套 API。
+
+        如果进度落后，可以跳过 Dashboard 或集群联邦，后面的内容不依赖它们。
+
+  - lesson: who-wakes-you
+    to: it-rings
+    minutes: 4
+    notes:
+      en: |-
+        Point at the direction of a scrape: Prometheus pulls. That is how it notices a target that can no longer report anything.
+
+        Add up the delay with the class: the scrape interval, the rule evaluation, the "for" duration and Alertmanager's group_wait.
+
+        Ask why anyone would want "for" at all. It keeps a brief glitch from paging someone.
+
+        Misconception: kubectl top and the HPA use Prometheus. By default, they use metrics-server.
+      zh-CN: |-
+        指出抓取的方向：Prometheus 主动拉取，所以即使目标已经发不出任何消息，它也能发现。
+
+        和全班一起累加延迟：抓取间隔、规则求值、for 的时长，再加上 Alertmanager 的 group_wait。
+
+        提问：为什么要设置 for？为了避免短暂的抖动也把人叫醒。
+
+        常见误解：kubectl top 和 HPA 的数据来自 Prometheus。默认情况下它们用的是 metrics-server。
+
+  - lesson: where-logs-live
+    to: still-found
+    minutes: 4
+    notes:
+      en: |-
+        Follow one line: stdout, a file on the node, Filebeat, Logstash, Elasticsearch. Kibana searches the result.
+
+        Ask why Filebeat runs as a DaemonSet. The files are on every node, and one agent per node can read them all.
+
+        Ask what happens to an application that logs to a file inside its container. This pipeline never sees it.
+
+        Misconception: Kubernetes stores logs. kubectl logs reads a file on the node, which is deleted with the Pod.
+      zh-CN: |-
+        跟踪一行日志：标准输出、节点上的文件、Filebeat、Logstash、Elasticsearch，最后用 Kibana 搜索。
+
+        提问：Filebeat 为什么以 DaemonSet 运行？日志文件分布在每个节点上，每个节点放一个采集器就能全部读到。
+
+        再问：如果应用把日志写到容器内部的文件里呢？这条管道就采集不到。
+
+        常见误解：Kubernetes 会保存日志。kubectl logs 读的是节点上的文件，它会随 Pod 一起删除。
+
+  - lesson: just-a-client
+    to: refused
+    minutes: 3
+    notes:
+      en: |-
+        Point at the API request behind each click. It passes the same stages as the kubectl requests in part 1.
+
+        Ask: "Why is it dangerous to give a dashboard's own ServiceAccount cluster-admin and skip the login?" Anyone who reaches the page controls the cluster.
+
+        Misconception: the dashboard is part of the control plane. It is a client, and RBAC decides what your token may do.
+      zh-CN: |-
+        指出每次点击背后的 API 请求，它和第一部分里 kubectl 的请求经过同样的阶段。
+
+        提问：“给 Dashboard 自己的 ServiceAccount 绑定 cluster-admin 并跳过登录，为什么危险？”任何能打开页面的人都能控制整个集群。
+
+        常见误解：Dashboard 是控制平面的一部分。它只是客户端，你的令牌能做什么由 RBAC 决定。
+
+  - lesson: one-deployment-three-clusters
+    to: each-runs-its-own
+    minutes: 4
+    notes:
+      en: |-
+        Ask why anyone would run several clusters: regions, failure isolation, regulation.
+
+        Let the class find the familiar pattern one level up: an API server, a scheduler and controllers. Karmada picks clusters, and each cluster's scheduler picks nodes.
+
+        Older material describes KubeFed, which is archived.
+
+        Misconception: federation makes one big cluster. Each member keeps its own etcd and network, and keeps running without Karmada.
+      zh-CN: |-
+        提问：为什么要运行多个集群？多地域、故障隔离、合规要求。
+
+        让学生在更高一层找出熟悉的模式：API 服务器、调度器和控制器。Karmada 选集群，各集群自己的调度器选节点。
+
+        较早的资料讲的是 KubeFed，该项目已经归档。
+
+        常见误解：联邦把多个集群合成了一个大集群。每个成员集群仍有自己的 etcd 和网络，离开 Karmada 也能继续运行。
+
+  - slide:
+      en: Three things to remember
+      zh-CN: 记住这三点
+    caption:
+      en: |-
+        Components coordinate through kube-apiserver.
+        Controllers reconcile actual state with desired state.
+        Application traffic bypasses the control plane.
+      zh-CN: |-
+        各组件通过 kube-apiserver 协作。
+        控制器不断调谐，让实际状态符合期望状态。
+        应用流量不经过控制平面。
+    minutes: 3
+    notes:
+      en: |-
+        Return to the board. Name a component and let the class say what breaks when it stops.
+
+        Scheduler: new Pods stay Pending. Controller manager: lost Pods are not replaced. etcd without quorum: no writes. kube-proxy: rules go stale. CoreDNS: names fail, addresses work.
+
+        Homework: finish the lessons that this lecture cut short. Inject the faults yourself.
+      zh-CN: |-
+        回到黑板上的问题：你说一个组件，让全班回答它停了会怎样。
+
+        调度器：新 Pod 一直 Pending。控制器管理器：丢失的 Pod 不再补上。etcd 失去法定人数：无法写入。kube-proxy：规则过期。CoreDNS：域名解析失败，IP 地址仍然可用。
+
+        课后作业：把课上只讲了一部分的课程做完，动手注入其中的故障。

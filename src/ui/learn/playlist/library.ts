@@ -1,0 +1,79 @@
+/** The built-in playlist, and the teacher's own, which are saved in the browser as their files. */
+import { createStore } from 'zustand/vanilla';
+import type { TranslatableText } from '../../kit/i18n.ts';
+import architectureFile from './architecture.playlist.yaml?raw';
+import { readPlaylist, writePlaylist } from './playlist-file.ts';
+import type { Playlist } from './playlist.ts';
+
+const KEY = 'kube-orrery.playlists';
+
+export const BUILT_IN_FILES: ReadonlyMap<string, string> = new Map([['architecture', architectureFile]]);
+
+export interface LibraryEntry {
+  readonly id: string;
+  readonly playlist: Playlist;
+}
+
+export interface OpenProblem {
+  /** `lecture.playlist.yaml:12`, or empty. */
+  readonly place: string;
+  readonly text: TranslatableText;
+}
+
+interface Library {
+  readonly entries: readonly LibraryEntry[];
+  readonly selected: string;
+  /** Why the last file or link was refused. */
+  readonly problems: readonly OpenProblem[];
+  /** The browser refused the last write. */
+  readonly isUnsaved: boolean;
+}
+
+function savedFiles(): Readonly<Record<string, unknown>> {
+  try {
+    return Object(JSON.parse(localStorage.getItem(KEY) ?? '{}')) as Record<string, unknown>;
+  } catch {
+    return {};
+  }
+}
+
+const entriesOf = (files: Iterable<readonly [string, unknown]>): readonly LibraryEntry[] =>
+  [...files].flatMap(([id, content]) => {
+    const { playlist } = readPlaylist(id, String(content));
+    return playlist === null ? [] : [{ id, playlist }];
+  });
+
+export const library = createStore<Library>(() => {
+  const entries = entriesOf([...BUILT_IN_FILES, ...Object.entries(savedFiles())]);
+  return { entries, selected: entries.at(-1)?.id ?? '', problems: [], isUnsaved: false };
+});
+
+/** Writes one entry and keeps the rest: another tab or a newer release may have saved them. */
+function persist(id: string, content: string | undefined): boolean {
+  try {
+    localStorage.setItem(KEY, JSON.stringify({ ...savedFiles(), [id]: content }));
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+const newId = (): string => `own-${crypto.getRandomValues(new Uint32Array(2)).join('-')}`;
+
+/** Saves and selects a playlist. Without an ID, or with that of a built-in playlist, it becomes a new entry. */
+export function savePlaylist(playlist: Playlist, wantedId?: string): void {
+  const id = wantedId === undefined || BUILT_IN_FILES.has(wantedId) ? newId() : wantedId;
+  const { entries } = library.getState();
+  const index = entries.findIndex((entry) => entry.id === id);
+  library.setState({
+    entries: index < 0 ? [...entries, { id, playlist }] : entries.with(index, { id, playlist }),
+    selected: id,
+    problems: [],
+    isUnsaved: !persist(id, writePlaylist(playlist)),
+  });
+}
+
+export function deletePlaylist(id: string): void {
+  const entries = library.getState().entries.filter((entry) => entry.id !== id);
+  library.setState({ entries, selected: entries.at(-1)?.id ?? '', isUnsaved: !persist(id, undefined) });
+}

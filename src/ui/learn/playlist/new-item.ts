@@ -1,0 +1,53 @@
+/** The starting values of an item that the teacher adds. */
+import type { Translate } from '../../kit/i18n.ts';
+import type { Session } from '../../session/session.ts';
+import { allLessonCards } from '../state/custom-lessons.ts';
+import type { PlaylistItem } from './playlist.ts';
+
+/** The components that the editor offers, each with a cluster that has it. A file may name any other. */
+export const COMPONENT_WORLDS: ReadonlyMap<string, string> = new Map([
+  ['kube-apiserver', 'standard'],
+  ['etcd', 'standard'],
+  ['kube-scheduler', 'standard'],
+  ['kube-controller-manager', 'standard'],
+  ['kubelet', 'standard'],
+  ['kube-proxy', 'standard'],
+  ['runtimes', 'standard+runtimes'],
+  ['coredns', 'standard+dns'],
+  ['ingress', 'standard+dns+ingress'],
+  ['prometheus', 'standard+prometheus'],
+  ['elasticsearch', 'standard+dns+logs'],
+  ['dashboard', 'standard+dashboard'],
+]);
+
+/** A new item starts from what is on screen, if that is of its kind. */
+export function newItem(
+  kind: PlaylistItem['kind'],
+  { state, trace, playhead }: Session,
+  t: Translate,
+): PlaylistItem {
+  // The ID of an add-on contains its Pod's generated name, so its kind is used instead.
+  const addon = trace.dynamicComponents
+    .presentAt(playhead.us)
+    .find(({ id }) => id === state.xray && id.startsWith('process/'));
+  const common = { minutes: 3, notes: '' };
+  switch (kind) {
+    case 'lesson':
+      return { kind, lesson: state.lesson ?? allLessonCards()[0]?.id ?? '', from: '', to: '', ...common };
+    case 'architecture':
+      return { kind, architecture: state.view === 'architecture' ? state.layer : 'tour', ...common };
+    case 'component':
+      return state.xray === null
+        ? { kind, component: 'kube-apiserver', view: '', world: 'standard', caption: '', ...common }
+        : {
+            kind,
+            component: addon?.kind ?? state.xray,
+            view: state.xrayView,
+            world: state.world,
+            caption: '',
+            ...common,
+          };
+    case 'slide':
+      return { kind, slide: t('playlist.kind.slide'), caption: '', ...common, minutes: 1 };
+  }
+}

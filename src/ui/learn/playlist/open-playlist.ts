@@ -1,0 +1,53 @@
+/** Imports a playlist from a file or from the page's URL, and shows it or the reason why it was refused. */
+import type { Session } from '../../session/session.ts';
+import { UnreadableLinkError } from '../../storage/link/unreadable-link-error.ts';
+import { BUILT_IN_FILES, library, type OpenProblem, savePlaylist } from './library.ts';
+import { PLAYLIST_FILE_MAX, readPlaylist, writePlaylist } from './playlist-file.ts';
+import { decodePlaylistHash } from './playlist-link.ts';
+import { findBrokenReferences } from './references.ts';
+import './texts.ts';
+
+const refuse = (problems: readonly OpenProblem[]): void => library.setState({ problems });
+
+/** Opening the same playlist twice selects the entry that is there. */
+export async function importPlaylist(name: string, content: string): Promise<void> {
+  const { playlist, problems, lineOf } = readPlaylist(name, content);
+  if (playlist === null)
+    return refuse(
+      problems.map(({ line, text }) => ({
+        place: `${name}:${line}`,
+        text: { code: 'playlist.bad.file', params: { text } },
+      })),
+    );
+  const broken = (await findBrokenReferences(playlist)).flatMap((one, index) =>
+    one === null ? [] : [{ place: `${name}:${lineOf(index, one.field)}`, text: one.text }],
+  );
+  if (broken.length > 0) return refuse(broken);
+  const file = writePlaylist(playlist);
+  const same = library.getState().entries.find((entry) => writePlaylist(entry.playlist) === file);
+  if (same === undefined) savePlaylist(playlist);
+  else library.setState({ selected: same.id, problems: [] });
+}
+
+export async function openPlaylistFile(session: Session, file: File): Promise<void> {
+  // Four bytes per character at most, so a file that is cut here is still over the limit.
+  await importPlaylist(file.name, await file.slice(0, (PLAYLIST_FILE_MAX + 1) * 4).text());
+  session.set({ overlay: 'playlists' });
+}
+
+/** Opens `?playlist=NAME` or `#playlist=…`. */
+export async function openPlaylistFromUrl(session: Session, url: URL): Promise<void> {
+  const name = url.searchParams.get('playlist');
+  try {
+    if (url.hash.startsWith('#playlist=')) await importPlaylist('link', await decodePlaylistHash(url.hash));
+    else if (name !== null && BUILT_IN_FILES.has(name)) library.setState({ selected: name, problems: [] });
+    else {
+      const params = { name: name ?? '', names: [...BUILT_IN_FILES.keys()].join(', ') };
+      refuse([{ place: '', text: { code: 'playlist.bad.name', params } }]);
+    }
+  } catch (error) {
+    if (!(error instanceof UnreadableLinkError)) throw error;
+    refuse([{ place: '', text: error.text }]);
+  }
+  session.set({ overlay: 'playlists' });
+}

@@ -1,0 +1,153 @@
+import { describe, expect, test } from 'vitest';
+import { translatorFor } from '../../kit/i18n.ts';
+import { UnreadableLinkError } from '../../storage/link/unreadable-link-error.ts';
+import { library, savePlaylist } from './library.ts';
+import { importPlaylist } from './open-playlist.ts';
+import { PLAYLIST_FILE_MAX, readPlaylist, writePlaylist } from './playlist-file.ts';
+import { decodePlaylistHash, encodePlaylistHash } from './playlist-link.ts';
+import {
+  ARCHITECTURE_CHOICES,
+  minutesBehind,
+  type Playlist,
+  type PlaylistItem,
+  withText,
+} from './playlist.ts';
+
+const FILE = `playlist: 1
+title: Week 1
+items:
+  - slide: Welcome
+    minutes: 2
+  - lesson: first-pod
+    to: runs
+    minutes: 5
+    notes: |-
+      Ask first.
+
+      Then <b>point</b>.
+`;
+
+const PLAYLIST: Playlist = {
+  title: 'Week 1',
+  items: [
+    { kind: 'slide', slide: 'Welcome', caption: '', minutes: 2, notes: '' },
+    {
+      kind: 'lesson',
+      lesson: 'first-pod',
+      from: '',
+      to: 'runs',
+      minutes: 5,
+      notes: 'Ask first.\n\nThen <b>point</b>.',
+    },
+  ],
+};
+
+test('a file is read and written, also with a BOM and CRLF', () => {
+  expect(readPlaylist('a', FILE).playlist).toEqual(PLAYLIST);
+  expect(readPlaylist('a', `\uFEFF${FILE.replaceAll('\n', '\r\n')}`).playlist).toEqual(PLAYLIST);
+  expect(writePlaylist(PLAYLIST)).toBe(FILE);
+});
+
+describe('a bad file is refused with its line and cause, and the library is unchanged', () => {
+  const withItem = (item: string) => `${FILE}  - ${item}\n`;
+  test.each([
+    ['empty', '', 1, 'this is not a playlist'],
+    ['a manifest', 'kind: Pod\n', 1, 'this is not a playlist'],
+    ['newer', 'chapters: []\nplaylist: 2\n', 2, 'version 2 is not supported'],
+    ['too large', FILE + '#'.repeat(PLAYLIST_FILE_MAX), 1, 'more than 500000 characters'],
+    ['bad YAML', FILE.replace('to: runs', 'to: a: b'), 7, 'YAML'],
+    ['no items', 'playlist: 1\ntitle: a\n', 1, 'needs "items"'],
+    ['a typo', FILE.replace('minutes: 5', 'minuts: 5'), 8, '"minuts"'],
+    ['bad minutes', FILE.replace('minutes: 5', 'minutes: -1'), 8, 'items[1].minutes'],
+    ['two kinds', withItem('{ slide: a, lesson: canary }'), 13, 'exactly one of'],
+    ['an unknown layer', withItem('architecture: storage'), 13, '"storage"'],
+    ['an unknown language', withItem('slide: { de: Hallo }'), 13, '"de"'],
+    ['an unknown lesson', FILE.replace('first-pod', 'last-pod'), 6, 'no lesson “last-pod”'],
+    ['an unknown step', FILE.replace('runs', 'walks'), 7, 'no step “walks”'],
+    [
+      'steps in the wrong order',
+      withItem('{ lesson: first-pod, from: runs, to: asked }'),
+      13,
+      'comes before',
+    ],
+    ['an unknown cluster', withItem('{ component: etcd-1, world: gke }'), 13, '“gke” is not a preset'],
+    ['an unknown view', withItem('{ component: etcd-1, view: v4 }'), 13, 'no view “v4”'],
+  ])('%s', async (_name, content, line, cause) => {
+    const { entries } = library.getState();
+    await importPlaylist('week.yaml', content);
+    const [problem] = library.getState().problems;
+    expect(problem?.place).toBe(`week.yaml:${line}`);
+    expect(problem && translatorFor('en').say(problem.text)).toContain(cause);
+    expect(library.getState().entries).toBe(entries);
+  });
+});
+
+test('opening a playlist twice adds it once, and editing the built-in one makes a copy', async () => {
+  const before = library.getState().entries;
+  await importPlaylist('a', FILE);
+  await importPlaylist('b', FILE);
+  savePlaylist({ title: 'Mine', items: [] }, 'architecture');
+  expect(library.getState().entries.map(({ playlist }) => playlist)).toEqual([
+    ...before.map(({ playlist }) => playlist),
+    PLAYLIST,
+    { title: 'Mine', items: [] },
+  ]);
+});
+
+function randomPlaylist(seed: number): Playlist {
+  let state = seed * 7_919;
+  const roll = (below: number) => {
+    state = (state * 48_271) % 2_147_483_647;
+    return state % below;
+  };
+  const pick = <T>(values: readonly T[]): T => values[roll(values.length)] as T;
+  const pieces = [
+    ...' \n\t\r#:-"\'\\&*{[|>%',
+    '\r\n',
+    '\n\n',
+    '---',
+    'null',
+    '1.10',
+    'true',
+    'Pod',
+    '节点',
+    '🚀',
+    '\uFEFF',
+  ];
+  const string = () => Array.from({ length: roll(9) }, () => pick(pieces)).join('');
+  const text = () => (roll(2) === 0 ? string() : { en: string(), 'zh-CN': string() });
+  const item = (): PlaylistItem => ({
+    ...pick([
+      { kind: 'slide', slide: text(), caption: text() },
+      { kind: 'lesson', lesson: string(), from: string(), to: string() },
+      { kind: 'architecture', architecture: pick(ARCHITECTURE_CHOICES) },
+      { kind: 'component', component: string(), view: string(), world: string(), caption: text() },
+    ] as const),
+    minutes: roll(601),
+    notes: text(),
+  });
+  return { title: text(), items: Array.from({ length: roll(8) }, item) };
+}
+
+test('any playlist survives a link unchanged', async () => {
+  for (let seed = 1; seed <= 300; seed += 1) {
+    const playlist = randomPlaylist(seed);
+    const hash = (await encodePlaylistHash(playlist)) ?? '';
+    expect(new URL(`https://example.com/${hash}`).hash).toBe(hash);
+    expect(readPlaylist('link', await decodePlaylistHash(hash)).playlist, `seed ${seed}`).toEqual(playlist);
+  }
+});
+
+test('a truncated link is refused', async () => {
+  const hash = (await encodePlaylistHash(PLAYLIST)) ?? '';
+  for (const end of [10, 40, -3])
+    await expect(decodePlaylistHash(hash.slice(0, end))).rejects.toBeInstanceOf(UnreadableLinkError);
+});
+
+test('editing one language keeps the other', () => {
+  expect(withText({ en: 'a', 'zh-CN': 'b' }, 'en', 'c')).toEqual({ en: 'c', 'zh-CN': 'b' });
+});
+
+test('the speaker is on schedule within the time slot of the item', () => {
+  expect([0, 2, 7, 10].map((minutes) => minutesBehind(PLAYLIST, 1, minutes * 60_000))).toEqual([-2, 0, 0, 3]);
+});

@@ -1,0 +1,56 @@
+/** What a playlist adds to presenter mode: title slides, and the position with the clock. */
+import { useEffect } from 'react';
+import { useText } from '../../kit/i18n.ts';
+import { formatElapsed, useNowInMs } from '../../kit/wall-clock.ts';
+import { useSession, useSessionState } from '../../session/hooks.ts';
+import { itemTitle } from './item-title.ts';
+import css from './playlist-stage.module.css';
+import { plannedMinutes, textIn } from './playlist.ts';
+import { isCovered, type PlaylistRun, rememberTourStep, reopenAfterReload } from './run.ts';
+
+export function PlaylistStage({ run }: { readonly run: PlaylistRun }) {
+  const session = useSession();
+  const isReady = useSessionState((state) => state.engine === 'ready');
+  useEffect(() => {
+    if (isReady) void reopenAfterReload(session);
+  }, [session, isReady]);
+  const tour = useSessionState((state) => state.tour);
+  const isShown = run.shown !== null;
+  useEffect(() => {
+    if (tour !== null && isShown) rememberTourStep(tour);
+  }, [tour, isShown]);
+  return (
+    <>
+      {isCovered(run) && <Slide run={run} />}
+      <Position run={run} />
+    </>
+  );
+}
+
+function Slide({ run: { playlist, item, shown, problem } }: { readonly run: PlaylistRun }) {
+  const t = useText();
+  const title = itemTitle(item, t);
+  const lecture = textIn(playlist.title, t.locale);
+  return (
+    <div className={css.slide} role="status" aria-busy={shown === null}>
+      <div>
+        <h1>{title}</h1>
+        {item.kind === 'slide' && <p>{textIn(item.caption, t.locale)}</p>}
+        {item.kind !== 'slide' && <p>{problem === null ? t('playlist.loading') : t.say(problem)}</p>}
+      </div>
+      {lecture !== title && <small>{lecture}</small>}
+    </div>
+  );
+}
+
+function Position({ run: { playlist, index, sinceMs } }: { readonly run: PlaylistRun }) {
+  const t = useText();
+  const elapsed = formatElapsed(useNowInMs() - sinceMs);
+  return (
+    <p className={css.position} role="timer">
+      {t('playlist.position', { at: index + 1, n: playlist.items.length })}
+      {' · '}
+      {t('playlist.clock', { elapsed, minutes: plannedMinutes(playlist) })}
+    </p>
+  );
+}
