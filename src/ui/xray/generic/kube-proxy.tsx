@@ -1,20 +1,18 @@
 import { useText } from '../../kit/i18n.ts';
-import { useAtPlayhead, useViewState, useSession, useSessionState } from '../../session/hooks.ts';
+import { useAtPlayhead, useThrottledAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
 import { roundPlayhead, formatTimeSpan } from '../time-format.ts';
-import { recentSyncEnds, syncReasonOf } from '../node-kernel/proxy-syncs.ts';
+import { recentSyncEnds, syncReasonOf, watchedResources } from '../node-kernel/proxy-syncs.ts';
 import { Card } from './card.tsx';
 import css from './generic-xray.module.css';
 
 const WRITINGS_SHOWN = 8;
 
-/** A kube-proxy: what it hears of, and when it wrote that down as rules. */
+/** A kube-proxy's watches and its recent syncs. */
 export function KubeProxy({ part }: { readonly part: string }) {
   const t = useText();
   const session = useSession();
-  const apiserver = useSessionState((s) => s.roster.find(({ kind }) => kind === 'kube-apiserver')?.id ?? '');
-  const detail = useViewState(apiserver)?.detail;
-  const watches =
-    detail?.kind === 'kube-apiserver' ? detail.watches.filter(({ client }) => client === part) : [];
+  const roster = useSessionState((state) => state.roster);
+  const watches = useThrottledAtPlayhead((known, atUs) => watchedResources(known, roster, part, atUs));
   const us = useAtPlayhead((_, now) => roundPlayhead(now, 100_000));
   const { trace } = session;
   const writings = recentSyncEnds(trace, part, us, WRITINGS_SHOWN);
@@ -22,9 +20,9 @@ export function KubeProxy({ part }: { readonly part: string }) {
     <>
       <Card title={t('xray.proxy.watches')} count={watches.length} empty={t('xray.proxy.noWatches')}>
         <ul className={css.list}>
-          {watches.map(({ uri }) => (
-            <li key={uri}>
-              <span className={css.mono}>{uri.split('?')[0]?.split('/').at(-1)}</span>
+          {watches.map((resource) => (
+            <li key={resource}>
+              <span className={css.mono}>{resource}</span>
             </li>
           ))}
         </ul>

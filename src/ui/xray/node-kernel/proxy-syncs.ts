@@ -1,6 +1,7 @@
 /** When and why kube-proxy synced its rules, read from its state chart in the trace. */
 import type { PartId } from '../../../protocol/ids.ts';
 import type { HopEvent, PhaseEvent } from '../../../protocol/trace.ts';
+import type { RosterEntry } from '../../../protocol/update.ts';
 import type { TranslatableText } from '../../kit/i18n.ts';
 import { objectName } from '../../narration/captions/caption-names.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
@@ -46,4 +47,18 @@ export function syncReasonOf(trace: TraceWindow, end: PhaseEvent): SyncReason {
   if (hop === undefined) return { words: { code: 'xray.proxy.byItself' } };
   const params = { verb: hop.verb, name: objectName(hop.subject) };
   return { hop, words: { code: 'xray.kernel.from.reason', params } };
+}
+
+/** What a client watches. The load balancer may have connected it to any of the API servers. */
+export function watchedResources(
+  trace: TraceWindow,
+  roster: readonly RosterEntry[],
+  client: PartId,
+  us: number,
+): readonly string[] {
+  const watches = roster.flatMap(({ id, kind }) => {
+    const detail = kind === 'kube-apiserver' ? trace.viewStateAt(id, us)?.detail : undefined;
+    return detail?.kind === 'kube-apiserver' ? detail.watches.filter((watch) => watch.client === client) : [];
+  });
+  return [...new Set(watches.map(({ uri }) => uri.split('?')[0]?.split('/').at(-1) ?? ''))].sort();
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Action } from '../../../../protocol/action.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import PODS from '../testing/pods.yaml?raw';
-import { record, SECOND } from '../testing/record.ts';
+import { record, SECOND } from '../../testing/record.ts';
 import { type PodPicture, podPictureAt } from './pod-picture.ts';
 
 const MIB = 2 ** 20;

@@ -1,7 +1,7 @@
-import { createTimeline, createWorld } from '../../../../engine/world/world.ts';
-import { Recorder } from '../../../../host/worker/recorder.ts';
-import type { Action } from '../../../../protocol/action.ts';
-import { TraceWindow } from '../../../trace/trace-window.ts';
+import { createTimeline, createWorld } from '../../../engine/world/world.ts';
+import { Recorder } from '../../../host/worker/recorder.ts';
+import type { Action } from '../../../protocol/action.ts';
+import { TraceWindow } from '../../trace/trace-window.ts';
 
 export const SECOND = 1_000_000;
 
