@@ -131,7 +131,11 @@ export const HINTS_MAX = 3;
 /** The views within X-rays that a step can ask for. */
 export const XRAY_VIEWS: readonly string[] = [
   // etcd
-  ...['members', 'request', 'stores', 'v2', 'v3'],
+  ...['members', 'request', 'disk', 'keys', 'stores', 'v2', 'v3'],
+  // kube-scheduler
+  ...['queues', 'decision'],
+  // node kernel
+  ...['rules', 'sync', 'cost'],
   // kube-apiserver
   ...['request', 'watches', 'details'],
   // kube-controller-manager

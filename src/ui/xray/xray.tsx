@@ -16,6 +16,7 @@ import {
 } from '../session/hooks.ts';
 import { Charts } from './charts/charts.tsx';
 import { roundPlayhead, formatTimeSpan } from './time-format.ts';
+import './etcd/texts.ts';
 import { useEtcdClusterSummary } from './etcd/use-cluster-summary.ts';
 import { Strip } from './strip/strip.tsx';
 import { useIsGuided, XrayBody, XrayFrame } from './frame/frame.tsx';
@@ -82,7 +83,7 @@ function Header({ entry, isGuided }: { readonly entry: RosterEntry; readonly isG
       <h2 className="type-xray" data-subject={isEtcd ? undefined : entry.id}>
         {isEtcd ? t('xray.etcd.title') : titleOf(t, entry)}
       </h2>
-      <span className={css.where} data-subject={isEtcd ? 'cluster-summary' : undefined}>
+      <span className={css.where} data-optional={isGuided && (isEtcd || entry.kind === 'node-kernel')}>
         {isEtcd ? cluster : where}
       </span>
       <Slot name="xray-controls" className={css.controls} />

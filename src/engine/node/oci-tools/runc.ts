@@ -12,5 +12,9 @@ const RUNC: ToolBehavior = {
   remembers: true,
 };
 
-/** The program that makes a process of a bundle and is gone again. Models runc create.go, start.go, kill.go and delete.go. */
-export const createRunc = (config: ToolConfig): Part<ToolState> => createTool(config, RUNC);
+/**
+ * The OCI runtime: it turns a bundle into a process and exits. Models runc's create.go, start.go, kill.go and
+ * delete.go. crun has the same command line, so it differs only in its title.
+ */
+export const createRunc = (config: ToolConfig, title: 'runc' | 'crun'): Part<ToolState> =>
+  createTool(config, { ...RUNC, title });

@@ -57,7 +57,7 @@ export function runtimeChainParts(node: NodeSpec, road: RuntimeChain): readonly 
     machine,
     below: below === '' ? '' : at(below, node),
   });
-  const runc = createRunc(own('runc', ''));
+  const runc = createRunc(own('runc', ''), road === 'cri-o' ? 'crun' : 'runc');
   if (road === 'cri-o') return [createConmon(own('conmon', 'runc')), runc];
   const shim = createShim(own('shim', 'runc'));
   if (road === 'containerd') return [shim, runc];

@@ -5,18 +5,20 @@ import { useSessionState } from '../../session/hooks.ts';
 import { useXrayView, XrayViewSwitch } from '../frame/view-switch.tsx';
 import css from './etcd-xray.module.css';
 import { Members } from './members.tsx';
+import { Revisions } from './revisions.tsx';
 import './texts.ts';
 
 const WritePath = lazy(async () => ({ default: (await import('./write-path/write-path.tsx')).WritePath }));
+const MemberDisk = lazy(async () => ({ default: (await import('./write-path/member-disk.tsx')).MemberDisk }));
 const StoreComparison = lazy(async () => ({
   default: (await import('./v2/store-comparison.tsx')).StoreComparison,
 }));
 
-const VIEWS = ['members', 'request', 'v2', 'stores', 'v3'] as const;
+const VIEWS = ['members', 'request', 'disk', 'keys', 'v2', 'stores', 'v3'] as const;
 /** How long a watch may have been away, in seconds. */
 const AWAY = [10, 60, 180, 600] as const;
 
-/** etcd from inside: its members, one request on its way through them, and the old store beside the new one. */
+/** etcd from inside: its members, the write path, a member's disk, revisions, and the v2 and v3 stores. */
 export function EtcdXray() {
   const t = useText();
   const view = useXrayView(VIEWS);
@@ -24,7 +26,7 @@ export function EtcdXray() {
   const [awayInSeconds, setAway] = useState<number>(180);
   const members = roster.filter((part) => part.kind === 'etcd');
   const ids = members.map((member) => member.id);
-  const isStores = view !== 'members' && view !== 'request';
+  const isStores = view === 'v2' || view === 'stores' || view === 'v3';
   return (
     <div className={css.whole}>
       <XrayViewSwitch views={VIEWS} labelOf={(id) => t(`xray.etcd.view.${id}`)} />
@@ -46,13 +48,11 @@ export function EtcdXray() {
         </div>
       )}
       <Suspense fallback={null}>
-        {view === 'members' ? (
-          <Members members={members} />
-        ) : view === 'request' ? (
-          <WritePath members={ids} />
-        ) : (
-          <StoreComparison members={ids} view={view} awayInUs={awayInSeconds * 1_000_000} />
-        )}
+        {view === 'members' && <Members members={members} />}
+        {view === 'request' && <WritePath members={ids} />}
+        {view === 'disk' && <MemberDisk members={ids} />}
+        {view === 'keys' && <Revisions members={ids} rowsMax={9} />}
+        {isStores && <StoreComparison members={ids} view={view} awayInUs={awayInSeconds * 1_000_000} />}
       </Suspense>
     </div>
   );

@@ -3,7 +3,7 @@ import type { ActiveFault } from '../../../protocol/fault.ts';
 import type { EtcdDetail } from '../../../protocol/view-state.ts';
 import { useText } from '../../kit/i18n.ts';
 import { iconOf, PartIcon } from '../../kit/part-icon.tsx';
-import { useAtPlayhead, useViewState, useSession } from '../../session/hooks.ts';
+import { useAtPlayhead, useViewState, useSession, useSessionState } from '../../session/hooks.ts';
 import { roundPlayhead, formatTimeSpan } from '../time-format.ts';
 import css from './etcd-xray.module.css';
 
@@ -30,6 +30,7 @@ export function MemberCard({ part, place, faults }: MemberCardProps) {
       data-leader={leads}
       data-stopped={viewState?.status === 'stopped'}
       aria-label={part}
+      data-subject={detail ? `${part} ${detail.role.toLowerCase()}` : part}
     >
       <header className={css.head}>
         <PartIcon kind="etcd" coloured />
@@ -46,18 +47,31 @@ export function MemberCard({ part, place, faults }: MemberCardProps) {
             })}
           </span>
         ))}
-        <span className={css.role}>
+        <span className={css.role} data-subject={`role role:${part}`}>
           {leads && <Crown size={14} strokeWidth={1.75} aria-hidden />}
           {detail ? t(`xray.etcd.role.${detail.role}`) : t('xray.etcd.stopped')}
         </span>
-        {detail && <span className={css.term}>{t('xray.etcd.term', { term: detail.term })}</span>}
+        {detail && (
+          <span className={css.term} data-subject={`term term:${part}`}>
+            {t('xray.etcd.term', { term: detail.term })}
+          </span>
+        )}
       </header>
-      {detail ? <MemberBody detail={detail} /> : <p className="t3">{t('xray.etcd.stoppedWhy')}</p>}
+      {detail ? (
+        <MemberBody detail={detail} part={part} />
+      ) : (
+        <p className="t3">{t('xray.etcd.stoppedWhy')}</p>
+      )}
     </article>
   );
 }
 
-function MemberBody({ detail }: { readonly detail: EtcdDetail }) {
+interface SectionProps {
+  readonly detail: EtcdDetail;
+  readonly part: string;
+}
+
+function MemberBody({ detail, part }: SectionProps) {
   const t = useText();
   return (
     <>
@@ -72,24 +86,29 @@ function MemberBody({ detail }: { readonly detail: EtcdDetail }) {
           </li>
         ))}
       </ol>
-      <Timer detail={detail} />
-      <Log detail={detail} />
-      <Disk detail={detail} />
+      <Timer detail={detail} part={part} />
+      <Log detail={detail} part={part} />
+      <Disk detail={detail} part={part} />
     </>
   );
 }
 
-function Timer({ detail }: { readonly detail: EtcdDetail }) {
+function Timer({ detail, part }: SectionProps) {
   const t = useText();
   const { timer } = detail;
   const us = useAtPlayhead((_, now) => roundPlayhead(now));
-  if (!timer) return <p className={css.timer}>{t('xray.etcd.noTimer')}</p>;
+  if (!timer)
+    return (
+      <p className={css.timer} data-subject={`timer timer:${part}`}>
+        {t('xray.etcd.noTimer')}
+      </p>
+    );
   const whole = Math.max(1, timer.dueAtUs - timer.sinceUs);
   const share = Math.min(1, Math.max(0, (us - timer.sinceUs) / whole));
   const left = formatTimeSpan(timer.dueAtUs - us);
   const asking = detail.role === 'PreCandidate' || detail.role === 'Candidate';
   return (
-    <div className={css.timer}>
+    <div className={css.timer} data-subject={`timer timer:${part}`}>
       <svg width="32" height="32" viewBox="0 0 36 36" aria-hidden data-asking={asking}>
         <circle cx="18" cy="18" r="14" className={css.ring} />
         <circle
@@ -119,14 +138,15 @@ function Timer({ detail }: { readonly detail: EtcdDetail }) {
   );
 }
 
-const SLOTS = 8;
-
-function Log({ detail }: { readonly detail: EtcdDetail }) {
+function Log({ detail, part }: SectionProps) {
   const t = useText();
-  const cells = detail.log.slice(-SLOTS);
-  const at = (index: number) => cells.findIndex((cell) => cell.index === index);
+  const slots = useSessionState(({ roster }) =>
+    roster.filter(({ kind }) => kind === 'etcd').length > 3 ? 5 : 8,
+  );
+  const cells = detail.log.slice(-slots);
+  const shareUpTo = (index: number) => (cells.findIndex((cell) => cell.index === index) + 1) / slots;
   return (
-    <div>
+    <div data-subject={`log log:${part}`}>
       <div className={css.line}>
         <span>{t('xray.etcd.log')}</span>
         <span className="t3">
@@ -146,16 +166,16 @@ function Log({ detail }: { readonly detail: EtcdDetail }) {
             <small>t{cell.term}</small>
           </span>
         ))}
-        {Array.from({ length: SLOTS - cells.length }, (_, i) => (
-          <span key={`slot ${SLOTS - i}`} className={css.cell} data-slot aria-hidden />
+        {Array.from({ length: slots - cells.length }, (_, i) => (
+          <span key={`slot ${slots - i}`} className={css.cell} data-slot aria-hidden />
         ))}
       </div>
       {detail.applied === detail.committed ? (
-        <Mark name="both" index={detail.applied} at={at(detail.applied)} />
+        <Mark name="both" index={detail.applied} share={shareUpTo(detail.applied)} />
       ) : (
         <>
-          <Mark name="applied" index={detail.applied} at={at(detail.applied)} />
-          <Mark name="committed" index={detail.committed} at={at(detail.committed)} />
+          <Mark name="applied" index={detail.applied} share={shareUpTo(detail.applied)} />
+          <Mark name="committed" index={detail.committed} share={shareUpTo(detail.committed)} />
         </>
       )}
     </div>
@@ -165,28 +185,33 @@ function Log({ detail }: { readonly detail: EtcdDetail }) {
 function Mark({
   name,
   index,
-  at,
+  share,
 }: {
   readonly name: 'applied' | 'committed' | 'both';
   readonly index: number;
-  readonly at: number;
+  /** How much of the visible log lies up to the index; 0 if the index is not visible. */
+  readonly share: number;
 }) {
   const t = useText();
-  const share = ((at + 1) / SLOTS) * 100;
   return (
-    <div className={css.mark} style={{ width: `${at < 0 ? 50 : Math.max(46, share)}%` }} data-seen={at >= 0}>
+    <div
+      className={css.mark}
+      style={{ width: `${share === 0 ? 50 : Math.max(46, share * 100)}%` }}
+      data-seen={share > 0}
+      data-subject={name === 'applied' ? undefined : 'commit'}
+    >
       {t(`xray.etcd.${name}`)} <b>{index}</b>
     </div>
   );
 }
 
-function Disk({ detail }: { readonly detail: EtcdDetail }) {
+function Disk({ detail, part }: SectionProps) {
   const t = useText();
   const { wal } = detail;
   const us = useAtPlayhead((_, now) => roundPlayhead(now, 100));
   const writing = detail.fsync !== null && us < detail.fsync.untilUs ? detail.fsync : null;
   return (
-    <div className={css.disk}>
+    <div className={css.disk} data-subject={`wal wal:${part}`}>
       <div className={css.line}>
         <span>WAL</span>
         <span
@@ -215,7 +240,7 @@ function Disk({ detail }: { readonly detail: EtcdDetail }) {
         </span>
       </div>
       <div className={css.line}>
-        <span className={css.snap}>
+        <span className={css.snap} data-subject="snapshot">
           <Camera size={14} strokeWidth={1.75} aria-hidden />{' '}
           {t('xray.etcd.snapshot', { index: detail.snapshotIndex })}
         </span>

@@ -2,6 +2,7 @@ import { Scissors } from 'lucide-react';
 import type { ActiveFault } from '../../../protocol/fault.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { useText } from '../../kit/i18n.ts';
+import { subjectAttribute } from '../../kit/subject.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { useAtPlayhead, useFaults, useSession, useSessionState } from '../../session/hooks.ts';
 import { roundPlayhead, formatTimeSpan } from '../time-format.ts';
@@ -119,7 +120,7 @@ function Link({ lane, fault, width }: LinkProps) {
         data-busy={tokens.length > 0}
         data-cut={cut}
       >
-        <path d={path} />
+        <path d={path} data-subject={subjectAttribute('raft-links', `${lane.a}~${lane.b}`)} />
         <circle cx={x1} cy={CARD_TOP} r={4} />
         <circle cx={x2} cy={CARD_TOP} r={4} />
       </svg>

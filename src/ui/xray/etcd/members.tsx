@@ -3,17 +3,19 @@ import type { RosterEntry } from '../../../protocol/update.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useFaults } from '../../session/hooks.ts';
 import { useWidth } from '../../kit/resize.ts';
+import { useIsGuided } from '../frame/frame.tsx';
 import css from './etcd-xray.module.css';
 import { MemberCard } from './member-card.tsx';
 import { MemberLinks } from './member-links.tsx';
 import { memberFaultsOf, largestConnectedGroup } from './quorum.ts';
 import { Revisions } from './revisions.tsx';
 
-/** The whole cluster: who leads, what stands in each log and on each disk, which revisions the keys went through. */
+/** The members with their Raft roles, logs and links. Lessons have room for the revisions only in their own view. */
 export function Members({ members }: { readonly members: readonly RosterEntry[] }) {
   const t = useText();
   const ids = members.map((m) => m.id);
   const faults = useFaults();
+  const isGuided = useIsGuided();
   const hearing = largestConnectedGroup(members, faults);
   const majority = Math.floor(members.length / 2) + 1;
   const goesOn = hearing.size >= majority;
@@ -25,6 +27,8 @@ export function Members({ members }: { readonly members: readonly RosterEntry[] 
         <MemberLinks members={ids} width={width} />
         <div
           className={css.members}
+          data-subject="members"
+          data-many={members.length > 3}
           style={{ gridTemplateColumns: `repeat(${members.length}, minmax(0, 1fr))` }}
         >
           {members.map((member, i) => (
@@ -38,7 +42,7 @@ export function Members({ members }: { readonly members: readonly RosterEntry[] 
             </div>
           ))}
         </div>
-        <p className={css.quorum} data-good={goesOn}>
+        <p className={css.quorum} data-good={goesOn} data-subject="quorum">
           <Mark size={14} aria-hidden />
           {t(goesOn ? 'xray.etcd.quorum' : 'xray.etcd.noQuorum', {
             hearing: hearing.size,
@@ -47,7 +51,7 @@ export function Members({ members }: { readonly members: readonly RosterEntry[] 
           })}
         </p>
       </section>
-      <Revisions members={ids} />
+      {!isGuided && <Revisions members={ids} rowsMax={5} />}
     </>
   );
 }

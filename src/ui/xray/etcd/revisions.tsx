@@ -13,7 +13,6 @@ import {
 } from './revision-rows.ts';
 import css from './revisions.module.css';
 
-const ROWS = 5;
 const COLUMNS = 14;
 /** Where Kubernetes' objects are; beside them lies only what its servers agree about. */
 const ROOT = '/registry';
@@ -29,7 +28,13 @@ function objectOf(key: string): string | null {
 }
 
 /** Keys and the revisions they went through: MVCC keeps every version until it is compacted. */
-export function Revisions({ members }: { readonly members: readonly string[] }) {
+export function Revisions({
+  members,
+  rowsMax,
+}: {
+  readonly members: readonly string[];
+  readonly rowsMax: number;
+}) {
   const t = useText();
   const session = useSession();
   const { ref, width } = useWidth<HTMLSpanElement>(900);
@@ -45,7 +50,7 @@ export function Revisions({ members }: { readonly members: readonly string[] }) 
   const newest = detail.revision;
   const first = Math.max(1, newest - COLUMNS + 1);
   const xOf = (revision: number) => ((revision - first + 0.5) / COLUMNS) * width;
-  const rows = [...changesByKey(detail.recent, first, ROWS)];
+  const rows = [...changesByKey(detail.recent, first, rowsMax)];
   return (
     <section className={css.whole} aria-label={t('xray.etcd.keys')}>
       <header className={css.row}>
@@ -57,7 +62,7 @@ export function Revisions({ members }: { readonly members: readonly string[] }) 
               `, ${t('xray.etcd.compacted', { revision: detail.compactedRevision })}`}
           </span>
         </span>
-        <span ref={ref} className={css.scale}>
+        <span ref={ref} className={css.scale} data-subject="revision">
           {Array.from({ length: Math.min(COLUMNS, newest) }, (_, i) => first + i).map((revision) => (
             <i key={revision} style={{ left: xOf(revision) }}>
               {revision}
@@ -65,10 +70,10 @@ export function Revisions({ members }: { readonly members: readonly string[] }) 
           ))}
         </span>
       </header>
-      <div className={css.keys}>
+      <div className={css.keys} data-subject="keys">
         <Compacted until={xOf(detail.compactedRevision) + width / COLUMNS / 2} />
         {rows.map(([key, changes]) => (
-          <div key={key} className={css.row}>
+          <div key={key} className={css.row} data-subject={objectOf(key) ?? key}>
             <button
               type="button"
               className={css.key}
@@ -180,7 +185,7 @@ function Watchers({ recent, first, xOf, width }: WatchersProps) {
   const placed = layoutWatchGroups(shown, xOf, (s) => textOf(s).length * LETTER * scale + 38, width);
   const older = quiet.reduce((sum, s) => sum + s.resources.length, 0);
   return (
-    <div className={`${css.row} ${css.watchers}`}>
+    <div className={`${css.row} ${css.watchers}`} data-subject="watches">
       <span>
         <Eye size={14} strokeWidth={1.75} aria-hidden /> <b>{t('xray.etcd.watchers')}</b>{' '}
         <span className="t3">{older > 0 && t('xray.etcd.quiet', { count: older, first })}</span>

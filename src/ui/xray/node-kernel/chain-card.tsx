@@ -12,28 +12,41 @@ interface ChainCardProps {
   readonly nameOf: (endpoint: string) => string;
   /** One of those that lead to the Pod: lines go from one to the next. */
   readonly isStep?: boolean;
+  /** Shows only the last rule that matched, except in the chain that picks a Pod. */
+  readonly isBrief?: boolean;
 }
 
 /** A chain that a connection came through, with its question; what was read and passed over, what matched, what nobody read. */
-export function ChainCard({ chain, nameOf, isStep = false }: ChainCardProps) {
+export function ChainCard({ chain, nameOf, isStep = false, isBrief = false }: ChainCardProps) {
   const t = useText();
   const purpose = chainPurposeOf(chain.name);
-  const last = chain.rules.at(-1);
+  const isOneRule = isBrief && purpose !== 'pod';
+  const rules = isOneRule
+    ? chain.rules.filter(({ outcome }) => outcome === 'matched').slice(-1)
+    : chain.rules;
+  const last = rules.at(-1);
   const behind = last === undefined ? 0 : chain.size - last.place;
   return (
-    <section className={css.chain} aria-label={chain.name} data-step={isStep || undefined}>
+    <section
+      className={css.chain}
+      aria-label={chain.name}
+      data-step={isStep || undefined}
+      data-subject={purpose && `chain:${purpose}`}
+    >
       <header>
         <h4>{chain.name}</h4>
         {purpose !== undefined && <span>{t(`xray.kernel.asks.${purpose}`)}</span>}
       </header>
       <ol>
-        {chain.rules.map((rule, i) => (
+        {rules.map((rule, i) => (
           <Fragment key={rule.place}>
-            <Rest count={rule.place - 1 - (chain.rules[i - 1]?.place ?? 0)} outcome={rule.outcome} />
+            {!isOneRule && (
+              <Rest count={rule.place - 1 - (rules[i - 1]?.place ?? 0)} outcome={rule.outcome} />
+            )}
             <RuleRow rule={rule} nameOf={nameOf} isLast={purpose === 'pod' && rule.place === chain.size} />
           </Fragment>
         ))}
-        {last !== undefined && <Rest count={behind} outcome={last.outcome} isBehind />}
+        {last !== undefined && !isOneRule && <Rest count={behind} outcome={last.outcome} isBehind />}
       </ol>
     </section>
   );
@@ -76,7 +89,12 @@ function RuleRow({ rule, nameOf, isLast }: RuleRowProps) {
   const isRest = isLast && typeof words.asks !== 'string' && words.asks.code === 'xray.kernel.rule.every';
   const about = words.endpoint === '' ? words.about : nameOf(words.endpoint);
   return (
-    <li className={css.rule} data-outcome={rule.outcome} title={rule.text}>
+    <li
+      className={css.rule}
+      data-outcome={rule.outcome}
+      title={rule.text}
+      data-subject={rule.outcome === 'matched' ? 'matched-rule' : undefined}
+    >
       <span className={css.glyph}>
         {Glyph !== null && <Glyph size={14} strokeWidth={2.25} aria-hidden />}
         <span className="unseen">{t(`xray.kernel.outcome.${rule.outcome}`)}</span>

@@ -5,6 +5,8 @@ import { Button } from '../../kit/button.tsx';
 import { Chip } from '../../kit/chip.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useViewState, useSession, useSessionState } from '../../session/hooks.ts';
+import { useIsGuided } from '../frame/frame.tsx';
+import { useXrayView, XrayViewSwitch } from '../frame/view-switch.tsx';
 import { ChainCard } from './chain-card.tsx';
 import { ChainLinks } from './chain-links.tsx';
 import { useEndpointNames } from './endpoint-names.ts';
@@ -17,7 +19,9 @@ import { RulesOrigin } from './rules-origin.tsx';
 import { useRuleTraversal } from './use-rule-traversal.ts';
 import { useRequest } from './use-request.ts';
 
-/** The kernel of a node from inside: why a connection went where it went, rule by rule. */
+const GUIDED_VIEWS = ['rules', 'sync', 'cost'] as const;
+
+/** Why a connection went where it did, rule by rule. Lessons and Present split this into three views. */
 export function KernelXray({ part }: { readonly part: string }) {
   const t = useText();
   const viewState = useViewState(part);
@@ -28,22 +32,47 @@ export function KernelXray({ part }: { readonly part: string }) {
   );
   const mode = useViewState(proxy?.id ?? '')?.rows.find(({ name }) => name === 'mode')?.value ?? '';
   const box = useRef<HTMLDivElement>(null);
+  const isGuided = useIsGuided();
+  const view = useXrayView(GUIDED_VIEWS);
   if (viewState === undefined || viewState.detail.kind !== 'node-kernel')
     return <p className="t3">{t('xray.stopped')}</p>;
   const own = passage?.kernel === part ? passage : undefined;
+  const rules =
+    own === undefined ? (
+      <Untouched request={request} passage={passage} />
+    ) : (
+      <Chains passage={own} mode={mode} isBrief={isGuided} key={own.event} />
+    );
+  const origin = (
+    <>
+      {proxy !== undefined && <RulesOrigin proxy={proxy.id} />}
+      <Recent detail={viewState.detail} />
+    </>
+  );
+  if (isGuided)
+    return (
+      <div
+        className={`${css.whole} ${css.guided}`}
+        ref={box}
+        data-request={request?.id ?? ''}
+        data-view={view}
+        data-mode={mode}
+      >
+        <XrayViewSwitch views={GUIDED_VIEWS} labelOf={(id) => t(`xray.kernel.view.${id}`)}>
+          <ProxyMode mode={mode} />
+        </XrayViewSwitch>
+        {{ rules, sync: origin, cost: <ListCost /> }[view]}
+        <ChainLinks box={box} of={own} key={view} />
+      </div>
+    );
   return (
     <div className={css.whole} ref={box} data-request={request?.id ?? ''}>
       <div className={css.side}>
         {own !== undefined && <FirstPacket passage={own} />}
-        {proxy !== undefined && <RulesOrigin proxy={proxy.id} />}
-        <Recent detail={viewState.detail} />
+        {origin}
       </div>
       <div className={css.main}>
-        {own === undefined ? (
-          <Untouched request={request} passage={passage} />
-        ) : (
-          <Chains passage={own} mode={mode} key={own.event} />
-        )}
+        {rules}
         <ListCost />
       </div>
       <ChainLinks box={box} of={own} />
@@ -51,10 +80,21 @@ export function KernelXray({ part }: { readonly part: string }) {
   );
 }
 
+function ProxyMode({ mode }: { readonly mode: string }) {
+  const t = useText();
+  if (mode === '') return null;
+  return (
+    <span className={css.mode} data-subject="mode">
+      <Chip>{mode === 'ipvs' ? 'IPVS' : mode}</Chip>
+      {mode === 'ipvs' && t('xray.kernel.deprecated')}
+    </span>
+  );
+}
+
 function FirstPacket({ passage }: { readonly passage: RuleTraversal }) {
   const t = useText();
   return (
-    <section className={css.packet} data-step>
+    <section className={css.packet} data-step data-subject="packet">
       <h3>
         {t('xray.kernel.first', {
           packet: passage.protocol === 'tcp' ? 'SYN' : passage.protocol.toUpperCase(),
@@ -78,7 +118,14 @@ const COLUMNS: readonly (readonly ChainPurpose[])[] = [
   ['address'],
 ];
 
-function Chains({ passage, mode }: { readonly passage: RuleTraversal; readonly mode: string }) {
+interface ChainsProps {
+  readonly passage: RuleTraversal;
+  readonly mode: string;
+  /** Leaves out all that did not decide where the packet went. */
+  readonly isBrief: boolean;
+}
+
+function Chains({ passage, mode, isBrief }: ChainsProps) {
   const t = useText();
   const nameOf = useEndpointNames();
   const isCounted = passage.chains.some(({ rules }) => rules.some(({ count }) => count !== null));
@@ -88,12 +135,20 @@ function Chains({ passage, mode }: { readonly passage: RuleTraversal; readonly m
     return purpose !== undefined && (table === 'filter' || !inColumns.has(purpose));
   });
   return (
-    <section className={css.box} aria-label={t('xray.kernel.table')}>
+    <section className={css.box} data-subject="rules" aria-label={t('xray.kernel.table')}>
       <header className={css.boxHead}>
-        <h3>{t('xray.kernel.table')}</h3>
-        {mode !== '' && <Chip>{mode === 'ipvs' ? 'IPVS' : mode}</Chip>}
-        {isCounted && <span>{t('xray.kernel.counters')}</span>}
-        <span>{t('xray.kernel.read', { read: passage.readCount, all: passage.ruleCount })}</span>
+        {isBrief ? (
+          <FirstPacket passage={passage} />
+        ) : (
+          <>
+            <h3>{t('xray.kernel.table')}</h3>
+            <ProxyMode mode={mode} />
+          </>
+        )}
+        {isCounted && !isBrief && <span>{t('xray.kernel.counters')}</span>}
+        <span data-subject="rules-checked">
+          {t('xray.kernel.read', { read: passage.readCount, all: passage.ruleCount })}
+        </span>
         {passage.isRewritten && <span>{t('xray.kernel.rewritten')}</span>}
       </header>
       <div className={css.columns}>
@@ -106,7 +161,7 @@ function Chains({ passage, mode }: { readonly passage: RuleTraversal; readonly m
           return (
             <div key={purposes.join()} className={css.column}>
               {chains.map((chain) => (
-                <ChainCard key={chain.name} chain={chain} nameOf={nameOf} isStep />
+                <ChainCard key={chain.name} chain={chain} nameOf={nameOf} isStep isBrief={isBrief} />
               ))}
               {choice !== undefined && <RandomDraws chain={choice} nameOf={nameOf} />}
               {purposes.includes('address') && <PacketOutcome passage={passage} nameOf={nameOf} />}
@@ -114,7 +169,7 @@ function Chains({ passage, mode }: { readonly passage: RuleTraversal; readonly m
           );
         })}
       </div>
-      {rest.length > 0 && (
+      {rest.length > 0 && !isBrief && (
         <details className={css.later}>
           <summary>{t('xray.kernel.later', { n: rest.length })}</summary>
           <div className={css.columns}>
@@ -143,13 +198,18 @@ function Untouched({ request, passage }: UntouchedProps) {
   const t = useText();
   const session = useSession();
   const nameOf = useEndpointNames();
-  if (request === undefined) return <p className={css.none}>{t('xray.kernel.none')}</p>;
+  if (request === undefined)
+    return (
+      <p className={css.none} data-subject="no-match">
+        {t('xray.kernel.none')}
+      </p>
+    );
   if (passage === null) return <p className={css.none}>{t('inspector.asking')}</p>;
   const isRefused = session.trace.byExchange(request.exchange).some(({ verb }) => REFUSALS.has(verb));
   const to = request.label.split(' → ').at(-1) ?? '';
   const knewItsPod = nameOf(to) !== to;
   return (
-    <section className={css.none}>
+    <section className={css.none} data-subject="no-match">
       <p>
         {t(isRefused ? 'xray.kernel.refused' : knewItsPod ? 'xray.kernel.untouched' : 'xray.kernel.unknown')}
       </p>
@@ -173,7 +233,7 @@ function Recent({ detail }: { readonly detail: NodeKernelDetail }) {
   const nameOf = useEndpointNames();
   if (detail.connections.length === 0) return null;
   return (
-    <section className={css.recent}>
+    <section className={css.recent} data-subject="connections">
       <h3>{t('xray.kernel.recent')}</h3>
       <ul>
         {detail.connections.map(({ from, asked, became }) => (

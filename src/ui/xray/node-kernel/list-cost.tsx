@@ -18,10 +18,11 @@ export function ListCost() {
     maximumFractionDigits: 1,
   });
   return (
-    <section className={css.cost}>
+    <section className={css.cost} data-subject="cost">
       <div>
         <h3>{t('xray.kernel.cost')}</h3>
         <p>{t('xray.kernel.cost.hint')}</p>
+        <p>IPVS: {t('xray.kernel.deprecated')}</p>
       </div>
       <table>
         <thead>
@@ -40,7 +41,7 @@ export function ListCost() {
             <th aria-hidden />
             {['read', 'writing'].flatMap((what) =>
               MODES.map((mode) => (
-                <th key={`${what} ${mode}`} scope="col">
+                <th key={`${what} ${mode}`} scope="col" data-subject={mode}>
                   {NAMES[mode]}
                 </th>
               )),

@@ -4,6 +4,7 @@ import { useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
 import { useAtPlayhead, useSession } from '../../session/hooks.ts';
 import { roundPlayhead, formatTimeSpan } from '../time-format.ts';
+import '../frame/texts.ts';
 import css from './kernel-xray.module.css';
 import { lastSyncEnd, syncReasonOf } from './proxy-syncs.ts';
 
@@ -18,22 +19,33 @@ export function RulesOrigin({ proxy }: { readonly proxy: string }) {
     [session, written],
   );
   return (
-    <section className={css.from}>
+    <section className={css.from} data-subject="sync">
       <h3>{t('xray.kernel.from')}</h3>
       <div className={css.source}>
         <PartIcon kind="kube-apiserver" coloured />
         kube-apiserver
       </div>
-      <p data-wire="watch">{reason === undefined ? t('xray.kernel.from.watch') : t.say(reason.words)}</p>
-      <button type="button" className={css.source} onClick={() => session.set({ xray: proxy })}>
+      <p data-wire="watch" data-subject="watch">
+        {reason === undefined ? t('xray.kernel.from.watch') : t.say(reason.words)}
+      </p>
+      <button
+        type="button"
+        className={css.source}
+        data-subject={proxy}
+        onClick={() => session.set({ xray: proxy })}
+      >
         <PartIcon kind="kube-proxy" coloured />
         kube-proxy
       </button>
-      <p data-wire="netlink">
+      <p data-wire="netlink" data-subject="last-sync">
         {written === undefined
           ? t('xray.kernel.from.never')
           : t('xray.kernel.from.wrote', { ago: formatTimeSpan(us - written.atUs) })}
       </p>
+      <div className={css.source}>
+        <PartIcon kind="node-kernel" coloured />
+        {t('xray.kernel.from.kernel')}
+      </div>
     </section>
   );
 }

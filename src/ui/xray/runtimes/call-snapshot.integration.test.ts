@@ -11,7 +11,7 @@ test('a road has its stations in the order of a call', () => {
     ['dockershim', 'kubelet', 'dockershim', 'dockerd', 'containerd', 'shim', 'runc'],
     ['cri-dockerd', 'kubelet', 'cri-dockerd', 'dockerd', 'containerd', 'shim', 'runc'],
     ['containerd', 'kubelet', 'containerd', 'shim', 'runc'],
-    ['cri-o', 'kubelet', 'CRI-O', 'conmon', 'runc'],
+    ['cri-o', 'kubelet', 'CRI-O', 'conmon', 'crun'],
   ]);
   expect(runtimeChainsOf(rosterOf('standard'))).toEqual([]);
 });

@@ -39,7 +39,7 @@ export function Containers({ roads, picture }: ContainersProps) {
     found.every((one) => one !== null && one.digest === found[0]?.digest && one.command === found[0].command);
   const run = () => void session.kubectl(RUN.line, 't1', RUN.files);
   return (
-    <div className={css.containers} data-same={isSame}>
+    <div className={css.containers} data-same={isSame} data-subject="containers">
       {isSame && (
         <b className={css.same}>
           <Check size={14} aria-hidden /> {t('xray.roads.same')}
@@ -67,13 +67,14 @@ export function Containers({ roads, picture }: ContainersProps) {
               key={node}
               type="button"
               className={css.container}
+              data-subject={one.pod}
               title={`${one.pod}\n${one.digest}`}
               onClick={() => session.select({ kind: 'pod', id: one.pod })}
             >
               <PartIcon kind="pod" />
               <b>{one.name}</b>
               <span>{one.command}</span>
-              <small>{one.digest.slice(0, DIGITS_SHOWN)}…</small>
+              <small data-subject="image">{one.digest.slice(0, DIGITS_SHOWN)}…</small>
             </button>
           );
         })

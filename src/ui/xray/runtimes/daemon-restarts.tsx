@@ -3,7 +3,7 @@ import { CircleCheck, RotateCw, SquareX, Zap } from 'lucide-react';
 import type { Fault } from '../../../protocol/fault.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { useSession } from '../../session/hooks.ts';
+import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { CallSnapshot } from './call-snapshot.ts';
 import type { RuntimeChain } from './runtime-chains.ts';
 import css from './runtimes.module.css';
@@ -22,6 +22,8 @@ const hasDaemon = ({ stations }: RuntimeChain, program: string): boolean =>
 export function DaemonRestarts({ roads, picture }: DaemonRestartsProps) {
   const t = useText();
   const session = useSession();
+  // A lesson offers its own restart.
+  const isLesson = useSessionState((state) => state.lesson !== null);
   const { deed, columns } = picture;
   const restart = (program: string) => {
     const begin = roads
@@ -41,9 +43,10 @@ export function DaemonRestarts({ roads, picture }: DaemonRestartsProps) {
     const begin = pauses.map((part): Fault => ({ kind: 'crash', part }));
     if (begin.length > 0) void session.act({ kind: 'faults', begin, heal: [] });
   };
+  if (isLesson && deed === null) return null;
   const hasContainers = columns.some(({ container }) => container !== null);
   return (
-    <div className={css.deeds}>
+    <div className={css.deeds} data-subject="restarts">
       <div className={css.ask}>
         <Zap size={16} aria-hidden />
         <b>
@@ -57,6 +60,7 @@ export function DaemonRestarts({ roads, picture }: DaemonRestartsProps) {
           {DAEMONS.filter((program) => roads.some((road) => hasDaemon(road, program))).map((program) => (
             <Button
               key={program}
+              size="small"
               icon={RotateCw}
               disabled={!hasContainers}
               aria-label={t('xray.roads.restart', { program: nameOf(program) })}
@@ -66,7 +70,13 @@ export function DaemonRestarts({ roads, picture }: DaemonRestartsProps) {
               {nameOf(program)}
             </Button>
           ))}
-          <Button icon={Zap} disabled={!hasContainers} title={t('xray.roads.killPause')} onClick={endPauses}>
+          <Button
+            icon={Zap}
+            size="small"
+            disabled={!hasContainers}
+            title={t('xray.roads.killPause')}
+            onClick={endPauses}
+          >
             pause
           </Button>
         </span>
@@ -96,7 +106,7 @@ function Verdict({ road, now, program }: VerdictProps) {
   const lives = outcome === 'lives';
   const why = lives ? (isOn ? 'kept' : program === 'pause' ? 'noPause' : 'notHere') : outcome;
   return (
-    <span className={css.verdict} data-lives={lives}>
+    <span className={css.verdict} data-lives={lives} data-subject={lives ? 'survived' : 'stopped'}>
       {lives ? <CircleCheck size={16} aria-hidden /> : <SquareX size={16} aria-hidden />}
       <b>{t(lives ? 'xray.roads.lives' : 'xray.roads.ends', names)}</b>
       <small>{t(`xray.roads.${why}`, names)}</small>

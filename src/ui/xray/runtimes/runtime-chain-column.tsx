@@ -1,8 +1,9 @@
-/** One node's runtime chain, from the kubelet down to runc. */
+/** One node's runtime chain, from the kubelet down to the OCI runtime. */
 import { Scissors } from 'lucide-react';
 import type { MouseEvent } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
+import { subjectAttribute } from '../../kit/subject.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
 import { highlightHandlers } from '../../session/highlight.ts';
 import { formatTimeSpan } from '../time-format.ts';
@@ -34,14 +35,18 @@ interface ColumnProps {
   readonly isSince: boolean;
 }
 
-/** One node: its stations from the kubelet down to runc, and the call on its way. */
+/** One node's chain of components, and the call that is passing through it. */
 export function RuntimeChainColumn({ road, now, at, lights, isSince }: ColumnProps) {
   const t = useText();
   const { kind, stations } = road;
   const isInKubelet = kind === 'dockershim';
   return (
     <>
-      <h3 className={css.title} style={{ gridColumn: at, gridRow: 1 }}>
+      <h3
+        className={css.title}
+        data-subject={`chain:${kind} nodes/${road.node}`}
+        style={{ gridColumn: at, gridRow: 1 }}
+      >
         {t(`xray.roads.${kind}`)}
         <small>{t('xray.roads.node', { node: road.node, version: now?.version ?? '' })}</small>
       </h3>
@@ -60,7 +65,7 @@ export function RuntimeChainColumn({ road, now, at, lights, isSince }: ColumnPro
         />
       ))}
       {!stations.some(({ row }) => row === 'dockerd') && (
-        <span className={css.none} style={{ gridColumn: at, gridRow: LINE.dockerd }}>
+        <span className={css.none} style={{ gridColumn: at, gridRow: `${LINE.adapter} / ${LINE.runtime}` }}>
           {t('xray.roads.noDocker')}
         </span>
       )}
@@ -101,6 +106,7 @@ function Wires({
           key={station.part}
           className={css.wire}
           data-wire={wireTo(station)}
+          data-subject={subjectAttribute(`${main[i]?.part}~${station.part}`, `wire:${wireTo(station)}`)}
           data-now={isBusy(station)}
           style={{
             gridColumn: at,
@@ -145,11 +151,15 @@ function CallChip({ now, at }: Pick<ColumnProps, 'now' | 'at'>) {
       <button
         type="button"
         data-over={call.isOver}
+        data-subject="cri-call"
         onClick={() => session.select({ kind: 'hop', id: String(call.hop) })}
       >
         {call.verb}
       </button>
-      {t(call.isOver ? 'xray.roads.took' : 'xray.roads.held', { time: took })}
+      <span className={css.wide}>
+        {t(call.isOver ? 'xray.roads.took' : 'xray.roads.held', { time: took })}
+      </span>
+      <span className={css.narrow}>{took}</span>
     </span>
   );
 }
@@ -189,6 +199,7 @@ function StageCard({ station, now, at, isBare, isLit }: StationProps) {
     <div
       className={names.filter(Boolean).join(' ')}
       style={{ gridColumn: at, gridRow: LINE[row] }}
+      data-subject={row === 'runc' ? `${part} oci-runtime` : part}
       data-row={CHAIN_ROWS.indexOf(row)}
       data-now={now?.call?.at === part}
       data-down={isDown}
@@ -227,7 +238,8 @@ function Said({
   if (kind === 'dockershim')
     return (
       <em className={css.removed}>
-        <Scissors size={14} aria-hidden /> {t('xray.roads.removed')}
+        <Scissors size={14} aria-hidden /> <span className={css.wide}>{t('xray.roads.removed')}</span>
+        <span className={css.narrow}>{t('xray.roads.removed.short')}</span>
       </em>
     );
   // What it was asked is the call itself.
@@ -240,10 +252,11 @@ function Said({
     <button
       type="button"
       className={css.asked}
-      title={visit.asked}
+      title={kind === 'runc' ? undefined : visit.asked}
       onClick={() => session.select({ kind: 'hop', id: String(visit.hop) })}
     >
-      {visit.asked}
+      {/* The trace calls every OCI runtime runc. */}
+      {kind === 'runc' ? visit.asked.replace('runc', station.name) : visit.asked}
     </button>
   );
 }

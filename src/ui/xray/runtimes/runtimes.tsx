@@ -4,6 +4,8 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { SegmentedControl } from '../../kit/tabs.tsx';
 import { useStoryStep, useSession, useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
+import { useIsGuided, XrayBody, XrayFrame } from '../frame/frame.tsx';
+import '../frame/texts.ts';
 import { callLogOf, CRI_METHODS } from './call-log.ts';
 import { Containers } from './containers.tsx';
 import { DaemonRestarts } from './daemon-restarts.tsx';
@@ -24,8 +26,7 @@ export function Runtimes() {
   const roads = useMemo(() => runtimeChainsOf(roster), [roster]);
   const [chosen, setChosen] = useState<string>(LATEST);
   const method = chosen === LATEST ? '' : chosen;
-  // A demo has its own title, and the way out of it, where this one would stand.
-  const isLesson = useSessionState((state) => state.lesson !== null);
+  const isGuided = useIsGuided();
   const read = useCallback(
     (trace: Parameters<typeof callSnapshotAt>[0], us: number): CallSnapshot =>
       callSnapshotAt(trace, roads, method, us),
@@ -46,31 +47,31 @@ export function Runtimes() {
     ...CRI_METHODS.map((id) => ({ id: id as string, label: id })),
   ];
   return (
-    <section className={css.whole} aria-label={t('xray.roads.title')} data-xray="runtimes">
+    <XrayFrame id="runtimes" label={t('xray.roads.title')}>
       <header className={css.head}>
-        {!isLesson && (
+        <ToMap />
+        {!isGuided && (
           <>
-            <ToMap />
             <h2 className="type-xray">{t('xray.roads.title')}</h2>
             <span className={css.hint}>
               {t(method === '' ? 'xray.roads.hint' : 'xray.roads.inStep', { n: roads.length })}
             </span>
           </>
         )}
-        <Legend />
+        <div className={isGuided ? undefined : css.bar}>
+          <SegmentedControl
+            small
+            label={t('xray.roads.call')}
+            value={chosen}
+            onChange={choose}
+            options={options}
+          />
+        </div>
       </header>
-      <div className={css.bar}>
-        <SegmentedControl label={t('xray.roads.call')} value={chosen} onChange={choose} options={options} />
-        {isLesson && (
-          <span className={css.toMap}>
-            <ToMap />
-          </span>
-        )}
-      </div>
-      <div className={css.body}>
+      <XrayBody>
         <Grid roads={roads} picture={picture} lights={lights} />
-      </div>
-    </section>
+      </XrayBody>
+    </XrayFrame>
   );
 }
 
@@ -84,7 +85,7 @@ interface GridProps {
 function Grid({ roads, picture, lights }: GridProps) {
   const columns = { '--columns': roads.length } as CSSProperties;
   return (
-    <div className={css.sheet} style={columns}>
+    <div className={css.sheet} style={columns} data-verdicts={picture.deed !== null}>
       <div className={css.roads}>
         {roads.map((road, i) => (
           <RuntimeChainColumn
@@ -99,6 +100,7 @@ function Grid({ roads, picture, lights }: GridProps) {
       </div>
       <Containers roads={roads} picture={picture} />
       <DaemonRestarts roads={roads} picture={picture} />
+      <Legend />
     </div>
   );
 }

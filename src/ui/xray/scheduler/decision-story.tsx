@@ -50,7 +50,7 @@ export function DecisionStory({ pod }: { readonly pod: string }) {
           {t('decision.map')}
         </Button>
         <PartIcon kind="kube-scheduler" size={24} />
-        <h2>{t('decision.title', { object: name })}</h2>
+        <h2 data-subject={pod}>{t('decision.title', { object: name })}</h2>
         {cycle && <p>{asksText(t, cycle)}</p>}
         {cycles.length > 1 && <Tries cycles={cycles} attempt={attempt} />}
         <DecisionBranches pod={pod} step={cycle?.checks[at]} />

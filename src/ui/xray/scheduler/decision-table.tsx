@@ -28,6 +28,7 @@ export function DecisionTable({ decision }: { readonly decision: Decision }) {
   return (
     <div
       className={css.scroll}
+      data-subject={`decision pods/${decision.pod}`}
       tabIndex={0}
       role="region"
       aria-label={t('xray.scheduler.table', { pod: decision.pod })}
@@ -69,11 +70,15 @@ function Head({ decision, filters, rest, scores }: Omit<RowProps, 'node' | 'best
         <th scope="col">
           <span className="unseen">{t('xray.scheduler.node')}</span>
         </th>
-        <th colSpan={Math.max(1, filters.length + (rest.length > 0 ? 1 : 0))} scope="colgroup">
+        <th
+          colSpan={Math.max(1, filters.length + (rest.length > 0 ? 1 : 0))}
+          scope="colgroup"
+          data-subject="filter"
+        >
           {t('xray.scheduler.filterHead')}
         </th>
         {scores.length > 0 && (
-          <th colSpan={scores.length + 1} scope="colgroup" className={css.edge}>
+          <th colSpan={scores.length + 1} scope="colgroup" className={css.edge} data-subject="score">
             <span className={css.scoreHead}>
               {t('xray.scheduler.scoreHead')}
               {skipped !== '' && <small>{t('xray.scheduler.skipped', { plugins: skipped })}</small>}
@@ -84,7 +89,7 @@ function Head({ decision, filters, rest, scores }: Omit<RowProps, 'node' | 'best
       <tr>
         <th scope="col">{t('xray.scheduler.node')}</th>
         {filters.map((plugin) => (
-          <th key={plugin} scope="col">
+          <th key={plugin} scope="col" data-subject={`filter:${plugin}`}>
             <span className={css.full}>{plugin}</span>
             <span className={css.short} aria-hidden>
               {shortPluginName(plugin)}
@@ -97,11 +102,15 @@ function Head({ decision, filters, rest, scores }: Omit<RowProps, 'node' | 'best
           </th>
         )}
         {scores.map((plugin, i) => (
-          <th key={plugin} scope="col" className={i === 0 ? css.edge : ''}>
+          <th key={plugin} scope="col" data-subject={`score:${plugin}`} className={i === 0 ? css.edge : ''}>
             {shortPluginName(plugin)} <small>×{weightOf(plugin)}</small>
           </th>
         ))}
-        {scores.length > 0 && <th scope="col">{t('xray.scheduler.total')}</th>}
+        {scores.length > 0 && (
+          <th scope="col" data-subject="total">
+            {t('xray.scheduler.total')}
+          </th>
+        )}
       </tr>
     </thead>
   );
@@ -144,7 +153,7 @@ function Row({ node, decision, filters, rest, scores, best }: RowProps) {
       ? t('xray.scheduler.tie')
       : t('xray.scheduler.less', { by: best - node.total });
   return (
-    <tr data-chosen={chosen}>
+    <tr data-chosen={chosen} data-subject={`nodes/${node.name}${chosen ? ' winner' : ''}`}>
       <th scope="row">
         <button type="button" onClick={() => session.select({ kind: 'object', id: `nodes/${node.name}` })}>
           {chosen ? <Crosshair size={16} strokeWidth={1.75} aria-hidden /> : <PartIcon kind="node" />}{' '}
@@ -203,7 +212,7 @@ function FilterCell({ verdict, later }: FilterCellProps) {
       <Check size={14} aria-hidden /> {t('xray.scheduler.fits')}
     </td>
   ) : (
-    <td className={css.refuses}>
+    <td className={css.refuses} data-subject="rejected">
       <X size={14} aria-hidden /> {verdict.reasons.join(', ')}
     </td>
   );

@@ -1,6 +1,8 @@
 import type { ViewState, SchedulerDetail } from '../../../protocol/view-state.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useAtPlayhead, useViewState } from '../../session/hooks.ts';
+import { useIsGuided } from '../frame/frame.tsx';
+import { useXrayView, XrayViewSwitch } from '../frame/view-switch.tsx';
 import { Cycles } from './cycles.tsx';
 import { DecisionTable } from './decision-table.tsx';
 import { Queues } from './queues.tsx';
@@ -12,28 +14,49 @@ export function schedulerDetailOf(viewState: ViewState | undefined): SchedulerDe
   return viewState?.detail.kind === 'kube-scheduler' ? viewState.detail : undefined;
 }
 
-/** The scheduler from inside: its three queues, the two cycles with their extension points, and the last decision, node by plugin. */
+const GUIDED_VIEWS = ['queues', 'decision'] as const;
+
+/** The scheduler's queues, its two cycles and its last decision. Lessons and Present split these into two views. */
 export function SchedulerXray({ part }: { readonly part: string }) {
   const t = useText();
   const detail = schedulerDetailOf(useViewState(part));
+  const isGuided = useIsGuided();
+  const view = useXrayView(GUIDED_VIEWS);
   if (!detail) return <p className="t3">{t('xray.stopped')}</p>;
+  if (isGuided)
+    return (
+      <div className={css.guided}>
+        <XrayViewSwitch views={GUIDED_VIEWS} labelOf={(id) => t(`xray.scheduler.view.${id}`)} />
+        {view === 'queues' ? (
+          <>
+            <Queues detail={detail} />
+            <Cycles part={part} detail={detail} />
+          </>
+        ) : (
+          <LastDecision detail={detail} />
+        )}
+      </div>
+    );
   return (
     <div className={css.whole}>
       <Queues detail={detail} />
       <div className={css.main}>
         <Cycles part={part} detail={detail} />
-        {detail.cycle?.isDeciding ? (
-          <UnderWay pod={`pods/${detail.cycle.pod}`} />
-        ) : detail.decision ? (
-          <>
-            <DecisionTable decision={detail.decision} />
-            <WhyNot decision={detail.decision} />
-          </>
-        ) : (
-          <p className={css.none}>{t('xray.scheduler.none')}</p>
-        )}
+        <LastDecision detail={detail} />
       </div>
     </div>
+  );
+}
+
+function LastDecision({ detail }: { readonly detail: SchedulerDetail }) {
+  const t = useText();
+  if (detail.cycle?.isDeciding) return <UnderWay pod={`pods/${detail.cycle.pod}`} />;
+  if (!detail.decision) return <p className={css.none}>{t('xray.scheduler.none')}</p>;
+  return (
+    <>
+      <DecisionTable decision={detail.decision} />
+      <WhyNot decision={detail.decision} />
+    </>
   );
 }
 

@@ -70,6 +70,7 @@ function NodeRow({ node, shown, guessKey, onWhatIf }: StoryTableProps & { readon
   const won = decision.chosen === node.name && checkProgressOf(shown, 'winner', '', node.name) !== 'later';
   return (
     <tr
+      data-subject={`nodes/${node.name}${won ? ' winner' : ''}`}
       data-what-if={t('decision.whatIf')}
       data-now={check?.node === node.name || won}
       data-out={filterRejectionAt(shown, node) !== undefined && check?.node !== node.name}
@@ -147,9 +148,9 @@ function FilterHead({ shown }: { readonly shown: DecisionProgress }) {
         </th>
       )}
       {shown.cycle.filters.map((plugin) => (
-        <Plugin key={plugin} plugin={plugin} lit={check?.plugin === plugin} />
+        <Plugin key={plugin} phase="filter" plugin={plugin} lit={check?.plugin === plugin} />
       ))}
-      <th scope="col" rowSpan={2} className={css.capacity}>
+      <th scope="col" rowSpan={2} className={css.capacity} data-subject="requests">
         <Asked shown={shown} />
       </th>
       <th scope="col" rowSpan={2} className={css.later}>
@@ -165,13 +166,19 @@ function ScoreHead({ shown }: { readonly shown: DecisionProgress }) {
   const weighed = checkProgressOf(shown, 'weigh') !== 'later';
   return (
     <Head>
-      <th scope="col" rowSpan={2}>
+      <th scope="col" rowSpan={2} data-subject="filter">
         {t('decision.filters')}
       </th>
       {scoresOf(shown.cycle.decision).map(({ plugin, weight }) => (
-        <Plugin key={plugin} plugin={plugin} lit={check?.plugin === plugin} weight={weighed ? weight : 1} />
+        <Plugin
+          key={plugin}
+          phase="score"
+          plugin={plugin}
+          lit={check?.plugin === plugin}
+          weight={weighed ? weight : 1}
+        />
       ))}
-      <th scope="col" rowSpan={2} data-lit={check?.kind === 'sum' ? true : undefined}>
+      <th scope="col" rowSpan={2} data-subject="total" data-lit={check?.kind === 'sum' ? true : undefined}>
         {t('decision.total')}
       </th>
     </Head>
@@ -179,16 +186,24 @@ function ScoreHead({ shown }: { readonly shown: DecisionProgress }) {
 }
 
 interface PluginProps {
+  readonly phase: 'filter' | 'score';
   readonly plugin: string;
   readonly lit: boolean;
   readonly weight?: number;
 }
 
 /** Its name as upstream writes it, broken between words; where there is little room, what tells it from the others. */
-function Plugin({ plugin, lit, weight = 1 }: PluginProps) {
+function Plugin({ phase, plugin, lit, weight = 1 }: PluginProps) {
   const words = plugin.split(/(?=[A-Z])/);
   return (
-    <th scope="col" rowSpan={2} data-lit={lit ? true : undefined} title={plugin} aria-label={plugin}>
+    <th
+      scope="col"
+      rowSpan={2}
+      data-lit={lit ? true : undefined}
+      title={plugin}
+      aria-label={plugin}
+      data-subject={`${phase} ${phase}:${plugin}`}
+    >
       <span className={css.full}>
         {words.map((word, i) => (
           <Fragment key={word}>

@@ -3,12 +3,15 @@ import { Check, X } from 'lucide-react';
 import { type ReactNode, useMemo } from 'react';
 import { useText } from '../../../kit/i18n.ts';
 import { useSession, useThrottledAtPlayhead } from '../../../session/hooks.ts';
+import { useSubjects } from '../../../widgets/subjects/use-subjects.ts';
 import { formatTimeSpan } from '../../time-format.ts';
 import { type WatchCatchUp, compareStores, type Comparison, type KeyRow } from './compare.ts';
 import { Replay } from './replay.ts';
 import { SnapshotText } from './snapshot-text.tsx';
 import css from './store-comparison.module.css';
 import { Tree } from './tree.tsx';
+
+const FACTS = ['history', 'keys', 'watches', 'disk'] as const;
 
 interface StoresProps {
   readonly members: readonly string[];
@@ -21,6 +24,7 @@ interface StoresProps {
 export function StoreComparison({ members, view, awayInUs }: StoresProps) {
   const t = useText();
   const { trace } = useSession();
+  const subjects = useSubjects();
   const replay = useMemo(() => new Replay(trace), [trace]);
   const told = useThrottledAtPlayhead((_, us) => {
     const comparison = compareStores(replay, trace, members, us, awayInUs);
@@ -28,9 +32,17 @@ export function StoreComparison({ members, view, awayInUs }: StoresProps) {
   });
   if (told === null) return null;
   const { comparison, us } = told;
+  // Side by side in a lesson, there is room for two of the four facts.
+  const wanted = FACTS.filter((fact) => subjects.includes(fact));
+  const facts = [...new Set([...wanted, ...FACTS])].slice(0, Math.max(2, wanted.length));
   const card = { us, awayInUs: Math.min(us, awayInUs), rows: comparison.rows };
   return (
-    <section className={css.cards} data-view={view} aria-label={t('xray.etcd.view.stores')}>
+    <section
+      className={css.cards}
+      data-view={view}
+      data-facts={facts.join(' ')}
+      aria-label={t('xray.etcd.view.stores')}
+    >
       {view !== 'v3' && (
         <V2Store {...card} v2={comparison.v2} watches={comparison.v3.watches}>
           <SnapshotText replay={replay} />
@@ -56,11 +68,11 @@ interface OldProps extends CardProps {
 function V2Store({ us, awayInUs, rows, v2, watches, children }: OldProps) {
   const t = useText();
   return (
-    <article className={css.card} aria-label="etcd v2">
+    <article className={css.card} aria-label="etcd v2" data-subject="v2">
       <h3>
         etcd v2 <small>{t('xray.etcd.v2.when')}</small>
       </h3>
-      <Fact name={t('xray.etcd.keep.history')}>
+      <Fact name="history">
         <Reach us={us} sinceUs={v2.sinceUs} awayInUs={awayInUs} />
         <p>
           {t('xray.etcd.v2.history', {
@@ -71,14 +83,14 @@ function V2Store({ us, awayInUs, rows, v2, watches, children }: OldProps) {
         </p>
         <Answer caught={v2.caught} code="xray.etcd.v2.caught" />
       </Fact>
-      <Fact name={t('xray.etcd.keep.keys')}>
+      <Fact name="keys">
         <p>{t('xray.etcd.v2.keys', { keys: v2.keys })}</p>
         <Tree rows={rows} />
       </Fact>
-      <Fact name={t('xray.etcd.keep.watches')}>
+      <Fact name="watches">
         <p>{t('xray.etcd.v2.watches', { count: watches })}</p>
       </Fact>
-      <Fact name={t('xray.etcd.keep.disk')}>
+      <Fact name="disk">
         <p>{t('xray.etcd.v2.disk', { size: Math.round(v2.sizeInBytes / 1024) })}</p>
         {children}
       </Fact>
@@ -89,11 +101,11 @@ function V2Store({ us, awayInUs, rows, v2, watches, children }: OldProps) {
 function V3Store({ us, awayInUs, rows, v3 }: CardProps & { readonly v3: Comparison['v3'] }) {
   const t = useText();
   return (
-    <article className={css.card} aria-label="etcd v3">
+    <article className={css.card} aria-label="etcd v3" data-subject="v3">
       <h3>
         etcd v3 <small>{t('xray.etcd.v3.when')}</small>
       </h3>
-      <Fact name={t('xray.etcd.keep.history')}>
+      <Fact name="history">
         <Reach us={us} sinceUs={v3.sinceUs} awayInUs={awayInUs} />
         <p>
           {v3.compacted > 0
@@ -102,24 +114,25 @@ function V3Store({ us, awayInUs, rows, v3 }: CardProps & { readonly v3: Comparis
         </p>
         <Answer caught={v3.caught} code="xray.etcd.v3.caught" />
       </Fact>
-      <Fact name={t('xray.etcd.keep.keys')}>
+      <Fact name="keys">
         <p>{t('xray.etcd.v3.keys', { keys: v3.keys })}</p>
         <Versions rows={rows} />
       </Fact>
-      <Fact name={t('xray.etcd.keep.watches')}>
+      <Fact name="watches">
         <p>{t('xray.etcd.v3.watches', { count: v3.watches })}</p>
       </Fact>
-      <Fact name={t('xray.etcd.keep.disk')}>
+      <Fact name="disk">
         <p>{t('xray.etcd.v3.disk')}</p>
       </Fact>
     </article>
   );
 }
 
-function Fact({ name, children }: { readonly name: string; readonly children: ReactNode }) {
+function Fact({ name, children }: { readonly name: (typeof FACTS)[number]; readonly children: ReactNode }) {
+  const t = useText();
   return (
-    <section>
-      <h4>{name}</h4>
+    <section data-subject={name}>
+      <h4>{t(`xray.etcd.keep.${name}`)}</h4>
       <div>{children}</div>
     </section>
   );
@@ -150,7 +163,7 @@ function Answer({ caught, code }: { readonly caught: WatchCatchUp; readonly code
   const isRefused = 'refusal' in caught;
   const Mark = isRefused ? X : Check;
   return (
-    <p className={css.answer} data-refused={isRefused}>
+    <p className={css.answer} data-refused={isRefused} data-subject="watch-answer">
       <Mark size={16} aria-hidden />
       <span>{isRefused ? caught.refusal : t.say({ code, params: { count: caught.changes } })}</span>
     </p>

@@ -4,7 +4,13 @@ import type { EtcdDetail } from '../../../../protocol/view-state.ts';
 import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { SegmentedControl } from '../../../kit/tabs.tsx';
-import { useAtPlayhead, useViewState, useFaults, useSession } from '../../../session/hooks.ts';
+import {
+  useAtPlayhead,
+  useViewState,
+  useFaults,
+  useSession,
+  useSessionState,
+} from '../../../session/hooks.ts';
 import { roundPlayhead, formatTimeSpan } from '../../time-format.ts';
 import { MemberRecovery } from './member-recovery.tsx';
 import css from './write-path.module.css';
@@ -13,11 +19,12 @@ import css from './write-path.module.css';
 export function MemberDisk({ members }: { readonly members: readonly string[] }) {
   const t = useText();
   const [chosen, choose] = useState('');
-  const member = members.includes(chosen) ? chosen : (members[0] ?? '');
+  const about = useSessionState((state) => state.xrayAbout);
+  const member = [chosen, about].find((id) => members.includes(id)) ?? members[0] ?? '';
   const viewState = useViewState(member);
   const detail = viewState?.detail.kind === 'etcd' ? viewState.detail : undefined;
   return (
-    <section className={css.disk} aria-label={t('xray.etcd.disk')}>
+    <section className={css.disk} data-subject={member} aria-label={t('xray.etcd.disk')}>
       <header>
         <h3>{t('xray.etcd.disk')}</h3>
         <SegmentedControl
@@ -76,7 +83,7 @@ function split(about: string): readonly [string, string] {
 function Records({ detail }: { readonly detail: EtcdDetail }) {
   const t = useText();
   return (
-    <table className={css.records}>
+    <table className={css.records} data-subject="wal">
       <caption>{t('xray.etcd.records')}</caption>
       <thead>
         <tr>
@@ -118,7 +125,7 @@ function Snapshot({ detail }: { readonly detail: EtcdDetail }) {
   const age = useAtPlayhead((_, us) => formatTimeSpan(roundPlayhead(us - snapshotAtUs, 1_000_000)));
   const since = Math.max(0, onDiskIndex - snapshotIndex);
   return (
-    <div className={css.snapshot}>
+    <div className={css.snapshot} data-subject="snapshot">
       <h4>{t('xray.etcd.fullAndLog')}</h4>
       <div className={css.parts}>
         <span data-part="full">

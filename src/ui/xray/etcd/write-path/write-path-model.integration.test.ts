@@ -49,3 +49,12 @@ test('a read goes past the log', () => {
   const road = writePathStateOf(trace, MEMBERS, read, 11 * SECOND);
   expect(road).toMatchObject({ index: 0, disks: [], stations: { wal: 'skipped', store: 'done' } });
 });
+
+test('follows the writes of one object, although others came later', () => {
+  const acts = [
+    [10, kubectl('kubectl create configmap a')],
+    [11, kubectl('kubectl create configmap b')],
+  ] as const;
+  const trace = etcdTraceOf('standard', acts, [12 * SECOND]);
+  expect(requestAt(trace, MEMBERS, 12 * SECOND, 'configmaps/default/a')?.label).toMatch(/\/default\/a$/);
+});

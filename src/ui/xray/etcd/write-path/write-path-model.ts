@@ -47,14 +47,20 @@ const isRequest = (hop: HopEvent, members: readonly PartId[]): boolean =>
 
 /**
  * The request that is told at an instant: the newest write that somebody waits for or waited for, as long as there is one; else the newest write, such as a node's
- * lease.
+ * lease. With `about`, an object key, only writes of that object count.
  */
-export function requestAt(trace: TraceWindow, members: readonly PartId[], us: number): HopEvent | undefined {
+export function requestAt(
+  trace: TraceWindow,
+  members: readonly PartId[],
+  us: number,
+  about = '',
+): HopEvent | undefined {
   let other: HopEvent | undefined;
   const end = countUpTo(trace.hops, us, atOf);
   for (let i = end - 1; i >= Math.max(0, end - LOOK_BACK); i -= 1) {
     const hop = trace.hops[i] as HopEvent;
     if (hop.verb !== 'Txn' || !isRequest(hop, members)) continue;
+    if (about !== '' && hop.subject !== about && !hop.label.endsWith(`/${about}`)) continue;
     if (!hop.background) return hop;
     other ??= hop;
   }

@@ -3,7 +3,9 @@ import { ArrowRight, Check, Database, HardDrive, type LucideIcon, Server, Users 
 import type { ReactNode } from 'react';
 import { useText } from '../../../kit/i18n.ts';
 import { useSessionState, useThrottledAtPlayhead } from '../../../session/hooks.ts';
+import { useIsGuided } from '../../frame/frame.tsx';
 import { formatTimeSpan } from '../../time-format.ts';
+import { FsyncBars } from './fsync-bars.tsx';
 import { MemberDisk } from './member-disk.tsx';
 import {
   type WritePathState,
@@ -14,12 +16,14 @@ import {
 } from './write-path-model.ts';
 import css from './write-path.module.css';
 
-/** One request on its way through etcd, station by station, and below it what a member's disk holds. */
+/** One request on etcd's write path. Outside lessons, a member's disk is shown below it. */
 export function WritePath({ members }: { readonly members: readonly string[] }) {
   const t = useText();
   const chosen = useSessionState((s) => (s.selection?.kind === 'hop' ? Number(s.selection.id) : 0));
+  const about = useSessionState((s) => s.xrayAbout);
+  const isGuided = useIsGuided();
   const told = useThrottledAtPlayhead((trace, us) => {
-    const request = requestOf(trace, members, chosen) ?? requestAt(trace, members, us);
+    const request = requestOf(trace, members, chosen) ?? requestAt(trace, members, us, about);
     return request === undefined || request.atUs > us
       ? null
       : { road: writePathStateOf(trace, members, request, us), us };
@@ -32,8 +36,11 @@ export function WritePath({ members }: { readonly members: readonly string[] }) 
         ) : (
           <WritePathCaption road={told.road} us={told.us} members={members} />
         )}
+        {isGuided && told !== null && told.road.stations.wal !== 'skipped' && (
+          <FsyncBars path={told.road} us={told.us} members={members} />
+        )}
       </section>
-      <MemberDisk members={members} />
+      {!isGuided && <MemberDisk members={members} />}
     </>
   );
 }
@@ -52,7 +59,7 @@ function WritePathCaption({ road, us, members }: WritePathCaptionProps) {
   const isRead = road.stations.wal === 'skipped';
   return (
     <>
-      <p className={css.request}>
+      <p className={css.request} data-subject="request">
         <b>{verb}</b> <code>{what}</code>
       </p>
       <ol className={css.stations}>
@@ -68,7 +75,7 @@ function WritePathCaption({ road, us, members }: WritePathCaptionProps) {
                 : t('xray.etcd.road.handsOn', { leader: leader === '' ? '–' : leader })}
           </p>
           {!isRead && (
-            <p>
+            <p data-subject="commit">
               {t(road.isCommitted ? 'xray.etcd.road.committed' : 'xray.etcd.road.needs', {
                 safe,
                 all: members.length,
@@ -87,6 +94,7 @@ function WritePathCaption({ road, us, members }: WritePathCaptionProps) {
                 return (
                   <li
                     key={member}
+                    data-subject={member}
                     data-state={disk === undefined ? 'ahead' : disk.untilUs <= us ? 'done' : 'now'}
                   >
                     <span>{member}</span>
@@ -110,7 +118,7 @@ function WritePathCaption({ road, us, members }: WritePathCaptionProps) {
             <p>{t(isRead ? 'xray.etcd.road.willRead' : 'xray.etcd.road.willApply')}</p>
           ) : (
             <>
-              <p>{t('xray.etcd.road.revision', { revision })}</p>
+              <p data-subject="revision">{t('xray.etcd.road.revision', { revision })}</p>
               <p>{t('xray.etcd.road.answered', { span: formatTimeSpan(answeredAtUs - sentAtUs) })}</p>
             </>
           )}
@@ -131,7 +139,12 @@ function StageCard({ station, icon: Icon, road, children }: StationProps) {
   const t = useText();
   const state = road.stations[station];
   return (
-    <li data-station={station} data-state={state} aria-current={state === 'now' ? 'step' : undefined}>
+    <li
+      data-station={station}
+      data-subject={station === 'server' ? 'grpc' : station}
+      data-state={state}
+      aria-current={state === 'now' ? 'step' : undefined}
+    >
       {station !== 'server' && <ArrowRight className={css.arrow} size={18} aria-hidden />}
       <h3>
         <Icon size={18} strokeWidth={1.75} aria-hidden />
