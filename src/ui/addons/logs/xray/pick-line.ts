@@ -1,7 +1,10 @@
 /** Chooses the log line that the X-ray follows. */
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { PrintedLine } from '../../../../protocol/addons/logs.ts';
+import type { LogEvent } from '../../../../protocol/trace.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
+
+type LogTrace = Pick<TraceWindow, 'logSources' | 'logCount' | 'logsOf' | 'objectAt'>;
 
 export interface PickedLine {
   /** The Pod's object key. */
@@ -20,10 +23,32 @@ const UNCOLLECTED = 'pods/logging/';
 
 const podOf = (source: string): string => source.slice(0, source.lastIndexOf('/'));
 
+const splitEvents = new WeakMap<LogEvent, readonly string[]>();
+
+/** Cached, because a busy Pod's lines are counted several times a second. Filebeat skips empty lines. */
+function linesOf(event: LogEvent): readonly string[] {
+  const lines = splitEvents.get(event) ?? event.text.split('\n').filter(Boolean);
+  splitEvents.set(event, lines);
+  return lines;
+}
+
+function nthLine(events: readonly LogEvent[], number: number): PickedLine['line'] {
+  let index = number - 1;
+  for (const event of events) {
+    const text = linesOf(event)[index];
+    if (text !== undefined) {
+      const [, namespace, name, container = ''] = event.source.split('/');
+      return { pod: `${namespace}/${name}`, container, atUs: event.atUs, stream: event.stream, text };
+    }
+    index -= linesOf(event).length;
+  }
+  return undefined;
+}
+
 export const isCollected = (key: string): boolean => !key.startsWith(UNCOLLECTED);
 
 /** The keys of the Pods that have printed something, with the user's own before the system's. */
-export function podsWithLogs(trace: TraceWindow, us: number): readonly string[] {
+export function podsWithLogs(trace: LogTrace, us: number): readonly string[] {
   const sources = trace
     .logSources()
     .filter((source) => source.startsWith('pods/') && trace.logCount(source, us) > 0);
@@ -32,33 +57,21 @@ export function podsWithLogs(trace: TraceWindow, us: number): readonly string[] 
 }
 
 /** `about` is a Pod's key, optionally followed by `#N` or `#last`. The default is the first line of the first Pod. */
-export function pickLine(trace: TraceWindow, us: number, about: string): PickedLine | undefined {
+export function pickLine(trace: LogTrace, us: number, about: string): PickedLine | undefined {
   const [named = '', position = '1'] = about.startsWith('pods/') ? about.split('#') : [];
   const key = named || podsWithLogs(trace, us)[0];
   if (key === undefined) return undefined;
-  const lines = trace
+  const events = trace
     .logSources()
     .filter((source) => podOf(source) === key)
     .flatMap((source) => trace.logsOf(source, us))
-    .sort((a, b) => a.id - b.id)
-    .flatMap(({ source, atUs, stream, text }) =>
-      text
-        .split('\n')
-        .filter(Boolean)
-        .map((each) => ({
-          pod: key.slice('pods/'.length),
-          container: source.slice(key.length + 1),
-          atUs,
-          stream,
-          text: each,
-        })),
-    );
-  const number =
-    position === 'last' ? Math.max(1, lines.length) : Math.max(1, Math.trunc(Number(position)) || 1);
-  const line = lines[number - 1];
+    .sort((a, b) => a.id - b.id);
+  const lineCount = events.reduce((sum, event) => sum + linesOf(event).length, 0);
+  const number = Math.max(1, position === 'last' ? lineCount : Math.trunc(Number(position)) || 1);
+  const line = nthLine(events, number);
   const now = trace.objectAt(key, us)?.object as Pod | undefined;
   // A Pod of the same name may since have been created on another node.
   const then = line && (trace.objectAt(key, line.atUs)?.object as Pod | undefined);
   const isDeleted = then !== undefined && then.metadata.uid !== now?.metadata.uid;
-  return { key, node: (then ?? now)?.spec.nodeName ?? '', isDeleted, line, number, lineCount: lines.length };
+  return { key, node: (then ?? now)?.spec.nodeName ?? '', isDeleted, line, number, lineCount };
 }

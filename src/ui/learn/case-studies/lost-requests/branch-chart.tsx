@@ -43,16 +43,18 @@ interface ChartProps {
   readonly nodesMax: number;
   /** Large words, and fewer of them. */
   readonly isLarge: boolean;
+  /** How much more room the axis labels need, where the container enlarges the text. */
+  readonly labelScale?: number;
 }
 
 /** Both chains of one ending and the requests around it, on the axis that all branches share. */
 export function BranchChart(props: ChartProps) {
   const t = useText();
-  const { analysis, lanes, axis, us, perSecond, nodesMax, isLarge } = props;
+  const { analysis, lanes, axis, us, perSecond, nodesMax, isLarge, labelScale = 1 } = props;
   const { chains, zeroUs } = analysis;
   const { ref, width } = useWidth<HTMLDivElement>(WIDTH);
   const words = WORDS[isLarge ? 'large' : 'normal'];
-  const ticks = timeAxisTicks(axis, words.time / width, words.act / width);
+  const ticks = timeAxisTicks(axis, (words.time * labelScale) / width, (words.act * labelScale) / width);
   const isBrief = isLarge || width < BRIEF_BELOW;
   return (
     <div className={css.chart} aria-hidden data-t={us}>

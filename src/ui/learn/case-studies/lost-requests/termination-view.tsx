@@ -15,6 +15,8 @@ import { terminationAt } from './single-termination.ts';
 
 const LANES_MAX = 3;
 const NODES_MAX = 3;
+/** The text is up to 26 px here, against 12 px in the comparison. */
+const LABEL_SCALE = 2.2;
 
 /** One Pod's termination on the current branch, and the requests around it. `xrayAbout` names the Pod. */
 export function TerminationView() {
@@ -58,6 +60,7 @@ export function TerminationView() {
         act=""
         nodesMax={NODES_MAX}
         isLarge={false}
+        labelScale={LABEL_SCALE}
       />
       <BranchTable {...{ title, analysis, lanes, us }} />
     </section>

@@ -83,3 +83,9 @@ test('the axis begins before the outage, holds the playhead and never shrinks be
   expect(outageAxisTicks(axis, 720, 1).map((at) => at / S)).toEqual([30, 60, 90, 120, 150, 180, 210]);
   expect(outageAxisTicks(axis, 340, 1).map((at) => at / S)).toEqual([60, 120, 180]);
 });
+
+test('an alert counts as firing before Alertmanager has received it', () => {
+  const delayOf = (firedAt: number) =>
+    alertDelayOf({ rules: [ruleOf(alertOf(86, firedAt))], notices: [] }, 60 * S, () => undefined);
+  expect([delayOf(-1)?.isFiring, delayOf(146)?.isFiring]).toEqual([false, true]);
+});

@@ -1,9 +1,13 @@
 import { expect, test } from 'vitest';
-import { queryPrometheus } from '../../../../engine/addons/monitoring/query-prometheus.ts';
-import { terminal } from '../../../../engine/world/testing/terminal.ts';
-import type { MetricsAnswer, MetricsTarget } from '../../../../protocol/addons/metrics.ts';
-import { monitorProgressOf } from './monitor-model.ts';
-import { alertPipelineOf, sampleQueriesOf, samplesOf } from './pipeline-model.ts';
+import { queryPrometheus } from '../../../src/engine/addons/monitoring/query-prometheus.ts';
+import { terminal } from '../../../src/engine/world/testing/terminal.ts';
+import type { MetricsAnswer, MetricsTarget } from '../../../src/protocol/addons/metrics.ts';
+import { monitorProgressOf } from '../../../src/ui/addons/monitoring/xray/monitor-model.ts';
+import {
+  alertPipelineOf,
+  sampleQueriesOf,
+  samplesOf,
+} from '../../../src/ui/addons/monitoring/xray/pipeline-model.ts';
 
 const SECOND = 1_000_000;
 

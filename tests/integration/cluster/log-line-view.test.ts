@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { terminal } from '../../../../engine/world/testing/terminal.ts';
-import { answerAddOnQuery } from '../../../../engine/world/world.ts';
-import type { LogLineAnswer } from '../../../../protocol/addons/logs.ts';
-import { lineJourneyOf } from './line-model.ts';
+import { terminal } from '../../../src/engine/world/testing/terminal.ts';
+import { answerAddOnQuery } from '../../../src/engine/world/world.ts';
+import type { LogLineAnswer } from '../../../src/protocol/addons/logs.ts';
+import { lineJourneyOf } from '../../../src/ui/addons/logs/xray/line-model.ts';
 
 const SECOND = 1_000_000;
 const SHOP = `apiVersion: v1
@@ -17,11 +17,11 @@ spec:
     command: [sh, -c, "n=0; while true; do n=$((n+1)); echo INFO order $n; sleep 1; done"]
 `;
 
-function shop() {
+function shop(manifest = SHOP) {
   const world = terminal('standard+dns+logs');
   const { timeline } = world;
   world.wait(40);
-  world.apply(SHOP);
+  world.apply(manifest);
   world.wait(30);
   const printed = () =>
     timeline.simulator.trace
@@ -88,4 +88,20 @@ test('a line that Filebeat never read is lost with its Pod', () => {
   expect(follow(line)).toMatchObject({ here: 'file', blocked: ['file'], isLost: false });
   type('kubectl delete pod shop', 70);
   expect(follow(line)).toMatchObject({ here: undefined, isLost: true });
+});
+
+test('rotation moves a line to a renamed file, and then compresses it', () => {
+  const flood =
+    'x=0123456789; for i in 1 2 3 4 5 6 7 8 9 10 11 12 13 14; do x=$x$x; done; sleep 60; echo first; sleep 1; while true; do echo $x; sleep 0.1; done';
+  const { printed, follow, type, wait } = shop(SHOP.replace(/"n=0.*"/, () => `"${flood}"`));
+  type('kubectl delete -n logging daemonset/filebeat', 60);
+  wait(25);
+  const line = printed()[0] as { atUs: number; text: string };
+  const fileAt = (seconds: number) =>
+    follow(line, line.atUs + seconds * SECOND)
+      .onNode?.files.find(({ hasLine }) => hasLine)
+      ?.path.split('/')
+      .at(-1)
+      ?.replace(/\d+-\d+/, 'TIME');
+  expect([...new Set([10, 35, 52].map(fileAt))]).toEqual(['0.log', '0.log.TIME', undefined]);
 });
