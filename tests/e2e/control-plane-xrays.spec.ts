@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { performAndAdvance, waitForWorld } from '../../scripts/browser/moments.ts';
+import { performAndAdvance } from '../../scripts/browser/moments.ts';
 import { expectAccessible } from './support/axe.ts';
 import { expect, test } from './support/test-fixture.ts';
 
@@ -8,16 +8,13 @@ const run = (page: Page, line: string) =>
 
 const subject = (page: Page, name: string) => page.locator(`[data-xray] [data-subject~="${name}"]`);
 
-test('kube-apiserver shows where a request stopped, an earlier request, and the watches', async ({
-  page,
-}) => {
-  await waitForWorld(page);
+test('kube-apiserver shows where a request stopped, an earlier request, and the watches', async ({ stage: page }) => {
   await run(page, 'kubectl run web --image=nginx:1.27');
   await run(page, 'kubectl run Shop --image=nginx:1.27');
   await page.evaluate(() => window.__orrery.set({ xray: 'kube-apiserver/cp-1' }));
   await expect(subject(page, 'validation')).toContainText('422 Invalid');
   await expect(subject(page, 'storage')).toContainText('Not reached');
-  await expectAccessible(page);
+  await expectAccessible(page, 'request view');
 
   await page.getByRole('combobox', { name: 'Request to show' }).selectOption({ index: 2 });
   await expect(subject(page, 'mutating-admission')).toContainText('serviceAccountName: default');
@@ -25,16 +22,15 @@ test('kube-apiserver shows where a request stopped, an earlier request, and the 
 
   await page.getByRole('radio', { name: 'Watches' }).click();
   await expect(page.getByRole('row', { name: /scheduler/ })).toContainText('ADDED');
-  await expectAccessible(page);
+  await expectAccessible(page, 'watches view');
 });
 
-test('the controller manager shows what each controller compared and wrote', async ({ page }) => {
-  await waitForWorld(page);
+test('the controller manager shows what each controller compared and wrote', async ({ stage: page }) => {
   await run(page, 'kubectl create deployment shop --image=nginx:1.27 --replicas=3');
   await page.evaluate(() => window.__orrery.set({ xray: 'kube-controller-manager/cp-1' }));
   await expect(subject(page, 'missing')).toHaveCount(3);
   await expect(subject(page, 'write')).toContainText('pods×3');
-  await expectAccessible(page);
+  await expectAccessible(page, 'reconcile loop');
 
   await page.getByRole('combobox', { name: 'Controller to show' }).selectOption('Deployment');
   await expect(subject(page, 'write')).toContainText('replicas: 3');
