@@ -8,7 +8,9 @@ const run = (page: Page, line: string) =>
 
 const subject = (page: Page, name: string) => page.locator(`[data-xray] [data-subject~="${name}"]`);
 
-test('kube-apiserver shows where a request stopped, an earlier request, and the watches', async ({ stage: page }) => {
+test('kube-apiserver shows where a request stopped, an earlier request, and the watches', async ({
+  stage: page,
+}) => {
   await run(page, 'kubectl run web --image=nginx:1.27');
   await run(page, 'kubectl run Shop --image=nginx:1.27');
   await page.evaluate(() => window.__orrery.set({ xray: 'kube-apiserver/cp-1' }));
@@ -29,7 +31,7 @@ test('the controller manager shows what each controller compared and wrote', asy
   await run(page, 'kubectl create deployment shop --image=nginx:1.27 --replicas=3');
   await page.evaluate(() => window.__orrery.set({ xray: 'kube-controller-manager/cp-1' }));
   await expect(subject(page, 'missing')).toHaveCount(3);
-  await expect(subject(page, 'write')).toContainText('pods×3');
+  await expect(subject(page, 'write')).toContainText('Create Pod ×3');
   await expectAccessible(page, 'reconcile loop');
 
   await page.getByRole('combobox', { name: 'Controller to show' }).selectOption('Deployment');

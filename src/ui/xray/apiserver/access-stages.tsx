@@ -63,7 +63,9 @@ export function Authorization({ model, facts }: StageProps): ReactNode {
         <b>
           {attributes.verb} {targetOf(attributes)}
         </b>{' '}
-        {attributes.namespace !== '' && t('xray.api.inNamespace', { namespace: attributes.namespace })}
+        {attributes.namespace === ''
+          ? t('xray.api.clusterWide')
+          : t('xray.api.inNamespace', { namespace: attributes.namespace })}
       </p>
       {(decision.by === 'superuser' || decision.by === 'node') && (
         <p data-subject="rule">{t(`xray.api.allowed.${decision.by}`)}</p>

@@ -48,6 +48,7 @@ export function RequestStages({ model, facts }: RequestStagesProps): ReactNode {
             key={card}
             number={index + 1}
             title={t(`xray.api.${card}`)}
+            hint={isActive ? t(`xray.api.${card}.hint`) : ''}
             state={state}
             subject={isActive ? card : `${card} ${INNER_SUBJECTS[card] ?? ''}`.trim()}
             className={index === 3 ? css.wraps : undefined}

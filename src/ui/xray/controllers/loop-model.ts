@@ -3,6 +3,7 @@ import { groupBy } from '../../../base/collections/group-by.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { ControllerManagerDetail } from '../../../protocol/view-state.ts';
+import { objectName } from '../../narration/captions/caption-names.ts';
 import { resourceOf } from '../../trace/request-resource.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import type { StageState } from '../stages/stage-state.ts';
@@ -17,6 +18,7 @@ import { cacheOf, storeAt } from './snapshots.ts';
 export interface Write {
   readonly method: string;
   readonly resource: string;
+  readonly kind: string;
   /** Empty until they are answered. */
   readonly code: string;
   readonly isStatus: boolean;
@@ -72,11 +74,13 @@ function detailOf(trace: TraceWindow, answer: HopEvent): string {
 function writesOf(trace: TraceWindow, requests: readonly HopEvent[], us: number): readonly Write[] {
   const writes = requests.map((request): Write => {
     const known = trace.answerOf(request.id);
-    const answer = known !== undefined && known.atUs <= us ? known : undefined;
+    // The outcome is certain once the write is stored, a moment before the response leaves.
+    const answer = known !== undefined && (writeOf(trace, known) ?? known).atUs <= us ? known : undefined;
     const key = answer?.subject || request.subject;
     return {
       method: request.verb,
       resource: resourceOf(request.label),
+      kind: objectName(`${request.subject}/_`).split(' ')[0] ?? '',
       code: answer?.verb ?? '',
       isStatus: isStatusWrite(request),
       // A Pod with a generated name has no key until it is stored.

@@ -9,6 +9,7 @@ import { formatTimeSpan } from '../time-format.ts';
 import css from './loop.module.css';
 import type { LoopModel, Write } from './loop-model.ts';
 
+const ACTIONS: Readonly<Record<string, 'create' | 'delete'>> = { POST: 'create', DELETE: 'delete' };
 const WRITES_MAX = 3;
 const NAME_LETTERS_MAX = 24;
 
@@ -37,7 +38,7 @@ export function Cache({ model: { cached } }: StageProps): ReactNode {
     <ul className={css.cached}>
       {cached.map(({ resource, count }) => (
         <li key={resource}>
-          <b>{count}</b> {resource}
+          <span>{resource}</span> <b>{count}</b>
         </li>
       ))}
     </ul>
@@ -87,19 +88,20 @@ export function Writes({ model: { writes } }: StageProps): ReactNode {
 
 function WriteRow({ write, isBrief }: { readonly write: Write; readonly isBrief: boolean }): ReactNode {
   const t = useText();
-  const { method, resource, code, isStatus, keys, detail } = write;
+  const { method, resource, kind, code, isStatus, keys, detail } = write;
   const known = [...new Set(keys)].filter((key) => key !== '');
   const lettersMax = known.length > 1 ? NAME_LETTERS_MAX / 2 : NAME_LETTERS_MAX;
   const names = known.map((key) => shortName(nameOfKey(key), lettersMax)).join(', ');
   return (
     <li data-subject={isBrief ? undefined : subjectAttribute(...known)} data-failed={Number(code) >= 400}>
       <p className={css.request}>
-        <code className={css.pill} data-quiet={isBrief}>
-          {method}
+        <b>
+          {t(`xray.loop.do.${isStatus ? 'status' : (ACTIONS[method] ?? 'update')}`, { kind })}
+          {keys.length > 1 && ` ×${keys.length}`}
+        </b>
+        <code className={css.code} title={`${method} ${resource}`}>
+          {method} {code || '…'}
         </code>
-        <b title={resource}>{isStatus ? t('xray.loop.write.status') : resource}</b>
-        {keys.length > 1 && <span>×{keys.length}</span>}
-        <code className={css.code}>{code || '…'}</code>
       </p>
       {!isBrief && names !== '' && <p className={css.detail}>{names}</p>}
       {!isBrief && detail !== '' && (
