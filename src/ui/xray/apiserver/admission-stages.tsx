@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import type { FieldChange } from '../../../protocol/request-facts.ts';
 import { useText } from '../../kit/i18n.ts';
+import { firstOfList } from '../stages/names.ts';
 import { StageMark } from '../stages/stage-card.tsx';
 import css from './request.module.css';
 import { Refusal, type StageProps } from './stage-parts.tsx';
@@ -20,8 +21,8 @@ export function Mutation({ model, facts }: StageProps): ReactNode {
       </div>
     );
   const defaults = facts.defaults ?? [];
-  const mutations = admission === 'ahead' ? null : facts.mutations;
-  const defaultLines = Math.min(defaults.length, (mutations ?? []).length > 0 ? 1 : LINES_MAX);
+  const { mutations } = facts;
+  const defaultLines = Math.min(defaults.length, mutations.length > 0 ? 1 : LINES_MAX);
   return (
     <>
       <Changes
@@ -30,12 +31,14 @@ export function Mutation({ model, facts }: StageProps): ReactNode {
         changes={facts.defaults}
         lines={defaultLines}
       />
-      <Changes
-        subject="mutating-admission"
-        title={t('xray.api.plugins')}
-        changes={mutations}
-        lines={LINES_MAX - defaultLines}
-      />
+      {admission !== 'ahead' && (
+        <Changes
+          subject="mutating-admission"
+          title={t('xray.api.plugins')}
+          changes={mutations}
+          lines={LINES_MAX - defaultLines}
+        />
+      )}
     </>
   );
 }
@@ -56,13 +59,17 @@ function Changes({ subject, title, changes, lines }: ChangesProps): ReactNode {
   return (
     <div className={css.changes} data-subject={subject} title={all}>
       <h4>
-        {title} {changes !== null && <span>{t('xray.api.fields', { count: changes.length })}</span>}
+        {title}{' '}
+        <span>
+          {changes === null ? t('xray.api.notCompared') : t('xray.api.fields', { count: changes.length })}
+        </span>
       </h4>
       <ul>
         {sorted.slice(0, lines).map(({ sign, path, value }) => (
           <li key={path} data-sign={sign}>
             <code>
-              {sign} {path.replace(/^spec\.(template\.spec\.)?(containers\[\d+\]\.)?/, '')}: <b>{value}</b>
+              {sign} {path.replace(/^spec\.(template\.spec\.)?(containers\[\d+\]\.)?/, '')}:{' '}
+              <b>{firstOfList(value).replace('node.kubernetes.io/', '')}</b>
             </code>
           </li>
         ))}

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { useText } from '../../kit/i18n.ts';
+import { type TextCode, useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
 import { subjectAttribute } from '../../kit/subject.ts';
 import { clientKind, clientName } from '../stages/names.ts';
@@ -7,6 +7,12 @@ import css from './request.module.css';
 import { Refusal, Row, type StageProps } from './stage-parts.tsx';
 
 const WATCHERS_MAX = 4;
+
+function readOutcome({ model, facts }: StageProps): TextCode {
+  const isList = facts.attributes.verb === 'list' || facts.attributes.verb === 'watch';
+  const isOfPastRevision = /resourceVersionMatch=Exact|continue=/.test(model.request.label);
+  return isList && !isOfPastRevision ? 'xray.api.listFromCache' : 'xray.api.nothingWritten';
+}
 
 export function Storage({ model, facts }: StageProps): ReactNode {
   const t = useText();
@@ -46,7 +52,7 @@ export function Storage({ model, facts }: StageProps): ReactNode {
       </div>
       <p className={css.version} data-subject="resource-version">
         {written === null ? (
-          t(code === '' ? 'xray.api.waitsForEtcd' : 'xray.api.nothingWritten')
+          t(code === '' ? 'xray.api.waitsForEtcd' : readOutcome({ model, facts }))
         ) : (
           <>
             resourceVersion <b>{written.resourceVersion}</b>

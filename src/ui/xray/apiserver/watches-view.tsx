@@ -7,7 +7,7 @@ import { shortName } from '../../widgets/objects/short-name.ts';
 import { useSubjects } from '../../widgets/subjects/use-subjects.ts';
 import { XrayControls } from '../frame/view-switch.tsx';
 import { parseAbout } from '../stages/about.ts';
-import { clientKind, clientName, nameOfKey } from '../stages/names.ts';
+import { clientKind, clientName, firstOfList, nameOfKey } from '../stages/names.ts';
 import { Picker, useChoice } from '../stages/picker.tsx';
 import css from './watches.module.css';
 import { pluralOf, type Watcher, type WatchesModel, watchesModelOf } from './watches-model.ts';
@@ -121,7 +121,7 @@ function Lane({ watcher, model, showsServer }: LaneProps): ReactNode {
         <div className={css.watcher} data-subject={subjectAttribute(client)}>
           <PartIcon kind={clientKind(client)} size={16} />
           <b>{clientName(client)}</b>
-          <code title={selector}>{selector || t('xray.api.noSelector')}</code>
+          <code title={selector}>{firstOfList(selector) || t('xray.api.noSelector')}</code>
         </div>
       </th>
     </tr>
