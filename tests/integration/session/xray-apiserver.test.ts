@@ -57,6 +57,7 @@ test('a new Pod passes every stage in order, is changed by admission and reaches
   const binding = await shown(run, 'from:kube-scheduler/* pods/default/web');
   expect(binding.decision).toMatchObject({ by: 'rbac', grant: { role: { name: 'system:kube-scheduler' } } });
   expect(binding.notified.find(({ client }) => client.startsWith('kubelet/'))?.type).toBe('ADDED');
+  expect((await shown(run, 'POST pods/default/*')).request).toBe(binding.request);
   expect((await shown(run, 'PATCH from:kubelet/* pods/*')).decision.by).toBe('node');
 
   await run.kubectl('delete pod web', 5);

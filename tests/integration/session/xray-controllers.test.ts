@@ -91,13 +91,8 @@ test('every request of a rollout belongs to one reconcile, whose count is the co
     const detail = trace.viewStateAt(MANAGER, one.endUs)?.detail;
     if (one.controller !== 'replicaset' || detail?.kind !== 'kube-controller-manager') return [];
     const [key, saw = ''] = detail.controllers.find(({ name }) => name === 'replicaset')?.last ?? [];
-    const isFollowed =
-      trace.effectsOf(trace.hopById(trace.answerOf(one.requests.at(-1)?.id ?? 0)?.id ?? 0)?.id ?? 0)
-        .length === 0;
     const { seen } = loopModelOf(trace, one, one.endUs);
-    return key === one.key && !isFollowed
-      ? [[`${seen?.actual.value}/${seen?.desired.value}`, saw.split(' ')[0]]]
-      : [];
+    return key === one.key ? [[`${seen?.actual.value}/${seen?.desired.value}`, saw.split(' ')[0]]] : [];
   });
   expect(pairs.length).toBeGreaterThan(10);
   expect(pairs.map(([drawn]) => drawn)).toEqual(pairs.map(([, own]) => own));

@@ -103,10 +103,11 @@ function fanOutOf(trace: TraceWindow, request: HopEvent, code: string, us: numbe
 export function requestModelOf(trace: TraceWindow, request: HopEvent, us: number): RequestModel {
   const answer = answerAt(trace, request, us);
   const code = answer?.verb ?? '';
-  const phases = phasesOf(trace, request, answer?.atUs ?? us);
+  const untilUs = answer?.atUs ?? us;
+  const phases = phasesOf(trace, request, untilUs);
   const phase = phases.at(-1);
-  const data = phase?.data as PhaseData | undefined;
-  const marks = data?.stages.filter(({ atUs }) => atUs <= us) ?? [];
+  const { stages, message } = (phase?.data ?? { stages: [], message: '' }) as PhaseData;
+  const marks = stages.filter(({ atUs }) => atUs <= us);
   const { state, written, notified } = fanOutOf(trace, request, code, us);
   const stored = trace.objectAt(request.subject, request.dueAtUs)?.object as KubeObject | undefined;
   return {
@@ -114,8 +115,8 @@ export function requestModelOf(trace: TraceWindow, request: HopEvent, us: number
     phase: phase?.id ?? 0,
     steps: { ...stepStates(marks, code), ...(written && { storage: 'done' }), watch: state },
     code,
-    message: answer === undefined ? '' : (data?.message ?? ''),
-    durationInUs: (answer?.atUs ?? us) - request.atUs,
+    message: answer === undefined ? '' : message,
+    durationInUs: untilUs - request.atUs,
     etcd: etcdCallOf(trace, phases, us),
     written,
     storedVersion: stored?.metadata.resourceVersion ?? '',

@@ -90,7 +90,7 @@ function RequestLine({ model }: { readonly model: RequestModel }): ReactNode {
       </span>
       <span className={css.request} data-subject="request">
         <b>{request.verb}</b>
-        <code title={request.label}>{request.label.split('?')[0]}</code>
+        <code title={request.label}>{request.label.split('?')[0]?.replaceAll('/', '/\u200b')}</code>
       </span>
       {hasReplicas && (
         <span className={css.note} data-subject={subjectAttribute('server', request.to)}>

@@ -50,7 +50,10 @@ function matches(trace: TraceWindow, request: HopEvent, about: About, us: number
   if (!matchesAny(about.method, request.verb) || !matchesAny(about.from, request.from)) return false;
   const answer = answerAt(trace, request, us);
   // A collection has no key, and an object with a generated name has none until it is stored.
-  const keys = [request.subject, `${request.subject}/`, answer?.subject ?? '', resourceOf(request.label)];
+  const resource = resourceOf(request.label);
+  // A kubelet files its token requests under the Pod that they are for.
+  const subjects = resource.endsWith('/token') ? [] : [request.subject, `${request.subject}/`];
+  const keys = [...subjects, answer?.subject ?? '', resource];
   return matchesAny(about.code, answer?.verb ?? '') && matchesAny(about.key, ...keys);
 }
 

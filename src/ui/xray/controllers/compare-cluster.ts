@@ -66,6 +66,11 @@ const amountOf = (amount: MetricTarget | undefined): string | undefined =>
     ? (amount?.averageValue ?? amount?.value)
     : `${amount.averageUtilization}%`;
 
+function measuredOf({ conditions, currentMetrics }: AutoscalerStatus): string | undefined {
+  const hasNoMetrics = conditions?.some(({ type, status }) => type === 'ScalingActive' && status === 'False');
+  return hasNoMetrics ? undefined : amountOf(sourceOf(currentMetrics?.[0])?.current);
+}
+
 /** Shows the first metric. */
 export const compareAutoscaler: Compare<HorizontalPodAutoscaler> = (
   { spec, metadata },
@@ -74,8 +79,7 @@ export const compareAutoscaler: Compare<HorizontalPodAutoscaler> = (
 ) => {
   const status = (outcome['status'] ?? {}) as AutoscalerStatus;
   const source = sourceOf(spec.metrics?.[0]);
-  const isBlind = status.conditions?.some((one) => one.type === 'ScalingActive' && one.status === 'False');
-  const measured = isBlind ? undefined : amountOf(sourceOf(status.currentMetrics?.[0])?.current);
+  const measured = measuredOf(status);
   const replicas = { from: status.currentReplicas ?? 0, to: status.desiredReplicas ?? 0 };
   const target = snapshot.get(keyOfReference(spec.scaleTargetRef, metadata.namespace));
   const metric = source?.name ?? source?.metric?.name ?? '';

@@ -34,7 +34,8 @@ export interface LoopModel {
   readonly startUs: number;
   readonly isOver: boolean;
   readonly stages: Readonly<Record<'watch' | 'cache' | 'queue' | 'compare' | 'write', StageState>>;
-  readonly trigger: { readonly type: string; readonly key: string } | null;
+  /** The watch event behind the reconcile, and how long a delay or the queue held the key back. */
+  readonly trigger: { readonly type: string; readonly key: string; readonly waitInUs: number } | null;
   readonly cached: readonly { readonly resource: string; readonly count: number }[];
   readonly waiting: number;
   readonly backoff: ControllerManagerDetail['controllers'][number]['backoff'][number] | null;
@@ -115,13 +116,15 @@ function stagesOf(run: Run, hasTrigger: boolean, writes: readonly Write[], us: n
   return { ...before, compare: 'done', write: writes.length === 0 ? 'skipped' : ended };
 }
 
+function triggerOf(trace: TraceWindow, { cause, startUs }: Run): LoopModel['trigger'] {
+  const hop = trace.hopById(cause);
+  if (hop?.role !== 'event' || hop.subject === '') return null;
+  return { type: hop.verb, key: hop.subject, waitInUs: startUs - hop.dueAtUs };
+}
+
 export function loopModelOf(trace: TraceWindow, run: Run, us: number): LoopModel {
   const { controller, key, startUs, endUs } = run;
-  const cause = trace.hopById(run.cause);
-  const isRetry = (trace.eventById(run.id) as { from?: string }).from === 'backing off';
-  const isEvent = cause?.role === 'event' && cause.subject !== '';
-  const isStale = cause !== undefined && startUs - cause.dueAtUs > 1_000_000;
-  const trigger = isEvent && !(isRetry && isStale) ? { type: cause.verb, key: cause.subject } : null;
+  const trigger = triggerOf(trace, run);
   const cache = cacheOf(trace, run);
   const store = storeAt(trace, us);
   const requests = run.requests.filter(({ verb, atUs }) => verb !== 'GET' && atUs <= us);

@@ -24,7 +24,12 @@ export function Trigger({ model: { trigger } }: StageProps): ReactNode {
   return (
     <>
       <p>
-        <code className={css.pill}>{trigger.type}</code>
+        <code className={css.pill}>{trigger.type}</code>{' '}
+        {trigger.waitInUs >= 1_000_000 && (
+          <span className={css.note}>
+            {t('xray.loop.watch.earlier', { span: formatTimeSpan(trigger.waitInUs) })}
+          </span>
+        )}
       </p>
       <p className={css.name}>{objectName(trigger.key)}</p>
     </>
