@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useRef } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import type { RequestFacts } from '../../../protocol/request-facts.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { useText } from '../../kit/i18n.ts';
@@ -72,9 +72,11 @@ function useRequestFacts(model: RequestModel | null): RequestFacts | undefined {
   useEffect(() => {
     if (phase !== 0 && detail === undefined) session.inspect(phase);
   }, [session, phase, detail]);
-  const last = useRef<{ request: HopEvent | undefined; facts: RequestFacts }>(null);
-  if (detail?.request !== undefined) last.current = { request: model?.request, facts: detail.request };
-  return last.current?.request?.id === model?.request.id ? last.current?.facts : undefined;
+  const request = model?.request.id;
+  const facts = detail?.request;
+  const [last, setLast] = useState({ request, facts });
+  if (facts !== undefined && facts !== last.facts) setLast({ request, facts });
+  return facts ?? (last.request === request ? last.facts : undefined);
 }
 
 function RequestLine({ model }: { readonly model: RequestModel }): ReactNode {

@@ -116,7 +116,11 @@ function Lane({ watcher, model, showsServer }: LaneProps): ReactNode {
       {model.changes.map(({ id }, i) => (
         <td key={id}>{received[i] !== '' && <code className={css.event}>{received[i]}</code>}</td>
       ))}
-      {model.changes.length === 0 && <td />}
+      {model.changes.length === 0 && (
+        <td>
+          <span className="unseen">{t('xray.api.noChanges')}</span>
+        </td>
+      )}
       <th scope="row">
         <div className={css.watcher} data-subject={subjectAttribute(client)}>
           <PartIcon kind={clientKind(client)} size={16} />

@@ -45,12 +45,7 @@ export const CONTROLLER_KINDS: ReadonlyMap<string, ControllerKind> = new Map(
       'pods',
       'endpointslices.discovery.k8s.io',
     ),
-    horizontalpodautoscaler: kind(
-      'HorizontalPodAutoscaler',
-      compareAutoscaler,
-      'horizontalpodautoscalers.autoscaling',
-      'pods',
-    ),
+    horizontalpodautoscaler: kind('HPA', compareAutoscaler, 'horizontalpodautoscalers.autoscaling', 'pods'),
     'node-lifecycle': {
       ...kind('Node lifecycle', compareNode, 'nodes', 'leases.coordination.k8s.io'),
       objectKey: (key: string) => key.replace(/^pod /, 'pods/').replace(/^\w+ /, 'nodes/'),

@@ -127,7 +127,7 @@ function Server({ model }: { readonly model: LoopModel | null }): ReactNode {
       {stored && (
         <p className={css.stored} data-subject="stored-now" data-met={stored.isMet}>
           {t('xray.loop.now')}
-          <b data-long={stored.desired.value.length + stored.actual.value.length > 6}>
+          <b data-long={stored.desired.value.length + stored.actual.value.length > 4}>
             {stored.desired.value} {signOf(stored)} {stored.actual.value}
           </b>
         </p>
