@@ -53,7 +53,7 @@ function usualLayoutOf(state: SessionState, input: LayoutInput): PageLayout {
   const isWire = state.depth === 3 && state.view === 'cluster' && !isDrawer;
   const closedPanels = isDrawer && !isPlayground ? null : 'collapsed';
   const hasCaption = !isPresentation && !isComparison && needsCaption(state, isWire);
-  const isStory = isPresentation || (hasCaption && !isPlayground && isStoryShown(state));
+  const isStory = isPresentation || (!isPlayground && isStoryShown(state));
   return {
     isPresentation,
     isComparison,
@@ -73,8 +73,8 @@ const isArchitectureAlone = ({ view, lesson, xray, inside }: SessionState): bool
 const needsCaption = (state: SessionState, isWire: boolean): boolean =>
   state.replay !== null || !(isWire || isArchitectureAlone(state));
 
-const isStoryShown = ({ compare, depth, inside }: SessionState): boolean =>
-  compare === null && (depth === 1 || inside !== null);
+const isStoryShown = (state: SessionState): boolean =>
+  state.compare === null && (state.depth === 1 || state.inside !== null) && !isArchitectureAlone(state);
 
 function hasTransportOf({ mode, replay }: SessionState, isStory: boolean, hasPhoneCaption: boolean): boolean {
   return replay !== null || !(isStory || (hasPhoneCaption && mode === 'learn'));

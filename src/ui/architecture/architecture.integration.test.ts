@@ -72,7 +72,7 @@ test('messages travel between the components that really talk', () => {
   expect(pairs('logs')).toEqual(new Set(['runtime filebeat', 'filebeat logstash', 'logstash elasticsearch']));
   expect([...pairs('metrics')]).toEqual(expect.arrayContaining(['prometheus app', 'metrics-server kubelet']));
   expect([...pairs('control')]).toEqual(
-    expect.arrayContaining(['kubelet runtime', 'apiserver etcd', 'etcd etcd']),
+    expect.arrayContaining(['browser dashboard', 'kubelet runtime', 'apiserver etcd', 'etcd etcd']),
   );
 });
 

@@ -1,11 +1,12 @@
 /** The selected component: what it does, and where to go from here. */
 import { GraduationCap, ScanSearch, X, Zap } from 'lucide-react';
-import { type KeyboardEvent, type MouseEvent, useEffect, useLayoutEffect, useRef } from 'react';
+import { type MouseEvent, useEffect, useLayoutEffect, useRef } from 'react';
 import { lessonCards } from '../../lessons/catalog.ts';
 import { Button, IconButton } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
 import { startLesson } from '../learn/state/lesson-lifecycle.ts';
 import { useSession, useSessionState } from '../session/hooks.ts';
+import type { Session } from '../session/session.ts';
 import css from './architecture-view.module.css';
 import { canBreak, LESSONS, lookInside, selectionOf } from './card-actions.ts';
 import { nameOf } from './card-look.ts';
@@ -14,6 +15,11 @@ import { type Card, clamp } from './layout/geometry.ts';
 const GAP = 10;
 
 const elementOf = (id: string) => document.querySelector<HTMLElement>(`[data-card="${CSS.escape(id)}"]`);
+
+function close(session: Session, id: string): void {
+  elementOf(id)?.focus();
+  session.select(null);
+}
 
 /** Beside the card, on the side with more room, and within the view. */
 function placeBeside(popover: HTMLElement, anchor: HTMLElement): void {
@@ -36,15 +42,16 @@ export function CardDetails({ card }: { readonly card: Card }) {
     if (ref.current !== null && anchor !== null) placeBeside(ref.current, anchor);
   });
   useEffect(() => ref.current?.focus({ preventScroll: true }), []);
-  const close = () => {
-    elementOf(card.id)?.focus();
-    session.select(null);
-  };
-  const onKeyDown = (event: KeyboardEvent) => {
-    if (event.key !== 'Escape') return;
-    event.stopPropagation();
-    close();
-  };
+  useEffect(() => {
+    const popover = ref.current;
+    const onKeyDown = (event: KeyboardEvent) => {
+      if (event.key !== 'Escape') return;
+      event.stopPropagation();
+      close(session, card.id);
+    };
+    popover?.addEventListener('keydown', onKeyDown);
+    return () => popover?.removeEventListener('keydown', onKeyDown);
+  }, [session, card.id]);
   const openFaultMenu = ({ currentTarget }: MouseEvent) => {
     const { left, bottom } = currentTarget.getBoundingClientRect();
     session.openFaultMenu(selectionOf(card), left, bottom + 4);
@@ -55,17 +62,15 @@ export function CardDetails({ card }: { readonly card: Card }) {
   );
   const name = card.kind === 'apiserver' ? 'kube-apiserver' : nameOf(card, t);
   return (
-    <div
-      ref={ref}
-      className={css.details}
-      role="dialog"
-      aria-label={name}
-      tabIndex={-1}
-      onKeyDown={onKeyDown}
-    >
+    <div ref={ref} className={css.details} role="dialog" aria-label={name} tabIndex={-1}>
       <header>
         <h2>{name}</h2>
-        <IconButton icon={X} size="small" label={t('architecture.close')} onClick={close} />
+        <IconButton
+          icon={X}
+          size="small"
+          label={t('architecture.close')}
+          onClick={() => close(session, card.id)}
+        />
       </header>
       {card.id.includes('/') && !card.isAbsent && card.kind !== 'more-pods' && <code>{card.id}</code>}
       <p>{t(`architecture.about.${card.kind}`)}</p>

@@ -8,6 +8,7 @@ import { useCardHandlers, useFaultText } from './card-button.tsx';
 import { boundsStyle } from './card-look.ts';
 import css from './cards.module.css';
 import type { ControlPlaneLayout } from './layout/control-plane.ts';
+import { bottomOf } from './layout/geometry.ts';
 import type { NodeLayout } from './layout/nodes.ts';
 
 export function ControlPlaneFrame({
@@ -46,6 +47,7 @@ export function NodeFrame({
   readonly layout: NodeLayout;
   readonly isSelected: boolean;
 }) {
+  const t = useText();
   const { frame, tray } = layout;
   const fault = useFaultText(frame);
   return (
@@ -80,7 +82,9 @@ export function NodeFrame({
           )}
         </button>
       </div>
-      <div className={css.tray} style={boundsStyle(tray)} />
+      <div className={css.tray} style={boundsStyle(tray)}>
+        {!layout.cards.some(({ y }) => y < bottomOf(tray)) && t('architecture.noPods')}
+      </div>
     </>
   );
 }

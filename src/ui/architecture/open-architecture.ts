@@ -31,12 +31,19 @@ const APP_START_IN_US = 6_000_000;
 /** The picture opens with requests already on their way. */
 const TRAFFIC_START_IN_US = 4_000_000;
 
-const kubectl = (line: string, files?: Readonly<Record<string, string>>): Action => ({
+const apply = (file: string, manifest: string): Action => ({
   kind: 'kubectl',
   session: 't1',
-  line,
-  ...(files && { files }),
+  line: `kubectl apply -f ${file}`,
+  files: { [file]: manifest },
 });
+
+/** In the second terminal, because the token would fill the first. */
+const CREATE_TOKEN: Action = {
+  kind: 'kubectl',
+  session: 't2',
+  line: 'kubectl create token viewer -n headlamp',
+};
 
 async function runFor(session: Session, action: Action, durationInUs: number): Promise<void> {
   const untilUs = Math.floor(session.playhead.us) + durationInUs;
@@ -48,8 +55,8 @@ async function runFor(session: Session, action: Action, durationInUs: number): P
 }
 
 async function deploySampleApp(session: Session): Promise<void> {
-  await runFor(session, kubectl('kubectl apply -f shop.yaml', { 'shop.yaml': SAMPLE_APP }), APP_START_IN_US);
-  await runFor(session, kubectl('kubectl create token viewer -n headlamp'), 100_000);
+  await runFor(session, apply('shop.yaml', SAMPLE_APP), APP_START_IN_US);
+  await runFor(session, CREATE_TOKEN, 100_000);
   await session.act({ kind: 'dashboard', click: { do: 'sign-in', on: 'headlamp/viewer', value: '' } });
   await runFor(session, { kind: 'traffic', traffic: SAMPLE_TRAFFIC }, TRAFFIC_START_IN_US);
 }
@@ -86,8 +93,7 @@ async function open(session: Session, options: ArchitectureOptions): Promise<voi
   const hasApp =
     session.wholeTrace.objectHistory(isFederation ? FEDERATED_APP_KEY : SAMPLE_APP_KEY).length > 0;
   if (hasApp) return;
-  if (isFederation)
-    await session.actAsIs(kubectl('kubectl apply -f web.yaml', { 'web.yaml': FEDERATED_APP }));
+  if (isFederation) await session.actAsIs(apply('web.yaml', FEDERATED_APP));
   else await deploySampleApp(session);
   session.playhead.play();
 }

@@ -22,6 +22,8 @@ const REPLAY_SPEED_MAX = 4;
 const GLIDE_MAX_IN_MS = 150;
 /** Messages stop short of both cards, whose names they would cover. */
 const END_MARGIN = 14;
+/** In a narrower picture, the names of CRI calls are longer than their wire. */
+const FULL_VERBS_WIDTH_MIN = 1200;
 
 type TokenSource = (us: number, isLive: boolean) => readonly Token[];
 
@@ -73,7 +75,8 @@ function paint(
     if (element.hidden !== isHidden) element.hidden = isHidden;
     if (!token || isHidden) return;
     taken.push([x, y]);
-    const { id, verb, role } = token.message;
+    const { id, role } = token.message;
+    const verb = picture.layout.width < FULL_VERBS_WIDTH_MIN ? token.message.shortVerb : token.message.verb;
     if (element.dataset['hop'] !== String(id)) {
       element.textContent = verb;
       Object.assign(element.dataset, { hop: id, flow: token.legs[0]?.flow, role });

@@ -13,14 +13,11 @@ import { useSubjects } from '../widgets/subjects/use-subjects.ts';
 import type { Card, Size } from './layout/geometry.ts';
 import { type Layout, layOut } from './layout/layout.ts';
 import { type Inventory, inventoryOf } from './model/inventory.ts';
-import { type Link, legsOf, linkId } from './model/links.ts';
+import type { Link } from './model/links.ts';
 import { MessageLog } from './model/message-log.ts';
-import { type Message, SECOND_IN_US } from './model/messages.ts';
+import { observedLinksReader } from './model/observed-links.ts';
 import { type Scene, sceneOf, wiresOf } from './scene.ts';
 import { addedAt, revealedAt } from './tour.ts';
-
-/** A wire stays for this long after its last message: two of Prometheus's scrape intervals. */
-const OBSERVED_IN_SECONDS = 30;
 
 function faultTarget({ fault }: ActiveFault): readonly string[] {
   if ('machine' in fault) return [`nodes/${fault.machine}`];
@@ -77,27 +74,9 @@ function useInventory(pinned: readonly string[]): Inventory {
   );
 }
 
-/** Looks one second ahead, so that a wire is there before its first message sets out. */
 function useObservedLinks(log: MessageLog, { index }: Layout): readonly Link[] {
-  const read = useMemo(() => {
-    const known = new WeakMap<readonly Message[], readonly Link[]>();
-    const unique = (links: readonly Link[]) => [
-      ...new Map(links.map((link) => [linkId(link), link])).values(),
-    ];
-    const linksIn = (messages: readonly Message[]) => {
-      const links = known.get(messages) ?? unique(messages.flatMap((message) => legsOf(message, index)));
-      known.set(messages, links);
-      return links;
-    };
-    return (_: TraceWindow, us: number) => {
-      const last = Math.floor(us / SECOND_IN_US) + 1;
-      const seconds = Array.from({ length: OBSERVED_IN_SECONDS }, (__, i) => last - i);
-      return unique(seconds.flatMap((second) => linksIn(log.inSecond(second))))
-        .map(({ flow, from, to }) => ({ flow, from, to }))
-        .toSorted((a, b) => (linkId(a) < linkId(b) ? -1 : 1));
-    };
-  }, [log, index]);
-  return useThrottledAtPlayhead(read);
+  const linksAt = useMemo(() => observedLinksReader(log, index), [log, index]);
+  return useThrottledAtPlayhead(useCallback((_: TraceWindow, us: number) => linksAt(us), [linksAt]));
 }
 
 export interface Picture {

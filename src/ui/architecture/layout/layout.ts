@@ -19,7 +19,7 @@ export interface Layout extends Size {
 }
 
 /** Below this size the picture scrolls. */
-const SIZE_MIN: Size = { width: 870, height: 420 };
+const SIZE_MIN: Size = { width: 870, height: 400 };
 const MARGIN = 8;
 const NODE_HEIGHT_MAX = 180;
 

@@ -15,6 +15,13 @@ export interface NodeLayout {
 const POD_GAP = 5;
 const APP_WIDTH = { min: 76, max: 140 } as const;
 const MORE_WIDTH = 40;
+/** Add-ons that have replicas on other nodes, or a minor role. */
+const FOLDED_EARLY: ReadonlySet<string> = new Set([
+  'filebeat',
+  'elasticsearch',
+  'alertmanager',
+  'prometheus-operator',
+]);
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 const narrowestOf = ({ kind, name }: Component): number =>
@@ -28,8 +35,10 @@ function fitPods({ node, pods }: NodeInventory, width: number, pinned: readonly 
   const firstApp = pods.find(({ kind }) => kind === 'app');
   const rank = (pod: Component) => {
     if (pinned.includes(pod.id)) return 0;
-    if (pod === firstApp) return 1;
-    return pod.kind === 'app' ? 3 : 2;
+    if (pinned.includes(pod.kind)) return 1;
+    if (pod === firstApp) return 2;
+    if (pod.kind === 'app') return 5;
+    return FOLDED_EARLY.has(pod.kind) ? 4 : 3;
   };
   const kept = pods.toSorted((a, b) => rank(a) - rank(b));
   while (widthOfRow(kept) + POD_GAP + MORE_WIDTH > width) kept.pop();

@@ -17,6 +17,8 @@ export interface Message {
   /** For a client outside the cluster: the kernel of the node that it talks to. */
   readonly via: string;
   readonly verb: string;
+  /** For short wires: `Pull` for `PullImage`. */
+  readonly shortVerb: string;
   readonly label: string;
   /** `event`: one message of a watch. */
   readonly role: HopEvent['role'];
@@ -71,6 +73,7 @@ function messageOf(trace: TraceWindow, arrival: HopEvent): Message {
     to: endOf(arrival.to),
     via,
     verb: arrival.wire === 'cri' ? arrival.verb : hopGroupLabel(arrival),
+    shortVerb: hopGroupLabel(arrival),
     label: departure.label,
     role: isAnswer(arrival) ? 'answer' : packetRole,
     atUs: departure.atUs,
