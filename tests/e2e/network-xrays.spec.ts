@@ -1,4 +1,5 @@
 import { NETWORK_STATES } from '../../scripts/screens/network-states.ts';
+import { expectAccessible } from './support/axe.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 test('the CoreDNS Pod opens the latest lookup from its inspector @full', async ({ page }) => {
@@ -9,7 +10,7 @@ test('the CoreDNS Pod opens the latest lookup from its inspector @full', async (
     session.set({ xray: null });
     session.select({ kind: 'pod', id: pod?.key ?? '' });
   });
-  await page.getByRole('button', { name: 'Look inside' }).first().click();
+  await page.getByRole('button', { name: 'X-ray', exact: true }).click();
   await expect(page.locator('[data-subject~="query-1"]')).toContainText('NXDOMAIN');
   await expect(page.locator('[data-subject~="query-4"]')).toContainText('forwarded upstream');
   await expect(page.locator('[data-subject~="lookup-result"]')).toHaveText('203.0.113.80');
@@ -19,6 +20,7 @@ test('a Scale button in the dashboard shows its API request @full', async ({ pag
   await NETWORK_STATES['xray-dashboard']?.(page);
   const xray = page.locator('[data-xray]');
   await xray.getByRole('button', { name: 'Scale shop' }).click();
+  await expectAccessible(page, 'the dashboard X-ray');
   await xray.getByRole('spinbutton').fill('5');
   await xray.getByRole('button', { name: 'Scale', exact: true }).click();
   await expect(xray.locator('[data-subject~="request"]')).toContainText(
