@@ -13,6 +13,7 @@ import {
 import { ARCHITECTURE_STATES } from './architecture-states.ts';
 import { CONTROL_PLANE_STATES } from './control-plane-states.ts';
 import { KUBELET_STATES } from './kubelet-states.ts';
+import { XRAY_STATES } from './xray-states.ts';
 import { LECTURE_STATES } from './lecture-states.ts';
 import { OBSERVABILITY_STATES } from './observability-states.ts';
 import { NETWORK_STATES } from './network-states.ts';
@@ -78,6 +79,7 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
   'first-visit': waitForWorld,
   ...CONTROL_PLANE_STATES,
   ...KUBELET_STATES,
+  ...XRAY_STATES,
   'first-pod-story': (page) => firstPodAt(page, 'captions.story.end-pod'),
   'first-pod-decision': (page) => firstPodAt(page, 'decision.winner', { inside: 'pods/default/web' }),
   'first-pod-components': (page) => firstPodAt(page, 'captions.bind', { depth: 2 }),

@@ -6,8 +6,6 @@ import { useSessionState } from '../../session/hooks.ts';
 import type { ContainerLane, ProbeLane, Segment, Timeline } from './model/timeline.ts';
 import css from './timeline-view.module.css';
 
-const SECOND = 1_000_000;
-
 interface Axis extends Timeline {
   readonly widthInEm: number;
 }

@@ -30,7 +30,7 @@ export function KernelXray({ part }: { readonly part: string }) {
   const proxy = useSessionState((state) =>
     state.roster.find(({ kind, machine }) => kind === 'kube-proxy' && machine === viewState?.place),
   );
-  const mode = useViewState(proxy?.id ?? '')?.rows.find(({ name }) => name === 'mode')?.value ?? '';
+  const mode = useProxyMode(proxy?.id);
   const box = useRef<HTMLDivElement>(null);
   const isGuided = useIsGuided();
   const view = useXrayView(GUIDED_VIEWS);
@@ -78,6 +78,10 @@ export function KernelXray({ part }: { readonly part: string }) {
       <ChainLinks box={box} of={own} />
     </div>
   );
+}
+
+function useProxyMode(proxy = ''): string {
+  return useViewState(proxy)?.rows.find(({ name }) => name === 'mode')?.value ?? '';
 }
 
 function ProxyMode({ mode }: { readonly mode: string }) {

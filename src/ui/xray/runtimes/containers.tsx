@@ -22,7 +22,11 @@ spec:
         - { name: web, image: "nginx:1.27" }
 `;
 const RUN = { line: 'kubectl apply -f web.yaml', files: { 'web.yaml': MANIFEST } };
-const DIGITS_SHOWN = 19;
+const DIGITS_SHOWN = 15;
+
+/** The program's name, without an entrypoint script before it. */
+const programOf = (command: string): string =>
+  command.split(' ').find((word) => !word.endsWith('.sh')) ?? command;
 
 interface ContainersProps {
   readonly roads: readonly RuntimeChain[];
@@ -68,12 +72,12 @@ export function Containers({ roads, picture }: ContainersProps) {
               type="button"
               className={css.container}
               data-subject={one.pod}
-              title={`${one.pod}\n${one.digest}`}
+              title={`${one.pod}\n${one.command}\n${one.digest}`}
               onClick={() => session.select({ kind: 'pod', id: one.pod })}
             >
               <PartIcon kind="pod" />
               <b>{one.name}</b>
-              <span>{one.command}</span>
+              <span>{programOf(one.command)}</span>
               <small data-subject="image">{one.digest.slice(0, DIGITS_SHOWN)}…</small>
             </button>
           );

@@ -56,7 +56,7 @@ export function DaemonRestarts({ roads, picture }: DaemonRestartsProps) {
                 program: nameOf(deed.program),
               })}
         </b>
-        <span className={css.buttons}>
+        <span className={css.buttons} hidden={isLesson}>
           {DAEMONS.filter((program) => roads.some((road) => hasDaemon(road, program))).map((program) => (
             <Button
               key={program}

@@ -251,12 +251,16 @@ function Said({
   return (
     <button
       type="button"
-      className={css.asked}
+      className={visit.asked === now?.call?.verb ? `${css.asked} ${css.wide}` : css.asked}
       title={kind === 'runc' ? undefined : visit.asked}
       onClick={() => session.select({ kind: 'hop', id: String(visit.hop) })}
     >
-      {/* The trace calls every OCI runtime runc. */}
-      {kind === 'runc' ? visit.asked.replace('runc', station.name) : visit.asked}
+      {shortRequest(station, visit.asked)}
     </button>
   );
+}
+
+function shortRequest({ kind, name }: ChainStage, request: string): string {
+  // The trace calls every OCI runtime runc.
+  return kind === 'runc' ? request.replace('runc', name) : request.replace(/ \/\w+(\/…)?\//, ' …/');
 }

@@ -11,6 +11,9 @@ export interface ProbeTick {
 export const probeIn = (sample: PodSample, container: string, kind: string): ProbeRow | undefined =>
   sample.row.containers.find(({ name }) => name === container)?.probes?.find((probe) => probe.kind === kind);
 
+const hasRun = (probe: ProbeRow, before: ProbeRow | undefined): boolean =>
+  probe.last !== before?.last || probe.streak !== before.streak;
+
 function* scheduled({ sinceUs, periodInUs }: ProbeRow, afterUs: number, untilUs: number): Generator<number> {
   const first = sinceUs + (Math.floor((afterUs - sinceUs) / periodInUs) + 1) * periodInUs;
   for (let atUs = first; atUs <= untilUs; atUs += periodInUs) yield atUs;
@@ -30,8 +33,7 @@ export function probeTicks(
   let before: ProbeRow | undefined;
   for (const [i, sample] of samples.entries()) {
     const probe = sample.presence === 'present' ? probeIn(sample, container, kind) : undefined;
-    const hasRun = probe?.last !== before?.last || probe?.streak !== before?.streak;
-    if (probe && probe.last !== null && hasRun && sample.atUs >= span.fromUs)
+    if (probe && probe.last !== null && hasRun(probe, before) && sample.atUs >= span.fromUs)
       ticks.push({ atUs: sample.atUs, isOk: probe.last, streak: probe.streak });
     if (probe?.isSteady === true)
       for (const atUs of scheduled(

@@ -25,3 +25,25 @@ test("the kubelet's X-ray follows a Pod and grows on a projector", async ({ stag
   await page.setViewportSize({ width: 1920, height: 1080 });
   await expect.poll(heightOf).toBeGreaterThan(1.4 * small);
 });
+
+test('the views of etcd and the scheduler fit in Present and name their subjects', async ({
+  stage: page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await computeFirstPodLifecycle(page);
+  await goToStoryStep(page, 'captions.story.end-pod');
+  await page.keyboard.press('p');
+  for (const [xray, xrayView, subjects] of [
+    ['etcd-1', 'members', ['leader', 'quorum', 'log:etcd-2']],
+    ['etcd-1', 'request', ['wal', 'majority']],
+    ['kube-scheduler/cp-1', 'decision', ['winner', 'score:NodeResourcesFit', 'why-not']],
+  ] as const) {
+    await page.evaluate((change) => window.__orrery.set(change), {
+      xray,
+      xrayView,
+      xrayAbout: 'pods/default/web',
+    });
+    for (const subject of subjects)
+      await expect(page.locator(`[data-subject~="${subject}"]`)).toBeInViewport({ ratio: 1 });
+  }
+});
