@@ -56,6 +56,7 @@ const CompareRuntimesButton = lazy(async () => ({
 function switchPlacementOf(state: SessionState, isPhone: boolean): 'row' | 'floating' | 'none' {
   if (state.xray !== null || state.inside !== null || isPresentationLayout(state)) return 'none';
   if (state.view === 'architecture') return state.lesson === null ? 'floating' : 'row';
+  if (state.overlay === 'lesson-maker') return 'none';
   const isComponents = state.depth === 2 && state.clusters.length === 0 && !isPhone;
   return state.view === 'objects' || isComponents ? 'floating' : 'row';
 }

@@ -41,7 +41,23 @@ function storyStepOf({ decision, scheduler }: SchedulingCycle, check: DecisionCh
   };
 }
 
-/** A telling in which decisions are told from inside: their beats take the place of those that fall into their time. */
+/**
+ * The scheduler gets the response to its binding after the Pod has been updated. A lesson that is waiting for that
+ * update has moved on by then, so this last step is left out rather than hiding the lesson's steps.
+ */
+function untilLessonResumes(
+  attempt: readonly StoryStep[],
+  storySteps: readonly StoryStep[],
+): readonly StoryStep[] {
+  const [before, last] = attempt.slice(-2);
+  if (before === undefined || last === undefined) return attempt;
+  const hidesLesson = storySteps.some(
+    ({ position, atUs }) => position !== undefined && atUs > before.atUs && atUs < last.atUs,
+  );
+  return hidesLesson ? attempt.slice(0, -1) : attempt;
+}
+
+/** Merges a decision into a story. Its steps replace those that fall into its time. */
 export function withDecision(
   storySteps: readonly StoryStep[],
   decision: readonly DecisionStoryStep[],
@@ -51,7 +67,7 @@ export function withDecision(
   for (let first = 0; first < decision.length; ) {
     let end = first;
     while (decision[end]?.attempt === decision[first]?.attempt) end += 1;
-    const told = decision.slice(first, end);
+    const told = untilLessonResumes(decision.slice(first, end), storySteps);
     const fromUs = (told[0] as StoryStep).atUs;
     const toUs = (told.at(-1) as StoryStep).standUs;
     for (; next < storySteps.length && (storySteps[next] as StoryStep).standUs < fromUs; next += 1)

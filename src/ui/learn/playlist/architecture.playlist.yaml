@@ -134,7 +134,7 @@ items:
     minutes: 5
     notes:
       en: |-
-        Let students work out the free CPU on each node and commit to an answer.
+        Let students work out the free CPU on each node and commit to an answer. The decision then takes one click per check, about 30 in all: move quickly, and stop where a node is rejected.
 
         Keep the two phases apart. Filtering is yes or no, and no score can rescue a node that failed it. Scoring ranks the rest.
 
@@ -142,7 +142,7 @@ items:
 
         Misconception: the scheduler looks at CPU usage. It adds up requests, so an idle node can be full.
       zh-CN: |-
-        让学生先算出每个节点的剩余 CPU，再给出答案。
+        让学生先算出每个节点的剩余 CPU，再给出答案。接下来每项检查要按一次翻页笔，共 30 次左右：可以快速带过，在节点被排除的地方停下来讲。
 
         分清两个阶段：过滤只有通过和不通过，没通过的节点不参与打分；打分只给剩下的节点排序。
 

@@ -1,15 +1,16 @@
 /** Plays a playlist on the page and takes a picture of every step, so that slides show what the class saw. */
+import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 import { stepTour } from '../../architecture/tour.ts';
 import { architectureCaption } from '../../architecture/use-architecture-caption.ts';
-import { type StoryStep, storyStepAt } from '../../narration/story-step.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import { lessonAnswers } from '../../panels/export/lesson-answers.ts';
 import { snapshotOf, waitForPaint } from '../../panels/export/offscreen-map.tsx';
 import { takeStoryStep } from '../../panels/export/take-story-step.ts';
 import { togglePresenting } from '../../session/presenting.ts';
 import type { Session } from '../../session/session.ts';
-import { isLessonStep } from '../state/current-lesson.ts';
+import { isLessonStep, lessonPosition } from '../state/current-lesson.ts';
 import { loadAnyLesson } from '../state/custom-lessons.ts';
+import { lessonTextCode } from '../state/lesson-narration.ts';
 import { itemTitle } from './item-title.ts';
 import { type Playlist, type PlaylistItem, textIn } from './playlist.ts';
 import { hasStep, showItem } from './show-item.ts';
@@ -56,26 +57,34 @@ async function lessonSlides(
   signal: AbortSignal,
 ): Promise<readonly Slide[]> {
   const t = translatorFor(session.state.locale);
-  const lesson = (await loadAnyLesson(session.state.lesson ?? '')) ?? null;
-  const pictures: { readonly step: StoryStep; readonly picture: Slide['picture'] }[] = [];
+  const lesson = await loadAnyLesson(session.state.lesson ?? '');
+  if (lesson === undefined) return [];
+  const pictures = new Map<
+    string,
+    { readonly params: LessonMoment['names']; readonly picture: Slide['picture'] }
+  >();
   do {
-    const picture = await takePicture();
-    const step = storyStepAt(session.storySteps, session.playhead.us);
-    // A scheduling decision has many small steps. Its last picture shows them all.
-    const own = step === undefined || isLessonStep(step) ? step : pictures.pop()?.step;
-    if (own !== undefined) pictures.push({ step: own, picture });
+    const { moment } = lessonPosition(session, lesson);
+    const next = session.storySteps.find(({ atUs }) => atUs > session.playhead.us);
+    // A scheduling decision has many small steps within one of the lesson's. Its last picture shows them all.
+    if (moment !== undefined && (next === undefined || isLessonStep(next)))
+      pictures.set(lessonTextCode(lesson, moment.step.text), {
+        params: moment.names,
+        picture: await takePicture(),
+      });
   } while (hasStep(session, item, lesson, 1) && (await takeStoryStep(session, signal)));
   const answers = await lessonAnswers(session);
-  return pictures.map(({ step: { what, why }, picture }) => {
-    const answer = answers.get(what.code);
-    const notes = ['notes', 'notes.why'].map((id) => ({ ...what, code: `${what.code}.${id}` }));
+  return [...pictures].map(([code, { params, picture }]) => {
+    const say = (suffix: string) => (t.has(code + suffix) ? t.say({ code: code + suffix, params }) : '');
+    const answer = answers.get(code);
     return {
       heading: itemTitle(item, t),
-      what: t.say(what),
-      why: t.say(why),
+      what: say(''),
+      why: say('.why'),
       picture,
       notes: [
-        ...notes.filter(({ code }) => t.has(code)).map(t.say),
+        say('.notes'),
+        say('.notes.why'),
         answer ? t('playlist.slides.answer', { answer: `${t.say(answer.what)} ${t.say(answer.why)}` }) : '',
       ],
     };

@@ -6,7 +6,7 @@ import { setMode } from '../../session/mode.ts';
 import type { Session } from '../../session/session.ts';
 import { whenReady } from '../../session/when-ready.ts';
 import { findPart } from '../state/resolve-names.ts';
-import { isLessonStep, stepIndexAt } from '../state/current-lesson.ts';
+import { isLessonStep, lessonPosition } from '../state/current-lesson.ts';
 import { loadAnyLesson } from '../state/custom-lessons.ts';
 import { fastForwardLesson } from '../state/fast-forward.ts';
 import { leaveLesson, startCluster, startLesson } from '../state/lesson-lifecycle.ts';
@@ -106,7 +106,7 @@ export function hasStep(
   if (lesson === null) return true;
   const { storySteps, playhead } = session;
   const [first, last] = stepRangeOf(item, lesson);
-  const index = stepIndexAt(lesson, storySteps, playhead.us);
+  const { index } = lessonPosition(session, lesson);
   // A scheduling decision adds story steps of its own within one step of the lesson.
   const adjacent =
     direction === 1

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { useStoryStep, useSession } from '../../session/hooks.ts';
+import { useStoryStep, useSession, useSessionState } from '../../session/hooks.ts';
 import { useActiveRun } from '../playlist/run.ts';
 import { useCurrentLesson } from '../state/current-lesson.ts';
 import {
@@ -22,6 +22,7 @@ export function Presenter({ connect }: { readonly connect: () => DisposableEngin
   const [controller] = useState(() => presenterControllerOf(session, connect));
   const lesson = useCurrentLesson();
   useEffect(() => controller.store.setState({ lesson }), [controller, lesson]);
+  const isCovered = useSessionState((state) => state.overlay === 'playlists');
   usePresenterKeys(controller);
   useEraseOnStep(controller);
   useEnd(controller);
@@ -29,7 +30,7 @@ export function Presenter({ connect }: { readonly connect: () => DisposableEngin
     <>
       <PresenterCaption controller={controller} />
       <DrawingLayer controller={controller} />
-      <PointerHighlight />
+      {!isCovered && <PointerHighlight />}
       <PressedKeys controller={controller} />
     </>
   );

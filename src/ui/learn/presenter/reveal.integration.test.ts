@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { lessonFolders, readLessonFolder } from '../../../../scripts/build/lesson-files.ts';
 import { translatorFor } from '../../kit/i18n.ts';
+import { storyStepAt } from '../../narration/story-step.ts';
 import { pendingVerdict } from '../player/pending-verdict.ts';
 import { playLesson } from '../player/play-lesson.ts';
 import { Frames, openSession, turn } from '../player/testing/run-lesson.ts';
@@ -27,20 +28,21 @@ async function present(id: string) {
   };
   const next = async () => {
     if (revealAnswer(session, lesson)) return screen();
-    const before = screen().step;
+    const shownAtUs = () => storyStepAt(session.storySteps, session.playhead.us)?.atUs ?? -1;
+    const beforeUs = shownAtUs();
     session.playhead.step(1, 'storyStep');
-    for (let i = 0; i < 4_000 && [before, undefined].includes(screen().step); i += 1) await turn();
+    for (let i = 0; i < 4_000 && shownAtUs() <= beforeUs; i += 1) await turn();
     return screen();
   };
   return { lesson, session, screen, next };
 }
 
-test.each(['kube-proxy-stopped', 'canary', 'first-pod'])(
+test.each(['kube-proxy-stopped', 'canary', 'how-the-scheduler-chooses'])(
   'the clicker shows every step of %s, and the answer to each question once',
   async (id) => {
     const { lesson, screen, next } = await present(id);
     const seen = [screen()];
-    while (seen.at(-1)?.step !== lesson.steps.at(-1)?.text && seen.length < 60) seen.push(await next());
+    while (seen.at(-1)?.step !== lesson.steps.at(-1)?.text && seen.length < 100) seen.push(await next());
     expect([...new Set(seen.map(({ step }) => step))]).toEqual(lesson.steps.map(({ text }) => text));
     const questions = lesson.steps.filter(({ ask }) => ask !== null).map(({ text }) => text);
     expect(seen.flatMap(({ answer }) => answer ?? [])).toEqual(questions);

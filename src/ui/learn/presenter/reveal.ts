@@ -3,12 +3,12 @@ import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { verdictOf } from '../../../lessons/format/measure.ts';
 import type { Session } from '../../session/session.ts';
 import { pendingVerdict } from '../player/pending-verdict.ts';
-import { lessonMomentAt, lessonNarrationOf } from '../state/lesson-narration.ts';
+import { lessonPosition } from '../state/current-lesson.ts';
 import { NO_ANSWER, savedProgressOf, saveProgress } from '../state/progress.ts';
 
-function positionIn({ wholeTrace: trace, playhead }: Session, lesson: Lesson) {
-  const { moments } = lessonNarrationOf(lesson).progress(trace);
-  const moment = lessonMomentAt(moments, playhead.us);
+function positionIn(session: Session, lesson: Lesson) {
+  const trace = session.wholeTrace;
+  const { moments, moment } = lessonPosition(session, lesson);
   const shownAnswer = () =>
     moment === undefined ? null : pendingVerdict(trace, moments, moment, savedProgressOf(lesson.id));
   return { trace, moments, moment, shownAnswer };

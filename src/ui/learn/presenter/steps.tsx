@@ -14,7 +14,7 @@ import type { CaptionState } from '../../widgets/caption/caption-state.ts';
 import { stepRangeOf } from '../playlist/references.ts';
 import { useActiveRun } from '../playlist/run.ts';
 import { lessonTextCode } from '../state/lesson-narration.ts';
-import { stepIndexAt, useCurrentLesson } from '../state/current-lesson.ts';
+import { useCurrentLesson, useStepIndex } from '../state/current-lesson.ts';
 import css from './presenter.module.css';
 import { reopenQuestions } from './reveal.ts';
 import { stepGroupsOf } from './step-groups.ts';
@@ -83,7 +83,7 @@ function LessonSteps({ lesson }: { readonly lesson: Lesson }) {
   const t = useText();
   const session = useSession();
   const storySteps = useStorySteps();
-  const now = stepIndexAt(lesson, storySteps, useStoryStep()?.atUs ?? 0);
+  const now = useStepIndex(lesson);
   const item = useActiveRun()?.item;
   const [first, last] = item?.kind === 'lesson' ? stepRangeOf(item, lesson) : [0, lesson.steps.length - 1];
   const markOf = (index: number): Mark => {

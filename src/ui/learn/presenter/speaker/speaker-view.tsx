@@ -14,7 +14,7 @@ import { textIn } from '../../playlist/playlist.ts';
 import { isCovered, type PlaylistRun, useActiveRun } from '../../playlist/run.ts';
 import { hasStep } from '../../playlist/show-item.ts';
 import { Clock } from './clock.tsx';
-import { stepIndexAt, useCurrentLesson } from '../../state/current-lesson.ts';
+import { useCurrentLesson, useStepIndex } from '../../state/current-lesson.ts';
 import { stepNotes, stepTextParams, questionAt } from './answers.ts';
 import { AudiencePreview } from './audience-preview.tsx';
 import type { Rehearsal } from './rehearse.ts';
@@ -28,9 +28,7 @@ export function SpeakerView({ controller }: { readonly controller: PresenterCont
   const running = useCurrentLesson();
   const lesson = run !== null && isCovered(run) ? null : running;
   const rehearsal = useRehearsal(controller, lesson);
-  const storySteps = useStorySteps();
-  const us = useStoryStep()?.atUs ?? -1;
-  const at = lesson === null ? -1 : stepIndexAt(lesson, storySteps, us);
+  const at = useStepIndex(lesson);
   const caption = useCaptionState();
   const { what, why } = usePresenterCaption(caption.storyStep);
   return (
