@@ -29,7 +29,8 @@ test('Prometheus shows a stopped target as down, and its alert as pending, then 
   const state = subject(page, 'alert').locator('[aria-current="true"]');
   await expect(state).toHaveText('inactive');
   const fault = { kind: 'stop', part: 'kubelet/node-2' } as const;
-  await performAndAdvance(page, { kind: 'fault', fault }, 45 * SECOND_IN_US);
+  await page.evaluate((wanted) => window.__orrery.act({ kind: 'fault', fault: wanted }), fault);
+  await run(page, 'kubectl version', 45);
   await expect(subject(page, 'scrape')).toContainText(/node-2\s*down/);
   await expect(state).toHaveText('pending');
   await run(page, 'kubectl version', 75);
