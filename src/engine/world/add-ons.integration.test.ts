@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { Service } from '../../kube/types/network.ts';
+import type { Service } from '../../kube/types/service.ts';
 import { ADD_ONS } from '../../protocol/presets.ts';
 import * as descriptors from '../addons/index.ts';
 import { PRESET_SETTINGS } from './preset-settings.ts';
