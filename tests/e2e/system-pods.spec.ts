@@ -6,7 +6,7 @@ test('system Pods are folded away until they are asked for or selected', async (
   await waitForWorld(page);
   const pods = page.locator('[data-pod]');
   await page.getByRole('button', { name: '+3 system Pods' }).click();
-  await expect(pods).toHaveText([/coredns/, /coredns/, /metrics-server/]);
+  await expect(pods).toHaveText([/CoreDNS/, /CoreDNS/, /metrics-server/]);
   await page.getByRole('button', { name: 'Hide system Pods' }).click();
   await expect(pods).toHaveCount(0);
   await page.evaluate(() => {

@@ -20,10 +20,9 @@ import {
   type PartFault,
 } from '../view/part-fault.ts';
 import { useCaptionFocus, usePartFault } from './use-part.ts';
-import { useSubjectEnds } from './use-subject.ts';
+import { useLinkWires, useSubjectEnds } from './use-subject.ts';
 import { drawnKeyOf } from '../view/subjects.ts';
-import { subjectWires } from '../../widgets/subjects/subject-keys.ts';
-import { useSubjects } from '../../widgets/subjects/use-subjects.ts';
+import { subjectEnds } from '../../widgets/subjects/subject-keys.ts';
 
 /** Everything that a machine's card shows, at the playhead. */
 export interface MachineView {
@@ -110,8 +109,9 @@ function useEmphasis(keys: readonly string[]): PodEmphasis {
   });
   // One string, so that the card renders only when the set changes.
   const highlighted = useSessionState((state) => keys.filter((key) => isHighlighted(state, key)).join(' '));
-  const subjects = useSubjectEnds();
-  const linked = subjectWires(useSubjects()).flat().map(drawnKeyOf);
+  const linked = subjectEnds(useLinkWires()).map(drawnKeyOf);
+  // The Pods at the ends of the selected Pod's wires need a slot as much as a lesson's subjects.
+  const subjects = [...useSubjectEnds(), ...linked];
   return { pinned: [selected, useCaptionFocus(keys)], highlighted: highlighted.split(' '), subjects, linked };
 }
 

@@ -12,6 +12,7 @@ import css from './wire-edge.module.css';
 import { subjectAttribute } from '../../kit/subject.ts';
 import { useSubjects } from '../../widgets/subjects/use-subjects.ts';
 import { subjectsOnEdge } from '../view/subjects.ts';
+import { useLinkWires } from '../cards/use-subject.ts';
 
 const SubjectLinks = lazy(async () => ({ default: (await import('./subject-links.tsx')).SubjectLinks }));
 
@@ -27,6 +28,7 @@ interface WireLayerProps {
  */
 export const WireLayer = memo(function WireLayer({ routes, states, graph }: WireLayerProps) {
   const subjects = useSubjects();
+  const links = useLinkWires();
   const subjectsOf = ({ edge }: Route) => subjectAttribute(...subjectsOnEdge(graph, edge, subjects));
   const trunk = routes.get(TRUNK);
   const branches = [...routes.values()].filter((route) => route.trunkInPx > 0).length;
@@ -50,9 +52,9 @@ export const WireLayer = memo(function WireLayer({ routes, states, graph }: Wire
             ),
           )}
       </svg>
-      {subjects.some((subject) => subject.includes('~')) && (
+      {links.length > 0 && (
         <Suspense>
-          <SubjectLinks subjects={subjects} />
+          <SubjectLinks subjects={links} />
         </Suspense>
       )}
     </ViewportPortal>

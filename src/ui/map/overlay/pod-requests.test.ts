@@ -7,6 +7,7 @@ import { buildGraph } from '../graph/model.ts';
 import { podRoutes } from '../graph/pod-routes.ts';
 import { podRequestReader } from './pod-requests.ts';
 import { stepFocusOf } from '../view/subjects.ts';
+import { podWiresAt } from '../view/pod-wires.ts';
 
 const ASKING = 'process/node-1/default/client/client/wget';
 const NEXT_DOOR = 'process/node-1/default/web-a/nginx';
@@ -102,4 +103,13 @@ test('a lesson step shows the requests between its subjects, even DNS queries, a
   const countOf = (server: string) =>
     podRequestReader(traceOf(toFar(server)), graph, 'story').standsAt(350, focus).length;
   expect([countOf(NAMES), countOf(FAR)]).toEqual([1, 0]);
+});
+
+test("a Pod's wires lead from the client to the server, once the request has arrived", () => {
+  const trace = traceOf(toFar(NAMES));
+  const wire = 'pods/default/client~pods/kube-system/coredns-1';
+  expect(podWiresAt(trace, 350, 'pods/kube-system/coredns-1')).toEqual([]);
+  expect(podWiresAt(trace, 900, 'pods/kube-system/coredns-1')).toEqual([wire]);
+  expect(podWiresAt(trace, 900, 'pods/default/client')).toEqual([wire]);
+  expect(podWiresAt(trace, 900, 'pods/default/other')).toEqual([]);
 });
