@@ -17,6 +17,7 @@ import { XRAY_STATES } from './xray-states.ts';
 import { LECTURE_STATES } from './lecture-states.ts';
 import { OBSERVABILITY_STATES } from './observability-states.ts';
 import { NETWORK_STATES } from './network-states.ts';
+import { MAP_STATES } from './map-states.ts';
 
 export interface ScreenState {
   readonly name: string;
@@ -128,6 +129,7 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
     await page.getByRole('dialog').getByRole('combobox').fill('service');
   },
   ...NETWORK_STATES,
+  ...MAP_STATES,
   'objects-empty': (page) => openPlayground(page, '&view=objects'),
   async 'objects-rollout'(page) {
     await applyManifest(page, WRONG_SELECTOR, 'objects');

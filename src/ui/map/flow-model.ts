@@ -48,12 +48,7 @@ export function flowNodes(graph: Graph, layout: Layout): Node[] {
     const machines = graph.nodes.filter((node) => node.kind === 'machine').flatMap((node) => node.machines);
     nodes.push(fixed('nodes', 'nodesFrame', layout.nodesFrame, { machines }, LAYERS.frame));
   }
-  if (layout.waiting) {
-    const schedulers = graph.nodes.find((node) => node.kind === 'kube-scheduler')?.parts ?? [];
-    const form = layout.machineForm === 'story' ? 'story' : graph.form;
-    const data = { form: graph.portrait === null ? form : 'portrait', schedulers };
-    nodes.push(fixed('waiting', 'waiting', layout.waiting, data, LAYERS.onCard));
-  }
+  if (layout.waiting) nodes.push(waitingNode(graph, layout, layout.waiting));
   if (layout.note) nodes.push(noteNode(graph, layout.note));
   if (layout.machineForm === 'story') {
     const data = { isRequestPath: isRequestPathForm(graph.form) };
@@ -65,6 +60,12 @@ export function flowNodes(graph: Graph, layout: Layout): Node[] {
     if (rect) nodes.push(cardNode(graph, layout, node, rect));
   }
   return nodes;
+}
+
+function waitingNode(graph: Graph, { machineForm }: Layout, rect: Rect): Node {
+  const schedulers = graph.nodes.find((node) => node.kind === 'kube-scheduler')?.parts ?? [];
+  const form = machineForm === 'story' || machineForm === 'portrait' ? machineForm : graph.form;
+  return fixed('waiting', 'waiting', rect, { form, schedulers }, LAYERS.onCard);
 }
 
 /** The toggle for system Pods, or on the request path the addresses of the newest packet. */

@@ -96,6 +96,10 @@ function Foot({ machine }: { readonly machine: MachineView }) {
   );
 }
 
+/** Any other status needs the whole header. */
+const isCalm = ({ kubeletFault, runtimeFault, proxyFault, silent, node }: MachineView): boolean =>
+  !(kubeletFault ?? runtimeFault ?? proxyFault) && !silent && !node.unschedulable && node.status === 'ready';
+
 function Header({
   node,
   machine,
@@ -119,12 +123,6 @@ function Header({
   const fault = machine.kubeletFault ?? machine.runtimeFault;
   // Only the request path has a chip for kube-proxy.
   const proxyFault = hasProxy || fault ? null : machine.proxyFault;
-  const isCalm =
-    !fault &&
-    !proxyFault &&
-    !machine.silent &&
-    !machine.node.unschedulable &&
-    machine.node.status === 'ready';
   return (
     <div className={css.headRow}>
       <button
@@ -151,7 +149,7 @@ function Header({
         </span>
       )}
       {hasBars && !proxyFault && <Bars machine={machine} />}
-      {toggle !== 'none' && isCalm && (
+      {toggle !== 'none' && isCalm(machine) && (
         <SystemPodsToggle count={machine.systemPodCount} isBrief={toggle === 'brief'} />
       )}
     </div>

@@ -107,13 +107,11 @@ function Asked({ service, url, form }: AskedProps) {
     lit ? card.lit : '',
     problem ? css.failing : '',
   ];
-  const words = [
-    isIngress ? 'Ingress' : `Service ${name}`,
-    ...(problem ? [t.say(problem)] : []),
-    ...(ingress === null
-      ? rows.map((row) => endpointWords(t, row))
-      : ingress.rules.flatMap((rule) => ruleWords(t, rule))),
-  ];
+  const [title, details] =
+    ingress === null
+      ? [`Service ${name}`, rows.map((row) => endpointWords(t, row))]
+      : ['Ingress', ingress.rules.flatMap((rule) => ruleWords(t, rule))];
+  const words = [title, ...(problem ? [t.say(problem)] : []), ...details];
   return (
     <button
       type="button"

@@ -1,4 +1,5 @@
-import { useText } from '../../kit/i18n.ts';
+import type { ReactNode } from 'react';
+import { type Translate, useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
 import { STORY_SIZES } from '../graph/sizes.ts';
 import { CHIP_ROW_HEIGHT, placeChips } from '../view/node-chips.ts';
@@ -8,6 +9,8 @@ import { isStaleReady, nodeStatusOf, useNodeCard } from './node-card.tsx';
 import { NodeChipRow, useNodeChips } from './node-chips.tsx';
 import { PodSlots } from './pod-slots.tsx';
 import css from './story-card.module.css';
+import { StatusGlyph } from '../../kit/status-glyph.tsx';
+import type { MachineView } from './use-machine.ts';
 
 /** On a lower card the Pods are beside the node's name. */
 const TALL_FROM = 90;
@@ -19,6 +22,15 @@ const POD_ROW_HEIGHT = 20;
 /** The room right of a node's icon and name. */
 const headerWidthOf = (name: string): number => STORY_SIZES.machines.width - 54 - name.length * 11;
 
+/** What the cluster believes about a node whose header shows that it is down. */
+function noteOf(t: Translate, machine: MachineView): ReactNode {
+  const { node, kubeletFault } = machine;
+  if (isStaleReady(machine)) return t('canvas.node.stillReady');
+  return kubeletFault === 'power-off' && node.word !== '' ? (
+    <StatusGlyph status={node.status} word={node.word} size={16} />
+  ) : null;
+}
+
 /** A node at Story depth. The whole card is one button, with buttons for its Pods and components on top. */
 export function StoryMachine({ data, height = STORY_SIZES.machines.cardHeightMax }: CardProps) {
   const t = useText();
@@ -28,7 +40,8 @@ export function StoryMachine({ data, height = STORY_SIZES.machines.cardHeightMax
   const area = podAreaOf(height, machine.pods.length);
   const headerWidth = beside || status !== null ? 0 : headerWidthOf(data.node.title);
   const chips = placeChips(useNodeChips(data.node, machine), headerWidth, area.width);
-  const hasNote = isStaleReady(machine) && height >= LOOSE_FROM && chips.rows === 0;
+  const note = noteOf(t, machine);
+  const hasNote = note !== null && height >= LOOSE_FROM && chips.rows === 0;
   const taken = hasNote ? NOTE_HEIGHT : chips.rows * CHIP_ROW_HEIGHT;
   const names = [css.machine, beside ? css.beside : height < LOOSE_FROM ? css.tight : '', emphasis];
   return (
@@ -49,7 +62,7 @@ export function StoryMachine({ data, height = STORY_SIZES.machines.cardHeightMax
           machine={machine}
           area={{ ...area, height: Math.max(POD_ROW_HEIGHT, area.height - taken) }}
         />
-        {hasNote && <p className={css.note}>{t('canvas.node.stillReady')}</p>}
+        {hasNote && <p className={css.note}>{note}</p>}
       </div>
     </section>
   );

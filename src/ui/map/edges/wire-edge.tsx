@@ -43,11 +43,15 @@ const PATTERNS: Readonly<
   exec: { width: 1.75 },
 };
 
+/** The subject of a lesson step is lit even while nothing travels on it. */
+const useWireState = (states: EdgeStates, edge: GraphEdge, isSubject: boolean): EdgeState =>
+  useEdgeState(states, edge.id) ?? (isSubject ? edge.pattern : null);
+
 /** A wire: thin and grey while idle, in its colour while a message is on it or a request is open. */
 export const WireEdge = memo(function WireEdge({ route, states, says, subjects, failure }: WireProps) {
   const t = useText();
   const session = useSession();
-  const state = useEdgeState(states, route.edge.id) ?? (subjects === '' ? null : route.edge.pattern);
+  const state = useWireState(states, route.edge, subjects !== '');
   const fault = useEdgeFault(route.edge);
   const id = selectionOf(route.edge);
   const selected = useSessionState(

@@ -96,11 +96,14 @@ function labelOf({ first, pods }: PodSlot, letters: number): string {
 
 /** `EM.letter` allows for the digits of a hash. Words are narrower. */
 const WORD_LETTER_SHARE = 0.85;
+/** In a shorter name, such as CoreDNS, the capitals outweigh that. */
+const SHORT_WORD = 8;
 
 /** Room for the app's name and a little of the suffix or count. */
 function lettersWanted(slot: PodSlot): number {
   const { length } = labelOf(slot, 99);
-  if (addonNameOf(slot.first) !== undefined) return Math.ceil(length * WORD_LETTER_SHARE);
+  if (addonNameOf(slot.first) !== undefined)
+    return Math.ceil(length * WORD_LETTER_SHARE + (length < SHORT_WORD ? 1 : 0));
   return Math.min(length, slot.first.app.name.length + 5, slot.isSubject ? length : NAME_LETTERS_WANTED);
 }
 
@@ -116,7 +119,9 @@ export function slotText(
   words: readonly string[],
 ): { name: string; word: string } {
   if (slot.isHalf) return { name: labelOf(slot, nameRoom(halfOf(size), '')), word: '' };
-  const word = words.find((one) => nameRoom(size, one) >= lettersWanted(slot)) ?? words.at(-1) ?? '';
+  // An add-on's name is never shortened, so its glyph alone says that it is running.
+  const fallback = addonNameOf(slot.first) !== undefined && words.at(-1) === 'Running' ? '' : words.at(-1);
+  const word = words.find((one) => nameRoom(size, one) >= lettersWanted(slot)) ?? fallback ?? '';
   return { name: labelOf(slot, Math.max(nameRoom(size, word), 6)), word };
 }
 
