@@ -1,4 +1,5 @@
 /** Decides what the page shows for a mode, depth and view. */
+import { isArchitectureAlone } from '../ui/session/mode.ts';
 import { arePanelsOpen, usesDrawer } from '../ui/session/open-terminal.ts';
 import { isPresentationLayout } from '../ui/session/presenting.ts';
 import type { SessionState } from '../ui/session/state.ts';
@@ -65,10 +66,6 @@ function usualLayoutOf(state: SessionState, input: LayoutInput): PageLayout {
     side: isPresentation || isComparison ? null : sideOf(state, input),
   };
 }
-
-/** Outside lessons, the Architecture view has its own caption and describes its selection in place. */
-const isArchitectureAlone = ({ view, lesson, xray, inside }: SessionState): boolean =>
-  view === 'architecture' && lesson === null && xray === null && inside === null;
 
 const needsCaption = (state: SessionState, isWire: boolean): boolean =>
   state.replay !== null || !(isWire || isArchitectureAlone(state));

@@ -5,7 +5,6 @@ import { expect, test } from './support/test-fixture.ts';
 test('the Architecture view opens from the first page, explains a component and gives a tour', async ({
   page,
 }) => {
-  test.slow();
   await page.goto('/');
   await waitForWorld(page);
   await page.getByRole('radio', { name: 'Architecture' }).click();
@@ -20,7 +19,7 @@ test('the Architecture view opens from the first page, explains a component and 
   await expect(details).toContainText('filters and scores the nodes');
   await expectAccessible(page, 'the Architecture view');
   await details.getByRole('button', { name: 'Break…' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: /^Stop/ }).first().click();
+  await page.getByRole('dialog').getByRole('menuitem', { name: /^Stop/ }).first().click();
   await expect(picture.getByRole('button', { name: /^kube-scheduler stopped/ })).toBeVisible();
 
   await page.getByRole('button', { name: 'Guided tour' }).click();

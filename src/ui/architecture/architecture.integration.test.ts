@@ -16,7 +16,7 @@ import { chainOf, TOKENS_MAX, tokensInFlight, tokensReplayed } from './model/tok
 import { openArchitecture } from './open-architecture.ts';
 import { SAMPLE_APP_KEY } from './sample-app.ts';
 import { sceneOf, wiresOf } from './scene.ts';
-import { revealedAt, stepTour, TOUR } from './tour.ts';
+import { revealedAt, stepArchitecture, stepTour, TOUR } from './tour.ts';
 
 const SECONDS = Array.from({ length: 55 }, (_, i) => 19 + i);
 const END_IN_US = 75_000_000;
@@ -122,16 +122,16 @@ test("each layer lights its own wires, and a lesson's subjects light only theirs
   ]);
 });
 
-test('the tour ends with every card, and reports Next on its last step', async () => {
+test('the tour ends with every card, and after it the clicker changes layers', async () => {
   const revealed = revealedAt(TOUR.length - 1);
   expect(layoutAt(END_IN_US).cards.filter(({ kind }) => !revealed.has(kind))).toEqual([]);
-  const onTourEnd = vi.fn<() => void>();
-  await openArchitecture(session, { tour: true, onTourEnd });
+  await openArchitecture(session, { tour: true });
   session.playhead.pause();
   for (let i = 1; i < TOUR.length; i += 1) stepTour(session, 1);
-  expect(onTourEnd).not.toHaveBeenCalled();
+  expect(session.state.tour).toBe(TOUR.length - 1);
   expect([stepTour(session, 1), stepTour(session, 1)]).toEqual([true, false]);
-  expect(onTourEnd).toHaveBeenCalledOnce();
+  stepArchitecture(session, 1);
+  expect(session.state).toMatchObject({ tour: null, layer: 'traffic' });
 });
 
 test('a node without power marks all of its cards, and no others', async () => {

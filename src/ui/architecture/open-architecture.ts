@@ -16,14 +16,12 @@ import {
   SAMPLE_APP_KEY,
   SAMPLE_TRAFFIC,
 } from './sample-app.ts';
-import { startTour } from './tour.ts';
+import { showTourStep } from './tour.ts';
 
 export interface ArchitectureOptions {
   /** `federation` opens a federation of three clusters instead of the single cluster. */
   readonly layer?: ArchitectureLayer;
   readonly tour?: boolean;
-  /** Called when Next is pressed on the last step of the tour. */
-  readonly onTourEnd?: () => void;
 }
 
 /** Long enough for the Pods to start and the Ingress controller to reload, so that the first request succeeds. */
@@ -78,7 +76,7 @@ async function showWorld(session: Session, preset: string): Promise<void> {
 }
 
 async function open(session: Session, options: ArchitectureOptions): Promise<void> {
-  const { layer = 'control', tour = false, onTourEnd } = options;
+  const { layer = 'control', tour = false } = options;
   const { lesson, presenting, compare } = session.state;
   if (compare !== null) session.compare(null);
   if (lesson !== null) await switchMode(session, 'playground');
@@ -86,7 +84,7 @@ async function open(session: Session, options: ArchitectureOptions): Promise<voi
   session.set({ view: 'architecture', layer, tour: null, xray: null, inside: null, drawerOpen: false });
   // The presentation layout needs Story depth, which the change of mode has replaced.
   if (presenting !== null) session.set({ depth: 1 });
-  if (tour) startTour(session, onTourEnd);
+  if (tour) showTourStep(session, 0);
   const isFederation = layer === 'federation' && !tour;
   await showWorld(session, isFederation ? 'federation' : FULL_PRESET);
   setPace(session, 'live');

@@ -1,5 +1,7 @@
 /** The guided tour, which builds the picture one component at a time. */
 import { FULL_PRESET } from '../../protocol/default-world.ts';
+import { ARCHITECTURE_LAYERS } from '../../protocol/step-view.ts';
+import { isArchitectureAlone } from '../session/mode.ts';
 import type { Session } from '../session/session.ts';
 import type { ArchitectureLayer } from '../session/state.ts';
 import type { ComponentKind } from './model/components.ts';
@@ -47,8 +49,6 @@ export const addedAt = (step: number | null): readonly ComponentKind[] => TOUR[s
 export const revealedAt = (step: number): ReadonlySet<ComponentKind> =>
   new Set(TOUR.slice(0, step + 1).flatMap(({ adds }) => adds));
 
-const endListeners = new WeakMap<Session, (() => void) | undefined>();
-
 export function showTourStep(session: Session, step: number): void {
   const { layer = 'control', command } = TOUR[step] ?? {};
   session.set({ tour: step, layer, selection: null });
@@ -57,20 +57,20 @@ export function showTourStep(session: Session, step: number): void {
   if (command !== undefined && isLive && session.state.world === FULL_PRESET) void session.kubectl(command);
 }
 
-/** `onEnd` is called when Next is pressed on the last step. */
-export function startTour(session: Session, onEnd?: () => void): void {
-  endListeners.set(session, onEnd);
-  showTourStep(session, 0);
-}
-
 /** Goes to the next or previous step. Returns false if no tour is on screen. */
 export function stepTour(session: Session, direction: 1 | -1): boolean {
-  const { tour, view, xray, lesson } = session.state;
-  if (tour === null || view !== 'architecture' || xray !== null || lesson !== null) return false;
+  const { tour } = session.state;
+  if (tour === null || !isArchitectureAlone(session.state)) return false;
   if (tour + direction < TOUR.length) showTourStep(session, Math.max(0, tour + direction));
-  else {
-    session.set({ tour: null });
-    endListeners.get(session)?.();
-  }
+  else session.set({ tour: null });
+  return true;
+}
+
+/** For the clicker: the tour's next step or, without a tour, the next layer. Returns false in other views. */
+export function stepArchitecture(session: Session, direction: 1 | -1): boolean {
+  if (!isArchitectureAlone(session.state)) return false;
+  if (stepTour(session, direction)) return true;
+  const layer = ARCHITECTURE_LAYERS[ARCHITECTURE_LAYERS.indexOf(session.state.layer) + direction];
+  if (layer !== undefined) session.set({ layer });
   return true;
 }

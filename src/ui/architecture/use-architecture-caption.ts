@@ -1,6 +1,7 @@
 /** The two lines below the picture: the tour's step, or what the lit layer shows. */
 import { type Translate, useText } from '../kit/i18n.ts';
 import { useSessionState } from '../session/hooks.ts';
+import { isArchitectureAlone } from '../session/mode.ts';
 import type { SessionState } from '../session/state.ts';
 import { TOUR } from './tour.ts';
 import './texts.ts';
@@ -8,14 +9,14 @@ import './texts.ts';
 const NEEDED = { metrics: /\+(?:prometheus|metrics|fast-metrics)\b/, logs: /\+logs\b/ } as const;
 
 /** Whether the world was started without what the lit layer is about. */
-export function isLayerMissing({ layer, world, clusters }: SessionState): boolean {
+function isLayerMissing({ layer, world, clusters }: SessionState): boolean {
   if (layer === 'federation') return clusters.length === 0;
   return (layer === 'metrics' || layer === 'logs') && !NEEDED[layer].test(world);
 }
 
 function captionIdOf(state: SessionState): string | null {
-  const { view, lesson, xray, inside, tour, layer } = state;
-  if (view !== 'architecture' || lesson !== null || xray !== null || inside !== null) return null;
+  const { tour, layer } = state;
+  if (!isArchitectureAlone(state)) return null;
   if (tour !== null) return `tour.${TOUR[tour]?.id}`;
   return isLayerMissing(state) ? `missing.${layer}` : `layer.${layer}`;
 }

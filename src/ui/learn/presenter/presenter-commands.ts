@@ -15,7 +15,7 @@ import {
   SkipBack,
   X,
 } from 'lucide-react';
-import { stepTour } from '../../architecture/tour.ts';
+import { stepArchitecture } from '../../architecture/tour.ts';
 import type { TextCode } from '../../kit/i18n.ts';
 import { activeRun, goToItem, isCovered } from '../playlist/run.ts';
 import { hasStep } from '../playlist/show-item.ts';
@@ -46,7 +46,7 @@ function toggleAnswer(controller: PresenterController, direction: 1 | -1): boole
 function moveStep(controller: PresenterController, direction: 1 | -1): void {
   const { session } = controller;
   const lesson = presentedLesson(controller);
-  if (stepTour(session, direction)) return;
+  if (stepArchitecture(session, direction)) return;
   // On the first screen, the clicker presses its only button.
   if (direction === 1 && !session.state.hasActed && session.state.lesson === null) void session.runFirstPod();
   else session.playhead.step(direction, 'storyStep');
