@@ -5,6 +5,7 @@ import { requestModelOf } from '../../../src/ui/xray/apiserver/request-model.ts'
 import { requestAt } from '../../../src/ui/xray/apiserver/requests.ts';
 import { watchesModelOf } from '../../../src/ui/xray/apiserver/watches-model.ts';
 import { parseAbout } from '../../../src/ui/xray/stages/about.ts';
+import { watchEventsOf } from '../../../src/ui/xray/stages/watch-events.ts';
 import { startRun, type XrayRun } from './xray-run.ts';
 
 const SERVER = 'kube-apiserver/cp-1';
@@ -138,4 +139,17 @@ test('a kubelet receives only its own Pods, and a watch that is too old is liste
   expect(['closed', 'connecting']).toContain(stateOfScheduler());
   await run.act({ kind: 'heal-all' }, 30);
   expect(stateOfScheduler()).toBe('relisted');
+});
+
+test('watch events are found when etcd reports several changes in one message', async () => {
+  const run = await startRun('ha');
+  await run.kubectl('create deployment shop --image=nginx:1.27 --replicas=15', 1);
+  const { trace } = run.session;
+  const created = trace.events.flatMap((event) =>
+    event.kind === 'object' && event.verb === 'ADDED' && event.key.startsWith('pods/default/') ? [event] : [],
+  );
+  const received = created.map(
+    (write) => watchEventsOf(trace, write).find(({ to }) => to === SCHEDULER)?.verb,
+  );
+  expect(received).toEqual(Array.from({ length: 15 }, () => 'ADDED'));
 });

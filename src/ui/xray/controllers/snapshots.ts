@@ -20,8 +20,7 @@ export function storeAt(trace: TraceWindow, us: number): Snapshot {
 function versionIn(trace: TraceWindow, event: HopEvent): Stored<unknown> | undefined {
   if (event.verb === 'DELETED') return undefined;
   const feed = trace.hopById(event.cause);
-  if (feed?.wire !== 'etcd' || feed.subject !== event.subject)
-    return trace.objectAt(event.subject, event.atUs);
+  if (feed?.wire !== 'etcd' || feed.role !== 'event') return trace.objectAt(event.subject, event.atUs);
   // Another kube-apiserver may report a write just before the one that made it has recorded it.
   const distance = ({ atUs }: Stored<unknown>) => Math.abs(atUs - feed.dueAtUs);
   const versions = trace.objectHistory(event.subject).filter(({ object }) => object !== null);

@@ -22,6 +22,8 @@ export function watchEventsOf(trace: TraceWindow, write: ObjectEvent): readonly 
   const feeds = trace
     .eventsBetween(committedAtUs - SKEW_IN_US, committedAtUs + SKEW_IN_US)
     .filter((event): event is HopEvent => event.kind === 'hop' && event.subject === write.key)
+    // etcd batches changes under one subject, so a batch is found through the watch events that it caused.
+    .flatMap((hop) => (hop.wire === 'http' ? (trace.hopById(hop.cause) ?? []) : hop))
     .filter(({ wire, role }) => wire === 'etcd' && role === 'event');
   return [...groupBy(feeds, ({ to }) => to).values()]
     .flatMap((ofServer) => trace.effectsOf(nearest(ofServer, committedAtUs)?.id ?? -1))
