@@ -115,7 +115,9 @@ test('add-on Pods are all shown by their whole names, in a denser grid if need b
 });
 
 test('the subjects of a lesson step are never counted behind "+3"', () => {
-  const pods = ['api', 'billing', 'cart', 'db', 'mail', 'queue', 'web'].flatMap((app) => replicas(app, 3));
+  const pods = ['api', 'auth', 'billing', 'cache', 'cart', 'db', 'mail', 'queue', 'search', 'web'].flatMap(
+    (app) => replicas(app, 3),
+  );
   for (let count = 1; count <= 18; count += 1) {
     const subjects = pods.slice(-count).map(({ key }) => key);
     const { hidden } = arrangePods(pods, STORY, { pinned: [], highlighted: [], subjects });
