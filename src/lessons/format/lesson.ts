@@ -128,25 +128,31 @@ export type StepKind = 'question' | 'say' | 'predict' | 'break' | 'try' | 'check
 
 export const HINTS_MAX = 3;
 
-/** The views within X-rays that a step can ask for. */
-export const XRAY_VIEWS: readonly string[] = [
-  // etcd
-  ...['members', 'request', 'disk', 'keys', 'stores', 'v2', 'v3'],
-  // kube-scheduler
-  ...['queues', 'decision'],
-  // node kernel
-  ...['rules', 'sync', 'cost'],
-  // kube-apiserver
-  ...['request', 'watches', 'details'],
-  // kube-controller-manager
-  ...['loop', 'details'],
-  // kubelet
-  ...['timeline', 'volumes', 'network', 'memory', 'details'],
-  // CoreDNS, Ingress, Dashboard
-  ...['lookup', 'routing', 'layers', 'page', 'details'],
-  // Prometheus, logs
-  ...['pipeline', 'monitors', 'graph', 'line', 'search', 'shards', 'details'],
-];
+const KERNEL_VIEWS = ['rules', 'sync', 'cost'];
+const METRICS_VIEWS = ['pipeline', 'monitors', 'graph', 'details'];
+const LOG_VIEWS = ['line', 'search', 'shards', 'details'];
+
+/** The views within X-rays that a step can ask for, by kind of part. */
+export const XRAY_VIEWS_BY_KIND: ReadonlyMap<string, readonly string[]> = new Map([
+  ['etcd', ['members', 'request', 'disk', 'keys', 'stores', 'v2', 'v3']],
+  ['kube-scheduler', ['queues', 'decision']],
+  ['kernel', KERNEL_VIEWS],
+  ['kube-proxy', KERNEL_VIEWS],
+  ['kube-apiserver', ['request', 'watches', 'details']],
+  ['kube-controller-manager', ['loop', 'details']],
+  ['kubelet', ['timeline', 'volumes', 'network', 'memory', 'details']],
+  ['coredns', ['lookup', 'details']],
+  ['ingress', ['routing', 'layers', 'details']],
+  ['dashboard', ['page', 'details']],
+  ['prometheus', METRICS_VIEWS],
+  ['prometheus-operator', METRICS_VIEWS],
+  ['alertmanager', METRICS_VIEWS],
+  ['log-agent', LOG_VIEWS],
+  ['logstash', LOG_VIEWS],
+  ['elasticsearch', LOG_VIEWS],
+]);
+
+export const XRAY_VIEWS: readonly string[] = [...new Set([...XRAY_VIEWS_BY_KIND.values()].flat())];
 
 export interface XrayView {
   /** A part's ID or kind, or the key of the Pod that it runs in. */

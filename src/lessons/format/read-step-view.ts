@@ -63,7 +63,7 @@ function readXray(place: YamlCursor | undefined): XrayView | null {
   if (!fields.has('part')) reportProblem(place, `${place.path} needs a "part", such as etcd-1`);
   return {
     part: textOf(fields.get('part')),
-    view: view === undefined ? '' : yamlEnum(view, [...new Set(XRAY_VIEWS)]),
+    view: view === undefined ? '' : yamlEnum(view, XRAY_VIEWS),
     about: textOf(fields.get('about')),
   };
 }

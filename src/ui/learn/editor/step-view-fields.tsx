@@ -2,13 +2,12 @@
 import { X } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { DraftStep } from '../../../lessons/format/lesson-draft.ts';
-import { XRAY_VIEWS } from '../../../lessons/format/lesson.ts';
 import { ARCHITECTURE_LAYERS } from '../../../protocol/step-view.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
-import { expandSubject, findPart, partsAt } from '../state/resolve-names.ts';
+import { expandSubject, findPart, partsAt, portableName, xrayViewsOf } from '../state/resolve-names.ts';
 import css from './lesson-editor.module.css';
 import { podKeyPattern } from './pod-key-pattern.ts';
 import { SelectField } from './select-field.tsx';
@@ -69,12 +68,12 @@ export function StepViewFields({ step, onChange }: Props) {
     onChange(next);
     previewStep(session, next);
   };
+  const parts = new Set(partsAt(session, session.playhead.us).map(portableName));
+  const xrayViews = choice.startsWith('xray:') ? xrayViewsOf(choice.slice('xray:'.length)) : [];
   const views: readonly (readonly [string, string])[] = [
     ...(['cluster', 'components', 'objects'] as const).map((id) => [id, t(`maker.view.${id}`)] as const),
     ...ARCHITECTURE_LAYERS.map((layer) => [`architecture:${layer}`, t(`maker.view.${layer}`)] as const),
-    ...partsAt(session, session.playhead.us).map(
-      ({ id }) => [`xray:${id}`, t('maker.view.xray', { part: id })] as const,
-    ),
+    ...[...parts].map((id) => [`xray:${id}`, t('maker.view.xray', { part: id })] as const),
     ...(choice === 'custom' ? [['custom', t('maker.view.custom')] as const] : []),
   ];
   return (
@@ -86,14 +85,11 @@ export function StepViewFields({ step, onChange }: Props) {
           options={views}
           onChange={(next) => change(withView(step, next))}
         />
-        {choice.startsWith('xray:') && (
+        {xrayViews.length > 0 && (
           <SelectField
             label={t('maker.xrayView')}
             value={xrayView}
-            options={[
-              ['', t('maker.xrayView.default')],
-              ...[...new Set(XRAY_VIEWS)].map((id) => [id, id] as const),
-            ]}
+            options={[['', t('maker.xrayView.default')], ...xrayViews.map((id) => [id, id] as const)]}
             onChange={(view) => change(withXrayView(step, view))}
           />
         )}

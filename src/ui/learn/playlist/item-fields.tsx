@@ -1,10 +1,10 @@
 /** The form for one playlist item. */
-import { XRAY_VIEWS } from '../../../lessons/format/lesson.ts';
 import { useText } from '../../kit/i18n.ts';
 import { SelectField } from '../editor/select-field.tsx';
 import { TextAreaField } from '../editor/text-area-field.tsx';
 import { useLesson } from '../state/current-lesson.ts';
 import { allLessonCards } from '../state/custom-lessons.ts';
+import { xrayViewsOf } from '../state/resolve-names.ts';
 import { COMPONENT_WORLDS } from './new-item.ts';
 import css from './playlist-sheet.module.css';
 import {
@@ -139,7 +139,7 @@ function ComponentFields({ item, onChange }: Props<ItemOf<'component'>>) {
       <SelectField
         label={t('playlist.field.view')}
         value={item.view}
-        options={[['', t('playlist.field.view.default')], ...asOptions(XRAY_VIEWS)]}
+        options={[['', t('playlist.field.view.default')], ...asOptions(xrayViewsOf(item.component))]}
         onChange={(view) => onChange({ ...item, view })}
       />
       <SelectField

@@ -2,6 +2,7 @@
 import type { Translate } from '../../kit/i18n.ts';
 import type { Session } from '../../session/session.ts';
 import { allLessonCards } from '../state/custom-lessons.ts';
+import { partsAt, portableName } from '../state/resolve-names.ts';
 import type { PlaylistItem } from './playlist.ts';
 
 /** The components that the editor offers, each with a cluster that has it. A file may name any other. */
@@ -21,15 +22,9 @@ export const COMPONENT_WORLDS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** A new item starts from what is on screen, if that is of its kind. */
-export function newItem(
-  kind: PlaylistItem['kind'],
-  { state, trace, playhead }: Session,
-  t: Translate,
-): PlaylistItem {
-  // The ID of an add-on contains its Pod's generated name, so its kind is used instead.
-  const addon = trace.dynamicComponents
-    .presentAt(playhead.us)
-    .find(({ id }) => id === state.xray && id.startsWith('process/'));
+export function newItem(kind: PlaylistItem['kind'], session: Session, t: Translate): PlaylistItem {
+  const { state } = session;
+  const part = partsAt(session, session.playhead.us).find(({ id }) => id === state.xray);
   const common = { minutes: 3, notes: '' };
   switch (kind) {
     case 'lesson':
@@ -41,7 +36,7 @@ export function newItem(
         ? { kind, component: 'kube-apiserver', view: '', world: 'standard', caption: '', ...common }
         : {
             kind,
-            component: addon?.kind ?? state.xray,
+            component: part === undefined ? state.xray : portableName(part),
             view: state.xrayView,
             world: state.world,
             caption: '',

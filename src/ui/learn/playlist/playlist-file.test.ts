@@ -71,7 +71,7 @@ describe('a bad file is refused with its line and cause, and the library is unch
       'comes before',
     ],
     ['an unknown cluster', withItem('{ component: etcd-1, world: gke }'), 13, '“gke” is not a preset'],
-    ['an unknown view', withItem('{ component: etcd-1, view: v4 }'), 13, 'no view “v4”'],
+    ['an unknown view', withItem('{ component: etcd-1, view: loop }'), 13, 'no view “loop”'],
   ])('%s', async (_name, content, line, cause) => {
     const { entries } = library.getState();
     await importPlaylist('week.yaml', content);

@@ -1,8 +1,9 @@
 /** Checks that the lessons, steps, views and clusters that a playlist names exist. */
-import { type Lesson, XRAY_VIEWS } from '../../../lessons/format/lesson.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
 import type { TranslatableText } from '../../kit/i18n.ts';
 import { isPreset } from '../../storage/worlds.ts';
 import { loadAnyLesson } from '../state/custom-lessons.ts';
+import { xrayViewsOf } from '../state/resolve-names.ts';
 import type { ItemOf, Playlist, PlaylistItem } from './playlist.ts';
 
 /** Larger clusters take minutes to boot in a browser. */
@@ -34,10 +35,11 @@ async function checkLesson(item: ItemOf<'lesson'>): Promise<BrokenReference | nu
   return first > last ? broken('to', 'order', { from: item.from, to: item.to }) : null;
 }
 
-function checkComponent({ view, world }: ItemOf<'component'>): BrokenReference | null {
+function checkComponent({ component, view, world }: ItemOf<'component'>): BrokenReference | null {
   if (world !== '' && !isPreset(world, NODES_MAX)) return broken('world', 'world', { world });
-  const views = [...new Set(XRAY_VIEWS)].join(', ');
-  return view === '' || XRAY_VIEWS.includes(view) ? null : broken('view', 'view', { view, views });
+  const views = xrayViewsOf(component);
+  if (view === '' || views.includes(view)) return null;
+  return broken('view', 'view', { component, view, views: views.join(', ') || '–' });
 }
 
 /** Whether a cluster has the component is known only once it runs; `showItem` checks that. */

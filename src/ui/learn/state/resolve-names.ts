@@ -1,6 +1,8 @@
 /** Resolves the patterns and kinds that lessons and playlists use to the parts and objects of a run. */
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 import { matchesWildcard } from '../../../lessons/format/pattern.ts';
+import { XRAY_VIEWS, XRAY_VIEWS_BY_KIND } from '../../../lessons/format/lesson.ts';
+import { kindOfPart } from '../../../lessons/format/measure.ts';
 import { clusterOf } from '../../../protocol/cluster-id.ts';
 import type { RosterEntry } from '../../../protocol/update.ts';
 import type { Session } from '../../session/session.ts';
@@ -63,3 +65,10 @@ export function findPart(
   };
   return candidates.find((id) => lights.includes(id)) ?? candidates.find(isLeader) ?? candidates[0];
 }
+
+/** The views of the part with this ID or kind. For a Pod's key, which could hold any part, it is all of them. */
+export const xrayViewsOf = (name: string): readonly string[] =>
+  name.startsWith('pods/') ? XRAY_VIEWS : (XRAY_VIEWS_BY_KIND.get(kindOfPart(name)) ?? []);
+
+/** What a file should call a part. The ID of an add-on contains a generated Pod name, so its kind is used. */
+export const portableName = ({ id, kind }: RosterEntry): string => (id.startsWith('process/') ? kind : id);
