@@ -151,7 +151,7 @@ function ClusterView() {
   const isObservable = useSessionState(hasObservability);
   const isLive = useSessionState((state) => state.pace === 'live');
   return (
-    <Suspense fallback={null}>
+    <Suspense fallback={<span hidden aria-busy />}>
       <ClusterCanvas />
       {!isPresentation && <SelectionBar />}
       <Suspense fallback={null}>

@@ -59,7 +59,7 @@ test('a playlist is edited, opens from its link and prints as slides @full', asy
   await expect(page.getByRole('button', { name: 'Print or save as PDF' })).toBeEnabled({ timeout: 60_000 });
   const slides = page.getByRole('dialog').getByRole('article');
   await expect(slides).toHaveCount(3);
-  await expect(slides.last().getByRole('img')).toContainText('v2');
+  await expect(slides.last().getByRole('img', { name: 'Inside etcd-1' })).toContainText('etcd v2');
   await expect(slides.first()).not.toContainText('Ask who runs a cluster.');
   await page.getByRole('radio', { name: 'With notes' }).click();
   await expect(slides.first()).toContainText('Ask who runs a cluster.');

@@ -128,7 +128,6 @@ export type StepKind = 'question' | 'say' | 'predict' | 'break' | 'try' | 'check
 
 export const HINTS_MAX = 3;
 
-const KERNEL_VIEWS = ['rules', 'sync', 'cost'];
 const METRICS_VIEWS = ['pipeline', 'monitors', 'graph', 'details'];
 const LOG_VIEWS = ['line', 'search', 'shards', 'details'];
 
@@ -136,8 +135,7 @@ const LOG_VIEWS = ['line', 'search', 'shards', 'details'];
 export const XRAY_VIEWS_BY_KIND: ReadonlyMap<string, readonly string[]> = new Map([
   ['etcd', ['members', 'request', 'disk', 'keys', 'stores', 'v2', 'v3']],
   ['kube-scheduler', ['queues', 'decision']],
-  ['kernel', KERNEL_VIEWS],
-  ['kube-proxy', KERNEL_VIEWS],
+  ['kernel', ['rules', 'sync', 'cost']],
   ['kube-apiserver', ['request', 'watches', 'details']],
   ['kube-controller-manager', ['loop', 'details']],
   ['kubelet', ['timeline', 'volumes', 'network', 'memory', 'details']],

@@ -26,7 +26,7 @@ import css from './xray.module.css';
 /** The inside of one part, shown in place of the map. */
 export function XRay({ part }: { readonly part: string }) {
   return part === RUNTIMES ? (
-    <Suspense fallback={null}>
+    <Suspense fallback={<span hidden aria-busy />}>
       <Runtimes />
     </Suspense>
   ) : (
@@ -52,7 +52,7 @@ function PartXray({ part }: { readonly part: string }) {
       {!isGuided && <Strip part={part} />}
       <Header entry={entry} isGuided={isGuided} />
       <XrayBody>
-        <Suspense fallback={null}>
+        <Suspense fallback={<span hidden aria-busy />}>
           <View part={part} />
         </Suspense>
         {!isGuided && WITH_CHARTS.has(entry.kind) && (

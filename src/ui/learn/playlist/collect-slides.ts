@@ -29,7 +29,7 @@ export interface Slide {
 const QUIET_IN_MS = 150;
 const SETTLE_MAX_IN_MS = 8_000;
 
-/** Views load lazily and move their camera, so the picture is taken when the canvas has stopped changing. */
+/** Waits until the canvas has stopped changing and no lazy view, marked `aria-busy`, is still loading. */
 async function takePicture(): Promise<SVGSVGElement | null> {
   const canvas = document.querySelector<HTMLElement>('#map');
   if (canvas === null) return null;

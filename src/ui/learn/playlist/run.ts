@@ -61,6 +61,12 @@ export function activeRun(session: Session): PlaylistRun | null {
   return run !== null && isOnScreen(run, session.state) ? run : null;
 }
 
+/** Whether an item is loading, or its cluster is still being restored after a reload. */
+export function isPlaylistLoading(session: Session): boolean {
+  const { run, isRestored } = store.getState();
+  return run?.shown === null || (isRestored && session.state.engine === 'starting');
+}
+
 /** The run, even while it is paused. */
 export const useRun = (): PlaylistRun | null => useStore(store, ({ run }) => run);
 

@@ -17,7 +17,7 @@ import {
 } from 'lucide-react';
 import { stepArchitecture } from '../../architecture/tour.ts';
 import type { TextCode } from '../../kit/i18n.ts';
-import { activeRun, goToItem, isCovered } from '../playlist/run.ts';
+import { activeRun, goToItem, isCovered, isPlaylistLoading } from '../playlist/run.ts';
 import { hasStep } from '../playlist/show-item.ts';
 import { toggleReplay } from './replay-action.ts';
 import { restartPresentation } from './restart.ts';
@@ -58,8 +58,8 @@ function step(controller: PresenterController, direction: 1 | -1): void {
   const { session } = controller;
   controller.stopAgain();
   controller.store.setState({ hasTools: false });
+  if (isPlaylistLoading(session)) return;
   const run = activeRun(session);
-  if (run?.shown === null) return;
   const isHidden = run !== null && isCovered(run);
   if (!isHidden && toggleAnswer(controller, direction)) return;
   if (run === null || (!isHidden && hasStep(session, run.item, presentedLesson(controller), direction)))

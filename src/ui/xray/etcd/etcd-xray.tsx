@@ -47,7 +47,7 @@ export function EtcdXray() {
           />
         </div>
       )}
-      <Suspense fallback={null}>
+      <Suspense fallback={<span hidden aria-busy />}>
         {view === 'members' && <Members members={members} />}
         {view === 'request' && <WritePath members={ids} />}
         {view === 'disk' && <MemberDisk members={ids} />}

@@ -70,7 +70,7 @@ function AddonCards({ detail }: AddonCardsProps) {
     ({ xrayCards }) => xrayCards?.[detail.kind] as ComponentType<AddonCardsProps> | undefined,
   );
   return Cards === undefined ? null : (
-    <Suspense fallback={null}>
+    <Suspense fallback={<span hidden aria-busy />}>
       <Cards detail={detail} />
     </Suspense>
   );
