@@ -2,6 +2,7 @@ import { computeFirstPodLifecycle, goToStoryStep } from '../../scripts/browser/m
 import { expect, test } from './support/test-fixture.ts';
 
 test("the kubelet's X-ray follows a Pod and grows on a projector", async ({ stage: page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
   await computeFirstPodLifecycle(page);
   await goToStoryStep(page, 'captions.story.end-pod');
   const ip = await page.evaluate(() => {
@@ -17,7 +18,6 @@ test("the kubelet's X-ray follows a Pod and grows on a projector", async ({ stag
   const address = page.locator('[data-subject="pod-ip"]');
   await expect(address).toContainText(ip);
 
-  await page.setViewportSize({ width: 1280, height: 720 });
   await page.keyboard.press('p');
   await expect(page.getByRole('navigation', { name: 'Cluster components' })).toBeHidden();
   const heightOf = async () => (await address.boundingBox())?.height ?? 0;
@@ -35,7 +35,7 @@ test('the views of etcd and the scheduler fit in Present and name their subjects
   await page.keyboard.press('p');
   for (const [xray, xrayView, subjects] of [
     ['etcd-1', 'members', ['leader', 'quorum', 'log:etcd-2']],
-    ['etcd-1', 'request', ['wal', 'majority']],
+    ['etcd-1', 'request', ['majority', 'wal']],
     ['kube-scheduler/cp-1', 'decision', ['winner', 'score:NodeResourcesFit', 'why-not']],
   ] as const) {
     await page.evaluate((change) => window.__orrery.set(change), {
