@@ -20,10 +20,11 @@ test("the kubelet's X-ray follows a Pod and grows on a projector", async ({ stag
 
   await page.keyboard.press('p');
   await expect(page.getByRole('navigation', { name: 'Cluster components' })).toBeHidden();
-  const heightOf = async () => (await address.boundingBox())?.height ?? 0;
-  const small = await heightOf();
+  const scaleOf = () =>
+    address.evaluate((element: HTMLElement) => element.getBoundingClientRect().width / element.offsetWidth);
+  await expect.poll(scaleOf).toBeCloseTo(1, 1);
   await page.setViewportSize({ width: 1920, height: 1080 });
-  await expect.poll(heightOf).toBeGreaterThan(1.4 * small);
+  await expect.poll(scaleOf).toBeGreaterThan(1.4);
 });
 
 test('the views of etcd and the scheduler fit in Present and name their subjects', async ({
