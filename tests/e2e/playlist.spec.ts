@@ -1,6 +1,7 @@
 /** End-to-end tests of playlists. */
 import type { Page } from '@playwright/test';
 import { waitForWorld } from '../../scripts/browser/moments.ts';
+import { expectAccessible } from './support/axe.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 test.use({ viewport: { width: 1280, height: 720 } });
@@ -52,6 +53,7 @@ test('a playlist is edited, opens from its link and prints as slides @full', asy
   await page.getByRole('textbox', { name: 'Speaker notes' }).fill('Ask who runs a cluster.');
   await page.getByRole('button', { name: 'Get link' }).click();
   const link = await page.getByRole('textbox', { name: 'Link to this playlist' }).inputValue();
+  await expectAccessible(page, 'the playlist editor');
   await page.getByRole('button', { name: 'Delete playlist' }).click();
   await page.goto(link);
   await expect(page.getByRole('textbox', { name: 'Speaker notes' })).toHaveValue('Ask who runs a cluster.');

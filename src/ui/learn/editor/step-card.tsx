@@ -48,6 +48,7 @@ export function StepCard(props: Props) {
       onChange(withQuestion(draft, at, first, { locale, ask: t.say(first.ask), after: t.say(first.after) }));
   };
   return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- the focus is that of its fields
     <li className={css.step} data-kind={kind} onFocus={() => previewStep(session, step)}>
       {askables.length > 0 && (
         <Button look="quiet" size="small" className={css.ask} onClick={ask}>

@@ -1,13 +1,26 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { type LessonDraft, readDraft, writeDraft } from '../../../lessons/format/lesson-draft.ts';
 import { readLessonFile } from '../../../lessons/format/lesson-file.ts';
 import { withOptionalText, withStep } from './edit-draft.ts';
 import { draftViewOf, withSubjects, withView, withXrayView } from './step-view.ts';
 
-const part = (name: string) =>
-  readFileSync(new URL(`../../../lessons/content/first-pod/${name}`, import.meta.url), 'utf8');
-const draft = readDraft('a', `${part('lesson.yaml')}\n--- en\n${part('en.md')}`).draft as LessonDraft;
+const PLAN = `minutes: 1
+goal: [{ object: pods/default/web }]
+steps:
+  - question: why
+  - { say: asked, do: { kubectl: run web --image=nginx } }
+  - { predict: where, click: node, answer: { field: spec.nodeName, of: pods/default/web } }
+  - { say: stored, until: { object: pods/default/web } }
+  - { break: stop, offer: [{ text: button, stop: etcd-1 }] }
+  - { say: stopped }
+  - { check: again, click: node, answer: { field: spec.nodeName, of: pods/default/web } }
+  - end: done
+`;
+const TEXTS = 'why asked where where.after stored stop button stopped again again.after done'
+  .split(' ')
+  .map((id) => `## ${id}\n\nWhy?\n`);
+const draft = readDraft('a', `${PLAN}--- en\n# Title\n\nSubtitle\n\n${TEXTS.join('\n')}`)
+  .draft as LessonDraft;
 const step = draft.plan.steps[1] ?? {};
 
 function lessonOf(edited: LessonDraft) {

@@ -101,19 +101,9 @@ function randomPlaylist(seed: number): Playlist {
     return state % below;
   };
   const pick = <T>(values: readonly T[]): T => values[roll(values.length)] as T;
-  const pieces = [
-    ...' \n\t\r#:-"\'\\&*{[|>%',
-    '\r\n',
-    '\n\n',
-    '---',
-    'null',
-    '1.10',
-    'true',
-    'Pod',
-    '节点',
-    '🚀',
-    '\uFEFF',
-  ];
+  const pieces = ' |\n|\t|\r|\r\n|\n\n|#|:|-|"|\'|\\|&|*|{|[|>|%|---|null|1.10|true|Pod|节点|🚀|\uFEFF'.split(
+    '|',
+  );
   const string = () => Array.from({ length: roll(9) }, () => pick(pieces)).join('');
   const text = () => (roll(2) === 0 ? string() : { en: string(), 'zh-CN': string() });
   const item = (): PlaylistItem => ({
