@@ -13,7 +13,7 @@ export const COMPONENT_WORLDS: ReadonlyMap<string, string> = new Map([
   ['kube-controller-manager', 'standard'],
   ['kubelet', 'standard'],
   ['kube-proxy', 'standard'],
-  ['kernel', 'standard'],
+  ['kernel/node-1', 'standard'],
   ['runtimes', 'standard+runtimes'],
   ['coredns', 'standard+dns'],
   ['ingress', 'standard+dns+ingress'],
