@@ -22,6 +22,7 @@ import {
   type EventFilter,
 } from '../browser/moments.ts';
 import { openPageHarness, type PageHarness } from '../browser/page.ts';
+import { recordAnimation } from './animation.ts';
 import { STATES } from '../screens/states.ts';
 import type { SessionState } from '../../src/ui/session/state.ts';
 
@@ -42,6 +43,8 @@ interface Shot {
   readonly isLost?: true;
   /** A run of `src/engine/world/scenarios`, up to an instant in seconds. */
   readonly scenario?: readonly [name: string, untilInSeconds: number];
+  /** An animation of the Architecture view in this language, instead of a screenshot. */
+  readonly animation?: SessionState['locale'];
   /** A state of `npm run screens`. */
   readonly state?: string;
   /** A lesson at one of its steps, as people type it: `first-pod@4`. */
@@ -131,6 +134,8 @@ const CLASS: readonly Shot[] = [
 ];
 
 const SHOTS: readonly Shot[] = [
+  { name: 'animation-en', animation: 'en' },
+  { name: 'animation-zh', animation: 'zh-CN' },
   { name: 'playground-dark', state: 'objects-rollout' },
   { name: 'playground-light', state: 'objects-diagnosis', view: { theme: 'light' }, size: LAPTOP },
   { name: 'playground-zh', state: 'objects-diagnosis', view: { theme: 'light', locale: 'zh-CN' } },
@@ -207,7 +212,7 @@ async function press(page: Page, what: string | RegExp, overlay: SessionState['o
   await settle(page);
 }
 
-async function take(stage: PageHarness, shot: Shot): Promise<void> {
+async function take(stage: PageHarness, shot: Shot, path: string): Promise<void> {
   const page = await stage.open(shot.size === undefined ? {} : { viewport: shot.size });
   if (shot.isPublished) await publish(page);
   await live(page, shot);
@@ -229,10 +234,8 @@ async function take(stage: PageHarness, shot: Shot): Promise<void> {
   if (shot.press !== undefined) await press(page, shot.press, overlay);
   // Presenting begins in the light theme.
   if (shot.press === 'p') await dress(page, { theme: view.theme });
-  const file = `${manualNames.includes(shot.name) ? MANUAL_FOLDER : OTHER_FOLDER}/${shot.name}.png`;
-  await page.screenshot({ path: join(ROOT, file), animations: 'disabled' });
+  await page.screenshot({ path, animations: 'disabled' });
   await page.context().close();
-  console.log(file);
 }
 
 const PUBLISHED_AT = 'https://orrery.example/';
@@ -343,7 +346,12 @@ const chosen = values.all ? SHOTS : chooseShots(positionals);
 mkdirSync(join(ROOT, OTHER_FOLDER), { recursive: true });
 const stage = await openPageHarness();
 try {
-  for (const shot of chosen) await take(stage, shot);
+  for (const shot of chosen) {
+    const file = `${manualNames.includes(shot.name) ? MANUAL_FOLDER : OTHER_FOLDER}/${shot.name}.png`;
+    if (shot.animation === undefined) await take(stage, shot, join(ROOT, file));
+    else await recordAnimation(stage, shot.animation, join(ROOT, file));
+    console.log(file);
+  }
 } finally {
   await stage.close();
 }

@@ -88,5 +88,7 @@ function sideOf(state: SessionState, { isNarrow, hasSelection }: LayoutInput): P
   if (!usesDrawer(state)) return hasSelection && !isNarrow ? 'inspector' : null;
   // The Story map describes its selection in place; the Objects view needs the inspector.
   if (state.view === 'objects' && hasSelection) return 'inspector';
+  // A lesson's wide views need the column's space.
+  if (state.lesson !== null && state.view !== 'cluster') return null;
   return isNarrow || state.textSize === 'large' ? null : 'story';
 }

@@ -17,7 +17,14 @@ function firstKeyOf(value: unknown, path: string): string {
   return own.toSorted((a, b) => b.length - a.length)[0] ?? path;
 }
 
-const linesOf = (value: unknown): readonly string[] => printYaml(value).trimEnd().split('\n');
+const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
+
+/** The annotation that `kubectl apply` adds repeats the whole object, so it is left out. */
+const withoutLastApplied = (value: unknown): unknown =>
+  JSON.parse(JSON.stringify(value, (key, field: unknown) => (key === LAST_APPLIED ? undefined : field)));
+
+const linesOf = (value: unknown): readonly string[] =>
+  printYaml(withoutLastApplied(value)).trimEnd().split('\n');
 
 const indent = (blocks: readonly TextBlock[], first: string, others: string): readonly TextBlock[] =>
   blocks.map((block, i) => ({

@@ -12,11 +12,18 @@ export function useFitText(box: RefObject<HTMLElement | null>, text: string): vo
     if (element === null) return;
     fit(element);
     let width = element.clientWidth;
-    return observeResize([element], () => {
+    // The code font loads when a caption first uses it.
+    const refit = () => fit(element);
+    document.fonts.addEventListener('loadingdone', refit);
+    const stop = observeResize([element], () => {
       if (element.clientWidth === width) return;
       width = element.clientWidth;
       fit(element);
     });
+    return () => {
+      document.fonts.removeEventListener('loadingdone', refit);
+      stop();
+    };
   }, [box, text]);
 }
 
