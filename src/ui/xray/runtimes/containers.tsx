@@ -2,7 +2,7 @@ import { Check, Play } from 'lucide-react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
-import { useSession } from '../../session/hooks.ts';
+import { useSession, useSessionState } from '../../session/hooks.ts';
 import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
 import type { CallSnapshot } from './call-snapshot.ts';
 import type { RuntimeChain } from './runtime-chains.ts';
@@ -37,6 +37,7 @@ interface ContainersProps {
 export function Containers({ roads, picture }: ContainersProps) {
   const t = useText();
   const session = useSession();
+  const isInLesson = useSessionState((state) => state.lesson !== null);
   const found = picture.columns.map(({ container }) => container);
   const isSame =
     found.length > 1 &&
@@ -52,10 +53,14 @@ export function Containers({ roads, picture }: ContainersProps) {
       {picture.method === '' ? (
         <span className={css.start}>
           {t('xray.roads.empty')}
-          <Button icon={Play} look="primary" onClick={run}>
-            {t('xray.roads.run')}
-          </Button>
-          <CommandButton commands={[RUN]} />
+          {!isInLesson && (
+            <>
+              <Button icon={Play} look="primary" onClick={run}>
+                {t('xray.roads.run')}
+              </Button>
+              <CommandButton commands={[RUN]} />
+            </>
+          )}
         </span>
       ) : (
         roads.map(({ node }, i) => {
