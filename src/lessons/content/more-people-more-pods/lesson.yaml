@@ -4,11 +4,20 @@ exams: [cka/workloads]
 after: [it-comes-back]
 asks: [target-is-unknown, how-it-counts]
 keywords: HorizontalPodAutoscaler HPA metrics-server kubectl top autoscaling
+terms: [term-hpa, term-metrics-server, term-utilization, term-stabilization]
+commands:
+  - kubectl top pods
+  - kubectl get hpa --watch
+  - kubectl describe hpa shop
+  - kubectl get apiservice v1beta1.metrics.k8s.io
+docs: https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/
 world: standard+metrics
 goal:
   - { object: deployments.apps/default/shop }
 steps:
   - question: who-sees-the-load
+    view: architecture
+    layer: metrics
 
   - say: one-pod
     do:
@@ -42,39 +51,50 @@ steps:
             maxReplicas: 10
             metrics: [{ type: Resource, resource: { name: cpu, target: { type: Utilization, averageUtilization: 50 } } }]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 1 } }
-    lights: ["pods/default/shop-*"]
+    show:
+      - { yaml: horizontalpodautoscalers.autoscaling/default/shop, mark: [spec.minReplicas, spec.maxReplicas, spec.metrics.0.resource.target.averageUtilization] }
+      - { yaml: "pods/default/shop-*", mark: [spec.containers.0.resources.requests.cpu] }
 
   - say: people-come
     do: { traffic: "http://192.0.2.10:30080/", per-second: 10 }
     until: { requests: "200", count: 20 }
-    lights: ["pods/default/shop-*"]
+    subjects: [clients, "pods/default/shop-*"]
 
   - say: somebody-looks
     chapter: control
     until: { message: GET, to: "process/*/kube-system/metrics-server-*" }
-    lights: ["kube-controller-manager/cp-1", "pods/kube-system/metrics-server-*"]
+    view: architecture
+    layer: metrics
+    subjects: [metrics-server, usage-wires, "pods/kube-system/metrics-server-*~kube-apiserver"]
 
   - predict: who-writes-the-number
-    click: part
+    choose: [metrics-server, kube-scheduler, kube-controller-manager]
     answer: { sender: { message: PUT, about: "*/shop/scale" } }
-    wrong: { "kubelet/*": only-tells }
+    wrong: { metrics-server: only-tells, kube-scheduler: only-places }
+    view: architecture
+    layer: metrics
+    subjects: [metrics-server, scheduler, controller-manager]
 
   - say: more-pods
-    until: { message: PUT, about: "*/shop/scale" }
-    lights: ["kube-controller-manager/cp-1"]
+    until: { object: horizontalpodautoscalers.autoscaling/default/shop, has: { status.desiredReplicas: 4 } }
+    xray: { part: kube-controller-manager, about: "controller:horizontalpodautoscaler" }
+    subjects: [desired, actual, write]
 
   - say: they-run
     chapter: start
     until: { object: "pods/default/shop-*", has: { status.phase: Running }, count: 4 }
-    lights: ["pods/default/shop-*"]
+    subjects: ["pods/default/shop-*"]
 
   - break: take-its-eyes
     offer:
       - { text: no-metrics, kubectl: "scale deployment metrics-server --replicas=0 --namespace=kube-system" }
+    view: architecture
+    layer: metrics
+    subjects: [metrics-server, usage-wires]
 
   - say: it-sees-nothing
     until: { object: horizontalpodautoscalers.autoscaling/default/shop, has: { status.conditions.1.status: "False" } }
-    lights: ["kube-controller-manager/cp-1"]
+    show: { yaml: horizontalpodautoscalers.autoscaling/default/shop, mark: [status.conditions.1.type, status.conditions.1.status, status.conditions.1.reason] }
 
   - check: what-becomes-of-them
     choose:
@@ -82,5 +102,12 @@ steps:
       - { value: 1+, text: they-stay }
     answer: { running: "default/shop-*" }
     wrong: { "0": keeps-what-it-has }
+    show: { yaml: horizontalpodautoscalers.autoscaling/default/shop, mark: [status.conditions.1.type, status.conditions.1.status, status.conditions.1.reason] }
+
+  - say: replicas-stay
+    numbered: no
+    show:
+      - { table: horizontalpodautoscalers.autoscaling/default/shop, mark: [unknown] }
+      - { table: deployments.apps/default/shop, mark: [shop] }
 
   - end: a-loop-over-numbers
