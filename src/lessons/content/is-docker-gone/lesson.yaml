@@ -4,11 +4,18 @@ exams: [cka/architecture]
 after: [first-pod]
 asks: [do-my-images-run, restart-of-docker]
 keywords: dockershim CRI containerd CRI-O cri-dockerd runtime live-restore
+terms: [term-cri, term-dockershim, term-oci-image, term-oci-runtime]
+commands:
+  - kubectl get nodes -o wide
+  - sudo crictl version
+  - sudo crictl ps
+docs: https://kubernetes.io/docs/setup/production-environment/container-runtimes/
 world: standard+runtimes
 goal:
   - { object: "pods/default/web-*", has: { status.phase: Running }, count: 4 }
 steps:
   - question: is-docker-gone
+    xray: { part: runtimes }
 
   - say: one-on-each
     do:
@@ -25,38 +32,54 @@ steps:
               spec:
                 containers: [{ name: web, image: "nginx:1.27" }]
     until: { object: "pods/default/web-*", has: { spec.nodeName: "*" }, count: 4 }
-    lights: [kubectl]
+    subjects: ["pods/default/web-*"]
 
   - say: same-call
     chapter: start
-    until: { message: RunPodSandbox, from: kubelet/node-1 }
-    lights: [kubelet/node-1, kubelet/node-2, kubelet/node-3, kubelet/node-4]
+    # The longest chain gets this far only after every kubelet has made its call.
+    until: { message: "runc create", from: shim/node-1 }
+    xray: { part: runtimes }
+    subjects: [cri-call, "wire:cri"]
 
   - say: translated
     until: { message: POST, from: dockershim/node-1, to: dockerd/node-1 }
-    lights: [dockershim/node-1, cri-dockerd/node-2]
+    xray: { part: runtimes }
+    subjects: [dockershim/node-1, cri-dockerd/node-2]
+
+  - say: native-cri
+    numbered: no
+    xray: { part: runtimes }
+    subjects: [containerd/node-3, cri-o/node-4]
 
   - say: all-end-in-runc
     until: { object: "pods/default/web-*", has: { status.phase: Running }, count: 4 }
     names: { image: status.containerStatuses.0.imageID }
-    lights: [runc/node-1, runc/node-2, runc/node-3, runc/node-4]
+    xray: { part: runtimes }
+    subjects: [oci-runtime, containers]
 
   - check: built-with-docker
     choose: [2, 4]
     answer: { count: "pods/default/web-*", has: { status.containerStatuses.0.imageID: "{image}" } }
     wrong: { "2": M21 }
+    xray: { part: runtimes }
+    subjects: [image]
 
   - predict: who-lives-on
     choose: [0, 2, 4]
     answer: { count: "pods/default/web-*", has: { status.containerStatuses.0.restartCount: "0" }, at: two-ended }
     wrong: { "4": not-by-docker, "0": not-all-on-docker }
+    xray: { part: runtimes }
+    subjects: [containers]
 
   - break: restart-dockerd
     offer:
       - { text: restart-it, restart: [dockerd/node-1, dockerd/node-2] }
+    xray: { part: runtimes }
+    subjects: [dockerd/node-1, dockerd/node-2]
 
   - say: two-ended
     until: { object: "pods/default/web-*", has: { status.containerStatuses.0.restartCount: "1", status.containerStatuses.0.ready: true }, count: 2 }
-    lights: [dockerd/node-1, dockerd/node-2]
+    xray: { part: runtimes }
+    subjects: [stopped, survived]
 
   - end: only-one-way-is-gone
