@@ -4,24 +4,50 @@ exams: [cka/troubleshooting, ckad/observability]
 after: [node-unplugged]
 asks: [do-pods-push, why-a-minute-late]
 keywords: Prometheus Alertmanager PromQL alert monitoring
+terms: [term-scrape, term-up, term-rule, term-alertmanager]
+commands:
+  - kubectl get --raw /metrics | head
+  - kubectl -n monitoring port-forward svc/prometheus 9090
+  - promtool query instant http://localhost:9090 'up == 0'
+docs: https://prometheus.io/docs/prometheus/latest/configuration/alerting_rules/
 world: standard+prometheus
 goal:
   - { object: nodes/node-2 }
 steps:
   - question: who-calls-whom
+    view: architecture
+    layer: metrics
 
   - say: it-asks
     do: { kubectl: "get pods --namespace=monitoring" }
     until: { prints: "prometheus-" }
-    lights: ["pods/monitoring/prometheus-*"]
+    view: architecture
+    layer: metrics
+    subjects: [prometheus, scrape-wires]
+
+  - say: discovery
+    numbered: no
+    until: { message: GET, from: "process/*/monitoring/prometheus-*", to: kubelet/node-2 }
+    xray: { part: prometheus, about: kubelet node-2 }
+    subjects: [discovery]
+
+  - say: samples
+    numbered: no
+    until: { message: GET, from: "process/*/monitoring/prometheus-*", to: kubelet/node-2 }
+    xray: { part: prometheus, about: kubelet node-2 }
+    subjects: [scrape, samples]
 
   - break: lose-a-node
     offer:
       - { text: switch-it-off, power-off: node-2 }
+    view: architecture
+    layer: metrics
+    subjects: [nodes/node-2, "pods/monitoring/prometheus-*~kubelet/node-2"]
 
   - say: no-answer
-    until: { object: nodes/node-2, has: { status.conditions.3.status: "Unknown" } }
-    lights: [nodes/node-2, "pods/monitoring/prometheus-*"]
+    until: { message: CANCEL, from: "process/*/monitoring/prometheus-*", to: kubelet/node-2 }
+    xray: { part: prometheus, about: kubelet node-2 }
+    subjects: [scrape, samples]
 
   - predict: when-does-it-ring
     chapter: control
@@ -30,16 +56,37 @@ steps:
       - { value: 1+, text: a-minute }
     answer: { minutes-since: no-answer, at: it-rings }
     wrong: { "0": not-at-every-gap }
+    xray: { part: prometheus, about: kubelet node-2 }
+    subjects: [rule]
+
+  - say: pending
+    numbered: no
+    until: { message: CANCEL, from: "process/*/monitoring/prometheus-*", to: kubelet/node-2 }
+    xray: { part: prometheus, about: kubelet node-2 }
+    subjects: [rule, alert]
 
   - say: it-rings
     until: { message: POST, to: "process/*/monitoring/alertmanager-*" }
+    xray: { part: prometheus, about: kubelet node-2 }
+    subjects: [alert]
+
+  - say: notified
+    numbered: no
+    # The next alert is sent one evaluation later at the earliest, so group_wait has passed.
+    until: { message: POST, to: "process/*/monitoring/alertmanager-*" }
+    xray: { part: prometheus, about: kubelet node-2 }
+    subjects: [notification]
+
+  - say: total-delay
+    numbered: no
     xray: { part: outage }
-    lights: ["pods/monitoring/alertmanager-*"]
+    subjects: [time-to-notify, delays]
 
   - say: back-again
     do: { heal: all }
-    until: { object: nodes/node-2, has: { status.conditions.3.status: "True" } }
-    lights: [nodes/node-2]
+    until: { message: POST, to: "process/*/monitoring/alertmanager-*" }
+    xray: { part: prometheus, view: graph, about: 'up{job="kubelet",instance="node-2"}' }
+    subjects: [graph]
 
   - check: who-pushes
     choose:
@@ -47,5 +94,8 @@ steps:
       - { value: 1+, text: kubelets-push }
     answer: { messages: { message: POST, from: "kubelet/*", to: "process/*/monitoring/prometheus-*" } }
     wrong: { 1+: they-answer }
+    view: architecture
+    layer: metrics
+    subjects: [prometheus, kubelet]
 
   - end: pull-and-wait
