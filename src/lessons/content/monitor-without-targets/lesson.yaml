@@ -4,11 +4,20 @@ exams: [ckad/observability]
 after: [who-wakes-you, typo-in-a-selector]
 asks: [no-targets]
 keywords: ServiceMonitor PodMonitor Prometheus Operator kube-prometheus-stack no targets
+terms: [term-operator, term-service-monitor, term-monitor-selector, term-target]
+commands:
+  - kubectl get prometheus -A -o yaml | grep -A3 MonitorSelector
+  - kubectl get servicemonitors -A --show-labels
+  - kubectl get services --show-labels
+  - kubectl get endpointslices -l kubernetes.io/service-name=shop
+docs: https://prometheus-operator.dev/docs/platform/troubleshooting/
 world: standard+dns+prometheus-operator
 goal:
   - { object: servicemonitors.monitoring.coreos.com/default/shop, has: { metadata.labels.release: main } }
 steps:
   - question: how-does-it-know
+    view: architecture
+    layer: metrics
 
   - say: shop-and-monitor
     do:
@@ -47,16 +56,32 @@ steps:
             selector: { matchLabels: { app: shop } }
             endpoints: [{ port: web }]
     until: { object: servicemonitors.monitoring.coreos.com/default/shop }
-    lights: ["pods/monitoring/prometheus-operator-*"]
+    show:
+      - { yaml: servicemonitors.monitoring.coreos.com/default/shop, mark: [spec.selector.matchLabels.app, spec.endpoints.0.port] }
+      - { yaml: services/default/shop, mark: [metadata.labels.app, spec.ports.0.name] }
 
   - say: operator-writes
     chapter: control
-    until: { message: PUT, from: "process/*/monitoring/prometheus-operator-*", about: secrets/monitoring/prometheus-main }
-    lights: ["pods/monitoring/prometheus-operator-*"]
+    until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
+    xray: { part: prometheus, view: monitors, about: default/shop }
+    subjects: [monitor-selector, configuration]
+
+  - say: reloaded
+    numbered: no
+    until: { message: GET, to: "process/*/default/shop-*" }
+    xray: { part: prometheus, view: monitors, about: default/shop }
+    subjects: [configuration]
 
   - say: it-comes
     until: { message: GET, to: "process/*/default/shop-*" }
-    lights: ["pods/monitoring/prometheus-main-*", "pods/default/shop-*"]
+    xray: { part: prometheus, view: monitors, about: default/shop }
+    subjects: [service-selector, pods-selector, port-selector]
+
+  - say: down-not-missing
+    numbered: no
+    until: { message: GET, to: "process/*/default/shop-*" }
+    xray: { part: prometheus, view: monitors, about: default/shop }
+    subjects: [targets]
 
   - predict: will-it-be-refused
     choose:
@@ -64,34 +89,55 @@ steps:
       - { value: mian, text: takes-it }
     answer: { field: metadata.labels.release, of: servicemonitors.monitoring.coreos.com/default/shop, at: nobody-complains }
     wrong: { main: any-word }
+    show:
+      - { yaml: prometheuses.monitoring.coreos.com/monitoring/main, mark: [spec.serviceMonitorSelector.matchLabels.release] }
+      - { yaml: servicemonitors.monitoring.coreos.com/default/shop, mark: [metadata.labels.release] }
 
   - break: two-letters
     offer:
       - { text: mistype-it, kubectl: "label servicemonitor shop release=mian --overwrite" }
+    show:
+      - { yaml: prometheuses.monitoring.coreos.com/monitoring/main, mark: [spec.serviceMonitorSelector.matchLabels.release] }
+      - { yaml: servicemonitors.monitoring.coreos.com/default/shop, mark: [metadata.labels.release] }
 
   - say: nobody-complains
     until: { object: servicemonitors.monitoring.coreos.com/default/shop, has: { metadata.labels.release: mian } }
-    lights: ["pods/monitoring/prometheus-operator-*"]
+    show:
+      - { yaml: prometheuses.monitoring.coreos.com/monitoring/main, mark: [spec.serviceMonitorSelector.matchLabels.release] }
+      - { yaml: servicemonitors.monitoring.coreos.com/default/shop, mark: [metadata.labels.release] }
+
+  - say: operator-drops-it
+    numbered: no
+    until: { message: "200", to: "process/*/monitoring/prometheus-operator-*", about: secrets/monitoring/prometheus-main }
+    xray: { part: prometheus, view: monitors, about: default/shop }
+    subjects: [monitor-selector, configuration]
 
   - say: three-minutes
     do: { kubectl: "wait --for=delete servicemonitor/shop --timeout=180s" }
     until: { prints: "timed out" }
-    lights: ["pods/monitoring/prometheus-main-*"]
+    xray: { part: prometheus, view: monitors, about: default/shop }
+    subjects: [configuration]
 
   - say: still-quiet
     do: { kubectl: "wait --for=delete servicemonitor/shop --timeout=30s" }
     until: { prints: "timed out" }
-    lights: ["pods/default/shop-*"]
+    subjects: ["pods/monitoring/prometheus-main-*", "pods/default/shop-*"]
 
   - check: how-many-now
     choose: [0, 1, 2]
     answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: three-minutes }
     wrong: { "1": not-one, "2": not-one }
-    lights: ["pods/default/shop-*"]
+    subjects: ["pods/monitoring/prometheus-main-*", "pods/default/shop-*"]
+
+  - say: no-series
+    numbered: no
+    xray: { part: prometheus, view: graph, about: 'count(up{job="shop"})' }
+    subjects: [graph]
 
   - say: right-again
     do: { kubectl: "label servicemonitor shop release=main --overwrite" }
-    until: { object: servicemonitors.monitoring.coreos.com/default/shop, has: { metadata.labels.release: main } }
-    lights: ["pods/monitoring/prometheus-operator-*"]
+    until: { message: GET, to: "process/*/default/shop-*" }
+    xray: { part: prometheus, view: monitors, about: default/shop }
+    subjects: [monitor-selector, targets]
 
   - end: four-gates
