@@ -4,11 +4,20 @@ exams: [cka/troubleshooting, ckad/observability]
 after: [first-pod]
 asks: [logs-of-a-dead-pod, where-it-reads]
 keywords: kubectl logs Elasticsearch ELK EFK Logstash Kibana logging
+terms: [term-container-log, term-agent, term-elk, term-shard]
+commands:
+  - kubectl logs shop --tail=20 --timestamps
+  - kubectl logs shop --previous
+  - kubectl get daemonsets -A
+  - sudo ls /var/log/pods
+docs: https://kubernetes.io/docs/concepts/cluster-administration/logging/
 world: standard+dns+logs
 goal:
   - { object: statefulsets.apps/logging/elasticsearch }
 steps:
   - question: where-is-its-log
+    view: architecture
+    layer: logs
 
   - say: it-talks
     do:
@@ -26,16 +35,31 @@ steps:
                 command: [sh, -c, "n=0; while true; do n=$((n+1)); echo order $n sold; sleep 1; done"]
     until: { object: pods/default/shop, has: { status.phase: Running } }
     names: { node: spec.nodeName }
-    lights: [pods/default/shop]
+    subjects: [pods/default/shop]
+
+  - say: log-file
+    numbered: no
+    # Filebeat looks for new files every 10 s. Three Lease renewals, 10 s apart, give it time to ship this one.
+    until: { message: PUT, from: "kubelet/{node}", about: "*/leases/*" }
+    xray: { part: logstash, view: line, about: pods/default/shop }
+    subjects: [stdout, file]
+
+  - say: node-agent
+    numbered: no
+    until: { message: PUT, from: "kubelet/{node}", about: "*/leases/*" }
+    view: architecture
+    layer: logs
+    subjects: [filebeat, read-wires, ship-wires]
 
   - say: also-sent
-    until: { message: POST, from: "process/*/logging/logstash-*", to: "kernel/*" }
-    lights: ["pods/logging/filebeat-*", "pods/logging/logstash-*", "pods/logging/elasticsearch-*"]
+    until: { message: PUT, from: "kubelet/{node}", about: "*/leases/*" }
+    xray: { part: logstash, view: line, about: pods/default/shop }
+    subjects: [filebeat, logstash, shard]
 
   - say: on-its-node
     do: { kubectl: logs shop }
     until: { prints: "order 1 sold" }
-    lights: ["kubelet/{node}"]
+    show: { output: logs shop, mark: [order 1 sold] }
 
   - predict: after-it-is-gone
     chapter: control
@@ -44,39 +68,54 @@ steps:
       - { value: 1+, text: everything }
     answer: { count: pods/default/shop, at: gone }
     wrong: { "1+": kept-by-kubectl }
+    show: { output: logs shop }
 
   - say: gone
     do: { kubectl: delete pod shop }
     until: { gone: pods/default/shop }
-    lights: [kubectl]
+    xray: { part: logstash, view: line, about: pods/default/shop }
+    subjects: [stdout, file]
 
   - say: nobody-to-ask
     do: { kubectl: logs shop }
     until: { prints: "(NotFound)" }
-    lights: [kubectl]
+    show: { output: logs shop, mark: [NotFound] }
 
   - say: still-found
     do: { kubectl: "exec -n logging elasticsearch-0 -- curl -s localhost:9200/logs-*/_count?q=sold" }
     until: { prints: '"count":' }
-    lights: ["pods/logging/elasticsearch-*"]
+    xray: { part: logstash, view: search, about: sold }
+    subjects: [query, hit-count, hits]
 
   - break: lose-a-member
     offer:
       - { text: one, kubectl: "delete pod -n logging elasticsearch-1 --grace-period=1" }
       - { text: another, kubectl: "delete pod -n logging elasticsearch-2 --grace-period=1" }
+    xray: { part: elasticsearch, view: shards }
+    subjects: [primary, replica]
 
   - say: one-less
     until: { object: statefulsets.apps/logging/elasticsearch, has: { status.readyReplicas: 2 } }
-    lights: ["pods/logging/elasticsearch-*"]
+    xray: { part: elasticsearch, view: shards }
+    subjects: [health, shards]
 
   - say: the-copy-answers
     do: { kubectl: "exec -n logging elasticsearch-0 -- curl -s localhost:9200/logs-*/_count?q=sold" }
     until: { prints: '"count":' }
-    lights: ["pods/logging/elasticsearch-*"]
+    xray: { part: logstash, view: search, about: sold }
+    subjects: [hit-count]
 
   - check: which-copies
     choose: [1, 2, 3]
     answer: { count: "pods/logging/elasticsearch-*", has: { spec.containers.0.name: elasticsearch } }
     wrong: { "1": one-is-not-enough, "2": it-comes-back }
+    xray: { part: elasticsearch, view: shards }
+    subjects: [shards]
+
+  - say: member-returns
+    numbered: no
+    until: { object: statefulsets.apps/logging/elasticsearch, has: { status.readyReplicas: 3 } }
+    xray: { part: elasticsearch, view: shards }
+    subjects: [health, shards]
 
   - end: logs-that-stay
