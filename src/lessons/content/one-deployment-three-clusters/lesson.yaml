@@ -3,6 +3,12 @@ number: 51
 after: [it-comes-back]
 asks: [karmada-without-pods, a-cluster-is-lost]
 keywords: Karmada KubeFed federation multi-cluster PropagationPolicy failover
+terms: [term-template, term-policy, term-binding, term-failover]
+commands:
+  - kubectl --context karmada-apiserver get clusters
+  - kubectl --context karmada-apiserver get propagationpolicies
+  - kubectl --context karmada-apiserver get resourcebindings
+docs: https://karmada.io/docs/core-concepts/architecture/
 world: federation
 goal:
   - { object: "karmada:deployments.apps/default/shop", has: { status.readyReplicas: 3 } }
@@ -12,6 +18,7 @@ steps:
   - say: only-a-template
     do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=3" }
     until: { object: "karmada:deployments.apps/default/shop" }
+    subjects: ["karmada:deployments.apps/default/shop"]
 
   - predict: whose-scheduler
     choose:
@@ -19,6 +26,7 @@ steps:
       - { value: "east:kube-scheduler", text: that-of-east }
     answer: { sender: { message: POST, to: "east:kube-apiserver/*", about: "*/pods/shop-*/binding" } }
     wrong: { "karmada:karmada-scheduler": M39 }
+    subjects: ["karmada:karmada-scheduler", "east:kube-scheduler"]
 
   - say: a-policy-divides
     do:
@@ -50,38 +58,48 @@ steps:
               - { key: cluster.karmada.io/not-ready, effect: NoExecute }
     until:
       { object: "karmada:resourcebindings.work.karmada.io/default/shop-deployment", has: { spec.clusters.2.name: "*" } }
-    lights: ["karmada:karmada-scheduler/cp-1"]
+    subjects: ["karmada:propagationpolicies.policy.karmada.io/default/everywhere", "karmada:karmada-scheduler", "karmada:resourcebindings.work.karmada.io/default/shop-deployment"]
 
   - say: each-runs-its-own
     until: { object: "karmada:deployments.apps/default/shop", has: { status.readyReplicas: 3 } }
-    lights: ["karmada:karmada-controller-manager/cp-1"]
+    subjects: ["karmada:works.work.karmada.io/karmada-es-east/shop*", "east:kube-scheduler", "east:pods/default/shop-*", "karmada~east"]
+
+  - say: failover-is-opt-in
+    numbered: no
+    show: { yaml: clustertaintpolicies.policy.karmada.io/leave-lost-clusters, mark: [spec.addOnConditions, spec.taints] }
 
   - break: lose-one
     offer:
       - { text: stop-east, stop: "east:kube-apiserver/cp-1" }
+    subjects: ["east:kube-apiserver/cp-1"]
 
   - say: thirty-seconds
     until:
       object: "karmada:resourcebindings.work.karmada.io/default/shop-deployment"
       has: { spec.gracefulEvictionTasks.0.fromCluster: east }
-    lights: ["karmada:karmada-controller-manager/cp-1"]
+    subjects: ["karmada:clusters.cluster.karmada.io/east", "karmada~east"]
 
   - say: made-anew-elsewhere
     until:
       message: PUT
       from: "karmada:karmada-controller-manager/*"
       about: "/apis/apps/v1/namespaces/default/deployments/shop"
-    lights: ["karmada:karmada-controller-manager/cp-1"]
+    subjects: ["karmada:karmada-scheduler", "karmada:resourcebindings.work.karmada.io/default/shop-deployment"]
 
   - check: what-runs-in-east
     choose: [0, 1]
     answer: { running: "east:default/shop-*" }
     wrong: { "0": nobody-told-it }
+    show: { yaml: resourcebindings.work.karmada.io/default/shop-deployment, mark: [spec.clusters] }
+
+  - say: four-pods
+    numbered: no
+    until: { object: "*:pods/default/shop-*", has: { status.phase: Running }, count: 4 }
+    subjects: ["east:pods/default/shop-*", "north:pods/default/shop-*", "west:pods/default/shop-*"]
 
   - say: east-is-back
     do: { heal: all }
-    until:
-      { object: "karmada:clusters.cluster.karmada.io/east", has: { status.conditions.1.status: "True" } }
-    lights: ["karmada:karmada-controller-manager/cp-1"]
+    until: { gone: "east:pods/default/shop-*" }
+    subjects: [east, "karmada:clusters.cluster.karmada.io/east", "karmada:resourcebindings.work.karmada.io/default/shop-deployment"]
 
   - end: plain-objects
