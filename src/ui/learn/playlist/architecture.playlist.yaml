@@ -256,7 +256,7 @@ items:
       en: |-
         Ask who heard that "Kubernetes dropped Docker", and what they thought they had to change.
 
-        Trace the longest path with the pen, then the shortest. Both start with the same CRI call and end in runc.
+        Trace the longest path with the pen, then the shortest. Both start with the same CRI call and end in an OCI runtime, runc or crun.
 
         Separate the two standards. CRI is the API between the kubelet and a runtime. OCI specifies images and how to run them.
 
@@ -264,7 +264,7 @@ items:
       zh-CN: |-
         提问：谁听说过“Kubernetes 弃用了 Docker”？当时以为要改什么？
 
-        用画笔先描出最长的调用链，再描最短的。两者都从同一个 CRI 调用开始，到 runc 结束。
+        用画笔先描出最长的调用链，再描最短的。两者都从同一个 CRI 调用开始，到 OCI 运行时（runc 或 crun）结束。
 
         分清两个标准：CRI 是 kubelet 与运行时之间的接口，OCI 规定镜像格式和运行方式。
 
@@ -366,7 +366,7 @@ items:
         如果进度落后，可以跳过 Dashboard 或集群联邦，后面的内容不依赖它们。
 
   - lesson: who-wakes-you
-    to: it-rings
+    to: total-delay
     minutes: 4
     notes:
       en: |-
