@@ -13,7 +13,7 @@ test('a what-if run has its own branch, and the lesson resumes where it was left
   session.renameBranch(branch, 'The first Pod');
   saveProgress('first-pod', { branch });
   await openWhatIfRun(session, 'first-pod', 'M12');
-  expect(session.state.branches.map(({ name }) => name)).toContain('If apps needed the control plane');
+  expect(session.state.branches.map(({ name }) => name)).toContain('Do running apps need the control plane?');
   expect(session.state.branch).not.toBe(branch);
   expect(session.playhead.us).toBeLessThan(standUs);
   // Else the page would wait for *Next step*, with nothing to say.

@@ -1,15 +1,15 @@
 steps:
   - say: no-kubelets
     do: { stop: [kubelet/node-1, kubelet/node-2, kubelet/node-3] }
-    lights: [nodes/node-1, nodes/node-2, nodes/node-3]
+    subjects: [kubelet/node-1, kubelet/node-2, kubelet/node-3]
 
   - say: bound
-    do: { kubectl: "run idea --image=nginx:1.27" }
-    until: { object: pods/default/idea, has: { spec.nodeName: "*" } }
+    do: { kubectl: "run web --image=nginx:1.27" }
+    until: { object: pods/default/web, has: { spec.nodeName: "*" } }
     names: { node: spec.nodeName }
-    lights: [pods/default/idea, "kube-scheduler/cp-1"]
+    show: { yaml: pods/default/web, mark: [spec.nodeName, status.phase] }
 
   - end: started
     do: { heal: all }
-    until: { object: pods/default/idea, has: { status.phase: Running } }
-    lights: [pods/default/idea]
+    until: { object: pods/default/web, has: { status.phase: Running } }
+    subjects: [pods/default/web, "kubelet/{node}"]

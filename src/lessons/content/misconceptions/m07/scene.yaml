@@ -19,18 +19,21 @@ steps:
                     command: [sleep, infinity]
                     resources: { requests: { cpu: "3" } }
     until: { object: deployments.apps/default/idle, has: { status.readyReplicas: 3 } }
-    lights: ["pods/default/idle-*"]
+    show:
+      - { table: "pods/default/idle-*", wide: yes }
+      - { yaml: "pods/default/idle-*", mark: [spec.containers.0.resources.requests.cpu] }
 
   - end: no-room
     do:
-      kubectl: apply -f more.yaml
+      kubectl: apply -f web.yaml
       files:
-        more.yaml: |
+        web.yaml: |
           apiVersion: v1
           kind: Pod
-          metadata: { name: more }
+          metadata: { name: web }
           spec:
             containers:
-              - { name: more, image: nginx:1.27, resources: { requests: { cpu: "2" } } }
-    until: { object: pods/default/more, has: { status.conditions.0.reason: Unschedulable } }
-    lights: [pods/default/more]
+              - { name: web, image: nginx:1.27, resources: { requests: { cpu: "2" } } }
+    until: { object: pods/default/web, has: { status.conditions.0.reason: Unschedulable } }
+    xray: { part: kube-scheduler, view: decision }
+    subjects: ["filter:NodeResourcesFit", why-not]

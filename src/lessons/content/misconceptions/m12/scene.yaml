@@ -18,17 +18,18 @@ steps:
             selector: { app: shop }
             ports: [{ port: 80, nodePort: 30080 }]
     until: { object: pods/default/shop, has: { status.phase: Running } }
+    subjects: [pods/default/shop]
 
   - say: people-buy
     do: { traffic: "http://192.0.2.10:30080/" }
     until: { requests: "200", count: 10 }
-    lights: [pods/default/shop]
+    subjects: [clients, pods/default/shop]
 
   - say: all-off
     do: { power-off: [cp-1, cp-2, cp-3] }
     until: { requests: "200", count: 60 }
     names: { served: { requests: "200" } }
-    lights: [pods/default/shop]
+    subjects: [control-plane, clients]
 
   - end: it-sells
-    lights: [pods/default/shop]
+    subjects: [clients, pods/default/shop]

@@ -18,13 +18,14 @@ steps:
             selector: { app: shop }
             ports: [{ port: 80, nodePort: 30080 }]
     until: { object: pods/default/shop, has: { status.phase: Running } }
+    subjects: [pods/default/shop, "kube-proxy/*"]
 
   - say: people-buy
     do: { traffic: "http://192.0.2.10:30080/" }
     until: { requests: "200", count: 10 }
-    lights: [pods/default/shop]
+    subjects: [clients, pods/default/shop]
 
   - end: no-proxy
     do: { stop: [kube-proxy/node-1, kube-proxy/node-2, kube-proxy/node-3] }
     until: { requests: "200", count: 30 }
-    lights: [pods/default/shop, nodes/node-1, nodes/node-2, nodes/node-3]
+    subjects: [clients, "kube-proxy/*", kernel/node-1]

@@ -1,18 +1,24 @@
 steps:
   - say: two-run
-    do: { kubectl: "create deployment idea --image=nginx:1.27 --replicas=2" }
-    until: { object: "pods/default/idea-*", has: { status.phase: Running }, count: 2 }
-    lights: ["pods/default/idea-*"]
+    do: { kubectl: "create deployment web --image=nginx:1.27 --replicas=2" }
+    until: { object: "pods/default/web-*", has: { status.phase: Running }, count: 2 }
+    view: objects
+    subjects: [deployments.apps/default/web, "pods/default/web-*"]
 
   - say: all-deleted
     do: { kubectl: "delete pod --all" }
     until: { message: POST, from: "kube-controller-manager/*", about: "*/namespaces/default/pods*" }
+    xray: { part: kube-controller-manager, about: "controller:replicaset POST" }
+    subjects: [desired, actual, write]
 
   - say: there-again
-    until: { object: "pods/default/idea-*", has: { status.phase: Running }, count: 2 }
-    lights: ["pods/default/idea-*"]
+    until: { object: "pods/default/web-*", has: { status.phase: Running }, count: 2 }
+    view: objects
+    subjects: ["pods/default/web-*"]
 
   - end: the-wish-goes
-    do: { kubectl: "delete deployment idea" }
-    until: { gone: "pods/default/idea-*" }
-    lights: ["kube-controller-manager/cp-1"]
+    do: { kubectl: "delete deployment web" }
+    until: { gone: "pods/default/web-*" }
+    show:
+      - { output: delete deployment, mark: [deleted] }
+      - { table: "pods/default/*" }
