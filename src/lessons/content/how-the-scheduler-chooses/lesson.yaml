@@ -4,9 +4,16 @@ exams: [cka/workloads]
 after: [first-pod]
 asks: [why-this-node, scheduler-is-down]
 keywords: kube-scheduler score filter requests
+terms: [term-filtering, term-scoring, term-binding, term-request]
+commands:
+  - kubectl get pods -o wide
+  - kubectl describe nodes
+  - kubectl get events --field-selector reason=Scheduled
+docs: https://kubernetes.io/docs/concepts/scheduling-eviction/kube-scheduler/
+renamed: { waiting: { now: cache, was: next } }
 goal:
   - { object: pods/default/web, has: { status.phase: Running } }
-  - { object: pods/default/next, has: { status.phase: Running } }
+  - { object: "pods/default/{waiting}", has: { status.phase: Running } }
 steps:
   - question: which-node
 
@@ -35,13 +42,16 @@ steps:
                 image: nginx:1.27
                 resources: { requests: { cpu: "1" } }
     until: { object: "pods/default/*", has: { status.phase: Running }, count: 2 }
-    lights: [pods/default/db, pods/default/mail]
+    show:
+      - { yaml: pods/default/db, mark: [spec.containers.0.resources.requests, spec.nodeName] }
+      - { yaml: pods/default/mail, mark: [spec.containers.0.resources.requests, spec.nodeName] }
 
   - predict: your-guess
     chapter: choose
     click: node
     answer: { field: spec.nodeName, of: pods/default/web }
     wrong: { node-1: no-room, node-2: less-room }
+    subjects: ["nodes/node-*"]
 
   - say: from-inside
     do:
@@ -58,17 +68,28 @@ steps:
                 resources: { requests: { cpu: "3" } }
     until: { state: PreFilter, chart: scheduling-cycle, about: pods/default/web }
     inside: pods/default/web
+    subjects: [pods/default/web]
 
   - say: chosen
     until: { object: pods/default/web, has: { spec.nodeName: "*" } }
     names: { node: spec.nodeName }
+    xray: { part: kube-scheduler, view: decision }
+    subjects: [rejected, winner]
+
+  - say: bound
+    numbered: no
+    until: { object: pods/default/web, has: { status.phase: Running } }
+    show:
+      - { yaml: pods/default/web, mark: [spec.nodeName], context: [status.phase] }
+      - { events: pods/default/web, mark: [Scheduled] }
 
   - break: without-it
     offer:
       - { text: stop-it, stop: kube-scheduler/cp-1 }
+    subjects: [kube-scheduler]
 
   - say: it-is-off
-    lights: ["kube-scheduler/cp-1"]
+    subjects: [kube-scheduler, "pods/default/*"]
 
   - say: nobody-chooses
     do:
@@ -77,22 +98,26 @@ steps:
         next.yaml: |
           apiVersion: v1
           kind: Pod
-          metadata: { name: next }
+          metadata: { name: {waiting} }
           spec:
             containers:
-              - name: next
+              - name: {waiting}
                 image: nginx:1.27
                 resources: { requests: { cpu: "1" } }
-    until: { object: pods/default/next }
+    until: { object: "pods/default/{waiting}" }
+    show: { table: "pods/default/*", wide: yes, mark: ["{waiting}"] }
 
   - check: and-this-one
     click: node
-    answer: { field: spec.nodeName, of: pods/default/next }
+    answer: { field: spec.nodeName, of: "pods/default/{waiting}" }
     wrong: { node-1: less-room-now, node-3: full-now }
+    subjects: ["pods/default/{waiting}"]
 
   - say: it-is-back
     do: { heal: all }
-    until: { object: pods/default/next, has: { spec.nodeName: "*" } }
+    until: { object: "pods/default/{waiting}", has: { spec.nodeName: "*" } }
     names: { second: spec.nodeName }
+    xray: { part: kube-scheduler, view: decision }
+    subjects: [winner]
 
   - end: that-is-how
