@@ -4,6 +4,13 @@ exams: [cka/workloads, cka/troubleshooting, ckad/configuration]
 after: [how-the-scheduler-chooses]
 asks: [idle-yet-insufficient, stuck-in-pending]
 keywords: Pending FailedScheduling Insufficient cpu requests
+terms: [term-request, term-allocatable, term-pending, term-failed-scheduling]
+commands:
+  - kubectl get pods -A --field-selector status.phase=Pending
+  - kubectl get events --field-selector reason=FailedScheduling
+  - kubectl describe nodes
+  - kubectl top nodes
+docs: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
 goal:
   - { object: pods/default/web, has: { status.phase: Running } }
 steps:
@@ -29,7 +36,9 @@ steps:
                     image: redis:7
                     resources: { requests: { cpu: "3" } }
     until: { object: "pods/default/db-*", has: { status.phase: Running }, count: 3 }
-    lights: ["pods/default/db-*"]
+    show:
+      - { yaml: "pods/default/db-*", mark: [spec.containers.0.resources.requests] }
+      - { yaml: nodes/node-1, mark: [status.allocatable.cpu] }
 
   - predict: where-does-it-go
     chapter: choose
@@ -39,6 +48,7 @@ steps:
       - { value: Failed, text: it-fails }
     answer: { field: status.phase, of: pods/default/web, at: no-place }
     wrong: { Running: M07 }
+    subjects: ["nodes/node-*"]
 
   - say: no-place
     do:
@@ -54,18 +64,25 @@ steps:
                 image: nginx:1.27
                 resources: { requests: { cpu: "2" } }
     until: { state: unschedulable, chart: scheduling-cycle, about: pods/default/web }
+    xray: { part: kube-scheduler, view: decision }
+    subjects: [rejected]
 
   - say: it-says-why
     until: { object: "events*/default/web.*", has: { reason: FailedScheduling } }
-    lights: [pods/default/web]
+    show:
+      - { table: pods/default/web, mark: [Pending] }
+      - { events: pods/default/web, mark: [Insufficient cpu] }
 
   - break: make-room
     offer:
       - { text: take-one-away, kubectl: "scale deployment db --replicas=2" }
+    xray: { part: kube-scheduler, view: queues }
+    subjects: ["queue:unschedulable"]
 
   - say: there-is-room
     until: { object: pods/default/web, has: { status.phase: Running } }
     names: { node: spec.nodeName }
+    subjects: [pods/default/web]
 
   - check: and-the-third
     choose:
@@ -73,10 +90,13 @@ steps:
       - { value: Pending, text: it-waits }
     answer: { field: status.phase, of: "pods/default/{third}", at: it-waits-now }
     wrong: { Running: M31 }
+    subjects: ["nodes/node-*"]
 
   - say: it-waits-now
     do: { kubectl: "scale deployment db --replicas=3" }
     until: { state: unschedulable, chart: scheduling-cycle, about: "pods/default/db-*" }
     names: { third: metadata.name }
+    xray: { part: kube-scheduler, view: decision }
+    subjects: [rejected]
 
   - end: full-is-what-was-asked
