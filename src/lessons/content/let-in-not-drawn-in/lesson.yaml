@@ -4,8 +4,19 @@ exams: [cka/workloads]
 after: [how-the-scheduler-chooses]
 asks: [why-not-there, keep-a-node-free]
 keywords: taint toleration nodeSelector NoSchedule NoExecute dedicated node GPU node affinity
+terms: [term-taint, term-toleration, term-node-selector, term-no-execute]
+commands:
+  - kubectl describe nodes | grep Taints
+  - kubectl get nodes --show-labels
+  - kubectl explain pod.spec.tolerations
+docs: https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/
+renamed:
+  old: { now: old-job, was: film }
+  tolerating: { now: toleration-only, was: draw }
+  selecting: { now: selector-only, was: paint }
+  job: { now: gpu-job, was: render }
 goal:
-  - { object: pods/default/render, has: { status.phase: Running, spec.nodeName: node-3 } }
+  - { object: "pods/default/{job}", has: { status.phase: Running, spec.nodeName: node-3 } }
 steps:
   - question: how-do-they-get-there
 
@@ -16,11 +27,11 @@ steps:
         before.yaml: |
           apiVersion: v1
           kind: Pod
-          metadata: { name: film }
+          metadata: { name: {old} }
           spec:
             nodeName: node-3
             containers:
-              - name: film
+              - name: {old}
                 image: nginx:1.27
                 resources: { requests: { cpu: "2" } }
           ---
@@ -38,17 +49,21 @@ steps:
                     image: nginx:1.27
                     resources: { requests: { cpu: "1" } }
     until: { object: "pods/default/*", has: { status.phase: Running }, count: 2 }
-    lights: ["pods/default/*"]
+    subjects: ["pods/default/{old}", "pods/default/shop-*"]
 
   - say: closed-to-others
     do: { kubectl: "taint nodes node-3 gpu=yes:NoSchedule" }
     until: { object: nodes/node-3, has: { spec.taints.0.key: gpu } }
+    show:
+      - { yaml: nodes/node-3, mark: [spec.taints] }
+      - { table: "pods/default/*", wide: yes, mark: ["{old}"] }
 
   - predict: where-does-it-go
     chapter: choose
     click: node
-    answer: { field: spec.nodeName, of: pods/default/draw, at: it-went }
+    answer: { field: spec.nodeName, of: "pods/default/{tolerating}", at: it-went }
     wrong: { node-3: M08 }
+    subjects: ["nodes/node-*"]
 
   - say: it-went
     do:
@@ -57,32 +72,35 @@ steps:
         draw.yaml: |
           apiVersion: v1
           kind: Pod
-          metadata: { name: draw }
+          metadata: { name: {tolerating} }
           spec:
             tolerations: [{ key: gpu, operator: Exists }]
             containers:
-              - name: draw
+              - name: {tolerating}
                 image: nginx:1.27
                 resources: { requests: { cpu: "1" } }
-    until: { object: pods/default/draw, has: { status.phase: Running } }
+    until: { object: "pods/default/{tolerating}", has: { status.phase: Running } }
     names: { node: spec.nodeName }
+    xray: { part: kube-scheduler, view: decision }
+    subjects: ["filter:TaintToleration", winner]
 
   - try: mark-it
     numbered: no
-    lights: [nodes/node-3]
     hints: 3
     solution: { kubectl: "label node node-3 gpu=yes" }
+    subjects: [nodes/node-3]
 
   - say: a-label-draws
     until: { object: nodes/node-3, has: { metadata.labels.gpu: "yes" } }
+    show: { yaml: nodes/node-3, mark: [metadata.labels.gpu], context: [spec.taints] }
 
   - check: only-the-wish
     choose:
       - { value: Running, text: runs-there }
       - { value: Pending, text: it-waits }
-    answer: { field: status.phase, of: pods/default/paint, at: not-let-in }
+    answer: { field: status.phase, of: "pods/default/{selecting}", at: not-let-in }
     wrong: { Running: both-needed }
-    lights: [nodes/node-3]
+    show: { yaml: nodes/node-3, mark: [metadata.labels.gpu, spec.taints] }
 
   - say: not-let-in
     do:
@@ -91,28 +109,37 @@ steps:
         paint.yaml: |
           apiVersion: v1
           kind: Pod
-          metadata: { name: paint }
+          metadata: { name: {selecting} }
           spec:
             nodeSelector: { gpu: "yes" }
             containers:
-              - name: paint
+              - name: {selecting}
                 image: nginx:1.27
                 resources: { requests: { cpu: "1" } }
-    until: { state: unschedulable, chart: scheduling-cycle, about: pods/default/paint }
+    until: { state: unschedulable, chart: scheduling-cycle, about: "pods/default/{selecting}" }
+    xray: { part: kube-scheduler, view: decision }
+    subjects: [rejected]
 
   - break: everybody-out
     chapter: control
     offer:
       - { text: harder-taint, kubectl: "taint nodes node-3 repair=now:NoExecute" }
+    subjects: [nodes/node-3, "pods/default/{old}"]
 
   - say: put-out
-    until: { object: pods/default/film, has: { metadata.deletionTimestamp: "*" } }
-    lights: ["kube-controller-manager/cp-1", nodes/node-3]
+    until: { object: "pods/default/{old}", has: { metadata.deletionTimestamp: "*" } }
+    subjects: ["pods/default/{old}", kube-controller-manager]
 
   - say: open-again
     do: { kubectl: "taint nodes node-3 repair-" }
-    until: { gone: pods/default/film }
-    lights: [nodes/node-3]
+    until: { gone: "pods/default/{old}" }
+    subjects: [nodes/node-3]
+
+  - say: needs-both
+    numbered: no
+    show:
+      - { yaml: "pods/default/{tolerating}", mark: [spec.tolerations.0], context: [spec.nodeName] }
+      - { yaml: "pods/default/{selecting}", mark: [spec.nodeSelector], context: [status.phase] }
 
   - end: both
     chapter: choose
@@ -122,11 +149,11 @@ steps:
         render.yaml: |
           apiVersion: v1
           kind: Pod
-          metadata: { name: render }
+          metadata: { name: {job} }
           spec:
             nodeSelector: { gpu: "yes" }
             tolerations: [{ key: gpu, operator: Exists }]
             containers:
-              - name: render
+              - name: {job}
                 image: nginx:1.27
                 resources: { requests: { cpu: "1" } }
