@@ -4,6 +4,16 @@ exams: [cka/workloads]
 after: [fits-nowhere]
 asks: [why-was-mine-ended, first-in-the-queue]
 keywords: PriorityClass preemption priority Preempted nominatedNodeName
+terms: [term-priority-class, term-preemption, term-victim, term-nominated-node]
+commands:
+  - kubectl get priorityclasses
+  - kubectl get events -A --field-selector reason=Preempted
+  - kubectl explain priorityclass.preemptionPolicy
+docs: https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/
+renamed:
+  urgent: { now: urgent-1, was: alarm }
+  another: { now: urgent-2, was: second }
+  last: { now: urgent-3, was: third }
 goal:
   - { object: "pods/default/report-*", has: { status.phase: Running } }
   - { object: "pods/default/shop-*", has: { status.phase: Running } }
@@ -63,14 +73,20 @@ steps:
                 priorityClassName: high
                 containers: [{ name: checkout, image: "nginx:1.27", resources: { requests: { cpu: "3" } } }]
     until: { object: "pods/default/*", has: { status.phase: Running }, count: 3 }
-    lights: ["pods/default/*"]
+    subjects: ["pods/default/*"]
+
+  - say: priority-classes
+    numbered: no
+    show:
+      - { table: "priorityclasses.scheduling.k8s.io/*", mark: [low, middle, high] }
+      - { yaml: "pods/default/report-*", mark: [spec.priorityClassName, spec.priority] }
 
   - predict: who-has-to-go
     chapter: choose
     choose: [report, shop, checkout]
     answer: { field: metadata.labels.app, of: "pods/default/{victim}", at: it-is-ended }
     wrong: { checkout: higher-stays, shop: lowest-first }
-    lights: ["pods/default/*"]
+    subjects: ["pods/default/*"]
 
   - say: no-room
     do:
@@ -79,28 +95,35 @@ steps:
         alarm.yaml: |
           apiVersion: v1
           kind: Pod
-          metadata: { name: alarm }
+          metadata: { name: {urgent} }
           spec:
             priorityClassName: high
-            containers: [{ name: alarm, image: "nginx:1.27", resources: { requests: { cpu: "3" } } }]
-    until: { state: PostFilter, chart: scheduling-cycle, about: pods/default/alarm }
+            containers: [{ name: {urgent}, image: "nginx:1.27", resources: { requests: { cpu: "3" } } }]
+    until: { state: PostFilter, chart: scheduling-cycle, about: "pods/default/{urgent}" }
+    xray: { part: kube-scheduler, view: decision }
+    subjects: [rejected]
 
   - say: it-is-ended
     until: { object: "pods/default/*", has: { metadata.deletionTimestamp: "*" } }
     names: { victim: metadata.name, node: spec.nodeName }
-    lights: ["kube-scheduler/cp-1"]
+    xray: { part: kube-scheduler, view: decision }
+    subjects: [preemption]
 
   - say: place-is-kept
-    until: { object: pods/default/alarm, has: { status.nominatedNodeName: "*" } }
+    until: { object: "pods/default/{urgent}", has: { status.nominatedNodeName: "*" } }
+    show:
+      - { yaml: "pods/default/{urgent}", mark: [status.nominatedNodeName], context: [spec.priority, status.phase] }
+      - { table: "pods/default/*", mark: [Terminating] }
 
   - say: it-runs
     chapter: start
-    until: { object: pods/default/alarm, has: { status.phase: Running } }
+    until: { object: "pods/default/{urgent}", has: { status.phase: Running } }
+    subjects: ["pods/default/{urgent}"]
 
   - say: next-in-line
     chapter: choose
     until: { object: "pods/default/report-*", has: { status.phase: Pending } }
-    lights: ["pods/default/report-*"]
+    subjects: ["pods/default/report-*"]
 
   - break: one-more
     offer:
@@ -110,22 +133,25 @@ steps:
           second.yaml: |
             apiVersion: v1
             kind: Pod
-            metadata: { name: second }
+            metadata: { name: {another} }
             spec:
               priorityClassName: high
-              containers: [{ name: second, image: "nginx:1.27", resources: { requests: { cpu: "3" } } }]
+              containers: [{ name: {another}, image: "nginx:1.27", resources: { requests: { cpu: "3" } } }]
+    subjects: ["pods/default/shop-*", "pods/default/checkout-*"]
 
   - say: shop-goes-too
     chapter: start
-    until: { object: pods/default/second, has: { status.phase: Running } }
+    until: { object: "pods/default/{another}", has: { status.phase: Running } }
+    subjects: ["pods/default/{another}", "pods/default/shop-*"]
 
   - check: and-a-third
     chapter: choose
     choose:
       - { value: Running, text: checkout-goes }
       - { value: Pending, text: it-waits }
-    answer: { field: status.phase, of: pods/default/third, at: equals-do-not-push }
+    answer: { field: status.phase, of: "pods/default/{last}", at: equals-do-not-push }
     wrong: { Running: only-lower }
+    subjects: ["pods/default/{urgent}", "pods/default/{another}", "pods/default/checkout-*"]
 
   - say: equals-do-not-push
     do:
@@ -134,11 +160,14 @@ steps:
         third.yaml: |
           apiVersion: v1
           kind: Pod
-          metadata: { name: third }
+          metadata: { name: {last} }
           spec:
             priorityClassName: high
-            containers: [{ name: third, image: "nginx:1.27", resources: { requests: { cpu: "3" } } }]
-    until: { state: unschedulable, chart: scheduling-cycle, about: pods/default/third }
+            containers: [{ name: {last}, image: "nginx:1.27", resources: { requests: { cpu: "3" } } }]
+    until: { object: "events*/default/{last}.*", has: { reason: FailedScheduling } }
+    show:
+      - { table: "pods/default/*", mark: ["{last}"] }
+      - { events: "pods/default/{last}", mark: [preemption] }
 
   - end: room-again
-    do: { kubectl: "delete pod third second alarm --wait=false" }
+    do: { kubectl: "delete pod {last} {another} {urgent} --wait=false" }
