@@ -4,6 +4,12 @@ exams: [cka/troubleshooting]
 after: [it-comes-back]
 asks: [drain-hangs, would-violate]
 keywords: drain cordon PodDisruptionBudget eviction stuck
+terms: [term-cordon, term-drain, term-budget, term-eviction]
+commands:
+  - kubectl get pdb -A
+  - kubectl drain NODE --ignore-daemonsets --dry-run=server
+  - kubectl uncordon NODE
+docs: https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/
 goal:
   - { object: "pods/default/shop-*", has: { status.phase: Running } }
 steps:
@@ -12,12 +18,12 @@ steps:
   - say: one-each
     do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=3" }
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
-    lights: ["pods/default/shop-*"]
+    subjects: ["pods/default/shop-*"]
 
   - say: the-budget
     do: { kubectl: "create poddisruptionbudget shop --selector=app=shop --min-available=3" }
     until: { object: poddisruptionbudgets.policy/default/shop, has: { status.currentHealthy: 3 } }
-    lights: ["pods/default/shop-*"]
+    show: { yaml: poddisruptionbudgets.policy/default/shop, mark: [spec.minAvailable], context: [spec.selector, status.currentHealthy] }
 
   - predict: will-it-go
     choose:
@@ -25,34 +31,44 @@ steps:
       - { value: "1", text: it-stays }
     answer: { count: "pods/default/shop-*", has: { spec.nodeName: node-1 }, at: asks-again }
     wrong: { "0": no-new-one-first }
-    lights: [nodes/node-1]
+    subjects: [nodes/node-1]
 
   - say: closed
     do: { kubectl: "drain node-1" }
     until: { object: nodes/node-1, has: { spec.unschedulable: true } }
+    show:
+      - { yaml: nodes/node-1, mark: [spec.unschedulable] }
+      - { table: "nodes/node-*", mark: [SchedulingDisabled] }
 
   - say: refused
     until: { message: "429", to: kubectl, about: "pods/default/shop-*" }
+    xray: { part: kube-apiserver, about: "POST pods/eviction" }
+    subjects: [request, refusal]
 
   - say: asks-again
     until: { message: POST, from: kubectl, about: "*/eviction" }
+    show: { output: drain, mark: [disruption budget] }
 
   - break: make-room
     offer:
       - { text: one-more, kubectl: "scale deployment shop --replicas=4", session: t2 }
       - { text: want-less, kubectl: "patch poddisruptionbudget shop --patch '{\"spec\":{\"minAvailable\":2}}'", session: t2 }
+    show: { yaml: poddisruptionbudgets.policy/default/shop, mark: [status.disruptionsAllowed], context: [spec.minAvailable, status.currentHealthy] }
 
   - say: may-go
     until: { message: "201", to: kubectl, about: "pods/default/shop-*" }
     names: { pod: metadata.name }
+    xray: { part: kube-apiserver, about: "POST pods/eviction" }
+    subjects: [request, response]
 
   - say: empty
     until: { prints: "node/node-1 drained" }
-    lights: [nodes/node-1]
+    subjects: [nodes/node-1, "pods/default/shop-*"]
 
   - check: who-said-no
     click: part
     answer: { sender: { message: "429" } }
     wrong: { kube-controller-manager: only-counts, kubelet: only-stops, kube-scheduler: only-places }
+    subjects: [kubectl]
 
   - end: open-it-again
