@@ -4,13 +4,18 @@ exams: [cka/workloads, cka/storage]
 after: [it-comes-back, node-unplugged]
 asks: [when-a-statefulset, why-no-new-one]
 keywords: StatefulSet PersistentVolumeClaim headless Service ordinal Terminating volumeClaimTemplates
+terms: [term-stateful-set, term-ordinal, term-claim-templates, term-headless]
+commands:
+  - kubectl get statefulsets,pvc -A
+  - kubectl get pods -L apps.kubernetes.io/pod-index
+  - kubectl explain statefulset.spec.volumeClaimTemplates
+docs: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/
 goal:
   - { object: statefulsets.apps/default/db, has: { status.readyReplicas: 3 } }
 steps:
   - question: what-is-kept
 
   - say: the-first
-    view: objects
     do:
       kubectl: apply -f db.yaml
       files:
@@ -43,61 +48,66 @@ steps:
                   accessModes: [ReadWriteOnce]
                   resources: { requests: { storage: 1Gi } }
     until: { object: pods/default/db-0, has: { status.phase: Running } }
+    view: objects
+    subjects: [statefulsets.apps/default/db, pods/default/db-0]
 
   - say: one-by-one
-    view: objects
     until: { object: statefulsets.apps/default/db, has: { status.readyReplicas: 3 } }
-    lights: ["pods/default/db-*"]
+    view: objects
+    subjects: ["pods/default/db-*", "persistentvolumeclaims/default/data-db-*"]
 
   - predict: who-comes-then
-    view: objects
     chapter: control
     choose: [db-1, db-3]
     answer: { field: metadata.name, of: "pods/default/{new}", at: same-name }
     wrong: { db-3: like-a-deployment }
-    lights: [pods/default/db-1]
+    view: objects
+    subjects: [pods/default/db-1]
 
   - say: first-it-ends
-    view: objects
     do: { kubectl: "delete pod db-1 --wait=false" }
     until: { object: pods/default/db-1, has: { metadata.deletionTimestamp: "*" } }
+    view: objects
+    subjects: [pods/default/db-1]
 
   - say: same-name
-    view: objects
     until: { object: "pods/default/db-*", has: { status.phase: Pending } }
     names: { new: metadata.name }
-    lights: ["kube-controller-manager/cp-1"]
+    xray: { part: kube-controller-manager, about: "controller:statefulset POST" }
+    subjects: [write, pods/default/db-1]
 
   - say: same-disk
-    view: objects
     chapter: start
     until: { object: pods/default/db-1, has: { status.phase: Running } }
     names: { disk: spec.volumes.0.persistentVolumeClaim.claimName, node: spec.nodeName }
+    view: objects
+    subjects: [pods/default/db-1, "persistentvolumeclaims/default/{disk}"]
 
   - break: pull-the-plug
     chapter: control
     offer:
       - { text: switch-it-off, power-off: node-2 }
+    subjects: [nodes/node-2]
 
   - say: who-was-there
     until: { object: "pods/default/db-*", has: { spec.nodeName: node-2 } }
     names: { lost: metadata.name }
-    lights: [nodes/node-2]
+    subjects: [nodes/node-2, "pods/default/{lost}"]
 
   - say: marked
     until: { object: "pods/default/{lost}", has: { metadata.deletionTimestamp: "*" } }
-    lights: ["kube-controller-manager/cp-1"]
+    subjects: ["pods/default/{lost}", kube-controller-manager]
 
   - check: how-many-now
     choose: [2, 3]
     answer: { field: status.readyReplicas, of: statefulsets.apps/default/db, at: still-two }
     wrong: { "3": not-replaced }
-    lights: ["pods/default/db-*"]
+    subjects: ["pods/default/db-*"]
 
   - say: still-two
     do: { terminal: "sleep 60; kubectl get pods" }
     until: { prints: Terminating }
-    lights: ["pods/default/{lost}"]
+    show: { output: get pods, mark: [Terminating] }
 
   - end: it-is-back
     do: { heal: all }
