@@ -1,0 +1,1 @@
+answers: ["0", "kube-controller-manager"]
