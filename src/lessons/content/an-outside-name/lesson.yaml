@@ -5,69 +5,98 @@ after: [name-of-another-namespace]
 asks: [so-many-queries, what-is-ndots]
 keywords: DNS CoreDNS ndots NXDOMAIN resolv.conf
 world: add-ons
+terms: [term-coredns, term-search-list, term-ndots, term-fqdn]
+commands:
+  - kubectl exec POD -- cat /etc/resolv.conf
+  - kubectl get pods -n kube-system -l k8s-app=kube-dns
+  - kubectl get configmap coredns -n kube-system -o yaml
+  - kubectl explain pod.spec.dnsConfig
+docs: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
 goal:
   - { object: "pods/kube-system/coredns-*", has: { status.containerStatuses.0.ready: true }, count: 2 }
 steps:
   - question: how-often
+    view: architecture
+    layer: traffic
 
   - say: two-who-know
     until: { object: "pods/kube-system/coredns-*", has: { status.containerStatuses.0.ready: true }, count: 2 }
-    lights: ["pods/kube-system/coredns-*"]
+    view: objects
+    subjects: [services/kube-system/kube-dns, "pods/kube-system/coredns-*"]
 
   - say: a-visitor
     do: { kubectl: "run visitor --image=busybox:1.36 -- sleep 1d" }
     until: { object: pods/default/visitor, has: { status.phase: Running } }
+    xray: { part: coredns, about: pods/default/visitor }
+    subjects: [nameserver, search-list, ndots]
 
   - predict: how-many-names
     choose: [1, 2, 4]
     answer: { messages: { message: "A?", from: "process/*/default/visitor/*" }, since: a-visitor, at: found }
     wrong: { "1": as-it-stands }
-    lights: [pods/default/visitor]
+    xray: { part: coredns, about: pods/default/visitor }
+    subjects: [resolv-conf]
 
   - say: first
     do: { kubectl: "exec visitor -- wget -qO- -T 5 http://example.com" }
     until: { message: "A?", from: "process/*/default/visitor/*", about: "example.com.default.svc.cluster.local.*" }
-    lights: [pods/default/visitor, "pods/kube-system/coredns-*"]
+    xray: { part: coredns, about: pods/default/visitor }
+    subjects: [ndots, query-1]
 
   - say: no-such-name
     until: { message: NXDOMAIN, to: "process/*/default/visitor/*" }
-    lights: [pods/default/visitor, "pods/kube-system/coredns-*"]
+    xray: { part: coredns, about: pods/default/visitor }
+    subjects: [query-1, coredns]
 
   - say: second
     until: { message: "A?", from: "process/*/default/visitor/*", about: "example.com.svc.cluster.local.*" }
-    lights: [pods/default/visitor, "pods/kube-system/coredns-*"]
+    xray: { part: coredns, about: pods/default/visitor }
+    subjects: [query-2]
 
   - say: third
     until: { message: "A?", from: "process/*/default/visitor/*", about: "example.com.cluster.local.*" }
-    lights: [pods/default/visitor, "pods/kube-system/coredns-*"]
+    xray: { part: coredns, about: pods/default/visitor }
+    subjects: [query-3]
 
   - say: fourth
     until: { message: "A?", to: clients }
-    lights: [pods/default/visitor, "pods/kube-system/coredns-*"]
+    xray: { part: coredns, about: pods/default/visitor }
+    subjects: [query-4, upstream]
 
   - say: found
     until: { prints: "Outside the cluster" }
-    lights: [pods/default/visitor]
+    xray: { part: coredns, about: pods/default/visitor }
+    subjects: [lookup-result, query-count]
 
   - check: with-a-dot
     choose: [1, 4]
     answer: { messages: { message: "A?", from: "process/*/default/visitor/*" }, since: with-a-dot, at: at-once }
     wrong: { "4": the-dot-ends-it }
+    xray: { part: coredns, about: pods/default/visitor }
+    subjects: [lookup-name]
 
   - say: at-once
     do: { kubectl: "exec visitor -- wget -qO- -T 5 http://example.com." }
     until: { prints: "Outside the cluster" }
+    xray: { part: coredns, about: pods/default/visitor }
+    subjects: [lookup-name, query-count]
 
   - break: without-dns
     offer:
       - { text: stop-it, kubectl: "scale deployment coredns -n kube-system --replicas=0" }
+    xray: { part: coredns, about: pods/default/visitor }
+    subjects: [coredns]
 
   - say: nobody-left
     until: { gone: "pods/kube-system/coredns-*" }
+    xray: { part: coredns, about: pods/default/visitor }
+    subjects: [nameserver, coredns]
 
   - say: no-names
     do: { kubectl: "exec visitor -- wget -qO- -T 5 http://example.com" }
     until: { prints: "bad address" }
+    xray: { part: coredns, about: pods/default/visitor }
+    subjects: [lookup-result, coredns]
 
   - end: the-ladder
     do: { kubectl: "scale deployment coredns -n kube-system --replicas=2" }
