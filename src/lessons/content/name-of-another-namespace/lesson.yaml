@@ -5,13 +5,20 @@ after: [typo-in-a-selector]
 asks: [it-says-bad-address, reach-the-other]
 keywords: DNS CoreDNS FQDN search resolv.conf bad address Service namespace resolve
 world: add-ons
+terms: [term-service-name, term-search-list, term-fqdn, term-nxdomain]
+commands:
+  - kubectl get services --all-namespaces
+  - kubectl exec POD -- cat /etc/resolv.conf
+  - kubectl exec POD -- nslookup kube-dns.kube-system
+docs: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
 goal:
   - { object: pods/default/visitor, has: { status.phase: Running } }
 steps:
   - question: why-not-for-me
+    view: architecture
+    layer: traffic
 
   - say: a-bakery
-    view: objects
     do:
       kubectl: apply -f bakery.yaml
       files:
@@ -44,10 +51,11 @@ steps:
             selector: { app: bread }
             ports: [{ port: 80 }]
     until: { object: "pods/*", has: { status.containerStatuses.0.ready: true }, count: 3 }
-    lights: ["pods/bakery/*"]
+    show:
+      - { table: services/bakery/bread, mark: [bread] }
+      - { table: "pods/bakery/bread-*" }
 
   - say: two-who-ask
-    view: objects
     do:
       kubectl: apply -f two.yaml
       files:
@@ -62,12 +70,14 @@ steps:
           metadata: { name: visitor, namespace: default }
           spec: { containers: [{ name: visitor, image: "busybox:1.36", command: [sleep, 1d] }] }
     until: { object: "pods/*", has: { status.containerStatuses.0.ready: true }, count: 5 }
-    lights: [pods/bakery/baker, pods/default/visitor]
+    view: objects
+    subjects: [pods/bakery/baker, pods/default/visitor]
 
   - say: the-baker-finds-it
     do: { kubectl: "exec -n bakery baker -- wget -qO- -T 5 http://bread" }
     until: { prints: "Welcome to nginx" }
-    lights: [pods/bakery/baker]
+    xray: { part: coredns, about: pods/bakery/baker }
+    subjects: [query-1, lookup-result]
 
   - predict: and-the-visitor
     choose:
@@ -75,28 +85,39 @@ steps:
       - { value: 1+, text: no-such-name }
     answer: { messages: { message: NXDOMAIN, from: "process/*/kube-system/coredns-*" }, since: the-baker-finds-it, at: a-bad-address }
     wrong: { "0": one-name-for-all }
-    lights: [pods/default/visitor]
+    view: objects
+    subjects: [pods/default/visitor, services/bakery/bread]
 
   - break: ask-the-same
     offer:
       - { text: ask-it, kubectl: "exec visitor -- wget -qO- -T 5 http://bread" }
+    xray: { part: coredns, about: pods/default/visitor }
+    subjects: [search-list]
 
   - say: another-name
     until: { message: "A?", from: "process/*/default/visitor/*", about: "bread.default.*" }
-    lights: [pods/default/visitor, "pods/kube-system/coredns-*"]
+    xray: { part: coredns, about: pods/default/visitor }
+    subjects: [search-list, query-1]
 
   - say: a-bad-address
     until: { prints: "bad address" }
-    lights: [pods/default/visitor]
+    xray: { part: coredns, about: pods/default/visitor }
+    subjects: [lookup-result, query-count]
 
   - say: with-its-namespace
     do: { kubectl: "exec visitor -- wget -qO- -T 5 http://bread.bakery" }
     until: { prints: "Welcome to nginx" }
-    lights: [pods/default/visitor]
+    show: { output: bread.bakery, mark: [Welcome to nginx] }
 
   - check: how-many-names
     choose: [1, 2, 4]
     answer: { messages: { message: "A?", from: "process/*/default/visitor/*" }, since: a-bad-address }
     wrong: { "1": its-own-first }
+    show: { output: bread.bakery, mark: [Welcome to nginx] }
+
+  - say: second-domain
+    numbered: no
+    xray: { part: coredns, about: pods/default/visitor }
+    subjects: [query-1, query-2]
 
   - end: three-ends
