@@ -4,6 +4,13 @@ exams: [cka/troubleshooting]
 after: [it-comes-back]
 asks: [dead-yet-running, why-so-late, stuck-in-terminating]
 keywords: NotReady Lease eviction toleration taint node down failure Terminating stuck
+terms: [term-lease, term-not-ready, term-eviction, term-terminating]
+commands:
+  - kubectl get leases -n kube-node-lease
+  - kubectl describe node NODE
+  - kubectl get pods -o wide
+  - kubectl get pod POD -o jsonpath='{.spec.tolerations}'
+docs: https://kubernetes.io/docs/concepts/architecture/nodes/
 goal:
   - { object: nodes/node-1, has: { status.conditions.3.status: "True" } }
   - { object: "pods/default/shop-*", count: 3 }
@@ -13,21 +20,32 @@ steps:
   - say: one-each
     do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=3" }
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
-    lights: ["pods/default/shop-*"]
+    subjects: ["pods/default/shop-*"]
+
+  - say: heartbeat
+    numbered: no
+    show:
+      yaml: leases.coordination.k8s.io/kube-node-lease/node-1
+      mark: [spec.renewTime]
+      context: [spec.holderIdentity]
 
   - break: pull-the-plug
     offer:
       - { text: switch-it-off, power-off: node-1 }
+    subjects: [nodes/node-1]
 
   - say: nobody-knows
     until: { object: "pods/default/shop-*", has: { spec.nodeName: node-1 } }
     names: { pod: metadata.name }
-    lights: [nodes/node-1]
+    show:
+      - { table: "nodes/node-*", mark: [node-1] }
+      - { table: "pods/default/shop-*", mark: ["{pod}"] }
 
   - say: not-ready
     chapter: control
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
-    lights: [nodes/node-1, "pods/default/{pod}", "kube-controller-manager/cp-1"]
+    xray: { part: kube-controller-manager, about: "controller:node-lifecycle nodes/node-1" }
+    subjects: [desired, actual, write]
 
   - predict: when-is-it-replaced
     choose:
@@ -36,30 +54,43 @@ steps:
       - { value: 5, text: in-five }
     answer: { minutes-since: not-ready, at: it-runs }
     wrong: { "0": M28, "1": M28 }
-    lights: ["pods/default/{pod}"]
+    subjects: [nodes/node-1, "pods/default/{pod}"]
 
   - say: given-up
     until: { object: "pods/default/{pod}", has: { metadata.deletionTimestamp: "*" } }
-    lights: ["kube-controller-manager/cp-1"]
+    show: { yaml: "pods/default/{pod}", mark: [metadata.deletionTimestamp, spec.tolerations.1] }
 
   - say: replaced
     until: { object: "pods/default/shop-*", has: { status.phase: Pending } }
     names: { new: metadata.name }
-    lights: ["kube-controller-manager/cp-1"]
+    xray: { part: kube-controller-manager, about: "controller:replicaset" }
+    subjects: [desired, actual, write]
 
   - say: it-runs
     chapter: start
     until: { object: "pods/default/{new}", has: { status.phase: Running } }
     names: { node: spec.nodeName }
+    subjects: ["pods/default/{new}"]
 
   - check: how-many-known
     choose: [3, 4]
     answer: { count: "pods/default/shop-*" }
     wrong: { "3": still-listed }
+    show: { table: "nodes/node-*", mark: [node-1] }
+
+  - say: terminating
+    numbered: no
+    show: { table: "pods/default/shop-*", mark: [Terminating] }
 
   - say: power-again
     do: { heal: all }
     until: { object: nodes/node-1, has: { status.conditions.3.status: "True" } }
+    subjects: [nodes/node-1, kubelet/node-1]
+
+  - say: cleaned-up
+    numbered: no
+    until: { gone: "pods/default/{pod}" }
+    subjects: [nodes/node-1, "pods/default/{new}"]
 
   - end: it-stays-there
     until: { gone: "pods/default/{pod}" }
