@@ -4,11 +4,18 @@ exams: [cka/architecture, cka/troubleshooting]
 after: [api-server-dies, typo-in-a-selector]
 asks: [do-users-notice, and-then-a-node]
 keywords: control plane down kube-apiserver etcd traffic Service
+terms: [term-control-plane, term-data-plane, term-self-healing]
+commands:
+  - kubectl get --raw '/readyz?verbose'
+  - kubectl get pods -n kube-system -o wide
+  - kubectl get endpointslices
+docs: https://kubernetes.io/docs/concepts/architecture/
 goal:
   - { object: nodes/node-3, has: { status.conditions.3.status: "True" } }
   - { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
 steps:
   - question: does-the-shop-close
+    view: architecture
 
   - say: three-serve
     do:
@@ -38,12 +45,13 @@ steps:
             selector: { app: shop }
             ports: [{ port: 80, nodePort: 30080 }]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
-    lights: ["pods/default/shop-*"]
+    view: architecture
+    subjects: [control-plane, "pods/default/shop-*"]
 
   - say: people-come
     do: { traffic: "http://192.0.2.10:30080/" }
     until: { requests: "200", count: 20 }
-    lights: ["pods/default/shop-*"]
+    subjects: [clients, service, "pods/default/shop-*"]
 
   - predict: is-any-lost
     chapter: control
@@ -52,36 +60,44 @@ steps:
       - { value: 1+, text: they-are-lost }
     answer: { requests: "E*", at: still-sold }
     wrong: { 1+: M12 }
+    view: architecture
+    subjects: [control-plane]
 
   - break: all-three-machines
     offer:
       - { text: switch-them-off, power-off: [cp-1, cp-2, cp-3] }
+    subjects: [control-plane]
 
   - say: still-sold
     until: { requests: "200", count: 120 }
     names: { served: { requests: "200" } }
-    lights: ["pods/default/shop-*"]
+    subjects: [control-plane, clients]
+
+  - say: rules-remain
+    numbered: no
+    xray: { part: kernel/node-1, view: rules }
+    subjects: ["chain:pod", dnat]
 
   - say: a-node-too
     do: { power-off: node-3 }
     until: { requests: "E*", count: 3 }
-    lights: [nodes/node-3]
+    subjects: [nodes/node-3, clients]
 
   - say: nobody-takes-it-out
     until: { requests: "E*", count: 30 }
     names: { lost: { requests: "E*" } }
-    lights: [nodes/node-3]
+    subjects: [control-plane, nodes/node-3, clients]
 
   - check: how-many-serve
     choose: [2, 3]
     answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: a-node-too }
     wrong: { "3": nobody-replaces-it }
-    lights: ["pods/default/shop-*"]
+    show: { yaml: deployments.apps/default/shop, mark: [spec.replicas] }
 
   - say: power-again
     do: { heal: [cp-1, cp-2, cp-3] }
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
-    lights: [nodes/node-3, "kube-controller-manager/cp-1"]
+    subjects: [control-plane, nodes/node-3]
 
   - end: nothing-changes
     do: { heal: all }
