@@ -4,6 +4,12 @@ exams: [cka/troubleshooting, ckad/deployment]
 after: [rolling-update, kube-proxy-stopped]
 asks: [errors-at-each-deploy, lose-none]
 keywords: 502 503 SIGTERM preStop terminationGracePeriodSeconds graceful shutdown zero downtime Deployment
+terms: [term-sigterm, term-endpoint-removal, term-prestop, term-grace-period]
+commands:
+  - kubectl get endpointslices --watch
+  - kubectl explain pod.spec.containers.lifecycle.preStop
+  - kubectl explain pod.spec.terminationGracePeriodSeconds
+docs: https://kubernetes.io/docs/tutorials/services/pods-and-endpoint-termination-flow/
 goal:
   - { object: "pods/default/shop-*", has: { status.phase: Running, spec.containers.0.image: "nginx:1.28" }, count: 3 }
 steps:
@@ -37,12 +43,12 @@ steps:
             selector: { app: shop }
             ports: [{ port: 80, nodePort: 30080 }]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
-    lights: ["pods/default/shop-*"]
+    subjects: [services/default/shop, "pods/default/shop-*"]
 
   - say: people-come
     do: { traffic: "http://192.0.2.10:30080/", per-second: 40 }
     until: { requests: "200", count: 5 }
-    lights: ["pods/default/shop-*"]
+    subjects: [clients, service, "pods/default/shop-*"]
 
   - predict: is-any-lost
     chapter: control
@@ -51,32 +57,50 @@ steps:
       - { value: 1+, text: some }
     answer: { requests: "E*", at: in-vain }
     wrong: { "0": three-at-all-times }
-    lights: ["pods/default/shop-*"]
+    show:
+      yaml: deployments.apps/default/shop
+      mark: [spec.strategy.rollingUpdate.maxUnavailable]
+      context: [spec.replicas, spec.strategy.rollingUpdate.maxSurge]
 
   - break: a-new-version
     offer:
       - { text: ship-it, kubectl: "set image deployment/shop shop=nginx:1.28" }
+    subjects: ["pods/default/shop-*"]
 
   - say: two-messages
     until: { object: "pods/default/shop-*", has: { metadata.deletionTimestamp: "*" } }
     names: { old: metadata.name }
+    xray: { part: lost-requests, about: "pods/default/{old}" }
+    subjects: [endpoint-removal, container-shutdown]
 
   - say: too-early
     chapter: start
     until: { state: Exited, chart: container, about: "default/{old}/*" }
+    xray: { part: lost-requests, about: "pods/default/{old}" }
+    subjects: [endpoint-removal, container-shutdown]
 
   - check: how-many-run
     choose: [2, 3]
     answer: { running: "default/shop-*" }
     wrong: { 2: one-too-few }
+    xray: { part: lost-requests, about: "pods/default/{old}" }
+    subjects: [container-shutdown]
 
   - say: in-vain
     until: { requests: "E*", count: 3 }
+    xray: { part: lost-requests, about: "pods/default/{old}" }
+    subjects: [requests, lost-count]
 
   - say: all-new
     until: { requests: "200", count: 300 }
     names: { lost: { requests: "E*" } }
-    lights: ["pods/default/shop-*"]
+    subjects: [clients, "pods/default/shop-*"]
+
+  - say: no-prestop
+    numbered: no
+    show:
+      yaml: deployments.apps/default/shop
+      mark: [spec.template.spec.containers.0.lifecycle.preStop]
+      context: [spec.template.spec.containers.0.image, spec.template.spec.terminationGracePeriodSeconds]
 
   - end: a-pause-before-the-end
-    lights: ["pods/default/shop-*"]
