@@ -4,6 +4,12 @@ exams: [cka/troubleshooting, cka/networking]
 after: [node-unplugged, typo-in-a-selector]
 asks: [only-some-time-out, when-is-it-avoided]
 keywords: timeout NotReady endpoints node failure
+terms: [term-endpointslice, term-grace-period, term-toleration]
+commands:
+  - kubectl get nodes --watch
+  - kubectl get pods -o wide
+  - kubectl describe endpointslices
+docs: https://kubernetes.io/docs/concepts/services-networking/endpoint-slices/
 goal:
   - { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
 steps:
@@ -37,12 +43,13 @@ steps:
             selector: { app: shop }
             ports: [{ port: 80, nodePort: 30080 }]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
-    lights: ["pods/default/shop-*"]
+    view: objects
+    subjects: [services/default/shop, "endpointslices.discovery.k8s.io/default/shop-*"]
 
   - say: people-come
     do: { traffic: "http://192.0.2.10:30080/", per-second: 5 }
     until: { requests: "200", count: 10 }
-    lights: ["pods/default/shop-*"]
+    subjects: [clients, service, "pods/default/shop-*"]
 
   - predict: when-does-it-end
     chapter: control
@@ -52,38 +59,44 @@ steps:
       - { value: 5, text: in-five }
     answer: { minutes-since: when-does-it-end, at: taken-out }
     wrong: { "0": nobody-knows, "5": two-clocks }
-    lights: ["pods/default/shop-*"]
+    subjects: [nodes/node-3]
 
   - break: pull-the-plug
     offer:
       - { text: switch-it-off, power-off: node-3 }
+    subjects: [nodes/node-3]
 
   - say: still-sent-there
     until: { object: "pods/default/shop-*", has: { spec.nodeName: node-3 } }
-    lights: [nodes/node-3]
+    view: objects
+    subjects: ["endpointslices.discovery.k8s.io/default/shop-*", nodes/node-3]
 
   - say: in-vain
     until: { requests: "E*", count: 5 }
-    lights: [nodes/node-3]
+    subjects: [clients, nodes/node-3]
 
   - say: taken-out
-    until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
-    lights: [nodes/node-3, "kube-controller-manager/cp-1"]
+    until: { message: MODIFIED, to: kube-proxy/node-1, about: "endpointslices.discovery.k8s.io/default/shop-*" }
+    view: objects
+    subjects: ["endpointslices.discovery.k8s.io/default/shop-*", nodes/node-3]
 
   - say: all-answered
-    until: { requests: "200", count: 70 }
+    until: { requests: "200", count: 68 }
     names: { lost: { requests: "E*" } }
-    lights: ["pods/default/shop-*"]
+    subjects: [clients, service]
 
   - check: how-many-serve
     choose: [2, 3]
     answer: { count: "pods/default/shop-*", has: { status.phase: Running } }
     wrong: { "2": last-heard }
+    show: { table: "nodes/node-*", mark: [node-3] }
 
   - say: quiet
     do: { traffic: "http://192.0.2.10:30080/", per-second: 0 }
+    show: { table: "pods/default/shop-*", wide: yes, mark: [node-3] }
 
   - say: the-new-one
     until: { object: "pods/default/shop-*", has: { status.phase: Pending } }
+    show: { table: "pods/default/shop-*", mark: [Terminating, Pending] }
 
   - end: two-clocks-run
