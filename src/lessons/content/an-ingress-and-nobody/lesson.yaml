@@ -4,10 +4,19 @@ exams: [cka/networking, ckad/networking]
 after: [typo-in-a-selector]
 asks: [no-address, who-serves-it]
 keywords: Ingress controller ingress-nginx IngressClass ADDRESS empty connection refused 404
+terms: [term-ingress, term-controller, term-class, term-default-backend]
+commands:
+  - kubectl get ingressclass
+  - kubectl get ingress --all-namespaces
+  - kubectl describe ingress NAME
+  - kubectl get pods,services -n ingress-nginx
+docs: https://kubernetes.io/docs/concepts/services-networking/ingress-controllers/
 goal:
   - { object: ingresses.networking.k8s.io/default/shop }
 steps:
   - question: why-does-nobody-open
+    view: architecture
+    layer: traffic
 
   - say: a-door-on-paper
     do:
@@ -39,7 +48,10 @@ steps:
                 http:
                   paths: [{ path: /, pathType: Prefix, backend: { service: { name: shop, port: { number: 80 } } } }]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
-    lights: [ingresses.networking.k8s.io/default/shop, "pods/default/shop-*"]
+    show:
+      yaml: ingresses.networking.k8s.io/default/shop
+      mark: [spec.rules.0.host, spec.rules.0.http.paths.0.backend.service.name]
+      context: [spec.ingressClassName, spec.rules.0.http.paths.0.path]
 
   - predict: what-do-they-get
     choose:
@@ -47,24 +59,33 @@ steps:
       - { value: "0", text: no-page }
     answer: { requests: "200", at: refused }
     wrong: { "1+": M16 }
+    subjects: [ingresses.networking.k8s.io/default/shop, nodes/node-1]
 
   - say: refused
     do: { traffic: "http://192.0.2.10:30080/", headers: { Host: shop.example } }
     until: { requests: ECONNREFUSED, count: 10 }
-    lights: [nodes/node-1]
+    subjects: [clients, nodes/node-1]
 
   - break: somebody-is-missing
     offer:
       - { text: install-it, kubectl: "apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.15.1/deploy/static/provider/baremetal/deploy.yaml" }
+    show: { table: ingresses.networking.k8s.io/default/shop, mark: [shop.example] }
 
   - say: it-runs
     chapter: start
     until: { object: deployments.apps/ingress-nginx/ingress-nginx-controller, has: { status.readyReplicas: 1 } }
-    lights: ["pods/ingress-nginx/ingress-nginx-controller-*"]
+    xray: { part: ingress }
+    subjects: [rules]
 
   - say: pages-at-last
     until: { requests: "200", count: 20 }
-    lights: ["pods/ingress-nginx/ingress-nginx-controller-*", "pods/default/shop-*"]
+    xray: { part: ingress }
+    subjects: [matched-rule, response]
+
+  - say: two-layers
+    numbered: no
+    xray: { part: ingress, view: layers }
+    subjects: [layer-4, layer-7]
 
   - check: without-the-paper
     choose:
@@ -72,12 +93,14 @@ steps:
       - { value: "1+", text: not-found }
     answer: { requests: "404", at: nobody-knows-it }
     wrong: { "0": it-follows }
+    subjects: [ingress]
 
   - say: nobody-knows-it
     chapter: control
     do: { kubectl: "delete ingress shop" }
     until: { requests: "404", count: 10 }
-    lights: ["pods/ingress-nginx/ingress-nginx-controller-*"]
+    xray: { part: ingress }
+    subjects: [default-backend, response]
 
   - say: written-again
     do:
@@ -94,6 +117,7 @@ steps:
                 http:
                   paths: [{ path: /, pathType: Prefix, backend: { service: { name: shop, port: { number: 80 } } } }]
     until: { requests: "200", count: 10 }
-    lights: ["pods/default/shop-*"]
+    xray: { part: ingress }
+    subjects: [matched-rule, response]
 
   - end: paper-and-porter
