@@ -5,10 +5,21 @@ after: [typo-in-a-selector, rolling-update]
 asks: [only-ten-percent, back-at-once]
 keywords: Ingress ingress-nginx canary-weight HTTPRoute Gateway API rollout traffic split
 world: ingress
+terms: [term-canary, term-weight, term-rollback]
+commands:
+  - kubectl get ingress
+  - kubectl describe ingress canary
+  - "curl -H 'Host: shop.example' http://INGRESS_ADDRESS/"
+docs: https://kubernetes.github.io/ingress-nginx/examples/canary/
+renamed:
+  v1: { now: shop-v1, was: old }
+  v2: { now: shop-v2, was: new }
 goal:
-  - { object: deployments.apps/default/new, has: { status.readyReplicas: 1 } }
+  - { object: "deployments.apps/default/{v2}", has: { status.readyReplicas: 1 } }
 steps:
   - question: who-tries-it-first
+    view: architecture
+    layer: traffic
 
   - say: two-versions
     do:
@@ -17,31 +28,31 @@ steps:
         shop.yaml: |
           apiVersion: apps/v1
           kind: Deployment
-          metadata: { name: old }
+          metadata: { name: {v1} }
           spec:
-            selector: { matchLabels: { app: old } }
+            selector: { matchLabels: { app: {v1} } }
             template:
-              metadata: { labels: { app: old } }
+              metadata: { labels: { app: {v1} } }
               spec: { containers: [{ name: shop, image: "nginx:1.27" }] }
           ---
           apiVersion: apps/v1
           kind: Deployment
-          metadata: { name: new }
+          metadata: { name: {v2} }
           spec:
-            selector: { matchLabels: { app: new } }
+            selector: { matchLabels: { app: {v2} } }
             template:
-              metadata: { labels: { app: new } }
+              metadata: { labels: { app: {v2} } }
               spec: { containers: [{ name: shop, image: "nginx:1.28" }] }
           ---
           apiVersion: v1
           kind: Service
-          metadata: { name: old }
-          spec: { selector: { app: old }, ports: [{ port: 80 }] }
+          metadata: { name: {v1} }
+          spec: { selector: { app: {v1} }, ports: [{ port: 80 }] }
           ---
           apiVersion: v1
           kind: Service
-          metadata: { name: new }
-          spec: { selector: { app: new }, ports: [{ port: 80 }] }
+          metadata: { name: {v2} }
+          spec: { selector: { app: {v2} }, ports: [{ port: 80 }] }
           ---
           apiVersion: networking.k8s.io/v1
           kind: Ingress
@@ -51,22 +62,32 @@ steps:
             rules:
               - host: shop.example
                 http:
-                  paths: [{ path: /, pathType: Prefix, backend: { service: { name: old, port: { number: 80 } } } }]
+                  paths: [{ path: /, pathType: Prefix, backend: { service: { name: {v1}, port: { number: 80 } } } }]
     until: { object: "deployments.apps/default/*", has: { status.readyReplicas: 1 }, count: 2 }
-    lights: ["pods/default/old-*", "pods/default/new-*"]
+    view: objects
+    subjects: ["services/default/{v1}", "services/default/{v2}", ingresses.networking.k8s.io/default/shop]
+
+  # nginx loads new endpoints up to 4.3 s after the Pods are ready, and returns 503 until then.
+  - say: published
+    numbered: no
+    until: { object: ingresses.networking.k8s.io/default/shop, has: { status.loadBalancer.ingress.0.ip: "*" } }
+    show: { table: ingresses.networking.k8s.io/default/shop, mark: [shop.example] }
 
   - say: all-to-the-old
     do: { traffic: "http://192.0.2.10:30080/", per-second: 20, headers: { Host: shop.example } }
     until: { requests: "200", count: 40 }
-    lights: ["pods/default/old-*"]
+    xray: { part: ingress }
+    subjects: [matched-rule, "services/default/{v1}"]
 
   - predict: how-many-of-a-hundred
     chapter: control
     choose:
       - { value: "0", text: none }
       - { value: 1+, text: about-ten }
-    answer: { messages: { message: GET, to: "process/*/default/new-*" }, since: a-tenth, at: counted }
+    answer: { messages: { message: GET, to: "process/*/default/{v2}-*" }, since: a-tenth, at: counted }
     wrong: { "0": both-answer }
+    xray: { part: ingress }
+    subjects: [matched-rule]
 
   - say: a-tenth
     do:
@@ -85,32 +106,46 @@ steps:
             rules:
               - host: shop.example
                 http:
-                  paths: [{ path: /, pathType: Prefix, backend: { service: { name: new, port: { number: 80 } } } }]
-    until: { message: GET, to: "process/*/default/new-*" }
-    lights: ["pods/default/new-*"]
+                  paths: [{ path: /, pathType: Prefix, backend: { service: { name: {v2}, port: { number: 80 } } } }]
+    until: { message: GET, to: "process/*/default/{v2}-*" }
+    xray: { part: ingress }
+    subjects: [canary, weight]
 
   - say: counted
     until: { requests: "200", count: 100 }
-    names: { few: { messages: { message: GET, to: "process/*/default/new-*" }, since: a-tenth } }
-    lights: ["pods/default/new-*"]
+    xray: { part: ingress }
+    subjects: [weight, measured]
 
   - break: go-on
     offer:
       - { text: half, kubectl: "annotate ingress canary nginx.ingress.kubernetes.io/canary-weight=50 --overwrite" }
       - { text: everybody, kubectl: "annotate ingress canary nginx.ingress.kubernetes.io/canary-weight=100 --overwrite" }
+    show:
+      yaml: ingresses.networking.k8s.io/default/canary
+      mark: [metadata.annotations.nginx.ingress.kubernetes.io/canary-weight]
+      context: [metadata.annotations.nginx.ingress.kubernetes.io/canary, spec.rules.0.host]
 
   - say: more
     until: { requests: "200", count: 200 }
-    names: { more: { messages: { message: GET, to: "process/*/default/new-*" }, since: go-on } }
-    lights: ["pods/default/new-*"]
+    xray: { part: ingress }
+    subjects: [weight, measured]
 
   - say: back
     do: { kubectl: delete ingress canary }
     until: { requests: "200", count: 120 }
+    xray: { part: ingress }
+    subjects: [matched-rule, "services/default/{v1}"]
 
   - check: still-there
     choose: [0, 1]
-    answer: { count: "pods/default/new-*", has: { status.phase: Running } }
+    answer: { count: "pods/default/{v2}-*", has: { status.phase: Running } }
     wrong: { "0": only-the-way }
+    xray: { part: ingress }
+    subjects: [matched-rule]
+
+  - say: still-running
+    numbered: no
+    view: objects
+    subjects: ["pods/default/{v2}-*", ingresses.networking.k8s.io/default/shop]
 
   - end: small-steps
