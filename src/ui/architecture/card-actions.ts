@@ -72,7 +72,7 @@ export const LESSONS: Partial<Readonly<Record<ComponentKind, readonly string[]>>
   kernel: ['ping-a-service', 'one-long-connection', 'default-denied'],
   users: ['control-plane-dead-shop-sells', 'node-unplugged-traffic'],
   app: ['first-pod', 'it-comes-back'],
-  ingress: ['an-ingress-and-nobody', 'canary'],
+  ingress: ['an-ingress-and-nobody', 'canary', 'gateway-api'],
   coredns: ['name-of-another-namespace', 'an-outside-name'],
   dashboard: ['just-a-client'],
   browser: ['just-a-client'],

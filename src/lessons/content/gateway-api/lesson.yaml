@@ -1,0 +1,184 @@
+minutes: 4
+number: 33b
+exams: [cka/networking]
+after: [an-ingress-and-nobody, canary]
+asks: [gateway-or-ingress, route-not-accepted]
+keywords: Gateway API GatewayClass HTTPRoute parentRefs backendRefs allowedRoutes NotAllowedByListeners listener weight
+world: ingress
+terms: [term-gateway-class, term-gateway, term-http-route, term-allowed-routes]
+commands:
+  - kubectl api-resources --api-group=gateway.networking.k8s.io
+  - kubectl get gatewayclasses,gateways,httproutes -A
+  - kubectl describe httproute NAME
+docs: https://kubernetes.io/docs/concepts/services-networking/gateway/
+goal:
+  - { object: httproutes.gateway.networking.k8s.io/default/shop, has: { status.parents.0.conditions.0.reason: Accepted } }
+steps:
+  - question: intro
+    view: architecture
+    layer: traffic
+
+  - say: gateway-class
+    until: { object: deployments.apps/ingress-nginx/ingress-nginx-controller, has: { status.readyReplicas: 1 } }
+    show: { yaml: gatewayclasses.gateway.networking.k8s.io/nginx, mark: [spec.controllerName] }
+
+  - say: gateway
+    do:
+      kubectl: apply -f gateway.yaml
+      files:
+        gateway.yaml: |
+          apiVersion: v1
+          kind: Namespace
+          metadata: { name: infra }
+          ---
+          apiVersion: gateway.networking.k8s.io/v1
+          kind: Gateway
+          metadata: { name: public, namespace: infra }
+          spec:
+            gatewayClassName: nginx
+            listeners: [{ name: http, protocol: HTTP, port: 80 }]
+    until: { object: gateways.gateway.networking.k8s.io/infra/public, has: { status.addresses.0.value: "*" } }
+    show:
+      yaml: gateways.gateway.networking.k8s.io/infra/public
+      mark: [spec.listeners.0.protocol, spec.listeners.0.port]
+      context: [spec.gatewayClassName, status.addresses.0.value]
+
+  - predict: will-it-attach
+    choose:
+      - { value: "True", text: attaches }
+      - { value: "False", text: does-not-attach }
+    answer: { field: status.parents.0.conditions.0.status, of: httproutes.gateway.networking.k8s.io/default/shop, at: not-accepted }
+    wrong: { "True": both-must-agree }
+    show: { table: gateways.gateway.networking.k8s.io/infra/public, mark: [public] }
+
+  - say: route
+    do:
+      kubectl: apply -f shop.yaml
+      files:
+        shop.yaml: |
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: { name: shop-v1 }
+          spec:
+            selector: { matchLabels: { app: shop-v1 } }
+            template:
+              metadata: { labels: { app: shop-v1 } }
+              spec: { containers: [{ name: shop, image: "nginx:1.27" }] }
+          ---
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: { name: shop-v2 }
+          spec:
+            selector: { matchLabels: { app: shop-v2 } }
+            template:
+              metadata: { labels: { app: shop-v2 } }
+              spec: { containers: [{ name: shop, image: "nginx:1.28" }] }
+          ---
+          apiVersion: v1
+          kind: Service
+          metadata: { name: shop-v1 }
+          spec: { selector: { app: shop-v1 }, ports: [{ port: 80 }] }
+          ---
+          apiVersion: v1
+          kind: Service
+          metadata: { name: shop-v2 }
+          spec: { selector: { app: shop-v2 }, ports: [{ port: 80 }] }
+          ---
+          apiVersion: gateway.networking.k8s.io/v1
+          kind: HTTPRoute
+          metadata: { name: shop }
+          spec:
+            parentRefs: [{ name: public, namespace: infra }]
+            hostnames: [shop.example]
+            rules:
+              - backendRefs:
+                  - { name: shop-v1, port: 80, weight: 90 }
+                  - { name: shop-v2, port: 80, weight: 10 }
+    until: { object: "deployments.apps/default/*", has: { status.readyReplicas: 1 }, count: 2 }
+    show:
+      yaml: httproutes.gateway.networking.k8s.io/default/shop
+      mark: [spec.parentRefs.0.name, spec.parentRefs.0.namespace, spec.rules.0.backendRefs.0.name, spec.rules.0.backendRefs.1.name]
+      context: [spec.rules.0.backendRefs.0.weight, spec.rules.0.backendRefs.1.weight]
+
+  - say: not-accepted
+    until: { object: httproutes.gateway.networking.k8s.io/default/shop, has: { status.parents.0.conditions.0.reason: "*" } }
+    show:
+      yaml: httproutes.gateway.networking.k8s.io/default/shop
+      mark: [status.parents.0.conditions.0.status, status.parents.0.conditions.0.reason]
+      context: [status.parents.0.conditions.0.type]
+
+  - break: allow-routes
+    offer:
+      - text: allow-all
+        kubectl: apply -f gateway.yaml
+        files:
+          gateway.yaml: |
+            apiVersion: gateway.networking.k8s.io/v1
+            kind: Gateway
+            metadata: { name: public, namespace: infra }
+            spec:
+              gatewayClassName: nginx
+              listeners: [{ name: http, protocol: HTTP, port: 80, allowedRoutes: { namespaces: { from: All } } }]
+    show:
+      yaml: gateways.gateway.networking.k8s.io/infra/public
+      mark: [spec.listeners.0.allowedRoutes.namespaces.from]
+      context: [spec.listeners.0.name]
+
+  - say: accepted
+    until: { object: httproutes.gateway.networking.k8s.io/default/shop, has: { status.parents.0.conditions.0.reason: Accepted } }
+    show:
+      yaml: httproutes.gateway.networking.k8s.io/default/shop
+      mark: [status.parents.0.conditions.0.status, status.parents.0.conditions.0.reason]
+      context: [status.parents.0.conditions.0.type]
+
+  # The proxy loads a change up to 4.3 s after it is stored.
+  - say: loaded
+    do: { terminal: "sleep 5; kubectl get httproute" }
+    until: { prints: shop.example }
+    xray: { part: ingress, about: httproutes.gateway.networking.k8s.io/default/shop }
+    subjects: [httproutes.gateway.networking.k8s.io/default/shop, weight]
+
+  - say: split
+    do: { traffic: "http://192.0.2.10:30080/", per-second: 20, headers: { Host: shop.example, X-Beta: "true" } }
+    until: { requests: "200", count: 100 }
+    xray: { part: ingress }
+    subjects: [weight, measured]
+
+  - check: which-rule
+    choose:
+      - { value: 1+, text: first-rule }
+      - { value: "0", text: header-rule }
+    answer: { messages: { message: GET, to: "process/*/default/shop-v1-*" }, since: header-match, at: most-specific }
+    wrong: { 1+: order-breaks-ties }
+    xray: { part: ingress }
+    subjects: [request, matched-rule]
+
+  - say: header-match
+    do:
+      kubectl: apply -f route.yaml; sleep 5; kubectl get httproute
+      files:
+        route.yaml: |
+          apiVersion: gateway.networking.k8s.io/v1
+          kind: HTTPRoute
+          metadata: { name: shop }
+          spec:
+            parentRefs: [{ name: public, namespace: infra }]
+            hostnames: [shop.example]
+            rules:
+              - backendRefs:
+                  - { name: shop-v1, port: 80, weight: 90 }
+                  - { name: shop-v2, port: 80, weight: 10 }
+              - matches: [{ headers: [{ name: X-Beta, value: "true" }] }]
+                backendRefs: [{ name: shop-v2, port: 80 }]
+    until: { prints: shop.example }
+    show:
+      yaml: httproutes.gateway.networking.k8s.io/default/shop
+      mark: [spec.rules.1.matches.0.headers.0.name, spec.rules.1.matches.0.headers.0.value, spec.rules.1.backendRefs.0.name]
+      context: [spec.rules.0.backendRefs.0.name, spec.rules.0.backendRefs.1.name]
+
+  - say: most-specific
+    until: { requests: "200", count: 40 }
+    xray: { part: ingress }
+    subjects: [matched-rule, services/default/shop-v2]
+
+  - end: summary
