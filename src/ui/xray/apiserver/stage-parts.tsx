@@ -17,6 +17,12 @@ interface RefusalProps {
   readonly children?: string;
 }
 
+/** Leaves room for the status and for words that wrap. */
+const CHARACTERS_PER_LINE = 26;
+
+const shorten = (text: string, length: number): string =>
+  text.length <= length ? text : `${text.slice(0, length).replace(/\s+\S*$/, '')}…`;
+
 export function Refusal({ model, lines, children }: RefusalProps): ReactNode {
   // The request line already names the object.
   const message = model.message.replace(/^.{0,120}? is (forbidden|invalid): /, '');
@@ -27,7 +33,7 @@ export function Refusal({ model, lines, children }: RefusalProps): ReactNode {
       title={model.message}
       data-subject="refusal"
     >
-      <b>{statusText(model.code)}</b> {children ?? message}
+      <b>{statusText(model.code)}</b> {children ?? shorten(message, lines * CHARACTERS_PER_LINE)}
     </p>
   );
 }
