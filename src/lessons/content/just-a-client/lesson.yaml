@@ -5,28 +5,42 @@ after: [first-pod]
 asks: [it-says-forbidden, dashboard-is-down]
 keywords: Dashboard Headlamp web UI RBAC 403 Forbidden token ServiceAccount sign in login
 world: standard+dashboard
+terms: [term-dashboard, term-token, term-rbac]
+commands:
+  - kubectl create token default --duration=10m
+  - kubectl auth can-i delete deployments
+  - kubectl describe clusterrole view
+  - kubectl get pods -v=6
+docs: https://kubernetes.io/docs/tasks/access-application-cluster/web-ui-dashboard/
 goal:
   - { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
 steps:
   - question: has-it-power
+    view: architecture
 
   - say: a-page-in-a-pod
     until: { object: deployments.apps/headlamp/headlamp, has: { status.readyReplicas: 1 } }
-    lights: ["pods/headlamp/headlamp-*"]
+    view: architecture
+    subjects: [dashboard, browser, kube-apiserver]
 
   - say: two-pods
     do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=2" }
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
-    lights: ["pods/default/shop-*"]
+    view: architecture
+    subjects: ["pods/default/shop-*"]
 
   - say: a-token
     do: { kubectl: "create token viewer -n headlamp" }
-    until: { message: "201", to: kubectl }
+    until: { prints: eyJ }
+    show:
+      - { output: "create token" }
+      - { yaml: "clusterrolebindings.rbac.authorization.k8s.io/*viewer*", mark: [roleRef.name, subjects.0.name] }
 
   - say: signed-in
     do: { dashboard: "sign-in headlamp/viewer" }
-    until: { message: GET, from: "process/*/headlamp/*", to: "kube-apiserver/*" }
-    lights: [browser]
+    until: { message: "200", to: browser, about: "*/pods*" }
+    xray: { part: dashboard }
+    subjects: [request, identity, kubectl-equivalent]
 
   - predict: click-delete
     choose:
@@ -34,23 +48,30 @@ steps:
       - { value: "0", text: it-is-gone }
     answer: { count: deployments.apps/default/shop, at: refused }
     wrong: { "0": M35 }
+    xray: { part: dashboard }
+    subjects: [signed-in-user, identity]
 
   - say: refused
     do: { dashboard: "delete deployments.apps/default/shop" }
-    until: { message: "403", from: "kube-apiserver/*", to: "process/*/headlamp/*" }
+    until: { message: "403", to: browser }
+    xray: { part: dashboard }
+    subjects: [authorization, error]
 
   - break: take-it-away
     offer:
       - { text: no-dashboard, kubectl: "scale deployment headlamp -n headlamp --replicas=0" }
+    xray: { part: dashboard }
+    subjects: [dashboard]
 
   - say: page-is-gone
     until: { gone: "pods/headlamp/headlamp-*" }
+    show: { table: "deployments.apps/*/*", mark: [headlamp, shop] }
 
   - check: who-refused
     click: part
     answer: { sender: { message: "403", to: "process/*/headlamp/*" } }
+    subjects: [deployments.apps/default/shop]
 
   - end: only-the-page
     do: { kubectl: "scale deployment shop --replicas=3" }
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
-    lights: ["pods/default/shop-*"]
