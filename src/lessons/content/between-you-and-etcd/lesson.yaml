@@ -4,24 +4,47 @@ exams: [cka/architecture, ckad/configuration]
 after: [who-talks-to-whom]
 asks: [why-refused, more-than-i-wrote]
 keywords: admission validation defaulting authentication authorization PodSecurity 422 403 request pipeline
+terms: [term-authentication, term-authorization, term-admission, term-validation]
+commands:
+  - kubectl auth whoami
+  - kubectl run web --image=nginx --dry-run=server -o yaml
+  - kubectl run Shop --image=nginx --dry-run=server
+  - kubectl get namespaces --show-labels
+docs: https://kubernetes.io/docs/concepts/security/controlling-access/
 goal:
   - { object: pods/default/shop, has: { status.phase: Running } }
 steps:
   - question: what-stands-between
+    view: architecture
 
   - say: it-gets-through
     chapter: store
     do: { kubectl: "run web --image=nginx:1.27" }
-    until: { message: Txn, from: "kube-apiserver/*", to: "etcd-*", about: "*pods/default/web*" }
+    until: { prints: created }
+    xray: { part: kube-apiserver }
+    subjects: [request, response]
+
+  - say: access-checks
+    numbered: no
+    xray: { part: kube-apiserver }
+    subjects: [authentication, authorization]
 
   - say: more-than-you-wrote
     until: { object: pods/default/web, has: { spec.serviceAccountName: "*" } }
-    names: { account: spec.serviceAccountName, policy: spec.restartPolicy }
+    names: { account: spec.serviceAccountName }
+    xray: { part: kube-apiserver }
+    subjects: [defaulting, mutating-admission]
+
+  - say: checked-and-stored
+    numbered: no
+    until: { object: pods/default/web, has: { status.phase: Running } }
+    xray: { part: kube-apiserver }
+    subjects: [checks, storage, watch]
 
   - say: a-strict-rule
     do: { kubectl: "label namespace default pod-security.kubernetes.io/enforce=restricted" }
     until: { prints: "labeled" }
-    lights: [kubectl]
+    show: { yaml: namespaces/default, mark: [metadata.labels.pod-security.kubernetes.io/enforce] }
 
   - predict: two-mistakes
     chapter: ask
@@ -30,28 +53,37 @@ steps:
       - { value: "0", text: the-rule }
     answer: { messages: { message: "422", to: kubectl }, at: name-first }
     wrong: { "0": one-after-the-other }
+    show: { yaml: namespaces/default, mark: [metadata.labels.pod-security.kubernetes.io/enforce] }
 
   - say: name-first
     do: { kubectl: "run Shop --image=nginx:1.27" }
-    until: { message: "4*", to: kubectl }
+    until: { prints: "is invalid" }
+    xray: { part: kube-apiserver }
+    subjects: [validation, response]
 
   - break: proper-name
     offer:
       - { text: small-letter, kubectl: "run shop --image=nginx:1.27" }
+    show: { output: "run Shop", mark: [metadata.name] }
 
   - say: then-the-rule
-    until: { message: "403", to: kubectl }
+    until: { prints: Forbidden }
+    xray: { part: kube-apiserver }
+    subjects: [validating-admission, response]
 
   - check: how-many-stored
     chapter: store
     choose: [1, 2, 3]
     answer: { count: "pods/default/*" }
     wrong: { "2": nothing-left, "3": nothing-left }
-    lights: [etcd-1, etcd-2, etcd-3]
+    show: { output: "run shop", mark: [Forbidden] }
 
   - say: rule-is-off
     do: { kubectl: "label namespace default pod-security.kubernetes.io/enforce-" }
     until: { prints: "unlabeled" }
+    show:
+      - { yaml: namespaces/default, mark: [metadata.labels.pod-security.kubernetes.io/enforce] }
+      - { table: "pods/default/*", mark: [web] }
 
   - end: gate-by-gate
     do: { kubectl: "run shop --image=nginx:1.27" }
