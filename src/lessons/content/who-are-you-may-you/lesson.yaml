@@ -5,24 +5,36 @@ after: [just-a-client]
 asks: [which-one-is-it, what-may-it-do]
 keywords: RBAC 401 Unauthorized 403 Forbidden ServiceAccount token RoleBinding authentication authorization
 world: standard+dashboard
+terms: [term-401, term-403, term-service-account, term-role-binding]
+commands:
+  - kubectl auth whoami
+  - kubectl auth can-i --list
+  - kubectl get rolebindings -A -o wide
+  - kubectl get pods --as=system:serviceaccount:default:default
+docs: https://kubernetes.io/docs/reference/access-authn-authz/rbac/
 goal:
   - { object: pods/default/web, has: { status.phase: Running } }
   - { object: serviceaccounts/default/anna }
 steps:
   - question: who-or-may
+    xray: { part: kube-apiserver }
 
   - say: something-to-see
     do: { kubectl: "run web --image=nginx:1.27" }
     until: { object: pods/default/web, has: { status.phase: Running } }
+    xray: { part: kube-apiserver }
+    subjects: [authentication, authorization]
 
   - say: an-account
-    view: objects
     do: { kubectl: "create serviceaccount anna" }
     until: { object: serviceaccounts/default/anna }
+    names: { uid: metadata.uid }
+    show: { yaml: serviceaccounts/default/anna, mark: [metadata.name, metadata.uid] }
 
   - say: a-token
     do: { kubectl: "create token anna" }
-    until: { message: "201", to: kubectl }
+    until: { prints: eyJ }
+    show: { output: "create token" }
 
   - predict: does-she-see-pods
     choose:
@@ -30,38 +42,48 @@ steps:
       - { value: "1+", text: she-is-refused }
     answer: { messages: { message: "403", to: "process/*/headlamp/*" }, at: forbidden }
     wrong: { "0": known-is-not-allowed }
-    lights: [browser]
+    xray: { part: dashboard }
+    subjects: [sign-in]
 
   - say: forbidden
     do: { dashboard: "sign-in default/anna" }
-    until: { message: "403", to: "process/*/headlamp/*" }
+    until: { message: "403", to: browser }
+    xray: { part: dashboard }
+    subjects: [authentication, authorization, error]
 
   - say: a-role
-    view: objects
     do: { kubectl: "create rolebinding anna --clusterrole=view --serviceaccount=default:anna" }
     until: { object: rolebindings.rbac.authorization.k8s.io/default/anna }
+    view: objects
+    subjects: [serviceaccounts/default/anna, rolebindings.rbac.authorization.k8s.io/default/anna, clusterroles.rbac.authorization.k8s.io/view]
 
   - say: now-she-may
     do: { dashboard: "list pods/default" }
-    until: { message: "200", to: "process/*/headlamp/*" }
+    until: { message: "200", to: browser }
+    xray: { part: kube-apiserver }
+    subjects: [binding, role, rule]
 
   - break: away-with-her
     offer:
       - { text: delete-the-account, kubectl: "delete serviceaccount anna" }
+    xray: { part: dashboard }
+    subjects: [signed-in-user, list]
 
   - say: it-is-gone
-    view: objects
     until: { gone: serviceaccounts/default/anna }
+    view: objects
+    subjects: [serviceaccounts/default/anna]
 
   - say: a-name-is-left
-    view: objects
     do: { terminal: "sleep 10; kubectl get rolebindings" }
     until: { prints: anna }
-    lights: [kubectl]
+    show: { yaml: rolebindings.rbac.authorization.k8s.io/default/anna, mark: [subjects], context: [roleRef] }
 
   - say: unauthorized
     do: { dashboard: "list pods/default" }
     until: { message: "401", to: "process/*/headlamp/*" }
+    xray: { part: kube-apiserver }
+    subjects: [authentication, refusal]
 
   - check: same-name-again
     choose:
@@ -69,13 +91,18 @@ steps:
       - { value: "1+", text: still-401 }
     answer: { messages: { message: "401", to: "process/*/headlamp/*" }, since: same-name-again, at: not-the-same }
     wrong: { "0": only-the-name }
+    view: objects
+    subjects: [serviceaccounts/default/anna, rolebindings.rbac.authorization.k8s.io/default/anna]
 
   - say: an-account-again
     do: { kubectl: "create serviceaccount anna" }
     until: { object: serviceaccounts/default/anna }
+    show: { yaml: serviceaccounts/default/anna, mark: [metadata.uid] }
 
   - say: not-the-same
     do: { dashboard: "list pods/default" }
     until: { message: "401", to: "process/*/headlamp/*" }
+    xray: { part: kube-apiserver }
+    subjects: [authentication, refusal]
 
   - end: two-gates
