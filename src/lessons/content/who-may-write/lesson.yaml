@@ -3,6 +3,11 @@ number: 18
 after: [first-pod]
 asks: [has-been-modified, is-it-locked]
 keywords: 409 Conflict resourceVersion optimistic lock
+terms: [term-resource-version, term-optimistic, term-conflict]
+commands:
+  - kubectl get ns default -o jsonpath='{.metadata.resourceVersion}'
+  - kubectl explain deployment.metadata.resourceVersion
+docs: https://kubernetes.io/docs/reference/using-api/api-concepts/
 goal:
   - { object: deployments.apps/default/shop, has: { spec.replicas: 3, spec.template.spec.containers.0.image: "nginx:1.28" } }
 steps:
@@ -28,7 +33,10 @@ steps:
                     image: nginx:1.27
     until: { object: deployments.apps/default/shop, has: { status.availableReplicas: 2 } }
     names: { version: metadata.resourceVersion }
-    lights: [kubectl]
+    show:
+      yaml: deployments.apps/default/shop
+      mark: [metadata.resourceVersion]
+      context: [spec.replicas, spec.template.spec.containers.0.image]
 
   - say: ann-writes
     chapter: store
@@ -52,6 +60,10 @@ steps:
                     image: nginx:1.27
     until: { object: deployments.apps/default/shop, has: { spec.replicas: 3 } }
     names: { newer: metadata.resourceVersion }
+    show:
+      yaml: deployments.apps/default/shop
+      mark: [metadata.resourceVersion, spec.replicas]
+      context: [spec.template.spec.containers.0.image]
 
   - predict: ben-writes
     choose:
@@ -59,6 +71,10 @@ steps:
       - { value: "3", text: ann-stays }
     answer: { field: spec.replicas, of: deployments.apps/default/shop, at: refused }
     wrong: { "2": M37 }
+    show:
+      yaml: deployments.apps/default/shop
+      mark: [spec.replicas]
+      context: [metadata.resourceVersion, spec.template.spec.containers.0.image]
 
   - say: refused
     do:
@@ -81,6 +97,8 @@ steps:
                   - name: shop
                     image: nginx:1.28
     until: { message: "409", to: kubectl }
+    xray: { part: kube-apiserver }
+    subjects: [resource-version, refusal]
 
   - break: once-more
     offer:
@@ -103,19 +121,28 @@ steps:
                   containers:
                     - name: shop
                       image: nginx:1.28
+    xray: { part: kube-apiserver }
+    subjects: [refusal]
 
   - say: refused-again
     until: { message: "409", to: kubectl }
+    xray: { part: kube-apiserver }
+    subjects: [resource-version, response]
 
   - check: who-refused
     click: part
     answer: { sender: { message: "409", to: kubectl } }
     wrong: { etcd: M37b }
+    subjects: [deployments.apps/default/shop]
 
   - say: ben-reads-again
     do: { kubectl: "get deployment shop -o yaml", session: t2 }
     until: { object: deployments.apps/default/shop, has: { status.availableReplicas: 3 } }
     names: { newest: metadata.resourceVersion }
+    show:
+      yaml: deployments.apps/default/shop
+      mark: [metadata.resourceVersion, spec.replicas]
+      context: [spec.template.spec.containers.0.image]
 
   - end: read-then-write
     do:
