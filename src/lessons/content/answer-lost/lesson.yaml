@@ -4,6 +4,12 @@ exams: [cka/troubleshooting]
 after: [typo-in-a-selector]
 asks: [timeout-yet-answered, may-i-retry]
 keywords: network partition packet loss TCP retransmission timeout idempotent
+terms: [term-partition, term-retransmission, term-idempotent]
+commands:
+  - kubectl logs deployment/shop --tail=20 --timestamps
+  - kubectl get service shop -o wide
+  - curl -v --max-time 10 http://NODE_IP:30080/
+docs: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/
 goal:
   - { object: deployments.apps/default/shop, has: { status.readyReplicas: 1 } }
 steps:
@@ -37,12 +43,12 @@ steps:
             selector: { app: shop }
             ports: [{ port: 80, nodePort: 30080 }]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 1 } }
-    lights: ["pods/default/shop-*"]
+    subjects: ["pods/default/shop-*", services/default/shop]
 
   - say: people-come
     do: { traffic: "http://192.0.2.10:30080/", per-second: 2, kept-connections: 3 }
     until: { requests: "200", count: 10 }
-    lights: [clients, "pods/default/shop-*"]
+    subjects: [clients, service, "pods/default/shop-*"]
 
   - predict: do-they-arrive
     chapter: control
@@ -51,20 +57,21 @@ steps:
       - { value: 1+, text: some }
     answer: { messages: { message: "200", from: "process/*/default/shop-*" }, since: lose-the-answers, at: in-vain }
     wrong: { "0": two-directions }
-    lights: [clients]
+    subjects: [clients, kernel/node-1]
 
   - break: lose-the-answers
     offer:
       - { text: one-way, cut: "kernel/node-1 > clients" }
+    subjects: [clients, kernel/node-1]
 
   - say: in-vain
     until: { requests: "E*" }
-    lights: [clients]
+    subjects: [clients, kernel/node-1]
 
   - say: its-log
     do: { kubectl: "logs deployment/shop --tail=1" }
     until: { prints: '" 200 ' }
-    lights: ["pods/default/shop-*"]
+    show: { logs: "pods/default/shop-*", mark: ['" 200 '] }
 
   - check: who-comes-new
     choose:
@@ -72,16 +79,16 @@ steps:
       - { value: 1+, text: some }
     answer: { messages: { message: "200", from: "process/*/default/shop-*" }, since: who-comes-new, at: no-connection }
     wrong: { 1+: no-handshake }
-    lights: [clients]
+    subjects: [clients]
 
   - say: no-connection
     do: { traffic: "http://192.0.2.10:30080/", per-second: 1 }
     until: { requests: "E*" }
-    lights: [clients]
+    subjects: [clients, "pods/default/shop-*"]
 
   - say: whole-again
     do: { heal: all }
     until: { requests: "200", count: 3 }
-    lights: [clients, "pods/default/shop-*"]
+    subjects: [clients, "pods/default/shop-*"]
 
   - end: twice
