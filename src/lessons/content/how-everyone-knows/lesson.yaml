@@ -4,16 +4,24 @@ exams: [cka/architecture, ckad/observability]
 after: [first-pod]
 asks: [how-so-fast, do-they-poll]
 keywords: list-watch informer watch cache resourceVersion polling
+terms: [term-watch, term-informer, term-resource-version, term-relist]
+commands:
+  - kubectl get pods --watch --output-watch-events
+  - kubectl get pods --watch -v=6
+  - kubectl get --raw '/api/v1/pods?watch=1&timeoutSeconds=5'
+docs: https://kubernetes.io/docs/reference/using-api/api-concepts/
 goal:
   - { object: pods/default/web, has: { status.phase: Running, metadata.labels.tier: "*" } }
 steps:
   - question: who-told-them
-    lights: ["kube-scheduler/cp-1", "kube-controller-manager/cp-1"]
+    view: architecture
 
   - say: asked-once
     chapter: choose
     do: { restart: kube-scheduler/cp-1 }
-    until: { message: GET, from: kube-scheduler/cp-1, about: "/api/v1/pods?*" }
+    until: { message: "200", to: kube-scheduler/cp-1, about: "/api/v1/pods?*" }
+    xray: { part: kube-apiserver, view: watches }
+    subjects: [kube-scheduler/cp-1]
 
   - predict: how-often
     choose:
@@ -21,38 +29,57 @@ steps:
       - { value: 1+, text: again-and-again }
     answer: { messages: { message: GET, from: kube-scheduler/cp-1, about: "/api/v1/pods?*" }, since: how-often, at: it-is-told }
     wrong: { 1+: M36 }
-    lights: ["kube-scheduler/cp-1"]
     hints: 1
+    subjects: [kube-scheduler]
 
   - say: it-is-told
     do: { kubectl: "run web --image=nginx:1.27" }
     until: { message: ADDED, to: kube-scheduler/cp-1, about: pods/default/web }
+    xray: { part: kube-apiserver, view: watches }
+    subjects: [pods/default/web, kube-scheduler/cp-1]
 
   - say: so-are-all
     until: { object: pods/default/web, has: { status.phase: Running } }
-    lights: [pods/default/web]
+    xray: { part: kube-apiserver, view: watches }
+    subjects: [watchers]
+
+  - say: versions
+    numbered: no
+    xray: { part: kube-apiserver, view: watches }
+    subjects: [resource-version]
 
   - break: break-the-line
     chapter: store
-    lights: ["kube-apiserver/cp-1"]
     offer:
       - { text: restart-it, restart: kube-apiserver/cp-1 }
+    view: architecture
+    subjects: [kube-apiserver, watch-wires]
 
   - say: from-where-it-was
-    until: { message: "200", to: kube-scheduler/cp-1, about: "/api/v1/pods?*resourceVersion=*" }
+    until: { message: ERROR, to: kube-scheduler/cp-1, about: "/api/v1/pods?*" }
+    xray: { part: kube-apiserver, view: watches }
+    subjects: [kube-scheduler/cp-1, watch-cache]
+
+  - say: lists-again
+    numbered: no
+    until: { message: ADDED, to: kube-scheduler/cp-1, about: pods/default/web }
+    xray: { part: kube-apiserver, view: watches }
+    subjects: [kube-scheduler/cp-1, relisted]
 
   - try: your-change
-    lights: [pods/default/web]
     hints: 3
     solution: { kubectl: "label pod web tier=front" }
+    show: { yaml: pods/default/web, mark: [metadata.labels], context: [metadata.resourceVersion] }
 
   - say: heard-again
     until: { object: pods/default/web, has: { metadata.labels.tier: "*" } }
-    lights: [pods/default/web]
+    xray: { part: kube-apiserver, view: watches }
+    subjects: [kube-scheduler/cp-1]
 
   - check: who-tells
     click: part
     answer: { sender: { message: ADDED, to: kube-scheduler/cp-1, about: pods/default/web } }
     wrong: { etcd: M05, kubectl: M01, kube-controller-manager: M03 }
+    subjects: [kube-scheduler]
 
   - end: a-copy-for-everyone
