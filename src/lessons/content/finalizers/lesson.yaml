@@ -1,0 +1,128 @@
+minutes: 4
+number: 18b
+exams: [cka/troubleshooting, cka/storage]
+after: [between-you-and-etcd]
+asks: [stuck-terminating, delete-hangs, may-i-remove-it]
+keywords: finalizer finalizers deletionTimestamp Terminating stuck namespace PVC pvc-protection force delete 终结器 删不掉
+terms: [term-finalizer, term-deletion-timestamp, term-pvc-protection]
+commands:
+  - kubectl get pvc NAME -o jsonpath='{.metadata.finalizers}'
+  - kubectl get namespace NAME -o jsonpath='{.status.conditions}'
+  - kubectl explain pod.metadata.finalizers
+docs: https://kubernetes.io/docs/concepts/overview/working-with-objects/finalizers/
+goal:
+  - { gone: persistentvolumeclaims/default/db-data }
+  - { gone: namespaces/staging }
+steps:
+  - question: why-terminating
+
+  - say: claim-in-use
+    chapter: store
+    do:
+      kubectl: apply -f db.yaml
+      files:
+        db.yaml: |
+          apiVersion: v1
+          kind: PersistentVolumeClaim
+          metadata:
+            name: db-data
+          spec:
+            accessModes: [ReadWriteOnce]
+            resources: { requests: { storage: 1Gi } }
+          ---
+          apiVersion: v1
+          kind: Pod
+          metadata:
+            name: db
+          spec:
+            containers:
+              - name: db
+                image: redis:7
+                volumeMounts: [{ name: data, mountPath: /data }]
+            volumes:
+              - name: data
+                persistentVolumeClaim: { claimName: db-data }
+    until: { object: pods/default/db, has: { status.phase: Running } }
+    view: objects
+    subjects: [pods/default/db, persistentvolumeclaims/default/db-data]
+
+  - predict: is-it-deleted
+    choose:
+      - { value: "0", text: it-is-gone }
+      - { value: "1", text: it-stays }
+    answer: { count: persistentvolumeclaims/default/db-data, at: only-marked }
+    wrong: { "0": accepted-is-not-removed }
+    view: objects
+    subjects: [persistentvolumeclaims/default/db-data]
+
+  - say: only-marked
+    do: { kubectl: "delete pvc db-data --wait=false" }
+    until: { prints: deleted }
+    view: objects
+    subjects: [persistentvolumeclaims/default/db-data]
+
+  - say: two-fields
+    show: { yaml: persistentvolumeclaims/default/db-data, mark: [metadata.deletionTimestamp, metadata.finalizers] }
+
+  - break: release-the-claim
+    chapter: control
+    offer:
+      - { text: delete-the-pod, kubectl: "delete pod db --wait=false" }
+    view: objects
+    subjects: [pods/default/db, persistentvolumeclaims/default/db-data]
+
+  - say: finalizer-removed
+    until: { gone: persistentvolumeclaims/default/db-data }
+    xray: { part: kube-controller-manager, about: "controller:pvc-protection" }
+    subjects: [controller, write]
+
+  - say: no-controller
+    do:
+      kubectl: apply -f staging.yaml
+      files:
+        staging.yaml: |
+          apiVersion: v1
+          kind: Namespace
+          metadata:
+            name: staging
+          ---
+          apiVersion: v1
+          kind: ConfigMap
+          metadata:
+            name: settings
+            namespace: staging
+            finalizers: [example.com/backup]
+    until: { object: configmaps/staging/settings }
+    show: { yaml: configmaps/staging/settings, mark: [metadata.finalizers], context: [metadata.namespace] }
+
+  - say: namespace-stuck
+    do: { kubectl: "delete namespace staging --wait=false" }
+    until: { object: namespaces/staging, has: { status.conditions.4.status: "True" } }
+    show: { yaml: namespaces/staging, mark: [status.conditions.4.message, status.phase], context: [status.conditions.4.type] }
+
+  - check: does-force-help
+    choose:
+      - { value: "0", text: it-is-gone }
+      - { value: "1", text: it-stays }
+    answer: { count: configmaps/staging/settings, at: force-fails }
+    wrong: { "0": only-the-grace-period }
+    view: objects
+    subjects: [configmaps/staging/settings]
+
+  - say: force-fails
+    do: { kubectl: "delete configmap settings -n staging --force --wait=false" }
+    until: { prints: "force deleted" }
+    show:
+      - { output: "--force", mark: [force deleted] }
+      - { yaml: configmaps/staging/settings, mark: [metadata.finalizers] }
+
+  - try: remove-it
+    hints: 3
+    solution: { kubectl: "patch configmap settings -n staging -p '{\"metadata\":{\"finalizers\":null}}'" }
+    show: { yaml: configmaps/staging/settings, mark: [metadata.finalizers], context: [metadata.namespace, metadata.deletionTimestamp] }
+
+  - say: namespace-gone
+    until: { gone: namespaces/staging }
+    show: { table: "namespaces/*" }
+
+  - end: find-the-controller
