@@ -1,0 +1,197 @@
+minutes: 4
+number: 18c
+exams: [cka/architecture, ckad/configuration]
+after: [between-you-and-etcd, how-everyone-knows]
+asks: [what-is-a-crd, no-matches-for-kind, nothing-happens]
+keywords: CRD CRDs CustomResourceDefinition custom resource operator schema OpenAPI extend API 定制资源 自定义资源
+terms: [term-crd, term-custom-resource, term-operator]
+commands:
+  - kubectl get crds
+  - kubectl api-resources
+  - kubectl explain customresourcedefinition.spec.versions
+docs: https://kubernetes.io/docs/concepts/extend-kubernetes/api-extension/custom-resources/
+goal:
+  - { object: customresourcedefinitions.apiextensions.k8s.io/backups.example.com }
+  - { gone: backups.example.com/default/nightly }
+steps:
+  - question: your-own-kind
+    view: architecture
+
+  - say: unknown-kind
+    do:
+      kubectl: apply -f nightly.yaml
+      files:
+        nightly.yaml: |
+          apiVersion: example.com/v1
+          kind: Backup
+          metadata:
+            name: nightly
+          spec:
+            database: shop
+            keepDays: 7
+    until: { prints: "no matches for kind" }
+    show: { output: "apply -f nightly.yaml", mark: [no matches for kind] }
+
+  - say: definition
+    chapter: store
+    do:
+      kubectl: apply -f crd.yaml
+      files:
+        crd.yaml: |
+          apiVersion: apiextensions.k8s.io/v1
+          kind: CustomResourceDefinition
+          metadata:
+            name: backups.example.com
+          spec:
+            group: example.com
+            scope: Namespaced
+            names: { kind: Backup, plural: backups }
+            versions:
+              - name: v1
+                served: true
+                storage: true
+                additionalPrinterColumns:
+                  - { name: Database, type: string, jsonPath: .spec.database }
+                  - { name: Keep-Days, type: integer, jsonPath: .spec.keepDays }
+                schema:
+                  openAPIV3Schema:
+                    type: object
+                    properties:
+                      spec:
+                        type: object
+                        description: The desired backup.
+                        properties:
+                          database: { type: string, description: The database to back up. }
+                          keepDays: { type: integer, minimum: 1, description: Days to keep it. At least 1. }
+                      status:
+                        type: object
+                        properties:
+                          phase: { type: string }
+    until:
+      object: customresourcedefinitions.apiextensions.k8s.io/backups.example.com
+      has: { status.conditions.1.status: "True" }
+    show:
+      yaml: customresourcedefinitions.apiextensions.k8s.io/backups.example.com
+      mark: [spec.group, spec.names.kind, spec.names.plural]
+      context: [spec.scope, spec.versions.0.name]
+
+  - say: schema
+    do: { kubectl: "explain backup.spec" }
+    until: { prints: keepDays }
+    show: { output: "explain backup.spec", mark: [database, keepDays] }
+
+  - say: rejected
+    do:
+      kubectl: apply -f invalid.yaml
+      files:
+        invalid.yaml: |
+          apiVersion: example.com/v1
+          kind: Backup
+          metadata:
+            name: nightly
+          spec:
+            database: shop
+            keepDays: 0
+    until: { prints: "is invalid" }
+    xray: { part: kube-apiserver }
+    subjects: [validation, refusal]
+
+  - predict: how-many-pods
+    choose:
+      - { value: "0", text: no-pod }
+      - { value: "1+", text: a-pod }
+    answer: { count: "pods/default/*", at: only-data }
+    wrong: { "1+": no-behavior }
+    show: { table: "pods/default/*" }
+
+  - say: stored
+    do:
+      kubectl: apply -f nightly.yaml
+      files:
+        nightly.yaml: |
+          apiVersion: example.com/v1
+          kind: Backup
+          metadata:
+            name: nightly
+          spec:
+            database: shop
+            keepDays: 7
+    until: { prints: "nightly created" }
+    xray: { part: kube-apiserver }
+    subjects: [request, storage]
+
+  - say: only-data
+    chapter: control
+    do: { terminal: "sleep 10; kubectl get backups" }
+    until: { prints: nightly }
+    show:
+      - { output: "get backups", mark: [nightly] }
+      - { table: "pods/default/*" }
+
+  - say: operator
+    show: { yaml: backups.example.com/default/nightly, mark: [spec, status], context: [apiVersion] }
+
+  - check: what-remains
+    choose:
+      - { value: "1", text: it-stays }
+      - { value: "0", text: it-is-deleted }
+    answer: { count: "backups.example.com/*/*", at: all-gone }
+    wrong: { "1": deleted-with-it }
+    show:
+      - { table: "customresourcedefinitions.apiextensions.k8s.io/*", mark: [backups] }
+      - { table: "backups.example.com/default/*", mark: [nightly] }
+
+  - break: uninstall
+    chapter: store
+    offer:
+      - { text: delete-the-crd, kubectl: "delete crd backups.example.com" }
+    show:
+      - { table: "customresourcedefinitions.apiextensions.k8s.io/*", mark: [backups] }
+      - { table: "backups.example.com/default/*" }
+
+  - say: all-gone
+    until: { gone: customresourcedefinitions.apiextensions.k8s.io/backups.example.com }
+    show: { table: "customresourcedefinitions.apiextensions.k8s.io/*" }
+
+  - say: reinstalled
+    do:
+      kubectl: apply -f crd.yaml
+      files:
+        crd.yaml: |
+          apiVersion: apiextensions.k8s.io/v1
+          kind: CustomResourceDefinition
+          metadata:
+            name: backups.example.com
+          spec:
+            group: example.com
+            scope: Namespaced
+            names: { kind: Backup, plural: backups }
+            versions:
+              - name: v1
+                served: true
+                storage: true
+                additionalPrinterColumns:
+                  - { name: Database, type: string, jsonPath: .spec.database }
+                  - { name: Keep-Days, type: integer, jsonPath: .spec.keepDays }
+                schema:
+                  openAPIV3Schema:
+                    type: object
+                    properties:
+                      spec:
+                        type: object
+                        description: The desired backup.
+                        properties:
+                          database: { type: string, description: The database to back up. }
+                          keepDays: { type: integer, minimum: 1, description: Days to keep it. At least 1. }
+                      status:
+                        type: object
+                        properties:
+                          phase: { type: string }
+    until:
+      object: customresourcedefinitions.apiextensions.k8s.io/backups.example.com
+      has: { status.conditions.1.status: "True" }
+    show:
+      - { table: "customresourcedefinitions.apiextensions.k8s.io/*", mark: [backups] }
+      - { table: "backups.example.com/default/*" }
+
+  - end: data-and-behavior
