@@ -2,6 +2,7 @@
 import { Dices } from 'lucide-react';
 import type { TraversedChain } from '../../../protocol/view-state.ts';
 import { useText } from '../../kit/i18n.ts';
+import { shortName } from '../../widgets/objects/short-name.ts';
 import css from './kernel-xray.module.css';
 import { describeRule } from './describe-rule.ts';
 import type { EndpointRange } from './rule-description.ts';
@@ -45,6 +46,8 @@ export function RandomDraws({ chain, nameOf }: LotProps) {
 
 /** Marks nearer to each other than this share of the line would overlap. */
 const MARK_ROOM = 0.12;
+/** Fits half of the line, and still fits a whole `IP:port`. */
+const NAME_LETTERS_MAX = 18;
 
 interface DrawProps {
   readonly drawn: number;
@@ -70,7 +73,7 @@ function Draw({ drawn, slices, nameOf }: DrawProps) {
               title={name}
               data-hit={i === hit}
             >
-              <bdi>{name}</bdi>
+              <bdi>{shortName(name, NAME_LETTERS_MAX)}</bdi>
             </span>
           );
         })}
