@@ -4,6 +4,12 @@ exams: [cka/networking, ckad/networking]
 after: [it-comes-back]
 asks: [service-refuses, how-it-finds-pods]
 keywords: Service selector labels endpoints EndpointSlice no endpoints
+terms: [term-selector, term-endpointslice, term-endpoint]
+commands:
+  - kubectl get service shop -o wide
+  - kubectl get pods --show-labels
+  - kubectl get endpointslices -l kubernetes.io/service-name=shop
+docs: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/
 goal:
   - { object: "endpointslices.discovery.k8s.io/default/shop-*", has: { endpoints.length: 3 } }
 steps:
@@ -37,12 +43,18 @@ steps:
             selector: { app: shop }
             ports: [{ port: 80, nodePort: 30080 }]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
-    lights: ["pods/default/shop-*"]
+    view: objects
+    subjects: [services/default/shop, "pods/default/shop-*"]
+
+  - say: three-endpoints
+    numbered: no
+    view: objects
+    subjects: ["endpointslices.discovery.k8s.io/default/shop-*"]
 
   - say: people-come
     do: { traffic: "http://192.0.2.10:30080/" }
     until: { requests: "200", count: 20 }
-    lights: ["pods/default/shop-*"]
+    subjects: [clients, service, "pods/default/shop-*"]
 
   - predict: will-it-be-refused
     chapter: store
@@ -51,47 +63,62 @@ steps:
       - { value: shpo, text: takes-it }
     answer: { field: spec.selector.app, of: services/default/shop, at: nobody-complains }
     wrong: { shop: any-word }
+    show:
+      - { yaml: services/default/shop, mark: [spec.selector.app] }
+      - { yaml: "pods/default/shop-*", mark: [metadata.labels.app] }
 
   - break: two-letters
     offer:
       - { text: mistype-it, kubectl: "set selector service shop app=shpo" }
+    show:
+      - { yaml: services/default/shop, mark: [spec.selector.app] }
+      - { yaml: "pods/default/shop-*", mark: [metadata.labels.app] }
 
   - say: nobody-complains
     until: { object: services/default/shop, has: { spec.selector.app: shpo } }
     names: { address: spec.clusterIP }
+    show:
+      - { yaml: services/default/shop, mark: [spec.selector.app] }
+      - { yaml: "pods/default/shop-*", mark: [metadata.labels.app] }
 
   - say: an-empty-list
     chapter: control
     until: { object: "endpointslices.discovery.k8s.io/default/shop-*", has: { endpoints.length: 3 }, count: 0 }
-    lights: ["kube-controller-manager/cp-1"]
+    view: objects
+    subjects: [services/default/shop, "endpointslices.discovery.k8s.io/default/shop-*"]
 
   - say: refused
     until: { requests: ECONNREFUSED, count: 5 }
-    lights: [nodes/node-1]
+    subjects: [clients, kube-proxy/node-1~kernel/node-1, kernel/node-1]
 
   - say: nobody-gets-in
     until: { requests: ECONNREFUSED, count: 20 }
-    lights: ["pods/default/shop-*"]
+    show:
+      - { table: "pods/default/shop-*", mark: [Running] }
+      - { table: "endpointslices.discovery.k8s.io/default/shop-*" }
 
   - check: which-pod-refused
     choose: [0, 1, 3]
     answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: refused }
     wrong: { "1": the-node-did, "3": the-node-did }
-    lights: ["pods/default/shop-*"]
+    subjects: [clients, "pods/default/shop-*"]
 
   - try: bring-them-back
     numbered: no
-    lights: ["pods/default/shop-*"]
     hints: 3
     solution: { kubectl: "set selector service shop app=shop" }
+    show:
+      - { yaml: services/default/shop, mark: [spec.selector.app] }
+      - { yaml: "pods/default/shop-*", mark: [metadata.labels.app] }
 
   - say: listed-again
     numbered: no
     until: { object: "endpointslices.discovery.k8s.io/default/shop-*", has: { endpoints.length: 3 } }
-    lights: ["kube-controller-manager/cp-1"]
+    view: objects
+    subjects: [services/default/shop, "endpointslices.discovery.k8s.io/default/shop-*"]
 
   - say: back-again
     until: { requests: "200", count: 10 }
-    lights: ["pods/default/shop-*"]
+    subjects: [clients, "pods/default/shop-*"]
 
   - end: look-at-the-list
