@@ -4,6 +4,12 @@ exams: [cka/networking, ckad/networking]
 after: [typo-in-a-selector]
 asks: [cannot-ping, where-is-its-address]
 keywords: ClusterIP virtual IP ICMP iptables
+terms: [term-cluster-ip, term-dnat, term-icmp]
+commands:
+  - kubectl get service shop
+  - kubectl run test --rm -it --image=busybox:1.36 -- sh
+  - kubectl exec visitor -- wget -qO- -T 5 http://shop
+docs: https://kubernetes.io/docs/reference/networking/virtual-ips/
 goal:
   - { object: pods/default/visitor, has: { status.phase: Running } }
 steps:
@@ -36,59 +42,75 @@ steps:
             selector: { app: shop }
             ports: [{ port: 80 }]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
-    lights: ["pods/default/shop-*"]
+    subjects: [services/default/shop, "pods/default/shop-*"]
 
   - say: a-visitor
     do: { kubectl: "run visitor --image=busybox:1.36 -- sleep 1d" }
     until: { object: pods/default/visitor, has: { status.phase: Running } }
+    names: { node: spec.nodeName }
+    subjects: [pods/default/visitor]
 
   - say: an-address
     until: { object: services/default/shop }
     names: { address: spec.clusterIP }
+    show: { table: services/default/shop, mark: ["{address}"] }
 
   - say: a-page
     do: { kubectl: "exec visitor -- wget -qO- -T 5 http://{address}" }
     until: { prints: "Welcome to nginx" }
-    lights: [pods/default/visitor]
+    show: { output: "wget", mark: ["Welcome to nginx"] }
+
+  - say: rewritten
+    numbered: no
+    xray: { part: "kernel/{node}", view: rules }
+    subjects: ["chain:service", dnat]
 
   - predict: how-many-pings
     choose: [0, 2]
     answer: { messages: { message: echo-reply, to: "process/*/default/visitor/*" }, at: silence }
     wrong: { "2": M13 }
-    lights: [pods/default/visitor]
+    subjects: [pods/default/visitor, services/default/shop, pods/default/visitor~services/default/shop]
 
   - say: silence
     do: { kubectl: "exec visitor -- ping -c 2 -W 2 {address}" }
     until: { prints: "packet loss" }
-    lights: [pods/default/visitor]
+    show: { output: "ping", mark: ["packet loss"] }
 
   - say: one-pod
     until: { object: "pods/default/shop-*", has: { status.phase: Running } }
     names: { pod: metadata.name, ip: status.podIP }
+    show: { table: "pods/default/shop-*", wide: yes, mark: ["{pod}"] }
 
   - say: a-pod-answers
     do: { kubectl: "exec visitor -- ping -c 2 -W 2 {ip}" }
     until: { prints: "packet loss" }
+    show: { output: "ping", mark: ["bytes from"] }
 
   - check: who-has-it
     choose: [0, 1, 2]
     answer: { count: "pods/*", has: { status.podIP: "{address}" } }
     wrong: { "1": no-machine, "2": no-machine }
+    subjects: [services/default/shop, "pods/default/shop-*"]
 
   - break: close-it
     offer:
       - { text: no-pods, kubectl: "scale deployment shop --replicas=0" }
+    subjects: ["pods/default/shop-*"]
 
   - say: nobody-there
     until: { gone: "pods/default/shop-*" }
+    show:
+      - { table: services/default/shop, mark: ["{address}"] }
+      - { table: "endpointslices.discovery.k8s.io/default/shop-*", mark: [shop] }
 
   - say: the-same-silence
     do: { kubectl: "exec visitor -- ping -c 3 -W 2 {address}" }
     until: { prints: "packet loss" }
-    lights: [pods/default/visitor]
+    show: { output: "ping", mark: ["packet loss"] }
 
   - say: refused
     do: { kubectl: "exec visitor -- wget -qO- -T 5 http://{address}" }
     until: { prints: "refused" }
+    show: { output: "wget", mark: ["refused"] }
 
   - end: ask-its-port
