@@ -4,6 +4,12 @@ exams: [cka/networking, ckad/networking]
 after: [typo-in-a-selector]
 asks: [through-kube-proxy, pods-that-are-gone]
 keywords: kube-proxy iptables IPVS nftables rules
+terms: [term-kube-proxy, term-data-plane, term-stale-rules]
+commands:
+  - kubectl -n kube-system get pods -l k8s-app=kube-proxy -o wide
+  - kubectl -n kube-system logs daemonset/kube-proxy
+  - sudo iptables-save -t nat | grep default/shop
+docs: https://kubernetes.io/docs/reference/networking/virtual-ips/
 goal:
   - { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
 steps:
@@ -37,12 +43,15 @@ steps:
             selector: { app: shop }
             ports: [{ port: 80, nodePort: 30080 }]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
-    lights: ["pods/default/shop-*"]
+    view: architecture
+    subjects: [kube-proxy, kube-proxy/node-1~kube-apiserver, kube-proxy/node-1~kernel/node-1]
 
   - say: people-come
     do: { traffic: "http://192.0.2.10:30080/" }
     until: { requests: "200", count: 10 }
-    lights: [nodes/node-1]
+    view: architecture
+    layer: traffic
+    subjects: [clients~kernel/node-1, "pods/default/shop-*", route-wires]
 
   - predict: is-any-lost
     choose:
@@ -50,34 +59,45 @@ steps:
       - { value: 1+, text: they-are-lost }
     answer: { requests: "E*", at: still-served }
     wrong: { 1+: M14 }
-    lights: [nodes/node-1]
+    subjects: [kube-proxy/node-1]
 
   - break: switch-it-off
     offer:
       - { text: stop-it, stop: kube-proxy/node-1 }
+    subjects: [kube-proxy/node-1]
 
   - say: still-served
     until: { requests: "200", count: 120 }
-    lights: [nodes/node-1]
+    subjects: [kube-proxy/node-1, clients]
+
+  - say: rules-remain
+    numbered: no
+    xray: { part: kernel/node-1, view: rules }
+    subjects: ["chain:pod", dnat]
 
   - say: new-pods
     do: { kubectl: "rollout restart deployment shop" }
     until: { object: deployments.apps/default/shop, has: { status.observedGeneration: 2, status.updatedReplicas: 2, status.replicas: 2, status.readyReplicas: 2 } }
-    lights: ["pods/default/shop-*"]
+    show: { table: "pods/default/shop-*", wide: yes, mark: [Running] }
 
   - say: in-vain
     until: { requests: "E*", count: 20 }
-    lights: [nodes/node-1]
+    subjects: [clients, kube-proxy/node-1]
 
   - check: how-many-get-requests
     choose: [0, 2]
     answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: new-pods }
     wrong: { "2": old-addresses }
-    lights: ["pods/default/shop-*"]
+    subjects: ["pods/default/shop-*"]
+
+  - say: stale-rules
+    numbered: no
+    xray: { part: kernel/node-1, view: sync }
+    subjects: [last-sync, connections]
 
   - say: it-is-back
     do: { heal: all }
     until: { requests: "200", count: 5 }
-    lights: [nodes/node-1]
+    subjects: [kube-proxy/node-1, kube-proxy/node-1~kernel/node-1, "pods/default/shop-*"]
 
   - end: rules-grow-old
