@@ -4,6 +4,12 @@ exams: [cka/networking, ckad/networking]
 after: [kube-proxy-stopped]
 asks: [one-pod-does-it-all, requests-or-connections]
 keywords: keep-alive gRPC HTTP/2 load balancing traffic uneven
+terms: [term-keep-alive, term-conntrack, term-layer-4, term-layer-7]
+commands:
+  - kubectl top pods -l app=shop
+  - kubectl logs -l app=shop --prefix --tail=5
+  - sudo conntrack -L -p tcp --dport 30080
+docs: https://kubernetes.io/docs/reference/networking/virtual-ips/
 goal:
   - { object: deployments.apps/default/shop, has: { status.readyReplicas: 4 } }
 steps:
@@ -37,45 +43,62 @@ steps:
             selector: { app: shop }
             ports: [{ port: 80, nodePort: 30080 }]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 1 } }
-    lights: ["pods/default/shop-*"]
+    subjects: [services/default/shop, "pods/default/shop-*"]
 
   - say: a-connection-is-kept
     do: { traffic: "http://192.0.2.10:30080/", kept-connections: 1 }
     until: { requests: "200", count: 10 }
-    lights: ["pods/default/shop-*"]
+    subjects: [clients, "pods/default/shop-*"]
 
   - predict: how-many-get-requests
     choose: [1, 4]
     answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: four-are-ready, at: still-one }
     wrong: { "4": not-shared-out }
+    subjects: [service, "pods/default/shop-*"]
 
   - say: four-are-ready
     do: { kubectl: "scale deployment shop --replicas=4" }
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 4 } }
-    lights: ["pods/default/shop-*"]
+    view: objects
+    subjects: ["endpointslices.discovery.k8s.io/default/shop-*", "pods/default/shop-*"]
 
   - say: still-one
     until: { requests: "200", count: 50 }
-    lights: ["pods/default/shop-*"]
+    subjects: [service, "pods/default/shop-*"]
+
+  - say: tracked
+    numbered: no
+    xray: { part: kernel/node-1, view: rules }
+    subjects: [packet, conntrack]
 
   - break: cut-it
     offer:
       - { text: delete-them, kubectl: "delete pods -l app=shop" }
+    subjects: ["pods/default/shop-*"]
 
   - say: torn
     until: { requests: "E*" }
+    subjects: [clients]
 
   - say: again-one
     until: { requests: "200", count: 50 }
+    subjects: [clients]
 
   - check: and-now
     choose: [1, 4]
     answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: torn }
     wrong: { "4": one-lot }
+    view: objects
+    subjects: [services/default/shop, "pods/default/shop-*"]
+
+  - say: pinned-again
+    numbered: no
+    subjects: [service]
 
   - say: a-new-one-each-time
     do: { traffic: "http://192.0.2.10:30080/" }
     until: { requests: "200", count: 60 }
     names: { all: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: and-now } }
+    subjects: [service, "pods/default/shop-*"]
 
   - end: spread-them-yourself
