@@ -4,6 +4,12 @@ exams: [cka/networking, ckad/networking]
 after: [typo-in-a-selector]
 asks: [across-namespaces, only-some-pods]
 keywords: NetworkPolicy firewall timeout block traffic isolation
+terms: [term-network-policy, term-isolated, term-default-deny, term-ingress-egress]
+commands:
+  - kubectl get networkpolicies -A
+  - kubectl describe networkpolicy default-deny
+  - kubectl explain networkpolicy.spec.ingress.from
+docs: https://kubernetes.io/docs/concepts/services-networking/network-policies/
 goal:
   - { object: "networkpolicies.networking.k8s.io/default/*", count: 2 }
 steps:
@@ -43,11 +49,12 @@ steps:
           spec:
             containers: [{ name: customer, image: "busybox:1.36", command: [sleep, 1d] }]
     until: { object: "pods/*", has: { status.containerStatuses.0.ready: true }, count: 3 }
-    lights: [pods/default/shop, pods/default/customer, pods/elsewhere/stranger]
+    show: { table: "pods/*/*", mark: [elsewhere] }
 
   - say: its-address
     until: { object: pods/default/shop, has: { status.podIP: "*" } }
     names: { address: status.podIP, node: spec.nodeName }
+    show: { table: "pods/default/*", wide: yes, mark: ["{address}"] }
 
   - predict: from-elsewhere
     choose:
@@ -55,12 +62,12 @@ steps:
       - { value: 1+, text: the-page }
     answer: { messages: { message: "200", from: "process/*/default/shop/*" }, at: no-walls }
     wrong: { "0": M30 }
-    lights: [pods/elsewhere/stranger]
+    subjects: [pods/elsewhere/stranger, pods/default/shop, pods/elsewhere/stranger~pods/default/shop]
 
   - say: no-walls
     do: { kubectl: "exec -n elsewhere stranger -- wget -qO- -T 5 http://{address}" }
     until: { prints: "Welcome to nginx" }
-    lights: [pods/elsewhere/stranger]
+    show: { output: "stranger", mark: ["Welcome to nginx"] }
 
   - break: close-the-door
     offer:
@@ -75,14 +82,20 @@ steps:
             spec:
               podSelector: {}
               policyTypes: [Ingress]
+    subjects: [pods/default/shop, pods/default/customer]
 
   - say: the-agent-writes
     until: { message: iptables-restore, from: "network-agent/{node}" }
+    subjects: ["network-agent/{node}", "network-agent/{node}~kernel/{node}", pods/default/shop]
+
+  - say: empty-policy
+    numbered: no
+    show: { yaml: networkpolicies.networking.k8s.io/default/default-deny, mark: [spec.podSelector, spec.policyTypes, spec.ingress] }
 
   - say: silence
     do: { kubectl: "exec customer -- wget -qO- -T 3 http://{address}" }
     until: { prints: "timed out" }
-    lights: [pods/default/customer]
+    show: { output: "exec customer", mark: ["timed out"] }
 
   - say: customers-may
     do:
@@ -99,11 +112,12 @@ steps:
               - from: [{ podSelector: { matchLabels: { app: customer } } }]
                 ports: [{ port: 80 }]
     until: { message: iptables-restore, from: "network-agent/{node}" }
+    show: { yaml: networkpolicies.networking.k8s.io/default/customers-may, mark: [spec.ingress], context: [spec.podSelector] }
 
   - say: the-customer-again
     do: { kubectl: "exec customer -- wget -qO- -T 3 http://{address}" }
     until: { prints: "Welcome to nginx" }
-    lights: [pods/default/customer]
+    show: { output: "exec customer", mark: ["Welcome to nginx"] }
 
   - check: and-the-stranger
     choose:
@@ -111,11 +125,11 @@ steps:
       - { value: 1+, text: the-page }
     answer: { messages: { message: "200", from: "process/*/default/shop/*" }, since: and-the-stranger, at: still-outside }
     wrong: { 1+: only-who-is-named }
-    lights: [pods/elsewhere/stranger]
+    subjects: [pods/elsewhere/stranger, pods/default/shop, pods/elsewhere/stranger~pods/default/shop]
 
   - say: still-outside
     do: { kubectl: "exec -n elsewhere stranger -- wget -qO- -T 3 http://{address}" }
     until: { prints: "timed out" }
-    lights: [pods/elsewhere/stranger]
+    show: { output: "stranger", mark: ["timed out"] }
 
   - end: only-what-is-named
