@@ -51,7 +51,7 @@ steps:
     until: { requests: "200", count: 10 }
     view: architecture
     layer: traffic
-    subjects: [clients~kernel/node-1, "pods/default/shop-*", route-wires]
+    subjects: [clients~kernel/node-1, "kernel/node-1~pods/default/shop-*", "pods/default/shop-*"]
 
   - predict: is-any-lost
     choose:
