@@ -1,0 +1,124 @@
+minutes: 4
+world: standard+cloud
+number: 7c
+exams: [cka/networking, ckad/networking]
+after: [it-comes-back]
+asks: [which-type, reach-from-outside]
+keywords: ClusterIP NodePort LoadBalancer expose EXTERNAL-IP pending MetalLB
+terms: [term-service, term-cluster-ip, term-node-port, term-load-balancer]
+commands:
+  - kubectl expose deployment shop --port=80 --type=NodePort
+  - kubectl get service shop
+  - kubectl get nodes -o wide
+docs: https://kubernetes.io/docs/concepts/services-networking/service/
+goal:
+  - { object: services/default/shop, has: { spec.type: LoadBalancer } }
+steps:
+  - question: intro
+
+  - say: two-pods
+    do:
+      kubectl: apply -f shop.yaml
+      files:
+        shop.yaml: |
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata:
+            name: shop
+          spec:
+            replicas: 2
+            selector: { matchLabels: { app: shop } }
+            template:
+              metadata: { labels: { app: shop } }
+              spec:
+                affinity:
+                  nodeAffinity:
+                    requiredDuringSchedulingIgnoredDuringExecution:
+                      nodeSelectorTerms:
+                        - matchExpressions:
+                            - { key: kubernetes.io/hostname, operator: NotIn, values: [node-1] }
+                containers:
+                  - name: shop
+                    image: nginx:1.27
+          ---
+          apiVersion: v1
+          kind: Pod
+          metadata:
+            name: client
+          spec:
+            nodeName: node-2
+            containers: [{ name: client, image: "busybox:1.36", command: [sleep, 1d] }]
+    until: { object: "pods/default/*", has: { status.containerStatuses.0.ready: true }, count: 3 }
+    show: { table: "pods/default/shop-*", wide: yes, mark: [shop] }
+
+  - say: cluster-ip
+    do: { terminal: "kubectl expose deployment shop --port=80; sleep 2; kubectl get service shop" }
+    until: { prints: ClusterIP }
+    names: { clusterIp: { field: spec.clusterIP, of: services/default/shop } }
+    show: { table: services/default/shop, mark: [ClusterIP] }
+
+  - say: from-inside
+    do: { kubectl: "exec client -- wget -qO- -T 3 http://{clusterIp}" }
+    until: { prints: "Welcome to nginx" }
+    show: { output: wget, mark: ["Welcome to nginx"] }
+
+  - say: node-port
+    do:
+      terminal: >-
+        kubectl patch service shop -p '{"spec":{"type":"NodePort","ports":[{"port":80,"nodePort":30080}]}}';
+        sleep 2; kubectl get service shop
+    until: { prints: "80:30080" }
+    show: { yaml: services/default/shop, mark: [spec.type, spec.ports.0.nodePort], context: [spec.ports.0.port] }
+
+  - predict: node-without-pod
+    choose:
+      - { value: 1+, text: they-succeed }
+      - { value: "0", text: they-are-refused }
+    answer: { requests: "200", at: any-node }
+    wrong: { "0": every-node }
+    subjects: [nodes/node-1, "pods/default/shop-*"]
+
+  - say: any-node
+    do: { traffic: "http://192.0.2.10:30080/" }
+    until: { requests: "200", count: 20 }
+    view: architecture
+    layer: traffic
+    subjects: [clients~kernel/node-1, "kernel/node-1~pods/default/shop-*", "pods/default/shop-*"]
+
+  - say: load-balancer
+    do:
+      terminal: >-
+        kubectl patch service shop -p '{"spec":{"type":"LoadBalancer"}}';
+        sleep 2; kubectl get service shop
+    until: { prints: "80:30080" }
+    names: { externalIp: { field: status.loadBalancer.ingress.0.ip, of: services/default/shop } }
+    show: { yaml: services/default/shop, mark: [spec.type, status.loadBalancer.ingress.0.ip] }
+
+  - check: still-a-node-port
+    choose:
+      - { value: "1", text: keeps-both }
+      - { value: "0", text: replaces-both }
+    answer: { count: services/default/shop, has: { spec.clusterIP: "{clusterIp}", spec.ports.0.nodePort: 30080 } }
+    wrong: { "0": nested }
+    show: { yaml: services/default/shop, mark: [spec.type, status.loadBalancer.ingress.0.ip] }
+
+  - say: three-ways-in
+    show: { table: services/default/shop, mark: [LoadBalancer] }
+
+  - say: through-the-balancer
+    do: { traffic: "http://{externalIp}/" }
+    until: { requests: "200", count: 30 }
+    view: architecture
+    layer: traffic
+    subjects: [clients, entry-wires]
+
+  - break: lose-a-node
+    offer:
+      - { text: power-off, power-off: node-1 }
+    subjects: [nodes/node-1]
+
+  - say: still-reachable
+    until: { requests: "200", count: 50 }
+    subjects: [clients, nodes/node-1]
+
+  - end: summary
