@@ -1,0 +1,1 @@
+answers: ["3", "kube-proxy"]

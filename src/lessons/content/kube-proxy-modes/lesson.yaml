@@ -1,0 +1,123 @@
+minutes: 4
+number: 30c
+exams: [cka/networking]
+after: [kube-proxy-stopped]
+asks: [which-mode, is-ipvs-deprecated]
+keywords: iptables IPVS nftables proxy mode KUBE-SERVICES netfilter
+terms: [term-proxy-mode, term-iptables, term-ipvs, term-nftables]
+commands:
+  - kubectl -n kube-system get cm kube-proxy -o yaml | grep mode
+  - sudo iptables -t nat -L KUBE-SERVICES -n
+  - sudo ipvsadm -Ln
+  - sudo nft list table ip kube-proxy
+docs: https://kubernetes.io/docs/reference/networking/virtual-ips/
+goal:
+  - { object: "services/default/extra-*", count: 20 }
+steps:
+  - question: intro
+    view: architecture
+
+  - say: three-modes
+    do:
+      kubectl: apply -f shop.yaml
+      files:
+        shop.yaml: |
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata:
+            name: shop
+          spec:
+            replicas: 2
+            selector: { matchLabels: { app: shop } }
+            template:
+              metadata: { labels: { app: shop } }
+              spec:
+                containers:
+                  - name: shop
+                    image: nginx:1.27
+          ---
+          apiVersion: v1
+          kind: Service
+          metadata:
+            name: shop
+          spec:
+            type: NodePort
+            selector: { app: shop }
+            ports: [{ port: 80, nodePort: 30080 }]
+    until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
+    view: architecture
+    subjects: [kube-proxy/node-1, kernel/node-1, kube-proxy/node-1~kernel/node-1]
+
+  - say: find-the-service
+    do: { traffic: "http://192.0.2.10:30080/" }
+    until: { requests: "200", count: 20 }
+    xray: { part: kernel/node-1, view: rules }
+    subjects: [mode, "chain:service", rules-checked]
+
+  - say: pick-a-pod
+    xray: { part: kernel/node-1, view: rules }
+    subjects: ["chain:pod", random, dnat]
+
+  - predict: which-nodes
+    choose: [2, 3]
+    answer: { receivers: { message: iptables-restore, to: "kernel/*" }, since: which-nodes, at: longer-list }
+    wrong: { "2": any-client }
+    subjects: ["pods/default/shop-*"]
+
+  - break: add-services
+    offer:
+      - text: add-button
+        kubectl: apply -f extra.yaml
+        files:
+          extra.yaml: |
+            apiVersion: v1
+            kind: List
+            items:
+              - { apiVersion: v1, kind: Service, metadata: { name: extra-1 }, spec: { selector: { app: shop }, ports: [{ port: 80 }] } }
+              - { apiVersion: v1, kind: Service, metadata: { name: extra-2 }, spec: { selector: { app: shop }, ports: [{ port: 80 }] } }
+              - { apiVersion: v1, kind: Service, metadata: { name: extra-3 }, spec: { selector: { app: shop }, ports: [{ port: 80 }] } }
+              - { apiVersion: v1, kind: Service, metadata: { name: extra-4 }, spec: { selector: { app: shop }, ports: [{ port: 80 }] } }
+              - { apiVersion: v1, kind: Service, metadata: { name: extra-5 }, spec: { selector: { app: shop }, ports: [{ port: 80 }] } }
+              - { apiVersion: v1, kind: Service, metadata: { name: extra-6 }, spec: { selector: { app: shop }, ports: [{ port: 80 }] } }
+              - { apiVersion: v1, kind: Service, metadata: { name: extra-7 }, spec: { selector: { app: shop }, ports: [{ port: 80 }] } }
+              - { apiVersion: v1, kind: Service, metadata: { name: extra-8 }, spec: { selector: { app: shop }, ports: [{ port: 80 }] } }
+              - { apiVersion: v1, kind: Service, metadata: { name: extra-9 }, spec: { selector: { app: shop }, ports: [{ port: 80 }] } }
+              - { apiVersion: v1, kind: Service, metadata: { name: extra-10 }, spec: { selector: { app: shop }, ports: [{ port: 80 }] } }
+              - { apiVersion: v1, kind: Service, metadata: { name: extra-11 }, spec: { selector: { app: shop }, ports: [{ port: 80 }] } }
+              - { apiVersion: v1, kind: Service, metadata: { name: extra-12 }, spec: { selector: { app: shop }, ports: [{ port: 80 }] } }
+              - { apiVersion: v1, kind: Service, metadata: { name: extra-13 }, spec: { selector: { app: shop }, ports: [{ port: 80 }] } }
+              - { apiVersion: v1, kind: Service, metadata: { name: extra-14 }, spec: { selector: { app: shop }, ports: [{ port: 80 }] } }
+              - { apiVersion: v1, kind: Service, metadata: { name: extra-15 }, spec: { selector: { app: shop }, ports: [{ port: 80 }] } }
+              - { apiVersion: v1, kind: Service, metadata: { name: extra-16 }, spec: { selector: { app: shop }, ports: [{ port: 80 }] } }
+              - { apiVersion: v1, kind: Service, metadata: { name: extra-17 }, spec: { selector: { app: shop }, ports: [{ port: 80 }] } }
+              - { apiVersion: v1, kind: Service, metadata: { name: extra-18 }, spec: { selector: { app: shop }, ports: [{ port: 80 }] } }
+              - { apiVersion: v1, kind: Service, metadata: { name: extra-19 }, spec: { selector: { app: shop }, ports: [{ port: 80 }] } }
+              - { apiVersion: v1, kind: Service, metadata: { name: extra-20 }, spec: { selector: { app: shop }, ports: [{ port: 80 }] } }
+    xray: { part: kernel/node-1, view: rules }
+    subjects: [rules-checked]
+
+  - say: longer-list
+    until: { requests: "200", count: 50 }
+    xray: { part: kernel/node-1, view: rules }
+    subjects: [rules-checked]
+
+  - say: iptables-at-scale
+    xray: { part: kernel/node-1, view: cost }
+    subjects: [iptables]
+
+  - say: ipvs
+    xray: { part: kernel/node-1, view: cost }
+    subjects: [ipvs]
+
+  - say: nftables
+    xray: { part: kernel/node-1, view: cost }
+    subjects: [nftables]
+
+  - check: where-to-switch
+    choose: [kube-apiserver, kubelet, kube-proxy]
+    answer: { sender: { message: iptables-restore, to: kernel/node-1 } }
+    wrong: { kube-apiserver: not-in-the-api, kubelet: not-the-kubelet }
+    view: architecture
+    subjects: [kernel]
+
+  - end: summary
