@@ -30,7 +30,7 @@ export function ChainCard({ chain, nameOf, isStep = false, isBrief = false }: Ch
     <section
       className={css.chain}
       aria-label={chain.name}
-      data-step={isStep || undefined}
+      data-linked={isStep || undefined}
       data-subject={purpose && `chain:${purpose}`}
     >
       <header>

@@ -37,7 +37,7 @@ function pathsIn(box: HTMLElement): readonly string[] {
     const { left, right, top, bottom } = element.getBoundingClientRect();
     return { left: x(left), right: x(right), top: y(top), bottom: y(bottom) };
   };
-  const steps = [...box.querySelectorAll('[data-step]')];
+  const steps = [...box.querySelectorAll('[data-linked]')];
   return steps.slice(1).map((step, i) => {
     const before = steps[i] as Element;
     const hits = before.querySelectorAll('[data-outcome="matched"]');

@@ -98,7 +98,7 @@ function ProxyMode({ mode }: { readonly mode: string }) {
 function FirstPacket({ passage }: { readonly passage: RuleTraversal }) {
   const t = useText();
   return (
-    <section className={css.packet} data-step data-subject="packet">
+    <section className={css.packet} data-linked data-subject="packet">
       <h3>
         {t('xray.kernel.first', {
           packet: passage.protocol === 'tcp' ? 'SYN' : passage.protocol.toUpperCase(),

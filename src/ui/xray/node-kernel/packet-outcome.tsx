@@ -17,7 +17,7 @@ export function PacketOutcome({
   const { from, to, newFrom, newTo } = passage;
   return (
     <>
-      <section className={css.result} data-step data-subject="dnat">
+      <section className={css.result} data-linked data-subject="dnat">
         <h4>{t('xray.kernel.now', { name: nameOf(newTo) })}</h4>
         <p className={css.ends}>
           <span>{newFrom}</span> → <b>{newTo}</b>
