@@ -12,5 +12,6 @@ test('when all requests go to one Pod, the lesson highlights that Pod', async ()
   const trace = (await runLesson(lesson, 'step')).session.wholeTrace;
   const { moments } = followLesson(lesson, BOOT_UNTIL_US)(trace);
   const { lights = [], atUs = 0 } = moments.find(({ step }) => step.text === 'still-one') ?? {};
-  expect(lights.map((pod) => responseCountOfPod(trace, pod, atUs) > 0)).toEqual([true, false, false, false]);
+  const pods = lights.filter((light) => light.startsWith('pods/'));
+  expect(pods.map((pod) => responseCountOfPod(trace, pod, atUs) > 0)).toEqual([true, false, false, false]);
 });
