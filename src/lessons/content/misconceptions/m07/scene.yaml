@@ -35,5 +35,4 @@ steps:
             containers:
               - { name: web, image: nginx:1.27, resources: { requests: { cpu: "2" } } }
     until: { object: pods/default/web, has: { status.conditions.0.reason: Unschedulable } }
-    xray: { part: kube-scheduler, view: decision }
-    subjects: ["filter:NodeResourcesFit", why-not]
+    show: { yaml: pods/default/web, mark: [spec.containers.0.resources.requests.cpu, status.conditions.0.reason] }

@@ -2,18 +2,15 @@ steps:
   - say: two-run
     do: { kubectl: "create deployment web --image=nginx:1.27 --replicas=2" }
     until: { object: "pods/default/web-*", has: { status.phase: Running }, count: 2 }
-    view: objects
-    subjects: [deployments.apps/default/web, "pods/default/web-*"]
+    subjects: ["pods/default/web-*"]
 
   - say: all-deleted
     do: { kubectl: "delete pod --all" }
-    until: { message: POST, from: "kube-controller-manager/*", about: "*/namespaces/default/pods*" }
-    xray: { part: kube-controller-manager, about: "controller:replicaset POST" }
-    subjects: [desired, actual, write]
+    until: { object: deployments.apps/default/web, has: { status.unavailableReplicas: 2 } }
+    show: { table: "pods/default/web-*" }
 
   - say: there-again
-    until: { object: "pods/default/web-*", has: { status.phase: Running }, count: 2 }
-    view: objects
+    until: { object: deployments.apps/default/web, has: { status.readyReplicas: 2 } }
     subjects: ["pods/default/web-*"]
 
   - end: the-wish-goes

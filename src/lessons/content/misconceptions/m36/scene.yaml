@@ -8,5 +8,4 @@ steps:
     do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=5" }
     until: { object: "pods/default/shop-*", has: { spec.nodeName: "*" }, count: 5 }
     names: { asked: { messages: { message: GET, from: kube-scheduler/cp-1, about: "/api/v1/pods?*" } } }
-    xray: { part: kube-apiserver, view: watches }
-    subjects: [kube-scheduler/cp-1]
+    subjects: ["pods/default/shop-*", kube-scheduler, kube-apiserver~kube-scheduler]
