@@ -38,6 +38,8 @@ steps:
     subjects: [queues]
 
   - say: count-matches
+    do: { kubectl: "get replicasets" }
+    until: { prints: DESIRED }
     chapter: control
     xray: { part: kube-controller-manager, about: "controller:replicaset latest" }
     subjects: [desired, actual]
