@@ -129,6 +129,8 @@ steps:
       - { table: "pods/default/*" }
 
   - say: operator
+    do: { kubectl: "get backup nightly -o yaml" }
+    until: { prints: "kind: Backup" }
     show: { yaml: backups.example.com/default/nightly, mark: [spec, status], context: [apiVersion] }
 
   - check: what-remains

@@ -45,6 +45,8 @@ steps:
 
   - say: versions
     numbered: no
+    # The 410 after the restart needs a write that is newer than the last change to a Pod.
+    until: { message: "200", to: "kubelet/*", about: "*/leases/*" }
     xray: { part: kube-apiserver, view: watches }
     subjects: [resource-version]
 
