@@ -59,7 +59,7 @@ steps:
       - { value: "0", text: no-page }
     answer: { requests: "200", at: refused }
     wrong: { "1+": M16 }
-    subjects: [ingresses.networking.k8s.io/default/shop, nodes/node-1]
+    show: { table: "pods/default/shop-*", mark: [Running] }
 
   - say: refused
     do: { traffic: "http://192.0.2.10:30080/", headers: { Host: shop.example } }
@@ -93,7 +93,8 @@ steps:
       - { value: "1+", text: not-found }
     answer: { requests: "404", at: nobody-knows-it }
     wrong: { "0": it-follows }
-    subjects: [ingress]
+    xray: { part: ingress, view: layers }
+    subjects: [layer-7]
 
   - say: nobody-knows-it
     chapter: control
