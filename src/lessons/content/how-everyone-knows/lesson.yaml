@@ -45,12 +45,12 @@ steps:
 
   - say: versions
     numbered: no
-    # The 410 after the restart needs a write that is newer than the last change to a Pod.
-    until: { message: "200", to: "kubelet/*", about: "*/leases/*" }
     xray: { part: kube-apiserver, view: watches }
     subjects: [resource-version]
 
   - break: break-the-line
+    # The 410 after the restart needs a write that is newer than the last change to a Pod.
+    until: { message: "200", to: "kubelet/*", about: "*/leases/*" }
     chapter: store
     offer:
       - { text: restart-it, restart: kube-apiserver/cp-1 }
