@@ -274,7 +274,8 @@ const keysLike = (trace: LessonTrace, us: number, light: string): readonly strin
 function withMoment(moments: readonly LessonMoment[], moment: LessonMoment): LessonMoment[] {
   const before = moments.at(-1);
   if (before === undefined) return [moment];
-  const stoodUs = Math.max(before.atUs, Math.min(before.standUs, moment.atUs - 1));
+  // An action runs where the playhead stands, so its step must come later or stepping would not find it.
+  const stoodUs = before.standUs <= moment.atUs ? before.standUs : Math.max(before.atUs, moment.atUs - 1);
   const atUs = Math.max(moment.atUs, stoodUs + 1);
   return [
     ...moments.slice(0, -1),
