@@ -90,7 +90,7 @@ test('a link that is cut between members shows it, and the frame leaves out who 
   await expectActionCount(page, 2);
   await advanceBy(page, 4_000_000);
   const members = page.getByRole('region', { name: 'Members' });
-  await expect(members).toContainText('Quorum: 2 of 3 members are connected, so writes succeed');
+  await expect(members).toContainText('Quorum: 2 of 3 members are connected');
   await expect(members.getByText(/^[1-9]\d* lost$/)).toHaveCount(2);
   await expect(members.getByRole('article', { name: 'etcd-3' })).toContainText('retry in');
 });

@@ -16,14 +16,18 @@ const StoreComparison = lazy(async () => ({
 
 const VIEWS = ['members', 'request', 'disk', 'keys', 'v2', 'stores', 'v3'] as const;
 /** How long a watch may have been away, in seconds. */
-const AWAY = [10, 60, 180, 600] as const;
+const AWAY = [10, 60, 180, 600, 900] as const;
 
 /** etcd from inside: its members, the write path, a member's disk, revisions, and the v2 and v3 stores. */
 export function EtcdXray() {
   const t = useText();
   const view = useXrayView(VIEWS);
   const roster = useSessionState((s) => s.roster);
-  const [awayInSeconds, setAway] = useState<number>(180);
+  const about = useSessionState((s) => s.xrayAbout);
+  // A lesson step sets the gap with `about`; the reader's choice lasts until `about` changes.
+  const [chosen, setChosen] = useState({ about: '', seconds: 180 });
+  const awayInSeconds =
+    chosen.about === about ? chosen.seconds : (AWAY.find((seconds) => String(seconds) === about) ?? 180);
   const members = roster.filter((part) => part.kind === 'etcd');
   const ids = members.map((member) => member.id);
   const isStores = view === 'v2' || view === 'stores' || view === 'v3';
@@ -43,7 +47,7 @@ export function EtcdXray() {
                   : t('xray.etcd.minutes', { count: seconds / 60 }),
             }))}
             value={String(awayInSeconds)}
-            onChange={(seconds) => setAway(Number(seconds))}
+            onChange={(seconds) => setChosen({ about, seconds: Number(seconds) })}
           />
         </div>
       )}

@@ -26,19 +26,20 @@ interface Lane {
   readonly y: number;
 }
 
-/** A lane for each pair: neighbours below, the far pair above them. */
+/** A lane for each pair. The farther apart two members are, the higher and wider their lane. */
 function lanesOf(members: readonly string[], width: number): readonly Lane[] {
   const cell = width / Math.max(1, members.length);
   const xOf = (i: number, share: number) => i * cell + CELL_PADDING + (cell - 2 * CELL_PADDING) * share;
   return members.flatMap((a, i) =>
     members.slice(i + 1).map((b, k) => {
-      const far = k > 0;
+      const reach = k / Math.max(1, members.length - 2);
+      const inset = 0.52 * reach;
       return {
         a,
         b,
-        x1: xOf(i, far ? 0.2 : 0.72),
-        x2: xOf(i + 1 + k, far ? 0.8 : 0.28),
-        y: far ? FAR : NEAR,
+        x1: xOf(i, 0.72 - inset),
+        x2: xOf(i + 1 + k, 0.28 + inset),
+        y: NEAR + (FAR - NEAR) * reach,
       };
     }),
   );
