@@ -6,39 +6,51 @@ asks: [are-my-pods-alive, what-is-impossible]
 keywords: kube-apiserver control plane down
 goal:
   - { object: "pods/default/shop-*", has: { status.phase: Running }, count: 2 }
+terms: [term-api-server, term-control-plane, term-stateless]
+commands:
+  - kubectl cluster-info
+  - kubectl get --raw='/readyz?verbose'
+  - kubectl -n kube-system get pods -l component=kube-apiserver
+docs: https://kubernetes.io/docs/concepts/architecture/
 steps:
   - question: do-the-apps-die
+    view: architecture
+    subjects: [kube-apiserver, api-wires, watch-wires]
 
   - say: two-run
     do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=2" }
     until: { object: "pods/default/shop-*", has: { status.phase: Running }, count: 2 }
-    lights: ["pods/default/shop-*"]
+    subjects: ["pods/default/shop-*"]
 
   - predict: how-many-run-on
     chapter: control
     choose: [0, 2]
     answer: { running: "default/shop-*", at: no-answer }
     wrong: { "0": M12 }
+    subjects: [kube-apiserver, "pods/default/shop-*"]
 
   - break: switch-it-off
     offer:
       - { text: crash-it, crash: kube-apiserver/cp-1 }
+    subjects: [kube-apiserver]
 
   - say: it-is-gone
-    lights: ["pods/default/shop-*"]
+    subjects: [kube-apiserver, "pods/default/shop-*"]
 
   - say: no-answer
     do: { kubectl: "scale deployment shop --replicas=4" }
     until: { prints: "to the server" }
-    lights: ["pods/default/shop-*"]
+    show: { output: scale, mark: [to the server] }
 
   - check: two-or-four
     choose: [2, 4]
     answer: { count: "pods/default/shop-*", at: it-is-back }
     wrong: { "4": not-stored }
+    show: { output: scale, mark: [to the server] }
 
   - say: it-is-back
     do: { heal: all }
     until: { message: "2*", from: "kube-apiserver/cp-1", to: "kubelet/*" }
+    subjects: [kube-apiserver, etcd, "pods/default/shop-*"]
 
   - end: the-only-way-in
