@@ -7,14 +7,22 @@ keywords: kube-apiserver load balancer high availability HA control plane
 world: ha
 goal:
   - { object: "pods/default/shop-*", has: { status.phase: Running }, count: 4 }
+terms: [term-ha, term-active-active, term-load-balancer, term-spof]
+commands:
+  - kubectl cluster-info
+  - kubectl get endpointslice kubernetes -n default
+  - kubectl get nodes -l node-role.kubernetes.io/control-plane
+docs: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/ha-topology/
 steps:
   - question: what-is-lost
-    lights: [kube-apiserver/cp-1, kube-apiserver/cp-2, kube-apiserver/cp-3]
+    view: architecture
+    subjects: [load-balancer, kube-apiserver]
 
   - say: one-address
     do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=2" }
     until: { object: "pods/default/shop-*", has: { status.phase: Running }, count: 2 }
-    lights: [load-balancer]
+    view: architecture
+    subjects: [load-balancer, kube-apiserver, etcd-wires]
 
   - predict: does-it-answer
     choose:
@@ -22,37 +30,43 @@ steps:
       - { value: "2", text: it-does-not }
     answer: { count: "pods/default/shop-*", at: four-run }
     wrong: { "2": no-state }
+    subjects: ["kube-apiserver/*", "pods/default/shop-*"]
 
   - break: one-dies
     offer:
       - { text: crash-1, crash: kube-apiserver/cp-1 }
       - { text: crash-2, crash: kube-apiserver/cp-2 }
       - { text: crash-3, crash: kube-apiserver/cp-3 }
+    subjects: ["kube-apiserver/*"]
 
   - say: clients-go-on
     until: { message: GET, from: "kubelet/*", to: "kube-apiserver/*" }
-    lights: [load-balancer]
+    subjects: [load-balancer, "kube-apiserver/*"]
 
   - say: four-run
     do: { kubectl: "scale deployment shop --replicas=4" }
     until: { object: "pods/default/shop-*", has: { status.phase: Running }, count: 4 }
+    subjects: ["kube-apiserver/*", "pods/default/shop-*"]
 
   - say: no-address
     do: { stop: load-balancer }
-    lights: [load-balancer]
+    view: architecture
+    subjects: [load-balancer, kube-apiserver]
 
   - say: nobody-gets-in
     do: { kubectl: "get pods" }
     until: { prints: "to the server" }
-    lights: [load-balancer]
+    show: { output: get pods, mark: [to the server] }
 
   - check: how-many-run
     choose: [0, 4]
     answer: { running: "default/shop-*" }
     wrong: { "0": M12 }
+    show: { output: get pods, mark: [to the server] }
 
   - say: all-back
     do: { heal: all }
     until: { message: "2*", from: "kube-apiserver/*", to: "kubelet/*" }
+    subjects: [load-balancer, "pods/default/shop-*"]
 
   - end: state-is-elsewhere
