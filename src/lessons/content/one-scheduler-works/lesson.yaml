@@ -5,59 +5,82 @@ after: [first-pod]
 asks: [why-three, same-as-etcd]
 keywords: leader election Lease kube-scheduler kube-controller-manager high availability HA
 world: standard+standbys
+renamed:
+  pod1: { now: web-1, was: one }
+  pod2: { now: web-2, was: two }
+  pod3: { now: web-3, was: three }
 goal:
-  - { object: pods/default/three, has: { status.phase: Running } }
+  - { object: "pods/default/{pod3}", has: { status.phase: Running } }
+terms: [term-leader-election, term-lease, term-standby, term-failover]
+commands:
+  - kubectl -n kube-system get leases
+  - kubectl -n kube-system get lease kube-scheduler -o yaml
+  - kubectl -n kube-system get pods -l component=kube-scheduler
+docs: https://kubernetes.io/docs/concepts/architecture/leases/
 steps:
   - question: why-not-placed-twice
     names: { leader: { leader: kube-scheduler } }
-    lights: ["{leader}"]
+    subjects: ["kube-scheduler/*"]
 
   - say: one-places-it
     chapter: choose
-    do: { kubectl: "run one --image=nginx:1.27" }
+    do: { kubectl: "run {pod1} --image=nginx:1.27" }
     until: { message: POST, from: "kube-scheduler/*", about: "*/binding" }
+    subjects: ["{leader}", "{leader}~kube-apiserver"]
 
   - say: a-lease
     chapter: store
     until: { message: PUT, from: "{leader}", about: "*leases*" }
+    show:
+      yaml: leases.coordination.k8s.io/kube-system/kube-scheduler
+      mark: [spec.holderIdentity, spec.renewTime]
 
   - predict: how-long
     choose: [0, 15, 60]
     answer: { seconds-since: how-long, at: taken-over }
     wrong: { "0": nobody-is-told, "60": no-node }
-    lights: ["{leader}"]
     hints: 2
+    subjects: ["{leader}"]
 
   - break: crash-it
-    lights: ["{leader}"]
     offer:
       - { text: crash-the-leader, crash: "{leader}" }
+    subjects: ["{leader}"]
 
   - say: nobody-sees-it
-    lights: ["{leader}"]
+    subjects: ["kube-scheduler/*"]
 
   - say: two-waits
     chapter: choose
-    do: { kubectl: "run two --image=nginx:1.27" }
-    until: { object: pods/default/two }
+    do: { kubectl: "run {pod2} --image=nginx:1.27" }
+    until: { object: "pods/default/{pod2}" }
+    show:
+      - { table: "pods/default/{pod2}", mark: [Pending] }
+      - { yaml: leases.coordination.k8s.io/kube-system/kube-scheduler, mark: [spec.holderIdentity, spec.leaseDurationSeconds] }
 
   - say: taken-over
-    until: { object: pods/default/two, has: { spec.nodeName: "*" } }
+    until: { object: "pods/default/{pod2}", has: { spec.nodeName: "*" } }
     names: { second: { leader: kube-scheduler }, last: { leader: kube-scheduler, nth: 1 } }
-    lights: ["{second}", pods/default/two]
+    subjects: ["{second}", "pods/default/{pod2}"]
 
   - check: is-one-enough
     choose:
       - { value: "1", text: it-is-placed }
       - { value: "0", text: it-waits }
-    answer: { count: pods/default/three, has: { spec.nodeName: "*" }, at: one-is-enough }
+    answer: { count: "pods/default/{pod3}", has: { spec.nodeName: "*" }, at: one-is-enough }
     wrong: { "0": M27 }
-    lights: ["{last}"]
+    subjects: ["{second}", "{last}"]
 
   - say: the-last-one
     do: { crash: "{second}" }
-    lights: ["{last}"]
+    subjects: ["{last}"]
+
+  - say: last-one-leads
+    numbered: no
+    until: { object: leases.coordination.k8s.io/kube-system/kube-scheduler, has: { spec.leaseTransitions: 2 } }
+    show:
+      yaml: leases.coordination.k8s.io/kube-system/kube-scheduler
+      mark: [spec.holderIdentity, spec.leaseTransitions]
 
   - end: one-is-enough
-    do: { kubectl: "run three --image=nginx:1.27" }
-    lights: ["{last}"]
+    do: { kubectl: "run {pod3} --image=nginx:1.27" }
