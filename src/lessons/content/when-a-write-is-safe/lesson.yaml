@@ -4,25 +4,45 @@ exams: [cka/architecture]
 after: [etcd-loses-members]
 asks: [when-stored, what-is-wal]
 keywords: Raft replication WAL write-ahead log fsync commit quorum
+renamed:
+  pod1: { now: web-1, was: one }
+  pod2: { now: web-2, was: two }
 goal:
-  - { object: pods/default/two, has: { status.phase: Running } }
+  - { object: "pods/default/{pod2}", has: { status.phase: Running } }
+terms: [term-replication, term-wal, term-fsync, term-commit]
+commands:
+  - etcdctl endpoint status --cluster -w table
+  - etcdctl endpoint health --cluster
+  - sudo ls -lh /var/lib/etcd/member/wal
+docs: https://etcd.io/docs/v3.6/learning/persistent-storage-files/
 steps:
   - question: when-is-it-safe
     # The API server asks etcd-1, which must not be the one that is cut off.
     names: { leader: { leader: etcd }, other: { leader: etcd, nth: 1 }, one: { leader: etcd, nth: 2 } }
-    lights: [etcd-1, etcd-2, etcd-3]
+    xray: { part: etcd-1, view: members }
+    subjects: [wal]
 
   - say: sent-to-all
     chapter: store
-    do: { kubectl: "run one --image=nginx:1.27" }
-    until: { message: MsgApp, from: "{leader}", about: pods/default/one }
-    lights: [etcd-1, etcd-2, etcd-3]
+    do: { kubectl: "run {pod1} --image=nginx:1.27" }
+    until: { message: MsgApp, from: "{leader}", about: "pods/default/{pod1}" }
+    xray: { part: etcd-1, view: request, about: "pods/default/{pod1}" }
+    subjects: [raft, wal]
 
   - say: on-disk-first
     until: { message: MsgAppResp, to: "{leader}" }
+    xray: { part: etcd-1, view: request, about: "pods/default/{pod1}" }
+    subjects: [wal, fsync]
 
   - say: two-have-it
-    until: { object: pods/default/one }
+    until: { object: "pods/default/{pod1}" }
+    xray: { part: etcd-1, view: request, about: "pods/default/{pod1}" }
+    subjects: [commit, majority]
+
+  - say: wal-records
+    numbered: no
+    xray: { part: etcd-1, view: disk, about: "{leader}" }
+    subjects: [wal]
 
   - predict: must-all-have-it
     choose:
@@ -30,34 +50,40 @@ steps:
       - { value: 1+, text: must-wait }
     answer: { messages: { message: MsgAppResp, from: "{one}" }, since: one-is-deaf, at: stored-without-it }
     wrong: { 1+: not-for-the-last }
-    lights: ["{one}"]
     hints: 1
+    xray: { part: etcd-1, view: members }
+    subjects: ["{leader}~{one}", "{one}"]
 
   - break: cut-the-wire
-    lights: ["{one}"]
     offer:
       - { text: cut-it, cut: "{leader} ~ {one}" }
+    xray: { part: etcd-1, view: members }
+    subjects: ["{leader}~{one}"]
 
   - say: one-is-deaf
-    lights: ["{one}"]
+    xray: { part: etcd-1, view: members }
+    subjects: ["{leader}~{one}", "{one}"]
 
   - say: stored-without-it
-    do: { kubectl: "run two --image=nginx:1.27" }
-    until: { object: pods/default/two }
-    lights: ["{leader}", "{other}"]
+    do: { kubectl: "run {pod2} --image=nginx:1.27" }
+    until: { object: "pods/default/{pod2}" }
+    xray: { part: etcd-1, view: request, about: "pods/default/{pod2}" }
+    subjects: ["{one}", majority]
 
   - check: who-can-lead
     choose: ["{other}", "{one}"]
     answer: { leader: etcd, at: only-the-whole-log }
     wrong: { "{one}": it-lacks-two }
-    lights: ["{one}", "{other}"]
     hints: 2
+    xray: { part: etcd-1, view: members }
+    subjects: ["log:{one}", "log:{other}"]
 
   - say: only-the-whole-log
     do: { crash: "{leader}" }
     until: { state: Leader, chart: raft-role }
     names: { next: { leader: etcd } }
-    lights: ["{next}"]
+    xray: { part: etcd-1, view: members }
+    subjects: ["{next}", "log:{one}"]
 
   - end: nothing-was-lost
     do: { heal: all }
