@@ -4,55 +4,80 @@ exams: [cka/architecture, cka/troubleshooting]
 after: [api-server-dies]
 asks: [why-three, two-are-dead]
 keywords: Raft quorum majority leader control plane nodes scale down cluster 3 1
+renamed:
+  pod1: { now: web-1, was: one }
+  pod2: { now: web-2, was: two }
 goal:
-  - { object: pods/default/two, has: { status.phase: Running } }
+  - { object: "pods/default/{pod2}", has: { status.phase: Running } }
+terms: [term-member, term-quorum, term-fault-tolerance, term-split-brain]
+commands:
+  - etcdctl member list -w table
+  - etcdctl endpoint health --cluster
+  - kubectl get --raw=/readyz/etcd
+docs: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
 steps:
   - question: how-many-may-go
-    lights: [etcd-1, etcd-2, etcd-3]
+    xray: { part: etcd-1, view: members }
+    subjects: [members]
 
   - predict: with-two-left
     choose:
       - { value: "1", text: stored }
       - { value: "0", text: not-stored }
-    answer: { count: pods/default/one, at: one-is-stored }
+    answer: { count: "pods/default/{pod1}", at: one-is-stored }
     wrong: { "0": all-needed }
+    xray: { part: etcd-1, view: members }
+    subjects: [etcd-3]
 
   - break: one-goes
     offer:
       - { text: off-3, stop: etcd-3 }
+    xray: { part: etcd-1, view: members }
+    subjects: [etcd-3]
 
   - say: two-are-left
-    lights: [etcd-1, etcd-2]
+    xray: { part: etcd-1, view: members }
+    subjects: [etcd-3, quorum]
 
   - say: one-is-stored
     chapter: store
-    do: { kubectl: "run one --image=nginx:1.27" }
-    until: { object: pods/default/one }
-    lights: [etcd-1, etcd-2]
+    do: { kubectl: "run {pod1} --image=nginx:1.27" }
+    until: { object: "pods/default/{pod1}" }
+    xray: { part: etcd-1, view: request, about: "pods/default/{pod1}" }
+    subjects: [wal, majority]
 
   - say: one-runs
-    until: { object: pods/default/one, has: { status.phase: Running } }
+    until: { object: "pods/default/{pod1}", has: { status.phase: Running } }
+    subjects: ["pods/default/{pod1}", etcd-3]
 
   - say: another-goes
     do: { stop: etcd-2 }
-    lights: [etcd-1]
+    xray: { part: etcd-1, view: members }
+    subjects: [etcd-1, quorum]
 
   - say: no-majority
-    do: { kubectl: "run two --image=nginx:1.27" }
+    do: { kubectl: "run {pod2} --image=nginx:1.27" }
     until: { prints: "rror" }
-    lights: [etcd-1]
+    show: { output: "run {pod2}", mark: [rror] }
 
   - check: what-of-the-first
     choose:
       - { value: "1", text: it-runs }
       - { value: "0", text: it-stopped }
-    answer: { running: "default/one" }
+    answer: { running: "default/{pod1}" }
     wrong: { "0": M12 }
+    xray: { part: etcd-1, view: members }
+    subjects: [quorum]
+
+  - say: still-running
+    numbered: no
+    subjects: ["pods/default/{pod1}", etcd]
 
   - say: they-are-back
     do: { heal: all }
     until: { state: Leader, chart: raft-role }
-    lights: [etcd-1, etcd-2, etcd-3]
+    xray: { part: etcd-1, view: members }
+    subjects: [leader, quorum]
 
   - end: more-than-half
-    do: { kubectl: "run two --image=nginx:1.27" }
+    do: { kubectl: "run {pod2} --image=nginx:1.27" }
