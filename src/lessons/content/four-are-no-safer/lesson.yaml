@@ -5,47 +5,60 @@ after: [etcd-loses-members]
 asks: [why-odd]
 keywords: etcd quorum majority odd members
 world: standard+etcd-4
+renamed:
+  pod: { now: web, was: one }
 goal:
-  - { object: pods/default/one, has: { status.phase: Running } }
+  - { object: "pods/default/{pod}", has: { status.phase: Running } }
+terms: [term-quorum, term-fault-tolerance, term-partition]
+commands:
+  - etcdctl member list -w table
+  - kubectl -n kube-system get pods -l component=etcd
+docs: https://etcd.io/docs/v3.6/faq/
 steps:
   - question: is-four-safer
-    lights: [etcd-1, etcd-2, etcd-3, etcd-4]
+    xray: { part: etcd-1, view: members }
+    subjects: [members]
 
   - predict: with-two-left
     choose:
       - { value: "1", text: stored }
       - { value: "0", text: not-stored }
-    answer: { count: pods/default/one, at: refused }
+    answer: { count: "pods/default/{pod}", at: refused }
     wrong: { "1": M25 }
-    lights: [etcd-1, etcd-2, etcd-3, etcd-4]
     hints: 1
+    xray: { part: etcd-1, view: members }
+    subjects: [etcd-3, etcd-4]
 
   - break: two-go
-    lights: [etcd-3, etcd-4]
     offer:
       - { text: off-two, stop: [etcd-3, etcd-4] }
+    xray: { part: etcd-1, view: members }
+    subjects: [etcd-3, etcd-4]
 
   - say: half-is-left
-    lights: [etcd-1, etcd-2]
+    xray: { part: etcd-1, view: members }
+    subjects: [quorum]
 
   - say: refused
     chapter: store
-    do: { kubectl: "run one --image=nginx:1.27" }
+    do: { kubectl: "run {pod} --image=nginx:1.27" }
     until: { prints: "rror" }
-    lights: [etcd-1, etcd-2]
+    show: { output: "run {pod}", mark: [rror] }
 
   - check: with-one-more
     choose:
       - { value: "1", text: stored }
       - { value: "0", text: not-stored }
-    answer: { count: pods/default/one, at: as-with-three }
+    answer: { count: "pods/default/{pod}", at: as-with-three }
     wrong: { "0": one-may-be-off }
-    lights: [etcd-3]
+    xray: { part: etcd-1, view: members }
+    subjects: [etcd-3]
 
   - say: three-of-four
     do: { heal: [etcd-3] }
     until: { state: Leader, chart: raft-role }
-    lights: [etcd-1, etcd-2, etcd-3]
+    xray: { part: etcd-1, view: members }
+    subjects: [leader, quorum]
 
   - end: as-with-three
-    do: { kubectl: "run one --image=nginx:1.27" }
+    do: { kubectl: "run {pod} --image=nginx:1.27" }
