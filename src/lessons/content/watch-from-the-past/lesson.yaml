@@ -5,24 +5,35 @@ after: [etcd-loses-members]
 asks: [does-it-miss-anything, has-been-compacted]
 keywords: etcd MVCC revision resourceVersion compaction 410 Gone list-watch etcd2 v2 v3
 world: ha
+renamed:
+  pod: { now: sleeper, was: nap }
 goal:
-  - { object: pods/default/nap, has: { metadata.labels.tier: front } }
+  - { object: "pods/default/{pod}", has: { metadata.labels.tier: front } }
+terms: [term-revision, term-mvcc, term-compaction, term-relist]
+commands:
+  - kubectl get pods -o custom-columns=RV:.metadata.resourceVersion
+  - kubectl get pods --watch --output-watch-events
+  - kubectl get --raw '/api/v1/pods?watch=1&resourceVersion=1'
+docs: https://kubernetes.io/docs/reference/using-api/api-concepts/
 steps:
   - question: what-was-missed
-    lights: [kube-apiserver/cp-1, etcd-1, etcd-2, etcd-3]
+    view: architecture
+    subjects: [kube-apiserver, etcd-wires]
 
   - say: every-write-counts
-    do: { kubectl: "run nap --image=busybox:1.36 --restart=Never -- sleep 60" }
-    until: { object: pods/default/nap, has: { status.phase: Running } }
+    do: { kubectl: "run {pod} --image=busybox:1.36 --restart=Never -- sleep 60" }
+    until: { object: "pods/default/{pod}", has: { status.phase: Running } }
     names: { first: metadata.resourceVersion }
-    xray: { part: etcd-1, view: v3 }
+    xray: { part: etcd-1, view: keys }
+    subjects: ["pods/default/{pod}", revision]
 
   - say: old-versions-stay
     chapter: store
-    do: { kubectl: "label pod nap tier=front" }
-    until: { object: pods/default/nap, has: { metadata.labels.tier: front } }
+    do: { kubectl: "label pod {pod} tier=front" }
+    until: { object: "pods/default/{pod}", has: { metadata.labels.tier: front } }
     names: { second: metadata.resourceVersion }
-    xray: { part: etcd-1, view: v3 }
+    xray: { part: etcd-1, view: keys }
+    subjects: ["pods/default/{pod}"]
 
   - predict: after-a-minute
     choose:
@@ -30,37 +41,50 @@ steps:
       - { value: "1+", text: they-are-refused }
     answer: { messages: { message: canceled, from: "etcd-*", to: kube-apiserver/cp-1 }, since: cut-off, at: only-what-it-missed }
     wrong: { "1+": all-anew }
+    subjects: [kube-apiserver/cp-1, etcd]
 
   - break: cut-off
     offer:
       - { text: cut-cp-1, isolate: kube-apiserver/cp-1 }
+    subjects: [kube-apiserver/cp-1]
 
   - say: it-hears-nothing
-    lights: [kube-apiserver/cp-1]
+    view: architecture
+    subjects: [kube-apiserver/cp-1]
 
   - say: changes-meanwhile
     chapter: control
-    until: { object: pods/default/nap, has: { status.phase: Succeeded } }
+    until: { object: "pods/default/{pod}", has: { status.phase: Succeeded } }
+    xray: { part: etcd-1, view: keys }
+    subjects: ["pods/default/{pod}", watches]
 
   - say: only-what-it-missed
     chapter: store
     do: { heal: all }
     until: { message: "*", from: "etcd-*", to: kube-apiserver/cp-1, about: "*/registry/pods/*" }
+    xray: { part: etcd-1, view: v3, about: "60" }
+    subjects: [history]
 
   - say: the-old-store
-    xray: { part: etcd-1, view: v2 }
+    xray: { part: etcd-1, view: stores, about: "60" }
+    subjects: [history]
 
   - say: away-for-longer
     do: { isolate: kube-apiserver/cp-1 }
     until: { message: Compact }
+    xray: { part: etcd-1, view: v3, about: "600" }
+    subjects: [history]
 
   - say: forgotten
     until: { message: Compact }
-    xray: { part: etcd-1, view: v3 }
+    xray: { part: etcd-1, view: v3, about: "900" }
+    subjects: [history]
 
   - say: refused
     do: { heal: all }
     until: { message: canceled, from: "etcd-*", to: kube-apiserver/cp-1 }
+    xray: { part: etcd-1, view: v3, about: "900" }
+    subjects: [watch-answer]
 
   - check: and-now
     choose:
@@ -68,8 +92,11 @@ steps:
       - { value: "1+", text: read-all }
     answer: { messages: { message: Range, from: kube-apiserver/cp-1, to: "etcd-*" }, since: refused, at: everything-anew }
     wrong: { "0": M36 }
+    xray: { part: etcd-1, view: v3, about: "900" }
+    subjects: [watch-answer]
 
   - say: everything-anew
     until: { message: Range, from: kube-apiserver/cp-1, to: "etcd-*" }
+    subjects: [kube-apiserver/cp-1, kube-apiserver/cp-1~etcd]
 
   - end: as-long-as-it-remembers
