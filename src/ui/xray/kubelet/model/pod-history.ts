@@ -87,7 +87,9 @@ export function pickPod(
   us: number,
 ): PodHistory | undefined {
   for (const key of wanted) {
-    const found = histories.findLast((history) => podKeyOf(history) === key);
+    const named = histories.filter((history) => podKeyOf(history) === key);
+    // A static Pod whose manifest is reverted gets its earlier UID back, so the last history may be gone.
+    const found = named.findLast((history) => sampleAt(history, us).presence !== 'gone') ?? named.at(-1);
     if (found !== undefined) return found;
   }
   const own = histories.filter(([first]) => !first.row.key.startsWith('kube-system/'));

@@ -147,3 +147,24 @@ it('names the file of a static Pod', () => {
     value: 'kube-scheduler.yaml',
   });
 });
+
+it('shows the running static Pod after an edit of its manifest is reverted', () => {
+  const replace = (from: string, to: string): Action => ({
+    kind: 'kubectl',
+    session: 't1',
+    line: `ssh cp-1 sed -i s/${from}/${to}/ /etc/kubernetes/manifests/kube-apiserver.yaml`,
+    files: {},
+  });
+  const trace = record(
+    'kubeadm',
+    [
+      [20, replace('--secure-port', '--secure-prot')],
+      [25, replace('--secure-prot', '--secure-port')],
+    ],
+    35,
+  );
+  expect(pictureIn(trace, 'kube-system/kube-apiserver-cp-1', 35, 'cp-1')).toMatchObject({
+    presence: 'present',
+    status: 'Running',
+  });
+});
