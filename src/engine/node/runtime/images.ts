@@ -157,7 +157,7 @@ const IMAGE_CATALOGUE: readonly CatalogueImage[] = [
   },
   {
     repository: 'docker.io/polinux/stress',
-    compressedInBytes: 4.1 * MB,
+    compressedInBytes: 4_100_000,
     newest: [1, 0],
     tags: ['latest'],
     entrypoint: [],
