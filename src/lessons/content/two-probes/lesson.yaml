@@ -3,11 +3,19 @@ number: 9
 exams: [cka/workloads, ckad/observability]
 after: [first-pod]
 asks: [which-do-i-need, healthy-yet-restarted]
-keywords: livenessProbe readinessProbe probe
+keywords: livenessProbe readinessProbe startupProbe probe health check
+terms: [term-readiness, term-liveness, term-startup, term-threshold]
+commands:
+  - kubectl describe pod POD
+  - kubectl get events --field-selector reason=Unhealthy
+  - kubectl explain pod.spec.containers.startupProbe
+docs: https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
 goal:
   - { object: pods/default/readiness, has: { status.phase: Running } }
 steps:
   - question: who-notices
+    view: architecture
+    subjects: [kubelet]
 
   - say: both-well
     do:
@@ -35,25 +43,31 @@ steps:
                 command: [sh, -c, "touch /tmp/well; sleep 20; rm /tmp/well; sleep 3600"]
                 livenessProbe: { periodSeconds: 5, exec: { command: [cat, /tmp/well] } }
     until: { object: "pods/default/*", has: { status.containerStatuses.0.ready: true }, count: 2 }
-    lights: [pods/default/readiness, pods/default/liveness]
+    show:
+      - { yaml: pods/default/readiness, mark: [spec.containers.0.readinessProbe.exec] }
+      - { yaml: pods/default/liveness, mark: [spec.containers.0.livenessProbe.exec] }
 
   - predict: how-many-restart
     chapter: start
     choose: [0, 1, 2]
     answer: { count: "pods/default/*", has: { status.containerStatuses.0.restartCount: 1 }, at: started-anew }
     wrong: { "0": one-is-killed, "2": one-runs-on }
-    lights: [pods/default/readiness, pods/default/liveness]
+    show: { yaml: pods/default/liveness, mark: [spec.containers.0.command] }
 
   - say: not-ready
     until: { object: pods/default/readiness, has: { status.containerStatuses.0.ready: false } }
+    xray: { part: kubelet, about: "pods/default/readiness" }
+    subjects: [readiness, ready]
 
   - say: killed
     until: { state: Stopping, chart: container, about: "default/liveness/*" }
-    lights: [pods/default/liveness]
+    xray: { part: kubelet, about: "pods/default/liveness" }
+    subjects: [liveness, termination]
 
   - say: started-anew
     until: { object: pods/default/liveness, has: { status.containerStatuses.0.restartCount: 1 } }
-    lights: [pods/default/readiness]
+    xray: { part: kubelet, about: "pods/default/liveness" }
+    subjects: [restarts, "container:app"]
 
   - break: a-wrong-question
     offer:
@@ -69,9 +83,20 @@ steps:
                 - name: nginx
                   image: nginx:1.27
                   livenessProbe: { periodSeconds: 5, httpGet: { path: /no-such-page, port: 80 } }
+    show: { table: "pods/default/*" }
 
   - say: for-nothing
     until: { object: pods/default/web, has: { status.containerStatuses.0.restartCount: 1 } }
+    xray: { part: kubelet, about: "pods/default/web" }
+    subjects: [liveness, restarts]
+
+  - say: probe-events
+    numbered: no
+    show: { events: pods/default/web, mark: ["404", Killing] }
+
+  - say: startup-probe
+    numbered: no
+    show: { yaml: pods/default/web, mark: [spec.containers.0.startupProbe], context: [spec.containers.0.livenessProbe.failureThreshold, spec.containers.0.livenessProbe.periodSeconds] }
 
   - check: still-ill
     choose:
@@ -79,6 +104,6 @@ steps:
       - { value: "1", text: once }
     answer: { field: status.containerStatuses.0.restartCount, of: pods/default/readiness }
     wrong: { "1": no-restart }
-    lights: [pods/default/readiness]
+    show: { events: pods/default/readiness, mark: [Readiness probe] }
 
   - end: which-one
