@@ -4,6 +4,12 @@ exams: [cka/workloads, ckad/observability, ckad/networking]
 after: [two-probes, typo-in-a-selector]
 asks: [running-without-requests, does-it-restart]
 keywords: readinessProbe endpoints not ready 404 503
+terms: [term-readiness, term-ready, term-slice, term-liveness]
+commands:
+  - kubectl get pods -o wide
+  - kubectl describe endpointslices
+  - kubectl get events --field-selector reason=Unhealthy
+docs: https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/#define-readiness-probes
 goal:
   - { object: "pods/default/shop-*", has: { status.containerStatuses.0.ready: true }, count: 3 }
 steps:
@@ -38,42 +44,47 @@ steps:
             selector: { app: shop }
             ports: [{ port: 80, nodePort: 30080 }]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
-    lights: ["pods/default/shop-*"]
+    show: { yaml: deployments.apps/default/shop, mark: [spec.template.spec.containers.0.readinessProbe.httpGet.path, spec.template.spec.containers.0.readinessProbe.periodSeconds], context: [spec.replicas] }
 
   - say: people-come
     do: { traffic: "http://192.0.2.10:30080/", per-second: 20 }
-    until: { requests: "200", count: 20 }
-    lights: ["pods/default/shop-*"]
+    until: { requests: "200", count: 100 }
+    subjects: [service, "pods/default/shop-*"]
 
   - say: this-one
     until: { object: "pods/default/shop-*", has: { status.phase: Running } }
     names: { ill: metadata.name }
+    subjects: ["pods/default/{ill}"]
 
   - predict: how-many-get-requests
     choose: [2, 3]
     answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: it-is-forgotten, at: left-alone }
     wrong: { "3": it-still-runs }
-    lights: ["pods/default/{ill}"]
+    subjects: ["pods/default/shop-*"]
 
   - break: lose-the-page
     offer:
       - { text: delete-it, kubectl: "exec {ill} -- rm /usr/share/nginx/html/index.html" }
+    subjects: ["pods/default/{ill}"]
 
   - say: one-in-three
-    until: { requests: "4*", count: 3 }
-    lights: ["pods/default/{ill}"]
+    until: { requests: "4*", count: 8 }
+    subjects: [clients, "pods/default/{ill}"]
 
   - say: not-ready
     until: { object: "pods/default/{ill}", has: { status.containerStatuses.0.ready: false } }
+    xray: { part: kubelet, about: "pods/default/{ill}" }
+    subjects: [readiness, ready]
 
   - say: it-is-forgotten
     chapter: control
     until: { requests: "200", count: 40 }
-    lights: [nodes/node-1]
+    view: objects
+    subjects: ["endpointslices.discovery.k8s.io/default/shop-*", "pods/default/{ill}"]
 
   - say: left-alone
     until: { requests: "200", count: 60 }
-    lights: ["pods/default/{ill}"]
+    subjects: [service, "pods/default/{ill}"]
 
   - check: how-often-restarted
     choose:
@@ -81,7 +92,7 @@ steps:
       - { value: "1", text: once }
     answer: { field: status.containerStatuses.0.restartCount, of: "pods/default/{ill}" }
     wrong: { "1": M18 }
-    lights: ["pods/default/{ill}"]
+    subjects: ["pods/default/{ill}"]
 
   - say: with-a-livenessprobe
     chapter: control
@@ -107,17 +118,25 @@ steps:
     until:
       object: deployments.apps/default/shop
       has: { status.observedGeneration: 2, status.updatedReplicas: 3, status.replicas: 3, status.readyReplicas: 3 }
-    lights: ["pods/default/shop-*"]
+    show: { yaml: deployments.apps/default/shop, mark: [spec.template.spec.containers.0.livenessProbe.httpGet.path, spec.template.spec.containers.0.livenessProbe.periodSeconds], context: [spec.template.spec.containers.0.readinessProbe.periodSeconds] }
 
   - say: the-next-one
     until: { object: "pods/default/shop-*", has: { status.phase: Running } }
     names: { next: metadata.name }
+    xray: { part: kubelet, about: "pods/default/{next}" }
+    subjects: [probes]
 
   - say: started-anew
     chapter: start
     do: { kubectl: "exec {next} -- rm /usr/share/nginx/html/index.html" }
     until: { object: "pods/default/{next}", has: { status.containerStatuses.0.restartCount: 1 } }
+    xray: { part: kubelet, about: "pods/default/{next}" }
+    subjects: [probes, restarts]
+
+  - say: ready-again
+    numbered: no
+    until: { requests: "200", count: 100 }
+    subjects: [service, "pods/default/{next}"]
 
   - end: out-or-anew
     until: { object: "pods/default/{next}", has: { status.containerStatuses.0.ready: true } }
-    lights: ["pods/default/shop-*"]
