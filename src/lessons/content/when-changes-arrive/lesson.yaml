@@ -4,9 +4,18 @@ exams: [cka/workloads, ckad/configuration]
 after: [first-pod]
 asks: [still-the-old-value, is-a-secret-secret]
 keywords: ConfigMap Secret env volume subPath base64 CreateContainerConfigError rollout restart config change update ignored
+terms: [term-configmap, term-volume, term-env, term-secret]
+commands:
+  - kubectl get configmap NAME -o yaml
+  - kubectl exec POD -- printenv
+  - kubectl rollout restart deployment/NAME
+docs: https://kubernetes.io/docs/concepts/configuration/configmap/
+renamed:
+  copy: { now: shop-2, was: second }
+  secret: { now: payment-pin, was: door }
 goal:
   - { object: pods/default/shop, has: { status.phase: Running } }
-  - { object: pods/default/second, has: { status.phase: Running } }
+  - { object: "pods/default/{copy}", has: { status.phase: Running } }
 steps:
   - question: when-does-it-see-it
 
@@ -35,6 +44,8 @@ steps:
               - name: settings
                 configMap: { name: shop }
     until: { object: pods/default/shop, has: { status.phase: Running } }
+    xray: { part: kubelet, view: volumes, about: "pods/default/shop" }
+    subjects: ["volume:settings", "env:PRICE"]
 
   - predict: is-it-restarted
     choose:
@@ -42,38 +53,48 @@ steps:
       - { value: "1+", text: restarted }
     answer: { field: status.containerStatuses.0.restartCount, of: pods/default/shop, at: the-file-follows }
     wrong: { "1+": M41 }
-    lights: [pods/default/shop]
+    xray: { part: kubelet, view: volumes, about: "pods/default/shop" }
+    subjects: [configmaps/default/shop]
 
   - say: seven-is-stored
     chapter: store
     do: { kubectl: "patch configmap shop --patch '{\"data\":{\"price\":\"7\"}}'" }
     until: { object: configmaps/default/shop, has: { data.price: "7" } }
+    xray: { part: kubelet, view: volumes, about: "pods/default/shop" }
+    subjects: ["volume:settings"]
 
   - say: the-file-follows
     chapter: start
     do: { terminal: "sleep 90; kubectl exec shop -- cat /etc/shop/price" }
     until: { prints: "7" }
-    lights: [pods/default/shop]
+    show:
+      - { yaml: configmaps/default/shop, mark: [data.price] }
+      - { output: /etc/shop/price, mark: ["7"] }
 
   - check: and-the-variable
     choose: [5, 7]
     answer: { field: metadata.labels.price, of: pods/default/shop, at: it-says }
     wrong: { "7": only-at-the-start }
-    lights: [pods/default/shop]
+    show: { yaml: pods/default/shop, mark: [spec.containers.0.env] }
 
   - say: it-says
     do: { terminal: "kubectl label pod shop price=$(kubectl exec shop -- printenv PRICE)" }
     until: { object: pods/default/shop, has: { metadata.labels.price: "*" } }
     names: { price: metadata.labels.price }
+    xray: { part: kubelet, view: volumes, about: "pods/default/shop" }
+    subjects: ["env:PRICE"]
 
   - break: take-it-away
     chapter: store
     offer:
       - { text: delete-it, kubectl: "delete configmap shop" }
+    xray: { part: kubelet, view: volumes, about: "pods/default/shop" }
+    subjects: [configmaps/default/shop]
 
   - say: it-is-gone
     until: { gone: configmaps/default/shop }
-    lights: [pods/default/shop]
+    xray: { part: kubelet, view: volumes, about: "pods/default/shop" }
+    subjects: [configmaps/default/shop, status]
 
   - say: the-new-one-waits
     chapter: start
@@ -83,7 +104,7 @@ steps:
         second.yaml: |
           apiVersion: v1
           kind: Pod
-          metadata: { name: second }
+          metadata: { name: {copy} }
           spec:
             containers:
               - name: shop
@@ -91,13 +112,17 @@ steps:
                 env:
                   - name: PRICE
                     valueFrom: { configMapKeyRef: { name: shop, key: price } }
-    until: { object: pods/default/second, has: { status.containerStatuses.0.state.waiting.reason: CreateContainerConfigError } }
+    until: { object: "pods/default/{copy}", has: { status.containerStatuses.0.state.waiting.reason: CreateContainerConfigError } }
+    xray: { part: kubelet, view: volumes, about: "pods/default/{copy}" }
+    subjects: [status, problem, "env:PRICE"]
 
   - say: a-secret-too
     chapter: store
-    do: { terminal: "kubectl create secret generic door --from-literal=code=1234 && kubectl get secret door -o jsonpath={.data.code} | base64 -d" }
+    do: { terminal: "kubectl create secret generic {secret} --from-literal=code=1234 && kubectl get secret {secret} -o jsonpath={.data.code} | base64 -d" }
     until: { prints: "1234" }
-    lights: [kubectl]
+    show:
+      - { yaml: "secrets/default/{secret}", mark: [data.code] }
+      - { output: base64, mark: ["1234"] }
 
   - end: start-anew
     chapter: start
