@@ -4,52 +4,67 @@ exams: [cka/troubleshooting, ckad/observability]
 after: [first-pod]
 asks: [runs-but-no-logs, where-do-logs-come-from]
 keywords: kubectl logs exec port-forward kubelet 10250 connection refused
+terms: [term-kubelet-api, term-log, term-exec]
+commands:
+  - kubectl logs POD --tail=20
+  - kubectl logs POD --previous
+  - kubectl exec POD -- hostname
+  - sudo crictl logs CONTAINER_ID
+docs: https://kubernetes.io/docs/concepts/architecture/control-plane-node-communication/
 goal:
   - { object: nodes/node-1, has: { status.conditions.3.status: "True" } }
 steps:
   - question: who-calls-whom
+    view: architecture
+    subjects: [kube-apiserver, kubelet]
 
   - say: one-each
     do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=3" }
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
-    lights: ["pods/default/shop-*"]
+    subjects: ["pods/default/shop-*"]
 
   - say: this-one
     until: { object: "pods/default/shop-*", has: { spec.nodeName: node-1 } }
     names: { pod: metadata.name }
+    subjects: ["pods/default/{pod}"]
 
   - say: the-usual-way
-    until: { message: PUT, from: "kubelet/*", to: "kube-apiserver/*" }
+    until: { message: PUT, from: kubelet/node-1, to: "kube-apiserver/*" }
+    subjects: [kubelet/node-1, "kubelet/node-1~kube-apiserver"]
 
   - predict: who-asks-the-kubelet
     click: part
     answer: { sender: { message: GET, to: kubelet/node-1 } }
     wrong: { kubectl: not-directly, etcd: M34, kube-scheduler: M03 }
-    lights: ["pods/default/{pod}"]
+    subjects: ["pods/default/{pod}", kubelet/node-1]
 
   - say: turned-round
     do: { kubectl: "logs {pod}" }
     until: { message: GET, from: "kube-apiserver/*", to: kubelet/node-1 }
+    subjects: [kubelet/node-1, "kubectl~kube-apiserver", "kube-apiserver~kubelet/node-1"]
 
   - say: the-lines
     until: { message: "200", from: "kubelet/node-1", to: "kube-apiserver/*" }
+    subjects: [kubectl, "kubelet/node-1~kube-apiserver", "kube-apiserver~kubectl"]
 
   - say: a-command-too
     do: { kubectl: "exec {pod} -- hostname" }
     until: { prints: "{pod}" }
-    lights: ["kube-apiserver/cp-1", kubelet/node-1, "pods/default/{pod}"]
+    view: architecture
+    subjects: ["kubectl~kube-apiserver", "kube-apiserver~kubelet/node-1", "kubelet/node-1~containerd/node-1", "pods/default/{pod}"]
 
   - break: nobody-there
     offer:
       - { text: stop-the-kubelet, stop: kubelet/node-1 }
+    subjects: [kubelet/node-1]
 
   - say: it-is-silent
-    lights: [kubelet/node-1]
+    subjects: [kubelet/node-1]
 
   - say: refused
     do: { kubectl: "logs {pod}" }
     until: { prints: "10250" }
-    lights: [kubelet/node-1, "kube-apiserver/cp-1"]
+    show: { output: "logs {pod}", mark: ["10250"] }
 
   - check: does-it-run
     choose:
@@ -57,7 +72,12 @@ steps:
       - { value: "2", text: it-ended }
     answer: { running: "default/shop-*" }
     wrong: { "2": M12 }
-    lights: ["pods/default/{pod}"]
+    show: { output: "logs {pod}", mark: ["10250"] }
+
+  - say: still-running
+    numbered: no
+    view: architecture
+    subjects: [containerd/node-1, "pods/default/{pod}"]
 
   - end: one-exception
     do: { heal: all }
