@@ -4,6 +4,12 @@ exams: [cka/troubleshooting, ckad/observability]
 after: [first-pod]
 asks: [stuck-in-back-off, is-my-shop-down]
 keywords: ImagePullBackOff ErrImagePull registry image tag not found rollout
+terms: [term-error, term-back-off, term-tag, term-secret]
+commands:
+  - kubectl describe pod POD
+  - kubectl events --for pod/POD
+  - kubectl rollout status deployment/NAME
+docs: https://kubernetes.io/docs/concepts/containers/images/#imagepullbackoff
 goal:
   - { object: deployments.apps/default/shop, has: { spec.template.spec.containers.0.image: "nginx:1.28", status.updatedReplicas: 3, status.readyReplicas: 3, status.replicas: 3 } }
 steps:
@@ -12,47 +18,60 @@ steps:
   - say: shop-runs
     do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=3" }
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
-    lights: ["pods/default/shop-*"]
+    subjects: ["pods/default/shop-*"]
 
   - break: a-new-version
     offer:
       - { text: mistype-it, kubectl: "set image deployment/shop nginx=nginx:1.82" }
+    show: { yaml: deployments.apps/default/shop, mark: [spec.template.spec.containers.0.image], context: [spec.template.spec.containers.0.name] }
 
   - say: it-is-asked-for
     chapter: start
     until: { message: PullImage, from: "kubelet/*" }
+    xray: { part: kubelet, about: "pods/default/shop-*" }
+    subjects: [image]
 
   - say: there-is-none
     until: { object: "pods/default/shop-*", has: { status.containerStatuses.0.state.waiting.reason: ErrImagePull } }
     names: { new: metadata.name, node: spec.nodeName }
+    show: { table: "pods/default/shop-*", wide: yes, mark: [ErrImagePull] }
 
   - predict: who-tries-again
     click: part
     answer: { sender: { message: PullImage } }
     wrong: { kube-scheduler: not-its-job, kube-controller-manager: not-its-job, kube-apiserver: M04, containerd: only-when-told }
-    lights: ["pods/default/{new}"]
+    subjects: ["pods/default/{new}"]
 
   - say: it-waits
     until: { object: "pods/default/{new}", has: { status.containerStatuses.0.state.waiting.reason: ImagePullBackOff } }
+    xray: { part: kubelet, about: "pods/default/{new}" }
+    subjects: [status, back-off]
 
   - say: asked-again
     until: { message: PullImage, from: "kubelet/*" }
+    xray: { part: kubelet, about: "pods/default/{new}" }
+    subjects: [image, "container:nginx"]
 
   - check: how-many-serve
     choose: [0, 2, 3]
     answer: { field: status.readyReplicas, of: deployments.apps/default/shop }
     wrong: { "0": old-ones-stay, "2": old-ones-stay }
-    lights: ["pods/default/shop-*"]
+    show: { yaml: deployments.apps/default/shop, mark: [spec.strategy.rollingUpdate], context: [spec.replicas] }
+
+  - say: rollout-stalls
+    numbered: no
+    show: { table: "pods/default/shop-*", mark: [Running] }
 
   - say: the-reason
     do: { kubectl: "describe pod {new}" }
     until: { prints: "not found" }
-    lights: ["pods/default/{new}"]
+    show: { events: "pods/default/{new}", mark: [not found] }
 
   - try: mend-it
     numbered: no
-    lights: ["pods/default/{new}"]
     hints: 3
     solution: { kubectl: "set image deployment/shop nginx=nginx:1.28" }
+    view: objects
+    subjects: [deployments.apps/default/shop, "pods/default/{new}"]
 
   - end: put-right
