@@ -1,0 +1,1 @@
+answers: ["0", "1+", "Failed"]
