@@ -1,0 +1,134 @@
+minutes: 4
+number: 10b
+exams: [cka/workloads, ckad/design]
+after: [restart-or-replace]
+asks: [stuck-in-init, init-or-sidecar]
+keywords: initContainers sidecar multi-container emptyDir Init:0/1 Init:Error PodInitializing 初始化容器 边车
+terms: [term-init, term-sidecar, term-empty-dir, term-status]
+commands:
+  - kubectl describe pod POD
+  - kubectl logs POD -c CONTAINER
+  - kubectl explain pod.spec.initContainers.restartPolicy
+docs: https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/
+goal:
+  - { gone: pods/default/web }
+  - { object: pods/default/api, has: { status.phase: Pending } }
+steps:
+  - question: which-order
+    view: architecture
+    subjects: [kubelet]
+
+  - say: three-containers
+    do:
+      kubectl: apply -f web.yaml
+      files:
+        web.yaml: |
+          apiVersion: v1
+          kind: Pod
+          metadata: { name: web }
+          spec:
+            initContainers:
+              - name: build-page
+                image: busybox:1.36
+                command: [sh, -c, "sleep 8; echo Hello from build-page > /html/index.html"]
+                volumeMounts: [{ name: html, mountPath: /html }]
+              - name: content-sync
+                image: busybox:1.36
+                restartPolicy: Always
+                command: [sh, -c, "trap 'sleep 2; exit 0' TERM; while [ ! -f /tmp/crash ]; do date > /html/time.txt; sleep 1; done; exit 1"]
+                volumeMounts: [{ name: html, mountPath: /html }]
+            containers:
+              - name: nginx
+                image: nginx:1.27
+                lifecycle: { preStop: { sleep: { seconds: 4 } } }
+                volumeMounts: [{ name: html, mountPath: /usr/share/nginx/html }]
+            volumes:
+              - { name: html, emptyDir: {} }
+    until: { object: pods/default/web }
+    show:
+      yaml: pods/default/web
+      mark: [spec.initContainers.0.name, spec.initContainers.1.name, spec.initContainers.1.restartPolicy]
+      context: [spec.containers.0.name]
+
+  - predict: how-many-run
+    chapter: start
+    choose: [1, 2, 3]
+    answer: { running: default/web, at: init-runs }
+    wrong: { "2": in-order, "3": app-waits }
+    show:
+      yaml: pods/default/web
+      mark: [spec.containers.0.name, spec.initContainers.0.name, spec.initContainers.1.name]
+      context: [spec.initContainers.1.restartPolicy]
+
+  - say: init-runs
+    do: { terminal: "sleep 6; kubectl get pod web" }
+    until: { prints: "Init:" }
+    xray: { part: kubelet, about: pods/default/web }
+    subjects: [init, status]
+
+  - say: sidecar-starts
+    until: { state: Running, chart: container, about: "default/web/content-sync" }
+    xray: { part: kubelet, about: pods/default/web }
+    subjects: [init, sidecar]
+
+  - say: app-starts
+    do: { terminal: "sleep 12; kubectl get pod web" }
+    until: { prints: "2/2" }
+    xray: { part: kubelet, about: pods/default/web }
+    subjects: [app, ready]
+
+  - say: shared-volume
+    xray: { part: kubelet, view: volumes, about: pods/default/web }
+    subjects: ["volume:html"]
+
+  - say: shared-network
+    do: { kubectl: "exec web -c content-sync -- wget -qO- http://localhost/" }
+    until: { prints: Hello from }
+    show: { output: wget, mark: [Hello from] }
+
+  - break: stop-sidecar
+    offer:
+      - { text: kill-sidecar, kubectl: "exec web -c content-sync -- touch /tmp/crash" }
+    xray: { part: kubelet, about: pods/default/web }
+    subjects: [sidecar]
+
+  - say: sidecar-restarts
+    until: { object: pods/default/web, has: { status.initContainerStatuses.1.restartCount: 1, status.initContainerStatuses.1.ready: true } }
+    xray: { part: kubelet, about: pods/default/web }
+    subjects: [sidecar, restarts]
+
+  - check: init-again
+    choose:
+      - { value: "0", text: stays-completed }
+      - { value: "1", text: runs-again }
+    answer: { field: status.initContainerStatuses.0.restartCount, of: pods/default/web }
+    wrong: { "1": only-that-container }
+    show: { yaml: pods/default/web, mark: [status.initContainerStatuses.1.restartCount], context: [status.initContainerStatuses.1.name] }
+
+  - say: sidecar-stops-last
+    do: { kubectl: "delete pod web --wait=false" }
+    until: { gone: pods/default/web }
+    xray: { part: kubelet, about: pods/default/web }
+    subjects: [sidecar, app]
+
+  - say: init-fails
+    do:
+      kubectl: apply -f api.yaml
+      files:
+        api.yaml: |
+          apiVersion: v1
+          kind: Pod
+          metadata: { name: api }
+          spec:
+            initContainers:
+              - name: migrate-db
+                image: busybox:1.36
+                command: [sh, -c, "sleep 2; echo database unreachable; exit 1"]
+            containers:
+              - name: nginx
+                image: nginx:1.27
+    until: { object: pods/default/api, has: { status.initContainerStatuses.0.state.waiting.reason: CrashLoopBackOff } }
+    xray: { part: kubelet, about: pods/default/api }
+    subjects: [status, init, app]
+
+  - end: summary
