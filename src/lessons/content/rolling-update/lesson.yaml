@@ -4,6 +4,13 @@ exams: [cka/workloads, ckad/design, ckad/deployment]
 after: [it-comes-back]
 asks: [no-downtime, image-is-missing]
 keywords: Deployment rollout undo maxSurge maxUnavailable rollback zero downtime
+terms: [term-rolling, term-surge, term-unavailable, term-rollback]
+commands:
+  - kubectl create deployment shop --image=nginx:1.27 --replicas=3
+  - kubectl set image deployment/shop nginx=nginx:1.28
+  - kubectl rollout status deployment/shop
+  - kubectl rollout undo deployment/shop
+docs: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/
 goal:
   - { object: "pods/default/shop-*", has: { status.phase: Running, spec.containers.0.image: "nginx:1.28" }, count: 3 }
   - { object: "pods/default/shop-*", has: { spec.containers.0.image: "ngnix:*" }, count: 0 }
@@ -29,12 +36,16 @@ steps:
                   - name: shop
                     image: nginx:1.27
     until: { object: "pods/default/shop-*", has: { status.phase: Running }, count: 3 }
-    lights: ["pods/default/shop-*"]
+    subjects: ["pods/default/shop-*"]
 
   - predict: how-many-old
     choose: [0, 2, 3]
     answer: { running: "default/shop-*", at: one-more }
     wrong: { "0": all-at-once }
+    show:
+      yaml: deployments.apps/default/shop
+      mark: [spec.template.spec.containers.0.image]
+      context: [spec.replicas]
 
   - say: second-set
     chapter: control
@@ -56,19 +67,34 @@ steps:
                   - name: shop
                     image: nginx:1.28
     until: { object: "replicasets.apps/default/shop-*", count: 2 }
-    lights: ["kube-controller-manager/cp-1"]
+    names: { second: metadata.name }
+    view: objects
+    subjects: ["replicasets.apps/default/{second}"]
 
   - say: one-more
     until: { object: "pods/default/shop-*", has: { spec.containers.0.image: "nginx:1.28", spec.nodeName: "*" } }
     names: { first: metadata.name }
+    view: objects
+    subjects: ["pods/default/{first}"]
+
+  - say: the-limits
+    numbered: no
+    show:
+      yaml: deployments.apps/default/shop
+      mark: [spec.strategy.rollingUpdate.maxSurge, spec.strategy.rollingUpdate.maxUnavailable]
+      context: [spec.replicas, spec.strategy.type]
 
   - say: one-may-go
     chapter: start
     until: { object: "pods/default/shop-*", has: { spec.containers.0.image: "nginx:1.27", metadata.deletionTimestamp: "*" } }
+    names: { old: metadata.name }
+    view: objects
+    subjects: ["pods/default/{first}", "pods/default/{old}"]
 
   - say: all-new
     until: { object: "pods/default/shop-*", has: { spec.containers.0.image: "nginx:1.27" }, count: 0 }
-    lights: ["pods/default/shop-*"]
+    view: objects
+    subjects: ["replicasets.apps/default/shop-*"]
 
   - break: a-bad-one
     chapter: control
@@ -90,19 +116,27 @@ steps:
                   containers:
                     - name: shop
                       image: ngnix:1.29
+    view: objects
+    subjects: [deployments.apps/default/shop]
 
   - say: it-stops-there
     until: { object: "pods/default/shop-*", has: { status.containerStatuses.0.state.waiting.reason: "Err*" } }
+    names: { bad: metadata.name }
+    view: objects
+    subjects: ["pods/default/{bad}"]
 
   - check: how-many-serve
     choose: [0, 2, 3]
     answer: { running: "default/shop-*" }
     wrong: { "2": one-was-taken }
+    view: objects
+    subjects: ["replicasets.apps/default/shop-*"]
 
   - try: way-out
     numbered: no
-    lights: ["pods/default/shop-*"]
     hints: 3
     solution: { kubectl: "rollout undo deployment/shop" }
+    view: objects
+    subjects: [deployments.apps/default/shop, "pods/default/{bad}"]
 
   - end: back-again
