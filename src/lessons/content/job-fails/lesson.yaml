@@ -4,6 +4,13 @@ exams: [cka/workloads, ckad/design]
 after: [first-pod]
 asks: [how-many-retries, pods-stay]
 keywords: Job backoffLimit CrashLoopBackOff restartPolicy
+terms: [term-job, term-limit, term-backoff, term-restart]
+commands:
+  - kubectl create job hello --image=busybox:1.36 -- echo hello
+  - kubectl get jobs,pods
+  - kubectl logs job/hello
+  - kubectl delete job hello
+docs: https://kubernetes.io/docs/concepts/workloads/controllers/job/
 goal:
   - { object: jobs.batch/default/report, has: { status.failed: 3 } }
   - { object: jobs.batch/default/hello, has: { status.succeeded: 1 } }
@@ -28,39 +35,50 @@ steps:
                     image: busybox:1.36
                     command: [sh, -c, "echo no data; exit 1"]
     until: { object: jobs.batch/default/report }
-    lights: [kubectl]
+    show:
+      yaml: jobs.batch/default/report
+      mark: [spec.backoffLimit, spec.template.spec.containers.0.command.2]
+      context: [spec.template.spec.restartPolicy]
 
   - say: first-failed
     chapter: start
     until: { object: "pods/default/report-*", has: { status.phase: Failed } }
     names: { first: metadata.name }
+    xray: { part: kubelet, about: "pods/default/{first}" }
+    subjects: [exit, status, restarts]
 
   - predict: how-many-in-all
     choose: [1, 2, 3]
     answer: { count: "pods/default/report-*", at: given-up }
     wrong: { "1": no-retry, "2": first-counts }
-    lights: ["pods/default/{first}"]
+    view: objects
+    subjects: [jobs.batch/default/report, "pods/default/{first}"]
 
   - say: second-try
     chapter: control
     until: { object: "pods/default/report-*", has: { status.phase: Pending } }
     names: { second: metadata.name }
-    lights: ["kube-controller-manager/cp-1"]
+    xray: { part: kube-controller-manager, about: "controller:job POST" }
+    subjects: [actual, write]
 
   - say: second-failed
     chapter: start
     until: { object: "pods/default/{second}", has: { status.phase: Failed } }
+    show: { table: "pods/default/report-*", mark: ["{second}"] }
 
   - say: third-try
     chapter: control
     until: { object: "pods/default/report-*", has: { status.phase: Pending } }
-    lights: ["kube-controller-manager/cp-1"]
+    show: { table: "pods/default/report-*", mark: [Pending] }
 
   - say: given-up
     until:
       object: jobs.batch/default/report
       has: { status.conditions.1.type: Failed, status.conditions.1.reason: BackoffLimitExceeded }
-    lights: ["kube-controller-manager/cp-1"]
+    show:
+      yaml: jobs.batch/default/report
+      mark: [status.conditions.1.type, status.conditions.1.reason, status.failed]
+      context: [spec.backoffLimit]
 
   - break: one-that-works
     chapter: ask
@@ -80,15 +98,23 @@ steps:
                     - name: hello
                       image: busybox:1.36
                       command: [echo, hello]
+    show: { table: "jobs.batch/default/*" }
 
   - say: complete
     chapter: start
     until: { object: jobs.batch/default/hello, has: { status.conditions.1.type: Complete } }
-    lights: ["pods/default/hello-*"]
+    show: { table: "jobs.batch/default/*", mark: [hello] }
 
   - check: what-is-left
     choose: [0, 1, 4]
     answer: { count: "pods/default/*" }
     wrong: { "0": kept, "1": kept }
+    show: { table: "jobs.batch/default/*" }
+
+  - say: logs-remain
+    numbered: no
+    show:
+      - { table: "pods/default/*" }
+      - { logs: "pods/default/{first}", mark: [no data] }
 
   - end: a-job-ends
