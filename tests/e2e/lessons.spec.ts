@@ -54,7 +54,7 @@ test('a lesson is found by its question, answered on the map, left to play and t
   const index = page.getByRole('dialog', { name: 'All lessons' });
   await index.getByRole('searchbox').fill('What happens after I press Enter?');
   await index
-    .getByRole('complementary', { name: 'The first Pod' })
+    .getByRole('complementary', { name: 'Your first Pod: from kubectl run to Running' })
     .getByRole('button', { name: 'Start', exact: true })
     .click();
   await expect(running(page)).toBeAttached();
@@ -62,11 +62,11 @@ test('a lesson is found by its question, answered on the map, left to play and t
   await playAtMaxSpeed(page);
   // It asks, and stands still for as long as one likes.
   await page
-    .getByRole('group', { name: /^Who will start the container/ })
+    .getByRole('group', { name: /^Which component will start the container/ })
     .getByRole('button', { name: 'kube-scheduler' })
     .click();
   const feedback = page.getByRole('group', { name: 'What happened' });
-  await expect(feedback).toContainText(/The scheduler only chooses\. The kubelet on node-\d started it\./);
+  await expect(feedback).toContainText(/only chooses a node\. The kubelet on node-\d started it\./);
   await expect(caption(page)).toContainText('web is Running.');
   for (const width of [1024, 1366]) {
     await page.setViewportSize({ width, height: 768 });
@@ -89,5 +89,5 @@ test('a lesson is found by its question, answered on the map, left to play and t
   await detour.getByRole('button', { name: 'Back to the lesson' }).click();
   await feedback.getByRole('button', { name: 'Continue' }).click();
   await page.getByRole('button', { name: 'Run “ngnix”' }).click();
-  await expect(caption(page)).toContainText('lost cannot start');
+  await expect(caption(page)).toContainText('bad-image cannot start');
 });

@@ -3,55 +3,74 @@ number: 2
 exams: [cka/workloads]
 asks: [after-enter, created-not-running]
 keywords: kubectl run kubelet ErrImagePull ImagePullBackOff
+renamed: { broken: { now: bad-image, was: lost } }
+terms: [term-pod, term-pending, term-scheduler, term-kubelet]
+commands:
+  - kubectl run web --image=nginx:1.27
+  - kubectl get pod web -o wide
+  - kubectl describe pod web
+  - kubectl delete pod web
+docs: https://kubernetes.io/docs/concepts/workloads/pods/
 goal:
   - { object: pods/default/web, has: { status.phase: Running } }
-  - { gone: pods/default/lost }
+  - { gone: "pods/default/{broken}" }
 steps:
   - question: from-command-to-running
-    lights: [kubectl]
 
   - say: asked
     do: { kubectl: "run web --image=nginx:1.27" }
     until: { message: POST, from: kubectl, about: pods/default/web }
+    subjects: [kubectl, kube-apiserver, kubectl~kube-apiserver/cp-1]
 
   - say: written
     chapter: store
-    until: { object: pods/default/web }
-    lights: [etcd-1, etcd-2, etcd-3]
+    until: { prints: pod/web created }
+    show:
+      - { output: run web, mark: [created] }
+      - { yaml: pods/default/web, mark: [spec.nodeName, status.phase] }
 
   - predict: who-starts-it
     chapter: choose
     click: part
     answer: { sender: { message: StartContainer, about: "*default/web*" } }
     wrong: { kube-scheduler: M02, kube-apiserver: M04, kubectl: M04 }
+    subjects: [pods/default/web]
 
   - say: node-chosen
     until: { object: pods/default/web, has: { spec.nodeName: "*" } }
     names: { node: spec.nodeName }
-    lights: ["kube-scheduler/cp-1"]
+    subjects: [kube-scheduler, pods/default/web, kube-scheduler/cp-1~kube-apiserver/cp-1]
 
   - say: noticed
     chapter: start
     until: { message: ADDED, to: "kubelet/*", about: pods/default/web }
+    subjects: ["kubelet/{node}", "kube-apiserver/cp-1~kubelet/{node}"]
 
   - say: image
     until: { message: PullImage, about: "*default/web*" }
+    xray: { part: kubelet, about: pods/default/web }
+    subjects: [image]
 
   - say: runs
     chapter: end
     until: { object: pods/default/web, has: { status.phase: Running } }
+    subjects: [pods/default/web, "kubelet/{node}", "kubelet/{node}~kube-apiserver/cp-1"]
 
   - break: now-break-it
     offer:
-      - { text: misspelt, kubectl: "run lost --image=ngnix:1.27" }
+      - { text: misspelt, kubectl: "run {broken} --image=ngnix:1.27" }
+    subjects: [kubectl]
 
   - say: no-such-image
-    until: { object: pods/default/lost, has: { status.containerStatuses.0.state.waiting.reason: "Err*" } }
+    until: { object: "pods/default/{broken}", has: { status.containerStatuses.0.state.waiting.reason: "Err*" } }
+    xray: { part: kubelet, about: "pods/default/{broken}" }
+    subjects: [image, problem, status]
 
   - check: who-chose-the-node
     click: part
     answer: { sender: { message: POST, about: "*/pods/web/binding" } }
     wrong: { kube-apiserver: M04, kube-controller-manager: M03 }
+    subjects: [pods/default/web]
 
   - end: that-is-it
-    do: { kubectl: "delete pod lost" }
+    do: { kubectl: "delete pod {broken}" }
