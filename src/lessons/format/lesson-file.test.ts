@@ -37,7 +37,7 @@ test('one language will do, whichever it is', () => {
   expect(inEnglish.lesson.texts['zh-CN']).toEqual(inEnglish.lesson.texts.en);
   const inChinese = readLessonFile('x', 'my.lesson', `${plan}--- zh-CN${chinese}`);
   expect(inChinese.problems).toEqual([]);
-  expect(inChinese.lesson.texts.en.title).toBe('删掉的 Pod 又回来了');
+  expect(inChinese.lesson.texts.en.title).toBe('控制器与调谐循环');
 });
 
 test('what is wrong is told once, with its line in the file', () => {
@@ -55,7 +55,7 @@ test('what is wrong is told once, with its line in the file', () => {
     'my.lesson, line 1: the texts are missing: they stand behind a line "--- en" or "--- zh-CN"',
   ]);
   expect(problemsOf('x'.repeat(100_001))[0]).toContain('a lesson needs no more than 100000');
-  expect(problemsOf(whole.replace('Three Pods run.', '…'))).toEqual([
+  expect(problemsOf(whole.replace('Three Pods are running.', '…'))).toEqual([
     `my.lesson, line ${lineOf(whole, '## three-run')}: "three-run" is still to be written`,
   ]);
 });
