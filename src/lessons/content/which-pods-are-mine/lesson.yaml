@@ -4,6 +4,13 @@ exams: [cka/workloads, ckad/design]
 after: [it-comes-back]
 asks: [how-does-it-know, take-one-out]
 keywords: label selector ReplicaSet matchLabels adopt orphan ownerReferences
+renamed: { manual: { now: manual-pod, was: mine } }
+terms: [term-label, term-selector, term-owner, term-adoption]
+commands:
+  - kubectl get pods --show-labels
+  - kubectl get pods -l app=shop
+  - kubectl get replicasets -o wide
+docs: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/
 goal:
   - { object: "pods/default/*", has: { metadata.labels.app: shop, status.phase: Running }, count: 3 }
 steps:
@@ -28,49 +35,64 @@ steps:
                     image: nginx:1.27
     until: { object: "pods/default/shop-*", has: { status.phase: Running }, count: 3 }
     names: { pod: metadata.name }
-    lights: ["pods/default/shop-*"]
+    show:
+      - { yaml: replicasets.apps/default/shop, mark: [spec.selector.matchLabels.app] }
+      - { yaml: "pods/default/{pod}", mark: [metadata.labels.app] }
 
   - predict: how-many-run-then
     chapter: control
     choose: [2, 3, 4]
     answer: { count: "pods/default/shop-*", has: { status.phase: Running }, at: four-run }
     wrong: { "2": label-stops-nothing, "3": nobody-ends-it }
-    lights: ["pods/default/{pod}"]
+    view: objects
+    subjects: ["pods/default/{pod}", "replicasets.apps/default/shop~pods/default/{pod}"]
 
   - say: let-go
     do: { kubectl: "label pod {pod} app=test --overwrite" }
-    until: { message: PATCH, from: "kube-controller-manager/*", about: "pods/default/{pod}" }
+    until: { message: "200", to: "kube-controller-manager/*", about: "pods/default/{pod}" }
+    show:
+      yaml: "pods/default/{pod}"
+      mark: [metadata.labels.app, metadata.ownerReferences]
+      context: [status.phase]
 
   - say: one-is-missing
     until: { object: "pods/default/shop-*", has: { status.phase: Pending } }
     names: { new: metadata.name }
-    lights: ["kube-controller-manager/cp-1"]
+    xray: { part: kube-controller-manager, about: "controller:replicaset POST" }
+    subjects: [desired, actual, write]
 
   - say: four-run
     chapter: start
     until: { object: "pods/default/{new}", has: { status.phase: Running } }
-    lights: ["pods/default/shop-*"]
+    view: objects
+    subjects: ["pods/default/{pod}", "pods/default/{new}"]
 
   - break: give-it-back
     chapter: control
     offer:
       - { text: same-label-again, kubectl: "label pod {pod} app=shop --overwrite" }
+    view: objects
+    subjects: ["pods/default/{pod}"]
 
   - say: one-too-many
     until: { object: "pods/default/shop-*", has: { metadata.deletionTimestamp: "*" } }
     names: { gone: metadata.name }
-    lights: ["kube-controller-manager/cp-1"]
+    xray: { part: kube-controller-manager, about: "controller:replicaset DELETE" }
+    subjects: [desired, actual, write]
 
   - check: your-own
     choose:
       - { value: "1", text: it-stays }
       - { value: "0", text: it-goes }
-    answer: { count: pods/default/mine, at: only-the-label }
+    answer: { count: "pods/default/{manual}", at: only-the-label }
     wrong: { "1": who-made-it }
+    show: { yaml: replicasets.apps/default/shop, mark: [spec.replicas, spec.selector.matchLabels.app] }
 
   - say: taken-and-deleted
-    do: { kubectl: "run mine --image=nginx:1.27 --labels=app=shop" }
-    until: { message: DELETE, from: "kube-controller-manager/*", about: "*mine*" }
+    do: { kubectl: "run {manual} --image=nginx:1.27 --labels=app=shop" }
+    until: { message: DELETE, from: "kube-controller-manager/*", about: "*{manual}*" }
+    xray: { part: kube-controller-manager, about: "controller:replicaset DELETE" }
+    subjects: [actual, "pods/default/{manual}", write]
 
   - end: only-the-label
-    until: { gone: pods/default/mine }
+    until: { gone: "pods/default/{manual}" }
