@@ -4,6 +4,12 @@ exams: [cka/workloads]
 after: [how-the-scheduler-chooses]
 asks: [one-each, drain-and-daemons]
 keywords: DaemonSet cordon drain node affinity toleration agent
+terms: [term-daemonset, term-affinity, term-cordon, term-toleration]
+commands:
+  - kubectl get daemonsets -A
+  - kubectl get pods -n kube-system -o wide
+  - kubectl describe daemonsets -n kube-system
+docs: https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/
 goal:
   - { object: daemonsets.apps/default/agent, has: { status.numberReady: 3 } }
   - { object: nodes/node-1, has: { spec.unschedulable: true }, count: 0 }
@@ -27,40 +33,52 @@ steps:
                   - name: agent
                     image: nginx:1.27
     until: { object: daemonsets.apps/default/agent }
-    lights: [kubectl]
+    show:
+      yaml: daemonsets.apps/default/agent
+      mark: [spec.replicas]
+      context: [spec.template.spec.containers.0.image]
 
   - say: three-are-made
     chapter: control
     until: { object: "pods/default/agent-*", count: 3 }
-    lights: ["kube-controller-manager/cp-1", "pods/default/agent-*"]
+    xray: { part: kube-controller-manager, about: "controller:daemonset POST" }
+    subjects: [desired, write]
+
+  - say: pinned
+    numbered: no
+    show: { yaml: "pods/default/agent-*", mark: [spec.affinity.nodeAffinity] }
 
   - predict: who-places-them
     chapter: choose
     click: part
     answer: { sender: { message: POST, about: "*/binding" } }
     wrong: { kube-controller-manager: only-names-it, kubelet: only-starts-it, kube-apiserver: M04 }
-    lights: ["pods/default/agent-*"]
+    subjects: ["pods/default/agent-*"]
 
   - say: each-has-one-place
     until: { message: POST, from: "kube-scheduler/*", about: "*/binding" }
+    subjects: [kube-scheduler, kube-scheduler/cp-1~kube-apiserver/cp-1, "pods/default/agent-*"]
 
   - say: all-run
     chapter: start
     until: { object: daemonsets.apps/default/agent, has: { status.numberReady: 3 } }
-    lights: ["pods/default/agent-*"]
+    subjects: ["pods/default/agent-*"]
 
   - say: closed
     chapter: control
     do: { kubectl: "cordon node-1" }
     until: { object: nodes/node-1, has: { spec.unschedulable: true } }
+    show: { table: "nodes/*", mark: [SchedulingDisabled] }
 
   - say: the-one-there
     until: { object: "pods/default/agent-*", has: { spec.nodeName: node-1 } }
     names: { pod: metadata.name }
+    subjects: ["pods/default/{pod}"]
 
   - break: end-it
     offer:
       - { text: delete-it, kubectl: "delete pod {pod} --wait=false" }
+    subjects: ["pods/default/{pod}"]
 
   - check: where-is-the-new-one
     choose:
@@ -68,20 +86,30 @@ steps:
       - { value: "0", text: nowhere }
     answer: { count: "pods/default/{new}", has: { spec.nodeName: node-1 }, at: there-all-the-same }
     wrong: { "0": closed-to-others }
-    lights: [nodes/node-1]
+    until: { object: "pods/default/{pod}", has: { metadata.deletionTimestamp: "*" } }
+    subjects: [nodes/node-1]
 
   - say: a-new-one
     until: { object: "pods/default/agent-*", has: { status.phase: Pending } }
     names: { new: metadata.name }
+    xray: { part: kube-controller-manager, about: "controller:daemonset POST" }
+    subjects: [desired, actual, write]
 
   - say: there-all-the-same
     chapter: start
     until: { object: "pods/default/{new}", has: { status.phase: Running } }
+    subjects: ["pods/default/{new}", nodes/node-1]
+
+  - say: tolerated
+    numbered: no
+    show:
+      - { yaml: nodes/node-1, mark: [spec.taints.0.key], context: [spec.taints.0.effect] }
+      - { yaml: "pods/default/{new}", mark: [spec.tolerations.5.key], context: [spec.tolerations.5.effect] }
 
   - try: repair-is-over
     numbered: no
-    lights: [nodes/node-1]
     hints: 3
     solution: { kubectl: "uncordon node-1" }
+    show: { table: "nodes/*", mark: [node-1] }
 
   - end: open-again
