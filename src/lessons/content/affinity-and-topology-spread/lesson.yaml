@@ -108,12 +108,12 @@ steps:
     choose: [1, 2, 3]
     answer: { count: "pods/default/web-*", has: { spec.nodeName: node-3 }, at: three-per-zone }
     wrong: { "1": skew-too-large, "2": zones-not-nodes }
-    subjects: [nodes/node-3]
+    subjects: [nodes/node-3, zones]
 
   - say: three-per-zone
     do: { kubectl: "scale deployment web --replicas=6" }
     until: { object: deployments.apps/default/web, has: { status.readyReplicas: 6 } }
-    subjects: ["pods/default/web-*"]
+    subjects: ["pods/default/web-*", zones]
 
   - break: block-a-zone
     offer:
@@ -128,7 +128,7 @@ steps:
     choose: [6, 7, 8]
     answer: { field: status.readyReplicas, of: deployments.apps/default/web, at: skew-limit }
     wrong: { "6": one-is-allowed, "8": zone-still-counts }
-    subjects: ["pods/default/web-*"]
+    subjects: ["pods/default/web-*", zones]
 
   - say: skew-limit
     do: { kubectl: "scale deployment web --replicas=8" }

@@ -48,7 +48,7 @@ steps:
       - { value: Failed, text: it-fails }
     answer: { field: status.phase, of: pods/default/web, at: no-place }
     wrong: { Running: M07 }
-    subjects: ["nodes/node-*"]
+    subjects: [free-cpu]
 
   - say: no-place
     do:
@@ -90,7 +90,7 @@ steps:
       - { value: Pending, text: it-waits }
     answer: { field: status.phase, of: "pods/default/{third}", at: it-waits-now }
     wrong: { Running: M31 }
-    subjects: ["nodes/node-*"]
+    subjects: [free-cpu]
 
   - say: it-waits-now
     do: { kubectl: "scale deployment db --replicas=3" }

@@ -51,7 +51,7 @@ steps:
     click: node
     answer: { field: spec.nodeName, of: pods/default/web }
     wrong: { node-1: no-room, node-2: less-room }
-    subjects: ["nodes/node-*"]
+    subjects: [free-cpu]
 
   - say: from-inside
     do:
@@ -111,7 +111,7 @@ steps:
     click: node
     answer: { field: spec.nodeName, of: "pods/default/{waiting}" }
     wrong: { node-1: less-room-now, node-3: full-now }
-    subjects: ["pods/default/{waiting}"]
+    subjects: ["pods/default/{waiting}", free-cpu]
 
   - say: it-is-back
     do: { heal: all }

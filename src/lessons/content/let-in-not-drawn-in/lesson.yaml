@@ -63,7 +63,7 @@ steps:
     click: node
     answer: { field: spec.nodeName, of: "pods/default/{tolerating}", at: it-went }
     wrong: { node-3: M08 }
-    subjects: ["nodes/node-*"]
+    subjects: [taints]
 
   - say: it-went
     do:
@@ -128,7 +128,7 @@ steps:
 
   - say: put-out
     until: { object: "pods/default/{old}", has: { metadata.deletionTimestamp: "*" } }
-    subjects: ["pods/default/{old}", kube-controller-manager]
+    subjects: ["pods/default/{old}", kube-controller-manager, taints]
 
   - say: open-again
     do: { kubectl: "taint nodes node-3 repair-" }

@@ -73,7 +73,7 @@ steps:
                 priorityClassName: high
                 containers: [{ name: checkout, image: "nginx:1.27", resources: { requests: { cpu: "3" } } }]
     until: { object: "pods/default/*", has: { status.phase: Running }, count: 3 }
-    subjects: ["pods/default/*"]
+    subjects: ["pods/default/*", free-cpu]
 
   - say: priority-classes
     numbered: no

@@ -7,6 +7,7 @@ import type { PodArea } from '../view/pod-slots.ts';
 import type { CardProps } from './card-data.ts';
 import { isStaleReady, nodeStatusOf, useNodeCard } from './node-card.tsx';
 import { NodeChipRow, useNodeChips } from './node-chips.tsx';
+import { NodeFactLabel } from './node-fact-label.tsx';
 import { PodSlots } from './pod-slots.tsx';
 import css from './story-card.module.css';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
@@ -55,6 +56,7 @@ export function StoryMachine({ data, height = STORY_SIZES.machines.cardHeightMax
         <strong>{data.node.title}</strong>
         {status}
       </button>
+      {status === null && !beside && <NodeFactLabel node={data.node.title} />}
       {chips.rows === 0 && <NodeChipRow {...chips} />}
       <div className={css.place}>
         {chips.rows > 0 && <NodeChipRow {...chips} />}
