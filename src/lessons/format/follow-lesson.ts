@@ -36,6 +36,8 @@ interface Search {
   triedAtUs: number;
   /** Whether it was looked if the condition holds already. */
   hasLooked: boolean;
+  /** Where the search for the current step's condition began. */
+  began?: Pick<Search, 'at' | 'sinceUs'>;
 }
 
 /**
@@ -85,7 +87,8 @@ function followWith(
         acts.length > 0 && !search.hasActed ? findAction(trace, search, acts, conditions()) : null;
       if (acts.length > 0 && !search.hasActed && reached === null)
         return { moments: [...moments], next: acts, triedAtUs: search.triedAtUs };
-      const met = reached ?? findStep(trace, search, conditions());
+      const met =
+        reached ?? findStep(trace, search, conditions(), overtakersOf(lesson, moments.length, names));
       if (met === null) return { moments: [...moments], next: 'time', triedAtUs: 0 };
       moments = withMoment(moments, momentOf(trace, step, met, { search, names, moments }));
       search = { ...search, ...FRESH };
@@ -195,17 +198,37 @@ function meetsLast(
   return met !== undefined && isAllSo(trace, event.atUs, conditions) ? met : null;
 }
 
+/**
+ * An unnumbered step was inserted after the lesson's release, so a run saved before then did not wait for it.
+ * These are the actions that show it.
+ */
+function overtakersOf({ steps }: Lesson, index: number, names: LessonVariables): readonly LessonAction[] {
+  const step = steps[index];
+  if (step === undefined || step.isNumbered || step.acts.length > 0) return [];
+  const next = steps.slice(index).find(({ acts }) => acts.length > 0);
+  return next?.acts.map((act) => interpolateAction(act, names)) ?? [];
+}
+
 function findStep(
   trace: LessonTrace,
   search: Search,
   conditions: readonly Condition[],
+  overtakers: readonly LessonAction[],
 ): ConditionMatch | null {
   const [first] = conditions;
   if (first === undefined) return NOTHING;
   if (!search.hasLooked && isAllSo(trace, search.sinceUs, conditions))
     return holdsInState(trace, search.sinceUs, first);
+  if (!search.hasLooked) search.began = { at: search.at, sinceUs: search.sinceUs };
   search.hasLooked = true;
-  return findEvent(trace, search, trace.frontierUs - 1, (event) => meetsLast(trace, event, conditions));
+  const met = findEvent(trace, search, trace.frontierUs - 1, (event) =>
+    overtakers.some((act) => isEventOfAction(trace, event, act))
+      ? ACTED
+      : meetsLast(trace, event, conditions),
+  );
+  if (met !== ACTED) return met;
+  Object.assign(search, search.began, { cause: null });
+  return NOTHING;
 }
 
 function momentOf(

@@ -89,3 +89,9 @@ test('a run that was saved before an object was renamed still plays to its end',
   const { next, moments } = followLesson(lessonOf(PLAN), BOOT_UNTIL_US)(session.wholeTrace);
   expect([next, moments.at(-1)?.names['pod']]).toEqual(['over', 'draw']);
 });
+
+test('a run that was saved before a waiting step was inserted still plays to its end', () => {
+  const inserted = '  - say: term\n    numbered: no\n    until: { gone: "pods/default/*" }\n  - say: dns';
+  const lesson = lessonOf(PLAN.replace('  - say: dns', inserted));
+  expect(followLesson(lesson, BOOT_UNTIL_US)(run.session.wholeTrace).next).toBe('over');
+});

@@ -97,7 +97,7 @@ const valueOf = (card: CardBox, kind: 'node' | 'part'): string =>
   card.id.startsWith('machine/') ? (kind === 'node' ? card.id.slice('machine/'.length) : 'kubelet') : card.id;
 
 /** Room for Pods that wait and for a remark: nobody is to be chosen there. */
-const NO_PARTS: ReadonlySet<string> = new Set(['waiting', 'note']);
+const NO_PARTS: ReadonlySet<string> = new Set(['waiting', 'note', 'objects']);
 
 function AnswerMarkers({
   layer,

@@ -88,7 +88,9 @@ async function prepare(session: Session, id: string): Promise<Lesson | undefined
   const { branch } = session.trace;
   setResumableLesson(null);
   saveProgress(id, { branch, world: lesson.world, said: {}, read: [], step: 0 });
-  const xray = readPreset(lesson.world).addOns.includes('runtimes') ? 'runtimes' : null;
+  // Older lesson files do not choose their views.
+  const isDirected = lesson.steps.some(({ subjects }) => subjects.length > 0);
+  const xray = !isDirected && readPreset(lesson.world).addOns.includes('runtimes') ? 'runtimes' : null;
   session.set({ lesson: id, depth: 1, view: 'cluster', drawerOpen: false, hasActed: true, xray });
   return lesson;
 }
