@@ -28,7 +28,7 @@ items:
 
         在黑板上写两个问题，每讲一个组件都回头问一遍：“它监视什么？”“它停了会怎样？”
 
-        说明这是对 Kubernetes v1.36 的模拟：屏幕上的每条消息都是计算出来的，学生课后可以在浏览器里重做每一节课。
+        向学生说明，这是对 Kubernetes v1.36 的模拟：屏幕上的每条消息都是计算出来的，学生课后可以在浏览器里重做每一节课。
 
   - architecture: tour
     minutes: 9
@@ -38,7 +38,7 @@ items:
 
         Before you add each component, ask what is still missing: "We can store a Pod. Who decides where it runs?"
 
-        Point out that the control wires all end at kube-apiserver, and that nothing else talks to etcd.
+        Point out that the scheduler, the controllers and the kubelets all connect to kube-apiserver, and that nothing else talks to etcd.
 
         Misconception: the control plane sends orders to the nodes. In fact, each component opens a watch and acts on what it reads.
       zh-CN: |-
@@ -46,7 +46,7 @@ items:
 
         每添加一个组件之前，先问还缺什么：“现在能保存 Pod 了，谁来决定它在哪里运行？”
 
-        指出控制流的连线都汇到 kube-apiserver，而且只有它访问 etcd。
+        指出调度器、控制器和各 kubelet 都连接到 kube-apiserver，而且只有它访问 etcd。
 
         常见误解：控制平面向节点下达命令。实际上，每个组件都是自己发起 watch，再根据读到的内容行动。
 
@@ -154,28 +154,28 @@ items:
     minutes: 6
     notes:
       en: |-
-        Name the terms as they appear: Raft, leader, write-ahead log, quorum. Point at the moment when the second disk has the entry: that is the commit.
+        Name the terms as they appear: Raft, leader, write-ahead log, quorum. Point at the commit: the leader learns that two of the three disks have the entry.
 
-        Ask how many failures 3, 4 and 5 members tolerate. The answers are 1, 1 and 2, which is why clusters have an odd size.
+        Ask how many failures 3, 4 and 5 members tolerate. The answers are 1, 1 and 2, which is why clusters usually have an odd number of members.
 
         Every write waits for fsync, so a slow etcd disk slows down the whole API.
 
-        Misconception: more members make etcd faster. They add fault tolerance, and make writes slower.
+        Misconception: more members make etcd faster. They can add fault tolerance, but they make writes slower.
       zh-CN: |-
-        术语出现时逐个点明：Raft、Leader、预写日志（WAL）、法定人数（quorum）。指出第二块磁盘写入完成的那一刻，这就是提交。
+        术语出现时逐个点明：Raft、领导者、预写日志（WAL）、法定人数（quorum）。指出提交的那一刻：领导者得知三块磁盘中已有两块写入了这个条目。
 
         提问：3、4、5 个成员分别能容忍几个故障？答案是 1、1、2，所以成员数通常是奇数。
 
         每次写入都要等 fsync，因此 etcd 的磁盘一慢，整个 API 都会变慢。
 
-        常见误解：成员越多 etcd 越快。增加成员提高的是容错能力，写入反而更慢。
+        常见误解：成员越多 etcd 越快。增加成员可以提高容错能力，写入反而更慢。
 
   - lesson: watch-from-the-past
     to: the-old-store
     minutes: 4
     notes:
       en: |-
-        Connect the revision to something that students have seen: it is the resourceVersion in every object's metadata.
+        Connect the revision to something that students have seen: an object's resourceVersion is the revision at which it last changed.
 
         Ask: "Your watch broke at revision 500. What do you request when you reconnect?" Everything after 500.
 
@@ -183,7 +183,7 @@ items:
 
         Misconception: components poll the API server. They list once and then watch.
       zh-CN: |-
-        把 revision 和学生见过的东西联系起来：它就是每个对象 metadata 里的 resourceVersion。
+        把 revision 和学生见过的东西联系起来：对象的 resourceVersion 就是它最后一次变更时的 revision。
 
         提问：“watch 在 revision 500 处断开了，重连时该请求什么？”500 之后的所有变更。
 
@@ -201,13 +201,13 @@ items:
       en: |-
         Compare the two sides. v2 is an in-memory tree behind an HTTP and JSON API. v3 is a flat, multi-version key space on disk behind gRPC.
 
-        Ask why a fixed number of events fails at scale. The busier the cluster, the less time they cover, so watchers fall behind and all list at once.
+        Ask why a fixed number of events fails at scale. The busier the cluster, the less time those events cover, so watchers that fall behind must list everything again.
 
         Misconception: v3 replaced Raft. Both versions use it. Kubernetes has defaulted to v3 since 1.6, and dropped v2 in 1.13.
       zh-CN: |-
         对比两边：v2 是内存中的树，接口是 HTTP 加 JSON；v3 是磁盘上扁平的多版本键空间，接口是 gRPC。
 
-        提问：为什么固定的事件数量撑不住大集群？集群越忙，这些事件覆盖的时间越短，watch 一旦落后，客户端就会同时重新 list。
+        提问：为什么固定的事件数量撑不住大集群？集群越忙，这些事件覆盖的时间越短，watch 一旦落后，客户端就得重新全量 list。
 
         常见误解：v3 换掉了 Raft。两个版本都用 Raft。Kubernetes 从 1.6 起默认使用 v3，在 1.13 移除了对 v2 的支持。
 
@@ -239,7 +239,7 @@ items:
 
         Ask: "Should a liveness probe check the database?" No: a database outage would restart every replica and fix nothing.
 
-        Misconception: a failed readiness probe restarts the container. It only takes the Pod out of its Services.
+        Misconception: a failed readiness probe restarts the container. It only stops Services from sending traffic to the Pod.
       zh-CN: |-
         强调探针由 kubelet 执行，重启容器也由它独立完成，不需要控制平面参与。
 
@@ -292,9 +292,9 @@ items:
       en: |-
         Take a vote before you stop kube-proxy. The name leads most people to expect an outage.
 
-        Point at the addresses in the kernel's rules, then at the new Pods' addresses. Rules that nobody updates are the whole failure.
+        Point at the addresses in the kernel's rules, then at the new Pods' addresses. The requests fail only because the rules are stale.
 
-        Ask how they would notice this in production: only one node fails, and only after a rollout.
+        Ask how they would notice this in production: requests fail through only one node, and only after the Pods change.
 
         Misconception: packets pass through kube-proxy. It writes iptables, IPVS or nftables rules, and the kernel forwards the packets.
       zh-CN: |-
@@ -302,7 +302,7 @@ items:
 
         先指出内核规则里的地址，再指出新 Pod 的地址。故障的全部原因就是规则没人更新。
 
-        提问：在生产环境里怎么发现这个问题？特征是只有一个节点出错，而且发生在滚动更新之后。
+        提问：在生产环境里怎么发现这个问题？特征是只有经过某个节点的请求失败，而且发生在 Pod 变动之后。
 
         常见误解：数据包要经过 kube-proxy。它只写入 iptables、IPVS 或 nftables 规则，转发由内核完成。
 
@@ -332,11 +332,11 @@ items:
     minutes: 4
     notes:
       en: |-
-        Contrast this with the Service from before. A Service balances connections at layer 4. An Ingress controller reads HTTP, so it can route each request by host, path or weight.
+        Contrast this with the Service in the kube-proxy lesson. A Service balances connections at layer 4. An Ingress controller reads HTTP, so it can route each request by host, path or weight.
 
         Ask how to get 10% with a Service alone. You would need nine old Pods for each new one.
 
-        The canary annotations belong to ingress-nginx. In the Gateway API, weights are a standard field.
+        The canary annotations are specific to ingress-nginx, which was retired in March 2026. In the Gateway API, weights are a standard field.
 
         Misconception: an Ingress object routes traffic. Without a controller, it does nothing.
       zh-CN: |-
@@ -344,7 +344,7 @@ items:
 
         提问：只用 Service 怎么做 10% 的灰度？每个新版本 Pod 得配九个旧版本 Pod。
 
-        灰度注解是 ingress-nginx 特有的；在 Gateway API 中，权重是标准字段。
+        灰度注解是 ingress-nginx 特有的，该项目已于 2026 年 3 月退役；在 Gateway API 中，权重是标准字段。
 
         常见误解：Ingress 对象自己会转发流量。没有控制器，它不起任何作用。
 
@@ -370,7 +370,7 @@ items:
     minutes: 4
     notes:
       en: |-
-        Point at the direction of a scrape: Prometheus pulls. That is how it notices a target that can no longer report anything.
+        Point out the direction of a scrape: Prometheus pulls. That is how it notices a target that can no longer report anything.
 
         Add up the delay with the class: the scrape interval, the rule evaluation, the "for" duration and Alertmanager's group_wait.
 
@@ -464,10 +464,10 @@ items:
 
         Scheduler: new Pods stay Pending. Controller manager: lost Pods are not replaced. etcd without quorum: no writes. kube-proxy: rules go stale. CoreDNS: names fail, addresses work.
 
-        Homework: finish the lessons that this lecture cut short. Inject the faults yourself.
+        Homework: have students finish the lessons that this lecture cut short, and inject the faults themselves.
       zh-CN: |-
         回到黑板上的问题：你说一个组件，让全班回答它停了会怎样。
 
-        调度器：新 Pod 一直 Pending。控制器管理器：丢失的 Pod 不再补上。etcd 失去法定人数：无法写入。kube-proxy：规则过期。CoreDNS：域名解析失败，IP 地址仍然可用。
+        调度器：新 Pod 一直 Pending。控制器管理器：丢失的 Pod 不再补建。etcd 失去法定人数：无法写入。kube-proxy：规则不再更新。CoreDNS：域名解析失败，IP 地址仍然可用。
 
         课后作业：把课上只讲了一部分的课程做完，动手注入其中的故障。
