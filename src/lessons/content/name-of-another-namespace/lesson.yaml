@@ -9,7 +9,7 @@ terms: [term-service-name, term-search-list, term-fqdn, term-nxdomain]
 commands:
   - kubectl get services --all-namespaces
   - kubectl exec POD -- cat /etc/resolv.conf
-  - kubectl exec POD -- nslookup kube-dns.kube-system
+  - kubectl exec POD -- nslookup kubernetes.default.svc.cluster.local
 docs: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
 goal:
   - { object: pods/default/visitor, has: { status.phase: Running } }
