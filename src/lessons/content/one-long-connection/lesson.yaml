@@ -68,6 +68,7 @@ steps:
 
   - say: tracked
     numbered: no
+    until: { requests: "200", count: 3 }
     xray: { part: kernel/node-1, view: rules }
     subjects: [packet, conntrack]
 

@@ -74,6 +74,8 @@ steps:
     subjects: [pods/default/client, pods/default/web, kernel/node-1~kernel/node-2]
 
   - say: access-log
+    do: { kubectl: "logs web --tail=1" }
+    until: { prints: "GET /" }
     show: { logs: pods/default/web, mark: ["{clientIp}"] }
 
   - break: cut-the-link
@@ -96,6 +98,8 @@ steps:
     show: { output: wget, mark: ["timed out"] }
 
   - say: looks-healthy
+    do: { kubectl: get nodes }
+    until: { prints: VERSION }
     show:
       - { table: "pods/default/*", mark: [Running] }
       - { table: "nodes/*", mark: [node-1, node-2] }

@@ -88,6 +88,8 @@ steps:
     show: { output: wget, mark: [refused] }
 
   - say: wrong-port
+    do: { kubectl: get endpointslices }
+    until: { prints: ADDRESSTYPE }
     show: { table: "endpointslices.discovery.k8s.io/default/shop-*", mark: ["8080"] }
 
   - try: fix-it
