@@ -17,6 +17,8 @@ const FAR = 15;
 const CARD_TOP = 84;
 const CELL_PADDING = 12;
 const CORNER = 10;
+/** A slow or lossy link still carries messages, so its label goes below the line. */
+const LABEL_DROP = 22;
 
 interface Lane {
   readonly a: string;
@@ -149,7 +151,7 @@ function LinkFault({ fault, x, y }: { readonly fault: ActiveFault; readonly x: n
   );
   const cuts = what.kind === 'cut' || what.kind === 'isolate';
   return (
-    <div className={css.fault} style={{ left: x, top: y }}>
+    <div className={css.fault} style={{ left: x, top: cuts ? y : y + LABEL_DROP }}>
       <span>{kind}</span>
       {cuts && (
         <i>
