@@ -54,6 +54,8 @@ steps:
     subjects: [usage, request]
 
   - say: requests-add-up
+    do: { kubectl: "describe node node-1" }
+    until: { prints: Allocated resources }
     xray: { part: kubelet, view: memory, about: pods/default/cache }
     subjects: [node-requests]
 

@@ -92,10 +92,12 @@ steps:
 
   - say: probe-events
     numbered: no
+    until: { message: PUT, from: "kubelet/*" }
     show: { events: pods/default/web, mark: ["404", Killing] }
 
   - say: startup-probe
     numbered: no
+    until: { message: PUT, from: "kubelet/*" }
     show: { yaml: pods/default/web, mark: [spec.containers.0.startupProbe], context: [spec.containers.0.livenessProbe.failureThreshold, spec.containers.0.livenessProbe.periodSeconds] }
 
   - check: still-ill
