@@ -11,7 +11,7 @@ commands:
   - kubectl auth can-i delete deployments
   - kubectl describe clusterrole view
   - kubectl get pods -v=6
-docs: https://kubernetes.io/docs/tasks/access-application-cluster/web-ui-dashboard/
+docs: https://headlamp.dev/docs/latest/installation/in-cluster/
 goal:
   - { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
 steps:
