@@ -37,7 +37,7 @@ interface Search {
   /** Whether it was looked if the condition holds already. */
   hasLooked: boolean;
   /** Where the search for the current step's condition began. */
-  began?: Pick<Search, 'at' | 'sinceUs'>;
+  began?: Pick<Search, 'at' | 'sinceUs' | 'cause'>;
 }
 
 /**
@@ -88,7 +88,7 @@ function followWith(
       if (acts.length > 0 && !search.hasActed && reached === null)
         return { moments: [...moments], next: acts, triedAtUs: search.triedAtUs };
       const met =
-        reached ?? findStep(trace, search, conditions(), overtakersOf(lesson, moments.length, names));
+        reached ?? findStep(trace, search, conditions(), overtakerOf(trace, lesson, moments.length, names));
       if (met === null) return { moments: [...moments], next: 'time', triedAtUs: 0 };
       moments = withMoment(moments, momentOf(trace, step, met, { search, names, moments }));
       search = { ...search, ...FRESH };
@@ -199,35 +199,42 @@ function meetsLast(
 }
 
 /**
- * An unnumbered step was inserted after the lesson's release, so a run saved before then did not wait for it.
- * These are the actions that show it.
+ * Recognizes the lesson's next action. If that comes before a step's condition holds, the run was saved when the
+ * step did not exist or waited for less. A read-only command proves this only for an inserted step, because
+ * learners type those at any time.
  */
-function overtakersOf({ steps }: Lesson, index: number, names: LessonVariables): readonly LessonAction[] {
-  const step = steps[index];
-  if (step === undefined || step.isNumbered || step.acts.length > 0) return [];
-  const next = steps.slice(index).find(({ acts }) => acts.length > 0);
-  return next?.acts.map((act) => interpolateAction(act, names)) ?? [];
+function overtakerOf(
+  trace: LessonTrace,
+  { steps }: Lesson,
+  index: number,
+  names: LessonVariables,
+): (event: TraceEvent) => boolean {
+  const next = steps.slice(index + 1).find(({ acts }) => acts.length > 0);
+  const acts = next?.acts.map((act) => interpolateAction(act, names)) ?? [];
+  const isInserted = steps[index]?.isNumbered === false;
+  return (event) =>
+    event.kind === 'note' &&
+    (isInserted || isMutatingAction(event)) &&
+    acts.some((act) => isEventOfAction(trace, event, act));
 }
 
 function findStep(
   trace: LessonTrace,
   search: Search,
   conditions: readonly Condition[],
-  overtakers: readonly LessonAction[],
+  isOvertaker: (event: TraceEvent) => boolean,
 ): ConditionMatch | null {
   const [first] = conditions;
   if (first === undefined) return NOTHING;
   if (!search.hasLooked && isAllSo(trace, search.sinceUs, conditions))
     return holdsInState(trace, search.sinceUs, first);
-  if (!search.hasLooked) search.began = { at: search.at, sinceUs: search.sinceUs };
+  if (!search.hasLooked) search.began = { at: search.at, sinceUs: search.sinceUs, cause: search.cause };
   search.hasLooked = true;
   const met = findEvent(trace, search, trace.frontierUs - 1, (event) =>
-    overtakers.some((act) => isEventOfAction(trace, event, act))
-      ? ACTED
-      : meetsLast(trace, event, conditions),
+    isOvertaker(event) ? ACTED : meetsLast(trace, event, conditions),
   );
   if (met !== ACTED) return met;
-  Object.assign(search, search.began, { cause: null });
+  Object.assign(search, search.began);
   return NOTHING;
 }
 
