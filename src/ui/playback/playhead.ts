@@ -386,7 +386,10 @@ export class Playhead {
     const { frontierUs } = this.#options.trace;
     if (this.pace === 'live') return this.#live.advance(this.us, seconds * 1_000_000, this.speed, frontierUs);
     if (this.mode === 'ratio') return Math.min(frontierUs, this.us + seconds * this.speed * 1_000_000);
-    if (this.ambient)
+    // A lesson's step keeps its reading time even if the cluster is idle until the next one.
+    const lastStep = this.#storySteps.at(-1);
+    const isBeforeLessonStep = lastStep?.position !== undefined && lastStep.atUs > this.us;
+    if (this.ambient && !isBeforeLessonStep)
       return this.#targetBy(this.#shown.ambientPaceAt(this.us), this.us, seconds * this.speed, frontierUs);
     // Quiet time is entered only when it is known what ends it: otherwise the playhead would run away with the frontier.
     // A replay knows where it ends, which may be just after the last event.
@@ -402,7 +405,8 @@ export class Playhead {
       this.us,
       seconds * this.speed,
     );
-    return read.rest > 0 ? this.#targetBy(this.#shown.pace, read.us, read.rest, limitUs) : read.us;
+    if (read.rest === 0 || this.ambient) return read.us;
+    return this.#targetBy(this.#shown.pace, read.us, read.rest, limitUs);
   }
 
   #targetBy(pace: PaceMap, fromUs: number, seconds: number, limitUs: number): number {

@@ -95,3 +95,9 @@ test('a run that was saved before a waiting step was inserted still plays to its
   const lesson = lessonOf(PLAN.replace('  - say: dns', inserted));
   expect(followLesson(lesson, BOOT_UNTIL_US)(run.session.wholeTrace).next).toBe('over');
 });
+
+test('playback shows a step that waits for nothing, even in an idle cluster', async () => {
+  const idle = '  - say: term\n    do: { kubectl: get pods }\n    until: { prints: gpu-job }\n  - say: dns';
+  const { said } = await runLesson(lessonOf(PLAN.replace('  - say: dns', idle)), 2);
+  expect(said.join()).toContain('The step dns?');
+});
