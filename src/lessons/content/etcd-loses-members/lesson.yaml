@@ -1,5 +1,5 @@
 minutes: 3
-number: 45
+number: 42b
 exams: [cka/architecture, cka/troubleshooting]
 after: [api-server-dies]
 asks: [why-three, two-are-dead]

@@ -1,5 +1,5 @@
 minutes: 2
-number: 45b
+number: 42c
 exams: [cka/architecture]
 after: [etcd-loses-members]
 asks: [why-odd]
