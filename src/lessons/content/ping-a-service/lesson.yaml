@@ -7,7 +7,7 @@ keywords: ClusterIP virtual IP ICMP iptables
 terms: [term-cluster-ip, term-dnat, term-icmp]
 commands:
   - kubectl get service shop
-  - kubectl run test --rm -it --image=busybox:1.36 -- sh
+  - kubectl run visitor --image=busybox:1.36 -- sleep 1d
   - kubectl exec visitor -- wget -qO- -T 5 http://shop
 docs: https://kubernetes.io/docs/reference/networking/virtual-ips/
 goal:
