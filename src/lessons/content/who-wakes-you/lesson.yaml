@@ -7,7 +7,7 @@ keywords: Prometheus Alertmanager PromQL alert monitoring
 terms: [term-scrape, term-up, term-rule, term-alertmanager]
 commands:
   - kubectl get --raw /metrics | head
-  - kubectl -n monitoring port-forward svc/prometheus 9090
+  - kubectl -n monitoring port-forward svc/prometheus-operated 9090
   - promtool query instant http://localhost:9090 'up == 0'
 docs: https://prometheus.io/docs/prometheus/latest/configuration/alerting_rules/
 world: standard+prometheus
@@ -20,20 +20,20 @@ steps:
 
   - say: it-asks
     do: { kubectl: "get pods --namespace=monitoring" }
-    until: { prints: "prometheus-" }
+    # The steps up to the fault must come before kubectl's response. After it there is only background
+    # traffic, which plays at the idle pace: waiting for one scrape would take minutes.
+    until: { message: GET, from: kubectl, about: "*/monitoring/pods*" }
     view: architecture
     layer: metrics
     subjects: [prometheus, scrape-wires]
 
   - say: discovery
     numbered: no
-    until: { message: GET, from: "process/*/monitoring/prometheus-*", to: kubelet/node-2 }
     xray: { part: prometheus, about: kubelet node-2 }
     subjects: [discovery]
 
   - say: samples
     numbered: no
-    until: { message: GET, from: "process/*/monitoring/prometheus-*", to: kubelet/node-2 }
     xray: { part: prometheus, about: kubelet node-2 }
     subjects: [scrape, samples]
 
