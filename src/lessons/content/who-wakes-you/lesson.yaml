@@ -72,8 +72,8 @@ steps:
 
   - say: notified
     numbered: no
-    # The next alert is sent one evaluation later at the earliest, so group_wait has passed.
-    until: { message: POST, to: "process/*/monitoring/alertmanager-*" }
+    # This target is scraped 12 s after each evaluation (offsets depend on names), so group_wait has passed.
+    until: { message: GET, from: "process/*/monitoring/prometheus-*", to: kubelet/node-2 }
     xray: { part: prometheus, about: kubelet node-2 }
     subjects: [notification]
 
