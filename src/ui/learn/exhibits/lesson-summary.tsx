@@ -42,7 +42,7 @@ export function LessonSummary({ summary }: { readonly summary: Extract<Exhibit, 
           </h2>
         )}
         {summary.commands.map((command) => (
-          <pre key={command}>{command}</pre>
+          <Command key={command} line={command} />
         ))}
         {url !== '' && (
           <>
@@ -57,5 +57,14 @@ export function LessonSummary({ summary }: { readonly summary: Extract<Exhibit, 
         )}
       </section>
     </div>
+  );
+}
+
+/** Each word is a box of its own, so that a line does not break after the dashes of a flag. */
+function Command({ line }: { readonly line: string }) {
+  return (
+    <pre>
+      {line.split(/( )/).map((word, i) => (word === ' ' ? word : <span key={String(i)}>{word}</span>))}
+    </pre>
   );
 }

@@ -11,6 +11,7 @@ import { type CaptionText, useCaptionText } from '../../widgets/caption/use-capt
 import { useFitText } from '../../widgets/caption/use-fit-text.ts';
 import { itemTitle } from '../playlist/item-title.ts';
 import { PlaylistStage } from '../playlist/playlist-stage.tsx';
+import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
 import { textIn } from '../playlist/playlist.ts';
 import { isCovered, type PlaylistRun, useActiveRun } from '../playlist/run.ts';
 import { type PresenterController, usePresenterState } from './presenter-controller.ts';
@@ -36,7 +37,8 @@ export function PresenterCaption({ controller }: { readonly controller: Presente
   const t = useText();
   const caption = useCaptionState();
   const run = useActiveRun();
-  const { id, what, why } = usePresenterCaption(caption.storyStep);
+  const text = usePresenterCaption(caption.storyStep);
+  const { id, what, why } = text;
   const architecture = useArchitectureCaption();
   const hasSteps = architecture === null && (run === null || !hasOwnCaption(run));
   const box = useRef<HTMLElement>(null);
@@ -50,7 +52,7 @@ export function PresenterCaption({ controller }: { readonly controller: Presente
       aria-label={t('shell.caption')}
     >
       <div className={css.mark} />
-      <Sentences what={what} why={why} />
+      <Sentences text={text} />
       <Announcer id={id} text={`${what} ${why}`} />
       <Buttons controller={controller} />
       {hasSteps && <PresenterSteps caption={caption} />}
@@ -60,13 +62,13 @@ export function PresenterCaption({ controller }: { readonly controller: Presente
   );
 }
 
-function Sentences({ what, why }: { readonly what: string; readonly why: string }) {
+function Sentences({ text: { what, why, marked } }: { readonly text: CaptionText }) {
   const box = useRef<HTMLDivElement>(null);
   useFitText(box, `${what} ${why}`);
   return (
     <div ref={box} className={css.sentences}>
-      <p className={css.what}>{what}</p>
-      <p className={css.why}>{why}</p>
+      <p className={css.what}>{marked ? <CodeText text={marked.what} /> : what}</p>
+      <p className={css.why}>{marked ? <CodeText text={marked.why} /> : why}</p>
     </div>
   );
 }
