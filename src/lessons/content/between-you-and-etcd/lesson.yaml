@@ -85,5 +85,11 @@ steps:
       - { yaml: namespaces/default, mark: [metadata.labels.pod-security.kubernetes.io/enforce] }
       - { table: "pods/default/*", mark: [web] }
 
-  - end: gate-by-gate
+  - say: now-admitted
+    numbered: no
     do: { kubectl: "run shop --image=nginx:1.27" }
+    until: { prints: pod/shop created }
+    xray: { part: kube-apiserver }
+    subjects: [storage, response]
+
+  - end: gate-by-gate

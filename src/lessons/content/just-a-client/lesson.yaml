@@ -72,6 +72,10 @@ steps:
     answer: { sender: { message: "403", to: "process/*/headlamp/*" } }
     subjects: [deployments.apps/default/shop]
 
-  - end: only-the-page
+  - say: kubectl-still-works
+    numbered: no
     do: { kubectl: "scale deployment shop --replicas=3" }
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
+    subjects: [kubectl~kube-apiserver, "pods/default/shop-*"]
+
+  - end: only-the-page

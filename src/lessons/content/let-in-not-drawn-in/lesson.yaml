@@ -141,7 +141,8 @@ steps:
       - { yaml: "pods/default/{tolerating}", mark: [spec.tolerations.0], context: [spec.nodeName] }
       - { yaml: "pods/default/{selecting}", mark: [spec.nodeSelector], context: [status.phase] }
 
-  - end: both
+  - say: runs-on-gpu-node
+    numbered: no
     chapter: choose
     do:
       kubectl: apply -f render.yaml
@@ -157,3 +158,7 @@ steps:
               - name: {job}
                 image: nginx:1.27
                 resources: { requests: { cpu: "1" } }
+    until: { object: "pods/default/{job}", has: { status.phase: Running } }
+    subjects: ["pods/default/{job}", taints]
+
+  - end: both

@@ -169,5 +169,10 @@ steps:
       - { table: "pods/default/*", mark: ["{last}"] }
       - { events: "pods/default/{last}", mark: [preemption] }
 
-  - end: room-again
+  - say: running-again
+    numbered: no
     do: { kubectl: "delete pod {last} {another} {urgent} --wait=false" }
+    until: { object: "pods/default/report-*", has: { status.phase: Running } }
+    subjects: ["pods/default/report-*", "pods/default/shop-*"]
+
+  - end: room-again

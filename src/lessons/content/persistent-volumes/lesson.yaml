@@ -44,9 +44,9 @@ steps:
     answer: { field: status.phase, of: persistentvolumeclaims/default/db-data, at: waits-for-a-pod }
     wrong: { Bound: not-immediate }
     show:
-      yaml: storageclasses.storage.k8s.io/local-path
-      mark: [volumeBindingMode]
-      context: [provisioner, reclaimPolicy]
+      yaml: persistentvolumeclaims/default/db-data
+      mark: [spec.storageClassName]
+      context: [spec.accessModes, spec.resources.requests.storage]
 
   - say: waits-for-a-pod
     do: { terminal: "sleep 10; kubectl get pvc" }

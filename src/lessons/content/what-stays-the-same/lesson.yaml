@@ -109,5 +109,10 @@ steps:
     until: { prints: Terminating }
     show: { output: get pods, mark: [Terminating] }
 
-  - end: it-is-back
+  - say: recreated
+    numbered: no
     do: { heal: all }
+    until: { object: statefulsets.apps/default/db, has: { status.readyReplicas: 3 } }
+    subjects: ["pods/default/{lost}"]
+
+  - end: it-is-back

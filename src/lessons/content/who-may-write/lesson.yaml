@@ -144,7 +144,8 @@ steps:
       mark: [metadata.resourceVersion, spec.replicas]
       context: [spec.template.spec.containers.0.image]
 
-  - end: read-then-write
+  - say: retry-succeeds
+    numbered: no
     do:
       kubectl: apply -f ben.yaml
       session: t2
@@ -164,3 +165,10 @@ steps:
                 containers:
                   - name: shop
                     image: nginx:1.28
+    until: { object: deployments.apps/default/shop, has: { spec.template.spec.containers.0.image: "nginx:1.28" } }
+    show:
+      yaml: deployments.apps/default/shop
+      mark: [spec.replicas, spec.template.spec.containers.0.image]
+      context: [metadata.resourceVersion]
+
+  - end: read-then-write
