@@ -33,6 +33,7 @@ export interface RoutedRequest {
   readonly method: string;
   readonly host: string;
   readonly path: string;
+  readonly headers: readonly (readonly [name: string, value: string])[];
   /** The controller's own address and port. */
   readonly receivedOn: string;
   /** The id of the rule that matched; empty if none did. */

@@ -42,8 +42,10 @@ export function AllSystemPodsToggle() {
   return <SystemPodsToggle count={pods.length} />;
 }
 
-/** Below the nodes at Story depth. */
+/** Below the nodes at Story depth, unless a step's subjects need that place. */
 export const SystemPodsNote = memo(function SystemPodsNote() {
+  const hasSubjects = useSessionState(({ subjects }) => subjects.length > 0);
+  if (hasSubjects) return null;
   return (
     <div className={css.systemNote}>
       <AllSystemPodsToggle />

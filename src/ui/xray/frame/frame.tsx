@@ -5,9 +5,10 @@ import type { SessionState } from '../../session/state.ts';
 import css from './frame.module.css';
 import { type XrayContext, xrayScale } from './scale.ts';
 
-function contextOf({ presenting, lesson }: SessionState): XrayContext {
+function contextOf({ presenting, lesson, subjects }: SessionState): XrayContext {
   if (presenting !== null) return 'presenting';
-  return lesson === null ? 'normal' : 'lesson';
+  // A counterexample has subjects but is not a lesson.
+  return lesson === null && subjects.length === 0 ? 'normal' : 'lesson';
 }
 
 /** True in lessons and in Present, where an X-ray leaves out its debugging aids and must fit without scrolling. */

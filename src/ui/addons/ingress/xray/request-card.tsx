@@ -4,11 +4,12 @@ import { useText } from '../../../kit/i18n.ts';
 import { StatusGlyph } from '../../../kit/status-glyph.tsx';
 import { FlowTitle } from '../../../widgets/flow/flow.tsx';
 import css from './ingress-xray.module.css';
-import type { Routing } from './routing-model.ts';
+import { type Routing, routingHeadersOf } from './routing-model.ts';
 
 /** The latest request, its response, and the reason for that response. */
-export function RequestCard({ routing: { request, verdict } }: { readonly routing: Routing }): ReactNode {
+export function RequestCard({ routing }: { readonly routing: Routing }): ReactNode {
   const t = useText();
+  const { request, verdict } = routing;
   return (
     <section className={`${css.card} ${css.request}`} data-subject="request">
       <FlowTitle icon={<UsersRound aria-hidden />} title={t('ingress.request')} />
@@ -23,6 +24,11 @@ export function RequestCard({ routing: { request, verdict } }: { readonly routin
             <code data-subject="host">
               Host: <b>{request.host}</b>
             </code>
+            {routingHeadersOf(routing).map(([name, value]) => (
+              <code key={`${name} ${value}`}>
+                {name}: <b>{value}</b>
+              </code>
+            ))}
           </div>
           <div className={css.response} data-subject="response">
             <span>{t('ingress.response')}</span>

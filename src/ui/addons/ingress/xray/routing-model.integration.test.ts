@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { openStoryHarness } from '../../../narration/story/testing/story-harness.ts';
 import { trafficTargetsAt } from '../../../panels/traffic/external-access.ts';
-import { routingAt, serviceHopAt } from './routing-model.ts';
+import { routingAt, routingHeadersOf, serviceHopAt } from './routing-model.ts';
 
 const SECOND = 1_000_000;
 const { trace, act, runTo } = openStoryHarness(42, 'standard+ingress+dashboard');
@@ -114,6 +114,15 @@ spec:
     backends: [{ share: 0.75 }, { share: 0.25 }],
   });
   expect(now()?.backends.every(({ count }) => count > 0)).toBe(true);
+});
+
+test('custom request headers are shown, and routine ones are not', () => {
+  const headers = Object.entries({ Host: 'shop.example', Accept: '*/*', 'X-Beta': 'true' });
+  const url = 'http://192.0.2.10:30080/';
+  act({ kind: 'traffic', traffic: { url, perSecond: 20, keptConnections: 0, headers } });
+  wait(1);
+  const routing = now();
+  expect(routing && routingHeadersOf(routing)).toEqual([['X-Beta', 'true']]);
 });
 
 test('a controller that has exited has no routing', () => {

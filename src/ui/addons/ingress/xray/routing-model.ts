@@ -102,6 +102,16 @@ export function routingAt(trace: TraceWindow, us: number, part: PartId, about = 
   };
 }
 
+/** The request's custom headers, and any other that a rule or a canary tests. */
+export function routingHeadersOf({ request, rules }: Routing): RoutedRequest['headers'] {
+  const tested = rules
+    .flatMap(({ conditions, backends }) => [...conditions, ...backends.map(({ override }) => override)])
+    .map((condition) => condition.toLowerCase());
+  return (request?.headers ?? []).filter(
+    ([name]) => /^x-/i.test(name) || tested.some((one) => one.startsWith(`${name.toLowerCase()}:`)),
+  );
+}
+
 /** The layer 4 hop before the controller. */
 export interface ServiceHop {
   /** The address and port that the client connected to; empty if it is not known. */

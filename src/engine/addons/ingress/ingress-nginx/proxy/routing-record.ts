@@ -17,10 +17,10 @@ export function recordRouting(
   const proxied = traffic.passages.get(traffic.askers.get(socket) ?? '');
   const backend = proxied === undefined ? '' : proxied.alternative || proxied.backend;
   const address = proxied?.connection.to.address ?? '';
-  const { method, path } = request;
+  const { method, path, headers } = request;
   const receivedOn = `${config.address}:${port}`;
   const host = hostOf(request.host);
-  traffic.latest = { exchange, method, host, path, receivedOn, rule, backend, address, code: 0 };
+  traffic.latest = { exchange, method, host, path, headers, receivedOn, rule, backend, address, code: 0 };
   if (proxied === undefined) return;
   const key = endpointCountKey(rule, backend, address);
   traffic.counts = traffic.counts.with(key, (traffic.counts.get(key) ?? 0) + 1);
