@@ -42,7 +42,7 @@ test('the map is taken home as shapes and words that need no browser, the run as
       document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
     }, content);
   await drop(JSON.stringify((JSON.parse(trace) as { traceEvents: unknown }).traceEvents));
-  await expect(stage.getByRole('alert')).toContainText('another program wrote it');
+  await expect(stage.getByRole('alert')).toContainText('it comes from another program');
   await drop(trace);
   await expect.poll(() => stage.evaluate(() => window.__orrery.state.branches.length)).toBe(2);
   await expect.poll(() => nowUs(stage)).toBe(endUs);

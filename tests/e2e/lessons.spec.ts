@@ -52,7 +52,7 @@ test('a lesson is found by its question, answered on the map, left to play and t
 }) => {
   await page.getByRole('button', { name: 'All lessons' }).click();
   const index = page.getByRole('dialog', { name: 'All lessons' });
-  await index.getByRole('searchbox').fill('What happens after I press Enter?');
+  await index.getByRole('searchbox').fill('What happens after I press Enter on kubectl run?');
   await index
     .getByRole('complementary', { name: 'Your first Pod: from kubectl run to Running' })
     .getByRole('button', { name: 'Start', exact: true })
@@ -82,7 +82,7 @@ test('a lesson is found by its question, answered on the map, left to play and t
 
   await page.reload();
   await expect(feedback).toBeVisible();
-  await feedback.getByRole('button', { name: /^See what/ }).click();
+  await feedback.getByRole('button', { name: /^Test it: / }).click();
   const detour = page.getByRole('group', { name: 'A short detour' });
   await expect(detour).toBeVisible();
   await expect(caption(page)).toHaveAttribute('data-caption', /^lesson\./);
