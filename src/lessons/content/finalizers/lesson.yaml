@@ -74,7 +74,7 @@ steps:
   - say: finalizer-removed
     until: { gone: persistentvolumeclaims/default/db-data }
     xray: { part: kube-controller-manager, about: "controller:pvc-protection" }
-    subjects: [controller, write]
+    subjects: [controller, watch, write]
 
   - say: no-controller
     do:

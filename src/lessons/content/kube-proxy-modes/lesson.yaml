@@ -62,7 +62,8 @@ steps:
     choose: [2, 3]
     answer: { receivers: { message: iptables-restore, to: "kernel/*" }, since: which-nodes, at: longer-list }
     wrong: { "2": any-client }
-    subjects: ["pods/default/shop-*"]
+    view: objects
+    subjects: [services/default/shop, "pods/default/shop-*"]
 
   - break: add-services
     offer:

@@ -88,7 +88,7 @@ steps:
     choose: [0, 2]
     answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: new-pods }
     wrong: { "2": old-addresses }
-    subjects: ["pods/default/shop-*"]
+    show: { table: "pods/default/shop-*", wide: yes, mark: [Running] }
 
   - say: stale-rules
     numbered: no

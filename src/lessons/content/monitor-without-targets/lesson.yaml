@@ -63,8 +63,9 @@ steps:
   - say: operator-writes
     chapter: control
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
-    xray: { part: prometheus, view: monitors, about: default/shop }
-    subjects: [monitor-selector, configuration]
+    show:
+      - { yaml: prometheuses.monitoring.coreos.com/monitoring/main, mark: [spec.serviceMonitorSelector.matchLabels.release] }
+      - { yaml: servicemonitors.monitoring.coreos.com/default/shop, mark: [metadata.labels.release] }
 
   - say: reloaded
     numbered: no

@@ -44,8 +44,9 @@ steps:
   - say: not-ready
     chapter: control
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
-    xray: { part: kube-controller-manager, about: "controller:node-lifecycle nodes/node-1" }
-    subjects: [desired, actual, write]
+    show:
+      - { table: nodes/node-1, mark: [NotReady] }
+      - { yaml: nodes/node-1, mark: [spec.taints.0.key] }
 
   - predict: when-is-it-replaced
     choose:

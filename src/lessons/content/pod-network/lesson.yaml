@@ -71,7 +71,9 @@ steps:
   - say: routed
     do: { kubectl: "exec client -- wget -qO- -T 3 http://{webIp}" }
     until: { prints: "Welcome to nginx" }
-    subjects: [pods/default/client, pods/default/web, kernel/node-1~kernel/node-2]
+    show:
+      - { yaml: pods/default/web, mark: [status.podIP] }
+      - { output: "get nodes", mark: [node-2] }
 
   - say: access-log
     do: { kubectl: "logs web --tail=1" }

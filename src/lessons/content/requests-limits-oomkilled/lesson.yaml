@@ -62,7 +62,7 @@ steps:
   - predict: above-limit
     choose:
       - { value: "1+", text: is-restarted }
-      - { value: "0", text: uses-free-memory }
+      - { value: "0", text: pod-fails }
     answer: { field: status.containerStatuses.0.restartCount, of: pods/default/big-cache, at: crash-loop }
     wrong: { "0": hard-limit }
     show: { yaml: pods/default/cache, mark: [spec.containers.0.resources.limits], context: [spec.containers.0.resources.requests] }
@@ -126,8 +126,7 @@ steps:
   - say: evicted
     do: { terminal: "sleep 5; kubectl get pod no-limit" }
     until: { prints: no-limit }
-    xray: { part: kubelet, view: memory, about: pods/default/no-limit }
-    subjects: [status, problem, qos]
+    show: { yaml: pods/default/no-limit, mark: [status.reason, status.qosClass], context: [spec.containers.0.resources] }
 
   - check: after-eviction
     choose: [Running, Pending, Failed]

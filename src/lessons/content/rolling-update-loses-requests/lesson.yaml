@@ -69,9 +69,9 @@ steps:
 
   - say: two-messages
     until: { object: "pods/default/shop-*", has: { metadata.deletionTimestamp: "*" } }
-    names: { old: metadata.name }
-    xray: { part: lost-requests, about: "pods/default/{old}" }
-    subjects: [endpoint-removal, container-shutdown]
+    names: { old: metadata.name, node: spec.nodeName }
+    view: architecture
+    subjects: ["kubelet/{node}", controller-manager, kube-proxy]
 
   - say: too-early
     chapter: start

@@ -81,9 +81,8 @@ steps:
   - say: any-node
     do: { traffic: "http://192.0.2.10:30080/" }
     until: { requests: "200", count: 20 }
-    view: architecture
-    layer: traffic
-    subjects: [clients~kernel/node-1, "kernel/node-1~pods/default/shop-*", "pods/default/shop-*"]
+    xray: { part: kernel/node-1, view: rules }
+    subjects: [packet, dnat]
 
   - say: load-balancer
     do:

@@ -109,8 +109,7 @@ steps:
     choose: [1, 2, 3]
     answer: { count: "pods/logging/elasticsearch-*", has: { spec.containers.0.name: elasticsearch } }
     wrong: { "1": one-is-not-enough, "2": it-comes-back }
-    xray: { part: elasticsearch, view: shards }
-    subjects: [shards]
+    show: { yaml: statefulsets.apps/logging/elasticsearch, mark: [status.readyReplicas] }
 
   - say: member-returns
     numbered: no
