@@ -132,11 +132,12 @@ steps:
 
   - say: open-again
     do: { kubectl: "taint nodes node-3 repair-" }
-    until: { gone: "pods/default/{old}" }
+    until: { prints: untainted }
     subjects: [nodes/node-3]
 
   - say: needs-both
     numbered: no
+    until: { gone: "pods/default/{old}" }
     show:
       - { yaml: "pods/default/{tolerating}", mark: [spec.tolerations.0], context: [spec.nodeName] }
       - { yaml: "pods/default/{selecting}", mark: [spec.nodeSelector], context: [status.phase] }
