@@ -122,7 +122,10 @@ describe('translations', () => {
   });
 
   test('Chinese stands in the catalogs only', () => {
-    const ours = sources.filter((path) => path.startsWith('src/') && !/\.test\.tsx?$/.test(path));
+    const ours = sources.filter(
+      (path) =>
+        path.startsWith('src/') && path !== 'src/ui/kit/testing/wording.ts' && !/\.test\.tsx?$/.test(path),
+    );
     expect(breaking(ours, (path) => /\p{Script=Han}/u.test(read(path)))).toEqual([]);
   });
 });

@@ -10,6 +10,7 @@ test('a what-if run has its own branch, and the lesson resumes where it was left
   played.close();
   const { branch } = session.state;
   const standUs = Math.floor(session.playhead.us);
+  // The lesson's title in an earlier release, which saved work still has.
   session.renameBranch(branch, 'The first Pod');
   saveProgress('first-pod', { branch });
   await openWhatIfRun(session, 'first-pod', 'M12');
@@ -19,8 +20,7 @@ test('a what-if run has its own branch, and the lesson resumes where it was left
   // Else the page would wait for *Next step*, with nothing to say.
   await expect.poll(() => session.state.branches.at(-1)?.journal.length).toBe(1);
   await closeWhatIfRun(session, { demo: 'first-pod', misconception: 'M12', branch: session.state.branch });
-  for (let i = 0; i < 500 && session.state.branches.length > 1; i += 1) await Promise.resolve();
-  expect(session.state.branches.map(({ id }) => id)).toEqual([branch]);
+  await expect.poll(() => session.state.branches.map(({ id }) => id)).toEqual([branch]);
   expect(Math.floor(session.playhead.us)).toBe(standUs);
   expect(session.state.lesson).toBe('first-pod');
 });

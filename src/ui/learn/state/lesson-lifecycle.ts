@@ -2,6 +2,7 @@
 import { BOOT_UNTIL_US } from '../../../protocol/default-world.ts';
 import { readPreset } from '../../../protocol/presets.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { formerTitlesOf } from '../../../lessons/former-titles.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import { setMode } from '../../session/mode.ts';
 import { setPace } from '../../session/pace.ts';
@@ -106,7 +107,9 @@ export function canResumeLesson(session: Session, id: string): boolean {
 /** Whether a branch was begun for this lesson, here or where a link came from. */
 export function isBranchOfLesson(session: Session, branch: string, id: string): boolean {
   const card = allLessonCards().find((known) => known.id === id);
-  return Object.values(card?.title ?? {}).some((title) => title === rootName(session, branch));
+  return [...Object.values(card?.title ?? {}), ...formerTitlesOf(id)].some(
+    (title) => title === rootName(session, branch),
+  );
 }
 
 /**

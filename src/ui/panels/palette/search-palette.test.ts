@@ -59,7 +59,10 @@ test('the title of a lesson finds that lesson first, in both languages', () => {
 
 test('a partial match is listed as related, and an unrelated lesson not at all', () => {
   const { answers, related } = searchPalette('istio sidecar', sampleSources());
-  expect([answers, related.map(entryKey)]).toEqual([[], ['term:sidecar']]);
+  expect([answers, related.map(entryKey)]).toEqual([
+    [],
+    ['term:sidecar', 'lesson:init-and-sidecar-containers'],
+  ]);
   const found = Object.values(searchPalette('OOMKilled but node has free memory', sampleSources())).flat();
   expect(found.map(entryKey)).not.toContain('lesson:let-in-not-drawn-in');
 });

@@ -1,4 +1,4 @@
-import { apiPathOf, kindOf, qualifiedResource } from '../../../kube/kinds/kinds.ts';
+import { apiPathOf, kindOf, qualifiedResource, type Resource } from '../../../kube/kinds/kinds.ts';
 import { type KubeObject, objectKey } from '../../../kube/json/value.ts';
 
 /** A request that kubectl makes. */
@@ -9,9 +9,13 @@ export interface ApiCall {
 
 const MANAGER = 'fieldManager=kubectl-client-side-apply';
 
+const resourceOf = ({ apiVersion, kind }: KubeObject, customs: readonly Resource[]): Resource | undefined =>
+  kindOf(apiVersion, kind) ??
+  customs.find((one) => one.kind === kind && apiVersion === `${one.group}/${one.version}`);
+
 /** Key of an object in the store, as `pods/default/web`; undefined for a kind that nobody serves, and without a name. */
-export function storedKey(object: KubeObject): string | undefined {
-  const resource = kindOf(object.apiVersion, object.kind);
+export function storedKey(object: KubeObject, customs: readonly Resource[] = []): string | undefined {
+  const resource = resourceOf(object, customs);
   const { name, namespace } = object.metadata;
   if (resource === undefined || !name) return undefined;
   return `${qualifiedResource(resource)}/${objectKey(resource.namespaced ? namespace || 'default' : '', name)}`;
@@ -21,14 +25,15 @@ export function storedKey(object: KubeObject): string | undefined {
 export function applyCalls(
   objects: readonly KubeObject[],
   exists: (key: string) => boolean,
+  customs: readonly Resource[] = [],
 ): readonly ApiCall[] {
   return objects.flatMap((object): readonly ApiCall[] => {
-    const resource = kindOf(object.apiVersion, object.kind);
+    const resource = resourceOf(object, customs);
     const name = object.metadata.name ?? '';
     if (resource === undefined || name === '') return [];
     const namespace = resource.namespaced ? (object.metadata.namespace ?? 'default') : '';
     const one = apiPathOf(resource, namespace, name);
-    const write: ApiCall = exists(storedKey(object) ?? '')
+    const write: ApiCall = exists(storedKey(object, customs) ?? '')
       ? { verb: 'PATCH', path: `${one}?${MANAGER}` }
       : { verb: 'POST', path: `${apiPathOf(resource, namespace)}?${MANAGER}` };
     return [{ verb: 'GET', path: one }, write];

@@ -19,7 +19,14 @@ const monitors = {
   verbs: [],
   etcdPrefix: '',
 };
-const scene = { files, exists: () => false, customs: [monitors] };
+const gateways = {
+  ...monitors,
+  group: 'gateway.networking.k8s.io',
+  kind: 'Gateway',
+  plural: 'gateways',
+  singular: 'gateway',
+};
+const scene = { files, exists: () => false, customs: [monitors, gateways] };
 
 /** One of every form that a button has, in an order in which each finds its object. */
 const LINES = [
@@ -38,6 +45,7 @@ const LINES = [
   'scale deployment shop --replicas=1 --namespace=default',
   'set image deployment/shop nginx=nginx:1.28',
   'rollout undo deployment/shop',
+  'rollout restart deployment/shop',
   'set selector service web app=shop',
   'label pod web tier=front',
   'annotate ingress web a.example/b=50 --overwrite',

@@ -43,6 +43,12 @@ const CALLS: Readonly<Record<string, (target: Target) => readonly ApiCall[]>> = 
   'set image': patched,
   'set selector': patched,
   'rollout undo': patched,
+  'rollout restart': patched,
+  drain: (target) => [
+    ...patched(target),
+    get('/api/v1/pods'),
+    post('/api/v1/namespaces/{name}/pods/{name}/eviction'),
+  ],
 };
 
 /** Commands whose first word is a name alone. */
@@ -50,6 +56,7 @@ const KIND_OF_COMMAND: Readonly<Record<string, string>> = {
   run: 'pods',
   logs: 'pods',
   exec: 'pods',
+  drain: 'nodes',
   cordon: 'nodes',
   uncordon: 'nodes',
   'create token': 'serviceaccounts',
@@ -91,13 +98,14 @@ const PUBLISHED_CALLS: Readonly<Record<string, readonly ApiCall[]>> = {
   delete: [{ verb: 'DELETE', path: '/apis/{group}/{version}/…/{resource}/{name}' }],
 };
 
-function fileCalls(line: ParsedCommand, { files, exists }: Scene): readonly ApiCall[] {
+function fileCalls(line: ParsedCommand, { files, exists, customs }: Scene): readonly ApiCall[] {
   const names = line.flags.flatMap(([flag, value]) => (flag === 'filename' ? [value] : []));
   if (names.every((name) => /^https?:/.test(name))) return PUBLISHED_CALLS[line.command] ?? [];
   if (line.command !== 'apply') return [];
   const calls = applyCalls(
     names.flatMap((name) => objectsIn(files[name] ?? '')),
     exists,
+    customs,
   );
   return flagIn(line, 'dry-run') === 'server'
     ? calls.map(({ verb, path }) => ({ verb, path: path.replace('?', '?dryRun=All&') }))
