@@ -163,5 +163,9 @@ export function sampleKubelet(node: string, status: string): ViewState {
     requested: { milliCpu: 500, memoryInBytes: 512 * MI },
     podCidr: `10.244.${node.slice(-1)}.0/24`,
     leaseRenewedAtUs: 11_000_000,
+    memoryCapacityInBytes: 8 * 1024 * MI,
+    hasMemoryPressure: false,
+    pullBackoffs: [],
+    manifests: [],
   });
 }
