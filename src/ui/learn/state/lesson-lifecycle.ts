@@ -33,6 +33,9 @@ export function whenBranchShown(session: Session, isWanted: (branch: string) => 
 /** The world and branch that the Playground showed when the user left it for a lesson. */
 const playgroundPlaces = new WeakMap<Session, { readonly world: string; readonly branch: string }>();
 
+/** Where a lesson was suspended. A switch between branches does not restore the playhead by itself. */
+const lessonPlaces = new WeakMap<Session, { readonly branch: string; readonly us: number }>();
+
 function enterLearn(session: Session): void {
   const { mode, world, branch, hasActed } = session.state;
   if (mode === 'playground' && hasActed) playgroundPlaces.set(session, { world, branch });
@@ -153,7 +156,13 @@ export async function resumeLesson(session: Session, id: string): Promise<void> 
     const { fastForwardLesson } = await import('./fast-forward.ts');
     return lesson === undefined ? undefined : fastForwardLesson(session, lesson, Math.max(1, step));
   }
+  const place = lessonPlaces.get(session);
+  lessonPlaces.delete(session);
   await withoutNotices(session, () => showBranch(session, branch));
+  if (place?.branch === branch) {
+    await session.waitForFrontier(place.us);
+    session.playhead.seek(place.us);
+  }
   saveProgress(id, { isLeft: false });
   session.set({ lesson: id, hasActed: true });
 }
@@ -198,6 +207,7 @@ export async function suspendLesson(session: Session): Promise<void> {
   const exists = (branch: string) => session.state.branches.some(({ id }) => id === branch);
   const isDeleted = place?.world === world && !branches.some(({ id }) => id === place.branch);
   if (place === undefined || isDeleted) return withoutNotices(session, () => leaveLesson(session));
+  lessonPlaces.set(session, { branch: session.trace.branch, us: Math.floor(session.playhead.us) });
   setResumableLesson(lesson);
   session.set({ lesson: null });
   const left = withoutNotices(session, async () => {
