@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { markLines } from './blocks.ts';
+import { markLines, narrowColumns } from './blocks.ts';
 
 test('adjacent marked lines form one block', () => {
   expect(
@@ -18,5 +18,12 @@ test('a long text keeps its heading, its marked lines and its end', () => {
     ['line 0.', '…'],
     ['line 7.'],
     ['…', 'line 98.', 'line 99.'],
+  ]);
+});
+
+test('a padded table keeps its alignment when it is narrowed', () => {
+  expect(narrowColumns(['POD ID        STATE', 'a1b2c3d4      Exited'])).toEqual([
+    'POD ID    STATE',
+    'a1b2c3d4  Exited',
   ]);
 });

@@ -41,3 +41,15 @@ export function markLines(
   }
   return blocks;
 }
+
+const GAP = 2;
+
+/** Narrows the gaps of a table that is padded with spaces, so that it need not wrap. */
+export function narrowColumns(lines: readonly string[]): readonly string[] {
+  const isBlank = (column: number) => lines.every((line) => (line[column] ?? ' ') === ' ');
+  const isPadding = (column: number) =>
+    column >= GAP && Array.from({ length: GAP + 1 }, (_, i) => column - i).every(isBlank);
+  return lines.map((line) =>
+    line.replaceAll(' ', (space, column: number) => (isPadding(column) ? '' : space)),
+  );
+}

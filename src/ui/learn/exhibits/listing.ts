@@ -12,7 +12,7 @@ import { listedResources, printerFor } from '../../panels/tables/listed-resource
 import { sanitizeTerminalText } from '../../panels/terminal/plain-text.ts';
 import { commandsIn, TERMINALS } from '../../trace/terminal-commands.ts';
 import type { ObjectNow, TraceWindow } from '../../trace/trace-window.ts';
-import { markLines, type TextBlock } from './blocks.ts';
+import { markLines, narrowColumns, type TextBlock } from './blocks.ts';
 import { yamlExcerpt } from './yaml-excerpt.ts';
 
 export interface Listing {
@@ -53,7 +53,9 @@ function outputOf({ of, marks }: Exhibit, { trace, us, linesMax, t }: ListingInp
     .toSorted((a, b) => a.prompt.atUs - b.prompt.atUs)
     .at(-1);
   if (command === undefined) return { command: of, blocks: note(t('exhibit.notRun')) };
-  const lines = command.output.flatMap(({ text }) => splitLines(text));
+  const printed = command.output.flatMap(({ text }) => splitLines(text));
+  const isWideTable = printed.length <= linesMax && /^[A-Z ]{90,}$/.test(printed[0] ?? '');
+  const lines = isWideTable ? narrowColumns(printed) : printed;
   const [first = ''] = splitLines(command.prompt.text);
   const empty = note(t(command.exit === null ? 'exhibit.running' : 'exhibit.noOutput'));
   return {

@@ -78,6 +78,9 @@ function Chapters({ caption }: { readonly caption: CaptionState }) {
   return <Line marks={marks} label={t('story.chapters')} />;
 }
 
+/** With more groups than this, only the current one is named. */
+const NAMED_GROUPS_MAX = 7;
+
 /** One bar per step, in named groups. */
 function LessonSteps({ lesson }: { readonly lesson: Lesson }) {
   const t = useText();
@@ -103,21 +106,27 @@ function LessonSteps({ lesson }: { readonly lesson: Lesson }) {
       ...(storyStep === undefined ? {} : { go }),
     };
   };
+  const groups = stepGroupsOf(lesson, t, first, last);
+  const namesFit = groups.length <= NAMED_GROUPS_MAX;
+  const current = groups.find(({ steps }) => steps.includes(now))?.name;
+  const position = t('presenter.step', { at: Math.max(1, now - first + 1), n: last - first + 1 });
   return (
     <div className={css.line}>
       <div className={css.groups} role="group" aria-label={t('presenter.steps')}>
-        {stepGroupsOf(lesson, t, first, last).map(({ name, steps }) => (
+        {groups.map(({ name, steps }) => (
           <div key={steps[0]} style={{ flexGrow: steps.length }} data-current={steps.includes(now)}>
             <Line marks={steps.map(markOf)} label={name} />
-            <span className={css.name} aria-hidden>
-              {name}
-            </span>
+            {namesFit && (
+              <span className={css.name} aria-hidden>
+                {name}
+              </span>
+            )}
           </div>
         ))}
       </div>
       <p className={css.place}>
         <span>{lesson.texts[t.locale].title}</span>
-        <strong>{t('presenter.step', { at: Math.max(1, now - first + 1), n: last - first + 1 })}</strong>
+        <strong>{namesFit || current === undefined ? position : `${current} · ${position}`}</strong>
       </p>
     </div>
   );
