@@ -102,6 +102,12 @@ steps:
     xray: { part: kubelet, about: "pods/kube-system/kube-apiserver-cp-1" }
     subjects: [source, "container:kube-apiserver"]
 
+  - say: serving
+    numbered: no
+    # The container runs for a moment before the server listens, and kubectl does not retry.
+    until: { message: "200", from: "kube-apiserver/*", to: "kubelet/*" }
+    subjects: [kube-apiserver]
+
   - say: it-answers-again
     do: { kubectl: "get pods --namespace=kube-system" }
     until: { prints: "kube-apiserver-cp-1" }

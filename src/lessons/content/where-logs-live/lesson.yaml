@@ -51,10 +51,15 @@ steps:
     layer: logs
     subjects: [filebeat, read-wires, ship-wires]
 
-  - say: also-sent
+  - say: shipped
+    numbered: no
     until: { message: PUT, from: "kubelet/{node}", about: "*/leases/*" }
     xray: { part: logstash, view: line, about: pods/default/shop }
-    subjects: [filebeat, logstash, shard]
+    subjects: [file, filebeat]
+
+  - say: also-sent
+    xray: { part: logstash, view: line, about: pods/default/shop }
+    subjects: [logstash, shard]
 
   - say: on-its-node
     do: { kubectl: logs shop }
