@@ -59,14 +59,20 @@ export function matchesMessage(hop: HopEvent, { verb, from, to, about }: Message
   );
 }
 
-/** Keys of the stored objects that are like this at an instant. */
+/** The stored objects whose keys match a pattern at an instant. */
+export function objectsMatching<T extends { readonly key: string }>(
+  trace: { readonly objectsAt: (us: number, prefix: string) => readonly T[] },
+  us: number,
+  pattern: string,
+): readonly T[] {
+  return trace.objectsAt(us, pattern.split('*')[0] ?? '').filter(({ key }) => matchesWildcard(key, pattern));
+}
+
+/** Keys of the stored objects that match a pattern and have these fields at an instant. */
 export function matchingObjectKeys(trace: LessonTrace, us: number, { key, has }: Objects): readonly string[] {
-  const star = key.indexOf('*');
-  const near = star < 0 ? [trace.objectAt(key, us)] : trace.objectsAt(us, key.slice(0, star));
+  const near = key.includes('*') ? objectsMatching(trace, us, key) : [trace.objectAt(key, us)];
   return near.flatMap((stored) =>
-    stored !== undefined && matchesWildcard(stored.key, key) && hasFields(stored.object, has)
-      ? [stored.key]
-      : [],
+    stored !== undefined && hasFields(stored.object, has) ? [stored.key] : [],
   );
 }
 

@@ -1,10 +1,10 @@
 /** Numeric fields of one object over time, one row per field. */
+import { objectsMatching } from '../../../lessons/format/condition.ts';
 import { fieldAtPath } from '../../../lessons/format/pattern.ts';
 import { type Exhibit, exhibitSubject } from '../../../protocol/step-view.ts';
 import { formatDuration } from '../../kit/template.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import css from './exhibits.module.css';
-import { objectsLike } from './listing.ts';
 
 interface Sample {
   readonly atUs: number;
@@ -24,7 +24,7 @@ function linePath(samples: readonly Sample[], fromUs: number, toUs: number): str
 export function FieldGraph({ exhibit, index }: { readonly exhibit: Exhibit; readonly index: number }) {
   const { trace } = useSession();
   const us = useSessionState((state) => state.playheadUs);
-  const key = objectsLike(trace, us, exhibit.of)[0]?.key ?? exhibit.of;
+  const key = objectsMatching(trace, us, exhibit.of)[0]?.key ?? exhibit.of;
   const history = trace.objectHistory(key).filter(({ atUs }) => atUs <= us);
   const fromUs = history[0]?.atUs ?? us;
   // The margin shows a change that has only just happened as a step.

@@ -1,7 +1,8 @@
 /** Computes what a text exhibit shows at one instant: the kubectl command, and what it would print. */
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { resourceOfKey } from '../../../kube/relations/object-index.ts';
-import { matchesWildcard } from '../../../lessons/format/pattern.ts';
+import { alignColumns } from '../../../kube/printers/print-table.ts';
+import { objectsMatching } from '../../../lessons/format/condition.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Exhibit } from '../../../protocol/step-view.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -11,7 +12,7 @@ import { listingOf } from '../../panels/tables/kube-rows.ts';
 import { listedResources, printerFor } from '../../panels/tables/listed-resources.ts';
 import { sanitizeTerminalText } from '../../panels/terminal/plain-text.ts';
 import { commandsIn, TERMINALS } from '../../trace/terminal-commands.ts';
-import type { ObjectNow, TraceWindow } from '../../trace/trace-window.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
 import { markLines, narrowColumns, type TextBlock } from './blocks.ts';
 import { yamlExcerpt } from './yaml-excerpt.ts';
 
@@ -28,9 +29,6 @@ export interface ListingInput {
   readonly t: Translate;
 }
 
-export const objectsLike = (trace: TraceWindow, us: number, pattern: string): readonly ObjectNow[] =>
-  trace.objectsAt(us, pattern.split('*')[0] ?? '').filter(({ key }) => matchesWildcard(key, pattern));
-
 /** The parts of an object key as kubectl takes them. */
 function argumentsOf(key: string): {
   readonly resource: string;
@@ -46,6 +44,9 @@ function argumentsOf(key: string): {
 const note = (text: string): readonly TextBlock[] => [{ lines: [text], marks: [] }];
 const splitLines = (text: string): readonly string[] =>
   sanitizeTerminalText(text).replace(/\n$/, '').split('\n');
+
+const tableLines = (rows: readonly (readonly string[])[]): readonly string[] =>
+  splitLines(alignColumns(rows));
 
 function outputOf({ of, marks }: Exhibit, { trace, us, linesMax, t }: ListingInput): Listing {
   const command = TERMINALS.flatMap((id) => commandsIn(trace.logsOf(id, us)))
@@ -69,7 +70,7 @@ function tableOf({ of, marks }: Exhibit, wide: boolean, input: ListingInput): Li
   const { resource: word, name, scope } = argumentsOf(of);
   const command = `kubectl get ${word}${name.includes('*') ? '' : ` ${name}`}${scope}${wide ? ' -o wide' : ''}`;
   const resource = listedResources(trace.objectsAt(us, 'customresourcedefinitions.')).get(resourceOfKey(of));
-  const objects = objectsLike(trace, us, of);
+  const objects = objectsMatching(trace, us, of);
   if (resource === undefined || objects.length === 0) return { command, blocks: note('No resources found') };
   const options = { wide, withNamespace: scope === ' -A' };
   const { headers, rows } = listingOf(printerFor(resource), objects, epochSeconds * 1_000_000 + us, options);
@@ -79,20 +80,10 @@ function tableOf({ of, marks }: Exhibit, wide: boolean, input: ListingInput): Li
       !['NOMINATED NODE', 'READINESS GATES'].includes(headers[i] ?? '') ||
       rows.some(({ cells }) => cells[i] !== '<none>'),
   );
-  const lines = alignColumns(
+  const lines = tableLines(
     [headers, ...rows.map(({ cells }) => cells)].map((cells) => shown.map((i) => cells[i] ?? '')),
   );
   return { command, blocks: markLines(lines, marks, { linesMax, headingLines: 1 }) };
-}
-
-function alignColumns(rows: readonly (readonly string[])[]): readonly string[] {
-  const widthOf = (column: number) => Math.max(...rows.map((cells) => cells[column]?.length ?? 0));
-  return rows.map((cells) =>
-    cells
-      .map((cell, i) => cell.padEnd(widthOf(i)))
-      .join('   ')
-      .trimEnd(),
-  );
 }
 
 /** A deleted Pod's Events and log are still worth showing. */
@@ -111,7 +102,7 @@ function eventsOf(key: string, marks: readonly string[], { trace, us, linesMax }
     message.trim(),
   ]);
   const lines =
-    rows.length === 0 ? ['No events found'] : alignColumns([['TYPE', 'REASON', 'MESSAGE'], ...rows]);
+    rows.length === 0 ? ['No events found'] : tableLines([['TYPE', 'REASON', 'MESSAGE'], ...rows]);
   return {
     command: `kubectl events --for ${resource}/${name}${scope}`,
     blocks: markLines(lines, marks, { linesMax, headingLines: 1 }),
@@ -136,7 +127,7 @@ export function listingAt(exhibit: Exhibit, input: ListingInput): Listing {
   const { trace, us, t } = input;
   if (exhibit.kind === 'output') return outputOf(exhibit, input);
   if (exhibit.kind === 'table') return tableOf(exhibit, exhibit.isWide, input);
-  const [found] = objectsLike(trace, us, exhibit.of);
+  const [found] = objectsMatching(trace, us, exhibit.of);
   const key = found?.key ?? exhibit.of;
   if (exhibit.kind === 'events') return eventsOf(key, exhibit.marks, input);
   if (exhibit.kind !== 'yaml') return logsOf(key, exhibit.marks, input);

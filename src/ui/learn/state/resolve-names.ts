@@ -1,4 +1,5 @@
 /** Resolves the patterns and kinds that lessons and playlists use to the parts and objects of a run. */
+import { objectsMatching } from '../../../lessons/format/condition.ts';
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 import { matchesWildcard } from '../../../lessons/format/pattern.ts';
 import { XRAY_VIEWS, XRAY_VIEWS_BY_KIND } from '../../../lessons/format/lesson.ts';
@@ -13,8 +14,7 @@ export const partsAt = ({ state, trace }: Session, us: number): readonly RosterE
 ];
 
 function objectKeysLike({ trace }: Pick<Session, 'trace'>, us: number, pattern: string): readonly string[] {
-  const objects = trace.objectsAt(us, pattern.split('*')[0] ?? '');
-  return objects.map(({ key }) => key).filter((key) => matchesWildcard(key, pattern));
+  return objectsMatching(trace, us, pattern).map(({ key }) => key);
 }
 
 /** A pattern that matches nothing stays as it is, so that the check of subjects reports it. */
