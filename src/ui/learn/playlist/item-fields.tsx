@@ -93,7 +93,7 @@ function LessonFields({ item, onChange }: Props<ItemOf<'lesson'>>) {
   const t = useText();
   const lesson = useLesson(item.lesson);
   const steps = (lesson?.steps ?? []).map(({ text }, i) => {
-    const caption = lesson?.texts[t.locale].said[text]?.what.replaceAll(/\{\w+\}/g, '…');
+    const caption = lesson?.texts[t.locale].said[text]?.what.replaceAll(/\{\w+\}/g, '…').replaceAll('`', '');
     return [text, `${i + 1}. ${caption ?? text}`] as const;
   });
   return (
