@@ -2,6 +2,7 @@
  * Names of clusters: a base, and behind it add-ons with a `+` each, such as `ha+dns+metrics`. Who makes a cluster, who offers one and who keeps its name read it by
  * this one grammar.
  */
+import { LIMITS } from '../base/limits.ts';
 
 /**
  * The names that may follow a base, each with the kinds of part that it adds. The order is the one in which
@@ -78,7 +79,6 @@ const SHORT_NAME_OF: ReadonlyMap<string, string> = new Map(
   [...SHORT_NAMES].map(([short, whole]) => [whole, short]),
 );
 
-const NODES_MAX = 5000;
 /** Ways from a kubelet to a container (machines/runtime-chains.ts). */
 const RUNTIME_CHAIN_COUNT = 4;
 const BASES: Readonly<Record<string, Pick<ParsedPreset, 'kind' | 'nodeCount'>>> = {
@@ -91,7 +91,7 @@ const BASES: Readonly<Record<string, Pick<ParsedPreset, 'kind' | 'nodeCount'>>> 
 const quoted = (names: readonly string[]) => names.map((name) => `"${name}"`).join(', ');
 const ANY = ADD_ONS.filter((name) => !MODES.includes(name) && !RUNTIME_NAMES.includes(name));
 const joined = (names: readonly string[]) => names.map((name) => `"${name}"`).join(' and ');
-const THERE_IS = `use ${quoted(Object.keys(BASES))}, or "nodes-N" or "kubeadm-N" with N from 1 to ${NODES_MAX}; behind it may stand, with a "+" each, any of ${quoted(ANY)}, one of ${joined(MODES)}, and one of ${joined(RUNTIME_NAMES)}`;
+const THERE_IS = `use ${quoted(Object.keys(BASES))}, or "nodes-N" or "kubeadm-N" with N from 1 to ${LIMITS.nodesPerCluster}; behind it may stand, with a "+" each, any of ${quoted(ANY)}, one of ${joined(MODES)}, and one of ${joined(RUNTIME_NAMES)}`;
 
 const isAddOn = (word: string): word is AddOnName => ADD_ONS.some((name) => name === word);
 
@@ -99,7 +99,7 @@ function baseOf(word: string): Pick<ParsedPreset, 'kind' | 'nodeCount'> | undefi
   if (Object.hasOwn(BASES, word)) return BASES[word];
   const [, kind, digits] = /^(nodes|kubeadm)-(\d{1,9})$/.exec(word) ?? [];
   const nodeCount = Number(digits);
-  return nodeCount >= 1 && nodeCount <= NODES_MAX
+  return nodeCount >= 1 && nodeCount <= LIMITS.nodesPerCluster
     ? { kind: kind === 'kubeadm' ? kind : 'nodes', nodeCount }
     : undefined;
 }

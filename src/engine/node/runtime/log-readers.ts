@@ -2,6 +2,8 @@
  * Log files on the node's disk for programs that read them through their mounts, as agents that ship logs do. Nothing is kept of files before the first of
  * them looks: what the runtime has of a log then is what its file has.
  */
+import { fromPathGlob } from '../../../base/pattern/dialects.ts';
+import { tryPattern } from '../../../base/pattern/pattern.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { Context } from '../../sim/part.ts';
 import { CONTAINER_LOG, type CriLogLine, RELIST_TIMERS } from '../../wires/cri.ts';
@@ -73,25 +75,12 @@ export function reopenContainerLog(
   return withContainer(state, next);
 }
 
-/** A pattern of Go's path/filepath as an expression. */
-function expressionOf(pattern: string): RegExp {
-  const text = pattern
-    .replace(/[.+^${}()|\\]/g, String.raw`\$&`)
-    .replaceAll('*', '[^/]*')
-    .replaceAll('?', '[^/]');
-  try {
-    return new RegExp(`^${text}$`);
-  } catch {
-    return /^$/;
-  }
-}
-
 function matching(
   state: RuntimeState,
   { spec }: ContainerRecord,
   patterns: readonly string[],
 ): readonly FileStat[] {
-  const expressions = patterns.map(expressionOf);
+  const expressions = patterns.flatMap((pattern) => tryPattern(fromPathGlob(pattern)) ?? []);
   const found: FileStat[] = [];
   for (const { path: full, inode, sizeInBytes } of logFilesOn(state))
     for (const { hostPath, containerPath } of spec.mounts ?? []) {

@@ -1,4 +1,5 @@
 /** What nginx answers under its configuration. Models src/http: ngx_http_core_module.c, ngx_http_special_response.c, modules/ngx_http_static_module.c, ngx_http_proxy_module.c. */
+import { tryPattern } from '../../../base/pattern/pattern.ts';
 import { utf8Size } from '../../../base/encoding/utf8.ts';
 import type { NginxLocation, NginxRules, NginxServer, Site } from '../../wires/program.ts';
 import type { WebRequest, WebResponse } from '../../wires/web.ts';
@@ -74,16 +75,6 @@ function serverFor(servers: readonly NginxServer[], { request, port }: SiteReque
   return named ?? own.find(({ isDefault }) => isDefault) ?? own[0];
 }
 
-/** Patterns are the user's: one that could take for ever matches nothing. */
-function matches(pattern: string, path: string, isCaseSensitive: boolean): boolean {
-  if (pattern.length > 200 || /[+*}]\)?[+*{]|\([^)]*[+*][^)]*\)[+*{]/.test(pattern)) return false;
-  try {
-    return new RegExp(pattern, isCaseSensitive ? '' : 'i').test(path.slice(0, 500));
-  } catch {
-    return false;
-  }
-}
-
 function locationFor(locations: readonly NginxLocation[], path: string): NginxLocation | undefined {
   let longest: NginxLocation | undefined;
   for (const location of locations) {
@@ -94,7 +85,9 @@ function locationFor(locations: readonly NginxLocation[], path: string): NginxLo
   }
   if (longest?.match === 'first') return longest;
   const byPattern = locations.find(
-    (location) => location.match === 'regex' && matches(location.path, path, location.isCaseSensitive),
+    (location) =>
+      location.match === 'regex' &&
+      tryPattern(location.path, location.isCaseSensitive ? '' : 'i')?.test(path),
   );
   return byPattern ?? longest;
 }

@@ -36,6 +36,8 @@ const look = EditorView.theme({
   },
   '.cm-activeLine, .cm-activeLineGutter': { backgroundColor: 'var(--nowdim)' },
   '.cm-gutters': { backgroundColor: 'var(--s1)', color: 'var(--t3)', border: 'none' },
+  // CodeMirror runs a regular expression on the page's thread, where one pattern can freeze the tab.
+  '.cm-search label:has([name=re])': { display: 'none' },
   '.cm-tooltip': {
     backgroundColor: 'var(--s2)',
     color: 'var(--t1)',

@@ -1,7 +1,7 @@
 /** Whether a request goes to the canary: a header decides before a cookie, a cookie before chance. Models route_to_alternative_balancer of rootfs/etc/nginx/lua/balancer.lua. */
+import { tryPattern } from '../../../../base/pattern/pattern.ts';
 import type { WebRequest } from '../../../wires/web.ts';
 import { cookieOf, headerOf } from './headers.ts';
-import { patternOf } from './pattern.ts';
 import type { CanaryPolicy } from './table/types.ts';
 
 /** What a header says; undefined when it leaves the question open. */
@@ -11,9 +11,9 @@ function byHeader(policy: CanaryPolicy, request: WebRequest): boolean | undefine
   if (value === undefined) return undefined;
   if (headerValue !== '') return value === headerValue ? true : undefined;
   if (headerPattern !== '') {
-    const pattern = patternOf(headerPattern, false);
-    // A pattern that is none keeps the request where it is.
-    if (pattern === null) return false;
+    const pattern = tryPattern(headerPattern);
+    // An invalid pattern keeps the request with the main backend.
+    if (pattern === undefined) return false;
     return pattern.test(value) ? true : undefined;
   }
   return byWord(value);

@@ -1,9 +1,9 @@
 /** Where a request goes. Models what nginx does with the configuration of rootfs/etc/nginx/template/nginx.tmpl: server names, locations, redirects, rewrites. */
+import { tryPattern } from '../../../../base/pattern/pattern.ts';
 import type { WebRequest } from '../../../wires/web.ts';
 import { goesToCanary } from './canary.ts';
 import { namesFor } from './gateway/attachment.ts';
 import { hostOf } from './headers.ts';
-import { patternOf } from './pattern.ts';
 import {
   type Backend,
   CATCH_ALL,
@@ -65,7 +65,7 @@ export function certificateFor({ servers }: RoutingTable, host: string): string 
 /** An exact path, else the longest prefix: the way up, segment by segment. `append`: only the path with a slash behind it is there. */
 function locationIn(server: Server, path: string): Location | 'append' | undefined {
   const { isRegex, locations, exact, prefixes } = server;
-  if (isRegex) return locations.find((each) => patternOf(`^${each.path}`, true)?.test(path));
+  if (isRegex) return locations.find((each) => tryPattern(`^${each.path}`, 'i')?.test(path));
   const own = exact.get(path) ?? prefixes.get(path);
   if (own !== undefined) return own;
   if (exact.has(`${path}/`) || prefixes.has(`${path}/`)) return 'append';
@@ -99,7 +99,7 @@ function pathBehind(
   asked: string,
 ): string | undefined {
   if (rewriteTarget === '' || rewriteTarget === path) return asked;
-  const groups = patternOf(path, true)?.exec(uri.path);
+  const groups = tryPattern(path, 'i')?.find(uri.path);
   if (!groups) return asked;
   const target = rewriteTarget.replace(/\$(\d)/g, (_, digit: string) => groups[Number(digit)] ?? '');
   if (target === '') return undefined;

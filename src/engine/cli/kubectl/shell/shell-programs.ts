@@ -1,4 +1,8 @@
 /** The text filters that teaching material puts behind kubectl, with the flags it uses. Pure functions of arguments and input. */
+import { describeLimit, LIMITS } from '../../../../base/limits.ts';
+import { fromGrep } from '../../../../base/pattern/dialects.ts';
+import { MatchLimitError } from '../../../../base/pattern/matcher.ts';
+import { compilePattern, type Pattern, replaceMatches } from '../../../../base/pattern/pattern.ts';
 import { decodeBase64, encodeBase64 } from '../../../../base/encoding/base64.ts';
 import { getopt } from '../../../../base/getopt.ts';
 import { utf8Size } from '../../../../base/encoding/utf8.ts';
@@ -50,22 +54,27 @@ const linesOf = (text: string): readonly string[] =>
 const textOf = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
 const fine = (lines: readonly string[]): Filtered => ({ out: textOf(lines), code: 0 });
 
-const escaped = (text: string) => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
-/** In a basic expression `\|`, `\(`, `\+` mean what `|`, `(`, `+` mean in an extended one, and the other way round. */
-const extended = (text: string) =>
-  text.replace(
-    /\\([|(){}+?])|([|(){}+?])/g,
-    (_, special: string | undefined, plain: string) => special ?? `\\${plain}`,
-  );
+function pattern(text: string, flags: ReadonlyMap<string, string>): Pattern {
+  const source = fromGrep(text, (flag) => flags.has(flag));
+  const compiled = compilePattern(source, flags.has('i') ? 'i' : '');
+  if ('error' in compiled) throw new UsageError('Invalid regular expression');
+  return compiled;
+}
 
-function pattern(text: string, flags: ReadonlyMap<string, string>): RegExp {
-  const source = flags.has('F') ? escaped(text) : flags.has('E') || flags.has('P') ? text : extended(text);
-  const whole = flags.has('w') ? `\\b(?:${source})\\b` : flags.has('x') ? `^(?:${source})$` : source;
-  try {
-    return new RegExp(whole, flags.has('i') ? 'gi' : 'g');
-  } catch {
-    throw new UsageError('Invalid regular expression');
-  }
+/** Unlike `Pattern.test`, this fails the command at the step limit. */
+const isIn = (line: string, search: Pattern): boolean => search.findAll(line, 1).length > 0;
+
+/** Maps lines, and fails before the output grows without bound. */
+function mapLines(lines: readonly string[], change: (line: string) => string): Filtered {
+  let length = 0;
+  return fine(
+    lines.map((line) => {
+      const changed = change(line);
+      length += changed.length;
+      if (length <= LIMITS.shellTextInBytes) return changed;
+      throw new UsageError(`output exceeds ${describeLimit(LIMITS.shellTextInBytes, 'bytes')}`);
+    }),
+  );
 }
 
 /** Lines that match, with `-A`, `-B` and `-C` lines around them. */
@@ -77,9 +86,11 @@ function around(
 ): readonly string[] {
   const out: string[] = [];
   let last = -1;
+  /** The first hit that is not more than `after` lines back. */
+  let hit = hits.indexOf(true);
   for (const [i, line] of lines.entries()) {
-    const near = hits.slice(Math.max(0, i - after), i + before + 1).includes(true);
-    if (!near) continue;
+    if (hit >= 0 && hit < i - after) hit = hits.indexOf(true, i - after);
+    if (hit < 0 || hit > i + before) continue;
     if (last >= 0 && i > last + 1 && before + after > 0) out.push('--');
     out.push(line);
     last = i;
@@ -93,12 +104,13 @@ const grep: Program = (args, input) => {
   if (text === undefined) throw new UsageError('usage: grep [OPTION]... PATTERNS');
   const search = pattern(text, flags);
   const lines = linesOf(input);
-  const hits = lines.map((line) => line.search(search) >= 0 !== flags.has('v'));
+  const hits = lines.map((line) => isIn(line, search) !== flags.has('v'));
   const count = hits.filter(Boolean).length;
   const code = count > 0 ? 0 : 1;
   if (flags.has('q')) return { out: '', code };
   if (flags.has('c')) return { out: `${count}\n`, code };
-  if (flags.has('o')) return { out: textOf(lines.flatMap((line) => line.match(search) ?? [])), code };
+  const foundIn = (line: string) => search.findAll(line).map(({ start, end }) => line.slice(start, end));
+  if (flags.has('o')) return { out: textOf(lines.flatMap(foundIn)), code };
   const numbered = flags.has('n') ? lines.map((line, i) => `${i + 1}:${line}`) : lines;
   const both = Number(flags.get('C') ?? '0');
   const [before, after] = [Number(flags.get('B') ?? both), Number(flags.get('A') ?? both)];
@@ -254,7 +266,7 @@ const awk: Program = (args, input) => {
     place === '0' ? line : (fieldsOf(line)[Number(place) - 1] ?? '');
   const passes = (line: string, i: number) => {
     if (skip !== undefined) return i + 1 > Number(skip);
-    if (search !== undefined) return line.search(pattern(search, new Map([['E', '']]))) >= 0;
+    if (search !== undefined) return isIn(line, pattern(search, new Map([['E', '']])));
     if (field === undefined) return true;
     const value = at(line, field);
     return operator === '~' ? value.includes(wanted) : (value === wanted) === (operator === '==');
@@ -265,11 +277,7 @@ const awk: Program = (args, input) => {
     if (part === '$NF') return fieldsOf(line).at(-1) ?? '';
     return part.startsWith('"') ? unescaped(part.slice(1, -1)) : at(line, part.slice(1));
   };
-  return fine(
-    linesOf(input)
-      .filter(passes)
-      .map((line) => parts.map((part) => valueOf(line, part)).join('')),
-  );
+  return mapLines(linesOf(input).filter(passes), (line) => parts.map((part) => valueOf(line, part)).join(''));
 };
 
 const base64: Program = (args, input) => {
@@ -290,19 +298,18 @@ const sed: Program = (args, input) => {
   const kind = new Map([[flags.has('E') || flags.has('r') ? 'E' : 'basic', '']]);
   if (mark !== undefined) {
     const found = pattern(old, how.includes('i') ? new Map([...kind, ['i', '']]) : kind);
-    const all = how.includes('g') ? found : new RegExp(found.source, found.flags.replace('g', ''));
-    // `&` is what was found, `\\1` its first group.
-    const text = fresh
-      .replaceAll('$', '$$$$')
-      .replace(/\\(\d)/g, '$$$1')
-      .replace(/(?<!\\)&/g, '$$&');
-    return fine(linesOf(input).map((line) => line.replace(all, text.replaceAll('\\&', '&'))));
+    const count = how.includes('g') ? undefined : 1;
+    // An unescaped `&` is the whole match.
+    const template = fresh.replace(/\\?&/g, (token) => (token === '&' ? '\\0' : '&'));
+    return mapLines(linesOf(input), (line) =>
+      replaceMatches(line, found.findAll(line, count), template, LIMITS.shellTextInBytes),
+    );
   }
   if (act === undefined) throw new UsageError('only s/old/new/, /text/d and the like are simulated');
   const isMeant = (line: string, i: number) =>
     search === undefined
       ? i + 1 >= Number(from) && i + 1 <= (to === '$' ? Number.POSITIVE_INFINITY : Number(to))
-      : line.search(pattern(search, kind)) >= 0;
+      : isIn(line, pattern(search, kind));
   return fine(linesOf(input).filter((line, i) => isMeant(line, i) === (act === 'p')));
 };
 
@@ -325,7 +332,8 @@ export function runProgram(name: string, args: readonly string[], input: string)
   try {
     return (PROGRAMS[name] as Program)(args, input);
   } catch (error) {
-    if (error instanceof UsageError) return { out: '', error: `${name}: ${error.message}`, code: 2 };
+    if (error instanceof UsageError || error instanceof MatchLimitError)
+      return { out: '', error: `${name}: ${error.message}`, code: 2 };
     throw error;
   }
 }

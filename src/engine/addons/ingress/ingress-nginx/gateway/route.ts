@@ -1,8 +1,8 @@
 /** Where Gateways send a request. */
+import { tryPattern } from '../../../../../base/pattern/pattern.ts';
 import { parseQuery } from '../../../../../base/go/url.ts';
 import type { WebRequest } from '../../../../wires/web.ts';
 import { headerOf, hostOf } from '../headers.ts';
-import { patternOf } from '../pattern.ts';
 import { uriOf } from '../uri.ts';
 import { namesFor } from './attachment.ts';
 import { applyFilters } from './filters.ts';
@@ -28,9 +28,7 @@ type ValueMatch = NonNullable<HttpRouteMatch['headers']>[number];
 
 function isValue({ type = 'Exact', value }: ValueMatch, given: string | undefined): boolean {
   if (given === undefined) return false;
-  return type === 'RegularExpression'
-    ? patternOf(`^(?:${value})$`, false)?.test(given) === true
-    : value === given;
+  return type === 'RegularExpression' ? tryPattern(`^(?:${value})$`)?.test(given) === true : value === given;
 }
 
 /** The first value of a parameter counts. */
@@ -55,7 +53,7 @@ function holds(
 function* candidates({ exact, patterns, prefixes }: HostRules, path: string): Generator<Entry> {
   yield* exact.get(path) ?? [];
   for (const entry of patterns)
-    if (patternOf(`^(?:${entry.match.path?.value ?? ''})$`, false)?.test(path)) yield entry;
+    if (tryPattern(`^(?:${entry.match.path?.value ?? ''})$`)?.test(path)) yield entry;
   for (let end = path.length; end >= 0; end = end === 0 ? -1 : path.lastIndexOf('/', end - 1))
     yield* prefixes.get(path.slice(0, end)) ?? [];
 }

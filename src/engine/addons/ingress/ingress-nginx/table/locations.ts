@@ -1,5 +1,5 @@
 /** A host's paths as nginx looks them up. Models internal/ingress/controller/location.go, and buildLocation of template.go. */
-import { patternOf } from '../pattern.ts';
+import { tryPattern } from '../../../../../base/pattern/pattern.ts';
 import type { DraftLocation, DraftServer } from './servers.ts';
 import type { Location, Server } from './types.ts';
 
@@ -30,7 +30,7 @@ function mistakeIn(locations: readonly Location[], isRegex: boolean): string {
   const seen = new Set<string>();
   for (const { path, isExact } of locations) {
     if (isRegex) {
-      if (patternOf(`^${path}`, true) === null) return `pcre2_compile() failed in "^${path}"`;
+      if (tryPattern(`^${path}`, 'i') === undefined) return `pcre2_compile() failed in "^${path}"`;
       continue;
     }
     const name = `${isExact ? '=' : ''}${path}`;

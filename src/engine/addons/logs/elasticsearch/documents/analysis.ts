@@ -1,4 +1,6 @@
 /** The standard analyzer: words by the rules of Unicode, in small letters. */
+import { escapePattern } from '../../../../../base/pattern/dialects.ts';
+import { type Pattern, tryPattern } from '../../../../../base/pattern/pattern.ts';
 
 const IDEOGRAPH = '\\p{Script=Han}|\\p{Script=Hiragana}';
 /** Letters and figures, with the points, colons and apostrophes that stand between them; an ideograph is a word by itself. */
@@ -24,15 +26,11 @@ export function hasPhrase(words: readonly string[], phrase: readonly string[]): 
   return false;
 }
 
-/** `*` stands for any letters, `?` for one; a backslash takes their meaning from them. */
-export function patternOf(wildcard: string): RegExp {
-  const source = wildcard.replace(
-    /\\(.)|[*?]|[^*?\\]+|\\$/gs,
-    (part: string, escaped: string | undefined) => {
-      if (part === '*') return '.*';
-      if (part === '?') return '.';
-      return (escaped ?? part).replace(/[$()*+.?[\\\]^{|}/]/g, '\\$&');
-    },
-  );
-  return new RegExp(`^${source}$`, 'su');
+/** A wildcard pattern: `*` matches any characters and `?` one, unless a backslash escapes them. */
+export function patternOf(wildcard: string): Pick<Pattern, 'test'> {
+  const source = wildcard.replace(/\\(.)|[*?]|[^*?\\]+|\\$/gs, (part: string, escaped?: string) => {
+    if (part === '*') return '.*';
+    return part === '?' ? '.' : escapePattern(escaped ?? part);
+  });
+  return tryPattern(`^${source}$`, 's') ?? { test: () => false };
 }

@@ -1,4 +1,7 @@
 /** Changes fields, in an order of its own whatever that of the settings is. Models the plugin logstash-filter-mutate. */
+import { LIMITS } from '../../../../../base/limits.ts';
+import { MatchLimitError } from '../../../../../base/pattern/matcher.ts';
+import { type Pattern, replaceMatches } from '../../../../../base/pattern/pattern.ts';
 import { isObject, type Json } from '../../../../../kube/json/value.ts';
 import type { Settings } from '../config/settings.ts';
 import {
@@ -80,6 +83,16 @@ function conversions(settings: Settings): readonly Change[] {
   });
 }
 
+/** Leaves the text unchanged if the search reaches the step limit. */
+function substitute(text: string, expression: Pattern, replacement: string): string {
+  try {
+    return replaceMatches(text, expression.findAll(text), replacement, LIMITS.shellTextInBytes);
+  } catch (error) {
+    if (error instanceof MatchLimitError) return text;
+    throw error;
+  }
+}
+
 /** Threes of a field, an expression, and what takes the place of what it finds. */
 function substitutions(settings: Settings): readonly Change[] {
   const words = settings.texts('gsub');
@@ -88,17 +101,13 @@ function substitutions(settings: Settings): readonly Change[] {
   const found: Change[] = [];
   for (let i = 0; i < words.length; i += 3) {
     const [name = '', pattern = '', replacement = ''] = words.slice(i, i + 3);
-    const expression = rubyExpression(pattern, 'g');
+    const expression = rubyExpression(pattern);
     if (expression === undefined) throw settings.problem('gsub', `invalid regular expression /${pattern}/`);
-    const text = replacement
-      .replaceAll('$', '$$$$')
-      .replaceAll(String.raw`\0`, '$$&')
-      .replace(/\\(\d)/g, '$$$1');
     found.push((event) =>
       changed(
         event,
         name,
-        ofText((value) => value.replace(expression, text)),
+        ofText((value) => substitute(value, expression, replacement)),
       ),
     );
   }

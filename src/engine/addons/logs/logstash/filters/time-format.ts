@@ -1,4 +1,6 @@
 /** Times by patterns of Joda, which Logstash takes: `dd/MMM/yyyy:HH:mm:ss Z`. Models org.joda.time.format.DateTimeFormat, in English. */
+import { escapePattern } from '../../../../../base/pattern/dialects.ts';
+import { tryPattern } from '../../../../../base/pattern/pattern.ts';
 import { civilFromDays, daysFromCivil } from '../../../../../kube/notation/time.ts';
 import { type TimeZone, unixOf } from '../../../../../kube/notation/time-zone.ts';
 
@@ -94,7 +96,7 @@ const names = (full: readonly string[]) =>
 function expressionOf({ letter, count, text }: Token): string {
   switch (letter) {
     case '':
-      return text.replace(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`);
+      return escapePattern(text);
     case 'M':
       return count >= 3 ? names(MONTHS) : String.raw`(\d{1,2})`;
     case 'E':
@@ -164,8 +166,8 @@ function clockOf(fields: Fields): number | undefined {
 /** A time by a pattern, in microseconds since 1970; undefined when the text is none. Without a year it is this one's; other fields that are left out have their least. */
 export function parseJoda(pattern: string, text: string, zone: TimeZone, nowUs: number): number | undefined {
   const tokens = tokensOf(pattern);
-  const match = new RegExp(`^${tokens.map(expressionOf).join('')}$`, 'i').exec(text.trim());
-  if (match === null) return undefined;
+  const match = tryPattern(`^${tokens.map(expressionOf).join('')}$`, 'i')?.find(text.trim());
+  if (match === undefined) return undefined;
   const fields: Fields = new Map(
     tokens.filter(({ letter }) => letter !== '').map(({ letter }, i) => [letter, match[i + 1] ?? '']),
   );

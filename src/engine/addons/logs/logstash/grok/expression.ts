@@ -1,4 +1,5 @@
-/** Expressions of grok made into those that are here: named patterns put in, Ruby's own signs written otherwise. Models the gem jls-grok. */
+/** Compiles grok expressions by expanding their named patterns. Models the gem jls-grok. */
+import { compilePattern, type Pattern, tryPattern } from '../../../../../base/pattern/pattern.ts';
 import { PATTERNS } from './patterns.ts';
 
 export interface Capture {
@@ -10,7 +11,7 @@ export interface Capture {
 }
 
 export interface GrokExpression {
-  readonly expression: RegExp;
+  readonly expression: Pattern;
   readonly captures: readonly Capture[];
 }
 
@@ -21,29 +22,11 @@ const REFERENCE = /%\{(\w+)(?::([^:}]+))?(?::(\w+))?\}/g;
 
 class GrokProblem extends Error {}
 
-/** Ruby's Onigmo has signs that are not known here; all else is the same. */
-const TRANSLATIONS: readonly (readonly [RegExp, string])[] = [
-  [/\\A/g, '^'],
-  [/\\[zZ]/g, '$'],
-  [/\\h/g, '[0-9A-Fa-f]'],
-  [/\[:alnum:\]/g, '0-9A-Za-z'],
-  [/\[:alpha:\]/g, 'A-Za-z'],
-  [/\[:digit:\]/g, '0-9'],
-  [/\[:lower:\]/g, 'a-z'],
-  [/\[:upper:\]/g, 'A-Z'],
-  [/\[:space:\]/g, String.raw`\s`],
-  [/\[:xdigit:\]/g, '0-9A-Fa-f'],
-  [/\[:punct:\]/g, String.raw`!-\/:-@\[-\x60{-~`],
-  // What may not give anything back takes longer without that, and nearly always finds the same.
-  [/\(\?>/g, '(?:'],
-];
-
-/** `a++` gives nothing back either. What stands in a class or behind a backslash means itself. */
-const withoutPossession = (source: string): string =>
-  source.replace(/\\[^]|\[(?:\\[^]|[^\]\\])*\]|([*+?}])\+/g, (whole, sign?: string) => sign ?? whole);
-
-const translated = (source: string): string =>
-  withoutPossession(TRANSLATIONS.reduce((now, [from, to]) => now.replace(from, to), source));
+/** In Ruby, `\h` is a hexadecimal digit, and the flag `m` lets a dot match a newline. */
+const fromRuby = (source: string): string =>
+  source
+    .replace(/\\[^]/g, (escape) => (escape === '\\h' ? '[0-9A-Fa-f]' : escape))
+    .replace(/^\(\?[imx]+\)/, (flags) => flags.replace('m', 's').replace('x', ''));
 
 interface Making {
   readonly captures: Capture[];
@@ -83,14 +66,9 @@ function make(
   const captures: Capture[] = [];
   try {
     const whole = withOwnGroups(expand(pattern, { captures, own }, 0), captures);
-    const flags = /^\(\?([imx]+)\)/.exec(whole)?.[1] ?? '';
-    const bare = flags === '' ? whole : whole.slice(flags.length + 3);
-    const source = translated(bare);
-    // Lines begin and end anywhere in Ruby; its `m` lets a dot stand for their ends.
-    return {
-      expression: new RegExp(source, `m${flags.includes('i') ? 'i' : ''}${flags.includes('m') ? 's' : ''}`),
-      captures,
-    };
+    const expression = compilePattern(fromRuby(whole), 'm');
+    if ('error' in expression) throw new GrokProblem(`Invalid regular expression: ${expression.error}`);
+    return { expression, captures };
   } catch (problem) {
     return { error: problem instanceof Error ? problem.message : String(problem) };
   }
@@ -118,11 +96,11 @@ export function grokMatch(
   { expression, captures }: GrokExpression,
   text: string,
 ): readonly (readonly [field: string, value: string | number])[] | null {
-  const groups = expression.exec(text)?.groups;
-  if (groups === undefined) return captures.length === 0 && expression.test(text) ? [] : null;
+  const groups = expression.find(text);
+  if (groups === undefined) return null;
   const found: (readonly [string, string | number])[] = [];
   for (const { group, field, type } of captures) {
-    const said = groups[group];
+    const said = groups[expression.groupNames.indexOf(group)];
     if (said === undefined || said === '') continue;
     const number = Number.parseFloat(said);
     found.push([field, type === 'text' ? said : type === 'int' ? Math.trunc(number) : number]);
@@ -130,11 +108,5 @@ export function grokMatch(
   return found;
 }
 
-/** An expression as Ruby writes it, without patterns of grok; undefined when it is none. */
-export function rubyExpression(source: string, flags = ''): RegExp | undefined {
-  try {
-    return new RegExp(translated(source), `m${flags}`);
-  } catch {
-    return undefined;
-  }
-}
+/** A Ruby regular expression without grok patterns; undefined if it is invalid. */
+export const rubyExpression = (source: string): Pattern | undefined => tryPattern(fromRuby(source), 'm');

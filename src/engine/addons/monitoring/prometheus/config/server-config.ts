@@ -1,4 +1,6 @@
 /** prometheus.yml as a whole. Models config/config.go of Prometheus. */
+import { fromPathGlob } from '../../../../../base/pattern/dialects.ts';
+import { tryPattern } from '../../../../../base/pattern/pattern.ts';
 import { parseManifestValue } from '../../../../../kube/manifest/manifest.ts';
 import { parseDuration } from '../../../../../protocol/addons/prometheus-operator/duration.ts';
 import { isObject, type JsonObject } from '../../../../../kube/json/value.ts';
@@ -84,16 +86,9 @@ function alertmanagerOf(entry: unknown, index: number): ScrapeConfig {
 /** Names of files may have `*`, `?` and `[…]` in their last part. */
 function filesLike(pattern: string, files: Files, folder: string): readonly string[] {
   const path = pattern.startsWith('/') ? pattern : `${folder}/${pattern}`;
-  const source = path
-    .replace(/[.+^${}()|\\]/g, '\\$&')
-    .replaceAll('*', '[^/]*')
-    .replaceAll('?', '[^/]');
-  let expression: RegExp;
-  try {
-    expression = new RegExp(`^${source}$`);
-  } catch {
+  const expression = tryPattern(fromPathGlob(path));
+  if (expression === undefined)
     throw new ConfigProblem(`error retrieving rule files for ${quote(path)}: syntax error in pattern`);
-  }
   return Object.keys(files)
     .filter((name) => expression.test(name))
     .sort();
