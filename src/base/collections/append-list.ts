@@ -1,3 +1,5 @@
+import { named } from '../graph/named-values.ts';
+
 /**
  * A persistent list that mostly grows at its end: appending costs O(1) and shares everything with the version before. Versions share one
  * array, each knows how much of it is its own; a version that is no longer the longest copies before it appends, so none ever sees another's tail.
@@ -92,3 +94,5 @@ export class AppendList<T> implements Iterable<T> {
     for (let at = this.first; at < this.end; at += 1) yield this.items[at - this.base] as T;
   }
 }
+
+named('AppendList', AppendList.prototype);

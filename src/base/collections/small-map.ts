@@ -1,3 +1,4 @@
+import { named } from '../graph/named-values.ts';
 import { appended } from './appended.ts';
 
 /**
@@ -64,3 +65,5 @@ export class SmallMap<K extends string | number, V> implements Iterable<readonly
     for (let i = 0; i < this.names.length; i += 1) yield [this.names[i] as K, this.contents[i] as V];
   }
 }
+
+named('SmallMap', SmallMap.prototype);

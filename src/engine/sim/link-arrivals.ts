@@ -39,6 +39,25 @@ export class LinkArrivals {
     this.lastDue.set(saved);
   }
 
+  /** What `save` returned, as triples that do not depend on lanes: sender, receiver with wire, last arrival. */
+  toPortable(saved: Float64Array): Float64Array {
+    const triples: number[] = [];
+    for (const [from, own] of this.bySender.entries())
+      for (const [end, lane] of own ?? [])
+        if ((saved[lane] ?? 0) > 0) triples.push(from, end, saved[lane] as number);
+    return Float64Array.from(triples);
+  }
+
+  /** The inverse of `toPortable`. Opens the lanes that are missing here. */
+  fromPortable(triples: Float64Array): Float64Array {
+    const saved = new Float64Array(this.count + triples.length / 3);
+    for (let i = 0; i < triples.length; i += 3) {
+      const [from, end] = [triples[i] as number, triples[i + 1] as number];
+      saved[this.bySender[from]?.get(end) ?? this.open(from, end)] = triples[i + 2] as number;
+    }
+    return saved.slice(0, this.count);
+  }
+
   /** Lanes of their own with the same numbers, so that what was saved here can be loaded there. */
   fork(): LinkArrivals {
     const copy = new LinkArrivals();

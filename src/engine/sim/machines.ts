@@ -17,11 +17,13 @@ export function addMachine(simulator: SimulatorCore, name: string): void {
   }));
   const change: MachineChange = { roster, links: machine.links };
   const cause = simulator.note('', 'root.machine-added', { machine: name }, 0, 0, change);
+  const origin = { machine: name };
   for (const part of machine.parts)
     simulator.admit(
       part,
       machine.links.filter(({ a }) => a === part.id),
       cause,
+      origin,
     );
 }
 

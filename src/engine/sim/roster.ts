@@ -2,7 +2,10 @@
 import { fail, must } from '../../base/assert.ts';
 import type { PartId } from '../../protocol/ids.ts';
 import type { LinkEntry } from '../../protocol/update.ts';
-import type { Part } from './part.ts';
+import type { DynamicComponent, Part } from './part.ts';
+
+/** How to create a part that joined a running world: from its description, or as a part of an added machine. */
+export type PartOrigin = DynamicComponent | { readonly machine: string };
 
 /** A part by its number. One that has left keeps its number, for when it comes again. */
 export interface Member {
@@ -12,13 +15,15 @@ export interface Member {
   readonly isIn: boolean;
   /** There from the start, and never gone since: then the world's own links are its links. */
   readonly isFirst: boolean;
+  /** Absent for the parts that the world started with. */
+  readonly origin?: PartOrigin;
 }
 
 /** Everyone who ever was in the world up to an instant, by number: what a checkpoint keeps. */
 export type Members = readonly Member[];
 
 /** Every message reads several fields of both its ends, and every kind of part is written in a shape of its own. */
-function inOneShape(part: Part): { readonly [F in keyof Required<Part>]: Part[F] } {
+export function inOneShape(part: Part): { readonly [F in keyof Required<Part>]: Part[F] } {
   const { id, kind, title, machine, keeper, watchesDisk, sendsPackets, charts, forwards, joinedTo } = part;
   const { start, handle, retire, hasRetired, survive, afterPowerCut, viewState } = part;
   return {
@@ -92,11 +97,11 @@ export class Roster {
   }
 
   /** A part comes, or comes back under its old number, which is answered. */
-  join(given: Part, links: readonly LinkEntry[]): number {
+  join(given: Part, links: readonly LinkEntry[], origin: PartOrigin): number {
     const part = inOneShape(given);
     const number = this.numbers.get(part.id) ?? this.members.length;
     const members = this.members.slice();
-    members[number] = { part, links, isIn: true, isFirst: false };
+    members[number] = { part, links, isIn: true, isFirst: false, origin };
     this.members = members;
     this.parts[number] = part;
     this.numbers.set(part.id, number);

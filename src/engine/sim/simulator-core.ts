@@ -8,6 +8,7 @@ import type { LinkEntry } from '../../protocol/update.ts';
 import type { FaultState } from './fault-state.ts';
 import type { Delivery, DynamicComponent, Part } from './part.ts';
 import type { DeliverItem, QueueItem, TimerItem } from './queue-item.ts';
+import type { PartOrigin } from './roster.ts';
 import type { TraceLog } from './trace-log.ts';
 
 /** How long a message takes from one part to another, microseconds; `chance` in [0, 1) spreads it. */
@@ -82,7 +83,7 @@ export interface SimulatorCore {
   /** A part comes into the world while it runs; its process begins at once. */
   join(dynamicComponent: DynamicComponent, cause: EventId, background: boolean): void;
   /** The same for a part that its machine starts; whoever calls this tells of it. */
-  admit(part: Part, links: readonly LinkEntry[], cause: EventId): void;
+  admit(part: Part, links: readonly LinkEntry[], cause: EventId, origin: PartOrigin): void;
   /** A part is gone for good, process and disk, and what a person did to it with it. */
   leave(part: number, cause: EventId, background: boolean): void;
   /** What runs on a machine, in the order of the roster. */

@@ -30,7 +30,7 @@ import { deliver, transmitMessage, handleAtBalancer, SILENT_RESET } from './netw
 import type { Delivery, DynamicComponent, Part } from './part.ts';
 import { PartContext } from './part-context.ts';
 import type { DeliverItem, EndedItem, QueueItem, TimerItem } from './queue-item.ts';
-import { type Members, Roster } from './roster.ts';
+import { type Members, type PartOrigin, Roster } from './roster.ts';
 import { TraceLog } from './trace-log.ts';
 
 export interface Checkpoint {
@@ -60,7 +60,7 @@ export class Simulator implements SimulatorCore {
   readonly touched = new Set<number>();
   readonly states: unknown[];
   readonly running: ProcessState[];
-  private lanes = new LinkArrivals();
+  lanes = new LinkArrivals();
   private sequence = 0;
   private readonly queue = new DueQueue<QueueItem>();
   /** What is in the queue and not dead says the same. */
@@ -157,13 +157,13 @@ export class Simulator implements SimulatorCore {
     const { title, machine, charts = [] } = part;
     const entry = { id, kind, title, machine, charts: charts.map((picture) => picture.id) };
     this.tell(id, 'part.joined', { entry, links }, cause, background);
-    this.admit(part, links, cause);
+    this.admit(part, links, cause, dynamicComponent);
   }
 
-  admit(part: Part, links: readonly LinkEntry[], cause: EventId): void {
+  admit(part: Part, links: readonly LinkEntry[], cause: EventId, origin: PartOrigin): void {
     const { id } = part;
     const isNew = this.roster.formerNumber(id) === undefined;
-    const number = this.roster.join(part, links);
+    const number = this.roster.join(part, links, origin);
     // Who comes again goes on with its dice: the second run of a program is not the first.
     if (isNew) this.seat(number, id);
     this.push({ kind: 'start', dueUs: this.nowUs, sequence: this.nextSequence(), part: number, cause });

@@ -1,4 +1,5 @@
 /** The tables that a world derives from the descriptors in addons/index.ts. */
+import { named } from '../../base/graph/named-values.ts';
 import { fail } from '../../base/assert.ts';
 import type { AddOnAnswer, AddOnQuery } from '../../protocol/addons/queries.ts';
 import { printedLineFinderOf } from '../node/runtime/printed-line.ts';
@@ -15,10 +16,10 @@ const PRESETS = new Map(ADD_ONS.flatMap(({ presets }) => Object.entries(presets)
 
 export const ADD_ON_PROGRAMS = ADD_ONS.flatMap(({ programs = [] }) => programs);
 
-export const ADD_ON_CATALOGUE: Catalogue = {
+export const ADD_ON_CATALOGUE: Catalogue = named('ADD_ON_CATALOGUE', {
   images: new Map(ADD_ONS.flatMap(({ images = [] }) => images).map((image) => [image.repository, image])),
   programs: new Map(ADD_ON_PROGRAMS.map((program) => [program.binary, program])),
-};
+});
 
 export const PRELOADED_ADD_ON_IMAGES = ADD_ONS.flatMap(({ preloadedImages = [] }) => preloadedImages);
 

@@ -1,4 +1,5 @@
 /** Affinity and anti-affinity between Pods, worked out once a Pod. Models kube-scheduler/framework AffinityTerm. */
+import { named } from '../../../base/graph/named-values.ts';
 import {
   compileLabelSelector,
   type Labels,
@@ -28,7 +29,12 @@ export interface AffinityTerms {
   readonly preferredAnti: readonly WeightedTerm[];
 }
 
-export const NO_TERMS: AffinityTerms = { required: [], requiredAnti: [], preferred: [], preferredAnti: [] };
+export const NO_TERMS: AffinityTerms = named('scheduler/NO_TERMS', {
+  required: [],
+  requiredAnti: [],
+  preferred: [],
+  preferredAnti: [],
+});
 
 /** Selectors of stored objects are sound; one that is not matches nothing. */
 export function selectorOf(selector: LabelSelector | null | undefined): Selector {

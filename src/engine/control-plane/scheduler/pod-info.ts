@@ -1,4 +1,5 @@
 /** A Pod as the scheduler reckons with it: its requests in integers, worked out once. Models framework.PodInfo and component-helpers resource.PodRequests. */
+import { named } from '../../../base/graph/named-values.ts';
 import { milliValueOf, valueOf } from '../../../kube/notation/quantity.ts';
 import type { Container, Pod } from '../../../kube/types/pod.ts';
 import { keyOf, type ResourceList } from '../../../kube/json/value.ts';
@@ -27,7 +28,7 @@ export interface PodInfo {
   readonly terms: AffinityTerms;
 }
 
-const NO_SCALARS: Readonly<Record<string, number>> = {};
+const NO_SCALARS: Readonly<Record<string, number>> = named('scheduler/NO_SCALARS', {});
 export const NO_RESOURCE: Resource = { milliCpu: 0, memory: 0, ephemeralStorage: 0, scalars: NO_SCALARS };
 
 /** What a container counts with when it requests no CPU or memory, so that it is not thought to be free. */

@@ -1,3 +1,4 @@
+import { named } from '../../../base/graph/named-values.ts';
 import type { Registries } from './images.ts';
 import type { AppendList } from '../../../base/collections/append-list.ts';
 import type { SortedMap } from '../../../base/collections/sorted-map.ts';
@@ -193,6 +194,7 @@ export interface Usage {
  * constant and contains functions, so its key is a symbol, which the state hash skips.
  */
 export const CATALOGUE = Symbol('catalogue');
+named('runtime/CATALOGUE', CATALOGUE);
 
 export interface RuntimeState {
   readonly [CATALOGUE]: Catalogue;

@@ -1,4 +1,5 @@
 /** Virtual servers of IPVS as a kernel keeps them: immutable plain data. Models net/netfilter/ipvs/ip_vs_ctl.c. */
+import { named } from '../../../../base/graph/named-values.ts';
 import { SortedMap } from '../../../../base/collections/sorted-map.ts';
 import type { RealServer, VirtualServer, VirtualServerKey } from '../../../wires/ipvs.ts';
 import type { IpSets } from './ip-sets.ts';
@@ -35,11 +36,11 @@ export interface Ipvs {
   readonly links: SortedMap<true>;
 }
 
-export const NO_IPVS: Ipvs = {
+export const NO_IPVS: Ipvs = named('NO_IPVS', {
   services: SortedMap.empty(),
   sets: SortedMap.empty(),
   links: SortedMap.empty(),
-};
+});
 
 /** `10.0.0.1:80`, `[fd00::1]:80`. */
 export const serverName = ({ address, port }: Pick<RealServer, 'address' | 'port'>): string =>

@@ -1,4 +1,5 @@
 /** The tables of nftables as a kernel keeps them: immutable plain data. Models net/netfilter/nf_tables_api.c. */
+import { named } from '../../../../base/graph/named-values.ts';
 import { SortedMap } from '../../../../base/collections/sorted-map.ts';
 import type { Hook } from '../netfilter.ts';
 import type { AddressRange } from './address-ranges.ts';
@@ -142,7 +143,7 @@ export interface NftRules {
   readonly hooked: readonly HookedChain[];
 }
 
-export const NO_RULES: NftRules = { tables: SortedMap.empty(), hooked: [] };
+export const NO_RULES: NftRules = named('nftables/NO_RULES', { tables: SortedMap.empty(), hooked: [] });
 
 export const tableKey = (family: TableFamily, name: string): string => `${family} ${name}`;
 

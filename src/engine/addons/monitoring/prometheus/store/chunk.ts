@@ -3,6 +3,7 @@
  * versions of it share one array of bytes: the longest appends in place, any other copies first. So a scrape of ten thousand series costs
  * ten thousand small objects, whatever the past holds.
  */
+import { named } from '../../../../../base/graph/named-values.ts';
 
 /** The time before the first sample is 0, and so is the value. */
 export interface Chunk {
@@ -21,6 +22,7 @@ export interface Chunk {
 function ownBytes(this: Chunk): Iterator<number> {
   return this.bytes.array.subarray(0, this.size).values();
 }
+named('prometheus/ownBytes', ownBytes);
 
 /** `used`: up to where the longest version has written. */
 interface SharedBytes {

@@ -2,6 +2,7 @@
  * Which series there are, by number, by their labels, and by each label. Versions share one growing table, as those of `collections/append-list.ts` do: each
  * knows how many series are its own, and one that is no longer the longest copies before it adds.
  */
+import { named } from '../../../../../base/graph/named-values.ts';
 import { keyOf, type Labels } from '../labels.ts';
 
 /** Numbers of series with a label, ascending. */
@@ -86,3 +87,5 @@ export class SeriesDirectory {
     return this.table.postings.get(name)?.get(value) ?? [];
   }
 }
+
+named('SeriesDirectory', SeriesDirectory.prototype);
