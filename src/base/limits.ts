@@ -8,6 +8,8 @@ export const LIMITS = {
   patternStepsPerCharacter: 1000,
   patternStepsPerMatch: 20_000_000,
   patternInstructions: 100_000,
+  sharedRunInDays: 7,
+  sharedActions: 5000,
 } as const;
 
 /** `5,000`, whatever the host's locale. */

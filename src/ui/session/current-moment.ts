@@ -1,4 +1,5 @@
 /** Builds the record of the moment at the playhead. */
+import { LIMITS } from '../../base/limits.ts';
 import type { SessionRecord } from '../../protocol/action.ts';
 import { userBookmarksOnBranch } from '../storage/user-bookmark-list.ts';
 import type { Session } from './session.ts';
@@ -11,7 +12,10 @@ import {
 import { localProvenance } from '../storage/link/run-fingerprint.ts';
 import { UnreadableLinkError } from '../storage/link/unreadable-link-error.ts';
 
-/** The playhead's instant on the current branch, as a record; what is `given` stands in it instead of what the session says. Throws Unreadable when nobody could open it. */
+/**
+ * The record of the playhead's instant on the current branch. `given` overrides the session's values. Throws
+ * UnreadableLinkError if the run is past a limit, because nobody could open the record.
+ */
 export async function currentMomentRecord(
   session: Session,
   given: Partial<Pick<MomentView, 'by' | 'branch' | 'atUs' | 'inside'>> = {},
@@ -39,7 +43,9 @@ export async function currentMomentRecord(
   };
   const endUs = Math.max(atUs, record.journal.at(-1)?.atUs ?? 0);
   if (endUs > INSTANT_MAX_US)
-    throw new UnreadableLinkError({ code: 'share.late', params: { most: INSTANT_MAX_US } });
+    throw new UnreadableLinkError({ code: 'share.late', params: { most: LIMITS.sharedRunInDays } });
+  if (record.journal.length > LIMITS.sharedActions)
+    throw new UnreadableLinkError({ code: 'share.manyActions', params: { most: LIMITS.sharedActions } });
   return toMomentRecord(record, view);
 }
 

@@ -1,3 +1,4 @@
+import { LIMITS } from '../../../base/limits.ts';
 import type { Action, JournalEntry, SessionRecord, SessionStep } from '../../../protocol/action.ts';
 import { DEFAULT_ARRANGEMENT, type CardMoves } from '../card-arrangement.ts';
 import type { UserBookmark } from '../user-bookmark.ts';
@@ -33,9 +34,7 @@ export interface MomentView extends SharedView {
 /** Plain data; see `toMomentRecord`. */
 export type MomentRecord = Fields & { readonly acts: readonly unknown[] };
 
-/** The engine computes all of this again before anything is seen: an hour takes it about half a minute. */
-export const INSTANT_MAX_US = 3_600_000_000;
-export const ACTIONS_MAX = 5_000;
+export const INSTANT_MAX_US = LIMITS.sharedRunInDays * 86_400_000_000;
 const MARKS_MAX = 1_000;
 const MOVES_MAX = 500;
 const MOVE_MAX_IN_PX = 100_000;
@@ -124,8 +123,13 @@ function orElse<T, U>(of: Fields, name: string, usual: U, read: (value: unknown,
   return value === undefined ? usual : read(value, name);
 }
 
-function instant(value: unknown, place: string): number {
-  return expectInteger(value, place, 0, INSTANT_MAX_US);
+function instant(value: unknown, place: string, earliestUs = 0): number {
+  if (typeof value === 'number' && value > INSTANT_MAX_US)
+    throw new UnreadableLinkError({
+      code: 'share.bad.late',
+      params: { place, most: LIMITS.sharedRunInDays },
+    });
+  return expectInteger(value, place, earliestUs, INSTANT_MAX_US);
 }
 
 function worldOf(value: unknown): string {
@@ -139,10 +143,10 @@ function worldOf(value: unknown): string {
 
 function parseActions(value: unknown): readonly JournalEntry[] {
   let beforeUs = 0;
-  return expectList(value, 'acts', ACTIONS_MAX).map((entry, i) => {
+  return expectList(value, 'acts', LIMITS.sharedActions).map((entry, i) => {
     const place = `acts[${i}]`;
     const [at, act] = expectList(entry, place, 2);
-    const atUs = expectInteger(at, `${place}[0]`, beforeUs, INSTANT_MAX_US);
+    const atUs = instant(at, `${place}[0]`, beforeUs);
     beforeUs = atUs;
     const action: Action =
       typeof act === 'string'

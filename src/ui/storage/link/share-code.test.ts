@@ -31,6 +31,7 @@ test('a state comes through letters, to the microsecond', () => {
   for (const [acts, atUs, world, seed] of [
     [[], 12_000_000, 'ha', 1],
     [[RUN, STOP], 45_678_901, 'standard+dns', 7],
+    [[RUN, STOP], 518_400_000_001, 'standard', 1],
     [[RUN, STOP], 13_000_000, 'ha', -3],
   ] as const) {
     const { saved } = decodeShareCode(encodeShareCode(recorded(acts, atUs, world, seed)));

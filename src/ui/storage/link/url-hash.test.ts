@@ -70,6 +70,16 @@ describe('a moment through an address', () => {
     expect(decodeMomentFile(encodeMomentFile(record))).toEqual(moment);
   });
 
+  test('keeps a moment that is days into a run', async () => {
+    const atUs = 6 * 86_400_000_000 + 1;
+    const record = recorded([{ ...RUN, atUs }], { atUs, marks: [{ atUs, name: 'late' }] });
+    const moment = await decodeMomentHash(await encodeMomentHash(record));
+    expect(moment?.saved).toMatchObject({
+      steps: [{ atUs }],
+      place: { playheadUs: atUs, bookmarks: [{ atUs }] },
+    });
+  });
+
   test('keeps a world with add-ons', async () => {
     const opened = await decodeMomentHash(`#${await doctored({ world: 'ha+dns+metrics' })}`);
     expect(opened).toMatchObject({ saved: { place: { preset: 'ha+dns+metrics' } } });
@@ -149,7 +159,8 @@ describe('an address that cannot be opened says why', () => {
     ],
     ['it is no record', () => encodeMomentHash([] as never), '“moment” must be an object'],
     ['its instant is none', () => doctored({ atUs: -1 }), '“atUs” must be an integer from 0 to'],
-    ['its instant is a year away', () => doctored({ atUs: 3e13 }), '“atUs” must be an integer'],
+    ['its instant is a year away', () => doctored({ atUs: 3e13 }), '“atUs” is past the limit of 7 days'],
+    ['an action is a year away', () => acts([3e13, 'a']), '“acts[0][0]” is past the limit of 7 days'],
     [
       'its world has what there is not',
       () => doctored({ world: 'ha+istio' }),
