@@ -14,8 +14,24 @@ export interface Traffic {
   readonly headers: readonly (readonly [name: string, value: string])[];
 }
 
-/** What a person does; the journal of a session is a list of these with their virtual times. */
-export type Action =
+/** A generated name in a recorded action, and the name of the corresponding object in this run, if there is one. */
+export interface RetargetedName {
+  readonly from: string;
+  readonly to: string | null;
+}
+
+/** How the generated names in an action, such as `shop-64f4789bd-7fll5`, relate to the run. */
+export interface NameNotes {
+  /** Names that belonged to no object when the action first ran. They are never retargeted. */
+  readonly missing?: readonly string[];
+  /** Set by the host in a branch's journal. It is neither saved nor shared. */
+  readonly retargeted?: readonly RetargetedName[];
+}
+
+/** What the user does. A branch's journal lists these with their virtual times. */
+export type Action = PlainAction & NameNotes;
+
+type PlainAction =
   /** A line typed (or composed by a button) for kubectl. `files` are what `-f` may name; `stdin` answers `-f -`. */
   | {
       readonly kind: 'kubectl';
@@ -40,6 +56,9 @@ export type Action =
   | { readonly kind: 'add-machine' | 'remove-machine'; readonly machine: string }
   /** Several faults at one instant as one act: those with the ids in `heal` end, then those in `begin` begin. */
   | { readonly kind: 'faults'; readonly begin: readonly Fault[]; readonly heal: readonly number[] };
+
+/** Takes the place of a skipped or removed action, so that later undo steps keep their meaning. No fault has id 0. */
+export const NO_ACTION: Action = { kind: 'heal', fault: 0 };
 
 export interface JournalEntry {
   readonly atUs: number;

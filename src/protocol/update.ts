@@ -151,6 +151,8 @@ export type Update =
       readonly epochSeconds: number;
       readonly branch: string;
     }
+  /** The engine begins the session's `count`th step. If it then fails, no later step is the cause. */
+  | { readonly kind: 'step-begun'; readonly count: number }
   | TraceUpdate
   /** All of the current branch up to its frontier: `trace` goes on from there. */
   | { readonly kind: 'told-again'; readonly id: number; readonly trace: TraceUpdate }

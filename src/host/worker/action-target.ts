@@ -18,7 +18,7 @@ export function resolveActionTarget(simulator: Simulator, action: Action): Actio
   if (action.kind !== 'fault') return action;
   const fault = faultHere(simulator, action.fault);
   if (fault === action.fault) return action;
-  return fault === null ? null : { kind: 'fault', fault };
+  return fault === null ? null : { ...action, fault };
 }
 
 function faultHere(simulator: Simulator, fault: Fault): Fault | null {

@@ -1,8 +1,9 @@
-import type { Action, JournalEntry, SessionStep } from '../../protocol/action.ts';
+import { type Action, type JournalEntry, NO_ACTION, type SessionStep } from '../../protocol/action.ts';
 import type { BranchInfo } from '../../protocol/update.ts';
 import { createTimeline, type Timeline, type World } from '../../engine/world/world.ts';
 import { resolveActionTarget } from './action-target.ts';
 import { Recorder } from './recorder.ts';
+import { retargetNames } from './retarget-names.ts';
 
 export interface Branch {
   readonly id: string;
@@ -21,9 +22,6 @@ export interface Branch {
   /** The fresh beginning that was taken back last: redo goes there again. */
   begunHere?: Branch | undefined;
 }
-
-/** Stands in the journal for an act that found no target, so that what is undone after it is what was meant: heals a fault that there never is. */
-const NOTHING: Action = { kind: 'heal', fault: 0 };
 
 /** A command that asks for what cannot be; its message is a sentence for people. */
 export class CommandRefusal extends Error {}
@@ -98,9 +96,10 @@ export class Branches {
     else this.cutBack(branch, atUs);
     branch.redo = [];
     branch.begunHere = undefined;
-    const here = resolveActionTarget(branch.timeline.simulator, action);
+    const renamed = retargetNames(action, branch.recorder.objectWrites, branch.timeline.journal);
+    const here = resolveActionTarget(branch.timeline.simulator, renamed);
     try {
-      this.carryOut(branch, { atUs, action: here ?? NOTHING });
+      this.carryOut(branch, { atUs, action: here ?? NO_ACTION });
     } catch (error) {
       Object.assign(this, { list, current, count });
       throw error;

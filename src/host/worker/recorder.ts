@@ -47,6 +47,11 @@ export class Recorder {
     }
   }
 
+  /** Oldest first. Retargeting needs only the first and the latest write of each object, and its deletion. */
+  get objectWrites(): readonly ObjectAt[] {
+    return this.objects;
+  }
+
   /** An object as it was at an instant, or null. */
   objectAt(key: string, atUs: number): unknown {
     let found: unknown = null;

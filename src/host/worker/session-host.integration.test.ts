@@ -207,7 +207,7 @@ describe('a session behind commands and updates', () => {
 
   test('what cannot be done is refused in a sentence', () => {
     const { send } = open();
-    expect(send({ kind: 'switch-branch', branch: 'nowhere', untilUs: 0 })[0]).toMatchObject({
+    expect(send({ kind: 'switch-branch', branch: 'nowhere', untilUs: 0 }).at(-1)).toMatchObject({
       kind: 'refused',
       message: expect.stringContaining('there is no branch'),
     });

@@ -36,6 +36,10 @@ export class SessionHost {
   private starting: { readonly command: Start; taken: number } | undefined;
   /** The first world as far as it was booted before anybody asked. */
   private ahead: Branches | undefined;
+  /** How many steps the session has, including refused ones. */
+  private stepCount = 0;
+  /** The last step command. It is handled again after lazy code has loaded, and must count only once. */
+  private lastStep: SessionStep | undefined;
   private readonly room: number;
 
   constructor(post: (update: Update) => void, room = TRAFFIC_EVENTS_MAX) {
@@ -151,10 +155,14 @@ export class SessionHost {
     }
     const branches = this.running();
     for (const step of stepsOf(command.record).slice(this.starting.taken)) {
+      // A failure on the way to an action is not that action's fault.
+      if (step.kind === 'act') branches.advance(branches.current, step.atUs);
+      this.post({ kind: 'step-begun', count: this.starting.taken + 1 });
       branches.takeAgain(step);
       this.starting.taken += 1;
     }
     branches.advance(branches.current, command.untilUs);
+    this.stepCount = stepsOf(command.record).length;
     this.starting = undefined;
     this.postBranches(command.id);
     this.postTrace(branches.current, -1);
@@ -176,6 +184,9 @@ export class SessionHost {
   private take(step: SessionStep & { readonly id: number }): void {
     const branches = this.running();
     const before = branches.current;
+    if (step !== this.lastStep) this.stepCount += 1;
+    this.lastStep = step;
+    this.post({ kind: 'step-begun', count: this.stepCount });
     const rewindToUs = branches.take(step);
     this.postBranches(step.id);
     if (branches.current !== before) this.postWhole(branches.current);

@@ -3,6 +3,7 @@ import type { Action } from '../../protocol/action.ts';
 import type { CurrentStory } from '../narration/current-story.ts';
 import { afterEngineStep } from '../storage/card-arrangement.ts';
 import { withFaultTarget } from '../trace/fault-target.ts';
+import { withMissingNames } from '../trace/missing-names.ts';
 import { clientsAt } from '../trace/traffic/responses.ts';
 import { showBanner, trafficStoppedBanner } from './banners.ts';
 import type { BranchHistory } from './branch-history.ts';
@@ -17,6 +18,9 @@ interface Deps extends Core<'store' | 'engine' | 'trace' | 'clusters' | 'playhea
   readonly history: BranchHistory;
 }
 
+/** A `recorded` action comes from a file that another release may have written, so its names may be retargeted. */
+export type ActionOrigin = 'new' | 'recorded';
+
 export class ActionRunner {
   readonly #deps: Deps;
   /** True from the action that stops the traffic until the engine has applied it. */
@@ -27,11 +31,11 @@ export class ActionRunner {
   }
 
   /** The action must use the world's names. It is saved before it is sent, so that a crash loses nothing. */
-  run(action: Action): Promise<void> {
+  run(action: Action, origin: ActionOrigin = 'new'): Promise<void> {
     const { store, engine, trace, clusters, playhead, positions, saver, story, topology, history } =
       this.#deps;
     const state = store.getState;
-    if (state().engine === 'starting') return whenReady(store).then(() => this.run(action));
+    if (state().engine === 'starting') return whenReady(store).then(() => this.run(action, origin));
     endReplay(this.#deps);
     // In Live, only an action while paused in the past starts a branch.
     if (playhead.pace === 'live' && playhead.playing && playhead.isInPast) playhead.seek(playhead.playedToUs);
@@ -41,7 +45,8 @@ export class ActionRunner {
     const playedToUs = Math.floor(playhead.playedToUs);
     if (!state().hasActed && state().splitTab === 'nodes') store.setState({ splitTab: 'pods' });
     store.setState({ hasActed: true, arrangement: afterEngineStep(state().arrangement) });
-    const step = { kind: 'act', atUs, playedToUs, action: withFaultTarget(trace, action, atUs) } as const;
+    const noted = origin === 'new' ? withMissingNames(clusters.wholeOf(trace), action, atUs) : action;
+    const step = { kind: 'act', atUs, playedToUs, action: withFaultTarget(trace, noted, atUs) } as const;
     const release = playhead.hold();
     const sent = saver.take(step, (saved) => {
       if (saved.kind !== 'act') return history.sendSaved(saved);

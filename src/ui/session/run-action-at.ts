@@ -1,5 +1,6 @@
 /** Runs an action at a given time with playback paused, so that the result is the same everywhere. */
 import type { Action } from '../../protocol/action.ts';
+import type { ActionOrigin } from './action-runner.ts';
 import type { Session } from './session.ts';
 
 /** Resolves when the engine has responded to everything that was sent before. */
@@ -12,12 +13,17 @@ export function whenEngineIdle(session: Session): Promise<void> {
   });
 }
 
-/** Does something at an instant, and stays there: nothing is played, so that it comes out alike wherever it is done. */
-export async function runActionAt(session: Session, us: number, action: Action): Promise<void> {
+/** Leaves the playhead paused at `us`. */
+export async function runActionAt(
+  session: Session,
+  us: number,
+  action: Action,
+  origin?: ActionOrigin,
+): Promise<void> {
   await session.waitForFrontier(us);
   session.playhead.pause();
   session.playhead.seek(us);
-  await session.actAsIs(action);
+  await session.actAsIs(action, origin);
   session.playhead.pause();
   await whenEngineIdle(session);
 }

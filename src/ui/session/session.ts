@@ -18,7 +18,7 @@ import { commandForCluster } from '../trace/clusters/cluster-lens.ts';
 import { Clusters } from '../trace/clusters/clusters.ts';
 import type { WorldTopology } from '../trace/machines.ts';
 import { TraceWindow } from '../trace/trace-window.ts';
-import { ActionRunner } from './action-runner.ts';
+import { type ActionOrigin, ActionRunner } from './action-runner.ts';
 import { dismissBanner, nothingFoundBanner, showBanner } from './banners.ts';
 import { BranchHistory } from './branch-history.ts';
 import { EngineConnection, type NewCommand, type UpdateListener } from './engine-connection.ts';
@@ -226,8 +226,8 @@ export class Session {
   }
 
   /** Like `act`, for an action that already uses the world's names, such as a line that the user typed. */
-  actAsIs(action: Action): Promise<void> {
-    return this.#actions.run(action);
+  actAsIs(action: Action, origin?: ActionOrigin): Promise<void> {
+    return this.#actions.run(action, origin);
   }
 
   kubectl(line: string, session = 't1', files?: Readonly<Record<string, string>>): Promise<void> {

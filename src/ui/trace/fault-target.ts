@@ -17,7 +17,7 @@ export function withFaultTarget(trace: TraceWindow, action: Action, atUs?: numbe
   const nth = alike.indexOf(hop);
   if (nth < 0) return action;
   const { from, to, verb, subject } = hop;
-  return { kind: 'fault', fault: { ...action.fault, aim: { from, to, verb, subject, nth } } };
+  return { ...action, fault: { ...action.fault, aim: { from, to, verb, subject, nth } } };
 }
 
 function isAlike(a: HopEvent, b: HopEvent): boolean {

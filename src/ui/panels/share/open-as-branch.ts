@@ -37,7 +37,8 @@ export async function openAsBranch(session: Session, moment: SharedMoment): Prom
   const before = session.trace.branch;
   await session.begin(name);
   await otherBranchThan(session, before);
-  for (const step of steps) if (step.kind === 'act') await runActionAt(session, step.atUs, step.action);
+  for (const step of steps)
+    if (step.kind === 'act') await runActionAt(session, step.atUs, step.action, 'recorded');
   await session.waitForFrontier(place.playheadUs);
   session.playhead.seek(place.playheadUs);
   session.set({ hasActed: true });

@@ -1,4 +1,4 @@
-import type { Action, Traffic } from '../../../protocol/action.ts';
+import type { Action, NameNotes, Traffic } from '../../../protocol/action.ts';
 import type { DashboardClick, DashboardOperation } from '../../../protocol/addons/dashboard.ts';
 import {
   type Fault,
@@ -21,10 +21,11 @@ import {
 const HOUR_IN_US = 3_600_000_000;
 const HEADERS_MAX = 200;
 const FAULTS_MAX = 1000;
+const NAMES_MAX = 1000;
 
 type Reader = (value: unknown, place: string) => unknown;
 /** A reader for every field of `T` but its kind: what is new there and missing here does not compile. */
-type Readers<T> = Readonly<Record<Exclude<keyof T, 'kind'>, Reader>>;
+type Readers<T> = Readonly<Record<Exclude<keyof T, 'kind' | keyof NameNotes>, Reader>>;
 type Having<T, K> = T extends { readonly kind: infer Own } ? (K extends Own ? T : never) : never;
 
 const id: Reader = (value, place) => expectInteger(value, place, 0, Number.MAX_SAFE_INTEGER);
@@ -129,7 +130,13 @@ const ACTIONS: { readonly [K in Action['kind']]: Readers<Having<Action, K>> } = 
 
 /** An act from plain data, each field looked at. */
 export function parseAction(value: unknown, place: string): Action {
-  return withKind(ACTIONS, value, place) as Action;
+  const notes: NameNotes = read({ missing: names }, value, place);
+  return { ...(withKind(ACTIONS, value, place) as Action), ...notes };
+}
+
+function names(value: unknown, place: string): readonly string[] | undefined {
+  if (value === undefined) return undefined;
+  return expectList(value, place, NAMES_MAX).map((name, i) => expectString(name, `${place}[${i}]`));
 }
 
 function withKind(kinds: Readonly<Record<string, object>>, value: unknown, place: string): object {
