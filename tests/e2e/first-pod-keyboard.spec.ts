@@ -91,10 +91,10 @@ test('arrows go by message, with Shift by step, and J and L go by bookmarks', { 
   const hopUs = await nowUs(page);
   await page.keyboard.press('ArrowLeft');
   expect(await nowUs(page)).toBe(placeUs);
-  await page.keyboard.press('Shift+ArrowRight');
+  await page.keyboard.press('PageDown');
   expect(placeUs).toBeLessThan(hopUs);
   expect(placeUs).toBeLessThan(await nowUs(page));
-  await page.keyboard.press('Shift+ArrowLeft');
+  await page.keyboard.press('PageUp');
   expect(await nowUs(page)).toBe(placeUs);
   await page.keyboard.press('j');
   const markUs = await nowUs(page);

@@ -102,7 +102,7 @@ test('one press forward and one back is the same place, by message and by step',
   const [before] = await hashesAt(page, [placeUs]);
   for (const [forward, back] of [
     ['ArrowRight', 'ArrowLeft'],
-    ['Shift+ArrowRight', 'Shift+ArrowLeft'],
+    ['PageDown', 'PageUp'],
   ] as const) {
     await page.getByRole('region', { name: 'Time' }).focus();
     await page.keyboard.press(forward);

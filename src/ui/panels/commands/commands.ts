@@ -90,10 +90,10 @@ export const pageCommands: readonly PageCommand[] = [
   command('step-back', 'time', 'transport.stepBack', 'PgUp', step(-1, 'storyStep')),
   command('hop-forward', 'time', 'transport.messageForward', '→', step(1, 'hop')),
   command('hop-back', 'time', 'transport.messageBack', '←', step(-1, 'hop')),
-  command('request-forward', 'time', 'transport.requestForward', 'Ctrl →', (session) =>
+  command('request-forward', 'time', 'transport.requestForward', 'Shift →', (session) =>
     session.playhead.step(1, 'request'),
   ),
-  command('request-back', 'time', 'transport.requestBack', 'Ctrl ←', (session) =>
+  command('request-back', 'time', 'transport.requestBack', 'Shift ←', (session) =>
     session.playhead.step(-1, 'request'),
   ),
   command('bookmark-back', 'time', 'transport.bookmarkBack', 'J', (session) =>

@@ -14,8 +14,9 @@ const press = (key: string, change: Partial<KeyPress> = {}): KeyPress => ({
 test.each([
   ['Space plays', press(' '), 'play'],
   ['an arrow goes to the next message', press('ArrowRight'), 'hop-forward'],
-  ['Shift and an arrow go a step', press('ArrowLeft', { shift: true }), 'step-back'],
-  ['Ctrl and an arrow go a request', press('ArrowRight', { ctrlOrMeta: true }), 'request-forward'],
+  ['Shift+← goes to the previous request', press('ArrowLeft', { shift: true }), 'request-back'],
+  ['Shift+→ goes to the next request', press('ArrowRight', { shift: true }), 'request-forward'],
+  ['Ctrl+→ does the same', press('ArrowRight', { ctrlOrMeta: true }), 'request-forward'],
   ['a clicker steps', press('PageDown'), 'step-forward'],
   ['Ctrl+K opens the palette', press('k', { ctrlOrMeta: true }), 'palette'],
   ['Ctrl+Shift+Z does again', press('Z', { ctrlOrMeta: true, shift: true }), 'redo'],

@@ -68,8 +68,8 @@ const byCode = new Map<string, string>([
 ]);
 
 const withShift = new Map<string, string>([
-  ['ArrowRight', 'step-forward'],
-  ['ArrowLeft', 'step-back'],
+  ['ArrowRight', 'request-forward'],
+  ['ArrowLeft', 'request-back'],
   // By place: without Shift the second is the plus of a German keyboard, and zooms.
   ['BracketLeft', 'slower'],
   ['BracketRight', 'faster'],

@@ -21,7 +21,7 @@ const ROWS: readonly Row[] = [
   ['shell.key.play', 'Space', { of: 'play' }],
   ['transport.keys.step', 'PgUp', 'PgDn', { of: 'step-forward' }],
   ['transport.keys.message', '←', '→'],
-  ['shell.key.request', 'Ctrl ←', 'Ctrl →'],
+  ['shell.key.request', 'Shift ←', 'Shift →'],
   ['shell.key.bookmark', { of: 'bookmark-back' }, { of: 'bookmark-forward' }],
   ['transport.mark', { of: 'mark' }],
   ['transport.goto', { of: 'go-to' }],
