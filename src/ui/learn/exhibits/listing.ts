@@ -10,7 +10,7 @@ import { eventsAbout } from '../../panels/inspector/events-about.ts';
 import { logSourcesOf } from '../../panels/inspector/log-lines.ts';
 import { listingOf } from '../../panels/tables/kube-rows.ts';
 import { listedResources, printerFor } from '../../panels/tables/listed-resources.ts';
-import { sanitizeTerminalText } from '../../panels/terminal/plain-text.ts';
+import { sanitizeTerminalText } from '../../../base/encoding/terminal-text.ts';
 import { commandsIn, TERMINALS } from '../../trace/terminal-commands.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { markLines, narrowColumns, type TextBlock } from './blocks.ts';

@@ -1,4 +1,4 @@
-import { sanitizeTerminalText } from './plain-text.ts';
+import { sanitizeTerminalText } from '../../../base/encoding/terminal-text.ts';
 
 /** The line that is being typed. `cursor` counts UTF-16 units from the left. */
 export interface InputLine {

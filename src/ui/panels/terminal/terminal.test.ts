@@ -3,7 +3,7 @@ import type { LogEvent } from '../../../protocol/trace.ts';
 import { completeLine, normalizeKubectlLine } from './completion.ts';
 import { editTargetKey } from './kubectl-edit.ts';
 import { displayWidth, EMPTY_LINE, type InputLine, applyInput } from './line-editor.ts';
-import { sanitizeTerminalText } from './plain-text.ts';
+import { sanitizeTerminalText } from '../../../base/encoding/terminal-text.ts';
 import { commandRows, endOf, type VisibleRow, withRoom } from './screen-layout.ts';
 import { splitCommands } from './split-commands.ts';
 import { terminalTranscriptOf, type TranscriptLine } from './transcript.ts';

@@ -1,7 +1,7 @@
 /** Builds a terminal's scrollback from the trace's log events and the page's own messages. */
 import type { LogEvent } from '../../../protocol/trace.ts';
 import { commandsIn, type TerminalCommand } from '../../trace/terminal-commands.ts';
-import { sanitizeTerminalText } from './plain-text.ts';
+import { sanitizeTerminalText } from '../../../base/encoding/terminal-text.ts';
 
 /** Something that the page itself printed; the engine knows nothing of it. */
 export type LocalEntry =

@@ -55,6 +55,15 @@ describe('the transcript', () => {
     expect(transcriptOf({ title, storySteps, lines: typed, span }, en)).toMatch(/^`````console\n.+\n`````$/m);
   });
 
+  test('has no terminal escape sequences or control characters', () => {
+    const red = '\x1b[31mred\x1b[0m\x07';
+    const storyStep = { ...(storySteps[0] as StoryStep), what: { code: red }, why: { code: red } };
+    const typed = [{ atUs: 12_000_000, line: `echo ${red}`, isTyped: true }];
+    const text = transcriptOf({ title: red, storySteps: [storyStep], lines: typed, span }, en);
+    expect(text).not.toMatch(/[^\P{Cc}\n]/u);
+    for (const kept of ['# red\n', '$ echo red\n', '**red** red\n']) expect(text).toContain(kept);
+  });
+
   test('holds only what lies in its part', () => {
     const text = transcriptOf({ title, storySteps, lines, span: { fromUs: 0, toUs: 1 } }, en);
     expect(text).not.toContain('- `');

@@ -1,3 +1,4 @@
+import { sanitizeTerminalText } from '../../../base/encoding/terminal-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { formatClock } from '../../kit/template.ts';
 import type { StoryStep } from '../../narration/story-step.ts';
@@ -46,13 +47,15 @@ export function transcriptOf({ title, storySteps, lines, span }: TranscriptInput
   return `${out.join('\n').trimEnd()}\n`;
 }
 
-/** Characters that Markdown would take for its own. A name such as `<none>` or `a_b*` stays what it is. */
+/** Removes terminal escape sequences, and escapes Markdown syntax in names such as `<none>` or `a_b*`. */
 const escaped = (text: string): string =>
-  text.replaceAll(/[\\`*_[\]<>|#~]/g, (sign) => `\\${sign}`).replaceAll(/\s*\n\s*/g, ' ');
+  sanitizeTerminalText(text)
+    .replaceAll(/[\\`*_[\]<>|#~]/g, (sign) => `\\${sign}`)
+    .replaceAll(/\s*\n\s*/g, ' ');
 
 /** A fence that is longer than any run of backticks within. */
 function codeBlock(lines: readonly string[]): readonly string[] {
-  const text = lines.join('\n');
+  const text = sanitizeTerminalText(lines.join('\n'));
   const longest = Math.max(2, ...[...text.matchAll(/`+/g)].map(([run]) => run.length));
   const fence = '`'.repeat(longest + 1);
   return [`${fence}console`, text, fence];
