@@ -1,7 +1,8 @@
 /** Lessons from disk: for the bundler, for `npm run lessons`, and for tests. */
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { Plugin } from 'vite';
+import { readTextFile } from '../../src/host/node/text-file.ts';
 import { readLessonFile } from '../../src/lessons/format/lesson-file.ts';
 import type { BuiltInCard, Lesson, LessonLocale, LessonOutline } from '../../src/lessons/format/lesson.ts';
 import { readCounterexample, readLesson } from '../../src/lessons/format/read-lesson.ts';
@@ -37,13 +38,13 @@ const EXPECTED = 'expected.yaml';
 
 function readPictureIn(folder: string): ReturnType<typeof readPicture> {
   const path = join(folder, PICTURE);
-  return readPicture(`${basename(folder)}/${PICTURE}`, existsSync(path) ? readFileSync(path, 'utf8') : '');
+  return readPicture(`${basename(folder)}/${PICTURE}`, existsSync(path) ? readTextFile(path) : '');
 }
 
 function readAnswersIn(folder: string, problems: LessonProblem[]): readonly string[] | undefined {
   const path = join(folder, EXPECTED);
   if (!existsSync(path)) return undefined;
-  const whole = openYaml(`${basename(folder)}/${EXPECTED}`, readFileSync(path, 'utf8'), problems);
+  const whole = openYaml(`${basename(folder)}/${EXPECTED}`, readTextFile(path), problems);
   if (whole === undefined) return undefined;
   const answers = yamlFields({ ...whole, path: 'the file' }, ['answers']).get('answers');
   if (answers === undefined) reportProblem(whole, 'the file needs "answers"');
@@ -66,7 +67,7 @@ export function readLessonFolder(folder: string): {
   const id = basename(folder);
   const missing: LessonProblem[] = [];
   const read = (name: string): string => {
-    if (existsSync(join(folder, name))) return readFileSync(join(folder, name), 'utf8');
+    if (existsSync(join(folder, name))) return readTextFile(join(folder, name));
     missing.push({ file: `${id}/${name}`, line: 1, text: 'this file is missing; a lesson has three' });
     return '';
   };
@@ -90,7 +91,7 @@ const FOLDER_FILES: readonly string[] = ['lesson.yaml', 'scene.yaml', 'en.md', '
 export function readLessonAt(path: string): ReturnType<typeof readLessonFolder> {
   if (statSync(path).isDirectory()) return readLessonFolder(path);
   const name = basename(path);
-  return readLessonFile(name.replace(/\.[^.]*$/, ''), name, readFileSync(path, 'utf8'));
+  return readLessonFile(name.replace(/\.[^.]*$/, ''), name, readTextFile(path));
 }
 
 /** Accepts `src/lessons/NAME` for `src/lessons/content/NAME`: released commands use the shorter path. */

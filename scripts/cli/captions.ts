@@ -1,5 +1,5 @@
 /** `npm run captions`: prints the captions that the page would show for some commands. */
-import { readFileSync } from 'node:fs';
+import { readTextFile } from '../../src/host/node/text-file.ts';
 import { parseCommandLine } from '../../src/host/node/command-line.ts';
 import { type Locale, loadCatalog } from '../../src/ui/kit/catalog.ts';
 import type { Depth } from '../../src/ui/narration/depth.ts';
@@ -28,7 +28,7 @@ function filesOf(line: string): Readonly<Record<string, string>> {
   const files: Record<string, string> = {};
   for (const [, name = ''] of line.matchAll(/(?:-f|--filename)[ =](\S+)/g)) {
     try {
-      files[name] = readFileSync(name, 'utf8');
+      files[name] = readTextFile(name);
     } catch {
       // kubectl says itself that it is not there.
     }

@@ -1,6 +1,6 @@
 /** Which world the flags of `npm run serve` mean, as a record names one of one's own. */
-import { readFileSync } from 'node:fs';
 import type { CustomWorld } from '../../engine/world/presets.ts';
+import { readTextFile } from './text-file.ts';
 
 export interface WorldFlags {
   readonly nodes?: string | undefined;
@@ -16,7 +16,7 @@ function nodesOf(text: string): CustomWorld['nodes'] {
 }
 
 function nodesIn(file: string): CustomWorld['nodes'] {
-  const text = readFileSync(file, 'utf8');
+  const text = readTextFile(file);
   try {
     return JSON.parse(text) as CustomWorld['nodes'];
   } catch (error) {

@@ -16,6 +16,7 @@ import {
   type ScalarTag,
   type Tags,
 } from 'yaml';
+import { normalizeYaml } from '../../base/encoding/user-yaml.ts';
 import { isAllDigits } from '../../base/go/digits.ts';
 import { goQuote } from '../api/field-error.ts';
 import { yamlProblem } from './go-yaml/grammar.ts';
@@ -332,9 +333,10 @@ function readAll(text: string, name: string): Manifest {
 }
 
 /** Reads a manifest; `name` is what errors call the file (`-` for standard input is `STDIN`). */
-export function parseManifest(text: string, name = 'STDIN'): Manifest {
-  if (text.length > MANIFEST_BYTES_MAX)
+export function parseManifest(raw: string, name = 'STDIN'): Manifest {
+  if (raw.length > MANIFEST_BYTES_MAX)
     return problem(`error parsing ${name}: the manifest is larger than ${MANIFEST_BYTES_MAX} bytes`, START);
+  const text = normalizeYaml(raw);
   if (nestsTooDeep(text) || indentsTooDeep(text))
     return problem(
       `error parsing ${name}: error converting YAML to JSON: yaml: exceeded max depth of ${DEPTH_MAX}`,
@@ -394,7 +396,7 @@ function stepInto(
 }
 
 /** Where a field stands in the text; for a field that is not there, where its nearest ancestor stands. */
-export function positionOf(document: ManifestDocument, path: string): Position {
+export function positionOf(document: Pick<ManifestDocument, 'source' | 'lines'>, path: string): Position {
   let node: unknown = document.source.contents;
   let start = isNode(node) ? (node.range?.[0] ?? 0) : 0;
   for (const step of pathSteps(path)) {

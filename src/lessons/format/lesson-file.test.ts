@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { PASTES } from '../../base/testing/encodings.ts';
 import { lessonFolders, problemLine, readLessonFolder } from '../../../scripts/build/lesson-files.ts';
 import { readDraft, writeDraft } from './lesson-draft.ts';
 import { readLessonFile } from './lesson-file.ts';
@@ -28,6 +29,21 @@ const [folder = ''] = lessonFolders().filter((path) => path.endsWith('/it-comes-
 const whole = oneFileOf(folder);
 const problemsOf = (content: string) => readLessonFile('x', 'my.lesson', content).problems.map(problemLine);
 const lineOf = (content: string, text: string) => content.split('\n').indexOf(text) + 1;
+
+test.each(PASTES)('a lesson file with %s is the same lesson', (_name, change) => {
+  const pasted = readLessonFile('x', 'my.lesson', change(whole));
+  expect(pasted.problems).toEqual([]);
+  expect(pasted.lesson).toEqual(readLessonFile('x', 'my.lesson', whole).lesson);
+  expect(readDraft('my.lesson', change(whole))).toEqual(readDraft('my.lesson', whole));
+});
+
+test.each(['--- en', '--- zh-CN', '## replaced'])(
+  'one no-break space in or after "%s" is repaired',
+  (line) => {
+    expect(problemsOf(whole.replace(line, line.replace(' ', '\u00a0')))).toEqual([]);
+    expect(problemsOf(whole.replace(line, `${line}\u00a0`))).toEqual([]);
+  },
+);
 
 test('one language will do, whichever it is', () => {
   const [plan = '', english = '', chinese = ''] = whole.split(/^--- .*$/m);

@@ -1,3 +1,5 @@
+import { hasLookalikes, normalizeLines, normalizeText } from '../../base/encoding/user-text.ts';
+import { normalizeYaml } from '../../base/encoding/user-yaml.ts';
 import type { Lesson, LessonLocale } from './lesson.ts';
 import { readLesson } from './read-lesson.ts';
 import type { LessonProblem } from './yaml-cursor.ts';
@@ -28,9 +30,25 @@ export interface ReadLessonFile {
 
 const isLocale = (word: string): word is LessonLocale => LOCALES.some((locale) => locale === word);
 
-/** Takes the one file apart: the plan, and behind `--- en` and `--- zh-CN` the texts. */
+/**
+ * Whether a web page put no-break spaces into the markers and headings. The lesson editor writes them on
+ * purpose where a paragraph would look like one, so a line counts only where a marker or heading is expected.
+ */
+function isPastedFromWeb(content: string): boolean {
+  const [plan = ''] = content.split(/^--- /m, 1);
+  const words = new Set(plan.match(/[\w-]+/g));
+  const openings = [...content.matchAll(/^\p{Cf}?---\s+\S+\s+\p{Cf}?#\s/gmu)];
+  const headings = [...content.matchAll(/^##[^\S\n ]+([\w-]+)/gm)];
+  return (
+    openings.some(([opening]) => hasLookalikes(opening)) || headings.some(([, id = '']) => words.has(id))
+  );
+}
+
+/** Splits a lesson file into its plan and the texts after `--- en` and `--- zh-CN`. */
 export function splitLessonFile(name: string, content: string): FileParts {
-  const lines = content.replace(/^\uFEFF/, '').split(/\r?\n/);
+  const whole = normalizeLines(content);
+  const rawLines = whole.split('\n');
+  const lines = isPastedFromWeb(whole) ? normalizeText(whole).split('\n') : rawLines;
   const problems: LessonProblem[] = [];
   const complain = (line: number, text: string) => problems.push({ file: name, line, text });
   const texts: Partial<Record<LessonLocale, { text: string; firstLine: number }>> = {};
@@ -50,7 +68,7 @@ export function splitLessonFile(name: string, content: string): FileParts {
     complain(1, `the file has ${content.length} characters; a lesson needs no more than ${LESSON_FILE_MAX}`);
   else if (marks.length === 0)
     complain(lines.length, 'the texts are missing: they stand behind a line "--- en" or "--- zh-CN"');
-  return { plan: lines.slice(0, marks[0]?.at).join('\n'), texts, problems };
+  return { plan: normalizeYaml(rawLines.slice(0, marks[0]?.at).join('\n')), texts, problems };
 }
 
 /** Reads a lesson that is one file, and holds it to the same contract as one of three. One language will do. */

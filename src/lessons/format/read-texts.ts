@@ -1,3 +1,4 @@
+import { normalizeLines } from '../../base/encoding/user-text.ts';
 import type { LessonTexts, StepCaption } from './lesson.ts';
 import type { LessonProblem } from './yaml-cursor.ts';
 
@@ -51,24 +52,26 @@ interface Section {
 function sectionsOf(markdown: string): readonly Section[] {
   const sections: Section[] = [];
   let open = false;
-  markdown.split(/\r?\n/).forEach((text, i) => {
-    const heading = /^(#+) +(.*?) *$/.exec(text);
-    const paragraphs = sections.at(-1)?.paragraphs;
-    if (heading !== null) {
-      sections.push({
-        level: heading[1]?.length ?? 0,
-        name: heading[2] ?? '',
-        line: i + 1,
-        paragraphs: [],
-      });
-      open = false;
-    } else if (text.trim() === '') open = false;
-    else if (paragraphs !== undefined) {
-      if (open) paragraphs.push(joined(paragraphs.pop() ?? '', text.trim()));
-      else paragraphs.push(text.trim());
-      open = true;
-    }
-  });
+  normalizeLines(markdown)
+    .split('\n')
+    .forEach((text, i) => {
+      const heading = /^(#+) \s*(.*)$/.exec(text);
+      const paragraphs = sections.at(-1)?.paragraphs;
+      if (heading !== null) {
+        sections.push({
+          level: heading[1]?.length ?? 0,
+          name: heading[2]?.trimEnd() ?? '',
+          line: i + 1,
+          paragraphs: [],
+        });
+        open = false;
+      } else if (text.trim() === '') open = false;
+      else if (paragraphs !== undefined) {
+        if (open) paragraphs.push(joined(paragraphs.pop() ?? '', text.trim()));
+        else paragraphs.push(text.trim());
+        open = true;
+      }
+    });
   return sections;
 }
 

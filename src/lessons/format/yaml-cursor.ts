@@ -3,6 +3,7 @@
  * occur.
  */
 import { isMap, isScalar, isSeq, LineCounter, parseDocument, type Node } from 'yaml';
+import { normalizeYaml } from '../../base/encoding/user-yaml.ts';
 
 /** What is wrong with a lesson, where, and what may stand there instead. */
 export interface LessonProblem {
@@ -28,7 +29,7 @@ interface YamlFile {
 /** The whole of a file; undefined if it is no YAML. Problems are added to the list. */
 export function openYaml(name: string, text: string, problems: LessonProblem[]): YamlCursor | undefined {
   const lines = new LineCounter();
-  const document = parseDocument(text, { lineCounter: lines });
+  const document = parseDocument(normalizeYaml(text), { lineCounter: lines });
   for (const error of document.errors) {
     const line = lines.linePos(error.pos[0]).line;
     problems.push({ file: name, line, text: `this is no YAML: ${error.message.split('\n')[0]}` });

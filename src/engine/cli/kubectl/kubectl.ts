@@ -1,3 +1,4 @@
+import { normalizeCommand } from '../../../base/encoding/user-text.ts';
 import type { ViewState } from '../../../protocol/view-state.ts';
 import type { Action } from '../../../protocol/action.ts';
 import type { PartId } from '../../../protocol/ids.ts';
@@ -74,7 +75,7 @@ function run(
     context.reconnect(config.apiserver);
   const busy = state.sessions.get(action.session);
   const stopped = busy?.running ? interrupt(state, action.session, config, context) : state;
-  const line = action.line.trim();
+  const line = normalizeCommand(action.line).trim();
   const inside = stopped.inside.get(action.session);
   const session: Session = {
     id: action.session,

@@ -1,3 +1,4 @@
+import { readText } from '../../../base/encoding/user-text.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { readLessonFile } from '../../../lessons/format/lesson-file.ts';
 import type { LessonProblem } from '../../../lessons/format/yaml-cursor.ts';
@@ -26,6 +27,14 @@ export const clearLessonLoadFailure = (session: Session): boolean => failures.de
 /** More nodes than that take a page minutes. */
 const NODES_MAX = 100;
 
+/** Other YAML files that people drop on the page get a message that says where they belong. */
+function wrongFileCode(content: string): string {
+  if (/^apiVersion:/m.test(content)) return 'maker.unread.manifest';
+  return /^(?:preset|until):|-[\s{"]{1,4}at"?:/m.test(content)
+    ? 'maker.unread.scenario'
+    : 'maker.unread.file';
+}
+
 export function showLessonLoadFailure(session: Session, bad: Partial<LessonLoadFailure>): null {
   failures.set(session, { text: null, problems: [], name: '', content: '', ...bad });
   session.set({ overlay: 'lesson-maker' });
@@ -35,8 +44,8 @@ export function showLessonLoadFailure(session: Session, bad: Partial<LessonLoadF
 /** Puts a lesson's file among the lessons of this page; null, and a sheet that says why, if it is none. */
 export function importLessonFile(session: Session, name: string, content: string, from = ''): Lesson | null {
   const id = customLessonId(name);
-  if (!name.endsWith('.lesson') && !/^--- +\S/m.test(content))
-    return showLessonLoadFailure(session, { name, text: { code: 'maker.unread.file', params: { name } } });
+  if (!name.endsWith('.lesson') && !/^---[^\S\r\n]+\S/m.test(content))
+    return showLessonLoadFailure(session, { name, text: { code: wrongFileCode(content), params: { name } } });
   const { lesson, problems, locales } = readLessonFile(id, name, content);
   if (problems.length > 0) return showLessonLoadFailure(session, { name, content, problems });
   const { minutes, texts, world } = lesson;
@@ -96,7 +105,7 @@ export async function fetchLesson(session: Session, from: string): Promise<Lesso
   try {
     const answer = await fetch(address);
     if (!answer.ok) return missing(answer.status);
-    const content = await answer.text();
+    const content = await readText(answer);
     // A host may answer its own page for whatever it does not have.
     return /^\s*<!doctype html/i.test(content)
       ? missing('HTML')

@@ -1,6 +1,7 @@
 /** Shows the saved lesson progress, with buttons to export, import and erase it. */
 import { Download, Trash2 } from 'lucide-react';
 import { useState } from 'react';
+import { readText } from '../../../base/encoding/user-text.ts';
 import { Button } from '../../kit/button.tsx';
 import { FileButton } from '../../kit/file-button.tsx';
 import { type TranslatableText, useText } from '../../kit/i18n.ts';
@@ -30,7 +31,7 @@ export function SavedProgress({ progress }: { readonly progress: ProgressByLesso
   const open = async (file: File) => {
     setForgotten(null);
     try {
-      const read = readProgressFile(await file.slice(0, PROGRESS_FILE_BYTES_MAX + 1).text());
+      const read = readProgressFile(await readText(file.slice(0, PROGRESS_FILE_BYTES_MAX + 1)));
       replaceAllProgress(mergeProgress(progress, read));
       setSaid({ code: 'index.opened', params: { n: Object.keys(read).length } });
     } catch (error) {

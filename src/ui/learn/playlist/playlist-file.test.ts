@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { PASTES } from '../../../base/testing/encodings.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import { UnreadableLinkError } from '../../storage/link/unreadable-link-error.ts';
 import { library, savePlaylist } from './library.ts';
@@ -140,4 +141,12 @@ test('editing one language keeps the other', () => {
 
 test('the speaker is on schedule within the time slot of the item', () => {
   expect([0, 2, 7, 10].map((minutes) => minutesBehind(PLAYLIST, 1, minutes * 60_000))).toEqual([-2, 0, 0, 3]);
+});
+
+test.each(PASTES)('a playlist with %s is the same playlist', (_name, change) => {
+  const file = FILE.replace(/ {4}notes:[^]*/, '');
+  expect(readPlaylist('a', change(file))).toMatchObject({
+    problems: [],
+    playlist: readPlaylist('a', file).playlist,
+  });
 });

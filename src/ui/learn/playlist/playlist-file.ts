@@ -1,5 +1,6 @@
 /** Reads and writes the YAML form of a playlist. */
 import { Document, isMap, type Node, visit } from 'yaml';
+import { hasLookalikes } from '../../../base/encoding/user-text.ts';
 import {
   type LessonProblem,
   openYaml,
@@ -107,7 +108,7 @@ export function readPlaylist(name: string, content: string): ReadPlaylist {
     problems.push({ file: name, line: 1, text: `the file has more than ${PLAYLIST_FILE_MAX} characters` });
     return refused;
   }
-  const opened = openYaml(name, content.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n'), problems);
+  const opened = openYaml(name, content, problems);
   if (opened === undefined || !hasKnownVersion(opened)) return refused;
   const root = { ...opened, path: 'playlist' };
   const fields = yamlFields(root, ['playlist', 'title', 'items']);
@@ -135,9 +136,10 @@ export function writePlaylist({ title, items }: Playlist): string {
     { aliasDuplicateObjects: false },
   );
   visit(document, {
-    // The library can lose leading whitespace in a block scalar.
+    // The library can lose leading whitespace in a block scalar, and only quotes protect a no-break space.
     Scalar: (_key, node) => {
-      if (/^\s/.test(String(node.value))) node.type = 'QUOTE_DOUBLE';
+      const text = String(node.value);
+      if (/^\s/.test(text) || hasLookalikes(text)) node.type = 'QUOTE_DOUBLE';
     },
   });
   return document.toString({ lineWidth: 0, doubleQuotedAsJSON: true });

@@ -6,6 +6,8 @@ import { type Diagnostic, lintGutter, lintKeymap, setDiagnostics } from '@codemi
 import { searchKeymap } from '@codemirror/search';
 import { EditorState, type Text } from '@codemirror/state';
 import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
+import { readText } from '../../../base/encoding/user-text.ts';
+import { normalizeYaml } from '../../../base/encoding/user-yaml.ts';
 import { completeField } from './schema-completion.ts';
 import { yamlHighlighting } from './yaml-highlighting.ts';
 
@@ -61,6 +63,26 @@ const look = EditorView.theme({
   '.cm-matchingBracket': { backgroundColor: 'var(--s3) !important' },
 });
 
+/** CodeMirror's own handler would ignore a UTF-16 file that has no byte order mark. */
+function dropFile(event: DragEvent, view: EditorView): boolean {
+  const files = [...(event.dataTransfer?.files ?? [])];
+  if (files.length === 0) return false;
+  const at = view.posAtCoords({ x: event.clientX, y: event.clientY }, false);
+  void Promise.all(files.map(readText)).then((texts) => {
+    const insert = texts.map(normalizeYaml).join('\n');
+    if (insert.includes('\0')) return;
+    view.dispatch({
+      changes: { from: Math.min(at, view.state.doc.length), insert },
+      userEvent: 'input.drop',
+    });
+    view.focus();
+  });
+  return true;
+}
+
+/** A single line may be meant for a quoted value, so it is pasted unchanged. */
+const repairPaste = (text: string): string => (/[\r\n]/.test(text) ? normalizeYaml(text) : text);
+
 /** A YAML editor with line numbers, history, search, completion from the schemas and marks for problems. Tab leaves it. */
 export function createYamlEditor({ host, text, label, onChange }: EditorOptions): EditorView {
   return new EditorView({
@@ -79,6 +101,8 @@ export function createYamlEditor({ host, text, label, onChange }: EditorOptions)
         yamlHighlighting,
         autocompletion({ override: [completeField], icons: false }),
         keymap.of([...completionKeymap, ...defaultKeymap, ...historyKeymap, ...searchKeymap, ...lintKeymap]),
+        EditorView.domEventHandlers({ drop: dropFile }),
+        EditorView.clipboardInputFilter.of(repairPaste),
         EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
         EditorView.updateListener.of((update) => {
           if (update.docChanged) onChange(update.state.doc.toString());

@@ -1,17 +1,18 @@
+import { readText } from '../../../base/encoding/user-text.ts';
 import { LESSON_FILE_MAX } from '../../../lessons/format/lesson-file.ts';
 import type { Session } from '../../session/session.ts';
 import { openLessonFile } from '../../learn/editor/open-lesson.ts';
 
 /** Opens any file that the page writes: a playlist, a lesson, or a moment or trace, which are JSON. */
 export async function openFile(session: Session, file: File): Promise<void> {
-  const start = await file.slice(0, 4_000).text();
+  const start = await readText(file.slice(0, 4_000));
   if (/\.playlist\b/.test(file.name) || /^playlist:/m.test(start)) {
     const { openPlaylistFile } = await import('../../learn/playlist/open-playlist.ts');
     return openPlaylistFile(session, file);
   }
   if (!/^\s*(?:\[\s*)?\{/.test(start)) {
     // One byte more than is allowed, so that its length can be told.
-    return openLessonFile(session, file.name, await file.slice(0, LESSON_FILE_MAX * 4).text());
+    return openLessonFile(session, file.name, await readText(file.slice(0, LESSON_FILE_MAX * 4)));
   }
   const [{ readMomentFile }, { openAsBranch }, { compareRuns, showLinkError }, { UnreadableLinkError }] =
     await Promise.all([

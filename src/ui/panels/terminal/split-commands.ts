@@ -1,4 +1,5 @@
 /** Splits typed or pasted lines into commands, as a shell does. */
+import { normalizeCommand } from '../../../base/encoding/user-text.ts';
 
 /** The quote that is still open at the end of the text, and the delimiter of a here-document. */
 function scan(text: string): { readonly quote: string; readonly heredoc: string } {
@@ -28,7 +29,7 @@ function continued(command: string, line: string): string | null {
  */
 export function splitCommands(lines: readonly string[]): readonly string[] | null {
   const commands: string[] = [];
-  const rest = [...lines];
+  const rest = normalizeCommand(lines.join('\n')).split('\n');
   for (let line = rest.shift(); line !== undefined; line = rest.shift()) {
     let command = line.trim().replace(/^\$ +/, '');
     if (command === '' || command.startsWith('#')) continue;

@@ -1,5 +1,6 @@
 /** A terminal's input: the line being edited, the history and the queue of commands that were typed ahead. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { normalizeCommand } from '../../../base/encoding/user-text.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import type { Session } from '../../session/session.ts';
 import { runningPrompt } from '../../trace/terminal-commands.ts';
@@ -95,7 +96,7 @@ export class TerminalInput {
 
   /** Runs commands as if they were typed: at once, or after the running one. */
   submit(...commands: readonly string[]): void {
-    this.set({ queue: [...this.state.queue, ...commands] });
+    this.set({ queue: [...this.state.queue, ...commands.map(normalizeCommand)] });
     this.runQueue({ mayBranch: true });
   }
 
