@@ -56,6 +56,15 @@ describe('kube-orrery', () => {
     expect(run(args)).toMatchObject({ status: 0, stdout: 'No problems found.\n' });
   });
 
+  test.each([['sim'], ['diagnose'], ['serve', '--scenario']])(
+    '%s names the line of a bad scenario',
+    (...args) => {
+      const { status, stdout, stderr } = run([entry, ...args, 'package.json']);
+      expect([status, stdout]).toEqual([2, '']);
+      expect(stderr).toMatch(/^package\.json:2: error: unknown key "name"/);
+    },
+  );
+
   test('--version prints the version', () => {
     expect(run([entry, '--version'])).toMatchObject({ status: 0, stdout: `${manifest.version}\n` });
   });

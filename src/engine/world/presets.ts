@@ -60,9 +60,10 @@ function ownWorld(text: string): Topology {
   const { nodes, preset, epochSeconds = EPOCH_SECONDS, backing = 'whole' } = JSON.parse(text) as CustomWorld;
   if (preset !== undefined) return { ...presetOf(preset), epochSeconds, backing };
   if (!Array.isArray(nodes) || nodes.length === 0) throw new Error('a world needs a list of nodes');
-  const names = new Set(nodes.map(({ name }) => name));
+  const specs = nodes.map(nodeOf);
+  const names = new Set(specs.map(({ name }) => name));
   if (names.size < nodes.length) throw new Error('two nodes have the same name');
-  return { ...topologyOf(0), nodes: nodes.map(nodeOf), epochSeconds, backing };
+  return { ...topologyOf(0), nodes: specs, epochSeconds, backing };
 }
 
 /** Machines of the control plane keep containerd: its containers are parts of the world in a way of their own. */

@@ -1,13 +1,13 @@
 /** A world that clients outside talk to: it takes their requests, lets its time follow the wall's, and hands out what it answers. */
 import { performance } from 'node:perf_hooks';
 import { createTimeline, createWorld, type Timeline } from '../../engine/world/world.ts';
-import type { JournalEntry } from '../../protocol/action.ts';
 import type { Fault } from '../../protocol/fault.ts';
 import { endsExchange, type ExternalRequest } from '../../protocol/external-client.ts';
 import { ExternalBridge } from '../worker/external-bridge.ts';
 import type { Api, Listener } from './api-server.ts';
 import { logError } from './http-server.ts';
 import { Pace, type Speed } from './pace.ts';
+import type { ScenarioFile } from './scenario-file.ts';
 
 /** By then every part of a new world has found its place: a leader of etcd, of the controllers and of the scheduler, and all nodes in touch. */
 const BOOTED_US = 12_000_000;
@@ -23,8 +23,7 @@ export interface ClusterConfig {
   readonly preset: string;
   readonly seed: number;
   readonly speed: Speed;
-  /** What is done by itself, at its instant; oldest first. */
-  readonly steps?: readonly JournalEntry[];
+  readonly scenario?: ScenarioFile | undefined;
 }
 
 export class Cluster implements Api {
@@ -33,12 +32,14 @@ export class Cluster implements Api {
   private readonly pace: Pace;
   private readonly listeners = new Map<number, Listener>();
   private readonly ticking: NodeJS.Timeout;
+  private readonly scenario: ScenarioFile | undefined;
   /** Steps that are still to come. */
-  private steps: readonly JournalEntry[];
+  private steps: ScenarioFile['steps'];
 
-  constructor({ preset, seed, speed, steps = [] }: ClusterConfig) {
+  constructor({ preset, seed, speed, scenario }: ClusterConfig) {
     this.timeline = createTimeline(createWorld(preset, seed));
-    this.steps = steps;
+    this.scenario = scenario;
+    this.steps = scenario?.steps ?? [];
     this.run(BOOTED_US);
     this.door = new ExternalBridge(this.timeline);
     this.pace = new Pace(speed, performance.now(), BOOTED_US);
@@ -102,8 +103,8 @@ export class Cluster implements Api {
   private run(us: number, eventsMax?: number): void {
     for (let step = this.steps[0]; step !== undefined && step.atUs <= us; step = this.steps[0]) {
       this.timeline.run(step.atUs);
-      this.timeline.act(this.timeline.frontierUs, step.action);
       this.steps = this.steps.slice(1);
+      this.scenario?.actOrWarn(this.timeline, step);
     }
     this.timeline.run(us, eventsMax);
   }

@@ -1,6 +1,6 @@
 /** Parses command-line arguments and formats `--help`, both from a `CommandSpec`. */
 import { writeSync } from 'node:fs';
-import { parseArgs } from 'node:util';
+import { debuglog, parseArgs } from 'node:util';
 import { type CommandSpec, type Flag, HELP_FLAG } from './cli-commands.ts';
 
 const COLUMNS = 100;
@@ -49,6 +49,18 @@ export function exitWithUsage(command: CommandSpec, error: unknown): never {
   const message = error instanceof Error ? error.message : String(error);
   writeSync(process.stderr.fd, `${message}\n${usageLine(command)}\nSee "${command.name} --help".\n`);
   process.exit(2);
+}
+
+/** An error in a file that the user named. Its message has the file and line, so no usage line follows it. */
+export class FileError extends Error {}
+
+/** Reports why a command failed, and makes the process exit with 2. */
+export function reportFailure(command: CommandSpec, error: unknown): void {
+  if (!(error instanceof FileError)) exitWithUsage(command, error);
+  process.stderr.write(`${error.message}\n`);
+  if (error.cause !== undefined) debuglog('kube-orrery')('%O', error.cause);
+  // `process.exit` would cut off output that a pipe has not taken yet.
+  process.exitCode = 2;
 }
 
 export function parsePort(text: string): number {

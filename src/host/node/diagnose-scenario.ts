@@ -4,7 +4,7 @@ import { snapshotOf } from '../../diagnosis/snapshot.ts';
 import type { Timeline, World } from '../../engine/world/world.ts';
 import { clusterOf } from '../../protocol/cluster-id.ts';
 import { DIAGNOSE_COMMAND } from './cli-commands.ts';
-import { exitWithUsage, parseCommandLine } from './command-line.ts';
+import { reportFailure, parseCommandLine } from './command-line.ts';
 import { recordingOf } from './recording.ts';
 import { runScenarioFile } from './run-scenario.ts';
 
@@ -30,6 +30,6 @@ export function diagnoseScenario(args: readonly string[], name: string): void {
     const { world, timeline } = runScenarioFile(positionals[0], values);
     process.stdout.write(reportOn(world, timeline));
   } catch (error) {
-    exitWithUsage(command, error);
+    reportFailure(command, error);
   }
 }

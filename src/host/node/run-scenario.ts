@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs';
-import { parseDurationInUs, parseScenario } from '../../engine/world/scenario-file/scenario.ts';
+import { parseDurationInUs } from '../../engine/world/scenario-file/scenario-value.ts';
 import { createTimeline, createWorld, type Timeline, type World } from '../../engine/world/world.ts';
+import { ScenarioFile } from './scenario-file.ts';
 
 /** Runs a scenario file to its end, with the flags that `sim` and `diagnose` share. Throws on bad input. */
 export function runScenarioFile(
@@ -11,17 +11,13 @@ export function runScenarioFile(
   if (file === undefined) throw new Error('name a scenario file.');
   const seed = Number(flags.seed);
   if (!Number.isSafeInteger(seed)) throw new Error(`--seed is "${flags.seed}"; give a whole number.`);
-  const scenario = parseScenario(readFileSync(file, 'utf8'));
+  const scenario = new ScenarioFile(file);
   const untilUs = flags.until === undefined ? scenario.untilUs : parseDurationInUs(flags.until);
-  if (!Number.isFinite(untilUs)) throw new Error(`--until is "${flags.until}"; write a time such as 30s.`);
+  if (!Number.isFinite(untilUs) || untilUs < 0)
+    throw new Error(`--until is "${flags.until}"; write a time such as 30s.`);
   const world = createWorld(scenario.preset, seed);
+  scenario.check(world, untilUs);
   const timeline = createTimeline(world);
-  for (const step of [...scenario.steps].sort((a, b) => a.atUs - b.atUs)) {
-    if (step.atUs > untilUs) break;
-    timeline.run(step.atUs);
-    timeline.act(step.atUs, step.action);
-    afterStep?.(timeline);
-  }
-  timeline.run(untilUs);
+  scenario.run(timeline, untilUs, afterStep);
   return { world, timeline };
 }

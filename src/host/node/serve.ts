@@ -1,14 +1,13 @@
 /** `npm run serve`: a cluster without a page, for real kubectl. */
-import { readFileSync } from 'node:fs';
-import { parseScenario } from '../../engine/world/scenario-file/scenario.ts';
-import type { JournalEntry } from '../../protocol/action.ts';
+import { createWorld } from '../../engine/world/world.ts';
 import { openApi } from './api-server.ts';
 import { SERVE_COMMAND } from './cli-commands.ts';
 import { Cluster } from './cluster.ts';
-import { type CommandLine, exitWithUsage, parseCommandLine, parsePort } from './command-line.ts';
+import { type CommandLine, reportFailure, parseCommandLine, parsePort } from './command-line.ts';
 import { serveControlQueries } from './control.ts';
 import { formatShellLines, kubeconfigLines, writeKubeconfig } from './kubeconfig.ts';
 import type { Speed } from './pace.ts';
+import { ScenarioFile } from './scenario-file.ts';
 import { servedWorld } from './served-world.ts';
 
 /**
@@ -28,8 +27,7 @@ interface Settings {
   readonly world: ReturnType<typeof servedWorld>;
   readonly isControlled: boolean;
   readonly backing: string;
-  /** What is done by itself, oldest first. */
-  readonly steps: readonly JournalEntry[];
+  readonly scenario: ScenarioFile | undefined;
 }
 
 function settingsFrom(values: Flags): Settings {
@@ -37,8 +35,7 @@ function settingsFrom(values: Flags): Settings {
   const seed = Number(values.seed);
   if (!Number.isSafeInteger(seed)) throw new Error(`--seed is "${values.seed}"; give a whole number.`);
   const isControlled = values.control;
-  const scenario =
-    values.scenario === undefined ? undefined : parseScenario(readFileSync(values.scenario, 'utf8'));
+  const scenario = values.scenario === undefined ? undefined : new ScenarioFile(values.scenario);
   return {
     port,
     seed,
@@ -46,7 +43,7 @@ function settingsFrom(values: Flags): Settings {
     world: servedWorld(values, scenario?.preset),
     isControlled,
     backing: values.real ? 'offline' : isControlled ? 'kwok' : 'whole',
-    steps: [...(scenario?.steps ?? [])].sort((a, b) => a.atUs - b.atUs),
+    scenario,
   };
 }
 
@@ -58,15 +55,12 @@ function speedOf(text: string): Speed {
 }
 
 async function run(flags: Flags): Promise<void> {
-  const { port, seed, speed, world, isControlled, steps, backing } = settingsFrom(flags);
+  const { port, seed, speed, world, isControlled, scenario, backing } = settingsFrom(flags);
   const behindInS = speed === 1 ? BEHIND_IN_S : BEHIND_HURRIED_IN_S;
   const epochSeconds = Math.floor(Date.now() / 1000) - BOOT_IN_S - behindInS;
-  const cluster = new Cluster({
-    preset: JSON.stringify({ ...world, epochSeconds, backing }),
-    seed,
-    speed,
-    steps,
-  });
+  const preset = JSON.stringify({ ...world, epochSeconds, backing });
+  scenario?.check(createWorld(preset, seed));
+  const cluster = new Cluster({ preset, seed, speed, scenario });
   const { server, url } = await openApi(cluster, port);
   const kubeconfig = writeKubeconfig(url);
   if (!isControlled) {
@@ -86,6 +80,6 @@ export async function serveCluster(args: readonly string[], name: string): Promi
   try {
     await run(parseCommandLine(command, args).values);
   } catch (error) {
-    exitWithUsage(command, error);
+    reportFailure(command, error);
   }
 }

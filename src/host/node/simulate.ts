@@ -1,7 +1,7 @@
 import { eventLine } from '../../engine/world/scenario-file/event-line.ts';
 import type { Timeline } from '../../engine/world/world.ts';
 import { SIM_COMMAND } from './cli-commands.ts';
-import { type CommandLine, exitWithUsage, parseCommandLine } from './command-line.ts';
+import { type CommandLine, reportFailure, parseCommandLine } from './command-line.ts';
 import { runScenarioFile } from './run-scenario.ts';
 
 function print(timeline: Timeline, format: string, shown: number): number {
@@ -27,9 +27,13 @@ function run({ values, positionals }: CommandLine<typeof SIM_COMMAND>): void {
 /** Runs the `sim` command. `name` is how the user invoked it, for help and error messages. */
 export function simulate(args: readonly string[], name: string): void {
   const command = { ...SIM_COMMAND, name };
+  // A reader such as `head` may close the pipe before the last line.
+  process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+    if (error.code !== 'EPIPE') throw error;
+  });
   try {
     run(parseCommandLine(command, args));
   } catch (error) {
-    exitWithUsage(command, error);
+    reportFailure(command, error);
   }
 }

@@ -167,5 +167,5 @@ test('scenario files have both, a clock by whole seconds', () => {
   expect(faultOf('kind: clock-skew, machine: cp-1, offset: -1m30s')).toMatchObject({
     fault: { offsetInSeconds: -90 },
   });
-  expect(() => faultOf('kind: clock-skew, machine: cp-1, offset: 1500ms')).toThrow('must be whole seconds');
+  expect(() => faultOf('kind: clock-skew, machine: cp-1, offset: 1500ms')).toThrow('expected whole seconds');
 });

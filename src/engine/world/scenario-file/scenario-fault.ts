@@ -1,9 +1,48 @@
-import { type Fault, type FaultKind, SKEW_MAX_IN_SECONDS } from '../../../protocol/fault.ts';
+import { ANYONE, type Fault, type FaultKind, SKEW_MAX_IN_SECONDS } from '../../../protocol/fault.ts';
+import {
+  durationOf,
+  expectKnownKey,
+  type Field,
+  fieldOf,
+  keysOf,
+  numberOf,
+  parseDurationInUs,
+  reject,
+  suggestion,
+  textOf,
+} from './scenario-value.ts';
 
-type Field = 'part' | 'machine' | 'factor' | 'delayInUs' | 'offsetInSeconds' | 'share' | 'hop';
+const OFFSET = 'whole seconds up to one day, such as 5m or -90s';
+const isOffset = (seconds: number) => Number.isInteger(seconds) && Math.abs(seconds) <= SKEW_MAX_IN_SECONDS;
 
-/** What each fault needs beside its kind. Those on links name two ends besides. */
-const FIELDS: Readonly<Record<FaultKind, readonly Field[]>> = {
+function offsetOf(field: Field): number {
+  const text = textOf(field, OFFSET);
+  const seconds =
+    ((text.startsWith('-') ? -1 : 1) * parseDurationInUs(text.replace(/^[+-]/, ''))) / 1_000_000;
+  return isOffset(seconds) ? seconds : reject(field, OFFSET);
+}
+
+const linkEnd = (field: Field) => textOf(field, 'a part name: a link has the ends a and b, or from and to');
+
+const READERS = {
+  part: (field) => textOf(field, 'a part name such as etcd-1'),
+  machine: (field) => textOf(field, 'a machine name such as node-1'),
+  factor: (field) => numberOf(field, 'a number above 0, such as 8', (factor) => factor > 0),
+  share: (field) => numberOf(field, 'a number from 0 to 1', (share) => share >= 0 && share <= 1),
+  hop: (field) => numberOf(field, 'the ID of a message', (id) => Number.isInteger(id) && id >= 0),
+  delay: durationOf,
+  delayInUs: (field) => numberOf(field, 'a number of microseconds', (us) => us >= 0),
+  offset: offsetOf,
+  offsetInSeconds: (field) => numberOf(field, `whole seconds up to ${SKEW_MAX_IN_SECONDS}`, isOffset),
+  a: linkEnd,
+  b: linkEnd,
+  from: linkEnd,
+  to: linkEnd,
+} satisfies Record<string, (field: Field) => string | number>;
+
+type Key = keyof typeof READERS;
+
+const KEYS: Readonly<Record<FaultKind, readonly Key[]>> = {
   stop: ['part'],
   crash: ['part'],
   restart: ['part'],
@@ -12,69 +51,41 @@ const FIELDS: Readonly<Record<FaultKind, readonly Field[]>> = {
   isolate: ['part'],
   'power-off': ['machine'],
   'disk-full': ['machine'],
-  'clock-skew': ['machine', 'offsetInSeconds'],
-  cut: [],
-  delay: ['delayInUs'],
-  loss: ['share'],
+  'clock-skew': ['machine', 'offset'],
+  cut: ['a', 'b'],
+  delay: ['a', 'b', 'delay'],
+  loss: ['a', 'b', 'share'],
   'drop-message': ['hop'],
   'duplicate-message': ['hop'],
-  'delay-message': ['hop', 'delayInUs'],
+  'delay-message': ['hop', 'delay'],
 };
-const TEXTS: ReadonlySet<string> = new Set(['part', 'machine', 'a', 'b', 'from', 'to']);
-const ON_LINKS: ReadonlySet<string> = new Set<FaultKind>(['cut', 'delay', 'loss']);
 
-type Fields = Readonly<Record<string, unknown>>;
+/** The fault's own names for the keys that take a duration. A file may use either. */
+const WITH_UNIT: Partial<Record<Key, Key>> = { delay: 'delayInUs', offset: 'offsetInSeconds' };
+const ONE_WAY: Partial<Record<Key, Key>> = { a: 'from', b: 'to' };
 
-/** `delay: 200ms` is the short form of `delayInUs: 200000`. */
-function withDelay(fields: Fields, place: string, durationInUs: (text: string) => number): Fields {
-  const { delay, ...others } = fields;
-  if (delay === undefined) return fields;
-  const delayInUs = durationInUs(String(delay));
-  if (!(delayInUs >= 0)) throw new Error(`${place}.delay is "${String(delay)}"; write a time such as 200ms`);
-  return { ...others, delayInUs };
+function kindOf(field: Field): FaultKind {
+  const kinds = Object.keys(KEYS) as readonly FaultKind[];
+  const expected = `one of ${kinds.join(', ')}`;
+  const text = textOf(field, expected);
+  return kinds.find((kind) => kind === text) ?? reject(field, expected, suggestion(text, kinds));
 }
 
-/** `offset: -5m` is the short form of `offsetInSeconds: -300`. */
-function withOffset(fields: Fields, place: string, durationInUs: (text: string) => number): Fields {
-  const { offset, ...others } = fields;
-  const text = String(offset);
-  const sign = text.startsWith('-') ? -1 : 1;
-  const offsetInSeconds =
-    offset === undefined
-      ? fields['offsetInSeconds']
-      : (sign * durationInUs(text.replace(/^[+-]/, ''))) / 1_000_000;
-  if (offsetInSeconds === undefined) return fields;
-  if (!Number.isInteger(offsetInSeconds) || Math.abs(offsetInSeconds as number) > SKEW_MAX_IN_SECONDS)
-    throw new Error(`${place}.offset must be whole seconds and a day at most, such as 5m or -90s`);
-  return { ...others, offsetInSeconds };
-}
-
-/** Reads a fault of a scenario file; throws an Error whose sentence names the place. */
-export function parseScenarioFault(
-  value: unknown,
-  place: string,
-  durationInUs: (text: string) => number,
-): Fault {
-  if (typeof value !== 'object' || value === null)
-    throw new Error(`${place} must be a list of fields such as { kind: crash, part: etcd-1 }`);
-  const fields = withOffset(withDelay(value as Fields, place, durationInUs), place, durationInUs);
-  const kind = String(fields['kind']);
-  if (!Object.hasOwn(FIELDS, kind))
-    throw new Error(`${place}.kind is "${kind}"; use one of ${Object.keys(FIELDS).join(', ')}`);
-  const ends = 'from' in fields || 'to' in fields ? ['from', 'to'] : ['a', 'b'];
-  const needed = [...FIELDS[kind as FaultKind], ...(ON_LINKS.has(kind) ? ends : [])];
-  for (const name of needed) {
-    const known = fields[name];
-    const isFit = TEXTS.has(name) ? typeof known === 'string' && known !== '' : Number.isFinite(known);
-    if (isFit) continue;
-    const why =
-      ON_LINKS.has(kind) && TEXTS.has(name)
-        ? ': a link has the ends a and b, or a direction from and to'
-        : '';
-    throw new Error(`${place} needs ${TEXTS.has(name) ? 'a name' : 'a number'} as "${name}"${why}`);
-  }
-  const other = Object.keys(fields).find((name) => name !== 'kind' && !needed.includes(name));
-  if (other !== undefined)
-    throw new Error(`${place} has "${other}", which a fault of the kind ${kind} does not know`);
-  return fields as unknown as Fault;
+export function readFault(field: Field): Fault {
+  const given = keysOf(field, 'a mapping such as { kind: crash, part: etcd-1 }');
+  const kind = kindOf(fieldOf(field, 'kind'));
+  const isOneWay = given.includes('from') || given.includes('to');
+  const keys = KEYS[kind].map((key) => {
+    const withUnit = WITH_UNIT[key];
+    if (withUnit !== undefined && given.includes(withUnit)) return withUnit;
+    return (isOneWay ? ONE_WAY[key] : undefined) ?? key;
+  });
+  for (const key of given) expectKnownKey(field, key, ['kind', ...keys]);
+  const entries = keys.map((key) => [WITH_UNIT[key] ?? key, READERS[key](fieldOf(field, key))] as const);
+  if (entries.filter(([, value]) => value === ANYONE).length > 1)
+    reject(
+      fieldOf(field, isOneWay ? 'to' : 'b'),
+      `a part name, because only one end of a link may be "${ANYONE}"`,
+    );
+  return { kind, ...Object.fromEntries(entries) } as unknown as Fault;
 }

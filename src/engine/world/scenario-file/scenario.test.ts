@@ -1,7 +1,13 @@
 import { describe, expect, test } from 'vitest';
+import { PASTES } from '../../../base/testing/encodings.ts';
 import { bootstrapObjects } from '../bootstrap/bootstrap.ts';
-import { parseDurationInUs, parseScenario } from './scenario.ts';
 import { presetOf } from '../presets.ts';
+import { createWorld } from '../world.ts';
+import { checkSteps } from './check-steps.ts';
+import { parseScenario } from './scenario.ts';
+import { parseDurationInUs } from './scenario-value.ts';
+
+const withStep = (action: string) => `steps:\n  - at: 1s\n    ${action}\n`;
 
 describe('a scenario file', () => {
   test.each([
@@ -14,55 +20,132 @@ describe('a scenario file', () => {
     ['3000000h', 10_800_000_000_000_000],
   ])('reads the time %s', (text, us) => expect(parseDurationInUs(text)).toBe(us));
 
-  test.each(['', 'soon', '3 weeks', '5x', '-'])('knows that %j is no time', (text) =>
+  test.each(['', 'soon', '3 weeks', '5x', '-'])('rejects the time %j', (text) =>
     expect(parseDurationInUs(text)).toBeNaN(),
   );
 
-  test('names the place of what it cannot read', () => {
-    expect(() => parseScenario('steps:\n  - at: 1s\n   kubectl: x')).toThrow(/line \d+, column \d+/);
-    expect(() => parseScenario('steps:\n  - at: 1s')).toThrow(
-      'steps[0] says neither kubectl, fault, heal, traffic, dashboard, add-machine nor remove-machine',
-    );
-    expect(() => parseScenario('steps:\n  - at: 1s\n    dashboard: press pods')).toThrow(
-      'steps[0].dashboard is "press pods"',
-    );
-    expect(() => parseScenario('steps:\n  - at: later\n    heal: all')).toThrow('steps[0].at is "later"');
+  test.each([
+    ['', 'line 1: the file is empty'],
+    ['# later\n---\n', 'line 1: the file is empty'],
+    ['# web\napiVersion: v1\nkind: Pod\n---\nkind: Service\n', 'line 2: this is a Kubernetes manifest'],
+    ['- at: 1s\n', 'line 1: the scenario is a list; expected a mapping'],
+    ['until: 1s\n---\nuntil: 2s\n', 'line 2: a scenario is one YAML document'],
+    ['steps:\n  - at: 1s\n   kubectl: x', 'line 3: invalid YAML'],
+    ['until: 1s\nsteps: *all\n', 'line 2: there is no anchor for the alias "*all"'],
+    [`steps: ${'['.repeat(20_000)}`, /^line 1: (the file is nested too deeply|invalid YAML: Flow)/],
+    ['untill: 5m\nstep: []\n', /line 1: unknown key "untill". Did you mean "until"\?\nline 2: .*"steps"\?/],
+    ['seed: 7\n', 'line 1: unknown key "seed"; expected preset, until, steps'],
+    ['until: 1s\npreset: hq\n', 'line 2: there is no preset "hq"'],
+    ['preset: "{"\n', 'line 1: preset is "{"; expected a preset name'],
+    ['until: [5]\n', 'line 1: until is a list; expected a time'],
+    ['steps:\n  at: 4s\n', 'line 1: steps is a mapping; expected a list'],
+    ['steps:\n  -\n', 'line 2: steps[0] is empty'],
+    ['steps:\n  - at: 1s', 'line 2: steps[0] has no action'],
+    ['steps:\n  - heal: all', 'line 2: steps[0].at is missing'],
+    ['steps:\n  - at: later\n    heal: all', 'line 2: steps[0].at is "later"'],
+  ])('names the line and cause of bad input %#', (text, message) => {
+    expect(() => parseScenario(text)).toThrow(message);
+  });
+
+  test.each([
+    ['kubectl:', 'steps[0].kubectl is empty'],
+    ['kubeclt: x', 'unknown key "kubeclt" in steps[0]. Did you mean "kubectl"?'],
+    ['at: 2s', 'the key "at" appears twice; start each step with "- "'],
+    [
+      'files: { a.yaml: { kind: Pod } }\n    kubectl: x',
+      'steps[0].files[a.yaml] is a mapping; expected text',
+    ],
+    ['session: t2\n    heal: all', 'steps[0] has both "heal" and "session"'],
+    ['heal: everything', 'steps[0].heal is "everything"'],
+    ['dashboard: press pods', 'steps[0].dashboard is "press pods"'],
+    ['traffic: { url: x, perSecond: -1 }', 'steps[0].traffic.perSecond is -1'],
+    ['traffic: { url: x, headers: { Host: a } }', 'steps[0].traffic.headers is a mapping'],
+    ['fault: crash', 'steps[0].fault is "crash"; expected a mapping'],
+    ['fault: { kind: explode }', 'steps[0].fault.kind is "explode"; expected one of stop, crash'],
+    ['fault: { kind: cut, from: x }', 'steps[0].fault.to is missing; expected a part name: a link has'],
+    ['fault: { kind: cut, a: "*", b: "*" }', 'steps[0].fault.b is "*"'],
+    ['fault: { kind: loss, a: x, b: y, share: 30 }', 'steps[0].fault.share is 30'],
+    ['fault: { kind: delay, a: x, b: y, delay: soon }', 'steps[0].fault.delay is "soon"'],
+    ['fault: { kind: crash, machine: x }', 'unknown key "machine" in steps[0].fault; expected kind, part'],
+  ])('rejects the step %j', (action, message) => {
+    expect(() => parseScenario(withStep(action))).toThrow(`line 3: ${message}`);
+  });
+
+  test('rejects a step with two actions', () => {
+    expect(() => parseScenario(withStep('heal: all\n    kubectl: x'))).toThrow(/line 4: .* one action/);
   });
 
   test.each([
     ['{kind: cut, from: kernel/node-2, to: kernel/node-1}', { from: 'kernel/node-2', to: 'kernel/node-1' }],
     ['{kind: cut, a: etcd-1, b: etcd-2}', { a: 'etcd-1', b: 'etcd-2' }],
     ['{kind: delay, from: kernel/node-2, to: "*", delay: 200ms}', { to: '*', delayInUs: 200_000 }],
+    ['{kind: delay, a: etcd-1, b: etcd-2, delayInUs: 5000}', { delayInUs: 5000 }],
+    ['{kind: clock-skew, machine: cp-1, offsetInSeconds: -5}', { offsetInSeconds: -5 }],
     ['{kind: loss, a: clients, b: kernel/node-1, share: 0.3}', { share: 0.3 }],
-  ])('lets a fault lie on a link or on one direction: %s', (text, fault) => {
-    const [step] = parseScenario(`steps:\n  - at: 1s\n    fault: ${text}`).steps;
-    expect(step?.action).toMatchObject({ kind: 'fault', fault });
+  ])('reads the fault %s', (text, fault) => {
+    expect(parseScenario(withStep(`fault: ${text}`)).steps[0]?.action).toMatchObject({
+      kind: 'fault',
+      fault,
+    });
   });
+
+  const text =
+    'steps:\n  - at: 2s\n    kubectl: kubectl get pods\n  - at: 3s\n    fault: {kind: crash, part: etcd-1}\n';
+
+  test('gives actions with their times and lines', () => {
+    expect(parseScenario(text)).toEqual({
+      preset: 'standard',
+      untilUs: 30_000_000,
+      steps: [
+        { atUs: 2_000_000, line: 3, action: { kind: 'kubectl', session: 't1', line: 'kubectl get pods' } },
+        { atUs: 3_000_000, line: 5, action: { kind: 'fault', fault: { kind: 'crash', part: 'etcd-1' } } },
+      ],
+    });
+  });
+
+  test.each(PASTES)('is the same with %s', (_name, change) => {
+    expect(parseScenario(change(text))).toEqual(parseScenario(text));
+  });
+
+  test('may have extra keys that hold anchors', () => {
+    const { steps } = parseScenario(`outage: &off { kind: stop, part: etcd-1 }\n${withStep('fault: *off')}`);
+    expect(steps[0]?.action).toEqual({ kind: 'fault', fault: { kind: 'stop', part: 'etcd-1' } });
+  });
+});
+
+describe('the check against the cluster', () => {
+  const check = (preset: string, ...actions: readonly string[]) => {
+    const lines = actions.map((action, i) => `  - { at: ${10 * i + 10}s, ${action} }`);
+    const { steps, untilUs } = parseScenario(`steps:\n${lines.join('\n')}`);
+    const { errors, warnings } = checkSteps(steps, createWorld(preset, 1), untilUs);
+    return [
+      ...errors.map((one) => `${one.line} ${one.message}`),
+      ...warnings.map((one) => `${one.line}? ${one.message}`),
+    ];
+  };
+  const stop = (part: string) => `fault: { kind: stop, part: "${part}" }`;
 
   test.each([
-    [
-      '{kind: cut, from: kernel/node-2}',
-      'steps[0].fault needs a name as "to": a link has the ends a and b, or a direction',
-    ],
-    ['{kind: cut}', 'steps[0].fault needs a name as "a"'],
-    ['{kind: loss, a: x, b: y}', 'steps[0].fault needs a number as "share"'],
-    ['{kind: delay, a: x, b: y, delay: soon}', 'steps[0].fault.delay is "soon"'],
-    ['{kind: crash, part: etcd-1, at: 3}', 'has "at", which a fault of the kind crash does not know'],
-    ['{kind: explode}', 'steps[0].fault.kind is "explode"; use one of stop, crash'],
-    ['crash', 'steps[0].fault must be a list of fields'],
-  ])('says what is wrong with the fault %s', (text, why) => {
-    expect(() => parseScenario(`steps:\n  - at: 1s\n    fault: ${text}`)).toThrow(why);
+    ['standard', [stop('etcd1')], '2 there is no part "etcd1". Did you mean "etcd-1"?'],
+    ['standard', [stop('kubelet')], '2 there is no part "kubelet"; expected one of kubelet/node-1,'],
+    ['standard', ['fault: { kind: cut, a: "*", b: etcd-7 }'], '2 there is no part "etcd-7"'],
+    ['standard', ['fault: { kind: power-off, machine: node1 }'], '2 there is no machine "node1". Did you'],
+    ['standard', ['add-machine: node-3'], '2 the machine "node-3" already exists'],
+    ['standard', ['add-machine: gpu'], '2 cannot add the machine "gpu"; the next free name is node-4'],
+    ['standard', ['remove-machine: node-9'], '2 there is no machine "node-9"'],
+    ['standard', ['remove-machine: node-3', stop('kubelet/node-3')], '3 there is no part "kubelet/node-3"'],
+    ['standard', ['dashboard: list pods'], '2? step skipped: it needs the dashboard add-on'],
+    ['federation', ['add-machine: node-3'], '2 cannot add the machine "node-3"; this cluster takes no more'],
+    ['standard', [stop('etcd-1'), 'heal: 2'], '3? there is no fault 2'],
+    ['standard', ['traffic: { url: "http://web/" }'], '2? no requests go to "http://web/"'],
+    ['standard', ['heal: all', 'heal: all', 'heal: all', stop('x')], '5? the step at 40s never runs'],
+  ])('in %s, %j gives one message', (preset, actions, message) => {
+    expect(check(preset, ...actions)).toEqual([expect.stringContaining(message)]);
   });
 
-  test('gives actions with their instants', () => {
-    const { steps, preset } = parseScenario(
-      'steps:\n  - at: 2s\n    kubectl: kubectl get pods\n  - at: 3s\n    fault: {kind: crash, part: etcd-1}\n',
-    );
-    expect(preset).toBe('standard');
-    expect(steps).toEqual([
-      { atUs: 2_000_000, action: { kind: 'kubectl', session: 't1', line: 'kubectl get pods' } },
-      { atUs: 3_000_000, action: { kind: 'fault', fault: { kind: 'crash', part: 'etcd-1' } } },
-    ]);
+  test('knows the parts of an added machine, and leaves processes to the run', () => {
+    const process = 'process/node-1/default/web/web';
+    expect(check('standard', 'add-machine: node-4', stop('kubelet/node-4'), stop(process))).toEqual([]);
   });
 });
 

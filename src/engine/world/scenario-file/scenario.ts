@@ -1,104 +1,80 @@
-import { LineCounter, parseDocument } from 'yaml';
-import { parseDuration, toMicroseconds } from '../../../base/go/duration.ts';
-import type { Action, Traffic } from '../../../protocol/action.ts';
-import { readClick } from '../../../protocol/addons/dashboard.ts';
-import { parseScenarioFault } from './scenario-fault.ts';
+import type { JournalEntry } from '../../../protocol/action.ts';
+import { presetOf } from '../presets.ts';
+import { readAction } from './scenario-action.ts';
+import {
+  durationOf,
+  expectKnownKey,
+  type Field,
+  FieldError,
+  fieldOf,
+  itemsOf,
+  keysOf,
+  reject,
+  ScenarioError,
+  type ScenarioProblem,
+  textOf,
+} from './scenario-value.ts';
+import { openScenarioYaml } from './scenario-yaml.ts';
+
+export interface ScenarioStep extends JournalEntry {
+  /** The line of the step's action. */
+  readonly line: number;
+}
 
 /** A preset and a list of timed actions. See docs/reference/scenario-files.md. */
 export interface Scenario {
   readonly preset: string;
   readonly untilUs: number;
-  readonly steps: readonly { readonly atUs: number; readonly action: Action }[];
+  /** In the order of the file. */
+  readonly steps: readonly ScenarioStep[];
 }
 
-/** A time in a scenario is an unsigned Go duration or a bare number of microseconds. NaN if it is invalid. */
-export function parseDurationInUs(text: string): number {
-  if (text !== '' && Number.isFinite(Number(text))) return Math.round(Number(text));
-  const parsed = parseDuration(text.trim(), { isUnbounded: true });
-  return 'error' in parsed || /[+-]/.test(text) ? Number.NaN : toMicroseconds(parsed.nanoseconds);
-}
+const KEYS = ['preset', 'until', 'steps'];
+const DEFAULT_PRESET = 'standard';
+const DEFAULT_UNTIL_US = 30_000_000;
 
-/** Reads a scenario; throws an Error whose sentence names the line and column. */
+/** Reads a scenario. Throws a ScenarioError with the first problem of each key and each step. */
 export function parseScenario(text: string): Scenario {
-  const lines = new LineCounter();
-  const document = parseDocument(text, { lineCounter: lines, uniqueKeys: false });
-  const problem = document.errors[0];
-  if (problem) {
-    const { line, col } = lines.linePos(problem.pos[0]);
-    throw new Error(
-      `the scenario is not valid YAML at line ${line}, column ${col}: ${problem.message.split('\n')[0]}`,
-    );
-  }
-  const whole = (document.toJS({ maxAliasCount: 50 }) ?? {}) as {
-    preset?: string;
-    until?: string | number;
-    steps?: readonly RawStep[];
+  const { value, anchorKeys, lineOf } = openScenarioYaml(text);
+  const root: Field = { value, path: '' };
+  const problems: ScenarioProblem[] = [];
+  const attempt = <T>(field: Field, read: (field: Field) => T): T | undefined => {
+    try {
+      return field.value === undefined ? undefined : read(field);
+    } catch (error) {
+      if (!(error instanceof FieldError)) throw error;
+      problems.push({ line: lineOf(error.path), message: error.message });
+      return undefined;
+    }
   };
-  return {
-    preset: whole.preset ?? 'standard',
-    untilUs: durationOf(whole.until ?? '30s', 'until'),
-    steps: (whole.steps ?? []).map((step, i) => ({
-      atUs: durationOf(step.at ?? '', `steps[${i}].at`),
-      action: actionOf(step, i),
-    })),
+  const readStep = (step: Field): ScenarioStep => {
+    const action = readAction(step);
+    const key = action.kind === 'heal-all' ? 'heal' : action.kind;
+    return { atUs: durationOf(fieldOf(step, 'at')), action, line: lineOf(fieldOf(step, key).path) };
   };
+  for (const key of attempt(root, () => keysOf(root, `a mapping with the keys ${KEYS.join(', ')}`)) ?? [])
+    if (!anchorKeys.includes(key)) attempt(root, () => expectKnownKey(root, key, KEYS));
+  const scenario = {
+    preset: attempt(fieldOf(root, 'preset'), readPresetName) ?? DEFAULT_PRESET,
+    untilUs: attempt(fieldOf(root, 'until'), durationOf) ?? DEFAULT_UNTIL_US,
+    steps: (attempt(fieldOf(root, 'steps'), stepsOf) ?? []).flatMap((step) => attempt(step, readStep) ?? []),
+  };
+  if (problems.length > 0) throw new ScenarioError(problems.sort((a, b) => a.line - b.line));
+  return scenario;
 }
 
-interface RawStep {
-  readonly at?: string | number;
-  readonly kubectl?: string;
-  readonly session?: string;
-  readonly files?: Readonly<Record<string, string>>;
-  readonly fault?: unknown;
-  readonly heal?: number | 'all';
-  /** A machine that joins the cluster, or is taken away. */
-  readonly 'add-machine'?: string;
-  readonly 'remove-machine'?: string;
-  /** A click on the dashboard's page: `delete pods/default/web`. */
-  readonly dashboard?: string;
-  /** Requests from outside; what is left out of it is none. */
-  readonly traffic?: {
-    readonly url: string;
-    readonly perSecond?: number;
-    readonly headers?: Traffic['headers'];
-  };
-}
+/** `steps:` has no value when all of its steps are commented out. */
+const stepsOf = (field: Field): readonly Field[] =>
+  field.value === null ? [] : itemsOf(field, 'a list: start each step with "- "');
 
-function durationOf(value: string | number, place: string): number {
-  const us = parseDurationInUs(String(value));
-  if (!Number.isFinite(us) || us < 0)
-    throw new Error(`${place} is "${value}"; write a time such as 1500ms, 2s or 1m30s`);
-  return us;
-}
-
-function actionOf(step: RawStep, i: number): Action {
-  if (step.kubectl !== undefined) {
-    return {
-      kind: 'kubectl',
-      session: step.session ?? 't1',
-      line: step.kubectl,
-      ...(step.files ? { files: step.files } : {}),
-    };
+function readPresetName(field: Field): string {
+  const expected = 'a preset name such as ha+dns';
+  const name = textOf(field, expected);
+  try {
+    presetOf(name);
+    return name;
+  } catch (error) {
+    if (name.startsWith('{')) reject(field, expected);
+    throw new FieldError(field.path, (error as Error).message);
   }
-  if (step.fault !== undefined)
-    return { kind: 'fault', fault: parseScenarioFault(step.fault, `steps[${i}].fault`, parseDurationInUs) };
-  if (step.dashboard !== undefined) {
-    const click = readClick(step.dashboard);
-    if (click !== undefined) return { kind: 'dashboard', click };
-    throw new Error(
-      `steps[${i}].dashboard is "${step.dashboard}"; begin with what is clicked, such as "list pods" or "delete pods/default/web"`,
-    );
-  }
-  const [added, removed] = [step['add-machine'], step['remove-machine']];
-  if (added !== undefined) return { kind: 'add-machine', machine: added };
-  if (removed !== undefined) return { kind: 'remove-machine', machine: removed };
-  if (step.heal === 'all') return { kind: 'heal-all' };
-  if (typeof step.heal === 'number') return { kind: 'heal', fault: step.heal };
-  if (step.traffic) {
-    const { url, perSecond = 0, headers = [] } = step.traffic;
-    return { kind: 'traffic', traffic: { url, perSecond, headers, keptConnections: 0 } };
-  }
-  throw new Error(
-    `steps[${i}] says neither kubectl, fault, heal, traffic, dashboard, add-machine nor remove-machine; give it one of them`,
-  );
 }
