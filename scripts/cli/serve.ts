@@ -11,6 +11,7 @@ import { formatShellLines } from '../../src/host/node/kubeconfig.ts';
 import { openKubectlPort } from '../../src/host/node/tab/kubectl-port.ts';
 import { TAB_PATH, type TabEndpoint } from '../../src/host/node/tab/tab-endpoint.ts';
 import { RELEASE } from '../../src/protocol/release.ts';
+import { repairLink } from '../../src/ui/storage/link/repair-link.ts';
 import { contentSecurityPolicy } from '../build/content-security-policy.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -128,7 +129,7 @@ interface Served {
 
 function sendFile(path: string, response: ServerResponse, { isOpenToKubectl, lessons, root }: Served): void {
   const file = lessonAt(path, lessons) ?? fileAt(path, root);
-  if (file === undefined) return sendText(response, 404, 'not found');
+  if (file === undefined) return redirectOrRefuse(response);
   response.writeHead(200, {
     'content-type': TYPES[extname(file)] ?? 'application/octet-stream',
     'content-security-policy': contentSecurityPolicy,
@@ -143,6 +144,16 @@ function sendFile(path: string, response: ServerResponse, { isOpenToKubectl, les
     response.end(withTabEndpoint(readFileSync(file, 'utf8')));
   // On a read error or a disconnect, `pipeline` closes both streams; nothing else needs to be done.
   else pipeline(createReadStream(file), response, () => {});
+}
+
+/** A chat program may turn the `#` or `?` of a link into an escape, or add punctuation to the bare address. */
+function redirectOrRefuse(response: ServerResponse): void {
+  const link = repairLink(response.req.url ?? '');
+  const [isPage, rest = ''] = /^\/(?:index\.html)?(?:[.,;:!)\]]*|([?#].*))$/.exec(link) ?? [];
+  // Without an index.html, the page's own address ends up here too.
+  if (isPage === undefined || `/${rest}` === response.req.url) return sendText(response, 404, 'not found');
+  const { search, hash } = new URL(`http://localhost/${rest}`);
+  response.writeHead(302, { location: `/${search}${hash}` }).end();
 }
 
 /** Tells the page where its door is. Served by anybody else, it has none and looks for none. */

@@ -7,7 +7,7 @@ import type { EnginePort } from '../ui/session/engine-port.ts';
 import { storageNoticeBanner } from '../ui/session/banners.ts';
 import type { Session } from '../ui/session/session.ts';
 import { whenReady } from '../ui/session/when-ready.ts';
-import { watchUrl, readMomentFromUrl } from './url-state.ts';
+import { watchUrl, readMomentFromUrl, repairPageUrl } from './url-state.ts';
 import { asksForFullCluster, followUrlMode } from './url-mode.ts';
 import { initialState } from '../ui/session/state.ts';
 import { connectEngine } from './connect.ts';
@@ -91,6 +91,10 @@ function keepThroughVisits(session: Session): void {
     if (document.visibilityState === 'hidden') void session.saveNow();
   });
 }
+
+repairPageUrl();
+// The first listener, so that all others see the repaired URL.
+window.addEventListener('hashchange', repairPageUrl);
 
 /** `?embed=1` is for other pages to show: only the map, its sentence and the steps. */
 const isEmbedded = new URLSearchParams(location.search).get('embed') === '1';

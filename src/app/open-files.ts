@@ -25,6 +25,9 @@ export function listenForDroppedFiles(session: Session): void {
 /** `#first-pod@5`, a lesson's step, or the letters of what was done. */
 const SHORT = /^#(?:[^=&]+@\d+|[\dA-Z]{4}(?:-[\dA-Z]{1,4}){2,})$/;
 
+/** Fragments that other code handles: none, the skip link, a moment, a playlist and the lesson index. */
+const HANDLED_ELSEWHERE = /^$|^#(?:map$|v\d+\.|playlist=|lessons(?:\/|$))/;
+
 /**
  * `?lesson=my.lesson` begins the lesson that lies beside the page, `#first-pod@5` brings a late-comer to a lesson's step. With a moment in the address, the lesson of a file
  * is only learnt for it.
@@ -34,7 +37,7 @@ export async function openNamedLesson(session: Session, shared: SharedMoment | n
   const address = new URL(location.href);
   const from = address.searchParams.get('lesson');
   const isShort = SHORT.test(location.hash);
-  if (from === null && !isShort) return;
+  if (from === null && HANDLED_ELSEWHERE.test(location.hash)) return;
   // Before that, no other world can be opened.
   if (session.state.engine === 'starting') await whenReady(session.store);
   if (from !== null) {
@@ -47,9 +50,10 @@ export async function openNamedLesson(session: Session, shared: SharedMoment | n
   await openShort(session);
 }
 
+/** Opens a lesson step or a short code, and reports a fragment that means nothing. */
 async function openShort(session: Session): Promise<void> {
   const { hash } = location;
-  if (!SHORT.test(hash)) return;
+  if (HANDLED_ELSEWHERE.test(hash)) return;
   history.replaceState(history.state, '', location.pathname + location.search);
   const { openStateFromUrl } = await import('../ui/panels/share/open-from-url.ts');
   await openStateFromUrl(session, hash);

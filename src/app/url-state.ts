@@ -1,10 +1,18 @@
 /** Opens the shared moment in the page's URL, on load and when the URL changes. */
+import { repairLink } from '../ui/storage/link/repair-link.ts';
 import type { UnreadableLinkError } from '../ui/storage/link/unreadable-link-error.ts';
 import type { Session } from '../ui/session/session.ts';
 import type { SharedMoment } from '../ui/storage/shared-moment.ts';
 
 /** What the address asked for and could not be read, until there is a session to say it. */
 let problem: UnreadableLinkError | null = null;
+
+/** Undoes what a chat program did to the page's URL. */
+export function repairPageUrl(): void {
+  const given = location.search + location.hash;
+  const repaired = repairLink(given);
+  if (repaired !== given) history.replaceState(history.state, '', location.pathname + repaired);
+}
 
 /** The moment that the page's address holds, or null. */
 export async function readMomentFromUrl(): Promise<SharedMoment | null> {
@@ -26,7 +34,12 @@ export async function readMomentFromUrl(): Promise<SharedMoment | null> {
 /** For a session that was started with `opened`: says what there is to say about it, and opens what is pasted into the address bar from now on. */
 export async function watchUrl(session: Session, opened: SharedMoment | null): Promise<void> {
   const openIndex = () => {
-    if (location.hash.startsWith('#lessons')) session.set({ overlay: 'lessons' });
+    const [hash, id] = /^#lessons(?:\/(.+))?$/.exec(location.hash) ?? [];
+    if (hash !== undefined) session.set({ overlay: 'lessons' });
+    if (id !== undefined)
+      void import('../ui/panels/share/open-from-url.ts').then(({ checkLessonInUrl }) =>
+        checkLessonInUrl(session, id),
+      );
   };
   openIndex();
   window.addEventListener('hashchange', openIndex);

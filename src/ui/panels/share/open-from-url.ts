@@ -2,6 +2,7 @@
 import { showLinkError } from '../../session/open-moment.ts';
 import { UnreadableLinkError } from '../../storage/link/unreadable-link-error.ts';
 import type { Session } from '../../session/session.ts';
+import { loadAnyLesson } from '../../learn/state/custom-lessons.ts';
 import { openSharedState } from './open-state.ts';
 
 /** Opens what stands in the page's address, and says why where it is nothing. */
@@ -12,4 +13,10 @@ export async function openStateFromUrl(session: Session, text: string): Promise<
     if (!(error instanceof UnreadableLinkError)) throw error;
     showLinkError(session, error);
   }
+}
+
+/** Reports `#lessons/ID` with an unknown ID, for which the index would silently show another lesson. */
+export async function checkLessonInUrl(session: Session, id: string): Promise<void> {
+  if ((await loadAnyLesson(id)) === undefined)
+    showLinkError(session, new UnreadableLinkError({ code: 'state.bad.lesson', params: { lesson: id } }));
 }

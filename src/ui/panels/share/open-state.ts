@@ -1,4 +1,5 @@
 import { decodeMomentHash } from '../../storage/link/url-hash.ts';
+import { repairFragment, repairLink } from '../../storage/link/repair-link.ts';
 import { decodeShareCode } from '../../storage/link/share-code.ts';
 import { UnreadableLinkError } from '../../storage/link/unreadable-link-error.ts';
 import type { Session } from '../../session/session.ts';
@@ -11,20 +12,18 @@ const SHOWN_MAX = 40;
 /** Opens what a person has typed or pasted: an address, what stands behind its `#`, a lesson's step, or the letters of a state. Throws Unreadable with the reason. */
 export async function openSharedState(session: Session, typed: string): Promise<void> {
   const text = typed.trim();
-  const behind = decoded(text.slice(text.indexOf('#') + 1));
+  const behind = repairLink(text).split('#')[1] ?? repairFragment(text);
+  if (behind.startsWith('playlist=')) {
+    const { openPlaylistFromUrl } = await import('../../learn/playlist/open-playlist.ts');
+    return openPlaylistFromUrl(session, new URL(`#${behind}`, location.href));
+  }
   const step = parseStepReference(behind);
   if (step !== null) return catchUpToStep(session, step);
   const moment = await decodeMomentHash(behind);
   if (moment !== null) return openAsBranch(session, moment);
+  if (/^[\dA-Z]{4}(?:-[\dA-Z]{1,4}){2,}$/.test(behind) && text.includes('#'))
+    return openAsBranch(session, decodeShareCode(behind));
   if (text.includes('/') || text.includes('#') || text === '')
     throw new UnreadableLinkError({ code: 'state.bad.none', params: { text: text.slice(0, SHOWN_MAX) } });
   return openAsBranch(session, decodeShareCode(text));
-}
-
-function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
 }
