@@ -5,12 +5,13 @@ import { useIsPhone } from '../ui/kit/use-is-phone.ts';
 import { useSession, useSessionState } from '../ui/session/hooks.ts';
 import type { Banner, BannerAction } from '../ui/session/state.ts';
 import { ANY_TARGET } from '../ui/session/any-target.ts';
+import { BannerActions } from './banner-actions.tsx';
 import css from './shell.module.css';
 
 /** On a phone, notes about having switched the branch or the cluster would cover the map. */
 const DESKTOP_ONLY: ReadonlySet<string> = new Set(['branch', 'world']);
 
-/** What the reader should know: the engine was replaced, nothing can be kept, another branch is current. `inCorner`: off the map. */
+/** Notices about the engine, storage and branches. With `inCorner`, they stay clear of the map. */
 export function Banners({ inCorner }: { readonly inCorner: boolean }) {
   const t = useText();
   const session = useSession();
@@ -27,8 +28,14 @@ export function Banners({ inCorner }: { readonly inCorner: boolean }) {
       {banners
         .filter(({ id }) => !(isPhone && DESKTOP_ONLY.has(id)))
         .map((banner) => (
-          <div key={banner.id} className={css.banner} data-tone={banner.tone}>
+          <div
+            key={banner.id}
+            className={css.banner}
+            data-tone={banner.tone}
+            data-list={banner.entries !== undefined}
+          >
             <p>{t.say(banner.text)}</p>
+            {banner.entries !== undefined && <BannerActions actions={banner.entries} />}
             {banner.action !== undefined && <Action banner={banner} action={banner.action} />}
             {banner.back !== undefined && (
               <Button size="small" onClick={banner.back.go}>
@@ -47,7 +54,13 @@ export function Banners({ inCorner }: { readonly inCorner: boolean }) {
   );
 }
 
-/** The next useful thing to do; doing it answers the banner. */
+const LABELS = {
+  reset: 'shell.reset',
+  break: 'shell.breakSomething',
+  'undo-failed': 'storage.engine.undo',
+} as const;
+
+/** The banner's button. Clicking it also dismisses the banner. */
 function Action({ banner, action }: { readonly banner: Banner; readonly action: BannerAction }) {
   const t = useText();
   const session = useSession();
@@ -56,12 +69,11 @@ function Action({ banner, action }: { readonly banner: Banner; readonly action: 
   );
   if (other === undefined) return null;
   const label =
-    action.kind === 'compare'
-      ? t('transport.branch.compare', { name: other })
-      : t(action.kind === 'reset' ? 'shell.reset' : 'shell.breakSomething');
+    action.kind === 'compare' ? t('transport.branch.compare', { name: other }) : t(LABELS[action.kind]);
   const run = () => {
     session.unsay(banner.id);
     if (action.kind === 'reset') void session.reset();
+    else if (action.kind === 'undo-failed') void session.undoFailedAction();
     else if (action.kind === 'compare') session.compare(action.branch);
     else session.openFaultMenu(ANY_TARGET, window.innerWidth / 3, 96);
   };

@@ -4,7 +4,7 @@ import { loadCatalog } from '../ui/kit/catalog.ts';
 import { SessionProvider } from '../ui/session/hooks.ts';
 import { IndexedDbJournal } from '../ui/storage/indexed-db-journal.ts';
 import type { EnginePort } from '../ui/session/engine-port.ts';
-import { storageNoticeBanner } from '../ui/session/banners.ts';
+import { showStorageNotice } from '../ui/session/banners.ts';
 import type { Session } from '../ui/session/session.ts';
 import { whenReady } from '../ui/session/when-ready.ts';
 import { watchUrl, readMomentFromUrl, repairPageUrl } from './url-state.ts';
@@ -39,7 +39,7 @@ function boot(engine: EnginePort): void {
   document.documentElement.lang = preferences.locale;
   void loadCatalog(preferences.locale).catch(() => undefined);
   const session: Session = makeSession(engine, {
-    journal: new IndexedDbJournal((news) => session.say(storageNoticeBanner(news))),
+    journal: new IndexedDbJournal((notice) => showStorageNotice(session.store, notice)),
     settings: { ...preferences, otherMode: { ...initialState.otherMode, depth: playgroundDepth } },
   });
   const opensFullCluster = asksForFullCluster(location.search);

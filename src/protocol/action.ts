@@ -86,6 +86,8 @@ export type SessionStep =
   | { readonly kind: 'delete-branch'; readonly branch: string }
   | { readonly kind: 'rename-branch'; readonly branch: string; readonly name: string };
 
+export type ActionStep = Extract<SessionStep, { kind: 'act' }>;
+
 /**
  * A whole session: enough to run it again anywhere, to the last microsecond. Version 1 knew one branch, as the list of what was done on it;
  * version 2 is everything in the order in which it was done: it gives all branches back, and what can be undone on them.

@@ -15,7 +15,7 @@ test('an engine that hangs is said so and replaced at the same instant', { tag: 
   await page.evaluate(() => window.__orrery.ask({ kind: 'misbehave', how: 'spin' }, () => true));
   const status = page.getByRole('status');
   await expect(status.filter({ hasText: 'The simulator is busy.' })).toBeVisible();
-  await expect(status.filter({ hasText: 'did not respond for 10 seconds' })).toBeVisible();
+  await expect(status.filter({ hasText: 'stopped responding and was restarted' })).toBeVisible();
   await expect(podRow(page, 'web')).toContainText('Running');
   expect(await nowUs(page)).toBe(placeUs);
   expect(await hashesAt(page, [placeUs])).toEqual(before);

@@ -161,8 +161,9 @@ export class SessionHost {
       branches.takeAgain(step);
       this.starting.taken += 1;
     }
-    branches.advance(branches.current, command.untilUs);
     this.stepCount = stepsOf(command.record).length;
+    this.post({ kind: 'step-begun', count: this.stepCount });
+    branches.advance(branches.current, command.untilUs);
     this.starting = undefined;
     this.postBranches(command.id);
     this.postTrace(branches.current, -1);

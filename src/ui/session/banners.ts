@@ -1,6 +1,9 @@
 /** Shows and dismisses banners, and defines those of the session. */
+import type { JournalEntry } from '../../protocol/action.ts';
+import { RELEASE } from '../../protocol/release.ts';
 import type { TranslatableText } from '../kit/i18n.ts';
 import type { StorageNotice } from '../storage/journal.ts';
+import type { UpdateOf } from './engine-port.ts';
 import type { Banner, SessionStore } from './state.ts';
 
 const AUTO_DISMISS_BANNERS = new Set(['branch', 'search', 'pause', 'world']);
@@ -19,18 +22,57 @@ export function dismissBanner(store: SessionStore, id: string): void {
     store.setState({ banners: banners.filter((banner) => banner.id !== id) });
 }
 
-export const commandRefusedBanner = (message: string): Banner => ({
+export const commandRefusedBanner = ({ message, text }: UpdateOf<'refused'>): Banner => ({
   id: 'refused',
   tone: 'problem',
-  text: { code: 'shell.banner.refused', params: { message } },
+  text: text ?? { code: 'shell.banner.refused', params: { message } },
 });
 
-export const engineFailedBanner: Banner = {
+export type EngineFailure = 'hang' | 'broken';
+/** `stopped`: the page has given up restarting. `putBack`: undoing the previous suspect did not help. */
+export type RecoveryStage = 'restarting' | 'restarted' | 'stopped' | 'undoing' | 'putBack';
+
+/** `suspect` is the action that most likely caused the failure. */
+export function engineBanner(stage: RecoveryStage, reason: EngineFailure, suspect?: JournalEntry): Banner {
+  const params = { isHang: Number(reason === 'hang'), suspects: Number(suspect !== undefined) };
+  const banner = {
+    id: 'engine',
+    tone: 'problem',
+    text: { code: `storage.engine.${stage}`, params },
+  } as const;
+  if (suspect === undefined)
+    return stage === 'stopped' || stage === 'putBack' ? { ...banner, action: { kind: 'reset' } } : banner;
+  return {
+    ...banner,
+    entries: [suspect],
+    ...(stage === 'undoing' ? {} : { action: { kind: 'undo-failed' } }),
+  };
+}
+
+export const actionUndoneBanner = (entry: JournalEntry): Banner => ({
   id: 'engine',
-  tone: 'problem',
-  text: { code: 'shell.banner.gaveUp' },
-  action: { kind: 'reset' },
-};
+  tone: 'note',
+  text: { code: 'storage.engine.undone' },
+  entries: [entry],
+});
+
+export const runDiffersBanner = (source: 'saved' | 'shared', release: string): Banner => ({
+  id: 'moment',
+  tone: 'note',
+  text: {
+    code: source === 'saved' ? 'storage.differs' : 'share.differs',
+    params: { release, isOther: Number(release !== RELEASE) },
+  },
+});
+
+export const earlierVersionBanner: Banner = { id: 'moment', tone: 'note', text: { code: 'storage.earlier' } };
+
+export const retargetedBanner = (entries: readonly JournalEntry[]): Banner => ({
+  id: 'retargeted',
+  tone: 'note',
+  text: { code: 'storage.retargeted', params: { n: entries.length } },
+  entries,
+});
 
 export const trafficStoppedBanner: Banner = { id: 'room', tone: 'problem', text: { code: 'traffic.noRoom' } };
 
@@ -73,8 +115,13 @@ export const storageWaitingBanner: Banner = {
   text: { code: 'storage.waiting' },
 };
 
-export const storageNoticeBanner = (news: StorageNotice): Banner => ({
-  id: news === 'lost' || news === 'torn' ? 'found' : 'storage',
-  tone: 'note',
-  text: { code: `storage.${news}` },
-});
+/** What was found in storage stays on screen, while the state of saving replaces its previous state. */
+export function showStorageNotice(store: SessionStore, { kind, ...params }: StorageNotice): void {
+  if (kind === 'resumed') return dismissBanner(store, 'storage');
+  showBanner(store, {
+    id: kind === 'lost' || kind === 'torn' ? 'found' : 'storage',
+    // Presenter mode hides notes, but a speaker must know that nothing is saved.
+    tone: kind === 'stopped' ? 'problem' : 'note',
+    text: { code: `storage.${kind}`, params },
+  });
+}

@@ -1,6 +1,6 @@
 import type { Session } from './session.ts';
 import type { SharedMoment } from '../storage/shared-moment.ts';
-import { compareRun } from './compare-run.ts';
+import { compareRun, reportRetargeted } from './compare-run.ts';
 import type { UnreadableLinkError } from '../storage/link/unreadable-link-error.ts';
 
 /** What could not be opened, until its sheet is closed. */
@@ -23,11 +23,12 @@ export async function openMoment(session: Session, moment: SharedMoment): Promis
   await compareRuns(session, moment);
 }
 
-/** Says so when the run came out otherwise than where the moment was shared. */
+/** Tells the user if the run differs from the sender's. */
 export async function compareRuns(session: Session, { saved, made }: SharedMoment): Promise<void> {
-  if (made === undefined) return;
   await standing(session);
-  compareRun(session.store, session.clusters.wholeOf(session.trace), saved.place.playheadUs, made);
+  const trace = session.clusters.wholeOf(session.trace);
+  if (made !== undefined) compareRun(session.store, trace, saved.place.playheadUs, made, 'shared');
+  reportRetargeted(session.store);
 }
 
 /** Resolves when the session stands at its first picture. */

@@ -76,10 +76,13 @@ export class SessionSwitcher {
     world.preset = preset;
     this.#link = { ...(guest === undefined ? {} : { guest }), ...(left === undefined ? {} : { left }) };
     positions.load(position);
-    world.resumeAt = { us, made, isLink: guest !== undefined };
+    const hasActions = steps.some((step) => step.kind === 'act');
+    // The first release saved neither a fingerprint nor a turn.
+    const isUnversioned = hasActions && [made, guest, position.turn].every((field) => field === undefined);
+    world.resumeAt = { us, made, isLink: guest !== undefined, isUnversioned };
     store.setState({ bookmarks, arrangement: position.arrangement ?? DEFAULT_ARRANGEMENT });
     this.restorePace(pace);
-    if (steps.some((step) => step.kind === 'act')) store.setState({ hasActed: true, splitTab: 'pods' });
+    if (hasActions) store.setState({ hasActed: true, splitTab: 'pods' });
   }
 
   /** The Playground keeps its own pace, whichever one the session was saved with. */
@@ -91,9 +94,8 @@ export class SessionSwitcher {
 
   /** Drops the state that belongs to the session on screen. */
   unload(): void {
-    const { store, world } = this.#deps;
-    world.resetFailures();
-    for (const id of ['engine', 'refused', 'branch']) dismissBanner(store, id);
+    const { store } = this.#deps;
+    for (const id of ['engine', 'refused', 'branch', 'moment', 'retargeted']) dismissBanner(store, id);
     store.setState(freshWorldState);
   }
 

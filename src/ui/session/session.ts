@@ -19,9 +19,10 @@ import { Clusters } from '../trace/clusters/clusters.ts';
 import type { WorldTopology } from '../trace/machines.ts';
 import { TraceWindow } from '../trace/trace-window.ts';
 import { type ActionOrigin, ActionRunner } from './action-runner.ts';
-import { dismissBanner, nothingFoundBanner, showBanner } from './banners.ts';
+import { dismissBanner, type EngineFailure, nothingFoundBanner, showBanner } from './banners.ts';
 import { BranchHistory } from './branch-history.ts';
 import { EngineConnection, type NewCommand, type UpdateListener } from './engine-connection.ts';
+import { EngineRecovery } from './engine-recovery.ts';
 import { followPlayhead } from './follow-playhead.ts';
 import { Inspection, selectedEventId } from './inspection.ts';
 import type { SessionOptions } from './session-options.ts';
@@ -64,6 +65,7 @@ export class Session {
   readonly #history: BranchHistory;
   readonly #actions: ActionRunner;
   readonly #switcher: SessionSwitcher;
+  readonly #recovery: EngineRecovery;
   readonly #viewListeners = new Set<(command: ViewCommand) => void>();
 
   constructor(options: SessionOptions) {
@@ -81,7 +83,7 @@ export class Session {
       hasPosition: () => world.isReady && (world.swap?.replacement ?? null) === null,
       isOffered: (preset) => isKnownWorld(preset, options.preset),
       onOpened: (effect) => restorer.onStorageOpened(effect),
-      translateStep: (step) => restorer.translateStep(step),
+      translateStep: (step) => (recovery.rejectsSteps() ? [] : restorer.translateStep(step)),
     });
     const core = {
       options,
@@ -106,7 +108,8 @@ export class Session {
       applyLinkView: (view) => this.#applyLinkView(view),
     });
     const restorer = new SessionRestorer({ ...core, world, history, switcher });
-    const all = { ...core, world, topology, inspection, history, actions };
+    const recovery = new EngineRecovery({ ...core, world, switcher });
+    const all = { ...core, world, topology, inspection, history, actions, recovery };
     this.#engine = engine;
     this.#story = story;
     this.#detailLoader = detailLoader;
@@ -117,6 +120,7 @@ export class Session {
     this.#history = history;
     this.#actions = actions;
     this.#switcher = switcher;
+    this.#recovery = recovery;
     this.close = followPlayhead(all);
     options.port.onUpdate((update) => {
       for (const due of restorer.filterUpdate(update)) handleUpdate(all, due);
@@ -245,7 +249,8 @@ export class Session {
   // Branches and undo
 
   undo(): void {
-    this.#history.undoOrRedo('undo');
+    if (this.#recovery.isDown) void this.undoFailedAction();
+    else this.#history.undoOrRedo('undo');
   }
 
   redo(): void {
@@ -391,7 +396,12 @@ export class Session {
   }
 
   /** Replaces a hung or crashed engine. */
-  recover(reason: 'hang' | 'broken'): void {
-    this.#world.recover(reason);
+  recover(reason: EngineFailure): void {
+    this.#recovery.onFailure(reason);
+  }
+
+  /** Restarts the engine without the action that most likely made it fail. */
+  undoFailedAction(): Promise<void> {
+    return this.#recovery.undoSuspect();
   }
 }

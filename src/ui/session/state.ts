@@ -1,6 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Chain } from '../../diagnosis/chain.ts';
 import type { ARCHITECTURE_LAYERS, CANVAS_VIEWS, Exhibit } from '../../protocol/step-view.ts';
+import type { JournalEntry } from '../../protocol/action.ts';
 import type { ChartPicture } from '../../protocol/view-state.ts';
 import type { FaultImpactRow } from '../../protocol/fault.ts';
 import type { EventId, PartId } from '../../protocol/ids.ts';
@@ -72,14 +73,16 @@ export interface Banner {
   readonly id: string;
   readonly tone: 'note' | 'problem';
   readonly text: TranslatableText;
-  /** What may be done about it: its button. */
+  /** The actions that the text is about, listed below it. */
+  readonly entries?: readonly JournalEntry[];
+  /** The banner's button. */
   readonly action?: BannerAction;
   /** A way back to another session, as a button. */
   readonly back?: { readonly label: TranslatableText; readonly go: () => void };
 }
 
 export type BannerAction =
-  | { readonly kind: 'reset' | 'break' }
+  | { readonly kind: 'reset' | 'break' | 'undo-failed' }
   | { readonly kind: 'compare'; readonly branch: string };
 
 /** Choices of the reader that presenting changes for a while. */

@@ -4,6 +4,7 @@ import type { ActionRunner } from './action-runner.ts';
 import { commandRefusedBanner, showBanner } from './banners.ts';
 import type { BranchHistory } from './branch-history.ts';
 import type { UpdateOf } from './engine-port.ts';
+import type { EngineRecovery } from './engine-recovery.ts';
 import type { Inspection } from './inspection.ts';
 import type { Core } from './session-core.ts';
 import type { Topology } from './topology.ts';
@@ -18,10 +19,11 @@ interface Deps
   readonly inspection: Inspection;
   readonly history: BranchHistory;
   readonly actions: ActionRunner;
+  readonly recovery: EngineRecovery;
 }
 
 export function handleUpdate(deps: Deps, update: Update): void {
-  const { store, engine, beside, clusters, playhead, detailLoader, world, topology, inspection } = deps;
+  const { store, beside, clusters, playhead, detailLoader, world, topology, inspection } = deps;
   if (!world.accept(update)) return;
   switch (update.kind) {
     case 'started':
@@ -45,15 +47,24 @@ export function handleUpdate(deps: Deps, update: Update): void {
     case 'fault-impact':
       return inspection.onFaultImpact(update);
     case 'refused':
-      engine.endRun();
-      playhead.answered();
-      playhead.ran();
-      return showBanner(store, commandRefusedBanner(update.message));
+      return onRefused(deps, update);
+    case 'step-begun':
+      deps.recovery.stepsBegun = update.count;
+      return;
     case 'broken':
-      return world.recover('broken');
+      return deps.recovery.onFailure('broken');
     default:
       return;
   }
+}
+
+function onRefused({ store, engine, playhead, recovery }: Deps, update: UpdateOf<'refused'>): void {
+  // An engine without a world refuses everything, and a banner already says why.
+  if (recovery.isDown && update.text === undefined) return;
+  engine.endRun();
+  playhead.answered();
+  playhead.ran();
+  showBanner(store, commandRefusedBanner(update));
 }
 
 function onTrace(deps: Deps, update: UpdateOf<'trace'>): void {
@@ -77,10 +88,13 @@ function onTrace(deps: Deps, update: UpdateOf<'trace'>): void {
   engine.wakeWaiters();
 }
 
-function onFrontier({ store, engine, playhead, world, actions }: Deps, update: UpdateOf<'frontier'>): void {
+function onFrontier(
+  { store, engine, playhead, world, actions, recovery }: Deps,
+  update: UpdateOf<'frontier'>,
+): void {
   engine.endRun(update.id);
   if (world.isBooting) return world.continueBoot();
-  world.resetFailures();
+  recovery.onFrontier(update.frontierUs);
   playhead.ran();
   store.setState({ frontierUs: update.frontierUs });
   if (update.isFull === true) actions.stopTraffic();

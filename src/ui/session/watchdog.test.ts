@@ -88,3 +88,12 @@ test('a page whose looks come late gives the engine more time', () => {
   for (let i = 0; i < 10; i += 1) sleep(2_000);
   expect(heard).toEqual(['busy']);
 });
+
+test('a run that hangs is noticed, although the command before it was answered', () => {
+  const { port, heard, wait, say } = watched();
+  port.post({ kind: 'undo', id: 1 });
+  port.post({ kind: 'run', id: 2, untilUs: 1, eventsMax: 1 });
+  say({ kind: 'branches', id: 1, current: 'main', branches: [] });
+  wait(11_000);
+  expect(heard).toContain('hang');
+});

@@ -27,6 +27,8 @@ export function watchPort(port: EnginePort, options: WatchdogOptions): EnginePor
   let starting = false;
   let hasStarted = false;
   let busy = false;
+  /** The latest `run` without a response, or 0. An update for an earlier command must not end the wait for it. */
+  let openRunId = 0;
   const setBusy = (now: boolean) => {
     if (now === busy) return;
     busy = now;
@@ -48,10 +50,12 @@ export function watchPort(port: EnginePort, options: WatchdogOptions): EnginePor
     respawn: () => {
       waitedInMs = -1;
       starting = false;
+      openRunId = 0;
       port.respawn();
     },
     post: (command) => {
       if (waitedInMs < 0) waitedInMs = 0;
+      if (command.kind === 'run') openRunId = command.id;
       if (command.kind === 'start') {
         starting = true;
         hasStarted = false;
@@ -62,7 +66,8 @@ export function watchPort(port: EnginePort, options: WatchdogOptions): EnginePor
       port.onUpdate((update: Update) => {
         if (update.kind === 'started') hasStarted = true;
         if (update.kind === 'broken' || (hasStarted && update.kind === 'trace')) starting = false;
-        waitedInMs = starting ? 0 : -1;
+        if (update.kind === 'broken' || ('id' in update && update.id >= openRunId)) openRunId = 0;
+        waitedInMs = starting || openRunId > 0 || update.kind === 'step-begun' ? 0 : -1;
         setBusy(false);
         listen(update);
       }),

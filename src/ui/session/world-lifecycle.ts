@@ -1,11 +1,10 @@
-/** Starts the world in the engine, follows its boot, and restarts it when the engine fails. */
+/** Starts the world in the engine, and follows its boot. */
 import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
 import type { Update } from '../../protocol/update.ts';
 import type { RunProvenance } from '../storage/provenance.ts';
 import type { SessionSwap } from '../storage/session-swap.ts';
-import { engineFailedBanner, showBanner, storageWaitingBanner } from './banners.ts';
-import { compareRun } from './compare-run.ts';
-import { endReplay } from './end-replay.ts';
+import { earlierVersionBanner, showBanner, storageWaitingBanner } from './banners.ts';
+import { compareRun, reportRetargeted } from './compare-run.ts';
 import type { Core } from './session-core.ts';
 
 type Deps = Core<
@@ -31,17 +30,22 @@ const WORLD_UPDATES: ReadonlySet<Update['kind']> = new Set([
   'close-up',
   'told-again',
 ]);
-const RESTARTS_MAX = 2;
+
+interface ResumePoint {
+  readonly us: number;
+  readonly made?: RunProvenance | undefined;
+  readonly isLink?: boolean;
+  /** Saved by a version that recorded no fingerprint. */
+  readonly isUnversioned?: boolean;
+  /** The user has seen this run before the engine was replaced. */
+  readonly isRestart?: boolean;
+}
 
 export class WorldLifecycle {
   seed: number;
   preset: string;
   /** Where the playhead goes after the next boot, and the fingerprint expected there. Null for a fresh cluster. */
-  resumeAt: {
-    readonly us: number;
-    readonly made?: RunProvenance | undefined;
-    readonly isLink?: boolean;
-  } | null = null;
+  resumeAt: ResumePoint | null = null;
   /** Set while the engine replays a saved session in the background. A new start cancels it. */
   swap: SessionSwap | null = null;
   /** True from the start of a world until the playhead is placed in it. */
@@ -50,7 +54,6 @@ export class WorldLifecycle {
   #startId = 0;
   /** True until the engine confirms the latest start. Updates before that belong to the previous world. */
   #isStartPending = false;
-  #failures = 0;
 
   constructor(deps: Deps) {
     this.#deps = deps;
@@ -66,14 +69,17 @@ export class WorldLifecycle {
     return this.#deps.store.getState().engine === 'ready' && !this.isBooting;
   }
 
-  start(): void {
+  /** The engine computes at least up to `aheadUs`, wherever the playhead goes. */
+  start(aheadUs = 0): void {
     const { engine, saver, options } = this.#deps;
     this.swap = null;
     engine.endRun();
     this.clear();
     // If a saved session is expected, boot in small runs so that it can take over at any time.
     const expectsSession = !saver.isHere && this.resumeAt === null && options.journal.expects();
-    this.#startId = this.replay(expectsSession ? 0 : Math.max(BOOT_UNTIL_US, this.resumeAt?.us ?? 0));
+    this.#startId = this.replay(
+      expectsSession ? 0 : Math.max(BOOT_UNTIL_US, aheadUs, this.resumeAt?.us ?? 0),
+    );
     this.#isStartPending = true;
   }
 
@@ -106,7 +112,7 @@ export class WorldLifecycle {
 
   /** Once the trace is long enough, shows the first frame: the resumed position, or the booted cluster playing. */
   tryFinishBoot(): void {
-    const { store, trace, clusters, playhead, positions } = this.#deps;
+    const { store, trace, playhead, positions } = this.#deps;
     const { resumeAt } = this;
     const us = resumeAt?.us ?? BOOT_UNTIL_US;
     if (trace.frontierUs < us) return;
@@ -117,13 +123,20 @@ export class WorldLifecycle {
     store.setState({ engine: 'ready', openedAtUs: us });
     this.#reportSlowStorage();
     playhead.place(us, Math.max(us, isFresh ? 0 : positions.playedToUs(trace.branch)));
-    if (resumeAt?.made !== undefined) compareRun(store, clusters.wholeOf(trace), us, resumeAt.made);
+    if (!isFresh) this.#reportDifferences(resumeAt);
     const { mode, reducedMotion } = store.getState();
     const isLive = mode === 'playground' && playhead.pace === 'live';
     const plays = isLive ? !playhead.isInPast && resumeAt?.isLink !== true : isFresh && !reducedMotion;
     if (plays && !playhead.isStepping) playhead.play();
     // Seeking makes the engine compute ahead, which the caption for this very instant depends on.
     else playhead.seek(us);
+  }
+
+  #reportDifferences({ us, made, isUnversioned, isRestart }: ResumePoint): void {
+    const { store, trace, clusters } = this.#deps;
+    if (isRestart === true) return;
+    if (made !== undefined) compareRun(store, clusters.wholeOf(trace), us, made, 'saved');
+    if (!reportRetargeted(store) && isUnversioned === true) showBanner(store, earlierVersionBanner);
   }
 
   /** A banner with the same id may already explain why the saved session is missing. */
@@ -137,29 +150,5 @@ export class WorldLifecycle {
     const { store } = this.#deps;
     if (store.getState().engine === (isBusy ? 'ready' : 'busy'))
       store.setState({ engine: isBusy ? 'busy' : 'ready' });
-  }
-
-  resetFailures(): void {
-    this.#failures = 0;
-  }
-
-  /** Replaces the engine and replays the session up to the same time. Gives up at the third failure in a row. */
-  recover(reason: 'hang' | 'broken'): void {
-    const { store, playhead, positions, options } = this.#deps;
-    this.#failures += 1;
-    endReplay(this.#deps);
-    positions.markPlayed(store.getState().branch, Math.floor(playhead.playedToUs));
-    // During a boot the playhead has no position yet, so the original target stays.
-    if (!this.isBooting) this.resumeAt = { us: Math.floor(playhead.us) };
-    playhead.pause();
-    options.port.respawn();
-    if (this.#failures > RESTARTS_MAX) {
-      store.setState({ engine: 'broken' });
-      showBanner(store, engineFailedBanner);
-      return;
-    }
-    store.setState({ engine: 'restarting' });
-    showBanner(store, { id: 'engine', tone: 'problem', text: { code: `shell.banner.${reason}` } });
-    this.start();
   }
 }

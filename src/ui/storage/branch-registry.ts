@@ -1,12 +1,12 @@
 /** Derives a session's branches from its steps, without running the engine. */
-import type { SessionStep } from '../../protocol/action.ts';
+import type { ActionStep, SessionStep } from '../../protocol/action.ts';
 
-/** One branch: when something was done on it, and what undo and redo lead to. */
+/** One branch: its actions, and what undo and redo lead to. */
 interface Line {
   readonly id: string;
-  acts: readonly number[];
+  acts: readonly ActionStep[];
   readonly inherited: number;
-  undone: readonly number[];
+  undone: readonly ActionStep[];
   readonly left?: Line;
   begunHere?: Line | undefined;
 }
@@ -16,6 +16,8 @@ export interface BranchRegistry {
   /** Branch that is current at the end. */
   readonly current: string;
   readonly branches: readonly string[];
+  /** The actions in effect on that branch, oldest first. */
+  readonly actions: readonly ActionStep[];
   /** How many branches were ever made: the next one is called after this number plus one. */
   readonly made: number;
   /** The steps that changed something, each with the branch that was current behind it. */
@@ -30,7 +32,8 @@ export function branchRegistryOf(steps: readonly SessionStep[]): BranchRegistry 
   const book = new BranchRegistryBuilder();
   const taken: { readonly step: SessionStep; readonly current: string }[] = [];
   for (const step of steps) if (book.take(step)) taken.push({ step, current: book.current.id });
-  return { current: book.current.id, branches: book.lines.map(({ id }) => id), made: book.made, taken };
+  const { current, lines, made } = book;
+  return { current: current.id, actions: current.acts, branches: lines.map(({ id }) => id), made, taken };
 }
 
 class BranchRegistryBuilder {
@@ -42,7 +45,7 @@ class BranchRegistryBuilder {
   take(step: SessionStep): boolean {
     switch (step.kind) {
       case 'act':
-        this.#act(step.atUs, step.playedToUs);
+        this.#act(step);
         return true;
       case 'begin':
         this.#open({ acts: [], inherited: 0, left: this.current });
@@ -66,14 +69,15 @@ class BranchRegistryBuilder {
   }
 
   #fork(atUs: number): void {
-    const acts = this.current.acts.filter((us) => us <= atUs);
+    const acts = this.current.acts.filter((act) => act.atUs <= atUs);
     this.#open({ acts, inherited: acts.length });
   }
 
-  #act(atUs: number, playedToUs: number): void {
-    const acts = this.current.acts.filter((us) => us <= atUs);
+  #act(step: ActionStep): void {
+    const { atUs, playedToUs } = step;
+    const acts = this.current.acts.filter((act) => act.atUs <= atUs);
     if (atUs < playedToUs) this.#fork(atUs);
-    this.current.acts = [...acts, atUs];
+    this.current.acts = [...acts, step];
     this.current.undone = [];
     this.current.begunHere = undefined;
   }
@@ -98,7 +102,7 @@ class BranchRegistryBuilder {
     const line = this.current;
     const [next, ...rest] = line.undone;
     if (next !== undefined) {
-      line.acts = [...line.acts.filter((us) => us <= next), next];
+      line.acts = [...line.acts.filter((act) => act.atUs <= next.atUs), next];
       line.undone = rest;
       return true;
     }

@@ -1,6 +1,13 @@
 /** The session journal, stored in IndexedDB. */
 import { type IDBPDatabase, openDB } from 'idb';
-import type { JournalChange, Journal, PendingWrite, StoredSessions, StorageNotice } from './journal.ts';
+import type {
+  JournalChange,
+  Journal,
+  PendingWrite,
+  SavedSession,
+  StoredSessions,
+  StorageNotice,
+} from './journal.ts';
 import {
   inactiveSessionKey,
   CURRENT_SESSION_KEY,
@@ -14,16 +21,20 @@ import {
   setCanary,
   savePendingWrite,
 } from './pending-writes.ts';
+import { LocalStorageBackup } from './local-storage-backup.ts';
+import { requestPersistentStorage } from './persistent-storage.ts';
 import { type StepLogEntry, checksummedEntry } from './step-log.ts';
 import { SessionLock } from './session-lock.ts';
 
 const DATABASE = 'kube-orrery';
 const STORE = 'session';
 const STEPS = 'steps';
+/** Firefox asks the user about persistent storage, so the page waits until there is some work to lose. */
+const PERSIST_FROM_STEPS = 5;
 
 /**
- * Sessions in IndexedDB: one entry a step, chained by checks, and a small record of the place; sessions set aside in one record each. Nothing
- * here waits for a time: a busy machine answers late, and is waited for. Only an error is a refusal.
+ * Stores one checksummed entry per step, a small record for the position, and one record per inactive session.
+ * There are no timeouts, because a busy machine responds late. Only an error counts as a failure.
  */
 export class IndexedDbJournal implements Journal {
   readonly visit = `${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 8)}`;
@@ -33,6 +44,11 @@ export class IndexedDbJournal implements Journal {
   #entries: readonly StepLogEntry[] = [];
   /** How many entries lie in the database: more than were read if its end was torn. */
   #stored = 0;
+  /** With `#entries`, a copy of what the database should hold, to write it again if it is cleared. */
+  #aside: ReadonlyMap<string, SavedSession> = new Map();
+  #position: Pick<JournalChange, 'place' | 'taken'> | null = null;
+  readonly #backup = new LocalStorageBackup();
+  #hasAskedToPersist = false;
   #queue: Promise<unknown> = Promise.resolve();
   #hasFailed = false;
   /** Counts how often the storage was opened. */
@@ -41,7 +57,7 @@ export class IndexedDbJournal implements Journal {
 
   constructor(tell: (news: StorageNotice) => void) {
     this.#tell = tell;
-    this.#lock = new SessionLock(this.visit, () => tell('elsewhere'));
+    this.#lock = new SessionLock(this.visit, () => tell({ kind: 'elsewhere' }));
   }
 
   readonly expects = hasCanary;
@@ -55,16 +71,12 @@ export class IndexedDbJournal implements Journal {
       return await this.#read();
     } catch (error) {
       // A page that goes away has given up its own question.
-      if (round === this.#round && !this.#isClosed) this.#tell('refused');
+      if (round === this.#round && !this.#isClosed) this.#tell({ kind: 'refused' });
       throw error;
     }
   };
 
-  readonly write = (change: JournalChange): Promise<void> => {
-    const done = this.#queue.then(() => this.#carryOut(change));
-    this.#queue = done.catch(() => undefined);
-    return done;
-  };
+  readonly write = (change: JournalChange): Promise<void> => this.#inOrder(() => this.#carryOut(change));
 
   readonly note = (note: PendingWrite | null): void => savePendingWrite(this.visit, note);
   readonly forget = clearPendingWrites;
@@ -88,13 +100,18 @@ export class IndexedDbJournal implements Journal {
     ]);
     const records = new Map(keys.map((key, i) => [String(key), values[i]]));
     const { current, aside, taken, whole, news } = parseDatabaseContents({ records, entries }, hasCanary());
-    if (news !== null) this.#tell(news);
-    if (news === 'lost') setCanary(false);
+    const notes = await orphanedPendingWrites(this.visit);
+    // A page that comes back still has the session in memory, and so does a pending write from its first step.
+    const hasCopy = this.#position !== null || notes.some((note) => note.hasMet && note.behind === 0);
+    if (news !== null && !(news.kind === 'lost' && hasCopy)) this.#tell(news);
+    if (news?.kind === 'lost') setCanary(false);
+    this.#aside = aside;
+    this.#position = current === null ? null : { place: current.place, taken };
     this.#entries = whole;
     this.#stored = entries.length;
     if (current !== null && whole.length < current.steps.length)
       await this.write({ behind: 0, steps: current.steps, place: current.place, taken });
-    return { current, aside, taken, notes: await orphanedPendingWrites(this.visit) };
+    return { current, aside, taken, notes };
   }
 
   #opened(): Promise<IDBPDatabase> {
@@ -104,51 +121,110 @@ export class IndexedDbJournal implements Journal {
         if (from < 1) database.createObjectStore(STORE);
         if (from < 2) database.createObjectStore(STEPS);
       },
-      // A newer page wants to change the database: this one lets go of it.
-      blocking: (_from, _to, event) => (event.target as IDBDatabase).close(),
+      // Another page deletes or upgrades the database, and must not wait for this connection.
+      blocking: (_from, _to, event) => {
+        (event.target as IDBDatabase).close();
+        this.#onDisconnected();
+      },
+      // The browser closes the connection when the user clears the site's data.
+      terminated: () => this.#onDisconnected(),
     });
     return this.#database;
   }
 
-  /** A connection may have been closed by the browser: then a new one is tried once. */
+  /** Writes the position again at once, which restores whatever is missing or reports the failure. */
+  #onDisconnected(): void {
+    this.#database = null;
+    this.#inOrder(async () => {
+      // After a failed write, only the saver has all the steps, and the warning is on screen.
+      if (this.#position !== null && !this.#isClosed && !this.#hasFailed)
+        await this.#carryOut({ ...this.#position, behind: this.#entries.length, steps: [] });
+    }).catch(() => undefined);
+  }
+
+  #inOrder(work: () => Promise<void>): Promise<void> {
+    const done = this.#queue.then(work);
+    this.#queue = done.catch(() => undefined);
+    return done;
+  }
+
+  /** The browser may have closed the connection, so a failed write is tried once more with a new one. */
   async #carryOut(change: JournalChange): Promise<void> {
     if (change.behind > this.#entries.length) throw new Error('steps are missing before these');
+    let wasCleared: boolean;
     try {
-      await this.#put(change).catch(() => {
+      wasCleared = await this.#put(change).catch(() => {
+        void this.#database?.then((open) => open.close()).catch(() => undefined);
         this.#database = null;
         return this.#put(change);
       });
     } catch (error) {
       if (!this.#hasFailed && !this.#isClosed) {
         this.#hasFailed = true;
-        this.#tell('stopped');
+        this.#tell({ kind: 'stopped' });
       }
       throw error;
     }
+    if (wasCleared) this.#backup.restore();
+    this.#backup.update();
+    if (wasCleared || this.#hasFailed) this.#tell({ kind: wasCleared ? 'rewritten' : 'resumed' });
+    this.#hasFailed = false;
+    this.#askToPersist(change);
   }
 
-  async #put({ behind, steps, place, taken, aside = [] }: JournalChange): Promise<void> {
+  /** Opening a link writes many steps at once, but they are not the user's work yet. */
+  #askToPersist({ behind, steps }: JournalChange): void {
+    const isDue = behind > 0 && steps.length > 0 && this.#entries.length >= PERSIST_FROM_STEPS;
+    if (!isDue || this.#hasAskedToPersist) return;
+    this.#hasAskedToPersist = true;
+    void requestPersistentStorage();
+  }
+
+  /** Applies a change in one transaction. Returns true if the database had lost something, which is now back. */
+  async #put({ behind, steps, place, taken, aside: asideChanges = [] }: JournalChange): Promise<boolean> {
     const entries = this.#entries.slice(0, behind);
-    const change = (await this.#opened()).transaction([STORE, STEPS], 'readwrite');
-    const log = change.objectStore(STEPS);
-    const asked: Promise<unknown>[] = [change.done];
-    if (behind < this.#stored) asked.push(log.delete(IDBKeyRange.lowerBound(behind)));
-    for (const step of steps) {
-      const entry = checksummedEntry(step, entries.at(-1) ?? null);
-      asked.push(log.put(entry, entries.length));
-      entries.push(entry);
-    }
-    const records = change.objectStore(STORE);
-    for (const [name, session] of aside)
-      asked.push(
-        session === null
-          ? records.delete(inactiveSessionKey(name))
-          : records.put(session, inactiveSessionKey(name)),
+    for (const step of steps) entries.push(checksummedEntry(step, entries.at(-1) ?? null));
+    const aside = new Map(this.#aside);
+    const transaction = (await this.#opened()).transaction([STORE, STEPS], 'readwrite');
+    const log = transaction.objectStore(STEPS);
+    const records = transaction.objectStore(STORE);
+    const requests: Promise<unknown>[] = [transaction.done];
+    const putEntries = (from: number, to: number) =>
+      entries.slice(from, to).map((entry, i) => log.put(entry, from + i));
+    // The check runs first, but the change does not wait for it: the page may be closing.
+    const check = Promise.all([log.count(), records.getAllKeys()]).then(async ([count, keys]) => {
+      const lostAside = [...aside].filter(
+        ([name]) => this.#aside.has(name) && !keys.includes(inactiveSessionKey(name)),
       );
-    asked.push(records.put(positionRecord(place, taken), CURRENT_SESSION_KEY));
-    await Promise.all(asked);
+      const hasPosition = this.#position === null || keys.includes(CURRENT_SESSION_KEY);
+      if (hasPosition && count >= this.#stored && lostAside.length === 0) return false;
+      const restored = lostAside.map(([name, session]) => records.put(session, inactiveSessionKey(name)));
+      await Promise.all([...putEntries(0, behind), ...restored]);
+      return true;
+    });
+    requests.push(check);
+    try {
+      if (behind < this.#stored) requests.push(log.delete(IDBKeyRange.lowerBound(behind)));
+      requests.push(...putEntries(behind, entries.length));
+      for (const [name, session] of asideChanges) {
+        if (session === null) aside.delete(name);
+        else aside.set(name, session);
+        const key = inactiveSessionKey(name);
+        requests.push(session === null ? records.delete(key) : records.put(session, key));
+      }
+      requests.push(records.put(positionRecord(place, taken, entries.length), CURRENT_SESSION_KEY));
+    } catch (error) {
+      // A request that throws does not abort its transaction, and half a change must not be committed.
+      void Promise.allSettled(requests);
+      transaction.abort();
+      throw error;
+    }
+    await Promise.all(requests);
     this.#entries = entries;
     this.#stored = entries.length;
-    if (entries.length > 0 || aside.length > 0) setCanary(true);
+    this.#aside = aside;
+    this.#position = { place, taken };
+    if (entries.length > 0 || aside.size > 0) setCanary(true);
+    return check;
   }
 }

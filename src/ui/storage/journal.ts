@@ -92,18 +92,24 @@ export interface Journal {
   readonly close: () => void;
 }
 
-/** What a reader should know of the storage. */
+/** What the user should know about storage. */
 export type StorageNotice =
-  /** The browser threw an earlier session away. */
-  | 'lost'
-  /** The end of the journal could not be read; everything before it is back. */
-  | 'torn'
-  /** Another tab keeps the session. */
-  | 'elsewhere'
-  /** The storage refused on the way: full, or closed. */
-  | 'stopped'
-  /** The browser keeps nothing for this page. */
-  | 'refused';
+  /** Only the first `restored` of the session's `total` steps could be read. */
+  | { readonly kind: 'torn'; readonly restored: number; readonly total: number }
+  | {
+      readonly kind: /** A session was saved earlier, and is gone. */
+        | 'lost'
+        /** Another tab has the session. */
+        | 'elsewhere'
+        /** A write failed. */
+        | 'stopped'
+        /** Writes succeed again, and nothing is missing. */
+        | 'resumed'
+        /** Storage was cleared while the page was open, and everything was written again. */
+        | 'rewritten'
+        /** Storage could not be opened. */
+        | 'refused';
+    };
 
 /** Keeps everything in memory, no longer than the page. */
 export function memoryJournal(): Journal {

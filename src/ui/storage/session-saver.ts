@@ -36,6 +36,8 @@ interface SaverOptions {
 export class SessionSaver {
   readonly #options: SaverOptions;
   #steps: readonly SessionStep[] = [];
+  /** How many of the last steps are still being written, and have not been sent to the engine. */
+  #unsent = 0;
   #aside: ReadonlyMap<string, SavedSession> = new Map();
   #taken: readonly string[] = [];
   #isOpen = false;
@@ -73,8 +75,13 @@ export class SessionSaver {
     return this.#steps.length > Math.max(this.#sure, this.#given);
   }
 
+  /** The steps that the engine has been given. */
+  get steps(): readonly SessionStep[] {
+    return this.#unsent === 0 ? this.#steps : this.#steps.slice(0, -this.#unsent);
+  }
+
   recordOf(seed: number, preset: string): SessionRecord {
-    return { version: 2, release: RELEASE, seed, preset, steps: this.#steps };
+    return { version: 2, release: RELEASE, seed, preset, steps: this.steps };
   }
 
   /** The page begins with a session that nobody has to fetch. */
@@ -140,8 +147,28 @@ export class SessionSaver {
     return this.#inOrder(async () => {
       const steps = this.#options.translateStep(step);
       this.#steps = [...this.#steps, ...steps];
+      this.#unsent = steps.length;
       await this.#written();
+      this.#unsent = 0;
       for (const taken of steps) carryOut(taken);
+    });
+  }
+
+  /** Replaces the session's first steps, `before`, and keeps those that were taken since. */
+  replaceSteps(before: readonly SessionStep[], after: readonly SessionStep[]): Promise<void> {
+    return this.#inOrder(async () => {
+      // Storage has responded in the meantime, and merged other steps in.
+      if (before.some((step, i) => step !== this.#steps[i])) return;
+      const changed = before.findIndex((step, i) => step !== after[i]);
+      const kept = changed < 0 ? before.length : changed;
+      this.#steps = [...after, ...this.#steps.slice(before.length)];
+      this.#epoch += 1;
+      this.#sure = Math.min(this.#sure, kept);
+      this.#handed = this.#sure;
+      this.#given = Math.min(this.#given, kept);
+      const { made: _outdated, ...place } = this.#place();
+      this.#lastPlace = place;
+      await this.#written(place);
     });
   }
 

@@ -88,12 +88,12 @@ test('of a torn session all is there that stands before the tear', () => {
   const torn = [...ENTRIES.slice(0, 2), { step: { kind: 'undo' } }, ...ENTRIES.slice(3)];
   const { current: found, news } = parseDatabaseContents({ records: current(RECORD), entries: torn }, true);
   expect(found?.steps).toEqual(STEPS.slice(0, 2));
-  expect(news).toBe('torn');
+  expect(news).toEqual({ kind: 'torn', restored: 2, total: ENTRIES.length });
 });
 
 test('an empty database is a loss only if something was kept', () => {
   const empty = { records: new Map(), entries: [] };
-  expect(parseDatabaseContents(empty, true).news).toBe('lost');
+  expect(parseDatabaseContents(empty, true).news).toEqual({ kind: 'lost' });
   expect(parseDatabaseContents(empty, false).news).toBeNull();
 });
 

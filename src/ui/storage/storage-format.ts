@@ -36,25 +36,32 @@ export function parseDatabaseContents(
   const old = fromVersion1(found);
   if (old !== null) return { current: old, aside, taken: [], whole: [], news: null };
   if (!isSessionPosition(found))
-    return { current: null, aside, taken: [], whole: [], news: wasKept && aside.size === 0 ? 'lost' : null };
-  const { version: _version, taken = [], ...place } = found;
+    return { current: null, aside, taken: [], whole: [], news: wasKept ? { kind: 'lost' } : null };
+  const { version: _version, taken = [], stepCount = 0, ...position } = found;
   const whole = intactEntries(entries);
   const steps = whole.map((entry) => entry.step);
-  return {
-    current: { steps, place },
-    aside,
-    taken,
-    whole,
-    news: whole.length < entries.length ? 'torn' : null,
-  };
+  const total = Math.max(entries.length, stepCount);
+  if (whole.length === total) return { current: { steps, place: position }, aside, taken, whole, news: null };
+  // The fingerprint is that of all the steps.
+  const { made: _made, ...place } = position;
+  const news = { kind: 'torn', restored: whole.length, total } as const;
+  return { current: { steps, place }, aside, taken, whole, news };
 }
 
-/** The record of a place. */
-export function positionRecord(place: SessionPosition, taken: readonly string[]): PlaceRecord {
-  return { version: 2, ...place, taken };
+/** `stepCount` reveals steps that are missing at the end, which the checksums cannot. */
+export function positionRecord(
+  place: SessionPosition,
+  taken: readonly string[],
+  stepCount: number,
+): PlaceRecord {
+  return { version: 2, ...place, taken, stepCount };
 }
 
-type PlaceRecord = SessionPosition & { readonly version: 2; readonly taken?: readonly string[] };
+type PlaceRecord = SessionPosition & {
+  readonly version: 2;
+  readonly taken?: readonly string[];
+  readonly stepCount?: number;
+};
 
 /** What version 1 wrote: the one current branch, in one piece. */
 function fromVersion1(value: unknown): SavedSession | null {

@@ -107,6 +107,8 @@ function withPendingWrite(shelf: StoredSessions, note: PendingWrite): StoredSess
 
 function noted(found: SavedSession | null, note: PendingWrite): SavedSession | null {
   const { steps, behind, place } = note;
+  // Storage has lost the steps that these follow. On their own, they would replay as a different session.
+  if (behind > (found?.steps.length ?? 0)) return found;
   if (found === null) return steps.length === 0 ? null : { steps, place };
   const there = found.steps.slice(behind);
   if (there.length === 0 || (note.hasMet && startsWith(steps, there))) {

@@ -80,6 +80,14 @@ test('another fingerprint causes a banner only if the run differs', async () => 
     return sessions.map(({ state }) => state.banners.filter(({ id }) => id === 'moment'));
   };
   expect(await banners(String(record['run']))).toEqual([[], []]);
-  const banner = { text: { code: 'share.differs', params: { release } } };
-  expect(await banners('00000000')).toMatchObject([[banner], [banner]]);
+  expect(await banners('00000000')).toMatchObject([
+    [{ text: { code: 'share.differs', params: { release, isOther: 1 } } }],
+    [{ text: { code: 'storage.differs', params: { release } } }],
+  ]);
+});
+
+test('work that this release saved is never said to come from another one', async () => {
+  const made = { release: CURRENT, run: '00000000' };
+  const { state } = await openSaved({ ...OLD.saved, place: { ...OLD.saved.place, made } });
+  expect(state.banners).toEqual([]);
 });

@@ -1,0 +1,54 @@
+import type { Action, JournalEntry } from '../protocol/action.ts';
+import { clickText } from '../protocol/addons/dashboard.ts';
+import { type Translate, useText } from '../ui/kit/i18n.ts';
+import { formatClock } from '../ui/kit/template.ts';
+import { describeFault } from '../ui/narration/fault-labels.ts';
+import { usePartNames } from '../ui/session/use-part-names.ts';
+import css from './shell.module.css';
+
+function labelOf(action: Action, t: Translate, nameOf: (part: string) => string): string {
+  switch (action.kind) {
+    case 'kubectl':
+      return action.line;
+    case 'http':
+      return `${action.request.method} ${action.request.uri}`;
+    case 'interrupt':
+    case 'http-cancel':
+      return '^C';
+    case 'traffic':
+      return `${action.traffic.perSecond}/s ${action.traffic.url}`;
+    case 'dashboard':
+      return clickText(action.click);
+    case 'fault':
+      return t.say(describeFault(action.fault, nameOf));
+    case 'faults':
+      return action.begin.map((fault) => t.say(describeFault(fault, nameOf))).join(', ') || t('fault.heal');
+    case 'heal':
+      return t('fault.heal');
+    case 'heal-all':
+      return t('fault.healAll');
+    default:
+      return t(`storage.action.${action.kind}`, { machine: action.machine });
+  }
+}
+
+/** The actions that a banner is about. The list scrolls, so it takes the keyboard focus. */
+export function BannerActions({ actions }: { readonly actions: readonly JournalEntry[] }) {
+  const t = useText();
+  const { nameOf } = usePartNames();
+  return (
+    <ul className={css.bannerActions} tabIndex={0} aria-label={t('storage.actions')}>
+      {actions.map(({ atUs, action }, i) => (
+        <li key={i}>
+          <span className="numbers">{formatClock(atUs)}</span>
+          <div>
+            <code className="mono">{labelOf(action, t, nameOf)}</code>
+            {action.retargeted?.map(({ from, to }) => (
+              <span key={from}>{t(to === null ? 'storage.unmatched' : 'storage.was', { from })}</span>
+            ))}
+          </div>
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,164 @@
+/** Restarts an engine that crashed or hung, and lets the user remove the action that caused it. */
+import type { ActionStep, SessionStep } from '../../protocol/action.ts';
+import {
+  actionUndoneBanner,
+  engineBanner,
+  type EngineFailure,
+  type RecoveryStage,
+  showBanner,
+} from './banners.ts';
+import { endReplay } from './end-replay.ts';
+import type { Core } from './session-core.ts';
+import type { SessionSwitcher } from './session-switcher.ts';
+import { rankSuspects, withoutAction } from './suspects.ts';
+import type { WorldLifecycle } from './world-lifecycle.ts';
+
+interface Deps extends Core<'options' | 'store' | 'engine' | 'trace' | 'playhead' | 'positions' | 'saver'> {
+  readonly world: WorldLifecycle;
+  readonly switcher: SessionSwitcher;
+}
+
+/** Failures that follow each other without the engine getting past them. */
+interface Incident {
+  readonly reason: EngineFailure;
+  readonly failures: number;
+  /** How many of the session's steps the engine had begun. */
+  readonly stepsBegun: number;
+  /** The failure lies between these two times. */
+  readonly reachedUs: number;
+  readonly untilUs: number;
+  readonly suspects: readonly ActionStep[];
+}
+
+/** A replay without the first suspect. If it fails at the same step, the suspect is put back. */
+interface Trial {
+  readonly before: readonly SessionStep[];
+  readonly after: readonly SessionStep[];
+}
+
+const RESTARTS_MAX = 2;
+/** One run of the engine ends within this span, however far ahead the page asked. */
+const RUN_MAX_IN_US = 300_000_000;
+
+export class EngineRecovery {
+  /** Reported by the engine, and reset when it is replaced. */
+  stepsBegun = 0;
+  readonly #deps: Deps;
+  #incident: Incident | null = null;
+  #trial: Trial | null = null;
+  #stage: RecoveryStage = 'restarting';
+
+  constructor(deps: Deps) {
+    this.#deps = deps;
+    deps.store.subscribe(({ engine }, before) => {
+      if (engine === before.engine) return;
+      // Another session is being loaded.
+      if (engine === 'starting') this.#incident = this.#trial = null;
+      else if (engine === 'ready' && before.engine === 'restarting') this.#onRestarted();
+    });
+  }
+
+  /** True while a failure keeps the session from running. */
+  get isDown(): boolean {
+    const { engine } = this.#deps.store.getState();
+    return engine === 'broken' || engine === 'restarting';
+  }
+
+  /** Without an engine, a new step is not saved. The banner says again what to do instead. */
+  rejectsSteps(): boolean {
+    if (this.#deps.store.getState().engine !== 'broken') return false;
+    this.#show(this.#stage);
+    return true;
+  }
+
+  onFrontier(frontierUs: number): void {
+    const incident = this.#incident;
+    // The suspects stay, because the banner still offers to undo the first.
+    if (incident !== null && frontierUs > incident.untilUs)
+      this.#incident = { ...incident, failures: 0, reachedUs: 0, untilUs: 0 };
+  }
+
+  /** Replaces the engine and replays the session. Gives up at the third failure in a row. */
+  onFailure(reason: EngineFailure): void {
+    const { store, engine, trace, saver, world } = this.#deps;
+    // The idle replacement can fail too, if its code cannot be loaded.
+    if (store.getState().engine === 'broken') return;
+    const { stepsBegun } = this;
+    const [earlier, trial] = [this.#incident, this.#trial];
+    const reachedUs = Math.max(earlier?.reachedUs ?? 0, world.isBooting ? 0 : trace.frontierUs);
+    const askedUs = Math.min(engine.requestedUs, trace.frontierUs + RUN_MAX_IN_US);
+    const untilUs = Math.max(earlier?.untilUs ?? 0, askedUs, reachedUs);
+    this.#trial = null;
+    this.#stopEngine();
+    if (earlier !== null && trial !== null && this.#putBack(earlier, trial, stepsBegun)) return;
+    const failures = trial === null ? (earlier?.failures ?? 0) + 1 : RESTARTS_MAX + 1;
+    const suspects = rankSuspects(saver.steps.slice(0, stepsBegun), reachedUs);
+    this.#incident = { reason, failures, stepsBegun, reachedUs, untilUs, suspects };
+    const givesUp = failures > RESTARTS_MAX;
+    store.setState({ engine: givesUp ? 'broken' : 'restarting' });
+    this.#show(givesUp ? 'stopped' : 'restarting');
+    if (!givesUp) world.start();
+  }
+
+  /** Restarts the engine without the action that the banner names, and computes past the failure. */
+  async undoSuspect(): Promise<void> {
+    const { store, saver, world } = this.#deps;
+    const incident = this.#incident;
+    const [suspect] = incident?.suspects ?? [];
+    if (incident === null || suspect === undefined || this.#trial !== null) return;
+    const before = saver.steps;
+    const trial = { before, after: withoutAction(before, suspect) };
+    this.#trial = trial;
+    this.#stopEngine();
+    store.setState({ engine: 'restarting' });
+    this.#show('undoing');
+    // The recorded fingerprint is that of the run with the action.
+    if (world.resumeAt !== null) world.resumeAt = { ...world.resumeAt, made: undefined };
+    await saver.replaceSteps(trial.before, trial.after);
+    if (this.#trial === trial) world.start(incident.untilUs);
+  }
+
+  /** Returns false if the engine got further than before: then the undo helped, and this is another failure. */
+  #putBack(incident: Incident, { before, after }: Trial, stepsBegun: number): boolean {
+    const { store, saver } = this.#deps;
+    if (stepsBegun > incident.stepsBegun - (before.length - after.length)) return false;
+    void saver.replaceSteps(after, before);
+    this.#incident = { ...incident, suspects: incident.suspects.slice(1) };
+    store.setState({ engine: 'broken' });
+    this.#show('putBack');
+    return true;
+  }
+
+  /** Ends the engine, and records where the next boot resumes. */
+  #stopEngine(): void {
+    const { store, playhead, positions, options, world, switcher } = this.#deps;
+    endReplay(this.#deps);
+    const { swap } = world;
+    const { branch, bookmarks } = store.getState();
+    world.swap = null;
+    if (swap !== null && swap.replacement !== null) switcher.load(swap.replacement);
+    // During a boot the playhead has no position yet, so the original target stays.
+    else if (!world.isBooting) {
+      if (swap !== null) store.setState({ bookmarks: swap.mergeBookmarks(bookmarks) });
+      positions.markPlayed(swap?.rename(branch) ?? branch, Math.floor(playhead.playedToUs));
+      world.resumeAt = { us: Math.floor(playhead.us), isRestart: true };
+    }
+    world.isBooting = true;
+    playhead.pause();
+    options.port.respawn();
+    this.stepsBegun = 0;
+  }
+
+  #onRestarted(): void {
+    const [undone] = this.#incident?.suspects ?? [];
+    if (this.#trial === null || undone === undefined) return this.#show('restarted');
+    this.#incident = this.#trial = null;
+    showBanner(this.#deps.store, actionUndoneBanner(undone));
+  }
+
+  #show(stage: RecoveryStage): void {
+    if (this.#incident === null) return;
+    this.#stage = stage;
+    showBanner(this.#deps.store, engineBanner(stage, this.#incident.reason, this.#incident.suspects[0]));
+  }
+}
