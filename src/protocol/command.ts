@@ -6,16 +6,34 @@ import type { AddOnQuery } from './addons/queries.ts';
 export type Command =
   /** Makes the world of the record and takes all its steps again; answers `started`. */
   | { readonly kind: 'start'; readonly id: number; readonly record: SessionRecord; readonly untilUs: number }
-  /** Lets virtual time run until `untilUs` (the engine may stop earlier, it says how far it came in `frontier`). */
-  | { readonly kind: 'run'; readonly id: number; readonly untilUs: number; readonly eventsMax: number }
+  /**
+   * Runs until `untilUs`, or stops earlier; answers `frontier`. With `keepFromUs`, the engine may drop the part
+   * of the trace before that instant.
+   */
+  | {
+      readonly kind: 'run';
+      readonly id: number;
+      readonly untilUs: number;
+      readonly eventsMax: number;
+      readonly keepFromUs?: number;
+    }
+  /** Moves the trace's window to an instant outside it; answers `trace` with `openedAtUs`. */
+  | { readonly kind: 'open-at'; readonly id: number; readonly atUs: number }
   /** Carries out one step of the session; answers `branches`, and `trace` where the shown branch changed. */
   | (SessionStep & { readonly id: number })
   /**
    * Shows a second branch beside the current one: it is told whole in `compared`, computed up to `untilUs`, and from then on it keeps up with every
    * `run`. Empty: no longer.
    */
-  | { readonly kind: 'compare'; readonly id: number; readonly branch: string; readonly untilUs: number }
-  /** The current branch is told once more from its beginning; answers `told-again`. */
+  | {
+      readonly kind: 'compare';
+      readonly id: number;
+      readonly branch: string;
+      readonly untilUs: number;
+      /** The playhead, which the trace must include. */
+      readonly atUs?: number;
+    }
+  /** Sends the current branch's window again; answers `told-again`. */
   | { readonly kind: 'tell-again'; readonly id: number }
   /** Body, headers and diff of one event; answers `detail`. */
   | { readonly kind: 'inspect'; readonly id: number; readonly event: EventId }

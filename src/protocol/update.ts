@@ -1,5 +1,6 @@
 import type { ChangeChunk } from '../base/encoding/change-log.ts';
 import type { JsonChange } from '../base/encoding/json-change.ts';
+import type { Hash64 } from '../base/hashing/hash.ts';
 import type { JournalEntry, SessionRecord } from './action.ts';
 import type { ChartPicture, ViewState, RuleTraversal } from './view-state.ts';
 import type { ActiveFault, FaultImpactRow } from './fault.ts';
@@ -115,6 +116,15 @@ export interface UnsampledSpan {
   readonly viewStates: readonly ViewStateChangeAt[];
 }
 
+/** Where a window of a trace begins. */
+export interface WindowStart {
+  /** The trace is complete from this instant on. Of the time before, only a summary is left. */
+  readonly startUs: number;
+  /** The last event that the summary covers, and the run's fingerprint up to it. */
+  readonly lastEvent: EventId;
+  readonly fingerprint: Hash64;
+}
+
 /**
  * A batch of what happened between two instants of one branch, oldest first. `rewindToUs` ≥ 0 says that everything the page holds
  * of this branch later than that instant is void (an action dropped the unseen future, or another branch is shown: then the whole branch
@@ -126,6 +136,12 @@ export interface TraceUpdate {
   readonly branch: string;
   readonly rewindToUs: number;
   readonly keptEvents: number;
+  /** Set if the batch replaces all that the page holds. Its lists then begin with the summary. */
+  readonly window?: WindowStart;
+  /** The page should reduce everything before this instant to a summary, as the engine has. */
+  readonly dropBeforeUs?: number;
+  /** Set if the batch answers `open-at`. */
+  readonly openedAtUs?: number;
   readonly events: readonly TraceEvent[];
   /** Set where so many requests came that only a sample of them is among `events`: from the first to the last event that was left out. */
   readonly sampled?: { readonly fromUs: number; readonly toUs: number };
@@ -165,14 +181,7 @@ export type Update =
       readonly current: string;
       readonly branches: readonly BranchInfo[];
     }
-  /** `isFull`: so much is computed that there is no room for more requests from outside. */
-  | {
-      readonly kind: 'frontier';
-      readonly id: number;
-      readonly branch: string;
-      readonly frontierUs: number;
-      readonly isFull?: true;
-    }
+  | { readonly kind: 'frontier'; readonly id: number; readonly branch: string; readonly frontierUs: number }
   /** Null when the branch is not computed as far. */
   | { readonly kind: 'close-up'; readonly id: number; readonly closeUp: UnsampledSpan | null }
   | { readonly kind: 'detail'; readonly id: number; readonly detail: EventDetail | null }

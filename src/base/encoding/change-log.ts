@@ -61,6 +61,13 @@ export class ChangeLog {
     this.loose = this.loose.filter(([atUs]) => atUs < us);
   }
 
+  /** Drops the pieces that end before `us`, and returns how many changes they held. */
+  dropBefore(us: number): number {
+    const isLooseOld = (this.loose[0]?.[0] ?? us) < us;
+    const count = isLooseOld ? this.pieces.length : this.pieces.findLastIndex(({ atUs }) => atUs < us);
+    return this.pieces.splice(0, Math.max(0, count)).length * PIECE_LENGTH;
+  }
+
   /** A log of its own with the same changes. */
   fork(): ChangeLog {
     const copy = new ChangeLog();

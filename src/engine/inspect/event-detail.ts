@@ -217,11 +217,7 @@ function describeObject(
   };
 }
 
-/** The object as its last write before the event `id` left it; undefined when the trace knows of none. */
+/** The object as its last write before the event `id` left it, or undefined. */
 function objectBefore(simulator: Simulator, key: string, id: EventId): unknown {
-  for (let i = id - 2; i >= 0; i -= 1) {
-    const event = simulator.trace.rareAt(i);
-    if (event?.kind === 'object' && event.key === key) return simulator.trace.payloadOf(event.id);
-  }
-  return undefined;
+  return simulator.trace.objectBefore(key, id - 1)?.object ?? undefined;
 }

@@ -68,7 +68,7 @@ const tellings = ({ simulator }: Timeline) =>
 
 describe('parts that come while the world runs', () => {
   test('begin, talk, end with a result, and leave; the trace tells of it', () => {
-    const timeline = new Timeline(config);
+    const timeline = Timeline.start(config);
     timeline.run(1.5 * SECOND);
     expect(ids(timeline)).toEqual(['parent', 'child-0']);
     timeline.run(3.5 * SECOND);
@@ -89,7 +89,7 @@ describe('parts that come while the world runs', () => {
   });
 
   test('one that comes again has its old number and new luck', () => {
-    const timeline = new Timeline(config);
+    const timeline = Timeline.start(config);
     timeline.run(30 * SECOND);
     expect(timeline.simulator.states).toHaveLength(5);
     const told = timeline.simulator.states[0] as readonly { kind: string; process: string; result: number }[];
@@ -99,10 +99,10 @@ describe('parts that come while the world runs', () => {
   });
 
   test('an instant is the same however it was reached, and on every branch', () => {
-    const straight = new Timeline(config);
+    const straight = Timeline.start(config);
     straight.run(7.2 * SECOND);
     const hash = straight.simulator.stateHash();
-    const wandering = new Timeline(config);
+    const wandering = Timeline.start(config);
     wandering.run(40 * SECOND);
     expect(wandering.at(1.5 * SECOND, (simulator) => simulator.present().length)).toBe(2);
     expect(wandering.at(7.2 * SECOND, (simulator) => simulator.stateHash())).toBe(hash);
@@ -117,7 +117,7 @@ describe('parts that come while the world runs', () => {
   });
 
   test('a person can end one: its keeper hears of it; a machine without power loses all', () => {
-    const timeline = new Timeline(config);
+    const timeline = Timeline.start(config);
     timeline.run(1.5 * SECOND);
     const act = (fault: Extract<Action, { kind: 'fault' }>['fault']) =>
       timeline.act(timeline.frontierUs, { kind: 'fault', fault });

@@ -192,7 +192,7 @@ describe('power and other faults', () => {
 });
 
 test('undone, it leaves the world as it was; done again, it leads to the same future', () => {
-  const timeline = new Timeline(config);
+  const timeline = Timeline.start(config);
   timeline.run(SECOND);
   const plain = timeline.fork(SECOND);
   plain.run(3 * SECOND);

@@ -52,7 +52,7 @@ const kinds = (simulator: Simulator) =>
   simulator.trace.events().map((e: TraceEvent) => (e.kind === 'note' ? e.code : e.kind));
 const timeline = (seed = 7) => {
   const parts = [player('a', 'b'), player('b', 'a')];
-  return new Timeline({
+  return Timeline.start({
     seed,
     parts,
     links: [{ a: 'a', b: 'b', wire: 'http' }],

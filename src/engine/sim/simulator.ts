@@ -7,7 +7,7 @@
 import { Timers } from './timers.ts';
 import { LinkArrivals } from './link-arrivals.ts';
 import { fail, must } from '../../base/assert.ts';
-import { Hasher, hashData, hashToHex } from '../../base/hashing/hash.ts';
+import { type Hash64, Hasher, hashData, hashToHex } from '../../base/hashing/hash.ts';
 import { DueQueue } from '../../base/collections/heap.ts';
 import { STREAM_WORDS, streamSeed, WordStream } from '../../base/hashing/random-stream.ts';
 import type { Action } from '../../protocol/action.ts';
@@ -46,6 +46,7 @@ export interface Checkpoint {
   readonly lastDue: Float64Array;
   readonly faults: FaultState;
   readonly traceLength: number;
+  readonly traceHash: Hash64;
 }
 
 const IN_ROSTER = 'every number of a part is in the roster';
@@ -435,6 +436,7 @@ export class Simulator implements SimulatorCore {
       lastDue: this.lanes.save(),
       faults: this.faults,
       traceLength: this.trace.length,
+      traceHash: this.trace.hash(),
     };
   }
 
@@ -463,7 +465,7 @@ export class Simulator implements SimulatorCore {
     });
     this.lanes.load(from.lastDue);
     this.faults = from.faults;
-    this.trace.goTo(from.traceLength);
+    this.trace.goTo(from.traceLength, from.traceHash);
   }
 
   /** Whoever had come by then, and nobody else, has a seat. */
@@ -481,7 +483,7 @@ export class Simulator implements SimulatorCore {
 
   /** Hash of everything that decides the future, as 16 hex digits. */
   stateHash(): string {
-    const { traceLength: _length, dead: _dead, members, ...rest } = this.checkpoint();
+    const { traceLength: _length, traceHash: _hash, dead: _dead, members, ...rest } = this.checkpoint();
     const hasher = new Hasher();
     const queue = rest.queue
       .filter((item) => !this.dead.has(item.sequence))

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { HASH_START } from '../../base/hashing/hash.ts';
 import { TraceLog } from './trace-log.ts';
 import { PAGE_SIZE } from './trace-page.ts';
 
@@ -19,7 +20,7 @@ test.each([0, 5, PAGE_SIZE, PAGE_SIZE + 5])(
     const first = new TraceLog();
     write(first, 'a', 2 * PAGE_SIZE + 9);
     const whole = first.fork();
-    first.goTo(count);
+    first.goTo(count, HASH_START);
     const second = first.fork();
     first.drop();
     write(first, 'b', PAGE_SIZE);

@@ -1,30 +1,25 @@
-import { fnv1a32, HASH_START, Hasher, type Hash64, hashToHex } from '../../base/hashing/hash.ts';
+import { fnv1a32, Hasher, type Hash64, hashToHex } from '../../base/hashing/hash.ts';
 import { must } from '../../base/assert.ts';
 import type { EventId, PartId } from '../../protocol/ids.ts';
-import type { HopEvent, TraceEvent } from '../../protocol/trace.ts';
+import type { HopEvent, ObjectEvent, TraceEvent } from '../../protocol/trace.ts';
+import type { ObjectAt } from '../../protocol/update.ts';
 import type { PhaseRequest } from './part.ts';
 import type { DeliverItem } from './queue-item.ts';
 import { PAGE_SIZE, type RareEvent, type HopMetadata, TracePage } from './trace-page.ts';
 
-/** Places where the hash is remembered lie at most this far apart once it has passed there. */
-const HASH_KEPT_EVERY = 4096;
-
-/** The hash of the first `length` events. */
-interface HashedUpTo {
-  readonly length: number;
-  readonly hash: Hash64;
-}
-
 const KIND_CODE = { hop: 1, phase: 2, object: 3, log: 4, note: 5 } as const;
 
 /**
- * Everything that happened, in order, with a rolling hash over it. The event with id n stands at index n − 1; hops and phases stand in columns and are made
- * into events when they are asked for. What an event carries (a hop's body, an object) is kept by reference; it never crosses the wall
- * unasked. What a replay makes again is numbered and hashed but not stored: it is already there. New events are hashed only when somebody asks for
- * the hash: most runs never do, and it would cost them a twentieth of their time.
+ * The events of a branch in order, with a rolling hash. The event with id n is at index n − 1. Payloads (a
+ * hop's body, an object) are kept by reference. Events that a replay produces again are numbered and hashed,
+ * but not stored twice. Old events can be dropped; `Timeline` recomputes them.
  */
 export class TraceLog {
-  /** Full pages never change, and branches share them. */
+  /** The index of the oldest event that is still stored. */
+  first = 0;
+  /** The API objects as of `first`. Empty if the branch has no summarizer. */
+  private earlierObjects: readonly ObjectAt[] = [];
+  /** Begins with the page of `first`. Full pages never change, and branches share them. */
   private pages: TracePage[] = [];
   private stored = 0;
   /** Where an event stands for a moment that a replay makes again. */
@@ -33,7 +28,6 @@ export class TraceLog {
   /** Hash of the first `hashed` events; what follows up to `count` is stored and still to be mixed in. */
   private hasher = new Hasher();
   private hashed = 0;
-  private kept: readonly HashedUpTo[] = [{ length: 0, hash: HASH_START }];
 
   /** How many events lie before the present instant. */
   get length(): number {
@@ -63,7 +57,7 @@ export class TraceLog {
 
   private pageOfNext(): TracePage {
     if (this.count < this.stored) return (this.passing ??= new TracePage());
-    if (this.count === this.pages.length * PAGE_SIZE) this.pages.push(new TracePage());
+    if (this.pageIndexOf(this.count) === this.pages.length) this.pages.push(new TracePage());
     return this.pageAt(this.count);
   }
 
@@ -76,14 +70,18 @@ export class TraceLog {
   }
 
   private pageAt(place: number): TracePage {
-    return this.pages[Math.floor(place / PAGE_SIZE)] as TracePage;
+    return this.pages[this.pageIndexOf(place)] as TracePage;
+  }
+
+  private pageIndexOf(place: number): number {
+    return Math.floor(place / PAGE_SIZE) - Math.floor(this.first / PAGE_SIZE);
   }
 
   private has(place: number): boolean {
-    return place >= 0 && place < this.stored;
+    return place >= this.first && place < this.stored;
   }
 
-  /** How many events are stored. After going back there may be more of them than lie before the present instant. */
+  /** The index after the last stored event. After going back, it may be greater than `length`. */
   get size(): number {
     return this.stored;
   }
@@ -94,7 +92,7 @@ export class TraceLog {
   }
 
   /** All stored events, or those from a place on. */
-  events(from = 0): readonly TraceEvent[] {
+  events(from = this.first): readonly TraceEvent[] {
     return Array.from({ length: this.size - from }, (_, i) => this.at(from + i) as TraceEvent);
   }
 
@@ -117,77 +115,98 @@ export class TraceLog {
     return must(this.at(id - 1), 'an event that is named is in the trace');
   }
 
-  /** Goes to a place among the stored events. Those behind it stay until `drop` (a replay will pass over them again). */
-  goTo(length: number): void {
-    this.count = length;
-    if (this.hashed > length) this.hashFrom(length);
+  /** The last version of an object that was written before an index. Its `object` is null after a deletion. */
+  objectBefore(key: string, place: number): ObjectAt | undefined {
+    for (let i = place - 1; i >= this.first; i -= 1) {
+      const event = this.rareAt(i);
+      if (event?.kind === 'object' && event.key === key) return this.versionOf(event);
+    }
+    return this.earlierObjects.findLast((version) => version.key === key);
   }
 
-  /** Forgets stored events behind the present length: the future is open again. */
+  /** The writes of API objects, oldest first. Of the dropped ones, only those that a summary keeps. */
+  objectWrites(): readonly ObjectAt[] {
+    const writes = [...this.earlierObjects];
+    for (let place = this.first; place < this.count; place += 1) {
+      const event = this.rareAt(place);
+      if (event?.kind === 'object') writes.push(this.versionOf(event));
+    }
+    return writes;
+  }
+
+  versionOf({ id, atUs, key, verb }: ObjectEvent): ObjectAt {
+    return { atUs, key, object: verb === 'DELETED' ? null : this.payloadOf(id) };
+  }
+
+  /** Moves to an index, with the hash up to there. Later events stay until `drop`, for a replay to pass over. */
+  goTo(length: number, hash: Hash64): void {
+    this.count = length;
+    this.hashed = length;
+    this.hasher = new Hasher(hash);
+  }
+
+  /** Drops the events after the present length. */
   drop(): void {
     this.pages = this.pagesUpToNow();
     this.stored = this.count;
-    this.kept = this.kept.filter((kept) => kept.length <= this.count);
   }
 
-  /** A trace of its own that shares all events up to now. */
+  /** Drops the events before an index. `objects` are the API objects there. */
+  dropBefore(place: number, objects: readonly ObjectAt[]): void {
+    if (place < this.first) return;
+    this.catchUp();
+    this.pages = this.pages.slice(this.pageIndexOf(place));
+    this.first = place;
+    this.earlierObjects = objects;
+  }
+
+  /** Drops all events, and continues at an index. */
+  restart(length: number, hash: Hash64, objects: readonly ObjectAt[]): void {
+    this.pages = length % PAGE_SIZE === 0 ? [] : [new TracePage()];
+    this.first = length;
+    this.stored = length;
+    this.earlierObjects = objects;
+    this.goTo(length, hash);
+  }
+
+  /** A separate trace that shares all events up to now. */
   fork(): TraceLog {
     const copy = new TraceLog();
+    copy.restart(this.first, this.hash(), this.earlierObjects);
     copy.pages = this.pagesUpToNow();
     copy.stored = this.count;
-    copy.kept = this.kept.filter((kept) => kept.length <= this.count);
-    copy.count = this.count;
-    copy.hashFrom(this.count);
+    copy.goTo(this.count, this.hash());
     return copy;
   }
 
-  /** The full pages, and a copy of the one that is still written on. */
+  /** The full pages, and a copy of the one that is still being written. */
   private pagesUpToNow(): TracePage[] {
-    const pages = this.pages.slice(0, Math.floor(this.count / PAGE_SIZE));
+    const pages = this.pages.slice(0, this.pageIndexOf(this.count));
     const rest = this.count % PAGE_SIZE;
     if (rest > 0) pages.push(new TracePage(this.pageAt(this.count), rest));
     return pages;
   }
 
-  /** Hash of all events before the present instant, as 16 hex digits. */
-  hashText(): string {
+  /** The hash of all events before the present instant, including dropped ones. */
+  hash(): Hash64 {
     this.catchUp();
-    return hashToHex(this.hasher.value());
+    return this.hasher.value();
   }
 
-  /** Takes the last remembered hash that is not behind `length`. */
-  private hashFrom(length: number): void {
-    const from = must(
-      this.kept.findLast((kept) => kept.length <= length),
-      'the hash of no events is remembered',
-    );
-    this.hasher = new Hasher(from.hash);
-    this.hashed = from.length;
+  /** The same as 16 hex digits. */
+  hashText(): string {
+    return hashToHex(this.hash());
   }
 
-  /** Mixes in what was stored since the hash was last asked for. */
   private catchUp(): void {
-    for (; this.hashed < this.count; this.hashed += 1) {
-      if (this.hashed % HASH_KEPT_EVERY === 0) this.keepHash();
-      this.mix(this.eventOf(this.hashed + 1));
-    }
+    for (; this.hashed < this.count; this.hashed += 1) this.mix(this.eventOf(this.hashed + 1));
   }
 
-  /** An event that a replay made again counts as it is now: a run that came out differently has another hash. */
+  /** Hashes the replayed event and not the stored one, so that a replay that differs has another hash. */
   private mixAgain(event: TraceEvent): void {
-    if (this.hashed < this.count) {
-      this.catchUp();
-      this.keepHash();
-    }
+    this.catchUp();
     this.mix(event);
     this.hashed += 1;
-  }
-
-  private keepHash(): void {
-    const { hashed } = this;
-    const after = this.kept.findLastIndex((kept) => kept.length <= hashed);
-    if (this.kept[after]?.length === hashed) return;
-    this.kept = this.kept.toSpliced(after + 1, 0, { length: hashed, hash: this.hasher.value() });
   }
 
   private name(text: string): void {

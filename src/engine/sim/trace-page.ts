@@ -20,8 +20,8 @@ const PHASE = 256;
 const THINGS = 6;
 
 /**
- * Some events of a trace, in columns. All are kept as long as the session lasts: in columns one takes half of what it takes as an object, the garbage collector
- * does not carry it around, and a trace that grows copies nothing.
+ * A block of a trace's events, stored in columns. That takes half the memory of objects and gives the garbage
+ * collector less to do.
  */
 export class TracePage {
   /** When it happened; when a hop arrives or a phase ends. */

@@ -1,7 +1,7 @@
 import type { ChartPicture } from '../../protocol/view-state.ts';
 import type { LinkEntry, RosterEntry } from '../../protocol/update.ts';
 import type { SimulatorConfig } from '../sim/simulator-core.ts';
-import { Timeline } from '../sim/timeline.ts';
+import { type Summarizer, Timeline } from '../sim/timeline.ts';
 import { routeAction } from './actions.ts';
 import { bootstrapObjects } from './bootstrap/bootstrap.ts';
 import { federationBlueprint, type WorldBlueprint } from './federation/federation.ts';
@@ -14,6 +14,7 @@ import type { Topology } from './topology.ts';
 export { routeAction } from './actions.ts';
 export { answerAddOnQuery } from './add-ons.ts';
 export { Timeline } from '../sim/timeline.ts';
+export type { SavedCheckpoint } from '../sim/checkpoints.ts';
 export type { Simulator } from '../sim/simulator.ts';
 export { EXTERNAL_RESPONSE_CODE } from '../sim/part-context.ts';
 export { requestFrom } from '../cli/kubectl/external-clients.ts';
@@ -69,6 +70,6 @@ export function createWorld(preset: string, seed: number): World {
 }
 
 /** A world's first branch, booted. */
-export function createTimeline(world: World): Timeline {
-  return new Timeline(world.config);
+export function createTimeline(world: World, summarize?: Summarizer): Timeline {
+  return Timeline.start(world.config, summarize);
 }

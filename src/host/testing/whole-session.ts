@@ -4,6 +4,7 @@ import { type Journal, memoryJournal } from '../../ui/storage/journal.ts';
 import type { EnginePort } from '../../ui/session/engine-port.ts';
 import { Session } from '../../ui/session/session.ts';
 import type { SharedMoment } from '../../ui/storage/shared-moment.ts';
+import type { TraceLimits } from '../worker/branch-window.ts';
 import { SessionHost } from '../worker/session-host.ts';
 
 const stillFrames: FrameSource = { nowInMs: () => 0, request: () => () => undefined };
@@ -12,10 +13,10 @@ const stillFrames: FrameSource = { nowInMs: () => 0, request: () => () => undefi
 export async function openSession(
   journal: Journal = memoryJournal(),
   shared: SharedMoment | null = null,
-  room?: number,
+  limits?: TraceLimits,
 ): Promise<Session> {
   let listen: (update: Update) => void = () => undefined;
-  const host = new SessionHost((update) => listen(structuredClone(update)), room);
+  const host = new SessionHost((update) => listen(structuredClone(update)), limits);
   const port: EnginePort = {
     // As a worker would: later, but in order.
     post: (command) => queueMicrotask(() => host.handle(command)),

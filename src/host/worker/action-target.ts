@@ -47,7 +47,7 @@ function isMeant(hop: HopEvent, { from, to, verb, subject }: MessageTarget): boo
 
 function nthInFlight({ trace, nowUs }: Simulator, aim: MessageTarget): HopEvent | null {
   let before = aim.nth;
-  for (let place = 0; place < trace.size; place += 1) {
+  for (let place = trace.first; place < trace.size; place += 1) {
     if (trace.otherAt(place) !== null) continue;
     const hop = trace.at(place) as HopEvent;
     if (hop.dueAtUs <= nowUs || !isMeant(hop, aim)) continue;

@@ -1,22 +1,26 @@
 import { type Action, type JournalEntry, NO_ACTION, type SessionStep } from '../../protocol/action.ts';
 import type { BranchInfo } from '../../protocol/update.ts';
-import { createTimeline, type Timeline, type World } from '../../engine/world/world.ts';
+import type { World } from '../../engine/world/world.ts';
 import { resolveActionTarget } from './action-target.ts';
-import { Recorder } from './recorder.ts';
 import { retargetNames } from './retarget-names.ts';
+import {
+  advance,
+  putToRest,
+  reach,
+  type RecordedTimeline,
+  startRecorded,
+  TRACE_LIMITS,
+  type TraceLimits,
+} from './branch-window.ts';
 
-export interface Branch {
+export interface Branch extends RecordedTimeline {
   readonly id: string;
   name: string;
   readonly parent: string;
   readonly forkAtUs: number;
-  readonly timeline: Timeline;
-  readonly recorder: Recorder;
   /** Journal entries taken over from the parent; they cannot be undone here. */
   readonly inherited: number;
   redo: readonly JournalEntry[];
-  /** Events that it shares with the branch that it left: they are held once. */
-  readonly shared: number;
   /** A fresh beginning leads back to the branch that was left for it. */
   left?: Branch | undefined;
   /** The fresh beginning that was taken back last: redo goes there again. */
@@ -31,20 +35,20 @@ export class Branches {
   list: readonly Branch[];
   current: Branch;
   readonly world: World;
+  private readonly limits: TraceLimits;
   private count = 1;
   private missed: readonly Action[] = [];
 
-  constructor(world: World) {
+  constructor(world: World, limits = TRACE_LIMITS) {
     this.world = world;
+    this.limits = limits;
     this.current = {
       id: 'main',
       name: 'main',
       parent: '',
       forkAtUs: 0,
-      timeline: createTimeline(world),
-      recorder: new Recorder(world.objects),
+      ...startRecorded(world, limits),
       inherited: 0,
-      shared: 0,
       redo: [],
     };
     this.list = [this.current];
@@ -96,7 +100,11 @@ export class Branches {
     else this.cutBack(branch, atUs);
     branch.redo = [];
     branch.begunHere = undefined;
-    const renamed = retargetNames(action, branch.recorder.objectWrites, branch.timeline.journal);
+    const renamed = retargetNames(
+      action,
+      () => branch.timeline.simulator.trace.objectWrites(),
+      branch.timeline.journal,
+    );
     const here = resolveActionTarget(branch.timeline.simulator, renamed);
     try {
       this.carryOut(branch, { atUs, action: here ?? NO_ACTION });
@@ -113,7 +121,7 @@ export class Branches {
     const { timeline, recorder } = branch;
     timeline.act(atUs, action);
     try {
-      this.advance(branch, atUs);
+      advance(branch, atUs);
     } catch (error) {
       timeline.undo();
       recorder.rewind(atUs, timeline.simulator.trace.size);
@@ -122,19 +130,20 @@ export class Branches {
   }
 
   private fork(from: Branch, atUs: number): Branch {
-    this.advance(from, atUs);
+    reach(from, atUs);
     this.count += 1;
     const id = `branch-${this.count}`;
-    const timeline = from.timeline.fork(atUs);
+    const recorder = from.recorder.fork();
+    const timeline = from.timeline.fork(atUs, recorder.summarize);
+    recorder.rewind(atUs, timeline.simulator.trace.size);
     const branch: Branch = {
       id,
       name: id,
       parent: from.id,
       forkAtUs: atUs,
       timeline,
-      recorder: from.recorder.fork(atUs, timeline.simulator.trace.size),
+      recorder,
       inherited: timeline.journal.length,
-      shared: timeline.simulator.trace.size,
       redo: [],
     };
     this.list = [...this.list, branch];
@@ -149,14 +158,12 @@ export class Branches {
       name: name ?? id,
       parent: '',
       forkAtUs: 0,
-      timeline: createTimeline(this.world),
-      recorder: new Recorder(this.world.objects),
+      ...startRecorded(this.world, this.limits),
       inherited: 0,
-      shared: 0,
       redo: [],
       left: this.current,
     };
-    this.advance(branch, atUs);
+    advance(branch, atUs);
     this.count += 1;
     this.list = [...this.list, branch];
     this.current = branch;
@@ -180,12 +187,14 @@ export class Branches {
 
   private undo(): number {
     const branch = this.current;
+    const { frontierUs } = branch.timeline;
     const undone = branch.timeline.journal.length > branch.inherited ? branch.timeline.undo() : undefined;
     if (!undone) {
       this.leaveBeginning(branch);
       return -1;
     }
     branch.redo = [undone, ...branch.redo];
+    if (undone.atUs > frontierUs) branch.recorder.close();
     branch.recorder.rewind(undone.atUs, branch.timeline.simulator.trace.size);
     // The undone action had changed faces at that very instant: draw them as they are without it.
     branch.recorder.settle(branch.timeline.simulator);
@@ -212,7 +221,7 @@ export class Branches {
     if (step.kind === 'rename-branch') branch.name = step.name;
     else if (step.kind === 'delete-branch') this.deleteBranch(branch);
     else {
-      this.advance(branch, step.untilUs);
+      reach(branch, step.untilUs);
       this.current = branch;
     }
   }
@@ -229,22 +238,22 @@ export class Branches {
     }
   }
 
-  /** How many events all branches hold together: what a session takes of the memory grows with them. */
-  get eventsHeld(): number {
-    return this.list.reduce((sum, { timeline, shared }) => sum + timeline.simulator.trace.size - shared, 0);
+  /** Frees the oldest branches that are not shown, until the others together store no more than one may. */
+  freeHiddenBranches(besideId: string): void {
+    let stored = 0;
+    for (const branch of this.list.toReversed()) {
+      if (branch === this.current || branch.id === besideId) continue;
+      const { size, first } = branch.timeline.simulator.trace;
+      stored += size - first;
+      if (stored > this.limits.storedMax && size > first) putToRest(branch);
+    }
   }
 
   /** Goes back on this branch: the unseen future is dropped. */
   private cutBack(branch: Branch, atUs: number): void {
-    this.advance(branch, atUs);
+    reach(branch, atUs);
     branch.timeline.rewind(atUs);
     branch.recorder.rewind(atUs, branch.timeline.simulator.trace.size);
-  }
-
-  advance(branch: Branch, untilUs: number, eventsMax = Number.POSITIVE_INFINITY): void {
-    const { timeline, recorder } = branch;
-    timeline.run(untilUs, eventsMax, () => recorder.look(timeline.simulator));
-    recorder.settle(timeline.simulator);
   }
 
   named(id: string): Branch {
@@ -259,7 +268,7 @@ export class Branches {
       name: b.name,
       parent: b.parent,
       forkAtUs: b.forkAtUs,
-      frontierUs: b.timeline.frontierUs,
+      frontierUs: b.timeline.reachedUs,
       journal: b.timeline.journal,
       canUndo:
         b.timeline.journal.length > b.inherited || (b.left !== undefined && this.list.includes(b.left)),

@@ -28,11 +28,11 @@ export class EventSampler {
   private seen = 0;
   private rates: Rate[] = [];
 
-  /** Places of the events from `from` on that are told, in order. */
-  places({ trace }: Simulator, from: number): readonly number[] {
-    for (; this.seen < trace.size; this.seen += 1) this.judge(trace.eventOf(this.seen + 1));
+  /** The indexes of the events in a range that are sent, in order. */
+  places({ trace }: Simulator, from: number, to: number): readonly number[] {
+    for (; this.seen < to; this.seen += 1) this.judge(trace.eventOf(this.seen + 1));
     const told: number[] = [];
-    for (let place = from; place < trace.size; place += 1) if (!this.isLeftOut(place + 1)) told.push(place);
+    for (let place = from; place < to; place += 1) if (!this.isLeftOut(place + 1)) told.push(place);
     return told;
   }
 

@@ -1,151 +1,203 @@
-import { sizeOnWire } from './wire-size.ts';
 import type { TraceEvent } from '../../protocol/trace.ts';
-import type { FaultsAt, ObjectAt } from '../../protocol/update.ts';
-import type { Simulator, World } from '../../engine/world/world.ts';
-import { ViewStateThrottle } from './view-state-throttle.ts';
+import { EMPTY_SUMMARY, extendSummary, type TraceSummary } from '../../protocol/trace-summary.ts';
+import type { FaultsAt, ObjectAt, TraceUpdate } from '../../protocol/update.ts';
+import type { SavedCheckpoint, Simulator, World } from '../../engine/world/world.ts';
+import { EventSampler } from './event-sampler.ts';
+import { eventForPage } from './page-event.ts';
 import { ViewStateLogs } from './view-state-logs.ts';
 import { viewStateOf } from './view-state-of.ts';
-import { EventSampler } from './event-sampler.ts';
+import { ViewStateThrottle } from './view-state-throttle.ts';
 
-/** What one branch has to tell the page, and how much of it was told. Faces and objects are kept for branches that are shown again. */
+/** The window's start stays this far behind the instant that the page needs, for views that look back. */
+const LOOK_BACK_IN_US = 30_000_000;
+
+export type Batch = Omit<TraceUpdate, 'kind' | 'branch' | 'rewindToUs' | 'frontierUs' | 'hash'>;
+
+/** The part of a branch that the page holds, or would hold if the branch were shown. */
+interface Window {
+  start: SavedCheckpoint;
+  /** Where the start moves next. */
+  nextStart: SavedCheckpoint;
+  readonly viewStates: ViewStateLogs;
+  faults: FaultsAt[];
+  /** How much the page has. Null if it has nothing of this window. */
+  sent: { readonly events: number; readonly faults: number } | null;
+}
+
+/** Records the view states of one branch's window, and batches what the page does not have yet. */
 export class Recorder {
-  private viewStates = new ViewStateLogs();
-  private objects: ObjectAt[] = [];
-  private faults: FaultsAt[] = [{ atUs: 0, faults: [] }];
-  private told = { events: 0, objects: 0, faults: 0 };
-  private seenEvents = 0;
+  /** Null while the branch is not recorded. `Branches` then recomputes a window when it needs one. */
+  private window: Window | null = null;
   private readonly busy = new ViewStateThrottle();
-  private sample = new EventSampler();
+  private readonly initialObjects: World['objects'];
+  private readonly sampler: EventSampler;
 
-  constructor(objects: World['objects'] = []) {
-    this.objects = objects.map(([key, object]) => ({ atUs: 0, key, object }));
+  constructor(initialObjects: World['objects'], sampler = new EventSampler()) {
+    this.initialObjects = initialObjects;
+    this.sampler = sampler;
   }
 
-  /** After each step: draws the faces of the parts that changed. Only the last of an instant can be seen. */
-  look(simulator: Simulator): void {
-    if (simulator.nextDueUs() === simulator.nowUs) return;
-    for (const index of this.busy.due(simulator.nowUs)) this.drawViewState(simulator, index);
-    if (simulator.touched.size > 0) this.settle(simulator);
-  }
-
-  /** Draws the faces of all parts that changed, but for those of busy parts that can wait. */
-  settle(simulator: Simulator): void {
-    for (const index of simulator.touched)
-      if (!this.busy.waits(index, simulator.partAt(index).kind, simulator.nowUs))
-        this.drawViewState(simulator, index);
-    simulator.touched.clear();
-    const { trace } = simulator;
-    for (; this.seenEvents < trace.size; this.seenEvents += 1) {
-      const event = trace.rareAt(this.seenEvents);
-      if (event?.kind === 'object') {
-        const object = event.verb === 'DELETED' ? null : simulator.trace.payloadOf(event.id);
-        this.objects.push({ atUs: event.atUs, key: event.key, object });
-      }
-    }
-    if (this.faults[this.faults.length - 1]?.faults !== simulator.faults.active) {
-      this.faults.push({ atUs: simulator.nowUs, faults: simulator.faults.active });
-    }
-  }
-
-  /** Oldest first. Retargeting needs only the first and the latest write of each object, and its deletion. */
-  get objectWrites(): readonly ObjectAt[] {
-    return this.objects;
-  }
-
-  /** An object as it was at an instant, or null. */
-  objectAt(key: string, atUs: number): unknown {
-    let found: unknown = null;
-    for (const entry of this.objects) {
-      if (entry.atUs > atUs) break;
-      if (entry.key === key) found = entry.object;
-    }
-    return found;
-  }
-
-  /** Forgets what lies behind `atUs`; the trace now has `events` events. */
-  rewind(atUs: number, events: number): void {
-    const keep = <T extends { readonly atUs: number }>(list: T[]) =>
-      list.filter((entry) => entry.atUs <= atUs);
-    this.viewStates.rewind(atUs);
-    this.objects = keep(this.objects);
-    this.faults = keep(this.faults);
-    this.seenEvents = events;
-    this.told = {
-      events: Math.min(this.told.events, events),
-      objects: Math.min(this.told.objects, this.objects.length),
-      faults: Math.min(this.told.faults, this.faults.length),
+  /** The branch's `Summarizer`. It works without a window. */
+  readonly summarize = (simulator: Simulator, before: SavedCheckpoint | undefined): TraceSummary => {
+    const { trace, nowUs, faults } = simulator;
+    const summary = before?.summary ?? {
+      ...EMPTY_SUMMARY,
+      objects: (this.initialObjects ?? []).map(([key, object]) => ({ atUs: 0, key, object })),
     };
-    this.sample.cut(events);
+    const places = this.sampler.places(simulator, before?.checkpoint.traceLength ?? 0, trace.length);
+    const events = places.map((place) => trace.eventOf(place + 1));
+    // Actions change the faults, and each action has a checkpoint just before it.
+    const changed = { atUs: before?.checkpoint.nowUs ?? 0, faults: faults.active };
+    const added = {
+      events,
+      objects: objectsOf(simulator, events),
+      faults: summary.faults.at(-1)?.faults === faults.active ? [] : [changed],
+    };
+    const after = extendSummary(summary, added, before === undefined ? 0 : nowUs + 1);
+    const forPage = (event: TraceEvent) =>
+      event.id > summary.lastEvent ? eventForPage(trace, event) : event;
+    return { ...after, events: after.events.map(forPage) };
+  };
+
+  /** Begins a window. The simulator must stand at this checkpoint. */
+  open(start: SavedCheckpoint): void {
+    const faults = [...start.summary.faults];
+    this.window = { start, nextStart: start, viewStates: new ViewStateLogs(), faults, sent: null };
     this.busy.clear();
   }
 
-  fork(atUs: number, events: number): Recorder {
-    const copy = new Recorder();
-    copy.viewStates = this.viewStates.fork();
-    copy.objects = this.objects.slice();
-    copy.faults = this.faults.slice();
-    copy.sample = this.sample.fork();
-    copy.rewind(atUs, events);
+  close(): void {
+    this.window = null;
+  }
+
+  /** The first instant of the window, or infinity without one. */
+  get startUs(): number {
+    return this.window?.start.summary.startUs ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** Call it after each step. Of the view states of one instant, only the last can be seen. */
+  look(simulator: Simulator): void {
+    const { window } = this;
+    if (window === null || simulator.nextDueUs() === simulator.nowUs) return;
+    for (const index of this.busy.due(simulator.nowUs)) draw(window, simulator, index);
+    if (simulator.touched.size > 0) this.settle(simulator);
+  }
+
+  /** Records the view states of all parts that changed, except for busy parts that can wait. */
+  settle(simulator: Simulator): void {
+    const { window } = this;
+    if (window === null) return;
+    // So much was computed at once that events were dropped before they were sent.
+    if (simulator.trace.first > unsentPlaceOf(window)) return this.close();
+    for (const index of simulator.touched)
+      if (!this.busy.waits(index, simulator.partAt(index).kind, simulator.nowUs))
+        draw(window, simulator, index);
+    simulator.touched.clear();
+    if (window.faults.at(-1)?.faults !== simulator.faults.active)
+      window.faults.push({ atUs: simulator.nowUs, faults: simulator.faults.active });
+  }
+
+  /** Discards what lies after `atUs`. The trace now has `events` events. */
+  rewind(atUs: number, events: number): void {
+    const { window } = this;
+    this.sampler.cut(events);
+    this.busy.clear();
+    if (window === null) return;
+    if (events < window.start.checkpoint.traceLength || atUs < this.startUs) return this.close();
+    if (events < window.nextStart.checkpoint.traceLength || atUs < window.nextStart.summary.startUs)
+      window.nextStart = window.start;
+    window.viewStates.rewind(atUs);
+    window.faults = window.faults.filter((entry) => entry.atUs <= atUs);
+    window.sent &&= {
+      events: Math.min(window.sent.events, events),
+      faults: Math.min(window.sent.faults, window.faults.length),
+    };
+  }
+
+  /** Call `rewind` on the copy next. */
+  fork(): Recorder {
+    const { window } = this;
+    const copy = new Recorder(this.initialObjects, this.sampler.fork());
+    copy.window = window && { ...window, viewStates: window.viewStates.fork(), sent: null };
     return copy;
   }
 
-  /** The page starts over with this branch: everything is to be told again. */
+  /** The next batch is the whole window. */
   again(): void {
-    this.viewStates.again();
-    this.told = { events: 0, objects: 0, faults: 0 };
+    if (this.window === null) return;
+    this.window.viewStates.again();
+    this.window.sent = null;
   }
 
-  /** What was not told yet; of very many requests only a sample. */
-  take(simulator: Simulator) {
-    const places = this.sample.places(simulator, this.told.events);
-    const sampled = this.sample.spanOfLeftOut(simulator, this.told.events, simulator.trace.size);
+  /** What the page does not have yet, with a sample of heavy traffic. Null if events that it needs are gone. */
+  take(simulator: Simulator): Batch | null {
+    const { window, sampler } = this;
+    const { trace } = simulator;
+    if (window === null || trace.first > unsentPlaceOf(window)) return null;
+    const from = unsentPlaceOf(window);
+    const events = sampler
+      .places(simulator, from, trace.size)
+      .map((place) => eventForPage(trace, trace.eventOf(place + 1)));
+    const sampled = sampler.spanOfLeftOut(simulator, from, trace.size);
     const batch = {
       ...(sampled === undefined ? {} : { sampled }),
-      keptEvents: this.told.events,
-      events: places.map((place) => this.sized(simulator, simulator.trace.eventOf(place + 1))),
-      ...this.viewStates.take(),
-      objects: this.objects.slice(this.told.objects),
-      faults: this.faults.slice(this.told.faults),
+      keptEvents: window.sent?.events ?? 0,
+      events,
+      ...window.viewStates.take(),
+      objects: objectsOf(simulator, events),
+      faults: window.faults.slice(window.sent?.faults ?? 0),
     };
-    this.told = {
-      events: simulator.trace.size,
-      objects: this.objects.length,
-      faults: this.faults.length,
-    };
-    return batch;
+    const isWhole = window.sent === null;
+    window.sent = { events: trace.size, faults: window.faults.length };
+    return isWhole ? withSummary(batch, window.start.summary) : batch;
   }
 
-  private drawViewState(simulator: Simulator, index: number): void {
-    const { id } = simulator.partAt(index);
-    if (simulator.hasPart(id)) this.viewStates.add(id, simulator.nowUs, viewStateOf(simulator, index));
-    else this.viewStates.end(id);
+  /**
+   * Moves the window's start forward once the window holds about `eventsMax` events, and returns the new
+   * start. It moves by half a window at a time, because the page has to rebuild its indexes.
+   */
+  slide(latest: SavedCheckpoint, keepFromUs: number, eventsMax: number): number | undefined {
+    const { window } = this;
+    if (window === null) return undefined;
+    const { start, nextStart } = window;
+    if (latest.summary.sentCount - nextStart.summary.sentCount < eventsMax / 2) return undefined;
+    const { startUs } = nextStart.summary;
+    if (nextStart !== start && startUs > keepFromUs - LOOK_BACK_IN_US) return undefined;
+    window.start = nextStart;
+    window.nextStart = latest;
+    if (nextStart === start) return undefined;
+    window.viewStates.dropBefore(startUs);
+    return startUs;
   }
 
-  /** Those of the events between two places that the page was not told of. */
-  leftOut(simulator: Simulator, from: number, to: number): readonly TraceEvent[] {
+  /** The events between two indexes that sampling left out. */
+  leftOut({ trace }: Simulator, from: number, to: number): readonly TraceEvent[] {
     const found: TraceEvent[] = [];
-    for (let place = from; place < to; place += 1)
-      if (this.sample.isLeftOut(place + 1))
-        found.push(this.sized(simulator, simulator.trace.eventOf(place + 1)));
+    for (let place = Math.max(from, trace.first); place < to; place += 1)
+      if (this.sampler.isLeftOut(place + 1)) found.push(eventForPage(trace, trace.eventOf(place + 1)));
     return found;
-  }
-
-  /** Bytes on the wire are counted here and not in the engine: only a page that shows them pays for them. */
-  private sized(simulator: Simulator, event: TraceEvent): TraceEvent {
-    if (event.kind === 'phase') return lightened(event);
-    if (event.kind !== 'hop') return event;
-    const body = simulator.trace.payloadOf(event.id);
-    if (typeof body !== 'object' || body === null) return event;
-    // Every hop that the trace hands out is made for whoever asks.
-    return Object.assign(event, { sizeInBytes: sizeOnWire(body) });
   }
 }
 
-/** Bodies that a phase keeps for the inspector stay here until somebody asks; numbers, words and stage marks go along. */
-function lightened(event: Extract<TraceEvent, { kind: 'phase' }>): TraceEvent {
-  if (typeof event.data !== 'object' || event.data === null) return event;
-  const data: Record<string, unknown> = {};
-  for (const [name, value] of Object.entries(event.data))
-    if (name === 'stages' || (typeof value !== 'object' && value !== undefined)) data[name] = value;
-  return { ...event, data };
+const unsentPlaceOf = ({ sent, start }: Window): number => sent?.events ?? start.checkpoint.traceLength;
+
+const objectsOf = ({ trace }: Simulator, events: readonly TraceEvent[]): readonly ObjectAt[] =>
+  events.filter((event) => event.kind === 'object').map((event) => trace.versionOf(event));
+
+function withSummary(
+  batch: Batch,
+  { startUs, lastEvent, fingerprint, events, objects }: TraceSummary,
+): Batch {
+  return {
+    ...batch,
+    window: { startUs, lastEvent, fingerprint },
+    events: [...events, ...batch.events],
+    objects: [...objects, ...batch.objects],
+  };
+}
+
+function draw({ viewStates }: Window, simulator: Simulator, index: number): void {
+  const { id } = simulator.partAt(index);
+  if (simulator.hasPart(id)) viewStates.add(id, simulator.nowUs, viewStateOf(simulator, index));
+  else viewStates.end(id, simulator.nowUs);
 }

@@ -13,13 +13,13 @@ const PROCESS_ID = /process\/[^/"]+\/([^/"]+)\/([^/"]+)\//g;
  */
 export function retargetNames(
   action: Action,
-  writes: readonly ObjectAt[],
+  writes: () => readonly ObjectAt[],
   journal: readonly JournalEntry[],
 ): Action {
   const { missing: alreadyMissing = [] } = action;
   const names = generatedNamesIn(action).filter((name) => !alreadyMissing.includes(name));
   if (names.length === 0) return action;
-  const matcher = new NameMatcher(writes, journal);
+  const matcher = new NameMatcher(writes(), journal);
   const unknown = names.filter((name) => !matcher.knows(name));
   if (unknown.length === 0) return action;
   const words = new Set(targetTextOf(action).match(NAME_WORDS));

@@ -8,6 +8,14 @@ import { faultImpactOf } from '../../engine/inspect/fault-impact/fault-impact.ts
 import { answerAddOnQuery, createWorld, routeAction, type World } from '../../engine/world/world.ts';
 import { externalResponsesIn } from './external-bridge.ts';
 import { unsampledSpanOf } from './unsampled-span.ts';
+import {
+  advance,
+  reach,
+  takeBatch,
+  timelineOfEvent,
+  TRACE_LIMITS,
+  type TraceLimits,
+} from './branch-window.ts';
 import { type Branch, Branches, CommandRefusal } from './branches.ts';
 import { NotLoadedError } from '../../base/not-loaded.ts';
 
@@ -16,12 +24,6 @@ const EVENTS_PER_RUN = 20_000;
 
 /** The same while nobody has asked for anything yet. */
 const EVENTS_AHEAD = 200;
-
-/**
- * People outside may send requests until so many events are held, {@link Branches.eventsHeld}. A request is ten to fifteen, and each takes about 600 bytes:
- * browsers end a tab that wants much more.
- */
-const TRAFFIC_EVENTS_MAX = 2_000_000;
 
 type Start = Extract<Command, { kind: 'start' }>;
 
@@ -40,11 +42,11 @@ export class SessionHost {
   private stepCount = 0;
   /** The last step command. It is handled again after lazy code has loaded, and must count only once. */
   private lastStep: SessionStep | undefined;
-  private readonly room: number;
+  private readonly limits: TraceLimits;
 
-  constructor(post: (update: Update) => void, room = TRAFFIC_EVENTS_MAX) {
+  constructor(post: (update: Update) => void, limits = TRACE_LIMITS) {
     this.post = post;
-    this.room = room;
+    this.limits = limits;
   }
 
   /**
@@ -63,9 +65,9 @@ export class SessionHost {
   /** Boots the cluster of a first visit a little further, and tells nothing. False when that is done, or a world was asked for. */
   bootAhead(): boolean {
     if (this.branches !== undefined) return false;
-    this.ahead ??= new Branches(createWorld(DEFAULT_WORLD.preset, DEFAULT_WORLD.seed));
+    this.ahead ??= new Branches(createWorld(DEFAULT_WORLD.preset, DEFAULT_WORLD.seed), this.limits);
     const { current } = this.ahead;
-    this.ahead.advance(current, BOOT_UNTIL_US, EVENTS_AHEAD);
+    advance(current, BOOT_UNTIL_US, EVENTS_AHEAD);
     return current.timeline.frontierUs < BOOT_UNTIL_US;
   }
 
@@ -74,9 +76,11 @@ export class SessionHost {
       case 'start':
         return this.start(command);
       case 'run':
-        return this.run(command.untilUs, Math.min(command.eventsMax, EVENTS_PER_RUN), command.id);
+        return this.run(command);
+      case 'open-at':
+        return this.openAt(command.atUs);
       case 'compare':
-        return this.compare(command.branch, command.untilUs);
+        return this.compare(command.branch, command.untilUs, command.atUs ?? 0);
       case 'tell-again':
         return this.tellAgain(command.id);
       case 'act':
@@ -94,14 +98,19 @@ export class SessionHost {
   }
 
   private answer(
-    command: Exclude<Command, { kind: 'start' | 'run' | 'compare' | 'tell-again' | SessionStep['kind'] }>,
+    command: Exclude<
+      Command,
+      { kind: 'start' | 'run' | 'open-at' | 'compare' | 'tell-again' | SessionStep['kind'] }
+    >,
   ): void {
     const branches = this.running();
-    const { timeline, recorder } = branches.current;
+    const { timeline } = branches.current;
     const { id } = command;
     switch (command.kind) {
-      case 'inspect':
-        return this.post({ kind: 'detail', id, detail: describeEvent(timeline.simulator, command.event) });
+      case 'inspect': {
+        const { simulator } = timelineOfEvent(timeline, command.event);
+        return this.post({ kind: 'detail', id, detail: describeEvent(simulator, command.event) });
+      }
       case 'look-closely':
         return this.post({ kind: 'close-up', id, closeUp: unsampledSpanOf(branches.current, command) });
       case 'outside':
@@ -122,7 +131,10 @@ export class SessionHost {
           kind: 'object',
           id,
           key: command.key,
-          object: recorder.objectAt(command.key, command.atUs),
+          object: timeline.at(
+            Math.min(command.atUs, timeline.frontierUs),
+            ({ trace }) => trace.objectBefore(command.key, trace.length)?.object ?? null,
+          ),
         });
       case 'fault-impact': {
         const asked = command.branch === undefined ? timeline : branches.named(command.branch).timeline;
@@ -156,17 +168,18 @@ export class SessionHost {
     const branches = this.running();
     for (const step of stepsOf(command.record).slice(this.starting.taken)) {
       // A failure on the way to an action is not that action's fault.
-      if (step.kind === 'act') branches.advance(branches.current, step.atUs);
+      if (step.kind === 'act') reach(branches.current, step.atUs);
       this.post({ kind: 'step-begun', count: this.starting.taken + 1 });
       branches.takeAgain(step);
+      branches.freeHiddenBranches('');
       this.starting.taken += 1;
     }
     this.stepCount = stepsOf(command.record).length;
     this.post({ kind: 'step-begun', count: this.stepCount });
-    branches.advance(branches.current, command.untilUs);
+    reach(branches.current, command.untilUs);
     this.starting = undefined;
     this.postBranches(command.id);
-    this.postTrace(branches.current, -1);
+    this.post(takeBatch(branches.current, -1, command.untilUs));
     this.postMissed(command.id);
   }
 
@@ -175,7 +188,7 @@ export class SessionHost {
     const ahead =
       isFirst && untilUs >= BOOT_UNTIL_US && stepsOf(record).length === 0 ? this.ahead : undefined;
     this.ahead = undefined;
-    this.branches = ahead ?? new Branches(worldOf(record.preset, record.seed));
+    this.branches = ahead ?? new Branches(worldOf(record.preset, record.seed), this.limits);
     this.world = { seed: record.seed, preset: record.preset };
     this.beside = '';
     const { roster, links, charts, epochSeconds } = this.branches.world;
@@ -190,8 +203,12 @@ export class SessionHost {
     this.post({ kind: 'step-begun', count: this.stepCount });
     const rewindToUs = branches.take(step);
     this.postBranches(step.id);
-    if (branches.current !== before) this.postWhole(branches.current);
-    else if (rewindToUs >= 0) this.postTrace(before, rewindToUs);
+    const { current } = branches;
+    if (current !== before) {
+      current.recorder.again();
+      this.post(takeBatch(current, 0, step.kind === 'switch-branch' ? step.untilUs : undefined));
+      branches.freeHiddenBranches(this.beside);
+    } else if (rewindToUs >= 0) this.post(takeBatch(current, rewindToUs));
     this.postMissed(step.id);
   }
 
@@ -205,41 +222,57 @@ export class SessionHost {
     this.post({ kind: 'refused', id, message, text });
   }
 
-  private run(untilUs: number, eventsMax: number, id: number): void {
-    const branches = this.running();
-    const { current } = branches;
-    branches.advance(current, untilUs, eventsMax);
-    this.tellBeside();
-    this.postTrace(current, -1);
-    const { frontierUs } = current.timeline;
-    const isFull = branches.eventsHeld >= this.room;
-    this.post({ kind: 'frontier', id, branch: current.id, frontierUs, ...(isFull ? { isFull } : {}) });
+  private run({ id, untilUs, eventsMax, keepFromUs }: Extract<Command, { kind: 'run' }>): void {
+    const { current } = this.running();
+    advance(current, untilUs, Math.min(eventsMax, EVENTS_PER_RUN));
+    this.tellBeside(-1, keepFromUs);
+    this.post(this.slidBatchOf(current, -1, keepFromUs));
+    this.post({ kind: 'frontier', id, branch: current.id, frontierUs: current.timeline.frontierUs });
+  }
+
+  private slidBatchOf(branch: Branch, rewindToUs: number, keepFromUs: number | undefined): TraceUpdate {
+    const batch = takeBatch(branch, rewindToUs);
+    if (keepFromUs === undefined) return batch;
+    const dropBeforeUs = branch.recorder.slide(
+      branch.timeline.lastCheckpoint,
+      keepFromUs,
+      this.limits.windowMax,
+    );
+    return dropBeforeUs === undefined ? batch : { ...batch, dropBeforeUs };
+  }
+
+  private openAt(atUs: number): void {
+    const { current } = this.running();
+    reach(current, atUs, true);
+    this.compare(this.beside, atUs, atUs);
+    this.post({ ...takeBatch(current, -1, atUs), openedAtUs: atUs });
   }
 
   private tellAgain(id: number): void {
     const { current } = this.running();
     current.recorder.again();
-    this.post({ kind: 'told-again', id, trace: batchOf(current, 0) });
+    this.post({ kind: 'told-again', id, trace: takeBatch(current, 0) });
   }
 
-  private compare(id: string, untilUs: number): void {
+  private compare(id: string, untilUs: number, atUs: number): void {
     const branches = this.running();
     this.beside = '';
     if (id === '' || id === branches.current.id) return;
     const branch = branches.named(id);
     this.beside = id;
     branch.recorder.again();
-    branches.advance(branch, untilUs);
+    reach(branch, atUs);
+    advance(branch, untilUs);
     this.tellBeside(0);
   }
 
   /** The branch beside the current one keeps up with it, so that both can be drawn at one instant. */
-  private tellBeside(rewindToUs = -1): void {
+  private tellBeside(rewindToUs: number, keepFromUs?: number): void {
     const branches = this.running();
     const beside = branches.list.find((b) => b.id === this.beside);
     if (beside === undefined || beside === branches.current) return;
-    branches.advance(beside, branches.current.timeline.frontierUs);
-    this.post({ kind: 'compared', trace: batchOf(beside, rewindToUs) });
+    advance(beside, branches.current.timeline.frontierUs);
+    this.post({ kind: 'compared', trace: this.slidBatchOf(beside, rewindToUs, keepFromUs) });
   }
 
   private running(): Branches {
@@ -251,22 +284,6 @@ export class SessionHost {
     const branches = this.running();
     this.post({ kind: 'branches', id, current: branches.current.id, branches: branches.infos() });
   }
-
-  private postTrace(branch: Branch, rewindToUs: number): void {
-    this.post(batchOf(branch, rewindToUs));
-  }
-
-  private postWhole(branch: Branch): void {
-    branch.recorder.again();
-    this.postTrace(branch, 0);
-  }
-}
-
-function batchOf(branch: Branch, rewindToUs: number): TraceUpdate {
-  const { frontierUs, simulator } = branch.timeline;
-  const told = branch.recorder.take(simulator);
-  const hash = simulator.trace.hashText();
-  return { kind: 'trace', branch: branch.id, rewindToUs, ...told, frontierUs, hash };
 }
 
 function missedText(action: Action, more: number): Text {

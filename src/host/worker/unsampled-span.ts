@@ -5,6 +5,7 @@ import type { ViewState } from '../../protocol/view-state.ts';
 import type { EventId } from '../../protocol/ids.ts';
 import type { UnsampledSpan, ViewStateChangeAt } from '../../protocol/update.ts';
 import type { Simulator } from '../../engine/world/world.ts';
+import { timelineOfEvent, timelineOfSpan } from './branch-window.ts';
 import type { Branch } from './branches.ts';
 import { isThrottledKind } from './view-state-throttle.ts';
 import { viewStateOf } from './view-state-of.ts';
@@ -22,12 +23,13 @@ interface Wanted {
   readonly about: EventId;
 }
 
-/** A span of a branch in full: its events are still here, its faces are computed again. Null when the branch does not reach so far. */
+/** A span of a branch in full: its view states are computed again. Null when the branch does not reach so far. */
 export function unsampledSpanOf(branch: Branch, { fromUs, toUs, about }: Wanted): UnsampledSpan | null {
-  const { timeline, recorder } = branch;
+  const { recorder } = branch;
+  if (fromUs < 0 || fromUs >= branch.timeline.frontierUs) return null;
+  const endUs = Math.min(toUs, fromUs + SPAN_MAX_IN_US, branch.timeline.frontierUs);
+  const timeline = timelineOfSpan(branch.timeline, fromUs - MARGIN_IN_US, endUs + MARGIN_IN_US);
   const { simulator } = timeline;
-  if (fromUs < 0 || fromUs >= timeline.frontierUs) return null;
-  const endUs = Math.min(toUs, fromUs + SPAN_MAX_IN_US, timeline.frontierUs);
   const acts = timeline.journal.filter(({ atUs }) => atUs > fromUs && atUs <= endUs);
   const first = eventIndexAt(simulator, fromUs - MARGIN_IN_US);
   const last = eventIndexAt(simulator, endUs + MARGIN_IN_US);
@@ -45,7 +47,7 @@ export function unsampledSpanOf(branch: Branch, { fromUs, toUs, about }: Wanted)
 
 /** Place of the first event at or behind an instant. */
 function eventIndexAt({ trace }: Simulator, us: number): number {
-  let low = 0;
+  let low = trace.first;
   let high = trace.size;
   while (low < high) {
     const middle = (low + high) >> 1;
@@ -56,7 +58,10 @@ function eventIndexAt({ trace }: Simulator, us: number): number {
 }
 
 /** What was left out of the request that an event belongs to, from its beginning on. */
-function requestOf({ timeline, recorder }: Branch, about: EventId): UnsampledSpan['events'] {
+function requestOf(branch: Branch, about: EventId): UnsampledSpan['events'] {
+  if (about === 0) return [];
+  const { recorder } = branch;
+  const timeline = timelineOfEvent(branch.timeline, about);
   const { trace } = timeline.simulator;
   const event = trace.at(about - 1);
   if (event === undefined) return [];

@@ -11,6 +11,8 @@ interface Drawn {
   last: ViewState | undefined;
   /** How many changes the page has. */
   told: number;
+  /** When the part left the world. */
+  leftAtUs?: number | undefined;
 }
 
 /** How each part of one branch has looked. Of all that is kept for a branch this would take the most room: it is packed here, once, and the page gets the pieces. */
@@ -23,19 +25,31 @@ export class ViewStateLogs {
       this.parts.set(part, (drawn = { log: new ChangeLog(), last: undefined, told: 0 }));
     const change = drawn.last === undefined ? { set: viewState } : jsonChange(drawn.last, viewState);
     drawn.last = viewState;
+    drawn.leftAtUs = undefined;
     if (change !== undefined) drawn.log.add(atUs, change, viewState);
   }
 
   /** A part has left the world. */
-  end(part: PartId): void {
+  end(part: PartId, atUs: number): void {
     const drawn = this.parts.get(part);
-    if (drawn !== undefined) drawn.last = undefined;
+    if (drawn === undefined) return;
+    drawn.last = undefined;
+    drawn.leftAtUs ??= atUs;
+  }
+
+  /** Drops what is not needed to show `us` and later. */
+  dropBefore(us: number): void {
+    for (const [part, drawn] of this.parts) {
+      if ((drawn.leftAtUs ?? us) < us) this.parts.delete(part);
+      else drawn.told -= drawn.log.dropBefore(us);
+    }
   }
 
   /** Forgets what lies behind `atUs`. */
   rewind(atUs: number): void {
     for (const drawn of this.parts.values()) {
       drawn.log.cut(atUs + 1);
+      if ((drawn.leftAtUs ?? 0) > atUs) drawn.leftAtUs = undefined;
       drawn.last = undefined;
       drawn.told = Math.min(drawn.told, drawn.log.length);
     }
@@ -44,8 +58,8 @@ export class ViewStateLogs {
   /** Logs of their own, of which nothing was told. */
   fork(): ViewStateLogs {
     const copy = new ViewStateLogs();
-    for (const [part, { log }] of this.parts)
-      copy.parts.set(part, { log: log.fork(), last: undefined, told: 0 });
+    for (const [part, { log, leftAtUs }] of this.parts)
+      copy.parts.set(part, { log: log.fork(), last: undefined, told: 0, leftAtUs });
     return copy;
   }
 

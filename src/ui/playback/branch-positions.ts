@@ -53,9 +53,11 @@ export class BranchPositions {
   }
 
   /** Keeps the playhead where it is, unless that time is gone: after an undo, or past the end of a branch. */
-  follow({ branch, rewindToUs, frontierUs }: TraceUpdate, isBranchSwitch: boolean): void {
+  follow(update: TraceUpdate, isBranchSwitch: boolean): void {
+    const { branch, rewindToUs, frontierUs, openedAtUs } = update;
     const playhead = this.#playhead;
-    if (isBranchSwitch) {
+    if (openedAtUs !== undefined) playhead.opened(openedAtUs);
+    else if (isBranchSwitch) {
       const us = Math.min(this.#leftAt.get(branch) ?? playhead.us, frontierUs);
       this.#leftAt.delete(branch);
       playhead.place(us, Math.max(us, this.playedToUs(branch)));

@@ -9,14 +9,3 @@ test('time from a hidden tab is played as the engine computes it', () => {
   expect(clock.advance(2 * SECOND, SECOND / 10, 1, 100 * SECOND)).toBe(20.1 * SECOND);
   expect(clock.backlogInUs).toBe(0);
 });
-
-test('the page is unattended after 30 visible minutes, until the user does something', () => {
-  const clock = new LiveClock();
-  clock.advance(0, 7_200 * SECOND, 1, 0);
-  for (let seconds = 1; seconds < 1_800; seconds += 1) clock.advance(0, SECOND, 1, 0);
-  expect(clock.isUnattended).toBe(false);
-  clock.advance(0, SECOND, 1, 0);
-  expect(clock.isUnattended).toBe(true);
-  clock.reset();
-  expect(clock.isUnattended).toBe(false);
-});

@@ -10,29 +10,20 @@ const IDLE_FRAME_IN_MS = 100;
 const FRAME_GAP_MAX_IN_US = 1_000_000;
 /** Lets a rollout finish in a hidden tab, without computing hours for a tab that was forgotten. */
 const CATCH_UP_MAX_IN_US = 60_000_000;
-/** The trace of an idle hour takes a few hundred megabytes, so a page that nobody uses must stop growing. */
-const UNATTENDED_MAX_IN_US = 1_800_000_000;
 
 export class LiveClock {
   /** Real time that has not been played yet: it passed in a hidden tab, or while an action was applied. */
   backlogInUs = 0;
-  #unattendedInUs = 0;
 
   /** The user has acted, paused or moved the playhead. */
   reset(): void {
     this.backlogInUs = 0;
-    this.#unattendedInUs = 0;
-  }
-
-  get isUnattended(): boolean {
-    return this.#unattendedInUs >= UNATTENDED_MAX_IN_US;
   }
 
   /** Where the playhead is after `elapsedInUs` of real time. It never passes the frontier. */
   advance(us: number, elapsedInUs: number, speed: number, frontierUs: number): number {
     const wasHidden = elapsedInUs > FRAME_GAP_MAX_IN_US;
     if (wasHidden) this.backlogInUs = Math.min(CATCH_UP_MAX_IN_US, this.backlogInUs + elapsedInUs * speed);
-    else this.#unattendedInUs += elapsedInUs;
     const dueUs = Math.min(frontierUs, wasHidden ? us : us + elapsedInUs * speed);
     const caughtUpInUs = Math.min(this.backlogInUs, frontierUs - dueUs);
     this.backlogInUs -= caughtUpInUs;

@@ -39,8 +39,8 @@ export interface PlayheadOptions {
   readonly fetches?: (us: number, direction: 1 | -1) => boolean;
   /** A search went through all the time it may and found nothing to show. */
   readonly nothingFound?: (searchedInUs: number) => void;
-  /** Live has paused itself, because nobody has used the page for a long time. */
-  readonly pausedUnattended?: () => void;
+  /** Asks the engine to move the trace's window to an instant. `opened` reports that it has. */
+  readonly openAt?: (us: number) => void;
 }
 
 const HOPS_AHEAD = 60;
@@ -88,6 +88,8 @@ export class Playhead {
   #heldAtMs = 0;
   /** Between an action and its answer the known future is void: nothing may be played from it. */
   #frozen = false;
+  /** Set while the engine moves the trace's window. */
+  #destinationUs: number | null = null;
   #askedAtUs = 0;
   #chunkInUs = CHUNK_MIN_IN_US;
   #searching: StepSize | null = null;
@@ -117,7 +119,7 @@ export class Playhead {
 
   /** Whether an action at the playhead would start a new branch. */
   get isInPast(): boolean {
-    return Math.floor(this.us) < Math.floor(this.playedToUs);
+    return Math.floor(this.destinationUs) < Math.floor(this.playedToUs);
   }
 
   /** Leaves the Step pace. */
@@ -148,11 +150,39 @@ export class Playhead {
     else this.play();
   }
 
-  /** Goes to an instant that is computed (later ones are cut to the frontier). */
+  /** Where the playhead is, or will be once the engine has recomputed that part of the trace. */
+  get destinationUs(): number {
+    return this.#destinationUs ?? this.us;
+  }
+
+  /**
+   * Goes to an instant, at most the latest one that was computed or shown. For one outside the trace's window,
+   * the playhead stays where it is until the engine has recomputed it.
+   */
   seek(us: number): void {
-    this.#move(Math.max(0, Math.min(Math.floor(us), this.#options.trace.frontierUs)));
+    const { trace, openAt } = this.#options;
+    const lastUs = Math.max(trace.frontierUs, openAt === undefined ? 0 : Math.floor(this.playedToUs));
+    const toUs = Math.max(0, Math.min(Math.floor(us), lastUs));
+    const isOpening = this.#destinationUs !== null;
+    if (openAt !== undefined && (isOpening || toUs < trace.startUs || toUs > trace.frontierUs)) {
+      this.#destinationUs = toUs;
+      if (!isOpening) openAt(toUs);
+      return;
+    }
+    this.#move(toUs);
     this.#restartClock();
     this.#wantMore();
+    this.#changed();
+  }
+
+  /** The trace's window has moved to `us`. If the user has dragged on in the meantime, it moves again. */
+  opened(us: number): void {
+    const destinationUs = this.#destinationUs ?? us;
+    this.#destinationUs = null;
+    this.#lastStep = null;
+    this.#chunkInUs = CHUNK_MIN_IN_US;
+    this.#move(us);
+    this.seek(destinationUs);
     this.#changed();
   }
 
@@ -177,7 +207,9 @@ export class Playhead {
       this.#move(Math.max(fromUs, storyStepAt(this.#storySteps, fromUs)?.standUs ?? 0));
     const next = stepFrom(this.#stepPoints(size), this.us, direction);
     if (next === undefined) {
+      const { startUs } = this.#options.trace;
       if (direction === 1 && (size !== 'storyStep' || this.#goesOn())) this.#searchAhead(size);
+      else if (direction === -1 && startUs > 0) this.seek(startUs - 1);
       else this.#changed();
       return;
     }
@@ -290,6 +322,7 @@ export class Playhead {
   place(us: number, playedToUs: number): void {
     this.us = us;
     this.playedToUs = playedToUs;
+    this.#destinationUs = null;
     this.#waitingStep = null;
     this.#lastStep = null;
     this.ambient = false;
@@ -307,7 +340,7 @@ export class Playhead {
     this.#waitingStep = null;
     this.#lastStep = null;
     this.#chunkInUs = CHUNK_MIN_IN_US;
-    this.playedToUs = this.us;
+    this.playedToUs = this.destinationUs;
     this.#frozen = true;
   }
 
@@ -325,8 +358,8 @@ export class Playhead {
   /** Asks for an action's first effects right behind the action, which saves a round trip to the worker. */
   runAfterAction(): void {
     this.#running = true;
-    this.#askedAtUs = this.us;
-    this.#options.run(this.us + CHUNK_MIN_IN_US, EVENTS_MAX);
+    this.#askedAtUs = this.destinationUs;
+    this.#options.run(this.destinationUs + CHUNK_MIN_IN_US, EVENTS_MAX);
   }
 
   /** The trace has grown. If Live is behind real time, it advances without waiting for the next frame. */
@@ -360,16 +393,13 @@ export class Playhead {
       this.#lastMs = nowInMs;
       // Slow motion must not jump over a message after a slow frame; Live must keep up with real time.
       this.advance(this.pace === 'live' ? seconds : Math.min(0.1, seconds));
-      if (this.#live.isUnattended) {
-        this.pause();
-        this.#options.pausedUnattended?.();
-      } else this.#schedule();
+      this.#schedule();
     }, delayInMs);
   }
 
   /** Plays for so many human seconds. Public for tests and films. */
   advance(seconds: number): void {
-    if (this.isActing) return;
+    if (this.isActing || this.#destinationUs !== null) return;
     this.#shown.layNew();
     this.#wantMore();
     this.#chooseAmbient();
@@ -434,7 +464,7 @@ export class Playhead {
 
   /** Keeps the engine ahead of the playhead by enough hops, or by enough quiet. */
   #wantMore(): void {
-    if (this.#running || this.#frozen) return;
+    if (this.#running || this.#frozen || this.#destinationUs !== null) return;
     const trace = this.#options.trace;
     const aheadInUs = trace.frontierUs - this.us;
     const hops = foregroundHopsAfter(trace, this.us, HOPS_AHEAD);

@@ -4,8 +4,6 @@ import type { CurrentStory } from '../narration/current-story.ts';
 import { afterEngineStep } from '../storage/card-arrangement.ts';
 import { withFaultTarget } from '../trace/fault-target.ts';
 import { withMissingNames } from '../trace/missing-names.ts';
-import { clientsAt } from '../trace/traffic/responses.ts';
-import { showBanner, trafficStoppedBanner } from './banners.ts';
 import type { BranchHistory } from './branch-history.ts';
 import { endReplay } from './end-replay.ts';
 import type { Core } from './session-core.ts';
@@ -23,8 +21,6 @@ export type ActionOrigin = 'new' | 'recorded';
 
 export class ActionRunner {
   readonly #deps: Deps;
-  /** True from the action that stops the traffic until the engine has applied it. */
-  #isStoppingTraffic = false;
 
   constructor(deps: Deps) {
     this.#deps = deps;
@@ -41,7 +37,7 @@ export class ActionRunner {
     if (playhead.pace === 'live' && playhead.playing && playhead.isInPast) playhead.seek(playhead.playedToUs);
     // In the overview, the automatic narration follows the cluster of the latest action.
     if (state().allClusters && story.source === null) topology.focus(clusters.concernedBy(action), true);
-    const atUs = Math.floor(playhead.us);
+    const atUs = Math.floor(playhead.destinationUs);
     const playedToUs = Math.floor(playhead.playedToUs);
     if (!state().hasActed && state().splitTab === 'nodes') store.setState({ splitTab: 'pods' });
     store.setState({ hasActed: true, arrangement: afterEngineStep(state().arrangement) });
@@ -72,23 +68,5 @@ export class ActionRunner {
     const first = steps.find(({ root }) => root === latest);
     if (first !== undefined && playhead.us === atUs) playhead.seek(first.standUs);
     return true;
-  }
-
-  /** Stops the external clients when the engine is full, before the tab runs out of memory. */
-  stopTraffic(): void {
-    const { store, trace, clusters, playhead } = this.#deps;
-    const { us, playedToUs, isReplaying } = playhead;
-    if (isReplaying) return;
-    const clients = clientsAt(trace, us);
-    if (this.#isStoppingTraffic || clients === null || clients.perSecond === 0 || us < playedToUs) return;
-    this.#isStoppingTraffic = true;
-    const { url, keptConnections } = clients;
-    const traffic = { url, perSecond: 0, keptConnections, headers: [] };
-    void this.run(clusters.meant({ kind: 'traffic', traffic }));
-    showBanner(store, trafficStoppedBanner);
-  }
-
-  onRewind(): void {
-    this.#isStoppingTraffic = false;
   }
 }

@@ -74,8 +74,6 @@ export const retargetedBanner = (entries: readonly JournalEntry[]): Banner => ({
   entries,
 });
 
-export const trafficStoppedBanner: Banner = { id: 'room', tone: 'problem', text: { code: 'traffic.noRoom' } };
-
 /** A step forward searched `span` microseconds and found nothing to show. */
 export const nothingFoundBanner = (span: number): Banner => ({
   id: 'search',

@@ -88,7 +88,7 @@ export class BranchHistory {
     endReplay(this.#deps);
     playhead.pause();
     positions.markLeft(this.engineBranch);
-    await this.commit({ kind: 'fork', atUs: Math.floor(playhead.us), name });
+    await this.commit({ kind: 'fork', atUs: Math.floor(playhead.destinationUs), name });
   }
 
   switchBranch(branch: string): void {
@@ -99,13 +99,18 @@ export class BranchHistory {
   }
 
   compare(branch: string | null): void {
-    const { store, engine, trace, beside, world } = this.#deps;
+    const { store, engine, trace, beside, playhead, world } = this.#deps;
     const state = store.getState();
     if (branch === state.compare || (branch !== null && branch === state.branch)) return;
     beside.clear();
     store.setState({ compare: branch });
     if (world.swap === null)
-      engine.send({ kind: 'compare', branch: branch ?? '', untilUs: trace.frontierUs });
+      engine.send({
+        kind: 'compare',
+        branch: branch ?? '',
+        untilUs: trace.frontierUs,
+        atUs: Math.floor(playhead.us),
+      });
   }
 
   onBranches({ branches, current }: UpdateOf<'branches'>): void {

@@ -39,8 +39,13 @@ export class EngineConnection {
     return id;
   }
 
-  runUntil(untilUs: number, eventsMax = EVENTS_MAX): number {
-    return this.send({ kind: 'run', untilUs, eventsMax });
+  runUntil(untilUs: number, eventsMax = EVENTS_MAX, keepFromUs?: number): number {
+    return this.send({
+      kind: 'run',
+      untilUs,
+      eventsMax,
+      ...(keepFromUs === undefined ? {} : { keepFromUs }),
+    });
   }
 
   request(command: NewCommand, listen: UpdateListener): number {

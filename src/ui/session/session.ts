@@ -43,6 +43,9 @@ import { WorldLifecycle } from './world-lifecycle.ts';
 
 export const FIRST_POD_COMMAND = 'kubectl run web --image=nginx:1.27';
 
+/** Far more than any lesson produces, unless it is left running. */
+const WHOLE_TRACE_EVENTS_MAX = 600_000;
+
 export class Session {
   readonly store: SessionStore;
   /** In a world with several clusters, the trace of the one in focus. */
@@ -142,11 +145,17 @@ export class Session {
       stopBetween: (fromUs, toUs) => this.#inspection.selectPauseEvent(fromUs, toUs),
       fetches: (us, direction) => this.#detailLoader?.fetches(us, direction) ?? false,
       frames,
-      run: (untilUs, eventsMax) => this.#engine.runUntil(Math.floor(untilUs), eventsMax),
-      pausedUnattended: () =>
-        this.say({ id: 'pause', tone: 'note', text: { code: 'transport.live.unattended' } }),
+      run: (untilUs, eventsMax) => this.#engine.runUntil(Math.floor(untilUs), eventsMax, this.#keepFromUs()),
+      openAt: (atUs) => this.#engine.send({ kind: 'open-at', atUs }),
       nothingFound: (span) => this.say(nothingFoundBanner(span)),
     });
+  }
+
+  /** Lessons and replays search the trace from their beginning, so it stays whole while one is shown. */
+  #keepFromUs(): number {
+    const { state, trace, playhead } = this;
+    const isNeededWhole = state.lesson !== null || this.#story.activeSource(state) !== null;
+    return isNeededWhole && trace.events.length < WHOLE_TRACE_EVENTS_MAX ? 0 : Math.floor(playhead.us);
   }
 
   #createDetailLoader(): TrafficDetailLoader {

@@ -1,6 +1,5 @@
 /** Applies the engine's updates to the trace, and routes the rest to the collaborator in charge. */
 import type { Update } from '../../protocol/update.ts';
-import type { ActionRunner } from './action-runner.ts';
 import { commandRefusedBanner, showBanner } from './banners.ts';
 import type { BranchHistory } from './branch-history.ts';
 import type { UpdateOf } from './engine-port.ts';
@@ -18,7 +17,6 @@ interface Deps
   readonly topology: Topology;
   readonly inspection: Inspection;
   readonly history: BranchHistory;
-  readonly actions: ActionRunner;
   readonly recovery: EngineRecovery;
 }
 
@@ -74,13 +72,14 @@ function onTrace(deps: Deps, update: UpdateOf<'trace'>): void {
   const isRewind = update.rewindToUs >= 0;
   if (isRewind) {
     deps.inspection.dropDetailsFrom(update.rewindToUs);
-    detailLoader?.forget();
-    deps.actions.onRewind();
   }
+  if (isRewind || update.window !== undefined) detailLoader?.forget();
   if (isBranchSwitch) positions.markPlayed(trace.branch, playhead.playedToUs);
   trace.apply(clusters.seen(update));
   store.setState({ frontierUs: update.frontierUs, branch: update.branch });
   positions.follow(update, isBranchSwitch);
+  // An undo or a redo can move the window away from the playhead.
+  if (!world.isBooting && playhead.destinationUs < trace.startUs) playhead.seek(playhead.destinationUs);
   if (isRewind) playhead.answered();
   else playhead.catchUp();
   if (world.isBooting) world.tryFinishBoot();
@@ -88,15 +87,11 @@ function onTrace(deps: Deps, update: UpdateOf<'trace'>): void {
   engine.wakeWaiters();
 }
 
-function onFrontier(
-  { store, engine, playhead, world, actions, recovery }: Deps,
-  update: UpdateOf<'frontier'>,
-): void {
+function onFrontier({ store, engine, playhead, world, recovery }: Deps, update: UpdateOf<'frontier'>): void {
   engine.endRun(update.id);
   if (world.isBooting) return world.continueBoot();
   recovery.onFrontier(update.frontierUs);
   playhead.ran();
   store.setState({ frontierUs: update.frontierUs });
-  if (update.isFull === true) actions.stopTraffic();
   engine.wakeWaiters();
 }

@@ -1,67 +1,62 @@
 import type { EventId } from '../../protocol/ids.ts';
 import type { TraceEvent } from '../../protocol/trace.ts';
 
-const FIRST_CAPACITY = 1024;
-
-function widened<T extends Int32Array | Uint8Array>(from: T, length: number): T {
-  if (length <= from.length) return from;
-  const wider = new (from.constructor as new (size: number) => T)(
-    Math.max(length, Math.ceil(from.length * 1.5)),
-  );
-  wider.set(from);
-  return wider;
-}
+const NONE = -1;
 
 /**
- * Events by id, with their share of a full hop, and what each has caused. Ids count up from 1, so that lists can be chains of numbers: half a million small lists would take more
- * room than the events themselves.
+ * Events by id, with their share of playback time and their effects. The effects of an event are a linked
+ * list of row numbers, because a small array for each would take more memory than the events themselves.
  */
 export class EventIndex {
-  readonly #events: (TraceEvent | undefined)[] = [];
-  /** By id: the newest of its effects, and of each effect the one before it; 0 = there is none. */
-  #newest: Int32Array = new Int32Array(FIRST_CAPACITY);
-  #older: Int32Array = new Int32Array(FIRST_CAPACITY);
+  readonly #rows = new Map<EventId, number>();
+  /** By cause, which need not be in the index. */
+  readonly #newestEffects = new Map<EventId, number>();
+  readonly #events: TraceEvent[] = [];
+  readonly #olderEffects: number[] = [];
   /** In hundredths. */
-  #shares: Uint8Array = new Uint8Array(FIRST_CAPACITY);
+  readonly #shares: number[] = [];
 
   get(id: EventId): TraceEvent | undefined {
-    return this.#events[id];
+    const row = this.#rows.get(id);
+    return row === undefined ? undefined : this.#events[row];
   }
 
   /** 1 for events that are not here. */
   shareOf(id: EventId): number {
-    return this.#events[id] === undefined ? 1 : (this.#shares[id] as number) / 100;
+    const row = this.#rows.get(id);
+    return row === undefined ? 1 : (this.#shares[row] as number) / 100;
   }
 
   add(event: TraceEvent, share = 1): void {
-    const { id, cause } = event;
-    this.#events[id] = event;
-    this.#newest = widened(this.#newest, id + 1);
-    this.#older = widened(this.#older, id + 1);
-    this.#shares = widened(this.#shares, id + 1);
-    this.#shares[id] = Math.round(share * 100);
-    this.#newest[id] = 0;
-    if (cause === 0) return;
-    this.#older[id] = this.#newest[cause] as number;
-    this.#newest[cause] = id;
+    const row = this.#events.push(event) - 1;
+    this.#rows.set(event.id, row);
+    this.#shares.push(Math.round(share * 100));
+    this.#olderEffects.push(this.#newestEffects.get(event.cause) ?? NONE);
+    if (event.cause !== 0) this.#newestEffects.set(event.cause, row);
   }
 
   /** What an event has caused directly, oldest first. */
   effectsOf(id: EventId): TraceEvent[] {
     const found: TraceEvent[] = [];
-    for (let effect = this.#newest[id] ?? 0; effect > 0; effect = this.#older[effect] as number)
-      found.push(this.#events[effect] as TraceEvent);
+    for (let row = this.#newestEffects.get(id) ?? NONE; row !== NONE; row = this.#olderEffects[row] as number)
+      found.push(this.#events[row] as TraceEvent);
     return found.reverse();
   }
 
-  /** Forgets events, which have to be the newest. */
-  drop(events: readonly TraceEvent[]): void {
-    for (const { id } of events) this.#events[id] = undefined;
-    for (const { cause } of events) {
-      let effect = this.#newest[cause] as number;
-      while (effect > 0 && this.#events[effect] === undefined) effect = this.#older[effect] as number;
-      this.#newest[cause] = effect;
-    }
-    while (this.#events.length > 0 && this.#events.at(-1) === undefined) this.#events.pop();
+  /** Keeps only the first `count` events that were added. */
+  truncate(count: number): void {
+    if (count === 0) {
+      this.#rows.clear();
+      this.#newestEffects.clear();
+    } else for (let row = this.#events.length - 1; row >= count; row -= 1) this.#unlink(row);
+    for (const column of [this.#events, this.#olderEffects, this.#shares]) column.length = count;
+  }
+
+  #unlink(row: number): void {
+    const { id, cause } = this.#events[row] as TraceEvent;
+    const older = this.#olderEffects[row] as number;
+    this.#rows.delete(id);
+    if (older === NONE) this.#newestEffects.delete(cause);
+    else this.#newestEffects.set(cause, older);
   }
 }

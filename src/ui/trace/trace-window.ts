@@ -1,13 +1,22 @@
-import { withStructuralSharing } from '../../base/encoding/json-change.ts';
+import { EMPTY_SUMMARY, extendSummary } from '../../protocol/trace-summary.ts';
 import type { ViewState } from '../../protocol/view-state.ts';
 import type { ActiveFault } from '../../protocol/fault.ts';
 import type { EventId, PartId } from '../../protocol/ids.ts';
 import type { HopEvent, LogEvent, NoteEvent, PhaseEvent, TraceEvent } from '../../protocol/trace.ts';
-import type { UnsampledSpan, ViewStateAt, FaultsAt, ObjectAt, TraceUpdate } from '../../protocol/update.ts';
+import type {
+  UnsampledSpan,
+  ViewStateAt,
+  FaultsAt,
+  ObjectAt,
+  TraceUpdate,
+  WindowStart,
+} from '../../protocol/update.ts';
 import { EventIndex } from './event-index.ts';
 import { ViewStateTrack } from './view-state-track.ts';
 import { MachineHistory } from './machines.ts';
 import { DynamicComponents } from './dynamic-components.ts';
+import { ObjectVersions } from './object-versions.ts';
+import { addTo, cutLists, keptCount, listOf } from './timed-lists.ts';
 import { StringPool } from './string-pool.ts';
 import { Tempo } from './tempo.ts';
 import { countUpTo, insertSorted, lastUpTo } from './sorted-index.ts';
@@ -27,14 +36,16 @@ export interface ObjectNow {
 }
 
 /**
- * Everything the page knows of the current branch, with the indexes that views need. Mutable and outside React on purpose: an update may
- * bring a thousand events; views read it at the playhead through hooks (hooks.ts) that hand out stable references.
+ * The page's window of the current branch, from `startUs` to `frontierUs`, with the indexes that views need.
+ * It is mutable and outside React, because one update may bring a thousand events. Views read it through hooks.
  */
 export class TraceWindow {
   /** Grows with every change; a cheap "is it still the same?". */
   version = 0;
   /** Grows when something that was known is dropped: what was derived from it is void. */
   cuts = 0;
+  /** Before its start, the lists hold only what a summary keeps (`protocol/trace-summary.ts`). */
+  start: WindowStart = EMPTY_SUMMARY;
   frontierUs = 0;
   hash = '';
   branch = '';
@@ -65,11 +76,7 @@ export class TraceWindow {
   readonly #phases = new Map<PartId, PhaseEvent[]>();
   readonly #logs = new Map<string, LogEvent[]>();
   readonly #viewStates = new Map<PartId, ViewStateTrack>();
-  readonly #objects = new Map<string, ObjectAt[]>();
-  readonly #newestOfKind = new Map<string, unknown>();
-  readonly #objectTimes: ObjectAt[] = [];
-  #keys: readonly string[] = [];
-  #keysOfCut = -1;
+  readonly #objects = new ObjectVersions();
   readonly #faults: FaultsAt[] = [];
   /** dueMaxUs[i] = latest arrival among hops[0..i]: lets hopsInFlight stop looking back early. */
   #dueMaxUs: number[] = [];
@@ -86,25 +93,54 @@ export class TraceWindow {
   apply(update: TraceUpdate): void {
     if (update.branch !== this.branch) this.clear();
     this.branch = update.branch;
-    if (update.rewindToUs >= 0) this.#dropFrom(update.rewindToUs, update.keptEvents);
+    if (update.window !== undefined) this.#restart(update.window);
+    else if (update.rewindToUs >= 0) this.#dropFrom(update.rewindToUs, update.keptEvents);
     for (const event of update.events) this.#add(this.#texts.in(event));
     for (const { part, piece } of update.viewStatePieces ?? []) this.#trackOf(part).addPiece(piece);
     for (const { atUs, part, change } of update.viewStates) this.#trackOf(part).add(atUs, change);
-    for (const { atUs, key, object } of update.objects) {
-      const versions = listOf(this.#objects, key);
-      const kind = key.slice(0, key.indexOf('/'));
-      // Most of a new version is as it was, and most of a new Pod like the one before it; both came anew all the same.
-      const like = versions.at(-1)?.object ?? this.#newestOfKind.get(kind);
-      const version = { atUs, key: this.#texts.within(key), object: withStructuralSharing(like, object) };
-      if (versions.length === 0) this.#newestOfKind.set(kind, version.object);
-      insertSorted(versions, version, timeOf);
-      insertSorted(this.#objectTimes, version, timeOf);
-    }
+    for (const version of update.objects) this.#objects.add(version);
     for (const faults of update.faults) insertSorted(this.#faults, faults, timeOf);
     if (update.sampled !== undefined) this.#addSampled(update.sampled);
+    if (update.dropBeforeUs !== undefined) this.#summarizeBefore(update.dropBeforeUs);
     this.frontierUs = update.frontierUs;
     this.hash = update.hash;
     this.#changed();
+  }
+
+  get startUs(): number {
+    return this.start.startUs;
+  }
+
+  #restart(start: WindowStart): void {
+    this.#dropFrom(0);
+    this.#texts = new StringPool();
+    this.start = start;
+  }
+
+  /** Reduces everything before `us` to a summary, and rebuilds the indexes. */
+  #summarizeBefore(us: number): void {
+    const { events, objectWrites } = this;
+    const [eventCount, writeCount] = [keptCount(events, us), keptCount(objectWrites, us)];
+    const old = {
+      events: events.slice(0, eventCount),
+      objects: objectWrites.slice(0, writeCount),
+      faults: [],
+    };
+    const summary = extendSummary({ ...EMPTY_SUMMARY, ...this.start }, old, us);
+    const keptEvents = [...summary.events, ...events.slice(eventCount)];
+    this.#objects.replace([...summary.objects, ...objectWrites.slice(writeCount)]);
+    for (const [part, track] of this.#viewStates) {
+      const lifetime = this.dynamicComponents.at(part, Number.POSITIVE_INFINITY);
+      if ((lifetime?.leftAtUs ?? us) < us) this.#viewStates.delete(part);
+      else track.dropBefore(us);
+    }
+    while ((this.#sampled[0]?.toUs ?? us) < us) this.#sampled.shift();
+    this.cuts += 1;
+    this.cutAtUs = 0;
+    this.#dropEvents(0);
+    for (const event of keptEvents) this.#add(event);
+    this.#texts = new StringPool();
+    this.start = { startUs: us, lastEvent: summary.lastEvent, fingerprint: summary.fingerprint };
   }
 
   #trackOf(part: PartId): ViewStateTrack {
@@ -155,10 +191,9 @@ export class TraceWindow {
   }
 
   clear(): void {
-    this.#dropFrom(0);
+    this.#restart(EMPTY_SUMMARY);
     this.frontierUs = 0;
     this.branch = '';
-    this.#texts = new StringPool();
     this.#changed();
   }
 
@@ -250,51 +285,33 @@ export class TraceWindow {
 
   /** The stored object at `t`; undefined if it did not exist (never, not yet, or no longer). */
   objectAt(key: string, t: number): ObjectNow | undefined {
-    const found = lastUpTo(this.#objects.get(key) ?? NO_EVENTS, t, timeOf);
-    return found === undefined || found.object === null ? undefined : found;
+    return this.#objects.at(key, t);
   }
 
   /** All versions of an object, with null for its deletion: for "deleted at …". */
   objectHistory(key: string): readonly ObjectAt[] {
-    return this.#objects.get(key) ?? NO_EVENTS;
+    return this.#objects.historyOf(key);
   }
 
   /** Objects that exist at `t` whose key begins with `prefix` (`pods/`, `nodes/`), by key. */
   objectsAt(t: number, prefix = ''): readonly ObjectNow[] {
-    const found: ObjectNow[] = [];
-    const keys = this.#keysInOrder();
-    for (let i = firstFrom(keys, prefix); i < keys.length; i += 1) {
-      const key = keys[i] as string;
-      if (!key.startsWith(prefix)) break;
-      const object = this.objectAt(key, t);
-      if (object !== undefined) found.push(object);
-    }
-    return found;
-  }
-
-  /** Names of all objects there ever were; sorted again only when one is new. */
-  #keysInOrder(): readonly string[] {
-    if (this.#keys.length !== this.#objects.size || this.#keysOfCut !== this.cuts) {
-      this.#keys = [...this.#objects.keys()].sort();
-      this.#keysOfCut = this.cuts;
-    }
-    return this.#keys;
+    return this.#objects.listAt(t, prefix);
   }
 
   /** Every write and deletion of an object, oldest first. */
   get objectWrites(): readonly ObjectAt[] {
-    return this.#objectTimes;
+    return this.#objects.all;
   }
 
   /** How many object writes happened up to `t`: equal numbers of one version mean equal objects. */
   objectEpoch(t: number): number {
-    return countUpTo(this.#objectTimes, t, timeOf);
+    return countUpTo(this.#objects.all, t, timeOf);
   }
 
   /** Whether a write between two epochs, in either order, has a key that passes `test`. */
   hasWriteBetween(epoch: number, otherEpoch: number, test: (key: string) => boolean): boolean {
     for (let i = Math.min(epoch, otherEpoch); i < Math.max(epoch, otherEpoch); i += 1)
-      if (test(this.#objectTimes[i]?.key ?? '')) return true;
+      if (test(this.#objects.all[i]?.key ?? '')) return true;
     return false;
   }
 
@@ -387,8 +404,7 @@ export class TraceWindow {
       track.cut(behind);
       if (track.isEmpty) this.#viewStates.delete(part);
     }
-    cutLists(this.#objects, behind);
-    this.#objectTimes.length = keptCount(this.#objectTimes, behind);
+    this.#objects.cut(behind);
     this.#faults.length = keptCount(this.#faults, behind);
     for (const event of stays) this.#add(event);
   }
@@ -403,8 +419,8 @@ export class TraceWindow {
   }
 
   #dropEvents(us: number): void {
-    const dropped = this.events.splice(keptCount(this.events, us));
-    this.#byId.drop(dropped);
+    this.events.length = keptCount(this.events, us);
+    this.#byId.truncate(this.events.length);
     this.#tempo.cut(us);
     this.dynamicComponents.cut(us);
     this.machines.cut(us);
@@ -436,51 +452,4 @@ function endOf(event: TraceEvent): number {
 function inOrder<T extends TraceEvent>(told: readonly T[], closely: readonly T[] | undefined): readonly T[] {
   if (closely === undefined || closely.length === 0) return told;
   return [...told, ...closely].sort((one, two) => one.id - two.id);
-}
-
-function listOf<K, T>(map: Map<K, T[]>, key: K): T[] {
-  const known = map.get(key);
-  if (known !== undefined) return known;
-  const list: T[] = [];
-  map.set(key, list);
-  return list;
-}
-
-/** Most lists get one or two entries, and `push` would make room for sixteen more at once. */
-function addTo<K, T>(map: Map<K, T[]>, key: K, entry: T): void {
-  const known = map.get(key);
-  if (known === undefined) map.set(key, [entry]);
-  else if (known.length === 1) map.set(key, [known[0] as T, entry]);
-  else known.push(entry);
-}
-
-/** Entries strictly before `us`. */
-function keptCount(list: readonly { readonly atUs: number }[], us: number): number {
-  let low = 0;
-  let high = list.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((list[middle] as { readonly atUs: number }).atUs < us) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
-
-/** Place of the first of sorted `keys` that is not before `prefix`. */
-function firstFrom(keys: readonly string[], prefix: string): number {
-  let low = 0;
-  let high = keys.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((keys[middle] as string) < prefix) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
-
-function cutLists<K, T extends { readonly atUs: number }>(map: Map<K, T[]>, us: number): void {
-  for (const [key, list] of map) {
-    list.length = keptCount(list, us);
-    if (list.length === 0) map.delete(key);
-  }
 }

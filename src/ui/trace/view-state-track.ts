@@ -74,12 +74,22 @@ export class ViewStateTrack {
   cut(us: number): void {
     const { changes, viewStates } = this.#newest;
     this.#log.cut(us);
-    const { loose, pieces } = this.#log;
+    const { loose } = this.#log;
     this.#newest = {
       changes: loose,
       viewStates: loose[0] === changes[0] ? viewStates.slice(0, loose.length) : [],
     };
-    for (const piece of this.#open.keys()) if (!pieces.includes(piece)) this.#open.delete(piece);
+    this.#closeDropped();
+  }
+
+  /** Drops what is not needed to show `us` and later. */
+  dropBefore(us: number): void {
+    this.#log.dropBefore(us);
+    this.#closeDropped();
+  }
+
+  #closeDropped(): void {
+    for (const piece of this.#open.keys()) if (!this.#log.pieces.includes(piece)) this.#open.delete(piece);
   }
 
   *#runs(): Generator<Run> {

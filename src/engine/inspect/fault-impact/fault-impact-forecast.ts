@@ -47,14 +47,8 @@ export function unreachableNodeRows(
 
 /** When a node's Lease was renewed last; looks back no further than what matters. */
 function lastHeardUs(simulator: Simulator, lease: string): number {
-  const sinceUs = simulator.nowUs - SILENCE_IN_US;
-  for (let place = simulator.trace.length - 1; place >= 0; place -= 1) {
-    const event = simulator.trace.otherAt(place);
-    if (event === null) continue;
-    if (event.atUs < sinceUs) break;
-    if (event.kind === 'object' && event.key === lease) return event.atUs;
-  }
-  return sinceUs;
+  const { trace, nowUs } = simulator;
+  return Math.max(nowUs - SILENCE_IN_US, trace.objectBefore(lease, trace.length)?.atUs ?? -Infinity);
 }
 
 /** Connections on which nothing comes any more, and when both ends will have had enough of it. */

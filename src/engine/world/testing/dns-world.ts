@@ -67,7 +67,7 @@ export function dnsWorld(records: ReadonlyMap<string, string> = new Map(), seed 
     b: `kernel/${node}`,
     wire: 'syscall' as const,
   }));
-  const timeline = new Timeline({
+  const timeline = Timeline.start({
     ...config,
     parts: [...config.parts, nameServer(records)],
     links: [...config.links, ...links],

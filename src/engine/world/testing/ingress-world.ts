@@ -88,7 +88,7 @@ export function ingressWorld(seed = 42) {
         ? (createIngressInContainer(dynamicComponent, APISERVER) as unknown as Part)
         : process(dynamicComponent),
   };
-  const timeline = new Timeline({
+  const timeline = Timeline.start({
     ...config,
     dynamicComponents,
     parts: [...config.parts, keeper as unknown as Part],

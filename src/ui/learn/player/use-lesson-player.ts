@@ -1,6 +1,7 @@
 /** Loads and plays the lesson that the session state names. */
 import { useEffect, useRef, useState } from 'react';
 import { useSession, useSessionState } from '../../session/hooks.ts';
+import { loadWholeTrace } from '../../session/load-whole-trace.ts';
 import { setMode } from '../../session/mode.ts';
 import { switchMode } from '../state/switch-mode.ts';
 import { loadAnyLesson } from '../state/custom-lessons.ts';
@@ -65,11 +66,13 @@ function useFollowedBranch(id: string | null): void {
     seen.current = branch;
     let isWanted = true;
     // The name of a branch comes before what happened on it.
-    void whenBranchShown(session, (shown) => shown === branch).then(() => {
+    void whenBranchShown(session, (shown) => shown === branch).then(async () => {
       const here = lessonOnBranch(session);
       if (!isWanted || session.state.lesson !== null || here === undefined) return;
       // Earlier releases left a lesson on its own branch.
       if (isFirst && savedProgressOf(here).isLeft) return;
+      if (session.trace.startUs > 0) await loadWholeTrace(session);
+      if (!isWanted) return;
       saveProgress(here, { isLeft: false });
       session.set({ lesson: here });
       // Lessons run in Learn, unless the address asked for the Playground.

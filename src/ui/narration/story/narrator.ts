@@ -48,7 +48,7 @@ const BOOT_IN_US = 1_000_000;
 export class Narrator {
   readonly #telling: NarrationContext;
   /** In which note the causes of an event end, by its id. */
-  readonly #roots: EventId[] = [];
+  readonly #roots = new Map<EventId, EventId>();
   readonly #marks: Mark[] = [];
   #count = 0;
   #cuts = -1;
@@ -97,7 +97,9 @@ export class Narrator {
       (mark.count > trace.events.length || trace.events[mark.count - 1] !== mark.last)
     )
       mark = this.#marks.pop();
-    this.#count = mark?.count ?? 0;
+    if (mark === undefined) this.#roots.clear();
+    // A summary has an action but not its effects, and its story would be that nothing happened.
+    this.#count = mark?.count ?? trace.eventCount(trace.startUs - 1);
     storySteps.length = mark?.storySteps ?? 0;
     this.#telling.memory = mark?.memory ?? newNarratorState();
   }
@@ -115,7 +117,7 @@ export class Narrator {
 
   #hear(event: TraceEvent): void {
     const root = this.#rootOf(event);
-    this.#roots[event.id] = root;
+    this.#roots.set(event.id, root);
     // A timeout can end a command through a background timer, and the story must still end with it.
     if (event.background && !(event.kind === 'log' && event.part === 'kubectl')) return;
     if (event.kind === 'note') return this.#onNote(event, root);
@@ -141,7 +143,7 @@ export class Narrator {
 
   #rootOf(event: TraceEvent): EventId {
     if (event.cause === 0) return this.#firstOf(event);
-    const traced = this.#roots[event.cause] ?? 0;
+    const traced = this.#roots.get(event.cause) ?? 0;
     const isOfRun = this.#telling.memory.runs.has(traced);
     const root = isOfRun ? traced : (evictionRootOf(this.#telling, event) ?? traced);
     return event.kind === 'hop' ? (rootOnNode(this.#telling, event, root) ?? root) : root;
@@ -182,7 +184,8 @@ export class Narrator {
       return runs.get(terminals.get(event.source) ?? root);
     }
     // What sets an answer free may be something else than what was asked.
-    if (event.kind === 'hop' && event.to === 'kubectl') return runs.get(this.#roots[event.exchange] ?? root);
+    if (event.kind === 'hop' && event.to === 'kubectl')
+      return runs.get(this.#roots.get(event.exchange) ?? root);
     // A controller takes a Pod away for whoever has just changed something, not for who made it.
     if (isDeletionByController(event) && runs.get(root)?.kind === 'line') return runs.get(root);
     const pod = event.kind === 'hop' || event.kind === 'phase' ? cluster.pod(podOf(trace, event)) : undefined;

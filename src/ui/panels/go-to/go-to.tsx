@@ -26,7 +26,10 @@ export function GoTo() {
   const t = useText();
   const session = useSession();
   const roster = useSessionState((state) => state.roster);
-  const frontierUs = useSessionState((state) => state.frontierUs);
+  const frontierUs = Math.max(
+    useSessionState((state) => state.frontierUs),
+    Math.floor(session.playhead.playedToUs),
+  );
   const [line, setLine] = useState('');
   const names = useMemo(() => partNames(roster), [roster]);
   const found = findGoToResults(line, {
@@ -38,7 +41,8 @@ export function GoTo() {
   const go = (place: GoToResult) => {
     session.set({ overlay: null });
     session.playhead.pause();
-    void session.waitForFrontier(place.atUs).then(() => session.playhead.seek(place.atUs));
+    if (place.atUs <= session.playhead.playedToUs) session.playhead.seek(place.atUs);
+    else void session.waitForFrontier(place.atUs).then(() => session.playhead.seek(place.atUs));
     if ('event' in place)
       session.select({ kind: place.event.kind === 'hop' ? 'hop' : 'event', id: String(place.event.id) });
   };

@@ -1,3 +1,4 @@
+import type { JournalEntry } from '../../../protocol/action.ts';
 import type { PaceMap, PaceSegment } from '../../playback/pace.ts';
 import type { StoryStep, Chapter } from '../../narration/story-step.ts';
 import { type Bookmark, bookmarksOf } from '../../playback/bookmarks.ts';
@@ -49,6 +50,40 @@ export function linearTimelineView(
     chapters: chapterSpans(storySteps, marks, fromUs, toUs, fractionAt).filter((span) => span.fromUs < toUs),
     skips: [],
     marks: marks.map((mark) => ({ mark, place: fractionAt(mark.atUs) })),
+  };
+}
+
+/** With more than this between the frontier and now, the timeline shows the whole run. */
+const UNCOMPUTED_MAX_IN_US = 60_000_000;
+
+/**
+ * The whole run on a linear scale, or null if the trace holds all of it. Human time is known only inside the
+ * trace's window, and a scale that followed the window would shift under the pointer during a drag.
+ */
+export function wholeRunTimelineView(
+  trace: TraceWindow,
+  storySteps: readonly StoryStep[],
+  journal: readonly JournalEntry[],
+  playedToUs: number,
+  own: readonly Bookmark[],
+): TimelineView | null {
+  const { startUs, frontierUs } = trace;
+  if (startUs === 0 && playedToUs < frontierUs + UNCOMPUTED_MAX_IN_US) return null;
+  const later = journal
+    .filter(({ atUs }) => atUs > frontierUs)
+    .map(
+      ({ atUs, action }): Bookmark => ({
+        kind: action.kind === 'fault' ? 'fault' : 'action',
+        atUs,
+        event: 0,
+      }),
+    );
+  const view = linearTimelineView(trace, storySteps, { fromUs: 0, toUs: playedToUs }, [...own, ...later]);
+  // Nothing is known of the chapters after the window.
+  const end = { toUs: frontierUs, to: view.fractionAt(frontierUs) };
+  return {
+    ...view,
+    chapters: view.chapters.map((span) => (span.toUs > frontierUs ? { ...span, ...end } : span)),
   };
 }
 

@@ -13,6 +13,7 @@ import {
   skipsThatFit,
   type TimelineView,
   timelineView,
+  wholeRunTimelineView,
 } from './timeline-view.ts';
 import css from './timeline.module.css';
 import { useSize } from '../../kit/resize.ts';
@@ -50,7 +51,12 @@ function useTimelineView(): TimelineView {
   );
   const axis = useSessionState((state) => state.axis);
   if (axis !== null) return linearTimelineView(trace, session.storySteps, axis, own);
-  return timelineView(trace, session.storySteps, playhead.paceMap, playheadUs, playhead.playedToUs, own);
+  const { branches, branch } = session.state;
+  const journal = branches.find(({ id }) => id === branch)?.journal ?? [];
+  return (
+    wholeRunTimelineView(trace, session.storySteps, journal, playhead.playedToUs, own) ??
+    timelineView(trace, session.storySteps, playhead.paceMap, playheadUs, playhead.playedToUs, own)
+  );
 }
 
 /** Scrubber with chapters, bookmarks and skipped spans. Drag, click, or use the arrow keys of the page. */

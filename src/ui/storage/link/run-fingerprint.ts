@@ -1,6 +1,7 @@
 /** A fingerprint of a run, used to check that a shared moment replays identically. */
 import { Hasher, hashToHex } from '../../../base/hashing/hash.ts';
 import type { TraceEvent } from '../../../protocol/trace.ts';
+import { mixIntoFingerprint } from '../../../protocol/trace-summary.ts';
 import { RELEASE } from '../../../protocol/release.ts';
 import type { RunProvenance } from '../provenance.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
@@ -22,12 +23,12 @@ export function runFingerprint(trace: TraceWindow, beforeUs: number): string {
   const known = reads.get(trace);
   const last = trace.foreground[(known?.count ?? 0) - 1];
   const goesOn = known !== undefined && known.cuts === trace.cuts && (last?.atUs ?? 0) < beforeUs;
-  const hasher = goesOn ? known.hasher : new Hasher();
+  const hasher = goesOn ? known.hasher : new Hasher(trace.start.fingerprint);
   let count = goesOn ? known.count : 0;
   for (; count < trace.foreground.length; count += 1) {
     const event = trace.foreground[count] as TraceEvent;
     if (event.atUs >= beforeUs) break;
-    mix(hasher, event);
+    if (event.id > trace.start.lastEvent) mixIntoFingerprint(hasher, event);
   }
   reads.set(trace, { cuts: trace.cuts, count, hasher });
   return hashToHex(hasher.value()).slice(8);
@@ -38,10 +39,3 @@ export const localProvenance = (trace: TraceWindow, beforeUs: number): RunProven
   release: RELEASE,
   run: runFingerprint(trace, beforeUs),
 });
-
-function mix(hasher: Hasher, event: TraceEvent): void {
-  if (event.kind === 'hop') hasher.text(`${event.from} ${event.to} ${event.verb}`);
-  else if (event.kind === 'object') hasher.text(`${event.verb} ${event.key}`);
-  else return;
-  hasher.long(event.atUs);
-}

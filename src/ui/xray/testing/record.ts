@@ -1,5 +1,5 @@
-import { createTimeline, createWorld } from '../../../engine/world/world.ts';
-import { Recorder } from '../../../host/worker/recorder.ts';
+import { createWorld } from '../../../engine/world/world.ts';
+import { advance, startRecorded, takeBatch } from '../../../host/worker/branch-window.ts';
 import type { Action } from '../../../protocol/action.ts';
 import { TraceWindow } from '../../trace/trace-window.ts';
 
@@ -11,26 +11,13 @@ export function record(
   actions: readonly (readonly [second: number, action: Action])[],
   seconds: number,
 ): TraceWindow {
-  const world = createWorld(preset, 1);
-  const timeline = createTimeline(world);
-  const recorder = new Recorder(world.objects);
-  const runTo = (second: number) =>
-    timeline.run(second * SECOND, Infinity, () => recorder.look(timeline.simulator));
+  const branch = startRecorded(createWorld(preset, 1), { storedMax: Infinity, windowMax: Infinity });
   for (const [second, action] of actions) {
-    runTo(second);
-    timeline.act(second * SECOND, action);
+    advance(branch, second * SECOND);
+    branch.timeline.act(second * SECOND, action);
   }
-  runTo(seconds);
-  recorder.settle(timeline.simulator);
+  advance(branch, seconds * SECOND);
   const trace = new TraceWindow();
-  const { frontierUs } = timeline;
-  trace.apply({
-    kind: 'trace',
-    branch: 'main',
-    rewindToUs: -1,
-    frontierUs,
-    hash: '',
-    ...recorder.take(timeline.simulator),
-  });
+  trace.apply(takeBatch({ ...branch, id: 'main' }, -1));
   return trace;
 }

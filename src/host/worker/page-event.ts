@@ -1,0 +1,23 @@
+/** Prepares a trace event for the page. */
+import type { PhaseEvent, TraceEvent } from '../../protocol/trace.ts';
+import type { Simulator } from '../../engine/world/world.ts';
+import { sizeOnWire } from './wire-size.ts';
+
+/** Sizes are computed here and not in the engine, so that only a page pays for them. */
+export function eventForPage(trace: Simulator['trace'], event: TraceEvent): TraceEvent {
+  if (event.kind === 'phase') return withoutBodies(event);
+  if (event.kind !== 'hop') return event;
+  const body = trace.payloadOf(event.id);
+  if (typeof body !== 'object' || body === null) return event;
+  // The trace creates a new object each time that it hands out a hop.
+  return Object.assign(event, { sizeInBytes: sizeOnWire(body) });
+}
+
+/** Bodies stay in the worker until the inspector asks. Numbers, strings and stage marks are sent. */
+function withoutBodies(event: PhaseEvent): TraceEvent {
+  if (typeof event.data !== 'object' || event.data === null) return event;
+  const data: Record<string, unknown> = {};
+  for (const [name, value] of Object.entries(event.data))
+    if (name === 'stages' || (typeof value !== 'object' && value !== undefined)) data[name] = value;
+  return { ...event, data };
+}

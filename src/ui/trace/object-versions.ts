@@ -1,0 +1,75 @@
+import { withStructuralSharing } from '../../base/encoding/json-change.ts';
+import type { ObjectAt } from '../../protocol/update.ts';
+import { cutLists, keptCount, listOf } from './timed-lists.ts';
+import { insertSorted, lastUpTo } from './sorted-index.ts';
+
+const timeOf = (entry: ObjectAt) => entry.atUs;
+const NONE: readonly never[] = [];
+
+/** The versions of the API objects, by key and by time. */
+export class ObjectVersions {
+  /** Every write and deletion, oldest first. */
+  readonly all: ObjectAt[] = [];
+  readonly #byKey = new Map<string, ObjectAt[]>();
+  readonly #newestOfKind = new Map<string, unknown>();
+  #sortedKeys: readonly string[] | null = null;
+
+  /** Each version arrives as a full copy, so it is made to share what it can with a similar one. */
+  add({ atUs, key, object }: ObjectAt): void {
+    const kind = key.slice(0, key.indexOf('/'));
+    const last = this.#byKey.get(key)?.at(-1);
+    const shared = withStructuralSharing(last?.object ?? this.#newestOfKind.get(kind), object);
+    if (last === undefined) this.#newestOfKind.set(kind, shared);
+    this.#insert({ atUs, key: last?.key ?? key, object: shared });
+  }
+
+  #insert(version: ObjectAt): void {
+    if (!this.#byKey.has(version.key)) this.#sortedKeys = null;
+    insertSorted(listOf(this.#byKey, version.key), version, timeOf);
+    insertSorted(this.all, version, timeOf);
+  }
+
+  replace(versions: readonly ObjectAt[]): void {
+    this.cut(0);
+    for (const version of versions) this.#insert(version);
+  }
+
+  /** Drops the versions at or after `us`. */
+  cut(us: number): void {
+    cutLists(this.#byKey, us);
+    this.all.length = keptCount(this.all, us);
+    this.#sortedKeys = null;
+  }
+
+  historyOf(key: string): readonly ObjectAt[] {
+    return this.#byKey.get(key) ?? NONE;
+  }
+
+  at(key: string, us: number): ObjectAt | undefined {
+    const found = lastUpTo(this.historyOf(key), us, timeOf);
+    return found?.object === null ? undefined : found;
+  }
+
+  /** The objects that exist at `us` and whose key begins with `prefix`, sorted by key. */
+  listAt(us: number, prefix: string): readonly ObjectAt[] {
+    const found: ObjectAt[] = [];
+    const keys = (this.#sortedKeys ??= [...this.#byKey.keys()].sort());
+    for (let i = firstFrom(keys, prefix); keys[i]?.startsWith(prefix) === true; i += 1) {
+      const version = this.at(keys[i] as string, us);
+      if (version !== undefined) found.push(version);
+    }
+    return found;
+  }
+}
+
+/** The index of the first of the sorted `keys` that is not before `prefix`. */
+function firstFrom(keys: readonly string[], prefix: string): number {
+  let low = 0;
+  let high = keys.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((keys[middle] as string) < prefix) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
