@@ -81,7 +81,7 @@ test('the black key of a clicker hides the page, and any key brings it back with
   await expect(black).toBeVisible();
 });
 
-test('arrows go by message, with Shift by step, and J and L go by bookmarks', { tag: '@full' }, async ({
+test('arrows go by message, PgUp and PgDn by step, and J and L go by bookmarks', { tag: '@full' }, async ({
   stage: page,
 }) => {
   await computeFirstPodLifecycle(page);
