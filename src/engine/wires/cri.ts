@@ -8,6 +8,8 @@ export const RELIST_TIMERS = {
   memory: 'memory-use',
   /** A container's log file has reached the size at which it is rotated; data: CONTAINER-ID. */
   log: 'log-size',
+  /** The model throttles a container's shell loop; data: `POD-UID/CONTAINER-NAME`. */
+  throttled: 'loop-throttled',
 } as const;
 
 /** How the kubelet keeps log files small: its defaults for `containerLogMaxSize` and `containerLogMaxFiles`. */

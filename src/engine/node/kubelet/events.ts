@@ -1,3 +1,4 @@
+import { describeLimit, LIMITS } from '../../../base/limits.ts';
 import { type EventSpec, recordEvent, referenceTo } from '../../client-go/event-recorder.ts';
 import { draftOf } from './draft.ts';
 import type { Env, KubeletState, PodWorker } from './types.ts';
@@ -45,4 +46,14 @@ function record(state: KubeletState, spec: EventSpec, { context }: Env): Kubelet
   next.recorder = recorder;
   next.eventClient = client;
   return next;
+}
+
+/** Reports that the model throttles a container. `data` is `POD-UID/CONTAINER-NAME`. */
+export function reportThrottling(state: KubeletState, data: string, env: Env): KubeletState {
+  const [uid = '', container = ''] = data.split('/');
+  const worker = state.pods.get(uid);
+  if (worker === undefined) return state;
+  const limit = describeLimit(LIMITS.programCallsPerSecond, 'network calls per second on a node');
+  const message = `The loop in container ${container} is slowed down to stay within ${limit}`;
+  return podEvent(state, worker, 'Warning', 'SimulationLimit', message, env, container);
 }

@@ -27,6 +27,7 @@ import { draftOf, stateWith } from './draft.ts';
 import { clearMemoryPressure, noteMemory, onDeadline, watchMemory } from './eviction.ts';
 import { interruptExec, serveExec } from './exec-server.ts';
 import { kubeletViewState } from './view-state.ts';
+import { reportThrottling } from './events.ts';
 import { noteLongLog, rotateLog } from './log-rotation.ts';
 import { cancelLog, serveLog } from './logs-server.ts';
 import { kubeletMetrics } from './metrics.ts';
@@ -233,6 +234,7 @@ const TIMERS = new Map<string, TimerHandler>([
   [RELIST_TIMERS.ended, containerStopped],
   [RELIST_TIMERS.memory, noteMemory],
   [RELIST_TIMERS.log, noteLongLog],
+  [RELIST_TIMERS.throttled, reportThrottling],
   ['rotate-log', rotateLog],
   ['mount', onMountPoll],
   ['remount', remount],

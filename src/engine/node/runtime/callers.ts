@@ -2,6 +2,8 @@
 import type { PartId } from '../../../protocol/ids.ts';
 import type { Context } from '../../sim/part.ts';
 import type { ClientProgramConfig, ProgramResult } from '../../wires/program.ts';
+import { withContainer } from './answers.ts';
+import { throttle } from './pacing.ts';
 import { draftOf, markProbesStale } from './draft.ts';
 import { freeId, programLocationOf } from './program-location.ts';
 import { awaitedPort } from './container-env.ts';
@@ -28,8 +30,9 @@ export function beginCall(
   const program = call.argv[0]?.split('/').pop() ?? '';
   const id = freeId(place, program, (taken) => state.callers.has(taken));
   const caller: Caller = { container: record.info.id, command, call, isRunning: false };
-  const afterInUs = owedInUs + call.afterInUs;
-  const next = withCallers(state, state.callers.with(id, caller));
+  const paced = throttle(state, record, 'call', owedInUs + call.afterInUs, context);
+  const afterInUs = owedInUs + call.afterInUs + paced.delayInUs;
+  const next = withCallers(withContainer(state, paced.record), state.callers.with(id, caller));
   if (afterInUs > 0) {
     context.timer({ name: `call/${id}`, afterInUs, data: { step: 'call', caller: id } });
     return next;

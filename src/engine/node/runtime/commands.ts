@@ -2,14 +2,16 @@
  * Commands that run beside a container's program: `kubectl exec`, hooks, and what is typed to a shell that waits in it. They are computed ahead of time up to their end or to
  * the next program that they call. Models container_execsync.go.
  */
+import { LIMITS } from '../../../base/limits.ts';
 import type { Context } from '../../sim/part.ts';
 import { answer, answerError, answerMissing, withContainer } from './answers.ts';
 import { beginCall, dropCallers } from './callers.ts';
 import { commandKeyOf, outputTextOf, commandTimerOf, withCommand } from './command-cancellation.ts';
 import { endContainer, endOf, outputLinesOf, signal, withFiles, writeLog } from './execution.ts';
 import { type Files, isInstalled, readScript } from './files.ts';
+import { truncateOutput } from './pacing.ts';
 import { environmentOf } from './programs.ts';
-import { type CommandProgress, type Process, processOf, runToEnd, shellOf } from './shell.ts';
+import { type CommandProgress, type Output, type Process, processOf, runToEnd, shellOf } from './shell.ts';
 import { filesOf, processEnvOf } from './container-env.ts';
 import type { Call, ContainerRecord, Reply, RunningCommand, RuntimeState } from './types.ts';
 
@@ -91,6 +93,7 @@ function begun(
     container,
     process,
     output: [],
+    isOutputFull: false,
     stopsMain: false,
     leftOut: [],
     deadlineUs,
@@ -125,6 +128,23 @@ export function attach(
   return goOn(state, begun(call.container, process, reply, ATTACHED), 0, context);
 }
 
+/** Joins consecutive writes to a stream, so that an endless loop does not pile them up. */
+function withOutput(
+  command: RunningCommand,
+  fresh: readonly Output[],
+): Pick<RunningCommand, 'output' | 'isOutputFull'> {
+  if (command.isOutputFull) return { output: command.output, isOutputFull: true };
+  const all = [...command.output];
+  for (const { stream, text } of fresh) {
+    // Only an attached shell's log shows how the two streams interleave.
+    const at = command.isAttached ? all.length - 1 : all.findIndex((earlier) => earlier.stream === stream);
+    if (all[at]?.stream === stream) all[at] = { stream, text: all[at].text + text };
+    else all.push({ stream, text });
+  }
+  const output = truncateOutput(all, LIMITS.shellTextInBytes);
+  return { output, isOutputFull: output !== all };
+}
+
 /** Runs a command on. `owedInUs` of what it did before lies still ahead of the clock. */
 function goOn(
   state: RuntimeState,
@@ -142,8 +162,8 @@ function goOn(
   const now: RunningCommand = {
     ...command,
     process: done.process,
-    output: [...command.output, ...done.output],
-    leftOut: [...command.leftOut, ...done.leftOut],
+    ...withOutput(command, done.output),
+    leftOut: [...new Set([...command.leftOut, ...done.leftOut])],
     stopsMain: command.stopsMain || done.stopsMain,
   };
   const key = commandKeyOf(reply);

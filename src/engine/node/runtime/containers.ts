@@ -82,6 +82,7 @@ export function createContainer(
     process: '',
     wakesAtUs: 0,
     cpuInUs: 0,
+    budget: null,
     endsWith: -1,
     log: AppendList.empty(),
     logFiles: state.logReaders === null ? null : createLogFiles(id, state.logReaders),

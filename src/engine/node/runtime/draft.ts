@@ -48,7 +48,7 @@ export function draftOfSandbox(s: Sandbox): Draft<Sandbox> {
 
 export function draftOfRecord(r: ContainerRecord): Draft<ContainerRecord> {
   const { info, spec, value, program, at, wakesAtUs, endsWith, log, stopping, followers } = r;
-  const { shell, layer, listening, process, cpuInUs, logFiles } = r;
+  const { shell, layer, listening, process, cpuInUs, budget, logFiles } = r;
   return {
     info,
     spec,
@@ -61,6 +61,7 @@ export function draftOfRecord(r: ContainerRecord): Draft<ContainerRecord> {
     process,
     wakesAtUs,
     cpuInUs,
+    budget,
     endsWith,
     log,
     logFiles,

@@ -1,3 +1,4 @@
+import { LIMITS } from '../../../base/limits.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { Context } from '../../sim/part.ts';
 import { type CriLogLine, RELIST_TIMERS } from '../../wires/cri.ts';
@@ -9,6 +10,7 @@ import { draftOf, draftOfInfo, draftOfRecord, markProbesStale } from './draft.ts
 import { type Files, isInstalled, readFile } from './files.ts';
 import { forwardToOciTool } from './process-launch.ts';
 import { withoutReader, onLogWritten } from './log-readers.ts';
+import { busyTimeInUs, throttle, truncateOutput } from './pacing.ts';
 import { saveVolumeData } from './volume-data.ts';
 import { programOfArguments } from './programs.ts';
 import { refreshPrograms, exposeProgram } from './program-parts.ts';
@@ -182,7 +184,7 @@ function runInShell(
   const isFree = shell.frames.length === 0 && shell.answers.length === 0;
   const trapped = isFree && record.value === 'Stopping' && shell.onTerm !== null && shell.onTerm !== '';
   const ran = runShell(trapped ? interrupted(shell) : shell, files, around);
-  const { output } = ran;
+  const output = truncateOutput(ran.output, LIMITS.logBurstInBytes);
   const next = draftOfRecord(
     output.length === 0 ? record : writeLog(state, record, outputLinesOf(output), context),
   );
@@ -194,19 +196,20 @@ function runInShell(
   const now = known.containers.get(record.info.id) ?? next;
   const { pause } = ran;
   switch (pause.do) {
-    case 'sleep':
-      return withContainer(
-        known,
-        pause.inUs === Number.POSITIVE_INFINITY
-          ? rest(now)
-          : waitFor(now, Math.max(1_000, pause.inUs), -1, context),
-      );
+    case 'sleep': {
+      if (pause.inUs === Number.POSITIVE_INFINITY) return withContainer(known, rest(now));
+      const inUs = Math.max(1_000, pause.inUs, busyTimeInUs(ran));
+      const paced = throttle(known, now, 'sleep', inUs, context);
+      return withContainer(known, waitFor(paced.record, inUs + paced.delayInUs, -1, context));
+    }
     case 'exit':
       return withContainer(known, waitFor(now, context.work(EXIT_IN_US), pause.code, context));
     case 'hog':
       return withContainer(known, hog(known, now, Number.POSITIVE_INFINITY, context));
-    case 'call':
-      return beginCall(withContainer(known, rest(now)), now, '', pause.call, 0, context);
+    case 'call': {
+      const waiting = rest(now);
+      return beginCall(withContainer(known, waiting), waiting, '', pause.call, busyTimeInUs(ran), context);
+    }
     default:
       return become(known, now, pause.argv, context);
   }
@@ -238,7 +241,8 @@ export function runProgram(state: RuntimeState, id: string, context: Context): R
   const step = done.program?.steps[done.at];
   if (step?.do === 'look-up') {
     const call = { argv: ['getent', 'ahosts', step.name], stdin: '', afterInUs: 0, isShown: false };
-    return beginCall(withContainer(state, rest(done)), done, '', call, 0, context);
+    const waiting = rest(done);
+    return beginCall(withContainer(state, waiting), waiting, '', call, 0, context);
   }
   if (done.listening === record.listening) return withContainer(state, nextStep(state, done, context));
   const shown = nextStep(state, exposeProgram(state, done, context), context);

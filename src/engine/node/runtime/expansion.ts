@@ -1,10 +1,8 @@
 /** What `$NAME`, `${NAME:-word}`, `$((…))`, `$(…)` and `*` in a word of a shell script stand for. */
 import { absolute, listDirectory } from './files.ts';
+import { checkLength, countBytes, countSteps, lengthChecker, type Work } from './shell-limits.ts';
 import { behindBracket, type Word } from './shell-syntax.ts';
 import { matchesGlob, type ShellDraft } from './shell-utilities.ts';
-
-/** Scripts are the user's: a text that doubles itself stops growing here. */
-const TEXT_MAX = 65_536;
 
 /** Runs a script and gives what it wrote. */
 export type Substitute = (source: string) => string;
@@ -68,9 +66,11 @@ function arithmetic(source: string, env: ReadonlyMap<string, string>): number {
 }
 
 /** Cuts the shortest or longest match of a pattern off one end. */
-function trimmed(text: string, pattern: string, end: boolean, longest: boolean): string {
-  const lengths = Array.from({ length: text.length + 1 }, (_, n) => (longest ? text.length - n : n));
-  for (const n of lengths) {
+function trimmed(text: string, pattern: string, end: boolean, longest: boolean, work: Work): string {
+  const hasStar = pattern.includes('*');
+  for (let i = 0; i <= text.length; i += 1) {
+    const n = longest ? text.length - i : i;
+    if (hasStar) countBytes(work, n / 8);
     const piece = end ? text.slice(text.length - n) : text.slice(0, n);
     if (matchesGlob(piece, pattern)) return end ? text.slice(0, text.length - n) : text.slice(n);
   }
@@ -93,9 +93,9 @@ function inBraces(inner: string, shell: ShellDraft, substitute: Substitute): str
     case '+':
       return isSet ? expandText(word, shell, substitute) : '';
     case '#':
-      return trimmed(value ?? '', word, false, sign === '##');
+      return trimmed(value ?? '', word, false, sign === '##', shell.work);
     case '%':
-      return trimmed(value ?? '', word, true, sign === '%%');
+      return trimmed(value ?? '', word, true, sign === '%%', shell.work);
     default:
       return value ?? '';
   }
@@ -114,7 +114,7 @@ function dollar(
   }
   if (text[from + 1] === '(') {
     const next = behindBracket(text, from + 1);
-    return { value: substitute(text.slice(from + 2, next - 1)).replace(/\n+$/, ''), next };
+    return { value: substitute(text.slice(from + 2, next - 1)).replace(/(?<!\n)\n+$/, ''), next };
   }
   if (text[from + 1] === '{') {
     const end = text.indexOf('}', from);
@@ -132,10 +132,11 @@ function dollar(
 
 export function expandText(text: string, shell: ShellDraft, substitute: Substitute): string {
   let out = '';
-  for (let i = 0; i < text.length && out.length < TEXT_MAX; ) {
+  for (let i = 0; i < text.length; ) {
     if (text[i] === '$') {
       const { value, next } = dollar(text, i, shell, substitute);
       out += value;
+      checkLength(out.length);
       i = next;
     } else {
       const next = text.indexOf('$', i);
@@ -144,38 +145,39 @@ export function expandText(text: string, shell: ShellDraft, substitute: Substitu
       i = stop;
     }
   }
-  return out.slice(0, TEXT_MAX);
+  countBytes(shell.work, out.length);
+  return out;
 }
 
 /** A word as one text: for assignments, redirections and patterns. */
 export function expandWord(word: Word, shell: ShellDraft, substitute: Substitute): string {
-  return word
-    .map((piece) => (piece.plain ? piece.text : expandText(piece.text, shell, substitute)))
-    .join('')
-    .slice(0, TEXT_MAX);
+  const check = lengthChecker();
+  return word.map(({ plain, text }) => check(plain ? text : expandText(text, shell, substitute))).join('');
 }
 
-function pathsOf(pattern: string, { files, cwd }: ShellDraft): readonly string[] {
+function pathsOf(pattern: string, { files, cwd, work }: ShellDraft): readonly string[] {
   const slash = pattern.lastIndexOf('/');
   const directory = pattern.slice(0, slash + 1);
   const last = pattern.slice(slash + 1);
   const names = listDirectory(files, absolute(directory || '.', cwd));
+  countSteps(work, names.length);
   const found = names.filter((name) => !name.startsWith('.') && matchesGlob(name, last));
   return found.length === 0 ? [pattern] : found.map((name) => directory + name);
 }
 
-/** A word as the arguments it makes: what is not quoted falls apart at spaces, and `*` finds files. */
-export function expandArguments(word: Word, shell: ShellDraft, substitute: Substitute): readonly string[] {
+/** Splits unquoted text at blanks, and expands `*` to file names. */
+function expandArgument(word: Word, shell: ShellDraft, substitute: Substitute): readonly string[] {
   const found: string[] = [];
   let current: string | undefined;
   let hasStar = false;
+  const check = lengthChecker();
   const flush = () => {
-    if (current !== undefined) found.push(...(hasStar ? pathsOf(current, shell) : [current]));
+    if (current !== undefined) found.push(...(hasStar ? pathsOf(current, shell).map(check) : [current]));
     current = undefined;
     hasStar = false;
   };
   for (const piece of word) {
-    const text = piece.plain ? piece.text : expandText(piece.text, shell, substitute);
+    const text = check(piece.plain ? piece.text : expandText(piece.text, shell, substitute));
     if (piece.quoted) {
       current = (current ?? '') + text;
       continue;
@@ -189,4 +191,14 @@ export function expandArguments(word: Word, shell: ShellDraft, substitute: Subst
   }
   flush();
   return found;
+}
+
+/** The arguments that a list of words expands to. */
+export function expandArguments(
+  words: readonly Word[],
+  shell: ShellDraft,
+  substitute: Substitute,
+): readonly string[] {
+  const check = lengthChecker();
+  return words.flatMap((word) => expandArgument(word, shell, substitute).map(check));
 }

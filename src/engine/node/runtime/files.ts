@@ -2,6 +2,7 @@
  * What a container's processes see of files: the image's own below, the container's layer above it, and mounts that lead to the node's disk. Only
  * text is kept; a directory is there when something is in it, or when it was made (`path/`).
  */
+import { describeLimit, LIMITS } from '../../../base/limits.ts';
 import type { SortedMap } from '../../../base/collections/sorted-map.ts';
 import type { CriMount } from '../../wires/cri.ts';
 
@@ -120,13 +121,43 @@ export function isDirectory(files: Files, path: string): boolean {
 export const exists = (files: Files, path: string) =>
   readFile(files, path) !== undefined || isDirectory(files, path);
 
-/** Writes a file; what went wrong, in the kernel's words, or nothing. */
+export const isDevice = (path: string): boolean =>
+  path !== '/dev/termination-log' && (path.startsWith('/dev/') || path.startsWith('/proc/'));
+
+export const NO_SPACE = 'No space left on device';
+
+/** The limit that a write would exceed. The container's layer and each volume are separate file systems. */
+function exceededLimit(files: Files, path: string, text: string): string | undefined {
+  if (text.length > LIMITS.fileSizeInBytes) return describeLimit(LIMITS.fileSizeInBytes, 'bytes per file');
+  const mount = mountOf(files, path);
+  const key = mount ? onDisk(mount, path) : path;
+  const stored = mount ? files.disk.range(`${mount.hostPath}/`, `${mount.hostPath}/\uffff`) : files.layer;
+  let [count, size] = [1, text.length];
+  for (const [other, content] of stored) {
+    if (other === key) continue;
+    count += 1;
+    size += other.length + (content?.length ?? 0);
+  }
+  if (count > LIMITS.filesPerFileSystem)
+    return describeLimit(LIMITS.filesPerFileSystem, 'files per file system');
+  return size > LIMITS.fileSystemSizeInBytes
+    ? describeLimit(LIMITS.fileSystemSizeInBytes, 'bytes per file system')
+    : undefined;
+}
+
+/** Linux's PATH_MAX. */
+const PATH_MAX = 4096;
+
+/** Writes a file. Returns the kernel's error message, or an empty string. */
 export function writeFile(files: Files, path: string, text: string): string {
+  if (path.length >= PATH_MAX) return 'File name too long';
   const parent = path.slice(0, Math.max(1, path.lastIndexOf('/', path.length - 2)));
   if (!isDirectory(files, parent)) return 'No such file or directory';
   if (!path.endsWith('/') && isDirectory(files, path)) return 'Is a directory';
   const mount = mountOf(files, path);
   if (mount?.readOnly) return 'Read-only file system';
+  const limit = exceededLimit(files, path, text);
+  if (limit !== undefined) return `${NO_SPACE} (${limit})`;
   if (mount) files.disk = files.disk.with(onDisk(mount, path), text);
   else files.layer = files.layer.with(path, text);
   return '';

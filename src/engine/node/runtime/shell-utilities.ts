@@ -2,18 +2,32 @@
  * The small BusyBox and coreutils programs that manifests and teachers use. Each finishes at once or reports
  * how long it takes.
  */
+import { describeLimit, LIMITS } from '../../../base/limits.ts';
+import { fromGrep } from '../../../base/pattern/dialects.ts';
+import { MatchLimitError } from '../../../base/pattern/matcher.ts';
+import { compilePattern } from '../../../base/pattern/pattern.ts';
+import { PatternSyntaxError } from '../../../base/pattern/syntax.ts';
 import { timeText } from '../../../kube/notation/time.ts';
 import {
   absolute,
   exists,
   type Files,
   installProgram,
+  isDevice,
   isDirectory,
   listDirectory,
   readFile,
   removeFile,
   writeFile,
 } from './files.ts';
+import {
+  checkLength,
+  countBytes,
+  countSteps,
+  lengthChecker,
+  ShellLimitError,
+  type Work,
+} from './shell-limits.ts';
 
 /** What a process can learn of the world around it. */
 export interface ProcessEnv {
@@ -42,9 +56,13 @@ export interface ShellDraft {
   jobsUntilUs: number;
   readonly files: Files;
   readonly around: ProcessEnv;
+  readonly work: Work;
 }
 
 export function setVariable(shell: ShellDraft, name: string, value: string): void {
+  if (shell.env.size >= LIMITS.shellVariables && !shell.env.has(name))
+    throw new ShellLimitError(`out of memory: reached ${describeLimit(LIMITS.shellVariables, 'variables')}`);
+  countBytes(shell.work, 2 * shell.env.size);
   shell.env = new Map(shell.env).set(name, value);
 }
 
@@ -133,15 +151,17 @@ function inputs(
   name: string,
   paths: readonly string[],
   stdin: string,
-  { files, cwd }: ShellDraft,
+  { files, cwd, work }: ShellDraft,
 ): { readonly texts: readonly (readonly [string, string])[]; readonly err: string } {
   if (paths.length === 0) return { texts: [['-', stdin]], err: '' };
   const texts: (readonly [string, string])[] = [];
+  const check = lengthChecker();
   let err = '';
   for (const path of paths) {
     const full = absolute(path, cwd);
     const text = path === '-' ? stdin : full === '/dev/null' ? '' : readFile(files, full);
-    if (text !== undefined) texts.push([path, text]);
+    countBytes(work, text?.length ?? 0);
+    if (text !== undefined) texts.push([path, check(text)]);
     else if (isDirectory(files, full)) err += `${name}: read error: Is a directory\n`;
     else err += `${name}: can't open '${path}': No such file or directory\n`;
   }
@@ -189,22 +209,27 @@ const ls: Tool = (args, _, { files, cwd }) => {
   return { out, err, status: err === '' ? 0 : 1 };
 };
 
-function matcher(args: readonly string[], pattern: string): (line: string) => boolean {
-  const insensitive = hasFlag(args, 'i');
-  const find = insensitive ? pattern.toLowerCase() : pattern;
-  // Patterns are the user's: a text that holds no sign of a regular expression is looked for as it is.
-  if (hasFlag(args, 'F') || !/[\\^$.*+?()[\]{}|]/.test(pattern))
-    return (line) => (insensitive ? line.toLowerCase() : line).includes(find);
-  const [start, end] = [find.startsWith('^'), find.endsWith('$')];
-  const wild = find
-    .slice(start ? 1 : 0, end ? -1 : undefined)
-    .replaceAll('.*', '*')
-    .replaceAll('\\', '');
-  const glob = `${start ? '' : '*'}${wild}${end ? '' : '*'}`;
-  return (line) => matchesGlob(insensitive ? line.toLowerCase() : line, glob);
+/** Whether a line matches. A pattern that is invalid or too costly to match is an error. */
+function matcher(args: readonly string[], source: string): (line: string) => boolean {
+  const has = (flag: string) => hasFlag(args, flag);
+  const pattern = compilePattern(fromGrep(source, has), has('i') ? 'i' : '');
+  if ('error' in pattern) throw new PatternSyntaxError(`bad regex '${source}': ${pattern.error}`);
+  return (line) => pattern.findAll(line, 1).length > 0;
 }
 
-const grep: Tool = (args, stdin, shell) => {
+/** Makes an error in a pattern fail only the command. */
+const withPatterns =
+  (name: string, tool: Tool): Tool =>
+  (args, stdin, shell) => {
+    try {
+      return tool(args, stdin, shell);
+    } catch (error) {
+      if (!(error instanceof PatternSyntaxError || error instanceof MatchLimitError)) throw error;
+      return { err: `${name}: ${error.message}\n`, status: 2 };
+    }
+  };
+
+const grep = withPatterns('grep', (args, stdin, shell) => {
   const [pattern = '', ...paths] = operands(args);
   const { texts, err } = inputs('grep', paths, stdin, shell);
   const matches = matcher(args, pattern);
@@ -216,7 +241,7 @@ const grep: Tool = (args, stdin, shell) => {
   );
   const out = hasFlag(args, 'q') ? '' : hasFlag(args, 'c') ? `${found.length}\n` : joined(found);
   return { out, err, status: found.length > 0 ? 0 : 1 };
-};
+});
 
 const wc: Tool = (args, stdin, shell) => {
   const { texts, err } = inputs('wc', operands(args), stdin, shell);
@@ -261,6 +286,7 @@ const printf: Tool = ([format = '', ...rest]) => {
     out += text.replace(/%(%|[-0-9.]*[sdif])/g, (whole, kind: string) =>
       kind === '%' ? '%' : (rest[next++] ?? (whole.endsWith('s') ? '' : '0')),
     );
+    checkLength(out.length);
   }
   return { out };
 };
@@ -320,14 +346,14 @@ function holds(args: readonly string[], shell: ShellDraft): boolean {
   if (args.length === 2) return unary(first, second, shell);
   const compare = COMPARISONS[second];
   if (compare) return compare(Number(first), Number(third));
-  if (second === '=~') return matcher([], third)(first);
+  if (second === '=~') return matcher(['-E'], third)(first);
   const same = second === '==' ? matchesGlob(first, third) : first === third;
   return second === '!=' ? !same : same;
 }
 
-const test: Tool = (args, _, shell) => ({
+const test = withPatterns('sh', (args, _, shell) => ({
   status: holds(args.at(-1) === ']' || args.at(-1) === ']]' ? args.slice(0, -1) : args, shell) ? 0 : 1,
-});
+}));
 
 /** One complaint or one success for each path. */
 const onPaths =
@@ -335,6 +361,7 @@ const onPaths =
   (args, _, shell) => {
     let err = '';
     for (const path of operands(args)) {
+      countSteps(shell.work, 1);
       const why = act(absolute(path, shell.cwd), args, shell);
       if (why !== '') err += `${name}: ${path}: ${why}\n`;
     }
@@ -378,9 +405,10 @@ const copy =
   };
 
 const variables: Tool = (args, _, { env }) => {
+  const check = lengthChecker();
   const name = operands(args)[0];
   if (name !== undefined) return env.has(name) ? { out: `${env.get(name)}\n` } : { status: 1 };
-  return { out: joined([...env].map(([key, value]) => `${key}=${value}`)) };
+  return { out: joined([...env].map(([key, value]) => check(`${key}=${value}`))) };
 };
 
 const assign: Tool = (args, _, shell) => {
@@ -396,8 +424,11 @@ const seq: Tool = (args) => {
   const [first, last] = numbers.length > 1 ? [numbers[0], numbers.at(-1)] : [1, numbers[0]];
   const step = numbers.length > 2 ? (numbers[1] as number) : 1;
   const rows: string[] = [];
-  for (let n = first ?? 1; step > 0 && n <= (last ?? 0) && rows.length < 1000; n += step)
+  for (let n = first ?? 1; step > 0 && n <= (last ?? 0); n += step) {
+    if (rows.length === LIMITS.seqLines)
+      return { out: joined(rows), err: `seq: stopped at ${describeLimit(LIMITS.seqLines, 'lines')}\n` };
     rows.push(String(n));
+  }
   return { out: joined(rows) };
 };
 
@@ -587,9 +618,9 @@ export const TOOLS: ReadonlyMap<string, Tool> = new Map<string, Tool>([
   ],
   [
     'tee',
-    (args, stdin, { files, cwd }) => {
-      for (const path of operands(args)) writeFile(files, absolute(path, cwd), stdin);
-      return { out: stdin };
+    (args, stdin, shell) => {
+      const write = onPaths('tee', (path) => (isDevice(path) ? '' : writeFile(shell.files, path, stdin)));
+      return { ...write(args, stdin, shell), out: stdin };
     },
   ],
   [

@@ -5,8 +5,19 @@
  * It also rests while a program talks to others. The step that calls one is taken back whole, with its files and its output; when the program has answered, the step runs
  * again and finds the answer at hand. So a call may stand anywhere: in a pipe, in `$(…)`, in a script inside the script.
  */
+import { describeLimit, LIMITS } from '../../../base/limits.ts';
 import { expandArguments, expandWord, type Substitute } from './expansion.ts';
-import { absolute, type Files, isInstalled, readFile, readScript, writeFile } from './files.ts';
+import {
+  absolute,
+  type Files,
+  isDevice,
+  isInstalled,
+  NO_SPACE,
+  readFile,
+  readScript,
+  writeFile,
+} from './files.ts';
+import { checkLength, countBytes, countSteps, ShellLimitError, type Work } from './shell-limits.ts';
 import { type Command, compile, type Op } from './shell-syntax.ts';
 import { CLIENT_PROGRAMS, type ProgramResult } from '../../wires/program.ts';
 import {
@@ -87,10 +98,13 @@ export interface ShellRunResult {
   readonly stopsMain: boolean;
   /** What the commands would have done or said in a real container, for people who wait for it. */
   readonly leftOut: readonly string[];
+  /** The work that it did, including subshells and the bytes that it moved. */
+  readonly steps: number;
 }
 
-/** A loop that never rests is let go round this many steps a second. */
-const STEPS_MAX = 1_000;
+/** A loop that never sleeps pauses for a second after this many commands, steps of work, or writes. */
+const COMMANDS_MAX = 1_000;
+const STEPS_MAX = 20_000;
 const OUTPUT_MAX = 200;
 const NEST_MAX = 8;
 
@@ -191,12 +205,13 @@ const RESTS_MAX = 100;
 function runInside(machine: Machine, source: string, status = 0): Inside {
   if (machine.nested >= NEST_MAX) return { out: '', err: '', status: 1, sleepInUs: 0, then: undefined };
   const process = { ...shellOf(source, machine.env, machine.cwd), status };
-  const deeper = machineOf(process, machine.files, machine.around, machine.nested + 1);
+  const deeper = machineOf(process, machine.files, machine.around, machine.work, machine.nested + 1);
+  countSteps(machine.work, 4 + (source.length >> 2));
   deeper.calls = machine.calls;
   let sleepInUs = 0;
   try {
     for (let n = 0; n < RESTS_MAX; n += 1) {
-      work(deeper);
+      runUntilPause(deeper);
       const { pause } = deeper;
       if (pause?.do === 'sleep') sleepInUs += pause.inUs;
       if (pause?.do !== 'sleep' || sleepInUs === Number.POSITIVE_INFINITY) break;
@@ -206,9 +221,10 @@ function runInside(machine: Machine, source: string, status = 0): Inside {
       thrown.call = { ...thrown.call, afterInUs: thrown.call.afterInUs + sleepInUs + deeper.insideInUs };
     throw thrown;
   }
+  checkLength(deeper.output.reduce((length, { text }) => length + text.length, 0));
   const text = (stream: Output['stream']) =>
     deeper.output.map((output) => (output.stream === stream ? output.text : '')).join('');
-  machine.leftOut.push(...deeper.leftOut);
+  machine.leftOut.push(...new Set(deeper.leftOut));
   const then = deeper.pause?.do === 'hog' ? 'hog' : deeper.stopsMain ? 'stop-main' : undefined;
   sleepInUs += deeper.insideInUs;
   return { out: text('stdout'), err: text('stderr'), status: deeper.status, sleepInUs, then };
@@ -256,12 +272,11 @@ function redirect(
   return shown;
 }
 
-const isDevice = (path: string) =>
-  path !== '/dev/termination-log' && (path.startsWith('/dev/') || path.startsWith('/proc/'));
-
-function writeTo({ files }: Machine, path: string, text: string, appends: boolean): string {
+function writeTo({ files, work }: Machine, path: string, text: string, appends: boolean): string {
   if (isDevice(path)) return '';
   const why = writeFile(files, path, appends ? (readFile(files, path) ?? '') + text : text);
+  countBytes(work, files.layer.size + files.disk.size);
+  if (why.startsWith(NO_SPACE) && appends) return `sh: write error: ${why}\n`;
   return why === '' ? '' : `sh: can't create ${path}: ${why}\n`;
 }
 
@@ -343,6 +358,8 @@ export function interrupted(process: Process): Process {
 function call(machine: Machine, argv: readonly string[], stdin: string): Result {
   const { calls, files, cwd } = machine;
   const answer = calls.answers[calls.used];
+  if (calls.used === LIMITS.shellCallsPerCommand)
+    throw new ShellLimitError(`a subshell or pipe exceeds ${describeLimit(calls.used, 'network calls')}`);
   if (answer === undefined) throw new Calling({ argv, stdin, afterInUs: 0, isShown: machine.isShown });
   calls.used += 1;
   let { err, status } = answer;
@@ -427,7 +444,7 @@ function runCommand(
   background: boolean,
 ): boolean {
   const substitute = substituteIn(machine);
-  const words = command.words.flatMap((word) => expandArguments(word, machine, substitute));
+  const words = expandArguments(command.words, machine, substitute);
   const inPlace = words[0] === 'exec' && words.length > 1;
   const own = words.findIndex((word) => !WRAPPERS.has(word));
   const argv = own < 0 ? [] : words.slice(own);
@@ -446,6 +463,7 @@ function runCommand(
 
 /** What a command wrote goes to the next one, to files or to the shell's own output. */
 function take(machine: Machine, command: Command, result: Result, flow: Flow, isLast: boolean): void {
+  countBytes(machine.work, (result.out?.length ?? 0) + (result.err?.length ?? 0));
   const { out, err, failed } = redirect(machine, command, result, substituteIn(machine));
   if (result.leftOut !== undefined) machine.leftOut.push(result.leftOut);
   machine.status = failed ? 1 : (result.status ?? 0);
@@ -493,6 +511,7 @@ function runPipe(machine: Machine, op: Extract<Op, { do: 'run' }>): void {
 }
 
 function step(machine: Machine, op: Op): void {
+  countSteps(machine.work, 1);
   const substitute = substituteIn(machine);
   switch (op.do) {
     case 'run':
@@ -510,7 +529,7 @@ function step(machine: Machine, op: Op): void {
       if ((machine.status !== 0) === op.failed) machine.at = op.to;
       return;
     case 'for':
-      machine.loops.push(op.words.flatMap((word) => expandArguments(word, machine, substitute)));
+      machine.loops.push(expandArguments(op.words, machine, substitute));
       return;
     case 'next':
       return next(machine, op);
@@ -528,11 +547,13 @@ function step(machine: Machine, op: Op): void {
 }
 
 function next(machine: Machine, { name, to }: Extract<Op, { do: 'next' }>): void {
-  const [item, ...rest] = machine.loops.pop() ?? [];
+  const items = machine.loops.pop() ?? [];
+  const [item] = items;
   if (item === undefined) machine.at = to;
   else {
     setVariable(machine, name, item);
-    machine.loops.push(rest);
+    countBytes(machine.work, items.length / 8);
+    machine.loops.push(items.slice(1));
   }
 }
 
@@ -548,6 +569,13 @@ function restFor(machine: Machine): void {
   if (calls.answers.length > 0) machine.calls = { answers: [], used: 0 };
 }
 
+function abort(machine: Machine, message: string): void {
+  machine.output.push({ stream: 'stderr', text: `sh: ${message}\n` });
+  machine.status = 2;
+  machine.pause = { do: 'exit', code: 2, isEnd: false };
+  restFor(machine);
+}
+
 /** Carries a step out, or takes it back whole when it calls a program whose answer is not there yet. */
 function attempt(machine: Machine, op: Op): void {
   const { files, at, env, cwd, status, onTerm, jobsUntilUs, stopsMain } = machine;
@@ -557,6 +585,7 @@ function attempt(machine: Machine, op: Op): void {
     step(machine, op);
     restFor(machine);
   } catch (thrown) {
+    if (thrown instanceof ShellLimitError) return abort(machine, thrown.message);
     if (!(thrown instanceof Calling)) throw thrown;
     Object.assign(machine, { at: at - 1, env, cwd, status, onTerm, jobsUntilUs, stopsMain });
     Object.assign(files, { layer, disk });
@@ -571,13 +600,17 @@ function attempt(machine: Machine, op: Op): void {
   }
 }
 
-function work(machine: Machine): void {
+function runUntilPause(machine: Machine): void {
   machine.pause = null;
-  for (let steps = 0; machine.pause === null; steps += 1) {
+  for (let commands = 0; machine.pause === null; commands += 1) {
     const op = machine.code[machine.at];
     if (op === undefined) {
       if (!left(machine, false)) machine.pause = { do: 'exit', code: machine.status, isEnd: true };
-    } else if (steps >= STEPS_MAX || machine.output.length >= OUTPUT_MAX) {
+    } else if (
+      commands >= COMMANDS_MAX ||
+      machine.output.length >= OUTPUT_MAX ||
+      (machine.nested === 0 && machine.work.steps >= STEPS_MAX)
+    ) {
       machine.pause = { do: 'sleep', inUs: 1_000_000, isWait: false, isBusy: true };
     } else {
       machine.at += 1;
@@ -590,7 +623,7 @@ function work(machine: Machine): void {
 
 const hasExited = ({ pause }: Machine) => pause?.do === 'exit';
 
-function machineOf(process: Process, files: Files, around: ProcessEnv, nested = 0): Machine {
+function machineOf(process: Process, files: Files, around: ProcessEnv, work: Work, nested = 0): Machine {
   const { code, at, status, env, cwd, loops, onTerm, jobsUntilUs, frames, answers, sleptInUs } = process;
   return {
     code,
@@ -608,6 +641,7 @@ function machineOf(process: Process, files: Files, around: ProcessEnv, nested = 
     isShown: false,
     files,
     around,
+    work,
     output: [],
     pause: null,
     stopsMain: false,
@@ -618,8 +652,8 @@ function machineOf(process: Process, files: Files, around: ProcessEnv, nested = 
 
 /** Runs a process until it sleeps, ends, calls or becomes another program. `files` is changed in place. */
 export function runShell(process: Process, files: Files, around: ProcessEnv): ShellRunResult {
-  const machine = machineOf(process, files, around);
-  work(machine);
+  const machine = machineOf(process, files, around, { steps: 0 });
+  runUntilPause(machine);
   const { code, at, status, env, cwd, loops, onTerm, jobsUntilUs, frames, calls, sleptInUs } = machine;
   const { output, pause, stopsMain, leftOut } = machine;
   const { answers } = calls;
@@ -629,6 +663,7 @@ export function runShell(process: Process, files: Files, around: ProcessEnv): Sh
     pause: pause ?? { do: 'exit', code: status, isEnd: true },
     stopsMain,
     leftOut,
+    steps: machine.work.steps,
   };
 }
 
@@ -657,13 +692,18 @@ export function runToEnd(
 ): CommandProgress {
   const output: Output[] = [];
   const leftOut: string[] = [];
-  let [now, tookInUs, stopsMain] = [process, 0, false];
-  for (let rounds = 0; rounds < 1000 && output.length < 5 * OUTPUT_MAX; rounds += 1) {
+  let [now, tookInUs, stopsMain, steps] = [process, 0, false, 0];
+  for (
+    let rounds = 0;
+    rounds < 1000 && output.length < 5 * OUTPUT_MAX && steps < LIMITS.shellSteps;
+    rounds += 1
+  ) {
     const ran = runShell(now, files, { ...around, nowUs: around.nowUs + tookInUs });
     const { pause } = ran;
     now = ran.process;
+    steps += ran.steps;
     output.push(...ran.output);
-    leftOut.push(...ran.leftOut);
+    leftOut.push(...new Set(ran.leftOut));
     stopsMain ||= ran.stopsMain;
     const done = { process: now, output, tookInUs, stopsMain, leftOut };
     if (pause.do === 'exit') return { ...done, end: { code: pause.code, isEnd: pause.isEnd } };

@@ -110,6 +110,8 @@ export interface RunningCommand {
   readonly container: string;
   readonly process: Process;
   readonly output: readonly Output[];
+  /** Its output has reached the limit, and the rest is dropped. */
+  readonly isOutputFull: boolean;
   readonly stopsMain: boolean;
   readonly leftOut: readonly string[];
   /** When it is cut off; 0 = never. */
@@ -118,6 +120,14 @@ export interface RunningCommand {
   /** It was typed to the shell that waits in the container: that shell goes on from where it ends. */
   readonly isAttached: boolean;
   readonly reply: Reply;
+}
+
+export interface CallBudget {
+  /** When the container's share will have paid for its calls so far. */
+  readonly spentUntilUs: number;
+  readonly nextWarningUs: number;
+  readonly lastCallUs: number;
+  readonly callsInRow: number;
 }
 
 export interface ContainerRecord {
@@ -139,6 +149,8 @@ export interface ContainerRecord {
   readonly wakesAtUs: number;
   /** CPU time of what its shell did. */
   readonly cpuInUs: number;
+  /** Its use of the node's budget of calls (pacing.ts); null before the first. */
+  readonly budget: CallBudget | null;
   /** Exit code it will have at `wakesAtUs`; -1 while it goes on. */
   readonly endsWith: number;
   /** The end of it: at least as much as is told to whoever reads it. */

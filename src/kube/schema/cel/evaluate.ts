@@ -29,7 +29,7 @@ function fieldOf(of: Value, field: string): Value | undefined {
 }
 
 function select(expression: Extract<Expression, { is: 'select' }>, variables: Variables): Value {
-  const whole = evaluate(expression.of, variables);
+  const whole = valueOf(expression.of, variables);
   const isOptional = kindOf(whole) === 'optional';
   const of = isOptional ? has(whole, 'optional').value : whole;
   const value = of === undefined || of === null ? undefined : fieldOf(of, expression.field);
@@ -44,7 +44,7 @@ type Outcome = { readonly value: Value } | { readonly problem: EvaluationProblem
 
 function attempt(expression: Expression, variables: Variables): Outcome {
   try {
-    return { value: evaluate(expression, variables) };
+    return { value: valueOf(expression, variables) };
   } catch (error) {
     if (error instanceof EvaluationProblem) return { problem: error };
     throw error;
@@ -72,22 +72,22 @@ function call(expression: Extract<Expression, { is: 'call' }>, variables: Variab
   if (name === '_&&_') return decided(outcomesOf(args, variables), false);
   if (name === '_||_') return decided(outcomesOf(args, variables), true);
   if (name === '_?_:_') {
-    const condition = evaluate(args[0] as Expression, variables);
+    const condition = valueOf(args[0] as Expression, variables);
     if (typeof condition !== 'boolean') return noOverload();
-    return evaluate((condition ? args[1] : args[2]) as Expression, variables);
+    return valueOf((condition ? args[1] : args[2]) as Expression, variables);
   }
-  const values = args.map((arg) => evaluate(arg, variables));
+  const values = args.map((arg) => valueOf(arg, variables));
   if (target === undefined) return callFunction(name, values);
   const front = qualifiedName(target);
   const isValue = front === undefined || variables.has(front.split('.')[0] ?? '');
   return isValue
-    ? callFunction(name, [evaluate(target, variables), ...values])
+    ? callFunction(name, [valueOf(target, variables), ...values])
     : callFunction(`${front}.${name}`, values);
 }
 
 /** What the variables of a macro are, element by element. */
 function rangeOf(loop: Loop, variables: Variables): readonly (readonly Value[])[] {
-  const range = evaluate(loop.range, variables);
+  const range = valueOf(loop.range, variables);
   const two = loop.variables.length === 2;
   if (Array.isArray(range))
     return (range as readonly Value[]).map((item, i) => (two ? [BigInt(i), item] : [item]));
@@ -99,6 +99,7 @@ function rangeOf(loop: Loop, variables: Variables): readonly (readonly Value[])[
 }
 
 function scopeOf(loop: Loop, variables: Variables, element: readonly Value[]): Variables {
+  charge(1);
   const inner = new Map(variables);
   loop.variables.forEach((name, i) => inner.set(name, element[i] ?? null));
   return inner;
@@ -108,7 +109,7 @@ function runLoop(loop: Loop, variables: Variables): Value {
   const { body, where } = loop;
   const scopes = rangeOf(loop, variables).map((element) => scopeOf(loop, variables, element));
   const first = (scope: Variables): Value => scope.get(loop.variables[0] ?? '') ?? null;
-  const chosen = () => scopes.filter((scope) => where === undefined || evaluate(where, scope) === true);
+  const chosen = () => scopes.filter((scope) => where === undefined || valueOf(where, scope) === true);
   switch (loop.name) {
     case 'all':
     case 'exists': {
@@ -119,35 +120,70 @@ function runLoop(loop: Loop, variables: Variables): Value {
     }
     case 'exists_one':
     case 'existsOne':
-      return scopes.filter((scope) => evaluate(body, scope) === true).length === 1;
+      return scopes.filter((scope) => valueOf(body, scope) === true).length === 1;
     case 'filter':
-      return scopes.filter((scope) => evaluate(body, scope) === true).map(first);
+      return scopes.filter((scope) => valueOf(body, scope) === true).map(first);
     case 'transformMap':
       return {
         is: 'map',
-        entries: new Map(chosen().map((scope) => [first(scope) as string, evaluate(body, scope)])),
+        entries: new Map(chosen().map((scope) => [first(scope) as string, valueOf(body, scope)])),
       };
     case 'optMap':
-      return { is: 'optional', value: scopes[0] && evaluate(body, scopes[0]) };
+      return { is: 'optional', value: scopes[0] && valueOf(body, scopes[0]) };
     case 'optFlatMap':
-      return scopes[0] === undefined ? { is: 'optional', value: undefined } : evaluate(body, scopes[0]);
+      return scopes[0] === undefined ? { is: 'optional', value: undefined } : valueOf(body, scopes[0]);
     default:
-      return chosen().map((scope) => evaluate(body, scope));
+      return chosen().map((scope) => valueOf(body, scope));
   }
 }
 
 function make({ name, fields }: Struct, variables: Variables): Value {
   const entries = new Map<string, Value>();
   for (const field of fields) {
-    const value = evaluate(field.value, variables);
+    const value = valueOf(field.value, variables);
     const kept = field.optional ? has(value, 'optional').value : value;
     if (kept !== undefined) entries.set(field.name, kept);
   }
   return { is: 'map', entries, madeAs: name };
 }
 
+/** kube-apiserver's cost limit for one expression. Here a node or an element of a loop costs one unit. */
+const COST_MAX = 1_000_000;
+/** Of the evaluation in progress; undefined between evaluations. */
+let cost: number | undefined;
+
+class CostExceeded extends Error {}
+
+function charge(units: number): void {
+  cost = (cost ?? 0) + units;
+  if (cost > COST_MAX) throw new CostExceeded();
+}
+
 /** The value of an expression; throws an `EvaluationProblem` when it has none. */
 export function evaluate(expression: Expression, variables: Variables): Value {
+  // A policy's variables are evaluated when they are first read, inside the expression that reads them.
+  if (cost !== undefined) return valueOf(expression, variables);
+  try {
+    return valueOf(expression, variables);
+  } catch (error) {
+    throw error instanceof CostExceeded
+      ? new EvaluationProblem('operation cancelled: actual cost limit exceeded')
+      : error;
+  } finally {
+    cost = undefined;
+  }
+}
+
+function valueOf(expression: Expression, variables: Variables): Value {
+  const value = compute(expression, variables);
+  // Repeated concatenation doubles a value at each step.
+  const isBuilt = expression.is === 'call' && (typeof value === 'string' || Array.isArray(value));
+  if (isBuilt) charge(Math.floor(value.length / 10));
+  return value;
+}
+
+function compute(expression: Expression, variables: Variables): Value {
+  charge(1);
   switch (expression.is) {
     case 'literal':
       return ofLiteral(expression.literal);
@@ -158,14 +194,14 @@ export function evaluate(expression: Expression, variables: Variables): Value {
     case 'call':
       return call(expression, variables);
     case 'list':
-      return expression.items.map((item) => evaluate(item, variables));
+      return expression.items.map((item) => valueOf(item, variables));
     case 'map':
       return {
         is: 'map',
         entries: new Map(
           expression.entries.map(([key, value]) => [
-            evaluate(key, variables) as string,
-            evaluate(value, variables),
+            valueOf(key, variables) as string,
+            valueOf(value, variables),
           ]),
         ),
       };

@@ -92,7 +92,7 @@ function outsideOf(config: ServerConfig): ProcessIo {
         encodeProgramOutput(said),
       );
     },
-    fail: (context) => context.exit(1),
+    fail: (context, exitCode = 1) => context.exit(exitCode),
   };
 }
 

@@ -42,6 +42,6 @@ export interface ProcessIo {
   readonly send: (packet: OutgoingPacket, context: Context) => void;
   /** Lines for the container's output, without a line break at the end. */
   readonly print: (text: string, context: Context) => void;
-  /** The process ends by itself, with exit code 1: after this it does nothing any more. */
-  readonly fail: (context: Context) => void;
+  /** Ends the process, with exit code 1 unless another is given. */
+  readonly fail: (context: Context, exitCode?: number) => void;
 }

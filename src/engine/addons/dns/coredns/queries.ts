@@ -2,9 +2,11 @@
  * Carries out the server function's results: sends replies, forwards queries to upstream name servers, and
  * times out those that do not answer.
  */
+import { describeLimit, LIMITS } from '../../../../base/limits.ts';
 import type { AnsweredQuestion } from '../../../../protocol/addons/dns.ts';
 import type { Context } from '../../../sim/part.ts';
 import { type DnsMessage, queryOf } from '../../../wires/dns.ts';
+import { OUT_OF_MEMORY } from '../../../wires/program.ts';
 import type { Endpoint, IncomingPacket } from './process-io.ts';
 import { answer, resume } from './server.ts';
 import type { CorednsOptions, CorednsState } from './state.ts';
@@ -52,6 +54,14 @@ function forward(
   served: Extract<ServeResult, { kind: 'forward' }>,
   context: Context,
 ): CorednsState {
+  if (state.waiting.size >= LIMITS.dnsQueriesInFlight) {
+    // A forwarding loop that no plugin stops makes the real process grow until it is killed.
+    const limit = describeLimit(LIMITS.dnsQueriesInFlight, 'forwarded queries in flight');
+    const failure = `[FATAL] out of memory: reached ${limit}. Does the Corefile forward to CoreDNS itself?`;
+    options.outside.print(failure, context);
+    options.outside.fail(context, OUT_OF_MEMORY);
+    return { ...state, phase: 'ended', failure };
+  }
   const id = state.nextId;
   const { to, transport, message } = served.waiting.question;
   const port = context.random.between(32_768, 60_999);

@@ -1,4 +1,6 @@
 /** The small shell around kubectl: pipes, lists, variables, aliases, and a few programs. A line is one script, whatever stands in it. */
+import { describeLimit, LIMITS } from '../../../../base/limits.ts';
+import { ownValue } from '../../../../base/lookup.ts';
 import { commandOf } from '../../../../kube/cli/kubectl-grammar.ts';
 import { scriptOf } from '../commands/commands.ts';
 import { positionalArgs } from '../command-line.ts';
@@ -13,11 +15,23 @@ import { PROGRAMS, runProgram } from './shell-programs.ts';
 import type { Environment, KubectlConfig, MachineLogin, Script, Shell, Step, Yield } from '../types.ts';
 
 const WATCH_EVERY_IN_S = 2;
+/** As in procps. */
+const WATCH_EVERY_MIN_IN_S = 0.1;
+
+/** Ends the whole line. */
+class LineLimitError extends Error {}
+
+function checkLength(length: number): void {
+  if (length > LIMITS.shellTextInBytes)
+    throw new LineLimitError(`a text exceeds ${describeLimit(LIMITS.shellTextInBytes, 'bytes')}`);
+}
 
 /** What the commands of a line leave to those behind them. */
 interface Running {
   shell: Shell;
   status: number;
+  /** How many lines are running inside each other. */
+  depth: number;
   /** Where programs run, if not here. */
   machine?: MachineLogin | undefined;
   readonly machineAt: KubectlConfig['machineAt'];
@@ -143,6 +157,7 @@ function* kubectlScript(given: Shell): Script {
 /** The words of a command, with variables and `$(…)` put in. Unquoted ones fall apart at blanks, or to nothing. */
 function* expand(running: Running, words: readonly Word[]): Step<readonly string[]> {
   const out: string[] = [];
+  let length = 0;
   for (const word of words) {
     let open: string | undefined;
     for (const piece of word) {
@@ -154,6 +169,7 @@ function* expand(running: Running, words: readonly Word[]): Step<readonly string
         piece.kind === 'variable'
           ? variableOf(running, piece.name)
           : ((yield* runLine(running, piece.line, true)).out ?? '').replace(/\n+$/, '');
+      checkLength((length += value.length));
       if (piece.isQuoted) {
         open = (open ?? '') + value;
         continue;
@@ -172,7 +188,7 @@ function* expand(running: Running, words: readonly Word[]): Step<readonly string
 }
 
 function variableOf({ shell, status }: Running, name: string): string {
-  return name === '?' ? String(status) : (shell.environment.variables[name] ?? '');
+  return name === '?' ? String(status) : (ownValue(shell.environment.variables, name) ?? '');
 }
 
 function* setEnvironment(running: Running, change: Partial<Environment>): Step<void> {
@@ -230,7 +246,9 @@ function* cat(running: Running, args: readonly string[], input: string | undefin
     yield* print(`cat: ${missing}: No such file or directory`, 'stderr');
     return said('', 1);
   }
-  return said(files.length === 0 ? (input ?? '') : files.map((name) => running.shell.files[name]).join(''));
+  const texts = files.map((name) => running.shell.files[name] as string);
+  checkLength(texts.reduce((length, text) => length + text.length, 0));
+  return said(files.length === 0 ? (input ?? '') : texts.join(''));
 }
 
 function* pause(_: Running, args: readonly string[]): Step<Done> {
@@ -251,9 +269,10 @@ const quoted = (word: string) =>
 /** `watch kubectl get pods`: the same again every two seconds, shown when it has changed, until Ctrl-C. */
 function* watch(running: Running, args: readonly string[]): Step<Done> {
   const at = args[0] === '-n' ? 2 : args[0]?.startsWith('-n') ? 1 : 0;
-  const every = at === 0 ? WATCH_EVERY_IN_S : Number(at === 2 ? args[1] : args[0]?.slice(2));
+  const given = at === 0 ? WATCH_EVERY_IN_S : Number(at === 2 ? args[1] : args[0]?.slice(2));
+  const every = Math.max(given, WATCH_EVERY_MIN_IN_S);
   const words = args.slice(at);
-  if (words.length === 0 || !(every > 0)) {
+  if (words.length === 0 || !(given > 0 && Number.isFinite(given))) {
     yield* print('Usage: watch [-n SECONDS] COMMAND', 'stderr');
     return said('', 1);
   }
@@ -272,6 +291,7 @@ function xargsCommands(args: readonly string[], input: string): readonly (readon
   const command = args.slice(flag === '' ? 0 : attached === '' ? 2 : 1);
   if (flag === 'I') {
     const lines = input.split('\n').filter((line) => line !== '');
+    checkLength(input.length * (command.join('').split(value).length - 1));
     return lines.map((line) => command.map((word) => word.replaceAll(value, line)));
   }
   const words = input.match(/\S+/g) ?? [];
@@ -285,6 +305,7 @@ function* xargs(running: Running, args: readonly string[], input = ''): Step<Don
   for (const command of xargsCommands(args, input)) {
     const done = yield* runWords(running, command, undefined, true);
     out += done.out ?? '';
+    checkLength(out.length);
     code = done.code === 0 ? code : 123;
   }
   return said(out, code);
@@ -332,7 +353,7 @@ function withAlias({ shell }: Running, typed: readonly string[]): readonly strin
   // The page puts kubectl in front of words that it does not know.
   const isNamed = typed[0] === 'kubectl' && Object.hasOwn(aliases, typed[1] ?? '');
   const words = isNamed ? typed.slice(1) : typed;
-  const text = aliases[words[0] ?? ''];
+  const text = ownValue(aliases, words[0] ?? '');
   return text === undefined ? words : [...text.trim().split(/\s+/), ...words.slice(1)];
 }
 
@@ -529,6 +550,9 @@ function* runLine(running: Running, text: string, keeps: boolean, input?: string
     running.status = 2;
     return { code: 2, out: '' };
   }
+  if (running.depth === LIMITS.terminalNesting)
+    throw new LineLimitError(`the line exceeds ${describeLimit(LIMITS.terminalNesting, 'nested commands')}`);
+  running.depth += 1;
   let out = '';
   for (const [i, pipeline] of pipelines.entries()) {
     if (pipeline.runs === 'after success' && running.status !== 0) continue;
@@ -537,6 +561,7 @@ function* runLine(running: Running, text: string, keeps: boolean, input?: string
     running.status = done.code;
     out += done.out ?? '';
   }
+  running.depth -= 1;
   return { code: running.status, out };
 }
 
@@ -546,7 +571,12 @@ export function* lineScript(line: string, shell: Shell, machineAt: KubectlConfig
   if (inside !== null && !isMachine(inside)) return yield* runContainerShellLine(line, inside);
   const left = inside === null ? undefined : yield* leaveMachine(line, inside);
   if (left !== undefined) return left;
-  const running: Running = { shell, status: 0, machine: inside ?? undefined, machineAt };
-  const { code } = yield* runLine(running, line, false);
-  return code;
+  const running: Running = { shell, status: 0, depth: 0, machine: inside ?? undefined, machineAt };
+  try {
+    return (yield* runLine(running, line, false)).code;
+  } catch (error) {
+    if (!(error instanceof LineLimitError)) throw error;
+    yield* print(`kube-orrery: ${error.message}`, 'stderr');
+    return 2;
+  }
 }

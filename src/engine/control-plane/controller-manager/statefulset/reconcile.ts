@@ -1,4 +1,5 @@
 /** What one StatefulSet needs next: one step in order, or all at once when it may. Models statefulset/stateful_set_control.go. */
+import { LIMITS } from '../../../../base/limits.ts';
 import { isPodAvailable, isPodReady, isPodTerminal } from '../../../../kube/pods/pod-status.ts';
 import { podTemplateHash } from '../../../../kube/pods/pod-template-hash.ts';
 import type { Pod, PodTemplateSpec } from '../../../../kube/types/pod.ts';
@@ -212,7 +213,9 @@ function plan(sync: Sync): readonly Batch[] {
   const { set, pods } = sync;
   const inOrder = set.spec.podManagementPolicy !== 'Parallel';
   const byOrdinal = new Map(pods.map((pod) => [ordinalOf(set, pod), pod]));
-  const ordinals = Array.from({ length: set.spec.replicas ?? 1 }, (_, i) => startOf(set) + i);
+  // kube-apiserver refuses the first Pod past the limit, so the ones after it need no plan.
+  const length = Math.min(set.spec.replicas ?? 1, LIMITS.podsPerWorkload + 1);
+  const ordinals = Array.from({ length }, (_, i) => startOf(set) + i);
   const condemned = [...byOrdinal]
     .filter(([ordinal]) => ordinal >= 0 && !isInRange(set, ordinal))
     .sort(([a], [b]) => b - a)

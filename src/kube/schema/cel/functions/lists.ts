@@ -18,6 +18,15 @@ function flat(items: readonly Value[], depth: number): readonly Value[] {
   return items.flatMap((item) => (depth > 0 && Array.isArray(item) ? flat(list(item), depth - 1) : [item]));
 }
 
+/** Each item costs one unit, and kube-apiserver allows an expression a million. */
+const RANGE_MAX = 1_000_000;
+
+function range(count: Value | undefined): readonly Value[] {
+  if (Number(count) > RANGE_MAX)
+    throw new EvaluationProblem('operation cancelled: actual cost limit exceeded');
+  return Array.from({ length: Number(count) }, (_, i) => BigInt(i));
+}
+
 /** The sum of nothing is a number; of what, nobody can tell. */
 const ZERO: Value = 0n;
 const comparable = ['int', 'uint', 'double', 'bool', 'duration', 'timestamp', 'string', 'bytes'];
@@ -79,6 +88,6 @@ export const lists: Library = {
     flatten: (value, depth = 1n) => flat(list(value), Number(depth)),
     first: (value) => ({ is: 'optional', value: list(value)[0] }),
     last: (value) => ({ is: 'optional', value: list(value).at(-1) }),
-    'lists.range': (count) => Array.from({ length: Number(count) }, (_, i) => BigInt(i)),
+    'lists.range': range,
   },
 };

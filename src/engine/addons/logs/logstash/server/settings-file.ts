@@ -1,4 +1,5 @@
 /** logstash.yml, and the files that the pipeline stands in. */
+import { describeLimit, LIMITS } from '../../../../../base/limits.ts';
 import { parseManifest } from '../../../../../kube/manifest/manifest.ts';
 import { parseDurationUs } from '../../../../../base/go/duration.ts';
 import { isObject, type JsonObject } from '../../../../../kube/json/value.ts';
@@ -45,8 +46,13 @@ export function readSettings(files: Files): ServerSettings | { readonly error: s
   const wrong = counts.find((count) => typeof count === 'string');
   if (typeof wrong === 'string') return { error: wrong };
   const [workerCount, batchMax, delayInMs] = counts as readonly number[] as [number, number, number];
+  if (workerCount > LIMITS.logstashWorkers)
+    return { error: `pipeline.workers exceeds ${describeLimit(LIMITS.logstashWorkers, 'workers')}` };
   const interval = parseDurationUs(String(valueAt(root, 'config.reload.interval') ?? '3s'));
-  const reloadInUs = valueAt(root, 'config.reload.automatic') === true ? (interval ?? 3_000_000) : 0;
+  const reloadInUs =
+    valueAt(root, 'config.reload.automatic') === true
+      ? Math.max(interval ?? 3_000_000, LIMITS.shortestIntervalInMs * 1000)
+      : 0;
   return { workerCount, batchMax, batchDelayInUs: delayInMs * 1000, reloadInUs };
 }
 

@@ -1,4 +1,5 @@
 /** alertmanager.yml: the tree of routes, receivers, and rules of inhibition. Models config/config.go and dispatch/route.go of Alertmanager. */
+import { intervalError } from '../../prometheus/config/interval.ts';
 import { parseManifestValue } from '../../../../../kube/manifest/manifest.ts';
 import { parseDuration } from '../../../../../protocol/addons/prometheus-operator/duration.ts';
 import { isObject, type JsonObject } from '../../../../../kube/json/value.ts';
@@ -106,6 +107,8 @@ function routeOf(value: unknown, parent: Omit<Route, 'routes'>): Route {
     goesOn: fields['continue'] === true,
   };
   if (route.groupIntervalInMs === 0) throw new ConfigProblem('group_interval cannot be zero');
+  const tooShort = intervalError('group_interval', route.groupIntervalInMs);
+  if (tooShort !== undefined) throw new ConfigProblem(tooShort);
   if (route.repeatIntervalInMs === 0) throw new ConfigProblem('repeat_interval cannot be zero');
   return { ...route, routes: listOf(fields['routes']).map((each) => routeOf(each, route)) };
 }

@@ -1,4 +1,5 @@
 /** An entry of `scrape_configs`: read, completed from `global` and checked. Models config/config.go (ScrapeConfig) of Prometheus. */
+import { intervalError } from './interval.ts';
 import { parseDuration } from '../../../../../protocol/addons/prometheus-operator/duration.ts';
 import { isObject, type JsonObject } from '../../../../../kube/json/value.ts';
 import { encodeBase64 } from '../../../../../base/encoding/base64.ts';
@@ -218,6 +219,8 @@ function completed(entry: JsonObject, defaults: ScrapeDefaults): ScrapeConfig {
     entry['scrape_interval'],
     durationOf(defaults['scrape_interval'], DEFAULT_INTERVAL_IN_MS),
   );
+  const tooShort = intervalError(`scrape_interval of job ${quote(jobName)}`, intervalInMs);
+  if (tooShort !== undefined) throw new ConfigProblem(tooShort);
   const ownTimeoutInMs = durationOf(entry['scrape_timeout'], 0);
   if (ownTimeoutInMs > intervalInMs)
     throw new ConfigProblem(

@@ -1,4 +1,5 @@
 /** prometheus.yml as a whole. Models config/config.go of Prometheus. */
+import { intervalError } from './interval.ts';
 import { fromPathGlob } from '../../../../../base/pattern/dialects.ts';
 import { tryPattern } from '../../../../../base/pattern/pattern.ts';
 import { parseManifestValue } from '../../../../../kube/manifest/manifest.ts';
@@ -109,6 +110,8 @@ function intervalOf(value: unknown): number {
   if (value === undefined || value === null) return DEFAULT_INTERVAL_IN_MS;
   const read = parseDuration(String(value));
   if ('error' in read) throw new ConfigProblem(read.error);
+  const tooShort = intervalError('evaluation_interval', read.milliseconds);
+  if (tooShort !== undefined) throw new ConfigProblem(tooShort);
   return read.milliseconds || DEFAULT_INTERVAL_IN_MS;
 }
 

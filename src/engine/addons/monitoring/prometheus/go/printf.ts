@@ -70,6 +70,9 @@ export function sprintf(format: string, args: readonly GoValue[]): string {
       if (verb === '%') return '%';
       if (next >= args.length) return `%!${verb}(MISSING)`;
       const value = args[next++];
+      // As in Go, whose limit is a million.
+      if (Number(width) > 1e6) return '%!(BADWIDTH)';
+      if (Number(precision) > 1e6) return '%!(BADPREC)';
       const digits = precision === undefined ? undefined : Number(precision);
       const shown = verbText(value, verb, digits);
       if (shown === undefined) {

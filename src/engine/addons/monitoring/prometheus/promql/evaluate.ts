@@ -5,6 +5,7 @@ import { aggregate, aggregateQuantile, countValues, selectRows } from './aggrega
 import { Annotations } from './annotations.ts';
 import { scalarOperation } from './arithmetic.ts';
 import { combineSets, combineVectors, combineWithScalar } from './binary.ts';
+import { QueryBudget } from './budget.ts';
 import { CALENDAR } from './calendar.ts';
 import { histogramFraction, histogramQuantile } from './classic-histograms.ts';
 import { roundTo, VALUE_FUNCTIONS } from './instant-functions.ts';
@@ -89,6 +90,7 @@ const SUBQUERY_STEP_IN_MS = 60_000;
 
 class Evaluator {
   readonly annotations = new Annotations();
+  private readonly budget = new QueryBudget();
   private readonly source: SeriesSource;
   private readonly lookbackInMs: number;
   private readonly subqueryStepInMs: number;
@@ -100,6 +102,7 @@ class Evaluator {
   }
 
   evaluate(expr: Expression, steps: Steps): Value {
+    this.budget.load(steps.times.length);
     switch (expr.kind) {
       case 'number':
         return { type: 'scalar', values: new Float64Array(steps.times.length).fill(expr.value) };
@@ -138,6 +141,7 @@ class Evaluator {
     const instants = shiftedTimes(steps, expr);
     const from = Math.min(instants[0] as number, instants.at(-1) as number) - this.lookbackInMs;
     const series = this.source(expr.matchers, from, instants.at(-1) as number);
+    this.budget.load(series.length * instants.length);
     return latestValues(series, instants, this.lookbackInMs, isTime);
   }
 
@@ -174,7 +178,12 @@ class Evaluator {
     if (expr.operator === 'count_values') {
       const label = parameter?.kind === 'string' ? parameter.value : '';
       if (label === '') throw new QueryProblem('invalid label name ""');
-      return countValues(expr, label, this.rows(expr.expr, steps), count);
+      const rows = this.rows(expr.expr, steps);
+      // Each distinct value becomes a series.
+      const distinctValues = new Set<number>();
+      for (const { values } of rows) for (const value of values) distinctValues.add(value);
+      this.budget.load(distinctValues.size * count);
+      return countValues(expr, label, rows, count);
     }
     if (parameter === undefined) return aggregate(expr, this.rows(expr.expr, steps), count);
     const values = this.scalar(parameter, steps);
@@ -182,7 +191,8 @@ class Evaluator {
     if (expr.operator === 'limit_ratio') return limitRatio(values, rows, this.annotations, parameter.start);
     if (expr.operator !== 'quantile') return selectRows(expr, values, rows, count);
     // The real one looks at the outermost values, and at whether any is none.
-    for (const value of [values.find((one) => Number.isNaN(one)), Math.max(...values), Math.min(...values)])
+    const outermost = [Math.max, Math.min].map((pick) => values.reduce((a, b) => pick(a, b)));
+    for (const value of [values.find((one) => Number.isNaN(one)), ...outermost])
       if (value !== undefined && !(Number.isNaN(value) && !values.some((one) => Number.isNaN(one))))
         this.annotations.badQuantile(value, parameter.start);
     return aggregateQuantile(expr, values, rows, count);
@@ -209,7 +219,9 @@ class Evaluator {
     const firstMs = (Math.floor(fromMs / stepInMs) + 1) * stepInMs;
     if (firstMs > toMs) return [];
     const count = Math.floor((toMs - firstMs) / stepInMs) + 1;
-    const times = Float64Array.from({ length: count }, (_, i) => firstMs + i * stepInMs);
+    // The step times, and the copies of times and values below.
+    this.budget.load(3 * count);
+    const times = new Float64Array(count).map((_, i) => firstMs + i * stepInMs);
     return this.rows(expr.expr, { ...steps, times }).map(({ labels, values, present }) => ({
       labels,
       times: times.filter((_, i) => present[i] === 1),
@@ -254,11 +266,13 @@ class Evaluator {
     const scalars = args.filter((arg) => arg !== ranged);
     const parameters = scalars.map((arg) => this.scalar(arg, steps));
     const { series, instants } = this.ranged(ranged, steps);
+    this.budget.load(series.length * instants.length);
     const found = overWindows(series, instants, steps.times, {
       name,
       compute,
       rangeInMs: ranged.rangeInMs,
       parameters,
+      budget: this.budget,
     });
     if (name === 'quantile_over_time' && found.length > 0)
       for (const value of parameters[0] ?? [])

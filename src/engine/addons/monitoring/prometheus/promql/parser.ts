@@ -3,6 +3,7 @@
  * where Prometheus goes on after the first. For that this parser recovers as one made by goyacc does: it gives up the innermost construct that has
  * words for its failure, goes on behind it, and skips what still does not fit.
  */
+import { describeLimit, LIMITS } from '../../../../../base/limits.ts';
 import { fixedFloat, parseFloat64 } from '../go/float.ts';
 import { parseDuration } from '../../../../../protocol/addons/prometheus-operator/duration.ts';
 import { quote, unquote } from '../go/quote.ts';
@@ -111,6 +112,7 @@ class Parser {
   private lastClosing = 0;
   /** Ranges behind what is no selector. */
   private readonly misplaced = new Set<Expression>();
+  private operandCount = 0;
 
   constructor(text: string, options: ParseOptions) {
     this.lexer = new Lexer(text);
@@ -235,6 +237,12 @@ class Parser {
 
   private operand(): Expression {
     const token = this.peek();
+    // Parsing and evaluation recurse once for each operand at most.
+    this.operandCount += 1;
+    if (this.operandCount > LIMITS.queryOperands) {
+      this.complain(token, `the query exceeds ${describeLimit(LIMITS.queryOperands, 'operands')}`);
+      throw new Abandoned();
+    }
     if (token.kind === 'operator' && (token.text === '-' || token.text === '+')) {
       this.shift();
       const inner = this.expression(UNARY_PRECEDENCE);

@@ -1,4 +1,5 @@
 /** From stored samples to the steps of a query. Models evalSeries, vectorSelectorSingle and matrixIterSlice of promql/engine.go of Prometheus. */
+import type { QueryBudget } from './budget.ts';
 import { type Labels, NO_LABELS, withoutMetric } from '../labels.ts';
 import type { Samples } from '../store/chunk.ts';
 import { KEEPING_NAMES, type RangeFunction, type Window } from './range-functions.ts';
@@ -76,7 +77,12 @@ export interface WindowCall {
   readonly rangeInMs: number;
   /** Scalar arguments, a value a step. */
   readonly parameters: readonly Float64Array[];
+  readonly budget: QueryBudget;
 }
+
+/** Functions that sort each window, and what that costs compared with reading it. */
+const SORTING = new Set(['quantile_over_time', 'mad_over_time']);
+const SORT_COST = 20;
 
 const NO_PARAMETERS: readonly number[] = [];
 
@@ -89,6 +95,7 @@ export function overWindows(
 ): readonly Row[] {
   const rows: Row[] = [];
   const isPlain = call.parameters.length === 0;
+  const cost = SORTING.has(call.name) ? SORT_COST : 1;
   const keepsName = KEEPING_NAMES.has(call.name);
   for (const one of series) {
     const { labels, times: sampleTimes, values } = withoutStale(one);
@@ -113,6 +120,7 @@ export function overWindows(
       while (window.from < window.to && (sampleTimes[window.from] as number) <= window.startMs)
         window.from += 1;
       if (window.from === window.to) continue;
+      call.budget.read(cost * (window.to - window.from));
       const value = call.compute(
         window,
         isPlain ? NO_PARAMETERS : call.parameters.map((all) => all[step] as number),

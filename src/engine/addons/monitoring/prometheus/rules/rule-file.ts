@@ -1,4 +1,5 @@
 /** Files of rules: read and checked. Models model/rulefmt of Prometheus. */
+import { intervalError } from '../config/interval.ts';
 import { parseDuration } from '../../../../../protocol/addons/prometheus-operator/duration.ts';
 import { isObject, type JsonObject } from '../../../../../kube/json/value.ts';
 import { fieldsProblem, type Shape } from '../config/shape.ts';
@@ -170,6 +171,8 @@ function readGroup(value: unknown): RuleGroup | readonly string[] {
       : rule.map((problem) => `group ${quote(name)}, rule ${i + 1}, ${quote(title)}: ${problem}`),
   );
   const intervalInMs = durationOf(group['interval']);
+  const tooShort = intervalError('interval', intervalInMs);
+  if (tooShort !== undefined) throw new DurationProblem(tooShort);
   if (problems.length > 0) return problems;
   return {
     name,

@@ -1,4 +1,5 @@
 /** A target that is scraped: who it is, how to ask it, and how its samples are named. Models scrape/target.go and scrape.go of Prometheus. */
+import { LIMITS } from '../../../../../base/limits.ts';
 import { parseDuration } from '../../../../../protocol/addons/prometheus-operator/duration.ts';
 import type { ScrapeConfig } from '../config/scrape-config.ts';
 import { plainFloat } from '../go/float.ts';
@@ -37,7 +38,11 @@ export function timingOf({ config, labels }: Target): {
     return 'error' in duration ? otherwise : duration.milliseconds;
   };
   return {
-    intervalInMs: read('__scrape_interval__', config.scrapeIntervalInMs),
+    // Relabeling can set an interval that the configuration may not.
+    intervalInMs: Math.max(
+      read('__scrape_interval__', config.scrapeIntervalInMs),
+      LIMITS.shortestIntervalInMs,
+    ),
     timeoutInMs: read('__scrape_timeout__', config.scrapeTimeoutInMs),
   };
 }

@@ -76,7 +76,8 @@ export function reload(
 
 function armReload({ flags }: PrometheusOptions, context: Context): void {
   if (flags.reloadIntervalInMs === 0) return;
-  const afterInUs = flags.reloadIntervalInMs * 1000;
+  // Prometheus raises a shorter interval to one second.
+  const afterInUs = Math.max(flags.reloadIntervalInMs, 1000) * 1000;
   context.timer({ name: RELOAD_TIMER, afterInUs, periodic: true, background: true });
 }
 

@@ -1,4 +1,5 @@
 /** Fills a template with data. Models text/template/exec.go of Go. */
+import { describeLimit, LIMITS } from '../../../../../base/limits.ts';
 import { quote } from '../go/quote.ts';
 import { GoInt, GoStruct, type GoValue, isGoMap, typeName, valueText } from '../go/value.ts';
 import { CallProblem, isTrue, type TemplateFunction } from './functions.ts';
@@ -44,6 +45,7 @@ class Executor {
   private variables: Variable[];
   private name: string;
   private depth = 0;
+  private steps = 0;
   private readonly template: Template;
   private readonly functions: Functions;
 
@@ -70,8 +72,15 @@ class Executor {
     );
   }
 
+  private count(steps: number): void {
+    this.steps += steps;
+    if (this.steps > LIMITS.templateSteps || this.output.length > LIMITS.shellTextInBytes)
+      throw this.problem({ at: 0 }, `exceeded ${describeLimit(LIMITS.templateSteps, 'template steps')}`);
+  }
+
   walk(nodes: readonly TemplateNode[], dot: GoValue): void {
     for (const node of nodes) {
+      this.count(1);
       if (node.kind === 'text') this.output += node.text;
       else if (node.kind === 'action') {
         const value = this.pipeline(node.pipeline, dot);
@@ -110,8 +119,10 @@ class Executor {
 
   private items(node: Branch, value: GoValue): readonly (readonly [GoValue, GoValue])[] {
     if (value === undefined) return [];
-    if (value instanceof GoInt)
+    if (value instanceof GoInt) {
+      this.count(Math.max(0, value.value));
       return Array.from({ length: value.value }, (_, i) => [new GoInt(i), new GoInt(i)] as const);
+    }
     if (Array.isArray(value)) return value.map((item, i) => [new GoInt(i), item as GoValue] as const);
     if (isGoMap(value))
       return Object.keys(value)

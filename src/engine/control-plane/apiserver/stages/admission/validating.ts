@@ -1,5 +1,6 @@
 import { isRefusal, NO_STAGE_OUTPUT, type Stage } from '../../types.ts';
 import { limitRangerCheck } from './limit-ranger.ts';
+import { modelLimits } from './model-limits.ts';
 import { nodeRestriction } from './node-restriction.ts';
 import { admissionPolicies } from './policies.ts';
 import { podSecurity } from './pod-security.ts';
@@ -8,7 +9,7 @@ import { resourceQuota } from './resource-quota.ts';
 import { onlyClassOverhead } from './runtime-class.ts';
 import { claimResize } from './storage.ts';
 
-/** In the order in which kube-apiserver runs them. */
+/** In the order in which kube-apiserver runs them, then the model's own. */
 const VALIDATING: readonly Stage[] = [
   limitRangerCheck,
   podSecurity,
@@ -17,6 +18,7 @@ const VALIDATING: readonly Stage[] = [
   onlyClassOverhead,
   nodeRestriction,
   admissionPolicies,
+  modelLimits,
 ];
 
 /** Plugins that see the object as it will be stored. Each gives its own warnings; the last one also says what a quota is charged with. */
