@@ -17,6 +17,7 @@ export const LIMITS = {
   seqLines: 10_000,
   logBurstInBytes: 2 ** 18,
   terminalNesting: 20,
+  proxyHops: 8,
   dnsQueriesInFlight: 2000,
   querySamples: 10_000_000,
   queryWindowSamples: 200_000_000,

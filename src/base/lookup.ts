@@ -1,6 +1,6 @@
 /**
  * A plain object inherits `constructor`, `toString` and more, so `object[key]` finds a function when a user
- * supplies such a key. These two prevent that.
+ * supplies such a key. These helpers prevent that.
  */
 
 /** A constant table that inherits nothing. */
@@ -13,4 +13,11 @@ export function lookupTable<T>(entries: Readonly<Record<string, NoInfer<T>>>): R
 export function ownValue<T>(record: Readonly<Record<string, T>> | undefined, key: string): T | undefined {
   const value = record?.[key];
   return value === undefined || Object.hasOwn(record as object, key) ? value : undefined;
+}
+
+/** Like `record[key] = value`, which would change the prototype for the key `__proto__`. */
+export function setOwnValue<T>(record: Record<string, T>, key: string, value: T): T {
+  if (key !== '__proto__') return (record[key] = value);
+  Object.defineProperty(record, key, { value, enumerable: true, configurable: true, writable: true });
+  return value;
 }

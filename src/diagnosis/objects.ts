@@ -1,4 +1,5 @@
 /** Helpers for rules: names, commands, Events and owners of API objects. */
+import { lookupTable } from '../base/lookup.ts';
 import type { Condition, KubeObject } from '../kube/json/value.ts';
 import { kindOf, qualifiedResource } from '../kube/kinds/kinds.ts';
 import { parseTimeUs } from '../kube/notation/time.ts';
@@ -37,12 +38,12 @@ export function namespaceFlag(namespace: string | undefined): string {
 export const namespaceIn = ({ line }: { readonly line: string }): string | undefined =>
   /\s(?:-n|--namespace)[= ]+(\S+)/.exec(line)?.[1];
 
-const SHORT_NAMES: Readonly<Record<string, string>> = {
+const SHORT_NAMES: Readonly<Record<string, string>> = lookupTable({
   PersistentVolumeClaim: 'pvc',
   PersistentVolume: 'pv',
   HorizontalPodAutoscaler: 'hpa',
   PodDisruptionBudget: 'pdb',
-};
+});
 
 export const resourceNameOf = (kind: string): string => SHORT_NAMES[kind] ?? kind.toLowerCase();
 

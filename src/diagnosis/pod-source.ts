@@ -1,3 +1,4 @@
+import { lookupTable } from '../base/lookup.ts';
 import type { KubeObject } from '../kube/json/value.ts';
 import type { KeyedObject } from '../kube/relations/object-index.ts';
 import { controllerOf, titleOf } from './objects.ts';
@@ -11,7 +12,7 @@ export interface PodSource extends KeyedObject {
   readonly specPath: string;
 }
 
-const SPEC_PATHS: Readonly<Record<string, string>> = {
+const SPEC_PATHS: Readonly<Record<string, string>> = lookupTable({
   Deployment: 'spec.template.spec',
   ReplicaSet: 'spec.template.spec',
   ReplicationController: 'spec.template.spec',
@@ -19,7 +20,7 @@ const SPEC_PATHS: Readonly<Record<string, string>> = {
   DaemonSet: 'spec.template.spec',
   Job: 'spec.template.spec',
   CronJob: 'spec.jobTemplate.spec.template.spec',
-};
+});
 
 /** The API object of a static Pod, which the kubelet runs from a file. Editing the object changes nothing. */
 export const isMirrorPod = ({ metadata }: KubeObject): boolean =>

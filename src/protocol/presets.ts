@@ -2,6 +2,7 @@
  * Names of clusters: a base, and behind it add-ons with a `+` each, such as `ha+dns+metrics`. Who makes a cluster, who offers one and who keeps its name read it by
  * this one grammar.
  */
+import { lookupTable } from '../base/lookup.ts';
 import { LIMITS } from '../base/limits.ts';
 
 /**
@@ -81,12 +82,12 @@ const SHORT_NAME_OF: ReadonlyMap<string, string> = new Map(
 
 /** Ways from a kubelet to a container (machines/runtime-chains.ts). */
 const RUNTIME_CHAIN_COUNT = 4;
-const BASES: Readonly<Record<string, Pick<ParsedPreset, 'kind' | 'nodeCount'>>> = {
+const BASES: Readonly<Record<string, Pick<ParsedPreset, 'kind' | 'nodeCount'>>> = lookupTable({
   standard: { kind: 'nodes', nodeCount: 3 },
   ha: { kind: 'ha', nodeCount: 3 },
   kubeadm: { kind: 'kubeadm', nodeCount: 3 },
   federation: { kind: 'federation', nodeCount: 2 },
-};
+});
 
 const quoted = (names: readonly string[]) => names.map((name) => `"${name}"`).join(', ');
 const ANY = ADD_ONS.filter((name) => !MODES.includes(name) && !RUNTIME_NAMES.includes(name));

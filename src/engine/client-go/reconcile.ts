@@ -2,6 +2,7 @@
  * The loop that every controller runs in: key queue → `reconcile(key, view)` → requests → forget, or come back with back-off. Written once.
  * Models the processNextWorkItem of upstream's controllers.
  */
+import { lookupTable, ownValue } from '../../base/lookup.ts';
 import { SortedMap } from '../../base/collections/sorted-map.ts';
 import type { EventId } from '../../protocol/ids.ts';
 import { isFailure, type Status } from '../../kube/api/status.ts';
@@ -352,11 +353,11 @@ function nextBatch<M>(
   if (batch === undefined && run.error === '' && run.plan.then !== undefined)
     return planOn(controller, withMemory(loop, memory), key, run, behind);
   const event = run.value === 'reconciling' ? 'PLANNED' : 'ANSWERED';
-  const facts: Readonly<Record<string, boolean>> = {
+  const facts: Readonly<Record<string, boolean>> = lookupTable({
     'work to do': batch !== undefined,
     'more batches': batch !== undefined,
     failed: run.error !== '',
-  };
+  });
   const { to } = reconcileChart.step(run.value, event, (guard) => facts[guard] === true);
   const subject = `${controller.name}/${key}`;
   if (to !== run.value)
@@ -412,7 +413,7 @@ function bodyOf(action: Action, batch: Batch, run: Run): unknown {
 
 /** A body with placeholders replaced wherever a string is exactly one of them. */
 function fill(value: unknown, by: Readonly<Record<string, string>>): unknown {
-  if (typeof value === 'string') return by[value] ?? value;
+  if (typeof value === 'string') return ownValue(by, value) ?? value;
   if (Array.isArray(value)) return value.map((item) => fill(item, by));
   if (typeof value !== 'object' || value === null) return value;
   const filled: Record<string, unknown> = {};

@@ -1,4 +1,5 @@
 /** Extracts the user, the attributes and the changed fields from a phase of the request pipeline. */
+import { ownValue } from '../../base/lookup.ts';
 import { isObject, jsonEqual, type KubeObject } from '../../kube/json/value.ts';
 import type { FieldChange, RequestFacts } from '../../protocol/request-facts.ts';
 import { attributesOf } from '../control-plane/apiserver/stages/authorization.ts';
@@ -55,7 +56,7 @@ function changesAt(path: string, before: unknown, after: unknown): FieldChange[]
   if (isObject(after)) {
     const old = isObject(before) ? before : {};
     return [...new Set([...Object.keys(after), ...Object.keys(old)])].flatMap((name) =>
-      changesAt(path === '' ? name : `${path}.${name}`, old[name], after[name]),
+      changesAt(path === '' ? name : `${path}.${name}`, ownValue(old, name), ownValue(after, name)),
     );
   }
   if (Array.isArray(before) && Array.isArray(after)) {

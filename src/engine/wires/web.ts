@@ -1,4 +1,5 @@
 /** HTTP as programs in containers and their clients speak it: whole messages, bodies as text. */
+import { describeLimit, LIMITS } from '../../base/limits.ts';
 import type { Payload } from './packet.ts';
 
 export interface WebRequest {
@@ -9,6 +10,8 @@ export interface WebRequest {
   readonly headers: readonly (readonly [name: string, value: string])[];
   readonly body: string;
   readonly isTls?: boolean;
+  /** How many servers have passed it on. Only the model sees this. */
+  readonly hops?: number;
 }
 
 export interface WebResponse {
@@ -41,4 +44,21 @@ export function isWebRequest(body: unknown): body is WebRequest {
 
 export function isWebResponse(body: unknown): body is WebResponse {
   return typeof body === 'object' && body !== null && 'code' in body && 'body' in body;
+}
+
+/** The request that a server sends on because it `received` one. */
+export const passedOn = (request: WebRequest, received: WebRequest): WebRequest => ({
+  ...request,
+  hops: (received.hops ?? 0) + 1,
+});
+
+/** Ends a loop of servers that call each other. Real ones go on until they run out of connections. */
+export function loopResponseTo({ hops = 0 }: WebRequest): WebResponse | undefined {
+  if (hops < LIMITS.proxyHops) return undefined;
+  const body = `Loop detected: the request has reached ${describeLimit(LIMITS.proxyHops, 'proxy hops')}\n`;
+  const headers = [
+    ['Content-Type', 'text/plain'],
+    ['Content-Length', String(body.length)],
+  ] as const;
+  return { code: 508, headers, body };
 }

@@ -2,6 +2,7 @@
  * A cluster's history as etcd and kube-apiserver would report it: every change to the store and every
  * answered request.
  */
+import { lookupTable } from '../../base/lookup.ts';
 import type { Timeline } from '../../engine/world/world.ts';
 
 type Trace = Timeline['simulator']['trace'];
@@ -42,12 +43,12 @@ interface RequestBody {
   readonly userAgent?: string;
 }
 
-const VERBS: Readonly<Record<string, string>> = {
+const VERBS: Readonly<Record<string, string>> = lookupTable({
   POST: 'create',
   PUT: 'update',
   PATCH: 'patch',
   DELETE: 'delete',
-};
+});
 
 /** The API's word for a method and a URI: a GET of what has no name is a list, or a watch. */
 function verbOf(method: string, uri: string): string {

@@ -2,6 +2,7 @@
  * The grammar of kubectl's command line: commands, flags, and what may follow. The simulated kubectl parses by it and the page completes
  * by it.
  */
+import { lookupTable } from '../../base/lookup.ts';
 import { resources } from '../kinds/kinds.ts';
 
 export interface FlagSpec {
@@ -477,7 +478,7 @@ export const COMMANDS: readonly CommandSpec[] = [
 ];
 
 /** Second names of commands. */
-export const ALIASES: Readonly<Record<string, string>> = {
+export const ALIASES: Readonly<Record<string, string>> = lookupTable({
   log: 'logs',
   apiresources: 'api-resources',
   'create deploy': 'create deployment',
@@ -495,7 +496,7 @@ export const ALIASES: Readonly<Record<string, string>> = {
   'top no': 'top node',
   'top pods': 'top pod',
   'top po': 'top pod',
-};
+});
 
 /** The words of a command's name, second names replaced by first ones: `create svc nodeport` is `create service nodeport`. */
 function fullName(words: readonly string[]): string {
@@ -551,7 +552,10 @@ function flagCandidates(command: CommandSpec, word: string): readonly string[] {
 }
 
 /** Flags whose value is the name of something that there is. */
-const NAMED_BY_FLAG: Readonly<Record<string, string>> = { namespace: 'namespaces', context: 'contexts' };
+const NAMED_BY_FLAG: Readonly<Record<string, string>> = lookupTable({
+  namespace: 'namespaces',
+  context: 'contexts',
+});
 
 function argCandidates(
   command: CommandSpec,

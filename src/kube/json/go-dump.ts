@@ -2,6 +2,7 @@
  * A Pod template as Go's spew prints the struct: what upstream's hash of it is made of. Models k8s.io/utils/dump ForHash, which prints each
  * field with its name and type, and nothing of pointers but what they point to.
  */
+import { lookupTable } from '../../base/lookup.ts';
 import STRUCTS from '../kinds/pod-template.json' with { type: 'json' };
 import { parseQuantity, type Quantity } from '../notation/quantity.ts';
 import { parseTimeUs } from '../notation/time.ts';
@@ -48,7 +49,7 @@ function portDump(value: unknown): string {
   return `{Type:(intstr.Type)${isText ? 1 : 0} IntVal:(int32)${isText ? 0 : String(value ?? 0)} StrVal:(string)${isText ? value : ''}}`;
 }
 
-const SPECIAL: Readonly<Record<string, (value: unknown) => string>> = {
+const SPECIAL: Readonly<Record<string, (value: unknown) => string>> = lookupTable({
   'resource.Quantity': (value) =>
     value === undefined
       ? '{i:(resource.int64Amount){value:(int64)0 scale:(resource.Scale)0} d:(resource.infDecAmount){Dec:(*inf.Dec)<nil>} s:(string) Format:(resource.Format)}'
@@ -56,7 +57,7 @@ const SPECIAL: Readonly<Record<string, (value: unknown) => string>> = {
   'intstr.IntOrString': portDump,
   'v1.Time': timeDump,
   bool: (value) => String(value ?? false),
-};
+});
 
 function listDump(type: string, value: unknown): string {
   return Array.isArray(value) ? `[${value.map((item) => dump(type, item)).join(' ')}]` : '<nil>';

@@ -2,6 +2,7 @@
  * Parts of Pods, claims and volumes as kube-apiserver holds them: its own types have no JSON names, and Go writes every field, empty or not. Messages
  * about what may not change show these.
  */
+import { lookupTable } from '../../base/lookup.ts';
 import { goStructJson } from './go-json.ts';
 import TYPES from '../kinds/internal-types.json' with { type: 'json' };
 import type { PodSpec } from '../types/pod.ts';
@@ -11,7 +12,12 @@ import { unifiedDiff } from '../../base/go/unified-diff.ts';
 export type InternalType = keyof typeof TYPES;
 
 const DEFINITIONS: Readonly<Record<string, string>> = TYPES;
-const EMPTY: Readonly<Record<string, unknown>> = { bool: false, int32: 0, int64: 0, 'intstr.IntOrString': 0 };
+const EMPTY: Readonly<Record<string, unknown>> = lookupTable({
+  bool: false,
+  int32: 0,
+  int64: 0,
+  'intstr.IntOrString': 0,
+});
 
 /** Types of the API machinery have names in JSON, and leave out what is empty. */
 const SELECTOR = ['matchLabels', 'matchExpressions'];

@@ -1,4 +1,5 @@
 /** JSON as Go's encoding/json reads it: the value, or the decoder's own sentence about the first character that does not fit. Models encoding/json scanner.go. */
+import { lookupTable } from '../../base/lookup.ts';
 
 export type JsonRead = { readonly value: unknown } | { readonly problem: string };
 
@@ -13,12 +14,12 @@ function quoted(char: string): string {
   if (char === "'") return String.raw`'\''`;
   if (char === '"') return `'"'`;
   const code = char.codePointAt(0) ?? 0;
-  const short: Readonly<Record<string, string>> = {
+  const short: Readonly<Record<string, string>> = lookupTable({
     '\n': String.raw`\n`,
     '\t': String.raw`\t`,
     '\r': String.raw`\r`,
     '\\': '\\\\',
-  };
+  });
   if (short[char] !== undefined) return `'${short[char]}'`;
   return code < 32 || code === 127 ? String.raw`'\x${code.toString(16).padStart(2, '0')}'` : `'${char}'`;
 }

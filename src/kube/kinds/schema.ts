@@ -1,3 +1,4 @@
+import { lookupTable } from '../../base/lookup.ts';
 import { kindKeyOf } from '../json/value.ts';
 import schemaData from './schemas.json' with { type: 'json' };
 
@@ -49,7 +50,7 @@ interface CompactSchema {
   readonly k?: string;
 }
 
-const SCALARS: Readonly<Record<string, ScalarName>> = {
+const SCALARS: Readonly<Record<string, ScalarName>> = lookupTable({
   s: 'string',
   i: 'int32',
   l: 'int64',
@@ -61,7 +62,7 @@ const SCALARS: Readonly<Record<string, ScalarName>> = {
   x: 'intOrString',
   y: 'bytes',
   o: 'any',
-};
+});
 
 const definitions = schemaData.definitions as unknown as Readonly<Record<string, CompactSchema>>;
 /** Names of definitions by `apps/v1/Deployment`. */

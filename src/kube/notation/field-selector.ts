@@ -1,3 +1,4 @@
+import { lookupTable } from '../../base/lookup.ts';
 import { kindOf } from '../kinds/kinds.ts';
 
 /** One clause of a field selector. */
@@ -97,7 +98,7 @@ const POD = [
 const INVOLVED = ['kind', 'namespace', 'name', 'uid', 'apiVersion', 'resourceVersion', 'fieldPath'];
 
 /** Fields by which a kind can be selected, beside metadata.name and metadata.namespace. */
-const FIELDS: Readonly<Record<string, readonly string[]>> = {
+const FIELDS: Readonly<Record<string, readonly string[]>> = lookupTable({
   'v1/Pod': POD,
   'v1/Node': ['spec.unschedulable'],
   'v1/Service': ['spec.clusterIP', 'spec.type'],
@@ -119,7 +120,7 @@ const FIELDS: Readonly<Record<string, readonly string[]>> = {
   ],
   'batch/v1/Job': ['status.successful'],
   'certificates.k8s.io/v1/CertificateSigningRequest': ['spec.signerName'],
-};
+});
 
 /** Undefined when a kind can be selected by that field, else the words of the refusal. Models the field label conversions. */
 export function fieldLabelError(apiVersion: string, kind: string, field: string): string | undefined {

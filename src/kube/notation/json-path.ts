@@ -1,4 +1,5 @@
 /** kubectl's JSONPath templates: `{.items[*].metadata.name}`, filters, ranges. Models client-go util/jsonpath. */
+import { lookupTable } from '../../base/lookup.ts';
 import { isAllDigits } from '../../base/go/digits.ts';
 import { goJson } from '../json/go-json.ts';
 import { isObject } from '../json/value.ts';
@@ -56,7 +57,7 @@ class Reader {
   }
 }
 
-const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', '\\': '\\' };
+const ESCAPES: Readonly<Record<string, string>> = lookupTable({ n: '\n', t: '\t', r: '\r', '\\': '\\' });
 
 function readQuoted(reader: Reader): string {
   const quote = reader.next;
@@ -268,12 +269,12 @@ function sliceOf(
   return list.slice(start, end).filter((_, i) => i % step === 0);
 }
 
-const COMPARE: Readonly<Record<string, (a: string | number, b: string | number) => boolean>> = {
+const COMPARE: Readonly<Record<string, (a: string | number, b: string | number) => boolean>> = lookupTable({
   '<': (a, b) => a < b,
   '>': (a, b) => a > b,
   '<=': (a, b) => a <= b,
   '>=': (a, b) => a >= b,
-};
+});
 
 function passes(left: unknown, operator: string, right: unknown): boolean {
   if (operator === '==' || operator === '!=') {

@@ -1,3 +1,4 @@
+import { lookupTable } from '../../base/lookup.ts';
 import { memoizeByIdentity } from '../../base/collections/memo.ts';
 import {
   matchesRequirement,
@@ -45,12 +46,12 @@ export function matchesLabelSelector(
   return true;
 }
 
-const OPERATORS: Readonly<Record<string, SelectorOperator>> = {
+const OPERATORS: Readonly<Record<string, SelectorOperator>> = lookupTable({
   In: 'in',
   NotIn: 'notin',
   Exists: 'exists',
   DoesNotExist: '!',
-};
+});
 
 /** Compiles a LabelSelector object; returns upstream's complaint as a string when it is malformed. Models LabelSelectorAsSelector. */
 export function compileLabelSelector(selector: LabelSelector | null | undefined): Selector | string {

@@ -1,4 +1,5 @@
 /** Formats of texts that schemas can ask for. Models kube-openapi pkg/validation/strfmt and apiextensions-apiserver pkg/apiserver/validation/formats.go. */
+import { lookupTable } from '../../base/lookup.ts';
 import { parseCidr, parseIp } from './ip-address.ts';
 import { parseDurationUs } from '../../base/go/duration.ts';
 import { dns1123LabelErrors, dns1123SubdomainErrors } from './names.ts';
@@ -42,7 +43,7 @@ const ANY = `${HEX}{4}`;
 const CARD =
   /^(?:4\d{12}(?:\d{3})?|5[1-5]\d{14}|6(?:011|5\d\d)\d{12}|3[47]\d{13}|3(?:0[0-5]|[68]\d)\d{11}|(?:2131|1800|35\d{3})\d{11})$/;
 
-const FORMATS: Readonly<Record<string, (text: string) => boolean>> = {
+const FORMATS: Readonly<Record<string, (text: string) => boolean>> = lookupTable({
   bsonobjectid: matches(/^[0-9a-fA-F]{24}$/),
   uri: isUri,
   email: matches(/^(?:[^<>@]*<)?[^\s@<>]+@[^\s@<>]+>?$/),
@@ -78,7 +79,7 @@ const FORMATS: Readonly<Record<string, (text: string) => boolean>> = {
   datetime: (text) => text.length > 10 && isDate(text.slice(0, 10)) && parseTimeUs(text) !== undefined,
   k8sshortname: (text) => dns1123LabelErrors(text).length === 0,
   k8slongname: (text) => dns1123SubdomainErrors(text).length === 0,
-};
+});
 
 /** Whether the server knows a format of texts; others mean nothing. Dashes do not count. */
 export function isKnownFormat(format: string): boolean {

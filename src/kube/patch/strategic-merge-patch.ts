@@ -3,6 +3,7 @@
  * mergeMap. Nothing is copied that does not change: an unchanged field keeps its reference, and a patch without effect returns the
  * original itself.
  */
+import { setOwnValue } from '../../base/lookup.ts';
 import { put } from '../schema/defaults/fill.ts';
 import { copyOf } from '../../base/collections/copy.ts';
 import type { Schema } from '../kinds/schema.ts';
@@ -84,9 +85,7 @@ class Draft {
   set(key: string, value: unknown): void {
     if (value === undefined || this.get(key) === value) return;
     this.copy ??= copyOf(this.original);
-    if (key === '__proto__')
-      Object.defineProperty(this.copy, key, { value, enumerable: true, configurable: true, writable: true });
-    else this.copy[key] = value;
+    setOwnValue(this.copy, key, value);
   }
 
   delete(key: string): void {

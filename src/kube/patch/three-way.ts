@@ -1,4 +1,5 @@
 /** What `kubectl apply` sends: the difference between live and new, and the deletions between last-applied and new. Models strategicpatch patch.go. */
+import { ownValue } from '../../base/lookup.ts';
 import { goText } from '../json/go-json.ts';
 import type { Schema } from '../kinds/schema.ts';
 import { isObject, jsonEqual, type JsonObject } from '../json/value.ts';
@@ -48,14 +49,16 @@ function diffMaps(
   const patch: Record<string, unknown> = {};
   const kept: string[] = [];
   for (const key in modified) {
-    const to = modified[key];
+    const to = ownValue(modified, key);
     if (to === undefined) continue;
     if (options.buildRetainKeys && to !== null) kept.push(key);
-    diffField(patch, key, original[key], to, schema, options);
+    diffField(patch, key, ownValue(original, key), to, schema, options);
   }
   if (!options.ignoreDeletions)
-    for (const key in original) if (modified[key] === undefined) patch[key] = null;
-  const clears = Object.keys(original).some((key) => original[key] !== null && modified[key] === undefined);
+    for (const key in original) if (ownValue(modified, key) === undefined) patch[key] = null;
+  const clears = Object.keys(original).some(
+    (key) => original[key] !== null && ownValue(modified, key) === undefined,
+  );
   if (kept.length > 0 && (Object.keys(patch).length > 0 || clears)) patch[RETAIN_KEYS] = kept.sort();
   return patch;
 }

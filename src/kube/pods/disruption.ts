@@ -1,4 +1,5 @@
 /** How many Pods of a PodDisruptionBudget may be disrupted. Models disruption.go trySync and component-helpers poddisruptionbudget. */
+import { ownValue } from '../../base/lookup.ts';
 import { isPodReady } from './pod-status.ts';
 import { parseTimeUs } from '../notation/time.ts';
 import type { Pod } from '../types/pod.ts';
@@ -98,12 +99,12 @@ export function budgetStatus(
   const live = pods.filter(({ metadata }) => !metadata.deletionTimestamp);
   const disrupted: Record<string, string> = {};
   for (const { metadata } of live) {
-    const since = before[metadata.name ?? ''];
+    const since = ownValue(before, metadata.name ?? '');
     if (since !== undefined && (parseTimeUs(since) ?? 0) + DELETION_TIMEOUT_IN_US >= unixUs)
       disrupted[metadata.name ?? ''] = since;
   }
   const healthy = live.filter(
-    (pod) => disrupted[pod.metadata.name ?? ''] === undefined && isPodReady(pod),
+    (pod) => ownValue(disrupted, pod.metadata.name ?? '') === undefined && isPodReady(pod),
   ).length;
   const allowed = expected <= 0 ? 0 : Math.max(0, healthy - desired);
   const { generation } = budget.metadata;

@@ -1,4 +1,5 @@
 /** Models the printers of configuration, storage and rbac kinds. */
+import { lookupTable } from '../../base/lookup.ts';
 import { formatLabels } from '../notation/labels.ts';
 import type { ConfigMap, PriorityClass, Secret } from '../types/config.ts';
 import type { PodTemplateSpec } from '../types/pod.ts';
@@ -51,12 +52,12 @@ export const priorityClassPrinter: Printer = {
   },
 };
 
-const MODES: Readonly<Record<string, string>> = {
+const MODES: Readonly<Record<string, string>> = lookupTable({
   ReadWriteOnce: 'RWO',
   ReadOnlyMany: 'ROX',
   ReadWriteMany: 'RWX',
   ReadWriteOncePod: 'RWOP',
-};
+});
 const MODE_ORDER = ['ReadWriteOnce', 'ReadOnlyMany', 'ReadWriteMany', 'ReadWriteOncePod'];
 
 export function modesText(modes: unknown): string {

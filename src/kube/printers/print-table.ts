@@ -1,3 +1,4 @@
+import { ownValue } from '../../base/lookup.ts';
 import { formatLabels } from '../notation/labels.ts';
 import type { Table, TableRow } from './table.ts';
 
@@ -74,7 +75,7 @@ function lineOf(
   return [
     ...(options.withNamespace ? [metadata?.namespace ?? ''] : []),
     ...cells,
-    ...(options.labelColumns ?? []).map((key) => metadata?.labels?.[key] ?? ''),
+    ...(options.labelColumns ?? []).map((key) => ownValue(metadata?.labels, key) ?? ''),
     ...(options.showLabels ? [formatLabels(metadata?.labels)] : []),
   ];
 }

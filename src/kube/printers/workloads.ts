@@ -1,4 +1,5 @@
 /** Models the printers of apps/v1, batch/v1, autoscaling/v2 and policy/v1. */
+import { lookupTable } from '../../base/lookup.ts';
 import { ageOf, humanDuration } from '../notation/duration.ts';
 import { formatLabels, formatLabelSelector } from '../notation/labels.ts';
 import { isConditionTrue } from '../pods/pod-status.ts';
@@ -181,13 +182,13 @@ interface MetricSource {
   readonly current?: MetricValue;
 }
 
-const SOURCES: Readonly<Record<string, string>> = {
+const SOURCES: Readonly<Record<string, string>> = lookupTable({
   External: 'external',
   Pods: 'pods',
   Object: 'object',
   Resource: 'resource',
   ContainerResource: 'containerResource',
-};
+});
 
 const orUnknown = (value: string | undefined) => value ?? '<unknown>';
 

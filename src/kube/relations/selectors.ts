@@ -1,4 +1,5 @@
 /** The edges that label selectors make. */
+import { ownValue } from '../../base/lookup.ts';
 import { closestName, editDistance } from '../../base/edit-distance.ts';
 import { isObject, type LabelSelector } from '../json/value.ts';
 import { formatLabels, formatLabelSelector, type Labels, matchesLabelSelector } from '../notation/labels.ts';
@@ -109,7 +110,7 @@ function counterpart(
   value: string,
   labels: Labels,
 ): { key: string; likeness: number } | undefined {
-  const own = Object.hasOwn(labels, key) ? labels[key] : undefined;
+  const own = Object.hasOwn(labels, key) ? ownValue(labels, key) : undefined;
   if (own === value) return { key, likeness: 1 };
   if (typeof own === 'string') {
     const isNear = closestName(value, [own]) !== undefined;

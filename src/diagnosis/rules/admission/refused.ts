@@ -1,4 +1,5 @@
 /** Objects that admission control keeps a controller or a user from creating. */
+import { lookupTable } from '../../../base/lookup.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import type { Job } from '../../../kube/types/batch.ts';
@@ -67,12 +68,12 @@ function isUnresolved(
 }
 
 const REFUSED = /(\w+)(\.[\w.]+)? "([^"]+)" is (?:forbidden|invalid): (?!User )/;
-const KINDS: Readonly<Record<string, string>> = {
+const KINDS: Readonly<Record<string, string>> = lookupTable({
   pods: 'Pod',
   persistentvolumeclaims: 'PersistentVolumeClaim',
   services: 'Service',
   deployments: 'Deployment',
-};
+});
 
 const INVALID = /(\w+)(?:\.[\w.]+)? "([^"]+)" is invalid:[\s*[]+([\w.[\]/-]+): (.*)/;
 

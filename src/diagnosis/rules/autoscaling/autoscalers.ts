@@ -1,3 +1,4 @@
+import { lookupTable, ownValue } from '../../../base/lookup.ts';
 import { closestName } from '../../../base/edit-distance.ts';
 import type { Condition } from '../../../kube/json/value.ts';
 import { conditionOf } from '../../../kube/pods/pod-status.ts';
@@ -49,7 +50,7 @@ function missingRequest(
   return (hpa.object.spec.metrics ?? []).flatMap(({ resource: metric }) => {
     const resource = metric?.name ?? '';
     const i = containers.findIndex(
-      ({ resources }) => !(resources?.requests?.[resource] ?? resources?.limits?.[resource]),
+      ({ resources }) => !(ownValue(resources?.requests, resource) ?? ownValue(resources?.limits, resource)),
     );
     if (
       metric?.target?.type !== 'Utilization' ||
@@ -77,13 +78,13 @@ function missingRequest(
   });
 }
 
-const METRICS_APIS: Readonly<Record<string, string>> = {
+const METRICS_APIS: Readonly<Record<string, string>> = lookupTable({
   Resource: 'metrics.k8s.io',
   ContainerResource: 'metrics.k8s.io',
   Pods: 'custom.metrics.k8s.io',
   Object: 'custom.metrics.k8s.io',
   External: 'external.metrics.k8s.io',
-};
+});
 
 function missingMetrics(hpa: Autoscaler, symptom: Link, snapshot: Snapshot): readonly Finding[] {
   const { objects } = snapshot;

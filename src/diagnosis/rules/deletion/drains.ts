@@ -1,4 +1,5 @@
 /** `kubectl drain` that a PodDisruptionBudget blocks, or that refuses to evict a Pod. */
+import { lookupTable } from '../../../base/lookup.ts';
 import { matchesLabelSelector } from '../../../kube/notation/labels.ts';
 import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
@@ -74,11 +75,11 @@ const blockedDrain: Rule = {
 };
 
 const REFUSAL = /^cannot delete .*\(use (--[\w-]+) to \w+\): (.*)/gm;
-const REFUSAL_CAUSES: Readonly<Record<string, TextCode>> = {
+const REFUSAL_CAUSES: Readonly<Record<string, TextCode>> = lookupTable({
   '--force': 'cause.drain-unmanaged',
   '--ignore-daemonsets': 'cause.drain-daemon-set',
   '--delete-emptydir-data': 'cause.drain-empty-dir',
-};
+});
 
 /** The flags that the command had, and those that it asked for. */
 function flagsFor({ line, stderr }: TerminalCommand): string {

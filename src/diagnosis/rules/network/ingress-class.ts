@@ -1,4 +1,5 @@
 /** Why no controller serves an Ingress or an HTTPRoute. */
+import { lookupTable } from '../../../base/lookup.ts';
 import type { Condition } from '../../../kube/json/value.ts';
 import { fieldsAt, stringIn } from '../../../kube/relations/fields.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
@@ -128,10 +129,10 @@ function gatewayFindings(route: KeyedObject, gateway: KeyedObject, snapshot: Sna
   ];
 }
 
-const REFUSED_FIELDS: Readonly<Record<string, string>> = {
+const REFUSED_FIELDS: Readonly<Record<string, string>> = lookupTable({
   NoMatchingListenerHostname: 'spec.hostnames',
   RefNotPermitted: 'spec.rules',
-};
+});
 
 export function refusedRoute({ key, object }: KeyedObject, condition: Condition): Finding {
   const { reason = '', message = '' } = condition;

@@ -1,4 +1,5 @@
 /** The routes of Ingresses and HTTPRoutes in one form, and which of them serves a request. */
+import { lookupTable } from '../../../base/lookup.ts';
 import { type Field, fieldsAt, stringIn } from '../../../kube/relations/fields.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
 import { namespaceOf } from '../../objects.ts';
@@ -67,7 +68,10 @@ function ingressRoutes(owner: KeyedObject): readonly Route[] {
   return [...routes, ...fallbacks];
 }
 
-const MATCHES: Readonly<Record<string, Route['match']>> = { Exact: 'exact', RegularExpression: 'pattern' };
+const MATCHES: Readonly<Record<string, Route['match']>> = lookupTable({
+  Exact: 'exact',
+  RegularExpression: 'pattern',
+});
 
 function httpRoutes(owner: KeyedObject): readonly Route[] {
   const [spec] = fieldsAt({ path: '', value: owner.object }, 'spec');

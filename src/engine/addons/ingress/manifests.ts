@@ -2,6 +2,7 @@
  * ingress-nginx as its manifest for bare metal installs it (deploy/static/provider/baremetal), without the admission webhook, which is not modelled, and the Gateway API, by which the model's controller goes, too.
  * The same objects are there as texts for `kubectl apply` and as what etcd holds where a world begins with them.
  */
+import { lookupTable } from '../../../base/lookup.ts';
 import type { Definition } from '../../../kube/schema/custom-resources/definition.ts';
 import { resourcesOfDefinition } from '../../../kube/schema/custom-resources/custom-resources.ts';
 import { applyDefaults } from '../../../kube/schema/defaults/defaults.ts';
@@ -203,7 +204,7 @@ export const ingressAddOnManifest = (): string => manifestOf([...OBJECTS, GATEWA
 export const gatewayApiManifest = (): string => manifestOf(gatewayDefinitions());
 
 /** What kube-apiserver would have added when somebody had applied them. */
-const STORED: Readonly<Record<string, (object: KubeObject) => KubeObject>> = {
+const STORED: Readonly<Record<string, (object: KubeObject) => KubeObject>> = lookupTable({
   Namespace: (object) => ({ ...object, spec: { finalizers: ['kubernetes'] }, status: { phase: 'Active' } }),
   Service: (object) => ({
     ...object,
@@ -212,7 +213,7 @@ const STORED: Readonly<Record<string, (object: KubeObject) => KubeObject>> = {
   }),
   Deployment: (object) => ({ ...object, metadata: { ...object.metadata, generation: 1 }, status: {} }),
   IngressClass: (object) => ({ ...object, metadata: { ...object.metadata, generation: 1 } }),
-};
+});
 
 function gatewayObjects(): readonly InitialObject[] {
   const definitions = gatewayDefinitions().map((each) =>

@@ -1,4 +1,5 @@
 /** Files of `KEY=VALUE` lines. Models kubectl pkg/cmd/util/env_file.go, and kustomize api/kv, which reads them alike. */
+import { ownValue } from '../../../base/lookup.ts';
 
 const ENV_NAME = /^[-._a-zA-Z][-._a-zA-Z0-9]*$/;
 
@@ -30,7 +31,7 @@ export function readEnvFile(
     const name = equals < 0 ? line : line.slice(0, equals);
     const error = envNameError(name);
     if (error !== undefined) return error;
-    out.push([name, equals < 0 ? (variables[name] ?? '') : line.slice(equals + 1)]);
+    out.push([name, equals < 0 ? (ownValue(variables, name) ?? '') : line.slice(equals + 1)]);
   }
   return out;
 }

@@ -2,9 +2,10 @@
  * Commands and flags of the real kubectl that are not simulated yet. They are reported as unsupported, not as
  * typos.
  */
+import { lookupTable } from '../../../base/lookup.ts';
 
 /** Commands of the real kubectl that are not simulated yet, each with the nearest line that is; empty if none comes near. */
-export const UNSUPPORTED_COMMANDS: Readonly<Record<string, string>> = {
+export const UNSUPPORTED_COMMANDS: Readonly<Record<string, string>> = lookupTable({
   alpha: '',
   certificate: '',
   completion: '',
@@ -25,10 +26,10 @@ export const UNSUPPORTED_COMMANDS: Readonly<Record<string, string>> = {
   'config set-cluster': 'kubectl config set-context NAME',
   'config set-credentials': 'kubectl config set-context NAME',
   'config unset': 'kubectl config set-context --current --namespace=',
-};
+});
 
 /** Flags of the real kubectl that are not simulated yet, long names and letters, by command. */
-const FLAGS_NOT_YET: Readonly<Record<string, string>> = {
+const FLAGS_NOT_YET: Readonly<Record<string, string>> = lookupTable({
   'api-resources': 'show-managed-fields',
   apply: 'all cascade force grace-period openapi-patch prune prune-allowlist subresource timeout wait',
   'config set-context': 'namespace n',
@@ -58,7 +59,7 @@ const FLAGS_NOT_YET: Readonly<Record<string, string>> = {
   'top node': 'show-capacity show-swap use-protocol-buffers',
   'top pod': 'show-swap sum use-protocol-buffers',
   wait: 'local',
-};
+});
 
 /** Flags that every command takes, or many do. */
 const ANYWHERE_NOT_YET =

@@ -1,4 +1,5 @@
 /** `--overrides` changes what a command has made before it is sent. Models kubectl pkg/cmd/util/override_options.go. */
+import { lookupTable } from '../../../base/lookup.ts';
 import { readJson } from '../../../kube/json/json-text.ts';
 import { kindOf } from '../../../kube/kinds/kinds.ts';
 import { schemaOfKind } from '../../../kube/kinds/schema.ts';
@@ -12,10 +13,10 @@ import { type CommandLine, valueOfFlag } from './command-line.ts';
 const TYPES = ['json', 'merge', 'strategic'];
 
 /** What the real one's libraries say of text that is no JSON. */
-const UNREADABLE: Readonly<Record<string, string>> = {
+const UNREADABLE: Readonly<Record<string, string>> = lookupTable({
   merge: 'Invalid JSON Patch',
   strategic: 'invalid JSON document',
-};
+});
 
 function patched(object: KubeObject, patch: unknown, type: string): unknown {
   if (type === 'json') return jsonPatch(object, patch as readonly JsonPatchOperation[]);

@@ -1,4 +1,5 @@
 /** docker: what dockerd on a machine knows, asked over its own API. Models cli/command of docker/cli. */
+import { lookupTable } from '../../../base/lookup.ts';
 import { type Flags, type FlagSpec, flagValue, parseFlags } from '../../../base/getopt.ts';
 import { alignColumns } from '../../../kube/printers/print-table.ts';
 import type { CriContainer, CriRequest, CriResponse, CriSandbox } from '../../wires/cri.ts';
@@ -235,7 +236,7 @@ interface Command extends Partial<FlagSpec> {
   readonly needsName?: true;
 }
 
-const COMMANDS: Readonly<Record<string, Command>> = {
+const COMMANDS: Readonly<Record<string, Command>> = lookupTable({
   ps: {
     run: ps,
     switches: { all: ['a'], quiet: ['q'], 'no-trunc': [] },
@@ -263,7 +264,7 @@ const COMMANDS: Readonly<Record<string, Command>> = {
     needsName: true,
   },
   kill: { run: ending(0, false), usage: 'Kill one or more running containers', needsName: true },
-};
+});
 
 function helpText(): string {
   const names = Object.entries(COMMANDS).map(([name, { usage }]) => `  ${name.padEnd(12)}${usage}`);

@@ -1,4 +1,5 @@
 /** The programs that a machine has, one line each. */
+import { lookupTable } from '../../../base/lookup.ts';
 import type { Wire } from '../../../protocol/ids.ts';
 import { crictl } from './crictl/crictl.ts';
 import { ctr } from './ctr.ts';
@@ -16,7 +17,7 @@ interface Installed {
   readonly wires?: readonly Wire[];
 }
 
-const PROGRAMS: Readonly<Record<string, Installed>> = {
+const PROGRAMS: Readonly<Record<string, Installed>> = lookupTable({
   cat: { run: cat },
   cd: { run: cd },
   cp: { run: cp },
@@ -42,7 +43,7 @@ const PROGRAMS: Readonly<Record<string, Installed>> = {
   etcdutl: { run: etcdutl },
   crictl: { run: crictl, wires: ['cri'] },
   docker: { run: docker, wires: ['docker'] },
-};
+});
 
 const nameOf = (command: string): string => command.split('/').pop() ?? '';
 const installed = (command: string): Installed | undefined =>

@@ -1,4 +1,5 @@
 /** What runs on a machine, and the service manager that begins and ends it. Models systemd's systemctl, journalctl, and ps of procps. */
+import { lookupTable } from '../../../base/lookup.ts';
 import { flagValue, parseFlags } from '../../../base/getopt.ts';
 import { formatSeconds } from '../../../kube/notation/time.ts';
 import {
@@ -14,10 +15,10 @@ import {
 
 const unitOf = (typed: string): string => typed.replace(/\.service$/, '');
 
-const DESCRIPTIONS: Readonly<Record<string, string>> = {
+const DESCRIPTIONS: Readonly<Record<string, string>> = lookupTable({
   containerd: 'containerd container runtime',
   kubelet: 'kubelet: The Kubernetes Node Agent',
-};
+});
 
 const describe = (unit: string): string => DESCRIPTIONS[unit] ?? unit;
 

@@ -1,4 +1,5 @@
 /** `kubectl get componentstatuses`: nothing is stored, each component is asked. Models registry/core/componentstatus; upstream asks all at once. */
+import { lookupTable } from '../../../base/lookup.ts';
 import { SortedMap } from '../../../base/collections/sorted-map.ts';
 import { notFound } from '../../../kube/api/status.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
@@ -11,7 +12,10 @@ import { callWith, type Call, type Env, type InFlightRequest } from './types.ts'
 import { emptyCache } from './watch-cache.ts';
 
 /** Ports on which the components of the same machine tell their health. */
-const PORTS: Readonly<Record<string, number>> = { 'controller-manager': 10257, scheduler: 10259 };
+const PORTS: Readonly<Record<string, number>> = lookupTable({
+  'controller-manager': 10257,
+  scheduler: 10259,
+});
 const ETCD = 'etcd-0';
 const NAMES = ['controller-manager', 'scheduler', ETCD];
 

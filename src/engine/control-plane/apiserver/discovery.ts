@@ -1,4 +1,5 @@
 /** Discovery, made from the kinds table. Models apiserver endpoints/discovery and kube-aggregator's answers for groups. */
+import { lookupTable } from '../../../base/lookup.ts';
 import { base64 } from '../../../base/encoding/base64.ts';
 import { sha256 } from '../../../base/hashing/sha256.ts';
 import { type Resource, resources } from '../../../kube/kinds/kinds.ts';
@@ -81,11 +82,11 @@ function groupEntry(group: string, versions: readonly string[]): object {
 }
 
 /** Kinds that etcd keeps in another version than the one that is served. */
-const STORED_IN: Readonly<Record<string, string>> = {
+const STORED_IN: Readonly<Record<string, string>> = lookupTable({
   mutatingadmissionpolicies: 'v1beta1',
   mutatingadmissionpolicybindings: 'v1beta1',
   customresourcedefinitions: 'v1beta1',
-};
+});
 
 /** Eight bytes that change with the version in which etcd keeps the objects. Models discovery/storageversionhash.go. */
 function storageVersionHash(resource: Resource): string {

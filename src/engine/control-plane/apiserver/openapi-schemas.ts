@@ -1,4 +1,5 @@
 /** Schemas of OpenAPI v3 and v2, made from the tables of kinds and from what Kubernetes says about its types. Models kube-openapi pkg/builder3 and pkg/common. */
+import { lookupTable } from '../../../base/lookup.ts';
 import type { TypeDescription } from '../../../kube/kinds/descriptions.ts';
 import { type Resource, resources } from '../../../kube/kinds/kinds.ts';
 import { readDescriptions } from '../../../kube/kinds/read-descriptions.ts';
@@ -20,21 +21,21 @@ type Name = (name: string) => void;
 const ROOTS = { v3: '#/components/schemas', v2: '#/definitions' } as const;
 const NOTHING: TypeDescription = { text: '', fields: {} };
 
-const INLINE: Readonly<Record<string, Json>> = {
+const INLINE: Readonly<Record<string, Json>> = lookupTable({
   string: { type: 'string' },
   int32: { type: 'integer', format: 'int32' },
   int64: { type: 'integer', format: 'int64' },
   number: { type: 'number', format: 'double' },
   boolean: { type: 'boolean' },
   bytes: { type: 'string', format: 'byte' },
-};
+});
 /** Scalars that have a schema of their own. */
-const NAMED: Readonly<Record<string, string>> = {
+const NAMED: Readonly<Record<string, string>> = lookupTable({
   time: 'meta/v1.Time',
   microTime: 'meta/v1.MicroTime',
   quantity: 'api/resource.Quantity',
   intOrString: 'util/intstr.IntOrString',
-};
+});
 const SPECIAL: Readonly<Record<SchemaDialect, Readonly<Record<string, Json>>>> = {
   v3: {
     'meta/v1.Time': { type: 'string', format: 'date-time' },
@@ -53,18 +54,24 @@ const SPECIAL: Readonly<Record<SchemaDialect, Readonly<Record<string, Json>>>> =
 const schemaOfAny = (name: string): Json =>
   name.startsWith('apiextensions/v1.JSON') ? {} : { type: 'object' };
 /** What the elements of lists and maps are when nothing is given. */
-const ZEROS: Readonly<Record<string, unknown>> = { string: '', int32: 0, int64: 0, boolean: false, ref: {} };
+const ZEROS: Readonly<Record<string, unknown>> = lookupTable({
+  string: '',
+  int32: 0,
+  int64: 0,
+  boolean: false,
+  ref: {},
+});
 
 const MACHINERY = 'io.k8s.apimachinery.pkg';
 /** Where Go keeps types that are not in k8s.io/api, by the group in their short names. */
-const PACKAGES: Readonly<Record<string, string>> = {
+const PACKAGES: Readonly<Record<string, string>> = lookupTable({
   meta: `${MACHINERY}.apis.meta`,
   api: `${MACHINERY}.api`,
   util: `${MACHINERY}.util`,
   pkg: MACHINERY,
   apiextensions: 'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions',
   apiregistration: 'io.k8s.kube-aggregator.pkg.apis.apiregistration',
-};
+});
 
 /** `apps/v1.Deployment` → `io.k8s.api.apps.v1.Deployment`. */
 function publicName(name: string): string {

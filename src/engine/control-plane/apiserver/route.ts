@@ -1,29 +1,30 @@
+import { lookupTable } from '../../../base/lookup.ts';
 import { type Resource, resourceOf } from '../../../kube/kinds/kinds.ts';
 import { queryValue, type HttpRequest } from '../../wires/http.ts';
 import type { RequestInfo, Verb } from './types.ts';
 
-const NAMELESS: Readonly<Record<string, Verb>> = {
+const NAMELESS: Readonly<Record<string, Verb>> = lookupTable({
   GET: 'list',
   POST: 'create',
   PUT: 'update',
   PATCH: 'patch',
   DELETE: 'deletecollection',
-};
-const NAMED: Readonly<Record<string, Verb>> = {
+});
+const NAMED: Readonly<Record<string, Verb>> = lookupTable({
   GET: 'get',
   POST: 'create',
   PUT: 'update',
   PATCH: 'patch',
   DELETE: 'delete',
-};
-const PLAIN: Readonly<Record<string, Verb>> = {
+});
+const PLAIN: Readonly<Record<string, Verb>> = lookupTable({
   GET: 'get',
   HEAD: 'head',
   POST: 'post',
   PUT: 'put',
   PATCH: 'patch',
   DELETE: 'delete',
-};
+});
 
 /** Whether a query parameter says true as Go's conversion reads it: anything but 0 and false. */
 export function queryFlag(request: HttpRequest, name: string): boolean {

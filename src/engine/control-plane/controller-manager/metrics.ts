@@ -1,4 +1,5 @@
 /** What kube-controller-manager says of itself at /metrics, as far as its state tells. Models client-go's workqueue metrics. */
+import { lookupTable } from '../../../base/lookup.ts';
 import { isReady } from '../../../kube/api/ready-condition.ts';
 import type { Node } from '../../../kube/types/node.ts';
 import { storeOf } from '../../client-go/informer.ts';
@@ -9,7 +10,7 @@ import { zoneOf } from './node-lifecycle/zones.ts';
 import type { ControllerManagerState } from './types.ts';
 
 /** Names of queues where they are not those of their controllers. Those that are left out here and there have none upstream. */
-const QUEUES: Readonly<Record<string, string>> = {
+const QUEUES: Readonly<Record<string, string>> = lookupTable({
   'clusterrole-aggregation': 'ClusterRoleAggregator',
   cronjob: 'cronjob',
   daemonset: 'daemonset',
@@ -35,7 +36,7 @@ const QUEUES: Readonly<Record<string, string>> = {
   'taint-eviction': 'noexec_taint_pod',
   'ttl-after-finished': 'ttl_jobs_to_delete',
   'validatingadmissionpolicy-status': 'validatingadmissionpolicy-status',
-};
+});
 
 /** Nodes of each zone, and those that are not ready. Models pkg/controller/nodelifecycle/metrics.go. */
 function zoneMetrics({ informers }: ControllerManagerState): readonly MetricFamily[] {

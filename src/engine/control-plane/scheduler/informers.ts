@@ -1,4 +1,5 @@
 /** What kube-scheduler watches. Models scheduler.go's informers and those that the plugins ask for. */
+import { lookupTable } from '../../../base/lookup.ts';
 import { type InformerConfig, type InformerSet, storeOf } from '../../client-go/informer.ts';
 import type { Listers } from './framework.ts';
 
@@ -40,9 +41,9 @@ export function listersOf(set: InformerSet): Listers {
 }
 
 /** What the volume plugins call what an informer brings. */
-export const STORAGE: Readonly<Record<string, 'claim' | 'volume' | 'class' | 'csiNode'>> = {
+export const STORAGE: Readonly<Record<string, 'claim' | 'volume' | 'class' | 'csiNode'>> = lookupTable({
   persistentvolumeclaims: 'claim',
   persistentvolumes: 'volume',
   storageclasses: 'class',
   csinodes: 'csiNode',
-};
+});

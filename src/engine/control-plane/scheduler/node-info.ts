@@ -1,4 +1,5 @@
 /** A node with the sum of what its Pods request, kept up incrementally. Models kube-scheduler framework.NodeInfo. */
+import { ownValue } from '../../../base/lookup.ts';
 import { appended } from '../../../base/collections/appended.ts';
 import { valueOf } from '../../../kube/notation/quantity.ts';
 import type { Node } from '../../../kube/types/node.ts';
@@ -42,7 +43,11 @@ export const ZONE = 'topology.kubernetes.io/zone';
 
 /** The value of a label of the node. */
 export function labelOf(info: NodeInfo, key: string): string | undefined {
-  return key === HOSTNAME ? info.hostname : key === ZONE ? info.zone : info.node?.metadata.labels?.[key];
+  return key === HOSTNAME
+    ? info.hostname
+    : key === ZONE
+      ? info.zone
+      : ownValue(info.node?.metadata.labels, key);
 }
 
 const NO_IMAGES: ReadonlyMap<string, number> = new Map();

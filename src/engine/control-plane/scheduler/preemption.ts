@@ -2,6 +2,7 @@
  * Whom to evict so that a Pod finds room: the fewest and least important Pods of one node. Pure; `evictions.ts` carries it out.
  * Models plugins/defaultpreemption and framework/preemption.
  */
+import { ownValue } from '../../../base/lookup.ts';
 import type { KubeObject, LabelSelector } from '../../../kube/json/value.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { matchesLabels } from '../../../kube/notation/labels.ts';
@@ -65,7 +66,7 @@ function protects({ metadata, spec, status }: Budget, pod: Pod): boolean {
   return (
     selector.requirements.length > 0 &&
     matchesLabels(selector, pod.metadata.labels) &&
-    status?.disruptedPods?.[pod.metadata.name ?? ''] === undefined
+    ownValue(status?.disruptedPods, pod.metadata.name ?? '') === undefined
   );
 }
 

@@ -1,4 +1,5 @@
 /** The scheduling cycle: takes a Pod from the queue and goes with it from extension point to extension point. */
+import { lookupTable } from '../../../base/lookup.ts';
 import { appended } from '../../../base/collections/appended.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Context } from '../../sim/part.ts';
@@ -29,7 +30,7 @@ import { type CycleState, draftOf, type SchedulerState } from './types.ts';
 export const CYCLE_TIMER = 'scheduling-cycle';
 
 /** CPU time at each extension point: fixed, and for each node that is looked at. Sums to 0.2 ms with 3 nodes, 0.6 ms with 100. */
-const COST_IN_US: Readonly<Record<string, readonly [number, number]>> = {
+const COST_IN_US: Readonly<Record<string, readonly [number, number]>> = lookupTable({
   PreFilter: [30, 0],
   Filter: [40, 2],
   PreScore: [15, 0],
@@ -38,7 +39,7 @@ const COST_IN_US: Readonly<Record<string, readonly [number, number]>> = {
   PostFilter: [60, 2],
   Reserve: [10, 0],
   Permit: [5, 0],
-};
+});
 
 /** Begins a cycle when none is under way, it leads, its caches are filled and a Pod waits. */
 export function scheduleNext(state: SchedulerState, context: Context): SchedulerState {

@@ -1,4 +1,5 @@
 /** A container's variables. Models kubelet_pods.go makeEnvironmentVariables and pkg/fieldpath. */
+import { lookupTable, ownValue } from '../../../base/lookup.ts';
 import { milliValueOf, valueOf } from '../../../kube/notation/quantity.ts';
 import type { Container, EnvVar } from '../../../kube/types/pod.ts';
 import { expandVariables } from './handlers.ts';
@@ -22,10 +23,10 @@ export function fieldValue(worker: PodWorker, { fieldPath }: FieldRef, { config 
   if (fieldPath === 'metadata.labels') return sorted(metadata.labels ?? {});
   if (fieldPath === 'metadata.annotations') return sorted(metadata.annotations ?? {});
   const [, map, key = ''] = /^metadata\.(labels|annotations)\['(.*)'\]$/.exec(fieldPath) ?? [];
-  if (map) return metadata[map as 'labels' | 'annotations']?.[key] ?? '';
+  if (map) return ownValue(metadata[map as 'labels' | 'annotations'], key) ?? '';
   const address = config.address ?? '192.0.2.10';
   const podIp = spec.hostNetwork ? address : (worker.sandbox?.ip ?? '');
-  const fields: Readonly<Record<string, string | undefined>> = {
+  const fields: Readonly<Record<string, string | undefined>> = lookupTable({
     'metadata.name': metadata.name,
     'metadata.namespace': metadata.namespace,
     'metadata.uid': worker.uid,
@@ -35,7 +36,7 @@ export function fieldValue(worker: PodWorker, { fieldPath }: FieldRef, { config 
     'status.podIPs': podIp,
     'status.hostIP': address,
     'status.hostIPs': address,
-  };
+  });
   return fields[fieldPath] ?? '';
 }
 

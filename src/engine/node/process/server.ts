@@ -20,7 +20,7 @@ import {
   cpuTimePerResponse,
 } from '../../wires/program.ts';
 import type { SocketEvent } from '../../wires/syscall.ts';
-import { isWebRequest, responsePayload, type WebResponse } from '../../wires/web.ts';
+import { isWebRequest, loopResponseTo, responsePayload, type WebResponse } from '../../wires/web.ts';
 import { EMPTY_CPU_ACCOUNT, withWork } from './cpu-quota.ts';
 import { answerRedis } from './redis.ts';
 import { sizeAfter } from './redis-memory.ts';
@@ -215,6 +215,8 @@ function answerWeb(
   const answer = request.request.isTls === true ? ({ kind: 'close' } as const) : answerSite(site, asked);
   if (answer.kind === 'answer') return respond(config, state, site, asked, request, answer.response, context);
   if (answer.kind === 'close') return respond(config, state, site, asked, request, null, context);
+  const loop = loopResponseTo(request.request);
+  if (loop !== undefined) return respond(config, state, site, asked, request, loop, context);
   const turn = state.taskCount;
   const name = `r${turn}`;
   const step = beginTask(config, name, scriptFor(config, asked, answer, turn), context);

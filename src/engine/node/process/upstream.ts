@@ -3,7 +3,13 @@ import { nginxPage } from '../../os/http-servers/nginx.ts';
 import { answerAggregated } from '../../os/http-servers/test-servers.ts';
 import type { SiteRequest, UpstreamRequest, SiteAnswer } from '../../os/http-servers/types.ts';
 import type { ProgramEnvironment } from '../../wires/program.ts';
-import { isWebResponse, requestPayload, type WebRequest, type WebResponse } from '../../wires/web.ts';
+import {
+  isWebResponse,
+  passedOn,
+  requestPayload,
+  type WebRequest,
+  type WebResponse,
+} from '../../wires/web.ts';
 import { addressOfName } from './lookup.ts';
 import { type IoResult, type Script, inParallel } from './script.ts';
 
@@ -53,7 +59,7 @@ export function* proxyToUpstreams(
         do: 'talk',
         protocol: 'tcp',
         to: { address, port: Number(port) },
-        payload: requestPayload(request),
+        payload: requestPayload(passedOn(request, asked.request)),
         connectInUs,
         withinUs: readInUs,
       },
@@ -89,6 +95,7 @@ const URL = /^(?:http:\/\/)?([^:/]+)(?::(\d+))?(\/.*)?$/;
 
 function* askService(
   place: ProgramEnvironment,
+  received: WebRequest,
   name: string,
   url: string,
   seconds: number,
@@ -109,7 +116,13 @@ function* askService(
   };
   const to = { address: found.address, port: Number(port) };
   const [heard] = yield [
-    { do: 'talk', protocol: 'tcp', to, payload: requestPayload(request), withinUs: seconds * 1_000_000 },
+    {
+      do: 'talk',
+      protocol: 'tcp',
+      to,
+      payload: requestPayload(passedOn(request, received)),
+      withinUs: seconds * 1_000_000,
+    },
   ];
   return gathered(name, heard, seconds);
 }
@@ -131,7 +144,7 @@ export function* callDependencies(
   { service, asks }: Extract<SiteAnswer, { kind: 'gather' }>,
 ): Script<Outcome> {
   const found = yield* inParallel(
-    asks.map(([name, url]) => askService(place, name, url, patienceInSeconds(service))),
+    asks.map(([name, url]) => askService(place, asked.request, name, url, patienceInSeconds(service))),
   );
   const failed = found.find(({ error }) => error !== '');
   return {

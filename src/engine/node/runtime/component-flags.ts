@@ -2,6 +2,7 @@
  * Which flags the programs of a control plane know: one that is misspelt in a manifest ends its container before it has begun. Models the flags of kube-apiserver,
  * kube-controller-manager and kube-scheduler v1.36 (cmd/…/app/options) and component-base cli/run.go. etcd's are all taken.
  */
+import { lookupTable } from '../../../base/lookup.ts';
 import { scanFlags } from '../../../base/getopt.ts';
 import type { CriContainerSpec } from '../../wires/cri.ts';
 
@@ -72,11 +73,11 @@ const CONTROLLER_MANAGER =
 
 const SCHEDULER = 'config pod-max-in-unschedulable-pods-duration write-config-to';
 
-const FLAGS: Readonly<Record<string, readonly string[]>> = {
+const FLAGS: Readonly<Record<string, readonly string[]>> = lookupTable({
   'kube-apiserver': [APISERVER, SERVING, OF_ALL],
   'kube-controller-manager': [CONTROLLER_MANAGER, CLIENT, SERVING, OF_ALL],
   'kube-scheduler': [SCHEDULER, CLIENT, SERVING, OF_ALL],
-};
+});
 
 /** Groups of flags that are made of a common beginning. */
 const BEGINNINGS = ['audit-log-', 'audit-webhook-'];

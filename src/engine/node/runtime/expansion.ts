@@ -1,4 +1,5 @@
 /** What `$NAME`, `${NAME:-word}`, `$((…))`, `$(…)` and `*` in a word of a shell script stand for. */
+import { lookupTable } from '../../../base/lookup.ts';
 import { absolute, listDirectory } from './files.ts';
 import { checkLength, countBytes, countSteps, lengthChecker, type Work } from './shell-limits.ts';
 import { behindBracket, type Word } from './shell-syntax.ts';
@@ -17,7 +18,7 @@ const LEVELS: readonly (readonly string[])[] = [
 ];
 
 function operate(a: number, sign: string, b: number): number {
-  const table: Readonly<Record<string, () => number | boolean>> = {
+  const table: Readonly<Record<string, () => number | boolean>> = lookupTable({
     '+': () => a + b,
     '-': () => a - b,
     '*': () => a * b,
@@ -31,7 +32,7 @@ function operate(a: number, sign: string, b: number): number {
     '>=': () => a >= b,
     '&&': () => a !== 0 && b !== 0,
     '||': () => a !== 0 || b !== 0,
-  };
+  });
   return Number(table[sign]?.() ?? 0);
 }
 

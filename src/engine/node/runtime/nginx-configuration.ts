@@ -1,4 +1,5 @@
 /** Reads nginx' configuration as far as the model acts on it; other directives are read over. Models src/core/ngx_conf_file.c. */
+import { lookupTable } from '../../../base/lookup.ts';
 import type { NginxLocation, NginxRules, NginxServer, NginxUpstreams } from '../../wires/program.ts';
 
 export interface ConfigurationFiles {
@@ -134,7 +135,12 @@ function directivesOf(
   return blockOf({ files, depth, tokens: tokensOf(text.slice(0, 100_000)), path, at: 0 }, false);
 }
 
-const UNITS: Readonly<Record<string, number>> = { ms: 1_000, s: 1_000_000, m: 60_000_000, h: 3_600_000_000 };
+const UNITS: Readonly<Record<string, number>> = lookupTable({
+  ms: 1_000,
+  s: 1_000_000,
+  m: 60_000_000,
+  h: 3_600_000_000,
+});
 
 function durationOf(text: string | undefined, byDefault: number): number {
   const [, number, unit = 's'] = /^(\d+)(ms|s|m|h)?$/.exec(text ?? '') ?? [];

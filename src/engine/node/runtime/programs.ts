@@ -1,3 +1,4 @@
+import { lookupTable } from '../../../base/lookup.ts';
 import type { PartId, PartKind } from '../../../protocol/ids.ts';
 import type { Catalogue, CatalogueImage, CatalogueProgram, Startup } from '../../os/catalogue.ts';
 import {
@@ -160,7 +161,7 @@ function needsPassword(
   return server([{ do: 'sleep', inUs: 900_000 }, ...stderr(...ready), listen(port)], ends(0, 400_000));
 }
 
-const UNITS: Readonly<Record<string, number>> = { K: 2 ** 10, M: 2 ** 20, G: 2 ** 30 };
+const UNITS: Readonly<Record<string, number>> = lookupTable({ K: 2 ** 10, M: 2 ** 20, G: 2 ** 30 });
 
 /** What each worker of `stress --vm` takes when nobody says how much. */
 const STRESS_IN_BYTES = 256 * 2 ** 20;

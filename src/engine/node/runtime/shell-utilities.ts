@@ -2,6 +2,7 @@
  * The small BusyBox and coreutils programs that manifests and teachers use. Each finishes at once or reports
  * how long it takes.
  */
+import { lookupTable } from '../../../base/lookup.ts';
 import { describeLimit, LIMITS } from '../../../base/limits.ts';
 import { fromGrep } from '../../../base/pattern/dialects.ts';
 import { MatchLimitError } from '../../../base/pattern/matcher.ts';
@@ -117,7 +118,7 @@ export function dateText(
     time.slice(8, 10),
     time.slice(11, 19),
   ];
-  const field: Readonly<Record<string, string>> = {
+  const field: Readonly<Record<string, string>> = lookupTable({
     Y: year,
     m: month,
     d: day,
@@ -135,7 +136,7 @@ export function dateText(
     Z: 'UTC',
     z: '+0000',
     '%': '%',
-  };
+  });
   return format.replace(/%([a-zA-Z%])/g, (whole, letter: string) => field[letter] ?? whole);
 }
 
@@ -258,14 +259,14 @@ const wc: Tool = (args, stdin, shell) => {
   return { out: joined(out), err, status: err === '' ? 0 : 1 };
 };
 
-const ESCAPES: Readonly<Record<string, string>> = {
+const ESCAPES: Readonly<Record<string, string>> = lookupTable({
   n: '\n',
   t: '\t',
   r: '\r',
   '\\': '\\',
   a: '',
   e: '\u001B',
-};
+});
 const unescaped = (text: string) =>
   text.replace(/\\(.)/g, (whole, letter: string) => ESCAPES[letter] ?? whole);
 
@@ -308,14 +309,14 @@ const sleep: Tool = (args) => {
   return { sleepInUs: total === Number.POSITIVE_INFINITY ? total : Math.round(total * 1_000_000) };
 };
 
-const COMPARISONS: Readonly<Record<string, (a: number, b: number) => boolean>> = {
+const COMPARISONS: Readonly<Record<string, (a: number, b: number) => boolean>> = lookupTable({
   '-eq': (a, b) => a === b,
   '-ne': (a, b) => a !== b,
   '-lt': (a, b) => a < b,
   '-le': (a, b) => a <= b,
   '-gt': (a, b) => a > b,
   '-ge': (a, b) => a >= b,
-};
+});
 
 function unary(flag: string, value: string, { files, cwd }: ShellDraft): boolean {
   const path = absolute(value, cwd);
@@ -453,7 +454,7 @@ const fetch =
   };
 
 /** Packages whose program has another name. */
-const PROGRAMS_OF: Readonly<Record<string, readonly string[]>> = {
+const PROGRAMS_OF: Readonly<Record<string, readonly string[]>> = lookupTable({
   'bind-tools': ['dig', 'nslookup'],
   dnsutils: ['dig', 'nslookup'],
   'iputils-ping': ['ping'],
@@ -464,7 +465,7 @@ const PROGRAMS_OF: Readonly<Record<string, readonly string[]>> = {
   'busybox-extras': ['telnet'],
   procps: ['ps', 'top', 'free'],
   'postgresql-client': ['psql'],
-};
+});
 
 /** `apk add`, `apt-get install`: what a package is named for can be run afterwards. */
 const install =

@@ -64,6 +64,7 @@ const REASONS: Readonly<Record<number, string>> = {
   502: 'Bad Gateway',
   503: 'Service Unavailable',
   504: 'Gateway Timeout',
+  508: 'Loop Detected',
 };
 
 /** `HTTP/1.1 404 Not Found`; nginx has words of its own for two codes. */

@@ -1,4 +1,5 @@
 /** The machines of a world as somebody finds them who logs in: who runs there, under which names, and what lies on the disk. Nothing is looked up before that. */
+import { lookupTable } from '../../../base/lookup.ts';
 import type { PartId, PartKind } from '../../../protocol/ids.ts';
 import type { Part } from '../../sim/part.ts';
 import type { Machine } from '../../cli/machine-shell/program.ts';
@@ -19,7 +20,7 @@ const PROCESSES: Readonly<Partial<Record<PartKind, string>>> = {
 };
 
 /** The same of container runtimes, by their names. */
-const RUNTIMES: Readonly<Record<string, string>> = { dockerd: 'docker', 'cri-o': 'crio' };
+const RUNTIMES: Readonly<Record<string, string>> = lookupTable({ dockerd: 'docker', 'cri-o': 'crio' });
 
 /** Names and addresses of all machines. Those of the control plane have the first addresses, whether or not they are nodes. */
 function addressesOf(topology: Topology): ReadonlyMap<string, string> {

@@ -1,3 +1,4 @@
+import { lookupTable } from '../../../base/lookup.ts';
 import type { Action, Traffic } from '../../../protocol/action.ts';
 import { readClick } from '../../../protocol/addons/dashboard.ts';
 import { readFault } from './scenario-fault.ts';
@@ -17,7 +18,7 @@ const PER_SECOND_MAX = 1000;
 const MACHINE = 'a machine name such as node-4';
 const CLICK = 'a dashboard action such as "list pods" or "delete pods/default/web"';
 
-const READERS: Readonly<Record<string, (field: Field, step: Field) => Action>> = {
+const READERS: Readonly<Record<string, (field: Field, step: Field) => Action>> = lookupTable({
   kubectl: readCommand,
   fault: (field) => ({ kind: 'fault', fault: readFault(field) }),
   heal: (field) =>
@@ -31,7 +32,7 @@ const READERS: Readonly<Record<string, (field: Field, step: Field) => Action>> =
   }),
   'add-machine': (field) => ({ kind: 'add-machine', machine: textOf(field, MACHINE) }),
   'remove-machine': (field) => ({ kind: 'remove-machine', machine: textOf(field, MACHINE) }),
-};
+});
 const ACTIONS = Object.keys(READERS);
 const COMMAND_KEYS = ['session', 'files'];
 

@@ -1,3 +1,5 @@
+import { lookupTable } from '../../../base/lookup.ts';
+
 /**
  * Tokens of YAML as kubectl's reader takes them: the same places where it gives up, in the same words. Values are not kept; another reader
  * makes those. Models go-yaml v2 scannerc.go.
@@ -52,14 +54,14 @@ interface SimpleKey {
 }
 
 const SIMPLE_KEY_MAX = 1024;
-const FLOW: Readonly<Record<string, TokenKind>> = {
+const FLOW: Readonly<Record<string, TokenKind>> = lookupTable({
   '[': 'flowSeq',
   '{': 'flowMap',
   ']': 'flowSeqEnd',
   '}': 'flowMapEnd',
-};
+});
 const ESCAPES = '0abt\tnvfre "\'\\N_LP';
-const CODE_LENGTHS: Readonly<Record<string, number>> = { x: 2, u: 4, U: 8 };
+const CODE_LENGTHS: Readonly<Record<string, number>> = lookupTable({ x: 2, u: 4, U: 8 });
 
 const isBreak = (c: string) => c === '\n' || c === '\r' || c === '\u0085' || c === '\u2028' || c === '\u2029';
 const isBlank = (c: string) => c === ' ' || c === '\t';

@@ -1,4 +1,5 @@
 /** What server-side apply needs to know of a type: which containers are one value, and by what elements of lists are told apart. Models the schemas of structured-merge-diff, as managedfields make them of OpenAPI. */
+import { lookupTable, ownValue } from '../../../base/lookup.ts';
 import type { JsonSchema } from '../../schema/custom-resources/definition.ts';
 import { additionalOf, itemsOf } from '../../schema/custom-resources/definition.ts';
 import {
@@ -35,7 +36,7 @@ export const ANY: Shape = { is: 'any' };
 const scalar = (type: Extract<Shape, { is: 'scalar' }>['type']): Shape => ({ is: 'scalar', type });
 const NEVER = () => false;
 
-const SCALARS: Readonly<Record<string, Shape>> = {
+const SCALARS: Readonly<Record<string, Shape>> = lookupTable({
   string: scalar('string'),
   bytes: scalar('string'),
   int32: scalar('number'),
@@ -47,7 +48,7 @@ const SCALARS: Readonly<Record<string, Shape>> = {
   quantity: scalar('any'),
   intOrString: scalar('any'),
   any: ANY,
-};
+});
 
 const shapes = new WeakMap<Schema, Shape>();
 
@@ -110,12 +111,12 @@ export function shapeOfKind(apiVersion: string, kind: string): Shape | undefined
   return schema === undefined ? undefined : shapeOfSchema(schema);
 }
 
-const customScalars: Readonly<Record<string, Shape>> = {
+const customScalars: Readonly<Record<string, Shape>> = lookupTable({
   string: scalar('string'),
   integer: scalar('number'),
   number: scalar('number'),
   boolean: scalar('boolean'),
-};
+});
 
 function shapeOfCustom(schema: JsonSchema): Shape {
   if (schema['x-kubernetes-int-or-string']) return scalar('any');
@@ -126,11 +127,11 @@ function shapeOfCustom(schema: JsonSchema): Shape {
       is: 'list',
       mode: mode === 'map' || mode === 'set' ? mode : 'atomic',
       keys: schema['x-kubernetes-list-map-keys'] ?? [],
-      defaultOf: (key) => items.properties?.[key]?.default,
+      defaultOf: (key) => ownValue(items.properties, key)?.default,
       of: () => shapeOfCustom(items),
     };
   }
-  if (schema.type !== 'object') return customScalars[schema.type ?? ''] ?? ANY;
+  if (schema.type !== 'object') return ownValue(customScalars, schema.type ?? '') ?? ANY;
   const additional = additionalOf(schema);
   const isOpen =
     schema['x-kubernetes-preserve-unknown-fields'] === true ||
@@ -141,7 +142,7 @@ function shapeOfCustom(schema: JsonSchema): Shape {
     isAtomic: schema['x-kubernetes-map-type'] === 'atomic',
     names: (name) => schema.properties !== undefined && Object.hasOwn(schema.properties, name),
     fieldOf: (name) => {
-      const own = schema.properties?.[name] ?? additional;
+      const own = ownValue(schema.properties, name) ?? additional;
       return own === undefined ? (isOpen ? ANY : undefined) : shapeOfCustom(own);
     },
   };

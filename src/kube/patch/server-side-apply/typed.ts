@@ -1,4 +1,5 @@
 /** Values walked beside their types: which fields they have, how two of them differ and merge, and what is left without some fields. Models typed of sigs.k8s.io/structured-merge-diff. `undefined` stands for what is not there; null is there. */
+import { ownValue } from '../../../base/lookup.ts';
 import { goSyntax, goText } from '../../json/go-json.ts';
 import { isObject, jsonEqual, type JsonObject } from '../../json/value.ts';
 import {
@@ -178,7 +179,7 @@ export function merge(a: unknown, b: unknown, shape: Shape): unknown {
   if (now.is === 'list') return mergeLists(listIn(a) ?? [], listIn(b) ?? [], now);
   const [mine, other] = [mapIn(a) ?? {}, mapIn(b) ?? {}];
   const entries = [...new Set([...Object.keys(mine), ...Object.keys(other)])].flatMap((name) => {
-    const value = merge(mine[name], other[name], (now as MapShape).fieldOf(name) ?? ANY);
+    const value = merge(ownValue(mine, name), ownValue(other, name), (now as MapShape).fieldOf(name) ?? ANY);
     return value === undefined ? [] : [[name, value] as const];
   });
   return entries.length === 0 ? undefined : Object.fromEntries(entries);
@@ -262,7 +263,7 @@ class Comparer {
     if (now.is === 'list') return this.compareLists(listIn(a) ?? [], listIn(b) ?? [], now, path);
     const [mine, other] = [mapIn(a) ?? {}, mapIn(b) ?? {}];
     for (const name of new Set([...Object.keys(mine), ...Object.keys(other)]))
-      this.compare(mine[name], other[name], (now as MapShape).fieldOf(name) ?? ANY, [
+      this.compare(ownValue(mine, name), ownValue(other, name), (now as MapShape).fieldOf(name) ?? ANY, [
         ...path,
         fieldElement(name),
       ]);

@@ -2,6 +2,7 @@
  * What an expression costs at most, in the units of cel-go: definitions whose rules could cost too much are refused. Models cel-go checker/cost.go and apiserver
  * pkg/cel/library/cost.go, of which only the upper bounds count here. Infinity stands for what Go's numbers cannot hold.
  */
+import { lookupTable } from '../../../base/lookup.ts';
 import type { Expression, Loop } from './syntax.ts';
 import type { Type } from './types.ts';
 
@@ -50,7 +51,7 @@ const compared: FunctionCost = ({ args }) => ({
 });
 
 /** Functions that cost more than one. */
-const COSTS: Readonly<Record<string, FunctionCost>> = {
+const COSTS: Readonly<Record<string, FunctionCost>> = lookupTable({
   ...Object.fromEntries(
     ['isSorted', 'sum', 'max', 'min', 'indexOf', 'lastIndexOf'].map((name) => [name, overItems]),
   ),
@@ -99,7 +100,7 @@ const COSTS: Readonly<Record<string, FunctionCost>> = {
       : undefined;
     return { cost: item === undefined ? Math.max(1, times(size, TRAVERSE)) : 1, size, item };
   },
-};
+});
 
 /** What a macro does besides its body for every element: the condition of the loop, and what the result grows by. */
 const STEPS: Readonly<Record<Loop['name'], number>> = {

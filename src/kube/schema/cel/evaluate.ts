@@ -1,4 +1,5 @@
 /** Evaluates checked expressions. Models cel-go interpreter: of `&&`, `||` and the macros, one side that decides hides the other's error. */
+import { ownValue } from '../../../base/lookup.ts';
 import { qualifiedName } from './checker.ts';
 import { callFunction } from './functions/functions.ts';
 import { base64Bytes } from './functions/conversions.ts';
@@ -24,7 +25,7 @@ function fieldOf(of: Value, field: string): Value | undefined {
   if (kindOf(of) === 'map') return has(of, 'map').entries.get(field);
   const { raw, fields } = has(of, 'object');
   const known = fields.get(field);
-  const value = known === undefined ? undefined : raw[known.name];
+  const value = known === undefined ? undefined : ownValue(raw, known.name);
   return known === undefined || value === undefined ? undefined : celValue(value, known.type);
 }
 

@@ -1,3 +1,4 @@
+import { lookupTable } from '../../../base/lookup.ts';
 import { utf8Bytes } from '../../../base/encoding/utf8.ts';
 import type { Literal } from './syntax.ts';
 
@@ -20,7 +21,7 @@ const TEXT =
   /([bB]?)([rR]?)(?:"""([^]*?)(?<!\\)"""|'''([^]*?)(?<!\\)'''|"((?:[^"\\\n\r]|\\.)*)"|'((?:[^'\\\n\r]|\\.)*)')/y;
 const SIGN = /==|!=|<=|>=|&&|\|\||[-+*/%<>!?:.,()[\]{}]/y;
 const ESCAPE = /\\(?:x([0-9a-fA-F]{2})|u([0-9a-fA-F]{4})|U([0-9a-fA-F]{8})|([0-3][0-7]{2})|(.))/gs;
-const PLAIN: Readonly<Record<string, string>> = {
+const PLAIN: Readonly<Record<string, string>> = lookupTable({
   a: '\u0007',
   b: '\b',
   f: '\f',
@@ -28,7 +29,7 @@ const PLAIN: Readonly<Record<string, string>> = {
   r: '\r',
   t: '\t',
   v: '\v',
-};
+});
 const WORDS: ReadonlyMap<string, Literal> = new Map<string, Literal>([
   ['true', { of: 'bool', value: true }],
   ['false', { of: 'bool', value: false }],

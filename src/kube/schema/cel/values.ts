@@ -1,4 +1,5 @@
 /** Values of expressions. Numbers without a fraction are bigint, as Go's int64 is wider than a number. */
+import { lookupTable } from '../../../base/lookup.ts';
 import type { IpRange } from '../../notation/ip-address.ts';
 import type { Quantity } from '../../notation/quantity.ts';
 import { isObject, jsonEqual, type JsonObject } from '../../json/value.ts';
@@ -49,12 +50,12 @@ export interface SemverParts {
 export type Tagged = Exclude<Value, string | bigint | number | boolean | null | readonly Value[]>;
 export type Kind = Tagged['is'] | 'string' | 'int' | 'double' | 'bool' | 'null' | 'list';
 
-const KINDS: Readonly<Record<string, Kind>> = {
+const KINDS: Readonly<Record<string, Kind>> = lookupTable({
   string: 'string',
   bigint: 'int',
   number: 'double',
   boolean: 'bool',
-};
+});
 
 export function kindOf(value: Value): Kind {
   if (value === null) return 'null';

@@ -1,4 +1,5 @@
 /** Objects of custom kinds: what is kept of them, what is wrong with them, how their scale is read. Models pkg/registry/customresource. */
+import { ownValue } from '../../../base/lookup.ts';
 import { type FieldError, invalidValue } from '../../api/field-error.ts';
 import type { Resource } from '../../kinds/kinds.ts';
 import { dns1123SubdomainErrors, qualifiedNameErrors } from '../../notation/names.ts';
@@ -39,7 +40,7 @@ export function valueAt(object: unknown, path: string): unknown {
   return path
     .split('.')
     .slice(1)
-    .reduce<unknown>((at, name) => (isObject(at) ? at[name] : undefined), object);
+    .reduce<unknown>((at, name) => (isObject(at) ? ownValue(at, name) : undefined), object);
 }
 
 /** The object with another value at a path. */

@@ -1,4 +1,5 @@
 /** What the server has against a definition. Models apis/apiextensions/validation/validation.go and schema/defaulting/validation.go. */
+import { lookupTable, ownValue } from '../../../base/lookup.ts';
 import {
   duplicateValue,
   type FieldError,
@@ -164,7 +165,7 @@ function validateScale({ subresources }: DefinitionVersion, path: string, out: F
 function schemaAt(schema: JsonSchema, path: string): JsonSchema | undefined {
   const steps = path.split('.').slice(1);
   return steps.reduce<JsonSchema | undefined>(
-    (at, name) => (at?.properties === undefined ? at && additionalOf(at) : at.properties[name]),
+    (at, name) => (at?.properties === undefined ? at && additionalOf(at) : ownValue(at.properties, name)),
     schema,
   );
 }
@@ -405,10 +406,10 @@ export function validateDefinitionUpdate(next: Definition, old: Definition, out:
 
 function formatsIn(schema: JsonSchema, out: Set<string>): void {
   const { format = '', type = '' } = schema;
-  const known: Readonly<Record<string, readonly string[]>> = {
+  const known: Readonly<Record<string, readonly string[]>> = lookupTable({
     integer: ['int32', 'int64'],
     number: ['float', 'double'],
-  };
+  });
   const isKnown =
     type === '' || type === 'string' ? isKnownFormat(format) : (known[type] ?? []).includes(format);
   if (format !== '' && !isKnown) out.add(format);

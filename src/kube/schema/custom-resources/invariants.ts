@@ -1,4 +1,5 @@
 /** What holds for lists that are sets or maps, and for whole objects inside of others. Models pkg/apiserver/schema/{listtype,objectmeta}/validation.go. */
+import { ownValue } from '../../../base/lookup.ts';
 import { duplicateValue, type FieldError, invalidValue, requiredValue } from '../../api/field-error.ts';
 import { goJson } from '../../json/go-json.ts';
 import { dns1035LabelErrors } from '../../notation/names.ts';
@@ -25,7 +26,7 @@ function walk(
   for (const name in value) {
     const isNamed = Object.hasOwn(schema.properties ?? {}, name);
     const at = isNamed ? (path === '' ? name : `${path}.${name}`) : `${path}[${name}]`;
-    walk(value[name], isNamed ? schema.properties?.[name] : additionalOf(schema), at, look, out);
+    walk(value[name], isNamed ? ownValue(schema.properties, name) : additionalOf(schema), at, look, out);
   }
 }
 
@@ -42,7 +43,9 @@ function findDuplicates(items: readonly unknown[], path: string, out: FieldError
 
 const keysOf = (item: unknown, keys: readonly string[]): JsonObject =>
   Object.fromEntries(
-    keys.flatMap((key) => (isObject(item) && item[key] !== undefined ? [[key, item[key]]] : [])),
+    keys.flatMap((key) =>
+      isObject(item) && ownValue(item, key) !== undefined ? [[key, ownValue(item, key)]] : [],
+    ),
   );
 
 const lookAtList: Look = (value, schema, path, out) => {

@@ -1,4 +1,5 @@
 /** The types that expressions see behind a schema, with how large values can get. Models apiserver pkg/cel/common/schemas.go. */
+import { lookupTable } from '../../../base/lookup.ts';
 import type { ObjectField, Type } from '../cel/types.ts';
 import { additionalOf, itemsOf, type JsonSchema } from './definition.ts';
 
@@ -12,12 +13,12 @@ const RESERVED: ReadonlySet<string> = new Set(
     ' ',
   ),
 );
-const ESCAPES: Readonly<Record<string, string>> = {
+const ESCAPES: Readonly<Record<string, string>> = lookupTable({
   __: '__underscores__',
   '.': '__dot__',
   '-': '__dash__',
   '/': '__slash__',
-};
+});
 
 /** A field's name as expressions write it; undefined when they cannot. */
 export function escapedName(name: string): string | undefined {

@@ -1,4 +1,5 @@
 /** Rules of a definition: whether they can be understood, and what they could cost. Models apis/apiextensions/validation/{validation,cel_validation}.go. */
+import { ownValue } from '../../../base/lookup.ts';
 import {
   type FieldError,
   forbiddenValue,
@@ -48,7 +49,7 @@ function leadsSomewhere(schema: JsonSchema, path: string): boolean {
   let at: JsonSchema | undefined = schema;
   for (const step of steps) {
     const name = step.startsWith('.') ? step.slice(1) : step.slice(2, -2).replace(/\\(.)/g, '$1');
-    at = at?.properties === undefined ? at && additionalOf(at) : at.properties[name];
+    at = at?.properties === undefined ? at && additionalOf(at) : ownValue(at.properties, name);
   }
   return at !== undefined;
 }

@@ -1,4 +1,5 @@
 /** Rules in schemas (x-kubernetes-validations), compiled and asked. Models pkg/apiserver/schema/cel/{compilation,validation}.go. What a rule costs when it runs is not counted. */
+import { ownValue } from '../../../base/lookup.ts';
 import { type Checked, checkExpression } from '../cel/checker.ts';
 import { estimateCost } from '../cel/cost.ts';
 import { celValue, evaluate, type Variables } from '../cel/evaluate.ts';
@@ -223,7 +224,7 @@ function oldItem(item: unknown, schema: JsonSchema, old: unknown): unknown {
 function fieldIn(schema: JsonSchema, name: string, path: string): readonly [JsonSchema | undefined, string] {
   const isNamed = Object.hasOwn(schema.properties ?? {}, name);
   if (!isNamed) return [additionalOf(schema), `${path}[${name}]`];
-  return [schema.properties?.[name], path === '' ? name : `${path}.${name}`];
+  return [ownValue(schema.properties, name), path === '' ? name : `${path}.${name}`];
 }
 
 function walk(value: unknown, schema: JsonSchema | undefined, place: ValueContext, out: FieldError[]): void {
@@ -244,7 +245,7 @@ function walk(value: unknown, schema: JsonSchema | undefined, place: ValueContex
     const before = isObject(old) ? old : undefined;
     for (const name in value) {
       const [known, at] = fieldIn(schema, name, path);
-      walk(value[name], known, inner(at, before?.[name]), out);
+      walk(value[name], known, inner(at, ownValue(before, name)), out);
     }
   }
 }

@@ -2,6 +2,7 @@
  * Validates which keywords a CustomResourceDefinition's schema may use. Models
  * ValidateCustomResourceDefinitionOpenAPISchema in apis/apiextensions/validation/validation.go.
  */
+import { ownValue } from '../../../base/lookup.ts';
 import {
   type FieldError,
   forbiddenValue,
@@ -100,7 +101,7 @@ function lookAtKey(
   path: string,
   out: FieldError[],
 ): void {
-  const property = items.properties?.[key];
+  const property = ownValue(items.properties, key);
   const at = `${path}.items.properties[${key}]`;
   if (property === undefined) {
     out.push(

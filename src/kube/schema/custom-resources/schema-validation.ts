@@ -1,4 +1,5 @@
 /** What a schema has against a value, in the server's words. Models kube-openapi pkg/validation/validate and apiextensions-apiserver pkg/apiserver/validation. */
+import { ownValue } from '../../../base/lookup.ts';
 import { matchesRegexp } from '../../../base/go/regexp.ts';
 import {
   type FieldError,
@@ -201,10 +202,10 @@ function checkObject(object: JsonObject, schema: JsonSchema, place: ValueContext
     const inner = isNamed ? properties[name] : rest;
     if (inner === undefined) continue;
     const path = place.path === '' && isNamed ? name : `${place.path}.${name}`;
-    merge(out, check(object[name], inner, { ...place, path, old: oldField(name, place) }));
+    merge(out, check(ownValue(object, name), inner, { ...place, path, old: oldField(name, place) }));
   }
   for (const name of required)
-    if (object[name] === undefined)
+    if (ownValue(object, name) === undefined)
       out.errors.push(requiredValue(fieldOf({ ...place, path: `${place.path}.${name}` })));
 }
 

@@ -1,4 +1,5 @@
 /** What a schema makes of a value: fields that it does not know are dropped, defaults filled in. Models pkg/apiserver/schema/{pruning,defaulting}. */
+import { ownValue } from '../../../base/lookup.ts';
 import { isObject, type JsonObject } from '../../json/value.ts';
 import { additionalOf, itemsOf, type JsonSchema } from './definition.ts';
 
@@ -93,7 +94,7 @@ function fill(value: unknown, schema: JsonSchema | undefined): unknown {
   }
   if (!isObject(value)) return value;
   const missing = Object.entries(schema.properties ?? {}).filter(
-    ([name, inner]) => inner.default !== undefined && isUnset(value[name], inner),
+    ([name, inner]) => inner.default !== undefined && isUnset(ownValue(value, name), inner),
   );
   const whole =
     missing.length === 0

@@ -1,4 +1,5 @@
 /** Whether a schema is structural: every field has a type where it stands, and conditions say only what values have to be. Models pkg/apiserver/schema/validation.go. */
+import { ownValue } from '../../../base/lookup.ts';
 import { regexpError } from '../../../base/go/regexp.ts';
 import {
   type FieldError,
@@ -194,7 +195,7 @@ function completeness(
   if (items !== undefined) completeness(items, itemsOf(schema), `${path}.items`, `${at}.items`, out);
   for (const [name, inner] of Object.entries(condition.properties ?? {})) {
     const part = `.properties[${name}]`;
-    completeness(inner, schema.properties?.[name], path + part, at + part, out);
+    completeness(inner, ownValue(schema.properties, name), path + part, at + part, out);
   }
 }
 

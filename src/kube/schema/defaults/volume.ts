@@ -1,10 +1,11 @@
+import { lookupTable } from '../../../base/lookup.ts';
 import type { Volume } from '../../types/pod.ts';
 import { alter, alterEach, fill } from './fill.ts';
 
 const FILE_MODE = { defaultMode: 420 };
 
 /** Defaults by the type of a volume's source. */
-const SOURCES: Readonly<Record<string, object>> = {
+const SOURCES: Readonly<Record<string, object>> = lookupTable({
   configMap: FILE_MODE,
   secret: FILE_MODE,
   downwardAPI: FILE_MODE,
@@ -14,7 +15,7 @@ const SOURCES: Readonly<Record<string, object>> = {
   rbd: { pool: 'rbd', user: 'admin', keyring: '/etc/ceph/keyring' },
   azureDisk: { cachingMode: 'ReadWrite', fsType: 'ext4', readOnly: false, kind: 'Shared' },
   scaleIO: { storageMode: 'ThinProvisioned', fsType: 'xfs' },
-};
+});
 
 const fieldRefs = (source: object) =>
   alterEach(source, 'items', (item: object) =>

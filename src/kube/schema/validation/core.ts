@@ -1,4 +1,5 @@
 /** Models validation of Nodes, Namespaces, ConfigMaps and Secrets. */
+import { lookupTable, ownValue } from '../../../base/lookup.ts';
 import {
   duplicateValue,
   forbiddenValue,
@@ -98,7 +99,7 @@ function validateData(
   let size = 0;
   for (const key in object.data) {
     validateName(key, `data[${key}]`, configKeyErrors, out);
-    if (!binary && object.binaryData?.[key] !== undefined)
+    if (!binary && ownValue(object.binaryData, key) !== undefined)
       out.push(invalidValue(`data[${key}]`, key, 'duplicate of key present in binaryData'));
     const { length } = object.data[key] as string;
     size += binary ? Math.floor((length * 3) / 4) : length;
@@ -149,12 +150,12 @@ function validateWhole<T extends { readonly metadata: ObjectMeta }>(
   validate(object, out);
 }
 
-const SECRET_KEYS: Readonly<Record<string, readonly string[]>> = {
+const SECRET_KEYS: Readonly<Record<string, readonly string[]>> = lookupTable({
   'kubernetes.io/tls': ['tls.crt', 'tls.key'],
   'kubernetes.io/dockercfg': ['.dockercfg'],
   'kubernetes.io/dockerconfigjson': ['.dockerconfigjson'],
   'kubernetes.io/ssh-auth': ['ssh-privatekey'],
-};
+});
 
 export function validateSecret(object: Secret, out: FieldError[]): void {
   validateObjectMeta(object.metadata, true, dns1123SubdomainErrors, 'metadata', out);

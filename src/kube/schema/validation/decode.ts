@@ -1,4 +1,5 @@
 /** What Go's decoder says of a body: wrong types stop it at once, unknown fields are collected for strict validation. */
+import { lookupTable } from '../../../base/lookup.ts';
 import { isAllDigits } from '../../../base/go/digits.ts';
 import {
   schemaOf,
@@ -29,14 +30,14 @@ interface Walk {
 }
 
 /** Names of the Go types where they differ from the JSON ones. */
-const GO_SCALARS: Readonly<Record<string, string>> = {
+const GO_SCALARS: Readonly<Record<string, string>> = lookupTable({
   string: 'string',
   int32: 'int32',
   int64: 'int64',
   number: 'float64',
   boolean: 'bool',
   bytes: '[]uint8',
-};
+});
 
 function goTypeOf(type: SchemaType): string {
   switch (type.is) {

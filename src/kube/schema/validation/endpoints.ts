@@ -1,4 +1,5 @@
 /** Models pkg/apis/discovery/validation, and that of Endpoints and Leases. */
+import { lookupTable } from '../../../base/lookup.ts';
 import {
   duplicateValue,
   invalidValue,
@@ -34,7 +35,7 @@ import {
 } from './primitives.ts';
 
 const ADDRESS_TYPES = ['FQDN', 'IPv4', 'IPv6'];
-const BYTES: Readonly<Record<string, number>> = { IPv4: 4, IPv6: 16 };
+const BYTES: Readonly<Record<string, number>> = lookupTable({ IPv4: 4, IPv6: 16 });
 const ENDPOINTS_MAX = 1000;
 const ADDRESSES_MAX = 100;
 const PORTS_MAX = 20_000;

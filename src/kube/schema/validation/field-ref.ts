@@ -1,4 +1,5 @@
 /** Models validation of the downward API: references to fields and resources of the Pod itself. */
+import { lookupTable } from '../../../base/lookup.ts';
 import { invalidValue, requiredValue, unsupportedValue, type FieldError } from '../../api/field-error.ts';
 import { qualifiedNameErrors } from '../../notation/names.ts';
 import type { JsonObject } from '../../json/value.ts';
@@ -62,11 +63,11 @@ const RESOURCE_FIELDS = [
 const CPU_DIVISORS = ['1m', '1'];
 const DIVISORS = ['1', '1k', '1M', '1G', '1T', '1P', '1E', '1Ki', '1Mi', '1Gi', '1Ti', '1Pi', '1Ei'];
 
-const DIVIDED: Readonly<Record<string, string>> = {
+const DIVIDED: Readonly<Record<string, string>> = lookupTable({
   cpu: 'cpu resource',
   memory: 'memory resource',
   'ephemeral-storage': 'local ephemeral storage resource',
-};
+});
 
 /** `inVolume`: there the container has to be named, too. */
 export function validateResourceFieldRef(

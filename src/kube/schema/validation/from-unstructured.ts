@@ -2,6 +2,7 @@
  * Errors in converting an unstructured object to its typed form. A strategic merge patch fails here, not in
  * the JSON decoder, and with different messages. Models apimachinery runtime/converter.go.
  */
+import { lookupTable } from '../../../base/lookup.ts';
 import { schemaOf, schemaOfKind, type Schema, type SchemaType } from '../../kinds/schema.ts';
 import { isObject, type JsonObject } from '../../json/value.ts';
 
@@ -13,12 +14,12 @@ function kindOf(value: unknown): string {
   return typeof value === 'boolean' ? 'bool' : 'string';
 }
 
-const GO_NAMES: Readonly<Record<string, string>> = {
+const GO_NAMES: Readonly<Record<string, string>> = lookupTable({
   string: 'string',
   int32: 'int32',
   int64: 'int64',
   boolean: 'bool',
-};
+});
 
 /** Go converts between numbers, and numbers to texts; that it will not do so here is said in other words than that it cannot. */
 function scalarProblem(value: unknown, wanted: string): string | undefined {

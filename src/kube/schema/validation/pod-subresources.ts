@@ -54,7 +54,7 @@ function validateNoResourceRemoved(next: Container, old: Container, field: strin
   for (const kind of ['requests', 'limits'] as const) {
     const before = Object.keys(old.resources?.[kind] ?? {});
     const now = next.resources?.[kind] ?? {};
-    if (before.some((name) => !(name in now)))
+    if (before.some((name) => !Object.hasOwn(now, name)))
       out.push(forbiddenValue(`${field}.resources.${kind}`, `resource ${kind} cannot be removed`));
   }
 }

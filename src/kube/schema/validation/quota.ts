@@ -1,4 +1,5 @@
 /** Models core validation of LimitRanges and ResourceQuotas, and that of PodDisruptionBudgets. */
+import { lookupTable, ownValue } from '../../../base/lookup.ts';
 import {
   duplicateValue,
   forbiddenValue,
@@ -59,14 +60,14 @@ const ORDER = [
 const read = (text: string | undefined) => (text === undefined ? undefined : parseQuantity(text));
 
 function validateRatio(item: LimitItem, name: string, field: string, out: FieldError[]): void {
-  const ratio = read(item.maxLimitRequestRatio?.[name]);
+  const ratio = read(ownValue(item.maxLimitRequestRatio, name));
   if (ratio === undefined) return;
   const text = quantityText(ratio);
   const at = `${field}.maxLimitRequestRatio[${name}]`;
   const milli = (quantity: ReturnType<typeof parseQuantity>) => Number(scaledInt64(quantity, -3));
   if (milli(ratio) < 1000) out.push(invalidValue(at, text, `ratio ${text} is less than 1`));
-  const min = read(item.min?.[name]);
-  const max = read(item.max?.[name]);
+  const min = read(ownValue(item.min, name));
+  const max = read(ownValue(item.max, name));
   if (min === undefined || max === undefined) return;
   const limit = milli(max) / milli(min);
   if (milli(ratio) / 1000 > limit)
@@ -87,8 +88,8 @@ function validateBounds(item: LimitItem, name: string, field: string, out: Field
     );
   }
   validateRatio(item, name, field, out);
-  const limit = read(item.default?.[name]);
-  const request = read(item.defaultRequest?.[name]);
+  const limit = read(ownValue(item.default, name));
+  const request = read(ownValue(item.defaultRequest, name));
   if (isOvercommitAllowed(name) || !limit || !request || compareQuantities(limit, request) === 0) return;
   out.push(
     invalidValue(
@@ -171,7 +172,7 @@ const POD_RESOURCES = [
 ];
 
 /** What a quota of each scope may count. */
-const SCOPES: Readonly<Record<string, readonly string[]>> = {
+const SCOPES: Readonly<Record<string, readonly string[]>> = lookupTable({
   Terminating: POD_RESOURCES,
   NotTerminating: POD_RESOURCES,
   BestEffort: ['pods'],
@@ -179,7 +180,7 @@ const SCOPES: Readonly<Record<string, readonly string[]>> = {
   PriorityClass: POD_RESOURCES,
   CrossNamespacePodAffinity: POD_RESOURCES,
   VolumeAttributesClass: ['persistentvolumeclaims', 'requests.storage'],
-};
+});
 const EXCLUSIVE = [
   ['BestEffort', 'NotBestEffort'],
   ['Terminating', 'NotTerminating'],

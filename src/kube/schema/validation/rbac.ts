@@ -1,4 +1,5 @@
 /** Models validation of rbac.authorization.k8s.io/v1 and scheduling.k8s.io/v1. */
+import { lookupTable } from '../../../base/lookup.ts';
 import {
   forbiddenValue,
   invalidValue,
@@ -132,10 +133,10 @@ export const bindingValidator = {
 };
 
 const USER_PRIORITY_MAX = 1_000_000_000;
-const SYSTEM_CLASSES: Readonly<Record<string, number>> = {
+const SYSTEM_CLASSES: Readonly<Record<string, number>> = lookupTable({
   'system-node-critical': 2_000_001_000,
   'system-cluster-critical': 2_000_000_000,
-};
+});
 
 function validatePriorityClass(object: PriorityClass, out: FieldError[]): void {
   validateObjectMeta(object.metadata, false, dns1123SubdomainErrors, 'metadata', out);

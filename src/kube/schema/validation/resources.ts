@@ -1,4 +1,5 @@
 /** Models validation of resource requirements and resource lists. */
+import { ownValue } from '../../../base/lookup.ts';
 import {
   duplicateValue,
   forbiddenValue,
@@ -164,8 +165,8 @@ function validateList(
     const before = out.length;
     validateResourceName(name, `${field}.requests[${name}]`, out);
     validateQuantity(name, requests[name] as string, `${field}.requests[${name}]`, out);
-    if (out.length === before || limits?.[name] !== undefined)
-      validateAgainstLimit(name, requests[name] as string, limits?.[name], field, out);
+    if (out.length === before || ownValue(limits, name) !== undefined)
+      validateAgainstLimit(name, requests[name] as string, ownValue(limits, name), field, out);
   }
   const huge = [...Object.keys(limits ?? {}), ...Object.keys(requests ?? {})].some((name) =>
     name.startsWith(HUGE_PAGES),
@@ -213,8 +214,8 @@ export function validatePodLevelResources(spec: PodSpec, field: string, out: Fie
   }
   for (const [i, container] of spec.containers.entries()) {
     for (const name in container.resources?.limits) {
-      const limit = spec.resources.limits?.[name];
-      const own = container.resources?.limits?.[name] as string;
+      const limit = ownValue(spec.resources.limits, name);
+      const own = ownValue(container.resources?.limits, name) as string;
       if (limit !== undefined && compare(own, limit) > 0) {
         out.push(
           invalidValue(

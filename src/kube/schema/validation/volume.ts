@@ -1,4 +1,5 @@
 /** Models core validation of volumes and of the sources that PersistentVolumes share with them. */
+import { lookupTable } from '../../../base/lookup.ts';
 import {
   duplicateValue,
   forbiddenValue,
@@ -123,7 +124,7 @@ function validateProjected(source: JsonObject, field: string, out: FieldError[])
 }
 
 /** Fields that must be there, by the type of the source. Types of clouds and vendors have little more. */
-const REQUIRED: Readonly<Record<string, readonly string[]>> = {
+const REQUIRED: Readonly<Record<string, readonly string[]>> = lookupTable({
   secret: ['secretName'],
   configMap: ['name'],
   persistentVolumeClaim: ['claimName'],
@@ -146,7 +147,7 @@ const REQUIRED: Readonly<Record<string, readonly string[]>> = {
   photonPersistentDisk: ['pdID'],
   portworxVolume: ['volumeID'],
   ephemeral: ['volumeClaimTemplate'],
-};
+});
 
 const isEmpty = (value: unknown) => !value || (Array.isArray(value) && value.length === 0);
 

@@ -1,4 +1,5 @@
 /** The HTTP endpoints for probes and metrics. Models plugin/health, plugin/ready and plugin/metrics. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import type { CorednsConfig, PluginConfig } from './config.ts';
 import type { DnsServer } from './types.ts';
 
@@ -54,11 +55,11 @@ function metricsText({ counters, caches }: DnsServer): string {
 export function pageFor(server: DnsServer, isEnding: boolean, path: string): Page {
   const { health, ready } = server.config;
   const metrics = pluginsOf(server.config).find((each) => each.plugin === 'prometheus');
-  const ports: Readonly<Record<string, number | undefined>> = {
+  const ports: Readonly<Record<string, number | undefined>> = lookupTable({
     '/health': health?.port,
     '/ready': ready?.port,
     '/metrics': metrics?.port,
-  };
+  });
   const port = ports[path];
   return (port === undefined ? null : pageAt(server, isEnding, port, path)) ?? NOT_FOUND;
 }

@@ -1,4 +1,5 @@
 /** filebeat.yml: which files are followed, what is added to their lines or drops them, and where they go. Models libbeat/cfgfile and filebeat/input/filestream/config.go. */
+import { ownValue } from '../../../../base/lookup.ts';
 import { parseManifest } from '../../../../kube/manifest/manifest.ts';
 import { parseDurationUs } from '../../../../base/go/duration.ts';
 import { isObject, type Json, type JsonObject } from '../../../../kube/json/value.ts';
@@ -44,12 +45,12 @@ function spread(value: Json): Json {
     const last = words.pop() as string;
     let at = whole;
     for (const word of words) {
-      const inner = isObject(at[word]) ? { ...(at[word] as Readonly<Record<string, Json>>) } : {};
+      const inner = isObject(ownValue(at, word)) ? { ...(at[word] as Readonly<Record<string, Json>>) } : {};
       at[word] = inner;
       at = inner;
     }
     const now = spread(below);
-    const before = at[last];
+    const before = ownValue(at, last);
     at[last] = isObject(before) && isObject(now) ? ({ ...before, ...now } as Json) : now;
   }
   return whole;
@@ -59,7 +60,7 @@ function spread(value: Json): Json {
 function expand(value: Json, variables: Readonly<Record<string, string>>, path: string): Json {
   if (typeof value === 'string')
     return value.replace(/\$\{([^}:]+)(?::([^}]*))?\}/g, (_, name: string, otherwise?: string) => {
-      const known = variables[name] ?? otherwise;
+      const known = ownValue(variables, name) ?? otherwise;
       if (known === undefined)
         throw new ConfigProblem(`missing field accessing '${path}': there is no ${name}`);
       return known;
@@ -77,7 +78,7 @@ function expand(value: Json, variables: Readonly<Record<string, string>>, path: 
 
 function fieldAt(root: unknown, path: string): unknown {
   let at = root;
-  for (const word of path.split('.')) at = isObject(at) ? at[word] : undefined;
+  for (const word of path.split('.')) at = isObject(at) ? ownValue(at, word) : undefined;
   return at;
 }
 

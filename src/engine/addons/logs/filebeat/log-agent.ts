@@ -1,4 +1,5 @@
 /** Filebeat as a program in a container: it follows the log files of its node and ships their lines to Logstash. Models filebeat/beater/filebeat.go. */
+import { ownValue } from '../../../../base/lookup.ts';
 import { AppendList } from '../../../../base/collections/append-list.ts';
 import { SortedMap } from '../../../../base/collections/sorted-map.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
@@ -53,7 +54,7 @@ function start(options: AgentOptions, context: Context): AgentState {
   const { place } = options;
   const file = configFileOf(place.argv);
   const variables = { NODE_NAME: place.machine, HOSTNAME: place.hostname };
-  const read = readConfig(file, place.files[file], variables);
+  const read = readConfig(file, ownValue(place.files, file), variables);
   const informers = informersOf(options);
   const state: AgentState = {
     phase: 'starting',

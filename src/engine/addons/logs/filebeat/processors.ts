@@ -1,4 +1,5 @@
 /** Processors: what is added to an event on the node, and what drops it there. Models libbeat/processors and libbeat/conditions. */
+import { ownValue } from '../../../../base/lookup.ts';
 import { isObject, type Json, type JsonObject } from '../../../../kube/json/value.ts';
 import { matchesRegexp } from '../../../../base/go/regexp.ts';
 import { ConfigProblem, listOf, stringListOf } from './settings.ts';
@@ -108,7 +109,7 @@ type Event = Readonly<Record<string, Json>>;
 
 export function valueAt(event: unknown, path: string): unknown {
   let at = event;
-  for (const word of path.split('.')) at = isObject(at) ? at[word] : undefined;
+  for (const word of path.split('.')) at = isObject(at) ? ownValue(at, word) : undefined;
   return at;
 }
 
@@ -116,13 +117,13 @@ export function valueAt(event: unknown, path: string): unknown {
 export function withValue(event: Event, path: readonly string[], value: Json): Event {
   const [first = '', ...rest] = path;
   if (rest.length === 0) return { ...event, [first]: value };
-  const below = event[first];
+  const below = ownValue(event, first);
   return { ...event, [first]: withValue(isObject(below) ? (below as Event) : {}, rest, value) };
 }
 
 function withoutValue(event: Event, path: readonly string[]): Event {
   const [first = '', ...rest] = path;
-  const below = event[first];
+  const below = ownValue(event, first);
   if (rest.length > 0)
     return isObject(below) ? { ...event, [first]: withoutValue(below as Event, rest) } : event;
   const { [first]: _gone, ...kept } = event;

@@ -1,4 +1,5 @@
 /** Events and the ways to their fields: `[kubernetes][pod][name]`, and texts with fields in them. Models logstash-core org/logstash/{Event,FieldReference,StringInterpolation}.java. */
+import { ownValue } from '../../../../base/lookup.ts';
 import { isObject, type Json } from '../../../../kube/json/value.ts';
 import { parseTimeUs } from '../../../../kube/notation/time.ts';
 import { jodaText } from './filters/time-format.ts';
@@ -34,13 +35,13 @@ export function valueAt(event: Event, path: Path): Json | undefined {
 export function withValue(event: Event, path: Path, value: Json): Event {
   const [first = '', ...rest] = path;
   if (rest.length === 0) return { ...event, [first]: value };
-  const below = event[first];
+  const below = ownValue(event, first);
   return { ...event, [first]: withValue(isObject(below) ? (below as Event) : {}, rest, value) };
 }
 
 export function withoutValue(event: Event, path: Path): Event {
   const [first = '', ...rest] = path;
-  const below = event[first];
+  const below = ownValue(event, first);
   if (below === undefined) return event;
   if (rest.length > 0)
     return isObject(below) ? { ...event, [first]: withoutValue(below as Event, rest) } : event;

@@ -1,4 +1,5 @@
 /** What the server answers: the API that kube-apiserver passes on to it. Models metrics-server pkg/api/install.go, node.go and pod.go. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { fieldValueOf, matchesFields, parseFieldSelector } from '../../../../kube/notation/field-selector.ts';
 import { matchesLabels, parseSelector } from '../../../../kube/notation/labels.ts';
 import { badRequest, notFound, noSuchResource, type Status } from '../../../../kube/api/status.ts';
@@ -30,7 +31,7 @@ const RESOURCES = {
 };
 
 const VERSION = { groupVersion: API_VERSION, version: 'v1beta1' };
-const DISCOVERY: Readonly<Record<string, object>> = {
+const DISCOVERY: Readonly<Record<string, object>> = lookupTable({
   [ROOT]: RESOURCES,
   [`/apis/${GROUP}`]: {
     kind: 'APIGroup',
@@ -39,7 +40,7 @@ const DISCOVERY: Readonly<Record<string, object>> = {
     versions: [VERSION],
     preferredVersion: VERSION,
   },
-};
+});
 
 interface MetricsPath {
   readonly resource: 'nodes' | 'pods';

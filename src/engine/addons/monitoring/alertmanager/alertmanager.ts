@@ -1,4 +1,5 @@
 /** Alertmanager as a program in a container: it gathers alerts into groups and tells receivers, as its routes say. */
+import { ownValue } from '../../../../base/lookup.ts';
 import { scanFlags } from '../../../../base/getopt.ts';
 import { SmallMap } from '../../../../base/collections/small-map.ts';
 import { SortedMap } from '../../../../base/collections/sorted-map.ts';
@@ -42,7 +43,7 @@ function load(
   state: AlertmanagerState,
   context: Context,
 ): AlertmanagerState {
-  const text = state.files[configFile];
+  const text = ownValue(state.files, configFile);
   const read =
     text === undefined ? { error: `open ${configFile}: no such file or directory` } : readConfig(text);
   const file = { component: 'configuration', file: configFile };

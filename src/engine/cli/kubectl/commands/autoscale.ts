@@ -1,4 +1,5 @@
 /** Models kubectl pkg/cmd/autoscale. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { canonicalText, tryParseQuantity } from '../../../../kube/notation/quantity.ts';
 import { apiVersionOf, type KubeObject } from '../../../../kube/json/value.ts';
 import { valueOfFlag, type CommandLine } from '../command-line.ts';
@@ -9,7 +10,7 @@ import type { Script, Shell, Step } from '../types.ts';
 import { postObject } from './post.ts';
 
 /** What a bare number counts in. */
-const UNITS: Readonly<Record<string, string>> = { cpu: 'm', memory: 'Mi' };
+const UNITS: Readonly<Record<string, string>> = lookupTable({ cpu: 'm', memory: 'Mi' });
 
 /** `80%` of the request, or an average amount such as `500m`. */
 function targetOf(name: string, text: string): object | string {

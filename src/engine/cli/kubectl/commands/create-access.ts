@@ -1,4 +1,5 @@
 /** Models kubectl pkg/cmd/create: serviceaccount, role, clusterrole, rolebinding, clusterrolebinding. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { findResource } from '../../../../kube/kinds/kinds.ts';
 import { listOfFlag, valueOfFlag, type CommandLine } from '../command-line.ts';
 import type { Shell } from '../types.ts';
@@ -13,12 +14,12 @@ const RESOURCE_VERBS =
 const URL_VERBS = '* get post put delete patch head options'.split(' ');
 
 /** Verbs that only some resources know, as `resource.group`. */
-const SPECIAL_VERBS: Readonly<Record<string, readonly string[]>> = {
+const SPECIAL_VERBS: Readonly<Record<string, readonly string[]>> = lookupTable({
   use: ['podsecuritypolicies.policy', 'podsecuritypolicies.extensions'],
   bind: [`roles.${RBAC}`, `clusterroles.${RBAC}`],
   escalate: [`roles.${RBAC}`, `clusterroles.${RBAC}`],
   impersonate: ['users.', 'serviceaccounts.', 'groups.', 'userextras.authentication.k8s.io'],
-};
+});
 
 /** kubectl create serviceaccount. */
 export function serviceAccount(_line: CommandLine, _shell: Shell, name: string): Creation {

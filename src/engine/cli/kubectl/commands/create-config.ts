@@ -1,4 +1,5 @@
 /** Models kubectl pkg/cmd/create: configmap, secret generic, secret tls, secret docker-registry. */
+import { setOwnValue } from '../../../../base/lookup.ts';
 import { readEnvFile } from '../env-file.ts';
 import { encodeBase64 } from '../../../../base/encoding/base64.ts';
 import type { KubeObject } from '../../../../kube/json/value.ts';
@@ -85,7 +86,7 @@ function toData(pairs: Pairs, words: KeyWords): Readonly<Record<string, string>>
   for (const [key, value] of pairs) {
     if (!/^[-._a-zA-Z0-9]+$/.test(key)) return `${words.wrong(key)} ${KEY_RULE}`;
     if (Object.hasOwn(out, key)) return words.twice(key);
-    out[key] = value;
+    setOwnValue(out, key, value);
   }
   return out;
 }

@@ -1,4 +1,5 @@
 /** Models kubectl pkg/cmd/create: namespace, quota, poddisruptionbudget, priorityclass. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { createNamespace } from '../generators.ts';
 import { parseSelector } from '../../../../kube/notation/labels.ts';
 import type { LabelSelector } from '../../../../kube/json/value.ts';
@@ -28,12 +29,12 @@ export function quota(line: CommandLine, _: Shell, name: string): Creation | str
   };
 }
 
-const OPERATORS: Readonly<Record<string, string>> = {
+const OPERATORS: Readonly<Record<string, string>> = lookupTable({
   in: 'In',
   notin: 'NotIn',
   exists: 'Exists',
   '!': 'DoesNotExist',
-};
+});
 
 /** The selector as an object. Models metav1.ParseToLabelSelector. */
 function selectorObject(text: string): LabelSelector | string {

@@ -1,4 +1,5 @@
 /** `kubectl create KIND NAME`. Models kubectl pkg/cmd/create. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { valueOfFlag, type CommandLine } from '../command-line.ts';
 import { findObjects } from '../objects.ts';
 import { fail, print, TYPED } from '../script.ts';
@@ -19,7 +20,7 @@ import { postObject } from './post.ts';
 
 type Maker = (line: CommandLine, shell: Shell, name: string) => Creation | string;
 
-const MAKERS: Readonly<Record<string, Maker>> = {
+const MAKERS: Readonly<Record<string, Maker>> = lookupTable({
   deployment,
   job,
   cronjob: cronJob,
@@ -41,7 +42,7 @@ const MAKERS: Readonly<Record<string, Maker>> = {
   'service loadbalancer': loadBalancerService,
   'service externalname': externalNameService,
   ingress,
-};
+});
 
 /** Every `create KIND` there is, by its name in the grammar. */
 export const CREATE_COMMANDS: readonly string[] = Object.keys(MAKERS).map((kind) => `create ${kind}`);

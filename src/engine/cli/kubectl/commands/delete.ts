@@ -1,4 +1,5 @@
 /** Models kubectl pkg/cmd/delete. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import type { KubeList } from '../../../../kube/json/value.ts';
 import { isOn, namespaceOf, takesFiles, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { dryRunMark, dryRunOf } from '../output.ts';
@@ -33,13 +34,13 @@ function graceOf(line: CommandLine): number | undefined | string {
   return grace === -1 ? undefined : grace;
 }
 
-const CASCADES: Readonly<Record<string, string>> = {
+const CASCADES: Readonly<Record<string, string>> = lookupTable({
   background: 'Background',
   foreground: 'Foreground',
   orphan: 'Orphan',
   true: 'Background',
   false: 'Orphan',
-};
+});
 
 /** What a line selects may be gone before its turn has come, with its owner: that is no error then. */
 const isSelecting = (line: CommandLine): boolean =>

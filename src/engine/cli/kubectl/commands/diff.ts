@@ -1,4 +1,5 @@
 /** Models kubectl pkg/cmd/diff, and the diff program it calls. */
+import { ownValue } from '../../../../base/lookup.ts';
 import { createTwoFilesPatch } from 'diff';
 import { printYaml } from '../../../../kube/printers/yaml-json.ts';
 import { isObject, type KubeObject } from '../../../../kube/json/value.ts';
@@ -66,7 +67,7 @@ function masked(
   const data = Object.fromEntries(
     Object.entries(object['data']).map(([key, value]) => [
       key,
-      others[key] === undefined || others[key] === value ? '***' : `*** (${when})`,
+      ownValue(others, key) === undefined || others[key] === value ? '***' : `*** (${when})`,
     ]),
   );
   return { ...object, data };

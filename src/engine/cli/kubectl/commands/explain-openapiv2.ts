@@ -1,4 +1,5 @@
 /** What `kubectl explain --output=plaintext-openapiv2` prints: the older of its two forms. Models kubectl pkg/explain model_printer.go, fields_printer.go, formatter.go. */
+import { ownValue } from '../../../../base/lookup.ts';
 import type { Resource } from '../../../../kube/kinds/kinds.ts';
 import { apiVersionOf } from '../../../../kube/json/value.ts';
 import { type OpenApiSchema, resolved, schemaFor, type Schemas } from './explain-text.ts';
@@ -88,7 +89,7 @@ function follow(root: OpenApiSchema, path: readonly string[], schemas: Schemas):
       owner = resolved(element, schemas);
     // Upstream stops at a plain value, however much of the path is left.
     if (owner.properties === undefined) return schema;
-    const field = owner.properties[name];
+    const field = ownValue(owner.properties, name);
     if (field === undefined) return name;
     schema = field;
   }

@@ -1,4 +1,5 @@
 /** What `kubectl explain` prints of an OpenAPI v3 document. Models kubectl pkg/explain/v2/templates/plaintext.tmpl; a function here is a template there. */
+import { ownValue } from '../../../../base/lookup.ts';
 import type { Resource } from '../../../../kube/kinds/kinds.ts';
 import { wrapWords } from '../word-wrap.ts';
 
@@ -75,7 +76,7 @@ function fieldText(
   { schemas, isRecursive }: Explained,
   level: number,
 ): string {
-  const schema = owner.properties?.[name] ?? {};
+  const schema = ownValue(owner.properties, name) ?? {};
   const by = level * 2;
   const required = owner.required?.includes(name) === true ? ' -required-' : '';
   const { enum: values = [] } = schema;
@@ -127,7 +128,7 @@ function followed(schema: OpenApiSchema, path: readonly string[], explained: Exp
   const [name, ...rest] = path;
   if (name === undefined) return wholeText(schema, explained);
   const found = resolved(schema, explained.schemas);
-  const field = found.properties?.[name];
+  const field = ownValue(found.properties, name);
   if (field === undefined) {
     for (const part of parts(found)) {
       const text = followed(part, path, explained);

@@ -1,4 +1,5 @@
 /** Models kubectl pkg/cmd/label and pkg/cmd/annotate. */
+import { ownValue } from '../../../../base/lookup.ts';
 import { labelValueErrors } from '../../../../kube/notation/names.ts';
 import { parseApiVersion, type KubeObject } from '../../../../kube/json/value.ts';
 import { isOn, takesFiles, valueOfFlag, type CommandLine } from '../command-line.ts';
@@ -47,7 +48,7 @@ const LABELS: Kind = {
   check: labelError,
   conflicts: (now, set) =>
     changedKeys(now, set).map(
-      (key) => `error: '${key}' already has a value (${now[key]}), and --overwrite is false`,
+      (key) => `error: '${key}' already has a value (${ownValue(now, key)}), and --overwrite is false`,
     ),
   done: (added, removed) =>
     added ? (removed ? 'modified' : 'labeled') : removed ? 'unlabeled' : 'not labeled',
@@ -68,7 +69,7 @@ const ANNOTATIONS: Kind = {
       ? []
       : [
           `error: --overwrite is false but found the following declared annotation(s): ${found
-            .map((key) => `'${key}' already has a value (${now[key]})`)
+            .map((key) => `'${key}' already has a value (${ownValue(now, key)})`)
             .join('; ')}`,
         ];
   },

@@ -1,13 +1,14 @@
+import { lookupTable } from '../../../../base/lookup.ts';
 import { isObject, type JsonObject } from '../../../../kube/json/value.ts';
 
 const MAPS = ['annotations', 'labels'];
-const TEXTS: Readonly<Record<string, string>> = {
+const TEXTS: Readonly<Record<string, string>> = lookupTable({
   generateName: 'string',
   name: 'string',
   namespace: 'string',
   resourceVersion: 'string',
   uid: 'types.UID',
-};
+});
 
 function jsonType(value: unknown): string {
   if (Array.isArray(value)) return 'array';

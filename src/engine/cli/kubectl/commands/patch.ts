@@ -1,4 +1,5 @@
 /** Models kubectl pkg/cmd/patch. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import type { Resource } from '../../../../kube/kinds/kinds.ts';
 import { readJson } from '../../../../kube/json/json-text.ts';
 import { schemaOfKind } from '../../../../kube/kinds/schema.ts';
@@ -15,11 +16,11 @@ import { endWithErrors, fail, JSON_PATCH, MERGE_PATCH, print, STRATEGIC_PATCH } 
 import { bodyOf, failureOf } from '../status-text.ts';
 import type { Script, Shell, Step } from '../types.ts';
 
-const TYPES: Readonly<Record<string, string>> = {
+const TYPES: Readonly<Record<string, string>> = lookupTable({
   json: JSON_PATCH,
   merge: MERGE_PATCH,
   strategic: STRATEGIC_PATCH,
-};
+});
 
 interface Wanted {
   readonly type: string;

@@ -1,4 +1,5 @@
 /** Changes to the Pod spec of an object, sent as a strategic patch. Models pkg/cmd/set/helper.go and polymorphichelpers/updatepodspec.go. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { schemaOfKind } from '../../../../kube/kinds/schema.ts';
 import { createTwoWayPatch } from '../../../../kube/patch/three-way.ts';
 import type { Container, PodSpec } from '../../../../kube/types/pod.ts';
@@ -11,7 +12,7 @@ import { bodyOf, reasonOf } from '../status-text.ts';
 import type { Step } from '../types.ts';
 
 const TEMPLATE = ['spec', 'template', 'spec'];
-const PLACES: Readonly<Record<string, readonly string[]>> = {
+const PLACES: Readonly<Record<string, readonly string[]>> = lookupTable({
   Pod: ['spec'],
   ReplicationController: TEMPLATE,
   Deployment: TEMPLATE,
@@ -20,7 +21,7 @@ const PLACES: Readonly<Record<string, readonly string[]>> = {
   StatefulSet: TEMPLATE,
   Job: TEMPLATE,
   CronJob: ['spec', 'jobTemplate', 'spec', 'template', 'spec'],
-};
+});
 
 /** The Pod spec of an object, or undefined where it has none. */
 export function podSpecOf(object: KubeObject): PodSpec | undefined {

@@ -1,4 +1,5 @@
 /** One object that kubectl made itself, sent to the server. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { kindOf, type Resource } from '../../../../kube/kinds/kinds.ts';
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { isOn, namedNamespaceOf, namespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
@@ -24,14 +25,14 @@ export interface Posting {
   readonly isSilent?: boolean;
 }
 
-const VALIDATION: Readonly<Record<string, string>> = {
+const VALIDATION: Readonly<Record<string, string>> = lookupTable({
   '': 'Strict',
   strict: 'Strict',
   true: 'Strict',
   warn: 'Warn',
   ignore: 'Ignore',
   false: 'Ignore',
-};
+});
 
 /** How strictly the server checks fields: the query of a write. */
 export function fieldValidationOf(line: CommandLine): readonly [string, string] {

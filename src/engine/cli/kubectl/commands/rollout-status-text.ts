@@ -1,4 +1,5 @@
 /** The progress messages of `kubectl rollout status`. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import type { KubeObject } from '../../../../kube/json/value.ts';
 
 interface WorkloadLike {
@@ -78,11 +79,11 @@ function ofStatefulSet({ spec, status = {} }: Workload): RolloutStatus {
 
 const KINDS: Readonly<
   Record<string, { readonly words: string; readonly status: (of: Workload) => RolloutStatus }>
-> = {
+> = lookupTable({
   Deployment: { words: 'deployment', status: ofDeployment },
   DaemonSet: { words: 'daemon set', status: ofDaemonSet },
   StatefulSet: { words: 'statefulset', status: ofStatefulSet },
-};
+});
 
 /** How far a rollout is, in the words of `kubectl rollout status`. Models polymorphichelpers/rollout_status.go. */
 export function rolloutStatus(object: KubeObject): RolloutStatus {

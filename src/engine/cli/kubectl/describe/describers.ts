@@ -1,4 +1,5 @@
 /** Which description an object gets, and what has to be read for it besides the object. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import type { EndpointSlice } from '../../../../kube/types/service.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { KubeObject } from '../../../../kube/json/value.ts';
@@ -56,7 +57,7 @@ const ofPods = (body: (object: KubeObject, pods: readonly Pod[]) => string): Des
   body: (object, { pods }) => body(object, pods),
 });
 
-const BY_KIND: Readonly<Record<string, Describer>> = {
+const BY_KIND: Readonly<Record<string, Describer>> = lookupTable({
   ReplicaSet: ofPods(replicaSetBody),
   ReplicationController: ofPods(replicaSetBody),
   DaemonSet: ofPods(daemonSetBody),
@@ -101,7 +102,7 @@ const BY_KIND: Readonly<Record<string, Describer>> = {
   ClusterRole: quiet(roleBody),
   RoleBinding: quiet(bindingBody),
   ClusterRoleBinding: quiet(bindingBody),
-};
+});
 
 const GENERIC = plain(genericBody);
 

@@ -1,4 +1,5 @@
 /** Models `kubectl describe` of ConfigMaps, Secrets, ServiceAccounts, PriorityClasses, PodDisruptionBudgets, quotas, limits and Namespaces. */
+import { ownValue } from '../../../../base/lookup.ts';
 import { formatLabels, formatLabelSelector } from '../../../../kube/notation/labels.ts';
 import { decodeBase64 } from '../../../../base/encoding/base64.ts';
 import type { ConfigMap, Secret, ServiceAccount } from '../../../../kube/types/config.ts';
@@ -81,7 +82,7 @@ function quotaRows(quota: KubeObject, indent: string): string {
   const used = (valueAt(quota, 'status.used') ?? {}) as ResourceList;
   return Object.keys(hard)
     .sort()
-    .map((name) => `${indent}${name}\t${used[name] ?? '0'}\t${hard[name]}\n`)
+    .map((name) => `${indent}${name}\t${ownValue(used, name) ?? '0'}\t${hard[name]}\n`)
     .join('');
 }
 
@@ -112,7 +113,8 @@ function limitRows(range: KubeObject, indent: string): string {
       const lists = [item.min, item.max, item.defaultRequest, item.default, item.maxLimitRequestRatio];
       const names = [...new Set(lists.flatMap((list) => Object.keys(list ?? {})))].sort();
       return names.map(
-        (name) => `${indent}${item.type}\t${name}\t${lists.map((list) => list?.[name] ?? '-').join('\t')}\n`,
+        (name) =>
+          `${indent}${item.type}\t${name}\t${lists.map((list) => ownValue(list, name) ?? '-').join('\t')}\n`,
       );
     })
     .join('');

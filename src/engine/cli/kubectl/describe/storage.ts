@@ -1,4 +1,5 @@
 /** Models `kubectl describe` of PersistentVolumes, PersistentVolumeClaims, StorageClasses, VolumeAttributesClasses and CSINodes. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { ageOf } from '../../../../kube/notation/duration.ts';
 import { goText } from '../../../../kube/json/go-json.ts';
 import { formatLabels, type Labels } from '../../../../kube/notation/labels.ts';
@@ -43,7 +44,7 @@ interface Source {
   readonly fields: Readonly<Record<string, string>>;
 }
 
-const SOURCES: Readonly<Record<string, Source>> = {
+const SOURCES: Readonly<Record<string, Source>> = lookupTable({
   hostPath: {
     type: 'HostPath (bare host directory volume)',
     fields: { Path: 'path', HostPathType: 'type' },
@@ -60,7 +61,7 @@ const SOURCES: Readonly<Record<string, Source>> = {
     type: 'CSI (a Container Storage Interface (CSI) volume source)',
     fields: { Driver: 'driver', FSType: 'fsType', VolumeHandle: 'volumeHandle', ReadOnly: 'readOnly' },
   },
-};
+});
 
 function attributeLines(attributes: Labels | undefined): string {
   const keys = Object.keys(attributes ?? {}).sort();

@@ -2,6 +2,7 @@
  * `kubectl kustomize`: a folder's kustomization.yaml, and those that it builds on, become one list of objects. Models kustomize v5.8 api/internal/target/kusttarget.go. What
  * would need a network, a program or a schema of one's own is not simulated, and says so.
  */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { parseManifest, parseManifestValue } from '../../../../kube/manifest/manifest.ts';
 import { isObject, type JsonObject } from '../../../../kube/json/value.ts';
 import { generateResource, type GeneratorArgs, type GeneratorOptions, nameSuffixHash } from './generators.ts';
@@ -77,12 +78,12 @@ const NOT_YET: ReadonlySet<string> = new Set([
   'imageTags',
   'helmChartInflationGenerator',
 ]);
-const DEPRECATED: Readonly<Record<string, string>> = {
+const DEPRECATED: Readonly<Record<string, string>> = lookupTable({
   bases: 'resources',
   commonLabels: 'labels',
   patchesJson6902: 'patches',
   patchesStrategicMerge: 'patches',
-};
+});
 /** A path from a folder, without `.` and `..`; empty is where kubectl was called. */
 function pathFrom(folder: string, path: string): string {
   const steps = path.startsWith('/') ? [] : folder.split('/').filter((step) => step !== '');

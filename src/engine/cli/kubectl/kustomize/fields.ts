@@ -1,8 +1,9 @@
 /** Where labels, annotations and names of other objects stand. Models kustomize api/internal/konfig/builtinpluginconsts. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { changedAt, groupOf, kindOfResource, type Resource } from './resource.ts';
 
 /** Places of the template, by kind: its metadata and spec lie below. */
-const TEMPLATES: Readonly<Record<string, string>> = {
+const TEMPLATES: Readonly<Record<string, string>> = lookupTable({
   Deployment: 'spec/template',
   ReplicaSet: 'spec/template',
   DaemonSet: 'spec/template',
@@ -11,17 +12,17 @@ const TEMPLATES: Readonly<Record<string, string>> = {
   ReplicationController: 'spec/template',
   CronJob: 'spec/jobTemplate/spec/template',
   PodTemplate: 'template',
-};
+});
 
 /** Selectors that are made where they are missing. */
-const SELECTORS: Readonly<Record<string, string>> = {
+const SELECTORS: Readonly<Record<string, string>> = lookupTable({
   Service: 'spec/selector',
   ReplicationController: 'spec/selector',
   Deployment: 'spec/selector/matchLabels',
   ReplicaSet: 'spec/selector/matchLabels',
   DaemonSet: 'spec/selector/matchLabels',
   StatefulSet: 'spec/selector/matchLabels',
-};
+});
 
 const TERMS = ['podAffinity', 'podAntiAffinity'].flatMap((affinity) => [
   `spec/template/spec/affinity/${affinity}/preferredDuringSchedulingIgnoredDuringExecution/podAffinityTerm/labelSelector/matchLabels`,
@@ -30,7 +31,7 @@ const TERMS = ['podAffinity', 'podAntiAffinity'].flatMap((affinity) => [
 const OF_POD = [...TERMS, 'spec/template/spec/topologySpreadConstraints/labelSelector/matchLabels'];
 
 /** Selectors that are only added to. */
-const OTHER_SELECTORS: Readonly<Record<string, readonly string[]>> = {
+const OTHER_SELECTORS: Readonly<Record<string, readonly string[]>> = lookupTable({
   Deployment: OF_POD,
   StatefulSet: OF_POD,
   Job: ['spec/selector/matchLabels'],
@@ -41,7 +42,7 @@ const OTHER_SELECTORS: Readonly<Record<string, readonly string[]>> = {
     'spec/ingress/from/podSelector/matchLabels',
     'spec/egress/to/podSelector/matchLabels',
   ],
-};
+});
 
 type Pairs = Readonly<Record<string, string>>;
 

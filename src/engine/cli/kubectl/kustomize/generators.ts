@@ -1,4 +1,5 @@
 /** ConfigMaps and Secrets made from files and words. Models kustomize api/internal/generators and api/hasher. */
+import { lookupTable, setOwnValue } from '../../../../base/lookup.ts';
 import { encodeBase64 } from '../../../../base/encoding/base64.ts';
 import { sha256 } from '../../../../base/hashing/sha256.ts';
 import { readEnvFile } from '../env-file.ts';
@@ -62,7 +63,7 @@ function dataOf(args: GeneratorArgs, read: ReadFile): Readonly<Record<string, st
       throw new KustomizeError(
         `configmap generator ${args.name ?? ''}: cannot add key "${key}", another key by that name already exists`,
       );
-    data[key] = value;
+    setOwnValue(data, key, value);
   }
   return data;
 }
@@ -100,7 +101,7 @@ export function generateResource(
 }
 
 /** Digits that could spell something, or be taken for a number. */
-const STAND_INS: Readonly<Record<string, string>> = { 0: 'g', 1: 'h', 3: 'k', a: 'm', e: 't' };
+const STAND_INS: Readonly<Record<string, string>> = lookupTable({ 0: 'g', 1: 'h', 3: 'k', a: 'm', e: 't' });
 
 /** Ten letters that change with what the object holds; its name is no part of it. */
 export function nameSuffixHash({ object }: Resource): string {

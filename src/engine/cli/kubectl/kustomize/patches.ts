@@ -1,4 +1,5 @@
 /** Patches of a kustomization: who is meant, and what comes of it. Models kustomize api/internal/builtins PatchTransformer. */
+import { ownValue } from '../../../../base/lookup.ts';
 import { compileRegexp } from '../../../../base/go/regexp.ts';
 import { schemaOfKind, type Schema } from '../../../../kube/kinds/schema.ts';
 import { matchesLabels, parseSelector } from '../../../../kube/notation/labels.ts';
@@ -68,7 +69,7 @@ function newFirst(before: unknown, after: unknown, schema: Schema | undefined): 
   if (!isObject(before) || !isObject(after)) return after;
   const out: Record<string, unknown> = { ...after };
   for (const [name, value] of Object.entries(after)) {
-    const old = before[name];
+    const old = ownValue(before, name);
     const { merge, mergeKey, schema: below } = patchMetaOf(schema, name);
     if (!Array.isArray(value) || !Array.isArray(old)) out[name] = newFirst(old, value, below);
     else if (merge && mergeKey !== '') {

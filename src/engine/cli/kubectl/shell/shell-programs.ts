@@ -1,4 +1,5 @@
 /** The text filters that teaching material puts behind kubectl, with the flags it uses. Pure functions of arguments and input. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { describeLimit, LIMITS } from '../../../../base/limits.ts';
 import { fromGrep } from '../../../../base/pattern/dialects.ts';
 import { MatchLimitError } from '../../../../base/pattern/matcher.ts';
@@ -313,7 +314,7 @@ const sed: Program = (args, input) => {
   return fine(linesOf(input).filter((line, i) => isMeant(line, i) === (act === 'p')));
 };
 
-export const PROGRAMS: Readonly<Record<string, Program>> = {
+export const PROGRAMS: Readonly<Record<string, Program>> = lookupTable({
   awk,
   base64,
   cut,
@@ -325,7 +326,7 @@ export const PROGRAMS: Readonly<Record<string, Program>> = {
   tr,
   uniq,
   wc,
-};
+});
 
 /** Runs a filter; one that does not understand its arguments ends with 2. */
 export function runProgram(name: string, args: readonly string[], input: string): Filtered {

@@ -1,6 +1,6 @@
 /** The small shell around kubectl: pipes, lists, variables, aliases, and a few programs. A line is one script, whatever stands in it. */
 import { describeLimit, LIMITS } from '../../../../base/limits.ts';
-import { ownValue } from '../../../../base/lookup.ts';
+import { lookupTable, ownValue } from '../../../../base/lookup.ts';
 import { commandOf } from '../../../../kube/cli/kubectl-grammar.ts';
 import { scriptOf } from '../commands/commands.ts';
 import { positionalArgs } from '../command-line.ts';
@@ -326,7 +326,7 @@ function* exportNames(running: Running, args: readonly string[]): Step<Done> {
   return silent;
 }
 
-const BUILT_INS: Readonly<Record<string, BuiltIn>> = {
+const BUILT_INS: Readonly<Record<string, BuiltIn>> = lookupTable({
   alias,
   cat,
   echo,
@@ -338,7 +338,7 @@ const BUILT_INS: Readonly<Record<string, BuiltIn>> = {
   unset: (running, names) => drop(running, 'variables', names),
   watch,
   xargs,
-};
+});
 
 /** Every program there is besides kubectl. */
 export const SHELL_PROGRAMS: readonly string[] = [

@@ -2,6 +2,7 @@
  * The shell on a machine that a terminal has logged in to with `ssh`: its prompt, and how commands are
  * resolved there.
  */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { print } from '../script.ts';
 import type { InnerShell, MachineLogin, MachineCommand, Script, Step } from '../types.ts';
 
@@ -42,7 +43,7 @@ export function readSsh(args: readonly string[]): SshArgs | null {
 }
 
 /** Filters read files that are named behind what they look for; so many words stand before them. */
-const BEFORE_FILES: Readonly<Record<string, number>> = { awk: 1, grep: 1, sed: 1 };
+const BEFORE_FILES: Readonly<Record<string, number>> = lookupTable({ awk: 1, grep: 1, sed: 1 });
 
 /** The files among the words of a filter: the last ones, as far as they look like some. */
 export function filesOf(name: string, args: readonly string[]): readonly string[] {

@@ -1,4 +1,5 @@
 /** crictl: what the container runtime of a machine knows, asked without any API server. Models kubernetes-sigs/cri-tools cmd/crictl. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { type Flags, type FlagSpec, parseFlags } from '../../../../base/getopt.ts';
 import {
   ProgramError,
@@ -36,7 +37,7 @@ const LIST_VALUES = {
 };
 const LIST_SWITCHES = { all: ['a'], quiet: ['q'], latest: ['l'], 'no-trunc': [], verbose: ['v'] };
 
-const COMMANDS: Readonly<Record<string, Command>> = {
+const COMMANDS: Readonly<Record<string, Command>> = lookupTable({
   exec: {
     run: containers.exec,
     values: { timeout: [] },
@@ -102,10 +103,10 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   stop: { run: containers.stop, values: { timeout: ['t'] }, usage: 'Stop one or more running containers' },
   stopp: { run: containers.stopPod, usage: 'Stop one or more running pods' },
   version: { run: version, usage: 'Display runtime version information' },
-};
+});
 
 /** Other names that people type. */
-const ALIASES: Readonly<Record<string, string>> = { image: 'images', img: 'images' };
+const ALIASES: Readonly<Record<string, string>> = lookupTable({ image: 'images', img: 'images' });
 
 function helpText(): string {
   const names = Object.entries(COMMANDS).map(([name, { usage }]) => `   ${name.padEnd(12)}${usage}`);

@@ -1,4 +1,5 @@
 /** etcdctl 3.6: asks the members of etcd, the one on the same machine first. Models etcd etcdctl/ctlv3. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { editDistance } from '../../../../base/edit-distance.ts';
 import { type Flags, type FlagSpec, flagValue, parseFlags } from '../../../../base/getopt.ts';
 import { durationError, parseDurationUs } from '../../../../base/go/duration.ts';
@@ -16,7 +17,7 @@ import { watch } from './watch.ts';
 const VERSION = '3.6.16';
 
 /** Commands, and groups of them. */
-const COMMANDS: Readonly<Record<string, Command | Readonly<Record<string, Command>>>> = {
+const COMMANDS: Readonly<Record<string, Command | Readonly<Record<string, Command>>>> = lookupTable({
   alarm: ALARM,
   compaction,
   defrag,
@@ -30,7 +31,7 @@ const COMMANDS: Readonly<Record<string, Command | Readonly<Record<string, Comman
   snapshot: SNAPSHOT,
   txn,
   watch,
-};
+});
 
 /** Commands of the real one that nothing here answers. */
 const NOT_YET = new Set([

@@ -1,4 +1,5 @@
 /** `etcdctl get`, `put` and `del`. Models etcdctl ctlv3/command get_command.go, put_command.go, del_command.go and printer_simple.go. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { flagValue } from '../../../../base/getopt.ts';
 import type { EtcdKv, EtcdOp, EtcdResponse } from '../../../wires/etcd.ts';
 import { type Subroutine, print, sleep } from '../program.ts';
@@ -51,13 +52,13 @@ export function numberOf({ flags }: Pick<Context, 'flags'>, name: string): numbe
   throw new EtcdctlError(`invalid argument ${JSON.stringify(text)} for "--${name}" flag: ${read.error}`);
 }
 
-const TARGETS: Readonly<Record<string, (kv: EtcdKv) => number | string>> = {
+const TARGETS: Readonly<Record<string, (kv: EtcdKv) => number | string>> = lookupTable({
   CREATE: (kv) => kv.createRevision,
   KEY: (kv) => kv.key,
   MODIFY: (kv) => kv.modRevision,
   VALUE: (kv) => String(kv.value),
   VERSION: (kv) => kv.version,
-};
+});
 
 /** How the keys are to be ordered; undefined as they come. */
 function orderOf({ flags }: Context): ((a: EtcdKv, b: EtcdKv) => number) | undefined {

@@ -1,4 +1,5 @@
 /** `etcdctl txn`: comparisons, what to do if all hold, and what if not, read from standard input. Models ctlv3/command txn_command.go and util.go Argify. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { parseFlags } from '../../../../base/getopt.ts';
 import type { EtcdCompare, EtcdOp, EtcdOpResponse, EtcdResponse } from '../../../wires/etcd.ts';
 import { type Subroutine, print } from '../program.ts';
@@ -8,7 +9,7 @@ import { leaseOf, readHex, readNumber } from './identities.ts';
 import { del, get, numberOf, put, putOp, rangeOf, refuseTable, warnOfRange } from './kv.ts';
 import { goMessage, headerJson, kvJson, kvLines, omitEmpty } from './output.ts';
 
-const TARGETS: Readonly<Record<string, EtcdCompare['target']>> = {
+const TARGETS: Readonly<Record<string, EtcdCompare['target']>> = lookupTable({
   ver: 'version',
   version: 'version',
   c: 'create',
@@ -18,13 +19,13 @@ const TARGETS: Readonly<Record<string, EtcdCompare['target']>> = {
   val: 'value',
   value: 'value',
   lease: 'lease',
-};
-const RESULTS: Readonly<Record<string, EtcdCompare['result']>> = {
+});
+const RESULTS: Readonly<Record<string, EtcdCompare['result']>> = lookupTable({
   '=': 'equal',
   '!=': 'not-equal',
   '>': 'greater',
   '<': 'less',
-};
+});
 
 /** What stands between quotes, as Go's Sscanf with %q reads it. */
 const QUOTED = /^(\w+)\("((?:[^"\\]|\\.)*)"\)\s*(!=|[=<>])\s*"((?:[^"\\]|\\.)*)"$/;
@@ -62,7 +63,7 @@ const argify = (line: string): readonly string[] =>
     double === undefined ? (single ?? plain ?? '') : unquoted(double),
   );
 
-const COMMANDS: Readonly<Record<string, Command>> = { get, put, del };
+const COMMANDS: Readonly<Record<string, Command>> = lookupTable({ get, put, del });
 
 /** `put a 1`, `get a --prefix`, `del a` */
 function* operationOf(line: string, context: Context): Subroutine<EtcdOp> {

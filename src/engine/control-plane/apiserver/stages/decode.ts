@@ -1,3 +1,4 @@
+import { lookupTable } from '../../../../base/lookup.ts';
 import { put } from '../../../../kube/schema/defaults/fill.ts';
 import { withFields } from '../../../../base/collections/copy.ts';
 import { applyDefaults } from '../../../../kube/schema/defaults/defaults.ts';
@@ -87,11 +88,11 @@ function decodeObject(call: Call, world: StageWorld): StageOutput | Status {
 }
 
 const MODES = ['', 'Ignore', 'Strict', 'Warn'];
-const OPTIONS: Readonly<Record<string, string>> = {
+const OPTIONS: Readonly<Record<string, string>> = lookupTable({
   create: 'CreateOptions',
   update: 'UpdateOptions',
   patch: 'PatchOptions',
-};
+});
 const MANAGER_LENGTH_MAX = 128;
 
 /** Models meta/v1 validation.ValidateCreateOptions and its siblings. */

@@ -1,4 +1,5 @@
 /** Paths that are no resource: the index, version, health, metrics, OpenAPI and discovery. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { methodNotAllowed, noSuchResource, type Status } from '../../../../kube/api/status.ts';
 import { headerOf, type HttpRequest } from '../../../wires/http.ts';
 import type { Resource } from '../../../../kube/kinds/kinds.ts';
@@ -48,7 +49,7 @@ const json = (body: unknown, contentType = 'application/json'): Plan => ({
 });
 
 /** Pages whose answer is always the same document. */
-const PAGES: Readonly<Record<string, Plan>> = {
+const PAGES: Readonly<Record<string, Plan>> = lookupTable({
   '/': json({
     paths: [
       '/.well-known/openid-configuration',
@@ -66,10 +67,10 @@ const PAGES: Readonly<Record<string, Plan>> = {
     ].sort(),
   }),
   '/.well-known/openid-configuration': json(OPENID),
-};
+});
 
 /** Pages that only people read: what the model's server is, and with which flags it agrees. */
-const TEXTS: Readonly<Record<string, string>> = {
+const TEXTS: Readonly<Record<string, string>> = lookupTable({
   '/statusz': [
     'kube-apiserver statusz',
     '',
@@ -90,7 +91,7 @@ const TEXTS: Readonly<Record<string, string>> = {
     'service-node-port-range=30000-32767',
     '',
   ].join('\n'),
-};
+});
 const TEXT = 'text/plain; charset=utf-8';
 const QUEUES = '/debug/api_priority_and_fairness/dump_queues';
 const KEYS = 'application/jwk-set+json';

@@ -1,3 +1,4 @@
+import { lookupTable } from '../../../../base/lookup.ts';
 import type { FieldError } from '../../../../kube/api/field-error.ts';
 import type { Resource } from '../../../../kube/kinds/kinds.ts';
 import { randomUid } from '../../../../kube/notation/names.ts';
@@ -115,10 +116,10 @@ function warningsAbout(
 }
 
 /** Subresources of Pods that change one thing each. */
-const PARTS: Readonly<Record<string, (next: Pod, old: Pod, out: FieldError[]) => void>> = {
+const PARTS: Readonly<Record<string, (next: Pod, old: Pod, out: FieldError[]) => void>> = lookupTable({
   ephemeralcontainers: validateEphemeralUpdate,
   resize: validateResize,
-};
+});
 
 function errorsOf(
   object: KubeObject,

@@ -1,4 +1,5 @@
 /** What is odd about volumes. Models the parts of pkg/api/pod/warnings.go and pkg/api/persistentvolume that look at them. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { goQuote } from '../../../../kube/api/field-error.ts';
 import {
   canonicalText,
@@ -13,7 +14,7 @@ import type { ResourceList } from '../../../../kube/json/value.ts';
 const gone = (deprecated: string, dead: string) => `deprecated in ${deprecated}, non-functional in ${dead}+`;
 
 /** Kinds of volumes on their way out. */
-export const OLD_VOLUMES: Readonly<Record<string, string>> = {
+export const OLD_VOLUMES: Readonly<Record<string, string>> = lookupTable({
   photonPersistentDisk: gone('v1.11', 'v1.16'),
   gitRepo: 'deprecated in v1.11, and disabled by default in v1.33+',
   scaleIO: gone('v1.16', 'v1.22'),
@@ -23,7 +24,7 @@ export const OLD_VOLUMES: Readonly<Record<string, string>> = {
   glusterfs: gone('v1.25', 'v1.26'),
   cephfs: gone('v1.28', 'v1.31'),
   rbd: gone('v1.28', 'v1.31'),
-};
+});
 
 /** Bytes come whole. */
 export function fractionWarnings(

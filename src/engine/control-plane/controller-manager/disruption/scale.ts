@@ -1,4 +1,5 @@
 /** How many Pods the controllers of some Pods want in all. Models disruption.go getExpectedScale and its finders. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { kindOf } from '../../../../kube/kinds/kinds.ts';
 import { controllerOf } from '../../../../kube/api/owner-references.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
@@ -11,12 +12,12 @@ import {
 import type { InformerSet } from '../../../client-go/informer.ts';
 import { storeOf } from '../../../client-go/informer.ts';
 
-const INFORMERS: Readonly<Record<string, string>> = {
+const INFORMERS: Readonly<Record<string, string>> = lookupTable({
   ReplicationController: 'replicationcontrollers',
   ReplicaSet: 'replicasets',
   StatefulSet: 'statefulsets',
   Deployment: 'deployments',
-};
+});
 
 function find(
   caches: InformerSet,

@@ -1,4 +1,5 @@
 /** The three APIs that tell metrics, none of which the API server has itself. Models podautoscaler/metrics/client.go and k8s.io/metrics pkg/client. */
+import { ownValue } from '../../../../base/lookup.ts';
 import { kindOf, qualifiedResource } from '../../../../kube/kinds/kinds.ts';
 import { parseDurationUs } from '../../../../base/go/duration.ts';
 import { compileLabelSelector, selectorText } from '../../../../kube/notation/labels.ts';
@@ -99,8 +100,8 @@ function usageOf({ containers = [] }: ResourceItem, resource: string, container:
   if (counted.length === 0) return undefined;
   let total = 0n;
   for (const { usage } of counted) {
-    if (usage[resource] === undefined) return undefined;
-    total += milliOf(usage[resource]);
+    if (ownValue(usage, resource) === undefined) return undefined;
+    total += milliOf(ownValue(usage, resource));
   }
   return total;
 }

@@ -1,4 +1,5 @@
 /** What Pods request of a resource, which a utilization is a percentage of. Models calculateRequests of replica_calculator.go. */
+import { ownValue } from '../../../../base/lookup.ts';
 import { podRequests } from '../../../../kube/pods/pod-requests.ts';
 import { isSidecar } from '../../../../kube/pods/pod-status.ts';
 import { parseQuantity, scaledInt64 } from '../../../../kube/notation/quantity.ts';
@@ -25,7 +26,7 @@ function requestOfPod(pod: Pod, resource: string, container: string): bigint | F
     ...(pod.spec.initContainers ?? []).filter(isSidecar),
   ]) {
     if (container !== '' && name !== container) continue;
-    const request = resources?.requests?.[resource];
+    const request = ownValue(resources?.requests, resource);
     if (request === undefined)
       return { error: `missing request for ${resource} in container ${name} of Pod ${podName}` };
     total += scaledInt64(parseQuantity(request), MILLI);

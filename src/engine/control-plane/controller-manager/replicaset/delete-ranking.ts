@@ -1,9 +1,10 @@
 /** Which Pods go first when there are too many. Models controller_utils.go ActivePodsWithRanks with LogarithmicScaleDown. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { compareRestarts, createdAt, readySince } from '../../../../kube/pods/pod-ranking.ts';
 import { isPodReady } from '../../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 
-const PHASES: Readonly<Record<string, number>> = { Pending: 0, Unknown: 1, Running: 2 };
+const PHASES: Readonly<Record<string, number>> = lookupTable({ Pending: 0, Unknown: 1, Running: 2 });
 const DELETION_COST = 'controller.kubernetes.io/pod-deletion-cost';
 const INTEGER = /^([1-9]\d{0,9}|-[1-9]\d{0,9}|0)$/;
 

@@ -1,3 +1,4 @@
+import { ownValue } from '../../../../base/lookup.ts';
 import { type Labels, matchesLabels } from '../../../../kube/notation/labels.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
@@ -41,7 +42,7 @@ interface Related {
 }
 
 function count(counts: Counts, { topologyKey }: AffinityTerm, { metadata }: Node, by: number): void {
-  const domain = metadata.labels?.[topologyKey];
+  const domain = ownValue(metadata.labels, topologyKey);
   if (domain === undefined) return;
   const pair = `${topologyKey}=${domain}`;
   const sum = (counts.get(pair) ?? 0) + by;
@@ -50,7 +51,7 @@ function count(counts: Counts, { topologyKey }: AffinityTerm, { metadata }: Node
 }
 
 function countOf(counts: Counts, { topologyKey }: AffinityTerm, { metadata }: Node): number {
-  const domain = metadata.labels?.[topologyKey];
+  const domain = ownValue(metadata.labels, topologyKey);
   return domain === undefined ? 0 : (counts.get(`${topologyKey}=${domain}`) ?? 0);
 }
 
@@ -94,7 +95,8 @@ function satisfiesAffinity(
   pod: PodInfo,
   node: Node,
 ): boolean {
-  if (!required.every(({ topologyKey }) => node.metadata.labels?.[topologyKey] !== undefined)) return false;
+  if (!required.every(({ topologyKey }) => ownValue(node.metadata.labels, topologyKey) !== undefined))
+    return false;
   if (required.every((term) => countOf(affinity, term, node) > 0)) return true;
   // The first Pod of a group that wants to be together may go anywhere, or none of them ever could.
   return affinity.size === 0 && allTermsMatch(required, pod.pod);
@@ -103,7 +105,7 @@ function satisfiesAffinity(
 function meetsExistingAnti({ existingAnti }: Related, { metadata }: Node): boolean {
   if (existingAnti.size === 0) return false;
   for (const key in metadata.labels)
-    if ((existingAnti.get(`${key}=${metadata.labels[key] ?? ''}`) ?? 0) > 0) return true;
+    if ((existingAnti.get(`${key}=${ownValue(metadata.labels, key) ?? ''}`) ?? 0) > 0) return true;
   return false;
 }
 
@@ -162,7 +164,7 @@ function nodeMayHelp(
   { old, now }: Extract<ClusterEvent, { on: 'node' }>,
 ): boolean {
   if (now === null) return false;
-  const of = (node: Node, { topologyKey }: AffinityTerm) => node.metadata.labels?.[topologyKey];
+  const of = (node: Node, { topologyKey }: AffinityTerm) => ownValue(node.metadata.labels, topologyKey);
   if (old === null) return requiredAnti.length > 0 || required.some((term) => of(now, term) !== undefined);
   return (
     required.some((term) => of(now, term) !== undefined && of(now, term) !== of(old, term)) ||
@@ -189,7 +191,7 @@ function podMayHelp(
 type Points = Map<string, Map<string, number>>;
 
 function addPoints(points: Points, { topologyKey }: AffinityTerm, { metadata }: Node, weight: number): void {
-  const domain = metadata.labels?.[topologyKey];
+  const domain = ownValue(metadata.labels, topologyKey);
   if (domain === undefined) return;
   const domains = points.get(topologyKey) ?? new Map<string, number>();
   points.set(topologyKey, domains.set(domain, (domains.get(domain) ?? 0) + weight));
@@ -240,7 +242,7 @@ export function interPodAffinityScore(args: PluginArgs['InterPodAffinity']): Sco
         score: ({ node }: NodeInfo) => {
           let sum = 0;
           for (const [key, domains] of points) {
-            const domain = node?.metadata.labels?.[key];
+            const domain = ownValue(node?.metadata.labels, key);
             if (domain !== undefined) sum += domains.get(domain) ?? 0;
           }
           return sum;

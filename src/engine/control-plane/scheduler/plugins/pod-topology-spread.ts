@@ -1,3 +1,4 @@
+import { ownValue } from '../../../../base/lookup.ts';
 import { naturalLogarithm } from '../../../../base/logarithm.ts';
 import { matchesLabels } from '../../../../kube/notation/labels.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
@@ -50,7 +51,7 @@ function countDomains(
     if (node === null || !hasAllKeys(node, constraints)) continue;
     constraints.forEach((constraint, i) => {
       if (!countsNode(constraint, pod, node)) return;
-      const domain = node.metadata.labels?.[constraint.topologyKey] ?? '';
+      const domain = ownValue(node.metadata.labels, constraint.topologyKey) ?? '';
       const counts = domains[i] as Map<string, number>;
       counts.set(domain, (counts.get(domain) ?? 0) + podsOnNode(info, constraint));
     });
@@ -73,7 +74,7 @@ function filterOf(
     check: ({ node }) => {
       for (let i = 0; i < constraints.length; i += 1) {
         const { topologyKey, maxSkew } = constraints[i] as SpreadConstraint;
-        const domain = node?.metadata.labels?.[topologyKey];
+        const domain = ownValue(node?.metadata.labels, topologyKey);
         if (domain === undefined) return NO_LABEL;
         const count = domains[i]?.get(domain) ?? 0;
         if (count + (self[i] ?? 0) - (least[i] ?? 0) > maxSkew) return NO_MATCH;
@@ -87,7 +88,7 @@ function filterOf(
       const changed = constraints.map((constraint, i) => {
         const counts = domains[i] as Domains;
         if (!matchesLabels(constraint.selector, labels) || !countsNode(constraint, pod, node)) return counts;
-        return add(counts, node.metadata.labels?.[constraint.topologyKey] ?? '', by);
+        return add(counts, ownValue(node.metadata.labels, constraint.topologyKey) ?? '', by);
       });
       return filterOf(constraints, pod, changed);
     },
@@ -103,7 +104,7 @@ function nodeMayHelp(
   const counts = now !== null && hasAllKeys(now, constraints);
   if (old === null || now === null || counted !== counts) return counted || counts;
   const moved = ({ topologyKey }: SpreadConstraint) =>
-    old.metadata.labels?.[topologyKey] !== now.metadata.labels?.[topologyKey];
+    ownValue(old.metadata.labels, topologyKey) !== ownValue(now.metadata.labels, topologyKey);
   return counts && (constraints.some(moved) || !jsonEqual(old.spec.taints, now.spec.taints));
 }
 

@@ -1,4 +1,5 @@
 /** What PodTopologySpread's filter and scorer have in common. Models plugins/podtopologyspread common.go and plugins/helper spread.go. */
+import { ownValue } from '../../../../base/lookup.ts';
 import { prefixEnd, type SortedMap } from '../../../../base/collections/sorted-map.ts';
 import { type Labels, matchesLabels, type Selector, selectorText } from '../../../../kube/notation/labels.ts';
 import { matchesRequiredNodeAffinity } from '../../../../kube/pods/node-selector.ts';
@@ -61,9 +62,12 @@ function groupOf({ metadata }: Pod, selector: Selector): string {
 function ownConstraint(c: TopologySpreadConstraint, pod: Pod): SpreadConstraint {
   let selector = selectorOf(c.labelSelector);
   const { labels } = pod.metadata;
-  const keys = (c.matchLabelKeys ?? []).filter((key) => labels?.[key] !== undefined);
+  const keys = (c.matchLabelKeys ?? []).filter((key) => ownValue(labels, key) !== undefined);
   if (keys.length > 0 && selector.nothing !== true)
-    selector = withLabels(selector, Object.fromEntries(keys.map((key) => [key, labels?.[key] ?? ''])));
+    selector = withLabels(
+      selector,
+      Object.fromEntries(keys.map((key) => [key, ownValue(labels, key) ?? ''])),
+    );
   return constraintOf(c, selector, groupOf(pod, selector));
 }
 
@@ -108,7 +112,10 @@ function labelsOfServices({ metadata }: Pod, { services }: Listers): Labels {
   for (const [, service] of inNamespace(services, metadata.namespace ?? '')) {
     const { selector } = service['spec'] as { readonly selector?: Labels | null };
     // A Service without a selector chooses nothing.
-    if (selector && Object.entries(selector).every(([key, value]) => metadata.labels?.[key] === value))
+    if (
+      selector &&
+      Object.entries(selector).every(([key, value]) => ownValue(metadata.labels, key) === value)
+    )
       labels = { ...labels, ...selector };
   }
   return labels;
@@ -147,7 +154,7 @@ function withSelectorOf(labels: Labels, controller: KubeObject | undefined): Sel
 }
 
 export function hasAllKeys({ metadata }: Node, constraints: readonly SpreadConstraint[]): boolean {
-  return constraints.every(({ topologyKey }) => metadata.labels?.[topologyKey] !== undefined);
+  return constraints.every(({ topologyKey }) => ownValue(metadata.labels, topologyKey) !== undefined);
 }
 
 /** Whether the node counts at all: by default one that the Pod's node affinity excludes does not. */

@@ -1,4 +1,5 @@
 /** The modules of `-j`: what they read, and how they are listed. Models extensions/libxt_MARK.c, libxt_NAT.c and libipt_REJECT.c of iptables 1.8.9. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { ipText, parseIp } from '../../../../kube/notation/ip-address.ts';
 import type { IpFamily } from '../../../wires/netlink.ts';
 import { find, type GivenOption, hex, markOf, type Options, portOf } from './module-options.ts';
@@ -22,13 +23,14 @@ const plain = (kind: 'accept' | 'drop' | 'return'): TargetModule => ({
 });
 
 /** How each option makes the two numbers of `--set-xmark`. */
-const MARKS: Readonly<Record<string, (value: number, mask: number) => readonly [number, number]>> = {
-  'set-xmark': (value, mask) => [value, mask],
-  'set-mark': (value, mask) => [value, value | mask],
-  'and-mark': (value) => [0, ~value],
-  'or-mark': (value) => [value, value],
-  'xor-mark': (value) => [value, 0],
-};
+const MARKS: Readonly<Record<string, (value: number, mask: number) => readonly [number, number]>> =
+  lookupTable({
+    'set-xmark': (value, mask) => [value, mask],
+    'set-mark': (value, mask) => [value, value | mask],
+    'and-mark': (value) => [0, ~value],
+    'or-mark': (value) => [value, value],
+    'xor-mark': (value) => [value, 0],
+  });
 
 const MARK: TargetModule = {
   options: Object.fromEntries(Object.keys(MARKS).map((name) => [name, 'value'])),

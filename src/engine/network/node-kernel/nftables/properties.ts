@@ -1,4 +1,5 @@
 /** What stands in braces behind the name of a new table, chain, set or map. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { SortedMap } from '../../../../base/collections/sorted-map.ts';
 import type { Hook } from '../netfilter.ts';
 import type { LineReader } from './line-reader.ts';
@@ -11,7 +12,7 @@ const HOOKS: readonly Hook[] = ['prerouting', 'input', 'forward', 'output', 'pos
 const SET_FLAGS = ['constant', 'dynamic', 'interval', 'timeout'] as const;
 /** How many elements packets may put into a set that names no size. */
 const DYNAMIC_SIZE = 65_535;
-const SECONDS: Readonly<Record<string, number>> = { d: 86_400, h: 3600, m: 60, s: 1 };
+const SECONDS: Readonly<Record<string, number>> = lookupTable({ d: 86_400, h: 3600, m: 60, s: 1 });
 
 /** `{ type … ; comment "…" ; }`: each property is read by its own function. Without braces there are none. */
 function readProperties(reader: LineReader, readers: Readonly<Record<string, () => void>>): void {

@@ -1,4 +1,5 @@
 /** Reads a rule, in the subset of nft's language that kube-proxy writes (README.md). Models src/parser_bison.y and src/evaluate.c of nftables. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { joinedRanges, parseRange, rangeText, sortedRanges, type AddressRange } from './address-ranges.ts';
 import { parseKeyPart } from './key-parser.ts';
 import type { LineReader } from './line-reader.ts';
@@ -20,7 +21,7 @@ type BitWord = keyof typeof BIT_OPERATIONS;
 const BIT_WORDS = Object.keys(BIT_OPERATIONS) as readonly BitWord[];
 
 /** The words of a field behind its first one. */
-const FIELDS: Readonly<Record<string, readonly Field[]>> = {
+const FIELDS: Readonly<Record<string, readonly Field[]>> = lookupTable({
   ip: ['ip saddr', 'ip daddr'],
   ip6: ['ip6 saddr', 'ip6 daddr'],
   th: ['th sport', 'th dport'],
@@ -29,7 +30,7 @@ const FIELDS: Readonly<Record<string, readonly Field[]>> = {
   iifname: ['iifname'],
   oifname: ['oifname'],
   meta: ['meta l4proto', 'iifname', 'oifname'],
-};
+});
 
 const VALUES: Readonly<Partial<Record<Field, readonly string[]>>> = {
   'ct state': ['invalid', 'established', 'related', 'new'],
@@ -238,7 +239,7 @@ export function counterOf(packets: number): Statement {
 }
 
 /** Statements that begin with a word of their own. */
-const READERS: Readonly<Record<string, (reader: LineReader) => Statement>> = {
+const READERS: Readonly<Record<string, (reader: LineReader) => Statement>> = lookupTable({
   mark: readMark,
   dnat: readDnat,
   update: readUpdate,
@@ -247,7 +248,7 @@ const READERS: Readonly<Record<string, (reader: LineReader) => Statement>> = {
     return { kind: 'masquerade', text: isFullyRandom ? 'masquerade fully-random' : 'masquerade' };
   },
   counter: () => counterOf(0),
-};
+});
 
 const VERDICT_WORDS: ReadonlySet<string> = new Set([...PLAIN_VERDICTS, 'jump', 'goto']);
 

@@ -1,4 +1,5 @@
 /** From one type to another, sizes, and optional values. Models cel-go common/types ConvertToType and cel/library.go optionalLib. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { fromBase64Url } from '../../../../base/encoding/base64.ts';
 import { ipText } from '../../../notation/ip-address.ts';
 import { utf8Bytes, utf8Text } from '../../../../base/encoding/utf8.ts';
@@ -24,7 +25,7 @@ function doubleText(value: number): string {
   return String(value).replace(/e([+-])(\d)$/, 'e$10$2');
 }
 
-const TEXTS: Readonly<Record<string, (value: Value) => string>> = {
+const TEXTS: Readonly<Record<string, (value: Value) => string>> = lookupTable({
   string: (value) => value as string,
   int: String,
   bool: String,
@@ -38,7 +39,7 @@ const TEXTS: Readonly<Record<string, (value: Value) => string>> = {
     const { bytes, prefixLength } = has(value, 'CIDR').range;
     return `${ipText(bytes)}/${prefixLength}`;
   },
-};
+});
 
 /** The text of a value that has one. */
 export function celStringOf(value: Value): string {

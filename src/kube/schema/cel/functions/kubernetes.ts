@@ -1,4 +1,5 @@
 /** What Kubernetes adds: quantities, addresses, URLs, versions and the formats of names. Models apiserver pkg/cel/library. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { parseQuery } from '../../../../base/go/url.ts';
 import {
   contains,
@@ -95,7 +96,7 @@ const within = (outer: IpRange, inner: IpRange) =>
   inner.prefixLength >= outer.prefixLength && contains(outer, inner.bytes);
 
 /** What an address is for, by its first bits. */
-const ADDRESSES: Readonly<Record<string, (bytes: readonly number[]) => boolean>> = {
+const ADDRESSES: Readonly<Record<string, (bytes: readonly number[]) => boolean>> = lookupTable({
   isUnspecified: (bytes) => bytes.every((byte) => byte === 0),
   isLoopback: (bytes) => (bytes.length === 4 ? bytes[0] === 127 : ipText(bytes) === '::1'),
   isLinkLocalMulticast: (bytes) =>
@@ -110,7 +111,7 @@ const ADDRESSES: Readonly<Record<string, (bytes: readonly number[]) => boolean>>
     !['isUnspecified', 'isLoopback', 'isLinkLocalMulticast', 'isLinkLocalUnicast'].some((name) =>
       ADDRESSES[name]?.(bytes),
     ) && !(bytes.length === 4 ? (bytes[0] ?? 0) >= 224 : bytes[0] === 255),
-};
+});
 
 const SEMVER = /^(0|[1-9]\d*)\.(0|[1-9]\d*)\.(0|[1-9]\d*)(?:-([0-9A-Za-z.-]+))?(?:\+[0-9A-Za-z.-]+)?$/;
 
@@ -148,7 +149,7 @@ const valid = (format: string, message: string) => (text: string) =>
   isNamedFormat(format, text) ? [] : [message];
 
 /** What each format has against a text. */
-const FORMATS: Readonly<Record<string, (text: string) => readonly string[]>> = {
+const FORMATS: Readonly<Record<string, (text: string) => readonly string[]>> = lookupTable({
   dns1123Label: names.dns1123LabelErrors,
   dns1123Subdomain: names.dns1123SubdomainErrors,
   dns1035Label: names.dns1035LabelErrors,
@@ -163,7 +164,7 @@ const FORMATS: Readonly<Record<string, (text: string) => readonly string[]>> = {
   byte: valid('byte', 'invalid base64'),
   date: valid('date', 'invalid date'),
   datetime: valid('datetime', 'invalid datetime'),
-};
+});
 
 const sign = (value: Value | undefined) => BigInt(Math.sign(order(value, '0')));
 

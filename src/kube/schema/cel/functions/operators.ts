@@ -1,4 +1,5 @@
 /** Operators, but for those that look at one side only when they must. Models cel-go common/types and common/stdlib. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import {
   EvaluationProblem,
   has,
@@ -13,19 +14,19 @@ import type { CelFunction, Library } from './library.ts';
 
 type Operation = (a: bigint, b: bigint) => bigint;
 
-const OPERATIONS: Readonly<Record<string, Operation>> = {
+const OPERATIONS: Readonly<Record<string, Operation>> = lookupTable({
   '+': (a, b) => a + b,
   '-': (a, b) => a - b,
   '*': (a, b) => a * b,
   '/': (a, b) => (b === 0n ? divided('division by zero') : a / b),
   '%': (a, b) => (b === 0n ? divided('modulus by zero') : a % b),
-};
-const OF_DOUBLES: Readonly<Record<string, (a: number, b: number) => number>> = {
+});
+const OF_DOUBLES: Readonly<Record<string, (a: number, b: number) => number>> = lookupTable({
   '+': (a, b) => a + b,
   '-': (a, b) => a - b,
   '*': (a, b) => a * b,
   '/': (a, b) => a / b,
-};
+});
 
 function divided(message: string): never {
   throw new EvaluationProblem(message);

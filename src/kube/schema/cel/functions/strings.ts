@@ -1,4 +1,5 @@
 /** Text. Models cel-go common/stdlib, ext/strings.go (version 2) and apiserver pkg/cel/library regex.go, jsonpatch.go. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { EvaluationProblem, has, kindOf, noOverload, type Value } from '../values.ts';
 import { compileRegexp, type GoRegexp } from '../../../../base/go/regexp.ts';
 import { celStringOf } from './conversions.ts';
@@ -28,7 +29,7 @@ function regexpOf(pattern: Value | undefined): GoRegexp {
   return regexp;
 }
 
-const VERBS: Readonly<Record<string, (value: Value, digits: string) => string>> = {
+const VERBS: Readonly<Record<string, (value: Value, digits: string) => string>> = lookupTable({
   s: (value) => plainText(value),
   d: (value) => celStringOf(value),
   f: (value, digits) => Number(value).toFixed(digits === '' ? 6 : Number(digits)),
@@ -40,7 +41,7 @@ const VERBS: Readonly<Record<string, (value: Value, digits: string) => string>> 
   x: (value) => Number(value).toString(16),
   X: (value) => Number(value).toString(16).toUpperCase(),
   o: (value) => Number(value).toString(8),
-};
+});
 
 function plainText(value: Value): string {
   if (value === null) return 'null';

@@ -1,4 +1,5 @@
 /** Points in time and spans, in nanoseconds. Models cel-go common/types timestamp.go and duration.go; times are those of UTC or of an offset such as `+02:00`. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { parseDuration } from '../../../../base/go/duration.ts';
 import { civilFromDays, daysFromCivil, formatSeconds, parseTimeUs } from '../../../notation/time.ts';
 import { EvaluationProblem, has, kindOf, type Value } from '../values.ts';
@@ -65,7 +66,7 @@ function momentOf(value: Value, zone: Value): Moment {
   return { days: Number(days), secondsOfDay: Number(ofDay), nanos: Number(rest) };
 }
 
-const PARTS: Readonly<Record<string, (moment: Moment) => number>> = {
+const PARTS: Readonly<Record<string, (moment: Moment) => number>> = lookupTable({
   getFullYear: ({ days }) => civilFromDays(days).year,
   getMonth: ({ days }) => civilFromDays(days).month - 1,
   getDate: ({ days }) => civilFromDays(days).day,
@@ -76,15 +77,15 @@ const PARTS: Readonly<Record<string, (moment: Moment) => number>> = {
   getMinutes: ({ secondsOfDay }) => Math.floor(secondsOfDay / 60) % 60,
   getSeconds: ({ secondsOfDay }) => secondsOfDay % 60,
   getMilliseconds: ({ nanos }) => Math.floor(nanos / 1_000_000),
-};
+});
 
 /** How many nanoseconds one of each is; of a span all of them are counted. */
-const SPANS: Readonly<Record<string, bigint>> = {
+const SPANS: Readonly<Record<string, bigint>> = lookupTable({
   getHours: 3600n * SECOND,
   getMinutes: 60n * SECOND,
   getSeconds: SECOND,
   getMilliseconds: 1_000_000n,
-};
+});
 
 const part =
   (name: string): CelFunction =>

@@ -1,4 +1,5 @@
 /** Reads a Corefile, or says why CoreDNS would not start with it. Models caddy.go executeDirectives and core/dnsserver/register.go. */
+import { ownValue } from '../../../../../base/lookup.ts';
 import type { CorednsConfig, PluginConfig, ProcessConfig, SiteConfig } from '../config.ts';
 import { readCache } from './cache-options.ts';
 import {
@@ -63,7 +64,7 @@ function readPlugin(
     case 'loop':
       return void plugins.push(readLoop(reader, keys));
     case 'forward':
-      return void plugins.push(...readForwards(reader, (path) => source.files?.[path]));
+      return void plugins.push(...readForwards(reader, (path) => ownValue(source.files, path)));
     default:
       reader.next();
       if (!NO_EFFECT.has(name)) throw reader.error(`plugin '${name}' is not simulated`);

@@ -1,4 +1,5 @@
 /** Options of the forward plugin. Models plugin/forward/setup.go and plugin/pkg/parse/host.go. */
+import { lookupTable } from '../../../../../base/lookup.ts';
 import { parseIp } from '../../../../../kube/notation/ip-address.ts';
 import { parseResolvConf } from '../../../../../kube/resolver/resolv-conf.ts';
 import type { ForwardConfig } from '../config.ts';
@@ -11,13 +12,13 @@ type Draft = { -readonly [F in keyof ForwardConfig]: ForwardConfig[F] };
 const SERVERS_MAX = 15;
 
 /** Options that only matter where connections and health checks of upstreams are real. */
-const NO_EFFECT: Readonly<Record<string, number>> = {
+const NO_EFFECT: Readonly<Record<string, number>> = lookupTable({
   max_fails: 1,
   max_connect_attempts: 1,
   expire: 1,
   max_idle_conns: 1,
   failfast_all_unhealthy_upstreams: 0,
-};
+});
 
 const withPort = (ip: string, port: string) => `${ip.includes(':') ? `[${ip}]` : ip}:${port}`;
 

@@ -1,4 +1,5 @@
 /** Zones as people write them: `example.org`, `.:53`, `dns://.`, `10.96.0.0/16`. Models plugin/normalize.go and plugin/pkg/cidr. */
+import { lookupTable } from '../../../../../base/lookup.ts';
 import { contains, type IpRange, networkOf, parseCidr } from '../../../../../kube/notation/ip-address.ts';
 import { fullyQualified, reverseNameOf } from '../../../../../kube/resolver/domain-name.ts';
 import { CorefileError } from './token-reader.ts';
@@ -10,14 +11,14 @@ export interface ZoneAddress {
   readonly transport: string;
 }
 
-const PORTS: Readonly<Record<string, number>> = {
+const PORTS: Readonly<Record<string, number>> = lookupTable({
   dns: 53,
   tls: 853,
   quic: 853,
   grpc: 443,
   https: 443,
   https3: 443,
-};
+});
 const NAME_MAX = 255;
 const LABEL_MAX = 63;
 

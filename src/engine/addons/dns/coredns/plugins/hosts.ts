@@ -1,4 +1,5 @@
 /** hosts: names and addresses that stand in the Corefile itself. Models plugin/hosts/hosts.go. */
+import { lookupTable } from '../../../../../base/lookup.ts';
 import { parseIp } from '../../../../../kube/notation/ip-address.ts';
 import { closestZone, isSameName, reverseNameOf } from '../../../../../kube/resolver/domain-name.ts';
 import type { DnsRecord } from '../../../../../kube/resolver/types.ts';
@@ -7,7 +8,7 @@ import { replyTo } from '../reply.ts';
 import type { Next, Outcome } from '../run.ts';
 import type { DnsRequest } from '../types.ts';
 
-const LENGTHS: Readonly<Record<string, number>> = { A: 4, AAAA: 16 };
+const LENGTHS: Readonly<Record<string, number>> = lookupTable({ A: 4, AAAA: 16 });
 
 /** What the entries say of a name and a type. */
 function dataOf({ entries, answersReverse }: HostsConfig, name: string, type: string): readonly string[] {

@@ -1,4 +1,5 @@
 /** Whether an object in a member cluster does what it should. Models pkg/resourceinterpreter/default/native/healthy.go. */
+import { lookupTable } from '../../../../../base/lookup.ts';
 import { isPodReady } from '../../../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../../../kube/types/pod.ts';
 import type { KubeObject } from '../../../../../kube/json/value.ts';
@@ -29,7 +30,7 @@ const hasRolledOut = (object: Observed): boolean => {
 const hasAddress = ({ status }: Observed): boolean =>
   (status?.loadBalancer?.ingress ?? []).some(({ ip, hostname }) => Boolean(ip ?? hostname));
 
-const RULES: Readonly<Record<string, (object: Observed) => boolean>> = {
+const RULES: Readonly<Record<string, (object: Observed) => boolean>> = lookupTable({
   'apps/v1/Deployment': hasRolledOut,
   'apps/v1/StatefulSet': hasRolledOut,
   'apps/v1/ReplicaSet': (object) =>
@@ -54,7 +55,7 @@ const RULES: Readonly<Record<string, (object: Observed) => boolean>> = {
     (object.status?.phase === 'Running' && isPodReady(object as unknown as Pod)),
   'policy/v1/PodDisruptionBudget': ({ status }) =>
     (status?.['currentHealthy'] ?? 0) >= (status?.['desiredHealthy'] ?? 0),
-};
+});
 
 /** Undefined for a kind of which nobody can tell; such objects count as healthy. */
 export function isHealthy(object: KubeObject): boolean | undefined {

@@ -1,4 +1,5 @@
 /** A template as it is sent to a member: without what its own API server has written into it, and with what the member's has. Models pkg/resourceinterpreter/default/native prune/prune.go and retain.go, and pkg/util/objectwatcher. */
+import { lookupTable } from '../../../../../base/lookup.ts';
 import type { Container } from '../../../../../kube/types/pod.ts';
 import { jsonEqual, type JsonObject, type KubeObject } from '../../../../../kube/json/value.ts';
 import { MANAGED_ANNOTATIONS, MANAGED_LABELS, RETAIN_REPLICAS } from '../names.ts';
@@ -98,24 +99,25 @@ const kept = (observed: JsonObject, fields: readonly string[]): JsonObject =>
   );
 
 /** By kind, what the member's own control plane has filled in. */
-const FILLED: Readonly<Record<string, (observed: JsonObject, wanted: JsonObject) => JsonObject>> = {
-  Service: (observed) => kept(observed, ['clusterIP', 'clusterIPs', 'healthCheckNodePort']),
-  PersistentVolumeClaim: (observed) => kept(observed, ['volumeName']),
-  PersistentVolume: (observed) => kept(observed, ['claimRef']),
-  Pod: (observed, wanted) => {
-    const [own, theirs] = [wanted as Containers, observed as Containers];
-    return {
-      ...kept(observed, ['nodeName', 'serviceAccountName', 'volumes']),
-      containers: withMounts(own.containers, theirs.containers),
-      ...(own.initContainers && { initContainers: withMounts(own.initContainers, theirs.initContainers) }),
-    };
-  },
-  Job: (observed, wanted) => {
-    const [{ template }, own] = [observed as JobSpec, wanted as JobSpec];
-    const metadata = { ...own.template.metadata, labels: template.metadata?.labels };
-    return { ...kept(observed, ['selector']), template: { ...own.template, metadata } };
-  },
-};
+const FILLED: Readonly<Record<string, (observed: JsonObject, wanted: JsonObject) => JsonObject>> =
+  lookupTable({
+    Service: (observed) => kept(observed, ['clusterIP', 'clusterIPs', 'healthCheckNodePort']),
+    PersistentVolumeClaim: (observed) => kept(observed, ['volumeName']),
+    PersistentVolume: (observed) => kept(observed, ['claimRef']),
+    Pod: (observed, wanted) => {
+      const [own, theirs] = [wanted as Containers, observed as Containers];
+      return {
+        ...kept(observed, ['nodeName', 'serviceAccountName', 'volumes']),
+        containers: withMounts(own.containers, theirs.containers),
+        ...(own.initContainers && { initContainers: withMounts(own.initContainers, theirs.initContainers) }),
+      };
+    },
+    Job: (observed, wanted) => {
+      const [{ template }, own] = [observed as JobSpec, wanted as JobSpec];
+      const metadata = { ...own.template.metadata, labels: template.metadata?.labels };
+      return { ...kept(observed, ['selector']), template: { ...own.template, metadata } };
+    },
+  });
 
 function retainedSpec(manifest: KubeObject, observed: KubeObject): JsonObject {
   const [wanted, there] = [manifest['spec'] as JsonObject, (observed['spec'] ?? {}) as JsonObject];

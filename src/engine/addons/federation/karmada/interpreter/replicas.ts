@@ -1,4 +1,5 @@
 /** How many replicas a template asks for and what each needs, and the template with another number of them. Models pkg/resourceinterpreter/default/native replica.go and revisereplica.go. */
+import { lookupTable } from '../../../../../base/lookup.ts';
 import { podRequests, resourceListOf } from '../../../../../kube/pods/pod-requests.ts';
 import type { Pod, PodSpec } from '../../../../../kube/types/pod.ts';
 import type { KubeObject } from '../../../../../kube/json/value.ts';
@@ -15,12 +16,12 @@ interface Workload extends KubeObject {
 }
 
 /** By kind, the field with the number. */
-const FIELDS: Readonly<Record<string, 'replicas' | 'parallelism'>> = {
+const FIELDS: Readonly<Record<string, 'replicas' | 'parallelism'>> = lookupTable({
   'apps/v1/Deployment': 'replicas',
   'apps/v1/ReplicaSet': 'replicas',
   'apps/v1/StatefulSet': 'replicas',
   'batch/v1/Job': 'parallelism',
-};
+});
 
 const fieldOf = ({ apiVersion, kind }: KubeObject): 'replicas' | 'parallelism' | undefined =>
   FIELDS[`${apiVersion}/${kind}`];

@@ -1,11 +1,12 @@
 /** What Karmada keeps of the status of an object in a member cluster, and what the template's status comes to from all of them. Models pkg/resourceinterpreter/default/native reflectstatus.go and aggregatestatus.go. */
+import { lookupTable } from '../../../../../base/lookup.ts';
 import { jsonEqual, type JsonObject, type KubeObject } from '../../../../../kube/json/value.ts';
 import { TEMPLATE_GENERATION } from '../names.ts';
 import type { AggregatedStatusItem } from '../types.ts';
 import { jobStatus } from './job-status.ts';
 
 /** By kind, the numbers that are kept and summed up. */
-const NUMBERS: Readonly<Record<string, readonly string[]>> = {
+const NUMBERS: Readonly<Record<string, readonly string[]>> = lookupTable({
   'apps/v1/Deployment': [
     'replicas',
     'updatedReplicas',
@@ -30,7 +31,7 @@ const NUMBERS: Readonly<Record<string, readonly string[]>> = {
     'numberAvailable',
     'numberUnavailable',
   ],
-};
+});
 
 const JOB = 'batch/v1/Job';
 const JOB_FIELDS = ['active', 'succeeded', 'failed', 'conditions', 'startTime', 'completionTime'];

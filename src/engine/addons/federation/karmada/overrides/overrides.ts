@@ -1,4 +1,5 @@
 /** What OverridePolicies change in a template for one cluster. Models pkg/util/overridemanager. */
+import { ownValue } from '../../../../../base/lookup.ts';
 import { jsonPatch, type JsonPatchOperation } from '../../../../../kube/patch/json-patch.ts';
 import type { Container } from '../../../../../kube/types/pod.ts';
 import type { JsonObject, KubeObject } from '../../../../../kube/json/value.ts';
@@ -72,7 +73,7 @@ function markChanges(
   const marks = object.metadata[field];
   const path = ['metadata', field];
   const changes = Object.entries(value)
-    .filter(([name]) => operator === 'add' || marks?.[name] !== undefined)
+    .filter(([name]) => operator === 'add' || ownValue(marks, name) !== undefined)
     .map(([name, text]) => ({ op: operator, path: pointerOf([...path, name]), value: text }));
   return marks === undefined && operator === 'add'
     ? [{ op: 'add', path: pointerOf(path), value: {} }, ...changes]

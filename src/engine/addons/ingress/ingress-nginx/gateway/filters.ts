@@ -1,4 +1,5 @@
 /** What the filters of a rule make of a request: headers, another path or host, a redirect. */
+import { lookupTable } from '../../../../../base/lookup.ts';
 import type { WebRequest } from '../../../../wires/web.ts';
 import { hostOf } from '../headers.ts';
 import type { HeaderFilter, HttpRouteFilter, PathModifier } from './objects.ts';
@@ -32,7 +33,7 @@ function modified(target: string, prefix: string, modifier: PathModifier | undef
 
 type Redirect = NonNullable<HttpRouteFilter['requestRedirect']>;
 
-const USUAL_PORTS: Readonly<Record<string, number>> = { http: 80, https: 443 };
+const USUAL_PORTS: Readonly<Record<string, number>> = lookupTable({ http: 80, https: 443 });
 
 /** Where a redirect leads; `port` is the listener's. */
 function redirectLocationOf(

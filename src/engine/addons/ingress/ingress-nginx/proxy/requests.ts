@@ -2,7 +2,7 @@
 import { must } from '../../../../../base/assert.ts';
 import type { EventId } from '../../../../../protocol/ids.ts';
 import type { SocketEvent } from '../../../../wires/syscall.ts';
-import { isWebRequest, type WebRequest } from '../../../../wires/web.ts';
+import { isWebRequest, loopResponseTo, type WebRequest } from '../../../../wires/web.ts';
 import type { HeaderFilter } from '../gateway/objects.ts';
 import { type GatewayMatch, routeByGateway } from '../gateway/route.ts';
 import type { GatewayBackend } from '../gateway/table.ts';
@@ -58,6 +58,8 @@ function onRequest(turn: Dispatch, event: DataEvent, exchange: EventId): void {
   if (isTlsPort && !request.isTls)
     return answer(turn, asker, { response: plainAtTlsPort(context), backend: '-' });
   if (!isTlsPort && request.isTls) return respondLocally(turn, asker, 400);
+  const loop = loopResponseTo(request);
+  if (loop !== undefined) return answer(turn, asker, { response: loop, backend: '-' });
   const chance = () => context.random.next();
   const byGateway = routeByGateway(table.gateways, event.to.port, request, chance);
   if (byGateway !== undefined) return followRoute(turn, asker, byGateway);

@@ -2,7 +2,7 @@
 import { must } from '../../../../../base/assert.ts';
 import { endpointText, type Endpoint } from '../../../../wires/packet.ts';
 import type { SocketError, SocketEvent } from '../../../../wires/syscall.ts';
-import { isWebResponse, requestPayload } from '../../../../wires/web.ts';
+import { isWebResponse, passedOn, requestPayload } from '../../../../wires/web.ts';
 import { filterHeaders } from '../gateway/filters.ts';
 import { hostOf } from '../headers.ts';
 import { errorTime, print } from '../log-format.ts';
@@ -41,7 +41,7 @@ export function attempt(turn: Dispatch, intent: Intent, backend: Backend): void 
   const { request, settings, asker } = intent;
   const to = nextEndpoint(turn, backend);
   const idle = takeIdle(traffic.pool, to, request.isTls === true);
-  const payload = requestPayload(request);
+  const payload = requestPayload(passedOn(request, asker.request));
   const afterInUs = context.work(context.random.jitterInUs(WORK_IN_US, 0.4));
   let connection: PooledConnection;
   if (idle === undefined) {

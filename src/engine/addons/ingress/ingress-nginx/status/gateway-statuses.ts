@@ -1,4 +1,5 @@
 /** Writes what became of GatewayClasses, Gateways and HTTPRoutes into their status. One that somebody else was faster to change is written at the next look. */
+import { lookupTable } from '../../../../../base/lookup.ts';
 import type { KubeObject } from '../../../../../kube/json/value.ts';
 import type { Context } from '../../../../sim/part.ts';
 import { request } from '../../../../client-go/client.ts';
@@ -6,11 +7,11 @@ import { GROUP } from '../gateway/objects.ts';
 import { withClient } from './status-sync.ts';
 import type { Reporting } from './types.ts';
 
-const PLURALS: Readonly<Record<string, string>> = {
+const PLURALS: Readonly<Record<string, string>> = lookupTable({
   GatewayClass: 'gatewayclasses',
   Gateway: 'gateways',
   HTTPRoute: 'httproutes',
-};
+});
 
 function writeStatus(reporting: Reporting, object: KubeObject, context: Context): Reporting {
   const { namespace, name = '' } = object.metadata;

@@ -1,4 +1,5 @@
 /** What a new index is like: what was asked for, over what templates say of its name. */
+import { lookupTable } from '../../../../../base/lookup.ts';
 import { isObject, type JsonObject } from '../../../../../kube/json/value.ts';
 import { patternOf } from '../documents/analysis.ts';
 import { MappingProblem, readMappings } from '../documents/mapping.ts';
@@ -7,7 +8,13 @@ import type { ClusterState, Index } from './types.ts';
 
 const DELAY_IN_MS = 60_000;
 const REFRESH_IN_MS = 1000;
-const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+const UNITS: Readonly<Record<string, number>> = lookupTable({
+  ms: 1,
+  s: 1000,
+  m: 60_000,
+  h: 3_600_000,
+  d: 86_400_000,
+});
 
 /** `1m`, `500ms`, `-1`. Undefined: it is no such text. */
 export function durationInMs(text: string): number | undefined {

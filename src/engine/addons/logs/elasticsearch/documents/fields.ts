@@ -1,4 +1,5 @@
 /** What a document says at a path: objects with fields in them and names with points come to the same. */
+import { ownValue } from '../../../../../base/lookup.ts';
 import { isObject, type JsonObject } from '../../../../../kube/json/value.ts';
 
 export type Leaf = string | number | boolean;
@@ -16,9 +17,9 @@ function gather(value: unknown, path: string, into: Leaf[]): void {
     return;
   }
   if (!isObject(value)) return;
-  if (value[path] !== undefined) gather(value[path], '', into);
+  if (ownValue(value, path) !== undefined) gather(ownValue(value, path), '', into);
   for (let at = path.indexOf('.'); at >= 0; at = path.indexOf('.', at + 1)) {
-    const inner = value[path.slice(0, at)];
+    const inner = ownValue(value, path.slice(0, at));
     if (inner !== undefined) gather(inner, path.slice(at + 1), into);
   }
 }

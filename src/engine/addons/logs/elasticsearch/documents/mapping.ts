@@ -1,4 +1,5 @@
 /** Types of fields: what an index was told, and what it makes of fields that it has not seen before. Models index/mapper/DynamicFieldsBuilder. */
+import { lookupTable, ownValue, setOwnValue } from '../../../../../base/lookup.ts';
 import { isObject, type JsonObject } from '../../../../../kube/json/value.ts';
 import { parseTimeUs } from '../../../../../kube/notation/time.ts';
 import { patternOf } from './analysis.ts';
@@ -35,7 +36,7 @@ export const NO_RULES: MappingRules = { mapping: {}, templates: [] };
 const FIELDS_MAX = 1000;
 
 /** Types that are found in the same way here. */
-const ALIKE: Readonly<Record<string, FieldType>> = {
+const ALIKE: Readonly<Record<string, FieldType>> = lookupTable({
   text: 'text',
   match_only_text: 'text',
   keyword: 'keyword',
@@ -52,7 +53,7 @@ const ALIKE: Readonly<Record<string, FieldType>> = {
   scaled_float: 'double',
   boolean: 'boolean',
   date: 'date',
-};
+});
 
 /** Says what is wrong with a mapping, in Elasticsearch's words. */
 export class MappingProblem extends Error {
@@ -130,13 +131,13 @@ function kindOf(value: Leaf): string {
   return DATE.test(value) ? 'date' : 'string';
 }
 
-const USUAL: Readonly<Record<string, JsonObject>> = {
+const USUAL: Readonly<Record<string, JsonObject>> = lookupTable({
   boolean: { type: 'boolean' },
   long: { type: 'long' },
   double: { type: 'float' },
   date: { type: 'date' },
   string: { type: 'text', fields: { keyword: { type: 'keyword', ignore_above: 256 } } },
-};
+});
 
 /** Fields that a document brings along; the same mapping when all of them are known. */
 export function mappingWith({ mapping, templates }: MappingRules, source: JsonObject): Mapping {
@@ -191,7 +192,7 @@ export function valueFor({ type, ignoreAbove }: Field, value: Leaf): string | nu
 /** Why an index cannot take a document, or undefined. */
 export function problemOf(mapping: Mapping, source: JsonObject): string | undefined {
   for (const [path, value] of leavesOf(source)) {
-    const field = mapping[path];
+    const field = ownValue(mapping, path);
     if (field === undefined || field.type === 'text' || field.type === 'keyword') continue;
     if (valueFor(field, value) === undefined)
       return `failed to parse field [${path}] of type [${field.type}] in document. Preview of field's value: '${String(value)}'`;
@@ -207,7 +208,7 @@ export function mappingJson(mapping: Mapping): JsonObject {
     let place = root;
     path.forEach((word, i) => {
       const properties = (place['properties'] ??= {}) as Record<string, Record<string, unknown>>;
-      place = properties[word] ??= {};
+      place = ownValue(properties, word) ?? setOwnValue(properties, word, {});
       if (i < path.length - 1) return;
       const shown = {
         type: type === 'double' ? 'float' : type,

@@ -1,4 +1,5 @@
 /** Aggregations: counted in each shard, put together by whoever was asked. */
+import { lookupTable, ownValue } from '../../../../../base/lookup.ts';
 import { isObject, type JsonObject } from '../../../../../kube/json/value.ts';
 import { isoTime } from '../documents/iso-time.ts';
 import type { Mapping } from '../documents/mapping.ts';
@@ -37,7 +38,7 @@ export type AggregationResult =
 
 export type AggregationResults = Readonly<Record<string, AggregationResult>>;
 
-const UNITS: Readonly<Record<string, number>> = {
+const UNITS: Readonly<Record<string, number>> = lookupTable({
   ms: 1,
   s: 1000,
   m: 60_000,
@@ -46,7 +47,7 @@ const UNITS: Readonly<Record<string, number>> = {
   hour: 3_600_000,
   d: 86_400_000,
   day: 86_400_000,
-};
+});
 
 function intervalOf(body: JsonObject): number {
   const text = body['fixed_interval'] ?? body['calendar_interval'] ?? body['interval'];
@@ -202,7 +203,7 @@ function both(a: AggregationResult | undefined, b: AggregationResult): Aggregati
 export function reduceAggregations(all: readonly AggregationResults[]): AggregationResults {
   const sum: Record<string, AggregationResult> = {};
   for (const one of all)
-    for (const [name, counted] of Object.entries(one)) sum[name] = both(sum[name], counted);
+    for (const [name, counted] of Object.entries(one)) sum[name] = both(ownValue(sum, name), counted);
   return sum;
 }
 
@@ -236,7 +237,7 @@ const BUCKETS_MAX = 65_536;
 export function aggregationsJson(aggregations: Aggregations, counted: AggregationResults): JsonObject {
   return Object.fromEntries(
     Object.entries(aggregations).map(([name, one]) => {
-      const own = counted[name];
+      const own = ownValue(counted, name);
       if (!('below' in one)) {
         const empty = { count: 0, sum: 0, least: 0, most: 0, values: new Set<Value>() };
         return [name, metricJson(one.kind, own === undefined || 'buckets' in own ? empty : own)];

@@ -1,12 +1,14 @@
+import { lookupTable } from '../../../../../base/lookup.ts';
+
 /** `now-15m`, `now/d`, `now-1d/d+2h`. Models common/time/JavaDateMathParser. */
-const UNITS: Readonly<Record<string, number>> = {
+const UNITS: Readonly<Record<string, number>> = lookupTable({
   s: 1000,
   m: 60_000,
   h: 3_600_000,
   H: 3_600_000,
   d: 86_400_000,
   w: 604_800_000,
-};
+});
 
 /** Milliseconds since 1970; undefined where it is no such text. Months and years are left out. */
 export function dateMath(text: string, nowMs: number): number | undefined {

@@ -1,4 +1,5 @@
 /** Kibana's query language: `kubernetes.pod.name: web-* and not message: "GET /healthz"`. */
+import { lookupTable } from '../../../../../base/lookup.ts';
 import { DEPTH_MAX, QuerySyntaxError, type ParseResult, runParser } from './parse-result.ts';
 import { ALL, allOf, ANY_FIELD, anyOf, type Bounds, not, type Query } from './query.ts';
 
@@ -52,7 +53,12 @@ const isKeyword = ({ kind, text }: Token, ...words: readonly string[]) =>
 const isSign = ({ kind, text }: Token, ...signs: readonly string[]) =>
   kind === 'sign' && signs.includes(text);
 
-const BOUNDS: Readonly<Record<string, keyof Bounds>> = { '<': 'lt', '<=': 'lte', '>': 'gt', '>=': 'gte' };
+const BOUNDS: Readonly<Record<string, keyof Bounds>> = lookupTable({
+  '<': 'lt',
+  '<=': 'lte',
+  '>': 'gt',
+  '>=': 'gte',
+});
 
 class Reader {
   private readonly tokens: readonly Token[];

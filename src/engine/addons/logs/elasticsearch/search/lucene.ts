@@ -1,4 +1,5 @@
 /** The query string syntax: `+message:error -stream:stdout kubernetes.pod.name:(web* OR api*) took:[10 TO 50}`. */
+import { lookupTable } from '../../../../../base/lookup.ts';
 import { DEPTH_MAX, QuerySyntaxError, type ParseResult, runParser } from './parse-result.ts';
 import { ALL, ANY_FIELD, type Bounds, type Operator, type Query } from './query.ts';
 
@@ -19,7 +20,12 @@ interface Clause {
 const WORD = /(?:\\.|[^\s\\():"[\]{}^~])+/suy;
 const BOUND = /\s*(?:"((?:\\.|[^"\\])*)"|((?:\\.|[^\s\\"\]}])+))/suy;
 const COMPARED = /^(<=|>=|<|>)(.+)$/s;
-const BOUNDS: Readonly<Record<string, keyof Bounds>> = { '<': 'lt', '<=': 'lte', '>': 'gt', '>=': 'gte' };
+const BOUNDS: Readonly<Record<string, keyof Bounds>> = lookupTable({
+  '<': 'lt',
+  '<=': 'lte',
+  '>': 'gt',
+  '>=': 'gte',
+});
 
 const plain = (word: string) => word.replace(/\\(.)/gs, '$1');
 const isWild = (word: string) => /(?:^|[^\\])[*?]/.test(word);

@@ -1,4 +1,5 @@
 /** The elected master: it carries out tasks one batch after the other, and a change counts when a majority has it. Models cluster/coordination/FollowersChecker. */
+import { lookupTable } from '../../../../../base/lookup.ts';
 import { reroute } from '../cluster/allocation.ts';
 import { applyClusterTask } from '../cluster/change.ts';
 import { healthOf } from '../cluster/health.ts';
@@ -22,10 +23,10 @@ const CHECK_IN_US = 1_000_000;
 const CHECK_LIMIT_IN_US = 10_000_000;
 const SILENCES_MAX = 3;
 
-const STATUS: Readonly<Record<string, number>> = {
+const STATUS: Readonly<Record<string, number>> = lookupTable({
   index_not_found_exception: 404,
   resource_not_found_exception: 404,
-};
+});
 
 export const majorityOf = (voters: readonly string[]): number => Math.floor(voters.length / 2) + 1;
 

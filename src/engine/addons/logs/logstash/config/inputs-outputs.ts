@@ -2,6 +2,7 @@
  * The input and output plugins. Models logstash-input-beats, logstash-output-elasticsearch and
  * logstash-output-stdout.
  */
+import { lookupTable } from '../../../../../base/lookup.ts';
 import { decorationOf } from '../filters/filter.ts';
 import type { Event } from '../event.ts';
 import { missingPlugin, Settings } from './settings.ts';
@@ -52,12 +53,12 @@ const ELASTICSEARCH_SETTINGS = [
   'ecs_compatibility',
   'ilm_enabled',
 ];
-const CODECS: Readonly<Record<string, Codec>> = {
+const CODECS: Readonly<Record<string, Codec>> = lookupTable({
   rubydebug: 'rubydebug',
   json: 'json_lines',
   json_lines: 'json_lines',
   dots: 'dots',
-};
+});
 
 export function inputOf(plugin: PluginNode): BeatsInput {
   if (plugin.name !== 'beats') throw missingPlugin('input', plugin, ['beats']);

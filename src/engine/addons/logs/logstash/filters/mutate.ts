@@ -1,4 +1,5 @@
 /** Changes fields, in an order of its own whatever that of the settings is. Models the plugin logstash-filter-mutate. */
+import { lookupTable } from '../../../../../base/lookup.ts';
 import { LIMITS } from '../../../../../base/limits.ts';
 import { MatchLimitError } from '../../../../../base/pattern/matcher.ts';
 import { type Pattern, replaceMatches } from '../../../../../base/pattern/pattern.ts';
@@ -60,14 +61,14 @@ function numberOf(value: Json): number {
   return Number.isFinite(number) ? number : 0;
 }
 
-const KINDS: Readonly<Record<string, (value: Json) => Json>> = {
+const KINDS: Readonly<Record<string, (value: Json) => Json>> = lookupTable({
   integer: (value) => Math.trunc(numberOf(value)),
   integer_eu: (value) => Math.trunc(numberOf(String(value).replaceAll('.', '').replace(',', '.'))),
   float: numberOf,
   float_eu: (value) => numberOf(String(value).replaceAll('.', '').replace(',', '.')),
   string: stringifyFieldValue,
   boolean: (value) => (TRUE.test(String(value)) ? true : FALSE.test(String(value)) ? false : value),
-};
+});
 
 const capitalized = (text: string) => text.charAt(0).toUpperCase() + text.slice(1).toLowerCase();
 

@@ -1,4 +1,5 @@
 /** Times by patterns of Joda, which Logstash takes: `dd/MMM/yyyy:HH:mm:ss Z`. Models org.joda.time.format.DateTimeFormat, in English. */
+import { lookupTable } from '../../../../../base/lookup.ts';
 import { escapePattern } from '../../../../../base/pattern/dialects.ts';
 import { tryPattern } from '../../../../../base/pattern/pattern.ts';
 import { civilFromDays, daysFromCivil } from '../../../../../kube/notation/time.ts';
@@ -63,7 +64,7 @@ export function jodaText(pattern: string, unixUs: number): string {
   const hour = Math.floor(clock / 3600);
   const weekday = WEEKDAYS[((days % 7) + 7) % 7] as string;
   const monthName = MONTHS[month - 1] as string;
-  const fields: Readonly<Record<string, (count: number) => string>> = {
+  const fields: Readonly<Record<string, (count: number) => string>> = lookupTable({
     Y: (count) => yearText(year, count),
     y: (count) => yearText(year, count),
     x: (count) => yearText(weekOf(days).year, count),
@@ -83,7 +84,7 @@ export function jodaText(pattern: string, unixUs: number): string {
         .padEnd(count, '0')
         .slice(0, count),
     Z: (count) => (count === 1 ? '+0000' : '+00:00'),
-  };
+  });
   return tokensOf(pattern)
     .map(({ letter, count, text }) => fields[letter]?.(count) ?? text)
     .join('');

@@ -1,4 +1,5 @@
 /** Conditions on labels: `severity="page"`, `job=~"web|shop"`. Models pkg/labels of Alertmanager. */
+import { lookupTable, ownValue } from '../../../../../base/lookup.ts';
 import { matchesRegexp, regexpError } from '../../../../../base/go/regexp.ts';
 import type { Labels } from './labels.ts';
 
@@ -10,7 +11,7 @@ export interface Matcher {
 }
 
 const SHAPE = /^\s*([a-zA-Z_:][a-zA-Z0-9_:]*)\s*(=~|!~|!=|=)\s*(?:"((?:[^"\\]|\\.)*)"|([^"]*?))\s*$/s;
-const ESCAPES: Readonly<Record<string, string>> = { n: '\n', '"': '"', '\\': '\\' };
+const ESCAPES: Readonly<Record<string, string>> = lookupTable({ n: '\n', '"': '"', '\\': '\\' });
 
 /** Unlike Prometheus, Alertmanager does not let `.` match a newline. */
 const anchored = (pattern: string): string => `^(?:${pattern})$`;
@@ -35,7 +36,7 @@ export function matcherText({ name, value, isRegex, isEqual }: Matcher): string 
 
 export function matches(matchers: readonly Matcher[], labels: Labels): boolean {
   return matchers.every(({ name, value, isRegex, isEqual }) => {
-    const own = labels[name] ?? '';
+    const own = ownValue(labels, name) ?? '';
     const fits = isRegex ? matchesRegexp(anchored(value), own) : own === value;
     return fits === isEqual;
   });

@@ -1,4 +1,5 @@
 /** What keeps an alert from being told: a silence that a person set, or a greater alert. Models silence/silence.go and inhibit/inhibit.go. */
+import { ownValue } from '../../../../../base/lookup.ts';
 import type { InhibitRule } from '../config/config.ts';
 import { type Alert, isResolved } from './alert.ts';
 import type { Labels } from './labels.ts';
@@ -44,7 +45,7 @@ export function inhibitedBy(
     for (const { source, target, equal } of relevant) {
       if (!matches(source, alert.labels)) continue;
       if (matches(source, labels) && matches(target, alert.labels)) continue;
-      if (equal.every((name) => (labels[name] ?? '') === (alert.labels[name] ?? '')))
+      if (equal.every((name) => (ownValue(labels, name) ?? '') === (ownValue(alert.labels, name) ?? '')))
         found.add(alert.fingerprint);
     }
   }

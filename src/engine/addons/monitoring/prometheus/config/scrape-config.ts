@@ -1,4 +1,5 @@
 /** An entry of `scrape_configs`: read, completed from `global` and checked. Models config/config.go (ScrapeConfig) of Prometheus. */
+import { lookupTable } from '../../../../../base/lookup.ts';
 import { intervalError } from './interval.ts';
 import { parseDuration } from '../../../../../protocol/addons/prometheus-operator/duration.ts';
 import { isObject, type JsonObject } from '../../../../../kube/json/value.ts';
@@ -97,7 +98,7 @@ const SHAPE: Shape = {
 };
 const DISCOVERIES = Object.keys(SHAPE).filter((name) => /_sd_configs$|^static_configs$/.test(name));
 
-const PROTOCOLS: Readonly<Record<string, string>> = {
+const PROTOCOLS: Readonly<Record<string, string>> = lookupTable({
   'OpenMetricsText0.0.1': 'application/openmetrics-text;version=0.0.1',
   'OpenMetricsText1.0.0': 'application/openmetrics-text;version=1.0.0',
   'OpenMetricsText2.0.0': 'application/openmetrics-text;version=2.0.0',
@@ -105,7 +106,7 @@ const PROTOCOLS: Readonly<Record<string, string>> = {
     'application/vnd.google.protobuf;proto=io.prometheus.client.MetricFamily;encoding=delimited',
   'PrometheusText0.0.4': 'text/plain;version=0.0.4',
   'PrometheusText1.0.0': 'text/plain;version=1.0.0',
-};
+});
 const DEFAULT_PROTOCOLS = [
   'OpenMetricsText1.0.0',
   'OpenMetricsText0.0.1',

@@ -1,4 +1,5 @@
 /** prometheus.yml as a whole. Models config/config.go of Prometheus. */
+import { ownValue } from '../../../../../base/lookup.ts';
 import { intervalError } from './interval.ts';
 import { fromPathGlob } from '../../../../../base/pattern/dialects.ts';
 import { tryPattern } from '../../../../../base/pattern/pattern.ts';
@@ -98,7 +99,7 @@ function filesLike(pattern: string, files: Files, folder: string): readonly stri
 function ruleFilesOf(patterns: unknown, files: Files, folder: string): readonly RuleFileGroups[] {
   const names = listOf(patterns).flatMap((pattern) => filesLike(String(pattern), files, folder));
   return names.map((file) => {
-    const parsed = parseManifestValue(files[file] ?? '');
+    const parsed = parseManifestValue(ownValue(files, file) ?? '');
     if ('problem' in parsed) throw new ConfigProblem(`${file}: ${parsed.problem}`);
     const read = readRuleGroups(isObject(parsed.value) ? parsed.value['groups'] : []);
     if ('errors' in read) throw new ConfigProblem(`${file}: ${read.errors.join('\n')}`);
@@ -139,7 +140,7 @@ export function readServerConfig(
   path: string,
   files: Files,
 ): { readonly config: ServerConfig } | { readonly error: string } {
-  const text = files[path];
+  const text = ownValue(files, path);
   if (text === undefined) return { error: `open ${path}: no such file or directory` };
   const parsed = parseManifestValue(text);
   const failed = (problem: string) => ({ error: `parsing YAML file ${path}: ${problem}` });

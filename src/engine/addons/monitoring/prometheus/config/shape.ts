@@ -1,10 +1,11 @@
 /** What the YAML decoder of Prometheus (go.yaml.in/yaml, strict) says about fields that nobody knows and values of the wrong kind. */
+import { lookupTable, ownValue } from '../../../../../base/lookup.ts';
 import { isObject } from '../../../../../kube/json/value.ts';
 
 /** Fields of a struct, each with its Go type, or with the struct that lies below. */
 export type Shape = Readonly<Record<string, string>>;
 
-const TAGS: Readonly<Record<string, string>> = { string: 'str', number: 'int', boolean: 'bool' };
+const TAGS: Readonly<Record<string, string>> = lookupTable({ string: 'str', number: 'int', boolean: 'bool' });
 
 function tagOf(value: unknown): string {
   if (Array.isArray(value)) return '!!seq';
@@ -17,7 +18,7 @@ function isScalar(value: unknown): boolean {
   return !Array.isArray(value) && !isObject(value);
 }
 
-const FITS: Readonly<Record<string, (value: unknown) => boolean>> = {
+const FITS: Readonly<Record<string, (value: unknown) => boolean>> = lookupTable({
   string: isScalar,
   'model.LabelNames': Array.isArray,
   '[]string': Array.isArray,
@@ -26,7 +27,7 @@ const FITS: Readonly<Record<string, (value: unknown) => boolean>> = {
   int: (value) => typeof value === 'number' && Number.isInteger(value),
   bool: (value) => typeof value === 'boolean',
   'map[string]string': (value) => isObject(value) && Object.values(value).every(isScalar),
-};
+});
 
 function shown(value: unknown): string {
   if (!isScalar(value)) return '';
@@ -40,7 +41,7 @@ export function fieldsProblem(value: unknown, shape: Shape, type: string): strin
   if (value !== null && value !== undefined && !isObject(value))
     complaints.push(`cannot unmarshal ${tagOf(value)}${shown(value)} into ${type}`);
   for (const [name, inner] of Object.entries(isObject(value) ? value : {})) {
-    const wanted = shape[name];
+    const wanted = ownValue(shape, name);
     if (wanted === undefined) complaints.push(`field ${name} not found in type ${type}`);
     else if (inner !== null && !(FITS[wanted]?.(inner) ?? true))
       complaints.push(`cannot unmarshal ${tagOf(inner)}${shown(inner)} into ${wanted}`);

@@ -2,8 +2,9 @@
  * Texts in quotes as Go writes and reads them (package strconv; util/strutil/quote.go of Prometheus). Bytes that are no UTF-8 stand in a
  * text as lone surrogates U+DC80 … U+DCFF, one for each byte.
  */
+import { lookupTable } from '../../../../../base/lookup.ts';
 
-const ESCAPES: Readonly<Record<string, string>> = {
+const ESCAPES: Readonly<Record<string, string>> = lookupTable({
   '\u0007': String.raw`\a`,
   '\b': String.raw`\b`,
   '\f': String.raw`\f`,
@@ -12,7 +13,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
   '\t': String.raw`\t`,
   '\v': String.raw`\v`,
   '\\': '\\\\',
-};
+});
 const PRINTABLE = /^[\p{L}\p{M}\p{N}\p{P}\p{S} ]$/u;
 const PLAIN_TEXT = /^[ !#-[\]-~]*$/;
 const FIRST_BYTE = 0xdc00;
@@ -41,7 +42,7 @@ export function quoteChar(char: string): string {
   return `'${escaped(char, "'")}'`;
 }
 
-const SHORT: Readonly<Record<string, string>> = {
+const SHORT: Readonly<Record<string, string>> = lookupTable({
   a: '\u0007',
   b: '\b',
   f: '\f',
@@ -52,7 +53,7 @@ const SHORT: Readonly<Record<string, string>> = {
   '\\': '\\',
   "'": "'",
   '"': '"',
-};
+});
 const ESCAPE = /\\(?:([0-7]{3})|x([0-9a-fA-F]{2})|u([0-9a-fA-F]{4})|U([0-9a-fA-F]{8})|(.))/gsu;
 
 /** What a text in quotes of either kind, or in backquotes, stands for. Its escapes must be sound. */

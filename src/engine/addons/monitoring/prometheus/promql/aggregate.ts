@@ -1,4 +1,5 @@
 /** Aggregations: many series become few. Models aggregation, aggregationK and aggregationCountValues of promql/engine.go of Prometheus. */
+import { lookupTable } from '../../../../../base/lookup.ts';
 import { generalFloat, plainFloat } from '../go/float.ts';
 import { keeping, keyOf, type Labels, METRIC_NAME, withLabel, without } from '../labels.ts';
 import { newRow, QueryProblem, type Row } from './rows.ts';
@@ -102,7 +103,7 @@ function deviating(): Accumulator {
   return { add: (value) => variance.add(value), result: () => Math.sqrt(variance.result()) };
 }
 
-const ACCUMULATORS: Readonly<Record<string, () => Accumulator>> = {
+const ACCUMULATORS: Readonly<Record<string, () => Accumulator>> = lookupTable({
   sum: summing,
   avg: averaging,
   count: counting,
@@ -111,7 +112,7 @@ const ACCUMULATORS: Readonly<Record<string, () => Accumulator>> = {
   max: folding((value, most) => (most < value || Number.isNaN(most) ? value : most)),
   stdvar: () => new Variance(),
   stddev: deviating,
-};
+});
 
 /** One row a group: its values at each step through a function of them. */
 function folded(

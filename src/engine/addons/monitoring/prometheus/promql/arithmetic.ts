@@ -1,10 +1,11 @@
 /** Operators between two numbers. Models scalarBinop and vectorElemBinop of promql/engine.go of Prometheus. */
+import { lookupTable } from '../../../../../base/lookup.ts';
 import { atan2, pow } from '../go/elementary.ts';
 import { type BinaryOperator, isComparison } from './syntax.ts';
 
 export type NumberOperation = (left: number, right: number) => number;
 
-const ARITHMETIC: Readonly<Record<string, NumberOperation>> = {
+const ARITHMETIC: Readonly<Record<string, NumberOperation>> = lookupTable({
   '+': (left, right) => left + right,
   '-': (left, right) => left - right,
   '*': (left, right) => left * right,
@@ -12,16 +13,16 @@ const ARITHMETIC: Readonly<Record<string, NumberOperation>> = {
   '%': (left, right) => left % right,
   '^': pow,
   atan2,
-};
+});
 
-const COMPARISONS: Readonly<Record<string, (left: number, right: number) => boolean>> = {
+const COMPARISONS: Readonly<Record<string, (left: number, right: number) => boolean>> = lookupTable({
   '==': (left, right) => left === right,
   '!=': (left, right) => left !== right,
   '<': (left, right) => left < right,
   '>': (left, right) => left > right,
   '<=': (left, right) => left <= right,
   '>=': (left, right) => left >= right,
-};
+});
 
 export function comparisonOf(
   operator: BinaryOperator,

@@ -1,4 +1,5 @@
 /** Computes expressions at one time or over a span. Models promql/engine.go of Prometheus; native histograms are left out. */
+import { lookupTable } from '../../../../../base/lookup.ts';
 import { openMetricsFloat } from '../go/float.ts';
 import { type Labels, NO_LABELS, valueOf, withLabel, withoutMetric } from '../labels.ts';
 import { aggregate, aggregateQuantile, countValues, selectRows } from './aggregate.ts';
@@ -536,7 +537,10 @@ export function instantValue(
   });
 }
 
-const DOCUMENTED: Readonly<Record<string, string>> = { matrix: 'range vector', string: 'string' };
+const DOCUMENTED: Readonly<Record<string, string>> = lookupTable({
+  matrix: 'range vector',
+  string: 'string',
+});
 
 /** An expression from `startMs` to `endMs`, every `stepInMs`. */
 export function rangeQuery(

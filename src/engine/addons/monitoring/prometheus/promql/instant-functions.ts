@@ -1,7 +1,8 @@
 /** Functions of a single value. Models promql/functions.go of Prometheus. */
+import { lookupTable } from '../../../../../base/lookup.ts';
 import * as elementary from '../go/elementary.ts';
 
-export const VALUE_FUNCTIONS: Readonly<Record<string, (value: number) => number>> = {
+export const VALUE_FUNCTIONS: Readonly<Record<string, (value: number) => number>> = lookupTable({
   abs: Math.abs,
   ceil: Math.ceil,
   floor: Math.floor,
@@ -25,7 +26,7 @@ export const VALUE_FUNCTIONS: Readonly<Record<string, (value: number) => number>
   rad: (value) => (value * Math.PI) / 180,
   deg: (value) => (value * 180) / Math.PI,
   sgn: (value) => (value < 0 ? -1 : value > 0 ? 1 : value),
-};
+});
 
 /** Ties go up. */
 export function roundTo(value: number, nearest: number): number {

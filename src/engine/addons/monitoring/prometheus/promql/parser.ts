@@ -3,6 +3,7 @@
  * where Prometheus goes on after the first. For that this parser recovers as one made by goyacc does: it gives up the innermost construct that has
  * words for its failure, goes on behind it, and skips what still does not fit.
  */
+import { lookupTable } from '../../../../../base/lookup.ts';
 import { describeLimit, LIMITS } from '../../../../../base/limits.ts';
 import { fixedFloat, parseFloat64 } from '../go/float.ts';
 import { parseDuration } from '../../../../../protocol/addons/prometheus-operator/duration.ts';
@@ -42,7 +43,7 @@ class Abandoned extends Error {}
 /** Words that must fit after an error before another one counts as new. */
 const RECOVERY = 3;
 
-const PRECEDENCE: Readonly<Record<string, number>> = {
+const PRECEDENCE: Readonly<Record<string, number>> = lookupTable({
   or: 1,
   and: 2,
   unless: 2,
@@ -61,7 +62,7 @@ const PRECEDENCE: Readonly<Record<string, number>> = {
   '%': 5,
   atan2: 5,
   '^': 6,
-};
+});
 const UNARY_PRECEDENCE = 6;
 const WITH_PARAMETER: ReadonlySet<string> = new Set([
   'topk',

@@ -1,4 +1,5 @@
 /** Functions over the samples of a window of time. Models promql/functions.go of Prometheus. */
+import { lookupTable } from '../../../../../base/lookup.ts';
 import { fixedFloat } from '../go/float.ts';
 import { QueryProblem } from './rows.ts';
 import { Mean, quantileOf, sortedValues, Sum } from './sums.ts';
@@ -169,7 +170,7 @@ const lastSmallest = best((value, least) => value <= least);
 const valueAt = ({ values }: Window, at: number) => values[at] as number;
 const secondsAt = ({ times }: Window, at: number) => (times[at] as number) / 1000;
 
-export const RANGE_FUNCTIONS: Readonly<Record<string, RangeFunction>> = {
+export const RANGE_FUNCTIONS: Readonly<Record<string, RangeFunction>> = lookupTable({
   rate: extrapolated(true, true),
   increase: extrapolated(true, false),
   delta: extrapolated(false, false),
@@ -203,7 +204,7 @@ export const RANGE_FUNCTIONS: Readonly<Record<string, RangeFunction>> = {
     return slope * seconds + value;
   },
   double_exponential_smoothing: smoothed,
-};
+});
 
 /** Functions that give a sample of the series itself: the metric keeps its name. */
 export const KEEPING_NAMES: ReadonlySet<string> = new Set(['first_over_time', 'last_over_time']);

@@ -1,4 +1,5 @@
 /** Fills a template with data. Models text/template/exec.go of Go. */
+import { ownValue } from '../../../../../base/lookup.ts';
 import { describeLimit, LIMITS } from '../../../../../base/limits.ts';
 import { quote } from '../go/quote.ts';
 import { GoInt, GoStruct, type GoValue, isGoMap, typeName, valueText } from '../go/value.ts';
@@ -206,7 +207,7 @@ class Executor {
       else if (isGoMap(inner))
         // As with the option missingkey=zero: the zero value of the map's type.
         inner = Object.hasOwn(inner, field)
-          ? inner[field]
+          ? ownValue(inner, field)
           : typeName(inner) === 'map[string]string'
             ? ''
             : undefined;

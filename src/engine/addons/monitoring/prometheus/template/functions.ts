@@ -1,4 +1,5 @@
 /** Functions of every Go template. Models text/template/funcs.go. */
+import { lookupTable } from '../../../../../base/lookup.ts';
 import { sprint, sprintf } from '../go/printf.ts';
 import { GoInt, type GoValue, isGoMap, valueText } from '../go/value.ts';
 
@@ -89,13 +90,13 @@ function sliced(value: GoValue, bounds: readonly GoValue[]): GoValue {
   return value.slice(from, to) as GoValue;
 }
 
-const HTML: Readonly<Record<string, string>> = {
+const HTML: Readonly<Record<string, string>> = lookupTable({
   '<': '&lt;',
   '>': '&gt;',
   '&': '&amp;',
   "'": '&#39;',
   '"': '&#34;',
-};
+});
 
 export function escapeQuery(text: string): string {
   return encodeURIComponent(text)
@@ -109,7 +110,7 @@ const anything = (call: TemplateFunction['call']): TemplateFunction => ({
   call,
 });
 
-export const BUILT_IN: Readonly<Record<string, TemplateFunction>> = {
+export const BUILT_IN: Readonly<Record<string, TemplateFunction>> = lookupTable({
   eq: { takes: ['any', 'any'], isVariadic: true, call: (first, ...others) => equals(first, others) },
   ne: { takes: ['any', 'any'], call: (left, right) => !equals(left, [right]) },
   lt: ordered((a, b) => a < b),
@@ -135,4 +136,4 @@ export const BUILT_IN: Readonly<Record<string, TemplateFunction>> = {
     sprint(args).replace(/[\\'"<>&=\n]/g, (char) => (char === '\n' ? String.raw`\u000A` : `\\${char}`)),
   ),
   urlquery: anything((...args) => escapeQuery(sprint(args))),
-};
+});

@@ -1,4 +1,5 @@
 /** Holds Pods, and what makes Pods, against the standard that their Namespace asks for. Models plugin/pkg/admission/security/podsecurity. */
+import { lookupTable } from '../../../../../base/lookup.ts';
 import type { PodLike } from '../../pod-security/check.ts';
 import { compareLevels, securityPolicyOf, type Standard, standardText } from '../../pod-security/standard.ts';
 import { violationsOf, violationsText } from '../../pod-security/violations.ts';
@@ -22,7 +23,7 @@ const IGNORED: ReadonlySet<string> = new Set([
 const inSpec = (object: KubeObject) => (object['spec'] as { readonly template?: PodLike }).template;
 
 /** Where the kinds that make Pods keep what the Pods will be. */
-const TEMPLATES: Readonly<Record<string, (object: KubeObject) => PodLike | undefined>> = {
+const TEMPLATES: Readonly<Record<string, (object: KubeObject) => PodLike | undefined>> = lookupTable({
   ReplicationController: inSpec,
   PodTemplate: (object) => object['template'] as PodLike | undefined,
   ReplicaSet: inSpec,
@@ -31,7 +32,7 @@ const TEMPLATES: Readonly<Record<string, (object: KubeObject) => PodLike | undef
   DaemonSet: inSpec,
   Job: inSpec,
   CronJob: (object) => inSpec((object['spec'] as { readonly jobTemplate: KubeObject }).jobTemplate),
-};
+});
 
 export const podSecurity: Stage = (call, world) => {
   const { info, object } = call;

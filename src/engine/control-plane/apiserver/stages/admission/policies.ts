@@ -1,4 +1,5 @@
 /** ValidatingAdmissionPolicy: what policies say of a write, as soon as somebody has bound one. Models apiserver pkg/admission/plugin/policy. */
+import { lookupTable } from '../../../../../base/lookup.ts';
 import { readCustomKinds } from '../../../../../kube/schema/custom-resources/read-custom-kinds.ts';
 import type { SortedMap } from '../../../../../base/collections/sorted-map.ts';
 import { kindOf, type Resource } from '../../../../../kube/kinds/kinds.ts';
@@ -23,12 +24,12 @@ export const POLICY_KINDS: readonly string[] = [
   MUTATING_BINDINGS,
 ];
 
-const OPERATIONS: Readonly<Record<string, AdmissionAttributes['operation']>> = {
+const OPERATIONS: Readonly<Record<string, AdmissionAttributes['operation']>> = lookupTable({
   create: 'CREATE',
   update: 'UPDATE',
   patch: 'UPDATE',
   delete: 'DELETE',
-};
+});
 
 export function admissionRequestOf(call: Call, resource: Resource, world: StageWorld): AdmissionAttributes {
   const { info, user, current } = call;
@@ -71,11 +72,11 @@ export function paramsIn(
   );
 }
 
-const CODES: Readonly<Record<string, number>> = {
+const CODES: Readonly<Record<string, number>> = lookupTable({
   Forbidden: 403,
   RequestEntityTooLarge: 413,
   Unauthorized: 401,
-};
+});
 
 function refusalOf(resource: Resource, name: string, message: string, reason: string): Status {
   const status = forbidden(resource, name, message, [{ message }]);

@@ -1,4 +1,5 @@
 /** What a RuntimeClass adds to the Pods that name it. Models plugin/pkg/admission/runtimeclass. */
+import { ownValue } from '../../../../../base/lookup.ts';
 import { compareQuantities, parseQuantity } from '../../../../../kube/notation/quantity.ts';
 import { forbidden, type Status } from '../../../../../kube/api/status.ts';
 import { mergeTolerations } from '../../../../../kube/pods/tolerations.ts';
@@ -41,10 +42,10 @@ function withScheduling(pod: Pod, { scheduling }: RuntimeClass): Pod | Status {
   if (scheduling === undefined) return pod;
   const own = pod.spec.nodeSelector ?? {};
   for (const [key, value] of Object.entries(scheduling.nodeSelector ?? {}))
-    if (own[key] !== undefined && own[key] !== value)
+    if (ownValue(own, key) !== undefined && own[key] !== value)
       return refuse(
         pod,
-        `conflict: runtimeClass.scheduling.nodeSelector[${key}] = ${value}; pod.spec.nodeSelector[${key}] = ${own[key]}`,
+        `conflict: runtimeClass.scheduling.nodeSelector[${key}] = ${value}; pod.spec.nodeSelector[${key}] = ${ownValue(own, key)}`,
       );
   const nodeSelector = { ...own, ...scheduling.nodeSelector };
   const tolerations = mergeTolerations(pod.spec.tolerations ?? [], scheduling.tolerations ?? []);

@@ -1,3 +1,4 @@
+import { lookupTable } from '../../../../../base/lookup.ts';
 import { compareQuantities } from '../../../../../kube/notation/quantity.ts';
 import { forbidden } from '../../../../../kube/api/status.ts';
 import { defaultStorageClass } from '../../../../../kube/api/storage-class.ts';
@@ -22,10 +23,10 @@ export const defaultStorageClassName: AdmissionPlugin = {
   },
 };
 
-const FINALIZERS: Readonly<Record<string, string>> = {
+const FINALIZERS: Readonly<Record<string, string>> = lookupTable({
   persistentvolumes: 'kubernetes.io/pv-protection',
   persistentvolumeclaims: 'kubernetes.io/pvc-protection',
-};
+});
 
 /** What is in use does not go before it is free. Models plugin/pkg/admission/storage/storageobjectinuseprotection. */
 export const storageObjectInUseProtection: AdmissionPlugin = {
