@@ -16,10 +16,17 @@ function textsOf({ texts }: Lesson, locale: LessonLocale): readonly string[] {
   return [title, line, ...Object.values(said).flatMap(({ what, why }) => [what, why])];
 }
 
-describe.each(LESSONS)('$id', ({ steps, summary }) => {
+/** Their last action only removes an object that the lesson is done with, so there is no result to show. */
+const CLEANS_UP_AT_END = ['first-pod'];
+
+describe.each(LESSONS)('$id', ({ id, steps, summary }) => {
   test('every step between the opening question and the summary declares its subjects', () => {
     const undirected = steps.slice(1, -1).filter(({ subjects, show }) => subjects.length + show.length === 0);
     expect(undirected.map(({ text }) => text)).toEqual([]);
+  });
+
+  test('the summary does not hide the result of an action', () => {
+    expect(steps.at(-1)?.acts).toHaveLength(CLEANS_UP_AT_END.includes(id) ? 1 : 0);
   });
 
   test('ends with key terms, commands and a link to the documentation', () => {

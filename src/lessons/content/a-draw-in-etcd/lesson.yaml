@@ -79,5 +79,11 @@ steps:
     xray: { part: etcd-1, view: members }
     subjects: [members]
 
-  - end: it-writes-again
+  - say: write-succeeds
+    numbered: no
     do: { kubectl: "run web --image=nginx:1.27" }
+    until: { object: pods/default/web }
+    xray: { part: etcd-1, view: request, about: pods/default/web }
+    subjects: [wal, majority]
+
+  - end: it-writes-again

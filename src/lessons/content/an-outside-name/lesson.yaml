@@ -98,5 +98,11 @@ steps:
     xray: { part: coredns, about: pods/default/visitor }
     subjects: [lookup-result, coredns]
 
-  - end: the-ladder
+  - say: dns-is-back
+    numbered: no
     do: { kubectl: "scale deployment coredns -n kube-system --replicas=2" }
+    until: { object: "pods/kube-system/coredns-*", has: { status.containerStatuses.0.ready: true }, count: 2 }
+    view: objects
+    subjects: [services/kube-system/kube-dns, "pods/kube-system/coredns-*"]
+
+  - end: the-ladder

@@ -99,5 +99,10 @@ steps:
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
     subjects: [control-plane, nodes/node-3]
 
-  - end: nothing-changes
+  - say: node-is-back
+    numbered: no
     do: { heal: all }
+    until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
+    subjects: [nodes/node-3, "pods/default/shop-*"]
+
+  - end: nothing-changes

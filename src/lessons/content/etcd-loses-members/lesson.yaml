@@ -79,5 +79,10 @@ steps:
     xray: { part: etcd-1, view: members }
     subjects: [leader, quorum]
 
-  - end: more-than-half
+  - say: write-succeeds
+    numbered: no
     do: { kubectl: "run {pod2} --image=nginx:1.27" }
+    until: { object: "pods/default/{pod2}", has: { status.phase: Running } }
+    subjects: ["pods/default/{pod2}", etcd]
+
+  - end: more-than-half

@@ -72,9 +72,9 @@ steps:
     subjects: [pods/default/db, persistentvolumeclaims/default/db-data]
 
   - say: finalizer-removed
-    until: { gone: persistentvolumeclaims/default/db-data }
-    xray: { part: kube-controller-manager, about: "controller:pvc-protection" }
-    subjects: [controller, watch, write]
+    until: { message: "200", to: "kube-controller-manager/*", about: persistentvolumeclaims/default/db-data }
+    xray: { part: kube-apiserver, about: "PUT persistentvolumeclaims/default/db-data" }
+    subjects: [request, transaction, watch]
 
   - say: no-controller
     do:

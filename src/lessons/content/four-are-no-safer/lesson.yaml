@@ -49,9 +49,8 @@ steps:
     choose:
       - { value: "1", text: stored }
       - { value: "0", text: not-stored }
-    answer: { count: "pods/default/{pod}", at: as-with-three }
+    answer: { count: "pods/default/{pod}", at: write-succeeds }
     wrong: { "0": one-may-be-off }
-    xray: { part: etcd-1, view: members }
     subjects: [etcd-3]
 
   - say: three-of-four
@@ -60,5 +59,10 @@ steps:
     xray: { part: etcd-1, view: members }
     subjects: [leader, quorum]
 
-  - end: as-with-three
+  - say: write-succeeds
+    numbered: no
     do: { kubectl: "run {pod} --image=nginx:1.27" }
+    until: { object: "pods/default/{pod}", has: { status.phase: Running } }
+    subjects: ["pods/default/{pod}", etcd-4]
+
+  - end: as-with-three

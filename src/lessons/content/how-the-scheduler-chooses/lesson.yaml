@@ -79,9 +79,7 @@ steps:
   - say: bound
     numbered: no
     until: { object: pods/default/web, has: { status.phase: Running } }
-    show:
-      - { yaml: pods/default/web, mark: [spec.nodeName], context: [status.phase] }
-      - { events: pods/default/web, mark: [Scheduled] }
+    show: { yaml: pods/default/web, mark: [spec.nodeName], context: [status.phase] }
 
   - break: without-it
     offer:

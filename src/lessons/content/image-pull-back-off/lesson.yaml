@@ -74,4 +74,12 @@ steps:
     view: objects
     subjects: [deployments.apps/default/shop, "pods/default/{new}"]
 
+  - say: fixed
+    numbered: no
+    until:
+      object: deployments.apps/default/shop
+      has: { spec.template.spec.containers.0.image: "nginx:1.28", status.updatedReplicas: 3, status.readyReplicas: 3, status.replicas: 3 }
+    view: objects
+    subjects: [deployments.apps/default/shop]
+
   - end: put-right

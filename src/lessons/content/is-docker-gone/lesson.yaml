@@ -62,7 +62,7 @@ steps:
     answer: { count: "pods/default/web-*", has: { status.containerStatuses.0.imageID: "{image}" } }
     wrong: { "2": M21 }
     xray: { part: runtimes }
-    subjects: [image]
+    subjects: [containers]
 
   - predict: who-lives-on
     choose: [0, 2, 4]

@@ -57,6 +57,11 @@ steps:
     until: { object: "pods/default/{new}", has: { status.phase: Running } }
     show: { table: "pods/default/shop-*", wide: yes, mark: ["{new}"] }
 
+  - say: old-pod-gone
+    numbered: no
+    until: { gone: "pods/default/{pod}" }
+    show: { table: "pods/default/shop-*", wide: yes }
+
   - check: who-made-it
     click: part
     answer: { sender: { message: POST, about: "*/namespaces/default/pods*" } }
@@ -78,5 +83,11 @@ steps:
     xray: { part: kube-controller-manager, about: "controller:replicaset" }
     subjects: [stopped, desired, actual]
 
-  - end: it-counts-again
+  - say: catches-up
+    numbered: no
     do: { heal: all }
+    until: { object: "pods/default/shop-*", has: { status.phase: Pending } }
+    xray: { part: kube-controller-manager, about: "controller:replicaset POST" }
+    subjects: [desired, actual, write]
+
+  - end: it-counts-again

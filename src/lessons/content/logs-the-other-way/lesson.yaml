@@ -79,5 +79,10 @@ steps:
     view: architecture
     subjects: [containerd/node-1, "pods/default/{pod}"]
 
-  - end: one-exception
+  - say: kubelet-is-back
+    numbered: no
     do: { heal: all }
+    until: { message: PUT, from: kubelet/node-1, to: "kube-apiserver/*" }
+    subjects: [kubelet/node-1, "kubelet/node-1~kube-apiserver", "pods/default/{pod}"]
+
+  - end: one-exception

@@ -112,4 +112,9 @@ steps:
     solution: { kubectl: "uncordon node-1" }
     show: { table: "nodes/*", mark: [node-1] }
 
+  - say: uncordoned
+    numbered: no
+    until: { object: nodes/node-1, has: { spec.unschedulable: true }, count: 0 }
+    show: { table: "nodes/*", mark: [node-1] }
+
   - end: open-again

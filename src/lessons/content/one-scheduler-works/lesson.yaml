@@ -20,7 +20,7 @@ docs: https://kubernetes.io/docs/concepts/architecture/leases/
 steps:
   - question: why-not-placed-twice
     names: { leader: { leader: kube-scheduler } }
-    subjects: ["kube-scheduler/*"]
+    subjects: [kube-scheduler]
 
   - say: one-places-it
     chapter: choose
@@ -67,7 +67,7 @@ steps:
     choose:
       - { value: "1", text: it-is-placed }
       - { value: "0", text: it-waits }
-    answer: { count: "pods/default/{pod3}", has: { spec.nodeName: "*" }, at: one-is-enough }
+    answer: { count: "pods/default/{pod3}", has: { spec.nodeName: "*" }, at: schedules-alone }
     wrong: { "0": M27 }
     subjects: ["{second}", "{last}"]
 
@@ -82,5 +82,10 @@ steps:
       yaml: leases.coordination.k8s.io/kube-system/kube-scheduler
       mark: [spec.holderIdentity, spec.leaseTransitions]
 
-  - end: one-is-enough
+  - say: schedules-alone
+    numbered: no
     do: { kubectl: "run {pod3} --image=nginx:1.27" }
+    until: { object: "pods/default/{pod3}", has: { spec.nodeName: "*" } }
+    subjects: ["{last}", "pods/default/{pod3}"]
+
+  - end: one-is-enough

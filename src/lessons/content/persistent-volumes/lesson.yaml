@@ -77,16 +77,20 @@ steps:
                 volumes:
                   - name: data
                     persistentVolumeClaim: { claimName: db-data }
-    until: { object: "pods/default/db-*", has: { status.phase: Running } }
-    names: { pod: metadata.name, node: spec.nodeName }
+    until: { object: deployments.apps/default/db, has: { status.readyReplicas: 1 } }
     view: objects
-    subjects: ["pods/default/{pod}", persistentvolumeclaims/default/db-data, "persistentvolumes/*"]
+    subjects: ["pods/default/db-*", persistentvolumeclaims/default/db-data, "persistentvolumes/*"]
 
   - say: mounted
-    do: { kubectl: "exec {pod} -- sh -c 'echo order-42 > /data/orders; cat /data/orders'" }
-    until: { prints: order-42 }
+    until: { object: "pods/default/db-*", has: { status.phase: Running } }
+    names: { pod: metadata.name, node: spec.nodeName }
     xray: { part: kubelet, view: volumes, about: "pods/default/{pod}" }
     subjects: ["volume:data"]
+
+  - say: written
+    do: { kubectl: "exec {pod} -- sh -c 'echo order-42 > /data/orders; cat /data/orders'" }
+    until: { prints: order-42 }
+    show: { output: "echo order-42", mark: [order-42] }
 
   - say: data-survives
     do: { terminal: "kubectl delete pod {pod}; sleep 10; kubectl exec deploy/db -- cat /data/orders" }

@@ -129,8 +129,7 @@ steps:
     choose: [0, 2, 3]
     answer: { running: "default/shop-*" }
     wrong: { "2": one-was-taken }
-    view: objects
-    subjects: ["replicasets.apps/default/shop-*"]
+    show: { table: "pods/default/{bad}", mark: ["{bad}"] }
 
   - try: way-out
     numbered: no
@@ -138,5 +137,13 @@ steps:
     solution: { kubectl: "rollout undo deployment/shop" }
     view: objects
     subjects: [deployments.apps/default/shop, "pods/default/{bad}"]
+
+  - say: rolled-back
+    numbered: no
+    until:
+      object: deployments.apps/default/shop
+      has: { spec.template.spec.containers.0.image: "nginx:1.28", status.updatedReplicas: 3, status.readyReplicas: 3, status.replicas: 3 }
+    view: objects
+    subjects: ["replicasets.apps/default/shop-*"]
 
   - end: back-again

@@ -85,5 +85,10 @@ steps:
     xray: { part: etcd-1, view: members }
     subjects: ["{next}", "log:{one}"]
 
-  - end: nothing-was-lost
+  - say: pod-survived
+    numbered: no
     do: { heal: all }
+    until: { object: "pods/default/{pod2}", has: { status.phase: Running } }
+    show: { table: "pods/default/*", mark: ["{pod2}"] }
+
+  - end: nothing-was-lost

@@ -124,6 +124,12 @@ steps:
       - { yaml: "secrets/default/{secret}", mark: [data.code] }
       - { output: base64, mark: ["1234"] }
 
-  - end: start-anew
+  - say: config-is-back
+    numbered: no
     chapter: start
     do: { kubectl: "create configmap shop --from-literal=price=7" }
+    until: { object: "pods/default/{copy}", has: { status.phase: Running } }
+    xray: { part: kubelet, view: volumes, about: "pods/default/{copy}" }
+    subjects: [status, "env:PRICE"]
+
+  - end: start-anew

@@ -39,6 +39,12 @@ steps:
       - { yaml: replicasets.apps/default/shop, mark: [spec.selector.matchLabels.app] }
       - { yaml: "pods/default/{pod}", mark: [metadata.labels.app] }
 
+  - say: owns-three
+    numbered: no
+    until: { object: replicasets.apps/default/shop, has: { status.readyReplicas: 3 } }
+    view: objects
+    subjects: [replicasets.apps/default/shop, "pods/default/shop-*"]
+
   - predict: how-many-run-then
     chapter: control
     choose: [2, 3, 4]
@@ -64,8 +70,13 @@ steps:
   - say: four-run
     chapter: start
     until: { object: "pods/default/{new}", has: { status.phase: Running } }
+    subjects: ["pods/default/shop-*"]
+
+  - say: no-owner
+    numbered: no
+    until: { object: replicasets.apps/default/shop, has: { status.readyReplicas: 3 } }
     view: objects
-    subjects: ["pods/default/{pod}", "pods/default/{new}"]
+    subjects: ["pods/default/{pod}", replicasets.apps/default/shop]
 
   - break: give-it-back
     chapter: control

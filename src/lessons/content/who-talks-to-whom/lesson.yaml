@@ -89,8 +89,12 @@ steps:
     choose: [0, 2]
     answer: { running: "default/shop-*" }
     wrong: { "0": M12 }
+    show: { output: run extra, mark: [rror] }
+
+  - say: still-running
+    numbered: no
     view: architecture
-    subjects: [node]
+    subjects: ["pods/default/shop-*"]
 
   - say: wires-are-back
     chapter: store
@@ -98,5 +102,11 @@ steps:
     view: architecture
     subjects: [etcd, etcd-wires, raft-wires]
 
-  - end: all-meet-there
+  - say: write-succeeds
+    numbered: no
     do: { kubectl: "run extra --image=nginx:1.27" }
+    until: { object: pods/default/extra, has: { status.phase: Running } }
+    view: architecture
+    subjects: [pods/default/extra]
+
+  - end: all-meet-there
