@@ -57,6 +57,17 @@ function untilLessonResumes(
   return hidesLesson ? attempt.slice(0, -1) : attempt;
 }
 
+/** A lesson step that opens a decision takes the place of the request for a guess: lessons ask their own. */
+function withLessonOpening(
+  attempt: readonly StoryStep[],
+  storySteps: readonly StoryStep[],
+): readonly StoryStep[] {
+  const opening = storySteps.find(
+    ({ position, event }) => position !== undefined && event === attempt[0]?.event,
+  );
+  return opening === undefined ? attempt : [opening, ...attempt.slice(1)];
+}
+
 /** Merges a decision into a story. Its steps replace those that fall into its time. */
 export function withDecision(
   storySteps: readonly StoryStep[],
@@ -67,7 +78,7 @@ export function withDecision(
   for (let first = 0; first < decision.length; ) {
     let end = first;
     while (decision[end]?.attempt === decision[first]?.attempt) end += 1;
-    const told = untilLessonResumes(decision.slice(first, end), storySteps);
+    const told = withLessonOpening(untilLessonResumes(decision.slice(first, end), storySteps), storySteps);
     const fromUs = (told[0] as StoryStep).atUs;
     const toUs = (told.at(-1) as StoryStep).standUs;
     for (; next < storySteps.length && (storySteps[next] as StoryStep).standUs < fromUs; next += 1)

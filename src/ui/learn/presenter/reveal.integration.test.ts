@@ -50,6 +50,19 @@ test.each(['kube-proxy-stopped', 'canary', 'how-the-scheduler-chooses'])(
   },
 );
 
+test('a lesson that opens a scheduling decision shows its own caption, and asks for no second guess', async () => {
+  const { session, screen, next } = await present('how-the-scheduler-chooses');
+  const captions = [];
+  for (let i = 0; i < 60 && screen().step !== 'chosen'; i += 1) {
+    await next();
+    captions.push(storyStepAt(session.storySteps, session.playhead.us)?.what.code);
+  }
+  expect(captions).toEqual(
+    expect.arrayContaining(['lesson.how-the-scheduler-chooses.from-inside', 'decision.winner.what']),
+  );
+  expect(captions).not.toContain('decision.ask.what');
+});
+
 test('going back hides an answer, and the question can be asked again', async () => {
   const { lesson, session, screen, next } = await present('first-pod');
   const step = 'who-chose-the-node';

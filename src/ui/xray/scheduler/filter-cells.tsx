@@ -5,7 +5,7 @@ import { StatusShape } from '../../kit/status-glyph.tsx';
 import type { DecidedNode } from '../../narration/decision/checks.ts';
 import { shownResourceOf } from '../../narration/decision/captions.ts';
 import css from './decision-story.module.css';
-import { setGuess, useGuess } from './guess.ts';
+import { setGuess, useGuess, useIsGuessing } from './guess.ts';
 import { CapacityBar } from './capacity-bar.tsx';
 import {
   checkOf,
@@ -28,6 +28,7 @@ export function FilterCells({ node, shown, guessKey }: CellProps & { readonly gu
   const t = useText();
   const { filters } = shown.cycle;
   const check = checkOf(shown);
+  const isGuessing = useIsGuessing(shown);
   const refusal = filterRejectionAt(shown, node);
   const place = refusal === undefined ? -1 : filters.indexOf(refusal.plugin);
   // At the last filter the figures beside it say it best; before, and as long as it is looked at, the reason takes the row.
@@ -35,7 +36,7 @@ export function FilterCells({ node, shown, guessKey }: CellProps & { readonly gu
   const told = spans ? filters.slice(0, place) : filters;
   return (
     <>
-      {(check?.kind === 'ask' || check?.kind === 'skip') && <GuessCell node={node} guessKey={guessKey} />}
+      {isGuessing && <GuessCell node={node} guessKey={guessKey} />}
       {told.map((plugin) => (
         <FilterCell key={plugin} plugin={plugin} node={node} shown={shown} />
       ))}

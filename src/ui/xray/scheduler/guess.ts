@@ -1,4 +1,6 @@
 import { useSyncExternalStore } from 'react';
+import { useAtPlayhead, useSession } from '../../session/hooks.ts';
+import { checkOf, type DecisionProgress } from './story-model.ts';
 
 /** What the reader guessed, by branch, Pod and try. Gone with the page: a guess is for this telling, not for the session. */
 const guesses = new Map<string, string>();
@@ -21,4 +23,15 @@ function subscribe(listen: () => void): () => void {
 /** The node that was guessed, or empty. */
 export function useGuess(key: string): string {
   return useSyncExternalStore(subscribe, () => guesses.get(key) ?? '');
+}
+
+/** Whether the table asks for a guess. It does not if a lesson step opened the decision: lessons ask their own. */
+export function useIsGuessing(shown: DecisionProgress): boolean {
+  const session = useSession();
+  const check = checkOf(shown);
+  return useAtPlayhead(
+    () =>
+      (check?.kind === 'ask' || check?.kind === 'skip') &&
+      !session.storySteps.some(({ position, event }) => position !== undefined && event === check.event),
+  );
 }

@@ -13,7 +13,7 @@ import {
 import { WHAT_IFS, type WhatIf } from '../../session/what-if.ts';
 import css from './decision-story.module.css';
 import { FilterCells } from './filter-cells.tsx';
-import { useGuess } from './guess.ts';
+import { useGuess, useIsGuessing } from './guess.ts';
 import { shortPluginName } from './plugin-name.ts';
 import { ScoreCells } from './score-cells.tsx';
 import {
@@ -139,7 +139,7 @@ function Head({ children }: { readonly children: ReactNode }) {
 function FilterHead({ shown }: { readonly shown: DecisionProgress }) {
   const t = useText();
   const check = checkOf(shown);
-  const guessing = check?.kind === 'ask' || check?.kind === 'skip';
+  const guessing = useIsGuessing(shown);
   return (
     <Head>
       {guessing && (
