@@ -21,6 +21,14 @@ test('a long text keeps its heading, its marked lines and its end', () => {
   ]);
 });
 
+test('lines that wrap use up more of the room', () => {
+  const lines = Array.from({ length: 5 }, (_, i) => `failed ${i}`.padEnd(150, '.'));
+  expect(markLines(lines, ['failed'], { linesMax: 4 }).map((block) => block.lines)).toEqual([
+    ['…'],
+    lines.slice(3),
+  ]);
+});
+
 test('a padded table keeps its alignment when it is narrowed', () => {
   expect(narrowColumns(['POD ID        STATE', 'a1b2c3d4      Exited'])).toEqual([
     'POD ID    STATE',

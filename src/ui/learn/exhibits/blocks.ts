@@ -7,10 +7,12 @@ export interface TextBlock {
 }
 
 const OMITTED = '…';
+/** Longer lines wrap, so that the text stays legible. */
+export const COLUMNS_MAX = 96;
 
 /**
  * Marks each line that contains one of `marks`. Of a long text it keeps the heading lines, the marked lines
- * (the latest first) and as much of the end as fits.
+ * (the latest first) and as much of the end as fits. A line that wraps counts as several.
  */
 export function markLines(
   lines: readonly string[],
@@ -19,13 +21,16 @@ export function markLines(
 ): readonly TextBlock[] {
   const marksAt = lines.map((line) => marks.flatMap((mark, i) => (line.includes(mark) ? [i] : [])));
   const latestFirst = [...lines.keys()].toReversed();
-  const byPriority = [
+  const kept = new Set([
     ...[...lines.keys()].slice(0, headingLines),
     ...marks.flatMap((_, mark) => latestFirst.find((i) => marksAt[i]?.includes(mark)) ?? []),
-    ...latestFirst.filter((i) => marksAt[i]?.length !== 0),
-    ...latestFirst,
-  ];
-  const kept = new Set([...new Set(byPriority)].slice(0, linesMax));
+  ]);
+  const rowsOf = (i: number) => Math.max(1, Math.ceil((lines[i]?.length ?? 0) / COLUMNS_MAX));
+  for (const i of [...latestFirst.filter((one) => marksAt[one]?.length !== 0), ...latestFirst]) {
+    if (kept.size > 0 && [...new Set([...kept, i])].reduce((sum, one) => sum + rowsOf(one), 0) > linesMax)
+      break;
+    kept.add(i);
+  }
   const blocks: { lines: string[]; marks: number[] }[] = [];
   for (const [i, line] of lines.entries()) {
     if (!kept.has(i) && i > 0 && !kept.has(i - 1)) continue;

@@ -7,35 +7,14 @@ import css from './exhibits.module.css';
 import { FieldGraph } from './field-graph.tsx';
 import { LessonSummary } from './lesson-summary.tsx';
 import { type Listing, listingAt } from './listing.ts';
+import { layOutPanels } from './panel-layout.ts';
 import './texts.ts';
 
 const LINES_MAX = 12;
-/** Longer lines wrap, so that the text stays legible. */
-const COLUMNS_MAX = 96;
-/** In characters and lines: a panel's padding and heading. */
-const FRAME = { columns: 6, rows: 3.4 };
-const GRAPH = { columns: 44, rows: 11 };
 
-function sizeOf(listing: Listing | null): { readonly columns: number; readonly rows: number } {
-  if (listing === null) return GRAPH;
-  const lengths = [`$ ${listing.command}`, ...listing.blocks.flatMap(({ lines }) => lines)].map(
-    ({ length }) => length,
-  );
-  const rows = lengths.reduce((sum, length) => sum + Math.max(1, Math.ceil(length / (COLUMNS_MAX - 6))), -1);
-  return { columns: Math.min(COLUMNS_MAX, Math.max(...lengths)) + FRAME.columns, rows: rows + FRAME.rows };
-}
-
-/** Two panels stand side by side or one above the other, whichever allows the larger text. */
 function arrange(listings: readonly (Listing | null)[]): CSSProperties {
-  const sizes = listings.map(sizeOf);
-  const columns = sizes.map((size) => size.columns);
-  const rows = sizes.map((size) => size.rows);
-  const sum = (values: readonly number[]) => values.reduce((a, b) => a + b);
-  const beside = { flexDirection: 'row', '--columns': sum(columns), '--rows': Math.max(...rows) } as const;
-  const above = { flexDirection: 'column', '--columns': Math.max(...columns), '--rows': sum(rows) } as const;
-  // A canvas holds about five times as many characters across as lines down.
-  const need = (way: typeof beside | typeof above) => Math.max(way['--columns'], way['--rows'] * 5);
-  return need(beside) <= need(above) ? beside : above;
+  const { direction, columns, rows } = layOutPanels(listings);
+  return { flexDirection: direction, '--columns': columns, '--rows': rows } as CSSProperties;
 }
 
 export function Exhibits() {

@@ -51,7 +51,13 @@ export function LessonSummary({ summary }: { readonly summary: Extract<Exhibit, 
               {t('exhibit.docs')}
             </h2>
             <a href={url} target="_blank" rel="noreferrer">
-              {url.replace('https://', '')}
+              {/* A line breaks after a slash, not inside a name such as zh-cn. */}
+              {url
+                .replace('https://', '')
+                .split(/(?<=\/)/)
+                .map((part, i) => (
+                  <span key={String(i)}>{part}</span>
+                ))}
             </a>
           </>
         )}

@@ -3,8 +3,9 @@ import type { RefObject } from 'react';
 import type { Question } from '../../../lessons/format/lesson.ts';
 import { choicesAt } from '../../../lessons/format/measure.ts';
 import { Button } from '../../kit/button.tsx';
-import { useText } from '../../kit/i18n.ts';
+import { type TranslatableText, useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
+import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
 import css from './player.module.css';
 import { continuePlayback } from './continue-playback.ts';
 import { Hints } from './hints.tsx';
@@ -36,7 +37,8 @@ export function QuestionOnMap({ layer, played, moment, ask }: Props) {
     // A check that is answered by what has been seen is answered here; all else has to happen first.
     if (moment.step.kind !== 'check' || ask.at !== '') continuePlayback(session);
   };
-  const question = t.say({ code: lessonTextCode(lesson, text), params: moment.names });
+  const asked = { code: lessonTextCode(lesson, text), params: moment.names };
+  const question = t.say(asked);
   const show = () => {
     played.show();
     continuePlayback(session);
@@ -51,7 +53,7 @@ export function QuestionOnMap({ layer, played, moment, ask }: Props) {
       <>
         <AnswerMarkers layer={layer} kind={ask.places} question={question} onChoose={answer} />
         <Callout label={t('lesson-aids.click')}>
-          <Asked question={question} />
+          <Asked question={asked} />
           <p className={css.why}>{t('lesson-aids.click')}</p>
           <Hints played={played} moment={moment}>
             {skip}
@@ -61,7 +63,7 @@ export function QuestionOnMap({ layer, played, moment, ask }: Props) {
     );
   return (
     <Callout layer={layer} about={moment.lights} label={question}>
-      <Asked question={question} />
+      <Asked question={asked} />
       <div className={css.choices}>
         {choicesAt(moment).map((choice) => (
           <button
@@ -84,10 +86,10 @@ export function QuestionOnMap({ layer, played, moment, ask }: Props) {
 }
 
 /** Once more above its answers, where those stand far from the caption. */
-function Asked({ question }: { readonly question: string }) {
+function Asked({ question }: { readonly question: TranslatableText }) {
   return (
     <p className={`${css.what} ${css.asked}`} aria-hidden>
-      {question}
+      <CodeText text={question} />
     </p>
   );
 }

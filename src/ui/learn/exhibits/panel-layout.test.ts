@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { layOutPanels } from './panel-layout.ts';
+
+const listing = (...lines: string[]) => ({ command: 'kubectl get pods', blocks: [{ lines, marks: [] }] });
+const MESSAGE = 'word '.repeat(18);
+
+test('a long message wraps early, so that its text can be larger', () => {
+  expect(layOutPanels([listing(MESSAGE)]).columns).toBeLessThan(70);
+});
+
+test('a table keeps its width', () => {
+  expect(layOutPanels([listing('CELL   '.repeat(13))]).columns).toBeGreaterThan(91);
+});
+
+test('lines that already fill the height do not wrap', () => {
+  const log = Array.from({ length: 12 }, () => MESSAGE);
+  expect(layOutPanels([listing(...log)]).columns).toBeGreaterThan(MESSAGE.length);
+});
+
+test('narrow panels are side by side, and wide ones are stacked', () => {
+  const narrow = listing(...Array.from({ length: 6 }, () => '  name: web'));
+  expect(layOutPanels([narrow, narrow]).direction).toBe('row');
+  expect(layOutPanels([listing(MESSAGE), listing(MESSAGE)]).direction).toBe('column');
+});

@@ -1,0 +1,53 @@
+/** Chooses how a step's panels are arranged and wrapped, so that their text is as large as possible. */
+import { COLUMNS_MAX } from './blocks.ts';
+import type { Listing } from './listing.ts';
+
+/** In characters and lines. */
+interface Size {
+  readonly columns: number;
+  readonly rows: number;
+}
+
+export interface PanelLayout extends Size {
+  readonly direction: 'row' | 'column';
+}
+
+/** Running text, such as an error message, may wrap earlier. */
+const TEXT_WIDTHS = [COLUMNS_MAX, 76, 60];
+/** A panel's padding and heading. */
+const FRAME: Size = { columns: 6, rows: 3.4 };
+const GRAPH: Size = { columns: 44, rows: 11 };
+
+/** Table rows and indented YAML are hard to read once they wrap. */
+const isAligned = (line: string): boolean => line.includes('  ');
+
+function sizeOf(listing: Listing | null, textWidth: number): Size {
+  if (listing === null) return GRAPH;
+  const lines = [`$ ${listing.command}`, ...listing.blocks.flatMap((block) => block.lines)];
+  const width = Math.max(
+    ...lines.map((line) => Math.min(line.length, isAligned(line) ? COLUMNS_MAX : textWidth)),
+  );
+  // Lines break between words, so a wrapped line does not fill the width.
+  const rowsOf = ({ length }: string) => (length <= width ? 1 : Math.ceil(length / (width - 6)));
+  const rows = lines.reduce((sum, line) => sum + rowsOf(line), -1);
+  return { columns: width + FRAME.columns, rows: rows + FRAME.rows };
+}
+
+const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b);
+
+/** A canvas holds about five times as many characters across as lines down. */
+const roomFor = ({ columns, rows }: Size): number => Math.max(columns, rows * 5);
+
+/** A null listing is a graph. */
+export function layOutPanels(listings: readonly (Listing | null)[]): PanelLayout {
+  const layouts = TEXT_WIDTHS.flatMap((textWidth): PanelLayout[] => {
+    const sizes = listings.map((listing) => sizeOf(listing, textWidth));
+    const columns = sizes.map((size) => size.columns);
+    const rows = sizes.map((size) => size.rows);
+    return [
+      { direction: 'row', columns: sum(columns), rows: Math.max(...rows) },
+      { direction: 'column', columns: Math.max(...columns), rows: sum(rows) },
+    ];
+  });
+  return layouts.reduce((best, layout) => (roomFor(layout) < roomFor(best) ? layout : best));
+}
