@@ -52,6 +52,9 @@ test('the ReplicaSet controller sees two of three Pods and creates one', async (
   await run.kubectl('delete pods -l app=shop --wait=false');
   expect(isReconciling(run.session.trace, [MANAGER], run.session.playhead.us)).toBe(false);
   expect(shown(run).stored).toMatchObject({ actual: { value: '0' }, missing: 3 });
+
+  await run.act({ kind: 'heal-all' }, 30);
+  expect(shown(run, 'controller:replicaset POST').figures).toEqual(['3', '0']);
 });
 
 test('every request of a rollout belongs to one reconcile, whose count is the controller’s own', async () => {
