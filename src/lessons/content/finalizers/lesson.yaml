@@ -74,7 +74,7 @@ steps:
   - say: finalizer-removed
     until: { message: "200", to: "kube-controller-manager/*", about: persistentvolumeclaims/default/db-data }
     xray: { part: kube-apiserver, about: "PUT persistentvolumeclaims/default/db-data" }
-    subjects: [request, transaction, watch]
+    subjects: [user, request, transaction]
 
   - say: no-controller
     do:

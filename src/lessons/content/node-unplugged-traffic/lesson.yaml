@@ -69,7 +69,7 @@ steps:
   - say: still-sent-there
     until: { object: "pods/default/shop-*", has: { spec.nodeName: node-3 } }
     view: objects
-    subjects: ["endpointslices.discovery.k8s.io/default/shop-*", nodes/node-3]
+    subjects: ["endpointslices.discovery.k8s.io/default/shop-*"]
 
   - say: in-vain
     until: { requests: "E*", count: 5 }

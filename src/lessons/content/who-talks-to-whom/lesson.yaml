@@ -25,7 +25,7 @@ steps:
     do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=2" }
     until: { message: POST, from: kubectl, to: "kube-apiserver/*" }
     view: architecture
-    subjects: [kubectl, kube-apiserver, kubectl~kube-apiserver]
+    subjects: [kubectl, kube-apiserver, kubectl~kube-apiserver/cp-1]
 
   - predict: who-writes-it-down
     chapter: store
