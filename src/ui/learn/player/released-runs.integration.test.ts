@@ -1,0 +1,75 @@
+/**
+ * Links and saved work contain runs of older versions of the lessons. `testing/released-runs.jsonl` has one run of
+ * each lesson, played step by step with seed 1 at commit aae64b41. It must never be recorded again.
+ */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { IS_FULL_RUN } from '../../../base/testing/test-size.ts';
+import { openLesson } from '../../../lessons/catalog.ts';
+import { RELEASED_ACTIONS } from '../../../lessons/format/testing/released-actions.ts';
+import { parseMomentRecord } from '../../storage/link/moment-record.ts';
+import { lessonNarrationOf } from '../state/lesson-narration.ts';
+import { Frames, openSession } from './testing/run-lesson.ts';
+
+interface ReleasedRun {
+  readonly lesson: string;
+  readonly world: string;
+  /** Where the playhead stood at each step, in µs. */
+  readonly steps: Readonly<Record<string, number>>;
+  /** As in a link. */
+  readonly acts: readonly unknown[];
+}
+
+const RUNS = readFileSync(new URL('testing/released-runs.jsonl', import.meta.url), 'utf8')
+  .trim()
+  .split('\n')
+  .map((line) => JSON.parse(line) as ReleasedRun);
+
+/** Between them: generated Pod names, renamed objects, faults, a task, and inserted steps that wait or act. */
+const IN_EVERY_RUN = ['it-comes-back', 'one-scheduler-works', 'rolling-update', 'which-pods-are-mine'];
+/** Some steps of these lessons now wait for another event, so a link to one opens at a neighboring step. */
+const MOVED_BY_SECONDS: Readonly<Record<string, number>> = {
+  'monitor-without-targets': 110,
+  'one-deployment-three-clusters': 20,
+  'readiness-takes-a-pod-out': 10,
+  'two-probes': 10,
+  'where-logs-live': 10,
+  'who-wakes-you': 35,
+};
+/** Steps that were added at the end of a lesson may take this long. */
+const EXTRA_TIME_IN_US = 120_000_000;
+
+async function replay({ lesson: id, world, steps, acts }: ReleasedRun) {
+  const lesson = await openLesson(id);
+  if (lesson === undefined) throw new Error(`There is no lesson "${id}".`);
+  const atUs = Math.max(...Object.values(steps));
+  const session = await openSession(1, world, new Frames());
+  await session.openShared(
+    parseMomentRecord({ release: '0.1.0', run: '', seed: 1, world, acts, atUs, depth: 1, locale: 'en' }),
+  );
+  const narration = lessonNarrationOf(lesson);
+  const progress = () => narration.progress(session.wholeTrace);
+  await session.waitForFrontier(atUs + 1);
+  while (progress().next === 'time' && session.trace.frontierUs < atUs + EXTRA_TIME_IN_US)
+    await session.waitForFrontier(session.trace.frontierUs + 1_000_000);
+  return { lesson, ...progress() };
+}
+
+test('every released lesson has a recorded run', () => {
+  expect(RUNS.map(({ lesson }) => lesson).toSorted()).toEqual(Object.keys(RELEASED_ACTIONS).toSorted());
+});
+
+test.each(RUNS.filter(({ lesson }) => IS_FULL_RUN || IN_EVERY_RUN.includes(lesson)))(
+  'a released run of $lesson shows each step at about the same time, and reaches the end',
+  async (run) => {
+    const { lesson, moments } = await replay(run);
+    expect(moments.map(({ step }) => step.text)).toEqual(lesson.steps.map(({ text }) => text));
+    const slackInUs = (MOVED_BY_SECONDS[run.lesson] ?? 2) * 1_000_000;
+    const isShownNear = (text: string, us: number) => {
+      const i = moments.findIndex(({ step }) => step.text === text);
+      const [fromUs = Infinity, untilUs = Infinity] = moments.slice(i, i + 2).map(({ atUs }) => atUs);
+      return fromUs <= us + slackInUs && untilUs >= us - slackInUs;
+    };
+    expect(Object.entries(run.steps).filter(([text, us]) => !isShownNear(text, us))).toEqual([]);
+  },
+);
