@@ -43,7 +43,7 @@ export class Timeline {
     const simulator = new Simulator(config);
     simulator.boot();
     const first = { checkpoint: simulator.checkpoint(), acted: 0, summary: summarize(simulator, undefined) };
-    simulator.trace.dropBefore(0, first.summary.objects);
+    simulator.trace.dropBefore(0, first.summary);
     return new Timeline(simulator, new Checkpoints([first]), first, summarize);
   }
 
@@ -214,7 +214,7 @@ export class Timeline {
   reopen(from: SavedCheckpoint): void {
     const { checkpoint, summary, acted } = from;
     this.furthestUs = this.reachedUs;
-    this.simulator.trace.restart(checkpoint.traceLength, checkpoint.traceHash, summary.objects);
+    this.simulator.trace.restart(checkpoint.traceLength, checkpoint.traceHash, summary);
     this.simulator.restore(checkpoint);
     this.cursor = { from, stepsSince: 0, acted };
     this.dropPoint = from;
@@ -229,7 +229,7 @@ export class Timeline {
   }
 
   private dropEventsBefore({ checkpoint, summary }: SavedCheckpoint): void {
-    this.simulator.trace.dropBefore(checkpoint.traceLength, summary.objects);
+    this.simulator.trace.dropBefore(checkpoint.traceLength, summary);
   }
 
   private hasEventsFrom({ checkpoint }: SavedCheckpoint): boolean {

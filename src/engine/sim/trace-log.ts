@@ -2,6 +2,7 @@ import { fnv1a32, Hasher, type Hash64, hashToHex } from '../../base/hashing/hash
 import { must } from '../../base/assert.ts';
 import type { EventId, PartId } from '../../protocol/ids.ts';
 import type { HopEvent, ObjectEvent, TraceEvent } from '../../protocol/trace.ts';
+import { EMPTY_SUMMARY, type TraceContent } from '../../protocol/trace-summary.ts';
 import type { ObjectAt } from '../../protocol/update.ts';
 import type { PhaseRequest } from './part.ts';
 import type { DeliverItem } from './queue-item.ts';
@@ -17,8 +18,8 @@ const KIND_CODE = { hop: 1, phase: 2, object: 3, log: 4, note: 5 } as const;
 export class TraceLog {
   /** The index of the oldest event that is still stored. */
   first = 0;
-  /** The API objects as of `first`. Empty if the branch has no summarizer. */
-  private earlierObjects: readonly ObjectAt[] = [];
+  /** The summary of the events before `first`. Empty if the branch has no summarizer. */
+  earlier: TraceContent = EMPTY_SUMMARY;
   /** Begins with the page of `first`. Full pages never change, and branches share them. */
   private pages: TracePage[] = [];
   private stored = 0;
@@ -121,12 +122,12 @@ export class TraceLog {
       const event = this.rareAt(i);
       if (event?.kind === 'object' && event.key === key) return this.versionOf(event);
     }
-    return this.earlierObjects.findLast((version) => version.key === key);
+    return this.earlier.objects.findLast((version) => version.key === key);
   }
 
   /** The writes of API objects, oldest first. Of the dropped ones, only those that a summary keeps. */
   objectWrites(): readonly ObjectAt[] {
-    const writes = [...this.earlierObjects];
+    const writes = [...this.earlier.objects];
     for (let place = this.first; place < this.count; place += 1) {
       const event = this.rareAt(place);
       if (event?.kind === 'object') writes.push(this.versionOf(event));
@@ -151,28 +152,28 @@ export class TraceLog {
     this.stored = this.count;
   }
 
-  /** Drops the events before an index. `objects` are the API objects there. */
-  dropBefore(place: number, objects: readonly ObjectAt[]): void {
+  /** Drops the events before an index. `earlier` is their summary. */
+  dropBefore(place: number, earlier: TraceContent): void {
     if (place < this.first) return;
     this.catchUp();
     this.pages = this.pages.slice(this.pageIndexOf(place));
     this.first = place;
-    this.earlierObjects = objects;
+    this.earlier = earlier;
   }
 
   /** Drops all events, and continues at an index. */
-  restart(length: number, hash: Hash64, objects: readonly ObjectAt[]): void {
+  restart(length: number, hash: Hash64, earlier: TraceContent): void {
     this.pages = length % PAGE_SIZE === 0 ? [] : [new TracePage()];
     this.first = length;
     this.stored = length;
-    this.earlierObjects = objects;
+    this.earlier = earlier;
     this.goTo(length, hash);
   }
 
   /** A separate trace that shares all events up to now. */
   fork(): TraceLog {
     const copy = new TraceLog();
-    copy.restart(this.first, this.hash(), this.earlierObjects);
+    copy.restart(this.first, this.hash(), this.earlier);
     copy.pages = this.pagesUpToNow();
     copy.stored = this.count;
     copy.goTo(this.count, this.hash());

@@ -1,6 +1,6 @@
 /**
- * A cluster's history as etcd and kube-apiserver would report it: every change to the store and every
- * answered request.
+ * A cluster's history as etcd and kube-apiserver would report it: the changes to the store and the
+ * answered requests, as far back as the trace is stored.
  */
 import { lookupTable } from '../../base/lookup.ts';
 import type { Timeline } from '../../engine/world/world.ts';
@@ -17,7 +17,7 @@ interface Change {
 /** Every change that the store took, oldest first. */
 export function storeChangesOf(trace: Trace): readonly Change[] {
   const changes: Change[] = [];
-  for (let place = 0; place < trace.size; place += 1) {
+  for (let place = trace.first; place < trace.size; place += 1) {
     const event = trace.rareAt(place);
     if (event?.kind !== 'object') continue;
     const { resourceVersion: revision, verb, key } = event;
@@ -63,7 +63,7 @@ function verbOf(method: string, uri: string): string {
 export function answeredRequestsOf(trace: Trace): readonly Asked[] {
   const open = new Map<number, Omit<Asked, 'code' | 'inUs'>>();
   const asked: Asked[] = [];
-  for (let place = 0; place < trace.size; place += 1) {
+  for (let place = trace.first; place < trace.size; place += 1) {
     const event = trace.at(place);
     if (event?.kind !== 'hop' || event.wire !== 'http') continue;
     if (event.role === 'request' && event.to.startsWith('kube-apiserver/')) {

@@ -16,6 +16,8 @@ const TICK_IN_MS = 20;
 const AHEAD_IN_US = 250_000;
 /** Queue entries between two looks at the network. */
 const EVENTS_PER_TICK = 20_000;
+/** The history that `/history` can report: about an hour of an idle cluster. */
+const STORED_EVENTS_MAX = 600_000;
 const SECOND = 1_000_000;
 const SETTLE_MAX_IN_US = 60 * SECOND;
 
@@ -38,6 +40,7 @@ export class Cluster implements Api {
 
   constructor({ preset, seed, speed, scenario }: ClusterConfig) {
     this.timeline = createTimeline(createWorld(preset, seed));
+    this.timeline.storedMax = STORED_EVENTS_MAX;
     this.scenario = scenario;
     this.steps = scenario?.steps ?? [];
     this.run(BOOTED_US);
@@ -110,9 +113,12 @@ export class Cluster implements Api {
   }
 
   private runTo(us: number): void {
-    this.run(us);
+    // In slices, so that responses are sent before the trace drops them.
+    do {
+      this.run(us, EVENTS_PER_TICK);
+      this.handOut();
+    } while (this.timeline.frontierUs < us || this.timeline.simulator.nextDueUs() <= us);
     this.pace.skipTo(us);
-    this.handOut();
   }
 
   /**

@@ -1,8 +1,8 @@
+import { groupBy } from '../../base/collections/group-by.ts';
 import type { Recording } from '../../diagnosis/snapshot.ts';
 import type { Timeline, World } from '../../engine/world/world.ts';
 import { clusterOf, localName, nameFor, nameIn } from '../../protocol/cluster-id.ts';
 import type { Fault } from '../../protocol/fault.ts';
-import type { LogEvent } from '../../protocol/trace.ts';
 import { viewStateOf } from '../worker/view-state-of.ts';
 
 const localFault = (cluster: string, fault: Fault): Fault =>
@@ -22,18 +22,14 @@ export function recordingOf(world: World, timeline: Timeline, cluster = ''): Rec
   const { trace } = simulator;
   const isHere = (name: string) => clusterOf(name) === cluster;
   const objects = new Map<string, unknown>(world.objects);
-  const logs = new Map<string, LogEvent[]>();
-  for (let place = 0; place < trace.size; place += 1) {
-    const event = trace.rareAt(place);
-    if (event?.kind === 'object') {
-      if (event.verb === 'DELETED') objects.delete(event.key);
-      else objects.set(event.key, trace.payloadOf(event.id));
-    } else if (event?.kind === 'log' && (event.part === 'kubectl' || isHere(event.part))) {
-      const source = localName(event.source);
-      if (!logs.has(source)) logs.set(source, []);
-      logs.get(source)?.push(event);
-    }
+  for (const { key, object } of trace.objectWrites()) {
+    if (object === null) objects.delete(key);
+    else objects.set(key, object);
   }
+  const lines = [...trace.earlier.events, ...trace.events()]
+    .filter((event) => event.kind === 'log')
+    .filter(({ part }) => part === 'kubectl' || isHere(part));
+  const logs = groupBy(lines, ({ source }) => localName(source));
   const keys = [...objects.keys()].filter(isHere).sort();
   return {
     objectsAt: () => keys.map((key) => ({ key: localName(key), object: objects.get(key) })),

@@ -15,6 +15,9 @@ import type { Timeline, World } from '../../engine/world/world.ts';
 import { FileError } from './command-line.ts';
 import { readTextFile } from './text-file.ts';
 
+/** Few enough that `onProgress` sees each event before the trace drops it. */
+const ENTRIES_PER_RUN = 5_000;
+
 export class ScenarioFile {
   readonly preset: string;
   readonly untilUs: number;
@@ -40,14 +43,13 @@ export class ScenarioFile {
   }
 
   /** Runs the steps up to `untilUs`. */
-  run(timeline: Timeline, untilUs: number, afterStep?: (timeline: Timeline) => void): void {
+  run(timeline: Timeline, untilUs: number, onProgress?: (timeline: Timeline) => void): void {
     for (const step of this.steps.filter(({ atUs }) => atUs <= untilUs)) {
-      this.advance(timeline, step.atUs);
+      this.advance(timeline, step.atUs, onProgress);
       const message = this.act(timeline, step);
       if (message !== undefined) throw this.errorOf([{ line: step.line, message }]);
-      afterStep?.(timeline);
     }
-    this.advance(timeline, untilUs);
+    this.advance(timeline, untilUs, onProgress);
   }
 
   /** For `serve`, which keeps running when a step fails. */
@@ -67,9 +69,9 @@ export class ScenarioFile {
     return undefined;
   }
 
-  private advance(timeline: Timeline, untilUs: number): void {
+  private advance(timeline: Timeline, untilUs: number, onProgress?: (timeline: Timeline) => void): void {
     try {
-      timeline.run(untilUs);
+      while (timeline.run(untilUs, ENTRIES_PER_RUN) > 0) onProgress?.(timeline);
     } catch (cause) {
       const message =
         `the simulation failed at ${seconds(timeline.simulator.nowUs)}, after this line. This is a bug in ` +
