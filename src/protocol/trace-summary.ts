@@ -1,7 +1,7 @@
 /** What remains of a trace once its old events are dropped: enough to draw the cluster from there on. */
 import { HASH_START, type Hash64, Hasher } from '../base/hashing/hash.ts';
 import type { EventId } from './ids.ts';
-import type { LogEvent, TraceEvent } from './trace.ts';
+import type { HopEvent, LogEvent, TraceEvent } from './trace.ts';
 import type { FaultsAt, ObjectAt, WindowStart } from './update.ts';
 
 export interface TraceContent {
@@ -25,7 +25,7 @@ export const EMPTY_SUMMARY: TraceSummary = {
   faults: [],
 };
 
-export const TERMINAL_LINES_KEPT = 2_000;
+const TERMINAL_LINES_KEPT = 2_000;
 export const CONTAINER_LINES_KEPT = 50;
 
 /** Mixes an event into a run's fingerprint. Links store the result, so this must not change. */
@@ -100,7 +100,7 @@ function summarizeEvents(
     switch (event.kind) {
       case 'hop':
         if (event.role === 'answer') answered.add(event.exchange);
-        if (event.dueAtUs >= startUs) return true;
+        if (event.dueAtUs >= startUs || isStreamStart(event)) return true;
         if (event.role !== 'request' || !event.label.includes('watch=true')) return false;
         return isLatest(watchOf(event.from, event.label)) && !answered.has(event.id) && !left.has(event.from);
       case 'phase':
@@ -115,8 +115,13 @@ function summarizeEvents(
         return false;
     }
   };
-  return events.toReversed().filter(keeps).reverse();
+  const kept = events.toReversed().filter(keeps).reverse();
+  const ids = new Set(kept.map(({ id }) => id));
+  return kept.filter((event) => event.kind !== 'hop' || event.dueAtUs >= startUs || ids.has(event.exchange));
 }
+
+/** A watch gets its status code as the first event of the stream. */
+const isStreamStart = ({ role, verb }: HopEvent): boolean => role === 'event' && verb === '200';
 
 /** A client's renewals of one watch differ only in the parameters that this leaves out. */
 function watchOf(client: string, uri: string): string {

@@ -43,8 +43,8 @@ import { WorldLifecycle } from './world-lifecycle.ts';
 
 export const FIRST_POD_COMMAND = 'kubectl run web --image=nginx:1.27';
 
-/** Far more than any lesson produces, unless it is left running. */
-const WHOLE_TRACE_EVENTS_MAX = 600_000;
+/** The most that the page holds for a lesson or an export: about 100 minutes of a quiet cluster. */
+export const WHOLE_TRACE_EVENTS_MAX = 600_000;
 
 export class Session {
   readonly store: SessionStore;
@@ -151,10 +151,11 @@ export class Session {
     });
   }
 
-  /** Lessons and replays search the trace from their beginning, so it stays whole while one is shown. */
+  /** Lessons and replays search the trace from their beginning, and open sheets must not change. */
   #keepFromUs(): number {
     const { state, trace, playhead } = this;
-    const isNeededWhole = state.lesson !== null || this.#story.activeSource(state) !== null;
+    const isNeededWhole =
+      state.lesson !== null || state.overlay !== null || this.#story.activeSource(state) !== null;
     return isNeededWhole && trace.events.length < WHOLE_TRACE_EVENTS_MAX ? 0 : Math.floor(playhead.us);
   }
 

@@ -6,10 +6,11 @@ import type { TraceLimits } from '../../../src/host/worker/branch-window.ts';
 import type { Action } from '../../../src/protocol/action.ts';
 import type { Update } from '../../../src/protocol/update.ts';
 import type { NewCommand } from '../../../src/ui/session/engine-connection.ts';
-import { loadWholeTrace } from '../../../src/ui/session/load-whole-trace.ts';
+import { loadTrace } from '../../../src/ui/session/load-trace.ts';
 import type { Session } from '../../../src/ui/session/session.ts';
 import { type Journal, memoryJournal } from '../../../src/ui/storage/journal.ts';
 import { runFingerprint } from '../../../src/ui/storage/link/run-fingerprint.ts';
+import { watchesModelOf } from '../../../src/ui/xray/apiserver/watches-model.ts';
 
 const SECOND = 1_000_000;
 const SMALL: TraceLimits = { storedMax: 12_000, windowMax: 12_000 };
@@ -72,6 +73,9 @@ async function pictureOf(session: Session) {
     parts,
     statuses: parts.map((part) => trace.viewStateAt(part, us)?.status),
     objects: trace.objectsAt(us),
+    watchers: watchesModelOf(trace, 'kube-apiserver/cp-1', 'pods', us)
+      .watchers.map(({ id, state }) => `${id} ${state === 'connecting'}`)
+      .sort(),
     faults: trace.faultsAt(us),
     inFlight: trace.hopsInFlight(us),
     terminal: trace.logsOf('t1', us),
@@ -108,7 +112,7 @@ test.each(SEEDS)(
     const reloaded = await openSession(journal, null, SMALL);
     await expectSame(reloaded, whole);
     expect(reloaded.state.banners).toEqual([]);
-    await loadWholeTrace(reloaded);
+    await loadTrace(reloaded);
     expect(reloaded.trace.startUs).toBe(0);
     await expectSame(reloaded, whole);
 

@@ -1,7 +1,7 @@
 /** Loads and plays the lesson that the session state names. */
 import { useEffect, useRef, useState } from 'react';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import { loadWholeTrace } from '../../session/load-whole-trace.ts';
+import { loadTrace } from '../../session/load-trace.ts';
 import { setMode } from '../../session/mode.ts';
 import { switchMode } from '../state/switch-mode.ts';
 import { loadAnyLesson } from '../state/custom-lessons.ts';
@@ -71,7 +71,7 @@ function useFollowedBranch(id: string | null): void {
       if (!isWanted || session.state.lesson !== null || here === undefined) return;
       // Earlier releases left a lesson on its own branch.
       if (isFirst && savedProgressOf(here).isLeft) return;
-      if (session.trace.startUs > 0) await loadWholeTrace(session);
+      if (session.trace.startUs > 0) await loadTrace(session);
       if (!isWanted) return;
       saveProgress(here, { isLeft: false });
       session.set({ lesson: here });

@@ -6,7 +6,7 @@ import { formerTitlesOf } from '../../../lessons/former-titles.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import { setMode } from '../../session/mode.ts';
 import { setPace } from '../../session/pace.ts';
-import { loadWholeTrace } from '../../session/load-whole-trace.ts';
+import { loadTrace } from '../../session/load-trace.ts';
 import type { Session } from '../../session/session.ts';
 import { whenReady } from '../../session/when-ready.ts';
 import { allLessonCards, loadAnyLesson } from './custom-lessons.ts';
@@ -164,7 +164,7 @@ export async function resumeLesson(session: Session, id: string): Promise<void> 
     await session.waitForFrontier(place.us);
     session.playhead.seek(place.us);
   }
-  await loadWholeTrace(session);
+  await loadTrace(session);
   saveProgress(id, { isLeft: false });
   session.set({ lesson: id, hasActed: true });
 }

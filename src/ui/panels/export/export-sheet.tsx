@@ -11,6 +11,7 @@ import { storyStepsIn } from '../../storage/export/run-span.ts';
 import { useSession } from '../../session/hooks.ts';
 import { ImageRow } from './image-row.tsx';
 import { ExportRow } from './export-row.tsx';
+import { RecomputeButton } from './recompute-button.tsx';
 import { RunToEndButton } from './run-to-end-button.tsx';
 import css from './export.module.css';
 import { TraceRow, TranscriptRow } from './text-rows.tsx';
@@ -62,6 +63,7 @@ function ExportRows({
   return (
     <>
       <SpanChoice run={run} />
+      <RecomputeButton run={run} />
       <RunToEndButton run={run} />
       {problem !== '' && (
         <p className={css.problem} role="alert">

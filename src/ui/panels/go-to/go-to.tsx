@@ -35,6 +35,7 @@ export function GoTo() {
   const found = findGoToResults(line, {
     trace: session.trace,
     us: session.playhead.us,
+    playedToUs: session.playhead.playedToUs,
     etcd: roster.filter((entry) => entry.kind === 'etcd').map((entry) => entry.id),
     marks: userBookmarksOnBranch(session.state),
   });
@@ -46,6 +47,8 @@ export function GoTo() {
     if ('event' in place)
       session.select({ kind: place.event.kind === 'hop' ? 'hop' : 'event', id: String(place.event.id) });
   };
+  const { trace } = session;
+  const isPartial = trace.startUs > 0 || trace.frontierUs < frontierUs;
   const clock = formatClock(frontierUs);
   const sentence = (place: GoToResult) =>
     'event' in place ? t.say(describeEvent(place.event, { ...names, has: t.has })) : '';
@@ -65,6 +68,14 @@ export function GoTo() {
               <p>{t('transport.goto.none', { clock })}</p>
               <Button onClick={() => go({ kind: 'time', atUs: frontierUs })}>{t('transport.toEnd')}</Button>
             </div>
+          )}
+          {isPartial && (
+            <p className={css.help}>
+              {t('transport.goto.window', {
+                from: formatClock(trace.startUs),
+                to: formatClock(trace.frontierUs),
+              })}
+            </p>
           )}
           {found.map((place, i) => {
             const Icon = ICONS[place.kind];

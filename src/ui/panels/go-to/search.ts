@@ -18,6 +18,8 @@ export interface GoToContext {
   readonly us: number;
   readonly etcd: readonly string[];
   readonly marks: readonly UserBookmark[];
+  /** The end of the run, if the trace's window ends before it. */
+  readonly playedToUs?: number;
 }
 
 const FOUND_MAX = 12;
@@ -31,7 +33,8 @@ export function findGoToResults(line: string, scene: GoToContext): readonly GoTo
   const found: GoToResult[] = [];
   if (/^\d+$/.test(text)) found.push(...byNumber(Number(text), scene));
   const atUs = parseTimeInput(text);
-  if (atUs !== null && atUs <= scene.trace.frontierUs + AHEAD_MAX_IN_US) found.push({ kind: 'time', atUs });
+  if (atUs !== null && atUs <= Math.max(scene.trace.frontierUs, scene.playedToUs ?? 0) + AHEAD_MAX_IN_US)
+    found.push({ kind: 'time', atUs });
   for (const { atUs: markedUs, name } of scene.marks)
     if (name.toLowerCase().includes(text)) found.push({ kind: 'mark', atUs: markedUs, name });
   // One or two digits are in the name of nearly everything.

@@ -1,5 +1,6 @@
 import { type KeyboardEvent, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { timeText } from '../../../kube/notation/time.ts';
+import { CONTAINER_LINES_KEPT } from '../../../protocol/trace-summary.ts';
 import type { LogEvent } from '../../../protocol/trace.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
@@ -132,6 +133,9 @@ function Lines({ lines, write }: LinesProps) {
       }}
     >
       {lines.length === 0 && <span className="t3">{t('inspector.logs.none')}</span>}
+      {(lines[CONTAINER_LINES_KEPT - 1]?.line.atUs ?? Infinity) < session.trace.startUs && (
+        <div className="t3">{t('inspector.logs.dropped')}</div>
+      )}
       {lines.map((line, index) => (
         // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- pointing at a line only lights its Pod
         <div

@@ -10,6 +10,7 @@ import { formatClock } from '../../kit/template.ts';
 import { useSession } from '../../session/hooks.ts';
 import { diffLines } from '../../widgets/diff/diff-lines.ts';
 import { DiffBody, PlainBody } from './body-view.tsx';
+import type { TraceWindow } from '../../trace/trace-window.ts';
 import css from './inspector.module.css';
 import type { ObjectVersions } from './object-history.ts';
 import { Section } from './section.tsx';
@@ -20,7 +21,9 @@ type BodyKind = 'yaml' | 'diff';
 export function ObjectYaml({ versions }: { readonly versions: ObjectVersions }) {
   const t = useText();
   const [view, setView] = useState<BodyKind>('yaml');
+  const { trace } = useSession();
   const { shown, before } = versions;
+  const hasAllVersions = (trace.objectHistory(shown?.key ?? '')[1]?.atUs ?? Infinity) >= trace.startUs;
   const shownView = before === null ? 'yaml' : view;
   const text = useMemo(() => yamlOf(shown), [shown]);
   const diff = useMemo(() => (before === null ? [] : diffLines(yamlOf(before), text)), [before, text]);
@@ -31,7 +34,10 @@ export function ObjectYaml({ versions }: { readonly versions: ObjectVersions }) 
   ];
   return (
     <Section
-      title={t('inspector.object.version', { at: versions.at, of: versions.of })}
+      title={t(hasAllVersions ? 'inspector.object.version' : 'inspector.object.stored', {
+        at: versions.at,
+        of: versions.of,
+      })}
       end={
         <SegmentedControl
           small
@@ -43,6 +49,9 @@ export function ObjectYaml({ versions }: { readonly versions: ObjectVersions }) 
       }
     >
       <VersionSteps versions={versions} />
+      {shownView !== 'yaml' && hasGap(trace, versions) && (
+        <p className={css.aside}>{t('inspector.object.gap')}</p>
+      )}
       {shownView === 'yaml' ? <PlainBody text={text} /> : <DiffBody lines={diff} />}
     </Section>
   );
@@ -52,6 +61,10 @@ export function ObjectYaml({ versions }: { readonly versions: ObjectVersions }) 
 function yamlOf(version: ObjectAt | null): string {
   return version !== null && isObject(version.object) ? printYaml(outputObject([version.object], false)) : '';
 }
+
+/** Before its start, the trace has only the first and the latest version of each object. */
+const hasGap = ({ startUs }: TraceWindow, { shown, before }: ObjectVersions): boolean =>
+  before !== null && shown !== null && shown.atUs < startUs;
 
 function VersionSteps({ versions }: { readonly versions: ObjectVersions }) {
   const t = useText();
@@ -69,7 +82,7 @@ function VersionSteps({ versions }: { readonly versions: ObjectVersions }) {
         icon={ChevronLeft}
         label={t('inspector.object.older')}
         disabled={before === null}
-        onClick={() => before !== null && to(before.atUs)}
+        onClick={() => before !== null && to(hasGap(session.trace, versions) ? shown.atUs - 1 : before.atUs)}
       />
       <span className={css.aside}>{t('inspector.object.since', { clock: formatClock(shown.atUs) })}</span>
       <NextVersion versions={versions} to={to} />

@@ -13,8 +13,8 @@ export interface ExternalCall {
   atUs: number;
   /** The playhead has stood at or behind it: from then on it can go back before it. */
   wasSeen: boolean;
-  /** Messages that were given out, and the instant of the last. */
-  given: number;
+  /** The event and time of the last message that was sent to the client; 0 before the first. */
+  givenEvent: number;
   givenAtUs: number;
   hasHungUp: boolean;
 }
@@ -45,7 +45,7 @@ export function newExternalCall(call: number, id: number, request: ExternalCall[
     isHeld: !isDiscovery(request),
     atUs: -1,
     wasSeen: false,
-    given: 0,
+    givenEvent: 0,
     givenAtUs: 0,
     hasHungUp: false,
   };

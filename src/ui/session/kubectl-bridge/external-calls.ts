@@ -155,7 +155,7 @@ export class ExternalCalls {
 
   private look(): void {
     const { session, waits } = this.options;
-    const { playhead, trace } = session;
+    const { playhead } = session;
     this.hasPlayed ||= playhead.playing;
     const isUp = session.state.engine === 'ready' || session.state.engine === 'busy';
     if (this.calls.length === 0 || !isUp) return;
@@ -163,7 +163,7 @@ export class ExternalCalls {
     this.handedOut.read(Math.min(...made.map((call) => call.atUs)));
     for (const call of made) {
       const isBefore = playhead.us < call.atUs;
-      if ((isBefore && call.wasSeen) || this.isUntrue(call, trace.frontierUs)) this.leave(call);
+      if ((isBefore && call.wasSeen) || this.isUntrue(call)) this.leave(call);
       call.wasSeen ||= !isBefore;
     }
     this.catchUp();
@@ -171,7 +171,7 @@ export class ExternalCalls {
     this.handOut();
     const waiting = playhead.playing
       ? undefined
-      : this.calls.find((call) => call.isHeld && call.given === 0 && !call.hasHungUp);
+      : this.calls.find((call) => call.isHeld && call.givenEvent === 0 && !call.hasHungUp);
     waits(waiting ?? null);
   }
 
@@ -183,9 +183,10 @@ export class ExternalCalls {
   }
 
   /** The last that the client has heard did not happen here. */
-  private isUntrue(call: ExternalCall, frontierUs: number): boolean {
-    if (call.given === 0) return false;
-    const last = this.handedOut.of(call.id)[call.given - 1];
+  private isUntrue(call: ExternalCall): boolean {
+    const { startUs, frontierUs } = this.options.session.trace;
+    if (call.givenEvent === 0 || call.givenAtUs < startUs) return false;
+    const last = this.handedOut.of(call.id).findLast(({ id }) => id === call.givenEvent);
     return last === undefined ? frontierUs > call.givenAtUs : last.atUs !== call.givenAtUs;
   }
 
@@ -195,7 +196,7 @@ export class ExternalCalls {
     const { playhead } = session;
     if (!playhead.playing || !isHidden()) return;
     for (const call of this.calls) {
-      const first = call.given === 0 ? this.handedOut.of(call.id)[0] : undefined;
+      const first = call.givenEvent === 0 ? this.handedOut.of(call.id)[0] : undefined;
       if (first !== undefined && first.atUs > playhead.us) return playhead.seek(first.atUs);
     }
   }
@@ -205,8 +206,7 @@ export class ExternalCalls {
     return this.calls.flatMap((call) =>
       this.handedOut
         .of(call.id)
-        .slice(call.given)
-        .filter((note) => !call.isHeld || note.atUs <= us),
+        .filter((note) => note.id > call.givenEvent && (!call.isHeld || note.atUs <= us)),
     );
   }
 
@@ -232,10 +232,10 @@ export class ExternalCalls {
     });
   }
 
-  private give({ request, message }: ExternalResponse, atUs: number): void {
+  private give({ event, request, message }: ExternalResponse, atUs: number): void {
     const call = this.calls.find((one) => one.id === request);
     if (call === undefined) return;
-    call.given += 1;
+    call.givenEvent = event;
     call.givenAtUs = atUs;
     if (endsExchange(message)) this.drop(call);
     this.options.say({ call: call.call, message });

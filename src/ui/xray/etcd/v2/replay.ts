@@ -91,10 +91,12 @@ export class Replay {
     }
   }
 
-  /** What the cluster held before anyone came, in the order in which it was written. */
+  /** What the cluster held at the start of the trace, in the order in which it was written. */
   private first(): Store {
     let store = EMPTY_STORE;
-    const objects = this.trace.objectsAt(0).toSorted((a, b) => revisionOf(a.object) - revisionOf(b.object));
+    const objects = this.trace
+      .objectsAt(Math.max(0, this.trace.startUs - 1))
+      .toSorted((a, b) => revisionOf(a.object) - revisionOf(b.object));
     for (const { key, object } of objects) {
       const result = create(store, registryKey(key, object as KubeObject), JSON.stringify(object));
       if (!isFailure(result)) store = result.store;
