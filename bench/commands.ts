@@ -85,7 +85,7 @@ function timeOutput({ terminal, output }: { terminal: string; output: string }):
   });
 }
 
-async function measure(page: Page, { line, output }: Sample): Promise<Timing> {
+export async function timeCommand(page: Page, { line, output }: Sample): Promise<Timing> {
   await page.locator(`${TERMINAL} .xterm-helper-textarea`).evaluate((input, text) => {
     const clipboardData = new DataTransfer();
     clipboardData.setData('text/plain', text);
@@ -125,7 +125,7 @@ export async function run(): Promise<void> {
     await waitForWorld(page);
     for (const [command, sampleOf] of Object.entries(COMMANDS)) {
       const timings: Timing[] = [];
-      for (let i = 0; i < RUNS; i += 1) timings.push(await measure(page, sampleOf(i)));
+      for (let i = 0; i < RUNS; i += 1) timings.push(await timeCommand(page, sampleOf(i)));
       const onPage = timings.map(({ pageInMs }) => Math.round(pageInMs));
       print({
         command,

@@ -1,6 +1,6 @@
 /** What a visit costs: the wait for the first button on a slow machine, and the memory of a large cluster and of an idle hour. */
 import { medianOf } from './statistics.ts';
-import { execFileSync } from 'node:child_process';
+import { openMemoryMeter } from './renderer-memory.ts';
 import type { ConsoleMessage, Page } from '@playwright/test';
 import { waitForWorld } from '../scripts/browser/moments.ts';
 import { openPageHarness, type PageHarness } from '../scripts/browser/page.ts';
@@ -10,7 +10,6 @@ const THROTTLE = 4;
 const NODES = 50;
 const PODS = 2000;
 const HOUR_IN_US = 3_600_000_000;
-const SAMPLE_EVERY_IN_MS = 250;
 /** A browser gives back what it no longer needs when a page has been quiet for a while. */
 const REST_IN_MS = 60_000;
 const LOOK_EVERY_IN_MS = 50;
@@ -119,26 +118,17 @@ async function growCluster(page: Page): Promise<void> {
   }, PODS);
 }
 
-/** Resident memory of the process that has the page and its worker, as the system counts it: before, at its highest, after, and after a rest. No collection is asked for. */
+/** Resident memory before, at its peak, after, and after a rest. It does not force a garbage collection. */
 async function memoryOf(stage: PageHarness, live: (page: Page) => Promise<void>): Promise<object> {
   const page = await stage.open();
   await waitForWorld(page);
-  const devtools = await page.context().browser()?.newBrowserCDPSession();
-  const { processInfo = [] } = (await devtools?.send('SystemInfo.getProcessInfo')) ?? {};
-  const ids = processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => id);
-  const residentInMb = () => {
-    const sizes = execFileSync('ps', ['-o', 'rss=', '-p', ids.join()], { encoding: 'utf8' });
-    return Math.round(Math.max(...sizes.trim().split(/\s+/).map(Number)) / 1024);
-  };
-  const samples = [residentInMb()];
-  const sampling = setInterval(() => samples.push(residentInMb()), SAMPLE_EVERY_IN_MS);
+  const { residentInMb, peakInMb } = await openMemoryMeter(page);
   const startedAtMs = performance.now();
-  await live(page).finally(() => clearInterval(sampling));
   const row = {
-    wall_s: Math.round((performance.now() - startedAtMs) / 1000),
-    before_mb: samples[0],
-    peak_mb: Math.max(...samples),
+    before_mb: residentInMb(),
+    peak_mb: await peakInMb(() => live(page)),
     after_mb: residentInMb(),
+    wall_s: Math.round((performance.now() - startedAtMs) / 1000),
   };
   await page.waitForTimeout(REST_IN_MS);
   const restedInMb = residentInMb();

@@ -1,6 +1,7 @@
-/** `npm run bench [-- --only pods [--against COMMIT]]`: every benchmark prints JSON lines; figures are wall-clock and belong to the machine they ran on. */
+/** `npm run bench`: every benchmark prints JSON lines. Times are wall-clock, so they depend on the machine. */
 import { parseCommandLine } from '../src/host/node/command-line.ts';
 import { runBundled } from './bundled.ts';
+import { LONG_RUN_ROWS } from './long-run/rows.ts';
 import * as beside from './pods-compare.ts';
 
 type Bench = () => Promise<void> | void;
@@ -16,7 +17,9 @@ const BENCHES: readonly (readonly [name: string, run: Bench])[] = [
   ['frames', async () => (await import('./frames.ts')).run()],
   ['objects', async () => (await import('./objects.ts')).run()],
   ['architecture', async () => (await import('./architecture.ts')).run()],
+  ['long-run', async () => (await import('./long-run/long-run.ts')).run(longRunRows, scale)],
 ];
+const NAMES = [...BENCHES.map(([name]) => name), ...LONG_RUN_ROWS.map((row) => `long-run:${row}`)];
 
 function refuse(sentence: string): never {
   process.stderr.write(`${sentence}\n`);
@@ -30,15 +33,26 @@ const { values } = parseCommandLine({
     {
       name: 'only',
       value: 'NAMES',
-      description: `Comma-separated list of benchmarks: ${BENCHES.map(([name]) => name).join(', ')}.`,
+      description: `Comma-separated list of benchmarks: ${NAMES.join(', ')}.`,
+    },
+    {
+      name: 'scale',
+      value: 'FACTOR',
+      description: 'Multiply the durations and cluster sizes of long-run, for example by 0.1.',
     },
     { name: 'against', value: 'COMMIT', description: 'Compare with another commit. Requires --only pods.' },
   ],
 });
 const { only, against } = values;
-const chosen = only === undefined ? BENCHES : BENCHES.filter(([name]) => only.split(',').includes(name));
-if (chosen.length === 0)
-  refuse(`there is no benchmark "${only}"; choose from ${BENCHES.map(([name]) => name).join(', ')}.`);
+const wanted = only?.split(',') ?? NAMES;
+const unknown = wanted.find((name) => !NAMES.includes(name));
+if (unknown !== undefined) refuse(`there is no benchmark "${unknown}"; choose from ${NAMES.join(', ')}.`);
+const scale = Number(values.scale ?? 1);
+if (!Number.isFinite(scale) || scale <= 0) refuse(`--scale must be a number above 0, not "${values.scale}".`);
+const longRunRows = LONG_RUN_ROWS.filter(
+  (row) => wanted.includes('long-run') || wanted.includes(`long-run:${row}`),
+);
+const chosen = BENCHES.filter(([name]) => wanted.some((one) => one.split(':')[0] === name));
 if (against === undefined) for (const [, run] of chosen) await run();
 else {
   if (only !== 'pods') refuse('--against goes with --only pods: no other benchmark runs beside a commit.');
