@@ -4,6 +4,7 @@ import { useText } from '../../kit/i18n.ts';
 import { iconOf } from '../../kit/part-icon.tsx';
 import { useSession } from '../../session/hooks.ts';
 import { pointerHandlers } from '../pointer-handlers.ts';
+import { BalancerFaultTag, useBalancerFault } from './balancer-fault.tsx';
 import css from './card.module.css';
 import { type PartFault } from '../view/part-fault.ts';
 import { useIsHighlighted, useIsSelected, useIsCaptionFocus, usePartFault } from './use-part.ts';
@@ -40,6 +41,7 @@ export function Card({
   const lit = useIsHighlighted(parts);
   const spokenOf = useIsCaptionFocus(parts);
   const fault = usePartFault(shown);
+  const balancerFault = useBalancerFault(parts);
   const down = fault === 'stop' || fault === 'crash';
   const names = [
     css.card,
@@ -56,13 +58,14 @@ export function Card({
       className={names.filter(Boolean).join(' ')}
       style={style}
       onClickCapture={onClickCapture}
-      aria-label={label}
+      aria-label={balancerFault === '' ? label : `${label}; ${balancerFault}`}
       aria-pressed={selected}
       aria-current={spokenOf ? 'step' : undefined}
       data-focus={`part:${shown}`}
       data-subject={subjectAttribute(...(subjects ?? [...parts, componentOf(shown)]))}
       {...pointerHandlers(session, { kind: 'part', id: shown }, { kind: 'part', id: shown })}
     >
+      {balancerFault !== '' && <BalancerFaultTag text={balancerFault} />}
       {children}
     </button>
   );

@@ -1,7 +1,8 @@
 import { Signpost } from 'lucide-react';
-import { memo, useMemo } from 'react';
+import { type CSSProperties, memo, useMemo } from 'react';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
+import { useIsPhone } from '../../kit/use-is-phone.ts';
 import { useObjects, useSession, useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { responseCountOfPod, clientsAt } from '../../trace/traffic/responses.ts';
 import {
@@ -45,8 +46,8 @@ const NAME_MAX: Readonly<Record<RequestPathForm, { readonly ready: number; reado
   'story-road': { ready: 12, not: 8 },
   'small-road': { ready: 0, not: 0 },
 };
-/** If there are more endpoints than rows, the last row sums up the rest. */
-const ROWS_MAX: Readonly<Record<RequestPathForm, number>> = { road: 4, 'story-road': 3, 'small-road': 4 };
+/** If there are more endpoints than rows, the last row sums up the rest. A phone has room for one less. */
+const ROWS_MAX = 4;
 
 /** The Service that external requests go to, with its endpoints and what keeps it from serving them. */
 export const ServiceCard = memo(function ServiceCard({ data }: CardProps) {
@@ -192,7 +193,8 @@ function Backends({ rows, form, broken }: BackendsProps) {
   const t = useText();
   const isBroken = (subject: string) => broken?.includes(subject) === true;
   // The description of a problem needs the room of some rows.
-  const rowCount = ROWS_MAX[form] - (broken === undefined ? 0 : 1);
+  const rowCount = ROWS_MAX - Number(useIsPhone()) - Number(broken !== undefined);
+  const total = rows.reduce((sum, { answers }) => sum + answers, 0);
   const pods = rows.map(({ pod }) => pod);
   const subject = useSubjectEnds().find((key) => pods.includes(key));
   const { shown, rest } = foldEndpoints(rows, rowCount, useCaptionFocus(pods) || (subject ?? ''));
@@ -200,7 +202,13 @@ function Backends({ rows, form, broken }: BackendsProps) {
     <span className={css.endpoints}>
       {rows.length === 0 && <span className={css.none}>{t('traffic.noEndpoints')}</span>}
       {shown.map((row) => (
-        <Endpoint key={row.address} row={row} form={form} isBroken={isBroken(row.pod)} />
+        <Endpoint
+          key={row.address}
+          row={row}
+          form={form}
+          isBroken={isBroken(row.pod)}
+          share={rows.length > 1 && total > 0 ? row.answers / total : 0}
+        />
       ))}
       {rest.length > 0 && <Rest rows={rest} />}
     </span>
@@ -211,20 +219,27 @@ interface EndpointProps {
   readonly row: Row;
   readonly form: RequestPathForm;
   readonly isBroken: boolean;
+  /** Of all responses, from 0 to 1. */
+  readonly share: number;
 }
 
-function Endpoint({ row, form, isBroken }: EndpointProps) {
+function Endpoint({ row, form, isBroken, share }: EndpointProps) {
   const t = useText();
   const lit = useIsHighlighted([row.pod]);
   const asked = useIsRequestTarget(row.pod);
   const names = [
     css.endpoint,
-    row.isReady ? '' : css.notReady,
+    row.isReady ? css.backend : css.notReady,
     lit ? css.litRow : '',
     asked ? css.chosen : '',
   ];
   return (
-    <span className={names.filter(Boolean).join(' ')} title={endpointWords(t, row)} data-broken={isBroken}>
+    <span
+      className={names.filter(Boolean).join(' ')}
+      style={{ '--weight': `${Math.round(share * 100)}%` } as CSSProperties}
+      title={endpointWords(t, row)}
+      data-broken={isBroken}
+    >
       {form !== 'small-road' && (
         <span>{shortName(row.name, NAME_MAX[form][row.isReady ? 'ready' : 'not'])}</span>
       )}

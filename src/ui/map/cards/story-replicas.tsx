@@ -9,7 +9,7 @@ import { viewStateDetailOf } from '../view/view-state-detail.ts';
 import { Card } from './card.tsx';
 import story from './story-card.module.css';
 import css from './story-chips.module.css';
-import { useShownPart } from './use-part.ts';
+import { usePartFault, useShownPart } from './use-part.ts';
 import { useSubjectEnds } from './use-subject.ts';
 
 const useBalancer = ({ kind }: GraphNode): PartId =>
@@ -31,6 +31,7 @@ export function StoryReplicas({ node }: { readonly node: GraphNode }) {
   const shown = useShownPart(node.parts);
   const balancer = useBalancer(node);
   const servers = viewStateDetailOf(useViewState(balancer), 'load-balancer')?.servers;
+  const isBalancerHealthy = usePartFault(balancer) === null;
   const states = useAtPlayhead((trace, us) =>
     node.parts
       .map((part) => {
@@ -59,7 +60,7 @@ export function StoryReplicas({ node }: { readonly node: GraphNode }) {
       label={`${node.title}: ${replicas.map(({ name, state }) => `${name} ${state}`).join(', ')}`}
       className={`${story.card} ${css.listing}`}
     >
-      {balancer !== '' && (
+      {balancer !== '' && isBalancerHealthy && (
         <span className={`${css.chip} ${css.balancer}`} data-subject={balancer}>
           <PartIcon kind="load-balancer" size={15} coloured />
           {t('canvas.api.balancer')}

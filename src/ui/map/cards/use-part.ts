@@ -1,27 +1,12 @@
-import type { ViewState } from '../../../protocol/view-state.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import { isHighlighted } from '../../session/highlight.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
+import { shownPartAt } from '../view/card-fault.ts';
 import { partFaultOn, type PartFault } from '../view/part-fault.ts';
 import { captionFocusAt } from '../view/caption-focus.ts';
 
-/** Of several replicas, the one that a card shows: who works or leads, else the first that runs. */
-export function useShownPart(parts: readonly PartId[]): PartId {
-  return useAtPlayhead(
-    (trace, us) =>
-      parts.find((part) => isBusy(trace.viewStateAt(part, us))) ??
-      parts.find((part) => trace.viewStateAt(part, us)?.status !== 'stopped') ??
-      parts[0] ??
-      '',
-  );
-}
-
-function isBusy(viewState: ViewState | undefined): boolean {
-  if (viewState?.status === 'stopped') return false;
-  const detail = viewState?.detail;
-  if (detail?.kind === 'kube-scheduler' || detail?.kind === 'kube-controller-manager') return detail.leader;
-  return detail?.kind === 'kube-apiserver' && detail.requests.length > 0;
-}
+export const useShownPart = (parts: readonly PartId[]): PartId =>
+  useAtPlayhead((trace, us) => shownPartAt(trace, us, parts));
 
 export function useIsSelected(parts: readonly PartId[]): boolean {
   return useSessionState((state) => state.selection?.kind === 'part' && parts.includes(state.selection.id));

@@ -3,34 +3,37 @@ import type { PartId } from '../../../protocol/ids.ts';
 import { useAtPlayhead } from '../../session/hooks.ts';
 import type { GraphEdge } from '../graph/graph-edge.ts';
 import { SERVICE_CARD_ID } from '../graph/request-path-graph.ts';
+import { isSevered } from '../view/severed.ts';
+
+export const useEdgeFault = (edge: GraphEdge): string =>
+  useAtPlayhead((trace, us) =>
+    edgeFaultOf(
+      edge,
+      trace.faultsAt(us).map(({ fault }) => fault),
+    ),
+  );
 
 /**
- * `cut` shuts the link, `delay 20000` slows it, `loss 0.3` takes messages; empty if it is well. Behind a bar stand sender and receiver where only one direction is
- * meant, or another way that ends at the same node: `cut|kernel/node-2|kernel/node-1`. One string, so that it compares.
+ * `cut`, `delay 20000`, `loss 0.3`, or empty. A fault on only some of what the edge stands for also names its
+ * ends and direction: `cut|kernel/node-1|clients|→`. It is a string so that React can compare it.
  */
-export function useEdgeFault(edge: GraphEdge): string {
-  return useAtPlayhead((trace, us) => {
-    for (const { fault } of trace.faultsAt(us)) {
-      const said = faultOnEdge(fault, edge);
-      if (said !== '') return said;
-    }
-    return '';
-  });
+export function edgeFaultOf(edge: GraphEdge, faults: readonly Fault[]): string {
+  const twoWay = faults.filter((fault) => endsOfFault(fault)?.isOneWay !== true);
+  if (isSevered(edge.pairs, twoWay)) return 'cut';
+  return faults.map((fault) => linkFaultOn(edge, fault)).find((text) => text !== '') ?? '';
 }
 
-/** What one fault does to an edge. Isolation of a part cuts every edge of it. */
-function faultOnEdge(fault: Fault, edge: GraphEdge): string {
-  const touches = (part: string): boolean => edge.pairs.some(([a, b]) => a === part || b === part);
-  if (fault.kind === 'isolate') return touches(fault.part) ? 'cut' : '';
+function linkFaultOn(edge: GraphEdge, fault: Fault): string {
   const ends = endsOfFault(fault);
   if (ends === null) return '';
   const isHere = edge.pairs.some(([a, b]) => isOnLink(fault, a, b));
   if (!isHere && !isAtNode(edge, ends.a) && !isAtNode(edge, ends.b)) return '';
-  const way = isHere && !ends.isOneWay ? '' : `|${ends.a}|${ends.b}`;
-  if (fault.kind === 'delay') return `delay ${fault.delayInUs}${way}`;
-  return fault.kind === 'loss' ? `loss ${fault.share}${way}` : `cut${way}`;
+  const link = `|${ends.a}|${ends.b}|${ends.isOneWay ? '→' : '↔'}`;
+  const scope = isHere && !ends.isOneWay ? '' : link;
+  if (fault.kind === 'delay') return `delay ${fault.delayInUs}${scope}`;
+  return fault.kind === 'loss' ? `loss ${fault.share}${scope}` : `cut${link}`;
 }
 
-/** The road to a node also stands for what its Pods say to those of other nodes: no edge of its own has room for that. */
+/** On the request path, a node's edge also stands for its Pods' traffic to other nodes. */
 const isAtNode = ({ a, pairs }: GraphEdge, part: PartId): boolean =>
   a === SERVICE_CARD_ID && pairs[0]?.[1] === part;

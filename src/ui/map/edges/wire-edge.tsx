@@ -182,11 +182,11 @@ function FaultOnWire({
   );
 }
 
-/** Beside the mark of a fault that lies on one direction of this edge only: which one. */
+/** The direction of a one-way fault. */
 function Arrow({ fault, route }: { readonly fault: string; readonly route: Route }) {
-  const [, from, to] = fault.split('|');
+  const [, from = '', to = '', direction] = fault.split('|');
   const isEnd = (end: string, part: PartId) => end === ANYONE || end === part;
-  if (from === undefined || to === undefined) return null;
+  if (direction !== '→') return null;
   const isAlong = route.edge.pairs.some(([a, b]) => isEnd(from, a) && isEnd(to, b));
   const isAgainst = route.edge.pairs.some(([a, b]) => isEnd(from, b) && isEnd(to, a));
   if (isAlong === isAgainst) return null;
@@ -208,7 +208,7 @@ function degreesAt({ points, label }: Route): number {
 }
 
 function faultWord(t: Translate, fault: string): string {
-  const [what = '', from, to = ''] = fault.split('|');
+  const [what = '', from, to = '', direction] = fault.split('|');
   const [kind = '', amount = ''] = what.split(' ');
   const word =
     kind === 'cut'
@@ -216,13 +216,13 @@ function faultWord(t: Translate, fault: string): string {
       : kind === 'delay'
         ? t('canvas.edge.delay', { delay: Number(amount) })
         : t('canvas.edge.loss', { share: Math.round(Number(amount) * 100) });
-  return from === undefined ? word : `${endWord(t, from)} → ${endWord(t, to)}: ${word}`;
+  return from === undefined ? word : `${endWord(t, from)} ${direction} ${endWord(t, to)}: ${word}`;
 }
 
 function endWord(t: Translate, end: PartId): string {
   if (end === ANYONE) return t('fault.anyone');
   if (end === CLIENTS_CARD_ID) return t('traffic.clients');
-  return end.startsWith('kernel/') ? partLocationOf(end) : partName(end);
+  return end.startsWith('kernel/') ? partLocationOf(end) : end.startsWith('kube-') ? end : partName(end);
 }
 
 /** Beside a watch on which nothing moves: how many it stands for, and that it is quiet. */

@@ -5,7 +5,8 @@ import { TRUNK } from '../graph/trunk.ts';
 import type { Graph } from '../graph/model.ts';
 import type { EdgeStates } from './edge-state.ts';
 import { useTrafficDiagnosis } from '../../widgets/diagnosis/use-traffic-diagnosis.ts';
-import { CLIENTS_CARD_ID } from '../graph/request-path-graph.ts';
+import { CLIENTS_CARD_ID, requestPathEdgeId, SERVICE_CARD_ID } from '../graph/request-path-graph.ts';
+import { EntryNotes } from './entry-notes.tsx';
 import { TrunkEdge } from './trunk-edge.tsx';
 import { WireEdge, type WireProps } from './wire-edge.tsx';
 import css from './wire-edge.module.css';
@@ -32,6 +33,8 @@ export const WireLayer = memo(function WireLayer({ routes, states, graph }: Wire
   const subjectsOf = ({ edge }: Route) => subjectAttribute(...subjectsOnEdge(graph, edge, subjects));
   const trunk = routes.get(TRUNK);
   const branches = [...routes.values()].filter((route) => route.trunkInPx > 0).length;
+  const entry = routes.get(requestPathEdgeId(CLIENTS_CARD_ID, SERVICE_CARD_ID));
+  const isRoomy = graph.portrait === null && graph.form === 'story-road';
   return (
     <ViewportPortal>
       <svg className={css.layer} width="1" height="1">
@@ -52,6 +55,7 @@ export const WireLayer = memo(function WireLayer({ routes, states, graph }: Wire
             ),
           )}
       </svg>
+      {entry && isRoomy && <EntryNotes route={entry} graph={graph} />}
       {links.length > 0 && (
         <Suspense>
           <SubjectLinks subjects={links} />
