@@ -64,3 +64,9 @@ test('the Objects view has an inspector at Story depth, and no request list at W
   expect(layoutOf({ view: 'objects', depth: 1 }, true).side).toBe('inspector');
   expect(layoutOf({ view: 'objects', depth: 3 }).isWire).toBe(false);
 });
+
+test('during the guided tour, open panels take the place of the transport', () => {
+  const touring = { view: 'architecture', mode: 'playground', tour: 3 } as const;
+  expect(layoutOf(touring).hasTransport).toBe(true);
+  expect(layoutOf({ ...touring, drawerOpen: true }).hasTransport).toBe(false);
+});

@@ -73,7 +73,10 @@ const needsCaption = (state: SessionState, isWire: boolean): boolean =>
 const isStoryShown = (state: SessionState): boolean =>
   state.compare === null && (state.depth === 1 || state.inside !== null) && !isArchitectureAlone(state);
 
-function hasTransportOf({ mode, replay }: SessionState, isStory: boolean, hasPhoneCaption: boolean): boolean {
+function hasTransportOf(state: SessionState, isStory: boolean, hasPhoneCaption: boolean): boolean {
+  const { mode, replay, tour } = state;
+  // The tour needs its caption, so the transport makes room for open panels.
+  if (tour !== null && isArchitectureAlone(state) && arePanelsOpen(state)) return false;
   return replay !== null || !(isStory || (hasPhoneCaption && mode === 'learn'));
 }
 

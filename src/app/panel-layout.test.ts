@@ -9,6 +9,7 @@ const playground: PanelContext = {
   hasTransport: true,
   isNarrow: false,
   isLargeText: false,
+  isArchitecture: false,
 };
 
 test.each([
@@ -28,4 +29,9 @@ test('the editor gets more height than the terminal, and Learn leaves room for i
   const terminal = defaultPanelHeight(720, playground);
   expect(defaultPanelHeight(720, { ...playground, tab: 'manifest' })).toBeGreaterThan(terminal);
   expect(defaultPanelHeight(720, { ...playground, mode: 'learn' })).toBeLessThan(terminal);
+});
+
+test('no panel takes the height that the Architecture view needs', () => {
+  const logs = { ...playground, tab: 'logs', isDrawer: true, isArchitecture: true };
+  expect([720, 768, 1080].map((height) => defaultPanelHeight(height, logs))).toEqual([136, 184, 324]);
 });

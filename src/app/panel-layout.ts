@@ -8,6 +8,8 @@ export const PANEL_HEIGHT_MIN_IN_PX = 96;
 const TEN_ROWS_IN_PX = 324;
 /** 100 columns of 7.2 px, the padding, the scrollbar and the buttons at the side. */
 export const TERMINAL_WIDTH_MIN_IN_PX = 800;
+/** The Architecture view at its smallest, with the bars above and below it. */
+const ARCHITECTURE_HEIGHT_MIN_IN_PX = 584;
 const SECOND_PANE_WIDTH_MIN_IN_PX = 460;
 
 /** Whether a second pane leaves the terminal 100 columns. */
@@ -22,6 +24,7 @@ export interface PanelContext {
   readonly hasTransport: boolean;
   readonly isNarrow: boolean;
   readonly isLargeText: boolean;
+  readonly isArchitecture: boolean;
 }
 
 /** These are useful with a few rows. An editor or a chart is not. */
@@ -43,5 +46,8 @@ export function defaultPanelHeight(windowHeightInPx: number, context: PanelConte
   // Below Story depth, Learn has both the caption and the transport.
   const at720 = mode === 'learn' && hasTransport ? 112 : 156;
   const list = Math.round(at720 + Math.max(0, windowHeightInPx - 720) * 0.48);
-  return Math.min(TEN_ROWS_IN_PX, LIST_TABS.has(tab) ? list : Math.max(list, share(0.33)));
+  const limit = context.isArchitecture
+    ? Math.max(PANEL_HEIGHT_MIN_IN_PX, windowHeightInPx - ARCHITECTURE_HEIGHT_MIN_IN_PX)
+    : Infinity;
+  return Math.min(TEN_ROWS_IN_PX, limit, LIST_TABS.has(tab) ? list : Math.max(list, share(0.33)));
 }

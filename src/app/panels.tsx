@@ -166,6 +166,7 @@ function usePanelHeight({ isWire, isDrawer, hasTransport }: PageLayout, tab: Bot
   const windowHeight = useWindowHeight();
   const mode = useSessionState((state) => state.mode);
   const isLargeText = useSessionState((state) => state.textSize === 'large');
+  const isArchitecture = useSessionState((state) => state.view === 'architecture');
   const isSaved = !isNarrow && !isWire;
   const [chosen, setChosen] = useState(() => (isSaved ? readPanelHeight() : undefined));
   const maxHeight = Math.round(windowHeight * 0.6);
@@ -174,6 +175,6 @@ function usePanelHeight({ isWire, isDrawer, hasTransport }: PageLayout, tab: Bot
     setChosen(clamp(height));
     if (isSaved) writePanelHeight(clamp(height));
   };
-  const context = { mode, tab, isWire, isDrawer, hasTransport, isNarrow, isLargeText };
+  const context = { mode, tab, isWire, isDrawer, hasTransport, isNarrow, isLargeText, isArchitecture };
   return { height: clamp(chosen ?? defaultPanelHeight(windowHeight, context)), maxHeight, onResize };
 }

@@ -31,3 +31,21 @@ test('the Architecture view opens from the first page, explains a component and 
   await page.keyboard.press('PageDown');
   await expect(page.getByText('etcd stores every object.', { exact: true })).toBeVisible();
 });
+
+test('the whole picture stays visible above the terminal and the Logs panel', { tag: '@full' }, async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.goto('/?view=architecture');
+  await waitForArchitecture(page);
+  const picture = page.getByRole('region', { name: 'Cluster architecture' });
+  await page.getByRole('tab', { name: 'Terminal' }).click();
+  await expect(page.getByRole('tabpanel', { name: 'Terminal' })).toBeVisible();
+  await expect(picture).toBeInViewport({ ratio: 0.995 });
+
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await picture.getByRole('button', { name: 'Kibana (not simulated)' }).click();
+  await page.getByRole('button', { name: 'Open the Logs panel' }).click();
+  await expect(page.getByRole('tabpanel', { name: 'Logs' })).toBeVisible();
+  await expect(picture).toBeInViewport({ ratio: 0.995 });
+});

@@ -1,4 +1,5 @@
 /** The whole architecture of the current world in one picture. */
+import type { CSSProperties } from 'react';
 import { useText } from '../kit/i18n.ts';
 import { useSize } from '../kit/resize.ts';
 import { useSession, useSessionState } from '../session/hooks.ts';
@@ -8,8 +9,9 @@ import { Caption, Toolbar } from './bars.tsx';
 import { CardButton } from './card-button.tsx';
 import { CardDetails } from './card-details.tsx';
 import { ControlPlaneFrame, NodeFrame } from './frames.tsx';
-import type { Size } from './layout/geometry.ts';
+import { detailSizeOf, type Size } from './layout/geometry.ts';
 import { fitPicture } from './layout/layout.ts';
+import { isPodKind } from './model/components.ts';
 import { API_GROUP } from './model/links.ts';
 import { TokenLayer } from './token-layer.tsx';
 import { addedAt } from './tour.ts';
@@ -60,6 +62,7 @@ function Picture({ space }: { readonly space: Size }) {
         <CardButton
           key={card.id}
           card={card}
+          fontSize={isPodKind(card.kind) ? layout.podFontSize : layout.fontSize}
           isLit={scene.litCards.has(card.id)}
           isNew={addedAt(tour).includes(card.kind)}
           isSelected={card === selected}
@@ -74,11 +77,18 @@ function Picture({ space }: { readonly space: Size }) {
         <div className={css.extent} style={{ width: size.width * scale, height: size.height * scale }}>
           <section
             className={`${css.picture} ${wires.flows}`}
-            style={{ ...size, transform: `scale(${scale})` }}
+            style={
+              {
+                ...size,
+                '--detail': `${detailSizeOf(size.fontSize)}px`,
+                transform: `scale(${scale})`,
+              } as CSSProperties
+            }
             aria-label={t('architecture.title')}
           >
             <ControlPlaneFrame
               layout={layout.controlPlane}
+              fontSize={layout.fontSize}
               isLit={tour === 0 || scene.litCards.has(API_GROUP)}
             />
             {cardsIn('')}

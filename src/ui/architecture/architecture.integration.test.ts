@@ -33,7 +33,7 @@ function layoutAt(us: number) {
     otherClusters: null,
     pinned: [],
   });
-  return layOut(inventory, { width: 1240, height: 460 }, []);
+  return layOut(inventory, { width: 1240, height: 460, fontSize: 15 }, []);
 }
 
 const logOf = () => new MessageLog(session.trace, session.clusters.trace, '');
@@ -51,6 +51,7 @@ test('the full cluster shows every add-on, and the sample app answers every requ
   const kinds = new Set(layoutAt(END_IN_US).cards.map(({ kind }) => kind));
   expect(ADD_ON_KINDS.filter((kind) => !kinds.has(kind))).toEqual(['prometheus-operator']);
   expect(kinds.has('more-pods')).toBe(false);
+  expect(new Set(SECONDS.map((second) => layoutAt(second * 1e6).podFontSize))).toEqual(new Set([14]));
   expect(clientsAt(session.trace, END_IN_US)?.answers.map(({ code }) => code)).toEqual(['200']);
   const prompts = session.trace.logsOf('t1', END_IN_US).filter(({ stream }) => stream === 'prompt');
   expect(prompts.filter(({ text }) => text.includes('apply'))).toHaveLength(1);

@@ -111,7 +111,7 @@ export function Caption() {
   const isLive = useSessionState((state) => state.pace === 'live');
   if (caption === null) return null;
   return (
-    <section className={css.caption} aria-label={t('architecture.caption')}>
+    <section className={css.caption} aria-label={t('architecture.caption')} data-tour={tour !== null}>
       <div>
         <p className={css.what}>{caption.what}</p>
         <p className={css.why}>{caption.why}</p>

@@ -71,6 +71,7 @@ export const LESSONS: Partial<Readonly<Record<ComponentKind, readonly string[]>>
   'kube-proxy': ['kube-proxy-stopped', 'readiness-takes-a-pod-out'],
   kernel: ['ping-a-service', 'one-long-connection', 'default-denied'],
   users: ['control-plane-dead-shop-sells', 'node-unplugged-traffic'],
+  'cloud-load-balancer': ['service-types'],
   app: ['first-pod', 'it-comes-back'],
   ingress: ['an-ingress-and-nobody', 'canary', 'gateway-api'],
   coredns: ['name-of-another-namespace', 'an-outside-name'],

@@ -6,16 +6,17 @@ import { StatusShape } from '../kit/status-glyph.tsx';
 import { subjectAttribute } from '../kit/subject.ts';
 import { useSession, useThrottledAtPlayhead } from '../session/hooks.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
-import { shortName } from '../widgets/objects/short-name.ts';
 import { canBreak, faultOn, lookInside, selectionOf } from './card-actions.ts';
 import { boundsStyle, CARD_LOOKS, nameOf } from './card-look.ts';
 import css from './cards.module.css';
 import { EtcdLayers, useEtcdState } from './etcd-layers.tsx';
-import { type Card, textWidth } from './layout/geometry.ts';
+import { fitName, fitPodName, fitText } from './fit-text.ts';
+import type { Card } from './layout/geometry.ts';
 import { subjectsOfCard } from './scene.ts';
 
 interface CardButtonProps {
   readonly card: Card;
+  readonly fontSize: number;
   readonly isLit: boolean;
   readonly isSelected: boolean;
   /** The tour has just added it. */
@@ -23,63 +24,52 @@ interface CardButtonProps {
 }
 
 const TWO_LINES_MIN = 33;
-/** The icon, its gap and the card's padding. */
-const ICON_ROOM = 27;
 
-/** The longest of the texts that fits, or none. */
-const fitting = (texts: readonly string[], width: number): string =>
-  texts.find((text) => textWidth(text, 10.4) <= width) ?? '';
-
-/** Shortens a generated suffix so that the icon fits, but never the part of the name that a person chose. */
-function podName({ name, width }: Card): string {
-  const candidates = Array.from({ length: 20 }, (_, i) => shortName(name, 26 - i));
-  const keepsStem = (short: string) => short === name || /-…\w/.test(short);
-  const fits = (room: number) => (short: string) => textWidth(short, 12) + room <= width;
-  return (
-    candidates.filter(keepsStem).find(fits(ICON_ROOM)) ?? candidates.find(fits(10)) ?? shortName(name, 7)
-  );
+function rolesOf({ kind, isAbsent }: Card, t: Translate): readonly string[] {
+  if (isAbsent) return [t('architecture.absent')];
+  const codes = ['role', 'short'].map((length) => `architecture.${length}.${kind}`);
+  return codes.filter((code) => t.has(code)).map((code) => t.say({ code }));
 }
 
-function roleOf({ kind, width, height }: Card, t: Translate): string {
-  const text = (size: string) => {
-    const code = `architecture.${size}.${kind}`;
-    return t.has(code) ? [t.say({ code })] : [];
-  };
-  const lines = height >= 54 && kind !== 'apiserver' ? 1.7 : 1;
-  return fitting([...text('role'), ...text('short')], (width - 12) * lines);
+interface LineProps {
+  readonly card: Card;
+  readonly fontSize: number;
+  readonly fault: string;
 }
 
-function SecondLine({ card, fault }: { readonly card: Card; readonly fault: string }) {
+function SecondLine({ card, fontSize, fault }: LineProps) {
   const t = useText();
   if (fault !== '') return <span className={css.fault}>{fault}</span>;
-  const { state, kind, width } = card;
-  if (state === undefined || (kind !== 'app' && state.status === 'ready'))
-    return <span className={css.role}>{roleOf(card, t)}</span>;
+  const { state, kind, width, height } = card;
+  if (state === undefined || (kind !== 'app' && state.status === 'ready')) {
+    const role = fitText(rolesOf(card, t), (width - 10) * (height >= 54 ? 1.7 : 1), fontSize);
+    return (
+      <span className={css.role} style={{ fontSize: role.fontSize }}>
+        {role.text}
+      </span>
+    );
+  }
   const word = state.word === 'Running' && state.status !== 'ready' ? t('architecture.notReady') : state.word;
+  const status = fitText([word, t(`shell.status.${state.status}`)], width - 22, fontSize);
   return (
-    <span className={css.state} style={{ color: `var(--st-${state.status})` }}>
+    <span className={css.state} style={{ color: `var(--st-${state.status})`, fontSize: status.fontSize }}>
       <StatusShape status={state.status} size={11} />
-      {fitting([word, t(`shell.status.${state.status}`)], width - 22)}
+      {status.text}
     </span>
   );
 }
 
-function Title({
-  card,
-  name,
-  hasFault,
-}: {
-  readonly card: Card;
-  readonly name: string;
-  readonly hasFault: boolean;
-}) {
-  const [Icon] = CARD_LOOKS[card.kind];
-  const hasRoom =
-    textWidth(name, 12) + ICON_ROOM <= card.width && card.kind !== 'more-pods' && card.kind !== 'member';
-  const Shown = hasFault ? Zap : Icon;
+function Title({ card, fontSize: largest, fault }: LineProps) {
+  const t = useText();
+  const name = card.kind === 'app' ? fitPodName(card.name, card.width, largest) : nameOf(card, t);
+  // The leader's crown needs room too.
+  const { fontSize, hasIcon } = fitName(name, card.width - (card.kind === 'etcd' ? 14 : 0), largest);
+  const Icon = fault === '' ? CARD_LOOKS[card.kind][0] : Zap;
   return (
-    <span className={css.title}>
-      {hasRoom && <Shown size={14} strokeWidth={2} aria-hidden />}
+    <span className={css.title} style={{ fontSize }}>
+      {hasIcon && card.kind !== 'more-pods' && card.kind !== 'member' && (
+        <Icon size={14} strokeWidth={2} aria-hidden />
+      )}
       <span>{name}</span>
       {card.kind === 'etcd' && <LeaderMark id={card.id} />}
     </span>
@@ -112,10 +102,14 @@ export function useCardHandlers(card: Card, isSelected: boolean): ButtonHTMLAttr
   };
 }
 
-export const CardButton = memo(function CardButton({ card, isLit, isSelected, isNew }: CardButtonProps) {
-  const t = useText();
+export const CardButton = memo(function CardButton({
+  card,
+  fontSize,
+  isLit,
+  isSelected,
+  isNew,
+}: CardButtonProps) {
   const fault = useFaultText(card);
-  const name = card.kind === 'app' ? podName(card) : nameOf(card, t);
   const hasSecondLine = card.height >= TWO_LINES_MIN && card.kind !== 'etcd';
   return (
     <button
@@ -132,9 +126,9 @@ export const CardButton = memo(function CardButton({ card, isLit, isSelected, is
       data-fault={fault !== ''}
       {...useCardHandlers(card, isSelected)}
     >
-      <Title card={card} name={name} hasFault={fault !== ''} />
+      <Title card={card} fontSize={fontSize} fault={fault} />
       {card.kind === 'etcd' && <EtcdLayers id={card.id} isWide={card.width >= 100} fault={fault} />}
-      {hasSecondLine && <SecondLine card={card} fault={fault} />}
+      {hasSecondLine && <SecondLine card={card} fontSize={fontSize} fault={fault} />}
       {!hasSecondLine && card.kind !== 'etcd' && fault !== '' && <span className={css.badge}>{fault}</span>}
       {card.node !== '' && <span className="unseen">{card.node.slice('nodes/'.length)}</span>}
     </button>

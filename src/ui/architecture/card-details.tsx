@@ -74,10 +74,11 @@ export function CardDetails({ card }: { readonly card: Card }) {
       </header>
       {card.id.includes('/') && !card.isAbsent && card.kind !== 'more-pods' && <code>{card.id}</code>}
       <p>{t(`architecture.about.${card.kind}`)}</p>
+      {card.isAbsent && <p>{t('architecture.missing.federation.why')}</p>}
       <div className={css.actions}>
         {look && (
           <Button icon={ScanSearch} onClick={look}>
-            {t('architecture.lookInside')}
+            {t(card.kind === 'kibana' ? 'architecture.openLogs' : 'architecture.lookInside')}
           </Button>
         )}
         {canBreak(session, card) && (

@@ -41,6 +41,7 @@ export const CARD_LOOKS: Readonly<Record<ComponentKind, readonly [LucideIcon, Fl
   'kube-proxy': [iconOf('kube-proxy'), 'rules'],
   kernel: [iconOf('node-kernel'), 'entry'],
   users: [iconOf('clients'), 'entry'],
+  'cloud-load-balancer': [iconOf('load-balancer'), 'entry'],
   browser: [PanelTop, 'api'],
   kibana: [ChartColumn, 'search'],
   karmada: [Layers, 'propagate'],

@@ -3,6 +3,7 @@ import { type ReactNode, useCallback } from 'react';
 import type { EtcdDetail } from '../../protocol/view-state.ts';
 import { useText } from '../kit/i18n.ts';
 import { subjectAttribute } from '../kit/subject.ts';
+import { partFaultOn } from '../map/view/part-fault.ts';
 import { useThrottledAtPlayhead } from '../session/hooks.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import css from './cards.module.css';
@@ -14,7 +15,11 @@ export function useEtcdState(id: string): EtcdState | null {
   const read = useCallback(
     (trace: TraceWindow, us: number) => {
       const state = trace.viewStateAt(id, us);
-      if (state?.detail.kind !== 'etcd' || state.status === 'stopped') return null;
+      // A fault is in the trace a moment before the member's last view state.
+      const isDown =
+        state?.status === 'stopped' ||
+        ['stop', 'crash', 'power-off'].includes(partFaultOn(trace, us, id) ?? '');
+      if (state?.detail.kind !== 'etcd' || isDown) return null;
       const { role, revision, onDiskIndex } = state.detail;
       return { role, revision, onDiskIndex };
     },

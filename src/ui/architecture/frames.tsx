@@ -7,20 +7,28 @@ import { useSessionState } from '../session/hooks.ts';
 import { useCardHandlers, useFaultText } from './card-button.tsx';
 import { boundsStyle } from './card-look.ts';
 import css from './cards.module.css';
+import { fitText } from './fit-text.ts';
 import type { ControlPlaneLayout } from './layout/control-plane.ts';
 import { bottomOf } from './layout/geometry.ts';
 import type { NodeLayout } from './layout/nodes.ts';
 
 export function ControlPlaneFrame({
   layout,
+  fontSize,
   isLit,
 }: {
   readonly layout: ControlPlaneLayout;
+  readonly fontSize: number;
   readonly isLit: boolean;
 }) {
   const t = useText();
   const cluster = useSessionState((state) => state.cluster);
-  const { frame, api, apiLabel } = layout;
+  const { frame, api, apiLabel, isReplicated } = layout;
+  const pipeline = fitText(
+    [t('architecture.pipeline'), t('architecture.pipeline.short')],
+    apiLabel.width,
+    fontSize,
+  );
   return (
     <>
       <div className={css.frame} style={boundsStyle(frame)} data-subject="control-plane">
@@ -31,9 +39,9 @@ export function ControlPlaneFrame({
       </div>
       <div className={css.api} style={boundsStyle(api)} data-lit={isLit} data-subject={api.id} />
       <div className={css.apiLabel} style={boundsStyle(apiLabel)}>
-        <strong>{api.name}</strong>
-        <span data-subject="request-pipeline">
-          {t(api.width >= 310 ? 'architecture.pipeline' : 'architecture.pipeline.short')}
+        {isReplicated && <strong>{api.name}</strong>}
+        <span data-subject="request-pipeline" style={{ fontSize: pipeline.fontSize }}>
+          {pipeline.text}
         </span>
       </div>
     </>

@@ -1,4 +1,6 @@
 /** The wires of the picture, and what a layer, a lesson step or the tour lights. */
+import type { Fault } from '../../protocol/fault.ts';
+import { isSevered, type Pair } from '../map/view/severed.ts';
 import type { ArchitectureLayer } from '../session/state.ts';
 import type { Card, Point } from './layout/geometry.ts';
 import type { Layout } from './layout/layout.ts';
@@ -36,6 +38,7 @@ function namesOf(id: string, side: 'from' | 'to', { index, cards }: Layout): rea
   const replicas = cards.filter(({ kind }) => kind === 'apiserver').map((card) => card.id);
   if (id === API_GROUP) return [id, ...replicas];
   if (id === 'load-balancer') return side === 'from' ? [id, 'kubectl'] : [id, API_GROUP, ...replicas];
+  if (id === 'cloud-load-balancer' && side === 'from') return [id, 'clients'];
   return [id, ...(replicas.includes(id) ? [API_GROUP] : (index.get(id)?.aliases ?? []))];
 }
 
@@ -69,6 +72,17 @@ export function wiresOf(layout: Layout, observed: readonly Link[], subjects: rea
       return { id, flow, from, to, points, ends, subjects: [`${flow}-wires`, ...pairs] };
     })
     .filter(({ points }) => points.length > 0);
+}
+
+/** Whether faults leave the wire no working link. Clients of the API servers reach them through the balancer. */
+export function isWireCut({ flow, to, ends }: Wire, faults: readonly Fault[]): boolean {
+  const isApiClient = to === API_GROUP && FLOW_LAYERS[flow] === 'control';
+  const receivers = isApiClient ? [...ends[1], 'load-balancer'] : ends[1];
+  const pairs = ends[0].flatMap((a) => receivers.map((b): Pair => [a, b]));
+  return isSevered(
+    pairs.filter((pair) => !pair.includes(API_GROUP)),
+    faults,
+  );
 }
 
 /** A card answers to its IDs and to its kind, so that `coredns` names all of its Pods. */

@@ -2,7 +2,7 @@
 import { useEffect, useMemo, useRef } from 'react';
 import { useSession, useSessionState } from '../session/hooks.ts';
 import type { Session } from '../session/session.ts';
-import { pointAlong } from './layout/geometry.ts';
+import { detailSizeOf, pointAlong } from './layout/geometry.ts';
 import { legsOf, linkId } from './model/links.ts';
 import { type Message, SECOND_IN_US } from './model/messages.ts';
 import {
@@ -82,7 +82,10 @@ function paint(
       Object.assign(element.dataset, { hop: id, flow: token.legs[0]?.flow, role });
     }
     // The right gutter is narrower than a message.
-    const left = Math.min(x, picture.layout.width - 12 - 3.4 * verb.length);
+    const left = Math.min(
+      x,
+      picture.layout.width - 12 - 0.31 * detailSizeOf(picture.layout.fontSize) * verb.length,
+    );
     element.style.transform = `translate(${left}px, ${y}px) translate(-50%, -50%)`;
   });
 }

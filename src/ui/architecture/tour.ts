@@ -35,7 +35,7 @@ export const TOUR: readonly TourStep[] = [
   },
   { id: 'dashboard', layer: 'control', adds: ['dashboard', 'browser'] },
   { id: 'coredns', layer: 'traffic', adds: ['coredns'] },
-  { id: 'ingress', layer: 'traffic', adds: ['ingress', 'users'] },
+  { id: 'ingress', layer: 'traffic', adds: ['ingress', 'users', 'cloud-load-balancer'] },
   { id: 'metrics-server', layer: 'metrics', adds: ['metrics-server'] },
   { id: 'prometheus', layer: 'metrics', adds: ['prometheus', 'alertmanager', 'prometheus-operator'] },
   { id: 'filebeat', layer: 'logs', adds: ['filebeat'] },

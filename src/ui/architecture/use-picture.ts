@@ -1,6 +1,7 @@
 /** Reads the world at the playhead and turns it into a layout and a scene. */
 import { useCallback, useEffect, useMemo } from 'react';
 import type { ActiveFault } from '../../protocol/fault.ts';
+import { balancerAddressAt } from '../map/view/cloud-balancer.ts';
 import {
   useFaults,
   useObjects,
@@ -10,7 +11,7 @@ import {
 } from '../session/hooks.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { useSubjects } from '../widgets/subjects/use-subjects.ts';
-import type { Card, Size } from './layout/geometry.ts';
+import type { Card, PictureSize } from './layout/geometry.ts';
 import { type Layout, layOut } from './layout/layout.ts';
 import { type Inventory, inventoryOf } from './model/inventory.ts';
 import type { Link } from './model/links.ts';
@@ -55,6 +56,7 @@ function useInventory(pinned: readonly string[]): Inventory {
   const pods = useObjects('pods/');
   const nodes = useObjects('nodes/');
   const otherClusters = useOtherClusters();
+  const hasCloudBalancer = useThrottledAtPlayhead(balancerAddressAt) !== '';
   const leaders = useThrottledAtPlayhead(
     useCallback(
       (trace: TraceWindow, us: number) =>
@@ -69,8 +71,8 @@ function useInventory(pinned: readonly string[]): Inventory {
     ),
   );
   return useMemo(
-    () => inventoryOf({ roster, pods, nodes, leaders, otherClusters, pinned }),
-    [roster, pods, nodes, leaders, otherClusters, pinned],
+    () => inventoryOf({ roster, pods, nodes, leaders, otherClusters, hasCloudBalancer, pinned }),
+    [roster, pods, nodes, leaders, otherClusters, hasCloudBalancer, pinned],
   );
 }
 
@@ -85,7 +87,7 @@ export interface Picture {
   readonly log: MessageLog;
 }
 
-export function usePicture({ width, height }: Size, tour: number | null): Picture {
+export function usePicture({ width, height, fontSize }: PictureSize, tour: number | null): Picture {
   const session = useSession();
   const cluster = useSessionState((state) => state.cluster);
   const layer = useSessionState((state) => state.layer);
@@ -93,8 +95,8 @@ export function usePicture({ width, height }: Size, tour: number | null): Pictur
   const pinned = usePinned();
   const inventory = useInventory(pinned);
   const layout = useMemo(
-    () => layOut(inventory, { width, height }, pinned),
-    [inventory, width, height, pinned],
+    () => layOut(inventory, { width, height, fontSize }, pinned),
+    [inventory, width, height, fontSize, pinned],
   );
   const log = useMemo(
     () => new MessageLog(session.trace, session.clusters.trace, cluster),

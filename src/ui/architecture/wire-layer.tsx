@@ -1,7 +1,6 @@
 /** The wires, and the legend of those that are lit. */
 import { Scissors } from 'lucide-react';
 import { memo } from 'react';
-import { isOnLink } from '../../protocol/fault.ts';
 import { useText } from '../kit/i18n.ts';
 import { useFaults } from '../session/hooks.ts';
 import { boundsStyle } from './card-look.ts';
@@ -9,7 +8,7 @@ import { type Box, type Point, pathOf, pointAlong } from './layout/geometry.ts';
 import type { Layout } from './layout/layout.ts';
 import { FLOW_LAYERS, FLOWS } from './model/components.ts';
 import { API_GROUP } from './model/links.ts';
-import type { Scene, Wire } from './scene.ts';
+import { isWireCut, type Scene, type Wire } from './scene.ts';
 import css from './wires.module.css';
 
 function arrowhead(points: readonly Point[]): string {
@@ -22,12 +21,19 @@ function arrowhead(points: readonly Point[]): string {
 const drawnPoints = ({ flow, to, points }: Wire) =>
   flow === 'watch' && to === API_GROUP ? points.toReversed() : points;
 
-function LitWire({ wire, isCut }: { readonly wire: Wire; readonly isCut: boolean }) {
+interface LitWireProps {
+  readonly wire: Wire;
+  readonly isCut: boolean;
+  /** It starts at a card that is not part of this world. */
+  readonly isAbsent: boolean;
+}
+
+function LitWire({ wire, isCut, isAbsent }: LitWireProps) {
   const points = drawnPoints(wire);
   const [[startX, startY] = [0, 0]] = points;
   const [cutX, cutY] = pointAlong(wire.points, 0.5);
   return (
-    <g data-flow={wire.flow} data-cut={isCut} className={css.lit}>
+    <g data-flow={wire.flow} data-cut={isCut} data-absent={isAbsent} className={css.lit}>
       <path className={css.line} d={pathOf(points)} data-subject={wire.subjects.join(' ')} />
       {wire.flow !== 'raft' && <circle className={css.port} cx={startX} cy={startY} r={2.75} />}
       <path className={css.arrow} d={arrowhead(points)} />
@@ -45,9 +51,8 @@ export const WireLayer = memo(function WireLayer({
   readonly layout: Layout;
   readonly scene: Scene;
 }) {
-  const cuts = useFaults().filter(({ fault }) => fault.kind === 'cut');
-  const isCut = ({ ends: [from, to] }: Wire) =>
-    cuts.some(({ fault }) => from.some((a) => to.some((b) => isOnLink(fault, a, b))));
+  const faults = useFaults().map(({ fault }) => fault);
+  const isCut = (wire: Wire) => isWireCut(wire, faults);
   const isLit = (wire: Wire) => scene.litWires.has(wire.id);
   const drawn = scene.wires.filter((wire) => !isLit(wire));
   return (
@@ -62,7 +67,12 @@ export const WireLayer = memo(function WireLayer({
         />
       ))}
       {[...scene.litWires.values()].map((wire) => (
-        <LitWire key={wire.id} wire={wire} isCut={isCut(wire)} />
+        <LitWire
+          key={wire.id}
+          wire={wire}
+          isCut={isCut(wire)}
+          isAbsent={layout.index.get(wire.from)?.isAbsent === true}
+        />
       ))}
     </svg>
   );

@@ -1,7 +1,7 @@
 /** Places the control plane, and the clients to its left. */
 import type { Inventory } from '../model/inventory.ts';
 import { API_GROUP } from '../model/links.ts';
-import { type Box, bottomOf, box, type Card, clamp, place, spread } from './geometry.ts';
+import { type Box, bottomOf, box, type Card, centerY, clamp, place, spread } from './geometry.ts';
 
 export interface ControlPlaneLayout {
   readonly frame: Box;
@@ -9,8 +9,9 @@ export interface ControlPlaneLayout {
   readonly api: Card;
   readonly apiLabel: Box;
   readonly cards: readonly Card[];
-  /** The line below the replicas on which requests from the left arrive. */
+  /** Where requests from the left arrive: below the replicas, or at the side of a single server. */
   readonly busY: number;
+  readonly isReplicated: boolean;
 }
 
 export const HEADER_HEIGHT = 22;
@@ -25,13 +26,15 @@ export function layOutControlPlane(inventory: Inventory, frame: Box): ControlPla
     return box(frame.x + inset, y, frame.width - 2 * inset, (ROWS[index] ?? 0) * stretch);
   };
   const api = row(3, 5);
-  const replicas = box(frame.x + 11, api.y + 8, frame.width - 22, api.height * 0.3);
-  const labelY = api.y + api.height * 0.56;
+  const isReplicated = inventory.apiservers.length > 1;
+  const replicas = box(frame.x + 11, api.y + 8, frame.width - 22, api.height * (isReplicated ? 0.3 : 0.54));
+  const labelY = isReplicated ? api.y + api.height * 0.56 : bottomOf(replicas) + 3;
   return {
     frame,
     api: place({ id: API_GROUP, kind: 'apiserver', name: API_GROUP, aliases: [] }, api),
     apiLabel: box(api.x + 4, labelY, api.width - 8, bottomOf(api) - labelY - 3),
-    busY: Math.round((bottomOf(replicas) + labelY) / 2 + 2),
+    busY: isReplicated ? Math.round((bottomOf(replicas) + labelY) / 2 + 2) : centerY(replicas),
+    isReplicated,
     cards: [
       ...spread(inventory.etcd, row(1, 11), 6),
       ...spread(inventory.apiservers, replicas, 6),

@@ -7,6 +7,18 @@ export interface Size {
   readonly height: number;
 }
 
+export interface PictureSize extends Size {
+  /** Of the names on cards. Details are a little smaller. */
+  readonly fontSize: number;
+}
+
+export const FONT_SIZE_MIN = 12;
+export const detailSizeOf = (fontSize: number): number => Math.max(11, fontSize - 2);
+
+/** The sizes to try for a text, from `largest` down. */
+export const sizesFrom = (largest: number, smallest: number): readonly number[] =>
+  Array.from({ length: largest - smallest + 1 }, (_, i) => largest - i);
+
 export interface Box extends Size {
   readonly x: number;
   readonly y: number;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { inventoryOf } from '../model/inventory.ts';
 import { legsBetween } from '../model/links.ts';
-import { wiresOf } from '../scene.ts';
+import { isWireCut, wiresOf } from '../scene.ts';
 import { randomCluster, randomStream } from '../testing/random-cluster.ts';
 import { type Box, bottomOf, box, rightOf, segmentsOf } from './geometry.ts';
 import { fitPicture, layOut } from './layout.ts';
@@ -56,4 +56,43 @@ test('a pinned Pod that has a node is never folded away', () => {
     const [key = ''] = input.pinned;
     expect([key, 'unscheduled']).toContain(layout.index.get(key)?.id);
   }
+});
+
+test('names grow with the room, but never at the cost of folding a Pod', () => {
+  const onScreen = (width: number, height: number) => {
+    const { fontSize, scale } = fitPicture({ width, height }, true);
+    return Math.floor(fontSize * scale);
+  };
+  expect([onScreen(870, 400), onScreen(1280, 416), onScreen(1280, 520)]).toEqual([12, 14, 15]);
+  const folding = PICTURES.filter(({ layout }) => layout.cards.some(({ kind }) => kind === 'more-pods'));
+  expect(new Set(folding.map(({ layout }) => layout.podFontSize))).toEqual(new Set([12]));
+  expect(PICTURES.some(({ layout }) => layout.podFontSize > 12)).toBe(true);
+});
+
+test("kubectl's wire ends at the side of a single API server", () => {
+  const single = PICTURES.filter(({ layout }) => !layout.index.has('load-balancer'));
+  expect(single).not.toEqual([]);
+  for (const { layout } of single) {
+    const points = wiresOf(layout, [], []).find(({ from }) => from === 'kubectl')?.points;
+    expect(points?.map(([x]) => x).slice(1)).toEqual([layout.index.get('kube-apiserver/cp-1')?.x]);
+  }
+});
+
+test('users reach the nodes only through the cloud load balancer, where there is one', () => {
+  for (const { input, layout } of PICTURES) {
+    const targets = wiresOf(layout, [], []).flatMap(({ from, to }) => (from === 'clients' ? to : []));
+    const kernels = layout.cards.filter(({ kind }) => kind === 'kernel').map(({ id }) => id);
+    expect(targets).toEqual(input.hasCloudBalancer ? ['cloud-load-balancer'] : kernels);
+  }
+});
+
+test("isolating one API server cuts its own wires, and not its clients'", () => {
+  const wires = PICTURES.filter(({ layout }) => layout.index.has('load-balancer'))
+    .slice(0, 1)
+    .flatMap(({ layout }) => wiresOf(layout, [], []));
+  const cut = wires.filter((wire) => isWireCut(wire, [{ kind: 'isolate', part: 'kube-apiserver/cp-2' }]));
+  expect(cut.map(({ id }) => id)).toEqual([
+    'api load-balancer kube-apiserver/cp-2',
+    'etcd kube-apiserver/cp-2 etcd-2',
+  ]);
 });

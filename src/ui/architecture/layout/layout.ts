@@ -1,10 +1,23 @@
 /** Places every card. The result depends on the size and the inventory, never on the layer. */
-import type { Inventory } from '../model/inventory.ts';
+import type { Component, Inventory } from '../model/inventory.ts';
 import { type ControlPlaneLayout, layOutClients, layOutControlPlane } from './control-plane.ts';
-import { type Box, bottomOf, box, type Card, clamp, place, rightOf, type Size } from './geometry.ts';
-import { layOutNode, type NodeLayout } from './nodes.ts';
+import {
+  type Box,
+  bottomOf,
+  box,
+  type Card,
+  clamp,
+  FONT_SIZE_MIN,
+  type PictureSize,
+  place,
+  rightOf,
+  type Size,
+} from './geometry.ts';
+import { layOutNode, type NodeLayout, podFontSizeOf } from './nodes.ts';
 
-export interface Layout extends Size {
+export interface Layout extends PictureSize {
+  /** Smaller than `fontSize` where that keeps Pods from being folded away. */
+  readonly podFontSize: number;
   readonly controlPlane: ControlPlaneLayout;
   readonly nodes: readonly NodeLayout[];
   /** The free strips for wires: left and right of the nodes, and above them. */
@@ -23,34 +36,57 @@ const SIZE_MIN: Size = { width: 870, height: 400 };
 const MARGIN = 8;
 const NODE_HEIGHT_MAX = 180;
 
+/** The width and height that each larger font size needs. */
+const FONT_SIZES = [
+  { fontSize: 15, width: 1200, height: 450 },
+  { fontSize: 14, width: 1000, height: 410 },
+  { fontSize: 13, width: 920, height: 400 },
+] as const;
+/** On screen. Beyond this size, the room is better spent on icons. */
+const LEGIBLE_FONT_SIZE = 20;
+
 /** The picture is laid out at `size` and then magnified. A cluster with many add-ons needs more width. */
-export function fitPicture(space: Size, isCrowded: boolean): Size & { readonly scale: number } {
+export function fitPicture(space: Size, isCrowded: boolean): PictureSize & { readonly scale: number } {
   const wanted = isCrowded ? 1240 : 1000;
   const scale = clamp(Math.min(space.width / wanted, space.height / 450), 1, 3);
-  return {
-    scale,
-    // Where it scrolls anyway, it need not fold any Pods.
-    width:
-      space.width < SIZE_MIN.width && isCrowded
-        ? wanted
-        : Math.floor(clamp(space.width / scale, SIZE_MIN.width, 1500)),
-    height: Math.floor(clamp(space.height / scale, SIZE_MIN.height, 640)),
-  };
+  // Where it scrolls anyway, it need not fold any Pods.
+  const width =
+    space.width < SIZE_MIN.width && isCrowded
+      ? wanted
+      : Math.floor(clamp(space.width / scale, SIZE_MIN.width, 1500));
+  const height = Math.floor(clamp(space.height / scale, SIZE_MIN.height, 640));
+  const largest = FONT_SIZES.find((needs) => width >= needs.width - 1 && height >= needs.height - 1);
+  const fontSize = clamp(Math.ceil(LEGIBLE_FONT_SIZE / scale), FONT_SIZE_MIN, largest?.fontSize ?? 0);
+  return { scale, width, height, fontSize };
 }
 
+/** Relative widths of the cards with long names. */
+const OUTSIDE_WEIGHTS: Readonly<Record<string, number>> = { kibana: 1.45, 'cloud-load-balancer': 1.25 };
+
 function layOutOutside({ outside }: Inventory, row: Box): readonly Card[] {
-  const gap = 8;
-  const width = Math.floor(Math.min(150, (row.width + gap) / outside.length - gap));
-  return outside.map((component, i) =>
-    place(component, box(rightOf(row) - width - i * (width + gap), row.y, width, row.height)),
-  );
+  const weightOf = ({ kind }: Component) => OUTSIDE_WEIGHTS[kind] ?? 1;
+  // The users' wire to the load balancer needs room for a message.
+  const gapOf = ({ kind }: Component) => (kind === 'cloud-load-balancer' ? 56 : 8);
+  const total = (of: (card: Component) => number) => outside.reduce((sum, card) => sum + of(card), 0);
+  const unit = Math.min(150, (row.width + 8 - total(gapOf)) / total(weightOf));
+  let right = rightOf(row);
+  return outside.map((component) => {
+    const width = Math.floor(unit * weightOf(component));
+    const card = place(component, box(right - width, row.y, width, row.height));
+    right -= width + gapOf(component);
+    return card;
+  });
 }
 
 function indexOf(cards: readonly Card[]): ReadonlyMap<string, Card> {
   return new Map(cards.flatMap((card) => [card.id, ...card.aliases].map((id) => [id, card] as const)));
 }
 
-export function layOut(inventory: Inventory, { width, height }: Size, pinned: readonly string[]): Layout {
+export function layOut(
+  inventory: Inventory,
+  { width, height, fontSize }: PictureSize,
+  pinned: readonly string[],
+): Layout {
   const between = (narrow: number, wide: number) =>
     narrow + (wide - narrow) * clamp((width - SIZE_MIN.width) / 370, 0, 1.4);
   const column = (x: number, columnWidth: number) => box(x, MARGIN, columnWidth, height - 2 * MARGIN);
@@ -63,8 +99,13 @@ export function layOut(inventory: Inventory, { width, height }: Size, pinned: re
   const nodesY = bottomOf(outside) + (height < 500 ? 14 : 18);
   const gap = height < 500 ? 6 : 10;
   const pitch = Math.min(NODE_HEIGHT_MAX, (bottomOf(workers) - nodesY + gap) / inventory.nodes.length);
+  const podFontSize = podFontSizeOf(inventory.nodes, workers.width, fontSize);
   const nodes = inventory.nodes.map((node, i) =>
-    layOutNode(node, box(workers.x, nodesY + i * pitch, workers.width, pitch - gap), pinned),
+    layOutNode(node, box(workers.x, nodesY + i * pitch, workers.width, pitch - gap), {
+      pinned,
+      fontSize,
+      podFontSize,
+    }),
   );
   const controlPlane = layOutControlPlane(inventory, frame);
   const cards = [
@@ -76,6 +117,8 @@ export function layOut(inventory: Inventory, { width, height }: Size, pinned: re
   return {
     width,
     height,
+    fontSize,
+    podFontSize,
     controlPlane,
     nodes,
     leftGutter,

@@ -9,8 +9,7 @@ type Route = (from: Card, to: Card, layout: Layout, flow: Flow) => readonly Poin
 /** Wires of one flow share a lane, like a bus. Layers reuse the lanes, because only one is lit. */
 const LANES: Partial<Readonly<Record<Flow, number>>> = {
   dns: 1,
-  call: 2,
-  entry: 2,
+  route: 2,
   usage: 2,
   alert: 1,
   read: 2,
@@ -101,11 +100,17 @@ const fromManager: Route = (from, api, _, flow) => {
   ];
 };
 
-const toReplica: Route = (from, to, { controlPlane: { busY } }) => [
-  [rightOf(from), busY],
-  [centerX(to), busY],
-  [centerX(to), bottomOf(to)],
-];
+const toReplica: Route = (from, to, { controlPlane: { busY, isReplicated } }) =>
+  isReplicated
+    ? [
+        [rightOf(from), busY],
+        [centerX(to), busY],
+        [centerX(to), bottomOf(to)],
+      ]
+    : [
+        [rightOf(from), busY],
+        [to.x, busY],
+      ];
 
 const toEtcd: Route = (from, to, { controlPlane: { api } }) => {
   const x = centerX(to);
@@ -146,6 +151,7 @@ const BY_SENDER: Partial<Readonly<Record<Card['kind'], Route>>> = {
   'controller-manager': fromManager,
   etcd: betweenMembers,
   users: fromUsers,
+  'cloud-load-balancer': fromUsers,
   karmada: fromKarmada,
   kubelet: fromNodeAgent,
   'kube-proxy': fromNodeAgent,
@@ -153,7 +159,7 @@ const BY_SENDER: Partial<Readonly<Record<Card['kind'], Route>>> = {
 
 function routeFor(flow: Flow, from: Card, to: Card): Route {
   if (to.kind === 'node') return toTray;
-  if (flow === 'cri' || flow === 'rules') return sideways;
+  if (flow === 'cri' || flow === 'rules' || to.kind === 'cloud-load-balancer') return sideways;
   if (flow === 'etcd') return toEtcd;
   if (to.kind === 'load-balancer' || to.kind === 'member') return downward;
   return BY_SENDER[from.kind] ?? viaChannels;

@@ -36,6 +36,7 @@ export type ComponentKind =
   | 'kube-proxy'
   | 'kernel'
   | 'users'
+  | 'cloud-load-balancer'
   | 'browser'
   | 'kibana'
   | 'karmada'
@@ -63,7 +64,6 @@ export const PRODUCT_NAMES: Partial<Readonly<Record<ComponentKind, string>>> = {
   prometheus: 'Prometheus',
   logstash: 'Logstash',
   elasticsearch: 'Elasticsearch',
-  kibana: 'Kibana',
   karmada: 'Karmada',
 };
 

@@ -48,6 +48,8 @@ export interface InventoryInput {
   readonly leaders: readonly string[];
   /** The other member clusters; null outside a federation. */
   readonly otherClusters: readonly string[] | null;
+  /** Users reach the nodes through a cloud load balancer. */
+  readonly hasCloudBalancer?: boolean;
   /** IDs that must not be folded away, most important first. */
   readonly pinned: readonly string[];
 }
@@ -143,13 +145,14 @@ export function inventoryOf(input: InventoryInput): Inventory {
   return {
     kubectl: component('kubectl', 'kubectl'),
     loadBalancer: parts('load-balancer').map(({ id }) => component('load-balancer', id))[0],
-    apiservers: parts('kube-apiserver').map(({ id, machine }) =>
-      component('apiserver', id, { name: machine }),
+    apiservers: parts('kube-apiserver').map(({ id, kind, machine }, _, all) =>
+      component('apiserver', id, { name: all.length > 1 ? machine : kind }),
     ),
     etcd: parts('etcd').map(({ id }) => component('etcd', id, { name: id })),
     managers: managersOf(input),
     nodes,
     outside: [
+      ...(input.hasCloudBalancer ? [component('cloud-load-balancer', 'cloud-load-balancer')] : []),
       component('users', 'clients'),
       ...group(
         'unscheduled',

@@ -37,6 +37,8 @@ const RULES: readonly (readonly [from: ComponentKind | 'pod', to: ComponentKind 
   ['browser', 'dashboard', 'api'],
   ['dashboard', 'apiserver', 'api'],
   ['users', 'kernel', 'entry'],
+  ['users', 'cloud-load-balancer', 'entry'],
+  ['cloud-load-balancer', 'kernel', 'entry'],
   ['kernel', 'pod', 'entry'],
   ['prometheus', 'alertmanager', 'alert'],
   ['prometheus', 'pod', 'scrape'],
@@ -75,9 +77,15 @@ function directLeg(sender: Component, receiver: Component, role: Message['role']
   return { flow, from: idOf(from), to: idOf(to), isReversed };
 }
 
+/** The load balancer that each client goes through, if the picture has it. */
+const BALANCERS: Readonly<Record<string, string>> = {
+  kubectl: 'load-balancer',
+  clients: 'cloud-load-balancer',
+};
+
 function viaLoadBalancer(leg: Leg, cards: CardIndex): readonly Leg[] {
-  const via = 'load-balancer';
-  if (leg.from !== 'kubectl' || !cards.has(via)) return [leg];
+  const via = BALANCERS[leg.from] ?? '';
+  if (leg.to === via || !cards.has(via)) return [leg];
   const legs = [
     { ...leg, to: via },
     { ...leg, from: via },

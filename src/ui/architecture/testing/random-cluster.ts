@@ -49,5 +49,13 @@ export function randomCluster(random: WordStream): InventoryInput {
       spec: { nodeName: random.pick([...nodes, '']), containers: [{ image: random.pick(IMAGES) }] },
     },
   }));
-  return { roster, pods, nodes: [], leaders: [], otherClusters: null, pinned: [random.pick(pods).key] };
+  return {
+    roster,
+    pods,
+    nodes: [],
+    leaders: [],
+    otherClusters: null,
+    hasCloudBalancer: pods.length % 3 === 0,
+    pinned: [random.pick(pods).key],
+  };
 }
