@@ -1,6 +1,8 @@
 import { X } from 'lucide-react';
+import { useEffect, useRef } from 'react';
 import { Button, IconButton } from '../ui/kit/button.tsx';
 import { useText } from '../ui/kit/i18n.ts';
+import { observeResize } from '../ui/kit/resize.ts';
 import { useIsPhone } from '../ui/kit/use-is-phone.ts';
 import { useSession, useSessionState } from '../ui/session/hooks.ts';
 import type { Banner, BannerAction } from '../ui/session/state.ts';
@@ -18,8 +20,17 @@ export function Banners({ inCorner }: { readonly inCorner: boolean }) {
   const banners = useSessionState((state) => state.banners);
   const isPhone = useIsPhone();
   const busy = useSessionState((state) => state.engine === 'busy');
+  const ref = useRef<HTMLDivElement>(null);
+  // The story column ends above the banners, so that they cover none of its links.
+  useEffect(
+    () =>
+      observeResize([ref.current], ({ target, contentRect }) =>
+        target.parentElement?.style.setProperty('--banners-h', `${contentRect.height}px`),
+      ),
+    [],
+  );
   return (
-    <div className={css.banners} role="status" data-corner={inCorner}>
+    <div ref={ref} className={css.banners} role="status" data-corner={inCorner}>
       {busy && (
         <div className={css.banner}>
           <p>{t('shell.banner.busy')}</p>
