@@ -66,7 +66,7 @@ steps:
 
   - say: in-vain
     until: { requests: "E*" }
-    subjects: [clients, kernel/node-1]
+    subjects: [dropped-packets]
 
   - say: its-log
     do: { kubectl: "logs deployment/shop --tail=1" }
@@ -84,7 +84,7 @@ steps:
   - say: no-connection
     do: { traffic: "http://192.0.2.10:30080/", per-second: 1 }
     until: { requests: "E*" }
-    subjects: [clients, "pods/default/shop-*"]
+    subjects: [dropped-packets, service]
 
   - say: whole-again
     do: { heal: all }

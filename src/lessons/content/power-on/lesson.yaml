@@ -56,12 +56,12 @@ steps:
     offer:
       - { text: start-apiserver, heal: kube-apiserver/cp-1 }
     view: architecture
-    subjects: [kube-apiserver/cp-1]
+    subjects: [kubectl, kube-apiserver/cp-1]
 
   - say: it-reads
     until: { message: "*", from: "etcd-*", to: kube-apiserver/cp-1 }
     view: architecture
-    subjects: [kube-apiserver, etcd-wires]
+    subjects: [kube-apiserver/cp-1, etcd-wires]
 
   - break: no-pods
     chapter: control

@@ -109,15 +109,15 @@ steps:
     until: { requests: "200", count: 30 }
     view: architecture
     layer: traffic
-    subjects: [clients, entry-wires]
+    subjects: [cloud-load-balancer, entry-wires]
 
   - break: lose-a-node
     offer:
       - { text: power-off, power-off: node-1 }
-    subjects: [nodes/node-1]
+    subjects: [cloud-load-balancer, nodes/node-1]
 
   - say: still-reachable
     until: { requests: "200", count: 50 }
-    subjects: [clients, nodes/node-1]
+    subjects: [cloud-load-balancer, nodes/node-1]
 
   - end: summary

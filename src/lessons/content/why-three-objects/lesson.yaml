@@ -76,12 +76,12 @@ steps:
   - say: three-again
     chapter: start
     until: { object: "replicasets.apps/default/{second}", has: { status.readyReplicas: 3 } }
-    view: objects
-    subjects: ["replicasets.apps/default/{second}"]
+    show: { table: "pods/default/{second}-*", mark: [Running] }
 
   - try: go-back
     numbered: no
     chapter: control
+    until: { object: "pods/default/shop-*", count: 3 }
     hints: 3
     solution: { kubectl: "rollout undo deployment/shop" }
     view: objects
@@ -97,7 +97,13 @@ steps:
     answer: { count: "pods/default/shop-*", has: { metadata.ownerReferences.0.kind: Deployment } }
     wrong: { "3": M22 }
     until: { gone: "pods/default/{second}-*" }
+    show:
+      - { table: deployments.apps/default/shop }
+      - { table: "pods/default/shop-*" }
+
+  - say: owners
+    numbered: no
     view: objects
-    subjects: [deployments.apps/default/shop, "pods/default/{first}-*"]
+    subjects: [deployments.apps/default/shop, "replicasets.apps/default/{first}", "pods/default/{first}-*"]
 
   - end: one-job-each
