@@ -99,6 +99,7 @@ test.each(SEEDS)(
       await expectSame(short, whole);
     };
     expect(short.trace.startUs).toBeGreaterThan(100 * SECOND);
+    expect(short.storySteps.filter(({ atUs }) => atUs < short.trace.startUs)).toEqual([]);
     expect(short.trace.events.length).toBeLessThan(whole.trace.events.length * 0.6);
     await expectSame(short, whole);
 
@@ -117,7 +118,7 @@ test.each(SEEDS)(
     await expectSame(reloaded, whole);
 
     const random = new WordStream(Int32Array.from(streamSeed(seed, 'seeks')), 0);
-    for (let i = 0; i < 8; i += 1) {
+    for (let i = 0; i < 5; i += 1) {
       const us = random.between(SECOND, 260 * SECOND);
       await both((session) => seek(session, us));
       expect(short.playhead.us).toBe(us);

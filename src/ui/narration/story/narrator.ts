@@ -91,15 +91,16 @@ export class Narrator {
   #goBack(): void {
     const { trace, storySteps } = this.#telling;
     this.#cuts = trace.cuts;
+    // A summary has an action but not its effects, and its story would be that nothing happened.
+    const first = trace.eventCount(trace.startUs - 1);
     let mark = this.#marks.pop();
     while (
       mark !== undefined &&
-      (mark.count > trace.events.length || trace.events[mark.count - 1] !== mark.last)
+      (mark.count < first || mark.count > trace.events.length || trace.events[mark.count - 1] !== mark.last)
     )
       mark = this.#marks.pop();
     if (mark === undefined) this.#roots.clear();
-    // A summary has an action but not its effects, and its story would be that nothing happened.
-    this.#count = mark?.count ?? trace.eventCount(trace.startUs - 1);
+    this.#count = mark?.count ?? first;
     storySteps.length = mark?.storySteps ?? 0;
     this.#telling.memory = mark?.memory ?? newNarratorState();
   }

@@ -3,7 +3,6 @@ import { History } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { formatClock } from '../../kit/template.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { loadTrace } from '../../session/load-trace.ts';
 import { WHOLE_TRACE_EVENTS_MAX } from '../../session/session.ts';
@@ -29,7 +28,7 @@ export function RecomputeButton({ run }: { readonly run: ExportRun }) {
     run.choose({});
   };
   const isFull = hasStart && trace.events.length >= WHOLE_TRACE_EVENTS_MAX;
-  const clocks = { from: formatClock(trace.startUs), to: formatClock(frontierUs) };
+  const clocks = { from: Math.round(trace.startUs / 1e6), to: Math.round(frontierUs / 1e6) };
   const status = isFull ? 'takeHome.tooLong' : 'takeHome.partial';
   return (
     <div className={css.unended}>

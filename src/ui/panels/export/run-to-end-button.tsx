@@ -45,7 +45,8 @@ export function RunToEndButton({ run }: { readonly run: ExportRun }) {
   const [steps, setSteps] = useState<number | null>(null);
   const stop = useRef<AbortController | null>(null);
   useEffect(() => () => stop.current?.abort(), []);
-  if (steps === null && (hasEnded(session) || session.storySteps.length === 0)) return null;
+  const isEndDropped = session.trace.frontierUs < session.playhead.playedToUs;
+  if (steps === null && (isEndDropped || hasEnded(session) || session.storySteps.length === 0)) return null;
   const go = async (): Promise<void> => {
     const controller = new AbortController();
     stop.current = controller;

@@ -72,8 +72,8 @@ export function GoTo() {
           {isPartial && (
             <p className={css.help}>
               {t('transport.goto.window', {
-                from: formatClock(trace.startUs),
-                to: formatClock(trace.frontierUs),
+                from: Math.round(trace.startUs / 1e6),
+                to: Math.round(trace.frontierUs / 1e6),
               })}
             </p>
           )}

@@ -80,6 +80,9 @@ export function podHistories(trace: TraceWindow, kubelet: string, us: number): r
 
 export const podKeyOf = ([first]: PodHistory): string => `pods/${first.row.key}`;
 
+/** For this long, a deleted Pod may be the one that the view opens with. */
+const GONE_SHOWN_IN_US = 60_000_000;
+
 /** The newest Pod with the first of the wanted keys that the node has had, else the one that changed last. */
 export function pickPod(
   histories: readonly PodHistory[],
@@ -92,7 +95,11 @@ export function pickPod(
     const found = named.findLast((history) => sampleAt(history, us).presence !== 'gone') ?? named.at(-1);
     if (found !== undefined) return found;
   }
-  const own = histories.filter(([first]) => !first.row.key.startsWith('kube-system/'));
   const changedAtUs = (history: PodHistory) => sampleAt(history, us).atUs;
+  const isLongGone = (history: PodHistory) =>
+    sampleAt(history, us).presence === 'gone' && us - changedAtUs(history) > GONE_SHOWN_IN_US;
+  const own = histories.filter(
+    (history) => !history[0].row.key.startsWith('kube-system/') && !isLongGone(history),
+  );
   return (own.length > 0 ? own : histories).toSorted((a, b) => changedAtUs(a) - changedAtUs(b)).at(-1);
 }
