@@ -28,6 +28,7 @@ export const LIMITS = {
   patternStepsPerCharacter: 1000,
   patternStepsPerMatch: 20_000_000,
   patternInstructions: 100_000,
+  eventsOnPage: 600_000,
   sharedRunInDays: 7,
   sharedActions: 5000,
 } as const;

@@ -48,6 +48,7 @@ export class ScenarioFile {
       this.advance(timeline, step.atUs, onProgress);
       const message = this.act(timeline, step);
       if (message !== undefined) throw this.errorOf([{ line: step.line, message }]);
+      onProgress?.(timeline);
     }
     this.advance(timeline, untilUs, onProgress);
   }

@@ -1,5 +1,6 @@
 /** Brings a dropped span of the trace back, for a lesson that is resumed or for an export. */
-import { type Session, WHOLE_TRACE_EVENTS_MAX } from './session.ts';
+import { LIMITS } from '../../base/limits.ts';
+import type { Session } from './session.ts';
 
 const STRIDE_IN_US = 5_000_000;
 
@@ -29,7 +30,7 @@ export async function loadTrace(
   playhead.pause();
   await openAt(session, fromUs);
   const isWanted = () => trace.branch === branch && signal?.aborted !== true;
-  while (isWanted() && trace.frontierUs < toUs && trace.events.length < WHOLE_TRACE_EVENTS_MAX)
+  while (isWanted() && trace.frontierUs < toUs && trace.events.length < LIMITS.eventsOnPage)
     await session.waitForFrontier(Math.min(toUs, trace.frontierUs + STRIDE_IN_US));
   // A seek would make the engine run, which may drop the span's beginning again.
   const insideUs = Math.max(trace.startUs, Math.min(us, trace.frontierUs));

@@ -1,5 +1,6 @@
 /** The API that the page uses. It wires the session's collaborators together and delegates to them. */
 import { createStore } from 'zustand/vanilla';
+import { LIMITS } from '../../base/limits.ts';
 import type { Action } from '../../protocol/action.ts';
 import type { EventId } from '../../protocol/ids.ts';
 import { CurrentStory, captionSeconds } from '../narration/current-story.ts';
@@ -42,9 +43,6 @@ import type { ViewCommand } from './view-command.ts';
 import { WorldLifecycle } from './world-lifecycle.ts';
 
 export const FIRST_POD_COMMAND = 'kubectl run web --image=nginx:1.27';
-
-/** The most that the page holds for a lesson or an export: about 100 minutes of a quiet cluster. */
-export const WHOLE_TRACE_EVENTS_MAX = 600_000;
 
 export class Session {
   readonly store: SessionStore;
@@ -156,7 +154,7 @@ export class Session {
     const { state, trace, playhead } = this;
     const isNeededWhole =
       state.lesson !== null || state.overlay !== null || this.#story.activeSource(state) !== null;
-    return isNeededWhole && trace.events.length < WHOLE_TRACE_EVENTS_MAX ? 0 : Math.floor(playhead.us);
+    return isNeededWhole && trace.events.length < LIMITS.eventsOnPage ? 0 : Math.floor(playhead.us);
   }
 
   #createDetailLoader(): TrafficDetailLoader {

@@ -74,7 +74,8 @@ async function pictureOf(session: Session) {
     statuses: parts.map((part) => trace.viewStateAt(part, us)?.status),
     objects: trace.objectsAt(us),
     watchers: watchesModelOf(trace, 'kube-apiserver/cp-1', 'pods', us)
-      .watchers.map(({ id, state }) => `${id} ${state === 'connecting'}`)
+      .watchers.filter(({ state }) => state !== 'closed')
+      .map(({ id, state }) => `${id} ${state === 'connecting'}`)
       .sort(),
     faults: trace.faultsAt(us),
     inFlight: trace.hopsInFlight(us),

@@ -1,11 +1,11 @@
 /** Offers to recompute the selected range if the page has dropped a part of it. */
 import { History } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
+import { LIMITS } from '../../../base/limits.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { loadTrace } from '../../session/load-trace.ts';
-import { WHOLE_TRACE_EVENTS_MAX } from '../../session/session.ts';
 import css from './export.module.css';
 import type { ExportRun } from './use-export-run.ts';
 
@@ -27,7 +27,7 @@ export function RecomputeButton({ run }: { readonly run: ExportRun }) {
     setLoading(false);
     run.choose({});
   };
-  const isFull = hasStart && trace.events.length >= WHOLE_TRACE_EVENTS_MAX;
+  const isFull = hasStart && trace.events.length >= LIMITS.eventsOnPage;
   const clocks = { from: Math.round(trace.startUs / 1e6), to: Math.round(frontierUs / 1e6) };
   const status = isFull ? 'takeHome.tooLong' : 'takeHome.partial';
   return (
