@@ -7,7 +7,7 @@ import { useIsGuided } from '../frame/frame.tsx';
 import css from './etcd-xray.module.css';
 import { MemberCard } from './member-card.tsx';
 import { MemberLinks } from './member-links.tsx';
-import { memberFaultsOf, largestConnectedGroup } from './quorum.ts';
+import { memberFaultsOf, quorumOf } from './quorum.ts';
 import { Revisions } from './revisions.tsx';
 
 /** The members with their Raft roles, logs and links. Lessons have room for the revisions only in their own view. */
@@ -16,11 +16,9 @@ export function Members({ members }: { readonly members: readonly RosterEntry[] 
   const ids = members.map((m) => m.id);
   const faults = useFaults();
   const isGuided = useIsGuided();
-  const hearing = largestConnectedGroup(members, faults);
-  const majority = Math.floor(members.length / 2) + 1;
-  const goesOn = hearing.size >= majority;
+  const { group, hasQuorum, text } = quorumOf(members, faults);
   const { ref, width } = useWidth<HTMLDivElement>(1200);
-  const Mark = goesOn ? Check : TriangleAlert;
+  const Mark = hasQuorum ? Check : TriangleAlert;
   return (
     <>
       <section ref={ref} className={css.cluster} aria-label={t('xray.etcd.members')}>
@@ -35,20 +33,16 @@ export function Members({ members }: { readonly members: readonly RosterEntry[] 
             <div
               key={member.id}
               className={css.frame}
-              data-in={hearing.has(member.id)}
-              data-joins={i > 0 && hearing.has(member.id) && hearing.has(ids[i - 1] ?? '')}
+              data-in={group.has(member.id)}
+              data-joins={i > 0 && group.has(member.id) && group.has(ids[i - 1] ?? '')}
             >
               <MemberCard part={member.id} place={member.machine} faults={memberFaultsOf(member, faults)} />
             </div>
           ))}
         </div>
-        <p className={css.quorum} data-good={goesOn} data-subject="quorum">
+        <p className={css.quorum} data-good={hasQuorum} data-subject="quorum">
           <Mark size={14} aria-hidden />
-          {t(goesOn ? 'xray.etcd.quorum' : 'xray.etcd.noQuorum', {
-            hearing: hearing.size,
-            all: members.length,
-            majority,
-          })}
+          {t.say(text)}
         </p>
       </section>
       {!isGuided && <Revisions members={ids} rowsMax={5} />}

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { ActiveFault, Fault } from '../../../protocol/fault.ts';
-import { faultBetween, memberFaultsOf, largestConnectedGroup } from './quorum.ts';
+import { faultBetween, memberFaultsOf, largestConnectedGroup, quorumOf } from './quorum.ts';
 
 const MEMBERS = ['etcd-1', 'etcd-2', 'etcd-3'];
 const PLACED = MEMBERS.map((id, i) => ({ id, machine: `cp-${i + 1}` }));
@@ -44,4 +44,19 @@ describe('who hears whom', () => {
     expect(faultBetween('etcd-1', 'etcd-2', faults)?.id).toBe(1);
     expect(faultBetween('etcd-1', 'etcd-3', faults)).toBeUndefined();
   });
+});
+
+test('the quorum line names a cut link instead of calling all members connected', () => {
+  const cut = { kind: 'cut', a: 'etcd-3', b: 'etcd-1' } as const;
+  expect(quorumOf(PLACED, on()).text.code).toBe('xray.etcd.quorum');
+  for (const faults of [on(cut), on({ ...cut, kind: 'loss', share: 0.5 }, cut)])
+    expect(quorumOf(PLACED, faults).text).toMatchObject({
+      code: 'xray.etcd.quorumDespiteCut',
+      params: { links: 'etcd-1 ↔ etcd-3', majority: 2 },
+    });
+  expect(quorumOf(PLACED, on({ kind: 'isolate', part: 'etcd-3' })).text).toMatchObject({
+    code: 'xray.etcd.quorum',
+    params: { hearing: 2 },
+  });
+  expect(quorumOf(PLACED, on(cut, { kind: 'stop', part: 'etcd-2' })).text.code).toBe('xray.etcd.noQuorum');
 });

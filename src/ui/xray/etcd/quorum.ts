@@ -1,5 +1,6 @@
 import { type ActiveFault, type FaultKind, isOnLink } from '../../../protocol/fault.ts';
 import type { PartId } from '../../../protocol/ids.ts';
+import type { Text } from '../../../protocol/text.ts';
 import type { RosterEntry } from '../../../protocol/update.ts';
 
 /** A member and the machine that it runs on. */
@@ -29,7 +30,10 @@ const SILENCING: ReadonlySet<FaultKind> = new Set<FaultKind>([
   'disk-full',
 ]);
 
-/** The members that reach each other, over others if need be: the largest such set, the first where two are equal. */
+const isCut = (a: PartId, b: PartId, faults: readonly ActiveFault[]): boolean =>
+  faults.some((one) => /^(cut|isolate)$/.test(faultBetween(a, b, [one])?.fault.kind ?? ''));
+
+/** The most members that one of them reaches directly, itself included. Raft does not relay messages. */
 export function largestConnectedGroup(
   members: readonly Member[],
   faults: readonly ActiveFault[],
@@ -39,13 +43,42 @@ export function largestConnectedGroup(
     .map(({ id }) => id);
   let best: ReadonlySet<PartId> = new Set();
   for (const start of up) {
-    const found = new Set([start]);
-    for (const at of found)
-      for (const other of up) {
-        const between = faultBetween(at, other, faults)?.fault.kind;
-        if (between !== 'cut' && between !== 'isolate') found.add(other);
-      }
+    const found = new Set(up.filter((other) => other === start || !isCut(start, other, faults)));
     if (found.size > best.size) best = found;
   }
   return best;
+}
+
+/** The links that are cut although both ends still belong to the group, through other members. */
+function cutLinksIn(
+  group: ReadonlySet<PartId>,
+  faults: readonly ActiveFault[],
+): readonly (readonly [PartId, PartId])[] {
+  const ids = [...group].sort();
+  return ids.flatMap((a, i) =>
+    ids.slice(i + 1).flatMap((b) => (isCut(a, b, faults) ? [[a, b] as const] : [])),
+  );
+}
+
+export interface Quorum {
+  readonly group: ReadonlySet<PartId>;
+  readonly hasQuorum: boolean;
+  readonly text: Text;
+}
+
+/** The sentence below the members. It calls them connected only if each reaches all the others. */
+export function quorumOf(members: readonly Member[], faults: readonly ActiveFault[]): Quorum {
+  const group = largestConnectedGroup(members, faults);
+  const majority = Math.floor(members.length / 2) + 1;
+  const hasQuorum = group.size >= majority;
+  const cut = cutLinksIn(group, faults);
+  const params = {
+    hearing: group.size,
+    all: members.length,
+    majority,
+    count: cut.length,
+    links: cut.map((ends) => ends.join(' ↔ ')).join(', '),
+  };
+  const name = hasQuorum ? (cut.length > 0 ? 'quorumDespiteCut' : 'quorum') : 'noQuorum';
+  return { group, hasQuorum, text: { code: `xray.etcd.${name}`, params } };
 }

@@ -12,6 +12,8 @@ import css from './store-comparison.module.css';
 import { Tree } from './tree.tsx';
 
 const FACTS = ['history', 'keys', 'watches', 'disk'] as const;
+/** A step with no other subjects shows only the history, enlarged. */
+const HISTORY_SUBJECTS = new Set(['history', 'watch-answer', 'gone']);
 
 interface StoresProps {
   readonly members: readonly string[];
@@ -35,11 +37,13 @@ export function StoreComparison({ members, view, awayInUs }: StoresProps) {
   // Side by side in a lesson, there is room for two of the four facts.
   const wanted = FACTS.filter((fact) => subjects.includes(fact));
   const facts = [...new Set([...wanted, ...FACTS])].slice(0, Math.max(2, wanted.length));
+  const isAboutHistory = subjects.length > 0 && subjects.every((subject) => HISTORY_SUBJECTS.has(subject));
   const card = { us, awayInUs: Math.min(us, awayInUs), rows: comparison.rows };
   return (
     <section
       className={css.cards}
       data-view={view}
+      data-focus={view !== 'stores' && isAboutHistory}
       data-facts={facts.join(' ')}
       aria-label={t('xray.etcd.view.stores')}
     >
@@ -113,6 +117,11 @@ function V3Store({ us, awayInUs, rows, v3 }: CardProps & { readonly v3: Comparis
             : t('xray.etcd.v3.whole')}
         </p>
         <Answer caught={v3.caught} code="xray.etcd.v3.caught" />
+        {'refusal' in v3.caught && (
+          <p className={css.gone} data-subject="gone">
+            <b>410 Gone</b> {t('xray.etcd.v3.gone')}
+          </p>
+        )}
       </Fact>
       <Fact name="keys">
         <p>{t('xray.etcd.v3.keys', { keys: v3.keys })}</p>
@@ -138,7 +147,7 @@ function Fact({ name, children }: { readonly name: (typeof FACTS)[number]; reado
   );
 }
 
-/** The time of the run on a line: what is forgotten is hatched, and a mark stands where the watch heard something last. */
+/** The run on a time axis. Discarded history is hatched, and a marker shows where the watch resumes. */
 function Reach({
   us,
   sinceUs,
@@ -148,11 +157,16 @@ function Reach({
   readonly sinceUs: number;
   readonly awayInUs: number;
 }) {
+  const t = useText();
   const shareOf = (atUs: number) => `${(atUs / Math.max(1, us)) * 100}%`;
   return (
     <div className={css.reach} aria-hidden>
       <i style={{ left: shareOf(sinceUs) }} />
-      <b style={{ left: shareOf(us - awayInUs) }} />
+      <b style={{ left: shareOf(us - awayInUs) }} data-late={awayInUs < us / 2}>
+        <span>{t('xray.etcd.reach.watch')}</span>
+      </b>
+      {sinceUs > 0 && <span>{t('xray.etcd.reach.compacted')}</span>}
+      <span data-now>{t('xray.etcd.reach.now')}</span>
     </div>
   );
 }
