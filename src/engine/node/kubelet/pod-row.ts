@@ -92,7 +92,8 @@ function configMapFiles(worker: PodWorker): NonNullable<PodRow['files']> {
 }
 
 export const podRow = memoizeByIdentity((worker: PodWorker): PodRow => {
-  const phase = worker.rejected ? 'Failed' : phaseOf(worker, worker.terminated);
+  const hasFailed = Boolean(worker.rejected ?? worker.evicted);
+  const phase = hasFailed ? 'Failed' : phaseOf(worker, worker.terminated);
   const counted = worker.containers.filter((view) => view.kind !== 'init');
   const row: { -readonly [Field in keyof PodRow]: PodRow[Field] } = {
     key: worker.key,
@@ -100,7 +101,8 @@ export const podRow = memoizeByIdentity((worker: PodWorker): PodRow => {
     status: statusText(worker, phase),
     phase,
     worker: worker.value,
-    ready: `${counted.filter(isReady).length}/${counted.length}`,
+    // An evicted Pod is no longer ready, although its containers take a moment to stop.
+    ready: `${hasFailed ? 0 : counted.filter(isReady).length}/${counted.length}`,
     containers: worker.containers.map((view) => containerRow(worker, view)),
   };
   const message = (worker.rejected ?? worker.evicted)?.message;

@@ -12,6 +12,8 @@ function glyphOf({ status, ready, presence }: PodPicture): GlyphStatus {
   if (presence === 'gone' || status === 'Terminating') return 'terminating';
   if (status === 'Running') return ready.split('/')[0] === ready.split('/')[1] ? 'ready' : 'warning';
   if (status === 'Completed') return 'ready';
+  // The exit code is not known yet.
+  if (status === 'Exited') return 'warning';
   return /^(Init:\d|ContainerCreating|PodInitializing|Pending)/.test(status) ? 'pending' : 'failed';
 }
 

@@ -3,6 +3,7 @@ import type { Action } from '../../../../protocol/action.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import PODS from '../testing/pods.yaml?raw';
 import { record, SECOND } from '../../testing/record.ts';
+import { podHistories } from './pod-history.ts';
 import { type PodPicture, podPictureAt } from './pod-picture.ts';
 
 const MIB = 2 ** 20;
@@ -134,7 +135,13 @@ it('shows an eviction with its reason', () => {
   const hog = kubectl(
     `run hog --image=polinux/stress --overrides='{"spec":{"nodeName":"node-1"}}' --command -- stress --vm 1 --vm-bytes 8G`,
   );
-  const { status, problem, nodeMemory } = pictureIn(record('standard', [[10, hog]], 40), 'hog', 40);
+  const trace = record('standard', [[10, hog]], 40);
+  const evicted = podHistories(trace, 'kubelet/node-1', 40 * SECOND)
+    .flat()
+    .filter(({ row }) => row.status === 'Evicted');
+  expect(evicted[0]?.row.worker).toBe('TerminatingPod.StoppingContainers');
+  expect(new Set(evicted.map(({ row }) => `${row.ready} ${row.phase}`))).toEqual(new Set(['0/1 Failed']));
+  const { status, problem, nodeMemory } = pictureIn(trace, 'hog', 40);
   expect(status).toBe('Evicted');
   expect(problem).toContain('low on resource: memory');
   expect(nodeMemory?.hasPressure).toBe(true);
@@ -148,7 +155,7 @@ it('names the file of a static Pod', () => {
   });
 });
 
-it('shows the running static Pod after an edit of its manifest is reverted', () => {
+it('follows a static Pod that exits after a bad edit, and runs again once the edit is reverted', () => {
   const replace = (from: string, to: string): Action => ({
     kind: 'kubectl',
     session: 't1',
@@ -163,8 +170,9 @@ it('shows the running static Pod after an edit of its manifest is reverted', () 
     ],
     35,
   );
-  expect(pictureIn(trace, 'kube-system/kube-apiserver-cp-1', 35, 'cp-1')).toMatchObject({
-    presence: 'present',
-    status: 'Running',
-  });
+  const at = (second: number) => pictureIn(trace, 'kube-system/kube-apiserver-cp-1', second, 'cp-1');
+  // The runtime knows of the exit, but the kubelet has not relisted its containers yet.
+  expect(at(22)).toMatchObject({ status: 'Exited', ready: '0/1' });
+  expect(at(24)).toMatchObject({ status: 'CrashLoopBackOff', ready: '0/1' });
+  expect(at(35)).toMatchObject({ presence: 'present', status: 'Running', ready: '1/1' });
 });

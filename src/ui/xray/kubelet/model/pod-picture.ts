@@ -3,7 +3,7 @@ import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { type ContainerMemory, containerMemoryOf, type NodeMemory, nodeMemoryOf } from './memory.ts';
 import { type PodNetwork, podNetworkOf } from './network.ts';
 import { pickPod, podHistories, podKeyOf, type PodSample, sampleAt } from './pod-history.ts';
-import { type NodeParts, podSceneAt } from './pod-scene.ts';
+import { type NodeParts, phasesOf, type PodScene, podSceneAt, stateAt } from './pod-scene.ts';
 import { problemOf, type Stage, stagesOf } from './stages.ts';
 import { type Timeline, timelineOf } from './timeline.ts';
 import { type DataPath, dataPathsOf } from './volumes.ts';
@@ -26,6 +26,20 @@ export interface PodPicture {
   readonly nodeMemory: NodeMemory | undefined;
 }
 
+/** The kubelet learns of an exit up to a second late, so the heading follows the runtime, as the timeline does. */
+function statusOf(scene: PodScene): Pick<PodPicture, 'status' | 'ready'> {
+  const { status, ready, containers } = scene.row;
+  const exited = containers.filter(
+    ({ name, kind, state }) =>
+      kind !== 'init' && state === 'Running' && stateAt(phasesOf(scene, name), scene.us) === 'Exited',
+  );
+  const [count = 0, all = 0] = ready.split('/').map(Number);
+  return {
+    status: status === 'Running' && exited.some(({ kind }) => kind === undefined) ? 'Exited' : status,
+    ready: `${Math.max(0, count - exited.filter(({ isReady }) => isReady).length)}/${all}`,
+  };
+}
+
 /** `wanted` lists Pod keys in order of preference. Null if the node has had no Pod yet. */
 export function podPictureAt(
   trace: TraceWindow,
@@ -43,8 +57,7 @@ export function podPictureAt(
     key: podKeyOf(history),
     choices: [...new Set(present.map(podKeyOf))].sort(),
     presence: scene.now.presence,
-    status: row.status,
-    ready: row.ready,
+    ...statusOf(scene),
     restarts: row.containers.reduce((sum, { restarts }) => sum + restarts, 0),
     qosClass: scene.pod?.status?.qosClass ?? '',
     problem: problemOf(scene),
