@@ -11,6 +11,8 @@ export interface FieldChange {
 /** What kube-apiserver had found out about a request by one phase of its pipeline. */
 export interface RequestFacts {
   readonly credential: 'certificate' | 'token' | 'none';
+  /** The ServiceAccount that a bearer token claims, whether or not the token is valid. */
+  readonly tokenAccount: { readonly key: string; readonly uid: string } | null;
   readonly user: string;
   readonly groups: readonly string[];
   readonly attributes: Attributes;

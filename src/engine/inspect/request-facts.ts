@@ -4,6 +4,7 @@ import { isObject, jsonEqual, type KubeObject } from '../../kube/json/value.ts';
 import type { FieldChange, RequestFacts } from '../../protocol/request-facts.ts';
 import { attributesOf } from '../control-plane/apiserver/stages/authorization.ts';
 import { isNodeAuthorized } from '../control-plane/apiserver/stages/node-authorizer.ts';
+import { claimedAccountOf } from '../control-plane/apiserver/tokens.ts';
 import type { RequestInfo } from '../control-plane/apiserver/types.ts';
 import type { HttpRequest } from '../wires/http.ts';
 
@@ -26,6 +27,7 @@ export function requestFactsOf(request: HttpRequest, data: PipelineData): Reques
   const isWhole = request.method === 'POST' || request.method === 'PUT';
   return {
     credential: credentialKindOf(request.credential),
+    tokenAccount: /^Bearer /i.test(request.credential) ? claimedAccountOf(request.credential) : null,
     user,
     groups,
     attributes,

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { engineIdle } from '../../../src/host/testing/whole-session.ts';
+import type { KubeObject } from '../../../src/kube/json/value.ts';
 import { authorizationOf } from '../../../src/ui/xray/apiserver/authorization.ts';
 import { requestModelOf } from '../../../src/ui/xray/apiserver/request-model.ts';
 import { requestAt } from '../../../src/ui/xray/apiserver/requests.ts';
@@ -87,9 +88,24 @@ test('a rejected request stops at the stage that rejected it', async () => {
     expect(await shown(run, '409 configmaps/*')).toMatchObject({
       facts: { sentVersion: '7' },
       storedVersion: expect.stringMatching(/^\d{3}$/),
-      steps: { storage: 'failed', watch: 'unreached' },
+      steps: {
+        'mutating-admission': 'done',
+        validation: 'unreached',
+        'validating-admission': 'unreached',
+        storage: 'failed',
+        watch: 'unreached',
+      },
     });
+    const { request, durationInUs } = await shown(run, '409 configmaps/*');
+    for (let us = request.atUs; us < request.atUs + durationInUs; us += 20)
+      expect(requestModelOf(run.session.trace, request, us).steps.validation).toBe('ahead');
   }
+  await run.kubectl('create configmap note');
+  expect(await shown(run)).toMatchObject({
+    code: '409',
+    message: expect.stringContaining('already exists'),
+    steps: { validation: 'done', 'validating-admission': 'done', storage: 'failed' },
+  });
   await run.kubectl('get pod nobody');
   expect((await shown(run)).steps).toMatchObject({ defaulting: 'skipped', storage: 'failed' });
 });
@@ -132,13 +148,20 @@ test('a kubelet receives only its own Pods, and a watch that is too old is liste
   const kubelets = watchers.filter(({ client }) => client.startsWith('kubelet/'));
   expect(kubelets).toHaveLength(3);
   expect(kubelets.filter(({ received }) => received.some((type) => type !== ''))).toHaveLength(1);
-  const stateOfScheduler = () => watches(run).watchers.find(({ client }) => client === SCHEDULER)?.state;
+  const latest = changes.at(-1)?.resourceVersion;
+  expect(kubelets.map(({ copy }) => copy).sort()).toEqual([latest, 'none', 'none']);
+  const ofScheduler = () => watches(run).watchers.find(({ client }) => client === SCHEDULER);
+  expect(ofScheduler()?.copy).toBe(latest);
+  const stateOfScheduler = () => ofScheduler()?.state;
   expect(stateOfScheduler()).toBe('listed');
 
   await run.act({ kind: 'fault', fault: { kind: 'stop', part: SERVER } }, 1);
   expect(['closed', 'connecting']).toContain(stateOfScheduler());
   await run.act({ kind: 'heal-all' }, 30);
   expect(stateOfScheduler()).toBe('relisted');
+  expect(ofScheduler()?.copy).toBe(latest);
+  await run.kubectl('delete pod web', 10);
+  expect(ofScheduler()?.copy).toBe('none');
 });
 
 test('watch events are found when etcd reports several changes in one message', async () => {
@@ -152,4 +175,54 @@ test('watch events are found when etcd reports several changes in one message', 
     (write) => watchEventsOf(trace, write).find(({ to }) => to === SCHEDULER)?.verb,
   );
   expect(received).toEqual(Array.from({ length: 15 }, () => 'ADDED'));
+});
+
+const BACKUPS = `
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: { name: backups.example.com }
+spec:
+  group: example.com
+  scope: Namespaced
+  names: { kind: Backup, plural: backups }
+  versions: [{ name: v1, served: true, storage: true, schema: { openAPIV3Schema: { type: object } } }]`;
+
+test('a custom resource has watchers and a watch cache like any other', async () => {
+  const run = await startRun('standard');
+  await run.kubectl('apply -f app.yaml', 5, BACKUPS);
+  await run.act({ kind: 'kubectl', session: 't2', line: 'kubectl get backups --watch' });
+  const backup = '{ apiVersion: example.com/v1, kind: Backup, metadata: { name: nightly } }';
+  await run.kubectl('create -f app.yaml', 2, backup);
+  const { trace, playhead } = run.session;
+  expect((await shown(run)).notified).toContainEqual({ client: 'kubectl', type: 'ADDED' });
+  const { cache, watchers } = watchesModelOf(trace, SERVER, 'backups', playhead.us);
+  expect(cache).toMatchObject({ objects: 1 });
+  expect(watchers).toContainEqual(expect.objectContaining({ client: 'kubectl', received: ['ADDED'] }));
+});
+
+test('an operator is shown as a watcher of its custom resource', async () => {
+  const run = await startRun('ha+prometheus-operator');
+  await run.kubectl('get namespaces', 40);
+  const monitor = `{ apiVersion: monitoring.coreos.com/v1, kind: ServiceMonitor, metadata: { name: shop },
+    spec: { selector: {}, endpoints: [{ port: web }] } }`;
+  await run.kubectl('create -f app.yaml', 2, monitor);
+  const operator = { client: expect.stringContaining('prometheus-operator') };
+  expect((await shown(run)).notified).toContainEqual({ ...operator, type: 'ADDED' });
+  const { trace, playhead } = run.session;
+  expect(watchesModelOf(trace, SERVER, 'servicemonitors', playhead.us).watchers).toContainEqual(
+    expect.objectContaining({ ...operator, received: expect.arrayContaining(['ADDED']) }),
+  );
+});
+
+test('a token names the UID of the ServiceAccount that it was issued for', async () => {
+  const run = await startRun('standard+dashboard');
+  await run.kubectl('create serviceaccount anna', 30);
+  const { trace, playhead } = run.session;
+  const key = 'serviceaccounts/default/anna';
+  const account = trace.objectAt(key, playhead.us)?.object as KubeObject;
+  await run.kubectl('create token anna');
+  await run.act({ kind: 'dashboard', click: { do: 'sign-in', on: 'default/anna', value: '' } });
+  expect((await shown(run)).facts.tokenAccount).toEqual({ key, uid: account.metadata.uid });
+  await run.kubectl('get pods');
+  expect((await shown(run)).facts.tokenAccount).toBeNull();
 });

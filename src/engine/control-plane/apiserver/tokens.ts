@@ -11,6 +11,7 @@ import { badRequest, conflict, invalid, notFound, type Status } from '../../../k
 import { timeText } from '../../../kube/notation/time.ts';
 import { cannotHandleText, decodeReport } from '../../../kube/schema/validation/decode.ts';
 import { isObject, type JsonObject, type KubeObject } from '../../../kube/json/value.ts';
+import type { RequestFacts } from '../../../protocol/request-facts.ts';
 import type { Call, StageWorld, User } from './types.ts';
 
 const HOUR_IN_SECONDS = 3600;
@@ -64,7 +65,21 @@ const nowInSeconds = (world: StageWorld) => world.epochSeconds + Math.floor(worl
 function claimsOf(token: string, world: StageWorld): Claims | undefined {
   const [header, body = '', signature] = token.split('.');
   if (header !== HEADER || signature !== seal(body, world)) return undefined;
-  return JSON.parse(String.fromCharCode(...(fromBase64Url(body) ?? []))) as Claims;
+  return decodeClaims(body);
+}
+
+const decodeClaims = (body: string) =>
+  JSON.parse(String.fromCharCode(...(fromBase64Url(body) ?? []))) as Claims;
+
+/** The ServiceAccount that a token names, without checking its signature. Null if it is malformed. */
+export function claimedAccountOf(token: string): RequestFacts['tokenAccount'] {
+  try {
+    const { namespace, serviceaccount } = decodeClaims(token.split('.')[1] ?? '')['kubernetes.io'];
+    const { name, uid } = serviceaccount;
+    return typeof uid === 'string' ? { key: `serviceaccounts/${namespace}/${name}`, uid } : null;
+  } catch {
+    return null;
+  }
 }
 
 /** What a token proves: who it is and for which of the wanted audiences, or why it proves nothing. */

@@ -41,7 +41,8 @@ const cachesOf = memoizeRecent(SERVERS_MAX, (all: State['caches']): Rows => {
   return {
     watches: joined(caches.map(({ watchers }) => watchRowsOf(watchers))),
     caches: caches.map(({ prefix, objects, revision }) => ({
-      resource: NAMES.get(prefix) ?? prefix,
+      // The prefix of a custom resource is `GROUP/PLURAL`.
+      resource: NAMES.get(prefix) ?? prefix.split('/').reverse().join('.'),
       objects: objects.size,
       resourceVersion: revision,
     })),

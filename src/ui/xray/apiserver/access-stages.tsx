@@ -1,16 +1,42 @@
 import { type ReactNode, useMemo } from 'react';
 import type { Attributes } from '../../../kube/api/rbac-rules.ts';
+import type { KubeObject } from '../../../kube/json/value.ts';
 import type { PolicyRule } from '../../../kube/types/rbac.ts';
 import { useText } from '../../kit/i18n.ts';
 import { subjectAttribute } from '../../kit/subject.ts';
 import { useSession } from '../../session/hooks.ts';
+import { nameOfKey } from '../stages/names.ts';
 import { authorizationOf } from './authorization.ts';
 import css from './request.module.css';
 import { Refusal, Row, type StageProps } from './stage-parts.tsx';
 
+const shortUid = (uid = ''): string => `${uid.slice(0, 8)}…`;
+
 export function Authentication({ model, facts }: StageProps): ReactNode {
   const t = useText();
+  const { trace } = useSession();
   const credential = <p className={css.note}>{t(`xray.api.credential.${facts.credential}`)}</p>;
+  const claimed = model.code === '401' ? facts.tokenAccount : null;
+  const stored =
+    claimed && (trace.objectAt(claimed.key, model.request.dueAtUs)?.object as KubeObject | undefined);
+  if (claimed !== null && claimed.uid !== stored?.metadata.uid)
+    return (
+      <>
+        <p className={css.conflict} data-subject="token-uid" data-small>
+          <span title={claimed.uid}>
+            {t('xray.api.tokenUid')} <b>{shortUid(claimed.uid)}</b>
+          </span>
+          <b>≠</b>
+          <span title={stored?.metadata.uid}>
+            {t('xray.api.accountUid', { name: nameOfKey(claimed.key) })}{' '}
+            <b>{stored ? shortUid(stored.metadata.uid) : t('xray.api.accountGone')}</b>
+          </span>
+        </p>
+        <Refusal model={model} lines={2}>
+          {''}
+        </Refusal>
+      </>
+    );
   if (model.steps.authentication === 'failed')
     return (
       <>

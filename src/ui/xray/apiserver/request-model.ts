@@ -60,12 +60,28 @@ function phasesOf(trace: TraceWindow, request: HopEvent, untilUs: number): reado
     .filter((event): event is PhaseEvent => event.kind === 'phase' && event.subject === `req ${request.id}`);
 }
 
+const CHECKS: readonly Step[] = ['validation', 'validating-admission'];
+
+/**
+ * An update or deletion is compared with the stored object before it is validated (genericregistry.Store), so
+ * a stale resourceVersion or a missing object ends it first. A create is validated, and then fails in etcd.
+ */
+function endsBeforeValidation(trace: TraceWindow, request: HopEvent, phase: PhaseEvent | undefined): boolean {
+  // An update that loses a race in etcd was validated in its first attempt.
+  const isWriting = phase?.to === 'etcd' && (phase.data as PhaseData).expectedRevision !== undefined;
+  if (isWriting || request.verb === 'POST' || request.verb === 'GET') return false;
+  const answer = trace.answerOf(request.id);
+  if (answer?.verb !== '409') return answer?.verb === '404';
+  const refusal = trace.eventById(answer.cause);
+  return refusal?.kind === 'phase' && !(refusal.data as PhaseData).message.endsWith('already exists');
+}
+
 function stepStates(marks: readonly StageMark[], code: string): Record<Step, StageState> {
   const begun = marks.map(stepOf);
   const last = begun.at(-1);
   const isRefused = Number(code) >= 400;
-  // A conflict or a missing object is storage's verdict, although it ends the request before validation does.
-  const isStorages = (code === '409' || code === '404') && (last === 'defaulting' || last === 'validation');
+  // A conflict or a missing object is drawn in the storage card, even if decoding a patch finds it.
+  const isStorages = (code === '409' || code === '404') && last === 'defaulting';
   const current = STEPS.indexOf(isStorages ? 'storage' : (last as Step));
   const stateOf = (step: Step, index: number): StageState => {
     if (index > current) return isRefused ? 'unreached' : 'ahead';
@@ -108,12 +124,21 @@ export function requestModelOf(trace: TraceWindow, request: HopEvent, us: number
   const phase = phases.at(-1);
   const { stages, message } = (phase?.data ?? { stages: [], message: '' }) as PhaseData;
   const marks = stages.filter(({ atUs }) => atUs <= us);
+  // The engine passes through both checks without running them.
+  const isCutShort = endsBeforeValidation(trace, request, phase);
+  const run = isCutShort ? marks.filter((mark) => !CHECKS.includes(stepOf(mark))) : marks;
+  const omitted: StageState = code === '' ? 'ahead' : 'unreached';
   const { state, written, notified } = fanOutOf(trace, request, code, us);
   const stored = trace.objectAt(request.subject, request.dueAtUs)?.object as KubeObject | undefined;
   return {
     request,
     phase: phase?.id ?? 0,
-    steps: { ...stepStates(marks, code), ...(written && { storage: 'done' }), watch: state },
+    steps: {
+      ...stepStates(run, code),
+      ...(isCutShort && { validation: omitted, 'validating-admission': omitted }),
+      ...(written && { storage: 'done' }),
+      watch: state,
+    },
     code,
     message: answer === undefined ? '' : message,
     durationInUs: untilUs - request.atUs,

@@ -59,7 +59,15 @@ export function RequestStages({ model, facts }: RequestStagesProps): ReactNode {
             ) : (
               <>
                 <p>{t(`xray.api.${card}.about`)}</p>
-                {state === 'unreached' && <p className={css.verdict}>{t('xray.api.unreached')}</p>}
+                {state === 'unreached' && (
+                  <p className={css.verdict}>
+                    {t(
+                      card === 'checks' && model?.steps.storage === 'failed'
+                        ? 'xray.api.storedFirst'
+                        : 'xray.api.unreached',
+                    )}
+                  </p>
+                )}
                 {state === 'skipped' && (
                   <p className={css.verdict}>
                     {t(model?.request.verb === 'GET' ? 'xray.api.skippedForRead' : 'xray.api.skipped')}

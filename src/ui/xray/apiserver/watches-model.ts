@@ -1,5 +1,6 @@
 /** Computes who watches a resource, and which of its latest changes each watcher has received. */
 import { groupBy } from '../../../base/collections/group-by.ts';
+import type { KubeObject } from '../../../kube/json/value.ts';
 import type { HopEvent, ObjectEvent } from '../../../protocol/trace.ts';
 import type { ApiserverDetail } from '../../../protocol/view-state.ts';
 import { incrementalReader } from '../../trace/incremental-reader.ts';
@@ -24,6 +25,8 @@ export interface Watcher {
   readonly since: string;
   /** For each change, the type of the event that the client received, or empty. */
   readonly received: readonly string[];
+  /** The resourceVersion of the last changed object in the client's informer cache. */
+  readonly copy: number | 'none' | 'unknown';
 }
 
 export interface WatchesModel {
@@ -100,6 +103,32 @@ function replayOf(trace: TraceWindow, request: HopEvent, write: ObjectEvent): Ho
   return replayed.find(({ verb }) => verb === write.verb) ?? replayed[0];
 }
 
+/** Replays the events for one object since the client last listed. `delivered` maps events to their writes. */
+function copyOf(
+  trace: TraceWindow,
+  history: readonly HopEvent[],
+  { key, atUs }: ObjectEvent,
+  delivered: ReadonlyMap<HopEvent | undefined, ObjectEvent>,
+  us: number,
+): Watcher['copy'] {
+  if (history[0]?.from.startsWith('kubectl')) return 'unknown';
+  const eventsOf = ({ id }: HopEvent) => trace.byExchange(id).filter((hop) => hop.atUs <= us);
+  // A bookmark ends the initial events. Until then, the informer keeps its old contents.
+  const listed = history.findLastIndex(
+    (request) =>
+      queryOf(request).has('sendInitialEvents') && eventsOf(request).some(({ verb }) => verb === 'BOOKMARK'),
+  );
+  const last = history
+    .slice(Math.max(0, listed))
+    .flatMap(eventsOf)
+    .findLast(({ role, subject }) => role === 'event' && subject === key);
+  // The trace does not have the items of a plain list.
+  if (last === undefined) return listed >= 0 || atUs > (history.at(-1)?.dueAtUs ?? 0) ? 'none' : 'unknown';
+  if (last.verb === 'DELETED') return 'none';
+  const stored = trace.objectAt(key, last.atUs)?.object as KubeObject | undefined;
+  return delivered.get(last)?.resourceVersion ?? (Number(stored?.metadata.resourceVersion) || 'unknown');
+}
+
 export function watchesModelOf(trace: TraceWindow, part: string, resource: string, us: number): WatchesModel {
   const byWatch = groupBy(
     watchRequests(trace, us),
@@ -113,11 +142,12 @@ export function watchesModelOf(trace: TraceWindow, part: string, resource: strin
   const events = changes.map((write) => watchEventsOf(trace, write));
   const watchers = (byResource.get(resource) ?? []).map((history): Watcher => {
     const request = history.at(-1) as HopEvent;
-    const received = changes.map((write, i) => {
+    const sent = changes.map((write, i) => {
       const live = events[i]?.find(({ exchange }) => history.some(({ id }) => id === exchange));
-      const event = live ?? replayOf(trace, request, write);
-      return event !== undefined && event.atUs <= us ? event.verb : '';
+      return [live ?? replayOf(trace, request, write), write] as const;
     });
+    const received = sent.map(([event]) => (event !== undefined && event.atUs <= us ? event.verb : ''));
+    const latest = changes.at(-1);
     return {
       id: request.id,
       client: request.from,
@@ -126,6 +156,7 @@ export function watchesModelOf(trace: TraceWindow, part: string, resource: strin
       state: stateOf(trace, history, us),
       since: queryOf(request).get('resourceVersion') ?? '',
       received,
+      copy: latest === undefined ? 'unknown' : copyOf(trace, history, latest, new Map(sent), us),
     };
   });
   return {

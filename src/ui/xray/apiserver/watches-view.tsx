@@ -91,6 +91,9 @@ function Axis({ model: { resource, cache, changes } }: { readonly model: Watches
         <th scope="col" className={css.end}>
           {t('xray.api.watchersOf', { resource })}
         </th>
+        <th scope="col" className={css.informer}>
+          {t('xray.api.informerCache')}
+        </th>
       </tr>
     </thead>
   );
@@ -104,7 +107,7 @@ interface LaneProps {
 
 function Lane({ watcher, model, showsServer }: LaneProps): ReactNode {
   const t = useText();
-  const { client, server, selector, state, since, received } = watcher;
+  const { client, server, selector, state, since, received, copy } = watcher;
   return (
     <tr data-state={state}>
       <td>
@@ -128,6 +131,23 @@ function Lane({ watcher, model, showsServer }: LaneProps): ReactNode {
           <code title={selector}>{firstOfList(selector) || t('xray.api.noSelector')}</code>
         </div>
       </th>
+      <td className={css.informer}>
+        {copy !== 'unknown' && (
+          <div
+            className={css.copy}
+            data-empty={copy === 'none'}
+            data-subject={copy === 'none' ? undefined : 'informer-cache'}
+          >
+            {copy === 'none' ? (
+              t('xray.api.notCached')
+            ) : (
+              <>
+                {shortName(nameOfKey(model.changes.at(-1)?.key ?? ''), NAME_LETTERS_MAX)} <b>{copy}</b>
+              </>
+            )}
+          </div>
+        )}
+      </td>
     </tr>
   );
 }
