@@ -49,7 +49,9 @@ async function passDecision(page: Page, from: LessonStep): Promise<void> {
 }
 
 async function settledSubjectProblems(page: Page): Promise<readonly string[]> {
-  await page.waitForFunction(() => document.querySelector('[class*="_loading_"]') === null);
+  await page.waitForFunction(
+    () => document.querySelector('[class*="_loading_"], [data-xray] [aria-busy="true"]') === null,
+  );
   let problems = await subjectProblems(page);
   for (let attempt = 1; attempt < VIEW_ATTEMPTS && problems.length > 0; attempt += 1) {
     await page.waitForTimeout(ATTEMPT_INTERVAL_IN_MS);

@@ -87,3 +87,14 @@ export function TimeRangePicker({ choicesInMinutes, minutes, onChange }: TimeRan
 export function Notice({ children }: { readonly children: ReactNode }) {
   return <p className={css.notice}>{children}</p>;
 }
+
+/** Says that the view still shows an earlier answer. It appears only if the engine is slow to answer. */
+export function Updating({ isOutdated }: { readonly isOutdated: boolean }): ReactNode {
+  const t = useText();
+  if (!isOutdated) return null;
+  return (
+    <span className={css.updating} aria-busy>
+      {t('query.updating')}
+    </span>
+  );
+}

@@ -1,9 +1,6 @@
 import type { LogsAnswer, LogsQuery } from '../../../../protocol/addons/logs.ts';
-import {
-  type QueryAdapter,
-  type QueryResults,
-  useServerQuery,
-} from '../../../widgets/server-query/use-server-query.ts';
+import type { QueryAdapter } from '../../../widgets/server-query/query-runner.ts';
+import { type QueryResults, useServerQuery } from '../../../widgets/server-query/use-server-query.ts';
 import type { TimeWindow } from '../../../widgets/time-chart/use-time-window.ts';
 
 export type LogResults = QueryResults<LogsAnswer>;

@@ -5,8 +5,9 @@ import { IconButton } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { useSession, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { Notice } from '../../../widgets/server-query/query-panel.tsx';
-import { type QueryAdapter, useServerQuery } from '../../../widgets/server-query/use-server-query.ts';
+import { Notice, Updating } from '../../../widgets/server-query/query-panel.tsx';
+import type { QueryAdapter } from '../../../widgets/server-query/query-runner.ts';
+import { useServerQuery } from '../../../widgets/server-query/use-server-query.ts';
 import { SubjectPicker, Stages } from '../../../widgets/stages/stages.tsx';
 import { XrayControls } from '../../../xray/frame/view-switch.tsx';
 import { LogstashStage, SearchStage, ShardStage } from './central-stages.tsx';
@@ -75,17 +76,20 @@ const NO_LINE: PrintedLine = { pod: '', container: '', atUs: 0, text: '' };
 function LineStages({ picked }: { readonly picked: PickedLine }) {
   const t = useText();
   const { node, line = NO_LINE } = picked;
-  const { now: answer } = useServerQuery(PIPELINE, picked.key, { node, line });
+  const { now: answer, isOutdated } = useServerQuery(PIPELINE, picked.key, { node, line });
   if (!answer) return <Notice>{t('discover.asking')}</Notice>;
   const props = { picked, answer, journey: lineJourneyOf(answer) };
   return (
-    <Stages label={t('logLine.view.line')}>
-      <OutputStage {...props} />
-      <FileStage {...props} />
-      <FilebeatStage {...props} />
-      <LogstashStage {...props} />
-      <ShardStage {...props} />
-      <SearchStage {...props} />
-    </Stages>
+    <>
+      <Updating isOutdated={isOutdated} />
+      <Stages label={t('logLine.view.line')}>
+        <OutputStage {...props} />
+        <FileStage {...props} />
+        <FilebeatStage {...props} />
+        <LogstashStage {...props} />
+        <ShardStage {...props} />
+        <SearchStage {...props} />
+      </Stages>
+    </>
   );
 }

@@ -6,6 +6,7 @@ import { useSize } from '../../../kit/resize.ts';
 import { useSession, useSessionState } from '../../../session/hooks.ts';
 import { Note, Status } from '../../../widgets/stages/stages.tsx';
 import { healthStatus } from '../elasticsearch/health-status.ts';
+import { Updating } from '../../../widgets/server-query/query-panel.tsx';
 import { useLogs } from '../panel/use-logs.ts';
 import css from './logs-xray.module.css';
 
@@ -23,7 +24,7 @@ export function SearchView({ query }: { readonly query: string }) {
   const t = useText();
   const session = useSession();
   const widthUs = useSessionState(({ playheadUs }) => (Math.floor(playheadUs / HOUR_IN_US) + 1) * HOUR_IN_US);
-  const { now } = useLogs({ query, language: 'kql' }, { startUs: 0, widthUs, stepInUs: widthUs });
+  const { now, isOutdated } = useLogs({ query, language: 'kql' }, { startUs: 0, widthUs, stepInUs: widthUs });
   const { ref, size: rowCount } = useSize<HTMLDivElement, number>(6, rowsIn);
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
@@ -31,6 +32,7 @@ export function SearchView({ query }: { readonly query: string }) {
   };
   return (
     <div className={css.search}>
+      <Updating isOutdated={isOutdated} />
       <form className={css.searchBox} data-subject="query" onSubmit={submit}>
         <Search aria-hidden />
         <input

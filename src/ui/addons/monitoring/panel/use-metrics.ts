@@ -1,9 +1,6 @@
 import type { MetricsAnswer, MetricsQuery } from '../../../../protocol/addons/metrics.ts';
-import {
-  type QueryAdapter,
-  type QueryResults,
-  useServerQuery,
-} from '../../../widgets/server-query/use-server-query.ts';
+import type { QueryAdapter } from '../../../widgets/server-query/query-runner.ts';
+import { type QueryResults, useServerQuery } from '../../../widgets/server-query/use-server-query.ts';
 
 export type MetricsQueryResults = QueryResults<MetricsAnswer>;
 

@@ -1,6 +1,7 @@
 import type { CSSProperties } from 'react';
 import { useText } from '../../../kit/i18n.ts';
 import { useSize } from '../../../kit/resize.ts';
+import { Updating } from '../../../widgets/server-query/query-panel.tsx';
 import { Note, Status } from '../../../widgets/stages/stages.tsx';
 import { useTimeWindow } from '../../../widgets/time-chart/use-time-window.ts';
 import { useSession, useSessionState } from '../../../session/hooks.ts';
@@ -27,7 +28,7 @@ export function GraphView({ query }: { readonly query: string }) {
   // Early in a run, a shorter window spreads the data over the whole width.
   const minutes = useSessionState(({ playheadUs }) => Math.min(5, Math.floor(playheadUs / MINUTE_IN_US) + 1));
   const window = useTimeWindow(minutes * MINUTE_IN_US);
-  const { now } = useMetrics([query], window.startUs, window.stepInUs);
+  const { now, isOutdated } = useMetrics([query], window.startUs, window.stepInUs);
   const result = now?.results[0];
   const isGuided = useIsGuided();
   const { ref, size: height } = useSize<HTMLDivElement, number>(240, wholeHeight);
@@ -41,6 +42,7 @@ export function GraphView({ query }: { readonly query: string }) {
   const current = new Map(values.map(({ labels, value }) => [seriesText(labels), formatMetricValue(value)]));
   return (
     <div className={css.graph} data-subject="graph">
+      <Updating isOutdated={isOutdated} />
       <div className={css.query}>
         {isGuided ? (
           <code>{query}</code>

@@ -3,7 +3,7 @@ import type { KubeObject } from '../../../../kube/json/value.ts';
 import type { Gate, GateName } from '../../../../protocol/addons/prometheus-operator/chain.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { useObjects, useSession, useThrottledAtPlayhead } from '../../../session/hooks.ts';
-import { Notice } from '../../../widgets/server-query/query-panel.tsx';
+import { Notice, Updating } from '../../../widgets/server-query/query-panel.tsx';
 import { Note, Snippet, Stage, Stages, Status, SubjectPicker } from '../../../widgets/stages/stages.tsx';
 import { XrayControls } from '../../../xray/frame/view-switch.tsx';
 import { useMetrics } from '../panel/use-metrics.ts';
@@ -17,7 +17,7 @@ const TARGETS_MAX = 3;
 export function MonitorView({ about }: { readonly about: string }) {
   const t = useText();
   const session = useSession();
-  const { now: answer } = useMetrics([], 0, 1);
+  const { now: answer, isOutdated } = useMetrics([], 0, 1);
   const chains = useThrottledAtPlayhead(selectorChainsAt);
   const secrets = useObjects('secrets/').map(({ object }) => object as KubeObject);
   const progress = monitorProgressOf(chains, secrets, answer, about);
@@ -26,6 +26,7 @@ export function MonitorView({ about }: { readonly about: string }) {
   );
   return (
     <>
+      <Updating isOutdated={isOutdated} />
       <XrayControls>
         <SubjectPicker
           label="ServiceMonitor"

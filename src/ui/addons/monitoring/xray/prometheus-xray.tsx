@@ -1,7 +1,7 @@
 import './texts.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { useObjects, useRosterEntry, useSessionState } from '../../../session/hooks.ts';
-import { Notice } from '../../../widgets/server-query/query-panel.tsx';
+import { Notice, Updating } from '../../../widgets/server-query/query-panel.tsx';
 import { Stages } from '../../../widgets/stages/stages.tsx';
 import { useXrayView, XrayViewSwitch } from '../../../xray/frame/view-switch.tsx';
 import { GenericXray } from '../../../xray/generic/generic-xray.tsx';
@@ -39,17 +39,21 @@ export function PrometheusXray({ part }: { readonly part: string }) {
 
 function PipelineView({ about }: { readonly about: string }) {
   const t = useText();
-  const { now } = useMetrics([], 0, 1);
-  if (!now) return <Notice>{t(now === null ? 'metrics.notRunning' : 'metrics.asking')}</Notice>;
+  const { now, isOutdated } = useMetrics([], 0, 1);
+  if (!now)
+    return <Notice>{t(now === null && !isOutdated ? 'metrics.notRunning' : 'metrics.asking')}</Notice>;
   const props = { pipeline: alertPipelineOf(now, about), us: now.atUs };
   return (
-    <Stages label={t('prometheus.view.pipeline')}>
-      <DiscoveryStage {...props} />
-      <ScrapeStage {...props} about={about} />
-      <SamplesStage {...props} />
-      <RuleStage {...props} />
-      <AlertStage {...props} />
-      <NotificationStage {...props} />
-    </Stages>
+    <>
+      <Updating isOutdated={isOutdated} />
+      <Stages label={t('prometheus.view.pipeline')}>
+        <DiscoveryStage {...props} />
+        <ScrapeStage {...props} about={about} />
+        <SamplesStage {...props} />
+        <RuleStage {...props} />
+        <AlertStage {...props} />
+        <NotificationStage {...props} />
+      </Stages>
+    </>
   );
 }
