@@ -42,6 +42,7 @@ export function StripWires({ wires, places, lit, broken, above, level, under }: 
             d={d}
             className={css.wire}
             data-wire={wire.wire}
+            data-way={wire.way}
             data-lit={lit.has(wire.key)}
             data-broken={broken.has(wire.key)}
           />

@@ -27,6 +27,9 @@ const LEVEL = 44;
 const UNDER = 74;
 const LINE_OF = { above: ABOVE, level: LEVEL, inside: UNDER } as const;
 
+/** Parts whose views need the height more than the messages inside other parts. */
+const TALL_VIEWS = /^kube-(apiserver|controller-manager)/;
+
 /** The map on one line while a part is open: the same order, the same wires, the messages of this instant. */
 export function Strip({ part }: { readonly part: string }) {
   const t = useText();
@@ -38,7 +41,7 @@ export function Strip({ part }: { readonly part: string }) {
   const places = useBoxPositions(row, stops);
   const programNode = podNameOfProcess(part) === undefined ? '' : nodeNameOfPart(part);
   return (
-    <nav ref={row} className={css.strip} aria-label={t('xray.strip')}>
+    <nav ref={row} className={css.strip} aria-label={t('xray.strip')} data-compacts={TALL_VIEWS.test(part)}>
       <Traffic stops={stops} places={places} />
       {stops.map((stop) => (
         <button
@@ -147,7 +150,9 @@ function Traffic({ stops, places }: TrafficProps) {
       />
       {stripMessages(scene).flatMap(({ key, way, tokens }) =>
         tokens.map((token) => (
-          <MessagePill key={`${key} ${token.hops[0]?.id}`} token={token} y={LINE_OF[way]} />
+          <span key={`${key} ${token.hops[0]?.id}`} className={css.message} data-way={way}>
+            <MessagePill token={token} y={LINE_OF[way]} />
+          </span>
         )),
       )}
     </>
