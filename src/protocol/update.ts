@@ -64,6 +64,8 @@ export interface EventDetail {
   readonly diff: readonly DiffLine[];
   /** Why a request on the network went where it went; only with messages of one whose addresses were changed. */
   readonly passage?: RuleTraversal;
+  /** The same for a connection that a rule rejected. */
+  readonly rejection?: RuleTraversal;
   /** Only for a phase of kube-apiserver's request pipeline. */
   readonly request?: RequestFacts;
 }

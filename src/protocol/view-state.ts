@@ -498,6 +498,8 @@ export interface RuleTraversal {
   readonly ruleCount: number;
   /** Rules were written since: what is told of neighbours is as it is now. */
   readonly isRewritten: boolean;
+  /** The last rule that matched rejected the packet, so it has no new addresses. */
+  readonly isRejected?: true;
 }
 
 /** A program in a container that talks to others. */

@@ -1,5 +1,4 @@
 /** What the inspector shows of messages on a node's network: system calls, packets, and rules on their way into the kernel. */
-import type { RuleTraversal } from '../../protocol/view-state.ts';
 import type { HopEvent } from '../../protocol/trace.ts';
 import type { EventDetail } from '../../protocol/update.ts';
 import type { Simulator } from '../sim/simulator.ts';
@@ -11,7 +10,7 @@ import { isWebRequest, isWebResponse } from '../wires/web.ts';
 import { ruleTraversalOf } from './rule-traversal.ts';
 
 type Row = EventDetail['rows'][number];
-type Described = Pick<EventDetail, 'rows' | 'sent'> & { readonly passage?: RuleTraversal };
+type Described = Pick<EventDetail, 'rows' | 'sent' | 'passage' | 'rejection'>;
 
 /** Of long bodies the page shows the beginning only. */
 const LINES_MAX = 400;
@@ -119,5 +118,6 @@ export function describeNetworkMessage(
       : describeSyscall(payload as Syscall | SocketEvent, plain);
   // A program may begin a request with a call that belongs to none itself.
   const passage = ruleTraversalOf(simulator, exchange === 0 ? id : exchange);
-  return passage === undefined ? described : { ...described, passage };
+  if (passage === undefined) return described;
+  return passage.isRejected ? { ...described, rejection: passage } : { ...described, passage };
 }

@@ -34,6 +34,7 @@ class Way {
   private readonly state: NodeKernelState;
   private readonly around: HookEnv;
   private packet: PacketAtHook;
+  private isAccepted = true;
 
   constructor(state: NodeKernelState, around: HookEnv, packet: PacketAtHook) {
     this.state = state;
@@ -42,12 +43,14 @@ class Way {
   }
 
   pass(hook: Hook): void {
-    const { mark, destination, asked } = traverseRules(
+    if (!this.isAccepted) return;
+    const { mark, destination, asked, verdict } = traverseRules(
       this.state.rules,
       { ...this.packet, hook },
       this.around,
     );
     this.asked.push(...asked);
+    this.isAccepted = verdict === 'accept';
     const { head } = this.packet;
     this.packet = {
       ...this.packet,

@@ -16,7 +16,7 @@ const WHOLE_MAX = 8;
 const BEFORE = 3;
 const BEHIND = 3;
 
-type Translated = (Packet | Extract<SocketEvent, { event: 'data' }>) & { readonly translation: Translation };
+type Translated = (Packet | SocketEvent) & { readonly translation: Translation };
 
 function isTranslated(payload: unknown): payload is Translated {
   return typeof payload === 'object' && payload !== null && 'translation' in payload;
@@ -123,7 +123,14 @@ function translatedIn(simulator: Simulator, exchange: EventId): EventId | undefi
   return undefined;
 }
 
-/** Undefined when no kernel changed an address of this exchange. */
+function endsOf(payload: Translated): readonly [source: Endpoint, destination: Endpoint] {
+  const { source, destination, isRejected } = payload.translation;
+  if (isRejected) return [source, destination];
+  if ('source' in payload) return [payload.source, payload.destination];
+  return payload.event === 'data' ? [payload.from, payload.to] : [source, destination];
+}
+
+/** Undefined if no kernel rewrote or rejected the exchange's connection. */
 export function ruleTraversalOf(simulator: Simulator, exchange: EventId): RuleTraversal | undefined {
   const event = translatedIn(simulator, exchange);
   if (event === undefined) return undefined;
@@ -131,7 +138,7 @@ export function ruleTraversalOf(simulator: Simulator, exchange: EventId): RuleTr
   const { translation } = payload;
   const { from: part } = simulator.trace.eventOf(event) as HopEvent;
   const isPacket = 'source' in payload;
-  const [source, destination] = isPacket ? [payload.source, payload.destination] : [payload.from, payload.to];
+  const [source, destination] = endsOf(payload);
   const protocol = isPacket ? payload.protocol : payload.socket.startsWith('udp') ? 'udp' : 'tcp';
   const later = laterThan(simulator, event, translation);
   const again = replayRules(simulator, part, protocol, translation);
@@ -150,5 +157,6 @@ export function ruleTraversalOf(simulator: Simulator, exchange: EventId): RuleTr
     readCount: translation.askedCount,
     ruleCount: ruleCountOf(simulator, part),
     isRewritten: later.isRewritten || again === undefined,
+    ...(translation.isRejected && { isRejected: true }),
   };
 }

@@ -70,6 +70,8 @@ export interface Translation {
   readonly askedCount: number;
   /** What was drawn where a rule left it to chance, in [0, 1). */
   readonly drawn: readonly number[];
+  /** The last of the rules rejected the packet, and this is attached to the ICMP error. */
+  readonly isRejected?: true;
 }
 
 export const endpointText = ({ address, port }: Endpoint): string =>

@@ -136,6 +136,7 @@ export const XRAY_VIEWS_BY_KIND: ReadonlyMap<string, readonly string[]> = new Ma
   ['etcd', ['members', 'request', 'disk', 'keys', 'stores', 'v2', 'v3']],
   ['kube-scheduler', ['queues', 'decision']],
   ['kernel', ['rules', 'sync', 'cost']],
+  ['runtimes', ['chains', 'bundle']],
   ['kube-apiserver', ['request', 'watches', 'details']],
   ['kube-controller-manager', ['loop', 'details']],
   ['kubelet', ['timeline', 'volumes', 'network', 'memory', 'details']],

@@ -100,14 +100,11 @@ export function isLocalAddress(
 function result(walk: Walk): Packet {
   const { original, source, destination } = walk;
   if (source === original.source && destination === original.destination) return original;
-  const translation: Translation = {
-    source: original.source,
-    destination: original.destination,
-    matched: walk.matched,
-    askedCount: walk.askedCount,
-    drawn: walk.drawn,
-  };
-  return { ...original, source, destination, translation };
+  return { ...original, source, destination, translation: translationOf(walk) };
+}
+
+function translationOf({ original: { source, destination }, matched, askedCount, drawn }: Walk): Translation {
+  return { source, destination, matched, askedCount, drawn };
 }
 
 function deviceOf({ pods }: NodeKernelState, address: string, otherwise: string): string {
@@ -268,7 +265,10 @@ export function forwardPacket(
     };
   }
   const forwarded = firstPacket(walk, origin);
-  if (forwarded === 'rejected') return forwardPacket(walk.state, config, refusal(packet), 'host', around);
+  if (forwarded === 'rejected') {
+    const translation: Translation = { ...translationOf(walk), isRejected: true };
+    return forwardPacket(walk.state, config, { ...refusal(packet), translation }, 'host', around);
+  }
   if (forwarded.to === 'nowhere') return { state: walk.state, forwarded };
   const { packet: sent } = forwarded;
   return {

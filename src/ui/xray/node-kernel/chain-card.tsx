@@ -6,6 +6,8 @@ import css from './kernel-xray.module.css';
 import { chainPurposeOf, describeRule } from './describe-rule.ts';
 import type { RuleText } from './rule-description.ts';
 
+const SKIPPED_SHOWN = 2;
+
 interface ChainCardProps {
   readonly chain: TraversedChain;
   /** Name of the Pod with an address, or the address itself. */
@@ -14,16 +16,24 @@ interface ChainCardProps {
   readonly isStep?: boolean;
   /** Shows only the last rule that matched, except in the chain that picks a Pod. */
   readonly isBrief?: boolean;
+  /** Even in brief, shows the rules that were checked before the match. */
+  readonly showsSkipped?: boolean;
 }
 
 /** A chain that a connection came through, with its question; what was read and passed over, what matched, what nobody read. */
-export function ChainCard({ chain, nameOf, isStep = false, isBrief = false }: ChainCardProps) {
+export function ChainCard({
+  chain,
+  nameOf,
+  isStep = false,
+  isBrief = false,
+  showsSkipped = false,
+}: ChainCardProps) {
   const t = useText();
   const purpose = chainPurposeOf(chain.name);
   const isOneRule = isBrief && purpose !== 'pod';
-  const rules = isOneRule
-    ? chain.rules.filter(({ outcome }) => outcome === 'matched').slice(-1)
-    : chain.rules;
+  const match = chain.rules.findLastIndex(({ outcome }) => outcome === 'matched');
+  const first = Math.max(0, match - (showsSkipped ? SKIPPED_SHOWN : 0));
+  const rules = isOneRule ? chain.rules.slice(first, match + 1) : chain.rules;
   const last = rules.at(-1);
   const behind = last === undefined ? 0 : chain.size - last.place;
   return (
@@ -31,6 +41,7 @@ export function ChainCard({ chain, nameOf, isStep = false, isBrief = false }: Ch
       className={css.chain}
       aria-label={chain.name}
       data-linked={isStep || undefined}
+      data-skipped={showsSkipped}
       data-subject={purpose && `chain:${purpose}`}
     >
       <header>
@@ -40,7 +51,7 @@ export function ChainCard({ chain, nameOf, isStep = false, isBrief = false }: Ch
       <ol>
         {rules.map((rule, i) => (
           <Fragment key={rule.place}>
-            {!isOneRule && (
+            {(!isOneRule || showsSkipped) && (
               <Rest count={rule.place - 1 - (rules[i - 1]?.place ?? 0)} outcome={rule.outcome} />
             )}
             <RuleRow rule={rule} nameOf={nameOf} isLast={purpose === 'pod' && rule.place === chain.size} />
@@ -64,7 +75,7 @@ function Rest({ count, outcome, isBehind = false }: RestProps) {
   if (count <= 0) return null;
   const isRead = outcome === 'passed-over' || (outcome === 'matched' && !isBehind);
   return (
-    <li className={css.rest}>
+    <li className={css.rest} data-subject={isRead ? 'skipped-rules' : undefined}>
       {t(isRead ? 'xray.kernel.moreRead' : 'xray.kernel.moreUnread', { n: count })}
     </li>
   );

@@ -1,4 +1,5 @@
 /** Describes the purpose of a rule and its chain, whichever tool wrote them. */
+import type { RuleTraversal } from '../../../protocol/view-state.ts';
 import { describeIptablesRule } from './describe-iptables.ts';
 import { describeNftablesRule } from './describe-nftables.ts';
 import { type RuleDescription, ruleSentence } from './rule-description.ts';
@@ -51,4 +52,14 @@ const PURPOSES: readonly (readonly [prefix: string, purpose: ChainPurpose])[] = 
 /** Undefined for chains that only lead on to others. */
 export function chainPurposeOf(chain: string): ChainPurpose | undefined {
   return PURPOSES.find(([prefix]) => chain.startsWith(prefix))?.[1];
+}
+
+/** The rule that ended a rejected packet. The chain is empty if the rule has been removed since. */
+export function rejectingRuleOf({ chains }: RuleTraversal): Record<'table' | 'chain' | 'text', string> {
+  const matched = chains.flatMap(({ table, name, rules }) =>
+    rules.flatMap(({ outcome, text }) => (outcome === 'matched' ? [{ table, chain: name, text }] : [])),
+  );
+  return (
+    matched.findLast(({ text }) => /-j REJECT|\breject\b/.test(text)) ?? { table: '', chain: '', text: '' }
+  );
 }

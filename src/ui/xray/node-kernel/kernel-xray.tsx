@@ -7,6 +7,7 @@ import { useText } from '../../kit/i18n.ts';
 import { useViewState, useSession, useSessionState } from '../../session/hooks.ts';
 import { useIsGuided } from '../frame/frame.tsx';
 import { useXrayView, XrayViewSwitch } from '../frame/view-switch.tsx';
+import { useEventDetail } from '../stages/use-event-detail.ts';
 import { ChainCard } from './chain-card.tsx';
 import { ChainLinks } from './chain-links.tsx';
 import { useEndpointNames } from './endpoint-names.ts';
@@ -15,8 +16,8 @@ import { ListCost } from './list-cost.tsx';
 import { RandomDraws } from './random-draw.tsx';
 import { PacketOutcome } from './packet-outcome.tsx';
 import { chainPurposeOf, type ChainPurpose } from './describe-rule.ts';
+import { Rejection } from './rejection.tsx';
 import { RulesOrigin } from './rules-origin.tsx';
-import { useRuleTraversal } from './use-rule-traversal.ts';
 import { useRequest } from './use-request.ts';
 
 const GUIDED_VIEWS = ['rules', 'sync', 'cost'] as const;
@@ -26,7 +27,8 @@ export function KernelXray({ part }: { readonly part: string }) {
   const t = useText();
   const viewState = useViewState(part);
   const request = useRequest(part);
-  const passage = useRuleTraversal(request?.id);
+  const detail = useEventDetail(request?.id);
+  const passage = detail && (detail.passage ?? detail.rejection);
   const proxy = useSessionState((state) =>
     state.roster.find(({ kind, machine }) => kind === 'kube-proxy' && machine === viewState?.place),
   );
@@ -145,7 +147,7 @@ function Chains({ passage, mode, isBrief }: ChainsProps) {
           <FirstPacket passage={passage} />
         ) : (
           <>
-            <h3>{t('xray.kernel.table')}</h3>
+            <h3>{t(passage.isRejected ? 'xray.kernel.filtering' : 'xray.kernel.table')}</h3>
             <ProxyMode mode={mode} />
           </>
         )}
@@ -155,25 +157,36 @@ function Chains({ passage, mode, isBrief }: ChainsProps) {
         </span>
         {passage.isRewritten && <span>{t('xray.kernel.rewritten')}</span>}
       </header>
-      <div className={css.columns}>
-        {COLUMNS.map((purposes) => {
-          const chains = passage.chains.filter(({ table, name }) => {
-            const purpose = chainPurposeOf(name);
-            return table !== 'filter' && purpose !== undefined && purposes.includes(purpose);
-          });
-          const choice = chains.find(({ name }) => chainPurposeOf(name) === 'pod');
-          return (
-            <div key={purposes.join()} className={css.column}>
-              {chains.map((chain) => (
-                <ChainCard key={chain.name} chain={chain} nameOf={nameOf} isStep isBrief={isBrief} />
-              ))}
-              {choice !== undefined && <RandomDraws chain={choice} nameOf={nameOf} />}
-              {purposes.includes('address') && <PacketOutcome passage={passage} nameOf={nameOf} />}
-            </div>
-          );
-        })}
-      </div>
-      {rest.length > 0 && !isBrief && (
+      {passage.isRejected ? (
+        <Rejection passage={passage} />
+      ) : (
+        <div className={css.columns}>
+          {COLUMNS.map((purposes) => {
+            const chains = passage.chains.filter(({ table, name }) => {
+              const purpose = chainPurposeOf(name);
+              return table !== 'filter' && purpose !== undefined && purposes.includes(purpose);
+            });
+            const choice = chains.find(({ name }) => chainPurposeOf(name) === 'pod');
+            return (
+              <div key={purposes.join()} className={css.column}>
+                {chains.map((chain) => (
+                  <ChainCard
+                    key={chain.name}
+                    chain={chain}
+                    nameOf={nameOf}
+                    isStep
+                    isBrief={isBrief}
+                    showsSkipped={mode === 'iptables' && chain.name === 'KUBE-SERVICES'}
+                  />
+                ))}
+                {choice !== undefined && <RandomDraws chain={choice} nameOf={nameOf} />}
+                {purposes.includes('address') && <PacketOutcome passage={passage} nameOf={nameOf} />}
+              </div>
+            );
+          })}
+        </div>
+      )}
+      {rest.length > 0 && !isBrief && !passage.isRejected && (
         <details className={css.later}>
           <summary>{t('xray.kernel.later', { n: rest.length })}</summary>
           <div className={css.columns}>
@@ -215,12 +228,20 @@ function Untouched({ request, passage }: UntouchedProps) {
   return (
     <section className={css.none} data-subject="no-match">
       <p>
-        {t(isRefused ? 'xray.kernel.refused' : knewItsPod ? 'xray.kernel.untouched' : 'xray.kernel.unknown')}
+        {passage?.isRejected
+          ? t('xray.kernel.rejectedElsewhere', { node: nodeIn(passage.kernel) })
+          : t(
+              isRefused
+                ? 'xray.kernel.refused'
+                : knewItsPod
+                  ? 'xray.kernel.untouched'
+                  : 'xray.kernel.unknown',
+            )}
       </p>
       <p className={css.ends}>{request.label.split(' · ').at(-1)}</p>
       {passage !== undefined && (
         <>
-          <p>{t('xray.kernel.elsewhere', { node: nodeIn(passage.kernel) })}</p>
+          {!passage.isRejected && <p>{t('xray.kernel.elsewhere', { node: nodeIn(passage.kernel) })}</p>}
           <Button onClick={() => session.set({ xray: passage.kernel })}>
             {t('inspector.road.rules', { node: nodeIn(passage.kernel) })}
           </Button>

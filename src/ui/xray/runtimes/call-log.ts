@@ -14,6 +14,8 @@ const isShownMethod = (verb: string): boolean => CRI_METHODS.some((method) => me
 
 interface CallLog {
   readonly calls: HopEvent[];
+  /** `runc create` and `runc start`. */
+  readonly ociCalls: HopEvent[];
   readonly faults: NoteEvent[];
   hopCount: number;
   noteCount: number;
@@ -23,15 +25,16 @@ interface CallLog {
 const logs = new WeakMap<TraceWindow, CallLog>();
 
 /** Everything up to the frontier, by time. */
-export function callLogOf(trace: TraceWindow): Pick<CallLog, 'calls' | 'faults'> {
+export function callLogOf(trace: TraceWindow): Pick<CallLog, 'calls' | 'ociCalls' | 'faults'> {
   let log = logs.get(trace);
   if (log === undefined || log.cuts !== trace.cuts) {
-    log = { calls: [], faults: [], hopCount: 0, noteCount: 0, cuts: trace.cuts };
+    log = { calls: [], ociCalls: [], faults: [], hopCount: 0, noteCount: 0, cuts: trace.cuts };
     logs.set(trace, log);
   }
   for (; log.hopCount < trace.hops.length; log.hopCount += 1) {
     const hop = trace.hops[log.hopCount] as HopEvent;
     if (hop.wire === 'cri' && hop.role === 'request' && isShownMethod(hop.verb)) log.calls.push(hop);
+    else if (hop.verb === 'runc create' || hop.verb === 'runc start') log.ociCalls.push(hop);
   }
   for (; log.noteCount < trace.notes.length; log.noteCount += 1) {
     const note = trace.notes[log.noteCount] as NoteEvent;

@@ -5,7 +5,9 @@ import { useText } from '../../kit/i18n.ts';
 import { SegmentedControl } from '../../kit/tabs.tsx';
 import { useStoryStep, useSession, useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { useIsGuided, XrayBody, XrayFrame } from '../frame/frame.tsx';
+import { useXrayView } from '../frame/view-switch.tsx';
 import '../frame/texts.ts';
+import { BundleView } from './bundle-view.tsx';
 import { callLogOf, CRI_METHODS } from './call-log.ts';
 import { Containers } from './containers.tsx';
 import { DaemonRestarts } from './daemon-restarts.tsx';
@@ -15,6 +17,7 @@ import { type RuntimeChain, runtimeChainsOf } from './runtime-chains.ts';
 import css from './runtimes.module.css';
 import { lastCallMidpoint } from './call-midpoint.ts';
 
+const VIEWS = ['chains', 'bundle'] as const;
 const LATEST = 'latest';
 const NOTHING: readonly string[] = [];
 
@@ -27,6 +30,7 @@ export function Runtimes() {
   const [chosen, setChosen] = useState<string>(LATEST);
   const method = chosen === LATEST ? '' : chosen;
   const isGuided = useIsGuided();
+  const view = useXrayView(VIEWS);
   const read = useCallback(
     (trace: Parameters<typeof callSnapshotAt>[0], us: number): CallSnapshot =>
       callSnapshotAt(trace, roads, method, us),
@@ -53,23 +57,38 @@ export function Runtimes() {
         {!isGuided && (
           <>
             <h2 className="type-xray">{t('xray.roads.title')}</h2>
-            <span className={css.hint}>
-              {t(method === '' ? 'xray.roads.hint' : 'xray.roads.inStep', { n: roads.length })}
-            </span>
+            {view === 'chains' && (
+              <span className={css.hint}>
+                {t(method === '' ? 'xray.roads.hint' : 'xray.roads.inStep', { n: roads.length })}
+              </span>
+            )}
           </>
         )}
-        <div className={isGuided ? undefined : css.bar}>
+        <div className={css.bar} data-inline={isGuided}>
           <SegmentedControl
             small
-            label={t('xray.roads.call')}
-            value={chosen}
-            onChange={choose}
-            options={options}
+            label={t('xray.frame.views')}
+            value={view}
+            onChange={(xrayView) => session.set({ xrayView })}
+            options={VIEWS.map((id) => ({ id, label: t(`xray.bundle.view.${id}`) }))}
           />
+          {view === 'chains' && (
+            <SegmentedControl
+              small
+              label={t('xray.roads.call')}
+              value={chosen}
+              onChange={choose}
+              options={options}
+            />
+          )}
         </div>
       </header>
       <XrayBody>
-        <Grid roads={roads} picture={picture} lights={lights} />
+        {view === 'bundle' ? (
+          <BundleView chains={roads} />
+        ) : (
+          <Grid roads={roads} picture={picture} lights={lights} />
+        )}
       </XrayBody>
     </XrayFrame>
   );
