@@ -48,8 +48,13 @@ steps:
 
   - say: image
     until: { message: PullImage, about: "*default/web*" }
+    subjects: ["kubelet/{node}", "containerd/{node}", "kubelet/{node}~containerd/{node}"]
+
+  - say: pulled
+    numbered: no
+    until: { message: CreateContainer, about: "*default/web*" }
     xray: { part: kubelet, about: pods/default/web }
-    subjects: [image]
+    subjects: [image, pull]
 
   - say: runs
     chapter: end

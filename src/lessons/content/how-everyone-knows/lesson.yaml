@@ -43,6 +43,11 @@ steps:
     xray: { part: kube-apiserver, view: watches }
     subjects: [watchers]
 
+  - say: informer-cache
+    numbered: no
+    xray: { part: kube-apiserver, view: watches }
+    subjects: [informer-cache]
+
   - say: versions
     numbered: no
     xray: { part: kube-apiserver, view: watches }

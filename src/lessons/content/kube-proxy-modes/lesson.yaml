@@ -100,7 +100,7 @@ steps:
   - say: longer-list
     until: { requests: "200", count: 50 }
     xray: { part: kernel/node-1, view: rules }
-    subjects: [rules-checked]
+    subjects: [skipped-rules, rules-checked]
 
   - say: iptables-at-scale
     xray: { part: kernel/node-1, view: cost }

@@ -43,6 +43,12 @@ steps:
     until: { message: GET, from: "kubelet/*", to: "kube-apiserver/*" }
     subjects: [load-balancer, "kube-apiserver/*"]
 
+  - say: watches-resume
+    numbered: no
+    until: { message: PUT, from: "kubelet/*", to: "kube-apiserver/*" }
+    xray: { part: kube-apiserver, view: watches }
+    subjects: [resumed]
+
   - say: four-run
     do: { kubectl: "scale deployment shop --replicas=4" }
     until: { object: "pods/default/shop-*", has: { status.phase: Running }, count: 4 }

@@ -44,8 +44,8 @@ steps:
                 livenessProbe: { periodSeconds: 5, exec: { command: [cat, /tmp/well] } }
     until: { object: "pods/default/*", has: { status.containerStatuses.0.ready: true }, count: 2 }
     show:
-      - { yaml: pods/default/readiness, mark: [spec.containers.0.readinessProbe.exec] }
-      - { yaml: pods/default/liveness, mark: [spec.containers.0.livenessProbe.exec] }
+      - { yaml: pods/default/readiness, mark: [spec.containers.0.readinessProbe] }
+      - { yaml: pods/default/liveness, mark: [spec.containers.0.livenessProbe] }
 
   - predict: how-many-restart
     chapter: start
@@ -98,7 +98,7 @@ steps:
   - say: startup-probe
     numbered: no
     until: { message: PUT, from: "kubelet/*" }
-    show: { yaml: pods/default/web, mark: [spec.containers.0.startupProbe], context: [spec.containers.0.livenessProbe.failureThreshold, spec.containers.0.livenessProbe.periodSeconds] }
+    show: { yaml: pods/default/web, mark: [spec.containers.0.livenessProbe.periodSeconds, spec.containers.0.livenessProbe.failureThreshold, spec.containers.0.startupProbe] }
 
   - check: still-ill
     choose:
@@ -107,5 +107,10 @@ steps:
     answer: { field: status.containerStatuses.0.restartCount, of: pods/default/readiness }
     wrong: { "1": no-restart }
     show: { events: pods/default/readiness, mark: [Readiness probe] }
+
+  - say: never-restarted
+    numbered: no
+    xray: { part: kubelet, about: pods/default/readiness }
+    subjects: [readiness, "container:app", restarts]
 
   - end: which-one

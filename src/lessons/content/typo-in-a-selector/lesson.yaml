@@ -103,6 +103,11 @@ steps:
     wrong: { "1": the-node-did, "3": the-node-did }
     subjects: [clients, "pods/default/shop-*"]
 
+  - say: reject-rule
+    numbered: no
+    xray: { part: kernel/node-1, view: rules }
+    subjects: [reject-rule, rejected]
+
   - try: bring-them-back
     numbered: no
     hints: 3

@@ -84,7 +84,7 @@ steps:
     do: { heal: all }
     until: { message: canceled, from: "etcd-*", to: kube-apiserver/cp-1 }
     xray: { part: etcd-1, view: v3, about: "900" }
-    subjects: [watch-answer]
+    subjects: [watch-answer, gone]
 
   - check: and-now
     choose:

@@ -45,8 +45,8 @@ steps:
 
   - say: a-folder
     until: { message: "runc create", from: shim/node-3 }
-    xray: { part: runtimes }
-    subjects: [containerd/node-3, "shim/node-3~runc/node-3"]
+    xray: { part: runtimes, view: bundle, about: pods/default/web }
+    subjects: ["bundle:web"]
 
   - say: a-process
     until: { message: "runc start", from: shim/node-3 }
@@ -65,6 +65,11 @@ steps:
     wrong: { "0": none-of-its-own, "2": not-a-machine }
     xray: { part: kubelet, view: network, about: pods/default/web }
     subjects: [pause, "container:web"]
+
+  - say: one-kernel
+    numbered: no
+    xray: { part: runtimes, view: bundle, about: pods/default/web }
+    subjects: [kernel, processes]
 
   - predict: without-pause
     choose:

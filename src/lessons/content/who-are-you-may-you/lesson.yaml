@@ -103,6 +103,6 @@ steps:
     do: { dashboard: "list pods/default" }
     until: { message: "401", to: "process/*/headlamp/*" }
     xray: { part: kube-apiserver }
-    subjects: [authentication, refusal]
+    subjects: [token-uid, refusal]
 
   - end: two-gates
