@@ -45,6 +45,7 @@ steps:
 
   - say: informer-cache
     numbered: no
+    until: { message: MODIFIED, to: "kubelet/*", about: pods/default/web }
     xray: { part: kube-apiserver, view: watches }
     subjects: [informer-cache]
 

@@ -19,7 +19,7 @@ export function Authentication({ model, facts }: StageProps): ReactNode {
   const claimed = model.code === '401' ? facts.tokenAccount : null;
   const stored =
     claimed && (trace.objectAt(claimed.key, model.request.dueAtUs)?.object as KubeObject | undefined);
-  if (claimed !== null && claimed.uid !== stored?.metadata.uid)
+  if (claimed && stored && claimed.uid !== stored.metadata.uid)
     return (
       <>
         <p className={css.conflict} data-subject="token-uid" data-small>
@@ -27,9 +27,9 @@ export function Authentication({ model, facts }: StageProps): ReactNode {
             {t('xray.api.tokenUid')} <b>{shortUid(claimed.uid)}</b>
           </span>
           <b>≠</b>
-          <span title={stored?.metadata.uid}>
+          <span title={stored.metadata.uid}>
             {t('xray.api.accountUid', { name: nameOfKey(claimed.key) })}{' '}
-            <b>{stored ? shortUid(stored.metadata.uid) : t('xray.api.accountGone')}</b>
+            <b>{shortUid(stored.metadata.uid)}</b>
           </span>
         </p>
         <Refusal model={model} lines={2}>

@@ -64,6 +64,9 @@ export function WatchesView({ part }: { readonly part: string }): ReactNode {
   );
 }
 
+const latestName = (changes: WatchesModel['changes']): string =>
+  shortName(nameOfKey(changes.at(-1)?.key ?? ''), NAME_LETTERS_MAX);
+
 function Axis({ model: { resource, cache, changes } }: { readonly model: WatchesModel }): ReactNode {
   const t = useText();
   return (
@@ -93,6 +96,7 @@ function Axis({ model: { resource, cache, changes } }: { readonly model: Watches
         </th>
         <th scope="col" className={css.informer}>
           {t('xray.api.informerCache')}
+          {changes.length > 0 && <small>{t('xray.api.copyOf', { name: latestName(changes) })}</small>}
         </th>
       </tr>
     </thead>
@@ -142,7 +146,7 @@ function Lane({ watcher, model, showsServer }: LaneProps): ReactNode {
               t('xray.api.notCached')
             ) : (
               <>
-                {shortName(nameOfKey(model.changes.at(-1)?.key ?? ''), NAME_LETTERS_MAX)} <b>{copy}</b>
+                {latestName(model.changes)} <b>{copy}</b>
               </>
             )}
           </div>

@@ -50,6 +50,14 @@ describe('Pods on one node', () => {
     expect([...new Set(current.filter(Boolean))]).toEqual(['volumes', 'sandbox', 'image', 'containers']);
   });
 
+  it('shows the image as present from the end of its pull', () => {
+    const pull = lane('shop', 40)?.segments.find(({ kind }) => kind === 'pulling');
+    expect(at('shop', ((pull?.toUs ?? 0) + 1) / SECOND).stages[3]).toMatchObject({
+      id: 'image',
+      progress: 'done',
+    });
+  });
+
   it('starts the sidecar after the init container, and the app after the sidecar', () => {
     const [init, sidecar, app] = at('shop', 40).timeline.containers;
     expect([init?.kind, sidecar?.kind, app?.kind]).toEqual(['init', 'sidecar', 'app']);

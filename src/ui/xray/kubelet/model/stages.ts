@@ -114,7 +114,11 @@ function image(scene: PodScene, activities: readonly Activity[]): Stage {
       value: imageAt(failed),
     };
   const latest = activities.findLastIndex(({ kind }) => kind !== 'waiting');
-  const isDone = latest >= 0;
+  // Between the pull and CreateContainer, the container is waiting again.
+  const wasPulled = scene.history.some(
+    ({ atUs, row }) => atUs <= scene.us && row.containers.some(({ isPulling }) => isPulling),
+  );
+  const isDone = latest >= 0 || (wasPulled && scene.row.worker === 'SyncPod.StartingContainers');
   return {
     id: 'image',
     progress: isDone ? 'done' : 'ahead',
