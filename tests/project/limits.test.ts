@@ -19,6 +19,7 @@ test('docs/reference/limits.md has each limit with its value', () => {
 
 /** Files that call `RegExp`, with the number of calls. None passes it a pattern from a user. */
 const REGEXP_CALLS = {
+  'base/encoding/user-text.ts': 4,
   'base/pattern/syntax.ts': 1,
   'diagnosis/rules/network/dns.ts': 1,
   'engine/addons/logs/elasticsearch/documents/analysis.ts': 1,
@@ -29,6 +30,7 @@ const REGEXP_CALLS = {
   'kube/schema/validation/primitives.ts': 1,
   'kube/schema/validation/probe.ts': 1,
   'kube/schema/validation/security.ts': 1,
+  'protocol/generated-names.ts': 1,
   'ui/panels/search/ranking.ts': 1,
   'ui/panels/search/tokens.ts': 2,
   'ui/storage/link/base32.ts': 1,
@@ -42,4 +44,16 @@ test("users' patterns go to base/pattern or base/go/regexp.ts, never to RegExp",
     ({ path, text }) => (text.match(/\bRegExp\(/g) ?? []).length > (allowed.get(path) ?? 0),
   );
   expect(offenders.map(({ path }) => path)).toEqual([]);
+});
+
+test('tables that the engine indexes with any string inherit nothing (see base/lookup.ts)', () => {
+  const table = /const (\w+): Readonly<\s*(?:Partial<)?Record<string,(?:[^=;]|=>|; )*= \{(?!\})/g;
+  const offenders = sources
+    .filter(({ path }) => !/^(ui|app|lessons)\//.test(path))
+    .flatMap(({ path, text }) =>
+      [...text.matchAll(table)]
+        .filter(([, name]) => new RegExp(`\\b${name}\\[[^']| in ${name}\\b`).test(text))
+        .map(([, name]) => `${path}: ${name}`),
+    );
+  expect(offenders).toEqual([]);
 });

@@ -1,4 +1,5 @@
 /** kubectl's JSONPath templates: `{.items[*].metadata.name}`, filters, ranges. Models client-go util/jsonpath. */
+import { describeLimit, LIMITS } from '../../base/limits.ts';
 import { lookupTable } from '../../base/lookup.ts';
 import { isAllDigits } from '../../base/go/digits.ts';
 import { goJson } from '../json/go-json.ts';
@@ -326,7 +327,11 @@ function step(values: readonly unknown[], node: Node): readonly unknown[] {
 }
 
 function walk(values: readonly unknown[], nodes: readonly Node[]): readonly unknown[] {
-  return nodes.reduce(step, values);
+  return nodes.reduce((before, node) => {
+    const found = step(before, node);
+    if (found.length <= LIMITS.jsonPathResults) return found;
+    throw new PathError(`exceeded ${describeLimit(LIMITS.jsonPathResults, 'results')}`);
+  }, values);
 }
 
 function find(parts: readonly Part[], value: unknown): readonly (readonly unknown[])[] {

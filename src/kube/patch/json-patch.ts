@@ -28,10 +28,24 @@ export function jsonPatchShapeError(body: unknown): string | undefined {
     : `json: cannot unmarshal ${goType(odd)} into Go value of type jsonpatch.Operation`;
 }
 
-/** Applies the operations in order to plain JSON; nothing is edited in place. Throws PatchError in the library's words. */
+/** kube-apiserver's JSONPatchMaxCopyBytes. Each copy can double the document. */
+const COPY_MAX_IN_BYTES = 3 * 1024 * 1024;
+
+/** Applies the operations in order, without modifying the document. Throws a PatchError with Go's message. */
 export function jsonPatch(document: unknown, operations: readonly JsonPatchOperation[] | null): unknown {
   let doc = document;
-  for (const operation of operations ?? []) doc = applyOne(doc, operation);
+  let copiedInBytes = 0;
+  for (const operation of operations ?? []) {
+    const before = doc;
+    doc = applyOne(doc, operation);
+    if (operation.op !== 'copy') continue;
+    const source = locate(before, fromOf(operation, 'copy'));
+    copiedInBytes += JSON.stringify((source && read(source.container, source.key)) ?? null).length;
+    if (copiedInBytes > COPY_MAX_IN_BYTES)
+      throw new PatchError(
+        `Unable to complete the copy, the accumulated size increase of copy is ${copiedInBytes}, exceeding the limit ${COPY_MAX_IN_BYTES}`,
+      );
+  }
   return doc;
 }
 

@@ -1,4 +1,5 @@
 /** Parses an action in a lesson file. */
+import { LIMITS } from '../../base/limits.ts';
 import { type Fault, type FaultLink, SKEW_MAX_IN_SECONDS } from '../../protocol/fault.ts';
 import type { Traffic } from '../../protocol/action.ts';
 import { type DashboardClick, readClick } from '../../protocol/addons/dashboard.ts';
@@ -102,7 +103,8 @@ function trafficOf(url: YamlCursor, fields: ReadonlyMap<string, YamlCursor>): Tr
   const headers = fields.get('headers');
   return {
     url: yamlString(url),
-    perSecond: perSecond === undefined ? PER_SECOND : yamlNumber(perSecond, 0, 1000),
+    perSecond:
+      perSecond === undefined ? PER_SECOND : yamlNumber(perSecond, 0, LIMITS.externalRequestsPerSecond),
     keptConnections: kept === undefined ? 0 : yamlNumber(kept, 0, 1000),
     headers:
       headers === undefined ? [] : [...yamlFields(headers)].map(([name, value]) => [name, yamlString(value)]),

@@ -1,4 +1,5 @@
 /** What a probe or a lifecycle hook asks of a container. Models pkg/probe and lifecycle/handlers.go. */
+import { LIMITS } from '../../../base/limits.ts';
 import type { Container, ProbeHandler } from '../../../kube/types/pod.ts';
 import type { IntOrString } from '../../../kube/json/value.ts';
 import type { CriTarget } from '../../wires/cri.ts';
@@ -15,11 +16,15 @@ export function podAddress(worker: PodWorker, { config }: Env): string {
   return worker.pod.spec.hostNetwork ? (config.address ?? '192.0.2.10') : (worker.sandbox?.ip ?? '');
 }
 
-/** Variables that the manifest gives as plain text may stand in a command as `$(NAME)`; `$$` is a dollar sign. */
+/** Replaces `$(NAME)` by the variable's value, and `$$` by a dollar sign. */
 export function expandVariables(text: string, env: ReadonlyMap<string, string>): string {
-  return text.replace(/\$(?:\$|\(([^()]*)\))/g, (whole, name?: string) =>
-    name === undefined ? '$' : (env.get(name) ?? whole),
-  );
+  let length = 0;
+  return text.replace(/\$(?:\$|\(([^()]*)\))/g, (whole, name?: string) => {
+    const value = name === undefined ? '$' : (env.get(name) ?? whole);
+    // Variables that refer to each other can double at each step.
+    length += value.length;
+    return length > LIMITS.shellTextInBytes ? whole : value;
+  });
 }
 
 /** Null when the handler names nothing to do, or only a sleep. */

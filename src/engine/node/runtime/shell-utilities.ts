@@ -2,7 +2,7 @@
  * The small BusyBox and coreutils programs that manifests and teachers use. Each finishes at once or reports
  * how long it takes.
  */
-import { lookupTable } from '../../../base/lookup.ts';
+import { lookupTable, ownValue } from '../../../base/lookup.ts';
 import { describeLimit, LIMITS } from '../../../base/limits.ts';
 import { fromGrep } from '../../../base/pattern/dialects.ts';
 import { MatchLimitError } from '../../../base/pattern/matcher.ts';
@@ -518,8 +518,8 @@ const trap: Tool = ([action = '', ...signals], _, shell) => {
 
 const expression: Tool = (args) => {
   const [a, sign, b] = [Number(args[0]), args[1], Number(args[2])];
-  const value =
-    { '+': a + b, '-': a - b, '*': a * b, '/': Math.trunc(a / b), '%': a % b }[sign ?? ''] ?? args[0];
+  const results = { '+': a + b, '-': a - b, '*': a * b, '/': Math.trunc(a / b), '%': a % b };
+  const value = ownValue(results, sign ?? '') ?? args[0];
   return { out: `${value ?? ''}\n`, status: value === 0 ? 1 : 0 };
 };
 

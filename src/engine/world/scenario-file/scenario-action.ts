@@ -1,3 +1,4 @@
+import { LIMITS } from '../../../base/limits.ts';
 import { lookupTable } from '../../../base/lookup.ts';
 import type { Action, Traffic } from '../../../protocol/action.ts';
 import { readClick } from '../../../protocol/addons/dashboard.ts';
@@ -14,7 +15,6 @@ import {
   textOf,
 } from './scenario-value.ts';
 
-const PER_SECOND_MAX = 1000;
 const MACHINE = 'a machine name such as node-4';
 const CLICK = 'a dashboard action such as "list pods" or "delete pods/default/web"';
 
@@ -81,10 +81,13 @@ function readTraffic(field: Field): Traffic {
   for (const key of keysOf(field, 'a mapping such as { url: "http://192.0.2.10:30080/", perSecond: 10 }'))
     expectKnownKey(field, key, ['url', 'perSecond', 'headers']);
   const [rate, headers] = [fieldOf(field, 'perSecond'), fieldOf(field, 'headers')];
-  const isRate = (value: number) => value >= 0 && value <= PER_SECOND_MAX;
+  const isRate = (value: number) => value >= 0 && value <= LIMITS.externalRequestsPerSecond;
   return {
     url: textOf(fieldOf(field, 'url'), 'a URL such as http://192.0.2.10:30080/'),
-    perSecond: rate.value === undefined ? 0 : numberOf(rate, `a number from 0 to ${PER_SECOND_MAX}`, isRate),
+    perSecond:
+      rate.value === undefined
+        ? 0
+        : numberOf(rate, `a number from 0 to ${LIMITS.externalRequestsPerSecond}`, isRate),
     headers:
       headers.value === undefined
         ? []

@@ -1,3 +1,4 @@
+import { LIMITS } from '../../../base/limits.ts';
 import type { Action, NameNotes, Traffic } from '../../../protocol/action.ts';
 import type { DashboardClick, DashboardOperation } from '../../../protocol/addons/dashboard.ts';
 import {
@@ -73,12 +74,11 @@ const fault: Reader = (value, place) => {
   return { ...known, ...read(ownField(of, 'from') === undefined ? BOTH_WAYS : ONE_WAY, value, place) };
 };
 
-const PER_SECOND_MAX = 1000;
 const CONNECTIONS_MAX = 1000;
 
 const TRAFFIC: Readers<Traffic> = {
   url: expectString,
-  perSecond: (value, place) => expectInteger(value, place, 0, PER_SECOND_MAX),
+  perSecond: (value, place) => expectInteger(value, place, 0, LIMITS.externalRequestsPerSecond),
   keptConnections: (value, place) => expectInteger(value, place, 0, CONNECTIONS_MAX),
   headers,
 };

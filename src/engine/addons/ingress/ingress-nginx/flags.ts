@@ -93,7 +93,8 @@ export function readFlags(argv: readonly string[], namespace: string, pod: strin
     reportsInternalAddress: line.flag('report-node-internal-ip-address', false),
     updatesStatus: line.flag('update-status', true),
     updatesStatusOnShutdown: line.flag('update-status-on-shutdown', true),
-    statusIntervalInUs: line.number('status-update-interval', 60) * SECOND,
+    // The controller raises a shorter interval to five seconds.
+    statusIntervalInUs: Math.max(5, line.number('status-update-interval', 60)) * SECOND,
     syncIntervalInUs: Math.round(SECOND / Math.max(0.001, line.number('sync-rate-limit', 0.3))),
     hasSyncEvents: !line.flag('disable-sync-events', false),
     graceInUs: line.number('post-shutdown-grace-period', 10) * SECOND,

@@ -50,6 +50,10 @@ export function applyScale(call: Call, old: KubeObject): KubeObject | Status {
   if (resourceVersion && resourceVersion !== old.metadata.resourceVersion)
     return conflict({ group: resource.group, plural: resource.plural }, call.info.name);
   const replicas = next.spec?.replicas ?? 0;
+  if (replicas >= 2 ** 31)
+    return badRequest(
+      `json: cannot unmarshal number ${replicas} into Go struct field ScaleSpec.spec.replicas of type int32`,
+    );
   if (resource.custom !== undefined) return withCustomReplicas(call, old, replicas);
   if (!Number.isInteger(replicas) || replicas < 0) {
     return invalid({ group: 'autoscaling', kind: 'Scale' }, call.info.name, [

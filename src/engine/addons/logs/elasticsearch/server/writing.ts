@@ -1,6 +1,7 @@
 /** Writes to shards: the primary first, then its replicas; and the queue in front of it. Models action/bulk/TransportShardBulkAction. */
+import { describeLimit, LIMITS } from '../../../../../base/limits.ts';
 import { shardKey } from '../cluster/types.ts';
-import { type Doc, docOf, refresh, type ShardStore, write } from '../documents/segment.ts';
+import { countOf, type Doc, docOf, refresh, type ShardStore, write } from '../documents/segment.ts';
 import type { TransportResponse, WriteOp, WriteResult } from './messages.ts';
 import { refreshSoon } from './shards.ts';
 import { problemOf } from './problem.ts';
@@ -73,6 +74,12 @@ function carryOut(turn: Dispatch, { index, shard, ops, refreshes, replyTo }: Wri
     return;
   }
   let { store } = own;
+  if (countOf(store) >= LIMITS.documentsPerShard && ops.some(({ source }) => source !== null)) {
+    const limit = describeLimit(LIMITS.documentsPerShard, 'documents per shard');
+    const reason = `index [${index}] blocked by: [TOO_MANY_REQUESTS/12/disk usage exceeded flood-stage watermark (${limit})];`;
+    reply(turn, replyTo, { problem: problemOf(429, 'cluster_block_exception', reason, index) });
+    return;
+  }
   const docs: Doc[] = [];
   const results = ops.map((op) => {
     const { doc, result } = writeOne(store, op);

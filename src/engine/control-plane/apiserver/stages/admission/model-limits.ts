@@ -5,7 +5,8 @@
 import { describeLimit, formatCount, LIMITS } from '../../../../../base/limits.ts';
 import { forbidden } from '../../../../../kube/api/status.ts';
 import { isObject, type KubeObject } from '../../../../../kube/json/value.ts';
-import { NO_STAGE_OUTPUT, type Stage, type StageWorld } from '../../types.ts';
+import { type Call, NO_STAGE_OUTPUT, type Stage, type StageWorld } from '../../types.ts';
+import { applyScale } from '../scale.ts';
 
 const PODS_LIMIT = describeLimit(LIMITS.podsPerWorkload, 'Pods per workload');
 
@@ -51,10 +52,19 @@ function refusalOf(object: KubeObject, prefix: string, world: StageWorld): strin
     : `${owner.kind} "${owner.name}" has reached ${PODS_LIMIT}`;
 }
 
-export const modelLimits: Stage = ({ info, object, current }, world) => {
-  const { resource, verb, subresource } = info;
+/** The object as it will be stored. The body of a scale request is otherwise read only after admission. */
+function objectOf(call: Call): KubeObject | undefined {
+  const old = call.current?.object;
+  if (call.info.subresource !== 'scale' || old === undefined) return call.object;
+  const scaled = applyScale(call, old);
+  return scaled.kind === 'Status' ? undefined : (scaled as KubeObject);
+}
+
+export const modelLimits: Stage = (call, world) => {
+  const { resource, verb, subresource } = call.info;
+  const object = objectOf(call);
   if (object === undefined || resource === null) return NO_STAGE_OUTPUT;
-  const old = verb === 'create' ? undefined : current?.object;
+  const old = verb === 'create' ? undefined : call.current?.object;
   const isNew = old === undefined && subresource === '';
   const refusal = isNew ? refusalOf(object, resource.etcdPrefix, world) : undefined;
   // Without the generated name, repeated refusals are counted in one Event.
