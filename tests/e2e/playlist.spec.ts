@@ -14,11 +14,11 @@ items:
   - { component: etcd-1, view: stores, minutes: 2 }
 `;
 
-async function openFile(page: Page): Promise<void> {
+async function openFile(page: Page, text = FILE): Promise<void> {
   await page.goto('/?playlist=architecture');
   await expect(page.getByRole('textbox', { name: 'Playlist title' })).toHaveValue(/90 minutes/);
   await waitForWorld(page);
-  const file = { name: 'week.playlist.yaml', mimeType: 'application/yaml', buffer: Buffer.from(FILE) };
+  const file = { name: 'week.playlist.yaml', mimeType: 'application/yaml', buffer: Buffer.from(text) };
   await page.getByRole('dialog').locator('input[type="file"]').setInputFiles(file);
   await expect(page.getByRole('textbox', { name: 'Playlist title' })).toHaveValue('Week 1');
 }
@@ -65,4 +65,16 @@ test('a playlist is edited, opens from its link and prints as slides @full', asy
   await expect(slides.first()).not.toContainText('Ask who runs a cluster.');
   await page.getByRole('radio', { name: 'With notes' }).click();
   await expect(slides.first()).toContainText('Ask who runs a cluster.');
+});
+
+test('a printed slide keeps the indentation of YAML @full', async ({ page }) => {
+  await openFile(
+    page,
+    'playlist: 1\ntitle: Week 1\nitems: [{ lesson: it-comes-back, from: three-asked, to: three-asked, minutes: 1 }]',
+  );
+  await page.getByRole('button', { name: 'Print slides' }).click();
+  await expect(page.getByRole('button', { name: 'Print or save as PDF' })).toBeEnabled({ timeout: 60_000 });
+  const leftOf = async (line: string) =>
+    Number(await page.getByRole('dialog').getByText(line, { exact: true }).getAttribute('x'));
+  expect(await leftOf('name: shop')).toBeGreaterThan((await leftOf('metadata:')) + 10);
 });

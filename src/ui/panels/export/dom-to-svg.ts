@@ -1,9 +1,11 @@
+import { polygonPoints, type Rect } from './clip-polygon.ts';
 import { type SvgFill, parseComputedColour } from './colour.ts';
-import { lineRuns } from './text-runs.ts';
+import { lineRuns, selectedRun, type TextRun } from './text-runs.ts';
 
 // What is drawn on the page, drawn again as shapes and words that every program for pictures reads: no HTML in it, no style sheets.
 
 const SVG = 'http://www.w3.org/2000/svg';
+const XML = 'http://www.w3.org/XML/1998/namespace';
 
 export interface SvgOptions {
   /** False leaves out what is painted on a canvas: the messages. */
@@ -47,9 +49,10 @@ function drawElement(element: Element, out: ParentNode, walk: Walk): void {
   const target = style.opacity === '1' ? out : out.appendChild(shape('g', { opacity: style.opacity }));
   drawBox(style, element.getBoundingClientRect(), target, inner);
   const kept = { ...inner, style };
+  if (element instanceof HTMLSelectElement) return drawText([selectedRun(element, style)], target, kept);
   for (const child of inPaintingOrder(element)) {
     if (child instanceof Element) drawElement(child, target, inner);
-    else if (child instanceof Text) drawText(child, element, target, kept);
+    else if (child instanceof Text) drawText(lineRuns(child, element, style), target, kept);
   }
 }
 
@@ -85,10 +88,16 @@ function drawBox(style: CSSStyleDeclaration, box: DOMRect, out: ParentNode, walk
   for (const { spread, fill } of rings.filter(({ inset }) => !inset))
     out.append(frame(rect, radius, { grow: (spread * scale) / 2, width: spread * scale, fill }));
   const background = parseComputedColour(style.backgroundColor);
-  if (background.opacity > 0)
+  if (background.opacity > 0) {
+    const paint = { fill: background.colour, 'fill-opacity': background.opacity };
+    const turn = new DOMMatrixReadOnly(style.transform).rotate(px(style.rotate));
+    const points = polygonPoints(style.clipPath, rect, Math.abs(scale), turn);
     out.append(
-      shape('rect', { ...rect, rx: radius, fill: background.colour, 'fill-opacity': background.opacity }),
+      points === null
+        ? shape('rect', { ...rect, rx: radius, ...paint })
+        : shape('polygon', { points, ...paint }),
     );
+  }
   for (const { x, spread, fill } of rings.filter(({ inset }) => inset)) {
     // An inner shadow that is only moved is a bar at the left.
     const bar = { ...rect, width: x * scale, fill: fill.colour, 'fill-opacity': fill.opacity };
@@ -100,13 +109,6 @@ function drawBox(style: CSSStyleDeclaration, box: DOMRect, out: ParentNode, walk
   const width = px(style.outlineWidth) * scale;
   const grow = width / 2 + px(style.outlineOffset) * scale;
   out.append(frame(rect, radius, { grow, width, fill: parseComputedColour(style.outlineColor) }));
-}
-
-interface Rect {
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-  readonly height: number;
 }
 
 interface Line {
@@ -194,15 +196,13 @@ function ringsOf(shadows: string) {
 }
 
 function drawText(
-  node: Text,
-  parent: Element,
+  runs: readonly TextRun[],
   out: ParentNode,
   { left, top, scale, style }: Walk & { readonly style: CSSStyleDeclaration },
 ): void {
-  if (node.data.trim() === '') return;
   const size = px(style.fontSize) * scale;
   const { colour, opacity } = parseComputedColour(style.color);
-  for (const run of lineRuns(node, parent, style)) {
+  for (const run of runs) {
     const text = shape('text', {
       x: run.left - left,
       y: run.baseline(scale) - top,
@@ -216,6 +216,7 @@ function drawText(
       lengthAdjust: 'spacingAndGlyphs',
     });
     if (style.textDecorationLine === 'line-through') text.setAttribute('text-decoration', 'line-through');
+    if (run.text.includes('  ')) text.setAttributeNS(XML, 'xml:space', 'preserve');
     text.textContent = run.text;
     out.append(text);
   }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { polygonPoints } from './clip-polygon.ts';
 import { parseComputedColour } from './colour.ts';
 import { scaleWithin } from './image-files.ts';
 
@@ -23,4 +24,13 @@ test('a picture is as fine as was asked for, unless no browser could paint it', 
     expect(Math.max(width, height) * scale).toBeLessThanOrEqual(12_000);
     expect(width * height * scale * scale).toBeLessThanOrEqual(60_000_001);
   }
+});
+
+test('an arrow that CSS clips out of a box becomes a polygon that points the same way', () => {
+  const box = { x: 10, y: 20, width: 40, height: 10 };
+  const arrow = 'polygon(0px 2px, calc(100% - 8px) 0px, 100% 50%)';
+  const unturned = { a: 1, b: 0, c: 0, d: 1 };
+  expect(polygonPoints(arrow, box, 2, unturned)).toBe('10,24 34,20 50,25');
+  expect(polygonPoints(arrow, box, 1, { a: 0, b: 1, c: -1, d: 0 })).toBe('48,20 50,22 30,30');
+  expect(polygonPoints('none', box, 1, unturned)).toBeNull();
 });

@@ -8,36 +8,51 @@ export interface TextRun {
   readonly baseline: (scale: number) => number;
 }
 
-/** The lines on which a text stands, and of each what is seen of it. */
-export function lineRuns(node: Text, parent: Element, style: CSSStyleDeclaration): readonly TextRun[] {
-  const range = document.createRange();
-  range.selectNodeContents(node);
-  const rects = [...range.getClientRects()].filter(({ width }) => width > 0);
+function runIn(style: CSSStyleDeclaration): (text: string, rect: DOMRect) => TextRun {
   const font = ascentOf(style);
-  const run = (text: string, { left, top, width, height }: DOMRect): TextRun => ({
+  return (text, { left, top, width, height }) => ({
     text,
     left,
     width,
     baseline: (scale) => top + (height - (font.ascent + font.descent) * scale) / 2 + font.ascent * scale,
   });
-  const [first] = rects;
-  if (first === undefined) return [];
+}
+
+/** The visible part of each line of a text. Spaces at the ends of a line only affect its position. */
+export function lineRuns(node: Text, parent: Element, style: CSSStyleDeclaration): readonly TextRun[] {
+  if (node.data.trim() === '') return [];
+  const range = document.createRange();
+  range.selectNodeContents(node);
+  const rects = [...range.getClientRects()].filter(({ width }) => width > 0);
+  if (rects.length === 0) return [];
+  const run = runIn(style);
   const box = clipOf(parent);
-  if (rects.length === 1 && (box === null || first.right <= box.right + 1))
-    return [run(collapsed(node.data), first)];
-  return linesOf(node, range).flatMap(({ from, to }) => {
+  const keepsSpaces = /^(pre|pre-wrap|break-spaces)$/.test(style.whiteSpace);
+  const lines = rects.length === 1 ? [{ from: 0, to: node.length }] : linesOf(node, range);
+  return lines.flatMap((line) => {
+    const whole = node.data.slice(line.from, line.to);
+    const text = whole.trim();
+    if (text === '') return [];
+    const from = line.from + whole.indexOf(text);
+    const to = from + text.length;
     range.setStart(node, from);
     range.setEnd(node, to);
     const rect = range.getBoundingClientRect();
-    const text = collapsed(node.data.slice(from, to));
-    if (text === '' || (box !== null && (rect.top >= box.bottom - 1 || rect.left >= box.right))) return [];
+    if (box !== null && (rect.top >= box.bottom - 1 || rect.left >= box.right)) return [];
     return box !== null && rect.right > box.right + 1
       ? [cutRun(node, range, { from, to, right: box.right }, run)]
-      : [run(text, rect)];
+      : [run(keepsSpaces ? text : text.replaceAll(/\s+/g, ' '), rect)];
   });
 }
 
-const collapsed = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
+/** The chosen option of a drop-down. The browser draws it, so it has no position to measure. */
+export function selectedRun(select: HTMLSelectElement, style: CSSStyleDeclaration): TextRun {
+  const text = select.selectedOptions[0]?.label ?? '';
+  const { left, top, width, height } = select.getBoundingClientRect();
+  const inset = select.clientLeft + Number.parseFloat(style.paddingLeft);
+  const textWidth = Math.min(width - 2 * inset, measureText(text, fontOf(style))?.width ?? 0);
+  return runIn(style)(text, new DOMRect(left + inset, top, textWidth, height));
+}
 
 /** Lines begin where a letter stands lower than the one before. Only texts that break are read letter by letter. */
 function linesOf(node: Text, range: Range): readonly { readonly from: number; readonly to: number }[] {
@@ -103,15 +118,24 @@ interface Ascent {
 const ascents = new Map<string, Ascent>();
 let measure: CanvasRenderingContext2D | null = null;
 
-/** How far a font reaches above and below its baseline, in px of style. */
-function ascentOf({ fontWeight, fontSize, fontFamily }: CSSStyleDeclaration): Ascent {
-  const font = `${fontWeight} ${fontSize} ${fontFamily}`;
+const fontOf = ({ fontWeight, fontSize, fontFamily }: CSSStyleDeclaration): string =>
+  `${fontWeight} ${fontSize} ${fontFamily}`;
+
+function measureText(text: string, font: string): TextMetrics | null {
+  measure ??= document.createElement('canvas').getContext('2d');
+  if (measure === null) return null;
+  measure.font = font;
+  return measure.measureText(text);
+}
+
+/** How far a font extends above and below its baseline, in CSS pixels. */
+function ascentOf(style: CSSStyleDeclaration): Ascent {
+  const font = fontOf(style);
   const known = ascents.get(font);
   if (known !== undefined) return known;
-  measure ??= document.createElement('canvas').getContext('2d');
-  if (measure === null) return { ascent: 0, descent: 0 };
-  measure.font = font;
-  const { fontBoundingBoxAscent: ascent, fontBoundingBoxDescent: descent } = measure.measureText('x');
+  const metrics = measureText('x', font);
+  if (metrics === null) return { ascent: 0, descent: 0 };
+  const { fontBoundingBoxAscent: ascent, fontBoundingBoxDescent: descent } = metrics;
   ascents.set(font, { ascent, descent });
   return { ascent, descent };
 }
