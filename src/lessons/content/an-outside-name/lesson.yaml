@@ -101,7 +101,7 @@ steps:
   - say: dns-is-back
     numbered: no
     do: { kubectl: "scale deployment coredns -n kube-system --replicas=2" }
-    until: { object: "pods/kube-system/coredns-*", has: { status.containerStatuses.0.ready: true }, count: 2 }
+    until: { object: deployments.apps/kube-system/coredns, has: { status.readyReplicas: 2 } }
     view: objects
     subjects: [services/kube-system/kube-dns, "pods/kube-system/coredns-*"]
 

@@ -132,6 +132,6 @@ steps:
     choose: [Running, Pending, Failed]
     answer: { field: status.phase, of: pods/default/no-limit }
     wrong: { Running: not-restarted, Pending: not-rescheduled }
-    show: { events: pods/default/no-limit, mark: [Evicted] }
+    show: { yaml: pods/default/no-limit, mark: [status.reason], context: [spec.restartPolicy] }
 
   - end: summary
