@@ -61,8 +61,7 @@ steps:
     choose: [db-1, db-3]
     answer: { field: metadata.name, of: "pods/default/{new}", at: same-name }
     wrong: { db-3: like-a-deployment }
-    view: objects
-    subjects: [pods/default/db-1]
+    show: { table: "pods/default/db-*", mark: [db-1] }
 
   - say: first-it-ends
     do: { kubectl: "delete pod db-1 --wait=false" }
