@@ -1,7 +1,6 @@
 import type { Action, JournalEntry } from '../protocol/action.ts';
 import { clickText } from '../protocol/addons/dashboard.ts';
 import { type Translate, useText } from '../ui/kit/i18n.ts';
-import { formatClock } from '../ui/kit/template.ts';
 import { describeFault } from '../ui/narration/fault-labels.ts';
 import { usePartNames } from '../ui/session/use-part-names.ts';
 import css from './shell.module.css';
@@ -37,16 +36,19 @@ export function BannerActions({ actions }: { readonly actions: readonly JournalE
   const t = useText();
   const { nameOf } = usePartNames();
   return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it
     <ul className={css.bannerActions} tabIndex={0} aria-label={t('storage.actions')}>
       {actions.map(({ atUs, action }, i) => (
         <li key={i}>
-          <span className="numbers">{formatClock(atUs)}</span>
-          <div>
-            <code className="mono">{labelOf(action, t, nameOf)}</code>
-            {action.retargeted?.map(({ from, to }) => (
-              <span key={from}>{t(to === null ? 'storage.unmatched' : 'storage.was', { from })}</span>
-            ))}
-          </div>
+          <code className="mono">{labelOf(action, t, nameOf)}</code>
+          <span>
+            {[
+              t('storage.at', { atUs }),
+              ...(action.retargeted ?? []).map(({ from, to }) =>
+                t(to === null ? 'storage.unmatched' : 'storage.was', { from }),
+              ),
+            ].join(' · ')}
+          </span>
         </li>
       ))}
     </ul>

@@ -9,13 +9,16 @@ test.use({ depth: 2 });
 const run = (page: Page, line: string) => page.evaluate((words) => window.__orrery.kubectl(words), line);
 
 test('an action that breaks the engine is named, and can be undone without a reload', async ({ page }) => {
-  // The worker is told to throw in place of any command that contains the action.
+  // Stands in for an engine that throws whenever it is given the second action.
   await page.addInitScript(() => {
     const post: (this: Worker, message: unknown) => void = Reflect.get(Worker.prototype, 'postMessage');
+    const updates = [
+      { kind: 'step-begun', count: 2 },
+      { kind: 'broken', message: 'poisoned', stack: '' },
+    ];
     Worker.prototype.postMessage = function wrapped(command: unknown) {
       if (!JSON.stringify(command).includes('run poison')) return post.call(this, command);
-      this.dispatchEvent(new MessageEvent('message', { data: { kind: 'step-begun', count: 2 } }));
-      return post.call(this, { kind: 'misbehave', id: 0, how: 'throw' });
+      for (const data of updates) this.dispatchEvent(new MessageEvent('message', { data }));
     };
   });
   await page.goto('/');

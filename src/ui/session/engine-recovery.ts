@@ -113,7 +113,7 @@ export class EngineRecovery {
     store.setState({ engine: 'restarting' });
     this.#show('undoing');
     // The recorded fingerprint is that of the run with the action.
-    if (world.resumeAt !== null) world.resumeAt = { ...world.resumeAt, made: undefined };
+    if (world.resumeAt !== null) world.resumeAt = { ...world.resumeAt, made: undefined, literal: null };
     await saver.replaceSteps(trial.before, trial.after);
     if (this.#trial === trial) world.start(incident.untilUs);
   }

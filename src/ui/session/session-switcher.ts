@@ -79,7 +79,8 @@ export class SessionSwitcher {
     const hasActions = steps.some((step) => step.kind === 'act');
     // The first release saved neither a fingerprint nor a turn.
     const isUnversioned = hasActions && [made, guest, position.turn].every((field) => field === undefined);
-    world.resumeAt = { us, made, isLink: guest !== undefined, isUnversioned };
+    const isLink = guest !== undefined;
+    world.resumeAt = { us, made, isLink, isUnversioned, isJustShared: isLink && position.turn === undefined };
     store.setState({ bookmarks, arrangement: position.arrangement ?? DEFAULT_ARRANGEMENT });
     this.restorePace(pace);
     if (hasActions) store.setState({ hasActed: true, splitTab: 'pods' });

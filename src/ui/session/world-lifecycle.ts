@@ -1,10 +1,12 @@
 /** Starts the world in the engine, and follows its boot. */
 import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
 import type { Update } from '../../protocol/update.ts';
+import { runFingerprint } from '../storage/link/run-fingerprint.ts';
 import type { RunProvenance } from '../storage/provenance.ts';
 import type { SessionSwap } from '../storage/session-swap.ts';
 import { earlierVersionBanner, showBanner, storageWaitingBanner } from './banners.ts';
 import { compareRun, reportRetargeted } from './compare-run.ts';
+import { type LiteralReplay, literalReplayOf, RELEASE_WITHOUT_MISSING_NAMES } from './literal-replay.ts';
 import type { Core } from './session-core.ts';
 
 type Deps = Core<
@@ -39,6 +41,10 @@ interface ResumePoint {
   readonly isUnversioned?: boolean;
   /** The user has seen this run before the engine was replaced. */
   readonly isRestart?: boolean;
+  /** `made` is the sender's, and whoever opened the link reports a difference. */
+  readonly isJustShared?: boolean;
+  /** Set during the second replay, and null once that has not matched either. */
+  readonly literal?: LiteralReplay | null;
 }
 
 export class WorldLifecycle {
@@ -86,7 +92,8 @@ export class WorldLifecycle {
   /** Has the engine run the saved steps from the beginning, and leaves the page as it is. */
   replay(untilUs: number): number {
     const { engine, saver } = this.#deps;
-    return engine.send({ kind: 'start', record: saver.recordOf(this.seed, this.preset), untilUs });
+    const record = saver.recordOf(this.seed, this.preset, this.resumeAt?.literal?.after);
+    return engine.send({ kind: 'start', record, untilUs });
   }
 
   clear(): void {
@@ -103,6 +110,7 @@ export class WorldLifecycle {
   /** Must see every update. Returns false for those that belong to a previous world. */
   accept(update: Update): boolean {
     if (update.kind === 'started' && update.id === this.#startId) this.#isStartPending = false;
+    if (update.kind === 'refused') return update.id >= this.#startId;
     return !this.#isStartPending || !WORLD_UPDATES.has(update.kind);
   }
 
@@ -115,7 +123,7 @@ export class WorldLifecycle {
     const { store, trace, playhead, positions } = this.#deps;
     const { resumeAt } = this;
     const us = resumeAt?.us ?? BOOT_UNTIL_US;
-    if (trace.frontierUs < us) return;
+    if (trace.frontierUs < us || this.#replaysAgain()) return;
     const isFresh = resumeAt === null;
     this.resumeAt = null;
     // Not ready any earlier: an action would reach a cluster that has no leader yet.
@@ -132,10 +140,28 @@ export class WorldLifecycle {
     else playhead.seek(us);
   }
 
-  #reportDifferences({ us, made, isUnversioned, isRestart }: ResumePoint): void {
+  /** Tries retargeted work from 0.1.0 with its names as typed, and keeps that if it gives the recorded run. */
+  #replaysAgain(): boolean {
+    const { store, trace, clusters, saver } = this.#deps;
+    const point = this.resumeAt;
+    if (point?.made?.release !== RELEASE_WITHOUT_MISSING_NAMES || point.literal === null) return false;
+    if (runFingerprint(clusters.wholeOf(trace), point.us) === point.made.run) {
+      if (point.literal !== undefined) void saver.replaceSteps(point.literal.before, point.literal.after);
+      return false;
+    }
+    const literal =
+      point.literal === undefined ? literalReplayOf(saver.steps, store.getState().branches) : null;
+    if (literal === null && point.literal === undefined) return false;
+    this.resumeAt = { ...point, literal };
+    this.start();
+    return true;
+  }
+
+  #reportDifferences({ us, made, isUnversioned, isRestart, isJustShared }: ResumePoint): void {
     const { store, trace, clusters } = this.#deps;
     if (isRestart === true) return;
-    if (made !== undefined) compareRun(store, clusters.wholeOf(trace), us, made, 'saved');
+    if (made !== undefined && isJustShared !== true)
+      compareRun(store, clusters.wholeOf(trace), us, made, 'saved');
     if (!reportRetargeted(store) && isUnversioned === true) showBanner(store, earlierVersionBanner);
   }
 

@@ -4,10 +4,11 @@ import type { SavedSession } from './journal.ts';
 import type { SharedMoment } from './shared-moment.ts';
 
 /** The session of a shared moment, marked as a guest: it never takes the place of the person's own. */
-export function guestSessionOf({ saved }: SharedMoment): SavedSession {
+export function guestSessionOf({ saved, made }: SharedMoment): SavedSession {
   const { seed, preset, playheadUs, arrangement } = saved.place;
   const hasher = new Hasher();
   hasher.text(JSON.stringify([seed, preset, playheadUs, saved.steps]));
   if (arrangement !== undefined) hasher.text(JSON.stringify(arrangement.moves));
-  return { ...saved, place: { ...saved.place, guest: hashToHex(hasher.value()) } };
+  const place = { ...saved.place, guest: hashToHex(hasher.value()), ...(made === undefined ? {} : { made }) };
+  return { ...saved, place };
 }

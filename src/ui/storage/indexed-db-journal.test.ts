@@ -100,6 +100,16 @@ test.each([[['steps']], [['session']], [['steps', 'session']]])(
   },
 );
 
+test('connections that the browser aborts while it clears the data are tried again', async () => {
+  const { notices } = await openPage('one');
+  const abort = () => {
+    throw new DOMException('The connection was closed.', 'AbortError');
+  };
+  vi.spyOn(indexedDB, 'open').mockImplementationOnce(abort).mockImplementationOnce(abort);
+  await deleteDB('kube-orrery');
+  await expect.poll(() => notices, { timeout: 10_000 }).toEqual([{ kind: 'rewritten' }]);
+});
+
 test('every outage is reported at once, and withdrawn when the missing steps are saved', async () => {
   const { notices, act } = await openPage('one');
   for (const line of ['two', 'three']) {

@@ -31,6 +31,8 @@ const STORE = 'session';
 const STEPS = 'steps';
 /** Firefox asks the user about persistent storage, so the page waits until there is some work to lose. */
 const PERSIST_FROM_STEPS = 5;
+const RETRIES_MAX = 4;
+const RETRY_DELAY_IN_MS = 200;
 
 /**
  * Stores one checksummed entry per step, a small record for the position, and one record per inactive session.
@@ -148,16 +150,13 @@ export class IndexedDbJournal implements Journal {
     return done;
   }
 
-  /** The browser may have closed the connection, so a failed write is tried once more with a new one. */
   async #carryOut(change: JournalChange): Promise<void> {
     if (change.behind > this.#entries.length) throw new Error('steps are missing before these');
+    // The browser clears localStorage separately, and sends no event.
+    if (this.#entries.length > 0 && !hasCanary()) this.#backup.restore();
     let wasCleared: boolean;
     try {
-      wasCleared = await this.#put(change).catch(() => {
-        void this.#database?.then((open) => open.close()).catch(() => undefined);
-        this.#database = null;
-        return this.#put(change);
-      });
+      wasCleared = await this.#putWithRetries(change);
     } catch (error) {
       if (!this.#hasFailed && !this.#isClosed) {
         this.#hasFailed = true;
@@ -170,6 +169,21 @@ export class IndexedDbJournal implements Journal {
     if (wasCleared || this.#hasFailed) this.#tell({ kind: wasCleared ? 'rewritten' : 'resumed' });
     this.#hasFailed = false;
     this.#askToPersist(change);
+  }
+
+  /** Any failure may be a closed connection. While the browser clears the site's data, it aborts new ones too. */
+  async #putWithRetries(change: JournalChange): Promise<boolean> {
+    for (let attempt = 0; ; attempt += 1) {
+      try {
+        return await this.#put(change);
+      } catch (error) {
+        void this.#database?.then((open) => open.close()).catch(() => undefined);
+        this.#database = null;
+        const isAborted = error instanceof DOMException && error.name === 'AbortError';
+        if (attempt >= (isAborted ? RETRIES_MAX : 1)) throw error;
+        await new Promise((resolve) => setTimeout(resolve, attempt * RETRY_DELAY_IN_MS));
+      }
+    }
   }
 
   /** Opening a link writes many steps at once, but they are not the user's work yet. */

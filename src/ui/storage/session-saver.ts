@@ -80,8 +80,8 @@ export class SessionSaver {
     return this.#unsent === 0 ? this.#steps : this.#steps.slice(0, -this.#unsent);
   }
 
-  recordOf(seed: number, preset: string): SessionRecord {
-    return { version: 2, release: RELEASE, seed, preset, steps: this.steps };
+  recordOf(seed: number, preset: string, steps = this.steps): SessionRecord {
+    return { version: 2, release: RELEASE, seed, preset, steps };
   }
 
   /** The page begins with a session that nobody has to fetch. */

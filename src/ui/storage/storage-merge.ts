@@ -94,7 +94,9 @@ function withPendingWrite(shelf: StoredSessions, note: PendingWrite): StoredSess
   const name = sessionNameOf(note.place);
   const isCurrent = shelf.current === null || sessionNameOf(shelf.current.place) === name;
   const found = isCurrent ? shelf.current : (aside.get(name) ?? null);
-  const session = isOld ? found : noted(found, note);
+  // If storage has lost the steps before these, they would replay as a different session.
+  const hasGap = note.behind > (found?.steps.length ?? 0);
+  const session = isOld || hasGap ? found : noted(found, note);
   if (session === null || session === found) return { ...shelf, aside };
   if (!isCurrent) aside.set(name, session);
   return {
@@ -107,8 +109,6 @@ function withPendingWrite(shelf: StoredSessions, note: PendingWrite): StoredSess
 
 function noted(found: SavedSession | null, note: PendingWrite): SavedSession | null {
   const { steps, behind, place } = note;
-  // Storage has lost the steps that these follow. On their own, they would replay as a different session.
-  if (behind > (found?.steps.length ?? 0)) return found;
   if (found === null) return steps.length === 0 ? null : { steps, place };
   const there = found.steps.slice(behind);
   if (there.length === 0 || (note.hasMet && startsWith(steps, there))) {
@@ -126,10 +126,14 @@ function both(found: SavedSession | undefined, later: SavedSession): SavedSessio
   return startsWith(found.steps, later.steps) ? found : joinSessions(found, later).saved;
 }
 
+/** The page may have added `missing` to the saved copy of a link's action. */
+const comparable = (step: SessionStep | undefined): string =>
+  JSON.stringify(step, (key, value: unknown) => (key === 'missing' ? undefined : value));
+
 function startsWith(steps: readonly SessionStep[], first: readonly SessionStep[]): boolean {
   return (
     first.length <= steps.length &&
-    first.every((step, i) => step === steps[i] || JSON.stringify(step) === JSON.stringify(steps[i]))
+    first.every((step, i) => step === steps[i] || comparable(step) === comparable(steps[i]))
   );
 }
 
