@@ -51,11 +51,6 @@ steps:
     until: { requests: "200", count: 20 }
     subjects: [service, "pods/default/shop-*"]
 
-  - say: all-serve
-    numbered: no
-    until: { requests: "200", count: 60 }
-    subjects: [service, "pods/default/shop-*"]
-
   - say: this-one
     until: { object: "pods/default/shop-*", has: { status.phase: Running } }
     names: { ill: metadata.name }
