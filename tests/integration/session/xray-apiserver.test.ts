@@ -149,7 +149,7 @@ test('a kubelet receives only its own Pods, and a watch that is too old is liste
   expect(kubelets).toHaveLength(3);
   expect(kubelets.filter(({ received }) => received.some((type) => type !== ''))).toHaveLength(1);
   const latest = changes.at(-1)?.resourceVersion;
-  expect(kubelets.map(({ copy }) => copy).sort()).toEqual([latest, 'none', 'none']);
+  expect(kubelets.map(({ copy }) => String(copy)).sort()).toEqual([String(latest), 'none', 'none']);
   const ofScheduler = () => watches(run).watchers.find(({ client }) => client === SCHEDULER);
   expect(ofScheduler()?.copy).toBe(latest);
   const stateOfScheduler = () => ofScheduler()?.state;

@@ -92,6 +92,13 @@ function stepStates(marks: readonly StageMark[], code: string): Record<Step, Sta
   return Object.fromEntries(STEPS.map((step, i) => [step, stateOf(step, i)])) as Record<Step, StageState>;
 }
 
+/** The engine passes through both checks, although their result does not count. */
+function statesWithoutChecks(marks: readonly StageMark[], code: string): Record<Step, StageState> {
+  const others = marks.filter((mark) => !CHECKS.includes(stepOf(mark)));
+  const state = code === '' ? 'ahead' : 'unreached';
+  return { ...stepStates(others, code), validation: state, 'validating-admission': state };
+}
+
 function etcdCallOf(trace: TraceWindow, phases: readonly PhaseEvent[], us: number): RequestModel['etcd'] {
   const phase = phases.findLast(({ to }) => to === 'etcd');
   const call = phase && trace.effectsOf(phase.id).find((event) => event.kind === 'hop');
@@ -124,18 +131,15 @@ export function requestModelOf(trace: TraceWindow, request: HopEvent, us: number
   const phase = phases.at(-1);
   const { stages, message } = (phase?.data ?? { stages: [], message: '' }) as PhaseData;
   const marks = stages.filter(({ atUs }) => atUs <= us);
-  // The engine passes through both checks without running them.
   const isCutShort = endsBeforeValidation(trace, request, phase);
-  const run = isCutShort ? marks.filter((mark) => !CHECKS.includes(stepOf(mark))) : marks;
-  const omitted: StageState = code === '' ? 'ahead' : 'unreached';
+  const steps = isCutShort ? statesWithoutChecks(marks, code) : stepStates(marks, code);
   const { state, written, notified } = fanOutOf(trace, request, code, us);
   const stored = trace.objectAt(request.subject, request.dueAtUs)?.object as KubeObject | undefined;
   return {
     request,
     phase: phase?.id ?? 0,
     steps: {
-      ...stepStates(run, code),
-      ...(isCutShort && { validation: omitted, 'validating-admission': omitted }),
+      ...steps,
       ...(written && { storage: 'done' }),
       watch: state,
     },

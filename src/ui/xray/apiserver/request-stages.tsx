@@ -1,7 +1,7 @@
 /** The six cards of the request view. */
 import type { ReactNode } from 'react';
 import type { RequestFacts } from '../../../protocol/request-facts.ts';
-import { useText } from '../../kit/i18n.ts';
+import { type TextCode, useText } from '../../kit/i18n.ts';
 import { StageCard } from '../stages/stage-card.tsx';
 import type { StageState } from '../stages/stage-state.ts';
 import { Authentication, Authorization } from './access-stages.tsx';
@@ -31,6 +31,16 @@ function stateOf(card: Card, { steps }: RequestModel): StageState {
   return card === 'checks' ? jointState(steps.validation, steps['validating-admission']) : steps[card];
 }
 
+function whyNotRun(card: Card, model: RequestModel): TextCode | undefined {
+  const state = stateOf(card, model);
+  if (state === 'skipped')
+    return model.request.verb === 'GET' ? 'xray.api.skippedForRead' : 'xray.api.skipped';
+  if (state !== 'unreached') return undefined;
+  return card === 'checks' && model.steps.storage === 'failed'
+    ? 'xray.api.storedFirst'
+    : 'xray.api.unreached';
+}
+
 interface RequestStagesProps {
   readonly model: RequestModel | null;
   readonly facts: RequestFacts | undefined;
@@ -43,6 +53,7 @@ export function RequestStages({ model, facts }: RequestStagesProps): ReactNode {
       {CARDS.map(([card, Content], index) => {
         const state = model === null ? 'ahead' : stateOf(card, model);
         const isActive = state === 'now' || state === 'done' || state === 'failed';
+        const reason = model === null ? undefined : whyNotRun(card, model);
         return (
           <StageCard
             key={card}
@@ -59,20 +70,7 @@ export function RequestStages({ model, facts }: RequestStagesProps): ReactNode {
             ) : (
               <>
                 <p>{t(`xray.api.${card}.about`)}</p>
-                {state === 'unreached' && (
-                  <p className={css.verdict}>
-                    {t(
-                      card === 'checks' && model?.steps.storage === 'failed'
-                        ? 'xray.api.storedFirst'
-                        : 'xray.api.unreached',
-                    )}
-                  </p>
-                )}
-                {state === 'skipped' && (
-                  <p className={css.verdict}>
-                    {t(model?.request.verb === 'GET' ? 'xray.api.skippedForRead' : 'xray.api.skipped')}
-                  </p>
-                )}
+                {reason !== undefined && <p className={css.verdict}>{t(reason)}</p>}
               </>
             )}
           </StageCard>

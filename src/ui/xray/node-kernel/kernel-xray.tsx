@@ -27,8 +27,7 @@ export function KernelXray({ part }: { readonly part: string }) {
   const t = useText();
   const viewState = useViewState(part);
   const request = useRequest(part);
-  const detail = useEventDetail(request?.id);
-  const passage = detail && (detail.passage ?? detail.rejection);
+  const passage = useTraversal(request?.id);
   const proxy = useSessionState((state) =>
     state.roster.find(({ kind, machine }) => kind === 'kube-proxy' && machine === viewState?.place),
   );
@@ -80,6 +79,12 @@ export function KernelXray({ part }: { readonly part: string }) {
       <ChainLinks box={box} of={own} />
     </div>
   );
+}
+
+/** The rules that rewrote or rejected the connection. Null until the engine has answered. */
+function useTraversal(event: number | undefined): RuleTraversal | null | undefined {
+  const detail = useEventDetail(event);
+  return detail && (detail.passage ?? detail.rejection);
 }
 
 function useProxyMode(proxy = ''): string {

@@ -74,7 +74,9 @@ function Column({ bundle, tool }: { readonly bundle: Bundle; readonly tool: stri
       </section>
       <p className={css.call}>
         <ArrowDown size="1.2em" aria-hidden />
-        <code>{/^creat/.test(state) ? `${tool} create` : `${tool} create, ${tool} start`}</code>
+        <code>
+          {state === 'creating' || state === 'created' ? `${tool} create` : `${tool} create, ${tool} start`}
+        </code>
       </p>
       <p className={css.process} data-state={state} data-subject={`processes process:${name}`}>
         {state !== 'creating' && (

@@ -1,6 +1,7 @@
 /** The OCI bundles that a Pod's containers were created from, and the state of their processes. */
 import type { EventId } from '../../../protocol/ids.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
+import type { RuntimeDetail } from '../../../protocol/view-state.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { callLogOf } from './call-log.ts';
 import type { RuntimeChain } from './runtime-chains.ts';
@@ -26,6 +27,28 @@ export interface PodBundles {
 
 const containerIdOf = ({ label }: HopEvent): string => label.slice(label.lastIndexOf(' ') + 1);
 
+function bundlesOf(
+  trace: TraceWindow,
+  calls: readonly HopEvent[],
+  runtime: RuntimeDetail,
+  us: number,
+): readonly Bundle[] {
+  const bundles = new Map<string, Bundle>();
+  for (const create of calls.filter(({ verb }) => verb === 'runc create')) {
+    const id = containerIdOf(create);
+    const container = runtime.containers.find((one) => id.startsWith(one.id));
+    const record = container ?? runtime.sandboxes.find((one) => id.startsWith(one.id));
+    if (record === undefined) continue;
+    const { name = 'pause', image = 'pause' } = container ?? {};
+    const answer = trace.byExchange(create.id).find(({ role, atUs }) => role === 'answer' && atUs <= us);
+    const isStarted = calls.some((call) => call.verb === 'runc start' && containerIdOf(call) === id);
+    const living = isStarted ? 'running' : answer ? 'created' : 'creating';
+    const state = /^(Exited|NotReady)$/.test(record.state) ? 'exited' : living;
+    bundles.set(container ? name : '', { name, image, create: create.id, answer: answer?.id, state });
+  }
+  return [...bundles.values()];
+}
+
 /** Without a Pod's key, takes the Pod whose container was created last. Null if there is none. */
 export function podBundlesAt(
   trace: TraceWindow,
@@ -40,21 +63,8 @@ export function podBundlesAt(
   const runtime = chain && trace.viewStateAt(chain.runtime, us)?.detail;
   if (latest === undefined || chain === undefined || runtime?.kind !== 'runtime') return null;
   const calls = all.filter(({ subject, to }) => subject === latest.subject && to === latest.to);
-  const bundles = new Map<string, Bundle>();
-  for (const create of calls.filter(({ verb }) => verb === 'runc create')) {
-    const id = containerIdOf(create);
-    const container = runtime.containers.find((one) => id.startsWith(one.id));
-    const record = container ?? runtime.sandboxes.find((one) => id.startsWith(one.id));
-    if (record === undefined) continue;
-    const { name = 'pause', image = 'pause' } = container ?? {};
-    const answer = trace.byExchange(create.id).find(({ role, atUs }) => role === 'answer' && atUs <= us);
-    const isStarted = calls.some((call) => call.verb === 'runc start' && containerIdOf(call) === id);
-    const living = isStarted ? 'running' : answer ? 'created' : 'creating';
-    const state = /^(Exited|NotReady)$/.test(record.state) ? 'exited' : living;
-    bundles.set(container ? name : '', { name, image, create: create.id, answer: answer?.id, state });
-  }
   const tool = chain.stations.at(-1)?.name ?? '';
-  return { pod: latest.subject, node: chain.node, tool, bundles: [...bundles.values()] };
+  return { pod: latest.subject, node: chain.node, tool, bundles: bundlesOf(trace, calls, runtime, us) };
 }
 
 interface OciConfig {

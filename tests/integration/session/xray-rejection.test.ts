@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { describeEvent } from '../../../engine/inspect/event-detail.ts';
-import { createTimeline, createWorld } from '../../../engine/world/world.ts';
-import type { Action } from '../../../protocol/action.ts';
-import { SECOND } from '../testing/record.ts';
-import { rejectingRuleOf } from './describe-rule.ts';
+import { describeEvent } from '../../../src/engine/inspect/event-detail.ts';
+import { createTimeline, createWorld } from '../../../src/engine/world/world.ts';
+import type { Action } from '../../../src/protocol/action.ts';
+import { SECOND } from '../../../src/ui/xray/testing/record.ts';
+import { rejectingRuleOf } from '../../../src/ui/xray/node-kernel/describe-rule.ts';
 
 function serviceWithoutEndpoints(preset: string) {
   const timeline = createTimeline(createWorld(preset, 1));
