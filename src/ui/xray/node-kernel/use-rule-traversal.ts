@@ -5,7 +5,7 @@ import type { EventDetail } from '../../../protocol/update.ts';
 import { useEventDetail } from '../stages/use-event-detail.ts';
 
 /** The way through the rules that the engine tells with a message on the network; undefined where no address was changed. */
-export function ruleTraversalIn(detail: EventDetail): RuleTraversal | undefined {
+function ruleTraversalIn(detail: EventDetail): RuleTraversal | undefined {
   return detail.passage;
 }
 
