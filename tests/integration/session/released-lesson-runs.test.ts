@@ -1,15 +1,15 @@
 /**
- * Links and saved work contain runs of older versions of the lessons. `testing/released-runs.jsonl` has one run of
+ * Links and saved work contain runs of older versions of the lessons. `released-lesson-runs.jsonl` has one run of
  * each lesson, played step by step with seed 1 at commit aae64b41. It must never be recorded again.
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { IS_FULL_RUN } from '../../../base/testing/test-size.ts';
-import { openLesson } from '../../../lessons/catalog.ts';
-import { RELEASED_ACTIONS } from '../../../lessons/format/testing/released-actions.ts';
-import { parseMomentRecord } from '../../storage/link/moment-record.ts';
-import { lessonNarrationOf } from '../state/lesson-narration.ts';
-import { Frames, openSession } from './testing/run-lesson.ts';
+import { IS_FULL_RUN } from '../../../src/base/testing/test-size.ts';
+import { openLesson } from '../../../src/lessons/catalog.ts';
+import { RELEASED_ACTIONS } from '../../../src/lessons/format/testing/released-actions.ts';
+import { parseMomentRecord } from '../../../src/ui/storage/link/moment-record.ts';
+import { lessonNarrationOf } from '../../../src/ui/learn/state/lesson-narration.ts';
+import { Frames, openSession } from '../../../src/ui/learn/player/testing/run-lesson.ts';
 
 interface ReleasedRun {
   readonly lesson: string;
@@ -20,7 +20,7 @@ interface ReleasedRun {
   readonly acts: readonly unknown[];
 }
 
-const RUNS = readFileSync(new URL('testing/released-runs.jsonl', import.meta.url), 'utf8')
+const RUNS = readFileSync(new URL('released-lesson-runs.jsonl', import.meta.url), 'utf8')
   .trim()
   .split('\n')
   .map((line) => JSON.parse(line) as ReleasedRun);
