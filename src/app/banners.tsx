@@ -7,6 +7,7 @@ import { useIsPhone } from '../ui/kit/use-is-phone.ts';
 import { useSession, useSessionState } from '../ui/session/hooks.ts';
 import type { Banner, BannerAction } from '../ui/session/state.ts';
 import { ANY_TARGET } from '../ui/session/any-target.ts';
+import { ReplayProgressBar } from '../ui/widgets/replay-progress.tsx';
 import { BannerActions } from './banner-actions.tsx';
 import css from './shell.module.css';
 
@@ -20,6 +21,8 @@ export function Banners({ inCorner }: { readonly inCorner: boolean }) {
   const banners = useSessionState((state) => state.banners);
   const isPhone = useIsPhone();
   const busy = useSessionState((state) => state.engine === 'busy');
+  // The map does not show the session yet, so the progress bar may cover it.
+  const isLoading = useSessionState((state) => state.engine === 'starting' && state.progress !== null);
   const ref = useRef<HTMLDivElement>(null);
   // The story column ends above the banners, so that they cover none of its links.
   useEffect(
@@ -30,12 +33,13 @@ export function Banners({ inCorner }: { readonly inCorner: boolean }) {
     [],
   );
   return (
-    <div ref={ref} className={css.banners} role="status" data-corner={inCorner}>
+    <div ref={ref} className={css.banners} role="status" data-corner={inCorner && !isLoading}>
       {busy && (
         <div className={css.banner}>
           <p>{t('shell.banner.busy')}</p>
         </div>
       )}
+      <ReplayProgressBar className={css.banner} />
       {banners
         .filter(({ id }) => !(isPhone && DESKTOP_ONLY.has(id)))
         .map((banner) => (

@@ -40,6 +40,8 @@ function boot(engine: EnginePort): void {
   void loadCatalog(preferences.locale).catch(() => undefined);
   const session: Session = makeSession(engine, {
     journal: new IndexedDbJournal((notice) => showStorageNotice(session.store, notice)),
+    // In development, the engine's code can change without its fingerprint.
+    usesSnapshots: import.meta.env.PROD,
     settings: { ...preferences, otherMode: { ...initialState.otherMode, depth: playgroundDepth } },
   });
   const opensFullCluster = asksForFullCluster(location.search);

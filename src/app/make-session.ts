@@ -12,7 +12,8 @@ declare global {
   }
 }
 
-type Wanted = Pick<SessionOptions, 'journal' | 'settings'> & Partial<Pick<SessionOptions, 'preset'>>;
+type Wanted = Pick<SessionOptions, 'journal' | 'settings' | 'usesSnapshots'> &
+  Partial<Pick<SessionOptions, 'preset'>>;
 
 /** The page's session over an engine that is watched: one that hangs is replaced. */
 export function makeSession(engine: EnginePort, wanted: Wanted): Session {

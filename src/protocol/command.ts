@@ -2,10 +2,25 @@ import type { SessionRecord, SessionStep } from './action.ts';
 import type { EventId, PartId } from './ids.ts';
 import type { AddOnQuery } from './addons/queries.ts';
 
+/** Names a session's snapshot: stored checkpoints that save a reload from replaying the whole run. */
+export interface SnapshotKey {
+  readonly session: string;
+  /** Includes the engine's fingerprint. A snapshot of another release is ignored. */
+  readonly release: string;
+}
+
 /** Everything that goes down from the page to the engine. An answer is an Update with the Command's id. */
 export type Command =
-  /** Makes the world of the record and takes all its steps again; answers `started`. */
-  | { readonly kind: 'start'; readonly id: number; readonly record: SessionRecord; readonly untilUs: number }
+  /** Creates the record's world and replays the steps that the snapshot does not cover; answers `started`. */
+  | {
+      readonly kind: 'start';
+      readonly id: number;
+      readonly record: SessionRecord;
+      readonly untilUs: number;
+      readonly snapshot?: SnapshotKey | undefined;
+    }
+  /** Writes a snapshot for a playhead at `atUs`, if that is worthwhile; answers `snapshot-saved`. */
+  | { readonly kind: 'save-snapshot'; readonly id: number; readonly key: SnapshotKey; readonly atUs: number }
   /**
    * Runs until `untilUs`, or stops earlier; answers `frontier`. With `keepFromUs`, the engine may drop the part
    * of the trace before that instant.

@@ -118,6 +118,13 @@ export interface UnsampledSpan {
   readonly viewStates: readonly ViewStateChangeAt[];
 }
 
+/** How far a long replay has come. With several branches, `atUs` can jump back. */
+export interface ReplayProgress {
+  readonly fromUs: number;
+  readonly atUs: number;
+  readonly toUs: number;
+}
+
 /** Where a window of a trace begins. */
 export interface WindowStart {
   /** The trace is complete from this instant on. Of the time before, only a summary is left. */
@@ -171,6 +178,10 @@ export type Update =
     }
   /** The engine begins the session's `count`th step. If it then fails, no later step is the cause. */
   | { readonly kind: 'step-begun'; readonly count: number }
+  /** Sent several times a second during a long replay, and with null at its end. */
+  | { readonly kind: 'progress'; readonly progress: ReplayProgress | null }
+  /** It has no id, because it may arrive after the responses to later commands. */
+  | { readonly kind: 'snapshot-saved'; readonly isWritten: boolean }
   | TraceUpdate
   /** All of the current branch up to its frontier: `trace` goes on from there. */
   | { readonly kind: 'told-again'; readonly id: number; readonly trace: TraceUpdate }

@@ -37,7 +37,7 @@ export const LITERALS: readonly unknown[] = [undefined, null, false, true];
 /** The literal after those: a hole in a sparse array. */
 export const HOLE = LITERALS.length * TAGS + LITERAL_TAG;
 
-export const TYPED_ARRAYS = [Uint8Array, Int32Array, Float64Array] as const;
+export const TYPED_ARRAYS = [Uint8Array, Int32Array, Uint32Array, Float64Array] as const;
 
 export function checksumOf(bytes: Uint8Array, strings: string): string {
   const hasher = new Hasher();

@@ -39,6 +39,8 @@ export interface SimulatorConfig {
   >;
   /** What runs on a machine that is added while the world runs, in the order in which it starts; undefined where no machine of this name can be. */
   readonly machine?: (name: string) => Machine | undefined;
+  /** Called every few hundred steps while a `Timeline` runs towards `untilUs`. */
+  readonly onProgress?: (nowUs: number, untilUs: number) => void;
 }
 
 export interface Machine {

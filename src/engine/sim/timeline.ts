@@ -5,6 +5,8 @@ import { CHECKPOINT_EVERY, Checkpoints, type SavedCheckpoint } from './checkpoin
 import type { SimulatorConfig } from './simulator-core.ts';
 import { Simulator } from './simulator.ts';
 
+const PROGRESS_EVERY = 256;
+
 /** Summarizes the trace up to now, given the checkpoint before. It is undefined at the start of the world. */
 export type Summarizer = (simulator: Simulator, before: SavedCheckpoint | undefined) => TraceSummary;
 
@@ -83,6 +85,7 @@ export class Timeline {
         this.stepWhole();
         afterStep?.();
         cursor.stepsSince += 1;
+        if (count % PROGRESS_EVERY === 0) simulator.config.onProgress?.(simulator.nowUs, untilUs);
         if (cursor.stepsSince >= CHECKPOINT_EVERY && cursor.stepsSince >= simulator.weight) this.keep();
       }
       const isCutShort = simulator.nextDueUs() <= stopUs;
@@ -147,7 +150,13 @@ export class Timeline {
     const last = this.journal.pop();
     if (!last) return undefined;
     this.checkpoints.keepOnly(({ acted }) => acted <= this.journal.length);
-    this.replayTo(last.atUs);
+    try {
+      this.replayTo(last.atUs);
+    } catch (error) {
+      // After a restore from a snapshot, the past may need code that is not loaded. The undo is then repeated.
+      this.journal.push(last);
+      throw error;
+    }
     this.cutHere(last.atUs);
     return last;
   }

@@ -52,13 +52,15 @@ export function reach(branch: RecordedTimeline, atUs: number, isSeek = false): v
   else advance(branch, atUs);
 }
 
-function startFor(
-  { checkpoints, journal, storedMax }: Timeline,
-  atUs: number,
-  isSeek: boolean,
-): SavedCheckpoint {
+/** Whether the branch up to a checkpoint is short enough to be recomputed from its beginning. */
+export const isShort = ({ storedMax }: Timeline, { checkpoint }: SavedCheckpoint): boolean =>
+  checkpoint.traceLength < storedMax / 2;
+
+/** The checkpoint at which a window that includes `atUs` begins. */
+export function startFor(timeline: Timeline, atUs: number, isSeek: boolean): SavedCheckpoint {
+  const { checkpoints, journal } = timeline;
   const nearest = checkpoints.at(atUs - LEAD_IN_US);
-  if (!isSeek && nearest.checkpoint.traceLength < storedMax / 2) return checkpoints.at(-1);
+  if (!isSeek && isShort(timeline, nearest)) return checkpoints.at(-1);
   const actedUs = journal.findLast((entry) => entry.atUs <= atUs)?.atUs;
   const beforeAction = actedUs === undefined ? nearest : checkpoints.at(actedUs - 1);
   const distance = nearest.checkpoint.traceLength - beforeAction.checkpoint.traceLength;

@@ -36,7 +36,8 @@ export class Branches {
   current: Branch;
   readonly world: World;
   private readonly limits: TraceLimits;
-  private count = 1;
+  /** How many branches were ever created. */
+  count = 1;
   private missed: readonly Action[] = [];
 
   constructor(world: World, limits = TRACE_LIMITS) {

@@ -30,7 +30,7 @@ export class Recorder {
   private window: Window | null = null;
   private readonly busy = new ViewStateThrottle();
   private readonly initialObjects: World['objects'];
-  private readonly sampler: EventSampler;
+  readonly sampler: EventSampler;
 
   constructor(initialObjects: World['objects'], sampler = new EventSampler()) {
     this.initialObjects = initialObjects;

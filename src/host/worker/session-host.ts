@@ -17,6 +17,8 @@ import {
   type TraceLimits,
 } from './branch-window.ts';
 import { type Branch, Branches, CommandRefusal } from './branches.ts';
+import { ProgressReporter } from './progress-reporter.ts';
+import { SnapshotCache, type SnapshotStore } from './snapshot/snapshot-cache.ts';
 import { NotLoadedError } from '../../base/not-loaded.ts';
 
 /** Queue entries between two looks at the inbox while the engine runs ahead. */
@@ -26,6 +28,12 @@ const EVENTS_PER_RUN = 20_000;
 const EVENTS_AHEAD = 200;
 
 type Start = Extract<Command, { kind: 'start' }>;
+
+/** What a browser adds. Without a clock, no progress is reported. */
+interface Platform {
+  readonly snapshots?: SnapshotStore;
+  readonly nowInMs?: () => number;
+}
 
 /** The engine's side of one session: takes Commands, gives Updates. Knows neither a worker nor Node. */
 export class SessionHost {
@@ -38,15 +46,21 @@ export class SessionHost {
   private starting: { readonly command: Start; taken: number } | undefined;
   /** The first world as far as it was booted before anybody asked. */
   private ahead: Branches | undefined;
-  /** How many steps the session has, including refused ones. */
-  private stepCount = 0;
-  /** The last step command. It is handled again after lazy code has loaded, and must count only once. */
-  private lastStep: SessionStep | undefined;
+  /** The session's steps, including refused ones. */
+  private steps: SessionStep[] = [];
+  private readonly progress: ProgressReporter;
+  private readonly snapshots: SnapshotCache;
   private readonly limits: TraceLimits;
 
-  constructor(post: (update: Update) => void, limits = TRACE_LIMITS) {
+  constructor(
+    post: (update: Update) => void,
+    limits = TRACE_LIMITS,
+    { snapshots, nowInMs = () => 0 }: Platform = {},
+  ) {
     this.post = post;
     this.limits = limits;
+    this.snapshots = new SnapshotCache(snapshots);
+    this.progress = new ProgressReporter((progress) => post({ kind: 'progress', progress }), nowInMs);
   }
 
   /**
@@ -54,18 +68,21 @@ export class SessionHost {
    * shell. If that is code which is not loaded, the same command may be given again and goes on where it was.
    */
   handle(command: Command): void {
+    // A run is bounded, and computes the future: it is no replay.
+    if (command.kind !== 'run') this.progress.begin(command.kind === 'start' ? lastInstantOf(command) : 0);
     try {
       this.carryOut(command);
     } catch (error) {
       if (!(error instanceof CommandRefusal)) throw error;
       this.post({ kind: 'refused', id: command.id, message: error.message });
     }
+    this.progress.end();
   }
 
   /** Boots the cluster of a first visit a little further, and tells nothing. False when that is done, or a world was asked for. */
   bootAhead(): boolean {
     if (this.branches !== undefined) return false;
-    this.ahead ??= new Branches(createWorld(DEFAULT_WORLD.preset, DEFAULT_WORLD.seed), this.limits);
+    this.ahead ??= this.newBranches(DEFAULT_WORLD);
     const { current } = this.ahead;
     advance(current, BOOT_UNTIL_US, EVENTS_AHEAD);
     return current.timeline.frontierUs < BOOT_UNTIL_US;
@@ -148,6 +165,10 @@ export class SessionHost {
         const record = { version: 1, ...this.world, journal: timeline.journal } as const;
         return this.post({ kind: 'record', id, record });
       }
+      case 'save-snapshot':
+        return void this.snapshots
+          .save(command.key, { ...this.world, steps: this.steps }, branches, command.atUs)
+          .then((isWritten) => this.post({ kind: 'snapshot-saved', isWritten }));
       case 'misbehave':
         if (command.how === 'throw') throw new Error('the page asked the engine to fail');
         for (;;);
@@ -161,10 +182,7 @@ export class SessionHost {
   }
 
   private start(command: Start): void {
-    if (this.starting?.command !== command) {
-      this.beginWorld(command);
-      this.starting = { command, taken: 0 };
-    }
+    if (this.starting?.command !== command) this.starting = { command, taken: this.beginWorld(command) };
     const branches = this.running();
     for (const step of stepsOf(command.record).slice(this.starting.taken)) {
       // A failure on the way to an action is not that action's fault.
@@ -174,8 +192,8 @@ export class SessionHost {
       branches.freeHiddenBranches('');
       this.starting.taken += 1;
     }
-    this.stepCount = stepsOf(command.record).length;
-    this.post({ kind: 'step-begun', count: this.stepCount });
+    this.steps = [...stepsOf(command.record)];
+    this.post({ kind: 'step-begun', count: this.steps.length });
     reach(branches.current, command.untilUs);
     this.starting = undefined;
     this.postBranches(command.id);
@@ -183,24 +201,36 @@ export class SessionHost {
     this.postMissed(command.id);
   }
 
-  private beginWorld({ id, record, untilUs }: Start): void {
+  /** Returns how many of the record's steps were restored from a snapshot. */
+  private beginWorld({ id, record, untilUs, snapshot }: Start): number {
+    this.snapshots.prefetch(snapshot);
     const isFirst = record.preset === DEFAULT_WORLD.preset && record.seed === DEFAULT_WORLD.seed;
     const ahead =
       isFirst && untilUs >= BOOT_UNTIL_US && stepsOf(record).length === 0 ? this.ahead : undefined;
     this.ahead = undefined;
-    this.branches = ahead ?? new Branches(worldOf(record.preset, record.seed), this.limits);
+    this.branches = ahead ?? this.newBranches(record);
+    const restored = this.snapshots.restore(snapshot, record, this.branches);
     this.world = { seed: record.seed, preset: record.preset };
     this.beside = '';
     const { roster, links, charts, epochSeconds } = this.branches.world;
     this.post({ kind: 'started', id, roster, links, charts, epochSeconds, branch: 'main' });
+    return restored;
+  }
+
+  private newBranches({ preset, seed }: Pick<SessionRecord, 'seed' | 'preset'>): Branches {
+    const world = worldOf(preset, seed);
+    return new Branches(
+      { ...world, config: { ...world.config, onProgress: this.progress.report } },
+      this.limits,
+    );
   }
 
   private take(step: SessionStep & { readonly id: number }): void {
     const branches = this.running();
     const before = branches.current;
-    if (step !== this.lastStep) this.stepCount += 1;
-    this.lastStep = step;
-    this.post({ kind: 'step-begun', count: this.stepCount });
+    // The same command comes again after lazy code has loaded.
+    if (step !== this.steps.at(-1)) this.steps.push(step);
+    this.post({ kind: 'step-begun', count: this.steps.length });
     const rewindToUs = branches.take(step);
     this.postBranches(step.id);
     const { current } = branches;
@@ -285,6 +315,9 @@ export class SessionHost {
     this.post({ kind: 'branches', id, current: branches.current.id, branches: branches.infos() });
   }
 }
+
+const lastInstantOf = ({ record, untilUs }: Start): number =>
+  stepsOf(record).reduce((us, step) => Math.max(us, 'atUs' in step ? step.atUs : 0), untilUs);
 
 function missedText(action: Action, more: number): Text {
   const route = routeAction(action);

@@ -1,11 +1,13 @@
 import { DEFAULT_WORLD } from '../../protocol/default-world.ts';
 import type { Command } from '../../protocol/command.ts';
 import type { Update } from '../../protocol/update.ts';
+import { TRACE_LIMITS } from './branch-window.ts';
 import { Inbox } from './inbox.ts';
 import { loadLazyModules } from './lazy-modules.ts';
 import { NotLoadedError } from '../../base/not-loaded.ts';
 import { setDescriptionsUrl } from './request-descriptions.ts';
 import { SessionHost } from './session-host.ts';
+import { indexedDbSnapshots } from './snapshot/indexed-db-snapshots.ts';
 
 /** The browser's shell around the engine: Commands come in by message, Updates go out by message, and whatever breaks is said. */
 const scope = globalThis as unknown as DedicatedWorkerGlobalScope;
@@ -27,7 +29,10 @@ function broken(error: unknown): void {
 scope.addEventListener('error', (event) => broken(event.error ?? event.message));
 scope.addEventListener('unhandledrejection', (event) => broken(event.reason));
 
-const host = new SessionHost(post);
+const host = new SessionHost(post, TRACE_LIMITS, {
+  snapshots: indexedDbSnapshots,
+  nowInMs: () => performance.now(),
+});
 const inbox = new Inbox((command) => {
   try {
     host.handle(command);

@@ -13,7 +13,7 @@ import type { SessionSwitcher } from './session-switcher.ts';
 import { rankSuspects, withoutAction } from './suspects.ts';
 import type { WorldLifecycle } from './world-lifecycle.ts';
 
-interface Deps extends Core<'options' | 'store' | 'engine' | 'trace' | 'playhead' | 'positions' | 'saver'> {
+interface Deps extends Core<'store' | 'engine' | 'trace' | 'playhead' | 'positions' | 'saver'> {
   readonly world: WorldLifecycle;
   readonly switcher: SessionSwitcher;
 }
@@ -97,7 +97,8 @@ export class EngineRecovery {
     const givesUp = failures > RESTARTS_MAX;
     store.setState({ engine: givesUp ? 'broken' : 'restarting' });
     this.#show(givesUp ? 'stopped' : 'restarting');
-    if (!givesUp) world.start();
+    // The last try does without the snapshot, in case that is the cause.
+    if (!givesUp) world.start(0, { skipsSnapshot: failures === RESTARTS_MAX });
   }
 
   /** Restarts the engine without the action that the banner names, and computes past the failure. */
@@ -131,7 +132,7 @@ export class EngineRecovery {
 
   /** Ends the engine, and records where the next boot resumes. */
   #stopEngine(): void {
-    const { store, playhead, positions, options, world, switcher } = this.#deps;
+    const { store, playhead, positions, world, switcher } = this.#deps;
     endReplay(this.#deps);
     const { swap } = world;
     const { branch, bookmarks } = store.getState();
@@ -145,7 +146,7 @@ export class EngineRecovery {
     }
     world.isBooting = true;
     playhead.pause();
-    options.port.respawn();
+    world.replaceEngine();
     this.stepsBegun = 0;
   }
 

@@ -1,11 +1,13 @@
 /** Keeps the store, the roster and the saved position in step with the playhead. */
 import type { Core } from './session-core.ts';
+import type { SnapshotRequests } from './snapshot-requests.ts';
 import type { Topology } from './topology.ts';
 import type { WorldLifecycle } from './world-lifecycle.ts';
 
 interface Deps extends Core<'options' | 'store' | 'playhead' | 'detailLoader' | 'saver'> {
   readonly world: WorldLifecycle;
   readonly topology: Topology;
+  readonly snapshots: SnapshotRequests;
 }
 
 /** During playback the store is throttled, so that React does not render on every frame. */
@@ -35,5 +37,6 @@ export function followPlayhead(deps: Deps): () => void {
       playedSeconds: playhead.playedSeconds,
     });
     saver.saveSoon(playhead.playing);
+    deps.snapshots.requestSoon();
   });
 }

@@ -25,7 +25,10 @@ export async function openMoment(session: Session, moment: SharedMoment): Promis
 
 /** Tells the user if the run differs from the sender's. */
 export async function compareRuns(session: Session, { saved, made }: SharedMoment): Promise<void> {
+  const isOpening = session.state.engine === 'starting';
   await standing(session);
+  // The user has left the link before its replay ended.
+  if (isOpening && session.state.openedAtUs !== saved.place.playheadUs) return;
   const trace = session.clusters.wholeOf(session.trace);
   if (made !== undefined) compareRun(session.store, trace, saved.place.playheadUs, made, 'shared');
   reportRetargeted(session.store);

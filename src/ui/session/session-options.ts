@@ -10,6 +10,8 @@ export interface SessionOptions {
   readonly port: EnginePort;
   readonly frames: FrameSource;
   readonly journal: Journal;
+  /** Whether the engine stores checkpoints of long runs, so that a reload does not replay them. */
+  readonly usesSnapshots?: boolean;
   readonly seed: number;
   readonly preset: string;
   readonly settings?: Partial<SessionState>;

@@ -144,6 +144,11 @@ export class SessionSwitcher {
     this.#offerReturn('failed', saveAs);
   }
 
+  async closeLink(): Promise<void> {
+    const fresh = this.#freshPosition(this.#deps.options.preset);
+    await this.#switchTo(this.#link.left ?? sessionNameOf(fresh), fresh);
+  }
+
   /** Storage holds a session of another world, or the user's own session while a link is open. */
   onInactiveSession(name: string): void {
     if (this.#link.guest === undefined) return this.#offerReturn('world', name);

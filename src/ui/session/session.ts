@@ -29,6 +29,7 @@ import { Inspection, selectedEventId } from './inspection.ts';
 import type { SessionOptions } from './session-options.ts';
 import { SessionRestorer } from './session-restorer.ts';
 import { SessionSwitcher } from './session-switcher.ts';
+import { SnapshotRequests } from './snapshot-requests.ts';
 import {
   type Banner,
   initialState,
@@ -67,6 +68,7 @@ export class Session {
   readonly #actions: ActionRunner;
   readonly #switcher: SessionSwitcher;
   readonly #recovery: EngineRecovery;
+  readonly #snapshots: SnapshotRequests;
   readonly #viewListeners = new Set<(command: ViewCommand) => void>();
 
   constructor(options: SessionOptions) {
@@ -110,7 +112,8 @@ export class Session {
     });
     const restorer = new SessionRestorer({ ...core, world, history, switcher });
     const recovery = new EngineRecovery({ ...core, world, switcher });
-    const all = { ...core, world, topology, inspection, history, actions, recovery };
+    const snapshots = new SnapshotRequests({ ...core, isReady: () => world.isReady && world.swap === null });
+    const all = { ...core, world, topology, inspection, history, actions, recovery, snapshots };
     this.#engine = engine;
     this.#story = story;
     this.#detailLoader = detailLoader;
@@ -122,6 +125,7 @@ export class Session {
     this.#actions = actions;
     this.#switcher = switcher;
     this.#recovery = recovery;
+    this.#snapshots = snapshots;
     this.close = followPlayhead(all);
     options.port.onUpdate((update) => {
       for (const due of restorer.filterUpdate(update)) handleUpdate(all, due);
@@ -211,8 +215,18 @@ export class Session {
     this.#saver.close();
   }
 
-  saveNow(): Promise<void> {
-    return this.#saver.saveNow();
+  async saveNow(): Promise<void> {
+    await Promise.all([this.#saver.saveNow(), this.#snapshots.requestNow()]);
+  }
+
+  /** True while the run of a link is replayed. */
+  get isOpeningLink(): boolean {
+    return this.state.engine === 'starting' && this.#world.resumeAt?.isLink === true;
+  }
+
+  /** Gives up on a link, and returns to the user's own session. */
+  closeLink(): Promise<void> {
+    return this.#switcher.closeLink();
   }
 
   /** Opens a moment from a link. The user's own session is kept, and a banner leads back to it. */

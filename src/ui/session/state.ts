@@ -5,7 +5,13 @@ import type { JournalEntry } from '../../protocol/action.ts';
 import type { ChartPicture } from '../../protocol/view-state.ts';
 import type { FaultImpactRow } from '../../protocol/fault.ts';
 import type { EventId, PartId } from '../../protocol/ids.ts';
-import type { BranchInfo, EventDetail, LinkEntry, RosterEntry } from '../../protocol/update.ts';
+import type {
+  BranchInfo,
+  EventDetail,
+  LinkEntry,
+  ReplayProgress,
+  RosterEntry,
+} from '../../protocol/update.ts';
 import { type CardArrangement, DEFAULT_ARRANGEMENT } from '../storage/card-arrangement.ts';
 import type { UserBookmark } from '../storage/user-bookmark.ts';
 import type { PauseCondition } from '../playback/pause-conditions.ts';
@@ -101,6 +107,8 @@ export type CustomShortcuts = Readonly<Record<string, string>>;
 /** Everything React renders from, except what is in the trace. Replaced, never edited. */
 export interface SessionState {
   readonly engine: EngineState;
+  /** Set while the engine recomputes a long stretch of the run. */
+  readonly progress: ReplayProgress | null;
   readonly roster: readonly RosterEntry[];
   readonly links: readonly LinkEntry[];
   readonly charts: readonly ChartPicture[];
@@ -226,6 +234,7 @@ export type SessionStore = StoreApi<SessionState>;
 
 export const initialState: SessionState = {
   engine: 'starting',
+  progress: null,
   roster: [],
   links: [],
   charts: [],

@@ -1,4 +1,5 @@
 /** Applies the engine's updates to the trace, and routes the rest to the collaborator in charge. */
+import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
 import type { Update } from '../../protocol/update.ts';
 import { commandRefusedBanner, showBanner } from './banners.ts';
 import type { BranchHistory } from './branch-history.ts';
@@ -49,11 +50,18 @@ export function handleUpdate(deps: Deps, update: Update): void {
     case 'step-begun':
       deps.recovery.stepsBegun = update.count;
       return;
+    case 'progress':
+      return onProgress(deps, update);
     case 'broken':
       return deps.recovery.onFailure('broken');
     default:
       return;
   }
+}
+
+function onProgress({ store }: Deps, { progress }: UpdateOf<'progress'>): void {
+  // A slow boot is not a replay.
+  store.setState({ progress: progress !== null && progress.toUs > BOOT_UNTIL_US ? progress : null });
 }
 
 function onRefused({ store, engine, playhead, recovery }: Deps, update: UpdateOf<'refused'>): void {

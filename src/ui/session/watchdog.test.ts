@@ -97,3 +97,22 @@ test('a run that hangs is noticed, although the command before it was answered',
   wait(11_000);
   expect(heard).toContain('hang');
 });
+
+test('a seek that reports progress is no hang, until the reports stop', () => {
+  const { port, heard, wait, say } = watched();
+  port.post({ kind: 'open-at', id: 1, atUs: 60 });
+  for (let atUs = 0; atUs < 30; atUs += 1) {
+    wait(1_000);
+    say({ kind: 'progress', progress: { fromUs: 0, atUs, toUs: 60 } });
+  }
+  expect(heard).toEqual([]);
+  wait(11_000);
+  expect(heard).toContain('hang');
+});
+
+test('a snapshot that waits for storage is no hang', () => {
+  const { port, heard, wait } = watched();
+  port.post({ kind: 'save-snapshot', id: 1, key: { session: 'standard 1', release: '1.0.0' }, atUs: 0 });
+  wait(60_000);
+  expect(heard).toEqual([]);
+});

@@ -11,10 +11,14 @@ export interface WatchdogOptions {
 
 const BUSY_AFTER_MS = 2_000;
 const HANG_AFTER_MS = 10_000;
-/** A world that replays a long session is silent for as long as that takes, and longer on a busy machine. */
+/** A start is silent while the engine's code loads, which takes long on a slow network. */
 const START_HANG_AFTER_MS = 120_000;
 /** A look that comes later than this tells of a busy machine or a page that stood still, and not of the engine. */
 const LOOK_MAX_IN_MS = 500;
+
+/** Whether the command that sent this update is still running. */
+const isInterim = (update: Update): boolean =>
+  update.kind === 'step-begun' || (update.kind === 'progress' && update.progress !== null);
 
 /**
  * A port that notices when the engine goes silent: 2 s after a command nobody answered it is busy, after 10 s it counts as hung. Time
@@ -54,7 +58,8 @@ export function watchPort(port: EnginePort, options: WatchdogOptions): EnginePor
       port.respawn();
     },
     post: (command) => {
-      if (waitedInMs < 0) waitedInMs = 0;
+      // Its response waits for storage, which may stall.
+      if (waitedInMs < 0 && command.kind !== 'save-snapshot') waitedInMs = 0;
       if (command.kind === 'run') openRunId = command.id;
       if (command.kind === 'start') {
         starting = true;
@@ -67,7 +72,7 @@ export function watchPort(port: EnginePort, options: WatchdogOptions): EnginePor
         if (update.kind === 'started') hasStarted = true;
         if (update.kind === 'broken' || (hasStarted && update.kind === 'trace')) starting = false;
         if (update.kind === 'broken' || ('id' in update && update.id >= openRunId)) openRunId = 0;
-        waitedInMs = starting || openRunId > 0 || update.kind === 'step-begun' ? 0 : -1;
+        waitedInMs = starting || openRunId > 0 || isInterim(update) ? 0 : -1;
         setBusy(false);
         listen(update);
       }),

@@ -8,6 +8,7 @@ import { earlierVersionBanner, showBanner, storageWaitingBanner } from './banner
 import { compareRun, reportRetargeted } from './compare-run.ts';
 import { type LiteralReplay, literalReplayOf, RELEASE_WITHOUT_MISSING_NAMES } from './literal-replay.ts';
 import type { Core } from './session-core.ts';
+import { snapshotKeyOf } from './snapshot-requests.ts';
 
 type Deps = Core<
   | 'options'
@@ -76,8 +77,10 @@ export class WorldLifecycle {
   }
 
   /** The engine computes at least up to `aheadUs`, wherever the playhead goes. */
-  start(aheadUs = 0): void {
-    const { engine, saver, options } = this.#deps;
+  start(aheadUs = 0, { skipsSnapshot = false } = {}): void {
+    const { store, engine, saver, options } = this.#deps;
+    // A long replay cannot be interrupted, and its result is no longer wanted.
+    if (store.getState().progress !== null) this.replaceEngine();
     this.swap = null;
     engine.endRun();
     this.clear();
@@ -85,15 +88,24 @@ export class WorldLifecycle {
     const expectsSession = !saver.isHere && this.resumeAt === null && options.journal.expects();
     this.#startId = this.replay(
       expectsSession ? 0 : Math.max(BOOT_UNTIL_US, aheadUs, this.resumeAt?.us ?? 0),
+      skipsSnapshot,
     );
     this.#isStartPending = true;
   }
 
   /** Has the engine run the saved steps from the beginning, and leaves the page as it is. */
-  replay(untilUs: number): number {
+  replay(untilUs: number, skipsSnapshot = false): number {
     const { engine, saver } = this.#deps;
     const record = saver.recordOf(this.seed, this.preset, this.resumeAt?.literal?.after);
-    return engine.send({ kind: 'start', record, untilUs });
+    const isFresh = saver.steps.length === 0 && untilUs <= BOOT_UNTIL_US;
+    const snapshot = isFresh || skipsSnapshot ? undefined : snapshotKeyOf(this.#deps);
+    return engine.send({ kind: 'start', record, untilUs, ...(snapshot === undefined ? {} : { snapshot }) });
+  }
+
+  replaceEngine(): void {
+    const { store, options } = this.#deps;
+    options.port.respawn();
+    store.setState({ progress: null });
   }
 
   clear(): void {

@@ -80,6 +80,11 @@ export class SessionSaver {
     return this.#unsent === 0 ? this.#steps : this.#steps.slice(0, -this.#unsent);
   }
 
+  /** The name under which the session would be set aside. */
+  get sessionName(): string {
+    return sessionNameOf(this.#options.position());
+  }
+
   recordOf(seed: number, preset: string, steps = this.steps): SessionRecord {
     return { version: 2, release: RELEASE, seed, preset, steps };
   }

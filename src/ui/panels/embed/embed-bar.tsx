@@ -9,6 +9,7 @@ import type { Session } from '../../session/session.ts';
 import { Announcer } from '../../widgets/caption/announcer.tsx';
 import { useCaptionText } from '../../widgets/caption/use-caption-text.ts';
 import { useFitText } from '../../widgets/caption/use-fit-text.ts';
+import { ReplayProgressBar } from '../../widgets/replay-progress.tsx';
 import { fullPageUrl } from './full-page-url.ts';
 import css from './embed.module.css';
 import { goToStep } from './go-to-step.ts';
@@ -36,6 +37,7 @@ export function EmbedBar() {
         {hasActed ? <Steps isOver={storyStep?.ending === 'done'} /> : <FirstPod />}
         <FullPage />
       </div>
+      <ReplayProgressBar className={css.progress} canCancel={false} />
       {banners
         // Here nobody can close them: an engine that runs again needs no word.
         .filter(({ id, tone }) => tone === 'problem' && !(id === 'engine' && isRunning))
