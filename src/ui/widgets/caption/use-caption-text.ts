@@ -3,7 +3,7 @@ import { markedCode } from '../../kit/catalog.ts';
 import { useText } from '../../kit/i18n.ts';
 import { diagnosedCaption, needsDiagnosis } from '../../narration/diagnosed-caption.ts';
 import type { StoryStep } from '../../narration/story-step.ts';
-import { useSessionState } from '../../session/hooks.ts';
+import { useAtPlayhead, useSessionState } from '../../session/hooks.ts';
 import { useDiagnosis } from '../diagnosis/use-diagnosis.ts';
 
 export interface CaptionText {
@@ -24,7 +24,12 @@ export function useCaptionText(step: StoryStep | undefined): CaptionText {
   // A lesson's captions cover all clusters.
   const cluster = useSessionState((state) => (state.lesson === null ? state.cluster : ''));
   const chains = useDiagnosis(hasActed && needsDiagnosis(step));
-  if (!hasActed || step === undefined) return { id: '', what: t('shell.first'), why: t('shell.first.why') };
+  // In a long run, the trace may begin after the last action.
+  const isLate = useAtPlayhead((trace) => trace.startUs > 0);
+  if (!hasActed || step === undefined) {
+    const code = hasActed && isLate ? 'shell.quiet' : 'shell.first';
+    return { id: '', what: t(code), why: t(`${code}.why`) };
+  }
   const { what, why, problem } = diagnosedCaption(step, chains, t);
   const text = {
     id: `${step.atUs} ${step.what.code} ${why.code}`,
