@@ -95,6 +95,11 @@ class DueHeap<T extends Due> {
     return this.entries.slice(0, this.size) as T[];
   }
 
+  /** Replaces each entry, keeping its place in the order. */
+  replaceAll(change: (entry: T) => T): void {
+    for (let i = 0; i < this.size; i += 1) this.entries[i] = change(this.entries[i] as T);
+  }
+
   private widen(): void {
     const dues = new Float64Array(this.dues.length * 2);
     const sequences = new Float64Array(this.dues.length * 2);
@@ -117,6 +122,12 @@ export class DueQueue<T extends Due> {
   private far = new DueHeap<T>();
   /** When the entry was due that was taken last. */
   nowUs = 0;
+  private readonly isReplaceable: (entry: T) => boolean;
+
+  /** Replaceable entries always go to the near heap, so that `replace` need not visit every timer. */
+  constructor(isReplaceable: (entry: T) => boolean = () => false) {
+    this.isReplaceable = isReplaceable;
+  }
 
   get size(): number {
     return this.near.size + this.far.size;
@@ -128,7 +139,13 @@ export class DueQueue<T extends Due> {
   }
 
   push(entry: T, dueUs = entry.dueUs, sequence = entry.sequence): void {
-    (dueUs < this.nowUs + NEAR_IN_US ? this.near : this.far).push(entry, dueUs, sequence);
+    const isNear = dueUs < this.nowUs + NEAR_IN_US || this.isReplaceable(entry);
+    (isNear ? this.near : this.far).push(entry, dueUs, sequence);
+  }
+
+  /** Replaces each replaceable entry, keeping its place in the order. */
+  replace(change: (entry: T) => T): void {
+    this.near.replaceAll((entry) => (this.isReplaceable(entry) ? change(entry) : entry));
   }
 
   /** Removes and returns the earliest entry, or undefined when there is none. */
@@ -147,6 +164,7 @@ export class DueQueue<T extends Due> {
   load(saved: readonly T[]): void {
     this.near = new DueHeap();
     this.far = new DueHeap();
-    for (const entry of saved) this.far.push(entry, entry.dueUs, entry.sequence);
+    for (const entry of saved)
+      (this.isReplaceable(entry) ? this.near : this.far).push(entry, entry.dueUs, entry.sequence);
   }
 }

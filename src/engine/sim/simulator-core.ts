@@ -104,7 +104,7 @@ export interface SimulatorCore {
   pushAt(dueUs: number, sequence: number, item: QueueItem): void;
   /** Everything that is still to come, in no order. */
   queued(): readonly QueueItem[];
-  /** Puts other entries in the place of some; their instants and order stay. */
+  /** Replaces `deliver` and `give-up` entries; it visits no others. Their due times and order stay. */
   changeQueue(change: (item: QueueItem) => QueueItem): void;
   setTimer(item: TimerItem): void;
   clearTimer(part: number, name: string): void;

@@ -63,7 +63,7 @@ export class Simulator implements SimulatorCore {
   readonly running: ProcessState[];
   lanes = new LinkArrivals();
   private sequence = 0;
-  private readonly queue = new DueQueue<QueueItem>();
+  private readonly queue = new DueQueue<QueueItem>(({ kind }) => kind === 'deliver' || kind === 'give-up');
   /** What is in the queue and not dead says the same. */
   private readonly timers: Timers[] = [];
   private dead = new Set<number>();
@@ -243,9 +243,8 @@ export class Simulator implements SimulatorCore {
     return this.queue.save();
   }
 
-  /** Puts other entries in the place of some; their instants and order stay. */
   changeQueue(change: (item: QueueItem) => QueueItem): void {
-    this.queue.load(this.queue.save().map(change));
+    this.queue.replace(change);
   }
 
   setTimer(item: TimerItem): void {

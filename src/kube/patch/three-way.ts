@@ -1,5 +1,5 @@
 /** What `kubectl apply` sends: the difference between live and new, and the deletions between last-applied and new. Models strategicpatch patch.go. */
-import { ownValue } from '../../base/lookup.ts';
+import { ownValue, setOwnValue } from '../../base/lookup.ts';
 import { goText } from '../json/go-json.ts';
 import type { Schema } from '../kinds/schema.ts';
 import { isObject, jsonEqual, type JsonObject } from '../json/value.ts';
@@ -55,7 +55,7 @@ function diffMaps(
     diffField(patch, key, ownValue(original, key), to, schema, options);
   }
   if (!options.ignoreDeletions)
-    for (const key in original) if (ownValue(modified, key) === undefined) patch[key] = null;
+    for (const key in original) if (ownValue(modified, key) === undefined) setOwnValue(patch, key, null);
   const clears = Object.keys(original).some(
     (key) => original[key] !== null && ownValue(modified, key) === undefined,
   );
@@ -74,11 +74,11 @@ function diffField(
   if (isObject(from) && isObject(to)) {
     const meta = patchMetaOf(schema, key);
     if (meta.replace) {
-      if (!options.ignoreChanges) patch[key] = to;
+      if (!options.ignoreChanges) setOwnValue(patch, key, to);
       return;
     }
     const inner = diffMaps(from, to, meta.schema, { ...options, buildRetainKeys: meta.retainKeys });
-    if (Object.keys(inner).length > 0) patch[key] = inner;
+    if (Object.keys(inner).length > 0) setOwnValue(patch, key, inner);
     return;
   }
   if (Array.isArray(from) && Array.isArray(to)) {
@@ -86,7 +86,7 @@ function diffField(
     if (meta.merge)
       return diffMergingList(patch, key, from, to, meta, { ...options, buildRetainKeys: meta.retainKeys });
   }
-  if (!options.ignoreChanges && !jsonEqual(from, to)) patch[key] = to;
+  if (!options.ignoreChanges && !jsonEqual(from, to)) setOwnValue(patch, key, to);
 }
 
 function diffMergingList(
@@ -98,7 +98,7 @@ function diffMergingList(
   options: DiffOptions,
 ): void {
   if (from.length === 0) {
-    if (to.length > 0 && !options.ignoreChanges) patch[key] = to;
+    if (to.length > 0 && !options.ignoreChanges) setOwnValue(patch, key, to);
     return;
   }
   // A dash that nothing follows is null. Models sliceElementType.
@@ -136,7 +136,7 @@ function diffListOfMaps(
       .sort((a, b) => (String(a) < String(b) ? -1 : 1));
     for (const value of gone) changes.push({ $patch: 'delete', [id]: value });
   }
-  if (changes.length > 0) patch[key] = changes;
+  if (changes.length > 0) setOwnValue(patch, key, changes);
   const sameOrder = from.length === to.length && from.every((item, i) => jsonEqual(item[id], to[i]?.[id]));
   const wanted =
     (!options.ignoreChanges && (changes.length > 0 || !sameOrder)) ||
@@ -157,7 +157,7 @@ function diffListOfScalars(
     : [...new Set(from.filter((item) => !to.includes(item)))].sort((a, b) =>
         String(a) < String(b) ? -1 : 1,
       );
-  if (additions.length > 0) patch[key] = additions;
+  if (additions.length > 0) setOwnValue(patch, key, additions);
   if (deletions.length > 0) patch[DELETE_FROM_LIST + key] = deletions;
   const wanted = deletions.length > 0 || (!options.ignoreChanges && !jsonEqual(from, to));
   if (wanted && to.length > 0) patch[SET_ORDER + key] = to;

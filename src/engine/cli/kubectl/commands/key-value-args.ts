@@ -2,6 +2,7 @@
  * Parses the `KEY=VALUE` and `KEY-` arguments that follow the resources on a command line. Models
  * pkg/cmd/util/helpers.go GetResourcesAndPairs and ParsePairs.
  */
+import { setOwnValue } from '../../../../base/lookup.ts';
 
 interface SplitArgs {
   readonly resources: readonly string[];
@@ -35,7 +36,7 @@ export function readPairs(pairs: readonly string[]): KeyChanges {
   for (const pair of pairs) {
     const equals = pair.indexOf('=');
     if (equals < 0) remove.push(pair.slice(0, -1));
-    else set[pair.slice(0, equals)] = pair.slice(equals + 1);
+    else setOwnValue(set, pair.slice(0, equals), pair.slice(equals + 1));
   }
   return { set, remove };
 }
