@@ -116,3 +116,19 @@ test('a snapshot that waits for storage is no hang', () => {
   wait(60_000);
   expect(heard).toEqual([]);
 });
+
+test('a step that hangs in a replay is noticed after 30 seconds', () => {
+  const { port, heard, wait, say } = watched();
+  port.post({
+    kind: 'start',
+    id: 1,
+    record: { version: 2, seed: 1, preset: 'standard', steps: [] },
+    untilUs: 0,
+  });
+  say({ kind: 'started', id: 1, roster: [], links: [], charts: [], epochSeconds: 0, branch: 'main' });
+  say({ kind: 'step-begun', count: 1 });
+  wait(29_000);
+  expect(heard).not.toContain('hang');
+  wait(2_000);
+  expect(heard).toContain('hang');
+});

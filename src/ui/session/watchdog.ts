@@ -13,6 +13,8 @@ const BUSY_AFTER_MS = 2_000;
 const HANG_AFTER_MS = 10_000;
 /** A start is silent while the engine's code loads, which takes long on a slow network. */
 const START_HANG_AFTER_MS = 120_000;
+/** A replay reports its progress, but a step may still have to load a small module. */
+const REPLAY_HANG_AFTER_MS = 30_000;
 /** A look that comes later than this tells of a busy machine or a page that stood still, and not of the engine. */
 const LOOK_MAX_IN_MS = 500;
 
@@ -30,6 +32,7 @@ export function watchPort(port: EnginePort, options: WatchdogOptions): EnginePor
   /** From a start until the first trace of its world: `started` comes before the replay. */
   let starting = false;
   let hasStarted = false;
+  let startLimitInMs = START_HANG_AFTER_MS;
   let busy = false;
   /** The latest `run` without a response, or 0. An update for an earlier command must not end the wait for it. */
   let openRunId = 0;
@@ -44,7 +47,7 @@ export function watchPort(port: EnginePort, options: WatchdogOptions): EnginePor
     lastLookMs = now;
     if (waitedInMs < 0) return;
     waitedInMs += sinceInMs;
-    if (waitedInMs > (starting ? START_HANG_AFTER_MS : HANG_AFTER_MS)) {
+    if (waitedInMs > (starting ? startLimitInMs : HANG_AFTER_MS)) {
       waitedInMs = -1;
       setBusy(false);
       options.onHang();
@@ -64,12 +67,14 @@ export function watchPort(port: EnginePort, options: WatchdogOptions): EnginePor
       if (command.kind === 'start') {
         starting = true;
         hasStarted = false;
+        startLimitInMs = START_HANG_AFTER_MS;
       }
       port.post(command);
     },
     onUpdate: (listen) =>
       port.onUpdate((update: Update) => {
         if (update.kind === 'started') hasStarted = true;
+        if (update.kind === 'step-begun' && hasStarted) startLimitInMs = REPLAY_HANG_AFTER_MS;
         if (update.kind === 'broken' || (hasStarted && update.kind === 'trace')) starting = false;
         if (update.kind === 'broken' || ('id' in update && update.id >= openRunId)) openRunId = 0;
         waitedInMs = starting || openRunId > 0 || isInterim(update) ? 0 : -1;
