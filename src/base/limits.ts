@@ -42,3 +42,10 @@ export const formatCount = (count: number): string => String(count).replace(/\B(
 /** Names a limit in a message, so that nobody takes it for one of Kubernetes. */
 export const describeLimit = (count: number, what: string): string =>
   `Kube Orrery's limit of ${formatCount(count)} ${what}`;
+
+/** The error for an interval that would keep the engine busy. Zero selects the default. */
+export function intervalError(field: string, intervalInMs: number): string | undefined {
+  return intervalInMs > 0 && intervalInMs < LIMITS.shortestIntervalInMs
+    ? `${field} is shorter than ${describeLimit(LIMITS.shortestIntervalInMs, 'ms')}`
+    : undefined;
+}

@@ -1,5 +1,5 @@
 /** alertmanager.yml: the tree of routes, receivers, and rules of inhibition. Models config/config.go and dispatch/route.go of Alertmanager. */
-import { intervalError } from '../../prometheus/config/interval.ts';
+import { intervalError } from '../../../../../base/limits.ts';
 import { parseManifestValue } from '../../../../../kube/manifest/manifest.ts';
 import { parseDuration } from '../../../../../protocol/addons/prometheus-operator/duration.ts';
 import { isObject, type JsonObject } from '../../../../../kube/json/value.ts';

@@ -1,6 +1,6 @@
 /** An entry of `scrape_configs`: read, completed from `global` and checked. Models config/config.go (ScrapeConfig) of Prometheus. */
 import { lookupTable } from '../../../../../base/lookup.ts';
-import { intervalError } from './interval.ts';
+import { intervalError } from '../../../../../base/limits.ts';
 import { parseDuration } from '../../../../../protocol/addons/prometheus-operator/duration.ts';
 import { isObject, type JsonObject } from '../../../../../kube/json/value.ts';
 import { encodeBase64 } from '../../../../../base/encoding/base64.ts';

@@ -1,6 +1,6 @@
 /** prometheus.yml as a whole. Models config/config.go of Prometheus. */
 import { ownValue } from '../../../../../base/lookup.ts';
-import { intervalError } from './interval.ts';
+import { intervalError } from '../../../../../base/limits.ts';
 import { fromPathGlob } from '../../../../../base/pattern/dialects.ts';
 import { tryPattern } from '../../../../../base/pattern/pattern.ts';
 import { parseManifestValue } from '../../../../../kube/manifest/manifest.ts';

@@ -1,5 +1,5 @@
 /** Files of rules: read and checked. Models model/rulefmt of Prometheus. */
-import { intervalError } from '../config/interval.ts';
+import { intervalError } from '../../../../../base/limits.ts';
 import { parseDuration } from '../../../../../protocol/addons/prometheus-operator/duration.ts';
 import { isObject, type JsonObject } from '../../../../../kube/json/value.ts';
 import { fieldsProblem, type Shape } from '../config/shape.ts';
