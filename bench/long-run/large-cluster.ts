@@ -66,7 +66,12 @@ export function runLargeCluster(fullPods: number, scale: number): Promise<void> 
     const inUsePeakInMb = await meter.peakInMb(async () => {
       const frames = await timeLiveFrames(page);
       const command = { line: 'kubectl get deployment/web --show-labels', output: 'app=web' };
-      inUse = { frames, kubectl_ms: Math.round((await timeCommand(page, command)).pageInMs) };
+      // A command that times out is a result too, and must not cost the row its other figures.
+      const kubectlFigures = await timeCommand(page, command).then(
+        ({ pageInMs }) => ({ kubectl_ms: Math.round(pageInMs) }),
+        (error: Error) => ({ kubectl_error: error.message.split('\n', 1)[0] }),
+      );
+      inUse = { frames, ...kubectlFigures };
     });
     await page.evaluate(() => window.__orrery.playhead.pause());
     print(`pods-${fullPods}`, {
