@@ -1,5 +1,4 @@
 import type { ChangeChunk } from '../base/encoding/change-log.ts';
-import type { JsonChange } from '../base/encoding/json-change.ts';
 import type { Hash64 } from '../base/hashing/hash.ts';
 import type { JournalEntry, SessionRecord } from './action.ts';
 import type { ChartPicture, ViewState, RuleTraversal } from './view-state.ts';
@@ -82,11 +81,12 @@ export interface ViewStateAt {
   readonly viewState: ViewState;
 }
 
-/** How a part's face differs from the one told before it: whole ones would grow with the world, and so would their number. */
+/** How a part's view state differs from the previous one. Whole states would be too large in a big cluster. */
 export interface ViewStateChangeAt {
   readonly atUs: number;
   readonly part: PartId;
-  readonly change: JsonChange;
+  /** A `JsonChange` as JSON text. */
+  readonly json: string;
 }
 
 /** Many such changes, packed. It takes the place of those that were told one by one since the part's piece before it. */

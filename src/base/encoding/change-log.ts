@@ -1,46 +1,53 @@
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import type { JsonChange } from './json-change.ts';
 
-/** Changes that are packed together: few enough to be unpacked between two frames. */
+/** Changes per compressed piece: few enough to unpack between two frames. */
 const PIECE_LENGTH = 256;
 
-export type ChangeAt = readonly [atUs: number, change: JsonChange];
+/** A `JsonChange` is kept as JSON text, which takes a fifth of the memory of its objects. */
+export type ChangeAt = readonly [atUs: number, json: string];
 
-/** Changes as compressed JSON. The first, at `atUs`, is whole: a piece is read without those before it. */
+/** Compressed changes. The first, at `atUs`, is the whole value, so a piece can be read on its own. */
 export interface ChangeChunk {
   readonly atUs: number;
   readonly packed: Uint8Array;
 }
 
 export function changesIn({ packed }: ChangeChunk): ChangeAt[] {
-  return JSON.parse(strFromU8(inflateSync(packed))) as ChangeAt[];
+  return strFromU8(inflateSync(packed))
+    .split('\n')
+    .map((line) => {
+      const space = line.indexOf(' ');
+      return [Number(line.slice(0, space)), line.slice(space + 1)];
+    });
 }
 
 function pieceOf(changes: readonly ChangeAt[]): ChangeChunk {
-  // Left to itself it takes two megabytes for its table at every call, and finds no more with them.
-  const packed = deflateSync(strToU8(JSON.stringify(changes)), { level: 1, mem: 2 });
+  const lines = changes.map(([atUs, json]) => `${atUs} ${json}`).join('\n');
+  // By default, each call allocates a 2 MB hash table, which does not compress this data any better.
+  const packed = deflateSync(strToU8(lines), { level: 1, mem: 2 });
   return { atUs: (changes[0] as ChangeAt)[0], packed };
 }
 
-/** What became of one JSON value, by time; all but the newest changes are packed. A field that is undefined counts as absent. */
+/** The history of one JSON value. All but the newest changes are compressed. Undefined fields count as absent. */
 export class ChangeLog {
   pieces: ChangeChunk[] = [];
-  /** What comes behind the pieces. */
+  /** The uncompressed changes after the last piece. */
   loose: ChangeAt[] = [];
 
   get length(): number {
     return this.pieces.length * PIECE_LENGTH + this.loose.length;
   }
 
-  /** The value is `after` now, by this change. */
+  /** Records a change, and the value that results from it. */
   add(atUs: number, change: JsonChange, after: unknown): void {
-    this.loose.push([atUs, this.loose.length === 0 ? { set: after } : change]);
+    this.loose.push([atUs, JSON.stringify(this.loose.length === 0 ? { set: after } : change)]);
     if (this.loose.length < PIECE_LENGTH) return;
     this.pieces.push(pieceOf(this.loose));
     this.loose = [];
   }
 
-  /** What a reader lacks who has the first `count` changes. A piece takes the place of all that is loose with him. */
+  /** What a reader with the first `count` changes is missing. A piece replaces the reader's loose changes. */
   from(count: number): { readonly pieces: readonly ChangeChunk[]; readonly loose: readonly ChangeAt[] } {
     return {
       pieces: this.pieces.slice(Math.floor(count / PIECE_LENGTH)),
@@ -68,7 +75,7 @@ export class ChangeLog {
     return this.pieces.splice(0, Math.max(0, count)).length * PIECE_LENGTH;
   }
 
-  /** A log of its own with the same changes. */
+  /** An independent copy. */
   fork(): ChangeLog {
     const copy = new ChangeLog();
     copy.pieces = this.pieces.slice();

@@ -128,20 +128,30 @@ export function applyJsonChange(before: unknown, change: JsonChange): unknown {
   return copy;
 }
 
-/** `after`, but whatever in it equals its counterpart in `before` is that. */
-export function withStructuralSharing(before: unknown, after: unknown): unknown {
-  // Of two equal texts the one that is kept anyway.
+/** A value equal to `after` that reuses the equal parts of `before`, or else those of a `similar` value. */
+export function withStructuralSharing(before: unknown, after: unknown, similar?: unknown): unknown {
+  // Of two equal strings, this keeps the one that is in memory anyway.
   if (before === after) return before;
-  if (!isTree(before) || !isTree(after)) return after;
-  if (Array.isArray(before) !== Array.isArray(after)) return after;
-  const shared = (Array.isArray(after) ? [] : {}) as Record<string, unknown>;
-  let isSame = Object.keys(before).length === Object.keys(after).length;
-  for (const name in after) {
-    shared[name] = withStructuralSharing(before[name], after[name]);
-    if (shared[name] !== before[name]) isSame = false;
-  }
-  return isSame ? before : shared;
+  if (similar === after) return similar;
+  if (!isTree(after)) return after;
+  const [first, second] = [counterpartOf(after, before), counterpartOf(after, similar)];
+  if (first === undefined && second === undefined) return after;
+  // A copy has the exact size, whereas an array that grows reserves 16 more slots.
+  const shared = (Array.isArray(after) ? after.slice() : { ...after }) as Tree;
+  for (const name in after) shared[name] = withStructuralSharing(first?.[name], after[name], second?.[name]);
+  if (hasSameFields(shared, first)) return first;
+  return hasSameFields(shared, second) ? second : shared;
 }
 
-const isTree = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null;
+type Tree = Record<string, unknown>;
+
+const counterpartOf = (tree: Tree, other: unknown): Tree | undefined =>
+  isTree(other) && Array.isArray(other) === Array.isArray(tree) ? other : undefined;
+
+function hasSameFields(tree: Tree, other: Tree | undefined): boolean {
+  if (other === undefined) return false;
+  for (const name in tree) if (tree[name] !== other[name]) return false;
+  return Object.keys(tree).length === Object.keys(other).length;
+}
+
+const isTree = (value: unknown): value is Tree => typeof value === 'object' && value !== null;

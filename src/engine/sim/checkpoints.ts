@@ -7,10 +7,14 @@ import type { Checkpoint } from './simulator.ts';
  * the cost per entry stays the same.
  */
 export const CHECKPOINT_EVERY = 2000;
-const RECENT_COUNT = 16;
 /** Once a checkpoint is no longer recent, one in about this many is enough. */
 const THINNING = 4;
+/** A checkpoint's memory grows with the simulator's weight, so a large world keeps fewer of them. */
+const TOTAL_WEIGHT_MAX = 128_000;
+const COUNT_MIN = 32;
 const COUNT_MAX = 128;
+/** The share of them that is not thinned, because it was added last. */
+const RECENT_SHARE = 1 / 8;
 
 export interface SavedCheckpoint {
   readonly checkpoint: Checkpoint;
@@ -56,10 +60,13 @@ export class Checkpoints {
     if (before >= 0 && compare(this.sorted[before] as SavedCheckpoint, saved) === 0) return;
     this.sorted.splice(before + 1, 0, saved);
     this.recent.push(saved);
-    if (this.recent.length <= RECENT_COUNT) return;
-    const index = this.sorted.indexOf(this.recent.shift() as SavedCheckpoint);
-    if (this.gapWithout(index) <= THINNING * Math.max(CHECKPOINT_EVERY, weight)) this.sorted.splice(index, 1);
-    this.thinTo(COUNT_MAX);
+    const count = Math.max(COUNT_MIN, Math.min(COUNT_MAX, Math.floor(TOTAL_WEIGHT_MAX / weight)));
+    while (this.recent.length > count * RECENT_SHARE) {
+      const index = this.sorted.indexOf(this.recent.shift() as SavedCheckpoint);
+      if (this.gapWithout(index) <= THINNING * Math.max(CHECKPOINT_EVERY, weight))
+        this.sorted.splice(index, 1);
+    }
+    this.thinTo(count);
   }
 
   keepOnly(test: (saved: SavedCheckpoint) => boolean): void {

@@ -1,6 +1,6 @@
 import { ChangeLog, changesIn } from '../../base/encoding/change-log.ts';
 import type { PartId } from '../../protocol/ids.ts';
-import { applyJsonChange } from '../../base/encoding/json-change.ts';
+import { applyJsonChange, type JsonChange } from '../../base/encoding/json-change.ts';
 import type { ViewState } from '../../protocol/view-state.ts';
 import type { ActiveFault } from '../../protocol/fault.ts';
 import type { TraceEvent } from '../../protocol/trace.ts';
@@ -45,7 +45,7 @@ export class Ledger {
       this.logOf(part).pieces.push(piece);
       this.logOf(part).loose = [];
     }
-    for (const { atUs, part, change } of update.viewStates) this.logOf(part).loose.push([atUs, change]);
+    for (const { atUs, part, json } of update.viewStates) this.logOf(part).loose.push([atUs, json]);
     this.frontierUs = update.frontierUs;
     this.objects.push(...update.objects);
     this.faults.push(...update.faults);
@@ -78,8 +78,8 @@ export class Ledger {
   private *allViewStates(): Generator<ViewStateAt> {
     for (const { pieces, loose } of this.viewStates.values()) {
       let viewState: unknown;
-      const viewStates = [...pieces.flatMap(changesIn), ...loose].map(([atUs, change]) => {
-        viewState = applyJsonChange(viewState, change);
+      const viewStates = [...pieces.flatMap(changesIn), ...loose].map(([atUs, json]) => {
+        viewState = applyJsonChange(viewState, JSON.parse(json) as JsonChange);
         return { atUs, viewState: viewState as ViewState };
       });
       inOrder(viewStates, this.frontierUs);

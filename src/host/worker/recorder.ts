@@ -1,14 +1,17 @@
 import type { TraceEvent } from '../../protocol/trace.ts';
 import { EMPTY_SUMMARY, extendSummary, type TraceSummary } from '../../protocol/trace-summary.ts';
 import type { FaultsAt, ObjectAt, TraceUpdate } from '../../protocol/update.ts';
-import type { SavedCheckpoint, Simulator, World } from '../../engine/world/world.ts';
+import type { SavedCheckpoint, Simulator, Timeline, World } from '../../engine/world/world.ts';
 import { EventSampler } from './event-sampler.ts';
 import { eventForPage } from './page-event.ts';
 import { ViewStateLogs } from './view-state-logs.ts';
 import { viewStateOf } from './view-state-of.ts';
 import { ViewStateThrottle } from './view-state-throttle.ts';
 
-/** The window's start stays this far behind the instant that the page needs, for views that look back. */
+/**
+ * The window's start stays this far behind the instant that the page needs, for views that look back. In a
+ * busy cluster that would be several windows' worth of events, so half a window of them is enough too.
+ */
 const LOOK_BACK_IN_US = 30_000_000;
 
 export type Batch = Omit<TraceUpdate, 'kind' | 'branch' | 'rewindToUs' | 'frontierUs' | 'hash'>;
@@ -156,13 +159,17 @@ export class Recorder {
    * Moves the window's start forward once the window holds about `eventsMax` events, and returns the new
    * start. It moves by half a window at a time, because the page has to rebuild its indexes.
    */
-  slide(latest: SavedCheckpoint, keepFromUs: number, eventsMax: number): number | undefined {
+  slide(timeline: Timeline, keepFromUs: number, eventsMax: number): number | undefined {
     const { window } = this;
+    const latest = timeline.lastCheckpoint;
     if (window === null) return undefined;
     const { start, nextStart } = window;
-    if (latest.summary.sentCount - nextStart.summary.sentCount < eventsMax / 2) return undefined;
-    const { startUs } = nextStart.summary;
-    if (nextStart !== start && startUs > keepFromUs - LOOK_BACK_IN_US) return undefined;
+    const { startUs, sentCount } = nextStart.summary;
+    const isHalfWindowOn = ({ summary }: SavedCheckpoint) => summary.sentCount - sentCount >= eventsMax / 2;
+    if (!isHalfWindowOn(latest)) return undefined;
+    const keepsEnough =
+      startUs <= keepFromUs - LOOK_BACK_IN_US || isHalfWindowOn(timeline.checkpoints.at(keepFromUs - 1));
+    if (nextStart !== start && !keepsEnough) return undefined;
     window.start = nextStart;
     window.nextStart = latest;
     if (nextStart === start) return undefined;

@@ -263,11 +263,7 @@ export class SessionHost {
   private slidBatchOf(branch: Branch, rewindToUs: number, keepFromUs: number | undefined): TraceUpdate {
     const batch = takeBatch(branch, rewindToUs);
     if (keepFromUs === undefined) return batch;
-    const dropBeforeUs = branch.recorder.slide(
-      branch.timeline.lastCheckpoint,
-      keepFromUs,
-      this.limits.windowMax,
-    );
+    const dropBeforeUs = branch.recorder.slide(branch.timeline, keepFromUs, this.limits.windowMax);
     return dropBeforeUs === undefined ? batch : { ...batch, dropBeforeUs };
   }
 

@@ -80,7 +80,7 @@ function requestOf(branch: Branch, about: EventId): UnsampledSpan['events'] {
     });
 }
 
-/** Lets a kernel go on to an instant, with what was done on the way, and tells every face that changed. */
+/** Runs a simulator to an instant, with the actions on the way, and returns every view state change. */
 function viewStatesUntil(
   simulator: Simulator,
   untilUs: number,
@@ -95,7 +95,7 @@ function viewStatesUntil(
     const viewState = viewStateOf(simulator, index);
     const change = before === undefined ? { set: viewState } : jsonChange(before, viewState);
     known.set(id, viewState);
-    if (change !== undefined) told.push({ atUs: simulator.nowUs, part: id, change });
+    if (change !== undefined) told.push({ atUs: simulator.nowUs, part: id, json: JSON.stringify(change) });
   };
   for (const [index] of simulator.present()) draw(index);
   simulator.touched.clear();

@@ -31,7 +31,7 @@ test('faces are found at every instant, however old they are and however often t
     }
     const { viewStatePieces, viewStates } = logs.take();
     for (const { piece } of viewStatePieces) track.addPiece(piece);
-    for (const { atUs, change } of viewStates) track.add(atUs, change);
+    for (const { atUs, json } of viewStates) track.add(atUs, json);
     if (round % 2 === 1) {
       // Far back, or within the newest faces, or just behind the last of a piece.
       const endOfPiece = (plain[(plain.length & ~255) - 1]?.atUs ?? 0) + 1;

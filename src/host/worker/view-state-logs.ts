@@ -78,7 +78,7 @@ export class ViewStateLogs {
       if (drawn.told === drawn.log.length) continue;
       const { pieces, loose } = drawn.log.from(drawn.told);
       for (const piece of pieces) viewStatePieces.push({ part, piece });
-      for (const [atUs, change] of loose) viewStates.push({ atUs, part, change });
+      for (const [atUs, json] of loose) viewStates.push({ atUs, part, json });
       drawn.told = drawn.log.length;
     }
     return { viewStatePieces, viewStates };

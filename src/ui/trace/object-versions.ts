@@ -5,26 +5,34 @@ import { insertSorted, lastUpTo } from './sorted-index.ts';
 
 const timeOf = (entry: ObjectAt) => entry.atUs;
 const NONE: readonly never[] = [];
+const PEER_VERSIONS_MAX = 8;
 
 /** The versions of the API objects, by key and by time. */
 export class ObjectVersions {
   /** Every write and deletion, oldest first. */
   readonly all: ObjectAt[] = [];
   readonly #byKey = new Map<string, ObjectAt[]>();
-  readonly #newestOfKind = new Map<string, unknown>();
-  #sortedKeys: readonly string[] | null = null;
+  /** By kind and version number: the third version of a Pod resembles the third version of the Pod before. */
+  readonly #newestPeers = new Map<string, unknown>();
+  /** The keys of `#byKey`. New ones are appended, and sorting an almost sorted list takes linear time. */
+  #keys: string[] = [];
+  #areKeysSorted = true;
 
-  /** Each version arrives as a full copy, so it is made to share what it can with a similar one. */
+  /** Each version arrives as a full copy, so it is made to share what it can with its predecessor and a peer. */
   add({ atUs, key, object }: ObjectAt): void {
-    const kind = key.slice(0, key.indexOf('/'));
-    const last = this.#byKey.get(key)?.at(-1);
-    const shared = withStructuralSharing(last?.object ?? this.#newestOfKind.get(kind), object);
-    if (last === undefined) this.#newestOfKind.set(kind, shared);
+    const history = this.historyOf(key);
+    const last = history.at(-1);
+    const peer = `${key.slice(0, key.indexOf('/'))} ${Math.min(history.length, PEER_VERSIONS_MAX)}`;
+    const shared = withStructuralSharing(last?.object, object, this.#newestPeers.get(peer));
+    if (shared !== null) this.#newestPeers.set(peer, shared);
     this.#insert({ atUs, key: last?.key ?? key, object: shared });
   }
 
   #insert(version: ObjectAt): void {
-    if (!this.#byKey.has(version.key)) this.#sortedKeys = null;
+    if (!this.#byKey.has(version.key)) {
+      this.#keys.push(version.key);
+      this.#areKeysSorted = false;
+    }
     insertSorted(listOf(this.#byKey, version.key), version, timeOf);
     insertSorted(this.all, version, timeOf);
   }
@@ -38,7 +46,7 @@ export class ObjectVersions {
   cut(us: number): void {
     cutLists(this.#byKey, us);
     this.all.length = keptCount(this.all, us);
-    this.#sortedKeys = null;
+    this.#keys = this.#keys.filter((key) => this.#byKey.has(key));
   }
 
   historyOf(key: string): readonly ObjectAt[] {
@@ -53,7 +61,8 @@ export class ObjectVersions {
   /** The objects that exist at `us` and whose key begins with `prefix`, sorted by key. */
   listAt(us: number, prefix: string): readonly ObjectAt[] {
     const found: ObjectAt[] = [];
-    const keys = (this.#sortedKeys ??= [...this.#byKey.keys()].sort());
+    const keys = this.#areKeysSorted ? this.#keys : this.#keys.sort();
+    this.#areKeysSorted = true;
     for (let i = firstFrom(keys, prefix); keys[i]?.startsWith(prefix) === true; i += 1) {
       const version = this.at(keys[i] as string, us);
       if (version !== undefined) found.push(version);

@@ -97,7 +97,7 @@ export class TraceWindow {
     else if (update.rewindToUs >= 0) this.#dropFrom(update.rewindToUs, update.keptEvents);
     for (const event of update.events) this.#add(this.#texts.in(event));
     for (const { part, piece } of update.viewStatePieces ?? []) this.#trackOf(part).addPiece(piece);
-    for (const { atUs, part, change } of update.viewStates) this.#trackOf(part).add(atUs, change);
+    for (const { atUs, part, json } of update.viewStates) this.#trackOf(part).add(atUs, json);
     for (const version of update.objects) this.#objects.add(version);
     for (const faults of update.faults) insertSorted(this.#faults, faults, timeOf);
     if (update.sampled !== undefined) this.#addSampled(update.sampled);

@@ -1,58 +1,52 @@
 /** The history of one part's view state. Each state is built only when it is read. */
 import { type ChangeAt, ChangeLog, changesIn, type ChangeChunk } from '../../base/encoding/change-log.ts';
-import { applyJsonChange, type JsonChange } from '../../base/encoding/json-change.ts';
 import type { ViewState } from '../../protocol/view-state.ts';
 import type { ViewStateAt } from '../../protocol/update.ts';
 import { countUpTo, lastUpTo } from './sorted-index.ts';
+import { ViewStateRun } from './view-state-run.ts';
 
-/** Old pieces that stay open: whoever asks for the same instant again must get the same object, or React would never come to rest. */
+/** Old pieces stay unpacked, because React renders forever unless the same instant gives the same object. */
 const OPEN_MAX = 16;
 
 const timeOfChange = (change: ChangeAt) => change[0];
 const timeOfPiece = (piece: ChangeChunk) => piece.atUs;
 
-/** Changes of which the first is whole, and the faces that they make, as far as somebody has asked. */
-interface Run {
-  readonly changes: readonly ChangeAt[];
-  readonly viewStates: ViewState[];
-}
-
-/** How one part looked, from the first instant on. Faces change dozens of times a second and few are ever looked at: each is made when it is asked for. */
+/** A part's view state changes dozens of times a second, and few of those states are ever shown. */
 export class ViewStateTrack {
   readonly #log = new ChangeLog();
-  #newest: Run = { changes: this.#log.loose, viewStates: [] };
-  readonly #open = new Map<ChangeChunk, Run>();
+  #newest = new ViewStateRun(this.#log.loose);
+  readonly #open = new Map<ChangeChunk, ViewStateRun>();
 
   get isEmpty(): boolean {
     return this.#log.length === 0;
   }
 
-  add(atUs: number, change: JsonChange): void {
-    this.#log.loose.push([atUs, change]);
+  add(atUs: number, json: string): void {
+    this.#log.loose.push([atUs, json]);
   }
 
-  /** Takes the place of the changes that came one by one since the piece before it. */
+  /** Replaces the loose changes since the previous piece. */
   addPiece(piece: ChangeChunk): void {
     this.#log.pieces.push(piece);
     this.#log.loose = [];
-    this.#newest = { changes: this.#log.loose, viewStates: [] };
+    this.#newest = new ViewStateRun(this.#log.loose);
   }
 
-  /** The face at an instant; the same object for as long as it is shown. */
+  /** The view state at an instant. It is the same object for as long as it is shown. */
   at(us: number): ViewState | undefined {
     const isOld = (this.#log.loose[0]?.[0] ?? Number.POSITIVE_INFINITY) > us;
     const piece = isOld ? lastUpTo(this.#log.pieces, us, timeOfPiece) : undefined;
     const run = piece === undefined ? this.#newest : this.#opened(piece);
     const count = countUpTo(run.changes, us, timeOfChange);
-    return count === 0 ? undefined : viewStateIn(run, count - 1).viewState;
+    return count === 0 ? undefined : run.stateAt(count - 1);
   }
 
-  /** The first face that is so while the one before it was not. What comes and goes within a piece may be passed over. */
+  /** The first state that passes `isSo` after one that did not. It may miss a turn that ends within a piece. */
   firstTurn(isSo: (viewState: ViewState) => boolean): ViewStateAt | undefined {
-    let before: Run | undefined;
+    let before: ViewStateRun | undefined;
     for (const run of this.#runs()) {
-      const isFirstSo = isSo(viewStateIn(run, 0).viewState);
-      if (isFirstSo && before !== undefined) return firstIn(before, isSo) ?? viewStateIn(run, 0);
+      const isFirstSo = isSo(run.stateAt(0));
+      if (isFirstSo && before !== undefined) return firstIn(before, isSo) ?? run.entryAt(0);
       before = isFirstSo ? undefined : run;
     }
     return before && firstIn(before, isSo);
@@ -66,19 +60,16 @@ export class ViewStateTrack {
       const piece = pieces[i];
       const run = piece === undefined ? this.#newest : runOf(piece);
       for (let place = countUpTo(run.changes, us - 1, timeOfChange); place < run.changes.length; place += 1)
-        yield viewStateIn(run, place);
+        yield run.entryAt(place);
     }
   }
 
   /** Forgets everything at or after `us`. */
   cut(us: number): void {
-    const { changes, viewStates } = this.#newest;
     this.#log.cut(us);
     const { loose } = this.#log;
-    this.#newest = {
-      changes: loose,
-      viewStates: loose[0] === changes[0] ? viewStates.slice(0, loose.length) : [],
-    };
+    const isPrefix = loose[0] === this.#newest.changes[0];
+    this.#newest = isPrefix ? this.#newest.shortenedTo(loose) : new ViewStateRun(loose);
     this.#closeDropped();
   }
 
@@ -92,12 +83,12 @@ export class ViewStateTrack {
     for (const piece of this.#open.keys()) if (!this.#log.pieces.includes(piece)) this.#open.delete(piece);
   }
 
-  *#runs(): Generator<Run> {
+  *#runs(): Generator<ViewStateRun> {
     for (const piece of this.#log.pieces) yield runOf(piece);
     if (this.#log.loose.length > 0) yield this.#newest;
   }
 
-  #opened(piece: ChangeChunk): Run {
+  #opened(piece: ChangeChunk): ViewStateRun {
     let run = this.#open.get(piece);
     if (run !== undefined) return run;
     this.#open.set(piece, (run = runOf(piece)));
@@ -106,16 +97,9 @@ export class ViewStateTrack {
   }
 }
 
-const runOf = (piece: ChangeChunk): Run => ({ changes: changesIn(piece), viewStates: [] });
+const runOf = (piece: ChangeChunk): ViewStateRun => new ViewStateRun(changesIn(piece));
 
-function viewStateIn({ changes, viewStates }: Run, place: number): ViewStateAt {
-  while (viewStates.length <= place)
-    viewStates.push(
-      applyJsonChange(viewStates.at(-1), (changes[viewStates.length] as ChangeAt)[1]) as ViewState,
-    );
-  return { atUs: (changes[place] as ChangeAt)[0], viewState: viewStates[place] as ViewState };
-}
-
-function firstIn(run: Run, isSo: (viewState: ViewState) => boolean): ViewStateAt | undefined {
-  return run.changes.map((_, place) => viewStateIn(run, place)).find(({ viewState }) => isSo(viewState));
+function firstIn(run: ViewStateRun, isSo: (viewState: ViewState) => boolean): ViewStateAt | undefined {
+  const index = run.changes.findIndex((_, i) => isSo(run.stateAt(i)));
+  return index < 0 ? undefined : run.entryAt(index);
 }

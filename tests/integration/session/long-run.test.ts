@@ -160,3 +160,15 @@ test('heavy traffic keeps running, and dropped requests can still be looked at c
   expect(closeUp).toEqual(await answerTo(whole, span, 'close-up'));
   expect(short.state.branches[0]?.journal).toHaveLength(1);
 });
+
+test('the window stays bounded when half a minute holds more events than it may have', async () => {
+  const limits: TraceLimits = { storedMax: 40_000, windowMax: 8_000 };
+  const session = await play(
+    limits,
+    [[15, kubectl('kubectl create deployment web --image=nginx --replicas=200')]],
+    15,
+  );
+  await playTo(session, 30 * SECOND, SECOND / 2);
+  expect(session.trace.startUs).toBeGreaterThan(15 * SECOND);
+  expect(session.trace.startUs).toBeLessThan(session.playhead.us);
+});

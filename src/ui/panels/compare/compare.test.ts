@@ -46,7 +46,7 @@ function traceOf(change: Partial<TraceUpdate>): TraceWindow {
   return trace;
 }
 
-const viewState = (made: ViewState) => ({ atUs: 1, part: made.id, change: { set: made } });
+const viewState = (made: ViewState) => ({ atUs: 1, part: made.id, json: JSON.stringify({ set: made }) });
 const stored = (object: ReturnType<typeof pod>, atUs = 1) => ({
   atUs,
   key: `pods/default/${object.metadata.name}`,

@@ -24,7 +24,7 @@ const member = (atUs: number, revision: number) => {
   return {
     atUs,
     part: viewState.id,
-    change: { set: { ...viewState, detail: { ...viewState.detail, revision } } },
+    json: JSON.stringify({ set: { ...viewState, detail: { ...viewState.detail, revision } } }),
   };
 };
 trace.apply({

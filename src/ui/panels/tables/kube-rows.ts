@@ -12,6 +12,12 @@ export interface KubeListing {
   readonly text: string;
 }
 
+/** Sorts objects as their rows are printed, so that the first rows can be printed without the rest. */
+export function inPrintedOrder({ order }: Printer, objects: readonly ObjectNow[]): readonly ObjectNow[] {
+  if (order === undefined) return objects;
+  return objects.toSorted((a, b) => order(a.object as KubeObject, b.object as KubeObject));
+}
+
 /** What `kubectl get` prints for these objects at `unixUs`, as cells and as text. */
 export function listingOf(
   printer: Printer,

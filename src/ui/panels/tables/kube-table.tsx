@@ -8,13 +8,16 @@ import { highlightHandlers, isHighlighted } from '../../session/highlight.ts';
 import { objectSelection } from '../../session/inspection.ts';
 import type { KubeListing } from './kube-rows.ts';
 import css from './tables.module.css';
-import { useRowLimit } from './use-row-limit.ts';
+import type { RowLimit } from './use-row-limit.ts';
 
 interface KubeTableProps {
   readonly label: string;
   /** The command whose output this is. */
   readonly line: string;
+  /** Only the rows that are rendered. */
   readonly listing: KubeListing;
+  readonly rowCount: number;
+  readonly endRef: RowLimit['endRef'];
   /** Shown before the command. */
   readonly picker?: ReactNode;
   /** Controls at the right of the command. */
@@ -33,6 +36,8 @@ export function KubeTable({
   label,
   line,
   listing,
+  rowCount,
+  endRef,
   picker,
   toggles,
   empty,
@@ -42,9 +47,7 @@ export function KubeTable({
 }: KubeTableProps) {
   const t = useText();
   const us = useSessionState((state) => state.playheadUs);
-  const selected = useSessionState((state) => state.selection?.id);
-  const { limit, endRef } = useRowLimit(listing.rows.findIndex(({ key }) => key === selected));
-  const hasMore = listing.rows.length > limit;
+  const hasMore = rowCount > listing.rows.length;
   return (
     <section
       className={css.pane}
@@ -65,7 +68,7 @@ export function KubeTable({
       {listing.rows.length === 0 ? (
         <div className={css.empty}>{empty}</div>
       ) : (
-        <table className={css.table} aria-rowcount={listing.rows.length + 1}>
+        <table className={css.table} aria-rowcount={rowCount + 1}>
           <thead>
             <tr>
               {listing.headers.map((header) => (
@@ -75,7 +78,7 @@ export function KubeTable({
               ))}
             </tr>
           </thead>
-          <Rows listing={listing} limit={limit} shapeOf={shapeOf} subjectOf={subjectOf} />
+          <Rows listing={listing} shapeOf={shapeOf} subjectOf={subjectOf} />
         </table>
       )}
       {hasMore && <div ref={endRef} className={css.more} />}
@@ -84,14 +87,14 @@ export function KubeTable({
   );
 }
 
-type RowsProps = Pick<KubeTableProps, 'listing' | 'shapeOf' | 'subjectOf'> & { readonly limit: number };
+type RowsProps = Pick<KubeTableProps, 'listing' | 'shapeOf' | 'subjectOf'>;
 
 /** A row renders again only when its own cells change. */
-const Rows = memo(function Rows({ listing, limit, shapeOf, subjectOf }: RowsProps) {
+const Rows = memo(function Rows({ listing, shapeOf, subjectOf }: RowsProps) {
   const headers = listing.headers.join('\n');
   return (
     <tbody>
-      {listing.rows.slice(0, limit).map((row) => (
+      {listing.rows.map((row) => (
         <KubeRow
           key={row.key}
           cells={row.cells.join('\n')}

@@ -6,11 +6,12 @@ import { useText } from '../../kit/i18n.ts';
 import { useObjects, useSession, useSessionState } from '../../session/hooks.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import { SendRequests } from '../inspector/send-requests.tsx';
-import { listingOf } from './kube-rows.ts';
+import { inPrintedOrder, listingOf } from './kube-rows.ts';
 import { FlagToggle, KubeTable } from './kube-table.tsx';
 import { ALL_NAMESPACES, eventSubject, printerFor, tableScope } from './listed-resources.ts';
 import css from './tables.module.css';
 import './texts.ts';
+import { useRowLimit } from './use-row-limit.ts';
 
 const US_PER_SECOND = 1_000_000;
 
@@ -41,12 +42,16 @@ export function ResourceTable({ resource, listed, label, picker, empty }: Resour
   );
   const withNamespace = resource.namespaced && namespace === ALL_NAMESPACES;
   const printer = printerFor(resource);
+  const ordered = useMemo(() => inPrintedOrder(printer, shown), [printer, shown]);
+  const selected = useSessionState((state) => state.selection?.id);
+  const { limit, endRef } = useRowLimit(ordered.findIndex(({ key }) => key === selected));
+  const rendered = useMemo(() => ordered.slice(0, limit), [ordered, limit]);
   const listing = useMemo(
-    () => listingOf(printer, shown, second * US_PER_SECOND, { wide, withNamespace }),
-    [printer, shown, second, wide, withNamespace],
+    () => listingOf(printer, rendered, second * US_PER_SECOND, { wide, withNamespace }),
+    [printer, rendered, second, wide, withNamespace],
   );
   const rowProps = useMemo(() => {
-    const byKey = new Map(shown.map(({ key, object }) => [key, object as KubeObject]));
+    const byKey = new Map(rendered.map(({ key, object }) => [key, object as KubeObject]));
     const statusHeader = printer.columns.some((column) => column.name === 'Status') ? 'STATUS' : 'READY';
     return {
       shapeOf: (key: string, header: string, cell: string) => {
@@ -59,7 +64,7 @@ export function ResourceTable({ resource, listed, label, picker, empty }: Resour
         return (event && eventSubject(event, listed)) ?? key;
       },
     };
-  }, [shown, printer, name, listed]);
+  }, [rendered, printer, name, listed]);
   const isDefault = !resource.namespaced || namespace === 'default';
   const scope = isDefault ? '' : withNamespace ? ' -A' : ` -n ${namespace}`;
   const word = findResource(resource.plural)?.group === resource.group ? resource.plural : name;
@@ -69,6 +74,8 @@ export function ResourceTable({ resource, listed, label, picker, empty }: Resour
       label={label}
       line={`kubectl get ${word}${scope}${wide ? ' -o wide' : ''}`}
       listing={listing}
+      rowCount={shown.length}
+      endRef={endRef}
       {...rowProps}
       picker={picker}
       toggles={

@@ -2,7 +2,7 @@ import { useCallback, useState } from 'react';
 
 const FIRST_ROWS = 60;
 
-interface RowLimit {
+export interface RowLimit {
   readonly limit: number;
   /** For a marker below the rendered rows. The limit doubles when it scrolls into view. */
   readonly endRef: (element: Element | null) => (() => void) | undefined;

@@ -78,7 +78,7 @@ class Story {
   }
 
   viewState(atUs: number, viewState: ViewState): void {
-    this.viewStates.push({ atUs, part: viewState.id, change: { set: viewState } });
+    this.viewStates.push({ atUs, part: viewState.id, json: JSON.stringify({ set: viewState }) });
   }
 }
 

@@ -30,7 +30,7 @@ export function etcdTraceOf(
       viewStates.push({
         atUs,
         part,
-        change: { set: simulator.partAt(at).viewState(simulator.states[at], atUs) },
+        json: JSON.stringify({ set: simulator.partAt(at).viewState(simulator.states[at], atUs) }),
       });
     }
   }
