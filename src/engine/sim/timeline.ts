@@ -10,6 +10,10 @@ const PROGRESS_EVERY = 256;
 /** Summarizes the trace up to now, given the checkpoint before. It is undefined at the start of the world. */
 export type Summarizer = (simulator: Simulator, before: SavedCheckpoint | undefined) => TraceSummary;
 
+/** Above this weight, the world's state takes so much memory that fewer events are kept. */
+const HEAVY_WEIGHT = 1_000;
+const WINDOW_SHARE_MIN = 0.4;
+
 /** Where the simulator stands, relative to the journal and the checkpoints. */
 interface Cursor {
   /** The last checkpoint that it passed. */
@@ -30,7 +34,7 @@ export class Timeline {
   journal: JournalEntry[] = [];
   /** The simulator has run up to and including this instant. */
   frontierUs = 0;
-  /** The trace keeps between half this many events and this many. */
+  /** The trace keeps between half this many events and this many, times `windowShare`. */
   storedMax = Number.POSITIVE_INFINITY;
   /** The events before it are dropped next. */
   private dropPoint: SavedCheckpoint;
@@ -62,6 +66,11 @@ export class Timeline {
   /** The latest instant that was ever computed on this branch. */
   get reachedUs(): number {
     return Math.max(this.furthestUs, this.frontierUs);
+  }
+
+  /** The share of the limits on stored events that applies to a world of this size. */
+  get windowShare(): number {
+    return Math.max(WINDOW_SHARE_MIN, Math.min(1, HEAVY_WEIGHT / this.simulator.weight));
   }
 
   /** The last checkpoint at or before the frontier. */
@@ -252,7 +261,8 @@ export class Timeline {
     cursor.from = { checkpoint: simulator.checkpoint(), acted: cursor.acted, summary };
     cursor.stepsSince = 0;
     if (simulator.nowUs < this.keepsUntilUs) this.checkpoints.add(cursor.from, simulator.weight);
-    if (simulator.trace.length - this.dropPoint.checkpoint.traceLength < this.storedMax / 2) return;
+    const sinceDropPoint = simulator.trace.length - this.dropPoint.checkpoint.traceLength;
+    if (sinceDropPoint < (this.storedMax * this.windowShare) / 2) return;
     this.dropEventsBefore(this.dropPoint);
     this.dropPoint = cursor.from;
   }

@@ -53,8 +53,8 @@ export function reach(branch: RecordedTimeline, atUs: number, isSeek = false): v
 }
 
 /** Whether the branch up to a checkpoint is short enough to be recomputed from its beginning. */
-export const isShort = ({ storedMax }: Timeline, { checkpoint }: SavedCheckpoint): boolean =>
-  checkpoint.traceLength < storedMax / 2;
+export const isShort = ({ storedMax, windowShare }: Timeline, { checkpoint }: SavedCheckpoint): boolean =>
+  checkpoint.traceLength < (storedMax * windowShare) / 2;
 
 /** The checkpoint at which a window that includes `atUs` begins. */
 export function startFor(timeline: Timeline, atUs: number, isSeek: boolean): SavedCheckpoint {

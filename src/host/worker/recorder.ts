@@ -165,7 +165,8 @@ export class Recorder {
     if (window === null) return undefined;
     const { start, nextStart } = window;
     const { startUs, sentCount } = nextStart.summary;
-    const isHalfWindowOn = ({ summary }: SavedCheckpoint) => summary.sentCount - sentCount >= eventsMax / 2;
+    const half = (eventsMax * timeline.windowShare) / 2;
+    const isHalfWindowOn = ({ summary }: SavedCheckpoint) => summary.sentCount - sentCount >= half;
     if (!isHalfWindowOn(latest)) return undefined;
     const keepsEnough =
       startUs <= keepFromUs - LOOK_BACK_IN_US || isHalfWindowOn(timeline.checkpoints.at(keepFromUs - 1));

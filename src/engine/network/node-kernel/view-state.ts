@@ -1,5 +1,5 @@
 /** The view state of a node's Linux kernel. */
-import { memoizeByIdentity } from '../../../base/collections/memo.ts';
+import { memoizeByIdentity, memoizeRecent } from '../../../base/collections/memo.ts';
 import type { SortedMap } from '../../../base/collections/sorted-map.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { ViewState } from '../../../protocol/view-state.ts';
@@ -8,8 +8,14 @@ import type { NodeKernelConfig, NodeKernelState } from './types.ts';
 
 const CONNECTIONS_MAX = 8;
 
-/** Listeners are keyed as `tcp 10.244.1.5:80`. They change rarely, the view state with every connection. */
-const listeningPortsOf = memoizeByIdentity((listeners: SortedMap<PartId>) => {
+/**
+ * Listeners change rarely, the view state with every connection. Only a node's latest result is cached,
+ * because each one has all of its Pods and old versions of the listeners stay in memory.
+ */
+const cacheOf = memoizeByIdentity((_: NodeKernelConfig) => memoizeRecent(1, listeningPortsOf));
+
+/** Listeners are keyed as `tcp 10.244.1.5:80`. */
+function listeningPortsOf(listeners: SortedMap<PartId>): Record<string, number[]> {
   const ports: Record<string, number[]> = {};
   for (const key of listeners.keys()) {
     if (!key.startsWith('tcp ')) continue;
@@ -17,7 +23,7 @@ const listeningPortsOf = memoizeByIdentity((listeners: SortedMap<PartId>) => {
     (ports[key.slice('tcp '.length, colon)] ??= []).push(Number(key.slice(colon + 1)));
   }
   return ports;
-});
+}
 
 const requestsOf = memoizeByIdentity((log: NodeKernelState['requests']) => log.map(({ request }) => request));
 
@@ -48,7 +54,7 @@ export function nodeKernelViewState(config: NodeKernelConfig, state: NodeKernelS
       })),
       pods: state.pods.size,
       translations: state.translations,
-      listening: listeningPortsOf(state.sockets.listeners),
+      listening: cacheOf(config)(state.sockets.listeners),
       requests: requestsOf(state.requests),
     },
   };
