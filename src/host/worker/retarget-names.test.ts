@@ -22,7 +22,8 @@ const kubectl = (line: string): Action => ({ kind: 'kubectl', session: 't1', lin
 /** The journal that the actions leave, each seeing the ones before it. */
 function journalOf(actions: readonly Action[], writes: readonly ObjectAt[] = SHOP): readonly Action[] {
   const journal: JournalEntry[] = [];
-  for (const action of actions) journal.push({ atUs: 2, action: retargetNames(action, () => writes, journal) });
+  for (const action of actions)
+    journal.push({ atUs: 2, action: retargetNames(action, () => writes, journal) });
   return journal.map(({ action }) => action);
 }
 

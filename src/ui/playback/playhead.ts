@@ -206,16 +206,17 @@ export class Playhead {
     if (size === 'storyStep' && direction === 1)
       this.#move(Math.max(fromUs, storyStepAt(this.#storySteps, fromUs)?.standUs ?? 0));
     const next = stepFrom(this.#stepPoints(size), this.us, direction);
-    if (next === undefined) {
-      const { startUs } = this.#options.trace;
-      if (direction === 1 && (size !== 'storyStep' || this.#goesOn())) this.#searchAhead(size);
-      else if (direction === -1 && startUs > 0) this.seek(startUs - 1);
-      else this.#changed();
-      return;
-    }
+    if (next === undefined) return this.#stepBeyondTrace(direction, size);
     this.#lastStep = { fromUs, toUs: next, key: `${direction}${size}` };
     this.ambient = false;
     this.seek(next);
+  }
+
+  #stepBeyondTrace(direction: 1 | -1, size: StepSize): void {
+    const { startUs } = this.#options.trace;
+    if (direction === 1 && (size !== 'storyStep' || this.#goesOn())) this.#searchAhead(size);
+    else if (direction === -1 && startUs > 0) this.seek(startUs - 1);
+    else this.#changed();
   }
 
   /** Something was done, and the trace does not know of it yet. */
