@@ -23,7 +23,9 @@ describe('compilePattern', () => {
       random.next() < 0.3 ? `${sequence(depth)}|${sequence(depth)}` : sequence(depth);
     for (let n = 0; n < 2000; n += 1) {
       const [source, flags] = [expression(2), random.pick(['', 'i', 'm', 's'])];
-      const text = Array.from({ length: random.between(0, 8) }, () => random.pick([...'aab \n'])).join('');
+      const text = Array.from({ length: random.between(0, 8) }, () => random.pick('aab \n'.split(''))).join(
+        '',
+      );
       const expected = [...text.matchAll(new RegExp(source, `${flags}g`))].map((m) => [m.index, m[0]]);
       const found = compiled(source, flags).findAll(text);
       expect(

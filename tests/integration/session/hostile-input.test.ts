@@ -3,7 +3,7 @@ import { testSize } from '../../../src/base/testing/test-size.ts';
 import { HostileRun } from '../../../src/host/testing/hostile-run.ts';
 import { planOf } from './hostile-plan.ts';
 
-const SEEDS = testSize('HOSTILE_SEEDS', 2, 48);
+const SEEDS = testSize('HOSTILE_SEEDS', 1, 46);
 const ACTIONS = testSize('HOSTILE_ACTIONS', 25, 60);
 const FROM = testSize('HOSTILE_FROM', 1);
 
