@@ -108,8 +108,8 @@ test('a short run gets no snapshot, and a long one gets the next only when it ha
   await long.start(STEPS, END_US);
   await long.save(END_US);
   expect(await long.save(END_US)).toBe(false);
-  await long.ask({ kind: 'open-at', atUs: END_US + 80 * SECOND }, 'trace');
-  expect(await long.save(END_US + 80 * SECOND)).toBe(true);
+  await long.ask({ kind: 'open-at', atUs: END_US + 150 * SECOND }, 'trace');
+  expect(await long.save(END_US + 150 * SECOND)).toBe(true);
 });
 
 test('only the steps after the snapshot are replayed', async () => {

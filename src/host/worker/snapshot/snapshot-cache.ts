@@ -4,6 +4,7 @@ import { Hasher, hashData, hashToHex } from '../../../base/hashing/hash.ts';
 import { NotLoadedError } from '../../../base/not-loaded.ts';
 import { type SessionRecord, type SessionStep, stepsOf } from '../../../protocol/action.ts';
 import type { SnapshotKey } from '../../../protocol/command.ts';
+import type { Timeline } from '../../../engine/world/world.ts';
 import type { Branches } from '../branches.ts';
 import { encodeBranches, restoreBranches } from './snapshot.ts';
 
@@ -36,6 +37,10 @@ const NO_EXTENT: Extent = { total: 0, atPlayhead: 0 };
 
 /** A snapshot is replaced when a reload would replay this share of `TraceLimits.storedMax` after it. */
 const STALE_SHARE = 1 / 10;
+/** Encoding a large world takes seconds, so it waits for this many events per unit of `Simulator.weight`. */
+const STALE_EVENTS_PER_WEIGHT = 50;
+/** About 2,500 Pods. A larger world would only fail to encode, after using time and memory. */
+const WEIGHT_MAX = 4_000;
 
 function checksumOf({ release }: SnapshotKey, { seed, preset, steps }: SteppedWorld): string {
   const hasher = new Hasher();
@@ -99,7 +104,7 @@ export class SnapshotCache {
   /** Resolves to whether a snapshot was written. Never rejects: without a snapshot, a reload is only slower. */
   save(key: SnapshotKey, world: SteppedWorld, branches: Branches, atUs: number): Promise<boolean> {
     const extent = extentOf(branches, atUs);
-    if (!this.isWorthwhile(extent, branches.current.timeline.storedMax)) return Promise.resolve(false);
+    if (!this.isWorthwhile(extent, branches.current.timeline)) return Promise.resolve(false);
     let graph: EncodedGraph;
     try {
       graph = encodeBranches(branches, atUs);
@@ -116,12 +121,15 @@ export class SnapshotCache {
     );
   }
 
-  private isWorthwhile({ total, atPlayhead }: Extent, storedMax: number): boolean {
-    if (total < Math.max(storedMax / 2, this.retryAtTotal)) return false;
+  private isWorthwhile(
+    { total, atPlayhead }: Extent,
+    { storedMax, simulator: { weight } }: Timeline,
+  ): boolean {
+    if (weight > WEIGHT_MAX || total < Math.max(storedMax / 2, this.retryAtTotal)) return false;
     const change = Math.max(
       Math.abs(total - this.stored.total),
       Math.abs(atPlayhead - this.stored.atPlayhead),
     );
-    return change >= storedMax * STALE_SHARE;
+    return change >= Math.max(storedMax * STALE_SHARE, weight * STALE_EVENTS_PER_WEIGHT);
   }
 }
