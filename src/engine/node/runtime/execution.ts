@@ -198,7 +198,7 @@ function runInShell(
   switch (pause.do) {
     case 'sleep': {
       if (pause.inUs === Number.POSITIVE_INFINITY) return withContainer(known, rest(now));
-      const inUs = Math.max(1_000, pause.inUs, busyTimeInUs(ran));
+      const inUs = Math.max(1_000, pause.inUs, busyTimeInUs(ran.steps, output));
       const paced = throttle(known, now, 'sleep', inUs, context);
       return withContainer(known, waitFor(paced.record, inUs + paced.delayInUs, -1, context));
     }
@@ -208,7 +208,14 @@ function runInShell(
       return withContainer(known, hog(known, now, Number.POSITIVE_INFINITY, context));
     case 'call': {
       const waiting = rest(now);
-      return beginCall(withContainer(known, waiting), waiting, '', pause.call, busyTimeInUs(ran), context);
+      return beginCall(
+        withContainer(known, waiting),
+        waiting,
+        '',
+        pause.call,
+        busyTimeInUs(ran.steps, output),
+        context,
+      );
     }
     default:
       return become(known, now, pause.argv, context);

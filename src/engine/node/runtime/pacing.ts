@@ -3,7 +3,7 @@ import { describeLimit, LIMITS } from '../../../base/limits.ts';
 import type { Context } from '../../sim/part.ts';
 import { RELIST_TIMERS } from '../../wires/cri.ts';
 import { draftOfRecord } from './draft.ts';
-import type { Output, ShellRunResult } from './shell.ts';
+import type { Output } from './shell.ts';
 import type { CallBudget, ContainerRecord, RuntimeState } from './types.ts';
 
 /** To fork, execute and reap a small program. It only matters in a tight loop, and is left out elsewhere. */
@@ -16,9 +16,10 @@ const UNUSED: CallBudget = { spentUntilUs: 0, nextWarningUs: 0, lastCallUs: 0, c
 
 const STEP_IN_US = 50;
 const LOG_BYTE_IN_US = 4;
+const LOG_LINE_IN_US = 250;
 /** An ordinary turn of a script stays below these, and its time is part of the sleep or call that follows. */
 const FREE_STEPS = 100;
-const FREE_LOG_BYTES = 2048;
+const FREE_LOG_IN_US = 15_000;
 
 /** The share of a node's call budget that each takes. A sleep costs the engine far less than a request. */
 const COSTS_IN_US = {
@@ -31,10 +32,11 @@ const WARN_EVERY_IN_US = 600_000_000;
 const lengthOf = (output: readonly Output[]): number =>
   output.reduce((sum, { text }) => sum + text.length, 0);
 
-/** How long a turn of the shell keeps it busy. */
-export function busyTimeInUs({ steps, output }: ShellRunResult): number {
-  const logged = Math.min(lengthOf(output), LIMITS.logBurstInBytes);
-  return Math.max(0, steps - FREE_STEPS) * STEP_IN_US + Math.max(0, logged - FREE_LOG_BYTES) * LOG_BYTE_IN_US;
+/** How long a turn of the shell keeps it busy, given its steps and what it logged. */
+export function busyTimeInUs(steps: number, logged: readonly Output[]): number {
+  const lines = logged.reduce((sum, { text }) => sum + text.split('\n').length - 1, 0);
+  const loggingInUs = lengthOf(logged) * LOG_BYTE_IN_US + lines * LOG_LINE_IN_US;
+  return Math.max(0, steps - FREE_STEPS) * STEP_IN_US + Math.max(0, loggingInUs - FREE_LOG_IN_US);
 }
 
 /** The start of the output, and a notice in place of the rest. */

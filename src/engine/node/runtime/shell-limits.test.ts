@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { SortedMap } from '../../../base/collections/sorted-map.ts';
 import type { Files } from './files.ts';
-import { truncateOutput } from './pacing.ts';
+import { busyTimeInUs, truncateOutput } from './pacing.ts';
 import { runToEnd, shellOf } from './shell.ts';
 
 function run(script: string): { readonly text: string; readonly code: number | undefined } {
@@ -66,4 +66,11 @@ test('long output is cut off with a notice', () => {
     'de\n',
     "(output cut off at Kube Orrery's limit of 6 bytes)\n",
   ]);
+});
+
+test('logging a web page takes no extra time, and a flood of short lines does', () => {
+  const logging = (line: string, count: number) =>
+    busyTimeInUs(10, [{ stream: 'stdout', text: `${line}\n`.repeat(count) }]);
+  expect(logging('x'.repeat(30), 25)).toBe(0);
+  expect(logging('a', 100_000)).toBeGreaterThan(20_000_000);
 });
