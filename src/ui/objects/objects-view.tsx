@@ -121,6 +121,7 @@ export function ObjectsView() {
     pinnedKeys: [...selection, ...mentioned],
     subjectKeys,
     room,
+    stepRoom: isDirected ? size : undefined,
     choices,
     hasChain: chain !== undefined,
   });

@@ -6,7 +6,7 @@ import { cardSize, faultHeight, type Measure } from './cards/card-size.ts';
 import type { DescribeContext } from './cards/describe-workloads.ts';
 import { describeCard } from './cards/describe.ts';
 import { type Density, fit } from './fit.ts';
-import { condense } from './graph/condense.ts';
+import { condense, keepOnly, withNeighbors } from './graph/condense.ts';
 import { type Card, fold, type Folding, isSupport, peersOf } from './graph/fold.ts';
 import type { LaneInfo, Place, PlacedGraph } from './graph/places.ts';
 import { layOut } from './layout/layout.ts';
@@ -39,6 +39,8 @@ export interface SceneOptions extends Omit<DescribeContext, 'isBrief'> {
   readonly problems: ReadonlySet<string>;
   /** The diagnosis of the selection is shown. */
   readonly hasChain: boolean;
+  /** In a lesson step with subjects: the room at the smallest legible zoom. Other objects give way to fit it. */
+  readonly stepRoom?: SceneOptions['room'] | undefined;
 }
 
 /** The lanes with a problem, or with Pods that are starting or stopping. They are not folded to make room. */
@@ -105,12 +107,14 @@ function sceneAt(
   { labels, isBrief, omit, healthy }: Density,
   unsettled: ReadonlySet<LaneInfo>,
   options: SceneOptions,
+  kept?: ReadonlySet<string>,
 ): Scene {
   const { measure, choices, pinned, problems } = options;
-  const condensed = condense(graph, {
+  const isChosen = ({ id }: LaneInfo) => choices.has(id);
+  const condensed = condense(kept === undefined ? graph : keepOnly(graph, kept, isChosen), {
     omit,
     isNeeded: (key) => pinned.has(key) || problems.has(key),
-    isChosen: ({ id }) => choices.has(id),
+    isChosen,
   });
   const foldingOf = (lane: LaneInfo): Folding =>
     choices.get(lane.id) ?? (unsettled.has(lane) || lane.app === undefined ? 'normal' : healthy);
@@ -141,12 +145,19 @@ function sceneAt(
 }
 
 export function buildScene(graph: PlacedGraph, options: SceneOptions): Scene {
-  const { room, hasChain, problems } = options;
+  const { room, hasChain, problems, pinned, stepRoom } = options;
   const unsettled = unsettledLanes(graph, problems);
   const apps = new Set([...graph.nodes.keys()].flatMap((id) => graph.places.get(id)?.lane.app?.id ?? []));
-  return fit((density) => sceneAt(graph, density, unsettled, options), {
-    room,
-    hasChain,
-    appCount: apps.size,
-  });
+  const build = (kept?: ReadonlySet<string>) =>
+    fit((density) => sceneAt(graph, density, unsettled, options, kept), {
+      room,
+      hasChain,
+      appCount: apps.size,
+    });
+  const whole = build();
+  if (stepRoom === undefined) return whole;
+  const fits = ({ layout }: Scene) => layout.width <= stepRoom.width && layout.height <= stepRoom.height;
+  if (fits(whole)) return whole;
+  const near = build(withNeighbors(graph, pinned));
+  return near.cards.length > 0 && fits(near) ? near : whole;
 }

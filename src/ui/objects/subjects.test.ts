@@ -71,3 +71,33 @@ test('a small graph is enlarged, and a large one shrinks only to show all subjec
   expect(fillingZoom(sceneOf(pods), room, 1, keys.slice(0, 2))).toBe(1);
   expect(fillingZoom(sceneOf(pods), room, 1, keys)).toBeLessThan(1);
 });
+
+const loosePods = (count: number) =>
+  Array.from({ length: count }, (_, i) =>
+    object(
+      `pods/default/web-${i}`,
+      'v1',
+      'Pod',
+      { spec: { containers: [] } },
+      { labels: { app: `web-${i}` } },
+    ),
+  );
+
+test('large text shrinks if the whole graph then fits, but not below normal size', () => {
+  const scene = sceneOf(loosePods(3));
+  const roomAt = (zoom: number) => ({ width: scene.layout.width * zoom, height: 2000 });
+  expect(fillingZoom(scene, roomAt(1.19), 1.28, [])).toBe(1.1);
+  expect(fillingZoom(scene, roomAt(1), 1.28, [])).toBe(1);
+  expect(fillingZoom(scene, roomAt(0.9), 1.28, [])).toBe(1.28);
+});
+
+test('a lesson step whose graph is too large draws only its subjects and their neighbors', () => {
+  const service = object('services/default/web', 'v1', 'Service', { spec: { selector: { app: 'web-0' } } });
+  const objects = [service, ...loosePods(6)];
+  const cardsIn = (height: number) =>
+    sceneOf(objects, { subjects: new Set([service.key]), stepRoom: { width: 2000, height } }).cards.map(
+      ({ id }) => id,
+    );
+  expect(cardsIn(2000)).toHaveLength(7);
+  expect(cardsIn(200)).toEqual([service.key, 'pods/default/web-0']);
+});

@@ -29,7 +29,7 @@ function useKeySet(keys: readonly string[]): ReadonlySet<string> {
   return useMemo(() => new Set(joined.split('\n')), [joined]);
 }
 
-interface SceneInput extends Pick<SceneOptions, 'room' | 'choices' | 'hasChain'> {
+interface SceneInput extends Pick<SceneOptions, 'room' | 'stepRoom' | 'choices' | 'hasChain'> {
   readonly filter: Filter;
   readonly chains: readonly Chain[];
   /** Keys that must have a card of their own. */
@@ -38,7 +38,16 @@ interface SceneInput extends Pick<SceneOptions, 'room' | 'choices' | 'hasChain'>
 }
 
 /** The scene at the playhead, and the graph before it was filtered. */
-export function useScene({ filter, chains, pinnedKeys, subjectKeys, room, choices, hasChain }: SceneInput): {
+export function useScene({
+  filter,
+  chains,
+  pinnedKeys,
+  subjectKeys,
+  room,
+  stepRoom,
+  choices,
+  hasChain,
+}: SceneInput): {
   readonly graph: PlacedGraph;
   readonly scene: Scene;
   readonly measure: Measure;
@@ -70,11 +79,27 @@ export function useScene({ filter, chains, pinnedKeys, subjectKeys, room, choice
           .flatMap((version) => (version.atUs <= atUs ? [version.object as KubeObject | null] : [])),
       measure,
       room,
+      stepRoom,
       choices,
       pinned,
       problems,
       hasChain,
     });
-  }, [t, trace, index, relations, atUs, graph, filter, measure, room, choices, pinned, problems, hasChain]);
+  }, [
+    t,
+    trace,
+    index,
+    relations,
+    atUs,
+    graph,
+    filter,
+    measure,
+    room,
+    stepRoom,
+    choices,
+    pinned,
+    problems,
+    hasChain,
+  ]);
   return { graph, scene, measure };
 }

@@ -46,7 +46,10 @@ const FILLING_ZOOM_MAX = 2;
 /** Zoom changes in steps, so that the graph does not move with every new card. */
 const ZOOM_STEPS_PER_UNIT = 10;
 
-/** The zoom at which the graph fills the room. It is below `baseZoom` only to show all of `subjects` at once. */
+/**
+ * The zoom at which the graph fills the room. Large text gives way, down to normal size, if the whole graph then
+ * fits. The zoom is below 1 only to show all of `subjects` at once.
+ */
 export function fillingZoom(
   { layout, cardOf }: Pick<Scene, 'layout' | 'cardOf'>,
   room: Pick<Rect, 'width' | 'height'>,
@@ -55,8 +58,10 @@ export function fillingZoom(
 ): number {
   const zoomFor = ({ width, height }: Pick<Rect, 'width' | 'height'>) =>
     Math.min(room.width / (width + 2 * OUTLINE), room.height / (height + 2 * OUTLINE));
-  const whole = Math.floor(zoomFor(layout) * ZOOM_STEPS_PER_UNIT) / ZOOM_STEPS_PER_UNIT;
-  const zoom = Math.min(FILLING_ZOOM_MAX, Math.max(baseZoom, whole));
+  const whole = Math.min(room.width / layout.width, room.height / layout.height);
+  const stepped = Math.floor(zoomFor(layout) * ZOOM_STEPS_PER_UNIT) / ZOOM_STEPS_PER_UNIT;
+  const least = whole >= 1 && whole < baseZoom ? 1 : baseZoom;
+  const zoom = Math.min(FILLING_ZOOM_MAX, Math.max(least, stepped));
   const rects = subjects.flatMap((key) => layout.cards.get(cardOf.get(key) ?? '') ?? []);
   if (rects.length === 0) return zoom;
   return Math.min(zoom, zoomFor(boundsOf(rects.map((rect) => ({ ...rect, height: rect.fullHeight })))));

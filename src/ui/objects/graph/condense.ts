@@ -44,3 +44,22 @@ export function condense(graph: PlacedGraph, { omit, isNeeded, isChosen }: Conde
   const edges = graph.edges.filter(({ from, to }) => nodes.has(from) && (to === '' || nodes.has(to)));
   return { ...graph, nodes, places, edges };
 }
+
+/** Some keys, and those that share an edge with one of them. */
+export const withNeighbors = ({ edges }: PlacedGraph, keys: ReadonlySet<string>): ReadonlySet<string> =>
+  new Set([...keys, ...edges.flatMap(({ from, to }) => (keys.has(from) || keys.has(to) ? [from, to] : []))]);
+
+/** Keeps the objects with these keys, and the lanes that the user has expanded or collapsed. */
+export function keepOnly(
+  graph: PlacedGraph,
+  keys: ReadonlySet<string>,
+  isChosen: CondenseOptions['isChosen'],
+): PlacedGraph {
+  const nodes = new Map(
+    [...graph.nodes].filter(
+      ([id, { key }]) => keys.has(key) || isChosen((graph.places.get(id) as Place).lane),
+    ),
+  );
+  const edges = graph.edges.filter(({ from, to }) => nodes.has(from) && (to === '' || nodes.has(to)));
+  return { ...graph, nodes, edges };
+}
