@@ -140,6 +140,8 @@ function Chains({ passage, mode, isBrief }: ChainsProps) {
   const t = useText();
   const nameOf = useEndpointNames();
   const isCounted = passage.chains.some(({ rules }) => rules.some(({ count }) => count !== null));
+  // Once kube-proxy has replaced the rules that matched, only their result is known.
+  const areRulesGone = passage.chains.every(({ name }) => chainPurposeOf(name) === undefined);
   const inColumns = new Set(COLUMNS.flat());
   const rest = passage.chains.filter(({ table, name }) => {
     const purpose = chainPurposeOf(name);
@@ -160,10 +162,15 @@ function Chains({ passage, mode, isBrief }: ChainsProps) {
         <span data-subject="rules-checked">
           {t('xray.kernel.read', { read: passage.readCount, all: passage.ruleCount })}
         </span>
-        {passage.isRewritten && <span>{t('xray.kernel.rewritten')}</span>}
+        {passage.isRewritten && !areRulesGone && <span>{t('xray.kernel.rewritten')}</span>}
       </header>
       {passage.isRejected ? (
         <Rejection passage={passage} />
+      ) : areRulesGone ? (
+        <div className={css.outcome}>
+          <PacketOutcome passage={passage} nameOf={nameOf} />
+          <p>{t('xray.kernel.rulesGone')}</p>
+        </div>
       ) : (
         <div className={css.columns}>
           {COLUMNS.map((purposes) => {

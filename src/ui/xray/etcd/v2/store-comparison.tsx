@@ -43,7 +43,7 @@ export function StoreComparison({ members, view, awayInUs }: StoresProps) {
     <section
       className={css.cards}
       data-view={view}
-      data-focus={view !== 'stores' && isAboutHistory}
+      data-focus={isAboutHistory}
       data-facts={facts.join(' ')}
       aria-label={t('xray.etcd.view.stores')}
     >
