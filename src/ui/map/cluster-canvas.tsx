@@ -114,7 +114,7 @@ const FINGER = 44;
 /** Where text has to be larger than this, only names are left. */
 const DISTANT_ABOVE = 24;
 /** The forms of the picture that say less from afar. */
-const FADING: ReadonlySet<MapForm> = new Set(['wide', 'compact', 'road', 'small-road']);
+const FADING: ReadonlySet<MapForm> = new Set(['wide', 'compact', 'small', 'road', 'small-road']);
 
 function Picture({ beside, still, fixed }: Required<ClusterCanvasProps>) {
   const t = useText();
@@ -128,7 +128,7 @@ function Picture({ beside, still, fixed }: Required<ClusterCanvasProps>) {
   const finger = useStore((flow) => Math.ceil(FINGER / flow.transform[2]));
   const isFar =
     FADING.has(form) &&
-    legible > (form === 'compact' || form === 'small-road' ? SMALLEST_COMPACT_TEXT : SMALLEST_TEXT);
+    legible > (form === 'wide' || form === 'road' ? SMALLEST_TEXT : SMALLEST_COMPACT_TEXT);
   const { drag, isMoved, following, track } = useCamera(root, scene.layout, bounds, still > 0);
   useOwnKeys(root);
   const ariaLabels = useMemo(() => ariaLabelsOf(t), [t]);
