@@ -55,6 +55,10 @@ function idleEntries({ cards, index }: Layout): readonly Link[] {
     .flatMap((ends) => legsBetween(ends, 'request', index));
 }
 
+/** kubectl and its load balancer are wired to each replica, and those wires also answer to the group's name. */
+const isCoveredByReplicaWires = ({ from, to }: Link): boolean =>
+  to === API_GROUP && (from === 'kubectl' || from === 'load-balancer');
+
 /** `observed` are the links on which messages have traveled lately. A subject's wire is always drawn. */
 export function wiresOf(layout: Layout, observed: readonly Link[], subjects: readonly string[]): Wire[] {
   const { index } = layout;
@@ -62,7 +66,9 @@ export function wiresOf(layout: Layout, observed: readonly Link[], subjects: rea
     ...standingLinks(index, (id) => index.get(id)?.node ?? ''),
     ...observed,
     ...(observed.some(({ flow }) => flow === 'entry') ? [] : idleEntries(layout)),
-    ...subjects.flatMap((subject) => legsBetween(subject.split('~'), 'request', index)),
+    ...subjects
+      .flatMap((subject) => legsBetween(subject.split('~'), 'request', index))
+      .filter((link) => !isCoveredByReplicaWires(link)),
   ];
   return [...new Map(links.map((link) => [linkId(link), link]))]
     .map(([id, { flow, from, to }]): Wire => {

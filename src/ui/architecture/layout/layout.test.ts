@@ -96,3 +96,12 @@ test("isolating one API server cuts its own wires, and not its clients'", () => 
     'etcd kube-apiserver/cp-2 etcd-2',
   ]);
 });
+
+test("the subject kubectl~kube-apiserver names kubectl's existing wires, and adds none", () => {
+  const subject = 'kubectl~kube-apiserver';
+  for (const { layout } of PICTURES) {
+    const wires = wiresOf(layout, [], [subject]);
+    expect(wires.map(({ id }) => id)).toEqual(wiresOf(layout, [], []).map(({ id }) => id));
+    expect(wires.some(({ subjects }) => subjects.includes(subject))).toBe(true);
+  }
+});
