@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { markLines, narrowColumns } from './blocks.ts';
+import { dropLastColumns, markLines, narrowColumns, wrapLastColumn } from './blocks.ts';
 
 test('adjacent marked lines form one block', () => {
   expect(
@@ -33,5 +33,22 @@ test('a padded table keeps its alignment when it is narrowed', () => {
   expect(narrowColumns(['POD ID        STATE', 'a1b2c3d4      Exited'])).toEqual([
     'POD ID    STATE',
     'a1b2c3d4  Exited',
+  ]);
+});
+
+test('a table that would wrap loses its last columns, unless they are marked', () => {
+  const row = (...cells: string[]) => cells.map((cell) => cell.padEnd(40)).join('');
+  const table = [row('NAME', 'STATE', 'POD ID', 'NAMESPACE'), row('etcd', 'Exited', 'a1b2', 'kube-system')];
+  expect(dropLastColumns(table, ['Exited'])).toEqual([
+    `${row('NAME', 'STATE')}…`,
+    `${row('etcd', 'Exited')}…`,
+  ]);
+  expect(dropLastColumns(table, ['kube-system'])).toEqual(table);
+});
+
+test('a message wraps within its column, and a mark may span the break', () => {
+  const wrap = (line: string) => wrapLastColumn(line, 9, 12);
+  expect(markLines(['Warning  probe failed with 404'], ['failed with'], { linesMax: 4, wrap })).toEqual([
+    { lines: ['Warning  probe failed', '         with 404'], marks: [0] },
   ]);
 });

@@ -10,6 +10,13 @@ const OMITTED = '…';
 /** Longer lines wrap, so that the text stays legible. */
 export const COLUMNS_MAX = 96;
 
+interface MarkOptions {
+  readonly linesMax: number;
+  readonly headingLines?: number;
+  /** Breaks a line into rows. By default the browser does. */
+  readonly wrap?: (line: string) => readonly string[];
+}
+
 /**
  * Marks each line that contains one of `marks`. Of a long text it keeps the heading lines, the marked lines
  * (the latest first) and as much of the end as fits. A line that wraps counts as several.
@@ -17,7 +24,7 @@ export const COLUMNS_MAX = 96;
 export function markLines(
   lines: readonly string[],
   marks: readonly string[],
-  { linesMax, headingLines = 0 }: { readonly linesMax: number; readonly headingLines?: number },
+  { linesMax, headingLines = 0, wrap = (line) => [line] }: MarkOptions,
 ): readonly TextBlock[] {
   const marksAt = lines.map((line) => marks.flatMap((mark, i) => (line.includes(mark) ? [i] : [])));
   const latestFirst = [...lines.keys()].toReversed();
@@ -25,7 +32,8 @@ export function markLines(
     ...[...lines.keys()].slice(0, headingLines),
     ...marks.flatMap((_, mark) => latestFirst.find((i) => marksAt[i]?.includes(mark)) ?? []),
   ]);
-  const rowsOf = (i: number) => Math.max(1, Math.ceil((lines[i]?.length ?? 0) / COLUMNS_MAX));
+  const rowsOf = (i: number) =>
+    wrap(lines[i] ?? '').reduce((sum, row) => sum + Math.max(1, Math.ceil(row.length / COLUMNS_MAX)), 0);
   for (const i of [...latestFirst.filter((one) => marksAt[one]?.length !== 0), ...latestFirst]) {
     if (kept.size > 0 && [...new Set([...kept, i])].reduce((sum, one) => sum + rowsOf(one), 0) > linesMax)
       break;
@@ -35,12 +43,12 @@ export function markLines(
   for (const [i, line] of lines.entries()) {
     if (!kept.has(i) && i > 0 && !kept.has(i - 1)) continue;
     const own = kept.has(i) ? (marksAt[i] ?? []) : [];
-    const text = kept.has(i) ? line : OMITTED;
+    const rows = kept.has(i) ? wrap(line) : [OMITTED];
     const last = blocks.at(-1);
     if (last === undefined || last.marks.length > 0 !== own.length > 0)
-      blocks.push({ lines: [text], marks: own });
+      blocks.push({ lines: [...rows], marks: own });
     else {
-      last.lines.push(text);
+      last.lines.push(...rows);
       last.marks = [...new Set([...last.marks, ...own])];
     }
   }
@@ -57,4 +65,28 @@ export function narrowColumns(lines: readonly string[]): readonly string[] {
   return lines.map((line) =>
     line.replaceAll(' ', (space, column: number) => (isPadding(column) ? '' : space)),
   );
+}
+
+/** Leaves out the last columns of a table that would wrap, unless a mark would be lost with them. */
+export function dropLastColumns(lines: readonly string[], marks: readonly string[]): readonly string[] {
+  if (lines.every((line) => line.length <= COLUMNS_MAX)) return lines;
+  const starts = [...(lines[0] ?? '').matchAll(/(?<= {2})\S/g)].map(({ index }) => index);
+  const cut = starts.findLast((start) => start < COLUMNS_MAX);
+  if (cut === undefined) return lines;
+  const shortened = lines.map((line) => (line.length > cut ? `${line.slice(0, cut)}${OMITTED}` : line));
+  const losesMark = lines.some((line, i) =>
+    marks.some((mark) => line.includes(mark) && shortened[i]?.includes(mark) === false),
+  );
+  return losesMark ? lines : shortened;
+}
+
+/** Wraps a table row between words, within its last column, which starts at `start`. */
+export function wrapLastColumn(line: string, start: number, width: number): readonly string[] {
+  const rows: string[] = [];
+  for (const word of line.slice(start).split(' ')) {
+    const last = rows.at(-1);
+    if (last === undefined || last.length + 1 + word.length > width) rows.push(word);
+    else rows[rows.length - 1] = `${last} ${word}`;
+  }
+  return rows.map((row, i) => `${i === 0 ? line.slice(0, start) : ' '.repeat(start)}${row}`);
 }

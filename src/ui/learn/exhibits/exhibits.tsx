@@ -1,8 +1,10 @@
 /** What a lesson step shows in place of the canvas, sized to fill it. */
 import type { CSSProperties } from 'react';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { exhibitSubject } from '../../../protocol/step-view.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
+import { useCurrentLesson } from '../state/current-lesson.ts';
 import css from './exhibits.module.css';
 import { FieldGraph } from './field-graph.tsx';
 import { LessonSummary } from './lesson-summary.tsx';
@@ -17,19 +19,27 @@ function arrange(listings: readonly (Listing | null)[]): CSSProperties {
   return { flexDirection: direction, '--columns': columns, '--rows': rows } as CSSProperties;
 }
 
+const filesOf = (lesson: Lesson | null): ReadonlyMap<string, string> =>
+  new Map(
+    lesson?.steps
+      .flatMap(({ acts }) => acts)
+      .flatMap((action) => (action.kind === 'kubectl' ? Object.entries(action.files) : [])),
+  );
+
 export function Exhibits() {
   const t = useText();
   const { trace } = useSession();
   const exhibits = useSessionState((state) => state.exhibits);
   const us = useSessionState((state) => state.playheadUs);
   const epochSeconds = useSessionState((state) => state.epochSeconds);
+  const files = filesOf(useCurrentLesson());
   const [first] = exhibits;
   if (first === undefined) return null;
   const linesMax = exhibits.length === 1 ? LINES_MAX : LINES_MAX / 2;
   const listings = exhibits.map((exhibit) =>
     exhibit.kind === 'graph' || exhibit.kind === 'summary'
       ? null
-      : listingAt(exhibit, { trace, us, epochSeconds, linesMax, t }),
+      : listingAt(exhibit, { trace, us, epochSeconds, linesMax, t, files }),
   );
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll

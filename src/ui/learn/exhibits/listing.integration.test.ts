@@ -6,6 +6,11 @@ import { Frames, openSession } from '../player/testing/run-lesson.ts';
 import { listingAt } from './listing.ts';
 import './texts.ts';
 
+const FILES = new Map([
+  ['db.yaml', '{ kind: Pod, metadata: { name: db }, spec: { nodeName: node-1, hostPID: true } }'],
+  ['broken.yaml', 'kind: *unknown'],
+]);
+
 let session: Session;
 let beforeUs = 0;
 let afterUs = 0;
@@ -21,7 +26,7 @@ beforeAll(async () => {
 function shown(exhibit: Exhibit, us = afterUs): string {
   const { trace, state } = session;
   const input = { trace, us, epochSeconds: state.epochSeconds, linesMax: 12, t: translatorFor('en') };
-  const { command, blocks } = listingAt(exhibit, input);
+  const { command, blocks } = listingAt(exhibit, { ...input, files: FILES });
   return [
     command,
     ...blocks.flatMap(({ lines, marks }) => lines.map((line) => `${marks.length > 0 ? '> ' : ''}${line}`)),
@@ -49,5 +54,13 @@ test('Events are listed oldest first', () => {
 test('a log is that of the Pod’s container', () => {
   expect(shown({ kind: 'logs', of: 'pods/default/w*', marks: ['worker process'] })).toMatch(
     /^kubectl logs web\n[^]*> .*worker process/,
+  );
+});
+
+test('a manifest of the lesson is shown before it is applied', () => {
+  const exhibit = { kind: 'yaml', of: 'db.yaml', marks: ['spec.nodeName'], context: [] } as const;
+  expect(shown(exhibit)).toBe('cat db.yaml\nkind: Pod\nmetadata:\n  name: db\nspec:\n>   nodeName: node-1');
+  expect(shown({ ...exhibit, of: 'broken.yaml' })).toBe(
+    `cat broken.yaml\n${translatorFor('en')('exhibit.missing')}`,
   );
 });

@@ -1,4 +1,5 @@
 /** Computes what a text exhibit shows at one instant: the kubectl command, and what it would print. */
+import { parseAllDocuments } from 'yaml';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { resourceOfKey } from '../../../kube/relations/object-index.ts';
 import { alignColumns } from '../../../kube/printers/print-table.ts';
@@ -13,7 +14,7 @@ import { listedResources, printerFor } from '../../panels/tables/listed-resource
 import { sanitizeTerminalText } from '../../../base/encoding/terminal-text.ts';
 import { commandsIn, TERMINALS } from '../../trace/terminal-commands.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import { markLines, narrowColumns, type TextBlock } from './blocks.ts';
+import { dropLastColumns, markLines, narrowColumns, type TextBlock, wrapLastColumn } from './blocks.ts';
 import { yamlExcerpt } from './yaml-excerpt.ts';
 
 export interface Listing {
@@ -27,7 +28,12 @@ export interface ListingInput {
   readonly epochSeconds: number;
   readonly linesMax: number;
   readonly t: Translate;
+  /** The text of the lesson's files, by name. */
+  readonly files?: ReadonlyMap<string, string>;
 }
+
+/** Narrow enough for large text beside a question. */
+const MESSAGE_COLUMNS = 50;
 
 /** The parts of an object key as kubectl takes them. */
 function argumentsOf(key: string): {
@@ -56,7 +62,7 @@ function outputOf({ of, marks }: Exhibit, { trace, us, linesMax, t }: ListingInp
   if (command === undefined) return { command: of, blocks: note(t('exhibit.notRun')) };
   const printed = command.output.flatMap(({ text }) => splitLines(text));
   const isWideTable = printed.length <= linesMax && /^[A-Z ]{90,}$/.test(printed[0] ?? '');
-  const lines = isWideTable ? narrowColumns(printed) : printed;
+  const lines = isWideTable ? dropLastColumns(narrowColumns(printed), marks) : printed;
   const [first = ''] = splitLines(command.prompt.text);
   const empty = note(t(command.exit === null ? 'exhibit.running' : 'exhibit.noOutput'));
   return {
@@ -103,9 +109,11 @@ function eventsOf(key: string, marks: readonly string[], { trace, us, linesMax }
   ]);
   const lines =
     rows.length === 0 ? ['No events found'] : tableLines([['TYPE', 'REASON', 'MESSAGE'], ...rows]);
+  const start = Math.max(0, lines[0]?.indexOf('MESSAGE') ?? 0);
+  const wrap = (line: string) => wrapLastColumn(line, start, MESSAGE_COLUMNS);
   return {
     command: `kubectl events --for ${resource}/${name}${scope}`,
-    blocks: markLines(lines, marks, { linesMax, headingLines: 1 }),
+    blocks: markLines(lines, marks, { linesMax, headingLines: 1, wrap }),
   };
 }
 
@@ -123,10 +131,33 @@ function logsOf(key: string, marks: readonly string[], { trace, us, linesMax, t 
   };
 }
 
+/** Null unless the text starts with a valid YAML document. */
+function manifestIn(text: string): unknown {
+  const [first] = parseAllDocuments(text, { logLevel: 'silent' });
+  try {
+    return first?.errors.length === 0 ? first.toJS() : null;
+  } catch {
+    // An alias may be unresolved or expand without bound.
+    return null;
+  }
+}
+
+function fileOf({ of, marks }: Exhibit, context: readonly string[], { files, t }: ListingInput): Listing {
+  const manifest = manifestIn(files?.get(of) ?? '');
+  return {
+    command: `cat ${of}`,
+    blocks:
+      manifest === null
+        ? note(t('exhibit.missing'))
+        : yamlExcerpt(manifest, marks, context, t('exhibit.notSet')),
+  };
+}
+
 export function listingAt(exhibit: Exhibit, input: ListingInput): Listing {
   const { trace, us, t } = input;
   if (exhibit.kind === 'output') return outputOf(exhibit, input);
   if (exhibit.kind === 'table') return tableOf(exhibit, exhibit.isWide, input);
+  if (exhibit.kind === 'yaml' && !exhibit.of.includes('/')) return fileOf(exhibit, exhibit.context, input);
   const [found] = objectsMatching(trace, us, exhibit.of);
   const key = found?.key ?? exhibit.of;
   if (exhibit.kind === 'events') return eventsOf(key, exhibit.marks, input);
