@@ -91,4 +91,10 @@ steps:
     until: { requests: "200", count: 3 }
     subjects: [clients, "pods/default/shop-*"]
 
+  - say: all-succeed
+    numbered: no
+    # The Clients card judges by the last ten requests.
+    until: { requests: "200", count: 25 }
+    subjects: [clients, "pods/default/shop-*"]
+
   - end: twice

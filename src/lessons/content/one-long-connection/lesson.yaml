@@ -83,7 +83,8 @@ steps:
 
   - say: again-one
     until: { requests: "200", count: 50 }
-    subjects: [clients]
+    xray: { part: kernel/node-1, view: rules }
+    subjects: [packet, rules-checked]
 
   - check: and-now
     choose: [1, 4]

@@ -83,7 +83,7 @@ steps:
                 - name: nginx
                   image: nginx:1.27
                   livenessProbe: { periodSeconds: 5, httpGet: { path: /no-such-page, port: 80 } }
-    show: { table: "pods/default/*" }
+    show: { yaml: web.yaml, mark: [spec.containers.0.livenessProbe], context: [spec.containers.0.image] }
 
   - say: for-nothing
     until: { object: pods/default/web, has: { status.containerStatuses.0.restartCount: 1 } }

@@ -49,14 +49,19 @@ steps:
     subjects: [kube-apiserver/cp-1]
 
   - say: it-hears-nothing
-    view: architecture
-    subjects: [kube-apiserver/cp-1]
+    xray: { part: kube-apiserver/cp-1, view: watches }
+    subjects: [watch-cache]
 
   - say: changes-meanwhile
     chapter: control
     until: { object: "pods/default/{pod}", has: { status.phase: Succeeded } }
     xray: { part: etcd-1, view: keys }
     subjects: ["pods/default/{pod}", watches]
+
+  - say: stale-cache
+    numbered: no
+    xray: { part: kube-apiserver/cp-1, view: watches }
+    subjects: [watch-cache]
 
   - say: only-what-it-missed
     chapter: store

@@ -41,7 +41,7 @@ steps:
   - say: unpacked
     until: { state: Present, chart: image }
     xray: { part: kubelet, view: timeline, about: pods/default/web }
-    subjects: [image]
+    subjects: [image, pull]
 
   - say: a-folder
     until: { message: "runc create", from: shim/node-3 }
