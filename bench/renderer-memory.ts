@@ -45,6 +45,8 @@ export async function openMemoryMeter(page: Page): Promise<MemoryMeter> {
       return Math.max(peakInMb, residentInMb());
     },
     async retained() {
+      // Otherwise the page would store a snapshot a few seconds later, in the middle of the measurement.
+      await page.evaluate(() => window.__orrery.saveNow());
       const pageInMb = await collectedHeapInMb(browser, 'page');
       const workerInMb = await collectedHeapInMb(browser, 'worker');
       await page.waitForTimeout(SETTLE_IN_MS);

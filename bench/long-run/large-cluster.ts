@@ -74,10 +74,12 @@ export function runLargeCluster(fullPods: number, scale: number): Promise<void> 
       inUse = { frames, ...kubectlFigures };
     });
     await page.evaluate(() => window.__orrery.playhead.pause());
+    const savingPeakInMb = await meter.peakInMb(() => page.evaluate(() => window.__orrery.saveNow()));
     print(`pods-${fullPods}`, {
       nodes,
       pods,
-      peak_mb: Math.max(rolloutPeakInMb, inUsePeakInMb),
+      peak_mb: Math.max(rolloutPeakInMb, inUsePeakInMb, savingPeakInMb),
+      rollout_peak_mb: rolloutPeakInMb,
       ...running,
       ...inUse,
       retained: await meter.retained(),
