@@ -12,7 +12,9 @@ const CONNECTIONS_MAX = 8;
  * Listeners change rarely, the view state with every connection. Only a node's latest result is cached,
  * because each one has all of its Pods and old versions of the listeners stay in memory.
  */
-const cacheOf = memoizeByIdentity((_: NodeKernelConfig) => memoizeRecent(1, listeningPortsOf));
+const cacheOf = memoizeByIdentity<NodeKernelConfig, typeof listeningPortsOf>(() =>
+  memoizeRecent(1, listeningPortsOf),
+);
 
 /** Listeners are keyed as `tcp 10.244.1.5:80`. */
 function listeningPortsOf(listeners: SortedMap<PartId>): Record<string, number[]> {
