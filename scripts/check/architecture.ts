@@ -3,7 +3,14 @@ import { join } from 'node:path';
 import { cyclesIn, type ImportGraph, readImportGraph } from './import-graph.ts';
 
 const SHARED = ['base', 'kube', 'protocol'];
-const PART_LIBRARIES = [...SHARED, 'engine/sim', 'engine/wires', 'engine/client-go', 'engine/os'];
+const PART_LIBRARIES = [
+  ...SHARED,
+  'engine/sim',
+  'engine/wires',
+  'engine/client-go',
+  'engine/os',
+  'engine/shell',
+];
 const PART_GROUPS = ['engine/control-plane', 'engine/node', 'engine/network', 'engine/cli', 'engine/addons'];
 const UI_STATE = [
   ...SHARED,
@@ -29,6 +36,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'engine/wires': [...SHARED, 'engine/sim'],
   'engine/client-go': [...SHARED, 'engine/sim', 'engine/wires'],
   'engine/os': [...SHARED, 'engine/sim', 'engine/wires'],
+  'engine/shell': [...SHARED, 'engine/sim', 'engine/wires', 'engine/os'],
   ...Object.fromEntries(PART_GROUPS.map((group) => [group, PART_LIBRARIES])),
   'engine/world': [...PART_LIBRARIES, ...PART_GROUPS],
   'engine/inspect': [...PART_LIBRARIES, ...PART_GROUPS, 'engine/world'],
