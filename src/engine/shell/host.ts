@@ -1,0 +1,120 @@
+/** The contract between the shell and its host: the terminal, a container or a node. */
+import type { FileSystem } from '../os/files/file-system.ts';
+import type { CommandResult, Flavor, Tool, ToolContext } from './tool.ts';
+
+/** Only bash has brace expansion, arrays and `<<<`. dash also lacks `[[`, `$'…'` and `${x/a/b}`. */
+export type Dialect = 'bash' | 'ash' | 'dash';
+
+export interface ShellOptions {
+  readonly dialect: Dialect;
+  /** The exported variables. */
+  readonly env: ReadonlyMap<string, string>;
+  readonly cwd: string;
+  /** An interactive shell survives errors, and waits for more input when it has run its script. */
+  readonly isInteractive?: boolean;
+  readonly aliases?: ReadonlyMap<string, string>;
+  /** Standard input. Without it, commands that read get end-of-file, and calls get no `stdin`. */
+  readonly stdin?: string;
+  /** `$$`. PID 1 ignores the signals for which it has no trap. */
+  readonly pid?: number;
+  /** For `$RANDOM`, `/dev/urandom` and tools such as `shuf`. */
+  readonly seed?: number;
+}
+
+export interface ProgramContext extends ToolContext {
+  /** Makes the program take this long after it has printed its output. It may be infinite. */
+  linger(durationInUs: number): void;
+  /** Reports a gap in the model. Redirections do not hide it. */
+  notice(text: string): void;
+}
+
+export type Program =
+  /** The shell's own implementation. If it has none, it reports that the program is not simulated. */
+  | { readonly kind: 'standard' }
+  /** A program of the host that computes its result at once. */
+  | { readonly kind: 'instant'; readonly run: Tool | ((context: ProgramContext) => number) }
+  /** A program that takes simulated time. The shell hands the host an `ExternalCall`. */
+  | {
+      readonly kind: 'external';
+      /** The call starts when its input is complete, and consumes it. Otherwise the input is left alone. */
+      readonly readsStdin: boolean;
+      /** The program ends itself at `ExternalCall.limitInUs`, so `timeout` does not cancel it. */
+      readonly enforcesLimit?: boolean;
+    };
+
+/** Built anew for each `runShell`, so it may hold closures. */
+export interface ShellHost {
+  /** The shell changes files only through this, and never needs a change undone. */
+  readonly files: FileSystem;
+  readonly flavor: Flavor;
+  /** What `sh` is on this system. */
+  readonly shDialect: Dialect;
+  readonly hostname: string;
+  /** Simulated time. */
+  readonly nowUs: number;
+  /** The wall clock at simulated time 0. */
+  readonly epochSeconds: number;
+  /** Whether the host's stdout and stderr are a terminal. */
+  readonly isTerminal: boolean;
+  /**
+   * What a program is, or undefined for "not found". `name` has no directory. Builtins, functions and script
+   * files do not get here. `type` and `which` ask with no arguments.
+   */
+  findProgram(name: string, args: readonly string[]): Program | undefined;
+  /** Signals a process outside this shell, such as PID 1 from `kubectl exec`. False if there is none. */
+  kill?(pid: number, signal: string): boolean;
+}
+
+export interface Output {
+  readonly stream: 'stdout' | 'stderr';
+  readonly text: string;
+  /** Written to `/proc/1/fd/1` or `/proc/1/fd/2`, which in a container is its log. */
+  readonly isForPid1?: true;
+}
+
+export interface ExternalCall {
+  /** Unique within the shell. */
+  readonly id: number;
+  readonly argv: readonly string[];
+  /** Undefined if the program does not read it, or if it is not redirected. */
+  readonly stdin: string | undefined;
+  /** The exported variables. */
+  readonly env: ReadonlyMap<string, string>;
+  readonly cwd: string;
+  /** The stream goes straight to the host's own, so the host may show it and leave it out of the result. */
+  readonly isStdoutDirect: boolean;
+  readonly isStderrDirect: boolean;
+  /** It runs in a job that was started with `&`. */
+  readonly isBackground: boolean;
+  /** It replaces the shell: it was run with `exec`, or it is the last command of the script. */
+  readonly replacesShell: boolean;
+  /** The time that `timeout` allows it. */
+  readonly limitInUs?: number;
+}
+
+export type CallResult = CommandResult;
+
+export type Pause =
+  /** The shell has ended, and its background jobs with it. */
+  | { readonly kind: 'exit'; readonly code: number }
+  /**
+   * Run the shell again at `wakeAtUs` (which may be infinite), or after a call has printed or ended.
+   * - `prompt`: an interactive shell is ready for input. Background jobs may still be running.
+   * - `wait`: the foreground command sleeps or waits for a call.
+   * - `busy`: a loop has used up its turn.
+   */
+  | { readonly kind: 'prompt' | 'wait' | 'busy'; readonly wakeAtUs: number };
+
+/** What happened in one `runShell`. The host shows the output first, then cancels calls, then starts calls. */
+export interface Turn {
+  readonly output: readonly Output[];
+  /** Calls to start. Several are pending at once only with `&` or in a pipeline. */
+  readonly calls: readonly ExternalCall[];
+  /** Calls of earlier turns that were ended by `kill`, `timeout`, Ctrl-C, a closed pipe or the shell's exit. */
+  readonly cancelledCalls: readonly number[];
+  /** What the model left out. The host shows these to the user. */
+  readonly notices: readonly string[];
+  readonly pause: Pause;
+  /** The work done: simple commands, and units of 64 bytes of data. */
+  readonly steps: number;
+}
