@@ -90,9 +90,10 @@ async function play(engine: Engine, commands: readonly Command[]) {
     }, engine.loadLazyModules);
     for (const command of commands) inbox.take(command);
   });
-  // Faces and faults are told once more behind a step that was taken back.
+  // A step that is rolled back begins again, and its view states and faults are sent again.
+  const once = told.filter((update, i) => update.kind !== 'step-begun' || told[i - 1]?.kind !== 'step-begun');
   return {
-    told: told.map((update) =>
+    told: once.map((update) =>
       update.kind === 'trace' ? { ...update, viewStatePieces: [], viewStates: [], faults: [] } : update,
     ),
     missed,

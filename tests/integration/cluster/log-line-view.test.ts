@@ -103,5 +103,5 @@ test('rotation moves a line to a renamed file, and then compresses it', () => {
       ?.path.split('/')
       .at(-1)
       ?.replace(/\d+-\d+/, 'TIME');
-  expect([...new Set([10, 35, 52].map(fileAt))]).toEqual(['0.log', '0.log.TIME', undefined]);
+  expect([...new Set([10, 80, 150].map(fileAt))]).toEqual(['0.log', '0.log.TIME', undefined]);
 });

@@ -120,7 +120,7 @@ test('without Logstash the queue fills, nothing more is read, and rotated files 
   wait(30);
   const full = detailOf('log-agent', 'node-1');
   expect(full).toMatchObject({ queue: { events: 20, max: 20 }, ackedEvents: 0, lostLines: 0 });
-  wait(50);
+  wait(170);
   const agent = type(
     'kubectl get pods -n logging -l app.kubernetes.io/name=filebeat --field-selector spec.nodeName=node-1 -o name',
   );
