@@ -1,4 +1,5 @@
 /** The Container Runtime Interface between a kubelet and its runtime (k8s.io/cri-api runtime/v1), reduced to what is modelled. */
+import type { FileTreeEntry } from './files.ts';
 
 /** Timers of whoever lists containers that are rung when its next look will find something (Context.stir). */
 export const RELIST_TIMERS = {
@@ -58,10 +59,12 @@ export interface CriMount {
   readonly containerPath: string;
   readonly hostPath: string;
   readonly readOnly: boolean;
+  /** Not CRI: the size of a tmpfs. */
+  readonly capacityInBytes?: number;
 }
 
 /** A file on the node's disk; null = it is gone. */
-export type CriFile = readonly [path: string, text: string | null];
+export type CriFile = readonly [path: string, entry: FileTreeEntry];
 
 /** What a probe or a hook tries on a container: a command in it, or a connection to its address. */
 export type CriTarget =

@@ -67,3 +67,19 @@ export const isFileAnswer = (body: unknown): body is FileAnswer =>
 
 /** Looks for a line in a node's log files. Null if the node's runtime is not running. */
 export type PrintedLineFinder = (node: string, line: PrintedLine) => PrintedLineOnNode | null;
+
+/** A file as it is stored, with its owner and mode. */
+export interface Inode {
+  readonly type: 'file' | 'directory' | 'symlink' | 'device';
+  readonly mode: number;
+  readonly uid: number;
+  readonly gid: number;
+  /** A file's contents, or a link's target. */
+  readonly text: string;
+  /** Zero bytes after the text, which are not stored. */
+  readonly holeInBytes?: number;
+  readonly modifiedAtEpochSeconds?: number;
+}
+
+/** A string is a file of root's with mode 0644. In a container's layer, null hides a file of the image. */
+export type FileTreeEntry = string | Inode | null;

@@ -7,6 +7,8 @@ import { answerSite } from '../../os/http-servers/site.ts';
 import type { Clock } from '../../os/http-servers/http-text.ts';
 import { type Files, isDirectory, listDirectory, readFile } from './files.ts';
 import type { CatalogueImage } from '../../os/catalogue.ts';
+import { LINUX_TREE } from '../../os/files/linux-tree.ts';
+import type { ImageFiles } from '../../os/files/tree.ts';
 import { catalogued } from './images.ts';
 import { mountedLogsOf } from './log-paths.ts';
 import { APACHE_ROOT, argvOf, holdsProgram, type StartupEnv } from './programs.ts';
@@ -99,11 +101,9 @@ export function addressOf({ hostNetwork, ip, names }: Sandbox): string {
   return hostNetwork ? names.nodeAddress : ip;
 }
 
-function filesOfImage(
-  sandbox: Sandbox | undefined,
-  image: CatalogueImage | undefined,
-): ReadonlyMap<string, string> {
+function filesOfImage(sandbox: Sandbox | undefined, image: CatalogueImage | undefined): ImageFiles {
   const files = new Map([
+    ...LINUX_TREE,
     ['/etc/hostname', `${sandbox?.names.hostname ?? ''}\n`],
     ['/etc/hosts', sandbox?.names.hosts.replaceAll(POD_IP_PLACEHOLDER, addressOf(sandbox)) ?? ''],
     ['/etc/resolv.conf', sandbox?.names.resolvConf ?? ''],

@@ -1,78 +1,44 @@
-/**
- * What a container's processes see of files: the image's own below, the container's layer above it, and mounts that lead to the node's disk. Only
- * text is kept; a directory is there when something is in it, or when it was made (`path/`).
- */
-import { describeLimit, LIMITS } from '../../../base/limits.ts';
-import type { SortedMap } from '../../../base/collections/sorted-map.ts';
+/** Shorthands over a container's file system that return errors as text. */
+import { type Credentials, FileError, type FileSystem } from '../../os/files/file-system.ts';
+import { openFileSystem, orUndefined } from '../../os/files/open.ts';
+import { isWithin, prefixOf } from '../../os/files/paths.ts';
+import { type FileStore, mountOf, pathOnDisk } from '../../os/files/store.ts';
 import type { CriMount } from '../../wires/cri.ts';
 
-/** Files that a container wrote by path; null = taken away from the image. */
-export type Layer = SortedMap<string | null>;
+export { absolute } from '../../os/files/paths.ts';
 
-/** Log files of containers, by their paths on the node. They can be read, and nothing else. */
-export interface MountedLogs {
-  readonly read: (path: string) => string | undefined;
-  /** Paths of all files that begin so. */
-  readonly below: (folder: string) => readonly string[];
+/** A working copy of a container's files, and the user that its processes run as. */
+export interface Files extends FileStore {
+  readonly user?: Credentials;
 }
 
-export interface Files {
-  layer: Layer;
-  /** The node's disk under the kubelet's directories, by path. */
-  disk: SortedMap<string>;
-  readonly mounts: readonly CriMount[];
-  readonly image: ReadonlyMap<string, string>;
-  readonly logs?: MountedLogs | undefined;
-}
+const open = (files: Files): FileSystem => openFileSystem(files, files.user);
 
-const DIRECTORIES =
-  '/bin /dev /etc /home /lib /mnt /opt /proc /root /run /sbin /srv /sys /tmp /usr /usr/bin /usr/share /var /var/lib /var/log /var/run'.split(
-    ' ',
-  );
-
-/** An absolute path without `.`, `..` and double slashes. */
-export function absolute(path: string, cwd: string): string {
-  const parts: string[] = [];
-  for (const part of (path.startsWith('/') ? path : `${cwd}/${path}`).split('/')) {
-    if (part === '..') parts.pop();
-    else if (part !== '' && part !== '.') parts.push(part);
+/** The error message of a file operation, or an empty string. */
+function errorOf(operation: () => void): string {
+  try {
+    operation();
+    return '';
+  } catch (error) {
+    if (error instanceof FileError) return error.message;
+    throw error;
   }
-  return `/${parts.join('/')}`;
 }
 
-const isWithin = (path: string, directory: string) => path === directory || path.startsWith(`${directory}/`);
-
-function mountOf(files: Pick<Files, 'mounts'>, path: string): CriMount | undefined {
-  let found: CriMount | undefined;
-  for (const mount of files.mounts)
-    if (
-      isWithin(path, mount.containerPath) &&
-      mount.containerPath.length > (found?.containerPath.length ?? 0)
-    )
-      found = mount;
-  return found;
+/** A path's location on the node's disk; undefined if it is not in a volume. */
+export function hostPathOf({ mounts }: Pick<Files, 'mounts'>, path: string): string | undefined {
+  const mount = mountOf(mounts, path);
+  return mount && pathOnDisk(mount, path);
 }
 
-const onDisk = (mount: CriMount, path: string) => mount.hostPath + path.slice(mount.containerPath.length);
-
-/** Where a path lies on the node's disk; undefined where no volume is mounted. */
-export function hostPathOf(files: Pick<Files, 'mounts'>, path: string): string | undefined {
-  const mount = mountOf(files, path);
-  return mount && onDisk(mount, path);
-}
-
-/** A file's text; undefined when there is none. */
 export function readFile(files: Files, path: string): string | undefined {
-  const mount = mountOf(files, path);
-  if (mount) return files.disk.get(onDisk(mount, path)) ?? files.logs?.read(onDisk(mount, path));
-  const own = files.layer.get(path);
-  return own === undefined ? files.image.get(path) : (own ?? undefined);
+  const system = open(files);
+  return system.stat(path)?.type === 'file' ? orUndefined(() => system.read(path)) : undefined;
 }
 
-/** What stands in the file of a program that a package manager installed. */
+/** The contents of a program that a package manager installed. */
 const BINARY = '\u007FELF\n';
 
-/** Puts a program there, as `apk add` does. */
 export function installProgram(files: Files, name: string): void {
   writeFile(files, `/usr/bin/${name}`, BINARY);
 }
@@ -81,109 +47,39 @@ export function isInstalled(files: Files, name: string): boolean {
   return readFile(files, `/usr/bin/${name}`) === BINARY;
 }
 
-/** The text of a script; undefined when there is none, or a program that is no text. */
+/** Undefined if the file is missing or is a binary. */
 export function readScript(files: Files, path: string): string | undefined {
   const text = readFile(files, path);
   return text === BINARY ? undefined : text;
 }
 
-/** Names right below a directory, in order. */
-export function listDirectory(files: Files, path: string): readonly string[] {
-  const below = path === '/' ? '/' : `${path}/`;
-  const names = new Set<string>();
-  const add = (full: string) => {
-    const name = full.slice(below.length).split('/', 1)[0];
-    if (full.startsWith(below) && name) names.add(name);
-  };
-  const mount = mountOf(files, path);
-  if (mount) {
-    const root = `${onDisk(mount, path)}/`;
-    for (const [key] of files.disk.range(root, `${root}\uffff`)) add(below + key.slice(root.length));
-    for (const key of files.logs?.below(root) ?? []) add(below + key.slice(root.length));
-  } else {
-    for (const directory of DIRECTORIES) add(directory);
-    for (const [key] of files.image) if (files.layer.get(key) !== null) add(key);
-    for (const [key, text] of files.layer.range(below, `${below}\uffff`)) if (text !== null) add(key);
-  }
-  for (const { containerPath } of files.mounts) add(containerPath);
-  return [...names].sort();
-}
+export const listDirectory = (files: Files, path: string): readonly string[] =>
+  orUndefined(() => open(files).list(path)) ?? [];
 
-export function isDirectory(files: Files, path: string): boolean {
-  if (path === '/' || DIRECTORIES.includes(path)) return true;
-  const mount = mountOf(files, path);
-  // A mount point is a directory, unless it is a file of a volume that was mounted alone (subPath).
-  if (mount?.containerPath === path) return files.disk.get(mount.hostPath) === undefined;
-  if (readFile(files, `${path}/`) !== undefined) return true;
-  return readFile(files, path) === undefined && listDirectory(files, path).length > 0;
-}
+export const isDirectory = (files: Files, path: string): boolean =>
+  open(files).stat(path)?.type === 'directory';
 
-export const exists = (files: Files, path: string) =>
-  readFile(files, path) !== undefined || isDirectory(files, path);
+export const exists = (files: Files, path: string): boolean => open(files).stat(path) !== undefined;
 
 export const isDevice = (path: string): boolean =>
   path !== '/dev/termination-log' && (path.startsWith('/dev/') || path.startsWith('/proc/'));
 
 export const NO_SPACE = 'No space left on device';
 
-/** The limit that a write would exceed. The container's layer and each volume are separate file systems. */
-function exceededLimit(files: Files, path: string, text: string): string | undefined {
-  if (text.length > LIMITS.fileSizeInBytes) return describeLimit(LIMITS.fileSizeInBytes, 'bytes per file');
-  const mount = mountOf(files, path);
-  const key = mount ? onDisk(mount, path) : path;
-  const stored = mount ? files.disk.range(`${mount.hostPath}/`, `${mount.hostPath}/\uffff`) : files.layer;
-  let [count, size] = [1, text.length];
-  for (const [other, content] of stored) {
-    if (other === key) continue;
-    count += 1;
-    size += other.length + (content?.length ?? 0);
-  }
-  if (count > LIMITS.filesPerFileSystem)
-    return describeLimit(LIMITS.filesPerFileSystem, 'files per file system');
-  return size > LIMITS.fileSystemSizeInBytes
-    ? describeLimit(LIMITS.fileSystemSizeInBytes, 'bytes per file system')
-    : undefined;
-}
-
-/** Linux's PATH_MAX. */
-const PATH_MAX = 4096;
-
-/** Writes a file. Returns the kernel's error message, or an empty string. */
+/** A path that ends in a slash makes a directory. */
 export function writeFile(files: Files, path: string, text: string): string {
-  if (path.length >= PATH_MAX) return 'File name too long';
-  const parent = path.slice(0, Math.max(1, path.lastIndexOf('/', path.length - 2)));
-  if (!isDirectory(files, parent)) return 'No such file or directory';
-  if (!path.endsWith('/') && isDirectory(files, path)) return 'Is a directory';
-  const mount = mountOf(files, path);
-  if (mount?.readOnly) return 'Read-only file system';
-  const limit = exceededLimit(files, path, text);
-  if (limit !== undefined) return `${NO_SPACE} (${limit})`;
-  if (mount) files.disk = files.disk.with(onDisk(mount, path), text);
-  else files.layer = files.layer.with(path, text);
-  return '';
+  return errorOf(() =>
+    path.endsWith('/') ? open(files).makeDirectory(path) : open(files).write(path, text),
+  );
 }
 
-/** Takes a file away, or a directory with all that is in it. */
+/** Removes a file, or a directory with its contents. */
 export function removeFile(files: Files, path: string): string {
-  const mount = mountOf(files, path);
-  if (mount?.readOnly) return 'Read-only file system';
-  if (mount) {
-    const key = onDisk(mount, path);
-    let disk = files.disk.without(key);
-    for (const [below] of disk.range(`${key}/`, `${key}/\uffff`)) disk = disk.without(below);
-    files.disk = disk;
-    return '';
-  }
-  const { image } = files;
-  const gone = (layer: Layer, key: string) => (image.has(key) ? layer.with(key, null) : layer.without(key));
-  let layer = gone(files.layer, path);
-  for (const [below] of layer.range(`${path}/`, `${path}/\uffff`)) layer = gone(layer, below);
-  for (const [below] of image) if (below.startsWith(`${path}/`)) layer = layer.with(below, null);
-  files.layer = layer;
-  return '';
+  for (const name of listDirectory(files, path)) removeFile(files, prefixOf(path) + name);
+  return errorOf(() => open(files).remove(path));
 }
 
-/** Whether one of the mounts leads to this path of the node's disk. */
+/** Whether a path on the node's disk is visible through one of the mounts. */
 export function mountsHostPath(mounts: readonly CriMount[], path: string): boolean {
   return mounts.some((mount) => isWithin(path, mount.hostPath) || isWithin(mount.hostPath, path));
 }

@@ -1,6 +1,6 @@
 /** Where the logs of containers lie on the node's disk, and what a shell that has that folder mounted sees of them. */
 import type { FileStat } from '../../wires/files.ts';
-import type { MountedLogs } from './files.ts';
+import type { MountedLogs } from '../../os/files/store.ts';
 import { createLogFiles, type LogFiles, readLines, sizeOfFile, withLines } from './log-files.ts';
 import type { ContainerRecord, RuntimeState, Sandbox } from './types.ts';
 

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { streamSeed, WordStream } from '../../../base/hashing/random-stream.ts';
 import { SortedMap } from '../../../base/collections/sorted-map.ts';
 import type { ProgramResult } from '../../wires/program.ts';
+import { LINUX_TREE } from '../../os/files/linux-tree.ts';
 import type { Files } from './files.ts';
 import { interrupted, type Output, type ProgramCall, runShell, shellOf, withAnswer } from './shell.ts';
 import type { ProcessEnv } from './shell-utilities.ts';
@@ -36,7 +37,7 @@ const textOf = (output: readonly Output[], wanted: Output['stream']) =>
 
 /** Plays a script to its end, with every program that it calls. */
 function play(script: string) {
-  const files: Files = { layer: SortedMap.empty(), disk: SortedMap.empty(), mounts: [], image: new Map() };
+  const files: Files = { layer: SortedMap.empty(), disk: SortedMap.empty(), mounts: [], image: LINUX_TREE };
   const output: Output[] = [];
   const calls: string[] = [];
   let process = shellOf(script, new Map());
@@ -118,7 +119,7 @@ describe('a shell that calls programs which talk to others', () => {
   });
 
   it('keeps what a program leaves in files, and says where it cannot', () => {
-    const files: Files = { layer: SortedMap.empty(), disk: SortedMap.empty(), mounts: [], image: new Map() };
+    const files: Files = { layer: SortedMap.empty(), disk: SortedMap.empty(), mounts: [], image: LINUX_TREE };
     const first = runShell(shellOf('cd /tmp; wget web; cat page', new Map()), files, around);
     expect(first.pause).toMatchObject({ do: 'call', call: { argv: ['wget', 'web'], isShown: true } });
     const answer = { out: '', err: '', status: 0, files: [['page', 'hi\n']] } as const;
@@ -132,7 +133,7 @@ describe('a shell that calls programs which talk to others', () => {
   });
 
   it('does what it set for a signal between two commands, and goes on or ends', () => {
-    const files: Files = { layer: SortedMap.empty(), disk: SortedMap.empty(), mounts: [], image: new Map() };
+    const files: Files = { layer: SortedMap.empty(), disk: SortedMap.empty(), mounts: [], image: LINUX_TREE };
     const rest = (action: string) =>
       runShell(shellOf(`trap '${action}' TERM; sleep 5; echo after`, new Map()), files, around).process;
     const goesOn = runShell(interrupted(rest('echo bye')), files, around);

@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import { SortedMap } from '../../../base/collections/sorted-map.ts';
+import { LINUX_TREE } from '../../os/files/linux-tree.ts';
 import type { Files } from './files.ts';
 import { busyTimeInUs, truncateOutput } from './pacing.ts';
 import { runToEnd, shellOf } from './shell.ts';
 
 function run(script: string): { readonly text: string; readonly code: number | undefined } {
-  const files: Files = { layer: SortedMap.empty(), disk: SortedMap.empty(), mounts: [], image: new Map() };
+  const files: Files = { layer: SortedMap.empty(), disk: SortedMap.empty(), mounts: [], image: LINUX_TREE };
   const around = {
     nowUs: 0,
     epochSeconds: 0,

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { SortedMap } from '../../../base/collections/sorted-map.ts';
+import { LINUX_TREE } from '../../os/files/linux-tree.ts';
 import type { Files } from './files.ts';
 import { processOf, runShell, runToEnd, shellOf } from './shell.ts';
 import type { ProcessEnv } from './shell-utilities.ts';
@@ -21,7 +22,12 @@ function files(): Files {
     ['/vol/cfg/a', '1'],
     ['/vol/cfg/b', '2'],
   ]);
-  return { layer: SortedMap.empty(), disk, mounts, image: new Map([['/etc/hostname', 'web-2\n']]) };
+  return {
+    layer: SortedMap.empty(),
+    disk,
+    mounts,
+    image: new Map([...LINUX_TREE, ['/etc/hostname', 'web-2\n']]),
+  };
 }
 
 function play(script: string): string {

@@ -12,7 +12,7 @@ import type {
   CriRequest,
   CriTarget,
 } from '../../wires/cri.ts';
-import type { Layer } from './files.ts';
+import type { FileTree } from '../../os/files/tree.ts';
 import type { LogFiles } from './log-files.ts';
 import type { Program } from './programs.ts';
 import type { SupervisedFault } from '../../sim/part.ts';
@@ -141,7 +141,7 @@ export interface ContainerRecord {
   /** A shell where it stands; null when another program runs. */
   readonly shell: Process | null;
   /** Files it wrote, other than on its mounts. */
-  readonly layer: Layer;
+  readonly layer: FileTree;
   readonly listening: readonly Listener[];
   /** The part that its program is for others; empty while it talks to nobody. */
   readonly process: PartId;
@@ -234,7 +234,7 @@ export interface RuntimeState {
   readonly troubles: SortedMap<SupervisedFault>;
   readonly usage: Usage;
   /** Volumes on the node's disk, by path. */
-  readonly disk: SortedMap<string>;
+  readonly disk: FileTree;
   /** Programs that read log files; null before there was one. */
   readonly logReaders: readonly PartId[] | null;
   /** What programs that are modelled whole keep in volumes, by its place on the node's disk. */

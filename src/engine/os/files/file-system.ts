@@ -7,6 +7,7 @@ export const ERROR_MESSAGES = {
   EACCES: 'Permission denied',
   EBUSY: 'Device or resource busy',
   EEXIST: 'File exists',
+  EFBIG: 'File too large',
   EINVAL: 'Invalid argument',
   EISDIR: 'Is a directory',
   ELOOP: 'Too many levels of symbolic links',
@@ -36,7 +37,14 @@ export interface Credentials {
   readonly gid: number;
   /** Supplementary groups. */
   readonly groups: readonly number[];
+  /** Effective capabilities, without `CAP_`. If absent, root has all and other users have none. */
+  readonly capabilities?: readonly string[];
 }
+
+export const ROOT: Credentials = { uid: 0, gid: 0, groups: [] };
+
+export const hasCapability = ({ uid, capabilities }: Credentials, name: string): boolean =>
+  capabilities?.includes(name) ?? uid === 0;
 
 export interface FileInfo {
   readonly type: 'file' | 'directory' | 'symlink' | 'device';
