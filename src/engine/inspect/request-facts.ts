@@ -1,12 +1,12 @@
 /** Extracts the user, the attributes and the changed fields from a phase of the request pipeline. */
 import { ownValue } from '../../base/lookup.ts';
+import { accountOf, claimsOf } from '../../kube/api/service-account-token.ts';
 import { isObject, jsonEqual, type KubeObject } from '../../kube/json/value.ts';
 import type { FieldChange, RequestFacts } from '../../protocol/request-facts.ts';
 import { attributesOf } from '../control-plane/apiserver/stages/authorization.ts';
 import { isNodeAuthorized } from '../control-plane/apiserver/stages/node-authorizer.ts';
-import { claimedAccountOf } from '../control-plane/apiserver/tokens.ts';
 import type { RequestInfo } from '../control-plane/apiserver/types.ts';
-import type { HttpRequest } from '../wires/http.ts';
+import { bearerTokenOf, type HttpRequest } from '../wires/http.ts';
 
 /** What kube-apiserver records with each phase. */
 export interface PipelineData {
@@ -27,7 +27,7 @@ export function requestFactsOf(request: HttpRequest, data: PipelineData): Reques
   const isWhole = request.method === 'POST' || request.method === 'PUT';
   return {
     credential: credentialKindOf(request.credential),
-    tokenAccount: /^Bearer /i.test(request.credential) ? claimedAccountOf(request.credential) : null,
+    tokenAccount: claimedAccountOf(bearerTokenOf(request.credential)),
     user,
     groups,
     attributes,
@@ -37,6 +37,13 @@ export function requestFactsOf(request: HttpRequest, data: PipelineData): Reques
     mutations: changesBetween(defaulted, mutated),
     sentVersion: String((sent as Partial<KubeObject> | null)?.metadata?.resourceVersion ?? ''),
   };
+}
+
+function claimedAccountOf(token: string): RequestFacts['tokenAccount'] {
+  const claims = claimsOf(token);
+  if (claims === undefined) return null;
+  const { namespace, name, uid } = accountOf(claims);
+  return { key: `serviceaccounts/${namespace}/${name}`, uid };
 }
 
 function credentialKindOf(credential: string): RequestFacts['credential'] {

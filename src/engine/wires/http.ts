@@ -10,7 +10,15 @@ export interface HttpRequest {
   readonly contentType: string;
   readonly accept: string;
   readonly userAgent: string;
-  /** Who asks, as its client certificate or token says; empty = anonymous. Authentication looks it up. */
+  /**
+   * The client's credentials, in one of three forms:
+   * - `Bearer TOKEN`: a ServiceAccount token. kube-apiserver verifies it, and responds with 401 if it is invalid.
+   * - A user name, such as `kubernetes-admin` or `system:node:node-1`. It stands for a valid client certificate,
+   *   so only parts of the cluster may set it.
+   * - Empty: no credentials. The user is `system:anonymous`.
+   *
+   * kube-apiserver ignores `Authorization` in `headers`. Convert that header with `credentialOfHeader`.
+   */
   readonly credential: string;
   /** `Kubectl-Command` header, empty for others. */
   readonly kubectlCommand: string;
@@ -58,6 +66,17 @@ export type HttpMessage = HttpRequest | HttpResponse | HttpStreamEvent | HttpStr
 /** First value of a header, or empty. */
 export function headerOf(request: Pick<HttpRequest, 'headers'>, name: string): string {
   return request.headers?.find(([key]) => key === name)?.[1] ?? '';
+}
+
+/** The token in a credential or an `Authorization` header; empty if it holds none. */
+export function bearerTokenOf(value: string): string {
+  return /^bearer ([^ ]+)/i.exec(value)?.[1] ?? '';
+}
+
+/** The credential for an `Authorization` header. Anything but a bearer token is anonymous. */
+export function credentialOfHeader(value: string): string {
+  const token = bearerTokenOf(value.trim());
+  return token === '' ? '' : `Bearer ${token}`;
 }
 
 /** First value of a query parameter, or empty. */

@@ -51,6 +51,8 @@ const needed = (spec: FlagSpec): FlagSpec => ({ ...spec, isRequired: true });
 export const GLOBAL_FLAGS: readonly FlagSpec[] = [
   flag('namespace', 'required', { short: 'n' }),
   flag('context'),
+  flag('user'),
+  flag('token'),
   flag('as'),
   flag('as-group'),
   flag('as-uid'),
@@ -172,7 +174,18 @@ export const COMMANDS: readonly CommandSpec[] = [
   },
   { name: 'create', args: 'none', flags: [...files, ...creating, selector] },
   create('deployment', needed(flag('image')), number('replicas', 'r'), number('port')),
-  { name: 'create token', args: 'name', flags: [...printing, flag('audience'), flag('duration')] },
+  {
+    name: 'create token',
+    args: 'name',
+    flags: [
+      ...printing,
+      flag('audience'),
+      flag('duration'),
+      flag('bound-object-kind', 'required', { values: ['Node', 'Pod', 'Secret'] }),
+      flag('bound-object-name'),
+      flag('bound-object-uid'),
+    ],
+  },
   create('namespace'),
   create('configmap', ...contents),
   create('secret generic', ...contents, flag('type')),
@@ -452,6 +465,8 @@ export const COMMANDS: readonly CommandSpec[] = [
   { name: 'config rename-context', args: 'context', flags: [] },
   { name: 'config delete-context', args: 'context', flags: [] },
   { name: 'config set-context', args: 'context', flags: [yes('current'), flag('cluster'), flag('user')] },
+  { name: 'config set-credentials', args: 'name', flags: [flag('token')] },
+  { name: 'config delete-user', args: 'name', flags: [] },
   { name: 'top node', args: 'node', flags: [selector, yes('no-headers'), flag('sort-by')] },
   {
     name: 'top pod',

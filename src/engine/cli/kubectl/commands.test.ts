@@ -158,7 +158,9 @@ describe('kubectl config', () => {
     const { type } = cluster();
     expect(type('kubectl config set-context gce --namespace=foo').out).toBe('Context "gce" created.');
     expect(type('kubectl config use-context gce && kubectl get pods').err).toContain('localhost:8080');
-    expect(type('kubectl config set-context --current --cluster=kubernetes').code).toBe('0');
+    expect(
+      type('kubectl config set-context --current --cluster=kubernetes --user=kubernetes-admin').code,
+    ).toBe('0');
     expect(type('kubectl get pods').err).toBe('No resources found in foo namespace.');
     expect(type('kubectl config rename-context gce x').out).toBe('Context "gce" renamed to "x".');
     expect(type('kubectl config delete-context x').out).toBe('deleted context x from /root/.kube/config');

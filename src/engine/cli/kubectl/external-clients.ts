@@ -5,7 +5,7 @@
 import { parseQuery, pathUnescape, splitTarget } from '../../../base/go/url.ts';
 import type { ExternalRequest } from '../../../protocol/external-client.ts';
 import type { Context } from '../../sim/part.ts';
-import type { HttpMessage, HttpRequest } from '../../wires/http.ts';
+import { credentialOfHeader, type HttpMessage, type HttpRequest } from '../../wires/http.ts';
 import { externalSubject } from './external-subject.ts';
 import type { KubectlConfig, KubectlState, ExternalCall } from './types.ts';
 
@@ -29,7 +29,7 @@ export function requestFrom(id: number, from: ExternalRequest, user: string): Ht
     contentType: header('content-type'),
     accept: header('accept'),
     userAgent: header('user-agent'),
-    credential: header('authorization') || user,
+    credential: header('authorization') === '' ? user : credentialOfHeader(header('authorization')),
     kubectlCommand: header('kubectl-command'),
     body: null,
     headers: from.headers,

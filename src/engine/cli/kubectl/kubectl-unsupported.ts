@@ -21,10 +21,8 @@ export const UNSUPPORTED_COMMANDS: Readonly<Record<string, string>> = lookupTabl
   'auth reconcile': 'kubectl apply -f FILE',
   'cluster-info dump': 'kubectl cluster-info',
   'config delete-cluster': 'kubectl config view',
-  'config delete-user': 'kubectl config view',
   'config set': 'kubectl config set-context --current --namespace=NAME',
   'config set-cluster': 'kubectl config set-context NAME',
-  'config set-credentials': 'kubectl config set-context NAME',
   'config unset': 'kubectl config set-context --current --namespace=',
 });
 
@@ -33,10 +31,11 @@ const FLAGS_NOT_YET: Readonly<Record<string, string>> = lookupTable({
   'api-resources': 'show-managed-fields',
   apply: 'all cascade force grace-period openapi-patch prune prune-allowlist subresource timeout wait',
   'config set-context': 'namespace n',
+  'config set-credentials':
+    'auth-provider auth-provider-arg embed-certs exec-api-version exec-arg exec-command exec-env exec-interactive-mode exec-provide-cluster-info',
   'config view': 'merge show-managed-fields',
   create: 'edit raw windows-line-endings',
   'create configmap': 'append-hash',
-  'create token': 'bound-object-kind bound-object-name bound-object-uid',
   'create secret generic': 'append-hash',
   'create secret tls': 'append-hash',
   'create secret docker-registry': 'append-hash',
@@ -63,7 +62,7 @@ const FLAGS_NOT_YET: Readonly<Record<string, string>> = lookupTable({
 
 /** Flags that every command takes, or many do. */
 const ANYWHERE_NOT_YET =
-  'allow-missing-template-keys as-user-extra cache-dir certificate-authority client-certificate client-key cluster disable-compression insecure-skip-tls-verify k kubeconfig kuberc kustomize log-flush-frequency match-server-version password profile profile-output request-timeout s server template tls-server-name token user username vmodule warnings-as-errors';
+  'allow-missing-template-keys as-user-extra cache-dir certificate-authority client-certificate client-key cluster disable-compression insecure-skip-tls-verify k kubeconfig kuberc kustomize log-flush-frequency match-server-version password profile profile-output request-timeout s server template tls-server-name username vmodule warnings-as-errors';
 
 /** Whether the real command knows a flag that the simulated one does not. */
 export function isUnsupportedFlag(command: string, name: string): boolean {

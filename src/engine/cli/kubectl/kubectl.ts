@@ -43,7 +43,7 @@ function kubeconfigOf({ user = 'kubernetes-admin', contexts }: KubectlConfig): K
       currentContext: contexts[0]?.name ?? '',
       contexts: contexts.map(({ name }) => ({ name, cluster: name, user: `${name}-admin`, namespace: '' })),
       clusters: contexts.map(({ name, server }) => ({ name, server: `https://${server}` })),
-      users: contexts.map(({ name }) => `${name}-admin`),
+      users: contexts.map(({ name }) => ({ name: `${name}-admin`, isAdministrator: true })),
     };
   const cluster = 'kubernetes';
   const name = `${user}@${cluster}`;
@@ -51,7 +51,7 @@ function kubeconfigOf({ user = 'kubernetes-admin', contexts }: KubectlConfig): K
     currentContext: name,
     contexts: [{ name, cluster, user, namespace: '' }],
     clusters: [{ name: cluster, server: `https://${SERVER}` }],
-    users: [user],
+    users: [{ name: user, isAdministrator: true }],
   };
 }
 

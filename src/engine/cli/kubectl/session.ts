@@ -98,7 +98,7 @@ function send(
     contentType: ask.body === undefined ? '' : (ask.contentType ?? 'application/json'),
     accept: ask.accept ?? 'application/json',
     userAgent: `kubectl/${VERSION}`,
-    credential: config.user ?? 'kubernetes-admin',
+    credential: ask.credential ?? config.user ?? 'kubernetes-admin',
     kubectlCommand: `kubectl ${ask.command ?? ''}`,
     body: ask.body ?? null,
     ...headersOf(ask),

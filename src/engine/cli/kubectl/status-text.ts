@@ -25,6 +25,8 @@ function invalidText(status: Status): string {
 /** `Error from server (NotFound): pods "web" not found`; `during` is what was tried (`error when creating "x.yaml"`). */
 export function statusText(status: Status, during = ''): string {
   if (status.reason === 'Invalid') return invalidText(status);
+  if (status.reason === 'Unauthorized')
+    return `error: You must be logged in to the server (${status.message ?? ''})`;
   const reason = status.reason ? ` (${status.reason})` : '';
   return `Error from server${reason}: ${during === '' ? '' : `${during}: `}${status.message ?? ''}`;
 }

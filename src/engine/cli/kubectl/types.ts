@@ -37,6 +37,8 @@ export interface CommandRequest {
   readonly stdin?: string;
   /** The headers of `--as`, names in lower case. */
   readonly impersonation?: HttpRequest['headers'];
+  /** As in `HttpRequest`; left out for the administrator's client certificate. */
+  readonly credential?: string;
   /** The command that asks, as its name stands in the grammar; set by the driver of commands. */
   readonly command?: string;
   /** `-v` of that command. */
@@ -139,12 +141,19 @@ interface KubeconfigContext {
   readonly namespace: string;
 }
 
+export interface KubeconfigUser {
+  readonly name: string;
+  /** Whether the entry holds the administrator's client certificate. */
+  readonly isAdministrator?: boolean;
+  readonly token?: string;
+}
+
 /** What `kubectl config` shows and changes. */
 export interface Kubeconfig {
   readonly currentContext: string;
   readonly contexts: readonly KubeconfigContext[];
   readonly clusters: readonly { readonly name: string; readonly server: string }[];
-  readonly users: readonly string[];
+  readonly users: readonly KubeconfigUser[];
 }
 
 /** What outlives a line: the kubeconfig file, variables and aliases of the shell. */

@@ -1,7 +1,7 @@
 /** What `-v` shows of each request. Models client-go transport/round_trippers.go and rest/request.go logBody, in klog's text format. */
 import { microTimeText } from '../../../kube/notation/time.ts';
 import type { Context } from '../../sim/part.ts';
-import { type HttpRequest, uriOf } from '../../wires/http.ts';
+import { bearerTokenOf, type HttpRequest, uriOf } from '../../wires/http.ts';
 import { SERVER } from './kubeconfig.ts';
 import type { Answer, CommandRequest, Session } from './types.ts';
 
@@ -73,6 +73,7 @@ export function logRequest(
     write(session, nowUs, 'type.go:165', `"Request Body" body=${bodyText(request.body, verbosity)}`, context);
   const sent = headers([
     ['Accept', request.accept],
+    ['Authorization', bearerTokenOf(request.credential) === '' ? '' : 'Bearer <masked>'],
     ['Content-Type', request.contentType],
     ...impersonationIn(request),
     ['Kubectl-Command', request.kubectlCommand],

@@ -38,7 +38,7 @@ import { cacheKeyOf } from './stages/decode.ts';
 import { readScale } from './stages/scale.ts';
 import { decodeKv, decodeValue, withRevision } from './stored.ts';
 import { DispatchWorld } from './stages/world.ts';
-import { tokenReply } from './tokens.ts';
+import { tokenReply } from './token-request.ts';
 import {
   callWith,
   type Call,

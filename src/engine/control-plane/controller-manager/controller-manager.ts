@@ -78,7 +78,7 @@ function start(config: ControllerManagerConfig, context: Context): ControllerMan
     election: startElection(clientConfig(config, 'election', 1, USER, false), LEASE, identity, context),
     loops: controllers.map((registered, i) => {
       const { account, component, speed } = registered;
-      const credential = `system:serviceaccount:kube-system:${account}`;
+      const credential = account === '' ? USER : `system:serviceaccount:kube-system:${account}`;
       const client = clientConfig(config, component, FIRST_CHANNEL + i, credential, true);
       return createLoop(beginning(registered, config), {
         ...client,

@@ -30,6 +30,7 @@ import { routeController } from './route/route.ts';
 import { serviceLbController, serviceLbMemory } from './service-lb/service-lb.ts';
 import { serviceCidrsController } from './service-cidrs/service-cidrs.ts';
 import { serviceAccountController } from './serviceaccount/serviceaccount.ts';
+import { tokenController } from './serviceaccount/tokens.ts';
 import { statefulSetController } from './statefulset/statefulset.ts';
 import { taintEvictionController } from './taint-eviction/taint-eviction.ts';
 import { ttlAfterFinishedController } from './ttl-after-finished/ttl-after-finished.ts';
@@ -38,6 +39,7 @@ import type { ControllerManagerConfig } from './types.ts';
 /** A controller with the name of its service account. Its memory is its own: nobody else looks into it. */
 export interface RegisteredController {
   readonly controller: Controller;
+  /** Empty for the token controller, which uses the credentials of the process. */
   readonly account: string;
   /** What its Events say they come from. Two controllers may share an account, but not this. */
   readonly component: string;
@@ -105,6 +107,7 @@ export const controllers: readonly RegisteredController[] = [
   register(clusterRoleAggregationController, 'clusterrole-aggregation-controller'),
   register(podAutoscalerController, 'horizontal-pod-autoscaler'),
   register(policyStatusController, 'validatingadmissionpolicy-status-controller'),
+  register(tokenController, '', { component: 'tokens-controller' }),
 ];
 
 /** Whether the controller at a place of that list runs in this process. */

@@ -2,8 +2,9 @@ import { editDistance } from '../../../../base/edit-distance.ts';
 import { commandOf, COMMANDS } from '../../../../kube/cli/kubectl-grammar.ts';
 import { UNSUPPORTED_COMMANDS } from '../kubectl-unsupported.ts';
 import { isOn, parseCommand, positionalArgs, valueOfFlag, type CommandLine } from '../command-line.ts';
+import { authenticated } from '../credentials.ts';
 import { impersonating } from '../impersonation.ts';
-import { namedContextOf } from '../kubeconfig.ts';
+import { namedContextOf, serverOf } from '../kubeconfig.ts';
 import { fail, print } from '../script.ts';
 import type { Script, Shell } from '../types.ts';
 import { apply } from './apply.ts';
@@ -21,6 +22,7 @@ import {
   configUseContext,
   configView,
 } from './config.ts';
+import { configDeleteUser, configSetCredentials } from './config-users.ts';
 import { cordon, uncordon } from './cordon.ts';
 import { createFile, replace } from './create-file.ts';
 import { CREATE_COMMANDS, createObject } from './create.ts';
@@ -108,6 +110,8 @@ const BY_NAME: ReadonlyMap<string, Command> = new Map<string, Command>([
   ['config rename-context', configRenameContext],
   ['config delete-context', configDeleteContext],
   ['config set-context', configSetContext],
+  ['config set-credentials', configSetCredentials],
+  ['config delete-user', configDeleteUser],
   ['top node', top],
   ['top pod', top],
   ['version', version],
@@ -271,6 +275,9 @@ export function scriptOf(shell: Shell): Script {
 function carriedOut(line: CommandLine, shell: Shell, user: string): Script {
   const { name } = line.command;
   const own = (BY_NAME.get(name) as Command)(line, shell);
-  const script = withWarnings(line, shell, impersonating(line, user, own));
+  const { kubeconfig } = shell.environment;
+  const isLocal = name.startsWith('config ') || serverOf(shell.words, kubeconfig) === undefined;
+  const sending = isLocal ? own : authenticated(line, kubeconfig, user, own);
+  const script = withWarnings(line, shell, impersonating(line, user, sending));
   return isOneStream(name) && valueOfFlag(line, 'output') === 'yaml' ? withSeparators(script) : script;
 }

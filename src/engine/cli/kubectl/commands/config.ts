@@ -7,10 +7,10 @@ import { fail, print } from '../script.ts';
 import type { Kubeconfig, Script, Shell, Step } from '../types.ts';
 
 const NO_CURRENT = 'error: current-context is not set';
-const FILE = '/root/.kube/config';
+export const KUBECONFIG_PATH = '/root/.kube/config';
 
-/** The file as `config view` shows it: certificates and keys left out. */
-function fileOf({ currentContext, contexts, clusters, users }: Kubeconfig): KubeObject {
+/** The file as `config view` shows it. Tokens appear only with `--raw`. */
+function fileOf({ currentContext, contexts, clusters, users }: Kubeconfig, isRaw: boolean): KubeObject {
   return {
     apiVersion: 'v1',
     kind: 'Config',
@@ -23,9 +23,14 @@ function fileOf({ currentContext, contexts, clusters, users }: Kubeconfig): Kube
       name,
       context: { cluster, user, ...(namespace === '' ? {} : { namespace }) },
     })),
-    users: users.map((name) => ({
+    users: users.map(({ name, isAdministrator, token }) => ({
       name,
-      user: { 'client-certificate-data': 'DATA+OMITTED', 'client-key-data': 'DATA+OMITTED' },
+      user: {
+        ...(isAdministrator
+          ? { 'client-certificate-data': 'DATA+OMITTED', 'client-key-data': 'DATA+OMITTED' }
+          : {}),
+        ...(token ? { token: isRaw ? token : 'REDACTED' } : {}),
+      },
     })),
   } as unknown as KubeObject;
 }
@@ -37,7 +42,7 @@ function minified(config: Kubeconfig): Kubeconfig {
     ...config,
     contexts,
     clusters: config.clusters.filter(({ name }) => contexts.some(({ cluster }) => cluster === name)),
-    users: config.users.filter((name) => contexts.some(({ user }) => user === name)),
+    users: config.users.filter(({ name }) => contexts.some(({ user }) => user === name)),
   };
 }
 
@@ -48,7 +53,10 @@ export function* configView(line: CommandLine, { environment: { kubeconfig } }: 
   const currentContext = valueOfFlag(line, 'context') || kubeconfig.currentContext;
   if (isOn(line, 'minify') && !kubeconfig.contexts.some(({ name }) => name === currentContext))
     return yield* fail(`error: cannot locate context ${currentContext}`);
-  const file = fileOf(isOn(line, 'minify') ? minified({ ...kubeconfig, currentContext }) : kubeconfig);
+  const file = fileOf(
+    isOn(line, 'minify') ? minified({ ...kubeconfig, currentContext }) : kubeconfig,
+    isOn(line, 'raw') || isOn(line, 'flatten'),
+  );
   const shown = format.kind === 'text' || format.kind === 'name' ? ({ kind: 'yaml' } as const) : format;
   const printed = printObjects(line, shown, [file], false);
   if ('error' in printed) return yield* fail(printed.error);
@@ -94,11 +102,11 @@ export function* configGetClusters(_: CommandLine, { environment: { kubeconfig }
 
 /** kubectl config get-users. */
 export function* configGetUsers(_: CommandLine, { environment: { kubeconfig } }: Shell): Script {
-  yield* print(['NAME', ...kubeconfig.users].join('\n'));
+  yield* print(['NAME', ...kubeconfig.users.map(({ name }) => name)].join('\n'));
   return 0;
 }
 
-function* write({ environment }: Shell, kubeconfig: Kubeconfig): Step<void> {
+export function* writeKubeconfig({ environment }: Shell, kubeconfig: Kubeconfig): Step<void> {
   yield { do: 'environment', environment: { ...environment, kubeconfig } };
 }
 
@@ -112,7 +120,7 @@ export function* configUseContext(line: CommandLine, shell: Shell): Script {
     );
   if (!kubeconfig.contexts.some((context) => context.name === name))
     return yield* fail(`error: no context exists with the name: ${JSON.stringify(name)}`);
-  yield* write(shell, { ...kubeconfig, currentContext: name });
+  yield* writeKubeconfig(shell, { ...kubeconfig, currentContext: name });
   yield* print(`Switched to context ${JSON.stringify(name)}.`);
   return 0;
 }
@@ -138,7 +146,7 @@ export function* configSetContext(line: CommandLine, shell: Shell): Script {
   const contexts = known
     ? kubeconfig.contexts.map((context) => (context === known ? after : context))
     : [...kubeconfig.contexts, after];
-  yield* write(shell, { ...kubeconfig, contexts });
+  yield* writeKubeconfig(shell, { ...kubeconfig, contexts });
   yield* print(`Context ${JSON.stringify(name)} ${known ? 'modified' : 'created'}.`);
   return 0;
 }
@@ -153,10 +161,10 @@ export function* configRenameContext(line: CommandLine, shell: Shell): Script {
     );
   const names = kubeconfig.contexts.map(({ name }) => name);
   const cannot = `error: cannot rename the context ${JSON.stringify(from)}`;
-  if (!names.includes(from)) return yield* fail(`${cannot}, it's not in ${FILE}`);
+  if (!names.includes(from)) return yield* fail(`${cannot}, it's not in ${KUBECONFIG_PATH}`);
   if (names.includes(to))
-    return yield* fail(`${cannot}, the context ${JSON.stringify(to)} already exists in ${FILE}`);
-  yield* write(shell, {
+    return yield* fail(`${cannot}, the context ${JSON.stringify(to)} already exists in ${KUBECONFIG_PATH}`);
+  yield* writeKubeconfig(shell, {
     ...kubeconfig,
     currentContext: kubeconfig.currentContext === from ? to : kubeconfig.currentContext,
     contexts: kubeconfig.contexts.map((one) => (one.name === from ? { ...one, name: to } : one)),
@@ -171,13 +179,13 @@ export function* configDeleteContext(line: CommandLine, shell: Shell): Script {
   const [name = ''] = line.args;
   const contexts = kubeconfig.contexts.filter((one) => one.name !== name);
   if (contexts.length === kubeconfig.contexts.length)
-    return yield* fail(`error: cannot delete context ${name}, not in ${FILE}`);
+    return yield* fail(`error: cannot delete context ${name}, not in ${KUBECONFIG_PATH}`);
   if (kubeconfig.currentContext === name)
     yield* print(
       'warning: this removed your active context, use "kubectl config use-context" to select a different one',
       'stderr',
     );
-  yield* write(shell, { ...kubeconfig, contexts });
-  yield* print(`deleted context ${name} from ${FILE}`);
+  yield* writeKubeconfig(shell, { ...kubeconfig, contexts });
+  yield* print(`deleted context ${name} from ${KUBECONFIG_PATH}`);
   return 0;
 }

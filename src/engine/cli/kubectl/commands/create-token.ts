@@ -9,6 +9,19 @@ import type { Script } from '../types.ts';
 
 const ACCOUNTS = findResource('serviceaccounts') as Resource;
 
+/** The object that the token is bound to, null for none, or an error message. */
+function boundObjectOf(line: CommandLine): object | string | null {
+  const [kind, name, uid] = ['kind', 'name', 'uid'].map((part) => valueOfFlag(line, `bound-object-${part}`));
+  if (!kind) {
+    const extra = name ? 'name' : uid && 'uid';
+    return extra ? `--bound-object-${extra} can only be set if --bound-object-kind is provided` : null;
+  }
+  if (!['Node', 'Pod', 'Secret'].includes(kind))
+    return 'supported --bound-object-kind values are Node, Pod, Secret';
+  if (!name) return '--bound-object-name is required if --bound-object-kind is provided';
+  return { kind, apiVersion: 'v1', name, ...(uid ? { uid } : {}) };
+}
+
 /** kubectl create token ACCOUNT. */
 export function* createToken(line: CommandLine): Script {
   const [name] = line.args;
@@ -16,6 +29,8 @@ export function* createToken(line: CommandLine): Script {
     return yield* fail(
       `error: exactly one NAME is required, got ${line.args.length}\nSee 'kubectl create token -h' for help and examples`,
     );
+  const boundObjectRef = boundObjectOf(line);
+  if (typeof boundObjectRef === 'string') return yield* fail(`error: ${boundObjectRef}`);
   const seconds = Math.round((parseDurationUs(valueOfFlag(line, 'duration') || '0s') ?? 0) / 1_000_000);
   const namespace = namespaceOf(line);
   const audiences = line.flags.get('audience') ?? [];
@@ -30,7 +45,7 @@ export function* createToken(line: CommandLine): Script {
       spec: {
         audiences: audiences.length === 0 ? null : audiences,
         expirationSeconds: seconds > 0 ? seconds : null,
-        boundObjectRef: null,
+        boundObjectRef,
       },
       status: { token: '', expirationTimestamp: null },
     },

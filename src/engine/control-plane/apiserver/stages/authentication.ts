@@ -1,11 +1,11 @@
 import { unauthorized } from '../../../../kube/api/status.ts';
+import { bearerTokenOf } from '../../../wires/http.ts';
 import { isRefusal, type Stage, type StageWorld, type User } from '../types.ts';
-import { authenticateToken, SERVER_AUDIENCES } from '../tokens.ts';
+import { authenticateToken, SERVER_AUDIENCES } from '../token-authentication.ts';
 import { impersonated } from './impersonation.ts';
 
 const ANONYMOUS: User = { name: 'system:anonymous', groups: ['system:unauthenticated'] };
 const SERVICE_ACCOUNT = 'system:serviceaccount:';
-const BEARER = /^Bearer +/i;
 const KNOWN_MAX = 4096;
 
 const known = new Map<string, User | null>();
@@ -40,19 +40,17 @@ function readCredential(credential: string): User | null {
   return certificate();
 }
 
-function requestorOf(credential: string, isOutside: boolean, world: StageWorld): User | null {
-  if (BEARER.test(credential)) {
-    const proof = authenticateToken(credential.replace(BEARER, ''), SERVER_AUDIENCES, world);
-    return 'user' in proof ? proof.user : null;
-  }
-  // Another scheme (Basic) is no credential here.
-  return isOutside && credential.includes(' ') ? ANONYMOUS : userOf(credential);
+function requestorOf(credential: string, world: StageWorld): User | null {
+  const token = bearerTokenOf(credential);
+  if (token === '') return userOf(credential);
+  const result = authenticateToken(token, SERVER_AUDIENCES, world);
+  return 'user' in result ? result.user : null;
 }
 
-/** Who asks, and as whom. Models apiserver filters/authentication.go and filters/impersonation. */
+/** Authenticates the request and applies impersonation. Models apiserver filters/authentication.go and filters/impersonation. */
 export const authenticate: Stage = (call, world) => {
   const { credential, headers } = call.request;
-  const user = requestorOf(credential, headers !== undefined, world);
+  const user = requestorOf(credential, world);
   if (user === null) return unauthorized();
   if (headers === undefined) return { user };
   const acting = impersonated(user, headers, call.info, world);

@@ -17,7 +17,7 @@ import { jsonEqual, type KubeObject, type ObjectMeta } from '../../../../kube/js
 import { actorOf, isApply, shapeOf } from '../field-managers.ts';
 import { listOptionsRefusal, listRevision } from '../list-options.ts';
 import { preparedForUpdate } from '../strategy.ts';
-import { tokenBodyRefusal } from '../tokens.ts';
+import { tokenBodyRefusal } from '../token-request.ts';
 import type { Call, Plan, Stage, StageWorld } from '../types.ts';
 import { bindPod } from './binding.ts';
 import { deleteOptionsRefusal } from './delete-options.ts';

@@ -5,7 +5,7 @@ import { timeText } from '../../../../kube/notation/time.ts';
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { rulesFor } from '../rbac/policy.ts';
 import type { Attributes } from '../../../../kube/api/rbac-rules.ts';
-import { authenticateToken, SERVER_AUDIENCES } from '../tokens.ts';
+import { authenticateToken, SERVER_AUDIENCES } from '../token-authentication.ts';
 import type { Call, Plan, StageWorld, User } from '../types.ts';
 import { decisionOn } from './authorization.ts';
 import { type AccessReview, accessReviewErrors } from './review-validation.ts';

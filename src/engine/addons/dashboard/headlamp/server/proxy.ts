@@ -37,7 +37,7 @@ export function upstreamRequestOf(id: number, from: WebRequest): HttpRequest {
     contentType: headerOf(from, 'content-type'),
     accept: headerOf(from, 'accept'),
     userAgent: headerOf(from, 'user-agent'),
-    credential: headerOf(from, 'authorization'),
+    credential: credentialOfHeader(headerOf(from, 'authorization')),
     kubectlCommand: '',
     body: bodyOf(from.body),
   };

@@ -1,152 +1,22 @@
-/**
- * Tokens of service accounts: JSON Web Tokens with the claims of the real ones. The model has no private key: a token is sealed with a digest that only needs the uid of
- * the cluster's kube-system namespace. Models pkg/serviceaccount claims.go and registry/core/serviceaccount/storage/token.go.
- */
-import { base64Url, fromBase64Url } from '../../../base/encoding/base64.ts';
-import { sha256 } from '../../../base/hashing/sha256.ts';
-import { utf8Bytes } from '../../../base/encoding/utf8.ts';
+/** Issues ServiceAccount tokens. Models pkg/registry/core/serviceaccount/storage/token.go. */
+import { type BoundClaims, type ObjectRef, signToken } from '../../../kube/api/service-account-token.ts';
 import { type FieldError, invalidValue } from '../../../kube/api/field-error.ts';
 import { randomUid } from '../../../kube/notation/names.ts';
 import { badRequest, conflict, invalid, notFound, type Status } from '../../../kube/api/status.ts';
 import { timeText } from '../../../kube/notation/time.ts';
 import { cannotHandleText, decodeReport } from '../../../kube/schema/validation/decode.ts';
 import { isObject, type JsonObject, type KubeObject } from '../../../kube/json/value.ts';
-import type { RequestFacts } from '../../../protocol/request-facts.ts';
-import type { Call, StageWorld, User } from './types.ts';
+import { BOUND, nowInSeconds, SERVER_AUDIENCES, signingKeyOf } from './token-authentication.ts';
+import type { Call, StageWorld } from './types.ts';
 
 const HOUR_IN_SECONDS = 3600;
 const LIFE_MIN_IN_SECONDS = 600;
 const LIFE_MAX_IN_SECONDS = 2 ** 32;
 const KIND = { group: 'authentication.k8s.io', kind: 'TokenRequest' };
 
-/** Whom a token of this server is for, unless its request says otherwise. */
-export const SERVER_AUDIENCES = ['https://kubernetes.default.svc.cluster.local'];
-
-interface ObjectRef {
-  readonly name: string;
-  readonly uid: string;
-}
-
-interface Claims {
-  readonly aud: readonly string[];
-  readonly exp: number;
-  readonly iat: number;
-  readonly iss: string;
-  readonly jti: string;
-  readonly 'kubernetes.io': {
-    readonly namespace: string;
-    readonly serviceaccount: ObjectRef;
-    readonly pod?: ObjectRef;
-    readonly node?: ObjectRef;
-    readonly secret?: ObjectRef;
-  };
-  readonly nbf: number;
-  readonly sub: string;
-}
-
-/** ASCII only: anything else as an escape. */
-function bytesOf(value: object): Uint8Array {
-  const escaped = (char: string) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`;
-  return utf8Bytes(JSON.stringify(value).replaceAll(/[^\0-\x7f]/g, escaped));
-}
-
-const HEADER = base64Url(bytesOf({ alg: 'RS256', kid: 'kube-orrery' }));
-
-function seal(body: string, world: StageWorld): string {
-  const secret = world.cached('namespaces', 'kube-system')?.metadata.uid ?? '';
-  return base64Url(sha256(`${secret}.${HEADER}.${body}`));
-}
-
-/** By so much the clock of who made a token may be ahead (go-jose DefaultLeeway). */
-const LEEWAY_IN_SECONDS = 60;
-
-const nowInSeconds = (world: StageWorld) => world.epochSeconds + Math.floor(world.nowUs / 1_000_000);
-
-function claimsOf(token: string, world: StageWorld): Claims | undefined {
-  const [header, body = '', signature] = token.split('.');
-  if (header !== HEADER || signature !== seal(body, world)) return undefined;
-  return decodeClaims(body);
-}
-
-const decodeClaims = (body: string) =>
-  JSON.parse(String.fromCharCode(...(fromBase64Url(body) ?? []))) as Claims;
-
-/** The ServiceAccount that a token names, without checking its signature. Null if it is malformed. */
-export function claimedAccountOf(token: string): RequestFacts['tokenAccount'] {
-  try {
-    const { namespace, serviceaccount } = decodeClaims(token.split('.')[1] ?? '')['kubernetes.io'];
-    const { name, uid } = serviceaccount;
-    return typeof uid === 'string' ? { key: `serviceaccounts/${namespace}/${name}`, uid } : null;
-  } catch {
-    return null;
-  }
-}
-
-/** What a token proves: who it is and for which of the wanted audiences, or why it proves nothing. */
-export type TokenAuthentication =
-  | { readonly user: User; readonly audiences: readonly string[] }
-  | { readonly error: string };
-
-const BAD = 'invalid bearer token';
-const because = (why: string): TokenAuthentication => ({ error: `[${BAD}, ${why}]` });
-const listText = (words: readonly string[]) => `[${words.map((word) => JSON.stringify(word)).join(' ')}]`;
-
-/** Etcd prefixes of what a token can be bound to. */
-const BOUND = { pod: 'pods', node: 'minions', secret: 'secrets' } as const;
-
-/** Whether the account and what the token is bound to are still there. */
-function refusalOfClaims(claims: Claims, world: StageWorld): string | undefined {
-  const { namespace, serviceaccount, ...bound } = claims['kubernetes.io'];
-  if (nowInSeconds(world) > claims.exp) return 'service account token has expired';
-  if (nowInSeconds(world) + LEEWAY_IN_SECONDS < claims.nbf) return 'service account token is not valid yet';
-  const account = world.cached('serviceaccounts', `${namespace}/${serviceaccount.name}`);
-  if (account === undefined) return `serviceaccounts "${serviceaccount.name}" not found`;
-  if (account.metadata.uid !== serviceaccount.uid)
-    return `service account UID (${account.metadata.uid ?? ''}) does not match claim (${serviceaccount.uid})`;
-  for (const [kind, prefix] of Object.entries(BOUND)) {
-    const ref = bound[kind as keyof typeof BOUND];
-    if (ref === undefined || (kind === 'node' && bound.pod !== undefined)) continue;
-    const object = world.cached(prefix, kind === 'node' ? ref.name : `${namespace}/${ref.name}`);
-    if (object?.metadata.uid !== ref.uid) return 'service account token has been invalidated';
-  }
-  return undefined;
-}
-
-/** Reads a bearer token. */
-export function authenticateToken(
-  token: string,
-  wanted: readonly string[],
-  world: StageWorld,
-): TokenAuthentication {
-  const claims = claimsOf(token, world);
-  if (claims === undefined) return { error: BAD };
-  const audiences = wanted.filter((audience) => claims.aud.includes(audience));
-  if (audiences.length === 0)
-    return because(
-      `token audiences ${listText(claims.aud)} is invalid for the target audiences ${listText(wanted)}`,
-    );
-  const refusal = refusalOfClaims(claims, world);
-  if (refusal !== undefined) return because(refusal);
-  const { namespace, serviceaccount, pod, node } = claims['kubernetes.io'];
-  const known = (what: string, ref: ObjectRef | undefined) =>
-    ref === undefined
-      ? {}
-      : {
-          [`authentication.kubernetes.io/${what}-name`]: [ref.name],
-          [`authentication.kubernetes.io/${what}-uid`]: [ref.uid],
-        };
-  const user: User = {
-    name: claims.sub,
-    uid: serviceaccount.uid,
-    groups: ['system:serviceaccounts', `system:serviceaccounts:${namespace}`, 'system:authenticated'],
-    extra: {
-      'authentication.kubernetes.io/credential-id': [`JTI=${claims.jti}`],
-      ...known('node', node),
-      ...known('pod', pod),
-    },
-  };
-  return { user, audiences };
-}
+/** A Pod's token with the lifetime of the default mount stays valid for a year, for clients that never reload it. */
+const MOUNTED_LIFE_IN_SECONDS = 3607;
+const EXTENDED_LIFE_IN_SECONDS = 365 * 24 * HOUR_IN_SECONDS;
 
 interface TokenRequest {
   readonly metadata?: { readonly name?: string; readonly namespace?: string; readonly uid?: string } | null;
@@ -265,24 +135,29 @@ export function tokenReply(call: Call, account: KubeObject, world: StageWorld): 
   const expirationSeconds = request.spec?.expirationSeconds ?? HOUR_IN_SECONDS;
   const audiences = request.spec?.audiences ?? [];
   const iat = nowInSeconds(world);
-  const claims: Claims = {
-    aud: audiences.length === 0 ? SERVER_AUDIENCES : audiences,
-    exp: iat + expirationSeconds,
+  const aud = audiences.length === 0 ? SERVER_AUDIENCES : audiences;
+  const isExtended =
+    bound.pod !== undefined &&
+    expirationSeconds === MOUNTED_LIFE_IN_SECONDS &&
+    aud.every((audience) => SERVER_AUDIENCES.includes(audience));
+  const warning = isExtended ? { warnafter: iat + expirationSeconds } : {};
+  const claims: BoundClaims = {
+    aud,
+    exp: iat + (isExtended ? EXTENDED_LIFE_IN_SECONDS : expirationSeconds),
     iat,
     iss: SERVER_AUDIENCES[0] as string,
     jti: randomUid(() => world.next()),
-    'kubernetes.io': { namespace, ...bound, serviceaccount: refOf(account) },
+    'kubernetes.io': { namespace, ...bound, serviceaccount: refOf(account), ...warning },
     nbf: iat,
     sub: `system:serviceaccount:${namespace}:${name}`,
   };
-  const body = base64Url(bytesOf(claims));
   return {
     kind: 'TokenRequest',
     apiVersion: 'authentication.k8s.io/v1',
     metadata: { name, namespace, uid, creationTimestamp: timeText(world.nowUs, world.epochSeconds) },
     spec: { audiences: claims.aud, expirationSeconds, boundObjectRef },
     status: {
-      token: `${HEADER}.${body}.${seal(body, world)}`,
+      token: signToken(claims, signingKeyOf(world)),
       expirationTimestamp: timeText(world.nowUs + expirationSeconds * 1_000_000, world.epochSeconds),
     },
   };

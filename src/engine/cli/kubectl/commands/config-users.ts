@@ -1,0 +1,31 @@
+/** The user entries of the kubeconfig. Models kubectl pkg/cmd/config: set_credentials.go and delete_user.go. */
+import { type CommandLine, valueOfFlag } from '../command-line.ts';
+import { fail, print } from '../script.ts';
+import type { Script, Shell } from '../types.ts';
+import { KUBECONFIG_PATH, writeKubeconfig } from './config.ts';
+
+/** kubectl config set-credentials NAME --token=TOKEN. */
+export function* configSetCredentials(line: CommandLine, shell: Shell): Script {
+  const { kubeconfig } = shell.environment;
+  const [name] = line.args;
+  if (name === undefined || line.args.length > 1)
+    return yield* fail(`error: unexpected args: [${line.args.join(' ')}]`);
+  const known = kubeconfig.users.find((user) => user.name === name);
+  const user = { ...known, name, ...(line.flags.has('token') ? { token: valueOfFlag(line, 'token') } : {}) };
+  const users = [...kubeconfig.users.filter((other) => other !== known), user];
+  yield* writeKubeconfig(shell, { ...kubeconfig, users: users.sort((a, b) => (a.name < b.name ? -1 : 1)) });
+  yield* print(`User ${JSON.stringify(name)} set.`);
+  return 0;
+}
+
+/** kubectl config delete-user NAME. */
+export function* configDeleteUser(line: CommandLine, shell: Shell): Script {
+  const { kubeconfig } = shell.environment;
+  const [name = ''] = line.args;
+  const users = kubeconfig.users.filter((user) => user.name !== name);
+  if (users.length === kubeconfig.users.length)
+    return yield* fail(`error: cannot delete user ${name}, not in ${KUBECONFIG_PATH}`);
+  yield* writeKubeconfig(shell, { ...kubeconfig, users });
+  yield* print(`deleted user ${name} from ${KUBECONFIG_PATH}`);
+  return 0;
+}
