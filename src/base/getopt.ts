@@ -76,7 +76,8 @@ function parse(args: readonly string[], { read, isGo, stopsAtOperand }: Syntax):
  * Parses POSIX and GNU syntax: `-iv`, `-n 3`, `-n3`, `--lines 3` and `--lines=3`. Parsing continues after an
  * unknown flag, and a missing value is ''.
  *
- * @param short The letters, each followed by a colon if it takes a value: `'ivn:'`.
+ * @param short The letters, each followed by a colon if it takes a value: `'ivn:'`. Two colons make the value
+ * optional, as in `sed -i.bak`. A leading `+` ends the options at the first operand.
  * @param long The canonical name of each long flag, with a colon if it takes a value: `{ lines: 'n:' }`.
  * @param numeric The flag that a bare number sets, as `head -3` sets `n`.
  */
@@ -91,21 +92,24 @@ export function getopt(
       const [typed, attached] = splitFlag(arg);
       const name = Object.hasOwn(long, typed) ? long[typed] : undefined;
       if (name === undefined) return [arg];
-      return [{ name: name.replace(/:$/, ''), takesValue: name.endsWith(':'), attached }];
+      const value = name.endsWith('::') ? (attached ?? '') : attached;
+      return [{ name: name.replace(/:+$/, ''), takesValue: name.endsWith(':'), attached: value }];
     }
     if (numeric !== undefined && /^-\d+$/.test(arg))
       return [{ name: numeric, takesValue: true, attached: arg.slice(1) }];
     const flags: Flag[] = [];
     for (let at = 1; at < arg.length; at += 1) {
       const name = arg[at] as string;
-      if (name === ':' || !short.includes(name)) return [...flags, `-${name}`];
+      if (':+'.includes(name) || !short.includes(name)) return [...flags, `-${name}`];
+      if (short.includes(`${name}::`))
+        return [...flags, { name, takesValue: true, attached: arg.slice(at + 1) }];
       if (short.includes(`${name}:`))
         return [...flags, { name, takesValue: true, attached: arg.slice(at + 1) || undefined }];
       flags.push({ name, takesValue: false, attached: undefined });
     }
     return flags;
   };
-  return parse(args, { read, isGo: false, stopsAtOperand: false });
+  return parse(args, { read, isGo: false, stopsAtOperand: short.startsWith('+') });
 }
 
 const canonicalName = (flags: FlagSpec['values'], typed: string): string | undefined =>

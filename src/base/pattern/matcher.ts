@@ -35,12 +35,14 @@ export class Matcher {
   private readonly program: Program;
   private readonly text: string;
   private readonly stepsMax: number;
-  private steps = 0;
+  private readonly prefersLongest: boolean;
+  steps = 0;
   private tableFromStep = 0;
   private visited: Uint8Array | undefined;
   private slots: number[] = [];
 
-  constructor(program: Program, text: string) {
+  constructor(program: Program, text: string, prefersLongest: boolean) {
+    this.prefersLongest = prefersLongest;
     this.program = program;
     this.text = text;
     const allowed = LIMITS.patternStepsPerCharacter * (text.length + 100);
@@ -63,6 +65,8 @@ export class Matcher {
     const { code } = this.program;
     /** Pairs: a branch to try with its position, or `~slot` with the value to restore. */
     const stack = [entry, start];
+    const triesAll = this.prefersLongest && entry === 0;
+    let longest: { readonly end: number; readonly slots: number[] } | undefined;
     while (stack.length > 0) {
       let at = stack.pop() as number;
       let next = stack.pop() as number;
@@ -72,14 +76,17 @@ export class Matcher {
         if (this.steps > this.stepsMax) throw new MatchLimitError("exceeded PCRE's backtracking limit");
         const instruction = code[next] as Instruction;
         if (instruction.is === 'match') {
-          if (end === undefined || at === end) return at;
+          if (!triesAll && (end === undefined || at === end)) return at;
+          if (triesAll && at > (longest?.end ?? FAILED)) longest = { end: at, slots: [...this.slots] };
           break;
         }
         at = this.advance(instruction, next, at, stack, entry === 0);
         next = successorOf(instruction, next);
       }
     }
-    return FAILED;
+    if (longest === undefined) return FAILED;
+    this.slots = longest.slots;
+    return longest.end;
   }
 
   /** The position after one instruction, or FAILED. */

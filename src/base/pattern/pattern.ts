@@ -11,21 +11,23 @@ export interface Match {
   readonly end: number;
   /** The matched text, then each group. A group that took no part in the match is undefined. */
   readonly groups: readonly (string | undefined)[];
+  /** The start and end of each group, in pairs; -1 for a group that took no part. */
+  readonly offsets: readonly number[];
 }
 
 export interface Pattern {
   readonly groupNames: readonly string[];
-  /** The first `count` matches, or all. Throws a MatchLimitError past the step limit. */
-  readonly findAll: (text: string, count?: number) => readonly Match[];
+  /** The first `count` matches, or all. Throws a MatchLimitError past the step limit. `onSteps` gets the cost. */
+  readonly findAll: (text: string, count?: number, onSteps?: (steps: number) => void) => readonly Match[];
   /** The groups of the first match. A search that reaches the step limit finds nothing. */
   readonly find: (text: string) => Match['groups'] | undefined;
   readonly test: (text: string) => boolean;
 }
 
-function patternOf(program: Program): Pattern {
+function patternOf(program: Program, prefersLongest: boolean): Pattern {
   const { groupNames } = program;
-  const findAll = (text: string, count = Number.POSITIVE_INFINITY) => {
-    const matcher = new Matcher(program, text);
+  const findAll = (text: string, count = Number.POSITIVE_INFINITY, onSteps?: (steps: number) => void) => {
+    const matcher = new Matcher(program, text, prefersLongest);
     const matches: Match[] = [];
     for (let from = 0; matches.length < count; ) {
       const slots = matcher.search(from);
@@ -34,9 +36,10 @@ function patternOf(program: Program): Pattern {
       const groups = groupNames.map((_, i) =>
         slots[2 * i] === -1 ? undefined : text.slice(slots[2 * i], slots[2 * i + 1]),
       );
-      matches.push({ start, end, groups });
+      matches.push({ start, end, groups, offsets: slots });
       from = Math.max(end, start + 1);
     }
+    onSteps?.(matcher.steps);
     return matches;
   };
   const find = (text: string) => {
@@ -53,13 +56,13 @@ function patternOf(program: Program): Pattern {
 const CACHED_MAX = 1000;
 const cache = new Map<string, Pattern | { readonly error: string }>();
 
-/** `flags` are JavaScript's `i`, `m` and `s`. */
+/** `flags` are JavaScript's `i`, `m` and `s`, and `l` for POSIX's rule that the longest match wins. */
 export function compilePattern(source: string, flags = ''): Pattern | { readonly error: string } {
   const key = `${flags}/${source}`;
   let compiled = cache.get(key);
   if (compiled !== undefined) return compiled;
   try {
-    compiled = patternOf(compileProgram(parsePattern(source, flags)));
+    compiled = patternOf(compileProgram(parsePattern(source, flags)), flags.includes('l'));
   } catch (error) {
     if (!(error instanceof PatternSyntaxError)) throw error;
     compiled = { error: error.message };
