@@ -6,6 +6,7 @@ import { isPodTerminal } from '../../pods/pod-status.ts';
 import type { Pod, PodStatus } from '../../types/pod.ts';
 import type { KubeObject } from '../../json/value.ts';
 import type { Strategy } from './kind-strategy.ts';
+import { withAffinityLabelKeys } from './pod-affinity.ts';
 
 /** The deprecated name of serviceAccountName, which the API keeps filling in. */
 function withServiceAccountAlias(pod: Pod): Pod {
@@ -23,7 +24,7 @@ function withGracePeriod(pod: Pod): Pod {
 }
 
 function prepareForCreate(object: KubeObject): KubeObject {
-  const pod = withGracePeriod(withServiceAccountAlias(object as Pod));
+  const pod = withAffinityLabelKeys(withGracePeriod(withServiceAccountAlias(object as Pod)));
   const status: PodStatus = { phase: 'Pending', qosClass: qosClassOf(pod) };
   if ((pod.spec.schedulingGates?.length ?? 0) === 0) return { ...pod, status };
   const gated = {
