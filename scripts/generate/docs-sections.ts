@@ -13,6 +13,14 @@ import {
 } from '../../src/host/node/cli-commands.ts';
 import { COMMANDS, type FlagSpec, GLOBAL_FLAGS } from '../../src/kube/cli/kubectl-grammar.ts';
 import { SHELL_COMMANDS } from '../../src/kube/cli/shell-commands.ts';
+import { INGRESS_NGINX_ANNOTATIONS, INGRESS_NGINX_PREFIX } from '../../src/kube/support/network-fields.ts';
+import {
+  namesAt,
+  SUPPORT_LEVELS,
+  type SupportLevel,
+  type SupportRow,
+} from '../../src/kube/support/support.ts';
+import { FIELD_SUPPORT, STORED_ONLY_KINDS } from '../../src/kube/support/table.ts';
 import { RELEASE_MANIFESTS } from '../../src/protocol/addons/release-manifests.ts';
 import { ADD_ONS, readPreset, withAddOn } from '../../src/protocol/presets.ts';
 import { ADDONS } from '../../src/ui/addons/addons.ts';
@@ -61,6 +69,26 @@ function addOnTable(): string {
   });
   return table(['Add-on', 'Label on the page', 'Also installs', 'Cannot be combined with'], rows);
 }
+
+function supportTable(heading: string, rows: readonly (readonly [string, SupportRow])[]): string {
+  const namesIn = (row: SupportRow, level: SupportLevel) => {
+    const exceptions = Object.entries(level === 'notModelled' ? (row.exceptValues ?? {}) : {});
+    const values = exceptions.flatMap(([name, list]) => list.map((value) => `${name}: ${value}`));
+    return codeList([...namesAt(row, level), ...values].sort());
+  };
+  return table(
+    [heading, 'Modelled', 'No visible effect here', 'Not modelled'],
+    rows.map(([name, row]) => [code(name), ...SUPPORT_LEVELS.map((level) => namesIn(row, level))]),
+  );
+}
+
+const fieldSupportTable = (): string =>
+  supportTable(
+    'Type',
+    [...FIELD_SUPPORT]
+      .filter(([, row]) => row.modelled !== 'spec')
+      .map(([name, row]) => [name.slice(name.indexOf('.') + 1), row]),
+  );
 
 /** The "Left out" section of a README, under the README's title and with links that work from `page`. */
 export function leftOutOf(readme: string, markdown: string, page: string): string | undefined {
@@ -116,6 +144,9 @@ const SECTIONS: Readonly<Record<string, (page: string) => string>> = {
     )}`,
   'kubectl-unsupported': () => `${codeList(Object.keys(UNSUPPORTED_COMMANDS).sort())}.`,
   'shell-commands': () => `${codeList(SHELL_COMMANDS)}.`,
+  'field-support': fieldSupportTable,
+  'annotation-support': () => supportTable('Prefix', [[INGRESS_NGINX_PREFIX, INGRESS_NGINX_ANNOTATIONS]]),
+  'stored-only-kinds': () => `${codeList([...STORED_ONLY_KINDS])}.`,
   'left-out': leftOutSections,
 };
 

@@ -3,6 +3,7 @@ import { appOf, isWorkload } from '../kube/relations/app.ts';
 import { type KeyedObject, ObjectIndex } from '../kube/relations/object-index.ts';
 import type { Relation } from '../kube/relations/relation.ts';
 import type { RootCause } from './chain.ts';
+import { gapNoticesOf } from './gaps.ts';
 import { titleOf } from './objects.ts';
 import { relationsFrom } from './relations.ts';
 import type { KeyedService } from './rules/network/endpoints.ts';
@@ -70,6 +71,8 @@ function faultsOf(entry: KeyedObject, snapshot: Snapshot): readonly (RootCause |
 export function manifestFaults(typed: readonly KeyedObject[], cluster: ObjectIndex): readonly RootCause[] {
   const snapshot = { objects: overlay(typed, cluster), unixUs: 0 };
   return typed.flatMap((entry) =>
-    faultsOf(entry, snapshot).flatMap((fault) => (fault?.subject === entry.key ? [fault] : [])),
+    [...faultsOf(entry, snapshot), ...gapNoticesOf(entry)].flatMap((fault) =>
+      fault?.subject === entry.key ? [fault] : [],
+    ),
   );
 }

@@ -1,4 +1,5 @@
 import type { Chain, Evidence, Link } from './chain.ts';
+import type { GapNotice } from './gaps.ts';
 import { inEnglish } from './texts.ts';
 
 /** Messages can contain line breaks, and only a chain's last line may start at column 0 with "Root cause:". */
@@ -25,6 +26,10 @@ function fixLines({ fix }: Chain): readonly string[] {
     ...details.map((line) => `     ${oneLine(line)}`),
   ];
 }
+
+/** Printed before the chains, because a gap may be the reason for a problem, or for the lack of one. */
+export const formatGapNotices = (notices: readonly GapNotice[]): string =>
+  notices.map(({ text }) => `Note: ${oneLine(inEnglish(text))}\n`).join('');
 
 /** The chains as plain English text, for the command line. `cluster` is the name of one of several clusters. */
 export function formatChains(chains: readonly Chain[], cluster = ''): string {

@@ -310,6 +310,7 @@ export function partsOf(topology: Topology, bootstrap: readonly BootstrapEntry[]
           : {}),
         components,
         allowPrivileged: true,
+        reportsGaps: (topology.backing ?? 'whole') === 'whole',
         hasPeers: apiservers.length > 1,
         hasOtherServers: addOns.some(({ hasAggregatedApi }) => hasAggregatedApi),
       }),

@@ -1,5 +1,6 @@
 import { diagnose } from '../../diagnosis/diagnose.ts';
-import { formatChains } from '../../diagnosis/report.ts';
+import { gapNoticesIn } from '../../diagnosis/gaps.ts';
+import { formatChains, formatGapNotices } from '../../diagnosis/report.ts';
 import { snapshotOf } from '../../diagnosis/snapshot.ts';
 import type { Timeline, World } from '../../engine/world/world.ts';
 import { clusterOf } from '../../protocol/cluster-id.ts';
@@ -17,7 +18,8 @@ export function reportOn(world: World, timeline: Timeline): string {
       timeline.frontierUs,
       world.epochSeconds,
     );
-    return `${cluster === '' ? '' : `Cluster ${cluster}\n`}${formatChains(diagnose(snapshot), cluster)}`;
+    const heading = cluster === '' ? '' : `Cluster ${cluster}\n`;
+    return heading + formatGapNotices(gapNoticesIn(snapshot)) + formatChains(diagnose(snapshot), cluster);
   });
   return sections.join('\n');
 }

@@ -29,6 +29,8 @@ export interface ApiserverConfig {
   readonly hasOtherServers?: boolean;
   /** `--allow-privileged`, which installers such as kubeadm set; without it privileged containers are refused. */
   readonly allowPrivileged?: boolean;
+  /** Warn about fields that are not simulated. Off where responses are compared with a real server's. */
+  readonly reportsGaps?: boolean;
 }
 
 /** Requests answered since the start: their number by the labels of their series, and what has come since that was added up. */
@@ -205,6 +207,7 @@ export interface StageWorld {
   readonly epochSeconds: number;
   readonly ready: boolean;
   readonly allowPrivileged: boolean;
+  readonly reportsGaps: boolean;
   /** Whether the last etcd member that was asked answered. */
   readonly reachesEtcd: boolean;
   /** What the server counts, as /metrics tells it. */

@@ -4,6 +4,7 @@ import { IS_DEFAULT } from '../../../kube/api/storage-class.ts';
 import { isObject, type KubeObject } from '../../../kube/json/value.ts';
 import { resourceOfKey } from '../../../kube/relations/object-index.ts';
 import type { Relation } from '../../../kube/relations/relation.ts';
+import { gapsOf } from '../../../kube/support/gaps.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import type { Card } from '../graph/fold.ts';
@@ -210,11 +211,25 @@ function withFinalizers(content: CardContent, object: KubeObject, t: Translate):
   return { ...content, isSlim: false, lines: [...lines, ...status, ...names] };
 }
 
+/** Pods and ReplicaSets leave the notice to the workload that created them. */
+function withGaps(content: CardContent, object: KubeObject, t: Translate): CardContent {
+  if (object.metadata.ownerReferences?.some(({ controller }) => controller)) return content;
+  const [first, ...rest] = gapsOf(object);
+  if (first === undefined) return content;
+  const name = /([^./\]]+)\]?$/.exec(first.field)?.[1] ?? '';
+  const line = {
+    text: t('objects.card.gap', { name }),
+    end: rest.length > 0 ? `+${rest.length}` : undefined,
+  };
+  return { ...content, isSlim: false, lines: [...(content.lines ?? []), line] };
+}
+
 export function describeCard(card: Card, edges: readonly Relation[], context: DescribeContext): CardContent {
   const [node] = card.members;
   if (card.members.length > 1) return describeStack(card, context);
   if (node.object === undefined) return describeMissing(node, context);
-  return withFinalizers(describeObject(node, node.object, edges, context), node.object, context.t);
+  const content = withGaps(describeObject(node, node.object, edges, context), node.object, context.t);
+  return withFinalizers(content, node.object, context.t);
 }
 
 function describeObject(

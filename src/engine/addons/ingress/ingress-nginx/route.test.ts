@@ -158,7 +158,7 @@ describe('annotations', () => {
     expect(complaints.map(({ text }) => text)).toEqual([
       'validation error on ingress default/shop: annotation use-regex contains invalid value maybe',
       'validation error on ingress default/shop: annotation canary-weight contains invalid value ten',
-      'the model passes over the annotation affinity of Ingress default/shop',
+      'the annotation affinity of Ingress default/shop is not simulated',
     ]);
   });
 });

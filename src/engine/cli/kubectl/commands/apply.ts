@@ -1,5 +1,4 @@
 /** Models kubectl pkg/cmd/apply (client-side). */
-import type { Resource } from '../../../../kube/kinds/kinds.ts';
 import { outputObject } from '../../../../kube/printers/yaml-json.ts';
 import type { JsonObject, KubeObject } from '../../../../kube/json/value.ts';
 import { isOn, namespaceOf, takesFiles, valueOfFlag, type CommandLine } from '../command-line.ts';
@@ -20,7 +19,6 @@ import {
 } from './apply-patch.ts';
 import { type ManifestItem, targetNamespaceOf, readKnownManifests } from './manifests.ts';
 import { fieldValidationOf } from './post.ts';
-import { warnStoredOnly } from './stored-only.ts';
 
 const MANAGER = 'kubectl-client-side-apply';
 
@@ -160,7 +158,6 @@ export function* apply(line: CommandLine, shell: Shell): Script {
   const { items, errors } = yield* readKnownManifests(line, known);
   const failed: Problem[] = [];
   const objects: KubeObject[] = [];
-  const made: Resource[] = [];
   const format = formatOf(line);
   const tells = typeof format !== 'string' && (format.kind === 'text' || format.kind === 'name');
   for (const item of items) {
@@ -170,10 +167,8 @@ export function* apply(line: CommandLine, shell: Shell): Script {
       continue;
     }
     objects.push(applied.object);
-    if (applied.done === 'created') made.push(item.resource);
     if (tells) yield* print(operationResultText(line, item.resource, applied.object, applied.done));
   }
   yield* printApplied(line, objects);
-  yield* warnStoredOnly(line, made);
   return yield* endWithErrors([...errors, ...failed]);
 }

@@ -1,5 +1,4 @@
 /** Models kubectl pkg/cmd/create/create.go and pkg/cmd/replace. */
-import type { Resource } from '../../../../kube/kinds/kinds.ts';
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { isOn, namespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { withLastApplied } from '../last-applied.ts';
@@ -12,7 +11,6 @@ import { fileError } from './apply.ts';
 import { deleteItems } from './delete.ts';
 import { type ManifestItem, targetNamespaceOf, readKnownManifests, readManifests } from './manifests.ts';
 import { fieldValidationOf } from './post.ts';
-import { warnStoredOnly } from './stored-only.ts';
 
 interface Writing {
   readonly method: 'POST' | 'PUT';
@@ -69,13 +67,10 @@ function* writeOne(line: CommandLine, item: ManifestItem, writing: Writing): Ste
 function* writeAll(line: CommandLine, shell: Shell, writing: Writing): Script {
   const { items, errors } = yield* readKnownManifests(line, shell);
   const failed: Problem[] = [];
-  const made: Resource[] = [];
   for (const item of items) {
     const failure = yield* writeOne(line, item, writing);
     if (failure !== undefined) failed.push(failure);
-    else if (writing.method === 'POST') made.push(item.resource);
   }
-  yield* warnStoredOnly(line, made);
   return yield* endWithErrors([...errors, ...failed]);
 }
 

@@ -9,7 +9,6 @@ import { pathOf, subjectOf } from '../resource-args.ts';
 import { ask, JSON_OR_ANY, print } from '../script.ts';
 import { bodyOf, codeOf, failureOf, reasonOf } from '../status-text.ts';
 import type { Answer, Step } from '../types.ts';
-import { warnStoredOnly } from './stored-only.ts';
 
 export interface Posting {
   readonly object: KubeObject;
@@ -76,7 +75,6 @@ export function* postObject(line: CommandLine, posting: Posting): Step<string | 
   const error = errorOf(answer, failing);
   if (error === undefined && !isSilent) {
     yield* print(operationResultText(line, resource, bodyOf<KubeObject>(answer), done));
-    yield* warnStoredOnly(line, [resource]);
   }
   return error;
 }

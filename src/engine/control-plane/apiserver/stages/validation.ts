@@ -17,6 +17,7 @@ import {
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Service } from '../../../../kube/types/service.ts';
 import { type KubeObject, parseApiVersion } from '../../../../kube/json/value.ts';
+import { gapWarningsOf } from '../warnings/gaps.ts';
 import { statusWarningsOf, warningsOf } from '../warnings/warnings.ts';
 import { DEFINITIONS } from '../custom-resources/definitions.ts';
 import {
@@ -97,7 +98,8 @@ function validateBuiltIn(
       object.metadata.name ?? '',
       errors,
     );
-  const warnings = looked.warnings();
+  const isNoticed = world.reportsGaps && info.subresource !== 'status';
+  const warnings = [...looked.warnings(), ...(isNoticed ? gapWarningsOf(prepared, old) : [])];
   if (warnings.length === 0) return { object: prepared, charges };
   return { object: prepared, charges, warnings: [...call.warnings, ...warnings] };
 }

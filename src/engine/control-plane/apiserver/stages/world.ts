@@ -33,6 +33,10 @@ export class DispatchWorld implements StageWorld {
     return this.env.draft.ready;
   }
 
+  get reportsGaps(): boolean {
+    return this.env.config.reportsGaps ?? false;
+  }
+
   get allowPrivileged(): boolean {
     return this.env.config.allowPrivileged ?? false;
   }

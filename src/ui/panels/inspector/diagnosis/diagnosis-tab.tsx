@@ -12,6 +12,7 @@ import { describeCommand } from '../object-actions.ts';
 import { ChainView, CommandLine } from './chain-view.tsx';
 import css from './diagnosis.module.css';
 import { FixPanel } from './fix-panel.tsx';
+import { GapNotice } from './gap-notice.tsx';
 import { selectionOfSubject } from '../../../widgets/diagnosis/open-diagnosis.ts';
 import type { DiagnosisTarget } from './subjects.ts';
 import { type Waiting, waitingFor } from './waiting.ts';
@@ -37,6 +38,7 @@ export function DiagnosisTab({ subject, chains, isObject, progress }: DiagnosisT
   return (
     <>
       <div className={css.diagnosis}>
+        <GapNotice subjects={[subject, ...(chain?.links.map((link) => link.subject) ?? [])]} />
         {chain === undefined ? (
           <NoChain subject={subject} isObject={isObject} progress={progress} />
         ) : (

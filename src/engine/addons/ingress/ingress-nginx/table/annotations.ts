@@ -1,8 +1,7 @@
 /** Annotations of an Ingress as settings. What cannot be read is as if it were not there, and is said. Models internal/ingress/annotations. */
+import { INGRESS_NGINX_PREFIX as PREFIX } from '../../../../../kube/support/network-fields.ts';
 import type { Ingress } from '../../../../../kube/types/network.ts';
 import type { CanaryPolicy, ConfigWarning, Settings } from './types.ts';
-
-const PREFIX = 'nginx.ingress.kubernetes.io/';
 
 const SECOND = 1_000_000;
 
@@ -73,7 +72,7 @@ class Reader {
       if (key.startsWith(PREFIX) && !this.known.has(key))
         this.complaints.push({
           place: 'kube-orrery',
-          text: `the model passes over the annotation ${key.slice(PREFIX.length)} of Ingress ${namespace}/${name}`,
+          text: `the annotation ${key.slice(PREFIX.length)} of Ingress ${namespace}/${name} is not simulated`,
         });
   }
 
