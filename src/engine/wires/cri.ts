@@ -1,5 +1,6 @@
 /** The Container Runtime Interface between a kubelet and its runtime (k8s.io/cri-api runtime/v1), reduced to what is modelled. */
 import type { FileTreeEntry } from './files.ts';
+import type { ForwardedReply, ForwardedRequest } from './port-forward.ts';
 
 /** Timers of whoever lists containers that are rung when its next look will find something (Context.stir). */
 export const RELIST_TIMERS = {
@@ -110,6 +111,13 @@ export type CriRequest =
     }
   /** Not CRI, where the stream that an ExecSync or Attach writes to is closed: nobody waits for the call of this number any more. It has no answer. */
   | { readonly method: 'Interrupt'; readonly id: number; readonly call: number }
+  /** Not CRI: one connection on a port-forward stream, which the kubelet proxies to the runtime. */
+  | {
+      readonly method: 'PortForwardData';
+      readonly id: number;
+      readonly sandbox: string;
+      readonly forwarded: ForwardedRequest;
+    }
   /** Types something to the shell that waits in a container. Answered as ExecSync. */
   | { readonly method: 'Attach'; readonly id: number; readonly container: string; readonly stdin: string }
   | {
@@ -135,7 +143,7 @@ export type CriRequest =
       readonly sandbox?: string;
     }
   | {
-      readonly method: 'StopPodSandbox' | 'RemovePodSandbox' | 'PodSandboxStatus';
+      readonly method: 'StopPodSandbox' | 'RemovePodSandbox' | 'PodSandboxStatus' | 'PortForward';
       readonly id: number;
       readonly sandbox: string;
     }
@@ -280,6 +288,7 @@ export type CriResponse =
     }
   /** With id 0 nobody has asked: instead of that, every few seconds, who speaks CRI for a runtime tells a kubelet that it has gone. */
   | { readonly method: 'Status'; readonly id: number; readonly conditions: readonly CriCondition[] }
+  | { readonly method: 'PortForwardData'; readonly id: number; readonly forwarded: ForwardedReply }
   | { readonly method: 'done'; readonly id: number }
   | { readonly method: 'error'; readonly id: number; readonly code: string; readonly message: string };
 

@@ -1,3 +1,5 @@
+import type { ForwardedRequest } from './port-forward.ts';
+
 /** HTTP between clients, kube-apiserver and kubelets. Bodies are immutable plain data, not bytes; a request's `id` is unique within its client. */
 export interface HttpRequest {
   readonly kind: 'request';
@@ -61,7 +63,20 @@ export interface HttpCancel {
   readonly id: number;
 }
 
-export type HttpMessage = HttpRequest | HttpResponse | HttpStreamEvent | HttpStreamEnd | HttpCancel;
+/** What a client sends on the port-forward tunnel that its request `id` opened. */
+export interface HttpFrame {
+  readonly kind: 'frame';
+  readonly id: number;
+  readonly forwarded: ForwardedRequest;
+}
+
+export type HttpMessage =
+  | HttpRequest
+  | HttpResponse
+  | HttpStreamEvent
+  | HttpStreamEnd
+  | HttpCancel
+  | HttpFrame;
 
 /** First value of a header, or empty. */
 export function headerOf(request: Pick<HttpRequest, 'headers'>, name: string): string {

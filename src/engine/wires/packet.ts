@@ -42,6 +42,8 @@ export interface Packet {
   readonly flow: EventId;
   /** What the kernel that sent it on made of its addresses. */
   readonly translation?: Translation;
+  /** The first packet of a connection to 127.0.0.1. Both addresses are those of its network namespace. */
+  readonly isLoopback?: true;
   /** What TCP needs to notice that something is missing. Left out while the network loses nothing: nobody would look at it. */
   readonly numbered?: SegmentSequence;
 }
@@ -76,3 +78,7 @@ export interface Translation {
 
 export const endpointText = ({ address, port }: Endpoint): string =>
   address.includes(':') ? `[${address}]:${port}` : `${address}:${port}`;
+
+/** Whether dialling this address reaches the caller's own network namespace. */
+export const isLoopbackAddress = (address: string): boolean =>
+  address.startsWith('127.') || address === '::1' || address === '0.0.0.0';

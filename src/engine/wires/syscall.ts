@@ -8,6 +8,8 @@ export type Syscall =
       readonly protocol: 'tcp' | 'udp';
       readonly address: string;
       readonly port: number;
+      /** Bound to 127.0.0.1 in the network namespace that has `address`. */
+      readonly isLoopback?: true;
     }
   /**
    * connect, and the first thing to be said as soon as somebody listens; null: the program hears `CONNECTED` then, and says nothing. `socket` is its own name for it.
@@ -21,6 +23,8 @@ export type Syscall =
       readonly to: Endpoint;
       readonly payload: Payload | null;
       readonly timeoutInUs?: number;
+      /** The program dialled 127.0.0.1. `to` has the address of its own network namespace. */
+      readonly isLoopback?: true;
     }
   /** `ends`: nothing more will come; the connection is closed. */
   | {

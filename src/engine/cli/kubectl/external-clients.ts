@@ -4,8 +4,21 @@
  */
 import { parseQuery, pathUnescape, splitTarget } from '../../../base/go/url.ts';
 import type { ExternalRequest } from '../../../protocol/external-client.ts';
+import type { PartId } from '../../../protocol/ids.ts';
 import type { Context } from '../../sim/part.ts';
-import { credentialOfHeader, type HttpMessage, type HttpRequest } from '../../wires/http.ts';
+import {
+  credentialOfHeader,
+  headerOf,
+  type HttpFrame,
+  type HttpMessage,
+  type HttpRequest,
+} from '../../wires/http.ts';
+import {
+  describeForwarded,
+  type ForwardedReply,
+  PORT_HEADER,
+  TUNNEL_HEADER,
+} from '../../wires/port-forward.ts';
 import { externalSubject } from './external-subject.ts';
 import type { KubectlConfig, KubectlState, ExternalCall } from './types.ts';
 
@@ -37,12 +50,47 @@ export function requestFrom(id: number, from: ExternalRequest, user: string): Ht
   };
 }
 
+function handOutForwarded({ connection, data, error }: ForwardedReply, context: Context): void {
+  const code = error === undefined ? 200 : 502;
+  const body = error ?? data;
+  context.handOut(connection, {
+    kind: 'response',
+    id: 0,
+    code,
+    contentType: 'text/plain',
+    warnings: [],
+    body,
+  });
+}
+
+/** One connection on a port-forward tunnel; see wires/port-forward.ts. */
+function sendOnTunnel(
+  state: KubectlState,
+  from: ExternalRequest,
+  config: KubectlConfig,
+  context: Context,
+): KubectlState {
+  const name = headerOf(from, TUNNEL_HEADER);
+  const [id] = [...state.outside].find(([, call]) => call.tunnel === name) ?? [];
+  const forwarded = { connection: from.id, port: Number(headerOf(from, PORT_HEADER)), data: from.body };
+  if (id === undefined) handOutForwarded({ ...forwarded, error: 'the tunnel is closed' }, context);
+  else sendFrame(config.apiserver, { kind: 'frame', id, forwarded }, context);
+  return state;
+}
+
+/** Sends a connection's data on a port-forward tunnel. */
+export function sendFrame(to: PartId, body: HttpFrame, context: Context): void {
+  context.send({ to, wire: 'http', ...describeForwarded(body.forwarded.data), body, role: 'event' });
+}
+
 export function sendExternalRequest(
   state: KubectlState,
   from: ExternalRequest,
   config: KubectlConfig,
   context: Context,
 ): KubectlState {
+  if (headerOf(from, PORT_HEADER) !== '') return sendOnTunnel(state, from, config, context);
+  const tunnel = headerOf(from, TUNNEL_HEADER);
   const id = state.nextId;
   const body = requestFrom(id, from, config.user ?? 'kubernetes-admin');
   const exchange = context.send({
@@ -59,6 +107,7 @@ export function sendExternalRequest(
     exchange,
     uri: `${from.method} ${from.uri}`,
     command: body.kubectlCommand,
+    ...(tunnel === '' ? {} : { tunnel }),
   };
   return withCall({ ...state, nextId: id + 1 }, id, call);
 }
@@ -93,7 +142,9 @@ export function onExternalResponse(
   context: Context,
 ): KubectlState {
   const call = state.outside.get(message.id) as ExternalCall;
-  context.handOut(call.request, message);
+  if (call.tunnel !== undefined && message.kind === 'stream')
+    handOutForwarded(message.object as ForwardedReply, context);
+  else context.handOut(call.request, message);
   const opens = message.kind === 'response' && message.code < 300 && message.body === null;
   const isOver = message.kind === 'end' || (message.kind === 'response' && !opens);
   return isOver ? withCall(state, message.id, undefined) : state;

@@ -42,7 +42,7 @@ describe('kubectl port-forward', () => {
     const { err, requests } = type('kubectl port-forward svc/good :8080');
     expect(requests.at(-1)).toContain('/pods/web/portforward');
     expect(err).toBe(
-      'error: error upgrading connection: unable to upgrade connection: port-forward is not modelled\nNearest: kubectl exec web -- curl localhost:80',
+      'error: error upgrading connection: unable to upgrade connection: the Pod network is not simulated in this cluster\nNearest: kubectl exec web -- curl localhost:80',
     );
   });
 });

@@ -283,4 +283,6 @@ export interface ExternalCall {
   readonly uri: string;
   /** Which command asks, if it says so. */
   readonly command: string;
+  /** The client's name for the port-forward tunnel that this request opens. */
+  readonly tunnel?: string;
 }

@@ -26,7 +26,7 @@ import { DEFINITIONS } from './custom-resources/definitions.ts';
 import { endpointOf } from './etcd-client.ts';
 import { NO_LEASE } from './event-lease.ts';
 import { apiserverViewState } from './view-state.ts';
-import { onKubeletMessage, onKubeletGone } from './kubelet-proxy.ts';
+import { onClientFrame, onKubeletMessage, onKubeletGone } from './kubelet-proxy.ts';
 import { onEtcdResponse } from './etcd-responses.ts';
 import { removeInFlight } from './in-flight.ts';
 import { advance, executePlan, releaseSeat, receive } from './requests.ts';
@@ -137,6 +137,7 @@ function handle(env: Env, delivery: Delivery): void {
 function onHttp(env: Env, delivery: Extract<Delivery, { kind: 'message' }>): void {
   const message = delivery.body as HttpMessage;
   if (message.kind === 'request') return receive(env, delivery, message as HttpRequest);
+  if (message.kind === 'frame') return onClientFrame(env, delivery.from, message);
   if (message.kind === 'cancel') return onCancel(env, delivery.from, message.id);
   const flight = env.draft.flights.find((f) => f.id === message.id && f.waitsFor === 'kubelet');
   if (flight?.call.plan.kind === 'components') onComponentHealth(env, flight, message);

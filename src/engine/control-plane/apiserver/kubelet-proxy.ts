@@ -1,12 +1,13 @@
 /**
- * pods/NAME/log, exec and attach: the kubelet has the logs and runs the commands, and the API server proxies
- * them. Models registry/core/pod/rest/log.go, subresources.go and strategy.go LogLocation, ExecLocation.
+ * pods/NAME/log, exec, attach and portforward, which the API server proxies to the Pod's kubelet.
+ * Models registry/core/pod/rest/log.go, subresources.go and strategy.go LogLocation, ExecLocation.
  */
 import { type FieldError, forbiddenValue, invalidValue } from '../../../kube/api/field-error.ts';
 import { badRequest, invalid, notFound, plainError, type Status } from '../../../kube/api/status.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
-import { type HttpMessage, type HttpRequest, queryValue, uriOf } from '../../wires/http.ts';
+import { type HttpFrame, type HttpMessage, type HttpRequest, queryValue, uriOf } from '../../wires/http.ts';
+import { describeForwarded } from '../../wires/port-forward.ts';
 import { requestLabelOf, refuse, respond, subjectOfCall, tracePhases } from './response.ts';
 import { takeId } from './etcd-client.ts';
 import { removeInFlight, addInFlight } from './in-flight.ts';
@@ -111,7 +112,21 @@ export function proxyToKubelet(env: Env, call: Call, object: KubeObject): void {
   });
 }
 
-/** A message of a kubelet for a log that runs. */
+/** Passes a connection on an open port-forward tunnel to the kubelet. It is not authorized again. */
+export function onClientFrame({ draft, context }: Env, client: string, frame: HttpFrame): void {
+  const flight = draft.flights.find(({ call }) => call.client === client && call.request.id === frame.id);
+  if (flight?.waitsFor !== 'kubelet') return;
+  context.send({
+    to: flight.kubelet,
+    wire: 'http',
+    ...describeForwarded(frame.forwarded.data),
+    body: { ...frame, id: flight.id },
+    role: 'event',
+    subject: subjectOfCall(flight.call),
+  });
+}
+
+/** Passes a kubelet's response, or a message of its stream, to the client. */
 export function onKubeletMessage(env: Env, flight: InFlightRequest, message: HttpMessage): void {
   const { call } = flight;
   const { context } = env;
@@ -126,7 +141,8 @@ export function onKubeletMessage(env: Env, flight: InFlightRequest, message: Htt
       exchange: call.exchange,
       subject: subjectOfCall(call),
     });
-  if (message.kind === 'stream') forward('CHUNK', { ...message, id: call.request.id }, 'event');
+  const verb = call.info.subresource === 'portforward' ? 'DATA' : 'CHUNK';
+  if (message.kind === 'stream') forward(verb, { ...message, id: call.request.id }, 'event');
   if (message.kind === 'end') {
     forward('END', { kind: 'end', id: call.request.id }, 'answer');
     removeInFlight(env, flight);

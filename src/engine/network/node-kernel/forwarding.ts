@@ -215,6 +215,8 @@ export function forwardPacket(
   origin: Origin,
   around: NodeRoutes,
 ): ForwardStep {
+  // A Pod's loopback traffic never reaches the node's rules, so no NetworkPolicy applies to it.
+  if (packet.isLoopback && origin === 'pod') return { state, forwarded: { to: 'here', packet } };
   const known = knownTrack(state.tracked, packet, around.nowUs);
   if (known !== undefined) {
     const { source, destination, isTranslated, translation } = known;

@@ -80,6 +80,9 @@ export function dockerRequestOf(call: CriRequest, pod: Checkpoint = NOBODY): Doc
       return post(`/containers/${call.sandbox}/stop?t=10`);
     case 'RemovePodSandbox':
       return { method: 'DELETE', path: `/containers/${call.sandbox}?v=1&force=1`, body: null };
+    // The real adapter inspects the sandbox, and enters its network namespace itself.
+    case 'PortForward':
+    case 'PortForwardData':
     case 'PodSandboxStatus':
       return get(`/containers/${call.sandbox}/json`);
     case 'ListPodSandbox':

@@ -30,10 +30,6 @@ export function serveExec(
     );
     return state;
   }
-  if (root === 'portforward') {
-    respond(reply, 400, 'port-forward is not modelled', env);
-    return state;
-  }
   const options = { pod: worker.key, label: `${worker.key}/${container}` };
   const stdin = headerOf(request, 'stdin');
   if (root === 'attach') {

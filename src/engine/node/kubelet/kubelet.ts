@@ -51,6 +51,7 @@ import { onCleanedUp } from './pod-kill.ts';
 import { onChange } from './pod-source.ts';
 import { onHook, onMountPoll, syncPod } from './pod-worker.ts';
 import { podWorkerChart } from './pod-worker.chart.ts';
+import { closeTunnel, onTunnelFrame, servePortForward } from './port-forward-server.ts';
 import { onProbeTick } from './prober.ts';
 import { onRuntimeAnswer, runtimeLost } from './runtime-answers.ts';
 import { mirrorsOf, onManifestChange, runManifests } from './static-pods.ts';
@@ -285,10 +286,16 @@ function handleMessage(
   const body = delivery.body as HttpMessage;
   if (body.kind === 'request') {
     if (asksForStats(body)) return serveStats(state, body, delivery.from, delivery.exchange, env);
+    if (body.path.startsWith('/portforward/'))
+      return servePortForward(state, body, delivery.from, delivery.exchange, env);
     const serve = body.path.startsWith('/containerLogs/') ? serveLog : serveExec;
     return serve(state, body, delivery.from, delivery.exchange, env);
   }
-  if (body.kind === 'cancel') return interruptExec(cancelLog(state, body.id), body.id, delivery.from, env);
+  if (body.kind === 'frame') return onTunnelFrame(state, body, delivery.from, env);
+  if (body.kind === 'cancel') {
+    const closed = closeTunnel(cancelLog(state, body.id), body.id, delivery.from);
+    return interruptExec(closed, body.id, delivery.from, env);
+  }
   return handleHttp(state, delivery, env).state;
 }
 

@@ -10,6 +10,7 @@ import { showMirrors } from './mirror-pods.ts';
 import { register, setReady } from './node-status.ts';
 import { onRelisted, recoverRunningPods } from './pleg.ts';
 import { onWorkerAnswer, syncPod } from './pod-worker.ts';
+import { onForwardedReply, onTunnelAnswer } from './port-forward-server.ts';
 import { onProbeAnswer } from './prober.ts';
 import { runManifests } from './static-pods.ts';
 import { onStatsAnswer } from './stats-server.ts';
@@ -69,6 +70,10 @@ function onAnswer(state: KubeletState, purpose: CriPurpose, answer: CriResponse,
       return onWorkerAnswer(state, purpose, answer, env);
     case 'exec':
       return onExecAnswer(state, purpose, answer, env);
+    case 'tunnel':
+      return onTunnelAnswer(state, answer.id, purpose, answer, env);
+    case 'forwarded':
+      return onForwardedReply(state, purpose.reply, answer, env);
     case 'stats':
       return onStatsAnswer(state, purpose, answer, env);
     case 'reclaim':
@@ -109,6 +114,7 @@ function failCall(state: KubeletState, id: number, env: Env): KubeletState {
   const next = forget(state, id);
   if (purpose.for === 'log') return onLogLines(next, purpose.stream, { method: 'lost' }, env).state;
   if (purpose.for === 'exec') return onExecAnswer(next, purpose, { method: 'lost' }, env);
+  if (purpose.for === 'tunnel') return onTunnelAnswer(next, id, purpose, { method: 'lost' }, env);
   if (purpose.for === 'stats') return onStatsAnswer(next, purpose, { method: 'lost' }, env);
   if (purpose.for === 'probe') return onProbeAnswer(next, purpose, { method: 'lost' }, env, syncPod);
   if (purpose.for === 'worker') return onWorkerAnswer(next, purpose, { method: 'lost' }, env);

@@ -203,6 +203,14 @@ export type CriPurpose =
   | { readonly for: 'list-sandboxes' | 'list-containers' | 'boot' | 'remove' | 'reclaim' }
   | { readonly for: 'log'; readonly stream: number }
   | { readonly for: 'exec'; readonly reply: HttpReply; readonly command: readonly string[] }
+  | {
+      readonly for: 'tunnel';
+      readonly reply: HttpReply;
+      readonly pod: string;
+      readonly sandbox: string;
+      readonly isOpen?: true;
+    }
+  | { readonly for: 'forwarded'; readonly reply: HttpReply }
   | { readonly for: 'stats'; readonly reply: HttpReply; readonly path: string }
   | { readonly for: 'probe'; readonly key: string; readonly container: string };
 

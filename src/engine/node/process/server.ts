@@ -223,10 +223,19 @@ function answerWeb(
   return settle(config, { ...state, taskCount: turn + 1 }, { ...request, turn }, name, step, context);
 }
 
-/** Words that Redis is told: by its own client as they are, by others as lines. */
+/** Redis commands: as words from the simulated redis-cli, and as RESP arrays or inline commands from others. */
 function commandsOf(body: unknown): readonly (readonly string[])[] {
   if (Array.isArray(body)) return [body as readonly string[]];
   const lines = typeof body === 'string' ? body.split(/\r?\n/) : [];
+  if (lines[0]?.startsWith('*')) {
+    const commands: string[][] = [];
+    for (let at = 0; lines[at]?.startsWith('*'); ) {
+      const end = at + 1 + 2 * Math.max(0, Number(lines[at]?.slice(1)) || 0);
+      commands.push(lines.slice(at + 1, end).filter((_, i) => i % 2 === 1));
+      at = end;
+    }
+    return commands;
+  }
   return lines.flatMap((line) => (line.trim() === '' ? [] : [line.trim().split(/\s+/)]));
 }
 

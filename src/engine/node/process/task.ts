@@ -2,7 +2,7 @@
 import { SmallMap } from '../../../base/collections/small-map.ts';
 import type { Context, Delivery } from '../../sim/part.ts';
 import type { ProgramEnvironment } from '../../wires/program.ts';
-import type { Payload } from '../../wires/packet.ts';
+import { isLoopbackAddress, type Payload } from '../../wires/packet.ts';
 import type { SocketEvent, Syscall } from '../../wires/syscall.ts';
 import { replayScript, type IoResult, type Script, type IoRequest } from './script.ts';
 
@@ -33,9 +33,6 @@ export function call(
 const socketOf = ({ name, rounds }: Task, wish: number) => `${name}.${rounds.length}.${wish}`;
 const TIMER = 'late/';
 
-/** An address of its own that a program names is this Pod's: programs of one Pod reach each other so. */
-const isOwn = (address: string) => address.startsWith('127.') || address === '::1' || address === '0.0.0.0';
-
 function carryOut(place: ProgramEnvironment, task: Task, wish: IoRequest, i: number, context: Context): void {
   const socket = socketOf(task, i);
   if (wish.do === 'accept') {
@@ -48,7 +45,8 @@ function carryOut(place: ProgramEnvironment, task: Task, wish: IoRequest, i: num
     return;
   }
   const { protocol, payload, connectInUs, withinUs } = wish;
-  const to = isOwn(wish.to.address) ? { ...wish.to, address: place.address } : wish.to;
+  const isLoopback = isLoopbackAddress(wish.to.address);
+  const to = isLoopback ? { ...wish.to, address: place.address } : wish.to;
   const timeout = Math.min(connectInUs ?? Number.POSITIVE_INFINITY, withinUs ?? Number.POSITIVE_INFINITY);
   const body: Syscall = {
     call: 'connect',
@@ -57,6 +55,7 @@ function carryOut(place: ProgramEnvironment, task: Task, wish: IoRequest, i: num
     address: place.address,
     to,
     payload,
+    ...(isLoopback ? { isLoopback } : {}),
     ...(Number.isFinite(timeout) && protocol === 'tcp' ? { timeoutInUs: timeout } : {}),
   };
   call(place, body, payload?.verb ?? 'connect', payload?.label ?? `${to.address}:${to.port}`, context);

@@ -34,6 +34,7 @@ export function draftOf(s: RuntimeState): Draft<RuntimeState> {
     touched,
     [CATALOGUE]: s[CATALOGUE],
   };
+  if (s.forwards !== undefined) copy.forwards = s.forwards;
   if (s.below !== undefined) copy.below = s.below;
   return copy;
 }

@@ -10,6 +10,7 @@ import { EMPTY_CATALOGUE } from '../../os/catalogue.ts';
 import type { CriImage, CriRequest } from '../../wires/cri.ts';
 import type { FileCall } from '../../wires/files.ts';
 import { OUTPUT_TIMER, decodeProgramOutput, USAGE_TIMER } from '../../wires/program.ts';
+import type { SocketEvent } from '../../wires/syscall.ts';
 import { answerError, withContainer } from './answers.ts';
 import * as containers from './containers.ts';
 import { saveVolumeData } from './volume-data.ts';
@@ -31,6 +32,7 @@ import { parseImageReference } from '../../../kube/notation/image-reference.ts';
 import { imageOf, resolveImage } from './images.ts';
 import { pauseEnded } from './pause.ts';
 import { reopenContainerLog, serveFiles, withoutReader } from './log-readers.ts';
+import { forwardData, onForwardedSocket, portForward } from './port-forward.ts';
 import * as probes from './probes.ts';
 import * as pulls from './pulls.ts';
 import { containerChart, imageChart, sandboxChart } from './runtime.chart.ts';
@@ -208,6 +210,10 @@ function handleCall(state: RuntimeState, call: CriRequest, reply: Reply, context
       );
     case 'Attach':
       return commands.attach(state, call, reply, context);
+    case 'PortForward':
+      return portForward(state, call, reply, context);
+    case 'PortForwardData':
+      return forwardData(state, call, reply, context);
     case 'Probe':
       return probes.probe(state, call, reply, context);
     case 'WriteFiles':
@@ -332,7 +338,15 @@ function dispatch(
     );
   if (delivery.kind === 'reset') return withoutReader(forget(state, delivery.peer, context), delivery.peer);
   if (delivery.kind === 'ended') return onEnded(state, delivery, context);
-  if (delivery.kind !== 'message') return state;
+  return delivery.kind === 'message' ? onMessage(state, delivery, context) : state;
+}
+
+function onMessage(
+  state: RuntimeState,
+  delivery: Extract<Delivery, { kind: 'message' }>,
+  context: Context,
+): RuntimeState {
+  if (delivery.from === state.kernel) return onForwardedSocket(state, delivery.body as SocketEvent, context);
   if (delivery.wire === 'syscall')
     return serveFiles(state, delivery.body as FileCall, delivery.from, delivery.exchange, context);
   const { from: to, exchange } = delivery;

@@ -17,6 +17,7 @@ import type { LogFiles } from './log-files.ts';
 import type { Program } from './programs.ts';
 import type { SupervisedFault } from '../../sim/part.ts';
 import type { PendingCalls } from '../../os/pending-calls.ts';
+import type { ForwardedRequest } from '../../wires/port-forward.ts';
 import type { Listener } from '../../wires/program.ts';
 import type { Output, Process, ProgramCall } from './shell.ts';
 import type { Catalogue } from '../../os/catalogue.ts';
@@ -173,6 +174,13 @@ export interface ProbeWatch {
   readonly output: string;
 }
 
+/** A connection of a port-forward stream that waits for its reply. */
+export interface ForwardedConnection {
+  readonly reply: Reply;
+  readonly sandbox: string;
+  readonly forwarded: ForwardedRequest;
+}
+
 export interface Pull {
   readonly image: string;
   readonly full: string;
@@ -243,6 +251,8 @@ export interface RuntimeState {
   readonly probes: SortedMap<ProbeWatch>;
   /** UIDs of Pods in which a file or a port changed while the delivery under way was handled. */
   readonly touched: readonly string[];
+  /** By socket name. Absent until a port is forwarded. */
+  readonly forwards?: SortedMap<ForwardedConnection> | undefined;
   /** Only where the world has those who make processes. */
   readonly below?: OciChain;
 }

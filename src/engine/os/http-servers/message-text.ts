@@ -1,4 +1,5 @@
 /** HTTP as the text that a connection carries, for programs that know nothing of HTTP and pass on what they are given. */
+import { utf8Size } from '../../../base/encoding/utf8.ts';
 import type { WebRequest, WebResponse } from '../../wires/web.ts';
 import { statusLine } from './http-text.ts';
 import { type Header, headerOf } from './types.ts';
@@ -43,3 +44,15 @@ export const textOfRequest = ({ method, path, host, headers, body }: WebRequest)
 
 export const textOfResponse = ({ code, headers, body }: WebResponse): string =>
   lines(statusLine(code, headerOf(headers, 'Server')), headers, body);
+
+/** A response as it leaves the simulation: its JSON as text, and with a Content-Length instead of chunks. */
+export function withTextBody({ code, headers, body, data }: WebResponse): WebResponse {
+  const text = data === undefined ? body : JSON.stringify(data);
+  // The response to HEAD has the length of a body that is not sent.
+  if (text === '' && headerOf(headers, 'Content-Length') !== undefined) return { code, headers, body: text };
+  const length: Header = ['Content-Length', String(utf8Size(text))];
+  const kept = headers.flatMap((header) =>
+    /^transfer-encoding$/i.test(header[0]) ? [] : [/^content-length$/i.test(header[0]) ? length : header],
+  );
+  return { code, headers: kept.includes(length) ? kept : [...kept, length], body: text };
+}

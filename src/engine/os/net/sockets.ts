@@ -34,6 +34,8 @@ import {
 
 /** Linux gives a connection up after six attempts, doubling from one second. */
 const CONNECT_TIMEOUT_IN_US = 127_000_000;
+/** Ends the key of a listener that is bound to 127.0.0.1. */
+const LOOPBACK = ' lo';
 const FIRST_PORT = 32_768;
 const LAST_PORT = 60_999;
 
@@ -114,7 +116,8 @@ function connect(
     isAccepted: false,
     care: null,
   };
-  const packet = packetOf(socket, FIRST_SEGMENT[protocol], isTcp ? null : payload);
+  const first = packetOf(socket, FIRST_SEGMENT[protocol], isTcp ? null : payload);
+  const packet: Packet = call.isLoopback ? { ...first, isLoopback: true } : first;
   return emit(
     { ...table, lastPort: port },
     connectionKey(protocol, socket.local, remote),
@@ -171,7 +174,7 @@ export function callSocket(
 ): SocketStep {
   switch (call.call) {
     case 'listen': {
-      const key = `${call.protocol} ${call.address}:${call.port}`;
+      const key = `${call.protocol} ${call.address}:${call.port}${call.isLoopback ? LOOPBACK : ''}`;
       return emptySocketStep({ ...table, listeners: table.listeners.with(key, owner) });
     }
     case 'connect':
@@ -185,12 +188,14 @@ export function callSocket(
   }
 }
 
-function listenerAt(
-  { listeners }: SocketTable,
-  protocol: TransportProtocol,
-  at: Endpoint,
-): PartId | undefined {
-  return listeners.get(`${protocol} ${endpointKey(at)}`) ?? listeners.get(`${protocol} ${at.address}:0`);
+function listenerAt({ listeners }: SocketTable, packet: Packet): PartId | undefined {
+  const { protocol, destination, isLoopback } = packet;
+  const key = `${protocol} ${endpointKey(destination)}`;
+  return (
+    listeners.get(key) ??
+    (isLoopback ? listeners.get(key + LOOPBACK) : undefined) ??
+    listeners.get(`${protocol} ${destination.address}:0`)
+  );
 }
 
 /** Whether a socket with this name was opened from the other end. */
@@ -199,7 +204,7 @@ export const isAccepted = (name: string): boolean => name.includes('<');
 /** Somebody knocks, or sends the first datagram. */
 function accept(table: SocketTable, packet: Packet, key: string, line: NetworkConditions): SocketStep {
   const { protocol, source, destination, payload, flow } = packet;
-  const owner = listenerAt(table, protocol, destination);
+  const owner = listenerAt(table, packet);
   if (owner === undefined)
     return { table, packets: [replyPacket(packet, protocol === 'tcp' ? 'RST' : 'unreachable')], heard: [] };
   const isTcp = protocol === 'tcp';

@@ -90,7 +90,7 @@ function planGet(call: Call): Plan {
   return { kind: 'get' };
 }
 
-/** Streams to a container. The kubelet runs what an `exec` or `attach` brings; what the others carry is not modelled. */
+/** Streams to a Pod go through its kubelet. `proxy` is not modelled. */
 function planConnect(call: Call, world: StageWorld): Plan | Status {
   if (RUNS.has(call.info.subresource)) return { kind: 'kubelet' };
   return proxyRefusal(call.info, world);
