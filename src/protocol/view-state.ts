@@ -454,6 +454,8 @@ export interface NodeKernelDetail {
   readonly translations: number;
   /** The TCP ports that processes listen on, by IP address. Port 0 stands for every port. */
   readonly listening: Readonly<Record<string, readonly number[]>>;
+  /** Those of them that are bound to 127.0.0.1, as `10.244.1.5:80`. Absent if there are none. */
+  readonly loopback?: readonly string[];
   /** The latest requests of the node's Pods, except those of add-ons. */
   readonly requests: readonly PodRequest[];
 }

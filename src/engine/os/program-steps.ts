@@ -6,7 +6,8 @@ export type Step =
   | { readonly do: 'print'; readonly stream: 'stdout' | 'stderr'; readonly text: string }
   | { readonly do: 'sleep'; readonly inUs: number }
   | { readonly do: 'exit'; readonly code: number }
-  | { readonly do: 'listen'; readonly on: Listener }
+  /** `server` is the program's name, which decides how it reports a port that is in use. */
+  | { readonly do: 'listen'; readonly on: Listener; readonly server?: string }
   /** Continues if the name resolves; otherwise prints these lines and fails. */
   | { readonly do: 'look-up'; readonly name: string; readonly otherwise: readonly string[] }
   /** Allocates this much memory, if the limit allows it. */
@@ -25,9 +26,9 @@ export const stdout = (...lines: readonly string[]): Step[] =>
 export const stderr = (...lines: readonly string[]): Step[] =>
   lines.map((text) => ({ do: 'print', stream: 'stderr', text }));
 
-export const listen = (port: number, site: Site = { kind: 'other' }): Step => ({
+export const listen = (port: number, site: Site = { kind: 'other' }, speaks?: Listener['speaks']): Step => ({
   do: 'listen',
-  on: { port, site },
+  on: speaks === undefined ? { port, site } : { port, site, speaks },
 });
 
 /** An HTTP server that gives the same response to every request. */

@@ -76,9 +76,35 @@ export type CriTarget =
       readonly port: number;
       readonly path: string;
       readonly scheme: string;
+      readonly headers?: readonly (readonly [name: string, value: string])[];
+      /** A lifecycle hook succeeds with any status code, and falls back from HTTPS to HTTP. */
+      readonly isHook?: true;
     }
   | { readonly by: 'tcp'; readonly host: string; readonly port: number }
   | { readonly by: 'grpc'; readonly host: string; readonly port: number; readonly service: string };
+
+export interface ProbeResult {
+  readonly ok: boolean;
+  /** What the command wrote, or what went wrong. With `isWarning`, the warning. */
+  readonly output: string;
+  /** It succeeded, and the kubelet records a warning. */
+  readonly isWarning?: true;
+  /** It could not be run. The kubelet records that, and counts neither a success nor a failure. */
+  readonly isError?: true;
+  /**
+   * The runtime cannot predict the result, so the kubelet has to run the probe: in every period, or once
+   * and again whenever the runtime repeats this.
+   */
+  readonly rerun?: 'always' | 'once';
+}
+
+/** A `hostPort`. */
+export interface CriPortMapping {
+  readonly protocol: string;
+  readonly hostIp: string;
+  readonly hostPort: number;
+  readonly containerPort: number;
+}
 
 export type CriRequest =
   /** Tells the runtime the range its network plugin gives Pod addresses from. */
@@ -137,6 +163,7 @@ export type CriRequest =
       readonly uid: string;
       readonly attempt: number;
       readonly hostNetwork: boolean;
+      readonly portMappings?: readonly CriPortMapping[];
       /** Absent: the sandbox is called as the Pod is, and knows no name server. */
       readonly names?: CriDnsConfig;
       /** Not CRI: the ID that its pause container has already, where that was created by a call of its own. */
@@ -273,13 +300,7 @@ export type CriResponse =
       readonly stderr: string;
       readonly exitCode: number;
     }
-  | {
-      readonly method: 'Probe';
-      readonly id: number;
-      readonly ok: boolean;
-      /** What the command wrote, or what went wrong. */
-      readonly output: string;
-    }
+  | ({ readonly method: 'Probe'; readonly id: number } & ProbeResult)
   | {
       readonly method: 'Version';
       readonly id: number;

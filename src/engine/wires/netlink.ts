@@ -4,7 +4,10 @@
  */
 export type IpFamily = 'ipv4' | 'ipv6';
 
-/** Begins the names of timers of a node's kernel that are rung when a Pod gets or loses its address (Context.stir); data: `ADD namespace/name address`, or `DEL …`. */
+/**
+ * Prefix of the kernel's timers that fire when a Pod gets or loses its address. The data is
+ * `ADD namespace/name address` or `DEL …`, followed by the Pod's port mappings as JSON if it has any.
+ */
 export const POD_LINK = 'pod-link';
 
 export type RuleRequest =

@@ -35,6 +35,8 @@ export interface NginxServer {
   readonly port: number;
   readonly names: readonly string[];
   readonly isDefault: boolean;
+  /** From its `listen` directives. */
+  readonly socket?: Pick<Listener, 'isLoopback' | 'speaks'>;
   /** What holds for every path; a server's own `return` stands here. */
   readonly common: NginxRules;
   readonly locations: readonly NginxLocation[];
@@ -70,6 +72,10 @@ export type NginxUpstreams = readonly (readonly [name: string, servers: readonly
 export interface Listener {
   readonly port: number;
   readonly site: Site;
+  /** Bound to 127.0.0.1, so only its own network namespace can connect. */
+  readonly isLoopback?: true;
+  /** What it expects instead of plain HTTP. */
+  readonly speaks?: 'tls' | 'grpc';
 }
 
 /** Where a program runs, and what it finds there. */
@@ -91,6 +97,8 @@ export interface ProgramEnvironment {
   /** Texts of /etc/resolv.conf and /etc/hosts. */
   readonly resolvConf: string;
   readonly hosts: string;
+  /** The files that its arguments name, such as curl's `--cacert`, by the name given. */
+  readonly namedFiles?: Readonly<Record<string, string>>;
 }
 
 export interface ServerConfig extends ProgramEnvironment {
@@ -124,6 +132,8 @@ export interface ProgramResult {
   readonly err: string;
   readonly status: number;
   readonly files: readonly (readonly [path: string, text: string])[];
+  /** It talked only to its own Pod, and stored or read no data there. */
+  readonly isLocal?: true;
 }
 
 /** Timers of such a program that its runtime rings (Context.stir): what a process would find out by looking. */

@@ -10,6 +10,8 @@ export type Syscall =
       readonly port: number;
       /** Bound to 127.0.0.1 in the network namespace that has `address`. */
       readonly isLoopback?: true;
+      /** The name under which it is told EADDRINUSE. Without one, the runtime has checked the port already. */
+      readonly socket?: string;
     }
   /**
    * connect, and the first thing to be said as soon as somebody listens; null: the program hears `CONNECTED` then, and says nothing. `socket` is its own name for it.
@@ -41,7 +43,13 @@ export type Syscall =
 export const CONNECTED = 'connected';
 
 /** Error numbers of Linux, as programs name them. */
-export type SocketError = 'ECONNREFUSED' | 'ECONNRESET' | 'ETIMEDOUT' | 'EHOSTUNREACH' | 'ENETUNREACH';
+export type SocketError =
+  | 'EADDRINUSE'
+  | 'ECONNREFUSED'
+  | 'ECONNRESET'
+  | 'ETIMEDOUT'
+  | 'EHOSTUNREACH'
+  | 'ENETUNREACH';
 
 export type SocketEvent =
   | {

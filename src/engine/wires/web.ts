@@ -10,6 +10,8 @@ export interface WebRequest {
   readonly headers: readonly (readonly [name: string, value: string])[];
   readonly body: string;
   readonly isTls?: boolean;
+  /** The client verifies the server's certificate against this CA; empty for the system's CAs. */
+  readonly trustedCa?: string;
   /** How many servers have passed it on. Only the model sees this. */
   readonly hops?: number;
 }
@@ -37,6 +39,11 @@ export const responsePayload = (response: WebResponse, label: string): Payload =
   label,
   body: response,
 });
+
+/** The verb of the reply when the client does not trust the server's certificate. Its body is the reason. */
+export const TLS_ALERT = 'TLS alert';
+
+export const tlsAlert = (reason: string): Payload => ({ verb: TLS_ALERT, label: reason, body: reason });
 
 export function isWebRequest(body: unknown): body is WebRequest {
   return typeof body === 'object' && body !== null && 'method' in body && 'path' in body;

@@ -142,6 +142,7 @@ function kubeletOf(node: NodeSpec, apiserver: PartId, topology: Topology, own?: 
     runtimeVersion: versionsOf(node).runtime,
     ...(node.road === undefined ? {} : { version: versionsOf(node).kubelet }),
     apiserver,
+    ...(hasNetwork(topology) ? { kernel: kernelOf(node) } : {}),
     podCidr: node.podCidr,
     address: node.address,
     ...amountsOf(node, topology),
@@ -157,6 +158,9 @@ const proxyOf = ({ name }: NodeSpec): PartId => `kube-proxy/${name}`;
 /** What serves the network between Pods: each node's kernel, the kube-proxy that writes its rules, and people outside. */
 function networkOf(topology: Topology, apiserver: PartId, nodes = topology.nodes): readonly unknown[] {
   const routeTo = routesOf(topology);
+  const apiservers = new Map(
+    apiserverIds(topology).map((id, i) => [topology.network?.apiserverAddress ?? `192.0.2.${i + 1}`, id]),
+  );
   return [
     ...nodes.map((node) =>
       createNodeKernel({
@@ -166,6 +170,7 @@ function networkOf(topology: Topology, apiserver: PartId, nodes = topology.nodes
         routeTo,
         proxy: proxyOf(node),
         outside: CLIENTS,
+        apiservers,
       }),
     ),
     ...nodes.map((node) =>

@@ -29,7 +29,7 @@ export const metrics: AddOn = {
       binary: 'metrics-server',
       idle: idleLoad(4, 21),
       start: (argv) => ({
-        steps: [listen(Number(valueOfFlag(argv, '--secure-port')) || 443, fixedResponse('ok'))],
+        steps: [listen(Number(valueOfFlag(argv, '--secure-port')) || 443, fixedResponse('ok'), 'tls')],
       }),
       part: {
         kind: 'metrics-server',

@@ -14,6 +14,10 @@ import type { IpvsRequest } from '../../wires/ipvs.ts';
 import { RULES_FLUSHED_TIMER, POD_LINK, type RuleRequest } from '../../wires/netlink.ts';
 import { endpointText, mayBeLost, type Packet, type Translation } from '../../wires/packet.ts';
 import type { Syscall } from '../../wires/syscall.ts';
+import type { CriPortMapping } from '../../wires/cri.ts';
+import type { HttpMessage } from '../../wires/http.ts';
+import { apiserverOf, relayFromApi, relayToApi, withApiListener } from './api-endpoints.ts';
+import { withHostPortRules } from './host-ports.ts';
 import { expireTracks } from './conntrack.ts';
 import { nodeKernelViewState } from './view-state.ts';
 import { forwardPacket, isLocalAddress, type Origin, type NodeRoutes } from './forwarding.ts';
@@ -85,13 +89,46 @@ function settle(
     const step = forwardPacket(now, config, next[0], next[1], around);
     now = step.state;
     const { forwarded } = step;
-    if (forwarded.to === 'wire') sendOn(forwarded.packet, forwarded.peer, context);
-    if (forwarded.to !== 'here') continue;
-    const heard = receivePacket(now.sockets, forwarded.packet, context);
-    now = hearAll(now, heard, context, forwarded.packet.translation);
-    for (const packet of heard.packets) waiting.push([packet, originOf(now, packet)]);
+    if (forwarded.to === 'nowhere') continue;
+    const apiserver = apiserverOf(config, forwarded.packet);
+    if (apiserver === undefined && forwarded.to === 'wire') {
+      sendOn(forwarded.packet, forwarded.peer, context);
+      continue;
+    }
+    const received = receive(now, forwarded.packet, apiserver, context);
+    now = received.state;
+    for (const packet of received.packets) waiting.push([packet, originOf(now, packet)]);
   }
   return now;
+}
+
+/** Hands a packet to a socket on this node, or to one that stands for an API server's. */
+function receive(
+  state: NodeKernelState,
+  packet: Packet,
+  apiserver: string | undefined,
+  context: Context,
+): { readonly state: NodeKernelState; readonly packets: readonly Packet[] } {
+  if (apiserver === undefined) {
+    const step = receivePacket(state.sockets, packet, context);
+    return { state: hearAll(state, step, context, packet.translation), packets: step.packets };
+  }
+  if (context.silenceOf(apiserver)?.kind === 'cut') return { state, packets: [] };
+  const table = withApiListener(state.sockets, apiserver, packet, context);
+  const { table: sockets, packets, heard } = receivePacket(table, packet, context);
+  if (heard[0] === undefined) return { state: { ...state, sockets }, packets };
+  const relayed = relayToApi({ ...state, sockets }, heard[0], context);
+  return { state: relayed.state, packets: [...packets, ...relayed.packets] };
+}
+
+function onApiMessage(
+  state: NodeKernelState,
+  config: NodeKernelConfig,
+  message: HttpMessage,
+  context: Context,
+): NodeKernelState {
+  const { state: next, packets } = relayFromApi(state, message, context);
+  return take(next, config, { table: next.sockets, packets, heard: [] }, context);
 }
 
 const originOf = ({ pods }: NodeKernelState, { source }: Packet): Origin =>
@@ -167,13 +204,20 @@ function answerNetlink(
   return { ...state, rules, bound };
 }
 
-/** `ADD pod address` and `DEL pod address`: what the runtime's network plugin does to veth pairs and the bridge. */
-function changePods(state: NodeKernelState, data: string): NodeKernelState {
-  const [verb, pod = '', address = ''] = data.split(' ');
-  if (verb === 'DEL') return { ...state, pods: state.pods.without(address) };
-  const link = { pod, device: `veth${address.split('.').slice(2).join('x')}` };
+/** What the runtime's network plugin does when a Pod comes or goes; see `POD_LINK`. */
+function changePods(state: NodeKernelState, data: string, nowUs: number): NodeKernelState {
+  const [verb, pod = '', address = '', ports] = data.split(' ');
+  const link = {
+    pod,
+    device: `veth${address.split('.').slice(2).join('x')}`,
+    ...(ports !== undefined && { hostPorts: JSON.parse(ports) as readonly CriPortMapping[] }),
+  };
   const bridge = state.bridge === '' ? address.replace(/\d+$/, '1') : state.bridge;
-  return { ...state, pods: state.pods.with(address, link), bridge };
+  const next =
+    verb === 'DEL'
+      ? { ...state, pods: state.pods.without(address) }
+      : { ...state, pods: state.pods.with(address, link), bridge };
+  return ports === undefined ? next : { ...next, rules: withHostPortRules(next, nowUs) };
 }
 
 function handle(
@@ -185,12 +229,15 @@ function handle(
   if (delivery.kind === 'reset')
     return take(state, config, forgetOwner(state.sockets, delivery.peer), context);
   if (delivery.kind === 'timer') {
-    if (delivery.name.startsWith(POD_LINK)) return changePods(state, delivery.data as string);
+    if (delivery.name.startsWith(POD_LINK)) return changePods(state, delivery.data as string, context.nowUs);
     if (delivery.name === 'give-up') return take(state, config, wakeSockets(state.sockets, context), context);
     return { ...state, tracked: expireTracks(state.tracked, context.nowUs) };
   }
+  if (delivery.kind === 'refused' && delivery.wire === 'http')
+    return onApiMessage(state, config, delivery.body as HttpMessage, context);
   if (delivery.kind !== 'message') return state;
   const { wire, body, from, exchange, hop } = delivery;
+  if (wire === 'http') return onApiMessage(state, config, body as HttpMessage, context);
   if (wire === 'netlink')
     return answerNetlink(state, config, body as RuleRequest | IpvsRequest, delivery, context);
   if (wire === 'packet') {

@@ -1,6 +1,8 @@
+import type { SmallMap } from '../../../base/collections/small-map.ts';
 import type { SortedMap } from '../../../base/collections/sorted-map.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { SocketTable } from '../../os/net/sockets-table.ts';
+import type { CriPortMapping } from '../../wires/cri.ts';
 import type { Endpoint, Translation, TransportProtocol } from '../../wires/packet.ts';
 import type { Rules } from './rules.ts';
 import type { LoggedRequest } from './request-log.ts';
@@ -16,6 +18,8 @@ export interface NodeKernelConfig {
   readonly proxy?: PartId;
   /** Who gets what is for no address of the cluster; without one nobody answers. */
   readonly outside?: PartId;
+  /** The API servers, by address. */
+  readonly apiservers?: ReadonlyMap<string, PartId>;
 }
 
 /** What conntrack remembers of one direction of a connection: the addresses that its packets get. */
@@ -41,6 +45,14 @@ export interface PodLink {
   /** namespace/name */
   readonly pod: string;
   readonly device: string;
+  readonly hostPorts?: readonly CriPortMapping[];
+}
+
+/** A request from a Pod that waits for the API server's response. */
+export interface ApiCall {
+  readonly server: PartId;
+  readonly socket: string;
+  readonly path: string;
 }
 
 export interface NodeKernelState {
@@ -59,6 +71,8 @@ export interface NodeKernelState {
   /** The last connections that began here, the newest first. */
   readonly recent: readonly RecentConnection[];
   readonly requests: readonly LoggedRequest[];
+  /** By request id. Absent until a Pod calls the API. */
+  readonly apiCalls?: SmallMap<number, ApiCall> | undefined;
 }
 
 export interface RecentConnection {

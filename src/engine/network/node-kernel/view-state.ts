@@ -3,6 +3,7 @@ import { memoizeByIdentity, memoizeRecent } from '../../../base/collections/memo
 import type { SortedMap } from '../../../base/collections/sorted-map.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { ViewState } from '../../../protocol/view-state.ts';
+import { LOOPBACK } from '../../os/net/sockets.ts';
 import { endpointText } from '../../wires/packet.ts';
 import type { NodeKernelConfig, NodeKernelState } from './types.ts';
 
@@ -17,14 +18,20 @@ const cacheOf = memoizeByIdentity<NodeKernelConfig, typeof listeningPortsOf>(() 
 );
 
 /** Listeners are keyed as `tcp 10.244.1.5:80`. */
-function listeningPortsOf(listeners: SortedMap<PartId>): Record<string, number[]> {
-  const ports: Record<string, number[]> = {};
+function listeningPortsOf(listeners: SortedMap<PartId>): {
+  readonly listening: Record<string, number[]>;
+  readonly loopback?: readonly string[];
+} {
+  const listening: Record<string, number[]> = {};
+  const loopback: string[] = [];
   for (const key of listeners.keys()) {
-    if (!key.startsWith('tcp ')) continue;
-    const colon = key.lastIndexOf(':');
-    (ports[key.slice('tcp '.length, colon)] ??= []).push(Number(key.slice(colon + 1)));
+    const [protocol, endpoint = ''] = key.split(' ');
+    if (protocol !== 'tcp') continue;
+    const colon = endpoint.lastIndexOf(':');
+    (listening[endpoint.slice(0, colon)] ??= []).push(Number(endpoint.slice(colon + 1)));
+    if (key.endsWith(LOOPBACK)) loopback.push(endpoint);
   }
-  return ports;
+  return loopback.length === 0 ? { listening } : { listening, loopback };
 }
 
 const requestsOf = memoizeByIdentity((log: NodeKernelState['requests']) => log.map(({ request }) => request));
@@ -56,7 +63,7 @@ export function nodeKernelViewState(config: NodeKernelConfig, state: NodeKernelS
       })),
       pods: state.pods.size,
       translations: state.translations,
-      listening: cacheOf(config)(state.sockets.listeners),
+      ...cacheOf(config)(state.sockets.listeners),
       requests: requestsOf(state.requests),
     },
   };

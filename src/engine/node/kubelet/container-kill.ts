@@ -2,6 +2,7 @@
 import type { ProbeHandler } from '../../../kube/types/pod.ts';
 import type { CriResponse } from '../../wires/cri.ts';
 import { callFor, withContainerView, withPod } from './cri-calls.ts';
+import { dial } from './dialer.ts';
 import { podEvent } from './events.ts';
 import { targetOf } from './handlers.ts';
 import { containerSpec } from './pod-status.ts';
@@ -18,7 +19,7 @@ function hookTimer(worker: PodWorker, name: string, afterInUs: number, { context
   context.timer({ name: `hook/${worker.uid}/${name}`, afterInUs, data: `${worker.uid}/${name}` });
 }
 
-/** Runs a lifecycle hook by way of the runtime. False for one that only sleeps. */
+/** Runs a lifecycle hook. Null for one that only sleeps. */
 export function callHook(
   state: KubeletState,
   worker: PodWorker,
@@ -26,8 +27,17 @@ export function callHook(
   hook: ProbeHandler,
   env: Env,
 ): KubeletState | null {
-  const target = targetOf(worker, view.name, hook, env);
-  if (!target) return null;
+  const given = targetOf(worker, view.name, hook, env);
+  if (!given) return null;
+  const target = given.by === 'http' ? { ...given, isHook: true as const } : given;
+  if (target.by !== 'exec' && env.config.kernel !== undefined)
+    return dial(
+      state,
+      target,
+      30,
+      { for: 'worker', uid: worker.uid, what: 'Probe', container: view.name },
+      env,
+    );
   const container = view.live?.id ?? '';
   const request =
     target.by === 'exec'

@@ -2,7 +2,7 @@
 import { LIMITS } from '../../../base/limits.ts';
 import type { Container, ProbeHandler } from '../../../kube/types/pod.ts';
 import type { IntOrString } from '../../../kube/json/value.ts';
-import type { CriTarget } from '../../wires/cri.ts';
+import type { CriPortMapping, CriTarget } from '../../wires/cri.ts';
 import { containerSpec } from './pod-status.ts';
 import type { Env, PodWorker } from './types.ts';
 
@@ -14,6 +14,18 @@ function portOf(port: IntOrString, { ports = [] }: Container): number {
 
 export function podAddress(worker: PodWorker, { config }: Env): string {
   return worker.pod.spec.hostNetwork ? (config.address ?? '192.0.2.10') : (worker.sandbox?.ip ?? '');
+}
+
+/** The Pod's host ports for its sandbox. Models MakePortMappings in pkg/kubelet/container. */
+export function portMappingsOf({ pod }: PodWorker): { readonly portMappings?: readonly CriPortMapping[] } {
+  const portMappings = pod.spec.containers.flatMap(({ ports = [] }) =>
+    ports.flatMap(({ protocol = 'TCP', hostIP = '', hostPort = 0, containerPort }) =>
+      hostPort === 0 || hostIP.includes(':')
+        ? []
+        : [{ protocol: protocol.toLowerCase(), hostIp: hostIP, hostPort, containerPort }],
+    ),
+  );
+  return portMappings.length === 0 || pod.spec.hostNetwork ? {} : { portMappings };
 }
 
 /** Replaces `$(NAME)` by the variable's value, and `$$` by a dollar sign. */
@@ -42,9 +54,17 @@ export function targetOf(
     return { by: 'exec', command: (exec.command ?? []).map((word) => expandVariables(word, variables)) };
   }
   if (httpGet) {
-    const { path = '/', host, port, scheme = 'HTTP' } = httpGet;
+    const { path = '/', host, port, scheme = 'HTTP', httpHeaders } = httpGet;
     const rooted = path.startsWith('/') ? path : `/${path}`;
-    return { by: 'http', host: host || own, port: portOf(port, spec), path: rooted, scheme };
+    const headers = httpHeaders?.map(({ name, value }) => [name, value] as const);
+    return {
+      by: 'http',
+      host: host || own,
+      port: portOf(port, spec),
+      path: rooted,
+      scheme,
+      ...(headers && { headers }),
+    };
   }
   if (tcpSocket) return { by: 'tcp', host: tcpSocket.host || own, port: portOf(tcpSocket.port, spec) };
   return grpc ? { by: 'grpc', host: own, port: grpc.port, service: grpc.service ?? '' } : null;

@@ -22,6 +22,7 @@ import { RELIST_TIMERS } from '../../wires/cri.ts';
 import type { HttpMessage } from '../../wires/http.ts';
 import { MANIFEST_CHANGED } from '../../wires/machine.ts';
 import { call } from './cri-calls.ts';
+import { dialIdOf } from './dialer.ts';
 import { clearDiskPressure, expectFullDisk, watchDisk } from './disk-pressure.ts';
 import { draftOf, stateWith } from './draft.ts';
 import { clearMemoryPressure, noteMemory, onDeadline, watchMemory } from './eviction.ts';
@@ -53,7 +54,7 @@ import { onHook, onMountPoll, syncPod } from './pod-worker.ts';
 import { podWorkerChart } from './pod-worker.chart.ts';
 import { closeTunnel, onTunnelFrame, servePortForward } from './port-forward-server.ts';
 import { onProbeTick } from './prober.ts';
-import { onRuntimeAnswer, runtimeLost } from './runtime-answers.ts';
+import { onDial, onRuntimeAnswer, runtimeLost } from './runtime-answers.ts';
 import { mirrorsOf, onManifestChange, runManifests } from './static-pods.ts';
 import { asksForStats, serveStats } from './stats-server.ts';
 import { onStatusAnswer, reconcileStatuses, retryStatuses } from './status-manager.ts';
@@ -300,6 +301,8 @@ function handleMessage(
 }
 
 function dispatch(state: KubeletState, delivery: Delivery, env: Env): KubeletState {
+  const dialId = dialIdOf(delivery);
+  if (dialId !== undefined) return onDial(state, dialId, delivery, env);
   switch (delivery.kind) {
     case 'message':
       return handleMessage(state, delivery, env);

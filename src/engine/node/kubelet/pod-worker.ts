@@ -8,6 +8,7 @@ import {
   onEndingAnswer,
   onHookTimer,
 } from './container-kill.ts';
+import { portMappingsOf } from './handlers.ts';
 import { runtimeIdOf } from './container-id.ts';
 import { backOff, criSpec, needsSandbox, nextContainer, reasonToReplace } from './container-start.ts';
 import { leftRunning, stopChangedSandbox } from './changed-sandbox.ts';
@@ -167,6 +168,7 @@ function runSandbox(state: KubeletState, worker: PodWorker, env: Env): KubeletSt
       attempt: worker.sandboxAttempt,
       hostNetwork,
       names,
+      ...portMappingsOf(worker),
     },
     env,
   );

@@ -1,11 +1,14 @@
 /**
- * Startup, liveness and readiness probes. The real kubelet asks each container again and again; here the runtime's side says when its answer becomes
- * another one, and only what a tick would change is computed: a probe that goes on succeeding costs nothing. Models prober/worker.go and prober_manager.go.
+ * Startup, liveness and readiness probes. The real kubelet runs each probe in every period. Here the runtime
+ * predicts the result where it can and reports when it changes, so a probe that keeps succeeding costs
+ * nothing. Other probes are really run. Models prober/worker.go and prober_manager.go.
  */
 import type { Probe } from '../../../kube/types/pod.ts';
-import type { CriResponse } from '../../wires/cri.ts';
+import { commandTimedOut } from '../../os/net/prober.ts';
+import type { CriResponse, ProbeResult } from '../../wires/cri.ts';
 import { runtimeIdOf } from './container-id.ts';
 import { call, withContainerView, withPod } from './cri-calls.ts';
+import { dial } from './dialer.ts';
 import { stateWith } from './draft.ts';
 import { podEvent } from './events.ts';
 import { targetOf } from './handlers.ts';
@@ -81,6 +84,8 @@ function arm(
     afterInUs: Math.max(0, probe.sinceUs + ticks * period - context.nowUs),
     data: `${worker.uid}/${view.name}/${probe.kind}`,
     periodic: true,
+    // Routine while it succeeds; `count` brings a failure to the foreground.
+    ...(probe.rerun !== undefined && probe.last === true && { background: true }),
   });
 }
 
@@ -113,10 +118,13 @@ function withProbe(worker: PodWorker, view: ContainerView, probe: ProbeState): P
   return withContainerView(worker, view.name, { probes });
 }
 
-function find(
-  state: KubeletState,
-  key: string,
-): { readonly worker: PodWorker; readonly view: ContainerView; readonly probe: ProbeState } | undefined {
+interface Found {
+  readonly worker: PodWorker;
+  readonly view: ContainerView;
+  readonly probe: ProbeState;
+}
+
+function find(state: KubeletState, key: string): Found | undefined {
   const [uid = '', container, kind] = key.split('/');
   const worker = state.pods.get(uid);
   const view = worker?.containers.find(({ name }) => name === container);
@@ -124,17 +132,20 @@ function find(
   return worker && view?.live?.state === 'RUNNING' && probe ? { worker, view, probe } : undefined;
 }
 
-/** A probe's tick: the first one asks, the later ones count what is known. */
+/** A probe's tick. The first one asks the runtime; later ones count the known result, or run the probe. */
 export function onProbeTick(state: KubeletState, key: string, env: Env, sync: Sync): KubeletState {
   const found = find(state, key);
   if (!found) return state;
   const { worker, view, probe } = found;
   const isEnding = worker.value.startsWith('TerminatingPod');
-  if (probe.onHold || (isEnding && probe.kind !== 'readiness')) return state;
-  if (probe.answer) return count(state, worker, view, probe, env, sync);
+  if (probe.onHold || probe.isRunning || (isEnding && probe.kind !== 'readiness')) return state;
+  if (probe.rerun !== undefined) return run(state, key, found, env);
+  if (probe.answer) return count(state, found, probe.answer, env, sync);
   const spec = specOf(worker, view.name, probe.kind);
   const target = targetOf(worker, view.name, spec, env);
   if (!target) return state;
+  if (target.by !== 'exec' && target.port === 0)
+    return count(state, found, unknownPortError(spec), env, sync);
   const request = {
     method: 'Probe' as const,
     container: view.live?.id ?? '',
@@ -142,11 +153,67 @@ export function onProbeTick(state: KubeletState, key: string, env: Env, sync: Sy
     timeoutInSeconds: spec.timeoutSeconds ?? 1,
     follow: true,
   };
-  const purpose: CriPurpose = { for: 'probe', key, container: view.live?.id ?? '' };
+  const purpose: CriPurpose = { for: 'probe', key, container: request.container };
   return call(state, request, purpose, env, { pod: worker.key, label: `${worker.key}/${view.name}` });
 }
 
-/** The runtime's side has an answer, or another one than before. */
+function unknownPortError({ httpGet, tcpSocket }: Probe): ProbeResult {
+  const output = `strconv.Atoi: parsing "${(httpGet ?? tcpSocket)?.port}": invalid syntax`;
+  return { ok: false, output, isError: true };
+}
+
+/** Runs a probe whose result the runtime cannot predict. */
+function run(state: KubeletState, key: string, { worker, view, probe }: Found, env: Env): KubeletState {
+  const spec = specOf(worker, view.name, probe.kind);
+  const target = targetOf(worker, view.name, spec, env);
+  if (!target) return state;
+  const rerun = probe.rerun === 'always' ? probe.rerun : undefined;
+  const next = withPod(state, withProbe(worker, view, { ...probe, rerun, isRunning: true }));
+  const container = view.live?.id ?? '';
+  const purpose: CriPurpose = { for: 'probe-run', key, container };
+  const timeoutInSeconds = spec.timeoutSeconds ?? 1;
+  if (target.by !== 'exec') return dial(next, target, timeoutInSeconds, purpose, env);
+  const request = {
+    method: 'ExecSync' as const,
+    container,
+    command: target.command,
+    stdin: '',
+    timeoutInSeconds,
+  };
+  return call(next, request, purpose, env, { pod: worker.key, label: `${worker.key}/${view.name}` });
+}
+
+function resultOf(answer: CriResponse, { exec, timeoutSeconds = 1 }: Probe): ProbeResult {
+  if (answer.method === 'Probe') return answer;
+  if (answer.method === 'ExecSync')
+    return { ok: answer.exitCode === 0, output: answer.stdout + answer.stderr };
+  const { code = 'Unknown', message = '' } = answer.method === 'error' ? answer : {};
+  if (code === 'DeadlineExceeded') return commandTimedOut(exec?.command ?? [], timeoutSeconds);
+  return { ok: false, output: `rpc error: code = ${code} desc = ${message}`, isError: true };
+}
+
+/** A real run has ended. Only a success is remembered. */
+export function onProbeRun(
+  state: KubeletState,
+  { key, container }: Extract<CriPurpose, { for: 'probe-run' }>,
+  response: CriResponse,
+  env: Env,
+  sync: Sync,
+): KubeletState {
+  const found = find(state, key);
+  if (!found?.probe.isRunning || found.view.live?.id !== container) return state;
+  const answer = resultOf(response, specOf(found.worker, found.view.name, found.probe.kind));
+  const rerun = found.probe.rerun ?? (answer.ok ? undefined : 'once');
+  return count(
+    state,
+    { ...found, probe: { ...found.probe, answer, rerun, isRunning: false } },
+    answer,
+    env,
+    sync,
+  );
+}
+
+/** The runtime's first prediction, or a new one. */
 export function onProbeAnswer(
   state: KubeletState,
   purpose: Extract<CriPurpose, { for: 'probe' }>,
@@ -157,48 +224,53 @@ export function onProbeAnswer(
   const found = find(state, purpose.key);
   if (!found || found.view.live?.id !== purpose.container) return state;
   const { worker, view, probe } = found;
-  if (answer.method !== 'Probe') {
-    // The runtime went away: the next tick asks again.
-    arm(worker, view, probe, false, env);
-    return withPod(state, withProbe(worker, view, { ...probe, answer: null }));
-  }
-  const known = { ...probe, answer: { ok: answer.ok, output: answer.output } };
-  const now = withProbe(worker, view, known);
-  if (probe.answer === null) return count(withPod(state, now), now, view, known, env, sync);
-  if (!probe.onHold) arm(worker, view, probe, false, env);
-  return withPod(state, now);
+  const store = (next: ProbeState) => {
+    if (!next.onHold && !next.isRunning) arm(worker, view, next, false, env);
+    return withPod(state, withProbe(worker, view, next));
+  };
+  // The runtime went away: the next tick asks again.
+  if (answer.method !== 'Probe') return store({ ...probe, answer: null, rerun: undefined, isRunning: false });
+  const { method: _method, id: _id, rerun, ...result } = answer;
+  if (probe.isRunning) return store({ ...probe, rerun: rerun ?? 'once' });
+  const known = rerun === undefined ? { ...probe, answer: result, rerun } : { ...probe, rerun };
+  if (probe.answer !== null) return store(known);
+  const first = { ...found, probe: known };
+  return rerun === undefined ? count(state, first, result, env, sync) : run(state, purpose.key, first, env);
+}
+
+function recordResult(
+  state: KubeletState,
+  { worker, view, probe }: Found,
+  result: ProbeResult,
+  env: Env,
+): KubeletState {
+  const { ok, output, isWarning, isError } = result;
+  if (ok && !isWarning) return state;
+  const what = ok ? 'warning' : isError ? 'errored and resulted in unknown state' : 'failed';
+  const message = `${NAMES[probe.kind]} probe ${what}: ${output}`;
+  return podEvent(state, worker, 'Warning', ok ? 'ProbeWarning' : 'Unhealthy', message, env, view.name);
+}
+
+function counted(probe: ProbeState, ok: boolean, threshold: number): ProbeState {
+  const inARow = probe.last === ok ? probe.run + 1 : 1;
+  const isDecided = inARow >= threshold;
+  const onHold = isDecided && (probe.kind === 'startup' || (probe.kind === 'liveness' && !ok));
+  return { ...probe, last: ok, run: inARow, result: isDecided ? ok : probe.result, onHold };
 }
 
 /** One more result. */
-function count(
-  state: KubeletState,
-  worker: PodWorker,
-  view: ContainerView,
-  probe: ProbeState,
-  env: Env,
-  sync: Sync,
-): KubeletState {
-  const { ok, output } = probe.answer ?? { ok: false, output: '' };
+function count(state: KubeletState, found: Found, result: ProbeResult, env: Env, sync: Sync): KubeletState {
+  const { worker, view, probe } = found;
+  const { ok, isError, isWarning } = result;
+  if (probe.last === true && !ok) env.context.comeForward();
   const { failureThreshold = 3, successThreshold = 1 } = specOf(worker, view.name, probe.kind);
-  const run = probe.last === ok ? probe.run + 1 : 1;
-  const isDecided = run >= (ok ? successThreshold : failureThreshold);
-  const onHold = isDecided && (probe.kind === 'startup' || (probe.kind === 'liveness' && !ok));
-  const counted: ProbeState = { ...probe, last: ok, run, result: isDecided ? ok : probe.result, onHold };
-  const now = withProbe(worker, view, counted);
-  const told = ok
-    ? state
-    : podEvent(
-        state,
-        now,
-        'Warning',
-        'Unhealthy',
-        `${NAMES[probe.kind]} probe failed: ${output}`,
-        env,
-        view.name,
-      );
-  const next = withPod(told, now);
-  if (!onHold && !(ok && isDecided)) arm(now, view, counted, false, env);
-  return counted.result === probe.result ? next : onResult(next, now, view.name, counted, env, sync);
+  const threshold = ok ? successThreshold : failureThreshold;
+  const after = isError ? probe : counted(probe, ok, threshold);
+  const now = withProbe(worker, view, after);
+  const next = withPod(recordResult(state, found, result, env), now);
+  const isSettled = ok && !isWarning && after.run >= threshold && after.rerun === undefined;
+  if (!after.onHold && !isSettled) arm(now, view, after, false, env);
+  return after.result === probe.result ? next : onResult(next, now, view.name, after, env, sync);
 }
 
 /** A probe says something new: the status tells it, and the Pod is looked at. */

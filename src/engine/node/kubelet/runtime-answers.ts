@@ -3,6 +3,8 @@ import type { Delivery } from '../../sim/part.ts';
 import type { CriRequest, CriResponse } from '../../wires/cri.ts';
 import { noteSandboxes } from './changed-sandbox.ts';
 import { reclaimDisk } from './disk-pressure.ts';
+import { onDialDelivery } from './dialer.ts';
+import { podEvent } from './events.ts';
 import { stateWith } from './draft.ts';
 import { onExecAnswer } from './exec-server.ts';
 import { onLogLines } from './logs-server.ts';
@@ -11,7 +13,7 @@ import { register, setReady } from './node-status.ts';
 import { onRelisted, recoverRunningPods } from './pleg.ts';
 import { onWorkerAnswer, syncPod } from './pod-worker.ts';
 import { onForwardedReply, onTunnelAnswer } from './port-forward-server.ts';
-import { onProbeAnswer } from './prober.ts';
+import { onProbeAnswer, onProbeRun } from './prober.ts';
 import { runManifests } from './static-pods.ts';
 import { onStatsAnswer } from './stats-server.ts';
 import type { CriPurpose, Env, KubeletState } from './types.ts';
@@ -70,6 +72,8 @@ function onAnswer(state: KubeletState, purpose: CriPurpose, answer: CriResponse,
       return onWorkerAnswer(state, purpose, answer, env);
     case 'exec':
       return onExecAnswer(state, purpose, answer, env);
+    case 'probe-run':
+      return onProbeRun(state, purpose, answer, env, syncPod);
     case 'tunnel':
       return onTunnelAnswer(state, answer.id, purpose, answer, env);
     case 'forwarded':
@@ -108,9 +112,21 @@ export function onRuntimeAnswer(state: KubeletState, body: unknown, env: Env): K
   return onAnswer(forget(state, answer.id), purpose, answer, env);
 }
 
+/** A socket event or a timer of a probe's or a hook's connection. */
+export function onDial(state: KubeletState, id: number, delivery: Delivery, env: Env): KubeletState {
+  const { state: next, done } = onDialDelivery(state, id, delivery, env);
+  if (done === undefined) return next;
+  const { caller, result } = done;
+  const worker = caller.for === 'worker' && result.isWarning ? next.pods.get(caller.uid) : undefined;
+  const warned = worker
+    ? podEvent(next, worker, 'Warning', 'LifecycleHTTPFallback', result.output, env)
+    : next;
+  return onAnswer(warned, caller, { method: 'Probe', id, ...result }, env);
+}
+
 function failCall(state: KubeletState, id: number, env: Env): KubeletState {
   const purpose = state.calls.get(id);
-  if (!purpose) return state;
+  if (!purpose || purpose.for === 'dial') return state;
   const next = forget(state, id);
   if (purpose.for === 'log') return onLogLines(next, purpose.stream, { method: 'lost' }, env).state;
   if (purpose.for === 'exec') return onExecAnswer(next, purpose, { method: 'lost' }, env);

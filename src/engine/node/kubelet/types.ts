@@ -7,8 +7,10 @@ import type { EventId, PartId } from '../../../protocol/ids.ts';
 import type { ClientState } from '../../client-go/client.ts';
 import type { RecorderState } from '../../client-go/event-recorder.ts';
 import type { InformerSet } from '../../client-go/informer.ts';
+import type { NameLookup } from '../../os/net/name-lookup.ts';
+import type { ProbeAttempt } from '../../os/net/prober.ts';
 import type { Context } from '../../sim/part.ts';
-import type { CriContainer, CriFile, CriSandbox } from '../../wires/cri.ts';
+import type { CriContainer, CriFile, CriSandbox, ProbeResult } from '../../wires/cri.ts';
 
 export interface KubeletConfig {
   readonly id: PartId;
@@ -16,6 +18,8 @@ export interface KubeletConfig {
   readonly node: string;
   readonly machine: string;
   readonly runtime: PartId;
+  /** The node's kernel, where there is a network between Pods. */
+  readonly kernel?: PartId;
   readonly apiserver: PartId;
   readonly podCidr: string;
   /** The range was planned together with the machine: the kubelet registers its Node with it. Real clusters have kube-controller-manager give it one. */
@@ -69,7 +73,10 @@ export interface ProbeState {
   /** Its ticks are whole periods after this. */
   readonly sinceUs: number;
   /** What the container answers now; null before it was asked. */
-  readonly answer: { readonly ok: boolean; readonly output: string } | null;
+  readonly answer: ProbeResult | null;
+  /** `answer` may be out of date, so the next tick runs the probe. */
+  readonly rerun?: ProbeResult['rerun'];
+  readonly isRunning?: boolean;
   /** The latest result, and how many of its kind came in a row. */
   readonly last: boolean | null;
   readonly run: number;
@@ -212,7 +219,21 @@ export type CriPurpose =
     }
   | { readonly for: 'forwarded'; readonly reply: HttpReply }
   | { readonly for: 'stats'; readonly reply: HttpReply; readonly path: string }
-  | { readonly for: 'probe'; readonly key: string; readonly container: string };
+  /** `probe` follows the runtime's prediction, and `probe-run` is one real run. */
+  | { readonly for: 'probe'; readonly key: string; readonly container: string }
+  | { readonly for: 'probe-run'; readonly key: string; readonly container: string }
+  | Dial;
+
+/** Not a CRI call: a connection that the kubelet makes itself, for a probe or a hook. */
+export interface Dial {
+  readonly for: 'dial';
+  readonly attempt: ProbeAttempt;
+  /** Null once the address is known. */
+  readonly lookup: NameLookup | null;
+  readonly address: string;
+  /** Who gets the result, as the answer to a Probe call. */
+  readonly caller: CriPurpose;
+}
 
 /** Whom to answer over HTTP. */
 export interface HttpReply {

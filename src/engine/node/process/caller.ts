@@ -34,7 +34,7 @@ function settle(
   if ('task' in step) return { ...state, task: step.task };
   const { result } = step;
   if (!('memory' in result)) {
-    context.exit(result.status, result);
+    context.exit(result.status, step.isVolatile ? result : { ...result, isLocal: true });
     return { ...state, task: NO_TASK };
   }
   const said: ProgramOutput = {

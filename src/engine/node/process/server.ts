@@ -4,7 +4,7 @@ import { SortedMap } from '../../../base/collections/sorted-map.ts';
 import type { Context, Delivery } from '../../sim/part.ts';
 import { slashedDate } from '../../os/http-servers/http-text.ts';
 import { requestFromText, textOfResponse } from '../../os/http-servers/message-text.ts';
-import { answerSite, logLineOf } from '../../os/http-servers/site.ts';
+import { answerListener, answerSite, logLineOf } from '../../os/http-servers/site.ts';
 import { type SiteRequest, headerOf, type SiteAnswer } from '../../os/http-servers/types.ts';
 import type { Payload } from '../../wires/packet.ts';
 import {
@@ -20,7 +20,13 @@ import {
   cpuTimePerResponse,
 } from '../../wires/program.ts';
 import type { SocketEvent } from '../../wires/syscall.ts';
-import { isWebRequest, loopResponseTo, responsePayload, type WebResponse } from '../../wires/web.ts';
+import {
+  isWebRequest,
+  loopResponseTo,
+  responsePayload,
+  tlsAlert,
+  type WebResponse,
+} from '../../wires/web.ts';
 import { EMPTY_CPU_ACCOUNT, withWork } from './cpu-quota.ts';
 import { answerRedis } from './redis.ts';
 import { sizeAfter } from './redis-memory.ts';
@@ -33,14 +39,20 @@ import { reportUsage } from './usage.ts';
 const LAST_IN_US = 30_000;
 const OVER = 'over';
 
-function listen(config: ServerConfig, ports: readonly number[], context: Context): void {
-  for (const port of ports)
+function listen(config: ServerConfig, listeners: readonly Listener[], context: Context): void {
+  for (const { port, isLoopback } of listeners)
     context.send({
       to: config.kernel,
       wire: 'syscall',
       verb: 'listen',
       label: `:${port}`,
-      body: { call: 'listen', protocol: 'tcp', address: config.address, port },
+      body: {
+        call: 'listen',
+        protocol: 'tcp',
+        address: config.address,
+        port,
+        ...(isLoopback && { isLoopback }),
+      },
       role: 'event',
       background: true,
     });
@@ -48,11 +60,7 @@ function listen(config: ServerConfig, ports: readonly number[], context: Context
 
 export function startServer(config: ServerConfig, context: Context): ServerState {
   const { listeners, files } = config;
-  listen(
-    config,
-    listeners.map(({ port }) => port),
-    context,
-  );
+  listen(config, listeners, context);
   return {
     listeners,
     files,
@@ -68,12 +76,13 @@ export function startServer(config: ServerConfig, context: Context): ServerState
   };
 }
 
-/** The site behind a port; a program that listens on every port has one for all. */
-function siteAt(listeners: readonly Listener[], port: number): Site | undefined {
-  return (
-    listeners.find((listener) => listener.port === port) ?? listeners.find(({ port: any }) => any === 0)
-  )?.site;
+/** A program that listens on every port has one listener for all. */
+function listenerAt(listeners: readonly Listener[], wanted: number): Listener | undefined {
+  return listeners.find(({ port }) => port === wanted) ?? listeners.find(({ port }) => port === 0);
 }
+
+const siteAt = (listeners: readonly Listener[], port: number): Site | undefined =>
+  listenerAt(listeners, port)?.site;
 
 function askedOf(
   config: ServerConfig,
@@ -207,12 +216,19 @@ function settle(
 function answerWeb(
   config: ServerConfig,
   state: ServerState,
-  site: Site,
+  listener: Listener,
   request: Request,
   context: Context,
 ): ServerState {
+  const { site } = listener;
+  // No public CA signs a certificate for a name inside a cluster.
+  if (listener.speaks === 'tls' && request.request.trustedCa === '') {
+    const payload = tlsAlert('self-signed certificate');
+    const alert = { ...request, payload, ends: true, code: 'closed', workInUs: WORK_IN_US.other };
+    return send(config, state, alert, context);
+  }
   const asked = askedOf(config, state, request, context);
-  const answer = request.request.isTls === true ? ({ kind: 'close' } as const) : answerSite(site, asked);
+  const answer = answerListener(listener, asked);
   if (answer.kind === 'answer') return respond(config, state, site, asked, request, answer.response, context);
   if (answer.kind === 'close') return respond(config, state, site, asked, request, null, context);
   const loop = loopResponseTo(request.request);
@@ -248,9 +264,9 @@ function answer(
 ): ServerState {
   const { body, label } = event.payload;
   const { socket, from: client, to } = event;
-  const site = siteAt(state.listeners, to.port);
-  if (site === undefined) return state;
-  if (site.kind === 'redis' && !isWebRequest(body)) {
+  const listener = listenerAt(state.listeners, to.port);
+  if (listener === undefined) return state;
+  if (listener.site.kind === 'redis' && !isWebRequest(body)) {
     let { store, storeInBytes } = state;
     let text = '';
     for (const command of commandsOf(body)) {
@@ -288,7 +304,7 @@ function answer(
     atUs: context.nowUs,
     isText: typed !== undefined,
   };
-  return answerWeb(config, state, site, open, context);
+  return answerWeb(config, state, listener, open, context);
 }
 
 /** The site of a request that waits for others is asked again what it wants: its answer is the same. */
@@ -315,7 +331,7 @@ function goOn(
 function change(config: ServerConfig, state: ServerState, data: string, context: Context): ServerState {
   const news = JSON.parse(data) as Pick<ServerConfig, 'listeners' | 'files'>;
   const known = new Set(state.listeners.map(({ port }) => port));
-  const fresh = news.listeners.flatMap(({ port }) => (known.has(port) ? [] : [port]));
+  const fresh = news.listeners.filter(({ port }) => !known.has(port));
   listen(config, fresh, context);
   return { ...state, listeners: news.listeners, files: news.files };
 }

@@ -4,6 +4,7 @@ import type { Context, Delivery } from '../../sim/part.ts';
 import type { ProgramEnvironment } from '../../wires/program.ts';
 import { isLoopbackAddress, type Payload } from '../../wires/packet.ts';
 import type { SocketEvent, Syscall } from '../../wires/syscall.ts';
+import { isWebRequest } from '../../wires/web.ts';
 import { replayScript, type IoResult, type Script, type IoRequest } from './script.ts';
 
 export interface Task {
@@ -15,10 +16,12 @@ export interface Task {
   readonly waitsFor: number;
   /** Who connects to this port is answered so; null while nobody is awaited. */
   readonly accepts: { readonly subject: string; readonly port: number; readonly payload: Payload } | null;
+  /** What it heard may differ next time even if nothing changes in its Pod. */
+  readonly isVolatile?: true;
 }
 
 /** A task that goes on, or what came of it. */
-export type TaskStep<T> = { readonly task: Task } | { readonly result: T };
+export type TaskStep<T> = { readonly task: Task } | { readonly result: T; readonly isVolatile: boolean };
 
 export function call(
   place: ProgramEnvironment,
@@ -36,7 +39,13 @@ const TIMER = 'late/';
 function carryOut(place: ProgramEnvironment, task: Task, wish: IoRequest, i: number, context: Context): void {
   const socket = socketOf(task, i);
   if (wish.do === 'accept') {
-    const listen: Syscall = { call: 'listen', protocol: 'tcp', address: place.address, port: wish.port };
+    const listen: Syscall = {
+      call: 'listen',
+      protocol: 'tcp',
+      address: place.address,
+      port: wish.port,
+      socket,
+    };
     call(place, listen, 'listen', `:${wish.port}`, context);
     return;
   }
@@ -64,6 +73,13 @@ function carryOut(place: ProgramEnvironment, task: Task, wish: IoRequest, i: num
     context.timer({ name: TIMER + socket, afterInUs: withinUs + 2_000, data: '' });
 }
 
+function isVolatile(place: ProgramEnvironment, wish: IoRequest): boolean {
+  if (wish.do !== 'talk') return wish.do === 'accept';
+  const { to, payload } = wish;
+  const isStateless = payload === null || isWebRequest(payload.body) || /^ping$/i.test(payload.verb);
+  return !isStateless || !(isLoopbackAddress(to.address) || to.address === place.address);
+}
+
 /** Begins a task; `isNew` is false for one that goes on with another round. */
 function next<T>(
   place: ProgramEnvironment,
@@ -72,7 +88,7 @@ function next<T>(
   context: Context,
 ): TaskStep<T> {
   const step = replayScript(script(), task.rounds);
-  if (step.isDone) return { result: step.result };
+  if (step.isDone) return { result: step.result, isVolatile: task.isVolatile === true };
   step.wishes.forEach((wish, i) => carryOut(place, task, wish, i, context));
   const accepted = step.wishes.findIndex((wish) => wish.do === 'accept');
   const wish = step.wishes[accepted];
@@ -84,6 +100,7 @@ function next<T>(
       wish?.do === 'accept'
         ? { subject: socketOf(task, accepted), port: wish.port, payload: wish.payload }
         : null,
+    ...(step.wishes.some((one) => isVolatile(place, one)) && { isVolatile: true }),
   };
   return step.wishes.length > 0 ? { task: waiting } : next(place, withRound(waiting), script, context);
 }

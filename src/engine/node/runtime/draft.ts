@@ -42,6 +42,7 @@ export function draftOf(s: RuntimeState): Draft<RuntimeState> {
 export function draftOfSandbox(s: Sandbox): Draft<Sandbox> {
   const { id, namespace, name, podUid, value, ip, hostNetwork, createdAtUs, names } = s;
   const copy: Draft<Sandbox> = { id, namespace, name, podUid, value, ip, hostNetwork, createdAtUs, names };
+  if (s.portMappings !== undefined) copy.portMappings = s.portMappings;
   if (s.pause !== undefined) copy.pause = s.pause;
   if (s.pid !== undefined) copy.pid = s.pid;
   return copy;

@@ -4,6 +4,8 @@ import type { Context } from '../../sim/part.ts';
 import { type CriLogLine, RELIST_TIMERS } from '../../wires/cri.ts';
 import { OUT_OF_MEMORY as OOM, PROGRAM_TIMERS } from '../../wires/program.ts';
 import { answer, answerDone, containerSubjectOf, withContainer } from './answers.ts';
+import { addressInUseSteps } from './bind-errors.ts';
+import { isPortInUse } from './listeners.ts';
 import { beginCall, dropCaller, dropCallers, resultOf } from './callers.ts';
 import { killCommands } from './command-cancellation.ts';
 import { draftOf, draftOfInfo, draftOfRecord, markProbesStale } from './draft.ts';
@@ -114,7 +116,18 @@ function throughSteps(state: RuntimeState, from: ContainerRecord, context: Conte
   for (let step = record.program?.steps[record.at]; step; step = record.program?.steps[record.at]) {
     if (step.do === 'print') lines.push({ stream: step.stream, text: withTime(step.text, context) });
     else if (step.do === 'listen') {
-      const { on } = step;
+      const { on, server = '' } = step;
+      if (isPortInUse(state, record, on.port)) {
+        // A server announces that it is ready only once it has its port.
+        const stream = lines.at(-1)?.stream;
+        const before = lines.slice(0, lines.findLastIndex((line) => line.stream !== stream) + 1);
+        const failing = draftOfRecord(writeLog(state, record, before, context));
+        const steps = addressInUseSteps(server, on.isLoopback ? '127.0.0.1' : '0.0.0.0', on.port);
+        failing.program = { steps, onTerm: null, shell: null };
+        failing.at = 0;
+        failing.listening = from.listening;
+        return throughSteps(state, failing, context);
+      }
       const open = draftOfRecord(record);
       open.listening = [...record.listening.filter((other) => other.port !== on.port), on];
       record = open;

@@ -207,12 +207,20 @@ function serversOf({ block }: Directive, outer: NginxRules): readonly NginxServe
   const locations = own.filter(({ name }) => name === 'location').map((one) => locationOf(one, inherited));
   const names = own.filter(({ name }) => name === 'server_name').flatMap(({ words }) => words);
   const listens = own.filter(({ name }) => name === 'listen').map(({ words }) => words);
-  const ports = new Map<number, boolean>();
+  const ports = new Map<number, { isDefault: boolean; isTls: boolean; isLoopback: boolean }>();
   for (const [where = '', ...flags] of listens.length === 0 ? [['80']] : listens) {
     const port = Number(/(\d+)$/.exec(where.replace(/^(\d+\.){3}\d+$/, ''))?.[1] ?? 80);
-    ports.set(port, ports.get(port) === true || flags.includes('default_server'));
+    const { isDefault = false, isTls = false, isLoopback = true } = ports.get(port) ?? {};
+    ports.set(port, {
+      isDefault: isDefault || flags.includes('default_server'),
+      isTls: isTls || flags.includes('ssl'),
+      isLoopback: isLoopback && /^(127\.|localhost|\[::1\])/.test(where),
+    });
   }
-  return [...ports].map(([port, isDefault]) => ({ port, names, isDefault, common, locations }));
+  return [...ports].map(([port, { isDefault, isTls, isLoopback }]) => {
+    const socket = { ...(isTls && { speaks: 'tls' as const }), ...(isLoopback && { isLoopback }) };
+    return { port, names, isDefault, common, locations, ...((isTls || isLoopback) && { socket }) };
+  });
 }
 
 const isAddress = (name: string) => /^[\d.]+$/.test(name) || name.includes('$') || name.startsWith('unix');

@@ -1,99 +1,88 @@
-/** Probes: commands in a container and connections to it, of which only what changes is told. */
+/**
+ * Predicts the results of probes, and tells the kubelet only when one changes. Where a result cannot be
+ * predicted, it tells the kubelet to run the probe.
+ */
+import { commandTimedOut } from '../../os/net/prober.ts';
 import type { Context } from '../../sim/part.ts';
-import type { Clock } from '../../os/http-servers/http-text.ts';
-import type { CriTarget } from '../../wires/cri.ts';
-import { WORK_IN_US } from '../../wires/program.ts';
+import type { CriTarget, ProbeResult } from '../../wires/cri.ts';
+import type { ProgramResult } from '../../wires/program.ts';
 import { answer, answerDone, answerMissing } from './answers.ts';
 import { outputTextOf } from './command-cancellation.ts';
 import { commandIn, EXEC_IN_US, FOR_EVER_IN_US, missingProgram } from './commands.ts';
 import { draftOf, markProbesStale } from './draft.ts';
-import { mountsHostPath } from './files.ts';
+import { type Files, mountsHostPath, readFile } from './files.ts';
+import { isSelfContained, predictNetworkProbe } from './probe-connections.ts';
 import { refreshPrograms, servesFiles } from './program-parts.ts';
 import { runToEnd } from './shell.ts';
-import { filesOf, listenerOf, requestPodPort, processEnvOf } from './container-env.ts';
+import { filesOf, processEnvOf } from './container-env.ts';
 import type { Call, ContainerRecord, ProbeWatch, Reply, RuntimeState } from './types.ts';
 import { withDisk } from './volumes.ts';
 
 const CONNECT_IN_US = 700;
 
-const address = (host: string, port: number) => `${host}:${port}`;
-
-/** Whether what listens on a port needs longer than the time given, because a person paused or slowed it. The kernel below it takes connections all the same. */
-function answersLate(
-  state: RuntimeState,
-  record: ContainerRecord,
-  port: number,
-  timeoutInSeconds: number,
-): boolean {
-  const found = state.troubles.size === 0 ? undefined : listenerOf(state, record, port);
-  const trouble = state.troubles.get(found?.container.process ?? '');
-  if (found === undefined || trouble === undefined) return false;
-  const workInUs = WORK_IN_US[found.listener.site.kind] * trouble.slow;
-  return trouble.isPaused || (timeoutInSeconds > 0 && workInUs > timeoutInSeconds * 1_000_000);
+interface Prediction {
+  readonly result: ProbeResult;
+  readonly tookInUs: number;
 }
 
-/** What a connection finds, in the words of Go's http and net packages. */
-function connect(
-  state: RuntimeState,
-  record: ContainerRecord,
-  target: Exclude<CriTarget, { by: 'exec' }>,
-  timeoutInSeconds: number,
-  clock: Clock,
-): string {
-  const { host, port } = target;
-  const answered = requestPodPort(state, record, port, target.by === 'http' ? target.path : '/', clock);
-  const isLate = answersLate(state, record, port, timeoutInSeconds);
-  const refused = `dial tcp ${address(host, port)}: connect: connection refused`;
-  if (target.by === 'tcp') return answered ? '' : refused;
-  if (target.by === 'grpc')
-    return answered && !isLate
-      ? ''
-      : `timeout: failed to connect service "${address(host, port)}" within ${timeoutInSeconds}s: context deadline exceeded`;
-  const scheme = target.scheme.toLowerCase();
-  const url = `Get "${scheme}://${address(host, port)}${target.path}": `;
-  if (!answered) return url + refused;
-  if (isLate) return `${url}context deadline exceeded (Client.Timeout exceeded while awaiting headers)`;
-  if (answered.code === 0) return `${url}EOF`;
-  return answered.code >= 400 ? `HTTP probe failed with statuscode: ${answered.code}` : '';
+const mustRun = (rerun: 'always' | 'once'): Prediction => ({
+  result: { ok: false, output: '', rerun },
+  tookInUs: 0,
+});
+
+/** Commands and variables whose output changes with time or by chance. */
+const VOLATILE = /\b(date|find|stat|uptime|shuf|mktemp|RANDOM|SECONDS|EPOCHSECONDS|u?random)\b/;
+
+/** Looks at the command line, and at the scripts that it names. */
+function isVolatile(command: readonly string[], files: Files): boolean {
+  const line = command.join(' ');
+  const paths = line.match(/\/[\w./-]+/g) ?? [];
+  return VOLATILE.test(line) || paths.some((path) => VOLATILE.test(readFile(files, path) ?? ''));
 }
 
-/** One try. What a probing command writes to files is not kept. */
-function tryTarget(
+/** Runs the command on a copy of the container's files. One that has effects has to run for real. */
+function predictCommand(
+  state: RuntimeState,
+  record: ContainerRecord,
+  command: readonly string[],
+  timeoutInSeconds: number,
+  context: Context,
+): Prediction {
+  const files = filesOf(state, record);
+  const process = commandIn(state, record, command, files, context);
+  if (!process) {
+    const output = `rpc error: code = Unknown desc = ${missingProgram(command[0] ?? '')}`;
+    return { result: { ok: false, output, isError: true }, tookInUs: EXEC_IN_US };
+  }
+  if (isVolatile(command, files)) return mustRun('always');
+  const limitInUs = timeoutInSeconds > 0 ? timeoutInSeconds * 1_000_000 : FOR_EVER_IN_US;
+  const { output, end, tookInUs, stopsMain } = runToEnd(
+    process,
+    files,
+    processEnvOf(state, record, context),
+    limitInUs,
+  );
+  if (stopsMain || files.layer !== record.layer || files.disk !== state.disk) return mustRun('once');
+  if (end === null) return { result: commandTimedOut(command, timeoutInSeconds), tookInUs };
+  if ('call' in end) return mustRun('once');
+  return { result: { ok: end.code === 0, output: outputTextOf(output) }, tookInUs: EXEC_IN_US + tookInUs };
+}
+
+function predict(
   state: RuntimeState,
   record: ContainerRecord,
   target: CriTarget,
   timeoutInSeconds: number,
   context: Context,
-): { readonly ok: boolean; readonly output: string; readonly tookInUs: number } {
-  if (target.by !== 'exec') {
-    const output = connect(state, record, target, timeoutInSeconds, {
-      nowUs: context.nowUs,
-      epochSeconds: context.epochSeconds,
-    });
-    return { ok: output === '', output, tookInUs: CONNECT_IN_US };
-  }
-  const files = filesOf(state, record);
-  const process = commandIn(state, record, target.command, files, context);
-  if (!process) return { ok: false, output: missingProgram(target.command[0] ?? ''), tookInUs: EXEC_IN_US };
-  const own = processEnvOf(state, record, context);
-  let waitsInVain = false;
-  const get = (port: number, path: string) => {
-    waitsInVain ||= answersLate(state, record, port, timeoutInSeconds);
-    return own.get(port, path);
+): Prediction {
+  if (target.by === 'exec') return predictCommand(state, record, target.command, timeoutInSeconds, context);
+  return {
+    result: predictNetworkProbe(state, record, target, timeoutInSeconds, context),
+    tookInUs: CONNECT_IN_US,
   };
-  const around = { ...own, get, canCall: false };
-  const limitInUs = timeoutInSeconds > 0 ? timeoutInSeconds * 1_000_000 : FOR_EVER_IN_US;
-  const { output, end, tookInUs } = runToEnd(process, files, around, limitInUs);
-  if (end === null || 'call' in end || waitsInVain)
-    return {
-      ok: false,
-      output: `command timed out: "${target.command.join(' ')}" timed out after ${timeoutInSeconds}s`,
-      tookInUs,
-    };
-  return { ok: end.code === 0, output: outputTextOf(output), tookInUs: EXEC_IN_US + tookInUs };
 }
 
-/** Tries once, or stays and tells of every change. */
+/** Answers once, or stays and reports every change. */
 export function probe(
   state: RuntimeState,
   call: Call<'Probe'>,
@@ -106,14 +95,22 @@ export function probe(
     return state;
   }
   const { target, timeoutInSeconds, follow } = call;
-  const { ok, output, tookInUs } = tryTarget(state, record, target, timeoutInSeconds, context);
-  const body = { method: 'Probe' as const, id: reply.id, ok, output };
+  const { result, tookInUs } = predict(state, record, target, timeoutInSeconds, context);
+  const body = { method: 'Probe' as const, id: reply.id, ...result };
   answer(context, reply, body, context.work(tookInUs), follow ? 'event' : 'answer');
   if (!follow) return state;
   const next = draftOf(state);
-  const watch: ProbeWatch = { container: call.container, target, timeoutInSeconds, reply, ok, output };
+  const watch: ProbeWatch = { container: call.container, target, timeoutInSeconds, reply, ...result };
   next.probes = state.probes.with(`${record.info.podUid}/${reply.exchange}`, watch);
   return next;
+}
+
+/** A command's network program has ended. If that may go differently next time, its probe has to run again. */
+export function noteCallResult(state: RuntimeState, container: string, result: unknown): RuntimeState {
+  const record = state.containers.get(container);
+  if (record === undefined || state.probes.size === 0) return state;
+  const isRepeatable = (result as ProgramResult | undefined)?.isLocal && isSelfContained(state, record);
+  return isRepeatable ? state : markProbesStale(state, record.info.podUid);
 }
 
 /** The kubelet wrote to a volume: whoever mounts it sees the change. */
@@ -136,7 +133,7 @@ export function writeFiles(
   return next;
 }
 
-/** Tries the probes of Pods in which something changed, and tells whoever waits for another answer. */
+/** Predicts the probes of Pods in which something has changed, and reports the results that differ. */
 export function probeAgain(state: RuntimeState, context: Context): RuntimeState {
   if (state.touched.length === 0) return state;
   const next = draftOf(state);
@@ -145,10 +142,12 @@ export function probeAgain(state: RuntimeState, context: Context): RuntimeState 
     for (const [key, watch] of state.probes.range(`${uid}/`, `${uid}/\uffff`)) {
       const record = state.containers.get(watch.container);
       if (!record) continue;
-      const { ok, output } = tryTarget(state, record, watch.target, watch.timeoutInSeconds, context);
-      if (ok === watch.ok && output === watch.output) continue;
-      answer(context, watch.reply, { method: 'Probe', id: watch.reply.id, ok, output }, 0, 'event');
-      next.probes = next.probes.with(key, { ...watch, ok, output });
+      const { container, target, timeoutInSeconds, reply } = watch;
+      const { result } = predict(state, record, target, timeoutInSeconds, context);
+      const isSame = result.ok === watch.ok && result.output === watch.output && result.rerun === watch.rerun;
+      if (isSame && result.rerun !== 'once') continue;
+      answer(context, reply, { method: 'Probe', id: reply.id, ...result }, 0, 'event');
+      next.probes = next.probes.with(key, { container, target, timeoutInSeconds, reply, ...result });
     }
   }
   return next;

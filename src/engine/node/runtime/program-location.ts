@@ -4,7 +4,7 @@ import type { Resolver } from '../../../kube/resolver/lookup.ts';
 import { parseImageReference } from '../../../kube/notation/image-reference.ts';
 import type { Context } from '../../sim/part.ts';
 import type { ProgramEnvironment } from '../../wires/program.ts';
-import { readFile } from './files.ts';
+import { type Files, readFile } from './files.ts';
 import { addressOf, filesOf, imageOfContainer } from './container-env.ts';
 import type { ContainerRecord, RuntimeState } from './types.ts';
 
@@ -14,6 +14,17 @@ function resolverOf(state: RuntimeState, record: ContainerRecord): Resolver {
   if (typeof reference === 'string') return 'glibc';
   const isMusl = /alpine|musl/.test(`${reference.repository}:${reference.tag}`);
   return isMusl || imageOfContainer(state, record)?.isMusl === true ? 'musl' : 'glibc';
+}
+
+/** The files in arguments such as `--cacert FILE`, `--cacert=FILE` and `-d @FILE`. */
+function filesNamedIn(argv: readonly string[], files: Files, cwd: string): Record<string, string> {
+  const names = argv.slice(1).map((word) => word.replace(/^(--[\w-]+=|-d)?@?/, ''));
+  return Object.fromEntries(
+    names.flatMap((name) => {
+      const text = readFile(files, name.startsWith('/') ? name : `${cwd.replace(/\/$/, '')}/${name}`);
+      return text === undefined ? [] : [[name, text]];
+    }),
+  );
 }
 
 /** Undefined where the node has no network, or the container no sandbox. */
@@ -38,6 +49,7 @@ export function programLocationOf(
     resolver: resolverOf(state, record),
     resolvConf: readFile(files, '/etc/resolv.conf') ?? '',
     hosts: readFile(files, '/etc/hosts') ?? '',
+    ...(argv[0]?.endsWith('curl') && { namedFiles: filesNamedIn(argv, files, record.spec.workingDir ?? '') }),
   };
 }
 

@@ -101,10 +101,11 @@ export const servesFiles = ({ listening, program }: ContainerRecord): boolean =>
 /** What the network plugin does to the node: a veth pair on the bridge for a Pod, or none any more. */
 export function linkPod(
   state: RuntimeState,
-  { namespace, name, ip }: Sandbox,
+  { namespace, name, ip, portMappings }: Sandbox,
   verb: 'ADD' | 'DEL',
   context: Context,
 ): void {
-  if (state.kernel !== '' && ip !== '')
-    context.stir(state.kernel, `${POD_LINK}/${ip}`, `${verb} ${namespace}/${name} ${ip}`);
+  if (state.kernel === '' || ip === '') return;
+  const ports = portMappings === undefined ? '' : ` ${JSON.stringify(portMappings)}`;
+  context.stir(state.kernel, `${POD_LINK}/${ip}`, `${verb} ${namespace}/${name} ${ip}${ports}`);
 }

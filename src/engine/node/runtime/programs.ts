@@ -13,6 +13,7 @@ import {
 import type { CriContainerSpec } from '../../wires/cri.ts';
 import type { StartupError } from './component-flags.ts';
 import { type ConfigurationFiles, type NginxConfiguration, readNginx } from './nginx-configuration.ts';
+import { withBindings } from './listeners.ts';
 import { readOneLiner } from './one-liner.ts';
 import { type Process, processOf, shellOf } from './shell.ts';
 import type { Site } from '../../wires/program.ts';
@@ -275,7 +276,10 @@ const agnhost: Maker = (argv) => {
     case 'test-webserver':
       return server([listen(port, { kind: 'files', root: '/', server: 'busybox' })]);
     case 'grpc-health-checking':
-      return server([listen(5000), listen(8080, fixedResponse('ok'))]);
+      return server([
+        listen(Number(valueOfFlag(argv, '--port')) || 5000, { kind: 'other' }, 'grpc'),
+        listen(8080, fixedResponse('ok')),
+      ]);
     default:
       return server([]);
   }
@@ -509,9 +513,12 @@ export function programOfArguments(
   if (SHELLS.has(name)) return shellProgram(argv, env, cwd, readScript, isOpen);
   const serving =
     serverNamed(catalogue, name, image)?.(argv, env, place) ?? TOOLS_THAT_SERVE.get(name)?.(argv);
-  if (serving) return serving;
+  const bound = (program: Program) => ({ ...program, steps: withBindings(program.steps, name, argv) });
+  if (serving) return bound(serving);
   if (TOOLS.has(name)) return asProcess(processOf(argv, env, cwd));
-  return INTERPRETERS.has(name) ? interpreted(argv, cwd) : server(unknownServer(first), ends(0, 80_000));
+  return INTERPRETERS.has(name)
+    ? bound(interpreted(argv, cwd))
+    : server(unknownServer(first), ends(0, 80_000));
 }
 
 /** The variables that a container's processes begin with. */

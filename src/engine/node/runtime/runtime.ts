@@ -277,11 +277,12 @@ function forget(state: RuntimeState, peer: string, context: Context): RuntimeSta
 
 /** A process in a container has ended: one that a shell called, or the container's own. */
 function onEnded(
-  state: RuntimeState,
+  before: RuntimeState,
   { process, exitCode, result }: Extract<Delivery, { kind: 'ended' }>,
   context: Context,
 ): RuntimeState {
-  const caller = state.callers.get(process);
+  const caller = before.callers.get(process);
+  const state = caller?.command ? probes.noteCallResult(before, caller.container, result) : before;
   if (caller === undefined) {
     const next = processEnded(state, process, exitCode, context);
     return state.below === undefined ? next : pauseEnded(next, process, context);

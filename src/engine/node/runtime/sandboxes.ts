@@ -44,6 +44,7 @@ export function runPodSandbox(
     hostNetwork,
     createdAtUs: context.nowUs,
     names,
+    ...(call.portMappings && { portMappings: call.portMappings }),
   };
   const data = { step: 'sandbox-created', sandbox: id, reply } as const;
   const begun = launchProcess(state, sandbox, { name: `sandbox/${id}`, afterInUs, data }, context);

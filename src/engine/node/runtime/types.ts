@@ -10,7 +10,9 @@ import type {
   CriLogLine,
   CriDnsConfig,
   CriRequest,
+  CriPortMapping,
   CriTarget,
+  ProbeResult,
 } from '../../wires/cri.ts';
 import type { FileTree } from '../../os/files/tree.ts';
 import type { LogFiles } from './log-files.ts';
@@ -91,6 +93,7 @@ export interface Sandbox {
   readonly hostNetwork: boolean;
   readonly createdAtUs: number;
   readonly names: CriDnsConfig;
+  readonly portMappings?: readonly CriPortMapping[];
   /** The part that its pause container's process is, running or not, until its network is taken away. */
   readonly pause?: PartId;
   readonly pid?: number;
@@ -165,13 +168,11 @@ export interface ContainerRecord {
 }
 
 /** A probe that somebody wants to hear of when its answer changes. */
-export interface ProbeWatch {
+export interface ProbeWatch extends ProbeResult {
   readonly container: string;
   readonly target: CriTarget;
   readonly timeoutInSeconds: number;
   readonly reply: Reply;
-  readonly ok: boolean;
-  readonly output: string;
 }
 
 /** A connection of a port-forward stream that waits for its reply. */

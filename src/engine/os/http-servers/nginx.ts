@@ -50,13 +50,19 @@ function respond(
 }
 
 /** The page that it makes of a code. */
-export function nginxPage(asked: SiteRequest, code: number, more: readonly Header[] = []): SiteAnswer {
+export function nginxPage(
+  asked: SiteRequest,
+  code: number,
+  more: readonly Header[] = [],
+  detail?: string,
+): SiteAnswer {
   const title = statusLine(code, NGINX).slice('HTTP/1.1 '.length);
   const lines = [
     '<html>',
-    `<head><title>${title}</title></head>`,
+    `<head><title>${detail === undefined ? title : `${code} ${detail}`}</title></head>`,
     '<body>',
     `<center><h1>${title}</h1></center>`,
+    ...(detail === undefined ? [] : [`<center>${detail}</center>`]),
     `<hr><center>${NGINX}</center>`,
     '</body>',
     '</html>',
@@ -121,6 +127,9 @@ function withVariables(text: string, { request, client, address, hostname, port 
   );
 }
 
+const originOf = ({ request }: SiteRequest): string =>
+  `${request.isTls ? 'https' : 'http'}://${request.host}`;
+
 function say(
   asked: SiteRequest,
   { code, text }: NonNullable<NginxRules['answer']>,
@@ -129,7 +138,7 @@ function say(
   if (code === HANG_UP) return { kind: 'close' };
   const told = withVariables(text, asked);
   if (code >= 301 && code <= 308 && code !== 304) {
-    const target = told.startsWith('/') ? `http://${asked.request.host}${told}` : told;
+    const target = told.startsWith('/') ? `${originOf(asked)}${told}` : told;
     return nginxPage(asked, code, [['Location', target]]);
   }
   return text === '' ? nginxPage(asked, code) : respond(asked, code, type, told);
@@ -156,7 +165,7 @@ function fromRoot(asked: SiteRequest, rules: NginxRules, uri: string, location?:
     const text = shelf.read(full);
     if (text !== undefined) return file(asked, full, text, rules);
     return shelf.isDirectory(full)
-      ? nginxPage(asked, 301, [['Location', `http://${request.host}${uri}/`]])
+      ? nginxPage(asked, 301, [['Location', `${originOf(asked)}${uri}/`]])
       : nginxPage(asked, 404);
   }
   for (const name of rules.index) {

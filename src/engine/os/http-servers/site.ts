@@ -1,8 +1,8 @@
 /** What a server answers to HTTP: the same for the program that serves, and for a probe that only wants to know. */
-import type { Site } from '../../wires/program.ts';
+import type { Listener, Site } from '../../wires/program.ts';
 import type { WebResponse } from '../../wires/web.ts';
 import { answerFiles, filesLogLine } from './file-servers.ts';
-import { answerNginx, nginxLogLine } from './nginx.ts';
+import { answerNginx, nginxLogLine, nginxPage } from './nginx.ts';
 import { answerAgnhost, answerEcho, answerFixed, answerShop } from './test-servers.ts';
 import type { SiteRequest, SiteAnswer } from './types.ts';
 
@@ -24,6 +24,16 @@ export function answerSite(site: Site, asked: SiteRequest): SiteAnswer {
     case 'other':
       return { kind: 'close' };
   }
+}
+
+/** As `answerSite`, if the client speaks the listener's protocol. An unknown program speaks every protocol. */
+export function answerListener({ port, site, speaks }: Listener, asked: SiteRequest): SiteAnswer {
+  const isTls = asked.request.isTls === true;
+  if (port === 0 || speaks === (isTls ? 'tls' : undefined)) return answerSite(site, asked);
+  if (speaks !== 'tls') return { kind: 'close' };
+  if (site.kind !== 'nginx')
+    return answerFixed(asked, 400, 'Client sent an HTTP request to an HTTPS server.\n');
+  return nginxPage(asked, 400, [], 'The plain HTTP request was sent to HTTPS port');
 }
 
 /** What the server writes of a request to its log; null: it hung up. */

@@ -35,7 +35,7 @@ import {
 /** Linux gives a connection up after six attempts, doubling from one second. */
 const CONNECT_TIMEOUT_IN_US = 127_000_000;
 /** Ends the key of a listener that is bound to 127.0.0.1. */
-const LOOPBACK = ' lo';
+export const LOOPBACK = ' lo';
 const FIRST_PORT = 32_768;
 const LAST_PORT = 60_999;
 
@@ -164,6 +164,21 @@ function close(table: SocketTable, owner: PartId, name: string, line: NetworkCon
   return { table: withoutSocket(table, key), packets, heard: [] };
 }
 
+function listen(
+  table: SocketTable,
+  owner: PartId,
+  { protocol, address, port, isLoopback, socket }: Extract<Syscall, { call: 'listen' }>,
+  flow: EventId,
+): SocketStep {
+  const { listeners } = table;
+  const key = `${protocol} ${address}:${port}`;
+  if (socket !== undefined && (listeners.get(key) ?? listeners.get(key + LOOPBACK) ?? owner) !== owner) {
+    const event: SocketEvent = { event: 'failed', socket, why: 'EADDRINUSE' };
+    return { table, packets: [], heard: [{ owner, event, flow, isAnswer: true }] };
+  }
+  return emptySocketStep({ ...table, listeners: listeners.with(isLoopback ? key + LOOPBACK : key, owner) });
+}
+
 /** A program asks something of its sockets; `flow` is the hop that brought it. */
 export function callSocket(
   table: SocketTable,
@@ -173,10 +188,8 @@ export function callSocket(
   line: NetworkConditions,
 ): SocketStep {
   switch (call.call) {
-    case 'listen': {
-      const key = `${call.protocol} ${call.address}:${call.port}${call.isLoopback ? LOOPBACK : ''}`;
-      return emptySocketStep({ ...table, listeners: table.listeners.with(key, owner) });
-    }
+    case 'listen':
+      return listen(table, owner, call, flow);
     case 'connect':
       return connect(table, owner, call, flow, line);
     case 'send':

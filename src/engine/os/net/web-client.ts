@@ -53,6 +53,7 @@ const HTTP = 'http/';
 const LIMIT = 'http-limit/';
 
 export const DIAL_ERRORS: Readonly<Record<SocketError, string>> = {
+  EADDRINUSE: 'bind: address already in use',
   ECONNREFUSED: 'connect: connection refused',
   ECONNRESET: 'read: connection reset by peer',
   ETIMEDOUT: 'connect: connection timed out',
@@ -85,6 +86,7 @@ function connect(place: WebEnvironment, pending: Pending, address: string, conte
     address: place.address,
     to: { address: address === '127.0.0.1' ? place.address : address, port: splitHostPort(to)[1] },
     payload,
+    ...(address === '127.0.0.1' ? { isLoopback: true } : {}),
   };
   sendSyscall(place, body, payload.verb, payload.label, context);
   return { ...pending, address, lookup: null };

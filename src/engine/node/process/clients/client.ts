@@ -1,7 +1,13 @@
 /** What the clients have in common: how they run and end, and how those that speak HTTP read an address. */
 import { responseFromText } from '../../../os/http-servers/message-text.ts';
 import type { ClientProgramConfig, ProgramResult } from '../../../wires/program.ts';
-import { isWebResponse, requestPayload, type WebRequest, type WebResponse } from '../../../wires/web.ts';
+import {
+  isWebResponse,
+  requestPayload,
+  TLS_ALERT,
+  type WebRequest,
+  type WebResponse,
+} from '../../../wires/web.ts';
 import type { IoResult, Script } from '../script.ts';
 
 /** A client as it runs. */
@@ -59,6 +65,8 @@ export function redirected(from: Url, location: string): Url | undefined {
 export interface Reply {
   readonly response: WebResponse | undefined;
   readonly heard: IoResult | undefined;
+  /** Why the server's certificate is not trusted. */
+  readonly untrusted?: string;
 }
 
 export function* httpRequest(
@@ -66,10 +74,15 @@ export function* httpRequest(
   address: string,
   request: WebRequest,
   times: { readonly connectInUs?: number; readonly withinUs?: number },
+  trustedCa?: string,
 ): Script<Reply> {
-  const payload = requestPayload(scheme === 'https' ? { ...request, isTls: true } : request);
+  const payload = requestPayload(
+    scheme === 'https' ? { ...request, isTls: true, ...(trustedCa !== undefined && { trustedCa }) } : request,
+  );
   const [heard] = yield [{ do: 'talk', protocol: 'tcp', to: { address, port }, payload, ...times }];
   const body = heard?.heard === 'answer' ? heard.payload.body : undefined;
+  if (heard?.heard === 'answer' && heard.payload.verb === TLS_ALERT)
+    return { response: undefined, heard, untrusted: String(body) };
   if (typeof body === 'string') return { response: responseFromText(body), heard };
   return { response: isWebResponse(body) ? body : undefined, heard };
 }

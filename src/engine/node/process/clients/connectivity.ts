@@ -64,6 +64,7 @@ function* listen(place: ClientProgramConfig, flags: Flags): Script<ProgramResult
   const port = Number(text);
   const payload = { verb: 'data', label: '', body: place.stdin };
   const [heard] = yield [{ do: 'accept', port, payload }];
+  if (heard?.heard === 'failed') return ended(1, '', 'nc: bind: Address already in use\n');
   const body = heard?.heard === 'answer' ? heard.payload.body : '';
   const out = isWebRequest(body) ? textOfRequest(body) : textOf(heard);
   return flags.values.has('k') ? { out, memory: '' } : ended(0, out);
@@ -162,7 +163,7 @@ export const pgIsReady: Client = function* pgIsReady({ place, args }) {
   const { values } = getopt(args, 'h:p:U:d:t:q', { host: 'h:', port: 'p:', username: 'U:', dbname: 'd:' });
   const host = values.get('h')?.at(-1) ?? '';
   const port = Number(values.get('p')?.at(-1) ?? 5432);
-  const { address } = host === '' ? { address: place.address } : yield* addressOfName(place, host);
+  const { address } = host === '' ? { address: '127.0.0.1' } : yield* addressOfName(place, host);
   const heard = address === '' ? undefined : yield* knock(place, address, port, 3 * SECOND);
   const isReady = isThere(heard);
   const shown = `${host === '' ? '/var/run/postgresql' : host}:${port}`;

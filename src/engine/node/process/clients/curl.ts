@@ -39,6 +39,8 @@ const LONG = {
   request: 'X:',
   location: 'L',
   insecure: 'k',
+  cacert: 'cacert:',
+  'oauth2-bearer': 'oauth2-bearer:',
   'max-time': 'm:',
   'connect-timeout': 'connect-timeout:',
   resolve: 'resolve:',
@@ -82,9 +84,11 @@ function headersOf(
 ): readonly (readonly [string, string])[] {
   const own = headerLines(values.get('H'));
   const isJson = values.has('json');
+  const token = values.get('oauth2-bearer')?.at(-1);
   const usual: (readonly [string, string])[] = [
     ['User-Agent', values.get('A')?.at(-1) ?? VERSION],
     ['Accept', isJson ? 'application/json' : '*/*'],
+    ...(token === undefined ? [] : [['Authorization', `Bearer ${token}`] as const]),
     ...(hasBody
       ? ([
           ['Content-Length', String(body.length)],
@@ -123,7 +127,6 @@ function errorOf(
   const after = milliseconds((heard?.atUs ?? sinceUs) - sinceUs);
   if (heard?.heard === 'nothing')
     return [28, `Operation timed out after ${after} milliseconds with 0 bytes received`];
-  // Nobody here speaks TLS.
   if (heard?.heard !== 'failed')
     return scheme === 'https'
       ? [35, 'error:0A00010B:SSL routines::wrong version number']
@@ -156,13 +159,29 @@ function verboseRequestText({ host, port }: Url, address: string, request: WebRe
 
 const CLOSING = '* Closing connection 0\n';
 
+const CERTIFICATE_HELP = `More details here: https://curl.se/docs/sslcerts.html
+
+curl failed to verify the legitimacy of the server and therefore could not
+establish a secure connection to it. To learn more about this situation and
+how to fix it, please visit the web page mentioned above.`;
+
+function badReplyError({ untrusted }: Reply): readonly [number, string] {
+  if (untrusted === undefined) return [1, 'Received HTTP/0.9 when not allowed'];
+  return [60, `SSL certificate problem: ${untrusted}\n${CERTIFICATE_HELP}`];
+}
+
+/** The CA to verify the server with: empty for the system's, undefined with -k, null if its file is missing. */
+function trustedCaOf({ place }: Run, flags: Flags): string | undefined | null {
+  const path = flagValue(flags, 'cacert');
+  if (flags.values.has('k')) return undefined;
+  return path === undefined ? '' : place.namedFiles?.[path] || null;
+}
+
 /** An end without a response. */
-function failed(url: Url, address: string, request: WebRequest, { heard }: Reply, sinceUs: number) {
+function failed(url: Url, address: string, request: WebRequest, reply: Reply, sinceUs: number) {
+  const { heard } = reply;
   const trying = `*   Trying ${address}:${url.port}...\n`;
-  const error =
-    heard?.heard === 'answer'
-      ? ([1, 'Received HTTP/0.9 when not allowed'] as const)
-      : errorOf(heard, url, sinceUs);
+  const error = heard?.heard === 'answer' ? badReplyError(reply) : errorOf(heard, url, sinceUs);
   const isConnected = heard?.heard !== 'failed' || heard.why === 'ECONNRESET';
   const why = heard?.heard === 'failed' && heard.why === 'ECONNREFUSED' ? 'refused' : 'timed out';
   const told = isConnected
@@ -172,18 +191,24 @@ function failed(url: Url, address: string, request: WebRequest, { heard }: Reply
   return { response: null, url, address, told: `${trying}${told}* ${error[1]}\n${CLOSING}`, error, atUs };
 }
 
-function* talk({ place, startedAtUs }: Run, url: Url, flags: Flags): Script<Omit<Got, 'heads'>> {
+function* talk(run: Run, url: Url, flags: Flags): Script<Omit<Got, 'heads'>> {
+  const { place, startedAtUs } = run;
   const given = resolved(flags, url);
   const { address } = given === undefined ? yield* addressOfName(place, url.host) : { address: given };
   if (address === '') {
     const text = `Could not resolve host: ${url.host}`;
     return { response: null, url, address, atUs: startedAtUs, told: `* ${text}\n`, error: [6, text] };
   }
+  const trustedCa = url.scheme === 'https' ? trustedCaOf(run, flags) : undefined;
+  if (trustedCa === null) {
+    const text = `error setting certificate file: ${flagValue(flags, 'cacert')}`;
+    return { response: null, url, address, atUs: startedAtUs, told: `* ${text}\n`, error: [77, text] };
+  }
   const request = requestOf(url, flags);
   const withinUs = durationFlagInUs(flags, 'm');
   const connectInUs = durationFlagInUs(flags, 'connect-timeout') ?? CONNECT_IN_US;
   const times = withinUs === undefined ? { connectInUs } : { connectInUs, withinUs };
-  const reply = yield* httpRequest(url, address, request, times);
+  const reply = yield* httpRequest(url, address, request, times, trustedCa);
   const { response, heard } = reply;
   if (response === undefined) return failed(url, address, request, reply, startedAtUs);
   const lines = headOf(response).replaceAll('\r', '').split('\n').slice(0, -1);
@@ -265,6 +290,18 @@ const mayPass = ({ error, response }: Got, flags: Flags) =>
   (error[0] === 7 && flags.values.has('retry-connrefused')) ||
   [408, 429, 500, 502, 503, 504].includes(response?.code ?? 0);
 
+/** Replaces each `-d @FILE` in the flags with the file's text. Returns the first file that is missing. */
+function readDataFiles({ place }: Run, { values }: Flags): string | undefined {
+  for (const parts of [values.get('d'), values.get('json')] as (string[] | undefined)[])
+    for (const [i, part] of parts?.entries() ?? []) {
+      if (!part.startsWith('@')) continue;
+      const text = part === '@-' ? place.stdin : place.namedFiles?.[part.slice(1)];
+      if (text === undefined) return part.slice(1);
+      parts?.splice(i, 1, text);
+    }
+  return undefined;
+}
+
 export const curl: Client = function* curl(run) {
   const flags = getopt(run.args, 'sSvio:w:H:d:X:LkIm:fA:u:G4ONgx:', LONG);
   const { operands, unknown } = flags;
@@ -272,6 +309,8 @@ export const curl: Client = function* curl(run) {
   if (unknown !== undefined) return ended(2, '', `curl: option ${unknown}: is unknown\n${hint}`);
   const [first] = operands;
   if (first === undefined) return ended(2, '', `curl: (2) no URL specified\n${hint}`);
+  const unreadable = readDataFiles(run, flags);
+  if (unreadable !== undefined) return ended(26, '', `curl: Failed to open ${unreadable}\n`);
   const url = urlOf(first);
   if (url === undefined) return ended(3, '', 'curl: (3) URL rejected: Malformed input to a URL function\n');
   const retries = Number(flagValue(flags, 'retry') ?? 0);

@@ -40,6 +40,10 @@ const LONG = {
 
 const complaint = (why: string) => `wget: ${why}\n`;
 
+const UNTRUSTED = `error:0A000086:SSL routines:tls_post_process_server_certificate:certificate verify failed
+ssl_client: SSL_connect
+${complaint('error getting response: Connection reset by peer')}`;
+
 function requestOf({ authority, path }: Url, { values }: Flags): WebRequest {
   const own = headerLines(values.get('header'));
   const posted = values.get('post-data')?.at(-1);
@@ -123,7 +127,14 @@ function* get({ place }: Run, first: Url, flags: Flags): Script<ProgramResult> {
     const { address } = yield* addressOfName(place, host);
     if (address === '') return ended(1, '', told + complaint(`bad address '${host}'`));
     if (!flags.values.has('q')) told += `Connecting to ${host}:${port} (${address}:${port})\n`;
-    const { response, heard } = yield* httpRequest(url, address, requestOf(url, flags), { withinUs });
+    // Alpine's wget verifies certificates through ssl_client. That of the busybox image cannot.
+    const wantsCheck = url.scheme === 'https' && !flags.values.has('no-check-certificate');
+    const trustedCa = wantsCheck && place.resolver === 'musl' ? '' : undefined;
+    if (wantsCheck && trustedCa === undefined)
+      told += complaint('note: TLS certificate validation not implemented');
+    const request = requestOf(url, flags);
+    const { response, heard, untrusted } = yield* httpRequest(url, address, request, { withinUs }, trustedCa);
+    if (untrusted !== undefined) return ended(1, '', told + UNTRUSTED);
     if (response === undefined) return ended(1, '', told + complaint(failureOf(heard, address)));
     const taken = take(url, flags, response, told);
     if ('status' in taken) return taken;

@@ -1,0 +1,108 @@
+/** Predicts a network probe whose result depends only on its own Pod, so that it need not be repeated. */
+import { answerListener } from '../../os/http-servers/site.ts';
+import {
+  type ConnectionOutcome,
+  judgeProbe,
+  type NetworkTarget,
+  type ProbeAttempt,
+  probeRequestOf,
+} from '../../os/net/prober.ts';
+import type { Context } from '../../sim/part.ts';
+import type { ProbeResult } from '../../wires/cri.ts';
+import { cpuTimePerResponse, type Listener } from '../../wires/program.ts';
+import { addressOf, filesOf, listenerOf } from './container-env.ts';
+import { isDirectory, readFile } from './files.ts';
+import type { ContainerRecord, RuntimeState, Sandbox } from './types.ts';
+
+interface Server {
+  readonly listener: Listener;
+  readonly container: ContainerRecord;
+}
+
+/** Whether a fault has paused or slowed the server too much. Its kernel still accepts connections. */
+function isTooSlow(state: RuntimeState, { listener, container }: Server, timeoutInSeconds: number): boolean {
+  const { isPaused = false, slow = 1 } = state.troubles.get(container.process) ?? {};
+  return isPaused || cpuTimePerResponse(listener.site) * slow > timeoutInSeconds * 1_000_000;
+}
+
+/** Undefined if the response depends on other servers. */
+function predictResponse(
+  state: RuntimeState,
+  sandbox: Sandbox,
+  { listener, container }: Server,
+  target: Extract<NetworkTarget, { by: 'http' }>,
+  { nowUs, epochSeconds }: Context,
+): ConnectionOutcome | undefined {
+  const { site, port } = listener;
+  // Only a real connection tells what an add-on's program answers on its other ports.
+  if (site.kind === 'other' && container.program?.whole !== undefined) return undefined;
+  if (site.kind === 'other' || site.kind === 'redis') return { kind: 'failed', error: 'EOF' };
+  const files = filesOf(state, container);
+  const answer = answerListener(listener, {
+    request: probeRequestOf(target),
+    client: { address: sandbox.names.nodeAddress, port: 0 },
+    address: addressOf(sandbox),
+    port: port || target.port,
+    hostname: sandbox.names.hostname,
+    clock: { nowUs, epochSeconds },
+    shelf: { read: (path) => readFile(files, path), isDirectory: (path) => isDirectory(files, path) },
+  });
+  if (answer.kind === 'answer') return { kind: 'response', response: answer.response };
+  return answer.kind === 'close' ? { kind: 'closed' } : undefined;
+}
+
+function predictConnection(
+  state: RuntimeState,
+  record: ContainerRecord,
+  { target, timeoutInSeconds }: ProbeAttempt,
+  context: Context,
+): ConnectionOutcome | undefined {
+  const { host, port } = target;
+  const sandbox = state.sandboxes.get(record.info.sandbox);
+  if (sandbox === undefined || host !== addressOf(sandbox)) return undefined;
+  const server = listenerOf(state, record, port);
+  // Another Pod on the node's network may have the port.
+  const isShared = sandbox.hostNetwork && state.kernel !== '' && target.by !== 'grpc';
+  if (server === undefined && isShared) return undefined;
+  if (server === undefined || server.listener.isLoopback)
+    return { kind: 'failed', error: `dial tcp ${host}:${port}: connect: connection refused` };
+  if (target.by === 'tcp') return { kind: 'connected' };
+  if (isTooSlow(state, server, timeoutInSeconds)) return { kind: 'timeout' };
+  if (target.by === 'http') return predictResponse(state, sandbox, server, target, context);
+  return { kind: server.listener.speaks === 'grpc' || server.listener.port === 0 ? 'connected' : 'closed' };
+}
+
+export function predictNetworkProbe(
+  state: RuntimeState,
+  record: ContainerRecord,
+  target: NetworkTarget,
+  timeoutInSeconds: number,
+  context: Context,
+): ProbeResult {
+  let step: ProbeAttempt | ProbeResult = { target, timeoutInSeconds, redirects: 0 };
+  while ('target' in step) {
+    const outcome = predictConnection(state, record, step, context);
+    if (outcome === undefined) return { ok: false, output: '', rerun: 'always' };
+    step = judgeProbe(step, outcome);
+  }
+  return step;
+}
+
+function callsOthers({ site }: Listener): boolean {
+  if (site.kind === 'shop') return site.asks.length > 0;
+  if (site.kind !== 'nginx') return false;
+  const rules = site.servers.flatMap(({ common, locations }) => [
+    common,
+    ...locations.map((one) => one.rules),
+  ]);
+  return rules.some(({ proxyTo }) => proxyTo !== undefined);
+}
+
+/** Whether every server in the container's network namespace answers from the Pod's own files and ports. */
+export function isSelfContained(state: RuntimeState, { info }: ContainerRecord): boolean {
+  if (state.sandboxes.get(info.sandbox)?.hostNetwork) return false;
+  return [...state.containers.values()].every(
+    ({ info: other, listening, program }) =>
+      other.sandbox !== info.sandbox || (program?.whole === undefined && !listening.some(callsOthers)),
+  );
+}
