@@ -4,8 +4,14 @@ import { createReadStream, existsSync, readdirSync, readFileSync, statSync } fro
 import type { Server, ServerResponse } from 'node:http';
 import { extname, join, normalize, resolve, sep } from 'node:path';
 import { pipeline } from 'node:stream';
+import { PLAIN_HTTP_WARNING } from '../../src/host/node/api-server.ts';
 import { type CommandSpec, ROOT_COMMAND } from '../../src/host/node/cli-commands.ts';
-import { exitWithUsage, parseCommandLine, parsePort } from '../../src/host/node/command-line.ts';
+import {
+  type CommandLine,
+  exitWithUsage,
+  parseCommandLine,
+  parsePort,
+} from '../../src/host/node/command-line.ts';
 import { createGuardedServer, parseTarget, sendText } from '../../src/host/node/http-server.ts';
 import { formatShellLines } from '../../src/host/node/kubeconfig.ts';
 import { openKubectlPort } from '../../src/host/node/tab/kubectl-port.ts';
@@ -98,16 +104,18 @@ function listen(server: Server, port: number): Promise<NodeJS.ErrnoException | u
 }
 
 /** Starts the page server and, if asked, the kubectl bridge. Returns the text to print. */
-async function servePage(port: number, isOpenToKubectl: boolean, lessons = ''): Promise<string> {
+async function servePage(port: number, flags: CommandLine<PageCommand>['values']): Promise<string> {
+  const { lessons = '', 'plain-http': isPlainHttp } = flags;
   const files = lessons === '' ? [] : lessonsIn(lessons);
   if (lessons !== '' && files.length === 0)
     throw new Error(`--lessons takes a folder with files that end in .lesson; ${resolve(lessons)} has none.`);
-  const terminal = isOpenToKubectl ? await openKubectlPort() : undefined;
+  const terminal = flags['no-kubectl'] ? undefined : await openKubectlPort(isPlainHttp);
   const { url } = await serve(port, terminal?.door, lessons);
   const own = files.map((name) => `\n  ${url}?lesson=${encodeURIComponent(name)}`).join('');
   const page = `Kube Orrery is at ${url}   (Ctrl+C stops it)${own}`;
   if (terminal === undefined) return `${page}\n`;
   terminal.bridge.address = url;
+  if (isPlainHttp) process.stderr.write(PLAIN_HTTP_WARNING);
   return `${page}\nTo connect your own kubectl to the open page, run:\n${formatShellLines(terminal.lines)}`;
 }
 
@@ -186,7 +194,7 @@ export async function startPage(
   try {
     const port = parsePort(values.port);
     prepare();
-    process.stdout.write(await servePage(port, !values['no-kubectl'], values.lessons));
+    process.stdout.write(await servePage(port, values));
   } catch (error) {
     exitWithUsage(command, error);
   }

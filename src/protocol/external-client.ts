@@ -16,6 +16,12 @@ export interface ExternalRequest {
   readonly body: string;
 }
 
+/** On a TokenRequest: the `jti` claim to use. A random one makes the token impossible to guess. */
+export const TOKEN_ID_HEADER = 'token-id';
+/** Name a port-forward tunnel and the Pod's port; see engine/wires/port-forward.ts. */
+export const TUNNEL_HEADER = 'port-forward-tunnel';
+export const PORT_HEADER = 'port-forward-port';
+
 /** A message for a client outside as the engine hands it out; null: its connection to kube-apiserver broke. */
 export type ExternalMessage = {
   readonly kind: string;

@@ -1,9 +1,7 @@
-import { readFileSync, statSync } from 'node:fs';
-import { request } from 'node:http';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type ApiServer, openApi } from './api-server.ts';
 import { Cluster } from './cluster.ts';
-import { writeKubeconfig } from './kubeconfig.ts';
+import { closeEndpoint, fetchFrom } from './testing/endpoint.ts';
 
 let cluster: Cluster;
 let api: ApiServer;
@@ -15,25 +13,18 @@ beforeAll(async () => {
 
 afterAll(() => {
   cluster.close();
-  api.server.closeAllConnections();
-  api.server.close();
+  closeEndpoint(api);
 });
 
 const CONFIG_MAP = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data: { k: '1' } };
 const MAPS = '/api/v1/namespaces/default/configmaps';
 
-async function post(path: string, body: unknown): Promise<Response> {
-  return await fetch(`${api.url}${path}`, {
-    method: 'POST',
-    headers: { 'content-type': 'application/json' },
-    body: typeof body === 'string' ? body : JSON.stringify(body),
-  });
-}
+const post = (path: string, body: unknown) => fetchFrom(api, path, { body });
 
 it('stores what is posted and gives it back', async () => {
   const created = await post(MAPS, CONFIG_MAP);
   expect(created.status).toBe(201);
-  const read = await fetch(`${api.url}${MAPS}/a`);
+  const read = await fetchFrom(api, `${MAPS}/a`);
   expect(await read.json()).toMatchObject({ kind: 'ConfigMap', data: { k: '1' } });
 });
 
@@ -46,11 +37,11 @@ it('says what is wrong with a body that is no JSON', async () => {
 });
 
 it('streams a watch until its time is over', async () => {
-  const since = (
-    (await (await fetch(`${api.url}${MAPS}`)).json()) as { metadata: { resourceVersion: string } }
-  ).metadata;
-  const watch = fetch(
-    `${api.url}${MAPS}?watch=true&timeoutSeconds=1&resourceVersion=${since.resourceVersion}`,
+  const since = ((await (await fetchFrom(api, MAPS)).json()) as { metadata: { resourceVersion: string } })
+    .metadata;
+  const watch = fetchFrom(
+    api,
+    `${MAPS}?watch=true&timeoutSeconds=1&resourceVersion=${since.resourceVersion}`,
   );
   await post(MAPS, { ...CONFIG_MAP, metadata: { name: 'b' } });
   const lines = (await (await watch).text()).trim().split('\n');
@@ -61,29 +52,8 @@ it('streams a watch until its time is over', async () => {
   ).toEqual(['b']);
 });
 
-/** Node's fetch does not let a Host be chosen. */
-function statusFor(headers: Record<string, string>, path: string): Promise<number> {
-  const { hostname, port } = new URL(api.url);
-  return new Promise((resolve, reject) => {
-    request({ hostname, port, path, headers }, (response) => {
-      response.resume();
-      resolve(response.statusCode ?? 0);
-    })
-      .on('error', reject)
-      .end();
-  });
-}
-
-it('answers nobody who does not know the path, comes from a page, or calls the machine by another name', async () => {
-  const path = `${new URL(api.url).pathname}/version`;
-  expect(await statusFor({}, path)).toBe(200);
-  expect(await statusFor({}, '/version')).toBe(404);
-  expect(await statusFor({ host: 'cluster.example' }, path)).toBe(404);
-  expect(await statusFor({ origin: 'http://127.0.0.1:4173' }, path)).toBe(404);
-});
-
-it('writes a kubeconfig that only its owner may read', () => {
-  const path = writeKubeconfig(api.url);
-  expect(statSync(path).mode & 0o777).toBe(0o600);
-  expect(readFileSync(path, 'utf8')).toContain(api.url);
+it('sends the notice about a field that is not modelled as a Warning header', async () => {
+  const spec = { containers: [{ name: 'web', image: 'nginx:1.27' }], hostUsers: false };
+  const created = await post('/api/v1/namespaces/default/pods', { metadata: { name: 'web' }, spec });
+  expect(created.headers.get('warning')).toMatch(/^299 - ".*hostUsers/);
 });

@@ -1,168 +1,103 @@
-/** Exposes kube-apiserver over plain HTTP on 127.0.0.1, under a secret path that only the kubeconfig knows. */
-import { randomBytes } from 'node:crypto';
+/** Exposes kube-apiserver to real clients on a port of 127.0.0.1. */
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
-import type { Duplex } from 'node:stream';
+import type { AddressInfo } from 'node:net';
 import type { HttpMessage } from '../../engine/world/world.ts';
-import { badRequest, requestEntityTooLarge } from '../../kube/api/status.ts';
-import type { ExternalRequest } from '../../protocol/external-client.ts';
-import { bodyText, streamText, wantsPretty } from './response-body.ts';
-import { refuseUpgrade, serveStreams, supportsStreamProtocol } from './exec-streams.ts';
-import { createGuardedServer, guarded, sendText } from './http-server.ts';
+import { requestEntityTooLarge, type Status } from '../../kube/api/status.ts';
+import { PORT_HEADER, TOKEN_ID_HEADER, TUNNEL_HEADER } from '../../protocol/external-client.ts';
+import { type Access, createPathGuard, createTlsGuard, type Guard } from './access/guard.ts';
+import type { Api, ApiRequest } from './api.ts';
+import { createGuardedServer, guarded, readBody } from './http-server.ts';
 import { readProtobuf } from './protobuf/read-protobuf.ts';
+import { bodyText, streamText, wantsPretty } from './response-body.ts';
+import { bytesOf } from './streams/bytes.ts';
+import { serveUpgrade } from './streams/serve-upgrade.ts';
+import { refuseUpgrade, type Upgrade } from './streams/upgrade.ts';
 
-/** etcd takes no request above 1.5 MiB; kube-apiserver reads up to 3 MiB. */
+/** The limit of kube-apiserver. etcd's own is 1.5 MiB. */
 const BODY_BYTES_MAX = 3 * 1024 * 1024;
-const HOP_BY_HOP = new Set([
-  'connection',
-  'content-length',
-  'host',
-  'keep-alive',
-  'transfer-encoding',
-  'accept-encoding',
-]);
+const HOP_BY_HOP = ['connection', 'content-length', 'host', 'keep-alive', 'transfer-encoding'];
+/** Only the endpoint sets these. Secrets must also stay out of the journal, which users share. */
+const RESERVED = ['authorization', 'stdin', TOKEN_ID_HEADER, TUNNEL_HEADER, PORT_HEADER];
+const DROPPED_HEADERS = new Set([...HOP_BY_HOP, 'accept-encoding', ...RESERVED]);
 
-/** Takes what is said to one request, message by message; null: the connection to kube-apiserver broke. */
-export type Listener = (message: HttpMessage | null) => void;
-
-/** The world behind the door: one in this process, or the one in the open tab. */
-export interface Api {
-  /** Asks kube-apiserver; gives back how to hang up. */
-  readonly ask: (request: Omit<ExternalRequest, 'id'>, listener: Listener) => () => void;
-}
+export const PLAIN_HTTP_WARNING =
+  'Warning: over plain HTTP, kubectl sends no credentials. It acts as the administrator even with --token.\n';
 
 export interface ApiServer {
   readonly server: Server;
-  /** `http://127.0.0.1:PORT/SECRET` */
-  readonly url: string;
+  readonly access: Access;
 }
 
 /** Starts listening; `port` 0 picks a free port. */
-export function openApi(api: Api, port: number): Promise<ApiServer> {
-  const secret = `/${randomBytes(24).toString('base64url')}`;
+export async function openApi(api: Api, port: number, isPlainHttp = false): Promise<ApiServer> {
+  const guard = isPlainHttp ? createPathGuard() : await createTlsGuard();
   const server = createGuardedServer(
-    (request, response) => receive(api, secret, request, response),
-    (request, stream, head) => upgrade(api, secret, request, stream, head),
+    (request, response) => receive(api, guard, request, response),
+    (request, socket, head) => upgrade(api, guard, { request, socket, head }),
+    guard.serverOptions,
   );
-  return new Promise((resolve, reject) => {
+  await new Promise<void>((resolve, reject) => {
     server.once('error', reject);
-    server.listen(port, '127.0.0.1', () => {
-      const address = server.address();
-      const taken = typeof address === 'object' && address !== null ? address.port : port;
-      resolve({ server, url: `http://127.0.0.1:${taken}${secret}` });
-    });
+    server.listen(port, '127.0.0.1', resolve);
   });
+  return { server, access: guard.accessAt((server.address() as AddressInfo).port) };
 }
 
-/** Whoever reaches a port of ours by another name (a page that had its own name point here) is not meant. */
-export function hasLocalHostHeader({ headers }: IncomingMessage): boolean {
-  return /^(127\.0\.0\.1|localhost)(:\d+)?$/.test(headers.host ?? '');
-}
-
-/**
- * Serves `exec` and `attach` over a WebSocket. Other upgrades, such as kubectl's SPDY fallback, are refused,
- * with the API server's own error if it has one.
- */
-function upgrade(api: Api, secret: string, request: IncomingMessage, stream: Duplex, head: Buffer): void {
-  const url = request.url ?? '/';
-  if (!hasLocalHostHeader(request) || request.headers.origin !== undefined || !url.startsWith(`${secret}/`))
-    return void stream.destroy();
-  const uri = url.slice(secret.length);
-  const [path = '', query = ''] = uri.split('?', 2);
-  const headers = headersOf(request);
-  const isExec = /\/(exec|attach)$/.test(path);
-  if (isExec && supportsStreamProtocol(request))
-    return serveStreams(
-      { request, stream, head },
-      {
-        query: new URLSearchParams(query),
-        isAttach: path.endsWith('/attach'),
-        run: (stdin, listener) =>
-          api.ask(
-            { method: 'GET', uri, headers: [...headers, ['stdin', stdin]], body: '' },
-            guarded(stream, listener),
-          ),
-      },
-    );
-  // Running `true` instead gets the API server's error, if any, without side effects.
-  const asked = isExec ? uri.replaceAll(/command=[^&]*/g, 'command=true') : uri;
-  const refuse: Listener = (message) => {
-    const isRefusal = message?.kind === 'response' && message.code >= 400;
-    refuseUpgrade(
-      stream,
-      isRefusal ? message.code : 400,
-      isRefusal ? message.body : badRequest('streams are served over WebSocket only (v5.channel.k8s.io)'),
-    );
-  };
-  const hangUp = api.ask({ method: 'GET', uri: asked, headers, body: '' }, guarded(stream, refuse));
-  stream.on('close', guarded(stream, hangUp));
+function upgrade(api: Api, guard: Guard, connection: Upgrade): void {
+  const { request, socket } = connection;
+  const verdict = guard.check(request);
+  if ('refusal' in verdict) return refuseUpgrade(socket, verdict.refusal.code, verdict.refusal);
+  const headers = [...headersOf(request), ...verdict.identity];
+  serveUpgrade(api, { method: request.method ?? 'GET', uri: verdict.uri, headers, body: '' }, connection);
 }
 
 async function receive(
   api: Api,
-  secret: string,
+  guard: Guard,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  const url = request.url ?? '/';
-  // Pages have no business here: they say where they come from, and kubectl does not.
-  const isClient = hasLocalHostHeader(request) && request.headers.origin === undefined;
-  if (!isClient || !(url === secret || url.startsWith(`${secret}/`))) {
-    sendText(response, 404, 'there is no cluster at this address; use the kubeconfig');
-    return;
-  }
-  const bytes = await readBody(request);
-  if (bytes === undefined) {
-    const refusal = requestEntityTooLarge(BODY_BYTES_MAX);
-    response.writeHead(413, { 'content-type': 'application/json' }).end(`${JSON.stringify(refusal)}\n`);
-    return;
-  }
+  const verdict = guard.check(request);
+  if ('refusal' in verdict) return refuse(response, verdict.refusal, verdict.warning);
+  const bytes = await readBody(request, BODY_BYTES_MAX);
+  if (bytes === undefined) return refuse(response, requestEntityTooLarge(BODY_BYTES_MAX));
+  const { uri, identity } = verdict;
   const body = textOf(bytes, request.headers['content-type'] ?? '');
-  const isPretty = wantsPretty(url, request.headers['user-agent'] ?? '');
-  const hangUp = api.ask(
-    {
-      method: request.method ?? 'GET',
-      uri: url.slice(secret.length) || '/',
-      headers: headersOf(request),
-      body,
-    },
+  const isPretty = wantsPretty(uri, request.headers['user-agent'] ?? '');
+  const cancel = api.ask(
+    { method: request.method ?? 'GET', uri, headers: [...headersOf(request), ...identity], body },
     guarded(response, (message) => write(response, message, isPretty)),
   );
-  response.on('close', guarded(response, hangUp));
+  response.on('close', guarded(response, cancel));
 }
 
-function headersOf({ rawHeaders }: IncomingMessage): readonly (readonly [string, string])[] {
+function refuse(response: ServerResponse, body: Status, warning?: string): void {
+  const warnings = warning === undefined ? [] : [warning];
+  write(
+    response,
+    { kind: 'response', id: 0, code: body.code, contentType: 'application/json', warnings, body },
+    false,
+  );
+}
+
+function headersOf({ rawHeaders }: IncomingMessage): ApiRequest['headers'] {
   const headers: [string, string][] = [];
   for (let i = 0; i + 1 < rawHeaders.length; i += 2) {
     const name = (rawHeaders[i] as string).toLowerCase();
-    if (!HOP_BY_HOP.has(name)) headers.push([name, rawHeaders[i + 1] as string]);
+    if (!DROPPED_HEADERS.has(name)) headers.push([name, rawHeaders[i + 1] as string]);
   }
   return headers;
 }
 
-/** Protobuf is told as the JSON that it means: an act of the world is text that people can read, and the page needs no decoder. */
+/** Protobuf is converted to JSON, so that the journal is readable and the page needs no decoder. */
 function textOf(bytes: Buffer, contentType: string): string {
   if (!contentType.startsWith('application/vnd.kubernetes.protobuf')) return bytes.toString('utf8');
   try {
     return JSON.stringify(readProtobuf(bytes));
   } catch {
-    // kube-apiserver says itself what it thinks of a body that it cannot read.
+    // kube-apiserver reports the malformed body.
     return bytes.toString('utf8');
   }
-}
-
-/** The whole body, or undefined when it is too large. */
-export async function readBody(
-  request: IncomingMessage,
-  bytesMax = BODY_BYTES_MAX,
-): Promise<Buffer | undefined> {
-  const chunks: Buffer[] = [];
-  let size = 0;
-  for await (const chunk of request) {
-    size += (chunk as Buffer).length;
-    if (size > bytesMax) return undefined;
-    chunks.push(chunk as Buffer);
-  }
-  return Buffer.concat(chunks);
 }
 
 /** Warnings can quote user input. Node rejects characters beyond Latin-1, so send UTF-8 bytes, as Go does. */
@@ -176,7 +111,7 @@ function write(response: ServerResponse, message: HttpMessage | null, isPretty: 
     response.destroy();
     return;
   }
-  if (message.kind === 'stream') response.write(streamText(message));
+  if (message.kind === 'stream') response.write(bytesOf(streamText(message)));
   else if (message.kind === 'end') response.end();
   else if (message.kind === 'response') {
     const opens = message.code < 300 && message.body === null;
@@ -190,6 +125,6 @@ function write(response: ServerResponse, message: HttpMessage | null, isPretty: 
     response.statusCode = message.code;
     if (opens) response.flushHeaders();
     // With a string body, Node would encode the headers as UTF-8 a second time.
-    else response.end(message.code === 204 ? undefined : Buffer.from(bodyText(message, isPretty)));
+    else response.end(message.code === 204 ? undefined : bytesOf(bodyText(message, isPretty)));
   }
 }

@@ -1,14 +1,15 @@
 /** No request may end the process. Vitest fails the run on any uncaught exception or unhandled rejection. */
 import type { Server } from 'node:http';
 import { afterEach, beforeEach, expect, type MockInstance, onTestFinished, test, vi } from 'vitest';
-import { type Api, openApi } from './api-server.ts';
+import { openApi } from './api-server.ts';
+import type { Api } from './api.ts';
 import { Cluster } from './cluster.ts';
 import { createGuardedServer } from './http-server.ts';
 import { TabBridge } from './tab/tab-bridge.ts';
 import { sendRandom, sendRaw, WEBSOCKET_HEADERS } from './testing/raw-requests.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
-const EXEC = `${PODS}/a/exec?command=sh&stdin=true&tty=true`;
+const EXEC = `${PODS}/a/exec?command=sh&stdin=true`;
 let logged: MockInstance;
 
 beforeEach(() => {
@@ -23,8 +24,10 @@ function closeAfterTest(server: Server): void {
   });
 }
 
+/** Without TLS, so that a test can reset the TCP connection. The handlers are the same. */
 async function start(api: Api) {
-  const { server, url } = await openApi(api, 0);
+  const { server, access } = await openApi(api, 0, true);
+  const { url } = access;
   closeAfterTest(server);
   return { server, url, secret: new URL(url).pathname };
 }
@@ -107,8 +110,13 @@ test('bad upgrades and aborted bodies are refused without an internal error', as
   expect(await upgrade(`${PODS}?watch=true`)).toBe(400);
   expect(await upgrade(EXEC, { 'sec-websocket-key': 'short' })).toBe(400);
   expect(await upgrade(EXEC, { 'sec-websocket-version': '99' })).toBe(400);
-  expect(await upgrade(EXEC, { host: '[' })).toBe(0);
+  expect(await upgrade(EXEC, { host: '[' })).toBe(404);
   expect(await upgrade(EXEC, {}, '\xFF\xFF not a frame')).toBe(101);
+  const spdy = { upgrade: 'SPDY/3.1', 'x-stream-protocol-version': 'v4.channel.k8s.io' };
+  expect(await upgrade(EXEC, spdy, '\x80\x03\0\x01\0\0\0\x0Dnot zlib data')).toBe(101);
+  expect(
+    await upgrade(`${PODS}/a/portforward?ports=x`, { 'sec-websocket-protocol': 'v4.channel.k8s.io' }),
+  ).toBe(400);
   const aborted = { method: 'POST', headers: { 'content-length': '99' }, body: '{', resetAfterInMs: 20 };
   expect(await sendRaw(server, { target: secret + PODS, ...aborted })).toBe(0);
   expect(await sendRaw(server, { target: secret + PODS })).toBe(200);

@@ -42,6 +42,13 @@ const UNTIL_FLAG = {
   description: 'Stop at this simulated time, such as 30s, instead of at the end of the scenario.',
 } as const satisfies Flag;
 
+const PLAIN_HTTP_FLAG = {
+  name: 'plain-http',
+  description:
+    'Serve the Kubernetes API without TLS, under a secret path. kubectl then ignores --token and always ' +
+    'acts as the administrator.',
+} as const satisfies Flag;
+
 export const SIM_COMMAND = {
   name: 'kube-orrery sim',
   operands: '<scenario.yaml>',
@@ -86,6 +93,7 @@ export const SERVE_COMMAND = {
         'The default is 1, or max with --control.',
     },
     { name: 'scenario', value: 'FILE', description: 'Run the steps of a scenario file while serving.' },
+    PLAIN_HTTP_FLAG,
     {
       name: 'control',
       description:
@@ -114,6 +122,7 @@ export const ROOT_COMMAND = {
       description: 'Port of the page. If it is in use, the next ten are tried; 0 picks a free one.',
     },
     { name: 'no-kubectl', description: 'Do not open a port for kubectl.' },
+    PLAIN_HTTP_FLAG,
     { name: 'lessons', value: 'FOLDER', description: 'Also serve the .lesson files in this folder.' },
     { name: 'version', short: 'v', description: 'Print the version.' },
   ],

@@ -4,7 +4,7 @@ import { createTimeline, createWorld, type Timeline } from '../../engine/world/w
 import type { Fault } from '../../protocol/fault.ts';
 import { endsExchange, type ExternalRequest } from '../../protocol/external-client.ts';
 import { ExternalBridge } from '../worker/external-bridge.ts';
-import type { Api, Listener } from './api-server.ts';
+import type { Api, Listener } from './api.ts';
 import { logError } from './http-server.ts';
 import { Pace, type Speed } from './pace.ts';
 import type { ScenarioFile } from './scenario-file.ts';

@@ -1,5 +1,6 @@
 /** An HTTP server on which a failure ends one connection, never the process. */
 import { createServer, type IncomingMessage, type Server, ServerResponse } from 'node:http';
+import { createServer as createTlsServer, type ServerOptions } from 'node:https';
 import type { Duplex } from 'node:stream';
 
 type RequestHandler = (request: IncomingMessage, response: ServerResponse) => Promise<void> | void;
@@ -7,8 +8,13 @@ type UpgradeHandler = (request: IncomingMessage, socket: Duplex, head: Buffer) =
 type Connection = ServerResponse | Duplex;
 
 /** Like `createServer`, but survives socket errors and handlers that throw or reject. */
-export function createGuardedServer(onRequest: RequestHandler, onUpgrade?: UpgradeHandler): Server {
-  const server = createServer((request, response) => {
+export function createGuardedServer(
+  onRequest: RequestHandler,
+  onUpgrade?: UpgradeHandler,
+  tls?: ServerOptions,
+): Server {
+  const server: Server = tls === undefined ? createServer() : createTlsServer(tls);
+  server.on('request', (request, response) => {
     response.on('error', () => response.destroy());
     const handle = async () => await onRequest(request, response);
     handle().catch((error: unknown) => {
@@ -71,4 +77,16 @@ export function parseTarget(
   } catch {
     return undefined;
   }
+}
+
+/** The whole body, or undefined when it is too large. */
+export async function readBody(request: IncomingMessage, bytesMax: number): Promise<Buffer | undefined> {
+  const chunks: Buffer[] = [];
+  let size = 0;
+  for await (const chunk of request) {
+    size += (chunk as Buffer).length;
+    if (size > bytesMax) return undefined;
+    chunks.push(chunk as Buffer);
+  }
+  return Buffer.concat(chunks);
 }

@@ -2,23 +2,28 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ShellLine } from '../../protocol/external-client.ts';
+import type { Access } from './access/guard.ts';
 
-/** Writes a kubeconfig of its own that only its owner may read; it goes when the process ends. */
-export function writeKubeconfig(server: string): string {
+/** Writes a temporary kubeconfig that only its owner can read. It is deleted when the process exits. */
+export function writeKubeconfig({ url, tls }: Access): string {
   const directory = mkdtempSync(join(tmpdir(), 'kube-orrery-'));
   const path = join(directory, 'config');
   const name = 'kube-orrery';
+  const trust = tls && {
+    'certificate-authority-data': Buffer.from(tls.authority).toString('base64'),
+    'tls-server-name': tls.serverName,
+  };
   const config = {
     apiVersion: 'v1',
     kind: 'Config',
     'current-context': name,
-    clusters: [{ name, cluster: { server } }],
-    users: [{ name: 'kubernetes-admin', user: {} }],
+    clusters: [{ name, cluster: { server: url, ...trust } }],
+    users: [{ name: 'kubernetes-admin', user: tls ? { token: tls.adminToken } : {} }],
     contexts: [{ name, context: { cluster: name, user: 'kubernetes-admin' } }],
   };
   writeFileSync(path, `${JSON.stringify(config, null, 2)}\n`, { mode: 0o600 });
   process.on('exit', () => rmSync(directory, { recursive: true, force: true }));
-  // A process that a signal ends does not say `exit` by itself.
+  // Node does not emit `exit` when a signal ends the process.
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
     process.once(signal, () => process.exit(128 + constants.signals[signal]));
   return path;

@@ -1,6 +1,6 @@
 /** `npm run serve`: a cluster without a page, for real kubectl. */
 import { createWorld } from '../../engine/world/world.ts';
-import { openApi } from './api-server.ts';
+import { openApi, PLAIN_HTTP_WARNING } from './api-server.ts';
 import { SERVE_COMMAND } from './cli-commands.ts';
 import { Cluster } from './cluster.ts';
 import { type CommandLine, reportFailure, parseCommandLine, parsePort } from './command-line.ts';
@@ -61,8 +61,9 @@ async function run(flags: Flags): Promise<void> {
   const preset = JSON.stringify({ ...world, epochSeconds, backing });
   scenario?.check(createWorld(preset, seed));
   const cluster = new Cluster({ preset, seed, speed, scenario });
-  const { server, url } = await openApi(cluster, port);
-  const kubeconfig = writeKubeconfig(url);
+  const { server, access } = await openApi(cluster, port, flags['plain-http']);
+  const kubeconfig = writeKubeconfig(access);
+  if (flags['plain-http']) process.stderr.write(PLAIN_HTTP_WARNING);
   if (!isControlled) {
     process.stdout.write(formatShellLines(kubeconfigLines(kubeconfig)));
     return;

@@ -6,6 +6,8 @@ import { badRequest, conflict, invalid, notFound, type Status } from '../../../k
 import { timeText } from '../../../kube/notation/time.ts';
 import { cannotHandleText, decodeReport } from '../../../kube/schema/validation/decode.ts';
 import { isObject, type JsonObject, type KubeObject } from '../../../kube/json/value.ts';
+import { TOKEN_ID_HEADER } from '../../../protocol/external-client.ts';
+import { headerOf } from '../../wires/http.ts';
 import { BOUND, nowInSeconds, SERVER_AUDIENCES, signingKeyOf } from './token-authentication.ts';
 import type { Call, StageWorld } from './types.ts';
 
@@ -146,7 +148,7 @@ export function tokenReply(call: Call, account: KubeObject, world: StageWorld): 
     exp: iat + (isExtended ? EXTENDED_LIFE_IN_SECONDS : expirationSeconds),
     iat,
     iss: SERVER_AUDIENCES[0] as string,
-    jti: randomUid(() => world.next()),
+    jti: headerOf(call.request, TOKEN_ID_HEADER) || randomUid(() => world.next()),
     'kubernetes.io': { namespace, ...bound, serviceaccount: refOf(account), ...warning },
     nbf: iat,
     sub: `system:serviceaccount:${namespace}:${name}`,

@@ -9,7 +9,7 @@ import {
   type ServerToTabMessage,
   type TabToServerMessage,
 } from '../../../protocol/external-client.ts';
-import type { Api, Listener } from '../api-server.ts';
+import type { Api, Listener } from '../api.ts';
 
 const TICK_IN_MS = 1_000;
 

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { ServerToTabMessage, TabToServerMessage } from '../../../protocol/external-client.ts';
 import { type ApiServer, openApi } from '../api-server.ts';
 import { createGuardedServer } from '../http-server.ts';
+import { fetchFrom } from '../testing/endpoint.ts';
 import { TabBridge } from './tab-bridge.ts';
 import { TabEndpoint } from './tab-endpoint.ts';
 
@@ -83,14 +84,14 @@ const response = { kind: 'response', code: 200, contentType: 'application/json',
 const PODS = '/api/v1/pods';
 
 it('names the address to open while no page is open, and lets kubectl come so far that it repeats that', async () => {
-  const refused = await fetch(`${api.url}${PODS}`);
+  const refused = await fetchFrom(api, PODS);
   expect(refused.status).toBe(503);
   expect(await refused.json()).toMatchObject({
     kind: 'Status',
     reason: 'ServiceUnavailable',
     message: expect.stringContaining(origin) as string,
   });
-  expect(await (await fetch(`${api.url}/version`)).json()).toMatchObject({ gitVersion: 'v1.36.3' });
+  expect(await (await fetchFrom(api, '/version')).json()).toMatchObject({ gitVersion: 'v1.36.3' });
 });
 
 it('hands a request to the page and its answer back', async () => {
@@ -99,7 +100,7 @@ it('hands a request to the page and its answer back', async () => {
     kind: 'welcome',
     lines: [{ shell: 'sh', line: 'export KUBECONFIG=here' }],
   });
-  const answer = fetch(`${api.url}${PODS}?limit=5`);
+  const answer = fetchFrom(api, `${PODS}?limit=5`);
   const { call, request } = await tab.next('request');
   expect(request).toMatchObject({ method: 'GET', uri: `${PODS}?limit=5` });
   await tab.say({ call, message: { ...response, body: { kind: 'PodList' } } });
@@ -109,10 +110,10 @@ it('hands a request to the page and its answer back', async () => {
 
 it('ends a watch with 410 and an open question with its connection when the world is left', async () => {
   const tab = await openTab();
-  const watch = fetch(`${api.url}${PODS}?watch=true`);
+  const watch = fetchFrom(api, `${PODS}?watch=true`);
   const first = await tab.next('request');
   await tab.say({ call: first.call, message: { ...response, body: null } });
-  const question = fetch(`${api.url}${PODS}`).then(
+  const question = fetchFrom(api, PODS).then(
     () => 'answered',
     () => 'closed',
   );
@@ -129,7 +130,7 @@ it('ends a watch with 410 and an open question with its connection when the worl
 it('tells the page when a client hangs up', async () => {
   const tab = await openTab();
   const client = new AbortController();
-  const answer = fetch(`${api.url}${PODS}`, { signal: client.signal }).catch(() => undefined);
+  const answer = fetchFrom(api, PODS, { signal: client.signal }).catch(() => undefined);
   const { call } = await tab.next('request');
   client.abort();
   await answer;
@@ -141,7 +142,7 @@ it('lets the tab answer that came last, and tells the other', async () => {
   const before = await openTab();
   const now = await openTab();
   await before.next('elsewhere');
-  const answer = fetch(`${api.url}${PODS}`);
+  const answer = fetchFrom(api, PODS);
   const { call } = await now.next('request');
   await now.say({ call, message: { ...response, body: { kind: 'PodList' } } });
   expect((await answer).status).toBe(200);

@@ -5,8 +5,8 @@
 import { randomBytes } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { TabToServerMessage } from '../../../protocol/external-client.ts';
-import { hasLocalHostHeader, readBody } from '../api-server.ts';
-import { guarded, parseTarget, sendText } from '../http-server.ts';
+import { hasLocalHostHeader } from '../access/guard.ts';
+import { guarded, parseTarget, readBody, sendText } from '../http-server.ts';
 import type { Tab, TabBridge } from './tab-bridge.ts';
 
 /** Below this path, beside the page. */

@@ -1,7 +1,8 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { WebSocket } from 'ws';
-import { type ApiServer, openApi } from './api-server.ts';
-import { Cluster } from './cluster.ts';
+import type { WebSocket } from 'ws';
+import { type ApiServer, openApi } from '../api-server.ts';
+import { Cluster } from '../cluster.ts';
+import { closeEndpoint, fetchFrom, webSocketTo } from '../testing/endpoint.ts';
 
 let cluster: Cluster;
 let api: ApiServer;
@@ -15,7 +16,7 @@ beforeAll(async () => {
     open: { containers: [{ ...container, stdin: true, tty: true }], restartPolicy: 'Never' },
   };
   for (const [name, spec] of Object.entries(specs))
-    await fetch(`${api.url}/api/v1/namespaces/default/pods`, {
+    await fetchFrom(api, '/api/v1/namespaces/default/pods', {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
       body: JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec }),
@@ -25,8 +26,7 @@ beforeAll(async () => {
 
 afterAll(() => {
   cluster.close();
-  api.server.closeAllConnections();
-  api.server.close();
+  closeEndpoint(api);
 });
 
 const frame = (bytes: readonly number[]) => Buffer.from(bytes);
@@ -43,7 +43,7 @@ function exec(
   protocol = 'v5.channel.k8s.io',
 ): Promise<Outcome> {
   return new Promise((resolve, reject) => {
-    const socket = new WebSocket(`${api.url}/api/v1/namespaces/default/pods/${query}`, protocol);
+    const socket = webSocketTo(api, `/api/v1/namespaces/default/pods/${query}`, protocol);
     const streams = new Map<number, string>();
     socket.on('error', reject);
     socket.on('unexpected-response', (_, response) => {
@@ -62,7 +62,7 @@ function exec(
 
 it('runs a command and ends with its status', async () => {
   const { code, streams } = await exec(
-    'a/exec?command=sh&command=-c&command=echo+hi%3B+echo+no+%3E%262%3B+exit+3&stdout=true',
+    'a/exec?command=sh&command=-c&command=echo+hi%3B+echo+no+%3E%262%3B+exit+3&stdout=true&stderr=true',
   );
   expect(code).toBe(101);
   expect([streams.get(1), streams.get(2)]).toEqual(['hi\n', 'no\n']);
@@ -111,11 +111,11 @@ it('types to the shell that a container began with, and ends it', async () => {
   });
   expect(streams.get(1)).toBe('/ # A=7; echo hi\r\nhi\r\n/ # exit $A\r\n');
   cluster.advance(5_000_000);
-  const pod = await (await fetch(`${api.url}/api/v1/namespaces/default/pods/open`)).json();
+  const pod = await (await fetchFrom(api, '/api/v1/namespaces/default/pods/open')).json();
   expect(pod).toMatchObject({
     status: { phase: 'Failed', containerStatuses: [{ state: { terminated: { exitCode: 7 } } }] },
   });
-  expect(await (await fetch(`${api.url}/api/v1/namespaces/default/pods/open/log`)).text()).toBe('hi\n');
+  expect(await (await fetchFrom(api, '/api/v1/namespaces/default/pods/open/log')).text()).toBe('hi\n');
 });
 
 it('refuses in plain HTTP what cannot be', async () => {
