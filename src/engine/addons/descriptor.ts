@@ -43,8 +43,6 @@ export interface AddOnPreset {
   readonly links?: (cluster: ClusterInfo) => readonly LinkEntry[];
   /** A web browser among `parts`. The nodes route to its address, and kubectl passes tokens to it. */
   readonly browser?: { readonly id: PartId; readonly address: string };
-  /** The manifests contain an APIService, so kube-apiserver watches APIServices from the start. */
-  readonly hasAggregatedApi?: true;
   /** Limits kube-controller-manager to these controllers, like its `--controllers` flag. */
   readonly controllers?: readonly string[];
 }

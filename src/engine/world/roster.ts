@@ -316,8 +316,6 @@ export function partsOf(topology: Topology, bootstrap: readonly BootstrapEntry[]
         components,
         allowPrivileged: true,
         reportsGaps: (topology.backing ?? 'whole') === 'whole',
-        hasPeers: apiservers.length > 1,
-        hasOtherServers: addOns.some(({ hasAggregatedApi }) => hasAggregatedApi),
       }),
     ),
     ...(apiservers.length > 1 ? [createLoadBalancer({ id: LOAD_BALANCER, servers: apiservers })] : []),

@@ -28,6 +28,30 @@ testBreakages([
     healsInSeconds: 60,
   },
   {
+    name: 'a namespace that waits for an APIService whose Service is gone',
+    after: ({ word }, { apply, type }) => {
+      const spec = {
+        group: `${word}.example.com`,
+        version: 'v1',
+        groupPriorityMinimum: 100,
+        versionPriority: 10,
+        service: { namespace: 'default', name: 'uninstalled' },
+      };
+      apply([
+        {
+          apiVersion: 'apiregistration.k8s.io/v1',
+          kind: 'APIService',
+          metadata: { name: `v1.${spec.group}` },
+          spec,
+        },
+      ]);
+      type('kubectl create namespace old');
+      type('kubectl delete namespace old');
+    },
+    names: ({ word }) => ['old', `${word}.example.com/v1`, 'APIService'],
+    healsInSeconds: 70,
+  },
+  {
     name: 'a claim that is deleted while a Pod uses it',
     before: ({ manifests, object, podSpec, container, word }) => {
       const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };

@@ -2,11 +2,12 @@
 import { conditionOf, isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import { claimNamesOf } from '../../../kube/pods/volumes.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import type { ApiService } from '../../../kube/types/administration.ts';
 import type { Namespace } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { PersistentVolume } from '../../../kube/types/storage.ts';
 import { causeAt, linkTo } from '../../findings.ts';
-import { jsonPatch, kubectl, quote, secondsSince, titleOf } from '../../objects.ts';
+import { jsonPatch, kubectl, quote, run, secondsSince, titleOf } from '../../objects.ts';
 import { CONTROLLER_MANAGER } from '../../outages.ts';
 import { type Finding, objectRule, type Rule } from '../../rule.ts';
 import { perSnapshot, type Snapshot } from '../../snapshot.ts';
@@ -85,6 +86,35 @@ const finalizers: Rule = {
   subjects: (snapshot) => terminating(snapshot).map(({ key }) => key),
 };
 
+/** The namespace controller waits for an aggregated API such as `metrics.k8s.io/v1beta1`. */
+function heldByDiscovery(
+  subject: KeyedObject,
+  api: string,
+  links: Finding['links'],
+  { objects }: Snapshot,
+): Finding | undefined {
+  const name = api.split('/').reverse().join('.');
+  const key = `apiservices.apiregistration.k8s.io/${name}`;
+  const object = objects.get<ApiService>(key);
+  const available = conditionOf(object?.status, 'Available');
+  // The condition of the namespace lags behind a repair until the controller's next retry.
+  if (object === undefined || available?.status === 'True') return undefined;
+  const { namespace, name: service } = object.spec?.service ?? {};
+  return {
+    links: [
+      ...links,
+      linkTo({ key, object }, text('apiservice.unavailable', { object: titleOf(object) }), quote(available)),
+    ],
+    next: [`services/${namespace}/${service}`],
+    rootCause: causeAt(key, text('cause.discovery', { object: titleOf(subject.object), value: api })),
+    fix: {
+      title: text('fix.apiservice', { value: name }),
+      note: text('fix.apiservice-note'),
+      actions: [run(`kubectl delete apiservice ${name}`)],
+    },
+  };
+}
+
 const namespace = objectRule<Namespace>('namespaces', (subject, snapshot) => {
   const { metadata, spec, status } = subject.object;
   if (!metadata.deletionTimestamp) return undefined;
@@ -117,11 +147,7 @@ const namespace = objectRule<Namespace>('namespaces', (subject, snapshot) => {
       ),
     };
   const api = /([\w.-]+\/v\w+):/.exec(discovery?.message ?? '')?.[1];
-  return {
-    links,
-    next,
-    ...(api && { rootCause: causeAt(subject.key, text('cause.discovery', { object: title, value: api })) }),
-  };
+  return api === undefined ? { links, next } : heldByDiscovery(subject, api, links, snapshot);
 });
 
 export const finalizerRules: readonly Rule[] = [namespace, finalizers];

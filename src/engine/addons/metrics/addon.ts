@@ -9,9 +9,9 @@ const load = () => Promise.all([import('./manifests.ts'), import('./metrics-serv
 
 export const metrics: AddOn = {
   presets: {
-    metrics: { load, manifests: () => metricsAddOnObjects(), hasAggregatedApi: true },
+    metrics: { load, manifests: () => metricsAddOnObjects() },
     // Has its two samples, and so answers `kubectl top`, by the time the page shows the cluster.
-    'fast-metrics': { load, manifests: () => metricsAddOnObjects('fast'), hasAggregatedApi: true },
+    'fast-metrics': { load, manifests: () => metricsAddOnObjects('fast') },
   },
   images: [
     {

@@ -1,4 +1,5 @@
 /** What commands are written with. */
+import { staleGroupVersions } from '../../../kube/api/discovery.ts';
 import type { Resource } from '../../../kube/kinds/kinds.ts';
 import { customResourcesFrom, NO_CUSTOM_RESOURCES } from './served-kinds.ts';
 import type { Problem } from './status-text.ts';
@@ -9,7 +10,7 @@ export const TABLE =
 export const JSON_ONLY = 'application/json';
 export const JSON_OR_ANY = 'application/json, */*';
 export const TYPED = 'application/vnd.kubernetes.protobuf,application/json';
-const AGGREGATED_DISCOVERY =
+export const AGGREGATED_DISCOVERY =
   'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,application/json';
 export const MERGE_PATCH = 'application/merge-patch+json';
 export const JSON_PATCH = 'application/json-patch+json';
@@ -83,8 +84,11 @@ export function* learnKinds(shell: Shell): Step<Answer | Shell> {
 /** Whether the server could not be asked. */
 export const isDown = (known: Answer | Shell): known is Answer => 'kind' in known;
 
-function* askWhatIsServed(): Step<Answer | { readonly custom: readonly Resource[] }> {
-  let custom: readonly Resource[] = NO_CUSTOM_RESOURCES;
+/** Runs discovery, and fills the cache. `stale` lists the group versions whose server is unavailable. */
+export function* askWhatIsServed(): Step<
+  Answer | { readonly custom: readonly Resource[]; readonly stale: readonly string[] }
+> {
+  let groups: unknown;
   for (const path of ['/api', '/apis']) {
     const answer = yield* ask({
       method: 'GET',
@@ -93,8 +97,9 @@ function* askWhatIsServed(): Step<Answer | { readonly custom: readonly Resource[
       accept: AGGREGATED_DISCOVERY,
     });
     if (answer.kind !== 'http' || answer.response.code >= 400) return answer;
-    if (path === '/apis') custom = customResourcesFrom(answer.response.body);
+    groups = answer.response.body;
   }
+  const custom = customResourcesFrom(groups);
   yield { do: 'discovered', custom };
-  return { custom };
+  return { custom, stale: staleGroupVersions(groups) };
 }

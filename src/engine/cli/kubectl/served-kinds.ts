@@ -35,7 +35,8 @@ interface DiscoveredGroup {
   readonly metadata?: { readonly name?: string };
   readonly versions: readonly {
     readonly version: string;
-    readonly resources: readonly DiscoveredResource[];
+    /** Absent in a stale version. */
+    readonly resources?: readonly DiscoveredResource[];
   }[];
 }
 
@@ -50,7 +51,7 @@ function resourceFrom(group: string, version: string, found: DiscoveredResource)
     version,
     kind: responseKind.kind,
     plural,
-    singular,
+    singular: singular || responseKind.kind.toLowerCase(),
     namespaced: scope === 'Namespaced',
     verbs,
     ...(shortNames ? { shortNames } : {}),
@@ -76,7 +77,7 @@ export function customResourcesFrom(body: unknown): readonly Resource[] {
     return BUILT_IN.has(group)
       ? []
       : versions.flatMap((one) =>
-          one.resources.map((resource) => resourceFrom(group, one.version, resource)),
+          (one.resources ?? []).map((resource) => resourceFrom(group, one.version, resource)),
         );
   });
   return found.length === 0 ? NO_CUSTOM_RESOURCES : found;

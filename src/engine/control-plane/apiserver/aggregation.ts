@@ -25,7 +25,7 @@ function containerAt({ spec }: Pod, port: number | undefined): string {
 }
 
 /** One of the ready servers behind a Service. */
-function serverOf(env: Env, { namespace = '', name: service = '' }: Wanted): PartId | undefined {
+export function serverOf(env: Env, { namespace = '', name: service = '' }: Wanted): PartId | undefined {
   const { config, context } = env;
   const prefix = `${namespace}/`;
   const slices = cacheFor(env, SLICES).objects.range(prefix, prefixEnd(prefix));

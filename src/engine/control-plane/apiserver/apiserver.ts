@@ -4,14 +4,20 @@
  */
 import { dropQueued } from './seats.ts';
 import { SmallMap } from '../../../base/collections/small-map.ts';
+import { SortedMap } from '../../../base/collections/sorted-map.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { Context, Delivery, Part } from '../../sim/part.ts';
 import type { EtcdRequest, EtcdResponse } from '../../wires/etcd.ts';
 import type { HttpMessage, HttpRequest } from '../../wires/http.ts';
 import { isAggregatedRequest, onAggregatedServerGone } from './aggregation.ts';
 import { requestChart } from './apiserver.chart.ts';
-import { remoteApiServices, reconcileApiServices } from './availability.ts';
-import { cacheFor, EAGER, knowsRoles, onFeed } from './caches.ts';
+import {
+  DISCOVERY_CHECK_TIMER,
+  onDiscoveryCheckResult,
+  onDiscoveryCheckTimer,
+  reconcileApiServices,
+} from './availability.ts';
+import { cacheFor, CACHED, knowsRoles, onFeed } from './caches.ts';
 import {
   armCompactor,
   beginCompaction,
@@ -32,9 +38,7 @@ import { removeInFlight } from './in-flight.ts';
 import { advance, executePlan, releaseSeat, receive } from './requests.ts';
 import { DEFAULT_LEVELS } from './priority-levels.ts';
 import { NO_TOTALS } from './request-totals.ts';
-import { API_SERVICES } from './aggregated-groups.ts';
 import { recreateKubernetesService, KUBERNETES_SERVICE_TIMER } from './kubernetes-service.ts';
-import { POLICY_KINDS } from './stages/admission/policies.ts';
 import { sweep } from './time-outs.ts';
 import {
   type ApiserverConfig,
@@ -50,7 +54,7 @@ export type { ApiserverConfig } from './types.ts';
 
 const BOOKMARKS_IN_US = 60_000_000;
 
-/** Creates the part. Stateless, but for whether there were custom kinds and policies. */
+/** Creates the part. Nothing survives a restart. */
 export function createApiserver(config: ApiserverConfig): Part<State> {
   return {
     id: config.id,
@@ -58,29 +62,18 @@ export function createApiserver(config: ApiserverConfig): Part<State> {
     title: 'kube-apiserver',
     machine: config.machine,
     charts: [requestChart.picture],
-    start: (disk, context) => start(config, context, String(disk ?? '')),
+    start: (_disk, context) => start(config, context),
     handle: (state, delivery, context) => {
       const draft = draftOf(state);
       handle({ config, context, draft }, delivery);
       return draft;
     },
-    survive: (state) =>
-      [
-        ...RARE.filter((prefix) => (state.caches.get(prefix)?.objects.size ?? 0) > 0),
-        ...(remoteApiServices(state).length > 0 ? [API_SERVICES] : []),
-      ].join() || undefined,
+    survive: () => undefined,
     viewState: (state, nowUs) => apiserverViewState(config, state, nowUs),
   };
 }
 
-/**
- * The real server reads all definitions and policies whenever it starts. Here it does so where there were some before, or as soon as somebody asks for what is not built in
- * or writes a policy: most clusters have none, and do not pay for them. One of several servers would not hear of what is asked of the others.
- */
-const RARE = [DEFINITIONS, ...POLICY_KINDS];
-
-/** `known`: which of the rare things there were, by commas. */
-function start(config: ApiserverConfig, context: Context, known: string): State {
+function start(config: ApiserverConfig, context: Context): State {
   const draft: Draft = {
     startedAtUs: context.nowUs,
     ready: false,
@@ -102,12 +95,11 @@ function start(config: ApiserverConfig, context: Context, known: string): State 
     eventLease: NO_LEASE,
     totals: NO_TOTALS,
     denied: [],
+    discoveryChecks: SortedMap.empty(),
     compaction: NO_COMPACTION,
   };
   const env: Env = { config, context, draft };
-  for (const prefix of EAGER) cacheFor(env, prefix);
-  for (const prefix of RARE) if (config.hasPeers || known.split(',').includes(prefix)) cacheFor(env, prefix);
-  if (config.hasOtherServers || known.split(',').includes(API_SERVICES)) cacheFor(env, API_SERVICES);
+  for (const prefix of CACHED) cacheFor(env, prefix);
   context.timer({ name: 'bookmarks', afterInUs: BOOKMARKS_IN_US, periodic: true, background: true });
   armCompactor(env);
   return draft;
@@ -142,6 +134,7 @@ function onHttp(env: Env, delivery: Extract<Delivery, { kind: 'message' }>): voi
   const flight = env.draft.flights.find((f) => f.id === message.id && f.waitsFor === 'kubelet');
   if (flight?.call.plan.kind === 'components') onComponentHealth(env, flight, message);
   else if (flight !== undefined) onKubeletMessage(env, flight, message);
+  else onDiscoveryCheckResult(env, message.id, message);
 }
 
 function onCancel(env: Env, client: string, id: number): void {
@@ -209,7 +202,8 @@ function onGone(env: Env, flight: InFlightRequest): void {
 
 function onKubeletRefused(env: Env, message: HttpMessage): void {
   const flight = env.draft.flights.find((f) => f.id === message.id && f.waitsFor === 'kubelet');
-  if (flight !== undefined) onGone(env, flight);
+  if (flight === undefined) onDiscoveryCheckResult(env, message.id, 'refused');
+  else onGone(env, flight);
 }
 
 /** A client or kubelet ended: its watches and requests end with it, and the logs that came from it. */
@@ -239,6 +233,8 @@ function onTimer(env: Env, name: string, data: unknown): void {
   } else if (name === COMPACT_TIMER) beginCompaction(env);
   else if (name === CLEANUP_TIMER) cleanUpDefinitions(env);
   else if (name.startsWith(KUBERNETES_SERVICE_TIMER)) recreateKubernetesService(env, data as KubeObject);
+  else if (name.startsWith(DISCOVERY_CHECK_TIMER))
+    onDiscoveryCheckTimer(env, name.slice(DISCOVERY_CHECK_TIMER.length));
   else if (name.startsWith('watch-end ')) {
     const { prefix, number } = data as { readonly prefix: string; readonly number: number };
     timeOutWatch(draft, prefix, number, context);

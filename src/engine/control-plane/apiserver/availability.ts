@@ -1,6 +1,6 @@
 /**
- * Whether the servers behind APIServices can be asked: the condition Available, which `kubectl get apiservices` shows. Models kube-aggregator
- * pkg/controllers/status/remote.
+ * The Available condition of APIServices: the Service needs a ready endpoint, and that endpoint must serve the
+ * discovery document. Models kube-aggregator pkg/controllers/status/remote.
  */
 import { prefixEnd, type SortedMap } from '../../../base/collections/sorted-map.ts';
 import { timeText } from '../../../kube/notation/time.ts';
@@ -8,9 +8,11 @@ import type { ApiService, ApiServiceCondition } from '../../../kube/types/admini
 import type { EndpointSlice, Service } from '../../../kube/types/service.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { EtcdResponse } from '../../wires/etcd.ts';
+import type { HttpMessage } from '../../wires/http.ts';
+import { type AggregatedApi, API_SERVICES, type ListedResource } from './aggregated-groups.ts';
+import { serverOf } from './aggregation.ts';
 import { cacheFor } from './caches.ts';
-import { API_SERVICES } from './aggregated-groups.ts';
-import { sendLoopbackRequest } from './loopback.ts';
+import { sendLoopbackRequest, sendOwnRequest } from './loopback.ts';
 import type { Draft, Env } from './types.ts';
 
 const SERVICES = 'services/specs';
@@ -18,6 +20,12 @@ const SLICES = 'endpointslices';
 const CONCERNED: readonly string[] = [API_SERVICES, SERVICES, SLICES];
 const ROOT = '/apis/apiregistration.k8s.io/v1/apiservices';
 const DEFAULT_PORT = 443;
+const CHECK_TIMEOUT_IN_US = 5_000_000;
+const RETRY_IN_US = 500_000;
+const RESYNC_IN_US = 30_000_000;
+
+/** Followed by the APIService's name. It is the timeout of a check in flight, and otherwise starts the next. */
+export const DISCOVERY_CHECK_TIMER = 'discovery-check ';
 
 type Found = Pick<ApiServiceCondition, 'status' | 'reason' | 'message'>;
 type Objects = SortedMap<KubeObject>;
@@ -26,7 +34,7 @@ type Objects = SortedMap<KubeObject>;
 const elsewhere = new WeakMap<Objects, readonly ApiService[]>();
 
 /** The APIServices that another server answers for. */
-export function remoteApiServices({ caches }: Pick<Draft, 'caches'>): readonly ApiService[] {
+function remoteApiServices({ caches }: Pick<Draft, 'caches'>): readonly ApiService[] {
   const objects = caches.get(API_SERVICES)?.objects;
   if (objects === undefined) return [];
   const known = elsewhere.get(objects);
@@ -36,10 +44,18 @@ export function remoteApiServices({ caches }: Pick<Draft, 'caches'>): readonly A
   return found;
 }
 
+export function aggregatedApisOf(draft: Draft): readonly AggregatedApi[] {
+  return remoteApiServices(draft).map(({ metadata, spec }) => ({
+    group: spec?.group ?? '',
+    version: spec?.version ?? '',
+    resources: draft.discoveryChecks.get(metadata.name ?? '')?.resources,
+  }));
+}
+
 const refused = (reason: string, message: string): Found => ({ status: 'False', reason, message });
 
-/** What the Service and its endpoints say of an APIService. */
-export function availabilityOf({ spec }: ApiService, services: Objects, slices: Objects): Found {
+/** What is wrong with the Service of an APIService, or with its endpoints. */
+function serviceProblemOf({ spec }: ApiService, services: Objects, slices: Objects): Found | undefined {
   const { namespace = '', name = '', port = DEFAULT_PORT } = spec?.service ?? {};
   const place = `service/${name} in "${namespace}"`;
   const service = services.get(`${namespace}/${name}`) as Service | undefined;
@@ -66,7 +82,7 @@ export function availabilityOf({ spec }: ApiService, services: Objects, slices: 
         `endpointslices for ${place} have no addresses with port name "${portName}"`,
       );
   }
-  return { status: 'True', reason: 'Passed', message: 'all checks passed' };
+  return undefined;
 }
 
 /** The APIService with what was found; undefined when it says so already. Its time is that of the last change between True and False. */
@@ -86,18 +102,90 @@ const concerns = (prefix: string, answer: EtcdResponse, namespace: string): bool
   answer.kind !== 'watch-events' ||
   answer.events.some(({ kv }) => kv.key.startsWith(`/registry/${prefix}/${namespace}/`));
 
-/** What etcd said about APIServices, Services or their endpoints was taken into the cache. */
+function report(env: Env, api: ApiService, found: Found): void {
+  const next = withAvailable(api, found, timeText(env.context.nowUs, env.context.epochSeconds));
+  if (next === undefined) return;
+  env.context.comeForward();
+  sendLoopbackRequest(env, 'PUT', `${ROOT}/${api.metadata.name ?? ''}/status`, next);
+}
+
+const pathOf = ({ spec }: ApiService): string => `/apis/${spec?.group ?? ''}/${spec?.version ?? ''}`;
+
+function setTimer({ context }: Env, name: string, afterInUs: number): void {
+  context.timer({ name: DISCOVERY_CHECK_TIMER + name, afterInUs, periodic: true, background: true });
+}
+
+function check(env: Env, api: ApiService): void {
+  const { draft, context } = env;
+  const { name = '' } = api.metadata;
+  const [services, slices] = [cacheFor(env, SERVICES), cacheFor(env, SLICES)];
+  if (services.phase !== 'ready' || slices.phase !== 'ready') return;
+  const problem = serviceProblemOf(api, services.objects, slices.objects);
+  if (problem !== undefined) {
+    draft.discoveryChecks = draft.discoveryChecks.without(name);
+    context.cancel(DISCOVERY_CHECK_TIMER + name);
+    return report(env, api, problem);
+  }
+  const last = draft.discoveryChecks.get(name) ?? { id: 0, failures: 0, resources: undefined };
+  if (last.id !== 0) return;
+  const server = serverOf(env, api.spec?.service ?? {});
+  if (server === undefined) return finishCheck(env, api, 'refused');
+  const id = sendOwnRequest(env, server, 'front-proxy-client', 'GET', pathOf(api), null);
+  draft.discoveryChecks = draft.discoveryChecks.with(name, { ...last, id });
+  setTimer(env, name, CHECK_TIMEOUT_IN_US);
+}
+
+type Outcome = HttpMessage | 'refused' | 'timeout';
+
+function failureOf(env: Env, api: ApiService, outcome: Outcome): string {
+  const { namespace = '', name = '', port = DEFAULT_PORT } = api.spec?.service ?? {};
+  const service = cacheFor(env, SERVICES).objects.get(`${namespace}/${name}`) as Service | undefined;
+  const address = `${service?.spec.clusterIP ?? name}:${port}`;
+  const url = `https://${address}${pathOf(api)}`;
+  let cause = `Get "${url}": dial tcp ${address}: connect: connection refused`;
+  if (outcome === 'timeout') cause = `Get "${url}": context deadline exceeded`;
+  else if (outcome !== 'refused' && outcome.kind === 'response')
+    cause = `bad status from ${url}: ${outcome.code}`;
+  return `failing or missing response from ${url}: ${cause}`;
+}
+
+function finishCheck(env: Env, api: ApiService, outcome: Outcome): void {
+  const { draft } = env;
+  const { name = '' } = api.metadata;
+  const isGood = typeof outcome === 'object' && outcome.kind === 'response' && outcome.code === 200;
+  const body = isGood ? (outcome.body as { readonly resources?: readonly ListedResource[] } | null) : null;
+  const failures = isGood ? 0 : (draft.discoveryChecks.get(name)?.failures ?? 0) + 1;
+  draft.discoveryChecks = draft.discoveryChecks.with(name, { id: 0, failures, resources: body?.resources });
+  setTimer(env, name, isGood ? RESYNC_IN_US : Math.min(RESYNC_IN_US, RETRY_IN_US * 2 ** (failures - 1)));
+  report(
+    env,
+    api,
+    isGood
+      ? { status: 'True', reason: 'Passed', message: 'all checks passed' }
+      : refused('FailedDiscoveryCheck', failureOf(env, api, outcome)),
+  );
+}
+
+/** The response to request `id`, or its refusal. Does nothing unless that request is a discovery check. */
+export function onDiscoveryCheckResult(env: Env, id: number, outcome: Outcome): void {
+  const { discoveryChecks } = env.draft;
+  const api = remoteApiServices(env.draft).find(
+    ({ metadata }) => discoveryChecks.get(metadata.name ?? '')?.id === id,
+  );
+  if (api !== undefined) finishCheck(env, api, outcome);
+}
+
+export function onDiscoveryCheckTimer(env: Env, name: string): void {
+  const { draft } = env;
+  const api = remoteApiServices(draft).find(({ metadata }) => metadata.name === name);
+  if (api === undefined) draft.discoveryChecks = draft.discoveryChecks.without(name);
+  else if (draft.discoveryChecks.get(name)?.id) finishCheck(env, api, 'timeout');
+  else check(env, api);
+}
+
+/** Checks the APIServices that a change in a watch cache may affect. */
 export function reconcileApiServices(env: Env, prefix: string, answer: EtcdResponse): void {
   if (!CONCERNED.includes(prefix)) return;
-  const all = remoteApiServices(env.draft);
-  if (all.length === 0) return;
-  const [, services, slices] = CONCERNED.map((one) => cacheFor(env, one));
-  if (services?.phase !== 'ready' || slices?.phase !== 'ready') return;
-  for (const api of all) {
-    if (!concerns(prefix, answer, api.spec?.service?.namespace ?? '')) continue;
-    const found = availabilityOf(api, services.objects, slices.objects);
-    const next = withAvailable(api, found, timeText(env.context.nowUs, env.context.epochSeconds));
-    if (next !== undefined)
-      sendLoopbackRequest(env, 'PUT', `${ROOT}/${api.metadata.name ?? ''}/status`, next);
-  }
+  for (const api of remoteApiServices(env.draft))
+    if (concerns(prefix, answer, api.spec?.service?.namespace ?? '')) check(env, api);
 }

@@ -1,6 +1,6 @@
 /** How watch caches are filled and fed: one range of a prefix, then one watch from its revision. Models cacher's reflector over etcd3. */
 import { SortedMap } from '../../../base/collections/sorted-map.ts';
-import { type Resource, resourceOf } from '../../../kube/kinds/kinds.ts';
+import { type Resource, resourceOf, resources } from '../../../kube/kinds/kinds.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { EtcdEvent, EtcdResponse } from '../../wires/etcd.ts';
 import { subjectOf } from './response.ts';
@@ -9,12 +9,12 @@ import { FLOW_PREFIXES } from './priority-levels.ts';
 import { POLICY_PREFIXES } from './rbac/policy.ts';
 import { cacheWith, type Cache, type CacheEvent, type Draft, type Env } from './types.ts';
 import { cacheEventOf, emptyCache, fillCache } from './watch-cache.ts';
-import { broadcast, expireWatches } from './watches.ts';
+import { broadcast, terminateWatches } from './watches.ts';
 
 export const EVENTS = resourceOf('', 'v1', 'events') as Resource;
 
-/** Resources whose caches are filled before the server calls itself ready: those that its stages look into, and those that every client watches. */
-export const EAGER: readonly string[] = [
+/** The server is ready once these caches are filled: its stages read them, or every client watches them. */
+const ESSENTIAL: readonly string[] = [
   ...POLICY_PREFIXES,
   ...FLOW_PREFIXES,
   'namespaces',
@@ -31,6 +31,14 @@ export const EAGER: readonly string[] = [
   'configmaps',
   'events',
   'leases',
+];
+
+/** The caches that begin to fill at startup. That of a custom resource begins with its first request, as upstream. */
+export const CACHED: readonly string[] = [
+  ...new Set([
+    ...ESSENTIAL,
+    ...resources.filter(({ verbs }) => verbs.includes('watch')).map(({ etcdPrefix }) => etcdPrefix),
+  ]),
 ];
 
 /** Whether all roles and bindings are known. */
@@ -154,15 +162,15 @@ function traceExpiry({ draft, context }: Env, key: string, { object, revision }:
   if (!isAsked) context.object('DELETED', subjectOf(EVENTS, namespace, name), revision, '', object);
 }
 
-/** What lies between is lost: clients must list again, and so must the cache. */
+/** etcd has compacted events that the cache has not seen, so it must be filled again. */
 function startAgain(env: Env, cache: Cache): void {
-  expireWatches(env.draft, cache.prefix, env.context);
+  terminateWatches(env.draft, cache.prefix, env.context);
   fill(env, env.draft.caches.get(cache.prefix) ?? cache);
 }
 
 function onFilled(env: Env, cache: Cache, answer: Extract<EtcdResponse, { kind: 'range' }>): boolean {
   const { draft } = env;
   replace(draft, fillCache(cache, answer.kvs, answer.revision, follow(env, cache, answer.revision)));
-  draft.ready ||= EAGER.every((prefix) => draft.caches.get(prefix)?.phase === 'ready');
+  draft.ready ||= ESSENTIAL.every((prefix) => draft.caches.get(prefix)?.phase === 'ready');
   return true;
 }

@@ -17,7 +17,7 @@ import { callWith, type Call, type Env, type InFlightRequest } from './types.ts'
 export function containerOf(call: Call, pod: Pod): string | Status {
   const { spec } = pod;
   const asked = queryValue(call.request, 'container');
-  const names = [...spec.containers, ...(spec.initContainers ?? []), ...(spec.ephemeralContainers ?? [])].map(
+  const names = [...(spec.initContainers ?? []), ...spec.containers, ...(spec.ephemeralContainers ?? [])].map(
     (c) => c.name,
   );
   if (asked !== '')
@@ -25,12 +25,9 @@ export function containerOf(call: Call, pod: Pod): string | Status {
       ? asked
       : badRequest(`container ${asked} is not valid for pod ${call.info.name}`);
   const only = spec.containers[0]?.name;
-  if (names.length === 1 && only !== undefined) return only;
-  const init = spec.initContainers?.length
-    ? ` or one of the init containers: [${spec.initContainers.map((c) => c.name).join(' ')}]`
-    : '';
+  if (spec.containers.length === 1 && only !== undefined) return only;
   return badRequest(
-    `a container name must be specified for pod ${call.info.name}, choose one of: [${spec.containers.map((c) => c.name).join(' ')}]${init}`,
+    `a container name must be specified for pod ${call.info.name}, choose one of: [${names.join(' ')}]`,
   );
 }
 

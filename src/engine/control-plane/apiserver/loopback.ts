@@ -3,6 +3,7 @@
  * do.
  */
 import type { KubeObject } from '../../../kube/json/value.ts';
+import type { PartId } from '../../../protocol/ids.ts';
 import type { HttpRequest } from '../../wires/http.ts';
 import { takeId } from './etcd-client.ts';
 import type { Env } from './types.ts';
@@ -13,7 +14,18 @@ export function sendLoopbackRequest(
   path: string,
   body: KubeObject | null,
 ): void {
-  const { config, context, draft } = env;
+  sendOwnRequest(env, env.config.id, 'system:apiserver', method, path, body);
+}
+
+/** Sends a request on the server's own behalf, and returns its id. */
+export function sendOwnRequest(
+  { context, draft }: Env,
+  to: PartId,
+  credential: string,
+  method: HttpRequest['method'],
+  path: string,
+  body: KubeObject | null,
+): number {
   const request: HttpRequest = {
     kind: 'request',
     id: takeId(draft),
@@ -23,9 +35,10 @@ export function sendLoopbackRequest(
     contentType: 'application/json',
     accept: 'application/json',
     userAgent: 'kube-apiserver/v1.36.3',
-    credential: 'system:apiserver',
+    credential,
     kubectlCommand: '',
     body,
   };
-  context.send({ to: config.id, wire: 'http', verb: method, label: path, body: request, role: 'request' });
+  context.send({ to, wire: 'http', verb: method, label: path, body: request, role: 'request' });
+  return request.id;
 }

@@ -1,9 +1,9 @@
 /** Requests on their way in: the walk through the stages, and what is done with the plan it ends in. */
 import { appended } from '../../../base/collections/appended.ts';
 import { type Resource, resourceOf } from '../../../kube/kinds/kinds.ts';
-import { plainError, type Status } from '../../../kube/api/status.ts';
+import { plainError, type Status, tooManyRequests } from '../../../kube/api/status.ts';
 import type { Delivery } from '../../sim/part.ts';
-import type { HttpRequest } from '../../wires/http.ts';
+import { type HttpRequest, queryValue } from '../../wires/http.ts';
 import { proxyToAggregatedApi } from './aggregation.ts';
 import { refuse, renderResponseObject, respond, tracePhases } from './response.ts';
 import { requestChart } from './apiserver.chart.ts';
@@ -209,6 +209,8 @@ function serveFromCache(env: Env, call: Call, afterInUs: number, fromState: stri
   if (exact > 0) return sendToEtcd(env, call, listQuestion(resource, exact, false), afterInUs, fromState);
   const cache = cacheFor(env, resource.etcdPrefix);
   if (cache.phase !== 'ready') {
+    if (cache.revision > 0 && !isPlainPage(call))
+      return refuse(call, env, tooManyRequests('storage is (re)initializing', 1), afterInUs);
     addInFlight(env, { id: 0, call, waitsFor: 'cache', cache: cache.prefix });
     return;
   }
@@ -216,6 +218,12 @@ function serveFromCache(env: Env, call: Call, afterInUs: number, fromState: stri
     return sendToEtcd(env, call, listQuestion(resource, 0, true), afterInUs, fromState);
   }
   serve(env, call, cache, afterInUs, fromState);
+}
+
+/** A list with a limit and without selectors is the only one that is served while a cache is filled again. */
+function isPlainPage({ plan, request }: Call): boolean {
+  const has = (name: string) => queryValue(request, name) !== '';
+  return plan.kind === 'list' && has('limit') && !has('labelSelector') && !has('fieldSelector');
 }
 
 /** Answers a list, or opens a watch, from a cache that knows enough. */

@@ -288,7 +288,8 @@ test('an APIService says how far the way to its server reaches', () => {
   ask('POST', slices, slice(false));
   expect(available()).toEqual(['Available False MissingEndpoints']);
   ask('PUT', `${slices}/far-1`, slice(true));
-  expect(available()).toEqual(['Available True Passed']);
+  // The endpoint is ready, but no server runs behind it.
+  expect(available()).toEqual(['Available False FailedDiscoveryCheck']);
   ask('DELETE', `${SERVICES}/far`);
   expect(available()).toEqual(['Available False ServiceNotFound']);
 });

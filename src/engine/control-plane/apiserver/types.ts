@@ -12,6 +12,7 @@ import type { Context } from '../../sim/part.ts';
 import type { EtcdRequest } from '../../wires/etcd.ts';
 import type { HttpRequest, HttpResponse } from '../../wires/http.ts';
 import type { DeniedRequest } from '../../../protocol/request-outcome.ts';
+import type { AggregatedApi, ListedResource } from './aggregated-groups.ts';
 
 /** Which machine it runs on, which etcd members it knows (preferred first), and where the kubelets are. */
 export interface ApiserverConfig {
@@ -23,10 +24,6 @@ export interface ApiserverConfig {
   readonly programOf?: (node: string, container: string) => PartId;
   /** What runs beside it on its machine, by the name of its ComponentStatus. */
   readonly components?: ReadonlyMap<string, PartId>;
-  /** Other kube-apiservers serve the same cluster. */
-  readonly hasPeers?: boolean;
-  /** From the beginning there are APIs that servers in Pods have. */
-  readonly hasOtherServers?: boolean;
   /** `--allow-privileged`, which installers such as kubeadm set; without it privileged containers are refused. */
   readonly allowPrivileged?: boolean;
   /** Warn about fields that are not simulated. Off where responses are compared with a real server's. */
@@ -228,6 +225,7 @@ export interface StageWorld {
   writing(prefix: string): readonly KubeObject[];
   /** All cached objects of a resource in a namespace. */
   cachedIn(prefix: string, namespace: string): readonly KubeObject[];
+  aggregatedApis(): readonly AggregatedApi[];
   /** Resources that definitions have brought. */
   readonly custom: readonly Resource[];
   /** All objects of a resource that few requests ask about. When its cache is not filled yet, the request is looked at again as soon as it is. */
@@ -330,6 +328,16 @@ export interface Compaction {
   readonly asked: number;
 }
 
+/** The discovery check of one APIService. */
+export interface DiscoveryCheck {
+  /** The request in flight, or 0. */
+  readonly id: number;
+  /** Failed checks in a row. */
+  readonly failures: number;
+  /** What the last check returned; undefined unless it succeeded. */
+  readonly resources: readonly ListedResource[] | undefined;
+}
+
 export interface State {
   readonly startedAtUs: number;
   readonly ready: boolean;
@@ -360,6 +368,8 @@ export interface State {
   /** Requests that were answered, by their labels in /metrics. */
   readonly totals: RequestTotals;
   readonly denied: readonly DeniedRequest[];
+  /** By the name of the APIService. */
+  readonly discoveryChecks: SortedMap<DiscoveryCheck>;
 }
 
 /** The state under work in one dispatch: fields are replaced, what they hold is never edited. */
@@ -408,6 +418,7 @@ export function draftOf(from: State): Draft {
     compaction: from.compaction,
     totals: from.totals,
     denied: from.denied,
+    discoveryChecks: from.discoveryChecks,
   };
 }
 

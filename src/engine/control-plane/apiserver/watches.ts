@@ -292,13 +292,13 @@ export function timeOutWatch(draft: Draft, prefix: string, number: number, conte
   replaceCache(draft, { ...withoutWatcher(cache, number), lastDueUs: outlet.dueUs });
 }
 
-/** A watch whose cache must be filled anew from a store that forgot what lies between: the client has to list again. */
-export function expireWatches(draft: Draft, prefix: string, context: Context): void {
+/** Closes the watches of a cache that is filled again. Clients get their 410 when they try to resume. */
+export function terminateWatches(draft: Draft, prefix: string, context: Context): void {
   let cache = draft.caches.get(prefix);
   if (cache === undefined) return;
   const outlet = { context, dueUs: Math.max(context.nowUs + 1, cache.lastDueUs) };
   for (const watcher of cache.watchers.values()) {
-    endWith(outlet, watcher, expired('too old resource version'));
+    end(outlet, watcher);
     context.cancel(`watch-end ${watcher.number}`);
     cache = withoutWatcher(cache, watcher.number);
   }

@@ -2,7 +2,16 @@
 import type { Resource, Subresource } from '../../kinds/kinds.ts';
 import { compareVersions, type Definition, type DefinitionVersion, hasCondition } from './definition.ts';
 
-const VERBS = ['delete', 'deletecollection', 'get', 'list', 'patch', 'create', 'update', 'watch'];
+export const CUSTOM_VERBS = [
+  'delete',
+  'deletecollection',
+  'get',
+  'list',
+  'patch',
+  'create',
+  'update',
+  'watch',
+];
 /** Whoever wants to get rid of a kind may look at what is left of it. */
 const LAST_VERBS = ['delete', 'deletecollection', 'get', 'list', 'watch'];
 const CHANGES = ['get', 'patch', 'update'];
@@ -38,7 +47,7 @@ export function resourcesOfDefinition(definition: Definition): readonly Resource
       plural: names.plural,
       singular: names.singular ?? '',
       namespaced: scope === 'Namespaced',
-      verbs: hasCondition(definition, 'Terminating') ? LAST_VERBS : VERBS,
+      verbs: hasCondition(definition, 'Terminating') ? LAST_VERBS : CUSTOM_VERBS,
       ...(names.shortNames?.length ? { shortNames: names.shortNames } : {}),
       ...(names.categories?.length ? { categories: names.categories } : {}),
       ...(subresources.length > 0 ? { subresources } : {}),

@@ -2,12 +2,13 @@
  * kubectl version, api-resources, api-versions and cluster-info. Models kubectl pkg/cmd/version, apiresources
  * and clusterinfo.
  */
+import { discoveryErrorOf } from '../../../../kube/api/discovery.ts';
 import { type Resource, resources } from '../../../../kube/kinds/kinds.ts';
 import { alignColumns } from '../../../../kube/printers/print-table.ts';
 import { printJson, printYaml } from '../../../../kube/printers/yaml-json.ts';
 import { apiVersionOf, type KubeList } from '../../../../kube/json/value.ts';
 import { isOn, listOfFlag, valueOfFlag, type CommandLine } from '../command-line.ts';
-import { ask, discover, fail, JSON_OR_ANY, print, isDown, learnKinds } from '../script.ts';
+import { ask, askWhatIsServed, discover, fail, JSON_OR_ANY, print, isDown, learnKinds } from '../script.ts';
 import { serverOf } from '../kubeconfig.ts';
 import { bodyOf, failureOf } from '../status-text.ts';
 import type { Script, Shell } from '../types.ts';
@@ -52,10 +53,14 @@ function orderBy(key: string): (a: Resource, b: Resource) => number {
 }
 
 /** kubectl api-resources: always asks, and fills the discovery cache. */
-export function* apiResources(line: CommandLine, shell: Shell): Script {
-  const known = yield* learnKinds({ ...shell, discovered: false });
-  if (isDown(known)) return yield* fail(failureOf(known) ?? '');
-  const all = [...resources, ...known.custom];
+export function* apiResources(line: CommandLine): Script {
+  const known = yield* askWhatIsServed();
+  if ('kind' in known) return yield* fail(failureOf(known) ?? '');
+  yield* print(resourceTable(line, [...resources, ...known.custom]));
+  return known.stale.length === 0 ? 0 : yield* fail(`error: ${discoveryErrorOf(known.stale)}`);
+}
+
+function resourceTable(line: CommandLine, all: readonly Resource[]): string {
   const group = valueOfFlag(line, 'api-group');
   const namespaced = valueOfFlag(line, 'namespaced');
   const [verbs, categories] = [listOfFlag(line, 'verbs'), listOfFlag(line, 'categories')];
@@ -69,10 +74,8 @@ export function* apiResources(line: CommandLine, shell: Shell): Script {
         categories.every((category) => r.categories?.includes(category)),
     )
     .sort(orderBy(valueOfFlag(line, 'sort-by')));
-  if (valueOfFlag(line, 'output') === 'name') {
-    yield* print(shown.map((r) => (r.group === '' ? r.plural : `${r.plural}.${r.group}`)).join('\n'));
-    return 0;
-  }
+  if (valueOfFlag(line, 'output') === 'name')
+    return shown.map((r) => (r.group === '' ? r.plural : `${r.plural}.${r.group}`)).join('\n');
   const wide = valueOfFlag(line, 'output') === 'wide';
   const header = [
     'NAME',
@@ -90,8 +93,7 @@ export function* apiResources(line: CommandLine, shell: Shell): Script {
     r.kind,
     ...(wide ? [r.verbs.join(','), (r.categories ?? []).join(',')] : []),
   ]);
-  yield* print(alignColumns(isOn(line, 'no-headers') ? rows : [header, ...rows]));
-  return 0;
+  return alignColumns(isOn(line, 'no-headers') ? rows : [header, ...rows]);
 }
 
 /** kubectl api-versions. */

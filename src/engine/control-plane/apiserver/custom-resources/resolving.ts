@@ -26,12 +26,8 @@ function strangersIn({ request, info }: Call): readonly string[] {
  * come back as they are, after one look.
  */
 export function withCustomResource(env: Env, call: Call): Call | undefined {
-  const { resource, verb } = call.info;
-  if (resource === null || resource.kind !== '') {
-    // Who changes a definition wants the server to notice.
-    if (resource?.etcdPrefix === DEFINITIONS && verb !== 'get') cacheFor(env, DEFINITIONS);
-    return call;
-  }
+  const { resource } = call.info;
+  if (resource === null || resource.kind !== '') return call;
   if (resource.group === '' || isServedGroup(resource.group)) return call;
   const cache = cacheFor(env, DEFINITIONS);
   if (cache.phase !== 'ready') return undefined;

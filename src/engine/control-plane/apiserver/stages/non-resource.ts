@@ -4,9 +4,8 @@ import { methodNotAllowed, noSuchResource, type Status } from '../../../../kube/
 import { headerOf, type HttpRequest } from '../../../wires/http.ts';
 import type { Resource } from '../../../../kube/kinds/kinds.ts';
 import { NO_CUSTOM } from '../custom-resources/definitions.ts';
-import type { ApiService } from '../../../../kube/types/administration.ts';
 import { DISCOVERY_PATHS, discoveryOf } from '../discovery.ts';
-import { API_SERVICES, withAggregatedGroups } from '../aggregated-groups.ts';
+import { type AggregatedApi, legacyGroupsOf, withAggregatedGroups } from '../aggregated-groups.ts';
 import { AGGREGATED, discoveryMediaType, mediaRefusal, routeRefusal, routerRefusal } from '../negotiation.ts';
 import { documentHash, openApiOf } from '../openapi.ts';
 import type { Call, Plan, Stage, StageWorld } from '../types.ts';
@@ -128,25 +127,35 @@ function tagged(request: HttpRequest, plan: Extract<Plan, { kind: 'answer' }>, h
     : { ...plan, headers };
 }
 
-function planDiscovery(request: HttpRequest, custom: readonly Resource[]): Plan | Status {
+/** A discovery path that this server has no document for. */
+function planUnknown(path: string, isGroup: boolean, apis: readonly AggregatedApi[]): Plan | Status {
+  const [, root, group = ''] = path.split('/');
+  const aggregated = isGroup ? legacyGroupsOf(apis).find(({ name }) => name === group) : undefined;
+  if (aggregated !== undefined) return json({ kind: 'APIGroup', apiVersion: 'v1', ...aggregated });
+  // Below a built-in group the 404 comes from go-restful, elsewhere from the multiplexer.
+  const isOurs =
+    root === 'api' || (root === 'apis' && !isGroup && discoveryOf(`/apis/${group}`, false) !== undefined);
+  return isOurs ? noSuchResource() : PAGE_NOT_FOUND;
+}
+
+function planDiscovery(
+  request: HttpRequest,
+  custom: readonly Resource[],
+  apis: readonly AggregatedApi[],
+): Plan | Status {
   const path = request.path.replace(/\/$/, '');
   const document = discoveryOf(path, false, custom);
   const isGroup = path.startsWith('/apis/') && path.split('/').length === 3;
-  if (document === undefined) {
-    // Below a group that is served go-restful answers, elsewhere the multiplexer.
-    const [, root, group = ''] = path.split('/');
-    const isOurs =
-      root === 'api' || (root === 'apis' && !isGroup && discoveryOf(`/apis/${group}`, false) !== undefined);
-    return isOurs ? noSuchResource() : PAGE_NOT_FOUND;
-  }
+  if (document === undefined) return planUnknown(path, isGroup, apis);
   const isRouted = path !== '/apis' && !isGroup;
   if (isRouted && request.method !== 'GET') return methodNotAllowed();
   const refusal = isRouted ? routerRefusal(request, false) : undefined;
   if (refusal !== undefined) return refusal;
   const wanted = discoveryMediaType(request.accept, path === '/api' || path === '/apis');
   if (wanted === undefined) return mediaRefusal();
-  if (wanted !== AGGREGATED) return json(document, wanted);
-  const whole = discoveryOf(path, true, custom) as object;
+  const others = path === '/apis' ? apis : [];
+  if (wanted !== AGGREGATED) return json(withAggregatedGroups(document, others), wanted);
+  const whole = withAggregatedGroups(discoveryOf(path, true, custom) as object, others);
   return tagged(
     request,
     { kind: 'answer', code: 200, body: whole, contentType: wanted },
@@ -158,12 +167,16 @@ function planDiscovery(request: HttpRequest, custom: readonly Resource[]): Plan 
  * Version, OpenAPI, discovery. Where there are no custom resources they are the same in every cluster of the release: none need be asked for
  * it.
  */
-export function planDocument(request: HttpRequest, custom: readonly Resource[] = NO_CUSTOM): Plan | Status {
+export function planDocument(
+  request: HttpRequest,
+  custom: readonly Resource[] = NO_CUSTOM,
+  apis: readonly AggregatedApi[] = [],
+): Plan | Status {
   const { path } = request;
   if (path === '/version' || path === '/version/')
     return request.method === 'GET' ? json(VERSION) : methodNotAllowed();
   const openApi = openApiOf(request, custom);
-  if (openApi === undefined) return planDiscovery(request, custom);
+  if (openApi === undefined) return planDiscovery(request, custom, apis);
   const { hash, ...answer } = openApi;
   return hash === '' ? { kind: 'answer', ...answer } : tagged(request, { kind: 'answer', ...answer }, hash);
 }
@@ -171,11 +184,8 @@ export function planDocument(request: HttpRequest, custom: readonly Resource[] =
 /** Answers what is no resource. Anything else is not found. */
 export const nonResource: Stage = (call, world) => {
   const { path } = call.info;
-  const plan = PAGES[path] ?? planPage(call, world) ?? planDocument(call.request, world.custom);
+  const apis = path.startsWith('/apis') ? world.aggregatedApis() : [];
+  const plan = PAGES[path] ?? planPage(call, world) ?? planDocument(call.request, world.custom, apis);
   if (plan === PAGE_NOT_FOUND) return unknownPath(path, world);
-  if (path === '/apis' && plan.kind === 'answer' && typeof plan.body === 'object') {
-    const services = world.classes(API_SERVICES).values() as Iterable<ApiService>;
-    return { plan: { ...plan, body: withAggregatedGroups(plan.body as object, services) } };
-  }
   return plan.kind === 'Status' ? plan : { plan };
 };

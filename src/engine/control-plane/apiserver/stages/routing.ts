@@ -7,6 +7,7 @@ import {
   type Status,
 } from '../../../../kube/api/status.ts';
 import type { ApiService } from '../../../../kube/types/administration.ts';
+import { CUSTOM_VERBS } from '../../../../kube/schema/custom-resources/custom-resources.ts';
 import { isServedGroup } from '../discovery.ts';
 import { acceptRefusal } from '../negotiation.ts';
 import type { Call, RequestInfo, StageWorld } from '../types.ts';
@@ -46,8 +47,10 @@ export function routingRefusal(call: Call, world: StageWorld): Status | undefine
   if (resource === null) return undefined;
   if (resource.group !== '' && resource.custom === undefined && !isServedGroup(resource.group))
     return unknownPath(info.path, world);
+  // Discovery drops the write verbs of a terminating definition, but only admission rejects a create.
+  const verbs = resource.custom === undefined ? resource.verbs : CUSTOM_VERBS;
   const served =
-    subresource === '' ? resource.verbs : resource.subresources?.find((s) => s.name === subresource)?.verbs;
+    subresource === '' ? verbs : resource.subresources?.find((s) => s.name === subresource)?.verbs;
   if (served === undefined && resource.custom !== undefined)
     return notFound({ group: resource.group, plural: resource.plural }, info.name);
   if (served === undefined || resource.kind === '') return noSuchResource();

@@ -1,6 +1,8 @@
 import { SortedMap } from '../../../../base/collections/sorted-map.ts';
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import type { Resource } from '../../../../kube/kinds/kinds.ts';
+import { type AggregatedApi, API_SERVICES } from '../aggregated-groups.ts';
+import { aggregatedApisOf } from '../availability.ts';
 import { customResourcesIn, DEFINITIONS } from '../custom-resources/definitions.ts';
 import { metricsText, queuesText } from '../metrics.ts';
 import { hasSeat } from '../seats.ts';
@@ -87,6 +89,10 @@ export class DispatchWorld implements StageWorld {
 
   get custom(): readonly Resource[] {
     return customResourcesIn(this.objectsOf(DEFINITIONS));
+  }
+
+  aggregatedApis(): readonly AggregatedApi[] {
+    return this.classes(API_SERVICES).size === 0 ? [] : aggregatedApisOf(this.env.draft);
   }
 
   cachedIn(prefix: string, namespace: string): readonly KubeObject[] {

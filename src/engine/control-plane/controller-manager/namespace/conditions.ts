@@ -1,4 +1,5 @@
 /** What a namespace on its way out says of itself. Models namespace/deletion/status_condition_utils.go. */
+import { discoveryErrorOf } from '../../../../kube/api/discovery.ts';
 import type { Condition } from '../../../../kube/json/value.ts';
 
 /** What is left, by resource and by finalizer. */
@@ -7,9 +8,11 @@ export interface Remaining {
   readonly finalizers: ReadonlyMap<string, number>;
   /** The first thing that went wrong, or empty. */
   readonly failure: string;
+  /** Group versions whose server is unavailable. */
+  readonly stale: readonly string[];
 }
 
-export const NOTHING_LEFT: Remaining = { objects: new Map(), finalizers: new Map(), failure: '' };
+export const NOTHING_LEFT: Remaining = { objects: new Map(), finalizers: new Map(), failure: '', stale: [] };
 
 const GOOD: readonly (readonly [type: string, reason: string, message: string])[] = [
   ['NamespaceDeletionDiscoveryFailure', 'ResourcesDiscovered', 'All resources successfully discovered'],
@@ -38,8 +41,14 @@ function troubles({
   objects,
   finalizers,
   failure,
+  stale,
 }: Remaining): ReadonlyMap<string, readonly [string, string]> {
   const found = new Map<string, readonly [reason: string, message: string]>();
+  if (stale.length > 0)
+    found.set('NamespaceDeletionDiscoveryFailure', [
+      'DiscoveryFailed',
+      `Discovery failed for some groups, ${stale.length} failing: ${discoveryErrorOf(stale)}`,
+    ]);
   if (failure !== '')
     found.set('NamespaceDeletionContentFailure', [
       'ContentDeletionFailed',

@@ -17,7 +17,7 @@ const leaving: KubeObject = {
 function play(left: Readonly<Record<string, readonly object[]>>, afterInS = 5): readonly Plan[] {
   const view = viewOf(
     controller,
-    { namespaces: [leaving], customresourcedefinitions: [] },
+    { namespaces: [leaving], customresourcedefinitions: [], apiservices: [] },
     NOW_US + afterInS * SECOND,
   );
   const plans: Plan[] = [controller.reconcile('shop', view)];

@@ -1,4 +1,6 @@
 /** The namespace controller: empties a namespace that is being deleted, then lets it go. Models pkg/controller/namespace with its deletion package. */
+import { discoveryErrorOf, staleGroupVersions } from '../../../../kube/api/discovery.ts';
+import type { ApiService } from '../../../../kube/types/administration.ts';
 import { apiPathOf, qualifiedResource } from '../../../../kube/kinds/kinds.ts';
 import { isPodTerminal } from '../../../../kube/pods/pod-status.ts';
 import { timeText, virtualTimeOf } from '../../../../kube/notation/time.ts';
@@ -37,11 +39,17 @@ type Step =
   | {
       readonly at: 'pods' | 'content';
       readonly namespace: Namespace;
-      /** What the namespace may hold that is not built in. */
-      readonly custom: readonly ServedResource[];
+      readonly discovered: Discovered;
     };
 
-const NO_CUSTOM: readonly ServedResource[] = [];
+interface Discovered {
+  /** The namespaced resources that are not built in. */
+  readonly custom: readonly ServedResource[];
+  /** Group versions whose server is unavailable. They may hold objects, so the namespace has to wait for them. */
+  readonly stale: readonly string[];
+}
+
+const BUILT_IN_ONLY: Discovered = { custom: [], stale: [] };
 
 const get = (name: string): Action => ({
   method: 'GET',
@@ -71,14 +79,14 @@ function emptied(resource: ServedResource, namespace: string): readonly Batch[] 
 }
 
 /** Pods go before all else. */
-function emptyOfPods(namespace: Namespace, custom: readonly ServedResource[]): Plan {
+function emptyOfPods(namespace: Namespace, discovered: Discovered): Plan {
   const [remove, check] = emptied(namespacedResources[0] as ServedResource, namespace.metadata.name ?? '');
   // What the Pods may need to end is read off them before they are told to.
   const before = { actions: (check as Batch).actions.map((action) => ({ ...action, mark: undefined })) };
   return {
     batches: [before, remove as Batch, check as Batch],
     saw: [],
-    then: { at: 'pods', namespace, custom } satisfies Step,
+    then: { at: 'pods', namespace, discovered } satisfies Step,
   };
 }
 
@@ -87,13 +95,14 @@ function begin(answer: Answer | undefined, { caches }: View<null>): Plan {
   const namespace = answer?.body as Namespace;
   if (answer?.code !== 200 || !namespace.metadata.deletionTimestamp || !namespace.spec?.finalizers?.length)
     return NOTHING_TO_DO;
-  return hasDefinitions(caches)
+  const apiServices = cacheOf<ApiService>({ caches }, 'apiservices');
+  return hasDefinitions(caches) || [...apiServices.values()].some(({ spec }) => spec?.service)
     ? {
         batches: [{ actions: [DISCOVERY_REQUEST] }],
         saw: [],
         then: { at: 'kinds', namespace } satisfies Step,
       }
-    : emptyOfPods(namespace, NO_CUSTOM);
+    : emptyOfPods(namespace, BUILT_IN_ONLY);
 }
 
 function proceed(key: string, view: View<null>, then: unknown, answers: readonly Answer[]): Plan {
@@ -104,26 +113,32 @@ function proceed(key: string, view: View<null>, then: unknown, answers: readonly
     const custom = preferredResources(customResourcesInDiscovery(answers[0]?.body), ['delete']).filter(
       ({ namespaced }) => namespaced,
     );
-    return emptyOfPods(namespace, custom);
+    return emptyOfPods(namespace, { custom, stale: staleGroupVersions(answers[0]?.body) });
   }
-  const remaining = remainingIn(answers);
+  const { discovered } = step;
+  const remaining = remainingIn(answers, discovered);
   if (step.at === 'pods' && remaining.objects.size === 0)
     return {
-      batches: [...namespacedResources.slice(1), ...step.custom].flatMap((resource) =>
+      batches: [...namespacedResources.slice(1), ...discovered.custom].flatMap((resource) =>
         emptied(resource, key),
       ),
       saw: ['has no Pods left'],
-      then: { at: 'content', namespace, custom: step.custom } satisfies Step,
+      then: { at: 'content', namespace, discovered } satisfies Step,
     };
   const seconds = Math.max(
     step.at === 'pods' ? secondsOfPods(namespace, answers, view) : 0,
     remaining.finalizers.size > 0 ? FINALIZER_IN_S : 0,
   );
+  if (discovered.stale.length > 0) {
+    const reported = step.at === 'pods' ? { ...NOTHING_LEFT, stale: discovered.stale } : remaining;
+    const failure = discoveryErrorOf(discovered.stale);
+    return { batches: statusBatches(namespace, reported, view), saw: [], failure };
+  }
   if (remaining.objects.size === 0) return letGo(namespace, view);
   return wait(namespace, remaining, seconds, step.at, view);
 }
 
-function remainingIn(answers: readonly Answer[]): Remaining {
+function remainingIn(answers: readonly Answer[], { stale }: Discovered): Remaining {
   const objects = new Map<string, number>();
   const finalizers = new Map<string, number>();
   for (const { action, body } of answers) {
@@ -133,7 +148,7 @@ function remainingIn(answers: readonly Answer[]): Remaining {
     for (const { metadata } of items)
       for (const name of metadata.finalizers ?? []) finalizers.set(name, (finalizers.get(name) ?? 0) + 1);
   }
-  return { objects, finalizers, failure: '' };
+  return { objects, finalizers, failure: '', stale };
 }
 
 /** The longest grace period of a Pod, unless it should be over by now. Models estimateGracefulTermination. */
@@ -204,6 +219,7 @@ function letGo(namespace: Namespace, view: View<null>): Plan {
 export const namespaceController: Controller<null> = {
   name: 'namespace',
   workers: 10,
+  backoff: { baseInUs: 5_000, maxInUs: 60_000_000 },
   informers: ['namespaces'],
   initial: null,
   observe: (memory, change) => {

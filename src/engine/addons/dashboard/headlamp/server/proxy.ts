@@ -6,7 +6,7 @@ import { parseQuery, pathUnescape, splitTarget } from '../../../../../base/go/ur
 import type { PartId } from '../../../../../protocol/ids.ts';
 import type { Context } from '../../../../sim/part.ts';
 import { type IncomingWebRequest, answerWeb } from '../../../../os/net/web-server.ts';
-import { type HttpMessage, type HttpRequest, uriOf } from '../../../../wires/http.ts';
+import { credentialOfHeader, type HttpMessage, type HttpRequest, uriOf } from '../../../../wires/http.ts';
 import type { Payload } from '../../../../wires/packet.ts';
 import { isWebResponse, type WebRequest, type WebResponse } from '../../../../wires/web.ts';
 import { CLUSTER, subjectOfPath } from '../paths.ts';

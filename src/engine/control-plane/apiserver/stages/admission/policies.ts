@@ -90,13 +90,7 @@ export const byName = <T extends KubeObject>(objects: SortedMap<KubeObject>): Re
 export const admissionPolicies: Stage = (call, world) => {
   const { resource } = call.info;
   if (resource === null || isReview(resource)) return NO_STAGE_OUTPUT;
-  if (resource.group === 'admissionregistration.k8s.io') {
-    // Whoever writes the first one has the server look out for them from then on.
-    const at = POLICY_KINDS.indexOf(resource.etcdPrefix);
-    const first = at - (at % 2);
-    if (at >= 0) for (const prefix of POLICY_KINDS.slice(first, first + 2)) world.classes(prefix);
-    return NO_STAGE_OUTPUT;
-  }
+  if (resource.group === 'admissionregistration.k8s.io') return NO_STAGE_OUTPUT;
   const bindings = world.objectsOf(POLICY_BINDINGS);
   if (bindings.size === 0) return NO_STAGE_OUTPUT;
   const asked = admissionRequestOf(call, resource, world);

@@ -8,9 +8,11 @@ import { onlyDefaultClass } from './priority.ts';
 import { resourceQuota } from './resource-quota.ts';
 import { onlyClassOverhead } from './runtime-class.ts';
 import { claimResize } from './storage.ts';
+import { terminatingDefinitionCheck } from './terminating-definition.ts';
 
 /** In the order in which kube-apiserver runs them, then the model's own. */
 const VALIDATING: readonly Stage[] = [
+  terminatingDefinitionCheck,
   limitRangerCheck,
   podSecurity,
   onlyDefaultClass,
