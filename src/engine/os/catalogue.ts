@@ -1,13 +1,24 @@
 /** How images and programs are described to a container runtime. */
 import type { PartKind } from '../../protocol/ids.ts';
+import type { Inode } from '../wires/files.ts';
 import type { OnTerm, Step } from './program-steps.ts';
+
+/** An entry of /etc/passwd. */
+export interface Account {
+  readonly name: string;
+  readonly uid: number;
+  readonly gid: number;
+  /** The name of its primary group, if that differs from its own. */
+  readonly group?: string;
+  readonly home: string;
+}
 
 /** An image in a registry: its download size, and what it runs when the Pod sets no command. */
 export interface CatalogueImage {
   /** `docker.io/library/nginx`. */
   readonly repository: string;
   readonly compressedInBytes: number;
-  /** The newest release, `major.minor`. Higher version tags do not exist. */
+  /** The newest known release, `major.minor`. Tags that are far ahead of it do not exist. */
   readonly newest: readonly [number, number];
   /** Tags other than versions. */
   readonly tags: readonly string[];
@@ -15,10 +26,24 @@ export interface CatalogueImage {
   readonly cmd: readonly string[];
   /** `none`: the image contains only its own program. */
   readonly shell: 'busybox' | 'debian' | 'none';
-  /** Extra network tools in a Debian image, such as curl. */
+  /** Programs beyond those of its base system, such as curl. */
   readonly tools?: readonly string[];
   /** Built on Alpine, whatever its tag says. */
   readonly isMusl?: boolean;
+  /** `USER`: a number, or the name of an account. */
+  readonly user?: string;
+  /** Accounts beyond those of its base system. */
+  readonly accounts?: readonly Account[];
+  /** Files beyond those of its base system. */
+  readonly files?: Readonly<Record<string, string | Inode>>;
+  /** `ENV`. */
+  readonly env?: Readonly<Record<string, string>>;
+  /** `WORKDIR`. */
+  readonly workingDir?: string;
+  /** `VOLUME`. These paths stay writable under a read-only root file system. */
+  readonly volumes?: readonly string[];
+  /** What is different from a major version on. */
+  readonly since?: { readonly major: number; readonly changes: Partial<CatalogueImage> };
 }
 
 export const MB = 1_000_000;

@@ -17,6 +17,31 @@ export const RELIST_TIMERS = {
 /** How the kubelet keeps log files small: its defaults for `containerLogMaxSize` and `containerLogMaxFiles`. */
 export const CONTAINER_LOG = { maxSizeInBytes: 10 * 1024 * 1024, maxFiles: 5 } as const;
 
+/** An absent field leaves the default of the image or the runtime. */
+export interface CriSecurityContext {
+  readonly runAsUser?: number;
+  readonly runAsGroup?: number;
+  readonly supplementalGroups?: readonly number[];
+  /** The groups in the image's /etc/group do not count. */
+  readonly hasStrictGroups?: boolean;
+  readonly isPrivileged?: boolean;
+  readonly isRootReadOnly?: boolean;
+  readonly addCapabilities?: readonly string[];
+  readonly dropCapabilities?: readonly string[];
+  /** The Pod's sysctl `net.ipv4.ip_unprivileged_port_start`. */
+  readonly firstUnprivilegedPort?: number;
+  /** Not CRI: `runAsUser` is a guess, because the image is unknown. */
+  readonly isUserAssumed?: boolean;
+}
+
+/** A writable volume of the Pod. */
+export interface CriVolume {
+  readonly path: string;
+  readonly fsGroup?: number;
+  /** `fsGroupChangePolicy: OnRootMismatch`. */
+  readonly skipsIfRootMatches?: boolean;
+}
+
 export interface CriContainerSpec {
   readonly name: string;
   readonly image: string;
@@ -31,7 +56,10 @@ export interface CriContainerSpec {
   readonly workingDir?: string;
   /** Standard input stays open: a shell waits for what is typed. */
   readonly stdin?: boolean;
+  readonly security?: CriSecurityContext;
   readonly mounts?: readonly CriMount[];
+  /** Not CRI: the volumes whose owner and mode the kubelet sets on the node's disk. */
+  readonly volumes?: readonly CriVolume[];
   /** Not CRI: what the kubelet has written on the node's disk for these mounts, by path. */
   readonly files?: readonly CriFile[];
   /** Where a message for `state.terminated.message` is looked for; the kubelet reads the file itself. */
@@ -266,6 +294,8 @@ export interface CriImage {
   readonly id: string;
   /** Where it was pulled from, by its digest; absent for one that was loaded by hand. */
   readonly repoDigest?: string;
+  /** A number or a name. Absent means root, and null that the model does not know. */
+  readonly user?: string | null;
   readonly sizeInBytes: number;
 }
 

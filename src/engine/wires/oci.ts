@@ -10,8 +10,13 @@ export interface OciConfig {
     readonly args: readonly string[];
     readonly env: readonly string[];
     readonly cwd: string;
+    readonly user?: {
+      readonly uid: number;
+      readonly gid: number;
+      readonly additionalGids: readonly number[];
+    };
   };
-  readonly root: { readonly path: string };
+  readonly root: { readonly path: string; readonly readonly?: boolean };
   readonly hostname: string;
   readonly mounts: readonly { readonly destination: string; readonly source: string }[];
   readonly linux: {

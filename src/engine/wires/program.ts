@@ -19,7 +19,8 @@ export type Site =
   | { readonly kind: 'agnhost'; readonly command: string }
   /** Says what it was asked. */
   | { readonly kind: 'echo' }
-  | { readonly kind: 'redis' }
+  | { readonly kind: 'redis'; readonly password?: string }
+  | ({ readonly kind: 'database'; readonly engine: DatabaseEngine } & DatabaseAccess)
   /** A service of the shop, with the addresses of those that it asks itself, by their names. */
   | {
       readonly kind: 'shop';
@@ -28,6 +29,19 @@ export type Site =
     }
   /** Something that speaks no HTTP. */
   | { readonly kind: 'other' };
+
+export type DatabaseEngine = 'mysql' | 'postgres' | 'mongo';
+
+export interface DatabaseAccess {
+  /** The administrator comes first. */
+  readonly accounts: readonly (readonly [user: string, password: string])[];
+  readonly databases: readonly string[];
+  /** It asks for no password. */
+  readonly isOpen?: boolean;
+}
+
+/** Stands for the contents of a file that the server has no permission to read. */
+export const FORBIDDEN_FILE = '\0EACCES';
 
 export type FileServer = 'httpd' | 'busybox' | 'python';
 
@@ -104,7 +118,7 @@ export interface ProgramEnvironment {
 export interface ServerConfig extends ProgramEnvironment {
   readonly does: 'serve';
   readonly listeners: readonly Listener[];
-  /** What stands below the roots of its sites, by path. */
+  /** The files below the roots of its sites, by path. A directory's path ends in a slash. */
   readonly files: Readonly<Record<string, string>>;
   /** When it is asked to end it finishes what is under way first. */
   readonly isGraceful: boolean;
@@ -186,6 +200,7 @@ export const WORK_IN_US: Readonly<Record<Site['kind'], number>> = {
   agnhost: 300,
   echo: 900,
   redis: 60,
+  database: 300,
   shop: 8_000,
   other: 300,
 };

@@ -39,6 +39,7 @@ const withRuntimeChains = onlyWhere(({ roads }) => roads !== undefined);
 const LAZY_MODULES: readonly LazyModule[] = [
   // Programs in containers.
   { load: () => import('../node/runtime/shell.ts'), needIn: atOnceWhere(hasPods) },
+  { load: () => import('../node/runtime/servers/servers.ts'), needIn: atOnceWhere(hasPods) },
   { load: () => import('../node/process/process.ts'), needIn: atOnceWhere(hasPods) },
   // kube-proxy modes, and the kernel code that applies their rules.
   { load: () => import('../network/kube-proxy/ipvs/proxier.ts'), needIn: withIpvs },

@@ -1,15 +1,17 @@
 /** Which container is to be started next, and what it is started with. Models kuberuntime_manager.go computePodActions and doBackOff. */
 import { formatDurationUs } from '../../../base/go/duration.ts';
 import { milliValueOf, valueOf } from '../../../kube/notation/quantity.ts';
-import type { CriContainerSpec } from '../../wires/cri.ts';
+import type { CriContainerSpec, CriImage } from '../../wires/cri.ts';
 import { withContainerView, withPod } from './cri-calls.ts';
 import { variablesOf } from './environment.ts';
 import { podEvent } from './events.ts';
 import { expandVariables } from './handlers.ts';
 import { kwokContainerMode } from './kwok.ts';
 import { containerSpec, isInitialized, restartsAfter } from './pod-status.ts';
+import { criSecurityOf } from './security-context.ts';
 import type { ContainerView, Env, KubeletState, PodWorker } from './types.ts';
-import { mountsOf } from './volume-files.ts';
+import { directoryOf, mountsOf } from './volume-files.ts';
+import { writableVolumesOf } from './volume-permissions.ts';
 
 const BACKOFF_IN_US = 10_000_000;
 const BACKOFF_MAX_IN_US = 300_000_000;
@@ -113,11 +115,15 @@ export function criSpec(
   state: KubeletState,
   worker: PodWorker,
   view: ContainerView,
+  image: CriImage | null,
   env: Env,
 ): CriContainerSpec | { readonly error: string } {
   const spec = containerSpec(worker, view.name);
   const variables = variablesOf(state, worker, view.name, env);
   if ('error' in variables) return variables;
+  const security = env.config.isPlayed ? {} : criSecurityOf(worker.pod, spec, image?.user);
+  if ('error' in security) return security;
+  const volumes = writableVolumesOf(worker.pod, (name) => directoryOf(worker, name));
   const byName = new Map(variables.env);
   const expanded = (words: readonly string[] = []) => words.map((word) => expandVariables(word, byName));
   const { mounts, files } = mountsOf(worker, spec, byName);
@@ -134,6 +140,8 @@ export function criSpec(
       : { cpuLimitInCores: milliValueOf(spec.resources.limits['cpu']) / 1000 }),
     mounts,
     files,
+    ...security,
+    ...(volumes.length > 0 && { volumes }),
     ...(spec.stdin ? { stdin: true } : {}),
     ...(env.config.isPlayed ? { pretends: kwokContainerMode(worker.pod, view) } : {}),
     ...(spec.workingDir ? { workingDir: spec.workingDir } : {}),

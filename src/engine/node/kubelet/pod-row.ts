@@ -4,6 +4,7 @@ import type { ContainerRow, PodRow, ProbeRow } from '../../../protocol/view-stat
 import { containerSpec, isReady, isStarted, phaseOf } from './pod-status.ts';
 import type { ContainerView, PodWorker, ProbeState } from './types.ts';
 import { directoryOf } from './volume-files.ts';
+import { textOf } from './volume-permissions.ts';
 
 const SECOND = 1_000_000;
 const FILES_PER_VOLUME_MAX = 3;
@@ -86,7 +87,7 @@ function configMapFiles(worker: PodWorker): NonNullable<PodRow['files']> {
       .slice(0, FILES_PER_VOLUME_MAX)
       .map(
         ([path, text]) =>
-          [name, path.slice(directory.length), (text ?? '').slice(0, FILE_LENGTH_MAX)] as const,
+          [name, path.slice(directory.length), (textOf(text) ?? '').slice(0, FILE_LENGTH_MAX)] as const,
       );
   });
 }

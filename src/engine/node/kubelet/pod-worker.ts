@@ -1,5 +1,5 @@
 /** A Pod worker: one sync at a time, one call of the runtime at a time. Models pod_workers.go, kubelet.go SyncPod and kuberuntime_manager.go SyncPod. */
-import type { CriContainer, CriResponse, CriSandbox } from '../../wires/cri.ts';
+import type { CriContainer, CriImage, CriResponse, CriSandbox } from '../../wires/cri.ts';
 import {
   advanceKill,
   beginKill,
@@ -190,11 +190,17 @@ function beginContainer(state: KubeletState, worker: PodWorker, view: ContainerV
   return callFor(withPod(known, busy), busy, { method: 'ImageStatus', image }, env, view.name);
 }
 
-function createContainer(state: KubeletState, worker: PodWorker, name: string, env: Env): KubeletState {
+function createContainer(
+  state: KubeletState,
+  worker: PodWorker,
+  name: string,
+  image: CriImage | null,
+  env: Env,
+): KubeletState {
   const view = worker.containers.find((c) => c.name === name) as ContainerView;
   const busy = moveWorker(atStep(worker, { at: 'create', container: name }), 'containers', env);
   const sandbox = worker.sandbox?.id ?? '';
-  const spec = criSpec(state, busy, view, env);
+  const spec = criSpec(state, busy, view, image, env);
   if ('error' in spec) return failStart(state, busy, name, 'CreateContainerConfigError', spec.error, env);
   return callFor(withPod(state, busy), busy, { method: 'CreateContainer', sandbox, spec }, env, name);
 }
@@ -301,13 +307,13 @@ function onImage(
   state: KubeletState,
   worker: PodWorker,
   container: string,
-  image: Parameters<typeof onImageStatus>[3],
+  image: CriImage | null,
   env: Env,
 ): KubeletState {
   const { state: told, next } = onImageStatus(state, worker, container, image, env);
   const now = told.pods.get(worker.uid) as PodWorker;
   if (next === 'pulling') return told;
-  return next === 'create' ? createContainer(told, now, container, env) : proceed(told, now, env);
+  return next === 'create' ? createContainer(told, now, container, image, env) : proceed(told, now, env);
 }
 
 /** The pull that was under way is over, well or badly; the next in the queue begins. */
@@ -347,7 +353,7 @@ function onMeasured(
 ): KubeletState {
   const image = answer.method === 'ImageStatus' ? answer.image : null;
   const told = image ? onPulled(state, worker, request, image, tookInUs, env) : state;
-  return createContainer(told, worker, container, env);
+  return createContainer(told, worker, container, image, env);
 }
 
 function onFailure(

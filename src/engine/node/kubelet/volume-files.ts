@@ -5,6 +5,7 @@ import { fieldValue, resourceValue } from './environment.ts';
 import { expandVariables } from './handlers.ts';
 import { lookUp, type ReferenceKind } from './references.ts';
 import type { Env, KubeletState, PodWorker } from './types.ts';
+import { withPermissions } from './volume-permissions.ts';
 
 interface Item {
   readonly key: string;
@@ -116,8 +117,10 @@ export function filesOfVolumes(
   const files: CriFile[] = [];
   const unmounted: Unmounted[] = [];
   for (const volume of worker.pod.spec.volumes ?? []) {
-    const writing: Writing = { state, worker, env, files, missing: '' };
-    write(writing, volume as Source, directoryOf(worker, volume.name));
+    const writing: Writing = { state, worker, env, files: [], missing: '' };
+    const directory = directoryOf(worker, volume.name);
+    write(writing, volume as Source, directory);
+    files.push(...withPermissions(worker.pod, volume, directory, writing.files));
     if (writing.missing !== '') unmounted.push({ volume: volume.name, why: writing.missing });
   }
   return { files, unmounted };

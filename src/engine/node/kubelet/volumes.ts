@@ -8,6 +8,7 @@ import { podEvent } from './events.ts';
 import { isSynced, referencesOf, watchReferences } from './references.ts';
 import type { Env, KubeletState, PodWorker } from './types.ts';
 import { filesOfVolumes, type Unmounted } from './volume-files.ts';
+import { textOf } from './volume-permissions.ts';
 
 const POLL_IN_US = 300_000;
 /** The populator and the reconciler each look every 100 ms before a volume is set up. */
@@ -199,7 +200,7 @@ export function remount(state: KubeletState, uid: string, env: Env): KubeletStat
   const before = new Map(worker.files);
   const now = new Map(files);
   const changed = [
-    ...files.filter(([path, text]) => before.get(path) !== text),
+    ...files.filter(([path, entry]) => textOf(before.get(path)) !== textOf(entry)),
     ...worker.files.filter(([path]) => !now.has(path)).map(([path]) => [path, null] as const),
   ];
   if (changed.length === 0) return state;

@@ -5,7 +5,7 @@ import type { Context, Delivery } from '../../sim/part.ts';
 import { slashedDate } from '../../os/http-servers/http-text.ts';
 import { requestFromText, textOfResponse } from '../../os/http-servers/message-text.ts';
 import { answerListener, answerSite, logLineOf } from '../../os/http-servers/site.ts';
-import { type SiteRequest, headerOf, type SiteAnswer } from '../../os/http-servers/types.ts';
+import { documentRootOf, type SiteRequest, headerOf, type SiteAnswer } from '../../os/http-servers/types.ts';
 import type { Payload } from '../../wires/packet.ts';
 import {
   type Listener,
@@ -100,10 +100,7 @@ function askedOf(
     hostname,
     clock: { nowUs: atUs, epochSeconds },
     responses: answers,
-    shelf: {
-      read: (path) => (Object.hasOwn(files, path) ? files[path] : undefined),
-      isDirectory: (path) => Object.keys(files).some((name) => name.startsWith(`${path}/`)),
-    },
+    shelf: documentRootOf(files),
   };
 }
 

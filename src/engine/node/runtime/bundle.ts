@@ -2,6 +2,7 @@
 import type { OciConfig } from '../../wires/oci.ts';
 import { imageOfContainer } from './container-env.ts';
 import { argvOf } from './programs.ts';
+import { credentialsOf } from './security.ts';
 import type { ContainerRecord, RuntimeConfig, RuntimeState, Sandbox } from './types.ts';
 
 type Runtime = RuntimeConfig['name'];
@@ -63,15 +64,18 @@ export function containerConfig(
 ): OciConfig {
   const { spec, info } = record;
   const { memoryLimitInBytes = 0, cpuLimitInCores = 0, mounts = [], env, workingDir = '/' } = spec;
+  const image = imageOfContainer(state, record);
+  const { uid, gid, groups } = credentialsOf(spec, image, runtime);
   const quota = Math.round(cpuLimitInCores * CPU_PERIOD_IN_US);
   return {
     ociVersion: '1.2.0',
     process: {
-      args: argvOf(spec, imageOfContainer(state, record)),
+      args: argvOf(spec, image),
       env: [PATH, ...env.map(([name, value]) => `${name}=${value}`)],
       cwd: workingDir,
+      ...(uid + gid > 0 && { user: { uid, gid, additionalGids: groups } }),
     },
-    root: { path: 'rootfs' },
+    root: { path: 'rootfs', ...(spec.security?.isRootReadOnly && { readonly: true }) },
     hostname: sandbox.names.hostname,
     mounts: mounts.map(({ containerPath, hostPath }) => ({ destination: containerPath, source: hostPath })),
     linux: {

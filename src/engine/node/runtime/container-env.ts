@@ -1,81 +1,25 @@
 /** The environment of a container's processes: files, open ports and names. */
 import { parseImageReference } from '../../../kube/notation/image-reference.ts';
 import type { Context } from '../../sim/part.ts';
-import { type CriContainerSpec, POD_IP_PLACEHOLDER } from '../../wires/cri.ts';
+import type { CriContainerSpec } from '../../wires/cri.ts';
 import { responseFromText } from '../../os/http-servers/message-text.ts';
 import { answerSite } from '../../os/http-servers/site.ts';
 import type { Clock } from '../../os/http-servers/http-text.ts';
-import { type Files, isDirectory, listDirectory, readFile } from './files.ts';
+import { documentRootOf } from '../../os/http-servers/types.ts';
+import { fixedFilesOf } from './container-files.ts';
+import type { Files } from './files.ts';
 import type { CatalogueImage } from '../../os/catalogue.ts';
-import { LINUX_TREE } from '../../os/files/linux-tree.ts';
-import type { ImageFiles } from '../../os/files/tree.ts';
 import { catalogued } from './images.ts';
 import { mountedLogsOf } from './log-paths.ts';
-import { APACHE_ROOT, argvOf, holdsProgram, type StartupEnv } from './programs.ts';
+import { versionOf } from './known-images/tags.ts';
+import { argvOf, holdsProgram } from './programs.ts';
+import { firstUnprivilegedPortOf } from './security.ts';
+import { servedFiles } from './served-files.ts';
+import type { StartupEnv } from './servers/launch.ts';
 import type { Listener, Site } from '../../wires/program.ts';
 import type { ProgramCall } from './shell.ts';
 import type { ProcessEnv } from './shell-utilities.ts';
 import { CATALOGUE, type ContainerRecord, type RuntimeState, type Sandbox } from './types.ts';
-
-/** The page that an nginx without a site of its own shows. */
-const NGINX_PAGE = `<!DOCTYPE html>
-<html>
-<head>
-<title>Welcome to nginx!</title>
-<style>
-html { color-scheme: light dark; }
-body { width: 35em; margin: 0 auto;
-font-family: Tahoma, Verdana, Arial, sans-serif; }
-</style>
-</head>
-<body>
-<h1>Welcome to nginx!</h1>
-<p>If you see this page, the nginx web server is successfully installed and
-working. Further configuration is required.</p>
-
-<p>For online documentation and support please refer to
-<a href="http://nginx.org/">nginx.org</a>.<br/>
-Commercial support is available at
-<a href="http://nginx.com/">nginx.com</a>.</p>
-
-<p><em>Thank you for using nginx.</em></p>
-</body>
-</html>
-`;
-
-const NGINX_FILES: readonly (readonly [string, string])[] = [
-  ['/usr/share/nginx/html/index.html', NGINX_PAGE],
-  [
-    '/etc/nginx/nginx.conf',
-    `user  nginx;
-events {
-    worker_connections  1024;
-}
-http {
-    include       /etc/nginx/mime.types;
-    default_type  application/octet-stream;
-    keepalive_timeout  65;
-    include /etc/nginx/conf.d/*.conf;
-}
-`,
-  ],
-  [
-    '/etc/nginx/conf.d/default.conf',
-    `server {
-    listen       80;
-    server_name  localhost;
-    location / {
-        root   /usr/share/nginx/html;
-        index  index.html index.htm;
-    }
-}
-`,
-  ],
-];
-
-const APACHE_FILES = [
-  [`${APACHE_ROOT}/index.html`, '<html><body><h1>It works!</h1></body></html>\n'],
-] as const;
 
 /** Images of the control plane hold a program and no shell; etcd's has its tools beside it. */
 function imageOfPart({ image, command }: CriContainerSpec): CatalogueImage {
@@ -101,36 +45,47 @@ export function addressOf({ hostNetwork, ip, names }: Sandbox): string {
   return hostNetwork ? names.nodeAddress : ip;
 }
 
-function filesOfImage(sandbox: Sandbox | undefined, image: CatalogueImage | undefined): ImageFiles {
-  const files = new Map([
-    ...LINUX_TREE,
-    ['/etc/hostname', `${sandbox?.names.hostname ?? ''}\n`],
-    ['/etc/hosts', sandbox?.names.hosts.replaceAll(POD_IP_PLACEHOLDER, addressOf(sandbox)) ?? ''],
-    ['/etc/resolv.conf', sandbox?.names.resolvConf ?? ''],
-    ['/etc/passwd', 'root:x:0:0:root:/root:/bin/sh\n'],
-  ]);
-  if (image?.repository.endsWith('/nginx')) for (const [path, text] of NGINX_FILES) files.set(path, text);
-  if (image?.repository.endsWith('/httpd')) for (const [path, text] of APACHE_FILES) files.set(path, text);
-  return files;
-}
+const fixedFiles = new WeakMap<CriContainerSpec, ReturnType<typeof fixedFilesOf>>();
+
+const runtimeOf = ({ below }: RuntimeState) => below?.runtime ?? 'containerd';
 
 /** A working copy of the files that a container sees. */
 export function filesOf(state: RuntimeState, record: ContainerRecord): Files {
-  const sandbox = state.sandboxes.get(record.info.sandbox);
-  return {
-    layer: record.layer,
-    disk: state.disk,
-    mounts: record.spec.mounts ?? [],
-    image: filesOfImage(sandbox, imageOfContainer(state, record)),
-    logs: mountedLogsOf(state, record),
-  };
+  let fixed = fixedFiles.get(record.spec);
+  if (fixed === undefined) {
+    const sandbox = state.sandboxes.get(record.info.sandbox);
+    const address = sandbox === undefined ? '' : addressOf(sandbox);
+    fixed = fixedFilesOf(
+      record.spec,
+      imageOfContainer(state, record),
+      sandbox?.names,
+      address,
+      runtimeOf(state),
+    );
+    fixedFiles.set(record.spec, fixed);
+  }
+  return { ...fixed, layer: record.layer, disk: state.disk, logs: mountedLogsOf(state, record) };
 }
 
-/** What a program finds where it starts. */
-export const startupEnvOf = (files: Files, hostname: string): StartupEnv => ({
-  files: { read: (path) => readFile(files, path), list: (path) => listDirectory(files, path) },
-  hostname,
-});
+/** What a program finds when it starts. It writes to `files`. */
+export function startupEnvOf(
+  state: RuntimeState,
+  { spec, info }: ContainerRecord,
+  files: Files,
+  context: Context,
+): StartupEnv {
+  const sandbox = state.sandboxes.get(info.sandbox);
+  const reference = parseImageReference(spec.image);
+  return {
+    files,
+    hostname: sandbox?.names.hostname ?? '',
+    imageName: spec.image,
+    version: typeof reference === 'string' ? undefined : versionOf(reference.tag),
+    firstUnprivilegedPort: firstUnprivilegedPortOf(spec, sandbox?.hostNetwork === true, runtimeOf(state)),
+    memoryLimitInBytes: spec.memoryLimitInBytes ?? 0,
+    nowEpochSeconds: context.epochSeconds + context.nowUs / 1_000_000,
+  };
+}
 
 /** What comes of a request to a port: a page, something that is no HTTP (code 0), or undefined when nobody listens. */
 export type PortAnswer = { readonly code: number; readonly body: string } | undefined;
@@ -193,7 +148,7 @@ export function requestPodPort(
     port,
     hostname: sandbox.names.hostname,
     clock,
-    shelf: { read: (file) => readFile(files, file), isDirectory: (folder) => isDirectory(files, folder) },
+    shelf: documentRootOf(servedFiles(files, found.container)),
   });
   if (answer.kind === 'answer') return answer.response;
   return answer.kind === 'close' ? { code: 0, body: '' } : { code: 200, body: '' };

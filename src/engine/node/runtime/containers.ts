@@ -12,7 +12,7 @@ import {
   withContainer,
 } from './answers.ts';
 import { draftOfInfo, draftOfRecord } from './draft.ts';
-import { endContainer, logOf, runProgram, signal } from './execution.ts';
+import { endContainer, logOf, runProgram, signal, withFiles } from './execution.ts';
 import { launchProcess, forwardToOciTool } from './process-launch.ts';
 import { parseImageReference } from '../../../kube/notation/image-reference.ts';
 import { programOf, programOfPart } from './programs.ts';
@@ -20,6 +20,9 @@ import { containerChart, enter, move } from './runtime.chart.ts';
 import { filesOf, imageOfContainer, startupEnvOf } from './container-env.ts';
 import { createLogFiles } from './log-files.ts';
 import { removeLog } from './log-readers.ts';
+import { catalogued } from './images.ts';
+import { withImageDefaults } from './security.ts';
+import { withVolumes } from './volume-ownership.ts';
 import { withDisk } from './volumes.ts';
 import {
   CATALOGUE,
@@ -47,7 +50,7 @@ export function createContainer(
   }
   const reference = parseImageReference(call.spec.image);
   const image = typeof reference === 'string' ? undefined : state.images.get(reference.full);
-  if (!image) {
+  if (!image || typeof reference === 'string') {
     answerError(context, reply, 'NotFound', `failed to resolve image "${call.spec.image}": not found`, 900);
     return state;
   }
@@ -69,7 +72,8 @@ export function createContainer(
     reason: '',
   };
   const value = enter(context, containerChart, `${sandbox.namespace}/${sandbox.name}/${name}`);
-  const { files = [], ...spec } = call.spec;
+  const { files = [], volumes: _, ...requested } = call.spec;
+  const spec = withImageDefaults(requested, catalogued(state[CATALOGUE], reference));
   const record: ContainerRecord = {
     info,
     spec,
@@ -90,7 +94,7 @@ export function createContainer(
     followers: [],
   };
   const afterInUs = context.random.jitterInUs(CREATE_IN_US, 0.25);
-  const next = withContainer(withDisk(state, files), record);
+  const next = withContainer(withDisk(withVolumes(state, sandbox.podUid, call.spec), files), record);
   if (state.below?.runtime === 'cri-o') {
     const data = { step: 'created', container: id, reply } as const;
     return launchProcess(next, record, { name: `create/${id}`, afterInUs, data }, context);
@@ -173,7 +177,7 @@ export function containerStarted(
   const record = state.containers.get(id);
   if (!record) return state;
   const subject = containerSubjectOf(state, record);
-  const hostname = state.sandboxes.get(record.info.sandbox)?.names.hostname ?? '';
+  const files = filesOf(state, record);
   const part = processes?.[subject];
   const program =
     part === undefined
@@ -181,7 +185,7 @@ export function containerStarted(
           state[CATALOGUE],
           record.spec,
           imageOfContainer(state, record),
-          startupEnvOf(filesOf(state, record), hostname),
+          startupEnvOf(state, record, files, context),
         )
       : programOfPart(part, startupErrorOf(record.spec));
   if ('error' in program) return startFailed(state, record, program.error, reply, context);
@@ -196,7 +200,7 @@ export function containerStarted(
   running.shell = program.shell;
   running.info = info;
   if (program.part !== undefined) context.startProcess(program.part);
-  return runProgram(withContainer(state, running), id, context);
+  return runProgram(withFiles(state, running, files, context), id, context);
 }
 
 /** StopContainer: SIGTERM, a grace period, SIGKILL. The answer comes when the process is gone. */

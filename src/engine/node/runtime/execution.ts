@@ -8,6 +8,7 @@ import { addressInUseSteps } from './bind-errors.ts';
 import { isPortInUse } from './listeners.ts';
 import { beginCall, dropCaller, dropCallers, resultOf } from './callers.ts';
 import { killCommands } from './command-cancellation.ts';
+import { TERMINATION_LOG } from './container-files.ts';
 import { draftOf, draftOfInfo, draftOfRecord, markProbesStale } from './draft.ts';
 import { type Files, isInstalled, readFile } from './files.ts';
 import { forwardToOciTool } from './process-launch.ts';
@@ -29,7 +30,6 @@ const LOG_LINES_MAX = 1000;
 const EXIT_IN_US = 14_000;
 /** CPU time of a shell from one rest to the next. */
 const TURN_IN_US = 1_500;
-const TERMINATION_LOG = '/dev/termination-log';
 const MESSAGE_MAX = 4096;
 const LAST_LINES_MAX = 80;
 const LAST_TEXT_MAX = 2048;
@@ -173,15 +173,15 @@ function become(
   const name = argv[0]?.split('/').pop() ?? '';
   const files = filesOf(state, record);
   const image = isInstalled(files, name) ? undefined : imageOfContainer(state, record);
-  const place = startupEnvOf(files, env.get('HOSTNAME') ?? '');
-  const program = programOfArguments(state[CATALOGUE], argv, image, env, record.shell?.cwd, place);
+  const place = startupEnvOf(state, record, files, context);
+  const program = programOfArguments(state[CATALOGUE], argv, image, env, record.shell?.cwd ?? '/', place);
   const next = draftOfRecord(record);
   next.shell = null;
   if ('error' in program) return withContainer(state, waitFor(next, context.work(EXIT_IN_US), 127, context));
   next.program = program;
   next.shell = program.shell;
   next.at = 0;
-  return runProgram(withContainer(state, next), record.info.id, context);
+  return runProgram(withFiles(state, next, files, context), record.info.id, context);
 }
 
 /** Lets the shell go on until it rests; with SIGTERM waiting, what `trap` set for it comes first. */

@@ -12,7 +12,7 @@ export interface Files extends FileStore {
   readonly user?: Credentials;
 }
 
-const open = (files: Files): FileSystem => openFileSystem(files, files.user);
+export const openFiles = (files: Files): FileSystem => openFileSystem(files, files.user);
 
 /** The error message of a file operation, or an empty string. */
 function errorOf(operation: () => void): string {
@@ -32,7 +32,7 @@ export function hostPathOf({ mounts }: Pick<Files, 'mounts'>, path: string): str
 }
 
 export function readFile(files: Files, path: string): string | undefined {
-  const system = open(files);
+  const system = openFiles(files);
   return system.stat(path)?.type === 'file' ? orUndefined(() => system.read(path)) : undefined;
 }
 
@@ -54,12 +54,12 @@ export function readScript(files: Files, path: string): string | undefined {
 }
 
 export const listDirectory = (files: Files, path: string): readonly string[] =>
-  orUndefined(() => open(files).list(path)) ?? [];
+  orUndefined(() => openFiles(files).list(path)) ?? [];
 
 export const isDirectory = (files: Files, path: string): boolean =>
-  open(files).stat(path)?.type === 'directory';
+  openFiles(files).stat(path)?.type === 'directory';
 
-export const exists = (files: Files, path: string): boolean => open(files).stat(path) !== undefined;
+export const exists = (files: Files, path: string): boolean => openFiles(files).stat(path) !== undefined;
 
 export const isDevice = (path: string): boolean =>
   path !== '/dev/termination-log' && (path.startsWith('/dev/') || path.startsWith('/proc/'));
@@ -69,14 +69,14 @@ export const NO_SPACE = 'No space left on device';
 /** A path that ends in a slash makes a directory. */
 export function writeFile(files: Files, path: string, text: string): string {
   return errorOf(() =>
-    path.endsWith('/') ? open(files).makeDirectory(path) : open(files).write(path, text),
+    path.endsWith('/') ? openFiles(files).makeDirectory(path) : openFiles(files).write(path, text),
   );
 }
 
 /** Removes a file, or a directory with its contents. */
 export function removeFile(files: Files, path: string): string {
   for (const name of listDirectory(files, path)) removeFile(files, prefixOf(path) + name);
-  return errorOf(() => open(files).remove(path));
+  return errorOf(() => openFiles(files).remove(path));
 }
 
 /** Whether a path on the node's disk is visible through one of the mounts. */

@@ -1,52 +1,15 @@
 /** Servers in containers are parts of the world: this begins them, tells them what they would find out by looking, and takes them away with their container. */
 import type { Context } from '../../sim/part.ts';
 import { POD_LINK } from '../../wires/netlink.ts';
-import { PROGRAM_TIMERS, type ServerConfig, type Site } from '../../wires/program.ts';
+import { PROGRAM_TIMERS, type ServerConfig } from '../../wires/program.ts';
 import { draftOfRecord } from './draft.ts';
-import { type Files, listDirectory, readFile } from './files.ts';
+import { servedFiles } from './served-files.ts';
 import { loadVolumeData } from './volume-data.ts';
 import { freeId, programLocationOf } from './program-location.ts';
 import { argvOf } from './programs.ts';
 import { filesOf, imageOfContainer } from './container-env.ts';
 import type { ContainerRecord, RuntimeState, Sandbox } from './types.ts';
 import { memoryHeadroomOf } from './usage.ts';
-
-/** Files that a server is told of; a site has few, and a model of one needs no more. */
-const FILES_MAX = 200;
-
-function collect(files: Files, path: string, into: Record<string, string>): void {
-  for (const name of listDirectory(files, path)) {
-    if (Object.keys(into).length >= FILES_MAX) return;
-    const full = `${path === '/' ? '' : path}/${name}`;
-    const text = readFile(files, full);
-    if (text === undefined) collect(files, full, into);
-    else into[full] = text;
-  }
-}
-
-/** Folders from which a site shows files. */
-function rootsOf(site: Site): readonly string[] {
-  if (site.kind === 'files') return [site.root];
-  if (site.kind !== 'nginx') return [];
-  return site.servers.flatMap(({ common, locations }) => [
-    common.root,
-    ...locations.flatMap(({ rules, alias }) => [
-      rules.root,
-      ...(alias === undefined ? [] : [alias.replace(/\/$/, '')]),
-    ]),
-  ]);
-}
-
-/** What stands below the roots of its sites. */
-function servedFiles(state: RuntimeState, record: ContainerRecord): Readonly<Record<string, string>> {
-  const found: Record<string, string> = {};
-  const roots = new Set([
-    ...record.listening.flatMap(({ site }) => rootsOf(site)),
-    ...(record.program?.whole?.reads ?? []),
-  ]);
-  for (const root of roots) collect(filesOf(state, record), root || '/', found);
-  return found;
-}
 
 /** A container opened a port, or another one: its program is there for others from now on. */
 export function exposeProgram(
@@ -56,7 +19,7 @@ export function exposeProgram(
 ): ContainerRecord {
   if (state.kernel === '' || record.listening.length === 0) return record;
   const { listening: listeners } = record;
-  const files = servedFiles(state, record);
+  const files = servedFiles(filesOf(state, record), record);
   if (record.process !== '') {
     context.stir(record.process, PROGRAM_TIMERS.changed, JSON.stringify({ listeners, files }));
     return record;

@@ -1,9 +1,7 @@
 import { expect, test } from 'vitest';
-import { type ImageReference, parseImageReference } from '../../../kube/notation/image-reference.ts';
 import { type Catalogue, type CatalogueProgram, idleLoad, MB } from '../../os/catalogue.ts';
 import { fixedResponse, listen, stdout } from '../../os/program-steps.ts';
-import { catalogued } from './images.ts';
-import { programOfArguments } from './programs.ts';
+import { startProgram } from './testing/start-program.ts';
 
 const OPERATOR = 'quay.io/prometheus-operator/prometheus-operator';
 const PROGRAMS: readonly CatalogueProgram[] = [
@@ -38,23 +36,23 @@ const CATALOGUE: Catalogue = {
   programs: new Map(PROGRAMS.map((program) => [program.binary, program])),
 };
 
-const started = (image: string | null) =>
-  programOfArguments(
-    CATALOGUE,
-    ['/bin/operator'],
-    image === null ? undefined : catalogued(CATALOGUE, parseImageReference(image) as ImageReference),
-    new Map(),
-  );
+const started = (image: string) =>
+  startProgram(image, { command: ['/bin/operator'] }, undefined, CATALOGUE).program;
 
 test('an operator is the one of Prometheus only in its own image', () => {
   expect(started(OPERATOR)).toMatchObject({
     whole: { kind: 'prometheus-operator' },
   });
-  expect(started(null)).not.toHaveProperty('whole');
+  expect(started('acme/operator')).not.toHaveProperty('whole');
 });
 
 test('a catalogue program without a part runs its steps and exits cleanly on SIGTERM', () => {
-  const program = programOfArguments(CATALOGUE, ['/greeter'], undefined, new Map([['NAME', 'Ada']]));
+  const { program } = startProgram(
+    'acme/greeter',
+    { command: ['/greeter'], env: [['NAME', 'Ada']] },
+    undefined,
+    CATALOGUE,
+  );
   expect(program).toMatchObject({
     steps: [{ text: 'hello Ada' }, { on: { port: 80 } }],
     onTerm: { exitCode: 0 },

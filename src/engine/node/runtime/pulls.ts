@@ -124,7 +124,7 @@ function withoutSpace(
   { name }: RuntimeConfig,
   context: Context,
 ): RuntimeState {
-  const digest = imageOf(reference, pull.sizeInBytes).id.slice('sha256:'.length);
+  const digest = imageOf(state[CATALOGUE], reference, pull.sizeInBytes).id.slice('sha256:'.length);
   const number = Number.parseInt(digest.slice(0, 7), 16);
   const writing = {
     containerd: `failed to pull and unpack image "${pull.full}": failed to copy: write /var/lib/containerd/io.containerd.content.v1.content/ingest/${digest}/data`,
@@ -173,7 +173,7 @@ function finished(
   context: Context,
 ): RuntimeState {
   move(context, imageChart, pull.full, pull.value, event);
-  const made = imageOf(reference, pull.sizeInBytes);
+  const made = imageOf(state[CATALOGUE], reference, pull.sizeInBytes);
   const image = { ...made, repoDigest: `${reference.registry}/${reference.repository}@${made.id}` };
   for (const reply of pull.waiters)
     answer(context, reply, {

@@ -6,7 +6,6 @@ import type { CriContainerSpec, CriRequest, CriResponse } from '../../wires/cri.
 import { parseImageReference } from '../../../kube/notation/image-reference.ts';
 import { EMPTY_CATALOGUE } from '../../os/catalogue.ts';
 import { resolveImage } from './images.ts';
-import { EMPTY_STARTUP_ENV, programOf } from './programs.ts';
 import { createRuntime } from './runtime.ts';
 import { containerChart, imageChart, sandboxChart } from './runtime.chart.ts';
 import type { RuntimeState } from './types.ts';
@@ -228,19 +227,6 @@ describe('images', () => {
     ['registry.k8s.io/ingress-nginx/controller:v1.12', true, ''],
   ])('resolves %s: %s', (image, ok, message) => {
     expect(resolve(image)).toMatchObject(ok ? { ok } : { ok, message: expect.stringContaining(message) });
-  });
-});
-
-describe('what a container does', () => {
-  it('asks a database for its password', () => {
-    expect(
-      programOf(
-        EMPTY_CATALOGUE,
-        spec('mysql'),
-        { entrypoint: ['docker-entrypoint.sh'], cmd: ['mysqld'] } as never,
-        EMPTY_STARTUP_ENV,
-      ),
-    ).toMatchObject({ steps: expect.arrayContaining([{ do: 'exit', code: 1 }]) });
   });
 });
 

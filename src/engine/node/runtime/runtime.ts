@@ -17,6 +17,7 @@ import { saveVolumeData } from './volume-data.ts';
 import { dropCaller, launchCaller, resultOf } from './callers.ts';
 import { dropCommands } from './command-cancellation.ts';
 import * as commands from './commands.ts';
+import { appendToLogFile } from './server-logs.ts';
 import { draftOf, markProbesStale } from './draft.ts';
 import {
   endContainer,
@@ -62,8 +63,12 @@ function preloaded(config: RuntimeConfig): SortedMap<CriImage> {
   for (const name of config.preloadedImages ?? []) {
     const reference = parseImageReference(name);
     if (typeof reference === 'string') continue;
-    const found = resolveImage(config.catalogue ?? EMPTY_CATALOGUE, reference);
-    images = images.with(reference.full, imageOf(reference, found.ok ? found.compressedInBytes : 4_300_000));
+    const { catalogue = EMPTY_CATALOGUE } = config;
+    const found = resolveImage(catalogue, reference);
+    images = images.with(
+      reference.full,
+      imageOf(catalogue, reference, found.ok ? found.compressedInBytes : 4_300_000),
+    );
   }
   return images;
 }
@@ -298,6 +303,8 @@ function onSaid(state: RuntimeState, data: string, context: Context): RuntimeSta
   const record = state.containers.get(container);
   const caller = state.callers.get(by);
   if (record?.info.state !== 'RUNNING') return state;
+  const logPath = caller === undefined ? record.program?.logPaths?.[stream] : undefined;
+  if (logPath !== undefined) return appendToLogFile(state, record, logPath, text, context);
   if (caller === undefined || (caller.command === '' && caller.call.isShown))
     return withContainer(state, writeLog(state, record, outputLinesOf([{ stream, text }]), context));
   return state;

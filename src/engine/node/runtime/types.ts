@@ -16,7 +16,7 @@ import type {
 } from '../../wires/cri.ts';
 import type { FileTree } from '../../os/files/tree.ts';
 import type { LogFiles } from './log-files.ts';
-import type { Program } from './programs.ts';
+import type { Program } from './program.ts';
 import type { SupervisedFault } from '../../sim/part.ts';
 import type { PendingCalls } from '../../os/pending-calls.ts';
 import type { ForwardedRequest } from '../../wires/port-forward.ts';

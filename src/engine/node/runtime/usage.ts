@@ -36,9 +36,10 @@ function ownLoad(state: RuntimeState, record: ContainerRecord): Load {
 }
 
 function lookUpLoad(state: RuntimeState, record: ContainerRecord): Load {
-  const { part, shell } = record.program ?? {};
+  const { part, shell, memoryInBytes } = record.program ?? {};
   if (part !== undefined) return loadOfPart(part);
-  return loadOf(state[CATALOGUE], argvOf(record.spec, imageOfContainer(state, record)), Boolean(shell));
+  const load = loadOf(state[CATALOGUE], argvOf(record.spec, imageOfContainer(state, record)), Boolean(shell));
+  return memoryInBytes === undefined ? load : { ...load, memoryInBytes };
 }
 
 function cpuOf(state: RuntimeState, record: ContainerRecord, nowUs: number): number {

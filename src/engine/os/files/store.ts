@@ -39,6 +39,8 @@ export interface FileStore {
   /** Files that the runtime puts over the image's, such as /etc/hosts. */
   readonly runtimeFiles?: ImageFiles;
   readonly isRootReadOnly?: boolean;
+  /** The exceptions to a read-only root, such as the volumes that an image declares. */
+  readonly writablePaths?: readonly string[];
   readonly logs?: MountedLogs | undefined;
 }
 
@@ -67,7 +69,8 @@ function inImage({ image, runtimeFiles }: FileStore, path: string): string | Ino
   const entry = runtimeFiles?.get(path) ?? image.get(path);
   if (entry !== undefined) return entry;
   const prefix = prefixOf(path);
-  for (const key of image.keys()) if (key.startsWith(prefix)) return IMPLIED_DIRECTORY;
+  for (const keys of [image.keys(), runtimeFiles?.keys() ?? []])
+    for (const key of keys) if (key.startsWith(prefix)) return IMPLIED_DIRECTORY;
   return undefined;
 }
 
@@ -126,8 +129,13 @@ export function namesIn(store: FileStore, path: string): readonly string[] {
 }
 
 export function isReadOnly(store: FileStore, path: string): boolean {
+  const mount = mountOf(store.mounts, path);
+  if (mount !== undefined) return mount.readOnly;
   // The runtime mounts a tmpfs on /dev, which stays writable under a read-only root.
-  return mountOf(store.mounts, path)?.readOnly ?? (store.isRootReadOnly === true && !isWithin(path, '/dev'));
+  return (
+    store.isRootReadOnly === true &&
+    !['/dev', ...(store.writablePaths ?? [])].some((at) => isWithin(path, at))
+  );
 }
 
 /** The layer and each volume count as separate file systems. Holes take no memory, so they do not count. */

@@ -17,6 +17,16 @@ export function file(text: string, mode = 0o644, uid = 0, gid = uid): Inode {
   return { type: 'file', mode, uid, gid, text };
 }
 
+export function symlink(target: string): Inode {
+  return { type: 'symlink', mode: 0o777, uid: 0, gid: 0, text: target };
+}
+
+/** What `fsGroup` does to a file: the group gets access, and a directory passes the group on to new files. */
+export function withFsGroup(inode: Inode, gid: number, isReadOnly: boolean): Inode {
+  const mask = (isReadOnly ? 0o440 : 0o660) | (inode.type === 'directory' ? 0o2110 : 0);
+  return { ...inode, gid, mode: inode.mode | mask };
+}
+
 export const inodeOf = (entry: string | Inode): Inode => (typeof entry === 'string' ? file(entry) : entry);
 
 /** The length in UTF-8. A lone surrogate stands for one byte. */

@@ -1,6 +1,6 @@
-/** Servers that show files: Apache, busybox' httpd, Python's http.server. */
+/** Static file servers: Apache, BusyBox httpd and Python's http.server. */
 import { utf8Size } from '../../../base/encoding/utf8.ts';
-import type { Site } from '../../wires/program.ts';
+import { FORBIDDEN_FILE, type Site } from '../../wires/program.ts';
 import type { WebResponse } from '../../wires/web.ts';
 import { httpDate, logDate, slashedDate, statusLine } from './http-text.ts';
 import { type SiteRequest, siteAnswerOf, type Header, type SiteAnswer } from './types.ts';
@@ -33,21 +33,45 @@ function page({ server }: Files, code: number): string {
   return `<HTML><HEAD><TITLE>${code} ${reason}</TITLE></HEAD>\n<BODY><H1>${code} ${reason}</H1>\nThe requested URL was not found\n</BODY></HTML>\n`;
 }
 
+const escapeHtml = (text: string) =>
+  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
+
+function listing({ server }: Files, path: string, names: readonly string[]): string {
+  const shown = server === 'httpd' ? names.filter((name) => !name.startsWith('.')) : names;
+  const items = shown.map(escapeHtml).map((name) => `<li><a href="${name}">${name}</a></li>\n`);
+  const title = escapeHtml(
+    server === 'httpd' ? `Index of ${path.replace(/(.)\/$/, '$1')}` : `Directory listing for ${path}`,
+  );
+  return `<!DOCTYPE HTML>\n<html lang="en">\n<head>\n<meta charset="utf-8">\n<title>${title}</title>\n</head>\n<body>\n<h1>${title}</h1>\n<hr>\n<ul>\n${items.join('')}</ul>\n<hr>\n</body>\n</html>\n`;
+}
+
+function contentOf(
+  site: Files,
+  path: string,
+  shelf: SiteRequest['shelf'],
+): { readonly code: number; readonly body: string; readonly type: string } {
+  const html = (code: number, body = page(site, code)) => ({ code, body, type: 'text/html' });
+  const full = `${site.root}${path}`.replace(/\/+/g, '/').replace(/\/$/, '');
+  const isDirectory = shelf.isDirectory(full);
+  if (isDirectory && !path.endsWith('/')) return html(301, '');
+  const name = isDirectory ? `${full}/index.html` : full;
+  const body = shelf.read(name);
+  if (body === FORBIDDEN_FILE) return html(site.server === 'httpd' ? 403 : 404);
+  if (body !== undefined)
+    return { code: 200, body, type: TYPES.get(name.split('.').pop() ?? '') ?? 'application/octet-stream' };
+  return isDirectory && site.server !== 'busybox'
+    ? html(200, listing(site, path, shelf.list(full)))
+    : html(404);
+}
+
 export function answerFiles(site: Files, { request, clock, shelf }: SiteRequest): SiteAnswer {
   const path = request.path.split('?', 1)[0] || '/';
-  const full = `${site.root === '/' ? '' : site.root}${path}`.replace(/\/$/, '');
-  const name = shelf.read(full) === undefined ? `${full}/index.html` : full;
-  const found = shelf.read(name);
-  const code = found !== undefined ? 200 : path.endsWith('/') && shelf.isDirectory(full || '/') ? 403 : 404;
-  const body = found ?? page(site, code);
-  const type =
-    found === undefined
-      ? 'text/html'
-      : (TYPES.get(name.split('.').pop() ?? '') ?? 'application/octet-stream');
+  const { code, body, type } = contentOf(site, path, shelf);
   const server = SERVERS[site.server];
   const headers: Header[] = [
     ['Date', httpDate(clock)],
     ...(server === '' ? [] : [['Server', server] as const]),
+    ...(code === 301 ? [['Location', `${path}/`] as const] : []),
     ['Content-Length', String(utf8Size(body))],
     ['Content-Type', type],
   ];

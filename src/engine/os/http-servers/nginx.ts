@@ -1,7 +1,13 @@
 /** What nginx answers under its configuration. Models src/http: ngx_http_core_module.c, ngx_http_special_response.c, modules/ngx_http_static_module.c, ngx_http_proxy_module.c. */
 import { tryPattern } from '../../../base/pattern/pattern.ts';
 import { utf8Size } from '../../../base/encoding/utf8.ts';
-import type { NginxLocation, NginxRules, NginxServer, Site } from '../../wires/program.ts';
+import {
+  FORBIDDEN_FILE,
+  type NginxLocation,
+  type NginxRules,
+  type NginxServer,
+  type Site,
+} from '../../wires/program.ts';
 import type { WebRequest, WebResponse } from '../../wires/web.ts';
 import { httpDate, logDate, statusLine } from './http-text.ts';
 import { type SiteRequest, siteAnswerOf, type Header, headerOf, type SiteAnswer } from './types.ts';
@@ -145,6 +151,7 @@ function say(
 }
 
 function file(asked: SiteRequest, path: string, text: string, { type }: NginxRules): SiteAnswer {
+  if (text === FORBIDDEN_FILE) return nginxPage(asked, 403);
   const size = utf8Size(text);
   return respond(asked, 200, TYPES.get(path.split('.').pop() ?? '') ?? type, text, [
     ['Last-Modified', httpDate(MODIFIED)],

@@ -21,6 +21,7 @@ export function answerSite(site: Site, asked: SiteRequest): SiteAnswer {
     case 'shop':
       return answerShop(site.service, site.asks, asked);
     case 'redis':
+    case 'database':
     case 'other':
       return { kind: 'close' };
   }

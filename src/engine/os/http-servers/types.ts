@@ -5,7 +5,21 @@ import type { Clock } from './http-text.ts';
 export interface DocumentRoot {
   readonly read: (path: string) => string | undefined;
   readonly isDirectory: (path: string) => boolean;
+  /** The names in a directory, sorted. A subdirectory's name ends in a slash. */
+  readonly list: (path: string) => readonly string[];
 }
+
+/** A root over files by path, in which a directory's path ends in a slash. */
+export const documentRootOf = (files: Readonly<Record<string, string>>): DocumentRoot => ({
+  read: (path) => (Object.hasOwn(files, path) && !path.endsWith('/') ? files[path] : undefined),
+  isDirectory: (path) => Object.keys(files).some((name) => name.startsWith(`${path}/`)),
+  list: (path) =>
+    Object.keys(files)
+      .flatMap((name) =>
+        name.startsWith(`${path}/`) ? (/^[^/]+\/?$/.exec(name.slice(path.length + 1)) ?? []) : [],
+      )
+      .sort(),
+});
 
 /** A request with all that an answer may depend on. */
 export interface SiteRequest {

@@ -1,14 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { streamSeed, WordStream } from '../../../base/hashing/random-stream.ts';
+import { streamSeed, WordStream } from '../../../../base/hashing/random-stream.ts';
+import { openFileSystem } from '../../../os/files/open.ts';
+import { createStore } from '../../../os/files/store.ts';
 import { readNginx } from './nginx-configuration.ts';
 
-const MAIN = 'http { include /etc/nginx/conf.d/*.conf; }';
-
-const read = (conf: string, main = MAIN) =>
-  readNginx({
-    read: (path) => ({ '/etc/nginx/nginx.conf': main, '/etc/nginx/conf.d/a.conf': conf })[path],
-    list: (path) => (path === '/etc/nginx/conf.d' ? ['a.conf', 'notes.txt'] : []),
-  });
+const read = (conf: string) => {
+  const files = new Map([
+    ['/etc/nginx/nginx.conf', 'events {} http { include /etc/nginx/conf.d/*.conf; }'],
+    ['/etc/nginx/conf.d/a.conf', conf],
+    ['/etc/nginx/conf.d/notes.txt', '}'],
+  ]);
+  return readNginx(openFileSystem(createStore(files)));
+};
 
 describe("nginx' configuration", () => {
   it('gives ports, names and locations, each with what holds around it', () => {
@@ -47,6 +50,7 @@ server {
   it.each([
     ['server {\n listen 80;\n', 'unexpected end of file, expecting "}" in /etc/nginx/conf.d/a.conf:2'],
     ['server {\n listen 80\n}\n', 'unexpected "}" in /etc/nginx/conf.d/a.conf:3'],
+    ['\nevents { }', '"events" directive is not allowed here in /etc/nginx/conf.d/a.conf:2'],
     ['server { }\n}', 'unexpected "}" in /etc/nginx/conf.d/a.conf:2'],
     [
       'include other.conf;',

@@ -1,12 +1,13 @@
-/** Reads nginx' configuration as far as the model acts on it; other directives are read over. Models src/core/ngx_conf_file.c. */
-import { lookupTable } from '../../../base/lookup.ts';
-import type { NginxLocation, NginxRules, NginxServer, NginxUpstreams } from '../../wires/program.ts';
+/** Parses nginx's configuration. Directives that the model does not act on are skipped. Models src/core/ngx_conf_file.c. */
+import { lookupTable } from '../../../../base/lookup.ts';
+import { FileError, type FileSystem } from '../../../os/files/file-system.ts';
+import { orUndefined } from '../../../os/files/open.ts';
+import { absolute } from '../../../os/files/paths.ts';
+import type { NginxLocation, NginxRules, NginxServer, NginxUpstreams } from '../../../wires/program.ts';
+import { NGINX_TEMP_DIRECTORIES } from '../known-images/nginx-files.ts';
+import { errnoOf } from './launch.ts';
 
-export interface ConfigurationFiles {
-  readonly read: (path: string) => string | undefined;
-  /** Names right below a directory, in order. */
-  readonly list: (path: string) => readonly string[];
-}
+type ConfigurationFiles = Pick<FileSystem, 'read' | 'list'>;
 
 interface Directive {
   readonly name: string;
@@ -28,12 +29,20 @@ export interface NginxConfiguration {
   readonly servers: readonly NginxServer[];
   readonly upstreams: NginxUpstreams;
   readonly hosts: readonly NamedHost[];
+  /** The `user` directive. */
+  readonly user: { readonly name: string; readonly where: string } | undefined;
+  /** `daemon off`. */
+  readonly isForeground: boolean;
+  readonly pidPath: string;
+  readonly tempPaths: readonly string[];
+  readonly accessLog: string | undefined;
+  readonly errorLog: string | undefined;
 }
 
 /** Thrown inside this file only: nginx refuses its configuration. */
 class Refusal extends Error {}
 
-const MAIN = '/etc/nginx/nginx.conf';
+export const MAIN_CONFIGURATION = '/etc/nginx/nginx.conf';
 const TOKEN = /\s+|#[^\n]*|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|[{};]|(?:[^\s;{}"'\\]|\\.|\$\{\w+\})+|./gsu;
 const DEPTH_MAX = 20;
 
@@ -69,6 +78,18 @@ interface Reader {
 
 const whereIn = ({ path, tokens, at }: Reader) => `in ${path}:${(tokens[at] ?? tokens.at(-1))?.line ?? 1}`;
 
+function textAt(files: ConfigurationFiles, path: string, where?: string): string {
+  try {
+    return files.read(path);
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    const call = error.code === 'EISDIR' ? 'pread' : 'open';
+    throw new Refusal(
+      `${call}() "${path}" failed (${errnoOf(error)}: ${error.message})${where ? ` ${where}` : ''}`,
+    );
+  }
+}
+
 /** Files that `include` names, with a star in the last part or without. */
 function included(reader: Reader, pattern: string): readonly Directive[] {
   const { files, depth } = reader;
@@ -76,20 +97,13 @@ function included(reader: Reader, pattern: string): readonly Directive[] {
   const slash = full.lastIndexOf('/');
   const [before = '', behind] = full.slice(slash + 1).split('*', 2);
   if (depth >= DEPTH_MAX) return [];
-  if (behind === undefined) {
-    // The list of types lies in every image, and the model has its own.
-    if (full === '/etc/nginx/mime.types') return [];
-    const text = files.read(full);
-    if (text === undefined)
-      throw new Refusal(`open() "${full}" failed (2: No such file or directory) ${whereIn(reader)}`);
-    return directivesOf(files, full, text, depth + 1);
-  }
+  const read = (path: string) => directivesOf(files, path, textAt(files, path, whereIn(reader)), depth + 1);
+  if (behind === undefined) return read(full);
   const folder = full.slice(0, slash);
-  const names = files.list(folder).filter((name) => name.startsWith(before) && name.endsWith(behind));
-  return names.flatMap((name) => {
-    const text = files.read(`${folder}/${name}`);
-    return text === undefined ? [] : directivesOf(files, `${folder}/${name}`, text, depth + 1);
-  });
+  const names = orUndefined(() => files.list(folder)) ?? [];
+  return names
+    .filter((name) => name.startsWith(before) && name.endsWith(behind))
+    .flatMap((name) => read(`${folder}/${name}`));
 }
 
 function blockOf(reader: Reader, isInner: boolean): readonly Directive[] {
@@ -239,11 +253,52 @@ function hostsIn(block: readonly Directive[]): readonly NamedHost[] {
   });
 }
 
-/** What nginx serves, or why it does not start, in its words. */
-export function readNginx(files: ConfigurationFiles): NginxConfiguration | { readonly error: string } {
+/** Directives that end up at the wrong level when nginx.conf and a file in conf.d are mixed up. */
+const NOT_IN_MAIN = ['server', 'upstream', 'location', 'listen'];
+const NOT_IN_HTTP = ['user', 'worker_processes', 'pid', 'events', 'http', 'location', 'listen'];
+
+function checkLevels(main: readonly Directive[], http: readonly Directive[]): void {
+  const misplaced =
+    main.find(({ name }) => NOT_IN_MAIN.includes(name)) ??
+    http.find(({ name }) => NOT_IN_HTTP.includes(name));
+  if (misplaced) throw new Refusal(`"${misplaced.name}" directive is not allowed here ${misplaced.where}`);
+  if (!main.some(({ name }) => name === 'events')) throw new Refusal('no "events" section in configuration');
+}
+
+function processSettingsOf(
+  main: readonly Directive[],
+  http: readonly Directive[],
+): Omit<NginxConfiguration, 'servers' | 'upstreams' | 'hosts'> {
+  const find = (block: readonly Directive[], wanted: string) => block.findLast(({ name }) => name === wanted);
+  const pathOf = (block: readonly Directive[], name: string, byDefault: string) =>
+    absolute(find(block, name)?.words[0] ?? byDefault, '/etc/nginx');
+  const logOf = (block: readonly Directive[], name: string, byDefault: string) =>
+    /^(?:off|stderr|syslog:|\/proc\/)/.test(find(block, name)?.words[0] ?? '')
+      ? undefined
+      : pathOf(block, name, byDefault);
+  const user = find(main, 'user');
+  const inServers = http.flatMap(({ name, block }) => (name === 'server' ? (block ?? []) : []));
+  return {
+    user: user && { name: user.words[0] ?? '', where: user.where },
+    isForeground: find(main, 'daemon')?.words[0] === 'off',
+    pidPath: pathOf(main, 'pid', '/run/nginx.pid'),
+    tempPaths: NGINX_TEMP_DIRECTORIES.map(([name, folder]) =>
+      pathOf(http, name, `/var/cache/nginx/${folder}`),
+    ),
+    accessLog: logOf([...http, ...inServers], 'access_log', '/var/log/nginx/access.log'),
+    errorLog: logOf(main, 'error_log', '/var/log/nginx/error.log'),
+  };
+}
+
+/** The configuration, or the error with which nginx rejects it. */
+export function readNginx(
+  files: ConfigurationFiles,
+  path = MAIN_CONFIGURATION,
+): NginxConfiguration | { readonly error: string } {
   try {
-    const main = directivesOf(files, MAIN, files.read(MAIN) ?? '', 0);
+    const main = directivesOf(files, path, textAt(files, path), 0);
     const http = main.filter(({ name }) => name === 'http').flatMap(({ block }) => block ?? []);
+    checkLevels(main, http);
     const common = rulesOf(http, FIRST);
     const upstreams = http.flatMap(({ name, words, block }): [string, readonly string[]][] => {
       const servers = (block ?? []).flatMap((inner) =>
@@ -255,7 +310,8 @@ export function readNginx(files: ConfigurationFiles): NginxConfiguration | { rea
       .filter(({ name }) => name === 'server')
       .flatMap((server) => serversOf(server, common));
     const known = new Set(upstreams.map(([name]) => name));
-    return { servers, upstreams, hosts: hostsIn(http).filter(({ shown }) => !known.has(shown)) };
+    const hosts = hostsIn(http).filter(({ shown }) => !known.has(shown));
+    return { servers, upstreams, hosts, ...processSettingsOf(main, http) };
   } catch (thrown) {
     if (thrown instanceof Refusal) return { error: thrown.message };
     throw thrown;

@@ -2,7 +2,7 @@
  * What `perl -e`, `python -c`, `node -e` and their like do, as far as it can be told without running them: texts printed, sleeps, exits, and the digits of
  * pi that every first Job computes. Anything else takes a moment and ends well.
  */
-import type { Step } from '../../os/program-steps.ts';
+import type { Step } from '../../../os/program-steps.ts';
 
 /** Flags whose next word is a program: `-c`, `-e`, `-wle`, `-r`. */
 const PROGRAM_FLAG = /^-[a-z]*[cer]$/;

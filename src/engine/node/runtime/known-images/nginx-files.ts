@@ -1,0 +1,87 @@
+/** The files of the nginx images. */
+import type { Inode } from '../../../wires/files.ts';
+import { directory, file, symlink } from '../../../os/files/tree.ts';
+
+const WELCOME_PAGE = `<!DOCTYPE html>
+<html>
+<head>
+<title>Welcome to nginx!</title>
+<style>
+html { color-scheme: light dark; }
+body { width: 35em; margin: 0 auto;
+font-family: Tahoma, Verdana, Arial, sans-serif; }
+</style>
+</head>
+<body>
+<h1>Welcome to nginx!</h1>
+<p>If you see this page, the nginx web server is successfully installed and
+working. Further configuration is required.</p>
+
+<p>For online documentation and support please refer to
+<a href="http://nginx.org/">nginx.org</a>.<br/>
+Commercial support is available at
+<a href="http://nginx.com/">nginx.com</a>.</p>
+
+<p><em>Thank you for using nginx.</em></p>
+</body>
+</html>
+`;
+
+const mainConfiguration = (head: string, httpHead: string) => `${head}
+events {
+    worker_connections  1024;
+}
+http {
+${httpHead}    include       /etc/nginx/mime.types;
+    default_type  application/octet-stream;
+    keepalive_timeout  65;
+    include /etc/nginx/conf.d/*.conf;
+}
+`;
+
+const defaultSite = (port: number) => `server {
+    listen       ${port};
+    server_name  localhost;
+    location / {
+        root   /usr/share/nginx/html;
+        index  index.html index.htm;
+    }
+}
+`;
+
+/** The directives for nginx's temporary directories, with their default names. */
+export const NGINX_TEMP_DIRECTORIES = [
+  ['client_body_temp_path', 'client_temp'],
+  ['proxy_temp_path', 'proxy_temp'],
+  ['fastcgi_temp_path', 'fastcgi_temp'],
+  ['uwsgi_temp_path', 'uwsgi_temp'],
+  ['scgi_temp_path', 'scgi_temp'],
+] as const;
+
+type Files = Readonly<Record<string, string | Inode>>;
+
+export const NGINX_FILES: Files = {
+  '/etc/nginx/nginx.conf': mainConfiguration('user  nginx;\npid   /run/nginx.pid;', ''),
+  '/etc/nginx/conf.d/default.conf': defaultSite(80),
+  '/etc/nginx/mime.types': 'types {\n    text/html  html htm;\n    text/css   css;\n    text/plain txt;\n}\n',
+  '/etc/nginx/fastcgi_params': 'fastcgi_param  QUERY_STRING  $query_string;\n',
+  '/etc/nginx/scgi_params': 'scgi_param  QUERY_STRING  $query_string;\n',
+  '/etc/nginx/uwsgi_params': 'uwsgi_param  QUERY_STRING  $query_string;\n',
+  '/usr/share/nginx/html/50x.html': '<!DOCTYPE html>\n<title>Error</title>\n<h1>An error occurred.</h1>\n',
+  '/usr/share/nginx/html/index.html': WELCOME_PAGE,
+  '/var/cache/nginx': directory(),
+  '/var/log/nginx/access.log': symlink('/dev/stdout'),
+  '/var/log/nginx/error.log': symlink('/dev/stderr'),
+};
+
+const TEMP_PATHS = NGINX_TEMP_DIRECTORIES.map(([name, path]) => `    ${name} /tmp/${path};\n`).join('');
+
+/** Listens on 8080 and writes only to /tmp. User 101 and group 0 may change the configuration. */
+export const UNPRIVILEGED_NGINX_FILES: Files = {
+  ...NGINX_FILES,
+  '/etc/nginx': directory(0o775, 101, 0),
+  '/etc/nginx/nginx.conf': file(mainConfiguration('pid   /tmp/nginx.pid;', TEMP_PATHS), 0o664, 101, 0),
+  '/etc/nginx/conf.d': directory(0o775, 101, 0),
+  '/etc/nginx/conf.d/default.conf': file(defaultSite(8080), 0o664, 101, 0),
+  '/var/cache/nginx': directory(0o775, 101, 0),
+};

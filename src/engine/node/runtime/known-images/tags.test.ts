@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { type ImageReference, parseImageReference } from '../../../../kube/notation/image-reference.ts';
+import { EMPTY_CATALOGUE } from '../../../os/catalogue.ts';
+import { resolveImage } from '../images.ts';
+
+const pulls = (name: string) => resolveImage(EMPTY_CATALOGUE, parseImageReference(name) as ImageReference).ok;
+
+test.each(
+  `redis:8.10.1 redis:9 nginx:1.31-alpine3.23-slim nginx:1.7.9 nginx:stable-alpine postgres:19beta1 ubuntu:26.04
+  ubuntu:noble-20250101 node:26-bookworm-slim python:3.15-rc mysql:8.0.43-oraclelinux9 wordpress:6.2.1-php8.1-apache`.split(
+    /\s+/,
+  ),
+)('%s pulls', (name) => {
+  expect(pulls(name)).toBe(true);
+});
+
+test.each(
+  `nginx:1.999 nginx:1.91 nginx:1.161 nginx:2 nginx:does-not-exist nginx:1.27-alpne nginx:latst nginx:1.27.999
+  redis:7.999 redis:99 busybox:1.99`.split(/\s+/),
+)('%s is not found', (name) => {
+  expect(pulls(name)).toBe(false);
+});

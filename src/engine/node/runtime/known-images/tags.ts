@@ -1,0 +1,66 @@
+/** Which tags of a known image exist, and how a tag changes the image. */
+import type { CatalogueImage } from '../../../os/catalogue.ts';
+
+/** Releases of Debian and Ubuntu, and the other words that tags are made of. A version may follow a word. */
+const TAG_WORDS = new Set(
+  `jessie wheezy stretch buster bullseye bookworm trixie forky sid trusty xenial bionic focal jammy noble oracular
+  plucky questing resolute alpine slim perl fpm apache cli zts jdk jre management bin php debian ubuntu oracle
+  oraclelinux ubi distroless busybox threaded backports rc alpha beta amd arm`.split(/\s+/),
+);
+
+/** How far a plausible release may be ahead of the newest one that the model knows. */
+const MAJORS_AHEAD = 2;
+const MINORS_AHEAD = 8;
+/** The highest minor and patch numbers that past releases have reached. */
+const MINOR_MAX = 45;
+const PATCH_MAX = 98;
+
+/** `1.27-alpine` gives [1, 27]. Undefined if the tag does not start with a version. */
+export function versionOf(tag: string): readonly number[] | undefined {
+  return /^v?(\d+(?:\.\d+)*)(?:(?:a|b|rc|beta)\d+)?(?:-|$)/.exec(tag)?.[1]?.split('.').map(Number);
+}
+
+function isPlausible([major = 0, minor = 0, patch = 0]: readonly number[], newest: CatalogueImage['newest']) {
+  if (patch > PATCH_MAX) return false;
+  if (major < newest[0]) return minor <= MINOR_MAX;
+  if (major === newest[0]) return minor <= newest[1] + MINORS_AHEAD;
+  // Projects at version 1 or 2, such as nginx, BusyBox and Apache httpd, have stayed there for decades.
+  return newest[0] >= 3 && major <= newest[0] + MAJORS_AHEAD && minor <= 12;
+}
+
+export function tagExists({ tags, newest }: CatalogueImage, tag: string): boolean {
+  if (tag === '' || tags.includes(tag)) return true;
+  const version = versionOf(tag);
+  if (version !== undefined && !isPlausible(version, newest)) return false;
+  return tag
+    .split('-')
+    .slice(version === undefined ? 0 : 1)
+    .every(
+      (word) => tags.includes(word) || TAG_WORDS.has(word.replace(/[\d.]+$/, '')) || /^[\d.]+$/.test(word),
+    );
+}
+
+const variants = new Map<string, CatalogueImage>();
+
+/** An `alpine` tag has BusyBox in place of bash, and a `slim` tag has no download tools. */
+export function variantOf(image: CatalogueImage, tag: string): CatalogueImage {
+  const { since, shell, tools = [], repository } = image;
+  const isAlpine = shell === 'debian' && tag.includes('alpine');
+  const isSlim = tag.includes('slim');
+  const isChanged = since !== undefined && (versionOf(tag)?.[0] ?? since.major) >= since.major;
+  if (!isAlpine && !isSlim && !isChanged) return image;
+  const key = `${repository} ${isAlpine} ${isSlim} ${isChanged}`;
+  let variant = variants.get(key);
+  if (variant === undefined) {
+    // Of the Alpine variants, only the web servers' include curl.
+    const hasDownloadTools = !isSlim && (!isAlpine || /nginx|wordpress/.test(repository));
+    variant = {
+      ...image,
+      ...(isChanged && since.changes),
+      ...(isAlpine && { shell: 'busybox', isMusl: true }),
+      tools: hasDownloadTools ? tools : tools.filter((name) => name !== 'curl' && name !== 'wget'),
+    };
+    variants.set(key, variant);
+  }
+  return variant;
+}

@@ -1,0 +1,58 @@
+import type { PartId, PartKind } from '../../../protocol/ids.ts';
+import type { Credentials } from '../../os/files/file-system.ts';
+import { fixedResponse, listen, type OnTerm, stdout, type Step } from '../../os/program-steps.ts';
+import type { Process } from './shell.ts';
+
+/** What a container does: a list of steps, after which it just runs; or a shell. */
+export interface Program {
+  readonly steps: readonly Step[];
+  /** Null: the process ignores SIGTERM, as PID 1 does without a handler, and only SIGKILL ends it. */
+  readonly onTerm: OnTerm | null;
+  readonly shell: Process | null;
+  /** Asked to end, it first finishes what is under way: it ends by itself, not after a set time. */
+  readonly isGraceful?: boolean;
+  /** Cores that it keeps busy all the time. */
+  readonly cores?: number;
+  /** The user that its workers switch to, if it is not the container's. */
+  readonly worker?: Credentials;
+  /** Its memory use, if it differs from the usual one for its binary. */
+  readonly memoryInBytes?: number;
+  /** Files that take its output in place of the container's log. */
+  readonly logPaths?: { readonly stdout?: string; readonly stderr?: string };
+  /** A shell that waits for input. */
+  readonly prompt?: Process;
+  /** The part of the world that is this program; there are no steps then. */
+  readonly part?: PartId;
+  /** A program that is modelled whole, as a kind of part of its own. */
+  readonly whole?: {
+    readonly kind: PartKind;
+    /** Folders whose files it reads. */
+    readonly reads: readonly string[];
+    /** Folder of its data: what it leaves there is found by the next one, if a volume is mounted there. */
+    readonly keeps?: string;
+    /** Its command line where its entrypoint makes it. */
+    readonly argv?: readonly string[];
+  };
+}
+
+export const ends = (exitCode: number, afterInUs: number, ...lines: readonly string[]): OnTerm => ({
+  exitCode,
+  afterInUs,
+  lines,
+});
+
+export function server(steps: readonly Step[], onTerm: OnTerm | null = ends(0, 60_000)): Program {
+  return { steps, onTerm, shell: null };
+}
+
+export function fails(steps: readonly Step[], code = 1): Program {
+  return { steps: [...steps, { do: 'exit', code }], onTerm: ends(143, 1_000), shell: null };
+}
+
+/** Stands in for an unknown program. Its log and its responses say so, or they would pass for the real ones. */
+export const standIn = (what: string): readonly Step[] => [
+  ...stdout(
+    `(Kube Orrery does not know what ${what} does: it runs, answers on every port, and ends on SIGTERM)`,
+  ),
+  listen(0, fixedResponse(`This is a stand-in: Kube Orrery does not simulate ${what}.\n`)),
+];

@@ -1,0 +1,56 @@
+/** The copy of a container's files that its server is given. */
+import type { FileSystem } from '../../os/files/file-system.ts';
+import { openFileSystem, orUndefined } from '../../os/files/open.ts';
+import { prefixOf } from '../../os/files/paths.ts';
+import { FORBIDDEN_FILE, type Site } from '../../wires/program.ts';
+import type { Files } from './files.ts';
+import type { ContainerRecord } from './types.ts';
+
+const FILES_MAX = 200;
+
+/** Breadth first, so that the limit cuts off the deepest files. */
+function collect(
+  files: FileSystem,
+  root: string,
+  isForSite: boolean,
+): readonly (readonly [string, string])[] {
+  const found: (readonly [string, string])[] = [];
+  const queue = [root];
+  for (const path of queue) {
+    const type = files.stat(path)?.type;
+    if (type === 'directory') {
+      if (isForSite) found.push([prefixOf(path), '']);
+      const names = orUndefined(() => files.list(path)) ?? [];
+      queue.push(...names.slice(0, FILES_MAX - queue.length).map((name) => prefixOf(path) + name));
+    } else if (type === 'file') {
+      const text = orUndefined(() => files.read(path));
+      if (text !== undefined || isForSite) found.push([path, text ?? FORBIDDEN_FILE]);
+    }
+  }
+  return found;
+}
+
+/** The directories that a site serves. */
+function rootsOf(site: Site): readonly string[] {
+  if (site.kind === 'files') return [site.root];
+  if (site.kind !== 'nginx') return [];
+  return site.servers.flatMap(({ common, locations }) => [
+    common.root,
+    ...locations.flatMap(({ rules, alias }) => [
+      rules.root,
+      ...(alias === undefined ? [] : [alias.replace(/\/$/, '')]),
+    ]),
+  ]);
+}
+
+export function servedFiles(
+  store: Files,
+  { listening, program }: ContainerRecord,
+): Readonly<Record<string, string>> {
+  const files = openFileSystem(store, program?.worker ?? store.user);
+  const roots = new Set(listening.flatMap(({ site }) => rootsOf(site)));
+  return Object.fromEntries([
+    ...[...roots].flatMap((root) => collect(files, root || '/', true)),
+    ...(program?.whole?.reads ?? []).flatMap((root) => collect(files, root || '/', false)),
+  ]);
+}

@@ -1,0 +1,84 @@
+/** Apache httpd, and WordPress on top of it. */
+import { absolute } from '../../../os/files/paths.ts';
+import { listen, stderr } from '../../../os/program-steps.ts';
+import type { Site } from '../../../wires/program.ts';
+import { fails, type Program, server, standIn } from '../program.ts';
+import {
+  accountNamed,
+  fileSystemOf,
+  firstFailure,
+  type Launch,
+  readIfThere,
+  type Requirement,
+  type Server,
+  userOf,
+} from './launch.ts';
+
+const SERVER_ROOT = '/usr/local/apache2';
+const CONFIGURATION = `${SERVER_ROOT}/conf/httpd.conf`;
+
+function serve(launch: Launch, ports: readonly number[], pidPath: string, site: Site): Program {
+  const worker = userOf(launch).uid === 0 ? accountNamed(launch, 'www-data') : undefined;
+  const requirements: Requirement[] = [
+    ...ports.map(
+      (port): Requirement => ({
+        do: 'bind',
+        port,
+        error: `({errno}){reason}: AH00072: make_sock: could not bind to address 0.0.0.0:${port}\nno listening sockets available, shutting down`,
+      }),
+    ),
+    {
+      do: 'write',
+      path: pidPath,
+      text: '1\n',
+      error:
+        '[core:error] ({errno}){reason}: AH00099: could not create {path}\n[core:error] AH00100: httpd: could not log pid to file',
+    },
+  ];
+  if (worker)
+    requirements.push({
+      do: 'switch user',
+      error: `[unixd:alert] ({errno}){reason}: AH02156: setgid: unable to set group id to Group ${worker.gid}\n[core:alert] AH00050: Child 8 returned a Fatal error... Apache is exiting!`,
+    });
+  const greeting = stderr(
+    "AH00558: httpd: Could not reliably determine the server's fully qualified domain name",
+  );
+  const failure = firstFailure(launch, requirements);
+  if (failure !== undefined) return fails([...greeting, ...stderr(...failure.split('\n'))]);
+  const ready = stderr(
+    '[mpm_event:notice] AH00489: Apache/2.4.65 (Unix) configured -- resuming normal operations',
+  );
+  return {
+    ...server([...greeting, ...ready, ...ports.map((port) => listen(port, site))]),
+    isGraceful: true,
+    ...(worker && { worker }),
+  };
+}
+
+/** Of httpd.conf, only `Listen`, `DocumentRoot` and `PidFile` are read. */
+export const apache: Server = (launch) => {
+  if (launch.image === undefined) return server(standIn(`Apache in ${launch.imageName}`));
+  const text = readIfThere(fileSystemOf(launch), CONFIGURATION);
+  if (text === undefined)
+    return fails(
+      stderr(`httpd: Could not open configuration file ${CONFIGURATION}: No such file or directory`),
+    );
+  const directives = text.split('\n').map((line) => line.trim().replaceAll('"', '').split(/\s+/));
+  const valuesOf = (wanted: string) =>
+    directives.flatMap(([name = '', value = '']) => (name.toLowerCase() === wanted ? [value] : []));
+  const pathOf = (name: string, byDefault: string) =>
+    absolute(valuesOf(name).at(-1) ?? byDefault, SERVER_ROOT);
+  const ports = valuesOf('listen').flatMap((value) => Number(value.split(':').pop()) || []);
+  if (ports.length === 0) return fails(stderr('no listening sockets available, shutting down'));
+  const site = { kind: 'files', root: pathOf('documentroot', 'htdocs'), server: 'httpd' } as const;
+  return serve(launch, [...new Set(ports)], pathOf('pidfile', 'logs/httpd.pid'), site);
+};
+
+export const wordpress: Server = (launch) => {
+  if (launch.image === undefined) return server(standIn(`Apache in ${launch.imageName}`));
+  return serve(launch, [80], '/var/run/apache2/apache2.pid', {
+    kind: 'files',
+    root: '/var/www/html',
+    server: 'httpd',
+  });
+};

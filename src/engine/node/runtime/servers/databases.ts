@@ -1,0 +1,269 @@
+/**
+ * MySQL, MariaDB, PostgreSQL and MongoDB. Each reads its variables only when its data directory is empty, and
+ * keeps the accounts there. A password that changes later therefore has no effect.
+ */
+import type { Credentials } from '../../../os/files/file-system.ts';
+import { orUndefined } from '../../../os/files/open.ts';
+import { listen, stderr, valueOfFlag } from '../../../os/program-steps.ts';
+import type { DatabaseAccess, DatabaseEngine } from '../../../wires/program.ts';
+import { ends, fails, type Program, server } from '../program.ts';
+import { prepareDirectories, secretOf } from './entrypoint.ts';
+import {
+  fileSystemOf,
+  firstFailure,
+  type Launch,
+  readIfThere,
+  type Requirement,
+  type Server,
+} from './launch.ts';
+
+interface Database {
+  readonly engine: DatabaseEngine;
+  readonly account: string;
+  readonly port: number;
+  readonly dataDirectory: (launch: Launch) => string;
+  /** The file in the data directory that shows it is initialized. The model keeps the accounts in it. */
+  readonly marker: string;
+  /** The error if the server runs as root, where it refuses to. */
+  readonly rootError?: string;
+  /** The error if an uninitialized data directory holds other files. */
+  readonly notEmptyError?: string;
+  /** The error if the server starts on an empty directory without the entrypoint. */
+  readonly uninitializedError?: string;
+  readonly writeError: string;
+  /** The accounts and databases that the variables ask for, or the entrypoint's error. */
+  readonly accessOf: (launch: Launch) => DatabaseAccess | string;
+  readonly initialization?: (directory: string) => readonly Requirement[];
+  readonly requirements: readonly Requirement[];
+  readonly readyMessage: string;
+}
+
+function mysqlAccess(launch: Launch, prefixes: readonly string[]): DatabaseAccess | string {
+  const value = (...names: readonly string[]) =>
+    secretOf(launch, ...prefixes.flatMap((prefix) => names.map((name) => `${prefix}_${name}`)));
+  const [prefix] = prefixes;
+  const emptyName = prefix === 'MYSQL' ? 'ALLOW_EMPTY_PASSWORD' : 'ALLOW_EMPTY_ROOT_PASSWORD';
+  // A random password is one that no client knows.
+  const rootPassword = value('RANDOM_ROOT_PASSWORD')
+    ? '\0'
+    : (value('ROOT_PASSWORD') ?? (value('ALLOW_EMPTY_PASSWORD', emptyName) && ''));
+  if (rootPassword === undefined)
+    return [
+      '[ERROR] [Entrypoint]: Database is uninitialized and password option is not specified',
+      '    You need to specify one of the following as an environment variable:',
+      ...['ROOT_PASSWORD', emptyName, 'RANDOM_ROOT_PASSWORD'].map((name) => `    - ${prefix}_${name}`),
+    ].join('\n');
+  const [user, password, database] = [value('USER'), value('PASSWORD'), value('DATABASE')];
+  if (user === 'root' && prefix === 'MYSQL')
+    return '[ERROR] [Entrypoint]: MYSQL_USER="root", MYSQL_USER and MYSQL_PASSWORD are for configuring a regular user and cannot be used for the root user';
+  return {
+    accounts: [['root', rootPassword], ...(user && password ? [[user, password] as const] : [])],
+    databases: [
+      ...(database ? [database] : []),
+      'information_schema',
+      'mysql',
+      'performance_schema',
+      'sys',
+    ].sort(),
+  };
+}
+
+const MYSQL: Database = {
+  engine: 'mysql',
+  account: 'mysql',
+  port: 3306,
+  dataDirectory: ({ argv }) => valueOfFlag(argv, '--datadir') ?? '/var/lib/mysql',
+  marker: 'ibdata1',
+  notEmptyError:
+    '[ERROR] [MY-010457] [Server] --initialize specified but the data directory has files in it. Aborting.',
+  uninitializedError: '[ERROR] [MY-011011] [Server] Failed to find valid data directory.',
+  writeError: "mysqld: Can't create/write to file '{path}' (OS errno {errno} - {reason})",
+  accessOf: (launch) => mysqlAccess(launch, ['MYSQL']),
+  requirements: [
+    {
+      do: 'use',
+      path: '/tmp',
+      error: "mysqld: Can't create/write to file '/tmp/ibXXXXXX' (OS errno {errno} - {reason})",
+    },
+    {
+      do: 'write',
+      path: '/var/run/mysqld/mysqld.pid',
+      text: '1\n',
+      error: "[ERROR] [Server] Can't start server: can't create PID file {path}: {reason}",
+    },
+  ],
+  readyMessage: '[Server] ready for connections.',
+};
+
+const { notEmptyError: _, ...MYSQL_IN_ANY_DIRECTORY } = MYSQL;
+const MARIADB: Database = {
+  ...MYSQL_IN_ANY_DIRECTORY,
+  accessOf: (launch) => mysqlAccess(launch, ['MARIADB', 'MYSQL']),
+};
+
+function postgresAccess(launch: Launch): DatabaseAccess | string {
+  const password = secretOf(launch, 'POSTGRES_PASSWORD');
+  const isOpen = launch.env.get('POSTGRES_HOST_AUTH_METHOD') === 'trust';
+  if (password === undefined && !isOpen)
+    return [
+      'Error: Database is uninitialized and superuser password is not specified.',
+      '       You must specify POSTGRES_PASSWORD to a non-empty value for the',
+      '       superuser. For example, "-e POSTGRES_PASSWORD=password" on "docker run".',
+    ].join('\n');
+  const user = secretOf(launch, 'POSTGRES_USER') ?? 'postgres';
+  const databases = new Set([secretOf(launch, 'POSTGRES_DB') ?? user, 'postgres', 'template0', 'template1']);
+  return { accounts: [[user, password ?? '']], databases: [...databases].sort(), ...(isOpen && { isOpen }) };
+}
+
+const OLD_POSTGRES_DATA = '/var/lib/postgresql/data';
+
+const POSTGRES: Database = {
+  engine: 'postgres',
+  account: 'postgres',
+  port: 5432,
+  dataDirectory: ({ env }) => env.get('PGDATA')?.replace(/\/+$/, '') || OLD_POSTGRES_DATA,
+  marker: 'pg_hba.conf',
+  rootError: '"root" execution of the PostgreSQL server is not permitted.',
+  notEmptyError: 'initdb: error: directory "{path}" exists but is not empty',
+  uninitializedError:
+    'postgres: could not access the server configuration file "{path}/postgresql.conf": No such file or directory',
+  writeError: 'FATAL:  could not open file "{path}": {reason}',
+  accessOf: postgresAccess,
+  initialization: (path) => [
+    {
+      do: 'chmod',
+      path,
+      mode: 0o700,
+      error: 'initdb: error: could not change permissions of directory "{path}": {reason}',
+    },
+  ],
+  requirements: [
+    {
+      do: 'write',
+      path: '/var/run/postgresql/.s.PGSQL.5432.lock',
+      text: '1\n',
+      error: 'FATAL:  could not create lock file "{path}": {reason}',
+    },
+  ],
+  readyMessage: 'LOG:  database system is ready to accept connections',
+};
+
+function mongoAccess(launch: Launch): DatabaseAccess | string {
+  const [user, password] = ['USERNAME', 'PASSWORD'].map((name) =>
+    secretOf(launch, `MONGO_INITDB_ROOT_${name}`),
+  );
+  const databases = ['admin', 'config', 'local'];
+  if (user && password) return { accounts: [[user, password]], databases };
+  if (!user && !password) return { accounts: [], databases, isOpen: true };
+  return "error: missing 'MONGO_INITDB_ROOT_USERNAME' or 'MONGO_INITDB_ROOT_PASSWORD'\n       both must be specified for a user to be created";
+}
+
+const MONGO: Database = {
+  engine: 'mongo',
+  account: 'mongodb',
+  port: 27_017,
+  dataDirectory: ({ argv }) => valueOfFlag(argv, '--dbpath') ?? '/data/db',
+  marker: 'WiredTiger',
+  writeError: 'DBException in initAndListen, terminating. Error: unable to create {path}: {reason}',
+  accessOf: mongoAccess,
+  requirements: [
+    { do: 'use', path: '/tmp', error: 'Error setting up listener on /tmp/mongodb-27017.sock: {reason}' },
+  ],
+  readyMessage: 'Waiting for connections',
+};
+
+/** Accounts are stored one to a line, with tabs between the encoded fields. */
+function encodeAccess({ accounts, databases, isOpen }: DatabaseAccess): string {
+  const rows = [
+    ...accounts.map((pair) => ['user', ...pair]),
+    ...databases.map((name) => ['database', name]),
+    ...(isOpen ? [['open']] : []),
+  ];
+  return rows
+    .map((row) => `${row.map((field) => field.replace(/[%\t\n]/g, encodeURIComponent)).join('\t')}\n`)
+    .join('');
+}
+
+function decodeAccess(text: string): DatabaseAccess {
+  const rows = text
+    .split('\n')
+    .map((line) => line.split('\t').map((field) => field.replace(/%(?:25|09|0A)/g, decodeURIComponent)));
+  return {
+    accounts: rows.flatMap(([kind, user = '', password = '']) =>
+      kind === 'user' ? [[user, password] as const] : [],
+    ),
+    databases: rows.flatMap(([kind, name = '']) => (kind === 'database' ? [name] : [])),
+    ...(rows.some(([kind]) => kind === 'open') && { isOpen: true }),
+  };
+}
+
+/** Opens the data directory, and initializes it if it is new. Returns its accounts, or an error. */
+function openData(launch: Launch, database: Database, user: Credentials): DatabaseAccess | string {
+  const files = fileSystemOf(launch, user);
+  const directory = database.dataDirectory(launch);
+  const path = `${directory}/${database.marker}`;
+  const error = database.writeError;
+  if (fileSystemOf(launch).stat(path) !== undefined)
+    return (
+      firstFailure(launch, [{ do: 'open', path, error }], user) ??
+      decodeAccess(readIfThere(files, path) ?? '')
+    );
+  const inDirectory = (message: string) => message.replace('{path}', () => directory);
+  if (!launch.hasEntrypoint && launch.image && database.uninitializedError)
+    return inDirectory(database.uninitializedError);
+  const access = database.accessOf(launch);
+  if (typeof access === 'string') return access;
+  const others = orUndefined(() => files.list(directory))?.filter((name) => !name.startsWith('.')) ?? [];
+  if (others.length > 0 && database.notEmptyError) return inDirectory(database.notEmptyError);
+  const steps: Requirement[] = [
+    ...(database.initialization?.(directory) ?? []),
+    { do: 'write', path, text: encodeAccess(access), error },
+  ];
+  return firstFailure(launch, steps, user) ?? access;
+}
+
+const failsWith = (error: string) => fails(stderr(...error.split('\n')));
+
+function start(launch: Launch, database: Database): Program {
+  const user = prepareDirectories(launch, database.account, [database.dataDirectory(launch)]);
+  if (typeof user === 'string') return failsWith(user);
+  if (user.uid === 0 && launch.image && database.rootError) return failsWith(database.rootError);
+  const access = openData(launch, database, user);
+  if (typeof access === 'string') return failsWith(access);
+  const failure = launch.image && firstFailure(launch, database.requirements, user);
+  if (failure) return failsWith(failure);
+  const { engine, readyMessage } = database;
+  const flag =
+    valueOfFlag(launch.argv, '--port') ??
+    (engine === 'postgres' ? (valueOfFlag(launch.argv, '-p') ?? launch.env.get('PGPORT')) : undefined);
+  const listening = listen(Number(flag) || database.port, { kind: 'database', engine, ...access });
+  return server([{ do: 'sleep', inUs: 900_000 }, ...stderr(readyMessage), listening], ends(0, 400_000));
+}
+
+export const mariadb: Server = (launch) => start(launch, MARIADB);
+export const mongo: Server = (launch) => start(launch, MONGO);
+
+const MYSQL_5_MEMORY_IN_BYTES = 190 * 2 ** 20;
+
+export const mysql: Server = (launch) => {
+  if (launch.image?.repository.endsWith('/mariadb')) return mariadb(launch);
+  return {
+    ...start(launch, MYSQL),
+    ...(launch.version?.[0] === 5 && { memoryInBytes: MYSQL_5_MEMORY_IN_BYTES }),
+  };
+};
+
+export const postgres: Server = (launch) => {
+  const isOldMount = launch.files.mounts.some(({ containerPath }) => containerPath === OLD_POSTGRES_DATA);
+  if (!isOldMount || !POSTGRES.dataDirectory(launch).endsWith('/docker')) return start(launch, POSTGRES);
+  return fails(
+    stderr(
+      'Error: in 18+, these Docker images are configured to store database data in a',
+      '       format which is compatible with "pg_ctlcluster".',
+      '       Counter to that, there appears to be PostgreSQL data in:',
+      `         ${OLD_POSTGRES_DATA} (unused mount/volume)`,
+      '       The suggested container configuration for 18+ is to place a single mount',
+      '       at /var/lib/postgresql.',
+    ),
+  );
+};

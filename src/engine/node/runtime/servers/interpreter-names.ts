@@ -1,0 +1,10 @@
+export const INTERPRETERS: ReadonlySet<string> = new Set([
+  'python',
+  'python3',
+  'node',
+  'perl',
+  'perl5',
+  'ruby',
+  'java',
+  'php',
+]);

@@ -1,0 +1,46 @@
+/** How Redis starts. Of its settings, only `port` and `requirepass` are read. */
+import { absolute } from '../../../os/files/paths.ts';
+import { listen, stderr, stdout, valueOfFlag } from '../../../os/program-steps.ts';
+import { ends, fails, server } from '../program.ts';
+import { prepareDirectories } from './entrypoint.ts';
+import { canSwitchUser, fileSystemOf, readIfThere, type Server, userOf } from './launch.ts';
+
+export const redis: Server = (launch) => {
+  const { argv, cwd, version = [8] } = launch;
+  // Since version 8, the entrypoint stays root if it lacks the capabilities to switch users.
+  const staysRoot = (version[0] ?? 0) >= 8 && !canSwitchUser(userOf(launch));
+  const user = staysRoot ? userOf(launch) : prepareDirectories(launch, 'redis', cwd === '/' ? [] : [cwd]);
+  if (typeof user === 'string') return fails(stderr(user));
+  const path = argv[1] === undefined || argv[1].startsWith('-') ? undefined : absolute(argv[1], cwd);
+  const files = fileSystemOf(launch, user);
+  const text = path === undefined ? '' : readIfThere(files, path);
+  if (text === undefined && launch.image !== undefined) {
+    const reason = files.stat(path ?? '') === undefined ? 'No such file or directory' : 'Permission denied';
+    return fails(stdout(`1:C # Fatal error, can't open config file '${path}': ${reason}`));
+  }
+  // A flag and its value may come as one argument: "--requirepass secret".
+  const lines = [
+    ...(text ?? '').split('\n'),
+    ...argv.flatMap((word) => (/^--\S+ /.test(word) ? [word.slice(2)] : [])),
+  ];
+  const setting = (name: string) =>
+    valueOfFlag(argv, `--${name}`) ??
+    lines
+      .map((line) => line.trim())
+      .findLast((line) => line.startsWith(`${name} `))
+      ?.slice(name.length)
+      .trim()
+      .replace(/^"(.*)"$/, '$1');
+  const password = setting('requirepass');
+  return server(
+    [
+      ...stdout(
+        '1:C * oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo',
+        '1:M * Server initialized',
+        '1:M * Ready to accept connections tcp',
+      ),
+      listen(Number(setting('port')) || 6379, password ? { kind: 'redis', password } : { kind: 'redis' }),
+    ],
+    ends(0, 30_000, '1:signal-handler Received SIGTERM scheduling shutdown...'),
+  );
+};

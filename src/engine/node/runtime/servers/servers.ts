@@ -1,0 +1,67 @@
+/** The programs whose behaviour is known, by the name of their binary. */
+import { EMPTY_CATALOGUE } from '../../../os/catalogue.ts';
+import { fixedResponse, listen } from '../../../os/program-steps.ts';
+import { loadOf } from '../idle-load.ts';
+import { type Program, server } from '../program.ts';
+import { apache, wordpress } from './apache.ts';
+import { mariadb, mongo, mysql, postgres } from './databases.ts';
+import { INTERPRETERS } from './interpreter-names.ts';
+import { interpreter } from './interpreters.ts';
+import type { Launch } from './launch.ts';
+import { nginx } from './nginx.ts';
+import { redis } from './redis.ts';
+import {
+  agnhost,
+  echoServer,
+  hello,
+  hpaExample,
+  httpEcho,
+  portsOnly,
+  shop,
+  stress,
+} from './sample-programs.ts';
+import { busyboxHttpd, netcat, socat } from './tool-servers.ts';
+
+const SERVERS = new Map<string, (launch: Launch) => Program | undefined>([
+  ['nginx', nginx],
+  ['httpd-foreground', apache],
+  [
+    'httpd',
+    (launch) => (launch.image?.repository.endsWith('/httpd') ? apache(launch) : busyboxHttpd(launch)),
+  ],
+  ['apache2-foreground', wordpress],
+  ['hpa-example', hpaExample],
+  ['redis-server', redis],
+  ['postgres', postgres],
+  ['mysqld', mysql],
+  ['mariadbd', mariadb],
+  ['mongod', mongo],
+  ['hello', hello],
+  ['stress', stress],
+  ['pause', portsOnly()],
+  ['agnhost', agnhost],
+  ['http-echo', httpEcho],
+  ['echo-server', echoServer],
+  ['echoserver', () => server([listen(8080, { kind: 'echo' })])],
+  ['shop', shop],
+  ['memcached', portsOnly(11_211)],
+  ['rabbitmq-server', portsOnly(5672, 15_672)],
+  [
+    'traefik',
+    () => server([listen(80, fixedResponse('404 page not found\n', 404)), listen(8080, fixedResponse('ok'))]),
+  ],
+  ['nc', netcat],
+  ['socat', socat],
+  ...[...INTERPRETERS].map((name) => [name, interpreter] as const),
+]);
+
+/** Undefined if the program is unknown. A server that needs more memory than its limit is killed before it listens. */
+export function startKnownProgram(name: string, launch: Launch): Program | undefined {
+  const program = SERVERS.get(name)?.(launch);
+  const listensAt = program?.steps.findIndex((step) => step.do === 'listen') ?? -1;
+  if (program === undefined || listensAt < 0 || launch.memoryLimitInBytes === 0) return program;
+  const bytes = program.memoryInBytes ?? loadOf(EMPTY_CATALOGUE, [name], false).memoryInBytes;
+  if (bytes <= launch.memoryLimitInBytes) return program;
+  const pauses = program.steps.slice(0, listensAt).filter((step) => step.do === 'sleep');
+  return { ...program, steps: [...pauses, { do: 'hog', bytes }] };
+}
