@@ -18,6 +18,12 @@ export function socketsOf({ spec, status }: Pod, viewStateOf: ViewStates): reado
   return kernel.detail.listening[status.podIP] ?? [];
 }
 
+/** Whether the Pod's server on this port is bound to 127.0.0.1. */
+export function isBoundToLoopback({ spec, status }: Pod, port: number, viewStateOf: ViewStates): boolean {
+  const kernel = viewStateOf(`kernel/${spec.nodeName}`)?.detail;
+  return kernel?.kind === 'node-kernel' && kernel.loopback?.includes(`${status?.podIP}:${port}`) === true;
+}
+
 /** The TCP ports on which a Pod's processes listen; undefined if unknown. */
 export function listeningPortsOf(pod: Pod, viewStateOf: ViewStates): readonly number[] | undefined {
   const ports = socketsOf(pod, viewStateOf);

@@ -43,7 +43,7 @@ export interface DeniedRequest {
 
 /** True for an HTTP error status, a socket error, a failed DNS query and a missing response. */
 export const isFailedOutcome = (outcome: string): boolean =>
-  /^([45]\d\d|E[A-Z]{4,}|NXDOMAIN|SERVFAIL|REFUSED|pending)$/.test(outcome);
+  /^([45]\d\d|E[A-Z]{4,}|NXDOMAIN|SERVFAIL|REFUSED|TLS alert|pending)$/.test(outcome);
 
 /** External requests are waiting, and none has ended for much longer than the gap between two of them. */
 export const isStalled = (

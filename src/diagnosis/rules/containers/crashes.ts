@@ -21,6 +21,7 @@ import {
 } from './container-case.ts';
 import { explainDependency } from './dependencies.ts';
 import { killingProbeOf, unrecoveredExit } from './exits.ts';
+import { explainPortConflict } from './port-conflicts.ts';
 import { explainProbe, probeFailureOf } from './probes.ts';
 
 const NETWORK_ERROR = /resolve|bad address|can't find|host not found|refused|timed out|connect/i;
@@ -129,7 +130,7 @@ function explainExit(
   const [field, value] = programOf(container.spec);
   const { exitCode } = exit;
   if (exit.reason === 'OOMKilled') return outOfMemory(container);
-  const failedStart = explainFailedStart(container, exit, line);
+  const failedStart = explainFailedStart(container, exit, line) ?? explainPortConflict(container, log);
   if (failedStart !== undefined) return failedStart;
   if (exitCode === 0) return completed(container);
   const flag = rejectedFlag(container, line);

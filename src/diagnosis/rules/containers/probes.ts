@@ -2,11 +2,12 @@
 import type { Event } from '../../../kube/types/event.ts';
 import type { ContainerStateTerminated, Probe } from '../../../kube/types/pod.ts';
 import { excerpt } from '../../findings.ts';
-import { ANY_PORT } from '../../listening-ports.ts';
+import { ANY_PORT, isBoundToLoopback } from '../../listening-ports.ts';
 import { codeList, pointerOf, secondsSince } from '../../objects.ts';
 import { templateFix } from '../../pod-rule.ts';
 import type { Finding } from '../../rule.ts';
 import { text } from '../../texts.ts';
+import { requestsOfPod } from '../network/attempts.ts';
 import { blame, type ContainerCase, containerEvent } from './container-case.ts';
 
 export type ProbeKind = 'liveness' | 'readiness' | 'startup';
@@ -15,17 +16,19 @@ export function probeFailureOf(container: ContainerCase, kind: ProbeKind): Event
   return containerEvent(container, 'Unhealthy', `${kind.slice(1)} probe`);
 }
 
-/** The ports that are open in the Pod, now or in the middle of an earlier run. Undefined without a trace. */
-function openPorts({ pod }: ContainerCase, run?: ContainerStateTerminated): readonly number[] | undefined {
-  const { snapshot, object } = pod;
+/** The components' states now, or in the middle of an earlier run. */
+function viewStatesDuring({ pod: { snapshot } }: ContainerCase, run?: ContainerStateTerminated) {
   const agoInSeconds = run
     ? (secondsSince(run.startedAt, snapshot) + secondsSince(run.finishedAt, snapshot)) / 2
     : 0;
-  const kernel = snapshot.trace?.viewStateOf(
-    `kernel/${object.spec.nodeName}`,
-    Math.round(agoInSeconds * 1_000_000),
-  )?.detail;
-  return kernel?.kind === 'node-kernel' ? (kernel.listening[object.status?.podIP ?? ''] ?? []) : undefined;
+  return (part: string) => snapshot.trace?.viewStateOf(part, Math.round(agoInSeconds * 1_000_000));
+}
+
+/** The ports that are open in the Pod. Undefined without a trace. */
+function openPorts(container: ContainerCase, run?: ContainerStateTerminated): readonly number[] | undefined {
+  const { spec, status } = container.pod.object;
+  const kernel = viewStatesDuring(container, run)(`kernel/${spec.nodeName}`)?.detail;
+  return kernel?.kind === 'node-kernel' ? (kernel.listening[status?.podIP ?? ''] ?? []) : undefined;
 }
 
 /** The probe asks a port that the container does not serve, while it serves others. */
@@ -76,33 +79,98 @@ function explainClosedPort(
   return { rootCause: blame(container, 'cause.probe-early', `${name}.${field}`, value, more) };
 }
 
+type Explanation = Omit<Finding, 'links'>;
+
+/** The probe's `host` sends it somewhere other than the Pod. */
+function explainHost(
+  container: ContainerCase,
+  name: `${ProbeKind}Probe`,
+  message: string,
+): Explanation | undefined {
+  const { pod, spec, path } = container;
+  const handler = (['httpGet', 'tcpSocket'] as const).find((one) => spec[name]?.[one]?.host);
+  const host = (handler && spec[name]?.[handler]?.host) ?? '';
+  const isNode = /^(localhost|127\.)/.test(host) && !pod.object.spec.hostNetwork;
+  if (!isNode && !(host !== '' && message.includes('no such host'))) return undefined;
+  const field = `${name}.${handler}.host`;
+  return {
+    rootCause: blame(container, isNode ? 'cause.probe-localhost' : 'cause.probe-host-name', field, host),
+    ...templateFix(pod, text('fix.remove-host'), { op: 'remove', path: pointerOf(`${path}.${field}`) }),
+  };
+}
+
+/** The port is open, but not for this probe: it has another address or another protocol. */
+function explainOpenPort(
+  container: ContainerCase,
+  kind: ProbeKind,
+  message: string,
+  run?: ContainerStateTerminated,
+): Explanation | undefined {
+  const { pod, spec, path } = container;
+  const name = `${kind}Probe` as const;
+  if (message.includes('HTTPS client')) {
+    const field = `${name}.httpGet.scheme`;
+    const patch = { op: 'replace', path: pointerOf(`${path}.${field}`), value: 'HTTP' } as const;
+    return {
+      rootCause: blame(container, 'cause.probe-scheme', field, 'HTTPS'),
+      ...templateFix(pod, text('fix.set', { field, value: 'HTTP' }), patch),
+    };
+  }
+  const port = Number(/:(\d+)(?:: connect|" within)/.exec(message)?.[1]);
+  if (isBoundToLoopback(pod.object, port, viewStatesDuring(container, run)))
+    return { rootCause: blame(container, 'cause.probe-loopback', name, port) };
+  const isOpen = spec[name]?.grpc !== undefined && openPorts(container, run)?.includes(port);
+  return isOpen ? { rootCause: blame(container, 'cause.probe-grpc', `${name}.grpc.port`, port) } : undefined;
+}
+
+function explainResponse(
+  container: ContainerCase,
+  name: `${ProbeKind}Probe`,
+  message: string,
+): Explanation | undefined {
+  const { pod, spec } = container;
+  const { path = '/', scheme } = spec[name]?.httpGet ?? {};
+  const field = `${name}.httpGet.path`;
+  if (/stopped after \d+ redirects/.test(message))
+    return { rootCause: blame(container, 'cause.probe-redirects', field, path) };
+  const status = /statuscode: (\d+)/.exec(message)?.[1];
+  if (status === undefined) return undefined;
+  if (status === '400' && scheme !== 'HTTPS')
+    return { rootCause: blame(container, 'cause.probe-bad-request', `${name}.httpGet.scheme`, 'HTTP') };
+  if (status.startsWith('4'))
+    return { rootCause: blame(container, 'cause.probe-path', field, path, { status }) };
+  const next = requestsOfPod(pod.key, pod.snapshot);
+  return { rootCause: blame(container, 'cause.probe-status', field, path, { status }), next };
+}
+
 /** `run` is the run that the probe ended, if it did. */
 export function explainProbe(
   container: ContainerCase,
   kind: ProbeKind,
   message: string,
   run?: ContainerStateTerminated,
-): Omit<Finding, 'links'> {
+): Explanation {
   const name = `${kind}Probe` as const;
-  const probe: Probe = container.spec[name] ?? {};
-  const { httpGet, exec, timeoutSeconds = 1 } = probe;
-  const status = /statuscode: (\d+)/.exec(message)?.[1];
-  if (status !== undefined) {
-    const code = status.startsWith('4') ? 'cause.probe-path' : 'cause.probe-status';
-    return { rootCause: blame(container, code, `${name}.httpGet.path`, httpGet?.path ?? '/', { status }) };
-  }
-  if (/deadline exceeded|timed out/.test(message))
-    return { rootCause: blame(container, 'cause.probe-timeout', `${name}.timeoutSeconds`, timeoutSeconds) };
-  if (exec !== undefined)
+  const { exec, grpc, timeoutSeconds = 1 }: Probe = container.spec[name] ?? {};
+  const { pod } = container;
+  // A command or a page may fail because a request of its own does.
+  const next = requestsOfPod(pod.key, pod.snapshot);
+  const known =
+    exec === undefined
+      ? (explainHost(container, name, message) ??
+        explainResponse(container, name, message) ??
+        explainOpenPort(container, kind, message, run))
+      : undefined;
+  if (known !== undefined) return known;
+  // A gRPC probe reports a closed port as a timeout.
+  if (grpc === undefined && /deadline exceeded|timed out|i\/o timeout/.test(message))
     return {
-      rootCause: blame(
-        container,
-        'cause.probe-command',
-        `${name}.exec.command`,
-        excerpt(exec.command?.join(' ') ?? ''),
-      ),
+      rootCause: blame(container, 'cause.probe-timeout', `${name}.timeoutSeconds`, timeoutSeconds),
+      next,
     };
-  if (message.includes('HTTPS client'))
-    return { rootCause: blame(container, 'cause.probe-scheme', `${name}.httpGet.scheme`, 'HTTPS') };
-  return explainWrongPort(container, kind, run) ?? explainClosedPort(container, kind, run);
+  if (exec === undefined)
+    return explainWrongPort(container, kind, run) ?? explainClosedPort(container, kind, run);
+  const command = excerpt(exec.command?.join(' ') ?? '');
+  const code = message.includes('probe errored') ? 'cause.probe-no-executable' : 'cause.probe-command';
+  return { rootCause: blame(container, code, `${name}.exec.command`, command), next };
 }

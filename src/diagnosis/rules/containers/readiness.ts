@@ -89,7 +89,7 @@ function isLasting(
   const initialDelaySeconds = spec[`${kind}Probe`]?.initialDelaySeconds ?? 0;
   const delayInSeconds = plannedDelayInSeconds(container);
   const isMisconfigured =
-    /statuscode: 404|HTTPS client|executable file not found/.test(message) ||
+    /statuscode: 404|HTTPS client|no such host|redirects|executable file not found/.test(message) ||
     explainWrongPort(container, kind) !== undefined;
   const unreadyInSeconds = secondsSince(
     conditionOf(pod.object.status, 'Ready')?.lastTransitionTime,

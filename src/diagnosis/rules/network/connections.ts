@@ -12,6 +12,8 @@ import { servingPortsOf } from '../../relations.ts';
 import type { Finding } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
 import { text } from '../../texts.ts';
+import { API_SERVICE, apiClientFindings } from './api-clients.ts';
+import { hostPortsAt, loopbackFindings, wrongNodeFindings } from './bindings.ts';
 import { type Attempt, CLIENTS, requestsOfPod } from './attempts.ts';
 import { type KeyedService, readyEndpointsOf, readyPodsOf } from './endpoints.ts';
 import { admissionFindings, controllerArgsOf } from './ingress-class.ts';
@@ -103,6 +105,11 @@ export function throughService(at: PortOfService, attempt: Attempt, snapshot: Sn
   ];
   // The simulator forwards to an undeclared port, so that alone does not explain a failure.
   if (faults.some(({ links }) => links.at(-1)?.rule !== 'service.undeclared')) return faults;
+  const bound = pods.flatMap((pod) =>
+    loopbackFindings(pod, targetPortIn(at.port, declaredPortsOf(pod)) ?? 0, snapshot),
+  );
+  if (bound.length > 0) return bound;
+  if (at.service.key === API_SERVICE) return apiClientFindings(attempt);
   const atNode = isHttpError(attempt) ? [] : nodeFindings(at.service, attempt, snapshot);
   if (atNode.length > 0) return atNode;
   return controller === undefined
@@ -152,7 +159,11 @@ function toNodePort(
   const all = services.flatMap(portsOf).filter(({ port }) => port.nodePort);
   const ports = all.filter(({ port }) => port.nodePort === attempt.port);
   if (ports.length > 0) return toOneOf(ports, attempt, snapshot);
+  const hostPorts = hostPortsAt(attempt.port, snapshot);
+  const local = hostPorts.find(({ pod }) => pod.object.spec.nodeName === attempt.node);
+  if (local !== undefined) return toPod(local.pod, { ...attempt, port: local.containerPort }, snapshot);
   if (isHttpError(attempt) || attempt.isSuperseded) return [];
+  if (hostPorts.length > 0) return wrongNodeFindings(hostPorts, attempt.port, attempt.node ?? '', snapshot);
   const own = services.filter(
     ({ key }) => key !== 'services/default/kubernetes' && !key.startsWith('services/kube-system/'),
   );
@@ -183,6 +194,8 @@ function toPod(pod: KeyedObject<Pod>, attempt: Attempt, snapshot: Snapshot): rea
   const { from, protocol, port } = attempt;
   const blocked = policyFindings({ from, to: peerOf(pod), protocol, port }, snapshot);
   if (blocked.length > 0) return blocked;
+  const bound = from.pod?.key === pod.key ? [] : loopbackFindings(pod, port, snapshot);
+  if (bound.length > 0) return bound;
   const open = servingPortsOf(pod.key, snapshot);
   if (protocol !== 'TCP' || open === undefined || open.includes(port))
     return applicationFindings([pod], attempt, snapshot);
