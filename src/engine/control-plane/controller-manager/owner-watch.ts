@@ -7,7 +7,7 @@ import { matchesLabelSelector } from '../../../kube/notation/labels.ts';
 import { controllerOf } from '../../../kube/api/owner-references.ts';
 import { isPodReady } from '../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import { type KubeObject, type LabelSelector, objectKey } from '../../../kube/json/value.ts';
+import { jsonEqual, type KubeObject, type LabelSelector, objectKey } from '../../../kube/json/value.ts';
 import type { Observed } from '../../client-go/controller.ts';
 import { type Change, type InformerSet, storeOf } from '../../client-go/informer.ts';
 import {
@@ -37,13 +37,17 @@ export function ownerKeyOf({ kind }: { readonly kind: string }, pod: Pod): strin
   return owner?.kind === kind ? objectKey(pod.metadata.namespace, owner.name) : undefined;
 }
 
-/** Owners that might adopt an orphan. */
-function suitors(own: OwnerKind, pod: Pod, caches: InformerSet): readonly string[] {
-  if (pod.metadata.deletionTimestamp) return [];
-  const prefix = `${pod.metadata.namespace}/`;
+/** The keys of the owners that may adopt an orphan. */
+export function candidateOwners(
+  own: Pick<OwnerKind, 'informer' | 'selectorOf'>,
+  { metadata }: KubeObject,
+  caches: InformerSet,
+): readonly string[] {
+  if (metadata.deletionTimestamp) return [];
+  const prefix = `${metadata.namespace}/`;
   const found = storeOf(caches, own.informer).range(prefix, prefixEnd(prefix));
   return found
-    .filter(([, owner]) => matchesLabelSelector(own.selectorOf(owner), pod.metadata.labels))
+    .filter(([, owner]) => matchesLabelSelector(own.selectorOf(owner), metadata.labels))
     .map(([key]) => key);
 }
 
@@ -113,7 +117,7 @@ export function observePod(
   const oldOwner = old && ownerKeyOf(own, old);
   const left = oldOwner !== undefined && oldOwner !== owner ? [oldOwner] : [];
   if (owner === undefined)
-    return { memory: next, keys: [...left, ...(controllerOf(pod) ? [] : suitors(own, pod, caches))] };
+    return { memory: next, keys: [...left, ...(controllerOf(pod) ? [] : candidateOwners(own, pod, caches))] };
   const seen = observeOwned(own, next, change, owner, caches);
   return left.length === 0 ? seen : { ...seen, keys: [...left, ...seen.keys] };
 }
@@ -126,7 +130,8 @@ export function observeOwner(own: OwnerKind, memory: OwnerMemory, change: PodCha
       keys: [change.key],
     };
   let next = memory;
-  if (change.type === 'add') {
+  // The selector of a ReplicationController can change.
+  if (change.type !== 'update' || !jsonEqual(own.selectorOf(change.old), own.selectorOf(change.object))) {
     for (const [key, pod] of ownedPods(memory, change.object.metadata.uid ?? '').pods)
       next = checkLabels(own, next, change.object, key, pod);
   }

@@ -2,7 +2,6 @@
 import { prefixEnd } from '../../../base/collections/sorted-map.ts';
 import { matchesLabelSelector } from '../../../kube/notation/labels.ts';
 import { controllerReference } from '../../../kube/api/owner-references.ts';
-import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import type { Pod, PodTemplateSpec } from '../../../kube/types/pod.ts';
 import { type KubeObject, keyOf, type LabelSelector } from '../../../kube/json/value.ts';
 import type { Action, Batch } from '../../client-go/controller.ts';
@@ -76,19 +75,23 @@ export function slowStart(actions: readonly Action[]): readonly Batch[] {
   return batches;
 }
 
-/** Adopts Pods that match and have no controller, lets go those that do not match any more. Models PodControllerRefManager.ClaimPods. */
+/** Adopts the matching orphans that pass `canAdopt`, and releases Pods that no longer match. Models PodControllerRefManager.ClaimPods. */
 export function claimActions(
   owner: KubeObject,
   selector: LabelSelector | undefined,
   owned: OwnedPods,
   orphans: OwnerMemory['orphans'],
-  finalizers: readonly string[] = [],
+  {
+    finalizers = [],
+    canAdopt,
+  }: { readonly finalizers?: readonly string[]; readonly canAdopt?: (pod: Pod) => boolean } = {},
 ): readonly Action[] {
   const actions: Action[] = [];
   const prefix = `${owner.metadata.namespace}/`;
   if (orphans.size > 0) {
     for (const [, pod] of orphans.range(prefix, prefixEnd(prefix))) {
-      if (isPodActive(pod) && matchesLabelSelector(selector, pod.metadata.labels))
+      if (pod.metadata.deletionTimestamp || canAdopt?.(pod) === false) continue;
+      if (matchesLabelSelector(selector, pod.metadata.labels))
         actions.push(patchOwners(owner, pod, { ...controllerReference(owner) }, finalizers));
     }
   }

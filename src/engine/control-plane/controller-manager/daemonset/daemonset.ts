@@ -8,7 +8,7 @@ import { type Change, type InformerSet, storeOf } from '../../../client-go/infor
 import { type ObjectChange, observeOwned } from '../owned-objects.ts';
 import { emptyMemory } from '../owned-pods.ts';
 import { lowerExpectations, expectPlan } from '../expectation-marks.ts';
-import { observeOwners, type OwnerKind } from '../owner-watch.ts';
+import { candidateOwners, observeOwners, type OwnerKind } from '../owner-watch.ts';
 import { type DaemonSetMemory, reconcile, type MemoryUpdate } from './reconcile.ts';
 
 const OWN: OwnerKind = {
@@ -33,7 +33,9 @@ function observe(memory: DaemonSetMemory, change: Change, caches: InformerSet): 
   if (change.informer === 'nodes')
     return { memory, keys: concerns(change) ? [...storeOf(caches, 'daemonsets').keys()] : [] };
   if (change.informer === 'controllerrevisions') {
-    const { owned, keys } = observeOwned(memory.revisions, change, OWN.kind);
+    const { owned, keys } = observeOwned(memory.revisions, change, OWN.kind, (orphan) =>
+      candidateOwners(OWN, orphan, caches),
+    );
     return owned === memory.revisions ? { memory, keys } : { memory: { ...memory, revisions: owned }, keys };
   }
   const seen = observeOwners(OWN, memory.pods, change, caches);

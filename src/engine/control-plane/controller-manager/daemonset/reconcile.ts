@@ -5,7 +5,7 @@ import { podTemplateHash } from '../../../../kube/pods/pod-template-hash.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { ControllerRevision, DaemonSet, DaemonSetStatus } from '../../../../kube/types/workload.ts';
-import { type IntOrString, jsonEqual, keyOf } from '../../../../kube/json/value.ts';
+import { jsonEqual, keyOf } from '../../../../kube/json/value.ts';
 import {
   type Action,
   type Batch,
@@ -15,11 +15,12 @@ import {
   type View,
 } from '../../../client-go/controller.ts';
 import { type EventSpec, referenceTo } from '../../../client-go/event-recorder.ts';
-import type { OwnedObjects } from '../owned-objects.ts';
+import { adoptions, type OwnedObjects, releases } from '../owned-objects.ts';
 import { expectationsMet, type OwnedPods, ownedPods, type OwnerMemory } from '../owned-pods.ts';
 import { claimActions, createPod, deletePod, podFromTemplate, slowStart } from '../pod-control.ts';
 import { historyOf, truncateHistory } from '../revisions.ts';
 import { HASH_LABEL, isUpdated, nodeShouldRunDaemonPod, targetNodeOf, templateFor } from './placement.ts';
+import { allowsSurge, type PodChanges, rollingUpdate, type Rollout, surplusPods } from './rolling-update.ts';
 
 const BURST = 250;
 const FAILED_BASE_IN_US = 1_000_000;
@@ -40,19 +41,12 @@ export interface DaemonSetMemory {
 /** What a plan asks the memory to keep: failures by DaemonSet and node. */
 export type MemoryUpdate = readonly (readonly [string, Failure])[];
 
-interface Sync {
-  readonly ds: DaemonSet;
+interface Sync extends Rollout {
   readonly key: string;
-  readonly hash: string;
-  readonly nodes: readonly Node[];
-  readonly pods: ReadonlyMap<string, readonly Pod[]>;
   readonly view: View<DaemonSetMemory>;
-  readonly unixUs: number;
 }
 
-interface Managed {
-  readonly creates: readonly string[];
-  readonly deletes: readonly Pod[];
+interface Managed extends PodChanges {
   readonly events: readonly EventSpec[];
   readonly failures: MemoryUpdate;
   readonly waitInUs?: number;
@@ -113,7 +107,9 @@ function manage(sync: Sync): Managed {
     const there = sync.pods.get(name) ?? [];
     const { starts, stays } = nodeShouldRunDaemonPod(sync.ds, node);
     const live = there.filter((pod) => !pod.metadata.deletionTimestamp);
-    if (starts && there.length === 0) creates.push(name);
+    const running = live.filter((pod) => !isPodTerminal(pod));
+    // With surge, a replacement does not wait for its predecessor to be gone.
+    if (starts && (allowsSurge(sync.ds) ? running : there).length === 0) creates.push(name);
     if (!stays) {
       deletes.push(...live);
       continue;
@@ -125,7 +121,7 @@ function manage(sync: Sync): Managed {
       if (event) events.push(event);
       if (failure) failures.push(failure);
     }
-    deletes.push(...live.filter((pod) => !isPodTerminal(pod)).slice(1));
+    deletes.push(...surplusPods(sync, running));
   }
   const known = new Set(sync.nodes.map(({ metadata }) => metadata.name));
   for (const [node, there] of sync.pods)
@@ -137,35 +133,6 @@ function manage(sync: Sync): Managed {
     failures,
     ...(waits.length > 0 ? { waitInUs: Math.min(...waits) } : {}),
   };
-}
-
-/** `25%` of `total`, rounded up. */
-function scaled(value: IntOrString | undefined, total: number): number {
-  if (typeof value !== 'string') return value ?? 1;
-  return Math.ceil((Number(value.replace('%', '')) / 100) * total);
-}
-
-/** Pods of an old template that may go now: those that are of no use anyway, and others within maxUnavailable. Models rollingUpdate without surge. */
-function outdated(sync: Sync): readonly Pod[] {
-  const { ds, nodes, pods, hash, unixUs } = sync;
-  const strategy = ds.spec.updateStrategy;
-  if (strategy?.type === 'OnDelete') return [];
-  const wanted = nodes.filter((node) => nodeShouldRunDaemonPod(ds, node).starts);
-  const most = Math.max(1, scaled(strategy?.rollingUpdate?.maxUnavailable, wanted.length));
-  const names = new Set([...pods.keys(), ...wanted.map(({ metadata }) => metadata.name ?? '')]);
-  const useless: Pod[] = [];
-  const candidates: Pod[] = [];
-  let unavailable = 0;
-  for (const name of [...names].sort()) {
-    const live = (pods.get(name) ?? []).filter((pod) => !pod.metadata.deletionTimestamp);
-    const [pod] = live;
-    const isUseful =
-      pod !== undefined && live.length === 1 && isPodAvailable(pod, ds.spec.minReadySeconds ?? 0, unixUs);
-    if (!isUseful) unavailable += 1;
-    if (pod === undefined || live.length > 1 || isUpdated(ds, pod, hash)) continue;
-    (isUseful ? candidates : useless).push(pod);
-  }
-  return [...useless, ...candidates.slice(0, Math.max(0, most - unavailable))];
 }
 
 interface Counts {
@@ -232,14 +199,15 @@ function statusActions(sync: Sync, isSeen: boolean): readonly Action[] {
 
 const NOTHING: Managed = { creates: [], deletes: [], events: [], failures: [] };
 
-/** Requests for Pods: what is missing or too much first, and only when nothing is, the next step to the new template. */
-function podBatches(sync: Sync, { creates, deletes }: Managed): readonly Batch[] {
+/** Missing and surplus Pods come first. The rolling update takes its next step only when there are none. */
+function podBatches(sync: Sync, managed: Managed): readonly Batch[] {
   const { ds, hash } = sync;
+  const { creates, deletes } =
+    managed.creates.length + managed.deletes.length > 0 ? managed : rollingUpdate(sync);
   const pods = creates.slice(0, BURST).map((node) => podFromTemplate(ds, templateFor(ds, hash, node)));
-  const gone = creates.length + deletes.length > 0 ? deletes : outdated(sync);
   return [
     ...slowStart(pods.map((pod) => createPod(ds, pod))),
-    { actions: gone.slice(0, BURST).map((pod) => deletePod(ds, pod)) },
+    { actions: deletes.slice(0, BURST).map((pod) => deletePod(ds, pod)) },
   ];
 }
 
@@ -292,10 +260,14 @@ function syncDaemonSet(key: string, ds: DaemonSet, owned: OwnedPods, view: View<
 export function reconcile(key: string, view: View<DaemonSetMemory>): Plan {
   const ds = cacheOf<DaemonSet>(view, 'daemonsets').get(key);
   if (ds === undefined || ds.metadata.deletionTimestamp) return NOTHING_TO_DO;
-  const { pods } = view.memory;
+  const { pods, revisions } = view.memory;
   const owned = ownedPods(pods, ds.metadata.uid ?? '');
-  const claims = claimActions(ds, ds.spec.selector, owned, pods.orphans);
+  const claims = [
+    ...adoptions(ds, 'controllerrevisions', revisions),
+    ...releases(ds, 'controllerrevisions', revisions),
+    ...claimActions(ds, ds.spec.selector, owned, pods.orphans),
+  ];
   return claims.length > 0
-    ? { batches: [{ actions: claims }], saw: ['Pods to adopt or to let go'] }
+    ? { batches: [{ actions: claims }], saw: ['Pods or revisions to adopt or release'] }
     : syncDaemonSet(key, ds, owned, view);
 }

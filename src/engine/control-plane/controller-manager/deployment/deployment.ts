@@ -2,13 +2,19 @@
 import { SortedMap } from '../../../../base/collections/sorted-map.ts';
 import { controllerOf } from '../../../../kube/api/owner-references.ts';
 import type { Deployment, ReplicaSet } from '../../../../kube/types/workload.ts';
-import { objectKey } from '../../../../kube/json/value.ts';
+import { type KubeObject, objectKey } from '../../../../kube/json/value.ts';
 import type { Controller, Observed } from '../../../client-go/controller.ts';
 import { type Change, type InformerSet, storeOf } from '../../../client-go/informer.ts';
 import { type ObjectChange, observeOwned, ownerOf } from '../owned-objects.ts';
+import { candidateOwners } from '../owner-watch.ts';
 import { type DeploymentMemory, reconcile } from './reconcile.ts';
 
 const KIND = 'Deployment';
+const OWN = {
+  kind: KIND,
+  informer: 'deployments',
+  selectorOf: (owner: KubeObject) => (owner as Deployment).spec.selector,
+};
 
 /** Only a Deployment that recreates waits for Pods to be gone. */
 function observePod(
@@ -30,7 +36,9 @@ function observe(memory: DeploymentMemory, change: Change, caches: InformerSet):
   if (change.type === 'synced') return { memory, keys: [] };
   if (change.informer === 'deployments') return { memory, keys: [change.key] };
   if (change.informer === 'replicasets') {
-    const { owned, keys } = observeOwned(memory.owned, change, KIND);
+    const { owned, keys } = observeOwned(memory.owned, change, OWN.kind, (orphan) =>
+      candidateOwners(OWN, orphan, caches),
+    );
     return { memory: { owned }, keys };
   }
   return change.informer === 'pods' ? observePod(memory, change, caches) : { memory, keys: [] };

@@ -2,10 +2,12 @@
 import { prefixEnd, type SortedMap } from '../../../../base/collections/sorted-map.ts';
 import { controllerOf } from '../../../../kube/api/owner-references.ts';
 import { isPodTerminal } from '../../../../kube/pods/pod-status.ts';
+import { podTemplateHash } from '../../../../kube/pods/pod-template-hash.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Deployment, ReplicaSet } from '../../../../kube/types/workload.ts';
-import { jsonEqual } from '../../../../kube/json/value.ts';
+import { jsonEqual, keyOf } from '../../../../kube/json/value.ts';
 import { cacheOf, NOTHING_TO_DO, type Plan, type View } from '../../../client-go/controller.ts';
+import { adoptions, releases } from '../owned-objects.ts';
 import {
   allReplicaSets,
   deleteReplicaSet,
@@ -64,9 +66,20 @@ export function reconcile(key: string, view: View<DeploymentMemory>): Plan {
     saw: [`${sumOf(list, availableOf)}/${replicasOf(d)} available, ${list.length} ReplicaSets`],
   };
   if (d.metadata.deletionTimestamp) return finish(draft, calculateStatus(d, list, newRs, view));
+  const { owned } = view.memory;
+  const claims = [...adoptions(d, 'replicasets', owned), ...releases(d, 'replicasets', owned)];
+  if (claims.length > 0) return { batches: [{ actions: claims }], saw: ['ReplicaSets to adopt or release'] };
   notePause(draft);
   if (d.spec.paused || isScaling(d, list)) return sync(draft);
+  if (newRs === undefined && isNameTaken(d, view))
+    return finish(draft, { ...d.status, collisionCount: (d.status?.collisionCount ?? 0) + 1 });
   return isRollingUpdate(d) ? rollingUpdate(draft) : recreate(draft, view);
+}
+
+/** Whether another ReplicaSet has the name of the next one. A higher `collisionCount` changes the hash. */
+function isNameTaken(d: Deployment, view: View<DeploymentMemory>): boolean {
+  const hash = podTemplateHash(d.spec.template, d.status?.collisionCount);
+  return cacheOf(view, 'replicasets').has(`${keyOf(d)}-${hash}`);
 }
 
 function planOf(draft: Draft, requeueAfterInUs?: number): Plan {

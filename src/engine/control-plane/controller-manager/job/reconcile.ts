@@ -149,7 +149,7 @@ export function reconcile(key: string, view: View<JobMemory>): Plan {
   const owned = ownedPods(pods, job.metadata.uid ?? '');
   const claims = job.metadata.deletionTimestamp
     ? []
-    : claimActions(job, job.spec.selector, owned, pods.orphans, [TRACKING_FINALIZER]);
+    : claimActions(job, job.spec.selector, owned, pods.orphans, { finalizers: [TRACKING_FINALIZER] });
   // Claims change who counts: what follows is seen when they have come back through the informer.
   if (claims.length > 0) return { batches: [{ actions: claims }], saw: ['Pods to adopt or to let go'] };
   return syncJob(buildSyncContext(key, job, view), expectationsMet(pods, key, view.nowUs));

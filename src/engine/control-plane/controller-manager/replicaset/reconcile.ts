@@ -52,7 +52,9 @@ function syncReplicaSet(
   const owned = ownedPods(view.memory, rs.metadata.uid ?? '');
   const wanted = rs.spec.replicas ?? 1;
   const deleting = Boolean(rs.metadata.deletionTimestamp);
-  const claims = deleting ? [] : claimActions(rs, rs.spec.selector, owned, view.memory.orphans);
+  const claims = deleting
+    ? []
+    : claimActions(rs, rs.spec.selector, owned, view.memory.orphans, { canAdopt: isPodActive });
   const seen = [`${owned.active}/${wanted} Pods, ${owned.ready} ready`];
   const met = expectationsMet(view.memory, key, view.nowUs);
   // Claims change who counts; what is missing or too much is seen when the claims have come back through the informer.
@@ -93,7 +95,10 @@ function manageReplicas(
   return [{ actions: victims.map((pod) => deletePod(rs, pod)) }];
 }
 
-/** Ranks each Pod by how many of its kind, those of sibling ReplicaSets included, run on its node. */
+/**
+ * Ranks each Pod by how many Pods of the same Deployment run on its node. A ReplicaSet without a controller has no
+ * related Pods upstream (getIndirectlyRelatedPods), so all its Pods have the same rank.
+ */
 function ranked(rs: ReplicaSet, owned: OwnedPods, view: View<OwnerMemory>): readonly RankedPod[] {
   const owner = controllerOf(rs);
   const onNode = new Map<string, number>();
@@ -103,8 +108,8 @@ function ranked(rs: ReplicaSet, owned: OwnedPods, view: View<OwnerMemory>): read
       if (node && isPodActive(pod)) onNode.set(node, (onNode.get(node) ?? 0) + 1);
     }
   };
-  countAll(owned.pods.values());
   if (owner !== undefined) {
+    countAll(owned.pods.values());
     const prefix = `${rs.metadata.namespace}/`;
     for (const [, other] of cacheOf<ReplicaSet>(view, 'replicasets').range(prefix, prefixEnd(prefix))) {
       if (other.metadata.uid !== rs.metadata.uid && controllerOf(other)?.uid === owner.uid)

@@ -14,7 +14,7 @@ import {
   type View,
 } from '../../../client-go/controller.ts';
 import { referenceTo } from '../../../client-go/event-recorder.ts';
-import type { OwnedObjects } from '../owned-objects.ts';
+import { adoptions, type OwnedObjects } from '../owned-objects.ts';
 import { expectationsMet, type OwnedPods, ownedPods, type OwnerMemory } from '../owned-pods.ts';
 import { CREATE, deleteMark } from '../expectation-marks.ts';
 import { claimActions, podPath } from '../pod-control.ts';
@@ -174,10 +174,11 @@ function stepFor(sync: Sync, pod: Pod | undefined, ordinal: number): Step {
   return { batches: [{ actions: claimOwners(sync, pod) }], blocks: false };
 }
 
-/** Deletes Pods beyond the wanted number, the highest first. Models processCondemned. */
+/** Deletes a surplus Pod. With OrderedReady, an unavailable one waits for those below it. Models processCondemned. */
 function stepDown(sync: Sync, pod: Pod, firstSick: Pod | undefined): Step {
   if (pod.metadata.deletionTimestamp) return { batches: [], blocks: true };
-  if (!isAlive(pod, sync) && pod !== firstSick) return { batches: [], blocks: true };
+  const isOrdered = sync.set.spec.podManagementPolicy !== 'Parallel';
+  if (isOrdered && !isAlive(pod, sync) && pod !== firstSick) return { batches: [], blocks: true };
   return {
     batches: [{ actions: claimOwners(sync, pod) }, { actions: [deleteAction(sync.set, pod)] }],
     blocks: true,
@@ -319,8 +320,16 @@ export function reconcile(key: string, view: View<StatefulSetMemory>): Plan {
   const { pods } = view.memory;
   const owned = ownedPods(pods, set.metadata.uid ?? '');
   const isDeleting = Boolean(set.metadata.deletionTimestamp);
-  const claims = isDeleting ? [] : claimActions(set, set.spec.selector, owned, pods.orphans);
-  if (claims.length > 0) return { batches: [{ actions: claims }], saw: ['Pods to adopt or to let go'] };
+  const claims = isDeleting
+    ? []
+    : [
+        ...adoptions(set, 'controllerrevisions', view.memory.revisions),
+        ...claimActions(set, set.spec.selector, owned, pods.orphans, {
+          canAdopt: (pod) => ordinalOf(set, pod) >= 0,
+        }),
+      ];
+  if (claims.length > 0)
+    return { batches: [{ actions: claims }], saw: ['Pods or revisions to adopt or release'] };
   return expectationsMet(pods, key, view.nowUs)
     ? syncStatefulSet(set, owned, view)
     : { batches: [], saw: ['waits until the cache shows what it asked for'] };

@@ -1,5 +1,6 @@
 /** The StatefulSet controller: Pods with names that stay, one after the other. */
 import { SortedMap } from '../../../../base/collections/sorted-map.ts';
+import { controllerOf } from '../../../../kube/api/owner-references.ts';
 import type { StatefulSet } from '../../../../kube/types/workload.ts';
 import { type KubeObject, objectKey } from '../../../../kube/json/value.ts';
 import type { Controller, Observed } from '../../../client-go/controller.ts';
@@ -7,7 +8,7 @@ import type { Change, InformerSet } from '../../../client-go/informer.ts';
 import { observeOwned } from '../owned-objects.ts';
 import { emptyMemory } from '../owned-pods.ts';
 import { lowerExpectations, expectPlan } from '../expectation-marks.ts';
-import { observeOwners, type OwnerKind } from '../owner-watch.ts';
+import { candidateOwners, observeOwners, type OwnerKind } from '../owner-watch.ts';
 import { reconcile, type StatefulSetMemory } from './reconcile.ts';
 
 const OWN: OwnerKind = {
@@ -30,9 +31,15 @@ function observe(
   caches: InformerSet,
 ): Observed<StatefulSetMemory> {
   if (change.type !== 'synced' && change.informer === 'controllerrevisions') {
-    // A revision is read when its set is looked at for another reason.
-    const { owned } = observeOwned(memory.revisions, change, OWN.kind);
-    return { memory: owned === memory.revisions ? memory : { ...memory, revisions: owned }, keys: [] };
+    const { owned, keys } = observeOwned(memory.revisions, change, OWN.kind, (orphan) =>
+      candidateOwners(OWN, orphan, caches),
+    );
+    // Only an orphan or its adoption wakes the set. Other revisions are read at its next sync.
+    const isOrphan = controllerOf(change.type === 'update' ? change.old : change.object) === undefined;
+    return {
+      memory: owned === memory.revisions ? memory : { ...memory, revisions: owned },
+      keys: isOrphan ? keys : [],
+    };
   }
   if (change.type === 'delete' && change.informer === 'persistentvolumeclaims')
     return { memory, keys: setsOf(change.object) };
