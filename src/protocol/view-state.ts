@@ -358,7 +358,7 @@ export interface ContainerRow {
   readonly restarts: number;
   readonly backoffUntilUs: number;
   /** Absent for an app container. */
-  readonly kind?: 'init' | 'sidecar';
+  readonly kind?: 'init' | 'sidecar' | 'ephemeral';
   readonly isReady?: true;
   readonly isPulling?: true;
   /** The length of the current CrashLoopBackOff. */

@@ -8,6 +8,8 @@ export const RELIST_TIMERS = {
   ended: 'container-ended',
   /** A container takes much more memory, as its cgroup tells; data: `POD-UID/CONTAINER-ID/BYTES`. */
   memory: 'memory-use',
+  /** A container with `measuredPaths` changed files; data: a `DiskUsage` as JSON. */
+  disk: 'disk-use',
   /** A container's log file has reached the size at which it is rotated; data: CONTAINER-ID. */
   log: 'log-size',
   /** The model throttles a container's shell loop; data: `POD-UID/CONTAINER-NAME`. */
@@ -42,17 +44,32 @@ export interface CriVolume {
   readonly skipsIfRootMatches?: boolean;
 }
 
-export interface CriContainerSpec {
+/** Bytes written, by the container's name for its writable layer and by path for volumes. */
+export interface DiskUsage {
+  readonly podUid: string;
+  readonly bytes: Readonly<Record<string, number>>;
+}
+
+export type HostPathType = 'Directory' | 'File' | 'Socket' | 'CharDevice' | 'BlockDevice';
+
+export interface CriResources {
+  /** cgroup memory limit; 0 or absent = none. */
+  readonly memoryLimitInBytes?: number;
+  /** cgroup quota of CPU time for each second of time; absent = none. */
+  readonly cpuLimitInCores?: number;
+  /** Not CRI: the Pod-level limit of the parent cgroup, which the Pod's containers share. */
+  readonly podMemoryLimitInBytes?: number;
+}
+
+export interface CriContainerSpec extends CriResources {
   readonly name: string;
   readonly image: string;
   readonly command: readonly string[];
   readonly args: readonly string[];
   readonly env: readonly (readonly [string, string])[];
   readonly attempt: number;
-  /** cgroup memory limit; 0 or absent = none. */
-  readonly memoryLimitInBytes?: number;
-  /** cgroup quota of CPU time for each second of time; absent = none. */
-  readonly cpuLimitInCores?: number;
+  /** Not CRI: volumes whose size the kubelet watches, along with the writable layer. Absent without a limit. */
+  readonly measuredPaths?: readonly string[];
   readonly workingDir?: string;
   /** Standard input stays open: a shell waits for what is typed. */
   readonly stdin?: boolean;
@@ -149,6 +166,19 @@ export type CriRequest =
       readonly container: string;
       readonly rotatedAs: string;
     }
+  /** Not CRI: the kubelet checks a path on the same disk, and creates it first if it is missing. */
+  | {
+      readonly method: 'CheckHostPath';
+      readonly id: number;
+      readonly path: string;
+      readonly create?: 'Directory' | 'File';
+    }
+  | {
+      readonly method: 'UpdateContainerResources';
+      readonly id: number;
+      readonly container: string;
+      readonly resources: CriResources;
+    }
   /** Not CRI: the kubelet writes to volumes on the same disk. */
   | { readonly method: 'WriteFiles'; readonly id: number; readonly files: readonly CriFile[] }
   /**
@@ -192,6 +222,9 @@ export type CriRequest =
       readonly attempt: number;
       readonly hostNetwork: boolean;
       readonly portMappings?: readonly CriPortMapping[];
+      readonly runtimeHandler?: string;
+      /** The memory limit of the Pod's cgroup. */
+      readonly memoryLimitInBytes?: number;
       /** Absent: the sandbox is called as the Pod is, and knows no name server. */
       readonly names?: CriDnsConfig;
       /** Not CRI: the ID that its pause container has already, where that was created by a call of its own. */
@@ -340,6 +373,7 @@ export type CriResponse =
   /** With id 0 nobody has asked: instead of that, every few seconds, who speaks CRI for a runtime tells a kubelet that it has gone. */
   | { readonly method: 'Status'; readonly id: number; readonly conditions: readonly CriCondition[] }
   | { readonly method: 'PortForwardData'; readonly id: number; readonly forwarded: ForwardedReply }
+  | { readonly method: 'CheckHostPath'; readonly id: number; readonly type: HostPathType | null }
   | { readonly method: 'done'; readonly id: number }
   | { readonly method: 'error'; readonly id: number; readonly code: string; readonly message: string };
 

@@ -154,6 +154,8 @@ export interface ProgramResult {
 export const PROGRAM_TIMERS = {
   /** Ports were opened or closed, or files below a root changed; data: JSON of `{listeners, files}`. */
   changed: 'changed',
+  /** Its container was resized; data: JSON of `{cpuLimitInCores, roomInBytes}`. */
+  resized: 'resized',
   /** SIGTERM, or the signal that its image names: it takes no new connections. */
   term: 'term',
   /** Somebody reads its cgroup; it rings `USAGE_TIMER` with what it has used. */

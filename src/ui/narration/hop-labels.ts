@@ -35,6 +35,8 @@ const CRI_WORDS: ReadonlyMap<string, string> = new Map([
   ['ListImages', 'List'],
   ['ExecSync', 'Exec'],
   ['WriteFiles', 'Files'],
+  ['CheckHostPath', 'Path'],
+  ['UpdateContainerResources', 'Resize'],
 ]);
 
 /** What comes back over the cluster's network: a code, or a refusal. */

@@ -21,6 +21,7 @@ import { podAutoscalerController } from './podautoscaler/podautoscaler.ts';
 import { podGcController } from './podgc/podgc.ts';
 import { policyStatusController } from './policy-status/policy-status.ts';
 import { pvProtectionController } from './pv-protection/pv-protection.ts';
+import { ephemeralVolumeController } from './ephemeral-volume/ephemeral-volume.ts';
 import { pvcProtectionController } from './pvc-protection/pvc-protection.ts';
 import { replicaSetController } from './replicaset/replicaset.ts';
 import { replicationController } from './replicationcontroller/replicationcontroller.ts';
@@ -108,6 +109,7 @@ export const controllers: readonly RegisteredController[] = [
   register(podAutoscalerController, 'horizontal-pod-autoscaler'),
   register(policyStatusController, 'validatingadmissionpolicy-status-controller'),
   register(tokenController, '', { component: 'tokens-controller' }),
+  register(ephemeralVolumeController, 'ephemeral-volume-controller', { component: 'ephemeral_volume' }),
 ];
 
 /** Whether the controller at a place of that list runs in this process. */

@@ -19,6 +19,7 @@ const QUEUES: Readonly<Record<string, string>> = lookupTable({
   endpoints: 'endpoint',
   endpointslice: 'endpoint_slice',
   endpointslicemirroring: 'endpoint_slice_mirroring',
+  'ephemeral-volume': 'ephemeral_volume',
   'garbage-collector': 'garbage_collector_attempt_to_delete',
   job: 'job',
   namespace: 'namespace',

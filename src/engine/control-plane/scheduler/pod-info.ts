@@ -1,6 +1,7 @@
 /** A Pod as the scheduler reckons with it: its requests in integers, worked out once. Models framework.PodInfo and component-helpers resource.PodRequests. */
 import { named } from '../../../base/graph/named-values.ts';
 import { milliValueOf, valueOf } from '../../../kube/notation/quantity.ts';
+import { hostPortsOf } from '../../../kube/pods/host-ports.ts';
 import type { Container, Pod } from '../../../kube/types/pod.ts';
 import { keyOf, type ResourceList } from '../../../kube/json/value.ts';
 import { type AffinityTerms, affinityTermsOf } from './affinity-terms.ts';
@@ -151,20 +152,6 @@ function withPodLevel(pod: Pod, sum: Resource): Resource {
     };
   }
   return overhead === undefined ? out : addResource(out, resourceOf(overhead));
-}
-
-/** `protocol/address/port` of each host port that the Pod takes. */
-export function hostPortsOf(pod: Pod): readonly string[] {
-  const ports: string[] = [];
-  const sidecars = (pod.spec.initContainers ?? []).filter(
-    (container) => container.restartPolicy === 'Always',
-  );
-  for (const container of [...sidecars, ...pod.spec.containers]) {
-    for (const { hostPort, hostIP, protocol } of container.ports ?? []) {
-      if (hostPort) ports.push(`${protocol || 'TCP'}/${hostIP || '0.0.0.0'}/${hostPort}`);
-    }
-  }
-  return ports;
 }
 
 /** `nginx` → `nginx:latest`. Models image_locality.go normalizedImageName. */

@@ -1,5 +1,5 @@
 /** CRI calls as Docker's API has them. Models core/docker_container.go, docker_sandbox.go, docker_image.go and naming.go of cri-dockerd, which were pkg/kubelet/dockershim. */
-import type { CriRequest } from '../../wires/cri.ts';
+import type { CriRequest, CriResources } from '../../wires/cri.ts';
 import type { DockerRequest } from '../../wires/docker.ts';
 
 /** Whose sandbox it is, as its checkpoint on the node's disk says. */
@@ -46,9 +46,13 @@ export function createPause(call: Call<'RunPodSandbox'>): DockerCall {
 
 export const startContainerCall = (container: string): DockerCall => post(`/containers/${container}/start`);
 
+const dockerResources = ({ memoryLimitInBytes = 0, cpuLimitInCores = 0 }: CriResources) => ({
+  ...(memoryLimitInBytes > 0 ? { Memory: memoryLimitInBytes } : {}),
+  ...(cpuLimitInCores > 0 ? { CpuPeriod: 100_000, CpuQuota: Math.round(cpuLimitInCores * 100_000) } : {}),
+});
+
 function createContainer({ sandbox, spec }: Call<'CreateContainer'>, pod: Checkpoint): DockerCall {
   const { name, image, command, args, env, attempt, mounts = [], workingDir } = spec;
-  const { memoryLimitInBytes = 0, cpuLimitInCores = 0 } = spec;
   return post(`/containers/create?name=${nameOf(name, pod, attempt)}`, {
     Image: image,
     ...(command.length > 0 ? { Entrypoint: command } : {}),
@@ -62,8 +66,7 @@ function createContainer({ sandbox, spec }: Call<'CreateContainer'>, pod: Checkp
       ),
       NetworkMode: `container:${sandbox}`,
       IpcMode: `container:${sandbox}`,
-      ...(memoryLimitInBytes > 0 ? { Memory: memoryLimitInBytes } : {}),
-      ...(cpuLimitInCores > 0 ? { CpuPeriod: 100_000, CpuQuota: Math.round(cpuLimitInCores * 100_000) } : {}),
+      ...dockerResources(spec),
     },
   });
 }
@@ -129,6 +132,10 @@ export function dockerRequestOf(call: CriRequest, pod: Checkpoint = NOBODY): Doc
       return get(`/containers/${call.container}/json`);
     case 'Interrupt':
       return { method: 'DELETE', path: `/exec/${call.call}`, body: null };
+    case 'UpdateContainerResources':
+      return post(`/containers/${call.container}/update`, dockerResources(call.resources));
+    case 'CheckHostPath':
+      return get('/volumes');
     case 'WriteFiles':
       return { method: 'PUT', path: '/volumes', body: null };
   }

@@ -5,7 +5,7 @@ import { callFor, withContainerView, withPod } from './cri-calls.ts';
 import { dial } from './dialer.ts';
 import { podEvent } from './events.ts';
 import { targetOf } from './handlers.ts';
-import { containerSpec } from './pod-status.ts';
+import { containerSpec, isLongRunning } from './pod-status.ts';
 import type { ContainerView, CriPurpose, Env, KubeletState, PodWorker } from './types.ts';
 
 /** No container gets less than this between SIGTERM and SIGKILL. */
@@ -79,7 +79,7 @@ export function beginKill(
 function isItsTurn(worker: PodWorker, view: ContainerView): boolean {
   if (view.kind !== 'sidecar' || worker.step.at !== 'kill') return true;
   const at = worker.containers.indexOf(view);
-  return worker.containers.every((other, i) => i <= at || other.kind === 'init' || other.ending === null);
+  return worker.containers.every((other, i) => i <= at || !isLongRunning(other) || other.ending === null);
 }
 
 function remainingSeconds({ ending }: ContainerView, nowUs: number): number {

@@ -1,16 +1,18 @@
 /** Which container is to be started next, and what it is started with. Models kuberuntime_manager.go computePodActions and doBackOff. */
 import { formatDurationUs } from '../../../base/go/duration.ts';
-import { milliValueOf, valueOf } from '../../../kube/notation/quantity.ts';
 import type { CriContainerSpec, CriImage } from '../../wires/cri.ts';
+import { criResourcesOf } from './cgroups.ts';
 import { withContainerView, withPod } from './cri-calls.ts';
 import { variablesOf } from './environment.ts';
 import { podEvent } from './events.ts';
 import { expandVariables } from './handlers.ts';
 import { kwokContainerMode } from './kwok.ts';
-import { containerSpec, isInitialized, restartsAfter } from './pod-status.ts';
+import { containerSpec, isInit, isInitialized, restartsAfter } from './pod-status.ts';
+import { resizeNeedsRestart } from './resize.ts';
+import { measuredPathsOf } from './storage-limits.ts';
 import { criSecurityOf } from './security-context.ts';
 import type { ContainerView, Env, KubeletState, PodWorker } from './types.ts';
-import { directoryOf, mountsOf } from './volume-files.ts';
+import { mountsOf } from './volume-files.ts';
 import { writableVolumesOf } from './volume-permissions.ts';
 
 const BACKOFF_IN_US = 10_000_000;
@@ -34,6 +36,8 @@ export function reasonToReplace(
   const failed = (kind: string) => view.probes.some((probe) => probe.kind === kind && probe.result === false);
   if (view.image !== '' && view.image !== image)
     return { why: `Container ${view.name} definition changed`, restart: true, graceInSeconds: podGrace };
+  if (resizeNeedsRestart(worker, view))
+    return { why: `Container ${view.name} resize requires restart`, restart: true, graceInSeconds: podGrace };
   const restart = restartsAfter(worker, view, 137);
   if (failed('liveness'))
     return {
@@ -52,8 +56,11 @@ export function reasonToReplace(
 /** The next container that the sync has to start, or undefined. Init containers go one by one, and before all others. */
 export function nextContainer(worker: PodWorker): ContainerView | undefined {
   const untried = (view: ContainerView) => !worker.tried.includes(view.name) && mayRestart(worker, view);
+  // An ephemeral container also starts while an init container is stuck, so that it can be debugged.
+  const ephemeral = worker.containers.find((view) => view.kind === 'ephemeral' && untried(view));
+  if (ephemeral) return ephemeral;
   for (const view of worker.containers) {
-    if (view.kind === 'main') continue;
+    if (!isInit(view)) continue;
     if (view.kind === 'sidecar' && view.live?.state === 'EXITED' && untried(view)) return view;
     if (!isInitialized(view)) return untried(view) ? view : undefined;
   }
@@ -123,10 +130,12 @@ export function criSpec(
   if ('error' in variables) return variables;
   const security = env.config.isPlayed ? {} : criSecurityOf(worker.pod, spec, image?.user);
   if ('error' in security) return security;
-  const volumes = writableVolumesOf(worker.pod, (name) => directoryOf(worker, name));
+  const volumes = writableVolumesOf(worker, env);
   const byName = new Map(variables.env);
   const expanded = (words: readonly string[] = []) => words.map((word) => expandVariables(word, byName));
-  const { mounts, files } = mountsOf(worker, spec, byName);
+  const mounted = mountsOf(worker, spec, byName, env);
+  if ('error' in mounted) return mounted;
+  const { mounts, files } = mounted;
   return {
     name: view.name,
     image: spec.image ?? '',
@@ -134,10 +143,8 @@ export function criSpec(
     args: expanded(spec.args),
     env: variables.env,
     attempt: view.live === null ? 0 : view.restarts + 1,
-    memoryLimitInBytes: valueOf(spec.resources?.limits?.['memory']),
-    ...(spec.resources?.limits?.['cpu'] === undefined
-      ? {}
-      : { cpuLimitInCores: milliValueOf(spec.resources.limits['cpu']) / 1000 }),
+    ...criResourcesOf(worker.pod, spec),
+    ...measuredPathsOf(worker),
     mounts,
     files,
     ...security,

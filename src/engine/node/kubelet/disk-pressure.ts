@@ -7,10 +7,9 @@ import { parseImageReference } from '../../../kube/notation/image-reference.ts';
 import { EVICTION_DISK_IN_BYTES } from '../../../kube/pods/node-resources.ts';
 import { timeText } from '../../../kube/notation/time.ts';
 import type { CriResponse } from '../../wires/cri.ts';
-import { isCritical } from './admission.ts';
 import { call } from './cri-calls.ts';
 import { nodeEvent } from './events.ts';
-import { endPod, MONITORING_IN_US, type Sync, TRANSITION_IN_US } from './eviction.ts';
+import { endPod, isEvictable, MONITORING_IN_US, type Sync, TRANSITION_IN_US } from './eviction.ts';
 import type { Env, KubeletState, PodWorker } from './types.ts';
 
 /** It looks so often whether an evicted Pod is gone, and waits no longer for it than this. */
@@ -32,9 +31,7 @@ function withPressure(state: KubeletState, isShort: boolean, env: Env): KubeletS
   context.comeForward();
   context.note(isShort ? 'kubelet.disk-pressure' : 'kubelet.disk-calm', { node: config.node });
   const disk = { isShort, since: timeText(context.nowUs, context.epochSeconds) };
-  const reason = isShort ? 'NodeHasDiskPressure' : 'NodeHasNoDiskPressure';
-  const next = stateWith(state, { disk, agent: { ...state.agent, statusDue: true } });
-  return nodeEvent(next, 'Normal', reason, `Node ${config.node} status is now: ${reason}`, env);
+  return stateWith(state, { disk, agent: { ...state.agent, statusDue: true } });
 }
 
 export const clearDiskPressure = (state: KubeletState, env: Env): KubeletState =>
@@ -88,8 +85,7 @@ function ranksBefore(a: PodWorker, b: PodWorker): boolean {
 function nextToEvict(state: KubeletState): PodWorker | undefined {
   let first: PodWorker | undefined;
   for (const worker of state.pods.values()) {
-    const isActive = !worker.terminated && worker.evicted === null && !worker.value.startsWith('Terminat');
-    if (isActive && !isCritical(worker.pod) && (!first || ranksBefore(worker, first))) first = worker;
+    if (isEvictable(worker) && (!first || ranksBefore(worker, first))) first = worker;
   }
   return first;
 }
@@ -109,5 +105,5 @@ export function reclaimDisk(state: KubeletState, answer: CriResponse, env: Env, 
   if (first === undefined) return next;
   context.comeForward();
   context.timer({ name: 'disk', afterInUs: CLEANUP_POLL_IN_US, data: `${first.uid} ${context.nowUs}` });
-  return endPod(next, first, { reason: 'Evicted', message: MESSAGE }, env, sync);
+  return endPod(next, first, { reason: 'Evicted', message: MESSAGE, disruption: MESSAGE }, env, sync);
 }

@@ -30,6 +30,10 @@ export function draftOf(s: KubeletState): Draft<KubeletState> {
     garbage: s.garbage,
     logs: s.logs,
     agent: s.agent,
+    node: s.node,
+    isCordoned: s.isCordoned,
+    isRestarted: s.isRestarted,
+    reboots: s.reboots,
   };
   if (s.disk !== undefined) draft.disk = s.disk;
   if (s.mirrors !== undefined) draft.mirrors = s.mirrors;
@@ -57,7 +61,10 @@ export function draftOfWorker(w: PodWorker): Draft<PodWorker> {
     files: w.files,
     mountsSinceUs: w.mountsSinceUs,
     mountRetryInUs: w.mountRetryInUs,
-    mountDeadlineUs: w.mountDeadlineUs,
+    lookups: w.lookups,
+    diskUsage: w.diskUsage,
+    pendingResize: w.pendingResize,
+    resizing: w.resizing,
     containers: w.containers,
     startTime: w.startTime,
     rejected: w.rejected,
@@ -87,6 +94,7 @@ export function draftOfView(v: ContainerView): Draft<ContainerView> {
     ending: v.ending,
     isReplaced: v.isReplaced,
     usesInBytes: v.usesInBytes,
+    actuated: v.actuated,
   };
 }
 

@@ -3,6 +3,13 @@ import { type EventSpec, recordEvent, referenceTo } from '../../client-go/event-
 import { draftOf } from './draft.ts';
 import type { Env, KubeletState, PodWorker } from './types.ts';
 
+const FIELDS = {
+  init: 'spec.initContainers',
+  sidecar: 'spec.initContainers',
+  main: 'spec.containers',
+  ephemeral: 'spec.ephemeralContainers',
+} as const;
+
 /** Records an Event on a Pod, or on one of its containers. */
 export function podEvent(
   state: KubeletState,
@@ -15,7 +22,7 @@ export function podEvent(
 ): KubeletState {
   const reference = referenceTo({ apiVersion: 'v1', kind: 'Pod', metadata: worker.pod.metadata });
   const view = worker.containers.find((c) => c.name === container);
-  const field = view && view.kind !== 'main' ? 'spec.initContainers' : 'spec.containers';
+  const field = FIELDS[view?.kind ?? 'main'];
   const { kind, namespace, name, uid, apiVersion, resourceVersion } = reference;
   const object =
     container === ''

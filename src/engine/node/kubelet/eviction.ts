@@ -6,8 +6,9 @@ import { stateWith } from './draft.ts';
 import { EVICTION_MEMORY_IN_BYTES } from '../../../kube/pods/node-resources.ts';
 import { parseQuantity, quantityText, valueOf } from '../../../kube/notation/quantity.ts';
 import { timeText } from '../../../kube/notation/time.ts';
+import { isCritical } from './admission.ts';
 import { withContainerView, withPod } from './cri-calls.ts';
-import { podEvent } from './events.ts';
+import { nodeEvent, podEvent } from './events.ts';
 import { containerSpec } from './pod-status.ts';
 import type { Env, KubeletState, PodWorker } from './types.ts';
 
@@ -16,6 +17,13 @@ export const MONITORING_IN_US = 10_000_000;
 export const TRANSITION_IN_US = 300_000_000;
 
 export type Sync = (state: KubeletState, uid: string, env: Env) => KubeletState;
+
+/** Critical and static Pods are never evicted. */
+export const isEvictable = (worker: PodWorker): boolean =>
+  worker.counted &&
+  worker.evicted === null &&
+  !worker.value.startsWith('Terminat') &&
+  !isCritical(worker.pod);
 
 const bytesText = (bytes: number) => quantityText(parseQuantity(`${Math.round(bytes / 1024)}Ki`));
 
@@ -49,7 +57,8 @@ function excessOf(worker: PodWorker): number {
 
 function ranksBefore(a: PodWorker, b: PodWorker): boolean {
   const [excessA, excessB] = [excessOf(a), excessOf(b)];
-  if (excessA > 0 !== excessB > 0) return excessA > 0;
+  // Small usage is not tracked, but it exceeds a request of zero.
+  if (excessA >= 0 !== excessB >= 0) return excessA >= 0;
   const priority = (a.pod.spec.priority ?? 0) - (b.pod.spec.priority ?? 0);
   return priority === 0 ? excessA > excessB : priority < 0;
 }
@@ -72,8 +81,7 @@ export function watchMemory(state: KubeletState, env: Env, sync: Sync): KubeletS
   let first: PodWorker | undefined;
   for (const worker of state.pods.values()) {
     used += usedBy(worker);
-    if (worker.evicted === null && usedBy(worker) > 0 && (!first || ranksBefore(worker, first)))
-      first = worker;
+    if (isEvictable(worker) && (!first || ranksBefore(worker, first))) first = worker;
   }
   const available = config.allocatable.memoryInBytes + (config.keptBackInBytes ?? 0) - used;
   if (available >= EVICTION_MEMORY_IN_BYTES) return state;
@@ -82,9 +90,10 @@ export function watchMemory(state: KubeletState, env: Env, sync: Sync): KubeletS
   const pressureSince = state.agent.pressureSince || timeText(context.nowUs, context.epochSeconds);
   const statusDue = state.agent.statusDue || state.agent.pressureSince === '';
   const next = stateWith(state, { agent: { ...state.agent, pressureSince, statusDue } });
-  return first
-    ? endPod(next, first, { reason: 'Evicted', message: messageOf(first, available) }, env, sync)
-    : next;
+  const told = nodeEvent(next, 'Warning', 'EvictionThresholdMet', 'Attempting to reclaim memory', env);
+  if (first === undefined) return told;
+  const message = messageOf(first, available);
+  return endPod(told, first, { reason: 'Evicted', message, disruption: message }, env, sync);
 }
 
 export function clearMemoryPressure(state: KubeletState, { context }: Env): KubeletState {
@@ -102,7 +111,7 @@ export function endPod(
   const told = podEvent(
     state,
     worker,
-    evicted.reason === 'Evicted' ? 'Warning' : 'Normal',
+    evicted.reason === 'DeadlineExceeded' ? 'Normal' : 'Warning',
     evicted.reason,
     evicted.message ?? '',
     env,

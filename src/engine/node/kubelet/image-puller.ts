@@ -5,6 +5,7 @@ import { containerSpec } from './pod-status.ts';
 import { callFor, withContainerView, withPod } from './cri-calls.ts';
 import { podEvent } from './events.ts';
 import { moveWorker } from './pod-worker.chart.ts';
+import { lookUp } from './references.ts';
 import type { CriImage } from '../../wires/cri.ts';
 import type { Env, KubeletState, PodWorker, PullRequest } from './types.ts';
 
@@ -58,6 +59,20 @@ function refuse(
 export function retryInUs(worker: PodWorker, { context }: Env): number {
   const later = Math.round(10_000_000 * (1 + 0.5 * context.random.next()));
   return worker.retryInUs === 0 ? later : Math.min(worker.retryInUs, later);
+}
+
+/** Warns, once per sync that starts containers, of pull secrets that do not exist. Models getPullSecretsForPod. */
+export function warnOfPullSecrets(state: KubeletState, worker: PodWorker, env: Env): KubeletState {
+  const { metadata, spec } = worker.pod;
+  if (spec.imagePullSecrets === undefined || worker.tried.length > 1) return state;
+  const missing = spec.imagePullSecrets.flatMap(({ name }) =>
+    name && 'missing' in lookUp(state, metadata.namespace ?? 'default', { kind: 'secrets', name })
+      ? [name]
+      : [],
+  );
+  if (missing.length === 0) return state;
+  const message = `Unable to retrieve some image pull secrets (${missing.join(', ')}); attempting to pull the image may not succeed.`;
+  return podEvent(state, worker, 'Warning', 'FailedToRetrieveImagePullSecret', message, env);
 }
 
 /** The image's name cannot be read: nothing to pull. */

@@ -49,11 +49,15 @@ import {
 import { onMirrorAnswer, reconcileMirror, showMirrors } from './mirror-pods.ts';
 import { containerStopped, relist } from './pleg.ts';
 import { onCleanedUp } from './pod-kill.ts';
-import { onChange } from './pod-source.ts';
+import { recordCordon } from './node-events.ts';
+import { onChange, retryAdmission } from './pod-source.ts';
 import { onHook, onMountPoll, syncPod } from './pod-worker.ts';
 import { podWorkerChart } from './pod-worker.chart.ts';
 import { closeTunnel, onTunnelFrame, servePortForward } from './port-forward-server.ts';
 import { onProbeTick } from './prober.ts';
+import { retryResizes } from './resize.ts';
+import { enforceStorageLimits, noteDiskUsage } from './storage-limits.ts';
+import { onObjectAnswer } from './volume-lookups.ts';
 import { onDial, onRuntimeAnswer, runtimeLost } from './runtime-answers.ts';
 import { mirrorsOf, onManifestChange, runManifests } from './static-pods.ts';
 import { asksForStats, serveStats } from './stats-server.ts';
@@ -90,8 +94,11 @@ function boot(state: KubeletState, env: Env): KubeletState {
   return relist(next, env);
 }
 
-function start(config: KubeletConfig, disk: KubeletState['manifests'], context: Context): KubeletState {
-  const manifests = disk ?? config.manifests;
+/** What outlives the kubelet's process. */
+type Disk = Pick<KubeletState, 'manifests' | 'reboots'>;
+
+function start(config: KubeletConfig, disk: Disk | undefined, context: Context): KubeletState {
+  const manifests = disk?.manifests ?? config.manifests;
   const pods = { name: 'pods', path: '/api/v1/pods', fieldSelector: `spec.nodeName=${config.node}` };
   const nodes = { name: 'nodes', path: '/api/v1/nodes', fieldSelector: `metadata.name=${config.node}` };
   const services = { name: 'services', path: '/api/v1/services' };
@@ -133,8 +140,12 @@ function start(config: KubeletConfig, disk: KubeletState['manifests'], context: 
       nodeUid: '',
       statusDue: false,
     },
+    node: null,
+    isCordoned: false,
+    isRestarted: disk !== undefined,
+    reboots: disk?.reboots ?? 0,
     ...(manifests ? { mirrors: mirrorsOf(manifests, { config, context }) } : {}),
-    ...(disk ? { manifests: disk } : {}),
+    ...(disk?.manifests ? { manifests: disk.manifests } : {}),
   };
   const env = { config, context };
   return boot(context.isDiskFull ? expectFullDisk(state, env) : state, env);
@@ -156,6 +167,7 @@ function onOutcome(
   const uid = (purpose['uid'] as string | undefined) ?? '';
   if (purpose.for.startsWith('status-')) return onStatusAnswer(state, uid, outcome, env);
   if (purpose.for === 'token') return onTokenAnswer(state, uid, outcome, env);
+  if (purpose.for === 'volume') return onObjectAnswer(state, uid, purpose['key'] as string, outcome, env);
   if (purpose.for.startsWith('mirror-'))
     return onMirrorAnswer(state, purpose.for, purpose['key'] as string, outcome, env);
   if (purpose.for.startsWith('node-')) {
@@ -231,10 +243,15 @@ const TIMERS = new Map<string, TimerHandler>([
   ['lease', (state, _, env) => renewLease(state, env)],
   ['node-status', (state, _, env) => periodicReport(state, env)],
   ['node-status-soon', (state, _, env) => (state.agent.statusDue ? reportStatus(state, env) : state)],
+  ['cordon', (state, _, env) => recordCordon(state, env)],
+  ['admit', retryAdmission],
+  ['resize', (state, _, env) => retryResizes(state, env, syncPod)],
   ['register', (state, _, env) => register(state, env)],
   ['pleg', (state, _, env) => relist(state, env)],
   [RELIST_TIMERS.ended, containerStopped],
   [RELIST_TIMERS.memory, noteMemory],
+  [RELIST_TIMERS.disk, noteDiskUsage],
+  ['storage-limits', (state, uid, env) => enforceStorageLimits(state, uid, env, syncPod)],
   [RELIST_TIMERS.log, noteLongLog],
   [RELIST_TIMERS.throttled, reportThrottling],
   ['rotate-log', rotateLog],
@@ -335,9 +352,10 @@ export function createKubelet(config: KubeletConfig): Part<KubeletState> {
     title: config.node,
     machine: config.machine,
     watchesDisk: true,
-    start: (disk, context) => start(config, disk as KubeletState['manifests'], context),
+    start: (disk, context) => start(config, disk as Disk | undefined, context),
     handle: (state, delivery, context) => handle(state, delivery, { config, context }),
-    survive: ({ manifests }) => manifests,
+    survive: ({ manifests, reboots }): Disk => ({ manifests, reboots }),
+    afterPowerCut: (disk): Disk => ({ ...(disk as Disk), reboots: (disk as Disk).reboots + 1 }),
     viewState: (state, nowUs) => kubeletViewState(config, state, nowUs),
     charts: [podWorkerChart.picture],
   };

@@ -20,7 +20,14 @@ function bare({ name, image, ports, resources, restartPolicy }: Container): Cont
 
 /** What is left of a Pod for a node that only pretends to run it. */
 export function kwokPod(pod: Pod): Pod {
-  const { volumes: _volumes, readinessGates: _gates, ...spec } = pod.spec;
+  const {
+    volumes: _volumes,
+    readinessGates: _gates,
+    runtimeClassName: _class,
+    imagePullSecrets: _secrets,
+    ephemeralContainers: _ephemeral,
+    ...spec
+  } = pod.spec;
   return {
     ...pod,
     spec: {

@@ -6,12 +6,12 @@ import { nodeResources } from '../../../kube/pods/node-resources.ts';
 import { isReady, readyCondition } from '../../../kube/api/ready-condition.ts';
 import { microTimeText, timeText } from '../../../kube/notation/time.ts';
 import type { Lease, Node, NodeStatus } from '../../../kube/types/node.ts';
-import type { Condition } from '../../../kube/json/value.ts';
+import type { Condition, ResourceList } from '../../../kube/json/value.ts';
 import { type ClientEvent, request } from '../../client-go/client.ts';
 import { type Change, startInformers } from '../../client-go/informer.ts';
 import { stateWith } from './draft.ts';
-import { nodeEvent } from './events.ts';
 import { kwokNodeConditions } from './kwok.ts';
+import { recordStart, recordStatusChanges } from './node-events.ts';
 import type { Env, KubeletState } from './types.ts';
 
 export const VERSION = 'v1.36.3';
@@ -92,12 +92,18 @@ function machineId(node: string): string {
   return h.toString(16).padStart(8, '0').repeat(4);
 }
 
+/** The extended resources that somebody has added to the Node's capacity. All of each is allocatable. */
+const extendedResources = (node: Node | null): ResourceList =>
+  Object.fromEntries(Object.entries(node?.status?.capacity ?? {}).filter(([name]) => name.includes('/')));
+
 function statusOf(state: KubeletState, env: Env): NodeStatus {
   const { config } = env;
   const uuid = (what: string) =>
     machineId(`${config.node}/${what}`).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+  const { capacity, allocatable } = nodeResources(config.allocatable, config.keptBackInBytes);
   return {
-    ...nodeResources(config.allocatable, config.keptBackInBytes),
+    capacity,
+    allocatable: { ...allocatable, ...extendedResources(state.node) },
     conditions: config.isPlayed ? kwokNodeConditions(conditions(state, env)) : conditions(state, env),
     addresses: [
       { type: 'InternalIP', address: config.address ?? '192.0.2.10' },
@@ -107,7 +113,7 @@ function statusOf(state: KubeletState, env: Env): NodeStatus {
     nodeInfo: {
       machineID: machineId(config.node),
       systemUUID: uuid('system'),
-      bootID: uuid('boot'),
+      bootID: uuid(state.reboots === 0 ? 'boot' : `${state.reboots}/boot`),
       kernelVersion: '6.1.0-40-amd64',
       osImage: 'Debian GNU/Linux 12 (bookworm)',
       containerRuntimeVersion: config.runtimeVersion ?? 'containerd://2.1.4',
@@ -161,13 +167,23 @@ export function setReady(state: KubeletState, ready: boolean, { context }: Env):
   });
 }
 
-/** Somebody else called the node silent: the next look at its status finds that this is not so. */
-export function onNodeChange(state: KubeletState, change: Change, { context }: Env): KubeletState {
+/** Follows changes to the Node. The next status check corrects an Unknown status and notices a cordon. */
+export function onNodeChange(state: KubeletState, change: Change, { config, context }: Env): KubeletState {
   if (change.type !== 'update') return state;
-  const told = readyCondition(change.object as unknown as Node)?.status;
-  if (told !== 'Unknown') return state;
-  const readySince = timeText(context.nowUs, context.epochSeconds);
-  return stateWith(state, { agent: { ...state.agent, readySince, statusDue: true } });
+  const node = change.object as unknown as Node;
+  const next = stateWith(state, { node });
+  if ((node.spec.unschedulable === true) !== state.isCordoned && !config.isPlayed) {
+    const afterInUs = STATUS_TICK_IN_US - (context.nowUs % STATUS_TICK_IN_US);
+    context.timer({ name: 'cordon', afterInUs, periodic: true, background: true });
+  }
+  if (readyCondition(node)?.status === 'Unknown') {
+    const readySince = timeText(context.nowUs, context.epochSeconds);
+    return stateWith(next, { agent: { ...state.agent, readySince, statusDue: true } });
+  }
+  const isStale = Object.entries(extendedResources(node)).some(
+    ([name, amount]) => node.status?.allocatable?.[name] !== amount,
+  );
+  return isStale ? stateWith(next, { agent: { ...state.agent, statusDue: true } }) : next;
 }
 
 /** Tries to make the Node object; one that exists is taken over. */
@@ -274,10 +290,11 @@ export function reportStatus(state: KubeletState, env: Env): KubeletState {
     purpose: { for: 'node-patch' },
     subject: `nodes/${env.config.node}`,
   };
-  return stateWith(state, {
+  const next = stateWith(state, {
     heartbeat: request(state.heartbeat, env.context, spec),
     agent: { ...state.agent, statusDue: false },
   });
+  return recordStatusChanges(next, body.status, env);
 }
 
 /** The long period between reports when nothing changes. */
@@ -300,6 +317,7 @@ function registered(state: KubeletState, node: Node, existed: boolean, env: Env)
   const calmFor = (type: string) =>
     node.status?.conditions?.find((c) => c.type === type && c.status === 'False')?.lastTransitionTime;
   let next: KubeletState = stateWith(state, {
+    node,
     agent: {
       ...state.agent,
       phase: 'registered',
@@ -312,7 +330,7 @@ function registered(state: KubeletState, node: Node, existed: boolean, env: Env)
   });
   next = stateWith(next, { informers: startInformers(next.informers, context) });
   armStatus(env, 'node-status', context.random.between(REPORT_IN_US / 2, REPORT_IN_US));
-  if (!env.config.isPlayed) next = nodeEvent(next, 'Normal', 'Starting', 'Starting kubelet.', env);
+  next = recordStart(next, statusOf(next, env), existed, env);
   next = askForLease(next, env);
   if (existed) next = reportStatus(next, env);
   return next;

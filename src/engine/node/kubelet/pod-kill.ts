@@ -1,11 +1,12 @@
 /** The end of a Pod: TerminatingPod stops containers and sandbox, TerminatedPod cleans up. Models kubelet.go SyncTerminatingPod and SyncTerminatedPod. */
 import { stateWith } from './draft.ts';
 import type { CriResponse } from '../../wires/cri.ts';
-import { podRequests } from './admission.ts';
+import { countRequests } from './admission.ts';
 import { advanceKill, beginKill, onEndingAnswer, shortenKill } from './container-kill.ts';
 import { callFor, withContainerView, withPod } from './cri-calls.ts';
 import { podStatus } from './pod-status.ts';
 import { moveWorker } from './pod-worker.chart.ts';
+import { expectFreeResources } from './resize.ts';
 import { enqueue, setStatus } from './status-manager.ts';
 import type { CriPurpose, Env, KubeletState, PodWorker } from './types.ts';
 
@@ -76,6 +77,7 @@ function sandboxStopped(state: KubeletState, worker: PodWorker, env: Env): Kubel
   const dead = moveWorker({ ...worker, sandbox, step: { at: 'cleanup' } }, 'terminated', env);
   // Its room is free from here on (pod_workers.go completeTerminating): the scheduler sees the last status and sends the next Pod at once.
   const freed = release(state, dead);
+  expectFreeResources(freed, env);
   const told = setStatus(freed, freed.pods.get(worker.uid) ?? dead, podStatus(dead, env, true), env);
   env.context.timer({
     name: `cleanup/${worker.uid}`,
@@ -118,11 +120,7 @@ export function onCleanedUp(state: KubeletState, uid: string, env: Env): Kubelet
 /** Gives back what the Pod had of the node. */
 export function release(state: KubeletState, worker: PodWorker): KubeletState {
   if (!worker.counted) return withPod(state, worker);
-  const { milliCpu, memoryInBytes } = podRequests(worker.pod);
-  const next = stateWith(state, {
-    milliCpu: state.milliCpu - milliCpu,
-    memoryInBytes: state.memoryInBytes - memoryInBytes,
-  });
+  const next = countRequests(state, worker.pod, -1);
   return withPod(next, { ...worker, counted: false });
 }
 

@@ -1,10 +1,10 @@
 /** One Pod in the kubelet's view state. Fields that do not apply are left out, to keep large clusters cheap. */
 import { memoizeByIdentity } from '../../../base/collections/memo.ts';
 import type { ContainerRow, PodRow, ProbeRow } from '../../../protocol/view-state.ts';
-import { containerSpec, isReady, isStarted, phaseOf } from './pod-status.ts';
+import { containerSpec, isInit, isLongRunning, isReady, isStarted, phaseOf } from './pod-status.ts';
 import type { ContainerView, PodWorker, ProbeState } from './types.ts';
-import { directoryOf } from './volume-files.ts';
 import { textOf } from './volume-permissions.ts';
+import { ownDirectoryOf } from './volume-plugins.ts';
 
 const SECOND = 1_000_000;
 const FILES_PER_VOLUME_MAX = 3;
@@ -21,7 +21,7 @@ const isInitialized = (view: ContainerView): boolean =>
 
 /** `Init:1/2` or `Init:CrashLoopBackOff`; undefined once all init containers are done. */
 function initText(worker: PodWorker): string | undefined {
-  const init = worker.containers.filter((view) => view.kind !== 'main');
+  const init = worker.containers.filter(isInit);
   const current = init.find((view) => !isInitialized(view));
   if (current === undefined) return undefined;
   const text = containerText(current);
@@ -79,9 +79,10 @@ function containerRow(worker: PodWorker, view: ContainerView): ContainerRow {
 }
 
 function configMapFiles(worker: PodWorker): NonNullable<PodRow['files']> {
-  return (worker.pod.spec.volumes ?? []).flatMap(({ name, configMap }) => {
+  return (worker.pod.spec.volumes ?? []).flatMap((volume) => {
+    const { name, configMap } = volume;
     if (configMap === undefined) return [];
-    const directory = `${directoryOf(worker, name)}/`;
+    const directory = `${ownDirectoryOf(worker.uid, volume)}/`;
     return worker.files
       .filter(([path]) => path.startsWith(directory))
       .slice(0, FILES_PER_VOLUME_MAX)
@@ -95,7 +96,7 @@ function configMapFiles(worker: PodWorker): NonNullable<PodRow['files']> {
 export const podRow = memoizeByIdentity((worker: PodWorker): PodRow => {
   const hasFailed = Boolean(worker.rejected ?? worker.evicted);
   const phase = hasFailed ? 'Failed' : phaseOf(worker, worker.terminated);
-  const counted = worker.containers.filter((view) => view.kind !== 'init');
+  const counted = worker.containers.filter(isLongRunning);
   const row: { -readonly [Field in keyof PodRow]: PodRow[Field] } = {
     key: worker.key,
     uid: worker.uid,

@@ -5,11 +5,16 @@ import type { Pod } from '../../../kube/types/pod.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { Change } from '../../client-go/informer.ts';
 import type { CriContainer } from '../../wires/cri.ts';
-import { admit, podRequests } from './admission.ts';
+import { admit, countRequests, isCritical, type Rejection } from './admission.ts';
 import { GRACE_MIN_IN_SECONDS } from './container-kill.ts';
 import { call, withPod } from './cri-calls.ts';
-import { draftOf, draftOfWorker, stateWith } from './draft.ts';
+import { draftOfWorker, stateWith } from './draft.ts';
 import { podEvent } from './events.ts';
+import { endPod } from './eviction.ts';
+import { choosePreemptionVictims } from './preemption.ts';
+import { watchReferences } from './references.ts';
+import { allocateResize, withDesiredPod, withReportedResources } from './resize.ts';
+import { usedVolumes } from './volume-plugins.ts';
 import { forget, shortenGracePeriod, shouldTerminate, terminate } from './pod-kill.ts';
 import { noteContainer, syncPod } from './pod-worker.ts';
 import { isMirror, onMirrorChange } from './mirror-pods.ts';
@@ -20,32 +25,36 @@ import { enqueue, noteStatusOverwrite, setStatus } from './status-manager.ts';
 import type { ContainerView, Env, KubeletState, PodWorker } from './types.ts';
 import { onReferenceChange } from './volumes.ts';
 
-function viewsOf(pod: Pod): readonly ContainerView[] {
-  const view = (name: string, kind: ContainerView['kind']): ContainerView => {
-    const all = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])];
-    const told = all.find((c) => c.name === name);
-    return {
-      name,
-      kind,
-      live: null,
-      restarts: told?.restartCount ?? 0,
-      last: told?.lastState?.terminated ?? null,
-      waiting: null,
-      backoffInUs: 0,
-      backoffSetUs: 0,
-      backoffUntilUs: 0,
-      exitedAtUs: 0,
-      image: '',
-      probes: [],
-      ending: null,
-      isReplaced: false,
-      usesInBytes: 0,
-    };
+function newView(pod: Pod, name: string, kind: ContainerView['kind']): ContainerView {
+  const all = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])];
+  const told = all.find((c) => c.name === name);
+  return {
+    name,
+    kind,
+    live: null,
+    restarts: told?.restartCount ?? 0,
+    last: told?.lastState?.terminated ?? null,
+    waiting: null,
+    backoffInUs: 0,
+    backoffSetUs: 0,
+    backoffUntilUs: 0,
+    exitedAtUs: 0,
+    image: '',
+    probes: [],
+    ending: null,
+    isReplaced: false,
+    usesInBytes: 0,
+    actuated: null,
   };
-  const init = (pod.spec.initContainers ?? []).map((c) =>
-    view(c.name, c.restartPolicy === 'Always' ? 'sidecar' : 'init'),
-  );
-  return [...init, ...pod.spec.containers.map((c) => view(c.name, 'main'))];
+}
+
+function viewsOf(pod: Pod): readonly ContainerView[] {
+  const { initContainers = [], containers, ephemeralContainers = [] } = pod.spec;
+  return [
+    ...initContainers.map((c) => newView(pod, c.name, c.restartPolicy === 'Always' ? 'sidecar' : 'init')),
+    ...containers.map((c) => newView(pod, c.name, 'main')),
+    ...ephemeralContainers.map((c) => newView(pod, c.name, 'ephemeral')),
+  ];
 }
 
 function newWorker(pod: Pod, { context }: Env): PodWorker {
@@ -69,7 +78,10 @@ function newWorker(pod: Pod, { context }: Env): PodWorker {
     files: [],
     mountsSinceUs: 0,
     mountRetryInUs: 0,
-    mountDeadlineUs: 0,
+    lookups: {},
+    diskUsage: null,
+    pendingResize: null,
+    resizing: null,
     containers: viewsOf(pod),
     startTime: pod.status?.startTime ?? timeText(context.nowUs, context.epochSeconds),
     rejected: null,
@@ -91,7 +103,7 @@ function adopt(
   const found = state.found.get(worker.uid);
   if (!found) return { state, worker };
   let next: KubeletState = stateWith(state, { found: state.found.without(worker.uid) });
-  let now: PodWorker = { ...worker, sandbox: found.sandbox, sandboxAttempt: 1, mounted: true };
+  let now: PodWorker = { ...worker, sandbox: found.sandbox, sandboxAttempt: 1 };
   for (const live of found.containers as readonly CriContainer[]) {
     const noted = noteContainer(
       next,
@@ -108,72 +120,111 @@ function adopt(
   return { state: next, worker: now };
 }
 
-function nodeLabels(state: KubeletState, { config }: Env): Readonly<Record<string, string>> {
-  const nodes = state.informers.informers.get('nodes');
-  return (
-    nodes?.store.get(config.node)?.metadata.labels ?? {
-      'kubernetes.io/hostname': config.node,
-      ...config.labels,
-    }
-  );
-}
-
-function activePods(state: KubeletState): number {
-  let count = 0;
-  for (const worker of state.pods.values()) if (worker.counted) count += 1;
-  return count;
-}
-
 function reject(
   state: KubeletState,
   worker: PodWorker,
-  why: NonNullable<PodWorker['rejected']>,
+  { reason, message = '' }: Rejection,
   env: Env,
 ): KubeletState {
-  const refused: PodWorker = { ...moveWorker(worker, 'reject', env), rejected: why, terminated: true };
-  const told = podEvent(withPod(state, refused), refused, 'Warning', why.reason, why.message ?? '', env);
+  const refused: PodWorker = {
+    ...moveWorker(worker, 'reject', env),
+    rejected: { reason, message },
+    terminated: true,
+  };
+  const told = podEvent(withPod(state, refused), refused, 'Warning', reason, message, env);
   return setStatus(told, refused, podStatus(refused, env), env);
 }
 
-/** A Pod that the kubelet is to run from now on. */
-export function addPod(state: KubeletState, pod: Pod, env: Env): KubeletState {
-  const phase = pod.status?.phase;
-  const adopted = adopt(state, newWorker(pod, env), env);
-  const { worker } = adopted;
-  if (phase === 'Succeeded' || phase === 'Failed') {
-    const over: PodWorker = { ...worker, value: 'Finished', terminated: true, reported: worker.status };
-    const known = withPod(adopted.state, over);
-    return shouldTerminate(over) ? enqueue(known, over.uid, env) : known;
+const PREEMPTED = {
+  reason: 'Preempting',
+  message: 'Preempted in order to admit critical pod',
+  disruption: 'Pod was preempted by Kubelet to accommodate a critical pod.',
+};
+const ADMISSION_RETRY_IN_US = 1_000_000;
+
+/** A critical Pod that lacks resources preempts others, and waits until they have ended. */
+function preemptOrReject(
+  state: KubeletState,
+  worker: PodWorker,
+  rejection: Rejection,
+  env: Env,
+): KubeletState {
+  const { uid, pod } = worker;
+  if (rejection.shortages === undefined || !isCritical(pod)) return reject(state, worker, rejection, env);
+  const victims = choosePreemptionVictims(state, pod, rejection.shortages);
+  if ('error' in victims) {
+    const message = `Unexpected error while attempting to recover from admission failure: ${victims.error}`;
+    return reject(state, worker, { reason: 'UnexpectedAdmissionError', message }, env);
   }
-  if (shouldTerminate(worker)) return terminate(withPod(adopted.state, worker), worker, env);
-  const refusal = admit(adopted.state, env.config, pod, nodeLabels(state, env), activePods(state));
-  if (refusal) return reject(adopted.state, worker, refusal, env);
-  const { milliCpu, memoryInBytes } = podRequests(pod);
-  const taken = draftOf(adopted.state);
-  taken.milliCpu += milliCpu;
-  taken.memoryInBytes += memoryInBytes;
+  env.context.timer({ name: `admit/${uid}`, afterInUs: ADMISSION_RETRY_IN_US, data: uid });
+  return victims.reduce(
+    (next, victim) => endPod(next, victim, PREEMPTED, env, syncPod),
+    withPod(state, worker),
+  );
+}
+
+/** The containers of a rejected Pod are not adopted, so `endOrphans` stops them. */
+function admitPod(state: KubeletState, candidate: PodWorker, env: Env): KubeletState {
+  const pod = withReportedResources(candidate.pod);
+  const rejection = admit(state, pod, env);
+  if (rejection) return preemptOrReject(state, candidate, rejection, env);
+  const { state: known, worker } = adopt(state, candidate, env);
   const deadline = pod.spec.activeDeadlineSeconds;
   if (deadline !== undefined)
     env.context.timer({ name: `deadline/${worker.uid}`, afterInUs: deadline * 1_000_000, data: worker.uid });
   const admitted = draftOfWorker(moveWorker(worker, 'admit', env));
   admitted.counted = true;
-  return syncPod(withPod(taken, admitted), admitted.uid, env);
+  admitted.pod = pod;
+  const now = pod === candidate.pod ? admitted : withDesiredPod(admitted, candidate.pod);
+  return syncPod(allocateResize(withPod(countRequests(known, pod, 1), now), now, env), now.uid, env);
 }
 
-/** A change of the spec that matters (an image) makes the worker look again; a deletion ends it; the kubelet's own status writes are no news. */
+export function retryAdmission(state: KubeletState, uid: string, env: Env): KubeletState {
+  const worker = state.pods.get(uid);
+  return worker?.value === 'Admitting' ? admitPod(state, worker, env) : state;
+}
+
+/** A Pod that the kubelet is to run from now on. */
+export function addPod(state: KubeletState, pod: Pod, env: Env): KubeletState {
+  const phase = pod.status?.phase;
+  const isOver = phase === 'Succeeded' || phase === 'Failed';
+  const fresh = newWorker(pod, env);
+  if (!isOver && !shouldTerminate(fresh)) return admitPod(state, fresh, env);
+  const { state: known, worker } = adopt(state, fresh, env);
+  if (!isOver) return terminate(withPod(known, worker), worker, env);
+  const over: PodWorker = { ...worker, value: 'Finished', terminated: true, reported: worker.status };
+  return shouldTerminate(over) ? enqueue(withPod(known, over), over.uid, env) : withPod(known, over);
+}
+
+/** Takes over a changed spec: new ephemeral containers and new resources. */
+function withChangedSpec(state: KubeletState, worker: PodWorker, pod: Pod, env: Env): KubeletState {
+  const added = viewsOf(pod).slice(worker.containers.length);
+  const containers = [...worker.containers, ...added];
+  const mounted = worker.mounted && usedVolumes(pod).length === usedVolumes(worker.pod).length;
+  const now = withDesiredPod({ ...worker, containers, mounted }, pod);
+  const watching = added.length > 0 ? watchReferences(state, pod, env) : state;
+  return allocateResize(withPod(watching, now), now, env);
+}
+
+/** A changed spec starts a sync and a deletion ends the Pod. The kubelet's own status updates do neither. */
 function updatePod(state: KubeletState, pod: Pod, env: Env): KubeletState {
   const worker = state.pods.get(pod.metadata.uid ?? '');
   if (!worker) return addPod(state, pod, env);
   noteStatusOverwrite(worker, pod, env);
-  const now = draftOfWorker(worker);
-  now.pod = pod;
-  const next = withPod(state, now);
+  const isChanged = worker.pod.metadata.generation !== pod.metadata.generation;
+  const updated = draftOfWorker(worker);
+  updated.pod = pod;
+  const next =
+    worker.counted && (isChanged || worker.pendingResize !== null)
+      ? withChangedSpec(state, worker, pod, env)
+      : withPod(state, updated);
+  const now = next.pods.get(worker.uid) as PodWorker;
   if (worker.terminated)
     return shouldTerminate(now) && !shouldTerminate(worker) ? enqueue(next, worker.uid, env) : next;
   if (shouldTerminate(now) && now.value.startsWith('TerminatingPod'))
     return shortenGracePeriod(next, now, env);
   if (shouldTerminate(now) && !now.value.startsWith('TerminatedPod')) return terminate(next, now, env);
-  const isNews = worker.pod.metadata.generation !== pod.metadata.generation || gatesChanged(worker.pod, pod);
+  const isNews = isChanged || now.resizing !== worker.resizing || gatesChanged(worker.pod, pod);
   return isNews ? syncPod(next, worker.uid, env) : next;
 }
 

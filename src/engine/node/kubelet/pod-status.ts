@@ -12,6 +12,7 @@ import type {
   ContainerState,
   ContainerStateTerminated,
   ContainerStatus,
+  Pod,
   PodStatus,
 } from '../../../kube/types/pod.ts';
 import { jsonEqual, type Condition, type ResourceList } from '../../../kube/json/value.ts';
@@ -41,16 +42,25 @@ export function terminatedState(live: CriContainer, { config, context }: Env): C
   };
 }
 
-export function containerSpec(worker: PodWorker, name: string): Container {
-  const { spec } = worker.pod;
-  // A Pod whose spec no longer names a container that was begun must not end the kubelet.
+export function containerIn({ spec }: Pod, name: string): Container {
+  // A Pod whose spec no longer names a container that was started must not crash the kubelet.
   return (
     spec.containers.find((c) => c.name === name) ??
-    spec.initContainers?.find((c) => c.name === name) ?? { name }
+    spec.initContainers?.find((c) => c.name === name) ??
+    spec.ephemeralContainers?.find((c) => c.name === name) ?? { name }
   );
 }
 
+export const containerSpec = (worker: PodWorker, name: string): Container => containerIn(worker.pod, name);
+
+/** An init container or a sidecar. */
+export const isInit = ({ kind }: ContainerView): boolean => kind === 'init' || kind === 'sidecar';
+
+/** An app container or a sidecar: what the Pod's readiness and phase depend on. */
+export const isLongRunning = ({ kind }: ContainerView): boolean => kind === 'main' || kind === 'sidecar';
+
 function stateOf(
+  worker: PodWorker,
   view: ContainerView,
   initial: string,
   env: Env,
@@ -67,7 +77,8 @@ function stateOf(
       lastState,
     };
   const terminated = terminatedState(live, env);
-  return waiting ? { state: { waiting }, lastState: { terminated } } : { state: { terminated }, lastState };
+  const isWaiting = waiting !== null && (view.isReplaced || restartsAfter(worker, view, live.exitCode));
+  return isWaiting ? { state: { waiting }, lastState: { terminated } } : { state: { terminated }, lastState };
 }
 
 const volumeMounts = memoizeByIdentity((spec: Container): ContainerStatus['volumeMounts'] =>
@@ -85,7 +96,8 @@ function addRan(status: Draft<ContainerStatus>, spec: Container, live: CriContai
   status.imageID = live.imageId;
   status.containerID = containerIdOf(live.id, config);
   if (requests) status.allocatedResources = requests;
-  status.resources = spec.resources ?? {};
+  // kwok does not report resources, which is how the API server knows that it cannot resize.
+  if (!config.isPlayed) status.resources = spec.resources ?? {};
   status['user'] = { linux: { uid: 0, gid: 0, supplementalGroups: [0] } };
 }
 
@@ -98,6 +110,7 @@ export function isStarted(view: ContainerView): boolean {
 }
 
 export function isReady(view: ContainerView): boolean {
+  if (view.kind === 'ephemeral') return false;
   if (view.kind === 'init') return view.live?.state === 'EXITED' && view.live.exitCode === 0;
   const readiness = probeOf(view, 'readiness');
   return isStarted(view) && (readiness === undefined || readiness.result === true);
@@ -110,6 +123,7 @@ interface RestartRule {
 
 /** Whether a container that ended with this code is started anew: its own rules and policy come before the Pod's. */
 export function restartsAfter(worker: PodWorker, view: ContainerView, exitCode: number): boolean {
+  if (view.kind === 'ephemeral') return false;
   const spec = containerSpec(worker, view.name);
   const rules = (spec['restartPolicyRules'] ?? []) as readonly RestartRule[];
   const rule = rules.find(({ exitCodes }) => {
@@ -126,7 +140,7 @@ function containerStatus(worker: PodWorker, view: ContainerView, env: Env): Cont
   const spec = containerSpec(worker, view.name);
   const { live } = view;
   const initial = (worker.pod.spec.initContainers ?? []).length > 0 ? 'PodInitializing' : 'ContainerCreating';
-  const { state, lastState } = stateOf(view, initial, env);
+  const { state, lastState } = stateOf(worker, view, initial, env);
   const status: Draft<ContainerStatus> = {
     name: view.name,
     state,
@@ -140,6 +154,7 @@ function containerStatus(worker: PodWorker, view: ContainerView, env: Env): Cont
   const mounts = volumeMounts(spec);
   if (mounts) status['volumeMounts'] = mounts;
   if (live !== null && live.state !== 'CREATED') addRan(status, spec, live, env);
+  if (view.actuated !== null) status.resources = containerIn(view.actuated, view.name).resources ?? {};
   return status;
 }
 
@@ -161,7 +176,7 @@ function shownExit(view: ContainerView): number | null {
 function initPhase(worker: PodWorker, hasRun: boolean): string | null {
   let pending = false;
   for (const view of worker.containers) {
-    if (view.kind === 'main') continue;
+    if (!isInit(view)) continue;
     const exit = shownExit(view);
     if (view.kind === 'init') {
       if (exit !== null && exit !== 0 && !restartsAfter(worker, view, exit)) return 'Failed';
@@ -181,7 +196,7 @@ export function phaseOf(worker: PodWorker, terminal: boolean): string {
   const isRunning = (view: ContainerView) => view.live?.state === 'RUNNING';
   // One container that never ran keeps the whole Pod pending, whatever the others do.
   if (main.some((view, i) => exits[i] === null && !isRunning(view))) return terminal ? 'Failed' : 'Pending';
-  if (worker.containers.some((view) => view.kind !== 'init' && isRunning(view))) return 'Running';
+  if (worker.containers.some((view) => isLongRunning(view) && isRunning(view))) return 'Running';
   if (!terminal && main.some((view, i) => restartsAfter(worker, view, exits[i] ?? 0))) return 'Running';
   return exits.every((exit) => exit === 0) ? 'Succeeded' : 'Failed';
 }
@@ -219,7 +234,7 @@ function names(views: readonly ContainerView[]): string {
 function readiness(worker: PodWorker, phase: string): Verdict {
   if (phase === 'Succeeded') return { status: 'False', reason: 'PodCompleted' };
   if (phase === 'Failed') return { status: 'False', reason: 'PodFailed' };
-  const unready = worker.containers.filter((v) => v.kind !== 'init' && !isReady(v));
+  const unready = worker.containers.filter((v) => isLongRunning(v) && !isReady(v));
   if (unready.length === 0) return { status: 'True' };
   return {
     status: 'False',
@@ -229,7 +244,7 @@ function readiness(worker: PodWorker, phase: string): Verdict {
 }
 
 function initialization(worker: PodWorker, phase: string): Verdict {
-  const incomplete = worker.containers.filter((v) => v.kind !== 'main' && !isInitialized(v));
+  const incomplete = worker.containers.filter((v) => isInit(v) && !isInitialized(v));
   if (incomplete.length === 0 || phase === 'Succeeded')
     return phase === 'Succeeded' ? { status: 'True', reason: 'PodCompleted' } : { status: 'True' };
   return {
@@ -254,11 +269,32 @@ function gated(worker: PodWorker, ready: Verdict): Verdict {
     : { status: 'False', reason: 'ReadinessGatesNotReady', message: complaints.join(', ') };
 }
 
+function resizeConditions(worker: PodWorker, env: Env): readonly Condition[] {
+  const { pendingResize: pending, resizing } = worker;
+  const found: Condition[] = [];
+  if (pending?.message)
+    found.push(
+      condition(
+        worker,
+        'PodResizePending',
+        { status: 'True', reason: 'Deferred', message: pending.message },
+        env,
+      ),
+    );
+  if (resizing !== null) {
+    const failure = resizing.error === '' ? {} : { reason: 'Error', message: resizing.error };
+    const progress = condition(worker, 'PodResizeInProgress', { status: 'True', ...failure }, env);
+    found.push({ ...progress, observedGeneration: resizing.generation });
+  }
+  return found;
+}
+
 function conditions(worker: PodWorker, phase: string, env: Env): readonly Condition[] {
   const network = worker.sandbox?.state === 'READY' ? 'True' : 'False';
   const ready = readiness(worker, phase);
   const scheduled = worker.pod.status?.conditions?.find((c) => c.type === 'PodScheduled');
   const fromNow: Condition[] = [
+    ...resizeConditions(worker, env),
     condition(worker, 'PodReadyToStartContainers', { status: network }, env),
     condition(worker, 'Initialized', initialization(worker, phase), env),
     condition(worker, 'Ready', gated(worker, ready), env),
@@ -280,8 +316,8 @@ function conditions(worker: PodWorker, phase: string, env: Env): readonly Condit
 /** All conditions; an evicted Pod says that it did not fail by itself. */
 function disrupted(worker: PodWorker, phase: string, env: Env): readonly Condition[] {
   const own = conditions(worker, phase, env);
-  if (worker.evicted?.reason !== 'Evicted') return own;
-  const { message } = worker.evicted;
+  const message = worker.evicted?.disruption;
+  if (message === undefined) return own;
   const why = { status: 'True', reason: 'TerminationByKubelet', message };
   return [...own, condition(worker, 'DisruptionTarget', why, env)];
 }
@@ -301,7 +337,7 @@ export function podStatus(worker: PodWorker, env: Env, terminal = worker.termina
       ...(qosClass ? { qosClass } : {}),
     };
   }
-  const init = worker.containers.filter((v) => v.kind !== 'main');
+  const init = worker.containers.filter(isInit);
   const { evicted } = worker;
   const phase = evicted ? 'Failed' : phaseOf(worker, terminal);
   const podIP = worker.pod.spec.hostNetwork ? hostIP : worker.ip;
@@ -310,7 +346,7 @@ export function podStatus(worker: PodWorker, env: Env, terminal = worker.termina
     phase,
     conditions: disrupted(worker, phase, env),
   };
-  if (evicted) Object.assign(status, evicted);
+  if (evicted) Object.assign(status, { reason: evicted.reason, message: evicted.message });
   status.hostIP = hostIP;
   status.hostIPs = [{ ip: hostIP }];
   if (podIP !== '') {
@@ -322,14 +358,19 @@ export function podStatus(worker: PodWorker, env: Env, terminal = worker.termina
   status.containerStatuses = worker.containers
     .filter((v) => v.kind === 'main')
     .map((v) => containerStatus(worker, v, env));
+  if (worker.pod.spec.ephemeralContainers)
+    status.ephemeralContainerStatuses = worker.containers
+      .filter((v) => v.kind === 'ephemeral')
+      .map((v) => containerStatus(worker, v, env));
   if (qosClass) status.qosClass = qosClass;
   addResources(status, worker);
   return status;
 }
 
-/** The containers' requests or limits added up; null when they name none. */
+/** The Pod-level requests or limits, or else the containers' total; null when there are none. */
 function total(worker: PodWorker, which: 'requests' | 'limits'): ResourceList | null {
-  if (worker.pod.spec.containers.every(({ resources }) => resources?.[which] === undefined)) return null;
+  const shared = worker.pod.spec.resources?.[which];
+  if (!shared && worker.pod.spec.containers.every(({ resources }) => !resources?.[which])) return null;
   const sums = new Map<string, Quantity>();
   for (const { resources } of worker.pod.spec.containers) {
     for (const [name, text] of Object.entries(resources?.[which] ?? {})) {
@@ -338,6 +379,7 @@ function total(worker: PodWorker, which: 'requests' | 'limits'): ResourceList | 
       sums.set(name, before ? addQuantities(before, amount) : amount);
     }
   }
+  for (const [name, text] of Object.entries(shared ?? {})) sums.set(name, parseQuantity(text));
   if (sums.size === 0) return null;
   return Object.fromEntries(
     [...sums].sort(([a], [b]) => (a < b ? -1 : 1)).map(([name, sum]) => [name, quantityText(sum)]),

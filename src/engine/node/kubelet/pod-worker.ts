@@ -8,7 +8,6 @@ import {
   onEndingAnswer,
   onHookTimer,
 } from './container-kill.ts';
-import { portMappingsOf } from './handlers.ts';
 import { runtimeIdOf } from './container-id.ts';
 import { backOff, criSpec, needsSandbox, nextContainer, reasonToReplace } from './container-start.ts';
 import { leftRunning, stopChangedSandbox } from './changed-sandbox.ts';
@@ -23,12 +22,14 @@ import {
   pumpPulls,
   refuseName,
   retryInUs,
+  warnOfPullSecrets,
 } from './image-puller.ts';
-import { podDnsOf } from './pod-dns.ts';
 import { mustEnd, onKillAnswer, terminate } from './pod-kill.ts';
 import { containerSpec, phaseOf, podStatus, terminatedState } from './pod-status.ts';
 import { moveWorker } from './pod-worker.chart.ts';
 import { armProbes, endProbes, freshProbes } from './prober.ts';
+import { completeResize, onContainerUpdated, updateNextContainer } from './resize.ts';
+import { sandboxConfigOf } from './sandbox-config.ts';
 import { setStatus } from './status-manager.ts';
 import type { ContainerView, CriPurpose, Env, KubeletState, PodWorker } from './types.ts';
 import { beginMounts, pollMounts } from './volumes.ts';
@@ -45,7 +46,7 @@ const isTerminal = (phase: string) => phase === 'Succeeded' || phase === 'Failed
 export function syncPod(state: KubeletState, uid: string, env: Env): KubeletState {
   const worker = state.pods.get(uid);
   if (!worker || worker.terminated || worker.rejected) return state;
-  if (worker.value.startsWith('TerminatingPod')) return state;
+  if (worker.value.startsWith('Terminat') || worker.value === 'Admitting') return state;
   if (mustEnd(worker)) return terminate(state, worker, env);
   if (worker.step.at !== 'idle') {
     if (worker.again) return state;
@@ -53,6 +54,11 @@ export function syncPod(state: KubeletState, uid: string, env: Env): KubeletStat
     later.again = true;
     return withPod(state, later);
   }
+  return beginSync(worker.resizing === null ? state : completeResize(state, worker, env), uid, env);
+}
+
+function beginSync(state: KubeletState, uid: string, env: Env): KubeletState {
+  const worker = state.pods.get(uid) as PodWorker;
   env.context.cancel(`resync/${uid}`);
   const ip = worker.sandbox?.state === 'READY' ? worker.sandbox.ip : worker.ip;
   const fresh = draftOfWorker(worker);
@@ -93,7 +99,7 @@ function proceed(state: KubeletState, worker: PodWorker, env: Env): KubeletState
     if (reason) return replace(state, worker, view.name, reason, env);
   }
   const view = nextContainer(worker);
-  if (!view) return finishSync(state, worker, env);
+  if (!view) return updateNextContainer(state, worker, env) ?? finishSync(state, worker, env);
   const trying = draftOfWorker(worker);
   trying.tried = [...worker.tried, view.name];
   const tried = moveWorker(trying, 'containers', env);
@@ -148,34 +154,26 @@ function finishSync(state: KubeletState, worker: PodWorker, env: Env): KubeletSt
 }
 
 function runSandbox(state: KubeletState, worker: PodWorker, env: Env): KubeletState {
-  const { namespace = 'default', name = '' } = worker.pod.metadata;
+  const config = sandboxConfigOf(state, worker, env);
+  if ('error' in config) return failSandbox(state, moveWorker(worker, 'sandbox', env), config.error, env);
   const starting = draftOfWorker(worker);
   starting.step = { at: 'sandbox' };
   starting.sandboxAttempt += 1;
   const busy = moveWorker(starting, 'sandbox', env);
-  const hostNetwork = worker.pod.spec.hostNetwork ?? false;
-  const { names, warnings } = podDnsOf(worker.pod, env);
   let told = stopChangedSandbox(withPod(state, busy), worker, env);
-  for (const [reason, message] of warnings) told = podEvent(told, busy, 'Warning', reason, message, env);
-  return callFor(
-    told,
-    busy,
-    {
-      method: 'RunPodSandbox',
-      namespace,
-      name,
-      uid: worker.uid,
-      attempt: worker.sandboxAttempt,
-      hostNetwork,
-      names,
-      ...portMappingsOf(worker),
-    },
-    env,
-  );
+  for (const [reason, message] of config.warnings)
+    told = podEvent(told, busy, 'Warning', reason, message, env);
+  return callFor(told, busy, config.request, env);
+}
+
+function failSandbox(state: KubeletState, worker: PodWorker, why: string, env: Env): KubeletState {
+  const message = `Failed to create pod sandbox: ${why}`;
+  const told = podEvent(state, worker, 'Warning', 'FailedCreatePodSandBox', message, env);
+  return finishSync(told, { ...worker, retryInUs: retryInUs(worker, env) }, env);
 }
 
 function beginContainer(state: KubeletState, worker: PodWorker, view: ContainerView, env: Env): KubeletState {
-  const { state: known, isWaiting } = backOff(state, worker, view, env);
+  const { state: known, isWaiting } = backOff(warnOfPullSecrets(state, worker, env), worker, view, env);
   const now = known.pods.get(worker.uid) as PodWorker;
   if (isWaiting) return proceed(known, now, env);
   const { image = '', imagePullPolicy } = containerSpec(worker, view.name);
@@ -247,6 +245,10 @@ function onStep(
       return answer.method === 'CreateContainer'
         ? onCreated(state, worker, purpose.container, answer.container, env)
         : onFailure(state, worker, purpose.container, 'CreateContainerError', answer, env);
+    case 'resize': {
+      const next = onContainerUpdated(state, worker, purpose.container, answer, env);
+      return proceed(next, next.pods.get(worker.uid) as PodWorker, env);
+    }
     case 'measure':
       return onMeasured(state, worker, worker.step, answer, env);
     case 'post-start':
@@ -268,17 +270,8 @@ function onStep(
 
 function onSandbox(state: KubeletState, worker: PodWorker, answer: CriResponse, env: Env): KubeletState {
   if (answer.method !== 'RunPodSandbox') {
-    const message =
-      answer.method === 'error' ? `rpc error: code = ${answer.code} desc = ${answer.message}` : '';
-    const told = podEvent(
-      state,
-      worker,
-      'Warning',
-      'FailedCreatePodSandBox',
-      `Failed to create pod sandbox: ${message}`,
-      env,
-    );
-    return finishSync(told, { ...worker, retryInUs: retryInUs(worker, env) }, env);
+    const why = answer.method === 'error' ? `rpc error: code = ${answer.code} desc = ${answer.message}` : '';
+    return failSandbox(state, worker, why, env);
   }
   const busy = draftOfWorker(worker);
   busy.sandbox = answer.sandbox;
@@ -393,7 +386,11 @@ function onCreated(
 ): KubeletState {
   const told = podEvent(state, worker, 'Normal', 'Created', 'Container created', env, container);
   const image = containerSpec(worker, container).image ?? '';
-  const busy = atStep(withContainerView(worker, container, { image }), { at: 'start', container, id });
+  const busy = atStep(withContainerView(worker, container, { image, actuated: null }), {
+    at: 'start',
+    container,
+    id,
+  });
   return callFor(withPod(told, busy), busy, { method: 'StartContainer', container: id }, env, container);
 }
 

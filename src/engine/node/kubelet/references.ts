@@ -1,5 +1,6 @@
 /** ConfigMaps and Secrets that a Pod refers to: watched one by one, read from the cache. Models pkg/kubelet/configmap, secret and util/manager. */
 import { textOfBase64 } from '../../../base/encoding/base64.ts';
+import type { RuntimeClass } from '../../../kube/types/administration.ts';
 import type { ConfigMap, Secret } from '../../../kube/types/config.ts';
 import type { Container, Pod } from '../../../kube/types/pod.ts';
 import { addInformer } from '../../client-go/informer.ts';
@@ -55,8 +56,12 @@ export function referencesOf({ spec }: Pod): readonly Reference[] {
   for (const volume of spec.volumes ?? []) ofSources(volume as Sources, found);
   for (const container of spec.initContainers ?? []) ofContainer(container, found);
   for (const container of spec.containers) ofContainer(container, found);
+  for (const container of spec.ephemeralContainers ?? []) ofContainer(container, found);
+  for (const { name } of spec.imagePullSecrets ?? []) if (name) found.push({ kind: 'secrets', name });
   return found;
 }
+
+const RUNTIME_CLASSES = { name: 'runtimeclasses', path: '/apis/node.k8s.io/v1/runtimeclasses' };
 
 const informerOf = (namespace: string, { kind, name }: Reference) => `${kind}/${namespace}/${name}`;
 
@@ -75,6 +80,7 @@ export function watchReferences(state: KubeletState, pod: Pod, { context }: Env)
     };
     informers = addInformer(informers, config, context);
   }
+  if (pod.spec.runtimeClassName) informers = addInformer(informers, RUNTIME_CLASSES, context);
   return informers === state.informers ? state : stateWith(state, { informers });
 }
 
@@ -95,6 +101,16 @@ export function lookUp(state: KubeletState, namespace: string, reference: Refere
   return { data: new Map(Object.entries(data).map(([key, text]) => [key, textOfBase64(text)])) };
 }
 
-export function isSynced(state: KubeletState, namespace: string, reference: Reference): boolean {
-  return state.informers.informers.get(informerOf(namespace, reference))?.synced ?? false;
+export function areReferencesSynced({ informers: { informers } }: KubeletState, pod: Pod): boolean {
+  const isSynced = (name: string) => informers.get(name)?.synced === true;
+  return (
+    (!pod.spec.runtimeClassName || isSynced(RUNTIME_CLASSES.name)) &&
+    referencesOf(pod).every((reference) =>
+      isSynced(informerOf(pod.metadata.namespace ?? 'default', reference)),
+    )
+  );
+}
+
+export function runtimeClassOf({ informers }: KubeletState, name: string): RuntimeClass | undefined {
+  return informers.informers.get(RUNTIME_CLASSES.name)?.store.get(name) as RuntimeClass | undefined;
 }

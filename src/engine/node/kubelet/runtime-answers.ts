@@ -17,6 +17,7 @@ import { onProbeAnswer, onProbeRun } from './prober.ts';
 import { runManifests } from './static-pods.ts';
 import { onStatsAnswer } from './stats-server.ts';
 import type { CriPurpose, Env, KubeletState } from './types.ts';
+import { onHostPathAnswer } from './volume-lookups.ts';
 
 const RUNTIME_RETRY_IN_US = 5_000_000;
 const RUNTIME_PATIENCE_IN_US = 30_000_000;
@@ -80,6 +81,8 @@ function onAnswer(state: KubeletState, purpose: CriPurpose, answer: CriResponse,
       return onForwardedReply(state, purpose.reply, answer, env);
     case 'stats':
       return onStatsAnswer(state, purpose, answer, env);
+    case 'host-path':
+      return onHostPathAnswer(state, purpose, answer, env);
     case 'reclaim':
       return reclaimDisk(state, answer, env, syncPod);
     case 'list-sandboxes':
@@ -131,6 +134,7 @@ function failCall(state: KubeletState, id: number, env: Env): KubeletState {
   if (purpose.for === 'log') return onLogLines(next, purpose.stream, { method: 'lost' }, env).state;
   if (purpose.for === 'exec') return onExecAnswer(next, purpose, { method: 'lost' }, env);
   if (purpose.for === 'tunnel') return onTunnelAnswer(next, id, purpose, { method: 'lost' }, env);
+  if (purpose.for === 'host-path') return onHostPathAnswer(next, purpose, { method: 'lost' }, env);
   if (purpose.for === 'stats') return onStatsAnswer(next, purpose, { method: 'lost' }, env);
   if (purpose.for === 'probe') return onProbeAnswer(next, purpose, { method: 'lost' }, env, syncPod);
   if (purpose.for === 'worker') return onWorkerAnswer(next, purpose, { method: 'lost' }, env);

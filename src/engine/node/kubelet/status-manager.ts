@@ -87,6 +87,38 @@ function conditionPatch(old: Condition | undefined, fresh: Condition): JsonObjec
   return patch;
 }
 
+/** Conditions that the kubelet removes from the Pod when its own status lacks them. */
+const OWN_CONDITIONS = new Set([
+  'PodScheduled',
+  'PodReadyToStartContainers',
+  'Initialized',
+  'Ready',
+  'ContainersReady',
+  'PodResizePending',
+  'PodResizeInProgress',
+]);
+
+/** What a Pod loses when a restarted kubelet rejects it. */
+const RUNNING_FIELDS =
+  'containerStatuses initContainerStatuses ephemeralContainerStatuses hostIP hostIPs podIP podIPs allocatedResources resources'.split(
+    ' ',
+  );
+
+function conditionsPatch(old: readonly Condition[], fresh: readonly Condition[]): readonly JsonObject[] {
+  const changed: JsonObject[] = [];
+  for (const condition of fresh) {
+    const differs = conditionPatch(
+      old.find(({ type }) => type === condition.type),
+      condition,
+    );
+    if (differs !== null) changed.push(differs);
+  }
+  for (const { type } of old)
+    if (OWN_CONDITIONS.has(type) && !fresh.some((condition) => condition.type === type))
+      changed.push({ $patch: 'delete', type });
+  return changed;
+}
+
 /** The strategic merge patch from what the server has to what is so; null when nothing differs. */
 function statusPatch(old: PodStatus | undefined, fresh: PodStatus): JsonObject | null {
   const patch: Record<string, unknown> = {};
@@ -95,16 +127,12 @@ function statusPatch(old: PodStatus | undefined, fresh: PodStatus): JsonObject |
     if (key === 'conditions' || jsonEqual(before[key], fresh[key])) continue;
     patch[key] = fresh[key];
   }
-  const changed: JsonObject[] = [];
-  for (const condition of fresh.conditions ?? []) {
-    const differs = conditionPatch(
-      old?.conditions?.find((o) => o.type === condition.type),
-      condition,
-    );
-    if (differs !== null) changed.push(differs);
-  }
+  if (fresh.containerStatuses === undefined)
+    for (const key of RUNNING_FIELDS) if (key in before) patch[key] = null;
+  const changed = conditionsPatch(old?.conditions ?? [], fresh.conditions ?? []);
   if (changed.length > 0) {
-    patch['$setElementOrder/conditions'] = (fresh.conditions ?? []).map(({ type }) => ({ type }));
+    if (fresh.conditions)
+      patch['$setElementOrder/conditions'] = fresh.conditions.map(({ type }) => ({ type }));
     patch['conditions'] = changed;
   }
   return Object.keys(patch).length === 0 ? null : patch;

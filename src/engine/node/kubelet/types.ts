@@ -1,7 +1,7 @@
 import type { SmallMap } from '../../../base/collections/small-map.ts';
 import type { SortedMap } from '../../../base/collections/sorted-map.ts';
 import type { NodeAmounts } from '../../../kube/pods/node-resources.ts';
-import type { Lease, Taint } from '../../../kube/types/node.ts';
+import type { Lease, Node, Taint } from '../../../kube/types/node.ts';
 import type { ContainerStateTerminated, Pod, PodStatus } from '../../../kube/types/pod.ts';
 import type { EventId, PartId } from '../../../protocol/ids.ts';
 import type { ClientState } from '../../client-go/client.ts';
@@ -65,6 +65,17 @@ export interface Waiting {
   readonly message?: string;
 }
 
+/** Why the kubelet ended a Pod. */
+export interface Eviction extends Waiting {
+  /** The message of the DisruptionTarget condition; absent if the Pod itself is at fault. */
+  readonly disruption?: string;
+}
+
+export interface LookupResult {
+  readonly value?: unknown;
+  readonly error?: string;
+}
+
 export type ProbeKind = 'startup' | 'liveness' | 'readiness';
 
 /** One probe of a running container. */
@@ -96,7 +107,7 @@ interface Ending {
 /** One container of a Pod as the kubelet knows it. */
 export interface ContainerView {
   readonly name: string;
-  readonly kind: 'init' | 'sidecar' | 'main';
+  readonly kind: 'init' | 'sidecar' | 'main' | 'ephemeral';
   /** What the runtime has of the latest attempt; null before the first. */
   readonly live: CriContainer | null;
   readonly restarts: number;
@@ -117,6 +128,8 @@ export interface ContainerView {
   readonly isReplaced: boolean;
   /** Memory that its latest attempt takes, where it is much. */
   readonly usesInBytes: number;
+  /** During a resize, the earlier Pod whose resources the container still has. */
+  readonly actuated: Pod | null;
 }
 
 /** What is under way for a Pod; one thing at a time. */
@@ -140,6 +153,7 @@ export type Step =
   | { readonly at: 'post-start'; readonly container: string; readonly id: string }
   /** A container is ended to make room for its next attempt. */
   | { readonly at: 'replace'; readonly container: string; readonly restart: boolean }
+  | { readonly at: 'resize' }
   | { readonly at: 'kill' }
   | { readonly at: 'stop-sandbox' }
   | { readonly at: 'cleanup' };
@@ -173,13 +187,20 @@ export interface PodWorker {
   /** When its first sync began. */
   readonly mountsSinceUs: number;
   readonly mountRetryInUs: number;
-  readonly mountDeadlineUs: number;
+  /** What its volumes depend on (volume-lookups.ts); null while an answer is outstanding. */
+  readonly lookups: Readonly<Record<string, LookupResult | null>>;
+  /** Bytes written, by container name and by emptyDir path. Only tracked for Pods with storage limits. */
+  readonly diskUsage: Readonly<Record<string, number>> | null;
+  /** A spec whose resources are not allocated yet, and why not. */
+  readonly pendingResize: { readonly pod: Pod; readonly message: string } | null;
+  /** An allocated resize that has not reached every container yet. */
+  readonly resizing: { readonly generation: number; readonly error: string } | null;
   readonly containers: readonly ContainerView[];
   readonly startTime: string;
   /** Refused by admission. */
   readonly rejected: Waiting | null;
   /** Ended by the kubelet: evicted, or past its deadline. */
-  readonly evicted: Waiting | null;
+  readonly evicted: Eviction | null;
   readonly status: PodStatus;
   /** The status last sent to the API server. */
   readonly reported: PodStatus | null;
@@ -208,6 +229,7 @@ interface ImageBackoff {
 export type CriPurpose =
   | { readonly for: 'worker'; readonly uid: string; readonly what: string; readonly container: string }
   | { readonly for: 'list-sandboxes' | 'list-containers' | 'boot' | 'remove' | 'reclaim' }
+  | { readonly for: 'host-path'; readonly uid: string; readonly key: string }
   | { readonly for: 'log'; readonly stream: number }
   | { readonly for: 'exec'; readonly reply: HttpReply; readonly command: readonly string[] }
   | {
@@ -303,6 +325,14 @@ export interface KubeletState {
   readonly garbage: readonly string[];
   readonly logs: SortedMap<LogStream>;
   readonly agent: NodeAgent;
+  /** The Node as last seen; null before registration. */
+  readonly node: Node | null;
+  /** What the last Event about cordoning said. */
+  readonly isCordoned: boolean;
+  /** It has run on this machine before. */
+  readonly isRestarted: boolean;
+  /** How often the machine has been rebooted. */
+  readonly reboots: number;
   /** Whether the node says DiskPressure, and since when it says what it does; absent while it never has. */
   readonly disk?: { readonly isShort: boolean; readonly since: string };
   /** By namespace/name; only of a kubelet that has a folder for static Pods. */

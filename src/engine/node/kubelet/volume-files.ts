@@ -1,11 +1,15 @@
 /** What the kubelet writes into a Pod's volumes, and where containers see it. Models pkg/volume: configmap, secret, projected, downwardapi, emptydir. */
-import type { Container, EnvVar, VolumeMount } from '../../../kube/types/pod.ts';
+import { valueOf } from '../../../kube/notation/quantity.ts';
+import type { Container, EnvVar, Volume, VolumeMount } from '../../../kube/types/pod.ts';
+import { absolute } from '../../os/files/paths.ts';
 import type { CriFile, CriMount } from '../../wires/cri.ts';
+import { podMemoryLimitInBytes } from './cgroups.ts';
 import { fieldValue, resourceValue } from './environment.ts';
 import { expandVariables } from './handlers.ts';
 import { lookUp, type ReferenceKind } from './references.ts';
 import type { Env, KubeletState, PodWorker } from './types.ts';
 import { withPermissions } from './volume-permissions.ts';
+import { isFileVolume, ownDirectoryOf, resolveVolume, usedVolumes } from './volume-plugins.ts';
 
 interface Item {
   readonly key: string;
@@ -34,26 +38,6 @@ interface Source {
   readonly downwardAPI?: Downward;
   readonly serviceAccountToken?: { readonly path?: string };
   readonly projected?: { readonly sources?: readonly Source[] };
-  readonly hostPath?: { readonly path: string };
-  readonly persistentVolumeClaim?: { readonly claimName: string };
-}
-
-const PLUGINS = [
-  ['configMap', 'configmap'],
-  ['secret', 'secret'],
-  ['projected', 'projected'],
-  ['downwardAPI', 'downward-api'],
-] as const;
-
-/** Where a volume lies on the node. */
-export function directoryOf(worker: PodWorker, name: string): string {
-  const source = (worker.pod.spec.volumes?.find((volume) => volume.name === name) ?? {}) as Source;
-  if (source.hostPath) return source.hostPath.path.replace(/\/+$/, '');
-  // Pods of one node that use the same claim share what is on it.
-  if (source.persistentVolumeClaim)
-    return `/var/lib/kubelet/claims/${worker.pod.metadata.namespace}/${source.persistentVolumeClaim.claimName}`;
-  const plugin = PLUGINS.find(([field]) => source[field])?.[1] ?? 'empty-dir';
-  return `/var/lib/kubelet/pods/${worker.uid}/volumes/kubernetes.io~${plugin}/${name}`;
 }
 
 interface Writing {
@@ -103,7 +87,7 @@ function write(writing: Writing, source: Source, directory: string): void {
 }
 
 /** A volume whose content cannot be had yet. */
-export interface Unmounted {
+interface Unmounted {
   readonly volume: string;
   readonly why: string;
 }
@@ -116,9 +100,9 @@ export function filesOfVolumes(
 ): { readonly files: readonly CriFile[]; readonly unmounted: readonly Unmounted[] } {
   const files: CriFile[] = [];
   const unmounted: Unmounted[] = [];
-  for (const volume of worker.pod.spec.volumes ?? []) {
+  for (const volume of usedVolumes(worker.pod)) {
     const writing: Writing = { state, worker, env, files: [], missing: '' };
-    const directory = directoryOf(worker, volume.name);
+    const directory = ownDirectoryOf(worker.uid, volume);
     write(writing, volume as Source, directory);
     files.push(...withPermissions(worker.pod, volume, directory, writing.files));
     if (writing.missing !== '') unmounted.push({ volume: volume.name, why: writing.missing });
@@ -131,11 +115,9 @@ function partOf(
   worker: PodWorker,
   container: string,
   mount: VolumeMount,
-  subPath: string,
+  from: string,
   files: CriFile[],
 ): string {
-  const directory = directoryOf(worker, mount.name);
-  const from = `${directory}/${subPath}`;
   const own = worker.files.filter(([path]) => path === from || path.startsWith(`${from}/`));
   if (own.length === 0) return from;
   const to = `/var/lib/kubelet/pods/${worker.uid}/volume-subpaths/${mount.name}/${container}${mount.mountPath}`;
@@ -143,23 +125,58 @@ function partOf(
   return to;
 }
 
-/** Where a container sees volumes, with the files that are new on the node's disk. */
+function subPathOf(
+  { subPath = '', subPathExpr }: VolumeMount,
+  variables: ReadonlyMap<string, string>,
+): string | { readonly error: string } {
+  if (!subPathExpr) return subPath;
+  const names = [...subPathExpr.replaceAll('$$', '').matchAll(/\$\(([^)]*)\)/g)].map(([, name = '']) => name);
+  const missing = [...new Set(names)].filter((name) => !variables.get(name)).sort();
+  if (missing.length > 0) return { error: `missing value for ${missing.join(', ')}` };
+  const path = expandVariables(subPathExpr, variables);
+  if (path.startsWith('/')) return { error: `error SubPath \`${path}\` must not be an absolute path` };
+  return path.split('/').includes('..')
+    ? { error: `unable to provision SubPath \`${path}\`: must not contain '..'` }
+    : path;
+}
+
+/** The size of a memory-backed emptyDir. A size at or above the Pod's memory limit ends in an OOM kill first. */
+function tmpfsOf({ pod }: PodWorker, volume: Volume, { config }: Env): Pick<CriMount, 'capacityInBytes'> {
+  const { medium, sizeLimit } = (volume['emptyDir'] ?? {}) as Readonly<Record<string, string | undefined>>;
+  if (medium !== 'Memory') return {};
+  const { memoryInBytes } = config.allocatable;
+  const size = valueOf(sizeLimit);
+  return {
+    capacityInBytes: size > 0 && size < (podMemoryLimitInBytes(pod) || memoryInBytes) ? size : memoryInBytes,
+  };
+}
+
+const isReadOnlyClaim = (volume: Volume) =>
+  (volume['persistentVolumeClaim'] as { readonly readOnly?: boolean } | undefined)?.readOnly === true;
+
+/** A container's mounts and the files to write for them. Models kubelet_pods.go makeMounts. */
 export function mountsOf(
   worker: PodWorker,
   { name, volumeMounts = [] }: Container,
   variables: ReadonlyMap<string, string>,
-): { readonly mounts: readonly CriMount[]; readonly files: readonly CriFile[] } {
+  env: Env,
+): { readonly mounts: readonly CriMount[]; readonly files: readonly CriFile[] } | { readonly error: string } {
   const files = [...worker.files];
-  const mounts = volumeMounts.map((mount) => {
-    const expression = (mount as { readonly subPathExpr?: string }).subPathExpr;
-    const subPath = expression ? expandVariables(expression, variables) : (mount.subPath ?? '');
-    const source = (worker.pod.spec.volumes?.find((v) => v.name === mount.name) ?? {}) as Source;
-    return {
-      containerPath: mount.mountPath.replace(/\/+$/, ''),
-      hostPath:
-        subPath === '' ? directoryOf(worker, mount.name) : partOf(worker, name, mount, subPath, files),
-      readOnly: (mount.readOnly ?? false) || PLUGINS.some(([field]) => source[field]),
-    };
-  });
+  const mounts: CriMount[] = [];
+  for (const mount of volumeMounts) {
+    const volume = worker.pod.spec.volumes?.find((one) => one.name === mount.name);
+    const resolved = volume && resolveVolume(worker, volume, null, env.config);
+    if (!volume || !resolved || !('path' in resolved))
+      return { error: `cannot find volume "${mount.name}" to mount into container "${name}"` };
+    const subPath = subPathOf(mount, variables);
+    if (typeof subPath !== 'string') return subPath;
+    const path = absolute(`./${subPath}`, resolved.path);
+    mounts.push({
+      containerPath: absolute(mount.mountPath, '/').replace(/\/$/, ''),
+      hostPath: subPath === '' ? path.replace(/\/$/, '') : partOf(worker, name, mount, path, files),
+      readOnly: mount.readOnly === true || isFileVolume(volume) || isReadOnlyClaim(volume),
+      ...tmpfsOf(worker, volume, env),
+    });
+  }
   return { mounts, files };
 }

@@ -4,6 +4,8 @@ import { file, inodeOf, withFsGroup } from '../../os/files/tree.ts';
 import type { CriFile, CriVolume } from '../../wires/cri.ts';
 import type { FileTreeEntry } from '../../wires/files.ts';
 import { effectiveSecurityOf, podSecurityOf } from './security-context.ts';
+import type { Env, PodWorker } from './types.ts';
+import { isFileVolume, resolveVolume, usedVolumes } from './volume-plugins.ts';
 
 interface Source {
   readonly defaultMode?: number;
@@ -62,12 +64,15 @@ export function withPermissions(
 export const textOf = (entry: FileTreeEntry | undefined): string | undefined =>
   entry === null || entry === undefined ? undefined : inodeOf(entry).text;
 
-/** The volumes that start out writable for everyone, and that `fsGroup` applies to. `hostPath` is not one. */
-export function writableVolumesOf(pod: Pod, directoryOf: (name: string) => string): readonly CriVolume[] {
+/** The writable volumes that `fsGroup` applies to. A `hostPath` is not one, even behind a claim. */
+export function writableVolumesOf(worker: PodWorker, { config }: Env): readonly CriVolume[] {
+  const { pod } = worker;
   const { fsGroup, fsGroupChangePolicy } = podSecurityOf(pod);
-  return (pod.spec.volumes ?? []).flatMap((volume) => {
-    if (volume['hostPath'] !== undefined || sourceOf(volume as Sources) !== undefined) return [];
-    const path = directoryOf(volume.name);
+  return usedVolumes(pod).flatMap((volume) => {
+    if (isFileVolume(volume)) return [];
+    const resolved = resolveVolume(worker, volume, null, config);
+    if (!('path' in resolved) || resolved.isHostPath) return [];
+    const { path } = resolved;
     return fsGroup === undefined
       ? { path }
       : { path, fsGroup, skipsIfRootMatches: fsGroupChangePolicy === 'OnRootMismatch' };

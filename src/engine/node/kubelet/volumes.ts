@@ -5,9 +5,11 @@ import { type ClientEvent, request } from '../../client-go/client.ts';
 import { call, withPod } from './cri-calls.ts';
 import { draftOfWorker, stateWith } from './draft.ts';
 import { podEvent } from './events.ts';
-import { isSynced, referencesOf, watchReferences } from './references.ts';
+import { areReferencesSynced, referencesOf, watchReferences } from './references.ts';
 import type { Env, KubeletState, PodWorker } from './types.ts';
-import { filesOfVolumes, type Unmounted } from './volume-files.ts';
+import { filesOfVolumes } from './volume-files.ts';
+import { startLookups } from './volume-lookups.ts';
+import { resolveVolume, usedVolumes } from './volume-plugins.ts';
 import { textOf } from './volume-permissions.ts';
 
 const POLL_IN_US = 300_000;
@@ -16,8 +18,6 @@ const SETUP_IN_US = 180_000;
 /** A failed set-up is tried again after this, then after twice as long each time. */
 const RETRY_IN_US = 500_000;
 const RETRY_MAX_IN_US = 122_000_000;
-/** A sync does not wait longer for volumes. */
-const WAIT_MAX_IN_US = 123_000_000;
 /** A mounted volume is looked at again when its Pod is synced: every 60 to 90 s. */
 const REMOUNT_IN_US = 75_000_000;
 
@@ -41,7 +41,7 @@ export function beginMounts(state: KubeletState, worker: PodWorker, env: Env): K
   const watching = watchReferences(state, worker.pod, env);
   const waiting = draftOfWorker(worker);
   waiting.mountsSinceUs = context.nowUs;
-  if ((worker.pod.spec.volumes ?? []).length === 0) {
+  if ((worker.pod.spec.volumes ?? []).length === 0 && areReferencesSynced(watching, worker.pod)) {
     waiting.mounted = true;
     return withPod(watching, waiting);
   }
@@ -49,10 +49,10 @@ export function beginMounts(state: KubeletState, worker: PodWorker, env: Env): K
   waiting.step = { at: 'volumes' };
   waiting.tokenReady = token === undefined;
   waiting.mountRetryInUs = RETRY_IN_US;
-  waiting.mountDeadlineUs = context.nowUs + WAIT_MAX_IN_US;
   armMountPoll(waiting, env);
-  if (token === undefined) return withPod(watching, waiting);
-  return askForToken(withPod(watching, waiting), waiting, token.expirationSeconds ?? 3607, SETUP_IN_US, env);
+  const begun = startLookups(withPod(watching, waiting), worker.uid, env);
+  if (token === undefined) return begun;
+  return askForToken(begun, waiting, token.expirationSeconds ?? 3607, SETUP_IN_US, env);
 }
 
 function askForToken(
@@ -126,46 +126,31 @@ function slower(worker: PodWorker): PodWorker {
   return next;
 }
 
-function complain(
-  state: KubeletState,
-  worker: PodWorker,
-  unmounted: readonly Unmounted[],
-  env: Env,
-): KubeletState {
-  let next = state;
-  for (const { volume, why } of unmounted)
-    next = podEvent(
-      next,
-      worker,
-      'Warning',
-      'FailedMount',
-      `MountVolume.SetUp failed for volume "${volume}" : ${why}`,
-      env,
-    );
-  if (env.context.nowUs < worker.mountDeadlineUs) return next;
-  const names = unmounted.map(({ volume }) => volume).join(' ');
-  const message = `Unable to attach or mount volumes: unmounted volumes=[${names}], unattached volumes=[], failed to process volumes=[]: context deadline exceeded`;
-  return podEvent(next, worker, 'Warning', 'FailedMount', message, env);
-}
-
-/** The poll: whether everything is mounted now. If so, `worker.mounted` is true. */
+/** Checks whether every volume is mounted, and sets `worker.mounted` if so. Failures are retried with backoff. */
 export function pollMounts(state: KubeletState, worker: PodWorker, env: Env): KubeletState {
-  const namespace = worker.pod.metadata.namespace ?? 'default';
-  const isWaiting =
+  const resolved = usedVolumes(worker.pod).map((volume) =>
+    resolveVolume(worker, volume, state.node, env.config),
+  );
+  if (
     !worker.tokenReady ||
-    referencesOf(worker.pod).some((reference) => !isSynced(state, namespace, reference));
-  if (isWaiting) {
+    !areReferencesSynced(state, worker.pod) ||
+    resolved.some((one) => 'needs' in one)
+  ) {
     armMountPoll(worker, env);
-    return state;
+    return startLookups(state, worker.uid, env);
   }
   const { files, unmounted } = filesOfVolumes(state, worker, env);
-  if (unmounted.length > 0) {
-    const told = complain(state, worker, unmounted, env);
-    const next = draftOfWorker(slower(worker));
-    if (env.context.nowUs >= worker.mountDeadlineUs)
-      next.mountDeadlineUs = env.context.nowUs + WAIT_MAX_IN_US;
-    armMountPoll(next, env, worker.mountRetryInUs);
-    return withPod(told, next);
+  const errors = [
+    ...resolved.flatMap((one) => ('error' in one ? [one.error] : [])),
+    ...unmounted.map(({ volume, why }) => `MountVolume.SetUp failed for volume "${volume}" : ${why}`),
+  ];
+  if (errors.length > 0) {
+    const told = errors.reduce(
+      (next, error) => podEvent(next, worker, 'Warning', 'FailedMount', error, env),
+      state,
+    );
+    armMountPoll(worker, env, worker.mountRetryInUs);
+    return withPod(told, { ...slower(worker), lookups: {} });
   }
   const mounted = draftOfWorker(worker);
   mounted.mounted = true;

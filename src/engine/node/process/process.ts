@@ -19,7 +19,8 @@ const common = (id: PartId, config: ProgramConfig) => ({
 const createServer = (id: PartId, config: ServerConfig): Part<ServerState> => ({
   ...common(id, config),
   start: (_disk, context) => startServer(config, context),
-  handle: (state, delivery, context) => handleServer(config, state, delivery, context),
+  handle: (state, delivery, context) =>
+    handleServer(state.resized ? { ...config, ...state.resized } : config, state, delivery, context),
   viewState: (state) => serverViewState(id, config, state),
 });
 

@@ -359,6 +359,8 @@ export function handleServer(
   if (delivery.kind === 'timer') {
     if (delivery.name === PROGRAM_TIMERS.changed)
       return change(config, state, delivery.data as string, context);
+    if (delivery.name === PROGRAM_TIMERS.resized)
+      return { ...state, resized: JSON.parse(delivery.data as string) as ServerState['resized'] };
     if (delivery.name === PROGRAM_TIMERS.term) return stopListening(config, state, context);
     if (delivery.name === PROGRAM_TIMERS.usage) reportUsage(config, state, context);
     if (delivery.name === OVER) context.exit(0);

@@ -1,6 +1,6 @@
 import type { SmallMap } from '../../../base/collections/small-map.ts';
 import type { SortedMap } from '../../../base/collections/sorted-map.ts';
-import type { Listener } from '../../wires/program.ts';
+import type { Listener, ServerConfig } from '../../wires/program.ts';
 import type { WebRequest } from '../../wires/web.ts';
 import type { RedisStore } from './redis.ts';
 import type { CpuAccount } from './cpu-quota.ts';
@@ -41,6 +41,8 @@ export interface ServerState {
   readonly lineCount: number;
   /** It was asked to end and takes no new connections. */
   readonly isEnding: boolean;
+  /** Limits from an in-place resize, which replace those of its configuration. */
+  readonly resized?: Pick<ServerConfig, 'cpuLimitInCores' | 'roomInBytes'>;
 }
 
 export interface CallerState {

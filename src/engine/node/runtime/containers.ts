@@ -23,6 +23,8 @@ import { removeLog } from './log-readers.ts';
 import { catalogued } from './images.ts';
 import { withImageDefaults } from './security.ts';
 import { withVolumes } from './volume-ownership.ts';
+import { mountError, withMountSources } from './host-paths.ts';
+import { runcError, tinyLimitError } from './resource-limits.ts';
 import { withDisk } from './volumes.ts';
 import {
   CATALOGUE,
@@ -94,7 +96,8 @@ export function createContainer(
     followers: [],
   };
   const afterInUs = context.random.jitterInUs(CREATE_IN_US, 0.25);
-  const next = withContainer(withDisk(withVolumes(state, sandbox.podUid, call.spec), files), record);
+  const written = withDisk(withVolumes(state, sandbox.podUid, call.spec), files);
+  const next = withContainer(withMountSources(written, spec.mounts ?? []), record);
   if (state.below?.runtime === 'cri-o') {
     const data = { step: 'created', container: id, reply } as const;
     return launchProcess(next, record, { name: `create/${id}`, afterInUs, data }, context);
@@ -176,6 +179,9 @@ export function containerStarted(
 ): RuntimeState {
   const record = state.containers.get(id);
   if (!record) return state;
+  const failure = tinyLimitError(record.spec.memoryLimitInBytes) ?? mountError(state, record);
+  if (failure !== undefined && record.spec.pretends === undefined)
+    return startFailed(state, record, runcError(failure), reply, context);
   const subject = containerSubjectOf(state, record);
   const files = filesOf(state, record);
   const part = processes?.[subject];

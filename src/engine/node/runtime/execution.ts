@@ -22,7 +22,8 @@ import { interrupted, type Output, type Process, runShell, withAnswer } from './
 import { filesOf, imageOfContainer, startupEnvOf, processEnvOf } from './container-env.ts';
 import { dateText } from './shell-utilities.ts';
 import { CATALOGUE, type ContainerRecord, type RuntimeState } from './types.ts';
-import { withEnded } from './usage.ts';
+import { chargeForFiles, reportMemory } from './resource-limits.ts';
+import { memoryLimitOf, withEnded } from './usage.ts';
 
 /** Lines kept of a container's log; the real limit is 10 MiB a file. */
 const LOG_LINES_MAX = 1000;
@@ -145,12 +146,9 @@ function rest(record: ContainerRecord): ContainerRecord {
 
 /** Above its own limit a process is killed at once; one that never has enough is, when the whole machine has no more. */
 function hog(state: RuntimeState, record: ContainerRecord, bytes: number, context: Context): ContainerRecord {
-  const limit = record.spec.memoryLimitInBytes ?? 0;
-  if (limit > 0 && bytes > limit) return waitFor(record, context.work(180_000), OOM, context);
+  if (bytes > memoryLimitOf(state, record)) return waitFor(record, context.work(180_000), OOM, context);
   if (bytes === Number.POSITIVE_INFINITY) return waitFor(record, context.work(4_000_000), OOM, context);
-  const { id, podUid } = record.info;
-  for (const poller of state.pollers)
-    context.stir(poller, `${RELIST_TIMERS.memory}/${id}`, `${podUid}/${id}/${bytes}`);
+  reportMemory(state, record, bytes, context);
   return rest(record);
 }
 
@@ -248,6 +246,7 @@ export function withFiles(
   changed.layer = files.layer;
   const next = draftOf(withContainer(state, changed));
   next.disk = files.disk;
+  chargeForFiles(state, next, changed, context);
   refreshPrograms(next, record.info.podUid, context);
   return markProbesStale(next, record.info.podUid);
 }

@@ -31,6 +31,8 @@ import {
 import { runtimeViewState } from './view-state.ts';
 import { parseImageReference } from '../../../kube/notation/image-reference.ts';
 import { imageOf, resolveImage } from './images.ts';
+import { checkHostPath } from './host-paths.ts';
+import { updateContainerResources } from './resource-limits.ts';
 import { pauseEnded } from './pause.ts';
 import { reopenContainerLog, serveFiles, withoutReader } from './log-readers.ts';
 import { forwardData, onForwardedSocket, portForward } from './port-forward.ts';
@@ -221,6 +223,10 @@ function handleCall(state: RuntimeState, call: CriRequest, reply: Reply, context
       return forwardData(state, call, reply, context);
     case 'Probe':
       return probes.probe(state, call, reply, context);
+    case 'CheckHostPath':
+      return checkHostPath(state, call, reply, context);
+    case 'UpdateContainerResources':
+      return updateContainerResources(state, call, reply, context);
     case 'WriteFiles':
       return probes.writeFiles(state, call, reply, context);
     case 'Version':
@@ -260,6 +266,8 @@ function handleTimer(
       return wake(state, timed.container, context);
     case 'kill':
       return endContainer(state, timed.container, 137, 'Error', context, false);
+    case 'oom':
+      return endContainer(state, timed.container, 137, 'OOMKilled', context, false);
     case 'pull':
       return pulls.stepPull(state, timed.image, config, context);
     case 'call':

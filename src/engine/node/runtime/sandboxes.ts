@@ -8,6 +8,7 @@ import { withPause } from './pause.ts';
 import { removeLog } from './log-readers.ts';
 import { releasePodIp, allocatePodIp } from './pod-network.ts';
 import { linkPod } from './program-parts.ts';
+import { runcError, tinyLimitError } from './resource-limits.ts';
 import { enter, move, sandboxChart } from './runtime.chart.ts';
 import type { Call, Reply, RuntimeState, Sandbox } from './types.ts';
 
@@ -23,6 +24,15 @@ const namesWithoutKubelet = (hostname: string): CriDnsConfig => ({
   nodeAddress: '',
 });
 
+/** The nodes have only their runtime's default handlers: no gVisor, Kata Containers or GPU runtime. */
+function sandboxError({ below }: RuntimeState, call: Call<'RunPodSandbox'>): string | undefined {
+  const { runtimeHandler = 'runc', memoryLimitInBytes } = call;
+  if (runtimeHandler !== 'runc' && !(runtimeHandler === 'crun' && below?.runtime === 'cri-o'))
+    return `unable to get OCI runtime for sandbox: no runtime for "${runtimeHandler}" is configured`;
+  const tooLow = tinyLimitError(memoryLimitInBytes);
+  return tooLow && `failed to start sandbox: ${runcError(tooLow)}`;
+}
+
 /** RunPodSandbox: namespaces and the pause container first, then CNI ADD, then the answer. */
 export function runPodSandbox(
   state: RuntimeState,
@@ -30,6 +40,11 @@ export function runPodSandbox(
   reply: Reply,
   context: Context,
 ): RuntimeState {
+  const error = sandboxError(state, call);
+  if (error !== undefined) {
+    answerError(context, reply, 'Unknown', error, CREATE_IN_US);
+    return state;
+  }
   const afterInUs = context.work(context.random.jitterInUs(CREATE_IN_US, 0.2));
   const { namespace, name, uid, hostNetwork, names = namesWithoutKubelet(call.name) } = call;
   const id = call.sandbox ?? randomId(context);

@@ -65,7 +65,7 @@ export type Timed =
       readonly reply: Reply;
     }
   | { readonly step: 'created' | 'started'; readonly container: string; readonly reply: Reply }
-  | { readonly step: 'run' | 'kill'; readonly container: string }
+  | { readonly step: 'run' | 'kill' | 'oom'; readonly container: string }
   | { readonly step: 'pull'; readonly image: string }
   | { readonly step: 'call'; readonly caller: PartId }
   | { readonly step: 'cut'; readonly command: string }

@@ -4,9 +4,10 @@
  */
 import { SortedMap } from '../../../base/collections/sorted-map.ts';
 import type { Load } from '../../os/catalogue.ts';
+import { usedBytes } from '../../os/files/tree.ts';
 import type { Context } from '../../sim/part.ts';
 import type { CriContainerStats } from '../../wires/cri.ts';
-import { PROGRAM_TIMERS } from '../../wires/program.ts';
+import { OUT_OF_MEMORY, PROGRAM_TIMERS } from '../../wires/program.ts';
 import { answer } from './answers.ts';
 import { draftOf } from './draft.ts';
 import { loadOf, loadOfPart } from './idle-load.ts';
@@ -55,13 +56,35 @@ export function memoryOf(state: RuntimeState, record: ContainerRecord): number {
   const step = record.program?.steps[record.at];
   const taken = step?.do === 'hog' && Number.isFinite(step.bytes) ? step.bytes : 0;
   const held = state.usage.served.get(record.process)?.memoryInBytes ?? 0;
-  return Math.round(ownLoad(state, record).memoryInBytes + taken + held);
+  return Math.round(ownLoad(state, record).memoryInBytes + taken + held + tmpfsBytesOf(state, record));
+}
+
+/** Files in a memory-backed emptyDir count as memory of the containers that can write there. */
+export function tmpfsBytesOf({ disk }: RuntimeState, { spec }: ContainerRecord): number {
+  let bytes = 0;
+  for (const { capacityInBytes, hostPath, readOnly } of spec.mounts ?? [])
+    if (capacityInBytes !== undefined && !readOnly) bytes += usedBytes(disk, hostPath);
+  return bytes;
+}
+
+/** The container's own limit, or what the other containers leave of the Pod's. Infinite without either. */
+export function memoryLimitOf(state: RuntimeState, record: ContainerRecord): number {
+  const own = record.spec.memoryLimitInBytes || Number.POSITIVE_INFINITY;
+  let left = record.spec.podMemoryLimitInBytes;
+  if (left === undefined) return own;
+  for (const other of state.containers.values()) {
+    const isSibling = other.info.sandbox === record.info.sandbox && other.info.id !== record.info.id;
+    if (isSibling && isRunning(other) && other.endsWith !== OUT_OF_MEMORY) left -= memoryOf(state, other);
+  }
+  return Math.min(own, left);
 }
 
 /** What is left for a server below its container's limit; undefined without one. */
 export function memoryHeadroomOf(state: RuntimeState, record: ContainerRecord): number | undefined {
-  const limit = record.spec.memoryLimitInBytes ?? 0;
-  return limit === 0 ? undefined : Math.max(0, limit - ownLoad(state, record).memoryInBytes);
+  const limit = memoryLimitOf(state, record);
+  return limit === Number.POSITIVE_INFINITY
+    ? undefined
+    : Math.max(0, limit - ownLoad(state, record).memoryInBytes);
 }
 
 function withUsage(state: RuntimeState, usage: Usage): RuntimeState {

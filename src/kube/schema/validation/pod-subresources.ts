@@ -41,34 +41,88 @@ export function validateEphemeralUpdate(next: Pod, old: Pod, out: FieldError[]):
   }
 }
 
-/** The stored Pod with what its containers are to get from now on. */
+const LISTS = ['containers', 'initContainers'] as const;
+
+const namesOf = (containers: readonly Container[] = []) => containers.map(({ name }) => name);
+
+/** The stored Pod with the resources and resize policies of the new one. Changed lists are left to validation. */
 export function withResources(old: Pod, next: Pod): Pod {
-  const resized = (container: Container) => {
-    const wanted = next.spec.containers.find(({ name }) => name === container.name);
-    return wanted === undefined ? container : put(container, 'resources', wanted.resources);
-  };
-  return withSpec(old, next, { ...old.spec, containers: old.spec.containers.map(resized) });
+  let spec = put(old.spec, 'resources', next.spec.resources);
+  for (const list of LISTS) {
+    const wanted = next.spec[list];
+    const resized = old.spec[list]?.map((container, i) =>
+      put(put(container, 'resources', wanted?.[i]?.resources), 'resizePolicy', wanted?.[i]?.['resizePolicy']),
+    );
+    spec = put(spec, list, jsonEqual(namesOf(wanted), namesOf(resized)) ? resized : wanted);
+  }
+  return withSpec(old, next, spec);
 }
 
-function validateNoResourceRemoved(next: Container, old: Container, field: string, out: FieldError[]): void {
-  for (const kind of ['requests', 'limits'] as const) {
-    const before = Object.keys(old.resources?.[kind] ?? {});
-    const now = next.resources?.[kind] ?? {};
-    if (before.some((name) => !Object.hasOwn(now, name)))
-      out.push(forbiddenValue(`${field}.resources.${kind}`, `resource ${kind} cannot be removed`));
+const PARTS = ['requests', 'limits'] as const;
+
+type Resources = Container['resources'];
+
+function validateNothingRemoved(next: Resources, old: Resources, field: string, out: FieldError[]): void {
+  const level = field === 'spec.resources' ? 'pod-level ' : '';
+  for (const part of PARTS)
+    if (Object.keys(old?.[part] ?? {}).some((name) => !Object.hasOwn(next?.[part] ?? {}, name)))
+      out.push(forbiddenValue(`${field}.${part}`, `${level}resource ${part} cannot be removed`));
+}
+
+function immutablePart(resources: Resources): unknown {
+  const others = PARTS.map((part) => {
+    const { cpu: _cpu, memory: _memory, ...rest } = resources?.[part] ?? {};
+    return rest;
+  });
+  return [...others, resources?.claims ?? []];
+}
+
+function validateContainerOrder(next: Pod, old: Pod, out: FieldError[]): void {
+  for (const list of LISTS) {
+    const [wanted, before] = [namesOf(next.spec[list]), namesOf(old.spec[list])];
+    if (wanted.length !== before.length)
+      out.push(forbiddenValue(`spec.${list}`, `${list} may not be added or removed on resize`));
+    else
+      for (const [i, name] of before.entries())
+        if (wanted[i] !== name)
+          out.push(
+            forbiddenValue(`spec.${list}[${i}].name`, `${list} may not be renamed or reordered on resize`),
+          );
   }
 }
 
-/** A resize keeps the class of quality, takes nothing away, and needs a kubelet that can do it. */
+function validateContainerResizes(next: Pod, old: Pod, out: FieldError[]): void {
+  for (const list of LISTS)
+    for (const [i, before] of (old.spec[list] ?? []).entries()) {
+      const now = next.spec[list]?.[i] as Container;
+      const field = `spec.${list}[${i}]`;
+      validateNothingRemoved(now.resources, before.resources, `${field}.resources`, out);
+      if (jsonEqual(immutablePart(now.resources), immutablePart(before.resources))) continue;
+      out.push(
+        list === 'containers'
+          ? forbiddenValue('spec', 'only cpu and memory resources are mutable')
+          : forbiddenValue(field, 'only cpu and memory resources for init or sidecar containers are mutable'),
+      );
+    }
+}
+
+/** A resize changes only CPU and memory, removes nothing and keeps the QoS class. */
 export function validateResize(next: Pod, old: Pod, out: FieldError[]): void {
-  const quality = qosClassOf(next);
-  if (quality !== old.status?.qosClass)
+  if (old.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined) {
+    out.push(forbiddenValue('[]', 'static pods cannot be resized'));
+    return;
+  }
+  validateWholePod(next, out);
+  if (qosClassOf(next) !== old.status?.qosClass)
     out.push(
       invalidValue('spec', old.status?.qosClass, 'Pod QOS Class may not change as a result of resizing'),
     );
-  // The kubelets of the model start containers with what they are given, and change nothing later.
-  out.push(forbiddenValue('spec', 'Pod running on node without support for resize'));
-  next.spec.containers.forEach((container, i) =>
-    validateNoResourceRemoved(container, old.spec.containers[i] as Container, `spec.containers[${i}]`, out),
-  );
+  // A kubelet that can resize reports the resources of running containers.
+  const running = old.status?.containerStatuses?.find(({ state }) => state?.running);
+  if (running !== undefined && running.resources === undefined)
+    out.push(forbiddenValue('spec', 'Pod running on node without support for resize'));
+  validateNothingRemoved(next.spec.resources, old.spec.resources, 'spec.resources', out);
+  const count = out.length;
+  validateContainerOrder(next, old, out);
+  if (out.length === count) validateContainerResizes(next, old, out);
 }

@@ -36,6 +36,8 @@ const CRI = new Set([
   'Probe',
   'ExecSync',
   'WriteFiles',
+  'CheckHostPath',
+  'UpdateContainerResources',
 ]);
 
 /** The caption's rule for a message. */

@@ -136,7 +136,7 @@ function containersStage({ row }: PodScene, activities: readonly Activity[]): St
     value: of.map(({ name }) => name).join(', '),
   });
   const where = (...kinds: Activity['kind'][]) => all.filter(({ activity }) => kinds.includes(activity.kind));
-  const lasting = all.filter(({ kind }) => kind !== 'init');
+  const lasting = all.filter(({ kind }) => kind !== 'init' && kind !== 'ephemeral');
   const running = lasting.filter(({ activity }) => isRunning(activity));
   if (where('stopping', 'pre-stop').length > 0)
     return stage('now', say('stopping'), where('stopping', 'pre-stop'));

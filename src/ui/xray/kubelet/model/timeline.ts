@@ -35,7 +35,7 @@ export interface ProbeLane {
 
 export interface ContainerLane {
   readonly name: string;
-  readonly kind: 'init' | 'sidecar' | 'app';
+  readonly kind: 'init' | 'sidecar' | 'app' | 'ephemeral';
   readonly segments: readonly Segment[];
   readonly exits: readonly NonNullable<ContainerRow['exit']>[];
   readonly probes: readonly ProbeLane[];

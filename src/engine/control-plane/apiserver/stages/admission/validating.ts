@@ -3,6 +3,7 @@ import { limitRangerCheck } from './limit-ranger.ts';
 import { modelLimits } from './model-limits.ts';
 import { nodeRestriction } from './node-restriction.ts';
 import { admissionPolicies } from './policies.ts';
+import { podResize } from './pod-resize.ts';
 import { podSecurity } from './pod-security.ts';
 import { onlyDefaultClass } from './priority.ts';
 import { resourceQuota } from './resource-quota.ts';
@@ -19,6 +20,7 @@ const VALIDATING: readonly Stage[] = [
   claimResize,
   onlyClassOverhead,
   nodeRestriction,
+  podResize,
   admissionPolicies,
   modelLimits,
 ];
