@@ -111,6 +111,8 @@ export interface ProgramEnvironment {
   /** Texts of /etc/resolv.conf and /etc/hosts. */
   readonly resolvConf: string;
   readonly hosts: string;
+  /** Which nslookup the image has, unless it is that of a current BusyBox. */
+  readonly nslookup?: 'busybox-1.28' | 'bind';
   /** The files that its arguments name, such as curl's `--cacert`, by the name given. */
   readonly namedFiles?: Readonly<Record<string, string>>;
 }

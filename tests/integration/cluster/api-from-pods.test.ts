@@ -78,3 +78,10 @@ it.each(['ha', 'kubeadm'])('reaches the API in the preset %s', (preset) => {
   const { run } = clusterOf(preset);
   expect(run('for i in 1 2 3 4 5 6; do curl -sSk -m 2 https://10.96.0.1/healthz; done')).toBe('ok'.repeat(6));
 });
+
+it('says that kubectl in a container is not simulated', () => {
+  const { type } = terminal();
+  type('kubectl run job --restart=Never --image=bitnami/kubectl -- get pods', 30);
+  expect(type('kubectl logs job')).toContain('kubectl inside a container is not simulated');
+  expect(type('kubectl get pod job')).toContain('Error');
+});

@@ -119,6 +119,15 @@ testBreakages([
     waitInSeconds: 5,
     names: ({ name }) => [name, 'hostPort', 'node-2'],
   },
+  withClient(
+    "a partial name in BusyBox's nslookup",
+    () => undefined,
+    () => ['kubernetes.default.svc.cluster.local'],
+    {
+      after: ({ namespace }, { type }) =>
+        type(`kubectl exec client -n ${namespace} -- nslookup kubernetes.default`),
+    },
+  ),
   callingApi('a Pod that does not trust the API server', '', ['ca.crt']),
   callingApi('a Pod with a wrong token', '-k -H "Authorization: Bearer old"', ['token']),
 ]);

@@ -223,6 +223,19 @@ function corefileFindings({ objects }: Snapshot): readonly Finding[] {
   ];
 }
 
+/** A partial name with a dot that was never tried with a search domain. */
+function unsearchedFindings(query: string, pod: KeyedPod, snapshot: Snapshot): readonly Finding[] {
+  const name = withoutDot(query);
+  const isSearched = podRequestsIn(snapshot).some(
+    ({ pod: key, lookup = '' }) => key === pod.key && lookup !== query && lookup.startsWith(`${name}.`),
+  );
+  if (isSearched || !name.includes('.') || name.endsWith('cluster.local')) return [];
+  const { service, namespace, hostname } = parseName(name, pod, snapshot);
+  const full = [hostname, service, namespace, 'svc.cluster.local'].filter(Boolean).join('.');
+  const cause = text('dns.unsearched.cause', { pod: titleOf(pod.object), name, full });
+  return [{ links: [], rootCause: { subject: pod.key, value: name, text: cause } }];
+}
+
 export function lookupFindings(
   query: string,
   pod: KeyedPod,
@@ -242,7 +255,11 @@ export function lookupFindings(
   if (server === undefined) return [noClusterDns(snapshot)];
   if (!isAnswered) return connectionFindings(attempt, snapshot);
   if (service !== undefined)
-    return [...corefileFindings(snapshot), ...recordFindings(service, hostname, snapshot)];
+    return [
+      ...corefileFindings(snapshot),
+      ...recordFindings(service, hostname, snapshot),
+      ...unsearchedFindings(query, pod, snapshot),
+    ];
   // An external name is known to have failed only once the query without a search domain has.
   const isExternal =
     name.includes('.') &&

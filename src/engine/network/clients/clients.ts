@@ -10,13 +10,13 @@ import {
   nextRetransmitUs,
   receivePacket,
   wakeSockets,
-  withFlow,
 } from '../../os/net/sockets.ts';
 import type { SocketNotification, SocketStep, SocketTable } from '../../os/net/sockets-table.ts';
-import { endpointText, mayBeLost, type Packet } from '../../wires/packet.ts';
+import type { Packet } from '../../wires/packet.ts';
 import { requestPayload } from '../../wires/web.ts';
-import { balancerTargetOf } from './balancer.ts';
 import { LISTENERS, NAME_SERVER, serveExternal, WEB_SERVER } from './external-servers.ts';
+import { sendAll } from './send-packets.ts';
+import { isOutbound, onOutboundEvent, onOutboundTimer } from './terminal-connections.ts';
 import { clientsViewState } from './view-state.ts';
 import type { ClientsConfig, ClientsState } from './types.ts';
 import { type UrlTarget, parseTargetUrl } from './url.ts';
@@ -33,38 +33,6 @@ const count = (state: ClientsState, code: string, recentAtUs: number): ClientsSt
   recentAtUs,
   answers: state.answers.with(code, (state.answers.get(code) ?? 0) + 1),
 });
-
-/** Sends what a step gives; answers its table, which knows the numbers of requests that began now. */
-function sendAll({ table, packets }: SocketStep, config: ClientsConfig, context: Context): SocketTable {
-  let now = table;
-  for (const packet of packets) {
-    const node = config.routeTo(packet.destination.address);
-    const to =
-      node === undefined
-        ? balancerTargetOf(config, packet, context)
-        : context.isThere(node)
-          ? node
-          : undefined;
-    // An address that no node has: the packet is lost on the way, and nobody says so.
-    if (to === undefined) continue;
-    const { payload, segment, flow, numbered } = packet;
-    const hop = context.send({
-      to,
-      wire: 'packet',
-      verb: payload?.verb ?? segment,
-      label: `${payload === null ? '' : `${payload.label} · `}${endpointText(packet.source)} → ${endpointText(packet.destination)}`,
-      body: packet,
-      // The first packet of a request stands for the request: whoever follows it begins here.
-      role: flow === 0 ? 'request' : 'event',
-      ...(flow === 0 ? {} : { exchange: flow }),
-      mayBeLost: mayBeLost(packet),
-      ...(segment === 'ACK' ? { exchange: 0, background: true } : {}),
-      ...(numbered?.isAgain === true ? { cause: flow, background: false } : {}),
-    });
-    if (flow === 0 && numbered !== undefined) now = withFlow(now, packet, hop);
-  }
-  return now;
-}
 
 /** A request begins: on an open connection if one is free, else on a new one. */
 function ask(
@@ -117,7 +85,8 @@ function heed(state: ClientsState, step: SocketStep, config: ClientsConfig, cont
   let now: ClientsState = { ...state, sockets: sendAll(step, config, context) };
   for (const heard of step.heard) {
     // What was opened from the cluster is for a server outside; the rest is for people.
-    if (!isAccepted(heard.event.socket)) now = hear(now, heard, context.nowUs);
+    if (isOutbound(heard.event.socket)) now = onOutboundEvent(now, heard.event, config, context);
+    else if (!isAccepted(heard.event.socket)) now = hear(now, heard, context.nowUs);
     else if (heard.event.event === 'data') now = serve(now, heard, config, context);
   }
   return now;
@@ -227,10 +196,19 @@ function handle(
     if (!isKnown(config, packet.destination.address)) return state;
     return heed(state, receivePacket(state.sockets, packet, context), config, context);
   }
-  if (delivery.kind === 'timer' && delivery.name === AGAIN)
-    return heed(state, wakeSockets(state.sockets, context), config, context);
-  if (delivery.kind !== 'timer' || state.traffic === null) return state;
-  if (delivery.name === 'patience') {
+  return delivery.kind === 'timer' ? onTimer(state, delivery, config, context) : state;
+}
+
+function onTimer(
+  state: ClientsState,
+  { name, data }: Extract<Delivery, { kind: 'timer' }>,
+  config: ClientsConfig,
+  context: Context,
+): ClientsState {
+  if (name === AGAIN) return heed(state, wakeSockets(state.sockets, context), config, context);
+  if (isOutbound(name)) return onOutboundTimer(state, name, data as string | undefined, config, context);
+  if (state.traffic === null) return state;
+  if (name === 'patience') {
     if (state.traffic.perSecond > 0 || state.waiting.size > 0)
       context.timer({ name: 'patience', afterInUs: LOOK_EVERY_IN_US, periodic: true, background: true });
     return loseHeart(state, config, context);

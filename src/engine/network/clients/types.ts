@@ -2,6 +2,7 @@ import type { SmallMap } from '../../../base/collections/small-map.ts';
 import type { SortedMap } from '../../../base/collections/sorted-map.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { Traffic } from '../../../protocol/action.ts';
+import type { OutboundConnection } from '../../os/clients/workstation.ts';
 import type { SocketTable } from '../../os/net/sockets-table.ts';
 
 export interface ClientsConfig {
@@ -29,4 +30,6 @@ export interface ClientsState {
   readonly host: string;
   readonly recent: readonly string[];
   readonly recentAtUs: number;
+  /** The terminal's open connections, by socket name. Absent until it makes one. */
+  readonly outbound?: SmallMap<string, OutboundConnection> | undefined;
 }

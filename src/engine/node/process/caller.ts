@@ -9,7 +9,7 @@ import {
   OUTPUT_TIMER,
   encodeProgramOutput,
 } from '../../wires/program.ts';
-import type { ClientContinuation } from './clients/client.ts';
+import type { ClientContinuation } from '../../os/clients/client.ts';
 import { CLIENTS } from './clients/clients.ts';
 import { acceptFor, beginTask, continueTask, subjectOf, type Task, type TaskStep } from './task.ts';
 import type { CallerState } from './types.ts';

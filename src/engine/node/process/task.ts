@@ -5,7 +5,13 @@ import type { ProgramEnvironment } from '../../wires/program.ts';
 import { isLoopbackAddress, type Payload } from '../../wires/packet.ts';
 import type { SocketEvent, Syscall } from '../../wires/syscall.ts';
 import { isWebRequest } from '../../wires/web.ts';
-import { replayScript, type IoResult, type Script, type IoRequest } from './script.ts';
+import {
+  ioResultOf,
+  replayScript,
+  type IoResult,
+  type Script,
+  type IoRequest,
+} from '../../os/clients/script.ts';
 
 export interface Task {
   /** Begins the names of its sockets and timers. */
@@ -160,10 +166,9 @@ export function acceptFor(
 export const taskNameOf = (subject: string): string => subject.slice(0, subject.indexOf('.'));
 
 function heardOf(delivery: Delivery, atUs: number): IoResult {
-  if (delivery.kind !== 'message') return { heard: 'nothing', atUs };
-  const event = delivery.body as SocketEvent;
-  if (event.event === 'data') return { heard: 'answer', payload: event.payload, atUs };
-  return event.event === 'failed' ? { heard: 'failed', why: event.why, atUs } : { heard: 'closed', atUs };
+  return delivery.kind === 'message'
+    ? ioResultOf(delivery.body as SocketEvent, atUs)
+    : { heard: 'nothing', atUs };
 }
 
 /** Something that a task waits for has come about. */

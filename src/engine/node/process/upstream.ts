@@ -10,8 +10,8 @@ import {
   type WebRequest,
   type WebResponse,
 } from '../../wires/web.ts';
-import { addressOfName } from './lookup.ts';
-import { type IoResult, type Script, inParallel } from './script.ts';
+import { addressOfName } from '../../os/clients/lookup.ts';
+import { type IoResult, type Script, inParallel } from '../../os/clients/script.ts';
 
 /** What came of a request, with what the server writes to its log about it. */
 export interface Outcome {

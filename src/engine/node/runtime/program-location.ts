@@ -16,6 +16,14 @@ function resolverOf(state: RuntimeState, record: ContainerRecord): Resolver {
   return isMusl || imageOfContainer(state, record)?.isMusl === true ? 'musl' : 'glibc';
 }
 
+function nslookupOf(state: RuntimeState, record: ContainerRecord): Pick<ProgramEnvironment, 'nslookup'> {
+  const { image } = record.spec;
+  if (/busyboxplus|(^|\/)busybox:1\.(\d|1\d|2[0-8])\b/.test(image)) return { nslookup: 'busybox-1.28' };
+  const isBusybox =
+    imageOfContainer(state, record)?.shell === 'busybox' && !/netshoot|agnhost|dnsutils/.test(image);
+  return isBusybox ? {} : { nslookup: 'bind' };
+}
+
 /** The files in arguments such as `--cacert FILE`, `--cacert=FILE` and `-d @FILE`. */
 function filesNamedIn(argv: readonly string[], files: Files, cwd: string): Record<string, string> {
   const names = argv.slice(1).map((word) => word.replace(/^(--[\w-]+=|-d)?@?/, ''));
@@ -49,6 +57,7 @@ export function programLocationOf(
     resolver: resolverOf(state, record),
     resolvConf: readFile(files, '/etc/resolv.conf') ?? '',
     hosts: readFile(files, '/etc/hosts') ?? '',
+    ...(argv[0]?.endsWith('nslookup') && nslookupOf(state, record)),
     ...(argv[0]?.endsWith('curl') && { namedFiles: filesNamedIn(argv, files, record.spec.workingDir ?? '') }),
   };
 }

@@ -106,10 +106,10 @@ export const SIMPLIFICATIONS: readonly Simplification[] = [
     'https://v1-36.docs.kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/',
   ),
   entry(
-    'kubelet.fields',
+    'kubelet.probes',
     'kubelet',
-    'Port mappings for `hostPort`',
-    'https://v1-36.docs.kubernetes.io/docs/reference/kubernetes-api/',
+    'Repeats of a probe',
+    'https://v1-36.docs.kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes/',
   ),
   entry(
     'kubelet.events',

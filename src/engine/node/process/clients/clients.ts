@@ -1,10 +1,10 @@
 /** Every program that talks to others once, by its name. */
-import type { Client } from './client.ts';
+import type { Client } from '../../../os/clients/client.ts';
 import { mysqladmin, nc, pgIsReady, ping, telnet } from './connectivity.ts';
-import { curl } from './curl.ts';
+import { curl } from '../../../os/clients/curl.ts';
 import { getent, nslookup } from './dns-tools.ts';
 import { redisCli } from './redis-cli.ts';
-import { wget } from './wget.ts';
+import { wget } from '../../../os/clients/wget.ts';
 
 export const CLIENTS: ReadonlyMap<string, Client> = new Map<string, Client>([
   ['wget', wget],

@@ -6,10 +6,10 @@ import { type Flags, flagValue, getopt } from '../../../../base/getopt.ts';
 import { textOfRequest } from '../../../os/http-servers/message-text.ts';
 import type { ClientProgramConfig, ProgramEnvironment, ProgramResult } from '../../../wires/program.ts';
 import { isWebRequest } from '../../../wires/web.ts';
-import { addressOfName } from '../lookup.ts';
-import type { IoResult, Script } from '../script.ts';
-import { type Client, ended, type ClientContinuation } from './client.ts';
-import { durationFlagInUs } from './duration-flag.ts';
+import { addressOfName } from '../../../os/clients/lookup.ts';
+import type { IoResult, Script } from '../../../os/clients/script.ts';
+import { type Client, ended, type ClientContinuation } from '../../../os/clients/client.ts';
+import { durationFlagInUs } from '../../../os/clients/duration-flag.ts';
 
 const SECOND = 1_000_000;
 const MINUTE = 60 * SECOND;

@@ -1,7 +1,7 @@
 /** redis-cli with a command on its line, or several on its standard input; it prints answers as it does where no terminal reads them. Models src/redis-cli.c. */
 import { getopt } from '../../../../base/getopt.ts';
-import { addressOfName } from '../lookup.ts';
-import { type Client, ended, type Run } from './client.ts';
+import { addressOfName } from '../../../os/clients/lookup.ts';
+import { type Client, ended, type Run } from '../../../os/clients/client.ts';
 
 /** An answer in Redis' own protocol as text: `+PONG`, `:3`, `$-1`, lists by their items. */
 export function formatRespReply(reply: string): string {

@@ -86,6 +86,17 @@ export const OTHER_IMAGES: readonly CatalogueImage[] = [
     isMusl: true,
   },
   {
+    repository: 'docker.io/bitnami/kubectl',
+    compressedInBytes: 110 * MB,
+    newest: [1, 36],
+    tags: ['latest'],
+    entrypoint: ['kubectl'],
+    cmd: ['--help'],
+    user: '1001',
+    shell: 'debian',
+    tools: ['curl'],
+  },
+  {
     // The model's own example: no registry has it.
     repository: 'docker.io/kubeorrery/shop',
     compressedInBytes: 12 * MB,

@@ -1,8 +1,8 @@
 /** The programs whose behaviour is known, by the name of their binary. */
 import { EMPTY_CATALOGUE } from '../../../os/catalogue.ts';
-import { fixedResponse, listen } from '../../../os/program-steps.ts';
+import { fixedResponse, listen, stderr } from '../../../os/program-steps.ts';
 import { loadOf } from '../idle-load.ts';
-import { type Program, server } from '../program.ts';
+import { fails, type Program, server } from '../program.ts';
 import { apache, wordpress } from './apache.ts';
 import { mariadb, mongo, mysql, postgres } from './databases.ts';
 import { INTERPRETERS } from './interpreter-names.ts';
@@ -21,6 +21,9 @@ import {
   stress,
 } from './sample-programs.ts';
 import { busyboxHttpd, netcat, socat } from './tool-servers.ts';
+
+const NO_KUBECTL =
+  'Kube Orrery: kubectl inside a container is not simulated. Call https://kubernetes.default.svc with curl and the mounted token.';
 
 const SERVERS = new Map<string, (launch: Launch) => Program | undefined>([
   ['nginx', nginx],
@@ -50,6 +53,7 @@ const SERVERS = new Map<string, (launch: Launch) => Program | undefined>([
     'traefik',
     () => server([listen(80, fixedResponse('404 page not found\n', 404)), listen(8080, fixedResponse('ok'))]),
   ],
+  ['kubectl', () => fails(stderr(NO_KUBECTL))],
   ['nc', netcat],
   ['socat', socat],
   ...[...INTERPRETERS].map((name) => [name, interpreter] as const),

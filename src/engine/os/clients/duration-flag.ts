@@ -1,4 +1,4 @@
-import { type Flags, flagValue } from '../../../../base/getopt.ts';
+import { type Flags, flagValue } from '../../../base/getopt.ts';
 
 /** The value of a flag given in seconds; undefined unless it is a positive number. */
 export function durationFlagInUs(flags: Flags, name: string): number | undefined {

@@ -6,6 +6,8 @@ import {
   type Resolver,
   startLookup,
 } from '../../../kube/resolver/lookup.ts';
+import { parseIp } from '../../../kube/notation/ip-address.ts';
+import { reverseNameOf } from '../../../kube/resolver/domain-name.ts';
 import type { ResolverQuestion, ResolverReply } from '../../../kube/resolver/types.ts';
 import { type DnsMessage, queryOf } from '../../wires/dns.ts';
 import type { ProgramEnvironment } from '../../wires/program.ts';
@@ -51,6 +53,22 @@ export function* lookUp(
     );
   }
   return step;
+}
+
+/** The name of an IPv4 address, without the final dot. Empty if it has none. */
+export function* nameOfAddress(address: string, server: string): Script<string> {
+  const name = reverseNameOf(parseIp(address) ?? []);
+  const question = {
+    name,
+    type: 'PTR',
+    server,
+    transport: 'udp',
+    ednsSizeInBytes: null,
+    isAuthenticDataAsked: false,
+    timeoutInUs: 5_000_000,
+  } as const;
+  const reply = replyOf((yield [dnsRequestOf(question, 1)])[0]);
+  return typeof reply === 'string' ? '' : (reply.answers[0]?.data.replace(/\.$/, '') ?? '');
 }
 
 /** The first IPv4 address of a name, as Pods have no others, or empty with the library's words in `error`. */

@@ -3,7 +3,7 @@
  * plain data: everything it has heard so far. Each step goes through the generator again from its start, which costs little, as a task has few rounds.
  */
 import type { Endpoint, Payload, TransportProtocol } from '../../wires/packet.ts';
-import type { SocketError } from '../../wires/syscall.ts';
+import type { SocketError, SocketEvent } from '../../wires/syscall.ts';
 
 export type IoRequest =
   /** Opens a connection, says something (or nothing) and waits for one answer. */
@@ -28,6 +28,11 @@ export type IoResult =
   | { readonly heard: 'closed'; readonly atUs: number }
   /** The time was over. */
   | { readonly heard: 'nothing'; readonly atUs: number };
+
+export function ioResultOf(event: SocketEvent, atUs: number): IoResult {
+  if (event.event === 'data') return { heard: 'answer', payload: event.payload, atUs };
+  return event.event === 'failed' ? { heard: 'failed', why: event.why, atUs } : { heard: 'closed', atUs };
+}
 
 export type Script<T> = Generator<readonly IoRequest[], T, readonly IoResult[]>;
 

@@ -1,14 +1,14 @@
 /** What the clients have in common: how they run and end, and how those that speak HTTP read an address. */
-import { responseFromText } from '../../../os/http-servers/message-text.ts';
-import type { ClientProgramConfig, ProgramResult } from '../../../wires/program.ts';
+import { responseFromText } from '../http-servers/message-text.ts';
+import type { ClientProgramConfig, ProgramResult } from '../../wires/program.ts';
 import {
   isWebResponse,
   requestPayload,
   TLS_ALERT,
   type WebRequest,
   type WebResponse,
-} from '../../../wires/web.ts';
-import type { IoResult, Script } from '../script.ts';
+} from '../../wires/web.ts';
+import type { IoResult, Script } from './script.ts';
 
 /** A client as it runs. */
 export interface Run {

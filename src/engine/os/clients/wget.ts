@@ -1,11 +1,11 @@
 /** busybox' wget. Models networking/wget.c. */
-import { type Flags, getopt } from '../../../../base/getopt.ts';
-import { statusLine } from '../../../os/http-servers/http-text.ts';
-import { headerOf } from '../../../os/http-servers/types.ts';
-import type { ProgramResult } from '../../../wires/program.ts';
-import type { WebRequest, WebResponse } from '../../../wires/web.ts';
-import { addressOfName } from '../lookup.ts';
-import type { IoResult, Script } from '../script.ts';
+import { type Flags, getopt } from '../../../base/getopt.ts';
+import { statusLine } from '../http-servers/http-text.ts';
+import { headerOf } from '../http-servers/types.ts';
+import type { ProgramResult } from '../../wires/program.ts';
+import type { WebRequest, WebResponse } from '../../wires/web.ts';
+import { addressOfName } from './lookup.ts';
+import type { IoResult, Script } from './script.ts';
 import {
   httpRequest,
   type Client,
