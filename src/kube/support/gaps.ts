@@ -71,6 +71,9 @@ export function gapsOf(object: KubeObject): readonly Gap[] {
   return gaps;
 }
 
+export const hasGaps = (object: KubeObject | undefined): boolean =>
+  object !== undefined && gapsOf(object).length > 0;
+
 /** `spec.hostPID`, `spec.volumeMode=Block` or `CSIDriver`. */
 export function gapName({ field, value }: Gap): string {
   if (value === undefined) return field;

@@ -4,7 +4,7 @@ import { IS_DEFAULT } from '../../../kube/api/storage-class.ts';
 import { isObject, type KubeObject } from '../../../kube/json/value.ts';
 import { resourceOfKey } from '../../../kube/relations/object-index.ts';
 import type { Relation } from '../../../kube/relations/relation.ts';
-import { gapsOf } from '../../../kube/support/gaps.ts';
+import { hasGaps } from '../../../kube/support/gaps.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import type { Card } from '../graph/fold.ts';
@@ -211,16 +211,11 @@ function withFinalizers(content: CardContent, object: KubeObject, t: Translate):
   return { ...content, isSlim: false, lines: [...lines, ...status, ...names] };
 }
 
-/** Pods and ReplicaSets leave the notice to the workload that created them. */
+/** The inspector names the gaps. Pods and ReplicaSets leave the notice to the workload that created them. */
 function withGaps(content: CardContent, object: KubeObject, t: Translate): CardContent {
   if (object.metadata.ownerReferences?.some(({ controller }) => controller)) return content;
-  const [first, ...rest] = gapsOf(object);
-  if (first === undefined) return content;
-  const name = /([^./\]]+)\]?$/.exec(first.field)?.[1] ?? '';
-  const line = {
-    text: t('objects.card.gap', { name }),
-    end: rest.length > 0 ? `+${rest.length}` : undefined,
-  };
+  if (!hasGaps(object)) return content;
+  const line = { text: t('objects.card.gap') };
   return { ...content, isSlim: false, lines: [...(content.lines ?? []), line] };
 }
 

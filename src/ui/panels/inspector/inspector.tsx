@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
+import { hasGaps } from '../../../kube/support/gaps.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Tabs } from '../../kit/tabs.tsx';
@@ -72,7 +73,7 @@ function Selected({ selection, us, onPin }: SelectedProps) {
     ? OBJECT_TABS
     : OBJECT_TABS.slice(0, hadProblem || progress !== undefined ? 2 : 0);
   const picked = useSessionState((state) => state.inspectorTab);
-  const tab = tabs.find((one) => one === picked) ?? (hadProblem ? 'diagnosis' : 'details');
+  const tab = tabs.find((one) => one === picked) ?? (hadProblem || hasGaps(object) ? 'diagnosis' : 'details');
   const counts: Partial<Record<InspectorTab, number>> = { diagnosis: chains.length, events: events.length };
 
   const box = useRef<HTMLDivElement>(null);
