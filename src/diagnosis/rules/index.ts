@@ -10,6 +10,7 @@ import { nodeRules } from './cluster/nodes.ts';
 import { crashRules } from './containers/crashes.ts';
 import { failedPodRules } from './containers/failed-pods.ts';
 import { imageRules } from './containers/images.ts';
+import { permissionRules } from './containers/permissions.ts';
 import { readinessRules } from './containers/readiness.ts';
 import { drainRules } from './deletion/drains.ts';
 import { finalizerRules } from './deletion/finalizers.ts';
@@ -40,6 +41,7 @@ export const RULES: readonly Rule[] = [
   ...pendingRules,
   ...imageRules,
   ...referenceRules,
+  ...permissionRules,
   ...crashRules,
   ...readinessRules,
   ...failedPodRules,

@@ -19,7 +19,13 @@ export type Site =
   | { readonly kind: 'agnhost'; readonly command: string }
   /** Says what it was asked. */
   | { readonly kind: 'echo' }
-  | { readonly kind: 'redis'; readonly password?: string }
+  | {
+      readonly kind: 'redis';
+      readonly password?: string;
+      readonly settings?: Readonly<Record<string, string>>;
+    }
+  /** Without a database, it has no wp-config.php. */
+  | { readonly kind: 'wordpress'; readonly database?: DatabaseTarget }
   | ({ readonly kind: 'database'; readonly engine: DatabaseEngine } & DatabaseAccess)
   /** A service of the shop, with the addresses of those that it asks itself, by their names. */
   | {
@@ -38,6 +44,14 @@ export interface DatabaseAccess {
   readonly databases: readonly string[];
   /** It asks for no password. */
   readonly isOpen?: boolean;
+}
+
+export interface DatabaseTarget {
+  /** `mysql` or `mysql:3306`. */
+  readonly host: string;
+  readonly user: string;
+  readonly password: string;
+  readonly database: string;
 }
 
 /** Stands for the contents of a file that the server has no permission to read. */
@@ -115,6 +129,10 @@ export interface ProgramEnvironment {
   readonly nslookup?: 'busybox-1.28' | 'bind';
   /** The files that its arguments name, such as curl's `--cacert`, by the name given. */
   readonly namedFiles?: Readonly<Record<string, string>>;
+  /** The variables that database clients read, such as `PGPASSWORD`. */
+  readonly env?: Readonly<Record<string, string>>;
+  /** Absent for root with the default capabilities. */
+  readonly user?: { readonly name: string; readonly canPing: boolean };
 }
 
 export interface ServerConfig extends ProgramEnvironment {
@@ -205,6 +223,7 @@ export const WORK_IN_US: Readonly<Record<Site['kind'], number>> = {
   echo: 900,
   redis: 60,
   database: 300,
+  wordpress: 20_000,
   shop: 8_000,
   other: 300,
 };
@@ -225,6 +244,11 @@ export const CLIENT_PROGRAMS: ReadonlySet<string> = new Set([
   'telnet',
   'redis-cli',
   'pg_isready',
+  'psql',
+  'mysql',
+  'mariadb',
+  'mongosh',
+  'mongo',
   'mysqladmin',
   'mariadb-admin',
 ]);

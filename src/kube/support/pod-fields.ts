@@ -33,9 +33,9 @@ export const POD_FIELDS: Readonly<Record<string, SupportRow>> = {
   'core/v1.PodDNSConfigOption': { modelled: 'name value' },
   'core/v1.PodReadinessGate': { modelled: 'conditionType' },
   'core/v1.PodSecurityContext': {
-    modelled: 'fsGroup runAsGroup runAsNonRoot runAsUser seccompProfile supplementalGroups appArmorProfile',
-    noEffect:
-      'fsGroupChangePolicy seLinuxChangePolicy seLinuxOptions supplementalGroupsPolicy windowsOptions',
+    modelled: `appArmorProfile fsGroup fsGroupChangePolicy runAsGroup runAsNonRoot runAsUser seccompProfile
+      supplementalGroups supplementalGroupsPolicy`,
+    noEffect: 'seLinuxChangePolicy seLinuxOptions windowsOptions',
     notModelled: 'sysctls',
   },
 

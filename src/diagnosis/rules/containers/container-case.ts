@@ -95,7 +95,8 @@ export function logOf(
   const [fromUs, toUs] = [from ? simulated(from) : 0, to ? simulated(to) + 1_000_000 : trace.nowUs];
   return trace
     .logsOf(pod.key, spec.name)
-    .filter((line) => line.atUs >= fromUs && line.atUs <= toUs && line.text.trim() !== '')
+    .filter((line) => line.atUs >= fromUs && line.atUs <= toUs)
     .slice(-LOG_LINES)
-    .map((line) => line.text.trim());
+    .flatMap((entry) => entry.text.split('\n').map((line) => line.trim()))
+    .filter((line) => line !== '');
 }

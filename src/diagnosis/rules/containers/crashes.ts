@@ -22,6 +22,7 @@ import {
 import { explainDependency } from './dependencies.ts';
 import { killingProbeOf, unrecoveredExit } from './exits.ts';
 import { explainPortConflict } from './port-conflicts.ts';
+import { explainPermission } from './permissions.ts';
 import { explainProbe, probeFailureOf } from './probes.ts';
 
 const NETWORK_ERROR = /resolve|bad address|can't find|host not found|refused|timed out|connect/i;
@@ -108,8 +109,12 @@ function explainFailedStart(
       ),
     };
   }
+  const startError = startErrorOf(container, exit) ?? '';
+  const denied = /exec: .*: permission denied/.exec(startError);
+  const permission = denied && explainPermission(container, denied);
+  if (permission) return { rootCause: permission };
   const program =
-    /exec: "([^"]+)"/.exec(startErrorOf(container, exit) ?? '')?.[1] ??
+    /exec: "([^"]+)"/.exec(startError)?.[1] ??
     (exit.exitCode === 127 ? /([^\s:]+): (?:command )?not found/.exec(line)?.[1] : undefined);
   if (program !== undefined)
     return {
@@ -133,6 +138,8 @@ function explainExit(
   const failedStart = explainFailedStart(container, exit, line) ?? explainPortConflict(container, log);
   if (failedStart !== undefined) return failedStart;
   if (exitCode === 0) return completed(container);
+  const permission = explainPermission(container, log);
+  if (permission !== undefined) return { rootCause: permission };
   const flag = rejectedFlag(container, line);
   if (flag !== undefined)
     return {

@@ -17,7 +17,7 @@ const VALUE_MAX = 100_000;
 const bulk = (text: string | undefined) =>
   text === undefined ? '$-1\r\n' : `$${text.length}\r\n${text}\r\n`;
 const integer = (n: number) => `:${n}\r\n`;
-const list = (items: readonly string[]) => `*${items.length}\r\n${items.map(bulk).join('')}`;
+export const list = (items: readonly string[]): string => `*${items.length}\r\n${items.map(bulk).join('')}`;
 
 type Command = (store: RedisStore, args: readonly string[]) => Reply | string;
 
@@ -49,7 +49,6 @@ function pop(store: RedisStore, key: string, isLeft: boolean): Reply | string {
 const COMMANDS = new Map<string, readonly [number, Command]>([
   ['PING', [0, (_, [text]) => (text === undefined ? '+PONG\r\n' : bulk(text))]],
   ['ECHO', [1, (_, [text]) => bulk(text)]],
-  ['AUTH', [1, () => OK]],
   ['SELECT', [1, () => OK]],
   ['SAVE', [0, () => OK]],
   [

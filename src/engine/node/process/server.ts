@@ -6,6 +6,7 @@ import { slashedDate } from '../../os/http-servers/http-text.ts';
 import { requestFromText, textOfResponse } from '../../os/http-servers/message-text.ts';
 import { answerListener, answerSite, logLineOf } from '../../os/http-servers/site.ts';
 import { documentRootOf, type SiteRequest, headerOf, type SiteAnswer } from '../../os/http-servers/types.ts';
+import { type DatabaseLogin, isLogin } from '../../wires/database.ts';
 import type { Payload } from '../../wires/packet.ts';
 import {
   type Listener,
@@ -28,11 +29,11 @@ import {
   type WebResponse,
 } from '../../wires/web.ts';
 import { EMPTY_CPU_ACCOUNT, withWork } from './cpu-quota.ts';
-import { answerRedis } from './redis.ts';
-import { sizeAfter } from './redis-memory.ts';
+import { answerLogin, postgresError } from './database.ts';
+import { runRedisCommands } from './redis-connection.ts';
 import { beginTask, call, continueTask, subjectOf, taskNameOf, type TaskStep } from './task.ts';
 import type { OpenRequest, ServerState } from './types.ts';
-import { callDependencies, type Outcome, proxyToUpstreams } from './upstream.ts';
+import { callDependencies, checkDatabase, type Outcome, proxyToUpstreams } from './upstream.ts';
 import { reportUsage } from './usage.ts';
 
 /** Between the last answer and the end of a server that was asked to end. */
@@ -184,6 +185,7 @@ function respond(
 function scriptFor(config: ServerConfig, asked: SiteRequest, answer: SiteAnswer, turn: number) {
   return () => {
     if (answer.kind === 'pass-on') return proxyToUpstreams(config, asked, answer.to, turn);
+    if (answer.kind === 'log-in') return checkDatabase(config, asked, answer.database);
     return callDependencies(config, asked, answer as Extract<SiteAnswer, { kind: 'gather' }>);
   };
 }
@@ -236,53 +238,66 @@ function answerWeb(
   return settle(config, { ...state, taskCount: turn + 1 }, { ...request, turn }, name, step, context);
 }
 
-/** Redis commands: as words from the simulated redis-cli, and as RESP arrays or inline commands from others. */
-function commandsOf(body: unknown): readonly (readonly string[])[] {
-  if (Array.isArray(body)) return [body as readonly string[]];
-  const lines = typeof body === 'string' ? body.split(/\r?\n/) : [];
-  if (lines[0]?.startsWith('*')) {
-    const commands: string[][] = [];
-    for (let at = 0; lines[at]?.startsWith('*'); ) {
-      const end = at + 1 + 2 * Math.max(0, Number(lines[at]?.slice(1)) || 0);
-      commands.push(lines.slice(at + 1, end).filter((_, i) => i % 2 === 1));
-      at = end;
-    }
-    return commands;
-  }
-  return lines.flatMap((line) => (line.trim() === '' ? [] : [line.trim().split(/\s+/)]));
+type Data = Extract<SocketEvent, { event: 'data' }>;
+
+function answerCommands(
+  config: ServerConfig,
+  state: ServerState,
+  site: Extract<Site, { kind: 'redis' }>,
+  { socket, payload: { body, label } }: Data,
+  exchange: number,
+  context: Context,
+): ServerState {
+  const { next, text } = runRedisCommands(site, state, socket, body);
+  if (next.storeInBytes > (config.roomInBytes ?? Number.POSITIVE_INFINITY)) context.exit(OUT_OF_MEMORY);
+  const payload = { verb: text.split('\r\n', 1)[0] || 'OK', label, body: text };
+  const code = text.startsWith('-') ? 'error' : 'ok';
+  return send(
+    config,
+    next,
+    { socket, exchange, payload, ends: false, code, workInUs: WORK_IN_US.redis },
+    context,
+  );
+}
+
+function answerDatabase(
+  config: ServerConfig,
+  state: ServerState,
+  site: Extract<Site, { kind: 'database' }>,
+  { socket, from, payload: { body, label } }: Data,
+  exchange: number,
+  context: Context,
+): ServerState {
+  const login = body as DatabaseLogin;
+  const reply = answerLogin(site, login, login.isLocal ? '127.0.0.1' : from.address);
+  const isLogged = site.engine === 'postgres' && reply.outcome !== 'ok';
+  const logged = write(config, state, isLogged ? postgresError(reply, login) : undefined, 'stderr', context);
+  const payload = { verb: reply.outcome, label, body: reply };
+  const code = reply.outcome === 'ok' ? 'ok' : 'error';
+  return send(
+    config,
+    logged,
+    { socket, exchange, payload, ends: true, code, workInUs: WORK_IN_US.database },
+    context,
+  );
 }
 
 function answer(
   config: ServerConfig,
   state: ServerState,
-  event: Extract<SocketEvent, { event: 'data' }>,
+  event: Data,
   exchange: number,
   context: Context,
 ): ServerState {
-  const { body, label } = event.payload;
+  const { body } = event.payload;
   const { socket, from: client, to } = event;
   const listener = listenerAt(state.listeners, to.port);
   if (listener === undefined) return state;
-  if (listener.site.kind === 'redis' && !isWebRequest(body)) {
-    let { store, storeInBytes } = state;
-    let text = '';
-    for (const command of commandsOf(body)) {
-      const reply = answerRedis(store, command);
-      storeInBytes = sizeAfter(storeInBytes, store, reply.store, command);
-      store = reply.store;
-      text += reply.text;
-    }
-    if (storeInBytes > (config.roomInBytes ?? Number.POSITIVE_INFINITY)) context.exit(OUT_OF_MEMORY);
-    const payload = { verb: text.split('\r\n', 1)[0] || 'OK', label, body: text };
-    const code = text.startsWith('-') ? 'error' : 'ok';
-    const workInUs = WORK_IN_US.redis;
-    return send(
-      config,
-      { ...state, store, storeInBytes },
-      { socket, exchange, payload, ends: false, code, workInUs },
-      context,
-    );
-  }
+  const { site } = listener;
+  if (site.kind === 'redis' && !isWebRequest(body))
+    return answerCommands(config, state, site, event, exchange, context);
+  if (site.kind === 'database' && isLogin(event.payload))
+    return answerDatabase(config, state, site, event, exchange, context);
   const typed = typeof body === 'string' ? requestFromText(body, `${to.address}:${to.port}`) : undefined;
   const request = isWebRequest(body) ? body : typed;
   if (request === undefined)
@@ -317,7 +332,7 @@ function goOn(
   if (request === undefined) return state;
   const asked = askedOf(config, state, request, context);
   const wanted = answerSite(siteAt(state.listeners, request.port) ?? { kind: 'other' }, asked);
-  if (wanted.kind !== 'pass-on' && wanted.kind !== 'gather')
+  if (wanted.kind === 'answer' || wanted.kind === 'close')
     // Its configuration has changed in the meantime.
     return { ...state, open: state.open.without(name) };
   const script = scriptFor(config, asked, wanted, request.turn);

@@ -82,7 +82,7 @@ function carryOut(place: ProgramEnvironment, task: Task, wish: IoRequest, i: num
 function isVolatile(place: ProgramEnvironment, wish: IoRequest): boolean {
   if (wish.do !== 'talk') return wish.do === 'accept';
   const { to, payload } = wish;
-  const isStateless = payload === null || isWebRequest(payload.body) || /^ping$/i.test(payload.verb);
+  const isStateless = payload === null || isWebRequest(payload.body) || /^(ping|login)$/i.test(payload.verb);
   return !isStateless || !(isLoopbackAddress(to.address) || to.address === place.address);
 }
 

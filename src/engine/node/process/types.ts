@@ -37,6 +37,8 @@ export interface ServerState {
   /** Answers given, by their code. */
   readonly answers: SmallMap<string, number>;
   readonly store: RedisStore;
+  /** The latest connections that have given Redis its password. */
+  readonly authenticated?: readonly string[];
   /** Lines that it wrote to its log. */
   readonly lineCount: number;
   /** It was asked to end and takes no new connections. */

@@ -1,8 +1,9 @@
-/** Servers that ask other servers before they answer: nginx as a proxy, and the services of the shop. */
+/** Servers that ask other servers before they answer: nginx as a proxy, WordPress, and the services of the shop. */
 import { nginxPage } from '../../os/http-servers/nginx.ts';
 import { answerAggregated } from '../../os/http-servers/test-servers.ts';
 import type { SiteRequest, UpstreamRequest, SiteAnswer } from '../../os/http-servers/types.ts';
-import type { ProgramEnvironment } from '../../wires/program.ts';
+import { answerAfterLogin } from '../../os/http-servers/wordpress.ts';
+import type { DatabaseTarget, ProgramEnvironment } from '../../wires/program.ts';
 import {
   isWebResponse,
   passedOn,
@@ -10,6 +11,7 @@ import {
   type WebRequest,
   type WebResponse,
 } from '../../wires/web.ts';
+import { logIn } from './database.ts';
 import { addressOfName } from '../../os/clients/lookup.ts';
 import { type IoResult, type Script, inParallel } from '../../os/clients/script.ts';
 
@@ -151,4 +153,26 @@ export function* callDependencies(
     response: responded(answerAggregated(service, found, asked)),
     complaint: failed ? `${service}: ${failed.name}: ${failed.error}` : '',
   };
+}
+
+export function* checkDatabase(
+  place: ProgramEnvironment,
+  asked: SiteRequest,
+  { host, ...login }: DatabaseTarget,
+): Script<Outcome> {
+  const [name = '', port = '3306'] = host.split(':');
+  const { reply } = yield* logIn(place, 'mysql', name, Number(port) || 3306, login);
+  const outcome = typeof reply === 'string' ? reply : reply.outcome;
+  const errors = {
+    ok: '',
+    'unknown host': `(HY000/2002): php_network_getaddresses: getaddrinfo for ${name} failed`,
+    refused: '(HY000/2002): Connection refused',
+    timeout: '(HY000/2002): Connection timed out',
+    closed: '(HY000/2006): MySQL server has gone away',
+    denied: `(HY000/1045): Access denied for user '${login.user}'`,
+    'no such user': `(HY000/1045): Access denied for user '${login.user}'`,
+    'no such database': `(HY000/1049): Unknown database '${login.database}'`,
+  };
+  const complaint = errors[outcome] && `PHP Warning:  mysqli_real_connect(): ${errors[outcome]}`;
+  return { response: responded(answerAfterLogin(asked, outcome === 'ok')), complaint };
 }

@@ -1,5 +1,6 @@
 /** Predicts a network probe whose result depends only on its own Pod, so that it need not be repeated. */
 import { answerListener } from '../../os/http-servers/site.ts';
+import { documentRootOf } from '../../os/http-servers/types.ts';
 import {
   type ConnectionOutcome,
   judgeProbe,
@@ -11,7 +12,7 @@ import type { Context } from '../../sim/part.ts';
 import type { ProbeResult } from '../../wires/cri.ts';
 import { cpuTimePerResponse, type Listener } from '../../wires/program.ts';
 import { addressOf, filesOf, listenerOf } from './container-env.ts';
-import { isDirectory, readFile } from './files.ts';
+import { servedFiles } from './served-files.ts';
 import type { ContainerRecord, RuntimeState, Sandbox } from './types.ts';
 
 interface Server {
@@ -36,7 +37,7 @@ function predictResponse(
   const { site, port } = listener;
   // Only a real connection tells what an add-on's program answers on its other ports.
   if (site.kind === 'other' && container.program?.whole !== undefined) return undefined;
-  if (site.kind === 'other' || site.kind === 'redis') return { kind: 'failed', error: 'EOF' };
+  if (['other', 'redis', 'database'].includes(site.kind)) return { kind: 'failed', error: 'EOF' };
   const files = filesOf(state, container);
   const answer = answerListener(listener, {
     request: probeRequestOf(target),
@@ -45,7 +46,7 @@ function predictResponse(
     port: port || target.port,
     hostname: sandbox.names.hostname,
     clock: { nowUs, epochSeconds },
-    shelf: { read: (path) => readFile(files, path), isDirectory: (path) => isDirectory(files, path) },
+    shelf: documentRootOf(servedFiles(files, container)),
   });
   if (answer.kind === 'answer') return { kind: 'response', response: answer.response };
   return answer.kind === 'close' ? { kind: 'closed' } : undefined;
@@ -89,6 +90,7 @@ export function predictNetworkProbe(
 }
 
 function callsOthers({ site }: Listener): boolean {
+  if (site.kind === 'wordpress') return site.database !== undefined;
   if (site.kind === 'shop') return site.asks.length > 0;
   if (site.kind !== 'nginx') return false;
   const rules = site.servers.flatMap(({ common, locations }) => [

@@ -2,10 +2,13 @@
 import type { PartId } from '../../../protocol/ids.ts';
 import type { Resolver } from '../../../kube/resolver/lookup.ts';
 import { parseImageReference } from '../../../kube/notation/image-reference.ts';
+import type { CatalogueImage } from '../../os/catalogue.ts';
+import { hasCapability, ROOT } from '../../os/files/file-system.ts';
 import type { Context } from '../../sim/part.ts';
 import type { ProgramEnvironment } from '../../wires/program.ts';
 import { type Files, readFile } from './files.ts';
 import { addressOf, filesOf, imageOfContainer } from './container-env.ts';
+import { accountsOf } from './known-images/image-files.ts';
 import type { ContainerRecord, RuntimeState } from './types.ts';
 
 /** The C library of the image; what is not built on Alpine has the GNU one. */
@@ -35,6 +38,22 @@ function filesNamedIn(argv: readonly string[], files: Files, cwd: string): Recor
   );
 }
 
+const CLIENT_VARIABLE = /^(?:PG(?:HOST|PORT|USER|PASSWORD|DATABASE)|MYSQL_(?:PWD|HOST)|REDISCLI_AUTH)$/;
+
+export function clientVariablesOf(
+  variables: Iterable<readonly [string, string]>,
+): Pick<ProgramEnvironment, 'env'> {
+  const found = [...variables].filter(([name]) => CLIENT_VARIABLE.test(name));
+  return found.length === 0 ? {} : { env: Object.fromEntries(found) };
+}
+
+function userOf(image: CatalogueImage | undefined, { user = ROOT }: Files): Pick<ProgramEnvironment, 'user'> {
+  // Plain BusyBox needs a raw socket. Other versions of ping fall back to an ICMP socket, which any user may open.
+  const canPing = hasCapability(user, 'NET_RAW') || image?.shell !== 'busybox' || image.isMusl === true;
+  if (user.uid === 0 && canPing) return {};
+  return { user: { name: accountsOf(image).find(({ uid }) => uid === user.uid)?.name ?? '', canPing } };
+}
+
 /** Undefined where the node has no network, or the container no sandbox. */
 export function programLocationOf(
   state: RuntimeState,
@@ -58,6 +77,8 @@ export function programLocationOf(
     resolvConf: readFile(files, '/etc/resolv.conf') ?? '',
     hosts: readFile(files, '/etc/hosts') ?? '',
     ...(argv[0]?.endsWith('nslookup') && nslookupOf(state, record)),
+    ...userOf(imageOfContainer(state, record), files),
+    ...clientVariablesOf(record.spec.env),
     ...(argv[0]?.endsWith('curl') && { namedFiles: filesNamedIn(argv, files, record.spec.workingDir ?? '') }),
   };
 }

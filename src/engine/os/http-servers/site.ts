@@ -5,6 +5,7 @@ import { answerFiles, filesLogLine } from './file-servers.ts';
 import { answerNginx, nginxLogLine, nginxPage } from './nginx.ts';
 import { answerAgnhost, answerEcho, answerFixed, answerShop } from './test-servers.ts';
 import type { SiteRequest, SiteAnswer } from './types.ts';
+import { answerWordPress } from './wordpress.ts';
 
 export function answerSite(site: Site, asked: SiteRequest): SiteAnswer {
   switch (site.kind) {
@@ -20,6 +21,8 @@ export function answerSite(site: Site, asked: SiteRequest): SiteAnswer {
       return answerEcho(asked);
     case 'shop':
       return answerShop(site.service, site.asks, asked);
+    case 'wordpress':
+      return answerWordPress(site, asked);
     case 'redis':
     case 'database':
     case 'other':
@@ -42,6 +45,8 @@ export function logLineOf(site: Site, asked: SiteRequest, response: WebResponse 
   if (site.kind === 'nginx') return nginxLogLine(asked, response);
   if (response === null) return undefined;
   if (site.kind === 'files') return filesLogLine(site, asked, response);
+  if (site.kind === 'wordpress')
+    return filesLogLine({ kind: 'files', root: '', server: 'httpd' }, asked, response);
   if (site.kind !== 'shop') return undefined;
   return `${asked.request.method} ${asked.request.path} ${response.code} ${asked.client.address}`;
 }

@@ -1,3 +1,4 @@
+import type { DatabaseTarget } from '../../wires/program.ts';
 import type { WebRequest, WebResponse } from '../../wires/web.ts';
 import type { Clock } from './http-text.ts';
 
@@ -50,6 +51,8 @@ export type SiteAnswer =
   /** It hangs up without a word, as what speaks no HTTP does. */
   | { readonly kind: 'close' }
   | { readonly kind: 'pass-on'; readonly to: UpstreamRequest }
+  /** WordPress logs in to its database first. */
+  | { readonly kind: 'log-in'; readonly database: DatabaseTarget }
   /** A service of the shop asks these, all at once. */
   | {
       readonly kind: 'gather';

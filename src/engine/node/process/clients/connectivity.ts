@@ -1,5 +1,5 @@
 /**
- * Connectivity checks: nc, telnet, ping, pg_isready and mysqladmin. Models busybox networking/nc_bloaty.c,
+ * Connectivity checks: nc, telnet, ping and pg_isready. Models busybox networking/nc_bloaty.c,
  * nc.c, telnet.c, ping.c.
  */
 import { type Flags, flagValue, getopt } from '../../../../base/getopt.ts';
@@ -135,6 +135,7 @@ export const ping: Client = function* ping({ place, args }, sent, known) {
   const address = known || (yield* addressOfName(place, host)).address;
   if (address === '') return ended(1, '', `ping: bad address '${host}'\n`);
   const head = sent === 0 ? `PING ${host} (${address}): 56 data bytes\n` : '';
+  if (place.user?.canPing === false) return ended(1, head, 'ping: permission denied (are you root?)\n');
   const lineOf = (n: number, took: number) =>
     `64 bytes from ${address}: seq=${n} ttl=${hopsTo(place.address, address)} time=${inMilliseconds(took)} ms\n`;
   if (count === 0) {
@@ -169,25 +170,4 @@ export const pgIsReady: Client = function* pgIsReady({ place, args }) {
   const shown = `${host === '' ? '/var/run/postgresql' : host}:${port}`;
   const text = `${shown} - ${isReady ? 'accepting connections' : 'no response'}\n`;
   return ended(isReady ? 0 : 2, values.has('q') ? '' : text);
-};
-
-export const mysqladmin: Client = function* mysqladmin({ place, args }) {
-  const { values } = getopt(args, 'h:P:u:p', {
-    host: 'h:',
-    port: 'P:',
-    user: 'u:',
-    password: 'password:',
-    silent: 's',
-  });
-  const host = values.get('h')?.at(-1) ?? 'localhost';
-  const port = Number(values.get('P')?.at(-1) ?? 3306);
-  const { address } = yield* addressOfName(place, host);
-  const heard = address === '' ? undefined : yield* knock(place, address, port, 10 * SECOND);
-  if (isThere(heard)) return ended(0, 'mysqld is alive\n');
-  const code = address === '' ? '-2' : socketErrorText(heard, place) === 'Connection refused' ? '111' : '110';
-  return ended(
-    1,
-    '',
-    `mysqladmin: connect to server at '${host}' failed\nerror: 'Can't connect to MySQL server on '${host}:${port}' (${code})'\nCheck that mysqld is running on ${host} and that the port is ${port}.\n`,
-  );
 };

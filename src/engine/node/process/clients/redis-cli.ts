@@ -24,8 +24,12 @@ export function formatRespReply(reply: string): string {
 function readLine({ place, args }: Run) {
   // Flags end with the first word of the command: `set a -1` has none.
   let from = 0;
-  while (args[from]?.startsWith('-')) from += /^-[hpanu]$/.test(args[from] as string) ? 2 : 1;
-  const { values } = getopt(args.slice(0, from), 'h:p:a:n:u:');
+  while (args[from]?.startsWith('-')) from += /^(-[hpanu]|--pass|--user)$/.test(args[from] as string) ? 2 : 1;
+  const { values } = getopt(args.slice(0, from), 'h:p:a:n:u:e', {
+    pass: 'a:',
+    user: 'U:',
+    'no-auth-warning': 'W',
+  });
   const command = args.slice(from);
   const typed = place.stdin
     .split('\n')
@@ -33,26 +37,44 @@ function readLine({ place, args }: Run) {
   return {
     host: values.get('h')?.at(-1) ?? '127.0.0.1',
     port: Number(values.get('p')?.at(-1) ?? 6379),
+    password: values.get('a')?.at(-1) ?? place.env?.['REDISCLI_AUTH'],
+    warning: values.has('a') && !values.has('W') ? PASSWORD_WARNING : '',
+    failsOnError: values.has('e'),
     commands: command.length > 0 ? [command] : typed.slice(0, COMMANDS_MAX),
   };
 }
 
 const COMMANDS_MAX = 200;
+const PASSWORD_WARNING =
+  "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n";
 
 export const redisCli: Client = function* redisCli(run) {
-  const { host, port, commands } = readLine(run);
+  const line = readLine(run);
+  const { host, port, commands, failsOnError } = line;
   const { address, error } = yield* addressOfName(run.place, host);
   const refused = (why: string) => ended(1, '', `Could not connect to Redis at ${host}:${port}: ${why}\n`);
   if (address === '') return refused(error);
+  let { password, warning: err } = line;
   let out = '';
   for (const [name = '', ...words] of commands) {
-    const payload = { verb: name.toUpperCase(), label: words.join(' '), body: [name, ...words] };
+    const verb = name.toUpperCase();
+    const login = password && verb !== 'AUTH' ? ['AUTH', password] : undefined;
+    const payload = {
+      verb,
+      label: words.join(' '),
+      body: login ? [login, [name, ...words]] : [name, ...words],
+    };
     const [heard] = yield [{ do: 'talk', protocol: 'tcp', to: { address, port }, payload }];
     if (heard?.heard === 'failed')
       return refused(heard.why === 'ECONNREFUSED' ? 'Connection refused' : 'Connection timed out');
     if (heard?.heard !== 'answer' || typeof heard.payload.body !== 'string')
       return ended(1, out, 'Error: Server closed the connection\n');
-    out += formatRespReply(heard.payload.body);
+    const [first = '', ...rest] = heard.payload.body.split('\r\n');
+    const reply = login ? rest.join('\r\n') : heard.payload.body;
+    if (verb === 'AUTH' && first === '+OK') password = words.at(-1);
+    if (login && first !== '+OK') [err, password] = [`${err}AUTH failed: ${first.slice(1)}\n`, undefined];
+    if (failsOnError && reply.startsWith('-')) return ended(1, out, err + formatRespReply(reply));
+    out += formatRespReply(reply);
   }
-  return ended(0, out);
+  return ended(0, out, err);
 };

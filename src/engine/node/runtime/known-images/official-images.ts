@@ -102,7 +102,10 @@ export const OFFICIAL_IMAGES: readonly CatalogueImage[] = [
     },
   }),
   official('mysql', 235, [9, 4], ['mysqld'], { ...MYSQL, tools: ['curl'] }),
-  official('mariadb', 115, [12, 0], ['mariadbd'], { ...MYSQL, tools: ['mysqld', 'mysql', 'mysqladmin'] }),
+  official('mariadb', 115, [12, 0], ['mariadbd'], {
+    ...MYSQL,
+    tools: ['mariadb', 'mariadb-admin', 'mysqld', 'mysql', 'mysqladmin'],
+  }),
   official('mongo', 270, [8, 2], ['mongod'], {
     entrypoint: ENTRYPOINT,
     accounts: [account('mongodb', 999, '/data/db')],

@@ -1,8 +1,9 @@
 /** Apache httpd, and WordPress on top of it. */
 import { absolute } from '../../../os/files/paths.ts';
 import { listen, stderr } from '../../../os/program-steps.ts';
-import type { Site } from '../../../wires/program.ts';
+import type { DatabaseTarget, Site } from '../../../wires/program.ts';
 import { fails, type Program, server, standIn } from '../program.ts';
+import { secretOf } from './entrypoint.ts';
 import {
   accountNamed,
   fileSystemOf,
@@ -74,11 +75,28 @@ export const apache: Server = (launch) => {
   return serve(launch, [...new Set(ports)], pathOf('pidfile', 'logs/httpd.pid'), site);
 };
 
+function databaseOf(launch: Launch): DatabaseTarget {
+  const value = (name: string) => secretOf(launch, `WORDPRESS_DB_${name}`);
+  // Until WordPress 5.7 the image logged in as root by default, and created the database itself.
+  const [major = 6, minor = 0] = launch.version ?? [];
+  const isOld = major < 5 || (major === 5 && minor < 7);
+  return {
+    host: value('HOST') ?? 'mysql',
+    user: value('USER') ?? (isOld ? 'root' : 'example username'),
+    password: value('PASSWORD') ?? '',
+    database: isOld ? '' : (value('NAME') ?? 'wordpress'),
+  };
+}
+
 export const wordpress: Server = (launch) => {
   if (launch.image === undefined) return server(standIn(`Apache in ${launch.imageName}`));
+  const failure = firstFailure(launch, [
+    { do: 'use', path: '/var/www/html', error: 'tar: {path}/index.php: Cannot open: {reason}' },
+  ]);
+  if (failure !== undefined) return fails(stderr(failure), 2);
+  const isConfigured = [...launch.env.keys()].some((name) => name.startsWith('WORDPRESS_'));
   return serve(launch, [80], '/var/run/apache2/apache2.pid', {
-    kind: 'files',
-    root: '/var/www/html',
-    server: 'httpd',
+    kind: 'wordpress',
+    ...(isConfigured && { database: databaseOf(launch) }),
   });
 };

@@ -1,9 +1,18 @@
-/** How Redis starts. Of its settings, only `port` and `requirepass` are read. */
+/** How Redis starts. Of its settings, only `port` and `requirepass` take effect. */
 import { absolute } from '../../../os/files/paths.ts';
 import { listen, stderr, stdout, valueOfFlag } from '../../../os/program-steps.ts';
 import { ends, fails, server } from '../program.ts';
 import { prepareDirectories } from './entrypoint.ts';
 import { canSwitchUser, fileSystemOf, readIfThere, type Server, userOf } from './launch.ts';
+
+/** The settings that `CONFIG GET` reports. */
+const REPORTED = ['maxmemory', 'maxmemory-policy', 'appendonly'];
+
+/** `2mb` is 2,097,152 bytes, and `2m` is 2,000,000. */
+const inBytes = (value: string) =>
+  value.replace(/^(\d+)([kmg])(b?)$/i, (_, count: string, unit: string, isBinary: string) =>
+    String(Number(count) * (isBinary ? 1024 : 1000) ** ('kmg'.indexOf(unit.toLowerCase()) + 1)),
+  );
 
 export const redis: Server = (launch) => {
   const { argv, cwd, version = [8] } = launch;
@@ -32,6 +41,15 @@ export const redis: Server = (launch) => {
       .trim()
       .replace(/^"(.*)"$/, '$1');
   const password = setting('requirepass');
+  const settings = REPORTED.flatMap((name) => {
+    const value = setting(name);
+    return value === undefined ? [] : [[name, inBytes(value)] as const];
+  });
+  const site = {
+    kind: 'redis',
+    ...(password && { password }),
+    ...(settings.length > 0 && { settings: Object.fromEntries(settings) }),
+  } as const;
   return server(
     [
       ...stdout(
@@ -39,7 +57,7 @@ export const redis: Server = (launch) => {
         '1:M * Server initialized',
         '1:M * Ready to accept connections tcp',
       ),
-      listen(Number(setting('port')) || 6379, password ? { kind: 'redis', password } : { kind: 'redis' }),
+      listen(Number(setting('port')) || 6379, site),
     ],
     ends(0, 30_000, '1:signal-handler Received SIGTERM scheduling shutdown...'),
   );

@@ -1,0 +1,87 @@
+import type { App, Draft } from '../../testing/app.ts';
+import { type Breakage, testBreakages } from '../../testing/breakage.ts';
+
+/** Breaks a second container, so that the app's own server stays as it is. */
+const breakage = (name: string, container: Draft, names: readonly string[], volume?: Draft): Breakage => ({
+  name,
+  before: ({ podSpec }: App) => {
+    (podSpec['containers'] as Draft[]).push({ name: 'helper', image: 'busybox:1.36', ...container });
+    if (volume)
+      podSpec['volumes'] = [
+        ...((podSpec['volumes'] as Draft[] | undefined) ?? []),
+        { name: 'extra', ...volume },
+      ];
+  },
+  names: (app) => [app.name, ...names],
+});
+const script = (line: string) => ({ command: ['sh', '-c', `${line} && sleep 3600`] });
+const mountedAt = (mountPath: string) => ({ volumeMounts: [{ name: 'extra', mountPath }] });
+const LABELS = { downwardAPI: { items: [{ path: 'run.sh', fieldRef: { fieldPath: 'metadata.name' } }] } };
+const POSTGRES = {
+  env: [{ name: 'POSTGRES_PASSWORD', value: 'a' }],
+  ...mountedAt('/var/lib/postgresql/data'),
+};
+
+testBreakages([
+  breakage('runAsNonRoot with a root image', { securityContext: { runAsNonRoot: true } }, [
+    'containers[1].securityContext.runAsNonRoot',
+    '`busybox:1.36` runs as root',
+  ]),
+  breakage(
+    'runAsNonRoot with a named user',
+    { image: 'memcached', securityContext: { runAsNonRoot: true } },
+    ['by name (`memcache`)'],
+  ),
+  breakage('runAsNonRoot with user 0', { securityContext: { runAsNonRoot: true, runAsUser: 0 } }, [
+    'securityContext.runAsUser` to `0`',
+  ]),
+  breakage('a read-only root', { image: 'nginx:1.27', securityContext: { readOnlyRootFilesystem: true } }, [
+    'readOnlyRootFilesystem',
+    'write to `/var/cache/nginx/client_temp`',
+  ]),
+  breakage('a user without permission', { image: 'nginx:1.27', securityContext: { runAsUser: 1000 } }, [
+    'runAsUser` to `1000`',
+    'Permission denied',
+  ]),
+  breakage(
+    'dropped capabilities',
+    { image: 'nginx:1.27', securityContext: { capabilities: { drop: ['ALL'] } } },
+    ['capabilities.drop', 'chown('],
+  ),
+  breakage(
+    'a write to a read-only volume',
+    { ...script('touch /info/a'), ...mountedAt('/info') },
+    ['read-only at `/info`', '`/info/a`'],
+    LABELS,
+  ),
+  breakage(
+    'a script that is not executable',
+    { command: ['/info/run.sh'], ...mountedAt('/info') },
+    ['`/info/run.sh`', 'defaultMode'],
+    LABELS,
+  ),
+  breakage(
+    'a hostPath that belongs to root',
+    { ...script('touch /data/a'), ...mountedAt('/data'), securityContext: { runAsUser: 1000 } },
+    ['may not access `/data/a`'],
+    { hostPath: { path: '/srv/data', type: 'DirectoryOrCreate' } },
+  ),
+  breakage(
+    "a mount over the image's configuration",
+    { image: 'nginx:1.27', ...mountedAt('/etc/nginx') },
+    ['does not contain `/etc/nginx/nginx.conf`'],
+    { emptyDir: {} },
+  ),
+  breakage(
+    'a data directory that PostgreSQL does not own',
+    { image: 'postgres:17-alpine', ...POSTGRES, securityContext: { runAsUser: 1000 } },
+    ['`PGDATA`'],
+    { emptyDir: {} },
+  ),
+  breakage(
+    'the mount path of an older PostgreSQL',
+    { image: 'postgres:18-alpine', ...POSTGRES },
+    ['since version 18'],
+    { emptyDir: {} },
+  ),
+]);
