@@ -77,7 +77,10 @@ function textOf(value: unknown): string {
 function rowsOfRequest(request: HttpRequest): Row[] {
   const rows: Row[] = [
     { name: 'URI', value: uriOf(request) },
-    { name: 'User', value: request.credential || 'system:anonymous' },
+    {
+      name: request.credential.includes(' ') ? 'Credentials' : 'User',
+      value: request.credential || 'system:anonymous',
+    },
     { name: 'User-Agent', value: request.userAgent },
   ];
   if (request.kubectlCommand) rows.push({ name: 'Kubectl-Command', value: request.kubectlCommand });

@@ -13,8 +13,9 @@ export interface HttpRequest {
   readonly accept: string;
   readonly userAgent: string;
   /**
-   * The client's credentials, in one of three forms:
+   * The client's credentials, in one of four forms:
    * - `Bearer TOKEN`: a ServiceAccount token. kube-apiserver verifies it, and responds with 401 if it is invalid.
+   * - A PEM client certificate, issued for a CertificateSigningRequest. It is verified in the same way.
    * - A user name, such as `kubernetes-admin` or `system:node:node-1`. It stands for a valid client certificate,
    *   so only parts of the cluster may set it.
    * - Empty: no credentials. The user is `system:anonymous`.

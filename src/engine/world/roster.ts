@@ -315,6 +315,7 @@ export function partsOf(topology: Topology, bootstrap: readonly BootstrapEntry[]
           : {}),
         components,
         allowPrivileged: true,
+        isKubeadm: topology.isKubeadm === true,
         reportsGaps: (topology.backing ?? 'whole') === 'whole',
       }),
     ),

@@ -451,6 +451,8 @@ export const COMMANDS: readonly CommandSpec[] = [
     args: 'none',
     flags: [allNamespaces, yes('list'), yes('no-headers'), yes('quiet', 'q'), flag('subresource')],
   },
+  { name: 'certificate approve', args: 'name', flags: [...files, ...printing, yes('force')] },
+  { name: 'certificate deny', args: 'name', flags: [...files, ...printing, yes('force')] },
   { name: 'auth whoami', args: 'none', flags: printing },
   {
     name: 'config view',
@@ -465,7 +467,11 @@ export const COMMANDS: readonly CommandSpec[] = [
   { name: 'config rename-context', args: 'context', flags: [] },
   { name: 'config delete-context', args: 'context', flags: [] },
   { name: 'config set-context', args: 'context', flags: [yes('current'), flag('cluster'), flag('user')] },
-  { name: 'config set-credentials', args: 'name', flags: [flag('token')] },
+  {
+    name: 'config set-credentials',
+    args: 'name',
+    flags: [flag('token'), flag('client-certificate'), flag('client-key'), yes('embed-certs')],
+  },
   { name: 'config delete-user', args: 'name', flags: [] },
   { name: 'top node', args: 'node', flags: [selector, yes('no-headers'), flag('sort-by')] },
   {

@@ -1,4 +1,5 @@
 /** Models the printers of kinds that only who runs a cluster looks at: API services, priorities of requests, certificates, addresses, drivers, webhooks, devices. */
+import { signingStateOf } from '../api/signing-request.ts';
 import { humanDuration } from '../notation/duration.ts';
 import { formatLabelSelector } from '../notation/labels.ts';
 import type { KubeObject, LabelSelector } from '../json/value.ts';
@@ -83,17 +84,6 @@ export const priorityLevelPrinter = between(
   },
 );
 
-/** How far a request for a certificate has come. */
-function requestState(object: KubeObject): string {
-  const { conditions = [], certificate = '' } = status<{
-    conditions: readonly Condition[];
-    certificate: string;
-  }>(object);
-  const has = (type: string) => conditions.some((condition) => condition.type === type);
-  const verdict = has('Denied') ? 'Denied' : has('Approved') ? 'Approved' : 'Pending';
-  return `${verdict}${has('Failed') ? ',Failed' : ''}${certificate === '' ? '' : ',Issued'}`;
-}
-
 export const signingRequestPrinter: Printer = {
   columns: columnsOf('Name|Age|SignerName|Requestor|RequestedDuration|Condition'),
   cells: (object, nowUs) => {
@@ -108,7 +98,7 @@ export const signingRequestPrinter: Printer = {
       signerName || '<none>',
       username ?? '',
       expirationSeconds === undefined ? '<none>' : humanDuration(expirationSeconds),
-      requestState(object),
+      signingStateOf(object),
     ];
   },
 };

@@ -20,11 +20,11 @@ export function* authenticated(
   if (named !== '' && user === undefined)
     return yield* fail(`error: auth info ${JSON.stringify(named)} does not exist`);
   const token = valueOfFlag(line, 'token') || user?.token;
-  if (!token) return yield* user?.isAdministrator ? script : withoutCredentials(script);
-  if (user?.isAdministrator) yield* print(CERTIFICATE_NOTE, 'stderr');
+  const credential = token ? `Bearer ${token}` : user?.certificate;
+  if (credential === undefined) return yield* user?.isAdministrator ? script : withoutCredentials(script);
+  if (token && (user?.isAdministrator || user?.certificate)) yield* print(CERTIFICATE_NOTE, 'stderr');
   let step = script.next();
-  while (!step.done)
-    step = script.next(yield withRequestFields(step.value, { credential: `Bearer ${token}` }));
+  while (!step.done) step = script.next(yield withRequestFields(step.value, { credential }));
   return step.value;
 }
 

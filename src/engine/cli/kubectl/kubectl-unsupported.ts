@@ -7,7 +7,6 @@ import { lookupTable } from '../../../base/lookup.ts';
 /** Commands of the real kubectl that are not simulated yet, each with the nearest line that is; empty if none comes near. */
 export const UNSUPPORTED_COMMANDS: Readonly<Record<string, string>> = lookupTable({
   alpha: '',
-  certificate: '',
   completion: '',
   cp: 'kubectl exec POD -- cat FILE',
   debug: 'kubectl describe pod POD',
@@ -32,7 +31,7 @@ const FLAGS_NOT_YET: Readonly<Record<string, string>> = lookupTable({
   apply: 'all cascade force grace-period openapi-patch prune prune-allowlist subresource timeout wait',
   'config set-context': 'namespace n',
   'config set-credentials':
-    'auth-provider auth-provider-arg embed-certs exec-api-version exec-arg exec-command exec-env exec-interactive-mode exec-provide-cluster-info',
+    'auth-provider auth-provider-arg exec-api-version exec-arg exec-command exec-env exec-interactive-mode exec-provide-cluster-info',
   'config view': 'merge show-managed-fields',
   create: 'edit raw windows-line-endings',
   'create configmap': 'append-hash',

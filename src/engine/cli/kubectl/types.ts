@@ -145,6 +145,8 @@ export interface KubeconfigUser {
   readonly name: string;
   /** Whether the entry holds the administrator's client certificate. */
   readonly isAdministrator?: boolean;
+  /** A client certificate in PEM. */
+  readonly certificate?: string;
   readonly token?: string;
 }
 

@@ -32,6 +32,18 @@ spec:
     expect(type('kubectl get crd -o name')).toBe('');
   });
 
+  test('a claim for the StorageClass of kind and minikube gets a hint until that class exists', () => {
+    const claim = (name: string) =>
+      `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: ${name}}, spec: {storageClassName: standard, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`;
+    expect(cluster.apply(claim('first'))).toMatch(
+      /^Warning: this cluster has no StorageClass "standard".*"local-path"/,
+    );
+    cluster.apply(
+      '{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: standard}, provisioner: rancher.io/local-path}',
+    );
+    expect(cluster.apply(claim('second'))).toBe('persistentvolumeclaim/second created');
+  });
+
   test('a log request needs a container name only if the Pod has several regular containers', () => {
     const { apply, type, wait } = cluster;
     const container = (name: string) => `{name: ${name}, image: "busybox:1.36", command: [echo, ${name}]}`;

@@ -1,4 +1,5 @@
 import type { Clock } from '../../../kube/schema/strategy/kind-strategy.ts';
+import { prepareApproval } from '../../../kube/schema/strategy/signing-request.ts';
 import { prepareForUpdate, prepareStatusUpdate } from '../../../kube/schema/strategy/strategy.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { withEphemeralContainers, withResources } from '../../../kube/schema/validation/pod-subresources.ts';
@@ -40,6 +41,7 @@ export function preparedForUpdate(
   // namespaces/finalize changes nothing but the finalizers of the spec.
   if (subresource === 'finalize') return { ...old, spec: object['spec'] };
   if (subresource === 'ephemeralcontainers') return withEphemeralContainers(old as Pod, next as Pod);
+  if (subresource === 'approval') return prepareApproval(next, old, clock);
   if (subresource === 'resize') return withResources(old as Pod, next as Pod);
   return subresource === 'status' ? prepareStatusUpdate(next, old, clock) : prepareForUpdate(next, old);
 }

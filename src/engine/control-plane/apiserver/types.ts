@@ -28,6 +28,8 @@ export interface ApiserverConfig {
   readonly allowPrivileged?: boolean;
   /** Warn about fields that are not simulated. Off where responses are compared with a real server's. */
   readonly reportsGaps?: boolean;
+  /** The administrator gets access through RBAC, as kubeadm sets it up, and is not in `system:masters`. */
+  readonly isKubeadm?: boolean;
 }
 
 /** Requests answered since the start: their number by the labels of their series, and what has come since that was added up. */
@@ -205,6 +207,7 @@ export interface StageWorld {
   readonly ready: boolean;
   readonly allowPrivileged: boolean;
   readonly reportsGaps: boolean;
+  readonly isKubeadm: boolean;
   /** Whether the last etcd member that was asked answered. */
   readonly reachesEtcd: boolean;
   /** What the server counts, as /metrics tells it. */

@@ -1,6 +1,8 @@
 import { LOCAL_PATH } from '../../../kube/api/storage-class.ts';
 import type { Controller } from '../../client-go/controller.ts';
 import type { InformerConfig } from '../../client-go/informer.ts';
+import { certificateCleaner } from './certificates/cleaner.ts';
+import { certificateSigner } from './certificates/signer.ts';
 import { clusterRoleAggregationController } from './clusterrole-aggregation/clusterrole-aggregation.ts';
 import { cronJobController } from './cronjob/cronjob.ts';
 import { daemonSetController } from './daemonset/daemonset.ts';
@@ -110,6 +112,8 @@ export const controllers: readonly RegisteredController[] = [
   register(policyStatusController, 'validatingadmissionpolicy-status-controller'),
   register(tokenController, '', { component: 'tokens-controller' }),
   register(ephemeralVolumeController, 'ephemeral-volume-controller', { component: 'ephemeral_volume' }),
+  register(certificateSigner, 'certificate-controller'),
+  register(certificateCleaner, 'certificate-controller', { component: 'csr-cleaner' }),
 ];
 
 /** Whether the controller at a place of that list runs in this process. */

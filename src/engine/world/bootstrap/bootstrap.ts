@@ -95,6 +95,7 @@ export function bootstrapObjects(topology: Topology, seed: number): readonly Boo
   }
   for (const [key, claim] of missingClaims(entries))
     add(key, { ...claim, metadata: meta(claim.metadata.name ?? '', claim.metadata) });
+  if (topology.isKubeadm) add(`/registry/clusterrolebindings/${KUBEADM_ADMINS}`, kubeadmAdminBinding(meta));
   return entries.sort((a, b) => (a[0] < b[0] ? -1 : 1));
 }
 
@@ -185,6 +186,19 @@ function apiserverEndpoints(addresses: readonly string[], meta: Meta): readonly 
 }
 
 type Meta = (name: string, more?: object) => { readonly name: string; readonly uid: string };
+
+const KUBEADM_ADMINS = 'kubeadm:cluster-admins';
+
+function kubeadmAdminBinding(meta: Meta): KubeObject {
+  const apiGroup = 'rbac.authorization.k8s.io';
+  return {
+    apiVersion: `${apiGroup}/v1`,
+    kind: 'ClusterRoleBinding',
+    metadata: meta(KUBEADM_ADMINS),
+    subjects: [{ kind: 'Group', apiGroup, name: KUBEADM_ADMINS }],
+    roleRef: { apiGroup, kind: 'ClusterRole', name: 'cluster-admin' },
+  };
+}
 
 function kubernetesService(meta: Meta): KubeObject {
   const labels = { component: 'apiserver', provider: 'kubernetes' };

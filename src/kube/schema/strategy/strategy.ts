@@ -16,6 +16,7 @@ import { persistentVolumeStrategy } from './persistent-volume.ts';
 import { podStrategy } from './pod.ts';
 import { secretStrategy } from './secret.ts';
 import { serviceStrategy } from './service.ts';
+import { signingRequestStrategy } from './signing-request.ts';
 import { statefulSetStrategy } from './stateful-set.ts';
 
 /**
@@ -89,6 +90,7 @@ const RULES: ReadonlyMap<string, Rules> = new Map<string, Rules>([
   ['storage.k8s.io/v1/CSIDriver', { generation: 'specLater' }],
   ['storage.k8s.io/v1/VolumeAttachment', { generation: 'none', status: { attached: false } }],
   ['networking.k8s.io/v1/ServiceCIDR', { generation: 'none', status: {} }],
+  ['certificates.k8s.io/v1/CertificateSigningRequest', { generation: 'none', status: {} }],
   ['apiregistration.k8s.io/v1/APIService', { generation: 'none', status: {} }],
   ['apiextensions.k8s.io/v1/CustomResourceDefinition', { generation: 'spec' }],
 ]);
@@ -104,6 +106,7 @@ const OWN: ReadonlyMap<string, Strategy> = new Map<string, Strategy>([
   ['apps/v1/StatefulSet', statefulSetStrategy],
   ['v1/Service', serviceStrategy],
   ['coordination.k8s.io/v1/Lease', leaseStrategy],
+  ['certificates.k8s.io/v1/CertificateSigningRequest', signingRequestStrategy],
   ['apiregistration.k8s.io/v1/APIService', apiServiceStrategy],
   ['apiextensions.k8s.io/v1/CustomResourceDefinition', definitionStrategy],
 ]);

@@ -24,6 +24,7 @@ import { pathSegmentErrors } from './primitives.ts';
 import * as quota from './quota.ts';
 import { bindingValidator, priorityClassValidator, roleValidator } from './rbac.ts';
 import { validateService, validateServiceUpdate } from './service.ts';
+import * as signing from './signing-request.ts';
 import * as storage from './storage.ts';
 import * as workload from './workload.ts';
 
@@ -106,6 +107,10 @@ const VALIDATORS: ReadonlyMap<string, Validator> = new Map<string, Validator>([
   [
     'coordination.k8s.io/v1/Lease',
     { create: endpoints.validateLease, update: endpoints.validateLeaseUpdate },
+  ],
+  [
+    'certificates.k8s.io/v1/CertificateSigningRequest',
+    { create: signing.validateSigningRequest, update: signing.validateSigningConditions },
   ],
   ['v1/Endpoints', { create: endpoints.validateEndpoints, update: endpoints.validateEndpointsUpdate }],
   ['v1/Event', { create: event.validateEvent, update: event.validateEventUpdate }],
@@ -190,6 +195,7 @@ export function validateUpdate(
 /** Kinds whose status is looked at too; with others, what writes a status is trusted with it. */
 const STATUS_VALIDATORS: ReadonlyMap<string, Validator['update']> = new Map<string, Validator['update']>([
   ['v1/Service', validateServiceStatus],
+  ['certificates.k8s.io/v1/CertificateSigningRequest', signing.validateSigningStatus],
   ['networking.k8s.io/v1/Ingress', validateIngressStatus],
 ]);
 

@@ -52,12 +52,6 @@ export const SIMPLIFICATIONS: readonly Simplification[] = [
     'https://v1-36.docs.kubernetes.io/docs/reference/using-api/api-concepts/',
   ),
   entry(
-    'apiserver.caches',
-    'kube-apiserver',
-    'watch cache for every resource',
-    'https://v1-36.docs.kubernetes.io/docs/reference/using-api/api-concepts/',
-  ),
-  entry(
     'apiserver.etcd',
     'kube-apiserver',
     'Balancing over etcd members',

@@ -11,6 +11,7 @@ import { apply } from './apply.ts';
 import { attach } from './attach.ts';
 import { canI, whoAmI } from './auth.ts';
 import { autoscale } from './autoscale.ts';
+import { certificate } from './certificate.ts';
 import {
   configCurrentContext,
   configDeleteContext,
@@ -99,6 +100,8 @@ const BY_NAME: ReadonlyMap<string, Command> = new Map<string, Command>([
   ['cordon', cordon],
   ['uncordon', uncordon],
   ['drain', drain],
+  ['certificate approve', certificate],
+  ['certificate deny', certificate],
   ['auth can-i', canI],
   ['auth whoami', whoAmI],
   ['config view', configView],

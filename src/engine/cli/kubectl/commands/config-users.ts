@@ -4,14 +4,31 @@ import { fail, print } from '../script.ts';
 import type { Script, Shell } from '../types.ts';
 import { KUBECONFIG_PATH, writeKubeconfig } from './config.ts';
 
-/** kubectl config set-credentials NAME --token=TOKEN. */
+/** kubectl config set-credentials NAME, with a token or a client certificate. */
 export function* configSetCredentials(line: CommandLine, shell: Shell): Script {
   const { kubeconfig } = shell.environment;
   const [name] = line.args;
   if (name === undefined || line.args.length > 1)
     return yield* fail(`error: unexpected args: [${line.args.join(' ')}]`);
+  const [certificatePath = '', keyPath = ''] = ['client-certificate', 'client-key'].map((flag) =>
+    valueOfFlag(line, flag),
+  );
+  const missing = [certificatePath, keyPath].find((path) => path !== '' && !Object.hasOwn(shell.files, path));
+  if (missing !== undefined)
+    return yield* fail(`error: could not stat ${missing}: no such file or directory`);
+  const text = shell.files[certificatePath] ?? '';
+  const start = text.indexOf('-----BEGIN CERTIFICATE-----');
+  if (certificatePath !== '' && start < 0)
+    return yield* fail(`error: ${certificatePath}: failed to find any PEM data in certificate input`);
+  const certificate =
+    certificatePath === '' ? {} : { isAdministrator: false, certificate: text.slice(start) };
   const known = kubeconfig.users.find((user) => user.name === name);
-  const user = { ...known, name, ...(line.flags.has('token') ? { token: valueOfFlag(line, 'token') } : {}) };
+  const user = {
+    ...known,
+    name,
+    ...certificate,
+    ...(line.flags.has('token') ? { token: valueOfFlag(line, 'token') } : {}),
+  };
   const users = [...kubeconfig.users.filter((other) => other !== known), user];
   yield* writeKubeconfig(shell, { ...kubeconfig, users: users.sort((a, b) => (a.name < b.name ? -1 : 1)) });
   yield* print(`User ${JSON.stringify(name)} set.`);

@@ -23,10 +23,10 @@ function fileOf({ currentContext, contexts, clusters, users }: Kubeconfig, isRaw
       name,
       context: { cluster, user, ...(namespace === '' ? {} : { namespace }) },
     })),
-    users: users.map(({ name, isAdministrator, token }) => ({
+    users: users.map(({ name, isAdministrator, certificate, token }) => ({
       name,
       user: {
-        ...(isAdministrator
+        ...(isAdministrator || certificate
           ? { 'client-certificate-data': 'DATA+OMITTED', 'client-key-data': 'DATA+OMITTED' }
           : {}),
         ...(token ? { token: isRaw ? token : 'REDACTED' } : {}),

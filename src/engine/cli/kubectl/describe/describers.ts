@@ -27,6 +27,7 @@ import {
   secretBody,
   serviceAccountBody,
 } from './settings.ts';
+import { signingRequestBody } from './signing-request.ts';
 import { attributesClassBody, claimBody, csiNodeBody, storageClassBody, volumeBody } from './storage.ts';
 import { cronJobBody, daemonSetBody, jobBody, replicaSetBody, statefulSetBody } from './workloads.ts';
 
@@ -98,6 +99,7 @@ const BY_KIND: Readonly<Record<string, Describer>> = lookupTable({
     body: (object, { quotas, limits }) => namespaceBody(object, quotas, limits),
   },
   HorizontalPodAutoscaler: plain(autoscalerBody),
+  CertificateSigningRequest: plain(signingRequestBody),
   Role: quiet(roleBody),
   ClusterRole: quiet(roleBody),
   RoleBinding: quiet(bindingBody),

@@ -1,11 +1,16 @@
 import { unauthorized } from '../../../../kube/api/status.ts';
+import { verifyCertificate } from '../../../../kube/api/x509.ts';
 import { bearerTokenOf } from '../../../wires/http.ts';
 import { isRefusal, type Stage, type StageWorld, type User } from '../types.ts';
-import { authenticateToken, SERVER_AUDIENCES } from '../token-authentication.ts';
+import { authenticateToken, nowInSeconds, SERVER_AUDIENCES, signingKeyOf } from '../token-authentication.ts';
 import { impersonated } from './impersonation.ts';
 
 const ANONYMOUS: User = { name: 'system:anonymous', groups: ['system:unauthenticated'] };
 const SERVICE_ACCOUNT = 'system:serviceaccount:';
+const KUBEADM_ADMIN: User = {
+  name: 'kubernetes-admin',
+  groups: ['kubeadm:cluster-admins', 'system:authenticated'],
+};
 const KNOWN_MAX = 4096;
 
 const known = new Map<string, User | null>();
@@ -40,7 +45,17 @@ function readCredential(credential: string): User | null {
   return certificate();
 }
 
+/** The common name is the user, and the organizations are the groups. Models authentication/request/x509. */
+function userOfCertificate(text: string, world: StageWorld): User | null {
+  const certificate = verifyCertificate(text, signingKeyOf(world));
+  if (!certificate?.isForClients || certificate.notAfter < nowInSeconds(world)) return null;
+  const name = certificate.subject.CN.at(-1);
+  return name ? { name, groups: [...certificate.subject.O, 'system:authenticated'] } : ANONYMOUS;
+}
+
 function requestorOf(credential: string, world: StageWorld): User | null {
+  if (world.isKubeadm && credential === KUBEADM_ADMIN.name) return KUBEADM_ADMIN;
+  if (credential.startsWith('-----BEGIN')) return userOfCertificate(credential, world);
   const token = bearerTokenOf(credential);
   if (token === '') return userOf(credential);
   const result = authenticateToken(token, SERVER_AUDIENCES, world);

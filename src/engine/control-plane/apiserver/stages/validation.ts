@@ -18,6 +18,7 @@ import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Service } from '../../../../kube/types/service.ts';
 import { type KubeObject, parseApiVersion } from '../../../../kube/json/value.ts';
 import { gapWarningsOf } from '../warnings/gaps.ts';
+import { storageClassWarningsOf } from '../warnings/storage-class.ts';
 import { statusWarningsOf, warningsOf } from '../warnings/warnings.ts';
 import { DEFINITIONS } from '../custom-resources/definitions.ts';
 import {
@@ -37,6 +38,7 @@ import {
   type Stage,
   type StageWorld,
 } from '../types.ts';
+import { withRequestor } from './admission/certificates.ts';
 import { POLICY_KINDS } from './admission/policies.ts';
 import { isReview } from './reviews.ts';
 import { allocateForService } from './service-allocation.ts';
@@ -81,7 +83,7 @@ function validateBuiltIn(
   const { info } = call;
   const given = isService(info)
     ? allocateForService(decoded as Service, old as Service | undefined, call, world)
-    : { object: decoded, charges: call.charges };
+    : { object: old === undefined ? withRequestor(decoded, call.user) : decoded, charges: call.charges };
   if (isRefusal(given)) return given;
   const { object, charges } = given;
   const prepared =
@@ -99,7 +101,10 @@ function validateBuiltIn(
       errors,
     );
   const isNoticed = world.reportsGaps && info.subresource !== 'status';
-  const warnings = [...looked.warnings(), ...(isNoticed ? gapWarningsOf(prepared, old) : [])];
+  const warnings = [
+    ...looked.warnings(),
+    ...(isNoticed ? [...gapWarningsOf(prepared, old), ...storageClassWarningsOf(prepared, old, world)] : []),
+  ];
   if (warnings.length === 0) return { object: prepared, charges };
   return { object: prepared, charges, warnings: [...call.warnings, ...warnings] };
 }

@@ -35,6 +35,10 @@ export class DispatchWorld implements StageWorld {
     return this.env.draft.ready;
   }
 
+  get isKubeadm(): boolean {
+    return this.env.config.isKubeadm ?? false;
+  }
+
   get reportsGaps(): boolean {
     return this.env.config.reportsGaps ?? false;
   }

@@ -114,13 +114,13 @@ describe('the ReplicaSet controller', () => {
     expect(reconcile(tooLong)[0]).toBe('POST /pods');
   });
 
-  it('deletes those first that are not placed, not ready, or crowd a node', () => {
+  it('deletes unscheduled and unready Pods first, and prefers fuller nodes only under a Deployment', () => {
     const pods = [
-      pod('a', { ready: true, node: 'n1' }),
+      pod('a', { ready: true, node: 'n3' }),
       pod('b', { ready: true, node: 'n1' }),
       pod('c', { ready: false, node: 'n2' }),
       pod('d'),
-      pod('e', { ready: true, node: 'n3' }),
+      pod('e', { ready: true, node: 'n1' }),
     ];
     const status = {
       replicas: 5,
@@ -130,9 +130,13 @@ describe('the ReplicaSet controller', () => {
       terminatingReplicas: 0,
       observedGeneration: 1,
     };
-    expect(reconcile(viewOf(replicaSet(2, status), pods))[0]).toMatch(
-      /^DELETE \/pods\/d, DELETE \/pods\/c, DELETE \/pods\/[ab]$/,
-    );
+    const standalone = replicaSet(2, status);
+    const ownerReferences = [
+      { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web', uid: 'd-1', controller: true },
+    ];
+    const owned = { ...standalone, metadata: { ...standalone.metadata, ownerReferences } };
+    expect(reconcile(viewOf(owned, pods))[0]).toBe('DELETE /pods/d, DELETE /pods/c, DELETE /pods/b');
+    expect(reconcile(viewOf(standalone, pods))[0]).toBe('DELETE /pods/d, DELETE /pods/c, DELETE /pods/a');
   });
 
   it('tells its status when the counts changed, and is quiet when they did not', () => {

@@ -1,4 +1,5 @@
 import { isRefusal, NO_STAGE_OUTPUT, type Stage } from '../../types.ts';
+import { certificateChecks } from './certificates.ts';
 import { limitRangerCheck } from './limit-ranger.ts';
 import { modelLimits } from './model-limits.ts';
 import { nodeRestriction } from './node-restriction.ts';
@@ -19,6 +20,7 @@ const VALIDATING: readonly Stage[] = [
   onlyDefaultClass,
   claimResize,
   onlyClassOverhead,
+  certificateChecks,
   nodeRestriction,
   podResize,
   admissionPolicies,
