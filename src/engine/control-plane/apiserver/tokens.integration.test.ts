@@ -70,6 +70,23 @@ describe('ServiceAccount tokens', () => {
     expect(reviewOf(token)).toContain('has been invalidated');
   });
 
+  test('a projected token has its own audience, and is refreshed before it expires', () => {
+    const { apply, type, wait } = cluster;
+    apply(`apiVersion: v1
+kind: Pod
+metadata: {name: vault-client}
+spec:
+  containers: [{name: main, image: "busybox:1.36", command: [sleep, "3600"], volumeMounts: [{name: vault, mountPath: /vault}]}]
+  volumes: [{name: vault, projected: {sources: [{serviceAccountToken: {audience: vault, expirationSeconds: 600, path: token}}]}}]`);
+    wait(10);
+    const read = (directory: string) => type(`kubectl exec vault-client -- cat ${directory}/token`);
+    const first = read('/vault');
+    expect(reviewOf(first)).toContain('token audiences ["vault"] is invalid');
+    expect(userOf(read(MOUNT))).toBe('system:serviceaccount:default:default');
+    wait(480);
+    expect(read('/vault')).not.toBe(first);
+  });
+
   test('a token Secret is filled, and its token ends with the Secret', () => {
     const { apply, type } = cluster;
     apply(tokenSecret('ci-token', 'ci'));

@@ -62,6 +62,7 @@ import { onDial, onRuntimeAnswer, runtimeLost } from './runtime-answers.ts';
 import { mirrorsOf, onManifestChange, runManifests } from './static-pods.ts';
 import { asksForStats, serveStats } from './stats-server.ts';
 import { onStatusAnswer, reconcileStatuses, retryStatuses } from './status-manager.ts';
+import { refreshToken } from './tokens.ts';
 import type { Env, KubeletConfig, KubeletState } from './types.ts';
 import { onTokenAnswer, remount } from './volumes.ts';
 
@@ -166,7 +167,7 @@ function onOutcome(
 ): KubeletState {
   const uid = (purpose['uid'] as string | undefined) ?? '';
   if (purpose.for.startsWith('status-')) return onStatusAnswer(state, uid, outcome, env);
-  if (purpose.for === 'token') return onTokenAnswer(state, uid, outcome, env);
+  if (purpose.for === 'token') return onTokenAnswer(state, uid, purpose['key'] as string, outcome, env);
   if (purpose.for === 'volume') return onObjectAnswer(state, uid, purpose['key'] as string, outcome, env);
   if (purpose.for.startsWith('mirror-'))
     return onMirrorAnswer(state, purpose.for, purpose['key'] as string, outcome, env);
@@ -257,6 +258,7 @@ const TIMERS = new Map<string, TimerHandler>([
   ['rotate-log', rotateLog],
   ['mount', onMountPoll],
   ['remount', remount],
+  ['token', refreshToken],
   ['hook', onHook],
   ['probe', (state, key, env) => onProbeTick(state, key, env, syncPod)],
   ['resync', syncPod],

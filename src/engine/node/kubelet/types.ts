@@ -180,8 +180,8 @@ export interface PodWorker {
   /** The Pod's address once it may be told. */
   readonly ip: string;
   readonly mounted: boolean;
-  readonly tokenReady: boolean;
-  readonly token: string;
+  /** ServiceAccount tokens, by `tokenKeyOf`. */
+  readonly tokens: Readonly<Record<string, string>>;
   /** What stands in its volumes, by path on the node's disk. */
   readonly files: readonly CriFile[];
   /** When its first sync began. */

@@ -7,6 +7,7 @@ import { podMemoryLimitInBytes } from './cgroups.ts';
 import { fieldValue, resourceValue } from './environment.ts';
 import { expandVariables } from './handlers.ts';
 import { lookUp, type ReferenceKind } from './references.ts';
+import { tokenKeyOf, type TokenSource } from './tokens.ts';
 import type { Env, KubeletState, PodWorker } from './types.ts';
 import { withPermissions } from './volume-permissions.ts';
 import { isFileVolume, ownDirectoryOf, resolveVolume, usedVolumes } from './volume-plugins.ts';
@@ -36,7 +37,7 @@ interface Source {
   readonly configMap?: Keyed;
   readonly secret?: Keyed;
   readonly downwardAPI?: Downward;
-  readonly serviceAccountToken?: { readonly path?: string };
+  readonly serviceAccountToken?: TokenSource;
   readonly projected?: { readonly sources?: readonly Source[] };
 }
 
@@ -73,7 +74,10 @@ function write(writing: Writing, source: Source, directory: string): void {
   if (source.configMap) writeKeyed(writing, 'configmaps', source.configMap, directory);
   if (source.secret) writeKeyed(writing, 'secrets', source.secret, directory);
   if (source.serviceAccountToken)
-    files.push([`${directory}/${source.serviceAccountToken.path ?? 'token'}`, worker.token]);
+    files.push([
+      `${directory}/${source.serviceAccountToken.path ?? 'token'}`,
+      worker.tokens[tokenKeyOf(source.serviceAccountToken)] ?? '',
+    ]);
   for (const { path, fieldRef, resourceFieldRef } of source.downwardAPI?.items ?? []) {
     const own = worker.containers[0]?.name ?? '';
     const text = fieldRef

@@ -1,11 +1,11 @@
 /** Waits for a Pod's volumes, and keeps them up to date. Models volumemanager: its 300 ms poll, its back-off, its remounts. */
-import type { Pod } from '../../../kube/types/pod.ts';
 import type { Change } from '../../client-go/informer.ts';
-import { type ClientEvent, request } from '../../client-go/client.ts';
+import type { ClientEvent } from '../../client-go/client.ts';
 import { call, withPod } from './cri-calls.ts';
-import { draftOfWorker, stateWith } from './draft.ts';
+import { draftOfWorker } from './draft.ts';
 import { podEvent } from './events.ts';
 import { areReferencesSynced, referencesOf, watchReferences } from './references.ts';
+import { refreshDelayInUs, requestToken, tokenKeyOf, wantedTokensOf } from './tokens.ts';
 import type { Env, KubeletState, PodWorker } from './types.ts';
 import { filesOfVolumes } from './volume-files.ts';
 import { startLookups } from './volume-lookups.ts';
@@ -21,20 +21,6 @@ const RETRY_MAX_IN_US = 122_000_000;
 /** A mounted volume is looked at again when its Pod is synced: every 60 to 90 s. */
 const REMOUNT_IN_US = 75_000_000;
 
-interface Projected {
-  readonly sources?: readonly { readonly serviceAccountToken?: { readonly expirationSeconds?: number } }[];
-}
-
-/** The first token that the Pod's volumes want. */
-function tokenOf(pod: Pod): { readonly expirationSeconds?: number } | undefined {
-  for (const volume of pod.spec.volumes ?? []) {
-    const sources = (volume['projected'] as Projected | undefined)?.sources ?? [];
-    const found = sources.find((source) => source.serviceAccountToken)?.serviceAccountToken;
-    if (found) return found;
-  }
-  return undefined;
-}
-
 /** Starts to set up the volumes. True in `worker.mounted` when there is nothing to wait for. */
 export function beginMounts(state: KubeletState, worker: PodWorker, env: Env): KubeletState {
   const { context } = env;
@@ -45,79 +31,44 @@ export function beginMounts(state: KubeletState, worker: PodWorker, env: Env): K
     waiting.mounted = true;
     return withPod(watching, waiting);
   }
-  const token = tokenOf(worker.pod);
   waiting.step = { at: 'volumes' };
-  waiting.tokenReady = token === undefined;
   waiting.mountRetryInUs = RETRY_IN_US;
   armMountPoll(waiting, env);
   const begun = startLookups(withPod(watching, waiting), worker.uid, env);
-  if (token === undefined) return begun;
-  return askForToken(begun, waiting, token.expirationSeconds ?? 3607, SETUP_IN_US, env);
-}
-
-function askForToken(
-  state: KubeletState,
-  worker: PodWorker,
-  expirationSeconds: number,
-  afterInUs: number,
-  { context }: Env,
-): KubeletState {
-  const { namespace, name, uid } = worker.pod.metadata;
-  const account = worker.pod.spec.serviceAccountName ?? 'default';
-  const body = {
-    kind: 'TokenRequest',
-    apiVersion: 'authentication.k8s.io/v1',
-    metadata: {},
-    spec: {
-      audiences: null,
-      expirationSeconds,
-      boundObjectRef: { kind: 'Pod', apiVersion: 'v1', name, uid },
-    },
-  };
-  const path = `/api/v1/namespaces/${namespace}/serviceaccounts/${account}/token`;
-  const client = request(state.client, context, {
-    method: 'POST',
-    path,
-    body,
-    purpose: { for: 'token', uid: worker.uid },
-    subject: `pods/${worker.key}`,
-    afterInUs: context.work(context.random.jitterInUs(afterInUs, 0.1)),
-  });
-  return stateWith(state, { client });
+  return wantedTokensOf(worker.pod).reduce(
+    (next, source) => requestToken(next, waiting, source, SETUP_IN_US, env),
+    begun,
+  );
 }
 
 export function onTokenAnswer(
   state: KubeletState,
   uid: string,
+  key: string,
   event: Exclude<ClientEvent, { kind: 'reset' }> | 'lost',
   env: Env,
 ): KubeletState {
   const worker = state.pods.get(uid);
-  if (!worker || worker.step.at !== 'volumes') return state;
-  if (event !== 'lost' && event.kind === 'answer' && event.response.code < 300) {
-    const ready = draftOfWorker(worker);
-    ready.tokenReady = true;
-    ready.token =
-      (event.response.body as { readonly status?: { readonly token?: string } }).status?.token ?? '';
-    return withPod(state, ready);
+  if (!worker || worker.terminated || (worker.step.at !== 'volumes' && !worker.mounted)) return state;
+  const source = wantedTokensOf(worker.pod).find((one) => tokenKeyOf(one) === key);
+  if (source === undefined) return state;
+  const response = event !== 'lost' && event.kind === 'answer' ? event.response : undefined;
+  if (response !== undefined && response.code < 300) {
+    const token = (response.body as { readonly status?: { readonly token?: string } }).status?.token ?? '';
+    const next = draftOfWorker(worker);
+    next.tokens = { ...worker.tokens, [key]: token };
+    const afterInUs = refreshDelayInUs(source);
+    const id = `${uid} ${key}`;
+    if (afterInUs !== undefined)
+      env.context.timer({ name: `token/${id}`, afterInUs, data: id, background: true });
+    return worker.mounted ? remount(withPod(state, next), uid, env) : withPod(state, next);
   }
-  const status =
-    event !== 'lost' && event.kind === 'answer'
-      ? (event.response.body as { readonly message?: string } | null)
-      : null;
-  const volume = worker.pod.spec.volumes?.find((v) => v['projected'])?.name ?? '';
-  const told = status
-    ? podEvent(
-        state,
-        worker,
-        'Warning',
-        'FailedMount',
-        `MountVolume.SetUp failed for volume "${volume}" : failed to fetch token: ${status.message ?? ''}`,
-        env,
-      )
-    : state;
+  const cause = (response?.body as { readonly message?: string } | null | undefined)?.message;
+  const message = `MountVolume.SetUp failed for volume "${source.volume}" : failed to fetch token: ${cause}`;
+  const told =
+    cause && !worker.mounted ? podEvent(state, worker, 'Warning', 'FailedMount', message, env) : state;
   const again = slower(worker);
-  return askForToken(withPod(told, again), again, 3607, worker.mountRetryInUs, env);
+  return requestToken(withPod(told, again), again, source, worker.mountRetryInUs, env);
 }
 
 function slower(worker: PodWorker): PodWorker {
@@ -132,7 +83,7 @@ export function pollMounts(state: KubeletState, worker: PodWorker, env: Env): Ku
     resolveVolume(worker, volume, state.node, env.config),
   );
   if (
-    !worker.tokenReady ||
+    wantedTokensOf(worker.pod).some((source) => worker.tokens[tokenKeyOf(source)] === undefined) ||
     !areReferencesSynced(state, worker.pod) ||
     resolved.some((one) => 'needs' in one)
   ) {
