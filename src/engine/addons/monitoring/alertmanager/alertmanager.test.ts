@@ -11,7 +11,7 @@ import type { ServerConfig as Place } from '../../../wires/program.ts';
 import type { WebResponse } from '../../../wires/web.ts';
 import { createAlertmanagerInContainer } from './alertmanager.ts';
 import { routesFor } from './alerts/grouping.ts';
-import { fingerprintOf } from './alerts/labels.ts';
+import { compareLabels, fingerprintOf } from './alerts/labels.ts';
 import { readConfig } from './config/config.ts';
 
 const SECOND = 1_000_000;
@@ -38,6 +38,7 @@ inhibit_rules:
 interface Message {
   readonly status: string;
   readonly groupKey: string;
+  readonly notification_reason: string;
   readonly alerts: readonly { readonly status: string; readonly labels: Record<string, string> }[];
 }
 
@@ -103,6 +104,11 @@ test('a group waits, hears of what is new with its next turn, repeats itself, an
     [11, 'firing', 1],
     [71, 'firing', 2],
     [431, 'firing', 2],
+  ]);
+  expect(told.slice(0, 3).map(({ message }) => message.notification_reason)).toEqual([
+    'first notification',
+    'new alerts added',
+    'repeat interval elapsed',
   ]);
   expect(told[0]?.message.groupKey).toBe('{}/{severity="page"}:{alertname="Down"}');
 });
@@ -180,4 +186,16 @@ test('routes are asked in order, and go on only where they say so', () => {
 
 test('fingerprints are those of prometheus/common', () => {
   expect(fingerprintOf({})).toBe('cbf29ce484222325');
+});
+
+test('alerts are ordered by job, instance and then their other labels', () => {
+  const ordered: Record<string, string>[] = [
+    { job: 'api', instance: 'b', zone: 'z' },
+    { job: 'api' },
+    { job: 'db', instance: 'a' },
+    { zone: 'z' },
+    { node: 'a', zone: 'z' },
+    { node: 'b', zone: 'a' },
+  ];
+  expect(ordered.toReversed().sort(compareLabels)).toEqual(ordered);
 });

@@ -61,19 +61,20 @@ export interface NotificationLogEntry {
 const isSubset = (some: readonly string[], all: readonly string[]) =>
   some.every((each) => all.includes(each));
 
-export function needsNotification(
+/** Why a notification is due; undefined if none is. Models DedupStage.needsUpdate. */
+export function notificationReasonOf(
   told: NotificationLogEntry | undefined,
   { firing, resolved }: Pick<NotificationLogEntry, 'firing' | 'resolved'>,
   sendsResolved: boolean,
   repeatIntervalInMs: number,
   nowMs: number,
-): boolean {
-  if (told === undefined) return firing.length > 0;
-  if (!isSubset(firing, told.firing)) return true;
-  // All is over: that is said when there was something to be over.
-  if (firing.length === 0) return told.firing.length > 0;
-  if (sendsResolved && !isSubset(resolved, told.resolved)) return true;
-  return told.atMs < nowMs - repeatIntervalInMs;
+): string | undefined {
+  const before = told?.firing ?? [];
+  if (!isSubset(firing, before)) return before.length === 0 ? 'first notification' : 'new alerts added';
+  if (told === undefined) return undefined;
+  if (firing.length === 0) return before.length > 0 ? 'all alerts resolved' : undefined;
+  if (sendsResolved && !isSubset(resolved, told.resolved)) return 'some alerts resolved';
+  return told.atMs < nowMs - repeatIntervalInMs ? 'repeat interval elapsed' : undefined;
 }
 
 export function splitByResolved(

@@ -12,6 +12,21 @@ export function labelsText(labels: Labels): string {
     .join(', ')}}`;
 }
 
+/** The order of alerts in a notification: by `job`, `instance`, and then all labels. Models AlertSlice.Less. */
+export function compareLabels(a: Labels, b: Labels): number {
+  for (const name of ['job', 'instance']) {
+    const [x, y] = [a[name], b[name]];
+    if (x !== y) return y === undefined || (x !== undefined && x < y) ? -1 : 1;
+  }
+  // LabelSet.Before: fewer labels first, and a missing label before any value.
+  const bySize = Object.keys(a).length - Object.keys(b).length;
+  const name = Object.keys({ ...a, ...b })
+    .sort()
+    .find((one) => a[one] !== b[one]);
+  if (bySize !== 0 || name === undefined) return bySize;
+  return (a[name] ?? '') < (b[name] ?? '') ? -1 : 1;
+}
+
 const OFFSET = 14_695_981_039_346_656_037n;
 const PRIME = 1_099_511_628_211n;
 const SEPARATOR = 255;

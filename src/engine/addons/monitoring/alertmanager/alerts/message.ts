@@ -27,7 +27,7 @@ export function webhookMessage(
   { key, labels, route }: Group,
   alerts: readonly Alert[],
   { maxAlerts }: Webhook,
-  externalUrl: string,
+  { externalUrl, reason }: { readonly externalUrl: string; readonly reason: string },
   nowMs: number,
 ): string {
   const shown = maxAlerts > 0 ? alerts.slice(0, maxAlerts) : alerts;
@@ -43,9 +43,11 @@ export function webhookMessage(
       generatorURL: alert.generatorUrl,
       fingerprint: alert.fingerprint,
     })),
+    notification_reason: reason,
     groupLabels: labels,
     commonLabels: common(shown.map((alert) => alert.labels)),
     commonAnnotations: common(shown.map(({ annotations }) => annotations)),
+    routeLabels: {},
     externalURL: externalUrl,
     version: '4',
     groupKey: key,

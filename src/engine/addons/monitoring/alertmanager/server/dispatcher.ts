@@ -10,12 +10,13 @@ import { type Alert, isResolved, mergeAlerts } from '../alerts/alert.ts';
 import {
   type Group,
   groupKey,
-  needsNotification,
+  notificationReasonOf,
   routesFor,
   splitByResolved,
   type NotificationLogEntry,
   withAlert,
 } from '../alerts/grouping.ts';
+import { compareLabels } from '../alerts/labels.ts';
 import { webhookMessage } from '../alerts/message.ts';
 import { inhibitedBy, silencedBy } from '../alerts/muting.ts';
 import type { Webhook } from '../config/config.ts';
@@ -223,15 +224,15 @@ function dueFor(
   const receiver = `${route.receiver}/webhook[${index}] ${key}`;
   const told = { ...splitByResolved(heard, nowMs), atMs: nowMs };
   const last = state.told.get(receiver);
-  if (!needsNotification(last, told, webhook.sendsResolved, route.repeatIntervalInMs, nowMs))
-    return undefined;
+  const reason = notificationReasonOf(last, told, webhook.sendsResolved, route.repeatIntervalInMs, nowMs);
+  if (reason === undefined) return undefined;
   const said = webhook.sendsResolved ? heard : heard.filter((alert) => !isResolved(alert, nowMs));
   if (said.length === 0) return { receiver, told };
   const sending: PendingNotification = {
     group: key,
     receiver,
     url: webhook.url,
-    body: webhookMessage(group, said, webhook, externalUrl, nowMs),
+    body: webhookMessage(group, said, webhook, { externalUrl, reason }, nowMs),
     told,
     alerts: [...group.alerts.values()],
     tries: 0,
@@ -253,7 +254,7 @@ export function flushGroup(
   const next = { ...group, hasFlushed: true, dueAtMs: nowMs + group.route.groupIntervalInMs };
   arm(next, context);
   let state: AlertmanagerState = { ...before, groups: before.groups.with(key, next) };
-  const all = [...group.alerts.values()].sort((a, b) => a.startsAtMs - b.startsAtMs);
+  const all = [...group.alerts.values()].sort((a, b) => compareLabels(a.labels, b.labels));
   const heard = unmutedAlerts(state, all, nowMs);
   const webhooks = state.config.receivers.get(group.route.receiver)?.webhooks ?? [];
   const due = (heard.length === 0 ? [] : webhooks).map((webhook, i) =>
