@@ -29,7 +29,7 @@ const SHOUTS =
   'x=0123456789; for i in 1 2 3 4 5 6 7 8 9 10 11 12 13 14; do x=$x$x; done; while true; do echo $x; sleep 0.1; done';
 
 /** A cluster with shippers, whose Logstash prints what it gets. `settings` are put below those of Filebeat. */
-function shipping(settings = '') {
+function shipping(settings = '', without = '') {
   const world = terminal('standard+dns');
   const pipeline = 'input { beats { port => 5044 } } output { stdout { codec => json_lines } }';
   const objects = logShippingObjects().map(({ object }) => {
@@ -37,7 +37,9 @@ function shipping(settings = '') {
     if (data === undefined) return object;
     if (data['logstash.conf'] !== undefined) return { ...object, data: { 'logstash.conf': pipeline } };
     const text = data['filebeat.yml'];
-    return text === undefined ? object : { ...object, data: { 'filebeat.yml': `${text}${settings}` } };
+    return text === undefined
+      ? object
+      : { ...object, data: { 'filebeat.yml': `${text.replace(without, '')}${settings}` } };
   });
   world.type('kubectl create namespace logging');
   const list = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects });
@@ -138,4 +140,13 @@ test('without Logstash the queue fills, nothing more is read, and rotated files 
   wait(80);
   expect(detailOf('log-agent', 'node-1').ackedEvents).toBeGreaterThan(20);
   expect(detailOf('logstash').inEvents).toBeGreaterThan(20);
+});
+
+test('with fingerprints, which are the default, a file is not read before it has 1,024 bytes', () => {
+  const { apply, wait, turns } = shipping('', 'fingerprint.enabled: false');
+  apply(talker('echo quiet; sleep 70; for i in $(seq 30); do echo turn $i; done; sleep 3600'));
+  wait(65);
+  expect(turns()).toEqual([]);
+  wait(40);
+  expect(turns()).toEqual(['quiet', ...firstTurns(30)]);
 });

@@ -13,6 +13,8 @@ export interface AgentInput {
   /** Go's regular expressions: files and lines that are left out. */
   readonly excludedFiles: readonly string[];
   readonly excludedLines: readonly string[];
+  /** A smaller file is not read yet, because it has no fingerprint. */
+  readonly minSizeInBytes: number;
   readonly processors: readonly Processor[];
 }
 
@@ -122,6 +124,10 @@ function inputOf(value: unknown, i: number, ids: Set<string>): AgentInput | null
       `${at}.prospector.scanner.exclude_files`,
       'regexp',
     ),
+    minSizeInBytes:
+      fieldAt(value, 'prospector.scanner.fingerprint.enabled') === false
+        ? 0
+        : countAt(value, 'prospector.scanner.fingerprint.length', 1024),
     excludedLines: stringListOf(value['exclude_lines'], `${at}.exclude_lines`, 'regexp'),
     processors: readProcessors(value['processors'], `${at}.processors`),
   };

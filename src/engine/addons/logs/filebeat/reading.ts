@@ -148,13 +148,16 @@ function onFiles(
     const key = String(inode);
     const known = files.get(key);
     if (known !== undefined) {
-      // A new name changes nothing: the file is told by its inode.
       if (known.path !== path || known.sizeInBytes !== sizeInBytes)
         files = files.with(key, { ...known, path, sizeInBytes });
       continue;
     }
     const input = inputFor(config, path);
     if (input < 0) continue;
+    if (sizeInBytes < (config.inputs[input]?.minSizeInBytes ?? 0)) {
+      armScan(state, context);
+      continue;
+    }
     const place = remembered.get(key);
     const offset = place !== undefined && place.offset <= sizeInBytes ? place.offset : 0;
     remembered = remembered.without(key);
