@@ -91,9 +91,8 @@ export function dockerRequestOf(call: CriRequest, pod: Checkpoint = NOBODY): Doc
     case 'ListPodSandbox':
       return filtered('podsandbox');
     case 'ListContainers':
-      return filtered('container');
     case 'ListContainerStats':
-      return get('/containers/stats?stream=0&one-shot=1');
+      return filtered('container');
     case 'ListImages':
       return get('/images/json');
     case 'ImageStatus':
@@ -131,12 +130,12 @@ export function dockerRequestOf(call: CriRequest, pod: Checkpoint = NOBODY): Doc
     case 'ReopenContainerLog':
       return get(`/containers/${call.container}/json`);
     case 'Interrupt':
-      return { method: 'DELETE', path: `/exec/${call.call}`, body: null };
+      return get(`/exec/${call.call}/json`);
     case 'UpdateContainerResources':
       return post(`/containers/${call.container}/update`, dockerResources(call.resources));
+    // The real kubelet does these itself. They have no Docker request, and the wire says so.
     case 'CheckHostPath':
-      return get('/volumes');
     case 'WriteFiles':
-      return { method: 'PUT', path: '/volumes', body: null };
+      return post(`(model only: ${call.method})`);
   }
 }
