@@ -20,6 +20,7 @@ interface Watch {
 }
 
 export interface FakeEtcdState {
+  readonly isSilent?: boolean;
   readonly revision: number;
   readonly kvs: SortedMap<EtcdKv>;
   readonly watches: readonly Watch[];
@@ -155,7 +156,7 @@ function serve(work: Work, from: string, exchange: number, request: EtcdRequest)
   }
 }
 
-/** Holds `objects` (key → value) at revision 1; `mute` makes it silent. */
+/** Holds `objects` (key → value) at revision 1; `mute` makes it silent. A timer cancels its watches as compacted, and silences it. */
 export function fakeEtcd(
   id: string,
   objects: readonly (readonly [string, unknown])[],
@@ -177,7 +178,19 @@ export function fakeEtcd(
       return { revision: 1, kvs, watches: [], history: [], seen: [] };
     },
     handle: (state, delivery: Delivery, context) => {
-      if (delivery.kind !== 'message' || mute) return state;
+      if (delivery.kind === 'timer') {
+        const work = new Work({ ...state, watches: [], isSilent: true }, context);
+        const { revision } = state;
+        for (const { id: watch, client, exchange } of state.watches)
+          work.answer(
+            client,
+            exchange,
+            { kind: 'watch-events', id: watch, revision, events: [], compactRevision: revision },
+            'event',
+          );
+        return work.state;
+      }
+      if (delivery.kind !== 'message' || mute || state.isSilent) return state;
       const work = new Work(
         { ...state, seen: [...state.seen.slice(-KEPT), delivery.body as EtcdRequest] },
         context,
