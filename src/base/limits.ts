@@ -16,6 +16,7 @@ export const LIMITS = {
   shellSteps: 400_000,
   shellCallsPerCommand: 1000,
   seqLines: 10_000,
+  toolNesting: 1000,
   logBurstInBytes: 2 ** 18,
   terminalNesting: 20,
   jsonPathResults: 1_000_000,

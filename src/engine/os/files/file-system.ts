@@ -78,4 +78,6 @@ export interface FileSystem {
   readLink(path: string): string;
   chmod(path: string, mode: number): void;
   chown(path: string, uid: number, gid: number): void;
+  /** Sets the modification time. Without one it sets the current time, which needs only write access. */
+  touch(path: string, atEpochSeconds?: number): void;
 }

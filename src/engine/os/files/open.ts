@@ -181,6 +181,14 @@ class OpenFileSystem implements FileSystem {
     put(this.store, resolved, { ...inode, uid, gid });
   }
 
+  touch(path: string, atEpochSeconds?: number): void {
+    const { path: resolved, inode } = this.existing(path);
+    this.requireWritableMount(resolved);
+    if (!this.owns(inode) && atEpochSeconds !== undefined) throw new FileError('EPERM');
+    if (!this.owns(inode)) this.require('write', inode);
+    put(this.store, resolved, { ...inode, modifiedAtEpochSeconds: atEpochSeconds ?? this.nowEpochSeconds });
+  }
+
   private resolve(path: string, followsLast: boolean): Location {
     if (path.length >= PATH_MAX) throw new FileError('ENAMETOOLONG');
     const pending = namesOf(path);

@@ -287,12 +287,12 @@ function replaceFile(call: Invocation, name: string, text: string): void {
   const [path, suffix] = [call.path(name), call.value('i') ?? ''];
   const { mode, uid, gid } = call.stat(name);
   const temporary = joinPath(directoryName(name), 'sedAbC123');
-  const created = call.attempt(
+  const isCreated = call.succeeds(
     `couldn't open temporary file ${temporary}`,
-    () => call.write(temporary, text) ?? true,
+    () => call.write(temporary, text),
     `can't create temp file '${name}XXXXXX'`,
   );
-  if (created === undefined) throw new ToolError('', call.wording(4, 1));
+  if (!isCreated) throw new ToolError('', call.wording(4, 1));
   files.chmod(call.path(temporary), mode);
   if (files.user.uid === 0) files.chown(call.path(temporary), uid, gid);
   try {

@@ -3,9 +3,9 @@ import { type Flags, getopt } from '../../../../base/getopt.ts';
 import { describeLimit, LIMITS } from '../../../../base/limits.ts';
 import { MatchLimitError } from '../../../../base/pattern/matcher.ts';
 import { FileError, type FileInfo, type FileSystem } from '../../../os/files/file-system.ts';
-import type { Tool, ToolContext } from '../../tool.ts';
+import { absolute } from '../../../os/files/paths.ts';
+import type { RunOptions, Tool, ToolContext } from '../../tool.ts';
 import { fromByteString } from './bytes.ts';
-import { resolvePath } from './paths.ts';
 
 /** Ends the tool with a message, after the tool's name. The message is empty if it has been printed. */
 export class ToolError extends Error {
@@ -23,6 +23,12 @@ export const notSimulated = (what: string): ToolError => new ToolError(`${what} 
 export function checkLength(length: number): void {
   if (length > LIMITS.shellTextInBytes)
     throw new ToolError(`a text exceeds ${describeLimit(LIMITS.shellTextInBytes, 'bytes')}`);
+}
+
+/** Call this in every recursion that the user controls, so that JavaScript's stack never overflows. */
+export function checkDepth(depth: number): void {
+  if (depth > LIMITS.toolNesting)
+    throw new ToolError(`nesting exceeds ${describeLimit(LIMITS.toolNesting, 'levels')}`);
 }
 
 export interface ToolSpec {
@@ -159,9 +165,27 @@ export class Invocation {
     }
   }
 
+  /** Like `attempt`, for an operation without a result. */
+  succeeds(prefix: string, action: () => void, busyboxPrefix?: string): boolean {
+    const isDone = () => {
+      action();
+      return true;
+    };
+    return this.attempt(prefix, isDone, busyboxPrefix) === true;
+  }
+
+  /** Runs another command and passes its output on. */
+  run(argv: readonly string[], options?: RunOptions): number {
+    this.spend();
+    const { stdout, stderr, exitCode } = this.context.run(argv, options);
+    this.out(stdout);
+    if (stderr !== '') this.context.err(stderr);
+    return exitCode;
+  }
+
   path(typed: string): string {
     if (typed === '') throw new FileError('ENOENT');
-    return resolvePath(typed, this.context.cwd);
+    return absolute(typed, this.context.cwd);
   }
 
   /** Like the file system's `stat` and `lstat`, but throws the reason for a failure. */

@@ -1,14 +1,5 @@
 /** Paths as users type them. */
 
-export function resolvePath(typed: string, cwd: string): string {
-  const names: string[] = [];
-  for (const name of (typed.startsWith('/') ? typed : `${cwd}/${typed}`).split('/')) {
-    if (name === '..') names.pop();
-    else if (name !== '' && name !== '.') names.push(name);
-  }
-  return `/${names.join('/')}`;
-}
-
 export const joinPath = (directory: string, name: string): string =>
   directory.endsWith('/') ? directory + name : `${directory}/${name}`;
 
