@@ -57,10 +57,10 @@ export interface ShellHost {
   /** Whether the host's stdout and stderr are a terminal. */
   readonly isTerminal: boolean;
   /**
-   * What a program is, or undefined for "not found". `name` has no directory. Builtins, functions and script
-   * files do not get here. `type` and `which` ask with no arguments.
+   * What a program is, or undefined for "not found". `name` is `typed` without its directory. Builtins,
+   * functions and script files do not get here. `type` and `which` ask with no arguments.
    */
-  findProgram(name: string, args: readonly string[]): Program | undefined;
+  findProgram(name: string, args: readonly string[], typed: string): Program | undefined;
   /** Signals a process outside this shell, such as PID 1 from `kubectl exec`. False if there is none. */
   kill?(pid: number, signal: string): boolean;
 }
@@ -84,6 +84,8 @@ export interface ExternalCall {
   /** The stream goes straight to the host's own, so the host may show it and leave it out of the result. */
   readonly isStdoutDirect: boolean;
   readonly isStderrDirect: boolean;
+  /** The content of the files that `<(…)` made for this command, by path. */
+  readonly inputFiles?: ReadonlyMap<string, string>;
   /** It runs in a job that was started with `&`. */
   readonly isBackground: boolean;
   /** It replaces the shell: it was run with `exec`, or it is the last command of the script. */
@@ -96,7 +98,7 @@ export type CallResult = CommandResult;
 
 export type Pause =
   /** The shell has ended, and its background jobs with it. */
-  | { readonly kind: 'exit'; readonly code: number }
+  | { readonly kind: 'exit'; readonly code: number; readonly endedJobs: boolean }
   /**
    * Run the shell again at `wakeAtUs` (which may be infinite), or after a call has printed or ended.
    * - `prompt`: an interactive shell is ready for input. Background jobs may still be running.

@@ -1,22 +1,134 @@
 /** The shell's entry points. A `Shell` is plain, immutable data; every function returns a new one. */
+import { BUILTIN_NAMES, UTILITIES } from './builtins/builtins.ts';
 import type { CallResult, Dialect, Output, ShellHost, ShellOptions, Turn } from './host.ts';
+import { runTurn } from './interpreter/scheduler.ts';
+import type { Descriptor, Frame, Shell, Task } from './interpreter/state.ts';
+import { exportedEnv, newScope, withEntry } from './interpreter/variables.ts';
+import { needsMoreInput } from './syntax/parser.ts';
+import { TOOLS } from './tools/tools.ts';
 
-export interface Shell {
-  readonly nextId: number;
+export type { Shell } from './interpreter/state.ts';
+
+const DEFAULT_PID = 29;
+const STDIN_PIPE = 1;
+
+export function createShell(options: ShellOptions): Shell {
+  const { dialect, env, cwd, stdin, pid = DEFAULT_PID, seed = 0, isInteractive = false } = options;
+  const scope = newScope(dialect, env, cwd, pid);
+  const task: Task = {
+    pid,
+    parent: 0,
+    frames: [],
+    scope: { ...scope, isInteractive, aliases: options.aliases ?? scope.aliases },
+    descriptors: new Map<number, Descriptor>([
+      [0, stdin === undefined ? { kind: 'host', stream: 'stdin' } : { kind: 'reader', pipe: STDIN_PIPE }],
+      [1, { kind: 'host', stream: 'stdout' }],
+      [2, { kind: 'host', stream: 'stderr' }],
+    ]),
+    status: 0,
+    line: 1,
+    isDone: false,
+    job: undefined,
+    isBackground: false,
+    isCaptured: false,
+    ignoresErrors: false,
+    signals: [],
+    fullPipe: undefined,
+  };
+  return {
+    pid,
+    tasks: [task],
+    pipes: new Map(stdin === undefined ? [] : [[STDIN_PIPE, { text: stdin, isUnbounded: false }]]),
+    calls: new Map(),
+    nextId: STDIN_PIPE,
+    nextPid: pid + 5,
+    randomState: seed | 0,
+    busyUntilUs: 0,
+    signals: [],
+  };
 }
 
-export declare function createShell(options: ShellOptions): Shell;
-export declare function withScript(shell: Shell, source: string): Shell;
-export declare function withCommand(shell: Shell, argv: readonly string[]): Shell;
-export declare function runShell(shell: Shell, host: ShellHost): Turn & { readonly shell: Shell };
-export declare function withCallOutput(shell: Shell, id: number, output: Output): Shell;
-export declare function withCallResult(shell: Shell, id: number, result: CallResult): Shell;
-export declare function withInterrupt(shell: Shell): Shell;
-export declare function withSignal(shell: Shell, signal: string): Shell;
-export declare function isIncomplete(source: string, dialect: Dialect): boolean;
-export declare function cwdOf(shell: Shell): string;
-export declare function statusOf(shell: Shell): number;
-export declare function exportedEnvOf(shell: Shell): ReadonlyMap<string, string>;
-export declare function aliasesOf(shell: Shell): ReadonlyMap<string, string>;
-export declare function commandNamesOf(shell: Shell): readonly string[];
-export declare function isStandardProgram(name: string): boolean;
+const mainOf = ({ tasks, pid }: Shell) => tasks.find((task) => task.pid === pid) as Task;
+
+/** New work goes to the bottom of the stack, so it runs after whatever is still running. */
+function withWork(shell: Shell, frame: Frame): Shell {
+  const tasks = shell.tasks.map((task) =>
+    task.pid === shell.pid && !task.isDone ? { ...task, frames: [frame, ...task.frames] } : task,
+  );
+  return { ...shell, tasks, busyUntilUs: 0 };
+}
+
+export function withScript(shell: Shell, source: string): Shell {
+  return withWork(shell, { kind: 'script', source, line: 1 });
+}
+
+export function withCommand(shell: Shell, argv: readonly string[]): Shell {
+  return withWork(shell, { kind: 'run', argv, lookup: 'programs' });
+}
+
+export function runShell(shell: Shell, host: ShellHost): Turn & { readonly shell: Shell } {
+  return runTurn(shell, host);
+}
+
+function withProgress(shell: Shell, id: number, fresh: readonly Output[], exitCode?: number): Shell {
+  const progress = shell.calls.get(id);
+  if (progress === undefined || progress.exitCode !== undefined) return shell;
+  const output = [...progress.output, ...fresh.filter(({ text }) => text !== '')];
+  return { ...shell, calls: withEntry(shell.calls, id, { output, exitCode }), busyUntilUs: 0 };
+}
+
+export function withCallOutput(shell: Shell, id: number, output: Output): Shell {
+  return withProgress(shell, id, [output]);
+}
+
+export function withCallResult(shell: Shell, id: number, { stdout, stderr, exitCode }: CallResult): Shell {
+  const output: readonly Output[] = [
+    { stream: 'stderr', text: stderr },
+    { stream: 'stdout', text: stdout },
+  ];
+  return withProgress(shell, id, output, exitCode);
+}
+
+export function withSignal(shell: Shell, signal: string): Shell {
+  return { ...shell, signals: [...shell.signals, signal], busyUntilUs: 0 };
+}
+
+export function withInterrupt(shell: Shell): Shell {
+  return withSignal(shell, 'interrupt');
+}
+
+/** Whether the shell itself would run an action for this signal. */
+export function hasTrap(shell: Shell, signal: string): boolean {
+  return Boolean(mainOf(shell).scope.traps.get(signal));
+}
+
+export function isIncomplete(source: string, dialect: Dialect): boolean {
+  return needsMoreInput(source, dialect);
+}
+
+export function cwdOf(shell: Shell): string {
+  return mainOf(shell).scope.cwd;
+}
+
+export function statusOf(shell: Shell): number {
+  return mainOf(shell).status;
+}
+
+export function exportedEnvOf(shell: Shell): ReadonlyMap<string, string> {
+  return exportedEnv(mainOf(shell).scope);
+}
+
+export function aliasesOf(shell: Shell): ReadonlyMap<string, string> {
+  return mainOf(shell).scope.aliases;
+}
+
+/** Aliases, functions, builtins and standard programs, sorted. */
+export function commandNamesOf(shell: Shell): readonly string[] {
+  const { aliases, functions } = mainOf(shell).scope;
+  const programs = [...Object.keys(UTILITIES), ...Object.keys(TOOLS)];
+  return [...new Set([...aliases.keys(), ...functions.keys(), ...BUILTIN_NAMES, ...programs])].sort();
+}
+
+export function isStandardProgram(name: string): boolean {
+  return name in UTILITIES || name in TOOLS;
+}
