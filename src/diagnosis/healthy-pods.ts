@@ -11,7 +11,8 @@ const looksHealthy = memoizeByIdentity((pod: Pod): boolean => {
   const hasRestarted = [...containerStatuses, ...initContainerStatuses].some(
     ({ restartCount }) => restartCount,
   );
-  return isPodReady(pod) && !pod.metadata.deletionTimestamp && !hasRestarted;
+  const isResizing = pod.status?.conditions?.some(({ type }) => type.startsWith('PodResize')) === true;
+  return isPodReady(pod) && !pod.metadata.deletionTimestamp && !hasRestarted && !isResizing;
 });
 
 /** The keys of the Pods that no rule needs to examine. In a large cluster, that is nearly all of them. */

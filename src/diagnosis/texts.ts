@@ -12,6 +12,8 @@ import containersEn from './rules/containers/en.json' with { type: 'json' };
 import containersZh from './rules/containers/zh-CN.json' with { type: 'json' };
 import deletionEn from './rules/deletion/en.json' with { type: 'json' };
 import deletionZh from './rules/deletion/zh-CN.json' with { type: 'json' };
+import kubeletEn from './rules/kubelet/en.json' with { type: 'json' };
+import kubeletZh from './rules/kubelet/zh-CN.json' with { type: 'json' };
 import networkEn from './rules/network/en.json' with { type: 'json' };
 import networkZh from './rules/network/zh-CN.json' with { type: 'json' };
 import referencesEn from './rules/references/en.json' with { type: 'json' };
@@ -30,6 +32,7 @@ const ENGLISH = {
   ...clusterEn,
   ...containersEn,
   ...deletionEn,
+  ...kubeletEn,
   ...networkEn,
   ...referencesEn,
   ...schedulingEn,
@@ -44,6 +47,7 @@ const CHINESE = {
   ...clusterZh,
   ...containersZh,
   ...deletionZh,
+  ...kubeletZh,
   ...networkZh,
   ...referencesZh,
   ...schedulingZh,

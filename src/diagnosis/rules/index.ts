@@ -14,6 +14,9 @@ import { permissionRules } from './containers/permissions.ts';
 import { readinessRules } from './containers/readiness.ts';
 import { drainRules } from './deletion/drains.ts';
 import { finalizerRules } from './deletion/finalizers.ts';
+import { mountRules } from './kubelet/mounts.ts';
+import { resizeRules } from './kubelet/resizes.ts';
+import { sandboxRules } from './kubelet/starts.ts';
 import { execRule } from './network/commands.ts';
 import { ingressRules } from './network/ingress.ts';
 import { requestRule } from './network/requests.ts';
@@ -42,6 +45,9 @@ export const RULES: readonly Rule[] = [
   ...imageRules,
   ...referenceRules,
   ...permissionRules,
+  ...mountRules,
+  ...sandboxRules,
+  ...resizeRules,
   ...crashRules,
   ...readinessRules,
   ...failedPodRules,

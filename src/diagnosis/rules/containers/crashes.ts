@@ -9,6 +9,8 @@ import { namespaceFlag, pointerOf, quote, titleOf } from '../../objects.ts';
 import { templateFix } from '../../pod-rule.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import { text } from '../../texts.ts';
+import { blameSpec } from '../kubelet/pod-fields.ts';
+import { explainRuncError } from '../kubelet/starts.ts';
 import { requestsOfPod } from '../network/attempts.ts';
 import { amountText } from '../scheduling/resources.ts';
 import {
@@ -34,6 +36,13 @@ const startErrorOf = (container: ContainerCase, { reason, message }: ContainerSt
 function outOfMemory(container: ContainerCase): Omit<Finding, 'links'> {
   const { pod, spec } = container;
   const limit = spec.resources?.limits?.['memory'];
+  const shared = pod.object.spec.resources?.limits?.['memory'];
+  if (limit === undefined && shared !== undefined)
+    return {
+      rootCause: blameSpec(pod, 'cause.oom-pod-limit', 'resources.limits.memory', shared, {
+        container: spec.name,
+      }),
+    };
   const node = pod.snapshot.objects.get<Node>(`nodes/${pod.object.spec.nodeName}`);
   const nodeInBytes = valueOf(node?.status?.allocatable?.['memory']);
   const code = limit === undefined || valueOf(limit) > nodeInBytes ? 'cause.oom-node' : 'cause.oom-limit';
@@ -113,6 +122,8 @@ function explainFailedStart(
   const denied = /exec: .*: permission denied/.exec(startError);
   const permission = denied && explainPermission(container, denied);
   if (permission) return { rootCause: permission };
+  const refusal = explainRuncError(container.pod, container.spec.name, startError);
+  if (refusal !== undefined) return refusal;
   const program =
     /exec: "([^"]+)"/.exec(startError)?.[1] ??
     (exit.exitCode === 127 ? /([^\s:]+): (?:command )?not found/.exec(line)?.[1] : undefined);

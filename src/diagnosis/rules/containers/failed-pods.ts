@@ -6,6 +6,7 @@ import { API_SERVER } from '../../outages.ts';
 import { type PodCase, podRule, specField } from '../../pod-rule.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import { text, type TextCode } from '../../texts.ts';
+import { explainRejection } from '../kubelet/rejections.ts';
 
 /** A controller replaces a failed Pod but keeps it. After this long it is only a record. */
 const RECENT_IN_SECONDS = 300;
@@ -40,7 +41,7 @@ const failed = podRule(
     const isReplaced = controllerOf(object, snapshot) !== undefined && pod.source.object.kind !== 'Job';
     if (isReplaced && secondsSince(failedAt, snapshot) > RECENT_IN_SECONDS) return undefined;
     const claim = text('pod.failed', { object: pod.title, reason: object.status?.reason ?? '' });
-    return { links: [linkTo(pod, claim, quote(object.status))], ...explain(pod) };
+    return { links: [linkTo(pod, claim, quote(object.status))], ...(explainRejection(pod) ?? explain(pod)) };
   },
 );
 
