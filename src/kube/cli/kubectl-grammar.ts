@@ -387,6 +387,25 @@ export const COMMANDS: readonly CommandSpec[] = [
     args: 'pod',
     flags: [flag('address'), flag('pod-running-timeout', 'required', { type: 'duration' })],
   },
+  {
+    name: 'debug',
+    args: 'pod',
+    flags: [
+      flag('image'),
+      flag('image-pull-policy', 'required', { values: ['Always', 'IfNotPresent', 'Never'] }),
+      flag('container', 'required', { short: 'c' }),
+      flag('target'),
+      flag('env'),
+      flag('profile', 'required', { values: ['general', 'baseline', 'restricted', 'netadmin', 'sysadmin'] }),
+      flag('copy-to'),
+      flag('set-image'),
+      ...['arguments-only', 'attach', 'replace', 'same-node', 'share-processes'].map((name) => yes(name)),
+      ...['labels', 'annotations', 'liveness', 'readiness', 'startup', 'init-containers'].map((name) =>
+        yes(`keep-${name}`),
+      ),
+      ...attaching,
+    ],
+  },
   { name: 'attach', args: 'pod', flags: [flag('container', 'required', { short: 'c' }), ...attaching] },
   {
     name: 'rollout status',

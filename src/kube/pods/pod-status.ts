@@ -28,6 +28,18 @@ export function isConditionTrue(
   return conditionOf(status, type)?.status === 'True';
 }
 
+/** The status of an app, init or ephemeral container. */
+export function containerStatusOf({ status }: Pod, name: string): ContainerStatus | undefined {
+  const {
+    containerStatuses = [],
+    initContainerStatuses = [],
+    ephemeralContainerStatuses = [],
+  } = status ?? {};
+  return [...containerStatuses, ...initContainerStatuses, ...ephemeralContainerStatuses].find(
+    (one) => one.name === name,
+  );
+}
+
 export function isPodReady(pod: Pod): boolean {
   return isReady(pod);
 }

@@ -95,6 +95,8 @@ export type WaitCondition =
   | { readonly kind: 'json-path'; readonly path: string; readonly value: string }
   /** A container of the Pod runs, or has run. */
   | { readonly kind: 'started' }
+  /** This container runs or has run, or it waits with a message other than the one that was reported. */
+  | { readonly kind: 'container'; readonly name: string; readonly reported: string }
   /** The Pod is over. */
   | { readonly kind: 'ended' };
 

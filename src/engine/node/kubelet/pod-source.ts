@@ -197,7 +197,7 @@ export function addPod(state: KubeletState, pod: Pod, env: Env): KubeletState {
 
 /** Takes over a changed spec: new ephemeral containers and new resources. */
 function withChangedSpec(state: KubeletState, worker: PodWorker, pod: Pod, env: Env): KubeletState {
-  const added = viewsOf(pod).slice(worker.containers.length);
+  const added = viewsOf(pod).filter(({ name }) => !worker.containers.some((view) => view.name === name));
   const containers = [...worker.containers, ...added];
   const mounted = worker.mounted && usedVolumes(pod).length === usedVolumes(worker.pod).length;
   const now = withDesiredPod({ ...worker, containers, mounted }, pod);

@@ -1,4 +1,5 @@
 /** Models kubectl pkg/cmd/attach. What a container prints comes as its log does. */
+import { containerStatusOf } from '../../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { isOn, type CommandLine } from '../command-line.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
@@ -51,11 +52,14 @@ export function* attachTo(line: CommandLine, shell: Shell, place: Place): Script
     container,
     afterwards,
   };
-  if (completedPodError(pod, 'attach') !== undefined) {
+  const hasEnded = containerStatusOf(pod, container)?.state?.terminated !== undefined;
+  if (completedPodError(pod, 'attach') !== undefined || (hasEnded && place.fromStart)) {
     yield* showOutput(place);
     return yield* afterDetach(attached, false);
   }
-  const hasTty = pod.spec.containers.some((one) => one.name === container && one['tty'] === true);
+  const hasTty = [...pod.spec.containers, ...(pod.spec.ephemeralContainers ?? [])].some(
+    (one) => one.name === container && one['tty'] === true,
+  );
   const stdin = isOn(line, 'stdin') && shell.files['-'] === undefined;
   const tty = stdin && hasTty;
   if (!afterwards.isQuiet) {

@@ -28,6 +28,7 @@ import { cordon, uncordon } from './cordon.ts';
 import { createFile, replace } from './create-file.ts';
 import { CREATE_COMMANDS, createObject } from './create.ts';
 import { createToken } from './create-token.ts';
+import { debug } from './debug.ts';
 import { deleteCommand } from './delete.ts';
 import { describe } from './describe.ts';
 import { diff } from './diff.ts';
@@ -88,6 +89,7 @@ const BY_NAME: ReadonlyMap<string, Command> = new Map<string, Command>([
   ['logs', logs],
   ['exec', exec],
   ['attach', attach],
+  ['debug', debug],
   ['port-forward', portForward],
   ['rollout status', rolloutStatusCommand],
   ['rollout history', rolloutHistory],

@@ -1,5 +1,6 @@
 /** What `kubectl wait --for` names, and whether an object is that way. Models pkg/cmd/wait/{wait,condition,json}.go. */
 import { findJsonPath, relaxedJsonPath } from '../../../../kube/notation/json-path.ts';
+import { containerStatusOf } from '../../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Condition, KubeObject } from '../../../../kube/json/value.ts';
 import type { WaitCondition } from '../types.ts';
@@ -60,9 +61,16 @@ function isPodAt({ status }: Pod, point: 'started' | 'ended'): boolean {
   return isOver || (point === 'started' && status?.phase === 'Running');
 }
 
+function hasNews(pod: Pod, container: string, reported: string): boolean {
+  const state = containerStatusOf(pod, container)?.state;
+  if (state === undefined) return pod.status?.phase === 'Failed';
+  return state.waiting === undefined || (state.waiting.message ?? reported) !== reported;
+}
+
 /** Whether the object is as the condition says; a text is why nobody can tell. */
 export function checkCondition(condition: WaitCondition, object: KubeObject): boolean | string {
   if (condition.kind === 'condition') return isConditionMet(object, condition);
+  if (condition.kind === 'container') return hasNews(object as Pod, condition.name, condition.reported);
   if (condition.kind !== 'json-path') return isPodAt(object as Pod, condition.kind);
   const path = relaxedJsonPath(condition.path);
   const found = typeof path === 'string' ? path : findJsonPath(path, object);

@@ -196,6 +196,10 @@ function volumeSourceLines(kind: string, source: JsonObject): string {
       return `    Type:\tConfigMap (a volume populated by a ConfigMap)\n    Name:\t${field(source, 'name')}\n    Optional:\t${field(source, 'optional', 'false')}\n`;
     case 'persistentVolumeClaim':
       return `    Type:\tPersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)\n    ClaimName:\t${field(source, 'claimName')}\n    ReadOnly:\t${field(source, 'readOnly', 'false')}\n`;
+    case 'nfs':
+      return `    Type:\tNFS (an NFS mount that lasts the lifetime of a pod)\n    Server:\t${field(source, 'server')}\n    Path:\t${field(source, 'path')}\n    ReadOnly:\t${field(source, 'readOnly', 'false')}\n`;
+    case 'ephemeral':
+      return '    Type:\tEphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)\n';
     case 'projected':
       return projectedLines(source);
     default:

@@ -60,6 +60,15 @@ export function describePod(pod: Pod, events: readonly KubeObject[] | undefined,
     headLines(pod, nowUs),
     init.length === 0 ? '' : containerLines('Init Containers', init, status?.initContainerStatuses, '', pod),
     containerLines('Containers', spec.containers, status?.containerStatuses, '', pod),
+    spec.ephemeralContainers
+      ? containerLines(
+          'Ephemeral Containers',
+          spec.ephemeralContainers,
+          status?.ephemeralContainerStatuses,
+          '',
+          pod,
+        )
+      : '',
     conditionLines(pod),
     volumeLines(spec.volumes, ''),
     `QoS Class:\t${status?.qosClass ?? qosClassOf(pod)}\n`,
