@@ -15,7 +15,7 @@ const objects = [
 describe('completion', () => {
   it.each([
     ['kub', ['kubectl']],
-    ['kubectl de', ['delete', 'describe']],
+    ['kubectl de', ['debug', 'delete', 'describe']],
     ['kubectl create d', ['deployment']],
     ['kubectl get po', ['poddisruptionbudgets', 'pods', 'podtemplates']],
     ['kubectl get pods w', ['web', 'worker']],

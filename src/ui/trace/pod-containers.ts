@@ -1,9 +1,9 @@
-import { isSidecar } from '../../kube/pods/pod-status.ts';
+import { containerStatusOf, isSidecar } from '../../kube/pods/pod-status.ts';
 import type { Container, ContainerStatus, Pod } from '../../kube/types/pod.ts';
 
 /** A container of a Pod: what is asked of it, and what its kubelet last said. */
 export interface PodContainer {
-  readonly role: 'init' | 'sidecar' | 'main';
+  readonly role: 'init' | 'sidecar' | 'main' | 'ephemeral';
   readonly spec: Container;
   readonly status: ContainerStatus | undefined;
 }
@@ -21,6 +21,15 @@ export function containersOf(object: unknown): readonly PodContainer[] {
     ...(spec?.initContainers ?? []).map((own) => of(isSidecar(own) ? 'sidecar' : 'init', own)),
     ...(spec?.containers ?? []).map((own) => of('main', own)),
   ];
+}
+
+/** The same, followed by the ephemeral containers, which have no bearing on the Pod's health. */
+export function allContainersOf(object: unknown): readonly PodContainer[] {
+  const pod = (object ?? {}) as Pod;
+  const ephemeral = ((pod as Partial<Pod>).spec?.ephemeralContainers ?? []).map(
+    (spec): PodContainer => ({ role: 'ephemeral', spec, status: containerStatusOf(pod, spec.name) }),
+  );
+  return [...containersOf(object), ...ephemeral];
 }
 
 /** Why a container waits; empty if it does not, or only for its first start. */

@@ -21,8 +21,8 @@ test('kubectl debug adds an ephemeral container that runs once and leaves the Po
   ]);
   expect(type('kubectl describe pod web')).toMatch(/Ephemeral Containers:\n +once:/);
   expect(type('kubectl debug web')).toBe('error: you must specify --image when not using --copy-to.');
-  expect(type('kubectl debug web -it --image=busybox:0.0', 20)).toMatch(
-    /Warning: container debugger-\w+: .*not found/,
+  expect(type('kubectl debug web -it --image=busybux', 20)).toMatch(
+    /Warning: container debugger-\w+: .*busybux/,
   );
 });
 

@@ -1,4 +1,4 @@
-import { containersOf } from '../../trace/pod-containers.ts';
+import { allContainersOf } from '../../trace/pod-containers.ts';
 import { lastDecisionOf } from '../decision/last-decision.ts';
 import type { Decision } from '../../../protocol/view-state.ts';
 import type { PhaseEvent } from '../../../protocol/trace.ts';
@@ -65,7 +65,7 @@ export function onPhase(telling: NarrationContext, run: StoryRun, event: PhaseEv
 function sayStart(telling: NarrationContext, run: StoryRun, event: PhaseEvent): void {
   const pod = podOf(event.subject);
   const container = event.subject.slice(event.subject.lastIndexOf('/') + 1);
-  const containers = containersOf(telling.trace.objectAt(pod, event.atUs)?.object);
+  const containers = allContainersOf(telling.trace.objectAt(pod, event.atUs)?.object);
   const role = containers.find(({ spec }) => spec.name === container)?.role ?? 'main';
   if (role === 'main') {
     const isAfterOthers = telling.depth === 1 && containers[0]?.role !== 'main' && containers.length > 0;

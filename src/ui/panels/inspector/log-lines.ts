@@ -1,4 +1,4 @@
-import { containersOf } from '../../trace/pod-containers.ts';
+import { allContainersOf } from '../../trace/pod-containers.ts';
 import { controllerOf } from '../../../kube/api/owner-references.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
@@ -17,7 +17,7 @@ export interface LogSource {
 
 /** Containers of a Pod, in the order in which they start. */
 export function logSourcesOf(key: string, pod: Pod): readonly LogSource[] {
-  return containersOf(pod).map(({ spec: { name }, status }) => {
+  return allContainersOf(pod).map(({ spec: { name }, status }) => {
     return {
       id: `${key}/${name}`,
       pod: key,

@@ -4,7 +4,7 @@ import type { ContainerStatus, Pod } from '../../../kube/types/pod.ts';
 import { useText } from '../../kit/i18n.ts';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { useSessionState } from '../../session/hooks.ts';
-import { containersOf, type PodContainer } from '../../trace/pod-containers.ts';
+import { allContainersOf, type PodContainer } from '../../trace/pod-containers.ts';
 import css from './inspector.module.css';
 import { PropertyList, Section } from './section.tsx';
 
@@ -29,7 +29,7 @@ export function PodFacts({ pod }: { readonly pod: Pod }) {
         />
       </Section>
       <Section title={t('inspector.containers')}>
-        {containersOf(pod).map((container) => (
+        {allContainersOf(pod).map((container) => (
           <ContainerFacts key={container.spec.name} {...container} />
         ))}
       </Section>
@@ -54,7 +54,14 @@ function ContainerFacts({ role, spec: { name, image = '' }, status }: PodContain
       </h4>
       <PropertyList
         rows={[
-          ...(role === 'main' ? [] : [{ name: 'initContainers', value: t(`inspector.container.${role}`) }]),
+          ...(role === 'main'
+            ? []
+            : [
+                {
+                  name: role === 'ephemeral' ? 'ephemeralContainers' : 'initContainers',
+                  value: t(`inspector.container.${role}`),
+                },
+              ]),
           { name: 'image', value: image },
           ...(restarts > 0 ? [{ name: 'restarts', value: String(restarts) }] : []),
           ...(last === undefined

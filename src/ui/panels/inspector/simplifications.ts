@@ -84,7 +84,7 @@ export const SIMPLIFICATIONS: readonly Simplification[] = [
   entry(
     'kubelet.eviction',
     'kubelet',
-    'Disk usage per Pod',
+    'eviction on PID pressure',
     'https://v1-36.docs.kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/',
   ),
   entry(
@@ -94,22 +94,16 @@ export const SIMPLIFICATIONS: readonly Simplification[] = [
     'https://v1-36.docs.kubernetes.io/docs/tasks/configure-pod-container/security-context/',
   ),
   entry(
-    'kubelet.admission',
+    'kubelet.volumes',
     'kubelet',
-    'host port conflicts',
-    'https://v1-36.docs.kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/',
+    'CSI drivers',
+    'https://v1-36.docs.kubernetes.io/docs/concepts/storage/volumes/',
   ),
   entry(
     'kubelet.probes',
     'kubelet',
     'Repeats of a probe',
     'https://v1-36.docs.kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes/',
-  ),
-  entry(
-    'kubelet.events',
-    'kubelet',
-    'Node Events',
-    'https://v1-36.docs.kubernetes.io/docs/reference/node/node-status/',
   ),
   entry(
     'runtime.layers',

@@ -44,23 +44,24 @@ const DEFAULT_CONTAINER = 'kubectl.kubernetes.io/default-container';
 
 /** The containers whose logs are meant; a text is why there are none. */
 function* containersFor(line: CommandLine, pod: Pod): Step<readonly string[] | string> {
-  const { containers, initContainers = [] } = pod.spec;
+  const { containers, initContainers = [], ephemeralContainers = [] } = pod.spec;
   const names = containers.map(({ name }) => name);
-  const all = [...initContainers.map(({ name }) => name), ...names];
+  const all = [...initContainers, ...containers, ...ephemeralContainers].map(({ name }) => name);
+  const shown = [
+    ...names,
+    ...ephemeralContainers.map(({ name }) => `${name} (ephem)`),
+    ...initContainers.map(({ name }) => `${name} (init)`),
+  ].join(', ');
   if (isOn(line, 'all-containers')) return all;
   const named = valueOfFlag(line, 'container') || line.args[1] || '';
   if (named !== '')
     return all.includes(named)
       ? [named]
-      : `error: container ${named} is not valid for pod ${pod.metadata.name} out of: ${[...names, ...initContainers.map(({ name }) => `${name} (init)`)].join(', ')}`;
+      : `error: container ${named} is not valid for pod ${pod.metadata.name} out of: ${shown}`;
   const chosen = pod.metadata.annotations?.[DEFAULT_CONTAINER];
   if (chosen !== undefined && all.includes(chosen)) return [chosen];
   const first = names[0] ?? '';
-  if (all.length > 1)
-    yield* print(
-      `Defaulted container "${first}" out of: ${[...names, ...initContainers.map(({ name }) => `${name} (init)`)].join(', ')}`,
-      'stderr',
-    );
+  if (all.length > 1) yield* print(`Defaulted container "${first}" out of: ${shown}`, 'stderr');
   return [first];
 }
 

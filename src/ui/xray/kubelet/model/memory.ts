@@ -30,7 +30,9 @@ export function containerMemoryOf(scene: PodScene): readonly ContainerMemory[] {
   const { row, runtime, history, us } = scene;
   return row.containers.map(({ name, exit }) => {
     const resources = specOf(scene, name)?.resources;
-    const limitInBytes = valueOf(resources?.limits?.['memory']);
+    const limitInBytes = valueOf(
+      resources?.limits?.['memory'] ?? scene.pod?.spec.resources?.limits?.['memory'],
+    );
     const isUp = isRunning(activityNow(scene, name));
     const wanted = (runtime?.containers ?? []).filter(
       (one) => isUp && one.pod === row.key && one.name === name,

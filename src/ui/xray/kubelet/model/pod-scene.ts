@@ -64,6 +64,7 @@ export const stateAt = (phases: readonly PhaseEvent[], us: number): string =>
 export const containersOf = (pod: Pod | undefined): readonly Container[] => [
   ...(pod?.spec.initContainers ?? []),
   ...(pod?.spec.containers ?? []),
+  ...(pod?.spec.ephemeralContainers ?? []),
 ];
 
 export const specOf = ({ pod }: PodScene, name: string): Container | undefined =>
