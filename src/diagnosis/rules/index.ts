@@ -16,7 +16,7 @@ import { drainRules } from './deletion/drains.ts';
 import { finalizerRules } from './deletion/finalizers.ts';
 import { mountRules } from './kubelet/mounts.ts';
 import { resizeRules } from './kubelet/resizes.ts';
-import { sandboxRules } from './kubelet/starts.ts';
+import { startRules } from './kubelet/starts.ts';
 import { execRule } from './network/commands.ts';
 import { ingressRules } from './network/ingress.ts';
 import { requestRule } from './network/requests.ts';
@@ -46,7 +46,7 @@ export const RULES: readonly Rule[] = [
   ...referenceRules,
   ...permissionRules,
   ...mountRules,
-  ...sandboxRules,
+  ...startRules,
   ...resizeRules,
   ...crashRules,
   ...readinessRules,

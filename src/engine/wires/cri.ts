@@ -28,6 +28,10 @@ export interface CriSecurityContext {
   readonly hasStrictGroups?: boolean;
   readonly isPrivileged?: boolean;
   readonly isRootReadOnly?: boolean;
+  /** The path of a Localhost seccomp profile on the node. */
+  readonly seccompProfile?: string;
+  /** The name of a Localhost AppArmor profile. */
+  readonly appArmorProfile?: string;
   readonly addCapabilities?: readonly string[];
   readonly dropCapabilities?: readonly string[];
   /** The Pod's sysctl `net.ipv4.ip_unprivileged_port_start`. */

@@ -71,6 +71,14 @@ test('each failure on the node has one chain that names its field', () => {
     pod('first', {}, port),
     pod('second', {}, port),
     pod('windows', { os: { name: 'windows' } }),
+    pod('seccomp', {
+      securityContext: { seccompProfile: { type: 'Localhost', localhostProfile: 'audit.json' } },
+    }),
+    pod(
+      'apparmor',
+      {},
+      { securityContext: { appArmorProfile: { type: 'Localhost', localhostProfile: 'deny-write' } } },
+    ),
     pod('selector', { nodeSelector: { disk: 'ssd' } }),
     pod('sandboxed', { runtimeClassName: 'gvisor' }),
     pod('local', ...mounted({ persistentVolumeClaim: { claimName: 'ssd' } })),
@@ -104,6 +112,7 @@ test('each failure on the node has one chain that names its field', () => {
   expect(
     chains.map(({ rootCause }) => `${rootCause.subject.split('/').pop()} ${rootCause.field}`).sort(),
   ).toEqual([
+    'apparmor spec.containers[0].securityContext.appArmorProfile.localhostProfile',
     'clash spec.volumes[0].name',
     'csi spec.volumes[0].csi',
     'gluster spec.volumes[0].glusterfs',
@@ -112,6 +121,7 @@ test('each failure on the node has one chain that names its field', () => {
     'over-file spec.containers[0].volumeMounts[0].mountPath',
     'pod-limit spec.resources.limits.memory',
     'sandboxed spec.runtimeClassName',
+    'seccomp spec.securityContext.seccompProfile.localhostProfile',
     'second spec.containers[0].ports[0].hostPort',
     'selector spec.nodeSelector',
     'shrunk spec.containers[0].resources.limits.memory',

@@ -1,5 +1,6 @@
 /** Sandboxes and containers that the runtime cannot start. */
 import { valueOf } from '../../../kube/notation/quantity.ts';
+import { containerStatusOf, isPodActive } from '../../../kube/pods/pod-status.ts';
 import type { RuntimeClass } from '../../../kube/types/administration.ts';
 import type { RootCause } from '../../chain.ts';
 import { linkTo } from '../../findings.ts';
@@ -80,4 +81,23 @@ const failedSandbox = podRule(
   },
 );
 
-export const sandboxRules: readonly Rule[] = [failedSandbox];
+const missingProfile = podRule(isPodActive, (pod) =>
+  containersOf(pod).flatMap(({ path, container }) => {
+    const waiting = containerStatusOf(pod.object, container.name)?.state?.waiting;
+    const kind = /cannot load (seccomp) profile|(apparmor) profile not found/.exec(waiting?.message ?? '');
+    if (kind === null) return [];
+    const name = kind[1] ? 'seccompProfile' : 'appArmorProfile';
+    const own = container.securityContext?.[name];
+    const profile = (own ?? pod.object.spec.securityContext?.[name]) as
+      | { readonly localhostProfile?: string }
+      | undefined;
+    const field = `${own ? `${path}.` : ''}securityContext.${name}.localhostProfile`;
+    const code = kind[1] ? 'cause.seccomp-profile' : 'cause.apparmor-profile';
+    return {
+      links: [linkTo(pod, text('pod.cannot-start', { object: pod.title }), quote(waiting))],
+      rootCause: blameSpec(pod, code, field, profile?.localhostProfile ?? ''),
+    };
+  }),
+);
+
+export const startRules: readonly Rule[] = [failedSandbox, missingProfile];

@@ -6,6 +6,8 @@ interface SharedFields {
   readonly runAsUser?: number;
   readonly runAsGroup?: number;
   readonly runAsNonRoot?: boolean;
+  readonly seccompProfile?: { readonly localhostProfile?: string };
+  readonly appArmorProfile?: { readonly localhostProfile?: string };
 }
 
 interface PodSecurityContext extends SharedFields {
@@ -58,6 +60,16 @@ function privilegesOf({
   };
 }
 
+/** A privileged container runs without seccomp and AppArmor. */
+function profilesOf({ privileged, seccompProfile, appArmorProfile }: SecurityContext): CriSecurityContext {
+  if (privileged) return {};
+  const [seccomp, appArmor] = [seccompProfile?.localhostProfile, appArmorProfile?.localhostProfile];
+  return {
+    ...(seccomp && { seccompProfile: `/var/lib/kubelet/seccomp/${seccomp}` }),
+    ...(appArmor && { appArmorProfile: appArmor }),
+  };
+}
+
 /** What the runtime is told, or the message of a CreateContainerConfigError. */
 export function criSecurityOf(
   pod: Pod,
@@ -80,6 +92,7 @@ export function criSecurityOf(
     ...(groups.length > 0 && { supplementalGroups: groups }),
     ...(effective.supplementalGroupsPolicy === 'Strict' && { hasStrictGroups: true }),
     ...privilegesOf(effective),
+    ...profilesOf(effective),
   };
   return Object.keys(security).length === 0 ? {} : { security };
 }

@@ -23,7 +23,7 @@ import { removeLog } from './log-readers.ts';
 import { catalogued } from './images.ts';
 import { withImageDefaults } from './security.ts';
 import { withVolumes } from './volume-ownership.ts';
-import { mountError, withMountSources } from './host-paths.ts';
+import { mountError, profileError, withMountSources } from './host-paths.ts';
 import { runcError, tinyLimitError } from './resource-limits.ts';
 import { withDisk } from './volumes.ts';
 import {
@@ -54,6 +54,11 @@ export function createContainer(
   const image = typeof reference === 'string' ? undefined : state.images.get(reference.full);
   if (!image || typeof reference === 'string') {
     answerError(context, reply, 'NotFound', `failed to resolve image "${call.spec.image}": not found`, 900);
+    return state;
+  }
+  const unloadable = profileError(state, call.spec.security);
+  if (unloadable !== undefined) {
+    answerError(context, reply, 'Unknown', unloadable, 900);
     return state;
   }
   const id = randomId(context);

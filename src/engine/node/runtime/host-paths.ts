@@ -4,7 +4,7 @@ import { lookUp } from '../../os/files/store.ts';
 import { directory, entriesBelow, file, type FileTree, inodeOf } from '../../os/files/tree.ts';
 import { standardHostPaths, standardHostPathType } from '../../os/host-paths.ts';
 import type { Context } from '../../sim/part.ts';
-import type { CriFile, CriMount, HostPathType } from '../../wires/cri.ts';
+import type { CriFile, CriMount, CriSecurityContext, HostPathType } from '../../wires/cri.ts';
 import { answer } from './answers.ts';
 import { filesOf } from './container-env.ts';
 import type { Call, ContainerRecord, Reply, RuntimeState } from './types.ts';
@@ -77,4 +77,14 @@ export function mountError(state: RuntimeState, record: ContainerRecord): string
   if (wrong === undefined) return undefined;
   const { hostPath, containerPath } = wrong;
   return `error during container init: error mounting "${hostPath}" to rootfs at "${containerPath}": mount src=${hostPath}, dst=${containerPath}, flags=MS_BIND|MS_REC: not a directory: Are you trying to mount a directory onto a file (or vice-versa)? Check if the specified host path exists and is the expected type`;
+}
+
+/** Why a container with a Localhost profile cannot be created. A profile that exists is not enforced. */
+export function profileError({ disk }: RuntimeState, security: CriSecurityContext = {}): string | undefined {
+  const { seccompProfile: path, appArmorProfile: name } = security;
+  if (name !== undefined)
+    return `failed to get container spec opts: failed to generate apparmor spec opts: apparmor profile not found ${name} (Kube Orrery: loading AppArmor profiles is not simulated)`;
+  return path === undefined || typeOnDisk(disk, path) === 'File'
+    ? undefined
+    : `failed to create containerd container: cannot load seccomp profile "${path}": open ${path}: no such file or directory`;
 }
