@@ -32,6 +32,7 @@ const atOnceWhere = (isThere: (topology: Topology) => boolean) => (topology: Top
   isThere(topology) ? 'first' : 'soon';
 
 const onDemand = () => 'soon' as const;
+const rarely = () => 'if used' as const;
 const withIpvs = onlyWhere(({ proxyMode }) => proxyMode === 'ipvs');
 const withNftables = onlyWhere(({ proxyMode }) => proxyMode === 'nftables');
 const withRuntimeChains = onlyWhere(({ roads }) => roads !== undefined);
@@ -41,6 +42,8 @@ const LAZY_MODULES: readonly LazyModule[] = [
   { load: () => import('../node/runtime/shell.ts'), needIn: atOnceWhere(hasPods) },
   { load: () => import('../node/runtime/servers/servers.ts'), needIn: atOnceWhere(hasPods) },
   { load: () => import('../node/process/process.ts'), needIn: atOnceWhere(hasPods) },
+  { load: () => import('../shell/tools/awk/awk.ts'), needIn: rarely },
+  { load: () => import('../shell/tools/jq/jq.ts'), needIn: rarely },
   // kube-proxy modes, and the kernel code that applies their rules.
   { load: () => import('../network/kube-proxy/ipvs/proxier.ts'), needIn: withIpvs },
   { load: () => import('../network/node-kernel/ipvs/requests.ts'), needIn: withIpvs },

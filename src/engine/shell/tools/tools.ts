@@ -12,6 +12,7 @@ import { ls } from './files/ls.ts';
 import { chgrp, chmod, chown } from './files/modes.ts';
 import { dd, fallocate, truncate } from './files/sizes.ts';
 import { basename, dirname, du, readlink, realpath, stat } from './files/stat.ts';
+import { jq } from './jq/jq.ts';
 import { sed } from './sed/sed.ts';
 import { env, envsubst, printenv, xargs } from './system/environment.ts';
 import { date, groups, hostname, id, uname, whoami } from './system/identity.ts';
@@ -26,6 +27,7 @@ import { tr } from './text/tr.ts';
 export const TOOLS: Readonly<Record<string, Tool>> = lookupTable({
   // Lazy modules may be used only inside functions.
   awk: (context) => awk(context),
+  jq: (context) => jq(context),
   base64,
   basename,
   cat,
