@@ -18,9 +18,6 @@
  */
 import type { WebRequest, WebResponse } from './web.ts';
 
-export const TUNNEL_HEADER = 'port-forward-tunnel';
-export const PORT_HEADER = 'port-forward-port';
-
 export interface ForwardedRequest {
   /** The client's number for the connection. */
   readonly connection: number;

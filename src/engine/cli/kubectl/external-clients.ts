@@ -3,7 +3,7 @@
  * responses are passed back out.
  */
 import { parseQuery, pathUnescape, splitTarget } from '../../../base/go/url.ts';
-import type { ExternalRequest } from '../../../protocol/external-client.ts';
+import { type ExternalRequest, PORT_HEADER, TUNNEL_HEADER } from '../../../protocol/external-client.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { Context } from '../../sim/part.ts';
 import {
@@ -13,12 +13,7 @@ import {
   type HttpMessage,
   type HttpRequest,
 } from '../../wires/http.ts';
-import {
-  describeForwarded,
-  type ForwardedReply,
-  PORT_HEADER,
-  TUNNEL_HEADER,
-} from '../../wires/port-forward.ts';
+import { describeForwarded, type ForwardedReply } from '../../wires/port-forward.ts';
 import { externalSubject } from './external-subject.ts';
 import type { KubectlConfig, KubectlState, ExternalCall } from './types.ts';
 

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { WebSocket } from 'ws';
+import { LIMITS } from '../../../base/limits.ts';
 import { type ApiServer, openApi } from '../api-server.ts';
 import { Cluster } from '../cluster.ts';
 import { closeEndpoint, fetchFrom, webSocketTo } from '../testing/endpoint.ts';
@@ -14,6 +15,10 @@ beforeAll(async () => {
   const specs = {
     a: { containers: [{ ...container, command: ['sleep', '3600'] }] },
     open: { containers: [{ ...container, stdin: true, tty: true }], restartPolicy: 'Never' },
+    ticker: {
+      containers: [{ ...container, command: ['sh', '-c', 'echo early; sleep 300; echo late'] }],
+      restartPolicy: 'Never',
+    },
   };
   for (const [name, spec] of Object.entries(specs))
     await fetchFrom(api, '/api/v1/namespaces/default/pods', {
@@ -41,9 +46,10 @@ function exec(
   query: string,
   talk: (socket: WebSocket) => void = () => {},
   protocol = 'v5.channel.k8s.io',
+  token?: string,
 ): Promise<Outcome> {
   return new Promise((resolve, reject) => {
-    const socket = webSocketTo(api, `/api/v1/namespaces/default/pods/${query}`, protocol);
+    const socket = webSocketTo(api, `/api/v1/namespaces/default/pods/${query}`, protocol, token);
     const streams = new Map<number, string>();
     socket.on('error', reject);
     socket.on('unexpected-response', (_, response) => {
@@ -54,7 +60,7 @@ function exec(
     socket.on('open', () => talk(socket));
     socket.on('message', (message: Buffer) => {
       const [channel = 0] = message;
-      streams.set(channel, (streams.get(channel) ?? '') + message.toString('utf8', 1));
+      streams.set(channel, (streams.get(channel) ?? '') + message.toString('latin1', 1));
     });
     socket.on('close', () => resolve({ code: 101, streams, body: '' }));
   });
@@ -95,20 +101,97 @@ it('joins fragmented messages, and disconnects a client whose message is too lar
   expect(tooLarge.streams.size).toBe(0);
 });
 
-it('is a terminal when one is asked for', async () => {
-  const { streams } = await exec('a/exec?command=sh&stdin=true&stdout=true&tty=true', (socket) => {
-    socket.send(frame([0, ...Buffer.from('cd /tmp\r')]));
-    setTimeout(() => socket.send(frame([0, ...Buffer.from('pwd\r')])), 300);
-    setTimeout(() => socket.send(frame([0, ...Buffer.from('exit\r')])), 600);
+it('passes binary data through unchanged, however it is split', async () => {
+  const bytes = Buffer.concat([Buffer.from('é𐂀\uFFFD'), frame(Array.from({ length: 256 }, (_, i) => i))]);
+  const { streams } = await exec('a/exec?command=cat&stdin=true&stdout=true', (socket) => {
+    for (const byte of bytes) socket.send(frame([0, byte]));
+    socket.send(frame([255, 0]));
   });
-  expect(streams.get(1)).toBe('/ # cd /tmp\r\n/tmp # pwd\r\n/tmp\r\n/tmp # exit\r\n');
+  expect(streams.get(1)).toBe(bytes.toString('latin1'));
 });
 
-it('types to the shell that a container began with, and ends it', async () => {
-  const { streams } = await exec('open/attach?stdin=true&stdout=true&tty=true', (socket) => {
-    socket.send(frame([0, ...Buffer.from('A=7; echo hi\r')]));
-    setTimeout(() => socket.send(frame([0, ...Buffer.from('exit $A\r')])), 300);
+it('refuses more input than the limit instead of truncating it', async () => {
+  const { streams } = await exec('a/exec?command=cat&stdin=true&stdout=true', (socket) => {
+    for (let i = 0; i < 3; i += 1) socket.send(Buffer.alloc(LIMITS.shellTextInBytes / 2));
+    socket.send(frame([255, 0]));
   });
+  expect(streams.get(1)).toBeUndefined();
+  expect(streams.get(3)).toContain("Kube Orrery's limit");
+});
+
+it('says that it waits while standard input stays open', async () => {
+  const { streams } = await exec('a/exec?command=cat&stdin=true&stdout=true&stderr=true', (socket) =>
+    socket.once('message', () => socket.send(frame([255, 0]))),
+  );
+  expect(streams.get(2)).toContain('starts when standard input ends');
+});
+
+const TTY = 'stdin=true&stdout=true&tty=true';
+const typing = (keys: string) => (socket: WebSocket) => socket.send(frame([0, ...Buffer.from(keys)]));
+
+it('runs pasted lines in order, keeping the directory, variables and the exit code', async () => {
+  const keys = 'cd /tmp\rA=7\rfalsy\u007Fe\r\u001B[Aecho $A $? $(pwd)\rexit 3\r';
+  const { streams } = await exec(`a/exec?command=sh&${TTY}`, typing(keys));
+  expect(streams.get(1)?.split('\r\n')).toEqual([
+    '/ # cd /tmp',
+    '/tmp # A=7',
+    '/tmp # falsy\b \be',
+    '/tmp # echo $A $? $(pwd)',
+    '7 1 /tmp',
+    '/tmp # exit 3',
+    '',
+  ]);
+  expect(JSON.parse(streams.get(3) ?? '')).toMatchObject({ details: { causes: [{ message: '3' }] } });
+});
+
+it('survives a syntax error, and interrupts a command with Ctrl+C', async () => {
+  const { streams } = await exec(`a/exec?command=sh&${TTY}`, (socket) => {
+    let screen = '';
+    socket.on('message', (message: Buffer) => {
+      screen += message.toString('utf8', 1);
+      if (screen.endsWith('sleep 3000\r\n')) typing('\u0003echo after\r\u0004')(socket);
+    });
+    typing('fi\rsleep 3000\r')(socket);
+  });
+  expect(streams.get(1)).toMatch(/syntax error.*\^C\r\n\/ # echo after\r\nafter\r\n/s);
+});
+
+it('opens a shell for the command that k9s uses, and runs any other command at once', async () => {
+  const script = (text: string) => `a/exec?command=sh&command=-c&command=${encodeURIComponent(text)}&${TTY}`;
+  const shell = await exec(script('command -v bash >/dev/null && exec bash || exec sh'), typing('\u0004'));
+  expect(shell.streams.get(1)).toBe('/ # \r\n');
+  expect((await exec(script('echo echo hi | sh'))).streams.get(1)).toBe('hi\r\n');
+});
+
+it('needs the create verb, and shows no prompt to a user without it', async () => {
+  const rbac = '/apis/rbac.authorization.k8s.io/v1/namespaces/default';
+  const metadata = { name: 'exec' };
+  const rules = [{ apiGroups: [''], resources: ['pods/exec'], verbs: ['get'] }];
+  const subjects = [{ kind: 'ServiceAccount', name: 'default' }];
+  await fetchFrom(api, `${rbac}/roles`, { body: { metadata, rules } });
+  await fetchFrom(api, `${rbac}/rolebindings`, {
+    body: { metadata, subjects, roleRef: { kind: 'Role', name: 'exec' } },
+  });
+  const issued = await fetchFrom(api, '/api/v1/namespaces/default/serviceaccounts/default/token', {
+    body: {},
+  });
+  const { token } = ((await issued.json()) as { status: { token: string } }).status;
+  for (const target of [`a/exec?command=sh&${TTY}`, 'ticker/attach?stdout=true'])
+    expect(await exec(target, undefined, undefined, token)).toMatchObject({
+      code: 403,
+      body: expect.stringContaining('cannot create resource'),
+    });
+});
+
+it('attaches to the output of a program that is not a shell', async () => {
+  const { streams } = await exec('ticker/attach?stdout=true', () => {
+    cluster.advance(300_000_000);
+  });
+  expect(streams.get(1)).toBe('late\n');
+});
+
+it("types to the container's own shell, whose exit ends the container", async () => {
+  const { streams } = await exec(`open/attach?${TTY}`, typing('A=7; echo hi\rexit $A\r'));
   expect(streams.get(1)).toBe('/ # A=7; echo hi\r\nhi\r\n/ # exit $A\r\n');
   cluster.advance(5_000_000);
   const pod = await (await fetchFrom(api, '/api/v1/namespaces/default/pods/open')).json();
