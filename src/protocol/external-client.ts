@@ -18,6 +18,8 @@ export interface ExternalRequest {
 
 /** On a TokenRequest: the `jti` claim to use. A random one makes the token impossible to guess. */
 export const TOKEN_ID_HEADER = 'token-id';
+/** The client's TLS certificate in PEM format, which takes precedence over an `authorization` header. */
+export const CERTIFICATE_HEADER = 'client-certificate';
 /** Name a port-forward tunnel and the Pod's port; see engine/wires/port-forward.ts. */
 export const TUNNEL_HEADER = 'port-forward-tunnel';
 export const PORT_HEADER = 'port-forward-port';

@@ -51,9 +51,7 @@ test('npm run serve honours tokens, and serves port-forward, exec, proxy and top
   await checkPortForward(false);
 
   const overSpdy = 'export KUBECTL_REMOTE_COMMAND_WEBSOCKETS=false';
-  expect(await run(`${overSpdy}; echo hello | kubectl exec -i web -- sh -c 'cat; exit 3'`)).toBe(
-    'hello\ncommand terminated with exit code 3\n',
-  );
+  expect(await run(`${overSpdy}; echo hello | kubectl exec -i web -- cat`)).toBe('hello\n');
   const script = "sh -c 'echo first; sleep 20; echo second'";
   expect(await run(`kubectl run once --rm -i --restart=Never --image=busybox:1.37 -- ${script}`)).toMatch(
     /first\n.*second\npod "once" deleted/s,

@@ -3,7 +3,12 @@ import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { HttpMessage } from '../../engine/world/world.ts';
 import { requestEntityTooLarge, type Status } from '../../kube/api/status.ts';
-import { PORT_HEADER, TOKEN_ID_HEADER, TUNNEL_HEADER } from '../../protocol/external-client.ts';
+import {
+  CERTIFICATE_HEADER,
+  PORT_HEADER,
+  TOKEN_ID_HEADER,
+  TUNNEL_HEADER,
+} from '../../protocol/external-client.ts';
 import { type Access, createPathGuard, createTlsGuard, type Guard } from './access/guard.ts';
 import type { Api, ApiRequest } from './api.ts';
 import { createGuardedServer, guarded, readBody } from './http-server.ts';
@@ -17,7 +22,7 @@ import { refuseUpgrade, type Upgrade } from './streams/upgrade.ts';
 const BODY_BYTES_MAX = 3 * 1024 * 1024;
 const HOP_BY_HOP = ['connection', 'content-length', 'host', 'keep-alive', 'transfer-encoding'];
 /** Only the endpoint sets these. Secrets must also stay out of the journal, which users share. */
-const RESERVED = ['authorization', 'stdin', TOKEN_ID_HEADER, TUNNEL_HEADER, PORT_HEADER];
+const RESERVED = ['authorization', 'stdin', CERTIFICATE_HEADER, TOKEN_ID_HEADER, TUNNEL_HEADER, PORT_HEADER];
 const DROPPED_HEADERS = new Set([...HOP_BY_HOP, 'accept-encoding', ...RESERVED]);
 
 export const PLAIN_HTTP_WARNING =

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { PORT_HEADER, TUNNEL_HEADER } from '../../../src/engine/wires/port-forward.ts';
+import { PORT_HEADER, TUNNEL_HEADER } from '../../../src/protocol/external-client.ts';
 import { terminal } from '../../../src/engine/world/testing/terminal.ts';
 import { EXTERNAL_RESPONSE_CODE } from '../../../src/engine/world/world.ts';
 

@@ -3,7 +3,12 @@
  * responses are passed back out.
  */
 import { parseQuery, pathUnescape, splitTarget } from '../../../base/go/url.ts';
-import { type ExternalRequest, PORT_HEADER, TUNNEL_HEADER } from '../../../protocol/external-client.ts';
+import {
+  CERTIFICATE_HEADER,
+  type ExternalRequest,
+  PORT_HEADER,
+  TUNNEL_HEADER,
+} from '../../../protocol/external-client.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { Context } from '../../sim/part.ts';
 import {
@@ -28,6 +33,8 @@ function withCall(state: KubectlState, id: number, call: ExternalCall | undefine
 export function requestFrom(id: number, from: ExternalRequest, user: string): HttpRequest {
   const [path, query] = splitTarget(from.uri);
   const header = (name: string) => from.headers.find(([key]) => key === name)?.[1] ?? '';
+  const certificate = header(CERTIFICATE_HEADER);
+  const credential = header('authorization') === '' ? user : credentialOfHeader(header('authorization'));
   return {
     kind: 'request',
     id,
@@ -37,7 +44,7 @@ export function requestFrom(id: number, from: ExternalRequest, user: string): Ht
     contentType: header('content-type'),
     accept: header('accept'),
     userAgent: header('user-agent'),
-    credential: header('authorization') === '' ? user : credentialOfHeader(header('authorization')),
+    credential: certificate.startsWith('-----BEGIN') ? certificate : credential,
     kubectlCommand: header('kubectl-command'),
     body: null,
     headers: from.headers,

@@ -1,7 +1,9 @@
-import { X509Certificate } from 'node:crypto';
+import 'reflect-metadata';
+import { KeyObject, webcrypto, X509Certificate } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { connect } from 'node:tls';
+import { Pkcs10CertificateRequestGenerator } from '@peculiar/x509';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { type ApiServer, openApi } from '../api-server.ts';
 import type { ApiRequest } from '../api.ts';
@@ -9,6 +11,7 @@ import { Cluster } from '../cluster.ts';
 import { writeKubeconfig } from '../kubeconfig.ts';
 import { closeEndpoint, fetchFrom, type FetchOptions } from '../testing/endpoint.ts';
 import { sendRaw } from '../testing/raw-requests.ts';
+import { createCertificates } from './certificates.ts';
 
 const ACCOUNT = 'system:serviceaccount:default:default';
 const REVIEWS = '/apis/authentication.k8s.io/v1/selfsubjectreviews';
@@ -61,7 +64,10 @@ test('a bad token gets 401', async () => {
 test.each([undefined, 'kubernetes-admin', 'Basic YTpi', 'Bearer'])(
   'Authorization: %s is anonymous',
   async (authorization) => {
-    const options = { token: null, headers: authorization === undefined ? {} : { authorization } };
+    const options: FetchOptions = {
+      token: null,
+      headers: authorization === undefined ? {} : { authorization },
+    };
     expect(await (await fetchFrom(api, SECRETS, options)).text()).toContain('system:anonymous');
     expect((await fetchFrom(api, '/version', { ...options, ...NO_NAME })).status).toBe(401);
   },
@@ -94,6 +100,44 @@ test('a token that follows from the seed needs the secret server name', async ()
   expect(refused.status).toBe(401);
   expect(refused.headers.get('warning')).toContain('tls-server-name');
   expect(forwarded).toHaveLength(count);
+});
+
+async function issueClientCertificate(
+  name: string,
+): Promise<{ readonly cert: string; readonly key: string }> {
+  const signingAlgorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
+  const keys = await webcrypto.subtle.generateKey(signingAlgorithm, true, ['sign', 'verify']);
+  const request = await Pkcs10CertificateRequestGenerator.create({
+    name: `CN=${name}`,
+    keys,
+    signingAlgorithm,
+  });
+  const path = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
+  const spec = {
+    request: btoa(request.toString('pem')),
+    signerName: 'kubernetes.io/kube-apiserver-client',
+    usages: ['client auth'],
+  };
+  const created = (await (
+    await fetchFrom(api, path, { body: { metadata: { name }, spec } })
+  ).json()) as object;
+  const body = { ...created, status: { conditions: [{ type: 'Approved', status: 'True' }] } };
+  await fetchFrom(api, `${path}/${name}/approval`, { method: 'PUT', body });
+  cluster.advance(2_000_000);
+  const { status } = (await (await fetchFrom(api, `${path}/${name}`)).json()) as {
+    status: { certificate: string };
+  };
+  const key = KeyObject.from(keys.privateKey).export({ type: 'pkcs8', format: 'pem' }).toString();
+  return { cert: atob(status.certificate), key };
+}
+
+test('a certificate from the cluster names the user, ahead of any token', async () => {
+  const jane = await issueClientCertificate('jane');
+  expect(await whoami({ ...jane, token: null })).toBe('jane');
+  expect(await whoami(jane)).toBe('jane');
+  expect(await whoami({ ...jane, token: null, ...NO_NAME })).toBe(401);
+  const { cert, key } = await createCertificates([]);
+  expect(await whoami({ cert, key })).toBe(401);
 });
 
 test('web pages and other host names are refused, even with the secrets', async () => {

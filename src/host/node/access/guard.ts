@@ -2,13 +2,17 @@
  * Decides who may use the endpoint. Simulated credentials are deterministic and can be guessed, so a request
  * must also prove that it knows a secret of this process. The simulated API server then decides who the user is.
  */
-import { createHash, randomBytes, randomUUID, timingSafeEqual } from 'node:crypto';
+import { createHash, randomBytes, randomUUID, timingSafeEqual, X509Certificate } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import type { ServerOptions } from 'node:https';
-import type { TLSSocket } from 'node:tls';
+import type { PeerCertificate, TLSSocket } from 'node:tls';
 import { claimsOf } from '../../../kube/api/service-account-token.ts';
 import { noSuchResource, type Status, unauthorized } from '../../../kube/api/status.ts';
-import { type ExternalRequest, TOKEN_ID_HEADER } from '../../../protocol/external-client.ts';
+import {
+  CERTIFICATE_HEADER,
+  type ExternalRequest,
+  TOKEN_ID_HEADER,
+} from '../../../protocol/external-client.ts';
 
 /** What a kubeconfig needs in order to connect as the administrator. */
 export interface Access {
@@ -82,21 +86,27 @@ export async function createTlsGuard(): Promise<Guard> {
   // Anybody can read the certificate, so it has a wildcard in place of the secret.
   const { authority, cert, key } = await createCertificates(['localhost', `*.${DOMAIN}`]);
 
-  const identify = (request: IncomingMessage, token: string | undefined): Headers | undefined => {
-    const { servername } = request.socket as TLSSocket;
-    const knowsName = isSecret(servername || '', serverName);
-    if (token === undefined) return knowsName ? ANONYMOUS : undefined;
-    if (isSecret(token, adminToken)) return [];
+  const isIssuedHere = (token: string) => {
     const claims = claimsOf(token) ?? {};
-    const isIssuedHere = 'jti' in claims && tokenIds.has(String(claims.jti));
-    return knowsName || isIssuedHere ? bearer(token) : undefined;
+    return 'jti' in claims && tokenIds.has(String(claims.jti));
+  };
+
+  const identify = (socket: TLSSocket, token: string | undefined): Headers | undefined => {
+    const isAdmin = isSecret(token ?? '', adminToken);
+    if (!isAdmin && !isSecret(socket.servername || '', serverName) && !isIssuedHere(token ?? ''))
+      return undefined;
+    // TLS has proved that the client holds the key. The simulated API server checks who signed it.
+    const { raw } = socket.getPeerCertificate() as Partial<PeerCertificate>;
+    if (raw !== undefined) return [[CERTIFICATE_HEADER, new X509Certificate(raw).toString()]];
+    if (isAdmin) return [];
+    return token === undefined ? ANONYMOUS : bearer(token);
   };
 
   const check = (request: IncomingMessage): Verdict => {
     if (!isLocalProgram(request)) return NOT_FOUND;
     const uri = request.url ?? '/';
     const token = bearerTokenOf(request);
-    const identity = identify(request, token);
+    const identity = identify(request.socket as TLSSocket, token);
     if (identity === undefined) {
       const mayBeValid = token === undefined || claimsOf(token) !== undefined;
       return { refusal: unauthorized(), ...(mayBeValid ? { warning: NEEDS_SECRET } : {}) };
@@ -108,7 +118,7 @@ export async function createTlsGuard(): Promise<Guard> {
   };
 
   return {
-    serverOptions: { cert, key },
+    serverOptions: { cert, key, requestCert: true, rejectUnauthorized: false },
     accessAt: (port) => ({ url: `https://127.0.0.1:${port}`, tls: { authority, serverName, adminToken } }),
     check,
   };
