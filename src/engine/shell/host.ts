@@ -15,6 +15,8 @@ export interface ShellOptions {
   readonly aliases?: ReadonlyMap<string, string>;
   /** Standard input. Without it, commands that read get end-of-file, and calls get no `stdin`. */
   readonly stdin?: string;
+  /** Standard input stays open and empty, so a command that reads it waits forever. */
+  readonly isStdinOpen?: boolean;
   /** `$$`. PID 1 ignores the signals for which it has no trap. */
   readonly pid?: number;
   /** For `$RANDOM`, `/dev/urandom` and tools such as `shuf`. */
@@ -90,11 +92,16 @@ export interface ExternalCall {
   readonly isBackground: boolean;
   /** It replaces the shell: it was run with `exec`, or it is the last command of the script. */
   readonly replacesShell: boolean;
+  /** The script has nothing to do after it, apart from traps and the rest of its pipeline. */
+  readonly isLastCommand: boolean;
   /** The time that `timeout` allows it. */
   readonly limitInUs?: number;
 }
 
-export type CallResult = CommandResult;
+export interface CallResult extends CommandResult {
+  /** The call ends this much later. */
+  readonly lingerInUs?: number;
+}
 
 export type Pause =
   /** The shell has ended, and its background jobs with it. */

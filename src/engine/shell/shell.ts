@@ -2,7 +2,7 @@
 import { BUILTIN_NAMES, UTILITIES } from './builtins/builtins.ts';
 import type { CallResult, Dialect, Output, ShellHost, ShellOptions, Turn } from './host.ts';
 import { runTurn } from './interpreter/scheduler.ts';
-import type { Descriptor, Frame, Shell, Task } from './interpreter/state.ts';
+import type { CallProgress, Descriptor, Frame, Shell, Task } from './interpreter/state.ts';
 import { exportedEnv, newScope, withEntry } from './interpreter/variables.ts';
 import { needsMoreInput } from './syntax/parser.ts';
 import { TOOLS } from './tools/tools.ts';
@@ -13,7 +13,8 @@ const DEFAULT_PID = 29;
 const STDIN_PIPE = 1;
 
 export function createShell(options: ShellOptions): Shell {
-  const { dialect, env, cwd, stdin, pid = DEFAULT_PID, seed = 0, isInteractive = false } = options;
+  const stdin = options.isStdinOpen ? '' : options.stdin;
+  const { dialect, env, cwd, pid = DEFAULT_PID, seed = 0, isInteractive = false } = options;
   const scope = newScope(dialect, env, cwd, pid);
   const task: Task = {
     pid,
@@ -24,6 +25,8 @@ export function createShell(options: ShellOptions): Shell {
       [0, stdin === undefined ? { kind: 'host', stream: 'stdin' } : { kind: 'reader', pipe: STDIN_PIPE }],
       [1, { kind: 'host', stream: 'stdout' }],
       [2, { kind: 'host', stream: 'stderr' }],
+      // No script can name this descriptor, so the pipe is never closed.
+      ...(options.isStdinOpen ? [[-1, { kind: 'writer', pipe: STDIN_PIPE }] as const] : []),
     ]),
     status: 0,
     line: 1,
@@ -70,23 +73,28 @@ export function runShell(shell: Shell, host: ShellHost): Turn & { readonly shell
   return runTurn(shell, host);
 }
 
-function withProgress(shell: Shell, id: number, fresh: readonly Output[], exitCode?: number): Shell {
+function withProgress(
+  shell: Shell,
+  id: number,
+  fresh: readonly Output[],
+  end?: Omit<CallProgress, 'output'>,
+): Shell {
   const progress = shell.calls.get(id);
   if (progress === undefined || progress.exitCode !== undefined) return shell;
   const output = [...progress.output, ...fresh.filter(({ text }) => text !== '')];
-  return { ...shell, calls: withEntry(shell.calls, id, { output, exitCode }), busyUntilUs: 0 };
+  return { ...shell, calls: withEntry(shell.calls, id, { ...end, output }), busyUntilUs: 0 };
 }
 
 export function withCallOutput(shell: Shell, id: number, output: Output): Shell {
   return withProgress(shell, id, [output]);
 }
 
-export function withCallResult(shell: Shell, id: number, { stdout, stderr, exitCode }: CallResult): Shell {
+export function withCallResult(shell: Shell, id: number, { stdout, stderr, ...end }: CallResult): Shell {
   const output: readonly Output[] = [
     { stream: 'stderr', text: stderr },
     { stream: 'stdout', text: stdout },
   ];
-  return withProgress(shell, id, output, exitCode);
+  return withProgress(shell, id, output, end);
 }
 
 export function withSignal(shell: Shell, signal: string): Shell {
@@ -97,9 +105,10 @@ export function withInterrupt(shell: Shell): Shell {
   return withSignal(shell, 'interrupt');
 }
 
-/** Whether the shell itself would run an action for this signal. */
-export function hasTrap(shell: Shell, signal: string): boolean {
-  return Boolean(mainOf(shell).scope.traps.get(signal));
+/** Whether a signal makes the shell continue at once. A trap interrupts `wait`, and no other command. */
+export function isWokenBy(shell: Shell, signal: string): boolean {
+  const { scope, frames } = mainOf(shell);
+  return Boolean(scope.traps.get(signal)) && frames.at(-1)?.kind === 'jobs';
 }
 
 export function isIncomplete(source: string, dialect: Dialect): boolean {

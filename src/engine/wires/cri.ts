@@ -87,6 +87,8 @@ export interface CriContainerSpec extends CriResources {
   readonly terminationMessagePath?: string;
   /** Without a message, one that failed leaves the end of its log. */
   readonly logIsTerminationMessage?: boolean;
+  /** Not CRI: the container is meant to run to completion, so a program that is not simulated ends. */
+  readonly isTask?: true;
   /** Not CRI: nothing of the image is run; it just stays, or ends well at once. */
   readonly pretends?: 'to run' | 'to have run';
 }

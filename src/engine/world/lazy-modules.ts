@@ -39,7 +39,8 @@ const withRuntimeChains = onlyWhere(({ roads }) => roads !== undefined);
 
 const LAZY_MODULES: readonly LazyModule[] = [
   // Programs in containers.
-  { load: () => import('../node/runtime/shell.ts'), needIn: atOnceWhere(hasPods) },
+  { load: () => import('../shell/shell.ts'), needIn: atOnceWhere(hasPods) },
+  { load: () => import('../node/runtime/shell/host.ts'), needIn: atOnceWhere(hasPods) },
   { load: () => import('../node/runtime/servers/servers.ts'), needIn: atOnceWhere(hasPods) },
   { load: () => import('../node/process/process.ts'), needIn: atOnceWhere(hasPods) },
   { load: () => import('../shell/tools/awk/awk.ts'), needIn: rarely },

@@ -1,4 +1,5 @@
 /** Which container is to be started next, and what it is started with. Models kuberuntime_manager.go computePodActions and doBackOff. */
+import type { Container, Pod } from '../../../kube/types/pod.ts';
 import { formatDurationUs } from '../../../base/go/duration.ts';
 import type { CriContainerSpec, CriImage } from '../../wires/cri.ts';
 import { criResourcesOf } from './cgroups.ts';
@@ -150,9 +151,18 @@ export function criSpec(
     ...security,
     ...(volumes.length > 0 && { volumes }),
     ...(spec.stdin ? { stdin: true } : {}),
+    ...(isTask(worker.pod, view, spec) && { isTask: true }),
     ...(env.config.isPlayed ? { pretends: kwokContainerMode(worker.pod, view) } : {}),
     ...(spec.workingDir ? { workingDir: spec.workingDir } : {}),
     ...(spec.terminationMessagePolicy === 'FallbackToLogsOnError' ? { logIsTerminationMessage: true } : {}),
     ...(spec.terminationMessagePath ? { terminationMessagePath: spec.terminationMessagePath } : {}),
   };
+}
+
+/** An init container, or a container that is not restarted and shows no sign of being a server. */
+function isTask({ metadata, spec: pod }: Pod, { kind }: ContainerView, container: Container): boolean {
+  if (kind !== 'main' || (pod.restartPolicy ?? 'Always') === 'Always') return kind === 'init';
+  if (container.stdin || container.ports?.length || container.readinessProbe) return false;
+  const isJob = metadata.ownerReferences?.some((owner) => owner.kind === 'Job') === true;
+  return isJob || Boolean(container.command ?? container.args ?? metadata.annotations?.['helm.sh/hook']);
 }

@@ -7,8 +7,10 @@ import { throttle } from './pacing.ts';
 import { draftOf, markProbesStale } from './draft.ts';
 import { freeId, programLocationOf } from './program-location.ts';
 import { awaitedPort } from './container-env.ts';
-import type { ProgramCall } from './shell.ts';
-import type { Caller, ContainerRecord, RuntimeState } from './types.ts';
+import { absolute } from '../../os/files/paths.ts';
+import type { CallResult, ExternalCall } from '../../shell/host.ts';
+import { type Files, writeFile } from './files.ts';
+import type { Caller, ContainerRecord, ProgramCall, RuntimeState } from './types.ts';
 
 const withCallers = (state: RuntimeState, callers: RuntimeState['callers']): RuntimeState => {
   const next = draftOf(state);
@@ -16,7 +18,12 @@ const withCallers = (state: RuntimeState, callers: RuntimeState['callers']): Run
   return next;
 };
 
-/** Begins a program for the container's own shell (`command` empty) or for a command beside it, after `owedInUs` and whatever comes before it in the script. */
+export function programCallOf(call: ExternalCall): ProgramCall {
+  const { id, argv, stdin = '', env, cwd, limitInUs } = call;
+  return { id, argv, stdin, env, cwd, limitInUs, isShown: call.isStdoutDirect && call.isStderrDirect };
+}
+
+/** Starts a program after `owedInUs`, for the container's own shell (`command` is empty) or for a command. */
 export function beginCall(
   state: RuntimeState,
   record: ContainerRecord,
@@ -30,8 +37,8 @@ export function beginCall(
   const program = call.argv[0]?.split('/').pop() ?? '';
   const id = freeId(place, program, (taken) => state.callers.has(taken));
   const caller: Caller = { container: record.info.id, command, call, isRunning: false };
-  const paced = throttle(state, record, 'call', owedInUs + call.afterInUs, context);
-  const afterInUs = owedInUs + call.afterInUs + paced.delayInUs;
+  const paced = throttle(state, record, 'call', owedInUs, context);
+  const afterInUs = owedInUs + paced.delayInUs;
   const next = withCallers(withContainer(state, paced.record), state.callers.with(id, caller));
   if (afterInUs > 0) {
     context.timer({ name: `call/${id}`, afterInUs, data: { step: 'call', caller: id } });
@@ -44,7 +51,8 @@ export function beginCall(
 export function launchCaller(state: RuntimeState, id: PartId, context: Context): RuntimeState {
   const caller = state.callers.get(id);
   const record = state.containers.get(caller?.container ?? '');
-  const place = caller && record ? programLocationOf(state, record, caller.call.argv, context) : undefined;
+  const place =
+    caller && record ? programLocationOf(state, record, caller.call.argv, context, caller.call) : undefined;
   if (caller === undefined || place === undefined) return state;
   const { stdin, limitInUs } = caller.call;
   const config: ClientProgramConfig = {
@@ -58,9 +66,17 @@ export function launchCaller(state: RuntimeState, id: PartId, context: Context):
   return awaitedPort(caller.call) === undefined ? next : markProbesStale(next, record?.info.podUid ?? '');
 }
 
-/** What a program left that ended, however it did. */
-export function resultOf(result: unknown, exitCode: number): ProgramResult {
-  return (result as ProgramResult | undefined) ?? { out: '', err: '', status: exitCode, files: [] };
+/** Writes the files that an ended program has left, and returns its result. A killed program has left nothing. */
+export function resultOf(call: ProgramCall, files: Files, result: unknown, killedWith: number): CallResult {
+  const left = (result as ProgramResult | undefined) ?? { out: '', err: '', status: killedWith, files: [] };
+  let { err: stderr, status: exitCode } = left;
+  for (const [path, text] of left.files) {
+    const why = writeFile(files, absolute(path, call.cwd), text);
+    if (why === '') continue;
+    stderr += `${call.argv[0]}: can't open '${path}': ${why}\n`;
+    exitCode = 1;
+  }
+  return { stdout: left.out, stderr, exitCode };
 }
 
 /** It has ended, or nobody waits for it any more. */

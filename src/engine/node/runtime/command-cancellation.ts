@@ -3,7 +3,7 @@ import type { Context } from '../../sim/part.ts';
 import { answer } from './answers.ts';
 import { dropCallers } from './callers.ts';
 import { draftOf } from './draft.ts';
-import type { Output } from './shell.ts';
+import type { Output } from '../../shell/host.ts';
 import type { Reply, RunningCommand, RuntimeState } from './types.ts';
 
 const KILLED = 137;

@@ -5,15 +5,30 @@
 import { LIMITS } from '../../../base/limits.ts';
 import type { Context } from '../../sim/part.ts';
 import { answer, answerError, answerMissing, withContainer } from './answers.ts';
-import { beginCall, dropCallers } from './callers.ts';
+import { absolute } from '../../os/files/paths.ts';
+import type { Output } from '../../shell/host.ts';
+import { type Shell, withCallResult, withCommand as withArgv, withScript } from '../../shell/shell.ts';
+import { beginCall, dropCallers, programCallOf, resultOf } from './callers.ts';
 import { commandKeyOf, outputTextOf, commandTimerOf, withCommand } from './command-cancellation.ts';
-import { endContainer, endOf, outputLinesOf, signal, withFiles, writeLog } from './execution.ts';
+import { filesOf, imageOfContainer, startupEnvOf } from './container-env.ts';
+import {
+  endContainer,
+  endOf,
+  noticeText,
+  outputLinesOf,
+  signal,
+  signalShell,
+  withFiles,
+  writeLog,
+} from './execution.ts';
 import { type Files, isInstalled, readScript } from './files.ts';
 import { truncateOutput } from './pacing.ts';
 import { environmentOf } from './programs.ts';
-import { type CommandProgress, type Output, type Process, processOf, runToEnd, shellOf } from './shell.ts';
-import { filesOf, processEnvOf } from './container-env.ts';
-import type { Call, ContainerRecord, Reply, RunningCommand, RuntimeState } from './types.ts';
+import { containerHostOf } from './shell/host.ts';
+import { holdsProgram } from './shell/image-programs.ts';
+import { type CommandProgress, runAhead } from './shell/run-ahead.ts';
+import { createContainerShell } from './shell/start.ts';
+import type { Call, Caller, ContainerRecord, Reply, RunningCommand, RuntimeState } from './types.ts';
 
 export const EXEC_IN_US = 35_000;
 /** A command without a time limit that is still at it after this long is taken to go on for ever. */
@@ -27,12 +42,16 @@ export function commandIn(
   files: Files,
   context: Context,
   stdin = '',
-): Process | null {
-  const around = processEnvOf(state, record, context);
-  const name = argv[0]?.split('/').pop() ?? '';
-  const isScript = argv[0]?.includes('/') && readScript(files, argv[0]) !== undefined;
-  if (!isScript && !around.has(name) && !isInstalled(files, name)) return null;
-  return processOf(argv, environmentOf(record.spec, around.hostname), record.spec.workingDir, stdin);
+): Shell | null {
+  const [typed = ''] = argv;
+  const name = typed.split('/').pop() ?? '';
+  const cwd = record.spec.workingDir ?? '/';
+  const image = imageOfContainer(state, record);
+  const isScript = typed.includes('/') && readScript(files, absolute(typed, cwd)) !== undefined;
+  if (!isScript && !holdsProgram(name, image) && !isInstalled(files, name)) return null;
+  const place = startupEnvOf(state, record, files, context);
+  const env = environmentOf(record.spec, place.hostname);
+  return withArgv(createContainerShell(image, place, { env, cwd, stdin }), argv);
 }
 
 export function missingProgram(name: string): string {
@@ -62,28 +81,19 @@ export function execSync(
     );
     return state;
   }
-  // A shell without a script reads it from standard input.
-  const reads =
-    call.stdin !== '' && call.command.length === 1 && /(^|\/)(ba|a|da)?sh$/.test(call.command[0] ?? '');
-  const argv = reads ? [...call.command, '-c', call.stdin] : call.command;
-  const process = commandIn(state, record, argv, filesOf(state, record), context, reads ? '' : call.stdin);
-  if (!process) {
-    answerError(context, reply, 'Unknown', missingProgram(argv[0] ?? ''), EXEC_IN_US);
+  const shell = commandIn(state, record, call.command, filesOf(state, record), context, call.stdin);
+  if (!shell) {
+    answerError(context, reply, 'Unknown', missingProgram(call.command[0] ?? ''), EXEC_IN_US);
     return state;
   }
   const { timeoutInSeconds } = call;
   const deadlineUs = timeoutInSeconds === 0 ? 0 : context.nowUs + EXEC_IN_US + timeoutInSeconds * 1_000_000;
-  return goOn(
-    state,
-    begun(call.container, process, reply, timeoutInSeconds, deadlineUs),
-    EXEC_IN_US,
-    context,
-  );
+  return goOn(state, begun(call.container, shell, reply, timeoutInSeconds, deadlineUs), EXEC_IN_US, context);
 }
 
 function begun(
   container: string,
-  process: Process,
+  shell: Shell,
   reply: Reply,
   timeoutInSeconds = 0,
   deadlineUs = 0,
@@ -91,11 +101,11 @@ function begun(
   const isAttached = timeoutInSeconds < 0;
   return {
     container,
-    process,
+    shell,
     output: [],
     isOutputFull: false,
-    stopsMain: false,
-    leftOut: [],
+    signals: [],
+    notices: [],
     deadlineUs,
     timeoutInSeconds,
     isAttached,
@@ -124,8 +134,7 @@ export function attach(
     );
     return state;
   }
-  const process = shellOf(call.stdin, prompt.env, prompt.cwd);
-  return goOn(state, begun(call.container, process, reply, ATTACHED), 0, context);
+  return goOn(state, begun(call.container, withScript(prompt, call.stdin), reply, ATTACHED), 0, context);
 }
 
 /** Joins consecutive writes to a stream, so that an endless loop does not pile them up. */
@@ -145,7 +154,7 @@ function withOutput(
   return { output, isOutputFull: output !== all };
 }
 
-/** Runs a command on. `owedInUs` of what it did before lies still ahead of the clock. */
+/** Continues a command. `owedInUs` of what it did before is still ahead of the clock. */
 function goOn(
   state: RuntimeState,
   command: RunningCommand,
@@ -154,78 +163,125 @@ function goOn(
 ): RuntimeState {
   const record = state.containers.get(command.container);
   if (record === undefined) return state;
-  const { deadlineUs, reply } = command;
+  const { deadlineUs, reply, isAttached } = command;
+  const key = commandKeyOf(reply);
   const files = filesOf(state, record);
-  const limitInUs = deadlineUs === 0 ? FOR_EVER_IN_US : deadlineUs - context.nowUs - owedInUs;
-  const done = runToEnd(command.process, files, processEnvOf(state, record, context), limitInUs);
-  const next = withFiles(state, record, files, context);
+  const host = containerHostOf(state, record, files, context, false);
+  const done = runAhead(
+    command.shell,
+    host,
+    deadlineUs === 0 ? FOR_EVER_IN_US : deadlineUs - context.nowUs - owedInUs,
+  );
+  const { end } = done;
+  const isForLog = ({ isForPid1 }: Output) => isForPid1 === true && !isAttached;
+  const forLog = truncateOutput(done.output.filter(isForLog), LIMITS.logBurstInBytes);
+  const isOver = (caller: Caller) =>
+    caller.command === key && (end.kind !== 'calling' || done.cancelledCalls.includes(caller.call.id));
+  const logged = writeLog(state, record, outputLinesOf(forLog), context);
+  let next = dropCallers(withFiles(state, logged, files, context), isOver, context);
   const now: RunningCommand = {
     ...command,
-    process: done.process,
-    ...withOutput(command, done.output),
-    leftOut: [...new Set([...command.leftOut, ...done.leftOut])],
-    stopsMain: command.stopsMain || done.stopsMain,
+    shell: done.shell,
+    ...withOutput(
+      command,
+      done.output.filter((piece) => !isForLog(piece)),
+    ),
+    notices: [...new Set([...command.notices, ...done.notices])],
+    signals: [...new Set([...command.signals, ...host.signals])],
   };
-  const key = commandKeyOf(reply);
-  if (done.end === null || !('call' in done.end))
-    return finish(next, now, done.end, owedInUs + done.tookInUs, context);
-  if (deadlineUs > 0)
+  const aheadInUs = owedInUs + done.tookInUs;
+  if (end.kind !== 'calling') return finish(next, now, end, aheadInUs, context);
+  const dueUs = Math.min(deadlineUs || Number.POSITIVE_INFINITY, end.wakeAtUs + owedInUs);
+  if (dueUs < Number.POSITIVE_INFINITY)
     context.timer({
       name: commandTimerOf(key),
-      afterInUs: Math.max(0, deadlineUs - context.nowUs),
+      afterInUs: Math.max(0, dueUs - context.nowUs),
       data: { step: 'cut', command: key },
     });
-  const known = next.containers.get(command.container) ?? record;
-  return beginCall(withCommand(next, key, now), known, key, done.end.call, owedInUs + done.tookInUs, context);
+  next = withCommand(next, key, now);
+  for (const call of done.calls)
+    next = beginCall(
+      next,
+      next.containers.get(command.container) ?? record,
+      key,
+      programCallOf(call),
+      aheadInUs,
+      context,
+    );
+  return next;
 }
 
-/** A program that a command called has ended; `process` has its answer. */
+/** A program that a command called has ended. */
 export function resumeCommand(
   state: RuntimeState,
-  key: string,
-  process: (before: Process) => Process,
+  caller: Caller,
+  exitCode: number,
+  result: unknown,
   context: Context,
 ): RuntimeState {
-  const command = state.commands.get(key);
-  if (command === undefined) return state;
-  context.cancel(commandTimerOf(key));
-  return goOn(withCommand(state, key, null), { ...command, process: process(command.process) }, 0, context);
+  const command = state.commands.get(caller.command);
+  const record = state.containers.get(caller.container);
+  if (command === undefined || record === undefined) return state;
+  context.cancel(commandTimerOf(caller.command));
+  const files = filesOf(state, record);
+  const shell = withCallResult(command.shell, caller.call.id, resultOf(caller.call, files, result, exitCode));
+  const next = withCommand(withFiles(state, record, files, context), caller.command, null);
+  return goOn(next, { ...command, shell }, 0, context);
 }
 
-/** Tells whoever waits how the command ended; null: it was cut off. */
+/** The signals on which a server shuts down. Others, such as SIGHUP, make it reload or do nothing. */
+const STOP_SIGNALS = new Set(['TERM', 'INT', 'QUIT', '15', '2', '3']);
+
+function signalMain(
+  state: RuntimeState,
+  record: ContainerRecord,
+  name: string,
+  context: Context,
+): ContainerRecord {
+  if (record.shell) return signalShell(record, record.shell, name, context);
+  return STOP_SIGNALS.has(name) ? signal(state, record, context) : record;
+}
+
+/** Reports how the command ended. */
 function finish(
   state: RuntimeState,
   command: RunningCommand,
-  end: Exclude<CommandProgress['end'], { call: unknown }>,
+  end: Exclude<CommandProgress['end'], { kind: 'calling' }>,
   afterInUs: number,
   context: Context,
 ): RuntimeState {
-  const { reply, output, timeoutInSeconds, container, stopsMain, isAttached, process } = command;
-  if (end === null) {
+  const { reply, output, timeoutInSeconds, container, signals, isAttached, shell } = command;
+  if (end.kind === 'cut-off') {
     const why = `timeout ${timeoutInSeconds}s exceeded`;
     if (timeoutInSeconds > 0) answerError(context, reply, 'DeadlineExceeded', why, afterInUs);
     return state;
   }
   const stdout = outputTextOf(output, 'stdout');
   const stderr =
-    outputTextOf(output, 'stderr') + command.leftOut.map((what) => `(Kube Orrery: ${what})\n`).join('');
+    outputTextOf(output, 'stderr') + command.notices.map((what) => `${noticeText(what)}\n`).join('');
   const body = { method: 'ExecSync' as const, id: reply.id, stdout, stderr, exitCode: end.code };
   answer(context, reply, body, afterInUs);
   const record = state.containers.get(container);
-  if (record === undefined) return state;
-  if (!isAttached) return stopsMain ? withContainer(state, signal(state, record, context)) : state;
+  if (record === undefined || (!isAttached && signals.length === 0)) return state;
+  if (!isAttached)
+    return withContainer(
+      state,
+      signals.reduce((main, name) => signalMain(state, main, name, context), record),
+    );
   const logged = output.length === 0 ? record : writeLog(state, record, outputLinesOf(output), context);
-  const program = record.program && { ...record.program, prompt: process };
+  const program = record.program && { ...record.program, prompt: shell };
   const next = withContainer(state, { ...logged, program });
-  if (end.isEnd) return next;
+  if (end.kind === 'prompt') return next;
   const { exitCode, reason } = endOf(end.code);
   return endContainer(next, container, exitCode, reason, context, false);
 }
 
-/** The time that a command had is over while it waits for a program. */
-export function timeOutCommand(state: RuntimeState, key: string, context: Context): RuntimeState {
+/** While a command waits for a program, its time limit has passed or one of its sleeps has ended. */
+export function wakeCommand(state: RuntimeState, key: string, context: Context): RuntimeState {
   const command = state.commands.get(key);
   if (command === undefined) return state;
-  const without = dropCallers(withCommand(state, key, null), (caller) => caller.command === key, context);
-  return finish(without, command, null, 0, context);
+  const next = withCommand(state, key, null);
+  if (command.deadlineUs === 0 || context.nowUs < command.deadlineUs) return goOn(next, command, 0, context);
+  const without = dropCallers(next, (caller) => caller.command === key, context);
+  return finish(without, command, { kind: 'cut-off' }, 0, context);
 }

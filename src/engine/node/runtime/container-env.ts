@@ -12,14 +12,17 @@ import type { CatalogueImage } from '../../os/catalogue.ts';
 import { catalogued } from './images.ts';
 import { mountedLogsOf } from './log-paths.ts';
 import { versionOf } from './known-images/tags.ts';
-import { argvOf, holdsProgram } from './programs.ts';
 import { firstUnprivilegedPortOf } from './security.ts';
 import { servedFiles } from './served-files.ts';
 import type { StartupEnv } from './servers/launch.ts';
 import type { Listener, Site } from '../../wires/program.ts';
-import type { ProgramCall } from './shell.ts';
-import type { ProcessEnv } from './shell-utilities.ts';
-import { CATALOGUE, type ContainerRecord, type RuntimeState, type Sandbox } from './types.ts';
+import {
+  CATALOGUE,
+  type ContainerRecord,
+  type ProgramCall,
+  type RuntimeState,
+  type Sandbox,
+} from './types.ts';
 
 /** Images of the control plane hold a program and no shell; etcd's has its tools beside it. */
 function imageOfPart({ image, command }: CriContainerSpec): CatalogueImage {
@@ -152,19 +155,4 @@ export function requestPodPort(
   });
   if (answer.kind === 'answer') return answer.response;
   return answer.kind === 'close' ? { code: 0, body: '' } : { code: 200, body: '' };
-}
-
-export function processEnvOf(state: RuntimeState, record: ContainerRecord, context: Context): ProcessEnv {
-  const sandbox = state.sandboxes.get(record.info.sandbox);
-  const image = imageOfContainer(state, record);
-  const clock = { nowUs: context.nowUs, epochSeconds: context.epochSeconds };
-  return {
-    ...clock,
-    hostname: sandbox?.names.hostname ?? '',
-    ip: sandbox === undefined ? '' : addressOf(sandbox),
-    main: argvOf(record.spec, image).join(' '),
-    get: (port, path) => requestPodPort(state, record, port, path, clock),
-    has: (name) => holdsProgram(name, image),
-    canCall: state.kernel !== '',
-  };
 }

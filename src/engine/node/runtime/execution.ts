@@ -2,11 +2,11 @@ import { LIMITS } from '../../../base/limits.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { Context } from '../../sim/part.ts';
 import { type CriLogLine, RELIST_TIMERS } from '../../wires/cri.ts';
-import { OUT_OF_MEMORY as OOM, PROGRAM_TIMERS } from '../../wires/program.ts';
+import { CLIENT_PROGRAMS, OUT_OF_MEMORY as OOM, PROGRAM_TIMERS } from '../../wires/program.ts';
 import { answer, answerDone, containerSubjectOf, withContainer } from './answers.ts';
 import { addressInUseSteps } from './bind-errors.ts';
 import { isPortInUse } from './listeners.ts';
-import { beginCall, dropCaller, dropCallers, resultOf } from './callers.ts';
+import { beginCall, dropCaller, dropCallers, programCallOf, resultOf } from './callers.ts';
 import { killCommands } from './command-cancellation.ts';
 import { TERMINATION_LOG } from './container-files.ts';
 import { draftOf, draftOfInfo, draftOfRecord, markProbesStale } from './draft.ts';
@@ -18,10 +18,21 @@ import { saveVolumeData } from './volume-data.ts';
 import { programOfArguments } from './programs.ts';
 import { refreshPrograms, exposeProgram } from './program-parts.ts';
 import { containerChart, move } from './runtime.chart.ts';
-import { interrupted, type Output, type Process, runShell, withAnswer } from './shell.ts';
-import { filesOf, imageOfContainer, startupEnvOf, processEnvOf } from './container-env.ts';
-import { dateText } from './shell-utilities.ts';
-import { CATALOGUE, type ContainerRecord, type RuntimeState } from './types.ts';
+import { filesOf, imageOfContainer, startupEnvOf } from './container-env.ts';
+import { timeText } from '../../../kube/notation/time.ts';
+import type { ExternalCall, Output, Turn } from '../../shell/host.ts';
+import {
+  isWokenBy,
+  runShell,
+  type Shell,
+  withCallOutput,
+  withCallResult,
+  withSignal,
+} from '../../shell/shell.ts';
+import { finishedTask, isStandIn } from './program.ts';
+import { startApplication, stopApplications } from './shell/applications.ts';
+import { containerHostOf } from './shell/host.ts';
+import { type Caller, CATALOGUE, type ContainerRecord, type RuntimeState } from './types.ts';
 import { chargeForFiles, reportMemory } from './resource-limits.ts';
 import { memoryLimitOf, withEnded } from './usage.ts';
 
@@ -37,9 +48,9 @@ const LAST_TEXT_MAX = 2048;
 
 /** `$(nginx-date)` in the texts of known programs. */
 export function withTime(text: string, context: Context): string {
-  return text.includes('$(nginx-date)')
-    ? text.replaceAll('$(nginx-date)', dateText('%Y/%m/%d %T', context))
-    : text;
+  if (!text.includes('$(nginx-date)')) return text;
+  const time = timeText(context.nowUs, context.epochSeconds);
+  return text.replaceAll('$(nginx-date)', time.slice(0, 19).replaceAll('-', '/').replace('T', ' '));
 }
 
 /** What processes wrote, as lines: pieces of one stream that follow each other belong together. */
@@ -160,77 +171,169 @@ function nextStep(state: RuntimeState, record: ContainerRecord, context: Context
   return step?.do === 'hog' ? hog(state, record, step.bytes, context) : rest(record);
 }
 
-/** The shell gives way to a program that it was to start. */
-function become(
+const nameOf = ({ argv }: ExternalCall) => argv[0]?.split('/').pop() ?? '';
+
+/** Writes what the model has left out to the log, unless the log has said so recently. */
+function logNotices(
   state: RuntimeState,
   record: ContainerRecord,
-  argv: readonly string[],
+  notices: readonly string[],
   context: Context,
-): RuntimeState {
-  const env = record.shell?.env ?? new Map<string, string>();
-  const name = argv[0]?.split('/').pop() ?? '';
-  const files = filesOf(state, record);
-  const image = isInstalled(files, name) ? undefined : imageOfContainer(state, record);
-  const place = startupEnvOf(state, record, files, context);
-  const program = programOfArguments(state[CATALOGUE], argv, image, env, record.shell?.cwd ?? '/', place);
-  const next = draftOfRecord(record);
-  next.shell = null;
-  if ('error' in program) return withContainer(state, waitFor(next, context.work(EXIT_IN_US), 127, context));
-  next.program = program;
-  next.shell = program.shell;
-  next.at = 0;
-  return runProgram(withFiles(state, next, files, context), record.info.id, context);
+): ContainerRecord {
+  if (notices.length === 0) return record;
+  const recent = new Set(logOf(record).map(({ text }) => text));
+  const fresh = notices.map(noticeText).filter((text) => !recent.has(text));
+  return writeLog(
+    state,
+    record,
+    fresh.map((text) => ({ stream: 'stderr', text })),
+    context,
+  );
 }
 
-/** Lets the shell go on until it rests; with SIGTERM waiting, what `trap` set for it comes first. */
-function runInShell(
+export const noticeText = (notice: string): string => `(Kube Orrery: ${notice})`;
+
+/** Starts an application that the shell has called: in the shell's place, or beside it. */
+function startFromShell(
   state: RuntimeState,
-  record: ContainerRecord,
-  shell: Process,
+  record: ContainerRecord & { readonly shell: Shell },
+  call: ExternalCall,
   context: Context,
 ): RuntimeState {
+  const { argv, env, cwd } = call;
+  const next = draftOfRecord(record);
+  next.shell = null;
+  if (nameOf(call) === 'tail')
+    return withContainer(state, hog(state, next, Number.POSITIVE_INFINITY, context));
   const files = filesOf(state, record);
-  const around = processEnvOf(state, record, context);
-  // PID 1 alone hears the signal, and heeds it between two commands.
-  const isFree = shell.frames.length === 0 && shell.answers.length === 0;
-  const trapped = isFree && record.value === 'Stopping' && shell.onTerm !== null && shell.onTerm !== '';
-  const ran = runShell(trapped ? interrupted(shell) : shell, files, around);
-  const output = truncateOutput(ran.output, LIMITS.logBurstInBytes);
-  const next = draftOfRecord(
-    output.length === 0 ? record : writeLog(state, record, outputLinesOf(output), context),
+  const image = isInstalled(files, nameOf(call)) ? undefined : imageOfContainer(state, record);
+  const program = programOfArguments(
+    state[CATALOGUE],
+    argv,
+    image,
+    env,
+    cwd,
+    startupEnvOf(state, record, files, context),
   );
-  next.shell = ran.process;
+  if ('error' in program) return withContainer(state, waitFor(next, context.work(EXIT_IN_US), 127, context));
+  // With `servers`, other applications are running, and the shell stays to keep track of them.
+  if (call.replacesShell && !record.program?.servers?.length) {
+    next.program = record.spec.isTask && isStandIn(program) ? finishedTask(argv[0] ?? '') : program;
+    next.shell = program.shell;
+    next.at = 0;
+    return runProgram(withFiles(state, next, files, context), record.info.id, context);
+  }
+  const greedy = program.steps.find((step) => step.do === 'hog' && step.bytes > memoryLimitOf(state, record));
+  if (greedy?.do === 'hog') return withContainer(state, hog(state, next, greedy.bytes, context));
+  const written = withFiles(state, record, files, context);
+  const current = { ...record, layer: files.layer };
+  const started = startApplication(
+    written,
+    current,
+    call,
+    program,
+    (text) => withTime(text, context),
+    context,
+  );
+  const told = logNotices(written, started.record, started.notice ? [started.notice] : [], context);
+  return markProbesStale(withContainer(written, wakeShell(written, told, 0, context)), record.info.podUid);
+}
+
+/** Runs the shell again after `inUs`, or later if it loops too fast. */
+function wakeShell(
+  state: RuntimeState,
+  record: ContainerRecord,
+  inUs: number,
+  context: Context,
+): ContainerRecord {
+  if (inUs === Number.POSITIVE_INFINITY) {
+    if (record.wakesAtUs > context.nowUs) context.cancel(`run/${record.info.id}`);
+    return rest(record);
+  }
+  const atLeastInUs = Math.max(1_000, inUs);
+  const paced = throttle(state, record, 'sleep', atLeastInUs, context);
+  return waitFor(paced.record, atLeastInUs + paced.delayInUs, -1, context);
+}
+
+function startCalls(
+  from: RuntimeState,
+  id: string,
+  { calls }: Turn,
+  busyInUs: number,
+  context: Context,
+): RuntimeState {
+  let state = from;
+  for (const call of calls) {
+    const record = state.containers.get(id);
+    if (!record?.shell) break;
+    state = CLIENT_PROGRAMS.has(nameOf(call))
+      ? beginCall(state, record, '', programCallOf(call), busyInUs, context)
+      : startFromShell(state, { ...record, shell: record.shell }, call, context);
+  }
+  return state;
+}
+
+/** Ends the clients and applications that the shell no longer waits for. */
+function endCalls(
+  state: RuntimeState,
+  record: ContainerRecord,
+  calls: readonly number[],
+  context: Context,
+): RuntimeState {
+  if (calls.length === 0) return state;
+  const { id, podUid } = record.info;
+  const isEnded = ({ container, command, call }: Caller) =>
+    container === id && command === '' && calls.includes(call.id);
+  const next = withContainer(state, stopApplications(state, record, calls, context));
+  return markProbesStale(dropCallers(next, isEnded, context), podUid);
+}
+
+/** Runs the container's own shell for one turn. */
+function runInShell(
+  before: RuntimeState,
+  record: ContainerRecord,
+  shell: Shell,
+  context: Context,
+): RuntimeState {
+  const { id } = record.info;
+  const files = filesOf(before, record);
+  const host = containerHostOf(before, record, files, context, true);
+  const turn = runShell(shell, host);
+  const { pause } = turn;
+  const output = truncateOutput(turn.output, LIMITS.logBurstInBytes);
+  const logged = output.length === 0 ? record : writeLog(before, record, outputLinesOf(output), context);
+  const next = draftOfRecord(logNotices(before, logged, turn.notices, context));
+  next.shell = turn.shell;
   const { cpuLimitInCores = 1 } = record.spec;
   next.cpuInUs +=
-    ran.pause.do === 'sleep' && ran.pause.isBusy ? ran.pause.inUs * Math.min(1, cpuLimitInCores) : TURN_IN_US;
-  const known = withFiles(state, next, files, context);
-  const now = known.containers.get(record.info.id) ?? next;
-  const { pause } = ran;
-  switch (pause.do) {
-    case 'sleep': {
-      if (pause.inUs === Number.POSITIVE_INFINITY) return withContainer(known, rest(now));
-      const inUs = Math.max(1_000, pause.inUs, busyTimeInUs(ran.steps, output));
-      const paced = throttle(known, now, 'sleep', inUs, context);
-      return withContainer(known, waitFor(paced.record, inUs + paced.delayInUs, -1, context));
-    }
-    case 'exit':
-      return withContainer(known, waitFor(now, context.work(EXIT_IN_US), pause.code, context));
-    case 'hog':
-      return withContainer(known, hog(known, now, Number.POSITIVE_INFINITY, context));
-    case 'call': {
-      const waiting = rest(now);
-      return beginCall(
-        withContainer(known, waiting),
-        waiting,
-        '',
-        pause.call,
-        busyTimeInUs(ran.steps, output),
-        context,
-      );
-    }
-    default:
-      return become(known, now, pause.argv, context);
-  }
+    pause.kind === 'busy' ? (pause.wakeAtUs - context.nowUs) * Math.min(1, cpuLimitInCores) : TURN_IN_US;
+  const written = withFiles(before, next, files, context);
+  const quit = host.signals.includes('TERM') ? (record.program?.servers ?? []).map(({ call }) => call) : [];
+  const state = endCalls(
+    written,
+    written.containers.get(id) ?? next,
+    [...turn.cancelledCalls, ...quit],
+    context,
+  );
+  const now = state.containers.get(id) ?? next;
+  if (pause.kind === 'exit')
+    return withContainer(state, waitFor(now, context.work(EXIT_IN_US), pause.code, context));
+  const busyInUs = busyTimeInUs(turn.steps, output);
+  const inUs = quit.length > 0 ? 0 : Math.max(pause.wakeAtUs - context.nowUs, busyInUs);
+  return startCalls(withContainer(state, wakeShell(state, now, inUs, context)), id, turn, busyInUs, context);
+}
+
+/** Passes on what a client prints while it runs, if the shell has redirected its output. */
+export function shellCallPrinted(
+  state: RuntimeState,
+  record: ContainerRecord,
+  { call }: Caller,
+  output: Output,
+  context: Context,
+): RuntimeState {
+  return record.shell
+    ? runInShell(state, record, withCallOutput(record.shell, call.id, output), context)
+    : state;
 }
 
 /** Takes over what a process of this container did to files. */
@@ -259,7 +362,8 @@ export function runProgram(state: RuntimeState, id: string, context: Context): R
   const done = throughSteps(state, record, context);
   const step = done.program?.steps[done.at];
   if (step?.do === 'look-up') {
-    const call = { argv: ['getent', 'ahosts', step.name], stdin: '', afterInUs: 0, isShown: false };
+    const argv = ['getent', 'ahosts', step.name];
+    const call = { id: 0, argv, stdin: '', env: new Map<string, string>(), cwd: '/', isShown: false };
     const waiting = rest(done);
     return beginCall(withContainer(state, waiting), waiting, '', call, 0, context);
   }
@@ -273,10 +377,9 @@ export function signal(state: RuntimeState, record: ContainerRecord, context: Co
   const { onTerm = null, part } = record.program ?? {};
   // A paused process hears no signal but SIGKILL.
   if (state.troubles.get(record.process)?.isPaused) return record;
+  if (record.shell) return signalShell(record, record.shell, 'TERM', context);
   if (record.process !== '') context.stir(record.process, PROGRAM_TIMERS.term, '');
   if (part !== undefined) context.signalProcess(part, 'SIGTERM');
-  // `wait` gives way to a trap at once; any other command is let finish first.
-  if (record.shell) return record.shell.onTerm ? interrupt(record, record.shell, context) : record;
   if (!onTerm) return record;
   const endsItself = record.program?.isGraceful === true && record.process !== '';
   const lines = onTerm.lines.map((text) => ({ stream: 'stderr' as const, text: withTime(text, context) }));
@@ -285,9 +388,16 @@ export function signal(state: RuntimeState, record: ContainerRecord, context: Co
   return waitFor(told, context.work(onTerm.afterInUs), onTerm.exitCode, context);
 }
 
-function interrupt(record: ContainerRecord, shell: Process, context: Context): ContainerRecord {
-  const waits = shell.jobsUntilUs > context.nowUs;
-  return waits ? waitFor(record, 1_000, -1, context) : record;
+/** A shell does not pass signals on to the applications that it has started. */
+export function signalShell(
+  record: ContainerRecord,
+  shell: Shell,
+  name: string,
+  context: Context,
+): ContainerRecord {
+  const next = draftOfRecord(record);
+  next.shell = withSignal(shell, name);
+  return isWokenBy(shell, name) ? waitFor(next, 1_000, -1, context) : next;
 }
 
 /** A program that the container's own shell called has ended: the shell goes on. */
@@ -298,7 +408,7 @@ export function shellAnswered(
   result: unknown,
   context: Context,
 ): RuntimeState {
-  const { container = '' } = state.callers.get(caller) ?? {};
+  const { container = '', call } = state.callers.get(caller) ?? {};
   const next = dropCaller(state, caller, context);
   const record = next.containers.get(container);
   const step = record?.program?.steps[record.at];
@@ -312,10 +422,11 @@ export function shellAnswered(
     const told = writeLog(next, found, lines, context);
     return withContainer(next, waitFor(told, context.work(EXIT_IN_US), 1, context));
   }
-  if (!record?.shell) return next;
+  if (!record?.shell || call === undefined) return next;
+  const files = filesOf(next, record);
   const going = draftOfRecord(record);
-  going.shell = withAnswer(record.shell, resultOf(result, exitCode));
-  return runProgram(withContainer(next, going), container, context);
+  going.shell = withCallResult(record.shell, call.id, resultOf(call, files, result, exitCode));
+  return runProgram(withFiles(next, going, files, context), container, context);
 }
 
 /** What a process that ends with `endsWith` leaves: exit code and the reason containerd gives. */

@@ -1,18 +1,17 @@
 /** Shorthands over a container's file system that return errors as text. */
 import { type Credentials, FileError, type FileSystem } from '../../os/files/file-system.ts';
-import { openFileSystem, orUndefined } from '../../os/files/open.ts';
-import { isWithin, prefixOf } from '../../os/files/paths.ts';
+import { makeDirectories, openFileSystem, orUndefined } from '../../os/files/open.ts';
+import { isWithin } from '../../os/files/paths.ts';
 import { type FileStore, mountOf, pathOnDisk } from '../../os/files/store.ts';
 import type { CriMount } from '../../wires/cri.ts';
-
-export { absolute } from '../../os/files/paths.ts';
 
 /** A working copy of a container's files, and the user that its processes run as. */
 export interface Files extends FileStore {
   readonly user?: Credentials;
 }
 
-export const openFiles = (files: Files): FileSystem => openFileSystem(files, files.user);
+export const openFiles = (files: Files, nowEpochSeconds?: number): FileSystem =>
+  openFileSystem(files, files.user, nowEpochSeconds);
 
 /** The error message of a file operation, or an empty string. */
 function errorOf(operation: () => void): string {
@@ -39,8 +38,11 @@ export function readFile(files: Files, path: string): string | undefined {
 /** The contents of a program that a package manager installed. */
 const BINARY = '\u007FELF\n';
 
-export function installProgram(files: Files, name: string): void {
-  writeFile(files, `/usr/bin/${name}`, BINARY);
+/** Throws a `FileError`. */
+export function installProgram(files: FileSystem, name: string): void {
+  makeDirectories(files, '/usr/bin');
+  files.write(`/usr/bin/${name}`, BINARY);
+  files.chmod(`/usr/bin/${name}`, 0o755);
 }
 
 export function isInstalled(files: Files, name: string): boolean {
@@ -53,30 +55,13 @@ export function readScript(files: Files, path: string): string | undefined {
   return text === BINARY ? undefined : text;
 }
 
-export const listDirectory = (files: Files, path: string): readonly string[] =>
-  orUndefined(() => openFiles(files).list(path)) ?? [];
-
-export const isDirectory = (files: Files, path: string): boolean =>
-  openFiles(files).stat(path)?.type === 'directory';
-
 export const exists = (files: Files, path: string): boolean => openFiles(files).stat(path) !== undefined;
-
-export const isDevice = (path: string): boolean =>
-  path !== '/dev/termination-log' && (path.startsWith('/dev/') || path.startsWith('/proc/'));
-
-export const NO_SPACE = 'No space left on device';
 
 /** A path that ends in a slash makes a directory. */
 export function writeFile(files: Files, path: string, text: string): string {
   return errorOf(() =>
     path.endsWith('/') ? openFiles(files).makeDirectory(path) : openFiles(files).write(path, text),
   );
-}
-
-/** Removes a file, or a directory with its contents. */
-export function removeFile(files: Files, path: string): string {
-  for (const name of listDirectory(files, path)) removeFile(files, prefixOf(path) + name);
-  return errorOf(() => openFiles(files).remove(path));
 }
 
 /** Whether a path on the node's disk is visible through one of the mounts. */

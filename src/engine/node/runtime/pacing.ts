@@ -3,7 +3,7 @@ import { describeLimit, LIMITS } from '../../../base/limits.ts';
 import type { Context } from '../../sim/part.ts';
 import { RELIST_TIMERS } from '../../wires/cri.ts';
 import { draftOfRecord } from './draft.ts';
-import type { Output } from './shell.ts';
+import type { Output } from '../../shell/host.ts';
 import type { CallBudget, ContainerRecord, RuntimeState } from './types.ts';
 
 /** To fork, execute and reap a small program. It only matters in a tight loop, and is left out elsewhere. */

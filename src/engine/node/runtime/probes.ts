@@ -13,8 +13,9 @@ import { draftOf, markProbesStale } from './draft.ts';
 import { type Files, mountsHostPath, readFile } from './files.ts';
 import { isSelfContained, predictNetworkProbe } from './probe-connections.ts';
 import { refreshPrograms, servesFiles } from './program-parts.ts';
-import { runToEnd } from './shell.ts';
-import { filesOf, processEnvOf } from './container-env.ts';
+import { containerHostOf } from './shell/host.ts';
+import { runAhead } from './shell/run-ahead.ts';
+import { filesOf } from './container-env.ts';
 import type { Call, ContainerRecord, ProbeWatch, Reply, RuntimeState } from './types.ts';
 import { withDisk } from './volumes.ts';
 
@@ -49,22 +50,19 @@ function predictCommand(
   context: Context,
 ): Prediction {
   const files = filesOf(state, record);
-  const process = commandIn(state, record, command, files, context);
-  if (!process) {
+  const shell = commandIn(state, record, command, files, context);
+  if (!shell) {
     const output = `rpc error: code = Unknown desc = ${missingProgram(command[0] ?? '')}`;
     return { result: { ok: false, output, isError: true }, tookInUs: EXEC_IN_US };
   }
   if (isVolatile(command, files)) return mustRun('always');
   const limitInUs = timeoutInSeconds > 0 ? timeoutInSeconds * 1_000_000 : FOR_EVER_IN_US;
-  const { output, end, tookInUs, stopsMain } = runToEnd(
-    process,
-    files,
-    processEnvOf(state, record, context),
-    limitInUs,
-  );
-  if (stopsMain || files.layer !== record.layer || files.disk !== state.disk) return mustRun('once');
-  if (end === null) return { result: commandTimedOut(command, timeoutInSeconds), tookInUs };
-  if ('call' in end) return mustRun('once');
+  const host = containerHostOf(state, record, files, context, false);
+  const { output, end, tookInUs } = runAhead(shell, host, limitInUs);
+  if (host.signals.length > 0 || files.layer !== record.layer || files.disk !== state.disk)
+    return mustRun('once');
+  if (end.kind === 'cut-off') return { result: commandTimedOut(command, timeoutInSeconds), tookInUs };
+  if (end.kind === 'calling') return mustRun('once');
   return { result: { ok: end.code === 0, output: outputTextOf(output) }, tookInUs: EXEC_IN_US + tookInUs };
 }
 

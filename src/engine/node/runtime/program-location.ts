@@ -9,7 +9,7 @@ import type { ProgramEnvironment } from '../../wires/program.ts';
 import { type Files, readFile } from './files.ts';
 import { addressOf, filesOf, imageOfContainer } from './container-env.ts';
 import { accountsOf } from './known-images/image-files.ts';
-import type { ContainerRecord, RuntimeState } from './types.ts';
+import type { ContainerRecord, ProgramCall, RuntimeState } from './types.ts';
 
 /** The C library of the image; what is not built on Alpine has the GNU one. */
 function resolverOf(state: RuntimeState, record: ContainerRecord): Resolver {
@@ -40,9 +40,7 @@ function filesNamedIn(argv: readonly string[], files: Files, cwd: string): Recor
 
 const CLIENT_VARIABLE = /^(?:PG(?:HOST|PORT|USER|PASSWORD|DATABASE)|MYSQL_(?:PWD|HOST)|REDISCLI_AUTH)$/;
 
-export function clientVariablesOf(
-  variables: Iterable<readonly [string, string]>,
-): Pick<ProgramEnvironment, 'env'> {
+function clientVariablesOf(variables: Iterable<readonly [string, string]>): Pick<ProgramEnvironment, 'env'> {
   const found = [...variables].filter(([name]) => CLIENT_VARIABLE.test(name));
   return found.length === 0 ? {} : { env: Object.fromEntries(found) };
 }
@@ -60,6 +58,7 @@ export function programLocationOf(
   record: ContainerRecord,
   argv: readonly string[],
   context: Context,
+  call?: ProgramCall,
 ): ProgramEnvironment | undefined {
   const sandbox = state.sandboxes.get(record.info.sandbox);
   if (state.kernel === '' || sandbox === undefined) return undefined;
@@ -78,8 +77,8 @@ export function programLocationOf(
     hosts: readFile(files, '/etc/hosts') ?? '',
     ...(argv[0]?.endsWith('nslookup') && nslookupOf(state, record)),
     ...userOf(imageOfContainer(state, record), files),
-    ...clientVariablesOf(record.spec.env),
-    ...(argv[0]?.endsWith('curl') && { namedFiles: filesNamedIn(argv, files, record.spec.workingDir ?? '') }),
+    ...clientVariablesOf(call?.env ?? record.spec.env),
+    ...(argv[0]?.endsWith('curl') && { namedFiles: filesNamedIn(argv, files, call?.cwd ?? '/') }),
   };
 }
 

@@ -1,14 +1,14 @@
 import type { PartId, PartKind } from '../../../protocol/ids.ts';
 import type { Credentials } from '../../os/files/file-system.ts';
-import { fixedResponse, listen, type OnTerm, stdout, type Step } from '../../os/program-steps.ts';
-import type { Process } from './shell.ts';
+import { fixedResponse, listen, type OnTerm, stderr, stdout, type Step } from '../../os/program-steps.ts';
+import type { Shell } from '../../shell/shell.ts';
 
 /** What a container does: a list of steps, after which it just runs; or a shell. */
 export interface Program {
   readonly steps: readonly Step[];
   /** Null: the process ignores SIGTERM, as PID 1 does without a handler, and only SIGKILL ends it. */
   readonly onTerm: OnTerm | null;
-  readonly shell: Process | null;
+  readonly shell: Shell | null;
   /** Asked to end, it first finishes what is under way: it ends by itself, not after a set time. */
   readonly isGraceful?: boolean;
   /** Cores that it keeps busy all the time. */
@@ -20,7 +20,15 @@ export interface Program {
   /** Files that take its output in place of the container's log. */
   readonly logPaths?: { readonly stdout?: string; readonly stderr?: string };
   /** A shell that waits for input. */
-  readonly prompt?: Process;
+  readonly prompt?: Shell;
+  /** It forks into the background, so the command that started it ends. */
+  readonly isDaemon?: boolean;
+  /** The applications that run beside the shell, each with the id of the shell's call. */
+  readonly servers?: readonly {
+    readonly call: number;
+    readonly ports: readonly number[];
+    readonly cores: number;
+  }[];
   /** The part of the world that is this program; there are no steps then. */
   readonly part?: PartId;
   /** A program that is modelled whole, as a kind of part of its own. */
@@ -56,3 +64,16 @@ export const standIn = (what: string): readonly Step[] => [
   ),
   listen(0, fixedResponse(`This is a stand-in: Kube Orrery does not simulate ${what}.\n`)),
 ];
+
+export const isStandIn = ({ steps }: Program): boolean =>
+  steps.some((step) => step.do === 'listen' && step.on.port === 0);
+
+/** Takes the place of an unknown program in a Job, an init container or a test. */
+export const finishedTask = (what: string): Program =>
+  fails(
+    [
+      ...stderr(`(Kube Orrery: ${what} is not simulated; it is taken to succeed)`),
+      { do: 'sleep', inUs: 1_000_000 },
+    ],
+    0,
+  );

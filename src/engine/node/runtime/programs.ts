@@ -5,14 +5,15 @@ import { absolute } from '../../os/files/paths.ts';
 import { stderr, stdout } from '../../os/program-steps.ts';
 import type { CriContainerSpec } from '../../wires/cri.ts';
 import type { StartupError } from './component-flags.ts';
-import { type Files, openFiles, readScript } from './files.ts';
+import { openFiles, readScript } from './files.ts';
 import { withBindings } from './listeners.ts';
-import { ends, fails, type Program, server, standIn } from './program.ts';
-import { INTERPRETERS } from './servers/interpreter-names.ts';
+import { ends, fails, finishedTask, isStandIn, type Program, server, standIn } from './program.ts';
 import type { StartupEnv } from './servers/launch.ts';
 import { startKnownProgram } from './servers/servers.ts';
-import { type Process, processOf, shellOf } from './shell.ts';
-import { CLIENTS, TOOLS } from './shell-utilities.ts';
+import { holdsProgram } from './shell/image-programs.ts';
+import { createContainerShell, runsInShell } from './shell/start.ts';
+import { type Shell, withCommand } from '../../shell/shell.ts';
+import type { Dialect } from '../../shell/host.ts';
 
 /** runc's error for a program that cannot be started. */
 interface StartFailure {
@@ -41,7 +42,7 @@ function catalogueProgram({ part }: CatalogueProgram, { steps, onTerm, ...rest }
 const SHELLS = new Set(['sh', 'bash', 'ash', 'dash']);
 
 /** A shell or a tool that runs as PID 1 has no handler for SIGTERM unless it sets one, and the kernel applies no default action to PID 1. */
-const asProcess = (shell: Process): Program => ({ steps: [], onTerm: null, shell });
+const asProcess = (shell: Shell): Program => ({ steps: [], onTerm: null, shell });
 
 function execFailure(name: string, why: string): StartFailure {
   return {
@@ -55,31 +56,6 @@ const executableMissing = (name: string): StartFailure =>
     /^[./]/.test(name) ? `stat ${name}: no such file or directory` : 'executable file not found in $PATH',
   );
 
-/** In no image of the catalogue until somebody installs it. */
-const ONLY_INSTALLED = new Set(['git', 'socat']);
-const NETWORK_TOOLS = new Set(['curl', 'wget', 'nc', 'nslookup', 'ping', 'telnet']);
-const ONLY_DEBIAN = new Set(['bash', 'curl', 'apt-get', 'apt']);
-
-/** Programs that images of a kind do not have. */
-function isMissing(name: string, { shell, isMusl }: CatalogueImage): boolean {
-  if (shell === 'none' || ONLY_INSTALLED.has(name)) return true;
-  if (shell === 'busybox') return ONLY_DEBIAN.has(name) || (name === 'apk' && isMusl !== true);
-  return name === 'apk' || NETWORK_TOOLS.has(name);
-}
-
-/** Whether an image holds a program. Of an image that we do not know we take it that it holds what its manifest calls. */
-export function holdsProgram(name: string, image: CatalogueImage | undefined): boolean {
-  if (!image) return true;
-  const own = [...image.entrypoint, ...image.cmd].map((word) => word.split('/').pop() ?? '');
-  if (own.includes(name) || image.tools?.includes(name)) return true;
-  if (isMissing(name, image)) return false;
-  const client = CLIENTS.get(name);
-  if (client) return own.includes(client.server);
-  if (INTERPRETERS.has(name))
-    return name === 'perl' || own.some((word) => name.startsWith(word.replace(/\d+$/, '')));
-  return SHELLS.has(name) || TOOLS.has(name) || (name === 'httpd' && image.shell === 'busybox');
-}
-
 /** The argument vector: the Pod's command and args over the image's own. */
 export function argvOf(spec: CriContainerSpec, image: CatalogueImage | undefined): readonly string[] {
   if (spec.command.length > 0) return [...spec.command, ...spec.args];
@@ -88,19 +64,24 @@ export function argvOf(spec: CriContainerSpec, image: CatalogueImage | undefined
 
 function shellProgram(
   argv: readonly string[],
+  image: CatalogueImage | undefined,
   env: ReadonlyMap<string, string>,
   cwd: string,
-  files: Files,
+  place: StartupEnv,
   isOpen: boolean,
 ): Program {
-  const flag = argv.findIndex((word) => /^-\w*c$/.test(word));
-  const path = argv.find((word, i) => i > 0 && !word.startsWith('-'));
-  if (flag > 0) return asProcess(shellOf(argv[flag + 1] ?? '', env, cwd));
-  // Without a script the shell reads standard input: if that is closed, it is done.
-  if (path === undefined && isOpen) return { ...server([], null), prompt: shellOf('', env, cwd) };
-  if (path === undefined) return asProcess(shellOf('', env, cwd));
-  const script = readScript(files, absolute(path, cwd));
-  return asProcess(script === undefined ? processOf(['cat', path], env, cwd) : shellOf(script, env, cwd));
+  const [typed = '', ...args] = argv;
+  const name = typed.split('/').pop() ?? '';
+  const options = { env, cwd, pid: 1 };
+  // Without a script, a shell whose standard input stays open waits for what is typed.
+  if (isOpen && SHELLS.has(name) && args.every((arg) => /^-[^c]*$/.test(arg))) {
+    const dialect = name === 'sh' ? {} : { dialect: name as Dialect };
+    const prompt = createContainerShell(image, place, { ...options, ...dialect, isInteractive: true });
+    return { ...server([], null), prompt };
+  }
+  return asProcess(
+    withCommand(createContainerShell(image, place, { ...options, isStdinOpen: isOpen }), argv),
+  );
 }
 
 const isEntrypoint = (word: string) => word.endsWith('entrypoint.sh');
@@ -146,19 +127,19 @@ export function programOfArguments(
   const first = argv[0];
   if (first === undefined) return server(standIn(place.imageName), ends(0, 80_000));
   const name = first.split('/').pop() ?? first;
-  const script = scriptAt(first);
-  if (script)
+  const inShell = () => shellProgram(argv, image, env, cwd, place, isOpen);
+  if (scriptAt(first))
     return openFiles(files).can('execute', absolute(first, cwd))
-      ? asProcess(shellOf(script, env, cwd))
+      ? inShell()
       : execFailure(first, 'permission denied');
   if (!holdsProgram(name, image)) return executableMissing(first);
-  if (SHELLS.has(name)) return shellProgram(argv, env, cwd, files, isOpen);
+  if (SHELLS.has(name)) return inShell();
   const addOn = addOnProgram(catalogue, name, image);
   const known = addOn
     ? catalogueProgram(addOn, addOn.start(argv, env))
     : startKnownProgram(name, { ...place, argv, env, cwd, image, hasEntrypoint });
   if (known) return { ...known, steps: withBindings(known.steps, name, argv) };
-  return TOOLS.has(name) ? asProcess(processOf(argv, env, cwd)) : server(standIn(first), ends(0, 80_000));
+  return runsInShell(name) ? inShell() : server(standIn(first), ends(0, 80_000));
 }
 
 /** The variables that a container's processes start with. */
@@ -183,7 +164,9 @@ export function programOf(
   const env = environmentOf(spec, place.hostname);
   const argv = argvOf(spec, image);
   const asPid1 = { ...place, isPid1: true };
-  const program = programOfArguments(catalogue, argv, image, env, spec.workingDir ?? '/', asPid1, spec.stdin);
-  if ('error' in program || spec.security?.isUserAssumed !== true) return program;
+  const found = programOfArguments(catalogue, argv, image, env, spec.workingDir ?? '/', asPid1, spec.stdin);
+  if ('error' in found) return found;
+  const program = spec.isTask && isStandIn(found) ? finishedTask(argv[0] ?? spec.image) : found;
+  if (spec.security?.isUserAssumed !== true) return program;
   return { ...program, steps: [...USER_NOTICE, ...program.steps] };
 }

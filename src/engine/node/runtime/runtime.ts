@@ -14,7 +14,7 @@ import type { SocketEvent } from '../../wires/syscall.ts';
 import { answerError, withContainer } from './answers.ts';
 import * as containers from './containers.ts';
 import { saveVolumeData } from './volume-data.ts';
-import { dropCaller, launchCaller, resultOf } from './callers.ts';
+import { dropCaller, launchCaller } from './callers.ts';
 import { dropCommands } from './command-cancellation.ts';
 import * as commands from './commands.ts';
 import { appendToLogFile } from './server-logs.ts';
@@ -25,6 +25,7 @@ import {
   outputLinesOf,
   processEnded,
   shellAnswered,
+  shellCallPrinted,
   wake,
   writeLog,
 } from './execution.ts';
@@ -41,7 +42,6 @@ import * as pulls from './pulls.ts';
 import { containerChart, imageChart, sandboxChart } from './runtime.chart.ts';
 import { answerVersionOrStatus } from './runtime-status.ts';
 import * as sandboxes from './sandboxes.ts';
-import { type Process, withAnswer } from './shell.ts';
 import { beginShutdown, hasStopped } from './shutdown.ts';
 import {
   CATALOGUE,
@@ -275,7 +275,7 @@ function handleTimer(
     case 'stats':
       return usage.answerStats(state, timed.reply, context);
     case 'cut':
-      return commands.timeOutCommand(state, timed.command, context);
+      return commands.wakeCommand(state, timed.command, context);
     default:
       return state;
   }
@@ -301,8 +301,7 @@ function onEnded(
     return state.below === undefined ? next : pauseEnded(next, process, context);
   }
   if (caller.command === '') return shellAnswered(state, process, exitCode, result, context);
-  const answered = (before: Process) => withAnswer(before, resultOf(result, exitCode));
-  return commands.resumeCommand(dropCaller(state, process, context), caller.command, answered, context);
+  return commands.resumeCommand(dropCaller(state, process, context), caller, exitCode, result, context);
 }
 
 /** What a program printed before it has ended, or a server's log. */
@@ -315,7 +314,7 @@ function onSaid(state: RuntimeState, data: string, context: Context): RuntimeSta
   if (logPath !== undefined) return appendToLogFile(state, record, logPath, text, context);
   if (caller === undefined || (caller.command === '' && caller.call.isShown))
     return withContainer(state, writeLog(state, record, outputLinesOf([{ stream, text }]), context));
-  return state;
+  return caller.command === '' ? shellCallPrinted(state, record, caller, { stream, text }, context) : state;
 }
 
 /** A person paused a server's process, slowed it, or let it go on: its probes are looked at again. */

@@ -21,7 +21,8 @@ import type { SupervisedFault } from '../../sim/part.ts';
 import type { PendingCalls } from '../../os/pending-calls.ts';
 import type { ForwardedRequest } from '../../wires/port-forward.ts';
 import type { Listener } from '../../wires/program.ts';
-import type { Output, Process, ProgramCall } from './shell.ts';
+import type { Output } from '../../shell/host.ts';
+import type { Shell } from '../../shell/shell.ts';
 import type { Catalogue } from '../../os/catalogue.ts';
 
 export interface RuntimeConfig {
@@ -99,6 +100,20 @@ export interface Sandbox {
   readonly pid?: number;
 }
 
+/** A network client to be run in a container. */
+export interface ProgramCall {
+  /** The shell's id for the call. */
+  readonly id: number;
+  readonly argv: readonly string[];
+  readonly stdin: string;
+  readonly env: ReadonlyMap<string, string>;
+  readonly cwd: string;
+  /** What it prints goes straight to the container's log. */
+  readonly isShown: boolean;
+  /** `timeout` ends it after this time. */
+  readonly limitInUs?: number;
+}
+
 /** A program that runs for a shell and talks to others. */
 export interface Caller {
   readonly container: string;
@@ -112,12 +127,13 @@ export interface Caller {
 /** A command beside a container's program that waits for a program which talks to others. */
 export interface RunningCommand {
   readonly container: string;
-  readonly process: Process;
+  readonly shell: Shell;
   readonly output: readonly Output[];
   /** Its output has reached the limit, and the rest is dropped. */
   readonly isOutputFull: boolean;
-  readonly stopsMain: boolean;
-  readonly leftOut: readonly string[];
+  /** The signals for PID 1, which it gets when the command has ended. */
+  readonly signals: readonly string[];
+  readonly notices: readonly string[];
   /** When it is cut off; 0 = never. */
   readonly deadlineUs: number;
   readonly timeoutInSeconds: number;
@@ -143,7 +159,7 @@ export interface ContainerRecord {
   /** Next of the program's steps. */
   readonly at: number;
   /** A shell where it stands; null when another program runs. */
-  readonly shell: Process | null;
+  readonly shell: Shell | null;
   /** Files it wrote, other than on its mounts. */
   readonly layer: FileTree;
   readonly listening: readonly Listener[];

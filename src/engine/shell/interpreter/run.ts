@@ -3,7 +3,7 @@ import { findBuiltin, UTILITIES } from '../builtins/builtins.ts';
 import type { Builtin } from '../builtins/options.ts';
 import type { Program } from '../host.ts';
 import { TOOLS } from '../tools/tools.ts';
-import { CommandError, isBash } from './errors.ts';
+import { CommandError, countBytes, isBash } from './errors.ts';
 import { findProgram } from './lookup.ts';
 import { baseNameOf } from './paths.ts';
 import { findProcess, isLastCommand } from './processes.ts';
@@ -29,6 +29,19 @@ function takeLimit({ machine, parent }: Process, enforcesLimit: boolean): number
   return frame.untilUs - machine.host.nowUs;
 }
 
+const FINISHING_FRAMES = new Set([
+  'check',
+  'children',
+  'restore-descriptors',
+  'restore-variables',
+  'function',
+]);
+
+function endsScript(process: Process): boolean {
+  const parent = findProcess(process.machine, process.parent);
+  return process.frames.every(({ kind }) => FINISHING_FRAMES.has(kind)) && (!parent || endsScript(parent));
+}
+
 function startCall(process: Process, program: Program & { kind: 'external' }, argv: readonly string[]): void {
   const { machine, scope, descriptors } = process;
   const stdin = program.readsStdin && descriptors.get(0)?.kind !== 'host' ? readAll(process) : undefined;
@@ -49,6 +62,7 @@ function startCall(process: Process, program: Program & { kind: 'external' }, ar
     isStderrDirect: isDirect(2, 'stderr'),
     isBackground: process.isBackground,
     replacesShell: process.parent === 0 && isLastCommand(process),
+    isLastCommand: endsScript(process),
     ...(scope.inputFiles && { inputFiles: scope.inputFiles }),
     ...(limitInUs !== undefined && { limitInUs }),
   });
@@ -108,6 +122,7 @@ function startProgram(process: Process, frame: RunFrame): void {
 export function runCommand(process: Process, frame: RunFrame): void {
   const { argv, lookup } = frame;
   const name = argv[0] ?? '';
+  countBytes(process.machine, argv.length);
   const body = lookup === 'all' ? process.scope.functions.get(name) : undefined;
   if (body) {
     process.frames.push(

@@ -189,6 +189,7 @@ export interface Task {
 export interface CallProgress {
   readonly output: readonly Output[];
   readonly exitCode?: number;
+  readonly lingerInUs?: number;
 }
 
 export interface Shell {

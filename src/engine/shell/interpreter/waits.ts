@@ -16,9 +16,9 @@ function finish(process: Process, status = process.status): true {
 
 function pollCall(process: Process, { id }: WaitOf<'call'>): boolean {
   const { calls } = process.machine;
-  const { output = [], exitCode } = calls.get(id) ?? {};
+  const { output = [], exitCode, lingerInUs } = calls.get(id) ?? {};
   if (output.length > 0) {
-    calls.set(id, { output: [], exitCode });
+    calls.set(id, { output: [], exitCode, lingerInUs });
     try {
       printAll(process, output);
     } catch (error) {
@@ -30,7 +30,14 @@ function pollCall(process: Process, { id }: WaitOf<'call'>): boolean {
   }
   if (exitCode === undefined) return false;
   calls.delete(id);
-  return finish(process, exitCode);
+  finish(process, exitCode);
+  if (lingerInUs)
+    process.frames.push({
+      kind: 'sleep',
+      untilUs: process.machine.host.nowUs + lingerInUs,
+      status: exitCode,
+    });
+  return true;
 }
 
 function pollChildren(process: Process, { pids }: WaitOf<'children'>): boolean {

@@ -147,8 +147,8 @@ function serve(launch: Launch, configuration: NginxConfiguration, before: readon
   const failure = launch.image && firstFailure(launch, requirementsOf(configuration, worker?.uid));
   if (failure) return fails([...checked, ...stderr(...startupLines('emerg', failure))]);
   // Without "daemon off" nginx forks, and the container ends with its first process.
-  if (launch.isPid1 && !isForeground && !launch.argv.some((word) => /daemon\s+off/.test(word)))
-    return fails(checked, 0);
+  const isDaemon = !isForeground && !launch.argv.some((word) => /daemon\s+off/.test(word));
+  if (launch.isPid1 && isDaemon) return fails(checked, 0);
   const ports = portsOf(configuration);
   // The master process keeps the ports open although no worker is left to answer.
   if (worker && !canSwitchUser(master))
@@ -159,6 +159,7 @@ function serve(launch: Launch, configuration: NginxConfiguration, before: readon
   return {
     ...server([...checked, ...stderr(...NOTICES), ...sites], ends(0, 90_000, ...SHUTDOWN)),
     isGraceful: true,
+    ...(isDaemon && { isDaemon }),
     ...(worker && { worker }),
     ...logPathsOf(fileSystemOf(launch), configuration),
   };

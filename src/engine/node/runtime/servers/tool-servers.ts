@@ -17,13 +17,12 @@ export function busyboxHttpd(launch: Launch): Program {
   if (launch.image !== undefined && fileSystemOf(launch).stat(root) === undefined)
     return fails(stderr(`httpd: can't change directory to '${root}': No such file or directory`));
   // Without -f it forks, and the container ends with its first process.
-  if (launch.isPid1 && !argv.some((word) => /^-\w*f/i.test(word))) return fails([], 0);
-  return unlessPortIsPrivileged(
-    launch,
-    port,
-    'httpd',
-    server([listen(port, { kind: 'files', root, server: 'busybox' })]),
-  );
+  const isDaemon = !argv.some((word) => /^-\w*f/i.test(word));
+  if (launch.isPid1 && isDaemon) return fails([], 0);
+  return unlessPortIsPrivileged(launch, port, 'httpd', {
+    ...server([listen(port, { kind: 'files', root, server: 'busybox' })]),
+    ...(isDaemon && { isDaemon }),
+  });
 }
 
 /** `nc -l -p 8080`. */

@@ -1,0 +1,23 @@
+/** Creates the shell that runs a command line in a container. */
+import { streamSeed } from '../../../../base/hashing/random-stream.ts';
+import type { CatalogueImage } from '../../../os/catalogue.ts';
+import type { ShellOptions } from '../../../shell/host.ts';
+import { createShell, isStandardProgram, type Shell } from '../../../shell/shell.ts';
+import { CLIENT_PROGRAMS } from '../../../wires/program.ts';
+import type { StartupEnv } from '../servers/launch.ts';
+import { DATABASE_CLIENTS, isSystemProgram, shDialectOf } from './image-programs.ts';
+
+export function createContainerShell(
+  image: CatalogueImage | undefined,
+  { hostname, nowEpochSeconds }: Pick<StartupEnv, 'hostname' | 'nowEpochSeconds'>,
+  options: Omit<ShellOptions, 'dialect'> & Partial<ShellOptions>,
+): Shell {
+  const [seed] = streamSeed(0, `${hostname}/${nowEpochSeconds}`);
+  return createShell({ dialect: shDialectOf(image), seed, ...options });
+}
+
+/** Whether a container whose command is this program runs it through a shell, as opposed to as an application. */
+export function runsInShell(name: string): boolean {
+  const isClient = CLIENT_PROGRAMS.has(name) || DATABASE_CLIENTS.has(name);
+  return isClient || isStandardProgram(name) || isSystemProgram(name) || name === 'git' || name === 'apk';
+}
