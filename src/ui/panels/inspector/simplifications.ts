@@ -90,7 +90,7 @@ export const SIMPLIFICATIONS: readonly Simplification[] = [
   entry(
     'kubelet.securityContext',
     'kubelet',
-    'securityContext',
+    'seccomp, AppArmor, SELinux',
     'https://v1-36.docs.kubernetes.io/docs/tasks/configure-pod-container/security-context/',
   ),
   entry(

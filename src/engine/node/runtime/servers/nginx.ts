@@ -165,14 +165,25 @@ function serve(launch: Launch, configuration: NginxConfiguration, before: readon
   };
 }
 
+function versionOf({ version = [] }: Launch): string {
+  return version.length < 2 ? '1.27.5' : [...version, version[1] === 27 ? 5 : 0].slice(0, 3).join('.');
+}
+
 export const nginx: Server = (launch) => {
   const files = fileSystemOf(launch);
   const path = absolute(valueOfFlag(launch.argv, '-c') ?? MAIN_CONFIGURATION, '/etc/nginx');
+  if (launch.argv.some((word) => /^-[vV]$/.test(word)))
+    return fails(stderr(`nginx version: nginx/${versionOf(launch)}`), 0);
   if (launch.image === undefined && files.stat(path) === undefined)
     return server(standIn(`nginx in ${launch.imageName}`));
   const before = launch.hasEntrypoint ? runEntrypoint(files, launch.env) : [];
   const configuration = readNginx(files, path);
   if ('error' in configuration)
     return fails([...before, ...stderr(...startupLines('emerg', configuration.error))]);
-  return serve(launch, configuration, before);
+  if (!launch.argv.some((word) => /^-[tT]$/.test(word))) return serve(launch, configuration, before);
+  const verdict = stderr(
+    `nginx: the configuration file ${path} syntax is ok`,
+    `nginx: configuration file ${path} test is successful`,
+  );
+  return fails([...before, ...verdict], 0);
 };

@@ -115,6 +115,8 @@ test.each<[string, Fields, string]>([
   ['nginx', { security: { dropCapabilities: ['ALL'], addCapabilities: ['CHOWN'] } }, 'listens on 80 (other)'],
   ['nginx', { ...env({ PORT: '81' }), ...mount('/config', '/etc/nginx/templates') }, 'listens on 81 (nginx)'],
   ['nginx', { command: ['nginx'] }, 'exits with 0'],
+  ['nginx', { command: ['nginx', '-t'] }, 'test is successful\nexits with 0'],
+  ['nginx:1.25.3', { command: ['nginx', '-v'] }, 'nginx/1.25.3\nexits with 0'],
   [UNPRIVILEGED, { ...READ_ONLY, ...emptyDirs('/tmp') }, 'listens on 8080 (nginx)'],
   [
     'postgres:17',
