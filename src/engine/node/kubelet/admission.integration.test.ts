@@ -67,6 +67,9 @@ test('the kubelet rejects Pods that cannot run on its node, and warns about othe
     'FailedToRetrieveImagePullSecret: Unable to retrieve some image pull secrets (registry-login)',
   );
   expect(events('gvisor')).toContain('no runtime for "runsc" is configured');
+  type('kubectl delete pod port-first --force --grace-period=0', 0.1);
+  create(pod('port-third', {}, port));
+  expect(get('port-third').status?.reason).toBeUndefined();
   expect(events('long-name')).toContain('Failed to create pod sandbox: failed to construct FQDN');
 });
 

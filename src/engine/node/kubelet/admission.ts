@@ -2,6 +2,7 @@
  * Decides whether the node runs a Pod that is bound to it. Models the admit handlers of kubelet.go in their
  * order: eviction/eviction_manager.go, sysctl/allowlist.go and lifecycle/predicate.go.
  */
+import { memoizeByIdentity } from '../../../base/collections/memo.ts';
 import { milliValueOf, valueOf } from '../../../kube/notation/quantity.ts';
 import { hostPortsConflict, hostPortsOf } from '../../../kube/pods/host-ports.ts';
 import { nodeResources } from '../../../kube/pods/node-resources.ts';
@@ -35,9 +36,17 @@ const isStatic = ({ metadata }: Pod) => metadata.annotations?.['kubernetes.io/co
 export const isCritical = (pod: Pod): boolean =>
   (pod.spec.priority ?? 0) >= CRITICAL_PRIORITY || isStatic(pod);
 
+/** A force-deleted Pod does not count, although its containers may still run. */
+export const activePods = (state: KubeletState): readonly PodWorker[] =>
+  [...state.pods.values()].filter(({ counted, deleted }) => counted && !deleted);
+
+export const requestsOf = memoizeByIdentity(
+  (pod: Pod): ReadonlyMap<string, number> => podRequestNumbers(pod),
+);
+
 /** Adds a Pod's requests to the node's totals, or subtracts them. */
 export function countRequests(state: KubeletState, pod: Pod, sign: 1 | -1): KubeletState {
-  const requests = podRequestNumbers(pod);
+  const requests = requestsOf(pod);
   return stateWith(state, {
     milliCpu: state.milliCpu + sign * (requests.get('cpu') ?? 0),
     memoryInBytes: state.memoryInBytes + sign * (requests.get('memory') ?? 0),
@@ -103,10 +112,10 @@ function shortagesOf(
   const { pods } = config.allocatable;
   if (others.length >= pods)
     shortages.push({ resource: 'pods', requested: 1, used: others.length, capacity: pods });
-  const requests = podRequestNumbers(pod);
+  const requests = requestsOf(pod);
   if (requests.size === 0) return shortages;
   const own = nodeResources(config.allocatable, config.keptBackInBytes).allocatable;
-  const taken = others.map((other) => podRequestNumbers(other.pod));
+  const taken = others.map((other) => requestsOf(other.pod));
   for (const resource of new Set([...STANDARD_RESOURCES, ...requests.keys()])) {
     const requested = requests.get(resource) ?? 0;
     const amount = own[resource] ?? node.status?.allocatable?.[resource];
@@ -142,7 +151,7 @@ function checkPlacement(pod: Pod, others: readonly PodWorker[], node: Node): Rej
 
 function checkPredicates(state: KubeletState, pod: Pod, env: Env): Rejection | null {
   const node = state.node ?? nodeObject(state, env);
-  const others = [...state.pods.values()].filter(({ counted, uid }) => counted && uid !== pod.metadata.uid);
+  const others = activePods(state).filter(({ uid }) => uid !== pod.metadata.uid);
   const shortages = shortagesOf(pod, others, node, env);
   const misplaced = checkPlacement(pod, others, node);
   const [first] = shortages;

@@ -48,6 +48,9 @@ export function syncPod(state: KubeletState, uid: string, env: Env): KubeletStat
   if (!worker || worker.terminated || worker.rejected) return state;
   if (worker.value.startsWith('Terminat') || worker.value === 'Admitting') return state;
   if (mustEnd(worker)) return terminate(state, worker, env);
+  // Containers that were adopted keep running while a volume is stuck, so their status must not wait for it.
+  if (worker.step.at === 'volumes' && worker.sandbox !== null)
+    return setStatus(state, { ...worker, again: true }, podStatus(worker, env), env);
   if (worker.step.at !== 'idle') {
     if (worker.again) return state;
     const later = draftOfWorker(worker);

@@ -1,14 +1,14 @@
 /** Chooses the Pods that make room for a critical Pod. Models pkg/kubelet/preemption. */
-import { podRequestNumbers, qosClassOf, type QosClass } from '../../../kube/pods/pod-requests.ts';
+import { qosClassOf, type QosClass } from '../../../kube/pods/pod-requests.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import { isCritical, type Shortage } from './admission.ts';
+import { activePods, isCritical, requestsOf, type Shortage } from './admission.ts';
 import type { KubeletState, PodWorker } from './types.ts';
 
 /** Amounts that still have to be freed, by resource. */
 type Needs = readonly (readonly [resource: string, amount: number])[];
 
 const requestOf = ({ pod }: PodWorker, resource: string) =>
-  resource === 'pods' ? 1 : (podRequestNumbers(pod).get(resource) ?? 0);
+  resource === 'pods' ? 1 : (requestsOf(pod).get(resource) ?? 0);
 
 function remaining(needs: Needs, victims: readonly PodWorker[]): Needs {
   return needs
@@ -52,7 +52,7 @@ export function choosePreemptionVictims(
   pod: Pod,
   shortages: readonly Shortage[],
 ): readonly PodWorker[] | { readonly error: string } {
-  const admitted = [...state.pods.values()].filter(({ counted }) => counted);
+  const admitted = activePods(state);
   const needs = remaining(
     shortages.map(
       ({ resource, requested, used, capacity }) => [resource, requested + used - capacity] as const,

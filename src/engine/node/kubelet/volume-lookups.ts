@@ -9,6 +9,7 @@ import { type Lookup, resolveVolume, usedVolumes } from './volume-plugins.ts';
 function start(state: KubeletState, worker: PodWorker, lookup: Lookup, env: Env): KubeletState {
   const { uid, key: pod } = worker;
   const { key } = lookup;
+  if ('hostPath' in lookup && !state.agent.runtimeReady) return state;
   const next = withPod(state, { ...worker, lookups: { ...worker.lookups, [key]: null } });
   if ('hostPath' in lookup) {
     const { hostPath: path, create } = lookup;
