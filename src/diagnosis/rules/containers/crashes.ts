@@ -122,8 +122,6 @@ function explainFailedStart(
   const denied = /exec: .*: permission denied/.exec(startError);
   const permission = denied && explainPermission(container, denied);
   if (permission) return { rootCause: permission };
-  const refusal = explainRuncError(container.pod, container.spec.name, startError);
-  if (refusal !== undefined) return refusal;
   const program =
     /exec: "([^"]+)"/.exec(startError)?.[1] ??
     (exit.exitCode === 127 ? /([^\s:]+): (?:command )?not found/.exec(line)?.[1] : undefined);
@@ -134,7 +132,7 @@ function explainFailedStart(
         image: container.spec.image ?? '',
       }),
     };
-  return undefined;
+  return explainRuncError(container.pod, container.spec.name, startError);
 }
 
 function explainExit(

@@ -1,11 +1,28 @@
 /** In-place resizes that the kubelet has deferred or cannot apply. */
-import { conditionOf, isPodActive } from '../../../kube/pods/pod-status.ts';
+import { conditionOf, containerStatusOf, isPodActive } from '../../../kube/pods/pod-status.ts';
+import type { Container } from '../../../kube/types/pod.ts';
 import { causeAt, linkTo } from '../../findings.ts';
 import { quote } from '../../objects.ts';
-import { podRule } from '../../pod-rule.ts';
+import { type PodCase, podRule } from '../../pod-rule.ts';
 import type { Rule } from '../../rule.ts';
 import { text } from '../../texts.ts';
 import { containersOf } from './pod-fields.ts';
+
+/** The first container whose spec differs from its status, or else the Pod-level field. */
+function changedField(
+  pod: PodCase,
+  part: 'requests' | 'limits',
+  resource: string,
+): { field: string; value: string } {
+  const amountIn = (holder?: Pick<Container, 'resources'>) => holder?.resources?.[part]?.[resource] ?? '';
+  const changed = containersOf(pod).find(
+    ({ container }) => amountIn(containerStatusOf(pod.object, container.name)) !== amountIn(container),
+  );
+  return {
+    field: `spec.${changed ? `${changed.path}.` : ''}resources.${part}.${resource}`,
+    value: amountIn(changed?.container ?? pod.object.spec),
+  };
+}
 
 const stuckResize = podRule(isPodActive, (pod) => {
   const { spec, status } = pod.object;
@@ -13,20 +30,9 @@ const stuckResize = podRule(isPodActive, (pod) => {
   const pending = conditionOf(status, 'PodResizePending');
   const condition = pending ?? (progress?.reason === 'Error' ? progress : undefined);
   if (condition === undefined) return undefined;
-  const part = pending ? 'requests' : 'limits';
   const resource = condition.message?.includes('resource: cpu') ? 'cpu' : 'memory';
-  const statuses = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])];
-  const changed = containersOf(pod).find(
-    ({ container: { name, resources } }) =>
-      statuses.find((one) => one.name === name)?.resources?.[part]?.[resource] !==
-      resources?.[part]?.[resource],
-  );
-  const params = {
-    object: pod.title,
-    field: `spec.${changed ? `${changed.path}.` : ''}resources.${part}.${resource}`,
-    value: (changed?.container ?? spec).resources?.[part]?.[resource] ?? '',
-    node: spec.nodeName ?? '',
-  };
+  const changed = changedField(pod, pending ? 'requests' : 'limits', resource);
+  const params = { object: pod.title, node: spec.nodeName ?? '', ...changed };
   return {
     links: [linkTo(pod, text('pod.resize-stuck', { object: pod.title }), quote(condition))],
     rootCause: causeAt(pod.key, text(pending ? 'cause.resize-deferred' : 'cause.resize-below-usage', params)),

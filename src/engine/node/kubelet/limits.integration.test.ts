@@ -68,6 +68,27 @@ test('storage limits evict a Pod, and a tmpfs fills up', () => {
   ]);
 });
 
+test('large files count against memory in a tmpfs, and against storage when written with kubectl exec', () => {
+  const { create, wait, type, statuses, pod: get } = cluster();
+  const fill = (megabytes: number) => `dd if=/dev/zero of=/data/fill bs=1M count=${megabytes}`;
+  const inMemory = (name: string, megabytes: number) =>
+    podWithVolume(
+      name,
+      { emptyDir: { medium: 'Memory' } },
+      { command: ['sh', '-c', `${fill(megabytes)}; sleep 9999`], ...limits({ memory: '64Mi' }) },
+      NEVER,
+    );
+  create(
+    inMemory('fits', 32),
+    inMemory('too-large', 100),
+    podWithVolume('disk', { emptyDir: { sizeLimit: '50Mi' } }),
+  );
+  wait(8);
+  expect(statuses()).toEqual({ fits: 'Running', 'too-large': 'OOMKilled', disk: 'Running' });
+  type(`kubectl exec disk -- ${fill(100)}`, 15);
+  expect(get('disk').status).toMatchObject({ phase: 'Failed', reason: 'Evicted' });
+});
+
 test('memory pressure spares a critical Pod and evicts the others', () => {
   const { create, wait, eventLog, pod: get } = cluster();
   create(pod('bystander'), pod('critical', { priorityClassName: 'system-node-critical' }, stress('8150M')));

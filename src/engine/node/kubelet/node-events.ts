@@ -15,16 +15,28 @@ const REASONS = new Map([
 const statusEvent = (state: KubeletState, reason: string, env: Env) =>
   nodeEvent(state, 'Normal', reason, `Node ${env.config.node} status is now: ${reason}`, env);
 
+function recordReboot(
+  state: KubeletState,
+  old: NodeStatus | undefined,
+  status: NodeStatus,
+  env: Env,
+): KubeletState {
+  const [before, bootId] = [old?.nodeInfo?.bootID, status.nodeInfo?.bootID];
+  if (!before || before === bootId) return state;
+  return nodeEvent(
+    state,
+    'Warning',
+    'Rebooted',
+    `Node ${env.config.node} has been rebooted, boot id: ${bootId}`,
+    env,
+  );
+}
+
 /** Records how a status that is about to be reported differs from the Node's. */
 export function recordStatusChanges(state: KubeletState, status: NodeStatus, env: Env): KubeletState {
   const { node } = state;
   if (node === null || env.config.isPlayed) return state;
-  let next = state;
-  const [before, bootId] = [node.status?.nodeInfo?.bootID, status.nodeInfo?.bootID];
-  if (before && before !== bootId) {
-    const message = `Node ${env.config.node} has been rebooted, boot id: ${bootId}`;
-    next = nodeEvent(next, 'Warning', 'Rebooted', message, env);
-  }
+  let next = recordReboot(state, node.status, status, env);
   for (const { type, status: value } of status.conditions ?? []) {
     const reason = REASONS.get(type)?.[value === 'True' ? 0 : 1];
     const old = node.status?.conditions?.find((condition) => condition.type === type);
