@@ -83,10 +83,12 @@ export function parseTarget(
 export async function readBody(request: IncomingMessage, bytesMax: number): Promise<Buffer | undefined> {
   const chunks: Buffer[] = [];
   let size = 0;
-  for await (const chunk of request) {
+  for await (const chunk of request.iterator({ destroyOnReturn: false })) {
     size += (chunk as Buffer).length;
-    if (size > bytesMax) return undefined;
+    if (size > bytesMax) break;
     chunks.push(chunk as Buffer);
   }
-  return Buffer.concat(chunks);
+  // Discard the rest, or the next request on this connection would never be read.
+  request.resume();
+  return size > bytesMax ? undefined : Buffer.concat(chunks);
 }
