@@ -16,33 +16,44 @@ import { isProgram, onPath } from '../browser/programs.ts';
 
 export type RealShell = 'bash' | 'busybox' | 'dash';
 
-const CACHE_PATH = join(import.meta.dirname, '../../node_modules/.cache/busybox');
+const CACHE_PATH = join(import.meta.dirname, '../../node_modules/.cache/debian');
 
-/** Unpacks Debian's package, which needs no root. */
-function downloadBusybox(): string | undefined {
-  const path = join(CACHE_PATH, 'busybox');
-  if (existsSync(path)) return path;
+/** Unpacks a program's Debian packages, which needs no root. Returns the path of the program. */
+function download(name: string, packages = name): string | undefined {
+  const root = join(CACHE_PATH, name);
+  const program = () => ['bin', 'usr/bin'].map((bin) => join(root, bin, name)).find(existsSync);
+  if (existsSync(root)) return program();
   mkdirSync(CACHE_PATH, { recursive: true });
   const folder = mkdtempSync(join(CACHE_PATH, 'fetch-'));
   try {
-    execFileSync('sh', ['-c', 'apt-get download busybox && dpkg -x busybox*.deb .'], {
-      cwd: folder,
-      stdio: 'ignore',
-    });
-    renameSync(['bin', 'usr/bin'].map((bin) => join(folder, bin, 'busybox')).find(existsSync) ?? '', path);
-    return path;
+    const script = `apt-get download ${packages} && for deb in *.deb; do dpkg -x "$deb" .; done`;
+    execFileSync('sh', ['-c', script], { cwd: folder, stdio: 'ignore' });
+    renameSync(folder, root);
   } catch {
-    return undefined;
-  } finally {
     rmSync(folder, { recursive: true, force: true });
   }
+  return program();
+}
+
+/** Makes sure that scripts in a real shell find jq. */
+export function ensureJq(): void {
+  if (onPath(['jq']).some(isProgram)) return;
+  const program = download('jq', 'jq libjq1 libonig5');
+  if (program === undefined)
+    throw new Error(
+      'These tests compare the simulated jq with the real one. Install it and put it on the PATH.',
+    );
+  const root = join(CACHE_PATH, 'jq');
+  const wrapper = `#!/bin/sh\nLD_LIBRARY_PATH=$(echo '${root}'/usr/lib/*-linux-*) exec '${program}' "$@"\n`;
+  writeFileSync(join(root, 'jq'), wrapper, { mode: 0o755 });
+  process.env['PATH'] += `:${root}`;
 }
 
 /** Returns REAL_BASH, REAL_BUSYBOX or REAL_DASH if it is set, else the program on the PATH, else a download. */
 export function findShell(name: RealShell): string {
   const variable = `REAL_${name.toUpperCase()}`;
   const path =
-    process.env[variable] || onPath([name]).find(isProgram) || (name === 'busybox' && downloadBusybox());
+    process.env[variable] || onPath([name]).find(isProgram) || (name === 'busybox' && download(name));
   if (path) return path;
   throw new Error(
     `These tests compare the simulated shell with ${name}, which is not installed. ` +

@@ -9,7 +9,7 @@ export interface Conversion {
 }
 
 /** Matches a conversion: flags, width, precision and letter. The letter is empty at the end of the format. */
-export const CONVERSION = /%([-+ #0']*)(\*|\d*)(?:\.(\*|\d*))?[hlL]*([^]?)/g;
+export const CONVERSION = /%([-+ #0']*)(\*|\d*)(?:\.(\*|\d*))?[hlLjzt]*([^]?)/g;
 
 /** Builds a conversion from a match of `CONVERSION`. `nextNumber` supplies the value of each `*`. */
 export function conversionOf(match: readonly (string | undefined)[], nextNumber: () => number): Conversion {

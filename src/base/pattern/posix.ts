@@ -7,8 +7,9 @@ export interface PosixSyntax {
   readonly tool: 'grep' | 'sed' | 'awk';
 }
 
-const BRACKET = /\[\^?\]?(?:\[:[a-z]+:\]|[^\]])*\]|\\x[\da-fA-F]{2}|\\[^]|[^]/g;
-const BRACKET_WITH_ESCAPES = /\[\^?\]?(?:\[:[a-z]+:\]|\\[^]|[^\]\\])*\]|\\x[\da-fA-F]{2}|\\[^]|[^]/g;
+/** An unclosed bracket takes the rest, which keeps the scan linear. The compiler then rejects it. */
+const TOKEN = /\[\^?\]?(?:\[:[a-z]+:\]|[^\]])*\]?|\\x[\da-fA-F]{2}|\\[^]|[^]/g;
+const TOKEN_WITH_ESCAPES = /\[\^?\]?(?:\[:[a-z]+:\]|\\[^]|[^\]\\])*\]?|\\x[\da-fA-F]{2}|\\[^]|[^]/g;
 const OPERATORS = '(){}|+?';
 const ANCHORS: ReadonlyMap<string, string> = new Map([
   ['\\<', '\\b(?=\\w)'],
@@ -59,9 +60,13 @@ function repetitionAt(tokens: readonly string[], at: number): readonly [string, 
   return interval === null ? undefined : [interval[0].replace('{,', '{0,'), interval[0].length];
 }
 
+function tokensOf(source: string, { isExtended, tool }: PosixSyntax): readonly string[] {
+  const typed = source.match(tool === 'awk' ? TOKEN_WITH_ESCAPES : TOKEN) ?? [];
+  return isExtended ? typed : extendedTokens(typed);
+}
+
 export function fromPosix(source: string, syntax: PosixSyntax): string {
-  const typed = source.match(syntax.tool === 'awk' ? BRACKET_WITH_ESCAPES : BRACKET) ?? [];
-  const tokens = syntax.isExtended ? typed : extendedTokens(typed);
+  const tokens = tokensOf(source, syntax);
   const groupStarts: number[] = [];
   let out = '';
   /** Where the last item that can be repeated starts in `out`, or -1. */
@@ -93,7 +98,7 @@ export function fromPosix(source: string, syntax: PosixSyntax): string {
 
 /** A pattern of fnmatch(3) in which `*` also matches a slash, as in `find -name` and `grep --include`. */
 export function fromFnmatch(glob: string): string {
-  const translated = glob.replace(/\[[!^]?\]?(?:\[:[a-z]+:\]|[^\]])*\]|\\[^]|[^]/g, (token) => {
+  const translated = glob.replace(/\[[!^]?\]?(?:\[:[a-z]+:\]|[^\]]){0,256}\]|\\[^]|[^]/g, (token) => {
     if (token === '*') return '[^\\0]*';
     if (token === '?') return '[^\\0]';
     return token.length > 2 ? token.replace(/^\[!/, '[^') : escapePattern(token.slice(-1));

@@ -1,11 +1,18 @@
 /** `echo` and `printf`. */
+import {
+  CONVERSION,
+  type Conversion,
+  conversionOf,
+  formatFloat,
+  formatInteger,
+  formatText,
+} from '../../../base/printf.ts';
 import { parseInteger } from '../expansion/arithmetic.ts';
 import { checkLength, CommandError, countBytes, isBash } from '../interpreter/errors.ts';
 import type { Process } from '../interpreter/state.ts';
 import { complain, print } from '../interpreter/streams.ts';
 import { setVariable } from '../interpreter/variables.ts';
 import { decodeEscapes } from '../syntax/escapes.ts';
-import { type Conversion, formatFloat, formatInteger, formatText } from '../printf-conversions.ts';
 import type { Builtin } from './options.ts';
 
 function printWords(
@@ -40,8 +47,6 @@ export const echoBuiltin: Builtin = (process, args, name) => {
   return printWords(process, args.slice(Number(args[0] === '-n')), true, args[0] !== '-n');
 };
 
-const DIRECTIVE = /%([-+ #0']*)(\*|\d*)(?:\.(\*|\d*))?[hlLjzt]*([^]?)|[^%]+/g;
-
 class Printer {
   text = '';
   status = 0;
@@ -57,36 +62,22 @@ class Printer {
 
   printOnce(format: string): void {
     countBytes(this.process.machine, 8 + format.length);
-    for (const [whole, flags, width = '', precision, letter = ''] of format.matchAll(DIRECTIVE)) {
-      if (flags === undefined) this.text += decodeEscapes(whole, 'string').text;
-      else if (whole === '%%') this.text += '%';
-      else this.text += this.convert(this.conversionOf(flags, width, precision, letter));
+    let copiedUpTo = 0;
+    for (const match of format.matchAll(CONVERSION)) {
+      this.text += decodeEscapes(format.slice(copiedUpTo, match.index), 'string').text;
+      copiedUpTo = match.index + match[0].length;
+      const conversion = conversionOf(match, () => Number(this.integer()));
+      checkLength(Math.max(conversion.width, conversion.precision ?? 0));
+      this.text += match[0] === '%%' ? '%' : this.convert(conversion);
       checkLength(this.text.length);
       if (this.isCutOff) return;
     }
+    this.text += decodeEscapes(format.slice(copiedUpTo), 'string').text;
   }
 
   private next(): string {
     this.used += 1;
     return this.args[this.used - 1] ?? '';
-  }
-
-  private conversionOf(
-    flags: string,
-    widthText: string,
-    precisionText: string | undefined,
-    letter: string,
-  ): Conversion {
-    const numberOf = (text: string) => Number(text === '*' ? this.integer() : text);
-    const width = numberOf(widthText);
-    const precision = precisionText === undefined ? -1 : numberOf(precisionText);
-    checkLength(Math.max(Math.abs(width), precision));
-    return {
-      flags: width < 0 ? `${flags}-` : flags,
-      width: Math.abs(width),
-      precision: precision < 0 ? undefined : precision,
-      letter,
-    };
   }
 
   private rejectNumber(text: string): void {
@@ -112,19 +103,19 @@ class Printer {
 
   private convert(conversion: Conversion): string {
     const { letter } = conversion;
-    if (/[diouxX]/.test(letter)) return formatInteger(this.integer(), conversion);
-    if (/[eEfFgG]/.test(letter)) return formatFloat(this.float(), conversion);
-    if (letter === 's') return formatText(this.next(), conversion);
-    if (letter === 'c') return formatText(this.next().charAt(0) || '\0', conversion);
+    if (/[diouxX]/.test(letter)) return formatInteger(conversion, this.integer());
+    if (/[eEfFgG]/.test(letter)) return formatFloat(conversion, this.float());
+    if (letter === 's') return formatText(conversion, this.next());
+    if (letter === 'c') return formatText(conversion, this.next().charAt(0) || '\0');
     if (letter === 'q' && isBash(this.process))
       return formatText(
-        this.next().replace(/[^\w@%+=:./-]/gu, (c) => (c === '\n' ? "$'\\n'" : `\\${c}`)) || "''",
         conversion,
+        this.next().replace(/[^\w@%+=:./-]/gu, (c) => (c === '\n' ? "$'\\n'" : `\\${c}`)) || "''",
       );
     if (letter === 'b') {
       const { text, isCutOff } = decodeEscapes(this.next(), 'argument');
       this.isCutOff = isCutOff;
-      return formatText(text, conversion);
+      return formatText(conversion, text);
     }
     complain(this.process, `printf: %${letter}: invalid format, or not simulated`);
     this.status = 1;

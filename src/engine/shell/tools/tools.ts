@@ -14,11 +14,12 @@ import { dd, fallocate, truncate } from './files/sizes.ts';
 import { basename, dirname, du, readlink, realpath, stat } from './files/stat.ts';
 import { jq } from './jq/jq.ts';
 import { sed } from './sed/sed.ts';
-import { env, envsubst, printenv, xargs } from './system/environment.ts';
+import { envsubst, printenv, xargs } from './system/environment.ts';
 import { date, groups, hostname, id, uname, whoami } from './system/identity.ts';
-import { expr, seq, yes } from './system/numbers.ts';
+import { expr, seq } from './system/numbers.ts';
 import { column, comm, cut, fold, paste } from './text/columns.ts';
 import { base64, md5sum, sha1sum, sha256sum, sha512sum } from './text/encodings.ts';
+import { hexdump, od, xxd } from './text/dumps.ts';
 import { grep } from './text/grep.ts';
 import { cat, head, nl, pager, rev, tac, tail, tee, uniq, wc } from './text/lines.ts';
 import { shuf, sort } from './text/sort.ts';
@@ -45,7 +46,6 @@ export const TOOLS: Readonly<Record<string, Tool>> = lookupTable({
   dirname,
   du,
   egrep: grep,
-  env,
   envsubst,
   expr,
   fallocate,
@@ -57,6 +57,7 @@ export const TOOLS: Readonly<Record<string, Tool>> = lookupTable({
   gunzip: gzip,
   gzip,
   head,
+  hexdump,
   hostname,
   id,
   less: pager,
@@ -68,6 +69,7 @@ export const TOOLS: Readonly<Record<string, Tool>> = lookupTable({
   more: pager,
   mv,
   nl,
+  od,
   paste,
   printenv,
   readlink,
@@ -95,6 +97,6 @@ export const TOOLS: Readonly<Record<string, Tool>> = lookupTable({
   wc,
   whoami,
   xargs,
-  yes,
+  xxd,
   zcat: gzip,
 });

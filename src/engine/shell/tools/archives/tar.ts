@@ -198,7 +198,13 @@ const run = (failureCode: number) =>
       )
         return;
       (call.has('c') ? create : read)(call, call.value('f') ?? '-');
-      if (call.exitCode !== 0 && call.isGnu) call.warn('Exiting with failure status due to previous errors');
+      if (call.exitCode !== 0)
+        call.warn(
+          call.wording(
+            'Exiting with failure status due to previous errors',
+            'error exit delayed from previous errors',
+          ),
+        );
     },
   );
 

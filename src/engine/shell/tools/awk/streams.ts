@@ -40,13 +40,12 @@ export class Streams {
   /** The next record of the main input. */
   nextRecord(): string | undefined {
     const { state } = this;
-    do {
-      const record = this.current && this.readRecord(this.current);
-      if (record === undefined) continue;
+    let record = this.current && this.readRecord(this.current);
+    while (record === undefined && this.openNextInput())
+      record = this.current && this.readRecord(this.current);
+    if (record !== undefined)
       for (const counter of ['NR', 'FNR']) state.set(counter, toNumber(state.get(counter)) + 1);
-      return record;
-    } while (this.openNextInput());
-    return undefined;
+    return record;
   }
 
   skipFile(): void {
@@ -96,6 +95,8 @@ export class Streams {
   read(operator: string, name: string): string | 0 | -1 {
     const reader =
       this.readers.get(name) ?? (operator === '|' ? this.capture(name) : orUndefined(() => this.open(name)));
+    // A failed open costs an exception, which is far slower than a statement.
+    this.call.spend(reader === undefined ? 16 : 0);
     if (reader === undefined) return -1;
     this.readers.set(name, reader);
     return this.readRecord(reader) ?? 0;

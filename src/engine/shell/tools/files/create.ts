@@ -13,18 +13,15 @@ export function ensureDirectory(call: Invocation, name: string, onCreated?: (nam
   return names.every((last, i) => {
     const parent = names.slice(0, i + 1).join('/');
     call.spendBytes(parent.length);
+    const shown = parent + call.wording('', i + 1 < names.length ? '/' : '');
     if ((last === '' && name !== '') || call.isDirectory(parent)) return true;
     const create = () => {
       if (i + 1 < names.length && call.files.lstat(call.path(parent)) !== undefined)
         throw new FileError('ENOTDIR');
       call.files.makeDirectory(call.path(parent));
-      onCreated?.(parent);
+      onCreated?.(shown);
     };
-    return call.succeeds(
-      `cannot create directory '${parent}'`,
-      create,
-      `can't create directory '${parent}${i + 1 < names.length ? '/' : ''}'`,
-    );
+    return call.succeeds(`cannot create directory '${shown}'`, create);
   });
 }
 
@@ -53,6 +50,7 @@ export const mkdir: Tool = defineTool(
 
 export const rmdir: Tool = defineTool({ short: 'p', long: 'parents=p', notSimulated: 'v' }, (call) => {
   const remove = (name: string) => {
+    if (baseName(name) === '.') throw new FileError('EINVAL');
     if (call.stat(name, false).type !== 'directory') throw new FileError('ENOTDIR');
     call.files.remove(call.path(name));
   };
@@ -110,8 +108,6 @@ export const rm: Tool = defineTool(
   (call) => {
     const confirm = confirmer(call);
     for (const name of call.expectOperands(call.has('f') ? 0 : 1)) {
-      const isMissing =
-        name === '' || (call.files.lstat(call.path(name)) === undefined && !isHidden(call, name));
       if (/^\.\.?$/.test(baseName(name)))
         call.warn(
           call.wording(
@@ -119,9 +115,7 @@ export const rm: Tool = defineTool(
             "can't remove '.' or '..'",
           ),
         );
-      else if (isMissing && !call.has('f'))
-        call.attempt(`cannot remove '${name}'`, () => call.stat(name, false));
-      else if (isMissing) continue;
+      else if (!isPresent(call, name)) continue;
       else if (call.isGnu && call.path(name) === '/' && call.has('r', 'R') && !call.has('no-preserve-root'))
         call.warn(
           "it is dangerous to operate recursively on '/'\nrm: use --no-preserve-root to override this failsafe",
@@ -133,14 +127,16 @@ export const rm: Tool = defineTool(
   },
 );
 
-/** Whether permissions hide a file, so that it may well exist. */
-function isHidden(call: Invocation, name: string): boolean {
+/** Reports why a file cannot be reached. `-f` forgives only a file that does not exist. */
+function isPresent(call: Invocation, name: string): boolean {
   try {
     call.stat(name, false);
-    return false;
+    return true;
   } catch (error) {
-    if (error instanceof FileError) return error.code === 'EACCES';
-    throw error;
+    if (!(error instanceof FileError)) throw error;
+    if (!call.has('f') || !['ENOENT', 'ENOTDIR'].includes(error.code))
+      call.warn(`${call.wording('cannot', "can't")} remove '${name}': ${error.message}`);
+    return false;
   }
 }
 

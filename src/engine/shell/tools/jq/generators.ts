@@ -18,9 +18,6 @@ export interface Runtime {
 type Argument = (input: Item) => Items;
 type Builtin = (runtime: Runtime, input: Item, ...args: Argument[]) => Items;
 
-/** A generator that has begun takes far more memory than a value does. */
-const STEPS_PER_OPEN_FILTER = 2;
-
 export function* pathsOf(call: Invocation, value: Value, filter: Argument): Generator<List> {
   for (const item of filter({ value, path: [] })) {
     if (item.path === undefined)
@@ -55,7 +52,8 @@ export const GENERATORS: Readonly<Record<string, Builtin>> = lookupTable({
       if (next.done === true) open.pop();
       else {
         yield next.value;
-        call.spend(STEPS_PER_OPEN_FILTER);
+        // Every open filter holds memory, so an endless recursion must reach the budget early.
+        call.spend(1 + (open.length >> 10));
         open.push(children(next.value)[Symbol.iterator]());
       }
     }

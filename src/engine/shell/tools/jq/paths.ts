@@ -13,7 +13,7 @@ import {
 
 function cannotIndex(value: Value, key: Value): JqError {
   return new JqError(
-    `Cannot index ${typeOf(value)} with ${typeof key === 'string' ? `"${key}"` : typeOf(key)}`,
+    `Cannot index ${typeOf(value)} with ${typeof key === 'string' ? `string "${key}"` : typeOf(key)}`,
   );
 }
 

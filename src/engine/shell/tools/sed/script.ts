@@ -79,7 +79,7 @@ class Parser {
   private delimited(delimiter: string, isPattern: boolean, what: string): string {
     let text = '';
     while (this.source[this.at] !== delimiter) {
-      const bracket = isPattern ? this.take(/\[\^?\]?(?:\[:[a-z]+:\]|[^\]\n])*\]/y) : undefined;
+      const bracket = isPattern ? this.take(/\[\^?\]?(?:\[:[a-z]+:\]|[^\]\n])*\]?/y) : undefined;
       const [token] = bracket ?? this.take(/\\[^]|[^\n]/y) ?? this.fail(`unterminated ${what}`);
       const isDelimiter = token === `\\${delimiter}` && (isPattern || delimiter !== '&');
       text += isDelimiter ? delimiter : token;

@@ -116,7 +116,8 @@ export class Invocation {
   }
 
   spendBytes(length: number): void {
-    this.unpaidBytes += length;
+    // A NaN from a user's arithmetic would switch the budget off.
+    this.unpaidBytes += length || 0;
     if (this.unpaidBytes < BYTES_PER_STEP) return;
     this.context.spend(Math.floor(this.unpaidBytes / BYTES_PER_STEP));
     this.unpaidBytes %= BYTES_PER_STEP;
@@ -230,7 +231,7 @@ export class Invocation {
 
   /** Reads a file, or reports why it cannot. `gnuPrefix` has `%s` for the name. */
   tryRead(name: string, gnuPrefix = '%s', wantedInBytes?: number): string | undefined {
-    const isTerse = ['grep', 'sed', 'awk', 'cut', 'wc', 'head', 'sort'].includes(this.context.name);
+    const isTerse = !/^(?:cat|tail|uniq|dd|tar|\w+sum)$/.test(this.context.name);
     const prefix = gnuPrefix.replace('%s', () => name);
     return this.attempt(
       prefix,

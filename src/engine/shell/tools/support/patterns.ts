@@ -5,7 +5,7 @@ import { type Invocation, ToolError } from './invocation.ts';
 
 /** Compiles a pattern that is already in the syntax of `compilePattern`. `typed` is for the error message. */
 export function compileOrFail(call: Invocation, source: string, flags: string, typed = source): Pattern {
-  call.spendBytes(source.length);
+  call.spendBytes(4 * source.length);
   const compiled = compilePattern(source, flags);
   if (!('error' in compiled)) return compiled;
   throw new ToolError(
@@ -17,6 +17,7 @@ export function compileOrFail(call: Invocation, source: string, flags: string, t
 export const posixFlags = (translated: string): string => (/[|)]/.test(translated) ? 'l' : '');
 
 export function compilePosix(call: Invocation, typed: string, syntax: PosixSyntax, flags = ''): Pattern {
+  call.spend(typed.length);
   const source = fromPosix(typed, syntax);
   return compileOrFail(call, source, `${flags}${flags.includes('m') ? '' : 's'}${posixFlags(source)}`, typed);
 }

@@ -135,7 +135,7 @@ export function formatTime(format: string, epochSeconds: number): string {
 
 const UNITS = ['year', 'month', 'day', 'hour', 'min', 'sec'];
 const DATE =
-  /^(?:(\d{4})-?(\d\d)-?(\d\d)[T ]?)?(?:(\d\d?):(\d\d)(?::(\d\d)(\.\d+)?)?(?: ?(?:Z|UTC|GMT|([+-]\d\d):?(\d\d)))?)?/;
+  /^(?:(\d{4})-?(\d\d)-?(\d\d)[T ]?)?(?:(\d\d?):(\d\d)(?::(\d\d)(\.\d+)?)?(?: ?(?:Z|UTC|GMT|([+-]\d\d:?\d\d)))?)?/;
 const OFFSET =
   /\s*(?:([+-]? ?\d+|next|last)? ?(year|month|week|day|hour|min|sec)(?:ute|ond)?s?( ago)?|(now|today|yesterday|tomorrow))/gy;
 
@@ -166,29 +166,18 @@ export function parseDate(
   allowsOffsets: boolean,
 ): number | undefined {
   if (/^@-?\d{1,12}(?:\.\d+)?$/.test(typed)) return Number(typed.slice(1));
-  const [
-    whole = '',
-    year,
-    month,
-    day,
-    hour,
-    minute = 0,
-    second = 0,
-    fraction = 0,
-    zoneHours = '0',
-    zoneMinutes = 0,
-  ] = DATE.exec(typed) ?? [];
+  const [whole = '', year, month, day, hour, minute, second, fraction = 0, zone = ''] =
+    DATE.exec(typed) ?? [];
   const now = calendarTimeOf(nowEpochSeconds);
   const date = year === undefined ? [now.year, now.month, now.day] : [year, month, day];
-  const clock =
-    whole === '' && typed !== '' ? [now.hour, now.minute, now.second] : [hour ?? 0, minute, second];
-  const parts = [...date, ...clock].map(Number);
+  const clock = whole === '' && typed !== '' ? [now.hour, now.minute, now.second] : [hour, minute, second];
+  const parts = [...date, ...clock].map((part) => Number(part ?? 0));
   const given = calendarTimeOf(epochSecondsOf(parts));
   const isValid = [given.year, given.month, given.day, given.hour, given.minute].every(
     (part, i) => part === parts[i],
   );
   const rest = typed.slice(whole.length).trim();
   if (!isValid || (rest !== '' && !(allowsOffsets && addOffsets(parts, rest)))) return undefined;
-  const zoneInMinutes = Number(zoneHours) * 60 + Number(zoneMinutes) * (zoneHours.startsWith('-') ? -1 : 1);
+  const zoneInMinutes = Number(zone.slice(0, 3)) * 60 + Number(zone.slice(0, 1) + zone.slice(-2));
   return epochSecondsOf(parts) + Number(fraction) - zoneInMinutes * 60;
 }

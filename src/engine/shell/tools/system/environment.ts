@@ -1,32 +1,17 @@
-/** Tools that read the environment, and those that run other commands. */
+/** `printenv`, `envsubst` and `xargs`. */
 import type { Tool } from '../../tool.ts';
 import { unescapeText } from '../support/bytes.ts';
 import { checkLength, defineTool, type Invocation, ToolError } from '../support/invocation.ts';
 
-const printAll = (call: Invocation, variables: ReadonlyMap<string, string>) =>
-  call.outLines(
-    Array.from(variables, ([name, value]) => `${name}=${value}`),
-    call.has('0') ? '\0' : '\n',
-  );
-
-export const env: Tool = defineTool(
-  { short: '+i0u:', long: 'ignore-environment=i null=0 unset=u', notSimulated: 'CSv', failureCode: 125 },
-  (call) => {
-    const argv = call.operands.slice(Number(call.operands[0] === '-'));
-    const variables = new Map(call.has('i') || argv.length < call.operands.length ? [] : call.context.env);
-    for (const name of call.values('u')) variables.delete(name);
-    while (argv[0]?.includes('=') === true) {
-      const [name = '', ...value] = (argv.shift() as string).split('=');
-      variables.set(name, value.join('='));
-    }
-    return argv.length === 0 ? printAll(call, variables) : call.run(argv, { env: variables });
-  },
-);
-
 export const printenv: Tool = defineTool({ short: '0', long: 'null=0', failureCode: 2 }, (call) => {
-  if (call.operands.length === 0) return printAll(call, call.context.env);
+  const end = call.has('0') ? '\0' : '\n';
+  if (call.operands.length === 0)
+    return call.outLines(
+      Array.from(call.context.env, ([name, value]) => `${name}=${value}`),
+      end,
+    );
   const values = call.operands.flatMap((name) => call.context.env.get(name) ?? []);
-  call.outLines(values, call.has('0') ? '\0' : '\n');
+  call.outLines(values, end);
   return Number(values.length < call.operands.length);
 });
 
@@ -50,6 +35,14 @@ export const envsubst: Tool = defineTool({ short: 'v', long: 'variables=v' }, (c
   call.out(call.read('-').replace(VARIABLE, substitute));
 });
 
+function rejectLoneQuote(token: string): void {
+  if (token !== "'" && token !== '"') return;
+  const kind = token === "'" ? 'single' : 'double';
+  throw new ToolError(
+    `unmatched ${kind} quote; by default quotes are special to xargs unless you use the -0 option`,
+  );
+}
+
 /** Splits input into lines of words, with quotes and backslashes. A blank at its end continues a line. */
 function wordsByLine(text: string, keepsBlanks: boolean): readonly (readonly string[])[] {
   const lines: string[][] = [[]];
@@ -57,10 +50,7 @@ function wordsByLine(text: string, keepsBlanks: boolean): readonly (readonly str
   for (const [token, single, double, escaped] of `${text}\n`.matchAll(
     /'([^'\n]*)'|"([^"\n]*)"|\\([^])|[^\s'"\\]+|[^]/g,
   )) {
-    if (token === "'" || token === '"')
-      throw new ToolError(
-        `unmatched ${token === "'" ? 'single' : 'double'} quote; by default quotes are special to xargs unless you use the -0 option`,
-      );
+    rejectLoneQuote(token);
     const isBlank = (token === ' ' || token === '\t') && !(keepsBlanks && word !== undefined);
     if (token !== '\n' && !isBlank) word = (word ?? '') + (single ?? double ?? escaped ?? token);
     else if (word !== undefined) {

@@ -1,13 +1,10 @@
-/** `seq`, `yes` and `expr`. */
+/** `seq` and `expr`. */
 import { describeLimit, LIMITS } from '../../../../base/limits.ts';
 import { CONVERSION, conversionOf, formatFloat } from '../../../../base/printf.ts';
 import type { Tool } from '../../tool.ts';
 import { compareText } from '../support/bytes.ts';
 import { checkDepth, checkLength, defineTool, type Invocation, ToolError } from '../support/invocation.ts';
 import { compilePosix, search } from '../support/patterns.ts';
-
-const SIGPIPE_EXIT_CODE = 141;
-const STOPPED = `stopped at ${describeLimit(LIMITS.seqLines, 'lines')}`;
 
 function numberFormatter(
   call: Invocation,
@@ -54,7 +51,7 @@ const printSequence = defineTool(
         (i === 0 ? '' : (call.value('s') ?? '\n')) + format(Number((first + i * step).toFixed(decimals)) + 0),
       );
     if (count > 0) call.out('\n');
-    if (count > LIMITS.seqLines) call.warn(STOPPED);
+    if (count > LIMITS.seqLines) call.warn(`stopped at ${describeLimit(LIMITS.seqLines, 'lines')}`);
   },
 );
 
@@ -66,14 +63,6 @@ export const seq: Tool = (context) => {
     at < 0 || args[at] === '--' ? context : { ...context, args: args.toSpliced(at, 0, '--') },
   );
 };
-
-/** The real tool ends when its reader does. This one prints a bounded amount, then ends as if that had happened. */
-export const yes: Tool = defineTool({}, (call) => {
-  const line = `${call.operands.length === 0 ? 'y' : call.operands.join(' ')}\n`;
-  call.out(line.repeat(Math.min(LIMITS.seqLines, Math.floor(LIMITS.shellTextInBytes / line.length))));
-  if (call.context.isStdoutTerminal) call.warn(STOPPED);
-  return SIGPIPE_EXIT_CODE;
-});
 
 /** From the weakest binding to the strongest. */
 const OPERATOR_LEVELS = [

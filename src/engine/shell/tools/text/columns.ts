@@ -139,9 +139,9 @@ export const comm: Tool = defineTool({ short: '123', notSimulated: 'z' }, (call)
   const isInOrder = isSorted(left) && isSorted(right);
   let hasUnpaired = false;
   while (left.length + right.length > 0) {
-    const [a, b] = [left.at(-1), right.at(-1)];
-    const order = a === undefined || b === undefined ? right.length - left.length : compareText(a, b);
-    const place = order === 0 ? '3' : order < 0 ? '1' : '2';
+    const [a = '', b = ''] = [left.at(-1), right.at(-1)];
+    const order = left.length * right.length === 0 ? right.length - left.length : compareText(a, b);
+    const place = '132'.charAt(Math.sign(order) + 1);
     hasUnpaired ||= order !== 0;
     if (order <= 0) left.pop();
     if (order >= 0) right.pop();

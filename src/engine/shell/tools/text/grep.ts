@@ -10,6 +10,7 @@ import { walk } from '../support/walk.ts';
 
 function compile(call: Invocation, typed: string): Pattern {
   const syntax = call.lastOf('EFGP') ?? call.context.name[0]?.toUpperCase();
+  call.spend(typed.length);
   let source = typed;
   if (syntax === 'F') source = escapePattern(typed);
   else if (syntax !== 'P') source = fromPosix(typed, { isExtended: syntax === 'E', tool: 'grep' });
@@ -46,11 +47,13 @@ class Search {
   hasMatched = false;
   private readonly call: Invocation;
   private readonly patterns: readonly Pattern[];
+  private readonly lineEnd: string;
   private hasPrinted = false;
 
   constructor(call: Invocation, patterns: readonly Pattern[]) {
     this.call = call;
     this.patterns = patterns;
+    this.lineEnd = call.has('z') ? '\0' : '\n';
   }
 
   file(typed: string, name: string, showsName: boolean): void {
@@ -58,7 +61,7 @@ class Search {
     const text = this.read(typed);
     if (text === undefined) return;
     const isBinary = call.isGnu && !call.has('a', 'z') && text.includes('\0');
-    const lines = isBinary && call.has('I') ? [] : call.lines(text, call.has('z') ? '\0' : '\n');
+    const lines = isBinary && call.has('I') ? [] : call.lines(text, this.lineEnd);
     const hits = this.hitsIn(lines);
     this.hasMatched ||= hits.length > 0;
     const listing = call.lastOf('lL');
@@ -114,7 +117,7 @@ class Search {
     const parts = call.has('o') ? foundIn(call, this.patterns, line) : [line];
     call.outLines(
       parts.map((part) => prefix + part),
-      call.has('z') ? '\0' : '\n',
+      this.lineEnd,
     );
   }
 }

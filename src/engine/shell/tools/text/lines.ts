@@ -66,6 +66,13 @@ export const rev: Tool = defineTool({ short: '' }, (call) => {
     call.out(text.replace(/[^\n]+/g, (line) => Array.from(line).reverse().join('')));
 });
 
+function numberingOf(call: Invocation): readonly [style: string, format: string] {
+  const [style, format] = [call.value('b') ?? 't', call.value('n') ?? 'rn'];
+  if (!['a', 't', 'n'].includes(style)) throw notSimulated(`numbering style '${style}'`);
+  if (!['ln', 'rn', 'rz'].includes(format)) throw new ToolError(`invalid line numbering format: '${format}'`);
+  return [style, format];
+}
+
 export const nl: Tool = defineTool(
   {
     short: 'b:n:s:w:v:i:',
@@ -73,10 +80,8 @@ export const nl: Tool = defineTool(
     notSimulated: 'dfhlp',
   },
   (call) => {
-    const [style = 't', format = 'rn', separator = '\t'] = ['b', 'n', 's'].map((name) => call.value(name));
-    if (!['a', 't', 'n'].includes(style)) throw notSimulated(`numbering style '${style}'`);
-    if (!['ln', 'rn', 'rz'].includes(format))
-      throw new ToolError(`invalid line numbering format: '${format}'`);
+    const [style, format] = numberingOf(call);
+    const separator = call.value('s') ?? '\t';
     const [width = 6, first = 1, step = 1] = ['w', 'v', 'i'].map((name) => call.count(name));
     checkLength(width);
     let number = first - step;

@@ -91,6 +91,13 @@ function separatorOf(call: Invocation): string | undefined {
   throw new ToolError(separator === '' ? 'empty tab' : `multi-character tab '${separator}'`);
 }
 
+/** `orderAt` compares a line with the one before it. */
+function checkOrder(call: Invocation, lines: readonly string[], orderAt: (i: number) => number): number {
+  const at = lines.findIndex((_, i) => orderAt(i) > (call.has('u') ? -1 : 0));
+  if (at >= 0 && call.has('c')) call.warn(`${call.operands[0] ?? '-'}:${at + 1}: disorder: ${lines[at]}`);
+  return Number(at >= 0);
+}
+
 export const sort: Tool = defineTool(
   {
     short: `k:t:o:suczC${ORDERINGS}`,
@@ -127,11 +134,7 @@ export const sort: Tool = defineTool(
     };
     const orderAt = (i: number) =>
       i === 0 ? -1 : compare(rows[i - 1] as (typeof rows)[number], rows[i] as (typeof rows)[number]);
-    if (call.has('c', 'C')) {
-      const at = rows.findIndex((_, i) => orderAt(i) > (call.has('u') ? -1 : 0));
-      if (at >= 0 && call.has('c')) call.warn(`${call.operands[0] ?? '-'}:${at + 1}: disorder: ${lines[at]}`);
-      return Number(at >= 0);
-    }
+    if (call.has('c', 'C')) return checkOrder(call, lines, orderAt);
     const sorted = rows.sort(compare).filter((_, i) => !call.has('u') || orderAt(i) !== 0);
     const output = call.value('o') ?? '/dev/stdout';
     return call.attempt(`open failed: ${output}`, () =>
@@ -140,11 +143,15 @@ export const sort: Tool = defineTool(
   },
 );
 
-function linesToShuffle(call: Invocation): string[] {
-  const range = call.value('i');
-  if (call.has('e')) return [...call.operands];
-  if (range === undefined) return call.lines(call.tryRead(call.expectOperands(0, 1)[0] ?? '-') ?? '');
-  return [];
+function linesToShuffle(call: Invocation): readonly string[] {
+  if (call.has('e', 'i')) return call.operands;
+  return call.lines(call.tryRead(call.expectOperands(0, 1)[0] ?? '-') ?? '');
+}
+
+function parseRange(typed: string): readonly [low: number, size: number] {
+  const [, low = Number.NaN, high = Number.NaN] = /^(\d{1,15})-(\d{1,15})$/.exec(typed)?.map(Number) ?? [];
+  if (!(high + 1 >= low)) throw new ToolError(`invalid input range: '${typed}'`);
+  return [low, high - low + 1];
 }
 
 export const shuf: Tool = defineTool(
@@ -152,10 +159,7 @@ export const shuf: Tool = defineTool(
   (call) => {
     const lines = linesToShuffle(call);
     const range = call.value('i');
-    const [, low = Number.NaN, high = Number.NaN] =
-      /^(\d{1,15})-(\d{1,15})$/.exec(range ?? '')?.map(Number) ?? [];
-    const size = range === undefined ? lines.length : high - low + 1;
-    if (!(size >= 0)) throw new ToolError(`invalid input range: '${range}'`);
+    const [low, size] = range === undefined ? [0, lines.length] : parseRange(range);
     const count = Math.min(
       call.count('n') ?? Number.POSITIVE_INFINITY,
       call.has('r') && size > 0 ? Number.POSITIVE_INFINITY : size,
