@@ -43,6 +43,8 @@ test.each([
     'password authentication failed for user "postgres"',
     2,
   ],
+  ['pg', 'PGPASSWORD=right psql -h pg -U postgres -tAc "select 1"', '1\n', 0],
+  ['cache', 'printf "auth right\\nping\\n" | redis-cli', 'OK\nPONG', 0],
   ['cache', 'redis-cli ping', 'NOAUTH Authentication required.', 0],
   ['cache', 'redis-cli -e -a wrong ping', 'AUTH failed: WRONGPASS', 1],
   ['cache', 'redis-cli -a right config get maxmemory', 'maxmemory\n2097152', 0],

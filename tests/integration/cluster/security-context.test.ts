@@ -43,6 +43,8 @@ const OBJECTS = [
     { ...WITH_VOLUMES, securityContext: { readOnlyRootFilesystem: true } },
     { volumes: VOLUMES },
   ),
+  pod('no-capabilities', { ...SLEEP, securityContext: { capabilities: { drop: ['ALL'] } } }),
+  pod('via-shell', { image: 'nginx:1.27', command: ['sh', '-c', 'echo hi && nginx -g "daemon off;"'] }),
   pod('pid-file', {
     image: 'nginx:1.27',
     startupProbe: { periodSeconds: 2, exec: { command: ['test', '-f', '/var/run/nginx.pid'] } },
@@ -91,6 +93,29 @@ describe('runAsNonRoot', () => {
   });
 });
 
+describe('users and capabilities', () => {
+  test.each([
+    ['exempt', 'uid=0(root) gid=0(root) groups=0(root),10(wheel)'],
+    ['user', 'uid=1000 gid=0(root) groups=0(root)'],
+    ['group', 'uid=1001 gid=3000 groups=2000,3000,4000'],
+    ['numeric-user', 'uid=101(nginx) gid=101(nginx) groups=101(nginx)'],
+  ])('id in %s', (name, ids) => {
+    expect(exec(name, 'id')).toBe(ids);
+  });
+
+  test.each([
+    ['chown 1 /etc/passwd', 'Operation not permitted'],
+    ['ping -c 1 127.0.0.1', 'permission denied (are you root?)'],
+  ])('%s needs a capability', (script, error) => {
+    expect(exec('no-capabilities', script)).toContain(error);
+    expect(exec('exempt', `${script} >/dev/null && echo done`)).toBe('done');
+  });
+
+  test('root cannot set the clock by default', () => {
+    expect(exec('exempt', 'date -s 12:00')).toContain('Operation not permitted');
+  });
+});
+
 describe('files', () => {
   test('a user other than root can write to an emptyDir, but not to the image or a hostPath', () => {
     expect(exec('user', 'touch /scratch/a /tmp/a && echo written in $HOME')).toBe('written in /');
@@ -103,6 +128,12 @@ describe('files', () => {
     expect(exec('group', 'cat /key/index.html')).toBe('private');
   });
 
+  test('fsGroup owns a volume and its new files', () => {
+    expect(exec('group', 'touch /scratch/a; stat -c "%A %u %g" /scratch /scratch/a')).toBe(
+      'drwxrwsrwx 0 2000\n-rw-r--r-- 1001 2000',
+    );
+  });
+
   test('a read-only root leaves volumes writable', () => {
     expect(exec('read-only', 'touch /tmp/a')).toContain('Read-only file system');
     expect(exec('read-only', 'touch /scratch/a && echo written')).toBe('written');
@@ -112,6 +143,14 @@ describe('files', () => {
 describe('servers', () => {
   test('a probe finds the pid file of nginx', () => {
     expect(cluster.type('kubectl get pod pid-file')).toMatch(/1\/1 +Running +0/);
+  });
+
+  test('nginx writes its pid file when a script starts it', () => {
+    expect(exec('via-shell', 'cat /run/nginx.pid')).toBe('1');
+  });
+
+  test('a reload of nginx says that it is not simulated', () => {
+    expect(exec('via-shell', 'nginx -s reload')).toContain('not simulated');
   });
 
   test.each(['hidden-page', 'private-page'])('nginx answers 403 in %s', (name) => {

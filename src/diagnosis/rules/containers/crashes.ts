@@ -119,8 +119,7 @@ function explainFailedStart(
     };
   }
   const startError = startErrorOf(container, exit) ?? '';
-  const denied = /exec: .*: permission denied/.exec(startError);
-  const permission = denied && explainPermission(container, denied);
+  const permission = explainPermission(container, /exec: .*: permission denied/.exec(startError));
   if (permission) return { rootCause: permission };
   const program =
     /exec: "([^"]+)"/.exec(startError)?.[1] ??

@@ -129,8 +129,11 @@ const FILE_ERROR =
 const LAST_LINES = 3;
 
 /** The cause of an exit whose last log lines, or whose start error, report a file or permission error. */
-export function explainPermission(container: ContainerCase, log: readonly string[]): RootCause | undefined {
-  const line = log.slice(-LAST_LINES).findLast((one) => FILE_ERROR.test(one));
+export function explainPermission(
+  container: ContainerCase,
+  log: readonly string[] | null,
+): RootCause | undefined {
+  const line = log?.slice(-LAST_LINES).findLast((one) => FILE_ERROR.test(one));
   if (line === undefined) return undefined;
   const paths = line.replace(/ in \S+:\d+$/, '').match(/(?<![\w/])\/[\w./-]*[\w-]/g);
   const path = paths?.at(-1) ?? '';

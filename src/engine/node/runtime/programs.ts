@@ -16,7 +16,7 @@ import { type Shell, withCommand } from '../../shell/shell.ts';
 import type { Dialect } from '../../shell/host.ts';
 
 /** runc's error for a program that cannot be started. */
-interface StartFailure {
+export interface StartFailure {
   readonly error: string;
 }
 

@@ -144,23 +144,23 @@ const PSQL_FLAGS = {
 function psqlOptions({ args, place: { env = {}, user: account } }: Run) {
   const flags = getopt(args, 'h:p:U:d:c:f:v:ltAqwWX', PSQL_FLAGS);
   const named = flagValue(flags, 'd') ?? flags.operands[0];
-  const given = Object.fromEntries(
-    Object.entries({
-      host: flagValue(flags, 'h') ?? env['PGHOST'],
-      port: flagValue(flags, 'p') ?? env['PGPORT'],
-      user: flagValue(flags, 'U') ?? flags.operands[1] ?? env['PGUSER'] ?? account?.name,
-      password: env['PGPASSWORD'],
-      database: named?.includes('://') ? undefined : (named ?? env['PGDATABASE']),
-    }),
+  const uri = parseUri(named);
+  const first = (...values: readonly (string | undefined)[]) => values.find(Boolean) ?? '';
+  const user = first(
+    uri.user,
+    flagValue(flags, 'U'),
+    flags.operands[1],
+    env['PGUSER'],
+    account?.name,
+    'root',
   );
-  const {
-    host = '',
-    port = '5432',
-    user = 'root',
-    password = '',
-    database = user,
-  } = { ...given, ...parseUri(named) };
-  return { flags, host, port: Number(port), login: { user, password, database } };
+  const database = first(named?.includes('://') ? uri.database : named, env['PGDATABASE'], user);
+  return {
+    flags,
+    host: first(uri.host, flagValue(flags, 'h'), env['PGHOST']),
+    port: Number(first(uri.port, flagValue(flags, 'p'), env['PGPORT'], '5432')),
+    login: { user, password: first(uri.password, env['PGPASSWORD']), database },
+  };
 }
 
 function psqlError(
@@ -227,8 +227,7 @@ const MONGO_FLAGS = {
   authenticationDatabase: 'a:',
 };
 
-export const mongosh: Client = function* mongosh({ args, place }) {
-  const flags = getopt(args, 'u:p:', MONGO_FLAGS);
+function mongoOptions(flags: Flags) {
   const {
     host = flagValue(flags, 'h') ?? '127.0.0.1',
     port = flagValue(flags, 'P') ?? '27017',
@@ -236,18 +235,20 @@ export const mongosh: Client = function* mongosh({ args, place }) {
     password = flagValue(flags, 'p') ?? '',
   } = parseUri(flags.operands[0]);
   const [name = '', ownPort = port] = host.split(':');
-  const { address, reply } = yield* logIn(place, 'mongo', name, Number(ownPort), {
-    user,
-    password,
-    database: '',
-  });
+  return { name, port: Number(ownPort), login: { user, password, database: '' } };
+}
+
+export const mongosh: Client = function* mongosh({ args, place }) {
+  const flags = getopt(args, 'u:p:', MONGO_FLAGS);
+  const { name, port, login } = mongoOptions(flags);
+  const { address, reply } = yield* logIn(place, 'mongo', name, port, login);
   if (reply === 'unknown host') return ended(1, '', `MongoNetworkError: getaddrinfo ENOTFOUND ${name}\n`);
   if (reply === 'closed') return ended(1, '', closedBy('MongoDB'));
   if (typeof reply === 'string')
     return ended(
       1,
       '',
-      `MongoNetworkError: connect ${reply === 'refused' ? 'ECONNREFUSED' : 'ETIMEDOUT'} ${address}:${ownPort}\n`,
+      `MongoNetworkError: connect ${reply === 'refused' ? 'ECONNREFUSED' : 'ETIMEDOUT'} ${address}:${port}\n`,
     );
   if (reply.outcome !== 'ok') return ended(1, '', 'MongoServerError: Authentication failed.\n');
   const script = flagValue(flags, 'e') ?? place.stdin;

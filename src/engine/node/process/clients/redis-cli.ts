@@ -1,5 +1,7 @@
 /** redis-cli with a command on its line, or several on its standard input; it prints answers as it does where no terminal reads them. Models src/redis-cli.c. */
 import { getopt } from '../../../../base/getopt.ts';
+import type { IoResult, Script } from '../../../os/clients/script.ts';
+import type { Endpoint } from '../../../wires/packet.ts';
 import { addressOfName } from '../../../os/clients/lookup.ts';
 import { type Client, ended, type Run } from '../../../os/clients/client.ts';
 
@@ -48,6 +50,28 @@ const COMMANDS_MAX = 200;
 const PASSWORD_WARNING =
   "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n";
 
+interface Replies {
+  readonly reply: string;
+  /** Why the server rejected the password. */
+  readonly rejection?: string;
+}
+
+/** Each command has a connection of its own, so the password is sent along with it. */
+function* send(
+  to: Endpoint,
+  [name = '', ...words]: readonly string[],
+  password: string | undefined,
+): Script<Replies | IoResult | undefined> {
+  const command = [name, ...words];
+  const body = password ? [['AUTH', password], command] : command;
+  const payload = { verb: name.toUpperCase(), label: words.join(' '), body };
+  const [heard] = yield [{ do: 'talk', protocol: 'tcp', to, payload }];
+  if (heard?.heard !== 'answer' || typeof heard.payload.body !== 'string') return heard;
+  if (!password) return { reply: heard.payload.body };
+  const [first = '', ...rest] = heard.payload.body.split('\r\n');
+  return { reply: rest.join('\r\n'), ...(first !== '+OK' && { rejection: first.slice(1) }) };
+}
+
 export const redisCli: Client = function* redisCli(run) {
   const line = readLine(run);
   const { host, port, commands, failsOnError } = line;
@@ -56,23 +80,16 @@ export const redisCli: Client = function* redisCli(run) {
   if (address === '') return refused(error);
   let { password, warning: err } = line;
   let out = '';
-  for (const [name = '', ...words] of commands) {
-    const verb = name.toUpperCase();
-    const login = password && verb !== 'AUTH' ? ['AUTH', password] : undefined;
-    const payload = {
-      verb,
-      label: words.join(' '),
-      body: login ? [login, [name, ...words]] : [name, ...words],
-    };
-    const [heard] = yield [{ do: 'talk', protocol: 'tcp', to: { address, port }, payload }];
-    if (heard?.heard === 'failed')
-      return refused(heard.why === 'ECONNREFUSED' ? 'Connection refused' : 'Connection timed out');
-    if (heard?.heard !== 'answer' || typeof heard.payload.body !== 'string')
-      return ended(1, out, 'Error: Server closed the connection\n');
-    const [first = '', ...rest] = heard.payload.body.split('\r\n');
-    const reply = login ? rest.join('\r\n') : heard.payload.body;
-    if (verb === 'AUTH' && first === '+OK') password = words.at(-1);
-    if (login && first !== '+OK') [err, password] = [`${err}AUTH failed: ${first.slice(1)}\n`, undefined];
+  const lost = (heard: IoResult | undefined) =>
+    heard?.heard === 'failed'
+      ? refused(heard.why === 'ECONNREFUSED' ? 'Connection refused' : 'Connection timed out')
+      : ended(1, out, 'Error: Server closed the connection\n');
+  for (const command of commands) {
+    const result = yield* send({ address, port }, command, password);
+    if (result === undefined || 'heard' in result) return lost(result);
+    const { reply, rejection } = result;
+    if (rejection !== undefined) [err, password] = [`${err}AUTH failed: ${rejection}\n`, undefined];
+    if (command[0]?.toUpperCase() === 'AUTH' && reply.startsWith('+')) password = command.at(-1);
     if (failsOnError && reply.startsWith('-')) return ended(1, out, err + formatRespReply(reply));
     out += formatRespReply(reply);
   }

@@ -1,5 +1,5 @@
 /** How nginx starts: the image's entrypoint, then src/core/ngx_cycle.c. */
-import type { FileSystem } from '../../../os/files/file-system.ts';
+import type { Credentials, FileSystem } from '../../../os/files/file-system.ts';
 import { orUndefined } from '../../../os/files/open.ts';
 import { absolute } from '../../../os/files/paths.ts';
 import { listen, stderr, stdout, type Step, valueOfFlag } from '../../../os/program-steps.ts';
@@ -129,8 +129,34 @@ function logPathsOf(
   };
 }
 
+function run(
+  launch: Launch,
+  configuration: NginxConfiguration,
+  checked: readonly Step[],
+  worker: Credentials | undefined,
+): Program {
+  const { servers, upstreams, isForeground } = configuration;
+  // Without "daemon off" nginx forks, and the container ends with its first process.
+  const isDaemon = !isForeground && !launch.argv.some((word) => /daemon\s+off/.test(word));
+  if (launch.isPid1 && isDaemon) return fails(checked, 0);
+  const ports = portsOf(configuration);
+  // The master process keeps the ports open although no worker is left to answer.
+  if (worker && !canSwitchUser(userOf(launch)))
+    return server([...checked, ...stderr(...NOTICES, ...WORKERS_DIE), ...ports.map((port) => listen(port))]);
+  const sites = ports.map((port) =>
+    listen(port, { kind: 'nginx', servers: servers.filter((one) => one.port === port), upstreams }),
+  );
+  return {
+    ...server([...checked, ...stderr(...NOTICES), ...sites], ends(0, 90_000, ...SHUTDOWN)),
+    isGraceful: true,
+    ...(isDaemon && { isDaemon }),
+    ...(worker && { worker }),
+    ...logPathsOf(fileSystemOf(launch), configuration),
+  };
+}
+
 function serve(launch: Launch, configuration: NginxConfiguration, before: readonly Step[]): Program {
-  const { servers, upstreams, user: named, isForeground } = configuration;
+  const { user: named } = configuration;
   const master = userOf(launch);
   const worker = master.uid === 0 ? accountNamed(launch, named?.name ?? 'nginx') : undefined;
   if (master.uid === 0 && named && !worker && launch.image)
@@ -146,23 +172,7 @@ function serve(launch: Launch, configuration: NginxConfiguration, before: readon
   ];
   const failure = launch.image && firstFailure(launch, requirementsOf(configuration, worker?.uid));
   if (failure) return fails([...checked, ...stderr(...startupLines('emerg', failure))]);
-  // Without "daemon off" nginx forks, and the container ends with its first process.
-  const isDaemon = !isForeground && !launch.argv.some((word) => /daemon\s+off/.test(word));
-  if (launch.isPid1 && isDaemon) return fails(checked, 0);
-  const ports = portsOf(configuration);
-  // The master process keeps the ports open although no worker is left to answer.
-  if (worker && !canSwitchUser(master))
-    return server([...checked, ...stderr(...NOTICES, ...WORKERS_DIE), ...ports.map((port) => listen(port))]);
-  const sites = ports.map((port) =>
-    listen(port, { kind: 'nginx', servers: servers.filter((one) => one.port === port), upstreams }),
-  );
-  return {
-    ...server([...checked, ...stderr(...NOTICES), ...sites], ends(0, 90_000, ...SHUTDOWN)),
-    isGraceful: true,
-    ...(isDaemon && { isDaemon }),
-    ...(worker && { worker }),
-    ...logPathsOf(fileSystemOf(launch), configuration),
-  };
+  return run(launch, configuration, checked, worker);
 }
 
 function versionOf({ version = [] }: Launch): string {

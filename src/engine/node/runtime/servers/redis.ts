@@ -1,6 +1,6 @@
 /** How Redis starts. Of its settings, only `port` and `requirepass` take effect. */
 import { absolute } from '../../../os/files/paths.ts';
-import { listen, stderr, stdout, valueOfFlag } from '../../../os/program-steps.ts';
+import { listen, stderr, stdout, type Step, valueOfFlag } from '../../../os/program-steps.ts';
 import { ends, fails, server } from '../program.ts';
 import { prepareDirectories } from './entrypoint.ts';
 import { canSwitchUser, fileSystemOf, readIfThere, type Server, userOf } from './launch.ts';
@@ -14,22 +14,10 @@ const inBytes = (value: string) =>
     String(Number(count) * (isBinary ? 1024 : 1000) ** ('kmg'.indexOf(unit.toLowerCase()) + 1)),
   );
 
-export const redis: Server = (launch) => {
-  const { argv, cwd, version = [8] } = launch;
-  // Since version 8, the entrypoint stays root if it lacks the capabilities to switch users.
-  const staysRoot = (version[0] ?? 0) >= 8 && !canSwitchUser(userOf(launch));
-  const user = staysRoot ? userOf(launch) : prepareDirectories(launch, 'redis', cwd === '/' ? [] : [cwd]);
-  if (typeof user === 'string') return fails(stderr(user));
-  const path = argv[1] === undefined || argv[1].startsWith('-') ? undefined : absolute(argv[1], cwd);
-  const files = fileSystemOf(launch, user);
-  const text = path === undefined ? '' : readIfThere(files, path);
-  if (text === undefined && launch.image !== undefined) {
-    const reason = files.stat(path ?? '') === undefined ? 'No such file or directory' : 'Permission denied';
-    return fails(stdout(`1:C # Fatal error, can't open config file '${path}': ${reason}`));
-  }
+function listenerOf(argv: readonly string[], configuration: string): Step {
   // A flag and its value may come as one argument: "--requirepass secret".
   const lines = [
-    ...(text ?? '').split('\n'),
+    ...configuration.split('\n'),
     ...argv.flatMap((word) => (/^--\S+ /.test(word) ? [word.slice(2)] : [])),
   ];
   const setting = (name: string) =>
@@ -50,6 +38,22 @@ export const redis: Server = (launch) => {
     ...(password && { password }),
     ...(settings.length > 0 && { settings: Object.fromEntries(settings) }),
   } as const;
+  return listen(Number(setting('port')) || 6379, site);
+}
+
+export const redis: Server = (launch) => {
+  const { argv, cwd, version = [8] } = launch;
+  // Since version 8, the entrypoint stays root if it lacks the capabilities to switch users.
+  const staysRoot = (version[0] ?? 0) >= 8 && !canSwitchUser(userOf(launch));
+  const user = staysRoot ? userOf(launch) : prepareDirectories(launch, 'redis', cwd === '/' ? [] : [cwd]);
+  if (typeof user === 'string') return fails(stderr(user));
+  const path = argv[1] === undefined || argv[1].startsWith('-') ? undefined : absolute(argv[1], cwd);
+  const files = fileSystemOf(launch, user);
+  const text = path === undefined ? '' : readIfThere(files, path);
+  if (text === undefined && launch.image !== undefined) {
+    const reason = files.stat(path ?? '') === undefined ? 'No such file or directory' : 'Permission denied';
+    return fails(stdout(`1:C # Fatal error, can't open config file '${path}': ${reason}`));
+  }
   return server(
     [
       ...stdout(
@@ -57,7 +61,7 @@ export const redis: Server = (launch) => {
         '1:M * Server initialized',
         '1:M * Ready to accept connections tcp',
       ),
-      listen(Number(setting('port')) || 6379, site),
+      listenerOf(argv, text ?? ''),
     ],
     ends(0, 30_000, '1:signal-handler Received SIGTERM scheduling shutdown...'),
   );

@@ -96,8 +96,10 @@ export function containerHostOf(
     const own = CONTAINER_TOOLS[name];
     if (own) return instant((tool) => own(tool, viewOf(state, record, context, signals)));
     if (name === 'nginx' && args.includes('-s'))
-      return instant(() => {
+      return instant((tool) => {
         if (args.includes('stop') || args.includes('quit')) signals.push('TERM');
+        if (args.includes('reload'))
+          tool.notice('nginx -s reload is not simulated; restart the Pod to load a new configuration');
         return 0;
       });
     if (isSystemProgram(name) && name !== 'httpd' && name !== 'perl') return instant(assumeSuccess);

@@ -3,20 +3,30 @@ import { type ImageReference, parseImageReference } from '../../../../kube/notat
 import { EMPTY_CATALOGUE } from '../../../os/catalogue.ts';
 import type { FileTree } from '../../../os/files/tree.ts';
 import type { CriContainerSpec } from '../../../wires/cri.ts';
+import type { Site } from '../../../wires/program.ts';
 import { fixedFilesOf } from '../container-files.ts';
 import type { Files } from '../files.ts';
 import { catalogued } from '../images.ts';
 import { versionOf } from '../known-images/tags.ts';
-import { programOf } from '../programs.ts';
+import type { Program } from '../program.ts';
+import { programOf, type StartFailure } from '../programs.ts';
 import { firstUnprivilegedPortOf, withImageDefaults } from '../security.ts';
 
-/** Starts a container's program without a runtime. `outcome` is its log, then how it ends or what it listens on. */
+interface Started {
+  readonly program: Program | StartFailure;
+  readonly files: Files;
+  readonly site: Site | undefined;
+  /** Its log, then how it ends or what it listens on. */
+  readonly outcome: string;
+}
+
+/** Starts a container's program without a runtime. */
 export function startProgram(
   imageName: string,
   fields: Partial<CriContainerSpec> = {},
   disk: FileTree = SortedMap.empty(),
   catalogue = EMPTY_CATALOGUE,
-) {
+): Started {
   const reference = parseImageReference(imageName) as ImageReference;
   const image = catalogued(catalogue, reference);
   const spec = withImageDefaults(
