@@ -1,5 +1,6 @@
 import type { Action, JournalEntry } from '../protocol/action.ts';
 import { clickText } from '../protocol/addons/dashboard.ts';
+import { editorRequestText } from '../protocol/terminal.ts';
 import { type Translate, useText } from '../ui/kit/i18n.ts';
 import { describeFault } from '../ui/narration/fault-labels.ts';
 import { usePartNames } from '../ui/session/use-part-names.ts';
@@ -9,6 +10,8 @@ function labelOf(action: Action, t: Translate, nameOf: (part: string) => string)
   switch (action.kind) {
     case 'kubectl':
       return action.line;
+    case 'editor':
+      return editorRequestText(action);
     case 'http':
       return `${action.request.method} ${action.request.uri}`;
     case 'interrupt':

@@ -3,7 +3,7 @@ import type { Session } from '../ui/session/session.ts';
 import type { SharedMoment } from '../ui/storage/shared-moment.ts';
 import { whenReady } from '../ui/session/when-ready.ts';
 
-/** A file that is dropped anywhere on the page is opened: a lesson, or a moment. The manifest editor takes its own. */
+/** A dropped lesson or moment is opened, and other files go to the home directory. Editors take their own. */
 export function listenForDroppedFiles(session: Session): void {
   window.addEventListener('dragover', (event) => {
     if (event.dataTransfer?.types.includes('Files') === true) event.preventDefault();
@@ -16,7 +16,11 @@ export function listenForDroppedFiles(session: Session): void {
       if (file === undefined || (isInEditor && !file.name.endsWith('.lesson'))) return;
       event.preventDefault();
       event.stopPropagation();
-      void import('../ui/panels/share/open-file.ts').then(({ openFile }) => openFile(session, file));
+      // The items can be read only during the event.
+      const items = [...(event.dataTransfer?.items ?? [])].flatMap(
+        (item) => item.webkitGetAsEntry() ?? item.getAsFile() ?? [],
+      );
+      void import('./open-dropped.ts').then(({ openDropped }) => openDropped(session, items, file));
     },
     { capture: true },
   );

@@ -22,6 +22,7 @@ export const LIMITS = {
   toolNesting: 1000,
   logBurstInBytes: 2 ** 18,
   terminalNesting: 20,
+  terminalPrograms: 100,
   jsonPathResults: 1_000_000,
   proxyHops: 8,
   dnsQueriesInFlight: 2000,

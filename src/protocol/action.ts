@@ -1,6 +1,7 @@
 import type { DashboardClick } from './addons/dashboard.ts';
 import type { Fault } from './fault.ts';
 import type { ExternalRequest } from './external-client.ts';
+import type { EditorRequest } from './terminal.ts';
 
 /** Requests from people outside the cluster, to one address. */
 export interface Traffic {
@@ -32,13 +33,17 @@ export interface NameNotes {
 export type Action = PlainAction & NameNotes;
 
 type PlainAction =
-  /** A line typed (or composed by a button) for kubectl. `files` are what `-f` may name; `stdin` answers `-f -`. */
+  /** A line for a terminal's shell. kubectl reads `files` before those on the disk. */
   | {
       readonly kind: 'kubectl';
       readonly session: string;
       readonly line: string;
       readonly files?: Readonly<Record<string, string>>;
+      /** The line was typed on the page, so `vi` can wait for `editor` actions. */
+      readonly hasEditor?: true;
     }
+  /** Saves the file that a terminal's editor has open, or closes it. */
+  | ({ readonly kind: 'editor'; readonly session: string } & EditorRequest)
   /** Ctrl-C in a terminal session. */
   | { readonly kind: 'interrupt'; readonly session: string }
   /** A client outside the world asks kube-apiserver; it gives up what it asked, or a stream that it reads. */

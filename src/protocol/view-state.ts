@@ -6,6 +6,7 @@ import type { DashboardPage } from './addons/dashboard.ts';
 import type { CorednsDetail } from './addons/dns.ts';
 import type { IngressDetail } from './addons/ingress.ts';
 import type { EventId, PartId, PartKind } from './ids.ts';
+import type { FileListing, OpenFile } from './terminal.ts';
 import type { Text } from './text.ts';
 import type { DeniedRequest, PodRequest } from './request-outcome.ts';
 
@@ -80,15 +81,25 @@ export type ViewStateDetail =
   | LogAgentDetail
   | LogstashDetail;
 
+export interface TerminalSession {
+  readonly id: string;
+  readonly line: string;
+  /** The request it waits for (`POST /api/v1/namespaces/default/pods`), or empty. */
+  readonly waitsFor: string;
+  readonly running: boolean;
+  /** The machine that it is logged in to, or empty. */
+  readonly machine?: string;
+  readonly cwd?: string;
+  /** The user's aliases and functions. */
+  readonly commands?: readonly string[];
+  readonly editor?: OpenFile;
+}
+
 export interface KubectlDetail {
   readonly kind: 'kubectl';
-  readonly sessions: readonly {
-    readonly id: string;
-    readonly line: string;
-    /** The request it waits for (`POST /api/v1/namespaces/default/pods`), or empty. */
-    readonly waitsFor: string;
-    readonly running: boolean;
-  }[];
+  readonly sessions: readonly TerminalSession[];
+  /** By machine. The terminal's own has the empty name. */
+  readonly files?: Readonly<Record<string, FileListing>>;
   /** Its current context, in a world with several clusters. */
   readonly context?: string;
 }

@@ -24,7 +24,7 @@ test('lines of teaching material work in the terminal', { tag: '@full' }, async 
   expect(await runInTerminal(page, 'kubectl rollout undo deployment shop')).toBe(
     'deployment.apps/shop rolled back',
   );
-  expect(await runInTerminal(page, 'kubectl get pods > pods.txt')).toContain('not simulated');
+  expect(await runInTerminal(page, 'kubectl get pods > pods.txt; grep -c NAME pods.txt')).toBe('1');
   expect(await runInTerminal(page, 'kubectl debug web')).toContain('not simulated yet');
   await expect(page.getByRole('button', { name: /^Nearest lesson: / })).toBeVisible();
 });

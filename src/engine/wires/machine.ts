@@ -2,8 +2,12 @@
 
 import type { PartId } from '../../protocol/ids.ts';
 
-/** Files that somebody wrote on a machine's disk since the world began, by path; null = it was removed. */
-export type WrittenFiles = Readonly<Record<string, string | null>>;
+/** The programs that run as parts on a machine. */
+export const MACHINE_PROGRAMS: readonly string[] =
+  'crictl ctr docker etcdctl etcdutl iptables iptables-save ipvsadm journalctl nft ps systemctl'.split(' ');
+
+/** Contents by absolute path. */
+export type MachineFiles = Readonly<Record<string, string>>;
 
 export interface MachineProgramConfig {
   /** The part that it was begun from, which keeps it. */
@@ -14,7 +18,8 @@ export interface MachineProgramConfig {
   readonly stdin: string | null;
   readonly cwd: string;
   readonly variables: Readonly<Record<string, string>>;
-  readonly written: WrittenFiles;
+  /** The files that its arguments name. */
+  readonly files: MachineFiles;
 }
 
 export interface MachineOutput {
@@ -25,7 +30,7 @@ export interface MachineOutput {
 /** What it leaves for the terminal: what it printed last, and the files that it wrote. */
 export interface MachineProgramResult {
   readonly output: readonly MachineOutput[];
-  readonly written: WrittenFiles;
+  readonly written: MachineFiles;
 }
 
 /** Begins the names of timers of the terminal that such a program rings when it prints something and goes on; data: JSON of `MachinePrinted`. */

@@ -71,8 +71,7 @@ const LAZY_MODULES: readonly LazyModule[] = [
     needIn: onlyWhere(({ isKubeadm }) => isKubeadm === true),
   },
   // Commands, manifest parsing and the API's schemas.
-  { load: () => import('../cli/kubectl/shell/shell.ts'), needIn: onDemand },
-  { load: () => import('../cli/kubectl/follow.ts'), needIn: onDemand },
+  { load: () => import('../cli/kubectl/terminal/terminal.ts'), needIn: onDemand },
   { load: () => import('../cli/machine-shell/machine-shell.ts'), needIn: onDemand },
   { load: () => import('./machines/machines.ts'), needIn: onDemand },
   { load: () => import('../control-plane/apiserver/openapi.ts'), needIn: onDemand },

@@ -258,13 +258,18 @@ const clusterInfoOf = (topology: Topology): ClusterInfo => ({
   routeFromOutside: externalRoutesOf(topology),
 });
 
+/** `parts` are the initial parts, which a machine that joins later is not among. */
+function machineIn(topology: Topology, parts: readonly Part[], name: string): ReturnType<typeof machineOf> {
+  const isInitial = parts.some((part) => part.machine === name);
+  return machineOf(name, topology, isInitial ? parts : (joiningMachineOf(topology)?.(name)?.parts ?? []));
+}
+
 /** Factories for the parts that start while a world runs, by kind. `parts` are the initial parts. */
 export function dynamicComponentsOf(
   topology: Topology,
   parts: readonly Part[],
 ): SimulatorConfig['dynamicComponents'] {
   const cluster = clusterInfoOf(topology);
-  const isFirst = (machine: string) => parts.some((part) => part.machine === machine);
   const makers = {
     ...Object.fromEntries(
       ADD_ON_PROGRAMS.flatMap(({ part }) => part ?? []).map(({ kind, create }) => [
@@ -274,9 +279,7 @@ export function dynamicComponentsOf(
     ),
     process: createProcess,
     'machine-program': (dynamicComponent: DynamicComponent) =>
-      createMachineProgram(dynamicComponent, (name) =>
-        machineOf(name, topology, isFirst(name) ? parts : (joiningMachineOf(topology)?.(name)?.parts ?? [])),
-      ),
+      createMachineProgram(dynamicComponent, (name) => machineIn(topology, parts, name)),
   };
   return makers as unknown as SimulatorConfig['dynamicComponents'];
 }
@@ -354,6 +357,7 @@ export function partsOf(topology: Topology, bootstrap: readonly BootstrapEntry[]
             apiserver,
             filesOnTheWeb: remoteManifestFiles,
             machineAt: (host) => machineAt(host, topology),
+            machineOf: (name) => machineIn(topology, parts as readonly Part[], name),
             ...(browser === undefined ? {} : { browser: browser.id }),
           }),
         ]

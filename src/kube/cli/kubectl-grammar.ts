@@ -382,6 +382,7 @@ export const COMMANDS: readonly CommandSpec[] = [
     ],
   },
   { name: 'exec', args: 'pod', flags: [flag('container', 'required', { short: 'c' }), ...attaching] },
+  { name: 'cp', args: 'pod', flags: [flag('container', 'required', { short: 'c' }), yes('no-preserve')] },
   {
     name: 'port-forward',
     args: 'pod',

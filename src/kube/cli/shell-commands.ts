@@ -1,32 +1,34 @@
-/** Programs besides kubectl that the simulated shell knows: text filters, and what belongs to the shell itself. */
-export const SHELL_COMMANDS: readonly string[] = [
-  'alias',
-  'awk',
-  'base64',
-  'cat',
-  'cut',
-  'echo',
-  'export',
-  'false',
-  'grep',
-  'head',
-  'sed',
-  'sleep',
-  'sort',
-  'ssh',
-  'tail',
-  'tr',
-  'true',
-  'unalias',
-  'uniq',
-  'unset',
-  'watch',
-  'wc',
-  'xargs',
-];
+/** Tells kubectl's commands from the shell's, for a terminal in which the word `kubectl` may be omitted. */
+import { ALIASES, COMMANDS } from './kubectl-grammar.ts';
 
-/** Whether a line begins with something other than the words of a kubectl command: a program, `NAME=value`, or an expansion. */
-export function isShellLine(line: string): boolean {
-  const [first = ''] = line.trim().split(/\s+/, 1);
-  return SHELL_COMMANDS.includes(first) || /^[A-Za-z_]\w*=/.test(first) || first.startsWith('$');
+/** The everyday commands, which Tab completes. The shell has more. */
+export const SHELL_COMMANDS: readonly string[] =
+  `alias awk base64 basename bash cat cd chmod column cp crictl ctr cut date
+  diff dirname docker echo env etcdctl etcdutl exit export false find grep head hostname iptables iptables-save ipvsadm
+  journalctl jq kubectl ls mkdir mv nano nft printf ps pwd rm sed seq sleep sort source ssh sudo systemctl tail tar tee
+  timeout touch tr true unalias uniq unset vi vim watch wc which xargs`.split(/\s+/);
+
+const OTHER_KUBECTL_COMMANDS = 'alpha completion help kuberc options plugin proxy'.split(' ');
+
+export function isKubectlCommand(word: string): boolean {
+  const names = [...COMMANDS.map(({ name }) => name), ...Object.keys(ALIASES), ...OTHER_KUBECTL_COMMANDS];
+  return names.some((name) => name.split(' ', 1)[0] === word);
+}
+
+/** The shell has these commands too. They are kubectl's only in the forms that match. */
+const SHARED_NAMES: ReadonlyMap<string, RegExp> = new Map([
+  ['cp', /\s[^\s-][^\s:]*:/],
+  ['diff', /\s(?:-[fk]|--filename|--kustomize)\b/],
+  ['set', /^set\s+[a-z]/],
+  ['wait', /^wait\s+(?:--|[a-z]|-[lfA])/],
+]);
+
+/** Whether a line is a kubectl command without the word `kubectl`, such as `get pods` or `-n shop get pods`. */
+export function omitsKubectl(line: string): boolean {
+  const text = line.trimStart();
+  const [first = ''] = text.split(/[\s|;&]/, 1);
+  if (first.startsWith('-')) return true;
+  return (
+    isKubectlCommand(first) && !/^\S+\s*\(\)/.test(text) && (SHARED_NAMES.get(first)?.test(text) ?? true)
+  );
 }

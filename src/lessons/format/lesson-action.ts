@@ -75,7 +75,8 @@ export function isAlreadyHealed(trace: LessonTrace, us: number, act: LessonActio
 
 const READ_ONLY_COMMAND =
   /^(get|describe|logs|top|events|explain|diff|wait|help|api-|version|cluster-info|config |auth (can-i|whoami)|rollout (status|history))/;
-const CHANGES_NOTHING = /^(echo|sleep|alias|export|exit)\b|\s(--help|-h|--dry-run(=client|=server)?)(\s|$)/;
+const CHANGES_NOTHING =
+  /^(echo|sleep|alias|export|exit|cat|cd|grep|ls|mkdir|nano|pwd|upload|vim?)\b|^:(q|wq? ~)|\s(--help|-h|--dry-run(=client|=server)?)(\s|$)/;
 
 /** Whether no command in a line can change the cluster. */
 function isReadOnly(line: string): boolean {

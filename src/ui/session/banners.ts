@@ -6,7 +6,7 @@ import type { StorageNotice } from '../storage/journal.ts';
 import type { UpdateOf } from './engine-port.ts';
 import type { Banner, SessionStore } from './state.ts';
 
-const AUTO_DISMISS_BANNERS = new Set(['branch', 'search', 'pause', 'world']);
+const AUTO_DISMISS_BANNERS = new Set(['branch', 'search', 'pause', 'world', 'uploaded']);
 const AUTO_DISMISS_IN_MS = 8_000;
 
 /** Replaces any banner with the same id. */

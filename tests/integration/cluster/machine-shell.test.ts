@@ -32,7 +32,7 @@ describe('a terminal on a machine', () => {
     expect(type('crictl inspect $(crictl ps -q --name etcd) | grep state')).toContain('CONTAINER_RUNNING');
     type('cd /etc/kubernetes/manifests');
     expect(signs().at(-1)).toBe('root@cp-1:/etc/kubernetes/manifests# ');
-    expect(type('ls')).toBe(
+    expect(type('ls -1')).toBe(
       ['etcd.yaml', 'kube-apiserver.yaml', 'kube-controller-manager.yaml', 'kube-scheduler.yaml'].join('\n'),
     );
     expect(type('kubectl get nodes --no-headers | wc -l')).toBe('6');
@@ -42,12 +42,12 @@ describe('a terminal on a machine', () => {
 
   test('says what is wrong in the words of the real programs', () => {
     expect(type('ssh nowhere ls')).toBe('ssh: Could not resolve hostname nowhere: Name or service not known');
-    expect(type('ssh node-1 frobnicate')).toBe('bash: frobnicate: command not found');
+    expect(type('ssh node-1 frobnicate')).toBe('bash: line 1: frobnicate: command not found');
     expect(type('ssh node-1 cat /nothing')).toBe('cat: /nothing: No such file or directory');
     expect(type('ssh node-1 crictl stop abc')).toBe(
       'FATA[0000] stopping the container "abc": rpc error: code = NotFound desc = an error occurred when try to find container "abc": not found',
     );
-    expect(type("ssh node-1 crictl ps --name '('")).toBe('FATA[0000] invalid regular expression "("');
+    expect(type(`ssh node-1 "crictl ps --name '('"`)).toBe('FATA[0000] invalid regular expression "("');
   });
 
   test('a stopped containerd refuses, a machine without power does not answer', () => {

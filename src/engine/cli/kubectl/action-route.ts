@@ -1,5 +1,6 @@
 /** Routes terminal input and requests from external API clients to the kubectl part. */
 import type { ExternalRequest } from '../../../protocol/external-client.ts';
+import { editorRequestText } from '../../../protocol/terminal.ts';
 import type { ActionRoute, ActionRouter } from '../../sim/simulator-core.ts';
 
 /** A real kubectl sends headers that name its command and identify one invocation. */
@@ -16,6 +17,8 @@ export const routeKubectlAction: ActionRouter = (action) => {
   switch (action.kind) {
     case 'kubectl':
       return { part, params: { line: action.line } };
+    case 'editor':
+      return { part, params: { line: editorRequestText(action), editor: action.session } };
     case 'http':
       return { part, params: describeRequest(action.request) };
     case 'interrupt':

@@ -20,7 +20,8 @@ import {
 } from '../../wires/http.ts';
 import { describeForwarded, type ForwardedReply } from '../../wires/port-forward.ts';
 import { externalSubject } from './external-subject.ts';
-import type { KubectlConfig, KubectlState, ExternalCall } from './types.ts';
+import type { KubectlState } from './state.ts';
+import type { KubectlConfig, ExternalCall } from './types.ts';
 
 function withCall(state: KubectlState, id: number, call: ExternalCall | undefined): KubectlState {
   const outside = new Map(state.outside);

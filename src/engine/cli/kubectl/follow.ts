@@ -73,11 +73,7 @@ function rolloutStep(follow: Extract<Follow, { kind: 'rollout' }>, event: HttpSt
   if (event.type === 'BOOKMARK' || event.type === 'DELETED') return { follow, stdout: '', done: false };
   const object = event.object as KubeObject;
   const { text, done, failed } = rolloutStatus(object);
-  const told = failed ? '' : text;
-  const step = { done: done || follow.once, object };
-  return follow.kept === undefined
-    ? { ...step, follow, stdout: told }
-    : { ...step, follow: { ...follow, kept: `${follow.kept}${told === '' ? '' : `${told}\n`}` }, stdout: '' };
+  return { follow, stdout: failed ? '' : text, done: done || follow.once, object };
 }
 
 function conditionStep(follow: Extract<Follow, { kind: 'condition' }>, event: HttpStreamEvent): FollowStep {

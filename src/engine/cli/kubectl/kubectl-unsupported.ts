@@ -8,7 +8,6 @@ import { lookupTable } from '../../../base/lookup.ts';
 export const UNSUPPORTED_COMMANDS: Readonly<Record<string, string>> = lookupTable({
   alpha: '',
   completion: '',
-  cp: 'kubectl exec POD -- cat FILE',
   kuberc: 'kubectl config view',
   options: 'kubectl help',
   plugin: '',
@@ -32,6 +31,7 @@ const FLAGS_NOT_YET: Readonly<Record<string, string>> = lookupTable({
   'config set-credentials':
     'auth-provider auth-provider-arg exec-api-version exec-arg exec-command exec-env exec-interactive-mode exec-provide-cluster-info',
   'config view': 'merge show-managed-fields',
+  cp: 'retries',
   create: 'edit raw windows-line-endings',
   'create configmap': 'append-hash',
   'create secret generic': 'append-hash',

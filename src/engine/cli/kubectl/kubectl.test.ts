@@ -171,7 +171,7 @@ describe('kubectl against a real API server', () => {
     expect(c.type("kubectl get deploy -l 'a in'").err).toBe(
       `Error from server (BadRequest): Unable to find "apps/v1, Resource=deployments" that match label selector "a in", field selector "": unable to parse requirement: found '' expected: '('`,
     );
-    expect(c.type('ls').code).toBe('127');
+    expect(c.type('frobnicate').code).toBe('127');
   });
 
   it("refuses a manifest in the server's words", () => {

@@ -118,7 +118,7 @@ describe('what kubectl sees in a file before it asks anyone', () => {
       'apply -f https://example.com/a.yaml',
       'cannot be fetched: the simulated kubectl knows only manifests of add-ons',
     ],
-    ['apply -f .', 'there is no folder . here'],
+    ['apply -f .', 'error reading [.]: recognized file extensions are'],
     ['apply -k .', "unable to find one of 'kustomization.yaml'"],
     ['apply -f -', 'there is no standard input to read'],
     ['apply -f nope.yaml', 'error: the path "nope.yaml" does not exist'],

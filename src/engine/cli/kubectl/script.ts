@@ -3,7 +3,7 @@ import { staleGroupVersions } from '../../../kube/api/discovery.ts';
 import type { Resource } from '../../../kube/kinds/kinds.ts';
 import { customResourcesFrom, NO_CUSTOM_RESOURCES } from './served-kinds.ts';
 import type { Problem } from './status-text.ts';
-import type { Answer, CommandRequest, Follow, Script, Shell, Step } from './types.ts';
+import type { Answer, CommandRequest, FileWrite, Follow, Script, Shell, Step } from './types.ts';
 
 export const TABLE =
   'application/json;as=Table;v=v1;g=meta.k8s.io,application/json;as=Table;v=v1beta1;g=meta.k8s.io,application/json';
@@ -40,6 +40,16 @@ export function* sleep(inUs: number): Step<number> {
 /** Prints lines; a line break at the end is understood. */
 export function* print(text: string, stream: 'stdout' | 'stderr' = 'stdout'): Step<void> {
   if (text !== '') yield { do: 'print', stream, text: text.endsWith('\n') ? text.slice(0, -1) : text };
+}
+
+/** Prints text as it is, without adding a newline. */
+export function* printExact(text: string, stream: 'stdout' | 'stderr' = 'stdout'): Step<void> {
+  if (text !== '') yield { do: 'print', stream, text, isExact: true };
+}
+
+/** Returns the first error, or nothing after a success. */
+export function* writeLocalFiles(files: readonly FileWrite[]): Step<string> {
+  return ((yield { do: 'write', files }) as Extract<Answer, { kind: 'written' }>).error;
 }
 
 /** An error that ends the command. */

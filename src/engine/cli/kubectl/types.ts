@@ -2,14 +2,20 @@ import type { Resource } from '../../../kube/kinds/kinds.ts';
 import type { Table } from '../../../kube/printers/table.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { EventId, PartId } from '../../../protocol/ids.ts';
+import type { EditorRequest, OpenFile } from '../../../protocol/terminal.ts';
+import type { FileTree, ImageFiles } from '../../os/files/tree.ts';
 import type { HttpRequest, HttpResponse } from '../../wires/http.ts';
-import type { MachineOutput, MachineProgramConfig, WrittenFiles } from '../../wires/machine.ts';
 
 export interface KubectlConfig {
   readonly id: PartId;
   readonly apiserver: PartId;
   /** The machine of a name or an address that ssh is given; absent where there is none to log in to. */
   readonly machineAt?: (host: string) => string | undefined;
+  /** The files that a machine starts with, and its systemd services by unit name. */
+  readonly machineOf?: (name: string) => {
+    readonly files: () => Readonly<Record<string, string>>;
+    readonly services: Readonly<Record<string, PartId>>;
+  };
   /** Who the kubeconfig says it is; default kubernetes-admin. */
   readonly user?: string;
   /** Files that a line names by their addresses on the web. */
@@ -53,21 +59,19 @@ export interface CommandRequest {
  */
 export type NoAnswer = 'refused' | 'broken' | 'lost' | 'unreachable' | 'mute' | 'cut-short';
 
-/** What came of a request; with what a stream has told, where that is kept for a program behind it. */
-export type Answer = { readonly told?: string; readonly server?: string } & (
+/** The result of a step that a command waits for. */
+export type Answer = { readonly server?: string } & (
   | { readonly kind: 'http'; readonly atUs: number; readonly response: HttpResponse }
   | { readonly kind: NoAnswer | 'ended'; readonly atUs: number }
   /** A stream that a follow brought to its end; with its last object, where the command wants it. */
   | { readonly kind: 'followed'; readonly atUs: number; readonly object?: KubeObject }
   /** The time given to a stream is over. */
   | { readonly kind: 'timed-out'; readonly atUs: number }
-  /** A program on a machine has ended; `code` null: nobody answers there. */
-  | {
-      readonly kind: 'ran';
-      readonly atUs: number;
-      readonly code: number | null;
-      readonly output: readonly MachineOutput[];
-    }
+  /** A program or a shell has ended. `code` is null if its machine could not be reached. */
+  | { readonly kind: 'ran'; readonly atUs: number; readonly code: number | null; readonly output: string }
+  /** `error` is empty after a success. */
+  | { readonly kind: 'written'; readonly atUs: number; readonly error: string }
+  | { readonly kind: 'edited'; readonly atUs: number; readonly request: EditorRequest }
   /** A pause that the command itself made. */
   | { readonly kind: 'slept'; readonly atUs: number }
 );
@@ -84,8 +88,8 @@ export type Follow =
     }
   | { readonly kind: 'log'; readonly open: string }
   | { readonly kind: 'deleted'; readonly uid: string; readonly seen: boolean }
-  /** Each state is told, or kept; `once`: only the first. */
-  | { readonly kind: 'rollout'; readonly once: boolean; readonly kept?: string }
+  /** Prints each state, or only the first if `once`. */
+  | { readonly kind: 'rollout'; readonly once: boolean }
   /** `kubectl wait`: until one object is as the condition says. */
   | { readonly kind: 'condition'; readonly condition: WaitCondition; readonly seen: boolean };
 
@@ -109,24 +113,32 @@ export type Yield =
       readonly follow: Follow;
       readonly untilUs?: number;
     }
-  /** Runs a program on a machine. */
-  | {
-      readonly do: 'run there';
-      readonly order: MachineCommand;
-      /** A program behind it reads what it prints. */
-      readonly isKept?: boolean;
-    }
+  /** Runs the command as a part on its machine. */
+  | { readonly do: 'run program' }
+  | { readonly do: 'run shell'; readonly child: ChildShell }
+  /** Writes to the disk of the command's own machine, unless another is named. */
+  | { readonly do: 'write'; readonly files: readonly FileWrite[]; readonly machine?: string }
+  /** Shows the page's editor, and waits for the user to save or close. */
+  | { readonly do: 'edit'; readonly file: OpenFile }
   /** Waits for so long, or until a virtual time. */
   | { readonly do: 'sleep'; readonly inUs: number }
   | { readonly do: 'sleep'; readonly untilUs: number }
-  /** The line begins anew after a while, as `watch` does it. */
+  /** Restarts the command after a while, as `watch` does. */
   | { readonly do: 'again'; readonly inUs: number; readonly memory: string }
-  | { readonly do: 'print'; readonly stream: 'stdout' | 'stderr'; readonly text: string }
+  /** A newline is added, unless `isExact`. */
+  | {
+      readonly do: 'print';
+      readonly stream: 'stdout' | 'stderr';
+      readonly text: string;
+      readonly isExact?: true;
+    }
   /** A token was printed, for whoever is to sign in with it. */
   | { readonly do: 'copy'; readonly text: string }
   | { readonly do: 'discovered'; readonly custom: readonly Resource[]; readonly server?: string }
-  /** What is typed next goes to a shell in a container or on a machine; null: to the terminal's own again. */
-  | { readonly do: 'enter'; readonly inside: InnerShell | MachineLogin | null }
+  /** The next lines go to a shell in a container, or no longer if null. */
+  | { readonly do: 'enter'; readonly inside: InnerShell | null }
+  /** The next lines go to a shell on a machine. */
+  | { readonly do: 'log in'; readonly machine: string }
   | { readonly do: 'environment'; readonly environment: Environment };
 
 /** A command: it asks, prints, and ends with an exit code. */
@@ -160,11 +172,10 @@ export interface Kubeconfig {
   readonly users: readonly KubeconfigUser[];
 }
 
-/** What outlives a line: the kubeconfig file, variables and aliases of the shell. */
+/** The kubeconfig, and the shell's exported variables. */
 export interface Environment {
   readonly kubeconfig: Kubeconfig;
   readonly variables: Readonly<Record<string, string>>;
-  readonly aliases: Readonly<Record<string, string>>;
 }
 
 /** A shell in a container that a terminal talks to, opened by `kubectl exec`, `attach` or `run`. */
@@ -179,20 +190,39 @@ export interface InnerShell {
   /** bash says who and where it is. */
   readonly isBash: boolean;
   readonly cwd: string;
-  /** Lines that set variables: each line runs in a shell of its own, after these. */
-  readonly variables: readonly string[];
+  /** What the previous line left. Each line runs in a new shell. */
+  readonly saved?: {
+    readonly status: number;
+    /** Commands that restore the variables. */
+    readonly declarations: string;
+    /** Definitions by name. */
+    readonly functions: Readonly<Record<string, string>>;
+  };
   /** What `kubectl run` does when the shell is over. */
   readonly afterwards: AfterDetachOptions;
 }
 
-/** A shell on a machine that a terminal talks to, opened by `ssh`. */
-export interface MachineLogin {
-  readonly machine: string;
-  readonly cwd: string;
+/** A shell that a program starts. */
+export interface ChildShell {
+  /** A script, or one command. */
+  readonly command: string | readonly string[];
+  /** The machine to log in to. Without it, the shell inherits the program's machine, directory and variables. */
+  readonly login?: string;
+  /** The output is returned instead of printed. */
+  readonly isCaptured?: boolean;
 }
 
-/** A program that is to run on a machine. */
-export type MachineCommand = Pick<MachineProgramConfig, 'machine' | 'argv' | 'stdin' | 'cwd' | 'variables'>;
+export interface DiskFiles {
+  readonly image: ImageFiles;
+  readonly layer: FileTree;
+}
+
+export interface FileWrite {
+  readonly path: string;
+  /** Null for a directory, which needs `makesParents`. */
+  readonly text: string | null;
+  readonly makesParents?: boolean;
+}
 
 export interface AfterDetachOptions {
   /** `--rm` */
@@ -205,7 +235,16 @@ export interface AfterDetachOptions {
 /** What a command may know besides the answers it got. */
 export interface Shell {
   readonly words: readonly string[];
+  /** The files that came with the line, and standard input as `-`. Read files with `readLocalFile`. */
   readonly files: Readonly<Record<string, string>>;
+  /** Empty for the terminal's own machine. */
+  readonly machine: string;
+  /** That machine's files when the command started. */
+  readonly disk: DiskFiles;
+  readonly cwd: string;
+  readonly hasEditor: boolean;
+  /** Whether the command has the terminal to itself: its output is not redirected, and it is not in the background. */
+  readonly isForeground: boolean;
   /** Whether the discovery cache is fresh. */
   readonly discovered: boolean;
   /** Resources that the server was found to have beside the built-in ones. */
@@ -213,70 +252,13 @@ export interface Shell {
   /** The same of each server of a world with several, where the cache is fresh. */
   readonly servers?: Readonly<Record<string, readonly Resource[]>>;
   readonly epochSeconds: number;
-  /** Virtual time at which the line began. */
+  /** When the command started. */
   readonly startedAtUs: number;
   readonly environment: Environment;
-  /** Where the line was typed, if not at the terminal's own sign. */
-  readonly inside: InnerShell | MachineLogin | null;
-  /** What the line left to itself when it began anew; empty the first time. */
+  /** The container in which the line was typed. */
+  readonly inside: InnerShell | null;
+  /** What the command kept when it restarted. Empty the first time. */
   readonly memory: string;
-}
-
-export interface Pending {
-  readonly id: number;
-  readonly exchange: EventId;
-  readonly ask: CommandRequest;
-  readonly sentAtUs: number;
-  readonly follow: Follow | null;
-  /** The stream has begun. */
-  readonly opened: boolean;
-}
-
-interface MachineProcess {
-  readonly id: PartId;
-  readonly machine: string;
-  readonly isKept: boolean;
-  /** What it has printed so far, if that is kept. */
-  readonly output: readonly MachineOutput[];
-}
-
-/** A terminal session. A command is replayed from its answers, so this is all there is to keep. */
-export interface Session {
-  readonly id: string;
-  readonly line: string;
-  readonly shell: Shell;
-  readonly answers: readonly Answer[];
-  /** Effects (prints, notes) that were carried out already. */
-  readonly done: number;
-  readonly pending: Pending | null;
-  /** The program on a machine that it waits for. */
-  readonly process?: MachineProcess | undefined;
-  readonly running: boolean;
-  /** `-v`: 6 and more shows each request. */
-  readonly verbosity: number;
-}
-
-/** What a server was found to have beside the built-in kinds, and how long that is good. */
-export interface Discovered {
-  readonly untilUs: number;
-  readonly custom: readonly Resource[];
-}
-
-export interface KubectlState {
-  readonly nextId: number;
-  /** The discovery cache is good until then. */
-  readonly discoveryUntilUs: number;
-  readonly custom: readonly Resource[];
-  /** The same of each server of a world with several. */
-  readonly servers?: Readonly<Record<string, Discovered>>;
-  readonly environment: Environment;
-  /** Terminals that talk to a shell in a container or on a machine, by session. */
-  readonly inside: ReadonlyMap<string, InnerShell | MachineLogin>;
-  /** What was written on the disks of machines from here, by machine; absent before anybody did. */
-  readonly written?: ReadonlyMap<string, WrittenFiles>;
-  readonly sessions: ReadonlyMap<string, Session>;
-  /** Requests of clients outside the world that are still open, by their number on the wire. */
-  readonly outside: ReadonlyMap<number, ExternalCall>;
 }
 
 /** An open request of a client outside the world. */

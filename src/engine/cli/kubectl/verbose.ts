@@ -1,9 +1,9 @@
 /** What `-v` shows of each request. Models client-go transport/round_trippers.go and rest/request.go logBody, in klog's text format. */
 import { microTimeText } from '../../../kube/notation/time.ts';
 import type { Context } from '../../sim/part.ts';
-import { bearerTokenOf, type HttpRequest, uriOf } from '../../wires/http.ts';
+import { bearerTokenOf, type HttpRequest, type HttpResponse, uriOf } from '../../wires/http.ts';
 import { SERVER } from './kubeconfig.ts';
-import type { Answer, CommandRequest, Session } from './types.ts';
+import type { CommandRequest } from './types.ts';
 
 const PHRASES: Readonly<Record<number, string>> = {
   200: 'OK',
@@ -26,10 +26,9 @@ const PHRASES: Readonly<Record<number, string>> = {
 /** Characters of a body that are shown at each level; all from 10 on. */
 const BODY_MAX: Readonly<Record<number, number>> = { 8: 1024, 9: 10_240 };
 
-function write(session: Session, atUs: number, place: string, text: string, context: Context): void {
-  const time = microTimeText(atUs, context.epochSeconds);
-  const head = `I${time.slice(5, 7)}${time.slice(8, 10)} ${time.slice(11, 26)}       1 ${place}]`;
-  context.log(session.id, 'stderr', `${head} ${text}`);
+function klogLine({ nowUs, epochSeconds }: Context, place: string, text: string): string {
+  const time = microTimeText(nowUs, epochSeconds);
+  return `I${time.slice(5, 7)}${time.slice(8, 10)} ${time.slice(11, 26)}       1 ${place}] ${text}`;
 }
 
 /** A value of several lines stands between `<` and `>`, each line behind a tab. */
@@ -60,17 +59,13 @@ function impersonationIn({ headers: sent = [] }: HttpRequest): readonly (readonl
 }
 
 /** From 7 on a request shows its headers, from 8 on its body. */
-export function logRequest(
-  session: Session,
+export function requestLogLines(
+  ask: CommandRequest,
   request: HttpRequest,
-  server: CommandRequest['server'],
   context: Context,
-): void {
-  const { verbosity } = session;
-  if (verbosity < 7) return;
-  const { nowUs } = context;
-  if (verbosity >= 8 && request.body !== null)
-    write(session, nowUs, 'type.go:165', `"Request Body" body=${bodyText(request.body, verbosity)}`, context);
+): readonly string[] {
+  const { verbosity = 0 } = ask;
+  if (verbosity < 7) return [];
   const sent = headers([
     ['Accept', request.accept],
     ['Authorization', bearerTokenOf(request.credential) === '' ? '' : 'Bearer <masked>'],
@@ -79,31 +74,28 @@ export function logRequest(
     ['Kubectl-Command', request.kubectlCommand],
     ['User-Agent', request.userAgent],
   ]);
-  const text = `"Request" verb="${request.method}" url="${urlOf({ ...request, server })}" headers=${sent}`;
-  write(session, nowUs, 'round_trippers.go:527', text, context);
+  const text = `"Request" verb="${request.method}" url="${urlOf(ask)}" headers=${sent}`;
+  const line = klogLine(context, 'round_trippers.go:527', text);
+  if (verbosity < 8 || request.body === null) return [line];
+  return [klogLine(context, 'type.go:165', `"Request Body" body=${bodyText(request.body, verbosity)}`), line];
 }
 
-/** From 6 on an answer shows its code and how long it took, from 8 on its headers and body. */
-export function logResponse(
-  session: Session,
-  ask: CommandRequest,
-  answer: Extract<Answer, { kind: 'http' }>,
+/** From 6 on a response shows its status and duration, from 8 on its headers and body. */
+export function responseLogLines(
+  { ask, sentAtUs }: { readonly ask: CommandRequest; readonly sentAtUs: number },
+  response: HttpResponse,
   context: Context,
-): void {
-  const { verbosity } = session;
-  if (verbosity < 6) return;
-  const { atUs, response } = answer;
-  const took = Math.max(0, Math.round((atUs - (session.pending?.sentAtUs ?? atUs)) / 1000));
+): readonly string[] {
+  const { verbosity = 0 } = ask;
+  if (verbosity < 6) return [];
+  const took = Math.max(0, Math.round((context.nowUs - sentAtUs) / 1000));
   const status = `status="${response.code} ${PHRASES[response.code] ?? ''}"`;
   const what = verbosity === 6 ? `verb="${ask.method}" url="${urlOf(ask)}" ${status}` : status;
-  const told = verbosity >= 8 ? ` headers=${headers([['Content-Type', response.contentType]])}` : '';
-  write(session, atUs, 'round_trippers.go:632', `"Response" ${what}${told} milliseconds=${took}`, context);
-  if (verbosity >= 8 && response.body !== null)
-    write(
-      session,
-      atUs,
-      'type.go:165',
-      `"Response Body" body=${bodyText(response.body, verbosity)}`,
-      context,
-    );
+  const shown = verbosity >= 8 ? ` headers=${headers([['Content-Type', response.contentType]])}` : '';
+  const line = klogLine(context, 'round_trippers.go:632', `"Response" ${what}${shown} milliseconds=${took}`);
+  if (verbosity < 8 || response.body === null) return [line];
+  return [
+    line,
+    klogLine(context, 'type.go:165', `"Response Body" body=${bodyText(response.body, verbosity)}`),
+  ];
 }

@@ -9,13 +9,11 @@ import type { Wire } from '../../../protocol/ids.ts';
 import type { Context, Delivery, DynamicComponent, Part } from '../../sim/part.ts';
 import {
   MACHINE_OUTPUT_TIMER,
-  MANIFEST_CHANGED,
-  MANIFESTS,
   type MachineOutput,
   type MachinePrinted,
   type MachineProgramConfig,
   type MachineProgramResult,
-  type WrittenFiles,
+  type MachineFiles,
 } from '../../wires/machine.ts';
 import type { Answer, ProgramRequest, ReceivedMessage, Machine, ProgramContext, Step } from './program.ts';
 import { programOf, wiresOf } from './programs.ts';
@@ -45,7 +43,7 @@ export interface MachineShellState {
   /** The exchange that it listens to; 0 = none, -1 = it sleeps. */
   readonly listensTo: number;
   readonly output: readonly MachineOutput[];
-  readonly written: WrittenFiles;
+  readonly written: MachineFiles;
 }
 
 const NOBODY = 0;
@@ -58,28 +56,15 @@ interface Env {
   readonly context: Context;
 }
 
-/** The machine's files as they are now. */
-function filesNow(machine: Machine, ...changes: readonly WrittenFiles[]): Readonly<Record<string, string>> {
-  const files: Record<string, string> = { ...machine.files() };
-  for (const written of changes)
-    for (const [path, text] of Object.entries(written))
-      if (text === null) delete files[path];
-      else files[path] = text;
-  return files;
-}
-
 function runOf(state: MachineShellState, { config, machine, context }: Env): ProgramContext {
-  const { argv, stdin, cwd, variables, written } = config;
+  const { argv, stdin, cwd, variables, files } = config;
   return {
     machine,
     args: argv.slice(1),
     stdin,
     cwd,
     variables,
-    // What it writes itself it knows.
-    get files() {
-      return filesNow(machine, written);
-    },
+    files,
     startedAtUs: state.startedAtUs,
     epochSeconds: context.epochSeconds,
     epochSecondsAt: (atUs) => context.epochSecondsAt(atUs),
@@ -116,15 +101,6 @@ function printed(
     : appended(output, { stream, text });
 }
 
-/** Whoever watches a folder hears what changes in it. */
-function notifyKubelet(written: WrittenFiles, { machine, context }: Env): void {
-  const { kubelet } = machine.services;
-  if (kubelet === undefined) return;
-  for (const [path, text] of Object.entries(written))
-    if (/^[^/.][^/]*$/.test(path.startsWith(MANIFESTS) ? path.slice(MANIFESTS.length) : ''))
-      context.stir(kubelet, `${MANIFEST_CHANGED}${path}`, JSON.stringify(text), true);
-}
-
 /** Carries out a step that needs nothing of others; what it answers, if it does. */
 function carryOut(
   state: MachineShellState,
@@ -140,7 +116,6 @@ function carryOut(
     case 'print':
       return { state: { ...state, output: printed(state.output, step) } };
     case 'write':
-      notifyKubelet(step.written, env);
       return { state: { ...state, written: { ...state.written, ...step.written } } };
     case 'serve':
       context.manage(step.part, step.verb);

@@ -3,7 +3,7 @@
  * their own wires, prints, and ends with an exit code. It is replayed from the answers so far (machine-shell.ts), so it must be a pure function of them.
  */
 import type { PartId, Wire } from '../../../protocol/ids.ts';
-import type { WrittenFiles } from '../../wires/machine.ts';
+import type { MachineFiles } from '../../wires/machine.ts';
 
 /** Who and what is on a machine. Neighbours that it does not have are absent. */
 export interface Machine {
@@ -48,7 +48,7 @@ export interface ProgramContext {
   readonly stdin: string | null;
   readonly cwd: string;
   readonly variables: Readonly<Record<string, string>>;
-  /** The machine's disk: files as they were at the start, with what was written since. */
+  /** The files that its arguments name. */
   readonly files: Readonly<Record<string, string>>;
   readonly startedAtUs: number;
   /** Wall-clock second of virtual time 0. */
@@ -83,7 +83,7 @@ export type Step =
   | { readonly do: 'sleep'; readonly inUs: number }
   | { readonly do: 'look'; readonly part: PartId }
   | { readonly do: 'print'; readonly stream: 'stdout' | 'stderr'; readonly text: string }
-  | { readonly do: 'write'; readonly written: WrittenFiles }
+  | { readonly do: 'write'; readonly written: MachineFiles }
   | { readonly do: 'serve'; readonly part: PartId; readonly verb: ServiceVerb }
   | { readonly do: 'go on'; readonly memory: unknown };
 
@@ -139,8 +139,8 @@ export function* isRunning(part: PartId): Subroutine<boolean> {
   return ((yield { do: 'look', part }) as Extract<Answer, { kind: 'known' }>).value as boolean;
 }
 
-/** Writes files of the machine; null removes one. */
-export function* write(written: WrittenFiles): Subroutine<void> {
+/** Writes files on the machine when the program ends. */
+export function* write(written: MachineFiles): Subroutine<void> {
   yield { do: 'write', written };
 }
 
@@ -151,19 +151,4 @@ export function* write(written: WrittenFiles): Subroutine<void> {
 export function* flushAndRestart(memory: unknown): Subroutine<never> {
   yield { do: 'go on', memory };
   throw new Error('a program that goes on is begun anew');
-}
-
-/** A path of the machine as it was typed. */
-export function pathOf(typed: string, { cwd }: Pick<ProgramContext, 'cwd'>): string {
-  const full = typed.startsWith('~')
-    ? `/root${typed.slice(1)}`
-    : typed.startsWith('/')
-      ? typed
-      : `${cwd}/${typed}`;
-  const parts: string[] = [];
-  for (const part of full.split('/')) {
-    if (part === '..') parts.pop();
-    else if (part !== '' && part !== '.') parts.push(part);
-  }
-  return `/${parts.join('/')}`;
 }

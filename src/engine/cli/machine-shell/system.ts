@@ -1,17 +1,7 @@
 /** What runs on a machine, and the service manager that begins and ends it. Models systemd's systemctl, journalctl, and ps of procps. */
 import { lookupTable } from '../../../base/lookup.ts';
 import { flagValue, parseFlags } from '../../../base/getopt.ts';
-import { formatSeconds } from '../../../kube/notation/time.ts';
-import {
-  type Subroutine,
-  fail,
-  isRunning,
-  type Machine,
-  print,
-  type Program,
-  type ProgramContext,
-  sleep,
-} from './program.ts';
+import { type Subroutine, fail, isRunning, type Machine, print, type Program, sleep } from './program.ts';
 
 const unitOf = (typed: string): string => typed.replace(/\.service$/, '');
 
@@ -139,19 +129,3 @@ export const ps: Program = function* listProcesses({ args, machine }) {
   yield* print([title, ...(isFull || isBsd ? lines : lines.slice(0, 1))].join('\n'));
   return 0;
 };
-
-const printingProgram = (text: (run: ProgramContext) => string): Program =>
-  function* tell(run) {
-    yield* print(text(run));
-    return 0;
-  };
-
-export const hostname = printingProgram(({ machine }) => machine.name);
-export const whoami = printingProgram(() => 'root');
-export const uname = printingProgram(({ args, machine }) =>
-  args.length === 0 ? 'Linux' : `Linux ${machine.name} 6.8.0-64-generic x86_64 GNU/Linux`,
-);
-/** In the form of `date -Is`. */
-export const date = printingProgram(({ startedAtUs, epochSeconds }) =>
-  formatSeconds(epochSeconds + Math.floor(startedAtUs / 1_000_000)),
-);

@@ -154,6 +154,10 @@ export function moreInput(process: Process, length: number, fd = 0, untilUs?: nu
 
 /** Waits for the end of standard input, and consumes all of it. */
 export function readAll(process: Process): string {
+  if (process.scope.isInteractive && isTerminal(process, 0))
+    process.machine.notices.add(
+      'reading from the keyboard is not simulated; use a pipe, a file or a here-document',
+    );
   const { text, isComplete } = peekInput(process);
   if (!isComplete) throw moreInput(process, Number.POSITIVE_INFINITY);
   consumeInput(process, text.length);

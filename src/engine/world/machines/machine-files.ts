@@ -57,6 +57,7 @@ export function filesOfMachine(
           '/var/lib/kubelet/config.yaml': printYaml(kubeletConfiguration(isKubeadm, socket)),
         }
       : {}),
+    ...(isKubeadm ? { [`${MANIFESTS}/.kubelet-keep`]: '' } : {}),
     ...Object.fromEntries(
       (own === undefined ? [] : manifestsOf(own)).map(({ file, pod }) => [file, printYaml(pod)]),
     ),

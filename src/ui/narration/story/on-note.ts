@@ -13,8 +13,8 @@ const baseOf = (event: NoteEvent): Pick<StepDraft, 'atUs' | 'untilUs' | 'event' 
 /** A line was typed. */
 export function onAction(telling: NarrationContext, event: NoteEvent): void {
   const line = String(event.params['line'] ?? '');
-  // Ctrl-C ends what another line began; that one tells it.
-  if (line === '^C') return;
+  // Ctrl-C and the editor's requests belong to the line that is running.
+  if (line === '^C' || 'editor' in event.params) return;
   const mark = String(event.params['run'] ?? '');
   const [verb, detail] = kubectlSubcommandOf(line);
   const run = newRun(event.id, 'line', verb, mark, detail);

@@ -85,14 +85,18 @@ const QUESTIONS = new Set([
 /** Flags that stand before the verb, with a value behind them. */
 const WITH_VALUE = new Set(['-n', '--namespace', '--context', '--as', '--as-group', '--as-uid']);
 
-/** What a line asks kubectl for: its first word, and the one behind that, which may be a command of its own. Empty where kubectl is not called. */
+/** kubectl as the name of a command, and not as an argument of `echo` or `which`, up to that command's end. */
+const KUBECTL_CALL =
+  /(?:^|[|;&({`\n]|\s(?:do|then|else)\s)\s*(?:\w+=\S*\s+)*(?:(?:watch|xargs|time|timeout|sudo|ssh|if|while|until)\s[^|;&\n]*?)?(?<![\w=/-])k(?:ubectl)?(?=\s|$)([^|;&()<>\n]*)/;
+
+/** The subcommand of the first kubectl in a line, and the word after it. Empty if kubectl is not called. */
 export function kubectlSubcommandOf(line: string): readonly [verb: string, detail: string] {
-  const words = line.split(/[\s|;&()]+/);
-  const at = words.findIndex((word) => word === 'kubectl' || word === 'k');
-  if (at < 0) return ['', ''];
-  const [verb = 'help', detail = ''] = words
-    .slice(at + 1)
-    .filter((word, i, all) => !word.startsWith('-') && !WITH_VALUE.has(all[i - 1] ?? ''));
+  // The text of a here-document is data.
+  const [, args] = KUBECTL_CALL.exec(line.replace(/(<<[^\n]*)\n[^]*/, '$1')) ?? [];
+  if (args === undefined) return ['', ''];
+  const [verb = 'help', detail = ''] = (args.match(/\S+/g) ?? []).filter(
+    (word, i, all) => !word.startsWith('-') && !WITH_VALUE.has(all[i - 1] ?? ''),
+  );
   return [verb, detail];
 }
 

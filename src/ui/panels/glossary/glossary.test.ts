@@ -22,7 +22,7 @@ test.each(['en', 'zh-CN'] as const)(
       ...areas['glossary-entries']?.[locale],
       ...areas['glossary-search']?.[locale],
     });
-    expect(codes.filter((code) => !known.has(code))).toEqual(['words.notHere']);
+    expect(codes.filter((code) => !known.has(code))).toEqual([]);
   },
 );
 

@@ -6,7 +6,7 @@ import { checkManifest, issuesInServerError } from './check-manifest.ts';
 import { manifestExamples } from './examples.ts';
 import { kindAround, pathAt } from './schema-completion.ts';
 import { nearestField, schemaAt } from './schema-path.ts';
-import { yamlDecorations, tokenizeYamlLine } from './yaml-highlighting.ts';
+import { yamlDecorations, tokenizeYamlLine } from '../../widgets/editor/yaml-highlighting.ts';
 
 const t = translatorFor('en');
 const problems = (text: string) =>

@@ -8,8 +8,9 @@ import { EditorState, type Text } from '@codemirror/state';
 import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
 import { readText } from '../../../base/encoding/user-text.ts';
 import { normalizeYaml } from '../../../base/encoding/user-yaml.ts';
+import { editorTheme } from '../../widgets/editor/editor-theme.ts';
 import { completeField } from './schema-completion.ts';
-import { yamlHighlighting } from './yaml-highlighting.ts';
+import { yamlHighlighting } from '../../widgets/editor/yaml-highlighting.ts';
 
 /** A problem as the editor marks it. */
 export interface EditorDiagnostic {
@@ -26,42 +27,6 @@ interface EditorOptions {
   readonly label: string;
   readonly onChange: (text: string) => void;
 }
-
-const look = EditorView.theme({
-  '&': { height: '100%', color: 'var(--t1)', backgroundColor: 'var(--s1)', fontSize: 'var(--fs-row)' },
-  '&.cm-focused': { outline: 'none' },
-  '.cm-scroller': { fontFamily: 'var(--font-mono)', lineHeight: '18px' },
-  '.cm-content': { caretColor: 'var(--now)', padding: '4px 0' },
-  '.cm-cursor': { borderLeftColor: 'var(--now)', borderLeftWidth: '2px' },
-  '&.cm-focused .cm-selectionBackground, .cm-selectionBackground': {
-    backgroundColor: 'var(--line2) !important',
-  },
-  '.cm-activeLine, .cm-activeLineGutter': { backgroundColor: 'var(--nowdim)' },
-  '.cm-gutters': { backgroundColor: 'var(--s1)', color: 'var(--t3)', border: 'none' },
-  // CodeMirror runs a regular expression on the page's thread, where one pattern can freeze the tab.
-  '.cm-search label:has([name=re])': { display: 'none' },
-  '.cm-tooltip': {
-    backgroundColor: 'var(--s2)',
-    color: 'var(--t1)',
-    border: '1px solid var(--line2)',
-    borderRadius: '8px',
-  },
-  '.cm-tooltip-autocomplete ul li': { padding: '3px 8px', minHeight: '24px' },
-  '.cm-tooltip-autocomplete ul li[aria-selected]': {
-    backgroundColor: 'var(--s3)',
-    color: 'var(--t1)',
-    boxShadow: 'inset 2px 0 0 var(--focus)',
-  },
-  '.cm-completionDetail': { color: 'var(--t3)', fontStyle: 'normal' },
-  '.cm-diagnostic-error': { borderLeftColor: 'var(--st-failed)' },
-  '.cm-lintRange-error': { backgroundImage: 'none', textDecoration: 'underline wavy var(--st-failed)' },
-  '.cm-diagnostic-warning': { borderLeftColor: 'var(--st-warning)' },
-  '.cm-lintRange-warning': { backgroundImage: 'none', textDecoration: 'underline wavy var(--st-warning)' },
-  '.cm-key': { color: 'var(--t1)', fontWeight: '600' },
-  '.cm-value': { color: 'var(--t2)' },
-  '.cm-remark': { color: 'var(--t3)' },
-  '.cm-matchingBracket': { backgroundColor: 'var(--s3) !important' },
-});
 
 /** CodeMirror's own handler would ignore a UTF-16 file that has no byte order mark. */
 function dropFile(event: DragEvent, view: EditorView): boolean {
@@ -107,7 +72,7 @@ export function createYamlEditor({ host, text, label, onChange }: EditorOptions)
         EditorView.updateListener.of((update) => {
           if (update.docChanged) onChange(update.state.doc.toString());
         }),
-        look,
+        editorTheme,
       ],
     }),
   });

@@ -1,6 +1,8 @@
-import { complete } from '../../../kube/cli/kubectl-grammar.ts';
-import { isShellLine, SHELL_COMMANDS } from '../../../kube/cli/shell-commands.ts';
+import { commandOf, complete } from '../../../kube/cli/kubectl-grammar.ts';
+import { omitsKubectl, SHELL_COMMANDS } from '../../../kube/cli/shell-commands.ts';
+import { HOME } from '../../../protocol/terminal.ts';
 import type { InputLine } from './line-editor.ts';
+import type { TerminalContext } from './terminal-context.ts';
 
 /** What Tab may put in place of the word at the cursor. */
 export interface Completion {
@@ -16,102 +18,114 @@ export function builtInOf(text: string): BuiltIn | undefined {
   return BUILT_INS.find((name) => name === text.trim());
 }
 
-/** The line as the cluster gets it: `get pods` and `k get pods` mean `kubectl get pods`; a line for the shell is left as it is. */
-export function normalizeKubectlLine(text: string): string {
+/** `get pods` and `k get pods` mean `kubectl get pods`, unless the user has defined such a command. */
+export function normalizeKubectlLine(text: string, ownCommands: readonly string[] = []): string {
   const line = text.trim();
-  const end = line.indexOf(' ');
-  const first = end < 0 ? line : line.slice(0, end);
-  if (first === 'kubectl' || isShellLine(line)) return line;
+  const [first = ''] = line.split(/\s/, 1);
   if (first === 'k') return `kubectl${line.slice(1)}`;
-  return `kubectl ${line}`;
+  return omitsKubectl(line) && !ownCommands.includes(first) ? `kubectl ${line}` : line;
 }
 
-/** Programs that people try here, each with what does the same in this terminal. */
-const INSTEAD: Readonly<Record<string, string>> = {
-  'docker ps': 'kubectl get pods',
-  'docker run': 'kubectl run web --image=nginx',
-  'docker logs': 'kubectl logs web',
-  'docker images': 'kubectl describe node node-1',
-  docker: 'kubectl get pods',
-  podman: 'kubectl get pods',
-  crictl: 'ssh node-1 crictl ps',
-  ctr: 'ssh node-1 ctr -n k8s.io containers ls',
-  systemctl: 'ssh node-1 systemctl status kubelet',
-  journalctl: 'ssh node-1 systemctl status kubelet',
-  nerdctl: 'kubectl get pods -o wide',
-  helm: 'kubectl apply -f',
-  minikube: 'kubectl get nodes',
-  kind: 'kubectl get nodes',
-  k3s: 'kubectl get nodes',
-  kubeadm: 'kubectl get nodes',
-  etcdctl: 'ssh cp-1 etcdctl member list',
-  ls: 'ssh node-1 ls',
-  ps: 'ssh node-1 ps aux',
-  curl: 'kubectl get pods -o wide',
-  ping: 'kubectl get pods -o wide',
-  sudo: 'ssh node-1',
-  man: 'help',
-};
-
-/** For a line that begins with a program that is not here: its name, and what to type in its place. */
-export function suggestAlternative(text: string): { readonly name: string; readonly line: string } | null {
-  const [name = '', verb = ''] = text.trim().split(/\s+/);
-  const line = Object.hasOwn(INSTEAD, `${name} ${verb}`)
-    ? INSTEAD[`${name} ${verb}`]
-    : Object.hasOwn(INSTEAD, name)
-      ? INSTEAD[name]
-      : undefined;
-  return line === undefined ? null : { name, line };
+/** Where the last word starts. A backslash escapes a space. */
+export function wordStart(text: string): number {
+  let at = text.length;
+  while (at > 0 && (!/[\s|;&<>(]/.test(text.charAt(at - 1)) || text[at - 2] === '\\')) at -= 1;
+  return at;
 }
 
-/** Candidates for the word that ends at the cursor. `objects` are the keys of the objects that exist at the playhead. */
-export function completeLine(line: InputLine, objects: readonly string[]): Completion {
-  const before = line.text.slice(0, line.cursor);
-  const start = before.lastIndexOf(' ') + 1;
-  const word = before.slice(start);
-  const leading = before.trimStart();
-  const names = [
-    ...new Set([
-      ...(/^ssh\s+\S*$/.test(leading)
-        ? machineNames(objects, word)
-        : complete(kubectlPrefix(leading), objects)),
-      ...(start === before.length - leading.length ? firstWords(word) : []),
-    ]),
-  ].sort();
+function directoryOf(typed: string, cwd: string): string {
+  const full = typed.replace(/^~(?=\/)/, HOME);
+  const parts: string[] = [];
+  for (const part of (full.startsWith('/') ? full : `${cwd}/${full}`).split('/')) {
+    if (part === '..') parts.pop();
+    else if (part !== '' && part !== '.') parts.push(part);
+  }
+  return ['', ...parts, ''].join('/');
+}
+
+function pathsFor(word: string, { cwd, files }: TerminalContext): readonly string[] {
+  const typed = word.slice(0, word.lastIndexOf('/') + 1);
+  const directory = directoryOf(typed.replaceAll(/\\(.)/g, '$1'), cwd);
+  const showsHidden = word[typed.length] === '.';
+  return Object.keys(files).flatMap((path) => {
+    const name = path.startsWith(directory) ? path.slice(directory.length) : '';
+    if (!/^[^/]+\/?$/.test(name) || (name.startsWith('.') && !showsHidden)) return [];
+    return [typed + name.replaceAll(/[^\p{L}\p{N}_./,:=@%+-]/gu, String.raw`\$&`)];
+  });
+}
+
+const FILE_FLAG = /^(?:-f|-k|--(?:filename|kustomize|from-file|from-env-file|patch-file|cert|key))$/;
+
+function kubectlCandidates(
+  words: readonly string[],
+  word: string,
+  objects: readonly string[],
+  context: TerminalContext,
+): readonly string[] {
+  const command = commandOf(words)?.name;
+  const value = word.lastIndexOf('=') + 1;
+  // For `logs`, -f means --follow.
+  const flag =
+    value > 0 ? word.slice(0, word.indexOf('=')) : words.includes('logs') ? '' : (words.at(-1) ?? '');
+  if (FILE_FLAG.test(flag))
+    return pathsFor(word.slice(value), context).map((path) => word.slice(0, value) + path);
+  const own = complete(['kubectl', ...words, word].join(' '), objects);
+  if (word.startsWith('-') || (command !== 'cp' && command !== 'kustomize')) return own;
+  return [...own.map((pod) => `${pod}:`), ...pathsFor(word, context)];
+}
+
+/** The words of the command at the cursor, without what only wraps it. */
+function commandWords(before: string): readonly string[] {
+  const words = (before.split(/[|;&(`]/).at(-1) ?? '').split(/\s+/).filter((word) => word !== '');
+  const first = words.findIndex(
+    (word) => !/^(?:sudo|watch|xargs|time|do|then|else|if|while|until|\w+=.*)$/.test(word),
+  );
+  return first < 0 ? [] : words.slice(first);
+}
+
+function candidatesFor(
+  before: string,
+  word: string,
+  objects: readonly string[],
+  context: TerminalContext,
+): readonly string[] {
+  const words = commandWords(before);
+  const [name, ...args] = words;
+  if (/[<>]\s*$/.test(before) || (name === undefined && word.includes('/'))) return pathsFor(word, context);
+  const mayOmitKubectl = context.machine === '' && !/[|;&(`]/.test(before);
+  if (name === undefined) {
+    const programs = word === '' ? [] : [...BUILT_INS, ...SHELL_COMMANDS, ...context.commands];
+    return [...programs, ...(mayOmitKubectl ? complete(`kubectl ${word}`, objects) : [])];
+  }
+  if (name === 'kubectl' || name === 'k') return kubectlCandidates(args, word, objects, context);
+  if (mayOmitKubectl && omitsKubectl(before + word)) return kubectlCandidates(words, word, objects, context);
+  if (name === 'ssh' && args.length === 0)
+    return objects.flatMap((key) => /^nodes\/(.+)/.exec(key)?.slice(1) ?? []);
+  return pathsFor(word, context).filter((path) => name !== 'cd' || path.endsWith('/'));
+}
+
+/** Nothing follows a completion that is likely to go on. */
+export const endingOf = (candidate: string): string => (/[=/:]$/.test(candidate) ? '' : ' ');
+
+/** Completes the word that ends at the cursor. `objects` are the keys of the objects at the playhead. */
+export function completeLine(
+  line: InputLine,
+  objects: readonly string[],
+  context: TerminalContext,
+): Completion {
+  const start = wordStart(line.text.slice(0, line.cursor));
+  const [before, word] = [line.text.slice(0, start), line.text.slice(start, line.cursor)];
+  const names = [...new Set(candidatesFor(before, word, objects, context))]
+    .filter((name) => name.startsWith(word))
+    .sort();
   if (names.length === 0) return { line, candidates: [] };
   const shared = sharedPrefix(names);
-  const only = names.length === 1;
-  const ending =
-    only && !shared.endsWith('=') && !shared.endsWith('/') && line.text[line.cursor] !== ' ' ? ' ' : '';
-  const grown = shared.length >= word.length ? shared : word;
+  const isUnique = names.length === 1;
+  const completed = before + shared + (isUnique && line.text[line.cursor] !== ' ' ? endingOf(shared) : '');
   return {
-    line: {
-      text: before.slice(0, start) + grown + ending + line.text.slice(line.cursor),
-      cursor: start + grown.length + ending.length,
-    },
-    candidates: only ? [] : names,
+    line: { text: completed + line.text.slice(line.cursor), cursor: completed.length },
+    candidates: isUnique ? [] : names,
   };
-}
-
-/** Machines that are nodes. */
-const machineNames = (objects: readonly string[], word: string): readonly string[] =>
-  objects.flatMap((key) => {
-    const name = key.startsWith('nodes/') ? key.slice('nodes/'.length) : '';
-    return name !== '' && name.startsWith(word) ? [name] : [];
-  });
-
-/** The grammar wants the word kubectl in front. */
-function kubectlPrefix(text: string): string {
-  const first = text.split(' ', 1)[0] ?? '';
-  if (first === 'kubectl' && text.includes(' ')) return text;
-  if (first === 'k' && text.includes(' ')) return `kubectl${text.slice(1)}`;
-  return `kubectl ${text}`;
-}
-
-function firstWords(word: string): readonly string[] {
-  return word === ''
-    ? []
-    : [...BUILT_INS, ...SHELL_COMMANDS, 'kubectl'].filter((name) => name.startsWith(word) && name !== word);
 }
 
 function sharedPrefix(names: readonly string[]): string {

@@ -10,7 +10,7 @@ const asked = (line: string, answer: string) =>
 const NOT_YET = 'kube-orrery: "kubectl cp" is not simulated yet.';
 
 test('what is not simulated yet has a nearest lesson, until the next command', () => {
-  expect(nearestLesson(asked('kubectl cp web:/a a', NOT_YET))).toBe('logs-the-other-way');
+  expect(nearestLesson(asked('kubectl cp --retries=2 web:/a a', NOT_YET))).toBe('logs-the-other-way');
   expect(nearestLesson(asked('kubectl plugin list', NOT_YET))).toBe(FALLBACK_LESSON);
   expect(nearestLesson([...asked('kubectl cp', NOT_YET), ...asked('kubectl logs x', 'NotFound')])).toBeNull();
 });

@@ -37,6 +37,8 @@ export function RowButtons({ screen, running, status }: RowButtonsProps) {
       {commands.map(({ row, line: { command } }) => {
         if (command === undefined || command.exit === null) return null;
         const isReplayed = command.prompt.id === replayed;
+        // `cd` or `ls` takes no time, so there is nothing to replay.
+        if (command.exit.atUs === command.prompt.atUs && !hasFailed({ command })) return null;
         return (
           <div key={command.prompt.id} className={css.row} style={placeOf(row)} data-replayed={isReplayed}>
             <span className={`${css.duration} numbers`} title={t('terminal.duration')}>

@@ -4,10 +4,11 @@ import { normalizeCommand } from '../../../base/encoding/user-text.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import type { Session } from '../../session/session.ts';
 import { runningPrompt } from '../../trace/terminal-commands.ts';
-import { builtInOf, completeLine, normalizeKubectlLine, suggestAlternative } from './completion.ts';
+import { builtInOf, completeLine, endingOf, normalizeKubectlLine, wordStart } from './completion.ts';
 import { openEditTarget } from './kubectl-edit.ts';
 import { applyInput, EMPTY_LINE, type InputLine, type LineCommand } from './line-editor.ts';
 import { splitCommands } from './split-commands.ts';
+import { terminalContextAt } from './terminal-context.ts';
 import type { LocalEntry } from './transcript.ts';
 
 export interface InputState {
@@ -76,8 +77,8 @@ export class TerminalInput {
   /** Replaces the word at the cursor with a completion. */
   take(candidate: string): void {
     const { text, cursor } = this.state.line;
-    const start = text.slice(0, cursor).lastIndexOf(' ') + 1;
-    const ending = candidate.endsWith('=') || candidate.endsWith('/') ? '' : ' ';
+    const start = wordStart(text.slice(0, cursor));
+    const ending = endingOf(candidate);
     this.set({
       line: {
         text: text.slice(0, start) + candidate + ending + text.slice(cursor),
@@ -113,9 +114,7 @@ export class TerminalInput {
         if (this.isBusy()) void this.session.act({ kind: 'interrupt', session: this.id });
         return;
       case 'complete':
-        if (!this.isInShell())
-          this.set(completeLine(this.state.line, this.session.namesFor(this.state.line.text)));
-        return;
+        return this.complete();
       case 'older':
         return this.recall(1);
       case 'newer':
@@ -125,6 +124,14 @@ export class TerminalInput {
       default:
         return;
     }
+  }
+
+  private complete(): void {
+    const { line } = this.state;
+    const context = terminalContextAt(this.session, this.id);
+    // The page does not know a container's files.
+    const isInContainer = this.isInShell() && context.machine === '';
+    if (!isInContainer) this.set(completeLine(line, this.session.namesFor(line.text), context));
   }
 
   /** The prompt of a command that was sent appears only when the engine has computed past it. */
@@ -160,13 +167,10 @@ export class TerminalInput {
 
   private run(text: string): void {
     const t = translatorFor(this.session.state.locale);
-    const isInShell = this.isInShell();
-    const instead = isInShell ? null : suggestAlternative(text);
     const builtIn = builtInOf(text);
-    const line = builtIn ?? (isInShell || instead !== null ? text : normalizeKubectlLine(text));
+    const { commands } = terminalContextAt(this.session, this.id);
+    const line = builtIn ?? (this.isInShell() ? text : normalizeKubectlLine(text, commands));
     this.set({ typed: [...this.state.typed, line].slice(-TYPED_MAX) });
-    if (instead !== null)
-      return this.say({ kind: 'said', atUs: this.nowUs(), line, text: t('words.notHere', instead) });
     switch (builtIn) {
       case undefined:
         return this.send(line);
@@ -188,7 +192,15 @@ export class TerminalInput {
     const sent = { isSaved: false };
     this.sent = sent;
     openEditTarget(this.session, line);
-    void this.session.actAsIs({ kind: 'kubectl', session: this.id, line }).finally(() => {
+    // A plain kubectl line opens no editor, and is shorter in a link without the flag.
+    const isPlain = line.startsWith('kubectl ') && !/\b(?:vim?|nano|edit)\b/.test(line);
+    const action = {
+      kind: 'kubectl',
+      session: this.id,
+      line,
+      ...(!isPlain && { hasEditor: true as const }),
+    } as const;
+    void this.session.actAsIs(action).finally(() => {
       sent.isSaved = true;
     });
   }

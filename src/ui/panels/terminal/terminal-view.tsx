@@ -1,10 +1,12 @@
 import '@xterm/xterm/css/xterm.css';
 import { lazy, Suspense, useEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
+import { abbreviateHome, HOME } from '../../../protocol/terminal.ts';
 import { useText } from '../../kit/i18n.ts';
 import { onSystemColoursChange } from '../../kit/theme-colours.ts';
 import { endReplay } from '../../session/end-replay.ts';
 import { useSession, useSessionState, useViewState } from '../../session/hooks.ts';
+import { EditorLayer } from './editor/editor-layer.tsx';
 import { FirstCommands } from './first-commands.tsx';
 import { liveAreaOf } from './live-area.ts';
 import { nearestLesson } from './nearest-lesson.ts';
@@ -25,10 +27,15 @@ interface TerminalViewProps {
   readonly id: string;
 }
 
-/** With several clusters, the prompt names kubectl's current context. */
-function useContextPrompt(): string {
+/** The open file, and a prompt with the directory and, with several clusters, kubectl's current context. */
+function useShellState(id: string) {
   const detail = useViewState('kubectl')?.detail;
-  return detail?.kind === 'kubectl' && detail.context !== undefined ? `${detail.context} $ ` : '';
+  const { context, sessions = [] } = detail?.kind === 'kubectl' ? detail : {};
+  const { cwd = HOME, editor } = sessions.find((one) => one.id === id) ?? {};
+  const names = [context, cwd === HOME ? undefined : abbreviateHome(cwd)].filter(
+    (name) => name !== undefined,
+  );
+  return { editor, ownPrompt: names.length === 0 ? '' : `${names.join(' ')} $ ` };
 }
 
 /** One terminal session: its output up to the playhead, and the input line. */
@@ -39,11 +46,11 @@ export function TerminalView({ id }: TerminalViewProps) {
   const { line, earlierLines, queue, local, candidates } = useStore(input.store);
   const us = useSessionState((state) => state.playheadUs);
   const isPlayground = useSessionState((state) => state.mode === 'playground');
-  const context = useContextPrompt();
+  const { editor, ownPrompt } = useShellState(id);
   const { logs, lines, running, sign } = useTranscript(id, local);
   const lesson = useMemo(() => nearestLesson(logs), [logs]);
   const status = useCommandStatus(running);
-  const prompt = running === null ? sign || context : null;
+  const prompt = running === null ? sign || ownPrompt : null;
   const live = useMemo(
     () => liveAreaOf(t, { line, earlierLines, queue }, prompt, status),
     [t, line, earlierLines, queue, prompt, status],
@@ -68,6 +75,7 @@ export function TerminalView({ id }: TerminalViewProps) {
   };
   return (
     <div className={css.session} data-t={us} data-session={id} data-running={running !== null}>
+      <EditorLayer terminal={id} file={editor} onClosed={() => screen?.xterm.focus()} />
       <div className={css.screen}>
         <div ref={host} className={css.host} />
         {screen !== null && <RowButtons screen={screen} running={running} status={status} />}

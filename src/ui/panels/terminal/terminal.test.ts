@@ -82,7 +82,50 @@ describe('the line that is typed', () => {
 
 describe('completion', () => {
   const objects = ['pods/default/web', 'pods/default/worker', 'nodes/node-1'];
-  const at = (text: string) => completeLine({ text, cursor: text.length }, objects);
+  const files = {
+    '/root/pod.yaml': 1,
+    '/root/app/': 0,
+    '/root/app/my file': 1,
+    '/root/.kube/': 0,
+    '/etc/': 0,
+  };
+  const context = { cwd: '/root', files, commands: ['deploy_all'], machine: '' };
+  const at = (text: string) => completeLine({ text, cursor: text.length }, objects, context);
+
+  it.each([
+    ['vi p', 'vi pod.yaml '],
+    ['k apply -f p', 'k apply -f pod.yaml '],
+    ['apply --filename=a', 'apply --filename=app/'],
+    ['k create cm a --from-file=key=./p', 'k create cm a --from-file=key=./pod.yaml '],
+    ['k logs -f we', 'k logs -f web '],
+    ['k cp pod.yaml we', 'k cp pod.yaml web:'],
+    ['k get pods >p', 'k get pods >pod.yaml '],
+    ['cat ~/app/m', 'cat ~/app/my\\ file '],
+    ['cat app/my\\ f', 'cat app/my\\ file '],
+    ['cd ', 'cd app/'],
+    ['ls ../e', 'ls ../etc/'],
+    ['cat pod.yaml | gr', 'cat pod.yaml | grep '],
+    ['sleep 1; watch k get nodes n', 'sleep 1; watch k get nodes node-1 '],
+    ['deploy_', 'deploy_all '],
+  ])('completes %j', (text, completed) => {
+    expect(at(text).line.text).toBe(completed);
+  });
+
+  it.each([
+    'set -e',
+    'wait',
+    'diff a b',
+    'cp a b',
+    'for i in 1; do :; done',
+    './up.sh',
+    'run() { :; }',
+    'kg pods',
+  ])('leaves %j to the shell', (line) => expect(normalizeKubectlLine(line)).toBe(line));
+
+  it.each(['set image deploy/a a=b', 'wait pod/a --for=delete', 'diff -f a', 'cp a web:/a', '-n a get pods'])(
+    'gives %j to kubectl',
+    (line) => expect(normalizeKubectlLine(line)).toBe(`kubectl ${line}`),
+  );
 
   it('finishes what is unique and shows what is not', () => {
     expect(at('kubectl get po').line.text.startsWith('kubectl get po')).toBe(true);
@@ -194,6 +237,22 @@ describe('splitting input into commands', () => {
     ],
     ['an apostrophe in a comment', "get pods # it's fine", ["get pods # it's fine"]],
     ['an open here-document', 'cat <<EOF | kubectl apply -f -\nkind: Pod', null],
+    [
+      'a loop',
+      'for i in a done; do\n  echo "$i"\ndone\nls',
+      ['for i in a done; do\n  echo "$i"\ndone', 'ls'],
+    ],
+    ['a function', 'f() {\n echo ${a} {}\n}\nf', ['f() {\n echo ${a} {}\n}', 'f']],
+    [
+      'a case',
+      'case a in\na) if :; then :; fi;;\nesac\nls',
+      ['case a in\na) if :; then :; fi;;\nesac', 'ls'],
+    ],
+    ['nested quotes', 'echo "$(echo "it\'s")" if {\nls', ['echo "$(echo "it\'s")" if {', 'ls']],
+    ['a here-string and a shift', 'cat <<< a; echo $((1<<2))', ['cat <<< a; echo $((1<<2))']],
+    ['an indented delimiter', 'cat <<EOF\n  a\n  EOF', ['cat <<EOF\n  a\nEOF']],
+    ['an open loop', 'while true; do\n  date', null],
+    ['an open substitution', 'a=$(ls', null],
     ['an open quote', 'echo "a', null],
     ['a trailing backslash', 'get pods \\', null],
   ])('handles %s', (_, text, commands) => {

@@ -6,6 +6,7 @@ import { useSession } from '../../session/hooks.ts';
 import { TERMINALS } from '../../trace/terminal-commands.ts';
 import css from './terminal.module.css';
 import { TerminalView } from './terminal-view.tsx';
+import { UploadButton } from './upload/upload-button.tsx';
 
 type SessionId = (typeof TERMINALS)[number];
 
@@ -58,21 +59,24 @@ export function Terminal() {
             ))}
           </div>
         )}
-        <IconButton
-          size="small"
-          icon={Columns2}
-          iconSize={14}
-          pressed={split}
-          label={t(split ? 'panels.terminal.unsplit' : 'panels.terminal.split')}
-          onClick={() => setSplit(!split)}
-        />
-        <IconButton
-          size="small"
-          icon={Cable}
-          iconSize={14}
-          label={t('terminal.title')}
-          onClick={() => session.set({ overlay: 'connect' })}
-        />
+        <div className={css.tools}>
+          <IconButton
+            size="small"
+            icon={Columns2}
+            iconSize={14}
+            pressed={split}
+            label={t(split ? 'panels.terminal.unsplit' : 'panels.terminal.split')}
+            onClick={() => setSplit(!split)}
+          />
+          <UploadButton />
+          <IconButton
+            size="small"
+            icon={Cable}
+            iconSize={14}
+            label={t('terminal.title')}
+            onClick={() => session.set({ overlay: 'connect' })}
+          />
+        </div>
       </div>
     </div>
   );

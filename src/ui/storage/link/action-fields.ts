@@ -109,8 +109,20 @@ const CLICK: Readers<DashboardClick> = {
   value: expectString,
 };
 
+const SAVED_FILE = { path: expectString, text: expectString };
+
 const ACTIONS: { readonly [K in Action['kind']]: Readers<Having<Action, K>> } = {
-  kubectl: { session: expectString, line: expectString, files },
+  kubectl: {
+    session: expectString,
+    line: expectString,
+    files,
+    hasEditor: (value) => (value === true ? true : undefined),
+  },
+  editor: {
+    session: expectString,
+    save: (value, place) => (value === undefined ? undefined : read(SAVED_FILE, value, place)),
+    closes: (value) => value === true,
+  },
   interrupt: { session: expectString },
   http: { request: (value, place) => read(HTTP, value, place) },
   'http-cancel': { request: id },

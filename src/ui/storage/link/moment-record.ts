@@ -77,7 +77,7 @@ export function toMomentRecord(
 
 function compactAction({ retargeted: _retargeted, ...action }: Action): unknown {
   const usual = action.kind === 'kubectl' && action.session === TERMINAL && action.files === undefined;
-  return usual && action.missing === undefined ? action.line : action;
+  return usual && action.missing === undefined && !action.hasEditor ? action.line : action;
 }
 
 /** The moment that a record tells of; throws Unreadable at the first field that is not what it should be. */

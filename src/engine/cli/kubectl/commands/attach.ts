@@ -69,7 +69,7 @@ export function* attachTo(line: CommandLine, shell: Shell, place: Place): Script
   }
   const request = streamRequest('attach', pod, container, { command: [], stdin, tty });
   if (stdin && (yield* runRemotely(request, '')).hasRun) {
-    const inside = { ...attached, ask: request, isAttached: true, isBash: false, cwd: '/', variables: [] };
+    const inside = { ...attached, ask: request, isAttached: true, isBash: false, cwd: '/' };
     yield { do: 'enter', inside };
     return 0;
   }

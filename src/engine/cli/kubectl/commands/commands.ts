@@ -28,6 +28,7 @@ import { cordon, uncordon } from './cordon.ts';
 import { createFile, replace } from './create-file.ts';
 import { CREATE_COMMANDS, createObject } from './create.ts';
 import { createToken } from './create-token.ts';
+import { cp } from './cp.ts';
 import { debug } from './debug.ts';
 import { deleteCommand } from './delete.ts';
 import { describe } from './describe.ts';
@@ -88,6 +89,7 @@ const BY_NAME: ReadonlyMap<string, Command> = new Map<string, Command>([
   ['set selector', setSelector],
   ['logs', logs],
   ['exec', exec],
+  ['cp', cp],
   ['attach', attach],
   ['debug', debug],
   ['port-forward', portForward],

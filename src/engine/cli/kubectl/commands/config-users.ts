@@ -1,5 +1,6 @@
 /** The user entries of the kubeconfig. Models kubectl pkg/cmd/config: set_credentials.go and delete_user.go. */
 import { type CommandLine, valueOfFlag } from '../command-line.ts';
+import { readLocalFile } from '../local-files.ts';
 import { fail, print } from '../script.ts';
 import type { Script, Shell } from '../types.ts';
 import { KUBECONFIG_PATH, writeKubeconfig } from './config.ts';
@@ -13,10 +14,12 @@ export function* configSetCredentials(line: CommandLine, shell: Shell): Script {
   const [certificatePath = '', keyPath = ''] = ['client-certificate', 'client-key'].map((flag) =>
     valueOfFlag(line, flag),
   );
-  const missing = [certificatePath, keyPath].find((path) => path !== '' && !Object.hasOwn(shell.files, path));
+  const missing = [certificatePath, keyPath].find(
+    (path) => path !== '' && readLocalFile(shell, path) === undefined,
+  );
   if (missing !== undefined)
     return yield* fail(`error: could not stat ${missing}: no such file or directory`);
-  const text = shell.files[certificatePath] ?? '';
+  const text = readLocalFile(shell, certificatePath) ?? '';
   const start = text.indexOf('-----BEGIN CERTIFICATE-----');
   if (certificatePath !== '' && start < 0)
     return yield* fail(`error: ${certificatePath}: failed to find any PEM data in certificate input`);

@@ -2,6 +2,7 @@
 import { setOwnValue } from '../../../../base/lookup.ts';
 import { readEnvFile } from '../env-file.ts';
 import { encodeBase64 } from '../../../../base/encoding/base64.ts';
+import { listLocalFiles, readLocalFile } from '../local-files.ts';
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { listOfFlag, valueOfFlag, type CommandLine } from '../command-line.ts';
 import type { Shell } from '../types.ts';
@@ -12,11 +13,6 @@ type Pairs = readonly (readonly [string, string])[];
 const NO_FILE = 'no such file or directory';
 const KEY_RULE =
   "a valid config key must consist of alphanumeric characters, '-', '_' or '.' (e.g. 'key.name',  or 'KEY_NAME',  or 'key-name', regex used for validation is '[-._a-zA-Z0-9]+')";
-
-/** A file given with the line. */
-function fileOf(shell: Shell, path: string): string | undefined {
-  return Object.hasOwn(shell.files, path) ? shell.files[path] : undefined;
-}
 
 /** `PATH` or `KEY=PATH`. */
 function readSource(source: string): readonly [string, string] | string {
@@ -32,9 +28,14 @@ function fromFiles(sources: readonly string[], shell: Shell): Pairs | string {
   for (const source of sources) {
     const read = readSource(source);
     if (typeof read === 'string') return read;
-    const text = fileOf(shell, read[1]);
-    if (text === undefined) return `error reading ${read[1]}: ${NO_FILE}`;
-    out.push([read[0], text]);
+    const [key, path] = read;
+    const text = readLocalFile(shell, path);
+    const inDirectory = text === undefined ? listLocalFiles(shell, path, false) : [];
+    if (inDirectory === undefined) return `error reading ${path}: ${NO_FILE}`;
+    if (text !== undefined) out.push([key, text]);
+    else if (source.includes('=')) return 'cannot give a key name for a directory path';
+    for (const name of inDirectory)
+      out.push([name.slice(name.lastIndexOf('/') + 1), readLocalFile(shell, name) ?? '']);
   }
   return out;
 }
@@ -52,7 +53,7 @@ function fromLiterals(literals: readonly string[]): Pairs | string {
 function fromEnvFiles(paths: readonly string[], shell: Shell): Pairs | string {
   const out: (readonly [string, string])[] = [];
   for (const path of paths) {
-    const text = fileOf(shell, path);
+    const text = readLocalFile(shell, path);
     if (text === undefined) return `error reading ${path}: ${NO_FILE}`;
     const pairs = readEnvFile(text, shell.environment.variables);
     if (typeof pairs === 'string') return pairs;
@@ -139,7 +140,7 @@ export function genericSecret(line: CommandLine, shell: Shell, name: string): Cr
 export function tlsSecret(line: CommandLine, shell: Shell, name: string): Creation | string {
   const [cert, key] = [valueOfFlag(line, 'cert'), valueOfFlag(line, 'key')];
   if (cert === '' || key === '') return 'key and cert must be specified';
-  const [certText, keyText] = [fileOf(shell, cert), fileOf(shell, key)];
+  const [certText, keyText] = [readLocalFile(shell, cert), readLocalFile(shell, key)];
   if (certText === undefined) return `Cannot read file ${cert}, open ${cert}: ${NO_FILE}`;
   if (keyText === undefined) return `Cannot read file ${key}, open ${key}: ${NO_FILE}`;
   if (!certText.includes('-----BEGIN CERTIFICATE-----'))

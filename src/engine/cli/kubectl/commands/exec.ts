@@ -1,9 +1,10 @@
 /** Models kubectl pkg/cmd/exec. */
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { isOn, type CommandLine } from '../command-line.ts';
-import { openContainerShell } from '../shell/container-shell.ts';
+import { editInContainer, quoted } from '../terminal/container-editor.ts';
+import { openContainerShell } from '../terminal/container-shell.ts';
 import { runRemotely } from '../remote-command.ts';
-import { discover, fail, print } from '../script.ts';
+import { discover, fail, print, printExact } from '../script.ts';
 import { failureOf } from '../status-text.ts';
 import type { CommandRequest, Script, Shell, Step } from '../types.ts';
 import { attachableContainer, attachablePod, streamRequest } from './attachable-pod.ts';
@@ -25,13 +26,13 @@ export function completedPodError({ status }: Pod, doing: string): string | unde
     : undefined;
 }
 
-interface ExecTarget {
+export interface ExecTarget {
   readonly pod: Pod;
   readonly container: string;
 }
 
 /** The running container that is meant, or why there is none. */
-function* execTargetOf(line: CommandLine): Step<ExecTarget | { readonly error: string }> {
+export function* execTargetOf(line: CommandLine): Step<ExecTarget | { readonly error: string }> {
   const pod = yield* attachablePod(line, line.args);
   if (typeof pod === 'string') return { error: pod };
   const over = completedPodError(pod, 'exec into');
@@ -50,12 +51,21 @@ function* enterShell(line: CommandLine, request: CommandRequest, { pod, containe
     isAttached: false,
     isBash: line.rest[0]?.endsWith('bash') ?? false,
     cwd: '/',
-    variables: [],
     afterwards: { deletes: false, waitsForEnd: false, isQuiet: isOn(line, 'quiet') },
   });
   if ('error' in inside) return yield* fail(inside.error, inside.code);
   yield { do: 'enter', inside };
   return 0;
+}
+
+function runEditor(
+  { rest }: CommandLine,
+  shell: Shell,
+  { pod, container }: ExecTarget,
+): Step<number | undefined> {
+  const sh = streamRequest('exec', pod, container, { command: ['sh'], stdin: true, tty: true });
+  const command = [rest[0], ...rest.slice(1).map(quoted)].join(' ');
+  return editInContainer(command, { sh, pod: pod.metadata.name ?? '', setup: '' }, shell);
 }
 
 function* runIn(line: CommandLine, shell: Shell, place: ExecTarget): Script {
@@ -68,8 +78,10 @@ function* runIn(line: CommandLine, shell: Shell, place: ExecTarget): Script {
   const request = streamRequest('exec', place.pod, place.container, { command: line.rest, stdin, tty });
   const isShell = line.rest.length === 1 && SHELL.test(line.rest[0] ?? '');
   if (stdin && piped === undefined && isShell) return yield* enterShell(line, request, place);
+  const edited = tty ? yield* runEditor(line, shell, place) : undefined;
+  if (edited !== undefined) return edited;
   const { stdout, stderr, code, error } = yield* runRemotely(request, stdin ? (piped ?? '') : '');
-  yield* print(stdout);
+  yield* printExact(stdout);
   yield* print(stderr, tty ? 'stdout' : 'stderr');
   return error === '' ? code : yield* fail(error, code);
 }

@@ -18,6 +18,7 @@ import {
   JSON_ONLY,
   JSON_OR_ANY,
   print,
+  printExact,
   TABLE,
 } from '../script.ts';
 import { bodyOf, codeOf, failureOf, listFailureOf } from '../status-text.ts';
@@ -195,7 +196,7 @@ function* getObjects(line: CommandLine, targets: Targets, format: Exclude<Format
   if (format.kind === 'name') yield* print(namesOf(objects, targets));
   else if (objects.length > 0 || (errors.length === 0 && !single)) {
     const printed = printObjects(line, format, objects, !single);
-    if ('text' in printed) yield* print(printed.text);
+    if ('text' in printed) yield* (format.kind === 'json-path' ? printExact : print)(printed.text);
     else errors.push(printed.error);
   }
   return yield* endWithErrors(errors);

@@ -1,10 +1,12 @@
-/** What `-f` names: files given with the line, read as manifests. */
+/** Reads the manifests that `-f` and `-k` name. */
 import { type Resource, resources } from '../../../../kube/kinds/kinds.ts';
 import { buildKustomization } from '../kustomize/build.ts';
 import { manifestObjectError, objectsOf, parseManifest } from '../../../../kube/manifest/manifest.ts';
 import { printYaml } from '../../../../kube/printers/yaml-json.ts';
 import { apiVersionOf, isObject, type KubeObject } from '../../../../kube/json/value.ts';
 import { isOn, listOfFlag, namedNamespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
+import { absolute } from '../../../os/files/paths.ts';
+import { listLocalFiles, readLocalFile } from '../local-files.ts';
 import { servedKind } from '../served-kinds.ts';
 import { isDown, learnKinds } from '../script.ts';
 import type { Shell, Step } from '../types.ts';
@@ -39,31 +41,32 @@ const LATELY_MAX = 8;
 const EXTENSIONS = ['.json', '.yaml', '.yml'];
 const hasExtension = (name: string) => EXTENSIONS.some((end) => name.endsWith(end));
 
-/** Files below a folder; with `deep` those of its folders, too. */
+/** The manifests in a directory, from the line's own files if it has any there, or else from the disk. */
 function filesBelow(folder: string, shell: Shell, deep: boolean): readonly string[] {
   const root = folder.replace(/^\.?\/?/, '').replace(/\/?$/, '/');
   const within = root === '/' ? '' : root;
-  return Object.keys(shell.files)
+  const own = Object.keys(shell.files)
     .filter((name) => name !== '-' && name.startsWith(within) && hasExtension(name))
     .filter((name) => deep || !name.slice(within.length).includes('/'))
     .sort();
+  return own.length > 0 ? own : (listLocalFiles(shell, folder, deep) ?? []).filter(hasExtension);
 }
 
-/** Why a name means no file: an address, a folder, or a slip of the finger. */
-function missing(name: string): string {
+/** Why a name yields no manifest. */
+function missing(name: string, shell: Shell): string {
   if (/^https?:\/\//.test(name))
-    return `kube-orrery: ${name} cannot be fetched: the simulated kubectl knows only manifests of add-ons that are modelled (CoreDNS, metrics-server, ingress-nginx). Open this one in the editor and apply it there`;
+    return `kube-orrery: ${name} cannot be fetched: the simulated kubectl knows only manifests of add-ons that are modelled (CoreDNS, metrics-server, ingress-nginx). Download this one and drop it on the page`;
   if (name === '-')
     return 'kube-orrery: there is no standard input to read: put a command and | in front of kubectl';
-  return /^\.{0,2}\/*$/.test(name) || name.endsWith('/')
-    ? `kube-orrery: there is no folder ${name} here: name a file`
+  return listLocalFiles(shell, name, false) !== undefined
+    ? `error: error reading [${name}]: recognized file extensions are [${EXTENSIONS.join(' ')}]`
     : `error: the path "${name}" does not exist`;
 }
 
 function readFile(name: string, shell: Shell): Manifests {
-  const text = Object.hasOwn(shell.files, name) ? shell.files[name] : undefined;
+  const text = readLocalFile(shell, name);
   const source = name === '-' ? 'STDIN' : name;
-  if (text === undefined) return { items: [], errors: [missing(name)] };
+  if (text === undefined) return { items: [], errors: [missing(name, shell)] };
   const { custom } = shell;
   const known = lately.find((file) => file.source === source && file.text === text && file.custom === custom);
   if (known) return known.read;
@@ -131,13 +134,26 @@ function namespaceError(item: ManifestItem, named: string): string | undefined {
 /** Kustomizations built lately, for the files that they were built from. */
 const built = new WeakMap<Shell['files'], Map<string, ReturnType<typeof buildKustomization>>>();
 
+function buildFromDisk(folder: string, shell: Shell): ReturnType<typeof buildKustomization> {
+  const paths = listLocalFiles(shell, '/', true) ?? [];
+  const files = Object.fromEntries(paths.map((path) => [path, readLocalFile(shell, path) ?? '']));
+  const root = absolute(folder, shell.cwd);
+  const result = buildKustomization(files, root);
+  // The builder names paths without their leading slash.
+  return 'error' in result
+    ? { error: result.error.replaceAll(`'${root.slice(1)}`, `'${root}`).replace('lstat ', 'lstat /') }
+    : result;
+}
+
 /** What the folder of a kustomization builds; a command is replayed after each answer, and must not build it anew each time. */
-export function kustomizationOf(folder: string, { files }: Shell): ReturnType<typeof buildKustomization> {
+export function kustomizationOf(folder: string, shell: Shell): ReturnType<typeof buildKustomization> {
+  const { files } = shell;
   const known = built.get(files) ?? new Map<string, ReturnType<typeof buildKustomization>>();
   built.set(files, known);
   const again = known.get(folder);
   if (again !== undefined) return again;
-  const result = buildKustomization(files, folder);
+  const isSupplied = Object.keys(files).some((name) => /kustomization(?:\.ya?ml)?$/i.test(name));
+  const result = isSupplied ? buildKustomization(files, folder) : buildFromDisk(folder, shell);
   known.set(folder, result);
   return result;
 }

@@ -14,6 +14,7 @@ import { type Found, patchObject, visitObjects } from '../objects.ts';
 import { dryRunOf, operationResultText } from '../output.ts';
 import { endWithErrors, fail, JSON_PATCH, MERGE_PATCH, print, STRATEGIC_PATCH } from '../script.ts';
 import { bodyOf, failureOf } from '../status-text.ts';
+import { readLocalFile } from '../local-files.ts';
 import type { Script, Shell, Step } from '../types.ts';
 
 const TYPES: Readonly<Record<string, string>> = lookupTable({
@@ -34,7 +35,7 @@ function patchText(line: CommandLine, shell: Shell): { readonly text: string } |
   if (given === '' && file === '')
     return { error: 'must specify --patch or --patch-file containing the contents of the patch' };
   if (file === '') return { text: given };
-  const text = Object.hasOwn(shell.files, file) ? shell.files[file] : undefined;
+  const text = readLocalFile(shell, file);
   return text === undefined
     ? { error: `unable to read patch file: open ${file}: no such file or directory` }
     : { text };

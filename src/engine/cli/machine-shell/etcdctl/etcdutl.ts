@@ -1,6 +1,7 @@
 /** `etcdutl snapshot status`: reads a file that `etcdctl snapshot save` wrote. Models etcd etcdutl/snapshot. */
 import { flagValue, parseFlags } from '../../../../base/getopt.ts';
-import { fail, pathOf, print, type Program } from '../program.ts';
+import { absolute } from '../../../os/files/paths.ts';
+import { fail, print, type Program } from '../program.ts';
 import { boxed, sizeText } from './output.ts';
 import type { SavedSnapshot } from './maintenance.ts';
 
@@ -10,7 +11,7 @@ export const etcdutl: Program = function* etcdutlProgram(run) {
   if (group !== 'snapshot' || verb !== 'status')
     return yield* fail('kube-orrery: of etcdutl only snapshot status is simulated');
   if (path === undefined) return yield* fail('Error: snapshot status requires exactly one argument', 128);
-  const text = run.files[pathOf(path, run)];
+  const text = run.files[absolute(path, run.cwd)];
   if (text === undefined) return yield* fail(`Error: stat ${path}: no such file or directory`);
   if (!text.startsWith('{"hash":')) return yield* fail('Error: invalid database');
   const { hash, revision, totalKey, totalSize, version } = JSON.parse(text) as SavedSnapshot;

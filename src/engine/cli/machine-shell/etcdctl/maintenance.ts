@@ -3,7 +3,8 @@
  * defrag_command.go, snapshot_command.go, alarm_command.go.
  */
 import { formatDurationUs } from '../../../../base/go/duration.ts';
-import { pathOf, print, sleep, write } from '../program.ts';
+import { absolute } from '../../../os/files/paths.ts';
+import { print, sleep, write } from '../program.ts';
 import { callAnyEndpoint, BAD_ARGUMENTS, EtcdctlError, onlyEndpoint, maintenanceCall } from './client.ts';
 import { endpointsOf } from './cluster.ts';
 import type { Command } from './context.ts';
@@ -84,7 +85,7 @@ const save: Command = {
       totalSize: facts.sizeInBytes,
       version: STORAGE_VERSION,
     };
-    yield* write({ [pathOf(path, client.run)]: `${JSON.stringify(saved)}\n` });
+    yield* write({ [absolute(path, client.run.cwd)]: `${JSON.stringify(saved)}\n` });
     yield* print(`Snapshot saved at ${path}\nServer version ${STORAGE_VERSION}`);
     return 0;
   },

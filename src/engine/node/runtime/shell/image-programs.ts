@@ -5,7 +5,7 @@ import { INTERPRETERS } from '../servers/interpreter-names.ts';
 
 const setOf = (...rows: readonly string[]): ReadonlySet<string> => new Set(rows.join(' ').split(' '));
 
-/** In both BusyBox and a minimal Debian. `ps`, `top`, `free` and `vi` are assumed, although slim images lack them. */
+/** In both BusyBox and a minimal Debian. `ps`, `top` and `free` are assumed, although slim images lack them. */
 const COMMON = setOf(
   '[ arch awk base32 base64 basename cat chgrp chmod chown chroot cksum clear cmp comm cp cut date dd df diff',
   'dirname dmesg du echo egrep env expand expr factor fallocate false fgrep find flock fold free getent getopt',
@@ -13,7 +13,7 @@ const COMMON = setOf(
   'mkdir mkfifo mknod mktemp more mount mountpoint mv nice nl nohup nproc nsenter od passwd paste pidof',
   'printenv printf ps pwd readlink realpath renice reset rev rm rmdir run-parts sed seq setsid sh sha1sum',
   'sha256sum sha512sum shred shuf sleep sort split stat stty su sum swapoff swapon sync tac tail tar taskset',
-  'tee test timeout top touch tr true truncate tty umount uname unexpand uniq unlink unshare vi wc which who',
+  'tee test timeout top touch tr true truncate tty umount uname unexpand uniq unlink unshare wc which who',
   'whoami xargs yes zcat',
 );
 
@@ -22,7 +22,7 @@ const BUSYBOX = setOf(
   'delgroup deluser dos2unix fdisk fuser halt hd hexdump httpd hwclock ifconfig inotifyd insmod iostat ip',
   'ipcalc killall less lsmod lsof lzcat mkpasswd modprobe mpstat nc netstat nslookup ntpd patch pgrep ping',
   'ping6 pkill pmap poweroff pstree reboot route sendmail sha3sum strings sysctl syslogd telnet tftp time',
-  'traceroute tree unix2dos unxz unzip uptime usleep uudecode uuencode watch wget whois xxd xzcat',
+  'traceroute tree unix2dos unxz unzip uptime usleep uudecode uuencode vi watch wget whois xxd xzcat',
 );
 
 const DEBIAN = setOf(

@@ -1,0 +1,131 @@
+/** The files of the terminal's own machine, and of the machines that it logs in to. */
+import { SortedMap } from '../../../../base/collections/sorted-map.ts';
+import { type FileListing, HOME } from '../../../../protocol/terminal.ts';
+import { FileError, type FileSystem, ROOT } from '../../../os/files/file-system.ts';
+import { LINUX_TREE } from '../../../os/files/linux-tree.ts';
+import { makeDirectories, openFileSystem, orUndefined } from '../../../os/files/open.ts';
+import { absolute, parentOf, prefixOf } from '../../../os/files/paths.ts';
+import { createStore } from '../../../os/files/store.ts';
+import { inodeOf, sizeOf } from '../../../os/files/tree.ts';
+import { MANIFEST_CHANGED, MANIFESTS } from '../../../wires/machine.ts';
+import { KUBECONFIG_PATH } from '../commands/config.ts';
+import { readOnlyView } from '../local-files.ts';
+import type { DiskFiles, FileWrite } from '../types.ts';
+import type { Draft } from './draft.ts';
+import { log } from './output.ts';
+import type { Disk, Session, ShellProcess } from './state.ts';
+
+export const TERMINAL_HOSTNAME = 'terminal';
+
+const COMMON_FILES = {
+  '/etc/passwd': `root:x:0:0:root:${HOME}:/bin/bash\n`,
+  '/etc/group': 'root:x:0:\n',
+};
+
+const TERMINAL_FILES = {
+  '/etc/hostname': `${TERMINAL_HOSTNAME}\n`,
+  [KUBECONFIG_PATH]:
+    '# This file is not simulated. Use "kubectl config" to view and change the kubeconfig.\n',
+};
+
+function listingOf({ image, layer }: DiskFiles): FileListing {
+  const listing: Record<string, number> = {};
+  for (const [path, entry] of new Map([...image, ...layer])) {
+    if (entry === null) continue;
+    const { type } = inodeOf(entry);
+    if (type !== 'device') listing[type === 'directory' ? prefixOf(path) : path] = sizeOf(entry);
+    for (let parent = parentOf(path); parent !== '/'; parent = parentOf(parent)) listing[`${parent}/`] = 0;
+  }
+  return listing;
+}
+
+function putDisk(draft: Draft, machine: string, disk: Disk): Disk {
+  draft.state = { ...draft.state, disks: new Map(draft.state.disks).set(machine, disk) };
+  return disk;
+}
+
+export function diskOf(draft: Draft, machine: string): Disk {
+  const known = draft.state.disks.get(machine);
+  if (known !== undefined) return known;
+  const own = machine === '' ? TERMINAL_FILES : draft.config.machineOf?.(machine).files();
+  const image = new Map([...LINUX_TREE, ...Object.entries({ ...COMMON_FILES, ...own })]);
+  const files: DiskFiles = { image, layer: SortedMap.empty() };
+  return putDisk(draft, machine, { ...files, listing: listingOf(files), supplied: new Map() });
+}
+
+function staticPodFiles(disk: DiskFiles): ReadonlyMap<string, string | undefined> {
+  const files = readOnlyView(disk);
+  const names = (orUndefined(() => files.list(MANIFESTS)) ?? []).filter((name) => !name.startsWith('.'));
+  return new Map(names.map((name) => [MANIFESTS + name, orUndefined(() => files.read(MANIFESTS + name))]));
+}
+
+/** The kubelet watches its manifests directory with inotify. */
+function notifyKubelet({ config, context }: Draft, machine: string, from: DiskFiles, to: DiskFiles): void {
+  const kubelet = config.machineOf?.(machine).services['kubelet'];
+  if (kubelet === undefined) return;
+  const [before, after] = [staticPodFiles(from), staticPodFiles(to)];
+  for (const path of new Set([...before.keys(), ...after.keys()]))
+    if (before.get(path) !== after.get(path))
+      context.stir(kubelet, `${MANIFEST_CHANGED}${path}`, JSON.stringify(after.get(path) ?? null), true);
+}
+
+/** Configuration files that are only there to be read. */
+const UNREAD_FILES = [KUBECONFIG_PATH, '/var/lib/kubelet/config.yaml', '/etc/crictl.yaml', '/etc/hosts'];
+
+function reportUnreadChanges(draft: Draft, session: string, from: DiskFiles, to: DiskFiles): void {
+  for (const path of UNREAD_FILES)
+    if (from.image.has(path) && from.layer.get(path) !== to.layer.get(path))
+      log(draft, session, 'stderr', `kube-orrery: the effect of changing ${path} is not simulated`);
+}
+
+/** The machine whose files are used, and the session that is told about gaps in the model. */
+type Place = Pick<ShellProcess, 'session' | 'machine'>;
+
+/** Runs `use` on a machine's files as root, and keeps its changes. */
+export function withFiles<T>(draft: Draft, { session, machine }: Place, use: (files: FileSystem) => T): T {
+  const disk = diskOf(draft, machine);
+  const { epochSeconds, nowUs } = draft.context;
+  const store = createStore(disk.image, disk.layer);
+  const result = use(openFileSystem(store, ROOT, epochSeconds + nowUs / 1_000_000));
+  if (store.layer === disk.layer) return result;
+  const changed = { ...disk, layer: store.layer };
+  putDisk(draft, machine, { ...changed, listing: listingOf(changed) });
+  reportUnreadChanges(draft, session, disk, changed);
+  if (machine !== '') notifyKubelet(draft, machine, disk, changed);
+  return result;
+}
+
+/** Stops at the first error, and returns it as `PATH: REASON`. Empty after a success. */
+export function writeFiles(draft: Draft, place: Place, writes: readonly FileWrite[]): string {
+  return withFiles(draft, place, (files) => {
+    for (const { path, text, makesParents } of writes)
+      try {
+        if (makesParents) makeDirectories(files, text === null ? path : parentOf(path));
+        if (text !== null) files.write(path, text);
+      } catch (error) {
+        if (error instanceof FileError) return `${path}: ${error.message}`;
+        throw error;
+      }
+    return '';
+  });
+}
+
+/**
+ * Leaves the files of a lesson's or a button's command on the terminal's disk, so that the user can read them
+ * and repeat the command. A file that the user has written is never replaced.
+ */
+export function keepSuppliedFiles(draft: Draft, { id, files }: Session, cwd: string): void {
+  for (const [name, text] of Object.entries(files)) {
+    const path = absolute(name, cwd);
+    const disk = diskOf(draft, '');
+    const present = orUndefined(() => readOnlyView(disk).read(path));
+    if (
+      name === '-' ||
+      name.includes('://') ||
+      (present !== undefined && present !== disk.supplied.get(path))
+    )
+      continue;
+    if (writeFiles(draft, { session: id, machine: '' }, [{ path, text, makesParents: true }]) === '')
+      putDisk(draft, '', { ...diskOf(draft, ''), supplied: new Map(disk.supplied).set(path, text) });
+  }
+}

@@ -1,0 +1,171 @@
+/**
+ * Runs a program. A program is a generator, which cannot be stored in a checkpoint, but its answers can. So it
+ * is replayed from the start whenever an answer arrives, skipping the effects that it has already had. Long
+ * streams, such as a watch, are handled outside the generator, message by message.
+ */
+import { withCallResult } from '../../../shell/shell.ts';
+import { TOKEN_COPIED_TIMER } from '../../../wires/web.ts';
+import type { Answer, Shell, Yield } from '../types.ts';
+import { writeFiles } from './disks.ts';
+import { changeSession, type Draft, notifyShell, putJob, type TerminalTimer, without } from './draft.ts';
+import { launchOnMachine } from './machine-process.ts';
+import { childShellId, startChildShell } from './new-shell.ts';
+import { emit, endLine, logPromptChange } from './output.ts';
+import { programScript } from './programs.ts';
+import { cancelRequest, sendRequest } from './requests.ts';
+import type { Job } from './state.ts';
+
+const DISCOVERY_TTL_IN_US = 6 * 3600 * 1_000_000;
+/** The kernel gives up on ARP for a machine without power after three seconds. */
+const NO_ROUTE_IN_US = 3_060_000;
+
+type Effect = Extract<Yield, { do: 'print' | 'copy' | 'discovered' | 'environment' | 'enter' | 'log in' }>;
+type Wait = Exclude<Yield, Effect>;
+
+const EFFECTS: ReadonlySet<Yield['do']> = new Set([
+  'print',
+  'copy',
+  'discovered',
+  'environment',
+  'enter',
+  'log in',
+]);
+const isEffect = (todo: Yield): todo is Effect => EFFECTS.has(todo.do);
+
+/** What kubectl finds in its discovery cache. */
+export function discoveryOf({ state, context }: Draft): Pick<Shell, 'discovered' | 'custom' | 'servers'> {
+  const known = { discovered: state.discoveryUntilUs > context.nowUs, custom: state.custom };
+  if (state.servers === undefined) return known;
+  const fresh = Object.entries(state.servers).filter(([, { untilUs }]) => untilUs > context.nowUs);
+  return { ...known, servers: Object.fromEntries(fresh.map(([server, { custom }]) => [server, custom])) };
+}
+
+function carryOut(draft: Draft, job: Job, todo: Effect): void {
+  const { state, config, context } = draft;
+  switch (todo.do) {
+    case 'print':
+      return emit(draft, job, { stream: todo.stream, text: todo.isExact ? todo.text : `${todo.text}\n` });
+    case 'copy':
+      return config.browser === undefined
+        ? undefined
+        : context.stir(config.browser, TOKEN_COPIED_TIMER, todo.text);
+    case 'enter':
+      changeSession(draft, job.session, { container: todo.inside });
+      return logPromptChange(draft, job.session);
+    case 'log in':
+      return changeSession(draft, job.session, { nextMachine: todo.machine });
+    case 'environment':
+      draft.state = { ...state, kubeconfig: todo.environment.kubeconfig };
+      return;
+    case 'discovered': {
+      const { custom, server } = todo;
+      const untilUs = context.nowUs + DISCOVERY_TTL_IN_US;
+      draft.state =
+        server === undefined
+          ? { ...state, discoveryUntilUs: untilUs, custom }
+          : { ...state, servers: { ...state.servers, [server]: { untilUs, custom } } };
+    }
+  }
+}
+
+function pause(draft: Draft, job: Job, reason: 'pause' | 'again' | 'no route', inUs: number): void {
+  const data: TerminalTimer = { for: reason, job: job.id };
+  draft.context.timer({ name: `pause ${job.id}`, afterInUs: inUs, data });
+  putJob(draft, job);
+}
+
+const isReachable = ({ context }: Draft, machine: string): boolean =>
+  machine === '' || context.hasPower(machine);
+
+/** Starts whatever the next answer comes from. */
+function begin(draft: Draft, job: Job, todo: Exclude<Wait, { do: 'write' }>): void {
+  const { nowUs } = draft.context;
+  const { machine } = job.invocation;
+  switch (todo.do) {
+    case 'request':
+    case 'follow':
+      return sendRequest(draft, job, todo);
+    case 'sleep':
+      return pause(draft, job, 'pause', 'inUs' in todo ? todo.inUs : Math.max(0, todo.untilUs - nowUs));
+    case 'again': {
+      const invocation = { ...job.invocation, memory: todo.memory };
+      return pause(draft, { ...job, invocation, answers: [], done: 0 }, 'again', todo.inUs);
+    }
+    case 'edit':
+      return putJob(draft, { ...job, editor: todo.file });
+    case 'run program':
+      return isReachable(draft, machine)
+        ? launchOnMachine(draft, job)
+        : pause(draft, job, 'no route', NO_ROUTE_IN_US);
+    case 'run shell':
+      if (!isReachable(draft, todo.child.login ?? '')) return pause(draft, job, 'no route', NO_ROUTE_IN_US);
+      putJob(draft, job);
+      return startChildShell(draft, job, todo.child);
+  }
+}
+
+/** Runs the program as far as its answers reach. */
+export function advanceJob(draft: Draft, from: Job): void {
+  const script = programScript(from, draft.config);
+  let job = from;
+  let [effects, used] = [0, 0];
+  let step = script.next();
+  while (!step.done) {
+    const todo = step.value;
+    if (isEffect(todo)) {
+      effects += 1;
+      if (effects > from.done) carryOut(draft, job, todo);
+      step = script.next();
+      continue;
+    }
+    if (used === job.answers.length) {
+      if (todo.do !== 'write') return begin(draft, { ...job, done: effects }, todo);
+      const error = writeFiles(
+        draft,
+        { ...job, machine: todo.machine ?? job.invocation.machine },
+        todo.files,
+      );
+      job = { ...job, answers: [...job.answers, { kind: 'written', atUs: draft.context.nowUs, error }] };
+    }
+    step = script.next(job.answers[used]);
+    used += 1;
+  }
+  finishJob(draft, job, step.value);
+}
+
+export function answerJob(draft: Draft, job: Job, answer: Answer): void {
+  if (job.answers.length === 0) draft.context.cancel(`connect ${job.id}`);
+  if (job.pending?.follow) draft.context.cancel(`limit ${job.id}`);
+  const server = job.pending?.ask.server;
+  const known = server === undefined || answer.kind === 'http' ? answer : { ...answer, server };
+  advanceJob(draft, { ...job, answers: [...job.answers, known], pending: null, process: null });
+}
+
+function removeJob(draft: Draft, { id }: Job): void {
+  for (const timer of ['connect', 'pause', 'limit']) draft.context.cancel(`${timer} ${id}`);
+  draft.state = { ...draft.state, jobs: without(draft.state.jobs, id) };
+}
+
+function finishJob(draft: Draft, job: Job, exitCode: number): void {
+  const { caller } = job;
+  removeJob(draft, job);
+  if (caller === null) return endLine(draft, job.session, exitCode);
+  notifyShell(draft, caller.shell, (shell) =>
+    withCallResult(shell, caller.call, { stdout: '', stderr: '', exitCode }),
+  );
+}
+
+/** Ends a program, and everything that it has started. */
+export function killJob(draft: Draft, job: Job): void {
+  if (job.pending !== null) cancelRequest(draft, job.pending);
+  if (job.process !== null) draft.context.dismiss(job.process);
+  removeShell(draft, childShellId(job));
+  removeJob(draft, job);
+}
+
+export function removeShell(draft: Draft, id: string): void {
+  if (!draft.state.shells.has(id)) return;
+  draft.context.cancel(`shell ${id}`);
+  draft.state = { ...draft.state, shells: without(draft.state.shells, id) };
+  for (const job of draft.state.jobs.values()) if (job.caller?.shell === id) killJob(draft, job);
+}

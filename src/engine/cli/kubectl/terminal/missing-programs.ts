@@ -1,0 +1,55 @@
+/** Programs that an administrator's machine would have. They say that they are not simulated, not "not found". */
+import { lookupTable, ownValue } from '../../../../base/lookup.ts';
+import { MACHINE_PROGRAMS } from '../../../wires/machine.ts';
+
+const IN_A_POD = (program: string, image: string) =>
+  `kubectl run tmp --rm -it --restart=Never --image=${image} -- ${program}`;
+
+/** The nearest command that is simulated. */
+const ALTERNATIVES: Readonly<Record<string, string>> = lookupTable({
+  crictl: 'ssh node-1 crictl ps',
+  ctr: 'ssh node-1 ctr -n k8s.io containers ls',
+  curl: IN_A_POD('curl URL', 'curlimages/curl'),
+  dig: IN_A_POD('nslookup NAME', 'busybox'),
+  docker: 'ssh node-1 crictl ps',
+  emacs: 'nano FILE',
+  etcdctl: 'ssh cp-1 etcdctl member list',
+  etcdutl: 'ssh cp-1',
+  helm: 'kubectl apply -f FILE',
+  k3d: 'kubectl get nodes',
+  k3s: 'kubectl get nodes',
+  k9s: 'kubectl get pods -A',
+  kind: 'kubectl get nodes',
+  kubeadm: 'kubectl get nodes',
+  kubectx: 'kubectl config use-context NAME',
+  kubens: 'kubectl config set-context --current --namespace=NAME',
+  kustomize: 'kubectl kustomize DIRECTORY',
+  man: 'help',
+  minikube: 'kubectl get nodes',
+  nc: IN_A_POD('nc -zv HOST PORT', 'busybox'),
+  nerdctl: 'ssh node-1 crictl ps',
+  nslookup: IN_A_POD('nslookup NAME', 'busybox'),
+  ping: IN_A_POD('ping -c 1 ADDRESS', 'busybox'),
+  podman: 'ssh node-1 crictl ps',
+  scp: 'ssh node-1 cat FILE > COPY',
+  stern: 'kubectl logs -f -l app=NAME',
+  wget: IN_A_POD('wget -qO- URL', 'busybox'),
+  yq: 'kubectl get TYPE NAME -o json | jq',
+});
+
+const OTHERS = new Set(
+  `apparmor_parser apt apt-cache apt-get apt-mark argocd aws az bridge buildah cfssl cilium conntrack containerd
+  crontab df dmesg dnf dpkg eksctl flux free gcloud git go gpg history host htop ifconfig ip istioctl kube-bench kubelet lsblk
+  lsmod lsof make modprobe mount netstat node nsenter openssl perl python python3 reboot route rsync runc screen service
+  shutdown snap ss ssh-keygen strace swapoff swapon sysctl tcpdump telnet terraform tmux top traceroute trivy umount unzip
+  uptime useradd velero yum zip`.split(/\s+/),
+);
+
+/** What to say if a well-known program is run. Undefined for any other name. */
+export function missingProgramMessage(name: string): string | undefined {
+  const isOnMachines = MACHINE_PROGRAMS.includes(name);
+  const alternative = ownValue(ALTERNATIVES, name) ?? (isOnMachines ? `ssh node-1 ${name}` : undefined);
+  if (alternative === undefined && !OTHERS.has(name)) return undefined;
+  const where = isOnMachines ? ' outside the nodes' : '';
+  return `${name} is not simulated${where}.${alternative === undefined ? '' : ` Try: ${alternative}`}`;
+}

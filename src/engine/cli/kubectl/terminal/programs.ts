@@ -1,0 +1,99 @@
+/** The programs of the terminal and of the machines, besides the shell's standard tools. */
+import { lookupTable, ownValue } from '../../../../base/lookup.ts';
+import { HOME, UPLOAD } from '../../../../protocol/terminal.ts';
+import { absolute } from '../../../os/files/paths.ts';
+import type { Program, ProgramContext } from '../../../shell/host.ts';
+import { isStandardProgram } from '../../../shell/shell.ts';
+import { MACHINE_PROGRAMS } from '../../../wires/machine.ts';
+import { fail } from '../script.ts';
+import type { Answer, KubectlConfig, Script, Shell } from '../types.ts';
+import { runContainerShellLine } from './container-shell.ts';
+import { diskAccess, editFile, EDITORS } from './editor.ts';
+import { kubectlProgram, kubectlReadsStdin } from './kubectl-program.ts';
+import { missingProgramMessage } from './missing-programs.ts';
+import { machineProgram, parseSudo, ssh, sshReadsStdin, sudo, watch } from './shell-programs.ts';
+import type { Job } from './state.ts';
+
+/** Saves the line's files in the terminal's home directory. The page runs it for files that the user drops. */
+function* upload({ files }: Shell): Script {
+  const writes = Object.entries(files).map(([name, text]) => ({
+    path: absolute(name, HOME),
+    text,
+    makesParents: true,
+  }));
+  if (writes.length === 0)
+    return yield* fail('upload: drop files on the page, or use the button beside the terminal');
+  const { error } = (yield { do: 'write', files: writes, machine: '' }) as Extract<
+    Answer,
+    { kind: 'written' }
+  >;
+  return error === '' ? 0 : yield* fail(`upload: ${error}`);
+}
+
+const PROGRAMS: Readonly<Record<string, (shell: Shell, config: KubectlConfig) => Script>> = lookupTable({
+  // `k` is also a program, because aliases do not apply in `xargs`, `watch` and scripts.
+  k: kubectlProgram,
+  kubectl: kubectlProgram,
+  ssh,
+  sudo,
+  watch,
+  [UPLOAD]: upload,
+});
+
+function readsStdin(machine: string, name: string, args: readonly string[]): boolean {
+  switch (name) {
+    case 'k':
+    case 'kubectl':
+      return kubectlReadsStdin(args);
+    case 'ssh':
+      return sshReadsStdin(args);
+    case 'sudo': {
+      const [inner = '', ...rest] = parseSudo(args).command;
+      const program = inner === 'sudo' ? undefined : findProgram(machine, inner, rest);
+      return program?.kind !== 'external' || program.readsStdin;
+    }
+    case 'etcdctl':
+      return (
+        args.includes('txn') ||
+        (args.includes('put') && args.filter((word) => !word.startsWith('-')).length < 3)
+      );
+    default:
+      return args.includes('exec') && kubectlReadsStdin(args);
+  }
+}
+
+/** There is only root, and the page completes words and clears the screen, so these have nothing to do. */
+function isNoOp(name: string, args: readonly string[]): boolean {
+  return (
+    name === 'complete' ||
+    name === 'clear' ||
+    (name === 'su' && args.every((word) => word === '-' || word === 'root'))
+  );
+}
+
+export function findProgram(machine: string, name: string, args: readonly string[]): Program | undefined {
+  if (
+    Object.hasOwn(PROGRAMS, name) ||
+    EDITORS.has(name) ||
+    (machine !== '' && MACHINE_PROGRAMS.includes(name))
+  )
+    return { kind: 'external', readsStdin: readsStdin(machine, name, args) };
+  if (isNoOp(name, args)) return { kind: 'instant', run: () => 0 };
+  if (isStandardProgram(name)) return { kind: 'standard' };
+  const message = missingProgramMessage(name);
+  if (message === undefined) return undefined;
+  return {
+    kind: 'instant',
+    run: (context: ProgramContext) => {
+      context.notice(message);
+      return 1;
+    },
+  };
+}
+
+export function programScript({ name, invocation }: Job, config: KubectlConfig): Script {
+  if (invocation.inside !== null)
+    return runContainerShellLine(invocation.words[0] ?? '', invocation.inside, invocation);
+  if (EDITORS.has(name)) return editFile(name, invocation.words, invocation, diskAccess(invocation));
+  return (ownValue(PROGRAMS, name) ?? machineProgram)(invocation, config);
+}

@@ -1,0 +1,92 @@
+/** Handles what comes back from the API server: responses, streams, broken connections and timeouts. */
+import type { PartId } from '../../../../protocol/ids.ts';
+import type { HttpMessage, HttpResponse, HttpStreamEvent } from '../../../wires/http.ts';
+import { followStep } from '../follow.ts';
+import { normalizeErrorResponse } from '../status-text.ts';
+import type { NoAnswer } from '../types.ts';
+import { responseLogLines } from '../verbose.ts';
+import { type Draft, findJob, putJob, type TerminalTimer } from './draft.ts';
+import { answerJob } from './job.ts';
+import { emitLine } from './output.ts';
+import { apiserverFor, cancelRequest, withdrawRequest } from './requests.ts';
+import type { Job, Pending } from './state.ts';
+
+/** The timeout of client-go's dialer. */
+const DIAL_TIMEOUT_IN_US = 30_000_000;
+
+type WaitingJob = Job & { readonly pending: Pending };
+
+const jobWaitingFor = (draft: Draft, id: number) =>
+  findJob(draft, ({ pending }) => pending?.id === id) as WaitingJob | undefined;
+
+function onResponse(draft: Draft, job: WaitingJob, raw: HttpResponse): void {
+  const { context } = draft;
+  const { pending } = job;
+  const opened = pending.follow !== null && raw.code < 300;
+  // The first response of a stream only says that it is open.
+  if (opened && raw.body === null) {
+    context.cancel(`connect ${job.id}`);
+    return putJob(draft, { ...job, pending: { ...pending, opened: true } });
+  }
+  if (opened && pending.follow.kind === 'log')
+    emitLine(draft, job, 'stdout', String(raw.body).replace(/\n$/, ''));
+  const response = normalizeErrorResponse(raw, pending.ask);
+  for (const line of responseLogLines(pending, response, context)) emitLine(draft, job, 'stderr', line);
+  answerJob(draft, job, { kind: 'http', atUs: context.nowUs, response });
+}
+
+function onStream(draft: Draft, job: WaitingJob, event: HttpStreamEvent): void {
+  const { pending } = job;
+  const { epochSeconds, nowUs } = draft.context;
+  if (pending.follow === null) return;
+  const step = followStep(pending.follow, event, epochSeconds * 1_000_000 + nowUs);
+  if (step.stdout !== '') emitLine(draft, job, 'stdout', step.stdout);
+  if (step.stderr) emitLine(draft, job, 'stderr', step.stderr);
+  if (!step.done) return putJob(draft, { ...job, pending: { ...pending, follow: step.follow } });
+  cancelRequest(draft, pending);
+  answerJob(draft, job, { kind: 'followed', atUs: nowUs, ...(step.object ? { object: step.object } : {}) });
+}
+
+export function onMessage(draft: Draft, message: HttpMessage): void {
+  const job = jobWaitingFor(draft, message.id);
+  if (job === undefined) return;
+  if (message.kind === 'response') onResponse(draft, job, message);
+  else if (message.kind === 'stream') onStream(draft, job, message);
+  else if (message.kind === 'end') answerJob(draft, job, { kind: 'ended', atUs: draft.context.nowUs });
+}
+
+/** The connection broke or was refused. A watch that had begun just ends, and a log is cut short. */
+export function onBroken(draft: Draft, request: number, reason: NoAnswer): void {
+  const job = jobWaitingFor(draft, request);
+  if (job === undefined) return;
+  const { opened, follow } = job.pending;
+  const kind = opened ? (follow?.kind === 'log' ? 'cut-short' : 'ended') : reason;
+  answerJob(draft, job, { kind, atUs: draft.context.nowUs });
+}
+
+export function onReset(draft: Draft, peer: PartId, isSilent: boolean): void {
+  const { state, config, context } = draft;
+  // A request that has not left yet is not on the connection that broke.
+  for (const { pending } of state.jobs.values())
+    if (pending !== null && pending.sentAtUs <= context.nowUs && apiserverFor(pending.ask, config) === peer)
+      onBroken(draft, pending.id, isSilent ? 'lost' : 'broken');
+}
+
+export function onRequestTimer(draft: Draft, timer: Extract<TerminalTimer, { request: number }>): void {
+  const { config, context } = draft;
+  const job = jobWaitingFor(draft, timer.request);
+  if (job === undefined) return;
+  const { pending } = job;
+  if (timer.for === 'limit') {
+    cancelRequest(draft, pending);
+    return answerJob(draft, job, { kind: 'timed-out', atUs: context.nowUs });
+  }
+  const silence = context.silenceOf(apiserverFor(pending.ask, config));
+  if (silence === null || silence.sinceUs > pending.sentAtUs) return;
+  // The handshake times out if the server is paused. Otherwise the dialer is still trying.
+  const leftInUs = pending.sentAtUs + DIAL_TIMEOUT_IN_US - context.nowUs;
+  if (silence.kind !== 'paused' && leftInUs > 0)
+    return context.timer({ name: `connect ${job.id}`, afterInUs: leftInUs, data: timer });
+  withdrawRequest(draft, pending);
+  onBroken(draft, pending.id, silence.kind === 'paused' ? 'mute' : 'unreachable');
+}

@@ -1,0 +1,186 @@
+/** Hosts the shells: runs each one that has something to do, shows its output and starts its programs. */
+import { describeLimit, LIMITS } from '../../../../base/limits.ts';
+import type { ExternalCall, Output, Turn } from '../../../shell/host.ts';
+import { runShell, withCallResult } from '../../../shell/shell.ts';
+import type { Shell } from '../types.ts';
+import { diskOf, TERMINAL_HOSTNAME, withFiles } from './disks.ts';
+import { type Draft, findJob, notifyShell, putShell, sessionOf, type TerminalTimer } from './draft.ts';
+import { advanceJob, answerJob, discoveryOf, killJob, removeShell } from './job.ts';
+import { emit, flush, log, show } from './output.ts';
+import { findProgram } from './programs.ts';
+import { STARTUP_IN_US } from './requests.ts';
+import type { Job, ShellProcess } from './state.ts';
+
+/** Programs that need no request take no time, so a loop of them must be made to wait. */
+const TURNS_PER_DELIVERY = 40;
+/** A terminal that is flooded slows its writer down. */
+const OUTPUT_BYTES_PER_SECOND = 2 ** 16;
+const OUTPUT_LINES_PER_SECOND = 500;
+
+type Invocation = Pick<ExternalCall, 'argv' | 'stdin' | 'env' | 'cwd' | 'inputFiles'>;
+
+export function invocationOf(draft: Draft, id: string, machine: string, call: Invocation): Shell {
+  const { config, context, state } = draft;
+  const { files, hasEditor } = sessionOf(draft, id);
+  const words = call.argv.slice(1);
+  const typed = words.join(' ');
+  const { image, layer } = diskOf(draft, machine);
+  return {
+    words,
+    files: {
+      ...(typed.includes('://') ? config.filesOnTheWeb?.(typed) : {}),
+      ...files,
+      ...Object.fromEntries(call.inputFiles ?? []),
+      ...(call.stdin === undefined ? {} : { '-': call.stdin }),
+    },
+    machine,
+    disk: { image, layer },
+    cwd: call.cwd,
+    hasEditor,
+    ...discoveryOf(draft),
+    epochSeconds: context.epochSeconds,
+    startedAtUs: context.nowUs,
+    environment: { kubeconfig: state.kubeconfig, variables: Object.fromEntries(call.env) },
+    inside: null,
+    isForeground: true,
+    memory: '',
+  };
+}
+
+export function startJob(
+  draft: Draft,
+  job: Pick<Job, 'session' | 'caller' | 'name' | 'invocation' | 'isVisible'>,
+): void {
+  let id = job.session;
+  for (let n = 2; draft.state.jobs.has(id); n += 1) id = `${job.session}.${n}`;
+  advanceJob(draft, { ...job, id, answers: [], done: 0, pending: null, process: null, editor: null });
+}
+
+function limitReached({ state }: Draft, { depth }: ShellProcess): string | undefined {
+  if (depth >= LIMITS.terminalNesting) return describeLimit(LIMITS.terminalNesting, 'nested commands');
+  return state.jobs.size >= LIMITS.terminalPrograms
+    ? describeLimit(LIMITS.terminalPrograms, 'programs running at once')
+    : undefined;
+}
+
+function startCall(draft: Draft, shell: ShellProcess, call: ExternalCall): void {
+  const limit = limitReached(draft, shell);
+  if (limit !== undefined) {
+    const result = { stdout: '', stderr: `kube-orrery: the line exceeds ${limit}\n`, exitCode: 2 };
+    return notifyShell(draft, shell.id, (interpreter) => withCallResult(interpreter, call.id, result));
+  }
+  const isVisible = {
+    stdout: call.isStdoutDirect && shell.isVisible.stdout,
+    stderr: call.isStderrDirect && shell.isVisible.stderr,
+  };
+  const isParentInForeground = draft.state.jobs.get(shell.parent ?? '')?.invocation.isForeground ?? true;
+  startJob(draft, {
+    session: shell.session,
+    caller: { shell: shell.id, call: call.id },
+    name: call.argv[0]?.split('/').at(-1) ?? '',
+    invocation: {
+      ...invocationOf(draft, shell.session, shell.machine, call),
+      isForeground: isVisible.stdout && !call.isBackground && isParentInForeground,
+    },
+    isVisible,
+  });
+}
+
+/** One log event for each run of a stream, not for each `echo`. */
+function joined(output: readonly Output[]): readonly Output[] {
+  const runs: { readonly stream: Output['stream']; text: string }[] = [];
+  for (const { stream, text } of output) {
+    const last = runs.at(-1);
+    if (last?.stream === stream) last.text += text;
+    else runs.push({ stream, text });
+  }
+  return runs;
+}
+
+function wakeAt({ context }: Draft, shell: string, atUs: number): void {
+  const name = `shell ${shell}`;
+  const data: TerminalTimer = { for: 'shell', shell };
+  if (Number.isFinite(atUs))
+    context.timer({ name, afterInUs: Math.max(0, Math.ceil(atUs - context.nowUs)), data });
+  else context.cancel(name);
+}
+
+function takeTurn(
+  draft: Draft,
+  { session, machine, interpreter, isTerminal }: ShellProcess,
+): ReturnType<typeof runShell> {
+  const { nowUs, epochSeconds } = draft.context;
+  return withFiles(draft, { session, machine }, (files) =>
+    runShell(interpreter, {
+      files,
+      flavor: 'gnu',
+      shDialect: 'dash',
+      hostname: machine || TERMINAL_HOSTNAME,
+      nowUs,
+      epochSeconds,
+      isTerminal,
+      findProgram: (name, args, typed) =>
+        /^(?:\/(?:usr\/(?:local\/)?)?s?bin\/)?[^/]*$/.test(typed)
+          ? findProgram(machine, name, args)
+          : undefined,
+    }),
+  );
+}
+
+function scheduleNextTurn(
+  draft: Draft,
+  { id, session }: ShellProcess,
+  { pause }: Turn,
+  printed: string,
+): void {
+  if (pause.kind === 'exit') return;
+  const lines = printed.split('\n').length - 1;
+  const floodInSeconds = Math.max(printed.length / OUTPUT_BYTES_PER_SECOND, lines / OUTPUT_LINES_PER_SECOND);
+  const floodUs = draft.context.nowUs + floodInSeconds * 1_000_000;
+  wakeAt(draft, id, pause.kind === 'busy' ? Math.max(pause.wakeAtUs, floodUs) : pause.wakeAtUs);
+  if (pause.kind === 'wait' && Number.isFinite(pause.wakeAtUs)) flush(draft, session);
+}
+
+function runOne(draft: Draft, before: ShellProcess): void {
+  const turn = takeTurn(draft, before);
+  const output = joined(turn.output);
+  const printed = output.map(({ text }) => text).join('');
+  const captured =
+    before.captured === null ? null : (before.captured + printed).slice(0, LIMITS.shellTextInBytes);
+  const shell = { ...before, interpreter: turn.shell, pause: turn.pause, captured };
+  const parent = draft.state.jobs.get(shell.parent ?? '');
+  putShell(draft, shell);
+  if (captured === null)
+    for (const piece of output)
+      if (parent === undefined) show(draft, shell.session, piece);
+      else emit(draft, parent, piece);
+  for (const notice of turn.notices) log(draft, shell.session, 'stderr', `kube-orrery: ${notice}`);
+  for (const call of turn.cancelledCalls) {
+    const job = findJob(draft, ({ caller }) => caller?.shell === shell.id && caller.call === call);
+    if (job !== undefined) killJob(draft, job);
+  }
+  scheduleNextTurn(draft, shell, turn, printed);
+  for (const call of turn.calls) startCall(draft, shell, call);
+  if (turn.pause.kind !== 'exit' || parent === undefined) return;
+  removeShell(draft, shell.id);
+  answerJob(draft, parent, {
+    kind: 'ran',
+    atUs: draft.context.nowUs,
+    code: turn.pause.code,
+    output: captured ?? '',
+  });
+}
+
+export function runDueShells(draft: Draft): void {
+  const due = () => [...draft.state.shells.values()].filter(({ pause }) => pause === null);
+  for (let turns = 0; turns < TURNS_PER_DELIVERY; turns += 1) {
+    const [shell] = due();
+    if (shell === undefined) return;
+    runOne(draft, shell);
+  }
+  const wakeAtUs = draft.context.nowUs + TURNS_PER_DELIVERY * STARTUP_IN_US;
+  for (const shell of due()) {
+    putShell(draft, { ...shell, pause: { kind: 'busy', wakeAtUs } });
+    wakeAt(draft, shell.id, wakeAtUs);
+  }
+}

@@ -1,0 +1,170 @@
+/** A terminal session: it takes a line, hands it to a shell or a container, and logs how it ended. */
+import { normalizeCommand } from '../../../../base/encoding/user-text.ts';
+import { isKubectlCommand } from '../../../../kube/cli/shell-commands.ts';
+import type { Action } from '../../../../protocol/action.ts';
+import { HOME, UPLOAD } from '../../../../protocol/terminal.ts';
+import {
+  aliasesOf,
+  commandNamesOf,
+  createShell,
+  cwdOf,
+  statusOf,
+  withCommand,
+  withInterrupt,
+  withScript,
+} from '../../../shell/shell.ts';
+import { runsInContainerShell } from './container-shell.ts';
+import { keepSuppliedFiles } from './disks.ts';
+import { changeSession, type Draft, findJob, notifyShell, sessionOf, without } from './draft.ts';
+import { killJob, removeShell } from './job.ts';
+import { foregroundShellId, startSessionShell } from './new-shell.ts';
+import { endLine, flush, log, logPromptChange } from './output.ts';
+import { invocationOf, runDueShells, startJob } from './run-shells.ts';
+import type { Session, ShellProcess } from './state.ts';
+
+/** Beyond this number, the oldest idle sessions are dropped. */
+const SESSIONS_MAX = 40;
+const INTERRUPTED = 130;
+
+const NEW_SESSION = {
+  line: '',
+  files: {},
+  hasEditor: false,
+  running: false,
+  machine: '',
+  nextMachine: '',
+  container: null,
+  prompt: '',
+  unfinished: null,
+  cwd: HOME,
+  commands: [],
+} as const;
+
+const foregroundOf = ({ state }: Draft, session: Session) => state.shells.get(foregroundShellId(session));
+
+function openSession(draft: Draft, id: string): void {
+  for (const old of draft.state.sessions.values()) {
+    if (draft.state.sessions.size < SESSIONS_MAX) break;
+    if (old.running || old.prompt !== '') continue;
+    removeShell(draft, old.id);
+    draft.state = { ...draft.state, sessions: without(draft.state.sessions, old.id) };
+  }
+  changeSession(draft, id, { ...NEW_SESSION, id });
+  startSessionShell(draft, sessionOf(draft, id));
+}
+
+function runInContainer(draft: Draft, { id, line, container }: Session): void {
+  const call = { argv: ['sh', line], stdin: undefined, env: new Map<string, string>(), cwd: HOME };
+  const invocation = { ...invocationOf(draft, id, '', call), inside: container };
+  startJob(draft, {
+    session: id,
+    caller: null,
+    name: 'sh',
+    invocation,
+    isVisible: { stdout: true, stderr: true },
+  });
+}
+
+function runInShell(draft: Draft, session: Session): void {
+  const { line, machine } = session;
+  const [, afterKubectl] = /^kubectl\s+(\S+)/.exec(line) ?? [];
+  // Buttons keep working, and `exit` still leaves, when the machine has lost its power.
+  const isCutOff =
+    machine !== '' && !draft.context.hasPower(machine) && !/^(?:kubectl|k|ssh|exit|logout)\b/.test(line);
+  notifyShell(draft, foregroundShellId(session), (shell) => {
+    if (isCutOff) return withCommand(shell, ['ssh', machine, ':']);
+    // Saved work has lines in which the page put `kubectl` before an alias.
+    const isAlias =
+      afterKubectl !== undefined && aliasesOf(shell).has(afterKubectl) && !isKubectlCommand(afterKubectl);
+    return withScript(shell, isAlias ? line.slice('kubectl'.length) : line);
+  });
+}
+
+export function enterLine(draft: Draft, action: Extract<Action, { kind: 'kubectl' }>): void {
+  const { state, config, context } = draft;
+  const { session: id, files = {}, hasEditor = false } = action;
+  if (state.outside.size === 0 && findJob(draft, ({ pending }) => pending !== null) === undefined)
+    context.reconnect(config.apiserver);
+  if (!state.sessions.has(id)) openSession(draft, id);
+  interrupt(draft, id);
+  // The line has survived Ctrl-C, because of a trap.
+  if (sessionOf(draft, id).running) closeShell(draft, sessionOf(draft, id), INTERRUPTED);
+  const line = normalizeCommand(action.line).trim();
+  const container = runsInContainerShell(line) ? sessionOf(draft, id).container : null;
+  changeSession(draft, id, { line, files, hasEditor, container, running: true });
+  logPromptChange(draft, id);
+  log(draft, id, 'prompt', line);
+  const session = sessionOf(draft, id);
+  if (container !== null) return runInContainer(draft, session);
+  const own = draft.state.shells.get(id) as ShellProcess;
+  if (line !== UPLOAD) keepSuppliedFiles(draft, session, cwdOf(own.interpreter));
+  runInShell(draft, session);
+}
+
+/** Ctrl-C. */
+export function interrupt(draft: Draft, id: string): void {
+  const session = draft.state.sessions.get(id);
+  if (!session?.running) return;
+  const inContainer = findJob(draft, (job) => job.session === id && job.caller === null);
+  if (inContainer !== undefined) killJob(draft, inContainer);
+  else notifyShell(draft, foregroundShellId(session), withInterrupt);
+  runDueShells(draft);
+  log(draft, id, 'stdout', '^C');
+  if (inContainer === undefined) settleSession(draft, sessionOf(draft, id));
+  else endLine(draft, id, INTERRUPTED);
+}
+
+let builtinNames: ReadonlySet<string> | undefined;
+
+/** Notes what the page needs for its prompt and for completion. */
+function noteShell(draft: Draft, id: string): void {
+  const session = sessionOf(draft, id);
+  const { interpreter } = foregroundOf(draft, session) as ShellProcess;
+  const builtins = (builtinNames ??= new Set(
+    commandNamesOf(createShell({ dialect: 'bash', env: new Map(), cwd: '/' })),
+  ));
+  const commands = commandNamesOf(interpreter).filter((name) => !builtins.has(name));
+  changeSession(draft, id, { cwd: cwdOf(interpreter), commands });
+}
+
+/** A login ends. The terminal's own shell is replaced by a new one. */
+function closeShell(draft: Draft, session: Session, code: number): void {
+  const { id, machine } = session;
+  removeShell(draft, foregroundShellId(session));
+  changeSession(draft, id, { machine: '', nextMachine: '' });
+  if (machine === '') {
+    draft.state = { ...draft.state, lastShell: null };
+    startSessionShell(draft, sessionOf(draft, id));
+  }
+  noteShell(draft, id);
+  logPromptChange(draft, id);
+  const farewell = `logout\nConnection to ${machine} closed.`;
+  log(
+    draft,
+    id,
+    'stdout',
+    machine === '' ? 'The shell has exited. This is a new one, with the same files.' : farewell,
+  );
+  if (session.running) endLine(draft, id, code);
+}
+
+function logIn(draft: Draft, session: Session): void {
+  if (session.machine !== '') removeShell(draft, foregroundShellId(session));
+  changeSession(draft, session.id, { machine: session.nextMachine, nextMachine: '' });
+  startSessionShell(draft, sessionOf(draft, session.id));
+}
+
+/** Ends the session's line if its shell is back at the prompt. */
+export function settleSession(draft: Draft, session: Session): void {
+  const { id } = session;
+  const { pause, interpreter } = foregroundOf(draft, session) as ShellProcess;
+  if (pause?.kind === 'exit') return closeShell(draft, session, pause.code);
+  if (!session.running) return flush(draft, id);
+  if (pause?.kind !== 'prompt' || findJob(draft, (job) => job.session === id && job.caller === null)) return;
+  const hasBackgroundJobs = Number.isFinite(pause.wakeAtUs) || findJob(draft, (job) => job.session === id);
+  if (session.machine === '' && id !== UPLOAD && !hasBackgroundJobs)
+    draft.state = { ...draft.state, lastShell: interpreter };
+  if (session.nextMachine !== '') logIn(draft, session);
+  noteShell(draft, id);
+  endLine(draft, id, statusOf(interpreter));
+}

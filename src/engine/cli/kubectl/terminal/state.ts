@@ -1,0 +1,96 @@
+/** The state of the terminal: its sessions, their shells, the programs that run in them, and the disks. */
+import type { EventId, PartId } from '../../../../protocol/ids.ts';
+import type { FileListing, OpenFile } from '../../../../protocol/terminal.ts';
+import type { Output, Pause } from '../../../shell/host.ts';
+import type { Shell as Interpreter } from '../../../shell/shell.ts';
+import type { Answer, CommandRequest, DiskFiles, Follow, InnerShell, Shell } from '../types.ts';
+
+export type Stream = Output['stream'];
+
+/** One terminal, such as `t1`. It logs to the trace under its id. */
+export interface Session {
+  readonly id: string;
+  /** The last line that was entered, with the files that came with it. */
+  readonly line: string;
+  readonly files: Readonly<Record<string, string>>;
+  readonly hasEditor: boolean;
+  readonly running: boolean;
+  /** The machine that `ssh` has logged in to, or empty. */
+  readonly machine: string;
+  /** A login that begins when the line ends. */
+  readonly nextMachine: string;
+  readonly container: InnerShell | null;
+  /** The last prompt that was logged. Empty for the terminal's own. */
+  readonly prompt: string;
+  /** Output that waits for the end of its line. */
+  readonly unfinished: Output | null;
+  readonly cwd: string;
+  /** The user's aliases and functions. */
+  readonly commands: readonly string[];
+}
+
+/** Which streams go straight to the screen, and not into a pipe or a file. */
+export type Visibility = Readonly<Record<Stream, boolean>>;
+
+/** The shell of a session or a login, or one that a program such as `ssh` or `watch` has started. */
+export interface ShellProcess {
+  readonly id: string;
+  readonly session: string;
+  /** Empty for the terminal's own machine. */
+  readonly machine: string;
+  readonly interpreter: Interpreter;
+  /** Null if something has happened since it last ran. */
+  readonly pause: Pause | null;
+  /** The job that started it. */
+  readonly parent: string | null;
+  readonly depth: number;
+  readonly isVisible: Visibility;
+  readonly isTerminal: boolean;
+  /** Its output so far, if its parent wants all of it at the end. */
+  readonly captured: string | null;
+}
+
+export interface Pending {
+  readonly id: number;
+  readonly exchange: EventId;
+  readonly ask: CommandRequest;
+  readonly sentAtUs: number;
+  readonly follow: Follow | null;
+  /** The stream has begun. */
+  readonly opened: boolean;
+}
+
+/** A running program. It is a generator that is replayed from its answers, so this is all there is to keep. */
+export interface Job {
+  /** The session's id, with a number if several programs run at once. */
+  readonly id: string;
+  readonly session: string;
+  /** Null for a line that was typed in a container. */
+  readonly caller: { readonly shell: string; readonly call: number } | null;
+  readonly name: string;
+  readonly invocation: Shell;
+  readonly isVisible: Visibility;
+  readonly answers: readonly Answer[];
+  /** The number of effects that have been carried out. */
+  readonly done: number;
+  readonly pending: Pending | null;
+  /** The program on a machine that it waits for. */
+  readonly process: PartId | null;
+  readonly editor: OpenFile | null;
+}
+
+export interface Disk extends DiskFiles {
+  readonly listing: FileListing;
+  /** Files as an action supplied them. A later action replaces only those that are still unchanged. */
+  readonly supplied: ReadonlyMap<string, string>;
+}
+
+export interface TerminalState {
+  readonly sessions: ReadonlyMap<string, Session>;
+  readonly shells: ReadonlyMap<string, ShellProcess>;
+  readonly jobs: ReadonlyMap<string, Job>;
+  /** By machine, from its first use. The terminal's own has the empty name. */
+  readonly disks: ReadonlyMap<string, Disk>;
+  /** The shell that last finished a line. A new session starts with a copy of its variables and functions. */
+  readonly lastShell: Interpreter | null;
+}

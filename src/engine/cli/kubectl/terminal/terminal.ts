@@ -1,0 +1,101 @@
+/** The terminal's entry point, which is loaded lazily: routes a delivery, then runs the shells that it woke. */
+import type { Action } from '../../../../protocol/action.ts';
+import type { Context, Delivery } from '../../../sim/part.ts';
+import type { HttpMessage } from '../../../wires/http.ts';
+import {
+  MACHINE_OUTPUT_TIMER,
+  type MachinePrinted,
+  type MachineProgramResult,
+} from '../../../wires/machine.ts';
+import type { KubectlState } from '../state.ts';
+import type { KubectlConfig } from '../types.ts';
+import { writeFiles } from './disks.ts';
+import { type Draft, findJob, notifyShell, sessionOf, type TerminalTimer } from './draft.ts';
+import { advanceJob, answerJob } from './job.ts';
+import { emit, emitLine } from './output.ts';
+import { onBroken, onMessage, onRequestTimer, onReset } from './responses.ts';
+import { runDueShells } from './run-shells.ts';
+import { enterLine, interrupt, settleSession } from './session.ts';
+
+function onAction(draft: Draft, action: Action): void {
+  if (action.kind === 'kubectl') enterLine(draft, action);
+  else if (action.kind === 'interrupt') interrupt(draft, action.session);
+  else if (action.kind === 'editor') {
+    const job = findJob(
+      draft,
+      ({ session, editor, pending }) => session === action.session && editor !== null && pending === null,
+    );
+    if (job !== undefined)
+      answerJob(draft, job, { kind: 'edited', atUs: draft.context.nowUs, request: action });
+  }
+}
+
+function onTimer(draft: Draft, timer: TerminalTimer): void {
+  if (timer.for === 'shell') return notifyShell(draft, timer.shell, (shell) => shell);
+  if ('request' in timer) return onRequestTimer(draft, timer);
+  const job = draft.state.jobs.get(timer.job);
+  const atUs = draft.context.nowUs;
+  if (job === undefined) return;
+  if (timer.for === 'again') advanceJob(draft, job);
+  else
+    answerJob(
+      draft,
+      job,
+      timer.for === 'pause' ? { kind: 'slept', atUs } : { kind: 'ran', atUs, code: null, output: '' },
+    );
+}
+
+/** A program on a machine has printed something, and is still running. */
+function onPrinted(draft: Draft, { process, output }: MachinePrinted): void {
+  const job = findJob(draft, (one) => one.process === process);
+  if (job !== undefined) for (const piece of output) emit(draft, job, piece);
+}
+
+function onEnded(draft: Draft, { process, exitCode, result }: Extract<Delivery, { kind: 'ended' }>): void {
+  draft.context.dismiss(process);
+  const job = findJob(draft, (one) => one.process === process);
+  if (job === undefined) return;
+  const { output = [], written = {} } = (result ?? {}) as Partial<MachineProgramResult>;
+  const writes = Object.entries(written).map(([path, text]) => ({ path, text }));
+  const error = writeFiles(draft, { ...job, machine: job.invocation.machine }, writes);
+  if (error === '') for (const piece of output) emit(draft, job, piece);
+  else emitLine(draft, job, 'stderr', `${job.name}: ${error}`);
+  answerJob(draft, job, {
+    kind: 'ran',
+    atUs: draft.context.nowUs,
+    code: error === '' ? exitCode : 1,
+    output: '',
+  });
+}
+
+function route(draft: Draft, delivery: Delivery): void {
+  switch (delivery.kind) {
+    case 'action':
+      return onAction(draft, delivery.action);
+    case 'message':
+      return onMessage(draft, delivery.body as HttpMessage);
+    case 'refused':
+      return onBroken(draft, (delivery.body as HttpMessage).id, 'refused');
+    case 'reset':
+      return onReset(draft, delivery.peer, delivery.silent);
+    case 'ended':
+      return onEnded(draft, delivery);
+    case 'timer':
+      return delivery.name.startsWith(MACHINE_OUTPUT_TIMER)
+        ? onPrinted(draft, JSON.parse(delivery.data as string) as MachinePrinted)
+        : onTimer(draft, delivery.data as TerminalTimer);
+  }
+}
+
+export function handleInTerminal(
+  state: KubectlState,
+  delivery: Delivery,
+  config: KubectlConfig,
+  context: Context,
+): KubectlState {
+  const draft: Draft = { state, config, context };
+  route(draft, delivery);
+  runDueShells(draft);
+  for (const id of draft.state.sessions.keys()) settleSession(draft, sessionOf(draft, id));
+  return draft.state;
+}

@@ -1,0 +1,44 @@
+/** What the page and the engine share about the terminal's files and its editor. */
+
+/** The home directory, in the terminal and on machines. */
+export const HOME = '/root';
+
+/** The terminal session, and the command, that save an action's `files` in the home directory. */
+export const UPLOAD = 'upload';
+
+/** Sizes in bytes by absolute path. The path of a directory ends in a slash. */
+export type FileListing = Readonly<Record<string, number>>;
+
+/** A file that `vi`, `vim` or `nano` has open. The command runs until an `editor` action closes it. */
+export interface OpenFile {
+  readonly keys: 'vim' | 'nano';
+  /** The machine or Pod that has the file. Empty for the terminal's own. */
+  readonly host: string;
+  /** Absolute, or empty if the editor was started without a file. */
+  readonly path: string;
+  /** As it was last read or saved. */
+  readonly text: string;
+  readonly isNew: boolean;
+  /** Where the cursor starts, as in `vi +12 pod.yaml`. */
+  readonly line: number;
+  readonly openedAtUs: number;
+  /** The number of attempts to save that have ended. */
+  readonly saves: number;
+  /** Why the last attempt failed. Empty if it did not. */
+  readonly error: string;
+}
+
+/** Saves a file, closes the editor, or both. The editor stays open if saving fails. */
+export interface EditorRequest {
+  readonly save?: { readonly path: string; readonly text: string };
+  readonly closes: boolean;
+}
+
+/** `/root/app/pod.yaml` becomes `~/app/pod.yaml`. */
+export const abbreviateHome = (path: string): string =>
+  path === HOME || path.startsWith(`${HOME}/`) ? `~${path.slice(HOME.length)}` : path;
+
+/** The request in Vim's notation, for lists of actions. */
+export function editorRequestText({ save, closes }: EditorRequest): string {
+  return save === undefined ? ':q' : `:w${closes ? 'q' : ''} ${abbreviateHome(save.path)}`;
+}

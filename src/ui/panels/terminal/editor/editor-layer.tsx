@@ -1,0 +1,33 @@
+import { lazy, Suspense, useEffect, useRef } from 'react';
+import type { OpenFile } from '../../../../protocol/terminal.ts';
+import { useSessionState } from '../../../session/hooks.ts';
+
+const EDITORS = {
+  nano: lazy(async () => ({ default: (await import('./file-editor.tsx')).FileEditor })),
+  vim: lazy(async () => ({ default: (await import('./vim-editor.tsx')).VimEditor })),
+};
+
+interface EditorLayerProps {
+  readonly terminal: string;
+  readonly file: OpenFile | undefined;
+  /** Called if the editor had the focus when it closed. */
+  readonly onClosed: () => void;
+}
+
+/** Shows the editor while the terminal's command has a file open. */
+export function EditorLayer({ terminal, file, onClosed }: EditorLayerProps) {
+  const isReplaying = useSessionState((state) => state.replay !== null);
+  const shown = isReplaying ? undefined : file;
+  const wasOpen = useRef(false);
+  useEffect(() => {
+    if (wasOpen.current && shown === undefined && document.activeElement === document.body) onClosed();
+    wasOpen.current = shown !== undefined;
+  });
+  if (shown === undefined) return null;
+  const Editor = EDITORS[shown.keys];
+  return (
+    <Suspense fallback={null}>
+      <Editor key={shown.openedAtUs} terminal={terminal} file={shown} />
+    </Suspense>
+  );
+}

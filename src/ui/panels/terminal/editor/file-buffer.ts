@@ -1,0 +1,137 @@
+/** The text in the file editor, and its saving and closing. It knows neither React nor CodeMirror. */
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import { normalizeLines } from '../../../../base/encoding/user-text.ts';
+import type { EditorRequest, OpenFile } from '../../../../protocol/terminal.ts';
+import { readDraft, writeDraft } from './drafts.ts';
+
+export type Question = { readonly kind: 'unsaved' } | { readonly kind: 'name'; readonly closes: boolean };
+
+export interface BufferState {
+  readonly file: OpenFile;
+  /** Without the final newline, as in vi. */
+  readonly text: string;
+  readonly isSaving: boolean;
+  readonly question: Question | null;
+  readonly notice: 'restored' | 'quitRefused' | null;
+  /** Unsaved text of an earlier version of the file, which the user may restore. */
+  readonly olderDraft: string | null;
+}
+
+const toBuffer = (text: string): string => normalizeLines(text).replace(/\n$/, '');
+const toFile = (text: string): string => (text === '' ? '' : `${text}\n`);
+
+export const isModified = ({ file, text }: BufferState): boolean => text !== toBuffer(file.text);
+
+export class FileBuffer {
+  readonly store: StoreApi<BufferState>;
+  readonly #send: (request: EditorRequest) => void;
+  /** The engine takes one request at a time, so `:w` and then `:q` must wait for each other. */
+  #afterSave: (() => void) | null = null;
+  #textSavedOnClose: string | null = null;
+
+  constructor(file: OpenFile, send: (request: EditorRequest) => void) {
+    const saved = toBuffer(file.text);
+    const found = readDraft(file);
+    const draft = found?.text === saved ? undefined : found;
+    const isCurrent = draft?.base === file.text;
+    this.#send = send;
+    this.store = createStore<BufferState>(() => ({
+      file,
+      text: isCurrent ? draft.text : saved,
+      isSaving: false,
+      question: null,
+      notice: isCurrent ? 'restored' : null,
+      olderDraft: isCurrent ? null : (draft?.text ?? null),
+    }));
+  }
+
+  get state(): BufferState {
+    return this.store.getState();
+  }
+
+  /** An unchanged file keeps its exact bytes. */
+  get content(): string {
+    return isModified(this.state) ? toFile(this.state.text) : this.state.file.text;
+  }
+
+  setText(text: string): void {
+    if (text === this.state.text) return;
+    this.store.setState({ text, notice: null });
+    this.#keepDraft();
+  }
+
+  /** The engine's state has changed, because a save has ended or the playhead has moved. */
+  setFile(file: OpenFile): void {
+    const before = this.state;
+    if (file.saves === before.file.saves) return;
+    const followsFile = !before.isSaving && !isModified(before);
+    if (file.path !== before.file.path) writeDraft(before.file, undefined);
+    this.store.setState({ file, isSaving: false, ...(followsFile && { text: toBuffer(file.text) }) });
+    this.#textSavedOnClose = null;
+    this.#keepDraft();
+    const next = this.#afterSave;
+    this.#afterSave = null;
+    if (file.error === '') next?.();
+  }
+
+  save({ closes = false, path = this.state.file.path } = {}): void {
+    if (path === '') return this.ask({ kind: 'name', closes });
+    this.#whenIdle(() => {
+      this.store.setState({ isSaving: true, question: null, notice: null });
+      this.#textSavedOnClose = closes ? this.state.text : null;
+      this.#send({ save: { path, text: this.content }, closes });
+    });
+  }
+
+  /** `:x` and `ZZ` write only a modified file. */
+  saveAndClose(): void {
+    this.#whenIdle(() =>
+      isModified(this.state) ? this.save({ closes: true }) : this.#send({ closes: true }),
+    );
+  }
+
+  /** With unsaved changes, the Close button and nano ask, and `:q` refuses. */
+  close(ifModified: 'ask' | 'refuse'): void {
+    this.#whenIdle(() => {
+      if (!isModified(this.state)) this.#send({ closes: true });
+      else if (ifModified === 'ask') this.ask({ kind: 'unsaved' });
+      else this.store.setState({ notice: 'quitRefused' });
+    });
+  }
+
+  discardAndClose(): void {
+    this.#whenIdle(() => {
+      writeDraft(this.state.file, undefined);
+      this.ask(null);
+      this.#send({ closes: true });
+    });
+  }
+
+  revert(): void {
+    this.setText(toBuffer(this.state.file.text));
+  }
+
+  restoreOlderDraft(): void {
+    this.setText(this.state.olderDraft ?? this.state.text);
+    this.store.setState({ olderDraft: null });
+  }
+
+  ask(question: Question | null): void {
+    this.store.setState({ question });
+  }
+
+  /** The editor has left the page. Its draft stays, unless the text was saved on closing. */
+  dispose(): void {
+    if (this.#textSavedOnClose === this.state.text) writeDraft(this.state.file, undefined);
+  }
+
+  #whenIdle(step: () => void): void {
+    if (this.state.isSaving) this.#afterSave = step;
+    else step();
+  }
+
+  #keepDraft(): void {
+    const { file, text } = this.state;
+    writeDraft(file, isModified(this.state) ? { base: file.text, text } : undefined);
+  }
+}

@@ -1,0 +1,82 @@
+/** Saves dropped or chosen files and folders in the terminal's home directory. */
+import { readText } from '../../../../base/encoding/user-text.ts';
+import { LIMITS } from '../../../../base/limits.ts';
+import { HOME, UPLOAD } from '../../../../protocol/terminal.ts';
+import type { TranslatableText } from '../../../kit/i18n.ts';
+import { openTerminal } from '../../../session/open-terminal.ts';
+import type { Session } from '../../../session/session.ts';
+import { terminalContextAt } from '../terminal-context.ts';
+import '../texts.ts';
+import { isBinary, sizesOf, uploadRefusal } from './plan-upload.ts';
+
+const NAMES_SHOWN_MAX = 3;
+
+const isEntry = (item: File | FileSystemEntry): item is FileSystemEntry => 'isDirectory' in item;
+
+/** Collects files by relative path. It stops past the limit, because a folder may be huge. */
+async function collect(item: File | FileSystemEntry, prefix: string, into: Map<string, File>): Promise<void> {
+  if (into.size > LIMITS.filesPerFileSystem || item.name === '.git' || item.name === '.DS_Store') return;
+  const path = prefix + item.name;
+  if (!isEntry(item)) into.set(path, item);
+  else if (item.isFile)
+    into.set(
+      path,
+      await new Promise((resolve, reject) => {
+        (item as FileSystemFileEntry).file(resolve, reject);
+      }),
+    );
+  else {
+    const reader = (item as FileSystemDirectoryEntry).createReader();
+    const nextBatch = () =>
+      new Promise<FileSystemEntry[]>((resolve, reject) => {
+        reader.readEntries(resolve, reject);
+      });
+    for (let batch = await nextBatch(); batch.length > 0; batch = await nextBatch())
+      for (const entry of batch) await collect(entry, `${path}/`, into);
+  }
+}
+
+function listOf(names: readonly string[]): string {
+  return names.slice(0, NAMES_SHOWN_MAX).join(', ') + (names.length > NAMES_SHOWN_MAX ? ', …' : '');
+}
+
+type Outcome = { readonly refusal: TranslatableText } | { readonly saved: TranslatableText };
+
+async function upload(session: Session, items: readonly (File | FileSystemEntry)[]): Promise<Outcome> {
+  const found = new Map<string, File>();
+  for (const item of items) await collect(item, '', found);
+  const existing = terminalContextAt(session, UPLOAD).files;
+  const early = uploadRefusal(new Map([...found].map(([name, { size }]) => [name, size])), existing);
+  if (early !== null) return { refusal: early };
+  const texts = new Map<string, string>();
+  for (const [name, file] of found) texts.set(name, await readText(file));
+  const skipped = [...texts].flatMap(([name, text]) => (isBinary(text) ? [name] : []));
+  for (const name of skipped) texts.delete(name);
+  if (texts.size === 0) return { refusal: { code: 'terminal.upload.noText' } };
+  // UTF-16 text may have grown.
+  const refusal = uploadRefusal(sizesOf(texts), existing);
+  if (refusal !== null) return { refusal };
+  await session.actAsIs({ kind: 'kubectl', session: UPLOAD, line: UPLOAD, files: Object.fromEntries(texts) });
+  const names = [...texts.keys()].sort();
+  const params = {
+    n: names.length,
+    names: listOf(names),
+    replaced: names.filter((name) => Object.hasOwn(existing, `${HOME}/${name}`)).length,
+    skipped: skipped.length,
+    skippedNames: listOf(skipped),
+  };
+  return { saved: { code: 'terminal.upload.saved', params } };
+}
+
+export async function uploadFiles(
+  session: Session,
+  items: readonly (File | FileSystemEntry)[],
+): Promise<void> {
+  const outcome = await upload(session, items).catch((error: unknown): Outcome => {
+    if (!(error instanceof DOMException)) throw error;
+    return { refusal: { code: 'terminal.upload.unreadable', params: { error: error.message } } };
+  });
+  if ('refusal' in outcome) return session.say({ id: 'upload', tone: 'problem', text: outcome.refusal });
+  session.say({ id: 'uploaded', tone: 'note', text: outcome.saved });
+  openTerminal(session);
+}

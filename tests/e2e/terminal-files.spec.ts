@@ -1,0 +1,53 @@
+import { expect, test } from './support/test-fixture.ts';
+import { terminalOf, typeLine } from './support/terminal.ts';
+
+test.beforeEach(({ stage: page }) => page.getByRole('button', { name: 'Skip to the Playground' }).click());
+
+test('a generated manifest is edited in vi and applied', async ({ stage: page }) => {
+  await typeLine(page, 'k run web --image=nginx:1.27 --dry-run=client -o yaml > pod.yaml');
+  await typeLine(page, 'vi pod.yaml');
+  const editor = page.getByRole('textbox', { name: 'Editor: ~/pod.yaml' });
+  await expect(editor).toBeFocused();
+  await page.keyboard.type(':%s/name: web/name: edited/\n:q\n');
+  await expect(page.getByText('The file has unsaved changes.')).toBeVisible();
+
+  await page.evaluate(() => window.__orrery.saveNow());
+  page.on('dialog', (dialog) => void dialog.accept());
+  await page.reload();
+  await expect(editor).toContainText('name: edited');
+  await editor.focus();
+  await page.keyboard.type(':wq\n');
+
+  await expect(page.getByRole('textbox', { name: 'Type a kubectl command.' })).toBeFocused();
+  await page.keyboard.type('k apply -f po\t\n');
+  await expect(terminalOf(page)).toContainText('pod/edited created');
+});
+
+test('a dropped file lands in the home directory, and nano downloads it', { tag: '@full' }, async ({
+  stage: page,
+}) => {
+  const drop = (name: string, text: string, times = 1) =>
+    page.evaluate(
+      (file) => {
+        const dataTransfer = new DataTransfer();
+        dataTransfer.items.add(new File([file.text.repeat(file.times)], file.name));
+        document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+      },
+      { name, text, times },
+    );
+  await drop('huge.yaml', 'x', 2 ** 20 + 1);
+  await expect(page.getByText('huge.yaml is larger than the limit of 1 MiB')).toBeVisible();
+  await drop('notes.txt', 'first\n');
+  await expect(page.getByText('Saved 1 file')).toBeVisible();
+
+  await typeLine(page, 'nano notes.txt; cat notes.txt');
+  await expect(page.getByRole('textbox', { name: 'Editor: ~/notes.txt' })).toBeFocused();
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Download' }).press('Enter');
+  expect((await download).suggestedFilename()).toBe('notes.txt');
+  await page.getByRole('textbox', { name: 'Editor: ~/notes.txt' }).focus();
+  await page.keyboard.type('the ');
+  await page.keyboard.press('Control+x');
+  await page.keyboard.press('y');
+  await expect(terminalOf(page)).toContainText('the first');
+});
