@@ -20,6 +20,8 @@ export interface ExternalRequest {
 export const TOKEN_ID_HEADER = 'token-id';
 /** The client's TLS certificate in PEM format, which takes precedence over an `authorization` header. */
 export const CERTIFICATE_HEADER = 'client-certificate';
+/** On `attach`: the client has closed standard input. */
+export const STDIN_END_HEADER = 'stdin-end';
 /** Name a port-forward tunnel and the Pod's port; see engine/wires/port-forward.ts. */
 export const TUNNEL_HEADER = 'port-forward-tunnel';
 export const PORT_HEADER = 'port-forward-port';

@@ -1,4 +1,6 @@
 /** Credentials and streams with the real kubectl, against both `npm run serve` and the open page. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { waitForWorld } from '../../scripts/browser/moments.ts';
 import { type KubectlServer, startServer } from './support/real-kubectl.ts';
 import { expect, test } from './support/test-fixture.ts';
@@ -43,7 +45,7 @@ async function checkPortForward(hasWebSockets: boolean): Promise<void> {
   expect(await tunnel.end).toMatch(/127\.0\.0\.1:81: connect: connection refused.*lost connection to pod/s);
 }
 
-test('npm run serve honours tokens, and serves port-forward, exec, proxy and top', async () => {
+test('npm run serve honours tokens, and serves port-forward, exec, cp, debug, proxy and top', async () => {
   server = await startServer('src/host/node/serve-main.ts', '--preset', 'nodes-1+metrics', '--speed', '10');
   await startPod();
   await checkTokens();
@@ -55,6 +57,14 @@ test('npm run serve honours tokens, and serves port-forward, exec, proxy and top
   const script = "sh -c 'echo first; sleep 20; echo second'";
   expect(await run(`kubectl run once --rm -i --restart=Never --image=busybox:1.37 -- ${script}`)).toMatch(
     /first\n.*second\npod "once" deleted/s,
+  );
+
+  const bytes = Buffer.from(Array.from({ length: 70_000 }, (_, i) => (i + (i >> 8) * i) % 256));
+  writeFileSync(join(server.home, 'sent.bin'), bytes);
+  await run('kubectl cp sent.bin web:/tmp/data.bin; kubectl cp web:/tmp/data.bin received.bin');
+  expect(readFileSync(join(server.home, 'received.bin')).equals(bytes)).toBe(true);
+  expect(await run("echo 'wget -qO- localhost' | kubectl debug -i web --image=busybox:1.37")).toContain(
+    'Welcome to nginx!',
   );
 
   const proxy = await server.kubectl('proxy --port=0').printed(/127\.0\.0\.1:\d+(?=\n)/);

@@ -11,6 +11,8 @@ export type { Shell } from './interpreter/state.ts';
 
 const DEFAULT_PID = 29;
 const STDIN_PIPE = 1;
+/** No script can name this descriptor, so only `withStdinClosed` closes the pipe. */
+const STDIN_WRITER = -1;
 
 export function createShell(options: ShellOptions): Shell {
   const stdin = options.isStdinOpen ? '' : options.stdin;
@@ -25,8 +27,7 @@ export function createShell(options: ShellOptions): Shell {
       [0, stdin === undefined ? { kind: 'host', stream: 'stdin' } : { kind: 'reader', pipe: STDIN_PIPE }],
       [1, { kind: 'host', stream: 'stdout' }],
       [2, { kind: 'host', stream: 'stderr' }],
-      // No script can name this descriptor, so the pipe is never closed.
-      ...(options.isStdinOpen ? [[-1, { kind: 'writer', pipe: STDIN_PIPE }] as const] : []),
+      ...(options.isStdinOpen ? [[STDIN_WRITER, { kind: 'writer', pipe: STDIN_PIPE }] as const] : []),
     ]),
     status: 0,
     line: 1,
@@ -95,6 +96,17 @@ export function withCallResult(shell: Shell, id: number, { stdout, stderr, ...en
     { stream: 'stdout', text: stdout },
   ];
   return withProgress(shell, id, output, end);
+}
+
+/** Writes `text` to a standard input that was left open, and closes it. Undefined if it is not open. */
+export function withStdinClosed(shell: Shell, text: string): Shell | undefined {
+  if (!shell.tasks.some(({ descriptors }) => descriptors.has(STDIN_WRITER))) return undefined;
+  const tasks = shell.tasks.map((task) => ({
+    ...task,
+    descriptors: new Map([...task.descriptors].filter(([number]) => number !== STDIN_WRITER)),
+  }));
+  const pipes = withEntry(shell.pipes, STDIN_PIPE, { text, isUnbounded: false });
+  return { ...shell, tasks, pipes, busyUntilUs: 0 };
 }
 
 export function withSignal(shell: Shell, signal: string): Shell {

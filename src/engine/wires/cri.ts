@@ -209,7 +209,14 @@ export type CriRequest =
       readonly forwarded: ForwardedRequest;
     }
   /** Types something to the shell that waits in a container. Answered as ExecSync. */
-  | { readonly method: 'Attach'; readonly id: number; readonly container: string; readonly stdin: string }
+  | {
+      readonly method: 'Attach';
+      readonly id: number;
+      readonly container: string;
+      readonly stdin: string;
+      /** This is all of the input, so a script or a tool can read it too. */
+      readonly closesStdin?: true;
+    }
   | {
       readonly method: 'ExecSync';
       readonly id: number;
@@ -368,6 +375,8 @@ export type CriResponse =
       readonly stdout: string;
       readonly stderr: string;
       readonly exitCode: number;
+      /** For Attach: the shell's working directory, unless it has exited. */
+      readonly cwd?: string;
     }
   | ({ readonly method: 'Probe'; readonly id: number } & ProbeResult)
   | {

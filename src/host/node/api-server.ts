@@ -6,6 +6,7 @@ import { requestEntityTooLarge, type Status } from '../../kube/api/status.ts';
 import {
   CERTIFICATE_HEADER,
   PORT_HEADER,
+  STDIN_END_HEADER,
   TOKEN_ID_HEADER,
   TUNNEL_HEADER,
 } from '../../protocol/external-client.ts';
@@ -22,7 +23,15 @@ import { refuseUpgrade, type Upgrade } from './streams/upgrade.ts';
 const BODY_BYTES_MAX = 3 * 1024 * 1024;
 const HOP_BY_HOP = ['connection', 'content-length', 'host', 'keep-alive', 'transfer-encoding'];
 /** Only the endpoint sets these. Secrets must also stay out of the journal, which users share. */
-const RESERVED = ['authorization', 'stdin', CERTIFICATE_HEADER, TOKEN_ID_HEADER, TUNNEL_HEADER, PORT_HEADER];
+const RESERVED = [
+  'authorization',
+  'stdin',
+  STDIN_END_HEADER,
+  CERTIFICATE_HEADER,
+  TOKEN_ID_HEADER,
+  TUNNEL_HEADER,
+  PORT_HEADER,
+];
 const DROPPED_HEADERS = new Set([...HOP_BY_HOP, 'accept-encoding', ...RESERVED]);
 
 export const PLAIN_HTTP_WARNING =

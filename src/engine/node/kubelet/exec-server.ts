@@ -2,6 +2,7 @@
  * `GET /exec/…` and `/attach/…`: what kube-apiserver asks for `kubectl exec` and `attach`. The real one upgrades the connection to streams; here the request brings all of standard
  * input in a header, and the answer all that the streams would carry. Models pkg/kubelet/server and cri-streaming remotecommand/exec.go.
  */
+import { STDIN_END_HEADER } from '../../../protocol/external-client.ts';
 import type { CriResponse } from '../../wires/cri.ts';
 import { headerOf, type HttpRequest } from '../../wires/http.ts';
 import { call } from './cri-calls.ts';
@@ -33,7 +34,9 @@ export function serveExec(
   const options = { pod: worker.key, label: `${worker.key}/${container}` };
   const stdin = headerOf(request, 'stdin');
   if (root === 'attach') {
-    const typed = { method: 'Attach' as const, container: live.id, stdin };
+    const isOnce = worker.pod.spec.containers.find(({ name }) => name === container)?.['stdinOnce'] === true;
+    const closes = isOnce && headerOf(request, STDIN_END_HEADER) !== '' ? { closesStdin: true as const } : {};
+    const typed = { method: 'Attach' as const, container: live.id, stdin, ...closes };
     return call(state, typed, { for: 'exec', reply, command: [] }, env, options);
   }
   const command = request.query.flatMap(([name, value]) => (name === 'command' ? [value] : []));
@@ -92,7 +95,7 @@ export function onExecAnswer(
   answer: CriResponse | { readonly method: 'lost' },
   env: Env,
 ): KubeletState {
-  const { stdout, stderr } = answer.method === 'ExecSync' ? answer : { stdout: '', stderr: '' };
-  respond(reply, 200, { stdout, stderr, status: statusOf(answer, command) }, env);
+  const { stdout = '', stderr = '', cwd } = answer.method === 'ExecSync' ? answer : {};
+  respond(reply, 200, { stdout, stderr, status: statusOf(answer, command), ...(cwd ? { cwd } : {}) }, env);
   return state;
 }

@@ -7,7 +7,14 @@ import type { Context } from '../../sim/part.ts';
 import { answer, answerError, answerMissing, withContainer } from './answers.ts';
 import { absolute } from '../../os/files/paths.ts';
 import type { Output } from '../../shell/host.ts';
-import { type Shell, withCallResult, withCommand as withArgv, withScript } from '../../shell/shell.ts';
+import {
+  cwdOf,
+  type Shell,
+  withCallResult,
+  withCommand as withArgv,
+  withScript,
+  withStdinClosed,
+} from '../../shell/shell.ts';
 import { beginCall, dropCallers, programCallOf, resultOf } from './callers.ts';
 import { commandKeyOf, outputTextOf, commandTimerOf, withCommand } from './command-cancellation.ts';
 import { filesOf, imageOfContainer, startupEnvOf } from './container-env.ts';
@@ -16,6 +23,7 @@ import {
   endOf,
   noticeText,
   outputLinesOf,
+  runProgram,
   signal,
   signalShell,
   withFiles,
@@ -124,6 +132,11 @@ export function attach(
   context: Context,
 ): RuntimeState {
   const record = state.containers.get(call.container);
+  const reader = call.closesStdin && record?.shell && withStdinClosed(record.shell, call.stdin);
+  if (reader) {
+    answer(context, reply, { method: 'ExecSync', id: reply.id, stdout: '', stderr: '', exitCode: 0 });
+    return runProgram(withContainer(state, { ...record, shell: reader }), call.container, context);
+  }
   const prompt = record?.program?.prompt;
   if (!prompt || record?.info.state !== 'RUNNING') {
     answerError(
@@ -260,7 +273,12 @@ function finish(
   const stderr =
     outputTextOf(output, 'stderr') + command.notices.map((what) => `${noticeText(what)}\n`).join('');
   const body = { method: 'ExecSync' as const, id: reply.id, stdout, stderr, exitCode: end.code };
-  answer(context, reply, body, afterInUs);
+  answer(
+    context,
+    reply,
+    end.kind === 'prompt' && isAttached ? { ...body, cwd: cwdOf(shell) } : body,
+    afterInUs,
+  );
   const record = state.containers.get(container);
   if (record === undefined || (!isAttached && signals.length === 0)) return state;
   if (!isAttached)

@@ -16,6 +16,8 @@ type StreamName = (typeof STREAMS)[number];
 export interface CommandResult {
   readonly stdout: string;
   readonly stderr: string;
+  /** For `attach`: the directory of the container's shell, unless it has exited. */
+  readonly cwd?: string;
   readonly status: { readonly status?: string; readonly reason?: string; readonly message?: string };
 }
 

@@ -15,6 +15,12 @@ beforeAll(async () => {
   const specs = {
     a: { containers: [{ ...container, command: ['sleep', '3600'] }] },
     open: { containers: [{ ...container, stdin: true, tty: true }], restartPolicy: 'Never' },
+    filter: {
+      containers: [
+        { ...container, command: ['sh', '-c', 'sort | tr a-z A-Z'], stdin: true, stdinOnce: true },
+      ],
+      restartPolicy: 'Never',
+    },
     ticker: {
       containers: [{ ...container, command: ['sh', '-c', 'echo early; sleep 300; echo late'] }],
       restartPolicy: 'Never',
@@ -123,7 +129,7 @@ it('says that it waits while standard input stays open', async () => {
   const { streams } = await exec('a/exec?command=cat&stdin=true&stdout=true&stderr=true', (socket) =>
     socket.once('message', () => socket.send(frame([255, 0]))),
   );
-  expect(streams.get(2)).toContain('starts when standard input ends');
+  expect(streams.get(2)).toContain('once standard input ends');
 });
 
 const TTY = 'stdin=true&stdout=true&tty=true';
@@ -190,9 +196,23 @@ it('attaches to the output of a program that is not a shell', async () => {
   expect(streams.get(1)).toBe('late\n');
 });
 
+it('pipes input to an attached script, and says so if a program cannot take it', async () => {
+  const pipe = (socket: WebSocket) => {
+    typing('b\na\n')(socket);
+    socket.send(frame([255, 0]));
+  };
+  const streams = 'stdin=true&stdout=true&stderr=true';
+  expect((await exec(`filter/attach?${streams}`, pipe)).streams.get(1)).toBe('A\nB\n');
+  const ignored = await exec(`a/attach?${streams}`, (socket) => {
+    pipe(socket);
+    socket.on('message', () => socket.close());
+  });
+  expect(ignored.streams.get(2)).toContain('not simulated');
+});
+
 it("types to the container's own shell, whose exit ends the container", async () => {
-  const { streams } = await exec(`open/attach?${TTY}`, typing('A=7; echo hi\rexit $A\r'));
-  expect(streams.get(1)).toBe('/ # A=7; echo hi\r\nhi\r\n/ # exit $A\r\n');
+  const { streams } = await exec(`open/attach?${TTY}`, typing('A=7; cd /tmp; echo hi\r(exit 1)\rexit $A\r'));
+  expect(streams.get(1)).toBe('/ # A=7; cd /tmp; echo hi\r\nhi\r\n/tmp # (exit 1)\r\n/tmp # exit $A\r\n');
   cluster.advance(5_000_000);
   const pod = await (await fetchFrom(api, '/api/v1/namespaces/default/pods/open')).json();
   expect(pod).toMatchObject({
