@@ -1,6 +1,8 @@
 /** A program that a person runs on a machine over ssh: what the terminal begins it with, and what comes back. It is a part of the world until it has ended. */
 
+import type { SortedMap } from '../../base/collections/sorted-map.ts';
 import type { PartId } from '../../protocol/ids.ts';
+import type { FileTreeEntry } from './files.ts';
 
 /** The programs that run as parts on a machine. */
 export const MACHINE_PROGRAMS: readonly string[] =
@@ -46,3 +48,11 @@ export const MANIFESTS = '/etc/kubernetes/manifests/';
 
 /** Begins the names of timers of a kubelet that are rung when a file there has changed (Context.stir), as inotify tells it; the rest is its path. Data: JSON of its text, or null. */
 export const MANIFEST_CHANGED = 'manifest-changed/';
+
+/** Starts the name of a runtime's timer that fires when a file is changed over ssh; the rest is its path. Data: its entry as JSON. */
+export const NODE_FILE_CHANGED = 'node-file-changed/';
+
+/** The part of a runtime's saved state that holds the node's files. */
+export interface NodeDisk {
+  readonly disk: SortedMap<FileTreeEntry>;
+}

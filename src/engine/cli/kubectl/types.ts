@@ -15,6 +15,7 @@ export interface KubectlConfig {
   readonly machineOf?: (name: string) => {
     readonly files: () => Readonly<Record<string, string>>;
     readonly services: Readonly<Record<string, PartId>>;
+    readonly volumeHolder?: PartId;
   };
   /** Who the kubeconfig says it is; default kubernetes-admin. */
   readonly user?: string;

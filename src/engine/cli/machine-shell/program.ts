@@ -11,7 +11,9 @@ export interface Machine {
   readonly address: string;
   /** Who speaks CRI for its container runtime, on wire `cri`. */
   readonly runtime?: PartId;
-  /** The path of that one's socket. */
+  /** The runtime that holds the files of Pods' volumes. */
+  readonly volumeHolder?: PartId;
+  /** The path of the CRI socket. */
   readonly runtimeSocket: string;
   /** Below dockerd it is a part of its own, on wire `task`; else it is the runtime. CRI-O does without. */
   readonly containerd?: PartId;

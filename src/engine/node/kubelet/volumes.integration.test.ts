@@ -96,6 +96,25 @@ test('host paths exist, can be created, and are shared with PersistentVolumes', 
   expect(type('kubectl exec local -- cat /data/note')).toBe('kept');
 });
 
+test('ssh and Pods see the same files on a node', () => {
+  const { create, wait, type, statuses } = cluster();
+  const nginx = {
+    image: 'nginx:1.27',
+    command: [],
+    volumeMounts: [{ name: 'data', mountPath: '/usr/share/nginx/html' }],
+  };
+  create(pod('web', hostPath('/srv/site', 'Directory'), nginx));
+  wait(3);
+  expect(statuses()).toEqual({ web: 'ContainerCreating' });
+  type(`ssh node-1 'mkdir -p /srv/site; echo one > /srv/site/index.html'`, 15);
+  expect(type('kubectl exec web -- curl -s localhost')).toBe('one');
+  type(`ssh node-1 'echo two > /srv/site/index.html'`);
+  expect(type('kubectl exec web -- curl -s localhost')).toBe('two');
+  type(`kubectl exec web -- sh -c 'cd /usr/share/nginx/html; echo three > other; rm index.html'`);
+  expect(type(`ssh node-1 'ls /srv/site; cat /srv/site/other'`)).toBe('other\nthree');
+  expect(type('ssh node-2 ls /srv/site')).toContain('No such file or directory');
+});
+
 test('a bad subPath keeps the container from starting', () => {
   const { create, wait, type, statuses, eventLog } = cluster();
   type('kubectl create configmap site --from-literal=site.conf=x');

@@ -4,7 +4,7 @@
  */
 import { commandTimedOut } from '../../os/net/prober.ts';
 import type { Context } from '../../sim/part.ts';
-import type { CriTarget, ProbeResult } from '../../wires/cri.ts';
+import type { CriFile, CriTarget, ProbeResult } from '../../wires/cri.ts';
 import type { ProgramResult } from '../../wires/program.ts';
 import { answer, answerDone, answerMissing } from './answers.ts';
 import { outputTextOf } from './command-cancellation.ts';
@@ -119,14 +119,23 @@ export function writeFiles(
   context: Context,
 ): RuntimeState {
   answerDone(context, reply, 300);
-  let next = withDisk(state, call.files);
+  return changeNodeFiles(state, call.files, context);
+}
+
+/** Writes to the node's disk, and tells the probes and servers that depend on those files. */
+export function changeNodeFiles(
+  state: RuntimeState,
+  files: readonly CriFile[],
+  context: Context,
+): RuntimeState {
+  let next = withDisk(state, files);
   for (const { container } of state.probes.values()) {
     const record = state.containers.get(container);
-    if (record && call.files.some(([path]) => mountsHostPath(record.spec.mounts ?? [], path)))
+    if (record && files.some(([path]) => mountsHostPath(record.spec.mounts ?? [], path)))
       next = markProbesStale(next, record.info.podUid);
   }
   for (const record of state.containers.values())
-    if (servesFiles(record) && call.files.some(([path]) => mountsHostPath(record.spec.mounts ?? [], path)))
+    if (servesFiles(record) && files.some(([path]) => mountsHostPath(record.spec.mounts ?? [], path)))
       refreshPrograms(next, record.info.podUid, context);
   return next;
 }

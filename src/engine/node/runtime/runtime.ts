@@ -8,7 +8,8 @@ import {
 } from '../../sim/part.ts';
 import { EMPTY_CATALOGUE } from '../../os/catalogue.ts';
 import type { CriImage, CriRequest } from '../../wires/cri.ts';
-import type { FileCall } from '../../wires/files.ts';
+import type { FileCall, FileTreeEntry } from '../../wires/files.ts';
+import { NODE_FILE_CHANGED } from '../../wires/machine.ts';
 import { OUTPUT_TIMER, decodeProgramOutput, USAGE_TIMER } from '../../wires/program.ts';
 import type { SocketEvent } from '../../wires/syscall.ts';
 import { answerError, withContainer } from './answers.ts';
@@ -328,20 +329,31 @@ function onTrouble(state: RuntimeState, trouble: SupervisedFault): RuntimeState 
   return markProbesStale(next, record.info.podUid);
 }
 
+function onTimer(
+  state: RuntimeState,
+  { name, data }: Extract<Delivery, { kind: 'timer' }>,
+  config: RuntimeConfig,
+  context: Context,
+): RuntimeState {
+  if (name.startsWith(SUPERVISED_FAULT_TIMER)) return onTrouble(state, data as SupervisedFault);
+  if (name.startsWith(`${USAGE_TIMER}/`))
+    return usage.noteUsage(state, name.slice(USAGE_TIMER.length + 1), data as string);
+  if (name.startsWith(NODE_FILE_CHANGED)) {
+    const entry = JSON.parse(data as string) as FileTreeEntry;
+    return probes.changeNodeFiles(state, [[name.slice(NODE_FILE_CHANGED.length), entry]], context);
+  }
+  return name.startsWith(OUTPUT_TIMER)
+    ? onSaid(state, data as string, context)
+    : handleTimer(state, data as Timed, config, context);
+}
+
 function dispatch(
   state: RuntimeState,
   delivery: Delivery,
   config: RuntimeConfig,
   context: Context,
 ): RuntimeState {
-  if (delivery.kind === 'timer' && delivery.name.startsWith(SUPERVISED_FAULT_TIMER))
-    return onTrouble(state, delivery.data as SupervisedFault);
-  if (delivery.kind === 'timer' && delivery.name.startsWith(`${USAGE_TIMER}/`))
-    return usage.noteUsage(state, delivery.name.slice(USAGE_TIMER.length + 1), delivery.data as string);
-  if (delivery.kind === 'timer')
-    return delivery.name.startsWith(OUTPUT_TIMER)
-      ? onSaid(state, delivery.data as string, context)
-      : handleTimer(state, delivery.data as Timed, config, context);
+  if (delivery.kind === 'timer') return onTimer(state, delivery, config, context);
   const { below } = state;
   if (below !== undefined && isFromOciChain(below, delivery))
     return onOciChainDelivery(

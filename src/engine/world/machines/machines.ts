@@ -54,6 +54,7 @@ export function machineOf(name: string, topology: Topology, parts: readonly Part
     name,
     address: addresses.get(name) ?? '',
     ...(runtime === undefined ? {} : { runtime }),
+    volumeHolder: idOf('runtime'),
     runtimeSocket: runtimeSocketOf(name, topology),
     ...(containerd === undefined ? {} : { containerd }),
     ...(docker === undefined ? {} : { docker }),

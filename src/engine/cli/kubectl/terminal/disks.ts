@@ -12,6 +12,7 @@ import { KUBECONFIG_PATH } from '../commands/config.ts';
 import { readOnlyView } from '../local-files.ts';
 import type { DiskFiles, FileWrite } from '../types.ts';
 import type { Draft } from './draft.ts';
+import { sendToRuntime, withChangesByPods } from './node-disk.ts';
 import { log } from './output.ts';
 import type { Disk, Session, ShellProcess } from './state.ts';
 
@@ -44,7 +45,17 @@ function putDisk(draft: Draft, machine: string, disk: Disk): Disk {
   return disk;
 }
 
+const runtimeOf = ({ config }: Draft, machine: string) =>
+  machine === '' ? undefined : config.machineOf?.(machine).volumeHolder;
+
 export function diskOf(draft: Draft, machine: string): Disk {
+  const stored = storedDiskOf(draft, machine);
+  const runtime = runtimeOf(draft, machine);
+  const disk = runtime === undefined ? stored : withChangesByPods(stored, runtime, draft.context);
+  return disk === stored ? disk : putDisk(draft, machine, { ...disk, listing: listingOf(disk) });
+}
+
+function storedDiskOf(draft: Draft, machine: string): Disk {
   const known = draft.state.disks.get(machine);
   if (known !== undefined) return known;
   const own = machine === '' ? TERMINAL_FILES : draft.config.machineOf?.(machine).files();
@@ -92,6 +103,8 @@ export function withFiles<T>(draft: Draft, { session, machine }: Place, use: (fi
   putDisk(draft, machine, { ...changed, listing: listingOf(changed) });
   reportUnreadChanges(draft, session, disk, changed);
   if (machine !== '') notifyKubelet(draft, machine, disk, changed);
+  const runtime = runtimeOf(draft, machine);
+  if (runtime !== undefined) sendToRuntime(runtime, disk.layer, changed.layer, draft.context);
   return result;
 }
 

@@ -83,6 +83,8 @@ export interface Disk extends DiskFiles {
   readonly listing: FileListing;
   /** Files as an action supplied them. A later action replaces only those that are still unchanged. */
   readonly supplied: ReadonlyMap<string, string>;
+  /** The runtime's files when they were last compared with these. */
+  readonly seenInRuntime?: DiskFiles['layer'];
 }
 
 export interface TerminalState {
