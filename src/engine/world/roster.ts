@@ -317,6 +317,7 @@ export function partsOf(topology: Topology, bootstrap: readonly BootstrapEntry[]
           ? { programOf: (node: string, container: string) => `process/${node}/${container}` }
           : {}),
         components,
+        hasPeers: apiservers.length > 1,
         allowPrivileged: true,
         isKubeadm: topology.isKubeadm === true,
         reportsGaps: (topology.backing ?? 'whole') === 'whole',

@@ -17,7 +17,7 @@ import {
   onDiscoveryCheckTimer,
   reconcileApiServices,
 } from './availability.ts';
-import { cacheFor, CACHED, knowsRoles, onFeed } from './caches.ts';
+import { FILL_TIMER, fillAllCaches, knowsRoles, onFeed, startCaches } from './caches.ts';
 import {
   armCompactor,
   beginCompaction,
@@ -99,7 +99,7 @@ function start(config: ApiserverConfig, context: Context): State {
     compaction: NO_COMPACTION,
   };
   const env: Env = { config, context, draft };
-  for (const prefix of CACHED) cacheFor(env, prefix);
+  startCaches(env);
   context.timer({ name: 'bookmarks', afterInUs: BOOKMARKS_IN_US, periodic: true, background: true });
   armCompactor(env);
   return draft;
@@ -231,6 +231,7 @@ function onTimer(env: Env, name: string, data: unknown): void {
     sendBookmarks(draft, context);
     context.timer({ name: 'bookmarks', afterInUs: BOOKMARKS_IN_US, periodic: true, background: true });
   } else if (name === COMPACT_TIMER) beginCompaction(env);
+  else if (name === FILL_TIMER) fillAllCaches(env);
   else if (name === CLEANUP_TIMER) cleanUpDefinitions(env);
   else if (name.startsWith(KUBERNETES_SERVICE_TIMER)) recreateKubernetesService(env, data as KubeObject);
   else if (name.startsWith(DISCOVERY_CHECK_TIMER))

@@ -33,13 +33,22 @@ const ESSENTIAL: readonly string[] = [
   'leases',
 ];
 
-/** The caches that begin to fill at startup. That of a custom resource begins with its first request, as upstream. */
-export const CACHED: readonly string[] = [
-  ...new Set([
-    ...ESSENTIAL,
-    ...resources.filter(({ verbs }) => verbs.includes('watch')).map(({ etcdPrefix }) => etcdPrefix),
-  ]),
-];
+export const FILL_TIMER = 'fill-caches';
+
+/** The cache of a custom resource is not among these. It begins with its first request, as upstream. */
+export function fillAllCaches(env: Env): void {
+  for (const { verbs, etcdPrefix } of resources) if (verbs.includes('watch')) cacheFor(env, etcdPrefix);
+}
+
+/**
+ * In a new cluster with one server, the controller manager asks for the other caches within a second. Leaving them
+ * to it keeps the order of requests at boot, on which the generated names in saved work depend.
+ */
+export function startCaches(env: Env): void {
+  for (const prefix of ESSENTIAL) cacheFor(env, prefix);
+  if (env.config.hasPeers || env.context.nowUs > 0) fillAllCaches(env);
+  else env.context.timer({ name: FILL_TIMER, afterInUs: 1_000_000, background: true });
+}
 
 /** Whether all roles and bindings are known. */
 export function knowsRoles(draft: Draft): boolean {

@@ -24,6 +24,8 @@ export interface ApiserverConfig {
   readonly programOf?: (node: string, container: string) => PartId;
   /** What runs beside it on its machine, by the name of its ComponentStatus. */
   readonly components?: ReadonlyMap<string, PartId>;
+  /** Other kube-apiservers serve the same cluster. */
+  readonly hasPeers?: boolean;
   /** `--allow-privileged`, which installers such as kubeadm set; without it privileged containers are refused. */
   readonly allowPrivileged?: boolean;
   /** Warn about fields that are not simulated. Off where responses are compared with a real server's. */
