@@ -25,8 +25,14 @@ export function watchEventsOf(trace: TraceWindow, write: ObjectEvent): readonly 
     // etcd batches changes under one subject, so a batch is found through the watch events that it caused.
     .flatMap((hop) => (hop.wire === 'http' ? (trace.hopById(hop.cause) ?? []) : hop))
     .filter(({ wire, role }) => wire === 'etcd' && role === 'event');
+  const effectsOf = (feed: HopEvent | undefined) =>
+    trace
+      .effectsOf(feed?.id ?? -1)
+      .filter((event): event is HopEvent => event.kind === 'hop' && event.subject === write.key);
+  // The next write of a new object can be nearer in time than its creation.
+  const isCreation = (feed: HopEvent) =>
+    write.verb === 'ADDED' && effectsOf(feed).some(({ verb }) => verb === 'ADDED');
   return [...groupBy(feeds, ({ to }) => to).values()]
-    .flatMap((ofServer) => trace.effectsOf(nearest(ofServer, committedAtUs)?.id ?? -1))
-    .filter((event): event is HopEvent => event.kind === 'hop' && event.subject === write.key)
+    .flatMap((ofServer) => effectsOf(ofServer.find(isCreation) ?? nearest(ofServer, committedAtUs)))
     .filter(({ wire, role }) => wire === 'http' && role === 'event');
 }
