@@ -82,7 +82,7 @@ export function randomScript(random: RandomStream, dialect: Dialect): string {
       () =>
         `for u in ${some(argument, ' ', 2)}; do ${inner()}; ${pick('', `${simple()} || ${pick('break', 'continue')}; `)}done`,
       () => `i${id}=0; while [ $((i${id} += 1)) -le 2 ]; do ${list()}; done`,
-      () => `case ${word(1)} in ${pick('a*', '*b|7', '?')}) ${inner()};; *) ${inner()};; esac`,
+      () => `{ c=${word(1)}; case $c in ${pick('a*', '*b|7', '?')}) ${inner()};; *) ${inner()};; esac; }`,
       () => `( ${list()}${pick('', '; exit 3')} )`,
       () => `{ ${list()}; } | ${pick('cat', 'tr a-c A-C', 'while read -r l; do echo "[$l]"; done')}`,
       () => `y=$( ${list()} )`,

@@ -56,14 +56,14 @@ function makeLocal(process: Process, name: string): void {
     putVariable(process, name, { value: undefined, isExported: outer?.isExported });
 }
 
+function badNameError(process: Process, builtin: string, operand: string): Error {
+  const problem = isBash(process) ? `\`${operand}': not a valid identifier` : `${operand}: bad variable name`;
+  return specialBuiltinError(process, `${builtin}: ${problem}`);
+}
+
 function declareOne(process: Process, builtin: string, flags: Options['flags'], operand: string): void {
   const [, name, plus, text] = /^([A-Za-z_]\w*)(?:(\+?)=([^]*))?$/.exec(operand) ?? [];
-  if (name === undefined) {
-    const problem = isBash(process)
-      ? `\`${operand}': not a valid identifier`
-      : `${operand}: bad variable name`;
-    throw specialBuiltinError(process, `${builtin}: ${problem}`);
-  }
+  if (name === undefined) throw badNameError(process, builtin, operand);
   if (text !== undefined && process.scope.variables.get(name)?.isReadonly)
     throw specialBuiltinError(process, readonlyMessage(process, name));
   if (builtin !== 'export' && builtin !== 'readonly' && !flags.has('g')) makeLocal(process, name);

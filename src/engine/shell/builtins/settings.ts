@@ -130,7 +130,10 @@ function rejectOption(process: Process, letters: string, letter: string, isMissi
 export const getopts: Builtin = (process, [letters, name, ...given]) => {
   if (letters === undefined || name === undefined)
     throw new CommandError('getopts: usage: getopts optstring name [arg ...]', 2);
-  const args = given.length > 0 ? given : process.scope.args;
+  return nextOption(process, letters, name, given.length > 0 ? given : process.scope.args);
+};
+
+function nextOption(process: Process, letters: string, name: string, args: readonly string[]): number {
   const index = Number(getVariable(process, 'OPTIND')) || 1;
   const word = args[index - 1] ?? '';
   if (!/^-./.test(word) || word === '--') {
@@ -153,4 +156,4 @@ export const getopts: Builtin = (process, [letters, name, ...given]) => {
   setVariable(process, 'OPTARG', value);
   setVariable(process, name, option);
   return 0;
-};
+}

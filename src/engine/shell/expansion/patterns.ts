@@ -55,10 +55,9 @@ export function compileGlob(source: string): Pattern {
 
 /** Adds a position in the pattern, and those that follow it across `*`. Positions arrive in ascending order. */
 function addState(states: number[], pattern: Pattern, from: number): void {
-  for (let state = from; state > (states.at(-1) ?? -1); state += 1) {
-    states.push(state);
-    if (pattern[state] !== ANY_TEXT) return;
-  }
+  if (from <= (states.at(-1) ?? -1)) return;
+  states.push(from);
+  for (let state = from; pattern[state] === ANY_TEXT; state += 1) states.push(state + 1);
 }
 
 /** The lengths of all matches that start at `from`, shortest first. With `direction` -1 they end there. */

@@ -7,7 +7,7 @@ import { checkLength } from './errors.ts';
 import { baseNameOf } from './paths.ts';
 import { once } from './replay.ts';
 import type { Process, StreamFrame } from './state.ts';
-import { consumeInput, moreInput, peekInput, print, printAll, readAll } from './streams.ts';
+import { consumeInput, type Input, moreInput, peekInput, print, printAll, readAll } from './streams.ts';
 import { type InstantProgram, runTool, type ToolRun } from './tool-runner.ts';
 
 interface Filter {
@@ -119,14 +119,20 @@ function yieldToReader(process: Process): void {
   process.yields = true;
 }
 
-export function continueStream(process: Process, frame: StreamFrame): void {
-  const filter = filterOf(frame.argv) ?? {};
+/** Consumes the input that the filter can work on now, or waits for some. */
+function takeInput(process: Process, { takesBytes }: Filter): Input {
   const { text, isComplete } = peekInput(process);
   const isDevice = process.descriptors.get(0)?.kind === 'device';
-  const part = isComplete || isDevice || filter.takesBytes ? text : text.slice(0, text.lastIndexOf('\n') + 1);
+  const part = isComplete || isDevice || takesBytes ? text : text.slice(0, text.lastIndexOf('\n') + 1);
   if (part === '' && !isComplete) throw moreInput(process, text.length);
   consumeInput(process, part.length);
   if (isDevice) yieldToReader(process);
+  return { text: part, isComplete };
+}
+
+export function continueStream(process: Process, frame: StreamFrame): void {
+  const filter = filterOf(frame.argv) ?? {};
+  const { text: part, isComplete } = takeInput(process, filter);
   const input = frame.seen + part;
   checkLength(input.length);
   const run = runOn(process, frame.argv, input);
