@@ -166,6 +166,7 @@ const COMPLAINTS: Readonly<Record<UpstreamError, string>> = {
   ETIMEDOUT: 'upstream timed out (110: Operation timed out) while connecting to upstream',
   EHOSTUNREACH: 'connect() failed (113: Host is unreachable) while connecting to upstream',
   ENETUNREACH: 'connect() failed (101: Network unreachable) while connecting to upstream',
+  EADDRINUSE: 'connect() failed (98: Address in use) while connecting to upstream',
   closed: 'upstream prematurely closed connection while reading response header from upstream',
   silent: 'upstream timed out (110: Operation timed out) while reading response header from upstream',
 };
