@@ -1,0 +1,1 @@
+answers: ["Pending", "1+", "0"]
