@@ -1,3 +1,4 @@
+import type { LineSession } from '../../shell/line-session.ts';
 import type { Resource } from '../../../kube/kinds/kinds.ts';
 import type { Table } from '../../../kube/printers/table.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
@@ -191,14 +192,7 @@ export interface InnerShell {
   /** bash says who and where it is. */
   readonly isBash: boolean;
   readonly cwd: string;
-  /** What the previous line left. Each line runs in a new shell. */
-  readonly saved?: {
-    readonly status: number;
-    /** Commands that restore the variables. */
-    readonly declarations: string;
-    /** Definitions by name. */
-    readonly functions: Readonly<Record<string, string>>;
-  };
+  readonly saved?: NonNullable<LineSession['saved']>;
   /** What `kubectl run` does when the shell is over. */
   readonly afterwards: AfterDetachOptions;
 }

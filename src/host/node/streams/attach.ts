@@ -7,7 +7,7 @@ import { runTerminal } from './terminal.ts';
 import { failureOf } from './upgrade.ts';
 
 const STDIN_IGNORED = '(Kube Orrery: this input to an attached program is not simulated, and was dropped.)\n';
-const SUCCESS = { metadata: {}, status: 'Success' };
+const SUCCESS = { metadata: {}, status: 'Success' } as const;
 
 /** Shows what the container writes from now on, until it ends. */
 function followOutput(

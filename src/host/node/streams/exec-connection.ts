@@ -1,5 +1,6 @@
 /** The client's streams for `exec` and `attach`, over WebSocket or SPDY. Models the streaming server's remotecommand. */
 import type { Duplex } from 'node:stream';
+import type { Status } from '../../../kube/api/status.ts';
 import { guarded } from '../http-server.ts';
 import { bytesOf } from './bytes.ts';
 import { serveSpdy } from './spdy.ts';
@@ -18,7 +19,7 @@ export interface CommandResult {
   readonly stderr: string;
   /** For `attach`: the directory of the container's shell, unless it has exited. */
   readonly cwd?: string;
-  readonly status: { readonly status?: string; readonly reason?: string; readonly message?: string };
+  readonly status: Pick<Status, 'status' | 'details'> & { readonly reason?: string };
 }
 
 export class ExecConnection {

@@ -150,6 +150,12 @@ it('runs pasted lines in order, keeping the directory, variables and the exit co
   expect(JSON.parse(streams.get(3) ?? '')).toMatchObject({ details: { causes: [{ message: '3' }] } });
 });
 
+it('reads more lines for a here-document or a function, and gives commands no input', async () => {
+  const keys = 'cat > /tmp/note <<EOF\r  two\rEOF\rshow() {\rcat /tmp/note\r}\rcat\rshow\r\u0004';
+  const { streams } = await exec(`a/exec?command=sh&${TTY}`, typing(keys));
+  expect(streams.get(1)).toMatch(/<<EOF\r\n> {3}two\r\n> EOF\r\n.*# cat\r\n\/ # show\r\n {2}two\r\n/s);
+});
+
 it('survives a syntax error, and interrupts a command with Ctrl+C', async () => {
   const { streams } = await exec(`a/exec?command=sh&${TTY}`, (socket) => {
     let screen = '';

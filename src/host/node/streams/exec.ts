@@ -1,16 +1,13 @@
 /** `exec`: one request for a command, and one for each line of an interactive shell. */
+import { afterLine, type LineSession, scriptAround } from '../../../engine/shell/line-session.ts';
 import type { Api, ApiRequest } from '../api.ts';
-import { finishWith, hasRun, readAll, type Run, runnerOf } from './command.ts';
-import type { ExecConnection } from './exec-connection.ts';
+import { finishWith, readAll, type Run, runnerOf } from './command.ts';
+import type { CommandResult, ExecConnection } from './exec-connection.ts';
 import { runTerminal } from './terminal.ts';
 
 /** After this long the handshake completes even without a result, since some clients wait for it. */
 const HANDSHAKE_DELAY_IN_MS = 1_000;
 const SHELL = /(?:^|\/)(?:ba|a|da)?sh$/;
-/** Ends each line of an `exec` shell, to learn the exit code and the directory for the next one. */
-const REPORT = String.raw`printf '\n%s %s %s\n' $? "$(id -u 2>/dev/null)" "$(pwd)"`;
-const REPORTED = /^([\s\S]*)\n(\d+) (\d*) (\/[^\n]*)\n$/;
-const ASSIGNMENT = /^(?:export\s+)?[A-Za-z_]\w*=(?:"[^"]*"|'[^']*'|[^\s;|&"'])*$/;
 
 /** The shell that a command leaves the user in: `bash -l`, or `sh -c "bash || sh"` as k9s and dashboards run it. */
 function interactiveShellOf([program = '', ...args]: readonly string[]): string | undefined {
@@ -21,25 +18,29 @@ function interactiveShellOf([program = '', ...args]: readonly string[]): string 
   return isPlain || (args[0] === '-c' && startsShell && !readsPipe) ? program : undefined;
 }
 
-/** Each line runs in a new shell, which gets the directory and the variables of the previous one. */
-function serveShell(run: Run, client: ExecConnection): void {
-  let [code, uid, cwd] = ['0', '0', ''];
-  const assignments: string[] = [];
-  const runLine = (line: string, done: () => void) => {
-    const enter = cwd === '' ? [] : [`cd '${cwd.replaceAll("'", String.raw`'\''`)}'`];
-    return run([...assignments, ...enter, `sh -c 'exit ${code}'`, line, REPORT].join('\n'), (result) => {
-      const [, stdout, ...state] = REPORTED.exec(result.stdout) ?? [];
-      // Without the report the shell has ended early, which a syntax error must not cause.
-      if (stdout === undefined && (!hasRun(result) || cwd === '' || /\bexit\b/.test(line)))
-        return finishWith(client, result);
-      [code = '2', uid = uid, cwd = cwd] = state;
-      if (ASSIGNMENT.test(line)) assignments.push(line);
-      client.write('stdout', result.stderr + (stdout ?? result.stdout));
-      done();
-    });
-  };
-  const prompt = () => `${cwd} ${Number(uid) === 0 ? '#' : '$'} `;
-  runLine('', () => runTerminal(client, { prompt, run: runLine }));
+function exitCodeOf({ status }: CommandResult): number {
+  return Number(status.details?.causes?.[0]?.message ?? 0);
+}
+
+function serveShell(run: Run, client: ExecConnection, isBash: boolean): void {
+  // The first request also shows whether the user may exec, and whether the image has this shell.
+  run('echo "$(id -u 2>/dev/null) $(pwd)"', (first) => {
+    const [, uid, cwd] = /^(\d*) (\/.*)\n$/.exec(first.stdout) ?? [];
+    if (cwd === undefined) return finishWith(client, first);
+    let session: LineSession = { isBash, cwd };
+    const runLine = (line: string, done: () => void) =>
+      run(scriptAround(line, session), (result) => {
+        const { output, next } = afterLine(session, line, {
+          stdout: result.stdout,
+          code: exitCodeOf(result),
+        });
+        if (next === undefined) return finishWith(client, result);
+        session = next;
+        client.write('stdout', result.stderr + output);
+        done();
+      });
+    runTerminal(client, { prompt: () => `${session.cwd} ${Number(uid) === 0 ? '#' : '$'} `, run: runLine });
+  });
 }
 
 export function serveExec(api: Api, request: ApiRequest, client: ExecConnection): void {
@@ -48,7 +49,7 @@ export function serveExec(api: Api, request: ApiRequest, client: ExecConnection)
     const query = new URLSearchParams(client.query);
     query.set('command', shell);
     const uri = `${request.uri.split('?', 1)[0]}?${query}`;
-    return serveShell(runnerOf(api, { ...request, uri }, client), client);
+    return serveShell(runnerOf(api, { ...request, uri }, client), client, shell.endsWith('bash'));
   }
   const run = (stdin: string) =>
     runnerOf(api, request, client)(stdin, (result) => finishWith(client, result));

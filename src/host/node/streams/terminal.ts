@@ -1,5 +1,6 @@
 /** A terminal in line mode: it echoes what is typed, and runs one line at a time. */
 import { StringDecoder } from 'node:string_decoder';
+import { needsMoreInput } from '../../../engine/shell/syntax/parser.ts';
 import type { ExecConnection } from './exec-connection.ts';
 
 export interface LineShell {
@@ -18,14 +19,18 @@ export function runTerminal(client: ExecConnection, shell: LineShell): void {
   /** Keys that were typed while a line was running. */
   let typeahead: string[] = [];
   let line: string[] = [];
+  /** The earlier lines of a loop, a quote or a here-document. */
+  let unfinished = '';
   /** Set while a line is running. */
   let interrupt: (() => void) | undefined;
   const echo = (text: string) => client.write('stdout', text);
 
   function enter(text: string): void {
+    const source = unfinished + text;
     line = [];
-    echo('\n');
-    interrupt = shell.run(text.trim(), ready);
+    unfinished = needsMoreInput(`${source}\n`, 'bash') ? `${source}\n` : '';
+    echo(unfinished === '' ? '\n' : '\n> ');
+    if (unfinished === '') interrupt = shell.run(source, ready);
   }
 
   function ready(): void {
@@ -36,8 +41,10 @@ export function runTerminal(client: ExecConnection, shell: LineShell): void {
 
   function press(key: string): void {
     if (key === '\r' || key === '\n') enter(line.join(''));
-    else if (key === CTRL_D && line.length === 0) enter('exit');
-    else if (key === CTRL_U) echo('\b \b'.repeat(line.splice(0).length));
+    else if (key === CTRL_D && line.length === 0) {
+      unfinished = '';
+      enter('exit');
+    } else if (key === CTRL_U) echo('\b \b'.repeat(line.splice(0).length));
     else if (key === DELETE || key === '\b') echo('\b \b'.repeat(line.splice(-1).length));
     else if (key >= ' ') {
       line.push(key);
@@ -59,7 +66,7 @@ export function runTerminal(client: ExecConnection, shell: LineShell): void {
     const interruptedAt = text.lastIndexOf(CTRL_C);
     if (interruptedAt >= 0) {
       interrupt?.();
-      [typeahead, line] = [[], []];
+      [typeahead, line, unfinished] = [[], [], ''];
       echo('^C\n');
       ready();
     }

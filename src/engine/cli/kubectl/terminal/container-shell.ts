@@ -1,8 +1,5 @@
-/**
- * The shell in a container after `kubectl exec -it web -- sh`. Each line is an exec request of its own, so a
- * script around it restores the shell's state before, and prints it afterwards.
- */
-import { isIncomplete } from '../../../shell/shell.ts';
+/** The shell in a container after `kubectl exec -it web -- sh`. Each line is an exec request of its own. */
+import { afterLine, scriptAround, setupOf } from '../../../shell/line-session.ts';
 import { afterDetach } from '../commands/after-detach.ts';
 import { runRemotely } from '../remote-command.ts';
 import { print } from '../script.ts';
@@ -16,8 +13,6 @@ export function runsInContainerShell(line: string): boolean {
 }
 
 const EXIT = /^(?:exit|logout)(?:\s+(\d+))?$/;
-const SEPARATOR = '\n--- shell state ---\n';
-const FUNCTION_START = /(?<=^|[;&\n]\s*)(?:function\s+([\w-]+)|([\w-]+)\s*\(\))/g;
 
 function* leave(inner: InnerShell, code: number): Script {
   yield { do: 'enter', inside: null };
@@ -58,37 +53,6 @@ export function* openContainerShell(
   return cwd === undefined ? { error, code } : { ...inner, cwd };
 }
 
-/** The function definitions in a line, by name. A POSIX shell cannot print its functions. */
-function functionsIn(line: string): readonly (readonly [string, string])[] {
-  return [...line.matchAll(FUNCTION_START)].flatMap(({ 1: named, 2: name = named ?? '', index }) => {
-    if (isIncomplete(line.slice(0, index), 'bash')) return [];
-    for (let end = line.indexOf('}', index); end >= 0; end = line.indexOf('}', end + 1)) {
-      const source = line.slice(index, end + 1);
-      if (!isIncomplete(source, 'bash')) return [[name, source] as const];
-    }
-    return [];
-  });
-}
-
-function setupOf({ cwd, saved }: InnerShell): string {
-  return [
-    `cd ${quoted(cwd)} 2>/dev/null`,
-    ...Object.values(saved?.functions ?? {}),
-    saved?.declarations ?? '',
-  ].join('\n');
-}
-
-function scriptAround(line: string, inner: InnerShell): string {
-  const declarations = inner.isBash
-    ? 'declare -p; echo shopt -s expand_aliases; alias'
-    : `set; export -p; alias | while read -r one; do printf 'alias %s\\n' "$one"; done`;
-  return [
-    setupOf(inner),
-    `(exit ${inner.saved?.status ?? 0}); eval ${quoted(line)}`,
-    `printf '%s%s\\n' ${quoted(SEPARATOR)} $?; pwd; ${declarations}`,
-  ].join('\n');
-}
-
 export function* runContainerShellLine(line: string, inner: InnerShell, shell: Shell): Script {
   if (line === '') return 0;
   if (inner.isAttached) return yield* typeAttached(line, inner, shell);
@@ -102,17 +66,9 @@ export function* runContainerShellLine(line: string, inner: InnerShell, shell: S
   if (edited !== undefined) return edited;
   const { stdout, stderr, code, error, hasRun } = yield* runRemotely(inner.ask, scriptAround(line, inner));
   if (!hasRun) return yield* lose('command terminated with exit code 137', 137);
-  const end = stdout.lastIndexOf(SEPARATOR);
-  yield* print(stderr + (end < 0 ? stdout : stdout.slice(0, end)));
-  // A syntax error ends a script, but not an interactive shell.
-  if (end < 0 && code === 2 && !/\bex(?:it|ec)\b/.test(line)) return 0;
-  if (end < 0) return error === '' ? yield* leave(inner, 0) : yield* lose(error, code);
-  const [status, cwd = '/', ...declarations] = stdout.slice(end + SEPARATOR.length).split('\n');
-  const functions = {
-    ...inner.saved?.functions,
-    ...(status === '2' ? {} : Object.fromEntries(functionsIn(line))),
-  };
-  const saved = { status: Number(status), declarations: declarations.join('\n'), functions };
-  yield { do: 'enter', inside: { ...inner, cwd, saved } };
+  const { output, next } = afterLine(inner, line, { stdout, code });
+  yield* print(stderr + output);
+  if (next === undefined) return error === '' ? yield* leave(inner, 0) : yield* lose(error, code);
+  if (next !== inner) yield { do: 'enter', inside: next };
   return 0;
 }
