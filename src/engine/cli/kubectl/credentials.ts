@@ -19,10 +19,11 @@ export function* authenticated(
   const user = users.find(({ name }) => name === (named || contextUser));
   if (named !== '' && user === undefined)
     return yield* fail(`error: auth info ${JSON.stringify(named)} does not exist`);
-  const token = valueOfFlag(line, 'token') || user?.token;
-  const credential = token ? `Bearer ${token}` : user?.certificate;
-  if (credential === undefined) return yield* user?.isAdministrator ? script : withoutCredentials(script);
-  if (token && (user?.isAdministrator || user?.certificate)) yield* print(CERTIFICATE_NOTE, 'stderr');
+  const { isAdministrator, certificate, token: stored } = user ?? {};
+  const token = valueOfFlag(line, 'token') || stored;
+  const credential = token ? `Bearer ${token}` : certificate;
+  if (credential === undefined) return yield* isAdministrator ? script : withoutCredentials(script);
+  if (token && (isAdministrator || certificate)) yield* print(CERTIFICATE_NOTE, 'stderr');
   let step = script.next();
   while (!step.done) step = script.next(yield withRequestFields(step.value, { credential }));
   return step.value;

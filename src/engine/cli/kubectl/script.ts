@@ -1,7 +1,7 @@
 /** What commands are written with. */
 import { staleGroupVersions } from '../../../kube/api/discovery.ts';
 import type { Resource } from '../../../kube/kinds/kinds.ts';
-import { customResourcesFrom, NO_CUSTOM_RESOURCES } from './served-kinds.ts';
+import { customResourcesFrom } from './served-kinds.ts';
 import type { Problem } from './status-text.ts';
 import type { Answer, CommandRequest, FileWrite, Follow, Script, Shell, Step } from './types.ts';
 

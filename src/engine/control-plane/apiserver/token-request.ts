@@ -125,6 +125,9 @@ export function tokenBodyRefusal({ request }: Call): Status | undefined {
   return error === undefined ? undefined : badRequest(cannotHandleText(apiVersion, KIND.kind, error));
 }
 
+const isDefaultMount = (expirationSeconds: number, audiences: readonly string[]): boolean =>
+  expirationSeconds === MOUNTED_LIFE_IN_SECONDS && audiences.every((one) => SERVER_AUDIENCES.includes(one));
+
 /** The answer to serviceaccounts/NAME/token. */
 export function tokenReply(call: Call, account: KubeObject, world: StageWorld): JsonObject | Status {
   const request: TokenRequest = isObject(call.request.body) ? call.request.body : {};
@@ -133,15 +136,13 @@ export function tokenReply(call: Call, account: KubeObject, world: StageWorld): 
   const bound = boundClaims(request, account, world);
   if ('status' in bound) return bound;
   const { name = '', namespace = '', uid } = account.metadata;
-  const { boundObjectRef = null } = request.spec ?? {};
-  const expirationSeconds = request.spec?.expirationSeconds ?? HOUR_IN_SECONDS;
-  const audiences = request.spec?.audiences ?? [];
+  const spec = request.spec ?? {};
+  const { boundObjectRef = null } = spec;
+  const expirationSeconds = spec.expirationSeconds ?? HOUR_IN_SECONDS;
+  const audiences = spec.audiences ?? [];
   const iat = nowInSeconds(world);
   const aud = audiences.length === 0 ? SERVER_AUDIENCES : audiences;
-  const isExtended =
-    bound.pod !== undefined &&
-    expirationSeconds === MOUNTED_LIFE_IN_SECONDS &&
-    aud.every((audience) => SERVER_AUDIENCES.includes(audience));
+  const isExtended = bound.pod !== undefined && isDefaultMount(expirationSeconds, aud);
   const warning = isExtended ? { warnafter: iat + expirationSeconds } : {};
   const claims: BoundClaims = {
     aud,

@@ -1,5 +1,5 @@
 /** Open watches: how they begin, what they are told, how they end. Models cacher.Watch, cacheWatcher and handlers/watch.go. */
-import { expired, isFailure, type Status, tooOldResourceVersion } from '../../../kube/api/status.ts';
+import { isFailure, type Status, tooOldResourceVersion } from '../../../kube/api/status.ts';
 import { apiVersionOf, type KubeObject } from '../../../kube/json/value.ts';
 import type { Context } from '../../sim/part.ts';
 import { type HttpStreamEvent, queryValue } from '../../wires/http.ts';

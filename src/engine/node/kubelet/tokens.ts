@@ -1,7 +1,7 @@
 /** Fetches and refreshes the ServiceAccount tokens of projected volumes. Models pkg/kubelet/token. */
 import type { Pod } from '../../../kube/types/pod.ts';
 import { request } from '../../client-go/client.ts';
-import { stateWith } from './draft.ts';
+import { draftOfWorker, stateWith } from './draft.ts';
 import type { Env, KubeletState, PodWorker } from './types.ts';
 
 /** The lifetime in the default mount. The API server extends such a token to a year, so it is never refreshed here. */
@@ -13,7 +13,7 @@ export interface TokenSource {
   readonly path?: string;
 }
 
-export interface WantedToken extends TokenSource {
+interface WantedToken extends TokenSource {
   readonly volume: string;
 }
 
@@ -33,10 +33,23 @@ export function wantedTokensOf(pod: Pod): readonly WantedToken[] {
   return [...wanted.values()];
 }
 
-/** A token is refreshed after 80% of its lifetime, or after a day. */
-export function refreshDelayInUs({ audience, expirationSeconds = 3600 }: TokenSource): number | undefined {
-  if (!audience && expirationSeconds === EXTENDED_IN_SECONDS) return undefined;
-  return Math.min(expirationSeconds * 800_000, 24 * 3_600_000_000);
+/** Stores a token, and schedules its refresh after 80% of its lifetime or after a day. */
+export function withToken(
+  worker: PodWorker,
+  source: TokenSource,
+  token: string,
+  { context }: Env,
+): PodWorker {
+  const { audience, expirationSeconds = 3600 } = source;
+  const key = tokenKeyOf(source);
+  if (audience || expirationSeconds !== EXTENDED_IN_SECONDS) {
+    const id = `${worker.uid} ${key}`;
+    const afterInUs = Math.min(expirationSeconds * 800_000, 24 * 3_600_000_000);
+    context.timer({ name: `token/${id}`, afterInUs, data: id, background: true });
+  }
+  const next = draftOfWorker(worker);
+  next.tokens = { ...worker.tokens, [key]: token };
+  return next;
 }
 
 export function requestToken(

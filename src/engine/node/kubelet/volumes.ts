@@ -5,7 +5,7 @@ import { call, withPod } from './cri-calls.ts';
 import { draftOfWorker } from './draft.ts';
 import { podEvent } from './events.ts';
 import { areReferencesSynced, referencesOf, watchReferences } from './references.ts';
-import { refreshDelayInUs, requestToken, tokenKeyOf, wantedTokensOf } from './tokens.ts';
+import { requestToken, tokenKeyOf, wantedTokensOf, withToken } from './tokens.ts';
 import type { Env, KubeletState, PodWorker } from './types.ts';
 import { filesOfVolumes } from './volume-files.ts';
 import { startLookups } from './volume-lookups.ts';
@@ -41,6 +41,9 @@ export function beginMounts(state: KubeletState, worker: PodWorker, env: Env): K
   );
 }
 
+const needsTokens = ({ terminated, mounted, step }: PodWorker): boolean =>
+  !terminated && (mounted || step.at === 'volumes');
+
 export function onTokenAnswer(
   state: KubeletState,
   uid: string,
@@ -49,19 +52,14 @@ export function onTokenAnswer(
   env: Env,
 ): KubeletState {
   const worker = state.pods.get(uid);
-  if (!worker || worker.terminated || (worker.step.at !== 'volumes' && !worker.mounted)) return state;
+  if (!worker || !needsTokens(worker)) return state;
   const source = wantedTokensOf(worker.pod).find((one) => tokenKeyOf(one) === key);
   if (source === undefined) return state;
   const response = event !== 'lost' && event.kind === 'answer' ? event.response : undefined;
   if (response !== undefined && response.code < 300) {
     const token = (response.body as { readonly status?: { readonly token?: string } }).status?.token ?? '';
-    const next = draftOfWorker(worker);
-    next.tokens = { ...worker.tokens, [key]: token };
-    const afterInUs = refreshDelayInUs(source);
-    const id = `${uid} ${key}`;
-    if (afterInUs !== undefined)
-      env.context.timer({ name: `token/${id}`, afterInUs, data: id, background: true });
-    return worker.mounted ? remount(withPod(state, next), uid, env) : withPod(state, next);
+    const next = withPod(state, withToken(worker, source, token, env));
+    return worker.mounted ? remount(next, uid, env) : next;
   }
   const cause = (response?.body as { readonly message?: string } | null | undefined)?.message;
   const message = `MountVolume.SetUp failed for volume "${source.volume}" : failed to fetch token: ${cause}`;

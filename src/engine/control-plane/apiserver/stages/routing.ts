@@ -6,6 +6,7 @@ import {
   serviceUnavailable,
   type Status,
 } from '../../../../kube/api/status.ts';
+import type { Resource } from '../../../../kube/kinds/kinds.ts';
 import type { ApiService } from '../../../../kube/types/administration.ts';
 import { CUSTOM_VERBS } from '../../../../kube/schema/custom-resources/custom-resources.ts';
 import { isServedGroup } from '../discovery.ts';
@@ -40,6 +41,12 @@ function isRouted({ verb, name, subresource, namespace, resource }: RequestInfo)
   return !(resource?.namespaced && namespace === '' && (verb === 'create' || verb === 'deletecollection'));
 }
 
+function verbsOf(resource: Resource, subresource: string): readonly string[] | undefined {
+  if (subresource !== '') return resource.subresources?.find(({ name }) => name === subresource)?.verbs;
+  // Discovery drops the write verbs of a terminating definition, but only admission rejects a create.
+  return resource.custom === undefined ? resource.verbs : CUSTOM_VERBS;
+}
+
 /** Why a request for a resource reaches no handler; undefined when one takes it. */
 export function routingRefusal(call: Call, world: StageWorld): Status | undefined {
   const { info, request } = call;
@@ -47,10 +54,7 @@ export function routingRefusal(call: Call, world: StageWorld): Status | undefine
   if (resource === null) return undefined;
   if (resource.group !== '' && resource.custom === undefined && !isServedGroup(resource.group))
     return unknownPath(info.path, world);
-  // Discovery drops the write verbs of a terminating definition, but only admission rejects a create.
-  const verbs = resource.custom === undefined ? resource.verbs : CUSTOM_VERBS;
-  const served =
-    subresource === '' ? verbs : resource.subresources?.find((s) => s.name === subresource)?.verbs;
+  const served = verbsOf(resource, subresource);
   if (served === undefined && resource.custom !== undefined)
     return notFound({ group: resource.group, plural: resource.plural }, info.name);
   if (served === undefined || resource.kind === '') return noSuchResource();

@@ -36,19 +36,20 @@ function mayUseSigner(world: StageWorld, user: User, verb: string, signer: strin
   );
 }
 
+function isForSuperuser(csr: SigningRequest): boolean {
+  const request = requestOf(csr);
+  return typeof request !== 'string' && request.subject.O.includes('system:masters');
+}
+
 export const certificateChecks: Stage = ({ object, current, info, user }, world) => {
   if (object === undefined || !isSigningRequest(object)) return NO_STAGE_OUTPUT;
   const { name = '' } = object.metadata;
   const old: SigningRequest = current?.object ?? object;
   const signer = old.spec?.signerName ?? '';
-  if (info.verb === 'create') {
-    const request = requestOf(object);
-    return signer === CLIENT_SIGNER &&
-      typeof request !== 'string' &&
-      request.subject.O.includes('system:masters')
+  if (info.verb === 'create')
+    return signer === CLIENT_SIGNER && isForSuperuser(object)
       ? forbidden(RESOURCE, name, `use of ${signer} signer with system:masters group is not allowed`)
       : NO_STAGE_OUTPUT;
-  }
   const isSigning = info.subresource === 'status' && !jsonEqual(old.status, object['status']);
   if (!isSigning && info.subresource !== 'approval') return NO_STAGE_OUTPUT;
   const verb = isSigning ? 'sign' : 'approve';
