@@ -19,6 +19,9 @@ const Terminal = lazy(async () => {
 const ManifestEditor = lazy(async () => ({
   default: (await import('../ui/panels/manifest/manifest-editor.tsx')).ManifestEditor,
 }));
+const BrowserPane = lazy(async () => ({
+  default: (await import('../ui/panels/browser/browser-pane.tsx')).BrowserPane,
+}));
 const PodsTable = lazy(async () => ({
   default: (await import('../ui/panels/tables/table-panels.tsx')).PodsTable,
 }));
@@ -42,6 +45,7 @@ const BUILT_IN = {
   inspector: Inspector,
   terminal: Terminal,
   manifest: ManifestEditor,
+  browser: BrowserPane,
   pods: PodsTable,
   nodes: NodesTable,
   events: EventsTable,

@@ -2,9 +2,11 @@
 import { useEffect, useMemo } from 'react';
 import type { KubeObject } from '../kube/json/value.ts';
 import { isSystemObject } from '../kube/relations/app.ts';
-import { useFaults, useObjects, useSession, useSessionState } from '../ui/session/hooks.ts';
+import { BROWSER_SESSION } from '../protocol/port-forward.ts';
+import { useAtPlayhead, useFaults, useObjects, useSession, useSessionState } from '../ui/session/hooks.ts';
 import { openPanel } from '../ui/session/open-terminal.ts';
 import type { BottomTab } from '../ui/session/state.ts';
+import { forwardedPortsAt } from '../ui/trace/traffic/forwarded-ports.ts';
 import { addonPanels } from '../ui/widgets/addon-registry.ts';
 import type { PageLayout } from './page-layout.ts';
 
@@ -30,6 +32,7 @@ export function usePanes(
   const tabs = [...(hasInspectorTab ? ['inspector'] : []), ...useInstalledTabs(selected)]
     .filter((tab) => !secondTabs.includes(tab))
     .filter((tab) => !(isDrawer && isLearn) || DRAWER_TABS.includes(tab) || tab === selected);
+  useBrowserOnForward();
   const isInSecond = secondTabs.includes(selected);
   useEffect(() => {
     if (isInSecond) session.set({ splitTab: selected, bottomTab: 'terminal' });
@@ -46,7 +49,33 @@ function useInstalledTabs(selected: BottomTab): readonly BottomTab[] {
   const ofAddons = addonPanels()
     .filter((panel) => panel.useIsInstalled() || (panel.opensWhenMissing === true && panel.id === selected))
     .map(({ id }) => id);
-  return ['terminal', 'manifest', 'pods', 'nodes', 'events', 'resources', 'trace', ...ofAddons, 'faults'];
+  const isBrowserUsed = useAtPlayhead(
+    (trace, us) => forwardedPortsAt(trace, us).length > 0 || trace.logCount(BROWSER_SESSION, us) > 0,
+  );
+  const browser = isBrowserUsed || selected === 'browser' ? ['browser'] : [];
+  return [
+    'terminal',
+    ...browser,
+    'manifest',
+    'pods',
+    'nodes',
+    'events',
+    'resources',
+    'trace',
+    ...ofAddons,
+    'faults',
+  ];
+}
+
+const useForwardCount = (): number => useAtPlayhead((trace, us) => forwardedPortsAt(trace, us).length);
+
+/** When a port forward starts, the browser opens in the second pane. Without one, its tab appears. */
+function useBrowserOnForward(): void {
+  const session = useSession();
+  const isForwarding = useForwardCount() > 0;
+  useEffect(() => {
+    if (isForwarding && session.state.splitTab !== null) session.set({ splitTab: 'browser' });
+  }, [isForwarding, session]);
 }
 
 /** The number of rows in a table: system objects count only while they are shown. */
@@ -64,7 +93,8 @@ export function useCounts(): Partial<Record<BottomTab, number>> {
   const pods = useListedCount('pods/');
   const nodes = useObjects('nodes/').length;
   const events = useListedCount('events');
-  return { pods, nodes, events, ...(faults > 0 ? { faults } : {}) };
+  const browser = useForwardCount();
+  return { pods, nodes, events, ...(browser > 0 ? { browser } : {}), ...(faults > 0 ? { faults } : {}) };
 }
 
 /** In Learn, Wire depth opens the trace, and leaving it shows the terminal again. */

@@ -2,6 +2,7 @@
  * View state: the small, serialisable description of a part that the page renders, with the details for each
  * kind of part.
  */
+import type { ForwardedPort } from './port-forward.ts';
 import type { DashboardPage } from './addons/dashboard.ts';
 import type { CorednsDetail } from './addons/dns.ts';
 import type { IngressDetail } from './addons/ingress.ts';
@@ -100,6 +101,8 @@ export interface KubectlDetail {
   readonly sessions: readonly TerminalSession[];
   /** By machine. The terminal's own has the empty name. */
   readonly files?: Readonly<Record<string, FileListing>>;
+  /** Absent if no port is forwarded. */
+  readonly forwards?: readonly ForwardedPort[];
   /** Its current context, in a world with several clusters. */
   readonly context?: string;
 }

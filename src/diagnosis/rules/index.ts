@@ -19,6 +19,7 @@ import { resizeRules } from './kubelet/resizes.ts';
 import { startRules } from './kubelet/starts.ts';
 import { execRule } from './network/commands.ts';
 import { ingressRules } from './network/ingress.ts';
+import { portForwardRule } from './network/port-forward.ts';
 import { requestRule } from './network/requests.ts';
 import { dnsServiceRule, serviceRule } from './network/services.ts';
 import { referenceRules } from './references/pods.ts';
@@ -30,6 +31,7 @@ import { replicaRules } from './workloads/replicas.ts';
 /** Among chains of equal length to one root cause, the one that starts at an earlier rule is shown. */
 export const RULES: readonly Rule[] = [
   execRule,
+  portForwardRule,
   requestRule,
   ...ingressRules,
   serviceRule,

@@ -27,6 +27,7 @@ import enStorage from './i18n/en/storage.json';
 import enStory from './i18n/en/story.json';
 import type enExport from './i18n/en/export.json';
 import type enTables from './i18n/en/tables.json';
+import type enBrowser from './i18n/en/browser.json';
 import enTerminal from './i18n/en/terminal.json';
 import type enTerminalPanel from './i18n/en/terminal-panel.json';
 import enTerms from './i18n/en/terms.json';
@@ -80,6 +81,7 @@ export type TextCode =
   | keyof typeof enStory
   | keyof typeof enExport
   | keyof typeof enTables
+  | keyof typeof enBrowser
   | keyof typeof enTerminal
   | keyof typeof enTerminalPanel
   | keyof typeof enTerms

@@ -36,6 +36,7 @@ export type BuiltInTab =
   | 'inspector'
   | 'terminal'
   | 'manifest'
+  | 'browser'
   | 'pods'
   | 'nodes'
   | 'events'

@@ -23,6 +23,7 @@ describe('the API from inside a Pod', () => {
       'curl: (60) SSL certificate problem: unable to get local issuer',
     );
     expect(run(`curl -sS --cacert /etc/hosts ${API}/version`)).toContain('curl: (60)');
+    expect(run(`cd ${MOUNT}; CURL_CA_BUNDLE=ca.crt curl -sS ${API}/healthz`)).toBe('ok');
     expect(run(`curl -sS --cacert /nowhere ${API}/version`)).toContain('curl: (77)');
     expect(run('curl -sS http://kubernetes.default:443/')).toBe(
       'Client sent an HTTP request to an HTTPS server.',
@@ -84,4 +85,8 @@ it('says that kubectl in a container is not simulated', () => {
   type('kubectl run job --restart=Never --image=bitnami/kubectl -- get pods', 30);
   expect(type('kubectl logs job')).toContain('kubectl inside a container is not simulated');
   expect(type('kubectl get pod job')).toContain('Error');
+  const script = `--command -- sh -c 'kubectl get pods || echo failed'`;
+  expect(type(`kubectl run sh -i --restart=Never --image=bitnami/kubectl ${script}`, 15)).toMatch(
+    /not simulated[^]*failed/,
+  );
 });

@@ -3,6 +3,70 @@ import { PORT_HEADER, TUNNEL_HEADER } from '../../../src/protocol/external-clien
 import { terminal } from '../../../src/engine/world/testing/terminal.ts';
 import { EXTERNAL_RESPONSE_CODE } from '../../../src/engine/world/world.ts';
 
+describe('kubectl port-forward in the terminal', () => {
+  const { type, act, wait, timeline } = terminal();
+  type('kubectl create deployment web --image=nginx:1.27');
+  type('kubectl expose deployment web --port=8000 --target-port=80 --type=NodePort', 20);
+  const STATUS = "-sS -m 3 -o /dev/null -w '%{http_code}\\n'";
+
+  it('serves curl and wget from the background, until it is killed', () => {
+    expect(type('kubectl port-forward svc/web 8080:8000 &')).toContain(
+      'Forwarding from 127.0.0.1:8080 -> 80\nForwarding from [::1]:8080 -> 80',
+    );
+    expect(type(`curl ${STATUS} localhost:8080/missing`)).toBe('Handling connection for 8080\n404');
+    expect(type('wget -q localhost:8080; grep -c "Welcome to nginx" index.html')).toMatch(/\n2$/);
+    expect(type('kubectl port-forward deploy/web 8080:80')).toMatch(
+      /address already in use[^]*requested ports: \[\{8080 80\}\]$/,
+    );
+    type('kill %1');
+    expect(type('curl -sS localhost:8080')).toContain('curl: (7) Failed to connect to localhost port 8080');
+  });
+
+  it('runs in the foreground until Ctrl-C, and serves another session', () => {
+    const [, port] = /127.0.0.1:(\d{5}) -> 80/.exec(type('kubectl port-forward deploy/web :80')) ?? [];
+    const from = timeline.simulator.trace.size;
+    for (const action of [
+      { line: `curl ${STATUS} localhost:${port}` },
+      {},
+      { line: `curl ${STATUS} localhost:${port}` },
+    ]) {
+      act(
+        action.line
+          ? { kind: 'kubectl', session: 'other', line: action.line }
+          : { kind: 'interrupt', session: 't1' },
+      );
+      wait(1);
+    }
+    const printed = timeline.simulator.trace
+      .events(from)
+      .flatMap((event) =>
+        event.kind === 'log' && event.source === 'other' && event.stream === 'stdout' ? [event.text] : [],
+      );
+    expect(printed).toEqual(['200', '000']);
+  });
+
+  it('exits when nothing listens in the Pod', () => {
+    const output = type('kubectl port-forward deploy/web 9000:81 & sleep 1; curl -sS localhost:9000', 3);
+    expect(output).toMatch(/an error occurred forwarding 9000 -> 81: .*connection refused/);
+    expect(output).toContain('error: lost connection to pod');
+    expect(output).toContain('curl: (52) Empty reply from server');
+  });
+
+  it('needs the permission for pods/portforward', () => {
+    type('kubectl create rolebinding reader --clusterrole=view --user=jane');
+    expect(type('kubectl port-forward deploy/web 80 --as=jane')).toMatch(
+      /^error: error upgrading connection: .*"pods\/portforward"/,
+    );
+  });
+
+  it('reaches node ports with curl, but no cluster IP or Service name', () => {
+    const field = (path: string) => `$(kubectl get svc web -o jsonpath='{.spec.${path}}')`;
+    expect(type(`curl ${STATUS} 192.0.2.10:${field('ports[0].nodePort')}`)).toBe('200');
+    expect(type(`curl ${STATUS} ${field('clusterIP')}:8000`, 5)).toContain('curl: (28)');
+    expect(type('curl web:8000')).toMatch(/Could not resolve host: web\n.*outside the cluster/);
+  });
+});
+
 describe('port forwarding for a client outside the simulation', () => {
   const { timeline, act, wait, type } = terminal();
   type('kubectl run web --image=nginx:1.27');

@@ -128,6 +128,14 @@ testBreakages([
         type(`kubectl exec client -n ${namespace} -- nslookup kubernetes.default`),
     },
   ),
+  {
+    name: 'a port forward to a closed port',
+    after: ({ name, namespace }, { type }) => {
+      type(`kubectl port-forward -n ${namespace} deploy/${name} 8080 &`);
+      type('curl localhost:8080');
+    },
+    names: () => ['port `8080`', 'port forward'],
+  },
   callingApi('a Pod that does not trust the API server', '', ['ca.crt']),
   callingApi('a Pod with a wrong token', '-k -H "Authorization: Bearer old"', ['token']),
 ]);

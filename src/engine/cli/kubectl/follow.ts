@@ -89,7 +89,11 @@ function conditionStep(follow: Extract<Follow, { kind: 'condition' }>, event: Ht
 }
 
 /** The next message of a stream. */
-export function followStep(follow: Follow, event: HttpStreamEvent, nowUs: number): FollowStep {
+export function followStep(
+  follow: Exclude<Follow, { kind: 'port-forward' }>,
+  event: HttpStreamEvent,
+  nowUs: number,
+): FollowStep {
   if (event.type === 'ERROR') {
     const status = event.object as Parameters<typeof statusText>[0];
     return {

@@ -9,7 +9,7 @@ import {
 } from './external-clients.ts';
 import { SERVER } from './kubeconfig.ts';
 import type { KubectlState } from './state.ts';
-import type { Session } from './terminal/state.ts';
+import { forwardedPortsOf, type Session } from './terminal/state.ts';
 import { handleInTerminal } from './terminal/terminal.ts';
 import type { Kubeconfig, KubectlConfig } from './types.ts';
 
@@ -86,6 +86,7 @@ function viewStateOf(config: KubectlConfig, state: KubectlState): ViewState {
   for (const call of state.outside.values())
     sessions.push({ id: `#${call.request}`, line: call.command, waitsFor: call.uri, running: true });
   const files = Object.fromEntries([...state.disks].map(([machine, { listing }]) => [machine, listing]));
+  const forwards = [...state.jobs.values()].flatMap(forwardedPortsOf);
   const waiting = sessions.find((session) => session.running && session.waitsFor !== '');
   return {
     id: config.id,
@@ -103,6 +104,7 @@ function viewStateOf(config: KubectlConfig, state: KubectlState): ViewState {
       kind: 'kubectl',
       sessions,
       files,
+      ...(forwards.length > 0 && { forwards }),
       ...(config.contexts === undefined ? {} : { context: state.kubeconfig.currentContext }),
     },
   };

@@ -38,11 +38,11 @@ describe('kubectl port-forward', () => {
     expect(type(`kubectl port-forward ${words}`)).toMatchObject({ out: '', err: error, code: '1' });
   });
 
-  it('finds the port behind the Service, and says what comes near', () => {
+  it('says that a cluster without a Pod network cannot forward', () => {
     const { err, requests } = type('kubectl port-forward svc/good :8080');
     expect(requests.at(-1)).toContain('/pods/web/portforward');
     expect(err).toBe(
-      'error: error upgrading connection: unable to upgrade connection: the Pod network is not simulated in this cluster\nNearest: kubectl exec web -- curl localhost:80',
+      'error: error upgrading connection: unable to upgrade connection: the Pod network is not simulated in this cluster',
     );
   });
 });

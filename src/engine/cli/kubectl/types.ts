@@ -5,6 +5,9 @@ import type { KubeObject } from '../../../kube/json/value.ts';
 import type { EventId, PartId } from '../../../protocol/ids.ts';
 import type { EditorRequest, OpenFile } from '../../../protocol/terminal.ts';
 import type { FileTree, ImageFiles } from '../../os/files/tree.ts';
+import type { ForwardedPort } from '../../../protocol/port-forward.ts';
+import type { IoResult } from '../../os/clients/script.ts';
+import type { Endpoint, Payload } from '../../wires/packet.ts';
 import type { HttpRequest, HttpResponse } from '../../wires/http.ts';
 
 export interface KubectlConfig {
@@ -74,6 +77,7 @@ export type Answer = { readonly server?: string } & (
   /** `error` is empty after a success. */
   | { readonly kind: 'written'; readonly atUs: number; readonly error: string }
   | { readonly kind: 'edited'; readonly atUs: number; readonly request: EditorRequest }
+  | { readonly kind: 'connected'; readonly atUs: number; readonly result: IoResult }
   /** A pause that the command itself made. */
   | { readonly kind: 'slept'; readonly atUs: number }
 );
@@ -89,6 +93,12 @@ export type Follow =
       readonly seen: Table | null;
     }
   | { readonly kind: 'log'; readonly open: string }
+  /** Listens on each port at each of the `hosts`. A local port 0 is chosen when the tunnel opens. */
+  | {
+      readonly kind: 'port-forward';
+      readonly hosts: readonly string[];
+      readonly ports: readonly ForwardedPort[];
+    }
   | { readonly kind: 'deleted'; readonly uid: string; readonly seen: boolean }
   /** Prints each state, or only the first if `once`. */
   | { readonly kind: 'rollout'; readonly once: boolean }
@@ -122,6 +132,14 @@ export type Yield =
   | { readonly do: 'write'; readonly files: readonly FileWrite[]; readonly machine?: string }
   /** Shows the page's editor, and waits for the user to save or close. */
   | { readonly do: 'edit'; readonly file: OpenFile }
+  /** Sends one request from the terminal's own machine. */
+  | {
+      readonly do: 'connect';
+      readonly to: Endpoint;
+      readonly payload: Payload;
+      readonly connectInUs?: number;
+      readonly withinUs?: number;
+    }
   /** Waits for so long, or until a virtual time. */
   | { readonly do: 'sleep'; readonly inUs: number }
   | { readonly do: 'sleep'; readonly untilUs: number }

@@ -58,10 +58,14 @@ function joined(parts: readonly Rows['watches'][]): Rows['watches'] {
   return place.value ?? lists.keep(place, parts.flat());
 }
 
+/** It has passed the pipeline, and waits for nothing. */
+const isOpenTunnel = ({ streaming, call }: InFlightRequest): boolean =>
+  streaming && call.info.subresource === 'portforward';
+
 function detailOf(config: ApiserverConfig, state: State): ApiserverDetail {
   return {
     kind: 'kube-apiserver',
-    requests: state.flights.map(rowOf),
+    requests: state.flights.filter((flight) => !isOpenTunnel(flight)).map(rowOf),
     stageNames: STAGE_NAMES,
     ...cachesOf(state.caches),
     etcdEndpoint: config.etcd[state.endpoint % config.etcd.length] ?? '',

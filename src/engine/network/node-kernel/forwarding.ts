@@ -202,6 +202,9 @@ function accepted(state: NodeKernelState, packet: Packet, known: Tracked): NodeK
   return tracked === state.tracked ? state : { ...state, tracked };
 }
 
+const staysInPod = ({ isLoopback }: Packet, origin: Origin): boolean =>
+  isLoopback === true && origin === 'pod';
+
 export interface ForwardStep {
   readonly state: NodeKernelState;
   readonly forwarded: Forwarded;
@@ -216,7 +219,7 @@ export function forwardPacket(
   around: NodeRoutes,
 ): ForwardStep {
   // A Pod's loopback traffic never reaches the node's rules, so no NetworkPolicy applies to it.
-  if (packet.isLoopback && origin === 'pod') return { state, forwarded: { to: 'here', packet } };
+  if (staysInPod(packet, origin)) return { state, forwarded: { to: 'here', packet } };
   const known = knownTrack(state.tracked, packet, around.nowUs);
   if (known !== undefined) {
     const { source, destination, isTranslated, translation } = known;

@@ -3,7 +3,9 @@ import type { PartId } from '../../../protocol/ids.ts';
 import type { Resolver } from '../../../kube/resolver/lookup.ts';
 import { parseImageReference } from '../../../kube/notation/image-reference.ts';
 import type { CatalogueImage } from '../../os/catalogue.ts';
+import { namedFilesOf } from '../../os/clients/client.ts';
 import { hasCapability, ROOT } from '../../os/files/file-system.ts';
+import { absolute } from '../../os/files/paths.ts';
 import type { Context } from '../../sim/part.ts';
 import type { ProgramEnvironment } from '../../wires/program.ts';
 import { type Files, readFile } from './files.ts';
@@ -27,18 +29,8 @@ function nslookupOf(state: RuntimeState, record: ContainerRecord): Pick<ProgramE
   return isBusybox ? {} : { nslookup: 'bind' };
 }
 
-/** The files in arguments such as `--cacert FILE`, `--cacert=FILE` and `-d @FILE`. */
-function filesNamedIn(argv: readonly string[], files: Files, cwd: string): Record<string, string> {
-  const names = argv.slice(1).map((word) => word.replace(/^(--[\w-]+=|-d)?@?/, ''));
-  return Object.fromEntries(
-    names.flatMap((name) => {
-      const text = readFile(files, name.startsWith('/') ? name : `${cwd.replace(/\/$/, '')}/${name}`);
-      return text === undefined ? [] : [[name, text]];
-    }),
-  );
-}
-
-const CLIENT_VARIABLE = /^(?:PG(?:HOST|PORT|USER|PASSWORD|DATABASE)|MYSQL_(?:PWD|HOST)|REDISCLI_AUTH)$/;
+const CLIENT_VARIABLE =
+  /^(?:PG(?:HOST|PORT|USER|PASSWORD|DATABASE)|MYSQL_(?:PWD|HOST)|REDISCLI_AUTH|CURL_CA_BUNDLE)$/;
 
 function clientVariablesOf(variables: Iterable<readonly [string, string]>): Pick<ProgramEnvironment, 'env'> {
   const found = [...variables].filter(([name]) => CLIENT_VARIABLE.test(name));
@@ -51,6 +43,9 @@ function userOf(image: CatalogueImage | undefined, { user = ROOT }: Files): Pick
   if (user.uid === 0 && canPing) return {};
   return { user: { name: accountsOf(image).find(({ uid }) => uid === user.uid)?.name ?? '', canPing } };
 }
+
+const filesOfCurl = ({ argv, env, cwd }: ProgramCall, files: Files): Record<string, string> =>
+  namedFilesOf([...argv, env.get('CURL_CA_BUNDLE') ?? ''], (name) => readFile(files, absolute(name, cwd)));
 
 /** Undefined where the node has no network, or the container no sandbox. */
 export function programLocationOf(
@@ -78,7 +73,7 @@ export function programLocationOf(
     ...(argv[0]?.endsWith('nslookup') && nslookupOf(state, record)),
     ...userOf(imageOfContainer(state, record), files),
     ...clientVariablesOf(call?.env ?? record.spec.env),
-    ...(argv[0]?.endsWith('curl') && { namedFiles: filesNamedIn(argv, files, call?.cwd ?? '/') }),
+    ...(call && argv[0]?.endsWith('curl') && { namedFiles: filesOfCurl(call, files) }),
   };
 }
 

@@ -30,6 +30,20 @@ export function ended(status: number, out = '', err = '', files: ProgramResult['
   return { out, err, status, files };
 }
 
+/** The files in arguments such as `--cacert FILE`, `--cacert=FILE` and `-d @FILE`, by the name given. */
+export function namedFilesOf(
+  argv: readonly string[],
+  read: (name: string) => string | undefined,
+): Record<string, string> {
+  const names = argv.slice(1).map((word) => word.replace(/^(--[\w-]+=|-d)?@?/, ''));
+  return Object.fromEntries(
+    names.flatMap((name) => {
+      const text = read(name);
+      return text === undefined ? [] : [[name, text]];
+    }),
+  );
+}
+
 export interface Url {
   readonly scheme: string;
   readonly host: string;

@@ -170,11 +170,14 @@ function badReplyError({ untrusted }: Reply): readonly [number, string] {
   return [60, `SSL certificate problem: ${untrusted}\n${CERTIFICATE_HELP}`];
 }
 
+const caFileOf = ({ place }: Run, flags: Flags): string | undefined =>
+  flagValue(flags, 'cacert') ?? place.env?.['CURL_CA_BUNDLE'];
+
 /** The CA to verify the server with: empty for the system's, undefined with -k, null if its file is missing. */
-function trustedCaOf({ place }: Run, flags: Flags): string | undefined | null {
-  const path = flagValue(flags, 'cacert');
+function trustedCaOf(run: Run, flags: Flags): string | undefined | null {
+  const path = caFileOf(run, flags);
   if (flags.values.has('k')) return undefined;
-  return path === undefined ? '' : place.namedFiles?.[path] || null;
+  return path === undefined ? '' : run.place.namedFiles?.[path] || null;
 }
 
 /** An end without a response. */
@@ -201,7 +204,7 @@ function* talk(run: Run, url: Url, flags: Flags): Script<Omit<Got, 'heads'>> {
   }
   const trustedCa = url.scheme === 'https' ? trustedCaOf(run, flags) : undefined;
   if (trustedCa === null) {
-    const text = `error setting certificate file: ${flagValue(flags, 'cacert')}`;
+    const text = `error setting certificate file: ${caFileOf(run, flags)}`;
     return { response: null, url, address, atUs: startedAtUs, told: `* ${text}\n`, error: [77, text] };
   }
   const request = requestOf(url, flags);

@@ -134,6 +134,7 @@ function ruleOfAnswer(trace: TraceWindow, hop: HopEvent): Rule {
 
 function ruleOfWatch(hop: HopEvent): Rule {
   if (hop.verb === 'BOOKMARK') return ['bookmark', 12];
+  if (hop.verb === 'DATA' || hop.label.includes('/portforward')) return ['hop', 20];
   if (hop.verb === 'CANCEL') return ['close-watch', 20];
   const isPod = hop.subject.startsWith('pods/');
   switch (partRoleOf(hop.to)) {

@@ -31,7 +31,6 @@ const RULES: readonly Rule[] = [
   { text: 'kind-unknown', said: /doesn't have a resource type "(?<word>[^"]+)"/ },
   { text: 'file-missing', said: /the path "(?<word>[^"]+)" does not exist/ },
   { text: 'in-container', said: /command terminated with exit code (?<word>\d+)/ },
-  { text: 'command-missing', said: /port-forward is not modelled/ },
   { text: 'no-metrics', said: /Metrics API not available/ },
   { text: 'no-log', said: /previous terminated container|is waiting to start/ },
   { text: 'not-drained', said: /cannot delete (Pods|DaemonSet-managed)/ },

@@ -14,6 +14,7 @@ import { onAction, onLost, onMachine } from './on-note.ts';
 import { onObject } from './on-object.ts';
 import { onExternalKubectl } from './on-external-kubectl.ts';
 import { onPhase } from './on-phase.ts';
+import { onForwardedRequest } from './on-port-forward.ts';
 import { onRequest, onTraffic } from './on-traffic.ts';
 import { runOfPod, newRun, type StoryRun } from './run.ts';
 import {
@@ -124,7 +125,7 @@ export class Narrator {
     if (event.kind === 'note') return this.#onNote(event, root);
     if (event.kind === 'phase' && event.chart === 'raft-role' && event.atUs > BOOT_IN_US)
       return onElection(this.#telling, event);
-    if (event.kind === 'hop' && this.#isFromOutside(event)) return onRequest(this.#telling, event);
+    if (event.kind === 'hop' && this.#isFromOutside(event)) return onRequest(this.#telling, event, root);
     if (event.kind === 'hop') this.#tellClick(event, root);
     const run = this.#tellingRunOf(event, root);
     if (run !== undefined) run.busyUntilUs = Math.max(run.busyUntilUs, eventEndUs(event));
@@ -136,6 +137,7 @@ export class Narrator {
   #tellClick(hop: HopEvent, root: EventId): void {
     const run = this.#telling.memory.runs.get(root);
     if (run?.verb === CLICK_VERB) onDashboardRequest(this.#telling, run, hop);
+    else if (run?.kind === 'line') onForwardedRequest(this.#telling, run, hop);
   }
 
   #isFromOutside(hop: HopEvent): boolean {

@@ -4,6 +4,7 @@ import { objectName, partLocationOf, partRoleOf } from '../captions/caption-name
 import { urlPathOfLabel } from '../../trace/hop-path.ts';
 import { chapterIndexOf } from './moments.ts';
 import { onController } from './on-controller.ts';
+import { onTunnelOpened, opensTunnel } from './on-port-forward.ts';
 import type { StoryRun } from './run.ts';
 import { narrateEnding, type StepOverrides, narrateHop, type NarrationContext } from './narration.ts';
 import { markedStepOf, storedStepOf } from './stored-step.ts';
@@ -21,6 +22,7 @@ export function onHop(telling: NarrationContext, run: StoryRun, hop: HopEvent): 
   }
   if (hop.wire === 'etcd') return run.kind === 'line' ? onEtcd(telling, run, hop) : undefined;
   if (hop.wire === 'cri') return onRuntime(telling, run, hop);
+  if (opensTunnel(run, hop)) return onTunnelOpened(telling, run, hop);
   if (hop.role === 'event') return onWatch(telling, run, hop);
   if (hop.role === 'answer') return onAnswer(telling, run, hop);
   const path = urlPathOfLabel(hop.label);

@@ -23,7 +23,8 @@ export function onAction(telling: NarrationContext, event: NoteEvent): void {
   telling.memory.runs.set(event.id, run);
   if (mark !== '') telling.memory.terminals.set(mark, event.id);
   telling.memory.quietAtUs = event.atUs;
-  const own = run.isQuestion ? 'ask-question' : `ask-${run.verb}`;
+  const isHttpClient = verb === '' && /^(curl|wget) /.test(line);
+  const own = run.isQuestion ? 'ask-question' : `ask-${isHttpClient ? 'http' : run.verb}`;
   const text = hasCaption(own) ? own : 'ask';
   narrate(telling, run, { ...baseOf(event), moment: 'ask', text, lights: ['kubectl'] });
 }

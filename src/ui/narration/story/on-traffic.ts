@@ -1,3 +1,4 @@
+import type { EventId } from '../../../protocol/ids.ts';
 import type { HopEvent, NoteEvent } from '../../../protocol/trace.ts';
 import { CLIENTS, isHandshake } from '../../trace/traffic/traffic-log.ts';
 import type { Moment } from './moments.ts';
@@ -26,8 +27,10 @@ export function onTraffic(telling: NarrationContext, event: NoteEvent): void {
 const nodeOf = (part: string): string => part.split('/')[1] ?? '';
 
 /** What a message is to the request that it belongs to; the first request is told whole, the others go the same way. */
-export function onRequest(telling: NarrationContext, hop: HopEvent): void {
-  const run = telling.memory.runs.get(telling.memory.traffic);
+export function onRequest(telling: NarrationContext, hop: HopEvent, root: EventId): void {
+  const { runs, traffic } = telling.memory;
+  // A command in the terminal narrates its own request.
+  const run = runs.get(runs.get(root)?.kind === 'line' ? root : traffic);
   if (run === undefined || isHandshake(hop)) return;
   // Another one may overtake it: only one is followed.
   const hero = run.heroes.get('in') ?? String(hop.exchange);

@@ -1,6 +1,7 @@
 import { ingressClassOf, ingressRoutesOf } from '../../map/view/ingress-routes.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useObjects, useSession } from '../../session/hooks.ts';
+import { OpenInBrowser } from '../browser/open-button.tsx';
 import css from './inspector.module.css';
 import { Section } from './section.tsx';
 import { SendRequests } from './send-requests.tsx';
@@ -33,6 +34,7 @@ export function IngressFacts({ id, ingress }: { readonly id: string; readonly in
       <p className={css.note}>
         {t(hasController ? 'inspector.ingress.controller' : 'inspector.ingress.noController', { name })}
       </p>
+      {hasController && <OpenInBrowser id={id} />}
     </Section>
   );
 }

@@ -4,6 +4,7 @@ import { useViewState, useRoster, useSession, useThrottledAtPlayhead } from '../
 import { highlightHandlers } from '../../session/highlight.ts';
 import { endpointsAt, serviceView } from '../../trace/traffic/services.ts';
 import { useRelations } from '../../widgets/objects/relations-at.ts';
+import { OpenInBrowser } from '../browser/open-button.tsx';
 import css from './inspector.module.css';
 import own from './request-path-view.module.css';
 import { Section } from './section.tsx';
@@ -71,6 +72,7 @@ export function ServiceFacts({ id, service }: { readonly id: string; readonly se
         {view.clusterIP !== '' && (
           <p className={css.note}>{t(`inspector.service.${ping}`, { ip: view.clusterIP })}</p>
         )}
+        <OpenInBrowser id={id} service={view} />
       </Section>
     </>
   );

@@ -1,6 +1,6 @@
 /**
- * `kubectl port-forward` up to its stream: which Pod and which of its ports are meant, and why it cannot be. The kubelet refuses the stream itself, as there is
- * no machine of the reader's that a port could lead to. Models kubectl pkg/cmd/portforward and client-go tools/portforward.
+ * `kubectl port-forward` finds the Pod and its ports, and opens the tunnel. The terminal does the listening
+ * (terminal/local-connections.ts). Models kubectl pkg/cmd/portforward and client-go tools/portforward.
  */
 import { parseIp } from '../../../../kube/notation/ip-address.ts';
 import { parseDurationUs } from '../../../../base/go/duration.ts';
@@ -9,9 +9,9 @@ import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Service } from '../../../../kube/types/service.ts';
 import { valueOfFlag, type CommandLine } from '../command-line.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
-import { ask, discover, fail } from '../script.ts';
+import { discover, fail, followStream } from '../script.ts';
 import { bodyOf, failureOf } from '../status-text.ts';
-import type { Script, Shell, Step } from '../types.ts';
+import type { Answer, Script, Shell, Step } from '../types.ts';
 import { attachable } from './attachable-pod.ts';
 import { PODS } from './pods-of-object.ts';
 
@@ -141,12 +141,29 @@ export function* portForward(line: CommandLine, shell: Shell): Script {
   const found = yield* forwarded(line, line.args);
   if (typeof found === 'string') return yield* fail(found);
   const { name = '', namespace = '' } = found.pod.metadata;
-  const answer = yield* ask({
-    method: 'POST',
-    path: pathOf({ resource: PODS, name }, namespace, 'portforward'),
-    accept: '',
-    subject: subjectOf(PODS, namespace, name),
-  });
-  const why = `error: error upgrading connection: unable to upgrade connection: ${bodyOf<Status | null>(answer)?.message ?? ''}`;
-  return yield* fail(`${why}\nNearest: kubectl exec ${name} -- curl localhost:${found.pairs[0]?.remote}`);
+  const pod = subjectOf(PODS, namespace, name);
+  const ports = found.pairs.map(({ local, remote }) => ({
+    localPort: Number(local),
+    podPort: Number(remote),
+    pod,
+  }));
+  const path = pathOf({ resource: PODS, name }, namespace, 'portforward');
+  const follow = { kind: 'port-forward', hosts: hostsOf(valueOfFlag(line, 'address')), ports } as const;
+  const answer = yield* followStream({ method: 'POST', path, accept: '', subject: pod }, follow);
+  return yield* fail(`error: ${errorOf(answer, found.pairs)}`);
+}
+
+function hostsOf(addresses: string): readonly string[] {
+  return (addresses || 'localhost')
+    .split(',')
+    .flatMap((one) => (one === 'localhost' ? ['127.0.0.1', '[::1]'] : one.includes(':') ? `[${one}]` : one));
+}
+
+/** Short of a signal, the command ends only with an error. */
+function errorOf(answer: Answer, pairs: readonly Pair[]): string {
+  if (answer.kind === 'ended') return 'lost connection to pod';
+  if (answer.kind === 'followed')
+    return `unable to listen on any of the requested ports: [${pairs.map(({ local, remote }) => `{${local} ${remote}}`).join(' ')}]`;
+  const { reason, message = failureOf(answer) } = bodyOf<Status | null>(answer) ?? {};
+  return `error upgrading connection: ${reason ? '' : 'unable to upgrade connection: '}${message}`;
 }

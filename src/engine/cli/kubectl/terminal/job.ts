@@ -8,6 +8,7 @@ import { TOKEN_COPIED_TIMER } from '../../../wires/web.ts';
 import type { Answer, Shell, Yield } from '../types.ts';
 import { writeFiles } from './disks.ts';
 import { changeSession, type Draft, notifyShell, putJob, type TerminalTimer, without } from './draft.ts';
+import { connect } from './local-connections.ts';
 import { launchOnMachine } from './machine-process.ts';
 import { childShellId, startChildShell } from './new-shell.ts';
 import { emit, endLine, logPromptChange } from './output.ts';
@@ -85,6 +86,8 @@ function begin(draft: Draft, job: Job, todo: Exclude<Wait, { do: 'write' }>): vo
     case 'request':
     case 'follow':
       return sendRequest(draft, job, todo);
+    case 'connect':
+      return connect(draft, job, todo);
     case 'sleep':
       return pause(draft, job, 'pause', 'inUs' in todo ? todo.inUs : Math.max(0, todo.untilUs - nowUs));
     case 'again': {

@@ -9,6 +9,7 @@ import { fail } from '../script.ts';
 import type { Answer, KubectlConfig, Script, Shell } from '../types.ts';
 import { runContainerShellLine } from './container-shell.ts';
 import { diskAccess, editFile, EDITORS } from './editor.ts';
+import { HTTP_CLIENTS, httpClientProgram } from './http-clients.ts';
 import { kubectlProgram, kubectlReadsStdin } from './kubectl-program.ts';
 import { missingProgramMessage } from './missing-programs.ts';
 import { machineProgram, parseSudo, ssh, sshReadsStdin, sudo, watch } from './shell-programs.ts';
@@ -78,6 +79,7 @@ export function findProgram(machine: string, name: string, args: readonly string
     (machine !== '' && MACHINE_PROGRAMS.includes(name))
   )
     return { kind: 'external', readsStdin: readsStdin(machine, name, args) };
+  if (machine === '' && HTTP_CLIENTS.has(name)) return { kind: 'external', readsStdin: args.includes('@-') };
   if (isNoOp(name, args)) return { kind: 'instant', run: () => 0 };
   if (isStandardProgram(name)) return { kind: 'standard' };
   const message = missingProgramMessage(name);
@@ -95,5 +97,7 @@ export function programScript({ name, invocation }: Job, config: KubectlConfig):
   if (invocation.inside !== null)
     return runContainerShellLine(invocation.words[0] ?? '', invocation.inside, invocation);
   if (EDITORS.has(name)) return editFile(name, invocation.words, invocation, diskAccess(invocation));
+  const client = HTTP_CLIENTS.get(name);
+  if (client !== undefined) return httpClientProgram(name, client, invocation);
   return (ownValue(PROGRAMS, name) ?? machineProgram)(invocation, config);
 }

@@ -1,12 +1,14 @@
 /** Handles what comes back from the API server: responses, streams, broken connections and timeouts. */
 import type { PartId } from '../../../../protocol/ids.ts';
 import type { HttpMessage, HttpResponse, HttpStreamEvent } from '../../../wires/http.ts';
+import type { ForwardedReply } from '../../../wires/port-forward.ts';
 import { followStep } from '../follow.ts';
 import { normalizeErrorResponse } from '../status-text.ts';
 import type { NoAnswer } from '../types.ts';
 import { responseLogLines } from '../verbose.ts';
 import { type Draft, findJob, putJob, type TerminalTimer } from './draft.ts';
 import { answerJob } from './job.ts';
+import { listenLocally, onTunnelReply } from './local-connections.ts';
 import { emitLine } from './output.ts';
 import { apiserverFor, cancelRequest, withdrawRequest } from './requests.ts';
 import type { Job, Pending } from './state.ts';
@@ -26,7 +28,10 @@ function onResponse(draft: Draft, job: WaitingJob, raw: HttpResponse): void {
   // The first response of a stream only says that it is open.
   if (opened && raw.body === null) {
     context.cancel(`connect ${job.id}`);
-    return putJob(draft, { ...job, pending: { ...pending, opened: true } });
+    if (pending.follow.kind !== 'port-forward')
+      putJob(draft, { ...job, pending: { ...pending, opened: true } });
+    else if (!listenLocally(draft, job)) answerJob(draft, job, { kind: 'followed', atUs: context.nowUs });
+    return;
   }
   if (opened && pending.follow.kind === 'log')
     emitLine(draft, job, 'stdout', String(raw.body).replace(/\n$/, ''));
@@ -39,6 +44,8 @@ function onStream(draft: Draft, job: WaitingJob, event: HttpStreamEvent): void {
   const { pending } = job;
   const { epochSeconds, nowUs } = draft.context;
   if (pending.follow === null) return;
+  if (pending.follow.kind === 'port-forward')
+    return onTunnelReply(draft, job, event.object as ForwardedReply, answerJob);
   const step = followStep(pending.follow, event, epochSeconds * 1_000_000 + nowUs);
   if (step.stdout !== '') emitLine(draft, job, 'stdout', step.stdout);
   if (step.stderr) emitLine(draft, job, 'stderr', step.stderr);

@@ -2,6 +2,7 @@
 import { normalizeCommand } from '../../../../base/encoding/user-text.ts';
 import { isKubectlCommand } from '../../../../kube/cli/shell-commands.ts';
 import type { Action } from '../../../../protocol/action.ts';
+import { BROWSER_SESSION } from '../../../../protocol/port-forward.ts';
 import { HOME, UPLOAD } from '../../../../protocol/terminal.ts';
 import {
   aliasesOf,
@@ -162,7 +163,7 @@ export function settleSession(draft: Draft, session: Session): void {
   if (!session.running) return flush(draft, id);
   if (pause?.kind !== 'prompt' || findJob(draft, (job) => job.session === id && job.caller === null)) return;
   const hasBackgroundJobs = Number.isFinite(pause.wakeAtUs) || findJob(draft, (job) => job.session === id);
-  if (session.machine === '' && id !== UPLOAD && !hasBackgroundJobs)
+  if (session.machine === '' && id !== UPLOAD && id !== BROWSER_SESSION && !hasBackgroundJobs)
     draft.state = { ...draft.state, lastShell: interpreter };
   if (session.nextMachine !== '') logIn(draft, session);
   noteShell(draft, id);

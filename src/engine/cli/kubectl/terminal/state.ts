@@ -1,5 +1,6 @@
 /** The state of the terminal: its sessions, their shells, the programs that run in them, and the disks. */
 import type { EventId, PartId } from '../../../../protocol/ids.ts';
+import type { ForwardedPort } from '../../../../protocol/port-forward.ts';
 import type { FileListing, OpenFile } from '../../../../protocol/terminal.ts';
 import type { Output, Pause } from '../../../shell/host.ts';
 import type { Shell as Interpreter } from '../../../shell/shell.ts';
@@ -77,7 +78,15 @@ export interface Job {
   /** The program on a machine that it waits for. */
   readonly process: PartId | null;
   readonly editor: OpenFile | null;
+  /** The request of curl or wget that it waits for. `tunnel` is the port-forward request that carries it. */
+  readonly connection?:
+    | { readonly id: number; readonly localPort: number; readonly tunnel: number | undefined }
+    | undefined;
 }
+
+/** The ports on which a job listens, if it is `kubectl port-forward`. */
+export const forwardedPortsOf = ({ pending }: Job): readonly ForwardedPort[] =>
+  pending?.opened && pending.follow?.kind === 'port-forward' ? pending.follow.ports : [];
 
 export interface Disk extends DiskFiles {
   readonly listing: FileListing;

@@ -1,5 +1,6 @@
 /** The terminal's entry point, which is loaded lazily: routes a delivery, then runs the shells that it woke. */
 import type { Action } from '../../../../protocol/action.ts';
+import { OUTBOUND_RESULT_TIMER, type OutboundResult } from '../../../os/clients/workstation.ts';
 import type { Context, Delivery } from '../../../sim/part.ts';
 import type { HttpMessage } from '../../../wires/http.ts';
 import {
@@ -12,6 +13,7 @@ import type { KubectlConfig } from '../types.ts';
 import { writeFiles } from './disks.ts';
 import { type Draft, findJob, notifyShell, sessionOf, type TerminalTimer } from './draft.ts';
 import { advanceJob, answerJob } from './job.ts';
+import { closeOrphanedConnections, onConnectionResult } from './local-connections.ts';
 import { emit, emitLine } from './output.ts';
 import { onBroken, onMessage, onRequestTimer, onReset } from './responses.ts';
 import { runDueShells } from './run-shells.ts';
@@ -81,6 +83,8 @@ function route(draft: Draft, delivery: Delivery): void {
     case 'ended':
       return onEnded(draft, delivery);
     case 'timer':
+      if (delivery.name.startsWith(OUTBOUND_RESULT_TIMER))
+        return onConnectionResult(draft, JSON.parse(delivery.data as string) as OutboundResult, answerJob);
       return delivery.name.startsWith(MACHINE_OUTPUT_TIMER)
         ? onPrinted(draft, JSON.parse(delivery.data as string) as MachinePrinted)
         : onTimer(draft, delivery.data as TerminalTimer);
@@ -96,6 +100,7 @@ export function handleInTerminal(
   const draft: Draft = { state, config, context };
   route(draft, delivery);
   runDueShells(draft);
+  closeOrphanedConnections(draft);
   for (const id of draft.state.sessions.keys()) settleSession(draft, sessionOf(draft, id));
   return draft.state;
 }

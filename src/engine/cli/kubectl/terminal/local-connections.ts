@@ -1,0 +1,145 @@
+/**
+ * TCP on the terminal's own machine: the ports on which `kubectl port-forward` listens, and the connections
+ * of curl and wget, to those ports or into the cluster. Models client-go tools/portforward.
+ */
+import { timeText } from '../../../../kube/notation/time.ts';
+import type { IoResult } from '../../../os/clients/script.ts';
+import {
+  OUTBOUND_RESULT_TIMER,
+  OUTBOUND_TIMER,
+  type OutboundConnection,
+  type OutboundResult,
+} from '../../../os/clients/workstation.ts';
+import { isLoopbackAddress } from '../../../wires/packet.ts';
+import type { ForwardedReply } from '../../../wires/port-forward.ts';
+import { responsePayload, tlsAlert, type WebRequest } from '../../../wires/web.ts';
+import { sendFrame } from '../external-clients.ts';
+import type { Answer, Yield } from '../types.ts';
+import { type Draft, findJob, putJob } from './draft.ts';
+import { emitLine } from './output.ts';
+import { apiserverFor, cancelRequest } from './requests.ts';
+import { forwardedPortsOf, type Job } from './state.ts';
+
+/** Handed in, because running a job needs this file. */
+type AnswerJob = (draft: Draft, job: Job, answer: Answer) => void;
+
+const CLIENTS = 'clients';
+/** Linux gives up on a connection attempt after this long. */
+const CONNECT_TIMEOUT_IN_US = 127_000_000;
+
+const listenerOn = (draft: Draft, port: number): Job | undefined =>
+  findJob(draft, (job) => forwardedPortsOf(job).some(({ localPort }) => localPort === port));
+
+/** The tunnel is open, so kubectl starts to listen. False if none of its ports is free. */
+export function listenLocally(draft: Draft, job: Job): boolean {
+  const { pending } = job;
+  if (pending?.follow?.kind !== 'port-forward') return true;
+  const { follow } = pending;
+  const ports: (typeof follow.ports)[number][] = [];
+  for (const port of follow.ports) {
+    const localPort = port.localPort || draft.context.random.between(32_768, 61_000);
+    const isTaken = listenerOn(draft, localPort) ?? ports.find((other) => other.localPort === localPort);
+    for (const host of isTaken ? [] : follow.hosts)
+      emitLine(draft, job, 'stdout', `Forwarding from ${host}:${localPort} -> ${port.podPort}`);
+    if (isTaken) emitLine(draft, job, 'stderr', listenErrorOf(localPort, follow.hosts));
+    else ports.push({ ...port, localPort });
+  }
+  if (ports.length === 0) cancelRequest(draft, pending);
+  else putJob(draft, { ...job, pending: { ...pending, opened: true, follow: { ...follow, ports } } });
+  return ports.length > 0;
+}
+
+function listenErrorOf(port: number, hosts: readonly string[]): string {
+  const errors = hosts.map(
+    (host) =>
+      `unable to create listener: Error listen tcp${host.startsWith('[') ? 6 : 4} ${host}:${port}: bind: address already in use`,
+  );
+  return `Unable to listen on port ${port}: Listeners failed to create with the following errors: [${errors.join(' ')}]`;
+}
+
+function endAfter({ context }: Draft, id: number, afterInUs: number, result: IoResult): void {
+  const data = JSON.stringify({ id, result } satisfies OutboundResult);
+  context.timer({ name: OUTBOUND_RESULT_TIMER + id, afterInUs, data });
+}
+
+/** Sends one request. The job is answered with what comes of it. */
+export function connect(
+  draft: Draft,
+  job: Job,
+  { to, payload, connectInUs, withinUs }: Extract<Yield, { do: 'connect' }>,
+): void {
+  const { config, context } = draft;
+  const { nowUs: atUs } = context;
+  const id = draft.state.nextId;
+  const isLocal = isLoopbackAddress(to.address);
+  const listener = isLocal ? listenerOn(draft, to.port) : undefined;
+  draft.state = { ...draft.state, nextId: id + 1 };
+  putJob(draft, { ...job, connection: { id, localPort: to.port, tunnel: listener?.pending?.id } });
+  if (listener?.pending) {
+    const { podPort: port = 0 } =
+      forwardedPortsOf(listener).find(({ localPort }) => localPort === to.port) ?? {};
+    const forwarded = { connection: id, port, data: payload.body as WebRequest };
+    emitLine(draft, listener, 'stdout', `Handling connection for ${to.port}`);
+    sendFrame(
+      apiserverFor(listener.pending.ask, config),
+      { kind: 'frame', id: listener.pending.id, forwarded },
+      context,
+    );
+    if (withinUs !== undefined) endAfter(draft, id, withinUs, { heard: 'nothing', atUs: atUs + withinUs });
+  } else if (isLocal || !context.isThere(CLIENTS))
+    endAfter(draft, id, 0, { heard: 'failed', why: 'ECONNREFUSED', atUs });
+  else {
+    const timeoutInUs = Math.min(withinUs ?? connectInUs ?? CONNECT_TIMEOUT_IN_US, CONNECT_TIMEOUT_IN_US);
+    const connection: OutboundConnection = { id, from: context.self, to, payload, timeoutInUs };
+    context.stir(CLIENTS, OUTBOUND_TIMER + id, JSON.stringify(connection));
+  }
+}
+
+export function onConnectionResult(draft: Draft, { id, result }: OutboundResult, answerJob: AnswerJob): void {
+  const job = findJob(draft, ({ connection }) => connection?.id === id);
+  draft.context.cancel(OUTBOUND_RESULT_TIMER + id);
+  if (job !== undefined)
+    answerJob(
+      draft,
+      { ...job, connection: undefined },
+      { kind: 'connected', atUs: draft.context.nowUs, result },
+    );
+}
+
+function resultOf({ data }: ForwardedReply, atUs: number): IoResult {
+  if (data === '') return { heard: 'closed', atUs };
+  // To an HTTP request, only the TLS layer replies with text.
+  return {
+    heard: 'answer',
+    payload: typeof data === 'string' ? tlsAlert(data) : responsePayload(data, ''),
+    atUs,
+  };
+}
+
+/** A reply on the tunnel of `job`. After an error, kubectl closes the tunnel. */
+export function onTunnelReply(draft: Draft, job: Job, reply: ForwardedReply, answerJob: AnswerJob): void {
+  const { nowUs: atUs, epochSeconds } = draft.context;
+  const { localPort } =
+    findJob(draft, ({ connection }) => connection?.id === reply.connection)?.connection ?? {};
+  if (reply.error !== undefined && job.pending !== null) {
+    const port = forwardedPortsOf(job).find((one) => one.localPort === (localPort ?? one.localPort));
+    const time = timeText(atUs, epochSeconds).replace(/^\d+-(\d+)-(\d+)T(.*)Z$/, '$1$2 $3');
+    const error = JSON.stringify(
+      `an error occurred forwarding ${port?.localPort} -> ${port?.podPort}: ${reply.error}`,
+    );
+    emitLine(draft, job, 'stderr', `E${time} portforward.go:424] "Unhandled Error" err=${error}`);
+    cancelRequest(draft, job.pending);
+    answerJob(draft, job, { kind: 'ended', atUs });
+  }
+  onConnectionResult(draft, { id: reply.connection, result: resultOf(reply, atUs) }, answerJob);
+}
+
+/** Closes the connections whose `kubectl port-forward` has ended. */
+export function closeOrphanedConnections(draft: Draft): void {
+  for (const { connection } of draft.state.jobs.values())
+    if (
+      connection?.tunnel !== undefined &&
+      !findJob(draft, ({ pending }) => pending?.id === connection.tunnel)
+    )
+      endAfter(draft, connection.id, 0, { heard: 'closed', atUs: draft.context.nowUs });
+}

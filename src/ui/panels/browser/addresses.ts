@@ -1,0 +1,77 @@
+/** The addresses at which the user's machine reaches the cluster, and the command that loads one. */
+import { BROWSER_SESSION } from '../../../protocol/port-forward.ts';
+import { openPanel } from '../../session/open-terminal.ts';
+import type { Session } from '../../session/session.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import { forwardedPortsAt } from '../../trace/traffic/forwarded-ports.ts';
+import { nodeEntryPointsAt } from '../../trace/traffic/services.ts';
+import { externalAccessTo, trafficTargetsAt } from '../traffic/external-access.ts';
+
+export interface BrowserAddress {
+  readonly url: string;
+  readonly via: 'port-forward' | 'NodePort' | 'LoadBalancer' | 'Ingress';
+  /** The name of the Pod or the Service, or of the Ingress. */
+  readonly name: string;
+  /** The IP address that the URL's host stands for. */
+  readonly ip: string;
+}
+
+const nameOf = (key: string): string => key.split('#')[0]?.split('/').at(-1) ?? '';
+
+/** The address of a Service, an Ingress or one of its routes. Undefined if it is not exposed. */
+export function exposedAddressOf(trace: TraceWindow, us: number, id: string): BrowserAddress | undefined {
+  const access = externalAccessTo(trace, us, { kind: 'object', id });
+  const [node] = nodeEntryPointsAt(trace, us);
+  if (access.kind !== 'open' || node === undefined) return undefined;
+  const { service, nodePort, host, path, target } = access;
+  const [balancer] = service.balancers;
+  const ip = balancer ?? node.address;
+  const port = balancer === undefined ? nodePort : (service.ports[0]?.port ?? 80);
+  const url = `http://${host.replace('*', 'www') || ip}${port === 80 ? '' : `:${port}`}${path}`;
+  const ofService = balancer === undefined ? 'NodePort' : 'LoadBalancer';
+  return { url, via: target === service.key ? ofService : 'Ingress', name: nameOf(target), ip };
+}
+
+export function browserAddressesAt(trace: TraceWindow, us: number): readonly BrowserAddress[] {
+  const forwarded = forwardedPortsAt(trace, us).map(
+    ({ localPort, pod }): BrowserAddress => ({
+      url: `http://localhost:${localPort}/`,
+      via: 'port-forward',
+      name: nameOf(pod),
+      ip: '127.0.0.1',
+    }),
+  );
+  const exposed = trafficTargetsAt(trace, us).flatMap(({ id }) => exposedAddressOf(trace, us, id) ?? []);
+  return [...new Map([...forwarded, ...exposed].map((address) => [address.url, address])).values()];
+}
+
+/** The curl command for what was typed. Undefined if that is no HTTP address. */
+export function loadCommandOf(typed: string, known: readonly BrowserAddress[]): string | undefined {
+  const text = typed.trim();
+  const full = text.includes('://') ? text : `http://${text}`;
+  if (!URL.canParse(full)) return undefined;
+  const { protocol, host, hostname, port, pathname, search } = new URL(full);
+  if (!/^https?:$/.test(protocol) || !/^[\w.:[\]-]+$/.test(host)) return undefined;
+  const isTls = protocol === 'https:';
+  // An Ingress host is not in any DNS. This does what an entry in /etc/hosts would.
+  const ingress = known.find(
+    ({ url, via, ip }) => via === 'Ingress' && ip !== hostname && new URL(url).hostname === hostname,
+  );
+  const resolve = ingress ? ` --resolve ${hostname}:${port || (isTls ? 443 : 80)}:${ingress.ip}` : '';
+  const url = `${protocol}//${host}${pathname}${search}`.replaceAll("'", '%27');
+  return `curl -sSiL${isTls ? 'k' : ''} -m 10${resolve} '${url}'`;
+}
+
+/** Returns false if the text is no address. */
+export function loadAddress(session: Session, typed: string): boolean {
+  const line = loadCommandOf(typed, browserAddressesAt(session.trace, session.playhead.us));
+  if (line !== undefined) void session.actAsIs({ kind: 'kubectl', session: BROWSER_SESSION, line });
+  return line !== undefined;
+}
+
+/** Shows the pane beside the terminal if there is room, and loads the address. */
+export function openInBrowser(session: Session, url: string): void {
+  if (session.state.splitTab !== null) session.set({ splitTab: 'browser' });
+  openPanel(session, 'browser');
+  loadAddress(session, url);
+}
