@@ -67,6 +67,15 @@ describe('kubectl port-forward in the terminal', () => {
   });
 });
 
+it('forwards to every node when the API servers are behind a load balancer', () => {
+  const { type } = terminal('ha');
+  const nodes = [1, 2, 3];
+  for (const n of nodes)
+    type(`kubectl run web-${n} --image=nginx:1.27 --overrides='{"spec":{"nodeName":"node-${n}"}}'`, 10);
+  for (const n of nodes) type(`kubectl port-forward web-${n} 800${n}:80 &`);
+  for (const n of nodes) expect(type(`curl -sSI -m 1 localhost:800${n}`, 2)).toContain('200 OK');
+});
+
 describe('port forwarding for a client outside the simulation', () => {
   const { timeline, act, wait, type } = terminal();
   type('kubectl run web --image=nginx:1.27');

@@ -50,14 +50,9 @@ export function serveExec(
 }
 
 /** The stream of a command is closed before it has ended: whoever typed Ctrl-C ends the command, too. */
-export function interruptExec(
-  state: KubeletState,
-  id: number,
-  from: string,
-  { config, context }: Env,
-): KubeletState {
+export function interruptExec(state: KubeletState, id: number, { config, context }: Env): KubeletState {
   for (const [call, purpose] of state.calls) {
-    if (purpose.for !== 'exec' || purpose.reply.id !== id || purpose.reply.to !== from) continue;
+    if (purpose.for !== 'exec' || purpose.reply.id !== id) continue;
     const body = { method: 'Interrupt' as const, id: 0, call };
     context.send({ to: config.runtime, wire: 'cri', verb: 'Interrupt', label: '', body, role: 'event' });
     return stateWith(state, { calls: state.calls.without(call) });

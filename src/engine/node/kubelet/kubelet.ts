@@ -311,10 +311,10 @@ function handleMessage(
     const serve = body.path.startsWith('/containerLogs/') ? serveLog : serveExec;
     return serve(state, body, delivery.from, delivery.exchange, env);
   }
-  if (body.kind === 'frame') return onTunnelFrame(state, body, delivery.from, env);
+  if (body.kind === 'frame') return onTunnelFrame(state, body, env);
   if (body.kind === 'cancel') {
-    const closed = closeTunnel(cancelLog(state, body.id), body.id, delivery.from);
-    return interruptExec(closed, body.id, delivery.from, env);
+    const closed = closeTunnel(cancelLog(state, body.id), body.id);
+    return interruptExec(closed, body.id, env);
   }
   return handleHttp(state, delivery, env).state;
 }

@@ -34,10 +34,10 @@ export function servePortForward(
   return state;
 }
 
-function findTunnel(state: KubeletState, id: number, from: string): readonly [number, Tunnel] | undefined {
+/** By id alone: behind a load balancer, later messages may seem to come from the balancer. */
+function findTunnel(state: KubeletState, id: number): readonly [number, Tunnel] | undefined {
   for (const [key, purpose] of state.calls)
-    if (purpose.for === 'tunnel' && purpose.reply.id === id && purpose.reply.to === from)
-      return [key, purpose];
+    if (purpose.for === 'tunnel' && purpose.reply.id === id) return [key, purpose];
   return undefined;
 }
 
@@ -64,8 +64,8 @@ export function onTunnelAnswer(
   return state;
 }
 
-export function onTunnelFrame(state: KubeletState, frame: HttpFrame, from: string, env: Env): KubeletState {
-  const [, tunnel] = findTunnel(state, frame.id, from) ?? [];
+export function onTunnelFrame(state: KubeletState, frame: HttpFrame, env: Env): KubeletState {
+  const [, tunnel] = findTunnel(state, frame.id) ?? [];
   if (tunnel === undefined) return state;
   const { reply, pod, sandbox } = tunnel;
   const request = { method: 'PortForwardData' as const, sandbox, forwarded: frame.forwarded };
@@ -85,7 +85,7 @@ export function onForwardedReply(
 }
 
 /** The client closed its request, which may be a tunnel. */
-export function closeTunnel(state: KubeletState, id: number, from: string): KubeletState {
-  const [key] = findTunnel(state, id, from) ?? [];
+export function closeTunnel(state: KubeletState, id: number): KubeletState {
+  const [key] = findTunnel(state, id) ?? [];
   return key === undefined ? state : stateWith(state, { calls: state.calls.without(key) });
 }
