@@ -1,6 +1,8 @@
 import { runInTerminal } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
 
+test.use({ depth: 2 });
+
 test('kubectl debug runs an ephemeral container, which the inspector lists', async ({ stage: page }) => {
   await runInTerminal(page, 'kubectl run web --image=nginx:1.27');
   await runInTerminal(page, 'kubectl wait pod web --for=condition=Ready');

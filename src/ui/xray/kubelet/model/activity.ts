@@ -35,7 +35,7 @@ function whileRunning(
   if (isSignalled || stopping?.phase === 'stop')
     return { kind: 'stopping', ...(stopping && { dueAtUs: stopping.deadlineUs }) };
   if (stopping?.phase === 'hook') return { kind: 'pre-stop', dueAtUs: stopping.deadlineUs };
-  if (kind === 'init') return { kind: 'running' };
+  if (kind === 'init' || kind === 'ephemeral') return { kind: 'running' };
   if (isReady) return { kind: 'ready' };
   return { kind: probes.length > 0 ? 'unready' : 'starting' };
 }

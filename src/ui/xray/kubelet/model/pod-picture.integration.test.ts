@@ -184,3 +184,12 @@ it('follows a static Pod that exits after a bad edit, and runs again once the ed
   expect(at(24)).toMatchObject({ status: 'CrashLoopBackOff', ready: '0/1' });
   expect(at(35)).toMatchObject({ presence: 'present', status: 'Running', ready: '1/1' });
 });
+
+it('shows an ephemeral container as running, without counting it among the containers', () => {
+  const run = kubectl(`run web --image=nginx:1.27 --overrides='{"spec":{"nodeName":"node-1"}}'`);
+  const debug = kubectl('debug web --image=busybox:1.36 -c probe -- sleep 600');
+  const actions = [[5, run] as const, [15, debug] as const];
+  const { timeline, stages } = pictureIn(record('standard', actions, 25), 'web', 24);
+  expect(timeline.containers[1]?.segments.at(-1)).toMatchObject({ kind: 'running' });
+  expect(stages.at(-1)).toMatchObject({ progress: 'done', value: 'web' });
+});

@@ -128,7 +128,9 @@ function image(scene: PodScene, activities: readonly Activity[]): Stage {
 }
 
 function containersStage({ row }: PodScene, activities: readonly Activity[]): Stage {
-  const all = row.containers.map((container, i) => ({ ...container, activity: activities[i] as Activity }));
+  const all = row.containers
+    .map((container, i) => ({ ...container, activity: activities[i] as Activity }))
+    .filter(({ kind }) => kind !== 'ephemeral');
   const stage = (progress: Stage['progress'], text: Text, of: readonly { name: string }[]): Stage => ({
     id: 'containers',
     progress,
@@ -136,7 +138,7 @@ function containersStage({ row }: PodScene, activities: readonly Activity[]): St
     value: of.map(({ name }) => name).join(', '),
   });
   const where = (...kinds: Activity['kind'][]) => all.filter(({ activity }) => kinds.includes(activity.kind));
-  const lasting = all.filter(({ kind }) => kind !== 'init' && kind !== 'ephemeral');
+  const lasting = all.filter(({ kind }) => kind !== 'init');
   const running = lasting.filter(({ activity }) => isRunning(activity));
   if (where('stopping', 'pre-stop').length > 0)
     return stage('now', say('stopping'), where('stopping', 'pre-stop'));
