@@ -14,6 +14,12 @@ const FILES = {
     '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}',
   'kept.yaml':
     '{apiVersion: v1, kind: ConfigMap, metadata: {name: c, namespace: dev, finalizers: [example.com/keep]}}',
+  'tiny.yaml':
+    '{apiVersion: v1, kind: Pod, metadata: {name: tiny}, spec: {containers: [{name: c, image: nginx, resources: {limits: {memory: 64m}}}]}}',
+  'windows.yaml':
+    '{apiVersion: v1, kind: Pod, metadata: {name: win}, spec: {os: {name: windows}, containers: [{name: c, image: nginx}]}}',
+  'host-path.yaml':
+    '{apiVersion: v1, kind: Pod, metadata: {name: site}, spec: {volumes: [{name: v, hostPath: {path: /srv/site, type: Directory}}], containers: [{name: c, image: nginx, volumeMounts: [{name: v, mountPath: /v}]}]}}',
   'stress.yaml':
     '{apiVersion: v1, kind: Pod, metadata: {name: stress}, spec: {containers: [{name: c, image: polinux/stress, command: [stress, --vm, "1", --vm-bytes, 250M], resources: {limits: {memory: 100Mi}}}]}}',
 };
@@ -45,6 +51,9 @@ test.each<[RegExp, readonly string[], number]>([
   [/dev is stuck.*`example.com.keep`/, [...KEPT_NAMESPACE, 'kubectl delete namespace dev --wait=false'], 0],
   [/`viewer`, which does not exist/, ['kubectl create rolebinding bob --clusterrole=viewer --user=bob'], 15],
   [/`100Mi`.*OOMKilled.*the node has/, ['kubectl apply -f stress.yaml'], 15],
+  [/sandbox.*Did you mean `64Mi`/, ['kubectl apply -f tiny.yaml'], 15],
+  [/the nodes run Linux/, ['kubectl apply -f windows.yaml'], 5],
+  [/cannot mount.*`.srv.site`/, ['kubectl apply -f host-path.yaml'], 5],
   [/only on your computer/, ['kubectl run app --image=myapp:dev'], 0],
   [
     /code 7.*targetPort.*listens on `80`/,

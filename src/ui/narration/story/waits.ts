@@ -174,6 +174,36 @@ export function narrateContainerFailure(
   endWaiting(telling, run, wait, event);
 }
 
+/** How often a failure must repeat before it counts. The first mount retries take only a few seconds. */
+const SETUP_FAILURES = new Map([
+  ['FailedMount', 5],
+  ['FailedCreatePodSandBox', 2],
+]);
+
+/** A volume or a sandbox that keeps failing shows only in Events, and its retries look like progress. */
+export function narrateSetupFailure(
+  telling: NarrationContext,
+  event: EventTime & { readonly key: string },
+): void {
+  const { trace, memory } = telling;
+  const {
+    reason = '',
+    count = 1,
+    involvedObject,
+  } = (trace.objectAt(event.key, event.atUs)?.object ?? {}) as Partial<Event>;
+  if (count < (SETUP_FAILURES.get(reason) ?? Number.POSITIVE_INFINITY)) return;
+  const pod = memory.cluster.pod(`pods/${involvedObject?.namespace}/${involvedObject?.name}`);
+  const run = pod && memory.runs.get(pod.run);
+  if (pod === undefined || run?.kind !== 'line' || run.ending !== '') return;
+  const params = { object: objectName(pod.key) };
+  endWaiting(
+    telling,
+    run,
+    { text: 'wait-long', params, lights: [pod.key, `nodes/${pod.node}`], subject: pod.key },
+    event,
+  );
+}
+
 /** The kubelet reports a failed probe only in an Event. */
 function isKilledByProbe({ trace }: NarrationContext, key: string, us: number): boolean {
   const {
