@@ -51,7 +51,7 @@ steps:
     choose:
       - { value: "0", text: serves }
       - { value: "1+", text: crashes }
-    answer: { field: status.containerStatuses.0.restartCount, of: pods/default/user-1000, at: permission-denied }
+    answer: { field: status.containerStatuses.0.restartCount, of: pods/default/user-1000, at: unprivileged-image }
     wrong: { "0": files-belong-to-root }
     show: { yaml: user-1000.yaml, mark: [spec.securityContext.runAsUser], context: [spec.containers.0.image] }
 
@@ -67,7 +67,7 @@ steps:
             securityContext: { runAsUser: 1000 }
             containers:
               - { name: nginx, image: "nginx:1.27" }
-    until: { object: pods/default/user-1000, has: { status.containerStatuses.0.restartCount: 1, status.containerStatuses.0.state.terminated.exitCode: 1 } }
+    until: { object: pods/default/user-1000, has: { status.containerStatuses.0.state.terminated.exitCode: 1 } }
     show: { logs: pods/default/user-1000, mark: [Permission denied] }
 
   - say: unprivileged-image
@@ -128,8 +128,9 @@ steps:
                 volumeMounts: [{ name: tmp, mountPath: /tmp }]
             volumes: [{ name: tmp, emptyDir: {} }]
     until: { object: pods/default/hardened, has: { status.containerStatuses.0.ready: true } }
-    xray: { part: kubelet, view: volumes, about: pods/default/hardened }
-    subjects: ["volume:tmp", status]
+    show:
+      - { yaml: hardened.yaml, mark: [spec.containers.0.volumeMounts.0.mountPath] }
+      - { table: pods/default/hardened, mark: [Running] }
 
   - say: group-owns-volume
     do: { kubectl: "exec hardened -- ls -ldn /tmp /etc" }
