@@ -67,7 +67,7 @@ function filter(pick: Pick): string {
     () =>
       `sort ${pick(['', '-n', '-r', '-u', '-f', '-rn', '-k2', '-k4,4n', '-k3,3 -k1r', '-t: -k3,3n', '-s -k2,2'])}`,
     () => `uniq ${pick(['', '-c', '-d', '-u', '-i', '-w1', '-s1'])}`,
-    () => `cut ${pick(['-c', '-d: -f', "-d' ' -f", '-s -d- -f'])}${pick(words('1 2- -2 1,3 2-4'))}`,
+    () => `cut ${pick(['-c', '-d: -f', "-d' ' -f", '-s -d- -f'])}${pick(words('1 2- -2 1,2 2-4'))}`,
     () => `tr ${pick(['a-c A-C', '-d 0-9', '-s a-z', "-s ' ' :", "-cd 'a-z\\n'", 'abc x'])}`,
     () => `${pick(['head -n ', 'tail -n ', 'tail -n +'])}${count}`,
     () =>

@@ -50,7 +50,7 @@ export function humanSize(sizeInBytes: number, isGnu: boolean): string {
 const CONTROL_ESCAPES = 'abtnvfr';
 
 /** The control character for the letter of an escape such as `\n`, if it has one. */
-export const controlCharacter = (letter: string): string | undefined =>
+const controlCharacter = (letter: string): string | undefined =>
   letter.length === 1 && CONTROL_ESCAPES.includes(letter)
     ? String.fromCharCode(7 + CONTROL_ESCAPES.indexOf(letter))
     : undefined;
