@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { streamSeed, WordStream } from '../hashing/random-stream.ts';
-import { fromGrep, fromPathGlob } from './dialects.ts';
+import { fromPathGlob } from './dialects.ts';
 import { MatchLimitError } from './matcher.ts';
 import { compilePattern, type Pattern, replaceMatches } from './pattern.ts';
+import { fromPosix } from './posix.ts';
 
 const compiled = (source: string, flags = '') => compilePattern(source, flags) as Pattern;
 
@@ -83,16 +84,16 @@ test('replaceMatches fills in groups, and stops growing', () => {
 });
 
 test.each([
-  ['', 'a|b+', 'a|b+', true],
-  ['', 'a\\|b', 'b', true],
-  ['', '*a', 'b*a', true],
-  ['', '\\<eb', 'web', false],
-  ['E', 'a|b+', 'bb', true],
-  ['F', 'a.c', 'abc', false],
-  ['w', 'web', 'webs', false],
-  ['Ex', 'a|b', 'ab', false],
-])('grep -%s %s on %s', (flags, source, text, isFound) => {
-  expect(compiled(fromGrep(source, (flag) => flags.includes(flag))).test(text)).toBe(isFound);
+  ['basic', 'a|b+', 'a|b+', 'a|b+'],
+  ['basic', 'a\\|b', 'b', 'b'],
+  ['basic', '*a', 'b*a', '*a'],
+  ['basic', '\\<eb', 'web', undefined],
+  ['basic', '[\\d]', '1\\', '\\'],
+  ['extended', 'a|ab|abc', 'abcd', 'abc'],
+  ['extended', 'a+?', 'aa', 'aa'],
+])('the %s POSIX expression %s on %s', (syntax, source, text, found) => {
+  const translated = fromPosix(source, { isExtended: syntax === 'extended', tool: 'grep' });
+  expect(compiled(translated, 'l').find(text)?.[0]).toBe(found);
 });
 
 test('the wildcards of a path glob stop at a slash', () => {

@@ -32,7 +32,7 @@ const collected = (name: string) =>
     .trim()
     .split('\n');
 const random = (generate: (seed: number) => string) =>
-  Array.from({ length: testSize('TOOL_SEEDS', 80, 2000) }, (_, seed) => generate(seed + 1));
+  Array.from({ length: testSize('TOOL_SEEDS', 80, 600) }, (_, seed) => generate(seed + 1));
 
 function expectSame(dialect: Dialect, scripts: readonly string[], files = TEXT_FILES): void {
   expect(

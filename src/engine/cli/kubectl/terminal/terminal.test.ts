@@ -22,6 +22,11 @@ describe('kubectl in the shell', () => {
     ['kubectl get cm one -o yaml | kubectl replace -f -', 'configmap/one replaced'],
     ['kubectl get cm -o name | grep -v kube | xargs -n 1 k get -o name', 'configmap/one\nconfigmap/two'],
     [`kubectl apply -f - <<EOF\n${configMap('${N}-more')}\nEOF`, 'configmap/one-more created'],
+    [
+      'kubectl get cm -o name | grep -v -e kube -e more | xargs -L1 k get -o name',
+      'configmap/one\nconfigmap/two',
+    ],
+    ['kubectl get cm -o json | jq -r ".items[-1].metadata.name" | awk "{print NR, length}"', '1 3'],
     ['kubectl get cm -o name | xargs -I{} echo got {} | tail -1', 'got configmap/two'],
     ['kubectl get cm nope 2>/dev/null || echo "not there"', 'not there'],
     ['for n in one two; do k get cm $n -o jsonpath={.data.a}; done', '12'],

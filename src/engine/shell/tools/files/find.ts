@@ -16,7 +16,13 @@ const NOT_SIMULATED =
   -ilname -inum -iregex -links -lname -ls -mount -newermt -nogroup -nouser -ok -regex -regextype -samefile -xdev -xtype`.split(
     /\s+/,
   );
-const SIZE_UNITS: Readonly<Record<string, number>> = { c: 1, b: 512, k: 1024, M: 2 ** 20, G: 2 ** 30 };
+const SIZE_UNITS: Readonly<Record<string, number>> = lookupTable({
+  c: 1,
+  b: 512,
+  k: 1024,
+  M: 2 ** 20,
+  G: 2 ** 30,
+});
 const typeLetter = ({ info }: Entry) => modeText(info).charAt(0).replace('-', 'f');
 
 /** `+5` is more than 5, and `-5` is less. */

@@ -1,13 +1,14 @@
+import { lookupTable } from '../../../../base/lookup.ts';
 import { checkDepth, checkLength, type Invocation } from '../support/invocation.ts';
 import { compare, describe, type Dictionary, isDictionary, isList, JqError, type Value } from './values.ts';
 
-const VERBS: Readonly<Record<string, string>> = {
+const VERBS: Readonly<Record<string, string>> = lookupTable({
   '+': 'added',
   '-': 'subtracted',
   '*': 'multiplied',
   '/': 'divided',
   '%': 'divided',
-};
+});
 
 function add(call: Invocation, a: Value, b: Value): Value | undefined {
   if (a === null || b === null) return a ?? b;

@@ -1,5 +1,6 @@
 /** The built-in functions for strings, formats and regular expressions. */
 import { decodeBase64, encodeBase64 } from '../../../../base/encoding/base64.ts';
+import { lookupTable } from '../../../../base/lookup.ts';
 import { compilePattern, type Match } from '../../../../base/pattern/pattern.ts';
 import { toByteString } from '../support/bytes.ts';
 import { checkLength, type Invocation, notSimulated } from '../support/invocation.ts';
@@ -20,14 +21,19 @@ import {
 
 export type ValueFunction = (call: Invocation, input: Value, ...args: Value[]) => Value;
 
-const HTML_ENTITIES: Readonly<Record<string, string>> = {
+const HTML_ENTITIES: Readonly<Record<string, string>> = lookupTable({
   '<': '&lt;',
   '>': '&gt;',
   '&': '&amp;',
   "'": '&#39;',
   '"': '&quot;',
-};
-const TSV_ESCAPES: Readonly<Record<string, string>> = { '\t': '\\t', '\n': '\\n', '\r': '\\r', '\\': '\\\\' };
+});
+const TSV_ESCAPES: Readonly<Record<string, string>> = lookupTable({
+  '\t': '\\t',
+  '\n': '\\n',
+  '\r': '\\r',
+  '\\': '\\\\',
+});
 
 const onText =
   (compute: (text: string, other: string, call: Invocation) => Value): ValueFunction =>

@@ -143,14 +143,14 @@ const OFFSET =
 function addOffsets(parts: number[], text: string): boolean {
   let length = 0;
   for (const [whole, typed = '1', unit = 'day', ago, word] of text.matchAll(OFFSET)) {
-    const named: Readonly<Record<string, number>> = {
+    const named: Readonly<Record<string, number>> = lookupTable({
       next: 1,
       last: -1,
       now: 0,
       today: 0,
       yesterday: -1,
       tomorrow: 1,
-    };
+    });
     const count = (named[word ?? typed] ?? Number(typed.replace(' ', ''))) * (ago === undefined ? 1 : -1);
     const at = UNITS.indexOf(unit === 'week' ? 'day' : unit);
     parts[at] = (parts[at] ?? 0) + count * (unit === 'week' ? 7 : 1);

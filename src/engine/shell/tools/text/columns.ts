@@ -61,7 +61,10 @@ export const paste: Tool = defineTool(
         .map((cell, i) => (i === 0 ? '' : (delimiters[(i - 1) % delimiters.length] ?? '')) + cell)
         .join('');
     const inputs = [...call.inputs()];
-    if (call.has('s')) return call.outLines(inputs.map(({ text }) => join(call.lines(text))));
+    if (call.has('s'))
+      return call.outLines(
+        inputs.filter(({ text }) => call.isGnu || text !== '').map(({ text }) => join(call.lines(text))),
+      );
     if (call.exitCode !== 0) return;
     // Every `-` takes its next line from the same queue.
     const queues = inputs.map(({ text }) => call.lines(text).reverse());
