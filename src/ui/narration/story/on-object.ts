@@ -18,8 +18,8 @@ import {
 /** Keeps what an object has become, and sees whether a run has come to its end by it. */
 export function onObject(telling: NarrationContext, cause: StoryRun | undefined, event: ObjectEvent): void {
   const { key, verb } = event;
-  if (key.startsWith('events/') && verb === 'MODIFIED') narrateSetupFailure(telling, event);
-  if (key.startsWith('events') || key.startsWith('leases')) return;
+  if (key.startsWith('events')) return narrateSetupFailure(telling, event);
+  if (key.startsWith('leases')) return;
   const isAsked = event.manager.startsWith('kubectl');
   const run = isAsked ? (askerOf(telling, key) ?? cause) : cause;
   if (run !== undefined && isAsked && !run.isQuestion) aim(telling, run, event);

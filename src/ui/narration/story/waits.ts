@@ -1,7 +1,7 @@
 import { lastDecisionOf } from '../decision/last-decision.ts';
 import type { Event } from '../../../kube/types/event.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import type { TraceEvent } from '../../../protocol/trace.ts';
+import type { ObjectEvent, TraceEvent } from '../../../protocol/trace.ts';
 import { objectName } from '../captions/caption-names.ts';
 import { isKarmadaControlPlane, isPropagated } from './karmada.ts';
 import { type StoryClusterState, isWorkload, type PodSnapshot } from './cluster-state.ts';
@@ -181,10 +181,8 @@ const SETUP_FAILURES = new Map([
 ]);
 
 /** A volume or a sandbox that keeps failing shows only in Events, and its retries look like progress. */
-export function narrateSetupFailure(
-  telling: NarrationContext,
-  event: EventTime & { readonly key: string },
-): void {
+export function narrateSetupFailure(telling: NarrationContext, event: ObjectEvent): void {
+  if (event.verb !== 'MODIFIED') return;
   const { trace, memory } = telling;
   const {
     reason = '',
