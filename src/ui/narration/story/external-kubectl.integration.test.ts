@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Action } from '../../../protocol/action.ts';
+import { PORT_HEADER, TUNNEL_HEADER } from '../../../protocol/external-client.ts';
 import { openStoryHarness } from './testing/story-harness.ts';
 
 const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments';
@@ -57,4 +58,28 @@ test('a refusal is told by its code, and a question by its answer', () => {
     ending: 'done',
     what: { code: 'captions.story.end-printed.what' },
   });
+});
+
+test('an open tunnel is not reported as stuck, and its requests are narrated', () => {
+  const play = openStoryHarness();
+  play.tell({ kind: 'kubectl', session: 't1', line: 'kubectl run web --image=nginx:1.27', files: {} }, 1);
+  const forward = (body: string, ...extra: (readonly [string, string])[]) => {
+    lastId += 1;
+    const headers = [
+      ['kubectl-command', 'kubectl port-forward'],
+      ['kubectl-session', 'a'],
+      [TUNNEL_HEADER, 'a'],
+      ...extra,
+    ] as const;
+    const uri = '/api/v1/namespaces/default/pods/web/portforward';
+    return play.tell({ kind: 'http', request: { id: lastId, method: 'POST', uri, headers, body } }, 1);
+  };
+  expect(forward('').at(-1)).toMatchObject({
+    ending: 'done',
+    why: { code: 'captions.story.forward-ready-external.why' },
+  });
+  const steps = forward('GET / HTTP/1.1\r\nHost: localhost\r\n\r\n', [PORT_HEADER, '80']);
+  expect(steps.map(({ what }) => what.code)).toEqual(
+    ['sent', 'passed', 'answered'].map((name) => `captions.story.forward-${name}.what`),
+  );
 });

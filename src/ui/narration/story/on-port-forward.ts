@@ -24,6 +24,7 @@ export const opensTunnel = (run: StoryRun, { role, verb, to }: HopEvent): boolea
 export function onTunnelOpened(telling: NarrationContext, run: StoryRun, hop: HopEvent): void {
   narrateEnding(telling, run, 'done', {
     text: 'forward-ready',
+    ...(run.terminal === '' ? {} : { why: 'forward-ready-external' }),
     atUs: hop.atUs,
     untilUs: hop.dueAtUs,
     event: hop.id,
