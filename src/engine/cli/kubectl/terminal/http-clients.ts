@@ -28,7 +28,12 @@ function placeOf(name: string, shell: Shell): ClientProgramConfig {
     resolvConf: '',
     hosts: '127.0.0.1\tlocalhost\n',
     address: '127.0.0.1',
-    ...{ container: '', containerId: '', kernel: '', machine: '', runtime: '', hostname: '' },
+    container: '',
+    containerId: '',
+    kernel: '',
+    machine: '',
+    runtime: '',
+    hostname: '',
   };
 }
 
