@@ -76,6 +76,11 @@ export class PartContext implements Context {
     return config.epochSeconds + skewInSeconds(faults, this.simulator.partAt(this.part).machine, atUs);
   }
 
+  epochSecondsOn(machine: string): number {
+    const { config, faults } = this.simulator;
+    return config.epochSeconds + skewInSeconds(faults, machine, this.nowUs);
+  }
+
   get isDiskFull(): boolean {
     const { faults } = this.simulator;
     return faults.active.length > 0 && hasFullDisk(faults, this.simulator.partAt(this.part).machine);

@@ -136,6 +136,8 @@ export interface Context {
   readonly epochSeconds: number;
   /** The same as it was set at an earlier instant, for what was stamped then. */
   epochSecondsAt(atUs: number): number;
+  /** The same as `epochSeconds`, by another machine's clock. */
+  epochSecondsOn(machine: string): number;
   /** Whether its machine's disk has no room left. */
   readonly isDiskFull: boolean;
   /**

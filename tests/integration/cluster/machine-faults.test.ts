@@ -125,7 +125,7 @@ describe('a wrong clock', () => {
     run('after', { nodeName: 'node-2' }, 'nginx:1.27', 4);
     expect(startOf('before')).toBe(before);
     expect(Math.round(startOf('after') / 10)).toBe(30);
-    const [here, there] = type('ssh node-1 date; ssh node-2 date').split('\n').map(secondsOf);
+    const [here, there] = type('ssh node-1 date -Is; ssh node-2 date -Is').split('\n').map(secondsOf);
     expect(Math.round(((there ?? 0) - (here ?? 0)) / 10)).toBe(30);
     wait(60);
     expect(events('Node').join()).not.toContain('NodeNotReady');

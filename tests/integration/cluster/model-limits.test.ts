@@ -86,7 +86,7 @@ describe('configuration that refers to itself', () => {
 test('the terminal survives lines that grow without end', () => {
   const { type } = terminal();
   expect(type("kubectl get nodes -o wide | grep -cE '^(\\S+\\s*)+Error$'")).toBe('0');
-  expect(type('alias loop="watch loop"; loop')).toContain("Kube Orrery's limit of 20 nested commands");
+  expect(type('alias loop="watch loop"\nloop')).toContain("Kube Orrery's limit of 20 nested commands");
   expect(type(`a=x${'; a=$a$a$a$a$a$a$a$a$a$a'.repeat(12)}`)).toContain('limit of 4,194,304 bytes');
 });
 
@@ -97,6 +97,6 @@ test.each(['constructor', 'toString', '__proto__'])('%s is a name like any other
   );
   const { type: stored, data } = get<{ type: string; data: object }>('secret s');
   expect([stored, Object.entries(data)]).toEqual([name, [[name, 'YQ==']]]);
-  expect(type(`echo "<$${name}>"; ${name}`)).toMatch(/^<>\n\w+: command not found/);
+  expect(type(`echo "<$${name}>"; ${name}`)).toMatch(/^<>\nbash: \w+: command not found/);
   expect(type(`kubectl get secret s -L ${name} --no-headers`)).not.toMatch(/function|object/i);
 });

@@ -69,6 +69,10 @@ class ClusterContext implements Context {
   diskOf(process: PartId): unknown {
     return this.world.diskOf(this.known(process));
   }
+  epochSecondsOn(machine: string): number {
+    return this.world.epochSecondsOn(this.known(machine));
+  }
+
   hasPower(machine: string): boolean {
     return this.world.hasPower(this.known(machine));
   }

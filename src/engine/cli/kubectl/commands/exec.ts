@@ -1,7 +1,8 @@
 /** Models kubectl pkg/cmd/exec. */
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { singleQuoted } from '../../../shell/syntax/escapes.ts';
 import { isOn, type CommandLine } from '../command-line.ts';
-import { editInContainer, quoted } from '../terminal/container-editor.ts';
+import { editInContainer } from '../terminal/container-editor.ts';
 import { openContainerShell } from '../terminal/container-shell.ts';
 import { runRemotely } from '../remote-command.ts';
 import { discover, fail, print, printExact } from '../script.ts';
@@ -64,7 +65,7 @@ function runEditor(
   { pod, container }: ExecTarget,
 ): Step<number | undefined> {
   const sh = streamRequest('exec', pod, container, { command: ['sh'], stdin: true, tty: true });
-  const command = [rest[0], ...rest.slice(1).map(quoted)].join(' ');
+  const command = [rest[0], ...rest.slice(1).map(singleQuoted)].join(' ');
   return editInContainer(command, { sh, pod: pod.metadata.name ?? '', setup: '' }, shell);
 }
 

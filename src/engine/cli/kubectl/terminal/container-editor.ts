@@ -1,4 +1,5 @@
 /** `vi` in a container: the file is read and written by commands that run there. */
+import { singleQuoted } from '../../../shell/syntax/escapes.ts';
 import { runRemotely } from '../remote-command.ts';
 import type { CommandRequest, Shell, Step } from '../types.ts';
 import { editFile, EDITORS, type FileAccess } from './editor.ts';
@@ -6,14 +7,12 @@ import { editFile, EDITORS, type FileAccess } from './editor.ts';
 /** Marks the exit code of a read that found no file. */
 const NO_FILE = 44;
 
-export const quoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
-
 function accessThrough(sh: CommandRequest, host: string, cwd: string): FileAccess {
   return {
     host,
     cwd,
     *read(path) {
-      const script = `[ -e ${quoted(path)} ] || exit ${NO_FILE}; cat ${quoted(path)}`;
+      const script = `[ -e ${singleQuoted(path)} ] || exit ${NO_FILE}; cat ${singleQuoted(path)}`;
       const { stdout, stderr, code, error } = yield* runRemotely(sh, script);
       if (code === NO_FILE) return { text: undefined };
       return code === 0 ? { text: stdout } : { error: (stderr || stdout).trim() || error };
@@ -21,7 +20,7 @@ function accessThrough(sh: CommandRequest, host: string, cwd: string): FileAcces
     *write(path, text) {
       const { stdout, stderr, code, error } = yield* runRemotely(
         sh,
-        `printf %s ${quoted(text)} > ${quoted(path)}`,
+        `printf %s ${singleQuoted(text)} > ${singleQuoted(path)}`,
       );
       return code === 0 ? '' : (stderr || stdout).trim().replace(/^\S*sh: (?:(?:line )?\d+: )?/, '') || error;
     },

@@ -1,10 +1,11 @@
 /** The shell in a container after `kubectl exec -it web -- sh`. Each line is an exec request of its own. */
 import { afterLine, scriptAround, setupOf } from '../../../shell/line-session.ts';
+import { singleQuoted } from '../../../shell/syntax/escapes.ts';
 import { afterDetach } from '../commands/after-detach.ts';
 import { runRemotely } from '../remote-command.ts';
 import { print } from '../script.ts';
 import type { InnerShell, Script, Shell, Step } from '../types.ts';
-import { editInContainer, quoted } from './container-editor.ts';
+import { editInContainer } from './container-editor.ts';
 import { EDITORS } from './editor.ts';
 
 /** A line for kubectl or ssh, whether typed or from a button, leaves the container. */
@@ -35,7 +36,7 @@ function* typeAttached(line: string, inner: InnerShell, shell: Shell): Script {
     const { stdout } = yield* runRemotely(ask, 'pwd');
     const query = [['command', 'sh'] as const, ...(ask.query ?? [])];
     const sh = { ...ask, path: ask.path.replace(/attach$/, 'exec'), query };
-    const edited = yield* editInContainer(line, { sh, pod, setup: `cd ${quoted(stdout.trim())}` }, shell);
+    const edited = yield* editInContainer(line, { sh, pod, setup: `cd ${singleQuoted(stdout.trim())}` }, shell);
     if (edited !== undefined) return edited;
   }
   const { stdout, stderr, error, hasRun } = yield* runRemotely(ask, line);

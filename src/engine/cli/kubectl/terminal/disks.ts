@@ -95,9 +95,9 @@ type Place = Pick<ShellProcess, 'session' | 'machine'>;
 /** Runs `use` on a machine's files as root, and keeps its changes. */
 export function withFiles<T>(draft: Draft, { session, machine }: Place, use: (files: FileSystem) => T): T {
   const disk = diskOf(draft, machine);
-  const { epochSeconds, nowUs } = draft.context;
+  const nowEpochSeconds = draft.context.epochSecondsOn(machine) + draft.context.nowUs / 1_000_000;
   const store = createStore(disk.image, disk.layer);
-  const result = use(openFileSystem(store, ROOT, epochSeconds + nowUs / 1_000_000));
+  const result = use(openFileSystem(store, ROOT, nowEpochSeconds));
   if (store.layer === disk.layer) return result;
   const changed = { ...disk, layer: store.layer };
   putDisk(draft, machine, { ...changed, listing: listingOf(changed) });

@@ -66,7 +66,8 @@ function limitReached({ state }: Draft, { depth }: ShellProcess): string | undef
 function startCall(draft: Draft, shell: ShellProcess, call: ExternalCall): void {
   const limit = limitReached(draft, shell);
   if (limit !== undefined) {
-    const result = { stdout: '', stderr: `kube-orrery: the line exceeds ${limit}\n`, exitCode: 2 };
+    log(draft, shell.session, 'stderr', `kube-orrery: the line exceeds ${limit}`);
+    const result = { stdout: '', stderr: '', exitCode: 2 };
     return notifyShell(draft, shell.id, (interpreter) => withCallResult(interpreter, call.id, result));
   }
   const isVisible = {
@@ -109,7 +110,8 @@ function takeTurn(
   draft: Draft,
   { session, machine, interpreter, isTerminal }: ShellProcess,
 ): ReturnType<typeof runShell> {
-  const { nowUs, epochSeconds } = draft.context;
+  const { nowUs } = draft.context;
+  const epochSeconds = draft.context.epochSecondsOn(machine);
   return withFiles(draft, { session, machine }, (files) =>
     runShell(interpreter, {
       files,

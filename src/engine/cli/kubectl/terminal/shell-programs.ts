@@ -1,4 +1,5 @@
 /** The programs that run a command of their own: `ssh`, `sudo` and `watch`. */
+import { quotedIfNeeded } from '../../../shell/syntax/escapes.ts';
 import { fail, print } from '../script.ts';
 import type { Answer, ChildShell, KubectlConfig, Script, Shell, Step } from '../types.ts';
 
@@ -93,9 +94,9 @@ export function* watch({ words, memory }: Shell): Script {
   if (command.length === 0 || !(interval > 0 && Number.isFinite(interval)))
     return yield* fail('Usage: watch [-n SECONDS] COMMAND');
   const every = Math.max(interval, WATCH_INTERVAL_MIN_IN_S);
-  const [only, ...more] = command;
+  const script = command.length === 1 ? command : command.map(quotedIfNeeded);
   const { output } = yield* runChild({
-    command: more.length === 0 ? (only ?? '') : command,
+    command: `shopt -s expand_aliases\n${script.join(' ')}`,
     isCaptured: true,
   });
   const screen = `${hasTitle ? `Every ${every.toFixed(1)}s: ${command.join(' ')}\n\n` : ''}${output}`;
