@@ -19,7 +19,9 @@ test('a generated manifest is edited in vi and applied', async ({ stage: page })
   await page.keyboard.type(':wq\n');
 
   await expect(page.getByRole('textbox', { name: 'Type a kubectl command.' })).toBeFocused();
-  await page.keyboard.type('k apply -f po\t\n');
+  await page.keyboard.type('k apply -f po');
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
   await expect(terminalOf(page)).toContainText('pod/edited created');
 });
 

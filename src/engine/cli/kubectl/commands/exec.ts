@@ -59,14 +59,16 @@ function* enterShell(line: CommandLine, request: CommandRequest, { pod, containe
   return 0;
 }
 
-function runEditor(
-  { rest }: CommandLine,
+function* runEditor(
+  line: CommandLine,
   shell: Shell,
   { pod, container }: ExecTarget,
 ): Step<number | undefined> {
+  if (!isOn(line, 'stdin') || !isOn(line, 'tty')) return undefined;
+  const { rest } = line;
   const sh = streamRequest('exec', pod, container, { command: ['sh'], stdin: true, tty: true });
   const command = [rest[0], ...rest.slice(1).map(singleQuoted)].join(' ');
-  return editInContainer(command, { sh, pod: pod.metadata.name ?? '', setup: '' }, shell);
+  return yield* editInContainer(command, { sh, pod: pod.metadata.name ?? '', setup: '' }, shell);
 }
 
 function* runIn(line: CommandLine, shell: Shell, place: ExecTarget): Script {
@@ -79,7 +81,7 @@ function* runIn(line: CommandLine, shell: Shell, place: ExecTarget): Script {
   const request = streamRequest('exec', place.pod, place.container, { command: line.rest, stdin, tty });
   const isShell = line.rest.length === 1 && SHELL.test(line.rest[0] ?? '');
   if (stdin && piped === undefined && isShell) return yield* enterShell(line, request, place);
-  const edited = tty ? yield* runEditor(line, shell, place) : undefined;
+  const edited = yield* runEditor(line, shell, place);
   if (edited !== undefined) return edited;
   const { stdout, stderr, code, error } = yield* runRemotely(request, stdin ? (piped ?? '') : '');
   yield* printExact(stdout);

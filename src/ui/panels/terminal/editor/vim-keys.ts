@@ -15,7 +15,7 @@ interface Argument {
 }
 
 function define(name: string, short: string, run: (buffer: FileBuffer, argument: Argument) => void): void {
-  Vim.defineEx(name, short, ({ cm6 }, { argString = '' }) => {
+  Vim.defineEx(name, short, ({ cm6 }, { argString = '' }: { readonly argString?: string }) => {
     const buffer = buffers.get(cm6);
     const path = argString.replace(/^!/, '').trim() || undefined;
     if (buffer !== undefined) run(buffer, { isForced: argString.startsWith('!'), path });
