@@ -139,12 +139,11 @@ export function attach(
   }
   const prompt = record?.program?.prompt;
   if (!prompt || record?.info.state !== 'RUNNING') {
-    answerError(
-      context,
-      reply,
-      'Unknown',
-      'failed to attach to container: nothing in it reads what is typed',
-    );
+    const why =
+      record?.info.state === 'EXITED'
+        ? 'container is in CONTAINER_EXITED state'
+        : 'nothing in it reads what is typed';
+    answerError(context, reply, 'Unknown', `failed to attach to container: ${why}`);
     return state;
   }
   return goOn(state, begun(call.container, withScript(prompt, call.stdin), reply, ATTACHED), 0, context);

@@ -312,6 +312,17 @@ describe('commands beside the program', () => {
     expect(answers[5]).toMatchObject({ ok, output });
   });
 
+  it('cannot attach to a container that has exited', () => {
+    const attach = (a: Parameters<typeof containerId>[0]) => ({
+      method: 'Attach' as const,
+      container: containerId(a),
+      stdin: '',
+    });
+    const { simulator, answers } = story('busybox', ['true'], [exec(['sleep', '1']), attach]);
+    runUntil(simulator, 60_000_000);
+    expect(answers.at(-1)).toMatchObject({ message: expect.stringContaining('CONTAINER_EXITED') });
+  });
+
   it('end the container when they end its first process', () => {
     const { simulator } = story('nginx', [], [exec(['kill', '1'])]);
     runUntil(simulator, 60_000_000);

@@ -74,8 +74,11 @@ function typeToShell(run: Run, client: ExecConnection, firstCwd: string): void {
 export function serveAttach(api: Api, request: ApiRequest, client: ExecConnection): void {
   const run = runnerOf(api, request, client);
   // Empty input has no effect. It shows whether the user may attach, and whether a shell is reading.
-  run('', ({ cwd }) => {
-    if (cwd !== undefined && client.hasStdin) typeToShell(run, client, cwd);
+  run('', (result) => {
+    const { cwd, status } = result;
+    // The Pod's status lags behind a short command. After this error, `kubectl run` prints the log instead.
+    if (status.message?.includes('CONTAINER_EXITED')) finishWith(client, result);
+    else if (cwd !== undefined && client.hasStdin) typeToShell(run, client, cwd);
     else followOutput(api, request, client, () => forwardInput(api, request, client));
   });
 }
