@@ -156,7 +156,13 @@ describe('code that nobody has loaded', () => {
 
     const kept = await play(await freshEngine('kept'), [start([...STEPS, LAST], END_IN_US), hash]);
     expect(kept.missed).toHaveLength(5);
-    expect(kept.told.map(({ kind }) => kind)).toEqual(['started', 'branches', 'trace', 'state-hash']);
+    expect(kept.told.map(({ kind }) => kind)).toEqual([
+      'started',
+      'step-begun',
+      'branches',
+      'trace',
+      'state-hash',
+    ]);
     expect(kept.told.at(-1)).toEqual(withAll.told.at(-1));
   });
 });
