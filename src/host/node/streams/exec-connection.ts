@@ -19,7 +19,8 @@ export interface CommandResult {
   readonly stderr: string;
   /** For `attach`: the directory of the container's shell, unless it has exited. */
   readonly cwd?: string;
-  readonly status: Pick<Status, 'status' | 'details'> & { readonly reason?: string };
+  readonly status: Pick<Status, 'status' | 'details'> &
+    Partial<Pick<Status, 'message'>> & { readonly reason?: string };
 }
 
 export class ExecConnection {
