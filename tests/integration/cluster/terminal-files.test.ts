@@ -107,3 +107,18 @@ test('saving a static Pod manifest over ssh reaches the kubelet', () => {
   wait(5);
   expect(type('kubectl get pods -o name')).toBe('pod/static-node-1');
 });
+
+test('files and a running loop go back in time with the rest', () => {
+  const { type, timeline } = terminal();
+  type('for i in 1 2 3 4 5; do echo $i >> log; sleep 1; done &', 2.5);
+  const atUs = timeline.frontierUs;
+  type('wait; rm log', 5);
+  timeline.act(atUs, { kind: 'kubectl', session: 't1', line: 'paste -s log; wait; paste -s log' });
+  timeline.run(atUs + 5_000_000);
+  const printed = timeline.simulator.trace
+    .events()
+    .flatMap((event) =>
+      event.kind === 'log' && event.source === 't1' && event.stream === 'stdout' ? [event.text] : [],
+    );
+  expect(printed.slice(-2)).toEqual(['1\t2\t3', '1\t2\t3\t4\t5']);
+});

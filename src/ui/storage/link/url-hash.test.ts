@@ -91,6 +91,9 @@ describe('a moment through an address', () => {
     const actions: readonly JournalEntry['action'][] = [
       { kind: 'kubectl', session: '__proto__', line: 'kubectl apply -f __proto__', files },
       { kind: 'interrupt', session: 't2' },
+      { kind: 'kubectl', session: 't1', line: 'vi a', hasEditor: true },
+      { kind: 'editor', session: 't1', save: { path: '/root/a', text: 'b\n' }, closes: false },
+      { kind: 'editor', session: 't1', closes: true },
       { kind: 'heal', fault: 3 },
       { kind: 'heal-all' },
       { kind: 'faults', begin: [{ kind: 'stop', part: 'etcd-1' }], heal: [3, 4] },
