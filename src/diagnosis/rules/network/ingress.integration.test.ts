@@ -60,6 +60,16 @@ testBreakages([
     () => ['site', 'ingressClassName'],
   ),
   withIngress(
+    'ExternalName backend',
+    (app) => {
+      const spec = { type: 'ExternalName', externalName: 'shop.example' };
+      app.manifests.push(app.object('v1', 'Service', 'alias', { spec }));
+      addIngress(app, { service: 'alias' });
+    },
+    () => ['alias', 'not simulated'],
+    {},
+  ),
+  withIngress(
     'misspelt backend',
     (app) => addIngress(app, { service: `${app.name}x` }),
     ({ name }) => ['site', `${name}x`],

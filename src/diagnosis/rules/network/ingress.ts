@@ -33,10 +33,13 @@ export function backendOf(
 }
 
 /** Why a route has no usable backend; empty if it has one. */
-export function backendFindings(
-  { owner, namespace, service }: Route,
-  snapshot: Snapshot,
-): readonly Finding[] {
+export function backendFindings(route: Route, snapshot: Snapshot): readonly Finding[] {
+  const { owner, namespace, service } = route;
+  const backend = serviceAt(namespace, service, snapshot);
+  if (backend?.object.spec.type === 'ExternalName') {
+    const cause = text('ingress.external-name.cause', { service: titleOf(backend.object) });
+    return [{ links: [routeLink(route)], rootCause: { subject: backend.key, text: cause } }];
+  }
   const broken = relationsFrom(owner.key, 'references', snapshot).filter(
     ({ to, broken }) => broken && to === `services/${namespace}/${service}`,
   );

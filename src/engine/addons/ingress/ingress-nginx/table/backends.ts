@@ -36,6 +36,13 @@ function endpointsBehind(
     });
     return NOWHERE;
   }
+  if (service.spec.type === 'ExternalName') {
+    complaints.push({
+      place: 'controller.go:1241',
+      text: `Kube Orrery: Service "${key}" is of type ExternalName. Such backends are not simulated, and answer 503.`,
+    });
+    return NOWHERE;
+  }
   const own = isDirect ? undefined : clusterEndpoint(service, text);
   if (own !== undefined) return [own];
   const port = portOf(service, text);
