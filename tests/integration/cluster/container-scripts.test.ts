@@ -20,10 +20,11 @@ const TASKS = [
   [
     'applet',
     BUSYBOX,
-    'sysctl -w a=1',
+    'sysctl -a',
     'Completed',
     '(Kube Orrery: sysctl is not simulated; it is taken to succeed)',
   ],
+  ['mount', BUSYBOX, 'mount -t tmpfs a /tmp', 'Error', 'mount: permission denied (are you root?)'],
   ['suite', APP, 'bats /tests', 'Completed', '(Kube Orrery: bats is not simulated; it is taken to succeed)'],
   [
     'daemon',
@@ -111,5 +112,24 @@ describe('scripts in containers', () => {
 
   test('timeout ends a command that waits for the network', () => {
     expect(t.type(`kubectl exec idle -- sh -c 'timeout 2 sh -c "nc -l -p 99; :"; echo $?'`, 5)).toBe('143');
+  });
+});
+
+test('a terminal keeps a reader running, and a privileged container may set a sysctl', () => {
+  const t = terminal();
+  const containers = [
+    { name: 'reader', image: BUSYBOX, command: ['cat'], tty: true },
+    {
+      name: 'tuner',
+      image: BUSYBOX,
+      command: ['sysctl', '-w', 'a=1'],
+      securityContext: { privileged: true },
+    },
+  ];
+  const spec = { containers, restartPolicy: 'Never' };
+  t.apply(JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'agent' }, spec }));
+  t.wait(15);
+  expect(t.get('pod agent')['status']).toMatchObject({
+    containerStatuses: [{ state: { running: {} } }, { state: { terminated: { exitCode: 0 } } }],
   });
 });

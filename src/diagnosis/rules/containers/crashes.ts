@@ -28,6 +28,8 @@ import { explainPermission } from './permissions.ts';
 import { explainProbe, probeFailureOf } from './probes.ts';
 
 const NETWORK_ERROR = /resolve|bad address|can't find|host not found|refused|timed out|connect/i;
+/** The simulator's notice for a command that fails because it is not simulated. */
+const GAP = /Kube Orrery: (?!.*(?:taken to succeed|no effect|is not run)).*not simulated/;
 const PUBLIC_HOST = /\b[\w-]+\.(com|org|net|io|ch|cn)\b/;
 
 const startErrorOf = (container: ContainerCase, { reason, message }: ContainerStateTerminated) =>
@@ -146,6 +148,7 @@ function explainExit(
   const failedStart = explainFailedStart(container, exit, line) ?? explainPortConflict(container, log);
   if (failedStart !== undefined) return failedStart;
   if (exitCode === 0) return completed(container);
+  if (GAP.test(line)) return { rootCause: blame(container, 'cause.exit-gap', field, value) };
   const permission = explainPermission(container, log);
   if (permission !== undefined) return { rootCause: permission };
   const flag = rejectedFlag(container, line);
@@ -188,6 +191,12 @@ function exitLink(container: ContainerCase, exit: ContainerStateTerminated, line
   return linkTo(pod, text(code, names), evidence, evidence.length > 1 ? logs : undefined);
 }
 
+function errorLineOf(log: readonly string[]): string {
+  const last = log.at(-1) ?? '';
+  if (GAP.test(last)) return last;
+  return log.findLast((line) => /error|fatal|emerg|panic|not found|denied/i.test(line)) ?? last;
+}
+
 const crash = containerRule((container) => {
   const exit = unrecoveredExit(container);
   const { pod, names } = container;
@@ -204,8 +213,7 @@ const crash = containerRule((container) => {
     return { links: [link], ...explainProbe(container, probe, failure?.message ?? '', exit) };
   }
   const log = logOf(container, exit.startedAt, exit.finishedAt);
-  const line =
-    log.findLast((one) => /error|fatal|emerg|panic|not found|denied/i.test(one)) ?? log.at(-1) ?? '';
+  const line = errorLineOf(log);
   const explanation = explainExit(container, exit, log, line);
   return { ...explanation, links: [exitLink(container, exit, line), ...(explanation.links ?? [])] };
 });

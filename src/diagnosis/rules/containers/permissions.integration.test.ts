@@ -43,6 +43,9 @@ testBreakages([
     'runAsUser` to `1000`',
     'Permission denied',
   ]),
+  breakage('sysctl without privileges', script('sysctl -w vm.max_map_count=262144'), ['privileged: true']),
+  breakage('a route without NET_ADMIN', script('ip route add 10.0.0.0/8 dev eth0'), ['NET_ADMIN']),
+  breakage('a command that is not simulated', { image: 'bitnami/kubectl' }, ['may work on a real cluster']),
   breakage(
     'dropped capabilities',
     { image: 'nginx:1.27', securityContext: { capabilities: { drop: ['ALL'] } } },

@@ -125,6 +125,7 @@ function explainOutsideVolumes(container: ContainerCase, line: string, path: str
 
 const FILE_ERROR =
   /Read-only file system|permission denied|operation not permitted|No such file or directory|unused mount/i;
+const KERNEL_CHANGE = /^(?:sysctl: error setting|mount: permission|ip: RTNETLINK|iptables: )/;
 /** An earlier error was evidently not fatal. */
 const LAST_LINES = 3;
 
@@ -135,6 +136,14 @@ export function explainPermission(
 ): RootCause | undefined {
   const line = log?.slice(-LAST_LINES).findLast((one) => FILE_ERROR.test(one));
   if (line === undefined) return undefined;
+  if (KERNEL_CHANGE.test(line))
+    return blame(
+      container,
+      line.startsWith('ip') ? 'cause.net-admin' : 'cause.privileged',
+      'securityContext',
+      '',
+      { line: excerpt(line, 200) },
+    );
   const paths = line.replace(/ in \S+:\d+$/, '').match(/(?<![\w/])\/[\w./-]*[\w-]/g);
   const path = paths?.at(-1) ?? '';
   const mounted = path === '' ? undefined : mountAt(container, path);

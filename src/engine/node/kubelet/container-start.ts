@@ -150,7 +150,8 @@ export function criSpec(
     files,
     ...security,
     ...(volumes.length > 0 && { volumes }),
-    ...(spec.stdin ? { stdin: true } : {}),
+    // A terminal never reports the end of input, even without `stdin`.
+    ...(spec.stdin || spec.tty ? { stdin: true } : {}),
     ...(isTask(worker.pod, view, spec) && { isTask: true }),
     ...(env.config.isPlayed ? { pretends: kwokContainerMode(worker.pod, view) } : {}),
     ...(spec.workingDir ? { workingDir: spec.workingDir } : {}),

@@ -1,6 +1,6 @@
 /** The programs that need to know their container: package managers, `ps`, `ip` and the like. */
 import { lookupTable } from '../../../../base/lookup.ts';
-import { FileError } from '../../../os/files/file-system.ts';
+import { FileError, hasCapability } from '../../../os/files/file-system.ts';
 import { makeDirectories, orUndefined } from '../../../os/files/open.ts';
 import { absolute } from '../../../os/files/paths.ts';
 import type { ProgramContext } from '../../../shell/host.ts';
@@ -130,9 +130,40 @@ const findProcess: ContainerTool = (context, container) => {
   return 0;
 };
 
+/** A change to the kernel's state is not simulated, but it is refused without the capability. */
+function changeKernel(context: ProgramContext, capability: string, error: string, what?: string): number {
+  if (hasCapability(context.files.user, capability)) return assumeSuccess(context, what);
+  context.err(`${context.name}: ${error}\n`);
+  return 1;
+}
+
+/** /proc/sys is writable only in a privileged container. */
+const sysctl: ContainerTool = (context) => {
+  const key = operandsOf(context)
+    .find((arg) => arg.includes('='))
+    ?.split('=')[0];
+  if (key === undefined) return assumeSuccess(context);
+  return changeKernel(context, 'SYS_ADMIN', `error setting key '${key}': Read-only file system`);
+};
+
+const mount: ContainerTool = (context) =>
+  operandsOf(context).length < 2
+    ? assumeSuccess(context)
+    : changeKernel(context, 'SYS_ADMIN', 'permission denied (are you root?)');
+
+const iptables: ContainerTool = (context) =>
+  changeKernel(
+    context,
+    'NET_ADMIN',
+    'Could not fetch rule set generation id: Permission denied (you must be root)',
+  );
+
 /** Pods are on the bridge of their node, whose address is the first of its /24. */
 const ip: ContainerTool = (context, { address, hostNetwork }) => {
   const [object = '', verb = 'show', ...rest] = operandsOf(context);
+  const line = ['ip', ...context.args].join(' ');
+  if (/^(?:add|change|del|delete|flush|replace|set)$/.test(verb))
+    return changeKernel(context, 'NET_ADMIN', 'RTNETLINK answers: Operation not permitted', line);
   const subnet = address.replace(/\d+$/, '');
   const isListing = !hostNetwork && object !== '' && ('show'.startsWith(verb) || 'list'.startsWith(verb));
   if (isListing && 'route'.startsWith(object))
@@ -141,8 +172,7 @@ const ip: ContainerTool = (context, { address, hostNetwork }) => {
       `default via ${subnet}1 dev eth0`,
       `${subnet}0/24 dev eth0 scope link  src ${address}`,
     );
-  if (!isListing || !'address'.startsWith(object))
-    return assumeSuccess(context, ['ip', ...context.args].join(' '));
+  if (!isListing || !'address'.startsWith(object)) return assumeSuccess(context, line);
   const lifetime = '       valid_lft forever preferred_lft forever';
   const devices = {
     lo: [
@@ -220,7 +250,10 @@ export const CONTAINER_TOOLS = lookupTable<ContainerTool>({
   'apt-get': apt,
   git,
   ip,
+  iptables,
+  mount,
   netstat,
   ps,
+  sysctl,
   top,
 });
