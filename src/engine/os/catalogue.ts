@@ -20,6 +20,8 @@ export interface CatalogueImage {
   readonly compressedInBytes: number;
   /** The newest known release, `major.minor`. Tags that are far ahead of it do not exist. */
   readonly newest: readonly [number, number];
+  /** The highest minor number of an earlier major version, if it is unusually high. */
+  readonly pastMinorMax?: number;
   /** Tags other than versions. */
   readonly tags: readonly string[];
   readonly entrypoint: readonly string[];
@@ -42,6 +44,8 @@ export interface CatalogueImage {
   readonly workingDir?: string;
   /** `VOLUME`. These paths stay writable under a read-only root file system. */
   readonly volumes?: readonly string[];
+  /** What is different in the `alpine` tags, besides the base system. */
+  readonly onAlpine?: Partial<CatalogueImage>;
   /** What is different from a major version on. */
   readonly since?: { readonly major: number; readonly changes: Partial<CatalogueImage> };
 }

@@ -18,7 +18,7 @@ server {
 }
 server { listen 80; server_name admin.test; return 200 admin; }
 server { listen 127.0.0.1:81; return 200 private; }
-server { listen 8443 ssl; return 200 secret; }
+server { listen 8443 ssl; ssl_certificate /run/secrets/kubernetes.io/serviceaccount/ca.crt; return 200 secret; }
 `;
 
 const configured = { image: NGINX, volumeMounts: [{ name: 'site', mountPath: '/etc/nginx/conf.d' }] };

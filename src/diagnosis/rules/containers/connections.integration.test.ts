@@ -71,7 +71,11 @@ testBreakages([
   },
   {
     name: 'plain HTTP to a TLS port',
-    before: (app) => configureNginx(app, 'server { listen 80 ssl; }'),
+    before: (app) =>
+      configureNginx(
+        app,
+        'server { listen 80 ssl; ssl_certificate /run/secrets/kubernetes.io/serviceaccount/ca.crt; }',
+      ),
     names: ({ name }) => [name, 'scheme', 'HTTPS'],
   },
   {

@@ -56,6 +56,10 @@ const executableMissing = (name: string): StartFailure =>
     /^[./]/.test(name) ? `stat ${name}: no such file or directory` : 'executable file not found in $PATH',
   );
 
+/** Behind an entrypoint, it is the script that fails and not runc. */
+const programMissing = (name: string, entrypoint: string | false): Program | StartFailure =>
+  entrypoint ? fails(stderr(`${entrypoint}: exec: ${name}: not found`), 127) : executableMissing(name);
+
 /** The argument vector: the Pod's command and args over the image's own. */
 export function argvOf(spec: CriContainerSpec, image: CatalogueImage | undefined): readonly string[] {
   if (spec.command.length > 0) return [...spec.command, ...spec.args];
@@ -86,13 +90,13 @@ function shellProgram(
 
 const isEntrypoint = (word: string) => word.endsWith('entrypoint.sh');
 
-/** An entrypoint script runs its arguments. Except in nginx's image, flags and a `.conf` go to the default command. */
+/** An entrypoint script runs its arguments. Except for nginx, flags and file names go to the default command. */
 function behindEntrypoint(
   [script, ...argv]: readonly string[],
   image: CatalogueImage | undefined,
 ): readonly string[] {
   const [program] = image?.cmd ?? [];
-  const isForProgram = /^-|\.conf$/.test(argv[0] ?? '') && script !== '/docker-entrypoint.sh';
+  const isForProgram = /^-|\.(?:conf|[cm]?js)$/.test(argv[0] ?? '') && script !== '/docker-entrypoint.sh';
   return isForProgram && program !== undefined ? [program, ...argv] : argv;
 }
 
@@ -132,12 +136,12 @@ export function programOfArguments(
     return openFiles(files).can('execute', absolute(first, cwd))
       ? inShell()
       : execFailure(first, 'permission denied');
-  if (!holdsProgram(name, image)) return executableMissing(first);
+  if (!holdsProgram(name, image)) return programMissing(first, hasEntrypoint && head);
   if (SHELLS.has(name)) return inShell();
   const addOn = addOnProgram(catalogue, name, image);
   const known = addOn
     ? catalogueProgram(addOn, addOn.start(argv, env))
-    : startKnownProgram(name, { ...place, argv, env, cwd, image, hasEntrypoint });
+    : startKnownProgram(name, { ...place, argv, env, cwd, image, hasEntrypoint, isStdinOpen: isOpen });
   if (known) return { ...known, steps: withBindings(known.steps, name, argv) };
   return runsInShell(name) ? inShell() : server(standIn(first), ends(0, 80_000));
 }

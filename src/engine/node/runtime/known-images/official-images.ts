@@ -48,6 +48,21 @@ const MYSQL: Partial<CatalogueImage> = {
   },
 };
 
+const postgresOwnedBy = (uid: number): Partial<CatalogueImage> => ({
+  accounts: [account('postgres', uid, '/var/lib/postgresql')],
+  files: {
+    '/docker-entrypoint-initdb.d': directory(),
+    '/run/postgresql': directory(0o3777, uid),
+    '/var/lib/postgresql': directory(0o1777, uid),
+    '/var/lib/postgresql/data': directory(0o1777, uid),
+  },
+});
+
+const names = (text: string) => text.split(' ');
+
+const MARIADB_TOOLS = names('gosu healthcheck.sh mariadb mariadb-admin mariadb-dump mysqld');
+const MONGO_TOOLS = names('gosu mongodump mongoexport mongoimport mongorestore');
+
 export const OFFICIAL_IMAGES: readonly CatalogueImage[] = [
   NGINX_IMAGE,
   official('httpd', 61, [2, 4], ['httpd-foreground'], {
@@ -74,6 +89,7 @@ export const OFFICIAL_IMAGES: readonly CatalogueImage[] = [
   }),
   official('redis', 45, [8, 8], ['redis-server'], {
     entrypoint: ENTRYPOINT,
+    tools: names('redis-benchmark redis-sentinel'),
     accounts: [account('redis', 999, '/home/redis')],
     workingDir: '/data',
     volumes: ['/data'],
@@ -86,46 +102,49 @@ export const OFFICIAL_IMAGES: readonly CatalogueImage[] = [
   }),
   official('postgres', 155, [18, 0], ['postgres'], {
     entrypoint: ENTRYPOINT,
-    tools: ['bash'],
-    accounts: [account('postgres', 999, '/var/lib/postgresql')],
+    tools: names(
+      'bash createdb createuser dropdb gosu initdb pg_basebackup pg_ctl pg_dump pg_dumpall pg_restore',
+    ),
+    ...postgresOwnedBy(999),
+    onAlpine: postgresOwnedBy(70),
     env: { PGDATA: '/var/lib/postgresql/data' },
     volumes: ['/var/lib/postgresql/data'],
-    files: {
-      '/docker-entrypoint-initdb.d': directory(),
-      '/run/postgresql': directory(0o3777, 999),
-      '/var/lib/postgresql': directory(0o1777, 999),
-      '/var/lib/postgresql/data': directory(0o1777, 999),
-    },
     since: {
       major: 18,
       changes: { env: { PGDATA: '/var/lib/postgresql/18/docker' }, volumes: ['/var/lib/postgresql'] },
     },
   }),
-  official('mysql', 235, [9, 4], ['mysqld'], { ...MYSQL, tools: ['curl'] }),
+  official('mysql', 235, [9, 4], ['mysqld'], { ...MYSQL, tools: names('curl gosu mysqldump mysqlsh') }),
   official('mariadb', 115, [12, 0], ['mariadbd'], {
     ...MYSQL,
-    tools: ['mariadb', 'mariadb-admin', 'mysqld', 'mysql', 'mysqladmin'],
+    tools: [...MARIADB_TOOLS, 'mysql', 'mysqladmin', 'mysqldump'],
+    since: { major: 11, changes: { tools: MARIADB_TOOLS } },
   }),
   official('mongo', 270, [8, 2], ['mongod'], {
     entrypoint: ENTRYPOINT,
+    tools: [...MONGO_TOOLS, 'mongo'],
+    since: { major: 6, changes: { tools: MONGO_TOOLS } },
     accounts: [account('mongodb', 999, '/data/db')],
     volumes: ['/data/db', '/data/configdb'],
     files: { '/data/db': directory(0o755, 999), '/data/configdb': directory(0o755, 999) },
   }),
-  official('rabbitmq', 100, [4, 1], ['rabbitmq-server'], { entrypoint: ENTRYPOINT }),
-  official('python', 360, [3, 14], ['python3'], { tools: ['curl', 'wget'] }),
+  official('rabbitmq', 100, [4, 1], ['rabbitmq-server'], {
+    entrypoint: ENTRYPOINT,
+    tools: names('bash rabbitmq-plugins rabbitmqctl'),
+  }),
+  official('python', 360, [3, 14], ['python3'], { tools: names('curl git pip pip3 wget') }),
   official('node', 390, [24, 9], ['node'], {
     entrypoint: ENTRYPOINT,
-    tags: [...USUAL, 'lts', 'current'],
-    tools: ['curl', 'wget'],
+    tags: [...USUAL, ...names('lts current erbium fermium gallium hydrogen iron jod krypton')],
+    tools: names('curl git npm npx wget yarn'),
     accounts: [account('node', 1000, '/home/node')],
     files: { '/home/node': directory(0o755, 1000) },
   }),
-  official('golang', 295, [1, 25], ['bash'], { tools: ['curl', 'wget'], workingDir: '/go' }),
+  official('golang', 295, [1, 25], ['bash'], { tools: names('curl git go wget'), workingDir: '/go' }),
   official('perl', 330, [5, 42], ['perl5'], { tools: ['curl', 'wget'] }),
   official('wordpress', 250, [6, 8], ['apache2-foreground'], {
     entrypoint: ENTRYPOINT,
-    tools: ['curl', 'bash'],
+    tools: names('bash curl php'),
     workingDir: '/var/www/html',
     volumes: ['/var/www/html'],
     files: { '/run/apache2': directory(0o1777, 33), '/var/www/html': directory(0o1777, 33) },

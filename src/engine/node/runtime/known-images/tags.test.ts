@@ -6,7 +6,8 @@ import { resolveImage } from '../images.ts';
 const pulls = (name: string) => resolveImage(EMPTY_CATALOGUE, parseImageReference(name) as ImageReference).ok;
 
 test.each(
-  `redis:8.10.1 redis:9 nginx:1.31-alpine3.23-slim nginx:1.7.9 nginx:stable-alpine postgres:19beta1 ubuntu:26.04
+  `curlimages/curl:7.88.1 node:iron-alpine node:lts-jod
+  redis:8.10.1 redis:9 nginx:1.31-alpine3.23-slim nginx:1.7.9 nginx:stable-alpine postgres:19beta1 ubuntu:26.04
   ubuntu:noble-20250101 node:26-bookworm-slim python:3.15-rc mysql:8.0.43-oraclelinux9 wordpress:6.2.1-php8.1-apache`.split(
     /\s+/,
   ),

@@ -20,18 +20,22 @@ export function versionOf(tag: string): readonly number[] | undefined {
   return /^v?(\d+(?:\.\d+)*)(?:(?:a|b|rc|beta)\d+)?(?:-|$)/.exec(tag)?.[1]?.split('.').map(Number);
 }
 
-function isPlausible([major = 0, minor = 0, patch = 0]: readonly number[], newest: CatalogueImage['newest']) {
+function isPlausible(
+  [major = 0, minor = 0, patch = 0]: readonly number[],
+  { newest, pastMinorMax = MINOR_MAX }: CatalogueImage,
+) {
   if (patch > PATCH_MAX) return false;
-  if (major < newest[0]) return minor <= MINOR_MAX;
+  if (major < newest[0]) return minor <= pastMinorMax;
   if (major === newest[0]) return minor <= newest[1] + MINORS_AHEAD;
   // Projects at version 1 or 2, such as nginx, BusyBox and Apache httpd, have stayed there for decades.
   return newest[0] >= 3 && major <= newest[0] + MAJORS_AHEAD && minor <= 12;
 }
 
-export function tagExists({ tags, newest }: CatalogueImage, tag: string): boolean {
+export function tagExists(image: CatalogueImage, tag: string): boolean {
+  const { tags } = image;
   if (tag === '' || tags.includes(tag)) return true;
   const version = versionOf(tag);
-  if (version !== undefined && !isPlausible(version, newest)) return false;
+  if (version !== undefined && !isPlausible(version, image)) return false;
   return tag
     .split('-')
     .slice(version === undefined ? 0 : 1)
@@ -40,25 +44,31 @@ export function tagExists({ tags, newest }: CatalogueImage, tag: string): boolea
     );
 }
 
+function toolsOf({ tools = [], repository }: CatalogueImage, isAlpine: boolean, isSlim: boolean) {
+  // Of the Alpine variants, only the web servers' include curl.
+  const hasDownloadTools = !isSlim && (!isAlpine || /nginx|wordpress/.test(repository));
+  return hasDownloadTools ? tools : tools.filter((name) => !['curl', 'git', 'wget'].includes(name));
+}
+
 const variants = new Map<string, CatalogueImage>();
 
 /** An `alpine` tag has BusyBox in place of bash, and a `slim` tag has no download tools. */
 export function variantOf(image: CatalogueImage, tag: string): CatalogueImage {
-  const { since, shell, tools = [], repository } = image;
+  const { since, shell, repository } = image;
   const isAlpine = shell === 'debian' && tag.includes('alpine');
   const isSlim = tag.includes('slim');
   const isChanged = since !== undefined && (versionOf(tag)?.[0] ?? since.major) >= since.major;
-  if (!isAlpine && !isSlim && !isChanged) return image;
-  const key = `${repository} ${isAlpine} ${isSlim} ${isChanged}`;
+  const isFpm = tag.includes('fpm');
+  if (!isAlpine && !isSlim && !isChanged && !isFpm) return image;
+  const key = `${repository} ${isAlpine} ${isSlim} ${isChanged} ${isFpm}`;
   let variant = variants.get(key);
   if (variant === undefined) {
-    // Of the Alpine variants, only the web servers' include curl.
-    const hasDownloadTools = !isSlim && (!isAlpine || /nginx|wordpress/.test(repository));
+    const release = { ...image, ...(isChanged && since.changes) };
     variant = {
-      ...image,
-      ...(isChanged && since.changes),
-      ...(isAlpine && { shell: 'busybox', isMusl: true }),
-      tools: hasDownloadTools ? tools : tools.filter((name) => name !== 'curl' && name !== 'wget'),
+      ...release,
+      ...(isAlpine && { shell: 'busybox', isMusl: true, ...image.onAlpine }),
+      ...(isFpm && { cmd: ['php-fpm'] }),
+      tools: toolsOf(release, isAlpine, isSlim),
     };
     variants.set(key, variant);
   }

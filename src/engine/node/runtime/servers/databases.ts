@@ -224,6 +224,17 @@ function openData(launch: Launch, database: Database, user: Credentials): Databa
 
 const failsWith = (error: string) => fails(stderr(...error.split('\n')));
 
+const INIT_SCRIPTS = '/docker-entrypoint-initdb.d';
+
+function skippedScripts(launch: Launch): readonly string[] {
+  const names = launch.hasEntrypoint ? orUndefined(() => fileSystemOf(launch).list(INIT_SCRIPTS)) : [];
+  return (names ?? [])
+    .filter((name) => /\.(?:sh|js|sql(?:\.\w+)?)$/.test(name))
+    .map(
+      (name) => `(Kube Orrery: ${INIT_SCRIPTS}/${name} is not run; initialization scripts are not simulated)`,
+    );
+}
+
 function start(launch: Launch, database: Database): Program {
   const user = prepareDirectories(launch, database.account, [database.dataDirectory(launch)]);
   if (typeof user === 'string') return failsWith(user);
@@ -237,16 +248,44 @@ function start(launch: Launch, database: Database): Program {
     valueOfFlag(launch.argv, '--port') ??
     (engine === 'postgres' ? (valueOfFlag(launch.argv, '-p') ?? launch.env.get('PGPORT')) : undefined);
   const listening = listen(Number(flag) || database.port, { kind: 'database', engine, ...access });
-  return server([{ do: 'sleep', inUs: 900_000 }, ...stderr(readyMessage), listening], ends(0, 400_000));
+  return server(
+    [{ do: 'sleep', inUs: 900_000 }, ...stderr(...skippedScripts(launch), readyMessage), listening],
+    ends(0, 400_000),
+  );
 }
 
 export const mariadb: Server = (launch) => start(launch, MARIADB);
-export const mongo: Server = (launch) => start(launch, MONGO);
+
+/** mongod listens on localhost by default. The image's entrypoint adds `--bind_ip_all`. */
+export const mongo: Server = (launch) => {
+  const program = start(launch, MONGO);
+  const isConfigured = launch.argv.some((word) => /^(?:--bind_ip|--config\b|-f$)/.test(word));
+  if (launch.hasEntrypoint || isConfigured || launch.image === undefined) return program;
+  const steps = program.steps.map((step) =>
+    step.do === 'listen' ? { ...step, on: { ...step.on, isLoopback: true as const } } : step,
+  );
+  return { ...program, steps };
+};
 
 const MYSQL_5_MEMORY_IN_BYTES = 190 * 2 ** 20;
 
+/** Options that old manifests still pass, and the release that removed them. */
+const REMOVED_OPTIONS = [
+  [/^--ignore[-_]db[-_]dir=/, 8, 0],
+  [/^--default[-_]authentication[-_]plugin=/, 8, 4],
+] as const;
+
+function removedOption({ argv, image, version = [] }: Launch): string | undefined {
+  // A tag without a minor version is the newest release of its series.
+  const [major = Infinity, minor = Infinity] = version;
+  const removed = REMOVED_OPTIONS.filter(([, a, b]) => major > a || (major === a && minor >= b));
+  return image && argv.find((word) => removed.some(([pattern]) => pattern.test(word)));
+}
+
 export const mysql: Server = (launch) => {
   if (launch.image?.repository.endsWith('/mariadb')) return mariadb(launch);
+  const option = removedOption(launch);
+  if (option) return failsWith(`[ERROR] [MY-000067] [Server] unknown variable '${option.slice(2)}'.`);
   return {
     ...start(launch, MYSQL),
     ...(launch.version?.[0] === 5 && { memoryInBytes: MYSQL_5_MEMORY_IN_BYTES }),

@@ -37,6 +37,8 @@ function missingScript(launch: Launch): Program | undefined {
 
 export const interpreter: Server = (launch) => {
   const { argv } = launch;
+  if (argv.length < 2 && launch.isStdinOpen)
+    return server(stderr(`(Kube Orrery: ${argv[0]} waits for input, but its prompt is not simulated)`), null);
   if (argv.length < 2) return { steps: [{ do: 'exit', code: 0 }], onTerm: null, shell: null };
   const steps = readOneLiner(argv);
   if (steps !== undefined) return { steps, onTerm: null, shell: null };

@@ -37,6 +37,7 @@ export interface Launch extends StartupEnv {
   readonly image: CatalogueImage | undefined;
   /** The image's entrypoint script runs first. `command` in a manifest replaces it. */
   readonly hasEntrypoint: boolean;
+  readonly isStdinOpen: boolean;
 }
 
 export type Server = (launch: Launch) => Program;
@@ -46,6 +47,7 @@ export type Requirement = { readonly error: string } & (
   | { readonly do: 'mkdir'; readonly path: string; readonly mode?: number }
   | { readonly do: 'mkdir -p'; readonly path: string }
   | { readonly do: 'write'; readonly path: string; readonly text: string }
+  | { readonly do: 'read'; readonly path: string }
   /** Opens a file for appending, as for a log. */
   | { readonly do: 'open'; readonly path: string }
   /** Checks that a file could be created in a directory. */
@@ -107,6 +109,9 @@ function fulfil(requirement: Requirement, files: FileSystem, { firstUnprivileged
       return makeDirectories(files, requirement.path);
     case 'write':
       return files.write(requirement.path, requirement.text);
+    case 'read':
+      files.read(requirement.path);
+      return;
     case 'open':
       return files.append(requirement.path, '');
     case 'use':

@@ -89,3 +89,21 @@ server {
     }
   });
 });
+
+it.each([
+  ['server {\n listen 80\n root /a;\n}', 'invalid parameter "root" in /etc/nginx/conf.d/a.conf:3'],
+  ['server { root /a index a.html; }', 'invalid number of arguments in "root" directive'],
+  ['server { server_name a location / {} }', 'directive "server_name" is not terminated by ";"'],
+  ['server { location / { proxy_pas http://a; } }', 'unknown directive "proxy_pas"'],
+  ['server { lsiten 80; }', 'unknown directive "lsiten"'],
+  ['server { listen 443 ssl; }', 'no "ssl_certificate" is defined'],
+])('rejects %j', (conf, error) => {
+  expect(read(conf)).toEqual({ error: expect.stringContaining(error) });
+});
+
+it.each([
+  'map $a $b { roots 1; listen a b; } server { http2 on; gzip on; listen 80 backlog=5; }',
+  'server { return 301 https://${host}:8443/; add_header A a="b" always; }',
+])('accepts %j', (conf) => {
+  expect(read(conf)).toHaveProperty('servers');
+});

@@ -6,16 +6,9 @@ import { absolute } from '../../../os/files/paths.ts';
 import type { NginxLocation, NginxRules, NginxServer, NginxUpstreams } from '../../../wires/program.ts';
 import { NGINX_TEMP_DIRECTORIES } from '../known-images/nginx-files.ts';
 import { errnoOf } from './launch.ts';
+import { type Directive, firstDirectiveError, flatten } from './nginx-directives.ts';
 
 type ConfigurationFiles = Pick<FileSystem, 'read' | 'list'>;
-
-interface Directive {
-  readonly name: string;
-  readonly words: readonly string[];
-  readonly block: readonly Directive[] | null;
-  /** `in /etc/nginx/nginx.conf:7` */
-  readonly where: string;
-}
 
 /** A server that is named, and has to have an address when nginx starts. */
 export interface NamedHost {
@@ -35,6 +28,8 @@ export interface NginxConfiguration {
   readonly isForeground: boolean;
   readonly pidPath: string;
   readonly tempPaths: readonly string[];
+  /** The files of certificates and their keys. */
+  readonly certificates: readonly string[];
   readonly accessLog: string | undefined;
   readonly errorLog: string | undefined;
 }
@@ -43,7 +38,8 @@ export interface NginxConfiguration {
 class Refusal extends Error {}
 
 export const MAIN_CONFIGURATION = '/etc/nginx/nginx.conf';
-const TOKEN = /\s+|#[^\n]*|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|[{};]|(?:[^\s;{}"'\\]|\\.|\$\{\w+\})+|./gsu;
+const TOKEN =
+  /\s+|#[^\n]*|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|[{};]|(?:\$\{\w+\}|[^\s;{}"'\\]|\\.)(?:\$\{\w+\}|[^\s;{}\\]|\\.)*|./gsu;
 const DEPTH_MAX = 20;
 
 interface Token {
@@ -126,8 +122,8 @@ function blockOf(reader: Reader, isInner: boolean): readonly Directive[] {
 
 function directiveAt(reader: Reader): readonly Directive[] {
   const words: string[] = [];
-  const where = whereIn(reader);
   while (reader.tokens[reader.at]?.isWord) words.push((reader.tokens[reader.at++] as Token).text);
+  const where = whereIn(reader);
   const end = reader.tokens[reader.at];
   const [name = '', ...rest] = words;
   if (end === undefined) throw new Refusal(`unexpected end of file, expecting ";" or "}" ${whereIn(reader)}`);
@@ -285,6 +281,9 @@ function processSettingsOf(
     tempPaths: NGINX_TEMP_DIRECTORIES.map(([name, folder]) =>
       pathOf(http, name, `/var/cache/nginx/${folder}`),
     ),
+    certificates: flatten(http).flatMap(({ name, words: [path = ''] }) =>
+      /^ssl_certificate(?:_key)?$/.test(name) && !/[$:]/.test(path) ? [absolute(path, '/etc/nginx')] : [],
+    ),
     accessLog: logOf([...http, ...inServers], 'access_log', '/var/log/nginx/access.log'),
     errorLog: logOf(main, 'error_log', '/var/log/nginx/error.log'),
   };
@@ -298,6 +297,8 @@ export function readNginx(
   try {
     const main = directivesOf(files, path, textAt(files, path), 0);
     const http = main.filter(({ name }) => name === 'http').flatMap(({ block }) => block ?? []);
+    const error = firstDirectiveError(flatten(main));
+    if (error !== undefined) return { error };
     checkLevels(main, http);
     const common = rulesOf(http, FIRST);
     const upstreams = http.flatMap(({ name, words, block }): [string, readonly string[]][] => {

@@ -88,8 +88,15 @@ function requirementsOf(
   configuration: NginxConfiguration,
   workerUid: number | undefined,
 ): readonly Requirement[] {
-  const { tempPaths, pidPath, accessLog, errorLog } = configuration;
+  const { tempPaths, pidPath, accessLog, errorLog, certificates } = configuration;
   return [
+    ...certificates.map(
+      (path): Requirement => ({
+        do: 'read',
+        path,
+        error: 'cannot load certificate "{path}": BIO_new_file() failed (SSL: system library::{reason})',
+      }),
+    ),
     ...tempPaths.flatMap((path): Requirement[] => [
       { do: 'mkdir', path, mode: 0o700, error: `mkdir() "{path}" ${FAILED}` },
       ...(workerUid === undefined
@@ -188,6 +195,9 @@ export const nginx: Server = (launch) => {
     return server(standIn(`nginx in ${launch.imageName}`));
   const before = launch.hasEntrypoint ? runEntrypoint(files, launch.env) : [];
   const configuration = readNginx(files, path);
+  // An unknown image may well contain the file that is included.
+  if ('error' in configuration && launch.image === undefined && configuration.error.includes('(2: '))
+    return server(standIn(`nginx in ${launch.imageName}`));
   if ('error' in configuration)
     return fails([...before, ...stderr(...startupLines('emerg', configuration.error))]);
   if (!launch.argv.some((word) => /^-[tT]$/.test(word))) return serve(launch, configuration, before);

@@ -18,3 +18,10 @@ it('knows what a program on the command line prints and how it ends', () => {
   expect(of('node', '-e', 'console.log("a"); throw new Error("b")')).toEqual(['a', 'new Error("b")', 1]);
   expect(of('python3', 'app.py')).toBeUndefined();
 });
+
+it('says that it skips other statements, and does not end an endless loop or a server', () => {
+  const notice = expect.stringContaining('this program is not run');
+  expect(of('python3', '-c', 'import flask')).toEqual([notice, 0]);
+  expect(of('python3', '-c', 'import time\nwhile True: time.sleep(5)')).toEqual([notice]);
+  expect(of('node', '-e', 'require("http").createServer(f).listen(80)')).toBeUndefined();
+});

@@ -1,8 +1,8 @@
 /**
- * What `perl -e`, `python -c`, `node -e` and their like do, as far as it can be told without running them: texts printed, sleeps, exits, and the digits of
- * pi that every first Job computes. Anything else takes a moment and ends well.
+ * Reads the programs of `perl -e`, `python -c` and `node -e` without running them. It understands printed texts,
+ * sleeps, exits and the digits of pi, and reports that it skips the rest.
  */
-import type { Step } from '../../../os/program-steps.ts';
+import { stderr, type Step } from '../../../os/program-steps.ts';
 
 /** Flags whose next word is a program: `-c`, `-e`, `-wle`, `-r`. */
 const PROGRAM_FLAG = /^-[a-z]*[cer]$/;
@@ -11,6 +11,13 @@ const PRINT = /^(?:print|printf|puts|say|echo|console\.log)\s*\(?\s*(["'])(.*?)\
 const EXIT = /^(?:sys\.exit|process\.exit|os\._exit|exit|quit)\s*\(?\s*(\d{1,3})?/;
 const SLEEP = /^(?:time\.)?sleep\s*\(?\s*(\d{1,6}(?:\.\d{1,6})?)/;
 const THROW = /^(?:die|raise|throw)\b\s*(.*)$/;
+const HARMLESS = /^(?:import (?:os|sys|time)(?:, ?(?:os|sys|time))*)?$/;
+const SERVES = /serve_forever|\.listen\(|\bapp\.run\(/;
+const LOOPS = /\bwhile[ (]*(?:true|1)\b|\bsetInterval\(/i;
+const LEAVES_LOOP = /\b(?:break|last|exit|clearInterval)\b/;
+const SKIPPED = stderr(
+  '(Kube Orrery: this program is not run; only its prints, sleeps and exits are simulated)',
+);
 const DIGITS_MAX = 5_000;
 const MOMENT_IN_US = 40_000;
 
@@ -57,15 +64,20 @@ function stepsOf(statement: string): readonly Step[] {
   ];
 }
 
-/** Steps of an interpreter that was given its program as a word; undefined when it was not. The last step is its exit. */
+/** Undefined if the command line has no program, or one that is a server. */
 export function readOneLiner(words: readonly string[]): readonly Step[] | undefined {
   const flag = words.findIndex((word, i) => i > 0 && PROGRAM_FLAG.test(word));
   const source = flag < 0 ? undefined : words[flag + 1];
-  if (source === undefined) return undefined;
-  const steps: Step[] = [{ do: 'sleep', inUs: MOMENT_IN_US }];
-  for (const statement of source.split(/[;\n]/)) {
-    steps.push(...stepsOf(statement.trim()));
-    if (steps.at(-1)?.do === 'exit') return steps;
+  if (source === undefined || SERVES.test(source)) return undefined;
+  const steps: Step[] = [];
+  let isComplete = true;
+  for (const statement of source.split(/[;\n]/).map((text) => text.trim())) {
+    const own = stepsOf(statement);
+    if (own.length === 0 && !HARMLESS.test(statement)) isComplete = false;
+    steps.push(...own);
+    if (own.at(-1)?.do === 'exit') break;
   }
-  return [...steps, { do: 'exit', code: 0 }];
+  const isEndless = LOOPS.test(source) && !LEAVES_LOOP.test(source);
+  if (!isEndless && steps.at(-1)?.do !== 'exit') steps.push({ do: 'exit', code: 0 });
+  return [{ do: 'sleep', inUs: MOMENT_IN_US }, ...(isComplete ? [] : SKIPPED), ...steps];
 }

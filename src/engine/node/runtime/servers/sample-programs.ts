@@ -37,6 +37,9 @@ export const portsOnly =
   () =>
     server(ports.map((port) => listen(port)));
 
+export const memcached: Server = ({ argv }) =>
+  server([listen(Number(valueOfFlag(argv, '-p') ?? valueOfFlag(argv, '--port')) || 11_211)]);
+
 /** The test image of Kubernetes; `liveness` is healthy for ten seconds, as the documentation's example wants it. */
 export const agnhost: Server = ({ argv }) => {
   const port = Number(valueOfFlag(argv, '--http-port') ?? valueOfFlag(argv, '--port') ?? 8080);

@@ -15,6 +15,7 @@ const DISK = SortedMap.from<FileTreeEntry>([
   ['/config/nginx.conf', 'events {} http { include mime.types; }'],
   ['/config/redis.conf', 'port 7000\nrequirepass "s3cret"\n'],
   ['/config/site.conf.template', 'server { listen $PORT; return 200 $uri; }'],
+  ['/tls/site.conf', 'server { listen 443 ssl; ssl_certificate /certs/tls.crt; }'],
   ['/config/run.sh', 'echo hi'],
   ['/config/private.conf', file('events {}', 0o400)],
 ]);
@@ -92,6 +93,17 @@ describe('a program fails', () => {
     ['mongo', env({ MONGO_INITDB_ROOT_USERNAME: 'a' }), 'both must be specified'],
     ['redis:7', NO_CAPABILITIES, 'failed switching to "redis"'],
     ['redis:7', { args: ['/etc/redis.conf'] }, "can't open config file '/etc/redis.conf'"],
+    [
+      'redis:7',
+      { ...USER, args: ['--appendonly', 'yes'] },
+      'append-only dir /data/appendonlydir: Permission denied',
+    ],
+    ['redis:7', { args: ['--maxmemroy', '2mb'] }, 'Bad directive'],
+    ['redis:7', { args: ['--requirepass', '--port', '7000'] }, 'wrong number of arguments'],
+    ['redis:7', { args: ['--dir', '/absent'] }, 'No such file or directory'],
+    ['mysql:8', { ...MYSQL, args: ['--default-authentication-plugin=a'] }, 'unknown variable'],
+    ['nginx', mount('/tls', '/etc/nginx/conf.d'), 'cannot load certificate "/certs/tls.crt"'],
+    ['node:22', { args: ['server.js'] }, "Cannot find module '/server.js'"],
     ['python:3.12', { command: ['python', 'app.py'] }, "can't open file '/app.py'"],
     ['node:22', { args: ['node', 'server.js'], workingDir: '/app' }, "Cannot find module '/app/server.js'"],
   ])('%s with %j', (image, fields, message) => {
@@ -131,6 +143,16 @@ test.each<[string, Fields, string]>([
   ],
   ['mysql:8', { ...MYSQL, memoryLimitInBytes: 256 * 2 ** 20 }, 'runs out of memory'],
   ['mysql:5.7', { ...MYSQL, memoryLimitInBytes: 256 * 2 ** 20 }, 'listens on 3306 (database)'],
+  ['mysql:8.0', { ...MYSQL, args: ['--default-authentication-plugin=a'] }, 'listens on 3306 (database)'],
+  ['postgres:17-alpine', { ...POSTGRES, security: { runAsUser: 70 } }, 'listens on 5432 (database)'],
+  ['redis:7', { args: ['--appendonly yes', '--requirepass', '', '--save'] }, 'listens on 6379 (redis)'],
+  ['redis:7', { args: ['--daemonize', 'yes'] }, 'exits with 0'],
+  ['memcached', { args: ['-p', '11212'] }, 'listens on 11212 (other)'],
+  ['traefik', { args: ['--entrypoints.web.address=:8000'] }, 'listens on 0 (fixed)'],
+  ['wordpress:6-fpm', {}, 'listens on 0 (fixed)'],
+  ['python:3.12', { stdin: true }, 'its prompt is not simulated)'],
+  ['nginx', { args: ['-g', 'daemon off;'] }, '-g: not found\nexits with 127'],
+  ['acme/site', { command: ['nginx'], ...mount('/config', '/etc/nginx') }, 'listens on 0 (fixed)'],
   ['mariadb', MYSQL, 'listens on 3306 (database)'],
   ['redis:8', { security: { dropCapabilities: ['ALL'], isRootReadOnly: true } }, 'listens on 6379 (redis)'],
   ['busybox', { command: ['/s/run.sh'], ...mount('/config', '/s') }, 'exec: "/s/run.sh": permission denied'],
@@ -172,4 +194,34 @@ test('an unknown image says in its response that it is a stand-in', () => {
   expect(startProgram('acme/app:1').site).toMatchObject({
     body: 'This is a stand-in: Kube Orrery does not simulate acme/app:1.\n',
   });
+});
+
+test('a database says that it skips its initialization scripts', () => {
+  const fields = { ...POSTGRES, ...mount('/config', '/docker-entrypoint-initdb.d') };
+  expect(startProgram('postgres:17', fields, DISK).outcome).toContain('initdb.d/run.sh is not run');
+  expect(startProgram('postgres:17', POSTGRES, DISK).outcome).not.toContain('Kube Orrery');
+});
+
+test.each([
+  ['mongo:4.4', 'mongo', true],
+  ['mongo:7', 'mongo', false],
+  ['mariadb:10.11', 'mysqladmin', true],
+  ['mariadb:11', 'mysqladmin', false],
+  ['mariadb:11', 'healthcheck.sh', true],
+  ['postgres:17-alpine', 'pg_dump', true],
+  ['python:3.12-slim', 'pip', true],
+  ['python:3.12-slim', 'git', false],
+  ['node:22-alpine', 'npm', true],
+])('%s has %s: %s', (image, name, isThere) => {
+  expect(startProgram(image, { command: [name] }).outcome.includes('not found')).toBe(!isThere);
+});
+
+test('mongod listens on localhost if the entrypoint is replaced', () => {
+  const isLocal = (fields: Fields) =>
+    JSON.stringify(startProgram('mongo', fields).program).includes('"isLoopback":true');
+  expect([{}, { command: ['mongod'] }, { command: ['mongod', '--bind_ip_all'] }].map(isLocal)).toEqual([
+    false,
+    true,
+    false,
+  ]);
 });

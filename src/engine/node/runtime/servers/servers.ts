@@ -16,6 +16,7 @@ import {
   hello,
   hpaExample,
   httpEcho,
+  memcached,
   portsOnly,
   shop,
   stress,
@@ -47,11 +48,15 @@ const SERVERS = new Map<string, (launch: Launch) => Program | undefined>([
   ['echo-server', echoServer],
   ['echoserver', () => server([listen(8080, { kind: 'echo' })])],
   ['shop', shop],
-  ['memcached', portsOnly(11_211)],
+  ['memcached', memcached],
   ['rabbitmq-server', portsOnly(5672, 15_672)],
   [
     'traefik',
-    () => server([listen(80, fixedResponse('404 page not found\n', 404)), listen(8080, fixedResponse('ok'))]),
+    // With flags, its ports and routes are unknown.
+    ({ argv }) =>
+      argv.length > 1
+        ? undefined
+        : server([listen(80, fixedResponse('404 page not found\n', 404)), listen(8080, fixedResponse('ok'))]),
   ],
   ['kubectl', () => fails(stderr(NO_KUBECTL))],
   ['nc', netcat],

@@ -32,8 +32,8 @@ const DEBIAN = setOf(
 
 export interface DatabaseClient {
   readonly port: number;
-  /** The server in whose image it is. */
-  readonly server: string;
+  /** The server whose image has it in every release. */
+  readonly server?: string;
   /** What it prints when the server is up. */
   readonly says: string;
 }
@@ -50,7 +50,7 @@ export const DATABASE_CLIENTS: ReadonlyMap<string, DatabaseClient> = new Map([
   ['mysql', { port: 3306, server: 'mysqld', says: '' }],
   ['mariadb-admin', { port: 3306, server: 'mariadbd', says: 'mysqld is alive' }],
   ['mongosh', { port: 27_017, server: 'mongod', says: '{ ok: 1 }' }],
-  ['mongo', { port: 27_017, server: 'mongod', says: '{ "ok" : 1 }' }],
+  ['mongo', { port: 27_017, says: '{ "ok" : 1 }' }],
   ['rabbitmq-diagnostics', { port: 5672, server: 'rabbitmq-server', says: 'Ping succeeded' }],
 ]);
 
@@ -62,12 +62,13 @@ export const isSystemProgram = (name: string): boolean =>
 export function holdsProgram(name: string, image: CatalogueImage | undefined): boolean {
   if (!image) return true;
   const own = [...image.entrypoint, ...image.cmd].map((word) => word.split('/').pop() ?? '');
+  if (name.startsWith('-')) return false;
   if (own.includes(name) || image.tools?.includes(name)) return true;
   if (image.shell === 'none') return false;
   if (COMMON.has(name) || (image.shell === 'busybox' ? BUSYBOX : DEBIAN).has(name)) return true;
   if (name === 'apk') return image.shell === 'busybox' && image.isMusl === true;
   const client = DATABASE_CLIENTS.get(name);
-  if (client) return own.includes(client.server);
+  if (client) return own.some((word) => word === client.server);
   return INTERPRETERS.has(name) && own.some((word) => name.startsWith(word.replace(/\d+$/, '')));
 }
 
