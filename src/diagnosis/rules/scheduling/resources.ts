@@ -69,7 +69,10 @@ function largestRequest({ spec }: Pod, resource: string): { field: string; value
     field: `resources.requests.${resource}`,
     value: spec.resources?.requests?.[resource] ?? '0',
   };
-  return [...requests, ofPod].reduce((a, b) => (milliValueOf(b.value) > milliValueOf(a.value) ? b : a));
+  const overhead = { field: `overhead.${resource}`, value: spec.overhead?.[resource] ?? '0' };
+  return [...requests, ofPod, overhead].reduce((a, b) =>
+    milliValueOf(b.value) > milliValueOf(a.value) ? b : a,
+  );
 }
 
 /** For a Pod that fits on none of these nodes. */
