@@ -2,9 +2,8 @@ import type { SupportRow } from './support.ts';
 
 const CONTAINER = {
   modelled: `args command env envFrom image imagePullPolicy lifecycle livenessProbe name ports readinessProbe
-    resizePolicy resources restartPolicy restartPolicyRules securityContext startupProbe stdin
-    terminationMessagePath terminationMessagePolicy volumeMounts workingDir`,
-  noEffect: 'stdinOnce tty',
+    resizePolicy resources restartPolicy restartPolicyRules securityContext startupProbe stdin stdinOnce
+    terminationMessagePath terminationMessagePolicy tty volumeMounts workingDir`,
   notModelled: 'volumeDevices',
 } as const;
 
@@ -34,10 +33,10 @@ export const POD_FIELDS: Readonly<Record<string, SupportRow>> = {
   'core/v1.PodReadinessGate': { modelled: 'conditionType' },
   'core/v1.PodSecurityContext': {
     modelled: `appArmorProfile fsGroup fsGroupChangePolicy runAsGroup runAsNonRoot runAsUser seccompProfile
-      supplementalGroups supplementalGroupsPolicy`,
+      supplementalGroups supplementalGroupsPolicy sysctls`,
     noEffect: 'seLinuxChangePolicy seLinuxOptions windowsOptions',
-    notModelled: 'sysctls',
   },
+  'core/v1.Sysctl': { modelled: 'name value' },
 
   'core/v1.Container': CONTAINER,
   'core/v1.EphemeralContainer': {
@@ -82,9 +81,9 @@ export const POD_FIELDS: Readonly<Record<string, SupportRow>> = {
       terminationGracePeriodSeconds timeoutSeconds`,
   },
   'core/v1.Lifecycle': { modelled: 'postStart preStop', noEffect: 'stopSignal' },
-  'core/v1.LifecycleHandler': { modelled: 'exec httpGet sleep tcpSocket' },
+  'core/v1.LifecycleHandler': { modelled: 'exec httpGet sleep', notModelled: 'tcpSocket' },
   'core/v1.ExecAction': { modelled: 'command' },
-  'core/v1.GRPCAction': { modelled: 'port service' },
+  'core/v1.GRPCAction': { modelled: 'port', notModelled: 'service' },
   'core/v1.HTTPGetAction': { modelled: 'host httpHeaders path port scheme' },
   'core/v1.HTTPHeader': { modelled: 'name value' },
   'core/v1.SleepAction': { modelled: 'seconds' },

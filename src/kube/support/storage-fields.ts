@@ -51,7 +51,7 @@ export const STORAGE_FIELDS: Readonly<Record<string, SupportRow>> = {
       storageClassName volumeMode`,
     noEffect: 'mountOptions',
     notModelled: `${EXTERNAL_VOLUMES} volumeAttributesClassName`,
-    exceptValues: BLOCK_MODE,
+    exceptValues: { ...BLOCK_MODE, persistentVolumeReclaimPolicy: ['Recycle'] },
   },
   'core/v1.LocalVolumeSource': { modelled: 'path', noEffect: 'fsType' },
   'core/v1.VolumeNodeAffinity': { modelled: 'required' },
