@@ -35,7 +35,9 @@ function endOf(status: Status): { readonly code: number; readonly error: string 
 }
 
 export function* runRemotely(request: CommandRequest, stdin: string): Step<Outcome> {
-  const answer = yield* ask({ ...request, stdin });
+  const first = yield* ask({ ...request, stdin });
+  // When the WebSocket handshake is refused, kubectl falls back to SPDY, which is a POST.
+  const answer = codeOf(first) === 403 ? yield* ask({ ...request, method: 'POST', stdin }) : first;
   if (codeOf(answer) !== 200)
     return { stdout: '', stderr: '', code: 1, error: refusalOf(answer), hasRun: false };
   const { stdout, stderr, status } = bodyOf<{

@@ -40,8 +40,14 @@ export function refusalOf(user: User, wanted: Attributes): Status {
   });
 }
 
-/** May the user do it? Models the Node and RBAC authorizers. */
+const STREAMS: ReadonlySet<string> = new Set(['exec', 'attach', 'portforward']);
+
+/** Models the Node and RBAC authorizers. A WebSocket to a container begins as a GET, but needs `create` too. */
 export const authorize: Stage = ({ user, info }, world) => {
   const wanted = attributesOf(info);
-  return decisionOn(world, user, wanted).allowed ? NO_STAGE_OUTPUT : refusalOf(user, wanted);
+  if (!decisionOn(world, user, wanted).allowed) return refusalOf(user, wanted);
+  if (wanted.verb !== 'get' || wanted.resource !== 'pods' || !STREAMS.has(wanted.subresource))
+    return NO_STAGE_OUTPUT;
+  const creation = { ...wanted, verb: 'create' };
+  return decisionOn(world, user, creation).allowed ? NO_STAGE_OUTPUT : refusalOf(user, creation);
 };
