@@ -55,6 +55,16 @@ testBreakages([
   ),
   probing('a Service as the host', { tcpSocket: { port: 80, host: 'db' } }, ['tcpSocket.host', 'DNS'], HEALS),
   probing('gRPC to an HTTP server', { grpc: { port: 80 } }, ['grpc.port', 'gRPC health checks']),
+  {
+    name: 'HTTP to Redis',
+    before: ({ container }) =>
+      Object.assign(container, {
+        image: 'redis:7',
+        readinessProbe: { periodSeconds: 2, httpGet: { port: 6379 } },
+      }),
+    names: () => ['httpGet.port', 'without an HTTP response'],
+    waitInSeconds: 40,
+  },
   probing('gRPC to a closed port', { grpc: { port: 9090 } }, ['grpc.port', 'listens on `80`']),
   probing('a probe command that is not in the image', { exec: { command: ['healthcheck'] } }, [
     'no such executable',

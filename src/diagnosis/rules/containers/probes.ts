@@ -116,6 +116,11 @@ function explainOpenPort(
       ...templateFix(pod, text('fix.set', { field, value: 'HTTP' }), patch),
     };
   }
+  const { httpGet } = spec[name] ?? {};
+  if (httpGet && message.endsWith(': EOF'))
+    return {
+      rootCause: blame(container, 'cause.probe-not-http', `${name}.httpGet.port`, httpGet.port ?? ''),
+    };
   const port = Number(/:(\d+)(?:: connect|" within)/.exec(message)?.[1]);
   if (isBoundToLoopback(pod.object, port, viewStatesDuring(container, run)))
     return { rootCause: blame(container, 'cause.probe-loopback', name, port) };

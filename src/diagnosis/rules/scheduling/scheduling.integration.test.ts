@@ -127,4 +127,19 @@ testBreakages([
     },
     names: ({ word }) => [word, 'spec.accessModes', 'ReadWriteOncePod'],
   },
+  {
+    name: 'an overhead larger than any node',
+    before: ({ manifests, podSpec }) => {
+      const overhead = { podFixed: { cpu: '64' } };
+      manifests.unshift({
+        apiVersion: 'node.k8s.io/v1',
+        kind: 'RuntimeClass',
+        metadata: { name: 'heavy' },
+        handler: 'runc',
+        overhead,
+      });
+      podSpec['runtimeClassName'] = 'heavy';
+    },
+    names: () => ['overhead.cpu', '64'],
+  },
 ]);
