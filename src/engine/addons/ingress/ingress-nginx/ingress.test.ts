@@ -43,6 +43,13 @@ describe('requests', () => {
     expect(seen[0]).not.toContain('Connection');
   });
 
+  it('are told that an ExternalName backend is not simulated', () => {
+    const alias = { ...serviceOf('web'), spec: { type: 'ExternalName', externalName: 'shop.example' } };
+    const { got, logs } = play({ objects: [NGINX_CLASS, alias, SHOP], asks: [{ atSeconds: 5 }] });
+    expect(got[0]?.response?.body).toMatch(/503.*ExternalName are not simulated/s);
+    expect(logs().join('\n')).toContain('is of type ExternalName');
+  });
+
   it('get 404 without a rule, 502 where nobody listens, 503 without endpoints, 504 from who is silent', () => {
     const rules = { '/empty': 'empty', '/down': 'down', '/silent': 'silent', '/gone': 'gone' };
     const annotations = { 'proxy-read-timeout': '3', 'proxy-connect-timeout': '2' };

@@ -15,9 +15,9 @@ const TITLES: Readonly<Record<number, string>> = {
   504: 'Gateway Time-out',
 };
 
-export function pageOf(code: number, redirect: string, context: Context): WebResponse {
+export function pageOf(code: number, redirect: string, context: Context, note = ''): WebResponse {
   const title = `${code} ${TITLES[code] ?? ''}`;
-  const body = `<html>\r\n<head><title>${title}</title></head>\r\n<body>\r\n<center><h1>${title}</h1></center>\r\n<hr><center>nginx</center>\r\n</body>\r\n</html>\r\n`;
+  const body = `<html>\r\n<head><title>${title}</title></head>\r\n<body>\r\n<center><h1>${title}</h1></center>\r\n<hr><center>nginx</center>\r\n</body>\r\n</html>\r\n${note}`;
   return {
     code,
     headers: [

@@ -65,7 +65,9 @@ export function answer(turn: Dispatch, asker: ClientRequest, told: ResponseRecor
   print(config, line, context, 'stdout');
 }
 
-/** What the controller has to say by itself. */
+const EXTERNAL_NAME_NOTICE = '(Kube Orrery: backends of type ExternalName are not simulated)\n';
+
+/** Answers a request without passing it to a backend. */
 export function respondLocally(
   turn: Dispatch,
   asker: ClientRequest,
@@ -73,7 +75,8 @@ export function respondLocally(
   redirect = '',
   backend = '-',
 ): void {
-  const response = pageOf(code, redirect, turn.context);
+  const isGap = code === 503 && turn.table.backends.get(backend)?.isExternalName === true;
+  const response = pageOf(code, redirect, turn.context, isGap ? EXTERNAL_NAME_NOTICE : '');
   // 404 comes from a server of the controller's own, which stands for a default backend.
   const attempts =
     code === 404 ? [{ endpoint: DEFAULT_SERVER, code, sizeInBytes: response.body.length, tookInUs: 0 }] : [];

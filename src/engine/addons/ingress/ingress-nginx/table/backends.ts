@@ -70,7 +70,15 @@ export function backendsOf(
     const key = `${namespace}/${service.name ?? ''}`;
     const { settings, canary } = annotated;
     const endpoints = endpointsBehind(cluster, key, portText(service), !settings.serviceUpstream, complaints);
-    backends.set(name, { name, service: key, endpoints, canary, alternatives: [] });
+    const isExternalName = cluster.services.get(key)?.spec.type === 'ExternalName';
+    backends.set(name, {
+      name,
+      service: key,
+      endpoints,
+      canary,
+      alternatives: [],
+      ...(isExternalName && { isExternalName }),
+    });
   };
   for (const claim of claims) {
     const { defaultBackend, rules } = claim.ingress.spec ?? {};

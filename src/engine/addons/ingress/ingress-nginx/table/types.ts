@@ -9,6 +9,8 @@ export interface Backend {
   /** namespace/name of its Service. */
   readonly service: string;
   readonly endpoints: readonly Endpoint[];
+  /** Such a backend is not simulated, and has no endpoints. */
+  readonly isExternalName?: boolean;
   /** Takes a share of the requests for others and has no locations of its own. */
   readonly canary: CanaryPolicy | null;
   /** Names of the canaries that share its requests; upstream looks at the first only. */
