@@ -36,7 +36,11 @@ function* typeAttached(line: string, inner: InnerShell, shell: Shell): Script {
     const { stdout } = yield* runRemotely(ask, 'pwd');
     const query = [['command', 'sh'] as const, ...(ask.query ?? [])];
     const sh = { ...ask, path: ask.path.replace(/attach$/, 'exec'), query };
-    const edited = yield* editInContainer(line, { sh, pod, setup: `cd ${singleQuoted(stdout.trim())}` }, shell);
+    const edited = yield* editInContainer(
+      line,
+      { sh, pod, setup: `cd ${singleQuoted(stdout.trim())}` },
+      shell,
+    );
     if (edited !== undefined) return edited;
   }
   const { stdout, stderr, error, hasRun } = yield* runRemotely(ask, line);
