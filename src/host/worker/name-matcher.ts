@@ -18,8 +18,18 @@ interface Candidate {
 
 /** Two random suffixes are this similar about once in 2,000 pairs, so a closer name is a typing error. */
 const TYPO_DISTANCE_MAX = 2;
+const SUFFIX_LENGTH = 5;
 /** `xxxxx` is a valid suffix, but people type it as a placeholder. */
 const PLACEHOLDER = /-(.)\1+$/;
+
+/** A release that draws one random number more or less moves the suffix by one character, which is two edits. */
+function isShifted(a: string, b: string): boolean {
+  const [first, second] = [a.slice(-SUFFIX_LENGTH), b.slice(-SUFFIX_LENGTH)];
+  return first.startsWith(second.slice(1)) || second.startsWith(first.slice(1));
+}
+
+const isTypoOf = (name: string, other: string): boolean =>
+  editDistance(name, other) <= TYPO_DISTANCE_MAX && !isShifted(name, other);
 
 const nodeOf = (object: KubeObject): string =>
   (object as { readonly spec?: { readonly nodeName?: string } }).spec?.nodeName ?? '';
@@ -124,7 +134,7 @@ export class NameMatcher {
 
   #isMistake(name: string, family: readonly Candidate[]): boolean {
     const similar = [...family.map((member) => member.name), ...this.#matches.keys()];
-    return PLACEHOLDER.test(name) || similar.some((other) => editDistance(name, other) <= TYPO_DISTANCE_MAX);
+    return PLACEHOLDER.test(name) || similar.some((other) => isTypoOf(name, other));
   }
 
   /** An action that named a Pod correctly shows that both runs generated the same names up to its creation. */

@@ -36,6 +36,10 @@ test('a name keeps its match, and different names get different objects', () => 
   ).toEqual([`logs ${NEW}-lpmkt`, `delete pod/${NEW}-8cb5l pod/${NEW}-lpmkt`, `scale rs ${NEW}`]);
 });
 
+test('a suffix that is shifted by one random number is not taken for a typing error', () => {
+  expect(linesOf([`delete pod ${NEW}-pmktz`])).toEqual([`delete pod ${NEW}-lpmkt`]);
+});
+
 test('a name without an object left to match is reported, and stays', () => {
   const [action] = journalOf([kubectl(`delete pod ${OLD}-7fll5 ${OLD}-9nwwf ${OLD}-mk2cs`)]);
   expect(action).toMatchObject({ missing: [`${OLD}-mk2cs`], line: expect.stringMatching(/-mk2cs$/) });
