@@ -77,15 +77,6 @@ test('messages travel between the components that really talk', () => {
   );
 });
 
-test("CoreDNS's queries to its upstream server are not drawn as traffic from users", () => {
-  const { index } = layoutAt(END_IN_US);
-  const log = logOf();
-  const early = Array.from({ length: 12 }, (_, second) => log.inSecond(second)).flat();
-  const upstream = early.filter(({ via }) => via !== '');
-  expect(upstream.length).toBeGreaterThan(0);
-  expect(upstream.flatMap((message) => legsOf(message, index))).toEqual([]);
-});
-
 test('Live replays a request in causal order, and slow motion shows it where it is', () => {
   const { index } = layoutAt(END_IN_US);
   const log = logOf();
@@ -133,6 +124,20 @@ test('the tour ends with every card, and after it the clicker changes layers', a
   expect([stepTour(session, 1), stepTour(session, 1)]).toEqual([true, false]);
   stepArchitecture(session, 1);
   expect(session.state).toMatchObject({ tour: null, layer: 'traffic' });
+});
+
+test("CoreDNS's queries to its upstream server are not drawn as traffic from users", async () => {
+  session.playhead.seek(END_IN_US);
+  const line = 'kubectl run lookup --image=busybox:1.36 --restart=Never -- nslookup example.com';
+  await session.act({ kind: 'kubectl', session: 't1', line });
+  await session.waitForFrontier(END_IN_US + 10_000_000);
+  const { index } = layoutAt(END_IN_US);
+  const log = logOf();
+  const upstream = Array.from({ length: 10 }, (_, i) => log.inSecond(END_IN_US / 1e6 + i))
+    .flat()
+    .filter(({ via, from, to }) => via !== '' && `${from} ${to}`.includes('coredns'));
+  expect(upstream.length).toBeGreaterThan(0);
+  expect(upstream.flatMap((message) => legsOf(message, index))).toEqual([]);
 });
 
 test('a node without power marks all of its cards, and no others', async () => {
