@@ -39,3 +39,7 @@ export const valueOfFlag = (argv: readonly string[], name: string): string | und
   const at = argv.findIndex((word) => word === name || word.startsWith(`${name}=`));
   return at < 0 ? undefined : argv[at]?.includes('=') ? argv[at]?.split('=', 2)[1] : argv[at + 1];
 };
+
+/** For a program whose output does not reach `kubectl logs`. An empty log would look like a quiet one. */
+export const logNotSimulated = (): readonly Step[] =>
+  stderr('(Kube Orrery: the log of this program is not simulated)');

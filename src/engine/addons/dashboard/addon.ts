@@ -1,7 +1,7 @@
 /** The Headlamp dashboard, and the web browser in which it is open. */
 import { clickText } from '../../../protocol/addons/dashboard.ts';
 import { idleLoad, MB } from '../../os/catalogue.ts';
-import { fixedResponse, listen } from '../../os/program-steps.ts';
+import { fixedResponse, listen, logNotSimulated } from '../../os/program-steps.ts';
 import type { AddOn } from '../descriptor.ts';
 import { createBrowser } from './headlamp/page/browser.ts';
 import { createDashboardInContainer } from './headlamp/server/in-container.ts';
@@ -46,7 +46,7 @@ export const dashboard: AddOn = {
     {
       binary: 'headlamp-server',
       idle: idleLoad(1, 45),
-      start: () => ({ steps: [listen(4466, fixedResponse('OK'))] }),
+      start: () => ({ steps: [...logNotSimulated(), listen(4466, fixedResponse('OK'))] }),
       part: {
         kind: 'dashboard',
         create: (component, { apiserver }) => createDashboardInContainer(component, apiserver),

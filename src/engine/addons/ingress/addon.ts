@@ -1,6 +1,6 @@
 /** Ingress and the Gateway API with ingress-nginx. */
 import { idleLoad } from '../../os/catalogue.ts';
-import { fixedResponse, listen } from '../../os/program-steps.ts';
+import { fixedResponse, listen, logNotSimulated } from '../../os/program-steps.ts';
 import type { AddOn } from '../descriptor.ts';
 import { INGRESS_IMAGE } from './image.ts';
 import { createIngressInContainer } from './ingress-nginx/in-container.ts';
@@ -18,7 +18,9 @@ export const ingress: AddOn = {
     {
       binary: 'nginx-ingress-controller',
       idle: idleLoad(2, 88),
-      start: () => ({ steps: [listen(80), listen(443), listen(10_254, fixedResponse('ok'))] }),
+      start: () => ({
+        steps: [...logNotSimulated(), listen(80), listen(443), listen(10_254, fixedResponse('ok'))],
+      }),
       part: {
         kind: 'ingress',
         create: (component, { apiserver }) => ({

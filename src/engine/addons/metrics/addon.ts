@@ -1,6 +1,6 @@
 /** The resource metrics API with metrics-server. */
 import { idleLoad, MB } from '../../os/catalogue.ts';
-import { fixedResponse, listen, valueOfFlag } from '../../os/program-steps.ts';
+import { fixedResponse, listen, valueOfFlag, logNotSimulated } from '../../os/program-steps.ts';
 import type { AddOn } from '../descriptor.ts';
 import { metricsAddOnObjects } from './manifests.ts';
 import { createMetricsServerInContainer } from './metrics-server/in-container.ts';
@@ -29,7 +29,10 @@ export const metrics: AddOn = {
       binary: 'metrics-server',
       idle: idleLoad(4, 21),
       start: (argv) => ({
-        steps: [listen(Number(valueOfFlag(argv, '--secure-port')) || 443, fixedResponse('ok'), 'tls')],
+        steps: [
+          ...logNotSimulated(),
+          listen(Number(valueOfFlag(argv, '--secure-port')) || 443, fixedResponse('ok'), 'tls'),
+        ],
       }),
       part: {
         kind: 'metrics-server',
