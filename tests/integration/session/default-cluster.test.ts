@@ -47,13 +47,23 @@ test('the first Pod has the same story as without add-ons, and all nodes still t
 
 test("when a node fails, the story follows the user's Pod and not CoreDNS", () => {
   const { trace, run, act, runTo } = open();
-  for (const line of [FIRST_POD, SHOP]) run(line);
+  run(SHOP);
   const before = storyOf(trace, 1).length;
-  act({ kind: 'fault', fault: { kind: 'power-off', machine: 'node-1' } });
+  const nodesOf = (prefix: string) =>
+    trace.objectsAt(trace.frontierUs, prefix).map(({ object }) => (object as Pod).spec.nodeName);
+  const dnsNodes = nodesOf('pods/kube-system/coredns-');
+  const machine = nodesOf('pods/default/shop-').find((node) => dnsNodes.includes(node)) ?? '';
+  act({ kind: 'fault', fault: { kind: 'power-off', machine } });
   runTo(trace.frontierUs + 370_000_000);
   const steps = storyOf(trace, 1).slice(before);
   expect(JSON.stringify(steps)).not.toMatch(ADD_ONS);
   expect(steps.filter(({ chapter }) => chapter === 'choose').at(0)?.subject).toMatch(/^pods\/default\/shop-/);
+});
+
+test('an add-on without a simulated log says so', () => {
+  const { run, output } = open();
+  run('kubectl logs -n kube-system deployment/metrics-server');
+  expect(output()).toContain('the log of this program is not simulated');
 });
 
 test('a drain ends, and a command about an add-on is narrated', () => {
