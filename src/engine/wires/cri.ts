@@ -14,6 +14,8 @@ export const RELIST_TIMERS = {
   log: 'log-size',
   /** The model throttles a container's shell loop; data: `POD-UID/CONTAINER-NAME`. */
   throttled: 'loop-throttled',
+  /** The model skipped a command and let it succeed; data: `POD-UID/CONTAINER-NAME`. */
+  skipped: 'command-skipped',
 } as const;
 
 /** How the kubelet keeps log files small: its defaults for `containerLogMaxSize` and `containerLogMaxFiles`. */

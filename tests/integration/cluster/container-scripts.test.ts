@@ -133,3 +133,11 @@ test('a terminal keeps a reader running, and a privileged container may set a sy
     containerStatuses: [{ state: { running: {} } }, { state: { terminated: { exitCode: 0 } } }],
   });
 });
+
+test('a Job whose program is unknown completes with a warning', () => {
+  const t = terminal();
+  t.type(`kubectl create job report --image=${APP} -- make-report --all`, 20);
+  expect(t.events('Pod')).toContain(
+    'NotSimulated A command in container report is not simulated, and is assumed to succeed; see its log',
+  );
+});

@@ -64,3 +64,12 @@ export function reportThrottling(state: KubeletState, data: string, env: Env): K
   const message = `The loop in container ${container} is slowed down to stay within ${limit}`;
   return podEvent(state, worker, 'Warning', 'SimulationLimit', message, env, container);
 }
+
+/** Without this Event, a Pod that completes would look like proof that its command works. */
+export function reportSkippedCommand(state: KubeletState, data: string, env: Env): KubeletState {
+  const [uid = '', container = ''] = data.split('/');
+  const worker = state.pods.get(uid);
+  if (worker === undefined) return state;
+  const message = `A command in container ${container} is not simulated, and is assumed to succeed; see its log`;
+  return podEvent(state, worker, 'Warning', 'NotSimulated', message, env, container);
+}

@@ -28,7 +28,7 @@ import { draftOf, stateWith } from './draft.ts';
 import { clearMemoryPressure, noteMemory, onDeadline, watchMemory } from './eviction.ts';
 import { interruptExec, serveExec } from './exec-server.ts';
 import { kubeletViewState } from './view-state.ts';
-import { reportThrottling } from './events.ts';
+import { reportSkippedCommand, reportThrottling } from './events.ts';
 import { noteLongLog, rotateLog } from './log-rotation.ts';
 import { cancelLog, serveLog } from './logs-server.ts';
 import { kubeletMetrics } from './metrics.ts';
@@ -255,6 +255,7 @@ const TIMERS = new Map<string, TimerHandler>([
   ['storage-limits', (state, uid, env) => enforceStorageLimits(state, uid, env, syncPod)],
   [RELIST_TIMERS.log, noteLongLog],
   [RELIST_TIMERS.throttled, reportThrottling],
+  [RELIST_TIMERS.skipped, reportSkippedCommand],
   ['rotate-log', rotateLog],
   ['mount', onMountPoll],
   ['remount', remount],

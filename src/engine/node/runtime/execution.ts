@@ -29,7 +29,7 @@ import {
   withCallResult,
   withSignal,
 } from '../../shell/shell.ts';
-import { finishedTask, isStandIn } from './program.ts';
+import { isSkippedNotice, finishedTask, isStandIn } from './program.ts';
 import { startApplication, stopApplications } from './shell/applications.ts';
 import { containerHostOf } from './shell/host.ts';
 import { type Caller, CATALOGUE, type ContainerRecord, type RuntimeState } from './types.ts';
@@ -79,6 +79,11 @@ export function writeLog(
   if (lines.length === 0) return record;
   const source = `pods/${containerSubjectOf(state, record)}`;
   const fresh: CriLogLine[] = lines.map(({ stream, text }) => ({ atUs: context.nowUs, stream, text }));
+  if (lines.some(isSkippedNotice)) {
+    const { id, podUid, name } = record.info;
+    for (const kubelet of state.pollers)
+      context.stir(kubelet, `${RELIST_TIMERS.skipped}/${id}`, `${podUid}/${name}`);
+  }
   // One trace event for lines of one stream that are written together.
   for (let i = 0; i < fresh.length; ) {
     const { stream } = fresh[i] as CriLogLine;

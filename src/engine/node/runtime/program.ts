@@ -68,12 +68,12 @@ export const standIn = (what: string): readonly Step[] => [
 export const isStandIn = ({ steps }: Program): boolean =>
   steps.some((step) => step.do === 'listen' && step.on.port === 0);
 
+const SKIPPED = 'is not simulated; it is taken to succeed';
+
+export const skippedNotice = (what: string): string => `${what} ${SKIPPED}`;
+
+export const isSkippedNotice = ({ text }: { readonly text: string }): boolean => text.endsWith(`${SKIPPED})`);
+
 /** Takes the place of an unknown program in a Job, an init container or a test. */
 export const finishedTask = (what: string): Program =>
-  fails(
-    [
-      ...stderr(`(Kube Orrery: ${what} is not simulated; it is taken to succeed)`),
-      { do: 'sleep', inUs: 1_000_000 },
-    ],
-    0,
-  );
+  fails([...stderr(`(Kube Orrery: ${skippedNotice(what)})`), { do: 'sleep', inUs: 1_000_000 }], 0);

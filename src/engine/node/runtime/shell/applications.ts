@@ -8,7 +8,7 @@ import type { Context } from '../../../sim/part.ts';
 import { addressInUseSteps } from '../bind-errors.ts';
 import { draftOfRecord } from '../draft.ts';
 import { isPortInUse } from '../listeners.ts';
-import { isStandIn, type Program } from '../program.ts';
+import { isStandIn, skippedNotice, type Program } from '../program.ts';
 import { exposeProgram } from '../program-parts.ts';
 import type { ContainerRecord, RuntimeState } from '../types.ts';
 import type { Step } from '../../../os/program-steps.ts';
@@ -45,7 +45,7 @@ export function startApplication(
   const isServer = call.isBackground || (call.isLastCommand && record.spec.isTask !== true);
   if (program.shell !== null || (!isServer && (isStandIn(program) || neverEnds(program)))) {
     next.shell = withCallResult(record.shell, call.id, succeed);
-    return { record: next, notice: `${call.argv[0]} is not simulated; it is taken to succeed` };
+    return { record: next, notice: skippedNotice(call.argv[0] ?? '') };
   }
   const steps = stepsOf(state, record, program);
   const lines = steps.flatMap((step): Output[] =>

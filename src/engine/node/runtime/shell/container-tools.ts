@@ -7,6 +7,7 @@ import type { ProgramContext } from '../../../shell/host.ts';
 import type { Listener } from '../../../wires/program.ts';
 import { installProgram } from '../files.ts';
 import { DATABASE_CLIENTS } from './image-programs.ts';
+import { skippedNotice } from '../program.ts';
 
 /** What a program can find out about its container, and do to it. */
 export interface ContainerView {
@@ -26,7 +27,7 @@ export type ContainerTool = (context: ProgramContext, container: ContainerView) 
 const operandsOf = ({ args }: ProgramContext) => args.filter((arg) => !arg.startsWith('-'));
 
 export function assumeSuccess(context: ProgramContext, what = context.name): number {
-  context.notice(`${what} is not simulated; it is taken to succeed`);
+  context.notice(skippedNotice(what));
   return 0;
 }
 
