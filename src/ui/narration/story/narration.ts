@@ -156,7 +156,10 @@ function narrateUnconfirmedWrite(telling: NarrationContext, run: StoryRun, atUs:
   run.said.add('committed');
   const { subject } = write;
   const params = { object: objectName(subject) };
-  narrate(telling, run, { ...write, params, lights: [subject], event: 0, atUs, untilUs: atUs });
+  // A new object is drawn only once the writing server has etcd's response. Until then, etcd stands in for it.
+  const isDrawn = telling.trace.objectAt(subject, atUs)?.object !== undefined;
+  const lights = isDrawn ? [subject] : [subject, 'etcd-1'];
+  narrate(telling, run, { ...write, params, lights, event: 0, atUs, untilUs: atUs });
 }
 
 /** What a rule says otherwise than its event would. */
