@@ -3,6 +3,7 @@
  * captions. `npm run lessons -- validate PATH…` checks lessons against the format.
  */
 import { basename } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { parseCommandLine } from '../../src/host/node/command-line.ts';
 import type { Lesson } from '../../src/lessons/format/lesson.ts';
 import { answerProblems } from '../../src/ui/learn/player/testing/answer-problems.ts';
@@ -53,6 +54,8 @@ async function trial(lesson: Lesson, isTold: boolean) {
 
 async function playOne(lesson: Lesson, isTold: boolean): Promise<boolean> {
   const { complaints, seconds, sentences } = await trial(lesson, isTold);
+  // A lesson plays in microtasks alone. Pending timers and WeakRefs keep its sessions until the event loop runs.
+  await setTimeout();
   const name = lesson.id.padEnd(24);
   console.log(`${complaints.length === 0 ? '✓' : '✗'} ${name} ${sentences} sentences, ${seconds} s`);
   for (const text of complaints) console.log(`    ${text}`);
