@@ -33,6 +33,7 @@ import { endpointOf } from './etcd-client.ts';
 import { NO_LEASE } from './event-lease.ts';
 import { apiserverViewState } from './view-state.ts';
 import { onClientFrame, onKubeletMessage, onKubeletGone } from './kubelet-proxy.ts';
+import { abandonWrite, onAbandonedResponse } from './abandoned-writes.ts';
 import { onEtcdResponse } from './etcd-responses.ts';
 import { removeInFlight } from './in-flight.ts';
 import { advance, executePlan, releaseSeat, receive } from './requests.ts';
@@ -85,6 +86,7 @@ function start(config: ApiserverConfig, context: Context): State {
     // Answers to an earlier process may still be under way: numbers must not meet.
     nextId: context.random.between(1, 1_000_000) * 1000,
     flights: [],
+    abandoned: [],
     caches: SmallMap.empty(),
     feeds: new Map(),
     seats: SmallMap.from(DEFAULT_LEVELS.map((level) => [level, 0] as const)),
@@ -174,6 +176,7 @@ function onEtcd(env: Env, answer: EtcdResponse, from: string): void {
   if (answer.id === draft.compaction.asked) return onCompactionResponse(env, answer);
   const flight = draft.flights.find((f) => f.id === answer.id && f.waitsFor === 'etcd');
   if (flight !== undefined) onEtcdResponse(env, flight, answer, from);
+  else onAbandonedResponse(env, answer);
 }
 
 /** Requests that waited for a cache to fill. */
@@ -212,6 +215,7 @@ function onPeerReset(env: Env, peer: string): void {
   for (const flight of env.draft.flights) {
     if (flight.kubelet === peer) onGone(env, flight);
     else if (flight.call.client === peer) {
+      abandonWrite(env, flight);
       removeInFlight(env, flight);
       releaseSeat(env, flight.call);
     }

@@ -250,6 +250,23 @@ function existsAlready(env: Env, resource: Resource, { metadata }: KubeObject): 
     : status;
 }
 
+/** Records a write that etcd has committed, and returns the stored object. */
+export function traceWrite(
+  env: Env,
+  { call, etcd }: InFlightRequest,
+  plan: WritePlan,
+  revision: number,
+): KubeObject {
+  const resource = call.info.resource as Resource;
+  const written = etcd?.kind === 'txn' ? etcd.success[0] : undefined;
+  const stored = decodeValue(written?.op === 'put' ? written.value : plan.object, revision);
+  // Both groups' Events are the same objects.
+  const kept = resource.etcdPrefix === EVENTS.etcdPrefix ? EVENTS : resource;
+  const { namespace, name = call.info.name } = plan.object.metadata;
+  env.context.object(plan.verb, subjectOf(kept, namespace, name), revision, managerOf(call), stored);
+  return stored;
+}
+
 function onWritten(
   env: Env,
   flight: InFlightRequest,
@@ -260,19 +277,13 @@ function onWritten(
   const charge = call.charges[0];
   if (charge !== undefined) return onCharged(env, call, charge, answer);
   const resource = call.info.resource as Resource;
-  const name = plan.object.metadata.name ?? call.info.name;
   if (!answer.succeeded) {
     const found = answer.responses[0];
     const kv = found?.op === 'range' ? found.kvs[0] : undefined;
     if (plan.revision === 0) return refuseLate(env, call, existsAlready(env, resource, plan.object));
     if (call.tries < TRIES_MAX) return reconsider(env, call, kv, 'overtaken');
   }
-  const written = flight.etcd?.kind === 'txn' ? flight.etcd.success[0] : undefined;
-  const stored = decodeValue(written?.op === 'put' ? written.value : plan.object, answer.revision);
-  // Both groups' Events are the same objects.
-  const kept = resource.etcdPrefix === EVENTS.etcdPrefix ? EVENTS : resource;
-  const key = subjectOf(kept, plan.object.metadata.namespace, name);
-  env.context.object(plan.verb, key, answer.revision, managerOf(call), stored);
+  const stored = traceWrite(env, flight, plan, answer.revision);
   if (plan.verb === 'DELETED') onDeleted(env, stored);
   const body = plan.reply === undefined ? stored : replyOf(plan.reply, answer.revision);
   const rest = leftoversOf(call, plan.verb, stored);

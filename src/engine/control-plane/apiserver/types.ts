@@ -357,6 +357,8 @@ export interface State {
   readonly lastHeardUs: number;
   readonly nextId: number;
   readonly flights: readonly InFlightRequest[];
+  /** Writes that etcd has received, and whose client has gone. */
+  readonly abandoned: readonly InFlightRequest[];
   readonly caches: SmallMap<string, Cache>;
   /** Which cache (by prefix) a range or watch of etcd feeds, by its id. */
   readonly feeds: ReadonlyMap<number, string>;
@@ -412,6 +414,7 @@ export function draftOf(from: State): Draft {
     lastHeardUs: from.lastHeardUs,
     nextId: from.nextId,
     flights: from.flights,
+    abandoned: from.abandoned,
     caches: from.caches,
     feeds: from.feeds,
     seats: from.seats,
