@@ -45,7 +45,7 @@ export function startApplication(
   const isServer = call.isBackground || (call.isLastCommand && record.spec.isTask !== true);
   if (program.shell !== null || (!isServer && (isStandIn(program) || neverEnds(program)))) {
     next.shell = withCallResult(record.shell, call.id, succeed);
-    return { record: next, notice: skippedNotice(call.argv[0] ?? '') };
+    return { record: next, notice: skippedNotice(String(call.argv[0])) };
   }
   const steps = stepsOf(state, record, program);
   const lines = steps.flatMap((step): Output[] =>
