@@ -208,21 +208,39 @@ function overtakerOf(
   { steps }: Lesson,
   index: number,
   names: LessonVariables,
-): (event: TraceEvent) => boolean {
+): Overtaker {
   const next = steps.slice(index + 1).find(({ acts }) => acts.length > 0);
   const acts = next?.acts.map((act) => interpolateAction(act, names)) ?? [];
   const isInserted = steps[index]?.isNumbered === false;
-  return (event) =>
-    event.kind === 'note' &&
-    (isInserted || isMutatingAction(event)) &&
-    acts.some((act) => isEventOfAction(trace, event, act));
+  const isNextAction = (event: TraceEvent) =>
+    event.kind === 'note' && acts.some((act) => isEventOfAction(trace, event, act));
+  return {
+    isNextAction,
+    overtakes: (event) => (isInserted || isMutatingAction(event)) && isNextAction(event),
+  };
+}
+
+interface Overtaker {
+  readonly isNextAction: (event: TraceEvent) => boolean;
+  readonly overtakes: (event: TraceEvent) => boolean;
+}
+
+/** Another release may meet a condition slightly after the instant at which the saved run acted on it. */
+const DRIFT_IN_US = 50_000;
+
+function rewindToEarlyAction(trace: LessonTrace, search: Search, { isNextAction }: Overtaker): void {
+  for (let at = search.at - 1; at >= (search.began?.at ?? 0); at -= 1) {
+    const event = trace.events[at] as TraceEvent;
+    if (event.atUs < search.sinceUs - DRIFT_IN_US) return;
+    if (isNextAction(event)) search.at = at;
+  }
 }
 
 function findStep(
   trace: LessonTrace,
   search: Search,
   conditions: readonly Condition[],
-  isOvertaker: (event: TraceEvent) => boolean,
+  overtaker: Overtaker,
 ): ConditionMatch | null {
   const [first] = conditions;
   if (first === undefined) return NOTHING;
@@ -231,8 +249,9 @@ function findStep(
   if (!search.hasLooked) search.began = { at: search.at, sinceUs: search.sinceUs, cause: search.cause };
   search.hasLooked = true;
   const met = findEvent(trace, search, trace.frontierUs - 1, (event) =>
-    isOvertaker(event) ? ACTED : meetsLast(trace, event, conditions),
+    overtaker.overtakes(event) ? ACTED : meetsLast(trace, event, conditions),
   );
+  if (met !== ACTED && met !== null) rewindToEarlyAction(trace, search, overtaker);
   if (met !== ACTED) return met;
   Object.assign(search, search.began);
   return NOTHING;

@@ -25,14 +25,26 @@ const RUNS = readFileSync(new URL('released-lesson-runs.jsonl', import.meta.url)
   .split('\n')
   .map((line) => JSON.parse(line) as ReleasedRun);
 
-/** Between them: generated Pod names, renamed objects, faults, a task, and inserted steps that wait or act. */
-const IN_EVERY_RUN = ['it-comes-back', 'one-scheduler-works', 'rolling-update', 'which-pods-are-mine'];
-/** Some steps of these lessons now wait for another event, so a link to one opens at a neighboring step. */
+/** Between them: generated Pod names, renamed objects, faults, a task, inserted steps, and commands that end late. */
+const IN_EVERY_RUN = [
+  'it-comes-back',
+  'many-api-servers',
+  'where-logs-live',
+  'one-scheduler-works',
+  'rolling-update',
+  'which-pods-are-mine',
+];
+/** Some steps of these lessons now wait for another event, or the next action overtakes them. */
 const MOVED_BY_SECONDS: Readonly<Record<string, number>> = {
+  'answer-lost': 25,
+  'let-in-not-drawn-in': 6,
   'monitor-without-targets': 110,
+  'more-people-more-pods': 12,
   'one-deployment-three-clusters': 20,
   'readiness-takes-a-pod-out': 10,
   'two-probes': 10,
+  'watch-from-the-past': 62,
+  'when-changes-arrive': 92,
   'where-logs-live': 10,
   'who-wakes-you': 35,
 };

@@ -1,4 +1,5 @@
 /** The kubectl part's state while it handles one delivery. Each change replaces `state`. */
+import type { Action } from '../../../../protocol/action.ts';
 import type { Context } from '../../../sim/part.ts';
 import type { KubectlState } from '../state.ts';
 import type { KubectlConfig } from '../types.ts';
@@ -12,6 +13,12 @@ export interface Draft {
 
 /** The data of the part's timers. */
 export type TerminalTimer =
+  | {
+      readonly for: 'line';
+      readonly action: Extract<Action, { kind: 'kubectl' }>;
+      readonly ticket: number;
+      readonly untilUs: number;
+    }
   | { readonly for: 'pause' | 'again' | 'no route'; readonly job: string }
   /** The time that a request has to connect, or that a stream may last. */
   | { readonly for: 'connect' | 'limit'; readonly job: string; readonly request: number }

@@ -32,6 +32,7 @@ const NEW_SESSION = {
   files: {},
   hasEditor: false,
   running: false,
+  heldLines: [],
   machine: '',
   nextMachine: '',
   container: null,

@@ -16,6 +16,8 @@ export interface Session {
   readonly files: Readonly<Record<string, string>>;
   readonly hasEditor: boolean;
   readonly running: boolean;
+  /** The tickets of lines that wait for the running one, oldest first. */
+  readonly heldLines: readonly number[];
   /** The machine that `ssh` has logged in to, or empty. */
   readonly machine: string;
   /** A login that begins when the line ends. */

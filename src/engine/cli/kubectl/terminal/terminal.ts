@@ -17,10 +17,11 @@ import { closeOrphanedConnections, onConnectionResult } from './local-connection
 import { emit, emitLine } from './output.ts';
 import { onBroken, onMessage, onRequestTimer, onReset } from './responses.ts';
 import { runDueShells } from './run-shells.ts';
-import { enterLine, interrupt, settleSession } from './session.ts';
+import { interrupt, settleSession } from './session.ts';
+import { enterOrHoldLine, onHeldLineTimer } from './type-ahead.ts';
 
 function onAction(draft: Draft, action: Action): void {
-  if (action.kind === 'kubectl') enterLine(draft, action);
+  if (action.kind === 'kubectl') enterOrHoldLine(draft, action);
   else if (action.kind === 'interrupt') interrupt(draft, action.session);
   else if (action.kind === 'editor') {
     const job = findJob(
@@ -33,6 +34,7 @@ function onAction(draft: Draft, action: Action): void {
 }
 
 function onTimer(draft: Draft, timer: TerminalTimer): void {
+  if (timer.for === 'line') return onHeldLineTimer(draft, timer);
   if (timer.for === 'shell') return notifyShell(draft, timer.shell, (shell) => shell);
   if ('request' in timer) return onRequestTimer(draft, timer);
   const job = draft.state.jobs.get(timer.job);

@@ -1,0 +1,46 @@
+/**
+ * A new line interrupts the running command, but first gives a pending request a moment to finish. Lessons enter
+ * a line at the very instant when the previous one ends, and another release may replay such a run slightly
+ * slower.
+ */
+import type { Action } from '../../../../protocol/action.ts';
+import { changeSession, type Draft, findJob, type TerminalTimer } from './draft.ts';
+import { enterLine } from './session.ts';
+
+const GRACE_IN_US = 200_000;
+const POLL_IN_US = 1_000;
+const ENDLESS: readonly unknown[] = ['table', 'log', 'port-forward'];
+
+type LineAction = Extract<Action, { kind: 'kubectl' }>;
+type HeldLine = Extract<TerminalTimer, { for: 'line' }>;
+
+const isAwaitingResponse = (draft: Draft, id: string): boolean =>
+  draft.state.sessions.get(id)?.running === true &&
+  findJob(
+    draft,
+    ({ session, pending }) => session === id && pending !== null && !ENDLESS.includes(pending.follow?.kind),
+  ) !== undefined;
+
+const heldIn = ({ state }: Draft, id: string): readonly number[] => state.sessions.get(id)?.heldLines ?? [];
+
+/** A timer keeps the action as the cause of the line, which the end of the previous command would not. */
+function poll({ context }: Draft, line: HeldLine): void {
+  context.timer({ name: `line ${line.action.session} ${line.ticket}`, afterInUs: POLL_IN_US, data: line });
+}
+
+export function enterOrHoldLine(draft: Draft, action: LineAction): void {
+  const held = heldIn(draft, action.session);
+  if (held.length === 0 && !isAwaitingResponse(draft, action.session)) return enterLine(draft, action);
+  const ticket = (held.at(-1) ?? 0) + 1;
+  changeSession(draft, action.session, { heldLines: [...held, ticket] });
+  poll(draft, { for: 'line', action, ticket, untilUs: draft.context.nowUs + GRACE_IN_US });
+}
+
+export function onHeldLineTimer(draft: Draft, line: HeldLine): void {
+  const { action, ticket, untilUs } = line;
+  const [first = ticket, ...rest] = heldIn(draft, action.session);
+  const isBusy = draft.context.nowUs < untilUs && isAwaitingResponse(draft, action.session);
+  if (first !== ticket || isBusy) return poll(draft, line);
+  enterLine(draft, action);
+  changeSession(draft, action.session, { heldLines: rest });
+}
