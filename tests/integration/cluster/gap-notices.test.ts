@@ -33,6 +33,12 @@ test('a field that is not simulated gets one warning, and one note in the diagno
   ]);
 });
 
+test('an Ingress with basic authentication warns that it is not simulated', () => {
+  const annotation = 'nginx.ingress.kubernetes.io/auth-type';
+  const line = `kubectl create ingress admin --rule='admin.example/*=admin:80' --annotation=${annotation}=basic`;
+  expect(terminal().type(line)).toContain(`Warning: metadata.annotations[${annotation}] is not simulated`);
+});
+
 test.each(['kubeadm', ...ADD_ONS.map((addOn) => `standard+${addOn}`)])(
   'preset %s uses only what is simulated',
   (preset) => {
