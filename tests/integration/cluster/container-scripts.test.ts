@@ -22,10 +22,16 @@ const TASKS = [
     BUSYBOX,
     'sysctl -a',
     'Completed',
-    '(Kube Orrery: sysctl is not simulated; it is taken to succeed)',
+    '(Kube Orrery: sysctl is not simulated; it is assumed to succeed)',
   ],
   ['mount', BUSYBOX, 'mount -t tmpfs a /tmp', 'Error', 'mount: permission denied (are you root?)'],
-  ['suite', APP, 'bats /tests', 'Completed', '(Kube Orrery: bats is not simulated; it is taken to succeed)'],
+  [
+    'suite',
+    APP,
+    'bats /tests',
+    'Completed',
+    '(Kube Orrery: bats is not simulated; it is assumed to succeed)',
+  ],
   [
     'daemon',
     BUSYBOX,

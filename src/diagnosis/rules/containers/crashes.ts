@@ -29,7 +29,7 @@ import { explainProbe, probeFailureOf } from './probes.ts';
 
 const NETWORK_ERROR = /resolve|bad address|can't find|host not found|refused|timed out|connect/i;
 /** The simulator's notice for a command that fails because it is not simulated. */
-const GAP = /Kube Orrery: (?!.*(?:taken to succeed|no effect|is not run)).*not simulated/;
+const GAP = /Kube Orrery: (?!.*(?:assumed to succeed|no effect|is not run)).*not simulated/;
 const PUBLIC_HOST = /\b[\w-]+\.(com|org|net|io|ch|cn)\b/;
 
 const startErrorOf = (container: ContainerCase, { reason, message }: ContainerStateTerminated) =>

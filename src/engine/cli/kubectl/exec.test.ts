@@ -73,7 +73,7 @@ describe('kubectl exec', () => {
 
   it('says of a program that it does not know that nothing came of it', () => {
     expect(c.type('kubectl exec web -c side -- wget -qO- http://shop').err).toBe(
-      '(Kube Orrery: wget sees only its own Pod here; it is taken to succeed and brings nothing)',
+      '(Kube Orrery: wget sees only its own Pod here; it is assumed to succeed, with no output)',
     );
   });
 });

@@ -68,7 +68,7 @@ export const standIn = (what: string): readonly Step[] => [
 export const isStandIn = ({ steps }: Program): boolean =>
   steps.some((step) => step.do === 'listen' && step.on.port === 0);
 
-const SKIPPED = 'is not simulated; it is taken to succeed';
+const SKIPPED = 'is not simulated; it is assumed to succeed';
 
 export const skippedNotice = (what: string): string => `${what} ${SKIPPED}`;
 

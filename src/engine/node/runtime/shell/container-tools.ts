@@ -214,7 +214,7 @@ const top: ContainerTool = (context) => {
 const URL = /^(?:https?:\/\/)?([^/:]+)(?::(\d+))?(\/\S*)?$/;
 
 const unreachable: ContainerTool = (context) => {
-  context.notice(`${context.name} sees only its own Pod here; it is taken to succeed and brings nothing`);
+  context.notice(`${context.name} sees only its own Pod here; it is assumed to succeed, with no output`);
   return 0;
 };
 
