@@ -71,3 +71,16 @@ test('load balancers lead past the nodes of a control plane that kubeadm has set
   expect(ways.length).toBeGreaterThan(20);
   expect(new Set(ways)).toEqual(new Set(['kernel/node-1']));
 });
+
+test('single-cp leaves one control plane node, with one etcd member', () => {
+  const { type, wait } = terminal('kubeadm-2+single-cp');
+  type('kubectl run web --image=nginx:1.27');
+  wait(20);
+  expect(type('kubectl get nodes -o name')).toBe('node/cp-1\nnode/node-1\nnode/node-2');
+  expect(type('kubectl get pods -n kube-system -l component=etcd -o name')).toBe('pod/etcd-cp-1');
+  expect(type('kubectl get pod web')).toContain('Running');
+});
+
+test('single-cp leaves one API server of the three in "ha"', () => {
+  expect(terminal('ha+single-cp').type('kubectl get namespace default -o name')).toBe('namespace/default');
+});

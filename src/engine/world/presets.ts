@@ -84,8 +84,8 @@ function withRuntimeChains(world: Topology): Topology {
 export function presetOf(name: string): Topology {
   if (name.startsWith('{')) return ownWorld(name);
   const { kind, nodeCount, addOns } = readPreset(name);
-  if (kind === 'federation') return federationTopology(nodeCount, { ...settingsOf(addOns), addOns });
-  const world =
-    kind === 'kubeadm' ? kubeadmTopology(nodeCount) : topologyOf(nodeCount, kind === 'ha' ? 3 : 1);
-  return withRuntimeChains({ ...world, ...settingsOf(addOns), addOns });
+  const settings = { ...settingsOf(addOns), addOns };
+  if (kind === 'federation') return federationTopology(nodeCount, settings);
+  if (kind === 'kubeadm') return withRuntimeChains(kubeadmTopology(nodeCount, settings));
+  return withRuntimeChains({ ...topologyOf(nodeCount, kind === 'ha' ? 3 : 1), ...settings });
 }

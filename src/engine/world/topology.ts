@@ -182,8 +182,8 @@ const WITHOUT_BALANCERS = 'node.kubernetes.io/exclude-from-external-load-balance
 export const isBehindBalancers = ({ labels = {} }: NodeSpec): boolean => !(WITHOUT_BALANCERS in labels);
 
 /** The standard world as kubeadm sets it up. Models kubeadm phases/markcontrolplane. */
-export function kubeadmTopology(count: number): Topology {
-  const world = topologyOf(count);
+export function kubeadmTopology(count: number, settings: Partial<Topology> = {}): Topology {
+  const world = { ...topologyOf(count), ...settings };
   const own = topologyOf(world.controlPlanes.length).nodes.map((node, i) => ({
     ...node,
     name: world.controlPlanes[i] as string,
