@@ -223,7 +223,12 @@ function startAgain(simulator: SimulatorCore, part: number): void {
 const isSupervised = (simulator: SimulatorCore, part: number) => simulator.partAt(part).keeper !== undefined;
 
 /** A process begins, unless one has begun already, or somebody has stopped it for good in the meantime: a keeper does not ask who ended the one before. */
-export function startProcessIfDue(simulator: SimulatorCore, part: number, cause: EventId): void {
+export function startProcessIfDue(
+  simulator: SimulatorCore,
+  part: number,
+  cause: EventId,
+  launch?: unknown,
+): void {
   const { id } = simulator.partAt(part);
   if (simulator.runningOf(part).status !== 'stopped') return;
   const endsIt = ({ fault }: ActiveFault) => isDown(fault) && fault.part === id;
@@ -233,7 +238,7 @@ export function startProcessIfDue(simulator: SimulatorCore, part: number, cause:
     simulator.faults = { ...simulator.faults, active };
   }
   if (isWithoutPower(simulator, part)) return;
-  simulator.startPart(part, cause);
+  simulator.startPart(part, cause, launch);
   if (simulator.faults.active.length > 0) setProcess(simulator, id);
 }
 

@@ -239,13 +239,14 @@ export class PartContext implements Context {
     this.simulator.clearTimer(this.part, name);
   }
 
-  startProcess(process: PartId): void {
+  startProcess(process: PartId, launch?: unknown): void {
     this.simulator.push({
       kind: 'start',
       dueUs: this.nowUs,
       sequence: this.simulator.nextSequence(),
       part: this.simulator.indexOf(process),
       cause: this.cause,
+      launch,
     });
   }
 

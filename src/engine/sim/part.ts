@@ -174,8 +174,8 @@ export interface Context {
    */
   stir(peer: PartId, timer: string, data: string, lasts?: boolean): void;
   cancel(name: string): void;
-  /** Begins a process that this part keeps. */
-  startProcess(process: PartId): void;
+  /** Starts a process that this part keeps. `launch` is plain data that is passed to its `start`. */
+  startProcess(process: PartId, launch?: unknown): void;
   /**
    * Begins a process that the world did not have: KernelConfig.newcomers makes a part of `config`, and this part keeps it. Under the id of one that has
    * ended it takes that one's place. What it is joined to is `links`.
@@ -239,8 +239,8 @@ export interface Part<S = unknown> {
   readonly watchesDisk?: true;
   /** It sends and receives IP packets, so a fault on its links can cause packet loss. */
   readonly sendsPackets?: true;
-  /** First start (`disk` undefined) or a restart with what `survive` left. */
-  start(disk: unknown, context: Context): S;
+  /** First start (`disk` undefined) or a restart with what `survive` left. `launch` comes from its keeper. */
+  start(disk: unknown, context: Context, launch?: unknown): S;
   handle(state: S, delivery: Delivery, context: Context): S;
   /**
    * The process is asked to end (SIGTERM) and does its last acts; it goes on until `hasRetired`, at most 30 s. Left out by a part that just ends.

@@ -56,6 +56,7 @@ export interface StartItem extends Due {
   readonly kind: 'start';
   readonly part: number;
   readonly cause: EventId;
+  readonly launch?: unknown;
 }
 
 /** The two ends of a cut connection notice (a health check went unanswered) and give it up. */

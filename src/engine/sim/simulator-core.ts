@@ -109,7 +109,7 @@ export interface SimulatorCore {
   setTimer(item: TimerItem): void;
   clearTimer(part: number, name: string): void;
 
-  startPart(part: number, cause: EventId): void;
+  startPart(part: number, cause: EventId, launch?: unknown): void;
   /** Asks a part to end. False when it has nothing to do first. */
   retirePart(part: number, cause: EventId): boolean;
   /** Ends a part's process: its memory and timers are gone, its disk stays. */

@@ -295,7 +295,7 @@ export class Simulator implements SimulatorCore {
         applyAction(this, item.action);
         break;
       case 'start':
-        startProcessIfDue(this, item.part, item.cause);
+        startProcessIfDue(this, item.part, item.cause, item.launch);
         break;
       case 'give-up':
         timeOutConnection(this, item);
@@ -328,11 +328,11 @@ export class Simulator implements SimulatorCore {
     return true;
   }
 
-  startPart(part: number, cause: EventId): void {
+  startPart(part: number, cause: EventId, launch?: unknown): void {
     const running = this.runningOf(part);
     this.running[part] = { ...running, status: 'running', incarnation: running.incarnation + 1, held: [] };
     this.context.enter(part, cause, false);
-    this.states[part] = this.partAt(part).start(running.disk, this.context);
+    this.states[part] = this.partAt(part).start(running.disk, this.context, launch);
     // What was left for it while it was down (Context.stir).
     for (const item of running.held)
       if (item.kind === 'timer') this.setTimer({ ...item, dueUs: this.nowUs, sequence: this.nextSequence() });

@@ -2,6 +2,7 @@
 
 import type { SortedMap } from '../../base/collections/sorted-map.ts';
 import type { PartId } from '../../protocol/ids.ts';
+import type { CriMount } from './cri.ts';
 import type { FileTreeEntry } from './files.ts';
 
 /** The programs that run as parts on a machine. */
@@ -55,4 +56,13 @@ export const NODE_FILE_CHANGED = 'node-file-changed/';
 /** The part of a runtime's saved state that holds the node's files. */
 export interface NodeDisk {
   readonly disk: SortedMap<FileTreeEntry>;
+}
+
+/** What the runtime starts a control plane component with: the `launch` of `Part.start` in a static Pod. */
+export interface ComponentLaunch extends NodeDisk {
+  readonly runtime: PartId;
+  /** The container's ID, for writing to its log. */
+  readonly container: string;
+  readonly argv: readonly string[];
+  readonly mounts: readonly CriMount[];
 }

@@ -1,3 +1,4 @@
+import type { ComponentLaunch } from '../../wires/machine.ts';
 import { startupErrorOf } from './component-flags.ts';
 import { AppendList } from '../../../base/collections/append-list.ts';
 import { SortedMap } from '../../../base/collections/sorted-map.ts';
@@ -174,6 +175,15 @@ export function startFailed(
   });
 }
 
+function launchOf(
+  { disk }: RuntimeState,
+  { info, spec }: ContainerRecord,
+  context: Context,
+): ComponentLaunch {
+  const { command, args, mounts = [] } = spec;
+  return { runtime: context.self, container: info.id, argv: [...command, ...args], mounts, disk };
+}
+
 /** runc is done: the program runs, or could not be started. */
 export function containerStarted(
   state: RuntimeState,
@@ -210,7 +220,7 @@ export function containerStarted(
   running.program = program;
   running.shell = program.shell;
   running.info = info;
-  if (program.part !== undefined) context.startProcess(program.part);
+  if (program.part !== undefined) context.startProcess(program.part, launchOf(state, record, context));
   return runProgram(withFiles(state, running, files, context), id, context);
 }
 

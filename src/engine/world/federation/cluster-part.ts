@@ -117,8 +117,8 @@ class ClusterContext implements Context {
   cancel(name: string): void {
     this.world.cancel(name);
   }
-  startProcess(process: PartId): void {
-    this.world.startProcess(this.known(process));
+  startProcess(process: PartId, launch?: unknown): void {
+    this.world.startProcess(this.known(process), launch);
   }
   launch({ id, kind, config, links }: DynamicComponent): void {
     const joined = links.map(({ peer, wire }) => ({ peer: this.known(peer), wire }));
