@@ -70,6 +70,10 @@ const LAZY_MODULES: readonly LazyModule[] = [
     load: () => import('../node/runtime/component-flags.ts'),
     needIn: onlyWhere(({ isKubeadm }) => isKubeadm === true),
   },
+  {
+    load: () => import('./bootstrap/kubeadm-objects.ts'),
+    needIn: onlyWhere(({ isKubeadm }) => isKubeadm === true),
+  },
   // Commands, manifest parsing and the API's schemas.
   { load: () => import('../cli/kubectl/terminal/terminal.ts'), needIn: onDemand },
   { load: () => import('../cli/machine-shell/machine-shell.ts'), needIn: onDemand },

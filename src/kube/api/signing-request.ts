@@ -4,6 +4,7 @@ import type { Condition, KubeObject } from '../json/value.ts';
 import { type CertificateRequest, parseCertificateRequest } from './x509.ts';
 
 export const CLIENT_SIGNER = 'kubernetes.io/kube-apiserver-client';
+export const KUBELET_CLIENT_SIGNER = 'kubernetes.io/kube-apiserver-client-kubelet';
 
 export interface SigningCondition extends Condition {
   readonly lastUpdateTime?: string;
@@ -16,6 +17,7 @@ export interface SigningRequest extends KubeObject {
     readonly expirationSeconds?: number;
     readonly usages?: readonly string[];
     readonly username?: string;
+    readonly groups?: readonly string[];
   };
   readonly status?: { readonly conditions?: readonly SigningCondition[]; readonly certificate?: string };
 }

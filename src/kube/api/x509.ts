@@ -8,13 +8,16 @@ import { utf8Bytes, utf8Text } from '../../base/encoding/utf8.ts';
 import { sha256 } from '../../base/hashing/sha256.ts';
 import { formatSeconds, parseSeconds } from '../notation/time.ts';
 
-const [INTEGER, BIT_STRING, OCTET_STRING, OID, UTF8_STRING, UTC_TIME, SET] = [2, 3, 4, 6, 0x0c, 0x17, 0x31];
+const [BOOLEAN, INTEGER, BIT_STRING, OCTET_STRING, OID, UTF8_STRING, SET] = [1, 2, 3, 4, 6, 0x0c, 0x31];
+const [UTC_TIME, GENERALIZED_TIME] = [0x17, 0x18];
 /** Context-specific tags: a request's attributes or a certificate's version, and a certificate's extensions. */
 const [TAG_0, TAG_3] = [0xa0, 0xa3];
 
 const SHA256_WITH_RSA = der(SEQUENCE, der(OID, [42, 134, 72, 134, 247, 13, 1, 1, 11]), der(5));
 const EXTENSION_REQUEST = [42, 134, 72, 134, 247, 13, 1, 9, 14];
+const RSA = der(SEQUENCE, der(OID, [42, 134, 72, 134, 247, 13, 1, 1, 1]), der(5));
 const ALT_NAMES = [85, 29, 17];
+const BASIC_CONSTRAINTS = [85, 29, 19];
 const EXTENDED_USAGE = [85, 29, 37];
 const USAGE_OIDS = [
   ['server auth', [43, 6, 1, 5, 5, 7, 3, 1]],
@@ -69,15 +72,11 @@ function addressText(bytes: Bytes): string {
   return groups.join(':').replace(/(^|:)0(:0)+(:|$)/, '::');
 }
 
-/** Parses a PEM request, or returns an error message. Its signature is not verified. */
-export function parseCertificateRequest(text: string): CertificateRequest | string {
-  const bytes = readPem(text, 'CERTIFICATE REQUEST');
-  if (bytes === undefined) return 'PEM block type must be CERTIFICATE REQUEST';
-  const [, name, publicKey, attributes] = childrenOf(childrenOf(readDer(bytes)[0])[0]);
-  if (name?.tag !== SEQUENCE || publicKey?.tag !== SEQUENCE) return 'asn1: syntax error: data truncated';
-  const extensions = valuesOf(childrenOf(attributes), EXTENSION_REQUEST)
-    .flatMap(childrenOf)
-    .flatMap(childrenOf);
+function requestFrom(
+  name: DerValue,
+  publicKey: DerValue,
+  extensions: readonly DerValue[],
+): CertificateRequest {
   const altNames = valuesOf(extensions, ALT_NAMES)[0]?.content ?? [];
   const names = childrenOf(readDer(altNames)[0]);
   const named = (tag: number, textOf: (bytes: Bytes) => string = utf8Text) =>
@@ -89,30 +88,86 @@ export function parseCertificateRequest(text: string): CertificateRequest | stri
   };
 }
 
-const signatureOf = (content: Bytes, key: string): Bytes => [0, ...sha256(`${key}.${base64(content)}`)];
-const timeOf = (unixSeconds: number) =>
-  der(UTC_TIME, [...utf8Bytes(formatSeconds(unixSeconds).slice(2).replace(/[-:T]/g, ''))]);
-const extension = (oid: Bytes, value: Bytes) => der(SEQUENCE, der(OID, oid), der(OCTET_STRING, value));
+/** Parses a PEM request, or returns an error message. Its signature is not verified. */
+export function parseCertificateRequest(text: string): CertificateRequest | string {
+  const bytes = readPem(text, 'CERTIFICATE REQUEST');
+  if (bytes === undefined) return 'PEM block type must be CERTIFICATE REQUEST';
+  const [, name, publicKey, attributes] = childrenOf(childrenOf(readDer(bytes)[0])[0]);
+  if (name?.tag !== SEQUENCE || publicKey?.tag !== SEQUENCE) return 'asn1: syntax error: data truncated';
+  const extensions = valuesOf(childrenOf(attributes), EXTENSION_REQUEST)
+    .flatMap(childrenOf)
+    .flatMap(childrenOf);
+  return requestFrom(name, publicKey, extensions);
+}
 
-/** A PEM certificate from the cluster's CA. `validity` is in Unix seconds. */
+const signatureOf = (content: Bytes, key: string): Bytes => [0, ...sha256(`${key}.${base64(content)}`)];
+const extension = (oid: Bytes, value: Bytes) => der(SEQUENCE, der(OID, oid), der(OCTET_STRING, value));
+const attribute = (type: keyof Subject, value: string) =>
+  der(SET, der(SEQUENCE, der(OID, [85, 4, ATTRIBUTES[type]]), der(UTF8_STRING, [...utf8Bytes(value)])));
+
+/** UTCTime has two digits for the year, and ends in 2049. */
+function timeOf(unixSeconds: number): Bytes {
+  const digits = formatSeconds(unixSeconds).replace(/[-:T]/g, '');
+  return digits < '2050'
+    ? der(UTC_TIME, [...utf8Bytes(digits.slice(2))])
+    : der(GENERALIZED_TIME, [...utf8Bytes(digits)]);
+}
+
+function secondsOf({ tag, content }: DerValue): number {
+  const digits = (tag === UTC_TIME ? '20' : '') + utf8Text(content);
+  return parseSeconds(digits.replace(/^(....)(..)(..)(..)(..)/, '$1-$2-$3T$4:$5:')) ?? 0;
+}
+
+export interface Identity {
+  readonly commonName: string;
+  readonly organization?: string;
+  /** DNS names and IPv4 addresses. */
+  readonly altNames?: readonly string[];
+}
+
+const altName = (name: string): Bytes =>
+  /^[\d.]+$/.test(name) ? der(0x87, name.split('.').map(Number)) : der(0x82, [...utf8Bytes(name)]);
+
+/** A request with a 2048-bit public key that is derived from `seed`. There is no private key for it. */
+export function createRequest(
+  { commonName, organization, altNames }: Identity,
+  seed: string,
+): CertificateRequest {
+  const modulus = Array.from({ length: 8 }, (_, i) => [...sha256(`${seed}/${i}`)]).flat();
+  const key = der(SEQUENCE, der(INTEGER, [0, 0xc0], modulus.slice(2), [1]), der(INTEGER, [1, 0, 1]));
+  const name = [...(organization ? attribute('O', organization) : []), ...attribute('CN', commonName)];
+  return requestFrom(
+    { tag: SEQUENCE, content: name },
+    { tag: SEQUENCE, content: [...RSA, ...der(BIT_STRING, [0], key)] },
+    readDer(altNames ? extension(ALT_NAMES, der(SEQUENCE, ...altNames.map(altName))) : []),
+  );
+}
+
+/** The PEM form of a request that has no alternative names. */
+export function requestPem({ raw }: CertificateRequest): string {
+  const content = [der(INTEGER, [0]), der(SEQUENCE, raw.subject), der(SEQUENCE, raw.publicKey), der(TAG_0)];
+  const signature = der(BIT_STRING, signatureOf(content.flat(), ''));
+  return pem('CERTIFICATE REQUEST', der(SEQUENCE, der(SEQUENCE, ...content), SHA256_WITH_RSA, signature));
+}
+
+/** What a CA that kubeadm has created signs with, by its common name. */
+export const signingKeyOfCa = (commonName: string): string => `kubeadm/${commonName}`;
+
+/** A PEM certificate. `validity` is in Unix seconds. With the usage `cert sign`, it is a CA's. */
 export function issueCertificate(
   { raw }: CertificateRequest,
   usages: readonly string[],
   validity: readonly [notBefore: number, notAfter: number],
   key: string,
+  issuer = 'kubernetes',
 ): string {
   const purposes = USAGE_OIDS.flatMap(([usage, oid]) => (usages.includes(usage) ? der(OID, oid) : []));
-  const issuer = der(
-    SEQUENCE,
-    der(OID, [85, 4, ATTRIBUTES.CN]),
-    der(UTF8_STRING, [...utf8Bytes('kubernetes')]),
-  );
   const serial = [1, ...sha256(`${validity[0]}.${base64(raw.publicKey)}`).slice(0, 15)];
   const content = [
     der(TAG_0, der(INTEGER, [2])),
     der(INTEGER, serial),
     SHA256_WITH_RSA,
-    der(SEQUENCE, der(SET, issuer)),
+    der(SEQUENCE, attribute('CN', issuer)),
     der(SEQUENCE, ...validity.map(timeOf)),
     der(SEQUENCE, raw.subject),
     der(SEQUENCE, raw.publicKey),
@@ -120,7 +175,9 @@ export function issueCertificate(
       TAG_3,
       der(
         SEQUENCE,
-        extension(EXTENDED_USAGE, der(SEQUENCE, purposes)),
+        usages.includes('cert sign')
+          ? extension(BASIC_CONSTRAINTS, der(SEQUENCE, der(BOOLEAN, [255])))
+          : extension(EXTENDED_USAGE, der(SEQUENCE, purposes)),
         raw.altNames.length === 0 ? [] : extension(ALT_NAMES, raw.altNames),
       ),
     ),
@@ -129,26 +186,47 @@ export function issueCertificate(
   return pem('CERTIFICATE', der(SEQUENCE, der(SEQUENCE, content), SHA256_WITH_RSA, signature));
 }
 
-export interface Certificate {
-  readonly subject: Subject;
+/** It includes the fields of its request, so that it can be issued again. */
+export interface Certificate extends CertificateRequest {
+  readonly issuer: Subject;
+  readonly serial: Bytes;
   /** In Unix seconds. */
+  readonly notBefore: number;
   readonly notAfter: number;
-  readonly isForClients: boolean;
+  /** `server auth` and `client auth`. */
+  readonly usages: readonly string[];
+  readonly isCa: boolean;
+}
+
+const partsOf = (text: string) => childrenOf(readDer(readPem(text, 'CERTIFICATE'))[0]);
+
+/** Parses a PEM certificate without checking its signature. */
+export function parseCertificate(text: string): Certificate | undefined {
+  const [, serial, , issuer, validity, name, publicKey, wrapped] = childrenOf(partsOf(text)[0]);
+  const [notBefore, notAfter] = childrenOf(validity).map(secondsOf);
+  if (!serial || !name || !publicKey || notBefore === undefined || notAfter === undefined) return undefined;
+  const extensions = childrenOf(childrenOf(wrapped)[0]);
+  const fieldsOf = (oid: Bytes) => childrenOf(childrenOf(valuesOf(extensions, oid)[0])[0]);
+  const purposes = fieldsOf(EXTENDED_USAGE).map(({ content }) => content.join());
+  return {
+    ...requestFrom(name, publicKey, extensions),
+    issuer: subjectOf(issuer),
+    serial: serial.content,
+    notBefore,
+    notAfter,
+    usages: USAGE_OIDS.flatMap(([usage, oid]) => (purposes.includes(oid.join()) ? usage : [])),
+    isCa: fieldsOf(BASIC_CONSTRAINTS)[0]?.tag === BOOLEAN,
+  };
 }
 
 /** Parses a PEM certificate. Undefined unless the CA with this key issued it. */
 export function verifyCertificate(text: string, key: string): Certificate | undefined {
-  const [signed, , signature] = childrenOf(readDer(readPem(text, 'CERTIFICATE'))[0]);
-  if (signed === undefined || signature?.content.join() !== signatureOf(signed.content, key).join())
-    return undefined;
-  const [, , , , validity, name, , extensions] = childrenOf(signed);
-  const end = utf8Text(childrenOf(validity)[1]?.content ?? []);
-  const [usage] = valuesOf(childrenOf(childrenOf(extensions)[0]), EXTENDED_USAGE);
-  return {
-    subject: subjectOf(name),
-    notAfter: parseSeconds(end.replace(/^(..)(..)(..)(..)(..)/, '20$1-$2-$3T$4:$5:')) ?? 0,
-    isForClients: childrenOf(childrenOf(usage)[0]).some(
-      ({ content }) => content.join() === USAGE_OIDS[1][1].join(),
-    ),
-  };
+  const [signed, , signature] = partsOf(text);
+  const isGenuine = signed && signature?.content.join() === signatureOf(signed.content, key).join();
+  return isGenuine ? parseCertificate(text) : undefined;
 }
+
+/** The error of a Go client whose server presents an expired certificate. Times are in Unix seconds. */
+export const expiryError = (now: number, notAfter: number): string =>
+  'tls: failed to verify certificate: x509: certificate has expired or is not yet valid: ' +
+  `current time ${formatSeconds(now)} is after ${formatSeconds(notAfter)}`;

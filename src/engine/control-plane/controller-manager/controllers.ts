@@ -1,6 +1,8 @@
 import { LOCAL_PATH } from '../../../kube/api/storage-class.ts';
 import type { Controller } from '../../client-go/controller.ts';
 import type { InformerConfig } from '../../client-go/informer.ts';
+import { bootstrapSigner, tokenCleaner } from './bootstrap/bootstrap-tokens.ts';
+import { certificateApprover } from './certificates/approver.ts';
 import { certificateCleaner } from './certificates/cleaner.ts';
 import { certificateSigner } from './certificates/signer.ts';
 import { clusterRoleAggregationController } from './clusterrole-aggregation/clusterrole-aggregation.ts';
@@ -114,6 +116,9 @@ export const controllers: readonly RegisteredController[] = [
   register(ephemeralVolumeController, 'ephemeral-volume-controller', { component: 'ephemeral_volume' }),
   register(certificateSigner, 'certificate-controller'),
   register(certificateCleaner, 'certificate-controller', { component: 'csr-cleaner' }),
+  register(certificateApprover, 'certificate-controller', { component: 'csr-approver' }),
+  register(bootstrapSigner, 'bootstrap-signer'),
+  register(tokenCleaner, 'token-cleaner'),
 ];
 
 /** Whether the controller at a place of that list runs in this process. */

@@ -9,6 +9,7 @@ import type { KubeObject } from '../../../kube/json/value.ts';
 import { formatSeconds as rfc3339 } from '../../../kube/notation/time.ts';
 import { kwokNodeConditions } from '../../node/kubelet/kwok.ts';
 import { addOnsIn } from '../add-ons.ts';
+import { kubeadmObjects } from './kubeadm-objects.ts';
 import { localPathObjects } from './local-path.ts';
 import { networkAgentObjects } from './network-agent-rbac.ts';
 import { versionsOf } from '../machines/runtime-versions.ts';
@@ -95,7 +96,10 @@ export function bootstrapObjects(topology: Topology, seed: number): readonly Boo
   }
   for (const [key, claim] of missingClaims(entries))
     add(key, { ...claim, metadata: meta(claim.metadata.name ?? '', claim.metadata) });
-  if (topology.isKubeadm) add(`/registry/clusterrolebindings/${KUBEADM_ADMINS}`, kubeadmAdminBinding(meta));
+  for (const { resource, object } of topology.isKubeadm ? kubeadmObjects(topology) : []) {
+    const { name = '', namespace = '' } = object.metadata;
+    add(etcdKeyOf(resource, namespace, name), { ...object, metadata: meta(name, object.metadata) });
+  }
   return entries.sort((a, b) => (a[0] < b[0] ? -1 : 1));
 }
 
@@ -186,19 +190,6 @@ function apiserverEndpoints(addresses: readonly string[], meta: Meta): readonly 
 }
 
 type Meta = (name: string, more?: object) => { readonly name: string; readonly uid: string };
-
-const KUBEADM_ADMINS = 'kubeadm:cluster-admins';
-
-function kubeadmAdminBinding(meta: Meta): KubeObject {
-  const apiGroup = 'rbac.authorization.k8s.io';
-  return {
-    apiVersion: `${apiGroup}/v1`,
-    kind: 'ClusterRoleBinding',
-    metadata: meta(KUBEADM_ADMINS),
-    subjects: [{ kind: 'Group', apiGroup, name: KUBEADM_ADMINS }],
-    roleRef: { apiGroup, kind: 'ClusterRole', name: 'cluster-admin' },
-  };
-}
 
 function kubernetesService(meta: Meta): KubeObject {
   const labels = { component: 'apiserver', provider: 'kubernetes' };

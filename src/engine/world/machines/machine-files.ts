@@ -1,4 +1,6 @@
 /** What lies on the disk of a machine when the world begins, as far as people look for it. */
+import { initialPackageFiles } from '../../../kube/kubeadm/packages.ts';
+import { pkiFilesOf } from '../../../kube/kubeadm/pki.ts';
 import { printYaml } from '../../../kube/printers/yaml-json.ts';
 import type { Part } from '../../sim/part.ts';
 import { kubeadmMachines, manifestsOf } from './static-pods.ts';
@@ -20,7 +22,7 @@ export function runtimeSocketOf(name: string, topology: Topology): string {
 }
 
 /** What kubeadm tells every kubelet. Models kubeadm componentconfigs/kubelet.go. */
-const kubeletConfiguration = (isKubeadm: boolean, socket: string) => ({
+export const kubeletConfiguration = (isKubeadm: boolean, socket: string): object => ({
   apiVersion: 'kubelet.config.k8s.io/v1beta1',
   authentication: {
     anonymous: { enabled: false },
@@ -58,6 +60,10 @@ export function filesOfMachine(
         }
       : {}),
     ...(isKubeadm ? { [`${MANIFESTS}/.kubelet-keep`]: '' } : {}),
+    ...(isKubeadm ? initialPackageFiles() : {}),
+    ...(isKubeadm
+      ? pkiFilesOf({ name, address: addresses.get(name) ?? '' }, own !== undefined, topology.epochSeconds)
+      : {}),
     ...Object.fromEntries(
       (own === undefined ? [] : manifestsOf(own)).map(({ file, pod }) => [file, printYaml(pod)]),
     ),

@@ -1,5 +1,11 @@
+import {
+  bootstrapTokenIn,
+  isUsableFor,
+  parseBootstrapToken,
+  tokenSecretName,
+} from '../../../../kube/api/bootstrap-token.ts';
 import { unauthorized } from '../../../../kube/api/status.ts';
-import { verifyCertificate } from '../../../../kube/api/x509.ts';
+import { signingKeyOfCa, verifyCertificate } from '../../../../kube/api/x509.ts';
 import { bearerTokenOf } from '../../../wires/http.ts';
 import { isRefusal, type Stage, type StageWorld, type User } from '../types.ts';
 import { authenticateToken, nowInSeconds, SERVER_AUDIENCES, signingKeyOf } from '../token-authentication.ts';
@@ -47,10 +53,26 @@ function readCredential(credential: string): User | null {
 
 /** The common name is the user, and the organizations are the groups. Models authentication/request/x509. */
 function userOfCertificate(text: string, world: StageWorld): User | null {
-  const certificate = verifyCertificate(text, signingKeyOf(world));
-  if (!certificate?.isForClients || certificate.notAfter < nowInSeconds(world)) return null;
+  const certificate =
+    verifyCertificate(text, signingKeyOf(world)) ??
+    (world.isKubeadm ? verifyCertificate(text, signingKeyOfCa('kubernetes')) : undefined);
+  if (!certificate?.usages.includes('client auth') || certificate.notAfter < nowInSeconds(world)) return null;
   const name = certificate.subject.CN.at(-1);
   return name ? { name, groups: [...certificate.subject.O, 'system:authenticated'] } : ANONYMOUS;
+}
+
+/** Models plugin/pkg/auth/authenticator/token/bootstrap. */
+function userOfBootstrapToken(token: string, world: StageWorld): User | null {
+  const id = token.slice(0, token.indexOf('.'));
+  const secret = world.classes('secrets').get(`kube-system/${tokenSecretName(id)}`);
+  const stored = secret && bootstrapTokenIn(secret);
+  if (stored?.token !== token || !isUsableFor('authentication', stored, nowInSeconds(world))) return null;
+  const extra = stored.groups.filter((group) => group.startsWith('system:bootstrappers:'));
+  if (extra.length < stored.groups.length) return null;
+  return {
+    name: `system:bootstrap:${id}`,
+    groups: ['system:bootstrappers', ...extra, 'system:authenticated'],
+  };
 }
 
 function requestorOf(credential: string, world: StageWorld): User | null {
@@ -58,6 +80,7 @@ function requestorOf(credential: string, world: StageWorld): User | null {
   if (credential.startsWith('-----BEGIN')) return userOfCertificate(credential, world);
   const token = bearerTokenOf(credential);
   if (token === '') return userOf(credential);
+  if (world.isKubeadm && parseBootstrapToken(token) !== undefined) return userOfBootstrapToken(token, world);
   const result = authenticateToken(token, SERVER_AUDIENCES, world);
   return 'user' in result ? result.user : null;
 }

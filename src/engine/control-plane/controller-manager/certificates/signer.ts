@@ -2,6 +2,7 @@
 import { encodeBase64 } from '../../../../base/encoding/base64.ts';
 import {
   CLIENT_SIGNER,
+  KUBELET_CLIENT_SIGNER,
   requestOf,
   type SigningRequest,
   signingStateOf,
@@ -34,7 +35,7 @@ const checkClient: Check = (_request, usages) => {
     : 'missing required usage for client certificate: client auth';
 };
 
-function checkKubelet(purpose: 'client auth' | 'server auth'): Check {
+export function checkKubelet(purpose: 'client auth' | 'server auth'): Check {
   return ({ subject, altNames }, usages) => {
     const isServer = purpose === 'server auth';
     if (subject.O.join() !== 'system:nodes') return 'subject organization is not system:nodes';
@@ -57,7 +58,7 @@ function checkKubelet(purpose: 'client auth' | 'server auth'): Check {
 
 const SIGNERS: ReadonlyMap<string, Check> = new Map([
   [CLIENT_SIGNER, checkClient],
-  ['kubernetes.io/kube-apiserver-client-kubelet', checkKubelet('client auth')],
+  [KUBELET_CLIENT_SIGNER, checkKubelet('client auth')],
   ['kubernetes.io/kubelet-serving', checkKubelet('server auth')],
 ]);
 
