@@ -5,6 +5,7 @@ import { lazyModulesPlugin } from './scripts/build/lazy-modules-plugin.ts';
 import { contentSecurityPolicy } from './scripts/build/content-security-policy.ts';
 import { writeDescriptions } from './scripts/generate/descriptions.ts';
 import { initialChunksPlugin } from './scripts/build/initial-chunks.ts';
+import { labPlugin } from './scripts/build/lab-files.ts';
 import { lessonPlugin } from './scripts/build/lesson-files.ts';
 import { LicenseNotices } from './scripts/build/license-notices.ts';
 import { releasePlugin } from './scripts/build/release-plugin.ts';
@@ -45,6 +46,7 @@ export default defineConfig({
     policyTag,
     initialChunksPlugin,
     lessonPlugin,
+    labPlugin,
     releasePlugin(),
     notices.emit(),
     serviceWorker,

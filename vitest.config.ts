@@ -1,4 +1,5 @@
 import { defineConfig } from 'vitest/config';
+import { labPlugin } from './scripts/build/lab-files.ts';
 import { lessonPlugin } from './scripts/build/lesson-files.ts';
 import { releasePlugin } from './scripts/build/release-plugin.ts';
 import { workerCount } from './scripts/check/worker-count.ts';
@@ -18,7 +19,7 @@ const LOADED_BY_NODE = process.argv.some((word) => word === 'run' || word === '-
   : [];
 
 const project = (name: string, include: string[], exclude: string[] = []) => ({
-  plugins: [lessonPlugin, releasePlugin()],
+  plugins: [lessonPlugin, labPlugin, releasePlugin()],
   test: {
     name,
     include,

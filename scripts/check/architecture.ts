@@ -32,6 +32,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   protocol: ['base', 'kube'],
   diagnosis: SHARED,
   lessons: SHARED,
+  labs: [...SHARED, 'lessons'],
   'engine/sim': SHARED,
   'engine/wires': [...SHARED, 'engine/sim'],
   'engine/client-go': [...SHARED, 'engine/sim', 'engine/wires'],
@@ -63,7 +64,8 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'ui/learn': UI_FEATURES,
   'ui/addons': UI_FEATURES,
   'ui/architecture': UI_FEATURES,
-  app: UI_FEATURES,
+  'ui/labs': [...UI_FEATURES, 'labs'],
+  app: [...UI_FEATURES, 'labs', 'ui/labs'],
 };
 
 const packageOf = (path: string): string | undefined =>
@@ -78,7 +80,7 @@ const addonOf = (path: string): string | undefined =>
 
 /** Panels, teaching tools and add-on views may use each other, but never in a cycle. */
 const featureOf = (path: string): string | undefined =>
-  /^src\/(ui\/(?:panels|learn\/case-studies|learn|addons)\/[^/]+)\//.exec(path)?.[1];
+  /^src\/(ui\/(?:panels|learn\/case-studies|learn|labs|addons)\/[^/]+)\//.exec(path)?.[1];
 
 const isTestCode = (path: string): boolean => /^tests\/|\/testing\/|\.test\.tsx?$/.test(path);
 

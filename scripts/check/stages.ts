@@ -103,6 +103,26 @@ function runLessons(): Promise<Tally> {
   return runAndCount(batches, workerCount());
 }
 
+/** `npm run labs`, with one test for each lab. */
+async function runLabs(isFull: boolean): Promise<Tally> {
+  const shards = workerCount();
+  const script = ['--import', './scripts/check/strip-types.mjs', 'scripts/check/labs.ts'];
+  const steps = Array.from(
+    { length: shards },
+    (_, i): Step => ({
+      name: `labs ${i + 1}/${shards}`,
+      command: ['node', ...script, '--seeds', isFull ? '20' : '1', '--shard', `${i + 1}/${shards}`],
+    }),
+  );
+  const outcomes = await runSteps(steps, shards, print);
+  return sumOf(
+    outcomes.map((outcome) => {
+      const [, passed = 0, failed = 0] = /^(\d+) passed, (\d+) failed$/m.exec(outcome.output) ?? [];
+      return withExitStatus({ passed: Number(passed), failed: Number(failed) }, outcome);
+    }),
+  );
+}
+
 /** Runs a step in those of the browsers that are installed, and says how to install the others. */
 async function runInBrowsers(names: readonly string[], stepFor: (list: string) => Step): Promise<Tally> {
   const installed = names.filter((name) => browserProblems(name).length === 0);
@@ -144,6 +164,7 @@ export const STAGE_GROUPS: readonly (readonly Stage[])[] = [
     { name: 'conformance', run: runConformance },
     { name: 'e2e', run: runEndToEnd },
   ],
+  [{ name: 'labs', run: runLabs }],
   [{ name: 'lessons', run: runLessons, isFullOnly: true }],
   [
     { name: 'hashes', run: runHashes, isFullOnly: true },

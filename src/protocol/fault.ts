@@ -99,3 +99,7 @@ export interface FaultImpactRow {
   readonly code: string;
   readonly params: Readonly<Record<string, string | number>>;
 }
+
+/** The part or machine that a fault is about, or `links` for a fault between two parts. */
+export const faultTargetOf = (fault: Fault): string =>
+  'part' in fault ? fault.part : 'machine' in fault ? fault.machine : 'links';

@@ -6,6 +6,13 @@ export const HOME = '/root';
 /** The terminal session, and the command, that save an action's `files` in the home directory. */
 export const UPLOAD = 'upload';
 
+/** The terminal sessions of a lab's setup and of its checks. They share no shell state with the student's. */
+export const SETUP_SESSION = 'lab-setup';
+export const GRADER_SESSION = 'lab-grader';
+
+export const isLabSession = (session: string): boolean =>
+  session === SETUP_SESSION || session === GRADER_SESSION;
+
 /** Sizes in bytes by absolute path. The path of a directory ends in a slash. */
 export type FileListing = Readonly<Record<string, number>>;
 

@@ -6,6 +6,7 @@ import type { ActiveFault, FaultImpactRow } from './fault.ts';
 import type { EventId, PartId, PartKind } from './ids.ts';
 import type { AddOnAnswer } from './addons/queries.ts';
 import type { ExternalMessage } from './external-client.ts';
+import type { CheckResult } from './lab.ts';
 import type { RequestFacts } from './request-facts.ts';
 import type { Text } from './text.ts';
 import type { TraceEvent } from './trace.ts';
@@ -210,6 +211,7 @@ export type Update =
   | { readonly kind: 'record'; readonly id: number; readonly record: SessionRecord }
   | { readonly kind: 'object'; readonly id: number; readonly key: string; readonly object: unknown }
   | { readonly kind: 'fault-impact'; readonly id: number; readonly rows: readonly FaultImpactRow[] }
+  | { readonly kind: 'lab-checked'; readonly id: number; readonly results: readonly CheckResult[] }
   | (AddOnAnswer & { readonly id: number })
   /**
    * A command, or one step of the session that `start` took again, could not be carried out; `message` is a sentence that says what to do, `text` the

@@ -6,6 +6,7 @@ import type { TraceUpdate, Update } from '../../protocol/update.ts';
 import { describeEvent } from '../../engine/inspect/event-detail.ts';
 import { faultImpactOf } from '../../engine/inspect/fault-impact/fault-impact.ts';
 import { answerAddOnQuery, createWorld, routeAction, type World } from '../../engine/world/world.ts';
+import { checkLab } from '../grader/grader.ts';
 import { externalResponsesIn } from './external-bridge.ts';
 import { unsampledSpanOf } from './unsampled-span.ts';
 import {
@@ -100,6 +101,8 @@ export class SessionHost {
         return this.compare(command.branch, command.untilUs, command.atUs ?? 0);
       case 'tell-again':
         return this.tellAgain(command.id);
+      case 'check-lab':
+        return this.checkLab(command);
       case 'act':
       case 'begin':
       case 'fork':
@@ -117,7 +120,7 @@ export class SessionHost {
   private answer(
     command: Exclude<
       Command,
-      { kind: 'start' | 'run' | 'open-at' | 'compare' | 'tell-again' | SessionStep['kind'] }
+      { kind: 'start' | 'run' | 'open-at' | 'compare' | 'tell-again' | 'check-lab' | SessionStep['kind'] }
     >,
   ): void {
     const branches = this.running();
@@ -179,6 +182,19 @@ export class SessionHost {
         return this.post({ ...answer, id });
       }
     }
+  }
+
+  private checkLab({ id, record, ...request }: Extract<Command, { kind: 'check-lab' }>): void {
+    const branches = record === undefined ? this.running() : this.newBranches(record);
+    if (record !== undefined) {
+      for (const step of stepsOf(record)) branches.takeAgain(step);
+      reach(branches.current, request.atUs);
+    }
+    this.post({
+      kind: 'lab-checked',
+      id,
+      results: checkLab(branches.world, branches.current.timeline, request),
+    });
   }
 
   private start(command: Start): void {

@@ -3,7 +3,7 @@
  */
 import type { Action } from '../../protocol/action.ts';
 import { clickText } from '../../protocol/addons/dashboard.ts';
-import { type ActiveFault, endsOfFault, type Fault } from '../../protocol/fault.ts';
+import { type ActiveFault, endsOfFault, faultTargetOf, type Fault } from '../../protocol/fault.ts';
 import type { TraceEvent } from '../../protocol/trace.ts';
 import type { LessonAction } from './lesson.ts';
 import type { LessonTrace } from './lesson-trace.ts';
@@ -37,13 +37,6 @@ function namedFault(fault: Fault, names: LessonVariables): Fault {
 }
 
 type Healing = Extract<LessonAction, { readonly kind: 'heal' }>;
-
-/** What `heal` says for everything that lies on the way between two parts. */
-const LINKS = 'links';
-
-/** The part or machine that a fault is about. */
-const faultTargetOf = (fault: Fault): string =>
-  'part' in fault ? fault.part : 'machine' in fault ? fault.machine : LINKS;
 
 /** Those of the faults that are on that an act ends. */
 function healedBy({ parts }: Healing, on: readonly ActiveFault[]): readonly ActiveFault[] {

@@ -67,7 +67,7 @@ function sectionsOf(markdown: string): readonly Section[] {
         open = false;
       } else if (text.trim() === '') open = false;
       else if (paragraphs !== undefined) {
-        if (open) paragraphs.push(joined(paragraphs.pop() ?? '', text.trim()));
+        if (open) paragraphs.push(joinWrappedLines(paragraphs.pop() ?? '', text.trim()));
         else paragraphs.push(text.trim());
         open = true;
       }
@@ -76,7 +76,7 @@ function sectionsOf(markdown: string): readonly Section[] {
 }
 
 /** Chinese has no blanks between words, so none where a line was broken. */
-function joined(before: string, after: string): string {
+export function joinWrappedLines(before: string, after: string): string {
   const isChinese = /[\p{Script=Han}，。：；！？、”]$/u.test(before) && /^[\p{Script=Han}“]/u.test(after);
   return `${before}${isChinese ? '' : ' '}${after}`;
 }

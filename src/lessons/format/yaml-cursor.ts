@@ -2,7 +2,18 @@
  * Reads YAML values together with their positions, so that problems in a lesson file are reported where they
  * occur.
  */
-import { isMap, isScalar, isSeq, LineCounter, parseDocument, type Node } from 'yaml';
+import {
+  type Document,
+  isAlias,
+  isMap,
+  isNode,
+  isScalar,
+  isSeq,
+  LineCounter,
+  parseDocument,
+  type Node,
+  visit,
+} from 'yaml';
 import { normalizeYaml } from '../../base/encoding/user-yaml.ts';
 
 /** What is wrong with a lesson, where, and what may stand there instead. */
@@ -22,12 +33,19 @@ export interface YamlCursor {
 
 interface YamlFile {
   readonly name: string;
+  /** What messages call the whole document. */
+  readonly subject: string;
   readonly problems: LessonProblem[];
   readonly lines: LineCounter;
 }
 
 /** The whole of a file; undefined if it is no YAML. Problems are added to the list. */
-export function openYaml(name: string, text: string, problems: LessonProblem[]): YamlCursor | undefined {
+export function openYaml(
+  name: string,
+  text: string,
+  problems: LessonProblem[],
+  subject = 'the lesson',
+): YamlCursor | undefined {
   const lines = new LineCounter();
   const document = parseDocument(normalizeYaml(text), { lineCounter: lines });
   for (const error of document.errors) {
@@ -35,7 +53,29 @@ export function openYaml(name: string, text: string, problems: LessonProblem[]):
     problems.push({ file: name, line, text: `this is no YAML: ${error.message.split('\n')[0]}` });
   }
   if (document.errors.length > 0) return undefined;
-  return { node: document.contents, path: '', file: { name, problems, lines } };
+  const file = { name, subject, problems, lines };
+  resolveAliases(document, file);
+  return { node: document.contents, path: '', file };
+}
+
+/** Replaces each alias by what it refers to. That must not contain an alias, which rules out cycles and bombs. */
+function resolveAliases(document: Document, file: YamlFile): void {
+  const aliasing = new Set<unknown>();
+  const anchors = new Map<string, Node>();
+  visit(document, (_key, node, ancestors) => {
+    if (!isAlias(node)) {
+      if (isNode(node) && node.anchor !== undefined) anchors.set(node.anchor, node);
+      return undefined;
+    }
+    for (const ancestor of ancestors) aliasing.add(ancestor);
+    const target = anchors.get(node.source);
+    if (target !== undefined && !aliasing.has(target)) return target;
+    reportProblem(
+      { node, path: '', file },
+      `*${node.source} must refer to an earlier anchor without aliases`,
+    );
+    return undefined;
+  });
 }
 
 export function reportProblem(place: YamlCursor, text: string): void {
@@ -44,7 +84,7 @@ export function reportProblem(place: YamlCursor, text: string): void {
   problems.push({ file: name, line: lines.linePos(start).line, text });
 }
 
-const nameOf = (place: YamlCursor): string => (place.path === '' ? 'the lesson' : place.path);
+const nameOf = (place: YamlCursor): string => (place.path === '' ? place.file.subject : place.path);
 const listed = (words: readonly string[]): string => words.join(', ');
 
 /** The fields of a mapping. One that is not among `allowed` is a problem; without `allowed` any name will do. */

@@ -7,30 +7,11 @@ import {
   cancelExternalRequest,
   onExternalResponse,
 } from './external-clients.ts';
-import { SERVER } from './kubeconfig.ts';
+import { kubeconfigOf, SERVER } from './kubeconfig.ts';
 import type { KubectlState } from './state.ts';
 import { forwardedPortsOf, type Session } from './terminal/state.ts';
 import { handleInTerminal } from './terminal/terminal.ts';
-import type { Kubeconfig, KubectlConfig } from './types.ts';
-
-/** The file that kubeadm writes for its admin; of several clusters, their files in one. */
-function kubeconfigOf({ user = 'kubernetes-admin', contexts }: KubectlConfig): Kubeconfig {
-  if (contexts !== undefined)
-    return {
-      currentContext: contexts[0]?.name ?? '',
-      contexts: contexts.map(({ name }) => ({ name, cluster: name, user: `${name}-admin`, namespace: '' })),
-      clusters: contexts.map(({ name, server }) => ({ name, server: `https://${server}` })),
-      users: contexts.map(({ name }) => ({ name: `${name}-admin`, isAdministrator: true })),
-    };
-  const cluster = 'kubernetes';
-  const name = `${user}@${cluster}`;
-  return {
-    currentContext: name,
-    contexts: [{ name, cluster, user, namespace: '' }],
-    clusters: [{ name: cluster, server: `https://${SERVER}` }],
-    users: [{ name: user, isAdministrator: true }],
-  };
-}
+import type { KubectlConfig } from './types.ts';
 
 /** Undefined if the delivery is not for a client outside the world. */
 function handleExternal(

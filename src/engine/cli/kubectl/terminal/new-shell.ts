@@ -1,5 +1,5 @@
 /** Creates the shells of sessions, of logins, and of programs such as `ssh` and `watch`. */
-import { HOME } from '../../../../protocol/terminal.ts';
+import { HOME, isLabSession } from '../../../../protocol/terminal.ts';
 import type { ShellOptions } from '../../../shell/host.ts';
 import { aliasesOf, createShell, withCommand, withScript } from '../../../shell/shell.ts';
 import type { ChildShell } from '../types.ts';
@@ -36,7 +36,7 @@ function loginOptions({ context }: Draft, machine: string): ShellOptions {
 
 export function startSessionShell(draft: Draft, session: Session): void {
   const { machine } = session;
-  const inherited = machine === '' ? draft.state.lastShell : null;
+  const inherited = machine === '' && !isLabSession(session.id) ? draft.state.lastShell : null;
   putShell(draft, {
     id: foregroundShellId(session),
     session: session.id,

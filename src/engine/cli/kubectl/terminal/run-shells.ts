@@ -1,4 +1,6 @@
 /** Hosts the shells: runs each one that has something to do, shows its output and starts its programs. */
+import { GRADER_SESSION } from '../../../../protocol/terminal.ts';
+import { kubeconfigOf } from '../kubeconfig.ts';
 import { describeLimit, LIMITS } from '../../../../base/limits.ts';
 import type { ExternalCall, Output, Turn } from '../../../shell/host.ts';
 import { runShell, withCallResult } from '../../../shell/shell.ts';
@@ -25,6 +27,8 @@ export function invocationOf(draft: Draft, id: string, machine: string, call: In
   const words = call.argv.slice(1);
   const typed = words.join(' ');
   const { image, layer } = diskOf(draft, machine);
+  // A lab's checks must work whichever context the student has switched to.
+  const kubeconfig = id === GRADER_SESSION ? kubeconfigOf(config) : state.kubeconfig;
   return {
     words,
     files: {
@@ -40,7 +44,7 @@ export function invocationOf(draft: Draft, id: string, machine: string, call: In
     ...discoveryOf(draft),
     epochSeconds: context.epochSeconds,
     startedAtUs: context.nowUs,
-    environment: { kubeconfig: state.kubeconfig, variables: Object.fromEntries(call.env) },
+    environment: { kubeconfig, variables: Object.fromEntries(call.env) },
     inside: null,
     isForeground: true,
     memory: '',

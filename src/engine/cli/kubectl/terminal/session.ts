@@ -3,7 +3,7 @@ import { normalizeCommand } from '../../../../base/encoding/user-text.ts';
 import { isKubectlCommand } from '../../../../kube/cli/shell-commands.ts';
 import type { Action } from '../../../../protocol/action.ts';
 import { BROWSER_SESSION } from '../../../../protocol/port-forward.ts';
-import { HOME, UPLOAD } from '../../../../protocol/terminal.ts';
+import { HOME, isLabSession, UPLOAD } from '../../../../protocol/terminal.ts';
 import {
   aliasesOf,
   commandNamesOf,
@@ -99,7 +99,7 @@ export function enterLine(draft: Draft, action: Extract<Action, { kind: 'kubectl
   const session = sessionOf(draft, id);
   if (container !== null) return runInContainer(draft, session);
   const own = draft.state.shells.get(id) as ShellProcess;
-  if (line !== UPLOAD) keepSuppliedFiles(draft, session, cwdOf(own.interpreter));
+  if (line !== UPLOAD && !isLabSession(id)) keepSuppliedFiles(draft, session, cwdOf(own.interpreter));
   runInShell(draft, session);
 }
 
@@ -164,7 +164,8 @@ export function settleSession(draft: Draft, session: Session): void {
   if (!session.running) return flush(draft, id);
   if (pause?.kind !== 'prompt' || findJob(draft, (job) => job.session === id && job.caller === null)) return;
   const hasBackgroundJobs = Number.isFinite(pause.wakeAtUs) || findJob(draft, (job) => job.session === id);
-  if (session.machine === '' && id !== UPLOAD && id !== BROWSER_SESSION && !hasBackgroundJobs)
+  const isTyped = id !== UPLOAD && id !== BROWSER_SESSION && !isLabSession(id);
+  if (session.machine === '' && isTyped && !hasBackgroundJobs)
     draft.state = { ...draft.state, lastShell: interpreter };
   if (session.nextMachine !== '') logIn(draft, session);
   noteShell(draft, id);

@@ -1,0 +1,154 @@
+/** Plays one variant of a lab without a page, and reports what is wrong with it. */
+import { createTimeline, createWorld } from '../../../src/engine/world/world.ts';
+import { checkLab } from '../../../src/host/grader/grader.ts';
+import { type CommandResult, HiddenBranch } from '../../../src/host/grader/hidden-branch.ts';
+import { reportOn } from '../../../src/host/node/diagnose-scenario.ts';
+import { type Grade, gradeOf } from '../../../src/labs/attempt.ts';
+import type { Lab, LabProblem } from '../../../src/labs/format/lab.ts';
+import { describeObservation } from '../../../src/labs/observations/describe.ts';
+import type { CheckResult, LabCondition, LabStep } from '../../../src/protocol/lab.ts';
+import { SETUP_SESSION } from '../../../src/protocol/terminal.ts';
+
+type Log = (text: string) => void;
+
+/** A script exits with the code of its last command, so an earlier failure only shows in the output. */
+const ERROR_LINE = /^(error: |Error from server|The \w+ ".*" is invalid)|: (command )?not found$/m;
+
+const hasFailed = ({ exitCode, output }: Pick<CommandResult, 'exitCode' | 'output'>): boolean =>
+  exitCode !== 0 || ERROR_LINE.test(output);
+
+const lineOf = (result: CheckResult): string => `${result.id}: ${describeObservation(result, 'en')}`;
+
+const failuresIn = (results: readonly CheckResult[]): string =>
+  results
+    .filter(({ passed }) => !passed)
+    .map(lineOf)
+    .join('; ');
+
+/** The cluster as the student finds it. */
+export function setUpLab(lab: Lab): HiddenBranch {
+  const world = createWorld(lab.world.preset, lab.world.seed);
+  const timeline = createTimeline(world);
+  for (const { atUs, action } of lab.setup) timeline.act(atUs, action);
+  return new HiddenBranch(world, timeline, lab.startUs);
+}
+
+function* setupProblems(lab: Lab, { timeline }: HiddenBranch): Iterable<string> {
+  const commands: { line: string; exitCode: number | null; output: string }[] = [];
+  for (const event of timeline.simulator.trace.events()) {
+    if (event.kind !== 'log' || event.source !== SETUP_SESSION) continue;
+    const last = commands.at(-1);
+    if (event.stream === 'prompt') commands.push({ line: event.text, exitCode: null, output: '' });
+    else if (last !== undefined && event.stream === 'exit') last.exitCode = Number(event.text);
+    else if (last !== undefined) last.output += `${event.text}\n`;
+  }
+  for (const command of commands) {
+    const { line, exitCode, output } = command;
+    if (exitCode === null || output.includes('^C'))
+      yield `the setup's "${line}" needs more time: set "takes"`;
+    else if (hasFailed(command) && !lab.mayFail.includes(line))
+      yield `the setup's "${line}" fails: ${output}`;
+  }
+}
+
+class Trial {
+  readonly lab: Lab;
+  readonly start: HiddenBranch;
+  private readonly log: Log | undefined;
+
+  constructor(lab: Lab, log: Log | undefined) {
+    this.lab = lab;
+    this.start = setUpLab(lab);
+    this.log = log;
+  }
+
+  results({ world, timeline, nowUs }: HiddenBranch, isFinal: boolean, checks = this.checks()) {
+    return checkLab(world, timeline, { checks, startUs: this.lab.startUs, atUs: nowUs, isFinal });
+  }
+
+  private checks(): Parameters<typeof checkLab>[2]['checks'] {
+    return this.lab.checks;
+  }
+
+  holds(conditions: readonly LabCondition[], branch: HiddenBranch): CheckResult {
+    return this.results(branch, false, [
+      { id: 'fixed', experiment: [], withinUs: 0, conditions },
+    ])[0] as CheckResult;
+  }
+
+  /** Takes the steps as a student would, and submits. */
+  attempt(name: string, steps: readonly LabStep[]): { branch: HiddenBranch; grade: Grade } | string {
+    this.log?.(`-- ${name}`);
+    const branch = this.start.fork();
+    const failed = branch.play(steps, 't1', (result) => {
+      this.log?.(`$ ${result.line}\n${result.output}`.trimEnd());
+      return hasFailed(result);
+    });
+    if (failed !== undefined) return `${name}: "${failed.line}" fails: ${failed.output}`;
+    const grade = gradeOf(this.lab, this.results(branch, true), 0);
+    for (const result of grade.results) this.log?.(`  ${result.passed ? '✓' : '✗'} ${lineOf(result)}`);
+    return { branch, grade };
+  }
+}
+
+function* startProblems(trial: Trial): Iterable<string> {
+  const { lab, start } = trial;
+  const idle = trial.attempt('doing nothing', []);
+  if (typeof idle === 'string') return yield idle;
+  if (idle.grade.score > 0) yield `doing nothing scores ${idle.grade.score} points`;
+  const isGuard = ({ id }: CheckResult) => lab.checks.some((check) => check.id === id && check.isGuard);
+  const broken = failuresIn(idle.grade.results.filter(isGuard));
+  if (broken !== '') yield `a guard fails at the start: ${broken}`;
+  for (const { id, fixed, clue } of lab.problems) {
+    if (trial.holds(fixed, start).passed) yield `"${id || 'the task'}" is already solved at the start`;
+    if (clue === null) continue;
+    const shown = trial.holds([{ kind: 'command', ...clue, files: {}, exit: ['*'], omits: [] }], start);
+    if (!shown.passed) yield `the clue of "${id}" does not show: ${describeObservation(shown, 'en')}`;
+  }
+}
+
+const solutionOf = (problems: readonly LabProblem[], index: number): readonly LabStep[] =>
+  problems.flatMap(({ solutions }) => solutions[index] ?? solutions[0] ?? []);
+
+function* solutionProblems(trial: Trial): Iterable<string> {
+  const { problems } = trial.lab;
+  const count = Math.max(...problems.map(({ solutions }) => solutions.length));
+  for (let index = 0; index < count; index += 1) {
+    const name = `solution ${index + 1}`;
+    const tried = trial.attempt(name, solutionOf(problems, index));
+    if (typeof tried === 'string') yield tried;
+    else if (tried.grade.passed) {
+      tried.branch.wait(30_000_000);
+      for (const { id, fixed } of problems)
+        if (!trial.holds(fixed, tried.branch).passed) yield `${name} passes, but "${id}" is not "fixed"`;
+    } else yield `${name} does not pass: ${failuresIn(tried.grade.results)}`;
+  }
+}
+
+/** With several faults, the others are solved properly, and leaving one in place counts as a cheat too. */
+function* cheatProblems(trial: Trial): Iterable<string> {
+  const { problems } = trial.lab;
+  for (const problem of problems) {
+    const others = solutionOf(
+      problems.filter((other) => other !== problem),
+      0,
+    );
+    const cheats = problem.cheats.map((steps, i) => [`cheat ${i + 1} of "${problem.id}"`, steps] as const);
+    const partial = problems.length > 1 ? [[`leaving "${problem.id}" in place`, []] as const] : [];
+    for (const [name, steps] of [...cheats, ...partial]) {
+      // A solution may wait for the whole app to recover, which it cannot with a fault left.
+      const lenient = others.map((step) => (step.kind === 'run' ? { ...step, mayFail: true } : step));
+      const tried = trial.attempt(name, [...lenient, ...steps]);
+      if (typeof tried === 'string') yield tried;
+      else if (tried.grade.passed) yield `${name} passes`;
+    }
+  }
+}
+
+export function verifyLab(lab: Lab, log?: Log): readonly string[] {
+  const trial = new Trial(lab, log);
+  const broken = [...setupProblems(lab, trial.start)];
+  if (broken.length > 0) return broken;
+  log?.(`-- diagnosis at the start\n${reportOn(trial.start.world, trial.start.timeline).trimEnd()}`);
+  return [...startProblems(trial), ...solutionProblems(trial), ...cheatProblems(trial)];
+}

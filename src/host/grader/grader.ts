@@ -1,0 +1,46 @@
+/** Evaluates a lab's checks. Each runs on a hidden branch of its own, so it disturbs neither the run nor another. */
+import type { Timeline, World } from '../../engine/world/world.ts';
+import type { CheckRequest, CheckResult, LabCheck } from '../../protocol/lab.ts';
+import { GRADER_SESSION } from '../../protocol/terminal.ts';
+import { commandVerdict, type LabStart, testConditions } from './conditions.ts';
+import { HiddenBranch, type Objects } from './hidden-branch.ts';
+import type { Verdict } from './verdict.ts';
+
+/** Lets a rollout finish, and a container that is only briefly up crash again. */
+const SETTLE_IN_US = 30_000_000;
+const RETRY_IN_US = 5_000_000;
+
+function testCheck(
+  { experiment, conditions, withinUs }: LabCheck,
+  from: HiddenBranch,
+  start: LabStart,
+): Verdict {
+  const branch = from.fork();
+  const failed = branch.play(experiment, GRADER_SESSION);
+  if (failed !== undefined) return commandVerdict(false, failed);
+  const deadlineUs = branch.nowUs + withinUs;
+  for (;;) {
+    const result = testConditions(conditions, branch, start);
+    if (result.passed || branch.nowUs >= deadlineUs) return result;
+    branch.wait(RETRY_IN_US);
+  }
+}
+
+export function checkLab(world: World, timeline: Timeline, request: CheckRequest): readonly CheckResult[] {
+  const { checks, startUs, atUs, isFinal } = request;
+  let startBranch: HiddenBranch | undefined;
+  let startObjects: Objects | undefined;
+  const atStart = (): HiddenBranch => (startBranch ??= new HiddenBranch(world, timeline, startUs));
+  const start: LabStart = { atUs: startUs, objects: () => (startObjects ??= atStart().objects()) };
+  const branch = new HiddenBranch(world, timeline, atUs);
+  if (isFinal) branch.wait(SETTLE_IN_US);
+  // The forks inherit the objects, and do not have to collect them from the whole trace.
+  branch.objects();
+  return checks
+    .filter(({ experiment }) => isFinal || experiment.length === 0)
+    .map((check) => {
+      const result = { id: check.id, ...testCheck(check, branch, start) };
+      if (!isFinal || check.experiment.length > 0) return result;
+      return { ...result, passedAtStart: testCheck(check, atStart(), start).passed };
+    });
+}

@@ -1,0 +1,122 @@
+import type { KubeObject } from '../../kube/json/value.ts';
+import type { Timeline, World } from '../../engine/world/world.ts';
+import type { Action } from '../../protocol/action.ts';
+import { faultTargetOf } from '../../protocol/fault.ts';
+import type { LabStep } from '../../protocol/lab.ts';
+import { EMPTY_SUMMARY } from '../../protocol/trace-summary.ts';
+import type { ObjectAt } from '../../protocol/update.ts';
+
+export type Objects = ReadonlyMap<string, KubeObject>;
+
+export interface CommandResult {
+  readonly line: string;
+  /** Null if the command was still running at its timeout. */
+  readonly exitCode: number | null;
+  readonly timeoutInUs: number;
+  /** stdout and stderr together. */
+  readonly output: string;
+}
+
+const POLL_IN_US = 50_000;
+const STEP_TIMEOUT_IN_US = 600_000_000;
+
+export function applyWrite(objects: Map<string, KubeObject>, { key, object }: ObjectAt): void {
+  if (object === null) objects.delete(key);
+  else objects.set(key, object as KubeObject);
+}
+
+/** A copy of a run to experiment on. Nothing that happens here reaches the original. */
+export class HiddenBranch {
+  readonly timeline: Timeline;
+  readonly world: World;
+  private stored: { readonly traceSize: number; readonly objects: Objects } | undefined;
+
+  constructor(world: World, from: Timeline, atUs: number) {
+    this.world = world;
+    this.timeline = from.fork(atUs, () => EMPTY_SUMMARY);
+    // Without summaries, dropping events would lose objects.
+    this.timeline.storedMax = Number.POSITIVE_INFINITY;
+    this.timeline.run(atUs);
+  }
+
+  get nowUs(): number {
+    return this.timeline.frontierUs;
+  }
+
+  fork(): HiddenBranch {
+    const copy = new HiddenBranch(this.world, this.timeline, this.nowUs);
+    copy.stored = this.stored;
+    return copy;
+  }
+
+  /** The API objects as etcd holds them, which also works while kube-apiserver is down. */
+  objects(): Objects {
+    const { trace } = this.timeline.simulator;
+    const objects = new Map(this.stored?.objects ?? (this.world.objects as [string, KubeObject][]));
+    if (this.stored === undefined) for (const write of trace.objectWrites()) applyWrite(objects, write);
+    for (let place = this.stored?.traceSize ?? trace.size; place < trace.size; place += 1) {
+      const event = trace.rareAt(place);
+      if (event?.kind === 'object') applyWrite(objects, trace.versionOf(event));
+    }
+    this.stored = { traceSize: trace.size, objects };
+    return objects;
+  }
+
+  wait(durationInUs: number): void {
+    this.timeline.run(this.nowUs + durationInUs);
+  }
+
+  /** Runs a command line until it exits, and interrupts it at the timeout. */
+  run(action: Extract<Action, { kind: 'kubectl' }>, timeoutInUs: number): CommandResult {
+    const { trace } = this.timeline.simulator;
+    const { session, line } = action;
+    const deadlineUs = this.nowUs + timeoutInUs;
+    let lines: string[] | undefined;
+    let place = trace.size;
+    const resultWith = (exitCode: number | null) => ({
+      line,
+      exitCode,
+      timeoutInUs,
+      output: lines?.join('\n') ?? '',
+    });
+    this.timeline.act(this.nowUs, action);
+    while (this.nowUs < deadlineUs) {
+      this.wait(POLL_IN_US);
+      for (; place < trace.size; place += 1) {
+        const event = trace.otherAt(place);
+        if (event?.kind !== 'log' || event.source !== session) continue;
+        // What precedes the prompt belongs to an interrupted command.
+        if (event.stream === 'prompt') lines = [];
+        else if (event.stream === 'exit' && lines !== undefined) return resultWith(Number(event.text));
+        else if (event.stream !== 'shell') lines?.push(event.text);
+      }
+    }
+    this.timeline.act(this.nowUs, { kind: 'interrupt', session });
+    return resultWith(null);
+  }
+
+  /** Takes the steps in order, and stops at the first command that fails. Returns that command. */
+  play(steps: readonly LabStep[], session: string, hasFailed = exitedWithError): CommandResult | undefined {
+    for (const step of steps) {
+      if (step.kind === 'run') {
+        const { line, files, mayFail } = step;
+        const result = this.run({ kind: 'kubectl', session, line, files }, STEP_TIMEOUT_IN_US);
+        if (!mayFail && hasFailed(result)) return result;
+      } else if (step.kind === 'wait') this.wait(step.durationInUs);
+      else {
+        this.timeline.act(this.nowUs, step.kind === 'act' ? step.action : this.healAction(step.targets));
+        this.wait(0);
+      }
+    }
+    return undefined;
+  }
+
+  private healAction(targets: readonly string[]): Action {
+    const heal = this.timeline.simulator.faults.active
+      .filter(({ fault }) => targets.includes(faultTargetOf(fault)))
+      .map(({ id }) => id);
+    return { kind: 'faults', begin: [], heal };
+  }
+}
+
+export const exitedWithError = ({ exitCode }: CommandResult): boolean => exitCode !== 0;

@@ -1,0 +1,67 @@
+/** A student's work on one lab, and its score. */
+import type { JournalEntry, SessionRecord } from '../protocol/action.ts';
+import { type CheckRequest, type CheckResult, isStudentAction } from '../protocol/lab.ts';
+import type { Lab, LabSource } from './format/lab.ts';
+
+/** Names a variant. `source` is set for a lab that is not built in. */
+export interface LabRef {
+  readonly id: string;
+  readonly seed: number;
+  readonly source?: LabSource;
+}
+
+/** Everything needed to resume a lab, or to grade it again. It holds no score. */
+export interface Attempt extends LabRef {
+  /** The student's actions, without the setup. */
+  readonly actions: readonly JournalEntry[];
+  /** The simulated instant that the student reached, or submitted at. */
+  readonly endUs: number;
+  /** How many of the three hints were opened. */
+  readonly hints: number;
+  /** Real time, as measured by the student's page. */
+  readonly spentInSeconds: number;
+  readonly isSubmitted: boolean;
+}
+
+export const FULL_SCORE = 100;
+
+/** Where to look, what to compare, the solution. */
+export const HINT_COSTS = [5, 15, 40] as const;
+
+export const hintCost = (hints: number): number =>
+  HINT_COSTS.slice(0, hints).reduce((sum, cost) => sum + cost, 0);
+
+export interface Grade {
+  /** Every check passed. */
+  readonly passed: boolean;
+  readonly score: number;
+  readonly results: readonly CheckResult[];
+}
+
+/** Checks that passed from the start earn nothing, and a broken guard forfeits the score. */
+export function gradeOf({ checks }: Lab, results: readonly CheckResult[], hints: number): Grade {
+  const rows = checks.map((check) => ({ ...check, ...results.find(({ id }) => id === check.id) }));
+  const counted = rows.filter((row) => !row.isGuard && !(row.passed && row.passedAtStart));
+  const weightOf = (list: typeof rows): number => list.reduce((sum, { weight }) => sum + weight, 0);
+  const passed = rows.every((row) => row.passed);
+  const share = passed ? 1 : weightOf(counted.filter((row) => row.passed)) / Math.max(1, weightOf(counted));
+  const earned = rows.some((row) => row.isGuard && !row.passed) ? 0 : Math.floor(FULL_SCORE * share);
+  return { passed, score: Math.max(0, earned - hintCost(hints)), results };
+}
+
+/** The session of a lab: its setup, then what the student did. Actions that students cannot take are left out. */
+export function recordOf(lab: Lab, actions: readonly JournalEntry[] = []): SessionRecord {
+  const own = actions.filter(({ atUs, action }) => atUs >= lab.startUs && isStudentAction(action));
+  return { version: 1, ...lab.world, journal: [...lab.setup, ...own] };
+}
+
+/** The request that grades an attempt by replay. */
+export function regradeRequest(lab: Lab, { actions, endUs }: Attempt): CheckRequest {
+  const { checks, startUs } = lab;
+  const atUs = Math.max(startUs, endUs);
+  const record = recordOf(
+    lab,
+    actions.filter((entry) => entry.atUs <= atUs),
+  );
+  return { checks, startUs, atUs, isFinal: true, record };
+}

@@ -1,0 +1,66 @@
+/** Reads a lab's text in one language: `# Title`, a summary, and sections that start with `## ID`. */
+import { joinWrappedLines } from '../../lessons/format/read-texts.ts';
+import type { LessonProblem } from '../../lessons/format/yaml-cursor.ts';
+import type { TextBlock } from './lab.ts';
+
+export interface Section {
+  readonly line: number;
+  readonly blocks: readonly TextBlock[];
+}
+
+export interface Markdown {
+  readonly file: string;
+  readonly title: string;
+  readonly summary: string;
+  readonly sections: ReadonlyMap<string, Section>;
+}
+
+/** The text of blocks as one line, for labels and one-sentence texts. */
+export const plainText = (blocks: readonly TextBlock[]): string =>
+  blocks.flatMap((block) => (block.kind === 'list' ? block.items : [block.text])).join(' ');
+
+/** Adds a line of prose. `continues` is false after a blank line. */
+function addLine(blocks: TextBlock[], line: string, continues: boolean): void {
+  const last = blocks.at(-1);
+  const item = /^[-*] +(.*)/.exec(line)?.[1];
+  if (last?.kind === 'list' && (item !== undefined || continues)) {
+    const items =
+      item === undefined
+        ? last.items.with(-1, joinWrappedLines(last.items.at(-1) ?? '', line))
+        : [...last.items, item];
+    blocks.splice(-1, 1, { kind: 'list', items });
+  } else if (item !== undefined) blocks.push({ kind: 'list', items: [item] });
+  else if (last?.kind === 'paragraph' && continues)
+    blocks.splice(-1, 1, { kind: 'paragraph', text: joinWrappedLines(last.text, line) });
+  else blocks.push({ kind: 'paragraph', text: line });
+}
+
+export function readMarkdown(file: string, markdown: string, problems: LessonProblem[]): Markdown {
+  const lines = markdown.split('\n');
+  const start = Math.max(
+    0,
+    lines.findIndex((line) => line.trim() !== ''),
+  );
+  const title = /^#\s+(\S.*)/.exec(lines[start] ?? '')?.[1]?.trim() ?? '';
+  if (title === '')
+    problems.push({ file, line: start + 1, text: 'the text must start with "# " and a title' });
+  const head: TextBlock[] = [];
+  const sections = new Map<string, Section>();
+  let blocks = head;
+  for (let i = start + 1; i < lines.length; i += 1) {
+    const line = (lines[i] as string).trim();
+    const id = /^##\s+(\S.*)/.exec(line)?.[1];
+    if (id !== undefined) {
+      if (sections.has(id)) problems.push({ file, line: i + 1, text: `the section "${id}" appears twice` });
+      blocks = [];
+      sections.set(id, { line: i + 1, blocks });
+    } else if (line.startsWith('```')) {
+      const length = lines.slice(i + 1).findIndex((other) => other.trim() === '```');
+      if (length < 0) problems.push({ file, line: i + 1, text: 'this code block is not closed' });
+      const end = length < 0 ? lines.length : i + 1 + length;
+      blocks.push({ kind: 'code', text: lines.slice(i + 1, end).join('\n') });
+      i = end;
+    } else if (line !== '') addLine(blocks, line, lines[i - 1]?.trim() !== '');
+  }
+  return { file, title, summary: plainText(head), sections };
+}

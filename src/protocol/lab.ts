@@ -1,0 +1,103 @@
+/** A lab's checks and their results. The page sends the checks, and the worker evaluates them. */
+import type { Action, SessionRecord } from './action.ts';
+import { isLabSession } from './terminal.ts';
+import type { Text } from './text.ts';
+
+export type LabStep =
+  /** A line for the shell. The next step waits for it. */
+  | {
+      readonly kind: 'run';
+      readonly line: string;
+      readonly files: Readonly<Record<string, string>>;
+      readonly mayFail: boolean;
+    }
+  | { readonly kind: 'wait'; readonly durationInUs: number }
+  | { readonly kind: 'act'; readonly action: Action }
+  /** Ends the injected faults of these parts and machines. */
+  | { readonly kind: 'heal'; readonly targets: readonly string[] };
+
+/** Alternatives, each a wildcard pattern or a comparison such as `>= 256Mi`. */
+export type ValuePattern = readonly string[];
+
+/** Patterns by JSONPath. A path matches if any of the values that it finds does. */
+export type FieldPatterns = Readonly<Record<string, ValuePattern>>;
+
+export interface ObjectCondition {
+  readonly kind: 'objects';
+  /** An object key, with wildcards. `labels` and `where` narrow the selection. */
+  readonly key: string;
+  readonly labels: Readonly<Record<string, string>>;
+  readonly where: FieldPatterns;
+  readonly includesTerminatingPods: boolean;
+  readonly count: ValuePattern;
+  /** This and the following fields apply to each selected object. */
+  readonly has: FieldPatterns;
+  readonly lacks: FieldPatterns;
+  /** Paths whose values must be those at the start of the lab. */
+  readonly unchanged: readonly string[];
+  readonly isReady: boolean;
+  /** The number of a Service's ready endpoints. Empty for any. */
+  readonly endpoints: ValuePattern;
+  /** `always` and `once` look at the whole time since the lab started. */
+  readonly when: 'now' | 'always' | 'once';
+}
+
+export interface CommandCondition {
+  readonly kind: 'command';
+  readonly line: string;
+  readonly files: Readonly<Record<string, string>>;
+  readonly exit: ValuePattern;
+  /** Texts that the output must and must not contain, with wildcards. */
+  readonly prints: readonly string[];
+  readonly omits: readonly string[];
+}
+
+export type LabCondition =
+  | ObjectCondition
+  | CommandCondition
+  /** The share of the external requests, since the traffic began, that ended with this status. */
+  | { readonly kind: 'responses'; readonly status: ValuePattern; readonly percent: ValuePattern }
+  | { readonly kind: 'any'; readonly conditions: readonly LabCondition[] };
+
+export interface LabCheck {
+  readonly id: string;
+  /** Steps on a hidden branch, before the conditions are tested. A check that has any runs only on Submit. */
+  readonly experiment: readonly LabStep[];
+  /** How long the conditions may take to hold. */
+  readonly withinUs: number;
+  readonly conditions: readonly LabCondition[];
+}
+
+export interface CheckResult {
+  readonly id: string;
+  readonly passed: boolean;
+  /** What the first failing condition found, or else the last one. `src/labs/observations` has the texts. */
+  readonly observed: Text;
+  /** Only in a final result, for a check without an experiment. */
+  readonly passedAtStart?: boolean;
+}
+
+export interface CheckRequest {
+  readonly checks: readonly LabCheck[];
+  /** When the setup ended. */
+  readonly startUs: number;
+  readonly atUs: number;
+  /** Lets the cluster settle first and runs the experiments. Otherwise their checks have no result. */
+  readonly isFinal: boolean;
+  /** A run to replay and check in place of the current branch. It needs no `start`, and leaves no state. */
+  readonly record?: SessionRecord;
+}
+
+/** Students work in the terminal or with their own API clients. They cannot inject or heal faults. */
+export function isStudentAction(action: Action): boolean {
+  if ('session' in action) return !isLabSession(action.session);
+  return action.kind === 'http' || action.kind === 'http-cancel';
+}
+
+/** Splits a pattern such as `>= 256Mi`. Undefined if it is not a comparison. */
+export function comparisonIn(
+  pattern: string,
+): { readonly operator: string; readonly bound: string } | undefined {
+  const [, operator, bound = ''] = /^([<>]=?) +(\S+)$/.exec(pattern) ?? [];
+  return operator === undefined ? undefined : { operator, bound };
+}
