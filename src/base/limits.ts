@@ -23,6 +23,7 @@ export const LIMITS = {
   logBurstInBytes: 2 ** 18,
   terminalNesting: 20,
   terminalPrograms: 100,
+  journalEntries: 300,
   jsonPathResults: 1_000_000,
   proxyHops: 8,
   dnsQueriesInFlight: 2000,

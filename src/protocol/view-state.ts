@@ -7,6 +7,7 @@ import type { DashboardPage } from './addons/dashboard.ts';
 import type { CorednsDetail } from './addons/dns.ts';
 import type { IngressDetail } from './addons/ingress.ts';
 import type { EventId, PartId, PartKind } from './ids.ts';
+import type { MachineProblem } from './machine-problem.ts';
 import type { FileListing, OpenFile } from './terminal.ts';
 import type { Text } from './text.ts';
 import type { DeniedRequest, PodRequest } from './request-outcome.ts';
@@ -58,6 +59,8 @@ export interface ViewState {
   readonly charts: readonly ViewStateChart[];
   readonly timers: readonly ViewStateTimer[];
   readonly detail: ViewStateDetail;
+  /** Mistakes in its machine's configuration that affect it. Absent if there are none. */
+  readonly problems?: readonly MachineProblem[];
 }
 
 export type ViewStateDetail =

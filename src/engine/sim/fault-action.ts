@@ -1,3 +1,4 @@
+import { isRestartDue, noteServiceExit, resetService, startService, type StartReason } from './services.ts';
 import { fail, must } from '../../base/assert.ts';
 import type { Action } from '../../protocol/action.ts';
 import { type ActiveFault, ANYONE, endsOfFault, type Fault } from '../../protocol/fault.ts';
@@ -16,8 +17,8 @@ import {
   orphanMessagesTo,
   impairmentBetween,
 } from './network.ts';
-import { SUPERVISED_FAULT_TIMER, type SupervisedFault } from './part.ts';
-import type { GiveUpItem } from './queue-item.ts';
+import { REBOOT_IN_US, SUPERVISED_FAULT_TIMER, type SupervisedFault } from './part.ts';
+import type { GiveUpItem, RebootItem, StartItem } from './queue-item.ts';
 
 /** client-go's HTTP/2 health check gives a silent connection up after 30 s without a frame and 15 s without an answer to its ping. */
 export const GIVE_UP_IN_US = 45_000_000;
@@ -222,11 +223,18 @@ function startAgain(simulator: SimulatorCore, part: number): void {
 /** Whether only another part may begin this one's process. */
 const isSupervised = (simulator: SimulatorCore, part: number) => simulator.partAt(part).keeper !== undefined;
 
-/** A process begins, unless one has begun already, or somebody has stopped it for good in the meantime: a keeper does not ask who ended the one before. */
-export function startProcessIfDue(
+export function handleStart(simulator: SimulatorCore, { part, cause, launch, afterRun }: StartItem): void {
+  if (afterRun === undefined) startProcessIfDue(simulator, part, cause, 'request', launch);
+  else if (isRestartDue(simulator, part, afterRun))
+    startProcessIfDue(simulator, part, cause, 'restart policy');
+}
+
+/** Starts a part that is down, unless a fault keeps it down. A keeper's start ends such a fault. */
+function startProcessIfDue(
   simulator: SimulatorCore,
   part: number,
   cause: EventId,
+  reason: StartReason = 'request',
   launch?: unknown,
 ): void {
   const { id } = simulator.partAt(part);
@@ -238,7 +246,8 @@ export function startProcessIfDue(
     simulator.faults = { ...simulator.faults, active };
   }
   if (isWithoutPower(simulator, part)) return;
-  simulator.startPart(part, cause, launch);
+  if (isSupervised(simulator, part)) simulator.startPart(part, cause, launch);
+  else startService(simulator, part, cause, reason);
   if (simulator.faults.active.length > 0) setProcess(simulator, id);
 }
 
@@ -322,6 +331,7 @@ export function endProcess(
   }
   if (simulator.runningOf(part).status === 'stopped') return;
   closeProcessConnections(simulator, part, cause);
+  noteServiceExit(simulator, part, exitCode);
   if (keeper !== undefined) {
     simulator.running[part] = { ...simulator.runningOf(part), exitCode };
     simulator.push({
@@ -401,7 +411,7 @@ function heal(simulator: SimulatorCore, id: number, origin = ALONE): EventId {
       return cause;
     }
     resetOldConnections(simulator, fault.machine, id, cause);
-    for (const part of parts) if (!isSupervised(simulator, part)) startProcessIfDue(simulator, part, cause);
+    for (const part of parts) if (!isSupervised(simulator, part)) bootService(simulator, part, cause);
   } else if (isDown(fault)) {
     const part = simulator.indexOf(fault.part);
     // Healed while it was still putting things in order: the new process follows the old one all the same.
@@ -414,12 +424,33 @@ function heal(simulator: SimulatorCore, id: number, origin = ALONE): EventId {
   return cause;
 }
 
+function bootService(simulator: SimulatorCore, part: number, cause: EventId): void {
+  const { id } = simulator.partAt(part);
+  if (simulator.runningOf(part).service?.isStoppedByUser) {
+    const stops = simulator.faults.active.filter(({ fault }) => fault.kind === 'stop' && fault.part === id);
+    const active = simulator.faults.active.filter((one) => !stops.includes(one));
+    for (const { fault } of stops) noteFault(simulator, fault, { cause, count: 1 }, { healed: 1 });
+    simulator.faults = { ...simulator.faults, active };
+  }
+  resetService(simulator, part);
+  startProcessIfDue(simulator, part, cause, 'boot');
+}
+
+/** A reboot is a power cut that ends by itself. */
+export function reboot(simulator: SimulatorCore, { machine, cause }: RebootItem): void {
+  if (simulator.partsOn(machine).length === 0) return;
+  const action = { kind: 'heal', fault: simulator.faults.nextId } as const;
+  begin(simulator, { kind: 'power-off', machine }, { cause, count: 1 });
+  const dueUs = simulator.nowUs + REBOOT_IN_US;
+  simulator.push({ kind: 'action', dueUs, sequence: simulator.nextSequence(), action });
+}
+
 /** A clock is set right. With room on the disk the service manager brings back what had ended for want of it. */
 function mendMachine(simulator: SimulatorCore, fault: Fault, cause: EventId): void {
   if (fault.kind === 'clock-skew') setClock(simulator, fault.machine, -fault.offsetInSeconds);
   if (fault.kind !== 'disk-full' || hasFullDisk(simulator.faults, fault.machine)) return;
   for (const part of simulator.partsOn(fault.machine).map((id) => simulator.indexOf(id)))
-    if (!isSupervised(simulator, part)) startProcessIfDue(simulator, part, cause);
+    if (simulator.runningOf(part).service?.state === 'failed') startProcessIfDue(simulator, part, cause);
 }
 
 /** TCP's next retransmission gets through: what waited at links that are whole again arrives, in order. */

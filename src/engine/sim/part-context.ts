@@ -1,5 +1,4 @@
 import type { RandomStream } from '../../base/hashing/random-stream.ts';
-import type { Action } from '../../protocol/action.ts';
 import type { Fault, FaultKind } from '../../protocol/fault.ts';
 import type { EventId, PartId } from '../../protocol/ids.ts';
 import type { LogStream } from '../../protocol/trace.ts';
@@ -19,6 +18,10 @@ import {
   type NormalizedOutgoing,
 } from './part.ts';
 import type { DepartItem, TimerItem } from './queue-item.ts';
+import type { JournalLine, ServiceState } from './service-state.ts';
+import { changeService, manageService, writeJournal } from './services.ts';
+
+const SHUTDOWN_IN_US = 200_000;
 
 /** Faults under which nothing comes from the other end. */
 const SILENCING: ReadonlySet<string> = new Set<FaultKind>(['cut', 'isolate', 'power-off']);
@@ -292,17 +295,26 @@ export class PartContext implements Context {
   }
 
   manage(part: PartId, verb: 'stop' | 'start' | 'restart'): void {
-    const endedBy = this.simulator.faults.active.flatMap(({ id, fault }) =>
-      (fault.kind === 'stop' || fault.kind === 'crash') && fault.part === part ? [id] : [],
-    );
-    const isDown = this.exitCodeOf(part) !== null;
-    if (verb === 'stop' ? isDown : verb === 'start' && !isDown) return;
-    const action: Action =
-      verb === 'stop' || !isDown
-        ? { kind: 'fault', fault: { kind: verb === 'stop' ? 'stop' : 'restart', part } }
-        : { kind: 'faults', begin: [], heal: endedBy };
-    const { nowUs: dueUs } = this;
-    this.simulator.push({ kind: 'action', dueUs, sequence: this.simulator.nextSequence(), action });
+    manageService(this.simulator, this.simulator.indexOf(part), verb, this.cause);
+  }
+
+  serviceOf(part: PartId): ServiceState | undefined {
+    return this.simulator.runningOf(this.simulator.indexOf(part)).service;
+  }
+
+  reloadService(part: PartId, loadedFiles: unknown): void {
+    changeService(this.simulator, this.simulator.indexOf(part), { loadedFiles });
+  }
+
+  writeJournal(line: JournalLine): void {
+    writeJournal(this.simulator, this.part, line);
+  }
+
+  reboot(): void {
+    const { simulator, cause } = this;
+    const { machine } = simulator.partAt(this.part);
+    const dueUs = this.nowUs + SHUTDOWN_IN_US;
+    simulator.push({ kind: 'reboot', dueUs, sequence: simulator.nextSequence(), machine, cause });
   }
 
   hasPower(machine: string): boolean {
@@ -313,9 +325,7 @@ export class PartContext implements Context {
   }
 
   diskOf(process: PartId): unknown {
-    const part = this.simulator.indexOf(process);
-    const { status, disk } = this.simulator.runningOf(part);
-    return status === 'stopped' ? disk : this.simulator.partAt(part).survive(this.simulator.states[part]);
+    return this.simulator.diskOf(this.simulator.indexOf(process));
   }
 
   phase(request: PhaseRequest): EventId {

@@ -3,6 +3,10 @@ import type { Action } from '../../protocol/action.ts';
 import type { ChartPicture, ViewState } from '../../protocol/view-state.ts';
 import type { EventId, PartId, PartKind, Wire } from '../../protocol/ids.ts';
 import type { LogStream } from '../../protocol/trace.ts';
+import type { JournalLine, ServiceState } from './service-state.ts';
+
+/** How long a machine is down when it reboots. */
+export const REBOOT_IN_US = 15_000_000;
 
 /**
  * Begins the names of timers of a keeper that are rung when a person pauses or slows a process that it keeps, or lets it go on as it was; data: `SupervisedFault`. A process that
@@ -189,8 +193,16 @@ export interface Context {
   signalProcess(process: PartId, signal: 'SIGTERM' | 'SIGKILL'): void;
   /** The code with which it ended last; null while it runs. */
   exitCodeOf(process: PartId): number | null;
-  /** What the service manager of a part's machine does when somebody there asks for it: the same as a person does with faults. */
+  /** Asks the service manager of a part's machine to stop, start or restart it. */
   manage(part: PartId, verb: 'stop' | 'start' | 'restart'): void;
+  /** Undefined for a part that is not a service: it has a keeper, or no machine. */
+  serviceOf(part: PartId): ServiceState | undefined;
+  /** Makes these files the ones from which a service's unit is read, as `systemctl daemon-reload` does. */
+  reloadService(part: PartId, files: unknown): void;
+  /** Appends to this service's journal, which is not part of the trace. */
+  writeJournal(line: JournalLine): void;
+  /** Reboots this part's machine, after a moment in which the caller can end. */
+  reboot(): void;
   /** Whether anybody would answer who dials a machine. */
   hasPower(machine: string): boolean;
   /** What a process that this part keeps has on its disk, or would leave there if it ended now. */

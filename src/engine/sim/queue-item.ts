@@ -57,6 +57,14 @@ export interface StartItem extends Due {
   readonly part: number;
   readonly cause: EventId;
   readonly launch?: unknown;
+  /** For an automatic restart: the run of the service that failed. */
+  readonly afterRun?: number;
+}
+
+export interface RebootItem extends Due {
+  readonly kind: 'reboot';
+  readonly machine: string;
+  readonly cause: EventId;
 }
 
 /** The two ends of a cut connection notice (a health check went unanswered) and give it up. */
@@ -105,6 +113,7 @@ export type QueueItem =
   | TimerItem
   | ActionItem
   | StartItem
+  | RebootItem
   | GiveUpItem
   | KillItem
   | ExitItem

@@ -9,6 +9,7 @@ import type { FaultState } from './fault-state.ts';
 import type { Delivery, DynamicComponent, Part } from './part.ts';
 import type { DeliverItem, QueueItem, TimerItem } from './queue-item.ts';
 import type { PartOrigin } from './roster.ts';
+import type { Launch, LaunchRequest, ServiceState } from './service-state.ts';
 import type { TraceLog } from './trace-log.ts';
 
 /** How long a message takes from one part to another, microseconds; `chance` in [0, 1) spreads it. */
@@ -39,6 +40,8 @@ export interface SimulatorConfig {
   >;
   /** What runs on a machine that is added while the world runs, in the order in which it starts; undefined where no machine of this name can be. */
   readonly machine?: (name: string) => Machine | undefined;
+  /** Decides how a service starts again. Without a result, it just starts. */
+  readonly launchService?: (part: Part, request: LaunchRequest) => Launch | undefined;
   /** Called every few hundred steps while a `Timeline` runs towards `untilUs`. */
   readonly onProgress?: (nowUs: number, untilUs: number) => void;
 }
@@ -57,6 +60,8 @@ export interface ProcessState {
   readonly held: readonly QueueItem[];
   /** How the last process ended; only of parts that have a keeper. */
   readonly exitCode?: number;
+  /** Only of parts that have a machine and no keeper. */
+  readonly service?: ServiceState;
 }
 
 export interface SimulatorCore {
@@ -76,6 +81,8 @@ export interface SimulatorCore {
   hasPart(id: PartId): boolean;
   partAt(part: number): Part;
   runningOf(part: number): ProcessState;
+  /** What a part has on its disk, or would leave there if it ended now. */
+  diskOf(part: number): unknown;
   /** Undefined for a part that is not in the world. */
   readonly kindOf: (id: PartId) => PartKind | undefined;
   /** `Part.sendsPackets`; false for a part that is not in the world. */

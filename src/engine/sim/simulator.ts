@@ -23,7 +23,8 @@ import {
   timeOutConnection,
   closeProcessConnections,
   EXIT_CODE_KILLED,
-  startProcessIfDue,
+  handleStart,
+  reboot,
 } from './fault-action.ts';
 import { apparentSenderOf } from './balanced-connections.ts';
 import { deliver, transmitMessage, handleAtBalancer, SILENT_RESET } from './network.ts';
@@ -295,7 +296,10 @@ export class Simulator implements SimulatorCore {
         applyAction(this, item.action);
         break;
       case 'start':
-        startProcessIfDue(this, item.part, item.cause, item.launch);
+        handleStart(this, item);
+        break;
+      case 'reboot':
+        reboot(this, item);
         break;
       case 'give-up':
         timeOutConnection(this, item);
@@ -319,6 +323,11 @@ export class Simulator implements SimulatorCore {
 
   runningOf(part: number): ProcessState {
     return this.running[part] ?? fail(IN_ROSTER);
+  }
+
+  diskOf(part: number): unknown {
+    const { status, disk } = this.runningOf(part);
+    return status === 'stopped' ? disk : this.partAt(part).survive(this.states[part]);
   }
 
   holdIfPaused(part: number, item: QueueItem): boolean {

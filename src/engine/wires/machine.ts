@@ -3,14 +3,28 @@
 import type { SortedMap } from '../../base/collections/sorted-map.ts';
 import type { PartId } from '../../protocol/ids.ts';
 import type { CriMount } from './cri.ts';
-import type { FileTreeEntry } from './files.ts';
+import type { FileTreeEntry, Inode } from './files.ts';
 
 /** The programs that run as parts on a machine. */
 export const MACHINE_PROGRAMS: readonly string[] =
-  'crictl ctr docker etcdctl etcdutl iptables iptables-save ipvsadm journalctl nft ps systemctl'.split(' ');
+  'crictl ctr docker etcdctl etcdutl iptables iptables-save ipvsadm journalctl nft ps reboot service systemctl'.split(
+    ' ',
+  );
 
 /** Contents by absolute path. */
 export type MachineFiles = Readonly<Record<string, string>>;
+
+/** A machine's files: those that it began with, and the changes over them. */
+export interface MachineDisk {
+  readonly image: ReadonlyMap<string, string | Inode>;
+  readonly layer: SortedMap<FileTreeEntry>;
+}
+
+/** The part that holds the disk of every machine that a user has logged in to. */
+export const TERMINAL: PartId = 'kubectl';
+
+/** The terminal's saved state, by machine. */
+export type TerminalDisks = ReadonlyMap<string, MachineDisk>;
 
 export interface MachineProgramConfig {
   /** The part that it was begun from, which keeps it. */
@@ -23,6 +37,8 @@ export interface MachineProgramConfig {
   readonly variables: Readonly<Record<string, string>>;
   /** The files that its arguments name. */
   readonly files: MachineFiles;
+  /** All files of the machine when the program started. */
+  readonly disk: MachineDisk;
 }
 
 export interface MachineOutput {
@@ -34,6 +50,8 @@ export interface MachineOutput {
 export interface MachineProgramResult {
   readonly output: readonly MachineOutput[];
   readonly written: MachineFiles;
+  /** The targets of symbolic links to create, by path. Null removes the link. */
+  readonly links: Readonly<Record<string, string | null>>;
 }
 
 /** Begins the names of timers of the terminal that such a program rings when it prints something and goes on; data: JSON of `MachinePrinted`. */
@@ -44,11 +62,11 @@ export interface MachinePrinted {
   readonly output: readonly MachineOutput[];
 }
 
-/** Where kubelets look for static Pods. */
-export const MANIFESTS = '/etc/kubernetes/manifests/';
+/** The `staticPodPath` that kubeadm configures. */
+export const MANIFESTS = '/etc/kubernetes/manifests';
 
-/** Begins the names of timers of a kubelet that are rung when a file there has changed (Context.stir), as inotify tells it; the rest is its path. Data: JSON of its text, or null. */
-export const MANIFEST_CHANGED = 'manifest-changed/';
+/** A timer of the kubelet that fires when any file of its machine is changed over ssh, in place of inotify. */
+export const FILES_CHANGED_TIMER = 'files-changed';
 
 /** Starts the name of a runtime's timer that fires when a file is changed over ssh; the rest is its path. Data: its entry as JSON. */
 export const NODE_FILE_CHANGED = 'node-file-changed/';

@@ -78,6 +78,8 @@ const LAZY_MODULES: readonly LazyModule[] = [
   { load: () => import('../cli/kubectl/terminal/terminal.ts'), needIn: onDemand },
   { load: () => import('../cli/machine-shell/machine-shell.ts'), needIn: onDemand },
   { load: () => import('./machines/machines.ts'), needIn: onDemand },
+  { load: () => import('./machines/units.ts'), needIn: onDemand },
+  { load: () => import('../node/kubelet/manifest-files.ts'), needIn: onDemand },
   { load: () => import('../control-plane/apiserver/openapi.ts'), needIn: onDemand },
   { load: () => import('../../kube/manifest/manifest.ts'), needIn: onDemand },
   // Custom resources and admission policies, with their rules in CEL.

@@ -1,3 +1,4 @@
+import { MANIFESTS } from '../wires/machine.ts';
 import type { LinkEntry } from '../../protocol/update.ts';
 import { nameIn } from '../../protocol/cluster-id.ts';
 import type { PartId } from '../../protocol/ids.ts';
@@ -42,7 +43,8 @@ import {
   podRangeOf,
   routesOf,
 } from './network/pod-network.ts';
-import { machineAt, machineOf } from './machines/machines.ts';
+import { clusterAddressesOf, machineAt, machineOf } from './machines/machines.ts';
+import { launchUnit } from './machines/units.ts';
 import {
   type ControlPlaneMachine,
   imagesOf,
@@ -148,7 +150,9 @@ function kubeletOf(node: NodeSpec, apiserver: PartId, topology: Topology, own?: 
     ...amountsOf(node, topology),
     ...(topology.backing === 'kwok' ? { isPlayed: true } : {}),
     // Where kubeadm was at work every kubelet looks for static Pods, and registers its node with the taints that it was given.
-    ...(topology.isKubeadm ? { manifests: own ? manifestsOf(own) : [], taints: node.taints } : {}),
+    ...(topology.isKubeadm
+      ? { manifests: own ? manifestsOf(own) : [], staticPodPath: MANIFESTS, taints: node.taints }
+      : {}),
   };
 }
 
@@ -262,6 +266,15 @@ const clusterInfoOf = (topology: Topology): ClusterInfo => ({
 function machineIn(topology: Topology, parts: readonly Part[], name: string): ReturnType<typeof machineOf> {
   const isInitial = parts.some((part) => part.machine === name);
   return machineOf(name, topology, isInitial ? parts : (joiningMachineOf(topology)?.(name)?.parts ?? []));
+}
+
+/** Starts services from their machine's systemd units. `parts` are the initial parts. */
+export function serviceLauncherOf(
+  topology: Topology,
+  parts: readonly Part[],
+): SimulatorConfig['launchService'] {
+  return (part, request) =>
+    launchUnit(part, request, machineIn(topology, parts, part.machine), clusterAddressesOf(topology));
 }
 
 /** Factories for the parts that start while a world runs, by kind. `parts` are the initial parts. */

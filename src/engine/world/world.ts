@@ -7,7 +7,7 @@ import { bootstrapObjects } from './bootstrap/bootstrap.ts';
 import { federationBlueprint, type WorldBlueprint } from './federation/federation.ts';
 import { latencyOf } from './network/latency.ts';
 import { keyOfObject } from './bootstrap/object-key.ts';
-import { linksOf, joiningMachineOf, dynamicComponentsOf, partsOf } from './roster.ts';
+import { linksOf, joiningMachineOf, dynamicComponentsOf, partsOf, serviceLauncherOf } from './roster.ts';
 import { presetOf } from './presets.ts';
 import type { Topology } from './topology.ts';
 
@@ -40,6 +40,7 @@ function groundOf(topology: Topology, seed: number): WorldBlueprint {
     latency: latencyOf,
     dynamicComponents: dynamicComponentsOf(topology, parts),
     machine: joiningMachineOf(topology),
+    launchService: serviceLauncherOf(topology, parts),
     objects: bootstrap.map(([, object]) => [keyOfObject(object), object]),
   };
 }

@@ -1,5 +1,6 @@
 /** Computes the current view state of a part. */
 import { localName } from '../../protocol/cluster-id.ts';
+import type { Text } from '../../protocol/text.ts';
 import type { ViewState } from '../../protocol/view-state.ts';
 import type { Simulator } from '../../engine/world/world.ts';
 
@@ -10,7 +11,7 @@ export function viewStateOf(simulator: Simulator, index: number): ViewState {
   const viewState =
     state === undefined
       ? {
-          ...stoppedViewState(part),
+          ...stoppedViewState(simulator, index),
           id: localName(part.id),
           kind: part.kind,
           title: part.title,
@@ -22,10 +23,25 @@ export function viewStateOf(simulator: Simulator, index: number): ViewState {
     : viewState;
 }
 
-function stoppedViewState(part: { readonly kind: string }) {
+/** A service that no fault keeps down cannot be healed: its unit has to be repaired or started. */
+function waitingFor(simulator: Simulator, index: number): Text {
+  const { id, kind, machine } = simulator.partAt(index);
+  const { service } = simulator.runningOf(index);
+  const hasFault = simulator.faults.active.some(
+    ({ fault }) =>
+      ('part' in fault && fault.part === id) || ('machine' in fault && fault.machine === machine),
+  );
+  if (service === undefined || (hasFault && service.problem === undefined))
+    return { code: 'waiting.heal', params: { part: kind } };
+  return { code: service.state === 'inactive' ? 'waiting.unit-inactive' : 'waiting.unit-failing' };
+}
+
+function stoppedViewState(simulator: Simulator, index: number) {
+  const problem = simulator.runningOf(index).service?.problem;
   return {
+    ...(problem && { problems: [problem] }),
     status: 'stopped' as const,
-    waitingFor: { code: 'waiting.heal', params: { part: part.kind } },
+    waitingFor: waitingFor(simulator, index),
     badges: [],
     gauges: [],
     rows: [],

@@ -1,6 +1,7 @@
 import type { TerminalSession, ViewState } from '../../../protocol/view-state.ts';
 import type { Context, Delivery, Part } from '../../sim/part.ts';
 import { type HttpMessage, uriOf } from '../../wires/http.ts';
+import type { TerminalDisks } from '../../wires/machine.ts';
 import {
   sendExternalRequest,
   failExternalRequest,
@@ -98,7 +99,7 @@ export function createKubectl(config: KubectlConfig): Part<KubectlState> {
     kind: 'kubectl',
     title: 'kubectl',
     machine: '',
-    start: () => ({
+    start: (disks) => ({
       nextId: 1,
       discoveryUntilUs: 0,
       custom: [],
@@ -106,12 +107,12 @@ export function createKubectl(config: KubectlConfig): Part<KubectlState> {
       sessions: new Map(),
       shells: new Map(),
       jobs: new Map(),
-      disks: new Map(),
+      disks: (disks as KubectlState['disks'] | undefined) ?? new Map(),
       lastShell: null,
       outside: new Map(),
     }),
     handle: (state, delivery, context) => handle(state, delivery, config, context),
-    survive: () => undefined,
+    survive: ({ disks }): TerminalDisks => disks,
     viewState: (state) => viewStateOf(config, state),
   };
 }

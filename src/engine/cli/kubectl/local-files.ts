@@ -1,14 +1,9 @@
 /** The files that a command can read: those that came with its line, and then those on the disk. */
 import { ownValue } from '../../../base/lookup.ts';
-import type { FileSystem } from '../../os/files/file-system.ts';
-import { openFileSystem, orUndefined } from '../../os/files/open.ts';
+import { orUndefined } from '../../os/files/open.ts';
 import { absolute, prefixOf } from '../../os/files/paths.ts';
-import { createStore } from '../../os/files/store.ts';
-import type { DiskFiles, Shell } from './types.ts';
-
-/** Changes made through it are dropped. */
-export const readOnlyView = ({ image, layer }: DiskFiles): FileSystem =>
-  openFileSystem(createStore(image, layer));
+import { readOnlyView } from '../../os/machine-disk.ts';
+import type { Shell } from './types.ts';
 
 export function readLocalFile({ files, disk, cwd }: Shell, name: string): string | undefined {
   if (name === '-' || name === '/dev/stdin') return files['-'];

@@ -4,7 +4,8 @@ import type { Table } from '../../../kube/printers/table.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { EventId, PartId } from '../../../protocol/ids.ts';
 import type { EditorRequest, OpenFile } from '../../../protocol/terminal.ts';
-import type { FileTree, ImageFiles } from '../../os/files/tree.ts';
+import type { Inode } from '../../wires/files.ts';
+import type { MachineDisk } from '../../wires/machine.ts';
 import type { ForwardedPort } from '../../../protocol/port-forward.ts';
 import type { IoResult } from '../../os/clients/script.ts';
 import type { Endpoint, Payload } from '../../wires/packet.ts';
@@ -17,7 +18,7 @@ export interface KubectlConfig {
   readonly machineAt?: (host: string) => string | undefined;
   /** The files that a machine starts with, and its systemd services by unit name. */
   readonly machineOf?: (name: string) => {
-    readonly files: () => Readonly<Record<string, string>>;
+    readonly files: () => Readonly<Record<string, string | Inode>>;
     readonly services: Readonly<Record<string, PartId>>;
     readonly volumeHolder?: PartId;
   };
@@ -225,10 +226,7 @@ export interface ChildShell {
   readonly isCaptured?: boolean;
 }
 
-export interface DiskFiles {
-  readonly image: ImageFiles;
-  readonly layer: FileTree;
-}
+export type DiskFiles = MachineDisk;
 
 export interface FileWrite {
   readonly path: string;

@@ -44,11 +44,13 @@ export interface MachineShellState {
   readonly listensTo: number;
   readonly output: readonly MachineOutput[];
   readonly written: MachineFiles;
+  readonly links: MachineProgramResult['links'];
 }
 
 const NOBODY = 0;
 const SLEEPS = -1;
 const WAKE = 'wake';
+const ANSWERED_AT_ONCE: ReadonlySet<Step['do']> = new Set(['open', 'look', 'service']);
 
 interface Env {
   readonly config: MachineProgramConfig;
@@ -57,7 +59,7 @@ interface Env {
 }
 
 function runOf(state: MachineShellState, { config, machine, context }: Env): ProgramContext {
-  const { argv, stdin, cwd, variables, files } = config;
+  const { argv, stdin, cwd, variables, files, disk } = config;
   return {
     machine,
     args: argv.slice(1),
@@ -65,6 +67,7 @@ function runOf(state: MachineShellState, { config, machine, context }: Env): Pro
     cwd,
     variables,
     files,
+    disk,
     startedAtUs: state.startedAtUs,
     epochSeconds: context.epochSeconds,
     epochSecondsAt: (atUs) => context.epochSecondsAt(atUs),
@@ -117,6 +120,16 @@ function carryOut(
       return { state: { ...state, output: printed(state.output, step) } };
     case 'write':
       return { state: { ...state, written: { ...state.written, ...step.written } } };
+    case 'link':
+      return { state: { ...state, links: { ...state.links, [step.path]: step.target } } };
+    case 'service':
+      return { state, value: context.serviceOf(step.part) };
+    case 'reload':
+      context.reloadService(step.part, step.files);
+      return { state };
+    case 'reboot':
+      context.reboot();
+      return { state };
     case 'serve':
       context.manage(step.part, step.verb);
       return { state };
@@ -196,7 +209,7 @@ function advance(from: MachineShellState, env: Env): MachineShellState {
       }
       used += 1;
     } else {
-      const hasAnswer = todo.do === 'open' || todo.do === 'look';
+      const hasAnswer = ANSWERED_AT_ONCE.has(todo.do);
       if (isNew) {
         const carried = carryOut(state, todo, env);
         state = carried.state;
@@ -213,7 +226,7 @@ function advance(from: MachineShellState, env: Env): MachineShellState {
     if (isNew) state = { ...state, done: effects };
     step = script.next(answer);
   }
-  const result: MachineProgramResult = { output: state.output, written: state.written };
+  const result: MachineProgramResult = { output: state.output, written: state.written, links: state.links };
   env.context.exit(step.value, result);
   return state;
 }
@@ -315,6 +328,7 @@ export function createMachineProgram(
         listensTo: NOBODY,
         output: [],
         written: {},
+        links: {},
       };
     },
     handle: (state, delivery, context) => handle(state, delivery, env(context)),

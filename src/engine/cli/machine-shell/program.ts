@@ -3,7 +3,9 @@
  * their own wires, prints, and ends with an exit code. It is replayed from the answers so far (machine-shell.ts), so it must be a pure function of them.
  */
 import type { PartId, Wire } from '../../../protocol/ids.ts';
-import type { MachineFiles } from '../../wires/machine.ts';
+import type { ServiceState } from '../../sim/service-state.ts';
+import type { Inode } from '../../wires/files.ts';
+import type { MachineDisk, MachineFiles } from '../../wires/machine.ts';
 
 /** Who and what is on a machine. Neighbours that it does not have are absent. */
 export interface Machine {
@@ -30,7 +32,7 @@ export interface Machine {
   /** Every process on it, by the name that `ps` shows. */
   readonly processes: readonly { readonly part: PartId; readonly command: string }[];
   /** Files that were there when the world began, by path. Not called before somebody looks. */
-  readonly files: () => Readonly<Record<string, string>>;
+  readonly files: () => Readonly<Record<string, string | Inode>>;
 }
 
 export interface EtcdEndpoint {
@@ -52,6 +54,8 @@ export interface ProgramContext {
   readonly variables: Readonly<Record<string, string>>;
   /** The files that its arguments name. */
   readonly files: Readonly<Record<string, string>>;
+  /** All files of the machine when the program started. Open it with `readOnlyView`. */
+  readonly disk: MachineDisk;
   readonly startedAtUs: number;
   /** Wall-clock second of virtual time 0. */
   readonly epochSeconds: number;
@@ -87,6 +91,10 @@ export type Step =
   | { readonly do: 'print'; readonly stream: 'stdout' | 'stderr'; readonly text: string }
   | { readonly do: 'write'; readonly written: MachineFiles }
   | { readonly do: 'serve'; readonly part: PartId; readonly verb: ServiceVerb }
+  | { readonly do: 'service'; readonly part: PartId }
+  | { readonly do: 'reload'; readonly part: PartId; readonly files: MachineDisk['layer'] }
+  | { readonly do: 'link'; readonly path: string; readonly target: string | null }
+  | { readonly do: 'reboot' }
   | { readonly do: 'go on'; readonly memory: unknown };
 
 export type Answer =
@@ -139,6 +147,11 @@ export function* sleep(inUs: number): Subroutine<number> {
 /** Whether a process of the same machine runs, as one sees by looking. */
 export function* isRunning(part: PartId): Subroutine<boolean> {
   return ((yield { do: 'look', part }) as Extract<Answer, { kind: 'known' }>).value as boolean;
+}
+
+/** What systemd knows about a service of the same machine. */
+export function* serviceOf(part: PartId): Subroutine<ServiceState | undefined> {
+  return ((yield { do: 'service', part }) as Extract<Answer, { kind: 'known' }>).value as ServiceState;
 }
 
 /** Writes files on the machine when the program ends. */

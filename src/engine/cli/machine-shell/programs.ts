@@ -4,7 +4,9 @@ import type { Wire } from '../../../protocol/ids.ts';
 import { crictl } from './crictl/crictl.ts';
 import { ctr } from './ctr.ts';
 import { iptables, iptablesSave, ipvsadm, nft } from './netfilter-tools.ts';
-import { journalctl, ps, systemctl } from './system.ts';
+import { ps } from './ps.ts';
+import { journalctl } from './systemd/journalctl.ts';
+import { reboot, serviceCommand, systemctl } from './systemd/systemctl.ts';
 import { etcdctl } from './etcdctl/etcdctl.ts';
 import { etcdutl } from './etcdctl/etcdutl.ts';
 import { docker } from './docker.ts';
@@ -24,6 +26,8 @@ const PROGRAMS: Readonly<Record<string, Installed>> = lookupTable({
   journalctl: { run: journalctl },
   nft: { run: nft, wires: ['netlink'] },
   ps: { run: ps },
+  reboot: { run: reboot },
+  service: { run: serviceCommand },
   systemctl: { run: systemctl },
   etcdctl: { run: etcdctl, wires: ['etcd'] },
   etcdutl: { run: etcdutl },

@@ -37,7 +37,8 @@ export function draftOf(s: KubeletState): Draft<KubeletState> {
   };
   if (s.disk !== undefined) draft.disk = s.disk;
   if (s.mirrors !== undefined) draft.mirrors = s.mirrors;
-  if (s.manifests !== undefined) draft.manifests = s.manifests;
+  if (s.manifestFiles !== undefined) draft.manifestFiles = s.manifestFiles;
+  if (s.config !== undefined) draft.config = s.config;
   return draft;
 }
 

@@ -43,7 +43,8 @@ export function nodeEvent(
   return record(state, { object, type, reason, message }, env);
 }
 
-function record(state: KubeletState, spec: EventSpec, { context }: Env): KubeletState {
+function record(state: KubeletState, spec: EventSpec, { config, context }: Env): KubeletState {
+  if (config.kubeconfig?.error !== undefined) return state;
   const { recorder, client } = recordEvent(
     { recorder: state.recorder, client: state.eventClient },
     spec,

@@ -20,7 +20,7 @@ import {
 import { createInformers, handleInformers } from '../../client-go/informer.ts';
 import { RELIST_TIMERS } from '../../wires/cri.ts';
 import type { HttpMessage } from '../../wires/http.ts';
-import { MANIFEST_CHANGED } from '../../wires/machine.ts';
+import { FILES_CHANGED_TIMER } from '../../wires/machine.ts';
 import { call } from './cri-calls.ts';
 import { dialIdOf } from './dialer.ts';
 import { clearDiskPressure, expectFullDisk, watchDisk } from './disk-pressure.ts';
@@ -31,6 +31,7 @@ import { kubeletViewState } from './view-state.ts';
 import { reportSkippedCommand, reportThrottling } from './events.ts';
 import { noteLongLog, rotateLog } from './log-rotation.ts';
 import { cancelLog, serveLog } from './logs-server.ts';
+import { logInfo } from './journal.ts';
 import { kubeletMetrics } from './metrics.ts';
 import { handleMetricsRequest } from '../../os/metrics.ts';
 import {
@@ -59,11 +60,11 @@ import { retryResizes } from './resize.ts';
 import { enforceStorageLimits, noteDiskUsage } from './storage-limits.ts';
 import { onObjectAnswer } from './volume-lookups.ts';
 import { onDial, onRuntimeAnswer, runtimeLost } from './runtime-answers.ts';
-import { mirrorsOf, onManifestChange, runManifests } from './static-pods.ts';
+import { initialStaticPods, logManifestProblems, onFilesChanged, runManifests } from './static-pods.ts';
 import { asksForStats, serveStats } from './stats-server.ts';
 import { onStatusAnswer, reconcileStatuses, retryStatuses } from './status-manager.ts';
 import { refreshToken } from './tokens.ts';
-import type { Env, KubeletConfig, KubeletState } from './types.ts';
+import type { Env, KubeletConfig, KubeletSettings, KubeletState } from './types.ts';
 import { onTokenAnswer, remount } from './volumes.ts';
 
 function clientConfig(
@@ -96,10 +97,21 @@ function boot(state: KubeletState, env: Env): KubeletState {
 }
 
 /** What outlives the kubelet's process. */
-type Disk = Pick<KubeletState, 'manifests' | 'reboots'>;
+type Disk = Pick<KubeletState, 'reboots'>;
 
-function start(config: KubeletConfig, disk: Disk | undefined, context: Context): KubeletState {
-  const manifests = disk?.manifests ?? config.manifests;
+function withSettings(config: KubeletConfig, { maxPods, ...settings }: KubeletSettings): KubeletConfig {
+  return { ...config, ...settings, allocatable: { ...config.allocatable, pods: maxPods } };
+}
+
+function start(
+  standard: KubeletConfig,
+  settings: KubeletSettings | undefined,
+  disk: Disk | undefined,
+  context: Context,
+): KubeletState {
+  const config = settings === undefined ? standard : withSettings(standard, settings);
+  const env = { config, context };
+  logInfo(env, 'server.go:545', 'Kubelet version', { kubeletVersion: config.version ?? VERSION });
   const pods = { name: 'pods', path: '/api/v1/pods', fieldSelector: `spec.nodeName=${config.node}` };
   const nodes = { name: 'nodes', path: '/api/v1/nodes', fieldSelector: `metadata.name=${config.node}` };
   const services = { name: 'services', path: '/api/v1/services' };
@@ -145,10 +157,11 @@ function start(config: KubeletConfig, disk: Disk | undefined, context: Context):
     isCordoned: false,
     isRestarted: disk !== undefined,
     reboots: disk?.reboots ?? 0,
-    ...(manifests ? { mirrors: mirrorsOf(manifests, { config, context }) } : {}),
-    ...(disk?.manifests ? { manifests: disk.manifests } : {}),
+    ...initialStaticPods(env),
+    ...(settings && { config }),
   };
-  const env = { config, context };
+  logInfo(env, 'server.go:1310', 'Started kubelet');
+  logManifestProblems(state, env);
   return boot(context.isDiskFull ? expectFullDisk(state, env) : state, env);
 }
 
@@ -268,6 +281,8 @@ const TIMERS = new Map<string, TimerHandler>([
   ['status-reconcile', (state, _, env) => reconcileStatuses(state, env)],
   ['mirror', reconcileMirror],
   ['manifests', (state, _, env) => runManifests(state, env)],
+  [FILES_CHANGED_TIMER, (state, _, env) => onFilesChanged(state, env)],
+  ['manifest-problems', (state, _, env) => logManifestProblems(state, env)],
   ['gc', (state, _, env) => collectGarbage(state, env)],
   ['deadline', (state, uid, env) => onDeadline(state, uid, env, syncPod)],
   ['memory', (state, _, env) => watchMemory(state, env, syncPod)],
@@ -287,8 +302,6 @@ function handleTimer(
   delivery: Delivery,
   env: Env,
 ): KubeletState {
-  if (name.startsWith(MANIFEST_CHANGED))
-    return onManifestChange(state, name.slice(MANIFEST_CHANGED.length), data as string, env);
   const slash = name.indexOf('/');
   const own = TIMERS.get(slash < 0 ? name : name.slice(0, slash));
   if (own) return own(state, (data as string | undefined) ?? '', env);
@@ -355,11 +368,13 @@ export function createKubelet(config: KubeletConfig): Part<KubeletState> {
     title: config.node,
     machine: config.machine,
     watchesDisk: true,
-    start: (disk, context) => start(config, disk as Disk | undefined, context),
-    handle: (state, delivery, context) => handle(state, delivery, { config, context }),
-    survive: ({ manifests, reboots }): Disk => ({ manifests, reboots }),
-    afterPowerCut: (disk): Disk => ({ ...(disk as Disk), reboots: (disk as Disk).reboots + 1 }),
-    viewState: (state, nowUs) => kubeletViewState(config, state, nowUs),
+    start: (disk, context, settings) =>
+      start(config, settings as KubeletSettings | undefined, disk as Disk | undefined, context),
+    handle: (state, delivery, context) =>
+      handle(state, delivery, { config: state.config ?? config, context }),
+    survive: ({ reboots }): Disk => ({ reboots }),
+    afterPowerCut: (disk): Disk => ({ reboots: (disk as Disk).reboots + 1 }),
+    viewState: (state, nowUs) => kubeletViewState(state.config ?? config, state, nowUs),
     charts: [podWorkerChart.picture],
   };
 }

@@ -2,6 +2,7 @@
  * Registers the Node object, reports its status and renews its Lease. Models kubelet_node_status.go and
  * component-helpers/apimachinery/lease controller.go.
  */
+import { formatDurationUs } from '../../../base/go/duration.ts';
 import { nodeResources } from '../../../kube/pods/node-resources.ts';
 import { isReady, readyCondition } from '../../../kube/api/ready-condition.ts';
 import { microTimeText, timeText } from '../../../kube/notation/time.ts';
@@ -10,6 +11,7 @@ import type { Condition, ResourceList } from '../../../kube/json/value.ts';
 import { type ClientEvent, request } from '../../client-go/client.ts';
 import { type Change, startInformers } from '../../client-go/informer.ts';
 import { stateWith } from './draft.ts';
+import { logError, logInfo, requestError } from './journal.ts';
 import { kwokNodeConditions } from './kwok.ts';
 import { recordStart, recordStatusChanges } from './node-events.ts';
 import type { Env, KubeletState } from './types.ts';
@@ -188,6 +190,14 @@ export function onNodeChange(state: KubeletState, change: Change, { config, cont
 
 /** Tries to make the Node object; one that exists is taken over. */
 export function register(state: KubeletState, env: Env): KubeletState {
+  logInfo(env, 'kubelet_node_status.go:78', 'Attempting to register node', { node: env.config.node });
+  // Everything else that needs the API server waits for the registration.
+  if (env.config.kubeconfig?.error !== undefined)
+    return retryRegistration(
+      stateWith(state, { agent: { ...state.agent, phase: 'registering' } }),
+      'unsent',
+      env,
+    );
   const spec = {
     method: 'POST' as const,
     path: '/api/v1/nodes',
@@ -311,6 +321,9 @@ export function armStatusTick(before: KubeletState, state: KubeletState, env: En
 
 function registered(state: KubeletState, node: Node, existed: boolean, env: Env): KubeletState {
   const { context } = env;
+  const pairs = { node: env.config.node };
+  if (existed) logInfo(env, 'kubelet_node_status.go:128', 'Node was previously registered', pairs);
+  logInfo(env, 'kubelet_node_status.go:81', 'Successfully registered node', pairs);
   // A node that was ready before is still ready since then.
   const before = isReady(node) === state.agent.ready ? readyCondition(node) : undefined;
   const readySince = before?.lastTransitionTime ?? state.agent.readySince;
@@ -351,21 +364,37 @@ export function onNodeAnswer(state: KubeletState, purpose: string, outcome: Outc
     const spec = { method: 'GET' as const, path: nodePath(env), purpose: { for: 'node-get' } };
     return stateWith(state, { heartbeat: request(state.heartbeat, env.context, spec) });
   }
+  return retryRegistration(state, outcome, env);
+}
+
+function retryRegistration(state: KubeletState, outcome: Outcome | 'unsent', env: Env): KubeletState {
+  logError(env, 'kubelet_node_status.go:111', 'Unable to register node with API server', {
+    err: requestError(env, 'Post', '/api/v1/nodes', outcome),
+    node: env.config.node,
+  });
   const registerBackoffInUs = slower(state.agent.registerBackoffInUs, RETRY_IN_US);
   env.context.timer({ name: 'register', afterInUs: registerBackoffInUs, background: true });
   return stateWith(state, { agent: { ...state.agent, registerBackoffInUs } });
 }
 
 /** A renewal that failed is tried five times at once; then the Lease is asked for, with growing pauses, until it is there. */
-function leaseFailed(state: KubeletState, purpose: string, env: Env): KubeletState {
+function leaseFailed(state: KubeletState, purpose: string, outcome: Outcome, env: Env): KubeletState {
   const { agent } = state;
+  const path = `${leases}/${env.config.node}?timeout=10s`;
   if (purpose === 'lease-put') {
+    logError(env, 'controller.go:251', 'Failed to update lease', {
+      err: requestError(env, 'Put', path, outcome),
+    });
     const leaseFailures = agent.leaseFailures + 1;
     const isTriedAgain = leaseFailures < LEASE_TRIES;
     const next = { ...agent, leaseFailures, lease: isTriedAgain ? agent.lease : null };
     return renewLease(stateWith(state, { agent: next }), env);
   }
   const leaseBackoffInUs = slower(agent.leaseBackoffInUs, 2 * RETRY_IN_US);
+  logError(env, 'controller.go:201', 'Failed to ensure lease exists, will retry', {
+    err: requestError(env, 'Get', path, outcome),
+    interval: formatDurationUs(leaseBackoffInUs),
+  });
   env.context.timer({ name: 'lease-again', afterInUs: leaseBackoffInUs, periodic: true, background: true });
   return stateWith(state, { agent: { ...agent, leaseBackoffInUs } });
 }
@@ -380,7 +409,7 @@ export function onLeaseAnswer(
   const response = outcome !== 'lost' && outcome.kind === 'answer' ? outcome.response : null;
   if (purpose === 'lease-get' && response?.code === 404)
     return isNodeGone(state, env) ? state : createLease(state, env);
-  if (response === null || response.code >= 300) return leaseFailed(state, purpose, env);
+  if (response === null || response.code >= 300) return leaseFailed(state, purpose, outcome, env);
   const lease = response.body as Lease;
   const { agent } = state;
   const leaseRenewedAtUs = purpose === 'lease-get' ? agent.leaseRenewedAtUs : env.context.nowUs;

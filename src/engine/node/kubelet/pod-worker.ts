@@ -1,4 +1,5 @@
 /** A Pod worker: one sync at a time, one call of the runtime at a time. Models pod_workers.go, kubelet.go SyncPod and kuberuntime_manager.go SyncPod. */
+import { logSyncErrors } from './journal.ts';
 import type { CriContainer, CriImage, CriResponse, CriSandbox } from '../../wires/cri.ts';
 import {
   advanceKill,
@@ -151,8 +152,10 @@ function finishSync(state: KubeletState, worker: PodWorker, env: Env): KubeletSt
   resting.again = false;
   const idle = moveWorker(resting, 'done', env);
   if (worker.again) return syncPod(withPod(state, idle), worker.uid, env);
-  if (worker.retryInUs > 0)
+  if (worker.retryInUs > 0) {
+    logSyncErrors(worker, env);
     env.context.timer({ name: `resync/${worker.uid}`, afterInUs: worker.retryInUs, data: worker.uid });
+  }
   return withPod(state, idle);
 }
 

@@ -7,6 +7,7 @@ import { onDialDelivery } from './dialer.ts';
 import { podEvent } from './events.ts';
 import { stateWith } from './draft.ts';
 import { onExecAnswer } from './exec-server.ts';
+import { logError } from './journal.ts';
 import { onLogLines } from './logs-server.ts';
 import { showMirrors } from './mirror-pods.ts';
 import { register, setReady } from './node-status.ts';
@@ -158,6 +159,7 @@ export function runtimeLost(
 
 function runtimeDown(state: KubeletState, env: Env): KubeletState {
   const { agent } = state;
+  logError(env, 'kubelet.go:2661', 'Skipping pod synchronization', { err: 'container runtime is down' });
   let next: KubeletState = stateWith(state, { agent: { ...agent, runtimeReady: false } });
   if (agent.phase === 'booting') next = register(setReady(next, false, env), env);
   else if (agent.runtimeReady)

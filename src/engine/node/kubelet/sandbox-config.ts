@@ -20,7 +20,9 @@ export function sandboxConfigOf(
   const { pod, uid, sandboxAttempt: attempt } = worker;
   const { namespace = 'default', name = '' } = pod.metadata;
   const { hostNetwork = false, runtimeClassName } = pod.spec;
-  const node = nodeDnsOf(config.node);
+  const standard = nodeDnsOf(config.node);
+  const { clusterDns = standard.clusterDns, clusterDomain = standard.clusterDomain } = config;
+  const node = { ...standard, clusterDns, clusterDomain };
   const own = podHostname(pod, node);
   if ('error' in own) return own;
   const runtimeClass = runtimeClassName ? runtimeClassOf(state, runtimeClassName) : undefined;

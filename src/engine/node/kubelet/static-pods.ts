@@ -5,16 +5,16 @@
 import { hashData, Hasher, hashToHex } from '../../../base/hashing/hash.ts';
 import { SortedMap } from '../../../base/collections/sorted-map.ts';
 import { applyDefaults } from '../../../kube/schema/defaults/defaults.ts';
-import { parseManifest } from '../../../kube/manifest/manifest.ts';
 import { microTimeText } from '../../../kube/notation/time.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import { decodeReport } from '../../../kube/schema/validation/decode.ts';
-import { validateCreate } from '../../../kube/schema/validation/validation.ts';
-import { isObject } from '../../../kube/json/value.ts';
+import { machineDiskOf } from '../../os/machine-disk.ts';
+import { journalLine } from '../../sim/service-state.ts';
 import { stateWith } from './draft.ts';
+import { logError, logInfo } from './journal.ts';
+import { readManifestFiles } from './manifest-files.ts';
 import { CONFIG_HASH, reconcileMirror, replaceMirrors } from './mirror-pods.ts';
 import { addPod, removePod } from './pod-source.ts';
-import type { Env, KubeletState, Manifest, Mirror } from './types.ts';
+import type { Env, KubeletConfig, KubeletState, Manifest, ManifestFiles, Mirror } from './types.ts';
 
 const CONFIG_SEEN = 'kubernetes.io/config.seen';
 const CONFIG_SOURCE = 'kubernetes.io/config.source';
@@ -57,7 +57,7 @@ function podOf(manifest: Manifest, { config, context }: Env): Pod {
 }
 
 /** The mirrors that there are to be, by namespace/name. */
-export function mirrorsOf(manifests: readonly Manifest[], env: Env): SortedMap<Mirror> {
+function mirrorsOf(manifests: readonly Manifest[], env: Env): SortedMap<Mirror> {
   return SortedMap.from(
     manifests.map((manifest) => {
       const { uid = '', namespace, name } = podOf(manifest, env).metadata;
@@ -66,9 +66,8 @@ export function mirrorsOf(manifests: readonly Manifest[], env: Env): SortedMap<M
   );
 }
 
-/** What lies in the folder now. */
-const manifestsNow = (state: KubeletState, { config }: Env): readonly Manifest[] =>
-  state.manifests ?? config.manifests ?? [];
+export const manifestsOf = (state: KubeletState, config: KubeletConfig): readonly Manifest[] =>
+  state.manifestFiles?.manifests ?? config.manifests ?? [];
 
 /** The next look at Pods that wait for the end of one with their name. */
 const AGAIN_IN_US = 1_000_000;
@@ -80,7 +79,7 @@ const AGAIN_IN_US = 1_000_000;
 export function runManifests(state: KubeletState, env: Env): KubeletState {
   let next = state;
   let isWaiting = false;
-  for (const manifest of manifestsNow(state, env)) {
+  for (const manifest of manifestsOf(state, env.config)) {
     const pod = podOf(manifest, env);
     const { uid = '', namespace, name } = pod.metadata;
     const key = `${namespace}/${name}`;
@@ -92,27 +91,69 @@ export function runManifests(state: KubeletState, env: Env): KubeletState {
   return next;
 }
 
-/** The Pod in a file; undefined when it is none that could run. Models config/common.go tryDecodeSinglePod and config.go filterInvalidPods. */
-function podIn(text: string): Pod | undefined {
-  const manifest = parseManifest(text);
-  const value = 'documents' in manifest ? manifest.documents[0]?.value : undefined;
-  if (value === undefined || value['apiVersion'] !== 'v1' || value['kind'] !== 'Pod') return undefined;
-  if (!isObject(value['spec']) || decodeReport(value, 'v1', 'Pod').error !== undefined) return undefined;
-  const pod = value as unknown as Pod;
-  const whole = applyDefaults({ ...pod, metadata: { namespace: 'default', ...pod.metadata } });
-  return validateCreate(whole).length === 0 ? pod : undefined;
+const NO_FILES: ManifestFiles = { manifests: [], problems: [], isPathMissing: false };
+
+/** Undefined while the machine has the files that it began with. */
+function readFiles({ config, context }: Env): ManifestFiles | undefined {
+  const { staticPodPath, machine, manifests = [] } = config;
+  const disk = machineDiskOf(context, machine);
+  if (disk === undefined) return undefined;
+  return staticPodPath ? readManifestFiles(disk, staticPodPath, manifests) : NO_FILES;
 }
 
-/** A file was written (its text as JSON) or removed (`null`). One that cannot be read is passed over, as if it were not there. */
-export function onManifestChange(state: KubeletState, file: string, data: string, env: Env): KubeletState {
-  if (!state.mirrors) return state;
-  const text = JSON.parse(data) as string | null;
-  const before = manifestsNow(state, env);
-  const pod = text === null ? undefined : podIn(text);
-  const others = before.filter((manifest) => manifest.file !== file);
-  const manifests = pod === undefined ? others : [...others, { file, pod }];
+export function initialStaticPods(env: Env): Pick<KubeletState, 'mirrors' | 'manifestFiles'> {
+  const { staticPodPath: path, manifests } = env.config;
+  if (path) logInfo(env, 'kubelet.go:397', 'Adding static pod path', { path });
+  const manifestFiles = readFiles(env);
+  if (manifestFiles === undefined) return manifests ? { mirrors: mirrorsOf(manifests, env) } : {};
+  return { manifestFiles, mirrors: mirrorsOf(manifestFiles.manifests, env) };
+}
+
+/** `fileCheckFrequency` */
+const FILE_CHECK_IN_US = 20_000_000;
+
+/** Logs the files that cannot be used, at every check of the directory. */
+export function logManifestProblems(state: KubeletState, env: Env): KubeletState {
+  const { problems, isPathMissing } = state.manifestFiles ?? NO_FILES;
+  if (problems.length === 0 && !isPathMissing) return state;
+  const path = env.config.staticPodPath ?? '';
+  if (isPathMissing)
+    logError(env, 'file.go:104', 'Unable to read config path', {
+      err: 'path does not exist, ignoring',
+      path,
+    });
+  for (const { kind, file, message } of problems)
+    if (kind === 'manifest')
+      logError(env, 'file.go:187', 'Could not process manifest file', { err: message, path: file });
+    else
+      env.context.writeJournal(
+        journalLine('notice', '', `${message} and ${file} define the same Pod; the kubelet uses the second`),
+      );
+  env.context.timer({
+    name: 'manifest-problems',
+    afterInUs: FILE_CHECK_IN_US,
+    periodic: true,
+    background: true,
+  });
+  return state;
+}
+
+const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
+
+/** Reads the directory again. A file that cannot be read counts as missing, so its Pod ends. */
+export function onFilesChanged(from: KubeletState, env: Env): KubeletState {
+  const manifestFiles = env.config.staticPodPath ? readFiles(env) : undefined;
+  const before = manifestsOf(from, env.config);
+  if (
+    manifestFiles === undefined ||
+    isSame(manifestFiles, from.manifestFiles ?? { ...NO_FILES, manifests: before })
+  )
+    return from;
+  const state = logManifestProblems(stateWith(from, { manifestFiles }), env);
+  const { manifests } = manifestFiles;
+  if (isSame(manifests, before)) return state;
   const wanted = new Set(manifests.map((manifest) => podOf(manifest, env).metadata.uid));
-  let next = replaceMirrors(stateWith(state, { manifests }), mirrorsOf(manifests, env), env);
+  let next = replaceMirrors(state, mirrorsOf(manifests, env), env);
   for (const manifest of before) {
     const old = podOf(manifest, env);
     if (!wanted.has(old.metadata.uid)) next = removePod(next, old, env);

@@ -4,6 +4,7 @@ import type { NodeAmounts } from '../../../kube/pods/node-resources.ts';
 import type { Lease, Node, Taint } from '../../../kube/types/node.ts';
 import type { ContainerStateTerminated, Pod, PodStatus } from '../../../kube/types/pod.ts';
 import type { EventId, PartId } from '../../../protocol/ids.ts';
+import type { MachineProblem } from '../../../protocol/machine-problem.ts';
 import type { ClientState } from '../../client-go/client.ts';
 import type { RecorderState } from '../../client-go/event-recorder.ts';
 import type { InformerSet } from '../../client-go/informer.ts';
@@ -11,6 +12,12 @@ import type { NameLookup } from '../../os/net/name-lookup.ts';
 import type { ProbeAttempt } from '../../os/net/prober.ts';
 import type { Context } from '../../sim/part.ts';
 import type { CriContainer, CriFile, CriSandbox, ProbeResult } from '../../wires/cri.ts';
+
+/** What the kubelet has read from its flags and files (settings.ts). */
+export interface KubeletSettings
+  extends Pick<KubeletConfig, 'staticPodPath' | 'clusterDns' | 'clusterDomain' | 'kubeconfig'> {
+  readonly maxPods: number;
+}
 
 export interface KubeletConfig {
   readonly id: PartId;
@@ -39,8 +46,22 @@ export interface KubeletConfig {
   readonly version?: string;
   /** Nothing is run here: see kwok.ts. */
   readonly isPlayed?: boolean;
-  /** What lies in its folder for static Pods; absent when it has none. */
+  /** The static Pods that its machine begins with. */
   readonly manifests?: readonly Manifest[];
+  /** Empty or absent if it reads no static Pods from files. */
+  readonly staticPodPath?: string;
+  /** If absent, those of `nodeDnsOf`. */
+  readonly clusterDns?: readonly string[];
+  readonly clusterDomain?: string;
+  /** `error` is the result of every request, if `server` does not lead to the API server. */
+  readonly kubeconfig?: { readonly file: string; readonly server: string; readonly error?: string };
+}
+
+/** The contents of `staticPodPath`. */
+export interface ManifestFiles {
+  readonly manifests: readonly Manifest[];
+  readonly problems: readonly MachineProblem[];
+  readonly isPathMissing: boolean;
 }
 
 /** A Pod in a file on the node's disk. */
@@ -337,8 +358,10 @@ export interface KubeletState {
   readonly disk?: { readonly isShort: boolean; readonly since: string };
   /** By namespace/name; only of a kubelet that has a folder for static Pods. */
   readonly mirrors?: SortedMap<Mirror>;
-  /** What lies in that folder, once somebody has changed it. */
-  readonly manifests?: readonly Manifest[];
+  /** The contents of that folder, if they were read from the machine's disk. */
+  readonly manifestFiles?: ManifestFiles;
+  /** The part's configuration with the settings applied, if the kubelet has read any. */
+  readonly config?: KubeletConfig;
 }
 
 /** Everything a handler needs besides the state. */

@@ -1,16 +1,30 @@
 /** The kubelet's view state. */
 import type { ViewState } from '../../../protocol/view-state.ts';
+import type { MachineProblem } from '../../../protocol/machine-problem.ts';
 import { podRow } from './pod-row.ts';
+import { manifestsOf } from './static-pods.ts';
 import type { KubeletConfig, KubeletState } from './types.ts';
 
 const ROWS_MAX = 110;
+
+function problemsOf(
+  { kubeconfig }: KubeletConfig,
+  { manifestFiles }: KubeletState,
+): readonly MachineProblem[] {
+  const problems = manifestFiles?.problems ?? [];
+  return kubeconfig?.error === undefined
+    ? problems
+    : [{ kind: 'server', file: kubeconfig.file, message: kubeconfig.server }, ...problems];
+}
 
 /** The kubelet as the page sees it. */
 export function kubeletViewState(config: KubeletConfig, state: KubeletState, nowUs: number): ViewState {
   const { allocatable } = config;
   const { agent } = state;
   const workers = [...state.pods.values()];
+  const problems = problemsOf(config, state);
   return {
+    ...(problems.length > 0 && { problems }),
     id: config.id,
     kind: 'kubelet',
     title: config.node,
@@ -55,7 +69,7 @@ export function kubeletViewState(config: KubeletConfig, state: KubeletState, now
         const { delayInUs = 0, untilUs = 0 } = state.imageBackoff.get(key) ?? {};
         return state.pods.has(key.slice(0, key.indexOf('_'))) ? [{ key, delayInUs, untilUs }] : [];
       }),
-      manifests: (state.manifests ?? config.manifests ?? []).map(({ file, pod: { metadata } }) => ({
+      manifests: manifestsOf(state, config).map(({ file, pod: { metadata } }) => ({
         pod: `${metadata.namespace ?? 'default'}/${metadata.name}-${config.node}`,
         file,
       })),

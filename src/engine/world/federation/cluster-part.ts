@@ -7,6 +7,7 @@ import type { RandomStream } from '../../../base/hashing/random-stream.ts';
 import { clusterOf, nameFor, nameIn } from '../../../protocol/cluster-id.ts';
 import type { EventId, PartId } from '../../../protocol/ids.ts';
 import type { LogStream } from '../../../protocol/trace.ts';
+import type { JournalLine, ServiceState } from '../../sim/service-state.ts';
 import type { SimulatorConfig } from '../../sim/simulator-core.ts';
 import {
   type Context,
@@ -65,6 +66,18 @@ class ClusterContext implements Context {
 
   manage(part: PartId, verb: 'stop' | 'start' | 'restart'): void {
     this.world.manage(this.known(part), verb);
+  }
+  serviceOf(part: PartId): ServiceState | undefined {
+    return this.world.serviceOf(this.known(part));
+  }
+  reloadService(part: PartId, files: unknown): void {
+    this.world.reloadService(this.known(part), files);
+  }
+  writeJournal(line: JournalLine): void {
+    this.world.writeJournal(line);
+  }
+  reboot(): void {
+    this.world.reboot();
   }
   diskOf(process: PartId): unknown {
     return this.world.diskOf(this.known(process));

@@ -20,7 +20,10 @@ const BETWEEN_CLUSTERS_SPREAD_IN_US = 5_000;
 
 /** What a world is made of. */
 export interface WorldBlueprint
-  extends Pick<SimulatorConfig, 'parts' | 'links' | 'latency' | 'dynamicComponents' | 'machine'> {
+  extends Pick<
+    SimulatorConfig,
+    'parts' | 'links' | 'latency' | 'dynamicComponents' | 'machine' | 'launchService'
+  > {
   /** What etcd held at the start, by the names that the page has for objects (`pods/default/web`). */
   readonly objects: readonly (readonly [key: string, object: KubeObject])[];
 }

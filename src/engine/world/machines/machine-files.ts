@@ -3,10 +3,12 @@ import { initialPackageFiles } from '../../../kube/kubeadm/packages.ts';
 import { pkiFilesOf } from '../../../kube/kubeadm/pki.ts';
 import { printYaml } from '../../../kube/printers/yaml-json.ts';
 import type { Part } from '../../sim/part.ts';
+import { MANIFESTS } from '../../wires/machine.ts';
 import { kubeadmMachines, manifestsOf } from './static-pods.ts';
 import { type RuntimeChain, spareNodesOf, type Topology } from '../topology.ts';
 
-const MANIFESTS = '/etc/kubernetes/manifests';
+export const KUBELET_CONFIG = '/var/lib/kubelet/config.yaml';
+const DEFAULT_MAX_PODS = 110;
 
 const SOCKETS: Readonly<Record<RuntimeChain, string>> = {
   containerd: '/run/containerd/containerd.sock',
@@ -48,22 +50,22 @@ export function filesOfMachine(
 ): Readonly<Record<string, string>> {
   const isKubeadm = topology.isKubeadm === true;
   const own = isKubeadm ? kubeadmMachines(topology, parts).get(name) : undefined;
-  const isNode = topology.nodes.some((node) => node.name === name);
+  const node = [...topology.nodes, ...spareNodesOf(topology)].find((one) => one.name === name);
+  const maxPods = node === undefined || node.pods === DEFAULT_MAX_PODS ? {} : { maxPods: node.pods };
   const socket = runtimeSocketOf(name, topology);
   return {
     '/etc/hostname': `${name}\n`,
     '/etc/hosts': `127.0.0.1 localhost\n${[...addresses].map(([host, address]) => `${address} ${host}\n`).join('')}`,
-    ...(isNode
+    ...(node
       ? {
           '/etc/crictl.yaml': `runtime-endpoint: unix://${socket}\n`,
-          '/var/lib/kubelet/config.yaml': printYaml(kubeletConfiguration(isKubeadm, socket)),
+          [KUBELET_CONFIG]: printYaml({ ...kubeletConfiguration(isKubeadm, socket), ...maxPods }),
+          '/var/lib/kubelet/kubeadm-flags.env': 'KUBELET_KUBEADM_ARGS=""\n',
+          ...pkiFilesOf({ name, address: node.address }, own !== undefined, topology.epochSeconds),
         }
       : {}),
     ...(isKubeadm ? { [`${MANIFESTS}/.kubelet-keep`]: '' } : {}),
     ...(isKubeadm ? initialPackageFiles() : {}),
-    ...(isKubeadm
-      ? pkiFilesOf({ name, address: addresses.get(name) ?? '' }, own !== undefined, topology.epochSeconds)
-      : {}),
     ...Object.fromEntries(
       (own === undefined ? [] : manifestsOf(own)).map(({ file, pod }) => [file, printYaml(pod)]),
     ),

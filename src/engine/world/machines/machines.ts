@@ -1,9 +1,11 @@
 /** The machines of a world as somebody finds them who logs in: who runs there, under which names, and what lies on the disk. Nothing is looked up before that. */
 import { lookupTable } from '../../../base/lookup.ts';
 import type { PartId, PartKind } from '../../../protocol/ids.ts';
+import type { ClusterAddresses } from '../../os/kubeconfig-file.ts';
 import type { Part } from '../../sim/part.ts';
 import type { Machine } from '../../cli/machine-shell/program.ts';
 import { filesOfMachine, runtimeSocketOf } from './machine-files.ts';
+import { unitFiles } from './unit-files.ts';
 import { spareNodesOf, type Topology } from '../topology.ts';
 
 /** Names of processes, and of the systemd units that begin them, by the kind of their part. */
@@ -31,6 +33,14 @@ function addressesOf(topology: Topology): ReadonlyMap<string, string> {
   ]);
 }
 
+export function clusterAddressesOf(topology: Topology): ClusterAddresses {
+  const machines = addressesOf(topology);
+  const apiservers = topology.controlPlanes
+    .slice(0, topology.apiservers)
+    .map((name) => machines.get(name) ?? '');
+  return { machines, apiservers };
+}
+
 /** The machine that a name or an address means. */
 export function machineAt(host: string, topology: Topology): string | undefined {
   const addresses = addressesOf(topology);
@@ -50,6 +60,10 @@ export function machineOf(name: string, topology: Topology, parts: readonly Part
     const command = (kind === 'runtime' ? RUNTIMES[title] : undefined) ?? PROCESSES[kind];
     return command === undefined ? [] : [{ part: id, command, isUnit: keeper === undefined }];
   });
+  // What runs in a static Pod is not a unit.
+  const services = Object.fromEntries(
+    processes.flatMap(({ part, command, isUnit }) => (isUnit ? [[command, part] as const] : [])),
+  );
   return {
     name,
     address: addresses.get(name) ?? '',
@@ -59,10 +73,7 @@ export function machineOf(name: string, topology: Topology, parts: readonly Part
     ...(containerd === undefined ? {} : { containerd }),
     ...(docker === undefined ? {} : { docker }),
     ...(kernel === undefined ? {} : { kernel, proxyMode: topology.proxyMode ?? 'iptables' }),
-    // What containerd keeps is no unit.
-    services: Object.fromEntries(
-      processes.flatMap(({ part, command, isUnit }) => (isUnit ? [[command, part] as const] : [])),
-    ),
+    services,
     etcd: topology.controlPlanes.map((machine, i) => ({
       part: `etcd-${i + 1}`,
       machine,
@@ -71,6 +82,9 @@ export function machineOf(name: string, topology: Topology, parts: readonly Part
       clientUrl: `https://${addresses.get(machine)}:2379`,
     })),
     processes,
-    files: () => filesOfMachine(name, addresses, topology, parts),
+    files: () => ({
+      ...unitFiles(Object.keys(services)),
+      ...filesOfMachine(name, addresses, topology, parts),
+    }),
   };
 }

@@ -10,7 +10,7 @@ import {
 import { fromByteString, toByteString } from '../../../shell/tools/support/bytes.ts';
 import { ToolError } from '../../../shell/tools/support/invocation.ts';
 import { type CommandLine, isOn } from '../command-line.ts';
-import { readOnlyView } from '../local-files.ts';
+import { readOnlyView } from '../../../os/machine-disk.ts';
 import { type Outcome, runRemotely } from '../remote-command.ts';
 import { discover, fail, print, writeLocalFiles } from '../script.ts';
 import { failureOf } from '../status-text.ts';

@@ -7,9 +7,9 @@ import { makeDirectories, openFileSystem, orUndefined } from '../../../os/files/
 import { absolute, parentOf, prefixOf } from '../../../os/files/paths.ts';
 import { createStore } from '../../../os/files/store.ts';
 import { inodeOf, sizeOf } from '../../../os/files/tree.ts';
-import { MANIFEST_CHANGED, MANIFESTS } from '../../../wires/machine.ts';
+import { FILES_CHANGED_TIMER } from '../../../wires/machine.ts';
 import { KUBECONFIG_PATH } from '../commands/config.ts';
-import { readOnlyView } from '../local-files.ts';
+import { readOnlyView } from '../../../os/machine-disk.ts';
 import type { DiskFiles, FileWrite } from '../types.ts';
 import type { Draft } from './draft.ts';
 import { sendToRuntime, withChangesByPods } from './node-disk.ts';
@@ -64,24 +64,14 @@ function storedDiskOf(draft: Draft, machine: string): Disk {
   return putDisk(draft, machine, { ...files, listing: listingOf(files), supplied: new Map() });
 }
 
-function staticPodFiles(disk: DiskFiles): ReadonlyMap<string, string | undefined> {
-  const files = readOnlyView(disk);
-  const names = (orUndefined(() => files.list(MANIFESTS)) ?? []).filter((name) => !name.startsWith('.'));
-  return new Map(names.map((name) => [MANIFESTS + name, orUndefined(() => files.read(MANIFESTS + name))]));
-}
-
-/** The kubelet watches its manifests directory with inotify. */
-function notifyKubelet({ config, context }: Draft, machine: string, from: DiskFiles, to: DiskFiles): void {
+/** The kubelet watches its directory of static Pods, and only it knows which one that is. */
+function notifyKubelet({ config, context }: Draft, machine: string): void {
   const kubelet = config.machineOf?.(machine).services['kubelet'];
-  if (kubelet === undefined) return;
-  const [before, after] = [staticPodFiles(from), staticPodFiles(to)];
-  for (const path of new Set([...before.keys(), ...after.keys()]))
-    if (before.get(path) !== after.get(path))
-      context.stir(kubelet, `${MANIFEST_CHANGED}${path}`, JSON.stringify(after.get(path) ?? null), true);
+  if (kubelet !== undefined) context.stir(kubelet, FILES_CHANGED_TIMER, '');
 }
 
 /** Configuration files that are only there to be read. */
-const UNREAD_FILES = [KUBECONFIG_PATH, '/var/lib/kubelet/config.yaml', '/etc/crictl.yaml', '/etc/hosts'];
+const UNREAD_FILES = [KUBECONFIG_PATH, '/etc/crictl.yaml', '/etc/hosts'];
 
 function reportUnreadChanges(draft: Draft, session: string, from: DiskFiles, to: DiskFiles): void {
   for (const path of UNREAD_FILES)
@@ -102,7 +92,7 @@ export function withFiles<T>(draft: Draft, { session, machine }: Place, use: (fi
   const changed = { ...disk, layer: store.layer };
   putDisk(draft, machine, { ...changed, listing: listingOf(changed) });
   reportUnreadChanges(draft, session, disk, changed);
-  if (machine !== '') notifyKubelet(draft, machine, disk, changed);
+  if (machine !== '') notifyKubelet(draft, machine);
   const runtime = runtimeOf(draft, machine);
   if (runtime !== undefined) sendToRuntime(runtime, disk.layer, changed.layer, draft.context);
   return result;
@@ -115,6 +105,27 @@ export function writeFiles(draft: Draft, place: Place, writes: readonly FileWrit
       try {
         if (makesParents) makeDirectories(files, text === null ? path : parentOf(path));
         if (text !== null) files.write(path, text);
+      } catch (error) {
+        if (error instanceof FileError) return `${path}: ${error.message}`;
+        throw error;
+      }
+    return '';
+  });
+}
+
+/** Creates or removes symbolic links, with the same result as `writeFiles`. */
+export function writeLinks(
+  draft: Draft,
+  place: Place,
+  links: Readonly<Record<string, string | null>>,
+): string {
+  return withFiles(draft, place, (files) => {
+    for (const [path, target] of Object.entries(links))
+      try {
+        if (files.lstat(path)?.type === 'symlink') files.remove(path);
+        if (target === null) continue;
+        makeDirectories(files, parentOf(path));
+        files.symlink(target, path);
       } catch (error) {
         if (error instanceof FileError) return `${path}: ${error.message}`;
         throw error;

@@ -2,7 +2,7 @@
 import { HOME, type OpenFile } from '../../../../protocol/terminal.ts';
 import { FileError } from '../../../os/files/file-system.ts';
 import { absolute } from '../../../os/files/paths.ts';
-import { readOnlyView } from '../local-files.ts';
+import { readOnlyView } from '../../../os/machine-disk.ts';
 import { fail, writeLocalFiles } from '../script.ts';
 import type { Answer, Script, Shell, Step } from '../types.ts';
 

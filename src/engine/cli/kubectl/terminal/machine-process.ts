@@ -23,6 +23,7 @@ export function launchOnMachine(draft: Draft, job: Job): void {
     cwd,
     variables: environment.variables,
     files: Object.fromEntries(named),
+    disk: invocation.disk,
   };
   draft.context.launch({ id, kind: 'machine-program', config, links: [] });
   putJob(draft, { ...job, process: id });

@@ -40,7 +40,7 @@ const ALTERNATIVES: Readonly<Record<string, string>> = lookupTable({
 const OTHERS = new Set(
   `apparmor_parser apt apt-cache apt-get apt-mark argocd aws az bridge buildah cfssl cilium conntrack containerd
   crontab df dmesg dnf dpkg eksctl flux free gcloud git go gpg history host htop ifconfig ip istioctl kube-bench kubelet lsblk
-  lsmod lsof make modprobe mount netstat node nsenter openssl perl python python3 reboot route rsync runc screen service
+  lsmod lsof make modprobe mount netstat node nsenter openssl perl python python3 route rsync runc screen
   shutdown snap ss ssh-keygen strace swapoff swapon sysctl tcpdump telnet terraform tmux top traceroute trivy umount unzip
   uptime useradd velero yum zip`.split(/\s+/),
 );

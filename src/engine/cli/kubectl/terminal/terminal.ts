@@ -10,7 +10,7 @@ import {
 } from '../../../wires/machine.ts';
 import type { KubectlState } from '../state.ts';
 import type { KubectlConfig } from '../types.ts';
-import { writeFiles } from './disks.ts';
+import { writeFiles, writeLinks } from './disks.ts';
 import { type Draft, findJob, notifyShell, sessionOf, type TerminalTimer } from './draft.ts';
 import { advanceJob, answerJob } from './job.ts';
 import { closeOrphanedConnections, onConnectionResult } from './local-connections.ts';
@@ -59,9 +59,10 @@ function onEnded(draft: Draft, { process, exitCode, result }: Extract<Delivery, 
   draft.context.dismiss(process);
   const job = findJob(draft, (one) => one.process === process);
   if (job === undefined) return;
-  const { output = [], written = {} } = (result ?? {}) as Partial<MachineProgramResult>;
+  const { output = [], written = {}, links = {} } = (result ?? {}) as Partial<MachineProgramResult>;
   const writes = Object.entries(written).map(([path, text]) => ({ path, text }));
-  const error = writeFiles(draft, { ...job, machine: job.invocation.machine }, writes);
+  const place = { ...job, machine: job.invocation.machine };
+  const error = writeFiles(draft, place, writes) || writeLinks(draft, place, links);
   if (error === '') for (const piece of output) emit(draft, job, piece);
   else emitLine(draft, job, 'stderr', `${job.name}: ${error}`);
   answerJob(draft, job, {
