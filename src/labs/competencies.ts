@@ -1,5 +1,10 @@
 /** The competencies of the CKA and CKAD curricula, by exam domain. */
-import type { ExamDomain } from '../lessons/format/lesson.ts';
+import { EXAM_DOMAINS, type ExamDomain } from '../lessons/format/lesson.ts';
+import type { LabCard } from './format/lab.ts';
+
+export const EXAMS = ['cka', 'ckad'] as const;
+
+export type Exam = (typeof EXAMS)[number];
 
 interface Domain {
   /** The domain's share of its exam. */
@@ -25,7 +30,20 @@ export const CURRICULUM: Readonly<Record<ExamDomain, Domain>> = {
   'ckad/networking': domain(20, 'network-policies services ingress'),
 };
 
+export const domainsOf = (exam: Exam): readonly ExamDomain[] =>
+  EXAM_DOMAINS.filter((id) => id.startsWith(`${exam}/`));
+
 /** IDs such as `cka/storage/claims`. */
-export const COMPETENCIES: readonly string[] = Object.entries(CURRICULUM).flatMap(([id, { competencies }]) =>
-  competencies.map((name) => `${id}/${name}`),
-);
+export const competenciesOf = (id: ExamDomain): readonly string[] =>
+  CURRICULUM[id].competencies.map((name) => `${id}/${name}`);
+
+export const COMPETENCIES: readonly string[] = EXAM_DOMAINS.flatMap(competenciesOf);
+
+/** The domain of the lab's first competency in this exam. Undefined if the lab is not part of the exam. */
+export function mainDomainOf(
+  { competencies }: Pick<LabCard, 'competencies'>,
+  exam: Exam,
+): ExamDomain | undefined {
+  const first = competencies.find((id) => id.startsWith(`${exam}/`));
+  return domainsOf(exam).find((id) => first?.startsWith(`${id}/`));
+}

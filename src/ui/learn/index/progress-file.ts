@@ -27,26 +27,33 @@ export function serializeProgress(progress: ProgressByLesson): string {
   return `${JSON.stringify(file, null, 2)}\n`;
 }
 
-const refuse = (code: string, params: TranslatableText['params'] = {}): never => {
+/** `code` names a text under `index.file`. */
+export const refuse = (code: string, params: TranslatableText['params'] = {}): never => {
   throw new ProgressFileError({ code: `index.file.${code}`, params });
 };
 
 type Fields = Readonly<Record<string, unknown>>;
 
-function fieldsOf(value: unknown, place: string): Fields {
+export function fieldsOf(value: unknown, place: string): Fields {
   if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value as Fields;
   return refuse('noFields', { place });
 }
 
-/** Reads such a file. Throws an `ProgressFileError` that names the first place where it is something else. */
-export function readProgressFile(text: string): ProgressByLesson {
+/** Checks the size, syntax, kind and version of a file of lesson or lab progress, and returns its fields. */
+export function openProgressFile(text: string, kind: string): Fields {
   if (text.length > PROGRESS_FILE_BYTES_MAX) refuse('tooLarge');
   const fault = findJsonError(text);
   if (fault !== null) refuse('noJson', { ...fault });
-  const file = JSON.parse(text) as unknown;
-  const { kind, version, lessons } = typeof file === 'object' && file !== null ? (file as Fields) : {};
-  if (kind !== KIND) refuse('otherKind');
-  if (version !== VERSION) refuse('otherVersion', { version: JSON.stringify(version) ?? '' });
+  const parsed = JSON.parse(text) as unknown;
+  const file = typeof parsed === 'object' && parsed !== null ? (parsed as Fields) : {};
+  if (file['kind'] !== kind) refuse('otherKind', { kind });
+  if (file['version'] !== VERSION) refuse('otherVersion', { version: JSON.stringify(file['version']) ?? '' });
+  return file;
+}
+
+/** Throws a `ProgressFileError` that names the first invalid field. */
+export function readProgressFile(text: string): ProgressByLesson {
+  const { lessons } = openProgressFile(text, KIND);
   return Object.fromEntries(
     Object.entries(fieldsOf(lessons, 'lessons')).map(([id, value]) => [id, lessonOf(value, `lessons.${id}`)]),
   );

@@ -1,4 +1,4 @@
-import { useSyncExternalStore } from 'react';
+import { localValue } from '../../kit/local-value.ts';
 
 /**
  * What the browser remembers of a lesson: the branch it runs on, whether it was ever finished, and what the
@@ -37,25 +37,13 @@ export const NO_PROGRESS: SavedLessonProgress = {
   right: {},
 };
 
-let all: ProgressByLesson | null = null;
-const listeners = new Set<() => void>();
+const stored = localValue<ProgressByLesson>(KEY, (value) =>
+  typeof value === 'object' && value !== null
+    ? Object.fromEntries(Object.entries(value).map(([id, entry]) => [id, progressOf(entry)]))
+    : {},
+);
 
-function known(): ProgressByLesson {
-  all ??= saved();
-  return all;
-}
-
-function saved(): ProgressByLesson {
-  try {
-    const value: unknown = JSON.parse(localStorage.getItem(KEY) ?? '{}');
-    if (typeof value !== 'object' || value === null) return {};
-    return Object.fromEntries(Object.entries(value).map(([id, entry]) => [id, progressOf(entry)]));
-  } catch {
-    return {};
-  }
-}
-
-/** Whatever stands in the storage, this is a progress. */
+/** Turns any stored value into valid progress. */
 function progressOf(value: unknown): SavedLessonProgress {
   if (typeof value !== 'object' || value === null) return NO_PROGRESS;
   const { branch, world, isDone, isLeft, said, read, step, right } = value as Readonly<
@@ -75,39 +63,12 @@ function progressOf(value: unknown): SavedLessonProgress {
   };
 }
 
-export const allProgress = known;
+export const allProgress = stored.get;
+export const replaceAllProgress = stored.set;
+export const useSavedProgress = stored.use;
 
-export const savedProgressOf = (id: string): SavedLessonProgress => known()[id] ?? NO_PROGRESS;
+export const savedProgressOf = (id: string): SavedLessonProgress => allProgress()[id] ?? NO_PROGRESS;
 
 export function saveProgress(id: string, change: Partial<SavedLessonProgress>): void {
-  replaceAllProgress({ ...known(), [id]: { ...savedProgressOf(id), ...change } });
-}
-
-/** Puts this in the place of all that is remembered. */
-export function replaceAllProgress(progress: ProgressByLesson): void {
-  all = progress;
-  try {
-    localStorage.setItem(KEY, JSON.stringify(all));
-  } catch {
-    // Storage is blocked: the progress holds for this page.
-  }
-  for (const listen of listeners) listen();
-}
-
-/** Another tab has written: what was done there must not be forgotten by the next thing that is remembered here. */
-function syncWithOtherTabs(event: StorageEvent): void {
-  if (event.key !== KEY && event.key !== null) return;
-  all = null;
-  for (const listen of listeners) listen();
-}
-if (typeof window !== 'undefined') window.addEventListener('storage', syncWithOtherTabs);
-
-function subscribe(listen: () => void): () => void {
-  listeners.add(listen);
-  return () => listeners.delete(listen);
-}
-
-/** The progress of every lesson, by id. */
-export function useSavedProgress(): ProgressByLesson {
-  return useSyncExternalStore(subscribe, known, known);
+  replaceAllProgress({ ...allProgress(), [id]: { ...savedProgressOf(id), ...change } });
 }

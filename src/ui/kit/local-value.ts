@@ -1,0 +1,49 @@
+/** A JSON value in localStorage that components can subscribe to. It follows the writes of other tabs. */
+import { useSyncExternalStore } from 'react';
+
+export interface LocalValue<T> {
+  readonly get: () => T;
+  readonly set: (value: T) => void;
+  readonly use: () => T;
+}
+
+function storedAt(key: string): unknown {
+  try {
+    return JSON.parse(localStorage.getItem(key) ?? 'null');
+  } catch {
+    return null;
+  }
+}
+
+/** `read` must turn anything that is stored, or null, into a valid value. */
+export function localValue<T>(key: string, read: (stored: unknown) => T): LocalValue<T> {
+  let cached: T | undefined;
+  const listeners = new Set<() => void>();
+  const replace = (value: T | undefined) => {
+    cached = value;
+    for (const listen of listeners) listen();
+  };
+  const get = () => (cached ??= read(storedAt(key)));
+  const subscribe = (listen: () => void) => {
+    listeners.add(listen);
+    return () => listeners.delete(listen);
+  };
+  if (typeof window !== 'undefined')
+    window.addEventListener('storage', (event) => {
+      if (event.key === key || event.key === null) replace(undefined);
+    });
+  return {
+    get,
+    set: (value) => {
+      try {
+        localStorage.setItem(key, JSON.stringify(value));
+      } catch {
+        // Storage is blocked, so the value lasts only until the page closes.
+      }
+      replace(value);
+    },
+    use: function useLocalValue() {
+      return useSyncExternalStore(subscribe, get, get);
+    },
+  };
+}

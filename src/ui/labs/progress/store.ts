@@ -1,0 +1,46 @@
+/** Lab progress in the browser. */
+import type { Attempt, Grade } from '../../../labs/attempt.ts';
+import { type MockExam, RANDOM_INCIDENT } from '../../../labs/exams.ts';
+import type { Lab } from '../../../labs/format/lab.ts';
+import { localValue } from '../../kit/local-value.ts';
+import { ProgressFileError } from '../../learn/index/progress-file.ts';
+import { labProgressOf } from './progress-file.ts';
+import { type LabProgress, type LabResult, mergeLabProgress, NO_LAB_PROGRESS } from './progress.ts';
+
+const stored = localValue('kube-orrery.lab-progress', (value) => {
+  try {
+    return labProgressOf(value);
+  } catch (error) {
+    if (error instanceof ProgressFileError) return NO_LAB_PROGRESS;
+    throw error;
+  }
+});
+
+export const savedLabProgress = stored.get;
+export const useLabProgress = stored.use;
+
+export const addLabProgress = (added: Partial<LabProgress>): void =>
+  stored.set(mergeLabProgress(stored.get(), added));
+
+export const clearLabProgress = (): void => stored.set(NO_LAB_PROGRESS);
+
+function today(): string {
+  const now = new Date();
+  return new Date(now.getTime() - now.getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
+}
+
+/** Labs from a file are not recorded: their IDs could be those of built-in labs. */
+export function recordGrade(
+  { id, seed }: Pick<Lab, 'id' | 'seed'>,
+  { source }: Pick<Attempt, 'source'>,
+  { passed, score }: Pick<Grade, 'passed' | 'score'>,
+  mode: LabResult['mode'],
+): void {
+  if (source !== undefined) return;
+  const incidents = id === RANDOM_INCIDENT && passed ? [seed] : [];
+  addLabProgress({ labs: { [id]: { passed, score, mode, date: today() } }, incidents });
+}
+
+export function recordMockExam({ exam, seed }: MockExam, percent: number): void {
+  addLabProgress({ exams: [{ exam, seed, percent, date: today() }] });
+}

@@ -1,0 +1,75 @@
+/** The footer of the lesson and lab indexes: a summary of the progress, and buttons to export, import and clear it. */
+import './texts.ts';
+import { Download, Trash2 } from 'lucide-react';
+import { useState } from 'react';
+import { readText } from '../../../base/encoding/user-text.ts';
+import { Button } from '../../kit/button.tsx';
+import { FileButton } from '../../kit/file-button.tsx';
+import { type TranslatableText, useText } from '../../kit/i18n.ts';
+import { saveFile } from '../../kit/save-file.ts';
+import { PROGRESS_FILE_BYTES_MAX, ProgressFileError } from './progress-file.ts';
+import css from './progress-footer.module.css';
+
+const JSON_TYPE = 'application/json';
+
+interface Props<Progress> {
+  readonly progress: Progress;
+  readonly summary: string;
+  readonly isEmpty: boolean;
+  readonly fileName: string;
+  readonly serialize: (progress: Progress) => string;
+  /** Merges a file into the progress and returns a confirmation, or throws a `ProgressFileError`. */
+  readonly onImport: (text: string) => TranslatableText;
+  readonly onClear: () => void;
+  readonly onRestore: (cleared: Progress) => void;
+}
+
+export function ProgressFooter<Progress>(props: Props<Progress>) {
+  const { progress, summary, isEmpty, fileName, serialize, onImport, onClear, onRestore } = props;
+  const t = useText();
+  const [message, setMessage] = useState<TranslatableText | null>(null);
+  const [cleared, setCleared] = useState<Progress | null>(null);
+  const importFile = async (file: File) => {
+    setCleared(null);
+    try {
+      setMessage(onImport(await readText(file.slice(0, PROGRESS_FILE_BYTES_MAX + 1))));
+    } catch (error) {
+      if (!(error instanceof ProgressFileError)) throw error;
+      setMessage(error.text);
+    }
+  };
+  const clear = () => {
+    setCleared(progress);
+    setMessage({ code: 'index.forgotten' });
+    onClear();
+  };
+  const restore = (before: Progress) => {
+    onRestore(before);
+    setCleared(null);
+    setMessage(null);
+  };
+  return (
+    <footer className={css.kept}>
+      <p role="status">
+        {message === null ? `${summary} · ${t('index.kept')}` : t.say(message)}
+        {cleared !== null && <Button onClick={() => restore(cleared)}>{t('index.bringBack')}</Button>}
+      </p>
+      <Button
+        look="quiet"
+        icon={Download}
+        disabled={isEmpty}
+        onClick={() => saveFile(fileName, serialize(progress), JSON_TYPE)}
+      >
+        {t('index.save')}
+      </Button>
+      <FileButton
+        label={t('index.open')}
+        accept={`.json,${JSON_TYPE}`}
+        onFile={(file) => void importFile(file)}
+      />
+      <Button look="quiet" icon={Trash2} disabled={isEmpty} onClick={clear}>
+        {t('index.forget')}
+      </Button>
+    </footer>
+  );
+}
