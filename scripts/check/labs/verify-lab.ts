@@ -1,7 +1,7 @@
 /** Plays one variant of a lab without a page, and reports what is wrong with it. */
 import { createTimeline, createWorld } from '../../../src/engine/world/world.ts';
 import { checkLab } from '../../../src/host/grader/grader.ts';
-import { type CommandResult, HiddenBranch } from '../../../src/host/grader/hidden-branch.ts';
+import { type CommandResult, HiddenBranch, retargetIn } from '../../../src/host/grader/hidden-branch.ts';
 import { reportOn } from '../../../src/host/node/diagnose-scenario.ts';
 import { type Grade, gradeOf } from '../../../src/labs/attempt.ts';
 import type { Lab, LabProblem } from '../../../src/labs/format/lab.ts';
@@ -29,7 +29,10 @@ const failuresIn = (results: readonly CheckResult[]): string =>
 export function setUpLab(lab: Lab): HiddenBranch {
   const world = createWorld(lab.world.preset, lab.world.seed);
   const timeline = createTimeline(world);
-  for (const { atUs, action } of lab.setup) timeline.act(atUs, action);
+  for (const { atUs, action } of lab.setup) {
+    timeline.run(atUs);
+    timeline.act(atUs, retargetIn(timeline, action));
+  }
   return new HiddenBranch(world, timeline, lab.startUs);
 }
 

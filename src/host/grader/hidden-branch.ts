@@ -5,6 +5,7 @@ import { faultTargetOf } from '../../protocol/fault.ts';
 import type { LabStep } from '../../protocol/lab.ts';
 import { EMPTY_SUMMARY } from '../../protocol/trace-summary.ts';
 import type { ObjectAt } from '../../protocol/update.ts';
+import { retargetNames } from '../worker/retarget-names.ts';
 
 export type Objects = ReadonlyMap<string, KubeObject>;
 
@@ -24,6 +25,10 @@ export function applyWrite(objects: Map<string, KubeObject>, { key, object }: Ob
   if (object === null) objects.delete(key);
   else objects.set(key, object as KubeObject);
 }
+
+/** A lab that was recorded in the Playground may name Pods that have other generated names in this run. */
+export const retargetIn = ({ simulator, journal }: Timeline, action: Action): Action =>
+  retargetNames(action, () => simulator.trace.objectWrites(), journal);
 
 /** A copy of a run to experiment on. Nothing that happens here reaches the original. */
 export class HiddenBranch {
@@ -79,7 +84,7 @@ export class HiddenBranch {
       timeoutInUs,
       output: lines?.join('\n') ?? '',
     });
-    this.timeline.act(this.nowUs, action);
+    this.timeline.act(this.nowUs, retargetIn(this.timeline, action));
     while (this.nowUs < deadlineUs) {
       this.wait(POLL_IN_US);
       for (; place < trace.size; place += 1) {

@@ -185,9 +185,9 @@ function readFiles(
   problems: LessonProblem[],
 ): Lab | undefined {
   const templates = Object.entries(given).map(([name, text]) => [name, normalizeLines(text)] as const);
-  checkHeadings(given, problems);
   const template = openPlan(normalizeLines(given[PLAN_FILE] ?? ''), problems);
   const variant = template && chooseVariant(template, seed);
+  if (variant !== undefined && variant.variables.size > 0) checkHeadings(given, problems);
   if (variant === undefined || problems.length > 0) return undefined;
   const all = Object.fromEntries(
     templates.map(([name, text]) => [name, substitute(name, text, variant.variables, problems)]),

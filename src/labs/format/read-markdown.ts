@@ -20,9 +20,10 @@ export const plainText = (blocks: readonly TextBlock[]): string =>
   blocks.flatMap((block) => (block.kind === 'list' ? block.items : [block.text])).join(' ');
 
 /** Adds a line of prose. `continues` is false after a blank line. */
-function addLine(blocks: TextBlock[], line: string, continues: boolean): void {
+function addLine(blocks: TextBlock[], written: string, continues: boolean): void {
+  const line = written.replace(/^\\(?=[#\\-])/, '');
   const last = blocks.at(-1);
-  const item = /^[-*] +(.*)/.exec(line)?.[1];
+  const item = /^[-*] +(.*)/.exec(written)?.[1];
   if (last?.kind === 'list' && (item !== undefined || continues)) {
     const items =
       item === undefined

@@ -81,13 +81,14 @@ export function chooseVariant(plan: Fields, seed: number): Variant {
   return { faults: planted, variables };
 }
 
-/** Replaces each `<<name>>`. Values have no line breaks, so line numbers stay the same. */
+/** Replaces each `<<name>>`, in a lab that has variables. Values have no line breaks, so line numbers stay the same. */
 export function substitute(
   file: string,
   text: string,
   variables: Variables,
   problems: LessonProblem[],
 ): string {
+  if (variables.size === 0) return text;
   const replaceIn = (line: string, i: number): string =>
     line.replaceAll(VARIABLE, (whole, name: string) => {
       if (!variables.has(name))
