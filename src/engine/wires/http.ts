@@ -42,6 +42,8 @@ export interface HttpResponse {
   readonly body: unknown;
   /** Headers beside the type and the warnings, names in lower case. */
   readonly headers?: readonly (readonly [string, string])[];
+  /** The client's error if the TLS handshake failed. The request was then never read, and `code` is 503. */
+  readonly tlsError?: string;
 }
 
 /** One message of an open stream: a watch event, a chunk of a log. */

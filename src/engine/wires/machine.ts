@@ -7,7 +7,7 @@ import type { FileTreeEntry, Inode } from './files.ts';
 
 /** The programs that run as parts on a machine. */
 export const MACHINE_PROGRAMS: readonly string[] =
-  'crictl ctr docker etcdctl etcdutl iptables iptables-save ipvsadm journalctl nft ps reboot service systemctl'.split(
+  'apt apt-cache apt-get apt-mark crictl ctr docker etcdctl etcdutl iptables iptables-save ipvsadm journalctl kubeadm kubelet nft openssl ps reboot service systemctl'.split(
     ' ',
   );
 
@@ -60,7 +60,16 @@ export const MACHINE_OUTPUT_TIMER = 'machine-printed/';
 export interface MachinePrinted {
   readonly process: string;
   readonly output: readonly MachineOutput[];
+  readonly call?: MachineCall;
 }
+
+/** What a running program asks the terminal to do. It waits for `MACHINE_REPLY_TIMER`, with a JSON string or null. */
+export type MachineCall =
+  | { readonly kind: 'show' | 'confirm' }
+  | { readonly kind: 'write'; readonly files: MachineFiles }
+  | { readonly kind: 'run'; readonly command: string };
+
+export const MACHINE_REPLY_TIMER = 'terminal-replied';
 
 /** The `staticPodPath` that kubeadm configures. */
 export const MANIFESTS = '/etc/kubernetes/manifests';
@@ -81,6 +90,7 @@ export interface ComponentLaunch extends NodeDisk {
   readonly runtime: PartId;
   /** The container's ID, for writing to its log. */
   readonly container: string;
+  readonly image: string;
   readonly argv: readonly string[];
   readonly mounts: readonly CriMount[];
 }

@@ -74,9 +74,14 @@ const LAZY_MODULES: readonly LazyModule[] = [
     load: () => import('./bootstrap/kubeadm-objects.ts'),
     needIn: onlyWhere(({ isKubeadm }) => isKubeadm === true),
   },
+  {
+    load: () => import('../node/runtime/component-certificates.ts'),
+    needIn: onlyWhere(({ isKubeadm }) => isKubeadm === true),
+  },
   // Commands, manifest parsing and the API's schemas.
   { load: () => import('../cli/kubectl/terminal/terminal.ts'), needIn: onDemand },
   { load: () => import('../cli/machine-shell/machine-shell.ts'), needIn: onDemand },
+  { load: () => import('../cli/machine-shell/kubeadm/programs.ts'), needIn: rarely },
   { load: () => import('./machines/machines.ts'), needIn: onDemand },
   { load: () => import('./machines/units.ts'), needIn: onDemand },
   { load: () => import('../node/kubelet/manifest-files.ts'), needIn: onDemand },

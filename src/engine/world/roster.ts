@@ -151,7 +151,7 @@ function kubeletOf(node: NodeSpec, apiserver: PartId, topology: Topology, own?: 
     ...(topology.backing === 'kwok' ? { isPlayed: true } : {}),
     // Where kubeadm was at work every kubelet looks for static Pods, and registers its node with the taints that it was given.
     ...(topology.isKubeadm
-      ? { manifests: own ? manifestsOf(own) : [], staticPodPath: MANIFESTS, taints: node.taints }
+      ? { manifests: own ? manifestsOf(own) : [], staticPodPath: MANIFESTS, taints: node.taints, registersPodCidr: true }
       : {}),
   };
 }

@@ -2,6 +2,7 @@
 
 export const DPKG_STATUS = '/var/lib/dpkg/status';
 export const PACKAGE_LIST = '/var/lib/apt/lists/pkgs.k8s.io_core:_stable:_v1.36_deb_Packages';
+export const SOURCES_LIST = '/etc/apt/sources.list.d/kubernetes.list';
 export const PACKAGE_NAMES: readonly string[] = ['kubeadm', 'kubectl', 'kubelet'];
 
 /** What a cluster starts with, and the newest release in the simulated package repository. */
@@ -60,7 +61,7 @@ export function initialPackageFiles(): Readonly<Record<string, string>> {
   return {
     [DPKG_STATUS]: packagesText(PACKAGE_NAMES.map((name) => ({ name, version, isHeld: true }))),
     [PACKAGE_LIST]: packageListUpTo(INITIAL_VERSION),
-    '/etc/apt/sources.list.d/kubernetes.list':
+    [SOURCES_LIST]:
       'deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/v1.36/deb/ /\n',
   };
 }

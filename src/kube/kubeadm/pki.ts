@@ -183,7 +183,7 @@ function controlPlaneFiles(host: Host, server: string, ca: string, epochSeconds:
       files[path] = kubeconfigText({ server, ca, user: { name: identity(host).commonName, fields } });
     else Object.assign(files, { [path]: certificate, [path.replace(/crt$/, 'key')]: PRIVATE_KEY });
   }
-  return files;
+  return { ...files, '/root/.kube/config': files[`${KUBERNETES_DIRECTORY}/admin.conf`] ?? '' };
 }
 
 /** The certificates, keys and kubeconfig files on a machine when the run begins, by path. */

@@ -48,6 +48,7 @@ export function failureOf(answer: Answer, during = ''): string | undefined {
       : undefined;
   const { response } = answer;
   if (response.code < 400) return undefined;
+  if (response.tlsError !== undefined) return `Unable to connect to the server: ${response.tlsError}`;
   const body = response.body as { readonly kind?: unknown } | string | null;
   if (body !== null && typeof body === 'object' && isFailure(body)) return statusText(body, during);
   return `Error from server: ${typeof body === 'string' ? body : `the server responded with the status code ${response.code}`}`;

@@ -9,6 +9,8 @@ import type { Wire } from '../../../protocol/ids.ts';
 import type { Context, Delivery, DynamicComponent, Part } from '../../sim/part.ts';
 import {
   MACHINE_OUTPUT_TIMER,
+  MACHINE_REPLY_TIMER,
+  type MachineCall,
   type MachineOutput,
   type MachinePrinted,
   type MachineProgramConfig,
@@ -51,6 +53,10 @@ const NOBODY = 0;
 const SLEEPS = -1;
 const WAKE = 'wake';
 const ANSWERED_AT_ONCE: ReadonlySet<Step['do']> = new Set(['open', 'look', 'service']);
+
+type Wait = Extract<Step, { do: 'hear' | 'sleep' | 'call terminal' }>;
+
+const isWait = (step: Step): step is Wait => ['hear', 'sleep', 'call terminal'].includes(step.do);
 
 interface Env {
   readonly config: MachineProgramConfig;
@@ -107,7 +113,7 @@ function printed(
 /** Carries out a step that needs nothing of others; what it answers, if it does. */
 function carryOut(
   state: MachineShellState,
-  step: Exclude<Step, { do: 'hear' | 'sleep' | 'go on' }>,
+  step: Exclude<Step, Wait | { do: 'go on' }>,
   env: Env,
 ): { readonly state: MachineShellState; readonly value?: unknown } {
   const { context } = env;
@@ -136,20 +142,16 @@ function carryOut(
   }
 }
 
-/** Shows what was printed, and lets the program begin anew with what it left to itself. */
-function restartProgram(
-  state: MachineShellState,
-  memory: unknown,
-  { config, context }: Env,
-): MachineShellState {
-  const news: MachinePrinted = { process: context.self, output: state.output };
-  if (state.output.length > 0)
+/** Passes what was printed to the terminal, along with a call. */
+function flush(state: MachineShellState, { config, context }: Env, call?: MachineCall): MachineShellState {
+  const news: MachinePrinted = { process: context.self, output: state.output, ...(call && { call }) };
+  if (state.output.length > 0 || call !== undefined)
     context.stir(
       config.terminal,
       `${MACHINE_OUTPUT_TIMER}${context.self}/${state.turn}`,
       JSON.stringify(news),
     );
-  return { ...state, memory, turn: state.turn + 1, answers: [], done: 0, output: [] };
+  return { ...state, turn: state.turn + 1, output: [] };
 }
 
 /** The first of the messages that wait for it, if it listens. */
@@ -166,9 +168,11 @@ function takeHeard(
 /** Waits for what a step needs; the state with its answer when it is there already. */
 function waitFor(
   from: MachineShellState,
-  step: Extract<Step, { do: 'hear' | 'sleep' }>,
-  { context }: Env,
+  step: Wait,
+  env: Env,
 ): { readonly state: MachineShellState; readonly answer?: Answer } {
+  const { context } = env;
+  if (step.do === 'call terminal') return { state: { ...flush(from, env, step.call), listensTo: SLEEPS } };
   if (step.do === 'sleep') {
     context.timer({ name: WAKE, afterInUs: step.inUs });
     return { state: { ...from, listensTo: SLEEPS } };
@@ -190,7 +194,7 @@ function advance(from: MachineShellState, env: Env): MachineShellState {
   while (!step.done) {
     const todo = step.value;
     if (todo.do === 'go on') {
-      state = restartProgram(state, todo.memory, env);
+      state = { ...flush(state, env), memory: todo.memory, answers: [], done: 0 };
       script = program(runOf(state, env));
       [effects, used] = [0, 0];
       step = script.next();
@@ -199,7 +203,7 @@ function advance(from: MachineShellState, env: Env): MachineShellState {
     effects += 1;
     const isNew = effects > state.done;
     let answer: Answer | undefined;
-    if (todo.do === 'hear' || todo.do === 'sleep') {
+    if (isWait(todo)) {
       answer = state.answers[used];
       if (answer === undefined) {
         const wait = waitFor(state, todo, env);
@@ -246,8 +250,9 @@ function heardOn(state: MachineShellState, id: number, heard: ReceivedMessage, e
 function handle(state: MachineShellState, delivery: Delivery, env: Env): MachineShellState {
   const atUs = env.context.nowUs;
   if (delivery.kind === 'timer') {
-    if (delivery.name !== WAKE) return state;
-    const late: Answer = state.listensTo > 0 ? { kind: 'late', atUs } : { kind: 'known', atUs, value: null };
+    if (delivery.name !== WAKE && delivery.name !== MACHINE_REPLY_TIMER) return state;
+    const value: unknown = delivery.name === WAKE ? null : JSON.parse(delivery.data as string);
+    const late: Answer = state.listensTo > 0 ? { kind: 'late', atUs } : { kind: 'known', atUs, value };
     return advance(
       state.listensTo === NOBODY ? state : { ...state, answers: appended(state.answers, late) },
       env,
@@ -286,12 +291,13 @@ const titleOf = (argv: readonly string[]): string => argv[0]?.split('/').pop() ?
 
 /** Whom a program of these wires can ask. */
 function neighboursOf(machine: Machine, wires: readonly Wire[]): DynamicComponent['links'] {
-  const { runtime, containerd, docker, kernel, etcd } = machine;
+  const { runtime, containerd, docker, kernel, etcd, cluster } = machine;
   const peers: Partial<Record<Wire, string | undefined>> = {
     cri: runtime,
     docker,
     task: containerd === runtime ? undefined : containerd,
     netlink: kernel,
+    http: cluster?.apiserver,
   };
   return wires.flatMap((wire): DynamicComponent['links'] => {
     if (wire === 'etcd') return etcd.map(({ part: peer }) => ({ peer, wire }));

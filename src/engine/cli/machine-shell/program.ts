@@ -3,9 +3,10 @@
  * their own wires, prints, and ends with an exit code. It is replayed from the answers so far (machine-shell.ts), so it must be a pure function of them.
  */
 import type { PartId, Wire } from '../../../protocol/ids.ts';
+import type { ClusterAddresses } from '../../os/kubeconfig-file.ts';
 import type { ServiceState } from '../../sim/service-state.ts';
 import type { Inode } from '../../wires/files.ts';
-import type { MachineDisk, MachineFiles } from '../../wires/machine.ts';
+import type { MachineCall, MachineDisk, MachineFiles } from '../../wires/machine.ts';
 
 /** Who and what is on a machine. Neighbours that it does not have are absent. */
 export interface Machine {
@@ -29,6 +30,8 @@ export interface Machine {
   readonly services: Readonly<Record<string, PartId>>;
   /** All members of etcd, on wire `etcd`; the one on this machine answers at 127.0.0.1, too. */
   readonly etcd: readonly EtcdEndpoint[];
+  /** Only in a kubeadm cluster. The API server is on wire `http`. */
+  readonly cluster?: { readonly apiserver: PartId; readonly addresses: ClusterAddresses };
   /** Every process on it, by the name that `ps` shows. */
   readonly processes: readonly { readonly part: PartId; readonly command: string }[];
   /** Files that were there when the world began, by path. Not called before somebody looks. */
@@ -95,6 +98,7 @@ export type Step =
   | { readonly do: 'reload'; readonly part: PartId; readonly files: MachineDisk['layer'] }
   | { readonly do: 'link'; readonly path: string; readonly target: string | null }
   | { readonly do: 'reboot' }
+  | { readonly do: 'call terminal'; readonly call: MachineCall }
   | { readonly do: 'go on'; readonly memory: unknown };
 
 export type Answer =

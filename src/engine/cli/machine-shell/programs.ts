@@ -10,6 +10,7 @@ import { reboot, serviceCommand, systemctl } from './systemd/systemctl.ts';
 import { etcdctl } from './etcdctl/etcdctl.ts';
 import { etcdutl } from './etcdctl/etcdutl.ts';
 import { docker } from './docker.ts';
+import { aptCache, aptGet, aptMark, kubeadm, kubelet, openssl } from './kubeadm/programs.ts';
 import type { Program } from './program.ts';
 
 interface Installed {
@@ -32,6 +33,14 @@ const PROGRAMS: Readonly<Record<string, Installed>> = lookupTable({
   etcdctl: { run: etcdctl, wires: ['etcd'] },
   etcdutl: { run: etcdutl },
   crictl: { run: crictl, wires: ['cri'] },
+  // These are loaded lazily, so they must not be read before they run.
+  kubeadm: { run: (context) => kubeadm(context), wires: ['http', 'cri'] },
+  kubelet: { run: (context) => kubelet(context) },
+  apt: { run: (context) => aptGet(context) },
+  'apt-get': { run: (context) => aptGet(context) },
+  'apt-cache': { run: (context) => aptCache(context) },
+  'apt-mark': { run: (context) => aptMark(context) },
+  openssl: { run: (context) => openssl(context) },
   docker: { run: docker, wires: ['docker'] },
 });
 

@@ -8,7 +8,8 @@ import { SortedMap } from '../../../base/collections/sorted-map.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { Context, Delivery, Part } from '../../sim/part.ts';
 import type { EtcdRequest, EtcdResponse } from '../../wires/etcd.ts';
-import type { HttpMessage, HttpRequest } from '../../wires/http.ts';
+import type { HttpMessage } from '../../wires/http.ts';
+import type { ComponentLaunch } from '../../wires/machine.ts';
 import { isAggregatedRequest, onAggregatedServerGone } from './aggregation.ts';
 import { requestChart } from './apiserver.chart.ts';
 import {
@@ -40,6 +41,7 @@ import { advance, executePlan, releaseSeat, receive } from './requests.ts';
 import { DEFAULT_LEVELS } from './priority-levels.ts';
 import { NO_TOTALS } from './request-totals.ts';
 import { recreateKubernetesService, KUBERNETES_SERVICE_TIMER } from './kubernetes-service.ts';
+import { CERTIFICATE_EXPIRY_TIMER, failHandshake, startServing } from './serving.ts';
 import { sweep } from './time-outs.ts';
 import {
   type ApiserverConfig,
@@ -63,7 +65,7 @@ export function createApiserver(config: ApiserverConfig): Part<State> {
     title: 'kube-apiserver',
     machine: config.machine,
     charts: [requestChart.picture],
-    start: (_disk, context) => start(config, context),
+    start: (_disk, context, launch) => start(config, context, launch as ComponentLaunch | undefined),
     handle: (state, delivery, context) => {
       const draft = draftOf(state);
       handle({ config, context, draft }, delivery);
@@ -74,9 +76,10 @@ export function createApiserver(config: ApiserverConfig): Part<State> {
   };
 }
 
-function start(config: ApiserverConfig, context: Context): State {
+function start(config: ApiserverConfig, context: Context, launch: ComponentLaunch | undefined): State {
   const draft: Draft = {
     startedAtUs: context.nowUs,
+    serving: startServing(launch, context),
     ready: false,
     endpoint: 0,
     refusals: 0,
@@ -130,7 +133,8 @@ function handle(env: Env, delivery: Delivery): void {
 
 function onHttp(env: Env, delivery: Extract<Delivery, { kind: 'message' }>): void {
   const message = delivery.body as HttpMessage;
-  if (message.kind === 'request') return receive(env, delivery, message as HttpRequest);
+  if (message.kind === 'request')
+    return failHandshake(env, delivery, message) ? undefined : receive(env, delivery, message);
   if (message.kind === 'frame') return onClientFrame(env, delivery.from, message);
   if (message.kind === 'cancel') return onCancel(env, delivery.from, message.id);
   const flight = env.draft.flights.find((f) => f.id === message.id && f.waitsFor === 'kubelet');
@@ -235,6 +239,7 @@ function onTimer(env: Env, name: string, data: unknown): void {
     sendBookmarks(draft, context);
     context.timer({ name: 'bookmarks', afterInUs: BOOKMARKS_IN_US, periodic: true, background: true });
   } else if (name === COMPACT_TIMER) beginCompaction(env);
+  else if (name === CERTIFICATE_EXPIRY_TIMER) draft.serving &&= { ...draft.serving, hasExpired: true };
   else if (name === FILL_TIMER) fillAllCaches(env);
   else if (name === CLEANUP_TIMER) cleanUpDefinitions(env);
   else if (name.startsWith(KUBERNETES_SERVICE_TIMER)) recreateKubernetesService(env, data as KubeObject);

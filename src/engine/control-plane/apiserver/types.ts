@@ -210,6 +210,8 @@ export interface StageWorld {
   readonly allowPrivileged: boolean;
   readonly reportsGaps: boolean;
   readonly isKubeadm: boolean;
+  /** The version of its image, if it runs in a static Pod. */
+  readonly version: string | undefined;
   /** Whether the last etcd member that was asked answered. */
   readonly reachesEtcd: boolean;
   /** What the server counts, as /metrics tells it. */
@@ -343,8 +345,18 @@ export interface DiscoveryCheck {
   readonly resources: readonly ListedResource[] | undefined;
 }
 
+export interface Serving {
+  /** The tag of its image, if that is a version. */
+  readonly version: string | undefined;
+  /** The end of the serving certificate's validity, in Unix seconds. */
+  readonly notAfter: number;
+  readonly hasExpired: boolean;
+}
+
 export interface State {
   readonly startedAtUs: number;
+  /** Only in a static Pod. */
+  readonly serving: Serving | undefined;
   readonly ready: boolean;
   /** Index of the etcd member in use. */
   readonly endpoint: number;
@@ -406,6 +418,7 @@ export function isRefusal(result: object): result is Status {
 export function draftOf(from: State): Draft {
   return {
     startedAtUs: from.startedAtUs,
+    serving: from.serving,
     ready: from.ready,
     endpoint: from.endpoint,
     refusals: from.refusals,

@@ -83,20 +83,21 @@ function gaugesOf(state: State): readonly Gauge[] {
   });
 }
 
+function problemOf({ serving, reconnecting, flights: [first] }: State): ViewState['waitingFor'] {
+  if (serving?.hasExpired) return { code: 'apiserver.certificate-expired' };
+  return reconnecting || (first !== undefined && !first.sent) ? { code: 'apiserver.waits-for-etcd' } : null;
+}
+
 /** What the page sees of the server. */
 export function apiserverViewState(config: ApiserverConfig, state: State, _nowUs: number): ViewState {
-  const waiting = state.reconnecting || (state.flights[0] !== undefined && !state.flights[0].sent);
+  const problem = problemOf(state);
   return {
     id: config.id,
     kind: 'kube-apiserver',
     title: 'kube-apiserver',
     place: config.machine,
-    status: state.ready ? (waiting ? 'warning' : 'ready') : 'pending',
-    waitingFor: waiting
-      ? { code: 'apiserver.waits-for-etcd' }
-      : state.ready
-        ? null
-        : { code: 'apiserver.fills-caches' },
+    status: state.ready ? (problem ? 'warning' : 'ready') : 'pending',
+    waitingFor: problem ?? (state.ready ? null : { code: 'apiserver.fills-caches' }),
     badges:
       state.queued.size > 0
         ? [{ code: 'apiserver.queued', params: { count: state.queued.values().flat().length } }]

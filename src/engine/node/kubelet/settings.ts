@@ -4,7 +4,9 @@
  */
 import { scanFlags } from '../../../base/getopt.ts';
 import { isObject, type JsonObject } from '../../../kube/json/value.ts';
+import { DPKG_STATUS, INITIAL_VERSION, installedVersion } from '../../../kube/kubeadm/packages.ts';
 import type { FileSystem } from '../../os/files/file-system.ts';
+import { orUndefined } from '../../os/files/open.ts';
 import { absolute, parentOf } from '../../os/files/paths.ts';
 import {
   type ClusterAddresses,
@@ -241,5 +243,14 @@ export function loadKubeletSettings(args: readonly string[], host: KubeletHost):
   const failure = runtimeFailure(endpoint, flags, host);
   if (failure !== undefined) return { ...failure, lines };
   const error = connectionErrorOf(kubeconfig.server, host.addresses);
-  return { lines, settings: { ...options, kubeconfig: { ...kubeconfig, ...(error && { error }) } } };
+  const version = installedVersion(
+    orUndefined(() => files.read(DPKG_STATUS)),
+    'kubelet',
+  );
+  // Nodes with dockershim have an older kubelet than their packages say.
+  const upgraded = version === INITIAL_VERSION ? {} : { version };
+  return {
+    lines,
+    settings: { ...options, ...upgraded, kubeconfig: { ...kubeconfig, ...(error && { error }) } },
+  };
 }

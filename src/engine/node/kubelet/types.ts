@@ -15,7 +15,7 @@ import type { CriContainer, CriFile, CriSandbox, ProbeResult } from '../../wires
 
 /** What the kubelet has read from its flags and files (settings.ts). */
 export interface KubeletSettings
-  extends Pick<KubeletConfig, 'staticPodPath' | 'clusterDns' | 'clusterDomain' | 'kubeconfig'> {
+  extends Pick<KubeletConfig, 'staticPodPath' | 'clusterDns' | 'clusterDomain' | 'kubeconfig' | 'version'> {
   readonly maxPods: number;
 }
 
@@ -30,7 +30,7 @@ export interface KubeletConfig {
   readonly apiserver: PartId;
   readonly podCidr: string;
   /** The range was planned together with the machine: the kubelet registers its Node with it. Real clusters have kube-controller-manager give it one. */
-  readonly registersPodCidr?: true;
+  readonly registersPodCidr?: boolean;
   /** What Pods may have; the node has no more than that. */
   readonly allocatable: NodeAmounts;
   /** Memory that it has besides, and keeps free for evictions; 0 when absent. */

@@ -1,4 +1,5 @@
 import type { ComponentLaunch } from '../../wires/machine.ts';
+import { withCertificateExpiry } from './component-certificates.ts';
 import { startupErrorOf } from './component-flags.ts';
 import { AppendList } from '../../../base/collections/append-list.ts';
 import { SortedMap } from '../../../base/collections/sorted-map.ts';
@@ -180,8 +181,8 @@ function launchOf(
   { info, spec }: ContainerRecord,
   context: Context,
 ): ComponentLaunch {
-  const { command, args, mounts = [] } = spec;
-  return { runtime: context.self, container: info.id, argv: [...command, ...args], mounts, disk };
+  const { image, command, args, mounts = [] } = spec;
+  return { runtime: context.self, container: info.id, image, argv: [...command, ...args], mounts, disk };
 }
 
 /** runc is done: the program runs, or could not be started. */
@@ -208,7 +209,11 @@ export function containerStarted(
           imageOfContainer(state, record),
           startupEnvOf(state, record, files, context),
         )
-      : programOfPart(part, startupErrorOf(record.spec));
+      : withCertificateExpiry(
+          programOfPart(part, startupErrorOf(record.spec)),
+          launchOf(state, record, context),
+          context,
+        );
   if ('error' in program) return startFailed(state, record, program.error, reply, context);
   const value = move(context, containerChart, subject, record.value, 'started');
   answerDone(context, reply);

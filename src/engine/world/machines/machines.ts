@@ -81,6 +81,12 @@ export function machineOf(name: string, topology: Topology, parts: readonly Part
       peerUrl: `https://${addresses.get(machine)}:2380`,
       clientUrl: `https://${addresses.get(machine)}:2379`,
     })),
+    ...(topology.isKubeadm && {
+      cluster: {
+        apiserver: `kube-apiserver/${topology.controlPlanes[0]}`,
+        addresses: clusterAddressesOf(topology),
+      },
+    }),
     processes,
     files: () => ({
       ...unitFiles(Object.keys(services)),

@@ -4,23 +4,26 @@
  */
 import { discoveryErrorOf } from '../../../../kube/api/discovery.ts';
 import { type Resource, resources } from '../../../../kube/kinds/kinds.ts';
+import { DPKG_STATUS, INITIAL_VERSION, installedVersion } from '../../../../kube/kubeadm/packages.ts';
 import { alignColumns } from '../../../../kube/printers/print-table.ts';
 import { printJson, printYaml } from '../../../../kube/printers/yaml-json.ts';
 import { apiVersionOf, type KubeList } from '../../../../kube/json/value.ts';
 import { isOn, listOfFlag, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { ask, askWhatIsServed, discover, fail, JSON_OR_ANY, print, isDown, learnKinds } from '../script.ts';
 import { serverOf } from '../kubeconfig.ts';
+import { readLocalFile } from '../local-files.ts';
 import { bodyOf, failureOf } from '../status-text.ts';
 import type { Script, Shell } from '../types.ts';
 
-const CLIENT = { major: '1', minor: '36', gitVersion: 'v1.36.3', platform: 'linux/amd64' };
+const CLIENT = { major: '1', minor: '36', gitVersion: INITIAL_VERSION, platform: 'linux/amd64' };
 const KUSTOMIZE = 'v5.8.1';
 
 /** kubectl version. */
-export function* version(line: CommandLine): Script {
+export function* version(line: CommandLine, shell: Shell): Script {
+  const client = { ...CLIENT, gitVersion: installedVersion(readLocalFile(shell, DPKG_STATUS), 'kubectl') };
   const output = valueOfFlag(line, 'output');
-  const told: Record<string, unknown> = { clientVersion: CLIENT, kustomizeVersion: KUSTOMIZE };
-  const lines = [`Client Version: ${CLIENT.gitVersion}`, `Kustomize Version: ${KUSTOMIZE}`];
+  const told: Record<string, unknown> = { clientVersion: client, kustomizeVersion: KUSTOMIZE };
+  const lines = [`Client Version: ${client.gitVersion}`, `Kustomize Version: ${KUSTOMIZE}`];
   let failure: string | undefined;
   if (!isOn(line, 'client')) {
     const answer = yield* ask({

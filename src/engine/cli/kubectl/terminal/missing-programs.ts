@@ -20,8 +20,9 @@ const ALTERNATIVES: Readonly<Record<string, string>> = lookupTable({
   k3s: 'kubectl get nodes',
   k9s: 'kubectl get pods -A',
   kind: 'kubectl get nodes',
-  kubeadm: 'kubectl get nodes',
+  kubeadm: 'ssh cp-1 kubeadm --help',
   kubectx: 'kubectl config use-context NAME',
+  kubelet: 'ssh node-1 systemctl status kubelet',
   kubens: 'kubectl config set-context --current --namespace=NAME',
   kustomize: 'kubectl kustomize DIRECTORY',
   man: 'help',
@@ -29,6 +30,7 @@ const ALTERNATIVES: Readonly<Record<string, string>> = lookupTable({
   nc: IN_A_POD('nc -zv HOST PORT', 'busybox'),
   nerdctl: 'ssh node-1 crictl ps',
   nslookup: IN_A_POD('nslookup NAME', 'busybox'),
+  openssl: 'ssh cp-1 openssl x509 -noout -text -in FILE',
   ping: IN_A_POD('ping -c 1 ADDRESS', 'busybox'),
   podman: 'ssh node-1 crictl ps',
   scp: 'ssh node-1 cat FILE > COPY',
@@ -38,9 +40,9 @@ const ALTERNATIVES: Readonly<Record<string, string>> = lookupTable({
 });
 
 const OTHERS = new Set(
-  `apparmor_parser apt apt-cache apt-get apt-mark argocd aws az bridge buildah cfssl cilium conntrack containerd
-  crontab df dmesg dnf dpkg eksctl flux free gcloud git go gpg history host htop ifconfig ip istioctl kube-bench kubelet lsblk
-  lsmod lsof make modprobe mount netstat node nsenter openssl perl python python3 route rsync runc screen
+  `apparmor_parser argocd aws az bridge buildah cfssl cilium conntrack containerd
+  crontab df dmesg dnf dpkg eksctl flux free gcloud git go gpg history host htop ifconfig ip istioctl kube-bench lsblk
+  lsmod lsof make modprobe mount netstat node nsenter perl python python3 route rsync runc screen
   shutdown snap ss ssh-keygen strace swapoff swapon sysctl tcpdump telnet terraform tmux top traceroute trivy umount unzip
   uptime useradd velero yum zip`.split(/\s+/),
 );

@@ -53,6 +53,13 @@ function readsStdin(machine: string, name: string, args: readonly string[]): boo
       const program = inner === 'sudo' ? undefined : findProgram(machine, inner, rest);
       return program?.kind !== 'external' || program.readsStdin;
     }
+    case 'kubeadm':
+      return (
+        args.some((word) => word === 'reset' || word === 'apply') &&
+        !args.some((word) => /^-(?:[fy]|-force|-yes)$/.test(word))
+      );
+    case 'openssl':
+      return !args.includes('-in');
     case 'etcdctl':
       return (
         args.includes('txn') ||

@@ -8,6 +8,7 @@ import type { Shell } from '../types.ts';
 import { diskOf, TERMINAL_HOSTNAME, withFiles } from './disks.ts';
 import { type Draft, findJob, notifyShell, putShell, sessionOf, type TerminalTimer } from './draft.ts';
 import { advanceJob, answerJob, discoveryOf, killJob, removeShell } from './job.ts';
+import { replyToProgram } from './machine-calls.ts';
 import { emit, flush, log, show } from './output.ts';
 import { findProgram } from './programs.ts';
 import { STARTUP_IN_US } from './requests.ts';
@@ -169,6 +170,7 @@ function runOne(draft: Draft, before: ShellProcess): void {
   for (const call of turn.calls) startCall(draft, shell, call);
   if (turn.pause.kind !== 'exit' || parent === undefined) return;
   removeShell(draft, shell.id);
+  if (parent.process !== null) return replyToProgram(draft, parent);
   answerJob(draft, parent, {
     kind: 'ran',
     atUs: draft.context.nowUs,

@@ -80,6 +80,8 @@ export interface Job {
   /** The program on a machine that it waits for. */
   readonly process: PartId | null;
   readonly editor: OpenFile | null;
+  /** Its program on a machine has asked a yes-or-no question. */
+  readonly awaitsConfirmation?: boolean;
   /** The request of curl or wget that it waits for. `tunnel` is the port-forward request that carries it. */
   readonly connection?:
     | { readonly id: number; readonly localPort: number; readonly tunnel: number | undefined }

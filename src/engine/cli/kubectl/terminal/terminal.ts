@@ -14,6 +14,7 @@ import { writeFiles, writeLinks } from './disks.ts';
 import { type Draft, findJob, notifyShell, sessionOf, type TerminalTimer } from './draft.ts';
 import { advanceJob, answerJob } from './job.ts';
 import { closeOrphanedConnections, onConnectionResult } from './local-connections.ts';
+import { serveCall } from './machine-calls.ts';
 import { emit, emitLine } from './output.ts';
 import { onBroken, onMessage, onRequestTimer, onReset } from './responses.ts';
 import { runDueShells } from './run-shells.ts';
@@ -50,9 +51,11 @@ function onTimer(draft: Draft, timer: TerminalTimer): void {
 }
 
 /** A program on a machine has printed something, and is still running. */
-function onPrinted(draft: Draft, { process, output }: MachinePrinted): void {
+function onPrinted(draft: Draft, { process, output, call }: MachinePrinted): void {
   const job = findJob(draft, (one) => one.process === process);
-  if (job !== undefined) for (const piece of output) emit(draft, job, piece);
+  if (job === undefined) return;
+  for (const piece of output) emit(draft, job, piece);
+  if (call !== undefined) serveCall(draft, job, call);
 }
 
 function onEnded(draft: Draft, { process, exitCode, result }: Extract<Delivery, { kind: 'ended' }>): void {

@@ -5,6 +5,7 @@
  */
 import type { Action } from '../../../../protocol/action.ts';
 import { changeSession, type Draft, findJob, type TerminalTimer } from './draft.ts';
+import { takeConfirmation } from './machine-calls.ts';
 import { enterLine } from './session.ts';
 
 const GRACE_IN_US = 200_000;
@@ -29,6 +30,7 @@ function poll({ context }: Draft, line: HeldLine): void {
 }
 
 export function enterOrHoldLine(draft: Draft, action: LineAction): void {
+  if (takeConfirmation(draft, action.session, action.line)) return;
   const held = heldIn(draft, action.session);
   if (held.length === 0 && !isAwaitingResponse(draft, action.session)) return enterLine(draft, action);
   const ticket = (held.at(-1) ?? 0) + 1;

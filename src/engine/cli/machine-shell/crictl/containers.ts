@@ -208,8 +208,12 @@ const onSandbox = (method: 'StopPodSandbox' | 'RemovePodSandbox', told: string) 
       flags,
       function* change(id) {
         const sandbox = oneOf(sandboxes, id, (one) => one.id, 'sandbox');
-        if (method === 'RemovePodSandbox' && sandbox.state === 'READY')
-          throw new ProgramError(`pod sandbox "${id}" is running, please stop it first`);
+        if (method === 'RemovePodSandbox' && sandbox.state === 'READY') {
+          if (!flags.values.has('force'))
+            throw new ProgramError(`pod sandbox "${id}" is running, please stop it first`);
+          yield* call(run, { method: 'StopPodSandbox', sandbox: sandbox.id }, 'done', FOREVER);
+          yield* print(`Stopped sandbox ${id}`);
+        }
         yield* call(run, { method, sandbox: sandbox.id }, 'done', FOREVER);
         yield* print(`${told} sandbox ${id}`);
       },

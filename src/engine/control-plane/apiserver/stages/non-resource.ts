@@ -100,10 +100,18 @@ const takes = (accept: string, type: string) =>
 
 /** Pages that are made when they are asked for. */
 function planPage({ request, info }: Call, world: StageWorld): Plan | Status | undefined {
-  const text = TEXTS[info.path];
+  const text = TEXTS[info.path]?.replace(
+    VERSION.gitVersion.slice(1),
+    (world.version ?? VERSION.gitVersion).slice(1),
+  );
   if (text !== undefined)
     return takes(request.accept, 'text/plain') ? json(text, TEXT) : mediaRefusal('text/plain');
   switch (info.path) {
+    case '/version':
+    case '/version/':
+      return world.version && request.method === 'GET'
+        ? json({ ...VERSION, gitVersion: world.version })
+        : undefined;
     case '/openid/v1/jwks':
       return takes(request.accept, KEYS) ? json({ keys: [] }, KEYS) : routeRefusal([KEYS]);
     case '/metrics':

@@ -39,6 +39,10 @@ export class DispatchWorld implements StageWorld {
     return this.env.config.isKubeadm ?? false;
   }
 
+  get version(): string | undefined {
+    return this.env.draft.serving?.version;
+  }
+
   get reportsGaps(): boolean {
     return this.env.config.reportsGaps ?? false;
   }

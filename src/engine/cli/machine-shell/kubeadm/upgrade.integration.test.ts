@@ -1,0 +1,76 @@
+import { beforeAll, describe, expect, test } from 'vitest';
+import { terminal } from '../../../world/testing/terminal.ts';
+
+const install = (...names: string[]) =>
+  `sudo apt-mark unhold ${names.join(' ')} && sudo apt-get update && sudo apt-get install -y ${names.map((name) => `${name}='1.36.4-*'`).join(' ')} && sudo apt-mark hold ${names.join(' ')}`;
+
+describe.each(['kubeadm-1+single-cp', 'kubeadm-1'])('a patch upgrade of %s', (preset) => {
+  let cluster: ReturnType<typeof terminal>;
+  beforeAll(() => {
+    cluster = terminal(preset);
+    cluster.wait(20);
+    cluster.type('ssh cp-1');
+  });
+
+  test('apt needs fresh lists and a package that is not held', () => {
+    const { type } = cluster;
+    expect(type('apt-get install -y kubeadm=1.36.4-1.1')).toContain(
+      "E: Version '1.36.4-1.1' for 'kubeadm' was not found",
+    );
+    expect(type('apt update; apt-cache madison kubeadm', 3)).toContain('kubeadm | 1.36.5-1.1 |');
+    expect(type('apt-get install -y kubeadm')).toContain('E: Held packages were changed');
+    expect(type('apt-get install -y kubeadm=1.36.1-1.1')).toContain('E: Packages were downgraded');
+    expect(type('apt-get install -y vim')).toContain('not simulated');
+    expect(type('kubeadm version -o short')).toBe('v1.36.3');
+  });
+
+  test('kubeadm refuses a version that is newer than itself', () => {
+    const { type } = cluster;
+    expect(type('kubeadm upgrade plan')).toMatch(
+      /kube-apiserver +cp-1 +v1.36.3 +v1.36.5[^]*update kubeadm to v1.36.5/,
+    );
+    expect(type('kubeadm upgrade apply -y v1.36.4')).toContain(
+      'is higher than the kubeadm version "v1.36.3"',
+    );
+    expect(type('kubeadm upgrade apply -f v1.37.0')).toContain('at least one minor release higher');
+    expect(type('kubeadm upgrade apply -f v1.36.9')).toContain('[ERROR ImagePull]');
+    expect(type('kubectl version')).toContain('Server Version: v1.36.3');
+  });
+
+  test('apply replaces the static Pods and renews the certificates, but leaves the kubelet', () => {
+    const { type } = cluster;
+    type(install('kubeadm'), 5);
+    expect(type('echo y | sudo kubeadm upgrade apply v1.36.4', 120)).toContain('SUCCESS!');
+    expect(type('kubectl version')).toMatch(/Client Version: v1.36.3\n.*\nServer Version: v1.36.4/);
+    expect(type('kubectl -n kube-system get pods -o yaml | grep -o "kube-[a-z-]*:v.*" | sort -u')).toBe(
+      'kube-apiserver:v1.36.4\nkube-controller-manager:v1.36.4\nkube-scheduler:v1.36.4',
+    );
+    expect(type('kubectl -n kube-system get cm kubeadm-config -o yaml')).toContain(
+      'kubernetesVersion: v1.36.4',
+    );
+    expect(type('kubeadm certs check-expiration')).not.toContain('2027 08:00');
+    expect(type('kubectl get nodes')).not.toContain('v1.36.4');
+  });
+
+  test('a Node reports the new version only once its kubelet has restarted', () => {
+    const { type } = cluster;
+    type('ssh node-1');
+    type(install('kubelet', 'kubectl'), 15);
+    expect(type('kubelet --version; kubectl version --client; apt-mark showhold')).toMatch(
+      /^Kubernetes v1.36.4\nClient Version: v1.36.4\n.*\nkubeadm\nkubectl\nkubelet$/,
+    );
+    expect(type('kubectl get node node-1')).toContain('v1.36.3');
+    type('sudo systemctl daemon-reload; sudo systemctl restart kubelet', 5);
+    expect(type('kubectl get node node-1')).toMatch(/Ready .* v1.36.4/);
+  });
+});
+
+test('apply restores the manifests if a component does not come back', () => {
+  const { type, wait } = terminal('kubeadm-1+single-cp');
+  wait(20);
+  type('ssh cp-1');
+  type(install('kubeadm'), 5);
+  type("sed -i 's/--leader-elect=/--leader-elected=/' /etc/kubernetes/manifests/kube-scheduler.yaml", 10);
+  expect(type('kubeadm upgrade apply -y v1.36.4', 400)).toContain('kubeadm has tried to recover everything');
+  expect(type('kubectl version')).toContain('Server Version: v1.36.3');
+});
