@@ -7,7 +7,7 @@ import { SortedMap } from '../../../base/collections/sorted-map.ts';
 import type { CriContainer, CriSandbox } from '../../wires/cri.ts';
 import { call, withPod } from './cri-calls.ts';
 import { noteContainer, syncPod } from './pod-worker.ts';
-import type { Env, KubeletState } from './types.ts';
+import type { Env, KubeletState, PodWorker } from './types.ts';
 
 const PERIOD_IN_US = 1_000_000;
 
@@ -36,14 +36,47 @@ export function relist(state: KubeletState, env: Env): KubeletState {
   return call(next, { method: 'ListContainers' }, { for: 'list-containers' }, env);
 }
 
-/** Both lists are there: workers of Pods in which something ended sync. */
-export function onRelisted(state: KubeletState, containers: readonly CriContainer[], env: Env): KubeletState {
+/** The worker's running containers that have been removed behind its back, as with `crictl rm -f`. */
+function vanishedContainers(
+  worker: PodWorker,
+  listed: readonly CriContainer[],
+  { context }: Env,
+): readonly CriContainer[] {
+  return worker.containers.flatMap(({ live }) =>
+    live?.state !== 'RUNNING' || listed.some(({ id }) => id === live.id)
+      ? []
+      : {
+          ...live,
+          state: 'EXITED' as const,
+          finishedAtUs: context.nowUs,
+          exitCode: 137,
+          reason: 'ContainerStatusUnknown',
+        },
+  );
+}
+
+/** Notes that the sandbox of a running Pod has been stopped or removed, so that the next sync creates another. */
+function withLostSandbox(worker: PodWorker, listed: readonly CriSandbox[]): PodWorker {
+  const { sandbox, containers } = worker;
+  if (sandbox?.state !== 'READY' || !containers.some(({ live }) => live?.state === 'RUNNING')) return worker;
+  const isReady = listed.some(({ id, state }) => id === sandbox.id && state === 'READY');
+  return isReady ? worker : { ...worker, sandbox: { ...sandbox, state: 'NOTREADY' } };
+}
+
+/** Syncs the Pods in which something has ended, once both lists have arrived. */
+export function onRelisted(
+  state: KubeletState,
+  sandboxes: readonly CriSandbox[],
+  containers: readonly CriContainer[],
+  env: Env,
+): KubeletState {
   let next: KubeletState = stateWith(state, { dirty: SortedMap.empty() });
   for (const uid of state.dirty.keys()) {
     const worker = next.pods.get(uid);
     if (!worker) continue;
-    let now = worker;
-    for (const live of containers) {
+    const isEnding = worker.value.startsWith('Terminat');
+    let now = isEnding ? worker : withLostSandbox(worker, sandboxes);
+    for (const live of [...(isEnding ? [] : vanishedContainers(worker, containers, env)), ...containers]) {
       if (live.podUid !== uid) continue;
       const noted = noteContainer(next, now, live, env);
       next = noted.state;

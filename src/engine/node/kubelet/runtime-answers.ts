@@ -52,7 +52,12 @@ function onContainers(
     listed.sandboxes ?? [],
     env,
   );
-  return onRelisted({ ...back, listed: { sandboxes: null, containers: null } }, answer.containers, env);
+  return onRelisted(
+    { ...back, listed: { sandboxes: null, containers: null } },
+    listed.sandboxes ?? [],
+    answer.containers,
+    env,
+  );
 }
 
 /** The runtime answers again: every Pod is looked at. */

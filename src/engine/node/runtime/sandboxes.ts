@@ -1,5 +1,5 @@
 import type { Context } from '../../sim/part.ts';
-import { type CriDnsConfig, POD_IP_PLACEHOLDER } from '../../wires/cri.ts';
+import { type CriDnsConfig, POD_IP_PLACEHOLDER, RELIST_TIMERS } from '../../wires/cri.ts';
 import { answer, answerDone, answerError, randomId, sandboxInfo } from './answers.ts';
 import { draftOf, draftOfSandbox, movedTo, withSandbox } from './draft.ts';
 import { endContainer } from './execution.ts';
@@ -181,6 +181,9 @@ export function stopPodSandbox(
     if (record.info.sandbox === sandbox.id && (record.value === 'Running' || record.value === 'Stopping'))
       next = endContainer(next, record.info.id, 137, 'Error', context, true);
   }
+  // The kubelet's next relist finds a sandbox that someone else has stopped.
+  for (const poller of next === state ? [] : state.pollers)
+    if (poller !== reply.to) context.stir(poller, `${RELIST_TIMERS.ended}/${sandbox.podUid}`, sandbox.podUid);
   const value =
     sandbox.value === 'NotReady'
       ? sandbox.value
