@@ -152,6 +152,16 @@ export interface LoadBalancerDetail {
 
 export interface EtcdDetail {
   readonly kind: 'etcd';
+  readonly clusterId: string;
+  readonly memberId: string;
+  /** The cluster as this member knows it. `part` is empty if no machine has that peer URL. */
+  readonly members: readonly {
+    readonly id: string;
+    readonly part: PartId;
+    readonly peerUrl: string;
+    readonly isLearner: boolean;
+  }[];
+  readonly source: EtcdDataSource;
   readonly role: 'Follower' | 'PreCandidate' | 'Candidate' | 'Leader';
   readonly term: number;
   readonly leader: PartId;
@@ -206,6 +216,9 @@ export interface EtcdDetail {
     readonly deleted: boolean;
   }[];
 }
+
+/** How a member's data directory began: with the world, from a snapshot, by joining, or as a new cluster. */
+export type EtcdDataSource = 'original' | 'restored' | 'joined' | 'empty';
 
 /** From what a member of etcd that was started again has recovered, in this order. Positions are indices of the log. */
 export interface EtcdRecovery {

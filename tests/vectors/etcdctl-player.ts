@@ -7,27 +7,38 @@ import type { Part } from '../../src/engine/sim/part.ts';
 import { createEtcd } from '../../src/engine/control-plane/etcd/etcd.ts';
 import { routeKubectlAction } from '../../src/engine/cli/kubectl/action-route.ts';
 import { createKubectl } from '../../src/engine/cli/kubectl/kubectl.ts';
-import { clusterId, memberId } from '../../src/engine/cli/machine-shell/etcdctl/identities.ts';
+import { clusterIdOf, DEFAULT_TOKEN, memberIdOf } from '../../src/engine/os/etcd/membership.ts';
 import { createMachineProgram } from '../../src/engine/cli/machine-shell/machine-shell.ts';
-import type { EtcdEndpoint, Machine } from '../../src/engine/cli/machine-shell/program.ts';
+import type { Machine } from '../../src/engine/cli/machine-shell/program.ts';
+import { scriptedPart } from '../../src/engine/sim/testing/harness.ts';
+import type { EtcdEndpoint } from '../../src/engine/wires/etcd.ts';
+import type { ComponentLaunch } from '../../src/engine/wires/machine.ts';
+import { SortedMap } from '../../src/base/collections/sorted-map.ts';
 import type { Miss, Score } from '../../src/kube/testing/vectors.ts';
 
 const SECOND = 1_000_000;
 const COMMAND_MAX_IN_US = 12 * SECOND;
 
+/** Machines on which a recording can start a new member. */
+const SPARE_MACHINES = 1;
+
+const memberId = ({ peerUrl }: EtcdEndpoint): string => memberIdOf(peerUrl, DEFAULT_TOKEN);
+
 /** Ids as they are called in recordings. */
 class Names {
   private readonly names = new Map<string, string>();
   private leases = 0;
+  /** What the last `member add` printed as ETCD_INITIAL_CLUSTER. */
+  initialCluster = '';
 
   constructor(members: readonly EtcdEndpoint[]) {
     for (const member of members) this.learn(memberId(member), `<id-${member.machine}>`);
-    this.learn(clusterId(members), '<cluster>');
+    this.learn(clusterIdOf(members.map(memberId)), '<cluster>');
   }
 
-  private learn(id: bigint, name: string): string {
-    this.names.set(id.toString(16), name);
-    this.names.set(name, id.toString(16));
+  private learn(id: string, name: string): string {
+    this.names.set(id, name);
+    this.names.set(name, id);
     return name;
   }
 
@@ -37,12 +48,18 @@ class Names {
     const known = this.names.get(bare);
     if (known !== undefined) return known;
     this.leases += 1;
-    return this.learn(BigInt(`0x${bare}`), `<lease-${this.leases}>`);
+    return this.learn(bare, `<lease-${this.leases}>`);
   }
 
   /** Ids of a text, written in decimal or hexadecimal, by their names. */
   hide(text: string): string {
+    const [, added, name, peers] =
+      /^Member +(\w+) added.*\n\nETCD_NAME="(.*)"\nETCD_INITIAL_CLUSTER="(.*)"/.exec(text) ?? [];
+    if (added !== undefined) this.learn(added, `<id-${name}>`);
+    this.initialCluster = peers ?? this.initialCluster;
     return text
+      .replace(/(?<=ETCD_INITIAL_CLUSTER=")[^"]*/, (list) => list.split(',').sort().join(','))
+      .replace(/(?<=^Member|cluster) +(?=[0-9a-f]{15}\b)/g, ' ')
       .replace(/\b\d{17,20}\b/g, (id) => this.named(BigInt(id).toString(16)))
       .replace(/\b[0-9a-f]{15,16}\b/g, (id) => this.named(id));
   }
@@ -101,7 +118,8 @@ class Stage {
   private readonly shown = new Map<string, number>();
 
   constructor(count: number) {
-    const ids = Array.from({ length: count }, (_, i) => `etcd-${i + 1}`);
+    const ids = Array.from({ length: count + SPARE_MACHINES }, (_, i) => `etcd-${i + 1}`);
+    const members = ids.slice(0, count);
     this.members = ids.map((part, i) => ({
       part,
       machine: `m${i + 1}`,
@@ -109,7 +127,7 @@ class Stage {
       peerUrl: `http://m${i + 1}:2380`,
       clientUrl: `http://m${i + 1}:2379`,
     }));
-    this.names = new Names(this.members);
+    this.names = new Names(this.members.slice(0, count));
     const machineOf = (name: string): Machine => ({
       name,
       address: '192.0.2.1',
@@ -120,7 +138,14 @@ class Stage {
       files: () => ({}),
     });
     const parts = [
-      ...ids.map((id, i) => createEtcd({ id, machine: `m${i + 1}`, members: ids, initial: [] })),
+      ...this.members.map(({ part: id, machine }, i) => ({
+        ...createEtcd({ id, machine, members, endpoints: this.members, initial: [] }),
+        ...(i < count ? {} : { keeper: 'init' }),
+      })),
+      scriptedPart('init', (delivery, context) => {
+        if (delivery.kind === 'timer' && ids.includes(delivery.name))
+          context.startProcess(delivery.name, delivery.data);
+      }),
       createKubectl({
         id: 'kubectl',
         apiserver: 'etcd-1',
@@ -163,8 +188,11 @@ class Stage {
   private lead(number: number): void {
     const [member] = this.members.slice(number - 1);
     if (member === undefined) return;
-    const all = this.members.map(({ clientUrl }) => clientUrl).join(',');
-    this.type(`etcdctl move-leader ${memberId(member).toString(16)} --endpoints=${all}`, 'leader');
+    const all = this.members
+      .slice(0, -SPARE_MACHINES)
+      .map(({ clientUrl }) => clientUrl)
+      .join(',');
+    this.type(`etcdctl move-leader ${memberId(member)} --endpoints=${all}`, 'leader');
     this.wait(2 * SECOND);
   }
 
@@ -185,7 +213,9 @@ class Stage {
     const exit = seen.find(({ stream }) => stream === 'exit')?.text ?? '0';
     return [
       ...of('stdout'),
-      ...of('stderr').map((line) => `! ${line}`),
+      ...of('stderr')
+        .filter((line) => !line.startsWith('{"level"'))
+        .map((line) => `! ${line}`),
       ...(exit === '0' ? [] : [`exit ${exit === '130' ? 'SIGINT' : exit}`]),
     ].join('\n');
   }
@@ -195,7 +225,33 @@ class Stage {
     this.wait(SECOND / 10);
   }
 
-  /** `stop m2`, `start m1 m3`, `sleep 2s`; false for what the model cannot do. */
+  /** Starts a member that was added, with an empty data directory. */
+  private join(name: string): void {
+    const { part = '', peerUrl, clientUrl } = this.members.find(({ machine }) => machine === name) ?? {};
+    const line = `etcd --name=${name} --initial-cluster=${this.names.initialCluster} --initial-cluster-state=existing
+      --listen-peer-urls=${peerUrl} --listen-client-urls=${clientUrl} --advertise-client-urls=${clientUrl}`;
+    const data: ComponentLaunch = {
+      runtime: 'init',
+      container: '',
+      image: '',
+      argv: line.split(/\s+/),
+      mounts: [],
+      disk: SortedMap.empty(),
+    };
+    const { simulator } = this;
+    const when = { dueUs: simulator.nowUs, sequence: simulator.nextSequence(), cause: 0 };
+    simulator.setTimer({
+      kind: 'timer',
+      ...when,
+      part: simulator.indexOf('init'),
+      name: part,
+      data,
+      background: false,
+      periodic: false,
+    });
+  }
+
+  /** `stop m2`, `start m1 m3`, `join m4`, `sleep 2s`; false for what the model cannot do. */
   control(line: string): boolean {
     const [verb = '', ...words] = line.split(' ');
     const parts = words.flatMap((word) =>
@@ -212,7 +268,8 @@ class Stage {
         'part' in fault && parts.includes(fault.part) ? [id] : [],
       );
       this.simulator.inject({ kind: 'faults', begin: [], heal });
-    } else if (verb === 'leader') {
+    } else if (verb === 'join') this.join(words[0] ?? '');
+    else if (verb === 'leader') {
       if (words[0] !== 'any') this.lead(Number(words[0]?.slice(1)));
     } else return false;
     this.wait(verb === 'sleep' ? 0 : 2 * SECOND);

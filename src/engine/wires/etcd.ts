@@ -1,4 +1,6 @@
 /** etcd's gRPC KV, Watch and Lease services, as kube-apiserver uses them. Values are immutable plain data, not bytes. */
+import type { PartId } from '../../protocol/ids.ts';
+
 export interface EtcdKv {
   readonly key: string;
   readonly value: unknown;
@@ -21,29 +23,74 @@ export type EtcdCompare = {
 export const valueText = (value: unknown): string =>
   typeof value === 'string' ? value : JSON.stringify(value);
 
-/** What people ask a member about itself and its cluster, with etcdctl (gRPC services Maintenance, Cluster and Lease). Members are known by their numbers in Raft. */
+/** The address of a machine that can run a member. */
+export interface EtcdEndpoint {
+  readonly part: PartId;
+  readonly machine: string;
+  readonly address: string;
+  readonly peerUrl: string;
+  readonly clientUrl: string;
+  /** Clients need a certificate from the etcd CA. */
+  readonly isTls?: boolean;
+}
+
+export interface EtcdMember {
+  /** Its number in Raft. Numbers are never reused within a cluster. */
+  readonly raftId: number;
+  /** In hexadecimal. */
+  readonly id: string;
+  /** Empty, like `clientUrl`, until the member has started. */
+  readonly name: string;
+  readonly peerUrl: string;
+  readonly clientUrl: string;
+  readonly isLearner: boolean;
+  /** The part at its peer URL. Empty if there is none. */
+  readonly part: PartId;
+}
+
+export interface EtcdCluster {
+  readonly id: string;
+  readonly members: readonly EtcdMember[];
+  readonly removed: readonly EtcdMember[];
+}
+
+export type EtcdMemberChange =
+  | { readonly op: 'add'; readonly peerUrl: string; readonly isLearner: boolean }
+  | { readonly op: 'remove' | 'promote'; readonly member: string }
+  | { readonly op: 'update'; readonly member: string; readonly peerUrl: string }
+  /** A member announces itself when it starts. */
+  | { readonly op: 'publish'; readonly member: string; readonly name: string; readonly clientUrl: string };
+
+/** The newest version of every key. */
+export interface EtcdSnapshot {
+  readonly revision: number;
+  readonly kvs: readonly EtcdKv[];
+  readonly leases: readonly (readonly [lease: number, ttlInSeconds: number])[];
+}
+
+/** What etcdctl asks a member about itself and its cluster: the gRPC services Maintenance, Cluster and Lease. */
 export type EtcdAdminRequest =
   | { readonly about: 'status' | 'members' | 'leases' | 'defragment' | 'snapshot' }
   | { readonly about: 'lease'; readonly lease: number }
   /** 0 = the newest revision. */
   | { readonly about: 'hash'; readonly revision: number }
-  | { readonly about: 'move-leader'; readonly to: number };
+  | { readonly about: 'move-leader'; readonly to: string };
 
 export type EtcdAdminResponse =
   | {
       readonly about: 'status';
-      readonly member: number;
-      /** 0 = there is none. */
-      readonly leader: number;
+      readonly cluster: string;
+      readonly member: string;
+      /** Empty if there is none. */
+      readonly leader: string;
+      readonly isLearner: boolean;
+      readonly storageVersion: string;
       readonly term: number;
       readonly index: number;
       readonly applied: number;
       readonly sizeInBytes: number;
     }
-  | {
-      readonly about: 'members';
-      readonly members: readonly { readonly member: number; readonly isLearner: boolean }[];
-    }
+  | { readonly about: 'members'; readonly cluster: EtcdCluster }
   | { readonly about: 'leases'; readonly leases: readonly number[] }
   | {
       readonly about: 'lease';
@@ -59,12 +106,7 @@ export type EtcdAdminResponse =
       readonly revision: number;
       readonly compacted: number;
     }
-  | {
-      readonly about: 'snapshot';
-      readonly hash: number;
-      readonly keys: number;
-      readonly sizeInBytes: number;
-    }
+  | { readonly about: 'snapshot'; readonly snapshot: EtcdSnapshot }
   | { readonly about: 'defragment' | 'move-leader' };
 
 export type EtcdOp =
@@ -111,6 +153,8 @@ export type EtcdRequest =
   | { readonly kind: 'lease-grant'; readonly id: number; readonly ttlInSeconds: number }
   | { readonly kind: 'lease-revoke' | 'lease-keep-alive'; readonly id: number; readonly lease: number }
   | { readonly kind: 'compact'; readonly id: number; readonly revision: number }
+  /** Answered with the list of members. */
+  | { readonly kind: 'member'; readonly id: number; readonly change: EtcdMemberChange }
   | { readonly kind: 'maintenance'; readonly id: number; readonly question: EtcdAdminRequest };
 
 export type EtcdOpResponse =
@@ -133,6 +177,8 @@ export type EtcdResponse =
       readonly kvs: readonly EtcdKv[];
       readonly count: number;
       readonly more: boolean;
+      /** Changes whenever the member's data is replaced, as by a restore. Only the trace depends on it. */
+      readonly origin?: string;
     }
   | {
       readonly kind: 'txn';

@@ -39,6 +39,8 @@ export interface MachineProgramConfig {
   readonly files: MachineFiles;
   /** All files of the machine when the program started. */
   readonly disk: MachineDisk;
+  /** Set if it runs in a container. `disk` is then the container's own files. */
+  readonly volumes?: NodeDisk & { readonly mounts: readonly Pick<CriMount, 'containerPath' | 'hostPath'>[] };
 }
 
 export interface MachineOutput {

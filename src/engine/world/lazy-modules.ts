@@ -78,6 +78,11 @@ const LAZY_MODULES: readonly LazyModule[] = [
     load: () => import('../node/runtime/component-certificates.ts'),
     needIn: onlyWhere(({ isKubeadm }) => isKubeadm === true),
   },
+  {
+    load: () => import('../control-plane/etcd/static-pod.ts'),
+    needIn: onlyWhere(({ isKubeadm }) => isKubeadm === true),
+  },
+  { load: () => import('../control-plane/etcd/reconfigure.ts'), needIn: rarely },
   // Commands, manifest parsing and the API's schemas.
   { load: () => import('../cli/kubectl/terminal/terminal.ts'), needIn: onDemand },
   { load: () => import('../cli/machine-shell/machine-shell.ts'), needIn: onDemand },

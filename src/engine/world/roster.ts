@@ -151,7 +151,12 @@ function kubeletOf(node: NodeSpec, apiserver: PartId, topology: Topology, own?: 
     ...(topology.backing === 'kwok' ? { isPlayed: true } : {}),
     // Where kubeadm was at work every kubelet looks for static Pods, and registers its node with the taints that it was given.
     ...(topology.isKubeadm
-      ? { manifests: own ? manifestsOf(own) : [], staticPodPath: MANIFESTS, taints: node.taints, registersPodCidr: true }
+      ? {
+          manifests: own ? manifestsOf(own) : [],
+          staticPodPath: MANIFESTS,
+          taints: node.taints,
+          registersPodCidr: true,
+        }
       : {}),
   };
 }
@@ -318,7 +323,14 @@ export function partsOf(topology: Topology, bootstrap: readonly BootstrapEntry[]
   if (makesPods(topology)) components.set('scheduler', `kube-scheduler/${machine}`);
   const controlPlane = [
     ...members.map((id, i) =>
-      createEtcd({ id, machine: cp[i] as string, members, initial: bootstrap, ...topology.etcdLog }),
+      createEtcd({
+        id,
+        machine: cp[i] as string,
+        members,
+        initial: bootstrap,
+        isKubeadm: topology.isKubeadm === true,
+        ...topology.etcdLog,
+      }),
     ),
     ...apiservers.map((id, i) =>
       createApiserver({

@@ -17,6 +17,7 @@ import {
   type MachineProgramResult,
   type MachineFiles,
 } from '../../wires/machine.ts';
+import { diskSeenBy } from './container-disk.ts';
 import type { Answer, ProgramRequest, ReceivedMessage, Machine, ProgramContext, Step } from './program.ts';
 import { programOf, wiresOf } from './programs.ts';
 
@@ -311,8 +312,9 @@ export function createMachineProgram(
   { id, config: given }: DynamicComponent,
   machineOf: (name: string) => Machine,
 ): Part<MachineShellState> {
-  const config = given as MachineProgramConfig;
-  const machine = machineOf(config.machine);
+  const launched = given as MachineProgramConfig;
+  const machine = machineOf(launched.machine);
+  const config = { ...launched, disk: diskSeenBy(launched, machine) };
   const env = (context: Context): Env => ({ config, machine, context });
   return {
     id,

@@ -5,6 +5,7 @@
 import type { PartId, Wire } from '../../../protocol/ids.ts';
 import type { ClusterAddresses } from '../../os/kubeconfig-file.ts';
 import type { ServiceState } from '../../sim/service-state.ts';
+import type { EtcdEndpoint } from '../../wires/etcd.ts';
 import type { Inode } from '../../wires/files.ts';
 import type { MachineCall, MachineDisk, MachineFiles } from '../../wires/machine.ts';
 
@@ -36,14 +37,6 @@ export interface Machine {
   readonly processes: readonly { readonly part: PartId; readonly command: string }[];
   /** Files that were there when the world began, by path. Not called before somebody looks. */
   readonly files: () => Readonly<Record<string, string | Inode>>;
-}
-
-export interface EtcdEndpoint {
-  readonly part: PartId;
-  readonly machine: string;
-  readonly address: string;
-  readonly peerUrl: string;
-  readonly clientUrl: string;
 }
 
 /** What a program may know besides the answers it gets. */

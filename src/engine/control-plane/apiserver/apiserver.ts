@@ -39,6 +39,7 @@ import { onEtcdResponse } from './etcd-responses.ts';
 import { removeInFlight } from './in-flight.ts';
 import { advance, executePlan, releaseSeat, receive } from './requests.ts';
 import { DEFAULT_LEVELS } from './priority-levels.ts';
+import { NO_TRACED_DATA, tracedDataOf } from './replaced-data.ts';
 import { NO_TOTALS } from './request-totals.ts';
 import { recreateKubernetesService, KUBERNETES_SERVICE_TIMER } from './kubernetes-service.ts';
 import { CERTIFICATE_EXPIRY_TIMER, failHandshake, startServing } from './serving.ts';
@@ -57,7 +58,7 @@ export type { ApiserverConfig } from './types.ts';
 
 const BOOKMARKS_IN_US = 60_000_000;
 
-/** Creates the part. Nothing survives a restart. */
+/** Creates the part. Nothing that affects its behaviour survives a restart. */
 export function createApiserver(config: ApiserverConfig): Part<State> {
   return {
     id: config.id,
@@ -65,18 +66,24 @@ export function createApiserver(config: ApiserverConfig): Part<State> {
     title: 'kube-apiserver',
     machine: config.machine,
     charts: [requestChart.picture],
-    start: (_disk, context, launch) => start(config, context, launch as ComponentLaunch | undefined),
+    start: (disk, context, launch) =>
+      start(config, context, launch as ComponentLaunch | undefined, disk as State['traced'] | undefined),
     handle: (state, delivery, context) => {
       const draft = draftOf(state);
       handle({ config, context, draft }, delivery);
       return draft;
     },
-    survive: () => undefined,
+    survive: tracedDataOf,
     viewState: (state, nowUs) => apiserverViewState(config, state, nowUs),
   };
 }
 
-function start(config: ApiserverConfig, context: Context, launch: ComponentLaunch | undefined): State {
+function start(
+  config: ApiserverConfig,
+  context: Context,
+  launch?: ComponentLaunch,
+  traced = NO_TRACED_DATA,
+): State {
   const draft: Draft = {
     startedAtUs: context.nowUs,
     serving: startServing(launch, context),
@@ -102,6 +109,7 @@ function start(config: ApiserverConfig, context: Context, launch: ComponentLaunc
     denied: [],
     discoveryChecks: SortedMap.empty(),
     compaction: NO_COMPACTION,
+    traced,
   };
   const env: Env = { config, context, draft };
   startCaches(env);

@@ -7,6 +7,7 @@ import { subjectOf } from './response.ts';
 import { takeId, transmit } from './etcd-client.ts';
 import { FLOW_PREFIXES } from './priority-levels.ts';
 import { POLICY_PREFIXES } from './rbac/policy.ts';
+import { traceReplacedData } from './replaced-data.ts';
 import { cacheWith, type Cache, type CacheEvent, type Draft, type Env } from './types.ts';
 import { cacheEventOf, emptyCache, fillCache } from './watch-cache.ts';
 import { broadcast, terminateWatches } from './watches.ts';
@@ -179,7 +180,8 @@ function startAgain(env: Env, cache: Cache): void {
 
 function onFilled(env: Env, cache: Cache, answer: Extract<EtcdResponse, { kind: 'range' }>): boolean {
   const { draft } = env;
-  replace(draft, fillCache(cache, answer.kvs, answer.revision, follow(env, cache, answer.revision)));
+  const filled = fillCache(cache, answer.kvs, answer.revision, follow(env, cache, answer.revision));
+  traceReplacedData(env, cache, replace(draft, filled), answer.origin);
   draft.ready ||= ESSENTIAL.every((prefix) => draft.caches.get(prefix)?.phase === 'ready');
   return true;
 }

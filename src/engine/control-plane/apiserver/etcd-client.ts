@@ -25,6 +25,7 @@ const VERBS: Readonly<Record<EtcdRequest['kind'], string>> = {
   'lease-revoke': 'LeaseRevoke',
   'lease-keep-alive': 'LeaseKeepAlive',
   compact: 'Compact',
+  member: 'Member',
   maintenance: 'Maintenance',
 };
 

@@ -384,6 +384,11 @@ export interface State {
   readonly nextWatcher: number;
   readonly eventLease: EventLease;
   readonly compaction: Compaction;
+  /** By cache prefix: which data of etcd the trace shows. See replaced-data.ts. */
+  readonly traced: SmallMap<
+    string,
+    { readonly origin: string | undefined; readonly objects: SortedMap<KubeObject> }
+  >;
   /** Requests that were answered, by their labels in /metrics. */
   readonly totals: RequestTotals;
   readonly denied: readonly DeniedRequest[];
@@ -437,6 +442,7 @@ export function draftOf(from: State): Draft {
     nextWatcher: from.nextWatcher,
     eventLease: from.eventLease,
     compaction: from.compaction,
+    traced: from.traced,
     totals: from.totals,
     denied: from.denied,
     discoveryChecks: from.discoveryChecks,

@@ -5,7 +5,8 @@ import { answer, SERVE_IN_US } from './response.ts';
 import { commandOf, requestLabelOf, subjectOfValue } from './command.ts';
 import { compact, NO_LEASE, renew, revoke, type Store, txn } from './mvcc/store.ts';
 import type { Entry } from './raft/entry.ts';
-import type { Command, Draft, EtcdState, Watch } from './types.ts';
+import { applyMemberChange } from './reconfigure.ts';
+import type { Command, Draft, EtcdConfig, EtcdState, Watch } from './types.ts';
 import { watchesOf } from './watch-ranges.ts';
 
 interface Applied {
@@ -89,15 +90,24 @@ function leaseOutcomeOf(
 }
 
 /** Applies committed entries in order: answers the clients that asked this member, and tells its watchers. */
-export function applyCommitted(draft: Draft, entries: readonly Entry[], context: Context): void {
+export function applyCommitted(
+  draft: Draft,
+  entries: readonly Entry[],
+  config: EtcdConfig,
+  context: Context,
+): void {
   let { store } = draft;
   let background = true;
   for (const entry of entries) {
     if (entry.index <= draft.storedIndex) continue;
     draft.storedIndex = entry.index;
-    const command = entry.type === 'EntryNormal' ? commandOf(entry) : undefined;
+    const command = commandOf(entry);
     if (!command) continue;
-    const applied = applyEntry(store, entry, command);
+    const { request } = command;
+    const applied =
+      request.kind === 'member'
+        ? { after: store, response: applyMemberChange(draft, command, request.change, config, context) }
+        : applyEntry(store, entry, command);
     store = applied.after;
     background &&= command.background;
     if (command.member !== draft.raft.config.id) continue;
@@ -105,7 +115,7 @@ export function applyCommitted(draft: Draft, entries: readonly Entry[], context:
     const client = draft.waiting[at];
     if (!client) continue;
     draft.waiting = draft.waiting.toSpliced(at, 1);
-    answer(context, client, applied.response, requestLabelOf(command.request));
+    answer(context, client, applied.response, requestLabelOf(request));
   }
   const before = draft.store.revision;
   draft.store = store;

@@ -33,6 +33,8 @@ export function handleElectionTimer(draft: Draft, context: Context): void {
   if (draft.raft.role === 'Leader' || electionDueUs(draft) > context.nowUs) return;
   catchUp(draft, context.nowUs);
   tickOn(draft.raft, context.random);
+  // A learner, or a member that is still joining, starts no election and just goes on waiting.
+  if (draft.raft.electionElapsed >= draft.raft.randomizedElectionTimeout) draft.raft.electionElapsed = 0;
 }
 
 /** Arms the election timer where it is missing or stands too late. */

@@ -2,7 +2,7 @@
 import { kindOf, qualifiedResource } from '../../../kube/kinds/kinds.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { EtcdOp, EtcdRequest } from '../../wires/etcd.ts';
-import type { Message } from './raft/types.ts';
+import type { ConfChange, Message } from './raft/types.ts';
 import type { Entry } from './raft/entry.ts';
 import type { Command } from './types.ts';
 
@@ -36,6 +36,8 @@ export function requestLabelOf(request: EtcdRequest): string {
       return `compact to ${request.revision}`;
     case 'maintenance':
       return request.question.about;
+    case 'member':
+      return `member ${request.change.op}`;
     case 'lease-grant':
     case 'lease-revoke':
     case 'lease-keep-alive':
@@ -62,11 +64,23 @@ export function subjectOfValue(value: unknown): string {
 }
 
 /** Bytes of a request in the log, estimated. */
-export function sizeOf(request: EtcdRequest): number {
+function sizeOf(request: EtcdRequest): number {
   const op = firstWrite(request);
   if (op?.op !== 'put') return OVERHEAD_IN_BYTES;
   const known = VALUE_IN_BYTES.find(([prefix]) => op.key.startsWith(prefix));
   return OVERHEAD_IN_BYTES + (known?.[1] ?? OTHER_VALUE_IN_BYTES);
+}
+
+/** Raft only needs to know that an entry changes one member. Which one is settled when it is applied. */
+const ONE_CHANGE: ConfChange = { transition: 'auto', changes: [{ op: 'update', node: 0 }] };
+
+/** The log entry for a command, without its term and index. */
+export function entryOf(command: Command): Entry {
+  const { request } = command;
+  const size = sizeOf(request);
+  return request.kind === 'member' && request.change.op !== 'publish'
+    ? { term: 0, index: 0, type: 'EntryConfChange', data: { ...command, ...ONE_CHANGE }, size }
+    : { term: 0, index: 0, type: 'EntryNormal', data: command, size };
 }
 
 export function commandOf(entry: Entry): Command | undefined {

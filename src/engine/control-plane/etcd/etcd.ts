@@ -3,134 +3,72 @@
  * server/etcdserver (server.go, raft.go, v3_server.go).
  */
 import type { Context, Delivery, Part } from '../../sim/part.ts';
-import {
-  catchUp,
-  ELECTION_TICKS,
-  handleElectionTimer,
-  handleHeartbeatTimer,
-  LEASE_CHECK_IN_US,
-  TICK_IN_US,
-} from './clock.ts';
+import type { ComponentLaunch } from '../../wires/machine.ts';
+import { catchUp, handleElectionTimer, handleHeartbeatTimer, LEASE_CHECK_IN_US } from './clock.ts';
 import { noteContact } from './contact.ts';
 import { roleChart } from './etcd.chart.ts';
-import { etcdViewState } from './view-state.ts';
-import { createStore, type Store } from './mvcc/store.ts';
-import { newRaft, passTicksOn, stepOn } from './raft/raft.ts';
-import { applySnapshot, EMPTY_STORAGE, withHardState } from './raft/storage.ts';
-import { type Message, messageOf, NO_CONF, NO_MEMBER, type RaftConfig, type Storage } from './raft/types.ts';
-import { exitOnDiskFull, finishWrite, headOf, processReady } from './ready-loop.ts';
-import { diskOf, noteCaughtUp, noteLeaderSent, recoveryFrom, savedOf } from './recovery.ts';
-import { endOverdue, forgetClient, handleRequest, proposeCommand, retryReads } from './requests.ts';
+import { etcdViewState, failedViewState } from './view-state.ts';
+import { acceptMessage, exitIfRemoved, REMOVED_TIMER } from './peers.ts';
+import { stepOn } from './raft/raft.ts';
+import { type Message, messageOf, NO_MEMBER } from './raft/types.ts';
+import { finishWrite, headOf, processReady } from './ready-loop.ts';
+import { diskOf, noteCaughtUp, noteLeaderSent } from './recovery.ts';
+import { endOverdue, forgetClient, handleRequest, proposeOwn, retryReads } from './requests.ts';
+import { panic } from './server-log.ts';
+import { type FailedStart, publish, start } from './startup.ts';
 import { type Disk, type Draft, draftOf, type EtcdConfig, type EtcdState } from './types.ts';
 
-/** etcd's settings of Raft (server/etcdserver/bootstrap.go raftConfig); pre-vote and check-quorum are on by default. */
-const raftConfigOf = (id: number): RaftConfig => ({
-  id,
-  electionTick: ELECTION_TICKS,
-  heartbeatTick: 1,
-  preVote: true,
-  checkQuorum: true,
-  asyncStorageWrites: false,
-  maxSizePerMessageInBytes: 1024 * 1024,
-  maxInflightMessages: 512,
-  maxCommittedSizePerReadyInBytes: 1024 * 1024,
-  leaseBasedReads: false,
-  disableConfChangeValidation: false,
-  stepDownOnRemoval: false,
-});
+const hasFailed = (state: EtcdState | FailedStart): state is FailedStart => 'unchanged' in state;
 
-/** Ticks that a starting member skips once its peers are connected, so that the first election need not be awaited (server.go). */
-const FIRST_TICKS = ELECTION_TICKS - 2;
-
-/** Log and term that the members' common past left: the snapshot that every one starts from. */
-const PAST = { term: 2, entriesBesideObjects: 6 } as const;
-
-const started = new WeakMap<EtcdConfig['initial'], Store>();
-
-/** All members start from one and the same store, as from a snapshot that was copied to each. */
-function initialStore(initial: EtcdConfig['initial']): Store {
-  const known = started.get(initial) ?? createStore(initial);
-  started.set(initial, known);
-  return known;
-}
-
-export function createEtcd(config: EtcdConfig): Part<EtcdState> {
+export function createEtcd(config: EtcdConfig): Part<EtcdState | FailedStart> {
   return {
     id: config.id,
     kind: 'etcd',
     title: config.id,
     machine: config.machine,
-    start: (disk, context) => start(config, disk as Disk | undefined, context),
-    handle: (state, delivery, context) => handle(state, delivery, config, context),
-    retire: (state, context) => retire(state, config, context),
-    hasRetired: ({ raft }) => raft.role !== 'Leader' || raft.leadTransferee === NO_MEMBER,
-    survive: diskOf,
-    viewState: (state, nowUs) => etcdViewState(config, state, nowUs),
+    start: (disk, context, launch) =>
+      start(config, disk as Disk | undefined, launch as ComponentLaunch | undefined, context),
+    handle: (state, delivery, context) =>
+      hasFailed(state) ? state : handleOrPanic(state, delivery, config, context),
+    retire: (state, context) => (hasFailed(state) ? state : retire(state, config, context)),
+    hasRetired: (state) =>
+      hasFailed(state) || state.raft.role !== 'Leader' || state.raft.leadTransferee === NO_MEMBER,
+    survive: (state) => (hasFailed(state) ? state.unchanged : diskOf(state)),
+    viewState: (state, nowUs) =>
+      hasFailed(state) ? failedViewState(config) : etcdViewState(config, state, nowUs),
     charts: [roleChart.picture],
   };
 }
 
-function firstDisk(config: EtcdConfig): Disk {
-  const index = config.initial.length + PAST.entriesBesideObjects;
-  const conf = { ...NO_CONF, voters: config.members.map((_, i) => i + 1) };
-  const storage: Storage = applySnapshot(EMPTY_STORAGE, {
-    index,
-    term: PAST.term,
-    conf,
-    data: initialStore(config.initial),
-  });
-  return {
-    storage: withHardState(storage, { term: PAST.term, vote: NO_MEMBER, commit: index }),
-    wal: { segment: 0, usedInBytes: 0 },
-    savedAtUs: 0,
-    savedFrom: 'self',
-  };
+/**
+ * Raft assumes that members with the same cluster ID share their history. Swapping data directories can break
+ * that, and the real process then panics. Anywhere else a failed assertion is a bug in the model.
+ */
+function handleOrPanic(
+  state: EtcdState,
+  delivery: Delivery,
+  config: EtcdConfig,
+  context: Context,
+): EtcdState {
+  try {
+    return handle(state, delivery, config, context);
+  } catch (error) {
+    const isAssertion = error instanceof Error && error.message.startsWith('assertion failed');
+    if (!isAssertion || !hasReplacedData(state, context)) throw error;
+    panic(state.process, error.message, context);
+    return state;
+  }
 }
 
-/** Starts from the disk: the newest snapshot's store, and behind it what the log is known to have committed. */
-function start(config: EtcdConfig, disk: Disk | undefined, context: Context): EtcdState {
-  const { storage, wal, savedAtUs, savedFrom } = disk ?? firstDisk(config);
-  const { snapshot } = storage;
-  const id = config.members.indexOf(config.id) + 1;
-  const raft = newRaft(raftConfigOf(id), storage, snapshot.index, context.random);
-  passTicksOn(raft, FIRST_TICKS);
-  const draft: Draft = {
-    raft,
-    role: roleChart.step(roleChart.initial.to, 'start').to as EtcdState['role'],
-    store: snapshot.data as Store,
-    storedIndex: snapshot.index,
-    wal,
-    saved: savedOf(snapshot, savedAtUs, savedFrom),
-    recovery: disk === undefined ? null : recoveryFrom(disk, context.nowUs),
-    writing: null,
-    held: null,
-    waiting: [],
-    watches: new Map(),
-    reads: { gathered: [], round: null, confirmed: [] },
-    nextSeq: context.nowUs + 1,
-    // Members' clocks do not tick in step.
-    tickedAtUs: context.nowUs - context.random.between(0, TICK_IN_US - 1),
-    electionTimerAtUs: 0,
-    timeoutArmed: false,
-    leasesArmed: null,
-    contact: { heardUs: context.nowUs, leader: NO_MEMBER, leaderHeardUs: 0, connectedUs: 0 },
-  };
-  context.phase({
-    chart: roleChart.id,
-    subject: '',
-    from: roleChart.initial.to,
-    to: draft.role,
-    data: { term: raft.term, event: 'start' },
-  });
-  // It tries its data directory before anything else.
-  if (context.isDiskFull) exitOnDiskFull(context);
-  else processReady(headOf(draft.raft), draft, config, context);
-  return draft;
-}
+const hasReplacedData = ({ cluster, process }: EtcdState, context: Context): boolean =>
+  process.identity.origin !== undefined ||
+  cluster.members.some(
+    ({ part }) => part !== '' && (context.diskOf(part) as Disk | undefined)?.data.identity.origin,
+  );
 
 function handle(state: EtcdState, delivery: Delivery, config: EtcdConfig, context: Context): EtcdState {
   const draft = draftOf(state);
-  if (delivery.kind === 'timer') handleTimer(draft, delivery.name, config, context);
+  if (delivery.kind === 'timer') handleTimer(draft, delivery, config, context);
   else if (delivery.kind === 'message') handleMessage(draft, delivery, config, context);
   else if (delivery.kind !== 'reset') return state;
   else if (delivery.wire === 'raft') noteUnreachable(draft, delivery.peer, config, context);
@@ -145,9 +83,11 @@ function handleMessage(
   config: EtcdConfig,
   context: Context,
 ): void {
+  const isRaft = delivery.wire === 'raft';
+  if (isRaft && !acceptMessage(draft, delivery.from, delivery.body as Message, context)) return;
   catchUp(draft, context.nowUs);
   const before = headOf(draft.raft);
-  if (delivery.wire === 'raft') {
+  if (isRaft) {
     stepOn(draft.raft, delivery.body as Message, context.random);
     noteContact(draft, (delivery.body as Message).from, context.nowUs);
     noteLeaderSent(draft, delivery.body as Message);
@@ -156,7 +96,13 @@ function handleMessage(
   armLeaseCheck(draft, context);
 }
 
-function handleTimer(draft: Draft, name: string, config: EtcdConfig, context: Context): void {
+function handleTimer(
+  draft: Draft,
+  { name, data }: Extract<Delivery, { kind: 'timer' }>,
+  config: EtcdConfig,
+  context: Context,
+): void {
+  if (name === REMOVED_TIMER) return exitIfRemoved(draft, data, context);
   if (name === 'fsync') {
     catchUp(draft, context.nowUs);
     return finishWrite(draft, config, context);
@@ -167,19 +113,22 @@ function handleTimer(draft: Draft, name: string, config: EtcdConfig, context: Co
   else if (name === 'request timeout') endOverdue(draft, context);
   else if (name === 'read retry') retryReads(draft, context);
   else if (name === 'leases') checkLeases(draft, context);
+  else if (name === 'publish') publish(draft, context);
   else if (name.startsWith('snapshot '))
     reportSnapshot(draft, Number(name.slice('snapshot '.length)), context);
   processReady(before, draft, config, context);
 }
 
-/** A leader hands its office to the member it has heard longest before it ends (server.go TryTransferLeadershipOnShutdown). */
+/** A leader transfers leadership to an active voter before it stops (server.go TryTransferLeadershipOnShutdown). */
 function retire(state: EtcdState, config: EtcdConfig, context: Context): EtcdState {
   if (state.raft.role !== 'Leader') return state;
   const draft = draftOf(state);
   catchUp(draft, context.nowUs);
   const { raft } = draft;
   const before = headOf(raft);
-  const heir = raft.progress.find(({ id, recentActive }) => id !== raft.config.id && recentActive);
+  const heir = raft.progress.find(
+    ({ id, recentActive, learner }) => id !== raft.config.id && recentActive && !learner,
+  );
   if (heir === undefined) return state;
   stepOn(raft, messageOf('MsgTransferLeader', NO_MEMBER, { from: heir.id }), context.random);
   processReady(before, draft, config, context);
@@ -188,9 +137,9 @@ function retire(state: EtcdState, config: EtcdConfig, context: Context): EtcdSta
 
 /** The stream to a member broke: the leader goes back to probing it (raft.go ReportUnreachable). */
 function noteUnreachable(draft: Draft, peer: string, config: EtcdConfig, context: Context): void {
-  const from = config.members.indexOf(peer) + 1;
+  const from = draft.cluster.members.find(({ part }) => part === peer)?.raftId;
   const before = headOf(draft.raft);
-  if (from === 0 || draft.raft.role !== 'Leader') return;
+  if (from === undefined || draft.raft.role !== 'Leader') return;
   stepOn(draft.raft, messageOf('MsgUnreachable', NO_MEMBER, { from }), context.random);
   processReady(before, draft, config, context);
 }
@@ -226,17 +175,6 @@ function checkLeases(draft: Draft, context: Context): void {
   if (draft.raft.role !== 'Leader') return;
   for (const [lease, { renewedAtUs, ttlInSeconds }] of draft.store.leases) {
     if (context.nowUs < renewedAtUs + ttlInSeconds * 1_000_000) continue;
-    proposeCommand(
-      draft,
-      {
-        member: NO_MEMBER,
-        seq: 0,
-        request: { kind: 'lease-revoke', id: 0, lease },
-        atUs: context.nowUs,
-        background: true,
-        subject: '',
-      },
-      context,
-    );
+    proposeOwn(draft, { kind: 'lease-revoke', id: 0, lease }, context);
   }
 }

@@ -17,6 +17,14 @@ const KEY_IN_BYTES = 1_600;
 
 const sizeOf = ({ store }: Draft): number => EMPTY_IN_BYTES + store.keys.size * KEY_IN_BYTES;
 
+/** A member that joins reports the previous version until its periodic check has upgraded the new database. */
+const VERSION_CHECK_IN_US = 4_000_000;
+
+function storageVersionOf({ process: { identity, run, startedAtUs } }: Draft, nowUs: number): string {
+  const isNew = identity.source === 'joined' && identity.origin === run;
+  return isNew && nowUs - startedAtUs < VERSION_CHECK_IN_US ? '3.5.0' : '3.6.0';
+}
+
 function leaseFacts({ store }: Draft, lease: number, nowUs: number): EtcdAdminResponse {
   const known = store.leases.get(lease);
   if (known === undefined) return { about: 'lease', ttlInSeconds: 0, remainingInSeconds: 0, keys: [] };
@@ -31,23 +39,23 @@ function leaseFacts({ store }: Draft, lease: number, nowUs: number): EtcdAdminRe
 
 /** The facts, or etcd's words for why there are none. */
 function factsOf(draft: Draft, question: EtcdAdminRequest, context: Context): EtcdAdminResponse | string {
-  const { raft, store, storedIndex } = draft;
+  const { raft, store, storedIndex, cluster, process } = draft;
   switch (question.about) {
     case 'status':
       return {
         about: 'status',
-        member: raft.config.id,
-        leader: raft.lead,
+        cluster: cluster.id,
+        member: process.identity.memberId,
+        leader: cluster.members.find(({ raftId }) => raftId === raft.lead)?.id ?? '',
+        isLearner: raft.learner,
+        storageVersion: storageVersionOf(draft, context.nowUs),
         term: raft.term,
         index: raft.log.committed,
         applied: storedIndex,
         sizeInBytes: sizeOf(draft),
       };
     case 'members':
-      return {
-        about: 'members',
-        members: raft.progress.map(({ id, learner }) => ({ member: id, isLearner: learner })),
-      };
+      return { about: 'members', cluster };
     case 'leases':
       return { about: 'leases', leases: [...store.leases.keys()] };
     case 'lease':
@@ -57,9 +65,11 @@ function factsOf(draft: Draft, question: EtcdAdminRequest, context: Context): Et
       return typeof found === 'string' ? found : { about: 'hash', ...found };
     }
     case 'snapshot': {
-      const found = hashOf(store, 0);
-      if (typeof found === 'string') return found;
-      return { about: 'snapshot', hash: found.hash, keys: store.keys.size, sizeInBytes: sizeOf(draft) };
+      const leases = [...store.leases].map(([lease, { ttlInSeconds }]) => [lease, ttlInSeconds] as const);
+      return {
+        about: 'snapshot',
+        snapshot: { revision: store.revision, leases, kvs: [...store.keys.values()] },
+      };
     }
     case 'move-leader':
       return moveLeader(draft, question.to, context);
@@ -68,10 +78,10 @@ function factsOf(draft: Draft, question: EtcdAdminRequest, context: Context): Et
   }
 }
 
-function moveLeader({ raft }: Draft, to: number, context: Context): EtcdAdminResponse | string {
+function moveLeader({ raft, cluster }: Draft, member: string, context: Context): EtcdAdminResponse | string {
   if (raft.role !== 'Leader') return 'etcdserver: not leader';
-  if (!raft.progress.some(({ id, learner }) => id === to && !learner))
-    return 'etcdserver: bad leader transferee';
+  const to = cluster.members.find(({ id, isLearner }) => id === member && !isLearner)?.raftId;
+  if (to === undefined) return 'etcdserver: bad leader transferee';
   if (to !== raft.config.id)
     stepOn(raft, messageOf('MsgTransferLeader', NO_MEMBER, { from: to }), context.random);
   return { about: 'move-leader' };

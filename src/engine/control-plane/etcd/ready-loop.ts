@@ -7,6 +7,7 @@ import type { Context } from '../../sim/part.ts';
 import type { EventId } from '../../../protocol/ids.ts';
 import { applyCommitted, notifyWatchers } from './apply.ts';
 import { armElection, armHeartbeat } from './clock.ts';
+import { partOf } from './cluster.ts';
 import { labelOfMessage, entryRangeLabel, subjectOfMessage } from './command.ts';
 import { roleChart, roleEventOf } from './etcd.chart.ts';
 import { entriesSize } from './raft/entry-list.ts';
@@ -15,10 +16,10 @@ import { advanceOn, hasReady, storeOn, takeReadyOn } from './raft/ready.ts';
 import { appendEntries, applySnapshot, compact, withHardState, withSnapshot } from './raft/storage.ts';
 import { confStateOf } from './raft/conf-change.ts';
 import { type Message, NO_MEMBER, type RaftState, type Ready } from './raft/types.ts';
+import { withClusterId } from './peers.ts';
 import { savedOf, withReleased } from './recovery.ts';
 import { noteReadStates, resubmit, serveReads } from './requests.ts';
-import type { Store } from './mvcc/store.ts';
-import type { Draft, EtcdConfig, EtcdState, Wal } from './types.ts';
+import type { Draft, EtcdConfig, EtcdState, StateMachine, Wal } from './types.ts';
 
 /** fsync of a healthy SSD; etcd asks for a 99th percentile below 10 ms. */
 const FSYNC_IN_US = [1000, 4000] as const;
@@ -110,12 +111,12 @@ function hold(draft: Draft, context: Context): void {
 function carryOut(draft: Draft, ready: Ready, config: EtcdConfig, context: Context, origin: Origin): void {
   const leads = draft.raft.role === 'Leader';
   // A leader's entries may travel while its own disk writes them (thesis 10.2.1); all others promise only what is on disk.
-  if (leads) sendAll(ready.messages, config, context, origin);
-  if (ready.committedEntries.length > 0) applyCommitted(draft, ready.committedEntries, context);
+  if (leads) sendAll(ready.messages, draft, context, origin);
+  if (ready.committedEntries.length > 0) applyCommitted(draft, ready.committedEntries, config, context);
   if (ready.readStates.length > 0) noteReadStates(draft, ready.readStates, context);
   if (draft.reads.confirmed.length > 0) serveReads(draft, context);
   if (ready.mustSync || ready.snapshot) return startWrite(draft, ready, config, context, origin);
-  if (!leads) sendAll(ready.messages, config, context, origin);
+  if (!leads) sendAll(ready.messages, draft, context, origin);
   finish(draft, ready, config, context);
 }
 
@@ -175,7 +176,7 @@ export function finishWrite(draft: Draft, config: EtcdConfig, context: Context):
   const done: Origin = { cause };
   draft.writing = null;
   draft.held = null;
-  if (draft.raft.role !== 'Leader') sendAll(ready.messages, config, context, done);
+  if (draft.raft.role !== 'Leader') sendAll(ready.messages, draft, context, done);
   finish(draft, ready, config, context);
   processReady(before, draft, config, context, held ?? done);
 }
@@ -187,7 +188,7 @@ function finish(draft: Draft, ready: Ready, config: EtcdConfig, context: Context
   if (snapshot) {
     storage = applySnapshot(storage, snapshot);
     draft.saved = savedOf(snapshot, context.nowUs, 'leader');
-    restoreStore(draft, snapshot.data as Store, snapshot.index, context);
+    restoreStore(draft, snapshot.data as StateMachine, snapshot.index, context);
   }
   if (hard) storage = withHardState(storage, hard);
   if (entries.length > 0) storage = appendEntries(storage, entries);
@@ -205,10 +206,11 @@ function appended(wal: Wal, bytes: number): Wal {
 }
 
 /** The leader's store replaces the own one; watchers are told what they missed. */
-function restoreStore(draft: Draft, store: Store, index: number, context: Context): void {
+function restoreStore(draft: Draft, { store, cluster }: StateMachine, index: number, context: Context): void {
   if (index <= draft.storedIndex) return;
   notifyWatchers(draft.watches, store, draft.store.revision + 1, context.background, context);
   draft.store = store;
+  draft.cluster = cluster;
   draft.storedIndex = index;
 }
 
@@ -217,12 +219,15 @@ function maybeSnapshot(draft: Draft, config: EtcdConfig, context: Context): void
   const { raft, storedIndex, saved } = draft;
   const { storage } = raft.log;
   const isDue = storedIndex - saved.snapshot.index > (config.snapshotEvery ?? SNAPSHOT_COUNT);
-  if ((!isDue && storedIndex <= storage.snapshot.index + CUT_EVERY) || raft.log.applied < storedIndex) return;
+  // A new member accepts only a snapshot that lists it.
+  const isCurrent = (storage.snapshot.data as StateMachine).cluster === draft.cluster;
+  const isRecent = isCurrent && storedIndex <= storage.snapshot.index + CUT_EVERY;
+  if ((!isDue && isRecent) || raft.log.applied < storedIndex) return;
   const snapshot = {
     index: storedIndex,
     term: termAt(raft.log, storedIndex),
     conf: confStateOf(raft.members),
-    data: draft.store,
+    data: { store: draft.store, cluster: draft.cluster },
   };
   const cutIndex = storedIndex - (config.keepBehind ?? CATCH_UP_ENTRIES);
   draft.saved = isDue ? savedOf(snapshot, context.nowUs, 'self') : withReleased(saved, storage, cutIndex);
@@ -238,15 +243,15 @@ function sharedBeat(message: Message): Message {
   return place.value ?? beats.keep(place, message);
 }
 
-function sendAll(messages: readonly Message[], config: EtcdConfig, context: Context, origin: Origin): void {
+function sendAll(messages: readonly Message[], draft: Draft, context: Context, origin: Origin): void {
   // Of several acknowledgements to one member the last says all (raft.go processMessages).
   let lastAck = messages.length - 1;
   while (lastAck >= 0 && messages[lastAck]?.type !== 'MsgAppResp') lastAck -= 1;
   for (let i = 0; i < messages.length; i += 1) {
     const message = messages[i] as Message;
     const { type } = message;
-    const to = config.members[message.to - 1];
-    if (to === undefined || (type === 'MsgAppResp' && i < lastAck && !message.reject)) continue;
+    const to = partOf(draft, message.to);
+    if (to === '' || (type === 'MsgAppResp' && i < lastAck && !message.reject)) continue;
     // A snapshot that got lost would leave the member waiting for ever: see to it after a while.
     if (type === 'MsgSnap')
       context.timer({ name: `snapshot ${message.to}`, afterInUs: SNAPSHOT_TIMEOUT_IN_US });
@@ -256,7 +261,7 @@ function sendAll(messages: readonly Message[], config: EtcdConfig, context: Cont
       wire: 'raft',
       verb: type,
       label: labelOfMessage,
-      body: beat ? sharedBeat(message) : message,
+      body: withClusterId(draft, beat ? sharedBeat(message) : message),
       role: 'event',
       exchange: undefined,
       subject: subjectOfMessage(message),

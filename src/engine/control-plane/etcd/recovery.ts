@@ -6,7 +6,7 @@ import { appendAll, emptyList } from './raft/entry-list.ts';
 import { lastIndex } from './raft/log.ts';
 import { storageWith, applySnapshot, EMPTY_STORAGE, lastStored, withHardState } from './raft/storage.ts';
 import type { Message, Snapshot, Storage } from './raft/types.ts';
-import type { Disk, Draft, EtcdState, Recovery, SavedSnapshot } from './types.ts';
+import type { Disk, Draft, EtcdState, MemberData, Recovery, SavedSnapshot } from './types.ts';
 
 export function savedOf(snapshot: Snapshot, atUs: number, from: SavedSnapshot['from']): SavedSnapshot {
   return { snapshot, atUs, from, released: emptyList(snapshot.index + 1) };
@@ -25,17 +25,20 @@ export function withReleased(
 }
 
 /** What a process leaves behind: the snapshot, and every record of the WAL behind it. */
-export function diskOf({ raft, saved, wal }: EtcdState): Disk {
+export function diskOf({ raft, saved, wal, cluster, process }: EtcdState): Disk {
   const { storage } = raft.log;
   const { snapshot, released } = saved;
   const held = storage.entries.dropBefore(snapshot.index + 1);
   const bare = withHardState(applySnapshot(EMPTY_STORAGE, snapshot), storage.hardState);
   const entries = released.size === 0 ? held : appendAll(released, held.slice(held.first));
-  return { storage: storageWith(bare, { entries }), wal, savedAtUs: saved.atUs, savedFrom: saved.from };
+  const { identity, run, startedAtUs, earlier } = process;
+  const log = storageWith(bare, { entries });
+  const data = { identity, cluster, storage: log, wal, savedAtUs: saved.atUs, savedFrom: saved.from };
+  return { data, run, startedAtUs, earlier };
 }
 
 /** A process begins on a disk that another one left. */
-export function recoveryFrom({ storage }: Disk, nowUs: number): Recovery {
+export function recoveryFrom({ storage }: MemberData, nowUs: number): Recovery {
   return {
     sinceUs: nowUs,
     snapshotIndex: storage.snapshot.index,

@@ -4,12 +4,12 @@ import type { Context, Delivery } from '../../sim/part.ts';
 import type { EtcdRequest, EtcdResponse } from '../../wires/etcd.ts';
 import { answerRange, refuse, SERVE_IN_US } from './response.ts';
 import { sendWatchEvents } from './apply.ts';
-import { requestLabelOf, sizeOf, subjectOf } from './command.ts';
+import { entryOf, requestLabelOf, subjectOf } from './command.ts';
 import { handleMaintenanceRequest, txnErrorOf } from './maintenance.ts';
 import { eventsSince } from './mvcc/store.ts';
 import { stepOn } from './raft/raft.ts';
 import { emptyMessage, NO_MEMBER, type ReadState } from './raft/types.ts';
-import type { Entry } from './raft/entry.ts';
+import { unsafeChangeErrorOf } from './reconfigure.ts';
 import type { Client, Command, Draft, PendingRequest, Watch } from './types.ts';
 
 /** 5 s and two election time-outs (server/config.go ReqTimeout). */
@@ -22,6 +22,11 @@ const READ_RETRY_IN_US = 500_000;
 
 type ClientMessage = Extract<Delivery, { kind: 'message' }>;
 
+function isServedByLearner(request: EtcdRequest): boolean {
+  if (request.kind === 'maintenance') return ['status', 'snapshot'].includes(request.question.about);
+  return request.kind === 'watch-cancel' || (request.kind === 'range' && request.serializable);
+}
+
 export function handleRequest(draft: Draft, delivery: ClientMessage, context: Context): void {
   const request = delivery.body as EtcdRequest;
   const client: Client = {
@@ -30,12 +35,14 @@ export function handleRequest(draft: Draft, delivery: ClientMessage, context: Co
     background: context.background,
     subject: subjectOf(request),
   };
+  if (draft.raft.learner && !isServedByLearner(request))
+    return refuse(context, client, request.id, 'etcdserver: rpc not supported for learner');
   if (request.kind === 'watch') return openWatch(draft, request, client, context);
   if (request.kind === 'watch-cancel') return closeWatch(draft, delivery.from, request.watch);
-  if (request.kind === 'range' && request.serializable)
-    return answerRange(context, client, draft.store, request);
+  if (request.kind === 'range' && request.serializable) return answerRange(context, client, draft, request);
   if (request.kind === 'maintenance') return handleMaintenanceRequest(draft, request, client, context);
-  const mistake = txnErrorOf(request);
+  const mistake =
+    request.kind === 'member' ? unsafeChangeErrorOf(draft, request.change, context) : txnErrorOf(request);
   if (mistake !== undefined) return refuse(context, client, request.id, mistake);
   const seq = draft.nextSeq;
   draft.nextSeq += 1;
@@ -71,17 +78,16 @@ function submit(
 }
 
 /** Gives a command to Raft, which appends it or sends it on to the leader. False when it was dropped. */
-export function proposeCommand(draft: Draft, command: Command, context: Context): boolean {
-  const entry: Entry = {
-    term: 0,
-    index: 0,
-    type: 'EntryNormal',
-    data: command,
-    size: sizeOf(command.request),
-  };
+function proposeCommand(draft: Draft, command: Command, context: Context): boolean {
   const proposal = emptyMessage('MsgProp', NO_MEMBER);
-  proposal.entries = [entry];
+  proposal.entries = [entryOf(command)];
   return stepOn(draft.raft, proposal, context.random) === '';
+}
+
+/** Proposes a request for which no client waits. */
+export function proposeOwn(draft: Draft, request: EtcdRequest, context: Context): void {
+  const command = { member: NO_MEMBER, seq: 0, request, atUs: context.nowUs, background: true, subject: '' };
+  proposeCommand(draft, command, context);
 }
 
 /** One confirmation serves all reads that came before it began; while it is out the next ones gather. */
@@ -122,8 +128,7 @@ export function serveReads(draft: Draft, context: Context): void {
   if (due.length === 0) return;
   const isDue = (client: PendingRequest) => due.some(({ seqs }) => seqs.includes(client.seq));
   for (const client of draft.waiting)
-    if (client.request.kind === 'range' && isDue(client))
-      answerRange(context, client, draft.store, client.request);
+    if (client.request.kind === 'range' && isDue(client)) answerRange(context, client, draft, client.request);
   draft.waiting = draft.waiting.filter((client) => !isDue(client));
   const rest = due.length === confirmed.length ? [] : confirmed.filter((read) => !due.includes(read));
   draft.reads = { gathered, round, confirmed: rest };

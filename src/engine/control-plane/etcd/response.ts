@@ -2,8 +2,8 @@
 import type { Context } from '../../sim/part.ts';
 import type { EtcdRequest, EtcdResponse } from '../../wires/etcd.ts';
 import { requestLabelOf } from './command.ts';
-import { range, type Store } from './mvcc/store.ts';
-import type { Client } from './types.ts';
+import { range } from './mvcc/store.ts';
+import type { Client, EtcdState } from './types.ts';
 
 /** Applying one operation in memory and writing the answer. */
 export const SERVE_IN_US = 60;
@@ -35,17 +35,15 @@ export function refuse(context: Context, client: Client, id: number, message: st
 export function answerRange(
   context: Context,
   client: Client,
-  store: Store,
+  { store, process }: EtcdState,
   request: Extract<EtcdRequest, { kind: 'range' }>,
 ): void {
   const { id, key, end, limit, revision, countOnly } = request;
   const found = range(store, key, end, limit, revision);
   if (typeof found === 'string') return refuse(context, client, id, found);
   const { count, more } = found;
-  answer(
-    context,
-    client,
-    { kind: 'range', id, revision: store.revision, kvs: countOnly ? [] : found.kvs, count, more },
-    requestLabelOf(request),
-  );
+  const kvs = countOnly ? [] : found.kvs;
+  const body = { kind: 'range', id, revision: store.revision, kvs, count, more } as const;
+  const { origin } = process.identity;
+  answer(context, client, origin === undefined ? body : { ...body, origin }, requestLabelOf(request));
 }

@@ -1,5 +1,7 @@
 import type { EventId, PartId } from '../../../protocol/ids.ts';
-import type { EtcdRequest } from '../../wires/etcd.ts';
+import type { EtcdDataSource } from '../../../protocol/view-state.ts';
+import type { EtcdCluster, EtcdEndpoint, EtcdRequest } from '../../wires/etcd.ts';
+import type { ComponentLaunch } from '../../wires/machine.ts';
 import type { Store } from './mvcc/store.ts';
 import type { EntryList } from './raft/entry-list.ts';
 import {
@@ -16,8 +18,12 @@ import {
 export interface EtcdConfig {
   readonly id: PartId;
   readonly machine: string;
-  /** All members; a member's number in Raft is its place here, counted from 1. */
+  /** The members at time 0. A member's number in Raft is its place here, counted from 1. */
   readonly members: readonly PartId[];
+  /** Every machine that can run a member. By default those of `members`, on `cp-1` and so on. */
+  readonly endpoints?: readonly EtcdEndpoint[];
+  /** kubeadm creates a cluster of one and adds the other members, so the cluster ID depends on the first alone. */
+  readonly isKubeadm?: boolean;
   /** Keys and objects of the snapshot that every member starts from. */
   readonly initial: readonly (readonly [string, unknown])[];
   /** Shortest and longest fsync of its disk, microseconds. */
@@ -79,7 +85,13 @@ export interface Wal {
   readonly usedInBytes: number;
 }
 
-/** The last whole snapshot on disk, which holds a Store. */
+/** The `data` of a Raft snapshot. */
+export interface StateMachine {
+  readonly store: Store;
+  readonly cluster: EtcdCluster;
+}
+
+/** The last whole snapshot on disk. */
 export interface SavedSnapshot {
   readonly snapshot: Snapshot;
   readonly atUs: number;
@@ -89,12 +101,46 @@ export interface SavedSnapshot {
   readonly released: EntryList;
 }
 
-/** What is on the member's disk: a snapshot, and all entries behind it. */
-export interface Disk {
+/** Which member a data directory belongs to, and where its data came from. */
+export interface Identity {
+  readonly raftId: number;
+  readonly memberId: string;
+  readonly source: EtcdDataSource;
+  /** Absent for the data that the world started with. See the range response in wires/etcd.ts. */
+  readonly origin?: string;
+}
+
+/** The contents of one data directory: a snapshot, and all entries after it. */
+export interface MemberData {
+  readonly identity: Identity;
+  /** As last applied, which may be newer than the snapshot. */
+  readonly cluster: EtcdCluster;
   readonly storage: Storage;
   readonly wal: Wal;
   readonly savedAtUs: SavedSnapshot['atUs'];
   readonly savedFrom: SavedSnapshot['from'];
+}
+
+/** What outlives a process. */
+export interface Disk {
+  readonly data: MemberData;
+  /** The process that last used `data`, as the files in its data directory name it. */
+  readonly run: string;
+  readonly startedAtUs: number;
+  /** The data as earlier processes left it, by run: the user may have kept a copy of their directory. */
+  readonly earlier: ReadonlyMap<string, MemberData>;
+}
+
+/** What stays the same while a process runs. */
+export interface Process extends Omit<Disk, 'data'> {
+  readonly identity: Identity;
+  /** What it publishes to the cluster. */
+  readonly name: string;
+  readonly clientUrl: string;
+  /** Raft messages of this cluster carry no cluster ID, so that they can be sent without a copy. */
+  readonly firstClusterId: string;
+  /** Null outside a static Pod. */
+  readonly log: Pick<ComponentLaunch, 'runtime' | 'container'> | null;
 }
 
 /** How a member that was started again gets back to where the others are. */
@@ -130,6 +176,12 @@ export interface Contact {
 }
 
 export interface EtcdState {
+  readonly process: Process;
+  readonly cluster: EtcdCluster;
+  /** Senders that are not in `cluster`: members that were added while this one was down. By Raft ID. */
+  readonly remotes: ReadonlyMap<number, PartId>;
+  /** Peers whose messages were rejected because they belong to another cluster. */
+  readonly foreignPeers: readonly PartId[];
   readonly raft: RaftState;
   /** State of the raft-role chart. */
   readonly role: Role;
@@ -164,6 +216,10 @@ export type Draft = { -readonly [K in keyof EtcdState]: K extends 'raft' ? RaftD
 /** Written out, because a spread of so many fields costs ten times as much. */
 export function draftOf(s: EtcdState): Draft {
   return {
+    process: s.process,
+    cluster: s.cluster,
+    remotes: s.remotes,
+    foreignPeers: s.foreignPeers,
     raft: raftDraftOf(s.raft),
     role: s.role,
     store: s.store,

@@ -2,8 +2,10 @@
 import { memoizeRecent } from '../../../base/collections/memo.ts';
 import type { EtcdDetail, ViewState } from '../../../protocol/view-state.ts';
 import type { Text } from '../../../protocol/text.ts';
-import type { EtcdEvent } from '../../wires/etcd.ts';
+import type { PartId } from '../../../protocol/ids.ts';
+import type { EtcdCluster, EtcdEvent } from '../../wires/etcd.ts';
 import { electionDueUs, TICK_IN_US } from './clock.ts';
+import { partOf } from './cluster.ts';
 import { commandOf, requestLabelOf } from './command.ts';
 import type { Store } from './mvcc/store.ts';
 import { firstIndex, lastIndex, slice } from './raft/log.ts';
@@ -18,10 +20,34 @@ const RECENT_SHOWN = 24;
 const REQUESTS_SHOWN = 8;
 const NO_REQUESTS: EtcdDetail['requests'] = [];
 
+/** A member that was restored with the default peer URL has no address, but it knows itself. */
+const partShown = (config: EtcdConfig, state: EtcdState, raftId: number): PartId =>
+  raftId === state.raft.config.id ? config.id : partOf(state, raftId);
+
+const membersShown = memoizeRecent(8, ({ members }: EtcdCluster): EtcdDetail['members'] =>
+  members.map(({ id, part, peerUrl, isLearner }) => ({ id, part, peerUrl, isLearner })),
+);
+
+/** A process that is about to exit because it could not open its data directory. */
+export const failedViewState = ({ id, machine }: EtcdConfig): ViewState => ({
+  id,
+  kind: 'etcd',
+  title: id,
+  place: machine,
+  status: 'stopped',
+  waitingFor: null,
+  badges: [],
+  gauges: [],
+  rows: [],
+  charts: [],
+  timers: [],
+  detail: { kind: 'none' },
+});
+
 /** The member as the page sees it. */
 export function etcdViewState(config: EtcdConfig, state: EtcdState, nowUs: number): ViewState {
   const { raft } = state;
-  const leader = config.members[raft.lead - 1] ?? '';
+  const leader = partShown(config, state, raft.lead);
   const detail = detailOf(config, state, leader);
   return {
     id: config.id,
@@ -121,6 +147,10 @@ function detailOf(config: EtcdConfig, state: EtcdState, leader: string): EtcdDet
   const shown = slice(log, Math.max(first, last - LOG_SHOWN + 1), last + 1, Number.POSITIVE_INFINITY);
   return {
     kind: 'etcd',
+    clusterId: state.cluster.id,
+    memberId: state.process.identity.memberId,
+    members: membersShown(state.cluster),
+    source: state.process.identity.source,
     role: raft.role,
     term: raft.term,
     leader,
@@ -138,7 +168,7 @@ function detailOf(config: EtcdConfig, state: EtcdState, leader: string): EtcdDet
       raft.role !== 'Leader'
         ? []
         : raft.progress.map(({ id, match, next, state: pace, recentActive }) => ({
-            member: config.members[id - 1] ?? '',
+            member: partShown(config, state, id),
             match,
             next,
             state: pace,

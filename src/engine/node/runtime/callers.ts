@@ -5,6 +5,7 @@ import type { ClientProgramConfig, ProgramResult } from '../../wires/program.ts'
 import { withContainer } from './answers.ts';
 import { throttle } from './pacing.ts';
 import { draftOf, markProbesStale } from './draft.ts';
+import { isEtcdTool, launchEtcdTool } from './etcd-tools.ts';
 import { freeId, programLocationOf } from './program-location.ts';
 import { awaitedPort } from './container-env.ts';
 import { absolute } from '../../os/files/paths.ts';
@@ -53,7 +54,7 @@ export function launchCaller(state: RuntimeState, id: PartId, context: Context):
   const record = state.containers.get(caller?.container ?? '');
   const place =
     caller && record ? programLocationOf(state, record, caller.call.argv, context, caller.call) : undefined;
-  if (caller === undefined || place === undefined) return state;
+  if (caller === undefined || record === undefined || place === undefined) return state;
   const { stdin, limitInUs } = caller.call;
   const config: ClientProgramConfig = {
     ...place,
@@ -61,9 +62,10 @@ export function launchCaller(state: RuntimeState, id: PartId, context: Context):
     stdin,
     ...(limitInUs === undefined ? {} : { limitInUs }),
   };
-  context.launch({ id, kind: 'process', config, links: [{ peer: state.kernel, wire: 'syscall' }] });
+  if (isEtcdTool(record, caller.call.argv[0] ?? '')) launchEtcdTool(id, state, record, caller.call, context);
+  else context.launch({ id, kind: 'process', config, links: [{ peer: state.kernel, wire: 'syscall' }] });
   const next = withCallers(state, state.callers.with(id, { ...caller, isRunning: true }));
-  return awaitedPort(caller.call) === undefined ? next : markProbesStale(next, record?.info.podUid ?? '');
+  return awaitedPort(caller.call) === undefined ? next : markProbesStale(next, record.info.podUid);
 }
 
 /** Writes the files that an ended program has left, and returns its result. A killed program has left nothing. */

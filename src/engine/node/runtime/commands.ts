@@ -18,6 +18,7 @@ import {
 import { beginCall, dropCallers, programCallOf, resultOf } from './callers.ts';
 import { commandKeyOf, outputTextOf, commandTimerOf, withCommand } from './command-cancellation.ts';
 import { filesOf, imageOfContainer, startupEnvOf } from './container-env.ts';
+import { etcdToolResultOf, isEtcdTool } from './etcd-tools.ts';
 import {
   endContainer,
   endOf,
@@ -236,7 +237,10 @@ export function resumeCommand(
   if (command === undefined || record === undefined) return state;
   context.cancel(commandTimerOf(caller.command));
   const files = filesOf(state, record);
-  const shell = withCallResult(command.shell, caller.call.id, resultOf(caller.call, files, result, exitCode));
+  const outcome = isEtcdTool(record, caller.call.argv[0] ?? '')
+    ? etcdToolResultOf(files, result, exitCode)
+    : resultOf(caller.call, files, result, exitCode);
+  const shell = withCallResult(command.shell, caller.call.id, outcome);
   const next = withCommand(withFiles(state, record, files, context), caller.command, null);
   return goOn(next, { ...command, shell }, 0, context);
 }

@@ -80,6 +80,7 @@ export function machineOf(name: string, topology: Topology, parts: readonly Part
       address: addresses.get(machine) ?? '',
       peerUrl: `https://${addresses.get(machine)}:2380`,
       clientUrl: `https://${addresses.get(machine)}:2379`,
+      isTls: topology.isKubeadm === true,
     })),
     ...(topology.isKubeadm && {
       cluster: {

@@ -57,6 +57,10 @@ export function sampleEtcd(member: number, entries: number, onDisk: number, fsyn
   });
   const detail: EtcdDetail = {
     kind: 'etcd',
+    clusterId: 'c1',
+    memberId: `a${member}`,
+    members: [1, 2, 3].map((n) => ({ id: `a${n}`, part: `etcd-${n}`, peerUrl: '', isLearner: false })),
+    source: 'original',
     role: leader ? 'Leader' : 'Follower',
     term: 2,
     leader: 'etcd-2',

@@ -33,7 +33,6 @@ const ALTERNATIVES: Readonly<Record<string, string>> = lookupTable({
   openssl: 'ssh cp-1 openssl x509 -noout -text -in FILE',
   ping: IN_A_POD('ping -c 1 ADDRESS', 'busybox'),
   podman: 'ssh node-1 crictl ps',
-  scp: 'ssh node-1 cat FILE > COPY',
   stern: 'kubectl logs -f -l app=NAME',
   wget: IN_A_POD('wget -qO- URL', 'busybox'),
   yq: 'kubectl get TYPE NAME -o json | jq',

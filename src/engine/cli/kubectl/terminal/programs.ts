@@ -12,6 +12,7 @@ import { diskAccess, editFile, EDITORS } from './editor.ts';
 import { HTTP_CLIENTS, httpClientProgram } from './http-clients.ts';
 import { kubectlProgram, kubectlReadsStdin } from './kubectl-program.ts';
 import { missingProgramMessage } from './missing-programs.ts';
+import { scp } from './scp.ts';
 import { machineProgram, parseSudo, ssh, sshReadsStdin, sudo, watch } from './shell-programs.ts';
 import type { Job } from './state.ts';
 
@@ -35,6 +36,7 @@ const PROGRAMS: Readonly<Record<string, (shell: Shell, config: KubectlConfig) =>
   // `k` is also a program, because aliases do not apply in `xargs`, `watch` and scripts.
   k: kubectlProgram,
   kubectl: kubectlProgram,
+  scp,
   ssh,
   sudo,
   watch,

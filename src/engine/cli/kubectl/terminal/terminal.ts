@@ -63,7 +63,7 @@ function onEnded(draft: Draft, { process, exitCode, result }: Extract<Delivery, 
   const job = findJob(draft, (one) => one.process === process);
   if (job === undefined) return;
   const { output = [], written = {}, links = {} } = (result ?? {}) as Partial<MachineProgramResult>;
-  const writes = Object.entries(written).map(([path, text]) => ({ path, text }));
+  const writes = Object.entries(written).map(([path, text]) => ({ path, text, makesParents: true }));
   const place = { ...job, machine: job.invocation.machine };
   const error = writeFiles(draft, place, writes) || writeLinks(draft, place, links);
   if (error === '') for (const piece of output) emit(draft, job, piece);

@@ -1,17 +1,25 @@
 /** How etcdctl asks: whoever of its endpoints answers, as long as its time lasts. Models etcd client/v3 (client.go, retry_interceptor.go). */
-import type { EtcdAdminResponse, EtcdAdminRequest, EtcdRequest, EtcdResponse } from '../../../wires/etcd.ts';
+import { microTimeText } from '../../../../kube/notation/time.ts';
+import type {
+  EtcdAdminResponse,
+  EtcdAdminRequest,
+  EtcdEndpoint,
+  EtcdRequest,
+  EtcdResponse,
+} from '../../../wires/etcd.ts';
 import {
   ask,
   ProgramError,
   type Subroutine,
-  type EtcdEndpoint,
+  print,
   type ReceivedMessage,
   receive,
   open,
   type ProgramContext,
   sleep,
 } from '../program.ts';
-import { clusterId, memberId } from './identities.ts';
+import { decimalId } from './identities.ts';
+import { handshakeErrorOf, type TlsOptions } from './tls.ts';
 
 type WithoutId<T> = T extends unknown ? Omit<T, 'id'> : never;
 export type EtcdctlRequest = WithoutId<EtcdRequest>;
@@ -33,11 +41,14 @@ export const INTERRUPTED = 5;
 /** An endpoint as it was typed, with the member that listens there, if one does. */
 export interface Endpoint {
   readonly typed: string;
+  /** Also undefined if the TLS handshake fails. */
   readonly member: EtcdEndpoint | undefined;
+  readonly handshakeError?: string;
 }
 
 export interface Client {
   readonly run: ProgramContext;
+  readonly tls: TlsOptions;
   readonly endpoints: readonly Endpoint[];
   readonly timeoutInUs: number;
 }
@@ -46,12 +57,31 @@ const LOCAL = new Set(['127.0.0.1', 'localhost', '[::1]', '']);
 const PORT = '2379';
 
 /** Who listens at `https://192.0.2.1:2379`, `cp-1:2379` or `127.0.0.1:2379`. */
-export function endpointOf(typed: string, { machine }: ProgramContext): Endpoint {
+export function endpointOf(typed: string, { run, tls }: Pick<Client, 'run' | 'tls'>): Endpoint {
+  const { machine } = run;
   const [, host = '', port = PORT] = /^(?:\w+:\/\/)?(\[[^\]]*\]|[^:/]*)(?::(\d+))?\/?$/.exec(typed) ?? [];
   const member = machine.etcd.find((one) =>
     LOCAL.has(host) ? one.machine === machine.name : one.address === host || one.machine === host,
   );
-  return { typed, member: port === PORT ? member : undefined };
+  if (member === undefined || port !== PORT) return { typed, member: undefined };
+  const handshakeError = member.isTls ? handshakeErrorOf(typed, tls, run) : undefined;
+  return handshakeError === undefined ? { typed, member } : { typed, member: undefined, handshakeError };
+}
+
+/** Prints a line of the client's JSON log. */
+export function* printLog(run: ProgramContext, level: string, msg: string, fields: object): Subroutine<void> {
+  const ts = microTimeText(yield* sleep(0), run.epochSeconds);
+  yield* print(JSON.stringify({ level, ts, msg, ...fields }), 'stderr');
+}
+
+/** The error itself only says that time ran out. The cause is in this log line. */
+function* logHandshakeError({ run, endpoints }: Client): Subroutine<void> {
+  const failed = endpoints.find(({ handshakeError }) => handshakeError !== undefined);
+  if (failed === undefined) return;
+  yield* printLog(run, 'warn', 'retrying of unary invoker failed', {
+    target: `etcd-endpoints:///${failed.typed}`,
+    error: `rpc error: code = DeadlineExceeded desc = latest balancer error: connection error: desc = "${failed.handshakeError}"`,
+  });
 }
 
 /** A connection that was refused is tried again soon. */
@@ -100,6 +130,7 @@ export function* callAnyEndpoint(client: Client, request: EtcdctlRequest): Subro
     nowUs = yield* sleep(Math.min(RETRY_IN_US, Math.max(0, leftInUs)));
     leftInUs = endsUs - nowUs;
   }
+  yield* logHandshakeError(client);
   throw new EtcdctlError(LATE);
 }
 
@@ -111,7 +142,7 @@ export interface Header {
   readonly term: number;
 }
 
-const factsIn = <A extends EtcdAdminResponse['about']>(response: EtcdResponse, _about: A) =>
+export const factsIn = <A extends EtcdAdminResponse['about']>(response: EtcdResponse, _about: A) =>
   (response as Extract<EtcdResponse, { kind: 'maintenance' }>).facts as Extract<
     EtcdAdminResponse,
     { about: A }
@@ -145,19 +176,24 @@ export function* headerOf(
   const { facts } = yield* maintenanceCall(onlyEndpoint(client, { typed: '', member: by }), {
     about: 'status',
   });
-  return {
-    clusterId: clusterId(client.run.machine.etcd),
-    memberId: memberId(by),
-    revision,
-    term: facts.term,
-  };
+  return headerIn(facts, revision);
 }
+
+export type StatusFacts = Extract<EtcdAdminResponse, { about: 'status' }>;
+
+export const headerIn = ({ cluster, member, term }: StatusFacts, revision: number): Header => ({
+  clusterId: decimalId(cluster),
+  memberId: decimalId(member),
+  revision,
+  term,
+});
 
 /** Opens a stream to the first endpoint that takes it; waits for one as long as it takes. */
 export function* openStream(
   client: Client,
   request: EtcdctlRequest,
 ): Subroutine<{ readonly exchange: number; readonly first: EtcdResponse }> {
+  yield* logHandshakeError(client);
   for (;;) {
     for (const { member } of client.endpoints) {
       if (member === undefined) continue;

@@ -1,105 +1,32 @@
-/** `etcdctl member`, `endpoint` and `move-leader`: who the cluster is and how its members are. Models ctlv3/command member_command.go, ep_command.go, move_leader_command.go. */
+/** `etcdctl endpoint` and `move-leader`. Models ep_command.go and move_leader_command.go in ctlv3/command. */
 import { formatDurationUs } from '../../../../base/go/duration.ts';
-import type { EtcdAdminResponse } from '../../../wires/etcd.ts';
-import { type Subroutine, type EtcdEndpoint, print, sleep } from '../program.ts';
+import { type Subroutine, print, sleep } from '../program.ts';
 import {
   callAnyEndpoint,
   BAD_ARGUMENTS,
   type Client,
   type Endpoint,
+  endpointOf,
   EtcdctlError,
+  headerIn,
   headerOf,
+  type StatusFacts,
   onlyEndpoint,
   maintenanceCall,
 } from './client.ts';
 import type { Command, Context } from './context.ts';
-import { clusterId, hex, inOrder, memberId, readHex } from './identities.ts';
+import { decimalId, readHex } from './identities.ts';
+import { membersOf } from './member.ts';
 import { boxed, goMessage, headerFields, headerJson, omitEmpty, sizeText } from './output.ts';
+import { VERSION } from './usage.ts';
 
-const VERSION = '3.6.16';
-const STORAGE_VERSION = '3.6.0';
 const QUOTA_IN_BYTES = 2_147_483_648;
-
-interface Listed {
-  readonly member: EtcdEndpoint;
-  readonly isLearner: boolean;
-}
-
-/** All members in the order of their ids; a majority has to confirm the list. */
-export function* membersOf(
-  client: Client,
-): Subroutine<{ readonly members: readonly Listed[]; readonly by: EtcdEndpoint }> {
-  yield* callAnyEndpoint(client, {
-    kind: 'range',
-    key: 'members',
-    end: '',
-    limit: 0,
-    revision: 0,
-    serializable: false,
-    countOnly: true,
-  });
-  const { facts, by } = yield* maintenanceCall(client, { about: 'members' });
-  const { etcd } = client.run.machine;
-  const learners = new Map(facts.members.map(({ member, isLearner }) => [etcd[member - 1], isLearner]));
-  const members = inOrder(etcd)
-    .filter((member) => learners.has(member))
-    .map((member) => ({ member, isLearner: learners.get(member) ?? false }));
-  return { members, by };
-}
-
-const list: Command = {
-  does: 'Lists all members in the cluster',
-  *run({ client, format }) {
-    const { members, by } = yield* membersOf(client);
-    const rows = members.map(({ member, isLearner }) => [
-      hex(memberId(member)),
-      'started',
-      member.machine,
-      member.peerUrl,
-      member.clientUrl,
-      String(isLearner),
-    ]);
-    if (format === 'simple') yield* print(rows.map((row) => row.join(', ')).join('\n'));
-    else if (format === 'table')
-      yield* print(boxed(['ID', 'STATUS', 'NAME', 'PEER ADDRS', 'CLIENT ADDRS', 'IS LEARNER'], rows));
-    else {
-      const header = yield* headerOf(client, { by, revision: 0 });
-      yield* print(
-        format === 'json'
-          ? goMessage({
-              header: headerJson(header),
-              members: members.map(({ member, isLearner }) => ({
-                ID: memberId(member),
-                name: member.machine,
-                peerURLs: [member.peerUrl],
-                clientURLs: [member.clientUrl],
-                isLearner: omitEmpty(isLearner),
-              })),
-            })
-          : [
-              ...headerFields(header),
-              ...members.flatMap(({ member, isLearner }) => [
-                `"ID" : ${memberId(member)}`,
-                `"Name" : "${member.machine}"`,
-                `"PeerURL" : "${member.peerUrl}"`,
-                `"ClientURL" : "${member.clientUrl}"`,
-                `"IsLearner" : ${isLearner}`,
-                '',
-              ]),
-            ].join('\n'),
-      );
-    }
-    return 0;
-  },
-};
-
-export const MEMBER: Readonly<Record<string, Command>> = { list };
 
 /** The endpoints that a command is about: those of the client, or with `--cluster` those of all members. */
 export function* endpointsOf({ client, flags }: Context): Subroutine<readonly Endpoint[]> {
   if (!flags.values.has('cluster')) return client.endpoints;
   const { members } = yield* membersOf(client);
-  return members.map(({ member }) => ({ typed: member.clientUrl, member }));
+  return members.flatMap(({ clientUrl }) => (clientUrl === '' ? [] : endpointOf(clientUrl, client)));
 }
 
 interface Health {
@@ -171,11 +98,8 @@ const health: Command = {
   },
 };
 
-type StatusFacts = Extract<EtcdAdminResponse, { about: 'status' }>;
-
 interface Status {
   readonly endpoint: string;
-  readonly by: EtcdEndpoint;
   readonly facts: StatusFacts;
   readonly revision: number;
 }
@@ -200,7 +124,7 @@ function* askEach<T>(
 }
 
 const errorsOf = ({ leader }: StatusFacts): readonly string[] =>
-  leader === 0 ? ['etcdserver: no leader'] : [];
+  leader === '' ? ['etcdserver: no leader'] : [];
 
 const STATUS_TITLES = [
   'ENDPOINT',
@@ -221,17 +145,17 @@ const STATUS_TITLES = [
   'DOWNGRADE ENABLED',
 ];
 
-const statusRow = ({ endpoint, by, facts }: Status): readonly string[] => [
+const statusRow = ({ endpoint, facts }: Status): readonly string[] => [
   endpoint,
-  hex(memberId(by)),
+  facts.member,
   VERSION,
-  STORAGE_VERSION,
+  facts.storageVersion,
   sizeText(facts.sizeInBytes),
   sizeText(facts.sizeInBytes),
   '0%',
   sizeText(QUOTA_IN_BYTES),
   String(facts.leader === facts.member),
-  'false',
+  String(facts.isLearner),
   String(facts.term),
   String(facts.index),
   String(facts.applied),
@@ -240,49 +164,37 @@ const statusRow = ({ endpoint, by, facts }: Status): readonly string[] => [
   'false',
 ];
 
-function headerIn({ by, facts, revision }: Status, { client }: Context) {
-  return {
-    clusterId: clusterId(client.run.machine.etcd),
-    memberId: memberId(by),
-    revision,
-    term: facts.term,
-  };
-}
-
-function statusJson(status: Status, context: Context) {
-  const { endpoint, facts } = status;
-  const leader = context.client.run.machine.etcd[facts.leader - 1];
+function statusJson({ endpoint, facts, revision }: Status) {
   return {
     Endpoint: endpoint,
     Status: {
-      header: headerJson(headerIn(status, context)),
+      header: headerJson(headerIn(facts, revision)),
       version: VERSION,
       dbSize: facts.sizeInBytes,
-      leader: leader && memberId(leader),
+      leader: omitEmpty(decimalId(facts.leader)),
       raftIndex: facts.index,
       raftTerm: facts.term,
       raftAppliedIndex: facts.applied,
       errors: omitEmpty(errorsOf(facts)),
       dbSizeInUse: facts.sizeInBytes,
-      storageVersion: STORAGE_VERSION,
+      isLearner: omitEmpty(facts.isLearner),
+      storageVersion: facts.storageVersion,
       dbSizeQuota: QUOTA_IN_BYTES,
       downgradeInfo: {},
     },
   };
 }
 
-function statusFields(status: Status, context: Context): string {
-  const { endpoint, facts } = status;
-  const leader = context.client.run.machine.etcd[facts.leader - 1];
+function statusFields({ endpoint, facts, revision }: Status): string {
   return [
-    ...headerFields(headerIn(status, context)),
+    ...headerFields(headerIn(facts, revision)),
     `"Version" : "${VERSION}"`,
-    `"StorageVersion" : "${STORAGE_VERSION}"`,
+    `"StorageVersion" : "${facts.storageVersion}"`,
     `"DBSize" : ${facts.sizeInBytes}`,
     `"DBSizeInUse" : ${facts.sizeInBytes}`,
     `"DBSizeQuota" : ${QUOTA_IN_BYTES}`,
-    `"Leader" : ${leader === undefined ? 0 : memberId(leader)}`,
-    '"IsLearner" : false',
+    `"Leader" : ${decimalId(facts.leader)}`,
+    `"IsLearner" : ${facts.isLearner}`,
     `"RaftIndex" : ${facts.index}`,
     `"RaftAppliedIndex" : ${facts.applied}`,
     `"Errors" : [${errorsOf(facts).join(' ')}]`,
@@ -302,13 +214,13 @@ const status: Command = {
       context,
       'status',
       function* one(client, endpoint): Subroutine<Status> {
-        const { facts, by, revision } = yield* maintenanceCall(client, { about: 'status' });
-        return { endpoint: endpoint.typed, by, facts, revision };
+        const { facts, revision } = yield* maintenanceCall(client, { about: 'status' });
+        return { endpoint: endpoint.typed, facts, revision };
       },
     );
-    if (format === 'json') yield* print(goMessage(found.map((one) => statusJson(one, context))));
+    if (format === 'json') yield* print(goMessage(found.map(statusJson)));
     else if (format === 'table') yield* print(boxed(STATUS_TITLES, found.map(statusRow)));
-    else if (format === 'fields') for (const one of found) yield* print(`${statusFields(one, context)}\n`);
+    else if (format === 'fields') for (const one of found) yield* print(`${statusFields(one)}\n`);
     else yield* print(found.map((one) => statusRow(one).join(', ')).join('\n'));
     return lastError === '' ? 0 : 1;
   },
@@ -355,10 +267,6 @@ const hashkv: Command = {
 
 export const ENDPOINT: Readonly<Record<string, Command>> = { hashkv, health, status };
 
-/** The member of this id; 0 for none. */
-const numberOfId = (id: bigint, members: readonly EtcdEndpoint[]): number =>
-  members.findIndex((member) => memberId(member) === id) + 1;
-
 const LOOK_AGAIN_IN_US = 50_000;
 
 export const moveLeader: Command = {
@@ -370,15 +278,14 @@ export const moveLeader: Command = {
       throw new EtcdctlError('move-leader command needs 1 argument', BAD_ARGUMENTS);
     const id = readHex(text, 'ParseUint');
     if (typeof id === 'object') throw new EtcdctlError(id.error, BAD_ARGUMENTS);
-    const { etcd } = client.run.machine;
+    const to = id.toString(16);
     for (const endpoint of client.endpoints) {
-      const { facts, by } = yield* maintenanceCall(onlyEndpoint(client, endpoint), { about: 'status' });
+      const { facts } = yield* maintenanceCall(onlyEndpoint(client, endpoint), { about: 'status' });
       if (facts.leader !== facts.member) continue;
-      const to = numberOfId(id, etcd);
       const leader = onlyEndpoint(client, endpoint);
       yield* maintenanceCall(leader, { about: 'move-leader', to });
       yield* awaitLeader(leader, to);
-      yield* print(`Leadership transferred from ${hex(memberId(by))} to ${hex(id)}`);
+      yield* print(`Leadership transferred from ${facts.member} to ${to}`);
       return 0;
     }
     throw new EtcdctlError(
@@ -389,7 +296,7 @@ export const moveLeader: Command = {
 };
 
 /** The old leader answers once it follows the new one. */
-function* awaitLeader(client: Client, to: number): Subroutine<void> {
+function* awaitLeader(client: Client, to: string): Subroutine<void> {
   let leftInUs = client.timeoutInUs;
   for (; leftInUs > 0; leftInUs -= LOOK_AGAIN_IN_US) {
     if ((yield* maintenanceCall(client, { about: 'status' })).facts.leader === to) return;

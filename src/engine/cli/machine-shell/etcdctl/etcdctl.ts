@@ -1,20 +1,21 @@
 /** etcdctl 3.6: asks the members of etcd, the one on the same machine first. Models etcd etcdctl/ctlv3. */
 import { lookupTable } from '../../../../base/lookup.ts';
 import { editDistance } from '../../../../base/edit-distance.ts';
-import { type Flags, type FlagSpec, flagValue, parseFlags } from '../../../../base/getopt.ts';
+import { type Flags, flagValue, parseFlags } from '../../../../base/getopt.ts';
 import { durationError, parseDurationUs } from '../../../../base/go/duration.ts';
 import { type Subroutine, fail, print, type Program, type ProgramContext } from '../program.ts';
-import { BAD_FEATURE, type Client, endpointOf, EtcdctlError } from './client.ts';
-import { ENDPOINT, MEMBER, moveLeader } from './cluster.ts';
+import { BAD_ARGUMENTS, BAD_FEATURE, type Client, endpointOf, EtcdctlError } from './client.ts';
+import { ENDPOINT, moveLeader } from './cluster.ts';
 import type { Command, Context } from './context.ts';
 import { del, get, put } from './kv.ts';
 import { LEASE } from './lease.ts';
 import type { Format } from './output.ts';
 import { txn } from './txn.ts';
 import { ALARM, compaction, defrag, SNAPSHOT } from './maintenance.ts';
+import { MEMBER } from './member.ts';
+import { tlsFileErrorOf, type TlsOptions } from './tls.ts';
+import { commandHelp, flagErrorOf, GLOBAL, groupHelp, mainHelp, VERSION } from './usage.ts';
 import { watch } from './watch.ts';
-
-const VERSION = '3.6.16';
 
 /** Commands, and groups of them. */
 const COMMANDS: Readonly<Record<string, Command | Readonly<Record<string, Command>>>> = lookupTable({
@@ -46,32 +47,6 @@ const NOT_YET = new Set([
   'user',
 ]);
 
-const GLOBAL: FlagSpec = {
-  values: {
-    cacert: [],
-    cert: [],
-    'command-timeout': [],
-    'dial-timeout': [],
-    'discovery-srv': ['d'],
-    endpoints: [],
-    'keepalive-time': [],
-    'keepalive-timeout': [],
-    key: [],
-    'max-request-bytes': [],
-    'max-recv-bytes': [],
-    password: [],
-    user: [],
-    'write-out': ['w'],
-  },
-  switches: {
-    debug: [],
-    help: ['h'],
-    hex: [],
-    'insecure-skip-tls-verify': [],
-    'insecure-transport': [],
-  },
-};
-
 const isCommand = (known: Command | Readonly<Record<string, Command>>): known is Command =>
   typeof known['run'] === 'function';
 
@@ -82,17 +57,33 @@ const FORMATS: readonly string[] = ['simple', 'json', 'fields', 'table'] satisfi
 const setting = (flags: Flags, { variables }: ProgramContext, name: string): string | undefined =>
   flagValue(flags, name) ?? variables[`ETCDCTL_${name.toUpperCase().replaceAll('-', '_')}`];
 
+function tlsOptionsOf(run: ProgramContext, flags: Flags): TlsOptions {
+  const [cacert = '', cert = '', key = '', skip = 'false'] = [
+    'cacert',
+    'cert',
+    'key',
+    'insecure-skip-tls-verify',
+  ].map((name) => setting(flags, run, name));
+  const tls = { cacert, cert, key, skipsVerify: skip !== 'false' };
+  // Only kubeadm's machines have certificates. Elsewhere the flags are accepted and ignored.
+  const error = run.machine.etcd.some(({ isTls }) => isTls) ? tlsFileErrorOf(tls, run) : undefined;
+  if (error !== undefined) throw new EtcdctlError(error, BAD_ARGUMENTS);
+  return tls;
+}
+
 function contextOf(run: ProgramContext, flags: Flags): Context {
   const format = setting(flags, run, 'write-out') ?? 'simple';
   if (!FORMATS.includes(format)) throw new EtcdctlError('unsupported output format', BAD_FEATURE);
   const endpoints = setting(flags, run, 'endpoints') ?? '127.0.0.1:2379';
   const timeout = setting(flags, run, 'command-timeout');
+  const tls = tlsOptionsOf(run, flags);
   const client: Client = {
     run,
+    tls,
     endpoints: endpoints
       .split(',')
       .filter((typed) => typed !== '')
-      .map((typed) => endpointOf(typed, run)),
+      .map((typed) => endpointOf(typed, { run, tls })),
     timeoutInUs: timeout === undefined ? TIMEOUT_IN_US : (parseDurationUs(timeout) ?? TIMEOUT_IN_US),
   };
   return {
@@ -105,52 +96,17 @@ function contextOf(run: ProgramContext, flags: Flags): Context {
   };
 }
 
-function listing(commands: Readonly<Record<string, Command>>): readonly string[] {
-  return Object.entries(commands).map(([name, { does }]) => `\t${name.padEnd(12)}${does}`);
-}
-
-function* usage(name: string, known: Command | Readonly<Record<string, Command>>): Subroutine<number> {
-  const lines = isCommand(known)
-    ? [
-        'NAME:',
-        `\t${name} - ${known.does}`,
-        '',
-        'USAGE:',
-        `\tetcdctl ${name} [options]${known.usage === undefined ? '' : ` ${known.usage}`}`,
-        '',
-        'OPTIONS:',
-        ...[...Object.keys(known.values ?? {}), ...Object.keys(known.switches ?? {})]
-          .sort()
-          .map((flag) => `\t--${flag}`),
-      ]
-    : ['NAME:', `\t${name}`, '', 'COMMANDS:', ...listing(known)];
-  yield* print(lines.join('\n'));
+function* help(text: string): Subroutine<number> {
+  yield* print(`${text}\n`);
   return 0;
 }
 
-function* help(): Subroutine<number> {
-  const names = Object.entries(COMMANDS).flatMap(([name, known]) =>
+const allCommands = () =>
+  Object.entries(COMMANDS).flatMap(([name, known]) =>
     isCommand(known)
-      ? [`\t${name.padEnd(20)}${known.does}`]
-      : Object.entries(known).map(([sub, { does }]) => `\t${`${name} ${sub}`.padEnd(20)}${does}`),
+      ? [[name, known] as const]
+      : Object.entries(known).map(([sub, command]) => [`${name} ${sub}`, command] as const),
   );
-  yield* print(
-    [
-      'NAME:',
-      '\tetcdctl - A simple command line client for etcd3.',
-      '',
-      'USAGE:',
-      '\tetcdctl [flags]',
-      '',
-      'VERSION:',
-      `\t${VERSION}`,
-      '',
-      'COMMANDS:',
-      ...names,
-    ].join('\n'),
-  );
-  return 0;
-}
 
 function* unknownCommand(name: string): Subroutine<number> {
   const like = [...Object.keys(COMMANDS), ...NOT_YET]
@@ -162,13 +118,7 @@ function* unknownCommand(name: string): Subroutine<number> {
   );
 }
 
-/** A flag that is not known, or has no good value, in the words of Go's pflag. */
-function flagMistake({ unknown, missingValue }: Flags, flags: Flags): string | undefined {
-  if (unknown !== undefined)
-    return unknown.startsWith('--')
-      ? `unknown flag: ${unknown.split('=')[0]}`
-      : `unknown shorthand flag: '${unknown[1]}' in ${unknown}`;
-  if (missingValue !== undefined) return `flag needs an argument: ${missingValue}`;
+function timeoutErrorOf(flags: Flags): string | undefined {
   const timeout = flagValue(flags, 'command-timeout');
   return timeout !== undefined && parseDurationUs(timeout) === undefined
     ? `invalid argument ${JSON.stringify(timeout)} for "--command-timeout" flag: ${durationError(timeout)}`
@@ -191,12 +141,12 @@ function* runCommand(
     values: { ...GLOBAL.values, ...command.values },
     switches: { ...GLOBAL.switches, ...command.switches },
   });
-  const mistake = flagMistake(flags, flags);
+  const mistake = flagErrorOf(flags) ?? timeoutErrorOf(flags);
   if (mistake !== undefined) {
-    yield* usage(name, command);
+    yield* help(commandHelp(name, command));
     return yield* fail(`Error: ${mistake}\n`);
   }
-  if (flags.values.has('help')) return yield* usage(name, command);
+  if (flags.values.has('help')) return yield* help(commandHelp(name, command));
   return yield* command.run(contextOf(run, flags));
 }
 
@@ -205,16 +155,19 @@ function* dispatch(run: ProgramContext): Subroutine<number> {
   const before = parseFlags(run.args, { ...GLOBAL, stopsAtOperand: true });
   const [name, ...behind] = before.operands;
   const own = run.args.slice(0, run.args.length - before.operands.length);
-  if (name === undefined || name === 'help') return yield* help();
+  if (name === undefined || name === 'help') return yield* help(mainHelp(allCommands()));
   if (name === 'version') return yield* version(run, parseFlags([...own, ...behind], GLOBAL));
   if (NOT_YET.has(name)) return yield* fail(`kube-orrery: etcdctl ${name} is not simulated yet`);
   const known = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
   if (known === undefined) return yield* unknownCommand(name);
   if (isCommand(known)) return yield* runCommand(run, name, known, [...own, ...behind]);
-  const [sub = '', ...args] = behind;
+  // Global flags may also come between a group and its command.
+  const { operands } = parseFlags(behind, { ...GLOBAL, stopsAtOperand: true });
+  const [sub = ''] = operands;
+  const args = behind.toSpliced(behind.length - operands.length, 1);
   const command = Object.hasOwn(known, sub) ? known[sub] : undefined;
   return command === undefined
-    ? yield* usage(name, known)
+    ? yield* help(groupHelp(name, known))
     : yield* runCommand(run, `${name} ${sub}`, command, [...own, ...args]);
 }
 

@@ -3,12 +3,23 @@
  * defrag_command.go, snapshot_command.go, alarm_command.go.
  */
 import { formatDurationUs } from '../../../../base/go/duration.ts';
-import { absolute } from '../../../os/files/paths.ts';
+import { encodeSnapshot } from '../../../os/etcd/snapshot-file.ts';
+import { absolute, parentOf } from '../../../os/files/paths.ts';
+import { readOnlyView } from '../../../os/machine-disk.ts';
 import { print, sleep, write } from '../program.ts';
-import { callAnyEndpoint, BAD_ARGUMENTS, EtcdctlError, onlyEndpoint, maintenanceCall } from './client.ts';
+import {
+  callAnyEndpoint,
+  BAD_ARGUMENTS,
+  EtcdctlError,
+  INTERRUPTED,
+  onlyEndpoint,
+  maintenanceCall,
+  printLog,
+} from './client.ts';
 import { endpointsOf } from './cluster.ts';
 import type { Command } from './context.ts';
 import { readNumber } from './identities.ts';
+import { sizeText } from './output.ts';
 
 export const compaction: Command = {
   does: 'Compacts the event history in etcd',
@@ -55,16 +66,7 @@ export const defrag: Command = {
   },
 };
 
-const STORAGE_VERSION = '3.6.0';
-
-/** What `etcdutl snapshot status` reads in the file. */
-export interface SavedSnapshot {
-  readonly hash: number;
-  readonly revision: number;
-  readonly totalKey: number;
-  readonly totalSize: number;
-  readonly version: string;
-}
+export const STORAGE_VERSION = '3.6.0';
 
 const save: Command = {
   does: 'Stores an etcd node backend snapshot to a given file',
@@ -72,20 +74,27 @@ const save: Command = {
   *run({ args, client }) {
     const [path] = args;
     if (path === undefined || args.length > 1)
-      throw new EtcdctlError('snapshot save expects one argument', BAD_ARGUMENTS);
+      throw new EtcdctlError('snapshot save expects one argument <filename>', BAD_ARGUMENTS);
     if (client.endpoints.length !== 1)
       throw new EtcdctlError(
         `snapshot must be requested to one selected node, not multiple [${client.endpoints.map(({ typed }) => typed).join(' ')}]`,
       );
-    const { facts, revision } = yield* maintenanceCall(client, { about: 'snapshot' });
-    const saved: SavedSnapshot = {
-      hash: facts.hash,
-      revision,
-      totalKey: facts.keys,
-      totalSize: facts.sizeInBytes,
-      version: STORAGE_VERSION,
-    };
-    yield* write({ [absolute(path, client.run.cwd)]: `${JSON.stringify(saved)}\n` });
+    const { run, endpoints } = client;
+    const file = absolute(path, run.cwd);
+    const part = `${path}.part`;
+    if (readOnlyView(run.disk).stat(parentOf(file))?.type !== 'directory')
+      throw new EtcdctlError(`could not open ${part} (open ${part}: no such file or directory)`, INTERRUPTED);
+    yield* printLog(run, 'info', 'created temporary db file', { path: part });
+    const { facts } = yield* maintenanceCall(client, { about: 'snapshot' });
+    if (readOnlyView(run.disk).stat(file)?.type === 'directory')
+      throw new EtcdctlError(
+        `could not rename ${part} to ${path} (rename ${part} ${path}: file exists)`,
+        INTERRUPTED,
+      );
+    const text = encodeSnapshot(facts.snapshot);
+    yield* write({ [file]: text });
+    const fetched = { endpoint: endpoints[0]?.typed, size: sizeText(text.length) };
+    yield* printLog(run, 'info', 'fetched snapshot', { ...fetched, 'etcd-version': STORAGE_VERSION });
     yield* print(`Snapshot saved at ${path}\nServer version ${STORAGE_VERSION}`);
     return 0;
   },

@@ -4,6 +4,7 @@ import type { Program as ShellProgram, ProgramContext, ShellHost } from '../../.
 import { isStandardProgram } from '../../../shell/shell.ts';
 import { CLIENT_PROGRAMS } from '../../../wires/program.ts';
 import { addressOf, imageOfContainer, requestPodPort, startupEnvOf } from '../container-env.ts';
+import { isEtcdTool } from '../etcd-tools.ts';
 import { type Files, isInstalled, openFiles } from '../files.ts';
 import { argvOf, programOfArguments } from '../programs.ts';
 import { CATALOGUE, type ContainerRecord, type RuntimeState } from '../types.ts';
@@ -88,6 +89,7 @@ export function containerHostOf(
     if (!holdsProgram(name, image) && !isInstalled(files, name)) return undefined;
     if (state.kernel !== '' && CLIENT_PROGRAMS.has(name))
       return { kind: 'external', readsStdin: readsStdin(name, args), enforcesLimit: true };
+    if (state.kernel !== '' && isEtcdTool(record, name)) return { kind: 'external', readsStdin: true };
     if (name === 'tail' && args.includes('/dev/zero'))
       return isMain
         ? { kind: 'external', readsStdin: false }
