@@ -1,11 +1,12 @@
 /** Decides what to do with a drop: open one of the page's own files, or save to the home directory. */
 import { readText } from '../base/encoding/user-text.ts';
+import { bridgeTarget } from '../ui/session/kubectl-bridge/terminal-state.ts';
 import type { Session } from '../ui/session/session.ts';
 import { uploadFiles } from '../ui/panels/terminal/upload/upload-files.ts';
 
-/** A lesson, a playlist, a moment or a trace. */
+/** A lesson, a playlist, a lab, a moment or a trace. */
 async function isPageFile(file: File): Promise<boolean> {
-  if (/\.(?:lesson|playlist)\b/.test(file.name)) return true;
+  if (/\.(?:lesson|playlist|lab)\b/.test(file.name)) return true;
   const start = await readText(file.slice(0, 4_000));
   if (!/^\s*(?:\[\s*)?\{/.test(start))
     return /^(?:playlist|world):/m.test(start) && !/^apiVersion:/m.test(start);
@@ -18,7 +19,13 @@ export async function openDropped(
   first: File | undefined,
 ): Promise<void> {
   const isOneFile = items.length === 1 && !items.some((item) => 'isDirectory' in item && item.isDirectory);
-  if (first === undefined || !isOneFile || !(await isPageFile(first))) return uploadFiles(session, items);
+  if (first === undefined || !isOneFile || !(await isPageFile(first)))
+    return uploadFiles(bridgeTarget.getState().session ?? session, items);
+  if (/\.lab\b/.test(first.name)) {
+    const { openLabFile } = await import('../ui/labs/player/open-lab-file.ts');
+    return openLabFile(session, first);
+  }
+  session.set({ isInLabs: false });
   const { openFile } = await import('../ui/panels/share/open-file.ts');
   return openFile(session, first);
 }

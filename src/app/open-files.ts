@@ -13,7 +13,7 @@ export function listenForDroppedFiles(session: Session): void {
     (event) => {
       const file = event.dataTransfer?.files[0];
       const isInEditor = event.target instanceof Element && event.target.closest('.cm-editor') !== null;
-      if (file === undefined || (isInEditor && !file.name.endsWith('.lesson'))) return;
+      if (file === undefined || (isInEditor && !/\.(?:lesson|lab)$/.test(file.name))) return;
       event.preventDefault();
       event.stopPropagation();
       // The items can be read only during the event.

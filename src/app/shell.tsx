@@ -1,4 +1,4 @@
-import { lazy, Suspense, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { lazy, Suspense, useDeferredValue, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { TextProvider, useText } from '../ui/kit/i18n.ts';
 import { KeyNames } from '../ui/kit/key-names.ts';
 import { Slot } from '../ui/kit/slot.tsx';
@@ -39,6 +39,7 @@ const GlossaryTooltip = lazy(async () => ({
 const Presenter = lazy(async () => ({
   default: (await import('../ui/learn/presenter/presenter.tsx')).Presenter,
 }));
+const LabsPage = lazy(async () => ({ default: (await import('./labs/labs-page.tsx')).LabsPage }));
 
 /** Writes theme, language, motion and size of text where CSS and assistive technology look for them. */
 function usePageAttributes(): void {
@@ -66,16 +67,23 @@ export function Page() {
     <TextProvider locale={locale}>
       <KeyNames value={keyNames}>
         <TooltipLayer>
-          <Shell />
+          <ShellOrLabs />
         </TooltipLayer>
       </KeyNames>
     </TextProvider>
   );
 }
 
+function ShellOrLabs() {
+  usePageAttributes();
+  const isInLabs = useSessionState((state) => state.isInLabs);
+  // The usual page stays until the code of Labs has loaded.
+  const showsLabs = useDeferredValue(isInLabs);
+  return <Suspense fallback={null}>{showsLabs && isInLabs ? <LabsPage /> : <Shell />}</Suspense>;
+}
+
 function Shell() {
   const t = useText();
-  usePageAttributes();
   usePodHighlight();
   const layout = usePageLayout();
   const isNarrow = useIsNarrow();

@@ -7,6 +7,7 @@ import type { Session } from '../ui/session/session.ts';
 import type { Banner, CanvasView, Mode } from '../ui/session/state.ts';
 
 const VALUES = { mode: ['learn', 'playground'], view: CANVAS_VIEWS } as const;
+const IN_URL = ['mode', 'view', 'world', 'isInLabs'] as const;
 const SHOWN_VALUE_LENGTH_MAX = 40;
 
 export interface UrlMode {
@@ -50,7 +51,7 @@ export function searchWithMode(
   const others = search
     .replace(/^\?/, '')
     .split('&')
-    .filter((pair) => !/^(?:$|(?:mode|view)(?:=|$))/.test(pair));
+    .filter((pair) => !/^(?:$|(?:mode|view|lab|seed|page|run)(?:=|$))/.test(pair));
   const isModeImplied =
     mode === impliedMode(view) && (view === 'cluster' || (view === 'architecture' && world === FULL_PRESET));
   const pairs = [
@@ -61,15 +62,22 @@ export function searchWithMode(
   return pairs.length === 0 ? '' : `?${pairs.join('&')}`;
 }
 
-/** Opens the mode and view that the address names, and from then on updates the address. */
+/** Labs mode reads and writes the rest of such a query itself. */
+const LABS_QUERY = /[?&](?:lab=|mode=labs(?:&|$))/;
+
+/** Opens the mode and view that the URL names, and from then on updates the URL. */
 export function followUrlMode(session: Session): void {
-  const { mode, view, notices } = parseUrlMode(location.search);
+  const { search: given } = location;
+  const isInLabs = LABS_QUERY.test(given);
+  const { mode, view, notices } = parseUrlMode(isInLabs ? '' : given);
+  if (isInLabs)
+    void import('./labs/labs-page.tsx').then(({ openLabsFromUrl }) => openLabsFromUrl(session, given));
   setMode(session, mode);
-  session.set({ view });
+  session.set({ view, isInLabs });
   if (mode === 'playground' && view !== 'architecture') openTerminal(session);
   for (const notice of notices) session.say(notice);
   session.store.subscribe((state, before) => {
-    if (state.mode === before.mode && state.view === before.view && state.world === before.world) return;
+    if (state.isInLabs || IN_URL.every((name) => state[name] === before[name])) return;
     const search = searchWithMode(location.search, state);
     history.replaceState(history.state, '', location.pathname + search + location.hash);
   });

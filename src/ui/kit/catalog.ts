@@ -9,6 +9,7 @@ import enFaults from './i18n/en/faults.json';
 import enInspector from './i18n/en/inspector.json';
 import type enKeys from './i18n/en/keys.json';
 import type enExhibit from './i18n/en/exhibit.json';
+import type enLabPlayer from './i18n/en/lab-player.json';
 import type enLessonAids from './i18n/en/lesson-aids.json';
 import enLessons from './i18n/en/lessons.json';
 import type enLessonEditor from './i18n/en/lesson-editor.json';
@@ -63,6 +64,7 @@ export type TextCode =
   | keyof typeof enInspector
   | keyof typeof enKeys
   | keyof typeof enExhibit
+  | keyof typeof enLabPlayer
   | keyof typeof enLessonAids
   | keyof typeof enLessons
   | keyof typeof enLessonEditor

@@ -41,6 +41,8 @@ export interface PlayheadOptions {
   readonly nothingFound?: (searchedInUs: number) => void;
   /** Asks the engine to move the trace's window to an instant. `opened` reports that it has. */
   readonly openAt?: (us: number) => void;
+  /** The playhead cannot be moved to an earlier instant. */
+  readonly earliestUs?: () => number;
 }
 
 const HOPS_AHEAD = 60;
@@ -160,9 +162,9 @@ export class Playhead {
    * the playhead stays where it is until the engine has recomputed it.
    */
   seek(us: number): void {
-    const { trace, openAt } = this.#options;
+    const { trace, openAt, earliestUs } = this.#options;
     const lastUs = Math.max(trace.frontierUs, openAt === undefined ? 0 : Math.floor(this.playedToUs));
-    const toUs = Math.max(0, Math.min(Math.floor(us), lastUs));
+    const toUs = Math.max(earliestUs?.() ?? 0, Math.min(Math.floor(us), lastUs));
     const isOpening = this.#destinationUs !== null;
     if (openAt !== undefined && (isOpening || toUs < trace.startUs || toUs > trace.frontierUs)) {
       this.#destinationUs = toUs;

@@ -22,6 +22,8 @@ interface Deps extends Core<'store' | 'engine' | 'trace' | 'beside' | 'playhead'
 
 export class BranchHistory {
   readonly #deps: Deps;
+  /** The branches as they were at the last undo in a lab. */
+  #undoneFrom: unknown;
 
   constructor(deps: Deps) {
     this.#deps = deps;
@@ -49,10 +51,15 @@ export class BranchHistory {
   /** Card moves share one history with the engine's steps, but only the page knows about them. */
   undoOrRedo(kind: 'undo' | 'redo'): void {
     const { store, saver } = this.#deps;
-    const { branches, branch, arrangement } = store.getState();
+    const { branches, branch, arrangement, lab } = store.getState();
     const isUndo = kind === 'undo';
     const engineCan = branches.find(({ id }) => id === branch)?.[isUndo ? 'canUndo' : 'canRedo'] === true;
     const { after, isMove } = afterUndoRedo(arrangement, isUndo ? 'done' : 'undone', engineCan);
+    if (lab !== null && isUndo && !isMove) {
+      // A lab's setup must stay, so each undo waits until the engine has confirmed the one before.
+      if (!engineCan || this.#undoneFrom === branches) return;
+      this.#undoneFrom = branches;
+    }
     store.setState({ arrangement: after });
     void (isMove ? saver.saveNow() : this.commit({ kind }));
   }

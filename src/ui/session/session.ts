@@ -3,6 +3,7 @@ import { createStore } from 'zustand/vanilla';
 import { LIMITS } from '../../base/limits.ts';
 import type { Action } from '../../protocol/action.ts';
 import type { EventId } from '../../protocol/ids.ts';
+import { isStudentAction } from '../../protocol/lab.ts';
 import { CurrentStory, captionSeconds } from '../narration/current-story.ts';
 import type { StorySource, StoryStep } from '../narration/story-step.ts';
 import { storyOf } from '../narration/story.ts';
@@ -149,8 +150,21 @@ export class Session {
       frames,
       run: (untilUs, eventsMax) => this.#engine.runUntil(Math.floor(untilUs), eventsMax, this.#keepFromUs()),
       openAt: (atUs) => this.#engine.send({ kind: 'open-at', atUs }),
+      earliestUs: () => this.#earliestUs(),
       nothingFound: (span) => this.say(nothingFoundBanner(span)),
     });
+  }
+
+  #earliestUs(): number {
+    const { lab } = this.state;
+    return lab?.isExam === true ? Math.floor(this.playhead.playedToUs) : (lab?.startUs ?? 0);
+  }
+
+  /** Returns true, and says so, if this is the session of a lab. */
+  #refusesInLab(): boolean {
+    if (this.state.lab === null) return false;
+    this.say({ id: 'lab', tone: 'note', text: { code: 'shell.banner.lab' } });
+    return true;
   }
 
   /** Lessons and replays search the trace from their beginning, and open sheets must not change. */
@@ -221,7 +235,8 @@ export class Session {
 
   /** True while the run of a link is replayed. */
   get isOpeningLink(): boolean {
-    return this.state.engine === 'starting' && this.#world.resumeAt?.isLink === true;
+    const { engine, lab } = this.state;
+    return engine === 'starting' && lab === null && this.#world.resumeAt?.isLink === true;
   }
 
   /** Gives up on a link, and returns to the user's own session. */
@@ -236,11 +251,12 @@ export class Session {
 
   /** Resumes the session that was saved for this preset, or starts a fresh one. */
   changeWorld(preset: string): Promise<void> {
-    return this.#switcher.changeWorld(preset);
+    return this.#refusesInLab() ? Promise.resolve() : this.#switcher.changeWorld(preset);
   }
 
   /** Starts a fresh cluster on a new branch, or in a new session if this one keeps breaking the engine. */
   reset(): Promise<void> {
+    if (this.#refusesInLab()) return Promise.resolve();
     return this.state.engine === 'broken' ? this.#switcher.abandonFailed() : this.begin();
   }
 
@@ -253,6 +269,7 @@ export class Session {
 
   /** Like `act`, for an action that already uses the world's names, such as a line that the user typed. */
   actAsIs(action: Action, origin?: ActionOrigin): Promise<void> {
+    if (!isStudentAction(action) && this.#refusesInLab()) return Promise.resolve();
     return this.#actions.run(action, origin);
   }
 
@@ -272,6 +289,7 @@ export class Session {
 
   undo(): void {
     if (this.#recovery.isDown) void this.undoFailedAction();
+    else if (this.state.lab?.isExam === true) this.#refusesInLab();
     else this.#history.undoOrRedo('undo');
   }
 
@@ -291,7 +309,7 @@ export class Session {
 
   /** Starts a fresh cluster on a new branch. The other branches stay, and undo leads back. */
   begin(name?: string): Promise<void> {
-    return this.#history.begin(name);
+    return this.#refusesInLab() ? Promise.resolve() : this.#history.begin(name);
   }
 
   /** Continues from the playhead on a new branch, and leaves the current one as it is. */
@@ -379,7 +397,7 @@ export class Session {
 
   /** `x` and `y` are page pixels. */
   openFaultMenu(target: Selection, x: number, y: number): void {
-    this.set({ faultMenu: { target, x, y } });
+    if (!this.#refusesInLab()) this.set({ faultMenu: { target, x, y } });
   }
 
   /** Sends a command to the map, which subscribes with `onView`. */

@@ -68,6 +68,13 @@ export interface Replay {
   readonly story: StorySource;
 }
 
+export interface LabRules {
+  /** The playhead cannot go back further. It is 0 once the task has ended. */
+  readonly startUs: number;
+  /** No map, diagnosis or rewinding. */
+  readonly isExam: boolean;
+}
+
 /** What each mode remembers while the other one is on. */
 export type ModeSettings = Pick<SessionState, 'depth' | 'view' | 'pace'>;
 
@@ -140,6 +147,10 @@ export interface SessionState {
   readonly pace: Pace;
   readonly replay: Replay | null;
   readonly mode: Mode;
+  /** The page shows Labs. `mode` is the one that it returns to. */
+  readonly isInLabs: boolean;
+  /** Set in the session of a lab, where only a student's actions run. */
+  readonly lab: LabRules | null;
   readonly view: CanvasView;
   readonly layer: ArchitectureLayer;
   /** The step of the Architecture view's guided tour, or null. */
@@ -259,6 +270,8 @@ export const initialState: SessionState = {
   pace: 'slow',
   replay: null,
   mode: 'learn',
+  isInLabs: false,
+  lab: null,
   view: 'cluster',
   layer: 'control',
   tour: null,

@@ -6,6 +6,14 @@ import { commandOfKey, isClickerKey, isSingleKey, keyPressOf } from '../commands
 
 const commandById = new Map(pageCommands.map((command) => [command.id, command]));
 
+/** A lab has keys for its map and timeline, and in exam mode only those for its tabs. */
+const IN_EXAM = /^(?:terminal|manifest)$/;
+const IN_LAB =
+  /^(?:terminal|manifest|undo|redo|play|(?:hop|request|bookmark)-.*|home|end|slower|faster|view|follow|zoom-.*|fit|filter|up)$/;
+
+const isAvailable = (id: string, { state: { lab } }: Session): boolean =>
+  lab === null || (lab.isExam ? IN_EXAM : IN_LAB).test(id);
+
 /** Where a key has a meaning of its own: text fields, menus, dialogs, sliders, tab rows. */
 const TEXT = 'input, textarea, select, [contenteditable="true"], .xterm, .cm-editor, [role="textbox"]';
 const OWN_ARROWS =
@@ -46,7 +54,7 @@ function handle(event: KeyboardEvent, session: Session): void {
   if (event.defaultPrevented || event.isComposing || event.key === 'Process') return;
   const press = keyPressOf(event);
   const id = commandOfKey(press, session.state.ownKeys);
-  if (id === null || isTaken(event, id)) return;
+  if (id === null || !isAvailable(id, session) || isTaken(event, id)) return;
   if (isSingleKey(press) && !session.state.shortcutsOn) return;
   event.preventDefault();
   // Some clickers send B for their black key: before a class it must not heal what was broken.
@@ -60,6 +68,8 @@ function handleFirst(event: KeyboardEvent, session: Session): void {
   const press = keyPressOf(event);
   // Behind a black screen nothing goes on: the key only brings the page back.
   if (!isClickerKey(press) || event.isComposing || session.state.overlay === 'black') return;
+  // In a lab, Page Up and Page Down scroll.
+  if (session.state.lab !== null) return;
   event.preventDefault();
   event.stopPropagation();
   commandById.get(commandOfKey(press) ?? '')?.run(session);

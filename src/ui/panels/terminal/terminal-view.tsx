@@ -45,10 +45,11 @@ export function TerminalView({ id }: TerminalViewProps) {
   const input = terminalInputOf(session, id);
   const { line, earlierLines, queue, local, candidates } = useStore(input.store);
   const us = useSessionState((state) => state.playheadUs);
-  const isPlayground = useSessionState((state) => state.mode === 'playground');
+  const isInLab = useSessionState((state) => state.lab !== null);
+  const isPlayground = useSessionState((state) => state.mode === 'playground') && !isInLab;
   const { editor, ownPrompt } = useShellState(id);
   const { logs, lines, running, sign } = useTranscript(id, local);
-  const lesson = useMemo(() => nearestLesson(logs), [logs]);
+  const lesson = useMemo(() => (isInLab ? null : nearestLesson(logs)), [logs, isInLab]);
   const status = useCommandStatus(running);
   const prompt = running === null ? sign || ownPrompt : null;
   const live = useMemo(

@@ -1,5 +1,6 @@
 import {
   BookOpen,
+  FlaskConical,
   Languages,
   Presentation,
   Redo2,
@@ -31,7 +32,6 @@ const LOCALES: readonly Locale[] = ['en', 'zh-CN'];
 export function TopBar() {
   const t = useText();
   const session = useSession();
-  const mode = useSessionState((state) => state.mode);
   const isPhone = useIsPhone();
   return (
     <header className={css.bar}>
@@ -41,15 +41,7 @@ export function TopBar() {
         <ClusterButton />
         <Slot name="title" className={css.lesson} />
       </div>
-      <SegmentedControl
-        label={t('shell.mode')}
-        options={[
-          { id: 'learn', label: t('shell.mode.learn'), icon: BookOpen, keyName: 'S' },
-          { id: 'playground', label: t('shell.mode.playground'), icon: Terminal, keyName: 'S' },
-        ]}
-        value={mode}
-        onChange={(id) => void switchMode(session, id)}
-      />
+      <ModeSwitch />
       <div className={css.right}>
         {!isPhone && <UndoControls />}
         <button
@@ -69,15 +61,45 @@ export function TopBar() {
         ) : (
           <>
             <PresentButton />
-            <IconButton
-              icon={Settings}
-              label={t('shell.settings')}
-              onClick={() => session.set({ overlay: 'settings' })}
-            />
+            <SettingsButton />
           </>
         )}
       </div>
     </header>
+  );
+}
+
+export function ModeSwitch() {
+  const t = useText();
+  const session = useSession();
+  const mode = useSessionState((state) => (state.isInLabs ? 'labs' : state.mode));
+  const choose = (id: typeof mode) => {
+    session.set({ isInLabs: id === 'labs' });
+    if (id !== 'labs') void switchMode(session, id);
+  };
+  return (
+    <SegmentedControl
+      label={t('shell.mode')}
+      options={[
+        { id: 'learn', label: t('shell.mode.learn'), icon: BookOpen, keyName: 'S' },
+        { id: 'playground', label: t('shell.mode.playground'), icon: Terminal, keyName: 'S' },
+        { id: 'labs', label: t('shell.mode.labs'), icon: FlaskConical },
+      ]}
+      value={mode}
+      onChange={choose}
+    />
+  );
+}
+
+export function SettingsButton() {
+  const t = useText();
+  const session = useSession();
+  return (
+    <IconButton
+      icon={Settings}
+      label={t('shell.settings')}
+      onClick={() => session.set({ overlay: 'settings' })}
+    />
   );
 }
 
@@ -110,7 +132,7 @@ function UndoControls() {
   );
 }
 
-function LanguageMenu() {
+export function LanguageMenu() {
   const t = useText();
   const session = useSession();
   const lines = LOCALES.map((locale) => ({

@@ -27,6 +27,7 @@ const MARK_ICONS = {
 } as const;
 /** Generous width of a letter in a chapter's name, in pixels; Chinese ones are wider. */
 const LETTER_WIDTH = 7;
+const LAB_SPAN_MIN_IN_US = 30_000_000;
 const percent = (place: number) => `${place * 100}%`;
 
 /** An end is whatever was asked for, so it has no more to say here than that it came. */
@@ -51,7 +52,11 @@ function useTimelineView(): TimelineView {
   );
   const axis = useSessionState((state) => state.axis);
   if (axis !== null) return linearTimelineView(trace, session.storySteps, axis, own);
-  const { branches, branch } = session.state;
+  const { branches, branch, lab } = session.state;
+  if (lab !== null) {
+    const toUs = Math.max(lab.startUs + LAB_SPAN_MIN_IN_US, playhead.playedToUs);
+    return linearTimelineView(trace, session.storySteps, { fromUs: lab.startUs, toUs }, own);
+  }
   const journal = branches.find(({ id }) => id === branch)?.journal ?? [];
   return (
     wholeRunTimelineView(trace, session.storySteps, journal, playhead.playedToUs, own) ??

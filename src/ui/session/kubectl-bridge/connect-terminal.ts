@@ -3,20 +3,31 @@ import type { Session } from '../session.ts';
 import { type ExternalCall, headerOf } from './external-call.ts';
 import { ExternalCalls } from './external-calls.ts';
 import { BridgeConnection } from './bridge-connection.ts';
-import { type ExternalCommand, terminalStore } from './terminal-state.ts';
+import { bridgeTarget, type ExternalCommand, terminalStore } from './terminal-state.ts';
 
 const COMMANDS_MAX = 8;
 const BANNER = 'terminal';
 
-/** Opens the page to the kubectl of a real terminal, by way of the server that served it. `path` is where that server's door is. */
-export function connectTerminal(session: Session, path: string): void {
-  const calls = new ExternalCalls({
-    session,
-    say: (word) => line.say(word),
-    isHidden: () => document.visibilityState === 'hidden',
-    told: noteAnswer,
-    waits: sayWaiting(session),
-  });
+/** Answers real clients through the bridge at `path`, on the server that served the page. */
+export function connectTerminal(page: Session, path: string): void {
+  const callsOf = (session: Session) =>
+    new ExternalCalls({
+      session,
+      say: (word) => line.say(word),
+      isHidden: () => document.visibilityState === 'hidden',
+      told: noteAnswer,
+      waits: sayWaiting(session),
+    });
+  const pageCalls = callsOf(page);
+  let [session, calls] = [page, pageCalls];
+  const followTarget = () => {
+    calls.leaveAll();
+    session = bridgeTarget.getState().session ?? page;
+    calls = session === page ? pageCalls : callsOf(session);
+    terminalStore.setState({ commands: [] });
+  };
+  bridgeTarget.subscribe(followTarget);
+  followTarget();
   const line = new BridgeConnection({
     path,
     lost: () => {

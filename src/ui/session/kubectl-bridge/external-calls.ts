@@ -95,6 +95,13 @@ export class ExternalCalls {
     this.options.waits(null);
   }
 
+  /** Another session takes over: clients lose their connections. */
+  leaveAll(): void {
+    for (const call of this.calls) this.leave(call);
+    this.postponed = [];
+    this.acting?.taken();
+  }
+
   /** A second has passed on the clocks of those who wait. */
   tick(): void {
     const { playhead } = this.options.session;

@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { ShellLine } from '../../../protocol/external-client.ts';
+import type { Session } from '../session.ts';
 
 /** A command of a real kubectl, with all its requests. */
 export interface ExternalCommand {
@@ -23,6 +24,9 @@ export interface TerminalState {
   /** The latest, newest first. */
   readonly commands: readonly ExternalCommand[];
 }
+
+/** The session that answers real clients in place of the page's own, such as that of a lab. */
+export const bridgeTarget = createStore<{ readonly session: Session | null }>(() => ({ session: null }));
 
 /** Which real terminal talks to this page. The page has one session and one server, so there is one of these. */
 export const terminalStore = createStore<TerminalState>(() => ({ link: 'none', lines: [], commands: [] }));

@@ -1,0 +1,77 @@
+/** Keeps a task's attempt and live checks up to date with its cluster. */
+import type { Lab } from '../../../labs/format/lab.ts';
+import type { CheckResult } from '../../../protocol/lab.ts';
+import type { Session } from '../../session/session.ts';
+import { checkLab } from '../state/check-lab.ts';
+import { type LabTask, labsStore, updateAttempt, updateTask } from '../state/store.ts';
+
+const CHECK_EVERY_IN_MS = 1_000;
+/** Checks share the worker with the student's commands, and take at most this share of its time. */
+const CHECK_TIME_SHARE_MAX = 0.2;
+
+const isUp = ({ state }: Session): boolean => state.engine === 'ready' || state.engine === 'busy';
+
+/** The latest instant of the current branch, also while the student looks at the past. */
+export const nowUsOf = ({ playhead }: Session): number => Math.floor(playhead.playedToUs);
+
+/** The attempt is the current branch's journal. */
+export function recordAttempt(session: Session, lab: Lab): void {
+  const { branches, branch } = session.state;
+  const journal = branches.find(({ id }) => id === branch)?.journal;
+  if (!isUp(session) || journal === undefined) return;
+  const actions = journal.map(({ atUs, action: { retargeted: _retargeted, ...action } }) => ({
+    atUs,
+    action,
+  }));
+  updateAttempt(lab, () => ({ actions, endUs: Math.max(nowUsOf(session), actions.at(-1)?.atUs ?? 0) }));
+}
+
+/** The task's state after checks that were evaluated at `atUs`. */
+export function withLiveResults(
+  { lab, attempt, passingSinceUs }: LabTask,
+  live: readonly CheckResult[],
+  atUs: number,
+): Pick<LabTask, 'live' | 'passingSinceUs'> {
+  const isUntouched = attempt.actions.length === 0 && Object.keys(passingSinceUs).length === 0;
+  const sinceUs = (id: string) => Math.min(atUs, passingSinceUs[id] ?? (isUntouched ? lab.startUs : atUs));
+  const passing = live.filter(({ passed }) => passed).map(({ id }) => [id, sinceUs(id)] as const);
+  return { live, passingSinceUs: Object.fromEntries(passing) };
+}
+
+/** Returns a function that stops following. One check runs at a time. */
+export function followTask(session: Session, lab: Lab): () => void {
+  const { checks, startUs } = lab;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let isStopped = false;
+  let checked = '';
+  const check = async () => {
+    const startedAtInMs = performance.now();
+    const atUs = Math.min(nowUsOf(session), session.trace.frontierUs);
+    const moment = `${session.state.branch} ${session.trace.cuts} ${atUs}`;
+    const isIdle = !session.playhead.isActing && !labsStore.getState().isSubmitting;
+    if (isUp(session) && isIdle && moment !== checked) {
+      checked = moment;
+      recordAttempt(session, lab);
+      // The session reports an engine failure itself.
+      const live = await checkLab(session, { checks, startUs, atUs, isFinal: false }).catch(() => null);
+      if (isStopped) return;
+      if (live !== null) updateTask(lab, (task) => withLiveResults(task, live, atUs));
+    }
+    const delayInMs = Math.max(CHECK_EVERY_IN_MS, (performance.now() - startedAtInMs) / CHECK_TIME_SHARE_MAX);
+    timer = setTimeout(() => void check(), delayInMs);
+  };
+  const unsubscribe = session.store.subscribe((state, before) => {
+    if (state.branches !== before.branches) recordAttempt(session, lab);
+    if (before.engine === 'starting' && isUp(session)) timer ??= setTimeout(() => void check());
+  });
+  const clock = setInterval(() => {
+    if (isUp(session) && document.visibilityState === 'visible')
+      updateAttempt(lab, ({ spentInSeconds }) => ({ spentInSeconds: spentInSeconds + 1 }));
+  }, 1_000);
+  return () => {
+    isStopped = true;
+    clearTimeout(timer);
+    clearInterval(clock);
+    unsubscribe();
+  };
+}

@@ -1,0 +1,85 @@
+/** Gives a task its own session and worker. The Playground's session is not touched. */
+import { recordOf } from '../../../labs/attempt.ts';
+import { stepsOf } from '../../../protocol/action.ts';
+import type { EnginePort } from '../../session/engine-port.ts';
+import { setPace } from '../../session/pace.ts';
+import type { Session } from '../../session/session.ts';
+import type { SessionState } from '../../session/state.ts';
+import { openWatchedSession } from '../../session/watched-session.ts';
+import { whenReady } from '../../session/when-ready.ts';
+import { memoryJournal } from '../../storage/journal.ts';
+import type { ConnectEngine } from '../state/check-lab.ts';
+import type { LabTask } from '../state/store.ts';
+import { withoutSetup, withStudentJournals } from './hide-setup.ts';
+
+export interface LabSession {
+  readonly session: Session;
+  /** The task has ended: shows the setup, and lifts the restrictions of exam mode. */
+  readonly reveal: () => void;
+  readonly close: () => void;
+}
+
+const UNRESTRICTED = { startUs: 0, isExam: false };
+
+function preferencesOf(state: SessionState): Partial<SessionState> {
+  const { theme, locale, reducedMotion, textSize, shortcutsOn, ownKeys } = state;
+  return { theme, locale, reducedMotion, textSize, shortcutsOn, ownKeys };
+}
+
+export function openLabSession(
+  page: Session,
+  connect: ConnectEngine,
+  { lab, attempt }: LabTask,
+  isExam: boolean,
+): LabSession {
+  const { startUs, world } = lab;
+  let isRevealed = attempt.isSubmitted;
+  const engine = connect();
+  const port: EnginePort = {
+    ...engine,
+    onUpdate: (listen) =>
+      engine.onUpdate((update) =>
+        listen(withStudentJournals(isRevealed ? update : withoutSetup(update, startUs), startUs)),
+      ),
+  };
+  const { session, stopWatching } = openWatchedSession(port, {
+    ...world,
+    journal: memoryJournal(),
+    settings: {
+      ...preferencesOf(page.state),
+      mode: 'playground',
+      isInLabs: true,
+      lab: isRevealed ? UNRESTRICTED : { startUs, isExam },
+    },
+  });
+  const stopFollowing = page.store.subscribe((state) => session.set(preferencesOf(state)));
+  const playheadUs = Math.max(startUs, attempt.endUs, attempt.actions.at(-1)?.atUs ?? 0);
+  const place = { ...world, playheadUs, playedTo: {}, bookmarks: [] };
+  setPace(session, 'live');
+  void session.start({ saved: { steps: stepsOf(recordOf(lab, attempt.actions)), place }, view: {} });
+  let isClosed = false;
+  void whenReady(session.store).then(() => isClosed || isRevealed || session.playhead.play());
+
+  const reveal = () => {
+    if (isRevealed) return;
+    isRevealed = true;
+    const id = session.ask({ kind: 'tell-again' }, (update) => {
+      const isAnswer = update.kind === 'told-again' && update.id === id;
+      if (isAnswer) session.trace.apply(session.clusters.seen(update.trace));
+      // A restarted engine sends the whole trace anyway.
+      else if (update.kind !== 'started') return false;
+      session.playhead.told();
+      session.set({ lab: UNRESTRICTED });
+      return true;
+    });
+  };
+  const close = () => {
+    isClosed = true;
+    stopFollowing();
+    stopWatching();
+    session.playhead.pause();
+    session.close();
+    engine.end();
+  };
+  return { session, reveal, close };
+}

@@ -1,0 +1,84 @@
+/** Labs mode: the top bar and the page that the store names. */
+import { type ReactNode, useEffect } from 'react';
+import { useText } from '../../kit/i18n.ts';
+import { SessionProvider, useSession, useSessionState } from '../../session/hooks.ts';
+import { type ConnectEngine, ConnectEngineContext } from '../state/check-lab.ts';
+import { labsStore, useLabs, useTask } from '../state/store.ts';
+import '../state/texts.ts';
+import { ErrorDialog } from './dialogs.tsx';
+import { LabsTopBar } from './labs-top-bar.tsx';
+import { followLabsUrl } from './labs-url.ts';
+import css from './player.module.css';
+import { Results } from './results.tsx';
+import { TaskPanel } from './task-panel.tsx';
+import { useRun } from './use-run.ts';
+
+declare global {
+  interface Window {
+    /** For tests and screenshots. */
+    __orreryLabs?: typeof labsStore;
+  }
+}
+
+interface LabsModeProps {
+  readonly connect: ConnectEngine;
+  /** The terminal and the map. It is rendered with the lab's session. */
+  readonly workspace: ReactNode;
+}
+
+export function LabsMode({ connect, workspace }: LabsModeProps) {
+  usePausedPage();
+  useEffect(() => {
+    window.__orreryLabs = labsStore;
+    return followLabsUrl();
+  }, []);
+  return (
+    <ConnectEngineContext value={connect}>
+      <LabsTopBar />
+      <CurrentPage workspace={workspace} />
+      <ErrorDialog />
+    </ConnectEngineContext>
+  );
+}
+
+/** The cluster of Learn and the Playground waits until the user is back. */
+function usePausedPage(): void {
+  const { playhead } = useSession();
+  const isStarting = useSessionState((state) => state.engine === 'starting');
+  useEffect(() => {
+    if (isStarting || !playhead.playing) return undefined;
+    playhead.pause();
+    return () => playhead.play();
+  }, [playhead, isStarting]);
+}
+
+function CurrentPage({ workspace }: Pick<LabsModeProps, 'workspace'>) {
+  useRun();
+  const t = useText();
+  const page = useLabs((state) => state.page);
+  if (page === 'run') return <Player workspace={workspace} />;
+  return (
+    <main id="map" className={css.overview} tabIndex={-1}>
+      {page === 'loading' && <p className={css.loading}>{t('shell.loading')}</p>}
+      {page === 'results' && <Results />}
+      {/* SLOT: page === 'index' && <LabIndex /> */}
+      {/* SLOT: page === 'assignments' && <AssignmentsPage /> */}
+      {/* SLOT: page === 'grading' && <GradingPage /> */}
+    </main>
+  );
+}
+
+function Player({ workspace }: Pick<LabsModeProps, 'workspace'>) {
+  const session = useLabs((state) => state.session);
+  const generation = useLabs((state) => state.generation);
+  const task = useTask();
+  if (session === null || task === undefined) return <div />;
+  return (
+    <SessionProvider key={generation} session={session}>
+      <div className={css.player}>
+        <TaskPanel task={task} />
+        {workspace}
+      </div>
+    </SessionProvider>
+  );
+}

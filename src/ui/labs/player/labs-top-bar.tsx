@@ -1,0 +1,108 @@
+import { LogOut, Timer } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import { Button } from '../../kit/button.tsx';
+import { FileButton } from '../../kit/file-button.tsx';
+import { useText } from '../../kit/i18n.ts';
+import { Logo } from '../../panels/top-bar/logo.tsx';
+import { LanguageMenu, ModeSwitch, SettingsButton } from '../../panels/top-bar/top-bar.tsx';
+import bar from '../../panels/top-bar/top-bar.module.css';
+import { useSession } from '../../session/hooks.ts';
+import { leaveRun } from '../state/actions.ts';
+import { currentTask, isRunFinished, useLabs } from '../state/store.ts';
+import { ConfirmDialog } from './dialogs.tsx';
+import { formatTime } from './format-time.ts';
+import css from './player.module.css';
+
+export function LabsTopBar() {
+  const t = useText();
+  const session = useSession();
+  const run = useLabs((state) => state.run);
+  const review = useLabs((state) => state.review);
+  const isFinished = useLabs(isRunFinished);
+  const isIndex = useLabs((state) => state.page === 'index');
+  const labTitle = useLabs((state) => currentTask(state)?.lab.title[t.locale]);
+  const title = review === null ? run?.title || labTitle : t('lab.review', { student: review.student });
+  const limitInSeconds = isFinished ? null : (run?.limitInSeconds ?? null);
+  const openFile = (file: File) =>
+    void import('./open-lab-file.ts').then(({ openLabFile }) => openLabFile(session, file));
+  return (
+    <header className={`${bar.bar} ${css.topBar}`} data-in-run={run !== null}>
+      <div className={bar.brand}>
+        <Logo />
+        <h1>{t('shell.title')}</h1>
+        {title !== undefined && (
+          <span className={css.runTitle} title={title}>
+            {title}
+          </span>
+        )}
+      </div>
+      <ModeSwitch />
+      <div className={bar.right}>
+        {limitInSeconds !== null && <Clock limitInSeconds={limitInSeconds} />}
+        {isIndex && (
+          <span className={css.wideOnly}>
+            <FileButton label={t('lab.openFile')} accept=".lab" onFile={openFile} />
+          </span>
+        )}
+        {!isIndex && <LeaveButton isTimed={limitInSeconds !== null} />}
+        <LanguageMenu />
+        <SettingsButton />
+      </div>
+    </header>
+  );
+}
+
+function LeaveButton({ isTimed }: { readonly isTimed: boolean }) {
+  const t = useText();
+  const [isAsking, setAsking] = useState(false);
+  const label = useLabs(({ review, page }) =>
+    t(review === null ? (page === 'run' ? 'lab.leave' : 'lab.all') : 'lab.review.leave'),
+  );
+  return (
+    <>
+      <Button
+        look="quiet"
+        icon={LogOut}
+        aria-label={label}
+        onClick={() => (isTimed ? setAsking(true) : leaveRun())}
+      >
+        <span className={css.wideOnly}>{label}</span>
+      </Button>
+      {isAsking && (
+        <ConfirmDialog
+          title={label}
+          text={t('lab.leave.timed')}
+          run={() => leaveRun()}
+          onClose={() => setAsking(false)}
+        />
+      )}
+    </>
+  );
+}
+
+const WARNING_IN_SECONDS = 60;
+
+/** Real time. It does not stop with the simulation. */
+function Clock({ limitInSeconds }: { readonly limitInSeconds: number }) {
+  const t = useText();
+  const deadlineInMs = useLabs((state) => state.deadlineInMs);
+  const [nowInMs, setNow] = useState(Date.now);
+  useEffect(() => {
+    const timer = setInterval(() => setNow(Date.now()), 250);
+    return () => clearInterval(timer);
+  }, []);
+  const leftInSeconds = Math.min(limitInSeconds, Math.ceil(((deadlineInMs ?? Infinity) - nowInMs) / 1_000));
+  const isEnding = leftInSeconds <= WARNING_IN_SECONDS;
+  return (
+    <div className={css.clock} data-ending={isEnding}>
+      <Timer size={16} strokeWidth={1.75} aria-hidden />
+      <span className="type-clock" role="timer" aria-label={t('lab.clock')}>
+        {formatTime(leftInSeconds)}
+      </span>
+      <span className={css.wideOnly}>{t('lab.clock.of', { limit: formatTime(limitInSeconds) })}</span>
+      <span className="unseen" role="status">
+        {isEnding && t('lab.clock.ending')}
+      </span>
+    </div>
+  );
+}

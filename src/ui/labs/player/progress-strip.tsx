@@ -1,0 +1,47 @@
+import { useText } from '../../kit/i18n.ts';
+import { StatusShape } from '../../kit/status-glyph.tsx';
+import { showTask } from '../state/actions.ts';
+import { useLabs } from '../state/store.ts';
+import css from './task-panel.module.css';
+import { STATUS_GLYPHS, taskStatusOf } from './task-status.ts';
+
+/** With more tasks than this, each shows only its number. */
+const NAMED_MAX = 3;
+const ROW_MAX = 9;
+
+/** One button for each task of the run. */
+export function ProgressStrip() {
+  const t = useText();
+  const tasks = useLabs((state) => state.tasks);
+  const current = useLabs((state) => state.current);
+  const isNamed = tasks.length <= NAMED_MAX;
+  const columns = Math.ceil(tasks.length / Math.ceil(tasks.length / ROW_MAX));
+  return (
+    <nav
+      className={css.strip}
+      style={{ gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))` }}
+      aria-label={t('lab.tasks')}
+    >
+      {tasks.map((task, i) => {
+        const status = taskStatusOf(task);
+        const name = t('lab.task.number', { n: i + 1 });
+        const label = `${name}: ${task.lab.title[t.locale]} (${t(`lab.status.${status}`)})`;
+        return (
+          <button
+            key={i}
+            type="button"
+            data-status={status}
+            aria-current={i === current && 'step'}
+            aria-label={label}
+            title={label}
+            onClick={() => showTask(i)}
+          >
+            {isNamed ? name : i + 1}
+            {status !== 'new' && <StatusShape status={STATUS_GLYPHS[status]} size={12} />}
+            {isNamed && status === 'passed' && <span>{t('lab.status.passed')}</span>}
+          </button>
+        );
+      })}
+    </nav>
+  );
+}

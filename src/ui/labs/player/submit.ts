@@ -1,0 +1,113 @@
+/** Grades tasks and ends runs. */
+import { type Grade, gradeOf, regradeRequest } from '../../../labs/attempt.ts';
+import type { Lab } from '../../../labs/format/lab.ts';
+import type { CheckResult } from '../../../protocol/lab.ts';
+import { endReplay } from '../../session/end-replay.ts';
+import { setPace } from '../../session/pace.ts';
+import type { Session } from '../../session/session.ts';
+import { recordGrade } from '../progress/store.ts';
+import { type ConnectEngine, checkByReplay, checkLab } from '../state/check-lab.ts';
+import { isSingleLab } from '../state/run.ts';
+import { currentTask, type LabsState, type LabTask, labsStore, updateTask } from '../state/store.ts';
+import { recordAttempt } from './follow-task.ts';
+
+/** The running cluster saves a replay. If it fails or is closed meanwhile, the replay takes over. */
+function finalResults(
+  connect: ConnectEngine,
+  { lab, attempt }: LabTask,
+  session: Session | null,
+): Promise<readonly CheckResult[]> {
+  const request = regradeRequest(lab, attempt);
+  if (session === null || session.trace.frontierUs < request.atUs) return checkByReplay(connect, request);
+  const { record: _record, ...onBranch } = request;
+  return new Promise<readonly CheckResult[]>((resolve, reject) => {
+    const unsubscribe = labsStore.subscribe(
+      (state) => state.session === session || reject(new Error('closed')),
+    );
+    void checkLab(session, onBranch).then(resolve, reject).finally(unsubscribe);
+  }).catch(() => checkByReplay(connect, request));
+}
+
+function storeGrade({ lab, attempt }: LabTask, grade: Grade, isSubmitted: boolean): void {
+  const { run, review } = labsStore.getState();
+  updateTask(lab, (task) => ({ grade, attempt: isSubmitted ? { ...attempt, isSubmitted } : task.attempt }));
+  if (run === null || review !== null) return;
+  recordGrade(lab, attempt, grade, run.mode);
+}
+
+/** Runs one grading job at a time, and reports a failure. The attempt is kept either way. */
+async function whileSubmitting(work: () => Promise<void>): Promise<void> {
+  if (labsStore.getState().isSubmitting) return;
+  labsStore.setState({ isSubmitting: true });
+  try {
+    await work();
+  } catch (error) {
+    const text = { code: 'lab.error.grading', params: { message: (error as Error).message } };
+    labsStore.setState({ error: { text, problems: [] } });
+  }
+  labsStore.setState({ isSubmitting: false });
+}
+
+const taskOf = (lab: Lab): LabTask | undefined => labsStore.getState().tasks.find((task) => task.lab === lab);
+
+/** Grades the current task. It ends if it passes, in exam mode, and if the student gives up. */
+export function submitTask(connect: ConnectEngine, { givesUp = false } = {}): Promise<void> {
+  return whileSubmitting(async () => {
+    const { session, run } = labsStore.getState();
+    const lab = currentTask()?.lab;
+    if (session === null || lab === undefined) return;
+    endReplay(session);
+    setPace(session, 'live');
+    recordAttempt(session, lab);
+    const task = taskOf(lab);
+    if (task === undefined) return;
+    // Time stands still meanwhile, so that the debrief ends where the graded attempt does.
+    session.playhead.pause();
+    const results = await finalResults(connect, task, session).finally(() => {
+      if (labsStore.getState().session === session) session.playhead.play();
+    });
+    const grade = gradeOf(lab, results, task.attempt.hints);
+    const endsTask = grade.passed || givesUp || run?.mode === 'exam';
+    if (endsTask) session.playhead.pause();
+    storeGrade(task, grade, endsTask);
+  });
+}
+
+/** Ends all open tasks at once. `gradeEndedTasks` then grades them. */
+export function finishRun(): void {
+  const state = labsStore.getState();
+  const lab = currentTask(state)?.lab;
+  if (state.run === null) return;
+  if (state.session !== null && lab !== undefined) recordAttempt(state.session, lab);
+  state.session?.playhead.pause();
+  const tasks = labsStore
+    .getState()
+    .tasks.map((task) =>
+      task.attempt.isSubmitted
+        ? task
+        : { ...task, grade: null, attempt: { ...task.attempt, isSubmitted: true } },
+    );
+  labsStore.setState({ tasks, page: isSingleLab(state.run) ? 'run' : 'results' });
+}
+
+export const isUngraded = ({ attempt, grade }: LabTask): boolean => attempt.isSubmitted && grade === null;
+
+/** A task without a single action scores 0, so a long run need not replay it. */
+export function gradeEndedTasks(connect: ConnectEngine): Promise<void> {
+  return whileSubmitting(async () => {
+    for (;;) {
+      const { tasks } = labsStore.getState();
+      const task = tasks.find(isUngraded);
+      if (task === undefined) return;
+      const isSkipped = task.attempt.actions.length === 0 && tasks.length > 1;
+      const results = isSkipped ? [] : await finalResults(connect, task, null);
+      storeGrade(task, gradeOf(task.lab, results, task.attempt.hints), true);
+    }
+  });
+}
+
+/** The index of the next open task, other than the current one. */
+export function nextOpenTask({ tasks, current }: LabsState): number | undefined {
+  const order = tasks.map((_, i) => (current + 1 + i) % tasks.length);
+  return order.find((i) => i !== current && tasks[i]?.attempt.isSubmitted === false);
+}

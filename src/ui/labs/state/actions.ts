@@ -1,0 +1,185 @@
+/** Starts, changes and leaves runs. `session` can be any session: it is used to switch the page to Labs. */
+import { type Attempt, type Grade, HINT_COSTS, type LabRef } from '../../../labs/attempt.ts';
+import { loadLabSource } from '../../../labs/catalog.ts';
+import type { Lab } from '../../../labs/format/lab.ts';
+import type { Session } from '../../session/session.ts';
+import { isSingleLab, type LabMode, type LabRun, randomSeed, runKeyOf } from './run.ts';
+import { readSavedRun, writeSavedRun } from './saved-runs.ts';
+import {
+  currentTask,
+  isRunFinished,
+  type LabsError,
+  type LabsState,
+  type LabTask,
+  labsStore,
+  NO_RUN,
+  OVERVIEW_PAGES,
+  type OverviewPage,
+  updateAttempt,
+  updateTask,
+} from './store.ts';
+import './texts.ts';
+
+const SHOWN_ID_LENGTH_MAX = 60;
+
+/** Only the latest request to open something counts. */
+let latestRequest = 0;
+
+async function loadLab({ id, seed, source }: LabRef): Promise<Lab | LabsError> {
+  const params = { id: id.slice(0, SHOWN_ID_LENGTH_MAX) };
+  try {
+    const [files, { readLab }] = await Promise.all([
+      source ?? loadLabSource(id),
+      import('../../../labs/format/read-lab.ts'),
+    ]);
+    if (files === undefined) return { text: { code: 'lab.error.unknown', params }, problems: [] };
+    const { lab, problems } = readLab(files, seed);
+    return lab ?? { text: { code: 'lab.error.invalid', params }, problems };
+  } catch {
+    return { text: { code: 'lab.error.load', params }, problems: [] };
+  }
+}
+
+/** Loads labs, and then shows the state made from them. If one fails, the page stays as it was. */
+async function open(
+  session: Session,
+  refs: readonly LabRef[],
+  stateOf: (labs: readonly Lab[]) => Partial<LabsState>,
+): Promise<void> {
+  const request = (latestRequest += 1);
+  if (!session.state.isInLabs) labsStore.setState({ page: 'loading' });
+  session.set({ isInLabs: true, overlay: null });
+  const loaded = await Promise.all(refs.map(loadLab));
+  if (request !== latestRequest) return;
+  const error = loaded.find((one): one is LabsError => !('id' in one));
+  if (error !== undefined) return showError(session, error);
+  saveRun();
+  const labs = loaded.filter((one): one is Lab => 'id' in one);
+  const generation = labsStore.getState().generation + 1;
+  labsStore.setState({ ...NO_RUN, page: 'run', error: null, session: null, generation, ...stateOf(labs) });
+}
+
+export function showError(session: Session, error: LabsError): void {
+  session.set({ isInLabs: true, overlay: null });
+  labsStore.setState(({ page }) => ({ error, page: page === 'loading' ? 'index' : page }));
+}
+
+function freshTask(lab: Lab, { id, seed, source }: LabRef): LabTask {
+  const ref = { id, seed, ...(source && { source }) };
+  const attempt = {
+    ...ref,
+    actions: [],
+    endUs: lab.startUs,
+    hints: 0,
+    spentInSeconds: 0,
+    isSubmitted: false,
+  };
+  return { lab, attempt, live: [], passingSinceUs: {}, grade: null };
+}
+
+function runState(run: LabRun, labs: readonly Lab[], isFresh = false): Partial<LabsState> {
+  const saved = isFresh ? undefined : readSavedRun(runKeyOf(run));
+  const tasks = labs.map((lab, i) => {
+    const [task, kept] = [freshTask(lab, run.labs[i] ?? lab), saved?.tasks[i]];
+    return { ...task, ...kept, attempt: { ...task.attempt, ...kept?.attempt } };
+  });
+  const page = isRunFinished({ tasks }) && !isSingleLab(run) ? 'results' : 'run';
+  return { page, run, tasks, current: saved?.current ?? 0, deadlineInMs: saved?.deadlineInMs ?? null };
+}
+
+/** Resumes the run if this browser has started it before, unless `isFresh` is set. */
+export function startRun(session: Session, run: LabRun, { isFresh = false } = {}): Promise<void> {
+  return open(session, run.labs, (labs) => runState(run, labs, isFresh));
+}
+
+/** Starts one lab, by default a random variant. In exam mode, its expected time is the limit. */
+export function startLab(
+  session: Session,
+  { seed = randomSeed(), ...rest }: Omit<LabRef, 'seed'> & { readonly seed?: number | undefined },
+  mode: LabMode = 'practice',
+): Promise<void> {
+  const refs = [{ ...rest, seed }];
+  return open(session, refs, (labs) => {
+    const limitInSeconds = mode === 'exam' ? (labs[0]?.minutes ?? 0) * 60 : null;
+    return runState({ title: '', mode, limitInSeconds, labs: refs }, labs);
+  });
+}
+
+/** Shows somebody's attempt with its debrief. Without a `grade`, the player computes it. */
+export function reviewAttempt(
+  session: Session,
+  attempt: Attempt,
+  student: string,
+  grade: Grade | null = null,
+): Promise<void> {
+  const returnTo = OVERVIEW_PAGES.find((page) => page === labsStore.getState().page) ?? 'index';
+  return open(session, [attempt], (labs) => ({
+    run: { title: '', mode: 'practice', limitInSeconds: null, labs: [attempt] },
+    tasks: labs.map((lab) => ({
+      ...freshTask(lab, attempt),
+      attempt: { ...attempt, isSubmitted: true },
+      grade,
+    })),
+    review: { student, returnTo },
+  }));
+}
+
+/** Shows the index or one of the teacher's pages. A run in progress is saved. */
+export function openLabsPage(session: Session, page: OverviewPage): void {
+  session.set({ isInLabs: true, overlay: null });
+  leaveRun(page);
+}
+
+/** The run is saved, and `startRun` resumes it. Its clock keeps running. */
+export function leaveRun(page: OverviewPage = labsStore.getState().review?.returnTo ?? 'index'): void {
+  latestRequest += 1;
+  saveRun();
+  labsStore.setState({ ...NO_RUN, page });
+}
+
+export function showTask(index: number): void {
+  const { page, current, generation } = labsStore.getState();
+  if (page !== 'run' || index !== current)
+    labsStore.setState({ page: 'run', current: index, session: null, generation: generation + 1 });
+}
+
+/** Opens the current task's next hint. After the task has ended, it no longer counts. */
+export function openHint(): void {
+  const lab = currentTask()?.lab;
+  if (lab !== undefined)
+    updateAttempt(lab, ({ hints }) => ({ hints: Math.min(HINT_COSTS.length, hints + 1) }));
+}
+
+/** Resets the cluster. Hints and time stay, unless the task had ended. */
+export function restartTask(): void {
+  const task = currentTask();
+  if (task === undefined) return;
+  const { lab, attempt } = task;
+  const fresh = freshTask(lab, attempt);
+  const kept = attempt.isSubmitted ? {} : { hints: attempt.hints, spentInSeconds: attempt.spentInSeconds };
+  updateTask(lab, () => ({ ...fresh, attempt: { ...fresh.attempt, ...kept } }));
+  labsStore.setState(({ generation, deadlineInMs }) => ({
+    session: null,
+    generation: generation + 1,
+    deadlineInMs: attempt.isSubmitted ? null : deadlineInMs,
+  }));
+}
+
+/** Returns false if the run could not be saved. */
+export function saveRun(): boolean {
+  const { run, tasks, current, deadlineInMs, review } = labsStore.getState();
+  if (run === null || review !== null) return true;
+  return writeSavedRun({
+    key: runKeyOf(run),
+    run,
+    // The run already holds the lab's source.
+    tasks: tasks.map(({ attempt: { source: _source, ...attempt }, grade, passingSinceUs }) => ({
+      attempt,
+      grade,
+      passingSinceUs,
+    })),
+    current,
+    deadlineInMs,
+    savedAtInMs: Date.now(),
+  });
+}

@@ -1,0 +1,48 @@
+/** Renders a lab's texts. They are never parsed as HTML. */
+import type { LabText as Blocks, TextBlock } from '../../../labs/format/lab.ts';
+import { useText } from '../../kit/i18n.ts';
+import css from './lab-text.module.css';
+
+/** One line in which backticks mark code. */
+export function LabLine({ text }: { readonly text: string }) {
+  return text.split(/`([^`]+)`/).map((piece, i) =>
+    i % 2 === 0 ? (
+      piece
+    ) : (
+      <code key={i} className={css.code}>
+        {piece}
+      </code>
+    ),
+  );
+}
+
+/** Paragraphs, lists and code blocks in the page's language. */
+export function LabText({ text }: { readonly text: Blocks }) {
+  const { locale } = useText();
+  return (
+    <div className={css.text}>
+      {text[locale].map((block, i) => (
+        <Block key={i} block={block} />
+      ))}
+    </div>
+  );
+}
+
+function Block({ block }: { readonly block: TextBlock }) {
+  if (block.kind === 'list')
+    return (
+      <ul>
+        {block.items.map((item, i) => (
+          <li key={i}>
+            <LabLine text={item} />
+          </li>
+        ))}
+      </ul>
+    );
+  if (block.kind === 'code') return <pre>{block.text}</pre>;
+  return (
+    <p>
+      <LabLine text={block.text} />
+    </p>
+  );
+}

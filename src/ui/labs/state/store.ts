@@ -1,0 +1,93 @@
+/** What Labs mode shows. The page has one of these stores. */
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import type { Attempt, Grade } from '../../../labs/attempt.ts';
+import type { Lab } from '../../../labs/format/lab.ts';
+import type { LessonProblem } from '../../../lessons/format/yaml-cursor.ts';
+import type { CheckResult } from '../../../protocol/lab.ts';
+import type { TranslatableText } from '../../kit/i18n.ts';
+import type { Session } from '../../session/session.ts';
+import type { LabRun } from './run.ts';
+
+/** The pages outside a run. Their names are in the URL. */
+export const OVERVIEW_PAGES = ['index', 'assignments', 'grading'] as const;
+export type OverviewPage = (typeof OVERVIEW_PAGES)[number];
+export type LabsPage = OverviewPage | 'loading' | 'run' | 'results';
+
+export interface LabTask {
+  readonly lab: Lab;
+  /** Follows the cluster until `isSubmitted`, which ends the task. */
+  readonly attempt: Attempt;
+  /** The latest results of the checks that have no experiment. */
+  readonly live: readonly CheckResult[];
+  /** By check ID, the simulated instant since which it passes. */
+  readonly passingSinceUs: Readonly<Record<string, number>>;
+  /** The latest Submit. In practice mode, a failed one does not end the task. */
+  readonly grade: Grade | null;
+}
+
+/** Why a lab could not be opened. */
+export interface LabsError {
+  readonly text: TranslatableText;
+  readonly problems: readonly LessonProblem[];
+}
+
+export interface LabsState {
+  readonly page: LabsPage;
+  readonly run: LabRun | null;
+  readonly tasks: readonly LabTask[];
+  readonly current: number;
+  /** The cluster of the current task. Inside the player, `useSession()` returns it. */
+  readonly session: Session | null;
+  /** Changes whenever the current task needs a new cluster. */
+  readonly generation: number;
+  /** On the wall clock. Null without a time limit, and until the first cluster is ready. */
+  readonly deadlineInMs: number | null;
+  readonly isSubmitting: boolean;
+  /** Set while somebody's hand-in is shown. Nothing is saved. */
+  readonly review: { readonly student: string; readonly returnTo: OverviewPage } | null;
+  readonly error: LabsError | null;
+}
+
+export const NO_RUN = {
+  run: null,
+  tasks: [],
+  current: 0,
+  deadlineInMs: null,
+  isSubmitting: false,
+  review: null,
+} as const satisfies Partial<LabsState>;
+
+export const labsStore = createStore<LabsState>(() => ({
+  ...NO_RUN,
+  page: 'index',
+  session: null,
+  generation: 0,
+  error: null,
+}));
+
+/** The selector must not create objects. */
+export const useLabs = <T>(select: (state: LabsState) => T): T => useStore(labsStore, select);
+
+export const currentTask = ({ tasks, current }: LabsState = labsStore.getState()): LabTask | undefined =>
+  tasks[current];
+
+/** Undefined outside a run. */
+export const useTask = (): LabTask | undefined => useLabs(currentTask);
+
+export const isRunFinished = ({ tasks }: Pick<LabsState, 'tasks'>): boolean =>
+  tasks.every(({ attempt }) => attempt.isSubmitted);
+
+/** Finds the task by its lab, so that a late result cannot reach the task of another run. */
+export function updateTask(lab: Lab, change: (task: LabTask) => Partial<LabTask>): void {
+  labsStore.setState(({ tasks }) => ({
+    tasks: tasks.map((task) => (task.lab === lab ? { ...task, ...change(task) } : task)),
+  }));
+}
+
+/** Does nothing once the attempt is submitted. */
+export function updateAttempt(lab: Lab, change: (attempt: Attempt) => Partial<Attempt>): void {
+  updateTask(lab, ({ attempt }) =>
+    attempt.isSubmitted ? {} : { attempt: { ...attempt, ...change(attempt) } },
+  );
+}
