@@ -63,7 +63,7 @@ export interface LabCheck {
   readonly id: string;
   /** Steps on a hidden branch, before the conditions are tested. A check that has any runs only on Submit. */
   readonly experiment: readonly LabStep[];
-  /** How long the conditions may take to hold. */
+  /** How long the conditions may take to hold on Submit. */
   readonly withinUs: number;
   readonly conditions: readonly LabCondition[];
 }

@@ -88,6 +88,13 @@ test('an experiment runs only on Submit, and leaves the run as it was', () => {
   expect(start.timeline.simulator.stateHash()).toBe(before);
 });
 
+test('a live check shows the present, and gets its extra time only on Submit', () => {
+  const branch = after(`kubectl patch deployment web -p '{"spec":{"replicas":3,"minReadySeconds":50}}'`);
+  const check = `{ within: 1m, expect: { ${WEB}, has: { status.availableReplicas: 3 } } }`;
+  expect(observe(check, branch)[0]).toMatch(/^fail/);
+  expect(observe(check, branch, true)).toEqual(['pass: deployments/web: status.availableReplicas is 3']);
+});
+
 test("the student's shell and kubeconfig do not reach the checks, and the setup's do not reach the student", () => {
   const branch = after(
     'kubectl() { echo fake; }',

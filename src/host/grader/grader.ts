@@ -39,8 +39,9 @@ export function checkLab(world: World, timeline: Timeline, request: CheckRequest
   return checks
     .filter(({ experiment }) => isFinal || experiment.length === 0)
     .map((check) => {
-      const result = { id: check.id, ...testCheck(check, branch, start) };
+      const atOnce = { ...check, withinUs: 0 };
+      const result = { id: check.id, ...testCheck(isFinal ? check : atOnce, branch, start) };
       if (!isFinal || check.experiment.length > 0) return result;
-      return { ...result, passedAtStart: testCheck(check, atStart(), start).passed };
+      return { ...result, passedAtStart: testCheck(atOnce, atStart(), start).passed };
     });
 }

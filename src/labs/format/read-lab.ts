@@ -78,8 +78,6 @@ function readCheck(id: string, place: YamlCursor, { files, texts }: Reader): Gra
   const check = new Fields(place, CHECK_FIELDS);
   const conditions = readConditions(check.list('expect'), files);
   if (conditions.length === 0) reportProblem(place, `${place.path} needs a condition in "expect"`);
-  if (check.has('within') && !check.has('experiment'))
-    reportProblem(place, `${place.path} has "within" but no "experiment"`);
   return {
     id,
     label: asLine(texts.required(`check.${id}`)),
