@@ -18,7 +18,7 @@ import {
   modifiedConfigurationOf,
 } from './apply-patch.ts';
 import { type ManifestItem, targetNamespaceOf, readKnownManifests } from './manifests.ts';
-import { fieldValidationOf } from './post.ts';
+import { fieldValidationOf, withoutResourceVersion } from './post.ts';
 
 const MANAGER = 'kubectl-client-side-apply';
 
@@ -49,7 +49,7 @@ function* createOne(
     path: pathOf({ resource: item.resource, name: '' }, namespace),
     query: writeQuery(line),
     accept: JSON_ONLY,
-    body: wanted,
+    body: withoutResourceVersion(wanted),
     subject: subjectOf(item.resource, namespace, wanted.metadata.name ?? ''),
   });
   const problem = problemOf(answer, `error when creating "${item.source}"`);

@@ -10,7 +10,7 @@ import type { Script, Shell, Step } from '../types.ts';
 import { fileError } from './apply.ts';
 import { deleteItems } from './delete.ts';
 import { type ManifestItem, targetNamespaceOf, readKnownManifests, readManifests } from './manifests.ts';
-import { fieldValidationOf } from './post.ts';
+import { fieldValidationOf, withoutResourceVersion } from './post.ts';
 
 interface Writing {
   readonly method: 'POST' | 'PUT';
@@ -55,7 +55,7 @@ function* writeOne(line: CommandLine, item: ManifestItem, writing: Writing): Ste
       fieldValidationOf(line),
     ],
     accept: JSON_ONLY,
-    body: object,
+    body: writing.method === 'POST' ? withoutResourceVersion(object) : object,
     subject: subjectOf(resource, namespace, name),
   });
   const failure = problemOf(answer, writing.during === '' ? '' : `${writing.during} "${source}"`);

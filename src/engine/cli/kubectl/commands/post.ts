@@ -78,3 +78,9 @@ export function* postObject(line: CommandLine, posting: Posting): Step<string | 
   }
   return error;
 }
+
+/** kubectl clears the version before it creates an object, so that the output of `get -o yaml` can be used. */
+export function withoutResourceVersion(object: KubeObject): KubeObject {
+  const { resourceVersion, ...metadata } = object.metadata;
+  return resourceVersion === undefined ? object : { ...object, metadata };
+}
