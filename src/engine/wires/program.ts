@@ -32,6 +32,7 @@ export type Site =
       readonly kind: 'shop';
       readonly service: string;
       readonly asks: readonly (readonly [name: string, url: string])[];
+      readonly database?: DatabaseTarget;
     }
   /** Something that speaks no HTTP. */
   | { readonly kind: 'other' };

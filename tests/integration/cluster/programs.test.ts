@@ -151,6 +151,36 @@ describe('servers that ask others', () => {
     expect(JSON.parse(ask())).toMatchObject(whole);
   });
 
+  it('the orders service logs in to PostgreSQL for each request, and reports why it cannot', () => {
+    const names = new Map<string, string>();
+    const t = dnsWorld(names);
+    const orders = (name: string, host: string, password: string) =>
+      pod(
+        name,
+        `image: "kubeorrery/shop:1.0", args: [orders], env: [{name: DB_HOST, value: "${host}"}, {name: DB_PASSWORD, value: ${password}}]`,
+      );
+    make(
+      t,
+      names,
+      ['db', 'good', 'denied', 'refused'],
+      [
+        pod('db', 'image: "postgres:17-alpine", env: [{name: POSTGRES_PASSWORD, value: right}]'),
+        orders('good', 'db', 'right'),
+        orders('denied', 'db', 'wrong'),
+        orders('refused', 'db:5433', 'right'),
+        pod('box', 'image: curlimages/curl, command: [sleep, 1d]'),
+      ],
+    );
+    t.wait(20);
+    const ask = (name: string) => t.type(`kubectl exec box -- curl -s -w '%{http_code}' ${name}:8080`, 5);
+    expect(ask('good')).toMatch(/"database":"ok"}\n200$/);
+    expect(ask('denied')).toMatch(/password authentication failed.*\n502$/);
+    expect(ask('refused')).toMatch(/db:5433: connection refused"}\n502$/);
+    expect(t.type('kubectl logs denied')).toContain(
+      'orders: database: FATAL:  password authentication failed',
+    );
+  });
+
   it('one that is asked to end finishes what is under way first', () => {
     const names = new Map<string, string>();
     const t = dnsWorld(names);
@@ -184,6 +214,17 @@ describe('servers that ask others', () => {
     expect(printed.join('\n')).toContain('"payment":{"service":"payment"');
     expect(printed.join('\n')).toMatch(/can't connect to remote host \([\d.]+\): Connection refused/);
     expect(t.processOf('front')).toBe('');
+  });
+
+  it("nginx replaces the Host header with its upstream's name", () => {
+    const names = new Map<string, string>();
+    const t = dnsWorld(names);
+    make(t, names, ['back'], [pod('back', 'image: ealen/echo-server')]);
+    const conf = `{apiVersion: v1, kind: ConfigMap, metadata: {name: conf}, data: {default.conf: "server { listen 80; location / { proxy_pass http://back; } }"}}\n`;
+    const web = `${pod('web', 'image: nginx, volumeMounts: [{name: c, mountPath: /etc/nginx/conf.d}]')}  volumes: [{name: c, configMap: {name: conf}}]\n`;
+    make(t, names, [], [conf, web]);
+    const echo = t.type("kubectl exec web -- curl -s -H 'Host: shop.example' localhost", 3);
+    expect(JSON.parse(echo)).toMatchObject({ request: { headers: { host: 'back' } } });
   });
 
   it('nginx follows the configuration that a ConfigMap gives it, and does not start without the servers that it names', () => {

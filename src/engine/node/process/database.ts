@@ -56,13 +56,12 @@ export function* logIn(
   host: string,
   port: number,
   login: Omit<DatabaseLogin, 'isLocal'>,
+  connectInUs = CONNECT_TIMEOUT_IN_US,
 ): Script<Connection> {
   const { address } = yield* addressOfName(place, host || '127.0.0.1');
   if (address === '') return { address, reply: 'unknown host' };
   const payload = loginPayload({ ...login, isLocal: address.startsWith('127.') });
-  const [heard] = yield [
-    { do: 'talk', protocol: 'tcp', to: { address, port }, payload, connectInUs: CONNECT_TIMEOUT_IN_US },
-  ];
+  const [heard] = yield [{ do: 'talk', protocol: 'tcp', to: { address, port }, payload, connectInUs }];
   if (heard?.heard === 'failed')
     return { address, reply: heard.why === 'ECONNREFUSED' ? 'refused' : 'timeout' };
   const body = heard?.heard === 'answer' ? heard.payload.body : undefined;

@@ -11,7 +11,7 @@ import {
   type WebRequest,
   type WebResponse,
 } from '../../wires/web.ts';
-import { logIn } from './database.ts';
+import { logIn, postgresError } from './database.ts';
 import { addressOfName } from '../../os/clients/lookup.ts';
 import { type IoResult, type Script, inParallel } from '../../os/clients/script.ts';
 
@@ -139,15 +139,35 @@ function gathered(name: string, heard: IoResult | undefined, seconds: number): G
   return { name, text: '', error: isLate ? `no answer within ${seconds} s` : 'the connection was closed' };
 }
 
-/** Asks all services that this one needs at once. */
+function* askPostgres(
+  place: ProgramEnvironment,
+  { host, ...login }: DatabaseTarget,
+  seconds: number,
+): Script<Gathered> {
+  const [server = '', port = '5432'] = host.split(':');
+  const { reply } = yield* logIn(place, 'postgres', server, Number(port) || 5432, login, seconds * 1_000_000);
+  const result = (error: string) => ({ name: 'database', text: '"ok"', error });
+  if (typeof reply !== 'string') return result(reply.outcome === 'ok' ? '' : postgresError(reply, login));
+  const reasons = {
+    'unknown host': 'cannot resolve the host name',
+    refused: 'connection refused',
+    timeout: `no answer within ${seconds} s`,
+    closed: 'the connection was closed',
+  };
+  return result(`${host}: ${reasons[reply]}`);
+}
+
+/** Calls all dependencies of a shop service in parallel. */
 export function* callDependencies(
   place: ProgramEnvironment,
   asked: SiteRequest,
-  { service, asks }: Extract<SiteAnswer, { kind: 'gather' }>,
+  { service, asks, database }: Extract<SiteAnswer, { kind: 'gather' }>,
 ): Script<Outcome> {
-  const found = yield* inParallel(
-    asks.map(([name, url]) => askService(place, asked.request, name, url, patienceInSeconds(service))),
-  );
+  const seconds = patienceInSeconds(service);
+  const found = yield* inParallel([
+    ...asks.map(([name, url]) => askService(place, asked.request, name, url, seconds)),
+    ...(database ? [askPostgres(place, database, seconds)] : []),
+  ]);
   const failed = found.find(({ error }) => error !== '');
   return {
     response: responded(answerAggregated(service, found, asked)),

@@ -91,7 +91,7 @@ export function predictNetworkProbe(
 
 function callsOthers({ site }: Listener): boolean {
   if (site.kind === 'wordpress') return site.database !== undefined;
-  if (site.kind === 'shop') return site.asks.length > 0;
+  if (site.kind === 'shop') return site.asks.length > 0 || site.database !== undefined;
   if (site.kind !== 'nginx') return false;
   const rules = site.servers.flatMap(({ common, locations }) => [
     common,

@@ -214,7 +214,7 @@ function passOn(
     host,
     path: rest,
     headers: [
-      ...request.headers.filter(([name]) => name.toLowerCase() !== 'connection'),
+      ...request.headers.filter(([name]) => !/^(connection|host)$/i.test(name)),
       ['X-Forwarded-For', client.address],
       ['Connection', 'close'],
     ],

@@ -20,7 +20,7 @@ export function answerSite(site: Site, asked: SiteRequest): SiteAnswer {
     case 'echo':
       return answerEcho(asked);
     case 'shop':
-      return answerShop(site.service, site.asks, asked);
+      return answerShop(site, asked);
     case 'wordpress':
       return answerWordPress(site, asked);
     case 'redis':

@@ -2,6 +2,7 @@
 import { parseQuery, splitTarget } from '../../../base/go/url.ts';
 import { utf8Size } from '../../../base/encoding/utf8.ts';
 import { timeText } from '../../../kube/notation/time.ts';
+import type { Site } from '../../wires/program.ts';
 import { httpDate } from './http-text.ts';
 import { type SiteRequest, siteAnswerOf, headerOf, type SiteAnswer } from './types.ts';
 
@@ -90,13 +91,12 @@ function shopMetrics({ responses = [] }: SiteRequest): string {
 
 /** A service of the shop. Only `/healthz` and `/metrics` are answered without calling its dependencies. */
 export function answerShop(
-  service: string,
-  asks: readonly (readonly [string, string])[],
+  { service, asks, database }: Extract<Site, { kind: 'shop' }>,
   asked: SiteRequest,
 ): SiteAnswer {
   if (asked.request.path === '/healthz') return plain(asked, 200, 'ok\n');
   if (asked.request.path === '/metrics') return plain(asked, 200, shopMetrics(asked));
-  if (asks.length > 0) return { kind: 'gather', service, asks };
+  if (asks.length > 0 || database) return { kind: 'gather', service, asks, database };
   return plain(asked, 200, `${JSON.stringify({ service, host: asked.hostname })}\n`, 'application/json');
 }
 

@@ -58,6 +58,7 @@ export type SiteAnswer =
       readonly kind: 'gather';
       readonly service: string;
       readonly asks: readonly (readonly [name: string, url: string])[];
+      readonly database: DatabaseTarget | undefined;
     };
 
 export type Header = readonly [name: string, value: string];

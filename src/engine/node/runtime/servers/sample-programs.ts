@@ -1,7 +1,7 @@
 /** Test and demo programs. */
 import { lookupTable } from '../../../../base/lookup.ts';
 import { fixedResponse, listen, stderr, stdout, type Step, valueOfFlag } from '../../../os/program-steps.ts';
-import type { Site } from '../../../wires/program.ts';
+import type { DatabaseTarget, Site } from '../../../wires/program.ts';
 import { ends, fails, server } from '../program.ts';
 import type { Server } from './launch.ts';
 
@@ -105,14 +105,25 @@ const SHOP = new Map([
   ['cart', ['PAYMENT_URL']],
   ['catalogue', []],
   ['payment', []],
+  ['orders', []],
 ]);
+
+const databaseIn = (env: ReadonlyMap<string, string>): DatabaseTarget => ({
+  host: env.get('DB_HOST') ?? 'localhost',
+  user: env.get('DB_USER') ?? 'postgres',
+  password: env.get('DB_PASSWORD') ?? '',
+  database: env.get('DB_NAME') ?? '',
+});
 
 /** The sample application. Its first argument selects a service. */
 export const shop: Server = ({ argv, env }) => {
   const service = argv[1] ?? env.get('SERVICE') ?? '';
   const variables = SHOP.get(service);
   if (variables === undefined)
-    return fails(stderr(`shop: there is no service "${service}"; use front, cart, catalogue or payment`), 2);
+    return fails(
+      stderr(`shop: there is no service "${service}"; use front, cart, catalogue, payment or orders`),
+      2,
+    );
   const port = Number(env.get('PORT')) || 8080;
   const asks = variables.flatMap((name) => {
     const url = env.get(name);
@@ -120,7 +131,12 @@ export const shop: Server = ({ argv, env }) => {
   });
   const missing = variables.filter((name) => !env.has(name));
   const notes = missing.map((name) => `shop: ${name} is not set: ${service} asks nobody there`);
-  const site: Site = { kind: 'shop', service, asks };
+  const site: Site = {
+    kind: 'shop',
+    service,
+    asks,
+    ...(service === 'orders' && { database: databaseIn(env) }),
+  };
   return {
     ...server([...stdout(...notes, `${service} listens on port ${port}`), listen(port, site)]),
     isGraceful: true,
