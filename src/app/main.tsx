@@ -11,7 +11,7 @@ import { watchUrl, readMomentFromUrl, repairPageUrl } from './url-state.ts';
 import { asksForFullCluster, followUrlMode } from './url-mode.ts';
 import { initialState } from '../ui/session/state.ts';
 import { connectEngine } from './connect.ts';
-import { openNamedLesson, openNamedPlaylist, listenForDroppedFiles } from './open-files.ts';
+import { openClassLinks, openNamedLesson, openNamedPlaylist, listenForDroppedFiles } from './open-files.ts';
 import { ErrorBoundary } from './error-boundary.tsx';
 import { makeSession } from './make-session.ts';
 import { readPreferences, writePreferences } from './preferences.ts';
@@ -69,6 +69,7 @@ function boot(engine: EnginePort): void {
     });
     void openNamedLesson(session, shared);
     openNamedPlaylist(session);
+    openClassLinks(session);
     return watchUrl(session, shared);
   });
 }

@@ -29,8 +29,8 @@ export function listenForDroppedFiles(session: Session): void {
 /** `#first-pod@5`, a lesson's step, or the letters of what was done. */
 const SHORT = /^#(?:[^=&]+@\d+|[\dA-Z]{4}(?:-[\dA-Z]{1,4}){2,})$/;
 
-/** Fragments that other code handles: none, the skip link, a moment, a playlist and the lesson index. */
-const HANDLED_ELSEWHERE = /^$|^#(?:map$|v\d+\.|playlist=|lessons(?:\/|$))/;
+/** Fragments that other code handles: none, the skip link, a moment, a playlist, class work and the lesson index. */
+const HANDLED_ELSEWHERE = /^$|^#(?:map$|v\d+\.|(?:playlist|assignment|hand-in)=|lessons(?:\/|$))/;
 
 /**
  * `?lesson=my.lesson` begins the lesson that lies beside the page, `#first-pod@5` brings a late-comer to a lesson's step. With a moment in the address, the lesson of a file
@@ -74,6 +74,22 @@ export function openNamedPlaylist(session: Session): void {
     history.replaceState(history.state, '', rest.pathname + rest.search);
     const { openPlaylistFromUrl } = await import('../ui/learn/playlist/open-playlist.ts');
     await openPlaylistFromUrl(session, url);
+  };
+  window.addEventListener('hashchange', () => void open());
+  void open();
+}
+
+/** Opens `#assignment=…` or `#hand-in=…`, now and whenever such a link is pasted into the address bar. */
+export function openClassLinks(session: Session): void {
+  const open = async () => {
+    const { hash } = location;
+    if (!/^#(?:assignment|hand-in)=/.test(hash)) return;
+    // Waits for Labs mode too, so that a `?mode=labs` in the same URL is handled first.
+    const [{ openClassLink }] = await Promise.all([
+      import('../ui/labs/assignments/open-inputs.ts'),
+      import('./labs/labs-page.tsx'),
+    ]);
+    await openClassLink(session, hash);
   };
   window.addEventListener('hashchange', () => void open());
   void open();

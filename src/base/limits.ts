@@ -40,6 +40,14 @@ export const LIMITS = {
   eventsOnPage: 600_000,
   sharedRunInDays: 7,
   sharedActions: 5000,
+  labsPerAssignment: 30,
+  classFileInBytes: 4 * 2 ** 20,
+  handInUnpackedInBytes: 16 * 2 ** 20,
+  handInActions: 10_000,
+  handInLabInHours: 12,
+  handInReplayInSeconds: 60,
+  handIns: 1000,
+  handInArchiveInBytes: 64 * 2 ** 20,
 } as const;
 
 /** `5,000`, whatever the host's locale. */

@@ -1,3 +1,4 @@
+import type enAssignments from './i18n/en/assignments.json';
 import enCanvas from './i18n/en/canvas.json';
 import enCaptions from './i18n/en/captions.json';
 import type enCommand from './i18n/en/command.json';
@@ -6,6 +7,7 @@ import type enLessonsIndex from './i18n/en/lessons-index.json';
 import enDecision from './i18n/en/decision.json';
 import type enEmbed from './i18n/en/embed.json';
 import enFaults from './i18n/en/faults.json';
+import type enGrading from './i18n/en/grading.json';
 import enInspector from './i18n/en/inspector.json';
 import type enKeys from './i18n/en/keys.json';
 import type enExhibit from './i18n/en/exhibit.json';
@@ -53,6 +55,7 @@ export interface AddonTexts {}
  */
 export type TextCode =
   | { [File in keyof AddonTexts]: keyof AddonTexts[File] }[keyof AddonTexts]
+  | keyof typeof enAssignments
   | keyof typeof enCanvas
   | keyof typeof enCaptions
   | keyof typeof enCommand
@@ -61,6 +64,7 @@ export type TextCode =
   | keyof typeof enDecision
   | keyof typeof enEmbed
   | keyof typeof enFaults
+  | keyof typeof enGrading
   | keyof typeof enInspector
   | keyof typeof enKeys
   | keyof typeof enExhibit

@@ -2,6 +2,8 @@
 import { type ReactNode, useEffect } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { SessionProvider, useSession, useSessionState } from '../../session/hooks.ts';
+import { AssignmentsPage } from '../assignments/assignments-page.tsx';
+import { GradingPage } from '../grading/grading-page.tsx';
 import { type ConnectEngine, ConnectEngineContext } from '../state/check-lab.ts';
 import { labsStore, useLabs, useTask } from '../state/store.ts';
 import '../state/texts.ts';
@@ -62,8 +64,8 @@ function CurrentPage({ workspace }: Pick<LabsModeProps, 'workspace'>) {
       {page === 'loading' && <p className={css.loading}>{t('shell.loading')}</p>}
       {page === 'results' && <Results />}
       {/* SLOT: page === 'index' && <LabIndex /> */}
-      {/* SLOT: page === 'assignments' && <AssignmentsPage /> */}
-      {/* SLOT: page === 'grading' && <GradingPage /> */}
+      {page === 'assignments' && <AssignmentsPage />}
+      {page === 'grading' && <GradingPage />}
     </main>
   );
 }

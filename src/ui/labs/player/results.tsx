@@ -3,6 +3,7 @@ import { FULL_SCORE } from '../../../labs/attempt.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
+import { HandIn } from '../assignments/hand-in.tsx';
 import { showTask } from '../state/actions.ts';
 import { type LabTask, useLabs } from '../state/store.ts';
 import { formatTime } from './format-time.ts';
@@ -49,7 +50,7 @@ export function Results() {
           </label>
         )}
       </div>
-      {/* SLOT: run?.handIn !== undefined && <HandIn /> */}
+      <HandIn />
       <table>
         <thead>
           <tr>

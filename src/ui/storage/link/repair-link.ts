@@ -8,7 +8,7 @@ const WORD_PARAMETER = /^(?:playlist|mode|view|embed|step|depth|lang)=[a-z\d-]*[
 
 /** Each finds one kind of link at the start of a fragment. Whatever follows it is not part of the link. */
 const FRAGMENTS = [
-  /^(?:playlist=)?v\d+\.[\w-]*(?:\.[\da-z]{1,6})?/,
+  /^(?:(?:playlist|assignment|hand-in)=)?v\d+\.[\w-]*(?:\.[\da-z]{1,6})?/,
   /^lessons(?:\/[a-z\d-]*[a-z\d])?(?![a-z\d@-])/,
   /^[\dA-Z]{4}(?:-[\dA-Z]{1,4}){2,}/,
 ];

@@ -36,6 +36,12 @@ async function collect(item: File | FileSystemEntry, prefix: string, into: Map<s
   }
 }
 
+export async function collectFiles(items: readonly (File | FileSystemEntry)[]): Promise<Map<string, File>> {
+  const found = new Map<string, File>();
+  for (const item of items) await collect(item, '', found);
+  return found;
+}
+
 function listOf(names: readonly string[]): string {
   return names.slice(0, NAMES_SHOWN_MAX).join(', ') + (names.length > NAMES_SHOWN_MAX ? ', …' : '');
 }
@@ -43,8 +49,7 @@ function listOf(names: readonly string[]): string {
 type Outcome = { readonly refusal: TranslatableText } | { readonly saved: TranslatableText };
 
 async function upload(session: Session, items: readonly (File | FileSystemEntry)[]): Promise<Outcome> {
-  const found = new Map<string, File>();
-  for (const item of items) await collect(item, '', found);
+  const found = await collectFiles(items);
   const existing = terminalContextAt(session, UPLOAD).files;
   const early = uploadRefusal(new Map([...found].map(([name, { size }]) => [name, size])), existing);
   if (early !== null) return { refusal: early };

@@ -1,0 +1,83 @@
+/** A student's work on an assignment. It holds actions and no score, and none of its claims are trusted. */
+import { groupBy } from '../base/collections/group-by.ts';
+import type { Text } from '../protocol/text.ts';
+import { assignmentKey, type AssignmentOutline, nameKey, seedFor } from './assignment.ts';
+import type { Attempt } from './attempt.ts';
+
+export interface HandIn {
+  /** The release of the student's page. */
+  readonly release: string;
+  readonly student: string;
+  /** Unix time, by the student's clock. */
+  readonly madeInMs: number;
+  readonly assignment: AssignmentOutline;
+  readonly attempts: readonly Omit<Attempt, 'source'>[];
+}
+
+/** The page ends a timed run a moment after its limit. */
+const GRACE_IN_SECONDS = 5;
+/** Honest students can share a shorter list of commands. */
+const SUSPICIOUS_ACTION_COUNT = 8;
+const NAMES_SHOWN_MAX = 3;
+
+export const timeSpentInSeconds = ({ attempts }: HandIn): number =>
+  attempts.reduce((sum, { spentInSeconds }) => sum + spentInSeconds, 0);
+
+export const hintsOpened = ({ attempts }: HandIn): number =>
+  attempts.reduce((sum, { hints }) => sum + hints, 0);
+
+const flag = (name: string, params: Text['params'] = {}): Text => ({ code: `grading.flag.${name}`, params });
+
+const listOf = (names: readonly string[]): string =>
+  names.slice(0, NAMES_SHOWN_MAX).join(', ') + (names.length > NAMES_SHOWN_MAX ? ', …' : '');
+
+/** How a hand-in departs from the assignment that it is graded against. */
+export function* flagsOf(handIn: HandIn, expected: AssignmentOutline, release: string): Iterable<Text> {
+  const { assignment, attempts, student } = handIn;
+  if (assignment.title !== expected.title) yield flag('otherAssignment', { title: assignment.title });
+  else if (assignmentKey(assignment) !== assignmentKey(expected)) yield flag('alteredAssignment');
+  const altered = expected.labs.filter(({ id, digest }) =>
+    assignment.labs.some((lab) => lab.id === id && lab.digest !== digest),
+  );
+  if (altered.length > 0) yield flag('alteredLab', { labs: listOf(altered.map(({ id }) => id)) });
+  const foreign = attempts.filter(({ id, seed }) => seed !== seedFor(student, id));
+  if (foreign.length > 0) yield flag('otherVariant', { labs: listOf(foreign.map(({ id }) => id)) });
+  const overInSeconds = timeSpentInSeconds(handIn) - (expected.limitInSeconds ?? Infinity);
+  if (overInSeconds > GRACE_IN_SECONDS) yield flag('overTime', { minutes: Math.ceil(overInSeconds / 60) });
+  const lateInMs = handIn.madeInMs - (expected.dueInMs ?? Infinity);
+  if (lateInMs > 0) yield flag('late', { hours: Math.floor(lateInMs / 3_600_000) });
+  if (handIn.release !== release) yield flag('otherRelease', { release: handIn.release });
+}
+
+/** Equal for two attempts only if one was copied: times match to the microsecond, or many commands do. */
+function copyKeysOf({ attempts }: HandIn): readonly string[] {
+  return attempts.flatMap(({ id, actions }) => {
+    const typed = actions.flatMap(({ action }) => (action.kind === 'kubectl' ? [action.line] : []));
+    if (typed.length >= SUSPICIOUS_ACTION_COUNT) return [JSON.stringify([id, typed])];
+    return actions.length > 0 ? [JSON.stringify([id, actions])] : [];
+  });
+}
+
+/** For each hand-in, what it has in common with the others: its name, or its actions. */
+export function similaritiesAmong(handIns: readonly HandIn[]): readonly (readonly Text[])[] {
+  const all = handIns.map((handIn) => ({ handIn, name: nameKey(handIn.student), keys: copyKeysOf(handIn) }));
+  const byName = groupBy(all, ({ name }) => name);
+  const byActions = groupBy(
+    all.flatMap((owner) => owner.keys.map((key) => ({ key, owner }))),
+    ({ key }) => key,
+  );
+  return all.map(({ name, keys }) => {
+    const n = byName.get(name)?.length ?? 1;
+    const others = keys
+      .flatMap((key) => byActions.get(key) ?? [])
+      .flatMap(({ owner }) => (owner.name === name ? [] : [owner.handIn.student]));
+    return [
+      ...(n > 1 ? [flag('sameName', { n })] : []),
+      ...(others.length > 0 ? [flag('sameActions', { names: listOf([...new Set(others)]) })] : []),
+    ];
+  });
+}
+
+/** Equal for two copies of the same work, such as its link and its file. */
+export const workKey = ({ student, assignment, attempts }: HandIn): string =>
+  JSON.stringify([student, assignment, attempts]);

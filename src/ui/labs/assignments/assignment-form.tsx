@@ -1,0 +1,163 @@
+/** The form that makes an assignment. Its link follows the fields. */
+import { ArrowUp, X } from 'lucide-react';
+import { useMemo } from 'react';
+import {
+  type Assignment,
+  cleanLine,
+  LIMIT_MAX_IN_MINUTES,
+  TITLE_LENGTH_MAX,
+} from '../../../labs/assignment.ts';
+import { IconButton } from '../../kit/button.tsx';
+import { useText } from '../../kit/i18n.ts';
+import { fileNameOf, saveFile } from '../../kit/save-file.ts';
+import { SegmentedControl } from '../../kit/tabs.tsx';
+import { assignmentEnvelope } from './assignment-format.ts';
+import css from './assignments.module.css';
+import { encodeFile } from './envelope.ts';
+import { LabPicker } from './lab-picker.tsx';
+import { ShareRecord } from './share-record.tsx';
+import { type Draft, useDraft } from './store.ts';
+import { TeacherHeader } from './teacher-header.tsx';
+
+const MODES = ['practice', 'exam'] as const;
+
+const isValidLimit = (minutes: string): boolean =>
+  minutes === '' ||
+  (/^\d+$/.test(minutes) && Number(minutes) >= 1 && Number(minutes) <= LIMIT_MAX_IN_MINUTES);
+
+/** Null while the form is incomplete. */
+function assignmentOf({ title, mode, minutes, due, labs }: Draft): Assignment | null {
+  if (cleanLine(title) === '' || labs.length === 0 || !isValidLimit(minutes)) return null;
+  return {
+    title: cleanLine(title),
+    mode,
+    limitInSeconds: minutes === '' ? null : Number(minutes) * 60,
+    dueInMs: Number.isNaN(Date.parse(due)) ? null : Date.parse(due),
+    labs: labs.map(({ card, source }) => ({ id: card.id, ...(source && { source }) })),
+  };
+}
+
+export function AssignmentForm() {
+  const t = useText();
+  const draft = useDraft();
+  const envelope = useMemo(() => {
+    const assignment = assignmentOf(draft);
+    return assignment && assignmentEnvelope(assignment);
+  }, [draft]);
+  const fileName = fileNameOf(draft.title.slice(0, 60), 'assignment.json');
+  return (
+    <div className={css.page}>
+      <TeacherHeader page="assignments" />
+      <div className={css.columns}>
+        <LabPicker />
+        <div className={css.side}>
+          <section className={css.card}>
+            <Terms />
+            <ChosenLabs />
+          </section>
+          <section className={css.card}>
+            <h3>{t('assignment.send')}</h3>
+            <p className={css.hint}>{t(envelope ? 'assignment.send.keep' : 'assignment.send.incomplete')}</p>
+            {envelope && (
+              <ShareRecord
+                envelope={envelope}
+                label={t('assignment.link')}
+                onSave={() => saveFile(fileName, encodeFile(envelope), 'application/json')}
+              />
+            )}
+          </section>
+        </div>
+      </div>
+    </div>
+  );
+}
+
+function Terms() {
+  const t = useText();
+  const { title, mode, minutes, due } = useDraft();
+  return (
+    <>
+      <label className={css.field}>
+        {t('assignment.title')}
+        <input
+          value={title}
+          maxLength={TITLE_LENGTH_MAX}
+          placeholder={t('assignment.title.example')}
+          onChange={(event) => useDraft.setState({ title: event.target.value })}
+        />
+      </label>
+      <div className={css.mode}>
+        <SegmentedControl
+          label={t('assignment.mode')}
+          options={MODES.map((id) => ({ id, label: t(`assignment.mode.${id}`) }))}
+          value={mode}
+          onChange={(chosen) => useDraft.setState({ mode: chosen })}
+        />
+        <p className={css.hint}>{t(`assignment.mode.${mode}.detail`)}</p>
+      </div>
+      <div className={css.row}>
+        <label className={css.field}>
+          {t('assignment.limit.field')}
+          <input
+            value={minutes}
+            inputMode="numeric"
+            placeholder={t('assignment.none')}
+            aria-invalid={!isValidLimit(minutes)}
+            onChange={(event) => useDraft.setState({ minutes: event.target.value.normalize('NFKC').trim() })}
+          />
+        </label>
+        <label className={css.field}>
+          {t('assignment.due.field')}
+          <input
+            type="datetime-local"
+            max="9998-12-31T23:59"
+            value={due}
+            onChange={(event) => useDraft.setState({ due: event.target.value })}
+          />
+        </label>
+      </div>
+      {!isValidLimit(minutes) && (
+        <p className={css.problem} role="alert">
+          {t('assignment.limit.range', { most: LIMIT_MAX_IN_MINUTES })}
+        </p>
+      )}
+    </>
+  );
+}
+
+function ChosenLabs() {
+  const t = useText();
+  const labs = useDraft((draft) => draft.labs);
+  if (labs.length === 0) return <p className={css.hint}>{t('assignment.labs.none')}</p>;
+  const minutes = labs.reduce((sum, { card }) => sum + card.minutes, 0);
+  return (
+    <>
+      <h3>{t('assignment.labs.summary', { n: labs.length, minutes })}</h3>
+      <ol className={css.chosen}>
+        {labs.map((lab, i) => {
+          const title = lab.card.title[t.locale];
+          const others = labs.toSpliced(i, 1);
+          return (
+            <li key={lab.card.id}>
+              <span>{title}</span>
+              {lab.source && <small>{t('assignment.labs.custom')}</small>}
+              <IconButton
+                size="small"
+                icon={ArrowUp}
+                label={t('assignment.labs.up', { title })}
+                disabled={i === 0}
+                onClick={() => useDraft.setState({ labs: others.toSpliced(i - 1, 0, lab) })}
+              />
+              <IconButton
+                size="small"
+                icon={X}
+                label={t('assignment.labs.remove', { title })}
+                onClick={() => useDraft.setState({ labs: others })}
+              />
+            </li>
+          );
+        })}
+      </ol>
+    </>
+  );
+}

@@ -1,0 +1,76 @@
+/** What assignments and hand-ins share: a versioned JSON record, sent as a file or as a link. */
+import type { Text } from '../../../protocol/text.ts';
+import { expectObject, type Fields, ownField } from '../../storage/link/fields.ts';
+import { repairFragment } from '../../storage/link/repair-link.ts';
+import { UnreadableLinkError } from '../../storage/link/unreadable-link-error.ts';
+import { decodeHashText, encodeHashText, URL_LENGTH_MAX } from '../../storage/link/url-hash.ts';
+
+export type RecordKind = 'assignment' | 'hand-in';
+
+export interface Envelope {
+  readonly kind: RecordKind;
+  readonly record: Fields;
+}
+
+const VERSION = 1;
+/** A record's first field names its kind and holds its version. */
+const MARKERS = { assignment: 'kubeOrreryAssignment', 'hand-in': 'kubeOrreryHandIn' } as const;
+const LINK_START = /(?:#|%23|^)(?=(?:assignment|hand-in)(?:=|%3D))/gim;
+
+export const refusal = (name: string, params: Text['params'] = {}): UnreadableLinkError =>
+  new UnreadableLinkError({ code: `assignment.bad.${name}`, params });
+
+/** Why something could not be read. Other errors are thrown again. */
+export function causeOf(error: unknown): Text {
+  if (error instanceof UnreadableLinkError) return error.text;
+  if (error instanceof DOMException)
+    return { code: 'assignment.bad.unreadable', params: { error: error.message } };
+  throw error;
+}
+
+const marked = ({ kind, record }: Envelope): Fields => ({ [MARKERS[kind]]: VERSION, ...record });
+
+export const encodeFile = (envelope: Envelope): string => `${JSON.stringify(marked(envelope), null, 1)}\n`;
+
+/** The part of a link from `#` onward. Null if it would be too long. */
+export async function encodeFragment(envelope: Envelope): Promise<string | null> {
+  const data = await encodeHashText(JSON.stringify(marked(envelope)));
+  // A short link can still hold more text than a page will decompress.
+  const isReadable = data.length <= URL_LENGTH_MAX && (await decodeHashText(data).catch(() => null)) !== null;
+  return isReadable ? `#${envelope.kind}=${data}` : null;
+}
+
+export function decodeFile(text: string): Envelope {
+  const kind = (['assignment', 'hand-in'] as const).find((one) =>
+    text.slice(0, 200).includes(`"${MARKERS[one]}"`),
+  );
+  if (kind === undefined) throw refusal('unknown');
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+  } catch {
+    throw refusal('json');
+  }
+  const record = expectObject(value, kind);
+  const version = ownField(record, MARKERS[kind]);
+  if (version === VERSION) return { kind, record };
+  if (typeof version === 'number' && version > VERSION)
+    throw new UnreadableLinkError({ code: 'share.bad.newer' });
+  throw refusal('unknown');
+}
+
+/** The distinct links in any text, such as an email or an HTML export, from `#` onward. */
+export function fragmentsIn(text: string): readonly string[] {
+  const starts = [...text.matchAll(LINK_START)].map((match) => match.index + match[0].length);
+  // Twice the limit leaves room for the line breaks and quote marks of an email.
+  const found = starts.map((start, i) =>
+    repairFragment(text.slice(start, Math.min(starts[i + 1] ?? Infinity, start + 2 * URL_LENGTH_MAX))),
+  );
+  return [...new Set(found)].map((fragment) => `#${fragment}`);
+}
+
+export async function decodeFragment(fragment: string): Promise<Envelope> {
+  const text = await decodeHashText(fragment.slice(fragment.indexOf('=') + 1));
+  if (text === null) throw new UnreadableLinkError({ code: 'share.bad.torn' });
+  return decodeFile(text);
+}

@@ -1,0 +1,96 @@
+/** What a student sees after opening an assignment: its terms and labs, and a field for their name. */
+import { Play } from 'lucide-react';
+import { useMemo, useState } from 'react';
+import { NAME_LENGTH_MAX, nameKey } from '../../../labs/assignment.ts';
+import { Button } from '../../kit/button.tsx';
+import { useText } from '../../kit/i18n.ts';
+import { useSession } from '../../session/hooks.ts';
+import { leaveRun, startRun } from '../state/actions.ts';
+import { savedRuns } from '../state/saved-runs.ts';
+import { runOf } from './assignment-run.ts';
+import css from './assignments.module.css';
+import type { LoadedAssignment } from './load-assignment.ts';
+import { type OpenedAssignment, sendToGrading } from './store.ts';
+import { termsText } from './terms-text.ts';
+
+export function StartAssignment({ opened }: { readonly opened: OpenedAssignment }) {
+  const t = useText();
+  if (opened.kind === 'refused')
+    return (
+      <div className={`${css.page} ${css.narrow}`} role="alert">
+        <h2>{t('assignment.open.failed')}</h2>
+        <p className={css.problem}>{t.say(opened.cause)}</p>
+      </div>
+    );
+  const { outline, labs } = opened.assignment;
+  const grade = () => {
+    sendToGrading([opened]);
+    leaveRun('grading');
+  };
+  return (
+    <div className={`${css.page} ${css.narrow}`}>
+      <header>
+        <p className={css.hint}>{t('assignment.open')}</p>
+        <h2>{outline.title}</h2>
+        <p>{termsText(outline, t)}</p>
+        <p className={css.hint}>{t(`assignment.mode.${outline.mode}.detail`)}</p>
+        {Date.now() > (outline.dueInMs ?? Infinity) && (
+          <p className={css.warning}>{t('assignment.due.past')}</p>
+        )}
+      </header>
+      <NameForm assignment={opened.assignment} />
+      <ol className={css.chosen} aria-label={t('assignment.labs')}>
+        {[...labs].map(([id, { card }]) => (
+          <li key={id}>
+            <span>{card.title[t.locale]}</span>
+            <small>{t('assignment.minutes', { n: card.minutes })}</small>
+          </li>
+        ))}
+      </ol>
+      <p className={css.hint}>{t('assignment.start.detail')}</p>
+      <p className={css.hint}>{t('assignment.homework')}</p>
+      <div>
+        <Button onClick={grade}>{t('assignment.start.grade')}</Button>
+      </div>
+    </div>
+  );
+}
+
+function NameForm({ assignment }: { readonly assignment: LoadedAssignment }) {
+  const t = useText();
+  const session = useSession();
+  const started = useMemo(() => {
+    const record = runOf(assignment, '').handIn?.assignment;
+    return savedRuns().flatMap(({ run }) => (run.handIn?.assignment === record ? [run] : []));
+  }, [assignment]);
+  const [name, setName] = useState(started[0]?.handIn?.student ?? '');
+  const resumed = started.find(({ handIn }) => nameKey(handIn?.student ?? '') === nameKey(name));
+  return (
+    <form
+      className={css.card}
+      onSubmit={(event) => {
+        event.preventDefault();
+        void startRun(session, resumed ?? runOf(assignment, name));
+      }}
+    >
+      <div className={css.row}>
+        <label className={css.field}>
+          {t('assignment.name')}
+          <input
+            value={name}
+            maxLength={NAME_LENGTH_MAX}
+            autoComplete="name"
+            aria-describedby="name-detail"
+            onChange={(event) => setName(event.target.value)}
+          />
+        </label>
+        <Button type="submit" look="primary" icon={Play} disabled={nameKey(name) === ''}>
+          {t(resumed ? 'assignment.resume' : 'assignment.start')}
+        </Button>
+      </div>
+      <p id="name-detail" className={css.hint}>
+        {t('assignment.name.detail')}
+      </p>
+    </form>
+  );
+}

@@ -1,0 +1,42 @@
+/** The assignment that a student has opened, and the one that a teacher is writing. */
+import { create } from 'zustand';
+import type { Assignment } from '../../../labs/assignment.ts';
+import type { LabCard, LabSource } from '../../../labs/format/lab.ts';
+import type { Session } from '../../session/session.ts';
+import { labsStore } from '../state/store.ts';
+import type { Input } from './read-inputs.ts';
+
+export interface DraftLab {
+  readonly card: LabCard;
+  readonly source?: LabSource;
+}
+
+/** The fields of the form, as typed. */
+export interface Draft {
+  readonly title: string;
+  readonly mode: Assignment['mode'];
+  readonly minutes: string;
+  readonly due: string;
+  readonly labs: readonly DraftLab[];
+}
+
+export type OpenedAssignment = Exclude<Input, { kind: 'hand-in' }>;
+
+export const useDraft = create<Draft>(() => ({
+  title: '',
+  mode: 'practice',
+  minutes: '',
+  due: '',
+  labs: [],
+}));
+
+export const useOpened = create<{ readonly opened: OpenedAssignment | null }>(() => ({ opened: null }));
+
+export const isGrading = (session: Session): boolean =>
+  session.state.isInLabs && labsStore.getState().page === 'grading';
+
+/** What was opened for grading. The grading page takes it from here. */
+export const useInbox = create<{ readonly inputs: readonly Input[] }>(() => ({ inputs: [] }));
+
+export const sendToGrading = (added: readonly Input[]): void =>
+  useInbox.setState(({ inputs }) => ({ inputs: [...inputs, ...added] }));

@@ -1,0 +1,103 @@
+/** Hand-ins of real runs, graded by the real engine. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { SessionHost } from '../../../host/worker/session-host.ts';
+import { seedFor } from '../../../labs/assignment.ts';
+import { type Attempt, type Grade, gradeOf, type LabRef, recordOf } from '../../../labs/attempt.ts';
+import type { LabSource } from '../../../labs/format/lab.ts';
+import { RELEASE } from '../../../protocol/release.ts';
+import type { Update } from '../../../protocol/update.ts';
+import { realEngine } from '../../session/testing/real-engine.ts';
+import { handInOfRun, runOf } from '../assignments/assignment-run.ts';
+import { encodeHandInFile, handInEnvelope } from '../assignments/hand-in-format.ts';
+import { loadAssignment, variantOf } from '../assignments/load-assignment.ts';
+import { type Input, inputsInText } from '../assignments/read-inputs.ts';
+import { ASSIGNMENT, kubectlRequest, typed } from '../assignments/testing/samples.ts';
+import { Gradebook } from './gradebook.ts';
+import { resultTables, type Row } from './results.ts';
+
+const assignment = await loadAssignment(ASSIGNMENT);
+
+/** Plays the reference solution as the player does, and grades the running cluster. */
+function play(ref: LabRef): { attempt: Attempt; grade: Grade } {
+  const lab = variantOf(assignment.labs.get(ref.id)?.source as LabSource, ref.seed);
+  const updates: Update[] = [];
+  const host = new SessionHost((update) => updates.push(update));
+  const steps = lab.problems.flatMap(({ solutions }) => solutions[0] ?? []);
+  const actions = [
+    { atUs: lab.startUs + 1_234_567, action: kubectlRequest(1, '/api/v1/pods') },
+    ...steps.flatMap((step, i) =>
+      step.kind === 'run' ? [typed(lab.startUs + (i + 1) * 7_654_321, step.line)] : [],
+    ),
+  ];
+  const endUs = (actions.at(-1)?.atUs ?? 0) + 5_000_000;
+  host.handle({ kind: 'start', id: 1, record: recordOf(lab), untilUs: lab.startUs });
+  for (const entry of actions) host.handle({ kind: 'act', id: 2, playedToUs: entry.atUs, ...entry });
+  host.handle({ kind: 'run', id: 3, untilUs: endUs });
+  host.handle({
+    kind: 'check-lab',
+    id: 4,
+    checks: lab.checks,
+    startUs: lab.startUs,
+    atUs: endUs,
+    isFinal: true,
+  });
+  const results = updates.flatMap((update) => (update.kind === 'lab-checked' ? update.results : []));
+  const attempt = { ...ref, actions, endUs, hints: 1, spentInSeconds: 60, isSubmitted: true };
+  return { attempt, grade: gradeOf(lab, results, attempt.hints) };
+}
+
+async function graded(...files: readonly string[]): Promise<readonly Row[]> {
+  const book = new Gradebook(() => ({ ...realEngine(), end: () => undefined }), 1);
+  const inputs: Input[] = [{ name: 'assignment', kind: 'assignment', assignment }];
+  for (const file of files) inputs.push(...(await inputsInText('file', file)));
+  await book.add(inputs);
+  await new Promise((resolve) => {
+    book.store.subscribe(({ isRunning }) => isRunning || resolve(null));
+  });
+  expect(book.store.getState().refusals).toEqual([]);
+  return resultTables(book.store.getState(), RELEASE)[0]?.rows ?? [];
+}
+
+const run = runOf(assignment, '张三');
+const played = run.labs.map(play);
+const stamp = { release: RELEASE, madeInMs: 0 };
+const handIn = handInOfRun(
+  run.handIn as NonNullable<typeof run.handIn>,
+  played.map(({ attempt }) => attempt),
+  stamp,
+);
+const file = await encodeHandInFile(handInEnvelope(handIn));
+
+test('the replayed grade is the live grade, down to each observation', async () => {
+  const [row] = await graded(file);
+  expect(row?.cells.map((cell) => cell.kind === 'graded' && cell.grade)).toEqual(
+    played.map(({ grade }) => grade),
+  );
+  expect(row).toMatchObject({ total: 190, hints: 2, flags: [] });
+});
+
+test('a forged hand-in earns nothing', async () => {
+  const record = JSON.parse(file) as { attempts: { actions: [number, unknown][] }[] };
+  const attempt = record.attempts[1];
+  const forged = (student: string, changes: object) =>
+    JSON.stringify({ ...record, student, score: 200, attempts: [{ ...attempt, hints: 3, ...changes }] });
+  const claims = { hints: 0, score: 100, passed: true, actions: [[attempt?.actions[0]?.[0], 'echo passed']] };
+  const ownLab = { id: 'answer', files: { 'lab.yaml': 'checks: { easy: { expect: { run: "true" } } }' } };
+  const rows = await graded(
+    forged('Claims a score', { ...claims, seed: seedFor('Claims a score', 'answer') }),
+    forged('Brings a lab', { ...claims, source: ownLab }),
+    forged('Copies', { hints: 0 }),
+  );
+  // The copy creates the ConfigMap, but with the other student's value.
+  expect(rows.map(({ total }) => total)).toEqual([0, 0, 50]);
+  expect(rows[2]?.flags.map(({ code }) => code)).toEqual(['grading.flag.otherVariant']);
+});
+
+test('format 1 files keep opening, with the same variants and scores', async () => {
+  const read = (name: string) =>
+    readFileSync(new URL(`../assignments/testing/${name}`, import.meta.url), 'utf8');
+  const [row] = await graded(read('format-1.assignment.json'), read('format-1.hand-in.json'));
+  expect(row).toMatchObject({ total: 190, entry: { handIn: { student: '张三' } } });
+  expect(row?.flags.map(({ code }) => code)).not.toContain('grading.flag.otherVariant');
+});

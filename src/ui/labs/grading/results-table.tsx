@@ -1,0 +1,236 @@
+/** The scores of one assignment, and the checks that its students failed most often. */
+import { ArrowDown, ArrowUp, Download, X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { create } from 'zustand';
+import { FULL_SCORE } from '../../../labs/attempt.ts';
+import { Button, IconButton } from '../../kit/button.tsx';
+import { useText } from '../../kit/i18n.ts';
+import { fileNameOf, saveFile } from '../../kit/save-file.ts';
+import { StatusShape } from '../../kit/status-glyph.tsx';
+import { formatElapsed } from '../../kit/wall-clock.ts';
+import { useSession } from '../../session/hooks.ts';
+import shared from '../assignments/assignments.module.css';
+import { termsText } from '../assignments/terms-text.ts';
+import { reviewAttempt } from '../state/actions.ts';
+import { LabLine } from '../state/lab-text.tsx';
+import css from './grading.module.css';
+import { resultsCsv } from './results-csv.ts';
+import {
+  type Cell,
+  failedChecks,
+  type ResultTable,
+  type Row,
+  scoreOf,
+  type SortOrder,
+  sortRows,
+} from './results.ts';
+
+const FAILED_CHECKS_SHOWN = 6;
+
+/** Kept while a student's run is open, like the cell that opened it. */
+const useOrder = create<SortOrder>(() => ({ by: 'name', isDescending: false }));
+let openedCell = '';
+
+function averageOf(values: readonly (number | null)[]): number | null {
+  const known = values.filter((value) => value !== null);
+  return known.length === 0 ? null : Math.round(known.reduce((sum, value) => sum + value, 0) / known.length);
+}
+
+interface SectionProps {
+  readonly table: ResultTable;
+  readonly onRemove: (entryId: number) => void;
+}
+
+export function ResultsSection({ table, onRemove }: SectionProps) {
+  const t = useText();
+  const { outline, columns } = table;
+  const rows = sortRows(table.rows, useOrder());
+  const exportCsv = () =>
+    saveFile(
+      fileNameOf(outline.title.slice(0, 60), 'csv'),
+      resultsCsv(table, rows, t),
+      'text/csv;charset=utf-8',
+    );
+  return (
+    <section className={shared.card}>
+      <header className={shared.header}>
+        <div>
+          <h3>{outline.title}</h3>
+          <p className={shared.hint}>
+            {t('grading.count', { n: rows.length })} · {termsText(outline, t)} · {t('grading.open.hint')}
+          </p>
+        </div>
+        <Button icon={Download} onClick={exportCsv}>
+          {t('grading.export')}
+        </Button>
+      </header>
+      <div className={css.results} data-wide={columns.length > 4}>
+        <div className={css.scroller}>
+          <table aria-label={outline.title}>
+            <thead>
+              <tr>
+                <SortHeader by="name">{t('grading.column.name')}</SortHeader>
+                {columns.map(({ id, title }, i) => (
+                  <SortHeader key={id} by={i}>
+                    {title[t.locale]}
+                  </SortHeader>
+                ))}
+                <SortHeader by="total">
+                  {t('grading.column.total', { most: columns.length * FULL_SCORE })}
+                </SortHeader>
+                <SortHeader by="time">{t('grading.column.time')}</SortHeader>
+                <SortHeader by="hints">{t('grading.column.hints')}</SortHeader>
+                <SortHeader by="flags">{t('grading.column.flags')}</SortHeader>
+                <td />
+              </tr>
+            </thead>
+            <tbody>
+              {rows.map((row) => (
+                <StudentRow key={row.entry.id} row={row} onRemove={onRemove} />
+              ))}
+            </tbody>
+            <tfoot>
+              <tr>
+                <th scope="row">{t('grading.average')}</th>
+                {columns.map(({ id }, i) => (
+                  <td key={id}>{averageOf(rows.map(({ cells }) => scoreOf(cells[i])))}</td>
+                ))}
+                <td>{averageOf(rows.map(({ total }) => total))}</td>
+                <td>{formatElapsed((averageOf(rows.map((row) => row.spentInSeconds)) ?? 0) * 1_000)}</td>
+                <td colSpan={3} />
+              </tr>
+            </tfoot>
+          </table>
+        </div>
+        <FailedChecks table={table} />
+      </div>
+    </section>
+  );
+}
+
+function SortHeader({ by, children }: { readonly by: SortOrder['by']; readonly children: ReactNode }) {
+  const order = useOrder();
+  const isSorted = order.by === by;
+  const Arrow = order.isDescending ? ArrowDown : ArrowUp;
+  const direction = order.isDescending ? 'descending' : 'ascending';
+  return (
+    <th
+      scope="col"
+      data-column={typeof by === 'number' ? 'lab' : by}
+      aria-sort={isSorted ? direction : undefined}
+    >
+      <button
+        type="button"
+        onClick={() =>
+          useOrder.setState({ by, isDescending: isSorted ? !order.isDescending : by !== 'name' })
+        }
+      >
+        {children}
+        {isSorted && <Arrow size={14} aria-hidden />}
+      </button>
+    </th>
+  );
+}
+
+function StudentRow({ row, onRemove }: { readonly row: Row } & Pick<SectionProps, 'onRemove'>) {
+  const t = useText();
+  const { id, name, handIn } = row.entry;
+  return (
+    <tr>
+      <th scope="row" title={name}>
+        <bdi>{handIn.student}</bdi>
+      </th>
+      {row.cells.map((cell, i) => (
+        <td key={i}>
+          <Score id={`${id} ${i}`} cell={cell} student={handIn.student} />
+        </td>
+      ))}
+      <td className={css.total}>{row.total}</td>
+      <td>{formatElapsed(row.spentInSeconds * 1_000)}</td>
+      <td>{row.hints}</td>
+      <td data-column="flags">
+        {row.flags.length > 0 && (
+          <details>
+            <summary className={shared.warning}>{row.flags.map((flag) => t.say(flag)).join(' · ')}</summary>
+            {row.flags.map((flag) => (
+              <p key={flag.code}>{t.say({ ...flag, code: `${flag.code}.detail` })}</p>
+            ))}
+            <p className={shared.hint}>{name}</p>
+          </details>
+        )}
+      </td>
+      <td>
+        <IconButton
+          size="small"
+          icon={X}
+          iconSize={14}
+          label={t('grading.remove', { name })}
+          onClick={() => onRemove(id)}
+        />
+      </td>
+    </tr>
+  );
+}
+
+function Score({
+  id,
+  cell,
+  student,
+}: {
+  readonly id: string;
+  readonly cell: Cell;
+  readonly student: string;
+}) {
+  const t = useText();
+  const session = useSession();
+  if (cell.kind !== 'graded') return <span className="t3">{t(`grading.cell.${cell.kind}`)}</span>;
+  const { lab, attempt, grade } = cell;
+  const partial = grade.score > 0 ? 'pending' : 'failed';
+  const restoreFocus = (button: HTMLButtonElement | null) => {
+    if (button === null || openedCell !== id) return;
+    openedCell = '';
+    button.focus();
+  };
+  return (
+    <button
+      type="button"
+      ref={restoreFocus}
+      className={css.score}
+      aria-label={t('grading.open', { score: grade.score, student, title: lab.title[t.locale] })}
+      onClick={() =>
+        void reviewAttempt(session, attempt, student, grade).then(() => {
+          openedCell = id;
+        })
+      }
+    >
+      {grade.score}
+      <StatusShape status={grade.passed ? 'ready' : partial} />
+    </button>
+  );
+}
+
+function FailedChecks({ table }: { readonly table: ResultTable }) {
+  const t = useText();
+  const checks = failedChecks(table).slice(0, FAILED_CHECKS_SHOWN);
+  if (checks.length === 0) return null;
+  return (
+    <div className={css.failed}>
+      <h4>{t('grading.failed')}</h4>
+      <ol>
+        {checks.map(({ column, id, label, failed, graded }) => (
+          <li key={`${column.id}/${id}`}>
+            <span>
+              <LabLine text={label[t.locale]} />
+            </span>
+            <span className={css.bar} aria-hidden>
+              <span style={{ width: `${(100 * failed) / graded}%` }} />
+            </span>
+            <small>
+              {t('grading.failed.count', { failed, graded })} · {column.title[t.locale]}
+            </small>
+          </li>
+        ))}
+      </ol>
+    </div>
+  );
+}
