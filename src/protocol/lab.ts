@@ -40,6 +40,8 @@ export interface ObjectCondition {
   readonly endpoints: ValuePattern;
   /** `always` and `once` look at the whole time since the lab started. */
   readonly when: 'now' | 'always' | 'once';
+  /** Limits `always` and `once` to the times at which this holds. */
+  readonly while?: ObjectCondition;
 }
 
 export interface CommandCondition {

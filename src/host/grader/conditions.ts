@@ -65,20 +65,29 @@ function testResponses(
 
 /** Tests a condition after every write that can affect it, until the outcome is certain. */
 function testHistory(condition: ObjectCondition, branch: HiddenBranch, start: LabStart): Verdict {
+  const period = condition.while;
   const isRelevant = (key: string): boolean =>
-    matchesWildcard(key, condition.key) ||
-    (condition.endpoints.length > 0 && key.startsWith('endpointslices.'));
+    [condition, period ?? condition].some(
+      (one) =>
+        matchesWildcard(key, one.key) || (one.endpoints.length > 0 && key.startsWith('endpointslices.')),
+    );
   const objects = new Map([...start.objects()].filter(([key]) => isRelevant(key)));
   const writes = branch.timeline.simulator.trace
     .objectWrites()
     .filter(({ atUs, key }) => atUs > start.atUs && isRelevant(key));
-  let latest = testObjects(condition, objects, start.objects);
+  const test = (): Verdict => {
+    const within = period && testObjects(period, objects, start.objects);
+    return within?.passed === false
+      ? { ...within, passed: condition.when === 'always' }
+      : testObjects(condition, objects, start.objects);
+  };
+  let latest = test();
   for (const write of writes) {
     const { passed, observed } = latest;
     if (passed === (condition.when === 'once'))
       return verdict(passed, observed.code, { ...observed.params, earlier: 1 });
     applyWrite(objects, write);
-    latest = testObjects(condition, objects, start.objects);
+    latest = test();
   }
   return latest;
 }

@@ -80,6 +80,17 @@ test('conditions can compare with the start, and with all the time since', () =>
   ]);
 });
 
+test('"while" limits a condition to the times at which another one holds', () => {
+  const [cordon, empty] = ['kubectl cordon node-1', 'kubectl scale deployment web --replicas=0; sleep 10'];
+  const check = `{ expect: { object: pods/default/*, count: 0, when: once, while: { object: nodes/node-1, has: { spec.unschedulable: true } } } }`;
+  expect(observe(check, after(cordon, empty, 'kubectl uncordon node-1'))).toEqual([
+    expect.stringMatching(/^pass: Earlier/),
+  ]);
+  expect(observe(check, after(cordon, 'kubectl uncordon node-1', empty))).toEqual([
+    'fail: nodes/node-1: spec.unschedulable is not set',
+  ]);
+});
+
 test('an experiment runs only on Submit, and leaves the run as it was', () => {
   const check = `{ experiment: [{ power-off: node-1 }], within: 2m, expect: { ${WEB}, has: { status.unavailableReplicas: 2 } } }`;
   const before = start.timeline.simulator.stateHash();

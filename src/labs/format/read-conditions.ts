@@ -13,9 +13,8 @@ import {
 import { Fields, itemsOf } from './fields.ts';
 import { type Files, filesNamedIn } from './read-steps.ts';
 
-const OBJECT_FIELDS = 'object labels where terminating count has lacks unchanged ready endpoints when'.split(
-  ' ',
-);
+const OBJECT_FIELDS =
+  'object labels where terminating count has lacks unchanged ready endpoints when while'.split(' ');
 
 function readPattern(place: YamlCursor | undefined, fallback: ValuePattern = []): ValuePattern {
   if (place === undefined) return fallback;
@@ -42,6 +41,10 @@ function readObjectCondition(place: YamlCursor): ObjectCondition {
   const key = fields.string('object');
   if (!/^[^/\s]+(\/[^/\s]+){1,2}$/.test(key))
     reportProblem(place, `"${key}" is not an object key such as pods/default/web or nodes/node-1`);
+  const when = fields.oneOf('when', ['now', 'always', 'once']);
+  const period = fields.get('while');
+  if (period !== undefined && when === 'now')
+    reportProblem(period, `${period.path} needs "when: always" or "when: once"`);
   return {
     kind: 'objects',
     key,
@@ -54,7 +57,8 @@ function readObjectCondition(place: YamlCursor): ObjectCondition {
     unchanged: fields.list('unchanged').map((path) => checkedPath(yamlString(path), path)),
     isReady: fields.flag('ready'),
     endpoints: readPattern(fields.get('endpoints')),
-    when: fields.oneOf('when', ['now', 'always', 'once']),
+    when,
+    ...(period && { while: readObjectCondition(period) }),
   };
 }
 
