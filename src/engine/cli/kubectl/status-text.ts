@@ -75,7 +75,7 @@ export function bodyOf<T>(answer: Answer): T {
 }
 
 export function codeOf(answer: Answer): number {
-  return answer.kind === 'http' ? answer.response.code : 0;
+  return answer.kind === 'http' && answer.response.tlsError === undefined ? answer.response.code : 0;
 }
 
 /** An error whose words depend on whether it is the only one of its command. */
