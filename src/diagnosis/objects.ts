@@ -98,7 +98,9 @@ const eventsByUid = perSnapshot(({ objects }) => {
 
 /** The Events of an object, oldest first. */
 export function eventsOf({ metadata }: KubeObject, snapshot: Snapshot): readonly Event[] {
-  const events = eventsByUid(snapshot).get(metadata.uid) ?? [];
+  // The kubelet records the Events of a static Pod under its own UID, not that of the mirror Pod.
+  const uid = metadata.annotations?.['kubernetes.io/config.mirror'] ?? metadata.uid;
+  const events = eventsByUid(snapshot).get(uid) ?? [];
   return events.sort((a, b) => Number(a.metadata.resourceVersion) - Number(b.metadata.resourceVersion));
 }
 

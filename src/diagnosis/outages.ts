@@ -61,6 +61,16 @@ export function nodeOutagesOf(name: string, snapshot: Snapshot): readonly Active
   return powerOff.length > 0 ? powerOff : all;
 }
 
+export const unitKey = (part: PartId): string => `units/${part}`;
+
+/** The subjects for the kubelet and the container runtime of a node, if their configuration keeps them from working. */
+export function unitsOn(name: string, { trace }: Snapshot): readonly string[] {
+  return ['kubelet', ...RUNTIMES]
+    .map((unit) => `${unit}/${name}`)
+    .filter((part) => trace?.viewStateOf(part)?.problems?.some(({ kind }) => !kind.endsWith('manifest')))
+    .map(unitKey);
+}
+
 export function isNodeDown(node: Node, snapshot: Snapshot): boolean {
   const isReady = conditionOf(node.status, 'Ready')?.status === 'True';
   return !isReady || nodeOutagesOf(node.metadata.name ?? '', snapshot).length > 0;

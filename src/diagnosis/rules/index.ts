@@ -7,6 +7,7 @@ import { commandRules } from './cluster/commands.ts';
 import { controlPlaneRules } from './cluster/control-plane.ts';
 import { faultRules } from './cluster/faults.ts';
 import { nodeRules } from './cluster/nodes.ts';
+import { unitRules } from './cluster/units.ts';
 import { crashRules } from './containers/crashes.ts';
 import { failedPodRules } from './containers/failed-pods.ts';
 import { imageRules } from './containers/images.ts';
@@ -59,5 +60,6 @@ export const RULES: readonly Rule[] = [
   ...commandRules,
   ...nodeRules,
   ...controlPlaneRules,
+  ...unitRules,
   ...faultRules,
 ];

@@ -67,7 +67,7 @@ const LAZY_MODULES: readonly LazyModule[] = [
     needIn: onlyWhere(({ isKubeadm }) => isKubeadm === true),
   },
   {
-    load: () => import('../node/runtime/component-flags.ts'),
+    load: () => import('../node/runtime/component-start.ts'),
     needIn: onlyWhere(({ isKubeadm }) => isKubeadm === true),
   },
   {

@@ -18,7 +18,8 @@ import { createNodeKernel } from '../network/node-kernel/node-kernel.ts';
 import { createNetworkAgent } from '../network/network-agent/network-agent.ts';
 import { createProcess } from '../node/process/process.ts';
 import { createRuntime } from '../node/runtime/runtime.ts';
-import type { RuntimeConfig } from '../node/runtime/types.ts';
+import { logsOnNode } from '../node/runtime/log-paths.ts';
+import type { RuntimeConfig, RuntimeState } from '../node/runtime/types.ts';
 import { createScheduler } from '../control-plane/scheduler/scheduler.ts';
 import type { ClusterInfo } from '../addons/descriptor.ts';
 import {
@@ -132,7 +133,7 @@ function runtimeOf(
   } as const;
   if (own === undefined) return config;
   const preloadedImages = [...(stock.preloadedImages ?? []), ...imagesOf(own)];
-  return { ...config, preloadedImages, processes: processesOf(own) };
+  return { ...config, preloadedImages, processes: processesOf(own, topology) };
 }
 
 function kubeletOf(node: NodeSpec, apiserver: PartId, topology: Topology, own?: ControlPlaneMachine) {
@@ -382,6 +383,7 @@ export function partsOf(topology: Topology, bootstrap: readonly BootstrapEntry[]
             id: 'kubectl',
             apiserver,
             filesOnTheWeb: remoteManifestFiles,
+            logsOnNode: (disk) => logsOnNode(disk as RuntimeState),
             machineAt: (host) => machineAt(host, topology),
             machineOf: (name) => machineIn(topology, parts as readonly Part[], name),
             ...(browser === undefined ? {} : { browser: browser.id }),

@@ -147,6 +147,14 @@ describe("the kubelet's settings", () => {
     expect(type('ps aux | grep /usr/bin/kubelet')).toContain(`--config=${CONFIG} --max-pods=7`);
   });
 
+  test('without a client CA it refuses requests for logs', () => {
+    const { type, restart } = onNode();
+    type(`sed -i /clientCAFile/d ${CONFIG}`);
+    restart();
+    type(`kubectl run web --image=nginx --overrides='{"spec":{"nodeName":"node-1"}}'`, 15);
+    expect(type('kubectl logs web')).toContain('Unauthorized');
+  });
+
   test('a field without an effect in the model says so', () => {
     const { type, restart } = onNode();
     type(`echo 'podPidsLimit: 100' >> ${CONFIG}`);

@@ -13,6 +13,41 @@ const inject =
 const scaleUp = ({ name, namespace }: App) => `kubectl scale deployment ${name} --replicas=6 -n ${namespace}`;
 const onEveryNode = ({ deployment }: App) => (deployment.spec['replicas'] = 3);
 
+const MANIFESTS = '/etc/kubernetes/manifests';
+const CONFIG = '/var/lib/kubelet/config.yaml';
+const DROP_IN = '/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf';
+const RESTART = 'systemctl daemon-reload; systemctl restart kubelet';
+const inApiserver = (edit: string) => `sed -i '${edit}' ${MANIFESTS}/kube-apiserver.yaml`;
+
+/** A script that breaks a machine, and what the root cause must name. */
+const overSsh = (machine: string, script: string, ...names: readonly string[]): Breakage => ({
+  name: `${machine}: ${script}`,
+  preset: 'kubeadm-2+single-cp',
+  after: (_, { type }) => type(`ssh ${machine} "${script}"`),
+  waitInSeconds: 70,
+  names: () => names,
+});
+
+testBreakages([
+  overSsh('node-1', 'systemctl disable kubelet; reboot', '`kubelet`', 'disabled'),
+  overSsh('node-1', 'systemctl disable containerd; reboot', '`containerd`', 'disabled'),
+  overSsh('node-1', 'systemctl mask kubelet; reboot', 'masked'),
+  overSsh('node-1', `sed -i s/ca.crt/CA.crt/ ${CONFIG}; ${RESTART}`, CONFIG, 'CA.crt'),
+  overSsh('node-1', `sed -i s/6443/6553/ /etc/kubernetes/kubelet.conf; ${RESTART}`, 'kubelet.conf', '6553'),
+  overSsh(
+    'node-1',
+    `sed -i s,/bin/,/sbin/, ${DROP_IN}; ${RESTART}; sed -i s,/sbin/,/bin/, ${DROP_IN}`,
+    'daemon-reload',
+  ),
+  overSsh('cp-1', inApiserver('s/^kind/ kind/'), 'kube-apiserver.yaml', '`yaml: line 2'),
+  overSsh('cp-1', inApiserver('s/:v1.36/:v1.63/'), 'kube-apiserver.yaml', 'cannot be pulled'),
+  overSsh('cp-1', inApiserver('s/- kube-apiserver/- kube-api/'), 'kube-apiserver.yaml', 'its command'),
+  overSsh('cp-1', inApiserver('s/:2379/:2380/'), 'kube-apiserver.yaml', '127.0.0.1:2380'),
+  overSsh('cp-1', `mv ${MANIFESTS}/kube-scheduler.yaml /tmp`, 'finds no manifest'),
+  overSsh('cp-1', `sed -i 's/- kube-scheduler/- scheduler/' ${MANIFESTS}/kube-scheduler.yaml`, '`scheduler`'),
+  overSsh('cp-1', `cp ${MANIFESTS}/kube-scheduler.yaml ${MANIFESTS}/old.yaml`, 'old.yaml', 'overrides'),
+]);
+
 testBreakages([
   {
     name: 'a Pod that stays Terminating on a node without power',

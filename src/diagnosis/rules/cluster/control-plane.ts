@@ -1,13 +1,12 @@
 /** Control plane components of which no instance works. */
 import type { PartId } from '../../../protocol/ids.ts';
-import { causeAt, linkAt } from '../../findings.ts';
+import { linkAt } from '../../findings.ts';
 import {
   API_ENDPOINTS,
   API_SERVER,
   CONTROLLER_MANAGER,
   ETCD,
   faultKey,
-  machineOf,
   outagesOf,
   SCHEDULER,
 } from '../../outages.ts';
@@ -16,6 +15,7 @@ import type { Snapshot } from '../../snapshot.ts';
 import { text } from '../../texts.ts';
 import { faultClaim } from './faults.ts';
 import { quorumOf } from './quorum.ts';
+import { staticPodFinding } from './static-pods.ts';
 
 /** A static Pod takes a few seconds to start or restart. */
 const RESTART_IN_US = 15_000_000;
@@ -29,16 +29,6 @@ function isStoppedByItself(part: PartId, snapshot: Snapshot): boolean {
   if (trace === undefined || trace.nowUs < 2 * RESTART_IN_US || outagesOf(part, snapshot).length > 0)
     return false;
   return [0, RESTART_IN_US].every((agoInUs) => trace.viewStateOf(part, agoInUs)?.status === 'stopped');
-}
-
-function staticPod(name: string, part: PartId): Finding {
-  const machine = machineOf(part);
-  const params = { part, machine, value: `/etc/kubernetes/manifests/${name}.yaml` };
-  return {
-    links: [linkAt(part, text('component.not-running', params), `ssh ${machine} crictl ps -a`)],
-    next: [`pods/kube-system/${name}-${machine}`],
-    rootCause: causeAt(part, text('cause.static-pod', params)),
-  };
 }
 
 function etcd(snapshot: Snapshot): readonly Finding[] {
@@ -59,7 +49,7 @@ function component(key: string, snapshot: Snapshot): readonly Finding[] {
   const name = key.slice(key.indexOf('/') + 1);
   const instances = instancesOf(name, snapshot);
   const stopped = instances.filter((part) => isStoppedByItself(part, snapshot));
-  const own = stopped.map((part) => staticPod(name, part));
+  const own = stopped.map((part) => staticPodFinding(name, part, snapshot));
   if (key === ETCD) return [...etcd(snapshot), ...own];
   const [first] = instances;
   if (first === undefined) return [];

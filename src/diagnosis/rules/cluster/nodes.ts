@@ -5,7 +5,7 @@ import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { causeAt, linkTo, unknownCauseAt } from '../../findings.ts';
 import { kubectl, quote, secondsSince, titleOf } from '../../objects.ts';
-import { API_SERVER, faultKey, lastingFaults, nodeOutagesOf, outagesUnder } from '../../outages.ts';
+import { API_SERVER, faultKey, lastingFaults, nodeOutagesOf, outagesUnder, unitsOn } from '../../outages.ts';
 import { type Finding, objectRule, type Rule } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
 import { text } from '../../texts.ts';
@@ -17,7 +17,7 @@ function notReady(subject: KeyedObject<Node>, snapshot: Snapshot): Finding | und
   const { key, object } = subject;
   const { name = '', creationTimestamp } = object.metadata;
   const ready = conditionOf(object.status, 'Ready');
-  const outages = nodeOutagesOf(name, snapshot).map(faultKey);
+  const outages = [...nodeOutagesOf(name, snapshot).map(faultKey), ...unitsOn(name, snapshot)];
   const names = { object: titleOf(object), name };
   if (ready?.status === 'True')
     return outages.length === 0

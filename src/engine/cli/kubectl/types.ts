@@ -4,6 +4,7 @@ import type { Table } from '../../../kube/printers/table.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { EventId, PartId } from '../../../protocol/ids.ts';
 import type { EditorRequest, OpenFile } from '../../../protocol/terminal.ts';
+import type { MountedLogs } from '../../os/files/store.ts';
 import type { Inode } from '../../wires/files.ts';
 import type { MachineDisk } from '../../wires/machine.ts';
 import type { ForwardedPort } from '../../../protocol/port-forward.ts';
@@ -22,6 +23,8 @@ export interface KubectlConfig {
     readonly services: Readonly<Record<string, PartId>>;
     readonly volumeHolder?: PartId;
   };
+  /** The container logs on a node, from its runtime's saved state. */
+  readonly logsOnNode?: (runtimeDisk: unknown) => MountedLogs;
   /** Who the kubeconfig says it is; default kubernetes-admin. */
   readonly user?: string;
   /** Files that a line names by their addresses on the web. */

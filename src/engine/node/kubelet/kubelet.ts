@@ -1,5 +1,6 @@
 import { SmallMap } from '../../../base/collections/small-map.ts';
 import { SortedMap } from '../../../base/collections/sorted-map.ts';
+import { unauthorized } from '../../../kube/api/status.ts';
 import { timeText } from '../../../kube/notation/time.ts';
 import { type Context, type Delivery, DISK_FULL_TIMER, type Part } from '../../sim/part.ts';
 import {
@@ -30,7 +31,7 @@ import { interruptExec, serveExec } from './exec-server.ts';
 import { kubeletViewState } from './view-state.ts';
 import { reportSkippedCommand, reportThrottling } from './events.ts';
 import { noteLongLog, rotateLog } from './log-rotation.ts';
-import { cancelLog, serveLog } from './logs-server.ts';
+import { cancelLog, respond, serveLog } from './logs-server.ts';
 import { logInfo } from './journal.ts';
 import { kubeletMetrics } from './metrics.ts';
 import { handleMetricsRequest } from '../../os/metrics.ts';
@@ -319,6 +320,10 @@ function handleMessage(
   if (handleMetricsRequest(delivery, env.context, () => kubeletMetrics(env.config, state))) return state;
   const body = delivery.body as HttpMessage;
   if (body.kind === 'request') {
+    if (env.config.lacksClientCa) {
+      respond({ id: body.id, to: delivery.from, exchange: delivery.exchange }, 401, unauthorized(), env);
+      return state;
+    }
     if (asksForStats(body)) return serveStats(state, body, delivery.from, delivery.exchange, env);
     if (body.path.startsWith('/portforward/'))
       return servePortForward(state, body, delivery.from, delivery.exchange, env);

@@ -132,12 +132,15 @@ function remarksOn(
   ];
 }
 
-function clientCaFailure(config: JsonObject, flags: Flags, files: FileSystem): KubeletFailure | undefined {
-  const file = flags.get('config') ?? '';
+function clientCaPath(config: JsonObject, flags: Flags): string {
   const field: unknown = JSON.parse(new Map(leavesOf(config)).get(CLIENT_CA_FIELD) ?? 'null');
-  const path =
-    flags.get('client-ca-file') ??
-    (typeof field === 'string' && field ? absolute(field, parentOf(file)) : '');
+  const inFile =
+    typeof field === 'string' && field ? absolute(field, parentOf(flags.get('config') ?? '/')) : '';
+  return flags.get('client-ca-file') ?? inFile;
+}
+
+function clientCaFailure(path: string, flags: Flags, files: FileSystem): KubeletFailure | undefined {
+  const file = flags.get('config') ?? '';
   const text = path === '' ? undefined : readAsGo(files, path);
   if (text === undefined || (typeof text === 'string' && text.includes('BEGIN CERTIFICATE')))
     return undefined;
@@ -238,7 +241,8 @@ export function loadKubeletSettings(args: readonly string[], host: KubeletHost):
     const error = `failed to validate kubelet configuration, error: invalid configuration: maxPods (--max-pods) ${options.maxPods} must not be a negative number`;
     return { error, file: path, lines };
   }
-  const kubeconfig = clientCaFailure(config, flags, files) ?? loadKubeconfig(flags, files, lines);
+  const clientCa = clientCaPath(config, flags);
+  const kubeconfig = clientCaFailure(clientCa, flags, files) ?? loadKubeconfig(flags, files, lines);
   if ('error' in kubeconfig) return { ...kubeconfig, lines };
   const failure = runtimeFailure(endpoint, flags, host);
   if (failure !== undefined) return { ...failure, lines };
@@ -251,6 +255,11 @@ export function loadKubeletSettings(args: readonly string[], host: KubeletHost):
   const upgraded = version === INITIAL_VERSION ? {} : { version };
   return {
     lines,
-    settings: { ...options, ...upgraded, kubeconfig: { ...kubeconfig, ...(error && { error }) } },
+    settings: {
+      ...options,
+      ...upgraded,
+      lacksClientCa: clientCa === '',
+      kubeconfig: { ...kubeconfig, ...(error && { error }) },
+    },
   };
 }

@@ -15,7 +15,10 @@ import type { CriContainer, CriFile, CriSandbox, ProbeResult } from '../../wires
 
 /** What the kubelet has read from its flags and files (settings.ts). */
 export interface KubeletSettings
-  extends Pick<KubeletConfig, 'staticPodPath' | 'clusterDns' | 'clusterDomain' | 'kubeconfig' | 'version'> {
+  extends Pick<
+    KubeletConfig,
+    'staticPodPath' | 'clusterDns' | 'clusterDomain' | 'kubeconfig' | 'version' | 'lacksClientCa'
+  > {
   readonly maxPods: number;
 }
 
@@ -53,6 +56,8 @@ export interface KubeletConfig {
   /** If absent, those of `nodeDnsOf`. */
   readonly clusterDns?: readonly string[];
   readonly clusterDomain?: string;
+  /** It has no client CA, so it cannot authenticate the API server's requests for logs and exec. */
+  readonly lacksClientCa?: boolean;
   /** `error` is the result of every request, if `server` does not lead to the API server. */
   readonly kubeconfig?: { readonly file: string; readonly server: string; readonly error?: string };
 }

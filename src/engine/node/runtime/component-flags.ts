@@ -1,10 +1,5 @@
-/**
- * Which flags the programs of a control plane know: one that is misspelt in a manifest ends its container before it has begun. Models the flags of kube-apiserver,
- * kube-controller-manager and kube-scheduler v1.36 (cmd/…/app/options) and component-base cli/run.go. etcd's are all taken.
- */
+/** The flags of kube-apiserver, kube-controller-manager and kube-scheduler v1.36 (cmd/…/app/options). */
 import { lookupTable } from '../../../base/lookup.ts';
-import { scanFlags } from '../../../base/getopt.ts';
-import type { CriContainerSpec } from '../../wires/cri.ts';
 
 const OF_ALL =
   'allow-metric-labels allow-metric-labels-manifest disabled-metrics emulated-version feature-gates log-flush-frequency log-json-info-buffer-size ' +
@@ -79,35 +74,9 @@ const FLAGS: Readonly<Record<string, readonly string[]>> = lookupTable({
   'kube-scheduler': [SCHEDULER, CLIENT, SERVING, OF_ALL],
 });
 
-/** Groups of flags that are made of a common beginning. */
-const BEGINNINGS = ['audit-log-', 'audit-webhook-'];
+const PREFIXES = ['audit-log-', 'audit-webhook-'];
 
-/** Why a program ends at once, in its own words, and after how long; undefined when it runs. */
-export interface StartupError {
-  readonly line: string;
-  readonly afterInUs: number;
-}
-
-const ETCD_PORT = /:(\d+)\/?$/;
-/** kube-apiserver tries so long to reach its storage before it gives up. */
-const STORAGE_PATIENCE_IN_US = 20_000_000;
-
-function mistakeIn(name: string, value: string, known: readonly string[]): StartupError | undefined {
-  const isKnown = known.some((names) => ` ${names} `.includes(` ${name} `));
-  if (!isKnown && !BEGINNINGS.some((beginning) => name.startsWith(beginning)))
-    return { line: `Error: unknown flag: --${name}`, afterInUs: 0 };
-  const misses =
-    name === 'etcd-servers' && value.split(',').every((url) => ETCD_PORT.exec(url)?.[1] !== '2379');
-  return misses ? { line: 'Error: context deadline exceeded', afterInUs: STORAGE_PATIENCE_IN_US } : undefined;
-}
-
-export function startupErrorOf({ command, args }: CriContainerSpec): StartupError | undefined {
-  const [program = '', ...words] = [...command, ...args];
-  const known = FLAGS[program.split('/').pop() ?? ''];
-  if (known === undefined) return undefined;
-  for (const [name, value = ''] of scanFlags(words)) {
-    const mistake = mistakeIn(name, value, known);
-    if (mistake !== undefined) return mistake;
-  }
-  return undefined;
+export function isKnownFlag(program: string, name: string): boolean {
+  const isListed = FLAGS[program]?.some((names) => ` ${names} `.includes(` ${name} `)) ?? true;
+  return isListed || PREFIXES.some((prefix) => name.startsWith(prefix));
 }

@@ -1,6 +1,6 @@
 import type { ComponentLaunch } from '../../wires/machine.ts';
 import { withCertificateExpiry } from './component-certificates.ts';
-import { startupErrorOf } from './component-flags.ts';
+import { componentProgram } from './component-start.ts';
 import { AppendList } from '../../../base/collections/append-list.ts';
 import { SortedMap } from '../../../base/collections/sorted-map.ts';
 import type { Context } from '../../sim/part.ts';
@@ -17,7 +17,7 @@ import { draftOfInfo, draftOfRecord } from './draft.ts';
 import { endContainer, logOf, runProgram, signal, withFiles } from './execution.ts';
 import { launchProcess, forwardToOciTool } from './process-launch.ts';
 import { parseImageReference } from '../../../kube/notation/image-reference.ts';
-import { programOf, programOfPart } from './programs.ts';
+import { programOf } from './programs.ts';
 import { containerChart, enter, move } from './runtime.chart.ts';
 import { filesOf, imageOfContainer, startupEnvOf } from './container-env.ts';
 import { createLogFiles } from './log-files.ts';
@@ -172,6 +172,7 @@ export function startFailed(
       finishedAtUs: context.nowUs,
       exitCode: 128,
       reason: 'StartError',
+      message: why,
     },
   });
 }
@@ -200,20 +201,19 @@ export function containerStarted(
     return startFailed(state, record, runcError(failure), reply, context);
   const subject = containerSubjectOf(state, record);
   const files = filesOf(state, record);
-  const part = processes?.[subject];
+  const component = processes?.[subject];
+  const own = component && componentProgram(component, record.spec, state, context);
   const program =
-    part === undefined
+    own === undefined
       ? programOf(
           state[CATALOGUE],
           record.spec,
           imageOfContainer(state, record),
           startupEnvOf(state, record, files, context),
         )
-      : withCertificateExpiry(
-          programOfPart(part, startupErrorOf(record.spec)),
-          launchOf(state, record, context),
-          context,
-        );
+      : 'error' in own
+        ? own
+        : withCertificateExpiry(own, launchOf(state, record, context), context);
   if ('error' in program) return startFailed(state, record, program.error, reply, context);
   const value = move(context, containerChart, subject, record.value, 'started');
   answerDone(context, reply);

@@ -1,4 +1,5 @@
 /** What the registries have: which images and tags exist, and what a pull of any other fails with. */
+import { LATEST_VERSION } from '../../../kube/kubeadm/packages.ts';
 import { fnv1a32 } from '../../../base/hashing/hash.ts';
 import type { ImageReference } from '../../../kube/notation/image-reference.ts';
 import { type Catalogue, type CatalogueImage, MB } from '../../os/catalogue.ts';
@@ -61,6 +62,16 @@ function unreachable(reference: ImageReference, why: string, tookInUs: number): 
   return { ok: false, code: 'Unknown', message, tookInUs };
 }
 
+/** The control plane's images exist only under their exact names, and only for released versions. */
+function isMissingComponentImage({ registry, repository, tag }: ImageReference): boolean {
+  if (registry !== 'registry.k8s.io' || !/^kube-?(?:api|sc?h|contr)[^/]*$/.test(repository)) return false;
+  if (!/^kube-(?:apiserver|scheduler|controller-manager)(?:-amd64)?$/.test(repository)) return true;
+  const [, minor, patch] = /^v1\.(\d+)\.(\d+)$/.exec(tag)?.map(Number) ?? [];
+  const [, newestMinor = 0, newestPatch = 0] = LATEST_VERSION.split('.').map(Number);
+  if (minor === undefined || patch === undefined) return tag !== '';
+  return minor > newestMinor || patch > (minor === newestMinor ? newestPatch : 17);
+}
+
 /**
  * Asks the registry for an image. Docker Hub's official images are a closed set, so a misspelt name is
  * refused. Any other image is assumed to exist, with a size derived from its name. `registries` overrides this.
@@ -81,6 +92,7 @@ export function resolveImage(
       2_000,
     );
   if (registries === 'empty') return notFound(reference);
+  if (registries === undefined && isMissingComponentImage(reference)) return notFound(reference);
   const known = catalogued(catalogue, reference);
   if (known)
     return tagExists(known, reference.tag)

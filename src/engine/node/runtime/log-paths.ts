@@ -40,7 +40,11 @@ export function mountedLogsOf(state: RuntimeState, { spec }: ContainerRecord): M
   const isSeen = (spec.mounts ?? []).some(
     ({ hostPath }) => `${FOLDER}/`.startsWith(`${hostPath}/`) || hostPath.startsWith(`${FOLDER}/`),
   );
-  if (!isSeen) return undefined;
+  return isSeen ? logsOnNode(state) : undefined;
+}
+
+/** The logs of all containers, as files. */
+export function logsOnNode(state: RuntimeState): MountedLogs {
   return {
     read: (path) => {
       for (const file of logFilesOn(state))

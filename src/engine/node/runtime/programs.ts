@@ -1,10 +1,8 @@
 /** Decides what a command line starts in a container: a shell, a known server or a stand-in. */
-import type { PartId } from '../../../protocol/ids.ts';
 import type { Catalogue, CatalogueImage, CatalogueProgram, Startup } from '../../os/catalogue.ts';
 import { absolute } from '../../os/files/paths.ts';
 import { stderr, stdout } from '../../os/program-steps.ts';
 import type { CriContainerSpec } from '../../wires/cri.ts';
-import type { StartupError } from './component-flags.ts';
 import { openFiles, readScript } from './files.ts';
 import { withBindings } from './listeners.ts';
 import { ends, fails, finishedTask, isStandIn, type Program, server, standIn } from './program.ts';
@@ -18,16 +16,6 @@ import type { Dialect } from '../../shell/host.ts';
 /** runc's error for a program that cannot be started. */
 export interface StartFailure {
   readonly error: string;
-}
-
-/** A program that the model has whole, as a part of its own; unless its command line keeps it from running. */
-export function programOfPart(part: PartId, mistake?: StartupError): Program {
-  if (mistake !== undefined)
-    return fails([{ do: 'sleep', inUs: mistake.afterInUs }, ...stderr(mistake.line)]);
-  const steps = stdout(
-    `(Kube Orrery shows what ${part} does on its map and in its trace; its log is left out)`,
-  );
-  return { steps, onTerm: null, shell: null, part };
 }
 
 function catalogueProgram({ part }: CatalogueProgram, { steps, onTerm, ...rest }: Startup): Program {
@@ -50,7 +38,7 @@ function execFailure(name: string, why: string): StartFailure {
   };
 }
 
-const executableMissing = (name: string): StartFailure =>
+export const executableMissing = (name: string): StartFailure =>
   execFailure(
     name,
     /^[./]/.test(name) ? `stat ${name}: no such file or directory` : 'executable file not found in $PATH',

@@ -1,3 +1,4 @@
+import type { ClusterAddresses } from '../../os/kubeconfig-file.ts';
 import { named } from '../../../base/graph/named-values.ts';
 import type { Registries } from './images.ts';
 import type { AppendList } from '../../../base/collections/append-list.ts';
@@ -45,9 +46,18 @@ export interface RuntimeConfig {
   /** Images and programs in addition to the built-in ones. */
   readonly catalogue?: Catalogue;
   /** Containers whose process is a part of the world, by `namespace/pod/container`: the rest only pretend to run something. */
-  readonly processes?: Readonly<Record<string, PartId>>;
+  readonly processes?: Readonly<Record<string, Component>>;
   /** The kernel of the node, where there is a network between Pods. */
   readonly kernel?: PartId;
+}
+
+/** A control plane component that runs in a static Pod. */
+export interface Component {
+  readonly part: PartId;
+  /** The command line that kubeadm wrote. */
+  readonly command: readonly string[];
+  /** Of the control plane machines. */
+  readonly addresses: ClusterAddresses;
 }
 
 export interface OciTools {

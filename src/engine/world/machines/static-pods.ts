@@ -5,6 +5,7 @@
  */
 import type { Pod, Volume } from '../../../kube/types/pod.ts';
 import type { PartId } from '../../../protocol/ids.ts';
+import type { RuntimeConfig } from '../../node/runtime/types.ts';
 import type { Part } from '../../sim/part.ts';
 import type { NodeSpec, Topology } from '../topology.ts';
 
@@ -250,9 +251,22 @@ export function manifestsOf(
 export const imagesOf = (machine: ControlPlaneMachine): readonly string[] =>
   manifestsOf(machine).flatMap(({ pod }) => pod.spec.containers.map(({ image = '' }) => image));
 
-/** Which container of these Pods is which part of the world, as RuntimeConfig has it. */
-export function processesOf({ name, parts }: ControlPlaneMachine): Readonly<Record<string, PartId>> {
+/** The components in these Pods, by `namespace/pod/container`. */
+export function processesOf(
+  machine: ControlPlaneMachine,
+  { controlPlanes, nodes, apiservers }: Topology,
+): NonNullable<RuntimeConfig['processes']> {
+  const own = nodes.filter(({ name }) => controlPlanes.includes(name));
+  const addresses = {
+    machines: new Map(own.map(({ name, address }) => [name, address])),
+    apiservers: own.slice(0, apiservers).map(({ address }) => address),
+  };
   return Object.fromEntries(
-    Object.entries(parts).map(([program, part]) => [`kube-system/${program}-${name}/${program}`, part]),
+    manifestsOf(machine).flatMap(({ pod }) =>
+      pod.spec.containers.map(({ name, command = [] }) => [
+        `kube-system/${name}-${machine.name}/${name}`,
+        { part: machine.parts[name] as PartId, command, addresses },
+      ]),
+    ),
   );
 }

@@ -5,7 +5,7 @@ import { FileError, type FileSystem, ROOT } from '../../../os/files/file-system.
 import { LINUX_TREE } from '../../../os/files/linux-tree.ts';
 import { makeDirectories, openFileSystem, orUndefined } from '../../../os/files/open.ts';
 import { absolute, parentOf, prefixOf } from '../../../os/files/paths.ts';
-import { createStore } from '../../../os/files/store.ts';
+import { createStore, type FileStore } from '../../../os/files/store.ts';
 import { inodeOf, sizeOf } from '../../../os/files/tree.ts';
 import { FILES_CHANGED_TIMER } from '../../../wires/machine.ts';
 import { KUBECONFIG_PATH } from '../commands/config.ts';
@@ -82,11 +82,24 @@ function reportUnreadChanges(draft: Draft, session: string, from: DiskFiles, to:
 /** The machine whose files are used, and the session that is told about gaps in the model. */
 type Place = Pick<ShellProcess, 'session' | 'machine'>;
 
+const LOG_MOUNTS = ['/var/log/pods', '/var/log/containers'].map((path) => ({
+  containerPath: path,
+  hostPath: path,
+  readOnly: true,
+}));
+
+/** The runtime holds the logs, so they appear as read-only mounts. */
+function containerLogsOf(draft: Draft, machine: string): Partial<Pick<FileStore, 'mounts' | 'logs'>> {
+  const runtime = runtimeOf(draft, machine);
+  const saved = runtime === undefined ? undefined : draft.context.diskOf(runtime);
+  return saved === undefined ? {} : { mounts: LOG_MOUNTS, logs: draft.config.logsOnNode?.(saved) };
+}
+
 /** Runs `use` on a machine's files as root, and keeps its changes. */
 export function withFiles<T>(draft: Draft, { session, machine }: Place, use: (files: FileSystem) => T): T {
   const disk = diskOf(draft, machine);
   const nowEpochSeconds = draft.context.epochSecondsOn(machine) + draft.context.nowUs / 1_000_000;
-  const store = createStore(disk.image, disk.layer);
+  const store = { ...createStore(disk.image, disk.layer), ...containerLogsOf(draft, machine) };
   const result = use(openFileSystem(store, ROOT, nowEpochSeconds));
   if (store.layer === disk.layer) return result;
   const changed = { ...disk, layer: store.layer };

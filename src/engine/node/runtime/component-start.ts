@@ -1,0 +1,221 @@
+/**
+ * What happens when the static Pod of a control plane component starts: its image, command, flags and files
+ * decide whether the component runs. etcd checks its flags and files itself.
+ */
+import { scanFlags } from '../../../base/getopt.ts';
+import { microTimeText } from '../../../kube/notation/time.ts';
+import type { PartId } from '../../../protocol/ids.ts';
+import type { FileSystem } from '../../os/files/file-system.ts';
+import { openFileSystem, orUndefined } from '../../os/files/open.ts';
+import { absolute, isWithin } from '../../os/files/paths.ts';
+import { createStore } from '../../os/files/store.ts';
+import { type ClusterAddresses, connectionErrorOf, readKubeconfig } from '../../os/kubeconfig-file.ts';
+import { machineDiskOf, readAsGo, readOnlyView } from '../../os/machine-disk.ts';
+import { stderr, stdout } from '../../os/program-steps.ts';
+import type { Context } from '../../sim/part.ts';
+import type { CriContainerSpec } from '../../wires/cri.ts';
+import type { Inode } from '../../wires/files.ts';
+import type { MachineDisk } from '../../wires/machine.ts';
+import { isKnownFlag } from './component-flags.ts';
+import { ends, fails, type Program, server } from './program.ts';
+import { executableMissing, type StartFailure } from './programs.ts';
+import type { Component, RuntimeState } from './types.ts';
+
+type Flags = ReadonlyMap<string, string>;
+
+/** One start of a component. */
+interface Start {
+  readonly flags: Flags;
+  /** The flags that kubeadm wrote, which are what the component's model does. */
+  readonly standard: Flags;
+  /** The files that the container sees through its volumes, and those of its machine. */
+  readonly files: FileSystem;
+  readonly hostFiles: FileSystem;
+  readonly addresses: ClusterAddresses;
+  /** Formats a line of klog that is written so long after the start. */
+  readonly klog: (severity: 'W' | 'E' | 'F', source: string, text: string, afterInUs?: number) => string;
+}
+
+const flagsOf = (args: readonly string[]): Flags =>
+  new Map(scanFlags(args).map(([name, value = '']) => [name, value]));
+
+const notice = (text: string) => stdout(`(Kube Orrery: ${text})`);
+
+const exits = ({ klog }: Start, error: string): Program =>
+  fails(stderr(klog('E', 'run.go:72', `"command failed" err=${JSON.stringify(error)}`)));
+
+/** The process runs, but has no effect on the cluster. */
+const idles = (steps: Program['steps']): Program => server(steps, ends(0, 60_000));
+
+function containerFiles(
+  { mounts = [] }: CriContainerSpec,
+  disk: MachineDisk,
+  state: RuntimeState,
+): FileSystem {
+  const seen = new Map<string, string | Inode>();
+  // The runtime's own disk has what FileOrCreate and DirectoryOrCreate have made.
+  const entries = new Map([...state.disk, ...disk.image, ...disk.layer]);
+  for (const { hostPath, containerPath } of mounts) {
+    const [source, target] = [absolute(hostPath, '/'), absolute(containerPath, '/')];
+    for (const [path, entry] of entries)
+      if (entry !== null && isWithin(path, source)) seen.set(target + path.slice(source.length), entry);
+  }
+  return openFileSystem(createStore(seen));
+}
+
+const NAMES_A_FILE = /(?:-file|-cafile|-certfile|-keyfile|-certificate|-client-key|-config|^config)$/;
+const KUBECONFIG_FLAGS = ['kubeconfig', 'authentication-kubeconfig', 'authorization-kubeconfig'];
+
+function missingFile(start: Start): Program | undefined {
+  for (const [name, path] of start.flags) {
+    const text = NAMES_A_FILE.test(name) && path !== '' ? readAsGo(start.files, path) : '';
+    if (typeof text !== 'string') return exits(start, text.error);
+  }
+  return undefined;
+}
+
+/** kube-apiserver tries this long to reach etcd. */
+const STORAGE_TIMEOUT_IN_US = 20_000_000;
+const ETCD_CA = '/etc/kubernetes/pki/etcd/ca.crt';
+
+function etcdError(url: string, { flags, files, hostFiles, addresses }: Start): string | undefined {
+  const [, scheme, host = '', port = '443'] = /^(?:(\w+):\/\/)?([^:/]*)(?::([^/]*))?/.exec(url) ?? [];
+  const address = addresses.machines.get(host) ?? (host === 'localhost' ? '127.0.0.1' : host);
+  const isMember = address === '127.0.0.1' || [...addresses.machines.values()].includes(address);
+  if (!isMember || port !== '2379')
+    return `transport: Error while dialing: dial tcp ${address}:${port}: connect: connection refused`;
+  if (scheme === 'http') return 'error reading server preface: EOF';
+  const ca = orUndefined(() => files.read(flags.get('etcd-cafile') ?? '/'));
+  if (ca !== (orUndefined(() => hostFiles.read(ETCD_CA)) ?? ca) || ca === undefined)
+    return 'transport: authentication handshake failed: tls: failed to verify certificate: x509: certificate signed by unknown authority';
+  return flags.has('etcd-certfile') && flags.has('etcd-keyfile')
+    ? undefined
+    : 'error reading server preface: remote error: tls: certificate required';
+}
+
+const REQUIRED_BY_APISERVER = {
+  'etcd-servers': '--etcd-servers must be specified',
+  'service-account-issuer': 'service-account-issuer is a required flag',
+  'service-account-key-file':
+    'either `--service-account-key-file` or `--service-account-signing-endpoint` must be set',
+  'service-account-signing-key-file':
+    '--service-account-signing-key-file and --service-account-issuer are required flags',
+};
+const AUTHORIZATION_MODES = new Set(['AlwaysAllow', 'AlwaysDeny', 'ABAC', 'Webhook', 'RBAC', 'Node']);
+
+function apiserverFailure(start: Start): Program | undefined {
+  const { flags, klog } = start;
+  for (const [name, error] of Object.entries(REQUIRED_BY_APISERVER))
+    if (!flags.get(name)) return exits(start, error);
+  const mode = flags
+    .get('authorization-mode')
+    ?.split(',')
+    .find((one) => !AUTHORIZATION_MODES.has(one));
+  if (mode !== undefined) return exits(start, `authorization-mode "${mode}" is not a valid mode`);
+  const urls = flags.get('etcd-servers')?.split(',') ?? [];
+  const errors = urls.map((url) => etcdError(url, start));
+  if (!errors.includes(undefined)) {
+    const warnings = urls.map((url, i) => {
+      const text = `[core] grpc: addrConn.createTransport failed to connect to {Addr: "${url.replace(/^\w+:\/\//, '')}"}. Err: connection error: desc = "${errors[i]}"`;
+      return klog('W', 'logging.go:55', text);
+    });
+    const fatal = 'Error creating leases: error creating storage factory: context deadline exceeded';
+    const last = stderr(klog('F', 'instance.go:233', fatal, STORAGE_TIMEOUT_IN_US));
+    return fails([...stderr(...warnings), { do: 'sleep', inUs: STORAGE_TIMEOUT_IN_US }, ...last], 255);
+  }
+  const port = flags.get('secure-port') ?? '6443';
+  if (port !== '6443')
+    return idles(notice(`kube-apiserver listens on port ${port}, but its clients connect to 6443`));
+  const missing = ['client-ca-file', 'tls-cert-file', 'tls-private-key-file'].find(
+    (name) => !flags.get(name),
+  );
+  return missing === undefined
+    ? undefined
+    : idles(notice(`without --${missing}, kube-apiserver and its clients do not trust each other`));
+}
+
+/** kube-scheduler and kube-controller-manager. */
+function clientFailure(name: string, start: Start): Program | undefined {
+  const { flags, files, addresses, klog } = start;
+  if (!flags.get('kubeconfig') && !flags.has('config'))
+    return exits(
+      start,
+      'invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable',
+    );
+  for (const flag of KUBECONFIG_FLAGS) {
+    const path = flags.get(flag);
+    const found = path ? readKubeconfig(files, path) : undefined;
+    if (found === undefined) continue;
+    if ('error' in found) return exits(start, found.error);
+    const error = flag === 'kubeconfig' ? connectionErrorOf(found.server, addresses) : undefined;
+    if (error === undefined) continue;
+    const lease = `${found.server}/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/${name}?timeout=5s`;
+    const text = `"Error retrieving lease lock" err=${JSON.stringify(`Get "${lease}": ${error}`)}`;
+    return idles(stderr(klog('E', 'leaderelection.go:452', text)));
+  }
+  return undefined;
+}
+
+function usageError(name: string, args: readonly string[]): Program | undefined {
+  const unknown = [...flagsOf(args).keys()].find((flag) => !isKnownFlag(name, flag));
+  if (unknown !== undefined) return fails(stderr(`Error: unknown flag: --${unknown}`));
+  const stray = args.filter((arg, i) => !arg.startsWith('-') && !/^-[^=]*$/.test(args[i - 1] ?? ''));
+  return stray.length === 0
+    ? undefined
+    : fails(stderr(`Error: "${name}" does not take any arguments, got ${JSON.stringify(stray)}`));
+}
+
+/** The flags that differ from kubeadm's, other than those that are checked here. */
+function ineffectiveFlags({ flags, standard }: Start): readonly string[] {
+  const isChecked = (name: string) =>
+    name === 'etcd-servers' ||
+    (flags.has(name) && standard.has(name) && (NAMES_A_FILE.test(name) || KUBECONFIG_FLAGS.includes(name)));
+  return [...new Set([...flags.keys(), ...standard.keys()])].filter(
+    (name) => flags.get(name) !== standard.get(name) && !isChecked(name),
+  );
+}
+
+function running(part: PartId, ignored: readonly string[] = []): Program {
+  const steps = [
+    ...stdout(`(Kube Orrery shows what ${part} does on its map and in its trace; its log is left out)`),
+    ...ignored.flatMap((flag) => notice(`changing --${flag} is not simulated, and has no effect`)),
+  ];
+  return { steps, onTerm: null, shell: null, part };
+}
+
+/** `registry.k8s.io/etcd:3.6.8-0` gives `etcd`. */
+const imageNameOf = (image: string): string =>
+  (image.split('/').pop() ?? '').replace(/(?:-amd64)?(?:[:@].*)?$/, '');
+
+/** Undefined if the container runs something other than the component. */
+export function componentProgram(
+  { part, command, addresses }: Component,
+  spec: CriContainerSpec,
+  state: RuntimeState,
+  context: Context,
+): Program | StartFailure | undefined {
+  const [name = ''] = command;
+  const [program = '', ...args] = [...spec.command, ...spec.args];
+  const isImage = imageNameOf(spec.image) === name;
+  const isProgram = program === name || program === `/usr/local/bin/${name}`;
+  if (isImage !== isProgram) return executableMissing(program);
+  if (!isImage) return undefined;
+  const disk = machineDiskOf(context, state.machine);
+  if (name === 'etcd' || disk === undefined) return running(part);
+  const start: Start = {
+    flags: flagsOf(args),
+    standard: flagsOf(command.slice(1)),
+    files: containerFiles(spec, disk, state),
+    hostFiles: readOnlyView(disk),
+    addresses,
+    klog: (severity, source, text, afterInUs = 0) => {
+      const time = microTimeText(context.nowUs + afterInUs, context.epochSeconds);
+      return `${severity}${time.slice(5, 7)}${time.slice(8, 10)} ${time.slice(11, 26)}       1 ${source}] ${text}`;
+    },
+  };
+  const failure =
+    usageError(name, args) ??
+    missingFile(start) ??
+    (name === 'kube-apiserver' ? apiserverFailure(start) : clientFailure(name, start));
+  return failure ?? running(part, ineffectiveFlags(start));
+}
