@@ -13,10 +13,9 @@ export function lastClause(error: string): string {
     /(?:unknown flag|(?<!\.)yaml: |json: |no kind |dial (?:tcp|unix) |open \/|stat \/|x509: |exec: ).*/.exec(
       error,
     );
-  return excerpt(
-    (clause?.[0] ?? error).replace(/\), please check config file$/, '').replace(/\\?"+$/, ''),
-    160,
-  );
+  const plain = (clause?.[0] ?? error).replace(/\), please check config file$/, '').replaceAll('\\"', '"');
+  // The clause may be the end of a quoted message.
+  return excerpt(plain.split('"').length % 2 === 0 ? plain.replace(/"$/, '') : plain, 160);
 }
 
 function explain(part: PartId, { kind, file, message }: MachineProblem, snapshot: Snapshot): Finding {

@@ -142,6 +142,8 @@ function clientFailure(name: string, start: Start): Program | undefined {
       start,
       'invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable',
     );
+  if (flags.get('allocate-node-cidrs') === 'true' && !flags.get('cluster-cidr'))
+    return exits(start, 'failed to parse cidr value:"" with error:invalid CIDR address: ');
   for (const flag of KUBECONFIG_FLAGS) {
     const path = flags.get(flag);
     const found = path ? readKubeconfig(files, path) : undefined;
