@@ -17,6 +17,7 @@ const BENCHES: readonly (readonly [name: string, run: Bench])[] = [
   ['frames', async () => (await import('./frames.ts')).run()],
   ['objects', async () => (await import('./objects.ts')).run()],
   ['architecture', async () => (await import('./architecture.ts')).run()],
+  ['labs', async () => (await import('./labs.ts')).run()],
   ['long-run', async () => (await import('./long-run/long-run.ts')).run(longRunRows, scale)],
 ];
 const NAMES = [...BENCHES.map(([name]) => name), ...LONG_RUN_ROWS.map((row) => `long-run:${row}`)];

@@ -1,9 +1,10 @@
 /** `npm run screens` renders named states of the page onto contact sheets and checks their text. */
-import { mkdirSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { exitWithUsage, parseCommandLine } from '../../src/host/node/command-line.ts';
 import type { Lesson } from '../../src/lessons/format/lesson.ts';
+import { openLab } from '../browser/labs.ts';
 import { settle } from '../browser/moments.ts';
 import { openPageHarness, type PageHarness } from '../browser/page.ts';
 import { smallTexts } from '../browser/small-texts.ts';
@@ -36,12 +37,13 @@ const LOOKS = [
 
 const COMMAND = {
   name: 'npm run screens --',
-  operands: '[word | manifest.yaml]... | lessons [id]...',
+  operands: '[word | manifest.yaml]... | lessons [id]... | labs [id]...',
   description:
     `Render states of the page at four sizes, in both themes and languages, onto contact sheets in ${FOLDER}. ` +
     'Fails if any text is clipped, overlaps other text or is too small. A word selects the states whose name ' +
     'contains it; a manifest file is applied and shown in the Objects view. "lessons" renders one sheet per ' +
-    "lesson with all its steps at 1280×720, and also fails if a step's subjects are not shown.",
+    "lesson with all its steps at 1280×720, and also fails if a step's subjects are not shown. " +
+    '"labs" with IDs renders the start of each of those labs.',
   flags: [
     { name: 'quick', description: 'Render only dark English and light Chinese.' },
     { name: 'size', value: 'WIDTH', description: 'Render only the size with this width, such as 390.' },
@@ -59,7 +61,14 @@ function statesFor(operand: string): readonly ScreenState[] {
   );
 }
 
+function labState(id: string): ScreenState {
+  if (!existsSync(join(import.meta.dirname, '../../src/labs/content', id)))
+    return exitWithUsage(COMMAND, `There is no lab "${id}".`);
+  return { name: `lab-${id}`, enter: (page) => openLab(page, id) };
+}
+
 function chooseStates(operands: readonly string[]): readonly ScreenState[] {
+  if (operands[0] === 'labs' && operands.length > 1) return operands.slice(1).map(labState);
   try {
     return operands.length === 0 ? STATES : [...new Set(operands.flatMap(statesFor))];
   } catch (error) {

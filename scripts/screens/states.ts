@@ -14,6 +14,7 @@ import { ARCHITECTURE_STATES } from './architecture-states.ts';
 import { CONTROL_PLANE_STATES } from './control-plane-states.ts';
 import { KUBELET_STATES } from './kubelet-states.ts';
 import { XRAY_STATES } from './xray-states.ts';
+import { LAB_STATES } from './lab-states.ts';
 import { LECTURE_STATES } from './lecture-states.ts';
 import { OBSERVABILITY_STATES } from './observability-states.ts';
 import { NETWORK_STATES } from './network-states.ts';
@@ -148,6 +149,7 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
 export const STATES: readonly ScreenState[] = Object.entries({
   ...ENTER,
   ...ARCHITECTURE_STATES,
+  ...LAB_STATES,
   ...LECTURE_STATES,
   ...OBSERVABILITY_STATES,
 }).map(([name, enter]) => ({ name, enter }));

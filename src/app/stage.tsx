@@ -149,16 +149,17 @@ function ClusterView() {
   const roster = useSessionState((state) => state.roster);
   const hasRuntimeChains = useMemo(() => roster.some(({ kind }) => kind === 'runc'), [roster]);
   const isObservable = useSessionState(hasObservability);
+  const isInLab = useSessionState((state) => state.lab !== null);
   const isLive = useSessionState((state) => state.pace === 'live');
   return (
     <Suspense fallback={<span hidden aria-busy />}>
       <ClusterCanvas />
-      {!isPresentation && <SelectionBar />}
+      {!isPresentation && !isInLab && <SelectionBar />}
       <Suspense fallback={null}>
-        {!isPresentation && <TrafficButton />}
+        {!isPresentation && !isInLab && <TrafficButton />}
         {isLive && !isPresentation && <ProblemsButton />}
         {hasRuntimeChains && <CompareRuntimesButton />}
-        {isObservable && <OutageButton />}
+        {isObservable && !isInLab && <OutageButton />}
       </Suspense>
     </Suspense>
   );

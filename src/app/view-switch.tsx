@@ -21,6 +21,7 @@ export function ViewSwitch() {
   const view = useSessionState((state) => state.view);
   const depth = useSessionState((state) => state.depth);
   const isFirstScreen = useSessionState((state) => state.mode === 'learn' && !state.hasActed);
+  const isInLab = useSessionState((state) => state.lab !== null);
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const element = ref.current;
@@ -35,12 +36,14 @@ export function ViewSwitch() {
         options={[
           { id: 'cluster', label: t('shell.view.cluster'), icon: Server, keyName: 'V' },
           { id: 'objects', label: t('shell.view.objects'), icon: Workflow, keyName: 'V' },
-          { id: 'architecture', label: t('shell.view.architecture'), icon: Network },
+          ...(isInLab
+            ? []
+            : [{ id: 'architecture', label: t('shell.view.architecture'), icon: Network } as const]),
         ]}
         value={view}
         onChange={(id) => chooseView(session, id)}
       />
-      {view === 'cluster' && (
+      {view === 'cluster' && !isInLab && (
         <SegmentedControl
           small
           label={t('shell.depth')}

@@ -1,6 +1,6 @@
 /** The right side of a lab: the terminal and, in practice mode, the map with its timeline. */
 import { EyeOff, PanelTopClose, PanelTopOpen } from 'lucide-react';
-import { type ReactNode, useEffect, useState } from 'react';
+import { lazy, type ReactNode, Suspense, useEffect, useState } from 'react';
 import { Button } from '../../ui/kit/button.tsx';
 import { useText } from '../../ui/kit/i18n.ts';
 import { Tabs } from '../../ui/kit/tabs.tsx';
@@ -23,6 +23,10 @@ import { Stage } from '../stage.tsx';
 import { useWindowHeight } from '../use-page-layout.ts';
 import css from './workspace.module.css';
 
+const ApiReference = lazy(async () => ({
+  default: (await import('../../ui/labs/player/api-reference.tsx')).ApiReference,
+}));
+
 /** Whether the user has asked for something that only the map shows. */
 const needsMap = ({ replay, pace, selection, xray }: SessionState): boolean =>
   replay !== null || pace !== 'live' || selection !== null || xray !== null;
@@ -43,7 +47,7 @@ export function Workspace() {
   useEffect(() => {
     if (!isStarting && session.state.lab?.startUs !== 0) openTerminal(session);
   }, [session, isStarting]);
-  const Main = hasMap ? 'div' : 'main';
+  const Main = hasMap && !isStarting ? 'div' : 'main';
   return (
     <Main className={css.workspace} data-lab-workspace aria-busy={isStarting}>
       {hasMap && <MapArea isStarting={isStarting} />}
@@ -108,6 +112,7 @@ function Panels({ hasMap, children }: { readonly hasMap: boolean; readonly child
   const tabs = [
     { id: 'terminal', label: t('shell.tab.terminal') },
     { id: 'manifest', label: t('lab.tab.editor') },
+    { id: 'reference', label: t('lab.tab.reference') },
     ...(isForwarding ? [{ id: 'browser', label: t(paneOf('browser').label) }] : []),
   ];
   const shown = tabs.some(({ id }) => id === selected) ? selected : 'terminal';
@@ -143,7 +148,13 @@ function Panels({ hasMap, children }: { readonly hasMap: boolean; readonly child
         aria-labelledby={`panel-${shown}`}
         tabIndex={-1}
       >
-        {isStarting ? <p className={css.preparing}>{t('lab.preparing')}</p> : <Pane tab={shown} />}
+        {isStarting ? (
+          <p className={css.preparing}>{t('lab.preparing')}</p>
+        ) : (
+          <Suspense fallback={null}>
+            {shown === 'reference' ? <ApiReference /> : <Pane tab={shown} />}
+          </Suspense>
+        )}
       </div>
     </section>
   );

@@ -8,6 +8,7 @@ import { useAtPlayhead, useSession, useSessionState, useThrottledAtPlayhead } fr
 import type { Session } from '../session/session.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { useShownChain } from '../widgets/diagnosis/shown-chain.ts';
+import { isLabUnsolved } from '../session/state.ts';
 import { useDiagnosis } from '../widgets/diagnosis/use-diagnosis.ts';
 import { GraphCanvas } from './canvas/graph-canvas.tsx';
 import { NoMatches, NoObjects } from './empty-state.tsx';
@@ -93,8 +94,8 @@ export function ObjectsView() {
   const isDirected = subjects.length > 0;
   const baseZoom = useSessionState((state) => (state.textSize === 'large' ? LARGE_TEXT_ZOOM : 1));
   const fills = useSessionState((state) => state.lesson !== null || state.textSize === 'large');
-  // A lesson explains its own problems, and a root cause could give its answer away.
-  const chains = useDiagnosis(useSessionState((state) => state.lesson === null));
+  // A root cause would give away the answer of a lesson or an unsolved lab.
+  const chains = useDiagnosis(useSessionState((state) => state.lesson === null && !isLabUnsolved(state)));
   const chain = useShownChain(selected ?? '');
   const isLive = useSessionState((state) => state.pace === 'live' && state.playing);
   const activity = useActivity(isLive);

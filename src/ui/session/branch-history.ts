@@ -128,9 +128,12 @@ export class BranchHistory {
     const info = branches.find(({ id }) => id === current);
     if (info === undefined) return;
     store.setState({ hasActed: info.journal.length > 0 });
-    const { engine } = store.getState();
+    const { engine, lab } = store.getState();
     if (engine !== 'starting' && engine !== 'restarting' && previous !== current)
-      showBanner(store, branchSwitchedBanner(info.name, exists(previous) ? previous : undefined));
+      showBanner(
+        store,
+        branchSwitchedBanner(info.name, exists(previous) && lab === null ? previous : undefined),
+      );
     saver.saveSoon(false);
     const { compare } = store.getState();
     if (compare !== null && (!exists(compare) || compare === current)) this.compare(null);

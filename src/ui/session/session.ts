@@ -331,7 +331,7 @@ export class Session {
 
   /** Shows another branch beside the current one. Null ends the comparison. */
   compare(branch: string | null): void {
-    this.#history.compare(branch);
+    if (branch === null || !this.#refusesInLab()) this.#history.compare(branch);
   }
 
   // Clusters

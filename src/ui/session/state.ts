@@ -75,6 +75,8 @@ export interface LabRules {
   readonly isExam: boolean;
 }
 
+export const isLabUnsolved = ({ lab }: SessionState): boolean => lab !== null && lab.startUs > 0;
+
 /** What each mode remembers while the other one is on. */
 export type ModeSettings = Pick<SessionState, 'depth' | 'view' | 'pace'>;
 

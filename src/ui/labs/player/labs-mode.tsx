@@ -1,15 +1,17 @@
 /** Labs mode: the top bar and the page that the store names. */
 import { type ReactNode, useEffect } from 'react';
 import { useText } from '../../kit/i18n.ts';
+import { CommandMarks } from '../../panels/terminal/command-marks.ts';
 import { SessionProvider, useSession, useSessionState } from '../../session/hooks.ts';
 import { AssignmentsPage } from '../assignments/assignments-page.tsx';
 import { GradingPage } from '../grading/grading-page.tsx';
 import { type ConnectEngine, ConnectEngineContext } from '../state/check-lab.ts';
-import { labsStore, useLabs, useTask } from '../state/store.ts';
+import { type LabTask, labsStore, useLabs, useTask } from '../state/store.ts';
 import '../state/texts.ts';
 import { ErrorDialog } from './dialogs.tsx';
 import { LabsTopBar } from './labs-top-bar.tsx';
 import { followLabsUrl } from './labs-url.ts';
+import { checksByCommand } from './passing-commands.ts';
 import css from './player.module.css';
 import { Results } from './results.tsx';
 import { TaskPanel } from './task-panel.tsx';
@@ -70,6 +72,12 @@ function CurrentPage({ workspace }: Pick<LabsModeProps, 'workspace'>) {
   );
 }
 
+function MarkedCommands({ task, children }: { readonly task: LabTask; readonly children: ReactNode }) {
+  const t = useText();
+  const marks = [...checksByCommand(task)].map(([atUs, n]) => [atUs, t('lab.checks.more', { n })] as const);
+  return <CommandMarks value={new Map(marks)}>{children}</CommandMarks>;
+}
+
 function Player({ workspace }: Pick<LabsModeProps, 'workspace'>) {
   const session = useLabs((state) => state.session);
   const generation = useLabs((state) => state.generation);
@@ -79,7 +87,7 @@ function Player({ workspace }: Pick<LabsModeProps, 'workspace'>) {
     <SessionProvider key={generation} session={session}>
       <div className={css.player}>
         <TaskPanel task={task} />
-        {workspace}
+        <MarkedCommands task={task}>{workspace}</MarkedCommands>
       </div>
     </SessionProvider>
   );

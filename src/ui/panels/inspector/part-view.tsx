@@ -205,10 +205,11 @@ function PartButtons({ part }: { readonly part: string }) {
   );
 }
 
-/** Opens the menu of what can go wrong with a thing, beside the button. */
+/** Opens the fault menu beside the button. */
 export function BreakButton({ kind, id }: { readonly kind: 'part' | 'edge' | 'hop'; readonly id: string }) {
   const t = useText();
   const session = useSession();
+  if (session.state.lab !== null) return null;
   return (
     <Button
       icon={Zap}

@@ -1,14 +1,17 @@
 /** The buttons over the terminal's rows. Only the visible rows have any, however long the scrollback is. */
 import { FastForward, Snail } from 'lucide-react';
+import { useContext } from 'react';
 import { useStore } from 'zustand';
 import type { LogEvent } from '../../../protocol/trace.ts';
 import { useText } from '../../kit/i18n.ts';
+import { StatusShape } from '../../kit/status-glyph.tsx';
 import { formatDuration } from '../../kit/template.ts';
 import { endReplay } from '../../session/end-replay.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { replayCommand } from '../../session/replay.ts';
 import { skipToResult } from '../../session/skip.ts';
 import type { TerminalCommand } from '../../trace/terminal-commands.ts';
+import { CommandMarks } from './command-marks.ts';
 import type { CommandStatus } from './command-status.ts';
 import type { TerminalScreen } from './screen.ts';
 import { hasFailed, isCompact } from './screen-layout.ts';
@@ -26,6 +29,8 @@ export function RowButtons({ screen, running, status }: RowButtonsProps) {
   const session = useSession();
   const { commands, status: statusRow, columns, cell } = useStore(screen.anchors);
   const replayed = useSessionState((state) => state.replay?.prompt.id);
+  const marks = useContext(CommandMarks);
+  const isExam = useSessionState((state) => state.lab?.isExam === true);
   const placeOf = (row: number) => ({ top: row * cell.height, height: cell.height });
   const skip = (prompt: LogEvent) => {
     void skipToResult(session, prompt);
@@ -37,6 +42,18 @@ export function RowButtons({ screen, running, status }: RowButtonsProps) {
       {commands.map(({ row, line: { command } }) => {
         if (command === undefined || command.exit === null) return null;
         const isReplayed = command.prompt.id === replayed;
+        const mark = marks.get(command.prompt.atUs);
+        if (mark !== undefined)
+          return (
+            <div key={command.prompt.id} className={css.row} style={placeOf(row)} data-replayed={isReplayed}>
+              <span className={css.mark} title={mark}>
+                <StatusShape status="ready" size={13} />
+                <span className={isCompact(columns) ? 'unseen' : undefined}>{mark}</span>
+              </span>
+              {!isExam && <ReplayButton command={command} isReplayed={isReplayed} isIconOnly />}
+            </div>
+          );
+        if (isExam) return null;
         // `cd` or `ls` takes no time, so there is nothing to replay.
         if (command.exit.atUs === command.prompt.atUs && !hasFailed({ command })) return null;
         return (
@@ -54,7 +71,7 @@ export function RowButtons({ screen, running, status }: RowButtonsProps) {
           className={css.statusRow}
           style={{ ...placeOf(statusRow.row), left: (statusRow.used + 1) * cell.width }}
         >
-          {status.isStuck && <WhyButton prompt={running} />}
+          {status.isStuck && !isExam && <WhyButton prompt={running} />}
           {status.canSkip && (
             <button type="button" className={css.rowButton} onClick={() => skip(running)}>
               <FastForward size={12} strokeWidth={1.75} aria-hidden />

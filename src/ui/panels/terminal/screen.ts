@@ -78,9 +78,8 @@ export class TerminalScreen {
   }
 
   /** Applies the page's theme and text size. */
-  recolour(large: boolean): void {
+  recolour(fontSize: number): void {
     this.xterm.options.theme = themeOf();
-    const fontSize = large ? 16 : 12;
     if (this.xterm.options.fontSize === fontSize) return;
     this.xterm.options.fontSize = fontSize;
     this.refit();

@@ -97,7 +97,9 @@ function useScreen(onData: (data: string) => void, label: string, isEmpty: () =>
   const host = useRef<HTMLDivElement>(null);
   const [screen, setScreen] = useState<TerminalScreen | null>(null);
   const theme = useSessionState((state) => state.theme);
-  const large = useSessionState((state) => state.textSize === 'large');
+  const fontSize = useSessionState(({ textSize, lab }) =>
+    textSize === 'large' ? 16 : lab === null ? 12 : 13,
+  );
   const latest = useRef({ onData, isEmpty, label });
   useEffect(() => {
     latest.current = { onData, isEmpty, label };
@@ -112,10 +114,10 @@ function useScreen(onData: (data: string) => void, label: string, isEmpty: () =>
   }, []);
   useEffect(() => screen?.relabel(label), [screen, label]);
   useEffect(() => {
-    const recolour = () => screen?.recolour(large);
+    const recolour = () => screen?.recolour(fontSize);
     recolour();
     return onSystemColoursChange(recolour);
-  }, [screen, theme, large]);
+  }, [screen, theme, fontSize]);
   return { host, screen };
 }
 

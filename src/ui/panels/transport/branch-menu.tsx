@@ -66,7 +66,7 @@ function useLines(onRename: () => void): readonly MenuEntry[] {
     ),
     { kind: 'rule', id: 'rule-compare' },
     ...branches
-      .filter((branch) => branch.id !== current)
+      .filter((branch) => branch.id !== current && session.state.lab === null)
       .map(
         (branch): MenuEntry => ({
           kind: 'item',

@@ -7,6 +7,7 @@ import { useText } from '../../../kit/i18n.ts';
 import { type GlyphStatus, StatusShape } from '../../../kit/status-glyph.tsx';
 import { nameInKey } from '../../../narration/event-text.ts';
 import { useSession, useSessionState } from '../../../session/hooks.ts';
+import { isLabUnsolved } from '../../../session/state.ts';
 import { CodeText } from '../../../widgets/diagnosis/code-text.tsx';
 import { commandsOf } from '../../../widgets/kubectl/command.ts';
 import css from './diagnosis.module.css';
@@ -26,7 +27,8 @@ export function FixPanel({ chain }: { readonly chain: Chain | undefined }) {
   const t = useText();
   const trial = useFixTrial();
   const offersFix = trial === null || trial.outcome === 'otherProblem' || trial.outcome === 'fixed';
-  const fix = offersFix ? chain?.fix : undefined;
+  const isForStudent = useSessionState(isLabUnsolved);
+  const fix = offersFix && !isForStudent ? chain?.fix : undefined;
   if (trial === null && chain === undefined) return null;
   return (
     <div className={css.pinned}>

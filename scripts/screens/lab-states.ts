@@ -1,0 +1,51 @@
+/** States of Labs mode. */
+import type { Page } from '@playwright/test';
+import { openLab, openRun, runInLab, solveLab } from '../browser/labs.ts';
+
+const LAB = 'service-unreachable';
+
+async function submit(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Submit task' }).click();
+  await page.locator('[data-verdict="passed"]').waitFor();
+}
+
+async function solve(page: Page): Promise<void> {
+  await solveLab(page);
+  await page.locator('[data-check="request"][data-state="passing"]').waitFor();
+}
+
+async function openExam(page: Page, tasks: number): Promise<void> {
+  const labs = Array.from({ length: tasks }, (_, i) => ({ id: LAB, seed: i + 1 }));
+  await openRun(page, { title: 'Week 4: Services', mode: 'exam', limitInSeconds: tasks * 420, labs });
+  await solve(page);
+}
+
+const openPage = (query: string) => async (page: Page) => {
+  await page.goto(`/?mode=labs${query}`);
+  await page.getByRole('radio', { name: 'Labs', checked: true }).waitFor();
+};
+
+export const LAB_STATES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
+  'labs-index': openPage(''),
+  'labs-assignments': openPage('&page=assignments'),
+  'labs-grading': openPage('&page=grading'),
+  async 'labs-practice'(page) {
+    await openLab(page, LAB);
+    await runInLab(page, 'kubectl get services -A');
+  },
+  'labs-exam': (page) => openExam(page, 17),
+  async 'labs-debrief'(page) {
+    await openLab(page, LAB);
+    await solve(page);
+    await submit(page);
+  },
+  async 'labs-results'(page) {
+    await openExam(page, 3);
+    await submit(page);
+    await page.getByRole('button', { name: 'Next task' }).click();
+    await page.getByRole('button', { name: 'More actions' }).click();
+    await page.getByRole('menuitem', { name: 'Submit all tasks' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Submit all tasks' }).click();
+    await page.getByText('tasks passed').waitFor();
+  },
+};

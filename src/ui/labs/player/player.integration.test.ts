@@ -1,0 +1,57 @@
+import { describe, expect, it } from 'vitest';
+import { SessionHost } from '../../../host/worker/session-host.ts';
+import { type Attempt, recordOf } from '../../../labs/attempt.ts';
+import { splitLabFile } from '../../../labs/format/lab-file.ts';
+import { readLab } from '../../../labs/format/read-lab.ts';
+import type { Update } from '../../../protocol/update.ts';
+import { withoutSetup, withStudentJournals } from './hide-setup.ts';
+import { checksByCommand } from './passing-commands.ts';
+
+const FILE = `setup:
+  - kubectl create configmap app --from-literal=color=original-value
+  - kubectl patch configmap app -p '{"data":{"color":"planted-value"}}'
+checks:
+  done: { expect: { object: namespaces/demo } }
+--- en
+# Title
+## task
+Task
+## check.done
+Done
+`;
+
+describe('hiding the setup', () => {
+  it('leaves the state at the start, but no command, earlier version or undo step', () => {
+    const { lab } = readLab(splitLabFile('a.lab', FILE).source, 1);
+    if (lab === undefined) throw new Error('the lab has errors');
+    const updates: Update[] = [];
+    const host = new SessionHost((update) => updates.push(update));
+    host.handle({ kind: 'start', id: 1, record: recordOf(lab), untilUs: lab.startUs });
+    const hidden = updates.map((one) => withStudentJournals(withoutSetup(one, lab.startUs), lab.startUs));
+    for (const secret of ['original-value', 'patch configmap', '"canUndo":true']) {
+      expect(JSON.stringify(updates).includes(secret), secret).toBe(true);
+      expect(JSON.stringify(hidden).includes(secret), secret).toBe(false);
+    }
+    expect(JSON.stringify(hidden).includes('planted-value')).toBe(true);
+  });
+});
+
+describe('the command that made checks pass', () => {
+  const marksOf = (lines: readonly string[]) => {
+    const actions = lines.map((line, i) => ({
+      atUs: i + 1,
+      action: { kind: 'kubectl', session: 't1', line },
+    }));
+    const attempt = { actions } as unknown as Attempt;
+    return [...checksByCommand({ attempt, passingSinceUs: { guard: 1, a: 9, b: 10 } })];
+  };
+
+  it('is the last change, not a later command that only reads', () => {
+    const reads = ['kubectl -n a get pods | grep web', 'kubectl rollout status deploy/web', 'ls'];
+    expect(marksOf(['kubectl label pod a b=c', 'kubectl edit svc web', ...reads])).toEqual([[2, 2]]);
+  });
+
+  it('can be a pipeline that starts with a read', () => {
+    expect(marksOf(['kubectl get svc web -o yaml | kubectl replace -f -'])).toEqual([[1, 2]]);
+  });
+});
