@@ -109,6 +109,11 @@ const inOrder = (text: string) =>
     ? text.split('\n').sort().join('\n')
     : text;
 
+function durationInUsOf(text = ''): number {
+  const [, amount = '0', unit] = /^([\d.]+)(ms|s)$/.exec(text) ?? [];
+  return Number(amount) * (unit === 'ms' ? 1000 : SECOND);
+}
+
 /** A cluster of so many members, with a terminal that is logged in to the first machine. */
 class Stage {
   private readonly simulator: Simulator;
@@ -257,10 +262,8 @@ class Stage {
     const parts = words.flatMap((word) =>
       this.members.filter(({ machine }) => machine === word).map(({ part }) => part),
     );
-    if (verb === 'sleep') {
-      const [, amount = '0', unit] = /^([\d.]+)(ms|s)$/.exec(words[0] ?? '') ?? [];
-      this.wait(Number(amount) * (unit === 'ms' ? 1000 : SECOND));
-    } else if (verb === 'stop' || verb === 'kill')
+    if (verb === 'sleep') this.wait(durationInUsOf(words[0]));
+    else if (verb === 'stop' || verb === 'kill')
       for (const part of parts)
         this.simulator.inject({ kind: 'fault', fault: { kind: verb === 'stop' ? 'stop' : 'crash', part } });
     else if (verb === 'start') {

@@ -5,6 +5,7 @@ import { refusalRules } from './admission/refused.ts';
 import { autoscalerRules } from './autoscaling/autoscalers.ts';
 import { commandRules } from './cluster/commands.ts';
 import { controlPlaneRules } from './cluster/control-plane.ts';
+import { etcdRules } from './cluster/etcd.ts';
 import { faultRules } from './cluster/faults.ts';
 import { nodeRules } from './cluster/nodes.ts';
 import { unitRules } from './cluster/units.ts';
@@ -58,6 +59,7 @@ export const RULES: readonly Rule[] = [
   ...drainRules,
   ...finalizerRules,
   ...commandRules,
+  ...etcdRules,
   ...nodeRules,
   ...controlPlaneRules,
   ...unitRules,

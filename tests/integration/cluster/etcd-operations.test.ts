@@ -29,7 +29,7 @@ function cluster(preset: string) {
     members,
     names: (machine: string) =>
       members(machine)
-        .map((cells) => cells[2])
+        .map((cells) => cells[2] ?? '')
         .sort(),
     idOf: (name: string, machine = 'cp-1') => members(machine).find((cells) => cells[2] === name)?.[0],
     edit: (machine: string, expression: string) => on(machine, `sed -i '${expression}' ${MANIFEST}`, 8),
@@ -244,6 +244,13 @@ describe('three members', () => {
     c.start('cp-3');
     expect(c.log('cp-3')).toContain('member count is unequal');
     expect(c.names('cp-1')).toEqual(['cp-1', 'cp-2']);
+  });
+
+  test('--force-new-cluster has no effect on a member without data', () => {
+    const c = cluster('kubeadm-1');
+    c.on('cp-3', 'rm -rf /var/lib/etcd/member');
+    c.edit('cp-3', 's/^\\( *\\)- etcd$/&\\n\\1- --force-new-cluster/');
+    expect(c.names('cp-1')).toEqual(MACHINES);
   });
 
   test('--force-new-cluster ends a lost quorum and keeps the data', () => {

@@ -1,3 +1,4 @@
+import { etcdMembershipOf, isRunningVoter } from '../../../protocol/etcd-membership.ts';
 import { type ActiveFault, isOnLink } from '../../../protocol/fault.ts';
 import type { Fix, RootCause } from '../../chain.ts';
 import { causeAt } from '../../findings.ts';
@@ -5,6 +6,7 @@ import { codeList } from '../../objects.ts';
 import { lastingFaults, outagesOf } from '../../outages.ts';
 import { perSnapshot } from '../../snapshot.ts';
 import { text } from '../../texts.ts';
+import { etcdPartsOf } from './etcd.ts';
 
 interface LostQuorum {
   readonly down: readonly string[];
@@ -17,8 +19,11 @@ interface LostQuorum {
 /** Undefined while some etcd member can reach a majority. */
 export const quorumOf = perSnapshot((snapshot): LostQuorum | undefined => {
   if (lastingFaults(snapshot).length === 0) return undefined;
-  const members = snapshot.trace?.parts().filter((part) => /^etcd-\d+$/.test(part)) ?? [];
-  const running = members.filter((member) => outagesOf(member, snapshot).length === 0);
+  const membership = etcdMembershipOf(etcdPartsOf(snapshot), (part) => snapshot.trace?.viewStateOf(part));
+  const members = membership.voters;
+  const running = members.filter(
+    (member) => isRunningVoter(membership, member) && outagesOf(member, snapshot).length === 0,
+  );
   const cutsBetween = (a: string, b: string) =>
     a === b
       ? []
@@ -36,6 +41,7 @@ export const quorumOf = perSnapshot((snapshot): LostQuorum | undefined => {
       ]),
     ),
   ];
+  if (faults.length === 0) return undefined;
   const causes = new Set(
     faults.map(({ fault }) => ('machine' in fault ? `${fault.kind} ${fault.machine}` : fault.kind)),
   );

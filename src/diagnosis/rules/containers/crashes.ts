@@ -9,6 +9,7 @@ import { namespaceFlag, pointerOf, quote, titleOf } from '../../objects.ts';
 import { templateFix } from '../../pod-rule.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import { text } from '../../texts.ts';
+import { explainEtcdExit } from '../cluster/etcd.ts';
 import { blameSpec } from '../kubelet/pod-fields.ts';
 import { explainRuncError } from '../kubelet/starts.ts';
 import { requestsOfPod } from '../network/attempts.ts';
@@ -147,6 +148,8 @@ function explainExit(
   if (exit.reason === 'OOMKilled') return outOfMemory(container);
   const failedStart = explainFailedStart(container, exit, line) ?? explainPortConflict(container, log);
   if (failedStart !== undefined) return failedStart;
+  const etcd = explainEtcdExit(container.pod.key, log);
+  if (etcd !== undefined) return { rootCause: etcd };
   if (exitCode === 0) return completed(container);
   if (GAP.test(line)) return { rootCause: blame(container, 'cause.exit-gap', field, value) };
   const permission = explainPermission(container, log);

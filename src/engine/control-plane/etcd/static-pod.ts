@@ -148,7 +148,8 @@ export function openDataDirectory(
   const disk = before ?? { data: firstData(config), run: '', startedAtUs, earlier: new Map() };
   let data = isFirst ? disk.data : loadData(flags, launch, disk, config, context);
   if ('error' in data) return failToStart(launch, data, context);
-  if (flags.forcesNewCluster) data = withOnlyItself(data, startedAtUs);
+  // A member that has not received the leader's snapshot yet has no log to keep.
+  if (flags.forcesNewCluster && data.storage.snapshot.index > 0) data = withOnlyItself(data, startedAtUs);
   if (data !== disk.data) {
     data = { ...data, identity: { ...data.identity, origin: run } };
     writeLog({ log: launch }, [startupLine(data, flags, context)], context);

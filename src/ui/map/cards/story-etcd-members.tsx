@@ -26,14 +26,14 @@ export function StoryEtcdMembers({ data, one }: CardProps & { readonly one: Reac
   const { parts, title } = data.node;
   const isSubject = useSubjectEnds().some((key) => parts.includes(key));
   const said = useAtPlayhead((trace, us) => {
-    const { agree, working, canWrite, isElecting, states } = etcdMembersViewAt(trace, us, parts);
+    const { agree, working, voters, canWrite, isElecting, states } = etcdMembersViewAt(trace, us, parts);
     return agree && !isSubject
       ? ''
-      : [working, canWrite, isElecting, ...states.map(([, state]) => state)].join(' ');
+      : [working, voters, canWrite, isElecting, ...states.map(([, state]) => state)].join(' ');
   });
   if (said === '' || parts.length < 2) return one;
-  const [working = '', canWrite, isElecting, ...states] = said.split(' ');
-  const sum = t('canvas.members.work', { n: Number(working), of: parts.length });
+  const [working = '', voters, canWrite, isElecting, ...states] = said.split(' ');
+  const sum = t('canvas.members.work', { n: Number(working), of: Number(voters) });
   const blocked = t(isElecting === 'true' ? 'canvas.members.electing' : 'canvas.members.noWrites');
   const consequence = canWrite === 'true' ? '' : blocked;
   const isPortrait = data.machineForm === 'portrait';
@@ -125,6 +125,7 @@ function memberLabelOf(t: Translate, state: EtcdMemberState): string {
     case 'votes':
     case 'waits':
     case 'cut':
+    case 'outside':
       return t(`canvas.members.${state}`);
     default:
       return t(`canvas.fault.${state}`);

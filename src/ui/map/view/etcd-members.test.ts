@@ -5,15 +5,19 @@ import { etcdMembersViewAt } from './etcd-members.ts';
 
 const IDS = ['etcd-1', 'etcd-2', 'etcd-3'];
 
+const ALL = IDS.map((id) => ({ id, part: id, isLearner: false }));
+
 interface Member {
   readonly role: 'Follower' | 'PreCandidate' | 'Candidate' | 'Leader';
   readonly leader: string;
+  readonly clusterId?: string;
+  readonly members?: typeof ALL;
 }
 
 function traceOf(members: readonly Member[], faults: readonly Fault[] = []): TraceWindow {
   const viewStateAt = (id: string) => ({
     place: `cp-${id.slice(-1)}`,
-    detail: { kind: 'etcd', ...members[IDS.indexOf(id)] },
+    detail: { kind: 'etcd', clusterId: 'first', memberId: id, members: ALL, ...members[IDS.indexOf(id)] },
   });
   return {
     viewStateAt,
@@ -69,4 +73,18 @@ test('an election shows who asks for votes', () => {
     canWrite: false,
     isElecting: true,
   });
+});
+
+test('a member that was restored alone is split off from the others', () => {
+  const restored: Member = { role: 'Leader', leader: 'etcd-3', clusterId: 'new', members: ALL.slice(2) };
+  expect(statesOf(traceOf(calm.with(2, restored)))).toEqual(['leads', 'follows', 'outside']);
+});
+
+test('a cluster of one writes without its former members', () => {
+  const alone = calm.with(0, { role: 'Leader', leader: 'etcd-1', members: ALL.slice(0, 1) });
+  const trace = traceOf(alone, [
+    { kind: 'stop', part: 'etcd-2' },
+    { kind: 'stop', part: 'etcd-3' },
+  ]);
+  expect(etcdMembersViewAt(trace, 0, IDS)).toMatchObject({ working: 1, voters: 1, canWrite: true });
 });

@@ -1,4 +1,5 @@
 /** The state of each etcd member, and whether the members agree. */
+import { etcdMembershipOf, isRunningVoter } from '../../../protocol/etcd-membership.ts';
 import { isOnLink } from '../../../protocol/fault.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
@@ -6,13 +7,14 @@ import { viewStateDetailOf } from './view-state-detail.ts';
 import { partFaultOn, type PartFault } from './part-fault.ts';
 
 /** What a member of etcd does: what is wrong with it, or its part in the cluster. */
-export type EtcdMemberState = PartFault | 'cut' | 'leads' | 'follows' | 'votes' | 'waits';
+export type EtcdMemberState = PartFault | 'cut' | 'leads' | 'follows' | 'votes' | 'waits' | 'outside';
 
 export interface EtcdMembersView {
   /** True while all of them work and follow one leader: then one card can stand for them. */
   readonly agree: boolean;
   /** How many are up and hear the others. */
   readonly working: number;
+  readonly voters: number;
   /** True while a leader and a majority can take writes. */
   readonly canWrite: boolean;
   /** True while a majority is up but has no leader yet, as at startup. */
@@ -26,12 +28,15 @@ export function etcdMembersViewAt(
   us: number,
   members: readonly PartId[],
 ): EtcdMembersView {
-  const up = members.filter((id) => !isDown(partFaultOn(trace, us, id)));
-  const majority = Math.floor(members.length / 2) + 1;
+  const membership = etcdMembershipOf(members, (id) => trace.viewStateAt(id, us));
+  const up = members.filter((id) => isRunningVoter(membership, id) && !isDown(partFaultOn(trace, us, id)));
+  const majority = Math.floor(membership.voters.length / 2) + 1;
   const reaches = (id: PartId): number => up.filter((other) => !isCut(trace, us, id, other)).length;
   const states = members.map((id): readonly [PartId, EtcdMemberState] => {
     const fault = partFaultOn(trace, us, id);
     if (fault !== null) return [id, fault];
+    if (membership.stopped.includes(id)) return [id, 'stop'];
+    if (membership.outsiders.includes(id)) return [id, 'outside'];
     return [id, reaches(id) < Math.min(majority, up.length) ? 'cut' : roleOf(trace, us, id)];
   });
   const leaders = new Set(
@@ -44,6 +49,7 @@ export function etcdMembersViewAt(
   return {
     agree: leaders.size === 1 && states.every(([, state]) => state === 'leads' || state === 'follows'),
     working: working.length,
+    voters: membership.voters.length,
     canWrite: leads && working.length >= majority,
     isElecting: !leads && working.length >= majority,
     states,

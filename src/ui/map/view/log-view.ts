@@ -47,11 +47,12 @@ export function durabilityOf(members: readonly Member[]): Durability | null {
   if (!leader) return null;
   const index = leader.lastIndex;
   const states = members.map(({ detail }): 'disk' | 'memory' | 'absent' => {
-    if (!detail || detail.lastIndex < index) return 'absent';
+    if (!detail || detail.clusterId !== leader.clusterId || detail.lastIndex < index) return 'absent';
     return detail.onDiskIndex >= index ? 'disk' : 'memory';
   });
   const onDisk = states.filter((state) => state === 'disk').length;
-  return { members: states, onDisk, needed: Math.floor(members.length / 2) + 1, index };
+  const voters = leader.members.filter(({ isLearner }) => !isLearner).length;
+  return { members: states, onDisk, needed: Math.floor(voters / 2) + 1, index };
 }
 
 /** Two may believe that they lead while a cut lasts; the higher term is the one that can commit. */

@@ -60,7 +60,7 @@ test('durability counts the disks that hold the newest entry of the leader with 
     term: number,
     lastIndex: number,
     onDiskIndex: number,
-  ) => ({ id, detail: { role, term, lastIndex, onDiskIndex } as never });
+  ) => ({ id, detail: { role, term, lastIndex, onDiskIndex, members: [{}, {}, {}] } as never });
   const members = [
     member('etcd-1', 'Leader', 2, 40, 40),
     member('etcd-2', 'Leader', 3, 9, 8),

@@ -1,4 +1,5 @@
 /** Which parts and etcd members can work at a given time, given the active faults. */
+import { etcdMembershipOf } from '../../../protocol/etcd-membership.ts';
 import { ANYONE, endsOfFault, type Fault } from '../../../protocol/fault.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
@@ -61,13 +62,17 @@ export function etcdMembersAt(
   trace: TraceWindow,
   us: number,
 ): { readonly all: number; readonly working: number } {
-  let all = 0;
-  let working = 0;
-  while (trace.viewStateAt(`etcd-${all + 1}`, trace.frontierUs) !== undefined) {
-    all += 1;
-    if (!isBlockedByFault(trace, `etcd-${all}`, us)) working += 1;
-  }
-  return { all, working };
+  const parts: PartId[] = [];
+  while (trace.viewStateAt(`etcd-${parts.length + 1}`, trace.frontierUs) !== undefined)
+    parts.push(`etcd-${parts.length + 1}`);
+  const { voters, outsiders, stopped } = etcdMembershipOf(parts, (part) => trace.viewStateAt(part, us));
+  // A member whose fault was just healed is about to start. One that has no fault has exited by itself.
+  const hasExited = (part: PartId) => stopped.includes(part) && !isBlockedByFault(trace, part, us - 1);
+  const working = voters.filter(
+    (part) =>
+      part !== '' && !outsiders.includes(part) && !hasExited(part) && !isBlockedByFault(trace, part, us),
+  );
+  return { all: voters.length, working: working.length };
 }
 
 /** Whether another kube-apiserver does the work of one that is down. */

@@ -1,7 +1,8 @@
 import { Check, TriangleAlert } from 'lucide-react';
+import { etcdMembershipOf, isRunningVoter } from '../../../protocol/etcd-membership.ts';
 import type { RosterEntry } from '../../../protocol/update.ts';
 import { useText } from '../../kit/i18n.ts';
-import { useFaults } from '../../session/hooks.ts';
+import { useFaults, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { useWidth } from '../../kit/resize.ts';
 import { useIsGuided } from '../frame/frame.tsx';
 import css from './etcd-xray.module.css';
@@ -16,7 +17,12 @@ export function Members({ members }: { readonly members: readonly RosterEntry[] 
   const ids = members.map((m) => m.id);
   const faults = useFaults();
   const isGuided = useIsGuided();
-  const { group, hasQuorum, text } = quorumOf(members, faults);
+  const { running, voters } = useThrottledAtPlayhead((trace, us) => {
+    const membership = etcdMembershipOf(ids, (id) => trace.viewStateAt(id, us));
+    return { running: ids.filter((id) => isRunningVoter(membership, id)), voters: membership.voters.length };
+  });
+  const voting = members.filter(({ id }) => running.includes(id));
+  const { group, hasQuorum, text } = quorumOf(voting, faults, voters);
   const { ref, width } = useWidth<HTMLDivElement>(1200);
   const Mark = hasQuorum ? Check : TriangleAlert;
   return (

@@ -66,15 +66,22 @@ export interface Quorum {
   readonly text: Text;
 }
 
-/** The sentence below the members. It calls them connected only if each reaches all the others. */
-export function quorumOf(members: readonly Member[], faults: readonly ActiveFault[]): Quorum {
+/**
+ * The sentence below the members. It calls them connected only if each reaches all the others. `members` are the
+ * voters that run, and `voters` also counts those that do not.
+ */
+export function quorumOf(
+  members: readonly Member[],
+  faults: readonly ActiveFault[],
+  voters = members.length,
+): Quorum {
   const group = largestConnectedGroup(members, faults);
-  const majority = Math.floor(members.length / 2) + 1;
+  const majority = Math.floor(voters / 2) + 1;
   const hasQuorum = group.size >= majority;
   const cut = cutLinksIn(group, faults);
   const params = {
     hearing: group.size,
-    all: members.length,
+    all: voters,
     majority,
     count: cut.length,
     links: cut.map((ends) => ends.join(' ↔ ')).join(', '),

@@ -1,4 +1,5 @@
 /** A one-line summary of the etcd cluster: members, term and revision. */
+import { etcdMembershipOf } from '../../../protocol/etcd-membership.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useAtPlayhead, useSessionState } from '../../session/hooks.ts';
 
@@ -16,8 +17,10 @@ export function useEtcdClusterSummary(): string {
       term = Math.max(term, detail.term);
       revision = Math.max(revision, detail.revision);
     }
-    return `${term} ${revision}`;
+    const ids = members.map(({ id }) => id);
+    const { voters, learners } = etcdMembershipOf(ids, (id) => trace.viewStateAt(id, us));
+    return `${term} ${revision} ${voters.length + learners.length}`;
   });
-  const [term = '', revision = ''] = line.split(' ');
-  return t('xray.etcd.line', { members: members.length, term, revision });
+  const [term = '', revision = '', count] = line.split(' ');
+  return t('xray.etcd.line', { members: Number(count), term, revision });
 }

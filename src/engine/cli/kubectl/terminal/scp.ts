@@ -44,13 +44,19 @@ function* copy(from: Location, to: Location, isIntoDirectory: boolean, { machine
   return error === '' ? 0 : yield* fail(`scp: ${error}`);
 }
 
-export function* scp(shell: Shell, config: KubectlConfig): Script {
-  const words = [...shell.words];
+function parseScp(args: readonly string[]) {
+  const words = [...args];
+  let isRecursive = false;
   while (words[0]?.startsWith('-')) {
     const [option = ''] = words.splice(0, OPTION_WITH_VALUE.test(words[0]) ? 2 : 1);
-    if (/^-[a-zA-Z]*r/.test(option) && !option.startsWith('-o'))
-      return yield* fail('kube-orrery: scp -r is not simulated. Copy an archive made with tar.');
+    isRecursive ||= /^-(?!o)[a-zA-Z]*r/.test(option);
   }
+  return { words, isRecursive };
+}
+
+export function* scp(shell: Shell, config: KubectlConfig): Script {
+  const { words, isRecursive } = parseScp(shell.words);
+  if (isRecursive) return yield* fail('kube-orrery: scp -r is not simulated. Copy an archive made with tar.');
   const sources = words.map((word) => locationOf(word, shell, config));
   const unknown = sources.find(({ host, login }) => host !== undefined && login === undefined);
   const target = sources.pop();

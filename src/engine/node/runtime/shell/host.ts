@@ -27,6 +27,16 @@ function readsStdin(name: string, args: readonly string[]): boolean {
   );
 }
 
+function networkClientOf(
+  record: ContainerRecord,
+  name: string,
+  args: readonly string[],
+): ShellProgram | undefined {
+  if (CLIENT_PROGRAMS.has(name))
+    return { kind: 'external', readsStdin: readsStdin(name, args), enforcesLimit: true };
+  return isEtcdTool(record, name) ? { kind: 'external', readsStdin: true } : undefined;
+}
+
 function viewOf(
   state: RuntimeState,
   record: ContainerRecord,
@@ -87,9 +97,8 @@ export function containerHostOf(
   const instant = (run: (tool: ProgramContext) => number): ShellProgram => ({ kind: 'instant', run });
   const findProgram = (name: string, args: readonly string[]): ShellProgram | undefined => {
     if (!holdsProgram(name, image) && !isInstalled(files, name)) return undefined;
-    if (state.kernel !== '' && CLIENT_PROGRAMS.has(name))
-      return { kind: 'external', readsStdin: readsStdin(name, args), enforcesLimit: true };
-    if (state.kernel !== '' && isEtcdTool(record, name)) return { kind: 'external', readsStdin: true };
+    const client = state.kernel === '' ? undefined : networkClientOf(record, name, args);
+    if (client !== undefined) return client;
     if (name === 'tail' && args.includes('/dev/zero'))
       return isMain
         ? { kind: 'external', readsStdin: false }

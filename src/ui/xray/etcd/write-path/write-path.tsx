@@ -1,6 +1,7 @@
 /** Shows one request on etcd's write path, stage by stage. */
 import { ArrowRight, Check, Database, HardDrive, type LucideIcon, Server, Users } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { etcdMembershipOf } from '../../../../protocol/etcd-membership.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { useSessionState, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import { useIsGuided } from '../../frame/frame.tsx';
@@ -24,9 +25,9 @@ export function WritePath({ members }: { readonly members: readonly string[] }) 
   const isGuided = useIsGuided();
   const told = useThrottledAtPlayhead((trace, us) => {
     const request = requestOf(trace, members, chosen) ?? requestAt(trace, members, us, about);
-    return request === undefined || request.atUs > us
-      ? null
-      : { road: writePathStateOf(trace, members, request, us), us };
+    if (request === undefined || request.atUs > us) return null;
+    const { voters } = etcdMembershipOf(members, (id) => trace.viewStateAt(id, request.atUs));
+    return { road: writePathStateOf(trace, members, request, us), us, voters };
   });
   return (
     <>
@@ -34,7 +35,7 @@ export function WritePath({ members }: { readonly members: readonly string[] }) 
         {told === null ? (
           <p>{t('xray.etcd.road.none')}</p>
         ) : (
-          <WritePathCaption road={told.road} us={told.us} members={members} />
+          <WritePathCaption road={told.road} us={told.us} members={told.voters} />
         )}
         {isGuided && told !== null && told.road.stations.wal !== 'skipped' && (
           <FsyncBars path={told.road} us={told.us} members={members} />
