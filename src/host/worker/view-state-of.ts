@@ -23,14 +23,15 @@ export function viewStateOf(simulator: Simulator, index: number): ViewState {
     : viewState;
 }
 
-/** A service that no fault keeps down cannot be healed: its unit has to be repaired or started. */
+/** A part that no fault keeps down cannot be healed: its unit or its Pod has to be repaired. */
 function waitingFor(simulator: Simulator, index: number): Text {
-  const { id, kind, machine } = simulator.partAt(index);
+  const { id, kind, machine, keeper } = simulator.partAt(index);
   const { service } = simulator.runningOf(index);
   const hasFault = simulator.faults.active.some(
     ({ fault }) =>
       ('part' in fault && fault.part === id) || ('machine' in fault && fault.machine === machine),
   );
+  if (keeper !== undefined && !hasFault) return { code: 'waiting.container' };
   if (service === undefined || (hasFault && service.problem === undefined))
     return { code: 'waiting.heal', params: { part: kind } };
   return { code: service.state === 'inactive' ? 'waiting.unit-inactive' : 'waiting.unit-failing' };

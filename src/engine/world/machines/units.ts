@@ -114,6 +114,13 @@ function obstacleOf(name: string, unit: Unit | undefined, files: FileSystem, isB
   return unit.error === undefined ? undefined : problem('start', unit.error, unit.files.at(-1)?.path);
 }
 
+function diskOf(machine: Machine, request: LaunchRequest): MachineDisk {
+  const known = (request.diskOf(TERMINAL) as TerminalDisks | undefined)?.get(machine.name);
+  return (
+    known ?? { image: new Map([...LINUX_TREE, ...Object.entries(machine.files())]), layer: SortedMap.empty() }
+  );
+}
+
 /** Starts a part as systemd would, from the machine's files. Undefined if the part is not a unit. */
 export function launchUnit(
   part: Part,
@@ -123,10 +130,7 @@ export function launchUnit(
 ): Launch | undefined {
   const name = Object.keys(machine.services).find((unit) => machine.services[unit] === part.id);
   if (name === undefined) return undefined;
-  const disk: MachineDisk = (request.diskOf(TERMINAL) as TerminalDisks | undefined)?.get(machine.name) ?? {
-    image: new Map([...LINUX_TREE, ...Object.entries(machine.files())]),
-    layer: SortedMap.empty(),
-  };
+  const disk = diskOf(machine, request);
   const loadedFiles = request.isBoot ? disk.layer : ((request.loadedFiles as FileTree) ?? SortedMap.empty());
   const [files, loaded] = [readOnlyView(disk), readOnlyView({ ...disk, layer: loadedFiles })];
   const unit = loadUnit(loaded, name);
