@@ -4,6 +4,7 @@ import { lazy, type ReactNode, Suspense, useEffect, useState } from 'react';
 import { Button } from '../../ui/kit/button.tsx';
 import { useText } from '../../ui/kit/i18n.ts';
 import { Tabs } from '../../ui/kit/tabs.tsx';
+import { Debrief } from '../../ui/labs/debrief/debrief.tsx';
 import { WaitButton } from '../../ui/labs/player/wait-button.tsx';
 import { useLabs } from '../../ui/labs/state/store.ts';
 import { CaptionBar } from '../../ui/panels/caption/caption-bar.tsx';
@@ -68,7 +69,7 @@ export function Workspace() {
           </Button>
         )}
       </Panels>
-      {/* SLOT: hasEnded && !isStarting && <Debrief /> */}
+      {hasEnded && !isStarting && <Debrief />}
       <Banners inCorner />
       <Sheets />
     </Main>

@@ -11,6 +11,9 @@ import type enGrading from './i18n/en/grading.json';
 import enInspector from './i18n/en/inspector.json';
 import type enKeys from './i18n/en/keys.json';
 import type enExhibit from './i18n/en/exhibit.json';
+import type enLabDebrief from './i18n/en/lab-debrief.json';
+import type enLabHints from './i18n/en/lab-hints.json';
+import type enLabIndex from './i18n/en/lab-index.json';
 import type enLabPlayer from './i18n/en/lab-player.json';
 import type enLessonAids from './i18n/en/lesson-aids.json';
 import enLessons from './i18n/en/lessons.json';
@@ -68,6 +71,9 @@ export type TextCode =
   | keyof typeof enInspector
   | keyof typeof enKeys
   | keyof typeof enExhibit
+  | keyof typeof enLabDebrief
+  | keyof typeof enLabHints
+  | keyof typeof enLabIndex
   | keyof typeof enLabPlayer
   | keyof typeof enLessonAids
   | keyof typeof enLessons

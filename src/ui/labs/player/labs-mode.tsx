@@ -5,6 +5,7 @@ import { CommandMarks } from '../../panels/terminal/command-marks.ts';
 import { SessionProvider, useSession, useSessionState } from '../../session/hooks.ts';
 import { AssignmentsPage } from '../assignments/assignments-page.tsx';
 import { GradingPage } from '../grading/grading-page.tsx';
+import { LabIndex } from '../index/lab-index.tsx';
 import { type ConnectEngine, ConnectEngineContext } from '../state/check-lab.ts';
 import { type LabTask, labsStore, useLabs, useTask } from '../state/store.ts';
 import '../state/texts.ts';
@@ -65,7 +66,7 @@ function CurrentPage({ workspace }: Pick<LabsModeProps, 'workspace'>) {
     <main id="map" className={css.overview} tabIndex={-1}>
       {page === 'loading' && <p className={css.loading}>{t('shell.loading')}</p>}
       {page === 'results' && <Results />}
-      {/* SLOT: page === 'index' && <LabIndex /> */}
+      {page === 'index' && <LabIndex />}
       {page === 'assignments' && <AssignmentsPage />}
       {page === 'grading' && <GradingPage />}
     </main>

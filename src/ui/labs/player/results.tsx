@@ -4,6 +4,7 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { HandIn } from '../assignments/hand-in.tsx';
+import { MockExamResult } from '../index/mock-exam-result.tsx';
 import { showTask } from '../state/actions.ts';
 import { type LabTask, useLabs } from '../state/store.ts';
 import { formatTime } from './format-time.ts';
@@ -51,6 +52,7 @@ export function Results() {
         )}
       </div>
       <HandIn />
+      {isGraded && run?.mockExam !== undefined && <MockExamResult mockExam={run.mockExam} />}
       <table>
         <thead>
           <tr>

@@ -5,6 +5,7 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
 import { terminalStore } from '../../session/kubectl-bridge/terminal-state.ts';
+import { Hints } from '../hints/hints.tsx';
 import { LabText } from '../state/lab-text.tsx';
 import { type LabTask, useLabs } from '../state/store.ts';
 import { CheckList } from './check-list.tsx';
@@ -26,7 +27,7 @@ export function TaskPanel({ task }: { readonly task: LabTask }) {
           {!task.attempt.isSubmitted && <ConnectButton />}
         </section>
         <CheckList task={task} />
-        {/* SLOT: <Hints /> */}
+        <Hints task={task} />
       </div>
       <TaskFooter task={task} />
     </aside>

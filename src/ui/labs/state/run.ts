@@ -1,5 +1,6 @@
 import { Hasher, hashToHex } from '../../../base/hashing/hash.ts';
 import type { LabRef } from '../../../labs/attempt.ts';
+import type { MockExam } from '../../../labs/exams.ts';
 
 export type LabMode = 'practice' | 'exam';
 
@@ -11,6 +12,7 @@ export interface LabRun {
   readonly limitInSeconds: number | null;
   readonly labs: readonly LabRef[];
   readonly handIn?: { readonly assignment: string; readonly student: string };
+  readonly mockExam?: MockExam;
 }
 
 /** Identifies a run in storage and in the URL. The title is left out, because it depends on the language. */

@@ -1,0 +1,108 @@
+/** The row above the list: the next lab, Random incident, the mock exams, and the run that was left unfinished. */
+import { Dices, Flag, History, type LucideIcon, Timer } from 'lucide-react';
+import { useState } from 'react';
+import { labCards } from '../../../labs/catalog.ts';
+import { EXAMS } from '../../../labs/competencies.ts';
+import { RANDOM_INCIDENT } from '../../../labs/exams.ts';
+import { Button } from '../../kit/button.tsx';
+import { useText } from '../../kit/i18n.ts';
+import { useSession } from '../../session/hooks.ts';
+import { startRun } from '../state/actions.ts';
+import { randomSeed } from '../state/run.ts';
+import { savedRuns } from '../state/saved-runs.ts';
+import { listedLabs, nextLab } from './find-labs.ts';
+import css from './lab-index.module.css';
+import { mockExamTitle } from './mock-exam.ts';
+import type { ChoiceProps, Selection } from './selection.ts';
+
+interface Entry {
+  readonly icon: LucideIcon;
+  readonly title: string;
+  readonly note: string;
+  readonly selection: Selection;
+}
+
+function useEntries({ progress }: ChoiceProps): readonly Entry[] {
+  const t = useText();
+  const [seed] = useState(randomSeed);
+  const entries: Entry[] = [];
+  const next = nextLab(listedLabs, progress);
+  if (next !== undefined)
+    entries.push({
+      icon: Flag,
+      title: t(Object.keys(progress.labs).length === 0 ? 'labs.startHere' : 'labs.next'),
+      note: next.title[t.locale],
+      selection: { kind: 'lab', id: next.id, place: 'next' },
+    });
+  const n = progress.incidents.length;
+  if (labCards.some(({ id }) => id === RANDOM_INCIDENT))
+    entries.push({
+      icon: Dices,
+      title: t('labs.incident'),
+      note: n === 0 ? t('labs.incident.note') : t('labs.incident.count', { n }),
+      selection: { kind: 'lab', id: RANDOM_INCIDENT, place: 'incident' },
+    });
+  for (const exam of EXAMS) {
+    const percents = progress.exams.filter((result) => result.exam === exam).map(({ percent }) => percent);
+    entries.push({
+      icon: Timer,
+      title: mockExamTitle(t, { exam }),
+      note:
+        percents.length === 0 ? t('labs.exam.note') : t('labs.exam.best', { percent: Math.max(...percents) }),
+      selection: { kind: 'exam', mockExam: { exam, seed }, place: exam },
+    });
+  }
+  return entries;
+}
+
+export function Featured(props: ChoiceProps) {
+  const { selection: selected, onSelect, inlineDetails } = props;
+  const entries = useEntries(props);
+  return (
+    <div className={css.featured}>
+      <Unfinished />
+      <div className={css.entries}>
+        {entries.map(({ icon: Icon, title, note, selection }) => (
+          <button
+            key={selection.place}
+            type="button"
+            aria-current={selection.place === selected.place}
+            onClick={() => selection.place === selected.place || onSelect(selection)}
+          >
+            <Icon size={20} strokeWidth={1.75} aria-hidden />
+            <strong>{title}</strong>
+            <span>{note}</span>
+          </button>
+        ))}
+      </div>
+      {entries.some(({ selection }) => selection.place === selected.place) && inlineDetails}
+    </div>
+  );
+}
+
+/** A running clock matters more than a later practice run. */
+function latestUnfinishedRun() {
+  const open = savedRuns().filter(({ tasks }) => tasks.some(({ attempt }) => !attempt.isSubmitted));
+  return (
+    open.find(({ deadlineInMs }) => (deadlineInMs ?? 0) > Date.now()) ??
+    open.find(({ tasks }) => tasks.some(({ attempt }) => attempt.actions.length > 0))
+  )?.run;
+}
+
+function Unfinished() {
+  const t = useText();
+  const session = useSession();
+  const [run] = useState(latestUnfinishedRun);
+  if (run === undefined) return null;
+  const [first] = run.labs;
+  const card = labCards.find(({ id }) => id === first?.id && first.source === undefined);
+  return (
+    <p className={css.unfinished}>
+      <History size={16} strokeWidth={1.75} aria-hidden />
+      <span>{t('labs.unfinished', { title: run.title || (card?.title[t.locale] ?? first?.id ?? '') })}</span>
+      <Button size="small" onClick={() => void startRun(session, run)}>
+        {t('labs.continue')}
+      </Button>
+    </p>
+  );
+}
