@@ -212,17 +212,12 @@ function startFromShell(
     return withContainer(state, hog(state, next, Number.POSITIVE_INFINITY, context));
   const files = filesOf(state, record);
   const image = isInstalled(files, nameOf(call)) ? undefined : imageOfContainer(state, record);
-  const program = programOfArguments(
-    state[CATALOGUE],
-    argv,
-    image,
-    env,
-    cwd,
-    startupEnvOf(state, record, files, context),
-  );
-  if ('error' in program) return withContainer(state, waitFor(next, context.work(EXIT_IN_US), 127, context));
   // With `servers`, other applications are running, and the shell stays to keep track of them.
-  if (call.replacesShell && !record.program?.servers?.length) {
+  const isPid1 = call.replacesShell && !record.program?.servers?.length;
+  const startup = { ...startupEnvOf(state, record, files, context), isPid1 };
+  const program = programOfArguments(state[CATALOGUE], argv, image, env, cwd, startup);
+  if ('error' in program) return withContainer(state, waitFor(next, context.work(EXIT_IN_US), 127, context));
+  if (isPid1) {
     next.program = record.spec.isTask && isStandIn(program) ? finishedTask(argv[0] ?? '') : program;
     next.shell = program.shell;
     next.at = 0;
