@@ -10,7 +10,7 @@ export type MachineFault = 'disk-full' | 'clock-skew';
 
 const ON_PARTS: ReadonlySet<string> = new Set<PartFault>(['stop', 'crash', 'pause', 'slow', 'isolate']);
 
-/** The fault that is on a part at an instant, its machine's included; null while there is none. */
+/** The fault on a part or its machine at an instant. A component that is down for another reason counts as stopped. */
 export function partFaultOn(trace: TraceWindow, us: number, part: PartId): PartFault | null {
   for (const { fault } of trace.faultsAt(us)) {
     if ('part' in fault && fault.part === part && ON_PARTS.has(fault.kind)) return fault.kind as PartFault;
@@ -18,8 +18,11 @@ export function partFaultOn(trace: TraceWindow, us: number, part: PartId): PartF
       fault.kind === 'power-off' || (fault.kind === 'disk-full' && isEndedMember(trace, us, part));
     if (takesIt && fault.machine === machineOf(trace, us, part)) return fault.kind;
   }
-  return null;
+  return CAN_BE_MISCONFIGURED.test(part) && trace.viewStateAt(part, us)?.status === 'stopped' ? 'stop' : null;
 }
+
+/** Components that a broken systemd unit or static Pod keeps down without any fault. etcd has states of its own. */
+const CAN_BE_MISCONFIGURED = /^(?:kube-|kubelet\/|containerd\/)/;
 
 /** A full disk ends a member of etcd at its next write, and nobody else. */
 const isEndedMember = (trace: TraceWindow, us: number, part: PartId): boolean =>
