@@ -12,6 +12,8 @@ import containersEn from './rules/containers/en.json' with { type: 'json' };
 import containersZh from './rules/containers/zh-CN.json' with { type: 'json' };
 import deletionEn from './rules/deletion/en.json' with { type: 'json' };
 import deletionZh from './rules/deletion/zh-CN.json' with { type: 'json' };
+import kubeadmEn from './rules/kubeadm/en.json' with { type: 'json' };
+import kubeadmZh from './rules/kubeadm/zh-CN.json' with { type: 'json' };
 import kubeletEn from './rules/kubelet/en.json' with { type: 'json' };
 import kubeletZh from './rules/kubelet/zh-CN.json' with { type: 'json' };
 import networkEn from './rules/network/en.json' with { type: 'json' };
@@ -32,6 +34,7 @@ const ENGLISH = {
   ...clusterEn,
   ...containersEn,
   ...deletionEn,
+  ...kubeadmEn,
   ...kubeletEn,
   ...networkEn,
   ...referencesEn,
@@ -47,6 +50,7 @@ const CHINESE = {
   ...clusterZh,
   ...containersZh,
   ...deletionZh,
+  ...kubeadmZh,
   ...kubeletZh,
   ...networkZh,
   ...referencesZh,

@@ -16,6 +16,7 @@ import { permissionRules } from './containers/permissions.ts';
 import { readinessRules } from './containers/readiness.ts';
 import { drainRules } from './deletion/drains.ts';
 import { finalizerRules } from './deletion/finalizers.ts';
+import { certificateRules } from './kubeadm/certificates.ts';
 import { mountRules } from './kubelet/mounts.ts';
 import { resizeRules } from './kubelet/resizes.ts';
 import { startRules } from './kubelet/starts.ts';
@@ -60,6 +61,7 @@ export const RULES: readonly Rule[] = [
   ...finalizerRules,
   ...commandRules,
   ...etcdRules,
+  ...certificateRules,
   ...nodeRules,
   ...controlPlaneRules,
   ...unitRules,

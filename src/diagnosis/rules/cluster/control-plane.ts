@@ -13,6 +13,7 @@ import {
 import type { Finding, Rule } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
 import { text } from '../../texts.ts';
+import { expiredCertificateOf } from '../kubeadm/certificates.ts';
 import { faultClaim } from './faults.ts';
 import { quorumOf } from './quorum.ts';
 import { staticPodFinding } from './static-pods.ts';
@@ -28,6 +29,7 @@ function isStoppedByItself(part: PartId, snapshot: Snapshot): boolean {
   const { trace } = snapshot;
   if (trace === undefined || trace.nowUs < 2 * RESTART_IN_US || outagesOf(part, snapshot).length > 0)
     return false;
+  if (expiredCertificateOf(part, snapshot) !== undefined) return false;
   return [0, RESTART_IN_US].every((agoInUs) => trace.viewStateOf(part, agoInUs)?.status === 'stopped');
 }
 

@@ -6,6 +6,7 @@ import { faultKey, machineOf, nodeOutagesOf, outagesOf, unitKey, unitsOn } from 
 import type { Finding, Rule } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
 import { text } from '../../texts.ts';
+import { notJoined } from '../kubeadm/join.ts';
 
 /** The last clause of a chain of Go errors says what is wrong. */
 export function lastClause(error: string): string {
@@ -38,7 +39,9 @@ const units: Rule = {
   check: (key, snapshot) => {
     const part = key.slice(key.indexOf('/') + 1);
     if (outagesOf(part, snapshot).length > 0) return undefined;
-    return snapshot.trace?.viewStateOf(part)?.problems?.map((problem) => explain(part, problem, snapshot));
+    return snapshot.trace
+      ?.viewStateOf(part)
+      ?.problems?.map((problem) => notJoined(part, problem, snapshot) ?? explain(part, problem, snapshot));
   },
 };
 

@@ -10,6 +10,7 @@ import { templateFix } from '../../pod-rule.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import { text } from '../../texts.ts';
 import { explainEtcdExit } from '../cluster/etcd.ts';
+import { expiredCertificateOf } from '../kubeadm/certificates.ts';
 import { blameSpec } from '../kubelet/pod-fields.ts';
 import { explainRuncError } from '../kubelet/starts.ts';
 import { requestsOfPod } from '../network/attempts.ts';
@@ -217,6 +218,12 @@ const crash = containerRule((container) => {
   }
   const log = logOf(container, exit.startedAt, exit.finishedAt);
   const line = errorLineOf(log);
+  const { name } = container.spec;
+  if (
+    pod.key === `pods/kube-system/${name}-${pod.object.spec.nodeName}` &&
+    expiredCertificateOf(`${name}/${pod.object.spec.nodeName}`, pod.snapshot)
+  )
+    return { links: [exitLink(container, exit, line)], next: [`components/${name}`] };
   const explanation = explainExit(container, exit, log, line);
   return { ...explanation, links: [exitLink(container, exit, line), ...(explanation.links ?? [])] };
 });

@@ -90,16 +90,14 @@ export function bootstrapObjects(topology: Topology, seed: number): readonly Boo
     if (!there.has(key))
       add(key, since(creationTimestamp, { ...object, metadata: meta(name, object.metadata) }));
   }
-  for (const { resource, object } of installedIn(topology)) {
+  const install = ({ resource, object }: InitialObject) => {
     const { name = '', namespace = '' } = object.metadata;
     add(etcdKeyOf(resource, namespace, name), { ...object, metadata: meta(name, object.metadata) });
-  }
+  };
+  installedIn(topology).forEach(install);
   for (const [key, claim] of missingClaims(entries))
     add(key, { ...claim, metadata: meta(claim.metadata.name ?? '', claim.metadata) });
-  for (const { resource, object } of topology.isKubeadm ? kubeadmObjects(topology) : []) {
-    const { name = '', namespace = '' } = object.metadata;
-    add(etcdKeyOf(resource, namespace, name), { ...object, metadata: meta(name, object.metadata) });
-  }
+  if (topology.isKubeadm) kubeadmObjects(topology).forEach(install);
   return entries.sort((a, b) => (a[0] < b[0] ? -1 : 1));
 }
 

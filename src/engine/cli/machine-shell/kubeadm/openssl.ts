@@ -14,7 +14,7 @@ const RAW_BYTE = 0xdc00;
 const textOf = (bytes: Bytes) =>
   String.fromCharCode(...bytes.map((byte) => (byte < 0x80 ? byte : RAW_BYTE + byte)));
 const bytesOf = (text: string): Bytes =>
-  [...text].flatMap((letter) =>
+  Array.from(text).flatMap((letter) =>
     /^[\udc80-\udcff]$/u.test(letter) ? letter.charCodeAt(0) - RAW_BYTE : [...utf8Bytes(letter)],
   );
 
