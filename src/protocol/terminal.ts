@@ -49,3 +49,6 @@ export const abbreviateHome = (path: string): string =>
 export function editorRequestText({ save, closes }: EditorRequest): string {
   return save === undefined ? ':q' : `:w${closes ? 'q' : ''} ${abbreviateHome(save.path)}`;
 }
+
+/** Whether a line answers a `[y/N]` question of a running program. */
+export const isYesOrNo = (line: string): boolean => /^(?:y|yes|n|no|)$/i.test(line.trim());

@@ -1,6 +1,7 @@
 /** A terminal's input: the line being edited, the history and the queue of commands that were typed ahead. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { normalizeCommand } from '../../../base/encoding/user-text.ts';
+import { isYesOrNo } from '../../../protocol/terminal.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import type { Session } from '../../session/session.ts';
 import { runningPrompt } from '../../trace/terminal-commands.ts';
@@ -105,6 +106,10 @@ export class TerminalInput {
     switch (command) {
       case 'enter': {
         const lines = [...this.state.earlierLines, this.state.line.text];
+        if (isYesOrNo(lines.join('\n')) && this.isAsking()) {
+          this.set(NO_INPUT);
+          return this.send(lines.join('').trim());
+        }
         const commands = splitCommands(lines);
         this.set({ ...NO_INPUT, earlierLines: commands === null ? lines : [] });
         return this.submit(...(commands ?? []));
@@ -146,6 +151,12 @@ export class TerminalInput {
     if (this.session.state.engine === 'broken') return false;
     this.checkSent();
     return this.sent !== null || runningPrompt(this.session.trace, this.id, this.nowUs()) !== null;
+  }
+
+  /** The running command waits for a yes or no, which must not be queued behind it. */
+  private isAsking(): boolean {
+    const last = this.session.trace.logsOf(this.id, this.nowUs()).at(-1);
+    return last?.stream === 'stdout' && /\[y\/n\]:? $/i.test(last.text);
   }
 
   private isInShell(): boolean {

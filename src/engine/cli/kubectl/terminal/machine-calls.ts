@@ -1,4 +1,5 @@
 /** Serves the calls of a running program on a machine: writes, other commands, and questions to the user. */
+import { isYesOrNo } from '../../../../protocol/terminal.ts';
 import { MACHINE_REPLY_TIMER, type MachineCall } from '../../../wires/machine.ts';
 import { writeFiles } from './disks.ts';
 import { type Draft, findJob, putJob } from './draft.ts';
@@ -30,7 +31,7 @@ export function serveCall(draft: Draft, job: Job, call: MachineCall): void {
 export function takeConfirmation(draft: Draft, session: string, line: string): boolean {
   const job = findJob(draft, (one) => one.session === session && one.awaitsConfirmation === true);
   const answer = line.trim();
-  if (job === undefined || !/^(?:y|yes|n|no|)$/i.test(answer)) return false;
+  if (job === undefined || !isYesOrNo(answer)) return false;
   putJob(draft, { ...job, awaitsConfirmation: false });
   log(draft, session, 'stdout', answer);
   replyToProgram(draft, job, answer);
