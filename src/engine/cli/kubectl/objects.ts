@@ -178,13 +178,15 @@ interface Patch {
   /** The usual field manager of the command; `--field-manager` goes before it. */
   readonly manager: string;
   readonly subresource?: string;
+  /** The server refuses unknown fields, instead of warning about them. */
+  readonly isStrict?: boolean;
 }
 
 /** Sends a patch for an object. */
 export function* patchObject(
   line: CommandLine,
   { resource, namespace, object }: Found,
-  { contentType, body, manager, subresource = '' }: Patch,
+  { contentType, body, manager, subresource = '', isStrict = false }: Patch,
 ): Step<Answer> {
   const name = object.metadata.name ?? '';
   return yield* ask({
@@ -193,6 +195,7 @@ export function* patchObject(
     query: [
       ...(dryRunOf(line) === 'server' ? [['dryRun', 'All'] as const] : []),
       ['fieldManager', valueOfFlag(line, 'field-manager') || manager],
+      ...(isStrict ? [['fieldValidation', 'Strict'] as const] : []),
     ],
     accept: JSON_ONLY,
     contentType,

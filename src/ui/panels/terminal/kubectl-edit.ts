@@ -17,10 +17,12 @@ export function editTargetKey(line: string): string | undefined {
   return `${root}/${objectKey(resource.namespaced ? namespace : '', name)}`;
 }
 
-/** Opens the manifest editor with the object that the line wants to edit, if it is there. */
-export function openEditTarget(session: Session, line: string): void {
-  const key = editTargetKey(line);
-  if (key !== undefined) editObject(session, key);
+/** Opens the object that the line edits. Returns false if vi is to edit it instead, as it always does in a lab. */
+export function openEditTarget(session: Session, line: string): boolean {
+  const key = session.state.isInLabs ? undefined : editTargetKey(line);
+  if (key === undefined || !session.trace.objectAt(key, session.playhead.us)?.object) return false;
+  editObject(session, key);
+  return true;
 }
 
 /** Opens the manifest editor with an object as it is at the playhead. */

@@ -202,14 +202,14 @@ export class TerminalInput {
   private send(line: string): void {
     const sent = { isSaved: false };
     this.sent = sent;
-    openEditTarget(this.session, line);
+    const isEditedInPanel = openEditTarget(this.session, line);
     // A plain kubectl line opens no editor, and is shorter in a link without the flag.
     const isPlain = line.startsWith('kubectl ') && !/\b(?:vim?|nano|edit)\b/.test(line);
     const action = {
       kind: 'kubectl',
       session: this.id,
       line,
-      ...(!isPlain && { hasEditor: true as const }),
+      ...(!isPlain && !isEditedInPanel && { hasEditor: true as const }),
     } as const;
     void this.session.actAsIs(action).finally(() => {
       sent.isSaved = true;
