@@ -26,6 +26,7 @@ const QrCodeSheet = lazy(async () => ({
 const LessonEditor = lazy(async () => ({
   default: (await import('../ui/learn/editor/lesson-editor.tsx')).LessonEditor,
 }));
+const LabMaker = lazy(async () => ({ default: (await import('../ui/labs/maker/lab-maker.tsx')).LabMaker }));
 const ExportSheet = lazy(async () => ({
   default: (await import('../ui/panels/export/export-sheet.tsx')).ExportSheet,
 }));
@@ -53,6 +54,7 @@ const sheets = {
   share: ShareSheet,
   code: QrCodeSheet,
   'lesson-maker': LessonEditor,
+  'lab-maker': LabMaker,
   'take-home': ExportSheet,
   arrange: MovePad,
   black: Blackout,

@@ -17,6 +17,7 @@ import type enLabIndex from './i18n/en/lab-index.json';
 import type enLabPlayer from './i18n/en/lab-player.json';
 import type enLessonAids from './i18n/en/lesson-aids.json';
 import enLessons from './i18n/en/lessons.json';
+import type enLabMaker from './i18n/en/lab-maker.json';
 import type enLessonEditor from './i18n/en/lesson-editor.json';
 import type enObjectInspector from './i18n/en/object-inspector.json';
 import type enObjects from './i18n/en/objects.json';
@@ -77,6 +78,7 @@ export type TextCode =
   | keyof typeof enLabPlayer
   | keyof typeof enLessonAids
   | keyof typeof enLessons
+  | keyof typeof enLabMaker
   | keyof typeof enLessonEditor
   | keyof typeof enObjectInspector
   | keyof typeof enObjects

@@ -220,6 +220,7 @@ export interface SessionState {
     | 'share'
     | 'code'
     | 'lesson-maker'
+    | 'lab-maker'
     | 'take-home'
     | 'connect'
     | 'lessons'

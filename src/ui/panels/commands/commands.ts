@@ -83,6 +83,7 @@ export const pageCommands: readonly PageCommand[] = [
   command('share', 'do', 'share.title', '', (session) => session.set({ overlay: 'share' })),
   command('code', 'do', 'share.large', 'Q', (session) => session.set({ overlay: 'code' })),
   command('make-lesson', 'do', 'lessons.make', '', (session) => session.set({ overlay: 'lesson-maker' })),
+  command('make-lab', 'do', 'shell.makeLab', '', (session) => session.set({ overlay: 'lab-maker' })),
   command('take-home', 'do', 'shell.takeHome', '', (session) => session.set({ overlay: 'take-home' })),
   command('connect', 'do', 'terminal.title', '', (session) => session.set({ overlay: 'connect' })),
   command('play', 'time', 'shell.key.play', 'Space K', (session) => session.playhead.toggle()),

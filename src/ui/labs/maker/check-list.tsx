@@ -1,0 +1,103 @@
+import { useState } from 'react';
+import { Button } from '../../kit/button.tsx';
+import { useText } from '../../kit/i18n.ts';
+import { include, useDraft } from './draft-store.ts';
+import css from './lab-maker.module.css';
+import type { CheckRole } from './recording.ts';
+import type { SuggestedCheck } from './suggest-checks.ts';
+
+export interface OfferedCheck extends SuggestedCheck {
+  readonly role: CheckRole;
+  readonly isChosen: boolean;
+}
+
+const ROLES = ['goal', 'guard', 'fails'] as const;
+
+function CheckRow({ check: { key, label, role, isChosen, plan } }: { readonly check: OfferedCheck }) {
+  const t = useText();
+  const rename = (text: string) =>
+    useDraft.setState(({ labels }) => ({ labels: { ...labels, [key]: text } }));
+  return (
+    <li className={css.check}>
+      <input
+        type="checkbox"
+        aria-label={label}
+        checked={isChosen}
+        disabled={role === 'fails'}
+        onChange={({ currentTarget }) => include(key, currentTarget.checked)}
+      />
+      <textarea
+        rows={1}
+        aria-label={t('lab-maker.label')}
+        value={label}
+        onChange={({ currentTarget }) => rename(currentTarget.value)}
+      />
+      {'experiment' in plan && <small>{t('lab-maker.on-submit')}</small>}
+    </li>
+  );
+}
+
+function CommandForm() {
+  const t = useText();
+  const [command, setCommand] = useState({ line: '', prints: '' });
+  const add = () => {
+    const added = { line: command.line.trim(), prints: command.prints.trim() };
+    useDraft.setState(({ commands }) => ({
+      commands: [...commands.filter(({ line }) => line !== added.line), added],
+    }));
+    setCommand({ line: '', prints: '' });
+  };
+  return (
+    <form
+      className={css.command}
+      onSubmit={(event) => {
+        event.preventDefault();
+        add();
+      }}
+    >
+      <h4>{t('lab-maker.command')}</h4>
+      {(['line', 'prints'] as const).map((name) => (
+        <label key={name} className={css.field}>
+          {t(`lab-maker.command.${name}`)}
+          <input
+            className="mono"
+            spellCheck={false}
+            placeholder={name === 'line' ? 'kubectl exec client -- curl -s web' : ''}
+            value={command[name]}
+            onChange={({ currentTarget }) => setCommand({ ...command, [name]: currentTarget.value })}
+          />
+        </label>
+      ))}
+      <Button type="submit" disabled={command.line.trim() === ''}>
+        {t('lab-maker.command.add')}
+      </Button>
+    </form>
+  );
+}
+
+/** `checks` is undefined while they are being evaluated. */
+export function CheckList({ checks }: { readonly checks: readonly OfferedCheck[] | undefined }) {
+  const t = useText();
+  return (
+    <section className={css.column}>
+      <h3>{t('lab-maker.checks')}</h3>
+      {checks === undefined && <p>{t('shell.loading')}</p>}
+      {ROLES.map((role) => {
+        const list = checks?.filter((check) => check.role === role) ?? [];
+        if (checks === undefined || (list.length === 0 && role !== 'goal')) return null;
+        return (
+          <div key={role}>
+            <h4>{t(`lab-maker.role.${role}`)}</h4>
+            {list.length === 0 && <p>{t('lab-maker.no-goal')}</p>}
+            <ul>
+              {list.map((check) => (
+                <CheckRow key={check.key} check={check} />
+              ))}
+            </ul>
+          </div>
+        );
+      })}
+      <CommandForm />
+    </section>
+  );
+}

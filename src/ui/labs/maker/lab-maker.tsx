@@ -1,0 +1,135 @@
+/** Makes a lab from the Playground session: the actions that broke the cluster, the repair, and checks. */
+import { useEffect, useMemo, useState } from 'react';
+import { Button } from '../../kit/button.tsx';
+import { useText } from '../../kit/i18n.ts';
+import { Sheet } from '../../kit/sheet.tsx';
+import { useSession, useSessionState } from '../../session/hooks.ts';
+import { openLabFile } from '../player/open-lab-file.ts';
+import { CheckList, type OfferedCheck } from './check-list.tsx';
+import { useDraft } from './draft-store.ts';
+import css from './lab-maker.module.css';
+import { MakerFooter } from './maker-footer.tsx';
+import { loginBefore } from './recorded-steps.ts';
+import { type CheckRole, clusterStatesOf, type Recording, recordingOf, rolesOf } from './recording.ts';
+import { canUse, StepList } from './step-list.tsx';
+import { commandCheck, type SuggestedCheck, suggestChecks } from './suggest-checks.ts';
+import { TEXT_FIELDS } from './write-lab.ts';
+import './texts.ts';
+
+export function LabMaker() {
+  const t = useText();
+  const session = useSession();
+  const isFederation = useSessionState((state) => state.clusters.length > 0);
+  const [recording, setRecording] = useState<Recording | null>(null);
+  useEffect(() => {
+    session.playhead.pause();
+    void recordingOf(session).then(setRecording);
+  }, [session]);
+  const close = () => session.set({ overlay: null });
+  const isUsable = !isFederation && recording?.steps.some(({ isChange }) => isChange) !== false;
+  return (
+    <Sheet
+      open
+      place={isUsable ? 'page' : 'center'}
+      title={t('lab-maker.title')}
+      onOpenChange={(open) => !open && close()}
+    >
+      {!isUsable && (
+        <div className={css.intro}>
+          {isFederation && <p>{t('lab-maker.federation')}</p>}
+          <ol>
+            {(['break', 'repair', 'return'] as const).map((step) => (
+              <li key={step}>{t(`lab-maker.how.${step}`)}</li>
+            ))}
+          </ol>
+          <Button look="primary" onClick={close}>
+            {t('lab-maker.start')}
+          </Button>
+        </div>
+      )}
+      {isUsable && (recording === null ? <p>{t('shell.loading')}</p> : <Maker recording={recording} />)}
+    </Sheet>
+  );
+}
+
+function useOfferedChecks(repairUs: number, endUs: number): readonly OfferedCheck[] | undefined {
+  const t = useText();
+  const session = useSession();
+  const { commands, included, labels } = useDraft();
+  const suggested = useMemo(
+    () => [
+      ...suggestChecks(clusterStatesOf(session, repairUs, endUs), t),
+      ...commands.map(({ line, prints }) => commandCheck(line, prints, t)),
+    ],
+    [session, repairUs, endUs, commands, t],
+  );
+  const [evaluated, setEvaluated] = useState<{
+    of: readonly SuggestedCheck[];
+    roles: readonly CheckRole[];
+  }>();
+  useEffect(() => {
+    void rolesOf(session, suggested, repairUs, endUs).then((roles) => setEvaluated({ of: suggested, roles }));
+  }, [session, suggested, repairUs, endUs]);
+  if (evaluated?.of !== suggested) return undefined;
+  return suggested.flatMap((check, i) => {
+    const role = evaluated.roles[i] ?? 'fails';
+    // Of the checks that still fail, only the teacher's own are worth showing.
+    if (role === 'fails' && i < suggested.length - commands.length) return [];
+    const isDefault = check.isRecommended && !(role === 'guard' && 'experiment' in check.plan);
+    const isChosen = role !== 'fails' && (included[check.key] ?? isDefault);
+    return [{ ...check, label: labels[check.key] ?? check.label, role, isChosen }];
+  });
+}
+
+function Maker({ recording: { world, steps, endUs } }: { readonly recording: Recording }) {
+  const t = useText();
+  const session = useSession();
+  const choices = useDraft();
+  const repair =
+    steps.find(({ atUs }) => atUs === choices.repairUs) ??
+    steps.findLast(({ isChange, hasFailed }) => isChange && !hasFailed);
+  const repairUs = (repair ?? steps[0])?.atUs ?? endUs;
+  const used = steps.filter(
+    (step) => canUse(step, repairUs) && (choices.included[step.atUs] ?? (step.isChange && !step.hasFailed)),
+  );
+  const checks = useOfferedChecks(repairUs, endUs);
+  const draft = {
+    world,
+    setup: used.filter(({ atUs }) => atUs < repairUs),
+    solution: used.filter(({ atUs }) => atUs >= repairUs),
+    login: loginBefore(session.trace, repairUs),
+    endUs,
+    checks: (checks ?? [])
+      .filter(({ isChosen }) => isChosen)
+      .map((check) => ({ ...check, isGuard: check.role === 'guard' })),
+    locale: t.locale,
+    texts: choices.texts,
+  };
+  const tryLab = (name: string, content: string) => {
+    session.set({ overlay: null });
+    void openLabFile(session, new File([content], name));
+  };
+  return (
+    <div className={css.maker}>
+      <StepList steps={steps} repairUs={repairUs} used={used} />
+      <CheckList checks={checks} />
+      <section className={css.column}>
+        <h3>{t('lab-maker.texts')}</h3>
+        {TEXT_FIELDS.map((name) => (
+          <label key={name} className={css.field}>
+            {t(`lab-maker.text.${name}`)}
+            <textarea
+              rows={name === 'task' ? 4 : 1}
+              className={name === 'task' ? css.task : undefined}
+              value={choices.texts[name]}
+              onChange={({ currentTarget }) =>
+                useDraft.setState({ texts: { ...choices.texts, [name]: currentTarget.value } })
+              }
+            />
+          </label>
+        ))}
+      </section>
+      <MakerFooter draft={draft} onTry={tryLab} />
+    </div>
+  );
+}
