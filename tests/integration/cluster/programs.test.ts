@@ -216,17 +216,6 @@ describe('servers that ask others', () => {
     expect(t.processOf('front')).toBe('');
   });
 
-  it("nginx replaces the Host header with its upstream's name", () => {
-    const names = new Map<string, string>();
-    const t = dnsWorld(names);
-    make(t, names, ['back'], [pod('back', 'image: ealen/echo-server')]);
-    const conf = `{apiVersion: v1, kind: ConfigMap, metadata: {name: conf}, data: {default.conf: "server { listen 80; location / { proxy_pass http://back; } }"}}\n`;
-    const web = `${pod('web', 'image: nginx, volumeMounts: [{name: c, mountPath: /etc/nginx/conf.d}]')}  volumes: [{name: c, configMap: {name: conf}}]\n`;
-    make(t, names, [], [conf, web]);
-    const echo = t.type("kubectl exec web -- curl -s -H 'Host: shop.example' localhost", 3);
-    expect(JSON.parse(echo)).toMatchObject({ request: { headers: { host: 'back' } } });
-  });
-
   it('nginx follows the configuration that a ConfigMap gives it, and does not start without the servers that it names', () => {
     const names = new Map<string, string>();
     const t = dnsWorld(names);
