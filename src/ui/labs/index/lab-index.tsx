@@ -1,6 +1,6 @@
 /** The index of Labs mode: featured entries, all labs or the exam coverage, and the details of the selected one. */
 import './texts.ts';
-import { ClipboardCheck, ClipboardList, Search } from 'lucide-react';
+import { ClipboardCheck, ClipboardList, PencilLine, Search } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import { labCards } from '../../../labs/catalog.ts';
 import { EXAMS } from '../../../labs/competencies.ts';
@@ -9,6 +9,7 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { SegmentedControl } from '../../kit/tabs.tsx';
 import { ProgressFooter } from '../../learn/index/progress-footer.tsx';
+import { switchMode } from '../../learn/state/switch-mode.ts';
 import { useIsNarrow } from '../../learn/index/use-is-narrow.ts';
 import { useSession } from '../../session/hooks.ts';
 import {
@@ -179,6 +180,10 @@ function Filters({
 function ForTeachers() {
   const t = useText();
   const session = useSession();
+  const makeLab = () => {
+    void switchMode(session, 'playground');
+    session.set({ isInLabs: false, overlay: 'lab-maker' });
+  };
   return (
     <nav className={css.teachers} aria-label={t('labs.teachers')}>
       <h3>{t('labs.teachers')}</h3>
@@ -187,6 +192,9 @@ function ForTeachers() {
       </Button>
       <Button look="quiet" icon={ClipboardCheck} onClick={() => openLabsPage(session, 'grading')}>
         {t('labs.teachers.grading')}
+      </Button>
+      <Button look="quiet" icon={PencilLine} onClick={makeLab}>
+        {t('shell.makeLab')}
       </Button>
     </nav>
   );
