@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import react from '@vitejs/plugin-react';
 import { build, normalizePath, type Plugin, type Rolldown } from 'vite';
+import { labPlugin } from './lab-files.ts';
 import { lessonPlugin } from './lesson-files.ts';
 import { LicenseNotices } from './license-notices.ts';
 import { offlinePage } from './offline-page.ts';
@@ -34,7 +35,7 @@ async function bundle(entry: string, notices: LicenseNotices): Promise<Bundle> {
     configFile: false,
     logLevel: 'error',
     publicDir: false,
-    plugins: [react(), ownEngine, lessonPlugin, releasePlugin(), notices.collect()],
+    plugins: [react(), ownEngine, lessonPlugin, labPlugin, releasePlugin(), notices.collect()],
     build: {
       write: false,
       target: 'es2023',
