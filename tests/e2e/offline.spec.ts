@@ -31,6 +31,15 @@ async function runAddOn(page: Page): Promise<void> {
   expect(hasRun).toBe(true);
 }
 
+/** Grading starts more workers, and loads a built-in lab. */
+async function gradeHandIn(page: Page, address: string): Promise<void> {
+  const samples = join(import.meta.dirname, '../../src/ui/labs/assignments/testing');
+  await page.goto(`${address}?mode=labs&page=grading`);
+  for (const name of ['format-1.assignment.json', 'format-1.hand-in.json'])
+    await page.locator('main input[type="file"]').setInputFiles(join(samples, name));
+  await expect(page.getByRole('button', { name: /^95 points/ })).toHaveCount(2);
+}
+
 test('without a network the first Pod runs, after one visit and from a folder', async ({ page, context }) => {
   await page.goto('/');
   await page.evaluate(async () => void (await navigator.serviceWorker.ready));
@@ -49,6 +58,7 @@ test('without a network the first Pod runs, after one visit and from a folder', 
       await runAddOn(page);
       await expectCurrentRelease(await shareLink(page));
       expect(readFileSync(new URL(NOTICES_FILE, address), 'utf8')).toMatch(/^react \d/m);
+      await gradeHandIn(page, address);
     });
   } finally {
     rmSync(folder, { recursive: true, force: true });

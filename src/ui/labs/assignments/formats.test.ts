@@ -147,7 +147,7 @@ describe('damaged input', () => {
     ['newer release', sampleFile.replace('HandIn": 1', 'HandIn": 2')],
     ['larger than the limit', sampleFile + ' '.repeat(LIMITS.classFileInBytes)],
     ['not a Kube Orrery assignment', '{"score": 100}'],
-    ['does not have the labs gone, later', assignmentWith([{ id: 'gone' }, { id: 'later' }])],
+    ['does not have the following labs: gone, later', assignmentWith([{ id: 'gone' }, { id: 'later' }])],
     ['lists the lab “a” twice', assignmentWith([{ id: 'a' }, { id: 'a' }])],
     ['mine.lab, line 1:', assignmentWith([{ id: 'mine', file: OWN_LAB.replace('standard', 'nowhere') }])],
   ])('says: %s', async (message, text) => {

@@ -36,7 +36,7 @@ export function HandIn() {
   }, [made]);
   if (made === null) return null;
   const { student, assignment } = made.handIn;
-  const name = fileNameOf(`${assignment.title.slice(0, 30)} ${student.slice(0, 40)}`, 'hand-in.json');
+  const name = fileNameOf(`${assignment.title.slice(0, 36)} ${student.slice(0, 40)}`, 'hand-in.json');
   return (
     <section className={`${css.card} ${css.handIn}`} aria-labelledby="hand-in-title">
       <h3 id="hand-in-title">{t('assignment.handIn')}</h3>

@@ -7,6 +7,7 @@ import type { LabCard } from '../../../labs/format/lab.ts';
 import type { Text } from '../../../protocol/text.ts';
 import { FileButton } from '../../kit/file-button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import '../index/texts.ts';
 import { LabLine } from '../state/lab-text.tsx';
 import css from './assignments.module.css';
 import { causeOf } from './envelope.ts';
@@ -26,7 +27,7 @@ export function LabPicker() {
   const isFull = useDraft(({ labs }) => labs.length >= LIMITS.labsPerAssignment);
   const [query, setQuery] = useState('');
   const [problem, setProblem] = useState<Text | null>(null);
-  const topicOf = ({ topic }: LabCard) => t(`assignment.topic.${topic}`);
+  const topicOf = ({ topic }: LabCard) => t(`labs.topic.${topic}`);
   const words = query.toLowerCase().split(/\s+/);
   const found = labCards.filter((card) => {
     const text = [card.id, card.title[t.locale], card.summary[t.locale], topicOf(card)]
@@ -94,7 +95,7 @@ function LabOption({ card, isFull }: { readonly card: LabCard; readonly isFull: 
         </span>
       </span>
       <small>
-        {t(`assignment.level.${card.level}`)} · {t('assignment.minutes', { n: card.minutes })}
+        {t(`labs.level.${card.level}`)} · {t('assignment.minutes', { n: card.minutes })}
       </small>
     </label>
   );

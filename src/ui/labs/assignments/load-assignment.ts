@@ -45,7 +45,7 @@ export async function loadAssignment({ labs: listed, ...terms }: Assignment): Pr
     ),
   );
   const missing = listed.filter((_, i) => found[i] === undefined).map(({ id }) => id);
-  if (missing.length > 0) throw refusal('missing', { n: missing.length, ids: missing.join(', ') });
+  if (missing.length > 0) throw refusal('missing', { ids: missing.join(', ') });
   const labs = listed.map(({ id, source }, i) => ({ id, isCustom: !!source, lab: found[i] as LoadedLab }));
   const outlined = labs.map(({ id, isCustom, lab }) => ({ id, isCustom, digest: labDigest(lab.source) }));
   return { outline: { ...terms, labs: outlined }, labs: new Map(labs.map(({ id, lab }) => [id, lab])) };

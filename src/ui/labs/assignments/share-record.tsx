@@ -21,23 +21,25 @@ interface ShareRecordProps {
 
 export function ShareRecord({ envelope, label, onSave }: ShareRecordProps) {
   const t = useText();
-  const [fragment, setFragment] = useState<string | null>('');
+  const [encoded, setEncoded] = useState<{ envelope: Envelope; fragment: string | null }>();
   useEffect(() => {
     let isWanted = true;
-    void encodeFragment(envelope).then((encoded) => isWanted && setFragment(encoded));
+    void encodeFragment(envelope).then((fragment) => isWanted && setEncoded({ envelope, fragment }));
     return () => {
       isWanted = false;
     };
   }, [envelope]);
+  // Encoding is asynchronous, and the link of an earlier version must not be copied meanwhile.
+  const fragment = encoded?.envelope === envelope ? encoded.fragment : '';
   const link = fragment ? `${location.href.replace(/[?#].*/s, '')}${fragment}` : '';
-  const isForClass = envelope.kind === 'assignment' && link !== '';
+  const isForClass = envelope.kind === 'assignment' && fragment !== null;
   return (
     <div className={css.share}>
       <div className={css.row}>
         <Button look="primary" icon={Download} onClick={onSave}>
           {t('share.save')}
         </Button>
-        {link !== '' && (
+        {fragment !== null && (
           <div className={css.link}>
             <input
               readOnly
@@ -54,7 +56,7 @@ export function ShareRecord({ envelope, label, onSave }: ShareRecordProps) {
         <p className={css.warning}>{t('share.long', { length: link.length })}</p>
       )}
       {isForClass && isLocalhost() && <p className={css.hint}>{t('assignment.link.local')}</p>}
-      {isForClass && !isLocalhost() && link.length <= SCANNED_LENGTH_MAX && (
+      {isForClass && !isLocalhost() && link !== '' && link.length <= SCANNED_LENGTH_MAX && (
         <QrCode text={link} label={t('assignment.scan')} />
       )}
     </div>

@@ -58,7 +58,7 @@ function input(student: string, line: string, changes: Partial<HandIn> = {}): In
 
 async function graded(inputs: readonly Input[], seconds = 30): Promise<Gradebook> {
   const book = new Gradebook(scriptedEngine, 2);
-  await book.add(inputs);
+  for (const one of inputs) await book.add([one]);
   await vi.advanceTimersByTimeAsync(seconds * 1_000);
   return book;
 }
@@ -125,6 +125,21 @@ test('without the assignment, hand-ins are grouped, and custom labs wait for it'
   await vi.advanceTimersByTimeAsync(5_000);
   expect(totalsOf(book)).toEqual([50, 50, 50]);
   expect(flagsOf(book)).toEqual([['alteredAssignment'], [], []]);
+});
+
+test("an assignment among the hand-ins is not taken for the teacher's, and none replaces it", async () => {
+  const relaxed = { ...assignment, outline: { ...outline, limitInSeconds: null } };
+  const forged: Input = { name: 'forged.json', kind: 'assignment', assignment: relaxed };
+  const book = await graded([]);
+  await book.add([input('A', 'created'), forged]);
+  expect(book.store.getState().assignment).toBeNull();
+  await book.add([ASSIGNMENT_INPUT]);
+  await book.add([forged]);
+  expect(book.store.getState()).toMatchObject({
+    assignment: { outline },
+    refusals: [{ cause: { code: 'grading.bad.assignment' } }, { cause: { code: 'grading.bad.replace' } }],
+  });
+  book.cancel();
 });
 
 test('flags what departs from the assignment', async () => {

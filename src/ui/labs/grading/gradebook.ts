@@ -1,6 +1,7 @@
 /** Collects hand-ins and grades them by replay, in workers that share nothing with the user's session. */
 import { createStore } from 'zustand/vanilla';
 import { LIMITS } from '../../../base/limits.ts';
+import { assignmentKey } from '../../../labs/assignment.ts';
 import { gradeOf, regradeRequest } from '../../../labs/attempt.ts';
 import { type HandIn, workKey } from '../../../labs/hand-in.ts';
 import type { Text } from '../../../protocol/text.ts';
@@ -44,7 +45,7 @@ export class Gradebook {
 
   async add(inputs: readonly Input[]): Promise<void> {
     for (const input of inputs) {
-      if (input.kind === 'assignment') this.store.setState({ assignment: input.assignment });
+      if (input.kind === 'assignment') this.addAssignment(input.name, input.assignment, inputs.length === 1);
       else if (input.kind === 'refused') this.refuse(input.name, input.cause);
       else {
         await this.loadLabsOf(input.name, input.handIn);
@@ -94,6 +95,15 @@ export class Gradebook {
 
   private refuse(name: string, cause: Text): void {
     this.store.setState({ refusals: [...this.state.refusals, { name, cause }] });
+  }
+
+  /** An assignment that arrives among other files may be a student's, so it must not set the terms. */
+  private addAssignment(name: string, assignment: LoadedAssignment, isAlone: boolean): void {
+    const current = this.state.assignment;
+    if (current !== null && assignmentKey(current.outline) === assignmentKey(assignment.outline)) return;
+    if (!isAlone) this.refuse(name, { code: 'grading.bad.assignment' });
+    else if (current === null) this.store.setState({ assignment });
+    else this.refuse(name, { code: 'grading.bad.replace' });
   }
 
   private async loadLabsOf(name: string, { assignment }: HandIn): Promise<void> {

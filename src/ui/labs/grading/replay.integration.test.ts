@@ -8,15 +8,18 @@ import type { LabSource } from '../../../labs/format/lab.ts';
 import { RELEASE } from '../../../protocol/release.ts';
 import type { Update } from '../../../protocol/update.ts';
 import { realEngine } from '../../session/testing/real-engine.ts';
+import { assignmentEnvelope } from '../assignments/assignment-format.ts';
 import { handInOfRun, runOf } from '../assignments/assignment-run.ts';
+import { encodeFile } from '../assignments/envelope.ts';
 import { encodeHandInFile, handInEnvelope } from '../assignments/hand-in-format.ts';
 import { loadAssignment, variantOf } from '../assignments/load-assignment.ts';
-import { type Input, inputsInText } from '../assignments/read-inputs.ts';
+import { inputsInText } from '../assignments/read-inputs.ts';
 import { ASSIGNMENT, kubectlRequest, typed } from '../assignments/testing/samples.ts';
 import { Gradebook } from './gradebook.ts';
 import { resultTables, type Row } from './results.ts';
 
 const assignment = await loadAssignment(ASSIGNMENT);
+const assignmentFile = encodeFile(assignmentEnvelope(ASSIGNMENT));
 
 /** Plays the reference solution as the player does, and grades the running cluster. */
 function play(ref: LabRef): { attempt: Attempt; grade: Grade } {
@@ -49,11 +52,10 @@ function play(ref: LabRef): { attempt: Attempt; grade: Grade } {
 
 async function graded(...files: readonly string[]): Promise<readonly Row[]> {
   const book = new Gradebook(() => ({ ...realEngine(), end: () => undefined }), 1);
-  const inputs: Input[] = [{ name: 'assignment', kind: 'assignment', assignment }];
-  for (const file of files) inputs.push(...(await inputsInText('file', file)));
-  await book.add(inputs);
+  for (const file of files) await book.add(await inputsInText('file', file));
   await new Promise((resolve) => {
     book.store.subscribe(({ isRunning }) => isRunning || resolve(null));
+    if (!book.store.getState().isRunning) resolve(null);
   });
   expect(book.store.getState().refusals).toEqual([]);
   return resultTables(book.store.getState(), RELEASE)[0]?.rows ?? [];
@@ -70,14 +72,14 @@ const handIn = handInOfRun(
 const file = await encodeHandInFile(handInEnvelope(handIn));
 
 test('the replayed grade is the live grade, down to each observation', async () => {
-  const [row] = await graded(file);
+  const [row] = await graded(assignmentFile, file);
   expect(row?.cells.map((cell) => cell.kind === 'graded' && cell.grade)).toEqual(
     played.map(({ grade }) => grade),
   );
   expect(row).toMatchObject({ total: 190, hints: 2, flags: [] });
 });
 
-test('a forged hand-in earns nothing', async () => {
+test("a claimed score or lab earns nothing, and copied work is graded on the copier's variant", async () => {
   const record = JSON.parse(file) as { attempts: { actions: [number, unknown][] }[] };
   const attempt = record.attempts[1];
   const forged = (student: string, changes: object) =>
@@ -85,6 +87,7 @@ test('a forged hand-in earns nothing', async () => {
   const claims = { hints: 0, score: 100, passed: true, actions: [[attempt?.actions[0]?.[0], 'echo passed']] };
   const ownLab = { id: 'answer', files: { 'lab.yaml': 'checks: { easy: { expect: { run: "true" } } }' } };
   const rows = await graded(
+    assignmentFile,
     forged('Claims a score', { ...claims, seed: seedFor('Claims a score', 'answer') }),
     forged('Brings a lab', { ...claims, source: ownLab }),
     forged('Copies', { hints: 0 }),

@@ -231,6 +231,7 @@ function FailedChecks({ table }: { readonly table: ResultTable }) {
           </li>
         ))}
       </ol>
+      <small>{t('grading.failed.variant')}</small>
     </div>
   );
 }
