@@ -47,7 +47,10 @@ async function bundle(entry: string, notices: LicenseNotices): Promise<Bundle> {
   });
   const { output } = result as Rolldown.RolldownOutput;
   const scripts = output.flatMap((file) => (file.type === 'chunk' ? [file.code] : []));
-  const others = output.flatMap((file) => (file.type === 'asset' ? [file] : []));
+  // The API reference of Labs fetches the descriptions only on a page that has a server.
+  const others = output.flatMap((file) =>
+    file.type === 'asset' && !file.fileName.startsWith('assets/descriptions-') ? [file] : [],
+  );
   const styles = others.filter(({ fileName }) => fileName.endsWith('.css'));
   const [script = ''] = scripts;
   if (scripts.length !== 1 || styles.length !== others.length)

@@ -15,6 +15,7 @@ import { termsText } from './terms-text.ts';
 
 export function StartAssignment({ opened }: { readonly opened: OpenedAssignment }) {
   const t = useText();
+  const [openedInMs] = useState(Date.now);
   if (opened.kind === 'refused')
     return (
       <div className={`${css.page} ${css.narrow}`} role="alert">
@@ -34,7 +35,7 @@ export function StartAssignment({ opened }: { readonly opened: OpenedAssignment 
         <h2>{outline.title}</h2>
         <p>{termsText(outline, t)}</p>
         <p className={css.hint}>{t(`assignment.mode.${outline.mode}.detail`)}</p>
-        {Date.now() > (outline.dueInMs ?? Infinity) && (
+        {openedInMs > (outline.dueInMs ?? Infinity) && (
           <p className={css.warning}>{t('assignment.due.past')}</p>
         )}
       </header>

@@ -172,7 +172,9 @@ test('points out duplicates, shared names and copied actions, but not a shared s
     input(
       student,
       '',
-      handInOf(outline, student, { answer: [...'abcdefgh'].map((line, i) => typed(fromUs + i, line)) }),
+      handInOf(outline, student, {
+        answer: 'a b c d e f g h'.split(' ').map((line, i) => typed(fromUs + i, line)),
+      }),
     );
   const book = await graded([
     ASSIGNMENT_INPUT,

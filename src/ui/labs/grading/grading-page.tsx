@@ -7,7 +7,7 @@ import { useText } from '../../kit/i18n.ts';
 import shared from '../assignments/assignments.module.css';
 import { useInbox } from '../assignments/store.ts';
 import { TeacherHeader } from '../assignments/teacher-header.tsx';
-import { useConnectEngine } from '../state/check-lab.ts';
+import { type ConnectEngine, useConnectEngine } from '../state/check-lab.ts';
 import { Gradebook } from './gradebook.ts';
 import css from './grading.module.css';
 import { replaysOf } from './grading-state.ts';
@@ -21,10 +21,14 @@ const WORKERS_MAX = 6;
 
 let gradebook: Gradebook | undefined;
 
-function useGradebook(): Gradebook {
-  const connect = useConnectEngine();
+function gradebookOf(connect: ConnectEngine): Gradebook {
   const workerCount = Math.min(WORKERS_MAX, Math.max(2, navigator.hardwareConcurrency - 1));
-  const book = (gradebook ??= new Gradebook(connect, workerCount));
+  gradebook ??= new Gradebook(connect, workerCount);
+  return gradebook;
+}
+
+function useGradebook(): Gradebook {
+  const book = gradebookOf(useConnectEngine());
   const waiting = useInbox((inbox) => inbox.inputs);
   useEffect(() => {
     const { inputs } = useInbox.getState();

@@ -81,7 +81,9 @@ export function ResultsSection({ table, onRemove }: SectionProps) {
                 <SortHeader by="time">{t('grading.column.time')}</SortHeader>
                 <SortHeader by="hints">{t('grading.column.hints')}</SortHeader>
                 <SortHeader by="flags">{t('grading.column.flags')}</SortHeader>
-                <td />
+                <th scope="col">
+                  <span className="unseen">{t('grading.assignment.unload')}</span>
+                </th>
               </tr>
             </thead>
             <tbody>
@@ -97,7 +99,6 @@ export function ResultsSection({ table, onRemove }: SectionProps) {
                 ))}
                 <td>{averageOf(rows.map(({ total }) => total))}</td>
                 <td>{formatElapsed((averageOf(rows.map((row) => row.spentInSeconds)) ?? 0) * 1_000)}</td>
-                <td colSpan={3} />
               </tr>
             </tfoot>
           </table>

@@ -1,22 +1,22 @@
 /** Hand-ins of real runs, graded by the real engine. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { SessionHost } from '../../../host/worker/session-host.ts';
-import { seedFor } from '../../../labs/assignment.ts';
-import { type Attempt, type Grade, gradeOf, type LabRef, recordOf } from '../../../labs/attempt.ts';
-import type { LabSource } from '../../../labs/format/lab.ts';
-import { RELEASE } from '../../../protocol/release.ts';
-import type { Update } from '../../../protocol/update.ts';
-import { realEngine } from '../../session/testing/real-engine.ts';
-import { assignmentEnvelope } from '../assignments/assignment-format.ts';
-import { handInOfRun, runOf } from '../assignments/assignment-run.ts';
-import { encodeFile } from '../assignments/envelope.ts';
-import { encodeHandInFile, handInEnvelope } from '../assignments/hand-in-format.ts';
-import { loadAssignment, variantOf } from '../assignments/load-assignment.ts';
-import { inputsInText } from '../assignments/read-inputs.ts';
-import { ASSIGNMENT, kubectlRequest, typed } from '../assignments/testing/samples.ts';
-import { Gradebook } from './gradebook.ts';
-import { resultTables, type Row } from './results.ts';
+import { SessionHost } from '../../src/host/worker/session-host.ts';
+import { seedFor } from '../../src/labs/assignment.ts';
+import { type Attempt, type Grade, gradeOf, type LabRef, recordOf } from '../../src/labs/attempt.ts';
+import type { LabSource } from '../../src/labs/format/lab.ts';
+import { RELEASE } from '../../src/protocol/release.ts';
+import type { Update } from '../../src/protocol/update.ts';
+import { realEngine } from '../../src/ui/session/testing/real-engine.ts';
+import { assignmentEnvelope } from '../../src/ui/labs/assignments/assignment-format.ts';
+import { handInOfRun, runOf } from '../../src/ui/labs/assignments/assignment-run.ts';
+import { encodeFile } from '../../src/ui/labs/assignments/envelope.ts';
+import { encodeHandInFile, handInEnvelope } from '../../src/ui/labs/assignments/hand-in-format.ts';
+import { loadAssignment, variantOf } from '../../src/ui/labs/assignments/load-assignment.ts';
+import { inputsInText } from '../../src/ui/labs/assignments/read-inputs.ts';
+import { ASSIGNMENT, kubectlRequest, typed } from '../../src/ui/labs/assignments/testing/samples.ts';
+import { Gradebook } from '../../src/ui/labs/grading/gradebook.ts';
+import { resultTables, type Row } from '../../src/ui/labs/grading/results.ts';
 
 const assignment = await loadAssignment(ASSIGNMENT);
 const assignmentFile = encodeFile(assignmentEnvelope(ASSIGNMENT));
@@ -99,7 +99,7 @@ test("a claimed score or lab earns nothing, and copied work is graded on the cop
 
 test('format 1 files keep opening, with the same variants and scores', async () => {
   const read = (name: string) =>
-    readFileSync(new URL(`../assignments/testing/${name}`, import.meta.url), 'utf8');
+    readFileSync(new URL(`../../src/ui/labs/assignments/testing/${name}`, import.meta.url), 'utf8');
   const [row] = await graded(read('format-1.assignment.json'), read('format-1.hand-in.json'));
   expect(row).toMatchObject({ total: 190, entry: { handIn: { student: '张三' } } });
   expect(row?.flags.map(({ code }) => code)).not.toContain('grading.flag.otherVariant');
