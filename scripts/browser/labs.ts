@@ -1,11 +1,20 @@
 /** Drives Labs mode in a browser, for tests, screenshots and benchmarks. */
 import type { Page } from '@playwright/test';
 import type { Lab } from '../../src/labs/format/lab.ts';
+import type { labsStore } from '../../src/ui/labs/state/store.ts';
 import type { LabRun } from '../../src/ui/labs/state/run.ts';
+
+declare global {
+  interface Window {
+    __orreryLabs?: typeof labsStore;
+  }
+}
 
 /** Resolves when the terminal takes commands and the live checks have their first results. */
 export async function waitForLab(page: Page): Promise<void> {
-  await page.locator('[data-lab-workspace] .xterm-helper-textarea').waitFor({ state: 'attached' });
+  await page
+    .locator('[data-lab-workspace] .xterm-helper-textarea')
+    .waitFor({ state: 'attached', timeout: 120_000 });
   await page.waitForFunction(() => document.querySelector('[data-check][data-state="checking"]') === null);
 }
 

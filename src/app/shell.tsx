@@ -1,4 +1,4 @@
-import { lazy, Suspense, useDeferredValue, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { lazy, Suspense, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { TextProvider, useText } from '../ui/kit/i18n.ts';
 import { KeyNames } from '../ui/kit/key-names.ts';
 import { Slot } from '../ui/kit/slot.tsx';
@@ -77,9 +77,7 @@ export function Page() {
 function ShellOrLabs() {
   usePageAttributes();
   const isInLabs = useSessionState((state) => state.isInLabs);
-  // The usual page stays until the code of Labs has loaded.
-  const showsLabs = useDeferredValue(isInLabs);
-  return <Suspense fallback={null}>{showsLabs && isInLabs ? <LabsPage /> : <Shell />}</Suspense>;
+  return <Suspense fallback={null}>{isInLabs ? <LabsPage /> : <Shell />}</Suspense>;
 }
 
 function Shell() {

@@ -65,6 +65,9 @@ export function searchWithMode(
 /** Labs mode reads and writes the rest of such a query itself. */
 const LABS_QUERY = /[?&](?:lab=|mode=labs(?:&|$))/;
 
+/** Links to a moment, a lesson or a playlist, which only Learn and the Playground can show. */
+const OUTSIDE_LABS = /^#(?:v\d+\.|lessons|playlist=|[^=&]+@\d+$)/;
+
 /** Opens the mode and view that the URL names, and from then on updates the URL. */
 export function followUrlMode(session: Session): void {
   const { search: given } = location;
@@ -76,6 +79,9 @@ export function followUrlMode(session: Session): void {
   session.set({ view, isInLabs });
   if (mode === 'playground' && view !== 'architecture') openTerminal(session);
   for (const notice of notices) session.say(notice);
+  window.addEventListener('hashchange', ({ newURL }) => {
+    if (OUTSIDE_LABS.test(new URL(newURL).hash)) session.set({ isInLabs: false });
+  });
   session.store.subscribe((state, before) => {
     if (state.isInLabs || IN_URL.every((name) => state[name] === before[name])) return;
     const search = searchWithMode(location.search, state);

@@ -64,7 +64,7 @@ test('an exam hides the map, keeps its clock over a reload, and is submitted at 
   await expect(page.getByRole('timer')).toHaveText(/^1\d:/);
   await expect(page.getByRole('button', { name: /^Task 2/ })).toHaveAttribute('aria-current', 'step');
   await page.clock.setFixedTime(Date.now() + 1_800_000);
-  await expect(page.getByText('100 of 300 points')).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText('100 of 300 points')).toBeVisible();
   await expectAccessible(page, 'the results');
 });
 
@@ -78,7 +78,7 @@ test('a lab file opens from a drop, and the Playground keeps its work', { tag: '
       document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
     }, text);
   const file = (field: string) =>
-    `checks:\n  made: { ${field}: { object: namespaces/demo } }\n--- en\n# Add a namespace\n## task\nCreate it.\n## check.made\nIt exists\n`;
+    `checks:\n  made: { ${field}: { object: namespaces/demo } }\nsolutions: [kubectl create ns demo]\n--- en\n# Add a namespace\n## task\nCreate it.\n## check.made\nIt exists\n`;
   await page.goto('/?lab=nope');
   await expect(page.getByRole('dialog')).toContainText('There is no lab with the ID nope.');
   await button(page, 'OK').click();

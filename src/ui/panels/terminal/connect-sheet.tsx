@@ -19,6 +19,7 @@ export function ConnectSheet() {
   const session = useSession();
   const { link, lines, commands } = useStore(terminalStore);
   const isOpen = link !== 'none';
+  const isExam = useSessionState((state) => state.lab?.isExam === true);
   return (
     <Sheet open title={t('terminal.title')} onOpenChange={(open) => !open && session.set({ overlay: null })}>
       <div className={css.connect}>
@@ -37,8 +38,8 @@ export function ConnectSheet() {
             <p className={css.link} data-link={link} role="status">
               {t(`terminal.${link}`)}
             </p>
-            <p className={css.hint}>{t('terminal.pace')}</p>
-            <AnswerPace />
+            {!isExam && <p className={css.hint}>{t('terminal.pace')}</p>}
+            {!isExam && <AnswerPace />}
             <h3>{t('terminal.commands')}</h3>
             {commands.length === 0 && <p className={css.hint}>{t('terminal.commands.none')}</p>}
             <ul className={css.commands}>
@@ -106,6 +107,7 @@ function Command({ command }: { readonly command: ExternalCommand }) {
     code === '' ? t('terminal.answer.waits') : code === 'gone' ? t('terminal.answer.gone') : code;
   const show = () => {
     session.set({ overlay: null });
+    if (session.state.lab?.isExam === true) return;
     session.playhead.pause();
     session.playhead.seek(atUs);
   };
