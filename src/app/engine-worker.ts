@@ -9,8 +9,9 @@ class AddressOfWorker {
   }
 }
 
-/** What Kubernetes says about the fields of its API, for when the engine is asked: the first picture needs none of it. */
-const descriptions = new URL('../kube/kinds/descriptions.json', import.meta.url).href;
+/** The descriptions of API fields, which are fetched on first use. */
+export const descriptionsUrl: string | null = new URL('../kube/kinds/descriptions.json', import.meta.url)
+  .href;
 
 /** Started as soon as this file runs, which is before the rest of the page is there (scripts/build/initial-chunks.ts). */
 let first: Promise<Worker> | undefined = spawn();
@@ -23,7 +24,7 @@ export async function makeWorker(): Promise<Worker> {
   const made = first ?? spawn();
   forget();
   const worker = await made;
-  worker.postMessage(descriptions);
+  worker.postMessage(descriptionsUrl);
   return worker;
 }
 

@@ -72,6 +72,10 @@ test('a lesson and the Playground each come back as they were left', { tag: '@fu
   await radio(page, 'Learn').click();
   await expect(lesson).toHaveAttribute('data-step', step ?? '');
   expect(await page.evaluate(() => window.__orrery.state.banners)).toEqual([]);
+  await radio(page, 'Labs').click();
+  await expect(lesson).toHaveCount(0);
+  await radio(page, 'Learn').click();
+  await expect(lesson).toHaveAttribute('data-step', step ?? '');
 
   // An address that asks for the Playground suspends the saved lesson too, and a reload remembers that.
   await page.goto('/?mode=playground');

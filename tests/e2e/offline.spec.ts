@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { NOTICES_FILE } from '../../scripts/build/license-notices.ts';
 import { withUnpacked, writeOfflineZip } from '../../scripts/build/offline.ts';
+import { waitForLab } from '../../scripts/browser/labs.ts';
 import { waitForWorld } from '../../scripts/browser/moments.ts';
 import { expectCurrentRelease, shareLink } from './support/share.ts';
 import { expect, test } from './support/test-fixture.ts';
@@ -57,6 +58,8 @@ test('without a network the first Pod runs, after one visit and from a folder', 
       await playFirstPod(page);
       await runAddOn(page);
       await expectCurrentRelease(await shareLink(page));
+      await page.goto(`${address}?lab=service-unreachable`);
+      await waitForLab(page);
       expect(readFileSync(new URL(NOTICES_FILE, address), 'utf8')).toMatch(/^react \d/m);
       await gradeHandIn(page, address);
     });

@@ -4,6 +4,7 @@ import { lazy, type ReactNode, Suspense, useEffect, useState } from 'react';
 import { Button } from '../../ui/kit/button.tsx';
 import { useText } from '../../ui/kit/i18n.ts';
 import { Tabs } from '../../ui/kit/tabs.tsx';
+import { useIsPhone } from '../../ui/kit/use-is-phone.ts';
 import { Debrief } from '../../ui/labs/debrief/debrief.tsx';
 import { WaitButton } from '../../ui/labs/player/wait-button.tsx';
 import { useLabs } from '../../ui/labs/state/store.ts';
@@ -16,6 +17,7 @@ import type { SessionState } from '../../ui/session/state.ts';
 import { forwardedPortsAt } from '../../ui/trace/traffic/forwarded-ports.ts';
 import { usePodHighlight } from '../../ui/widgets/objects/use-pod-highlight.ts';
 import { Banners } from '../banners.tsx';
+import { descriptionsUrl } from '../engine-worker.ts';
 import { PANEL_HEIGHT_MIN_IN_PX } from '../panel-layout.ts';
 import { Pane, paneOf } from '../panes.tsx';
 import { ResizeHandle } from '../resize-handle.tsx';
@@ -38,10 +40,11 @@ export function Workspace() {
   const isExam = useSessionState((state) => state.lab?.isExam === true);
   const isStarting = useSessionState((state) => state.engine === 'starting');
   const hasEnded = useSessionState((state) => state.lab?.startUs === 0);
+  const isPhone = useIsPhone();
   const isMapNeeded = useSessionState(needsMap);
   const [choice, setChoice] = useState<{ context: string; isShown: boolean } | null>(null);
   const context = `${hasEnded} ${isMapNeeded}`;
-  const isWanted = choice?.context === context ? choice.isShown : isMapNeeded || !hasEnded;
+  const isWanted = choice?.context === context ? choice.isShown : isMapNeeded || !(hasEnded || isPhone);
   const hasMap = isWanted && !isExam;
   useShortcuts(true);
   usePodHighlight();
@@ -56,7 +59,8 @@ export function Workspace() {
         {isExam ? (
           <p className={css.pill}>
             <EyeOff size={16} strokeWidth={1.75} aria-hidden />
-            <strong>{t('lab.exam')}</strong> <span>{t('lab.exam.hidden')}</span>
+            <strong>{t('lab.exam')}</strong>
+            <span>{t('lab.exam.hidden')}</span>
           </p>
         ) : (
           <Button
@@ -117,12 +121,16 @@ function Panels({ hasMap, children }: { readonly hasMap: boolean; readonly child
     ...(isForwarding ? [{ id: 'browser', label: t(paneOf('browser').label) }] : []),
   ];
   const shown = tabs.some(({ id }) => id === selected) ? selected : 'terminal';
+  const hasDebrief = useSessionState((state) => state.lab?.startUs === 0);
   const windowHeight = useWindowHeight();
   const [chosenHeight, setHeight] = useState<number>();
   const maxHeight = Math.round(windowHeight * 0.6);
   const height = Math.min(
     maxHeight,
-    Math.max(PANEL_HEIGHT_MIN_IN_PX, chosenHeight ?? Math.round(windowHeight * TERMINAL_SHARE)),
+    Math.max(
+      PANEL_HEIGHT_MIN_IN_PX,
+      chosenHeight ?? (hasDebrief ? 0 : Math.round(windowHeight * TERMINAL_SHARE)),
+    ),
   );
   return (
     <section
@@ -153,7 +161,11 @@ function Panels({ hasMap, children }: { readonly hasMap: boolean; readonly child
           <p className={css.preparing}>{t('lab.preparing')}</p>
         ) : (
           <Suspense fallback={null}>
-            {shown === 'reference' ? <ApiReference /> : <Pane tab={shown} />}
+            {shown === 'reference' ? (
+              <ApiReference descriptionsUrl={descriptionsUrl} />
+            ) : (
+              <Pane tab={shown} />
+            )}
           </Suspense>
         )}
       </div>

@@ -5,4 +5,7 @@
 const program = document.querySelector('#engine')?.textContent ?? '';
 const address = URL.createObjectURL(new Blob([program], { type: 'text/javascript' }));
 
+/** This page cannot fetch files. */
+export const descriptionsUrl: string | null = null;
+
 export const makeWorker = (): Promise<Worker> => Promise.resolve(new Worker(address, { name: 'engine' }));

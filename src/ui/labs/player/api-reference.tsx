@@ -25,15 +25,15 @@ const KINDS = resources
   .toSorted((a, b) => a.label.localeCompare(b.label, 'en'));
 
 /** The worker fetches the same file. Without it, fields have only their names and types. */
-function useDescriptions(): Types {
+function useDescriptions(url: string | null): Types {
   const [types, setTypes] = useState<Types>({});
   useEffect(() => {
-    if (location.protocol === 'file:') return;
-    fetch(new URL('../../../kube/kinds/descriptions.json?no-inline', import.meta.url))
+    if (url === null) return;
+    fetch(url)
       .then((response) => response.json() as Promise<Descriptions>)
       .then((descriptions) => setTypes(descriptions.types))
       .catch(() => undefined);
-  }, []);
+  }, [url]);
   return types;
 }
 
@@ -42,9 +42,9 @@ function schemaIn(type: SchemaType): Schema | undefined {
   return 'of' in type ? schemaIn(type.of) : undefined;
 }
 
-export function ApiReference() {
+export function ApiReference({ descriptionsUrl }: { readonly descriptionsUrl: string | null }) {
   const t = useText();
-  const types = useDescriptions();
+  const types = useDescriptions(descriptionsUrl);
   const [label, setLabel] = useState('Pod (v1)');
   const kind = KINDS.find((one) => one.label === label);
   return (

@@ -1,5 +1,6 @@
 import {
   Ellipsis,
+  FlaskConical,
   LayoutGrid,
   ListVideo,
   Presentation,
@@ -35,6 +36,7 @@ export function MoreMenu() {
   });
   const lines: readonly MenuEntry[] = [
     item(t('lessons.all'), LayoutGrid, () => session.set({ overlay: 'lessons' })),
+    item(t('shell.mode.labs'), FlaskConical, () => session.set({ isInLabs: true })),
     item(t('lessons.playlists'), ListVideo, () => session.set({ overlay: 'playlists' })),
     item(t('story.share'), Share2, () => session.set({ overlay: 'share' })),
     ...(faults > 0 ? [item(t('shell.faults', { n: faults }), Zap, () => openPanel(session, 'faults'))] : []),

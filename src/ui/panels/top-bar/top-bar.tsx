@@ -73,6 +73,8 @@ export function ModeSwitch() {
   const t = useText();
   const session = useSession();
   const mode = useSessionState((state) => (state.isInLabs ? 'labs' : state.mode));
+  // On a phone, Labs is in the menu.
+  const hasLabs = !useIsPhone() || mode === 'labs';
   const choose = (id: typeof mode) => {
     session.set({ isInLabs: id === 'labs' });
     if (id !== 'labs') void switchMode(session, id);
@@ -83,7 +85,7 @@ export function ModeSwitch() {
       options={[
         { id: 'learn', label: t('shell.mode.learn'), icon: BookOpen, keyName: 'S' },
         { id: 'playground', label: t('shell.mode.playground'), icon: Terminal, keyName: 'S' },
-        { id: 'labs', label: t('shell.mode.labs'), icon: FlaskConical },
+        ...(hasLabs ? [{ id: 'labs', label: t('shell.mode.labs'), icon: FlaskConical } as const] : []),
       ]}
       value={mode}
       onChange={choose}
