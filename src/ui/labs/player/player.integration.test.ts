@@ -12,6 +12,7 @@ const FILE = `setup:
   - kubectl patch configmap app -p '{"data":{"color":"planted-value"}}'
 checks:
   done: { expect: { object: namespaces/demo } }
+solutions: [kubectl create namespace demo]
 --- en
 # Title
 ## task
