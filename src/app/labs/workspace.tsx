@@ -51,9 +51,14 @@ export function Workspace() {
   useEffect(() => {
     if (!isStarting && session.state.lab?.startUs !== 0) openTerminal(session);
   }, [session, isStarting]);
-  const Main = hasMap && !isStarting ? 'div' : 'main';
   return (
-    <Main className={css.workspace} data-lab-workspace aria-busy={isStarting}>
+    // A role, because another tag would remount the terminal and the debrief whenever the map opens.
+    <div
+      role={hasMap && !isStarting ? undefined : 'main'}
+      className={css.workspace}
+      data-lab-workspace
+      aria-busy={isStarting}
+    >
       {hasMap && <MapArea isStarting={isStarting} />}
       <Panels hasMap={hasMap}>
         {isExam ? (
@@ -76,7 +81,7 @@ export function Workspace() {
       {hasEnded && !isStarting && <Debrief />}
       <Banners inCorner />
       <Sheets />
-    </Main>
+    </div>
   );
 }
 

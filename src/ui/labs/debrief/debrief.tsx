@@ -56,7 +56,7 @@ function Sheet({ task, grade: { passed, score } }: { readonly task: LabTask; rea
   const hasReplay =
     facts !== null && (lab.kind !== 'build' || facts.commands.some(({ changed }) => changed !== ''));
   return (
-    <section className={css.sheet} aria-labelledby="lab-debrief" data-debrief>
+    <section className={css.sheet} aria-labelledby="lab-debrief" data-debrief={isPlaying ? 'replaying' : ''}>
       <header>
         <h2 id="lab-debrief">{t('debrief.title')}</h2>
         <StatusGlyph

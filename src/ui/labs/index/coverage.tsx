@@ -43,6 +43,7 @@ export function Coverage({ exam, ...choice }: ChoiceProps & { readonly exam: Exa
           </div>
         ))}
       </div>
+      <p className={css.summary}>{t('labs.coverage.legend')}</p>
       <div className={css.columns}>
         {domains.map(({ id, percent, competencies }) => (
           <section key={id} className={css.group}>

@@ -1,0 +1,97 @@
+import { expect, test } from 'vitest';
+import { recordOf } from '../../../labs/attempt.ts';
+import { loadLabSource } from '../../../labs/catalog.ts';
+import type { Lab, LabSource } from '../../../labs/format/lab.ts';
+import { readLab } from '../../../labs/format/read-lab.ts';
+import { type Action, stepsOf } from '../../../protocol/action.ts';
+import { Session } from '../../session/session.ts';
+import { realEngine } from '../../session/testing/real-engine.ts';
+import { whenReady } from '../../session/when-ready.ts';
+import { memoryJournal } from '../../storage/journal.ts';
+import { solutionLines } from '../hints/findings.ts';
+import { analyzeAttempt } from './analyze.ts';
+import { plantingCommands } from './replay.ts';
+
+const source = (await loadLabSource('service-unreachable')) as LabSource;
+
+function variantWith(fault: string) {
+  const labs = [0, 1, 2].map((seed) => readLab(source, seed).lab as Lab);
+  const lab = labs.find(({ problems }) => problems[0]?.id === fault) as Lab;
+  const [, ns = '', app = ''] = /`(\w+)`.*`http:\/\/(\w+)`/.exec(JSON.stringify(lab.task.en)) ?? [];
+  return { lab, ns, app, solution: lab.problems.flatMap(solutionLines) };
+}
+
+/** Takes one action a second, submits, and returns the session with a line for each command. */
+async function debrief(lab: Lab, steps: readonly (string | Action)[]) {
+  const actions = steps.map((step, i) => ({
+    atUs: lab.startUs + (i + 1) * 1_000_000,
+    action: typeof step === 'string' ? ({ kind: 'kubectl', session: 't1', line: step } as const) : step,
+  }));
+  const endUs = lab.startUs + (steps.length + 1) * 1_000_000;
+  const frames = { nowInMs: () => 0, request: () => () => undefined };
+  const session = new Session({ port: realEngine(), frames, journal: memoryJournal(), ...lab.world });
+  const place = { ...lab.world, playheadUs: endUs, playedTo: {}, bookmarks: [] };
+  await session.start({ saved: { steps: stepsOf(recordOf(lab, actions)), place }, view: {} });
+  await whenReady(session.store);
+  const { commands, problems } = await analyzeAttempt(session, lab, { actions, endUs }, false);
+  const lines = commands.map(({ label, outcome, changed }) => `${label.text}: ${outcome} ${changed}`.trim());
+  return { session, lines, isFixed: problems[0]?.isFixed };
+}
+
+test('the fix gets the credit, although its rollout ends after later changes', async () => {
+  const { lab, ns, app, solution } = variantWith('probe');
+  const { session, lines } = await debrief(lab, [
+    `kubectl -n ${ns} get pods`,
+    `kubectl -n ${ns} logs missing`,
+    `kubectl -n ${ns} label pod client a=b`,
+    `kubectl -n ${ns} label pod client a=b --overwrite`,
+    `kubectl -n ${ns} get events`,
+    ...solution,
+    `kubectl -n ${ns} label pod client c=d`,
+  ]);
+  expect(lines).toEqual([
+    'get pods: read',
+    'logs: failed',
+    'label pod: changed pods/client',
+    'label pod: no-effect',
+    'get events: revealed',
+    `patch deployment: fixed deployments/${app}`,
+    'label pod: changed pods/client',
+  ]);
+  expect((await plantingCommands(session, lab)).map(({ text }) => text)).toEqual([
+    'kubectl apply -f app.yaml',
+  ]);
+});
+
+test('a fix that was undone does not count', async () => {
+  const { lab, ns, app, solution } = variantWith('selector');
+  expect(await debrief(lab, [...solution, `kubectl -n ${ns} delete service ${app}`])).toMatchObject({
+    lines: [`set selector: changed services/${app}`, `delete service: changed services/${app}`],
+    isFixed: false,
+  });
+});
+
+test('the requests of a real kubectl are grouped into commands', async () => {
+  const { lab, ns, app } = variantWith('selector');
+  const service = `/api/v1/namespaces/${ns}/services/${app}`;
+  const requests = [
+    ['get', 'GET', `${service}-missing`, ''],
+    ['describe', 'GET', '/api', ''],
+    ['describe', 'GET', service, ''],
+    ['patch', 'GET', service, ''],
+    ['patch', 'PATCH', service, JSON.stringify({ spec: { selector: { app } } })],
+  ] as const;
+  const actions = requests.map(([verb, method, uri, body], i): Action => {
+    const headers = Object.entries({
+      'kubectl-command': `kubectl ${verb}`,
+      'kubectl-session': verb,
+      'content-type': 'application/merge-patch+json',
+    });
+    return { kind: 'http', request: { id: i + 1, method, uri, headers, body } };
+  });
+  expect((await debrief(lab, actions)).lines).toEqual([
+    'get services: failed',
+    'describe services: revealed',
+    `patch services: fixed services/${app}`,
+  ]);
+});
