@@ -22,7 +22,7 @@ const STEM_INSET = 14;
 /** Room for the time, which is written to the right of the stem. */
 const TIME_WIDTH = 34;
 /** An optional card is left out if it would push any card further than this from its command. */
-const SLANT_MAX = 150;
+const SLANT_MAX = 80;
 
 function place(requests: readonly CardRequest[], indexes: readonly number[], axisWidth: number) {
   const chosen = indexes

@@ -11,6 +11,7 @@ test.each([
   ["kubectl get deploy web -o yaml | sed 's/a/b/' | kubectl replace -f -", 'replace'],
   ['cat <<EOF | kubectl apply -f -\nkind: Pod\nEOF', 'apply'],
   ['kubectl exec client -- curl http://web', 'exec'],
+  ['p=$(kubectl get secret db -o name)\nkubectl patch secret api -p "$p"', 'patch secret'],
   ['kubectl gte pods', 'kubectl gte'],
   ['sudo systemctl restart kubelet', 'systemctl restart'],
   ['ETCDCTL_API=3 etcdctl --endpoints https://127.0.0.1:2379 snapshot save /tmp/a', 'etcdctl snapshot'],

@@ -57,8 +57,13 @@ function kubectlLabel(words: readonly string[]): CommandLabel {
 }
 
 export function commandLabelOf(line: string): CommandLabel {
-  const [firstLine = ''] = line.replaceAll('\\\n', ' ').trim().split('\n');
-  const words: readonly string[] = firstLine.match(WORD) ?? [];
+  // The lines after a `<<` are a here-document, not commands.
+  const script = line
+    .replaceAll('\\\n', ' ')
+    .replace(/(<<.*)\n[^]*/, '$1')
+    .trim()
+    .replaceAll('\n', ';');
+  const words: readonly string[] = script.match(WORD) ?? [];
   // In a pipeline such as `kubectl get … | sed … | kubectl apply -f -`, the kubectl that writes says most.
   const calls = words.flatMap((word, i) =>
     KUBECTL.includes(word) && (i === 0 || /^([|;&(]|do|sudo|watch|xargs)$/.test(words[i - 1] ?? ''))
@@ -73,5 +78,5 @@ export function commandLabelOf(line: string): CommandLabel {
     WITH_SUBCOMMAND.includes(program) || program === 'ssh'
       ? rest.find((word) => /^[a-z][\w-]*$/.test(word))
       : '';
-  return { text: `${program} ${operand ?? ''}`.trim() || firstLine, verb: '', resource: '' };
+  return { text: `${program} ${operand ?? ''}`.trim() || script, verb: '', resource: '' };
 }

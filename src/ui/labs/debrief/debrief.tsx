@@ -38,6 +38,10 @@ function useFacts(
   return facts;
 }
 
+/** A build lab has no fault to replay, only the student's changes. */
+const hasReplay = ({ lab }: LabTask, facts: DebriefFacts | null): boolean =>
+  facts !== null && (lab.kind !== 'build' || facts.commands.some(({ changed }) => changed !== ''));
+
 function Sheet({ task, grade: { passed, score } }: { readonly task: LabTask; readonly grade: Grade }) {
   const t = useText();
   const session = useSession();
@@ -53,8 +57,6 @@ function Sheet({ task, grade: { passed, score } }: { readonly task: LabTask; rea
     setPlaying(true);
     void replayAttempt(session, lab, facts).finally(() => setPlaying(false));
   };
-  const hasReplay =
-    facts !== null && (lab.kind !== 'build' || facts.commands.some(({ changed }) => changed !== ''));
   return (
     <section className={css.sheet} aria-labelledby="lab-debrief" data-debrief={isPlaying ? 'replaying' : ''}>
       <header>
@@ -67,7 +69,7 @@ function Sheet({ task, grade: { passed, score } }: { readonly task: LabTask; rea
           {t('debrief.score', { score, total: FULL_SCORE, time: formatTime(attempt.spentInSeconds) })}
           {attempt.hints > 0 && ` · ${t('debrief.hints', { n: attempt.hints })}`}
         </p>
-        <Button icon={Play} disabled={!hasReplay} aria-disabled={isPlaying} onClick={replay}>
+        <Button icon={Play} disabled={!hasReplay(task, facts)} aria-disabled={isPlaying} onClick={replay}>
           {t(isPlaying ? 'debrief.replaying' : 'debrief.replay')}
         </Button>
         <IconButton
