@@ -36,7 +36,7 @@ function play(ref: LabRef): { attempt: Attempt; grade: Grade } {
   const endUs = (actions.at(-1)?.atUs ?? 0) + 5_000_000;
   host.handle({ kind: 'start', id: 1, record: recordOf(lab), untilUs: lab.startUs });
   for (const entry of actions) host.handle({ kind: 'act', id: 2, playedToUs: entry.atUs, ...entry });
-  host.handle({ kind: 'run', id: 3, untilUs: endUs });
+  host.handle({ kind: 'run', id: 3, untilUs: endUs, eventsMax: Number.MAX_SAFE_INTEGER });
   host.handle({
     kind: 'check-lab',
     id: 4,

@@ -87,7 +87,19 @@ describe('round trip', () => {
 });
 
 describe('damaged input', () => {
-  const JUNK = [null, true, -1, 1.5, 1e300, '', 'x'.repeat(500), [], [[]], {}, { toString: 1, valueOf: 1 }];
+  const JUNK: unknown[] = [
+    null,
+    true,
+    -1,
+    1.5,
+    1e300,
+    '',
+    'x'.repeat(500),
+    [],
+    [[]],
+    {},
+    { toString: 1, valueOf: 1 },
+  ];
 
   /** Every object or list in a value, with each of its keys. */
   const placesIn = (value: unknown): readonly (readonly [Record<string, unknown>, string])[] =>

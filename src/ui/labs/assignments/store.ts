@@ -35,8 +35,8 @@ export const useOpened = create<{ readonly opened: OpenedAssignment | null }>(()
 export const isGrading = (session: Session): boolean =>
   session.state.isInLabs && labsStore.getState().page === 'grading';
 
-/** What was opened for grading. The grading page takes it from here. */
-export const useInbox = create<{ readonly inputs: readonly Input[] }>(() => ({ inputs: [] }));
+/** What was opened for grading, one list for each drop or paste. The grading page takes it from here. */
+export const useInbox = create<{ readonly batches: readonly (readonly Input[])[] }>(() => ({ batches: [] }));
 
-export const sendToGrading = (added: readonly Input[]): void =>
-  useInbox.setState(({ inputs }) => ({ inputs: [...inputs, ...added] }));
+export const sendToGrading = (inputs: readonly Input[]): void =>
+  useInbox.setState(({ batches }) => ({ batches: [...batches, inputs] }));

@@ -50,7 +50,11 @@ function scriptedEngine(): DisposableEngine {
   };
 }
 
-function input(student: string, line: string, changes: Partial<HandIn> = {}): Input & { handIn: HandIn } {
+function input(
+  student: string,
+  line: string,
+  changes: Partial<HandIn> = {},
+): Extract<Input, { kind: 'hand-in' }> {
   clockUs += 1;
   const handIn = { ...handInOf(outline, student, { answer: [typed(clockUs, line)] }), ...changes };
   return { name: `${student}.json`, kind: 'hand-in', handIn };

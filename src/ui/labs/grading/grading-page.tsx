@@ -29,12 +29,12 @@ function gradebookOf(connect: ConnectEngine): Gradebook {
 
 function useGradebook(): Gradebook {
   const book = gradebookOf(useConnectEngine());
-  const waiting = useInbox((inbox) => inbox.inputs);
+  const waiting = useInbox((inbox) => inbox.batches);
   useEffect(() => {
-    const { inputs } = useInbox.getState();
-    if (inputs.length === 0) return;
-    useInbox.setState({ inputs: [] });
-    void book.add(inputs);
+    const { batches } = useInbox.getState();
+    if (batches.length === 0) return;
+    useInbox.setState({ batches: [] });
+    for (const inputs of batches) void book.add(inputs);
   }, [book, waiting]);
   return book;
 }
