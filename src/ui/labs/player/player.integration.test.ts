@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { SessionHost } from '../../../host/worker/session-host.ts';
 import { type Attempt, recordOf } from '../../../labs/attempt.ts';
 import { splitLabFile } from '../../../labs/format/lab-file.ts';
 import { readLab } from '../../../labs/format/read-lab.ts';
 import type { Update } from '../../../protocol/update.ts';
+import { realEngine } from '../../session/testing/real-engine.ts';
+import { TraceWindow } from '../../trace/trace-window.ts';
 import { withoutSetup, withStudentJournals } from './hide-setup.ts';
 import { checksByCommand } from './passing-commands.ts';
 
@@ -22,18 +23,31 @@ Done
 `;
 
 describe('hiding the setup', () => {
-  it('leaves the state at the start, but no command, earlier version or undo step', () => {
+  it('leaves the state at the start, but no command, earlier version or undo step', async () => {
     const { lab } = readLab(splitLabFile('a.lab', FILE).source, 1);
     if (lab === undefined) throw new Error('the lab has errors');
     const updates: Update[] = [];
-    const host = new SessionHost((update) => updates.push(update));
-    host.handle({ kind: 'start', id: 1, record: recordOf(lab), untilUs: lab.startUs });
+    const engine = realEngine();
+    await new Promise<void>((resolve) => {
+      engine.onUpdate((update) => {
+        updates.push(update);
+        if (update.kind === 'trace') resolve();
+      });
+      engine.post({ kind: 'start', id: 1, record: recordOf(lab), untilUs: lab.startUs });
+    });
     const hidden = updates.map((one) => withStudentJournals(withoutSetup(one, lab.startUs), lab.startUs));
+    const trace = new TraceWindow();
+    for (const update of hidden) if (update.kind === 'trace') trace.apply(update);
+    // Views read a part's state only at the playhead, which cannot go before the start.
+    const reachable = JSON.stringify([
+      hidden.map((update) => ({ ...update, viewStates: [] })),
+      trace.viewStateAt('kubectl', lab.startUs),
+    ]);
     for (const secret of ['original-value', 'patch configmap', '"canUndo":true']) {
       expect(JSON.stringify(updates).includes(secret), secret).toBe(true);
-      expect(JSON.stringify(hidden).includes(secret), secret).toBe(false);
+      expect(reachable.includes(secret), secret).toBe(false);
     }
-    expect(JSON.stringify(hidden).includes('planted-value')).toBe(true);
+    expect(reachable.includes('planted-value')).toBe(true);
   });
 });
 

@@ -61,7 +61,9 @@ export function Results() {
                 {t(`lab.results.${column}`)}
               </th>
             ))}
-            <td />
+            <th scope="col">
+              <span className="unseen">{t('lab.results.review')}</span>
+            </th>
           </tr>
         </thead>
         <tbody>
