@@ -12,6 +12,16 @@ function isFromSetup(event: TraceEvent, startUs: number): boolean {
   return event.kind === 'hop' ? event.from === TERMINAL || event.to === TERMINAL : event.part === TERMINAL;
 }
 
+/** kubectl's view state has each terminal session's last command. The entry stays, because updates are diffs. */
+function blankLabSession(_key: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || !('id' in value) || !isLabSession(String(value.id)))
+    return value;
+  const fields = Object.entries(value);
+  return Object.fromEntries(
+    fields.map(([key, one]) => [key, key !== 'id' && typeof one === 'string' ? '' : one]),
+  );
+}
+
 /** What happened before the start becomes background, which has no captions, and objects lose their history. */
 function traceWithoutSetup(trace: TraceUpdate, startUs: number): TraceUpdate {
   const atStart = new Map(trace.objects.filter(({ atUs }) => atUs < startUs).map((one) => [one.key, one]));
@@ -20,6 +30,9 @@ function traceWithoutSetup(trace: TraceUpdate, startUs: number): TraceUpdate {
     events: trace.events
       .filter((event) => !isFromSetup(event, startUs))
       .map((event) => (event.atUs < startUs && !event.background ? { ...event, background: true } : event)),
+    viewStates: trace.viewStates.map((one) =>
+      one.part === TERMINAL ? { ...one, json: JSON.stringify(JSON.parse(one.json, blankLabSession)) } : one,
+    ),
     objects: trace.objects.filter((one) => one.atUs >= startUs || atStart.get(one.key) === one),
   };
 }

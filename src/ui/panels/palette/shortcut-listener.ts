@@ -68,8 +68,8 @@ function handleFirst(event: KeyboardEvent, session: Session): void {
   const press = keyPressOf(event);
   // Behind a black screen nothing goes on: the key only brings the page back.
   if (!isClickerKey(press) || event.isComposing || session.state.overlay === 'black') return;
-  // In a lab, Page Up and Page Down scroll.
-  if (session.state.lab !== null) return;
+  // In a lab, Page Up and Page Down scroll, unless captions are shown.
+  if (session.state.lab !== null && (session.state.pace === 'live' || !press.key.startsWith('Page'))) return;
   event.preventDefault();
   event.stopPropagation();
   commandById.get(commandOfKey(press) ?? '')?.run(session);
