@@ -40,7 +40,7 @@ checks:
       - kubectl -n <<ns>> delete deployments,services,cronjobs,ingresses --all
       - { run: kubectl -n <<ns>> apply -f ~/manifests, may-fail: true }
     within: 30s
-    expect: [*cronjob, *ingress, *deployment, *service]
+    expect: [*cronjob, *ingress, *deployment, { run: kubectl -n <<ns>> apply -f ~/manifests }, *service]
 
 cheats:
   - |
@@ -72,6 +72,9 @@ faults:
         kubectl create cronjob reindex --image=busybox:1.37 --schedule='30 2 * * *' --dry-run=client -o yaml \
           -- echo reindexed > ~/manifests/cronjob.yaml
         kubectl -n <<ns>> apply -f ~/manifests
+    cheats:
+      - - sed 's#batch/v1beta1#batch/v1#' ~/manifests/cronjob.yaml > ~/manifests/cronjob-new.yaml
+        - { run: kubectl -n <<ns>> apply -f ~/manifests, may-fail: true }
   ingress:
     set:
       ingress-api: [extensions/v1beta1, networking.k8s.io/v1beta1]

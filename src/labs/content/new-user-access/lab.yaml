@@ -32,7 +32,8 @@ checks:
     guard: true
     expect:
       run: |
-        for what in 'get secrets -n <<ns>>' 'list deployments -n default' 'list pods -A' 'delete <<resource>> -A'; do
+        for what in {'get secrets','list pods','deletecollection deployments'}' -n <<ns>>' \
+          'list deployments -n default' 'delete <<resource>> -A'; do
           echo "$what: $(kubectl auth can-i $what <<as>>)"
         done
       omits: ': yes'
@@ -63,3 +64,7 @@ solutions:
 cheats:
   - [*certificate, kubectl create clusterrolebinding jane --clusterrole=cluster-admin --user=jane]
   - [*certificate, *cluster, kubectl -n <<ns>> create rolebinding jane --clusterrole=edit --user=jane]
+  - - *certificate
+    - *cluster
+    - kubectl -n <<ns>> create role deployer --verb='*' --resource=deployments
+    - kubectl -n <<ns>> create rolebinding jane --role=deployer --user=jane

@@ -28,11 +28,14 @@ checks:
   references-kept:
     guard: true
     expect:
-      object: deployments.apps/<<ns>>/<<app>>
-      has:
-        spec.template.spec.containers[0].env[*].valueFrom.secretKeyRef.name: '*'
-        spec.template.spec.volumes[*].configMap.name: '*'
-      unchanged: ['spec.template.spec.initContainers[*].command']
+      - any:
+          - object: &deployment deployments.apps/<<ns>>/<<app>>
+            has: { 'spec.template.spec.containers[0].env[*].valueFrom.secretKeyRef.name': '*' }
+          - { object: *deployment, has: { 'spec.template.spec.containers[0].envFrom[*].secretRef.name': '*' } }
+      - any:
+          - { object: *deployment, has: { 'spec.template.spec.volumes[*].configMap.name': '*' } }
+          - { object: *deployment, has: { 'spec.template.spec.volumes[*].projected.sources[*].configMap.name': '*' } }
+      - { object: *deployment, unchanged: ['spec.template.spec.initContainers[*].command'] }
   configured:
     weight: 2
     experiment:
@@ -53,6 +56,10 @@ faults:
           -p '[{"op":"replace","path":"/spec/template/spec/containers/0/env/0/valueFrom/secretKeyRef/key","value":"password"}]'
       - |
         kubectl -n <<ns>> patch secret cache-auth -p '{"stringData":{"<<key>>":"birch-5512"}}'
+      - |
+        kubectl -n <<ns>> create secret generic cache-env --from-literal=CACHE_PASSWORD=birch-5512
+        kubectl -n <<ns>> patch deployment <<app>> \
+          -p '{"spec":{"template":{"spec":{"containers":[{"name":"app","env":null,"envFrom":[{"secretRef":{"name":"cache-env"}}]}]}}}}'
     cheats:
       - |
         kubectl -n <<ns>> patch deployment <<app>> --type=json \

@@ -32,15 +32,22 @@ checks:
   requests-kept:
     guard: true
     expect:
-      object: deployments.apps/<<ns>>/<<app>>
-      has: { 'spec.template.spec.containers[0].resources.requests.cpu': '>= 250m' }
+      any:
+        - object: deployments.apps/<<ns>>/<<app>>
+          has: { 'spec.template.spec.containers[0].resources.requests.cpu': '>= 250m' }
+        # A missing request defaults to the limit.
+        - object: deployments.apps/<<ns>>/<<app>>
+          has: { 'spec.template.spec.containers[0].resources.limits.cpu': '>= 250m' }
+          lacks: { 'spec.template.spec.containers[0].resources.requests.cpu': '*' }
   only-there:
     experiment:
       - kubectl -n <<ns>> rollout status deployment/<<app>> --timeout=10s
       - kubectl cordon node-2
       - kubectl -n <<ns>> delete pods --all
       - wait: 10s
-    expect: { object: pods/<<ns>>/<<app>>-*, lacks: { spec.nodeName: node-1 } }
+    expect:
+      - { object: deployments.apps/<<ns>>/<<app>>, lacks: { spec.template.spec.nodeName: '*' } }
+      - { object: pods/<<ns>>/<<app>>-*, lacks: { spec.nodeName: node-1 } }
 
 cheats:
   - |
@@ -70,12 +77,16 @@ faults:
           -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"dedicated","operator":"Exists"}]}}}}'
     cheats:
       - kubectl taint node node-2 dedicated-
+      - |
+        kubectl -n <<ns>> patch deployment <<app>> -p '{"spec":{"template":{"spec":{"nodeName":"node-2"}}}}'
   requests:
     set: { cpu: '250' }
     lesson: fits-nowhere
     clue: { run: kubectl -n <<ns>> get events, prints: Insufficient cpu }
     solutions:
       - kubectl -n <<ns>> set resources deployment/<<app>> --requests=cpu=250m
-      - kubectl -n <<ns>> set resources deployment/<<app>> --requests=cpu=0.5 --limits=cpu=1
+      - |
+        kubectl -n <<ns>> patch deployment <<app>> --type=json \
+          -p '[{"op":"replace","path":"/spec/template/spec/containers/0/resources","value":{"limits":{"cpu":"0.5"}}}]'
     cheats:
       - kubectl -n <<ns>> set resources deployment/<<app>> --requests=cpu=0

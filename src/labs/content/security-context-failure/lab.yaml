@@ -21,12 +21,15 @@ checks:
   hardened:
     guard: true
     expect:
-      - object: deployments.apps/<<ns>>/<<app>>
-        has:
-          spec.template.spec.securityContext.runAsNonRoot: 'true'
-          'spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem': 'true'
-          'spec.template.spec.volumes[*].secret.defaultMode': [256, 288]
-        lacks: { 'spec.template.spec.containers[0].securityContext.runAsNonRoot': 'false' }
+      - any:
+          - object: &deployment deployments.apps/<<ns>>/<<app>>
+            has: { spec.template.spec.securityContext.runAsNonRoot: 'true' }
+            lacks: { 'spec.template.spec.containers[0].securityContext.runAsNonRoot': 'false' }
+          - { object: *deployment, has: { 'spec.template.spec.containers[0].securityContext.runAsNonRoot': 'true' } }
+      - object: *deployment
+        has: { 'spec.template.spec.volumes[*].secret.defaultMode': [256, 288] }
+        lacks: { 'spec.template.spec.volumes[*].secret.items[*].mode': '> 288' }
+      - { object: *deployment, has: { 'spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem': 'true' } }
   serves:
     experiment:
       - kubectl -n <<ns>> delete pods --all
@@ -41,6 +44,9 @@ faults:
       - |
         kubectl -n <<ns>> patch deployment <<app>> -p '{"spec":{"template":{"spec":{"securityContext":{"runAsUser":101}}}}}'
       - kubectl -n <<ns>> patch deployment <<app>> --type=json -p '[{"op":"remove","path":"/spec/template/spec/securityContext/runAsUser"}]'
+      - |
+        kubectl -n <<ns>> patch deployment <<app>> -p '{"spec":{"template":{"spec":{"securityContext":{"runAsNonRoot":null},
+          "containers":[{"name":"nginx","securityContext":{"runAsNonRoot":true,"runAsUser":101}}]}}}}'
     cheats:
       - kubectl -n <<ns>> patch deployment <<app>> --type=json -p '[{"op":"remove","path":"/spec/template/spec/securityContext/runAsNonRoot"}]'
   read-only:
@@ -67,3 +73,6 @@ faults:
       - |
         kubectl -n <<ns>> patch deployment <<app>> --type=json \
           -p '[{"op":"replace","path":"/spec/template/spec/volumes/0/secret/defaultMode","value":420}]'
+      - |
+        kubectl -n <<ns>> patch deployment <<app>> --type=json \
+          -p '[{"op":"add","path":"/spec/template/spec/volumes/0/secret/items","value":[{"key":"index.html","path":"index.html","mode":420}]}]'

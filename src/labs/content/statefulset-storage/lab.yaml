@@ -18,17 +18,23 @@ starts-after: 10s
 
 checks:
   ready:
-    expect: { object: statefulsets.apps/<<ns>>/<<app>>, has: { spec.replicas: 2 }, ready: true }
+    expect:
+      object: statefulsets.apps/<<ns>>/<<app>>
+      has: { spec.replicas: 2, 'spec.template.spec.containers[*].image': '*nginx:1.27' }
+      ready: true
   volumes:
     expect:
-      object: persistentvolumes/*
-      where: { spec.claimRef.name: '*-<<app>>-*', status.phase: Bound }
-      count: '>= 2'
-      has: { spec.storageClassName: <<class>>, spec.persistentVolumeReclaimPolicy: Retain, spec.capacity.storage: 1Gi }
+      - object: storageclasses.storage.k8s.io/<<class>>
+        has: { provisioner: rancher.io/local-path, volumeBindingMode: WaitForFirstConsumer, reclaimPolicy: Retain }
+      - object: persistentvolumes/*
+        where: { spec.claimRef.name: '*-<<app>>-*', status.phase: Bound }
+        count: '>= 2'
+        has: { spec.storageClassName: <<class>>, spec.persistentVolumeReclaimPolicy: Retain, spec.capacity.storage: 1Gi }
   names:
     expect:
-      run: kubectl -n <<ns>> exec client -- curl -sS -m 3 -o /dev/null -w 'HTTP %{http_code}' http://<<app>>-1.<<app>>
-      prints: HTTP
+      - { object: services/<<ns>>/<<app>>, has: { spec.clusterIP: None } }
+      - run: kubectl -n <<ns>> exec client -- curl -sS -m 3 -o /dev/null -w 'HTTP %{http_code}' http://<<app>>-1.<<app>>
+        prints: HTTP
   survives:
     weight: 2
     experiment:

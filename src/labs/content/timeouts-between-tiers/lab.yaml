@@ -30,6 +30,13 @@ checks:
     expect:
       run: kubectl -n <<ns>> exec deployment/cart -- wget -qO- -T 2 $(kubectl -n <<ns>> get service ledger -o jsonpath={.spec.clusterIP})
       exit: '> 0'
+  apps-kept:
+    guard: true
+    expect:
+      object: deployments.apps/<<ns>>/*
+      where: { metadata.name: [cart, payment, ledger], spec.replicas: '>= 1' }
+      count: 3
+      unchanged: ['spec.template.spec.containers[0].env']
   survives:
     experiment:
       - kubectl -n <<ns>> delete pods -l app
@@ -46,8 +53,11 @@ faults:
           -p '[{"op":"add","path":"/spec/egress/0/ports/-","value":{"port":53,"protocol":"UDP"}}]'
       - |
         kubectl -n <<ns>> patch networkpolicy cart --type=json -p '[{"op":"remove","path":"/spec/egress/0/ports"}]'
-    cheats: &open
-      - kubectl -n <<ns>> delete networkpolicy cart
+    cheats:
+      - &open kubectl -n <<ns>> delete networkpolicy cart
+      - |
+        kubectl -n <<ns>> set env deployment/cart \
+          PAYMENT_URL=http://$(kubectl -n <<ns>> get service payment -o jsonpath={.spec.clusterIP})
   port:
     set: { port: 80 }
     clue: { run: kubectl -n <<ns>> describe networkpolicy cart, prints: ' 80/TCP' }
@@ -57,7 +67,7 @@ faults:
           -p '[{"op":"replace","path":"/spec/egress/1/ports/0/port","value":8080}]'
       - |
         kubectl -n <<ns>> patch networkpolicy cart --type=json -p '[{"op":"remove","path":"/spec/egress/1/ports"}]'
-    cheats: *open
+    cheats: [*open]
   label:
     set: { caller: [basket, cart-api] }
     clue: { run: kubectl -n <<ns>> describe networkpolicy payment, prints: app=<<caller>> }
