@@ -30,7 +30,7 @@ checks:
     expect:
       run: |
         account=$(kubectl -n <<ns>> get deployment <<app>> -o jsonpath='{.spec.template.spec.serviceAccountName}')
-        for what in {patch,delete}' deployments' 'list pods' 'get secrets' 'list deployments -n default'; do
+        for what in {create,update,patch,delete}' deployments' 'list pods' 'get secrets' 'list deployments -n default'; do
           echo "$what: $(kubectl -n <<ns>> auth can-i $what --as=system:serviceaccount:<<ns>>:${account:-default})"
         done
         echo "default account: $(kubectl -n <<ns>> auth can-i list deployments --as=system:serviceaccount:<<ns>>:default)"

@@ -25,7 +25,7 @@ checks:
   new-name:
     weight: 2
     experiment:
-      - kubectl -n kube-system delete pods -l k8s-app=kube-dns
+      - kubectl -n kube-system delete pods -l 'k8s-app in (kube-dns,coredns)'
       - kubectl -n <<ns>> expose deployment <<app>> --name=lab-check --port=80 --target-port=5678
     within: 30s
     expect:
@@ -72,3 +72,5 @@ faults:
       - kubectl -n kube-system set selector service kube-dns k8s-app=kube-dns
       - |
         kubectl -n kube-system get service kube-dns -o yaml | sed 's/k8s-app: coredns/k8s-app: kube-dns/' | kubectl replace -f -
+    cheats:
+      - kubectl -n kube-system label pods -l k8s-app=kube-dns k8s-app=coredns --overwrite

@@ -26,7 +26,7 @@ checks:
     guard: true
     expect:
       object: cronjobs.batch/<<ns>>/<<app>>
-      has: { spec.concurrencyPolicy: Forbid, spec.jobTemplate.spec.activeDeadlineSeconds: '<= 120' }
+      has: { spec.concurrencyPolicy: [Forbid, Replace], spec.jobTemplate.spec.activeDeadlineSeconds: '<= 120' }
       unchanged: ['spec.jobTemplate.spec.template.spec.containers[0].command']
   regular:
     weight: 2

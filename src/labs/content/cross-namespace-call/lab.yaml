@@ -33,7 +33,9 @@ checks:
     experiment:
       - kubectl -n <<ns>> delete pods -l app=cart
       - kubectl -n <<other>> delete pods --all
-    within: 20s
+      - kubectl -n <<other>> get service payment -o json | jq 'del(.spec.clusterIP, .spec.clusterIPs)' | kubectl replace --force -f -
+      - wait: 5s
+    within: 45s
     expect: *request
 
 faults:
@@ -48,6 +50,9 @@ faults:
       - |
         ip=$(kubectl -n <<other>> get pods -o jsonpath='{.items[0].status.podIP}')
         kubectl -n <<ns>> set env deployment/cart PAYMENT_URL=http://$ip:8080
+      - |
+        ip=$(kubectl -n <<other>> get service payment -o jsonpath='{.spec.clusterIP}')
+        kubectl -n <<ns>> set env deployment/cart PAYMENT_URL=http://$ip
   policy:
     set: { namespaces: 'null' }
     lesson: default-denied

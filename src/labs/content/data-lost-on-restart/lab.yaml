@@ -21,18 +21,17 @@ checks:
   ready:
     guard: true
     expect: { object: deployments.apps/<<ns>>/<<app>>, ready: true }
-  claim:
-    expect:
-      object: deployments.apps/<<ns>>/<<app>>
-      has:
-        'spec.template.spec.volumes[*].persistentVolumeClaim.claimName': <<app>>
-      lacks: { 'spec.template.spec.volumes[*].hostPath': '*' }
   new-files:
     experiment:
       - kubectl -n <<ns>> exec deployment/<<app>> -- sh -c 'mkdir -p /srv/uploads; echo saved > /srv/uploads/lab-check'
       - kubectl -n <<ns>> delete pods --all
     within: 20s
-    expect: { run: kubectl -n <<ns>> exec deployment/<<app>> -- cat /srv/uploads/lab-check, prints: saved }
+    expect:
+      - &claim
+        object: deployments.apps/<<ns>>/<<app>>
+        has: { 'spec.template.spec.volumes[*].persistentVolumeClaim.claimName': <<app>> }
+        lacks: { 'spec.template.spec.volumes[*].hostPath': '*' }
+      - { run: kubectl -n <<ns>> exec deployment/<<app>> -- cat /srv/uploads/lab-check, prints: saved }
   old-files:
     experiment:
       - kubectl -n <<ns>> delete pods --all
@@ -57,6 +56,7 @@ cheats:
 faults:
   empty-dir:
     set: { source: 'emptyDir: {}' }
+    fixed: *claim
     clue: { run: kubectl -n <<ns>> describe deployment, prints: EmptyDir }
   mount-path:
     set: { mount: [/srv/upload, /var/uploads] }

@@ -35,8 +35,12 @@ checks:
       - power-off: cp-1
       - wait: 5s
     expect:
-      run: ssh <<node>> etcdctl <<tls>> get /registry/configmaps/default/settings --keys-only
-      prints: settings
+      # A member that was restored from a snapshot has the data too, but is a cluster of its own.
+      - run: |
+          echo "members known to <<node>>: $(ssh <<node>> etcdctl <<tls>> member list | grep -c started)"
+        prints: ': 3'
+      - run: ssh <<node>> etcdctl <<tls>> get /registry/configmaps/default/settings --keys-only
+        prints: settings
 
 faults:
   damaged:
@@ -61,6 +65,11 @@ faults:
     cheats:
       - *remove
       - [*remove, *add-learner, *new-directory]
+      - - ssh cp-1 'etcdctl <<tls>> snapshot save now.db && scp now.db <<node>>:/root/'
+        - |
+          ssh <<node>> etcdutl snapshot restore /root/now.db --data-dir /var/lib/etcd-new --name <<node>> \
+            --initial-cluster <<node>>=<<peer>> --initial-advertise-peer-urls <<peer>>
+        - *new-directory
   removed:
     setup:
       - *remove

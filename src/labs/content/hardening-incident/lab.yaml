@@ -33,12 +33,15 @@ checks:
     expect:
       - { object: namespaces/<<other>>, labels: { pod-security.kubernetes.io/enforce: restricted } }
       - { object: gateways.gateway.networking.k8s.io/infra/public, unchanged: [spec] }
+      - { object: services/<<ns>>/ledger, endpoints: '>= 1' }
       - run: kubectl -n <<ns>> exec deployment/cart -- wget -qO- -T 2 $(kubectl -n <<ns>> get service ledger -o jsonpath={.spec.clusterIP})
         exit: '> 0'
   survives:
     experiment:
       - kubectl -n <<other>> delete pods --all
-    within: 20s
+      - kubectl -n <<other>> get service payment -o json | jq 'del(.spec.clusterIP, .spec.clusterIPs)' | kubectl replace --force -f -
+      - wait: 5s
+    within: 45s
     expect: *request
 
 plant: 3
@@ -102,3 +105,6 @@ faults:
           -p '[{"op":"add","path":"/spec/egress/0/to/-","value":{"namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"kube-system"}}}}]'
     cheats:
       - kubectl -n <<ns>> delete networkpolicy cart
+      - |
+        ip=$(kubectl -n <<other>> get service payment -o jsonpath='{.spec.clusterIP}')
+        kubectl -n <<ns>> set env deployment/cart PAYMENT_URL=http://$ip
