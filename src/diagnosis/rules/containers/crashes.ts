@@ -166,7 +166,7 @@ function explainExit(
     exitCode,
     line: excerpt(line),
   });
-  const dependency = NETWORK_ERROR.test(line) ? explainDependency(container, log) : undefined;
+  const dependency = NETWORK_ERROR.test(line) ? explainDependency(container, log, line) : undefined;
   if (dependency !== undefined) return { rootCause, ...dependency };
   const requests = NETWORK_ERROR.test(line) ? requestsOfPod(container.pod.key, container.pod.snapshot) : [];
   if (requests.length > 0) return { rootCause, next: requests };

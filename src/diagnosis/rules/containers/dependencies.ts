@@ -1,18 +1,25 @@
 /** Services that a container waits for or fails to reach, read from its command and its log. */
+import type { Service } from '../../../kube/types/service.ts';
 import { causeAt, missingLink } from '../../findings.ts';
 import { titleOf } from '../../objects.ts';
 import { specField } from '../../pod-rule.ts';
 import type { Finding } from '../../rule.ts';
 import { text } from '../../texts.ts';
-import { requestsOfPod } from '../network/attempts.ts';
+import { attemptsIn, requestsOfPod } from '../network/attempts.ts';
 import { DNS_SERVICE, noClusterDns } from '../network/services.ts';
 import { commandLineOf, type ContainerCase, programOf } from './container-case.ts';
 
+const UNRESOLVED_HOST =
+  /(?:bad address|can't resolve|can't find|resolve host:?|host not found in upstream) ['"]?([a-z][\w.-]*)/;
 const HOST_PATTERNS = [
-  /(?:bad address|can't resolve|can't find|resolve host:?|host not found in upstream) ['"]?([a-z][\w.-]*)/,
+  UNRESOLVED_HOST,
   /\b(?:nslookup|getent hosts|nc(?: -[a-z]+\d*(?: \d+)?)*) ([a-z][\w.-]*)/,
   /https?:\/\/([a-z][\w.-]*)/,
 ];
+
+/** The command waits for a name to resolve, and connects to nothing. */
+const isLookupOnly = (command: string): boolean =>
+  /\b(nslookup|getent|dig)\b/.test(command) && !/\b(nc|curl|wget)\b/.test(command);
 
 /** The Service that a name such as `db`, `db.prod` or `db.prod.svc.cluster.local` stands for. */
 function serviceNamed(host: string, { pod }: ContainerCase): { name: string; namespace: string } | undefined {
@@ -24,33 +31,52 @@ function serviceNamed(host: string, { pod }: ContainerCase): { name: string; nam
   return third === 'svc' || isNamespace ? { name, namespace: second } : undefined;
 }
 
-/** Continues the chain at the Service that the container needs; undefined if it names none. */
-export function explainDependency(container: ContainerCase, log: readonly string[]): Finding | undefined {
+/** Only a headless Service loses its DNS records when it has no endpoints. */
+const needsEndpointsToResolve = ({ spec }: Service): boolean => spec.clusterIP === 'None';
+
+/**
+ * Continues the chain at the Service that the container needs; undefined if it names none. `errorLine` is the
+ * line that the container logged before it exited, if it did.
+ */
+export function explainDependency(
+  container: ContainerCase,
+  log: readonly string[],
+  errorLine?: string,
+): Finding | undefined {
   const { pod, spec, path } = container;
   const { objects } = pod.snapshot;
-  const haystack = `${commandLineOf(spec)}\n${log.join('\n')}`;
-  const host = HOST_PATTERNS.map((pattern) => pattern.exec(haystack)?.[1]).find(
-    (one) => one && serviceNamed(one, container),
-  );
+  const command = commandLineOf(spec);
+  const unresolved = UNRESOLVED_HOST.exec(errorLine ?? '')?.[1];
+  const haystack = `${command}\n${log.join('\n')}`;
+  const host =
+    unresolved ??
+    HOST_PATTERNS.map((pattern) => pattern.exec(haystack)?.[1]).find(
+      (one) => one && serviceNamed(one, container),
+    );
   const service = host === undefined ? undefined : serviceNamed(host, container);
   if (service === undefined) return undefined;
   const key = `services/${service.namespace}/${service.name}`;
-  const title = titleOf({ kind: 'Service', metadata: service });
+  const object = objects.get<Service>(key);
+  const names = { container: spec.name, service: titleOf({ kind: 'Service', metadata: service }) };
+  const isLookup = errorLine === undefined ? isLookupOnly(command) : unresolved !== undefined;
   // The requests that the Pod really made say more than its command and log do.
-  const next = requestsOfPod(pod.key, pod.snapshot);
-  if (objects.get(key) === undefined) {
+  const requests = requestsOfPod(pod.key, pod.snapshot).filter(
+    (subject) => !isLookup || attemptsIn(pod.snapshot).get(subject)?.lookup !== undefined,
+  );
+  if (object === undefined) {
+    if (requests.length > 0) return { links: [], next: requests };
     const [field] = programOf(spec);
-    const params = {
-      ...specField(pod.source, `${path}.${field}`, service.name),
-      container: spec.name,
-      service: title,
-    };
-    if (next.length > 0) return { links: [], next };
+    const params = { ...specField(pod.source, `${path}.${field}`, service.name), ...names };
     return {
       links: [missingLink(key, { kind: 'Service', metadata: service })],
       rootCause: causeAt(pod.source.key, text('cause.no-service', params)),
     };
   }
-  const isResolvable = objects.get(DNS_SERVICE) !== undefined || next.length > 0;
-  return isResolvable ? { links: [], next: [key, DNS_SERVICE, ...next] } : noClusterDns(pod.snapshot);
+  if (objects.get(DNS_SERVICE) === undefined && requests.length === 0) return noClusterDns(pod.snapshot);
+  if (!isLookup || needsEndpointsToResolve(object))
+    return { links: [], next: [key, DNS_SERVICE, ...requests] };
+  const next = [DNS_SERVICE, ...requests];
+  if (unresolved === undefined) return { links: [], next };
+  const params = { ...names, object: pod.source.title, value: unresolved };
+  return { links: [], next, rootCause: causeAt(pod.source.key, text('cause.lookup-failed', params)) };
 }

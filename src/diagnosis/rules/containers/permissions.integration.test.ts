@@ -22,6 +22,20 @@ const POSTGRES = {
   ...mountedAt('/var/lib/postgresql/data'),
 };
 
+/** nginx serves its pages from a Secret volume with mode 0440. */
+const privateSite = (key: string) => (app: App) => {
+  app.manifests.splice(1, 0, app.object('v1', 'Secret', 'site', { stringData: { [key]: 'hello' } }));
+  app.podSpec['securityContext'] = { runAsUser: 101 };
+  app.podSpec['volumes'] = [{ name: 'extra', secret: { secretName: 'site', defaultMode: 0o440 } }];
+  app.service.spec['ports'] = [{ port: app.port, targetPort: 8080 }];
+  Object.assign(app.container, {
+    image: 'nginxinc/nginx-unprivileged:1.27',
+    ports: [{ containerPort: 8080 }],
+    readinessProbe: { httpGet: { path: '/', port: 8080 }, periodSeconds: 2 },
+    ...mountedAt('/usr/share/nginx/html'),
+  });
+};
+
 testBreakages([
   breakage('runAsNonRoot with a root image', { securityContext: { runAsNonRoot: true } }, [
     'containers[1].securityContext.runAsNonRoot',
@@ -87,4 +101,15 @@ testBreakages([
     ['since version 18'],
     { emptyDir: {} },
   ),
+  {
+    name: 'HTTP 403 for a page that needs fsGroup',
+    before: privateSite('index.html'),
+    names: ({ name }) => [name, 'securityContext.fsGroup', '`/usr/share/nginx/html/index.html`', '`0440`'],
+    healsInSeconds: 45,
+  },
+  {
+    name: 'HTTP 403 for a directory without an index file',
+    before: privateSite('about.html'),
+    names: ({ name }) => [name, 'HTTP 403', 'no index file'],
+  },
 ]);

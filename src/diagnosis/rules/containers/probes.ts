@@ -9,6 +9,7 @@ import type { Finding } from '../../rule.ts';
 import { text } from '../../texts.ts';
 import { requestsOfPod } from '../network/attempts.ts';
 import { blame, type ContainerCase, containerEvent } from './container-case.ts';
+import { explainUnreadableFile } from './unreadable-files.ts';
 
 export type ProbeKind = 'liveness' | 'readiness' | 'startup';
 
@@ -142,6 +143,12 @@ function explainResponse(
   if (status === undefined) return undefined;
   if (status === '400' && scheme !== 'HTTPS')
     return { rootCause: blame(container, 'cause.probe-bad-request', `${name}.httpGet.scheme`, 'HTTP') };
+  if (status === '403')
+    return (
+      explainUnreadableFile(container, path) ?? {
+        rootCause: blame(container, 'cause.probe-forbidden', field, path),
+      }
+    );
   if (status.startsWith('4'))
     return { rootCause: blame(container, 'cause.probe-path', field, path, { status }) };
   const next = requestsOfPod(pod.key, pod.snapshot);
