@@ -1,4 +1,4 @@
-import { testBreakages } from '../../testing/breakage.ts';
+import { type Breakage, testBreakages } from '../../testing/breakage.ts';
 import {
   addClient,
   DNS,
@@ -11,6 +11,19 @@ import {
   setPort,
   withClient,
 } from '../../testing/network.ts';
+
+const withCorefile = (name: string, edit: string, words: readonly string[]): Breakage =>
+  withClient(name, nothing, () => ['kube-system/coredns', 'cluster.local', ...words], {
+    after: (app, cluster) => {
+      cluster.type(
+        `kubectl -n kube-system get configmap coredns -o yaml | sed '${edit}' | kubectl replace -f -`,
+      );
+      cluster.type('kubectl -n kube-system delete pods -l k8s-app=kube-dns --wait=false');
+      cluster.wait(20);
+      get(ownUrl)(app, cluster);
+    },
+    waitInSeconds: 10,
+  });
 
 testBreakages([
   withClient('no CoreDNS', nothing, () => ['CoreDNS'], { preset: 'standard' }),
@@ -79,5 +92,13 @@ testBreakages([
     },
     ({ name, word }) => ['StatefulSet', name, 'spec.serviceName', word],
     { after: get(({ name }) => `${name}-0.${name}`) },
+  ),
+  withCorefile('Corefile with another zone', 's/kubernetes cluster.local/kubernetes k8s.local/', [
+    'serves `k8s.local`,',
+  ]),
+  withCorefile(
+    'Corefile that refuses other zones',
+    's/[.]:53 /k8s.local:53 /;s/kubernetes cluster.local/kubernetes k8s.local/',
+    ['serves `k8s.local`,'],
   ),
 ]);

@@ -12,6 +12,7 @@ import type { Snapshot } from '../../snapshot.ts';
 import { text } from '../../texts.ts';
 import { type Attempt, podRequestsIn } from './attempts.ts';
 import { connectionFindings } from './connections.ts';
+import { corefileFindings } from './corefile.ts';
 import { endpointsFinding, type KeyedService, readyEndpointsOf, serviceAt } from './endpoints.ts';
 import { DNS_SERVICE, noClusterDns } from './services.ts';
 
@@ -211,18 +212,6 @@ function hostnameFindings(service: KeyedService, hostname: string, snapshot: Sna
   ];
 }
 
-function corefileFindings({ objects }: Snapshot): readonly Finding[] {
-  const key = 'configmaps/kube-system/coredns';
-  const corefile = objects.get<{ data?: Record<string, string> }>(key)?.data?.['Corefile'];
-  if (corefile === undefined || /^\s*kubernetes\s+(.*\s)?(cluster\.local|\{)/m.test(corefile)) return [];
-  return [
-    {
-      links: [linkAt(key, text('dns.corefile'), 'kubectl get configmap coredns -n kube-system -o yaml')],
-      rootCause: { subject: key, field: 'data.Corefile', text: text('dns.corefile.cause') },
-    },
-  ];
-}
-
 /** A partial name with a dot that was never tried with a search domain. */
 function unsearchedFindings(query: string, pod: KeyedPod, snapshot: Snapshot): readonly Finding[] {
   const name = withoutDot(query);
@@ -234,6 +223,35 @@ function unsearchedFindings(query: string, pod: KeyedPod, snapshot: Snapshot): r
   const full = [hostname, service, namespace, 'svc.cluster.local'].filter(Boolean).join('.');
   const cause = text('dns.unsearched.cause', { pod: titleOf(pod.object), name, full });
   return [{ links: [], rootCause: { subject: pod.key, value: name, text: cause } }];
+}
+
+/** DNS answered NXDOMAIN, and no Service has the name. */
+function missingServiceFindings(
+  query: string,
+  pod: KeyedPod,
+  attempt: Attempt,
+  snapshot: Snapshot,
+): readonly Finding[] {
+  const name = askedName(query, pod);
+  const { service: serviceName, namespace } = parseName(name, pod, snapshot);
+  // An external name is known to have failed only once the query without a search domain has.
+  const isExternal =
+    name.includes('.') &&
+    snapshot.objects.get(`namespaces/${namespace}`) === undefined &&
+    meantService(serviceName, namespace, snapshot) === undefined;
+  if (!isExternal) return [unknownName(name, pod, attempt, snapshot) ?? []].flat();
+  if (withoutDot(query) !== name) return [];
+  const source = podSourceOf(pod, snapshot);
+  return [
+    {
+      links: [],
+      rootCause: {
+        subject: source.key,
+        value: name,
+        text: text('dns.external.cause', { workload: source.title, name }),
+      },
+    },
+  ];
 }
 
 export function lookupFindings(
@@ -253,29 +271,10 @@ export function lookupFindings(
   if (resolver !== undefined && (service !== undefined || attempt.address !== server?.spec.clusterIP))
     return [resolver];
   if (server === undefined) return [noClusterDns(snapshot)];
+  const corefile = corefileFindings(attempt, snapshot);
+  if (service !== undefined && corefile.length > 0) return corefile;
   if (!isAnswered) return connectionFindings(attempt, snapshot);
   if (service !== undefined)
-    return [
-      ...corefileFindings(snapshot),
-      ...recordFindings(service, hostname, snapshot),
-      ...unsearchedFindings(query, pod, snapshot),
-    ];
-  // An external name is known to have failed only once the query without a search domain has.
-  const isExternal =
-    name.includes('.') &&
-    snapshot.objects.get(`namespaces/${namespace}`) === undefined &&
-    meantService(serviceName, namespace, snapshot) === undefined;
-  if (!isExternal) return [unknownName(name, pod, attempt, snapshot) ?? []].flat();
-  if (withoutDot(query) !== name) return [];
-  const source = podSourceOf(pod, snapshot);
-  return [
-    {
-      links: [],
-      rootCause: {
-        subject: source.key,
-        value: name,
-        text: text('dns.external.cause', { workload: source.title, name }),
-      },
-    },
-  ];
+    return [...recordFindings(service, hostname, snapshot), ...unsearchedFindings(query, pod, snapshot)];
+  return missingServiceFindings(query, pod, attempt, snapshot);
 }
