@@ -15,7 +15,8 @@ function node() {
     if (delivery.kind === 'message') answers.push(delivery.body as CriResponse);
     if (delivery.kind === 'timer') send(context, delivery.data as object);
   });
-  const processes = { 'kube-system/etcd-cp-1/etcd': 'etcd-1' };
+  const addresses = { machines: new Map(), apiservers: [] };
+  const processes = { 'kube-system/etcd-cp-1/etcd': { part: 'etcd-1', command: ['etcd'], addresses } };
   const rt = createRuntime({
     id: 'rt',
     machine: 'm',

@@ -1,5 +1,6 @@
 /** etcdctl's global flags, its help pages and its errors about flags. */
 import type { Flags, FlagSpec } from '../../../../base/getopt.ts';
+import { lookupTable } from '../../../../base/lookup.ts';
 import type { Command } from './context.ts';
 
 export const VERSION = '3.6.16';
@@ -108,13 +109,13 @@ const SNAPSHOT_EXAMPLES = [
   ],
 ];
 
-const GROUPS: Readonly<Record<string, string>> = {
+const GROUPS: Readonly<Record<string, string>> = lookupTable({
   alarm: 'Alarm related commands',
   endpoint: 'Endpoint related commands',
   lease: 'Lease related commands',
   member: 'Membership related commands',
   snapshot: 'Manages etcd node snapshots',
-};
+});
 
 export function groupHelp(name: string, commands: Readonly<Record<string, Command>>): string {
   const examples = SNAPSHOT_EXAMPLES.map(([comment, line]) => `  # ${comment}\n  etcdctl ${line}`);

@@ -3,6 +3,7 @@ import { type Bytes, der, pem, readPem, SEQUENCE } from '../../../../base/encodi
 import { utf8Bytes } from '../../../../base/encoding/utf8.ts';
 import { type Flags, flagValue, parseFlags } from '../../../../base/getopt.ts';
 import { sha256Hex } from '../../../../base/hashing/sha256.ts';
+import { lookupTable } from '../../../../base/lookup.ts';
 import { type Certificate, parseCertificate, type Subject } from '../../../../kube/api/x509.ts';
 import { formatSeconds, rfc1123Text } from '../../../../kube/notation/time.ts';
 import { absolute } from '../../../os/files/paths.ts';
@@ -66,7 +67,7 @@ function describe({
 ${lines.join('\n')}`;
 }
 
-const FIELDS: Readonly<Record<string, (certificate: Certificate) => string>> = {
+const FIELDS: Readonly<Record<string, (certificate: Certificate) => string>> = lookupTable({
   subject: ({ subject }) => `subject=${nameOf(subject)}`,
   issuer: ({ issuer }) => `issuer=${nameOf(issuer)}`,
   startdate: ({ notBefore }) => `notBefore=${dateOf(notBefore)}`,
@@ -74,7 +75,7 @@ const FIELDS: Readonly<Record<string, (certificate: Certificate) => string>> = {
   dates: ({ notBefore, notAfter }) => `notBefore=${dateOf(notBefore)}\nnotAfter=${dateOf(notAfter)}`,
   pubkey: ({ raw }) => pem('PUBLIC KEY', der(SEQUENCE, raw.publicKey)),
   text: describe,
-};
+});
 
 function* x509(input: string, flags: Flags, context: ProgramContext): Subroutine<number> {
   const certificate = parseCertificate(input);

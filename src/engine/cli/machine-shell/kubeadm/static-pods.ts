@@ -1,4 +1,5 @@
 /** Upgrades the control plane's static Pods one at a time. Models kubeadm phases/upgrade/staticpods.go. */
+import { lookupTable } from '../../../../base/lookup.ts';
 import { KUBERNETES_DIRECTORY, MANAGED_CERTIFICATES } from '../../../../kube/kubeadm/pki.ts';
 import { formatSeconds } from '../../../../kube/notation/time.ts';
 import { isPodReady } from '../../../../kube/pods/pod-status.ts';
@@ -14,13 +15,13 @@ const TIMEOUT_IN_SECONDS = 300;
 const SETTLE_IN_US = 3_000_000;
 
 /** The names of the certificates that are renewed along with each component. */
-const CERTIFICATES: Readonly<Record<string, RegExp>> = {
+const CERTIFICATES: Readonly<Record<string, RegExp>> = lookupTable({
   etcd: /^etcd-/,
   'kube-apiserver': /^(apiserver|front-proxy)/,
   'kube-controller-manager': /^controller-manager/,
   'kube-scheduler': /^scheduler/,
   admin: /admin/,
-};
+});
 
 export interface Upgrade {
   readonly client: Client;
