@@ -81,7 +81,7 @@ export class Fields {
     return this.read(name, [], itemsOf);
   }
 
-  map(name: string): ReadonlyMap<string, YamlCursor> {
+  mapping(name: string): ReadonlyMap<string, YamlCursor> {
     return this.read<ReadonlyMap<string, YamlCursor>>(name, new Map(), (place) => yamlFields(place));
   }
 }

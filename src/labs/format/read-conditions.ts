@@ -48,12 +48,14 @@ function readObjectCondition(place: YamlCursor): ObjectCondition {
   return {
     kind: 'objects',
     key,
-    labels: Object.fromEntries([...fields.map('labels')].map(([name, value]) => [name, yamlString(value)])),
-    where: readFieldPatterns(fields.map('where')),
+    labels: Object.fromEntries(
+      [...fields.mapping('labels')].map(([name, value]) => [name, yamlString(value)]),
+    ),
+    where: readFieldPatterns(fields.mapping('where')),
     includesTerminatingPods: fields.flag('terminating'),
     count: readPattern(fields.get('count'), ['>= 1']),
-    has: readFieldPatterns(fields.map('has')),
-    lacks: readFieldPatterns(fields.map('lacks')),
+    has: readFieldPatterns(fields.mapping('has')),
+    lacks: readFieldPatterns(fields.mapping('lacks')),
     unchanged: fields.list('unchanged').map((path) => checkedPath(yamlString(path), path)),
     isReady: fields.flag('ready'),
     endpoints: readPattern(fields.get('endpoints')),

@@ -134,10 +134,10 @@ function simulatedTimeInUs({ startUs, checks }: Lab): number {
 
 function readVariant(id: string, seed: number, planted: readonly string[], reader: Reader): Lab {
   const { plan, files, texts } = reader;
-  const checks = [...plan.map('checks')].map(([name, place]) => readCheck(name, place, reader));
+  const checks = [...plan.mapping('checks')].map(([name, place]) => readCheck(name, place, reader));
   if (checks.every((check) => check.isGuard))
     reportProblem(plan.get('checks') ?? plan.place, 'the lab needs a check in "checks" that is not a guard');
-  const faults = [...plan.map('faults')].map(([name, place]) => {
+  const faults = [...plan.mapping('faults')].map(([name, place]) => {
     const fault = new Fields(place, FAULT_FIELDS);
     // Faults that this seed does not plant are read too, so that their mistakes are reported.
     if (!planted.includes(name)) scheduleSetup(fault.list('setup'), files, 0);

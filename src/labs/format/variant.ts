@@ -60,11 +60,11 @@ function plantedFaults(plan: Fields, faults: ReadonlyMap<string, Fields>, seed: 
 }
 
 export function chooseVariant(plan: Fields, seed: number): Variant {
-  const faults = new Map([...plan.map('faults')].map(([id, place]) => [id, new Fields(place)]));
+  const faults = new Map([...plan.mapping('faults')].map(([id, place]) => [id, new Fields(place)]));
   const planted = plantedFaults(plan, faults, seed);
-  const declared = new Map(plan.map('vars'));
+  const declared = new Map(plan.mapping('vars'));
   for (const [id, fault] of faults)
-    for (const [name, place] of fault.map('set')) {
+    for (const [name, place] of fault.mapping('set')) {
       if (!declared.has(name)) reportProblem(place, `"${name}" needs a default value in "vars"`);
       else if (planted.includes(id)) declared.set(name, place);
     }

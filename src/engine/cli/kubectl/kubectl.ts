@@ -8,7 +8,7 @@ import {
   cancelExternalRequest,
   onExternalResponse,
 } from './external-clients.ts';
-import { kubeconfigOf, SERVER } from './kubeconfig.ts';
+import { kubeconfigOf } from './kubeconfig.ts';
 import type { KubectlState } from './state.ts';
 import { forwardedPortsOf, type Session } from './terminal/state.ts';
 import { handleInTerminal } from './terminal/terminal.ts';
