@@ -8,7 +8,8 @@ type Value = string | number | null;
 const FORMULA = /^\s*[=+\-@＝＋－＠]|^[\t\r]/;
 /** Where the list separator is a semicolon, Excel starts a new cell there in spite of the quotes. */
 const FORMULA_AFTER_SEPARATOR = /;(?=[\s"]*[=+\-@])/g;
-const MONTHS = /\b(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*|[ap]m\b|[e年月日]/gi;
+/** Letters that can be part of a number or a date. The escapes are Chinese for year, month and day. */
+const MONTHS = /\b(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*|[ap]m\b|[e\u5e74\u6708\u65e5]/gi;
 
 /** Such as `007`, `1e5`, `3-4`, `May 2` or `TRUE`. */
 const wouldBeConverted = (text: string): boolean =>

@@ -73,7 +73,7 @@ const PIECES = [
   '#',
   '%',
   '=',
-  '张',
+  '€', // Three bytes in UTF-8, like a Chinese character.
   'é',
   '🙂',
   '\u0000',
