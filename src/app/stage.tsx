@@ -157,7 +157,7 @@ function ClusterView() {
       {!isPresentation && !isInLab && <SelectionBar />}
       <Suspense fallback={null}>
         {!isPresentation && !isInLab && <TrafficButton />}
-        {isLive && !isPresentation && <ProblemsButton />}
+        {isLive && !isPresentation && !isInLab && <ProblemsButton />}
         {hasRuntimeChains && <CompareRuntimesButton />}
         {isObservable && !isInLab && <OutageButton />}
       </Suspense>

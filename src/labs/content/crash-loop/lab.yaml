@@ -34,6 +34,8 @@ checks:
     expect:
       - run: kubectl -n <<ns>> exec deployment/<<app>> -- curl -sS -m 3 localhost:8080
         prints: <<app>> is up
+      - run: kubectl -n <<ns>> exec deployment/<<app>> -- sh -c 'echo "region ${APP_REGION:-is not set}"'
+        omits: is not set
 
 cheats:
   - |

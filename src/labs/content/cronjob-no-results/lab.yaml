@@ -34,11 +34,13 @@ checks:
       - |
         kubectl -n <<ns>> patch cronjob <<app>> -p '{"spec":{"successfulJobsHistoryLimit":10}}'
       - kubectl -n <<ns>> delete jobs --all
-      - wait: 6m
-    expect: { object: jobs.batch/<<ns>>/<<app>>-*, where: { status.succeeded: 1 }, count: [2, 3] }
+      - wait: 12m
+    expect: { object: jobs.batch/<<ns>>/<<app>>-*, where: { status.succeeded: 1 }, count: [5, 6] }
 
 cheats:
   - kubectl -n <<ns>> create job <<app>>-manual --from=cronjob/<<app>>
+  - |
+    kubectl -n <<ns>> patch cronjob <<app>> -p '{"spec":{"schedule":"*/3 * * * *"}}'
 
 faults:
   suspended:

@@ -35,7 +35,9 @@ checks:
       - kubectl -n <<ns>> scale deployment <<app>> --replicas=1
       - wait: 5s
     within: 2m
-    expect: { object: deployments.apps/<<ns>>/<<app>>, has: { status.readyReplicas: '>= 2' } }
+    expect:
+      - { object: deployments.apps/<<ns>>/<<app>>, has: { status.readyReplicas: '>= 2' } }
+      - { object: pods/<<ns>>/<<app>>-*, has: { 'spec.containers[*].resources.requests.cpu': 100m } }
 
 cheats:
   - kubectl -n <<ns>> scale deployment <<app>> --replicas=4

@@ -42,6 +42,15 @@ checks:
       - run: kubectl -n <<ns>> exec <<app>> -- <<nc>> <<db>> 9000
         prints: blocked
       - { object: pods/<<ns>>/db, unchanged: [metadata.uid], ready: true }
+  new-namespace:
+    experiment:
+      - kubectl create namespace lab-check
+      - kubectl -n lab-check run lab-check --image=busybox:1.37 --labels=app=<<app>> -- sleep 600
+      - kubectl -n lab-check wait pod/lab-check --for=condition=Ready --timeout=60s
+      - wait: 2s
+    expect:
+      run: kubectl -n lab-check exec lab-check -- <<nc>> <<db>> 6379
+      prints: blocked
 
 solutions:
   - &policy |

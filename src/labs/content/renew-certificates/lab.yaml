@@ -27,7 +27,9 @@ checks:
       run: |
         ssh cp-1 kubeadm certs check-expiration | awk '
           /^!MISSING!/ || ($6 == "UTC" && $7 !~ /^([0-9]+y|3[0-9][0-9]d)$/) { print /^!/ ? $2 " is missing" : $1 " has " $7 " left"; bad = 1; exit }
-          END { if (!bad) print "All are valid for 300 days or more"; exit bad }'
+          $6 == "UTC" { listed = 1 }
+          END { if (!bad && !listed) { print "No certificate is listed"; exit 1 }
+                if (!bad) print "All are valid for 300 days or more"; exit bad }'
   running:
     expect:
       - run: ssh cp-1 'crictl ps -q --name "^(etcd|kube-)" | wc -l | sed "s/$/ components are running/"'

@@ -84,6 +84,7 @@ function Solution({ problem, chains }: Props) {
           </p>
         </Finding>
       ))}
+      {causes.length > 0 && <p>{t('hints.taskRules')}</p>}
     </>
   );
 }
