@@ -98,9 +98,10 @@ describe('in the standard cluster', () => {
 test('saving a static Pod manifest over ssh reaches the kubelet', () => {
   const { type, open, save, wait } = withEditor('kubeadm');
   wait(20);
-  expect(type('ssh cp-1 kubeadm certs check-expiration')).toContain('kubeadm is not simulated');
+  expect(type('ssh cp-1 kubeadm certs check-expiration')).toContain('RESIDUAL TIME');
   type('ssh node-1');
-  expect(type('echo "maxPods: 1" >> /var/lib/kubelet/config.yaml')).toContain('is not simulated');
+  expect(type('echo "maxPods: 1" >> /var/lib/kubelet/config.yaml')).toBe('');
+  expect(type('tail -n 1 /var/lib/kubelet/config.yaml')).toBe('maxPods: 1');
   const manifest = type('kubectl run static --image=nginx:1.27 --dry-run=client -o yaml');
   expect(open('sudo vi /etc/kubernetes/manifests/static.yaml')?.host).toBe('node-1');
   expect(save(manifest)).toBeUndefined();
