@@ -22,7 +22,7 @@ async function openExam(page: Page, tasks: number): Promise<void> {
 
 const openPage = (query: string) => async (page: Page) => {
   await page.goto(`/?mode=labs${query}`);
-  await page.getByRole('radio', { name: 'Labs', checked: true }).waitFor();
+  await page.getByRole('radio', { name: 'Labs', exact: true, checked: true }).waitFor();
 };
 
 export const LAB_STATES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
