@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import react from '@vitejs/plugin-react';
 import { build, normalizePath, type Plugin, type Rolldown } from 'vite';
 import { labPlugin } from './lab-files.ts';
@@ -17,8 +17,7 @@ const ownEngine: Plugin = {
   name: 'own-engine',
   enforce: 'pre',
   resolveId: (source, importer) =>
-    source === './engine-worker.ts' &&
-    normalizePath(importer ?? '') === normalizePath(join(APP, 'connect.ts'))
+    join(dirname(importer ?? ''), source) === join(APP, 'engine-worker.ts')
       ? normalizePath(join(APP, 'offline/engine-worker.ts'))
       : undefined,
 };
@@ -47,10 +46,7 @@ async function bundle(entry: string, notices: LicenseNotices): Promise<Bundle> {
   });
   const { output } = result as Rolldown.RolldownOutput;
   const scripts = output.flatMap((file) => (file.type === 'chunk' ? [file.code] : []));
-  // The API reference of Labs fetches the descriptions only on a page that has a server.
-  const others = output.flatMap((file) =>
-    file.type === 'asset' && !file.fileName.startsWith('assets/descriptions-') ? [file] : [],
-  );
+  const others = output.flatMap((file) => (file.type === 'asset' ? [file] : []));
   const styles = others.filter(({ fileName }) => fileName.endsWith('.css'));
   const [script = ''] = scripts;
   if (scripts.length !== 1 || styles.length !== others.length)
