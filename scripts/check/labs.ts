@@ -6,7 +6,7 @@ import { type Lab, PLAN_FILE } from '../../src/labs/format/lab.ts';
 import { plainText } from '../../src/labs/format/read-markdown.ts';
 import { labFolders, LABS, labSourceAt, variantOf } from '../build/lab-files.ts';
 import { builtInProblems } from './labs/built-in-rules.ts';
-import { setUpLab, verifyLab } from './labs/verify-lab.ts';
+import { setUpLab, verifyLab, verifyLateSolution } from './labs/verify-lab.ts';
 
 const COMMAND = {
   name: 'npm run labs --',
@@ -18,6 +18,7 @@ const COMMAND = {
     { name: 'seed', value: 'N', default: '1', description: 'The first seed.' },
     { name: 'seeds', value: 'N', default: '3', description: 'How many consecutive seeds to play.' },
     { name: 'shard', value: 'I/N', default: '1/1', description: 'Play only every Nth lab, from the Ith.' },
+    { name: 'late', description: "Only play the first solution, after the lab's expected time has passed." },
     { name: 'verbose', description: 'Print the task, the diagnosis, each command and each observation.' },
     {
       name: 'try',
@@ -45,8 +46,9 @@ function pathsOf(name: string): readonly string[] {
 function play(lab: Lab): readonly string[] {
   const variant = [`seed ${lab.seed}`, ...lab.problems.flatMap(({ id }) => id || [])].join(', ');
   if (values.verbose || values.try !== undefined) console.log(`== ${variant}\n${plainText(lab.task.en)}`);
+  const verify = values.late ? verifyLateSolution : verifyLab;
   if (values.try === undefined)
-    return verifyLab(lab, values.verbose ? console.log : undefined).map((text) => `${variant}: ${text}`);
+    return verify(lab, values.verbose ? console.log : undefined).map((text) => `${variant}: ${text}`);
   console.log(setUpLab(lab).run({ kind: 'kubectl', session: 't1', line: values.try }, 900_000_000).output);
   return [];
 }

@@ -148,6 +148,15 @@ function* cheatProblems(trial: Trial): Iterable<string> {
   }
 }
 
+/** Students take their time, and meanwhile back-offs grow, deadlines pass and Pods are evicted. */
+export function verifyLateSolution(lab: Lab, log?: Log): readonly string[] {
+  const name = `solution 1 after ${lab.minutes} minutes`;
+  const delay = { kind: 'wait', durationInUs: lab.minutes * 60_000_000 } as const;
+  const tried = new Trial(lab, log).attempt(name, [delay, ...solutionOf(lab.problems, 0)]);
+  if (typeof tried === 'string') return [tried];
+  return tried.grade.passed ? [] : [`${name} does not pass: ${failuresIn(tried.grade.results)}`];
+}
+
 export function verifyLab(lab: Lab, log?: Log): readonly string[] {
   const trial = new Trial(lab, log);
   const broken = [...setupProblems(lab, trial.start)];

@@ -30,7 +30,8 @@ checks:
     experiment:
       - kubectl -n <<ns>> rollout restart deployment/<<app>>
       - wait: 5s
-    within: 1m
+    # The controller manager lost its lease during the outage, and may be in a five-minute back-off.
+    within: 7m
     expect: { object: deployments.apps/<<ns>>/<<app>>, ready: true }
 
 cheats:

@@ -27,7 +27,7 @@ checks:
       - *api
       - { object: nodes/*, count: 3, ready: true }
   control-plane:
-    within: 2m
+    within: 6m
     expect:
       - *api
       - { object: pods/kube-system/*, labels: { tier: control-plane }, count: 4, ready: true }
@@ -38,9 +38,14 @@ checks:
     weight: 2
     experiment:
       - kubectl -n <<ns>> rollout restart deployment/<<app>>
+      # Right after an outage, a node without a working kubelet can still be recorded as Ready.
+      - |
+        kubectl run on-node --image=registry.k8s.io/pause:3.10 --overrides='{"spec":{"nodeName":"<<node>>"}}'
       - wait: 5s
-    within: 1m
-    expect: { object: deployments.apps/<<ns>>/<<app>>, ready: true }
+    within: 6m
+    expect:
+      - { object: deployments.apps/<<ns>>/<<app>>, ready: true }
+      - { object: pods/default/on-node, ready: true }
   reboot:
     weight: 2
     experiment:

@@ -71,7 +71,7 @@ faults:
     solutions:
       - |
         kubectl -n default get configmap <<app>>-settings -o yaml | sed '/namespace:/d' | kubectl -n <<ns>> create -f -
-        kubectl -n <<ns>> rollout status deployment/<<app>>
+        kubectl -n <<ns>> wait deployment/<<app>> --for=condition=Available --timeout=5m
       - [kubectl -n <<ns>> create configmap <<app>>-settings --from-literal=app.ini=workers=4, { wait: 1m }]
     cheats:
       - kubectl -n <<ns>> create configmap <<app>>-settings
