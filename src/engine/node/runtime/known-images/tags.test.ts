@@ -16,7 +16,7 @@ test.each(
 });
 
 test.each(
-  `nginx:1.999 nginx:1.91 nginx:1.161 nginx:2 nginx:does-not-exist nginx:1.27-alpne nginx:latst nginx:1.27.999
+  `nginx:v1.27 nginx:1.999 nginx:1.91 nginx:1.161 nginx:2 nginx:does-not-exist nginx:1.27-alpne nginx:latst nginx:1.27.999
   redis:7.999 redis:99 busybox:1.99`.split(/\s+/),
 )('%s is not found', (name) => {
   expect(pulls(name)).toBe(false);

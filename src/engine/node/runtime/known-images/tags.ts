@@ -34,6 +34,8 @@ function isPlausible(
 export function tagExists(image: CatalogueImage, tag: string): boolean {
   const { tags } = image;
   if (tag === '' || tags.includes(tag)) return true;
+  // Of Docker's official images, only Traefik writes its versions with a `v`.
+  if (/^v\d/.test(tag) && /(^|\/)library\/(?!traefik$)/.test(image.repository)) return false;
   const version = versionOf(tag);
   if (version !== undefined && !isPlausible(version, image)) return false;
   return tag
