@@ -2,7 +2,7 @@ kind: troubleshoot
 level: beginner
 topic: workloads
 minutes: 5
-competencies: [cka/workloads/rollouts, ckad/observability/debugging, ckad/design/images]
+competencies: [cka/workloads/rollouts, ckad/observability/debugging]
 lesson: image-pull-back-off
 world: nodes-1
 
