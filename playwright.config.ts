@@ -7,7 +7,7 @@ const PORT = Number(process.env.JOURNEYS_PORT ?? 4191);
 
 /** The tests run against the built page. The server rebuilds it first if it is out of date. */
 export default defineConfig({
-  testDir: 'tests/e2e',
+  testDir: 'e2e',
   outputDir: 'test-results',
   fullyParallel: true,
   workers: workerCount(),

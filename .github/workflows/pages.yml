@@ -28,7 +28,7 @@ jobs:
       # All URLs in the build are relative, so it needs no setting for the /REPOSITORY/ sub-path.
       - run: npm run build
       - name: Test the site under a sub-path
-        run: npx playwright test tests/e2e/sub-path.spec.ts
+        run: npx playwright test e2e/sub-path.spec.ts
       - uses: actions/upload-pages-artifact@v4
         with:
           path: dist

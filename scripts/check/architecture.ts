@@ -82,7 +82,7 @@ const addonOf = (path: string): string | undefined =>
 const featureOf = (path: string): string | undefined =>
   /^src\/(ui\/(?:panels|learn\/case-studies|learn|labs|addons)\/[^/]+)\//.exec(path)?.[1];
 
-const isTestCode = (path: string): boolean => /^tests\/|\/testing\/|\.test\.tsx?$/.test(path);
+const isTestCode = (path: string): boolean => /^(tests|e2e)\/|\/testing\/|\.test\.tsx?$/.test(path);
 
 const differ = (a: string | undefined, b: string | undefined): boolean =>
   a !== undefined && b !== undefined && a !== b;
@@ -148,7 +148,13 @@ export function violationsIn(graph: ImportGraph): readonly string[] {
 }
 
 if (process.argv[1] === import.meta.filename) {
-  const graph = readImportGraph(join(import.meta.dirname, '../..'), ['src', 'scripts', 'tests', 'bench']);
+  const graph = readImportGraph(join(import.meta.dirname, '../..'), [
+    'src',
+    'scripts',
+    'tests',
+    'e2e',
+    'bench',
+  ]);
   const violations = violationsIn(graph);
   for (const violation of violations) console.log(violation);
   console.log(`${graph.size} files, ${violations.length} violations`);

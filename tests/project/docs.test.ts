@@ -64,7 +64,7 @@ describe('Markdown files', () => {
     const placeholder = /[^/]*([*<{…]|\b(?!README|CN)[A-Z]{2,}\b).*/;
     const missing = pages.flatMap(({ file, text }) =>
       inlineCodeIn(text)
-        .flatMap((code) => /^(?:src|scripts|tests|bench|docs)\/[^\s:#]*/.exec(code) ?? [])
+        .flatMap((code) => /^(?:src|scripts|tests|e2e|bench|docs)\/[^\s:#]*/.exec(code) ?? [])
         .filter((path) => !exists(path.replace(placeholder, '')))
         .map((path) => `${file}: ${path}`),
     );

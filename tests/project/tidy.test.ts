@@ -22,7 +22,7 @@ const files = [
   'src',
   'scripts',
   'bench',
-  'tests/e2e',
+  'e2e',
   'tests/integration',
   'tests/project',
   'tests/vectors',

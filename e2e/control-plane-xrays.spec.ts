@@ -1,0 +1,39 @@
+import type { Page } from '@playwright/test';
+import { performAndAdvance } from '../scripts/browser/moments.ts';
+import { expectAccessible } from './support/axe.ts';
+import { expect, test } from './support/test-fixture.ts';
+
+const run = (page: Page, line: string) =>
+  performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 3_000_000);
+
+const subject = (page: Page, name: string) => page.locator(`[data-xray] [data-subject~="${name}"]`);
+
+test('kube-apiserver shows where a request stopped, an earlier request, and the watches', async ({
+  stage: page,
+}) => {
+  await run(page, 'kubectl run web --image=nginx:1.27');
+  await run(page, 'kubectl run Shop --image=nginx:1.27');
+  await page.evaluate(() => window.__orrery.set({ xray: 'kube-apiserver/cp-1' }));
+  await expect(subject(page, 'validation')).toContainText('422 Invalid');
+  await expect(subject(page, 'storage')).toContainText('Not reached');
+  await expectAccessible(page, 'request view');
+
+  await page.getByRole('combobox', { name: 'Request to show' }).selectOption({ index: 2 });
+  await expect(subject(page, 'mutating-admission')).toContainText('serviceAccountName: default');
+  await expect(subject(page, 'watch')).toContainText('scheduler');
+
+  await page.getByRole('radio', { name: 'Watches' }).click();
+  await expect(page.getByRole('row', { name: /scheduler/ })).toContainText('ADDED');
+  await expectAccessible(page, 'watches view');
+});
+
+test('the controller manager shows what each controller compared and wrote', async ({ stage: page }) => {
+  await run(page, 'kubectl create deployment shop --image=nginx:1.27 --replicas=3');
+  await page.evaluate(() => window.__orrery.set({ xray: 'kube-controller-manager/cp-1' }));
+  await expect(subject(page, 'missing')).toHaveCount(3);
+  await expect(subject(page, 'write')).toContainText('Create Pod ×3');
+  await expectAccessible(page, 'reconcile loop');
+
+  await page.getByRole('combobox', { name: 'Controller to show' }).selectOption('Deployment');
+  await expect(subject(page, 'write')).toContainText('replicas: 3');
+});

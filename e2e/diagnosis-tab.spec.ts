@@ -1,0 +1,53 @@
+import type { Page } from '@playwright/test';
+import { performAndAdvance, waitForWorld } from '../scripts/browser/moments.ts';
+import { expectAccessible } from './support/axe.ts';
+import { podsTable } from './support/pods.ts';
+import { expect, test } from './support/test-fixture.ts';
+
+const run = (page: Page, line: string, seconds: number) =>
+  performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, seconds * 1_000_000);
+
+test('a broken Service leads from its table through the diagnosis to a fixed branch', async ({ page }) => {
+  await page.goto('/?mode=playground');
+  await waitForWorld(page);
+  await run(page, 'kubectl create deployment web --image=nginx:1.27', 10);
+  await run(page, 'kubectl expose deployment web --port=80 --selector=app=wbe', 30);
+
+  await page.getByRole('tab', { name: 'Resources' }).click();
+  await page.getByRole('button', { name: 'Kind: Deployment' }).click();
+  await page.getByRole('combobox', { name: /^Search kinds/ }).fill('svc');
+  await page.keyboard.press('Enter');
+  await page.getByRole('region', { name: 'Service objects' }).getByRole('button', { name: 'web' }).click();
+
+  const inspector = page.getByRole('complementary', { name: 'Inspector' });
+  await expect(inspector.getByRole('tab', { name: /^Diagnosis/ })).toHaveAttribute('aria-selected', 'true');
+  await expect(inspector.getByRole('listitem').last()).toContainText('Root cause');
+  await expect(inspector).toContainText(/spec\.selector.*app=wbe/);
+  await expectAccessible(page, 'Diagnosis tab');
+
+  await inspector.getByRole('button', { name: 'Try this fix on a branch' }).click();
+  await expect(inspector.getByRole('status')).toContainText('The fix worked');
+  await expect(inspector).toContainText('No problems found.');
+  await page.getByRole('tab', { name: /^Pods/ }).click();
+  await expect(podsTable(page).getByRole('row').last()).toHaveAttribute('data-lit', 'true');
+
+  await inspector.getByRole('button', { name: 'Go back' }).click();
+  await expect(inspector).toContainText('Root cause');
+});
+
+test('the Details tab scales a Deployment through the terminal', { tag: '@full' }, async ({ page }) => {
+  await page.goto('/?mode=playground');
+  await waitForWorld(page);
+  await run(page, 'kubectl create deployment web --image=nginx:1.27', 10);
+  await page.getByRole('tab', { name: 'Resources' }).click();
+  await page.getByRole('region', { name: 'Deployment objects' }).getByRole('button', { name: 'web' }).click();
+  const inspector = page.getByRole('complementary', { name: 'Inspector' });
+  await expect(inspector).toContainText('Related objects');
+  await expectAccessible(page, 'Details tab');
+  await inspector.getByRole('button', { name: 'Scale' }).click();
+  await page.getByRole('spinbutton', { name: 'Replicas' }).fill('3');
+  await expect(page.getByRole('dialog')).toContainText('kubectl scale deployment/web --replicas=3');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await expect(inspector).toContainText('3/3');
+});

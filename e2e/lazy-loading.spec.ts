@@ -1,0 +1,65 @@
+/** End-to-end tests of lazily loaded engine code. */
+import type { Page } from '@playwright/test';
+import { waitForWorld } from '../scripts/browser/moments.ts';
+import { expect, test } from './support/test-fixture.ts';
+import { actionCount, expectActionCount, advanceBy, hashesAt, nowUs } from './support/time.ts';
+
+/** The worker's add-on chunks. They are named after source files, and several add-ons use the same names. */
+const ADD_ON =
+  /\/engine-(prometheus|alertmanager|log-agent|logstash|elasticsearch|in-container|(?:\w+-)?manifests|query-\w+|queries)-/;
+
+/** Runs a line as the terminal does and stands still so many seconds later; answers what it printed. */
+async function ask(page: Page, line: string, seconds: number): Promise<string> {
+  const [acts, fromUs] = [await actionCount(page), await nowUs(page)];
+  await page.evaluate((words) => window.__orrery.kubectl(words), line);
+  await pass(page, acts + 1, seconds);
+  const said = await page.evaluate(() => window.__orrery.trace.logsOf('t1', window.__orrery.playhead.us));
+  return said.flatMap(({ atUs, text }) => (atUs > fromUs ? [text] : [])).join('\n');
+}
+
+/** Lets time pass behind the act of this number. */
+async function pass(page: Page, acts: number, seconds: number): Promise<void> {
+  await expectActionCount(page, acts);
+  await hashesAt(page, [0]);
+  await advanceBy(page, seconds * 1_000_000);
+}
+
+const openPresets = (page: Page) => page.evaluate(() => window.__orrery.set({ overlay: 'presets' }));
+
+test('the code of an add-on is fetched when a cluster comes to have it, and no sooner', async ({ page }) => {
+  const fetched = new Map<string, string>();
+  const ofFirstCluster = new Set<string>();
+  page.context().on('request', (request) => {
+    const name = ADD_ON.exec(request.url())?.[1];
+    if (name !== undefined && !ofFirstCluster.has(request.url())) fetched.set(request.url(), name);
+  });
+  await page.goto('/');
+  await waitForWorld(page);
+  // CoreDNS and metrics-server are there from the start.
+  expect(new Set(fetched.values())).toEqual(new Set(['in-container', 'manifests']));
+  for (const url of fetched.keys()) ofFirstCluster.add(url);
+  fetched.clear();
+  await page.getByRole('button', { name: 'Run your first Pod' }).click();
+  await pass(page, 1, 10);
+  expect(await ask(page, 'kubectl get pod web', 1)).toContain('Running');
+  expect([...fetched]).toEqual([]);
+
+  await openPresets(page);
+  await page.getByRole('button', { name: 'Install ingress-nginx' }).click();
+  await pass(page, 3, 2);
+  await ask(page, 'kubectl set image pod/web web=prom/alertmanager', 40);
+  const works = async () => {
+    // Only Alertmanager itself misses its file.
+    expect(await ask(page, 'kubectl top nodes; kubectl logs web', 1)).toMatch(/node-3.*alertmanager\.yml/s);
+    expect([...fetched.values()].sort()).toEqual(['alertmanager', 'in-container', 'manifests']);
+    await expect(page.getByRole('alert')).toHaveCount(0);
+  };
+  await works();
+
+  fetched.clear();
+  await page.reload();
+  await waitForWorld(page);
+  await works();
+  await openPresets(page);
+  await expect(page.getByRole('button', { name: 'Uninstall ingress-nginx' })).toBeVisible();
+});

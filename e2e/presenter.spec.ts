@@ -1,0 +1,42 @@
+import type { Page } from '@playwright/test';
+import { computeFirstPodLifecycle, settle } from '../scripts/browser/moments.ts';
+import { smallTexts } from '../scripts/browser/small-texts.ts';
+import { expect, test } from './support/test-fixture.ts';
+
+test.use({ viewport: { width: 1920, height: 1080 }, trace: 'off' });
+
+const MAP_LEAST_IN_PX = 18;
+const WORDS_LEAST_IN_PX = 24;
+
+async function expectLarge(page: Page): Promise<void> {
+  await settle(page);
+  expect(await smallTexts(page, MAP_LEAST_IN_PX), 'on the map').toEqual([]);
+  const hidden = await page.addStyleTag({ content: '#map { visibility: hidden }' });
+  expect(await smallTexts(page, WORDS_LEAST_IN_PX), 'below the map').toEqual([]);
+  await hidden.evaluate((style) => (style as HTMLStyleElement).remove());
+}
+
+test('a class reads everything from the last row, and the speaker steers it from a window of its own', async ({
+  stage: page,
+}) => {
+  await page.keyboard.press('p');
+  const caption = page.getByRole('region', { name: 'What happens' });
+  await expect(page.getByRole('banner')).toHaveCount(0);
+  await computeFirstPodLifecycle(page);
+  // A clicker's key, while the focus is on the map.
+  await page.getByRole('application', { name: 'Cluster' }).focus();
+  await page.keyboard.press('PageDown');
+  await expectLarge(page);
+  const popup = page.waitForEvent('popup');
+  await page.keyboard.press('w');
+  const speaker = await popup;
+  const sentence = caption.getByRole('paragraph').first();
+  const said = await sentence.innerText();
+  await expect(speaker.getByRole('main')).toContainText(said);
+  await expect(speaker.frameLocator('iframe').getByText(said).first()).toBeVisible();
+  await speaker.keyboard.press('PageDown');
+  await expect(sentence).not.toHaveText(said);
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('banner')).toBeVisible();
+  await expect.poll(() => speaker.isClosed()).toBe(true);
+});

@@ -1,0 +1,67 @@
+import type { Page } from '@playwright/test';
+import { waitForWorld } from '../scripts/browser/moments.ts';
+import { podsTable } from './support/pods.ts';
+import { type KubectlServer, startServer } from './support/real-kubectl.ts';
+import { expect, test } from './support/test-fixture.ts';
+import { goToInstant, playAtMaxSpeed, nowUs } from './support/time.ts';
+
+test.use({ depth: 2 });
+
+let server: KubectlServer;
+const kubectl = (words: string) => server.kubectl(words);
+
+test.beforeAll(async () => {
+  server = await startServer('scripts/cli/serve.ts');
+});
+test.afterAll(() => server.stop());
+
+const pause = (page: Page) => page.getByRole('button', { name: 'Pause', exact: true }).click();
+const waits = (page: Page, command: string) =>
+  page.getByText(`${command} in your terminal is waiting. It continues when you resume playback.`);
+
+test('without an open page kubectl is told which one to open', async () => {
+  expect(await kubectl('get nodes').end).toBe(
+    `Error from server (ServiceUnavailable): no page of Kube Orrery is open. Open ${server.address} and try again\n`,
+  );
+});
+
+test('real kubectl talks to the open page, waits while a class watches, and is not confused by going back', async ({
+  page,
+}) => {
+  await page.goto(server.address);
+  await waitForWorld(page);
+  await page.getByRole('button', { name: 'Connect your terminal' }).click();
+  await expect(page.getByRole('textbox', { name: 'Command for your terminal' })).toHaveValue(server.line);
+  await expect(page.getByText('Connected to this tab.')).toBeVisible();
+  await page.keyboard.press('Escape');
+
+  await pause(page);
+  const askedUs = await nowUs(page);
+  const created = kubectl('create deployment shop --image=nginx:1.27');
+  await expect(waits(page, 'kubectl create deployment')).toBeVisible();
+  const post = page
+    .getByRole('group', { name: 'Messages in flight' })
+    .getByRole('button', { name: /^POST .* from kubectl/ });
+  await expect(async () => {
+    await page.keyboard.press('ArrowRight');
+    await expect(post).toBeVisible({ timeout: 500 });
+  }).toPass();
+  expect(created.hasEnded()).toBe(false);
+
+  await playAtMaxSpeed(page);
+  await page.getByRole('button', { name: 'Play', exact: true }).first().click();
+  expect(await created.end).toBe('deployment.apps/shop created\n');
+  expect(await kubectl('rollout status deployment/shop').end).toContain('successfully rolled out');
+  await expect(podsTable(page)).toContainText('Running');
+
+  await pause(page);
+  // At that very instant it was asked for: a moment earlier it was not.
+  await goToInstant(page, askedUs - 1_000);
+  const empty = kubectl('get deployments');
+  await expect(waits(page, 'kubectl get')).toBeVisible();
+  await page.getByRole('button', { name: 'Play', exact: true }).first().click();
+  expect(await empty.end).toBe('No resources found in default namespace.\n');
+  expect(await kubectl('create deployment shop --image=nginx:1.27').end).toBe(
+    'deployment.apps/shop created\n',
+  );
+});

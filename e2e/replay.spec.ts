@@ -1,0 +1,51 @@
+/** End-to-end tests of the Live pace, Skip ahead and the replay of a command. */
+import { waitForWorld } from '../scripts/browser/moments.ts';
+import { expectAccessible } from './support/axe.ts';
+import { terminalOf, typeLine } from './support/terminal.ts';
+import { expect, test } from './support/test-fixture.ts';
+
+const CREATE = 'kubectl create deployment web --image=nginx:1.27';
+
+test.beforeEach(async ({ page }) => {
+  await page.goto('/?mode=playground');
+  await waitForWorld(page);
+});
+
+test('a replay shows the decision and the running Pod, and returns to Live', async ({ page }) => {
+  await typeLine(page, CREATE);
+  const start = page.getByRole('button', { name: `Replay in slow motion: ${CREATE}` });
+  const bar = page.getByRole('region', { name: 'Replay', exact: true });
+  const caption = page.getByRole('region', { name: 'What happens and why' });
+  await start.click();
+  await expect(bar).toContainText(CREATE);
+  await bar.getByRole('button', { name: 'Pause' }).click();
+  await expectAccessible(page, 'replay');
+
+  const position = bar.getByRole('slider', { name: 'Replay position' });
+  await position.fill(String(Math.floor(Number(await position.getAttribute('max')) / 2)));
+  await expect(page.getByRole('heading', { name: /^Which node for Pod web-/ })).toBeVisible();
+  await expect(terminalOf(page)).toContainText('deployment.apps/web created');
+  await position.press('End');
+  await expect(caption).toContainText('Running');
+  await bar.getByRole('button', { name: 'Play' }).click();
+  await expect(page.getByRole('radio', { name: 'Live' })).toBeChecked();
+
+  await start.click();
+  await expect(bar).toContainText(CREATE);
+  await page.keyboard.press('Escape');
+  await expect(page.getByText('running in real time')).toBeVisible();
+
+  await start.click();
+  await expect(bar).toContainText(CREATE);
+  await typeLine(page, 'kubectl get deployment web -o name');
+  await expect(bar).toHaveCount(0);
+  await expect
+    .poll(() => page.evaluate(() => window.__orrery.state.branches.map(({ journal }) => journal.length)))
+    .toEqual([2]);
+});
+
+test('Skip ahead ends a long wait', { tag: '@full' }, async ({ page }) => {
+  await typeLine(page, 'sleep 200 && kubectl get nodes -o name');
+  await page.getByRole('button', { name: /^Skip ahead \d+ s$/ }).click();
+  await expect(terminalOf(page)).toContainText('node/node-1');
+});

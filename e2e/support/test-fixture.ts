@@ -1,0 +1,60 @@
+/** The Playwright fixture of the end-to-end tests. */
+import { test as base, expect as plainExpect, type Page } from '@playwright/test';
+import { waitForWorld } from '../../scripts/browser/moments.ts';
+import { throttleFrames } from './throttle-frames.ts';
+
+/** Asks again ten times a second. Left to itself `poll` soon asks once a second only, and a journey is a chain of such waits. */
+const poll: typeof plainExpect.poll = (ask, options) =>
+  plainExpect.poll(ask, {
+    intervals: [100],
+    ...(typeof options === 'string' ? { message: options } : options),
+  });
+
+export const expect: typeof plainExpect = new Proxy(plainExpect, {
+  get: (target, name) => (name === 'poll' ? poll : Reflect.get(target, name)),
+});
+
+interface Fixtures {
+  /** What the browser's console said as an error, and what the page threw. Empty at the end, or the journey fails. */
+  readonly complaints: string[];
+  /** The page with a booted cluster on it. */
+  readonly stage: Page;
+  /** The depth that a returning reader had chosen; without it the page is seen for the first time. */
+  readonly depth: 1 | 2 | 3 | undefined;
+  /** The page gets every frame that the browser has: for journeys about what moves. */
+  readonly isSmooth: boolean;
+}
+
+/** A journey's page: it fails if the page throws or prints an error. */
+export const test = base.extend<Fixtures>({
+  complaints: [
+    async ({ page }, use) => {
+      const complaints: string[] = [];
+      page.on('pageerror', (error) => complaints.push(`${error.message}\n${error.stack ?? ''}`));
+      page.on('console', (message) => {
+        // A browser asks for this by itself where a document names no icon.
+        const own = message.location().url.endsWith('/favicon.ico');
+        if (message.type() === 'error' && !own) complaints.push(message.text());
+      });
+      await use(complaints);
+      plainExpect(complaints, 'the page complained').toEqual([]);
+    },
+    { auto: true },
+  ],
+  depth: [undefined, { option: true }],
+  isSmooth: [false, { option: true }],
+  context: async ({ context, depth, isSmooth }, use) => {
+    if (!isSmooth) await context.addInitScript(throttleFrames);
+    if (depth !== undefined)
+      await context.addInitScript((chosen) => {
+        const key = 'kube-orrery.preferences';
+        if (localStorage.getItem(key) === null) localStorage.setItem(key, JSON.stringify({ depth: chosen }));
+      }, depth);
+    await use(context);
+  },
+  stage: async ({ page }, use) => {
+    await page.goto('/');
+    await waitForWorld(page);
+    await use(page);
+  },
+});

@@ -1,0 +1,17 @@
+import { performAndAdvance } from '../scripts/browser/moments.ts';
+import { expect, test } from './support/test-fixture.ts';
+
+test.use({ viewport: { width: 1280, height: 720 } });
+
+test('the kube-apiserver and controller views fit at 1280×720, below the strip', async ({ stage: page }) => {
+  const line = 'kubectl create deployment shop --image=nginx:1.27 --replicas=5';
+  await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 12_000_000);
+  for (const [xray, last] of [
+    ['kube-apiserver/cp-1', 'storage'],
+    ['kube-controller-manager/cp-1', 'compare'],
+  ] as const) {
+    await page.evaluate((change) => window.__orrery.set(change), { xray });
+    await expect(page.getByRole('navigation', { name: 'Cluster components' })).toBeVisible();
+    await expect(page.locator(`[data-xray] [data-subject~="${last}"]`)).toBeInViewport({ ratio: 1 });
+  }
+});
