@@ -6,6 +6,7 @@ import type { SessionStep } from '../../protocol/action.ts';
 import { IndexedDbJournal } from './indexed-db-journal.ts';
 import type { SessionPosition, StorageNotice } from './journal.ts';
 import { SessionSaver } from './session-saver.ts';
+import { emptyLocalStorage } from './testing/local-storage.ts';
 
 const PLACE: SessionPosition = { seed: 1, preset: 'standard', playheadUs: 1, playedTo: {}, bookmarks: [] };
 const stepOf = (line: string): SessionStep => ({
@@ -15,16 +16,6 @@ const stepOf = (line: string): SessionStep => ({
   action: { kind: 'kubectl', session: 't1', line },
 });
 const persist = vi.fn(() => Promise.resolve(true));
-
-/** Like the real one, its items are its enumerable properties. */
-function emptyLocalStorage(): object {
-  const items: Record<string, string> = Object.create({
-    getItem: (key: string) => items[key] ?? null,
-    setItem: (key: string, value: string) => Reflect.set(items, key, value),
-    removeItem: (key: string) => Reflect.deleteProperty(items, key),
-  }) as Record<string, string>;
-  return items;
-}
 
 beforeEach(() => {
   vi.stubGlobal('indexedDB', new IDBFactory());

@@ -1,0 +1,217 @@
+/** JSON values by key in IndexedDB, for work outside the session's journal. A stale tab cannot overwrite one. */
+import { type IDBPDatabase, openDB } from 'idb';
+
+/** Not the journal's database: earlier releases could not open that one at a higher version. */
+const DATABASE = 'kube-orrery-records';
+const STORE = 'records';
+const PENDING_WRITE = `${DATABASE}.pending.`;
+
+/** Identifies a write: the page that made it, and its number among that page's writes. */
+export interface Revision {
+  readonly writer: string;
+  readonly count: number;
+}
+
+export interface StoredRecord {
+  /** Null if the record was deleted or never written. */
+  readonly value: unknown;
+  /** Null if the record was never written. */
+  readonly revision: Revision | null;
+}
+
+export type StorageFailure = 'full' | 'refused';
+
+/** After a conflict, `record` is what the other tab wrote. After a failure, it is what could not be written. */
+export interface WriteResult {
+  readonly status: 'saved' | 'conflict' | StorageFailure;
+  readonly record: StoredRecord;
+}
+
+/** A copy in localStorage of a write that IndexedDB has not confirmed. It survives an immediate reload. */
+interface PendingWrite extends StoredRecord {
+  readonly key: string;
+  readonly revision: Revision;
+  readonly base: Revision | null;
+}
+
+const NO_RECORD: StoredRecord = { value: null, revision: null };
+
+/** Whether a write continues the record. A missing record was evicted or cleared, so any write restores it. */
+function continues({ revision: current }: StoredRecord, { revision, base }: PendingWrite): boolean {
+  if (current === null) return true;
+  if (current.writer === revision.writer) return current.count < revision.count;
+  return current.writer === base?.writer && current.count === base.count;
+}
+
+function withPendingWrites(stored: StoredRecord | undefined, writes: readonly PendingWrite[]): StoredRecord {
+  const record = stored ?? NO_RECORD;
+  const next = writes.find((write) => continues(record, write));
+  if (next === undefined) return record;
+  const rest = writes.filter((write) => write !== next);
+  return withPendingWrites({ value: next.value, revision: next.revision }, rest);
+}
+
+const nameOf = ({ revision, key }: PendingWrite): string => `${PENDING_WRITE}${revision.writer}.${key}`;
+
+/** localStorage may be blocked or full. IndexedDB is written regardless. */
+function tried<T>(work: () => T): T | undefined {
+  try {
+    return work();
+  } catch {
+    return undefined;
+  }
+}
+
+function pendingWriteAt(name: string): PendingWrite | undefined {
+  return tried(() => {
+    const write = JSON.parse(localStorage.getItem(name) ?? '') as PendingWrite;
+    return nameOf(write) === name ? write : undefined;
+  });
+}
+
+/** Those of the oldest page first. */
+function pendingWrites(): readonly PendingWrite[] {
+  const names = tried(() => Object.keys(localStorage).filter((name) => name.startsWith(PENDING_WRITE))) ?? [];
+  return names.sort().flatMap((name) => pendingWriteAt(name) ?? []);
+}
+
+const pendingWritesOf = (key: string) => pendingWrites().filter((write) => write.key === key);
+
+/** Keeps a later write of the same page, which has the same name. */
+function clearPendingWrite(write: PendingWrite): void {
+  const count = pendingWriteAt(nameOf(write))?.revision.count ?? Infinity;
+  if (count <= write.revision.count) tried(() => localStorage.removeItem(nameOf(write)));
+}
+
+const failureOf = (error: unknown): StorageFailure =>
+  error instanceof DOMException && error.name === 'QuotaExceededError' ? 'full' : 'refused';
+
+/** No method rejects, and calls take effect in order. To delete a record, write null. */
+export class RecordStore {
+  readonly #writer = `${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 8)}`;
+  #count = 0;
+  #database: Promise<IDBPDatabase> | null = null;
+  #queue: Promise<unknown> = Promise.resolve();
+
+  /** Where IndexedDB is refused, only pending writes are found. The next write reports the failure. */
+  async read(key: string): Promise<StoredRecord> {
+    return (await this.readAll(key)).get(key) ?? NO_RECORD;
+  }
+
+  /** The records whose keys start with `prefix`, including deleted ones. */
+  async readAll(prefix: string): Promise<ReadonlyMap<string, StoredRecord>> {
+    // Before the database: another tab may confirm and clear a pending write meanwhile.
+    const writes = pendingWrites().filter(({ key }) => key.startsWith(prefix));
+    const records = await this.#withDatabase(async (database) => {
+      const range = IDBKeyRange.bound(prefix, `${prefix}\uffff`);
+      const { store, done } = database.transaction(STORE);
+      const [keys, values] = await Promise.all([store.getAllKeys(range), store.getAll(range), done]);
+      return new Map(keys.map((key, i) => [key as string, values[i] as StoredRecord]));
+    }).catch(() => new Map<string, StoredRecord>());
+    for (const key of new Set(writes.map((write) => write.key))) {
+      const ofKey = writes.filter((write) => write.key === key);
+      records.set(key, withPendingWrites(records.get(key), ofKey));
+    }
+    return records;
+  }
+
+  /**
+   * Writes unless another tab has written since `base`, the revision that was read. This page's own writes
+   * never conflict, so the caller can keep one `base` and need not wait for a write before the next.
+   */
+  async write(key: string, value: unknown, base: Revision | null): Promise<WriteResult> {
+    const write: PendingWrite = { key, value, base, revision: this.#nextRevision() };
+    tried(() => localStorage.setItem(nameOf(write), JSON.stringify(write)));
+    const record = { value, revision: write.revision };
+    const result = await this.#commit(key, write.revision, (current) => {
+      if (continues(current, write)) return record;
+      return current.revision?.writer === this.#writer ? current : null;
+    });
+    if (result.status === 'saved' || result.status === 'conflict') clearPendingWrite(write);
+    return result.status === 'conflict' ? result : { status: result.status, record };
+  }
+
+  /**
+   * Replaces the current value in one transaction, whoever wrote it, so other tabs' next writes conflict.
+   * `change` may run more than once. An update has no pending write: wait for its result.
+   */
+  update(key: string, change: (current: StoredRecord) => unknown): Promise<WriteResult> {
+    const revision = this.#nextRevision();
+    return this.#commit(key, revision, (current) => ({ value: change(current), revision }));
+  }
+
+  /** Reports the keys that other tabs write. Returns a function that unsubscribes. */
+  subscribe(listen: (key: string) => void): () => void {
+    const channel = tried(() => new BroadcastChannel(DATABASE));
+    channel?.addEventListener('message', ({ data }: MessageEvent<{ key: string; writer: string }>) => {
+      if (data.writer !== this.#writer) listen(data.key);
+    });
+    return () => channel?.close();
+  }
+
+  #nextRevision(): Revision {
+    this.#count += 1;
+    return { writer: this.#writer, count: this.#count };
+  }
+
+  /** `decide` returns the record to store, or null for a conflict. */
+  async #commit(
+    key: string,
+    { count }: Revision,
+    decide: (current: StoredRecord) => StoredRecord | null,
+  ): Promise<WriteResult> {
+    let record: StoredRecord | undefined;
+    const isEarlier = ({ revision }: PendingWrite) =>
+      revision.writer !== this.#writer || revision.count < count;
+    try {
+      return await this.#withDatabase(async (database): Promise<WriteResult> => {
+        const { store, done } = database.transaction(STORE, 'readwrite');
+        // An aborted transaction also rejects the request, and only one of the two is awaited.
+        done.catch(() => undefined);
+        const stored = (await store.get(key)) as StoredRecord | undefined;
+        const writes = pendingWritesOf(key).filter(isEarlier);
+        const current = withPendingWrites(stored, writes);
+        const decided = decide(current);
+        if (decided === null) return { status: 'conflict', record: current };
+        record = decided;
+        await Promise.all([store.put(record, key), done]);
+        writes.forEach(clearPendingWrite);
+        this.#announce(key);
+        return { status: 'saved', record };
+      });
+    } catch (error) {
+      record ??= decide(withPendingWrites(undefined, pendingWritesOf(key).filter(isEarlier))) ?? NO_RECORD;
+      return { status: failureOf(error), record };
+    }
+  }
+
+  #announce(key: string): void {
+    const channel = tried(() => new BroadcastChannel(DATABASE));
+    // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a BroadcastChannel takes no origin
+    channel?.postMessage({ key, writer: this.#writer });
+    channel?.close();
+  }
+
+  /** Any failure may be a connection that the browser has closed, so the work is tried again on a new one. */
+  #withDatabase<T>(work: (database: IDBPDatabase) => Promise<T>): Promise<T> {
+    const attempt = async () => {
+      try {
+        this.#database ??= openDB(DATABASE, 1, {
+          upgrade: (database) => void database.createObjectStore(STORE),
+          blocking: (_from, _to, event) => (event.target as IDBDatabase).close(),
+        });
+        return await work(await this.#database);
+      } catch (error) {
+        void this.#database?.then((database) => database.close()).catch(() => undefined);
+        this.#database = null;
+        throw error;
+      }
+    };
+    const result = this.#queue.then(attempt).catch(attempt);
+    this.#queue = result.catch(() => undefined);
+    return result;
+  }
+}
+
+/** The page's store. It opens the database on first use. */
+export const records = new RecordStore();
