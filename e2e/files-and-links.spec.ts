@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { waitForWorld } from '../scripts/browser/moments.ts';
+import { gbk } from '../src/base/testing/encodings.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 const lessonOf = (page: Page) => page.evaluate(() => window.__orrery.state.lesson);
@@ -41,4 +42,25 @@ test('the manifest editor takes a UTF-16 file with CR line ends and no-break spa
   await editor.dispatchEvent('drop', { dataTransfer });
   await expect(editor.locator('.cm-line').nth(3)).toHaveText('name: note');
   await expect(page.getByRole('group').getByText('/api/v1/namespaces/default/configmaps/note')).toBeVisible();
+});
+
+test('a dropped playlist is read in GBK, and refused with its line in Windows-1252', async ({
+  stage: page,
+}) => {
+  const drop = async (bytes: Uint8Array) => {
+    const dataTransfer = await page.evaluateHandle(
+      (content) => {
+        const transfer = new DataTransfer();
+        transfer.items.add(new File([Uint8Array.from(content)], 'week.playlist'));
+        return transfer;
+      },
+      [...bytes],
+    );
+    await page.locator('body').dispatchEvent('drop', { dataTransfer });
+  };
+  const playlist = (title: string) => `playlist: 1\ntitle: ${title}\nitems: [{ slide: Hello }]\n`;
+  await drop(gbk(playlist('第三周')));
+  await expect(page.getByRole('dialog')).toContainText('第三周');
+  await drop(Buffer.from(playlist('Größe'), 'latin1'));
+  await expect(page.getByText('Line 2 of the file is not UTF-8 text.')).toBeInViewport();
 });

@@ -1,5 +1,5 @@
 /** Decides what to do with a drop: open one of the page's own files, or save to the home directory. */
-import { readText } from '../base/encoding/user-text.ts';
+import { skimFile } from '../base/encoding/decode-text.ts';
 import { isGrading } from '../ui/labs/assignments/store.ts';
 import { bridgeTarget } from '../ui/session/kubectl-bridge/terminal-state.ts';
 import type { Session } from '../ui/session/session.ts';
@@ -8,7 +8,7 @@ import { uploadFiles } from '../ui/panels/terminal/upload/upload-files.ts';
 /** A lesson, a playlist, a lab, a moment or a trace. */
 async function isPageFile(file: File): Promise<boolean> {
   if (/\.(?:lesson|playlist|lab)\b/.test(file.name)) return true;
-  const start = await readText(file.slice(0, 4_000));
+  const start = await skimFile(file);
   if (!/^\s*(?:\[\s*)?\{/.test(start))
     return /^(?:playlist|world):/m.test(start) && !/^apiVersion:/m.test(start);
   return /^\s*\{\s*"version":\s*\d|"(?:kubeOrreryMoment|traceEvents|ph)"\s*:/.test(start);
@@ -16,7 +16,7 @@ async function isPageFile(file: File): Promise<boolean> {
 
 async function isAssignmentOrHandIn(file: File | undefined): Promise<boolean> {
   // A folder cannot be read.
-  const start = file === undefined ? '' : await readText(file.slice(0, 400)).catch(() => '');
+  const start = file === undefined ? '' : await skimFile(file, 400).catch(() => '');
   return /"kubeOrrery(?:Assignment|HandIn)"/.test(start);
 }
 

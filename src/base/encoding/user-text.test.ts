@@ -1,26 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { ENCODINGS, PASTES } from '../testing/encodings.ts';
-import { decodeText, normalizeCommand } from './user-text.ts';
+import { PASTES } from '../testing/encodings.ts';
+import { normalizeCommand } from './user-text.ts';
 import { normalizeYaml } from './user-yaml.ts';
 
 /** `·` stands for a no-break space. */
 const nbsp = (text: string) => text.replaceAll('·', '\u00a0');
-
-test.each(ENCODINGS)('decodes %s', (_name, encode) => {
-  for (const text of [
-    '',
-    'a',
-    'until: 6s\n',
-    '# 一个 Pod 🚀\nuntil: 6s\n',
-    `# ${'说明一下'.repeat(200)}\na: 1\n`,
-  ])
-    expect(decodeText(encode(text))).toBe(text);
-});
-
-test('a stray zero byte does not turn UTF-8 into UTF-16', () => {
-  const text = `a: "\0"\n${'b: 1\n'.repeat(20)}`;
-  expect(decodeText(Buffer.from(text))).toBe(text);
-});
 
 test.each([
   ['kubectl·get\u202fpods\u3000-A\u200b', 'kubectl get pods -A'],

@@ -1,5 +1,4 @@
 /** Text as it really arrives: saved by any editor or shell, or pasted from a web page. */
-import { utf8Text } from './utf8.ts';
 
 /** Spaces that look like U+0020: no-break, typographic and full-width. */
 const SPACES = String.raw`\u00a0\u2000-\u200a\u202f\u205f\u3000`;
@@ -7,32 +6,6 @@ const SPACES = String.raw`\u00a0\u2000-\u200a\u202f\u205f\u3000`;
 const INVISIBLES = String.raw`\u00ad\u200b\u200e\u200f\u2060\ufeff`;
 const SPACE = new RegExp(`[${SPACES}]`);
 const LOOKALIKES = new RegExp(`[${SPACES}${INVISIBLES}]`, 'g');
-
-/** Decodes UTF-8 or UTF-16 in either byte order, with or without a byte order mark. */
-export function decodeText(bytes: Uint8Array): string {
-  const lowByte = lowByteOfUtf16(bytes);
-  if (lowByte === undefined) return withoutBom(utf8Text(bytes));
-  let text = '';
-  for (let at = 0; at + 1 < bytes.length; at += 2)
-    text += String.fromCharCode((bytes[at + lowByte] as number) | ((bytes[at + 1 - lowByte] as number) << 8));
-  return withoutBom(text);
-}
-
-/** 0 for little-endian, 1 for big-endian, undefined for UTF-8. */
-function lowByteOfUtf16(bytes: Uint8Array): 0 | 1 | undefined {
-  if (bytes[0] === 0xff && bytes[1] === 0xfe) return 0;
-  if (bytes[0] === 0xfe && bytes[1] === 0xff) return 1;
-  // As in the YAML specification: the first character is ASCII, so its high byte is zero.
-  if (bytes[1] === 0) return 0;
-  return bytes[0] === 0 ? 1 : undefined;
-}
-
-/** Reads a file that the user chose or dropped, or a response. */
-export async function readText(source: { arrayBuffer(): Promise<ArrayBuffer> }): Promise<string> {
-  return decodeText(new Uint8Array(await source.arrayBuffer()));
-}
-
-const withoutBom = (text: string): string => text.replace(/^\ufeff/, '');
 
 /** The characters strictly between two offsets, such as those of an opening and a closing quote. */
 export type Span = readonly [after: number, before: number];
@@ -43,7 +16,8 @@ export type LiteralFinder = (text: string) => Iterable<Span>;
 export const hasLookalikes = (text: string): boolean => text.search(LOOKALIKES) >= 0;
 
 /** Removes a byte order mark and turns CR and CRLF into LF. */
-export const normalizeLines = (text: string): string => withoutBom(text).replaceAll(/\r\n?/g, '\n');
+export const normalizeLines = (text: string): string =>
+  text.replace(/^\ufeff/, '').replaceAll(/\r\n?/g, '\n');
 
 /** Normalizes line ends. Outside literals, also turns lookalikes into spaces and drops invisible characters. */
 export function normalizeText(raw: string, findLiterals: LiteralFinder = () => []): string {

@@ -12,6 +12,19 @@ export const ENCODINGS: readonly (readonly [name: string, encode: (text: string)
   ['UTF-16BE with a BOM', (text) => utf16(`\ufeff${text}`).swap16()],
 ];
 
+/** Encodes text as Chinese Windows saves it. Node has only a decoder, so each character is searched for. */
+export function gbk(text: string): Uint8Array {
+  const decoder = new TextDecoder('gbk');
+  const bytesOf = (character: string): readonly number[] => {
+    if (character < '\u0080') return [character.charCodeAt(0)];
+    for (let code = 0x8140; code <= 0xfefe; code += 1)
+      if (decoder.decode(Uint8Array.of(code >> 8, code & 0xff)) === character)
+        return [code >> 8, code & 0xff];
+    throw new Error(`GBK has no ${character}`);
+  };
+  return Uint8Array.from(Array.from(text, bytesOf).flat());
+}
+
 /** Applies `change` outside quoted strings, whose spaces are data. */
 const outsideQuotes = (text: string, change: (part: string) => string): string =>
   text.replaceAll(/("[^"\n]*"|'[^'\n]*')|[^"']+/g, (part, quoted) => (quoted ? part : change(part)));

@@ -1,4 +1,5 @@
 /** What assignments and hand-ins share: a versioned JSON record, sent as a file or as a link. */
+import { EncodingError } from '../../../base/encoding/decode-text.ts';
 import type { Text } from '../../../protocol/text.ts';
 import { expectObject, type Fields, ownField } from '../../storage/link/fields.ts';
 import { repairFragment } from '../../storage/link/repair-link.ts';
@@ -22,7 +23,7 @@ export const refusal = (name: string, params: Text['params'] = {}): UnreadableLi
 
 /** Why something could not be read. Other errors are thrown again. */
 export function causeOf(error: unknown): Text {
-  if (error instanceof UnreadableLinkError) return error.text;
+  if (error instanceof UnreadableLinkError || error instanceof EncodingError) return error.text;
   if (error instanceof DOMException)
     return { code: 'assignment.bad.unreadable', params: { error: error.message } };
   throw error;
@@ -39,6 +40,9 @@ export async function encodeFragment(envelope: Envelope): Promise<string | null>
   const isReadable = data.length <= URL_LENGTH_MAX && (await decodeHashText(data).catch(() => null)) !== null;
   return isReadable ? `#${envelope.kind}=${data}` : null;
 }
+
+export const hasMarker = (text: string): boolean =>
+  Object.values(MARKERS).some((marker) => text.includes(`"${marker}"`));
 
 export function decodeFile(text: string): Envelope {
   const kind = (['assignment', 'hand-in'] as const).find((one) =>

@@ -1,7 +1,7 @@
 import { strToU8, zipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { LIMITS } from '../../../base/limits.ts';
-import { ENCODINGS } from '../../../base/testing/encodings.ts';
+import { ENCODINGS, gbk } from '../../../base/testing/encodings.ts';
 import { testSize } from '../../../base/testing/test-size.ts';
 import { streamOf } from '../../../labs/format/variant.ts';
 import { translatorFor } from '../../kit/i18n.ts';
@@ -55,6 +55,14 @@ describe('round trip', () => {
       expect(await read(encode(text))).toEqual([
         { name: 'work.json', kind: 'assignment', assignment: loaded },
       ]);
+  });
+
+  test('GBK is read, another encoding is refused, and a link is found in any encoding', async () => {
+    expect(await read(gbk(sampleFile))).toMatchObject([{ handIn: sample }]);
+    const latin1 = (text: string) => Buffer.from(text, 'latin1');
+    const [refused] = await read(latin1(sampleFile.replace('张三', 'René')));
+    expect(summaryOf(refused as Input)).toContain('Line 4 of the file is not UTF-8');
+    expect(await read(latin1(`Voilà: ${await linkTo(sample)}`))).toMatchObject([{ handIn: sample }]);
   });
 
   test('links are found in a quoted email and in an HTML export', async () => {

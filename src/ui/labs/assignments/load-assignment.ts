@@ -1,5 +1,5 @@
 /** Finds the files of an assignment's labs, and checks that this page can play them. */
-import { readText } from '../../../base/encoding/user-text.ts';
+import { readText } from '../../../base/encoding/decode-text.ts';
 import { LIMITS } from '../../../base/limits.ts';
 import { type Assignment, type AssignmentOutline, cleanLine, labDigest } from '../../../labs/assignment.ts';
 import { loadLabSource } from '../../../labs/catalog.ts';

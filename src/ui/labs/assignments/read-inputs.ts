@@ -1,11 +1,19 @@
 /** Finds the assignments and hand-ins in files, zip files and pasted text. One bad input spoils no other. */
 import { unzipSync } from 'fflate';
-import { decodeText } from '../../../base/encoding/user-text.ts';
+import { decodeText, EncodingError, skimText } from '../../../base/encoding/decode-text.ts';
 import { LIMITS } from '../../../base/limits.ts';
 import type { HandIn } from '../../../labs/hand-in.ts';
 import type { Text } from '../../../protocol/text.ts';
 import { parseAssignment } from './assignment-format.ts';
-import { causeOf, decodeFile, decodeFragment, type Envelope, fragmentsIn, refusal } from './envelope.ts';
+import {
+  causeOf,
+  decodeFile,
+  decodeFragment,
+  type Envelope,
+  fragmentsIn,
+  hasMarker,
+  refusal,
+} from './envelope.ts';
 import { parseHandIn } from './hand-in-format.ts';
 import { loadAssignment, type LoadedAssignment } from './load-assignment.ts';
 
@@ -44,6 +52,27 @@ export async function inputsInText(name: string, text: string): Promise<readonly
   return inputs;
 }
 
+async function inputsInBytes(name: string, bytes: Uint8Array): Promise<readonly Input[]> {
+  try {
+    return await inputsInText(name, decodeText(bytes));
+  } catch (error) {
+    if (!(error instanceof EncodingError)) throw error;
+    // Links are ASCII, so the encoding of an email does not matter.
+    const text = skimText(bytes);
+    return hasMarker(text) ? [refused(name, error)] : inputsInText(name, text);
+  }
+}
+
+/** Chinese Windows writes the names in a zip file in GBK, which the library reads as Latin-1. */
+function nameInZip(path: string): string {
+  if (/[\u0100-\uffff]/.test(path)) return path;
+  try {
+    return decodeText(Uint8Array.from(path, (character) => character.charCodeAt(0)));
+  } catch {
+    return path;
+  }
+}
+
 const tooLarge = (name: string, most: number): Input => refused(name, refusal('large', { most }));
 
 async function inputsInZip(name: string, bytes: Uint8Array): Promise<readonly Input[]> {
@@ -52,7 +81,8 @@ async function inputsInZip(name: string, bytes: Uint8Array): Promise<readonly In
   let files: Record<string, Uint8Array>;
   try {
     files = unzipSync(bytes, {
-      filter: ({ name: path, size, originalSize }) => {
+      filter: ({ name: stored, size, originalSize }) => {
+        const path = nameInZip(stored);
         if (ARCHIVE_CLUTTER.test(path)) return false;
         const sizeInBytes = Math.max(size, originalSize);
         if (sizeInBytes > LIMITS.classFileInBytes) inputs.push(tooLarge(path, LIMITS.classFileInBytes));
@@ -69,7 +99,7 @@ async function inputsInZip(name: string, bytes: Uint8Array): Promise<readonly In
     return [refused(name, refusal('zip'))];
   }
   for (const [path, content] of Object.entries(files))
-    inputs.push(...(await inputsInText(path, decodeText(content))));
+    inputs.push(...(await inputsInBytes(nameInZip(path), content)));
   return inputs.length > 0 ? inputs : [refused(name, refusal('unknown'))];
 }
 
@@ -80,7 +110,7 @@ export async function inputsInFile(name: string, file: Blob): Promise<readonly I
     const most = isZip ? LIMITS.handInArchiveInBytes : LIMITS.classFileInBytes;
     if (file.size > most) return [tooLarge(name, most)];
     const bytes = new Uint8Array(await file.arrayBuffer());
-    return await (isZip ? inputsInZip(name, bytes) : inputsInText(name, decodeText(bytes)));
+    return await (isZip ? inputsInZip(name, bytes) : inputsInBytes(name, bytes));
   } catch (error) {
     return [refused(name, error)];
   }

@@ -1,5 +1,6 @@
-import { readText } from '../../../base/encoding/user-text.ts';
 import { FileButton } from '../../kit/file-button.tsx';
+import { useSession } from '../../session/hooks.ts';
+import { readUserFile } from '../../session/read-user-file.ts';
 
 /** More than a lesson may have, so that its length can be told. */
 const BYTES_MAX = 400_000;
@@ -11,7 +12,11 @@ interface Props {
 
 /** Lets a person choose a lesson's file. */
 export function LessonFileButton({ label, onFile }: Props) {
-  const read = async (file: File) => onFile(file.name, await readText(file.slice(0, BYTES_MAX)));
+  const session = useSession();
+  const read = async (file: File) => {
+    const content = await readUserFile(session, file, BYTES_MAX);
+    if (content !== null) onFile(file.name, content);
+  };
   return (
     <FileButton label={label} accept=".lesson,.txt,.yaml,text/plain" onFile={(file) => void read(file)} />
   );

@@ -1,4 +1,4 @@
-import { readText } from '../../../base/encoding/user-text.ts';
+import { EncodingError, readText } from '../../../base/encoding/decode-text.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { readLessonFile } from '../../../lessons/format/lesson-file.ts';
 import type { LessonProblem } from '../../../lessons/format/yaml-cursor.ts';
@@ -111,6 +111,7 @@ export async function fetchLesson(session: Session, from: string): Promise<Lesso
       ? missing('HTML')
       : importLessonFile(session, name, content, from);
   } catch (error) {
+    if (error instanceof EncodingError) return showLessonLoadFailure(session, { name, text: error.text });
     return missing(error instanceof Error ? error.message : String(error));
   }
 }

@@ -2,7 +2,7 @@
 import './texts.ts';
 import { Download, Trash2 } from 'lucide-react';
 import { useState } from 'react';
-import { readText } from '../../../base/encoding/user-text.ts';
+import { EncodingError, readTextUpTo } from '../../../base/encoding/decode-text.ts';
 import { Button } from '../../kit/button.tsx';
 import { FileButton } from '../../kit/file-button.tsx';
 import { type TranslatableText, useText } from '../../kit/i18n.ts';
@@ -32,9 +32,9 @@ export function ProgressFooter<Progress>(props: Props<Progress>) {
   const importFile = async (file: File) => {
     setCleared(null);
     try {
-      setMessage(onImport(await readText(file.slice(0, PROGRESS_FILE_BYTES_MAX + 1))));
+      setMessage(onImport(await readTextUpTo(file, PROGRESS_FILE_BYTES_MAX + 1)));
     } catch (error) {
-      if (!(error instanceof ProgressFileError)) throw error;
+      if (!(error instanceof ProgressFileError || error instanceof EncodingError)) throw error;
       setMessage(error.text);
     }
   };

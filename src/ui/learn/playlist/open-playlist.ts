@@ -1,5 +1,5 @@
 /** Imports a playlist from a file or from the page's URL, and shows it or the reason why it was refused. */
-import { readText } from '../../../base/encoding/user-text.ts';
+import { readUserFile } from '../../session/read-user-file.ts';
 import type { Session } from '../../session/session.ts';
 import { UnreadableLinkError } from '../../storage/link/unreadable-link-error.ts';
 import { BUILT_IN_FILES, library, type OpenProblem, savePlaylist } from './library.ts';
@@ -32,7 +32,9 @@ export async function importPlaylist(name: string, content: string): Promise<voi
 
 export async function openPlaylistFile(session: Session, file: File): Promise<void> {
   // Four bytes per character at most, so a file that is cut here is still over the limit.
-  await importPlaylist(file.name, await readText(file.slice(0, (PLAYLIST_FILE_MAX + 1) * 4)));
+  const content = await readUserFile(session, file, (PLAYLIST_FILE_MAX + 1) * 4);
+  if (content === null) return;
+  await importPlaylist(file.name, content);
   session.set({ overlay: 'playlists' });
 }
 

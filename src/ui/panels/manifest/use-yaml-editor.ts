@@ -1,9 +1,11 @@
 import type { EditorView } from '@codemirror/view';
 import { useEffect, useRef } from 'react';
+import { useSession } from '../../session/hooks.ts';
 import { createYamlEditor } from './yaml-editor.ts';
 
 /** A CodeMirror in a host element; made once. */
 export function useYamlEditor(text: string, onChange: (text: string) => void, label: string) {
+  const session = useSession();
   const host = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView | null>(null);
   const latest = useRef({ text, onChange, label });
@@ -14,6 +16,7 @@ export function useYamlEditor(text: string, onChange: (text: string) => void, la
   useEffect(() => {
     if (host.current === null) return;
     const made = createYamlEditor({
+      session,
       host: host.current,
       text: latest.current.text,
       label: latest.current.label,
@@ -24,6 +27,6 @@ export function useYamlEditor(text: string, onChange: (text: string) => void, la
       made.destroy();
       view.current = null;
     };
-  }, []);
+  }, [session]);
   return { host, view };
 }

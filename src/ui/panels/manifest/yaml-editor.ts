@@ -6,9 +6,10 @@ import { type Diagnostic, lintGutter, lintKeymap, setDiagnostics } from '@codemi
 import { searchKeymap } from '@codemirror/search';
 import { EditorState, type Text } from '@codemirror/state';
 import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
-import { readText } from '../../../base/encoding/user-text.ts';
 import { normalizeYaml } from '../../../base/encoding/user-yaml.ts';
+import type { Session } from '../../session/session.ts';
 import { editorTheme } from '../../widgets/editor/editor-theme.ts';
+import { fileDrop } from '../../widgets/editor/file-drop.ts';
 import { completeField } from './schema-completion.ts';
 import { yamlHighlighting } from '../../widgets/editor/yaml-highlighting.ts';
 
@@ -22,34 +23,18 @@ export interface EditorDiagnostic {
 }
 
 interface EditorOptions {
+  readonly session: Session;
   readonly host: HTMLElement;
   readonly text: string;
   readonly label: string;
   readonly onChange: (text: string) => void;
 }
 
-/** CodeMirror's own handler would ignore a UTF-16 file that has no byte order mark. */
-function dropFile(event: DragEvent, view: EditorView): boolean {
-  const files = [...(event.dataTransfer?.files ?? [])];
-  if (files.length === 0) return false;
-  const at = view.posAtCoords({ x: event.clientX, y: event.clientY }, false);
-  void Promise.all(files.map(readText)).then((texts) => {
-    const insert = texts.map(normalizeYaml).join('\n');
-    if (insert.includes('\0')) return;
-    view.dispatch({
-      changes: { from: Math.min(at, view.state.doc.length), insert },
-      userEvent: 'input.drop',
-    });
-    view.focus();
-  });
-  return true;
-}
-
 /** A single line may be meant for a quoted value, so it is pasted unchanged. */
 const repairPaste = (text: string): string => (/[\r\n]/.test(text) ? normalizeYaml(text) : text);
 
 /** A YAML editor with line numbers, history, search, completion from the schemas and marks for problems. Tab leaves it. */
-export function createYamlEditor({ host, text, label, onChange }: EditorOptions): EditorView {
+export function createYamlEditor({ session, host, text, label, onChange }: EditorOptions): EditorView {
   return new EditorView({
     parent: host,
     state: EditorState.create({
@@ -66,7 +51,7 @@ export function createYamlEditor({ host, text, label, onChange }: EditorOptions)
         yamlHighlighting,
         autocompletion({ override: [completeField], icons: false }),
         keymap.of([...completionKeymap, ...defaultKeymap, ...historyKeymap, ...searchKeymap, ...lintKeymap]),
-        EditorView.domEventHandlers({ drop: dropFile }),
+        fileDrop(session, normalizeYaml),
         EditorView.clipboardInputFilter.of(repairPaste),
         EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
         EditorView.updateListener.of((update) => {

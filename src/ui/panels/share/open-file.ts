@@ -1,18 +1,20 @@
-import { readText } from '../../../base/encoding/user-text.ts';
+import { skimFile } from '../../../base/encoding/decode-text.ts';
 import { LESSON_FILE_MAX } from '../../../lessons/format/lesson-file.ts';
+import { readUserFile } from '../../session/read-user-file.ts';
 import type { Session } from '../../session/session.ts';
 import { openLessonFile } from '../../learn/editor/open-lesson.ts';
 
 /** Opens any file that the page writes: a playlist, a lesson, or a moment or trace, which are JSON. */
 export async function openFile(session: Session, file: File): Promise<void> {
-  const start = await readText(file.slice(0, 4_000));
+  const start = await skimFile(file);
   if (/\.playlist\b/.test(file.name) || /^playlist:/m.test(start)) {
     const { openPlaylistFile } = await import('../../learn/playlist/open-playlist.ts');
     return openPlaylistFile(session, file);
   }
   if (!/^\s*(?:\[\s*)?\{/.test(start)) {
     // One byte more than is allowed, so that its length can be told.
-    return openLessonFile(session, file.name, await readText(file.slice(0, LESSON_FILE_MAX * 4)));
+    const content = await readUserFile(session, file, LESSON_FILE_MAX * 4);
+    return content === null ? undefined : openLessonFile(session, file.name, content);
   }
   const [{ readMomentFile }, { openAsBranch }, { compareRuns, showLinkError }, { UnreadableLinkError }] =
     await Promise.all([

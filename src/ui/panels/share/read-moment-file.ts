@@ -1,4 +1,4 @@
-import { readText } from '../../../base/encoding/user-text.ts';
+import { EncodingError, readTextUpTo } from '../../../base/encoding/decode-text.ts';
 import { decodeMomentFile } from '../../storage/link/url-hash.ts';
 import { MOMENT_BYTES_MAX, readTraceHead } from '../../storage/link/moment-in-trace.ts';
 import { UnreadableLinkError } from '../../storage/link/unreadable-link-error.ts';
@@ -7,7 +7,9 @@ import './texts.ts';
 
 /** The moment of a moment's file, or the one that a trace carries. Throws Unreadable with the reason. */
 export async function readMomentFile(file: Blob): Promise<SharedMoment> {
-  const head = await readText(file.slice(0, MOMENT_BYTES_MAX));
+  const head = await readTextUpTo(file, MOMENT_BYTES_MAX).catch((error: unknown) => {
+    throw error instanceof EncodingError ? new UnreadableLinkError(error.text) : error;
+  });
   const trace = readTraceHead(head);
   if (trace === null) {
     if (file.size <= MOMENT_BYTES_MAX) return decodeMomentFile(head);

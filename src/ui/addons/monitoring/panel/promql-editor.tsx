@@ -7,6 +7,7 @@ import { tags } from '@lezer/highlight';
 import { PromQLExtension } from '@prometheus-io/codemirror-promql';
 import { useEffect, useRef } from 'react';
 import { useSession } from '../../../session/hooks.ts';
+import { fileDrop } from '../../../widgets/editor/file-drop.ts';
 import { completionClient } from './completion-client.ts';
 import css from './metrics.module.css';
 import { QUERY_INPUT_CLASS } from '../../../widgets/server-query/query-panel.tsx';
@@ -81,6 +82,7 @@ export function PromqlEditor({ label, text, onChange, onSubmit }: PromqlEditorPr
           EditorView.updateListener.of((update) => {
             if (update.docChanged) latest.current.onChange(update.state.doc.toString());
           }),
+          fileDrop(session),
           look,
         ],
       }),

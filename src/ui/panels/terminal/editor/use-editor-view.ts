@@ -4,7 +4,9 @@ import { searchKeymap } from '@codemirror/search';
 import { EditorState, type Extension } from '@codemirror/state';
 import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
 import { type RefObject, useEffect, useRef } from 'react';
+import { useSession } from '../../../session/hooks.ts';
 import { editorTheme } from '../../../widgets/editor/editor-theme.ts';
+import { fileDrop } from '../../../widgets/editor/file-drop.ts';
 import { yamlHighlighting } from '../../../widgets/editor/yaml-highlighting.ts';
 import { normalizeYaml } from '../../../../base/encoding/user-yaml.ts';
 import type { FileBuffer } from './file-buffer.ts';
@@ -57,9 +59,10 @@ export function useEditorView(
   buffer: FileBuffer,
   keys: Extension,
 ): { readonly host: RefObject<HTMLDivElement | null>; readonly view: RefObject<EditorView | null> } {
+  const session = useSession();
   const host = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView | null>(null);
-  const firstKeys = useRef(keys);
+  const firstKeys = useRef([keys, fileDrop(session)]);
   useEffect(() => {
     if (host.current === null) return;
     const made = createView(host.current, buffer, firstKeys.current);

@@ -36,6 +36,3 @@ export function uploadRefusal(
 
 export const sizesOf = (texts: ReadonlyMap<string, string>): ReadonlyMap<string, number> =>
   new Map([...texts].map(([name, text]) => [name, utf8Size(text)]));
-
-/** Decoding leaves NUL or U+FFFD where the bytes were not text. */
-export const isBinary = (text: string): boolean => text.includes('\0') || text.includes('\ufffd');

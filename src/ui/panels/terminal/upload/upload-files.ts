@@ -1,5 +1,5 @@
 /** Saves dropped or chosen files and folders in the terminal's home directory. */
-import { readText } from '../../../../base/encoding/user-text.ts';
+import { EncodingError, readText } from '../../../../base/encoding/decode-text.ts';
 import { LIMITS } from '../../../../base/limits.ts';
 import { HOME, UPLOAD } from '../../../../protocol/terminal.ts';
 import type { TranslatableText } from '../../../kit/i18n.ts';
@@ -7,7 +7,7 @@ import { openTerminal } from '../../../session/open-terminal.ts';
 import type { Session } from '../../../session/session.ts';
 import { terminalContextAt } from '../terminal-context.ts';
 import '../texts.ts';
-import { isBinary, sizesOf, uploadRefusal } from './plan-upload.ts';
+import { sizesOf, uploadRefusal } from './plan-upload.ts';
 
 const NAMES_SHOWN_MAX = 3;
 
@@ -46,6 +46,17 @@ function listOf(names: readonly string[]): string {
   return names.slice(0, NAMES_SHOWN_MAX).join(', ') + (names.length > NAMES_SHOWN_MAX ? ', …' : '');
 }
 
+/** Null for a binary file, and for text in an encoding that cannot be read. */
+async function textOf(file: File): Promise<string | null> {
+  try {
+    const text = await readText(file);
+    return text.includes('\0') ? null : text;
+  } catch (error) {
+    if (error instanceof EncodingError) return null;
+    throw error;
+  }
+}
+
 type Outcome = { readonly refusal: TranslatableText } | { readonly saved: TranslatableText };
 
 async function upload(session: Session, items: readonly (File | FileSystemEntry)[]): Promise<Outcome> {
@@ -54,11 +65,14 @@ async function upload(session: Session, items: readonly (File | FileSystemEntry)
   const early = uploadRefusal(new Map([...found].map(([name, { size }]) => [name, size])), existing);
   if (early !== null) return { refusal: early };
   const texts = new Map<string, string>();
-  for (const [name, file] of found) texts.set(name, await readText(file));
-  const skipped = [...texts].flatMap(([name, text]) => (isBinary(text) ? [name] : []));
-  for (const name of skipped) texts.delete(name);
+  const skipped: string[] = [];
+  for (const [name, file] of found) {
+    const text = await textOf(file);
+    if (text === null) skipped.push(name);
+    else texts.set(name, text);
+  }
   if (texts.size === 0) return { refusal: { code: 'terminal.upload.noText' } };
-  // UTF-16 text may have grown.
+  // UTF-16 or GBK text may have grown.
   const refusal = uploadRefusal(sizesOf(texts), existing);
   if (refusal !== null) return { refusal };
   await session.actAsIs({ kind: 'kubectl', session: UPLOAD, line: UPLOAD, files: Object.fromEntries(texts) });
