@@ -1,0 +1,129 @@
+/** Labs, assignments, hand-ins, saved runs and progress of commit 43624241. */
+import { describe, expect, test, vi } from 'vitest';
+import type { Attempt, Grade } from '../../../src/labs/attempt.ts';
+import { RELEASE } from '../../../src/protocol/release.ts';
+import { readLabFile } from '../../../src/ui/labs/assignments/load-assignment.ts';
+import { inputsInFile, inputsInText } from '../../../src/ui/labs/assignments/read-inputs.ts';
+import { Gradebook } from '../../../src/ui/labs/grading/gradebook.ts';
+import { resultTables } from '../../../src/ui/labs/grading/results.ts';
+import { readLabProgressFile } from '../../../src/ui/labs/progress/progress-file.ts';
+import type { LabRun } from '../../../src/ui/labs/state/run.ts';
+import { Session } from '../../../src/ui/session/session.ts';
+import { realEngine } from '../../../src/ui/session/testing/real-engine.ts';
+import { memoryJournal } from '../../../src/ui/storage/journal.ts';
+import { releasedData, type StorageItems, stubBrowser } from './released-data.ts';
+
+interface Forms {
+  readonly file: string;
+  readonly link: string;
+}
+
+interface OldRun {
+  readonly key: string;
+  readonly run: LabRun;
+  readonly tasks: readonly { readonly attempt: Attempt; readonly grade: Grade | null }[];
+  readonly current: number;
+  readonly deadlineInMs: number | null;
+}
+
+const OLD = releasedData('labs') as {
+  /** Written by the lab maker. */
+  readonly labFile: string;
+  /** Each has a NetworkPolicy lab, a kubeadm lab and `labFile`. `grades` are those that the student saw. */
+  readonly assignments: readonly (Forms & {
+    readonly handIn: Forms & { readonly student: string; readonly grades: readonly unknown[] };
+  })[];
+  readonly progressFile: string;
+  readonly localStorage: StorageItems;
+};
+
+const OLD_PROGRESS: unknown = JSON.parse(OLD.localStorage['kube-orrery.lab-progress'] ?? '');
+const OLD_RUNS = Object.entries(OLD.localStorage)
+  .filter(([key]) => key.startsWith('kube-orrery.lab-run.'))
+  .map(([, value]) => JSON.parse(value) as OldRun);
+
+const inputsIn = (file: string) => inputsInFile('input', new Blob([file]));
+
+test('a lab file opens with its texts and checks', async () => {
+  const { card, source } = await readLabFile(new File([OLD.labFile], 'no-endpoints.lab'));
+  expect(card).toMatchObject({
+    id: 'no-endpoints',
+    title: { 'zh-CN': 'Service 没有端点' },
+    checks: [{ isGuard: true }, { isGuard: true }, { isGuard: false }, { isGuard: false }],
+  });
+  expect(source.files['lab.yaml']).toContain('服务无法访问，请排查。');
+});
+
+test('an assignment keeps its terms', async () => {
+  const labs = [{ id: 'isolate-database' }, { id: 'join-node' }, { id: 'no-endpoints', isCustom: true }];
+  const terms = { title: '第三周作业：网络与节点', mode: 'exam', limitInSeconds: 3600 };
+  expect(await inputsIn(OLD.assignments[0]?.file ?? '')).toMatchObject([
+    { assignment: { outline: { ...terms, dueInMs: Date.UTC(2027, 0, 15, 16), labs } } },
+  ]);
+});
+
+describe.each(OLD.assignments)('the work of $handIn.student', (assignment) => {
+  const { handIn } = assignment;
+
+  test('is the same as a link and as a file', async () => {
+    for (const { link, file } of [assignment, handIn])
+      expect(await inputsInText('input', `https://example.com/${link}`)).toEqual(await inputsIn(file));
+  });
+
+  test('gets the same grade by replay, check by check', async () => {
+    const book = new Gradebook(() => ({ ...realEngine(), end: () => undefined }), 1);
+    for (const { file } of [assignment, handIn]) await book.add(await inputsIn(file));
+    await expect.poll(() => book.store.getState().isRunning, { timeout: 110_000 }).toBe(false);
+    const [row] = resultTables(book.store.getState(), RELEASE)[0]?.rows ?? [];
+    const grades = row?.cells.map((cell) => {
+      // A task without actions is not replayed.
+      if (cell.kind === 'absent') return { score: 0, passed: false, checks: {} };
+      if (cell.kind !== 'graded') return cell;
+      const { score, passed, results } = cell.grade;
+      return { score, passed, checks: Object.fromEntries(results.map((one) => [one.id, one.passed])) };
+    });
+    expect(grades).toEqual(handIn.grades);
+    expect(row?.entry.handIn.student).toBe(handIn.student);
+    // A later release may edit a built-in lab, but the student did nothing irregular.
+    const flags = row?.flags.filter(({ code }) => !/\.(otherRelease|alteredLab)$/.test(code));
+    expect(flags).toEqual([]);
+  });
+});
+
+test('a progress file is read in full', () => {
+  expect(readLabProgressFile(OLD.progressFile)).toEqual(OLD_PROGRESS);
+});
+
+describe('in a browser with the localStorage of that release', () => {
+  /** Loads Labs mode as a new page does. Its stores read storage only once. */
+  async function loadLabs(search: string) {
+    stubBrowser(OLD.localStorage);
+    vi.resetModules();
+    const frames = { nowInMs: () => 0, request: () => () => undefined };
+    const port = { post: () => undefined, onUpdate: () => undefined, respawn: () => undefined };
+    const page = new Session({ port, frames, journal: memoryJournal(), seed: 1, preset: 'standard' });
+    const { openLabsFromUrl } = await import('../../../src/ui/labs/player/labs-url.ts');
+    const { labsStore } = await import('../../../src/ui/labs/state/store.ts');
+    await openLabsFromUrl(page, search);
+    return labsStore;
+  }
+
+  test.each(OLD_RUNS)(
+    'the run $key resumes where it was',
+    async ({ key, run, tasks, current, deadlineInMs }) => {
+      const store = await loadLabs(`?mode=labs&run=${key}`);
+      expect(store.getState()).toMatchObject({ error: null, run, tasks, current, deadlineInMs });
+    },
+  );
+
+  test('the link to a lab resumes its run', async () => {
+    const store = await loadLabs('?lab=first-deployment&seed=7');
+    expect(store.getState().tasks).toMatchObject([{ attempt: { hints: 1 }, grade: { score: 95 } }]);
+  });
+
+  test('the progress is whole', async () => {
+    await loadLabs('?mode=labs');
+    const { savedLabProgress } = await import('../../../src/ui/labs/progress/store.ts');
+    await expect.poll(savedLabProgress).toEqual(OLD_PROGRESS);
+  });
+});
