@@ -1,36 +1,47 @@
 /** Decides what to do with a drop: open one of the page's own files, or save to the home directory. */
 import { skimFile } from '../base/encoding/decode-text.ts';
+import { LIMITS } from '../base/limits.ts';
 import { isGrading } from '../ui/labs/assignments/store.ts';
 import { bridgeTarget } from '../ui/session/kubectl-bridge/terminal-state.ts';
 import type { Session } from '../ui/session/session.ts';
 import { uploadFiles } from '../ui/panels/terminal/upload/upload-files.ts';
 
-/** A lesson, a playlist, a lab, a moment or a trace. */
-async function isPageFile(file: File): Promise<boolean> {
-  if (/\.(?:lesson|playlist|lab)\b/.test(file.name)) return true;
-  const start = await skimFile(file);
-  if (!/^\s*(?:\[\s*)?\{/.test(start))
-    return /^(?:playlist|world):/m.test(start) && !/^apiVersion:/m.test(start);
-  return /^\s*\{\s*"version":\s*\d|"(?:kubeOrreryMoment|traceEvents|ph)"\s*:/.test(start);
+const isJson = (start: string): boolean => /^\s*(?:(?:\[\s*)?\{|\/[/*])/.test(start);
+
+/** The text that tells what a file is. The keys of a JSON file may be in any order, so more of it is read. */
+async function skim(file: File | undefined): Promise<string> {
+  if (file === undefined) return '';
+  // A folder cannot be read.
+  const start = await skimFile(file).catch(() => '');
+  return isJson(start) ? skimFile(file, LIMITS.classFileInBytes) : start;
 }
 
-async function isAssignmentOrHandIn(file: File | undefined): Promise<boolean> {
-  // A folder cannot be read.
-  const start = file === undefined ? '' : await skimFile(file, 400).catch(() => '');
-  return /"kubeOrrery(?:Assignment|HandIn)"/.test(start);
+/** A lesson, a playlist, a lab, a moment or a trace. */
+function isPageFile(name: string, text: string): boolean {
+  if (/\.(?:lesson|playlist|lab)\b/.test(name)) return true;
+  if (!isJson(text)) return /^(?:playlist|world):/m.test(text) && !/^apiVersion:/m.test(text);
+  const isMoment = ['"version"', '"world"', '"acts"'].every((key) => text.includes(key));
+  return (
+    isMoment ||
+    /^\s*\{\s*"version":\s*\d|"(?:kubeOrreryMoment|traceEvents|ph)"\s*:/.test(text.slice(0, 4_000))
+  );
 }
+
+const isAssignmentOrHandIn = (text: string): boolean =>
+  /"kubeOrrery(?:Assignment|HandIn)"/.test(isJson(text) ? text : text.slice(0, 400));
 
 export async function openDropped(
   session: Session,
   items: readonly (File | FileSystemEntry)[],
   first: File | undefined,
 ): Promise<void> {
-  if (isGrading(session) || (await isAssignmentOrHandIn(first))) {
+  const text = await skim(first);
+  if (isGrading(session) || isAssignmentOrHandIn(text)) {
     const { openClassFiles } = await import('../ui/labs/assignments/open-inputs.ts');
     return openClassFiles(session, items);
   }
   const isOneFile = items.length === 1 && !items.some((item) => 'isDirectory' in item && item.isDirectory);
-  if (first === undefined || !isOneFile || !(await isPageFile(first)))
+  if (first === undefined || !isOneFile || !isPageFile(first.name, text))
     return uploadFiles(bridgeTarget.getState().session ?? session, items);
   if (/\.lab\b/.test(first.name)) {
     const { openLabFile } = await import('../ui/labs/player/open-lab-file.ts');

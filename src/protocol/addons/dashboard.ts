@@ -1,15 +1,18 @@
 /** The dashboard's page in a person's browser: what is clicked, and what stands on it. */
 
-export type DashboardOperation =
-  | 'sign-in'
-  | 'sign-out'
-  | 'list'
-  | 'open'
-  | 'scale'
-  | 'edit'
-  | 'delete'
-  | 'logs'
-  | 'exec';
+export const DASHBOARD_OPERATIONS = [
+  'sign-in',
+  'sign-out',
+  'list',
+  'open',
+  'scale',
+  'edit',
+  'delete',
+  'logs',
+  'exec',
+] as const;
+
+export type DashboardOperation = (typeof DASHBOARD_OPERATIONS)[number];
 
 /**
  * `sign-in`: with the token `value`; without one with what kubectl prints for the account `on`, and without that with the newest that it has printed. `list`: a resource, of
@@ -26,17 +29,7 @@ export interface DashboardClick {
   readonly value: string;
 }
 
-const DEEDS: ReadonlySet<string> = new Set<DashboardOperation>([
-  'sign-in',
-  'sign-out',
-  'list',
-  'open',
-  'scale',
-  'edit',
-  'delete',
-  'logs',
-  'exec',
-]);
+const DEEDS: ReadonlySet<string> = new Set<DashboardOperation>(DASHBOARD_OPERATIONS);
 /** Tokens are secrets, and patches are long. */
 const UNSAID: ReadonlySet<DashboardOperation> = new Set<DashboardOperation>(['sign-in', 'edit']);
 

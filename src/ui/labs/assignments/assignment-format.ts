@@ -1,5 +1,9 @@
 /** Format 1 of an assignment. docs/reference/assignment-format.md describes it. */
+import * as v from 'valibot';
 import { LIMITS } from '../../../base/limits.ts';
+import { message, type Schema } from '../../../base/schema/issue.ts';
+import { type Fields, openMapping, type PlainObject } from '../../../base/schema/mappings.ts';
+import { convert, integer, listUpTo, oneOf, string } from '../../../base/schema/values.ts';
 import {
   type Assignment,
   type AssignmentTerms,
@@ -9,71 +13,67 @@ import {
 } from '../../../labs/assignment.ts';
 import { joinLabFile, splitLabFile } from '../../../labs/format/lab-file.ts';
 import type { LessonProblem } from '../../../lessons/format/yaml-cursor.ts';
-import {
-  expectEnum,
-  expectInteger,
-  expectList,
-  expectObject,
-  expectString,
-  type Fields,
-  ownField,
-} from '../../storage/link/fields.ts';
+import { readRecord } from '../../storage/link/read-record.ts';
 import type { UnreadableLinkError } from '../../storage/link/unreadable-link-error.ts';
 import { type Envelope, refusal } from './envelope.ts';
 
 const LAB_ID_LENGTH_MAX = 255;
 const ISO_TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d(?:\.\d{3})?)?(?:Z|[+-]\d\d:\d\d)$/;
 
-export function expectLine(value: unknown, place: string, most: number): string {
-  const line = cleanLine(expectString(value, place));
-  if (line === '' || line.length > most) throw refusal('line', { place, most });
-  return line;
-}
-
-/** Returns Unix time in milliseconds. */
-export function expectTime(value: unknown, place: string): number {
-  const text = expectString(value, place);
-  if (!ISO_TIME.test(text) || Number.isNaN(Date.parse(text))) throw refusal('time', { place });
-  return Date.parse(text);
-}
-
-/** Reads a list of objects that each name a different lab in `id`. */
-export function expectLabs<T>(
-  value: unknown,
-  place: string,
-  read: (id: string, of: Fields, place: string) => T,
-): readonly T[] {
-  const seen = new Set<string>();
-  return expectList(value, place, LIMITS.labsPerAssignment).map((item, i) => {
-    const of = expectObject(item, `${place}[${i}]`);
-    const id = expectLine(ownField(of, 'id'), `${place}[${i}].id`, LAB_ID_LENGTH_MAX);
-    if (seen.has(id)) throw refusal('twice', { place, id });
-    seen.add(id);
-    return read(id, of, `${place}[${i}]`);
+export const lineUpTo = (most: number): Schema<string> =>
+  convert(string, (given, report) => {
+    const line = cleanLine(given);
+    return line === '' || line.length > most ? report(message('assignment.bad.line', { most })) : line;
   });
-}
+
+const NOT_TIME = message('assignment.bad.time');
+
+/** Gives Unix time in milliseconds. */
+export const time: Schema<number> = convert(
+  v.pipe(v.string(NOT_TIME), v.regex(ISO_TIME, NOT_TIME)),
+  (text, report) => (Number.isNaN(Date.parse(text)) ? report(NOT_TIME) : Date.parse(text)),
+);
+
+export const labId: Schema<string> = lineUpTo(LAB_ID_LENGTH_MAX);
+
+/** A list in which each item names a different lab. */
+export const labList = <T extends { readonly id: string }>(item: Schema<T>): Schema<readonly T[]> =>
+  convert(listUpTo(LIMITS.labsPerAssignment, item), (labs, report) => {
+    const repeated = labs.find(({ id }, i) => labs.findIndex((other) => other.id === id) < i);
+    return repeated === undefined ? labs : report(message('assignment.bad.twice', { id: repeated.id }));
+  });
 
 export const labRefusal = (problem: LessonProblem | undefined): UnreadableLinkError =>
   refusal('lab', { ...problem });
 
-export const termsRecord = ({ title, mode, limitInSeconds, dueInMs }: AssignmentTerms): Fields => ({
+export const termsRecord = ({ title, mode, limitInSeconds, dueInMs }: AssignmentTerms): PlainObject => ({
   title,
   mode,
   ...(limitInSeconds === null ? {} : { limitInSeconds }),
   ...(dueInMs === null ? {} : { due: new Date(dueInMs).toISOString() }),
 });
 
-export function parseTerms(of: Fields): AssignmentTerms {
-  const limit = ownField(of, 'limitInSeconds') ?? null;
-  const due = ownField(of, 'due') ?? null;
-  return {
-    title: expectLine(ownField(of, 'title'), 'title', TITLE_LENGTH_MAX),
-    mode: expectEnum(ownField(of, 'mode'), 'mode', { practice: 0, exam: 0 }),
-    limitInSeconds:
-      limit === null ? null : expectInteger(limit, 'limitInSeconds', 60, LIMIT_MAX_IN_MINUTES * 60),
-    dueInMs: due === null ? null : expectTime(due, 'due'),
-  };
-}
+const TERMS = {
+  title: lineUpTo(TITLE_LENGTH_MAX),
+  mode: oneOf(['practice', 'exam']),
+  limitInSeconds: v.nullish(integer(60, LIMIT_MAX_IN_MINUTES * 60)),
+  due: v.nullish(time),
+};
+
+const termsOf = ({ title, mode, limitInSeconds, due }: Fields<typeof TERMS>): AssignmentTerms => ({
+  title,
+  mode,
+  limitInSeconds: limitInSeconds ?? null,
+  dueInMs: due ?? null,
+});
+
+/** The terms of an assignment, and at least one lab. */
+export const assignmentWith = <T extends { readonly id: string }>(
+  lab: Schema<T>,
+): Schema<AssignmentTerms & { readonly labs: readonly T[] }> =>
+  convert(openMapping({ ...TERMS, labs: labList(lab) }), ({ labs, ...terms }, report) =>
+    labs.length === 0 ? report(message('assignment.bad.empty')) : { ...termsOf(terms), labs },
+  );
 
 export function assignmentEnvelope(assignment: Assignment): Envelope {
   const labs = assignment.labs.map(({ id, source }) => ({
@@ -83,15 +83,14 @@ export function assignmentEnvelope(assignment: Assignment): Envelope {
   return { kind: 'assignment', record: { ...termsRecord(assignment), labs } };
 }
 
-/** Throws UnreadableLinkError at the first field that is wrong. */
-export function parseAssignment(record: Fields): Assignment {
-  const labs = expectLabs(ownField(record, 'labs'), 'labs', (id, of, place) => {
-    const file = ownField(of, 'file');
+export const assignmentSchema: Schema<Assignment> = assignmentWith(
+  convert(openMapping({ id: labId, file: v.optional(string) }), ({ id, file }, report) => {
     if (file === undefined) return { id };
-    const { source, problems } = splitLabFile(`${id}.lab`, expectString(file, `${place}.file`));
-    if (problems.length > 0) throw labRefusal(problems[0]);
-    return { id, source };
-  });
-  if (labs.length === 0) throw refusal('empty');
-  return { ...parseTerms(record), labs };
-}
+    const { source, problems } = splitLabFile(`${id}.lab`, file);
+    return problems.length > 0 ? report(message('assignment.bad.lab', { ...problems[0] })) : { id, source };
+  }),
+);
+
+/** Throws UnreadableLinkError at the first field that is wrong. `source` is the text of the record's file. */
+export const parseAssignment = (record: PlainObject, source?: string): Assignment =>
+  readRecord(assignmentSchema, record, { name: 'assignment', source });

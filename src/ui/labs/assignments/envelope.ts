@@ -1,7 +1,9 @@
 /** What assignments and hand-ins share: a versioned JSON record, sent as a file or as a link. */
 import { EncodingError } from '../../../base/encoding/decode-text.ts';
+import { parseJson } from '../../../base/schema/json-file.ts';
+import { entriesOf, type PlainObject } from '../../../base/schema/mappings.ts';
+import { versionOf } from '../../../base/schema/values.ts';
 import type { Text } from '../../../protocol/text.ts';
-import { expectObject, type Fields, ownField } from '../../storage/link/fields.ts';
 import { repairFragment } from '../../storage/link/repair-link.ts';
 import { UnreadableLinkError } from '../../storage/link/unreadable-link-error.ts';
 import { decodeHashText, encodeHashText, URL_LENGTH_MAX } from '../../storage/link/url-hash.ts';
@@ -10,12 +12,14 @@ export type RecordKind = 'assignment' | 'hand-in';
 
 export interface Envelope {
   readonly kind: RecordKind;
-  readonly record: Fields;
+  readonly record: PlainObject;
+  /** The text of the file that it was read from, for line numbers. */
+  readonly source?: string;
 }
 
 const VERSION = 1;
-/** A record's first field names its kind and holds its version. */
-const MARKERS = { assignment: 'kubeOrreryAssignment', 'hand-in': 'kubeOrreryHandIn' } as const;
+/** This field of a record names its kind and holds its version. */
+export const MARKERS = { assignment: 'kubeOrreryAssignment', 'hand-in': 'kubeOrreryHandIn' } as const;
 const LINK_START = /(?:#|%23|^)(?=(?:assignment|hand-in)(?:=|%3D))/gim;
 
 export const refusal = (name: string, params: Text['params'] = {}): UnreadableLinkError =>
@@ -29,7 +33,7 @@ export function causeOf(error: unknown): Text {
   throw error;
 }
 
-const marked = ({ kind, record }: Envelope): Fields => ({ [MARKERS[kind]]: VERSION, ...record });
+const marked = ({ kind, record }: Envelope): PlainObject => ({ [MARKERS[kind]]: VERSION, ...record });
 
 export const encodeFile = (envelope: Envelope): string => `${JSON.stringify(marked(envelope), null, 1)}\n`;
 
@@ -44,23 +48,17 @@ export async function encodeFragment(envelope: Envelope): Promise<string | null>
 export const hasMarker = (text: string): boolean =>
   Object.values(MARKERS).some((marker) => text.includes(`"${marker}"`));
 
-export function decodeFile(text: string): Envelope {
-  const kind = (['assignment', 'hand-in'] as const).find((one) =>
-    text.slice(0, 200).includes(`"${MARKERS[one]}"`),
-  );
+export function decodeFile(source: string): Envelope {
+  const parsed = parseJson(source);
+  if ('problem' in parsed)
+    throw hasMarker(source) ? refusal('syntax', parsed.problem.params) : refusal('unknown');
+  const fields = entriesOf(parsed.output);
+  const kind = (['assignment', 'hand-in'] as const).find((one) => fields.has(MARKERS[one]));
   if (kind === undefined) throw refusal('unknown');
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    throw refusal('json');
-  }
-  const record = expectObject(value, kind);
-  const version = ownField(record, MARKERS[kind]);
-  if (version === VERSION) return { kind, record };
-  if (typeof version === 'number' && version > VERSION)
-    throw new UnreadableLinkError({ code: 'share.bad.newer' });
-  throw refusal('unknown');
+  const version = versionOf(fields.get(MARKERS[kind])) ?? 0;
+  if (version === VERSION) return { kind, record: parsed.output as PlainObject, source };
+  if (version > VERSION) throw new UnreadableLinkError({ code: 'share.bad.newer' });
+  throw refusal('version', { place: MARKERS[kind], version: VERSION });
 }
 
 /** The distinct links in any text, such as an email or an HTML export, from `#` onward. */
@@ -76,5 +74,6 @@ export function fragmentsIn(text: string): readonly string[] {
 export async function decodeFragment(fragment: string): Promise<Envelope> {
   const text = await decodeHashText(fragment.slice(fragment.indexOf('=') + 1));
   if (text === null) throw new UnreadableLinkError({ code: 'share.bad.torn' });
-  return decodeFile(text);
+  const { kind, record } = decodeFile(text);
+  return { kind, record };
 }

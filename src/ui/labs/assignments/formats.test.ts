@@ -57,6 +57,15 @@ describe('round trip', () => {
       ]);
   });
 
+  test('keys may be in any order, and the version may be in quotes', async () => {
+    const reversed = Object.entries(JSON.parse(sampleFile) as object).toReversed();
+    for (const text of [
+      JSON.stringify(Object.fromEntries(reversed)),
+      sampleFile.replace('In": 1', 'In": "1"'),
+    ])
+      expect(await read(text)).toMatchObject([{ handIn: sample }]);
+  });
+
   test('GBK is read, another encoding is refused, and a link is found in any encoding', async () => {
     expect(await read(gbk(sampleFile))).toMatchObject([{ handIn: sample }]);
     const latin1 = (text: string) => Buffer.from(text, 'latin1');
@@ -153,8 +162,8 @@ describe('damaged input', () => {
   const manyActions = Array.from({ length: LIMITS.handInActions + 1 }, () => [1, 'ls']);
 
   test.each([
-    ['“attempts[0].actions[1]” is out of order', actionsOf([9, 'ls'], [8, 'ls'])],
-    ['“attempts[0].actions[0]” is out of order', actionsOf([9e9, 'ls'])],
+    ['“attempts[0].actions[1]” (line 1) is out of order', actionsOf([9, 'ls'], [8, 'ls'])],
+    ['“attempts[0].actions[0]” (line 1) is out of order', actionsOf([9e9, 'ls'])],
     ['students cannot take (heal-all)', actionsOf([9, { kind: 'heal-all' }])],
     [
       'students cannot take (kubectl)',
@@ -162,9 +171,17 @@ describe('damaged input', () => {
     ],
     ['at most 10,000 items', attemptWith({ actions: manyActions })],
     ['more than the limit of 12 hours', attemptWith({ endUs: 1e18 })],
-    ['“attempts[0].hints” must be an integer from 0 to 3', attemptWith({ hints: -1 })],
-    ['“student” must have 1 to 80', sampleFile.replace('张三', '\u200d')],
+    ['“attempts[0].hints” (line 1) must be an integer from 0 to 3', attemptWith({ hints: -1 })],
+    ['“student” (line 4) must have 1 to 80', sampleFile.replace('张三', '\u200d')],
     ['newer release', sampleFile.replace('HandIn": 1', 'HandIn": 2')],
+    ['“kubeOrreryHandIn” must be the format version, 1', sampleFile.replace('HandIn": 1', 'HandIn": "one"')],
+    ['not valid JSON at line 5, column 1', '{\n"kubeOrreryAssignment": 1,\n"title": "a",\n"labs": [],\n}'],
+    ['not valid JSON at line 1, column 1', `// Week 3\n${assignmentFile}`],
+    [
+      '“mode” (line 4) must be one of: practice, exam',
+      assignmentFile.replace(/"mode": "\w+"/, '"mode": "quiz"'),
+    ],
+    ['“title” (line 1) is missing', assignmentFile.replace('"title"', '"name"')],
     ['larger than the limit', sampleFile + ' '.repeat(LIMITS.classFileInBytes)],
     ['not a Kube Orrery assignment', '{"score": 100}'],
     ['does not have the following labs: gone, later', assignmentWith([{ id: 'gone' }, { id: 'later' }])],

@@ -1,17 +1,18 @@
 /** Format 1 of a hand-in. docs/reference/assignment-format.md describes it. */
 import { LIMITS } from '../../../base/limits.ts';
+import { message, type Schema } from '../../../base/schema/issue.ts';
+import { openMapping, type PlainObject } from '../../../base/schema/mappings.ts';
+import { convert, integer, listUpTo, tuple } from '../../../base/schema/values.ts';
 import { type AssignmentOutline, NAME_LENGTH_MAX, nameKey } from '../../../labs/assignment.ts';
 import { HINT_COSTS } from '../../../labs/attempt.ts';
 import type { HandIn } from '../../../labs/hand-in.ts';
 import type { Action, JournalEntry } from '../../../protocol/action.ts';
 import { isStudentAction } from '../../../protocol/lab.ts';
-import { parseAction } from '../../storage/link/action-fields.ts';
+import { actionOrLine, flag } from '../../storage/link/action-schema.ts';
 import { deflateText, inflateText } from '../../storage/link/compress.ts';
-import { expectInteger, expectList, expectObject, type Fields, ownField } from '../../storage/link/fields.ts';
-import { expectLabs, expectLine, expectTime, parseTerms, termsRecord } from './assignment-format.ts';
+import { readRecord } from '../../storage/link/read-record.ts';
+import { assignmentWith, labId, labList, lineUpTo, termsRecord, time } from './assignment-format.ts';
 import { encodeFile, type Envelope, refusal } from './envelope.ts';
-
-type HandedInAttempt = HandIn['attempts'][number];
 
 const END_MAX_IN_US = LIMITS.handInLabInHours * 3_600_000_000;
 const SPENT_MAX_IN_SECONDS = 365 * 86_400;
@@ -19,21 +20,17 @@ const WORD_LENGTH_MAX = 40;
 /** A file stays readable up to this length. A real kubectl's requests repeat, and compress well. */
 const PLAIN_LENGTH_MAX = 30_000;
 
-export const outlineRecord = (outline: AssignmentOutline): Fields => ({
-  ...termsRecord(outline),
-  labs: outline.labs.map(({ id, digest, isCustom }) => ({ id, digest, ...(isCustom && { isCustom }) })),
+export const outlineRecord = (assignment: AssignmentOutline): PlainObject => ({
+  ...termsRecord(assignment),
+  labs: assignment.labs.map(({ id, digest, isCustom }) => ({ id, digest, ...(isCustom && { isCustom }) })),
 });
 
-export function parseOutline(value: unknown): AssignmentOutline {
-  const of = expectObject(value, 'assignment');
-  const labs = expectLabs(ownField(of, 'labs'), 'assignment.labs', (id, lab, place) => ({
-    id,
-    isCustom: ownField(lab, 'isCustom') === true,
-    digest: expectLine(ownField(lab, 'digest'), `${place}.digest`, WORD_LENGTH_MAX),
-  }));
-  if (labs.length === 0) throw refusal('empty');
-  return { ...parseTerms(of), labs };
-}
+const outline: Schema<AssignmentOutline> = assignmentWith(
+  openMapping({ id: labId, isCustom: flag, digest: lineUpTo(WORD_LENGTH_MAX) }),
+);
+
+export const parseOutline = (value: unknown): AssignmentOutline =>
+  readRecord(outline, value, { name: 'assignment' });
 
 /** A line typed in the first terminal, which is nearly every action, is written as a string. */
 const typedAction = (line: string): Action => ({ kind: 'kubectl', session: 't1', line, hasEditor: true });
@@ -83,47 +80,49 @@ async function unpack(attempts: unknown): Promise<unknown> {
   throw refusal('json');
 }
 
-function parseActions(value: unknown, listPlace: string, endUs: number): readonly JournalEntry[] {
-  let previousUs = 0;
-  return expectList(value, listPlace, LIMITS.handInActions).map((entry, i) => {
-    const place = `${listPlace}[${i}]`;
-    const [at, given] = expectList(entry, place, 2);
-    const atUs = expectInteger(at, `${place}[0]`, 0, Number.MAX_SAFE_INTEGER);
-    if (atUs < previousUs || atUs > endUs) throw refusal('order', { place });
-    previousUs = atUs;
-    const action = typeof given === 'string' ? typedAction(given) : parseAction(given, `${place}[1]`);
-    if (!isStudentAction(action)) throw refusal('action', { place, kind: action.kind });
-    return { atUs, action };
-  });
-}
+const instant = integer(0, Number.MAX_SAFE_INTEGER);
 
-function parseAttempt(id: string, of: Fields, place: string): HandedInAttempt {
-  const integer = (name: string, most: number) =>
-    expectInteger(ownField(of, name), `${place}.${name}`, 0, most);
-  const claimedUs = ownField(of, 'endUs');
-  if (typeof claimedUs === 'number' && claimedUs > END_MAX_IN_US)
-    throw refusal('long', { id, most: LIMITS.handInLabInHours });
-  const endUs = integer('endUs', END_MAX_IN_US);
-  return {
-    id,
-    seed: integer('seed', 2 ** 32 - 1),
-    actions: parseActions(ownField(of, 'actions'), `${place}.actions`, endUs),
-    endUs,
-    hints: integer('hints', HINT_COSTS.length),
-    spentInSeconds: integer('spentInSeconds', SPENT_MAX_IN_SECONDS),
-    isSubmitted: ownField(of, 'isSubmitted') === true,
-  };
-}
+const journalEntry = convert(
+  tuple(instant, actionOrLine(typedAction)),
+  ([atUs, action], report): JournalEntry =>
+    isStudentAction(action)
+      ? { atUs, action }
+      : report(message('assignment.bad.action', { kind: action.kind })),
+);
+
+const attemptFields = openMapping({
+  id: labId,
+  seed: integer(0, 2 ** 32 - 1),
+  actions: listUpTo(LIMITS.handInActions, journalEntry),
+  endUs: integer(0, Number.MAX_VALUE, message('schema.integer', { min: 0, max: END_MAX_IN_US })),
+  hints: integer(0, HINT_COSTS.length),
+  spentInSeconds: integer(0, SPENT_MAX_IN_SECONDS),
+  isSubmitted: flag,
+});
+
+const attempt = convert(attemptFields, (fields, report) => {
+  const { id, actions, endUs } = fields;
+  if (endUs > END_MAX_IN_US)
+    return report(message('assignment.bad.long', { id, most: LIMITS.handInLabInHours }));
+  const misplaced = actions.findIndex(({ atUs }, i) => atUs < (actions[i - 1]?.atUs ?? 0) || atUs > endUs);
+  return misplaced < 0 ? fields : report(message('assignment.bad.order'), 'actions', misplaced);
+});
+
+const handIn: Schema<HandIn> = convert(
+  openMapping({
+    release: lineUpTo(WORD_LENGTH_MAX),
+    student: convert(lineUpTo(NAME_LENGTH_MAX), (name, report) =>
+      nameKey(name) === '' ? report(message('assignment.bad.line', { most: NAME_LENGTH_MAX })) : name,
+    ),
+    made: time,
+    assignment: outline,
+    attempts: labList(attempt),
+  }),
+  ({ made, ...fields }) => ({ ...fields, madeInMs: made }),
+);
 
 /** Throws UnreadableLinkError at the first field that is wrong. Unknown fields, such as a score, are ignored. */
-export async function parseHandIn(record: Fields): Promise<HandIn> {
-  const student = expectLine(ownField(record, 'student'), 'student', NAME_LENGTH_MAX);
-  if (nameKey(student) === '') throw refusal('line', { place: 'student', most: NAME_LENGTH_MAX });
-  return {
-    release: expectLine(ownField(record, 'release'), 'release', WORD_LENGTH_MAX),
-    student,
-    madeInMs: expectTime(ownField(record, 'made'), 'made'),
-    assignment: parseOutline(ownField(record, 'assignment')),
-    attempts: expectLabs(await unpack(ownField(record, 'attempts')), 'attempts', parseAttempt),
-  };
+export async function parseHandIn(record: PlainObject, source?: string): Promise<HandIn> {
+  const attempts = await unpack(record['attempts']);
+  return readRecord(handIn, { ...record, attempts }, { name: 'hand-in', source });
 }

@@ -31,9 +31,9 @@ const refused = (name: string, error: unknown): Input => ({ name, kind: 'refused
 
 async function readRecord(name: string, decode: () => Envelope | Promise<Envelope>): Promise<Input> {
   try {
-    const { kind, record } = await decode();
-    if (kind === 'hand-in') return { name, kind, handIn: await parseHandIn(record) };
-    return { name, kind, assignment: await loadAssignment(parseAssignment(record)) };
+    const { kind, record, source } = await decode();
+    if (kind === 'hand-in') return { name, kind, handIn: await parseHandIn(record, source) };
+    return { name, kind, assignment: await loadAssignment(parseAssignment(record, source)) };
   } catch (error) {
     return refused(name, error);
   }

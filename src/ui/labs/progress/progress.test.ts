@@ -43,18 +43,18 @@ test('an exported file can be imported, also twice, and loses nothing', () => {
 });
 
 test.each([
-  [{ kind: 'kube-orrery.lessons' }, 'otherKind', { kind: 'kube-orrery.labs' }],
-  [{ version: 2 }, 'otherVersion', { version: '2' }],
-  [{ labs: [] }, 'noFields', { place: 'labs' }],
-  [{ labs: { web: { ...RESULT, score: 101 } } }, 'outOfRange', { place: 'labs.web.score' }],
-  [{ labs: { web: { ...RESULT, mode: 'fast' } } }, 'notOneOf', { place: 'labs.web.mode' }],
-  [{ labs: { web: { ...RESULT, date: '2026-13-01' } } }, 'notDate', { place: 'labs.web.date' }],
-  [{ exams: {} }, 'notList', { place: 'exams' }],
-  [{ incidents: [1, 'two'] }, 'outOfRange', { place: 'incidents[1]' }],
+  [{ kind: 'kube-orrery.lessons' }, 'index.file.otherKind', { kind: 'kube-orrery.labs' }],
+  [{ version: 2 }, 'index.file.otherVersion', { version: '2' }],
+  [{ labs: [] }, 'schema.object', { place: 'labs' }],
+  [{ labs: { web: { ...RESULT, score: 101 } } }, 'schema.integer', { place: 'labs.web.score' }],
+  [{ labs: { web: { ...RESULT, mode: 'fast' } } }, 'schema.oneOf', { place: 'labs.web.mode' }],
+  [{ labs: { web: { ...RESULT, date: '2026-13-01' } } }, 'index.file.notDate', { place: 'labs.web.date' }],
+  [{ exams: {} }, 'schema.list', { place: 'exams' }],
+  [{ incidents: [1, 'two'] }, 'schema.integer', { place: 'incidents[1]' }],
 ])('a file with %j is refused', (change, code, params) => {
   const text = JSON.stringify({ kind: 'kube-orrery.labs', version: 1, ...PROGRESS, ...change });
   const expected = new ProgressFileError({
-    code: `index.file.${code}`,
+    code,
     params: expect.objectContaining(params),
   });
   expect(() => readLabProgressFile(text)).toThrow(expected);

@@ -7,7 +7,6 @@ import { type ProgressByLesson, NO_PROGRESS } from '../state/progress.ts';
 import { filterLessons, EXAMS, totalMinutes } from './filter-lessons.ts';
 import { lessonEntries } from './entries.ts';
 import { findLessons } from './find-lessons.ts';
-import { findJsonError } from './json-error-position.ts';
 import { serializeProgress, readProgressFile, mergeProgress, ProgressFileError } from './progress-file.ts';
 
 await loadCatalog('zh-CN');
@@ -123,45 +122,21 @@ test('a file that cannot be read says what is wrong with it, and where', () => {
   };
   const file = (lessons: unknown) => JSON.stringify({ kind: 'kube-orrery.lessons', version: 1, lessons });
   expect(problemOf('{\n  "kind": x }')).toEqual({
-    code: 'index.file.noJson',
+    code: 'schema.json',
     params: { line: 2, column: 11 },
   });
-  expect(problemOf('')).toEqual({ code: 'index.file.noJson', params: { line: 1, column: 1 } });
+  expect(problemOf('')).toEqual({ code: 'schema.json', params: { line: 1, column: 1 } });
   expect(problemOf('[]')?.code).toBe('index.file.otherKind');
   expect(problemOf('null')?.code).toBe('index.file.otherKind');
-  expect(problemOf(file([]))).toEqual({ code: 'index.file.noFields', params: { place: 'lessons' } });
-  expect(problemOf(file({ canary: { step: '3' } }))).toEqual({
-    code: 'index.file.noNumber',
+  expect(problemOf(file([]))).toMatchObject({ code: 'schema.object', params: { place: 'lessons' } });
+  expect(problemOf(file({ canary: { step: '3' } }))).toMatchObject({
+    code: 'schema.integer',
     params: { place: 'lessons.canary.step' },
   });
-  expect(problemOf(file({ canary: { right: { a: 1 } } }))?.params).toEqual({
+  expect(problemOf(file({ canary: { right: { a: 1 } } }))?.params).toMatchObject({
     place: 'lessons.canary.right.a',
   });
+  expect(problemOf(file({}).replace('1', '"1"'))).toBeNull();
   expect(problemOf(file({}).replace('1', '2'))?.code).toBe('index.file.otherVersion');
   expect(problemOf(file({ __proto__: { done: true }, future: {} }))).toBeNull();
-});
-
-test('the place of a fault in JSON is found where there is one, and only there', () => {
-  const whole = JSON.stringify({ a: [1, -2.5e3, true, null, 'x"\\\n\u2028é'], b: { c: [], d: {} } }, null, 1);
-  let seed = 7;
-  const draw = (below: number) => {
-    seed = (seed * 48_271) % 2_147_483_647;
-    return seed % below;
-  };
-  const signs = ['', '"', ',', '}', ']', '{', '[', ':', '0', ' ', '\\', '\u0001', 'n', '-', '.'];
-  const isJson = (text: string) => {
-    try {
-      JSON.parse(text);
-      return true;
-    } catch {
-      return false;
-    }
-  };
-  const wrong: string[] = [];
-  for (let i = 0; i < 3_000; i += 1) {
-    const at = draw(whole.length);
-    const text = `${whole.slice(0, at)}${signs[draw(signs.length)] ?? ''}${whole.slice(at + draw(3))}`;
-    if ((findJsonError(text) === null) !== isJson(text)) wrong.push(text);
-  }
-  expect(wrong).toEqual([]);
 });

@@ -1,6 +1,10 @@
+import * as v from 'valibot';
+import type { Schema } from '../../../base/schema/issue.ts';
+import { parseJson, validateJson } from '../../../base/schema/json-file.ts';
+import { dictionary, entriesOf, openMapping } from '../../../base/schema/mappings.ts';
+import { boolean, convert, integer, versionOf } from '../../../base/schema/values.ts';
 import type { TranslatableText } from '../../kit/i18n.ts';
 import { type ProgressByLesson, type SavedLessonProgress, NO_PROGRESS } from '../state/progress.ts';
-import { findJsonError } from './json-error-position.ts';
 
 export const PROGRESS_FILE_NAME = 'kube-orrery-lessons.json';
 /** Far more than the progress of all lessons takes. */
@@ -27,55 +31,41 @@ export function serializeProgress(progress: ProgressByLesson): string {
   return `${JSON.stringify(file, null, 2)}\n`;
 }
 
-/** `code` names a text under `index.file`. */
-export const refuse = (code: string, params: TranslatableText['params'] = {}): never => {
-  throw new ProgressFileError({ code: `index.file.${code}`, params });
-};
-
-type Fields = Readonly<Record<string, unknown>>;
-
-export function fieldsOf(value: unknown, place: string): Fields {
-  if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value as Fields;
-  return refuse('noFields', { place });
+/** Throws a `ProgressFileError` that names the first invalid field. `source` is the text of the file. */
+export function readProgress<T>(schema: Schema<T>, value: unknown, source?: string): T {
+  const result = validateJson(schema, value, { name: 'progress', source });
+  if ('problem' in result) throw new ProgressFileError(result.problem);
+  return result.output;
 }
 
-/** Checks the size, syntax, kind and version of a file of lesson or lab progress, and returns its fields. */
-export function openProgressFile(text: string, kind: string): Fields {
-  if (text.length > PROGRESS_FILE_BYTES_MAX) refuse('tooLarge');
-  const fault = findJsonError(text);
-  if (fault !== null) refuse('noJson', { ...fault });
-  const parsed = JSON.parse(text) as unknown;
-  const file = typeof parsed === 'object' && parsed !== null ? (parsed as Fields) : {};
-  if (file['kind'] !== kind) refuse('otherKind', { kind });
-  if (file['version'] !== VERSION) refuse('otherVersion', { version: JSON.stringify(file['version']) ?? '' });
-  return file;
+/** Reads a file of lesson or lab progress, after checking its size, syntax, kind and version. */
+export function openProgressFile<T>(text: string, kind: string, schema: Schema<T>): T {
+  if (text.length > PROGRESS_FILE_BYTES_MAX) throw new ProgressFileError({ code: 'index.file.tooLarge' });
+  const parsed = parseJson(text);
+  if ('problem' in parsed) throw new ProgressFileError(parsed.problem);
+  const fields = entriesOf(parsed.output);
+  if (fields.get('kind') !== kind)
+    throw new ProgressFileError({ code: 'index.file.otherKind', params: { kind } });
+  if (versionOf(fields.get('version')) !== VERSION) {
+    const params = { version: JSON.stringify(fields.get('version')) ?? '' };
+    throw new ProgressFileError({ code: 'index.file.otherVersion', params });
+  }
+  return readProgress(schema, parsed.output, text);
 }
 
-/** Throws a `ProgressFileError` that names the first invalid field. */
-export function readProgressFile(text: string): ProgressByLesson {
-  const { lessons } = openProgressFile(text, KIND);
-  return Object.fromEntries(
-    Object.entries(fieldsOf(lessons, 'lessons')).map(([id, value]) => [id, lessonOf(value, `lessons.${id}`)]),
-  );
-}
+const lessonProgress = convert(
+  openMapping({
+    done: v.optional(boolean, false),
+    step: v.optional(integer(0, Number.MAX_SAFE_INTEGER), 0),
+    right: v.optional(dictionary(boolean), {}),
+  }),
+  ({ done, step, right }): SavedLessonProgress => ({ ...NO_PROGRESS, isDone: done, step, right }),
+);
 
-function lessonOf(value: unknown, place: string): SavedLessonProgress {
-  const { done = false, step = 0, right = {} } = fieldsOf(value, place);
-  if (typeof done !== 'boolean') return refuse('noBoolean', { place: `${place}.done` });
-  if (typeof step !== 'number' || !Number.isSafeInteger(step) || step < 0)
-    return refuse('noNumber', { place: `${place}.step` });
-  const answers = Object.entries(fieldsOf(right, `${place}.right`)).map(([question, isRight]) =>
-    typeof isRight === 'boolean'
-      ? [question, isRight]
-      : refuse('noBoolean', { place: `${place}.right.${question}` }),
-  );
-  return {
-    ...NO_PROGRESS,
-    isDone: done,
-    step,
-    right: Object.fromEntries(answers) as Record<string, boolean>,
-  };
-}
+const progressFile = openMapping({ lessons: dictionary(lessonProgress) });
+
+export const readProgressFile = (text: string): ProgressByLesson =>
+  openProgressFile(text, KIND, progressFile).lessons;
 
 /** Both together: what was done in one of them is done, and what was right stays right. */
 export function mergeProgress(mine: ProgressByLesson, read: ProgressByLesson): ProgressByLesson {

@@ -35,7 +35,7 @@ export function ProgressFooter<Progress>(props: Props<Progress>) {
       setMessage(onImport(await readTextUpTo(file, PROGRESS_FILE_BYTES_MAX + 1)));
     } catch (error) {
       if (!(error instanceof ProgressFileError || error instanceof EncodingError)) throw error;
-      setMessage(error.text);
+      setMessage({ code: 'index.file.refused', params: { cause: t.say(error.text) } });
     }
   };
   const clear = () => {

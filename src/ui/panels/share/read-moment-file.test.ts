@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { translatorFor } from '../../kit/i18n.ts';
 import { chromeTrace } from '../../storage/export/chrome-trace.ts';
 import { encodeMomentFile, decodeMomentFile } from '../../storage/link/url-hash.ts';
-import type { Fields } from '../../storage/link/fields.ts';
+import type { PlainObject } from '../../../base/schema/mappings.ts';
 import { MOMENT_BYTES_MAX, momentEntry } from '../../storage/link/moment-in-trace.ts';
 import type { UnreadableLinkError } from '../../storage/link/unreadable-link-error.ts';
 import { sampleUpdates } from '../../session/testing/sample-trace.ts';
@@ -13,7 +13,7 @@ const [{ roster }, told] = sampleUpdates();
 const window = new TraceWindow();
 window.apply(told);
 
-const recordWith = (line: string): Fields => ({
+const recordWith = (line: string): PlainObject => ({
   release: '0.1.0',
   run: '0123abcd',
   seed: 7,
@@ -26,7 +26,7 @@ const recordWith = (line: string): Fields => ({
 const record = recordWith(String.raw`echo '"traceEvents":[ "kubeOrreryMoment":"" 网 \'\\`);
 const moment = decodeMomentFile(encodeMomentFile(record));
 
-const traceOf = (carried: Fields | null) =>
+const traceOf = (carried: PlainObject | null) =>
   chromeTrace(window, { fromUs: 0, toUs: 60_000_000 }, { roster, title: 'x', carried: momentEntry(carried) });
 const trace = traceOf(record);
 const text = JSON.stringify(trace);

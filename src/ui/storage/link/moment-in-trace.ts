@@ -1,4 +1,4 @@
-import type { Fields } from './fields.ts';
+import type { PlainObject } from '../../../base/schema/mappings.ts';
 import { encodeMomentFile } from './url-hash.ts';
 
 /** Far more than a moment needs, and little enough to be read at once. No more than this is read of any file. */
@@ -12,7 +12,7 @@ const KEY = 'kubeOrreryMoment';
  * A moment as one entry of a trace's `otherData`, where the format keeps texts that viewers only show. The entry is empty where no moment could be made, or none
  * would be read again: the file then still says who wrote it.
  */
-export function momentEntry(record: Fields | null): { readonly [KEY]: string } {
+export function momentEntry(record: PlainObject | null): { readonly [KEY]: string } {
   const file = record === null ? '' : JSON.stringify(JSON.parse(encodeMomentFile(record)));
   const fits = new Blob([JSON.stringify(file)]).size <= MOMENT_BYTES_MAX - ROOM_BEFORE_IN_BYTES;
   return { [KEY]: fits ? file : '' };

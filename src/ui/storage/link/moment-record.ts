@@ -1,21 +1,17 @@
+import * as v from 'valibot';
 import { LIMITS } from '../../../base/limits.ts';
+import { message } from '../../../base/schema/issue.ts';
+import { openMapping, type PlainObject } from '../../../base/schema/mappings.ts';
+import { convert, either, integer, listUpTo, oneOf, string, tuple } from '../../../base/schema/values.ts';
+import { ARCHITECTURE_LAYERS } from '../../../protocol/step-view.ts';
 import type { Action, JournalEntry, SessionRecord, SessionStep } from '../../../protocol/action.ts';
 import { DEFAULT_ARRANGEMENT, type CardMoves } from '../card-arrangement.ts';
 import type { UserBookmark } from '../user-bookmark.ts';
 import type { SharedMoment, SharedView } from '../shared-moment.ts';
 import type { RunProvenance } from '../provenance.ts';
 import type { Depth } from '../../narration/depth.ts';
-import { parseAction } from './action-fields.ts';
-import {
-  ownField,
-  type Fields,
-  expectObject,
-  expectList,
-  expectString,
-  expectInteger,
-  expectEnum,
-} from './fields.ts';
-import { UnreadableLinkError } from './unreadable-link-error.ts';
+import { actionOrLine, UNKNOWN_NAME } from './action-schema.ts';
+import { readRecord } from './read-record.ts';
 import { isPreset } from '../worlds.ts';
 
 /** What of a moment is written down beside the acts. */
@@ -32,7 +28,7 @@ export interface MomentView extends SharedView {
 }
 
 /** Plain data; see `toMomentRecord`. */
-export type MomentRecord = Fields & { readonly acts: readonly unknown[] };
+export type MomentRecord = PlainObject & { readonly acts: readonly unknown[] };
 
 export const INSTANT_MAX_US = LIMITS.sharedRunInDays * 86_400_000_000;
 const MARKS_MAX = 1_000;
@@ -80,100 +76,68 @@ function compactAction({ retargeted: _retargeted, ...action }: Action): unknown 
   return usual && action.missing === undefined && !action.hasEditor ? action.line : action;
 }
 
-/** The moment that a record tells of; throws Unreadable at the first field that is not what it should be. */
-export function parseMomentRecord(value: unknown): SharedMoment {
-  const of = expectObject(value, 'moment');
-  const release = expectString(ownField(of, 'release'), 'release');
-  const atUs = instant(ownField(of, 'atUs'), 'atUs');
-  const playedToUs = orElse(of, 'playedToUs', atUs, instant);
-  const branch = orElse(of, 'branch', BRANCH, expectString);
-  const acts = parseActions(ownField(of, 'acts'));
+const instant = either(
+  (value) => typeof value === 'number' && value > INSTANT_MAX_US,
+  v.never(message('share.bad.late', { most: LIMITS.sharedRunInDays })),
+  integer(0, INSTANT_MAX_US),
+);
+
+const action = actionOrLine((line) => ({ kind: 'kubectl', session: TERMINAL, line }));
+
+const journal = convert(listUpTo(LIMITS.sharedActions, tuple(instant, action)), (entries, report) =>
+  entries.map(([atUs, done], i): JournalEntry => {
+    const min = entries[i - 1]?.[0] ?? 0;
+    if (atUs < min) report(message('schema.integer', { min, max: INSTANT_MAX_US }), i, 0);
+    return { atUs, action: done };
+  }),
+);
+
+const offsetInPx = integer(-MOVE_MAX_IN_PX, MOVE_MAX_IN_PX);
+
+const cardMoves = convert(
+  listUpTo(MOVES_MAX, tuple(string, offsetInPx, offsetInPx)),
+  (moves): CardMoves => Object.fromEntries(moves.map(([card, x, y]) => [card, [x, y]])),
+);
+
+const momentRecord = openMapping({
+  release: string,
+  atUs: instant,
+  playedToUs: v.optional(instant, 0),
+  branch: v.optional(string, BRANCH),
+  acts: journal,
+  seed: integer(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
+  world: convert(string, (world, report) => (isPreset(world, NODES_MAX) ? world : report(UNKNOWN_NAME))),
+  marks: v.nullish(listUpTo(MARKS_MAX, tuple(instant, string)), []),
+  moves: v.optional(cardMoves),
+  depth: convert(integer(1, 3), (depth) => depth as Depth),
+  locale: oneOf(['en', 'zh-CN'], UNKNOWN_NAME),
+  lesson: v.optional(string),
+  inside: v.optional(string),
+  mode: v.optional(oneOf(['learn', 'playground'], UNKNOWN_NAME)),
+  view: v.optional(oneOf(['cluster', 'objects', 'architecture'], UNKNOWN_NAME)),
+  layer: v.optional(oneOf(ARCHITECTURE_LAYERS, UNKNOWN_NAME)),
+  by: v.optional(string),
+  run: string,
+});
+
+/** Throws UnreadableLinkError at the first field that is wrong. `source` is the text of the record's file. */
+export function parseMomentRecord(value: unknown, source?: string): SharedMoment {
+  const record = readRecord(momentRecord, value, { name: 'moment', source });
+  const { release, run, by, seed, world, acts, atUs, playedToUs, branch, marks, moves, ...view } = record;
   const steps: SessionStep[] = acts.map((act) => ({ kind: 'act', playedToUs: act.atUs, ...act }));
   if (branch !== BRANCH) steps.push({ kind: 'rename-branch', branch: BRANCH, name: branch });
   const place = {
-    seed: expectInteger(ownField(of, 'seed'), 'seed', Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
-    preset: worldOf(ownField(of, 'world')),
+    seed,
+    preset: world,
     playheadUs: atUs,
     playedTo: { [BRANCH]: Math.max(atUs, playedToUs) },
-    bookmarks: parseBookmarks(ownField(of, 'marks') ?? []),
-    ...orElse(of, 'moves', {}, (moves) => ({
-      arrangement: { ...DEFAULT_ARRANGEMENT, moves: movesOf(moves) },
-    })),
+    bookmarks: marks.map(([markUs, name]) => ({ branch: BRANCH, atUs: markUs, name })),
+    ...(moves && { arrangement: { ...DEFAULT_ARRANGEMENT, moves } }),
   };
-  const view = {
-    depth: expectInteger(ownField(of, 'depth'), 'depth', 1, 3) as Depth,
-    locale: expectEnum(ownField(of, 'locale'), 'locale', { en: 0, 'zh-CN': 0 }),
-    lesson: orElse(of, 'lesson', null, expectString),
-    inside: orElse(of, 'inside', null, expectString),
-    ...orElse(of, 'mode', {}, (mode) => ({ mode: expectEnum(mode, 'mode', { learn: 0, playground: 0 }) })),
-    ...orElse(of, 'view', {}, (name) => ({
-      view: expectEnum(name, 'view', { cluster: 0, objects: 0, architecture: 0 }),
-    })),
-    ...orElse(of, 'layer', {}, (name) => ({
-      layer: expectEnum(name, 'layer', { control: 0, traffic: 0, metrics: 0, logs: 0, federation: 0 }),
-    })),
+  return {
+    saved: { steps, place },
+    view: { ...view, lesson: view.lesson ?? null, inside: view.inside ?? null },
+    made: { release, run },
+    ...(by === undefined ? {} : { by: by.slice(0, NAME_MAX) }),
   };
-  const by = orElse(of, 'by', undefined, expectString);
-  const made = { release, run: expectString(ownField(of, 'run'), 'run') };
-  return { saved: { steps, place }, view, made, ...(by === undefined ? {} : { by: by.slice(0, NAME_MAX) }) };
-}
-
-function orElse<T, U>(of: Fields, name: string, usual: U, read: (value: unknown, place: string) => T): T | U {
-  const value = ownField(of, name);
-  return value === undefined ? usual : read(value, name);
-}
-
-function instant(value: unknown, place: string, earliestUs = 0): number {
-  if (typeof value === 'number' && value > INSTANT_MAX_US)
-    throw new UnreadableLinkError({
-      code: 'share.bad.late',
-      params: { place, most: LIMITS.sharedRunInDays },
-    });
-  return expectInteger(value, place, earliestUs, INSTANT_MAX_US);
-}
-
-function worldOf(value: unknown): string {
-  const world = expectString(value, 'world');
-  if (isPreset(world, NODES_MAX)) return world;
-  throw new UnreadableLinkError({
-    code: 'share.bad.word',
-    params: { place: 'world', word: world.slice(0, 40) },
-  });
-}
-
-function parseActions(value: unknown): readonly JournalEntry[] {
-  let beforeUs = 0;
-  return expectList(value, 'acts', LIMITS.sharedActions).map((entry, i) => {
-    const place = `acts[${i}]`;
-    const [at, act] = expectList(entry, place, 2);
-    const atUs = instant(at, `${place}[0]`, beforeUs);
-    beforeUs = atUs;
-    const action: Action =
-      typeof act === 'string'
-        ? { kind: 'kubectl', session: TERMINAL, line: act }
-        : parseAction(act, `${place}[1]`);
-    return { atUs, action };
-  });
-}
-
-function movesOf(value: unknown): CardMoves {
-  return Object.fromEntries(
-    expectList(value, 'moves', MOVES_MAX).map((entry, i) => {
-      const move = expectList(entry, `moves[${i}]`, 3);
-      const px = (at: number) =>
-        expectInteger(move[at], `moves[${i}][${at}]`, -MOVE_MAX_IN_PX, MOVE_MAX_IN_PX);
-      return [expectString(move[0], `moves[${i}][0]`), [px(1), px(2)]];
-    }),
-  );
-}
-
-function parseBookmarks(value: unknown): readonly UserBookmark[] {
-  return expectList(value, 'marks', MARKS_MAX).map((entry, i) => {
-    const [atUs, name] = expectList(entry, `marks[${i}]`, 2);
-    return {
-      branch: BRANCH,
-      atUs: instant(atUs, `marks[${i}][0]`),
-      name: expectString(name, `marks[${i}][1]`),
-    };
-  });
 }

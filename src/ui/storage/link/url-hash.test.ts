@@ -195,7 +195,7 @@ describe('an address that cannot be opened says why', () => {
     [
       'a fault has no target',
       () => acts([1, { kind: 'fault', fault: { kind: 'stop' } }]),
-      'fault.part” must be a string',
+      'fault.part” is missing',
     ],
     [
       'a fault is endless',

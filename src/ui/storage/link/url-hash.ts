@@ -1,7 +1,9 @@
 /** Encodes a moment as a URL hash or a file, and decodes it again. */
 import { Hasher, hashToHex } from '../../../base/hashing/hash.ts';
+import { parseJson } from '../../../base/schema/json-file.ts';
+import { entriesOf, type PlainObject } from '../../../base/schema/mappings.ts';
+import { versionOf } from '../../../base/schema/values.ts';
 import type { SharedMoment } from '../shared-moment.ts';
-import type { Fields } from './fields.ts';
 import { parseMomentRecord } from './moment-record.ts';
 import { inflateText, deflateText } from './compress.ts';
 import { UnreadableLinkError } from './unreadable-link-error.ts';
@@ -48,7 +50,8 @@ export async function decodeHashText(hash: string): Promise<string | null> {
   return text;
 }
 
-export const encodeMomentHash = (record: Fields): Promise<string> => encodeHashText(JSON.stringify(record));
+export const encodeMomentHash = (record: PlainObject): Promise<string> =>
+  encodeHashText(JSON.stringify(record));
 
 /** Null if the hash holds no moment. Throws UnreadableLinkError if it holds a damaged one. */
 export async function decodeMomentHash(hash: string): Promise<SharedMoment | null> {
@@ -57,24 +60,22 @@ export async function decodeMomentHash(hash: string): Promise<SharedMoment | nul
 }
 
 /** The same record as a file, for what is too long for an address. */
-export function encodeMomentFile(record: Fields): string {
+export function encodeMomentFile(record: PlainObject): string {
   return `${JSON.stringify({ version: VERSION, ...record }, null, 1)}\n`;
 }
 
 export function decodeMomentFile(content: string): SharedMoment {
   const log = content.slice(0, LOG_MAX);
-  const record = parsed(content, log);
-  if (record.version === undefined) throw new UnreadableLinkError({ code: 'share.bad.file' }, log);
-  if (record.version !== VERSION) throw new UnreadableLinkError({ code: 'share.bad.newer' }, log);
-  return withLog(log, () => parseMomentRecord(record));
-}
-
-function parsed(content: string, log: string): { readonly version?: unknown } {
-  try {
-    return Object(JSON.parse(content)) as { readonly version?: unknown };
-  } catch {
-    throw new UnreadableLinkError({ code: 'share.bad.file' }, log);
-  }
+  const parsed = parseJson(content);
+  if ('problem' in parsed)
+    throw new UnreadableLinkError(
+      content.includes('"acts"') ? parsed.problem : { code: 'share.bad.file' },
+      log,
+    );
+  const version = versionOf(entriesOf(parsed.output).get('version')) ?? 0;
+  if (version !== VERSION)
+    throw new UnreadableLinkError({ code: version > VERSION ? 'share.bad.newer' : 'share.bad.file' }, log);
+  return withLog(log, () => parseMomentRecord(parsed.output, content));
 }
 
 function withLog<T>(log: string, read: () => T): T {

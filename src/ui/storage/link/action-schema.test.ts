@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseAction } from './action-fields.ts';
+import { parseAction } from './action-schema.ts';
 
 const act = (fault: object) => ({ kind: 'fault', fault });
 
