@@ -31,6 +31,7 @@ const project = (name: string, include: string[], exclude: string[] = []) => ({
     server: { deps: { external: LOADED_BY_NODE } },
     // Generous, because the compiler and the linter may be running too.
     testTimeout: 120_000,
+    hookTimeout: 120_000,
   },
 });
 

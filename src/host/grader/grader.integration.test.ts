@@ -58,37 +58,125 @@ test.each([
   ['{ object: pods/default/*, labels: { app: db } }', 'fail: Found 0 matching pods'],
   ['{ object: services/default/web, endpoints: 3 }', 'fail: 2 ready endpoints'],
   ['{ any: [{ object: nodes/gone }, { object: nodes/node-1, ready: true }] }', 'pass: nodes/node-1 is ready'],
+  ['{ any: [{ object: nodes/gone }, { run: "false" }] }', 'fail: nodes/gone does not exist'],
+  ['[{ object: nodes/node-1 }, { run: echo a }]', 'pass: a'],
   ['[{ object: nodes/gone }, { object: nodes/node-1 }]', 'fail: nodes/gone does not exist'],
+  ['[{ object: nodes/node-1 }, { object: nodes/gone }]', 'fail: nodes/gone does not exist'],
   ['{ run: echo a b, prints: a*b, omits: c }', 'pass: a b'],
   ['{ run: "echo bad; echo end", omits: bad }', 'fail: bad'],
+  ['{ run: "echo one; echo two; echo end", prints: [one, two], omits: [bad, worse] }', 'pass: one'],
+  ['{ run: "echo one; echo end", prints: [one, two] }', 'fail: end'],
+  ['{ run: "echo worse; echo end", omits: [bad, worse] }', 'fail: worse'],
+  ['{ run: "echo bad >&2", omits: b*d }', 'fail: bad'],
+  ['{ run: "echo one; false", prints: one }', 'fail: one'],
+  ['{ run: kubectl get -f app.yaml -o name, prints: apps/web }', 'pass: deployment.apps/web'],
+  ['{ run: "true" }', 'pass: No output, exit code 0'],
   ['{ run: "false" }', 'fail: No output, exit code 1'],
+  ['{ run: "false", exit: [1, 2] }', 'pass: No output, exit code 1'],
+  [`{ run: "true", exit: '> 0' }`, 'fail: No output, exit code 0'],
+  ['{ run: sleep 29 }', 'pass: No output, exit code 0'],
   ["{ run: sleep 99, exit: '*' }", 'fail: No result after 30 s'],
   ["{ responses: '200' }", 'fail: No request has finished yet'],
 ])('%s → %s', (condition, expected) => {
   expect(observe(`{ expect: ${condition} }`)).toEqual([expected]);
 });
 
-test('conditions can compare with the start, and with all the time since', () => {
+describe('conditions on the time since the start', () => {
   const scale = (n: number) => `kubectl scale deployment web --replicas=${n}; sleep 10`;
-  const branch = after(scale(0), scale(2), 'kubectl set env deployment/web A=1');
-  const endpoints = (when: string, n: string) =>
-    observe(`{ expect: { object: services/default/web, endpoints: '${n}', when: ${when} } }`, branch);
-  expect(endpoints('always', '>= 1')).toEqual(['fail: Earlier in the lab: 0 ready endpoints']);
-  expect(endpoints('once', '0')).toEqual(['pass: Earlier in the lab: 0 ready endpoints']);
-  expect(observe(`{ expect: { ${WEB}, unchanged: [spec.replicas, spec.template] } }`, branch)).toEqual([
-    'fail: deployments/web: spec.template has changed',
-  ]);
+  const [CORDON, UNCORDON] = ['kubectl cordon node-1', 'kubectl uncordon node-1'];
+  const CORDONED = 'while: { object: nodes/node-1, has: { spec.unschedulable: true } }';
+  const SERVICE = 'object: services/default/web';
+  let branch: HiddenBranch;
+  beforeAll(() => {
+    branch = after(
+      scale(3),
+      CORDON,
+      scale(1),
+      scale(0),
+      'kubectl annotate node node-1 a=b',
+      scale(1),
+      UNCORDON,
+      scale(2),
+    );
+  });
+
+  test.each([
+    [`${SERVICE}, endpoints: 2`, 'pass: 2 ready endpoints'],
+    [`${SERVICE}, endpoints: '<= 3', when: always`, 'pass: 2 ready endpoints'],
+    [`${SERVICE}, endpoints: '>= 1', when: always`, 'fail: Earlier in the lab: 0 ready endpoints'],
+    [`${SERVICE}, endpoints: 0, when: once`, 'pass: Earlier in the lab: 0 ready endpoints'],
+    [`${SERVICE}, endpoints: 4, when: once`, 'fail: 2 ready endpoints'],
+    // The setup created the Deployment, so it was missing only before the start.
+    [`${WEB}, when: always`, 'pass: deployments/web exists'],
+    [`${WEB}, count: 0, when: once`, 'fail: deployments/web exists'],
+    [`${WEB}, unchanged: [spec.replicas]`, 'pass: deployments/web is unchanged'],
+    [`${WEB}, unchanged: [metadata.generation]`, 'fail: deployments/web: metadata.generation has changed'],
+    [
+      `${WEB}, unchanged: [spec.replicas], when: always`,
+      'fail: Earlier in the lab: deployments/web: spec.replicas has changed',
+    ],
+    [
+      `${WEB}, has: { spec.replicas: 0 }, when: once, ${CORDONED}`,
+      'pass: Earlier in the lab: deployments/web: spec.replicas is 0',
+    ],
+    [
+      `${WEB}, has: { spec.replicas: 2 }, when: once, ${CORDONED}`,
+      'fail: nodes/node-1: spec.unschedulable is not set',
+    ],
+    [
+      `${WEB}, lacks: { spec.replicas: 2 }, when: always, ${CORDONED}`,
+      'pass: nodes/node-1: spec.unschedulable is not set',
+    ],
+    // This is so from the write to the node on, not from a write to the Deployment.
+    [
+      `${WEB}, lacks: { spec.replicas: 3 }, when: always, ${CORDONED}`,
+      'fail: Earlier in the lab: deployments/web: spec.replicas is 3',
+    ],
+  ])('%s → %s', (condition, expected) => {
+    expect(observe(`{ expect: { ${condition} } }`, branch)).toEqual([expected]);
+  });
+
+  test('the latest write counts too', () => {
+    const changed = after('kubectl create configmap late');
+    const check = (fields: string) =>
+      observe(`{ expect: { object: configmaps/default/late, ${fields} } }`, changed);
+    expect(check('when: once')).toEqual(['pass: configmaps/late exists']);
+    expect(check('count: 0, when: always')).toEqual(['fail: configmaps/late exists']);
+  });
 });
 
-test('"while" limits a condition to the times at which another one holds', () => {
-  const [cordon, empty] = ['kubectl cordon node-1', 'kubectl scale deployment web --replicas=0; sleep 10'];
-  const check = `{ expect: { object: pods/default/*, count: 0, when: once, while: { object: nodes/node-1, has: { spec.unschedulable: true } } } }`;
-  expect(observe(check, after(cordon, empty, 'kubectl uncordon node-1'))).toEqual([
-    expect.stringMatching(/^pass: Earlier/),
-  ]);
-  expect(observe(check, after(cordon, 'kubectl uncordon node-1', empty))).toEqual([
-    'fail: nodes/node-1: spec.unschedulable is not set',
-  ]);
+describe('responses', () => {
+  let served: HiddenBranch;
+  let broken: HiddenBranch;
+  beforeAll(() => {
+    const nodePort = '{"spec":{"type":"NodePort","ports":[{"port":80,"nodePort":30080}]}}';
+    served = after(`kubectl patch service web -p '${nodePort}'; sleep 3`);
+    const traffic = { url: 'http://192.0.2.10:30080/', perSecond: 1, keptConnections: 0, headers: [] };
+    served.play([{ kind: 'act', action: { kind: 'traffic', traffic } }], 't1');
+    served.wait(12e6);
+    broken = served.fork();
+    broken.run(
+      { kind: 'kubectl', session: 't1', line: 'kubectl set selector service web a=b; sleep 4' },
+      60e6,
+    );
+  });
+
+  test.each([
+    ["responses: '200'", /^pass: (\d+) of \1 requests got the expected response$/],
+    ["responses: '5*'", /^fail: (\d+) of \1 requests ended with 200$/],
+    ["responses: '5*', percent: 0", /^pass: (\d+) of \1 requests ended with 200$/],
+  ])('%s, when every request succeeds', (condition, expected) => {
+    expect(observe(`{ expect: { ${condition} } }`, served)[0]).toMatch(expected);
+  });
+
+  test.each([
+    ["responses: '2*'", /^fail: \d of \d+ requests ended with ECONNREFUSED$/],
+    ["responses: '2*', percent: '>= 60'", /^pass/],
+    ["responses: '2*', percent: '>= 90'", /^fail/],
+    ["responses: ['2*', ECONNREFUSED]", /^pass/],
+  ])('%s, when a quarter of the requests are refused', (condition, expected) => {
+    expect(observe(`{ expect: { ${condition} } }`, broken)[0]).toMatch(expected);
+  });
 });
 
 test('an experiment runs only on Submit, and leaves the run as it was', () => {
