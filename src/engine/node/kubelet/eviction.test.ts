@@ -43,6 +43,23 @@ describe('a node of 4 GiB', () => {
     expect(condition('DiskPressure')?.lastTransitionTime).toBe(disk);
   });
 
+  it.each([
+    ['the one with the lower priority, although it uses less', undefined, 'batch'],
+    ['the one above its request, although it has the higher priority', '2Gi', 'web'],
+  ])('evicts %s', (_name, memory, victim) => {
+    const batch = pod('batch', stress('1500M', { resources: memory && { requests: { memory } } }), {
+      priority: 10,
+    });
+    const web = pod('web', stress('2600M'), { priority: 1000 });
+    const w = world(
+      [batch, web].map((object) => ({ atUs: 2 * S, object })),
+      IMAGES,
+    );
+    w.run(30 * S);
+    const evicted = w.podHistory.filter(({ status }) => status?.reason === 'Evicted');
+    expect([...new Set(evicted.map(({ metadata }) => metadata.name))]).toEqual([victim]);
+  });
+
   it('lets a container have what its limit allows, and kills it above', () => {
     const limits = { resources: { limits: { memory: '200Mi' } } };
     const w = world(

@@ -227,6 +227,20 @@ describe('images', () => {
     expect(w.last().status?.phase).toBe('Pending');
   });
 
+  it('doubles the image back-off up to five minutes', () => {
+    const w = world([{ atUs: 2 * S, object: pod('notag', { image: 'ngnix' }) }], []);
+    w.run(1400 * S);
+    const pullsUs = w.simulator.trace
+      .events()
+      .flatMap((e) => (e.kind === 'hop' && e.verb === 'PullImage' && e.role === 'request' ? [e.atUs] : []));
+    // After the back-off, the next pull waits for the Pod's next sync.
+    for (const [i, backoff] of [10, 20, 40, 80, 160, 300, 300, 300].entries()) {
+      const gapInSeconds = ((pullsUs[i + 1] ?? 0) - (pullsUs[i] ?? 0)) / S;
+      expect(gapInSeconds).toBeGreaterThanOrEqual(backoff);
+      expect(gapInSeconds).toBeLessThan(backoff + 19);
+    }
+  });
+
   it('does not look for an image that is always pulled, and asks for its size afterwards', () => {
     const w = world([{ atUs: 2 * S, object: pod('a', { image: 'nginx', imagePullPolicy: 'Always' }) }], []);
     w.run(20 * S);
