@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import manifest from '../../package.json' with { type: 'json' };
-import { engineFingerprint } from '../../scripts/build/release-plugin.ts';
+import { releaseFingerprint } from '../../scripts/build/release-plugin.ts';
 import { decodeMomentHash } from '../../src/ui/storage/link/url-hash.ts';
 import { expect } from './test-fixture.ts';
 
@@ -15,5 +15,5 @@ export async function shareLink(page: Page): Promise<string> {
 /** Checks that a link records the version and the engine fingerprint of this checkout. */
 export async function expectCurrentRelease(link: string): Promise<void> {
   const moment = await decodeMomentHash(new URL(link).hash);
-  expect(moment?.made?.release).toBe(`${manifest.version}+${engineFingerprint()}`);
+  expect(moment?.made?.release).toBe(`${manifest.version}+${releaseFingerprint()}`);
 }

@@ -3,7 +3,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { createServer } from 'vite';
 import { expect, onTestFinished, test } from 'vitest';
-import { engineFingerprint, releasePlugin } from './release-plugin.ts';
+import { readImportGraph } from '../check/import-graph.ts';
+import { isFingerprinted, releaseFingerprint, releasePlugin } from './release-plugin.ts';
 
 const SOURCES = { 'src/engine/sim/clock.ts': 'one\ntwo\n', 'src/kube/kinds/resources.json': '{}\n' };
 
@@ -18,7 +19,7 @@ function checkout(files: Readonly<Record<string, string>>): string {
 }
 
 const fingerprintWith = (files: Readonly<Record<string, string>>) =>
-  engineFingerprint(checkout({ ...SOURCES, ...files }));
+  releaseFingerprint(checkout({ ...SOURCES, ...files }));
 
 test('the fingerprint is the same on every platform and with any line endings', () => {
   expect(fingerprintWith({})).toBe('1755952f');
@@ -31,6 +32,10 @@ test.each([
   'src/protocol/a.ts',
   'src/engine/sim/clock.ts',
   'src/host/worker/a.ts',
+  'src/host/grader/conditions.ts',
+  'src/labs/attempt.ts',
+  'src/labs/content/my-lab/lab.yaml',
+  'src/labs/content/my-lab/home/api-key',
 ])('a change to %s changes the fingerprint', (path) => {
   expect(fingerprintWith({ [path]: 'changed' })).not.toBe(fingerprintWith({}));
 });
@@ -42,9 +47,28 @@ test.each([
   'src/engine/sim/testing/fixture.ts',
   'src/kube/kinds/descriptions.json',
   'src/host/node/serve.ts',
+  'src/host/grader/grader.integration.test.ts',
+  'src/labs/content/my-lab/zh-CN.md',
+  'src/labs/content/my-lab/.DS_Store',
+  'src/labs/observations/en.json',
   'src/ui/a.ts',
 ])('a change to %s does not', (path) => {
   expect(fingerprintWith({ [path]: 'changed' })).toBe(fingerprintWith({}));
+});
+
+test('it covers every file that reading, checking and scoring a lab import', () => {
+  // The import rules keep the engine and the packages below it among themselves, so they need not be read.
+  const graph = readImportGraph(join(import.meta.dirname, '../..'), ['src/labs', 'src/lessons', 'src/host']);
+  const used = new Set([
+    'src/labs/assignment.ts',
+    'src/labs/format/read-lab.ts',
+    'src/host/worker/session-host.ts',
+    'src/labs/attempt.ts',
+    'src/labs/exams.ts',
+  ]);
+  for (const path of used) for (const imported of graph.get(path) ?? []) used.add(imported);
+  expect(used).toContain('src/host/grader/patterns.ts');
+  expect([...used].filter((path) => path.endsWith('.ts') && !isFingerprinted(path))).toEqual([]);
 });
 
 test('the dev server updates the release when the engine is edited', async () => {
@@ -58,10 +82,10 @@ test('the dev server updates the release when the engine is edited', async () =>
   });
   onTestFinished(() => server.close());
   const served = async () => (await server.transformRequest('/src/protocol/release.ts'))?.code;
-  expect(await served()).toContain(`"1.2.3+${engineFingerprint(root)}"`);
+  expect(await served()).toContain(`"1.2.3+${releaseFingerprint(root)}"`);
 
   const file = join(root, 'src/engine/sim/clock.ts');
   writeFileSync(file, 'edited');
   server.watcher.emit('change', file);
-  await expect.poll(served, { timeout: 10_000 }).toContain(`"1.2.3+${engineFingerprint(root)}"`);
+  await expect.poll(served, { timeout: 10_000 }).toContain(`"1.2.3+${releaseFingerprint(root)}"`);
 });

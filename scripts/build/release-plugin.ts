@@ -1,4 +1,4 @@
-/** Gives the page its release: the package version, with the engine's fingerprint as semver build metadata. */
+/** Gives the page its release: the package version, with a fingerprint of the sources as semver build metadata. */
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -7,17 +7,24 @@ import { normalizePath, type Plugin } from 'vite';
 const ROOT = join(import.meta.dirname, '../..');
 const MODULE_ID = '\0release';
 
+/** The code that decides how a run goes. */
 const ENGINE_FILE = /^src\/(base|kube|protocol|engine|host\/worker)\/.*\.(ts|json)$/;
-/** Tests, compiler settings, and the two files that are generated at install time. */
-const IGNORED_FILE = /\.test\.ts$|\/testing\/|\/(tsconfig|descriptions|column-texts)\.json$/;
+/** The code that reads, checks and scores a lab. Labs share their action format with lessons. */
+const GRADING_FILE = /^src\/(host\/grader|labs|lessons\/format)\/.*\.ts$/;
+/** A built-in lab's plan and the files that it uses. */
+const LAB_FILE = /^src\/labs\/content\//;
+/** Tests, prose, hidden files, compiler settings, and the two files that are generated at install time. */
+const IGNORED_FILE = /\.test\.ts$|\/testing\/|\.md$|\/\.|\/(tsconfig|descriptions|column-texts)\.json$/;
 
-const isEngineSource = (path: string): boolean => ENGINE_FILE.test(path) && !IGNORED_FILE.test(path);
+export const isFingerprinted = (path: string): boolean =>
+  [ENGINE_FILE, GRADING_FILE, LAB_FILE].some((pattern) => pattern.test(path)) && !IGNORED_FILE.test(path);
 
-/** Eight hex digits that identify the engine's sources, whatever the line endings and the path separator. */
-export function engineFingerprint(root = ROOT): string {
-  const paths = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
-    .map((path) => normalizePath(join('src', path)))
-    .filter(isEngineSource)
+/** Eight hex digits that identify the engine and the grading, whatever the line endings and the path separator. */
+export function releaseFingerprint(root = ROOT): string {
+  const paths = readdirSync(join(root, 'src'), { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => normalizePath(relative(root, join(parentPath, name))))
+    .filter(isFingerprinted)
     .toSorted();
   const hash = createHash('sha256');
   for (const path of paths)
@@ -34,11 +41,11 @@ export function releasePlugin(root = ROOT): Plugin {
     load(id) {
       if (id !== MODULE_ID) return undefined;
       const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version: string };
-      return `export const RELEASE = ${JSON.stringify(`${version}+${engineFingerprint(root)}`)};`;
+      return `export const RELEASE = ${JSON.stringify(`${version}+${releaseFingerprint(root)}`)};`;
     },
     // Without this, the dev server would keep the fingerprint that it started with.
     hotUpdate({ file }) {
-      if (!isEngineSource(normalizePath(relative(root, file)))) return;
+      if (!isFingerprinted(normalizePath(relative(root, file)))) return;
       const { moduleGraph } = this.environment;
       const module = moduleGraph.getModuleById(MODULE_ID);
       if (module !== undefined) moduleGraph.invalidateModule(module);

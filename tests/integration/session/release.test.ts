@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import manifest from '../../../package.json' with { type: 'json' };
-import { engineFingerprint } from '../../../scripts/build/release-plugin.ts';
+import { releaseFingerprint } from '../../../scripts/build/release-plugin.ts';
 import { afterFirstPod, engineIdle, openSession } from '../../../src/host/testing/whole-session.ts';
 import { currentMomentRecord } from '../../../src/ui/session/current-moment.ts';
 import { compareRuns } from '../../../src/ui/session/open-moment.ts';
@@ -16,7 +16,7 @@ import {
 } from '../../../src/ui/storage/link/url-hash.ts';
 import type { SharedMoment } from '../../../src/ui/storage/shared-moment.ts';
 
-const CURRENT = `${manifest.version}+${engineFingerprint()}`;
+const CURRENT = `${manifest.version}+${releaseFingerprint()}`;
 
 /** One session in all four forms, written by commit aae64b41. Never regenerate it. */
 const OLD = JSON.parse(
@@ -39,7 +39,7 @@ async function openSaved({ steps, place }: SavedSession) {
   return session;
 }
 
-test('links, moment files and saved work record the version and the engine fingerprint', async () => {
+test('links, moment files and saved work record the version and the fingerprint', async () => {
   const journal = memoryJournal();
   const session = await afterFirstPod(journal);
   await session.saveNow();
