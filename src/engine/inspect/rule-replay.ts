@@ -7,7 +7,7 @@ import type { Simulator } from '../sim/simulator.ts';
 import { chainKey, type TableName } from '../network/node-kernel/iptables/rules.ts';
 import { serverName } from '../network/node-kernel/ipvs/servers.ts';
 import type { EvaluatedRule, Hook, PacketAtHook, HookEnv } from '../network/node-kernel/netfilter.ts';
-import { traverseRules } from '../network/node-kernel/rules.ts';
+import { enforcesPolicies, traverseRules } from '../network/node-kernel/rules.ts';
 import type { NodeKernelState } from '../network/node-kernel/types.ts';
 import { endpointText, type Endpoint, type TransportProtocol, type Translation } from '../wires/packet.ts';
 
@@ -68,8 +68,9 @@ class Way {
     const { destination } = this.packet.head;
     const isForNode = !this.state.pods.has(destination) && this.around.isLocal(destination);
     if (isForNode) this.pass('input');
-    else if (entry === 'prerouting') this.pass('forward');
-    if (!isForNode || this.packet.head.destination !== destination) this.pass('postrouting');
+    if (isForNode && this.packet.head.destination === destination) return this.asked;
+    if (entry === 'prerouting' && (!isForNode || enforcesPolicies(this.state.rules))) this.pass('forward');
+    this.pass('postrouting');
     return this.asked;
   }
 }

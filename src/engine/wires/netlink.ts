@@ -29,3 +29,9 @@ export type RuleAnswer =
  * something, and looks that would find nothing need not be made.
  */
 export const RULES_FLUSHED_TIMER = 'flushed/';
+
+/** The chain in the filter table from which the NetworkPolicy agent's rules are reached. */
+export const POLICY_CHAIN = 'KUBE-NETPOL';
+
+/** The NetworkPolicy agent's timer that reports the node's Pods. The data is `[namespace/name, address][]` as JSON. */
+export const LOCAL_PODS_TIMER = 'local-pods';

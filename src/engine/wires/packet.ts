@@ -49,7 +49,10 @@ export interface Packet {
 }
 
 export interface SegmentSequence {
-  /** Counted from 1 on, for each direction of a connection. In an ACK: the last one that has arrived, with all before it. */
+  /**
+   * Counts from 1 in each direction. An ACK has the number of the last segment that arrived in order. The
+   * retransmission of an unnumbered SYN has 0.
+   */
   readonly number: number;
   /** When it was sent; an ACK gives it back, so that the sender learns how long the way is. */
   readonly sentAtUs: number;

@@ -179,6 +179,7 @@ function networkOf(topology: Topology, apiserver: PartId, nodes = topology.nodes
         address: node.address,
         routeTo,
         proxy: proxyOf(node),
+        policyAgent: agentOf(node),
         outside: CLIENTS,
         apiservers,
       }),

@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { terminal } from '../../../src/engine/world/testing/terminal.ts';
 import { createTimeline, createWorld } from '../../../src/engine/world/world.ts';
 
 const SECOND = 1_000_000;
@@ -54,4 +55,61 @@ test('a policy that names nobody shuts Pods off, another lets friends in again; 
   expect(kubectl('kubectl get pod web', 1)).toContain('1/1');
   kubectl('kubectl delete networkpolicy --all', 2);
   expect(ask('stranger')).toContain('Welcome to nginx');
+});
+
+const EGRESS = `apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: only-web}
+spec:
+  podSelector: {matchLabels: {egress: limited}}
+  policyTypes: [Egress]
+  egress:
+  - to: [{podSelector: {matchLabels: {run: web}}}]
+  - ports: [{port: 53, protocol: UDP}]
+`;
+
+describe.each(['standard+dns', 'ipvs', 'nftables'])(
+  'a Pod that connects as soon as it starts (%s)',
+  (preset) => {
+    function cluster(policy: string) {
+      const shell = terminal(preset);
+      for (const name of ['web', 'db'])
+        shell.type(`kubectl run ${name} --image=nginx:1.27 --port=80 --expose --overrides='${on('node-1')}'`);
+      shell.apply(policy);
+      shell.wait(14);
+      /** The log of such a Pod on the server's node and on another one. */
+      const logs = (labels: string, host: string) =>
+        ['node-1', 'node-2'].map((node) => {
+          const flags = `--image=busybox:1.36 --restart=Never --labels=${labels} --overrides='${on(node)}'`;
+          shell.type(`kubectl run client ${flags} -- wget -qO- -T 8 http://${host}`, 16);
+          return shell.type('kubectl logs client; kubectl delete pod client', 2);
+        });
+      return { ...shell, logs };
+    }
+    const on = (nodeName: string) => JSON.stringify({ spec: { nodeName } });
+    const both = (text: string) => [expect.stringContaining(text), expect.stringContaining(text)];
+
+    test('gets through only if the ingress policy allows it', () => {
+      const { logs } = cluster(ALLOW);
+      expect(logs('run=friend', 'web')).toEqual(both('Welcome to nginx'));
+      expect(logs('run=stranger', 'web')).toEqual(both('download timed out'));
+    });
+
+    test('gets through only if its egress policy allows it', () => {
+      const { logs } = cluster(EGRESS);
+      expect(logs('egress=limited', 'web')).toEqual(both('Welcome to nginx'));
+      expect(logs('egress=limited', 'db')).toEqual(both('download timed out'));
+    });
+  },
+);
+
+test('a connection attempt from outside succeeds once a policy stops dropping it', () => {
+  const { type, apply, get } = terminal();
+  type('kubectl run web --image=nginx:1.27 --port=80; kubectl expose pod web --type=NodePort', 10);
+  apply(DENY);
+  const { spec } = get<{ spec: { ports: [{ nodePort: number }] } }>('service web');
+  const address = type(`kubectl get node node-1 -o jsonpath='{.status.addresses[0].address}'`);
+  const curl = `curl -sS -m 5 ${address}:${spec.ports[0].nodePort}`;
+  expect(type(curl, 6)).toMatch(/timed out|timeout/i);
+  expect(type(`${curl} & sleep 2; kubectl delete networkpolicy deny; wait`, 6)).toContain('Welcome to nginx');
 });

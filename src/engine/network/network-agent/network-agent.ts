@@ -13,8 +13,8 @@ import {
   storeOf,
 } from '../../client-go/informer.ts';
 import type { IpvsRequest } from '../../wires/ipvs.ts';
-import type { RuleRequest } from '../../wires/netlink.ts';
-import { FIRST_CHAIN, policyRules } from './policy-rules.ts';
+import { LOCAL_PODS_TIMER, POLICY_CHAIN, type RuleRequest } from '../../wires/netlink.ts';
+import { keyOf, type PolicyRules, policyRules } from './policy-rules.ts';
 import type { NetworkAgentConfig, NetworkAgentState } from './types.ts';
 
 const POLICIES = { name: 'networkpolicies', path: '/apis/networking.k8s.io/v1/networkpolicies' };
@@ -40,17 +40,25 @@ function sendNetlink(
   });
 }
 
-/** Sets first, since rules name them; what is no longer used goes last. */
-function write(state: NetworkAgentState, config: NetworkAgentConfig, context: Context): NetworkAgentState {
-  const { informers } = state;
-  const { sets, chains } = policyRules(
+function rulesOf({ informers, localAddresses }: NetworkAgentState, config: NetworkAgentConfig): PolicyRules {
+  const withAddress = (pod: Pod): Pod => {
+    const isNew = pod.spec.nodeName === config.nodeName && pod.status?.podIP === undefined;
+    const podIP = isNew ? localAddresses.get(keyOf(pod)) : undefined;
+    return podIP === undefined ? pod : { ...pod, status: { ...pod.status, podIP } };
+  };
+  return policyRules(
     {
       policies: [...storeOf<NetworkPolicy>(informers, POLICIES.name).values()],
-      pods: [...storeOf<Pod>(informers, PODS.name).values()],
+      pods: [...storeOf<Pod>(informers, PODS.name).values()].map(withAddress),
       namespaces: [...storeOf<Namespace>(informers, NAMESPACES.name).values()],
     },
     config.nodeName,
   );
+}
+
+/** Sets first, since rules name them; what is no longer used goes last. */
+function write(state: NetworkAgentState, config: NetworkAgentConfig, context: Context): NetworkAgentState {
+  const { sets, chains } = rulesOf(state, config);
   const messages = [...sets].flatMap(([name, addresses]) => {
     const before = new Set(state.sets.get(name));
     const now = new Set(addresses);
@@ -80,11 +88,24 @@ function write(state: NetworkAgentState, config: NetworkAgentConfig, context: Co
   if (state.chains.size === 0)
     sendNetlink(
       config,
-      { kind: 'iptables', family: 'ipv4', arguments: ['-t', 'filter', '-I', 'FORWARD', '-j', FIRST_CHAIN] },
+      { kind: 'iptables', family: 'ipv4', arguments: ['-t', 'filter', '-I', 'FORWARD', '-j', POLICY_CHAIN] },
       'iptables -I FORWARD',
       context,
     );
   return { ...state, isWanted: false, chains, sets };
+}
+
+/** A Pod must be isolated before its containers start, which is before its status reports an address. */
+function isolateNewPods(
+  state: NetworkAgentState,
+  config: NetworkAgentConfig,
+  context: Context,
+): NetworkAgentState {
+  if (!state.isAtWork || !allSynced(state.informers)) return state;
+  const hasNewChain = [...rulesOf(state, config).chains.keys()].some((chain) => !state.chains.has(chain));
+  if (!hasNewChain) return state;
+  context.cancel(WRITE);
+  return write(state, config, context);
 }
 
 function handle(
@@ -95,6 +116,10 @@ function handle(
 ): NetworkAgentState {
   if (delivery.kind === 'timer' && delivery.name === WRITE)
     return allSynced(state.informers) ? write(state, config, context) : state;
+  if (delivery.kind === 'timer' && delivery.name === LOCAL_PODS_TIMER) {
+    const localAddresses = new Map(JSON.parse(delivery.data as string) as [string, string][]);
+    return isolateNewPods({ ...state, localAddresses }, config, context);
+  }
   const { set, changes } = handleInformers(state.informers, delivery, context);
   if (set === state.informers && changes.length === 0) return state;
   let next: NetworkAgentState = { ...state, informers: set };
@@ -146,6 +171,7 @@ export function createNetworkAgent(config: NetworkAgentConfig): Part<NetworkAgen
       informers: startInformers(createInformers(client, [POLICIES]), context),
       isAtWork: false,
       isWanted: false,
+      localAddresses: new Map(),
       chains: new Map(),
       sets: new Map(),
     }),

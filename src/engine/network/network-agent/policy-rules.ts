@@ -13,6 +13,7 @@ import type {
   NetworkPolicyRule,
 } from '../../../kube/types/network.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
+import { POLICY_CHAIN } from '../../wires/netlink.ts';
 
 export interface PolicyWorld {
   readonly policies: readonly NetworkPolicy[];
@@ -26,8 +27,6 @@ export interface PolicyRules {
   readonly chains: ReadonlyMap<string, readonly string[]>;
 }
 
-export const FIRST_CHAIN = 'KUBE-NETPOL';
-
 type Direction = 'Ingress' | 'Egress';
 const SIDE = {
   Ingress: { own: '-d', peer: 'src', option: '-s' },
@@ -35,7 +34,7 @@ const SIDE = {
 } as const;
 
 const digest = (text: string) => (fnv1a32(text) >>> 0).toString(36).toUpperCase().padStart(7, '0');
-const keyOf = ({
+export const keyOf = ({
   metadata,
 }: {
   readonly metadata: { readonly namespace?: string; readonly name?: string };
@@ -191,6 +190,6 @@ export function policyRules(world: PolicyWorld, nodeName: string): PolicyRules {
       const comment = `-m comment --comment "${direction} of ${keyOf(pod)}"`;
       first.push(`${SIDE[direction].own} ${pod.status?.podIP ?? ''}/32 ${comment} -j ${chain}`);
     }
-  chains.set(FIRST_CHAIN, first);
+  chains.set(POLICY_CHAIN, first);
   return { sets, chains };
 }

@@ -15,6 +15,8 @@ export interface NetworkAgentState {
   readonly isAtWork: boolean;
   /** Something changed that is not written yet. */
   readonly isWanted: boolean;
+  /** The addresses of this node's Pods by namespace/name. They are known here before the Pod's status has them. */
+  readonly localAddresses: ReadonlyMap<string, string>;
   readonly chains: ReadonlyMap<string, readonly string[]>;
   readonly sets: ReadonlyMap<string, readonly string[]>;
 }

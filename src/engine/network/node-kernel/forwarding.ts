@@ -6,7 +6,7 @@ import type { PartId } from '../../../protocol/ids.ts';
 import type { Endpoint, Packet, Translation } from '../../wires/packet.ts';
 import { confirm, knownTrack, track, untrack, untrackLater } from './conntrack.ts';
 import type { Hook, PacketAtHook, PacketHead, HookEnv } from './netfilter.ts';
-import { endOfConnection, traverseRules } from './rules.ts';
+import { endOfConnection, enforcesPolicies, traverseRules } from './rules.ts';
 import { type NodeKernelConfig, type NodeKernelState, RECENT_MAX, type Tracked } from './types.ts';
 
 /** What a node knows of the others: the kernel behind an address, if that machine is in the world. */
@@ -125,14 +125,15 @@ function firstPacket(walk: Walk, origin: Origin): Forwarded | 'rejected' {
     if (verdict !== 'accept') return refused(verdict);
     // IPVS takes a packet for a virtual server at this point, and sends it on.
     if (walk.destination.address === address) return { to: 'here', packet: result(walk) };
-    return leave(walk, isHere(walk) === 'pod', refused);
   }
-  const to = here === 'pod' ? deviceOf(state, address, 'cni0') : 'eth0';
-  if (origin !== 'host') {
+  const isForPod = isHere(walk) === 'pod';
+  // In Linux, IPVS bypasses the forward hook, so real agents also attach their policy rules to the output hook.
+  if (origin !== 'host' && (here !== 'host' || enforcesPolicies(state.rules))) {
+    const to = isForPod ? deviceOf(state, walk.destination.address, 'cni0') : 'eth0';
     const verdict = askRules(walk, 'forward', from, to);
     if (verdict !== 'accept') return refused(verdict);
   }
-  return leave(walk, here === 'pod', refused);
+  return leave(walk, isForPod, refused);
 }
 
 function leave(

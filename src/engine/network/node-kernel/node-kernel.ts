@@ -11,7 +11,7 @@ import {
 } from '../../os/net/sockets.ts';
 import type { SocketNotification, SocketStep } from '../../os/net/sockets-table.ts';
 import type { IpvsRequest } from '../../wires/ipvs.ts';
-import { RULES_FLUSHED_TIMER, POD_LINK, type RuleRequest } from '../../wires/netlink.ts';
+import { LOCAL_PODS_TIMER, RULES_FLUSHED_TIMER, POD_LINK, type RuleRequest } from '../../wires/netlink.ts';
 import { endpointText, mayBeLost, type Packet, type Translation } from '../../wires/packet.ts';
 import type { Syscall } from '../../wires/syscall.ts';
 import type { CriPortMapping } from '../../wires/cri.ts';
@@ -21,7 +21,7 @@ import { withHostPortRules } from './host-ports.ts';
 import { expireTracks } from './conntrack.ts';
 import { nodeKernelViewState } from './view-state.ts';
 import { forwardPacket, isLocalAddress, type Origin, type NodeRoutes } from './forwarding.ts';
-import { answerRules, boundAddresses, createRules, type Rules } from './rules.ts';
+import { answerRules, boundAddresses, createRules, enforcesPolicies, type Rules } from './rules.ts';
 import type { NodeKernelConfig, NodeKernelState } from './types.ts';
 import { withOutcome, withRequest } from './request-log.ts';
 
@@ -180,6 +180,20 @@ function notifyProxy(before: Rules, after: Rules, { proxy }: NodeKernelConfig, c
   }
 }
 
+/** The agent is part of the network plugin, so it learns a Pod's address as soon as the Pod has one. */
+function notifyPolicyAgent(
+  before: NodeKernelState,
+  after: NodeKernelState,
+  { policyAgent }: NodeKernelConfig,
+  context: Context,
+): void {
+  const hasSamePods = before.pods === after.pods;
+  if (policyAgent === undefined || (hasSamePods && before.rules === after.rules)) return;
+  if (!enforcesPolicies(after.rules) || (hasSamePods && enforcesPolicies(before.rules))) return;
+  const addresses = [...after.pods].map(([address, { pod }]) => [pod, address]);
+  context.stir(policyAgent, LOCAL_PODS_TIMER, JSON.stringify(addresses));
+}
+
 function answerNetlink(
   state: NodeKernelState,
   config: NodeKernelConfig,
@@ -274,6 +288,7 @@ export function createNodeKernel(config: NodeKernelConfig): Part<NodeKernelState
     handle: (state, delivery, context) => {
       const now = handle(state, delivery, config, context);
       armWake(state, now, context);
+      notifyPolicyAgent(state, now, config, context);
       if (now.tracked.size > 0 && (state.tracked.size === 0 || isSweep(delivery)))
         context.timer({ name: 'sweep', afterInUs: SWEEP_IN_US, periodic: true, background: true });
       return now;

@@ -1,6 +1,6 @@
 /** All that a node's kernel was told to do with packets, in whatever mode its kube-proxy runs: iptables, nftables, IPVS. */
 import type { IpvsRequest } from '../../wires/ipvs.ts';
-import type { RuleAnswer, RuleRequest } from '../../wires/netlink.ts';
+import { POLICY_CHAIN, type RuleAnswer, type RuleRequest } from '../../wires/netlink.ts';
 import { answerIptables, createIptables, type Iptables } from './iptables/iptables.ts';
 import { traverseWithSets } from './iptables/traverse.ts';
 import { isInSet } from './ipvs/ip-sets.ts';
@@ -47,6 +47,9 @@ export function answerRules(
 /** Addresses of Services that the node has as its own: in IPVS mode packets for them come in as if they were for the node. */
 export const boundAddresses = ({ ipvs }: Rules): readonly string[] =>
   ipvs === NO_IPVS ? [] : addressesOf(ipvs, 'kube-ipvs0');
+
+export const enforcesPolicies = ({ iptables }: Rules): boolean =>
+  iptables.ipv4.tables.filter.has(POLICY_CHAIN);
 
 /** What came of one set of rules, before the next is asked. */
 function followed(packet: PacketAtHook, { mark, destination }: HookResult<unknown>): PacketAtHook {

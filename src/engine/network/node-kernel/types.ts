@@ -16,6 +16,8 @@ export interface NodeKernelConfig {
   readonly routeTo: (address: string) => PartId | undefined;
   /** The kube-proxy of the node, which wants to know when its rules were flushed. */
   readonly proxy?: PartId;
+  /** The node's NetworkPolicy agent, which is told the addresses of new Pods. */
+  readonly policyAgent?: PartId;
   /** Who gets what is for no address of the cluster; without one nobody answers. */
   readonly outside?: PartId;
   /** The API servers, by address. */

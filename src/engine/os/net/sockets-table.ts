@@ -35,7 +35,7 @@ export interface Socket {
   readonly deadlineUs: number;
   /** Accepted from outside, not opened by its owner. */
   readonly isAccepted: boolean;
-  /** Null while no segment of it was ever numbered. */
+  /** Null while it has never kept a segment for retransmission. */
   readonly care: RetransmissionState | null;
 }
 

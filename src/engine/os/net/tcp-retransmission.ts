@@ -1,7 +1,7 @@
 /**
  * TCP's reliable, in-order delivery: sequence numbers, acknowledgements and retransmission with back-off. It
- * is skipped while the network loses no packets, since the result would be the same. Models
- * net/ipv4/tcp_timer.c and tcp_input.c of Linux 6.1.
+ * is skipped while the network loses no packets, since the result would be the same. The exception is a SYN,
+ * which a firewall rule may drop at any time. Models net/ipv4/tcp_timer.c and tcp_input.c of Linux 6.1.
  */
 import type { Packet } from '../../wires/packet.ts';
 import {
@@ -46,14 +46,18 @@ export interface SentSegment {
   readonly packet: Packet;
 }
 
-/** A segment leaves: with a number, if it might get lost or one before it has. */
+/** Numbers a segment if it might get lost or one before it has. An unnumbered SYN is still kept for retransmission. */
 export function sendSegment(
   socket: Socket,
   packet: Packet,
   { nowUs, losesPackets }: NetworkConditions,
 ): SentSegment {
   const care = socket.care ?? FRESH;
-  if (!losesPackets && care.unheard.length === 0) return { socket, packet };
+  if (!losesPackets && care.unheard.length === 0) {
+    if (packet.segment !== 'SYN') return { socket, packet };
+    const resendAtUs = nowUs + HANDSHAKE_PAUSE_IN_US;
+    return { socket: { ...socket, care: { ...care, unheard: [packet], resendAtUs } }, packet };
+  }
   const number = care.sent + 1;
   const numbered: Packet = { ...packet, numbered: { number, sentAtUs: nowUs, isAgain: false } };
   const next: RetransmissionState = {

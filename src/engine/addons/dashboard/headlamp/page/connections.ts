@@ -41,7 +41,7 @@ export function sendAll(
       ...(segment === 'ACK' ? { exchange: 0, background: true } : {}),
       ...(numbered?.isAgain === true ? { cause: flow, background: false } : {}),
     });
-    if (flow === 0 && numbered !== undefined) now = withFlow(now, packet, hop);
+    if (flow === 0) now = withFlow(now, packet, hop);
   }
   return now;
 }
