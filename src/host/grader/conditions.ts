@@ -1,4 +1,5 @@
 /** Tests the conditions of a check on a hidden branch. */
+import { BUG_NOTICE } from '../../base/bug.ts';
 import { matchesWildcard } from '../../base/wildcard.ts';
 import type { CommandCondition, LabCondition, ObjectCondition } from '../../protocol/lab.ts';
 import { GRADER_SESSION } from '../../protocol/terminal.ts';
@@ -24,6 +25,8 @@ export function commandVerdict(
   wanted: readonly string[] = [],
 ): Verdict {
   const { exitCode, timeoutInUs, output } = result;
+  // A check that expects its command to fail must not pass for this reason.
+  if (output.includes(BUG_NOTICE)) return verdict(false, 'bug');
   if (exitCode === null) return verdict(passed, 'timeout', { seconds: timeoutInUs / 1_000_000 });
   const lines = output.split('\n').filter((line) => !/^\s*$|^command terminated with exit code/.test(line));
   const line = lines.find((one) => wanted.some((text) => matchesWildcard(one, `*${text}*`))) ?? lines.at(-1);

@@ -1,10 +1,12 @@
 /** `npm run serve`: a cluster without a page, for real kubectl. */
+import { setBugHandler } from '../../base/bug.ts';
 import { createWorld } from '../../engine/world/world.ts';
 import { openApi, PLAIN_HTTP_WARNING } from './api-server.ts';
 import { SERVE_COMMAND } from './cli-commands.ts';
 import { Cluster } from './cluster.ts';
 import { type CommandLine, reportFailure, parseCommandLine, parsePort } from './command-line.ts';
 import { serveControlQueries } from './control.ts';
+import { logError } from './http-server.ts';
 import { formatShellLines, kubeconfigLines, writeKubeconfig } from './kubeconfig.ts';
 import type { Speed } from './pace.ts';
 import { ScenarioFile } from './scenario-file.ts';
@@ -78,6 +80,7 @@ async function run(flags: Flags): Promise<void> {
 /** Runs the `serve` command. `name` is how the user invoked it, for help and error messages. */
 export async function serveCluster(args: readonly string[], name: string): Promise<void> {
   const command = { ...SERVE_COMMAND, name };
+  setBugHandler(logError);
   try {
     await run(parseCommandLine(command, args).values);
   } catch (error) {

@@ -1,4 +1,4 @@
-/** Runs hostile input against a cluster, and throws at an exception, a panic or runaway work. */
+/** Runs hostile input against a cluster, and throws at an exception or at runaway work. */
 import { streamSeed, WordStream } from '../../base/hashing/random-stream.ts';
 import { createTimeline, createWorld, type Timeline, type World } from '../../engine/world/world.ts';
 import type { Action } from '../../protocol/action.ts';
@@ -17,9 +17,7 @@ const LOG_LENGTH_MAX = 5_000_000;
 /** Signs that a JavaScript value or error has reached the user. */
 const LEAK = /\[native code\]|\[object Object\]|Cannot read properties|is not a function|is not iterable/;
 
-function problemIn(event: TraceEvent): string | undefined {
-  if (event.kind === 'note' && event.code === 'apiserver.panic')
-    return `panic: ${JSON.stringify(event.params)}`;
+export function problemIn(event: TraceEvent): string | undefined {
   if (event.kind !== 'log') return undefined;
   if (event.text.length > LOG_LENGTH_MAX) return `${event.source} printed ${event.text.length} characters`;
   const at = event.text.search(LEAK);

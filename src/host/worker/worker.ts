@@ -4,6 +4,7 @@ import type { Update } from '../../protocol/update.ts';
 import { TRACE_LIMITS } from './branch-window.ts';
 import { Inbox } from './inbox.ts';
 import { loadLazyModules } from './lazy-modules.ts';
+import { setBugHandler } from '../../base/bug.ts';
 import { NotLoadedError } from '../../base/not-loaded.ts';
 import { setDescriptionsUrl } from './request-descriptions.ts';
 import { SessionHost } from './session-host.ts';
@@ -28,6 +29,8 @@ function broken(error: unknown): void {
 // An exception in an async handler reaches nobody on the page unless the worker says it itself.
 scope.addEventListener('error', (event) => broken(event.error ?? event.message));
 scope.addEventListener('unhandledrejection', (event) => broken(event.reason));
+
+setBugHandler((error) => console.error('kube-orrery: internal error:', error));
 
 const host = new SessionHost(post, TRACE_LIMITS, {
   snapshots: indexedDbSnapshots,

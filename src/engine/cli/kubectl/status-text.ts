@@ -38,6 +38,10 @@ const NO_ANSWER: Readonly<Record<NoAnswer, string>> = {
   unreachable: `Unable to connect to the server: dial tcp ${SERVER}: i/o timeout`,
   mute: 'Unable to connect to the server: net/http: TLS handshake timeout',
   'cut-short': 'error: unexpected EOF',
+  deadline:
+    'Unable to connect to the server: context deadline exceeded (Client.Timeout exceeded while awaiting headers)',
+  'log-deadline':
+    'error: context deadline exceeded (Client.Timeout or context cancellation while reading body)',
 };
 
 /** Whether an answer is an object or list, or text; the error otherwise. */

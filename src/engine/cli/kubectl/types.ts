@@ -48,6 +48,8 @@ export interface CommandRequest {
   readonly contentType?: string;
   readonly body?: unknown;
   readonly subject?: string;
+  /** `--request-timeout`: the client gives up after this long, also in the middle of a stream. */
+  readonly timeoutInUs?: number;
   /** All of standard input, for a command in a container. */
   readonly stdin?: string;
   /** The headers of `--as`, names in lower case. */
@@ -64,9 +66,18 @@ export interface CommandRequest {
 
 /**
  * Why no answer came: nobody listens; the connection was closed; it was given up because nothing came any more; it never came about, because
- * nothing gets through or because nobody spoke at the other end; it was closed in the middle of a stream.
+ * nothing gets through or because nobody spoke at the other end; it was closed in the middle of a stream; the request
+ * timeout passed before the response, or in the middle of a log.
  */
-export type NoAnswer = 'refused' | 'broken' | 'lost' | 'unreachable' | 'mute' | 'cut-short';
+export type NoAnswer =
+  | 'refused'
+  | 'broken'
+  | 'lost'
+  | 'unreachable'
+  | 'mute'
+  | 'cut-short'
+  | 'deadline'
+  | 'log-deadline';
 
 /** The result of a step that a command waits for. */
 export type Answer = { readonly server?: string } & (

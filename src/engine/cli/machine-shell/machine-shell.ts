@@ -2,6 +2,7 @@
  * A program on a machine, for as long as it runs: it begins, asks its neighbours, prints and ends. A program is a generator, which cannot stand in a checkpoint; its
  * answers can: so it is run anew from its first line whenever one arrives, and what it has done already is skipped.
  */
+import { BUG_EXIT_CODE, BUG_NOTICE, reportBug } from '../../../base/bug.ts';
 import { appended } from '../../../base/collections/appended.ts';
 import { SmallMap } from '../../../base/collections/small-map.ts';
 import type { ViewState } from '../../../protocol/view-state.ts';
@@ -185,7 +186,19 @@ function waitFor(
 }
 
 /** Runs the program as far as its answers reach. */
-function advance(from: MachineShellState, env: Env): MachineShellState {
+function advance(state: MachineShellState, env: Env): MachineShellState {
+  try {
+    return replay(state, env);
+  } catch (error) {
+    reportBug(error);
+    const output = printed(state.output, { stream: 'stderr', text: `kube-orrery: ${BUG_NOTICE}\n` });
+    const result: MachineProgramResult = { output, written: {}, links: {} };
+    env.context.exit(BUG_EXIT_CODE, result);
+    return { ...state, exchanges: SmallMap.empty(), listensTo: NOBODY };
+  }
+}
+
+function replay(from: MachineShellState, env: Env): MachineShellState {
   const program = programOf(env.config.argv[0] ?? '');
   let state: MachineShellState = { ...from, listensTo: NOBODY };
   let script = program(runOf(state, env));

@@ -8,7 +8,7 @@ import { SortedMap } from '../../../base/collections/sorted-map.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { Context, Delivery, Part } from '../../sim/part.ts';
 import type { EtcdRequest, EtcdResponse } from '../../wires/etcd.ts';
-import type { HttpMessage } from '../../wires/http.ts';
+import type { HttpMessage, HttpRequest } from '../../wires/http.ts';
 import type { ComponentLaunch } from '../../wires/machine.ts';
 import { isAggregatedRequest, onAggregatedServerGone } from './aggregation.ts';
 import { requestChart } from './apiserver.chart.ts';
@@ -37,6 +37,7 @@ import { onClientFrame, onKubeletMessage, onKubeletGone } from './kubelet-proxy.
 import { abandonWrite, onAbandonedResponse } from './abandoned-writes.ts';
 import { onEtcdResponse } from './etcd-responses.ts';
 import { removeInFlight } from './in-flight.ts';
+import { recoverFromPanic } from './panic.ts';
 import { advance, executePlan, releaseSeat, receive } from './requests.ts';
 import { DEFAULT_LEVELS } from './priority-levels.ts';
 import { NO_TRACED_DATA, tracedDataOf } from './replaced-data.ts';
@@ -139,15 +140,33 @@ function handle(env: Env, delivery: Delivery): void {
   }
 }
 
+function onRequest(env: Env, delivery: Extract<Delivery, { kind: 'message' }>, request: HttpRequest): void {
+  try {
+    if (!failHandshake(env, delivery, request)) receive(env, delivery, request);
+  } catch (error) {
+    recoverFromPanic(env, { client: delivery.from, exchange: delivery.exchange, request }, error);
+  }
+}
+
+/** Continues a request that has waited. If that throws, the request fails and gives up its seat. */
+function continueRequest(env: Env, flight: InFlightRequest, work: () => void): void {
+  try {
+    work();
+  } catch (error) {
+    recoverFromPanic(env, flight.call, error);
+    removeInFlight(env, flight);
+    releaseSeat(env, flight.call);
+  }
+}
+
 function onHttp(env: Env, delivery: Extract<Delivery, { kind: 'message' }>): void {
   const message = delivery.body as HttpMessage;
-  if (message.kind === 'request')
-    return failHandshake(env, delivery, message) ? undefined : receive(env, delivery, message);
+  if (message.kind === 'request') return onRequest(env, delivery, message);
   if (message.kind === 'frame') return onClientFrame(env, delivery.from, message);
   if (message.kind === 'cancel') return onCancel(env, delivery.from, message.id);
   const flight = env.draft.flights.find((f) => f.id === message.id && f.waitsFor === 'kubelet');
   if (flight?.call.plan.kind === 'components') onComponentHealth(env, flight, message);
-  else if (flight !== undefined) onKubeletMessage(env, flight, message);
+  else if (flight !== undefined) continueRequest(env, flight, () => onKubeletMessage(env, flight, message));
   else onDiscoveryCheckResult(env, message.id, message);
 }
 
@@ -187,7 +206,7 @@ function onEtcd(env: Env, answer: EtcdResponse, from: string): void {
   }
   if (answer.id === draft.compaction.asked) return onCompactionResponse(env, answer);
   const flight = draft.flights.find((f) => f.id === answer.id && f.waitsFor === 'etcd');
-  if (flight !== undefined) onEtcdResponse(env, flight, answer, from);
+  if (flight !== undefined) continueRequest(env, flight, () => onEtcdResponse(env, flight, answer, from));
   else onAbandonedResponse(env, answer);
 }
 
@@ -201,10 +220,12 @@ function resume(env: Env, prefix: string): void {
   for (const flight of env.draft.flights) {
     if (flight.waitsFor !== 'cache' || flight.cache !== prefix) continue;
     removeInFlight(env, flight);
-    executePlan(env, flight.call, 0, flight.call.state);
-    // Not asked of etcd: it was answered, and its seat is free.
-    if (!env.draft.flights.some((other) => other.call.exchange === flight.call.exchange))
-      releaseSeat(env, flight.call);
+    continueRequest(env, flight, () => {
+      executePlan(env, flight.call, 0, flight.call.state);
+      // Not asked of etcd: it was answered, and its seat is free.
+      if (!env.draft.flights.some((other) => other.call.exchange === flight.call.exchange))
+        releaseSeat(env, flight.call);
+    });
   }
 }
 

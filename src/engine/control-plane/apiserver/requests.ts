@@ -18,7 +18,8 @@ import { isGranting, isLeased, LEASE_GRANT, takeLease } from './event-lease.ts';
 import { sendToEtcd, removeInFlight, addInFlight, armTimeoutSweep } from './in-flight.ts';
 import { refusalPlan, reservedBy, deleteLeftovers } from './service-cleanup.ts';
 import { listBody } from './lists.ts';
-import { runPipeline, type PipelineResult } from './pipeline.ts';
+import { recoverFromPanic } from './panic.ts';
+import { runPipeline } from './pipeline.ts';
 import { routeOf } from './route.ts';
 import { admitQueued, enqueue, freeSeat, isQueueFull, noSeat } from './seats.ts';
 import { storeKeyOf } from './stages/decode.ts';
@@ -89,12 +90,20 @@ function bindingTarget(info: RequestInfo, request: HttpRequest): RequestInfo {
 }
 
 /** Walks on from the call's state and does what comes of it. */
-export function advance(env: Env, given: Call): void {
+export function advance(env: Env, call: Call): void {
+  try {
+    runStages(env, call);
+  } catch (error) {
+    recoverFromPanic(env, call, error);
+  }
+}
+
+function runStages(env: Env, given: Call): void {
   const { draft, context } = env;
   const from = withCustomResource(env, given);
   if (from === undefined) return waitForCaches(env, given);
   const world = new DispatchWorld(env);
-  const { call, spentInUs, end, refusal } = walkSafely(env, world, from);
+  const { call, spentInUs, end, refusal } = runPipeline(from, world);
   if (world.missing !== '') {
     cacheFor(env, world.missing);
     return waitForCaches(env, from);
@@ -134,18 +143,6 @@ export function advance(env: Env, given: Call): void {
 function waitForCaches(env: Env, call: Call): void {
   env.draft.early = appended(env.draft.early, call);
   armTimeoutSweep(env);
-}
-
-/** A stage that fails is the server's own fault; the real one recovers from the panic and answers with a 500 too. */
-function walkSafely(env: Env, world: DispatchWorld, from: Call): PipelineResult {
-  try {
-    return runPipeline(from, world);
-  } catch (error) {
-    const message = error instanceof Error ? error.message : String(error);
-    env.context.note('apiserver.panic', { message, path: from.info.path });
-    const refusal = plainError('This request caused apiserver to panic. Look in the logs for details.');
-    return { call: { ...from, state: 'refused', current: undefined }, spentInUs: 0, end: 'refused', refusal };
-  }
 }
 
 function isStale({ info, current, state }: Call): boolean {

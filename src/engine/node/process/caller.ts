@@ -1,5 +1,6 @@
 /** A program that is run for one task: it asks, prints, and ends with what it printed. */
 import { fail } from '../../../base/assert.ts';
+import { BUG_EXIT_CODE, BUG_NOTICE, reportBug } from '../../../base/bug.ts';
 import { SmallMap } from '../../../base/collections/small-map.ts';
 import type { Context, Delivery } from '../../sim/part.ts';
 import {
@@ -25,12 +26,25 @@ function scriptOf(config: ClientProgramConfig, { startedAtUs, turn, memory }: Om
   return () => client({ place: config, args: config.argv.slice(1), startedAtUs }, turn, memory);
 }
 
+type Step = TaskStep<ProgramResult | ClientContinuation>;
+
+function guarded(run: () => Step): Step {
+  try {
+    return run();
+  } catch (error) {
+    reportBug(error);
+    const result = { out: '', err: `(Kube Orrery: ${BUG_NOTICE})\n`, status: BUG_EXIT_CODE, files: [] };
+    return { result, isVolatile: true };
+  }
+}
+
 function settle(
   config: ClientProgramConfig,
   state: Omit<CallerState, 'task'>,
-  step: TaskStep<ProgramResult | ClientContinuation>,
+  run: () => Step,
   context: Context,
 ): CallerState {
+  const step = guarded(run);
   if ('task' in step) return { ...state, task: step.task };
   const { result } = step;
   if (!('memory' in result)) {
@@ -54,7 +68,7 @@ function begin(config: ClientProgramConfig, state: Omit<CallerState, 'task'>, co
   return settle(
     config,
     state,
-    beginTask(config, `${NAME}${state.turn}`, scriptOf(config, state), context),
+    () => beginTask(config, `${NAME}${state.turn}`, scriptOf(config, state), context),
     context,
   );
 }
@@ -79,7 +93,7 @@ export function handleCaller(
   return settle(
     config,
     state,
-    continueTask(config, state.task, subject, delivery, scriptOf(config, state), context),
+    () => continueTask(config, state.task, subject, delivery, scriptOf(config, state), context),
     context,
   );
 }

@@ -1,4 +1,5 @@
 /** Decides what a command line starts in a container: a shell, a known server or a stand-in. */
+import { BUG_EXIT_CODE, BUG_NOTICE, reportBug } from '../../../base/bug.ts';
 import type { Catalogue, CatalogueImage, CatalogueProgram, Startup } from '../../os/catalogue.ts';
 import { absolute } from '../../os/files/paths.ts';
 import { stderr, stdout } from '../../os/program-steps.ts';
@@ -101,7 +102,16 @@ function addOnProgram(
  * The program that a command line starts. An unknown program just runs, and exits cleanly on SIGTERM. A server
  * writes its pid file and the like to `place.files`, which the caller must keep.
  */
-export function programOfArguments(
+export function programOfArguments(...args: Parameters<typeof chooseProgram>): Program | StartFailure {
+  try {
+    return chooseProgram(...args);
+  } catch (error) {
+    reportBug(error);
+    return fails(stderr(`(Kube Orrery: ${BUG_NOTICE})`), BUG_EXIT_CODE);
+  }
+}
+
+function chooseProgram(
   catalogue: Catalogue,
   line: readonly string[],
   image: CatalogueImage | undefined,

@@ -1,4 +1,5 @@
 /** Advances one process by one frame. */
+import { BUG_EXIT_CODE, BUG_NOTICE, reportBug } from '../../../base/bug.ts';
 import { describeLimit, LIMITS } from '../../../base/limits.ts';
 import { continueFollowing } from '../builtins/follow.ts';
 import { parseLine } from '../syntax/parser.ts';
@@ -144,6 +145,13 @@ function advance(process: Process): boolean {
   return true;
 }
 
+/** The process may be half way through a construct, so it ends, or drops its line if it is interactive. */
+function failForBug(process: Process, error: unknown): void {
+  reportBug(error);
+  process.machine.notices.add(BUG_NOTICE);
+  abort(process, BUG_EXIT_CODE);
+}
+
 /** False if the process has to wait. */
 export function step(process: Process): boolean {
   if (process.isDone || (process.fullPipe !== undefined && isFull(process.machine, process.fullPipe)))
@@ -159,7 +167,8 @@ export function step(process: Process): boolean {
     } else if (error instanceof FatalError) {
       complain(process, error.message);
       abort(process, error.status ?? (isBash(process) ? 1 : 2));
-    } else throw error;
+    } else if (error instanceof LimitError) throw error;
+    else failForBug(process, error);
     return true;
   }
 }

@@ -3,6 +3,7 @@
  * is replayed from the start whenever an answer arrives, skipping the effects that it has already had. Long
  * streams, such as a watch, are handled outside the generator, message by message.
  */
+import { BUG_EXIT_CODE, BUG_NOTICE, reportBug } from '../../../../base/bug.ts';
 import { withCallResult } from '../../../shell/shell.ts';
 import { TOKEN_COPIED_TIMER } from '../../../wires/web.ts';
 import type { Answer, Shell, Yield } from '../types.ts';
@@ -11,7 +12,7 @@ import { changeSession, type Draft, notifyShell, putJob, type TerminalTimer, wit
 import { connect } from './local-connections.ts';
 import { launchOnMachine } from './machine-process.ts';
 import { childShellId, startChildShell } from './new-shell.ts';
-import { emit, endLine, logPromptChange } from './output.ts';
+import { emit, endLine, log, logPromptChange } from './output.ts';
 import { programScript } from './programs.ts';
 import { cancelRequest, sendRequest } from './requests.ts';
 import type { Job } from './state.ts';
@@ -107,8 +108,24 @@ function begin(draft: Draft, job: Job, todo: Exclude<Wait, { do: 'write' }>): vo
   }
 }
 
+/** Does work for a job. If that throws, only the job fails, with a notice that no redirection hides. */
+export function guardJob(draft: Draft, job: Job, work: () => void): void {
+  try {
+    work();
+  } catch (error) {
+    reportBug(error);
+    killJob(draft, job);
+    log(draft, job.session, 'stderr', `kube-orrery: ${BUG_NOTICE}`);
+    finishJob(draft, job, BUG_EXIT_CODE);
+  }
+}
+
 /** Runs the program as far as its answers reach. */
-export function advanceJob(draft: Draft, from: Job): void {
+export function advanceJob(draft: Draft, job: Job): void {
+  guardJob(draft, job, () => replayJob(draft, job));
+}
+
+function replayJob(draft: Draft, from: Job): void {
   const script = programScript(from, draft.config);
   let job = from;
   let [effects, used] = [0, 0];
@@ -139,13 +156,14 @@ export function advanceJob(draft: Draft, from: Job): void {
 export function answerJob(draft: Draft, job: Job, answer: Answer): void {
   if (job.answers.length === 0) draft.context.cancel(`connect ${job.id}`);
   if (job.pending?.follow) draft.context.cancel(`limit ${job.id}`);
+  if (job.pending?.ask.timeoutInUs !== undefined) draft.context.cancel(`deadline ${job.id}`);
   const server = job.pending?.ask.server;
   const known = server === undefined || answer.kind === 'http' ? answer : { ...answer, server };
   advanceJob(draft, { ...job, answers: [...job.answers, known], pending: null, process: null });
 }
 
 function removeJob(draft: Draft, { id }: Job): void {
-  for (const timer of ['connect', 'pause', 'limit']) draft.context.cancel(`${timer} ${id}`);
+  for (const timer of ['connect', 'pause', 'limit', 'deadline']) draft.context.cancel(`${timer} ${id}`);
   draft.state = { ...draft.state, jobs: without(draft.state.jobs, id) };
 }
 

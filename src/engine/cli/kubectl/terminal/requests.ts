@@ -62,11 +62,12 @@ export function sendRequest(
     ...(ask.subject ? { subject: ask.subject } : {}),
   });
   for (const line of requestLogLines(ask, body, context)) emitLine(draft, job, 'stderr', line);
-  const setTimer = (kind: 'connect' | 'limit', inUs: number) => {
+  const setTimer = (kind: 'connect' | 'limit' | 'deadline', inUs: number) => {
     const data: TerminalTimer = { for: kind, job: job.id, request: id };
     context.timer({ name: `${kind} ${job.id}`, afterInUs: inUs, data });
   };
   if (isFirst) setTimer('connect', afterInUs + HANDSHAKE_TIMEOUT_IN_US);
+  if (ask.timeoutInUs !== undefined) setTimer('deadline', afterInUs + ask.timeoutInUs);
   if (todo.do === 'follow' && todo.untilUs !== undefined)
     setTimer('limit', Math.max(0, todo.untilUs - context.nowUs));
   const follow = todo.do === 'follow' ? todo.follow : null;

@@ -7,7 +7,7 @@ import { normalizeErrorResponse } from '../status-text.ts';
 import type { NoAnswer } from '../types.ts';
 import { responseLogLines } from '../verbose.ts';
 import { type Draft, findJob, putJob, type TerminalTimer } from './draft.ts';
-import { answerJob } from './job.ts';
+import { answerJob, guardJob } from './job.ts';
 import { listenLocally, onTunnelReply } from './local-connections.ts';
 import { emitLine } from './output.ts';
 import { apiserverFor, cancelRequest, withdrawRequest } from './requests.ts';
@@ -57,8 +57,8 @@ function onStream(draft: Draft, job: WaitingJob, event: HttpStreamEvent): void {
 export function onMessage(draft: Draft, message: HttpMessage): void {
   const job = jobWaitingFor(draft, message.id);
   if (job === undefined) return;
-  if (message.kind === 'response') onResponse(draft, job, message);
-  else if (message.kind === 'stream') onStream(draft, job, message);
+  if (message.kind === 'response') guardJob(draft, job, () => onResponse(draft, job, message));
+  else if (message.kind === 'stream') guardJob(draft, job, () => onStream(draft, job, message));
   else if (message.kind === 'end') answerJob(draft, job, { kind: 'ended', atUs: draft.context.nowUs });
 }
 
@@ -87,6 +87,11 @@ export function onRequestTimer(draft: Draft, timer: Extract<TerminalTimer, { req
   if (timer.for === 'limit') {
     cancelRequest(draft, pending);
     return answerJob(draft, job, { kind: 'timed-out', atUs: context.nowUs });
+  }
+  if (timer.for === 'deadline') {
+    cancelRequest(draft, pending);
+    const inStream = pending.follow?.kind === 'log' ? 'log-deadline' : 'ended';
+    return answerJob(draft, job, { kind: pending.opened ? inStream : 'deadline', atUs: context.nowUs });
   }
   const silence = context.silenceOf(apiserverFor(pending.ask, config));
   if (silence === null || silence.sinceUs > pending.sentAtUs) return;
