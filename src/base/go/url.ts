@@ -3,6 +3,10 @@
  * invalid UTF-8 is kept as it is, where Go reports an error or keeps the raw bytes.
  */
 
+/** `encodeURIComponent` throws on half a surrogate pair, which cutting a string can leave behind. */
+export const percentEncode = (text: string): string =>
+  encodeURIComponent(text.replace(/\p{Surrogate}/gu, '\ufffd'));
+
 /** Decodes `%XX` escapes; undefined if one is malformed or the bytes are not UTF-8. */
 export function tryUnescape(text: string): string | undefined {
   try {

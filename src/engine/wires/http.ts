@@ -1,3 +1,4 @@
+import { percentEncode } from '../../base/go/url.ts';
 import type { ForwardedRequest } from './port-forward.ts';
 
 /** HTTP between clients, kube-apiserver and kubelets. Bodies are immutable plain data, not bytes; a request's `id` is unique within its client. */
@@ -103,7 +104,7 @@ export function queryValue(request: HttpRequest, name: string): string {
 }
 
 function encodeQuery(text: string): string {
-  return encodeURIComponent(text).replaceAll('%20', '+');
+  return percentEncode(text).replaceAll('%20', '+');
 }
 
 /** Queries as they stand in addresses: each is asked for again by whoever shows or logs its request. */

@@ -56,6 +56,7 @@ export const GLOBAL_FLAGS: readonly FlagSpec[] = [
   flag('as'),
   flag('as-group'),
   flag('as-uid'),
+  flag('request-timeout'),
   flag('v', 'required', { short: 'v', values: ['6', '7', '8'] }),
   flag('help', 'none', { short: 'h' }),
 ];

@@ -45,6 +45,54 @@ function terminal() {
 
 const CUT: Fault = { kind: 'cut', a: 'kubectl', b: API };
 
+describe('--request-timeout', () => {
+  const DEADLINE =
+    'Unable to connect to the server: context deadline exceeded (Client.Timeout exceeded while awaiting headers)';
+
+  test.each<[string, readonly Fault[]]>([
+    ['the link is cut', [CUT]],
+    ['kube-apiserver is paused', [{ kind: 'pause', part: API }]],
+    ['its machine is off', [{ kind: 'power-off', machine: 'cp-1' }]],
+    ['etcd has no quorum', [1, 2].map((n) => ({ kind: 'crash', part: `etcd-${n}` }))],
+  ])('ends a request when %s', (_, faults) => {
+    const { type, broken } = terminal();
+    broken(...faults);
+    expect(type('kubectl --request-timeout 3 get pods', 5)).toEqual({ text: DEADLINE, code: '1', afterS: 3 });
+  });
+
+  test('does not delay a refused connection or a failed handshake', () => {
+    const { type, broken } = terminal();
+    broken({ kind: 'pause', part: API });
+    expect(type('kubectl get pods --request-timeout=1m', 12).text).toContain('TLS handshake timeout');
+    broken({ kind: 'stop', part: API });
+    expect(type('kubectl get pods --request-timeout=5s').text).toContain('was refused');
+  });
+
+  test('ends a watch and a followed log, but not a wait or a command in a container', () => {
+    const { type } = terminal();
+    type('kubectl run shell --image=busybox -- sleep 999', 8);
+    const limited = (args: string) => type(`kubectl --request-timeout=2s ${args}`, 7);
+    expect(limited('get pods -w')).toMatchObject({ code: '0', afterS: 2 });
+    expect(limited('logs -f shell')).toEqual({
+      text: 'error: context deadline exceeded (Client.Timeout or context cancellation while reading body)',
+      code: '1',
+      afterS: 2,
+    });
+    expect(limited('wait pod/shell --for=condition=No --timeout=5s')).toMatchObject({ code: '1', afterS: 5 });
+    expect(limited('exec shell -- sleep 4')).toMatchObject({ code: '0', afterS: 4 });
+  });
+
+  test('is sent to the server, and checked only if there is a request', () => {
+    const { type } = terminal();
+    const { text } = type('kubectl get pods --request-timeout=90 -v=6');
+    expect(text).toContain('/api?timeout=1m30s"');
+    expect(text).toContain('/pods?limit=500&timeout=1m30s"');
+    expect(type('kubectl get pods --request-timeout=0 -v=6').text).toContain('/pods?limit=500"');
+    expect(type('kubectl get pods --request-timeout=1.5').text).toMatch(/^error: Invalid timeout value/);
+    expect(type('kubectl version --client --request-timeout=x').code).toBe('0');
+  });
+});
+
 describe('kubectl in trouble says what the real one says', () => {
   test('over a cut link: no connection within 30 s, and nothing that was never sent is done later', () => {
     const { type, broken, heal, wait } = terminal();

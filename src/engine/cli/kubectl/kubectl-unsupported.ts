@@ -61,7 +61,7 @@ const FLAGS_NOT_YET: Readonly<Record<string, string>> = lookupTable({
 
 /** Flags that every command takes, or many do. */
 const ANYWHERE_NOT_YET =
-  'allow-missing-template-keys as-user-extra cache-dir certificate-authority client-certificate client-key cluster disable-compression insecure-skip-tls-verify k kubeconfig kuberc kustomize log-flush-frequency match-server-version password profile profile-output request-timeout s server template tls-server-name username vmodule warnings-as-errors';
+  'allow-missing-template-keys as-user-extra cache-dir certificate-authority client-certificate client-key cluster disable-compression insecure-skip-tls-verify k kubeconfig kuberc kustomize log-flush-frequency match-server-version password profile profile-output s server template tls-server-name username vmodule warnings-as-errors';
 
 /** Whether the real command knows a flag that the simulated one does not. */
 export function isUnsupportedFlag(command: string, name: string): boolean {

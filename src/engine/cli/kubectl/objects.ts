@@ -4,6 +4,7 @@ import { apiVersionOf, type KubeList, type KubeObject } from '../../../kube/json
 import { targetNamespaceOf, readManifests } from './commands/manifests.ts';
 import { isOn, namespaceOf, takesFiles, valueOfFlag, type CommandLine } from './command-line.ts';
 import { dryRunOf } from './output.ts';
+import { namesError } from './path-segments.ts';
 import { pathOf, subjectOf, type Target, targetsOf } from './resource-args.ts';
 import { ask, isDown, learnKinds, JSON_ONLY } from './script.ts';
 import { bodyOf, failureOf, listFailureOf } from './status-text.ts';
@@ -104,11 +105,11 @@ function* visitFiles(
   const all = [...errors];
   for (const { resource, object, ...item } of items) {
     const namespace = targetNamespaceOf({ resource, object, ...item }, namespaceOf(line));
-    all.push(
-      ...(asWritten
-        ? yield* visited(visit, { resource, namespace, object })
-        : yield* visitOne(resource, object.metadata.name ?? '', namespace, visit)),
-    );
+    const name = object.metadata.name ?? '';
+    const invalid = isOn(line, 'local') ? undefined : namesError([name]);
+    if (invalid !== undefined) all.push(invalid);
+    else if (asWritten) all.push(...(yield* visited(visit, { resource, namespace, object })));
+    else all.push(...(yield* visitOne(resource, name, namespace, visit)));
   }
   return all;
 }

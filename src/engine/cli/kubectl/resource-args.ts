@@ -1,5 +1,6 @@
 /** Which objects a command line means: `pods`, `pod/web`, `deploy,rs`, `all`, `pod web db`. Models cli-runtime resource/builder.go. */
 import { apiPathOf, type Resource } from '../../../kube/kinds/kinds.ts';
+import { namesError } from './path-segments.ts';
 import { NO_CUSTOM_RESOURCES, servedCategory, servedResource } from './served-kinds.ts';
 
 export interface Target {
@@ -15,6 +16,8 @@ export interface Targets {
   /** Several resources were asked for: names are printed with their resource. */
   readonly several: boolean;
 }
+
+const NOT_TYPE_AND_NAME = 'error: arguments in resource/name form must have a single resource and name';
 
 function noSuchType(word: string): string {
   return `error: the server doesn't have a resource type "${word}"`;
@@ -47,16 +50,17 @@ function preferred(resource: Resource, among: readonly Resource[]): Resource {
 function slashTargets(args: readonly string[], custom: readonly Resource[]): Targets | string {
   const targets: Target[] = [];
   for (const arg of args) {
-    const [word = '', name = ''] = arg.split('/');
     if (!arg.includes('/'))
       return "error: there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'";
+    const [word = '', name = '', ...more] = arg.split('/');
+    if (more.length > 0) return 'error: arguments in resource/name form may not have more than one slash';
+    if (word === '' || name === '' || word.includes(',')) return NOT_TYPE_AND_NAME;
     const resource = servedResource(word, custom);
     if (!resource) return noSuchType(word);
-    if (name === '') return 'error: arguments in resource/name form may not have more than one slash';
     targets.push({ resource, name });
   }
   const kinds = new Set(targets.map((t) => t.resource.plural));
-  return { targets, several: kinds.size > 1 };
+  return namesError(targets.map(({ name }) => name)) ?? { targets, several: kinds.size > 1 };
 }
 
 /** The objects meant by the arguments, or kubectl's complaint. `custom`: kinds that the server has beside the built-in ones. */
@@ -66,11 +70,22 @@ export function targetsOf(
 ): Targets | string {
   if (args.some((arg) => arg.includes('/'))) return slashTargets(args, custom);
   const [word = '', ...names] = args;
+  if (word.includes(',') && names.length > 0 && [...word.split(','), ...names].includes(''))
+    return NOT_TYPE_AND_NAME;
   const found = resourcesOfWord(word, custom);
   if (typeof found === 'string') return found;
+  const error = namesError(names);
+  if (error !== undefined) return error;
   const several = found.length > 1 || servedCategory(word, custom).length > 0;
   if (names.length === 0) return { targets: found.map((resource) => ({ resource, name: '' })), several };
   return { targets: found.flatMap((resource) => names.map((name) => ({ resource, name }))), several };
+}
+
+/** One object, named as `TYPE/NAME`, or as `NAME` if it is of the command's usual type. */
+export function targetOf(word: string, usual: Resource): Target | string {
+  if (!word.includes('/')) return namesError([word]) ?? { resource: usual, name: word };
+  const found = slashTargets([word], NO_CUSTOM_RESOURCES);
+  return typeof found === 'string' ? found : (found.targets[0] as Target);
 }
 
 /** Where an object or a list is served. */

@@ -1,4 +1,5 @@
 /** Objects and lists by the names that the page has for them, and where the API serves them. */
+import { percentEncode } from '../../../../base/go/url.ts';
 import {
   apiPathOf,
   findResource,
@@ -52,7 +53,7 @@ export function objectAt(on: string): ResourceLocation | undefined {
 
 /** Path of a request: what stands in a name is part of the name. */
 export const pathOf = ({ resource, namespace, name }: ResourceLocation, subresource = ''): string =>
-  apiPathOf(resource, encodeURIComponent(namespace), encodeURIComponent(name), subresource);
+  apiPathOf(resource, percentEncode(namespace), percentEncode(name), subresource);
 
 const PATH =
   /^\/(?:api|apis\/(?<group>[^/]+))\/(?<version>[^/]+)\/(?:namespaces\/(?<namespace>[^/]+)\/)?(?<plural>[^/]+)\/(?<name>[^/]+)/;

@@ -1,5 +1,5 @@
 /** Paths as nginx reads them before it looks for a location: decoded, without empty and dotted segments. */
-import { splitTarget, tryUnescape } from '../../../../base/go/url.ts';
+import { percentEncode, splitTarget, tryUnescape } from '../../../../base/go/url.ts';
 
 export interface Uri {
   /** Decoded and tidy: `/a b/c` for `/a%20b//./c`. */
@@ -40,4 +40,4 @@ export function uriOf(target: string): Uri | undefined {
 
 /** A path that was put together anew, as it is sent. */
 export const escaped = (path: string): string =>
-  path.replace(/[%?#\s"<>\\^`{|}]|[^ -~]+/gu, (part) => encodeURIComponent(part));
+  path.replace(/[%?#\s"<>\\^`{|}]|[^ -~]+/gu, (part) => percentEncode(part));

@@ -2,7 +2,7 @@
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { isOn, namespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
-import { pathOf, subjectOf, targetsOf } from '../resource-args.ts';
+import { pathOf, subjectOf, type Target, targetOf, targetsOf } from '../resource-args.ts';
 import { ask, JSON_ONLY, print } from '../script.ts';
 import { bodyOf, failureOf } from '../status-text.ts';
 import type { CommandRequest, Step } from '../types.ts';
@@ -15,13 +15,16 @@ export interface Attachable {
   readonly kind: string;
 }
 
+function firstTarget(words: readonly string[]): Target | string {
+  const found = words.length > 1 ? targetsOf(words) : undefined;
+  return typeof found === 'string' ? found : (found?.targets[0] ?? targetOf(words[0] ?? '', PODS));
+}
+
 /** `web`, `pod/web`, `deploy/shop`; a text is why there is no Pod. */
 export function* attachable(line: CommandLine, words: readonly string[]): Step<Attachable | string> {
   const namespace = namespaceOf(line);
-  const isPod = words.length === 1 && !words[0]?.includes('/');
-  const targets = isPod ? undefined : targetsOf(words);
-  if (typeof targets === 'string') return targets;
-  const target = targets?.targets[0] ?? { resource: PODS, name: words[0] ?? '' };
+  const target = firstTarget(words);
+  if (typeof target === 'string') return target;
   const answer = yield* ask({
     method: 'GET',
     path: pathOf(target, namespace),

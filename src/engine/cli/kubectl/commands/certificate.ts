@@ -7,6 +7,7 @@ import {
 import { type CommandLine, isOn, takesFiles } from '../command-line.ts';
 import { type Found, visitObjects } from '../objects.ts';
 import { operationResultText } from '../output.ts';
+import { namesError } from '../path-segments.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
 import { ask, endWithErrors, fail, print, TYPED } from '../script.ts';
 import { failureOf } from '../status-text.ts';
@@ -46,6 +47,8 @@ function* decide(line: CommandLine, { resource, object }: Found): Step<readonly 
 export function* certificate(line: CommandLine, shell: Shell): Script {
   if (line.args.length === 0 && !takesFiles(line))
     return yield* fail('error: one or more CSRs must be specified as <name> or -f <filename>');
+  const invalid = namesError(line.args.filter((name) => !name.includes('/')));
+  if (invalid !== undefined) return yield* fail(invalid);
   const args = line.args.map((name) => (name.includes('/') ? name : `certificatesigningrequests/${name}`));
   return yield* endWithErrors(yield* visitObjects(line, shell, { args }, (found) => decide(line, found)));
 }

@@ -3,7 +3,7 @@ import { findResource, type Resource } from '../../../../kube/kinds/kinds.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import type { KubeList } from '../../../../kube/json/value.ts';
 import { valueOfFlag, type CommandLine } from '../command-line.ts';
-import { pathOf, subjectOf } from '../resource-args.ts';
+import { pathOf, subjectOf, type Target, targetOf } from '../resource-args.ts';
 import { ask, JSON_ONLY } from '../script.ts';
 import { bodyOf, failureOf, listFailureOf } from '../status-text.ts';
 import type { Step } from '../types.ts';
@@ -33,7 +33,10 @@ export function* chosenNodes(line: CommandLine, names: readonly string[], goOn: 
   }
   const nodes: Node[] = [];
   const failures: string[] = [];
-  for (const name of names) {
+  const targets = names.map((word) => targetOf(word, NODES));
+  const invalid = targets.find((target) => typeof target === 'string');
+  if (invalid !== undefined) return { nodes, failures: [invalid] };
+  for (const { name } of targets as readonly Target[]) {
     const answer = yield* ask({
       method: 'GET',
       path: pathOf({ resource: NODES, name }, ''),

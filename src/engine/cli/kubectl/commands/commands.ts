@@ -5,6 +5,8 @@ import { isOn, parseCommand, positionalArgs, valueOfFlag, type CommandLine } fro
 import { authenticated } from '../credentials.ts';
 import { impersonating } from '../impersonation.ts';
 import { namedContextOf, serverOf } from '../kubeconfig.ts';
+import { withValidNamespace } from '../path-segments.ts';
+import { withRequestTimeout } from '../request-timeout.ts';
 import { fail, print } from '../script.ts';
 import type { Script, Shell } from '../types.ts';
 import { apply } from './apply.ts';
@@ -261,7 +263,7 @@ function* withWarnings(line: CommandLine, shell: Shell, script: Script): Script 
 /** The script of a command line (the words behind `kubectl`). */
 export function scriptOf(shell: Shell): Script {
   const plain = positionalArgs(shell.words);
-  if (plain.length === 0 || plain[0] === 'help') return overview();
+  if (plain.every((word) => word === '') || plain[0] === 'help') return overview();
   const other = withoutCommand(plain);
   if (other) return other;
   const { contexts, currentContext } = shell.environment.kubeconfig;
@@ -285,6 +287,7 @@ function carriedOut(line: CommandLine, shell: Shell, user: string): Script {
   const { kubeconfig } = shell.environment;
   const isLocal = name.startsWith('config ') || serverOf(shell.words, kubeconfig) === undefined;
   const sending = isLocal ? own : authenticated(line, kubeconfig, user, own);
-  const script = withWarnings(line, shell, impersonating(line, user, sending));
+  const checked = withRequestTimeout(line, withValidNamespace(line, sending));
+  const script = withWarnings(line, shell, impersonating(line, user, checked));
   return isOneStream(name) && valueOfFlag(line, 'output') === 'yaml' ? withSeparators(script) : script;
 }

@@ -11,6 +11,7 @@ export function* configSetCredentials(line: CommandLine, shell: Shell): Script {
   const [name] = line.args;
   if (name === undefined || line.args.length > 1)
     return yield* fail(`error: unexpected args: [${line.args.join(' ')}]`);
+  if (name === '') return yield* fail('error: you must specify a non-empty user name');
   const [certificatePath = '', keyPath = ''] = ['client-certificate', 'client-key'].map((flag) =>
     valueOfFlag(line, flag),
   );

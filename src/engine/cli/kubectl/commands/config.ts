@@ -118,6 +118,7 @@ export function* configUseContext(line: CommandLine, shell: Shell): Script {
     return yield* fail(
       `error: Unexpected args: [${line.args.join(' ')}]\nSee 'kubectl config use-context -h' for help and examples`,
     );
+  if (name === '') return yield* fail('error: empty context names are not allowed');
   if (!kubeconfig.contexts.some((context) => context.name === name))
     return yield* fail(`error: no context exists with the name: ${JSON.stringify(name)}`);
   yield* writeKubeconfig(shell, { ...kubeconfig, currentContext: name });
@@ -133,6 +134,8 @@ export function* configSetContext(line: CommandLine, shell: Shell): Script {
     return yield* fail(
       `error: Unexpected args: [${line.args.join(' ')}]\nSee 'kubectl config set-context -h' for help and examples`,
     );
+  if (line.args[0] === '')
+    return yield* fail('error: you must specify a non-empty context name or --current');
   const name = isCurrent ? kubeconfig.currentContext : (line.args[0] ?? '');
   if (name === '') return yield* fail('error: no current context is set');
   const known = kubeconfig.contexts.find((context) => context.name === name);
@@ -159,6 +162,7 @@ export function* configRenameContext(line: CommandLine, shell: Shell): Script {
     return yield* fail(
       `error: Unexpected args: [${line.args.join(' ')}]\nSee 'kubectl config rename-context -h' for help and examples`,
     );
+  if (to === '') return yield* fail('error: You must specify a new non-empty context name');
   const names = kubeconfig.contexts.map(({ name }) => name);
   const cannot = `error: cannot rename the context ${JSON.stringify(from)}`;
   if (!names.includes(from)) return yield* fail(`${cannot}, it's not in ${KUBECONFIG_PATH}`);

@@ -2,6 +2,7 @@
 import { findResource, type Resource } from '../../../../kube/kinds/kinds.ts';
 import { parseDurationUs } from '../../../../base/go/duration.ts';
 import { namespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
+import { nameError } from '../path-segments.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
 import { ask, fail, print, TYPED } from '../script.ts';
 import { bodyOf, reasonOf } from '../status-text.ts';
@@ -29,6 +30,9 @@ export function* createToken(line: CommandLine): Script {
     return yield* fail(
       `error: exactly one NAME is required, got ${line.args.length}\nSee 'kubectl create token -h' for help and examples`,
     );
+  if (name === '') return yield* fail('error: service account name is required');
+  const invalid = nameError(name);
+  if (invalid !== undefined) return yield* fail(`error: failed to create token: ${invalid}`);
   const boundObjectRef = boundObjectOf(line);
   if (typeof boundObjectRef === 'string') return yield* fail(`error: ${boundObjectRef}`);
   const seconds = Math.round((parseDurationUs(valueOfFlag(line, 'duration') || '0s') ?? 0) / 1_000_000);

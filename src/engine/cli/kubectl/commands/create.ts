@@ -47,6 +47,10 @@ const MAKERS: Readonly<Record<string, Maker>> = lookupTable({
 /** Every `create KIND` there is, by its name in the grammar. */
 export const CREATE_COMMANDS: readonly string[] = Object.keys(MAKERS).map((kind) => `create ${kind}`);
 
+/** For the other kinds, kubectl leaves an empty name to the server. */
+const CHECKS_NAME =
+  /^(?:namespace|configmap|secret (?:generic|docker-registry)|quota|serviceaccount|(?:cluster)?role|rolebinding|poddisruptionbudget)$/;
+
 /** A Job is made of its line, or of a CronJob that has to be fetched first. */
 function* jobOf(line: CommandLine, shell: Shell, name: string): Step<Creation | string> {
   const [image, from] = [valueOfFlag(line, 'image'), valueOfFlag(line, 'from')];
@@ -66,6 +70,7 @@ export function* createObject(line: CommandLine, shell: Shell): Script {
       `error: exactly one NAME is required, got ${line.args.length}\nSee 'kubectl ${line.command.name} -h' for help and examples`,
     );
   const kind = line.command.name.slice('create '.length);
+  if (name === '' && CHECKS_NAME.test(kind)) return yield* fail('error: name must be specified');
   const made = kind === 'job' ? yield* jobOf(line, shell, name) : (MAKERS[kind] as Maker)(line, shell, name);
   if (typeof made === 'string')
     return yield* fail(/^(error: |Error from |the server )/.test(made) ? made : `error: ${made}`);

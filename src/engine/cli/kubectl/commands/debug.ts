@@ -6,6 +6,7 @@ import { containerStatusOf } from '../../../../kube/pods/pod-status.ts';
 import type { Container, Pod } from '../../../../kube/types/pod.ts';
 import { type CommandLine, isOn, listOfFlag, namespaceOf, valueOfFlag } from '../command-line.ts';
 import { type Found, visitObjects } from '../objects.ts';
+import { namesError } from '../path-segments.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
 import { ask, endWithErrors, fail, JSON_OR_ANY, print, STRATEGIC_PATCH } from '../script.ts';
 import { failureOf } from '../status-text.ts';
@@ -225,6 +226,8 @@ function* debugObject(line: CommandLine, shell: Shell, { object }: Found): Step<
 export function* debug(line: CommandLine, shell: Shell): Script {
   const wrong = usageError(line);
   if (wrong !== undefined) return yield* fail(`error: ${wrong}`);
+  const invalid = namesError(line.args.filter((name) => !name.includes('/')));
+  if (invalid !== undefined) return yield* fail(invalid);
   const args = line.args.map((name) => (name.includes('/') ? name : `pods/${name}`));
   const started: Exclude<Outcome, string>[] = [];
   const problems = yield* visitObjects(line, shell, { args }, function* (found) {

@@ -4,6 +4,7 @@ import type { KubeList } from '../../../../kube/json/value.ts';
 import { isOn, namespaceOf, takesFiles, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { dryRunMark, dryRunOf } from '../output.ts';
 import { MISSING_RESOURCES } from '../objects.ts';
+import { nameError } from '../path-segments.ts';
 import { objectName, pathOf, subjectOf, type Target, targetsOf } from '../resource-args.ts';
 import { ask, isDown, learnKinds, endWithErrors, fail, JSON_ONLY, print } from '../script.ts';
 import { bodyOf, codeOf, failureOf, listFailureOf } from '../status-text.ts';
@@ -128,6 +129,11 @@ function* deleteAll(line: CommandLine, doomed: readonly Doomed[], grace: number 
   const errors: string[] = [];
   const propagationPolicy = CASCADES[valueOfFlag(line, 'cascade') || 'background'] ?? 'Background';
   for (const one of doomed) {
+    const invalid = nameError(one.target.name);
+    if (invalid !== undefined) {
+      errors.push(`error: error when deleting "${one.source}": ${invalid}`);
+      continue;
+    }
     if (dryRunOf(line) === 'client') {
       yield* print(deletedText(line, one, grace));
       continue;

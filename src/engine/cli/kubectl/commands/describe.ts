@@ -1,6 +1,7 @@
 /** Models kubectl pkg/cmd/describe. */
 import type { KubeList, KubeObject } from '../../../../kube/json/value.ts';
 import { isOn, namespaceOf, takesFiles, valueOfFlag, type CommandLine } from '../command-line.ts';
+import { namesError } from '../path-segments.ts';
 import { pathOf, type Target, targetsOf } from '../resource-args.ts';
 import { ask, isDown, learnKinds, endWithErrors, fail, JSON_ONLY, print } from '../script.ts';
 import { bodyOf, failureOf, listFailureOf } from '../status-text.ts';
@@ -32,13 +33,13 @@ function wantedOf(line: CommandLine, shell: Shell): readonly Target[] | string {
     return typeof found === 'string' ? found : found.targets;
   }
   const { items: written, errors } = readManifests(line, shell);
-  return errors.length > 0
-    ? errors.join('\n')
-    : written.map((item) => ({
-        resource: item.resource,
-        name: item.object.metadata.name ?? '',
-        namespace: targetNamespaceOf(item, namespaceOf(line)),
-      }));
+  if (errors.length > 0) return errors.join('\n');
+  const targets = written.map((item) => ({
+    resource: item.resource,
+    name: item.object.metadata.name ?? '',
+    namespace: targetNamespaceOf(item, namespaceOf(line)),
+  }));
+  return namesError(targets.map(({ name }) => name)) ?? targets;
 }
 
 interface Found {
@@ -76,7 +77,7 @@ function* findAll(
 export function* describe(line: CommandLine, shell: Shell): Script {
   if (line.args.length === 0 && !takesFiles(line))
     return yield* fail(
-      'You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.',
+      'error: You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.',
     );
   const known = yield* learnKinds(shell);
   if (isDown(known)) return yield* fail(failureOf(known) ?? '');

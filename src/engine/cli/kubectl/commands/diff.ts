@@ -1,5 +1,6 @@
 /** Models kubectl pkg/cmd/diff, and the diff program it calls. */
 import { ownValue } from '../../../../base/lookup.ts';
+import { namesError } from '../path-segments.ts';
 import { createTwoFilesPatch } from 'diff';
 import { printYaml } from '../../../../kube/printers/yaml-json.ts';
 import { isObject, type KubeObject } from '../../../../kube/json/value.ts';
@@ -24,6 +25,8 @@ function* versionsOf(line: CommandLine, item: ManifestItem): Step<Versions | str
   const { resource, object } = item;
   const namespace = targetNamespaceOf(item, namespaceOf(line));
   const name = object.metadata.name ?? '';
+  const invalid = namesError([name]);
+  if (invalid !== undefined) return invalid;
   const subject = subjectOf(resource, namespace, name);
   const found = yield* ask({
     method: 'GET',

@@ -54,7 +54,7 @@ function tableOf(line: CommandLine, found: readonly KubeObject[], nowUs: number)
 
 /** The Events that a line may mean, as the server has them. */
 function* listEvents(line: CommandLine, shell: Shell): Step<Answer | string> {
-  const about = line.flags.has('for') ? aboutOf(valueOfFlag(line, 'for')) : '';
+  const about = valueOfFlag(line, 'for') && aboutOf(valueOfFlag(line, 'for'));
   if (about !== '' && !about.includes('=')) return `error: ${about}`;
   const down = about === '' ? undefined : yield* discover(shell.discovered);
   return (

@@ -15,7 +15,7 @@ const SHELL = /(?:^|\/)(?:ba|a|da)?sh$/;
 function lineError({ args, rest, hasDashes }: CommandLine): string | undefined {
   if (args.length > 1 && !hasDashes)
     return "exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead\nSee 'kubectl exec -h' for help and examples";
-  if (args.length === 0) return 'pod, type/name or --filename must be specified';
+  if (!args[0]) return 'pod, type/name or --filename must be specified';
   return rest.length === 0 ? 'you must specify at least one command for the container' : undefined;
 }
 

@@ -7,6 +7,7 @@ import { findJsonPath, jsonPathText, relaxedJsonPath } from '../../../../kube/no
 import { apiVersionOf, type KubeList, type KubeObject } from '../../../../kube/json/value.ts';
 import { isOn, namespaceOf, takesFiles, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { type Format, formatOf, printObjects } from '../output.ts';
+import { namesError } from '../path-segments.ts';
 import { objectName, pathOf, subjectOf, type Target, type Targets, targetsOf } from '../resource-args.ts';
 import {
   ask,
@@ -263,12 +264,13 @@ function wantedOf(line: CommandLine, shell: Shell): Targets | string {
     name: item.object.metadata.name ?? '',
     namespace: targetNamespaceOf(item, namespaceOf(line)),
   }));
-  return { targets, several: new Set(items.map((item) => item.resource)).size > 1 };
+  const several = new Set(items.map((item) => item.resource)).size > 1;
+  return namesError(targets.map(({ name }) => name)) ?? { targets, several };
 }
 
 /** kubectl get. */
 export function* get(line: CommandLine, shell: Shell): Script {
-  if (line.flags.has('raw')) return yield* getRaw(line);
+  if (valueOfFlag(line, 'raw') !== '') return yield* getRaw(line);
   if (line.args.length === 0 && !takesFiles(line)) return yield* fail(NO_RESOURCE);
   const format = formatOf(line);
   if (typeof format === 'string') return yield* fail(format);

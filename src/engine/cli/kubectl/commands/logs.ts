@@ -3,7 +3,8 @@ import type { Pod } from '../../../../kube/types/pod.ts';
 import { parseDurationUs } from '../../../../base/go/duration.ts';
 import type { KubeList, KubeObject } from '../../../../kube/json/value.ts';
 import { isOn, namespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
-import { pathOf, subjectOf, targetsOf } from '../resource-args.ts';
+import { MISSING_RESOURCES } from '../objects.ts';
+import { pathOf, subjectOf, targetOf } from '../resource-args.ts';
 import { ask, discover, fail, followStream, JSON_OR_ANY, print } from '../script.ts';
 import { bodyOf, codeOf, failureOf } from '../status-text.ts';
 import type { CommandRequest, Script, Shell, Step } from '../types.ts';
@@ -13,11 +14,8 @@ import { PODS, podsOfObject } from './pods-of-object.ts';
 function* podsFor(line: CommandLine): Step<readonly Pod[] | string> {
   const namespace = namespaceOf(line);
   const [word = ''] = line.args;
-  const targets = word.includes('/')
-    ? targetsOf([word])
-    : { targets: [{ resource: PODS, name: word }], several: false };
-  if (typeof targets === 'string') return targets;
-  const target = targets.targets[0] as (typeof targets.targets)[number];
+  const target = word === '' ? MISSING_RESOURCES : targetOf(word, PODS);
+  if (typeof target === 'string') return target;
   const answer = yield* ask({
     method: 'GET',
     path: pathOf(target, namespace),

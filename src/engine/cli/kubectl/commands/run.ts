@@ -46,6 +46,8 @@ const RESTARTS = ['Always', 'OnFailure', 'Never'] as const;
 function lineError(line: CommandLine): string | undefined {
   const image = valueOfFlag(line, 'image');
   if (line.args.length === 0) return `NAME is required for run${HELP}`;
+  if (image === '') return '--image is required';
+  if (line.args[0] === '') return 'Parameter: name is required';
   if (typeof parseImageReference(image) === 'string')
     return `Invalid image name ${JSON.stringify(image)}: invalid reference format`;
   const restart = valueOfFlag(line, 'restart') || 'Always';

@@ -4,6 +4,7 @@ import { formatDurationUs } from '../../../../base/go/duration.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import type { KubeList, KubeObject } from '../../../../kube/json/value.ts';
 import { type CommandLine, isOn, namespaceOf, valueOfFlag } from '../command-line.ts';
+import { namesError } from '../path-segments.ts';
 import { ask, fail, JSON_OR_ANY, print, TYPED } from '../script.ts';
 import { bodyOf, codeOf, failureOf } from '../status-text.ts';
 import type { Answer, Script, Shell, Step } from '../types.ts';
@@ -39,7 +40,9 @@ function* read<T extends KubeObject>(
   path: string,
   accept: string,
 ): Step<{ readonly items: readonly T[]; readonly atUs: number } | Failed> {
-  const [name] = line.args;
+  const name = line.args[0] || undefined;
+  const invalid = name && namesError([name]);
+  if (invalid) return { error: invalid };
   const answer = yield* ask({
     method: 'GET',
     path: name === undefined ? path : `${path}/${name}`,

@@ -2,6 +2,7 @@
  * The operations that the page offers on an object: the request for each, and the RBAC rule that an account
  * needs for it.
  */
+import { percentEncode } from '../../../../../base/go/url.ts';
 import {
   type DashboardClick,
   type DashboardOperation,
@@ -83,7 +84,7 @@ export function reviewOf(
 const LINES = 100;
 
 const queryText = (pairs: readonly (readonly [string, string])[]): string =>
-  pairs.map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join('&');
+  pairs.map(([name, value]) => `${name}=${percentEncode(value)}`).join('&');
 
 /** `nginx ls -l /` → the container and the line. */
 export function parseExecLine(value: string): readonly [container: string, line: string] {

@@ -1,5 +1,6 @@
 /** A list or an object on the page: asked for once, and then kept fresh by a watch. Models frontend lib/k8s/api/v2 (useKubeObjectList.ts, hooks.ts). */
 import { SortedMap } from '../../../../../base/collections/sorted-map.ts';
+import { percentEncode } from '../../../../../base/go/url.ts';
 import { isObject, keyOf, type KubeList, type KubeObject } from '../../../../../kube/json/value.ts';
 import type { DashboardRefusal } from '../../../../../protocol/addons/dashboard.ts';
 import type { Context } from '../../../../sim/part.ts';
@@ -99,7 +100,7 @@ export function onList(
   const objects = SortedMap.from(items.map((item) => [keyOf(item), item] as const));
   const shown = { ...state, view: { ...view, apiVersion, kind, objects, refusal: null, isWatched: true } };
   const version = list.metadata.resourceVersion ?? '';
-  const selector = isOne ? `&fieldSelector=${encodeURIComponent(`metadata.name=${view.place.name}`)}` : '';
+  const selector = isOne ? `&fieldSelector=${percentEncode(`metadata.name=${view.place.name}`)}` : '';
   const uri = `${pathOf({ ...view.place, name: '' })}?watch=1${selector}&resourceVersion=${version}`;
   return sendPageRequest(config, shown, { method: 'GET', uri, purpose: { for: 'watch' } }, context);
 }

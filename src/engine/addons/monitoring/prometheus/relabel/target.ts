@@ -1,4 +1,5 @@
 /** What becomes of a discovered target: its labels after relabelling, and the address to scrape. Models scrape/target.go (PopulateLabels) of Prometheus. */
+import { percentEncode } from '../../../../../base/go/url.ts';
 import { parseDuration, printDuration } from '../../../../../protocol/addons/prometheus-operator/duration.ts';
 import type { ScrapeConfig } from '../config/scrape-config.ts';
 import { quote } from '../go/quote.ts';
@@ -63,7 +64,7 @@ function targetProblem(labels: LabelMap): string | undefined {
 }
 
 const escapeQuery = (text: string): string =>
-  encodeURIComponent(text)
+  percentEncode(text)
     .replace(/[!'()*]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`)
     .replaceAll('%20', '+');
 

@@ -1,5 +1,6 @@
 /** Evaluates rule groups in turn and sends alerts to Alertmanagers. Models rules/manager.go and notifier/. */
 import { SmallMap } from '../../../../../base/collections/small-map.ts';
+import { percentEncode } from '../../../../../base/go/url.ts';
 import { microTimeText } from '../../../../../kube/notation/time.ts';
 import type { Context } from '../../../../sim/part.ts';
 import { callWeb, type WebResult } from '../../../../os/net/web-client.ts';
@@ -21,7 +22,7 @@ export const ALERT_CALL = 'alerts/';
 const textOfTime = (atMs: number): string => `${microTimeText(atMs * 1000, 0).slice(0, 23)}Z`;
 
 export function graphLink(externalUrl: string, expression: string): string {
-  const query = encodeURIComponent(expression)
+  const query = percentEncode(expression)
     .replaceAll('%20', '+')
     .replace(/[!'()*]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`);
   return `${externalUrl}/graph?g0.expr=${query}&g0.tab=1`;

@@ -1,4 +1,5 @@
 /** Functions of every Go template. Models text/template/funcs.go. */
+import { percentEncode } from '../../../../../base/go/url.ts';
 import { lookupTable } from '../../../../../base/lookup.ts';
 import { sprint, sprintf } from '../go/printf.ts';
 import { GoInt, type GoValue, isGoMap, valueText } from '../go/value.ts';
@@ -99,7 +100,7 @@ const HTML: Readonly<Record<string, string>> = lookupTable({
 });
 
 export function escapeQuery(text: string): string {
-  return encodeURIComponent(text)
+  return percentEncode(text)
     .replace(/[!'()*]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`)
     .replaceAll('%20', '+');
 }
