@@ -1,6 +1,7 @@
 /** The page recovers from an action that breaks the engine, and from cleared storage. */
 import type { Page } from '@playwright/test';
 import { waitForWorld } from '../scripts/browser/moments.ts';
+import { terminalOf, typeLine } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { expectActionCount } from './support/time.ts';
 
@@ -32,6 +33,43 @@ test('an action that breaks the engine is named, and can be undone without a rel
   await expect(page.getByRole('status').filter({ hasText: 'This action was undone' })).toBeVisible();
   await run(page, 'kubectl run db --image=nginx:1.27');
   await expectActionCount(page, 2);
+});
+
+/** Crashes the worker, and holds back the next one's replay until the returned function is called. */
+async function crashAndHoldReplay(page: Page): Promise<() => Promise<void>> {
+  const release = await page.evaluateHandle(() => {
+    const post: (this: Worker, message: unknown) => void = Reflect.get(Worker.prototype, 'postMessage');
+    const held: (() => void)[] = [];
+    Worker.prototype.postMessage = function wrapped(command: { kind?: string }) {
+      if (command.kind === 'start' || held.length > 0) held.push(() => post.call(this, command));
+      else post.call(this, command);
+    };
+    window.__orrery.ask({ kind: 'misbehave', how: 'throw' }, () => true);
+    return () => {
+      Worker.prototype.postMessage = post;
+      for (const send of held) send();
+    };
+  });
+  await expect(page.getByRole('status')).toContainText('crashed and is restarting');
+  return () => release.evaluate((run) => run());
+}
+
+test('commands typed during a recovery wait, and then run in the restored cluster', async ({ page }) => {
+  await page.goto('/?mode=playground');
+  await waitForWorld(page);
+  await typeLine(page, 'kubectl create deployment shop --image=nginx:1.27');
+  await expect(terminalOf(page)).toContainText('deployment.apps/shop created');
+  const finishReplay = await crashAndHoldReplay(page);
+  await expect(page.locator('#map')).toContainText('Restoring the cluster');
+  await expect(page.locator('#map .react-flow')).toBeHidden();
+  await typeLine(page, 'kubectl scale deployment shop --replicas=2');
+  await typeLine(page, 'kubectl get deployment shop -o jsonpath=replicas={.spec.replicas}');
+  await expect(page.getByRole('list', { name: /^These 2 actions run when/ })).toContainText('kubectl scale');
+  await finishReplay();
+  await expect(terminalOf(page)).toContainText('replicas=2');
+  await expect(page.getByRole('status')).toContainText('Your work has been restored.');
+  await expect(page.locator('#map .react-flow')).toBeVisible();
+  await expectActionCount(page, 3);
 });
 
 test('storage that is cleared while the tab is open is written again', async ({ stage: page, context }) => {

@@ -1,12 +1,16 @@
-import type { Action, JournalEntry } from '../protocol/action.ts';
+import type { JournalEntry } from '../protocol/action.ts';
 import { clickText } from '../protocol/addons/dashboard.ts';
 import { editorRequestText } from '../protocol/terminal.ts';
+import { Button } from '../ui/kit/button.tsx';
 import { type Translate, useText } from '../ui/kit/i18n.ts';
+import { useLeaveWarning } from '../ui/kit/use-leave-warning.ts';
 import { describeFault } from '../ui/narration/fault-labels.ts';
+import { useSession, useSessionState } from '../ui/session/hooks.ts';
+import type { Input } from '../ui/session/input.ts';
 import { usePartNames } from '../ui/session/use-part-names.ts';
 import css from './shell.module.css';
 
-function labelOf(action: Action, t: Translate, nameOf: (part: string) => string): string {
+function labelOf(action: Input, t: Translate, nameOf: (part: string) => string): string {
   switch (action.kind) {
     case 'kubectl':
       return action.line;
@@ -30,7 +34,7 @@ function labelOf(action: Action, t: Translate, nameOf: (part: string) => string)
     case 'heal-all':
       return t('fault.healAll');
     default:
-      return t(`storage.action.${action.kind}`, { machine: action.machine });
+      return t(`storage.action.${action.kind}`, 'machine' in action ? { machine: action.machine } : {});
   }
 }
 
@@ -55,5 +59,34 @@ export function BannerActions({ actions }: { readonly actions: readonly JournalE
         </li>
       ))}
     </ul>
+  );
+}
+
+/** Input that waits for a replay. It is not saved until it runs, so the browser asks before the page is left. */
+export function WaitingInputBanner() {
+  const t = useText();
+  const session = useSession();
+  const { nameOf } = usePartNames();
+  const waiting = useSessionState((state) => state.waitingInput);
+  // Input also waits for a moment after an undo or a branch switch, which needs no notice.
+  const isNoticeable = useSessionState((state) => state.engine !== 'ready' || state.progress !== null);
+  useLeaveWarning(waiting.length > 0);
+  if (waiting.length === 0 || !isNoticeable) return null;
+  const title = t('storage.input', { n: waiting.length });
+  return (
+    <div className={css.banner} data-list data-waiting-input>
+      <p>{title}</p>
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it */}
+      <ol className={css.bannerActions} tabIndex={0} aria-label={title}>
+        {waiting.map((input, i) => (
+          <li key={i}>
+            <code className="mono">{labelOf(input, t, nameOf)}</code>
+          </li>
+        ))}
+      </ol>
+      <Button size="small" onClick={() => session.discardInput()}>
+        {t('storage.input.discard')}
+      </Button>
+    </div>
   );
 }

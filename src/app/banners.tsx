@@ -8,7 +8,7 @@ import { useSession, useSessionState } from '../ui/session/hooks.ts';
 import type { Banner, BannerAction } from '../ui/session/state.ts';
 import { ANY_TARGET } from '../ui/session/any-target.ts';
 import { ReplayProgressBar } from '../ui/widgets/replay-progress.tsx';
-import { BannerActions } from './banner-actions.tsx';
+import { BannerActions, WaitingInputBanner } from './banner-actions.tsx';
 import css from './shell.module.css';
 
 /** On a phone, notes about having switched the branch or the cluster would cover the map. */
@@ -65,6 +65,7 @@ export function Banners({ inCorner }: { readonly inCorner: boolean }) {
             />
           </div>
         ))}
+      <WaitingInputBanner />
     </div>
   );
 }

@@ -2,6 +2,7 @@ import { lazy, Suspense } from 'react';
 import { useText } from '../ui/kit/i18n.ts';
 import type { BottomTab, BuiltInTab } from '../ui/session/state.ts';
 import { ErrorBoundary } from './error-boundary.tsx';
+import { RestoreCover } from './restore-cover.tsx';
 import css from './shell.module.css';
 import { type AddonPanel, addonPanels } from '../ui/widgets/addon-registry.ts';
 
@@ -68,6 +69,7 @@ export function Pane({ tab }: { readonly tab: BottomTab }) {
   const { View } = paneOf(tab);
   return (
     <ErrorBoundary resetKey={tab}>
+      {tab !== 'terminal' && tab !== 'manifest' && <RestoreCover isSmall />}
       <Suspense fallback={<p className={css.loading}>{t('shell.loading')}</p>}>
         <View />
       </Suspense>

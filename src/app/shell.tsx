@@ -85,13 +85,14 @@ function Shell() {
   usePodHighlight();
   const layout = usePageLayout();
   const isNarrow = useIsNarrow();
+  const isRestoring = useSessionState((state) => state.isRestoring);
   const { isPresentation, isComparison, isWire, caption, panels, side } = layout;
   useShortcuts(!isPresentation);
   const captionBar = caption !== null && (
     <CaptionBar look={caption} hasColumn={side === 'story'} hasTransport={layout.hasTransport} />
   );
   return (
-    <div className={css.page} data-stage={isPresentation}>
+    <div className={css.page} data-stage={isPresentation} data-restoring={isRestoring}>
       <a className={css.skip} href="#map">
         {t('shell.skip')}
       </a>

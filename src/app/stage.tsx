@@ -8,6 +8,7 @@ import { isPresentationLayout } from '../ui/session/presenting.ts';
 import type { SessionState } from '../ui/session/state.ts';
 import { TerminalButton } from '../ui/widgets/terminal-button.tsx';
 import { ErrorBoundary } from './error-boundary.tsx';
+import { RestoreCover } from './restore-cover.tsx';
 import css from './stage.module.css';
 import { ViewSwitch } from './view-switch.tsx';
 
@@ -77,6 +78,7 @@ export function Stage() {
       tabIndex={-1}
       data-switch={placement}
     >
+      <RestoreCover />
       {placement !== 'none' && <ViewSwitch />}
       {placement === 'row' && <TerminalButton className={css.terminal} />}
       <div className={css.canvas}>

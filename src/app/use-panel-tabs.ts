@@ -94,6 +94,8 @@ export function useCounts(): Partial<Record<BottomTab, number>> {
   const nodes = useObjects('nodes/').length;
   const events = useListedCount('events');
   const browser = useForwardCount();
+  const isRestoring = useSessionState((state) => state.isRestoring);
+  if (isRestoring) return {};
   return { pods, nodes, events, ...(browser > 0 ? { browser } : {}), ...(faults > 0 ? { faults } : {}) };
 }
 

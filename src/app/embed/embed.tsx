@@ -16,6 +16,7 @@ import { whenReady } from '../../ui/session/when-ready.ts';
 import { ErrorBoundary } from '../error-boundary.tsx';
 import { makeSession } from '../make-session.ts';
 import { readPreferences } from '../preferences.ts';
+import { RestoreCover } from '../restore-cover.tsx';
 import css from './embed.module.css';
 import { allowPageScroll } from './touch-scroll.ts';
 
@@ -103,6 +104,7 @@ function Map() {
       aria-label={t('shell.map')}
       tabIndex={-1}
     >
+      <RestoreCover isSmall />
       <ErrorBoundary resetKey={inside ?? xray ?? 'map'}>
         <Suspense fallback={null}>
           {inside !== null ? (

@@ -89,9 +89,10 @@ export function Workspace() {
 function MapArea({ isStarting }: { readonly isStarting: boolean }) {
   const t = useText();
   const hasSelection = useSessionState((state) => state.selection !== null);
+  const isRestoring = useSessionState((state) => state.isRestoring);
   const hasCaption = useSessionState((state) => state.pace !== 'live');
   return (
-    <div className={css.map}>
+    <div className={css.map} data-restoring={isRestoring}>
       {!isStarting && (
         <>
           <div className={css.canvas}>

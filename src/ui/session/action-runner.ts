@@ -8,16 +8,12 @@ import type { BranchHistory } from './branch-history.ts';
 import { endReplay } from './end-replay.ts';
 import type { Core } from './session-core.ts';
 import type { Topology } from './topology.ts';
-import { whenReady } from './when-ready.ts';
 
-interface Deps extends Core<'store' | 'engine' | 'trace' | 'clusters' | 'playhead' | 'positions' | 'saver'> {
+interface Deps extends Core<'store' | 'engine' | 'trace' | 'clusters' | 'playhead' | 'positions'> {
   readonly story: CurrentStory;
   readonly topology: Topology;
   readonly history: BranchHistory;
 }
-
-/** A `recorded` action comes from a file that another release may have written, so its names may be retargeted. */
-export type ActionOrigin = 'new' | 'recorded';
 
 export class ActionRunner {
   readonly #deps: Deps;
@@ -27,31 +23,30 @@ export class ActionRunner {
   }
 
   /** The action must use the world's names. It is saved before it is sent, so that a crash loses nothing. */
-  run(action: Action, origin: ActionOrigin = 'new'): Promise<void> {
-    const { store, engine, trace, clusters, playhead, positions, saver, story, topology, history } =
-      this.#deps;
+  run(action: Action): Promise<void> {
+    const { store, engine, trace, clusters, playhead, positions, story, topology, history } = this.#deps;
     const state = store.getState;
-    if (state().engine === 'starting') return whenReady(store).then(() => this.run(action, origin));
     endReplay(this.#deps);
     // In Live, only an action while paused in the past starts a branch.
     if (playhead.pace === 'live' && playhead.playing && playhead.isInPast) playhead.seek(playhead.playedToUs);
     // In the overview, the automatic narration follows the cluster of the latest action.
     if (state().allClusters && story.source === null) topology.focus(clusters.concernedBy(action), true);
     const atUs = Math.floor(playhead.destinationUs);
-    const playedToUs = Math.floor(playhead.playedToUs);
+    // An action before the last one starts a branch, even if that one was never shown. Otherwise it would erase it.
+    const playedToUs = Math.max(Math.floor(playhead.playedToUs), history.lastActionUs);
     if (!state().hasActed && state().splitTab === 'nodes') store.setState({ splitTab: 'pods' });
     store.setState({ hasActed: true, arrangement: afterEngineStep(state().arrangement) });
-    const noted = origin === 'new' ? withMissingNames(clusters.wholeOf(trace), action, atUs) : action;
+    const noted = withMissingNames(clusters.wholeOf(trace), action, atUs);
     const step = { kind: 'act', atUs, playedToUs, action: withFaultTarget(trace, noted, atUs) } as const;
     const release = playhead.hold();
-    const sent = saver.take(step, (saved) => {
-      if (saved.kind !== 'act') return history.sendSaved(saved);
-      positions.markPlayed(history.engineBranch, playedToUs);
+    const sent = history.commit(step, () => {
+      positions.markPlayed(state().branch, playedToUs);
       playhead.acted();
-      if (playhead.isStepping) return void engine.request(saved, () => this.#showFirstStep(atUs));
-      engine.send(saved);
+      if (playhead.isStepping) return engine.request(step, () => this.#showFirstStep(atUs));
+      const id = engine.send(step);
       if (playhead.pace === 'live') playhead.runAfterAction();
       if (playhead.pace === 'live' || !state().reducedMotion) playhead.play();
+      return id;
     });
     void sent.then(release, release);
     return sent;

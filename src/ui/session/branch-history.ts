@@ -13,7 +13,6 @@ import { endReplay } from './end-replay.ts';
 import type { UpdateOf } from './engine-port.ts';
 import type { Core } from './session-core.ts';
 import { freshWorldState } from './state.ts';
-import { whenReady } from './when-ready.ts';
 import type { WorldLifecycle } from './world-lifecycle.ts';
 
 interface Deps extends Core<'store' | 'engine' | 'trace' | 'beside' | 'playhead' | 'positions' | 'saver'> {
@@ -22,30 +21,57 @@ interface Deps extends Core<'store' | 'engine' | 'trace' | 'beside' | 'playhead'
 
 export class BranchHistory {
   readonly #deps: Deps;
-  /** The branches as they were at the last undo in a lab. */
-  #undoneFrom: unknown;
+  /** How many steps are still being saved. */
+  #unsent = 0;
+  /** The last step that was sent, until the engine has responded to it. */
+  #unansweredId = 0;
+  /** The engine has reported other branches, and their trace is its next update. */
+  #awaitsTrace = false;
+  #hasChanged = false;
+  #lastActionUs = 0;
 
   constructor(deps: Deps) {
     this.#deps = deps;
   }
 
-  /** The engine's id for the branch on screen. It differs from the page's during a swap. */
-  get engineBranch(): string {
-    const { store, world } = this.#deps;
-    const { branch } = store.getState();
-    return world.swap?.rename(branch) ?? branch;
+  /** True from a step such as undo or a branch switch until the page shows its result. That may take a replay. */
+  get isChanging(): boolean {
+    return this.#hasChanged && !this.#isSettled;
   }
 
-  /** Saves a step, then sends it. */
-  commit(step: SessionStep): Promise<void> {
+  /** The time of the current branch's last action, including one that the engine has not confirmed. */
+  get lastActionUs(): number {
+    if (!this.#isSettled) return this.#lastActionUs;
+    const { branches, branch } = this.#deps.store.getState();
+    return branches.find(({ id }) => id === branch)?.journal.at(-1)?.atUs ?? 0;
+  }
+
+  get #isSettled(): boolean {
+    return this.#unsent === 0 && this.#unansweredId <= this.#deps.world.startId && !this.#awaitsTrace;
+  }
+
+  /** Saves a step, then sends it. `send` returns the command's id. */
+  commit(step: SessionStep, send = () => this.#deps.engine.send(step)): Promise<void> {
+    const { engine, saver, world } = this.#deps;
     endReplay(this.#deps);
-    return this.#deps.saver.take(step, (saved) => this.sendSaved(saved));
+    this.#lastActionUs = step.kind === 'act' ? step.atUs : this.lastActionUs;
+    this.#hasChanged = this.isChanging || (step.kind !== 'act' && step.kind !== 'rename-branch');
+    this.#unsent += 1;
+    return saver.take(step, () => {
+      this.#unsent -= 1;
+      // The engine failed while the step was being saved. It follows the replay, and leaves the playhead alone.
+      this.#hasChanged ||= world.isBooting;
+      this.#unansweredId = world.isBooting ? engine.send(step) : send();
+    });
   }
 
-  sendSaved(step: SessionStep): void {
-    const { engine, world } = this.#deps;
-    const id = engine.send(step);
-    if (step.kind === 'begin') world.swap?.waitFor(id);
+  /** The engine has applied or refused the command. */
+  onResponse(id: number): void {
+    if (id === this.#unansweredId) this.#unansweredId = 0;
+  }
+
+  onTrace(): void {
+    this.#awaitsTrace = false;
   }
 
   /** Card moves share one history with the engine's steps, but only the page knows about them. */
@@ -55,11 +81,8 @@ export class BranchHistory {
     const isUndo = kind === 'undo';
     const engineCan = branches.find(({ id }) => id === branch)?.[isUndo ? 'canUndo' : 'canRedo'] === true;
     const { after, isMove } = afterUndoRedo(arrangement, isUndo ? 'done' : 'undone', engineCan);
-    if (lab !== null && isUndo && !isMove) {
-      // A lab's setup must stay, so each undo waits until the engine has confirmed the one before.
-      if (!engineCan || this.#undoneFrom === branches) return;
-      this.#undoneFrom = branches;
-    }
+    // A lab's setup must stay.
+    if (lab !== null && isUndo && !isMove && !engineCan) return;
     store.setState({ arrangement: after });
     void (isMove ? saver.saveNow() : this.commit({ kind }));
   }
@@ -80,10 +103,9 @@ export class BranchHistory {
 
   async begin(name?: string): Promise<void> {
     const { store, playhead, positions } = this.#deps;
-    if (store.getState().engine === 'starting') await whenReady(store);
     endReplay(this.#deps);
     playhead.pause();
-    positions.markLeft(this.engineBranch);
+    positions.markLeft(store.getState().branch);
     store.setState({ ...freshWorldState, arrangement: afterEngineStep(store.getState().arrangement) });
     await this.commit({ kind: 'begin', atUs: BOOT_UNTIL_US, ...(name === undefined ? {} : { name }) });
     if (store.getState().mode === 'playground' && playhead.pace === 'live') playhead.play();
@@ -91,10 +113,9 @@ export class BranchHistory {
 
   async fork(name: string): Promise<void> {
     const { store, playhead, positions } = this.#deps;
-    if (store.getState().engine === 'starting') await whenReady(store);
     endReplay(this.#deps);
     playhead.pause();
-    positions.markLeft(this.engineBranch);
+    positions.markLeft(store.getState().branch);
     await this.commit({ kind: 'fork', atUs: Math.floor(playhead.destinationUs), name });
   }
 
@@ -106,26 +127,29 @@ export class BranchHistory {
   }
 
   compare(branch: string | null): void {
-    const { store, engine, trace, beside, playhead, world } = this.#deps;
+    const { store, engine, trace, beside, playhead } = this.#deps;
     const state = store.getState();
     if (branch === state.compare || (branch !== null && branch === state.branch)) return;
     beside.clear();
     store.setState({ compare: branch });
-    if (world.swap === null)
-      engine.send({
-        kind: 'compare',
-        branch: branch ?? '',
-        untilUs: trace.frontierUs,
-        atUs: Math.floor(playhead.us),
-      });
+    engine.send({
+      kind: 'compare',
+      branch: branch ?? '',
+      untilUs: trace.frontierUs,
+      atUs: Math.floor(playhead.us),
+    });
   }
 
-  onBranches({ branches, current }: UpdateOf<'branches'>): void {
+  onBranches({ id: commandId, branches, current }: UpdateOf<'branches'>): void {
     const { store, saver } = this.#deps;
     const exists = (branch: string) => branches.some(({ id }) => id === branch);
-    const previous = store.getState().branch;
-    store.setState({ branches, branch: current });
+    const { branch: previous, branches: before } = store.getState();
     const info = branches.find(({ id }) => id === current);
+    const actionsBefore = before.find(({ id }) => id === previous)?.journal.length;
+    if (commandId === this.#unansweredId)
+      this.#awaitsTrace = previous !== current || actionsBefore !== info?.journal.length;
+    this.onResponse(commandId);
+    store.setState({ branches, branch: current });
     if (info === undefined) return;
     store.setState({ hasActed: info.journal.length > 0 });
     const { engine, lab } = store.getState();

@@ -185,7 +185,7 @@ test('two causes are removed one after the other', async () => {
   expect(page.saved()).toEqual(['good']);
 });
 
-test('without an engine, a command is not saved but brings the banner back, and Undo restarts', async () => {
+test('without an engine, a command waits and brings the banner back, and Undo restarts', async () => {
   const page = await openPage('throw', await browserWith(stepAt(13, 'bad')));
   page.session.unsay('engine');
   void page.session.kubectl('typed meanwhile');
@@ -194,7 +194,19 @@ test('without an engine, a command is not saved but brings the banner back, and 
   page.session.undo();
   await wait();
   expect(page.session.state.engine).toBe('ready');
-  expect(page.saved()).toEqual([]);
+  expect(page.saved()).toEqual(['typed meanwhile']);
+});
+
+test('input that waited for a restart is not blamed when the same failure comes back', async () => {
+  const page = await openPage('throw');
+  await page.act(13, 'slow');
+  page.session.store.subscribe(({ engine }, before) => {
+    if (engine === 'restarting' && before.engine === 'ready' && !page.saved().includes('typed meanwhile'))
+      queueMicrotask(() => void page.session.kubectl('typed meanwhile'));
+  });
+  await page.goTo(50);
+  expect(page.saved()).toEqual(['slow', 'typed meanwhile']);
+  expect(page.banner().names).toBe('slow');
 });
 
 test('suspects are the actions in effect on the current branch', () => {

@@ -9,13 +9,11 @@ import {
 } from './banners.ts';
 import { endReplay } from './end-replay.ts';
 import type { Core } from './session-core.ts';
-import type { SessionSwitcher } from './session-switcher.ts';
 import { rankSuspects, withoutAction } from './suspects.ts';
 import type { WorldLifecycle } from './world-lifecycle.ts';
 
 interface Deps extends Core<'store' | 'engine' | 'trace' | 'playhead' | 'positions' | 'saver'> {
   readonly world: WorldLifecycle;
-  readonly switcher: SessionSwitcher;
 }
 
 /** Failures that follow each other without the engine getting past them. */
@@ -28,6 +26,8 @@ interface Incident {
   readonly reachedUs: number;
   readonly untilUs: number;
   readonly suspects: readonly ActionStep[];
+  /** How many steps the engine had begun at the first of these failures. */
+  readonly stepsAtFirst: number;
 }
 
 /** A replay without the first suspect. If it fails at the same step, the suspect is put back. */
@@ -64,11 +64,9 @@ export class EngineRecovery {
     return engine === 'broken' || engine === 'restarting';
   }
 
-  /** Without an engine, a new step is not saved. The banner says again what to do instead. */
-  rejectsSteps(): boolean {
-    if (this.#deps.store.getState().engine !== 'broken') return false;
-    this.#show(this.#stage);
-    return true;
+  /** Input cannot run without an engine, so the banner says again what to do about that. */
+  remindIfStopped(): void {
+    if (this.#deps.store.getState().engine === 'broken') this.#show(this.#stage);
   }
 
   onFrontier(frontierUs: number): void {
@@ -92,8 +90,10 @@ export class EngineRecovery {
     this.#stopEngine();
     if (earlier !== null && trial !== null && this.#putBack(earlier, trial, stepsBegun)) return;
     const failures = trial === null ? (earlier?.failures ?? 0) + 1 : RESTARTS_MAX + 1;
-    const suspects = rankSuspects(saver.steps.slice(0, stepsBegun), reachedUs);
-    this.#incident = { reason, failures, stepsBegun, reachedUs, untilUs, suspects };
+    const stepsAtFirst =
+      earlier === null || failures === 1 || trial !== null ? stepsBegun : earlier.stepsAtFirst;
+    const suspects = rankSuspects(saver.steps.slice(0, stepsBegun), reachedUs, stepsAtFirst);
+    this.#incident = { reason, failures, stepsBegun, stepsAtFirst, reachedUs, untilUs, suspects };
     const givesUp = failures > RESTARTS_MAX;
     store.setState({ engine: givesUp ? 'broken' : 'restarting' });
     this.#show(givesUp ? 'stopped' : 'restarting');
@@ -132,17 +132,12 @@ export class EngineRecovery {
 
   /** Ends the engine, and records where the next boot resumes. */
   #stopEngine(): void {
-    const { store, playhead, positions, world, switcher } = this.#deps;
+    const { store, playhead, positions, world } = this.#deps;
     endReplay(this.#deps);
-    const { swap } = world;
-    const { branch, bookmarks } = store.getState();
-    world.swap = null;
-    if (swap !== null && swap.replacement !== null) switcher.load(swap.replacement);
     // During a boot the playhead has no position yet, so the original target stays.
-    else if (!world.isBooting) {
-      if (swap !== null) store.setState({ bookmarks: swap.mergeBookmarks(bookmarks) });
-      positions.markPlayed(swap?.rename(branch) ?? branch, Math.floor(playhead.playedToUs));
-      world.resumeAt = { us: Math.floor(playhead.us), isRestart: true };
+    if (!world.isBooting) {
+      positions.markPlayed(store.getState().branch, Math.floor(playhead.playedToUs));
+      world.resumeAt = { us: Math.floor(playhead.destinationUs), isRestart: true };
     }
     world.isBooting = true;
     playhead.pause();

@@ -83,7 +83,7 @@ describe.each([1_000, 5_000, 20_000])('a storage that answers after %i ms', (del
 });
 
 test.each([10, 1_000])(
-  'an act that meets the engine while it computes the kept session is done where the person sees it (written in %i ms)',
+  'an action during the replay of the saved session continues that session (written in %i ms)',
   async (writeInMs) => {
     const browser = new SlowBrowser();
     const before = openPage(browser);
@@ -95,13 +95,12 @@ test.each([10, 1_000])(
     const { session, engine, act } = openPage(browser, 300);
     await pass(1_100);
     expect(kubectlCommandsOf(engine.steps())).toEqual([]);
-    const { us } = session.playhead;
+    expect(session.state.isRestoring).toBe(true);
     browser.delayInMs = writeInMs;
     void act('second');
     await pass(3_000);
-    expect(engine.steps().map(({ kind }) => kind)).toEqual(['act', 'begin', 'act']);
-    expect(session.state.branch).toBe('branch-2');
-    expect(session.playhead.us).toBe(us);
+    expect(engine.steps().map(({ kind }) => kind)).toEqual(['act', 'act']);
+    expect(session.state).toMatchObject({ branch: 'main', isRestoring: false });
   },
 );
 

@@ -1,6 +1,7 @@
 import type { Session } from './session.ts';
 import type { SharedMoment } from '../storage/shared-moment.ts';
 import { compareRun, reportRetargeted } from './compare-run.ts';
+import { isEngineUp } from './state.ts';
 import type { UnreadableLinkError } from '../storage/link/unreadable-link-error.ts';
 
 /** What could not be opened, until its sheet is closed. */
@@ -23,24 +24,21 @@ export async function openMoment(session: Session, moment: SharedMoment): Promis
   await compareRuns(session, moment);
 }
 
-/** Tells the user if the run differs from the sender's. */
-export async function compareRuns(session: Session, { saved, made }: SharedMoment): Promise<void> {
-  const isOpening = session.state.engine === 'starting';
-  await standing(session);
-  // The user has left the link before its replay ended.
-  if (isOpening && session.state.openedAtUs !== saved.place.playheadUs) return;
-  const trace = session.clusters.wholeOf(session.trace);
-  if (made !== undefined) compareRun(session.store, trace, saved.place.playheadUs, made, 'shared');
-  reportRetargeted(session.store);
-}
-
-/** Resolves when the session stands at its first picture. */
-function standing(session: Session): Promise<void> {
-  if (session.state.engine === 'ready') return Promise.resolve();
+/** Tells the user, at the end of the moment's replay, if the run differs from the sender's. */
+export function compareRuns(session: Session, { saved, made }: SharedMoment): Promise<void> {
+  const compare = () => {
+    const trace = session.clusters.wholeOf(session.trace);
+    if (made !== undefined) compareRun(session.store, trace, saved.place.playheadUs, made, 'shared');
+    reportRetargeted(session.store);
+  };
+  if (isEngineUp(session.state)) return Promise.resolve(compare());
   return new Promise((done) => {
-    const stop = session.store.subscribe(({ engine }) => {
-      if (engine !== 'ready') return;
+    // In the subscriber itself, because waiting input changes the run right afterwards.
+    const stop = session.store.subscribe((state) => {
+      if (!isEngineUp(state)) return;
       stop();
+      // Otherwise the user has left the moment before its replay ended.
+      if (state.openedAtUs === saved.place.playheadUs) compare();
       done();
     });
   });

@@ -1,6 +1,5 @@
 /** Runs an action at a given time with playback paused, so that the result is the same everywhere. */
 import type { Action } from '../../protocol/action.ts';
-import type { ActionOrigin } from './action-runner.ts';
 import type { Session } from './session.ts';
 
 /** Resolves when the engine has responded to everything that was sent before. */
@@ -14,16 +13,11 @@ export function whenEngineIdle(session: Session): Promise<void> {
 }
 
 /** Leaves the playhead paused at `us`. */
-export async function runActionAt(
-  session: Session,
-  us: number,
-  action: Action,
-  origin?: ActionOrigin,
-): Promise<void> {
+export async function runActionAt(session: Session, us: number, action: Action): Promise<void> {
   await session.waitForFrontier(us);
   session.playhead.pause();
   session.playhead.seek(us);
-  await session.actAsIs(action, origin);
+  await session.actAsIs(action);
   session.playhead.pause();
   await whenEngineIdle(session);
 }

@@ -3,20 +3,22 @@ import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
 import { settingsFor } from '../playback/pace-settings.ts';
 import { DEFAULT_ARRANGEMENT } from '../storage/card-arrangement.ts';
 import { guestSessionOf } from '../storage/guest-session.ts';
+import { joinSessions } from '../storage/joined-sessions.ts';
 import type { SavedSession, SessionPosition } from '../storage/journal.ts';
 import { localProvenance } from '../storage/link/run-fingerprint.ts';
 import type { SharedMoment } from '../storage/shared-moment.ts';
 import { sessionNameOf } from '../storage/storage-merge.ts';
-import { dismissBanner, restoreSessionBanner, showBanner } from './banners.ts';
+import { branchSwitchedBanner, dismissBanner, restoreSessionBanner, showBanner } from './banners.ts';
 import { endReplay } from './end-replay.ts';
+import type { InputGate } from './input-gate.ts';
 import type { Core } from './session-core.ts';
 import { freshWorldState } from './state.ts';
-import { whenReady } from './when-ready.ts';
 import type { WorldLifecycle } from './world-lifecycle.ts';
 
 interface Deps
   extends Core<'options' | 'store' | 'engine' | 'trace' | 'clusters' | 'playhead' | 'positions' | 'saver'> {
   readonly world: WorldLifecycle;
+  readonly gate: InputGate;
   readonly applyLinkView: (view: SharedMoment['view']) => void;
 }
 
@@ -47,19 +49,19 @@ export class SessionSwitcher {
     // The saved pace is Learn's: the Playground always opens in Live.
     const { mode, speed } = store.getState().mode === 'playground' ? settingsFor('slow', current) : current;
     const { hopInSeconds } = playhead;
-    const { seed, preset, swap, isBooting } = world;
+    const { seed, preset, isBooting } = world;
     const playheadUs = replay?.returnUs ?? Math.floor(playhead.us);
     return {
       ...this.#link,
       seed,
       preset,
       playheadUs,
-      ...positions.snapshot(swap?.rename(branch) ?? branch),
-      bookmarks: swap?.mergeBookmarks(bookmarks) ?? bookmarks,
+      ...positions.snapshot(branch),
+      bookmarks,
       pace: { mode, hopInSeconds, speed },
       ...(arrangement === DEFAULT_ARRANGEMENT ? {} : { arrangement }),
       // A run that is still being computed has no fingerprint yet.
-      ...(isBooting || swap !== null ? {} : { made: localProvenance(clusters.wholeOf(trace), playheadUs) }),
+      ...(isBooting ? {} : { made: localProvenance(clusters.wholeOf(trace), playheadUs) }),
     };
   }
 
@@ -81,13 +83,14 @@ export class SessionSwitcher {
     const isUnversioned = hasActions && [made, guest, position.turn].every((field) => field === undefined);
     const isLink = guest !== undefined;
     world.resumeAt = { us, made, isLink, isUnversioned, isJustShared: isLink && position.turn === undefined };
-    store.setState({ bookmarks, arrangement: position.arrangement ?? DEFAULT_ARRANGEMENT });
-    this.restorePace(pace);
+    // The previous session's branches must not be offered: their ids mean other branches now.
+    store.setState({ branches: [], bookmarks, arrangement: position.arrangement ?? DEFAULT_ARRANGEMENT });
+    this.#restorePace(pace);
     if (hasActions) store.setState({ hasActed: true, splitTab: 'pods' });
   }
 
   /** The Playground keeps its own pace, whichever one the session was saved with. */
-  restorePace(pace: SessionPosition['pace']): void {
+  #restorePace(pace: SessionPosition['pace']): void {
     const { store, playhead } = this.#deps;
     if (pace === undefined) return;
     playhead.setPace(store.getState().mode === 'playground' ? { hopInSeconds: pace.hopInSeconds } : pace);
@@ -109,24 +112,50 @@ export class SessionSwitcher {
   }
 
   async openShared(shared: SharedMoment): Promise<void> {
-    const { engine, playhead, applyLinkView } = this.#deps;
+    const { engine, playhead, world, applyLinkView } = this.#deps;
     const saved = guestSessionOf(shared);
     const name = sessionNameOf(saved.place);
-    if (name === this.currentName()) {
+    if (name !== this.currentName()) {
+      const returnTo = this.#link.left ?? this.currentName();
+      await this.#switchTo(name, saved.place, { fallback: saved, returnTo });
+    } else if (!world.isBooting) {
       await engine.waitForFrontier(saved.place.playheadUs);
       playhead.pause();
       playhead.seek(saved.place.playheadUs);
-    } else {
-      const returnTo = this.#link.left ?? this.currentName();
-      await this.#switchTo(name, saved.place, { fallback: saved, returnTo });
     }
     applyLinkView(shared.view);
   }
 
+  /** Adds a moment of this world as a branch. It is saved whole before it is replayed, so a failure loses none of it. */
+  async openAsBranch(moment: SharedMoment, name: string): Promise<void> {
+    const { store, playhead, saver, world } = this.#deps;
+    const { seed, preset, playheadUs, playedTo } = moment.saved.place;
+    if (seed !== world.seed || preset !== world.preset) return this.openShared(moment);
+    endReplay(this.#deps);
+    playhead.pause();
+    const position = this.position();
+    const added: SavedSession = {
+      steps: [
+        { kind: 'rename-branch', branch: 'main', name },
+        ...moment.saved.steps.filter(({ kind }) => kind === 'act'),
+      ],
+      place: { ...this.#link, seed, preset, playheadUs, playedTo, bookmarks: [] },
+    };
+    const banner = branchSwitchedBanner(name, store.getState().branch);
+    store.setState({ engine: 'starting' });
+    await saver.extend(
+      (steps) => joinSessions({ steps, place: position }, added).saved,
+      (saved) => {
+        this.unload();
+        this.load(saved);
+        world.resumeAt = { us: playheadUs, plays: false, banner };
+        this.#restart();
+      },
+    );
+  }
+
   async changeWorld(preset: string): Promise<void> {
     const { store, world } = this.#deps;
-    // A lesson that opens with the page asks before the first boot has finished.
-    while (store.getState().engine === 'starting') await whenReady(store);
     if (preset === world.preset) return;
     const fresh = this.#freshPosition(preset);
     const saved = await this.#switchTo(sessionNameOf(fresh), fresh);
@@ -164,16 +193,18 @@ export class SessionSwitcher {
   }
 
   #offerReturn(reason: 'own' | 'world' | 'failed', name: string): void {
-    const { store, options } = this.#deps;
+    const { store, options, gate } = this.#deps;
     const goBack = () => {
       dismissBanner(store, 'session');
-      void this.#switchTo(name, this.#freshPosition(options.preset));
+      void gate.run({ kind: 'open-session' }, async () => {
+        if (name !== this.currentName()) await this.#switchTo(name, this.#freshPosition(options.preset));
+      });
     };
     showBanner(store, restoreSessionBanner(reason, goBack));
   }
 
   /** Saves the current session and loads the named one. Returns null if it had to start a fresh one. */
-  async #switchTo(
+  #switchTo(
     name: string,
     fresh: SessionPosition,
     { fallback, returnTo, saveAs }: SwitchOptions = {},
@@ -181,17 +212,24 @@ export class SessionSwitcher {
     const { store, playhead, saver, world } = this.#deps;
     endReplay(this.#deps);
     playhead.pause();
-    const exchanged = saver.exchange(name, fresh, fallback, saveAs);
-    // From now on, actions wait for the next session.
+    const onExchanged = (next: SavedSession | null) => {
+      this.unload();
+      this.load(next ?? { steps: [], place: fresh });
+      if (returnTo !== undefined) this.#link = { ...this.#link, left: returnTo };
+      if (next === null) world.resumeAt = null;
+      this.#restart();
+      this.updateLinkBanner();
+    };
+    const exchanged = saver.exchange(name, fresh, { fallback, saveAs, onExchanged });
     store.setState({ engine: 'starting' });
-    const next = await exchanged;
-    this.unload();
-    this.load(next ?? { steps: [], place: fresh });
-    if (returnTo !== undefined) this.#link = { ...this.#link, left: returnTo };
-    if (next === null) world.resumeAt = null;
+    return exchanged;
+  }
+
+  /** The engine may have failed since the switch began. This start is not a recovery from that. */
+  #restart(): void {
+    const { store, world } = this.#deps;
+    store.setState({ engine: 'starting' });
     world.start();
-    this.updateLinkBanner();
-    return next;
   }
 
   #freshPosition(preset: string): SessionPosition {

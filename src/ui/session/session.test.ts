@@ -6,6 +6,7 @@ import type { Update } from '../../protocol/update.ts';
 import type { FrameSource } from '../playback/frames.ts';
 import { type JournalChange, memoryJournal } from '../storage/journal.ts';
 import type { EnginePort } from './engine-port.ts';
+import { fakeEngine } from './testing/fake-engine.ts';
 import { samplePort } from './testing/sample-port.ts';
 import { sampleUpdates } from './testing/sample-trace.ts';
 import { FIRST_POD_COMMAND, Session } from './session.ts';
@@ -257,7 +258,15 @@ test('nothing is played between an action and its answer', async () => {
 });
 
 test('the journal is written before the engine hears of an action', async () => {
-  const { port, posted } = silentPort();
+  const engine = fakeEngine();
+  const posted: Command[] = [];
+  const port = {
+    ...engine,
+    post: (command: Command) => {
+      posted.push(command);
+      engine.post(command);
+    },
+  };
   const order: string[] = [];
   const journal = {
     ...memoryJournal(),
@@ -268,7 +277,6 @@ test('the journal is written before the engine hears of an action', async () => 
   };
   const session = new Session({ port, frames: stillFrames, journal, seed: 1, preset: 'standard' });
   await session.start();
-  session.set({ engine: 'ready' });
   await session.act({ kind: 'heal-all' });
   await session.act({ kind: 'heal-all' });
   expect(order).toEqual(['kept act, posted 0', 'kept act, posted 1']);

@@ -20,15 +20,17 @@ import { commandForCluster } from '../trace/clusters/cluster-lens.ts';
 import { Clusters } from '../trace/clusters/clusters.ts';
 import type { WorldTopology } from '../trace/machines.ts';
 import { TraceWindow } from '../trace/trace-window.ts';
-import { type ActionOrigin, ActionRunner } from './action-runner.ts';
+import { ActionRunner } from './action-runner.ts';
 import { dismissBanner, type EngineFailure, nothingFoundBanner, showBanner } from './banners.ts';
 import { BranchHistory } from './branch-history.ts';
 import { EngineConnection, type NewCommand, type UpdateListener } from './engine-connection.ts';
 import { EngineRecovery } from './engine-recovery.ts';
 import { followPlayhead } from './follow-playhead.ts';
+import { InputGate, type InputHandler } from './input-gate.ts';
+import type { Input } from './input.ts';
 import { Inspection, selectedEventId } from './inspection.ts';
 import type { SessionOptions } from './session-options.ts';
-import { SessionRestorer } from './session-restorer.ts';
+import { restoreSession } from './session-restorer.ts';
 import { SessionSwitcher } from './session-switcher.ts';
 import { SnapshotRequests } from './snapshot-requests.ts';
 import {
@@ -66,6 +68,7 @@ export class Session {
   readonly #topology: Topology;
   readonly #inspection: Inspection;
   readonly #history: BranchHistory;
+  readonly #gate: InputGate;
   readonly #actions: ActionRunner;
   readonly #switcher: SessionSwitcher;
   readonly #recovery: EngineRecovery;
@@ -84,10 +87,10 @@ export class Session {
     const saver: SessionSaver = new SessionSaver({
       journal: options.journal,
       position: () => switcher.position(),
-      hasPosition: () => world.isReady && (world.swap?.replacement ?? null) === null,
+      hasPosition: () => world.isReady,
       isOffered: (preset) => isKnownWorld(preset, options.preset),
-      onOpened: (effect) => restorer.onStorageOpened(effect),
-      translateStep: (step) => (recovery.rejectsSteps() ? [] : restorer.translateStep(step)),
+      onOpened: (effect) =>
+        restoreSession({ ...all, gate, switcher, switchBranch: (id) => this.switchBranch(id) }, effect),
     });
     const core = {
       options,
@@ -105,15 +108,16 @@ export class Session {
     const topology = new Topology(core);
     const inspection = new Inspection(core);
     const history = new BranchHistory({ ...core, world });
+    const gate = new InputGate({ ...core, world, history });
     const actions = new ActionRunner({ ...core, story, topology, history });
     const switcher = new SessionSwitcher({
       ...core,
       world,
+      gate,
       applyLinkView: (view) => this.#applyLinkView(view),
     });
-    const restorer = new SessionRestorer({ ...core, world, history, switcher });
-    const recovery = new EngineRecovery({ ...core, world, switcher });
-    const snapshots = new SnapshotRequests({ ...core, isReady: () => world.isReady && world.swap === null });
+    const recovery = new EngineRecovery({ ...core, world });
+    const snapshots = new SnapshotRequests({ ...core, isReady: () => world.isReady });
     const all = { ...core, world, topology, inspection, history, actions, recovery, snapshots };
     this.#engine = engine;
     this.#story = story;
@@ -123,14 +127,16 @@ export class Session {
     this.#topology = topology;
     this.#inspection = inspection;
     this.#history = history;
+    this.#gate = gate;
     this.#actions = actions;
     this.#switcher = switcher;
     this.#recovery = recovery;
     this.#snapshots = snapshots;
     this.close = followPlayhead(all);
     options.port.onUpdate((update) => {
-      for (const due of restorer.filterUpdate(update)) handleUpdate(all, due);
+      handleUpdate(all, update);
       engine.notifyListeners(update);
+      gate.wake();
     });
   }
 
@@ -239,38 +245,68 @@ export class Session {
     return engine === 'starting' && lab === null && this.#world.resumeAt?.isLink === true;
   }
 
-  /** Gives up on a link, and returns to the user's own session. */
+  /** Gives up on a link and the input that waits for it, and returns to the user's own session. */
   closeLink(): Promise<void> {
-    return this.#switcher.closeLink();
+    this.#gate.discard();
+    return this.#gate.run({ kind: 'open-session' }, () => this.#switcher.closeLink());
   }
 
-  /** Opens a moment from a link. The user's own session is kept, and a banner leads back to it. */
+  /**
+   * Opens a moment from a link. The user's own session is kept, and a banner leads back to it. This cancels a
+   * replay, unless input is waiting for that replay.
+   */
   openShared(shared: SharedMoment): Promise<void> {
-    return this.#switcher.openShared(shared);
+    return this.#gate.run({ kind: 'open-session' }, () => this.#switcher.openShared(shared));
+  }
+
+  /** Adds a moment as a branch with this name, or opens it like a link if it is from another world. */
+  openAsBranch(moment: SharedMoment, name: string): Promise<void> {
+    return this.whenCurrent({ kind: 'open-branch' }, () => this.#switcher.openAsBranch(moment, name));
   }
 
   /** Resumes the session that was saved for this preset, or starts a fresh one. */
   changeWorld(preset: string): Promise<void> {
-    return this.#refusesInLab() ? Promise.resolve() : this.#switcher.changeWorld(preset);
+    if (this.#refusesInLab()) return Promise.resolve();
+    return this.#gate.run({ kind: 'open-world' }, () => this.#switcher.changeWorld(preset));
   }
 
   /** Starts a fresh cluster on a new branch, or in a new session if this one keeps breaking the engine. */
   reset(): Promise<void> {
     if (this.#refusesInLab()) return Promise.resolve();
-    return this.state.engine === 'broken' ? this.#switcher.abandonFailed() : this.begin();
+    if (this.state.engine !== 'broken') return this.begin();
+    this.#gate.discard();
+    return this.#gate.run({ kind: 'open-session' }, () => this.#switcher.abandonFailed());
   }
 
   // Actions
 
+  /**
+   * Calls `handle` at once or, during a replay, after the replay and all earlier input. The methods below do this
+   * themselves. Use it for input that has to read the cluster's state first.
+   */
+  whenCurrent<T extends Input>(input: T, handle: InputHandler<T>): Promise<void> {
+    this.#recovery.remindIfStopped();
+    return this.#gate.run(input, handle);
+  }
+
+  /** Removes input that is still waiting: all of it by default. */
+  discardInput(matches?: (input: Input) => boolean): void {
+    this.#gate.discard(matches);
+  }
+
   /** Runs an action at the playhead. Its names are local to the cluster in focus. */
   act(action: Action): Promise<void> {
-    return this.actAsIs(this.clusters.meant(action));
+    return this.#act(action, () => this.clusters.meant(action));
   }
 
   /** Like `act`, for an action that already uses the world's names, such as a line that the user typed. */
-  actAsIs(action: Action, origin?: ActionOrigin): Promise<void> {
+  actAsIs(action: Action): Promise<void> {
+    return this.#act(action, () => action);
+  }
+
+  #act(action: Action, inWorldNames: () => Action): Promise<void> {
     if (!isStudentAction(action) && this.#refusesInLab()) return Promise.resolve();
-    return this.#actions.run(action, origin);
+    return this.whenCurrent(action, () => this.#actions.run(inWorldNames()));
   }
 
   kubectl(line: string, session = 't1', files?: Readonly<Record<string, string>>): Promise<void> {
@@ -288,45 +324,50 @@ export class Session {
   // Branches and undo
 
   undo(): void {
-    if (this.#recovery.isDown) void this.undoFailedAction();
+    if (this.state.engine === 'broken') void this.undoFailedAction();
     else if (this.state.lab?.isExam === true) this.#refusesInLab();
-    else this.#history.undoOrRedo('undo');
+    else void this.whenCurrent({ kind: 'undo' }, () => this.#history.undoOrRedo('undo'));
   }
 
   redo(): void {
-    this.#history.undoOrRedo('redo');
+    void this.whenCurrent({ kind: 'redo' }, () => this.#history.undoOrRedo('redo'));
   }
 
   /** Moves cards on the map, as an undoable step. */
   arrange(moves: CardMoves): void {
-    this.#history.arrange(moves);
+    void this.whenCurrent({ kind: 'arrange' }, () => this.#history.arrange(moves));
   }
 
   /** Bookmarks the playhead's time on the current branch. An empty name removes the bookmark. */
   mark(name: string): void {
-    this.#history.setBookmark(name);
+    void this.whenCurrent({ kind: 'bookmark' }, () => this.#history.setBookmark(name));
   }
 
   /** Starts a fresh cluster on a new branch. The other branches stay, and undo leads back. */
   begin(name?: string): Promise<void> {
-    return this.#refusesInLab() ? Promise.resolve() : this.#history.begin(name);
+    if (this.#refusesInLab()) return Promise.resolve();
+    return this.whenCurrent({ kind: 'begin' }, () => this.#history.begin(name));
   }
 
   /** Continues from the playhead on a new branch, and leaves the current one as it is. */
   fork(name: string): Promise<void> {
-    return this.#history.fork(name);
+    return this.whenCurrent({ kind: 'fork' }, () => this.#history.fork(name));
   }
 
   switchBranch(branch: string): void {
-    this.#history.switchBranch(branch);
+    void this.whenCurrent({ kind: 'switch-branch', branch }, (step) =>
+      this.#history.switchBranch(step.branch),
+    );
   }
 
   renameBranch(branch: string, name: string): void {
-    void this.#history.commit({ kind: 'rename-branch', branch, name });
+    void this.whenCurrent({ kind: 'rename-branch', branch, name } as const, (step) =>
+      this.#history.commit(step),
+    );
   }
 
   deleteBranch(branch: string): void {
-    void this.#history.commit({ kind: 'delete-branch', branch });
+    void this.whenCurrent({ kind: 'delete-branch', branch } as const, (step) => this.#history.commit(step));
   }
 
   /** Shows another branch beside the current one. Null ends the comparison. */
@@ -442,6 +483,8 @@ export class Session {
 
   /** Restarts the engine without the action that most likely made it fail. */
   undoFailedAction(): Promise<void> {
+    // An undo that is waiting meant the same action, and would now remove another one.
+    this.#gate.discard(({ kind }, index) => kind === 'undo' && index === 0);
     return this.#recovery.undoSuspect();
   }
 }

@@ -19,6 +19,7 @@ import type { LogEvent } from '../../protocol/trace.ts';
 import type { StorySource } from '../narration/story-step.ts';
 import type { Pace, PaceMode, PaceSettings } from '../playback/pace-settings.ts';
 import type { Locale, TranslatableText } from '../kit/i18n.ts';
+import type { Input } from './input.ts';
 import type { Depth } from '../narration/depth.ts';
 
 export type Theme = 'dark' | 'light';
@@ -84,6 +85,9 @@ export type InspectorTab = 'diagnosis' | 'details' | 'yaml' | 'events';
 
 export type EngineState = 'starting' | 'ready' | 'busy' | 'restarting' | 'broken';
 
+/** Whether the engine has reached the session's current state, so that the page shows it and takes input. */
+export const isEngineUp = ({ engine }: SessionState): boolean => engine === 'ready' || engine === 'busy';
+
 /** Something the reader should know; stays until closed or replaced by one of the same id. */
 export interface Banner {
   readonly id: string;
@@ -119,6 +123,10 @@ export interface SessionState {
   readonly engine: EngineState;
   /** Set while the engine recomputes a long stretch of the run. */
   readonly progress: ReplayProgress | null;
+  /** True until the engine has replayed an earlier run. The trace is incomplete, and must not be shown. */
+  readonly isRestoring: boolean;
+  /** Input that runs when the engine has caught up, oldest first. */
+  readonly waitingInput: readonly Input[];
   readonly roster: readonly RosterEntry[];
   readonly links: readonly LinkEntry[];
   readonly charts: readonly ChartPicture[];
@@ -250,6 +258,8 @@ export type SessionStore = StoreApi<SessionState>;
 export const initialState: SessionState = {
   engine: 'starting',
   progress: null,
+  isRestoring: false,
+  waitingInput: [],
   roster: [],
   links: [],
   charts: [],

@@ -17,15 +17,26 @@ const isPlaceholder = (action: Action): boolean => action.kind === 'heal' && act
 
 /**
  * The actions on the branch that `steps` end on, the most likely cause first: newer before older, and finished
- * read-only commands last. The engine is known to have reached `reachedUs`.
+ * read-only commands last. The engine is known to have reached `reachedUs`. Only the first `stepsAtFirst` steps
+ * existed when the failure first occurred, so the others come at the very end.
  */
-export function rankSuspects(steps: readonly SessionStep[], reachedUs: number): readonly ActionStep[] {
-  const actions = branchRegistryOf(steps)
+export function rankSuspects(
+  steps: readonly SessionStep[],
+  reachedUs: number,
+  stepsAtFirst = steps.length,
+): readonly ActionStep[] {
+  const all = branchRegistryOf(steps)
     .actions.filter(({ action }) => !isPlaceholder(action))
     .toReversed();
+  const later = new Set(steps.slice(stepsAtFirst));
+  const actions = all.filter((step) => !later.has(step));
   const isFinished = ({ action, atUs }: ActionStep, i: number) =>
     isReadOnly(action) && (i > 0 || reachedUs > atUs + COMMAND_MAX_IN_US);
-  return [...actions.filter((step, i) => !isFinished(step, i)), ...actions.filter(isFinished)];
+  return [
+    ...actions.filter((step, i) => !isFinished(step, i)),
+    ...actions.filter(isFinished),
+    ...all.filter((step) => later.has(step)),
+  ];
 }
 
 /** A placeholder stays where the step opened a branch, or where later steps such as undo may count on it. */

@@ -46,6 +46,7 @@ export function handleUpdate(deps: Deps, update: Update): void {
     case 'fault-impact':
       return inspection.onFaultImpact(update);
     case 'refused':
+      deps.history.onResponse(update.id);
       return onRefused(deps, update);
     case 'step-begun':
       deps.recovery.stepsBegun = update.count;
@@ -90,6 +91,7 @@ function onTrace(deps: Deps, update: UpdateOf<'trace'>): void {
   if (!world.isBooting && playhead.destinationUs < trace.startUs) playhead.seek(playhead.destinationUs);
   if (isRewind) playhead.answered();
   else playhead.catchUp();
+  deps.history.onTrace();
   if (world.isBooting) world.tryFinishBoot();
   if (world.isBooting && isFirst) world.continueBoot();
   engine.wakeWaiters();

@@ -3,12 +3,12 @@ import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
 import type { Update } from '../../protocol/update.ts';
 import { runFingerprint } from '../storage/link/run-fingerprint.ts';
 import type { RunProvenance } from '../storage/provenance.ts';
-import type { SessionSwap } from '../storage/session-swap.ts';
 import { earlierVersionBanner, showBanner, storageWaitingBanner } from './banners.ts';
 import { compareRun, reportRetargeted } from './compare-run.ts';
 import { type LiteralReplay, literalReplayOf, RELEASE_WITHOUT_MISSING_NAMES } from './literal-replay.ts';
 import type { Core } from './session-core.ts';
 import { snapshotKeyOf } from './snapshot-requests.ts';
+import type { Banner } from './state.ts';
 
 type Deps = Core<
   | 'options'
@@ -44,6 +44,10 @@ interface ResumePoint {
   readonly isRestart?: boolean;
   /** `made` is the sender's, and whoever opened the link reports a difference. */
   readonly isJustShared?: boolean;
+  /** Whether playback continues from there. By default, it does only in Live. */
+  readonly plays?: boolean;
+  /** Shown once the run has been replayed. */
+  readonly banner?: Banner;
   /** Set during the second replay, and null once that has not matched either. */
   readonly literal?: LiteralReplay | null;
 }
@@ -53,8 +57,6 @@ export class WorldLifecycle {
   preset: string;
   /** Where the playhead goes after the next boot, and the fingerprint expected there. Null for a fresh cluster. */
   resumeAt: ResumePoint | null = null;
-  /** Set while the engine replays a saved session in the background. A new start cancels it. */
-  swap: SessionSwap | null = null;
   /** True from the start of a world until the playhead is placed in it. */
   isBooting = false;
   readonly #deps: Deps;
@@ -72,6 +74,11 @@ export class WorldLifecycle {
     return this.#startId > 0;
   }
 
+  /** Commands with a smaller id went to an earlier world. */
+  get startId(): number {
+    return this.#startId;
+  }
+
   get isReady(): boolean {
     return this.#deps.store.getState().engine === 'ready' && !this.isBooting;
   }
@@ -81,20 +88,18 @@ export class WorldLifecycle {
     const { store, engine, saver, options } = this.#deps;
     // A long replay cannot be interrupted, and its result is no longer wanted.
     if (store.getState().progress !== null) this.replaceEngine();
-    this.swap = null;
     engine.endRun();
-    this.clear();
     // If a saved session is expected, boot in small runs so that it can take over at any time.
     const expectsSession = !saver.isHere && this.resumeAt === null && options.journal.expects();
-    this.#startId = this.replay(
+    this.#clear(expectsSession || this.resumeAt !== null);
+    this.#startId = this.#replay(
       expectsSession ? 0 : Math.max(BOOT_UNTIL_US, aheadUs, this.resumeAt?.us ?? 0),
       skipsSnapshot,
     );
     this.#isStartPending = true;
   }
 
-  /** Has the engine run the saved steps from the beginning, and leaves the page as it is. */
-  replay(untilUs: number, skipsSnapshot = false): number {
+  #replay(untilUs: number, skipsSnapshot: boolean): number {
     const { engine, saver } = this.#deps;
     const record = saver.recordOf(this.seed, this.preset, this.resumeAt?.literal?.after);
     const isFresh = saver.steps.length === 0 && untilUs <= BOOT_UNTIL_US;
@@ -108,15 +113,17 @@ export class WorldLifecycle {
     store.setState({ progress: null });
   }
 
-  clear(): void {
+  #clear(isRestoring: boolean): void {
     const { store, trace, beside, playhead, detailLoader } = this.#deps;
+    this.isBooting = true;
+    // First, so that nothing takes the empty trace for the session's state.
+    const engine = store.getState().engine === 'restarting' ? 'restarting' : 'starting';
+    store.setState({ engine, isRestoring });
     trace.clear();
     detailLoader?.forget();
     beside.clear();
     store.setState({ compare: null, world: this.preset });
     playhead.place(0, 0);
-    this.isBooting = true;
-    if (store.getState().engine !== 'restarting') store.setState({ engine: 'starting' });
   }
 
   /** Must see every update. Returns false for those that belong to a previous world. */
@@ -140,16 +147,22 @@ export class WorldLifecycle {
     this.resumeAt = null;
     // Not ready any earlier: an action would reach a cluster that has no leader yet.
     this.isBooting = false;
-    store.setState({ engine: 'ready', openedAtUs: us });
-    this.#reportSlowStorage();
     playhead.place(us, Math.max(us, isFresh ? 0 : positions.playedToUs(trace.branch)));
+    store.setState({ engine: 'ready', isRestoring: false, openedAtUs: us });
+    this.#reportSlowStorage();
     if (!isFresh) this.#reportDifferences(resumeAt);
-    const { mode, reducedMotion } = store.getState();
-    const isLive = mode === 'playground' && playhead.pace === 'live';
-    const plays = isLive ? !playhead.isInPast && resumeAt?.isLink !== true : isFresh && !reducedMotion;
-    if (plays && !playhead.isStepping) playhead.play();
+    if (this.#playsAfter(resumeAt) && !playhead.isStepping) playhead.play();
     // Seeking makes the engine compute ahead, which the caption for this very instant depends on.
     else playhead.seek(us);
+  }
+
+  #playsAfter(resumeAt: ResumePoint | null): boolean {
+    const { store, playhead } = this.#deps;
+    const { mode, reducedMotion } = store.getState();
+    if (resumeAt?.plays !== undefined) return resumeAt.plays;
+    if (mode === 'playground' && playhead.pace === 'live')
+      return !playhead.isInPast && resumeAt?.isLink !== true;
+    return resumeAt === null && !reducedMotion;
   }
 
   /** Tries retargeted work from 0.1.0 with its names as typed, and keeps that if it gives the recorded run. */
@@ -169,8 +182,9 @@ export class WorldLifecycle {
     return true;
   }
 
-  #reportDifferences({ us, made, isUnversioned, isRestart, isJustShared }: ResumePoint): void {
+  #reportDifferences({ us, made, isUnversioned, isRestart, isJustShared, banner }: ResumePoint): void {
     const { store, trace, clusters } = this.#deps;
+    if (banner !== undefined) showBanner(store, banner);
     if (isRestart === true) return;
     if (made !== undefined && isJustShared !== true)
       compareRun(store, clusters.wholeOf(trace), us, made, 'saved');

@@ -37,7 +37,6 @@ async function openPage(...lines: readonly string[]) {
     hasPosition: () => true,
     isOffered: () => true,
     onOpened: () => undefined,
-    translateStep: (step) => [step],
   });
   await saver.open();
   const act = async (line: string) => {

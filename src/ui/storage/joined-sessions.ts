@@ -53,7 +53,7 @@ function renamedSteps(
 }
 
 /** The step with the names that branches have now. */
-export function renamedStep(step: SessionStep, rename: (branch: string) => string): SessionStep {
+function renamedStep(step: SessionStep, rename: (branch: string) => string): SessionStep {
   return 'branch' in step ? { ...step, branch: rename(step.branch) } : step;
 }
 

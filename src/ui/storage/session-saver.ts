@@ -19,10 +19,17 @@ interface SaverOptions {
   /** False while the world boots or is about to be replaced. The last known position is saved instead. */
   readonly hasPosition: () => boolean;
   readonly isOffered: (preset: string) => boolean;
-  /** Storage has responded. Called between two steps, never during one. */
+  /** Storage has responded. Called while no step is waiting to be saved. */
   readonly onOpened: (effect: MergeEffect) => void;
-  /** The steps to save in place of `step`: the session may have changed since the user took it. */
-  readonly translateStep: (step: SessionStep) => readonly SessionStep[];
+}
+
+interface ExchangeOptions {
+  /** The session to load if none is saved under the name. */
+  readonly fallback?: SavedSession | undefined;
+  /** Saves the current session under this name instead of its own. */
+  readonly saveAs?: string | undefined;
+  /** Called as soon as `steps` belong to the next session, before that is written. */
+  readonly onExchanged?: (next: SavedSession | null) => void;
 }
 
 /**
@@ -101,7 +108,7 @@ export class SessionSaver {
     this.#question += 1;
     const question = this.#question;
     const found = await journal.open();
-    await this.#inOrder(async () => {
+    await this.#whenIdle(async () => {
       // The page was left in the meantime: what was read then is old.
       if (question !== this.#question) return;
       // A page that comes back goes on where it was: what others did in clusters of their own waits for the next visit.
@@ -148,14 +155,28 @@ export class SessionSaver {
   }
 
   /** Writes a step down and then carries it out; steps keep their order. */
-  take(step: SessionStep, carryOut: (step: SessionStep) => void): Promise<void> {
+  take(step: SessionStep, carryOut: () => void): Promise<void> {
     return this.#inOrder(async () => {
-      const steps = this.#options.translateStep(step);
-      this.#steps = [...this.#steps, ...steps];
-      this.#unsent = steps.length;
+      this.#steps = [...this.#steps, step];
+      this.#unsent = 1;
       await this.#written();
       this.#unsent = 0;
-      for (const taken of steps) carryOut(taken);
+      carryOut();
+    });
+  }
+
+  /** Adds many steps in one write. `extended` returns the session with them, and `onExtended` runs before the write. */
+  extend(
+    extended: (steps: readonly SessionStep[]) => SavedSession,
+    onExtended: (saved: SavedSession) => void,
+  ): Promise<void> {
+    return this.#inOrder(async () => {
+      const saved = extended(this.#steps);
+      this.#steps = saved.steps;
+      this.#turn += 1;
+      this.#lastPlace = { ...saved.place, turn: this.#turn };
+      onExtended(saved);
+      await this.#written(this.#lastPlace);
     });
   }
 
@@ -201,33 +222,32 @@ export class SessionSaver {
     this.#options.journal.close();
   }
 
-  /**
-   * Sets the session aside, under its own name or as `as`, and takes out the one of another name, or else `other`. Answers it, or null for a
-   * fresh one, which stands at `fresh`.
-   */
+  /** Sets the session aside and takes out the one called `name`. Returns it, or null for a fresh one at `fresh`. */
   exchange(
     name: string,
     fresh: SessionPosition,
-    other: SavedSession | null = null,
-    as?: string,
+    { fallback, saveAs, onExchanged }: ExchangeOptions = {},
   ): Promise<SavedSession | null> {
+    // The page has no position any more once the switch has begun.
+    this.#place();
     return this.#inOrder(async () => {
       const left = { steps: this.#steps, place: this.#place() };
-      const next = this.#aside.get(name) ?? other;
+      const next = this.#aside.get(name) ?? fallback ?? null;
       const aside = new Map(this.#aside);
       if (aside.delete(name)) this.#unsure.set(name, null);
       if (!isEmptySession(left)) {
-        const leftName = as ?? sessionNameOf(left.place);
+        const leftName = saveAs ?? sessionNameOf(left.place);
         aside.set(leftName, left);
         this.#unsure.set(leftName, left);
       }
       this.#aside = aside;
       this.#steps = next?.steps ?? [];
-      this.#given = next === other ? this.#steps.length : 0;
+      this.#given = next === fallback ? this.#steps.length : 0;
       this.#epoch += 1;
       this.#sure = 0;
       this.#handed = 0;
       this.#lastPlace = next?.place ?? fresh;
+      onExchanged?.(next);
       await this.#written(this.#lastPlace);
       return next;
     });
@@ -290,6 +310,14 @@ export class SessionSaver {
     const hasMet = this.#hasMet;
     const steps = this.#steps.slice(behind);
     journal.note(isNothing ? null : { visit: journal.visit, behind, steps, hasMet, place, aside, taken });
+  }
+
+  /** A step refers to the session in which it was taken, so none may be waiting when `work` replaces that session. */
+  async #whenIdle(work: () => Promise<void>): Promise<void> {
+    for (let queue; queue !== this.#queue; await queue) queue = this.#queue;
+    const done = work();
+    this.#queue = done.catch(() => undefined);
+    return done;
   }
 
   /** One thing after the other; what fails is told to whoever asked for it and does not stand in the way of the next. */

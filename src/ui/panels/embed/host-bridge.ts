@@ -67,7 +67,7 @@ export function connectHostPage(
     if (request === null) return;
     if ('problem' in request)
       notify({ orrery: 'problem', text: translatorFor(session.state.locale).say(request.problem) });
-    else void grant(session, request);
+    else void session.whenCurrent({ kind: 'playback' }, () => grant(session, request));
   };
 }
 

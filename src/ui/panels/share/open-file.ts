@@ -16,7 +16,7 @@ export async function openFile(session: Session, file: File): Promise<void> {
     const content = await readUserFile(session, file, LESSON_FILE_MAX * 4);
     return content === null ? undefined : openLessonFile(session, file.name, content);
   }
-  const [{ readMomentFile }, { openAsBranch }, { compareRuns, showLinkError }, { UnreadableLinkError }] =
+  const [{ readMomentFile }, { openAsBranch }, { showLinkError }, { UnreadableLinkError }] =
     await Promise.all([
       import('./read-moment-file.ts'),
       import('./open-as-branch.ts'),
@@ -24,10 +24,7 @@ export async function openFile(session: Session, file: File): Promise<void> {
       import('../../storage/link/unreadable-link-error.ts'),
     ]);
   try {
-    const moment = await readMomentFile(file);
-    await openAsBranch(session, moment);
-    // Files are kept for long, and the run is computed again: a later release may come to another one.
-    await compareRuns(session, moment);
+    await openAsBranch(session, await readMomentFile(file));
   } catch (error) {
     if (!(error instanceof UnreadableLinkError)) throw error;
     showLinkError(session, error);

@@ -4,6 +4,7 @@ import { normalizeCommand } from '../../../base/encoding/user-text.ts';
 import { isYesOrNo } from '../../../protocol/terminal.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import type { Session } from '../../session/session.ts';
+import { isEngineUp } from '../../session/state.ts';
 import { runningPrompt } from '../../trace/terminal-commands.ts';
 import { builtInOf, completeLine, endingOf, normalizeKubectlLine, wordStart } from './completion.ts';
 import { openEditTarget } from './kubectl-edit.ts';
@@ -96,28 +97,44 @@ export class TerminalInput {
     this.set({ ...NO_INPUT, earlierLines, line: { text, cursor: text.length } });
   }
 
-  /** Runs commands as if they were typed: at once, or after the running one. */
+  /** Runs commands as if they were typed: at once, or after a replay and the running command. */
   submit(...commands: readonly string[]): void {
-    this.set({ queue: [...this.state.queue, ...commands.map(normalizeCommand)] });
+    for (const line of commands.map(normalizeCommand)) {
+      const builtIn = builtInOf(line);
+      // These two are the way out of a session that keeps breaking the engine.
+      if (this.session.state.engine === 'broken' && (builtIn === 'reset' || builtIn === 'undo'))
+        this.run(line);
+      else void this.session.whenCurrent({ kind: 'kubectl', session: this.id, line }, () => this.enter(line));
+    }
+  }
+
+  private enter(line: string): void {
+    if (isYesOrNo(line) && this.isAsking()) return this.send(line.trim());
+    this.set({ queue: [...this.state.queue, line] });
     this.runQueue({ mayBranch: true });
+  }
+
+  private interrupt(): void {
+    const { session, id } = this;
+    const action = { kind: 'interrupt', session: id } as const;
+    this.set({ ...NO_INPUT, queue: [] });
+    session.discardInput(
+      (input) => ['kubectl', 'interrupt'].includes(input.kind) && 'session' in input && input.session === id,
+    );
+    void session.whenCurrent(action, () => (this.isBusy() ? session.act(action) : undefined));
   }
 
   private handle(command: LineCommand): void {
     switch (command) {
       case 'enter': {
         const lines = [...this.state.earlierLines, this.state.line.text];
-        if (isYesOrNo(lines.join('\n')) && this.isAsking()) {
-          this.set(NO_INPUT);
-          return this.send(lines.join('').trim());
-        }
-        const commands = splitCommands(lines);
+        const commands =
+          isYesOrNo(lines.join('\n')) && this.isAsking() ? [lines.join('')] : splitCommands(lines);
         this.set({ ...NO_INPUT, earlierLines: commands === null ? lines : [] });
         return this.submit(...(commands ?? []));
       }
       case 'interrupt':
-        this.set({ ...NO_INPUT, queue: [] });
-        if (this.isBusy()) void this.session.act({ kind: 'interrupt', session: this.id });
-        return;
+        return this.interrupt();
       case 'complete':
         return this.complete();
       case 'older':
@@ -147,8 +164,7 @@ export class TerminalInput {
   }
 
   private isBusy(): boolean {
-    // `reset` must work when the engine does not.
-    if (this.session.state.engine === 'broken') return false;
+    if (!isEngineUp(this.session.state)) return true;
     this.checkSent();
     return this.sent !== null || runningPrompt(this.session.trace, this.id, this.nowUs()) !== null;
   }

@@ -38,15 +38,29 @@ function useShellState(id: string) {
   return { editor, ownPrompt: names.length === 0 ? '' : `${names.join(' ')} $ ` };
 }
 
+/** The commands that wait for the running one, followed by those that wait for a replay. */
+function useQueue(id: string, typedAhead: readonly string[]): readonly string[] {
+  const waiting = useSessionState((state) => state.waitingInput);
+  return useMemo(
+    () => [
+      ...typedAhead,
+      ...waiting.flatMap((input) => (input.kind === 'kubectl' && input.session === id ? [input.line] : [])),
+    ],
+    [id, typedAhead, waiting],
+  );
+}
+
 /** One terminal session: its output up to the playhead, and the input line. */
 export function TerminalView({ id }: TerminalViewProps) {
   const t = useText();
   const session = useSession();
   const input = terminalInputOf(session, id);
-  const { line, earlierLines, queue, local, candidates } = useStore(input.store);
+  const { line, earlierLines, queue: typedAhead, local, candidates } = useStore(input.store);
+  const queue = useQueue(id, typedAhead);
+  const isRestoring = useSessionState((state) => state.isRestoring);
   const us = useSessionState((state) => state.playheadUs);
   const isInLab = useSessionState((state) => state.lab !== null);
-  const isPlayground = useSessionState((state) => state.mode === 'playground') && !isInLab;
+  const suggests = useSessionState((state) => state.mode === 'playground' && !state.isRestoring) && !isInLab;
   const { editor, ownPrompt } = useShellState(id);
   const { logs, lines, running, sign } = useTranscript(id, local);
   const lesson = useMemo(() => (isInLab ? null : nearestLesson(logs)), [logs, isInLab]);
@@ -56,10 +70,10 @@ export function TerminalView({ id }: TerminalViewProps) {
     () => liveAreaOf(t, { line, earlierLines, queue }, prompt, status),
     [t, line, earlierLines, queue, prompt, status],
   );
-  const shown = useMemo(
-    () => (lines.length === 0 ? [{ text: dim(t('panels.terminal.welcome')) }] : lines),
-    [lines, t],
-  );
+  const shown = useMemo(() => {
+    if (isRestoring) return [{ text: dim(t('terminal.restoring')) }];
+    return lines.length === 0 ? [{ text: dim(t('panels.terminal.welcome')) }] : lines;
+  }, [isRestoring, lines, t]);
 
   const onData = (data: string) =>
     input.press(data, session.state.replay === null ? leave : () => endReplay(session));
@@ -82,7 +96,7 @@ export function TerminalView({ id }: TerminalViewProps) {
         {screen !== null && <RowButtons screen={screen} running={running} status={status} />}
       </div>
       <Candidates candidates={candidates} onTake={take} />
-      {isPlayground && logs.length === 0 && candidates.length === 0 && <FirstCommands onRun={run} />}
+      {suggests && logs.length === 0 && candidates.length === 0 && <FirstCommands onRun={run} />}
       <Suspense fallback={null}>{lesson !== null && <LessonSuggestion id={lesson} />}</Suspense>
       <NewLines lines={lines} />
       <div className="unseen" aria-live="polite">

@@ -5,8 +5,8 @@ import type { ExternalRequest } from '../../../protocol/external-client.ts';
 export interface ExternalCall {
   /** The server's number for it. */
   readonly call: number;
-  /** The session's number for it: no other request of the session has it, on any branch. */
-  readonly id: number;
+  /** The session's number for it: no other request of the session has it, on any branch. 0 until it runs. */
+  id: number;
   readonly request: Omit<ExternalRequest, 'id'>;
   readonly isHeld: boolean;
   /** When it was made, as the journal has it; -1 until it is there. */
@@ -37,10 +37,10 @@ export function clientOf(call: Pick<ExternalCall, 'request'>): string {
   return headerOf(call, 'kubectl-session') || headerOf(call, 'user-agent');
 }
 
-export function newExternalCall(call: number, id: number, request: ExternalCall['request']): ExternalCall {
+export function newExternalCall(call: number, request: ExternalCall['request']): ExternalCall {
   return {
     call,
-    id,
+    id: 0,
     request,
     isHeld: !isDiscovery(request),
     atUs: -1,

@@ -66,9 +66,11 @@ export class ExternalCalls {
   }
 
   take(number: number, request: ExternalCall['request']): ExternalCall {
-    const call = newExternalCall(number, this.nextId(), request);
+    const call = newExternalCall(number, request);
     this.calls = [...this.calls, call];
-    if (call.isHeld && this.isBack() && this.leftBehind.has(clientOf(call)))
+    // Not at once: the caller lists the call before it can be reported as gone.
+    if (this.options.session.state.engine === 'broken') queueMicrotask(() => this.leave(call));
+    else if (call.isHeld && this.isBack() && this.leftBehind.has(clientOf(call)))
       this.postponed = [...this.postponed, call];
     else this.turn = this.turn.then(() => this.put(call));
     return call;
@@ -81,9 +83,10 @@ export class ExternalCalls {
     call.hasHungUp = true;
     if (call.atUs < 0) return;
     this.drop(call);
-    this.turn = this.turn.then(async () => {
-      if (!this.isBack()) await this.act({ kind: 'http-cancel', request: call.id });
-    });
+    const action = { kind: 'http-cancel', request: call.id } as const;
+    this.turn = this.turn.then(() =>
+      this.options.session.whenCurrent(action, () => (this.isBack() ? undefined : this.act(action))),
+    );
   }
 
   /** The server is gone, and all clients with it. */
@@ -123,10 +126,19 @@ export class ExternalCalls {
   }
 
   private async put(call: ExternalCall): Promise<void> {
-    if (call.hasHungUp || !this.calls.includes(call)) return this.drop(call);
-    if (this.options.session.state.engine === 'broken') return this.leave(call);
-    await this.act({ kind: 'http', request: { id: call.id, ...call.request } });
-    if (call.hasHungUp) this.hangUp(call.call);
+    const isWanted = () => !call.hasHungUp && this.calls.includes(call);
+    const actionOf = () => ({ kind: 'http', request: { id: call.id, ...call.request } }) as const;
+    if (isWanted())
+      await this.options.session.whenCurrent(actionOf(), async () => {
+        if (!isWanted()) return;
+        // Only now: during a replay, the ids in the journal are not known yet.
+        call.id = this.nextId();
+        await this.act(actionOf());
+      });
+    if (call.id !== 0) return call.hasHungUp ? this.hangUp(call.call) : undefined;
+    // Still wanted means that the user has discarded it.
+    if (isWanted()) this.leave(call);
+    else this.drop(call);
   }
 
   /** A typed line sets time going. Who has paused waits for the next step, and so does the client; a page that never played was not paused by anybody. */

@@ -1,5 +1,5 @@
 /** A fake engine for storage tests: it tracks branches and simulates nothing. */
-import type { SessionStep } from '../../../protocol/action.ts';
+import { type SessionStep, stepsOf } from '../../../protocol/action.ts';
 import type { Command } from '../../../protocol/command.ts';
 import type { TraceUpdate, Update } from '../../../protocol/update.ts';
 import { branchRegistryOf } from '../../storage/branch-registry.ts';
@@ -9,17 +9,19 @@ export interface FakeEngine extends EnginePort {
   /** Every step that the engine carries out, or was started with, in order. */
   readonly steps: () => readonly SessionStep[];
   readonly end: () => void;
+  /** Reports a crash, and handles no command until it is respawned. */
+  readonly crash: () => void;
 }
 
-/**
- * An engine that keeps book of branches and computes nothing: for tests of a session's way through slow storages, in which a real one would take
- * minutes. Answers `inMs` after it was asked, in order.
- */
-export function fakeEngine(inMs = 0): FakeEngine {
+/** Responds in order, `inMs` after each command. Replaying a session takes `replayInMs` longer. */
+export function fakeEngine(inMs = 0, replayInMs = 0): FakeEngine {
   let listen: (update: Update) => void = () => undefined;
   let steps: readonly SessionStep[] = [];
   let frontierUs = 0;
   let hasEnded = false;
+  let hasCrashed = false;
+  let generation = 0;
+  let busyUntilMs = 0;
   const tell = (update: Update) => listen(update);
 
   const tellAll = (id: number, rewindToUs: number) => {
@@ -30,7 +32,7 @@ export function fakeEngine(inMs = 0): FakeEngine {
       parent: '',
       forkAtUs: 0,
       frontierUs,
-      journal: [],
+      journal: name === book.current ? book.actions : [],
       canUndo: true,
       canRedo: true,
     }));
@@ -50,6 +52,10 @@ export function fakeEngine(inMs = 0): FakeEngine {
         frontierUs = Math.max(frontierUs, command.untilUs);
         tell(traceOf(branchRegistryOf(steps).current, -1, frontierUs));
         return tell({ kind: 'frontier', id, branch: branchRegistryOf(steps).current, frontierUs });
+      case 'record':
+        return tell({ kind: 'record', id, record: { version: 1, seed: 1, preset: 'standard', journal: [] } });
+      case 'get-object':
+        return tell({ kind: 'object', id, key: command.key, object: null });
       case 'act':
       case 'begin':
       case 'fork':
@@ -76,8 +82,22 @@ export function fakeEngine(inMs = 0): FakeEngine {
     onUpdate: (fn) => {
       listen = fn;
     },
-    respawn: () => undefined,
-    post: (command) => void setTimeout(() => hasEnded || handle(command), inMs),
+    crash: () => {
+      hasCrashed = true;
+      tell({ kind: 'broken', message: 'crashed', stack: '' });
+    },
+    respawn: () => {
+      generation += 1;
+      hasCrashed = false;
+      busyUntilMs = 0;
+    },
+    post: (command) => {
+      const sentIn = generation;
+      const isReplay = command.kind === 'start' && stepsOf(command.record).length > 0;
+      busyUntilMs = Math.max(busyUntilMs, Date.now() + inMs) + (isReplay ? replayInMs : 0);
+      const isAlive = () => !hasEnded && !hasCrashed && sentIn === generation;
+      setTimeout(() => isAlive() && handle(command), busyUntilMs - Date.now());
+    },
   };
 }
 

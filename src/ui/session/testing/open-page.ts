@@ -8,9 +8,14 @@ import type { SlowBrowser } from './slow-browser.ts';
 const stillFrames: FrameSource = { nowInMs: () => performance.now(), request: () => () => undefined };
 
 /** A page on a browser: what a person does in it and what becomes of it. */
-export function openPage(browser: SlowBrowser, engineInMs = 10, shared: SharedMoment | null = null) {
+export function openPage(
+  browser: SlowBrowser,
+  engineInMs = 10,
+  shared: SharedMoment | null = null,
+  replayInMs = 0,
+) {
   const journal = browser.openPage();
-  const engine = fakeEngine(engineInMs);
+  const engine = fakeEngine(engineInMs, replayInMs);
   const session = new Session({ port: engine, frames: stillFrames, journal, seed: 1, preset: 'standard' });
   void session.start(shared);
   const done: string[] = [];

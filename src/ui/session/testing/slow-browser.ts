@@ -19,6 +19,8 @@ export interface SlowPage extends Journal {
 export class SlowBrowser {
   /** How long the storage takes for an answer. */
   delayInMs = 0;
+  /** The database refuses every write. Notes still fit. */
+  isFull = false;
   private current: SavedSession | null = null;
   private taken: readonly string[] = [];
   private readonly aside = new Map<string, SavedSession>();
@@ -31,6 +33,11 @@ export class SlowBrowser {
   /** Steps of the current session and of those aside. */
   get steps(): readonly SavedSession['steps'][] {
     return [this.current?.steps ?? [], ...[...this.aside.values()].map(({ steps }) => steps)];
+  }
+
+  /** The current session and those aside. */
+  get sessions(): readonly SavedSession[] {
+    return [...(this.current === null ? [] : [this.current]), ...this.aside.values()];
   }
 
   /** A browser that is killed has not yet put the newest notes on its disk. */
@@ -52,6 +59,7 @@ export class SlowBrowser {
       if (next === undefined) return;
       if (this.owner !== visit || next.change.behind > (this.current?.steps.length ?? 0))
         return next.failed(new Error('closed'));
+      if (this.isFull) return next.failed(new Error('quota exceeded'));
       this.apply(next.change);
       next.done();
     };

@@ -1,4 +1,4 @@
-import { lazy, Suspense, useEffect, useRef } from 'react';
+import { lazy, Suspense, useEffect, useRef, useState } from 'react';
 import type { OpenFile } from '../../../../protocol/terminal.ts';
 import { useSessionState } from '../../../session/hooks.ts';
 
@@ -17,7 +17,11 @@ interface EditorLayerProps {
 /** Shows the editor while the terminal's command has a file open. */
 export function EditorLayer({ terminal, file, onClosed }: EditorLayerProps) {
   const isReplaying = useSessionState((state) => state.replay !== null);
-  const shown = isReplaying ? undefined : file;
+  // The editor stays open while the engine restarts. Otherwise its keys would go to the shell.
+  const isRecovering = useSessionState((state) => state.isRestoring && state.engine !== 'starting');
+  const [known, setKnown] = useState(file);
+  if (!isRecovering && known !== file) setKnown(file);
+  const shown = isReplaying ? undefined : isRecovering ? known : file;
   const wasOpen = useRef(false);
   useEffect(() => {
     if (wasOpen.current && shown === undefined && document.activeElement === document.body) onClosed();

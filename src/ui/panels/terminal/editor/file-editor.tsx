@@ -6,6 +6,7 @@ import { abbreviateHome, type OpenFile } from '../../../../protocol/terminal.ts'
 import { Button } from '../../../kit/button.tsx';
 import { type Translate, useText } from '../../../kit/i18n.ts';
 import { saveFile } from '../../../kit/save-file.ts';
+import { useLeaveWarning } from '../../../kit/use-leave-warning.ts';
 import { useSession } from '../../../session/hooks.ts';
 import { type BufferState, FileBuffer, isModified } from './file-buffer.ts';
 import css from './file-editor.module.css';
@@ -48,6 +49,7 @@ export function FileEditor({ terminal, file, keysFor = nanoKeys }: FileEditorPro
       }),
     [buffer, view],
   );
+  // Ctrl+W is a key in both editors, but a page cannot stop the browser from closing the tab with it.
   useLeaveWarning(isModified(state));
   const thenFocus = (run: () => void) => () => {
     view.current?.focus();
@@ -111,14 +113,4 @@ function noticeOf({ notice, file, olderDraft, isSaving }: BufferState, t: Transl
   if (notice !== null) return t(`terminal.editor.${notice}`);
   if (file.error !== '' && !isSaving) return t('terminal.editor.failed', { error: file.error });
   return olderDraft === null ? null : t('terminal.editor.olderDraft');
-}
-
-/** Ctrl+W is a key in both editors, but a page cannot stop the browser from closing the tab with it. */
-function useLeaveWarning(isOn: boolean): void {
-  useEffect(() => {
-    if (!isOn) return;
-    const warn = (event: BeforeUnloadEvent) => event.preventDefault();
-    window.addEventListener('beforeunload', warn);
-    return () => window.removeEventListener('beforeunload', warn);
-  }, [isOn]);
 }

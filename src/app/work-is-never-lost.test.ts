@@ -1,0 +1,221 @@
+/** A model-based test: whatever happens in whatever order, every action that the page has accepted stays saved. */
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { streamSeed, WordStream } from '../base/hashing/random-stream.ts';
+import { testSize } from '../base/testing/test-size.ts';
+import type { SessionStep } from '../protocol/action.ts';
+import { openAsBranch } from '../ui/panels/share/open-as-branch.ts';
+import { terminalInputOf } from '../ui/panels/terminal/terminal-input.ts';
+import { kubectlCommandsOf, openPage } from '../ui/session/testing/open-page.ts';
+import { SlowBrowser } from '../ui/session/testing/slow-browser.ts';
+import { branchRegistryOf } from '../ui/storage/branch-registry.ts';
+import type { SharedMoment } from '../ui/storage/shared-moment.ts';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+const SECOND_IN_US = 1_000_000;
+const pass = (inMs: number) => vi.advanceTimersByTimeAsync(inMs);
+
+interface Tab extends ReturnType<typeof openPage> {
+  /** The commands that were entered in this tab and not withdrawn, in order. */
+  readonly entered: string[];
+  /** Those that the tab has shown in a branch's history. */
+  readonly seen: Set<string>;
+}
+
+/** A moment with three commands: `NAME.1` to `NAME.3`. */
+function momentOf(name: string): SharedMoment {
+  const steps = [1, 2, 3].map((n): SessionStep => {
+    const atUs = (12 + n) * SECOND_IN_US;
+    return {
+      kind: 'act',
+      atUs,
+      playedToUs: atUs,
+      action: { kind: 'kubectl', session: 't1', line: `${name}.${n}` },
+    };
+  });
+  const place = { seed: 1, preset: 'standard', playheadUs: 20 * SECOND_IN_US, playedTo: {}, bookmarks: [] };
+  return { saved: { steps, place }, view: {} };
+}
+
+const currentCommandsOf = (steps: readonly SessionStep[]) =>
+  kubectlCommandsOf(branchRegistryOf(steps).actions);
+
+/** The commands on each branch. */
+function branchesOf(steps: readonly SessionStep[]): readonly (readonly string[])[] {
+  return branchRegistryOf(steps).branches.map((branch) =>
+    currentCommandsOf([...steps, { kind: 'switch-branch', branch, untilUs: 0 }]),
+  );
+}
+
+/** The commands that left a branch because the next action overwrote them. Only undo may remove one. */
+function overwrittenIn(steps: readonly SessionStep[]): readonly string[] {
+  return steps.flatMap((step, i) => {
+    if (step.kind !== 'act') return [];
+    const after = branchesOf(steps.slice(0, i + 1)).flat();
+    return currentCommandsOf(steps.slice(0, i)).filter((line) => !after.includes(line));
+  });
+}
+
+class User {
+  readonly browser = new SlowBrowser();
+  readonly allTabs: Tab[] = [];
+  readonly files: string[] = [];
+  readonly falseNotices: string[] = [];
+  openTabs: readonly Tab[] = [];
+  readonly #random: WordStream;
+  #count = 0;
+
+  constructor(seed: number) {
+    this.#random = new WordStream(new Int32Array(streamSeed(seed, 'work-is-never-lost')), 0);
+  }
+
+  async doSomething(): Promise<void> {
+    const tab = this.#pick(this.openTabs);
+    this.browser.delayInMs = this.#pick([0, 0, 0, 5, 150, 1_000, 5_000]) ?? 0;
+    if (tab === undefined) this.#openTab(null);
+    else this.#pick(this.#choicesIn(tab))?.();
+    if (this.#random.between(0, 3) > 0) await pass(this.#random.between(1, 4) ** this.#random.between(1, 6));
+  }
+
+  /** Repeated entries are more likely. */
+  #choicesIn(tab: Tab): readonly (() => unknown)[] {
+    const { session, engine } = tab;
+    const type = () => terminalInputOf(session, 't1').submit(this.#enter(tab, 'typed'));
+    const click = () => session.kubectl(this.#enter(tab, 'clicked'), 't2');
+    const wait = () => this.#letTimePass(tab);
+    return [
+      ...[type, type, type, click, click, click, wait, wait, wait, engine.crash, engine.crash],
+      () => session.undo(),
+      () => session.redo(),
+      () => session.switchBranch(this.#pick(session.state.branches)?.id ?? 'main'),
+      () => session.playhead.seek(session.playhead.us - 5 * SECOND_IN_US),
+      () => this.#openLink(tab),
+      () => this.#dropFile(tab),
+      () => session.state.banners.find(({ back }) => back !== undefined)?.back?.go(),
+      () => this.openTabs.length < 3 && this.#openTab(this.#pick([null, null, this.#newLink()]) ?? null),
+      () => this.#close(tab),
+      () => (this.browser.isFull = this.#random.between(0, 1) === 0),
+    ];
+  }
+
+  #pick<T>(items: readonly T[]): T | undefined {
+    return items.length === 0 ? undefined : items[this.#random.between(0, items.length - 1)];
+  }
+
+  #name(kind: string): string {
+    this.#count += 1;
+    return `${kind}-${this.#count}`;
+  }
+
+  #newLink(): SharedMoment {
+    return momentOf(this.#name('link'));
+  }
+
+  #enter(tab: Tab, how: 'typed' | 'clicked'): string {
+    const line = `echo ${this.#name(how)}`;
+    tab.entered.push(line);
+    return line;
+  }
+
+  #letTimePass({ session }: Tab): void {
+    const us = session.playhead.playedToUs + 3 * SECOND_IN_US;
+    if (session.state.engine === 'ready')
+      void session.waitForFrontier(us).then(() => session.playhead.seek(us));
+  }
+
+  #openLink(tab: Tab): void {
+    void tab.session.openShared(this.#newLink());
+  }
+
+  #dropFile({ session }: Tab): void {
+    const name = this.#name('file');
+    this.files.push(name);
+    void openAsBranch(session, momentOf(name));
+  }
+
+  #openTab(link: SharedMoment | null): void {
+    const page = openPage(this.browser, this.#random.between(1, 100), link, this.#pick([0, 300, 3_000]));
+    const tab: Tab = { ...page, entered: [], seen: new Set() };
+    let beforeFailure: readonly string[] = [];
+    page.session.store.subscribe((state, before) => {
+      const journal = state.branches.find(({ id }) => id === state.branch)?.journal ?? [];
+      const lines = journal.flatMap(({ action }) => (action.kind === 'kubectl' ? [action.line] : []));
+      for (const line of lines) if (tab.entered.includes(line)) tab.seen.add(line);
+      if (state.engine === 'restarting' && before.engine === 'ready') beforeFailure = lines;
+      const isRestored = ({ banners }: typeof state) =>
+        banners.some(({ text }) => text.code === 'storage.engine.restarted');
+      if (state.engine === 'starting') beforeFailure = [];
+      if (!isRestored(state) || isRestored(before)) return;
+      const overwritten = overwrittenIn(page.engine.steps());
+      this.falseNotices.push(...beforeFailure.filter((line) => overwritten.includes(line)));
+    });
+    this.allTabs.push(tab);
+    this.openTabs = [...this.openTabs, tab];
+  }
+
+  /** Input that has not run yet goes with the tab. The page asks before that happens. */
+  #close(tab: Tab): void {
+    if (this.#random.between(0, 1) === 0) tab.reload();
+    else tab.kill(this.#random.between(0, 3));
+    this.#withdrawWaitingInput(tab);
+    this.openTabs = this.openTabs.filter((other) => other !== tab);
+  }
+
+  #withdrawWaitingInput({ entered, seen }: Tab): void {
+    entered.splice(0, entered.length, ...entered.filter((line) => seen.has(line)));
+  }
+
+  /** Lets everything finish, closes all tabs, and visits once more so that pending writes are merged. */
+  async finish(): Promise<void> {
+    this.browser.isFull = false;
+    this.browser.delayInMs = 0;
+    await pass(200_000);
+    for (const tab of this.openTabs) {
+      // After three crashes in a row, the page has given up restarting.
+      if (tab.session.state.engine === 'broken') this.#withdrawWaitingInput(tab);
+      tab.reload();
+    }
+    const last = openPage(this.browser);
+    await pass(10_000);
+    last.reload();
+  }
+}
+
+const seeds = Array.from({ length: testSize('WORK_SEEDS', 20, 500) }, (_, i) => i + 1);
+
+test.each(seeds)('no accepted action is lost, repeated or mixed up (seed %i)', async (seed) => {
+  const user = new User(seed);
+  for (let i = 0; i < 60; i += 1) await user.doSomething();
+  await user.finish();
+  const { sessions } = user.browser;
+  const saved = sessions.flatMap(({ steps }) => kubectlCommandsOf(steps));
+
+  expect(user.falseNotices, 'missing after "Your work has been restored"').toEqual([]);
+  expect(
+    sessions.flatMap(({ steps }) => overwrittenIn(steps)),
+    'overwritten',
+  ).toEqual([]);
+  const entered = user.allTabs.flatMap((tab) => tab.entered);
+  expect(
+    entered.filter((line) => !saved.includes(line)),
+    'lost',
+  ).toEqual([]);
+  for (const { steps, place } of sessions) {
+    const lines = kubectlCommandsOf(steps);
+    const links = new Set(lines.flatMap((line) => /^link-\d+/.exec(line) ?? []));
+    expect(links.size, 'links in one session').toBe(place.guest === undefined ? 0 : 1);
+    for (const branch of branchesOf(steps)) expect(branch, 'repeated').toEqual([...new Set(branch)]);
+    for (const file of user.files) {
+      const from = lines.indexOf(`${file}.1`);
+      if (from >= 0)
+        expect(lines.slice(from, from + 3), 'mixed').toEqual([1, 2, 3].map((n) => `${file}.${n}`));
+    }
+    // A terminal holds a line back until the one before has finished, so clicks may overtake it.
+    for (const how of ['typed', 'clicked'])
+      for (const tab of user.allTabs) {
+        const own = tab.entered.filter((line) => line.includes(how) && lines.includes(line));
+        expect([...new Set(lines.filter((line) => own.includes(line)))], 'order').toEqual(own);
+      }
+  }
+});
