@@ -2,20 +2,16 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { Plugin } from 'vite';
+import type { FileProblem } from '../../src/base/schema/file-problem.ts';
+import { mapping } from '../../src/base/schema/mappings.ts';
+import { list, text as textSchema } from '../../src/base/schema/values.ts';
+import { openYaml } from '../../src/base/schema/yaml-file.ts';
 import { readTextFile } from '../../src/host/node/text-file.ts';
 import { readLessonFile } from '../../src/lessons/format/lesson-file.ts';
 import type { BuiltInCard, Lesson, LessonLocale, LessonOutline } from '../../src/lessons/format/lesson.ts';
 import { readCounterexample, readLesson } from '../../src/lessons/format/read-lesson.ts';
 import { readPicture } from '../../src/lessons/format/read-picture.ts';
 import { sceneOf } from '../../src/lessons/format/scene.ts';
-import {
-  reportProblem,
-  yamlFields,
-  yamlItems,
-  openYaml,
-  type LessonProblem,
-  yamlString,
-} from '../../src/lessons/format/yaml-cursor.ts';
 
 export const LESSONS = join(import.meta.dirname, '../../src/lessons/content');
 
@@ -41,19 +37,16 @@ function readPictureIn(folder: string): ReturnType<typeof readPicture> {
   return readPicture(`${basename(folder)}/${PICTURE}`, existsSync(path) ? readTextFile(path) : '');
 }
 
-function readAnswersIn(folder: string, problems: LessonProblem[]): readonly string[] | undefined {
+function readAnswersIn(folder: string, problems: FileProblem[]): readonly string[] | undefined {
   const path = join(folder, EXPECTED);
   if (!existsSync(path)) return undefined;
-  const whole = openYaml(`${basename(folder)}/${EXPECTED}`, readTextFile(path), problems);
-  if (whole === undefined) return undefined;
-  const answers = yamlFields({ ...whole, path: 'the file' }, ['answers']).get('answers');
-  if (answers === undefined) reportProblem(whole, 'the file needs "answers"');
-  return answers && yamlItems({ ...answers, path: 'answers' }).map(yamlString);
+  const file = openYaml(`${basename(folder)}/${EXPECTED}`, readTextFile(path), problems, 'the file');
+  return file?.read(mapping({ answers: list(textSchema) }))?.answers;
 }
 
 /** The answers that a run must give to the lesson's questions, if it has an `expected.yaml`. For tests only. */
 export function expectedAnswers(folder: string): readonly string[] | undefined {
-  const problems: LessonProblem[] = [];
+  const problems: FileProblem[] = [];
   const answers = readAnswersIn(folder, problems);
   if (problems.length > 0) throw new Error(problems.map(problemLine).join('\n'));
   return answers;
@@ -62,10 +55,10 @@ export function expectedAnswers(folder: string): readonly string[] | undefined {
 /** Reads the folder of a lesson or a counter-world, and validates its optional files too. */
 export function readLessonFolder(folder: string): {
   readonly lesson: Lesson;
-  readonly problems: readonly LessonProblem[];
+  readonly problems: readonly FileProblem[];
 } {
   const id = basename(folder);
-  const missing: LessonProblem[] = [];
+  const missing: FileProblem[] = [];
   const read = (name: string): string => {
     if (existsSync(join(folder, name))) return readTextFile(join(folder, name));
     missing.push({ file: `${id}/${name}`, line: 1, text: 'this file is missing; a lesson has three' });
@@ -115,7 +108,7 @@ export function lessonPathsAt(path: string): readonly string[] {
   return within.length > 0 ? within : [folder];
 }
 
-export const problemLine = ({ file, line, text }: LessonProblem): string => `${file}, line ${line}: ${text}`;
+export const problemLine = ({ file, line, text }: FileProblem): string => `${file}, line ${line}: ${text}`;
 
 function cardOf(lesson: Lesson, folder: string): BuiltInCard {
   const { shapes } = readPictureIn(folder);

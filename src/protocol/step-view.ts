@@ -26,7 +26,6 @@ export type Exhibit = { readonly marks: readonly string[] } & (
     }
 );
 
-export const EXHIBIT_KINDS = ['yaml', 'output', 'table', 'events', 'logs', 'graph'] as const;
 export const EXHIBITS_MAX = 2;
 
 /** The subject that stands for one mark of an exhibit, or for the whole exhibit if it has no marks. */

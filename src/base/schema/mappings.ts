@@ -47,7 +47,7 @@ export const openMapping = <Entries extends v.ObjectEntries>(entries: Entries): 
   );
 
 const unknownKey = (known: Iterable<string>): Message =>
-  message('unknownKey', { known: [...known].join(', ') });
+  message('unknownKey', { choices: [...known].join(', ') });
 
 interface MappingOptions {
   /** Keys that have no effect here, but that released files may have. The JSON Schema does not allow them. */

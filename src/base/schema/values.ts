@@ -6,6 +6,9 @@ import { expected, type Message, message, type Path, type Schema } from './issue
 export const publishedAs = <T>(published: Schema<unknown>, schema: Schema<T>): Schema<T> =>
   ({ ...published, '~run': (dataset, config) => schema['~run'](dataset, config) }) as Schema<T>;
 
+/** Describes a value in the JSON Schema, but leaves reading it to other code. */
+export const unchecked = (published: Schema<unknown>): Schema<unknown> => publishedAs(published, v.unknown());
+
 /** Reports an issue with the value, or with a part of it. It does not throw, but the result is discarded. */
 export type Report = (problem: Message, ...path: Path) => never;
 
@@ -43,9 +46,12 @@ export const string: Schema<string> = v.string(message('schema.string'));
 export const boolean: Schema<boolean> = v.boolean(message('schema.boolean'));
 
 /** A string, or a number that YAML did not need quotes for. */
-export const textOr = (problem: Message): Schema<string> =>
+const textOr = (problem: Message): Schema<string> =>
   convert(v.union([v.string(), v.number()], problem), String);
 export const text: Schema<string> = textOr(message('schema.string'));
+
+export const nonBlankText = (problem: Message): Schema<string> =>
+  convert(textOr(problem), (value, report) => (value.trim() === '' ? report(problem) : value));
 
 export const scalar: Schema<string | number | boolean> = v.union(
   [v.string(), v.number(), v.boolean()],

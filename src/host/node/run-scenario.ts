@@ -1,4 +1,4 @@
-import { parseDurationInUs } from '../../engine/world/scenario-file/scenario-value.ts';
+import { parseDurationInUs } from '../../engine/world/scenario-file/scenario-time.ts';
 import { createWorld, type Timeline, type World } from '../../engine/world/world.ts';
 import { startRecorded, TRACE_LIMITS } from '../worker/branch-window.ts';
 import { ScenarioFile } from './scenario-file.ts';

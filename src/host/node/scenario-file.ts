@@ -10,7 +10,7 @@ import {
   type Scenario,
   type ScenarioStep,
 } from '../../engine/world/scenario-file/scenario.ts';
-import { ScenarioError, type ScenarioProblem } from '../../engine/world/scenario-file/scenario-value.ts';
+import { ScenarioError, type ScenarioProblem } from '../../engine/world/scenario-file/scenario-error.ts';
 import type { Timeline, World } from '../../engine/world/world.ts';
 import { FileError } from './command-line.ts';
 import { readTextFile } from './text-file.ts';

@@ -1,6 +1,6 @@
 /** A lab as one `.lab` file: the plan, then each other file after a line such as `--- en` or `--- app.yaml`. */
 import { normalizeLines } from '../../base/encoding/user-text.ts';
-import type { LessonProblem } from '../../lessons/format/yaml-cursor.ts';
+import type { FileProblem } from '../../base/schema/file-problem.ts';
 import { TEXT_FILES } from './lab-texts.ts';
 import { type LabSource, PLAN_FILE } from './lab.ts';
 
@@ -14,13 +14,13 @@ const fileNamed = (marker: string): string => (LOCALE_OF.has(`${marker}.md`) ? `
 export function splitLabFile(
   name: string,
   content: string,
-): { readonly source: LabSource; readonly problems: readonly LessonProblem[] } {
+): { readonly source: LabSource; readonly problems: readonly FileProblem[] } {
   const id = name.replace(/\.[^.]*$/, '');
   if (content.length > LAB_FILE_LENGTH_MAX) {
     const text = `the file has ${content.length} characters; the limit is ${LAB_FILE_LENGTH_MAX}`;
     return { source: { id, files: {} }, problems: [{ file: name, line: 1, text }] };
   }
-  const problems: LessonProblem[] = [];
+  const problems: FileProblem[] = [];
   const lines = normalizeLines(content).split('\n');
   const starts = new Map([[PLAN_FILE, 0]]);
   for (const [i, line] of lines.entries()) {

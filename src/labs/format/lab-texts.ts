@@ -1,17 +1,17 @@
-import type { LessonProblem } from '../../lessons/format/yaml-cursor.ts';
+import type { FileProblem } from '../../base/schema/file-problem.ts';
 import type { LabText, Localized } from './lab.ts';
 import { type Markdown, plainText, readMarkdown } from './read-markdown.ts';
-import type { Files } from './read-steps.ts';
+import type { Files } from './named-files.ts';
 
 export const TEXT_FILES: Localized<string> = { en: 'en.md', 'zh-CN': 'zh-CN.md' };
 
 /** A lab's texts in both languages. One language is enough: it then serves for the other too. */
 export class LabTexts {
   private readonly texts: Localized<Markdown>;
-  private readonly problems: LessonProblem[];
+  private readonly problems: FileProblem[];
   private readonly known = new Set<string>();
 
-  constructor(files: Files, problems: LessonProblem[]) {
+  constructor(files: Files, problems: FileProblem[]) {
     const [first, second] = Object.values(TEXT_FILES).flatMap((name) =>
       files[name] === undefined ? [] : [readMarkdown(name, files[name], problems)],
     );

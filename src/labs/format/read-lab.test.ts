@@ -65,8 +65,8 @@ test('a text has paragraphs, lists and code, and one language serves for both', 
 
 describe('a bad file is refused with its line and cause', () => {
   test.each([
-    ['    within: 1m', '    withn: 1m', 'has no field "withn"'],
-    ['    within: 1m', '    within: soon', 'must be a duration'],
+    ['    within: 1m', '    withn: 1m', 'Did you mean "within"?'],
+    ['    within: 1m', '    within: soon', 'expected a duration'],
     ['nginx:<<tag>>', 'nginx:<<version>>', '<<version>> is not defined'],
     ['set: { tag:', 'set: { image:', '"image" needs a default value'],
     ['## check.ready', '## check.raedy', 'nothing uses the section "check.raedy"'],
@@ -87,7 +87,7 @@ describe('a bad file is refused with its line and cause', () => {
 
   test.each([
     ['', 'the text is missing'],
-    ['--- en\n# Title', 'must be a mapping'],
+    ['--- en\n# Title', 'the lab is empty; expected a mapping'],
     [`${EXAMPLE}--- en\n`, 'appears twice'],
     [' '.repeat(LAB_FILE_LENGTH_MAX + 1), 'the limit is'],
     [EXAMPLE.replace('setup:', `setup:${'\n  - wait: 1h'.repeat(4)}`), 'more than 3 hours'],

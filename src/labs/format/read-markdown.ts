@@ -1,6 +1,6 @@
 /** Reads a lab's text in one language: `# Title`, a summary, and sections that start with `## ID`. */
+import type { FileProblem } from '../../base/schema/file-problem.ts';
 import { joinWrappedLines } from '../../lessons/format/read-texts.ts';
-import type { LessonProblem } from '../../lessons/format/yaml-cursor.ts';
 import type { TextBlock } from './lab.ts';
 
 export interface Section {
@@ -36,7 +36,7 @@ function addLine(blocks: TextBlock[], written: string, continues: boolean): void
   else blocks.push({ kind: 'paragraph', text: line });
 }
 
-export function readMarkdown(file: string, markdown: string, problems: LessonProblem[]): Markdown {
+export function readMarkdown(file: string, markdown: string, problems: FileProblem[]): Markdown {
   const lines = markdown.split('\n');
   const start = Math.max(
     0,

@@ -1,9 +1,9 @@
 /** Chooses a lab's variant from a seed: which faults are planted, and the values of its variables. */
-import { isMap } from 'yaml';
+import type * as v from 'valibot';
 import { type RandomStream, streamSeed, WordStream } from '../../base/hashing/random-stream.ts';
-import type { LessonProblem, YamlCursor } from '../../lessons/format/yaml-cursor.ts';
-import { reportProblem, yamlStrings } from '../../lessons/format/yaml-cursor.ts';
-import { Fields } from './fields.ts';
+import type { FileProblem } from '../../base/schema/file-problem.ts';
+import type { YamlFile } from '../../base/schema/yaml-file.ts';
+import { templateSchema, variableSchema } from './variant-schema.ts';
 
 export type Variables = ReadonlyMap<string, string>;
 
@@ -14,7 +14,6 @@ export interface Variant {
 
 const VARIABLE = /<<([a-z][\w-]*)>>/gi;
 const VALUE_LENGTH_MAX = 500;
-const PLANTED_MAX = 5;
 
 export const hasVariables = (text: string): boolean => text.search(VARIABLE) >= 0;
 
@@ -26,29 +25,14 @@ export function streamOf(seed: number, name: string): RandomStream {
   return stream;
 }
 
-function rangeOf(place: YamlCursor, min: number, max: number): readonly [number, number] {
-  const range = new Fields(place, ['from', 'to']);
-  const from = range.require('from').number('from', min, max, min);
-  return [from, range.require('to').number('to', from, max, from)];
-}
-
-function valueOf(place: YamlCursor, stream: RandomStream): string {
-  if (isMap(place.node)) return String(stream.between(...rangeOf(place, 0, 1_000_000_000)));
-  const choices = yamlStrings(place);
-  if (choices.length === 0) reportProblem(place, `${place.path} needs at least one value`);
-  if (choices.some((choice) => choice.includes('\n'))) reportProblem(place, `${place.path} must be one line`);
-  return choices.length === 0 ? '' : stream.pick(choices);
-}
-
-function plantedFaults(plan: Fields, faults: ReadonlyMap<string, Fields>, seed: number): readonly string[] {
+function plantedFaults(
+  { faults, plant }: v.InferOutput<typeof templateSchema>,
+  seed: number,
+): readonly string[] {
   const ids = [...faults.keys()];
-  const plant = plan.get('plant');
   const stream = streamOf(seed, 'faults');
-  const count =
-    plant !== undefined && isMap(plant.node)
-      ? stream.between(...rangeOf(plant, 1, PLANTED_MAX))
-      : plan.number('plant', 1, PLANTED_MAX, 1);
-  const groupOf = (id: string): string => faults.get(id)?.string('group') || id;
+  const count = typeof plant === 'number' ? plant : stream.between(plant.from, plant.to);
+  const groupOf = (id: string): string => faults.get(id)?.group || id;
   const planted: string[] = [];
   // The first fault rotates with the seed, so that a few consecutive seeds cover every fault.
   for (let next = ids[seed % ids.length]; next !== undefined && planted.length < count; ) {
@@ -59,23 +43,32 @@ function plantedFaults(plan: Fields, faults: ReadonlyMap<string, Fields>, seed: 
   return ids.filter((id) => planted.includes(id));
 }
 
-export function chooseVariant(plan: Fields, seed: number): Variant {
-  const faults = new Map([...plan.mapping('faults')].map(([id, place]) => [id, new Fields(place)]));
-  const planted = plantedFaults(plan, faults, seed);
-  const declared = new Map(plan.mapping('vars'));
-  for (const [id, fault] of faults)
-    for (const [name, place] of fault.mapping('set')) {
-      if (!declared.has(name)) reportProblem(place, `"${name}" needs a default value in "vars"`);
-      else if (planted.includes(id)) declared.set(name, place);
+function valueAt(file: YamlFile, path: readonly string[], stream: RandomStream): string {
+  const variable = file.read(variableSchema, ...path);
+  if (variable === undefined) return '';
+  return 'from' in variable ? String(stream.between(variable.from, variable.to)) : stream.pick(variable);
+}
+
+/** Undefined if the fields that choose it cannot be read. */
+export function chooseVariant(file: YamlFile, seed: number): Variant | undefined {
+  const template = file.read(templateSchema);
+  if (template === undefined) return undefined;
+  const planted = plantedFaults(template, seed);
+  const paths = new Map([...template.vars.keys()].map((name) => [name, ['vars', name]]));
+  for (const [id, { set }] of template.faults)
+    for (const name of set.keys()) {
+      const path = ['faults', id, 'set', name];
+      if (!paths.has(name)) file.report(`"${name}" needs a default value in "vars"`, ...path);
+      else if (planted.includes(id)) paths.set(name, path);
     }
   const variables = new Map<string, string>();
-  for (const [name, place] of declared) {
-    const value = valueOf(place, streamOf(seed, name)).replaceAll(VARIABLE, (whole, other: string) => {
-      if (!variables.has(other)) reportProblem(place, `${whole} must be defined above "${name}" in "vars"`);
+  for (const [name, path] of paths) {
+    const value = valueAt(file, path, streamOf(seed, name)).replaceAll(VARIABLE, (whole, other: string) => {
+      if (!variables.has(other)) file.report(`${whole} must be defined above "${name}" in "vars"`, ...path);
       return variables.get(other) ?? '';
     });
     if (value.length > VALUE_LENGTH_MAX)
-      reportProblem(place, `${place.path} is longer than ${VALUE_LENGTH_MAX} characters`);
+      file.report(`${path.join('.')} is longer than ${VALUE_LENGTH_MAX} characters`, ...path);
     variables.set(name, value.slice(0, VALUE_LENGTH_MAX));
   }
   return { faults: planted, variables };
@@ -86,7 +79,7 @@ export function substitute(
   file: string,
   text: string,
   variables: Variables,
-  problems: LessonProblem[],
+  problems: FileProblem[],
 ): string {
   if (variables.size === 0) return text;
   const replaceIn = (line: string, i: number): string =>

@@ -1,5 +1,5 @@
+import type { FileProblem } from '../../base/schema/file-problem.ts';
 import type { Lesson, LessonLocale, LessonStep } from './lesson.ts';
-import type { LessonProblem } from './yaml-cursor.ts';
 
 type LinesOf = Readonly<Record<LessonLocale, ReadonlyMap<string, number>>>;
 
@@ -10,7 +10,7 @@ const SENTENCES_MAX = 4;
 const LOCALES: readonly LessonLocale[] = ['en', 'zh-CN'];
 
 /** What every lesson has to be: one question, a guess before it matters, something to break, a check, short sentences, both languages. */
-export function checkLesson(lesson: Lesson, lines: LinesOf): readonly LessonProblem[] {
+export function checkLesson(lesson: Lesson, lines: LinesOf): readonly FileProblem[] {
   return [...planProblems(lesson), ...textProblems(lesson, lines)].map((problem) => ({
     ...problem,
     file: `${lesson.id}/${problem.file}`,
@@ -18,7 +18,7 @@ export function checkLesson(lesson: Lesson, lines: LinesOf): readonly LessonProb
 }
 
 /** What the answer to a misconception has to be: so short that nobody loses the lesson over it. */
-export function checkCounterexample(scene: Lesson, lines: LinesOf): readonly LessonProblem[] {
+export function checkCounterexample(scene: Lesson, lines: LinesOf): readonly FileProblem[] {
   const { steps } = scene;
   const isShort = steps.length >= 2 && steps.length <= SENTENCES_MAX;
   const plan = [
@@ -33,9 +33,9 @@ export function checkCounterexample(scene: Lesson, lines: LinesOf): readonly Les
   ].map((problem) => ({ ...problem, file: `${scene.id}/${problem.file}` }));
 }
 
-const inPlan = (text: string): LessonProblem => ({ file: 'lesson.yaml', line: 1, text });
+const inPlan = (text: string): FileProblem => ({ file: 'lesson.yaml', line: 1, text });
 
-function planProblems({ steps, goal }: Lesson): readonly LessonProblem[] {
+function planProblems({ steps, goal }: Lesson): readonly FileProblem[] {
   const count = (kind: LessonStep['kind']) => steps.filter((step) => step.kind === kind).length;
   const told = steps.map((step) => step.text);
   const twice = told.find((text, i) => told.indexOf(text) !== i);
@@ -129,7 +129,7 @@ function textIdsOf({ steps, course, summary }: Lesson): ReadonlySet<string> {
   ]);
 }
 
-function textProblems(lesson: Lesson, lines: LinesOf): readonly LessonProblem[] {
+function textProblems(lesson: Lesson, lines: LinesOf): readonly FileProblem[] {
   const wanted = textIdsOf(lesson);
   const notes = new Set(lesson.steps.map((step) => `${step.text}.notes`));
   // `ID.name` is the step's label in presenter mode.

@@ -73,18 +73,18 @@ test('what a lesson must not be is told with its place and with what may stand t
     'x/lesson.yaml, line 1: "p" is no prediction: the step that decides it neither does anything nor waits for an event',
   ]);
   expect(problemsOf(sound.replace('do:', 'doo:'))).toEqual([
-    'x/lesson.yaml, line 10: steps[2] has no field "doo"; it may have: question, say, predict, break, try, check, end, do, stage, until, names, chapter, lights, subjects, inside, xray, view, layer, depth, show, numbered, hints, click, choose, answer, wrong, offer, solution',
+    'x/lesson.yaml, line 10: unknown key "doo" in steps[2]. Did you mean "do"?',
   ]);
   expect(problemsOf(sound.replace('minutes: 1', 'minutes: 11'))).toEqual([
-    'x/lesson.yaml, line 1: minutes must be a whole number from 1 to 10',
+    'x/lesson.yaml, line 1: minutes is 11; expected a whole number from 1 to 10',
   ]);
   expect(problemsOf(sound.replace('object: nodes/node-1', 'objet: nodes/node-1'))).toContain(
-    'x/lesson.yaml, line 3: goal[0] must say one of: message, object, gone, state, prints, requests',
+    'x/lesson.yaml, line 3: unknown key "objet" in goal[0]. Did you mean "object"?',
   );
   expect(problemsOf(`world: ha+istio\n${sound}`)[0]).toContain(
     'x/lesson.yaml, line 1: there is no add-on "istio", which the preset "ha+istio" has; use "standard"',
   );
-  expect(problemsOf('steps: [')[0]).toMatch(/^x\/lesson.yaml, line 1: this is no YAML: /);
+  expect(problemsOf('steps: [')[0]).toMatch(/^x\/lesson.yaml, line 1: invalid YAML: /);
 });
 
 test('minutes are counted from an earlier step to a later one', () => {
@@ -117,7 +117,7 @@ test('a lesson may say where it stands in the curriculum and which questions it 
   });
   expect(problemsOf(placed)).toContain('x/en.md, line 1: the text "why-so" is missing');
   expect(problemsOf(placed.replace('30b', 'thirty'), texts)[0]).toBe(
-    'x/lesson.yaml, line 1: number is "thirty"; it must be like 30, or 30b for one more on the same matter',
+    'x/lesson.yaml, line 1: number is "thirty"; expected a number such as 30, or 30b for another lesson on the same topic',
   );
 });
 
@@ -149,8 +149,10 @@ test('where the reader is waited for there may be hints, and what they are to re
     'x/lesson.yaml, line 1: "t" can be reached in any way, so the step behind it waits for how things are: object or gone',
   ]);
   expect(trying('hints: 4\n    solution: { stop: etcd-1 }', 'until: { gone: pods/default/web }')).toEqual([
-    'x/lesson.yaml, line 10: steps[2].hints must be a whole number from 1 to 3',
-    'x/lesson.yaml, line 11: steps[2] needs a "solution" that can be typed: { kubectl: … }',
+    'x/lesson.yaml, line 10: steps[2].hints is 4; expected a whole number from 1 to 3',
+  ]);
+  expect(trying('hints: 1\n    solution: { stop: etcd-1 }', 'until: { gone: pods/default/web }')).toEqual([
+    'x/lesson.yaml, line 11: steps[2].solution must be a command: { kubectl: … }',
   ]);
 });
 
@@ -194,7 +196,7 @@ test('the page gets plain data: a card for the shelf, the whole lesson when it i
 test.each([
   ['layer: logs', 'steps[2].layer needs "view: architecture"'],
   ['show: { yaml: nodes/node-1 }', 'steps[2].show needs "mark": the fields to show, such as spec.replicas'],
-  ['show: { mark: a }', 'steps[2].show needs exactly one of: yaml, output, table, events, logs, graph'],
+  ['show: { mark: a }', 'steps[2].show needs one of the keys yaml, output, table, events, logs, graph'],
   ['show: [{ logs: a }, { logs: b }, { logs: c }]', 'steps[2].show has 3 items; at most 2 fit on the page'],
 ])('a step with "%s" is refused with its line', (field, problem) => {
   const yaml = YAML.replace('  - break: b', `  - break: b\n    ${field}\n    do: { kubectl: get pods }`);
@@ -203,6 +205,6 @@ test.each([
 
 test('a summary links only to https pages', () => {
   expect(problemsOf(`terms: [q]\ndocs: "javascript:alert(1)"\n${YAML}`)).toEqual([
-    'x/lesson.yaml, line 2: docs must be a URL that starts with https://',
+    'x/lesson.yaml, line 2: docs is "javascript:alert(1)"; expected a URL that starts with https://',
   ]);
 });

@@ -1,8 +1,8 @@
 import { Document, isMap, isNode, isSeq, type Node, parse, visit } from 'yaml';
+import type { FileProblem } from '../../base/schema/file-problem.ts';
 import type { LessonLocale, LessonTexts, StepCaption } from './lesson.ts';
 import { splitLessonFile, UNWRITTEN_TEXT } from './lesson-file.ts';
 import { readTexts } from './read-texts.ts';
-import type { LessonProblem } from './yaml-cursor.ts';
 
 /** A step as it stands in the file: the word for its kind with its text id, and whatever else it has. */
 export type DraftStep = Readonly<Record<string, unknown>>;
@@ -22,7 +22,7 @@ const isFields = (value: unknown): value is Readonly<Record<string, unknown>> =>
 export function readDraft(
   name: string,
   content: string,
-): { readonly draft: LessonDraft | null; readonly problems: readonly LessonProblem[] } {
+): { readonly draft: LessonDraft | null; readonly problems: readonly FileProblem[] } {
   const parts = splitLessonFile(name, content);
   if (parts.problems.length > 0) return { draft: null, problems: parts.problems };
   const refuse = (text: string) => ({ draft: null, problems: [{ file: name, line: 1, text }] });
@@ -30,7 +30,7 @@ export function readDraft(
   try {
     plan = parse(parts.plan);
   } catch (error) {
-    return refuse(`this is no YAML: ${error instanceof Error ? error.message.split('\n')[0] : ''}`);
+    return refuse(`invalid YAML: ${error instanceof Error ? error.message.split('\n')[0] : ''}`);
   }
   if (!isFields(plan)) return refuse('the lesson must be a mapping with "steps"');
   const { steps } = plan;

@@ -62,7 +62,7 @@ test('what is wrong is told once, with its line in the file', () => {
     `my.lesson, line ${lineOf(whole, '## replaced')}: no step says "replacd"`,
   ]);
   expect(problemsOf(whole.replace('minutes: 2', 'minutes: 20'))).toEqual([
-    'my.lesson, line 1: minutes must be a whole number from 1 to 10',
+    'my.lesson, line 1: minutes is 20; expected a whole number from 1 to 10',
   ]);
   expect(problemsOf(whole.replace('--- zh-CN', '--- de'))).toEqual([
     `my.lesson, line ${lineOf(whole, '--- zh-CN')}: there is no language "de"; write en or zh-CN`,

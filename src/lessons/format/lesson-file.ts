@@ -1,8 +1,8 @@
 import { hasLookalikes, normalizeLines, normalizeText } from '../../base/encoding/user-text.ts';
 import { normalizeYaml } from '../../base/encoding/user-yaml.ts';
+import type { FileProblem } from '../../base/schema/file-problem.ts';
 import type { Lesson, LessonLocale } from './lesson.ts';
 import { readLesson } from './read-lesson.ts';
-import type { LessonProblem } from './yaml-cursor.ts';
 
 /** Far more than a lesson of ten minutes needs, and little enough to be read at once. */
 export const LESSON_FILE_MAX = 100_000;
@@ -18,12 +18,12 @@ export interface FileParts {
   readonly texts: Readonly<
     Partial<Record<LessonLocale, { readonly text: string; readonly firstLine: number }>>
   >;
-  readonly problems: readonly LessonProblem[];
+  readonly problems: readonly FileProblem[];
 }
 
 export interface ReadLessonFile {
   readonly lesson: Lesson;
-  readonly problems: readonly LessonProblem[];
+  readonly problems: readonly FileProblem[];
   /** Languages that it is written in. In the other one it speaks the first of these. */
   readonly locales: readonly LessonLocale[];
 }
@@ -49,7 +49,7 @@ export function splitLessonFile(name: string, content: string): FileParts {
   const whole = normalizeLines(content);
   const rawLines = whole.split('\n');
   const lines = isPastedFromWeb(whole) ? normalizeText(whole).split('\n') : rawLines;
-  const problems: LessonProblem[] = [];
+  const problems: FileProblem[] = [];
   const complain = (line: number, text: string) => problems.push({ file: name, line, text });
   const texts: Partial<Record<LessonLocale, { text: string; firstLine: number }>> = {};
   const marks = lines.flatMap((line, at) => {
@@ -90,7 +90,7 @@ export function readLessonFile(id: string, name: string, content: string): ReadL
     const locale = locales.find((one) => file === `${id}/${one}.md`);
     return locale === undefined ? undefined : texts[locale]?.firstLine;
   };
-  const found = read.problems.flatMap(({ file, line, text }): readonly LessonProblem[] => {
+  const found = read.problems.flatMap(({ file, line, text }): readonly FileProblem[] => {
     const firstLine = firstLineOf(file);
     // What is said of a language that the file does not have was said of the other one.
     return firstLine === undefined ? [] : [{ file: name, line: Math.max(line, firstLine), text }];

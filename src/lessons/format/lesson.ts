@@ -121,7 +121,8 @@ export interface LessonOutline {
 }
 
 /** The stations that the strip below the map knows. */
-export type StepChapter = 'ask' | 'store' | 'control' | 'choose' | 'start' | 'end';
+export const STEP_CHAPTERS = ['ask', 'store', 'control', 'choose', 'start', 'end'] as const;
+export type StepChapter = (typeof STEP_CHAPTERS)[number];
 
 /** `question` opens the lesson, `end` closes it; `try` leaves something to the reader, who may reach it in any way. */
 export type StepKind = 'question' | 'say' | 'predict' | 'break' | 'try' | 'check' | 'end';
@@ -197,7 +198,9 @@ export interface LessonStep {
 }
 
 /** Something a person does: the same acts as those of the page. `text` names it on its button, where there is a choice. */
-export type LessonAction = { readonly text: string } & (
+export type LessonAction = { readonly text: string } & UnlabeledAction;
+
+export type UnlabeledAction =
   | {
       readonly kind: 'kubectl';
       readonly line: string;
@@ -211,8 +214,7 @@ export type LessonAction = { readonly text: string } & (
   /** At one instant, and as one act: undone together. */
   | { readonly kind: 'faults'; readonly faults: readonly Fault[] }
   /** Ends every fault of these parts and machines, and for `links` those of all links; without a list, all there are. */
-  | { readonly kind: 'heal'; readonly parts: readonly string[] | null }
-);
+  | { readonly kind: 'heal'; readonly parts: readonly string[] | null };
 
 /** A prediction or a check. It is graded by what the run does, never by a key. */
 export interface Question {

@@ -1,5 +1,5 @@
+import type { FileProblem } from '../../base/schema/file-problem.ts';
 import { PICTURE_TAGS, type PictureShape } from './lesson.ts';
-import type { LessonProblem } from './yaml-cursor.ts';
 
 const SHAPE = /^<(\w+)((?:\s+[a-z][\w-]*="[^"]*")*)\s*\/>$/;
 
@@ -13,9 +13,9 @@ const compact = (value: string): string | number => (/^-?\d+(\.\d+)?$/.test(valu
 export function readPicture(
   file: string,
   svg: string,
-): { readonly shapes: readonly PictureShape[]; readonly problems: readonly LessonProblem[] } {
+): { readonly shapes: readonly PictureShape[]; readonly problems: readonly FileProblem[] } {
   const shapes: PictureShape[] = [];
-  const problems: LessonProblem[] = [];
+  const problems: FileProblem[] = [];
   for (const { 0: element, index } of svg.matchAll(/<!--[^]*?-->|<[^>]*>?/g)) {
     if (/^<(\/?svg\b|\?xml|!--)/.test(element)) continue;
     const [, name, attributes = ''] = SHAPE.exec(element) ?? [];

@@ -1,6 +1,6 @@
 import { normalizeLines } from '../../base/encoding/user-text.ts';
+import type { FileProblem } from '../../base/schema/file-problem.ts';
 import type { LessonTexts, StepCaption } from './lesson.ts';
-import type { LessonProblem } from './yaml-cursor.ts';
 
 export interface ReadTexts {
   readonly texts: LessonTexts;
@@ -12,7 +12,7 @@ export interface ReadTexts {
  * A lesson's texts in one language: `# title` and the shelf's words below it, then `## text-id` with one paragraph that says what happens and
  * perhaps one that says why.
  */
-export function readTexts(file: string, markdown: string, problems: LessonProblem[]): ReadTexts {
+export function readTexts(file: string, markdown: string, problems: FileProblem[]): ReadTexts {
   const said: Record<string, StepCaption> = {};
   const lines = new Map<string, number>();
   const sections = sectionsOf(markdown);

@@ -1,10 +1,11 @@
 /** Checks a scenario's steps against the cluster that they will run in. */
+import { quoted, suggestion } from '../../../base/schema/english.ts';
 import type { Action } from '../../../protocol/action.ts';
 import { ANYONE, endsOfFault } from '../../../protocol/fault.ts';
 import { parseTargetUrl } from '../../network/clients/url.ts';
 import type { Simulator, World } from '../world.ts';
 import type { ScenarioStep } from './scenario.ts';
-import { quoted, type ScenarioProblem, suggestion } from './scenario-value.ts';
+import type { ScenarioProblem } from './scenario-error.ts';
 
 /** Processes in containers and shells on nodes appear during the run, so they are checked when their step is due. */
 const DYNAMIC_PART = /^(?:[^:/]+:)?(?:process|ssh)\//;

@@ -1,91 +1,83 @@
+import * as v from 'valibot';
+import { complaint, expected, type Schema } from '../../../base/schema/issue.ts';
+import { byKind, hasKey, mapping, type PlainObject } from '../../../base/schema/mappings.ts';
+import { convert, either, integer, nonBlankText, number } from '../../../base/schema/values.ts';
 import { ANYONE, type Fault, type FaultKind, SKEW_MAX_IN_SECONDS } from '../../../protocol/fault.ts';
-import {
-  durationOf,
-  expectKnownKey,
-  type Field,
-  fieldOf,
-  keysOf,
-  numberOf,
-  parseDurationInUs,
-  reject,
-  suggestion,
-  textOf,
-} from './scenario-value.ts';
+import { parseDurationInUs, timeInUs } from './scenario-time.ts';
 
-const OFFSET = 'whole seconds up to one day, such as 5m or -90s';
-const isOffset = (seconds: number) => Number.isInteger(seconds) && Math.abs(seconds) <= SKEW_MAX_IN_SECONDS;
+const OFFSET = expected('whole seconds up to one day, such as 5m or -90s');
+const FACTOR = expected('a number above 0, such as 8');
 
-function offsetOf(field: Field): number {
-  const text = textOf(field, OFFSET);
+const offset = convert(nonBlankText(OFFSET), (text, report) => {
   const seconds =
     ((text.startsWith('-') ? -1 : 1) * parseDurationInUs(text.replace(/^[+-]/, ''))) / 1_000_000;
-  return isOffset(seconds) ? seconds : reject(field, OFFSET);
-}
+  return Number.isInteger(seconds) && Math.abs(seconds) <= SKEW_MAX_IN_SECONDS ? seconds : report(OFFSET);
+});
+const offsetInSeconds = integer(-SKEW_MAX_IN_SECONDS, SKEW_MAX_IN_SECONDS);
+const delayInUs = number(0, Number.MAX_VALUE, expected('a number of microseconds'));
+const factor = v.pipe(v.number(FACTOR), v.gtValue(0, FACTOR), v.maxValue(Number.MAX_VALUE, FACTOR));
+const part = nonBlankText(expected('a part name such as etcd-1'));
+const machine = nonBlankText(expected('a machine name such as node-1'));
+const hop = integer(0, Number.MAX_VALUE, expected('the ID of a message'));
+const linkEnd = nonBlankText(expected('a part name: a link has the ends a and b, or from and to'));
 
-const linkEnd = (field: Field) => textOf(field, 'a part name: a link has the ends a and b, or from and to');
+/** Makes the schema of a fault from its fields besides `kind`. */
+type Shape = (entries: v.ObjectEntries) => Schema<PlainObject>;
 
-const READERS = {
-  part: (field) => textOf(field, 'a part name such as etcd-1'),
-  machine: (field) => textOf(field, 'a machine name such as node-1'),
-  factor: (field) => numberOf(field, 'a number above 0, such as 8', (factor) => factor > 0),
-  share: (field) => numberOf(field, 'a number from 0 to 1', (share) => share >= 0 && share <= 1),
-  hop: (field) => numberOf(field, 'the ID of a message', (id) => Number.isInteger(id) && id >= 0),
-  delay: durationOf,
-  delayInUs: (field) => numberOf(field, 'a number of microseconds', (us) => us >= 0),
-  offset: offsetOf,
-  offsetInSeconds: (field) => numberOf(field, `whole seconds up to ${SKEW_MAX_IN_SECONDS}`, isOffset),
-  a: linkEnd,
-  b: linkEnd,
-  from: linkEnd,
-  to: linkEnd,
-} satisfies Record<string, (field: Field) => string | number>;
+const plain =
+  (kind: FaultKind): Shape =>
+  (entries) =>
+    mapping({ kind: v.literal(kind), ...entries });
 
-type Key = keyof typeof READERS;
+const onLink =
+  (kind: FaultKind): Shape =>
+  (entries) =>
+    either(
+      hasKey('from', 'to'),
+      plain(kind)({ from: linkEnd, to: linkEnd, ...entries }),
+      plain(kind)({ a: linkEnd, b: linkEnd, ...entries }),
+    );
 
-const KEYS: Readonly<Record<FaultKind, readonly Key[]>> = {
-  stop: ['part'],
-  crash: ['part'],
-  restart: ['part'],
-  pause: ['part'],
-  slow: ['part', 'factor'],
-  isolate: ['part'],
-  'power-off': ['machine'],
-  'disk-full': ['machine'],
-  'clock-skew': ['machine', 'offset'],
-  cut: ['a', 'b'],
-  delay: ['a', 'b', 'delay'],
-  loss: ['a', 'b', 'share'],
-  'drop-message': ['hop'],
-  'duplicate-message': ['hop'],
-  'delay-message': ['hop', 'delay'],
+/** A file may give a duration as a time, or under the fault's own name with its unit. */
+const withDelay = (shape: Shape, entries: v.ObjectEntries = {}): Schema<PlainObject> =>
+  either(
+    hasKey('delayInUs'),
+    shape({ ...entries, delayInUs }),
+    convert(shape({ ...entries, delay: timeInUs }), ({ delay, ...fields }) => ({
+      ...fields,
+      delayInUs: delay,
+    })),
+  );
+
+const FAULTS: Readonly<Record<FaultKind, Schema<PlainObject>>> = {
+  stop: plain('stop')({ part }),
+  crash: plain('crash')({ part }),
+  restart: plain('restart')({ part }),
+  pause: plain('pause')({ part }),
+  slow: plain('slow')({ part, factor }),
+  isolate: plain('isolate')({ part }),
+  'power-off': plain('power-off')({ machine }),
+  'disk-full': plain('disk-full')({ machine }),
+  'clock-skew': either(
+    hasKey('offsetInSeconds'),
+    plain('clock-skew')({ machine, offsetInSeconds }),
+    convert(plain('clock-skew')({ machine, offset }), ({ offset: seconds, ...fields }) => ({
+      ...fields,
+      offsetInSeconds: seconds,
+    })),
+  ),
+  cut: onLink('cut')({}),
+  delay: withDelay(onLink('delay')),
+  loss: onLink('loss')({ share: number(0, 1) }),
+  'drop-message': plain('drop-message')({ hop }),
+  'duplicate-message': plain('duplicate-message')({ hop }),
+  'delay-message': withDelay(plain('delay-message'), { hop }),
 };
 
-/** The fault's own names for the keys that take a duration. A file may use either. */
-const WITH_UNIT: Partial<Record<Key, Key>> = { delay: 'delayInUs', offset: 'offsetInSeconds' };
-const ONE_WAY: Partial<Record<Key, Key>> = { a: 'from', b: 'to' };
-
-function kindOf(field: Field): FaultKind {
-  const kinds = Object.keys(KEYS) as readonly FaultKind[];
-  const expected = `one of ${kinds.join(', ')}`;
-  const text = textOf(field, expected);
-  return kinds.find((kind) => kind === text) ?? reject(field, expected, suggestion(text, kinds));
-}
-
-export function readFault(field: Field): Fault {
-  const given = keysOf(field, 'a mapping such as { kind: crash, part: etcd-1 }');
-  const kind = kindOf(fieldOf(field, 'kind'));
-  const isOneWay = given.includes('from') || given.includes('to');
-  const keys = KEYS[kind].map((key) => {
-    const withUnit = WITH_UNIT[key];
-    if (withUnit !== undefined && given.includes(withUnit)) return withUnit;
-    return (isOneWay ? ONE_WAY[key] : undefined) ?? key;
-  });
-  for (const key of given) expectKnownKey(field, key, ['kind', ...keys]);
-  const entries = keys.map((key) => [WITH_UNIT[key] ?? key, READERS[key](fieldOf(field, key))] as const);
-  if (entries.filter(([, value]) => value === ANYONE).length > 1)
-    reject(
-      fieldOf(field, isOneWay ? 'to' : 'b'),
-      `a part name, because only one end of a link may be "${ANYONE}"`,
-    );
-  return { kind, ...Object.fromEntries(entries) } as unknown as Fault;
-}
+export const faultSchema: Schema<Fault> = convert(
+  byKind(FAULTS, { notMapping: expected('a mapping such as { kind: crash, part: etcd-1 }') }),
+  (fault, report) =>
+    Object.values(fault).filter((value) => value === ANYONE).length > 1
+      ? report(complaint(`is "${ANYONE}", but only one end of a link may be`), 'to' in fault ? 'to' : 'b')
+      : (fault as Fault),
+);

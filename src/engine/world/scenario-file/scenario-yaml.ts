@@ -1,8 +1,10 @@
 /** Opens a scenario file as YAML, and rejects files that are something else. */
 import { type Document, isMap, isNode, isScalar, LineCounter, parseAllDocuments, visit } from 'yaml';
 import { normalizeYaml } from '../../../base/encoding/user-yaml.ts';
-import { positionOf } from '../../../kube/manifest/manifest.ts';
-import { quoted, ScenarioError } from './scenario-value.ts';
+import { quoted } from '../../../base/schema/english.ts';
+import type { Path } from '../../../base/schema/issue.ts';
+import { offsetOf } from '../../../base/schema/yaml-file.ts';
+import { ScenarioError } from './scenario-error.ts';
 
 const ALIASES_MAX = 50;
 
@@ -10,7 +12,7 @@ export interface ScenarioYaml {
   readonly value: unknown;
   /** Top-level keys whose values have an anchor. They hold text that several steps share. */
   readonly anchorKeys: readonly string[];
-  readonly lineOf: (path: string) => number;
+  readonly lineOf: (path: Path) => number;
 }
 
 export function openScenarioYaml(text: string): ScenarioYaml {
@@ -33,7 +35,7 @@ export function openScenarioYaml(text: string): ScenarioYaml {
   const anchorKeys = pairs.flatMap(({ key, value }) => (isNode(value) && value.anchor ? [String(key)] : []));
   try {
     const value: unknown = source.toJS({ maxAliasCount: ALIASES_MAX });
-    return { value, anchorKeys, lineOf: (path) => positionOf({ source, lines }, path).line };
+    return { value, anchorKeys, lineOf: (path) => lines.linePos(offsetOf(source, path)).line };
   } catch {
     return refuse(0, 'the file has too many aliases, or a merge key that does not refer to a mapping');
   }

@@ -3,7 +3,7 @@ import { PASTES } from '../../../base/testing/encodings.ts';
 import { bootstrapObjects } from '../bootstrap/bootstrap.ts';
 import { presetOf } from '../presets.ts';
 import { parseScenario } from './scenario.ts';
-import { parseDurationInUs } from './scenario-value.ts';
+import { parseDurationInUs } from './scenario-time.ts';
 
 const withStep = (action: string) => `steps:\n  - at: 1s\n    ${action}\n`;
 
@@ -38,7 +38,7 @@ describe('a scenario file', () => {
     ['until: [5]\n', 'line 1: until is a list; expected a time'],
     ['steps:\n  at: 4s\n', 'line 1: steps is a mapping; expected a list'],
     ['steps:\n  -\n', 'line 2: steps[0] is empty'],
-    ['steps:\n  - at: 1s', 'line 2: steps[0] has no action'],
+    ['steps:\n  - at: 1s', 'line 2: steps[0] needs one of the keys kubectl, fault'],
     ['steps:\n  - heal: all', 'line 2: steps[0].at is missing'],
     ['steps:\n  - at: later\n    heal: all', 'line 2: steps[0].at is "later"'],
   ])('names the line and cause of bad input %#', (text, message) => {
@@ -53,7 +53,7 @@ describe('a scenario file', () => {
       'files: { a.yaml: { kind: Pod } }\n    kubectl: x',
       'steps[0].files[a.yaml] is a mapping; expected text',
     ],
-    ['session: t2\n    heal: all', 'steps[0] has both "heal" and "session"'],
+    ['session: t2\n    heal: all', 'unknown key "session" in steps[0]; expected at, heal'],
     ['heal: everything', 'steps[0].heal is "everything"'],
     ['dashboard: press pods', 'steps[0].dashboard is "press pods"'],
     ['traffic: { url: x, perSecond: -1 }', 'steps[0].traffic.perSecond is -1'],
@@ -70,7 +70,9 @@ describe('a scenario file', () => {
   });
 
   test('rejects a step with two actions', () => {
-    expect(() => parseScenario(withStep('heal: all\n    kubectl: x'))).toThrow(/line 4: .* one action/);
+    expect(() => parseScenario(withStep('heal: all\n    kubectl: x'))).toThrow(
+      'line 4: steps[0].kubectl cannot be combined with "heal"',
+    );
   });
 
   test.each([

@@ -1,19 +1,13 @@
+import * as v from 'valibot';
+import { inEnglish } from '../../../base/schema/english.ts';
+import { expected, sentence, validate } from '../../../base/schema/issue.ts';
+import { mapping } from '../../../base/schema/mappings.ts';
+import { convert, list, nonBlankText } from '../../../base/schema/values.ts';
 import type { JournalEntry } from '../../../protocol/action.ts';
 import { presetOf } from '../presets.ts';
-import { readAction } from './scenario-action.ts';
-import {
-  durationOf,
-  expectKnownKey,
-  type Field,
-  FieldError,
-  fieldOf,
-  itemsOf,
-  keysOf,
-  reject,
-  ScenarioError,
-  type ScenarioProblem,
-  textOf,
-} from './scenario-value.ts';
+import { ScenarioError } from './scenario-error.ts';
+import { stepSchema } from './scenario-step.ts';
+import { timeInUs } from './scenario-time.ts';
 import { openScenarioYaml } from './scenario-yaml.ts';
 
 export interface ScenarioStep extends JournalEntry {
@@ -29,52 +23,44 @@ export interface Scenario {
   readonly steps: readonly ScenarioStep[];
 }
 
-const KEYS = ['preset', 'until', 'steps'];
-const DEFAULT_PRESET = 'standard';
-const DEFAULT_UNTIL_US = 30_000_000;
+const PRESET = expected('a preset name such as ha+dns');
 
-/** Reads a scenario. Throws a ScenarioError with the first problem of each key and each step. */
-export function parseScenario(text: string): Scenario {
-  const { value, anchorKeys, lineOf } = openScenarioYaml(text);
-  const root: Field = { value, path: '' };
-  const problems: ScenarioProblem[] = [];
-  const attempt = <T>(field: Field, read: (field: Field) => T): T | undefined => {
-    try {
-      return field.value === undefined ? undefined : read(field);
-    } catch (error) {
-      if (!(error instanceof FieldError)) throw error;
-      problems.push({ line: lineOf(error.path), message: error.message });
-      return undefined;
-    }
-  };
-  const readStep = (step: Field): ScenarioStep => {
-    const action = readAction(step);
-    const key = action.kind === 'heal-all' ? 'heal' : action.kind;
-    return { atUs: durationOf(fieldOf(step, 'at')), action, line: lineOf(fieldOf(step, key).path) };
-  };
-  for (const key of attempt(root, () => keysOf(root, `a mapping with the keys ${KEYS.join(', ')}`)) ?? [])
-    if (!anchorKeys.includes(key)) attempt(root, () => expectKnownKey(root, key, KEYS));
-  const scenario = {
-    preset: attempt(fieldOf(root, 'preset'), readPresetName) ?? DEFAULT_PRESET,
-    untilUs: attempt(fieldOf(root, 'until'), durationOf) ?? DEFAULT_UNTIL_US,
-    steps: (attempt(fieldOf(root, 'steps'), stepsOf) ?? []).flatMap((step) => attempt(step, readStep) ?? []),
-  };
-  if (problems.length > 0) throw new ScenarioError(problems.sort((a, b) => a.line - b.line));
-  return scenario;
-}
-
-/** `steps:` has no value when all of its steps are commented out. */
-const stepsOf = (field: Field): readonly Field[] =>
-  field.value === null ? [] : itemsOf(field, 'a list: start each step with "- "');
-
-function readPresetName(field: Field): string {
-  const expected = 'a preset name such as ha+dns';
-  const name = textOf(field, expected);
+const presetName = convert(nonBlankText(PRESET), (name, report) => {
   try {
     presetOf(name);
     return name;
   } catch (error) {
-    if (name.startsWith('{')) reject(field, expected);
-    throw new FieldError(field.path, (error as Error).message);
+    return report(name.startsWith('{') ? PRESET : sentence((error as Error).message));
   }
+});
+
+/** `anchorKeys` are the extra top-level keys that this file may have. */
+export const scenarioSchema = (anchorKeys: readonly string[]) =>
+  mapping(
+    {
+      preset: v.optional(presetName, 'standard'),
+      until: v.optional(timeInUs, '30s'),
+      // `steps:` has no value when all of its steps are commented out.
+      steps: v.nullish(list(stepSchema, expected('a list: start each step with "- "')), []),
+    },
+    { ignored: anchorKeys, notMapping: expected('a mapping with the keys preset, until, steps') },
+  );
+
+/** Reads a scenario. Throws a ScenarioError with all of its problems. */
+export function parseScenario(text: string): Scenario {
+  const { value, anchorKeys, lineOf } = openScenarioYaml(text);
+  const result = validate(scenarioSchema(anchorKeys), value, 'all');
+  if ('issues' in result) {
+    const problems = result.issues.map((issue) => ({
+      line: lineOf(issue.path),
+      message: inEnglish(issue, 'the scenario'),
+    }));
+    throw new ScenarioError(problems.sort((a, b) => a.line - b.line));
+  }
+  const { preset, until, steps } = result.output;
+  const withLine = (step: JournalEntry, i: number): ScenarioStep => {
+    const key = step.action.kind === 'heal-all' ? 'heal' : step.action.kind;
+    return { ...step, line: lineOf(['steps', i, key]) };
+  };
+  return { preset, untilUs: until, steps: steps.map(withLine) };
 }

@@ -1,6 +1,7 @@
 /** Format 1 of an assignment. docs/reference/assignment-format.md describes it. */
 import * as v from 'valibot';
 import { LIMITS } from '../../../base/limits.ts';
+import type { FileProblem } from '../../../base/schema/file-problem.ts';
 import { message, type Schema } from '../../../base/schema/issue.ts';
 import { type Fields, openMapping, type PlainObject } from '../../../base/schema/mappings.ts';
 import { convert, integer, listUpTo, oneOf, string } from '../../../base/schema/values.ts';
@@ -12,7 +13,6 @@ import {
   TITLE_LENGTH_MAX,
 } from '../../../labs/assignment.ts';
 import { joinLabFile, splitLabFile } from '../../../labs/format/lab-file.ts';
-import type { LessonProblem } from '../../../lessons/format/yaml-cursor.ts';
 import { readRecord } from '../../storage/link/read-record.ts';
 import type { UnreadableLinkError } from '../../storage/link/unreadable-link-error.ts';
 import { type Envelope, refusal } from './envelope.ts';
@@ -43,7 +43,7 @@ export const labList = <T extends { readonly id: string }>(item: Schema<T>): Sch
     return repeated === undefined ? labs : report(message('assignment.bad.twice', { id: repeated.id }));
   });
 
-export const labRefusal = (problem: LessonProblem | undefined): UnreadableLinkError =>
+export const labRefusal = (problem: FileProblem | undefined): UnreadableLinkError =>
   refusal('lab', { ...problem });
 
 export const termsRecord = ({ title, mode, limitInSeconds, dueInMs }: AssignmentTerms): PlainObject => ({

@@ -1,9 +1,9 @@
 /** What Labs mode shows. The page has one of these stores. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import type { FileProblem } from '../../../base/schema/file-problem.ts';
 import type { Attempt, Grade } from '../../../labs/attempt.ts';
 import type { Lab } from '../../../labs/format/lab.ts';
-import type { LessonProblem } from '../../../lessons/format/yaml-cursor.ts';
 import type { CheckResult } from '../../../protocol/lab.ts';
 import type { TranslatableText } from '../../kit/i18n.ts';
 import type { Session } from '../../session/session.ts';
@@ -29,7 +29,7 @@ export interface LabTask {
 /** Why a lab could not be opened. */
 export interface LabsError {
   readonly text: TranslatableText;
-  readonly problems: readonly LessonProblem[];
+  readonly problems: readonly FileProblem[];
 }
 
 export interface LabsState {

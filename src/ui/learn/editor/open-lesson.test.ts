@@ -89,7 +89,7 @@ test('what is no lesson says why', async () => {
     status: 'HTML',
   });
   expect((await codeAfter(new Response(LESSON.replace('minutes: 1', 'minutes: 0'))))?.problems).toEqual([
-    { file: 'a.lesson', line: 1, text: 'minutes must be a whole number from 1 to 10' },
+    { file: 'a.lesson', line: 1, text: 'minutes is 0; expected a whole number from 1 to 10' },
   ]);
   expect((await codeAfter(new Response(`world: nodes-5000\n${LESSON}`)))?.text?.code).toBe(
     'maker.unread.world',

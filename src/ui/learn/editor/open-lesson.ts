@@ -1,7 +1,7 @@
 import { EncodingError, readText } from '../../../base/encoding/decode-text.ts';
+import type { FileProblem } from '../../../base/schema/file-problem.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { readLessonFile } from '../../../lessons/format/lesson-file.ts';
-import type { LessonProblem } from '../../../lessons/format/yaml-cursor.ts';
 import type { Text } from '../../../protocol/text.ts';
 import { sceneOf } from '../../../lessons/format/scene.ts';
 import type { Session } from '../../session/session.ts';
@@ -13,7 +13,7 @@ import './texts.ts';
 /** A file or an address that is no lesson yet: why, and what may be mended. */
 export interface LessonLoadFailure {
   readonly text: Text | null;
-  readonly problems: readonly LessonProblem[];
+  readonly problems: readonly FileProblem[];
   readonly name: string;
   readonly content: string;
 }

@@ -46,6 +46,7 @@ const PLAYLIST: Playlist = {
 test('a file is read and written, also with a BOM and CRLF', () => {
   expect(readPlaylist('a', FILE).playlist).toEqual(PLAYLIST);
   expect(readPlaylist('a', `\uFEFF${FILE.replaceAll('\n', '\r\n')}`).playlist).toEqual(PLAYLIST);
+  expect(readPlaylist('a', FILE.replace('1', '"1"')).playlist).toEqual(PLAYLIST);
   expect(writePlaylist(PLAYLIST)).toBe(FILE);
 });
 
@@ -55,12 +56,13 @@ describe('a bad file is refused with its line and cause, and the library is unch
     ['empty', '', 1, 'this is not a playlist'],
     ['a manifest', 'kind: Pod\n', 1, 'this is not a playlist'],
     ['newer', 'chapters: []\nplaylist: 2\n', 2, 'version 2 is not supported'],
+    ['a word as the version', 'playlist: Week 1\n', 1, '"playlist" is the format version'],
     ['too large', FILE + '#'.repeat(PLAYLIST_FILE_MAX), 1, 'more than 500000 characters'],
     ['bad YAML', FILE.replace('to: runs', 'to: a: b'), 7, 'YAML'],
-    ['no items', 'playlist: 1\ntitle: a\n', 1, 'needs "items"'],
-    ['a typo', FILE.replace('minutes: 5', 'minuts: 5'), 8, '"minuts"'],
+    ['no items', 'playlist: 1\ntitle: a\n', 1, 'items is missing; expected a list'],
+    ['a typo', FILE.replace('minutes: 5', 'minuts: 5'), 8, '"minuts" in items[1]. Did you mean "minutes"?'],
     ['bad minutes', FILE.replace('minutes: 5', 'minutes: -1'), 8, 'items[1].minutes'],
-    ['two kinds', withItem('{ slide: a, lesson: canary }'), 13, 'exactly one of'],
+    ['two kinds', withItem('{ slide: a, lesson: canary }'), 13, 'cannot be combined with "slide"'],
     ['an unknown layer', withItem('architecture: storage'), 13, '"storage"'],
     ['an unknown language', withItem('slide: { de: Hallo }'), 13, '"de"'],
     ['an unknown lesson', FILE.replace('first-pod', 'last-pod'), 6, 'no lesson “last-pod”'],
