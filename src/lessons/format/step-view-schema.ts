@@ -20,7 +20,7 @@ export const fitting = <T>(max: number, items: Schema<readonly T[]>): Schema<rea
     list.length > max ? report(complaint(`has ${list.length} items; at most ${max} fit on the page`)) : list,
   );
 
-const xray = convert(
+export const xraySchema: Schema<XrayView> = convert(
   mapping({ part: text, view: v.optional(oneOf(XRAY_VIEWS)), about: v.optional(text, '') }),
   ({ part, view = '', about }): XrayView => ({ part, view, about }),
 );
@@ -67,7 +67,7 @@ export const VIEW_ENTRIES = {
   lights: texts,
   subjects: texts,
   inside: v.optional(text, ''),
-  xray: v.optional(xray),
+  xray: v.optional(xraySchema),
   view: v.optional(oneOf(CANVAS_VIEWS), CANVAS_VIEWS[0]),
   layer: v.optional(oneOf(ARCHITECTURE_LAYERS)),
   depth: v.optional(oneOf(MAP_DEPTHS)),

@@ -17,7 +17,7 @@ export interface Envelope {
   readonly source?: string;
 }
 
-const VERSION = 1;
+export const VERSION = 1;
 /** This field of a record names its kind and holds its version. */
 export const MARKERS = { assignment: 'kubeOrreryAssignment', 'hand-in': 'kubeOrreryHandIn' } as const;
 const LINK_START = /(?:#|%23|^)(?=(?:assignment|hand-in)(?:=|%3D))/gim;
