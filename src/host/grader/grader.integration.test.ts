@@ -106,9 +106,6 @@ describe('conditions on the time since the start', () => {
     [`${SERVICE}, endpoints: '>= 1', when: always`, 'fail: Earlier in the lab: 0 ready endpoints'],
     [`${SERVICE}, endpoints: 0, when: once`, 'pass: Earlier in the lab: 0 ready endpoints'],
     [`${SERVICE}, endpoints: 4, when: once`, 'fail: 2 ready endpoints'],
-    // The setup created the Deployment, so it was missing only before the start.
-    [`${WEB}, when: always`, 'pass: deployments/web exists'],
-    [`${WEB}, count: 0, when: once`, 'fail: deployments/web exists'],
     [`${WEB}, unchanged: [spec.replicas]`, 'pass: deployments/web is unchanged'],
     [`${WEB}, unchanged: [metadata.generation]`, 'fail: deployments/web: metadata.generation has changed'],
     [
@@ -134,6 +131,22 @@ describe('conditions on the time since the start', () => {
     ],
   ])('%s → %s', (condition, expected) => {
     expect(observe(`{ expect: { ${condition} } }`, branch)).toEqual([expected]);
+  });
+
+  test('what happened during the setup does not count', () => {
+    expect(observe(`{ expect: { ${WEB}, ready: true, when: always } }`)).toEqual([
+      'pass: 2 of 2 replicas ready',
+    ]);
+    expect(observe(`{ expect: { ${SERVICE}, count: 0, when: once } }`)).toEqual([
+      'fail: services/web exists',
+    ]);
+  });
+
+  test('deleting an object counts, even if it is created again', () => {
+    const recreated = after('kubectl delete service web', 'kubectl expose deployment web --port=80');
+    expect(observe(`{ expect: { ${SERVICE}, when: always } }`, recreated)).toEqual([
+      'fail: Earlier in the lab: services/web does not exist',
+    ]);
   });
 
   test('the latest write counts too', () => {
@@ -192,6 +205,67 @@ test('a live check shows the present, and gets its extra time only on Submit', (
   const check = `{ within: 1m, expect: { ${WEB}, has: { status.availableReplicas: 3 } } }`;
   expect(observe(check, branch)[0]).toMatch(/^fail/);
   expect(observe(check, branch, true)).toEqual(['pass: deployments/web: status.availableReplicas is 3']);
+});
+
+test('Submit lets the cluster settle, so a Pod that is only briefly ready fails', () => {
+  const branch = after(
+    'kubectl run brief --image=nginx:1.27 --restart=Never --command -- sleep 25',
+    'kubectl wait pod/brief --for=condition=Ready',
+  );
+  const check = '{ expect: { object: pods/default/brief, ready: true } }';
+  expect(observe(check, branch)).toEqual(['pass: pods/brief is ready']);
+  expect(observe(check, branch, true)).toEqual(['fail: pods/brief is not ready']);
+});
+
+test('"within" counts from the end of the experiment', () => {
+  const patch = `kubectl patch deployment web -p '{"spec":{"replicas":3,"minReadySeconds":30}}'`;
+  const available = `expect: { ${WEB}, has: { status.availableReplicas: 3 } }`;
+  const within = (time: string) =>
+    observe(`{ experiment: [${JSON.stringify(patch)}], within: ${time}, ${available} }`, start, true);
+  expect(within('20s')).toEqual(['fail: deployments/web: status.availableReplicas is 2']);
+  expect(within('40s')).toEqual(['pass: deployments/web: status.availableReplicas is 3']);
+});
+
+test("one check's experiment and commands do not reach the next check", () => {
+  const checks = [
+    '{ experiment: [kubectl delete service web], expect: { object: services/default/web, count: 0 } }',
+    '  command: { expect: { run: kubectl delete service web } }',
+    '  next: { expect: { object: services/default/web } }',
+  ];
+  expect(observe(checks.join('\n'), start, true)).toEqual([
+    'pass: services/web does not exist',
+    'pass: service "web" deleted from default namespace',
+    'pass: services/web exists',
+  ]);
+});
+
+test('Submit also reports whether each check passed at the start', () => {
+  const { world, timeline, nowUs } = after('kubectl scale deployment web --replicas=3');
+  const replicas = (pattern: string) => `{ expect: { ${WEB}, has: { spec.replicas: '${pattern}' } } }`;
+  const { checks, startUs } = labWith(`${replicas('3')}\n  lost: ${replicas('2')}\n  kept: ${replicas('*')}`);
+  expect(checkLab(world, timeline, { checks, startUs, atUs: nowUs, isFinal: true })).toMatchObject([
+    { passed: true, passedAtStart: false },
+    { passed: false, passedAtStart: true },
+    { passed: true, passedAtStart: true },
+  ]);
+});
+
+test.each([
+  ['"echo broken; false"', 'fail: broken'],
+  ['{ run: "echo broken; false", may-fail: true }', 'pass: deployments/web exists'],
+])('an experiment with the step %s → %s', (step, expected) => {
+  expect(observe(`{ experiment: [${step}], expect: { ${WEB} } }`, start, true)).toEqual([expected]);
+});
+
+test('a heal step ends the faults of its targets only', () => {
+  const branch = start.fork();
+  const stop = (part: string) =>
+    ({ kind: 'act', action: { kind: 'fault', fault: { kind: 'stop', part } } }) as const;
+  branch.play(
+    [stop('kubelet/node-1'), stop('kube-scheduler/cp-1'), { kind: 'heal', targets: ['kubelet/node-1'] }],
+    't1',
+  );
+  expect(branch.timeline.simulator.faults.active).toMatchObject([{ fault: { part: 'kube-scheduler/cp-1' } }]);
 });
 
 test("the student's shell and kubeconfig do not reach the checks, and the setup's do not reach the student", () => {
