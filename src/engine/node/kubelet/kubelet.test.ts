@@ -312,6 +312,17 @@ describe('other ways of a Pod', () => {
     });
   });
 
+  it('admits a Pod that fills the node exactly, and none after it', () => {
+    const requesting = (cpu: string) => ({ ...busybox(['sleep', '60']), resources: { requests: { cpu } } });
+    const cpus = ['500m', '1500m', '1m'];
+    const w = world(
+      cpus.map((cpu, i) => ({ atUs: (2 + i) * S, object: pod(`cpu-${cpu}`, requesting(cpu)) })),
+    );
+    w.run(12 * S);
+    const phases = new Map(w.podHistory.map(({ metadata, status }) => [metadata.name, status?.phase]));
+    expect([...phases.values()]).toEqual(['Running', 'Running', 'Failed']);
+  });
+
   it('finds its containers again after a restart, and starts nothing twice', () => {
     const w = world([{ atUs: 2 * S, object: pod('a', busybox(['sleep', '3600'])) }]);
     w.run(10 * S);

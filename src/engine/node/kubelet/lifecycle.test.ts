@@ -162,3 +162,13 @@ it('calls a Pod pending while one of its containers has never run, whatever the 
   w.run(60 * S);
   expect(new Set(w.podHistory.map((p) => p.status?.phase))).toEqual(new Set(['Pending']));
 });
+
+it.each([
+  [[0, 0], 'Succeeded'],
+  [[0, 1], 'Failed'],
+])('a Pod whose containers exit with %j has the phase %s', (codes, phase) => {
+  const containers = codes.map((code, i) => ({ name: `c${i}`, ...busybox(['sh', '-c', `exit ${code}`]) }));
+  const w = world([{ atUs: 2 * S, object: pod('two', {}, { containers, restartPolicy: 'Never' }) }]);
+  w.run(12 * S);
+  expect(w.last().status?.phase).toBe(phase);
+});

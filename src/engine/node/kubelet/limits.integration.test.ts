@@ -55,11 +55,21 @@ test('storage limits evict a Pod, and a tmpfs fills up', () => {
     podWithVolume('cleaned-up', { emptyDir: { sizeLimit: '1Ki' } }, write('/data/out', 'rm /data/out;')),
     podWithVolume('pod-total', { emptyDir: {} }, { ...write('/data/out'), ...storage('2Ki') }),
     podWithVolume('tmpfs', { emptyDir: { medium: 'Memory', sizeLimit: '1Ki' } }, write('/data/out')),
+    podWithVolume(
+      'in-memory',
+      { emptyDir: { medium: 'Memory' } },
+      { ...write('/data/out'), ...storage('2Ki') },
+    ),
     pod('container', { containers }),
     pod('within', {}, { ...write('/tmp/out'), ...storage('1Mi') }),
   );
   wait(25);
-  expect(statuses()).toMatchObject({ 'cleaned-up': 'Running', tmpfs: 'Running', within: 'Running' });
+  expect(statuses()).toMatchObject({
+    'cleaned-up': 'Running',
+    tmpfs: 'Running',
+    'in-memory': 'Running',
+    within: 'Running',
+  });
   expect(type('kubectl logs tmpfs')).toContain('No space left on device');
   expect(['empty-dir', 'pod-total', 'container'].map((name) => get(name).status?.message)).toEqual([
     'Usage of EmptyDir volume "data" exceeds the limit "1Ki". ',

@@ -87,6 +87,19 @@ describe('variables', () => {
     expect(w.events().map((e) => e.message)).toContain(`Error: ${message}`);
   });
 
+  it('are left out if an optional key is missing', () => {
+    const env = [
+      { name: 'A', valueFrom: { configMapKeyRef: { name: 'settings', key: 'c', optional: true } } },
+    ];
+    const container = { ...busybox(['sh', '-c', 'echo ${A-unset}']), env };
+    const w = world([
+      { atUs: S, object: settings('1') },
+      { atUs: 2 * S, object: pod('v', container, { restartPolicy: 'Never' }) },
+    ]);
+    w.run(9 * S);
+    expect(logOf(w)).toBe('unset');
+  });
+
   it('are there once the ConfigMap is', () => {
     const container = { ...busybox(['sleep', '60']), envFrom: [{ configMapRef: { name: 'settings' } }] };
     const w = world([
