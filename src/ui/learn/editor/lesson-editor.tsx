@@ -3,6 +3,7 @@
  * to open.
  */
 import { useEffect, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
 import type { LessonDraft } from '../../../lessons/format/lesson-draft.ts';
 import { readDraft, writeDraft } from '../../../lessons/format/lesson-draft.ts';
 import { readLessonFile } from '../../../lessons/format/lesson-file.ts';
@@ -16,7 +17,7 @@ import { recordedRunOf } from './recorded-run.ts';
 import { draftOfRun } from './draft-of-run.ts';
 import { type DraftProblem, draftProblems } from './draft-problems.ts';
 import { draftTextsOf, withTexts } from './edit-draft.ts';
-import { saveDraft, loadDraft } from './draft-storage.ts';
+import { draftStore, saveDraft } from './draft-storage.ts';
 import css from './lesson-editor.module.css';
 import { LessonFileButton } from './lesson-file-button.tsx';
 import { TextAreaField } from './text-area-field.tsx';
@@ -32,15 +33,11 @@ export function LessonEditor() {
   const t = useText();
   const session = useSession();
   const [bad, setBad] = useState(() => lessonLoadFailureOf(session));
-  const [draft, setDraft] = useState(loadDraft);
+  const draft = useStore(draftStore, (state) => state.draft);
   useEffect(() => () => void clearLessonLoadFailure(session), [session]);
-  const change = (next: LessonDraft) => {
-    setDraft(next);
-    saveDraft(next);
-  };
   const edit = (name: string, content: string) => {
     const read = readDraft(name, content);
-    if (read.draft !== null) change(read.draft);
+    if (read.draft !== null) saveDraft(read.draft);
     setBad(read.draft === null ? { text: null, problems: read.problems, name, content: '' } : null);
   };
   return (
@@ -51,7 +48,7 @@ export function LessonEditor() {
       onOpenChange={(open) => !open && session.set({ overlay: null })}
     >
       {bad === null ? (
-        <Editor draft={draft} onChange={change} onFile={edit} />
+        <Editor draft={draft} onChange={saveDraft} onFile={edit} />
       ) : (
         <LessonLoadErrorView bad={bad} onMend={() => edit(bad.name, bad.content)} onFile={edit} />
       )}
@@ -189,9 +186,15 @@ function Footer({
   const name = fileNameOf(title, 'lesson');
   const content = useMemo(() => writeDraft(draft), [draft]);
   const broken = useMemo(() => readLessonFile('draft', name, content).problems, [name, content]);
+  const isUnsaved = useStore(draftStore, (state) => state.isUnsaved);
   const isSound = count === 0 && broken.length === 0;
   return (
     <div className={css.foot}>
+      {isUnsaved && (
+        <p className={css.problem} role="alert">
+          {t('maker.unsaved')}
+        </p>
+      )}
       <Button look="primary" disabled={!isSound} onClick={() => void openLessonFile(session, name, content)}>
         {t('maker.try')}
       </Button>

@@ -1,6 +1,7 @@
 /** The built-in playlist, and the teacher's own, which are saved in the browser as their files. */
 import { createStore } from 'zustand/vanilla';
 import type { TranslatableText } from '../../kit/i18n.ts';
+import { followStorage } from '../../storage/follow-storage.ts';
 import architectureFile from './architecture.playlist.yaml?raw';
 import { readPlaylist, writePlaylist } from './playlist-file.ts';
 import type { Playlist } from './playlist.ts';
@@ -43,15 +44,34 @@ const entriesOf = (files: Iterable<readonly [string, unknown]>): readonly Librar
     return playlist === null ? [] : [{ id, playlist }];
   });
 
+/** The changes that the browser has refused, by ID. A deleted playlist is undefined. */
+let unsaved: Readonly<Record<string, string | undefined>> = {};
+
+function currentEntries(): readonly LibraryEntry[] {
+  const own = Object.entries({ ...savedFiles(), ...unsaved }).filter(([, content]) => content !== undefined);
+  return entriesOf([...BUILT_IN_FILES, ...own]);
+}
+
 export const library = createStore<Library>(() => {
-  const entries = entriesOf([...BUILT_IN_FILES, ...Object.entries(savedFiles())]);
+  const entries = currentEntries();
   return { entries, selected: entries.at(-1)?.id ?? '', problems: [], isUnsaved: false };
 });
 
-/** Writes one entry and keeps the rest: another tab or a newer release may have saved them. */
+// Otherwise an edit in this tab would save a stale copy over the other tab's edits.
+followStorage(KEY, () => {
+  const entries = currentEntries();
+  library.setState(({ selected }) => ({
+    entries,
+    selected: entries.some(({ id }) => id === selected) ? selected : (entries.at(-1)?.id ?? ''),
+  }));
+});
+
+/** Writes this tab's changes and keeps the rest: another tab or a newer release may have saved them. */
 function persist(id: string, content: string | undefined): boolean {
+  unsaved = { ...unsaved, [id]: content };
   try {
-    localStorage.setItem(KEY, JSON.stringify({ ...savedFiles(), [id]: content }));
+    localStorage.setItem(KEY, JSON.stringify({ ...savedFiles(), ...unsaved }));
+    unsaved = {};
     return true;
   } catch {
     return false;

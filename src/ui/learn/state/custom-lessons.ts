@@ -1,6 +1,7 @@
 /** Lessons imported from files. They are saved in the browser and survive a reload. */
 import type { Lesson, LessonCard, LessonLocale } from '../../../lessons/format/lesson.ts';
 import { lessonCards, openLesson as openReady } from '../../../lessons/catalog.ts';
+import { followStorage } from '../../storage/follow-storage.ts';
 
 export interface CustomLesson {
   readonly card: LessonCard;
@@ -18,6 +19,13 @@ const COUNT_MAX = 12;
 const SIGN = '~';
 
 let all: readonly CustomLesson[] | null = null;
+
+// Otherwise the next lesson that this tab saves would remove those of the other tab.
+followStorage(KEY, () => {
+  const stored = saved();
+  const onlyHere = (all ?? []).filter(({ card }) => !stored.some((other) => other.card.id === card.id));
+  all = [...stored, ...onlyHere];
+});
 
 /** `My first.lesson` → `~my-first`. */
 export function customLessonId(name: string): string {
