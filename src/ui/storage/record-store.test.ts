@@ -2,7 +2,7 @@ import 'fake-indexeddb/auto';
 import { IDBFactory } from 'fake-indexeddb';
 import { deleteDB } from 'idb';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { RecordStore, records } from './record-store.ts';
+import { RecordStore } from './record-store.ts';
 import { emptyLocalStorage } from './testing/local-storage.ts';
 
 beforeEach(() => {
@@ -11,6 +11,7 @@ beforeEach(() => {
 });
 
 afterEach(() => {
+  vi.useRealTimers();
   vi.restoreAllMocks();
   vi.unstubAllGlobals();
 });
@@ -74,11 +75,27 @@ test('a pending write that a killed browser brings back does not undo a deletion
   expect([onDisk.length, await valueAt('key')]).toEqual([1, null]);
 });
 
-test('refused storage is reported, and reads as empty', async () => {
+test('refused storage is reported, and the page still reads its own write', async () => {
   vi.stubGlobal('indexedDB', undefined);
   vi.stubGlobal('localStorage', undefined);
-  expect((await records.write('key', 1, null)).status).toBe('refused');
-  expect(await records.read('key')).toEqual({ value: null, revision: null });
+  const tab = new RecordStore();
+  expect((await tab.write('key', 1, null)).status).toBe('refused');
+  expect([(await tab.read('key')).value, await valueAt('key')]).toEqual([1, null]);
+});
+
+test('`save` tries the latest write again, and lists the failure until it succeeds', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout'] });
+  const { record } = await new RecordStore().write('key', 0, null);
+  const tab = new RecordStore();
+  const full = fillDatabase();
+  const first = tab.save('key', 1, record.revision);
+  const second = tab.save('key', 2, (await tab.read('key')).revision);
+  await tab.read('key');
+  expect([...tab.failures.getState()]).toEqual([['key', 'full']]);
+  full.mockRestore();
+  await vi.runAllTimersAsync();
+  expect([(await first).status, (await second).status]).toEqual(['full', 'saved']);
+  expect([tab.failures.getState().size, await valueAt('key')]).toEqual([0, 2]);
 });
 
 test('a write restores a record after the site data was cleared', async () => {

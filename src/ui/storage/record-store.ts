@@ -1,10 +1,12 @@
 /** JSON values by key in IndexedDB, for work outside the session's journal. A stale tab cannot overwrite one. */
 import { type IDBPDatabase, openDB } from 'idb';
+import { createStore } from 'zustand/vanilla';
 
 /** Not the journal's database: earlier releases could not open that one at a higher version. */
 const DATABASE = 'kube-orrery-records';
 const STORE = 'records';
 const PENDING_WRITE = `${DATABASE}.pending.`;
+const RETRY_IN_MS = 3_000;
 
 /** Identifies a write: the page that made it, and its number among that page's writes. */
 export interface Revision {
@@ -70,12 +72,10 @@ function pendingWriteAt(name: string): PendingWrite | undefined {
 }
 
 /** Those of the oldest page first. */
-function pendingWrites(): readonly PendingWrite[] {
+function storedPendingWrites(): readonly PendingWrite[] {
   const names = tried(() => Object.keys(localStorage).filter((name) => name.startsWith(PENDING_WRITE))) ?? [];
   return names.sort().flatMap((name) => pendingWriteAt(name) ?? []);
 }
-
-const pendingWritesOf = (key: string) => pendingWrites().filter((write) => write.key === key);
 
 /** Keeps a later write of the same page, which has the same name. */
 function clearPendingWrite(write: PendingWrite): void {
@@ -88,6 +88,10 @@ const failureOf = (error: unknown): StorageFailure =>
 
 /** No method rejects, and calls take effect in order. To delete a record, write null. */
 export class RecordStore {
+  /** The keys whose latest write has failed. */
+  readonly failures = createStore<ReadonlyMap<string, StorageFailure>>(() => new Map());
+  /** By key, this page's latest write while it is pending. localStorage may have no room for it. */
+  readonly #unconfirmed = new Map<string, PendingWrite>();
   readonly #writer = `${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 8)}`;
   #count = 0;
   #database: Promise<IDBPDatabase> | null = null;
@@ -101,7 +105,7 @@ export class RecordStore {
   /** The records whose keys start with `prefix`, including deleted ones. */
   async readAll(prefix: string): Promise<ReadonlyMap<string, StoredRecord>> {
     // Before the database: another tab may confirm and clear a pending write meanwhile.
-    const writes = pendingWrites().filter(({ key }) => key.startsWith(prefix));
+    const writes = this.#pendingWrites().filter(({ key }) => key.startsWith(prefix));
     const records = await this.#withDatabase(async (database) => {
       const range = IDBKeyRange.bound(prefix, `${prefix}\uffff`);
       const { store, done } = database.transaction(STORE);
@@ -119,16 +123,19 @@ export class RecordStore {
    * Writes unless another tab has written since `base`, the revision that was read. This page's own writes
    * never conflict, so the caller can keep one `base` and need not wait for a write before the next.
    */
-  async write(key: string, value: unknown, base: Revision | null): Promise<WriteResult> {
-    const write: PendingWrite = { key, value, base, revision: this.#nextRevision() };
-    tried(() => localStorage.setItem(nameOf(write), JSON.stringify(write)));
-    const record = { value, revision: write.revision };
-    const result = await this.#commit(key, write.revision, (current) => {
-      if (continues(current, write)) return record;
-      return current.revision?.writer === this.#writer ? current : null;
-    });
-    if (result.status === 'saved' || result.status === 'conflict') clearPendingWrite(write);
-    return result.status === 'conflict' ? result : { status: result.status, record };
+  write(key: string, value: unknown, base: Revision | null): Promise<WriteResult> {
+    return this.#attempt(this.#begin(key, value, base));
+  }
+
+  /** Like `write`, but tries again after a failure. It resolves with a failure only if a later write replaces it. */
+  async save(key: string, value: unknown, base: Revision | null): Promise<WriteResult> {
+    const write = this.#begin(key, value, base);
+    let result = await this.#attempt(write);
+    while (this.#unconfirmed.get(key) === write) {
+      await new Promise((resolve) => setTimeout(resolve, RETRY_IN_MS));
+      if (this.#unconfirmed.get(key) === write) result = await this.#attempt(write);
+    }
+    return result;
   }
 
   /**
@@ -149,6 +156,38 @@ export class RecordStore {
     return () => channel?.close();
   }
 
+  #pendingWrites(): readonly PendingWrite[] {
+    return [...storedPendingWrites(), ...this.#unconfirmed.values()];
+  }
+
+  #begin(key: string, value: unknown, given: Revision | null): PendingWrite {
+    // A revision that only this page's pending write has is replaced by this write, which inherits its base.
+    const earlier = given?.writer === this.#writer ? this.#unconfirmed.get(key) : undefined;
+    const write = { key, value, base: earlier ? earlier.base : given, revision: this.#nextRevision() };
+    this.#unconfirmed.set(key, write);
+    tried(() => localStorage.setItem(nameOf(write), JSON.stringify(write)));
+    return write;
+  }
+
+  async #attempt(write: PendingWrite): Promise<WriteResult> {
+    const { key, value, revision } = write;
+    const record = { value, revision };
+    const result = await this.#commit(key, revision, (current) => {
+      if (continues(current, write)) return record;
+      return current.revision?.writer === this.#writer ? current : null;
+    });
+    const { status } = result;
+    if (status === 'full' || status === 'refused') {
+      this.failures.setState((failures) => new Map(failures).set(key, status), true);
+      return { status, record };
+    }
+    clearPendingWrite(write);
+    if (this.#unconfirmed.get(key) === write) this.#unconfirmed.delete(key);
+    if (this.failures.getState().has(key))
+      this.failures.setState((failures) => new Map([...failures].filter(([other]) => other !== key)), true);
+    return status === 'conflict' ? result : { status, record };
+  }
+
   #nextRevision(): Revision {
     this.#count += 1;
     return { writer: this.#writer, count: this.#count };
@@ -161,15 +200,18 @@ export class RecordStore {
     decide: (current: StoredRecord) => StoredRecord | null,
   ): Promise<WriteResult> {
     let record: StoredRecord | undefined;
-    const isEarlier = ({ revision }: PendingWrite) =>
-      revision.writer !== this.#writer || revision.count < count;
+    const earlierWrites = () =>
+      this.#pendingWrites().filter(
+        (write) =>
+          write.key === key && (write.revision.writer !== this.#writer || write.revision.count < count),
+      );
     try {
       return await this.#withDatabase(async (database): Promise<WriteResult> => {
         const { store, done } = database.transaction(STORE, 'readwrite');
         // An aborted transaction also rejects the request, and only one of the two is awaited.
         done.catch(() => undefined);
         const stored = (await store.get(key)) as StoredRecord | undefined;
-        const writes = pendingWritesOf(key).filter(isEarlier);
+        const writes = earlierWrites();
         const current = withPendingWrites(stored, writes);
         const decided = decide(current);
         if (decided === null) return { status: 'conflict', record: current };
@@ -180,7 +222,7 @@ export class RecordStore {
         return { status: 'saved', record };
       });
     } catch (error) {
-      record ??= decide(withPendingWrites(undefined, pendingWritesOf(key).filter(isEarlier))) ?? NO_RECORD;
+      record ??= decide(withPendingWrites(undefined, earlierWrites())) ?? NO_RECORD;
       return { status: failureOf(error), record };
     }
   }

@@ -1,5 +1,5 @@
 /** Labs, assignments, hand-ins, saved runs and progress of commit 43624241. */
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Attempt, Grade } from '../../../src/labs/attempt.ts';
 import { RELEASE } from '../../../src/protocol/release.ts';
 import { readLabFile } from '../../../src/ui/labs/assignments/load-assignment.ts';
@@ -98,12 +98,15 @@ describe('in a browser with the localStorage of that release', () => {
   /** Loads Labs mode as a new page does. Its stores read storage only once. */
   async function loadLabs(search: string) {
     stubBrowser(OLD.localStorage);
+    vi.stubGlobal('addEventListener', () => undefined);
     vi.resetModules();
     const frames = { nowInMs: () => 0, request: () => () => undefined };
     const port = { post: () => undefined, onUpdate: () => undefined, respawn: () => undefined };
     const page = new Session({ port, frames, journal: memoryJournal(), seed: 1, preset: 'standard' });
     const { openLabsFromUrl } = await import('../../../src/ui/labs/player/labs-url.ts');
     const { labsStore } = await import('../../../src/ui/labs/state/store.ts');
+    const { leaveRun } = await import('../../../src/ui/labs/state/actions.ts');
+    onTestFinished(() => leaveRun());
     await openLabsFromUrl(page, search);
     return labsStore;
   }
@@ -123,7 +126,8 @@ describe('in a browser with the localStorage of that release', () => {
 
   test('the progress is whole', async () => {
     await loadLabs('?mode=labs');
-    const { savedLabProgress } = await import('../../../src/ui/labs/progress/store.ts');
-    await expect.poll(savedLabProgress).toEqual(OLD_PROGRESS);
+    const { labProgress } = await import('../../../src/ui/labs/progress/store.ts');
+    await labProgress.load();
+    expect(labProgress.get()).toEqual(OLD_PROGRESS);
   });
 });

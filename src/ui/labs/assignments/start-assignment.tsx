@@ -6,7 +6,7 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
 import { leaveRun, startRun } from '../state/actions.ts';
-import { savedRuns } from '../state/saved-runs.ts';
+import { type SavedRun, useSavedRuns } from '../state/saved-runs.ts';
 import { runOf } from './assignment-run.ts';
 import css from './assignments.module.css';
 import type { LoadedAssignment } from './load-assignment.ts';
@@ -16,6 +16,7 @@ import { termsText } from './terms-text.ts';
 export function StartAssignment({ opened }: { readonly opened: OpenedAssignment }) {
   const t = useText();
   const [openedInMs] = useState(Date.now);
+  const runs = useSavedRuns();
   if (opened.kind === 'refused')
     return (
       <div className={`${css.page} ${css.narrow}`} role="alert">
@@ -23,6 +24,7 @@ export function StartAssignment({ opened }: { readonly opened: OpenedAssignment 
         <p className={css.problem}>{t.say(opened.cause)}</p>
       </div>
     );
+  if (runs === undefined) return null;
   const { outline, labs } = opened.assignment;
   const grade = () => {
     sendToGrading([opened]);
@@ -39,7 +41,7 @@ export function StartAssignment({ opened }: { readonly opened: OpenedAssignment 
           <p className={css.warning}>{t('assignment.due.past')}</p>
         )}
       </header>
-      <NameForm assignment={opened.assignment} />
+      <NameForm assignment={opened.assignment} runs={runs} />
       <ol className={css.chosen} aria-label={t('assignment.labs')}>
         {[...labs].map(([id, { card }]) => (
           <li key={id}>
@@ -57,13 +59,18 @@ export function StartAssignment({ opened }: { readonly opened: OpenedAssignment 
   );
 }
 
-function NameForm({ assignment }: { readonly assignment: LoadedAssignment }) {
+interface NameFormProps {
+  readonly assignment: LoadedAssignment;
+  readonly runs: readonly SavedRun[];
+}
+
+function NameForm({ assignment, runs }: NameFormProps) {
   const t = useText();
   const session = useSession();
   const started = useMemo(() => {
     const record = runOf(assignment, '').handIn?.assignment;
-    return savedRuns().flatMap(({ run }) => (run.handIn?.assignment === record ? [run] : []));
-  }, [assignment]);
+    return runs.flatMap(({ run }) => (run.handIn?.assignment === record ? [run] : []));
+  }, [assignment, runs]);
   const [name, setName] = useState(started[0]?.handIn?.student ?? '');
   const resumed = started.find(({ handIn }) => nameKey(handIn?.student ?? '') === nameKey(name));
   return (

@@ -17,7 +17,7 @@ import { useSession } from '../../session/hooks.ts';
 import type { LabProgress } from '../progress/progress.ts';
 import { startRun } from '../state/actions.ts';
 import { randomSeed, runKeyOf } from '../state/run.ts';
-import { readSavedRun } from '../state/saved-runs.ts';
+import { isUnfinished, type SavedRun } from '../state/saved-runs.ts';
 import css from './details.module.css';
 import { mockExamLink, mockExamRun, mockExamTitle } from './mock-exam.ts';
 
@@ -26,16 +26,18 @@ const RESULTS_SHOWN = 5;
 interface Props {
   readonly mockExam: MockExam;
   readonly progress: LabProgress;
+  readonly runs: readonly SavedRun[];
   readonly onChange: (mockExam: MockExam) => void;
 }
 
-export function ExamDetails({ mockExam, progress, onChange }: Props) {
+export function ExamDetails({ mockExam, progress, runs, onChange }: Props) {
   const t = useText();
   const session = useSession();
   const { exam, seed } = mockExam;
   const tasks = drawExam(labCards, mockExam);
   const run = mockExamRun(t, mockExam);
-  const isOpen = readSavedRun(runKeyOf(run))?.tasks.some(({ attempt }) => !attempt.isSubmitted) === true;
+  const key = runKeyOf(run);
+  const isOpen = runs.some((saved) => saved.key === key && isUnfinished(saved));
   const results = progress.exams
     .filter((result) => result.exam === exam)
     .slice(-RESULTS_SHOWN)
@@ -46,7 +48,7 @@ export function ExamDetails({ mockExam, progress, onChange }: Props) {
       <p className={css.summary}>
         {t('labs.exam.rules', { n: tasks.length, minutes: EXAM_MINUTES, percent: PASS_MARK_IN_PERCENT })}
       </p>
-      <Button look="primary" icon={Play} onClick={() => void startRun(session, run, { isFresh: !isOpen })}>
+      <Button look="primary" icon={Play} onClick={() => void startRun(session, run, { isRetake: !isOpen })}>
         {t(isOpen ? 'labs.continue' : 'labs.exam.start')}
       </Button>
       <p className={css.seed}>

@@ -9,7 +9,7 @@ import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
 import { startRun } from '../state/actions.ts';
 import { randomSeed } from '../state/run.ts';
-import { savedRuns } from '../state/saved-runs.ts';
+import { isUnfinished, type SavedRun } from '../state/saved-runs.ts';
 import { listedLabs, nextLab } from './find-labs.ts';
 import css from './lab-index.module.css';
 import { mockExamTitle } from './mock-exam.ts';
@@ -55,12 +55,12 @@ function useEntries({ progress }: ChoiceProps): readonly Entry[] {
   return entries;
 }
 
-export function Featured(props: ChoiceProps) {
+export function Featured({ runs, ...props }: ChoiceProps & { readonly runs: readonly SavedRun[] }) {
   const { selection: selected, onSelect, inlineDetails } = props;
   const entries = useEntries(props);
   return (
     <div className={css.featured}>
-      <Unfinished />
+      <Unfinished runs={runs} />
       <div className={css.entries}>
         {entries.map(({ icon: Icon, title, note, selection }) => (
           <button
@@ -81,18 +81,18 @@ export function Featured(props: ChoiceProps) {
 }
 
 /** A running clock matters more than a later practice run. */
-function latestUnfinishedRun() {
-  const open = savedRuns().filter(({ tasks }) => tasks.some(({ attempt }) => !attempt.isSubmitted));
+function latestUnfinishedRun(runs: readonly SavedRun[]) {
+  const open = runs.filter(isUnfinished);
   return (
     open.find(({ deadlineInMs }) => (deadlineInMs ?? 0) > Date.now()) ??
     open.find(({ tasks }) => tasks.some(({ attempt }) => attempt.actions.length > 0))
   )?.run;
 }
 
-function Unfinished() {
+function Unfinished({ runs }: { readonly runs: readonly SavedRun[] }) {
   const t = useText();
   const session = useSession();
-  const [run] = useState(latestUnfinishedRun);
+  const run = latestUnfinishedRun(runs);
   if (run === undefined) return null;
   const [first] = run.labs;
   const card = labCards.find(({ id }) => id === first?.id && first.source === undefined);

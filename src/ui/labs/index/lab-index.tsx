@@ -18,8 +18,9 @@ import {
   serializeLabProgress,
 } from '../progress/progress-file.ts';
 import { isPassed, type LabProgress } from '../progress/progress.ts';
-import { addLabProgress, clearLabProgress, useLabProgress } from '../progress/store.ts';
+import { addLabProgress, clearLabProgress, labProgress } from '../progress/store.ts';
 import { openLabsPage, showError } from '../state/actions.ts';
+import { type SavedRun, useSavedRuns } from '../state/saved-runs.ts';
 import { Coverage } from './coverage.tsx';
 import { ExamDetails } from './exam-details.tsx';
 import { Featured } from './featured.tsx';
@@ -54,22 +55,29 @@ function useSelection(progress: LabProgress) {
   return [selection, choose] as const;
 }
 
+/** Waits for storage, because the saved work decides what is selected and offered. */
 export function LabIndex() {
+  const runs = useSavedRuns();
+  const isLoaded = labProgress.useIsLoaded();
+  return runs !== undefined && isLoaded ? <LoadedIndex runs={runs} /> : null;
+}
+
+function LoadedIndex({ runs }: { readonly runs: readonly SavedRun[] }) {
   const t = useText();
-  const progress = useLabProgress();
+  const progress = labProgress.use();
   const isNarrow = useIsNarrow();
   const [view, setView] = useState<(typeof VIEWS)[number]>('labs');
   const [filter, setFilter] = useState(NO_FILTER);
   const [selection, select] = useSelection(progress);
   const found = filterLabs(listedLabs, filter, progress, t);
   const exam = filter.exam === 'all' ? 'cka' : filter.exam;
-  const details = <Details selection={selection} progress={progress} onSelect={select} />;
+  const details = <Details selection={selection} progress={progress} runs={runs} onSelect={select} />;
   const choice = { progress, selection, onSelect: select, inlineDetails: isNarrow && details };
   return (
     <div className={css.index}>
       <div className={css.main}>
         <h2 className="unseen">{t('labs.title')}</h2>
-        <Featured {...choice} />
+        <Featured runs={runs} {...choice} />
         <div className={css.toolbar}>
           <SegmentedControl
             label={t('labs.view')}
@@ -109,10 +117,12 @@ export function LabIndex() {
 function Details({
   selection,
   progress,
+  runs,
   onSelect,
 }: {
   readonly selection: Selection;
   readonly progress: LabProgress;
+  readonly runs: readonly SavedRun[];
   readonly onSelect: (selection: Selection) => void;
 }): ReactNode {
   if (selection.kind === 'exam')
@@ -120,6 +130,7 @@ function Details({
       <ExamDetails
         mockExam={selection.mockExam}
         progress={progress}
+        runs={runs}
         onChange={(mockExam) => onSelect({ ...selection, mockExam })}
       />
     );

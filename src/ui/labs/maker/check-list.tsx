@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { include, useDraft } from './draft-store.ts';
+import { changeDraft, include } from './draft-store.ts';
 import css from './lab-maker.module.css';
 import type { CheckRole } from './recording.ts';
 import type { SuggestedCheck } from './suggest-checks.ts';
@@ -15,8 +15,7 @@ const ROLES = ['goal', 'guard', 'fails'] as const;
 
 function CheckRow({ check: { key, label, role, isChosen, plan } }: { readonly check: OfferedCheck }) {
   const t = useText();
-  const rename = (text: string) =>
-    useDraft.setState(({ labels }) => ({ labels: { ...labels, [key]: text } }));
+  const rename = (text: string) => changeDraft(({ labels }) => ({ labels: { ...labels, [key]: text } }));
   return (
     <li className={css.check}>
       <input
@@ -42,7 +41,7 @@ function CommandForm() {
   const [command, setCommand] = useState({ line: '', prints: '' });
   const add = () => {
     const added = { line: command.line.trim(), prints: command.prints.trim() };
-    useDraft.setState(({ commands }) => ({
+    changeDraft(({ commands }) => ({
       commands: [...commands.filter(({ line }) => line !== added.line), added],
     }));
     setCommand({ line: '', prints: '' });

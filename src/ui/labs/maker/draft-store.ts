@@ -1,6 +1,5 @@
 /** What the teacher has typed and chosen. It survives closing the maker and reloading the page. */
-import { create } from 'zustand';
-import { createJSONStorage, persist } from 'zustand/middleware';
+import { savedValue } from '../state/saved-value.ts';
 import type { DraftTexts } from './write-lab.ts';
 
 export interface DraftChoices {
@@ -21,12 +20,21 @@ export const EMPTY_DRAFT: DraftChoices = {
   commands: [],
 };
 
-export const useDraft = create<DraftChoices>()(
-  persist(() => EMPTY_DRAFT, {
-    name: 'kube-orrery.lab-draft',
-    storage: createJSONStorage(() => localStorage),
-  }),
-);
+export const DRAFT_KEY = 'lab-draft';
+
+const draftOf = (stored: unknown): DraftChoices => ({ ...EMPTY_DRAFT, ...(Object(stored) as object) });
+
+export const savedDraft = savedValue({
+  key: DRAFT_KEY,
+  read: draftOf,
+  // Earlier releases used zustand's `persist`, which wraps the draft in `state`.
+  migrate: (legacy, current) => current ?? draftOf((Object(legacy) as { state?: unknown }).state),
+});
+
+export const useDraft = savedDraft.use;
+
+export const changeDraft = (change: (draft: DraftChoices) => Partial<DraftChoices>): void =>
+  savedDraft.change((draft) => ({ ...draft, ...change(draft) }));
 
 export const include = (key: string | number, isIncluded: boolean): void =>
-  void useDraft.setState(({ included }) => ({ included: { ...included, [key]: isIncluded } }));
+  changeDraft(({ included }) => ({ included: { ...included, [key]: isIncluded } }));

@@ -5,8 +5,9 @@ import { useText } from '../../kit/i18n.ts';
 import { Sheet } from '../../kit/sheet.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { openLabFile } from '../player/open-lab-file.ts';
+import { StorageWarning } from '../state/storage-warning.tsx';
 import { CheckList, type OfferedCheck } from './check-list.tsx';
-import { useDraft } from './draft-store.ts';
+import { changeDraft, DRAFT_KEY, savedDraft, useDraft } from './draft-store.ts';
 import css from './lab-maker.module.css';
 import { MakerFooter } from './maker-footer.tsx';
 import { loginBefore } from './recorded-steps.ts';
@@ -21,6 +22,7 @@ export function LabMaker() {
   const session = useSession();
   const isFederation = useSessionState((state) => state.clusters.length > 0);
   const [recording, setRecording] = useState<Recording | null>(null);
+  const isLoaded = savedDraft.useIsLoaded();
   useEffect(() => {
     session.playhead.pause();
     void recordingOf(session).then(setRecording);
@@ -47,7 +49,8 @@ export function LabMaker() {
           </Button>
         </div>
       )}
-      {isUsable && (recording === null ? <p>{t('shell.loading')}</p> : <Maker recording={recording} />)}
+      {isUsable &&
+        (recording === null || !isLoaded ? <p>{t('shell.loading')}</p> : <Maker recording={recording} />)}
     </Sheet>
   );
 }
@@ -122,14 +125,17 @@ function Maker({ recording: { world, steps, endUs } }: { readonly recording: Rec
               rows={name === 'task' ? 4 : 1}
               className={name === 'task' ? css.task : undefined}
               value={choices.texts[name]}
-              onChange={({ currentTarget }) =>
-                useDraft.setState({ texts: { ...choices.texts, [name]: currentTarget.value } })
+              onChange={({ currentTarget: { value } }) =>
+                changeDraft(({ texts }) => ({ texts: { ...texts, [name]: value } }))
               }
             />
           </label>
         ))}
       </section>
-      <MakerFooter draft={draft} onTry={tryLab} />
+      <div className={css.bottom}>
+        <StorageWarning prefixes={[DRAFT_KEY]} />
+        <MakerFooter draft={draft} onTry={tryLab} />
+      </div>
     </div>
   );
 }

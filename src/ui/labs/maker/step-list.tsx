@@ -1,5 +1,5 @@
 import { useText } from '../../kit/i18n.ts';
-import { include, useDraft } from './draft-store.ts';
+import { changeDraft, include } from './draft-store.ts';
 import css from './lab-maker.module.css';
 import type { RecordedStep } from './recorded-steps.ts';
 
@@ -40,7 +40,7 @@ export function StepList({ steps, repairUs, used }: Props) {
         {t('lab-maker.repair-starts')}
         <select
           value={repairUs}
-          onChange={({ currentTarget }) => useDraft.setState({ repairUs: Number(currentTarget.value) })}
+          onChange={({ currentTarget: { value } }) => changeDraft(() => ({ repairUs: Number(value) }))}
         >
           {steps.map(({ atUs, label }) => (
             <option key={atUs} value={atUs}>

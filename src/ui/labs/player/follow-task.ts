@@ -1,5 +1,6 @@
 /** Keeps a task's attempt and live checks up to date with its cluster. */
 import type { Lab } from '../../../labs/format/lab.ts';
+import type { JournalEntry } from '../../../protocol/action.ts';
 import type { CheckResult } from '../../../protocol/lab.ts';
 import type { Session } from '../../session/session.ts';
 import { checkLab } from '../state/check-lab.ts';
@@ -14,15 +15,18 @@ const isUp = ({ state }: Session): boolean => state.engine === 'ready' || state.
 /** The latest instant of the current branch, also while the student looks at the past. */
 export const nowUsOf = ({ playhead }: Session): number => Math.floor(playhead.playedToUs);
 
+/** The same journal gives the same array, so that the run is saved only when its actions change. */
+const actionsByJournal = new WeakMap<readonly JournalEntry[], readonly JournalEntry[]>();
+
 /** The attempt is the current branch's journal. */
 export function recordAttempt(session: Session, lab: Lab): void {
   const { branches, branch } = session.state;
   const journal = branches.find(({ id }) => id === branch)?.journal;
   if (!isUp(session) || journal === undefined) return;
-  const actions = journal.map(({ atUs, action: { retargeted: _retargeted, ...action } }) => ({
-    atUs,
-    action,
-  }));
+  const actions =
+    actionsByJournal.get(journal) ??
+    journal.map(({ atUs, action: { retargeted: _retargeted, ...action } }) => ({ atUs, action }));
+  actionsByJournal.set(journal, actions);
   updateAttempt(lab, () => ({ actions, endUs: Math.max(nowUsOf(session), actions.at(-1)?.atUs ?? 0) }));
 }
 
@@ -61,7 +65,13 @@ export function followTask(session: Session, lab: Lab): () => void {
     timer = setTimeout(() => void check(), delayInMs);
   };
   const unsubscribe = session.store.subscribe((state, before) => {
-    if (state.branches !== before.branches) recordAttempt(session, lab);
+    // A restarted engine reports its journal before it is up, and a new branch before it is the current one.
+    if (
+      state.branches !== before.branches ||
+      state.branch !== before.branch ||
+      state.engine !== before.engine
+    )
+      recordAttempt(session, lab);
     if (before.engine === 'starting' && isUp(session)) timer ??= setTimeout(() => void check());
   });
   const clock = setInterval(() => {

@@ -6,12 +6,16 @@ import { SessionProvider, useSession, useSessionState } from '../../session/hook
 import { AssignmentsPage } from '../assignments/assignments-page.tsx';
 import { GradingPage } from '../grading/grading-page.tsx';
 import { LabIndex } from '../index/lab-index.tsx';
+import { labProgress, PROGRESS_KEY } from '../progress/store.ts';
 import { type ConnectEngine, ConnectEngineContext } from '../state/check-lab.ts';
+import { RUN_KEY_PREFIX } from '../state/saved-runs.ts';
+import { StorageWarning } from '../state/storage-warning.tsx';
 import { type LabTask, labsStore, useLabs, useTask } from '../state/store.ts';
 import '../state/texts.ts';
 import { ErrorDialog } from './dialogs.tsx';
 import { LabsTopBar } from './labs-top-bar.tsx';
 import { followLabsUrl } from './labs-url.ts';
+import { OtherTab } from './other-tab.tsx';
 import { checksByCommand } from './passing-commands.ts';
 import css from './player.module.css';
 import { Results } from './results.tsx';
@@ -35,11 +39,16 @@ export function LabsMode({ connect, workspace }: LabsModeProps) {
   usePausedPage();
   useEffect(() => {
     window.__orreryLabs = labsStore;
+    // Now, so that a grade can be written at once.
+    void labProgress.load();
     return followLabsUrl();
   }, []);
   return (
     <ConnectEngineContext value={connect}>
-      <LabsTopBar />
+      <div className={css.top}>
+        <LabsTopBar />
+        <StorageWarning prefixes={[RUN_KEY_PREFIX, PROGRESS_KEY]} />
+      </div>
       <CurrentPage workspace={workspace} />
       <ErrorDialog />
     </ConnectEngineContext>
@@ -65,6 +74,7 @@ function CurrentPage({ workspace }: Pick<LabsModeProps, 'workspace'>) {
   return (
     <main id="map" className={css.overview} tabIndex={-1}>
       {page === 'loading' && <p className={css.loading}>{t('shell.loading')}</p>}
+      {(page === 'open-elsewhere' || page === 'taken-over') && <OtherTab page={page} />}
       {page === 'results' && <Results />}
       {page === 'index' && <LabIndex />}
       {page === 'assignments' && <AssignmentsPage />}

@@ -57,6 +57,6 @@ export async function openLabsFromUrl(session: Session, search: string): Promise
   }
   if (key === null)
     return openLabsPage(session, OVERVIEW_PAGES.find((page) => page === params.get('page')) ?? 'index');
-  const saved = readSavedRun(key);
+  const saved = await readSavedRun(key);
   return saved === undefined ? fail('lab.error.run', key) : startRun(session, saved.run);
 }

@@ -1,9 +1,10 @@
+import 'fake-indexeddb/auto';
 import { beforeEach, expect, test } from 'vitest';
 import { RANDOM_INCIDENT } from '../../../labs/exams.ts';
 import { ProgressFileError } from '../../learn/index/progress-file.ts';
 import { readLabProgressFile, serializeLabProgress } from './progress-file.ts';
 import { type LabProgress, mergeLabProgress, NO_LAB_PROGRESS } from './progress.ts';
-import { clearLabProgress, recordGrade, recordMockExam, savedLabProgress } from './store.ts';
+import { clearLabProgress, labProgress, recordGrade, recordMockExam } from './store.ts';
 
 const RESULT = { passed: true, score: 80, mode: 'practice', date: '2026-12-01' } as const;
 const PROGRESS: LabProgress = {
@@ -17,7 +18,7 @@ beforeEach(clearLabProgress);
 test('the best result is kept, and a pass with hints beats a higher fail', () => {
   const bestAfter = (passed: boolean, score: number) => {
     recordGrade({ id: 'web', seed: 1 }, {}, { passed, score }, 'practice');
-    return savedLabProgress().labs['web']?.score;
+    return labProgress.get().labs['web']?.score;
   };
   const scores = [bestAfter(false, 75), bestAfter(true, 40), bestAfter(false, 90), bestAfter(true, 95)];
   expect(scores).toEqual([75, 40, 40, 95]);
@@ -25,14 +26,14 @@ test('the best result is kept, and a pass with hints beats a higher fail', () =>
 
 test('a lab from a file is not recorded', () => {
   recordGrade({ id: 'web', seed: 1 }, { source: { id: 'web', files: {} } }, RESULT, 'exam');
-  expect(savedLabProgress()).toEqual(NO_LAB_PROGRESS);
+  expect(labProgress.get()).toEqual(NO_LAB_PROGRESS);
 });
 
 test('each resolved incident and each mock exam counts once', () => {
   for (const seed of [1, 1, 2, 3])
     recordGrade({ id: RANDOM_INCIDENT, seed }, {}, { passed: seed < 3, score: 0 }, 'exam');
   for (const percent of [50, 70, 60]) recordMockExam({ exam: 'cka', seed: 7 }, percent);
-  expect(savedLabProgress()).toMatchObject({ incidents: [1, 2], exams: [{ seed: 7, percent: 70 }] });
+  expect(labProgress.get()).toMatchObject({ incidents: [1, 2], exams: [{ seed: 7, percent: 70 }] });
 });
 
 test('an exported file can be imported, also twice, and loses nothing', () => {

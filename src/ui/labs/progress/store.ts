@@ -2,27 +2,32 @@
 import type { Attempt, Grade } from '../../../labs/attempt.ts';
 import { type MockExam, RANDOM_INCIDENT } from '../../../labs/exams.ts';
 import type { Lab } from '../../../labs/format/lab.ts';
-import { localValue } from '../../kit/local-value.ts';
 import { ProgressFileError } from '../../learn/index/progress-file.ts';
+import { savedValue } from '../state/saved-value.ts';
 import { labProgressOf } from './progress-file.ts';
 import { type LabProgress, type LabResult, mergeLabProgress, NO_LAB_PROGRESS } from './progress.ts';
 
-const stored = localValue('kube-orrery.lab-progress', (value) => {
+export const PROGRESS_KEY = 'lab-progress';
+
+function readProgress(stored: unknown): LabProgress {
   try {
-    return labProgressOf(value);
+    return labProgressOf(stored);
   } catch (error) {
     if (error instanceof ProgressFileError) return NO_LAB_PROGRESS;
     throw error;
   }
+}
+
+export const labProgress = savedValue({
+  key: PROGRESS_KEY,
+  read: readProgress,
+  migrate: (legacy, current) => mergeLabProgress(current ?? NO_LAB_PROGRESS, readProgress(legacy)),
 });
 
-export const savedLabProgress = stored.get;
-export const useLabProgress = stored.use;
-
 export const addLabProgress = (added: Partial<LabProgress>): void =>
-  stored.set(mergeLabProgress(stored.get(), added));
+  labProgress.change((progress) => mergeLabProgress(progress, added));
 
-export const clearLabProgress = (): void => stored.set(NO_LAB_PROGRESS);
+export const clearLabProgress = (): void => labProgress.change(() => NO_LAB_PROGRESS);
 
 function today(): string {
   const now = new Date();

@@ -4,7 +4,8 @@ import { loadLabSource } from '../../../labs/catalog.ts';
 import type { Lab } from '../../../labs/format/lab.ts';
 import type { Session } from '../../session/session.ts';
 import { isSingleLab, type LabMode, type LabRun, randomSeed, runKeyOf } from './run.ts';
-import { readSavedRun, writeSavedRun } from './saved-runs.ts';
+import { ownRun, type RunOwner } from './run-owner.ts';
+import { isUnfinished, type SavedRun } from './saved-runs.ts';
 import {
   currentTask,
   isRunFinished,
@@ -24,6 +25,9 @@ const SHOWN_ID_LENGTH_MAX = 60;
 
 /** Only the latest request to open something counts. */
 let latestRequest = 0;
+/** One request at a time asks for a run, so that it never finds the lock held by this tab. */
+let opening = Promise.resolve();
+let owner: RunOwner | null = null;
 
 async function loadLab({ id, seed, source }: LabRef): Promise<Lab | LabsError> {
   const params = { id: id.slice(0, SHOWN_ID_LENGTH_MAX) };
@@ -40,23 +44,35 @@ async function loadLab({ id, seed, source }: LabRef): Promise<Lab | LabsError> {
   }
 }
 
-/** Loads labs, and then shows the state made from them. If one fails, the page stays as it was. */
+/** Loads labs, and then calls `show`. If one fails, the page stays as it was. */
 async function open(
   session: Session,
   refs: readonly LabRef[],
-  stateOf: (labs: readonly Lab[]) => Partial<LabsState>,
+  show: (labs: readonly Lab[], isLatest: () => boolean) => Promise<void> | void,
 ): Promise<void> {
   const request = (latestRequest += 1);
+  const isLatest = () => request === latestRequest;
   if (!session.state.isInLabs) labsStore.setState({ page: 'loading' });
   session.set({ isInLabs: true, overlay: null });
   const loaded = await Promise.all(refs.map(loadLab));
-  if (request !== latestRequest) return;
+  if (!isLatest()) return;
   const error = loaded.find((one): one is LabsError => !('id' in one));
   if (error !== undefined) return showError(session, error);
-  saveRun();
   const labs = loaded.filter((one): one is Lab => 'id' in one);
+  const shown = opening.then(() => (isLatest() ? show(labs, isLatest) : undefined));
+  opening = shown.catch(() => undefined);
+  await shown;
+}
+
+function releaseRun(): void {
+  owner?.release();
+  owner = null;
+}
+
+function replaceRun(state: Partial<LabsState>): void {
+  releaseRun();
   const generation = labsStore.getState().generation + 1;
-  labsStore.setState({ ...NO_RUN, page: 'run', error: null, session: null, generation, ...stateOf(labs) });
+  labsStore.setState({ ...NO_RUN, page: 'run', error: null, session: null, generation, ...state });
 }
 
 export function showError(session: Session, error: LabsError): void {
@@ -77,8 +93,7 @@ function freshTask(lab: Lab, { id, seed, source }: LabRef): LabTask {
   return { lab, attempt, live: [], passingSinceUs: {}, grade: null };
 }
 
-function runState(run: LabRun, labs: readonly Lab[], isFresh = false): Partial<LabsState> {
-  const saved = isFresh ? undefined : readSavedRun(runKeyOf(run));
+function runState(run: LabRun, labs: readonly Lab[], saved: SavedRun | undefined): Partial<LabsState> {
   const tasks = labs.map((lab, i) => {
     const [task, kept] = [freshTask(lab, run.labs[i] ?? lab), saved?.tasks[i]];
     return { ...task, ...kept, attempt: { ...task.attempt, ...kept?.attempt } };
@@ -87,9 +102,37 @@ function runState(run: LabRun, labs: readonly Lab[], isFresh = false): Partial<L
   return { page, run, tasks, current: saved?.current ?? 0, deadlineInMs: saved?.deadlineInMs ?? null };
 }
 
-/** Resumes the run if this browser has started it before, unless `isFresh` is set. */
-export function startRun(session: Session, run: LabRun, { isFresh = false } = {}): Promise<void> {
-  return open(session, run.labs, (labs) => runState(run, labs, isFresh));
+export interface StartOptions {
+  /** Starts a finished run from the beginning, instead of showing its results. */
+  readonly isRetake?: boolean;
+  /** Stops the tab in which the run is open. */
+  readonly takesOver?: boolean;
+}
+
+async function showRun(
+  run: LabRun,
+  labs: readonly Lab[],
+  isLatest: () => boolean,
+  { isRetake = false, takesOver = false }: StartOptions = {},
+): Promise<void> {
+  const key = runKeyOf(run);
+  // The link was opened again in the tab that plays it, which saves and reopens it like any other tab.
+  if (owner?.key === key) {
+    releaseRun();
+    labsStore.setState({ ...NO_RUN, page: 'loading' });
+  }
+  const next = await ownRun(key, takesOver);
+  if (!isLatest()) return next?.release();
+  if (next === null) return replaceRun({ page: 'open-elsewhere', run });
+  const { saved } = next;
+  replaceRun(runState(run, labs, isRetake && saved && !isUnfinished(saved) ? undefined : saved));
+  owner = next;
+  owner.startSaving();
+}
+
+/** Resumes the run if this browser has started it before. */
+export function startRun(session: Session, run: LabRun, options?: StartOptions): Promise<void> {
+  return open(session, run.labs, (labs, isLatest) => showRun(run, labs, isLatest, options));
 }
 
 /** Starts one lab, by default a random variant. In exam mode, its expected time is the limit. */
@@ -99,9 +142,9 @@ export function startLab(
   mode: LabMode = 'practice',
 ): Promise<void> {
   const refs = [{ ...rest, seed }];
-  return open(session, refs, (labs) => {
+  return open(session, refs, (labs, isLatest) => {
     const limitInSeconds = mode === 'exam' ? (labs[0]?.minutes ?? 0) * 60 : null;
-    return runState({ title: '', mode, limitInSeconds, labs: refs }, labs);
+    return showRun({ title: '', mode, limitInSeconds, labs: refs }, labs, isLatest);
   });
 }
 
@@ -113,15 +156,17 @@ export function reviewAttempt(
   grade: Grade | null = null,
 ): Promise<void> {
   const returnTo = OVERVIEW_PAGES.find((page) => page === labsStore.getState().page) ?? 'index';
-  return open(session, [attempt], (labs) => ({
-    run: { title: '', mode: 'practice', limitInSeconds: null, labs: [attempt] },
-    tasks: labs.map((lab) => ({
-      ...freshTask(lab, attempt),
-      attempt: { ...attempt, isSubmitted: true },
-      grade,
-    })),
-    review: { student, returnTo },
-  }));
+  return open(session, [attempt], (labs) =>
+    replaceRun({
+      run: { title: '', mode: 'practice', limitInSeconds: null, labs: [attempt] },
+      tasks: labs.map((lab) => ({
+        ...freshTask(lab, attempt),
+        attempt: { ...attempt, isSubmitted: true },
+        grade,
+      })),
+      review: { student, returnTo },
+    }),
+  );
 }
 
 /** Shows the index or one of the teacher's pages. A run in progress is saved. */
@@ -133,7 +178,7 @@ export function openLabsPage(session: Session, page: OverviewPage): void {
 /** The run is saved, and `startRun` resumes it. Its clock keeps running. */
 export function leaveRun(page: OverviewPage = labsStore.getState().review?.returnTo ?? 'index'): void {
   latestRequest += 1;
-  saveRun();
+  releaseRun();
   labsStore.setState({ ...NO_RUN, page });
 }
 
@@ -163,23 +208,4 @@ export function restartTask(): void {
     generation: generation + 1,
     deadlineInMs: attempt.isSubmitted ? null : deadlineInMs,
   }));
-}
-
-/** Returns false if the run could not be saved. */
-export function saveRun(): boolean {
-  const { run, tasks, current, deadlineInMs, review } = labsStore.getState();
-  if (run === null || review !== null) return true;
-  return writeSavedRun({
-    key: runKeyOf(run),
-    run,
-    // The run already holds the lab's source.
-    tasks: tasks.map(({ attempt: { source: _source, ...attempt }, grade, passingSinceUs }) => ({
-      attempt,
-      grade,
-      passingSinceUs,
-    })),
-    current,
-    deadlineInMs,
-    savedAtInMs: Date.now(),
-  });
 }

@@ -1,10 +1,12 @@
-/** Keeps the most recent runs in localStorage, one entry each, so that tabs do not overwrite each other. */
+/** The stored form of a run: one record each. `run-owner.ts` writes them. */
+import { useEffect, useState } from 'react';
 import type { Attempt } from '../../../labs/attempt.ts';
+import { records, type StoredRecord } from '../../storage/record-store.ts';
+import { legacyKeys, readLegacyValue } from './legacy-storage.ts';
 import type { LabRun } from './run.ts';
-import type { LabTask } from './store.ts';
+import type { LabsState, LabTask } from './store.ts';
 
-const PREFIX = 'kube-orrery.lab-run.';
-const RUNS_MAX = 20;
+export const RUN_KEY_PREFIX = 'lab-run.';
 
 export interface SavedTask extends Pick<LabTask, 'grade' | 'passingSinceUs'> {
   readonly attempt: Omit<Attempt, 'source'>;
@@ -19,10 +21,23 @@ export interface SavedRun {
   readonly savedAtInMs: number;
 }
 
-/** Undefined if there is none, or it cannot be read. */
-export function readSavedRun(key: string): SavedRun | undefined {
+export const recordKeyOf = (key: string): string => RUN_KEY_PREFIX + key;
+
+export function savedRunOf(key: string, { run, tasks, current, deadlineInMs }: LabsState): SavedRun {
+  if (run === null) throw new Error('no run is open');
+  // The run already holds the lab's source.
+  const saved = tasks.map(({ attempt: { source: _source, ...attempt }, grade, passingSinceUs }) => ({
+    attempt,
+    grade,
+    passingSinceUs,
+  }));
+  return { key, run, tasks: saved, current, deadlineInMs, savedAtInMs: Date.now() };
+}
+
+/** Undefined if there is none, or it cannot be read. An earlier release's copy counts until there is a record. */
+export function savedRunIn(recordKey: string, record: StoredRecord | undefined): SavedRun | undefined {
+  const saved = (record?.value ?? readLegacyValue(recordKey)) as SavedRun;
   try {
-    const saved = JSON.parse(localStorage.getItem(PREFIX + key) ?? '') as SavedRun;
     const isWhole =
       saved.tasks.length === saved.run.labs.length &&
       saved.tasks[saved.current] !== undefined &&
@@ -33,33 +48,28 @@ export function readSavedRun(key: string): SavedRun | undefined {
   }
 }
 
+export async function readSavedRun(key: string): Promise<SavedRun | undefined> {
+  return savedRunIn(recordKeyOf(key), await records.read(recordKeyOf(key)));
+}
+
 /** The most recent first. */
-export function savedRuns(): readonly SavedRun[] {
-  try {
-    return Object.keys(localStorage)
-      .filter((name) => name.startsWith(PREFIX))
-      .flatMap((name) => readSavedRun(name.slice(PREFIX.length)) ?? [])
-      .sort((a, b) => b.savedAtInMs - a.savedAtInMs);
-  } catch {
-    return [];
-  }
+export async function savedRuns(): Promise<readonly SavedRun[]> {
+  const stored = await records.readAll(RUN_KEY_PREFIX);
+  return [...new Set([...stored.keys(), ...legacyKeys(RUN_KEY_PREFIX)])]
+    .flatMap((recordKey) => savedRunIn(recordKey, stored.get(recordKey)) ?? [])
+    .sort((a, b) => b.savedAtInMs - a.savedAtInMs);
 }
 
-/** Returns false if storage is blocked or full. */
-export function writeSavedRun(saved: SavedRun): boolean {
-  try {
-    const isNew = localStorage.getItem(PREFIX + saved.key) === null;
-    if (isNew) makeRoom();
-    localStorage.setItem(PREFIX + saved.key, JSON.stringify(saved));
-    return true;
-  } catch {
-    return false;
-  }
+/** Undefined until they are read. Follows other tabs. */
+export function useSavedRuns(): readonly SavedRun[] | undefined {
+  const [runs, setRuns] = useState<readonly SavedRun[]>();
+  useEffect(() => {
+    const read = () => void savedRuns().then(setRuns);
+    read();
+    return records.subscribe((key) => key.startsWith(RUN_KEY_PREFIX) && read());
+  }, []);
+  return runs;
 }
 
-/** Assignments go last: they may not have been handed in yet. */
-function makeRoom(): void {
-  const isAssignment = ({ run }: SavedRun) => Number(run.handIn !== undefined);
-  const byValue = savedRuns().toSorted((a, b) => isAssignment(b) - isAssignment(a));
-  for (const { key } of byValue.slice(RUNS_MAX - 1)) localStorage.removeItem(PREFIX + key);
-}
+export const isUnfinished = ({ tasks }: SavedRun): boolean =>
+  tasks.some(({ attempt }) => !attempt.isSubmitted);

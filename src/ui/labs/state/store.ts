@@ -12,7 +12,9 @@ import type { LabRun } from './run.ts';
 /** The pages outside a run. Their names are in the URL. */
 export const OVERVIEW_PAGES = ['index', 'assignments', 'grading'] as const;
 export type OverviewPage = (typeof OVERVIEW_PAGES)[number];
-export type LabsPage = OverviewPage | 'loading' | 'run' | 'results';
+/** While another tab owns the run, `run` names it and there are no tasks. */
+type OtherTabPage = 'open-elsewhere' | 'taken-over';
+export type LabsPage = OverviewPage | OtherTabPage | 'loading' | 'run' | 'results';
 
 export interface LabTask {
   readonly lab: Lab;

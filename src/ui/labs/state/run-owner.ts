@@ -1,0 +1,93 @@
+/** Makes this tab the only one that saves a run, and saves every change until another tab takes over. */
+import { requestPersistentStorage } from '../../storage/persistent-storage.ts';
+import { records, type StoredRecord } from '../../storage/record-store.ts';
+import { removeLegacyValue } from './legacy-storage.ts';
+import { lockRun } from './run-lock.ts';
+import { recordKeyOf, type SavedRun, savedRunIn, savedRunOf } from './saved-runs.ts';
+import { type LabsState, labsStore, NO_RUN } from './store.ts';
+
+/** For the time spent and the simulated time, which change all the time. */
+const SAVE_TIME_EVERY_IN_MS = 3_000;
+/** As for the journal: Firefox asks the user, so the page waits until there is some work to lose. */
+const PERSIST_AT_ACTIONS = 5;
+
+export interface RunOwner {
+  readonly key: string;
+  /** What was saved before this tab got the run. */
+  readonly saved: SavedRun | undefined;
+  /** Call it once the store shows the run. */
+  readonly startSaving: () => void;
+  /** Saves a last time, and lets other tabs have the run. Call it before the store shows something else. */
+  readonly release: () => void;
+}
+
+const workIn = ({ tasks, current, deadlineInMs }: LabsState): readonly unknown[] => [
+  current,
+  deadlineInMs,
+  ...tasks.flatMap(({ attempt, grade }) => [attempt.actions, attempt.hints, attempt.isSubmitted, grade]),
+];
+
+const actionCount = ({ tasks }: LabsState): number =>
+  tasks.reduce((sum, { attempt }) => sum + attempt.actions.length, 0);
+
+/** Returns a function that saves a last time if asked to, and stops. */
+function keepSaving(key: string, { revision }: StoredRecord, onConflict: () => void) {
+  const recordKey = recordKeyOf(key);
+  let savedTasks: LabsState['tasks'] | undefined;
+  const save = async () => {
+    const state = labsStore.getState();
+    savedTasks = state.tasks;
+    const { status } = await records.save(recordKey, savedRunOf(key, state), revision);
+    if (status === 'conflict') onConflict();
+    if (status === 'saved') removeLegacyValue(recordKey);
+  };
+  const saveTime = () => void (labsStore.getState().tasks === savedTasks || save());
+  const unsubscribe = labsStore.subscribe((state, before) => {
+    const work = workIn(before);
+    if (workIn(state).some((value, i) => value !== work[i])) void save();
+    if (actionCount(before) < PERSIST_AT_ACTIONS && actionCount(state) >= PERSIST_AT_ACTIONS)
+      void requestPersistentStorage();
+  });
+  // The message may be a late one from the former owner. Only a conflict proves a take-over.
+  const stopListening = records.subscribe((written) => void (written === recordKey && save()));
+  const timer = setInterval(saveTime, SAVE_TIME_EVERY_IN_MS);
+  const listeners = new AbortController();
+  addEventListener('pagehide', saveTime, { signal: listeners.signal });
+  void save();
+  return (savesTime: boolean) => {
+    if (savesTime) saveTime();
+    unsubscribe();
+    stopListening();
+    clearInterval(timer);
+    listeners.abort();
+  };
+}
+
+/** Null if the run is open in another tab, unless `takesOver` is set. */
+export async function ownRun(key: string, takesOver: boolean): Promise<RunOwner | null> {
+  let stopSaving: ((savesTime: boolean) => void) | undefined;
+  const stop = (savesTime: boolean) => {
+    stopSaving?.(savesTime);
+    stopSaving = undefined;
+    unlock?.();
+  };
+  const onTakenOver = () => {
+    if (stopSaving === undefined) return;
+    stop(false);
+    labsStore.setState(({ run }) => ({ ...NO_RUN, run, page: 'taken-over' }));
+  };
+  const unlock = await lockRun(key, takesOver, onTakenOver);
+  if (unlock === null) return null;
+  // A new revision in the transaction that reads the run: from here on, the former owner's writes conflict.
+  let found: StoredRecord = { value: null, revision: null };
+  const claim = await records.update(recordKeyOf(key), (current) => (found = current).value);
+  const record = claim.status === 'saved' ? claim.record : found;
+  return {
+    key,
+    saved: savedRunIn(recordKeyOf(key), record),
+    startSaving: () => {
+      stopSaving = keepSaving(key, record, onTakenOver);
+    },
+    release: () => stop(true),
+  };
+}

@@ -1,0 +1,27 @@
+import { useStore } from 'zustand';
+import { useText } from '../../kit/i18n.ts';
+import { StatusShape } from '../../kit/status-glyph.tsx';
+import { records } from '../../storage/record-store.ts';
+import css from './storage-warning.module.css';
+import './texts.ts';
+
+interface Props {
+  /** How the keys of the records begin. */
+  readonly prefixes: readonly string[];
+}
+
+/** Shown for as long as one of the records cannot be saved. */
+export function StorageWarning({ prefixes }: Props) {
+  const t = useText();
+  const failure = useStore(
+    records.failures,
+    (failures) => [...failures].find(([key]) => prefixes.some((prefix) => key.startsWith(prefix)))?.[1],
+  );
+  if (failure === undefined) return null;
+  return (
+    <p className={css.warning} role="alert">
+      <StatusShape status="warning" size={16} />
+      {t(`lab.storage.${failure}`)}
+    </p>
+  );
+}
