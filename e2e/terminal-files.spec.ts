@@ -25,6 +25,38 @@ test('a generated manifest is edited in vi and applied', async ({ stage: page })
   await expect(terminalOf(page)).toContainText('pod/edited created');
 });
 
+test('the command line of vi edits as Vim does, and names what it cannot do', async ({ stage: page }) => {
+  await typeLine(page, String.raw`printf 'a: pki/old\nb: pki/keep\nc: 1\n' > g; vi g`);
+  const editor = page.getByRole('textbox', { name: 'Editor: ~/g' });
+  await expect(editor).toBeFocused();
+  const expectLines = async (keys: string, ...lines: string[]) => {
+    await page.keyboard.type(keys);
+    await expect.poll(() => editor.locator('.cm-line').allTextContents(), keys).toEqual(lines);
+  };
+  await expectLines(':%s#pki/old#pki/new#\n', 'a: pki/new', 'b: pki/keep', 'c: 1');
+  await expectLines(':1d|%!sort\n', 'a: pki/new', 'b: pki/keep', 'c: 1');
+  await expect(page.getByText('Not supported in this editor: :!sort')).toBeVisible();
+  // Marks follow their lines, and `u` undoes one command line.
+  await expectLines("ggVj:m$\n:set ts=8 sw=4\n:'<,'>>\n", 'c: 1', '    a: pki/new', '    b: pki/keep');
+  await expectLines('gv<', 'c: 1', 'a: pki/new', 'b: pki/keep');
+  await expectLines('uuu', 'a: pki/new', 'b: pki/keep', 'c: 1');
+  await expectLines(':$m0\n:%s/: /=/c\nyny', 'c=1', 'a: pki/new', 'b=pki/keep');
+  await expectLines('u', 'c: 1', 'a: pki/new', 'b: pki/keep');
+  // The keys and the commands share registers and the last pattern.
+  await expectLines(':1d\nGp>>', 'a: pki/new', 'b: pki/keep', '    c: 1');
+  await expectLines('gg0fp*:%s//tls/\n', 'a: tls/new', 'b: tls/keep', '    c: 1');
+  await expectLines(':1s#/.#/N#\nnnx', 'a: tls/New', 'b: tlskeep', '    c: 1');
+  await expectLines(':3s/1/2/\n@:', 'a: tls/New', 'b: tlskeep', '    c: 2');
+  await expect(page.getByText('E486: Pattern not found: 1')).toBeVisible();
+  await page.keyboard.type(':wq copy\n');
+  await expect(page.getByText('The file has unsaved changes.')).toBeVisible();
+  await expectLines(':e!\n', 'a: pki/old', 'b: pki/keep', 'c: 1');
+  await page.keyboard.type('ZZ');
+  await expect(editor).toBeHidden();
+  await typeLine(page, 'cat copy');
+  await expect(terminalOf(page)).toContainText('a: tls/New');
+});
+
 test('a dropped file lands in the home directory, and nano downloads it', { tag: '@full' }, async ({
   stage: page,
 }) => {

@@ -19,7 +19,7 @@ export interface FileEditorProps {
   readonly terminal: string;
   readonly file: OpenFile;
   /** nano's by default. */
-  readonly keysFor?: (buffer: FileBuffer, commandLabel: string) => Extension;
+  readonly keysFor?: (buffer: FileBuffer, t: Translate) => Extension;
 }
 
 /** The editor that `vi`, `vim` and `nano` open over the terminal. */
@@ -32,7 +32,7 @@ export function FileEditor({ terminal, file, keysFor = nanoKeys }: FileEditorPro
       new FileBuffer(file, (request) => void session.act({ kind: 'editor', session: terminal, ...request })),
   );
   const state = useStore(buffer.store);
-  const keys = useMemo(() => keysFor(buffer, t('terminal.editor.command')), [keysFor, buffer, t]);
+  const keys = useMemo(() => keysFor(buffer, t), [keysFor, buffer, t]);
   const { host, view } = useEditorView(buffer, keys);
   const path = abbreviateHome(file.path) || t('terminal.editor.unnamed');
   const name = file.host === '' ? path : `${file.host}:${path}`;

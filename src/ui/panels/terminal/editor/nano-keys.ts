@@ -5,7 +5,7 @@ import { type Command, type EditorView, keymap } from '@codemirror/view';
 import type { FileBuffer } from './file-buffer.ts';
 
 /** Spaces, because YAML forbids tabs. */
-export function insertIndent(view: EditorView): boolean {
+function insertIndent(view: EditorView): boolean {
   if (!view.state.selection.main.empty) return indentMore(view);
   view.dispatch(view.state.replaceSelection('  '), { userEvent: 'input' });
   return true;
