@@ -1,8 +1,11 @@
 /** End-to-end test of `kubectl port-forward` and the browser pane, with a page that tries to escape it. */
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
 import { performAndAdvance, waitForWorld } from '../scripts/browser/moments.ts';
 import { expectAccessible, expectTranslated } from './support/axe.ts';
 import { terminalOf, typeLine } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
+import { throttleFrames } from './support/throttle-frames.ts';
 
 /** Everything in it points at the test's own server. */
 const siteOf = (leak: string) => `<meta http-equiv="refresh" content="0;url=${leak}">
@@ -65,3 +68,64 @@ test('a forwarded port opens in the browser pane, where the page can neither run
   const others = complaints.filter((text) => !/Content Security Policy|sandboxed/.test(text));
   complaints.splice(0, complaints.length, ...others);
 });
+
+/** Counts TCP connections, because a preconnect sends no request that Playwright could intercept. */
+async function listen() {
+  let connections = 0;
+  const server = createServer((socket) => {
+    connections += 1;
+    socket.destroy();
+  }).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  return { url, connections: () => connections, close: () => server.close() };
+}
+
+/** The misnested tags hide the links inside a `<style>` until the markup is parsed a second time. */
+const misnestedSiteOf = (
+  url: string,
+) => `<style>#title { color: rgb(0, 128, 0) } my-card { display: block }</style>
+<my-card><h1 id="title">Hello</h1></my-card><img alt="" src="${url}/image"><link rel="preconnect" href="${url}">
+<form><math><mtext></form><form><mglyph><style></math><link rel="preconnect" href="${url}"><a href="${url}">go</a>`;
+
+/** Chrome does not preconnect in the incognito windows that Playwright opens by default. */
+const testWithProfile = test.extend({
+  context: async ({ playwright, launchOptions }, use) => {
+    const context = await playwright.chromium.launchPersistentContext('', launchOptions);
+    await context.addInitScript(throttleFrames);
+    await use(context);
+    await context.close();
+  },
+});
+
+testWithProfile(
+  'a page with misnested markup keeps its styles and opens no connection',
+  async ({ page, complaints }) => {
+    const listener = await listen();
+    try {
+      await page.goto('/?mode=playground');
+      await waitForWorld(page);
+      const files = { 'site.yaml': manifestOf(misnestedSiteOf(listener.url)) };
+      await performAndAdvance(
+        page,
+        { kind: 'kubectl', session: 't1', line: 'kubectl apply -f site.yaml', files },
+        20_000_000,
+      );
+      await typeLine(page, 'kubectl port-forward pod/web 8080:80');
+      await page.getByRole('tab', { name: /^Browser/ }).click();
+      await page.getByRole('button', { name: 'http://localhost:8080/' }).click();
+      const site = page.frameLocator('[data-browser] iframe');
+      await expect(site.getByRole('heading')).toHaveCSS('color', 'rgb(0, 128, 0)');
+      await expect(site.locator('my-card')).toHaveCSS('display', 'block');
+      // Chromium's headless shell never preconnects, so check the frame's elements too.
+      expect({
+        links: await site.locator('link, [href]').count(),
+        connections: listener.connections(),
+      }).toEqual({ links: 0, connections: 0 });
+    } finally {
+      listener.close();
+    }
+    const others = complaints.filter((text) => !/Content Security Policy/.test(text));
+    complaints.splice(0, complaints.length, ...others);
+  },
+);

@@ -1,8 +1,9 @@
 /**
  * Shows what a container served, which is untrusted. Three layers keep it inert: the empty `sandbox` forbids
- * scripts, forms and leaving the frame; the CSP forbids loading anything; and the elements that could connect
- * despite both, such as `<link rel="preconnect">` and links within the frame, are removed.
+ * scripts, forms and leaving the frame; the CSP forbids loading anything; and DOMPurify removes what could
+ * connect despite both, such as `<link rel="preconnect">` and links within the frame.
  */
+import DOMPurify, { type Config } from 'dompurify';
 import { useMemo } from 'react';
 import css from './browser.module.css';
 
@@ -12,17 +13,18 @@ const HEAD = `<!doctype html><meta http-equiv="Content-Security-Policy" content=
 const STYLE =
   '<style>html{zoom:.8}body{max-width:calc(100% - 24px)!important;overflow-wrap:anywhere}pre{white-space:pre-wrap}</style>';
 
-const REMOVED = 'script, link, meta, base, iframe, frame, object, embed, template, noscript, animate, set';
-const LINK_ATTRIBUTES = ['href', 'xlink:href', 'action', 'formaction', 'target', 'ping', 'autofocus'];
+const SANITIZER: Config = {
+  WHOLE_DOCUMENT: true,
+  FORBID_TAGS: ['template'],
+  FORBID_ATTR: ['href', 'xlink:href', 'action'],
+  // Style sheets select custom elements and IDs such as `title`. Neither can do harm without scripts.
+  CUSTOM_ELEMENT_HANDLING: { tagNameCheck: /-/ },
+  SANITIZE_DOM: false,
+};
 
 function inertHtmlOf(body: string, isHtml: boolean): string {
-  const page = new DOMParser().parseFromString(isHtml ? body : '<pre></pre>', 'text/html');
-  if (!isHtml) page.querySelector('pre')?.append(body);
-  for (const element of page.querySelectorAll(REMOVED)) element.remove();
-  for (const element of page.querySelectorAll('*'))
-    for (const name of LINK_ATTRIBUTES) element.removeAttribute(name);
-  // oxlint-disable-next-line no-restricted-properties -- only read, from a detached document
-  return HEAD + STYLE + page.documentElement.outerHTML;
+  const html = isHtml ? body : `<pre>${body.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</pre>`;
+  return HEAD + STYLE + DOMPurify.sanitize(html, SANITIZER);
 }
 
 interface SandboxedPageProps {
