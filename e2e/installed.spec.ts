@@ -59,7 +59,8 @@ const expectedHash = once(async () =>
 
 async function install(source: string, scope: 'local' | 'global') {
   const folder = mkdtempSync(join(temp, `${scope}-`));
-  const args = ['install', '--prefer-offline', '--no-audit', '--no-fund', source];
+  // npm 12 needs --allow-git, and older versions accept it.
+  const args = ['install', '--prefer-offline', '--no-audit', '--no-fund', '--allow-git=all', source];
   if (scope === 'global') {
     await run('npm', [...args, '--global', '--prefix', folder]);
     return { modules: join(folder, 'lib/node_modules'), command: join(folder, 'bin/kube-orrery') };
