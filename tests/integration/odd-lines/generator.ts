@@ -54,7 +54,7 @@ const ARGUMENTS: Readonly<Record<CommandSpec['args'], readonly string[]>> = {
 const TYPED_VALUES = { bool: 'false', int: '1', duration: '1s' } as const;
 
 const SHELL_NAMES = [...BUILTIN_NAMES, ...Object.keys(UTILITIES), ...Object.keys(TOOLS)];
-const LETTERS = [...'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'];
+const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'.split('');
 
 const bare = (name: string): Sample => ({ words: [name], optional: ['text', 'app', '1'] });
 

@@ -5,10 +5,10 @@ import { isOn, parseCommand, positionalArgs, valueOfFlag, type CommandLine } fro
 import { authenticated } from '../credentials.ts';
 import { impersonating } from '../impersonation.ts';
 import { namedContextOf, serverOf } from '../kubeconfig.ts';
-import { withValidNamespace } from '../path-segments.ts';
 import { withRequestTimeout } from '../request-timeout.ts';
 import { fail, print } from '../script.ts';
 import type { Script, Shell } from '../types.ts';
+import { withValidNamespace } from '../valid-namespace.ts';
 import { apply } from './apply.ts';
 import { attach } from './attach.ts';
 import { canI, whoAmI } from './auth.ts';

@@ -43,13 +43,19 @@ function readEnv(
 
 const RESTARTS = ['Always', 'OnFailure', 'Never'] as const;
 
-function lineError(line: CommandLine): string | undefined {
+function nameOrImageError(line: CommandLine): string | undefined {
   const image = valueOfFlag(line, 'image');
   if (line.args.length === 0) return `NAME is required for run${HELP}`;
   if (image === '') return '--image is required';
   if (line.args[0] === '') return 'Parameter: name is required';
   if (typeof parseImageReference(image) === 'string')
     return `Invalid image name ${JSON.stringify(image)}: invalid reference format`;
+  return undefined;
+}
+
+function lineError(line: CommandLine): string | undefined {
+  const invalid = nameOrImageError(line);
+  if (invalid !== undefined) return invalid;
   const restart = valueOfFlag(line, 'restart') || 'Always';
   if (!RESTARTS.includes(restart as 'Always')) return `invalid restart policy: ${restart}${HELP}`;
   const port = valueOfFlag(line, 'port');
