@@ -1,9 +1,9 @@
 /** OpenAPI as clients ask for it: a document for every version of a group, with its kinds and what may be asked of them. */
-import { fnv1a32 } from '../../../base/hashing/hash.ts';
 import { type Resource, resources } from '../../../kube/kinds/kinds.ts';
 import { type HttpRequest, type HttpResponse, queryValue } from '../../wires/http.ts';
 import { customSchemas } from './custom-resources/openapi.ts';
 import { customPaths, DISCOVERY_PATHS } from './discovery.ts';
+import { documentHash } from './document-hash.ts';
 import { schemasOf } from './openapi-schemas.ts';
 
 export interface OpenApiAnswer {
@@ -57,11 +57,6 @@ interface Document {
 }
 
 const documents = new Map<string, Document>();
-
-/** Changes with the text of a document, and looks like the hashes of the real server. */
-export function documentHash(body: object): string {
-  return (fnv1a32(JSON.stringify(body)) >>> 0).toString(16).toUpperCase().padStart(8, '0').repeat(16);
-}
 
 /** Paths beside the resources that have a document of their own. */
 const PLAIN_PATHS: readonly string[] = [

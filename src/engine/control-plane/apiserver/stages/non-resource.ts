@@ -7,7 +7,8 @@ import { NO_CUSTOM } from '../custom-resources/definitions.ts';
 import { DISCOVERY_PATHS, discoveryOf } from '../discovery.ts';
 import { type AggregatedApi, legacyGroupsOf, withAggregatedGroups } from '../aggregated-groups.ts';
 import { AGGREGATED, discoveryMediaType, mediaRefusal, routeRefusal, routerRefusal } from '../negotiation.ts';
-import { documentHash, openApiOf } from '../openapi.ts';
+import { documentHash } from '../document-hash.ts';
+import { openApiOf } from '../openapi.ts';
 import type { Call, Plan, Stage, StageWorld } from '../types.ts';
 import { HEALTH_PATHS, healthMetrics, planHealth } from './health.ts';
 import { PAGE_NOT_FOUND, unknownPath } from './routing.ts';
@@ -183,7 +184,8 @@ export function planDocument(
   const { path } = request;
   if (path === '/version' || path === '/version/')
     return request.method === 'GET' ? json(VERSION) : methodNotAllowed();
-  const openApi = openApiOf(request, custom);
+  // Add-ons run discovery as they start, before the OpenAPI code is loaded.
+  const openApi = path.startsWith('/openapi/') ? openApiOf(request, custom) : undefined;
   if (openApi === undefined) return planDiscovery(request, custom, apis);
   const { hash, ...answer } = openApi;
   return hash === '' ? { kind: 'answer', ...answer } : tagged(request, { kind: 'answer', ...answer }, hash);
