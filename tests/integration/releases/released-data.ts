@@ -3,6 +3,7 @@ import 'fake-indexeddb/auto';
 import { readFileSync } from 'node:fs';
 import { IDBFactory } from 'fake-indexeddb';
 import { onTestFinished, vi } from 'vitest';
+import { emptyLocalStorage } from '../../../src/ui/storage/testing/local-storage.ts';
 
 export type StorageItems = Readonly<Record<string, string>>;
 
@@ -13,13 +14,7 @@ export function releasedData(name: 'session' | 'labs' | 'playlist'): unknown {
 
 /** Gives the current test an empty IndexedDB, and a localStorage with these items. */
 export function stubBrowser(stored: StorageItems): void {
-  // Like the real one, its items are its enumerable properties.
-  const items = Object.create({
-    getItem: (key: string): string | null => items[key] ?? null,
-    setItem: (key: string, value: string): boolean => Reflect.set(items, key, value),
-    removeItem: (key: string): boolean => Reflect.deleteProperty(items, key),
-  }) as Record<string, string>;
-  vi.stubGlobal('localStorage', Object.assign(items, stored));
+  vi.stubGlobal('localStorage', Object.assign(emptyLocalStorage(), stored));
   vi.stubGlobal('indexedDB', new IDBFactory());
   vi.stubGlobal('navigator', {});
   onTestFinished(() => void vi.unstubAllGlobals());
