@@ -4,8 +4,8 @@ import { matchesWildcard } from '../../base/wildcard.ts';
 import type { CommandCondition, LabCondition, ObjectCondition } from '../../protocol/lab.ts';
 import { GRADER_SESSION } from '../../protocol/terminal.ts';
 import { viewStateOf } from '../worker/view-state-of.ts';
-import { applyWrite, type CommandResult, type HiddenBranch, type Objects } from './hidden-branch.ts';
-import { testObjects } from './object-conditions.ts';
+import { applyWrite, type CommandResult, type HiddenBranch } from './hidden-branch.ts';
+import { type Objects, testObjects } from './object-conditions.ts';
 import { matches } from './patterns.ts';
 import { allOf, quoted, type Verdict, verdict } from './verdict.ts';
 

@@ -3,7 +3,8 @@ import type { Timeline, World } from '../../engine/world/world.ts';
 import type { CheckRequest, CheckResult, LabCheck } from '../../protocol/lab.ts';
 import { GRADER_SESSION } from '../../protocol/terminal.ts';
 import { commandVerdict, type LabStart, testConditions } from './conditions.ts';
-import { HiddenBranch, type Objects } from './hidden-branch.ts';
+import { HiddenBranch } from './hidden-branch.ts';
+import type { Objects } from './object-conditions.ts';
 import type { Verdict } from './verdict.ts';
 
 /** Lets a rollout finish, and a container that is only briefly up crash again. */

@@ -6,8 +6,7 @@ import type { LabStep } from '../../protocol/lab.ts';
 import { EMPTY_SUMMARY } from '../../protocol/trace-summary.ts';
 import type { ObjectAt } from '../../protocol/update.ts';
 import { retargetNames } from '../worker/retarget-names.ts';
-
-export type Objects = ReadonlyMap<string, KubeObject>;
+import type { Objects } from './object-conditions.ts';
 
 export interface CommandResult {
   readonly line: string;

@@ -3,8 +3,7 @@ import type { KubeObject } from '../../kube/json/value.ts';
 import { describeObservation } from '../../labs/observations/describe.ts';
 import { labOf } from '../../labs/testing/lab-of.ts';
 import type { ObjectCondition } from '../../protocol/lab.ts';
-import type { Objects } from './hidden-branch.ts';
-import { testObjects } from './object-conditions.ts';
+import { type Objects, testObjects } from './object-conditions.ts';
 
 type Cluster = Readonly<Record<string, { readonly metadata?: object; readonly [field: string]: unknown }>>;
 

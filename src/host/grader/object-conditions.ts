@@ -2,9 +2,10 @@
 import { matchesWildcard } from '../../base/wildcard.ts';
 import type { KubeObject } from '../../kube/json/value.ts';
 import type { ObjectCondition } from '../../protocol/lab.ts';
-import type { Objects } from './hidden-branch.ts';
 import { matches, valuesAt } from './patterns.ts';
 import { allOf, quoted, type Verdict, verdict } from './verdict.ts';
+
+export type Objects = ReadonlyMap<string, KubeObject>;
 
 /** The conditions that mean "ready", in the order in which they are looked for. */
 const READY_CONDITIONS = ['Ready', 'Complete', 'Established', 'Programmed', 'Available'];
