@@ -65,6 +65,17 @@ test('a write that never reaches the database is found by the next page, which c
   expect(Object.keys(localStorage)).toEqual([]);
 });
 
+test('two tabs that take turns while the database is full keep the latest write', async () => {
+  await new RecordStore().write('key', 0, null);
+  const [first, second] = [new RecordStore(), new RecordStore()];
+  fillDatabase();
+  for (const tab of [first, second, first, second]) {
+    const { value, revision } = await tab.read('key');
+    await tab.write('key', Number(value) + 1, revision);
+  }
+  expect(await valueAt('key')).toBe(4);
+});
+
 test('a pending write that a killed browser brings back does not undo a deletion', async () => {
   const tab = new RecordStore();
   const written = tab.write('key', 'draft', null);

@@ -33,16 +33,17 @@ export interface WriteResult {
 interface PendingWrite extends StoredRecord {
   readonly key: string;
   readonly revision: Revision;
-  readonly base: Revision | null;
+  /** By writer, the latest write that this one builds on, directly or through other pending writes. */
+  readonly seen: Readonly<Record<string, number>>;
 }
 
 const NO_RECORD: StoredRecord = { value: null, revision: null };
 
 /** Whether a write continues the record. A missing record was evicted or cleared, so any write restores it. */
-function continues({ revision: current }: StoredRecord, { revision, base }: PendingWrite): boolean {
+function continues({ revision: current }: StoredRecord, { revision, seen }: PendingWrite): boolean {
   if (current === null) return true;
   if (current.writer === revision.writer) return current.count < revision.count;
-  return current.writer === base?.writer && current.count === base.count;
+  return current.count <= (seen[current.writer] ?? 0);
 }
 
 function withPendingWrites(stored: StoredRecord | undefined, writes: readonly PendingWrite[]): StoredRecord {
@@ -67,7 +68,7 @@ function tried<T>(work: () => T): T | undefined {
 function pendingWriteAt(name: string): PendingWrite | undefined {
   return tried(() => {
     const write = JSON.parse(localStorage.getItem(name) ?? '') as PendingWrite;
-    return nameOf(write) === name ? write : undefined;
+    return nameOf(write) === name && 'seen' in write ? write : undefined;
   });
 }
 
@@ -160,10 +161,18 @@ export class RecordStore {
     return [...storedPendingWrites(), ...this.#unconfirmed.values()];
   }
 
-  #begin(key: string, value: unknown, given: Revision | null): PendingWrite {
-    // A revision that only this page's pending write has is replaced by this write, which inherits its base.
-    const earlier = given?.writer === this.#writer ? this.#unconfirmed.get(key) : undefined;
-    const write = { key, value, base: earlier ? earlier.base : given, revision: this.#nextRevision() };
+  #begin(key: string, value: unknown, base: Revision | null): PendingWrite {
+    // The base may be a pending write that is replaced before it reaches the database.
+    const parent = this.#pendingWrites().find(
+      (other) =>
+        other.key === key && other.revision.writer === base?.writer && other.revision.count === base.count,
+    );
+    const seen = {
+      ...this.#unconfirmed.get(key)?.seen,
+      ...parent?.seen,
+      ...(base && { [base.writer]: base.count }),
+    };
+    const write = { key, value, seen, revision: this.#nextRevision() };
     this.#unconfirmed.set(key, write);
     tried(() => localStorage.setItem(nameOf(write), JSON.stringify(write)));
     return write;
