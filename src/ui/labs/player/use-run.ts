@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import { useSession } from '../../session/hooks.ts';
 import { useConnectEngine } from '../state/check-lab.ts';
-import { isRunFinished, labsStore, useLabs } from '../state/store.ts';
+import { isRunFinished, useLabs } from '../state/store.ts';
 import { playTask } from './play-task.ts';
 import { finishRun, gradeEndedTasks, isUngraded } from './submit.ts';
 

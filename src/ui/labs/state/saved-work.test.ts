@@ -1,15 +1,13 @@
-import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { splitLabFile } from '../../../labs/format/lab-file.ts';
 import { OWN_LAB } from '../assignments/testing/samples.ts';
 import { FakeBrowser } from '../testing/fake-browser.ts';
 import { fakeTimers, type LabsTab, openTab, pass, restoreGlobals } from '../testing/labs-tab.ts';
+import releasedFile from '../testing/local-storage-43624241.json?raw';
 import type { LabRun } from './run.ts';
 
 /** Written by the built page of that release: an assignment, two random incidents and a draft. */
-const RELEASED = JSON.parse(
-  readFileSync(new URL('../testing/local-storage-43624241.json', import.meta.url), 'utf8'),
-) as Record<string, string>;
+const RELEASED = JSON.parse(releasedFile) as Record<string, string>;
 
 const { source } = splitLabFile('answer.lab', OWN_LAB);
 const EXAM: LabRun = {
@@ -117,7 +115,7 @@ describe('what release 43624241 left in localStorage', () => {
     Object.assign(localStorage, RELEASED);
     browser.full = 'everything';
     expect(await openEverything()).toEqual(EXPECTED);
-    expect({ ...localStorage }).toEqual(RELEASED);
+    expect(Object.entries(localStorage)).toEqual(Object.entries(RELEASED));
     browser.full = 'nothing';
     expect(await openEverything()).toEqual(EXPECTED);
     expect(Object.keys(localStorage).filter((key) => key in RELEASED)).toEqual([]);

@@ -71,16 +71,16 @@ export class FakeBrowser {
   readonly #requestLock = async (
     name: string,
     { steal }: LockOptions,
-    use: (lock: object | null) => unknown,
+    hold: (lock: object | null) => unknown,
   ) => {
     const holder = this.#locks.get(name);
     this.isLockContended = holder !== undefined && steal !== true;
-    if (this.isLockContended) return use(null);
+    if (this.isLockContended) return hold(null);
     holder?.steal(new DOMException('The lock was stolen.', 'AbortError'));
     return new Promise((resolve, reject) => {
       const lock = { tab: this.activeTab, steal: reject };
       this.#locks.set(name, lock);
-      void Promise.resolve(use({}))
+      void Promise.resolve(hold({}))
         .then(resolve)
         .finally(() => this.#locks.get(name) === lock && this.#locks.delete(name));
     });
