@@ -57,6 +57,25 @@ test('the command line of vi edits as Vim does, and names what it cannot do', as
   await expect(terminalOf(page)).toContainText('a: tls/New');
 });
 
+test('unsaved text in vi and in the manifest editor comes back in a new tab', async ({
+  stage: page,
+  context,
+}) => {
+  await page.getByRole('tab', { name: 'Manifest' }).click();
+  await page.locator('.cm-content').fill('# my manifest');
+  await typeLine(page, 'vi notes.txt');
+  await expect(page.getByRole('textbox', { name: 'Editor: ~/notes.txt' })).toBeFocused();
+  await page.keyboard.type('imy notes');
+  await page.evaluate(() => window.__orrery.saveNow());
+  await page.close();
+
+  const next = await context.newPage();
+  await next.goto('/?mode=playground');
+  await expect(next.getByRole('textbox', { name: 'Editor: ~/notes.txt' })).toHaveText('my notes');
+  await next.getByRole('tab', { name: 'Manifest' }).click();
+  await expect(next.locator('.cm-content')).toHaveText('# my manifest');
+});
+
 test('a dropped file lands in the home directory, and nano downloads it', { tag: '@full' }, async ({
   stage: page,
 }) => {

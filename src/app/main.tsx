@@ -42,6 +42,7 @@ function boot(engine: EnginePort): void {
     journal: new IndexedDbJournal((notice) => showStorageNotice(session.store, notice)),
     // In development, the engine's code can change without its fingerprint.
     usesSnapshots: import.meta.env.PROD,
+    draftScope: 'playground',
     settings: { ...preferences, otherMode: { ...initialState.otherMode, depth: playgroundDepth } },
   });
   const opensFullCluster = asksForFullCluster(location.search);

@@ -11,7 +11,7 @@ declare global {
   }
 }
 
-type Wanted = Pick<SessionOptions, 'journal' | 'settings' | 'usesSnapshots'> &
+type Wanted = Pick<SessionOptions, 'journal' | 'settings' | 'usesSnapshots' | 'draftScope'> &
   Partial<Pick<SessionOptions, 'preset'>>;
 
 /** The session of Learn and the Playground. */

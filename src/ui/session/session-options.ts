@@ -12,6 +12,8 @@ export interface SessionOptions {
   readonly journal: Journal;
   /** Whether the engine stores checkpoints of long runs, so that a reload does not replay them. */
   readonly usesSnapshots?: boolean;
+  /** Where unsaved text in the editors is stored. Without it, that text lasts as long as the session. */
+  readonly draftScope?: string | undefined;
   readonly seed: number;
   readonly preset: string;
   readonly settings?: Partial<SessionState>;

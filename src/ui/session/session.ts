@@ -56,6 +56,7 @@ export class Session {
   readonly beside = new TraceWindow();
   readonly clusters = new Clusters();
   readonly playhead: Playhead;
+  readonly draftScope: string | undefined;
   /** True while a link or presenter mode changes settings, which must not be saved as preferences. */
   isLending = false;
   /** Unsubscribes from the playhead. Call it on a view that is no longer shown. */
@@ -77,6 +78,7 @@ export class Session {
 
   constructor(options: SessionOptions) {
     this.store = createStore<SessionState>(() => ({ ...initialState, ...options.settings }));
+    this.draftScope = options.draftScope;
     this.trace = options.trace ?? new TraceWindow();
     this.playhead = options.playhead ?? this.#createPlayhead(options);
     const { store, trace, beside, clusters, playhead } = this;

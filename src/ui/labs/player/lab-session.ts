@@ -9,7 +9,8 @@ import { openWatchedSession } from '../../session/watched-session.ts';
 import { whenReady } from '../../session/when-ready.ts';
 import { memoryJournal } from '../../storage/journal.ts';
 import type { ConnectEngine } from '../state/check-lab.ts';
-import type { LabTask } from '../state/store.ts';
+import { runKeyOf } from '../state/run.ts';
+import { type LabTask, labsStore } from '../state/store.ts';
 import { withoutSetup, withStudentJournals } from './hide-setup.ts';
 
 export interface LabSession {
@@ -34,6 +35,7 @@ export function openLabSession(
 ): LabSession {
   const { startUs, world } = lab;
   let isRevealed = attempt.isSubmitted;
+  const { run, review } = labsStore.getState();
   const engine = connect();
   const port: EnginePort = {
     ...engine,
@@ -45,6 +47,7 @@ export function openLabSession(
   const { session, stopWatching } = openWatchedSession(port, {
     ...world,
     journal: memoryJournal(),
+    draftScope: run === null || review !== null ? undefined : `${runKeyOf(run)}.${lab.id}.${attempt.seed}`,
     settings: {
       ...preferencesOf(page.state),
       mode: 'playground',

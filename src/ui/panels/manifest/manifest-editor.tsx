@@ -19,7 +19,9 @@ import {
   withResourceVersion,
 } from './check-manifest.ts';
 import { manifestExamples } from './examples.ts';
-import { saveManifestText, savedManifestText } from '../../session/manifest-draft.ts';
+import { MANIFEST_DRAFT } from '../../session/session-drafts.ts';
+import { useDrafts } from '../../widgets/editor/use-drafts.ts';
+import { DraftNotice } from './draft-notice.tsx';
 import css from './manifest.module.css';
 import { useYamlEditor } from './use-yaml-editor.ts';
 import { goToDiagnostic, type EditorDiagnostic, replaceText, showDiagnostics } from './yaml-editor.ts';
@@ -37,7 +39,10 @@ export function ManifestEditor() {
   const t = useText();
   const session = useSession();
   const us = useSessionState((state) => state.playheadUs);
-  const [text, setText] = useState(() => savedManifestText(session) ?? manifestExamples[0]?.text ?? '');
+  const { drafts } = useDrafts();
+  const [text, setText] = useState(
+    () => drafts.read(MANIFEST_DRAFT)?.text ?? manifestExamples[0]?.text ?? '',
+  );
   const [sent, setSent] = useState<{ readonly after: number; readonly text: string } | null>(null);
   const check = useMemo(() => checkManifest(text), [text]);
   const refusal = useServerError(sent, text, check);
@@ -56,7 +61,7 @@ export function ManifestEditor() {
     [issues, warnings, t],
   );
   const change = (next: string) => {
-    saveManifestText(session, next);
+    drafts.write(MANIFEST_DRAFT, { base: '', text: next });
     setText(next);
   };
   const { host, view } = useYamlEditor(text, change, t('panels.manifest.label'));
@@ -143,6 +148,7 @@ function Bar({ text, problems, warnings, onPick, onApply }: BarProps) {
           ]}
         />
       </span>
+      <DraftNotice onRestore={onPick} />
     </div>
   );
 }

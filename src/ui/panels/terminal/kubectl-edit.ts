@@ -3,7 +3,7 @@ import { findResource } from '../../../kube/kinds/kinds.ts';
 import { outputObject, printYaml } from '../../../kube/printers/yaml-json.ts';
 import { type JsonObject, objectKey } from '../../../kube/json/value.ts';
 import type { Session } from '../../session/session.ts';
-import { saveManifestText } from '../../session/manifest-draft.ts';
+import { draftsOf, MANIFEST_DRAFT } from '../../session/session-drafts.ts';
 
 /** The key of the object that `kubectl edit TYPE NAME` or `TYPE/NAME` means; undefined for any other line. */
 export function editTargetKey(line: string): string | undefined {
@@ -29,6 +29,7 @@ export function openEditTarget(session: Session, line: string): boolean {
 export function editObject(session: Session, key: string): void {
   const object = session.trace.objectAt(key, session.playhead.us)?.object;
   if (object === undefined || object === null) return;
-  saveManifestText(session, printYaml(outputObject([object as JsonObject], false)));
+  const text = printYaml(outputObject([object as JsonObject], false));
+  draftsOf(session).write(MANIFEST_DRAFT, { base: '', text });
   session.set({ bottomTab: 'manifest', bottomOpen: true });
 }

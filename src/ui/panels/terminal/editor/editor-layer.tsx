@@ -1,6 +1,7 @@
 import { lazy, Suspense, useEffect, useRef, useState } from 'react';
 import type { OpenFile } from '../../../../protocol/terminal.ts';
-import { useSessionState } from '../../../session/hooks.ts';
+import { useSession, useSessionState } from '../../../session/hooks.ts';
+import { draftsOf } from '../../../session/session-drafts.ts';
 
 const EDITORS = {
   nano: lazy(async () => ({ default: (await import('./file-editor.tsx')).FileEditor })),
@@ -22,6 +23,9 @@ export function EditorLayer({ terminal, file, onClosed }: EditorLayerProps) {
   const [known, setKnown] = useState(file);
   if (!isRecovering && known !== file) setKnown(file);
   const shown = isReplaying ? undefined : isRecovering ? known : file;
+  const session = useSession();
+  // Loaded ahead, so that the keys typed after `vi` do not wait for storage.
+  useEffect(() => void draftsOf(session), [session]);
   const wasOpen = useRef(false);
   useEffect(() => {
     if (wasOpen.current && shown === undefined && document.activeElement === document.body) onClosed();

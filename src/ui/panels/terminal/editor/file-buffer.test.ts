@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
 import type { EditorRequest, OpenFile } from '../../../../protocol/terminal.ts';
+import { Drafts } from '../../../storage/drafts.ts';
 import { FileBuffer, isModified } from './file-buffer.ts';
+
+const drafts = new Drafts();
 
 function open(path: string, text = 'a\n') {
   const file: OpenFile = {
@@ -15,7 +18,7 @@ function open(path: string, text = 'a\n') {
     error: '',
   };
   const sent: EditorRequest[] = [];
-  return { file, sent, buffer: new FileBuffer(file, (request) => sent.push(request)) };
+  return { file, sent, buffer: new FileBuffer(file, drafts, (request) => sent.push(request)) };
 }
 
 test('closing with unsaved changes asks or refuses', () => {

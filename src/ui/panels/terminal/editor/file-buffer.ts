@@ -2,7 +2,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { normalizeLines } from '../../../../base/encoding/user-text.ts';
 import type { EditorRequest, OpenFile } from '../../../../protocol/terminal.ts';
-import { readDraft, writeDraft } from './drafts.ts';
+import type { Draft, Drafts } from '../../../storage/drafts.ts';
 
 export type Question = { readonly kind: 'unsaved' } | { readonly kind: 'name'; readonly closes: boolean };
 
@@ -13,27 +13,30 @@ export interface BufferState {
   readonly isSaving: boolean;
   readonly question: Question | null;
   readonly notice: 'restored' | 'quitRefused' | null;
-  /** Unsaved text of an earlier version of the file, which the user may restore. */
+  /** Unsaved text from an earlier version of the file or another tab, which the user may restore. */
   readonly olderDraft: string | null;
 }
 
 const toBuffer = (text: string): string => normalizeLines(text).replace(/\n$/, '');
+const draftNameOf = ({ host, path }: OpenFile): string => `${host}:${path}`;
 const toFile = (text: string): string => (text === '' ? '' : `${text}\n`);
 
 export const isModified = ({ file, text }: BufferState): boolean => text !== toBuffer(file.text);
 
 export class FileBuffer {
   readonly store: StoreApi<BufferState>;
+  readonly #drafts: Drafts;
   readonly #send: (request: EditorRequest) => void;
   /** The engine takes one request at a time, so `:w` and then `:q` must wait for each other. */
   #afterSave: (() => void) | null = null;
   #textSavedOnClose: string | null = null;
 
-  constructor(file: OpenFile, send: (request: EditorRequest) => void) {
+  constructor(file: OpenFile, drafts: Drafts, send: (request: EditorRequest) => void) {
     const saved = toBuffer(file.text);
-    const found = readDraft(file);
+    const found = drafts.read(draftNameOf(file));
     const draft = found?.text === saved ? undefined : found;
     const isCurrent = draft?.base === file.text;
+    this.#drafts = drafts;
     this.#send = send;
     this.store = createStore<BufferState>(() => ({
       file,
@@ -41,7 +44,7 @@ export class FileBuffer {
       isSaving: false,
       question: null,
       notice: isCurrent ? 'restored' : null,
-      olderDraft: isCurrent ? null : (draft?.text ?? null),
+      olderDraft: (isCurrent ? undefined : draft?.text) ?? drafts.otherText(draftNameOf(file)) ?? null,
     }));
   }
 
@@ -65,7 +68,7 @@ export class FileBuffer {
     const before = this.state;
     if (file.saves === before.file.saves) return;
     const followsFile = !before.isSaving && !isModified(before);
-    if (file.path !== before.file.path) writeDraft(before.file, undefined);
+    if (file.path !== before.file.path) this.#writeDraft(before.file, undefined);
     this.store.setState({ file, isSaving: false, ...(followsFile && { text: toBuffer(file.text) }) });
     this.#textSavedOnClose = null;
     this.#keepDraft();
@@ -101,7 +104,7 @@ export class FileBuffer {
 
   discardAndClose(): void {
     this.#whenIdle(() => {
-      writeDraft(this.state.file, undefined);
+      this.#writeDraft(this.state.file, undefined);
       this.ask(null);
       this.#send({ closes: true });
     });
@@ -112,7 +115,10 @@ export class FileBuffer {
   }
 
   restoreOlderDraft(): void {
-    this.setText(this.state.olderDraft ?? this.state.text);
+    const { file, olderDraft } = this.state;
+    if (olderDraft === null) return;
+    this.setText(olderDraft);
+    this.#drafts.discardOther(draftNameOf(file), olderDraft);
     this.store.setState({ olderDraft: null });
   }
 
@@ -122,7 +128,7 @@ export class FileBuffer {
 
   /** The editor has left the page. Its draft stays, unless the text was saved on closing. */
   dispose(): void {
-    if (this.#textSavedOnClose === this.state.text) writeDraft(this.state.file, undefined);
+    if (this.#textSavedOnClose === this.state.text) this.#writeDraft(this.state.file, undefined);
   }
 
   #whenIdle(step: () => void): void {
@@ -130,8 +136,12 @@ export class FileBuffer {
     else step();
   }
 
+  #writeDraft(file: OpenFile, draft: Draft | undefined): void {
+    this.#drafts.write(draftNameOf(file), draft);
+  }
+
   #keepDraft(): void {
     const { file, text } = this.state;
-    writeDraft(file, isModified(this.state) ? { base: file.text, text } : undefined);
+    this.#writeDraft(file, isModified(this.state) ? { base: file.text, text } : undefined);
   }
 }

@@ -8,6 +8,7 @@ import { type Translate, useText } from '../../../kit/i18n.ts';
 import { saveFile } from '../../../kit/save-file.ts';
 import { useLeaveWarning } from '../../../kit/use-leave-warning.ts';
 import { useSession } from '../../../session/hooks.ts';
+import { useDrafts } from '../../../widgets/editor/use-drafts.ts';
 import { type BufferState, FileBuffer, isModified } from './file-buffer.ts';
 import css from './file-editor.module.css';
 import { nanoKeys } from './nano-keys.ts';
@@ -26,10 +27,15 @@ export interface FileEditorProps {
 export function FileEditor({ terminal, file, keysFor = nanoKeys }: FileEditorProps) {
   const t = useText();
   const session = useSession();
+  const { drafts, isFailing } = useDrafts();
   const hintId = useId();
   const [buffer] = useState(
     () =>
-      new FileBuffer(file, (request) => void session.act({ kind: 'editor', session: terminal, ...request })),
+      new FileBuffer(
+        file,
+        drafts,
+        (request) => void session.act({ kind: 'editor', session: terminal, ...request }),
+      ),
   );
   const state = useStore(buffer.store);
   const keys = useMemo(() => keysFor(buffer, t), [keysFor, buffer, t]);
@@ -95,6 +101,11 @@ export function FileEditor({ terminal, file, keysFor = nanoKeys }: FileEditorPro
           </Button>
         )}
       </div>
+      {isFailing && isModified(state) && (
+        <div className={css.notice} role="alert">
+          {t('storage.draft.failed')}
+        </div>
+      )}
       {state.question !== null && <QuestionBar buffer={buffer} question={state.question} />}
       <p id={hintId} className={css.hint} hidden={state.question !== null}>
         {t(`terminal.editor.hint.${file.keys}`)}

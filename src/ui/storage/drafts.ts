@@ -1,0 +1,158 @@
+/** Unsaved text in the editors. Like a swap file in Vim, a draft survives a reload, a rewind or a crash. */
+import * as v from 'valibot';
+import type { RecordStore, Revision, StoredRecord } from './record-store.ts';
+
+export interface Draft {
+  /** The saved text that the draft started from. */
+  readonly base: string;
+  readonly text: string;
+}
+
+const DraftSchema = v.object({ base: v.string(), text: v.string() });
+const StoredDraftSchema = v.object({ ...DraftSchema.entries, name: v.string(), savedAtMs: v.number() });
+type StoredDraft = v.InferOutput<typeof StoredDraftSchema>;
+
+/** A record that holds one draft. Tabs with different text for the same name use different records. */
+interface Slot {
+  readonly key: string;
+  readonly revision: Revision | null;
+  readonly draft: StoredDraft | null;
+}
+
+/** sessionStorage: where earlier releases kept a file's draft, and the record that this tab used last. */
+const LEGACY_DRAFT = 'kube-orrery.draft ';
+const LAST_SLOT = 'kube-orrery.draft-slot ';
+/** If storage stalls, an editor opens without its draft. That stays stored, and is offered next time. */
+const LOAD_MAX_IN_MS = 3_000;
+
+/** sessionStorage may be blocked or full, and its content may be damaged. */
+function tried<T>(work: () => T): T | undefined {
+  try {
+    return work();
+  } catch {
+    return undefined;
+  }
+}
+
+const slotOf = (key: string, { value, revision }: StoredRecord): Slot => ({
+  key,
+  revision,
+  draft: v.is(StoredDraftSchema, value) ? value : null,
+});
+
+/** The drafts of the Playground, or of one task of a lab. */
+export class Drafts {
+  /** How the keys of the records begin. */
+  readonly prefix: string;
+  /** Resolves when the stored drafts can be read. */
+  readonly loaded: Promise<void>;
+  isLoaded: boolean;
+  readonly #records: RecordStore | null;
+  /** By name, the slots that this tab writes. */
+  readonly #own = new Map<string, Slot>();
+  /** How many writes are under way, and the names whose text has changed since they began. */
+  #writes = 0;
+  readonly #changed = new Set<string>();
+  /** The remaining slots, the newest draft first. */
+  #others: readonly Slot[] = [];
+
+  /** Without `records`, drafts last as long as the page. */
+  constructor(records: RecordStore | null = null, scope = '') {
+    this.#records = records;
+    this.prefix = `draft.${scope}/`;
+    this.isLoaded = records === null;
+    this.loaded = (records === null ? Promise.resolve() : this.#load(records)).then(() => {
+      this.isLoaded = true;
+    });
+  }
+
+  /** This tab's draft, or else the newest one. */
+  read(name: string): Draft | undefined {
+    if (!this.#own.has(name)) this.#adopt(name);
+    return this.#own.get(name)?.draft ?? undefined;
+  }
+
+  write(name: string, draft: Draft | undefined): void {
+    const slot = this.#own.get(name);
+    if (draft === undefined && (slot?.draft ?? null) === null) return;
+    const stored =
+      draft === undefined ? null : { base: draft.base, text: draft.text, name, savedAtMs: Date.now() };
+    this.#own.set(name, { ...(slot ?? this.#freeSlot()), draft: stored });
+    this.#changed.add(name);
+    // On a slow disk, a write for every key would fall further and further behind.
+    if (this.#writes === 0) this.flush();
+  }
+
+  /** Writes all changes without waiting for earlier writes. Call it when the page may be closing. */
+  flush(): void {
+    for (const [name, slot] of this.#own) if (this.#changed.has(name)) void this.#save(name, slot);
+  }
+
+  /** Different text that another tab has left under the same name. */
+  otherText(name: string): string | undefined {
+    const own = this.read(name)?.text;
+    return this.#others.find(({ draft }) => draft?.name === name && draft.text !== own)?.draft?.text;
+  }
+
+  discardOther(name: string, text: string): void {
+    const matching = this.#others.filter(({ draft }) => draft?.name === name && draft.text === text);
+    this.#others = this.#others.filter((slot) => !matching.includes(slot));
+    for (const { key, revision } of matching) void this.#records?.save(key, null, revision);
+  }
+
+  #load(records: RecordStore): Promise<void> {
+    records.subscribe((key) => this.#onTakenOver(key));
+    return new Promise((resolve) => {
+      const timer = setTimeout(resolve, LOAD_MAX_IN_MS);
+      void records.readAll(this.prefix).then((found) => {
+        const ownKeys = new Set([...this.#own.values()].map(({ key }) => key));
+        this.#others = [...found]
+          .flatMap(([key, record]) => (ownKeys.has(key) ? [] : [slotOf(key, record)]))
+          .sort((a, b) => (b.draft?.savedAtMs ?? 0) - (a.draft?.savedAtMs ?? 0));
+        clearTimeout(timer);
+        resolve();
+      });
+    });
+  }
+
+  #adopt(name: string): void {
+    if (this.#records === null) return;
+    const legacy = tried((): unknown => JSON.parse(sessionStorage.getItem(LEGACY_DRAFT + name) ?? ''));
+    if (v.is(DraftSchema, legacy)) return this.write(name, legacy);
+    const lastKey = tried(() => sessionStorage.getItem(LAST_SLOT + this.prefix + name));
+    const named = this.#others.filter(({ draft }) => draft?.name === name);
+    const slot = named.find(({ key }) => key === lastKey) ?? named[0];
+    if (slot === undefined) return;
+    this.#others = this.#others.filter((other) => other !== slot);
+    this.#own.set(name, slot);
+  }
+
+  /** A deleted record stays in the store, so it is used again. */
+  #freeSlot(): Slot {
+    const free = this.#others.find(({ draft }) => draft === null);
+    this.#others = this.#others.filter((slot) => slot !== free);
+    return free ?? { key: this.prefix + Math.random().toString(36).slice(2), revision: null, draft: null };
+  }
+
+  async #save(name: string, slot: Slot): Promise<void> {
+    this.#own.set(name, slot);
+    this.#changed.delete(name);
+    if (this.#records === null) return;
+    this.#writes += 1;
+    tried(() => sessionStorage.setItem(LAST_SLOT + this.prefix + name, slot.key));
+    const { status } = await this.#records.save(slot.key, slot.draft, slot.revision);
+    this.#writes -= 1;
+    if (status === 'conflict') this.#onTakenOver(slot.key);
+    else if (status === 'saved') tried(() => sessionStorage.removeItem(LEGACY_DRAFT + name));
+    this.flush();
+  }
+
+  /** Another tab has written to a record. If it held this tab's draft, that moves to a record of its own. */
+  #onTakenOver(key: string): void {
+    for (const [name, { key: ownKey, draft }] of this.#own) {
+      if (ownKey !== key) continue;
+      if (draft === null) this.#own.delete(name);
+      else void this.#save(name, { ...this.#freeSlot(), draft });
+    }
+  }
+}
