@@ -50,7 +50,7 @@ async function crashAndHoldReplay(page: Page): Promise<() => Promise<void>> {
       for (const send of held) send();
     };
   });
-  await expect(page.getByRole('status')).toContainText('crashed and is restarting');
+  await expect(page.getByRole('status').filter({ hasText: 'crashed and is restarting' })).toBeVisible();
   return () => release.evaluate((run) => run());
 }
 
@@ -67,7 +67,7 @@ test('commands typed during a recovery wait, and then run in the restored cluste
   await expect(page.getByRole('list', { name: /^These 2 actions run when/ })).toContainText('kubectl scale');
   await finishReplay();
   await expect(terminalOf(page)).toContainText('replicas=2');
-  await expect(page.getByRole('status')).toContainText('Your work has been restored.');
+  await expect(page.getByRole('status').filter({ hasText: 'Your work has been restored.' })).toBeVisible();
   await expect(page.locator('#map .react-flow')).toBeVisible();
   await expectActionCount(page, 3);
 });

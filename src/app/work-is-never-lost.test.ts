@@ -3,6 +3,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { streamSeed, WordStream } from '../base/hashing/random-stream.ts';
 import { testSize } from '../base/testing/test-size.ts';
 import type { SessionStep } from '../protocol/action.ts';
+import { BOOT_UNTIL_US } from '../protocol/default-world.ts';
 import { openAsBranch } from '../ui/panels/share/open-as-branch.ts';
 import { terminalInputOf } from '../ui/panels/terminal/terminal-input.ts';
 import { kubectlCommandsOf, openPage } from '../ui/session/testing/open-page.ts';
@@ -89,7 +90,7 @@ class User {
       () => session.undo(),
       () => session.redo(),
       () => session.switchBranch(this.#pick(session.state.branches)?.id ?? 'main'),
-      () => session.playhead.seek(session.playhead.us - 5 * SECOND_IN_US),
+      () => session.playhead.seek(Math.max(BOOT_UNTIL_US, session.playhead.us - 5 * SECOND_IN_US)),
       () => this.#openLink(tab),
       () => this.#dropFile(tab),
       () => session.state.banners.find(({ back }) => back !== undefined)?.back?.go(),
@@ -203,6 +204,8 @@ test.each(seeds)('no accepted action is lost, repeated or mixed up (seed %i)', a
   ).toEqual([]);
   for (const { steps, place } of sessions) {
     const lines = kubectlCommandsOf(steps);
+    const early = steps.filter((step) => step.kind === 'act' && step.atUs < BOOT_UNTIL_US);
+    expect(early, 'ran in a cluster that was not restored yet').toEqual([]);
     const links = new Set(lines.flatMap((line) => /^link-\d+/.exec(line) ?? []));
     expect(links.size, 'links in one session').toBe(place.guest === undefined ? 0 : 1);
     for (const branch of branchesOf(steps)) expect(branch, 'repeated').toEqual([...new Set(branch)]);

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
 import { branchRegistryOf } from '../storage/branch-registry.ts';
 import type { SharedMoment } from '../storage/shared-moment.ts';
+import { ExternalCalls } from './kubectl-bridge/external-calls.ts';
 import { kubectlCommandsOf, openPage } from './testing/open-page.ts';
 import { SlowBrowser } from './testing/slow-browser.ts';
 
@@ -125,4 +126,20 @@ test('an action before a redone one starts a branch instead of erasing it', asyn
   void act('third');
   await pass(200);
   expect(branchRegistryOf(engine.steps()).branches).toEqual(['main', 'branch-2']);
+});
+
+test("a real client's request during a reload waits, and gets an id that the saved session has not used", async () => {
+  const browser = new SlowBrowser();
+  const request = { method: 'GET', uri: '/api/v1/pods', headers: [], body: '' } as const;
+  const before = await pageWithWork(browser);
+  void before.session.act({ kind: 'http', request: { id: 1, ...request } });
+  await pass(200);
+  before.reload();
+  const { session, engine } = openPage(browser, 10, null, REPLAY_IN_MS);
+  const ignore = () => undefined;
+  new ExternalCalls({ session, say: ignore, told: ignore, waits: ignore, isHidden: () => false }).take(7, request);
+  await pass(200);
+  expect(session.state.waitingInput).toMatchObject([{ kind: 'http' }]);
+  await finishReplay();
+  expect(engine.steps().at(-1)).toMatchObject({ action: { request: { id: 2 } } });
 });

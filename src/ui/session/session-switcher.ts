@@ -50,7 +50,9 @@ export class SessionSwitcher {
     const { mode, speed } = store.getState().mode === 'playground' ? settingsFor('slow', current) : current;
     const { hopInSeconds } = playhead;
     const { seed, preset, isBooting } = world;
-    const playheadUs = replay?.returnUs ?? Math.floor(playhead.us);
+    // During a boot, the playhead is still at 0.
+    const bootUs = isBooting ? (world.resumeAt?.us ?? BOOT_UNTIL_US) : undefined;
+    const playheadUs = bootUs ?? replay?.returnUs ?? Math.floor(playhead.us);
     return {
       ...this.#link,
       seed,
