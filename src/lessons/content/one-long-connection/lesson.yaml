@@ -78,7 +78,7 @@ steps:
     subjects: ["pods/default/shop-*"]
 
   - say: torn
-    until: { requests: "E*" }
+    until: { message: RST, to: clients }
     subjects: [clients]
 
   - say: again-one
