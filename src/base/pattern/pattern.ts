@@ -22,22 +22,32 @@ export interface Pattern {
   /** The groups of the first match. A search that reaches the step limit finds nothing. */
   readonly find: (text: string) => Match['groups'] | undefined;
   readonly test: (text: string) => boolean;
+  /** The first match that starts at `from` or later. Throws a MatchLimitError past the step limit. */
+  readonly findFrom: (text: string, from: number) => Match | undefined;
 }
 
 function patternOf(program: Program, prefersLongest: boolean): Pattern {
   const { groupNames } = program;
+  const matchOf = (text: string, slots: readonly number[]): Match => {
+    const [start = 0, end = 0] = slots;
+    const groups = groupNames.map((_, i) =>
+      slots[2 * i] === -1 ? undefined : text.slice(slots[2 * i], slots[2 * i + 1]),
+    );
+    return { start, end, groups, offsets: slots };
+  };
+  const findFrom = (text: string, from: number) => {
+    const slots = new Matcher(program, text, prefersLongest).search(from);
+    return slots && matchOf(text, slots);
+  };
   const findAll = (text: string, count = Number.POSITIVE_INFINITY, onSteps?: (steps: number) => void) => {
     const matcher = new Matcher(program, text, prefersLongest);
     const matches: Match[] = [];
     for (let from = 0; matches.length < count; ) {
       const slots = matcher.search(from);
       if (slots === undefined) break;
-      const [start = 0, end = 0] = slots;
-      const groups = groupNames.map((_, i) =>
-        slots[2 * i] === -1 ? undefined : text.slice(slots[2 * i], slots[2 * i + 1]),
-      );
-      matches.push({ start, end, groups, offsets: slots });
-      from = Math.max(end, start + 1);
+      const match = matchOf(text, slots);
+      matches.push(match);
+      from = Math.max(match.end, match.start + 1);
     }
     onSteps?.(matcher.steps);
     return matches;
@@ -50,7 +60,7 @@ function patternOf(program: Program, prefersLongest: boolean): Pattern {
       throw error;
     }
   };
-  return { groupNames, findAll, find, test: (text) => find(text) !== undefined };
+  return { groupNames, findAll, find, findFrom, test: (text) => find(text) !== undefined };
 }
 
 const CACHED_MAX = 1000;

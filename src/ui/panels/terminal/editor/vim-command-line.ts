@@ -11,6 +11,9 @@ import { markColumns, readState, writeMarks, writePattern, writeText } from './v
 type VimEditor = Parameters<typeof Vim.handleEx>[0];
 type Close = (newValue?: string) => void;
 
+/** `:normal` with a macro or `.`, alone or after `:g`. Only the keymap knows the recorded keys. */
+const REPLAYS_KEYS = /^[^|]*\bnorm(?:al?)?!? +(?:\d*@[a-z@]|\.)$/;
+
 const isCancel = ({ key, ctrlKey }: KeyboardEvent): boolean =>
   key === 'Escape' || (ctrlKey && 'c['.includes(key));
 
@@ -65,8 +68,7 @@ export class CommandLine {
     const shown = outcome.kind === 'unsupported' ? start : state;
     writeText(this.#cm, shown, this.#cm.getValue() === joinLines(start));
     writeMarks(this.#cm, shown, columns);
-    if (outcome.kind === 'unsupported')
-      return this.#say(this.#t('terminal.editor.unsupported', { text: outcome.text }));
+    if (outcome.kind === 'unsupported') return this.#handOver(line, outcome.text);
     if (outcome.kind === 'question')
       return this.#ask(outcome.text, (answer) => this.#attempt(line, start, columns, [...answers, answer]));
     if (state.options !== this.#memory.options) applyOptions(this.#cm.cm6, state.options);
@@ -74,6 +76,11 @@ export class CommandLine {
     writePattern(state);
     this.#say(outcome.kind === 'error' ? outcome.text : state.message);
     for (const effect of state.effects) this.#perform(effect);
+  }
+
+  #handOver(line: string, unsupported: string): void {
+    if (REPLAYS_KEYS.test(line)) Vim.handleEx(this.#cm, line);
+    else this.#say(this.#t('terminal.editor.unsupported', { text: unsupported }));
   }
 
   #perform(effect: Effect): void {

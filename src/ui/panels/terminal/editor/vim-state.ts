@@ -83,10 +83,10 @@ export function writePattern({ lastPattern, options }: ExState): void {
   if (!lastPattern || lastPattern === lastSearch()) return;
   register('/').setText(lastPattern);
   try {
-    const { regExp } = compilePattern(lastPattern, options.ignorecase);
-    // The keymap escapes every brace that is not a count, which would break a Unicode property.
-    const isUsable = !regExp.source.includes('\\p{');
-    Vim.getVimGlobalState_().query = isUsable ? new RegExp(regExp, regExp.ignoreCase ? 'imu' : 'mu') : null;
+    const { source, ignoresCase } = compilePattern(lastPattern, options.ignorecase);
+    // The keymap searches with JavaScript's engine, which can hang on a repeat within a repeat.
+    const isSafe = !/\\\)(?:\*|\\[+{])|\)[*+{]/.test(lastPattern);
+    Vim.getVimGlobalState_().query = isSafe ? new RegExp(source, ignoresCase ? 'im' : 'm') : null;
   } catch (error) {
     // The command has already reported what is wrong with the pattern.
     if (!(error instanceof VimError || error instanceof Unsupported)) throw error;

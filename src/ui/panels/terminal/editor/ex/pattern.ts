@@ -1,11 +1,17 @@
-/** Translates Vim's patterns (`:help pattern`) into JavaScript's. What has no exact translation is refused. */
+/** Translates Vim's patterns (`:help pattern`) into those of `base/pattern`, which cannot hang the page. What has no exact translation is refused. */
+import { MatchLimitError } from '../../../../../base/pattern/matcher.ts';
+import { type Pattern as Compiled, tryPattern } from '../../../../../base/pattern/pattern.ts';
 import { Unsupported, VimError } from './errors.ts';
 import { Scanner } from './scanner.ts';
 import { type ExState, textAt } from './state.ts';
 
 export interface Pattern {
   readonly text: string;
-  readonly regExp: RegExp;
+  /** In JavaScript's syntax. */
+  readonly source: string;
+  readonly ignoresCase: boolean;
+  readonly compiled: Compiled;
+
   readonly spansLines: boolean;
 }
 
@@ -36,17 +42,20 @@ const NAMED_CLASSES: ReadonlyMap<string, string> = new Map([
   ['[:alpha:]', 'A-Za-z'],
   ['[:blank:]', ' \\t'],
   ['[:digit:]', '0-9'],
-  ['[:lower:]', '\\p{Ll}'],
+  ['[:lower:]', 'a-z\\u00df-\\u00f6\\u00f8-\\u00ff'],
   ['[:punct:]', '!-\\/:-@\\[-`\\{-~'],
   ['[:space:]', ' \\t\\v\\f\\r'],
-  ['[:upper:]', '\\p{Lu}'],
+  ['[:upper:]', 'A-Z\\u00c0-\\u00d6\\u00d8-\\u00de'],
   ['[:xdigit:]', '0-9A-Fa-f'],
 ]);
 const CONTROLS: Readonly<Record<string, string>> = { t: '\t', r: '\r', e: '\x1b', n: '\n' };
 /** Vim sees a word boundary between Latin and Chinese characters. */
 const WORD_CLASSES = ['[\\w\\u00b5\\u00c0-\\u1fff]', '[\\u3400-\\u9fff]'];
+/** Matches one character, never half of a surrogate pair. */
+const anyBut = (members: string): string =>
+  `(?:[\\ud800-\\udbff][\\udc00-\\udfff]|[^\\n\\ud800-\\udfff${members}])`;
 const FIXED: Readonly<Record<string, string>> = {
-  '.': '[^\\n]',
+  '.': anyBut(''),
   '<': `(?:${WORD_CLASSES.map((word) => `(?<!${word})(?=${word})`).join('|')})`,
   '>': `(?:${WORD_CLASSES.map((word) => `(?<=${word})(?!${word})`).join('|')})`,
 };
@@ -169,7 +178,7 @@ class Translator {
     if (char === 'z' && /^[se]/.test(this.#input.rest)) return `(?<z${this.#input.take(/^./)}>)`;
     if (char === 'n' || char === '_') this.spansLines = true;
     if (char === '_')
-      return `(?:\\n|${this.#input.take('.') ? '[^\\n]' : this.#class(this.#input.take(/^./), '\\_')})`;
+      return `(?:\\n|${this.#input.take('.') ? anyBut('') : this.#class(this.#input.take(/^./), '\\_')})`;
     const control = CONTROLS[char];
     return control === undefined ? this.#class(char, '\\') : literal(control);
   }
@@ -178,7 +187,7 @@ class Translator {
     const members = CLASSES[char.toLowerCase()];
     if (members === undefined) throw new Unsupported(prefix + char);
     if (/[lu]/i.test(char)) this.caseClass = prefix + char;
-    return char === char.toLowerCase() ? `[${members}]` : `[^\\n${members}]`;
+    return char === char.toLowerCase() ? `[${members}]` : anyBut(members);
   }
 
   #collection(): string {
@@ -186,7 +195,9 @@ class Translator {
     if (body === '') return literal('[');
     const isNegated = body.startsWith('^');
     const items = body.slice(isNegated ? 1 : 0).match(/\[:\w+:\]|\[[=.].[=.]\]|\\[-\\\]^a-zU]|./gsu) ?? [];
-    return `[${isNegated ? '^\\n' : ''}${items.map((item, at) => (item === '-' && at > 0 ? item : this.#member(item, isNegated))).join('')}]`;
+    if (/[\u{10000}-\u{10ffff}]/u.test(body)) throw new Unsupported(`[${body}]`);
+    const members = items.map((item, at) => (item === '-' && at > 0 ? item : this.#member(item, isNegated)));
+    return isNegated ? anyBut(members.join('')) : `[${members.join('')}]`;
   }
 
   #member(item: string, isNegated: boolean): string {
@@ -207,15 +218,9 @@ export function compilePattern(text: string, ignoresCase: boolean): Pattern {
   const source = translator.translate();
   const isCaseless = translator.ignoresCase ?? ignoresCase;
   if (isCaseless && translator.caseClass !== '') throw new Unsupported(`\\c${translator.caseClass}`);
-  try {
-    return {
-      text,
-      regExp: new RegExp(source, isCaseless ? 'dgiu' : 'dgu'),
-      spansLines: translator.spansLines,
-    };
-  } catch {
-    throw new Unsupported(text);
-  }
+  const compiled = tryPattern(source, isCaseless ? 'i' : '');
+  if (compiled === undefined) throw new Unsupported(text);
+  return { text, source, ignoresCase: isCaseless, compiled, spansLines: translator.spansLines };
 }
 
 /** Reads a pattern and its closing delimiter. An empty pattern stands for the last one. */
@@ -234,17 +239,29 @@ export function readPattern(state: ExState, input: Scanner, delimiter: string): 
   return state.lastPattern;
 }
 
+function search({ compiled }: Pattern, subject: string, column: number): ReturnType<Compiled['findFrom']> {
+  try {
+    return compiled.findFrom(subject, column);
+  } catch (error) {
+    if (error instanceof MatchLimitError)
+      throw new VimError("E363: Pattern uses more memory than 'maxmempattern'");
+    throw error;
+  }
+}
+
 /** The first match that starts in a line, at or after a column. Its end may lie in a later line. */
 export function matchIn(state: ExState, pattern: Pattern, line: number, column = 0): Match | undefined {
   const text = textAt(state, line);
   const following = pattern.spansLines ? state.lines.slice(line).map((next) => `${next.text}\n`) : undefined;
   const subject = following === undefined ? text : `${text}\n${following.join('')}`;
-  pattern.regExp.lastIndex = column;
-  const found = pattern.regExp.exec(subject);
-  if (found === null || found.index > text.length) return undefined;
-  const from = found.indices?.groups?.zs?.[0] ?? found.index;
-  const to = found.indices?.groups?.ze?.[0] ?? found.index + found[0].length;
+  const found = search(pattern, subject, column);
+  if (found === undefined || found.start > text.length) return undefined;
+  const indexOf = (name: string) => pattern.compiled.groupNames.indexOf(name);
+  const offsetOf = (name: string) =>
+    found.groups[indexOf(name)] === undefined ? undefined : found.offsets[2 * indexOf(name)];
+  const [from, to] = [offsetOf('zs') ?? found.start, offsetOf('ze') ?? found.end];
+
   if (from > text.length || to < from) throw new Unsupported(pattern.text);
-  const groups = Array.from({ length: 9 }, (_, at) => found.groups?.[`g${at + 1}`] ?? '');
+  const groups = Array.from({ length: 9 }, (_, at) => found.groups[indexOf(`g${at + 1}`)] ?? '');
   return { from, to, groups: [subject.slice(from, to), ...groups] };
 }

@@ -76,3 +76,13 @@ describe('ex commands', () => {
     expect(runCase('a\nb', [command])[0].effects).toEqual(effects);
   });
 });
+
+test('a pattern with nested repeats ends instead of hanging the page', () => {
+  const [, outcome] = runCase(`${'a'.repeat(200)}\n`, [String.raw`s/\(a*\)*b/x/`]);
+  expect(outcome).toMatchObject({ kind: 'error', text: expect.stringMatching(/^E486/) });
+});
+
+test('a dot takes a whole emoji', () => {
+  const [state] = runCase('😀b\n', ['s/./x/']);
+  expect(joinLines(state).trim()).toBe('xb');
+});
