@@ -85,8 +85,9 @@ class User {
     const type = () => terminalInputOf(session, 't1').submit(this.#enter(tab, 'typed'));
     const click = () => session.kubectl(this.#enter(tab, 'clicked'), 't2');
     const wait = () => this.#letTimePass(tab);
+    const frequent = [type, type, type, click, click, click, wait, wait, wait, engine.crash, engine.crash];
     return [
-      ...[type, type, type, click, click, click, wait, wait, wait, engine.crash, engine.crash],
+      ...frequent,
       () => session.undo(),
       () => session.redo(),
       () => session.switchBranch(this.#pick(session.state.branches)?.id ?? 'main'),

@@ -78,14 +78,13 @@ export class EngineRecovery {
 
   /** Replaces the engine and replays the session. Gives up at the third failure in a row. */
   onFailure(reason: EngineFailure): void {
-    const { store, engine, trace, saver, world } = this.#deps;
+    const { store, saver, world } = this.#deps;
     // The idle replacement can fail too, if its code cannot be loaded.
     if (store.getState().engine === 'broken') return;
     const { stepsBegun } = this;
     const [earlier, trial] = [this.#incident, this.#trial];
-    const reachedUs = Math.max(earlier?.reachedUs ?? 0, world.isBooting ? 0 : trace.frontierUs);
-    const askedUs = Math.min(engine.requestedUs, trace.frontierUs + RUN_MAX_IN_US);
-    const untilUs = Math.max(earlier?.untilUs ?? 0, askedUs, reachedUs);
+    const { reachedUs, untilUs } = this.#spanOfFailure();
+
     this.#trial = null;
     this.#stopEngine();
     if (earlier !== null && trial !== null && this.#putBack(earlier, trial, stepsBegun)) return;
@@ -99,6 +98,14 @@ export class EngineRecovery {
     this.#show(givesUp ? 'stopped' : 'restarting');
     // The last try does without the snapshot, in case that is the cause.
     if (!givesUp) world.start(0, { skipsSnapshot: failures === RESTARTS_MAX });
+  }
+
+  /** How far the run had got, and how far it was asked to go, over all failures in a row. */
+  #spanOfFailure(): { readonly reachedUs: number; readonly untilUs: number } {
+    const { engine, trace, world } = this.#deps;
+    const reachedUs = Math.max(this.#incident?.reachedUs ?? 0, world.isBooting ? 0 : trace.frontierUs);
+    const askedUs = Math.min(engine.requestedUs, trace.frontierUs + RUN_MAX_IN_US);
+    return { reachedUs, untilUs: Math.max(this.#incident?.untilUs ?? 0, askedUs, reachedUs) };
   }
 
   /** Restarts the engine without the action that the banner names, and computes past the failure. */

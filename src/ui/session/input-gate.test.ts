@@ -137,7 +137,10 @@ test("a real client's request during a reload waits, and gets an id that the sav
   before.reload();
   const { session, engine } = openPage(browser, 10, null, REPLAY_IN_MS);
   const ignore = () => undefined;
-  new ExternalCalls({ session, say: ignore, told: ignore, waits: ignore, isHidden: () => false }).take(7, request);
+  new ExternalCalls({ session, say: ignore, told: ignore, waits: ignore, isHidden: () => false }).take(
+    7,
+    request,
+  );
   await pass(200);
   expect(session.state.waitingInput).toMatchObject([{ kind: 'http' }]);
   await finishReplay();
