@@ -23,7 +23,8 @@ const UI_STATE = [
   'ui/session',
 ];
 const UI_VIEWS = [...UI_STATE, 'ui/widgets', 'ui/map', 'ui/objects', 'ui/xray'];
-const UI_FEATURES = [...UI_VIEWS, 'lessons', 'ui/panels', 'ui/learn', 'ui/addons', 'ui/architecture'];
+const UI_SHARED = [...UI_VIEWS, 'lessons', 'ui/lesson-state', 'ui/search', 'ui/architecture'];
+const UI_FEATURES = [...UI_SHARED, 'ui/panels', 'ui/addons', 'ui/learn', 'ui/lecture'];
 
 /** Package under src/ → the other packages it may import. */
 export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
@@ -60,10 +61,14 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'ui/map': [...UI_STATE, 'ui/widgets'],
   'ui/objects': [...UI_STATE, 'ui/widgets'],
   'ui/xray': [...UI_STATE, 'ui/widgets'],
-  'ui/panels': UI_FEATURES,
-  'ui/learn': UI_FEATURES,
-  'ui/addons': UI_FEATURES,
-  'ui/architecture': UI_FEATURES,
+  'ui/lesson-state': [...UI_STATE, 'lessons'],
+  'ui/search': [...UI_STATE, 'lessons', 'ui/widgets'],
+  'ui/architecture': UI_SHARED,
+  // Neither of ui/panels and ui/learn imports the other. What needs both is in ui/lecture or app.
+  'ui/panels': UI_SHARED,
+  'ui/addons': [...UI_SHARED, 'ui/panels'],
+  'ui/learn': [...UI_SHARED, 'ui/addons'],
+  'ui/lecture': UI_FEATURES,
   'ui/labs': [...UI_FEATURES, 'labs'],
   app: [...UI_FEATURES, 'labs', 'ui/labs'],
 };
@@ -78,9 +83,9 @@ export const partOf = (path: string): string | undefined =>
 const addonOf = (path: string): string | undefined =>
   /^src\/((?:engine|ui)\/addons\/[^/]+)\//.exec(path)?.[1];
 
-/** Panels, teaching tools and add-on views may use each other, but never in a cycle. */
+/** The features of one package, such as two panels, may use each other, but never in a cycle. */
 const featureOf = (path: string): string | undefined =>
-  /^src\/(ui\/(?:panels|learn\/case-studies|learn|labs|addons)\/[^/]+)\//.exec(path)?.[1];
+  /^src\/((?:app|ui\/(?:panels|learn\/case-studies|learn|lecture|labs|addons))\/[^/]+)\//.exec(path)?.[1];
 
 const isTestCode = (path: string): boolean => /^(tests|e2e)\/|\/testing\/|\.test\.tsx?$/.test(path);
 

@@ -46,7 +46,7 @@ describe.each([
   },
   {
     format: 'playlist',
-    files: filesIn('src/ui/learn/playlist', /\.playlist\.yaml$/),
+    files: filesIn('src/ui/lecture/playlist', /\.playlist\.yaml$/),
     valid: '{ playlist: 1, title: a, items: [{ architecture: tour }] }',
     mistakes: [
       ['1', '2'],

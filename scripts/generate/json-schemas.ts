@@ -16,7 +16,7 @@ import { lessonSchema } from '../../src/lessons/format/lesson-schema.ts';
 import { exhibitSchema, xraySchema } from '../../src/lessons/format/step-view-schema.ts';
 import { assignmentSchema } from '../../src/ui/labs/assignments/assignment-format.ts';
 import { MARKERS, VERSION } from '../../src/ui/labs/assignments/envelope.ts';
-import { playlistSchema } from '../../src/ui/learn/playlist/playlist-schema.ts';
+import { playlistSchema } from '../../src/ui/lecture/playlist/playlist-schema.ts';
 
 export const SCHEMAS_FOLDER = join(import.meta.dirname, '../../public/schemas');
 

@@ -1,6 +1,6 @@
 import type { Command } from '../protocol/command.ts';
 import type { Update } from '../protocol/update.ts';
-import type { DisposableEngine } from '../ui/learn/presenter/presenter-controller.ts';
+import type { DisposableEngine } from '../ui/session/engine-port.ts';
 import { makeWorker } from './engine-worker.ts';
 
 /** Starts the engine in a worker, and another one when that is asked for. */

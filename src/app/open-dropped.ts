@@ -48,6 +48,6 @@ export async function openDropped(
     return openLabFile(session, first);
   }
   session.set({ isInLabs: false });
-  const { openFile } = await import('../ui/panels/share/open-file.ts');
+  const { openFile } = await import('./share/open-file.ts');
   return openFile(session, first);
 }

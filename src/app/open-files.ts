@@ -59,7 +59,7 @@ async function openShort(session: Session): Promise<void> {
   const { hash } = location;
   if (HANDLED_ELSEWHERE.test(hash)) return;
   history.replaceState(history.state, '', location.pathname + location.search);
-  const { openStateFromUrl } = await import('../ui/panels/share/open-from-url.ts');
+  const { openStateFromUrl } = await import('./share/open-from-url.ts');
   await openStateFromUrl(session, hash);
 }
 
@@ -72,7 +72,7 @@ export function openNamedPlaylist(session: Session): void {
     const rest = new URL(url);
     rest.searchParams.delete('playlist');
     history.replaceState(history.state, '', rest.pathname + rest.search);
-    const { openPlaylistFromUrl } = await import('../ui/learn/playlist/open-playlist.ts');
+    const { openPlaylistFromUrl } = await import('../ui/lecture/playlist/open-playlist.ts');
     await openPlaylistFromUrl(session, url);
   };
   window.addEventListener('hashchange', () => void open());

@@ -3,12 +3,12 @@ import { useSessionState } from '../ui/session/hooks.ts';
 import type { SessionState } from '../ui/session/state.ts';
 
 // The first picture needs none of them: each comes when it is asked for.
-const Palette = lazy(async () => ({ default: (await import('../ui/panels/palette/palette.tsx')).Palette }));
+const Palette = lazy(async () => ({ default: (await import('./palette/palette.tsx')).Palette }));
 const Shortcuts = lazy(async () => ({
-  default: (await import('../ui/panels/palette/shortcuts.tsx')).Shortcuts,
+  default: (await import('./palette/shortcuts.tsx')).Shortcuts,
 }));
 const Settings = lazy(async () => ({
-  default: (await import('../ui/panels/palette/settings.tsx')).Settings,
+  default: (await import('./palette/settings.tsx')).Settings,
 }));
 const Presets = lazy(async () => ({
   default: (await import('../ui/panels/presets/presets.tsx')).Presets,
@@ -18,10 +18,10 @@ const BookmarkSheet = lazy(async () => ({
   default: (await import('../ui/panels/go-to/bookmark-sheet.tsx')).BookmarkSheet,
 }));
 const ShareSheet = lazy(async () => ({
-  default: (await import('../ui/panels/share/share-sheet.tsx')).ShareSheet,
+  default: (await import('./share/share-sheet.tsx')).ShareSheet,
 }));
 const QrCodeSheet = lazy(async () => ({
-  default: (await import('../ui/panels/share/qr-code-sheet.tsx')).QrCodeSheet,
+  default: (await import('./share/qr-code-sheet.tsx')).QrCodeSheet,
 }));
 const LessonEditor = lazy(async () => ({
   default: (await import('../ui/learn/editor/lesson-editor.tsx')).LessonEditor,
@@ -31,7 +31,7 @@ const ExportSheet = lazy(async () => ({
   default: (await import('../ui/panels/export/export-sheet.tsx')).ExportSheet,
 }));
 const Blackout = lazy(async () => ({
-  default: (await import('../ui/panels/palette/blackout.tsx')).Blackout,
+  default: (await import('./palette/blackout.tsx')).Blackout,
 }));
 const ConnectSheet = lazy(async () => ({
   default: (await import('../ui/panels/terminal/connect-sheet.tsx')).ConnectSheet,
@@ -40,7 +40,7 @@ const LessonsIndex = lazy(async () => ({
   default: (await import('../ui/learn/index/lessons-index.tsx')).LessonsIndex,
 }));
 const PlaylistSheet = lazy(async () => ({
-  default: (await import('../ui/learn/playlist/playlist-sheet.tsx')).PlaylistSheet,
+  default: (await import('../ui/lecture/playlist/playlist-sheet.tsx')).PlaylistSheet,
 }));
 const MovePad = lazy(async () => ({ default: (await import('../ui/map/move-pad.tsx')).MovePad }));
 

@@ -5,10 +5,11 @@ import { Slot } from '../ui/kit/slot.tsx';
 import { TooltipLayer } from '../ui/kit/tooltip.tsx';
 import { CaptionBar } from '../ui/panels/caption/caption-bar.tsx';
 import { keyNamesOf } from '../ui/panels/commands/keys.ts';
-import { useShortcuts } from '../ui/panels/palette/shortcut-listener.ts';
+import { useShortcuts } from './palette/shortcut-listener.ts';
 import { TopBar } from '../ui/panels/top-bar/top-bar.tsx';
 import { Transport } from '../ui/panels/transport/transport.tsx';
 import { useTimeAttribute, useSessionState } from '../ui/session/hooks.ts';
+import { LessonCatalogContext } from '../ui/widgets/lesson-catalog-context.ts';
 import { Banners } from './banners.tsx';
 import { connectEngine } from './connect.ts';
 import { ErrorBoundary } from './error-boundary.tsx';
@@ -34,10 +35,10 @@ const StorySidebar = lazy(async () => ({
   default: (await import('../ui/panels/suggestions/story-sidebar.tsx')).StorySidebar,
 }));
 const GlossaryTooltip = lazy(async () => ({
-  default: (await import('../ui/panels/glossary/glossary-tooltip.tsx')).GlossaryTooltip,
+  default: (await import('../ui/widgets/glossary/glossary-tooltip.tsx')).GlossaryTooltip,
 }));
 const Presenter = lazy(async () => ({
-  default: (await import('../ui/learn/presenter/presenter.tsx')).Presenter,
+  default: (await import('../ui/lecture/presenter/presenter.tsx')).Presenter,
 }));
 const LabsPage = lazy(async () => ({ default: (await import('./labs/labs-page.tsx')).LabsPage }));
 
@@ -77,7 +78,11 @@ export function Page() {
 function ShellOrLabs() {
   usePageAttributes();
   const isInLabs = useSessionState((state) => state.isInLabs);
-  return <Suspense fallback={null}>{isInLabs ? <LabsPage /> : <Shell />}</Suspense>;
+  return (
+    <LessonCatalogContext value={<LessonCatalog />}>
+      <Suspense fallback={null}>{isInLabs ? <LabsPage /> : <Shell />}</Suspense>
+    </LessonCatalogContext>
+  );
 }
 
 function Shell() {

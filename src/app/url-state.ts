@@ -37,9 +37,7 @@ export async function watchUrl(session: Session, opened: SharedMoment | null): P
     const [hash, id] = /^#lessons(?:\/(.+))?$/.exec(location.hash) ?? [];
     if (hash !== undefined) session.set({ overlay: 'lessons' });
     if (id !== undefined)
-      void import('../ui/panels/share/open-from-url.ts').then(({ checkLessonInUrl }) =>
-        checkLessonInUrl(session, id),
-      );
+      void import('./share/open-from-url.ts').then(({ checkLessonInUrl }) => checkLessonInUrl(session, id));
   };
   openIndex();
   window.addEventListener('hashchange', openIndex);

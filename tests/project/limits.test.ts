@@ -31,11 +31,11 @@ const REGEXP_CALLS = {
   'kube/schema/validation/probe.ts': 1,
   'kube/schema/validation/security.ts': 1,
   'protocol/generated-names.ts': 1,
-  'ui/panels/search/ranking.ts': 1,
-  'ui/panels/search/tokens.ts': 2,
   'ui/panels/terminal/editor/ex/normal.ts': 1,
   // The exception: the Vim keymap's `n` needs one. It is the user's own pattern, without repeated groups.
   'ui/panels/terminal/editor/vim-state.ts': 1,
+  'ui/search/ranking.ts': 1,
+  'ui/search/tokens.ts': 2,
   'ui/storage/link/base32.ts': 1,
   'ui/storage/link/moment-in-trace.ts': 1,
   'ui/widgets/objects/short-name.ts': 1,

@@ -9,7 +9,7 @@ import { Debrief } from '../../ui/labs/debrief/debrief.tsx';
 import { WaitButton } from '../../ui/labs/player/wait-button.tsx';
 import { useLabs } from '../../ui/labs/state/store.ts';
 import { CaptionBar } from '../../ui/panels/caption/caption-bar.tsx';
-import { useShortcuts } from '../../ui/panels/palette/shortcut-listener.ts';
+import { useShortcuts } from '../palette/shortcut-listener.ts';
 import { Transport } from '../../ui/panels/transport/transport.tsx';
 import { useAtPlayhead, useSession, useSessionState } from '../../ui/session/hooks.ts';
 import { openTerminal } from '../../ui/session/open-terminal.ts';

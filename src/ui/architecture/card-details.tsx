@@ -4,7 +4,7 @@ import { type MouseEvent, useEffect, useLayoutEffect, useRef } from 'react';
 import { lessonCards } from '../../lessons/catalog.ts';
 import { Button, IconButton } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
-import { startLesson } from '../learn/state/lesson-lifecycle.ts';
+import { startLesson } from '../lesson-state/lesson-lifecycle.ts';
 import { useSession, useSessionState } from '../session/hooks.ts';
 import type { Session } from '../session/session.ts';
 import css from './architecture-view.module.css';

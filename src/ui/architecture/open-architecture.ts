@@ -1,7 +1,7 @@
 /** Opens the Architecture view on a cluster that has everything installed. The user's cluster stays saved. */
 import type { Action } from '../../protocol/action.ts';
 import { FULL_PRESET } from '../../protocol/default-world.ts';
-import { switchMode } from '../learn/state/switch-mode.ts';
+import { switchMode } from '../lesson-state/switch-mode.ts';
 import { restoreSessionBanner } from '../session/banners.ts';
 import { branchRecord } from '../session/current-moment.ts';
 import { setMode } from '../session/mode.ts';

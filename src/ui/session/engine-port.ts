@@ -12,3 +12,8 @@ export interface EnginePort {
   /** Ends the engine, however stuck it is, and makes an empty one; what it was doing is lost. */
   readonly respawn: () => void;
 }
+
+/** An extra engine, for a rehearsal or for grading. Its user ends it. */
+export interface DisposableEngine extends EnginePort {
+  readonly end: () => void;
+}

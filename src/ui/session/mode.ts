@@ -4,7 +4,7 @@ import { setPace } from './pace.ts';
 import type { Session } from './session.ts';
 import { type CanvasView, type Mode, modeChange, type SessionState } from './state.ts';
 
-/** Changes the mode on the same cluster. `switchMode` in `ui/learn` also suspends and resumes a lesson. */
+/** Changes the mode on the same cluster. `switchMode` in `ui/lesson-state` also suspends and resumes a lesson. */
 export function setMode(session: Session, mode: Mode): void {
   if (mode === session.state.mode) return;
   endReplay(session);

@@ -1,7 +1,7 @@
 /** A playlist of commit 43624241, with every kind of item. */
 import { expect, test, vi } from 'vitest';
-import { decodePlaylistHash } from '../../../src/ui/learn/playlist/playlist-link.ts';
-import type { Playlist } from '../../../src/ui/learn/playlist/playlist.ts';
+import { decodePlaylistHash } from '../../../src/ui/lecture/playlist/playlist-link.ts';
+import type { Playlist } from '../../../src/ui/lecture/playlist/playlist.ts';
 import { releasedData, type StorageItems, stubBrowser } from './released-data.ts';
 
 const OLD = releasedData('playlist') as {
@@ -15,7 +15,7 @@ const OLD = releasedData('playlist') as {
 async function loadLibrary(stored: StorageItems) {
   stubBrowser(stored);
   vi.resetModules();
-  return (await import('../../../src/ui/learn/playlist/library.ts')).library;
+  return (await import('../../../src/ui/lecture/playlist/library.ts')).library;
 }
 
 test.each([
@@ -23,7 +23,7 @@ test.each([
   ['a link', () => decodePlaylistHash(OLD.link)],
 ])('%s is imported in full', async (_form, read) => {
   const library = await loadLibrary({});
-  const { importPlaylist } = await import('../../../src/ui/learn/playlist/open-playlist.ts');
+  const { importPlaylist } = await import('../../../src/ui/lecture/playlist/open-playlist.ts');
   await importPlaylist('week-3.playlist.yaml', await read());
   expect(library.getState().problems).toEqual([]);
   expect(library.getState().entries.at(-1)?.playlist).toEqual(OLD.playlist);

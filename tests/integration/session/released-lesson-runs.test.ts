@@ -8,7 +8,7 @@ import { IS_FULL_RUN } from '../../../src/base/testing/test-size.ts';
 import { openLesson } from '../../../src/lessons/catalog.ts';
 import { RELEASED_ACTIONS } from '../../../src/lessons/format/testing/released-actions.ts';
 import { parseMomentRecord } from '../../../src/ui/storage/link/moment-record.ts';
-import { lessonNarrationOf } from '../../../src/ui/learn/state/lesson-narration.ts';
+import { lessonNarrationOf } from '../../../src/ui/lesson-state/lesson-narration.ts';
 import { Frames, openSession } from '../../../src/ui/learn/player/testing/run-lesson.ts';
 
 interface ReleasedRun {

@@ -4,8 +4,8 @@ import { useEffect, useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { CopyButton } from '../../kit/copy-button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { isLocalhost } from '../../panels/share/is-localhost.ts';
-import { QrCode } from '../../panels/share/qr-code.tsx';
+import { isLocalhost } from '../../widgets/qr-code/is-localhost.ts';
+import { QrCode } from '../../widgets/qr-code/qr-code.tsx';
 import css from './assignments.module.css';
 import { encodeFragment, type Envelope } from './envelope.ts';
 

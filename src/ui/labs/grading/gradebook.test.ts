@@ -4,7 +4,7 @@ import { LIMITS } from '../../../base/limits.ts';
 import type { HandIn } from '../../../labs/hand-in.ts';
 import type { Update } from '../../../protocol/update.ts';
 import { translatorFor } from '../../kit/i18n.ts';
-import type { DisposableEngine } from '../../learn/presenter/presenter-controller.ts';
+import type { DisposableEngine } from '../../session/engine-port.ts';
 import { loadAssignment } from '../assignments/load-assignment.ts';
 import type { Input } from '../assignments/read-inputs.ts';
 import { ASSIGNMENT, handInOf, typed } from '../assignments/testing/samples.ts';

@@ -5,7 +5,7 @@ import { assignmentKey } from '../../../labs/assignment.ts';
 import { gradeOf, regradeRequest } from '../../../labs/attempt.ts';
 import { type HandIn, workKey } from '../../../labs/hand-in.ts';
 import type { Text } from '../../../protocol/text.ts';
-import type { DisposableEngine } from '../../learn/presenter/presenter-controller.ts';
+import type { DisposableEngine } from '../../session/engine-port.ts';
 import { causeOf } from '../assignments/envelope.ts';
 import { loadBuiltInLab, type LoadedAssignment, variantOf } from '../assignments/load-assignment.ts';
 import type { Input } from '../assignments/read-inputs.ts';

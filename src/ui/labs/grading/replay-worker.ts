@@ -2,7 +2,7 @@
 import type { CheckRequest, CheckResult } from '../../../protocol/lab.ts';
 import type { Text } from '../../../protocol/text.ts';
 import type { Update } from '../../../protocol/update.ts';
-import type { DisposableEngine } from '../../learn/presenter/presenter-controller.ts';
+import type { DisposableEngine } from '../../session/engine-port.ts';
 
 export type ReplayResult = { readonly results: readonly CheckResult[] } | { readonly cause: Text };
 

@@ -9,7 +9,7 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { SegmentedControl } from '../../kit/tabs.tsx';
 import { ProgressFooter } from '../../learn/index/progress-footer.tsx';
-import { switchMode } from '../../learn/state/switch-mode.ts';
+import { switchMode } from '../../lesson-state/switch-mode.ts';
 import { useIsNarrow } from '../../learn/index/use-is-narrow.ts';
 import { useSession } from '../../session/hooks.ts';
 import {

@@ -2,7 +2,7 @@
 import { createContext, useContext } from 'react';
 import type { CheckRequest, CheckResult } from '../../../protocol/lab.ts';
 import type { Update } from '../../../protocol/update.ts';
-import type { DisposableEngine } from '../../learn/presenter/presenter-controller.ts';
+import type { DisposableEngine } from '../../session/engine-port.ts';
 import type { Session } from '../../session/session.ts';
 
 /** Starts a worker. */

@@ -1,5 +1,5 @@
 import type { Update } from '../../../protocol/update.ts';
-import type { DisposableEngine } from '../../learn/presenter/presenter-controller.ts';
+import type { DisposableEngine } from '../../session/engine-port.ts';
 import { fakeEngine } from '../../session/testing/fake-engine.ts';
 import { branchRegistryOf } from '../../storage/branch-registry.ts';
 

@@ -4,10 +4,10 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
-import { startLesson } from '../state/lesson-lifecycle.ts';
+import { startLesson } from '../../lesson-state/lesson-lifecycle.ts';
 import { LessonFileButton } from './lesson-file-button.tsx';
 import css from './custom-lesson-list.module.css';
-import { customLessons } from '../state/custom-lessons.ts';
+import { customLessons } from '../../lesson-state/custom-lessons.ts';
 
 /** The first page shows this shelf, and needs nothing of what reads a lesson. */
 const openFile = async (session: Session, name: string, content: string): Promise<void> => {

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Session } from '../../session/session.ts';
 import { lessonLoadFailureOf, fetchLesson, importLessonFile } from './open-lesson.ts';
-import { customLessons } from '../state/custom-lessons.ts';
+import { customLessons } from '../../lesson-state/custom-lessons.ts';
 
 const LESSON = `minutes: 1
 goal:

@@ -6,8 +6,8 @@ import type { Text } from '../../../protocol/text.ts';
 import { sceneOf } from '../../../lessons/format/scene.ts';
 import type { Session } from '../../session/session.ts';
 import { isPreset } from '../../storage/worlds.ts';
-import { startLesson } from '../state/lesson-lifecycle.ts';
-import { saveCustomLesson, customLessonId } from '../state/custom-lessons.ts';
+import { startLesson } from '../../lesson-state/lesson-lifecycle.ts';
+import { saveCustomLesson, customLessonId } from '../../lesson-state/custom-lessons.ts';
 import './texts.ts';
 
 /** A file or an address that is no lesson yet: why, and what may be mended. */

@@ -7,7 +7,13 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
-import { expandSubject, findPart, partsAt, portableName, xrayViewsOf } from '../state/resolve-names.ts';
+import {
+  expandSubject,
+  findPart,
+  partsAt,
+  portableName,
+  xrayViewsOf,
+} from '../../lesson-state/resolve-names.ts';
 import css from './lesson-editor.module.css';
 import { podKeyPattern } from './pod-key-pattern.ts';
 import { SelectField } from './select-field.tsx';

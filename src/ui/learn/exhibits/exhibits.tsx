@@ -4,7 +4,7 @@ import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { exhibitSubject } from '../../../protocol/step-view.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import { useCurrentLesson } from '../state/current-lesson.ts';
+import { useCurrentLesson } from '../../lesson-state/current-lesson.ts';
 import css from './exhibits.module.css';
 import { FieldGraph } from './field-graph.tsx';
 import { LessonSummary } from './lesson-summary.tsx';

@@ -1,5 +1,5 @@
-import { searchKnowledge } from '../../panels/search/knowledge.ts';
-import type { SearchDocument, SearchIndex } from '../../panels/search/search-index.ts';
+import { searchKnowledge } from '../../search/knowledge.ts';
+import type { SearchDocument, SearchIndex } from '../../search/search-index.ts';
 import { lessonEntries, type LessonIndexEntry } from './entries.ts';
 
 export interface FoundLessons {

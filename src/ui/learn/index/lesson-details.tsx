@@ -5,8 +5,8 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { LessonThumbnail } from '../player/lesson-thumbnail.tsx';
-import { startLesson, resumeLesson, isLessonInProgress } from '../state/lesson-lifecycle.ts';
-import { type ProgressByLesson, type SavedLessonProgress, NO_PROGRESS } from '../state/progress.ts';
+import { startLesson, resumeLesson, isLessonInProgress } from '../../lesson-state/lesson-lifecycle.ts';
+import { type ProgressByLesson, type SavedLessonProgress, NO_PROGRESS } from '../../lesson-state/progress.ts';
 import css from './lesson-details.module.css';
 import { lessonEntries, type LessonIndexEntry } from './entries.ts';
 

@@ -4,7 +4,7 @@ import { lessonLevels } from '../../../lessons/catalog.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { LessonThumbnail } from '../player/lesson-thumbnail.tsx';
-import type { ProgressByLesson, SavedLessonProgress } from '../state/progress.ts';
+import type { ProgressByLesson, SavedLessonProgress } from '../../lesson-state/progress.ts';
 import type { LessonIndexEntry } from './entries.ts';
 import css from './lesson-list.module.css';
 import { neighborIndex } from './grid-navigation.ts';

@@ -4,7 +4,7 @@ import { parseJson, validateJson } from '../../../base/schema/json-file.ts';
 import { dictionary, entriesOf, openMapping } from '../../../base/schema/mappings.ts';
 import { boolean, convert, integer, versionOf } from '../../../base/schema/values.ts';
 import type { TranslatableText } from '../../kit/i18n.ts';
-import { type ProgressByLesson, type SavedLessonProgress, NO_PROGRESS } from '../state/progress.ts';
+import { type ProgressByLesson, type SavedLessonProgress, NO_PROGRESS } from '../../lesson-state/progress.ts';
 
 export const PROGRESS_FILE_NAME = 'kube-orrery-lessons.json';
 /** Far more than the progress of all lessons takes. */

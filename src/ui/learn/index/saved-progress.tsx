@@ -1,6 +1,6 @@
 import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
-import { type ProgressByLesson, NO_PROGRESS, replaceAllProgress } from '../state/progress.ts';
+import { type ProgressByLesson, NO_PROGRESS, replaceAllProgress } from '../../lesson-state/progress.ts';
 import { lessonEntries } from './entries.ts';
 import { mergeProgress, PROGRESS_FILE_NAME, readProgressFile, serializeProgress } from './progress-file.ts';
 import { ProgressFooter } from './progress-footer.tsx';

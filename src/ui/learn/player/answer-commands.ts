@@ -1,7 +1,7 @@
 /** Answers the learner's commands at once during a lesson, instead of playing them in slow motion. */
 import type { Session } from '../../session/session.ts';
-import { ANSWER_MAX_IN_US, FIRST_OUTPUT_IN_US } from '../state/learner-commands.ts';
-import type { LessonNarration } from '../state/lesson-narration.ts';
+import { ANSWER_MAX_IN_US, FIRST_OUTPUT_IN_US } from '../../lesson-state/learner-commands.ts';
+import type { LessonNarration } from '../../lesson-state/lesson-narration.ts';
 
 interface Callbacks {
   /** True if the action that was just sent is the lesson's own. */

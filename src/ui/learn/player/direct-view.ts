@@ -5,8 +5,8 @@ import { fieldAtPath, interpolateVariables, matchesWildcard } from '../../../les
 import { type Exhibit, exhibitSubjects } from '../../../protocol/step-view.ts';
 import type { Session } from '../../session/session.ts';
 import type { SessionState } from '../../session/state.ts';
-import { lessonTextCode } from '../state/lesson-narration.ts';
-import { expandSubject, findPart } from '../state/resolve-names.ts';
+import { lessonTextCode } from '../../lesson-state/lesson-narration.ts';
+import { expandSubject, findPart } from '../../lesson-state/resolve-names.ts';
 
 function summaryOf(lesson: Lesson): Exhibit {
   const { terms, commands, docs } = lesson.summary;

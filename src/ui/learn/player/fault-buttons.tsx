@@ -8,7 +8,7 @@ import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
 import { useAtPlayhead, useSession } from '../../session/hooks.ts';
 import css from './player.module.css';
 import { Hints } from './hints.tsx';
-import { lessonTextCode } from '../state/lesson-narration.ts';
+import { lessonTextCode } from '../../lesson-state/lesson-narration.ts';
 import { Callout } from './callout.tsx';
 import type { LessonPlayer } from './play-lesson.ts';
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import css from './player.module.css';
-import { lessonTextCode } from '../state/lesson-narration.ts';
+import { lessonTextCode } from '../../lesson-state/lesson-narration.ts';
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 import type { LessonPlayer } from './play-lesson.ts';
 

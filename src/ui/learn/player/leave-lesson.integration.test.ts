@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { lessonFolders, readLessonFolder } from '../../../../scripts/build/lesson-files.ts';
-import { resumeLesson, isLessonInProgress, leaveLesson } from '../state/lesson-lifecycle.ts';
-import { lessonMomentAt } from '../state/lesson-narration.ts';
-import { NO_PROGRESS, savedProgressOf, saveProgress } from '../state/progress.ts';
+import { resumeLesson, isLessonInProgress, leaveLesson } from '../../lesson-state/lesson-lifecycle.ts';
+import { lessonMomentAt } from '../../lesson-state/lesson-narration.ts';
+import { NO_PROGRESS, savedProgressOf, saveProgress } from '../../lesson-state/progress.ts';
 import { runLesson } from './testing/run-lesson.ts';
 
 const idle = async () => {

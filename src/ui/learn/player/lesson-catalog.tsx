@@ -9,13 +9,13 @@ import { useSession, useSessionState } from '../../session/hooks.ts';
 import { useFoundLessonIds } from './use-found-lesson-ids.ts';
 import css from './player.module.css';
 import { LessonThumbnail } from './lesson-thumbnail.tsx';
-import { startLesson, resumeLesson, isLessonInProgress } from '../state/lesson-lifecycle.ts';
+import { startLesson, resumeLesson, isLessonInProgress } from '../../lesson-state/lesson-lifecycle.ts';
 import {
   type SavedLessonProgress,
   NO_PROGRESS,
   savedProgressOf,
   useSavedProgress,
-} from '../state/progress.ts';
+} from '../../lesson-state/progress.ts';
 
 const CustomLessonList = lazy(async () => ({
   default: (await import('../editor/custom-lesson-list.tsx')).CustomLessonList,

@@ -14,10 +14,15 @@ import { pendingVerdict } from './pending-verdict.ts';
 import { AnswerFeedback } from './feedback.tsx';
 import { LessonTitle, LessonExitSlot } from './lesson-slots.tsx';
 import { LessonFaultButtons } from './fault-buttons.tsx';
-import { resumeLesson, leaveLesson, setResumableLesson } from '../state/lesson-lifecycle.ts';
-import { lessonMomentAt } from '../state/lesson-narration.ts';
+import { resumeLesson, leaveLesson, setResumableLesson } from '../../lesson-state/lesson-lifecycle.ts';
+import { lessonMomentAt } from '../../lesson-state/lesson-narration.ts';
 import type { LessonPlayer } from './play-lesson.ts';
-import { type SavedLessonProgress, NO_PROGRESS, saveProgress, useSavedProgress } from '../state/progress.ts';
+import {
+  type SavedLessonProgress,
+  NO_PROGRESS,
+  saveProgress,
+  useSavedProgress,
+} from '../../lesson-state/progress.ts';
 import { QuestionOnMap } from './question-on-map.tsx';
 import './texts.ts';
 import { useLessonPlayer } from './use-lesson-player.ts';

@@ -3,7 +3,7 @@ import { expectedAnswers, lessonFolders, readLessonFolder } from '../../../../sc
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { verdictOf } from '../../../lessons/format/measure.ts';
 import { commandsIn } from '../../trace/terminal-commands.ts';
-import { lessonMomentAt } from '../state/lesson-narration.ts';
+import { lessonMomentAt } from '../../lesson-state/lesson-narration.ts';
 import { playLesson } from './play-lesson.ts';
 import { Frames, openSession, turn } from './testing/run-lesson.ts';
 

@@ -1,7 +1,7 @@
 /** Finds the verdict on a reader's answer that is ready and has not been read yet. */
 import type { LessonTrace } from '../../../lessons/format/lesson-trace.ts';
 import { type Verdict, verdictOf } from '../../../lessons/format/measure.ts';
-import type { SavedLessonProgress } from '../state/progress.ts';
+import type { SavedLessonProgress } from '../../lesson-state/progress.ts';
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 
 /** An answer of the reader's, and what the run says to it. */

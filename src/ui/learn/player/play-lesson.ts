@@ -5,13 +5,13 @@ import type { Lesson, LessonAction } from '../../../lessons/format/lesson.ts';
 import { browserFrames, type FrameSource } from '../../playback/frames.ts';
 import type { Session } from '../../session/session.ts';
 import { answerCommands, type CommandAnswers } from './answer-commands.ts';
-import { freeTerminalFor, startTimeOf } from '../state/free-terminal.ts';
+import { freeTerminalFor, startTimeOf } from '../../lesson-state/free-terminal.ts';
 import {
   lessonMomentAt,
   type LessonNarration,
   lessonNarrationOf,
   registerLessonTexts,
-} from '../state/lesson-narration.ts';
+} from '../../lesson-state/lesson-narration.ts';
 import { continueAfterReading, followSteps } from './playback-hooks.ts';
 
 /** What the player remembers besides the trace. */

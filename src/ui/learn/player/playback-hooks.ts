@@ -5,7 +5,7 @@ import { translatorFor } from '../../kit/i18n.ts';
 import { readingSeconds } from '../../narration/story-step.ts';
 import type { FrameSource } from '../../playback/frames.ts';
 import type { Session } from '../../session/session.ts';
-import { lessonMomentAt, type LessonNarration, lessonTextCode } from '../state/lesson-narration.ts';
+import { lessonMomentAt, type LessonNarration, lessonTextCode } from '../../lesson-state/lesson-narration.ts';
 import { directView } from './direct-view.ts';
 
 /** An action discards the computed future, and with it briefly the current step. Finding it again is no news. */

@@ -9,10 +9,10 @@ import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
 import css from './player.module.css';
 import { continuePlayback } from './continue-playback.ts';
 import { Hints } from './hints.tsx';
-import { lessonTextCode } from '../state/lesson-narration.ts';
+import { lessonTextCode } from '../../lesson-state/lesson-narration.ts';
 import { Callout } from './callout.tsx';
 import type { LessonPlayer } from './play-lesson.ts';
-import { savedProgressOf, saveProgress } from '../state/progress.ts';
+import { savedProgressOf, saveProgress } from '../../lesson-state/progress.ts';
 import { type CardBox, useCardBoxes } from './use-cards.ts';
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 

@@ -2,7 +2,7 @@
 import type { RefObject } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import css from './player.module.css';
-import { lessonTextCode } from '../state/lesson-narration.ts';
+import { lessonTextCode } from '../../lesson-state/lesson-narration.ts';
 import { Callout } from './callout.tsx';
 import type { LessonPlayer } from './play-lesson.ts';
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 
 async function findLessonIds(query: string): Promise<readonly string[]> {
-  const { knowledgeIndex, searchKnowledge } = await import('../../panels/search/knowledge.ts');
+  const { knowledgeIndex, searchKnowledge } = await import('../../search/knowledge.ts');
   const { answers } = searchKnowledge(query, knowledgeIndex());
   return answers.flatMap(({ type, id }) => (type === 'lesson' ? [id] : []));
 }

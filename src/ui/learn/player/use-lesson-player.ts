@@ -3,8 +3,8 @@ import { useEffect, useRef, useState } from 'react';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { loadTrace } from '../../session/load-trace.ts';
 import { setMode } from '../../session/mode.ts';
-import { switchMode } from '../state/switch-mode.ts';
-import { loadAnyLesson } from '../state/custom-lessons.ts';
+import { switchMode } from '../../lesson-state/switch-mode.ts';
+import { loadAnyLesson } from '../../lesson-state/custom-lessons.ts';
 import { pendingVerdict } from './pending-verdict.ts';
 import {
   canResumeLesson,
@@ -12,9 +12,9 @@ import {
   isBranchOfLesson,
   setResumableLesson,
   whenBranchShown,
-} from '../state/lesson-lifecycle.ts';
+} from '../../lesson-state/lesson-lifecycle.ts';
 import { playLesson, type LessonPlayer } from './play-lesson.ts';
-import { savedProgressOf, saveProgress } from '../state/progress.ts';
+import { savedProgressOf, saveProgress } from '../../lesson-state/progress.ts';
 
 /**
  * The lesson that `state.lesson` names, once its texts are here; it tells what is seen as long as it is

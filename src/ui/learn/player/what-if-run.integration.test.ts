@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readLessonFolder } from '../../../../scripts/build/lesson-files.ts';
 import { closeWhatIfRun, openWhatIfRun } from './what-if-run.ts';
-import { saveProgress } from '../state/progress.ts';
+import { saveProgress } from '../../lesson-state/progress.ts';
 import { runLesson } from './testing/run-lesson.ts';
 
 test('a what-if run has its own branch, and the lesson resumes where it was left', async () => {

@@ -4,8 +4,8 @@ import { useSyncExternalStore } from 'react';
 import { openCounterexample } from '../../../lessons/counterexamples.ts';
 import type { Session } from '../../session/session.ts';
 import { runFirstAction } from './run-first-action.ts';
-import { resumeLesson, whenBranchShown } from '../state/lesson-lifecycle.ts';
-import { saveProgress } from '../state/progress.ts';
+import { resumeLesson, whenBranchShown } from '../../lesson-state/lesson-lifecycle.ts';
+import { saveProgress } from '../../lesson-state/progress.ts';
 
 /** A what-if run, on a branch of its own beside the lesson. */
 export interface WhatIfRun {

@@ -1,17 +1,15 @@
 /** The button that opens the lesson catalog when there is no column for it. */
 import { LayoutGrid } from 'lucide-react';
-import { lazy, Suspense, useState } from 'react';
+import { Suspense, use, useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Sheet } from '../../kit/sheet.tsx';
-
-const LessonCatalog = lazy(async () => ({
-  default: (await import('../../learn/player/lesson-catalog.tsx')).LessonCatalog,
-}));
+import { LessonCatalogContext } from '../../widgets/lesson-catalog-context.ts';
 
 /** The lessons where there is no column for them: behind a button. */
 export function LessonsButton() {
   const t = useText();
+  const catalog = use(LessonCatalogContext);
   const [open, setOpen] = useState(false);
   return (
     <>
@@ -22,9 +20,7 @@ export function LessonsButton() {
         {/* Whatever is chosen there begins on the map behind the sheet. */}
         {/* oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-static-element-interactions -- the lessons in it are buttons */}
         <div style={{ padding: 20, overflow: 'auto' }} onClick={closeOnChoice(setOpen)}>
-          <Suspense fallback={null}>
-            <LessonCatalog />
-          </Suspense>
+          <Suspense fallback={null}>{catalog}</Suspense>
         </div>
       </Sheet>
     </>

@@ -1,6 +1,6 @@
 import { ArrowRight } from 'lucide-react';
 import { Button } from '../../kit/button.tsx';
-import { switchMode } from '../../learn/state/switch-mode.ts';
+import { switchMode } from '../../lesson-state/switch-mode.ts';
 import { useSession } from '../../session/hooks.ts';
 
 /** A quiet way from the story into the Playground. */

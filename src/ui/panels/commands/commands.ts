@@ -1,7 +1,7 @@
 import { ANY_TARGET } from '../../session/any-target.ts';
 import type { TextCode } from '../../kit/i18n.ts';
 import type { Session } from '../../session/session.ts';
-import { switchMode } from '../../learn/state/switch-mode.ts';
+import { switchMode } from '../../lesson-state/switch-mode.ts';
 import type { Depth } from '../../narration/depth.ts';
 import { setView } from '../../session/mode.ts';
 import { focusWhenMounted, openPanel, openTerminal } from '../../session/open-terminal.ts';

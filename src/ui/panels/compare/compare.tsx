@@ -11,7 +11,7 @@ import { formatClock } from '../../kit/template.ts';
 import { SessionProvider, useFaults, useSession, useSessionState } from '../../session/hooks.ts';
 import { openReadOnlyView } from '../../session/read-only-view.ts';
 import { describeFault } from '../../narration/fault-labels.ts';
-import { LostRequests, useHasRequests } from '../../learn/case-studies/lost-requests/lost-requests.tsx';
+import { LostRequests, useHasRequests } from '../../widgets/lost-requests/lost-requests.tsx';
 import { BranchFaultImpact } from './branch-fault-impact.tsx';
 import css from './compare.module.css';
 import { type MapDifference, mapDifferencesAt } from './differences.ts';

@@ -3,7 +3,7 @@ import { podPrinter } from '../../../kube/printers/pods.ts';
 import { podView } from '../../map/view/pod-view.ts';
 import type { GlyphStatus } from '../../kit/status-glyph.tsx';
 import type { ObjectNow } from '../../trace/trace-window.ts';
-import { listingOf } from '../tables/kube-rows.ts';
+import { listingOf } from '../../widgets/listings/kube-rows.ts';
 
 /** What both halves say of a Pod; the first three as kubectl prints them. */
 export const POD_COLUMNS = ['READY', 'STATUS', 'NODE', 'Ready'] as const;

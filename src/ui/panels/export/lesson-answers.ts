@@ -2,8 +2,8 @@ import type { Text } from '../../../protocol/text.ts';
 import { feedbackOf, verdictOf } from '../../../lessons/format/measure.ts';
 
 import type { Session } from '../../session/session.ts';
-import { lessonTextCode, lessonNarrationOf } from '../../learn/state/lesson-narration.ts';
-import { loadAnyLesson } from '../../learn/state/custom-lessons.ts';
+import { lessonTextCode, lessonNarrationOf } from '../../lesson-state/lesson-narration.ts';
+import { loadAnyLesson } from '../../lesson-state/custom-lessons.ts';
 
 export interface LessonAnswerText {
   readonly what: Text;

@@ -23,7 +23,7 @@ import { Tooltip } from '../../kit/tooltip.tsx';
 import { useAtPlayhead, useSession } from '../../session/hooks.ts';
 import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
 import { runInTerminal } from '../../widgets/kubectl/run-in-terminal.ts';
-import { editObject } from '../terminal/kubectl-edit.ts';
+import { editObject } from '../../widgets/terminal-input/kubectl-edit.ts';
 import css from './inspector.module.css';
 import { actionsFor, type ObjectAction, replicasOf, scaleCommand } from './object-actions.ts';
 import own from './object.module.css';

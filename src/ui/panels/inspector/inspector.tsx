@@ -9,7 +9,7 @@ import { DiagnosisTab } from './diagnosis/diagnosis-tab.tsx';
 import { useSelectionDiagnosis } from './diagnosis/use-selection-diagnosis.ts';
 import { EdgeView } from './edge-view.tsx';
 import { EventView } from './event-view.tsx';
-import { eventsAbout } from './events-about.ts';
+import { eventsAbout } from '../../widgets/listings/events-about.ts';
 import { InspectorHead } from './inspector-head.tsx';
 import css from './inspector.module.css';
 import { MessageView } from './message-view.tsx';

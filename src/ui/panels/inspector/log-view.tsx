@@ -7,7 +7,7 @@ import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.
 import { highlightHandlers } from '../../session/highlight.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import css from './log-view.module.css';
-import { type LogSource, isFromInstance, formatLogLine } from './log-lines.ts';
+import { type LogSource, isFromInstance, formatLogLine } from '../../widgets/listings/log-lines.ts';
 import { Section } from './section.tsx';
 
 interface LogViewProps {

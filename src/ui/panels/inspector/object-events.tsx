@@ -2,7 +2,7 @@ import { ageOf } from '../../../kube/notation/duration.ts';
 import { useText } from '../../kit/i18n.ts';
 import { StatusShape } from '../../kit/status-glyph.tsx';
 import { useSessionState } from '../../session/hooks.ts';
-import type { ObjectEvent } from './events-about.ts';
+import type { ObjectEvent } from '../../widgets/listings/events-about.ts';
 import css from './inspector.module.css';
 import own from './object.module.css';
 import { Section } from './section.tsx';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ObjectIndex } from '../../../kube/relations/object-index.ts';
 import { relationsOf } from '../../../kube/relations/relations.ts';
 import { waitingFor } from './diagnosis/waiting.ts';
-import { eventsAbout } from './events-about.ts';
+import { eventsAbout } from '../../widgets/listings/events-about.ts';
 import { actionsFor } from './object-actions.ts';
 import { relatedGroups } from './related-groups.ts';
 

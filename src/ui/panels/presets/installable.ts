@@ -1,5 +1,6 @@
 import type { AddOnName } from '../../../protocol/presets.ts';
 import { RELEASE_MANIFESTS } from '../../../protocol/addons/release-manifests.ts';
+import type { TextCode } from '../../kit/i18n.ts';
 
 /** What can be done with an add-on while a cluster runs. */
 export interface Installable {
@@ -7,6 +8,10 @@ export interface Installable {
   readonly verb: 'apply' | 'delete';
   readonly line: string;
 }
+
+/** The code of an add-on's name, its purpose (`.why`) or its search keywords (`.also`). */
+export const addOnTextCode = (addOn: AddOnName, suffix: '' | '.why' | '.also' = ''): TextCode =>
+  `shell.preset.${addOn}${suffix}`;
 
 /** `has`: whether the cluster holds an object of this key. */
 export function installablesOf(has: (key: string) => boolean): readonly Installable[] {

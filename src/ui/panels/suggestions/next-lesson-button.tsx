@@ -2,7 +2,7 @@
 import { ArrowRight } from 'lucide-react';
 import { lessonCards } from '../../../lessons/catalog.ts';
 import { useText } from '../../kit/i18n.ts';
-import { startLesson } from '../../learn/state/lesson-lifecycle.ts';
+import { startLesson } from '../../lesson-state/lesson-lifecycle.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import css from './ending.module.css';
 

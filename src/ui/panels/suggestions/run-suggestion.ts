@@ -2,7 +2,7 @@
 import { translatorFor } from '../../kit/i18n.ts';
 import { openTerminal } from '../../session/open-terminal.ts';
 import type { Session } from '../../session/session.ts';
-import { rerunWithPreStop } from '../../learn/case-studies/lost-requests/rerun-with-pre-stop.ts';
+import { rerunWithPreStop } from '../../widgets/lost-requests/rerun-with-pre-stop.ts';
 import type { Suggestion } from './suggestions.ts';
 
 /** So long a Pod is seen Running before what was asked for goes on. */

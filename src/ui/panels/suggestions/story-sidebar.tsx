@@ -2,7 +2,7 @@
 import { ArrowRight, LayoutGrid, Terminal } from 'lucide-react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { switchMode } from '../../learn/state/switch-mode.ts';
+import { switchMode } from '../../lesson-state/switch-mode.ts';
 import { useSession } from '../../session/hooks.ts';
 import { type CaptionState, useCaptionState } from '../../widgets/caption/caption-state.ts';
 import css from './ending.module.css';

@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import { useFaults, useObjects, useSession } from '../../session/hooks.ts';
 import type { CaptionState } from '../../widgets/caption/caption-state.ts';
-import { canRerunWithPreStop } from '../../learn/case-studies/lost-requests/rerun-with-pre-stop.ts';
+import { canRerunWithPreStop } from '../../widgets/lost-requests/rerun-with-pre-stop.ts';
 import { suggestionsFor, type Suggestion } from './suggestions.ts';
 
 /** What to try after the run that is told; empty while it goes on. */

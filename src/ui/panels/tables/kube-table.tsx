@@ -6,7 +6,7 @@ import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { highlightHandlers, isHighlighted } from '../../session/highlight.ts';
 import { objectSelection } from '../../session/inspection.ts';
-import type { KubeListing } from './kube-rows.ts';
+import type { KubeListing } from '../../widgets/listings/kube-rows.ts';
 import css from './tables.module.css';
 import type { RowLimit } from './use-row-limit.ts';
 

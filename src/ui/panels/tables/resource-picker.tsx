@@ -7,7 +7,7 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useObjects, useSessionState } from '../../session/hooks.ts';
 import { KindIcon } from '../../widgets/objects/kind-icon.tsx';
-import { searchResources } from './listed-resources.ts';
+import { searchResources } from '../../widgets/listings/listed-resources.ts';
 import css from './tables.module.css';
 
 interface ResourcePickerProps {

@@ -6,9 +6,14 @@ import { useText } from '../../kit/i18n.ts';
 import { useObjects, useSession, useSessionState } from '../../session/hooks.ts';
 import { objectStatus } from '../../widgets/objects/object-status.ts';
 import { SendRequests } from '../inspector/send-requests.tsx';
-import { inPrintedOrder, listingOf } from './kube-rows.ts';
+import { inPrintedOrder, listingOf } from '../../widgets/listings/kube-rows.ts';
 import { FlagToggle, KubeTable } from './kube-table.tsx';
-import { ALL_NAMESPACES, eventSubject, printerFor, tableScope } from './listed-resources.ts';
+import {
+  ALL_NAMESPACES,
+  eventSubject,
+  printerFor,
+  tableScope,
+} from '../../widgets/listings/listed-resources.ts';
 import css from './tables.module.css';
 import './texts.ts';
 import { useRowLimit } from './use-row-limit.ts';

@@ -4,7 +4,7 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useLogs, useObjects, useSession, useSessionState } from '../../session/hooks.ts';
 import { FirstPodButton } from '../../widgets/kubectl/first-pod-button.tsx';
-import { listedResources } from './listed-resources.ts';
+import { listedResources } from '../../widgets/listings/listed-resources.ts';
 import { ResourcePicker } from './resource-picker.tsx';
 import { ResourceTable } from './resource-table.tsx';
 

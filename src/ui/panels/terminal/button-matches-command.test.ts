@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { kubectlCommandsOf, openPage } from '../../session/testing/open-page.ts';
 import { SlowBrowser } from '../../session/testing/slow-browser.ts';
-import { terminalInputOf } from './terminal-input.ts';
+import { terminalInputOf } from '../../widgets/terminal-input/terminal-input.ts';
 
 afterEach(() => void vi.useRealTimers());
 

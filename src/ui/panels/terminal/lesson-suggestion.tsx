@@ -4,7 +4,7 @@ import { lessonCards } from '../../../lessons/catalog.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
-import { startLesson } from '../../learn/state/lesson-lifecycle.ts';
+import { startLesson } from '../../lesson-state/lesson-lifecycle.ts';
 import css from './terminal.module.css';
 
 /** Below "not simulated yet": what can be seen of that subject all the same. kubectl itself knows no lessons. */

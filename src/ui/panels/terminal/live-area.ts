@@ -2,8 +2,8 @@
 import type { Translate } from '../../kit/i18n.ts';
 import type { CommandStatus } from './command-status.ts';
 import type { LiveArea } from './screen.ts';
-import type { InputState } from './terminal-input.ts';
-import { CONTINUATION_SIGN, dim, formatInput } from './transcript.ts';
+import type { InputState } from '../../widgets/terminal-input/terminal-input.ts';
+import { CONTINUATION_SIGN, dim, formatInput } from '../../widgets/terminal-input/transcript.ts';
 
 const QUEUED_SHOWN_MAX = 3;
 const SKIP_COLUMNS = 22;

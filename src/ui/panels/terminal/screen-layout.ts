@@ -1,6 +1,6 @@
 /** Works out where lines wrap, and keeps room for the buttons that are drawn over the terminal. */
-import { displayWidth } from './line-editor.ts';
-import { type TranscriptLine, withoutColours } from './transcript.ts';
+import { displayWidth } from '../../widgets/terminal-input/line-editor.ts';
+import { type TranscriptLine, withoutColours } from '../../widgets/terminal-input/transcript.ts';
 
 /** Below this many columns, the replay button is only an icon. */
 const COMPACT_BELOW = 80;

@@ -3,9 +3,9 @@ import { type ITheme, Terminal as XTerm } from '@xterm/xterm';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { observeResize } from '../../kit/resize.ts';
 import { colourAt } from '../../kit/theme-colours.ts';
-import { displayWidth } from './line-editor.ts';
+import { displayWidth } from '../../widgets/terminal-input/line-editor.ts';
 import { commandRows, endOf, roomForCommand, type VisibleRow, withRoom } from './screen-layout.ts';
-import type { TranscriptLine } from './transcript.ts';
+import type { TranscriptLine } from '../../widgets/terminal-input/transcript.ts';
 
 /** What follows the scrollback and is redrawn in place. The texts have our own colours. */
 export interface LiveArea {

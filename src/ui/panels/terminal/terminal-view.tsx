@@ -13,9 +13,9 @@ import { nearestLesson } from './nearest-lesson.ts';
 import { RowButtons } from './row-buttons.tsx';
 import { TerminalScreen } from './screen.ts';
 import css from './terminal.module.css';
-import { terminalInputOf } from './terminal-input.ts';
+import { terminalInputOf } from '../../widgets/terminal-input/terminal-input.ts';
 import './texts.ts';
-import { dim, type TranscriptLine, withoutColours } from './transcript.ts';
+import { dim, type TranscriptLine, withoutColours } from '../../widgets/terminal-input/transcript.ts';
 import { useCommandStatus, useTranscript } from './use-transcript.ts';
 
 const LessonSuggestion = lazy(async () => ({

@@ -5,7 +5,7 @@ import { setPace } from '../../session/pace.ts';
 import { skipToResult } from '../../session/skip.ts';
 import { commandsIn, runningPrompt } from '../../trace/terminal-commands.ts';
 import { commandStatusOf } from './command-status.ts';
-import { terminalInputOf } from './terminal-input.ts';
+import { terminalInputOf } from '../../widgets/terminal-input/terminal-input.ts';
 import './texts.ts';
 
 async function open(pace: 'live' | 'slow') {

@@ -1,12 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import type { LogEvent } from '../../../protocol/trace.ts';
-import { completeLine, normalizeKubectlLine } from './completion.ts';
-import { editTargetKey } from './kubectl-edit.ts';
-import { displayWidth, EMPTY_LINE, type InputLine, applyInput } from './line-editor.ts';
+import { completeLine, normalizeKubectlLine } from '../../widgets/terminal-input/completion.ts';
+import { editTargetKey } from '../../widgets/terminal-input/kubectl-edit.ts';
+import {
+  displayWidth,
+  EMPTY_LINE,
+  type InputLine,
+  applyInput,
+} from '../../widgets/terminal-input/line-editor.ts';
 import { sanitizeTerminalText } from '../../../base/encoding/terminal-text.ts';
 import { commandRows, endOf, type VisibleRow, withRoom } from './screen-layout.ts';
-import { splitCommands } from './split-commands.ts';
-import { terminalTranscriptOf, type TranscriptLine } from './transcript.ts';
+import { splitCommands } from '../../widgets/terminal-input/split-commands.ts';
+import { terminalTranscriptOf, type TranscriptLine } from '../../widgets/terminal-input/transcript.ts';
 
 function typed(...keys: readonly string[]): InputLine {
   return keys.reduce<InputLine>((line, key) => {

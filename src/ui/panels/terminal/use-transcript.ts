@@ -3,7 +3,11 @@ import type { LogEvent } from '../../../protocol/trace.ts';
 import { useAtPlayhead, useSession, useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { type CommandStatus, commandStatusOf } from './command-status.ts';
-import { type LocalEntry, terminalTranscriptOf, type Transcript } from './transcript.ts';
+import {
+  type LocalEntry,
+  terminalTranscriptOf,
+  type Transcript,
+} from '../../widgets/terminal-input/transcript.ts';
 
 /** A terminal's scrollback at the playhead. During a replay, it stays as it was before the replay. */
 export function useTranscript(

@@ -17,7 +17,7 @@ import { Slot } from '../../kit/slot.tsx';
 import { SegmentedControl } from '../../kit/tabs.tsx';
 import { useIsPhone } from '../../kit/use-is-phone.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import { switchMode } from '../../learn/state/switch-mode.ts';
+import { switchMode } from '../../lesson-state/switch-mode.ts';
 import { FaultCount } from '../faults/fault-count.tsx';
 import { togglePresenting } from '../../session/presenting.ts';
 import { ClusterButton } from './cluster-button.tsx';

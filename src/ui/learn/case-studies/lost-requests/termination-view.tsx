@@ -6,12 +6,16 @@ import { StatusShape } from '../../../kit/status-glyph.tsx';
 import { useSession, useSessionState, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { clientsAt } from '../../../trace/traffic/responses.ts';
-import { BranchChart } from './branch-chart.tsx';
-import { BranchTable } from './branch-table.tsx';
-import { outcomeCaption } from './captions.ts';
-import css from './lost-requests.module.css';
-import { collapseLanes, raceOutcomeAt, requestCountAt } from './request-analysis.ts';
-import { terminationAt } from './single-termination.ts';
+import { BranchChart } from '../../../widgets/lost-requests/branch-chart.tsx';
+import { BranchTable } from '../../../widgets/lost-requests/branch-table.tsx';
+import { outcomeCaption } from '../../../widgets/lost-requests/captions.ts';
+import css from '../../../widgets/lost-requests/lost-requests.module.css';
+import {
+  collapseLanes,
+  raceOutcomeAt,
+  requestCountAt,
+} from '../../../widgets/lost-requests/request-analysis.ts';
+import { terminationAt } from '../../../widgets/lost-requests/single-termination.ts';
 
 const LANES_MAX = 3;
 const NODES_MAX = 3;

@@ -7,7 +7,7 @@ import type { FrameSource } from '../../../playback/frames.ts';
 import { memoryJournal } from '../../../storage/journal.ts';
 import { Session } from '../../../session/session.ts';
 import { runFirstAction } from '../run-first-action.ts';
-import { lessonMomentAt } from '../../state/lesson-narration.ts';
+import { lessonMomentAt } from '../../../lesson-state/lesson-narration.ts';
 import { type LessonPlayer, playLesson } from '../play-lesson.ts';
 
 /** How a person goes through it: playing at a speed, or by *Next step*. */

@@ -5,7 +5,7 @@ import { HOME, UPLOAD } from '../../../../protocol/terminal.ts';
 import type { TranslatableText } from '../../../kit/i18n.ts';
 import { openTerminal } from '../../../session/open-terminal.ts';
 import type { Session } from '../../../session/session.ts';
-import { terminalContextAt } from '../terminal-context.ts';
+import { terminalContextAt } from '../../../widgets/terminal-input/terminal-context.ts';
 import '../texts.ts';
 import { sizesOf, uploadRefusal } from './plan-upload.ts';
 

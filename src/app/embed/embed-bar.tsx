@@ -1,0 +1,138 @@
+import { FirstPodCommand } from '../../ui/widgets/kubectl/first-pod-button.tsx';
+import { ArrowUpRight, ChevronLeft, Pause, Play } from 'lucide-react';
+import { useRef, useState } from 'react';
+import { Button, IconButton } from '../../ui/kit/button.tsx';
+import { type TranslatableText, useText } from '../../ui/kit/i18n.ts';
+import { useStoryStep, useTimeAttribute, useSession, useSessionState } from '../../ui/session/hooks.ts';
+import { UnreadableLinkError } from '../../ui/storage/link/unreadable-link-error.ts';
+import type { Session } from '../../ui/session/session.ts';
+import { Announcer } from '../../ui/widgets/caption/announcer.tsx';
+import { useCaptionText } from '../../ui/widgets/caption/use-caption-text.ts';
+import { useFitText } from '../../ui/widgets/caption/use-fit-text.ts';
+import { ReplayProgressBar } from '../../ui/widgets/replay-progress.tsx';
+import { fullPageUrl } from './full-page-url.ts';
+import css from './embed-bar.module.css';
+import { goToStep } from './go-to-step.ts';
+
+/** What stands below the map of an embedded page: the sentence, play, step, and the way to the full page. */
+export function EmbedBar() {
+  const t = useText();
+  const box = useRef<HTMLElement>(null);
+  const text = useRef<HTMLDivElement>(null);
+  useTimeAttribute(box);
+  const hasActed = useSessionState((state) => state.hasActed);
+  const storyStep = useStoryStep();
+  const { id, what, why } = useCaptionText(storyStep);
+  const banners = useSessionState((state) => state.banners);
+  const isRunning = useSessionState((state) => state.engine === 'ready' || state.engine === 'busy');
+  useFitText(text, `${what} ${why}`);
+  return (
+    <section ref={box} className={css.bar} aria-label={t('shell.caption')}>
+      <div ref={text} className={css.text}>
+        <p className={css.what}>{what}</p>
+        <p className={css.why}>{why}</p>
+      </div>
+      <Announcer id={id} text={`${what} ${why}`} />
+      <div className={css.buttons}>
+        {hasActed ? <Steps isOver={storyStep?.ending === 'done'} /> : <FirstPod />}
+        <FullPage />
+      </div>
+      <ReplayProgressBar className={css.progress} canCancel={false} />
+      {banners
+        // Here nobody can close them: an engine that runs again needs no word.
+        .filter(({ id, tone }) => tone === 'problem' && !(id === 'engine' && isRunning))
+        .map(({ id, text: problem }) => (
+          <p key={id} className={css.problem} role="alert">
+            {t.say(problem)}
+          </p>
+        ))}
+    </section>
+  );
+}
+
+function FirstPod() {
+  const t = useText();
+  const session = useSession();
+  return (
+    <>
+      <Button key="first" look="primary" size="large" icon={Play} onClick={() => void session.runFirstPod()}>
+        {t('shell.runFirstPod')}
+      </Button>
+      <FirstPodCommand />
+    </>
+  );
+}
+
+function Steps({ isOver }: { readonly isOver: boolean }) {
+  const t = useText();
+  const session = useSession();
+  const { playhead } = session;
+  const playing = useSessionState((state) => state.playing);
+  return (
+    <>
+      <IconButton
+        round
+        look="plain"
+        className={css.play}
+        iconSize={20}
+        icon={playing ? Pause : Play}
+        label={t(playing ? 'transport.pause' : 'transport.play')}
+        onClick={() => playhead.toggle()}
+      />
+      <Button size="large" icon={ChevronLeft} onClick={() => playhead.step(-1, 'storyStep')}>
+        {t('shell.back')}
+      </Button>
+      {isOver ? (
+        <Button
+          key="again"
+          size="large"
+          onClick={() => void goToStep(session, 1).then(() => playhead.play())}
+        >
+          {t('shell.playAgain')}
+        </Button>
+      ) : (
+        <Button key="next" look="primary" size="large" onClick={() => playhead.step(1, 'storyStep')}>
+          {t('shell.next')}
+        </Button>
+      )}
+    </>
+  );
+}
+
+/** A frame with `sandbox` may not open pages unless it is told so: then the address is shown instead. */
+function FullPage() {
+  const t = useText();
+  const session = useSession();
+  const [address, setAddress] = useState('');
+  const open = async () => {
+    const wanted = await urlOrError(session);
+    if (typeof wanted !== 'string') return session.say({ id: 'full', tone: 'problem', text: wanted });
+    const page = window.open(wanted, '_blank');
+    if (page === null) setAddress(wanted);
+    else page.opener = null;
+  };
+  return (
+    <>
+      <Button look="quiet" size="large" className={css.full} onClick={() => void open()}>
+        {t('embed.full')}
+        <ArrowUpRight size={16} strokeWidth={1.75} aria-hidden />
+      </Button>
+      {address !== '' && (
+        <label className={css.address}>
+          {t('embed.blocked')}
+          <input readOnly value={address} onFocus={(event) => event.currentTarget.select()} />
+        </label>
+      )}
+    </>
+  );
+}
+
+async function urlOrError(session: Session): Promise<string | TranslatableText> {
+  session.playhead.pause();
+  try {
+    return await fullPageUrl(session);
+  } catch (error) {
+    if (error instanceof UnreadableLinkError) return error.text;
+    throw error;
+  }
+}

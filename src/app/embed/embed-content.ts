@@ -1,0 +1,42 @@
+/** Resolves an embedded page's URL fragment to a shared moment or a lesson. */
+import type { Lesson } from '../../lessons/format/lesson.ts';
+import { openLesson } from '../../lessons/catalog.ts';
+import type { TranslatableText } from '../../ui/kit/i18n.ts';
+import { decodeMomentHash } from '../../ui/storage/link/url-hash.ts';
+import { UnreadableLinkError } from '../../ui/storage/link/unreadable-link-error.ts';
+import type { SharedMoment } from '../../ui/storage/shared-moment.ts';
+import { type EmbedParams, parseEmbedParams } from './embed-params.ts';
+
+export interface EmbedContent {
+  /** A moment as *Share* gives it, or null. */
+  readonly moment: SharedMoment | null;
+  readonly lesson: Lesson | null;
+  readonly place: EmbedParams;
+  /** What the address asks for and cannot be had. */
+  readonly problems: readonly TranslatableText[];
+}
+
+/** Reads the part of an embedded page's address behind `#`: a shared moment, or the names of what is wanted. */
+export async function resolveEmbedContent(hash: string): Promise<EmbedContent> {
+  const nothing: EmbedContent = { moment: null, lesson: null, place: {}, problems: [] };
+  try {
+    const moment = await decodeMomentHash(hash);
+    if (moment !== null) {
+      const told = moment.view.lesson ?? null;
+      // An embedded page has only the map, in slow motion.
+      const { mode: _mode, view: _view, ...view } = moment.view;
+      const lesson = told === null ? null : ((await openLesson(told)) ?? null);
+      return { ...nothing, moment: { ...moment, view }, lesson };
+    }
+  } catch (error) {
+    if (error instanceof UnreadableLinkError) return { ...nothing, problems: [error.text] };
+    throw error;
+  }
+  const { place, problems } = parseEmbedParams(hash);
+  if (place.lesson === undefined) return { ...nothing, place, problems };
+  const lesson = await openLesson(place.lesson);
+  if (lesson !== undefined) return { ...nothing, lesson, place, problems };
+  const unknown = { code: 'embed.bad.lesson', params: { lesson: place.lesson } };
+  // The steps of a lesson that is not there are not those of another story.
+  return { ...nothing, place: { ...place, step: 1 }, problems: [...problems, unknown] };
+}

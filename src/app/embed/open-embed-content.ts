@@ -1,0 +1,48 @@
+/**
+ * Opens the lesson or moment that an embedded page's URL names. An embedded lesson asks no questions and
+ * saves no progress.
+ */
+import { readPreset } from '../../protocol/presets.ts';
+import type { Session } from '../../ui/session/session.ts';
+import { playLesson } from '../../ui/learn/player/play-lesson.ts';
+import { goToStep } from './go-to-step.ts';
+import type { EmbedContent } from './embed-content.ts';
+
+/**
+ * Lets a session that is ready tell what its address names, and stands where that says. Unlike on the full page a lesson asks nothing and remembers nothing: who looks only
+ * steps on.
+ */
+export async function openEmbedContent(
+  session: Session,
+  { moment, lesson, place }: EmbedContent,
+): Promise<void> {
+  if (lesson !== null) {
+    session.playhead.pause();
+    if (moment === null) {
+      const isAboutRuntimes = readPreset(lesson.world).addOns.includes('runtimes');
+      session.set({ lesson: lesson.id, hasActed: true, xray: isAboutRuntimes ? 'runtimes' : null });
+    }
+    playLesson(session, lesson);
+  }
+  const step = place.step ?? (lesson !== null && moment === null ? 1 : 0);
+  if (step === 0) return;
+  // Without a lesson the story is that of the first Pod.
+  if (!session.state.hasActed) {
+    await session.runFirstPod();
+    await answered(session);
+  }
+  await goToStep(session, step);
+}
+
+/** Until the engine has taken the act, the story is that of a cluster in which nothing was done. */
+function answered(session: Session): Promise<void> {
+  const { trace } = session;
+  const { cuts } = trace;
+  return new Promise((done) => {
+    const stop = trace.subscribe(() => {
+      if (trace.cuts === cuts) return;
+      stop();
+      done();
+    });
+  });
+}

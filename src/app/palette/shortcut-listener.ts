@@ -1,0 +1,94 @@
+import { useEffect } from 'react';
+import { useSession } from '../../ui/session/hooks.ts';
+import type { Session } from '../../ui/session/session.ts';
+import { pageCommands } from '../../ui/panels/commands/commands.ts';
+import { commandOfKey, isClickerKey, isSingleKey, keyPressOf } from '../../ui/panels/commands/keys.ts';
+
+const commandById = new Map(pageCommands.map((command) => [command.id, command]));
+
+/** A lab has keys for its map and timeline, and in exam mode only those for its tabs. */
+const IN_EXAM = /^(?:terminal|manifest)$/;
+const IN_LAB =
+  /^(?:terminal|manifest|undo|redo|play|(?:hop|request|bookmark)-.*|home|end|slower|faster|view|follow|zoom-.*|fit|filter|up)$/;
+
+const isAvailable = (id: string, { state: { lab } }: Session): boolean =>
+  lab === null || (lab.isExam ? IN_EXAM : IN_LAB).test(id);
+
+/** Where a key has a meaning of its own: text fields, menus, dialogs, sliders, tab rows. */
+const TEXT = 'input, textarea, select, [contenteditable="true"], .xterm, .cm-editor, [role="textbox"]';
+const OWN_ARROWS =
+  '[role="menu"], [role="listbox"], [role="radiogroup"], [role="tablist"], [role="grid"], [role="tree"], [data-own-arrows]';
+
+function isTaken(event: KeyboardEvent, command: string): boolean {
+  // Where the focus is now: a clicked button has just lost it, and the event still names that button.
+  const target = document.activeElement ?? event.target;
+  if (!(target instanceof Element)) return false;
+  if (command === 'palette') return false;
+  if (target.closest(TEXT) !== null) return true;
+  if (target.closest('[role="dialog"], [role="menu"]') !== null) return true;
+  if (event.key.startsWith('Arrow') || event.key === 'Home' || event.key === 'End')
+    return target.closest(OWN_ARROWS) !== null;
+  return event.key === ' ' && target.closest('button, [role="button"], a, summary') !== null;
+}
+
+/** A button that was clicked keeps the focus, but nobody means to press it again by Space: Space plays. */
+let clicked: EventTarget | null = null;
+
+function noteClick(event: PointerEvent): void {
+  clicked = event.target instanceof Element ? event.target.closest('button, [role="button"]') : null;
+}
+
+function leaveClicked(event: KeyboardEvent): void {
+  if (event.key === 'Tab') clicked = null;
+  const { activeElement } = document;
+  if (event.key !== ' ' || activeElement === null || activeElement !== clicked) return;
+  if (
+    activeElement instanceof HTMLElement &&
+    activeElement.closest('[role="dialog"], [role="menu"]') === null
+  )
+    activeElement.blur();
+}
+
+function handle(event: KeyboardEvent, session: Session): void {
+  // An input method is composing (Chinese, Japanese): its keys are not for us.
+  if (event.defaultPrevented || event.isComposing || event.key === 'Process') return;
+  const press = keyPressOf(event);
+  const id = commandOfKey(press, session.state.ownKeys);
+  if (id === null || !isAvailable(id, session) || isTaken(event, id)) return;
+  if (isSingleKey(press) && !session.state.shortcutsOn) return;
+  event.preventDefault();
+  // Some clickers send B for their black key: before a class it must not heal what was broken.
+  const isBlackKey = id === 'heal' && press.key.toLowerCase() === 'b' && session.state.textSize === 'large';
+  commandById.get(isBlackKey ? 'blackout' : id)?.run(session);
+}
+
+/** Before anything on the page hears of it: a terminal or an editor would keep the clicker's keys for itself. */
+function handleFirst(event: KeyboardEvent, session: Session): void {
+  leaveClicked(event);
+  const press = keyPressOf(event);
+  // Behind a black screen nothing goes on: the key only brings the page back.
+  if (!isClickerKey(press) || event.isComposing || session.state.overlay === 'black') return;
+  // In a lab, Page Up and Page Down scroll, unless captions are shown.
+  if (session.state.lab !== null && (session.state.pace === 'live' || !press.key.startsWith('Page'))) return;
+  event.preventDefault();
+  event.stopPropagation();
+  commandById.get(commandOfKey(press) ?? '')?.run(session);
+}
+
+/** Listens to the keys of the whole page, unless somebody else does (`isOn`). */
+export function useShortcuts(isOn: boolean): void {
+  const session = useSession();
+  useEffect(() => {
+    if (!isOn) return undefined;
+    const first = (event: KeyboardEvent) => handleFirst(event, session);
+    const listen = (event: KeyboardEvent) => handle(event, session);
+    window.addEventListener('pointerdown', noteClick, true);
+    window.addEventListener('keydown', first, true);
+    window.addEventListener('keydown', listen);
+    return () => {
+      window.removeEventListener('pointerdown', noteClick, true);
+      window.removeEventListener('keydown', first, true);
+      window.removeEventListener('keydown', listen);
+    };
+  }, [session, isOn]);
+}

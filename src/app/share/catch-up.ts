@@ -1,0 +1,27 @@
+import { UnreadableLinkError } from '../../ui/storage/link/unreadable-link-error.ts';
+import type { Session } from '../../ui/session/session.ts';
+import { fastForwardLesson } from '../../ui/lesson-state/fast-forward.ts';
+import { startLesson } from '../../ui/lesson-state/lesson-lifecycle.ts';
+import { loadAnyLesson, customLessonId } from '../../ui/lesson-state/custom-lessons.ts';
+import { type StepReference, lastStepNumber, stepsUpTo } from './step-reference.ts';
+import './texts.ts';
+
+/** Brings a late-comer to the step that the class is at, in a fresh cluster. What came before can be stepped back to; what was done here stays on its own branch. */
+export async function catchUpToStep(session: Session, place: StepReference): Promise<void> {
+  const lesson = (await loadAnyLesson(place.lesson)) ?? (await loadAnyLesson(customLessonId(place.lesson)));
+  if (lesson === undefined)
+    throw new UnreadableLinkError({ code: 'state.bad.lesson', params: { lesson: place.lesson } });
+  const most = lastStepNumber(lesson.steps);
+  if (place.step < 1 || place.step > most)
+    throw new UnreadableLinkError({ code: 'state.bad.step', params: { lesson: place.lesson, most } });
+  session.set({ overlay: null });
+  const banner = {
+    id: 'moment',
+    tone: 'note',
+    text: { code: 'state.catching', params: { step: place.step } },
+  };
+  session.say(banner as Parameters<Session['say']>[0]);
+  await startLesson(session, lesson.id);
+  await fastForwardLesson(session, lesson, stepsUpTo(lesson, place.step));
+  session.unsay('moment');
+}

@@ -1,0 +1,34 @@
+/** The session's current position in its lesson. */
+import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
+import { followLesson } from '../../lessons/format/follow-lesson.ts';
+import type { Session } from '../../ui/session/session.ts';
+import { loadAnyLesson, customLessons } from '../../ui/lesson-state/custom-lessons.ts';
+import { type StepReference, lastStepNumber } from './step-reference.ts';
+
+interface InLesson {
+  /** The step that is told at the playhead; null without a lesson. */
+  readonly place: StepReference | null;
+  /** What its branch has to be called where it goes on; empty without a lesson. */
+  readonly branch: string;
+  /** Address of the page that knows this lesson. */
+  readonly page: string;
+}
+
+/** Where in a lesson the session stands, if it tells one. */
+export async function currentLessonPosition(session: Session): Promise<InLesson> {
+  const page = location.href.replace(/#.*$/s, '');
+  const { lesson: id } = session.state;
+  const lesson = id === null ? undefined : await loadAnyLesson(id);
+  if (lesson === undefined) return { place: null, branch: '', page };
+  const { moments } = followLesson(lesson, BOOT_UNTIL_US)(session.wholeTrace);
+  const step = lastStepNumber(
+    moments.filter(({ atUs }) => atUs <= session.playhead.us).map((moment) => moment.step),
+  );
+  const from = customLessons().find(({ card }) => card.id === lesson.id)?.from ?? '';
+  return {
+    place: step === 0 ? null : { lesson: lesson.id, step },
+    branch: lesson.texts[session.state.locale].title,
+    // One that came as a file is fetched first, where it lies beside the page.
+    page: from === '' ? page : `${page.replace(/\?.*$/s, '')}?lesson=${encodeURIComponent(from)}`,
+  };
+}

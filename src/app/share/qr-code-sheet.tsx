@@ -1,0 +1,63 @@
+/** Shows the QR code across the whole window, with the text that opens the same state. */
+import { Dialog } from 'radix-ui';
+import { Button } from '../../ui/kit/button.tsx';
+import { useText } from '../../ui/kit/i18n.ts';
+import { useSession } from '../../ui/session/hooks.ts';
+import css from './qr-code-sheet.module.css';
+import { QrCode } from '../../ui/widgets/qr-code/qr-code.tsx';
+import { SHORT_CODE_MAX } from './short-code.tsx';
+import { type ShareData, useSharedMoment } from './use-shared-moment.ts';
+import './texts.ts';
+import { isLocalhost } from '../../ui/widgets/qr-code/is-localhost.ts';
+
+/** More than that no camera reads from a projector, however large it is. */
+const SCANNED_MAX = 2_000;
+
+/** The code over the whole window, for the last row; below it what opens the same by hand. */
+export function QrCodeSheet() {
+  const t = useText();
+  const session = useSession();
+  const shared = useSharedMoment();
+  const close = () => session.set({ overlay: null });
+  return (
+    <Dialog.Root open onOpenChange={close}>
+      <Dialog.Portal>
+        <Dialog.Content className={css.sheet} aria-describedby={undefined} data-theme="light">
+          <Dialog.Title className="unseen">{t('share.large')}</Dialog.Title>
+          {shared === null ? <p>{t('share.wait')}</p> : <Large shared={shared} />}
+          <Button className={css.close} onClick={close} keyName="Esc">
+            {t('state.large.close')}
+          </Button>
+        </Dialog.Content>
+      </Dialog.Portal>
+    </Dialog.Root>
+  );
+}
+
+/** Where the text to type is short, the code holds only that: it is coarser, and can be scanned from further away. */
+function Large({ shared: { address: whole, typed, step } }: { readonly shared: ShareData }) {
+  const t = useText();
+  const isTyped = typed !== '' && (step > 0 || typed.length <= SHORT_CODE_MAX);
+  const address = isTyped ? `${whole.replace(/#.*$/s, '')}#${typed}` : whole;
+  const isLocal = isLocalhost();
+  const isScanned = address !== '' && address.length <= SCANNED_MAX && !isLocal;
+  const own = step > 0 ? t('state.type.step', { step }) : t('state.type.own');
+  return (
+    <>
+      {isScanned && (
+        <div className={css.code}>
+          <QrCode text={address} label={t('share.scan')} />
+        </div>
+      )}
+      {isLocal ? (
+        <p className={css.local}>
+          {t(isTyped ? 'state.large.local' : 'state.large.local.long', { host: location.hostname })}
+        </p>
+      ) : (
+        <p className={css.host}>{isScanned ? location.host + location.pathname : t('state.large.none')}</p>
+      )}
+      {isTyped && <output className={css.letters}>{isLocal ? `#${typed}` : typed}</output>}
+      {isTyped && <p>{isScanned ? t('state.large.how') : own}</p>}
+    </>
+  );
+}

@@ -1,0 +1,149 @@
+import { Check, Copy, Download, Maximize2 } from 'lucide-react';
+import { lazy, Suspense, useDeferredValue, useEffect, useRef, useState } from 'react';
+import { Button } from '../../ui/kit/button.tsx';
+import { useText } from '../../ui/kit/i18n.ts';
+import { saveFile } from '../../ui/kit/save-file.ts';
+import { Sheet } from '../../ui/kit/sheet.tsx';
+import { formatClock } from '../../ui/kit/template.ts';
+import { useSession, useSessionState } from '../../ui/session/hooks.ts';
+import { showLinkError, linkErrorOf } from '../../ui/session/open-moment.ts';
+import { copyText } from '../../ui/kit/copy-text.ts';
+import { OpenFileButton } from './open-file-button.tsx';
+import { OpenField } from './open-field.tsx';
+import qrCss from '../../ui/widgets/qr-code/qr-code.module.css';
+import css from './share.module.css';
+import './texts.ts';
+import { isLocalhost } from '../../ui/widgets/qr-code/is-localhost.ts';
+import { ShortCode } from './short-code.tsx';
+import { ExportButton } from './export-button.tsx';
+import { MomentLoadErrorView } from './moment-load-error.tsx';
+import { type ShareData, useSharedMoment } from './use-shared-moment.ts';
+
+const FILE_NAME = 'kube-orrery-moment.json';
+const QrCode = lazy(async () => ({ default: (await import('../../ui/widgets/qr-code/qr-code.tsx')).QrCode }));
+const EmbedSnippet = lazy(async () => ({ default: (await import('./embed-snippet.tsx')).EmbedSnippet }));
+
+/** Longer addresses are cut by some chat programs (Discord's messages end here). */
+const SENT_MAX = 2_000;
+/** A code with more in it is too fine for a phone that looks at a projector. */
+const SCANNED_MAX = 900;
+
+/** The address of this moment, to copy; or why the one that was to be opened does not open. */
+export function ShareSheet() {
+  const t = useText();
+  const session = useSession();
+  const [problem, setProblem] = useState(() => linkErrorOf(session));
+  useEffect(() => () => showLinkError(session, null), [session]);
+  const look = () => setProblem(linkErrorOf(session));
+  return (
+    <Sheet
+      open
+      title={t(problem === null ? 'share.title' : 'share.bad.title')}
+      onOpenChange={(open) => !open && session.set({ overlay: null })}
+    >
+      {problem === null ? (
+        <ThisMoment onProblem={look} />
+      ) : (
+        <MomentLoadErrorView problem={problem} onProblem={look} />
+      )}
+      <OpenField />
+    </Sheet>
+  );
+}
+
+function ThisMoment({ onProblem }: { readonly onProblem: () => void }) {
+  const t = useText();
+  const session = useSession();
+  const [by, setBy] = useState('');
+  const shared = useSharedMoment(useDeferredValue(by.trim()));
+  if (shared === null) return <p className={css.hint}>{t('share.wait')}</p>;
+  const { address, text } = shared;
+  const isScanned = address !== '' && address.length <= SCANNED_MAX && !isLocalhost();
+  return (
+    <div className={css.share}>
+      <div className={css.main}>
+        {text === null ? <What shared={shared} /> : <p className={css.what}>{t.say(text)}</p>}
+        {address !== '' && <ShareLink address={address} />}
+        <Hints shared={shared} />
+        <ShortCode shared={shared} />
+        <label className={css.name}>
+          <span>{t('state.name')}</span>
+          <input value={by} maxLength={60} onChange={(event) => setBy(event.currentTarget.value)} />
+        </label>
+        <div className={css.files}>
+          {shared.file !== '' && (
+            <Button look="quiet" onClick={() => saveFile(FILE_NAME, shared.file, 'application/json')}>
+              <Download size={16} strokeWidth={1.75} aria-hidden />
+              {t('share.save')}
+            </Button>
+          )}
+          <OpenFileButton onProblem={onProblem} />
+          <Button look="quiet" icon={Maximize2} keyName="Q" onClick={() => session.set({ overlay: 'code' })}>
+            {t('state.large')}
+          </Button>
+          <ExportButton />
+          {address !== '' && <span>{t('share.length', { length: address.length })}</span>}
+        </div>
+        <Suspense fallback={null}>{address !== '' && <EmbedSnippet address={address} />}</Suspense>
+      </div>
+      {isScanned && (
+        <figure className={css.scan}>
+          <Suspense fallback={<div className={qrCss.qr} />}>
+            <QrCode text={address} label={t('share.scan')} />
+          </Suspense>
+          <figcaption>{t('share.scan')}</figcaption>
+        </figure>
+      )}
+    </div>
+  );
+}
+
+/** Everything that the address holds, in one sentence. */
+function What({ shared: { atUs, acts } }: { readonly shared: ShareData }) {
+  const t = useText();
+  const depth = useSessionState((state) => state.depth);
+  const branch = useSessionState((state) => state.branches.find(({ id }) => id === state.branch)?.name ?? '');
+  // A clock that breaks over two lines reads like two numbers.
+  const clock = formatClock(atUs).replaceAll(' ', '\u00a0');
+  return (
+    <p className={css.what}>{t('share.what', { clock, acts, branch, depth: t(`shell.depth.${depth}`) })}</p>
+  );
+}
+
+function ShareLink({ address }: { readonly address: string }) {
+  const t = useText();
+  const field = useRef<HTMLInputElement>(null);
+  const [isCopied, setIsCopied] = useState(false);
+  const copy = async () => setIsCopied(field.current !== null && (await copyText(field.current)));
+  const Icon = isCopied ? Check : Copy;
+  return (
+    <div className={css.address}>
+      <input
+        ref={field}
+        readOnly
+        value={address}
+        aria-label={t('share.address')}
+        onFocus={(event) => event.currentTarget.select()}
+      />
+      <Button look="primary" size="large" onClick={() => void copy()}>
+        <Icon size={18} strokeWidth={2} aria-hidden />
+        <span role="status">{t(isCopied ? 'share.copied' : 'share.copy')}</span>
+      </Button>
+    </div>
+  );
+}
+
+function Hints({ shared: { address } }: { readonly shared: ShareData }) {
+  const t = useText();
+  const { length } = address;
+  return (
+    <>
+      {length > SENT_MAX && <p className={`${css.hint} ${css.warn}`}>{t('share.long', { length })}</p>}
+      {length > 0 && (
+        <p className={css.hint}>
+          {t('share.private')} {isLocalhost() && t('share.local', { host: location.hostname })}
+        </p>
+      )}
+    </>
+  );
+}

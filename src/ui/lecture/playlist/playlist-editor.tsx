@@ -1,0 +1,134 @@
+/** Edits one playlist: its title, the list of items, and the selected item. */
+import { ArrowDown, ArrowUp, Play, Plus, Trash2 } from 'lucide-react';
+import { type ReactNode, useEffect, useState } from 'react';
+import { Button, IconButton } from '../../kit/button.tsx';
+import { useText } from '../../kit/i18n.ts';
+import { useSession } from '../../session/hooks.ts';
+import { TextAreaField } from '../../learn/editor/text-area-field.tsx';
+import { ItemFields } from './item-fields.tsx';
+import { itemTitle } from './item-title.ts';
+import { newItem } from './new-item.ts';
+import css from './playlist-sheet.module.css';
+import {
+  ITEM_KINDS,
+  type Playlist,
+  type PlaylistItem,
+  plannedMinutes,
+  textIn,
+  withText,
+} from './playlist.ts';
+import { type BrokenReference, findBrokenReferences } from './references.ts';
+import { presentPlaylist } from './run.ts';
+
+interface Props {
+  readonly playlist: Playlist;
+  readonly onChange: (playlist: Playlist) => void;
+  readonly onItemDeleted: () => void;
+  /** The actions on the whole playlist. */
+  readonly children: ReactNode;
+}
+
+function useBrokenReferences(playlist: Playlist): readonly (BrokenReference | null)[] {
+  const [broken, setBroken] = useState<readonly (BrokenReference | null)[]>([]);
+  useEffect(() => {
+    let isWanted = true;
+    void findBrokenReferences(playlist).then((found) => isWanted && setBroken(found));
+    return () => {
+      isWanted = false;
+    };
+  }, [playlist]);
+  return broken;
+}
+
+const startTime = (minutes: number): string =>
+  `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, '0')}`;
+
+export function PlaylistEditor({ playlist, onChange, onItemDeleted, children }: Props) {
+  const t = useText();
+  const session = useSession();
+  const { title, items } = playlist;
+  const [wanted, select] = useState(0);
+  const index = Math.min(wanted, items.length - 1);
+  const item = items[index];
+  const broken = useBrokenReferences(playlist);
+  const problem = broken[index];
+  const setItems = (next: readonly PlaylistItem[], selected: number) => {
+    onChange({ ...playlist, items: next });
+    select(selected);
+  };
+  const move = (to: number) => item && setItems(items.toSpliced(index, 1).toSpliced(to, 0, item), to);
+  const remove = () => {
+    setItems(items.toSpliced(index, 1), index);
+    onItemDeleted();
+  };
+  return (
+    <>
+      <TextAreaField
+        label={t('playlist.field.playlist')}
+        value={textIn(title, t.locale)}
+        onChange={(value) => onChange({ ...playlist, title: withText(title, t.locale, value) })}
+      />
+      {children}
+      <div className={css.columns}>
+        <section className={css.outline} aria-label={t('playlist.items')}>
+          <ol>
+            {items.map((one, i) => (
+              // oxlint-disable-next-line react/no-array-index-key -- items have no identity, and rows no state
+              <li key={i}>
+                <button
+                  type="button"
+                  aria-current={i === index}
+                  data-kind={one.kind}
+                  onClick={() => select(i)}
+                >
+                  <time>{startTime(plannedMinutes(playlist, i))}</time>
+                  <strong>{itemTitle(one, t)}</strong>
+                  <span>{t(broken[i] ? 'playlist.broken' : `playlist.kind.${one.kind}`)}</span>
+                  <span>{t('playlist.minutes', { minutes: one.minutes })}</span>
+                </button>
+              </li>
+            ))}
+          </ol>
+          {item === undefined && <p className={css.hint}>{t('playlist.empty')}</p>}
+          <div className={css.row}>
+            {ITEM_KINDS.map((kind) => (
+              <Button
+                key={kind}
+                icon={Plus}
+                aria-label={t('playlist.add', { kind: t(`playlist.kind.${kind}`) })}
+                onClick={() => setItems(items.toSpliced(index + 1, 0, newItem(kind, session, t)), index + 1)}
+              >
+                {t(`playlist.kind.${kind}`)}
+              </Button>
+            ))}
+          </div>
+        </section>
+        {item !== undefined && (
+          <section className={css.item} aria-label={t('playlist.item', { at: index + 1 })}>
+            <div className={css.row}>
+              <h3>{t('playlist.item', { at: index + 1 })}</h3>
+              <Button icon={Play} onClick={() => void presentPlaylist(session, playlist, index)}>
+                {t('playlist.present.here')}
+              </Button>
+              <IconButton
+                icon={ArrowUp}
+                label={t('playlist.up')}
+                disabled={index === 0}
+                onClick={() => move(index - 1)}
+              />
+              <IconButton
+                icon={ArrowDown}
+                label={t('playlist.down')}
+                disabled={index === items.length - 1}
+                onClick={() => move(index + 1)}
+              />
+              <IconButton icon={Trash2} label={t('playlist.remove')} onClick={remove} />
+            </div>
+            {problem && <p className={css.problem}>{t.say(problem.text)}</p>}
+            <ItemFields item={item} onChange={(next) => setItems(items.with(index, next), index)} />
+          </section>
+        )}
+      </div>
+    </>
+  );
+}

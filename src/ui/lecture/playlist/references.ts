@@ -1,0 +1,53 @@
+/** Checks that the lessons, steps, views and clusters that a playlist names exist. */
+import type { Lesson } from '../../../lessons/format/lesson.ts';
+import type { TranslatableText } from '../../kit/i18n.ts';
+import { isPreset } from '../../storage/worlds.ts';
+import { loadAnyLesson } from '../../lesson-state/custom-lessons.ts';
+import { xrayViewsOf } from '../../lesson-state/resolve-names.ts';
+import type { ItemOf, Playlist, PlaylistItem } from './playlist.ts';
+
+/** Larger clusters take minutes to boot in a browser. */
+const NODES_MAX = 100;
+
+export interface BrokenReference {
+  readonly field: string;
+  readonly text: TranslatableText;
+}
+
+const broken = (field: string, code: string, params: Record<string, string>): BrokenReference => ({
+  field,
+  text: { code: `playlist.bad.${code}`, params },
+});
+
+/** The indexes of the item's first and last step; -1 for an ID that the lesson does not have. */
+export function stepRangeOf({ from, to }: ItemOf<'lesson'>, { steps }: Lesson): readonly [number, number] {
+  const indexOf = (id: string) => steps.findIndex(({ text }) => text === id);
+  return [from === '' ? 0 : indexOf(from), to === '' ? steps.length - 1 : indexOf(to)];
+}
+
+async function checkLesson(item: ItemOf<'lesson'>): Promise<BrokenReference | null> {
+  const lesson = await loadAnyLesson(item.lesson);
+  if (lesson === undefined) return broken('lesson', 'lesson', { lesson: item.lesson });
+  const [first, last] = stepRangeOf(item, lesson);
+  const steps = lesson.steps.map(({ text }) => text).join(', ');
+  if (first < 0) return broken('from', 'step', { lesson: item.lesson, step: item.from, steps });
+  if (last < 0) return broken('to', 'step', { lesson: item.lesson, step: item.to, steps });
+  return first > last ? broken('to', 'order', { from: item.from, to: item.to }) : null;
+}
+
+function checkComponent({ component, view, world }: ItemOf<'component'>): BrokenReference | null {
+  if (world !== '' && !isPreset(world, NODES_MAX)) return broken('world', 'world', { world });
+  const views = xrayViewsOf(component);
+  if (view === '' || views.includes(view)) return null;
+  return broken('view', 'view', { component, view, views: views.join(', ') || '–' });
+}
+
+/** Whether a cluster has the component is known only once it runs; `showItem` checks that. */
+export async function findBrokenReference(item: PlaylistItem): Promise<BrokenReference | null> {
+  if (item.kind === 'lesson') return checkLesson(item);
+  return item.kind === 'component' ? checkComponent(item) : null;
+}
+
+/** One entry per item. */
+export const findBrokenReferences = ({ items }: Playlist): Promise<readonly (BrokenReference | null)[]> =>
+  Promise.all(items.map(findBrokenReference));

@@ -1,0 +1,51 @@
+import { useEffect, useState } from 'react';
+import type { DisposableEngine } from '../../session/engine-port.ts';
+import { useStoryStep, useSession, useSessionState } from '../../session/hooks.ts';
+import { useActiveRun } from '../playlist/run.ts';
+import { useCurrentLesson } from '../../lesson-state/current-lesson.ts';
+import { type PresenterController, presenterControllerOf, eraseDrawing } from './presenter-controller.ts';
+import { usePresenterKeys } from './presenter-keys.ts';
+import { DrawingLayer } from './drawing-layer.tsx';
+import { PointerHighlight } from './pointer-highlight.tsx';
+import { PressedKeys } from './pressed-keys.tsx';
+import { PresenterCaption } from './presenter-caption.tsx';
+import { enableSpeakerView } from './speaker/open-speaker.ts';
+import './texts.ts';
+
+/** What a class sees below the map, and what the speaker lays over both: pen, halo, keys, a code for the last row. */
+export function Presenter({ connect }: { readonly connect: () => DisposableEngine }) {
+  const session = useSession();
+  const [controller] = useState(() => presenterControllerOf(session, connect));
+  const lesson = useCurrentLesson();
+  useEffect(() => controller.store.setState({ lesson }), [controller, lesson]);
+  const isCovered = useSessionState((state) => state.overlay === 'playlists');
+  usePresenterKeys(controller);
+  useEraseOnStep(controller);
+  useEnd(controller);
+  return (
+    <>
+      <PresenterCaption controller={controller} />
+      <DrawingLayer controller={controller} />
+      {!isCovered && <PointerHighlight />}
+      <PressedKeys controller={controller} />
+    </>
+  );
+}
+
+/** What was drawn belongs to what was said. */
+function useEraseOnStep(controller: PresenterController): void {
+  const storyStep = useStoryStep();
+  const item = useActiveRun()?.index ?? '';
+  const step = storyStep === undefined ? `${item}` : `${item} ${storyStep.atUs} ${storyStep.what.code}`;
+  useEffect(() => {
+    if (step !== '') eraseDrawing(controller);
+  }, [controller, step]);
+}
+
+/** After a reload the speaker's window is taken up again; who looks deeper is where the class was. */
+function useEnd(controller: PresenterController): void {
+  useEffect(() => {
+    enableSpeakerView(controller);
+    return () => controller.stopAgain();
+  }, [controller]);
+}

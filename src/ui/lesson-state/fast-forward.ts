@@ -1,0 +1,53 @@
+/** Fast-forwards a newly started lesson to a given step. */
+import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
+import { toEngineAction } from '../../lessons/format/lesson-action.ts';
+import type { Lesson } from '../../lessons/format/lesson.ts';
+import type { Session } from '../session/session.ts';
+import { runActionAt } from '../session/run-action-at.ts';
+import type { LessonMoment } from '../../lessons/format/lesson-moment.ts';
+import { startTimeOf } from './free-terminal.ts';
+import { FIRST_OUTPUT_IN_US } from './learner-commands.ts';
+import { lessonNarrationOf } from './lesson-narration.ts';
+
+const LOOK_EVERY_IN_US = 1_000_000;
+/** Longer than anything that a lesson waits for. */
+const WAIT_MAX_IN_US = 1_800_000_000;
+
+/**
+ * Goes through a lesson up to a step, as somebody who steps through it and answers nothing: each act is done where the step before it stands. So everybody comes to the
+ * same state. Answers the moment of the step; undefined if the lesson does not come so far.
+ */
+async function goThrough(session: Session, lesson: Lesson, step: number): Promise<LessonMoment | undefined> {
+  const follow = lessonNarrationOf(lesson).progress;
+  let since = BOOT_UNTIL_US;
+  for (;;) {
+    const { moments, next } = follow(session.wholeTrace);
+    const last = moments.at(-1);
+    if (moments.length >= step || next === 'over') return moments[step - 1];
+    if (next === 'time') {
+      const { frontierUs } = session.trace;
+      if (frontierUs > since + WAIT_MAX_IN_US) return undefined;
+      await session.waitForFrontier(frontierUs + LOOK_EVERY_IN_US);
+      continue;
+    }
+    const [first] = next;
+    if (first === undefined || last === undefined) return undefined;
+    await session.waitForFrontier(last.standUs + FIRST_OUTPUT_IN_US);
+    const atUs = startTimeOf(session.wholeTrace, first, last.standUs);
+    await runActionAt(session, atUs, toEngineAction(first, session.wholeTrace.faultsAt(atUs)));
+    since = last.standUs;
+  }
+}
+
+/** Brings a lesson that has just begun to a step, where it stands still. What came before can be stepped back to. */
+export async function fastForwardLesson(session: Session, lesson: Lesson, step: number): Promise<void> {
+  session.playhead.pause();
+  // The lesson tells again when it is where it should be: it would stop at each of its questions.
+  session.set({ lesson: null });
+  const moment = await goThrough(session, lesson, step);
+  if (moment !== undefined) {
+    await session.waitForFrontier(moment.standUs);
+    session.playhead.seek(moment.standUs);
+  }
+  session.set({ lesson: lesson.id });
+}

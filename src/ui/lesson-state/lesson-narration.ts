@@ -1,0 +1,93 @@
+/** Registers a lesson's texts and turns its progress in a trace into story steps. */
+import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
+import { followLesson, type LessonProgress } from '../../lessons/format/follow-lesson.ts';
+import type { Lesson } from '../../lessons/format/lesson.ts';
+import { markedCode, registerTexts } from '../kit/catalog.ts';
+import type { StoryStep } from '../narration/story-step.ts';
+import type { TraceWindow } from '../trace/trace-window.ts';
+import type { LessonMoment } from '../../lessons/format/lesson-moment.ts';
+import { type LearnerCommand, learnerCommandsOf, postponeSteps } from './learner-commands.ts';
+
+/** Code of a lesson's text in the catalogs; its reason has `.why` behind it. */
+export const lessonTextCode = (lesson: Lesson, text: string): string => `lesson.${lesson.id}.${text}`;
+
+/** From now on the lesson's texts can be said, in both languages. */
+export function registerLessonTexts(lesson: Lesson): void {
+  for (const locale of ['en', 'zh-CN'] as const) {
+    const { said } = lesson.texts[locale];
+    const texts = Object.entries(said).flatMap(([text, { what, why }]): (readonly [string, string])[] => [
+      [lessonTextCode(lesson, text), what],
+      [`${lessonTextCode(lesson, text)}.why`, why],
+    ]);
+    const plain = texts.map(([code, text]) => [code, text.replaceAll(/`([^`]*)`/g, '$1')]);
+    const marked = texts.map(([code, text]) => [markedCode(code), text]);
+    registerTexts(locale, Object.fromEntries([...plain, ...marked]) as Record<string, string>);
+  }
+}
+
+function storyStepOf(lesson: Lesson, moment: LessonMoment): StoryStep {
+  const { step, names, atUs, standUs, event, lights } = moment;
+  const code = lessonTextCode(lesson, step.text);
+  return {
+    atUs,
+    standUs,
+    what: { code, params: names },
+    why: { code: `${code}.why`, params: names },
+    event,
+    lights,
+    chapter: step.chapter,
+    position: { step: lesson.steps.indexOf(step) + 1, of: lesson.steps.length },
+    // Behind a counter-world the lesson goes on: nothing ends there.
+    ...(step.kind === 'end' && lesson.steps[0]?.kind === 'question' ? { ending: 'done' as const } : {}),
+    subject: lights.find((light) => light.startsWith('pods/') || light.startsWith('deployments')) ?? '',
+  };
+}
+
+/** The step that is current at `us`. */
+export function lessonMomentAt(moments: readonly LessonMoment[], us: number): LessonMoment | undefined {
+  return moments.findLast((moment) => moment.atUs <= us);
+}
+
+/** A lesson's progress in a trace. Each function returns the same value while the trace is unchanged. */
+export interface LessonNarration {
+  readonly progress: (trace: TraceWindow) => LessonProgress;
+  readonly storySteps: (trace: TraceWindow) => readonly StoryStep[];
+  readonly commands: (trace: TraceWindow) => readonly LearnerCommand[];
+}
+
+const isSameMoment = (a: LessonMoment, b: LessonMoment | undefined): boolean =>
+  a.atUs === b?.atUs && (a.postponedFrom ?? a) === (b.postponedFrom ?? b);
+
+export function lessonNarrationOf(lesson: Lesson): LessonNarration {
+  const follow = followLesson(lesson, BOOT_UNTIL_US);
+  let known: {
+    readonly version: number;
+    readonly progress: LessonProgress;
+    readonly storySteps: readonly StoryStep[];
+    readonly commands: readonly LearnerCommand[];
+  } | null = null;
+  const read = (trace: TraceWindow) => {
+    if (known?.version === trace.version) return known;
+    const found = follow(trace);
+    const commands = learnerCommandsOf(lesson, found.moments, trace);
+    const moments = postponeSteps(found.moments, commands);
+    const next = moments.length < found.moments.length ? 'time' : found.next;
+    const before = known?.progress.moments ?? [];
+    const same =
+      before.length === moments.length && moments.every((one, i) => isSameMoment(one, before[i]))
+        ? known
+        : null;
+    known = {
+      version: trace.version,
+      progress: { ...found, next, moments: same?.progress.moments ?? moments },
+      storySteps: same?.storySteps ?? moments.map((moment) => storyStepOf(lesson, moment)),
+      commands,
+    };
+    return known;
+  };
+  return {
+    progress: (trace) => read(trace).progress,
+    storySteps: (trace) => read(trace).storySteps,
+    commands: (trace) => read(trace).commands,
+  };
+}

@@ -1,8 +1,0 @@
-/** The story steps as the host page counts them. */
-import type { StoryStep } from '../../narration/story-step.ts';
-import type { Session } from '../../session/session.ts';
-
-/** What is told, as the surrounding page counts it: the free story's first beat, before anything was done, is none. */
-export function embedSteps({ storySteps, state }: Session): readonly StoryStep[] {
-  return state.lesson === null ? storySteps.filter(({ event }) => event !== 0) : storySteps;
-}

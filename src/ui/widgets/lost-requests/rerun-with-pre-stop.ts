@@ -1,0 +1,177 @@
+/**
+ * Reruns the actions that led to lost requests on a new branch, with a preStop sleep added to the Pods'
+ * manifest. Later actions are repeated at their original times. Uses only the session's public methods.
+ */
+import type { Action, JournalEntry } from '../../../protocol/action.ts';
+import type { Session } from '../../session/session.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import { keyOfOwner, lastVersionOf, type OwnerReference } from './difference.ts';
+import type { PodTermination } from './pod-terminations.ts';
+import { PRE_STOP_LIFECYCLE, PRE_STOP_IN_US } from './pre-stop.ts';
+import { firstTerminationWithLoss, raceOutcomeAt, analyzeTermination } from './request-analysis.ts';
+
+interface OwnedLike {
+  readonly kind?: string;
+  readonly metadata?: { readonly name?: string; readonly ownerReferences?: readonly OwnerReference[] };
+  readonly spec?: {
+    readonly template?: { readonly spec?: { readonly containers?: readonly { readonly name: string }[] } };
+  };
+}
+
+/** What keeps the Pods there, and when it was made. */
+interface Workload {
+  readonly kind: string;
+  readonly name: string;
+  readonly namespace: string;
+  readonly containers: readonly string[];
+  readonly madeAtUs: number;
+}
+
+/** The Deployment, or StatefulSet, of a Pod; undefined for a Pod alone. */
+function workloadOf(trace: TraceWindow, { pod }: PodTermination): Workload | undefined {
+  let key = pod;
+  let object = lastVersionOf(trace, key) as OwnedLike | undefined;
+  for (let owner = ownerOf(object); owner !== undefined; owner = ownerOf(object)) {
+    key = keyOfOwner(key, owner);
+    object = lastVersionOf(trace, key) as OwnedLike | undefined;
+  }
+  const containers = object?.spec?.template?.spec?.containers;
+  if (object === undefined || containers === undefined) return undefined;
+  return {
+    kind: object.kind ?? '',
+    name: key.slice(key.lastIndexOf('/') + 1),
+    namespace: key.split('/')[1] ?? '',
+    containers: containers.map(({ name }) => name),
+    madeAtUs: trace.objectHistory(key)[0]?.atUs ?? 0,
+  };
+}
+
+const ownerOf = (object: OwnedLike | undefined): OwnerReference | undefined =>
+  object?.metadata?.ownerReferences?.[0];
+
+/** What was done on the current branch up to a Pod's end, from the act on that made its keeper. */
+interface RerunPlan {
+  readonly keeper: Workload;
+  readonly made: JournalEntry;
+  readonly after: readonly JournalEntry[];
+  readonly endedAtUs: number;
+}
+
+function rerunPlanOf(session: Session): RerunPlan | undefined {
+  const { trace, state } = session;
+  const analysis = analyzeTermination(trace, firstTerminationWithLoss(trace));
+  const journal = state.branches.find(({ id }) => id === state.branch)?.journal ?? [];
+  const keeper = analysis === null ? undefined : workloadOf(trace, analysis.chains.ending);
+  if (analysis === null || keeper === undefined || analysis.chains.ending.preStop !== '') return undefined;
+  const at = journal.findLastIndex(
+    ({ atUs, action }) => atUs <= keeper.madeAtUs && action.kind === 'kubectl',
+  );
+  const made = journal[at];
+  if (made === undefined) return undefined;
+  const after = journal.slice(at + 1).filter(({ atUs }) => atUs <= analysis.chains.ending.askedAtUs);
+  return { keeper, made, after, endedAtUs: analysis.chains.ending.askedAtUs };
+}
+
+/** True when a Pod was gone too early while people asked, and the session knows how its Pods came to be. */
+export function canRerunWithPreStop(session: Session): boolean {
+  const analysis = analyzeTermination(session.trace, firstTerminationWithLoss(session.trace));
+  const isEarly = analysis !== null && raceOutcomeAt(analysis.chains, session.playhead.us).kind === 'early';
+  return isEarly && rerunPlanOf(session) !== undefined;
+}
+
+/** The act with the pause in its file; else the act as it was, and behind it one that adds the pause. */
+async function actionsWithPreStop({ keeper, made }: RerunPlan): Promise<readonly Action[]> {
+  const { addPreStop } = await import('./add-pre-stop.ts');
+  const { action } = made;
+  if (action.kind === 'kubectl' && action.files !== undefined) {
+    const files = Object.entries(action.files).map(([file, text]) => {
+      const paused = addPreStop(text, keeper.kind, keeper.name);
+      return [file, paused ?? text, paused !== undefined] as const;
+    });
+    if (files.some(([, , isPaused]) => isPaused))
+      return [{ ...action, files: Object.fromEntries(files.map(([file, text]) => [file, text])) }];
+  }
+  const containers = keeper.containers.map((name) => ({ name, lifecycle: PRE_STOP_LIFECYCLE }));
+  const patch = JSON.stringify({ spec: { template: { spec: { containers } } } });
+  const line = `kubectl patch ${keeper.kind.toLowerCase()} ${keeper.name} -n ${keeper.namespace} -p '${patch}'`;
+  return [action, { kind: 'kubectl', session: 't1', line }];
+}
+
+/** Everything that was sent to the engine is done and told. */
+function answered(session: Session): Promise<void> {
+  return new Promise((done) => {
+    session.ask({ kind: 'get-object', key: '', atUs: 0 }, ({ kind }) => {
+      if (kind === 'object') done();
+      return kind === 'object';
+    });
+  });
+}
+
+/** Goes to an instant, does something there, and stays. */
+async function actAt(session: Session, atUs: number, action: Action): Promise<void> {
+  const { playhead } = session;
+  await session.waitForFrontier(atUs);
+  playhead.seek(atUs);
+  await session.act(action);
+  playhead.pause();
+  await answered(session);
+}
+
+/** So long after an object is stored the terminal takes the next line. */
+const PROMPT_IN_US = 500_000;
+/** After the pause a container still has to end, and the trace to tell of it. */
+const AFTER_PAUSE_IN_US = 3_000_000;
+/** Pods that are replaced one after the other may be late. */
+const LATE_IN_US = 10_000_000;
+const LOOKS = 4;
+const BANNER = 'again';
+
+/**
+ * Does it all again with a pause, and shows both branches beside each other, the first one as the current one. `name` is what the new branch is called. Answers false
+ * when it cannot be done, with the page where it was.
+ */
+export async function rerunWithPreStop(session: Session, name: string): Promise<boolean> {
+  const { playhead, trace } = session;
+  const { branch: first, lesson } = session.state;
+  const story = rerunPlanOf(session);
+  if (story === undefined) return false;
+  const backUs = playhead.us;
+  const [act, ...more] = await actionsWithPreStop(story);
+  if (act === undefined) return false;
+  session.say({ id: BANNER, tone: 'note', text: { code: 'compare.again.running' } });
+  // A lesson goes along to a branch that leaves its own; this one is to stay where it is told.
+  session.set({ lesson: null });
+  playhead.pause();
+  await actAt(session, story.made.atUs - 1, act);
+  session.unsay('branch');
+  const second = session.state.branch;
+  session.renameBranch(second, name);
+  for (const action of more) await actAt(session, story.keeper.madeAtUs + PROMPT_IN_US, action);
+  for (const { atUs, action } of story.after) await actAt(session, atUs, action);
+  let endUs = story.endedAtUs + PRE_STOP_IN_US + AFTER_PAUSE_IN_US;
+  for (let look = 0; look < LOOKS; look += 1, endUs += LATE_IN_US) {
+    await session.waitForFrontier(endUs);
+    const analysis = analyzeTermination(trace, 0);
+    if (analysis !== null && raceOutcomeAt(analysis.chains, trace.frontierUs).kind !== 'open') break;
+  }
+  await backTo(session, first);
+  endUs = Math.max(backUs, endUs);
+  await session.waitForFrontier(endUs);
+  playhead.seek(endUs);
+  session.set({ lesson });
+  session.compare(second);
+  session.unsay(BANNER);
+  return true;
+}
+
+function backTo(session: Session, branch: string): Promise<void> {
+  session.switchBranch(branch);
+  return new Promise((done) => {
+    const look = () => {
+      if (session.trace.branch !== branch) return;
+      stop();
+      done();
+    };
+    const stop = session.trace.subscribe(look);
+  });
+}
