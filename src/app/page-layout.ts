@@ -3,6 +3,7 @@ import { isArchitectureAlone } from '../ui/session/mode.ts';
 import { arePanelsOpen, usesDrawer } from '../ui/session/open-terminal.ts';
 import { isPresentationLayout } from '../ui/session/presenting.ts';
 import type { SessionState } from '../ui/session/state.ts';
+import { permits } from '../ui/session/permissions.ts';
 import type { CaptionLook } from '../ui/panels/caption/caption-bar.tsx';
 
 export interface PageLayout {
@@ -50,11 +51,11 @@ function usualLayoutOf(state: SessionState, input: LayoutInput): PageLayout {
   const isComparison = state.compare !== null;
   const isDrawer = usesDrawer(state);
   const isOpen = arePanelsOpen(state);
-  const isPlayground = state.mode === 'playground' && !isPresentation;
+  const hasStoryLayout = permits(state, 'story') || isPresentation;
   const isWire = state.depth === 3 && state.view === 'cluster' && !isDrawer;
-  const closedPanels = isDrawer && !isPlayground ? null : 'collapsed';
+  const closedPanels = isDrawer && hasStoryLayout ? null : 'collapsed';
   const hasCaption = !isPresentation && !isComparison && needsCaption(state, isWire);
-  const isStory = isPresentation || (!isPlayground && isStoryShown(state));
+  const isStory = isPresentation || (hasStoryLayout && isStoryShown(state));
   return {
     isPresentation,
     isComparison,
@@ -74,15 +75,15 @@ const isStoryShown = (state: SessionState): boolean =>
   state.compare === null && (state.depth === 1 || state.inside !== null) && !isArchitectureAlone(state);
 
 function hasTransportOf(state: SessionState, isStory: boolean, hasPhoneCaption: boolean): boolean {
-  const { mode, replay, tour } = state;
+  const { replay, tour } = state;
   // The tour needs its caption, so the transport makes room for open panels.
   if (tour !== null && isArchitectureAlone(state) && arePanelsOpen(state)) return false;
-  return replay !== null || !(isStory || (hasPhoneCaption && mode === 'learn'));
+  return replay !== null || !(isStory || (hasPhoneCaption && permits(state, 'story')));
 }
 
-function captionOf({ mode, pace, inside }: SessionState, isLarge: boolean): CaptionLook | null {
-  if (mode === 'learn') return isLarge ? 'story' : 'line';
-  return pace === 'live' && inside === null ? null : 'slim';
+function captionOf(state: SessionState, isLarge: boolean): CaptionLook | null {
+  if (permits(state, 'story')) return isLarge ? 'story' : 'line';
+  return state.pace === 'live' && state.inside === null ? null : 'slim';
 }
 
 function sideOf(state: SessionState, { isNarrow, hasSelection }: LayoutInput): PageLayout['side'] {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { canSplit, defaultPanelHeight, type PanelContext } from './panel-layout.ts';
 
 const playground: PanelContext = {
-  mode: 'playground',
+  hasStoryLayout: false,
   tab: 'terminal',
   isWire: false,
   isDrawer: false,
@@ -28,7 +28,7 @@ test('the panels grow with the window, up to ten rows', () => {
 test('the editor gets more height than the terminal, and Learn leaves room for its caption', () => {
   const terminal = defaultPanelHeight(720, playground);
   expect(defaultPanelHeight(720, { ...playground, tab: 'manifest' })).toBeGreaterThan(terminal);
-  expect(defaultPanelHeight(720, { ...playground, mode: 'learn' })).toBeLessThan(terminal);
+  expect(defaultPanelHeight(720, { ...playground, hasStoryLayout: true })).toBeLessThan(terminal);
 });
 
 test('no panel takes the height that the Architecture view needs', () => {

@@ -1,5 +1,5 @@
 /** Sizes of the panels below the canvas. */
-import type { BottomTab, Mode } from '../ui/session/state.ts';
+import type { BottomTab } from '../ui/session/state.ts';
 
 /** Below this window width the panels are a sheet, and the inspector is its first tab. */
 export const NARROW_BELOW_IN_PX = 1200;
@@ -17,7 +17,7 @@ export const canSplit = (widthInPx: number): boolean =>
   widthInPx >= TERMINAL_WIDTH_MIN_IN_PX + SECOND_PANE_WIDTH_MIN_IN_PX;
 
 export interface PanelContext {
-  readonly mode: Mode;
+  readonly hasStoryLayout: boolean;
   readonly tab: BottomTab;
   readonly isWire: boolean;
   readonly isDrawer: boolean;
@@ -39,12 +39,12 @@ const LIST_TABS: ReadonlySet<BottomTab> = new Set([
 
 /** The height of the panels until the user resizes them. It leaves the map enough height to be legible. */
 export function defaultPanelHeight(windowHeightInPx: number, context: PanelContext): number {
-  const { mode, tab, isWire, isDrawer, hasTransport, isNarrow, isLargeText } = context;
+  const { hasStoryLayout, tab, isWire, isDrawer, hasTransport, isNarrow, isLargeText } = context;
   const share = (fraction: number) => Math.round(windowHeightInPx * fraction);
   if (isWire) return share(isLargeText ? 0.24 : 0.38);
-  if (isNarrow) return share(mode === 'playground' || isDrawer ? 0.22 : 0.17);
+  if (isNarrow) return share(!hasStoryLayout || isDrawer ? 0.22 : 0.17);
   // Below Story depth, Learn has both the caption and the transport.
-  const at720 = mode === 'learn' && hasTransport ? 112 : 156;
+  const at720 = hasStoryLayout && hasTransport ? 112 : 156;
   const list = Math.round(at720 + Math.max(0, windowHeightInPx - 720) * 0.48);
   const limit = context.isArchitecture
     ? Math.max(PANEL_HEIGHT_MIN_IN_PX, windowHeightInPx - ARCHITECTURE_HEIGHT_MIN_IN_PX)

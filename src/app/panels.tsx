@@ -5,7 +5,7 @@ import { useText } from '../ui/kit/i18n.ts';
 import { useSize } from '../ui/kit/resize.ts';
 import { Tabs } from '../ui/kit/tabs.tsx';
 import { useIsPhone } from '../ui/kit/use-is-phone.ts';
-import { useSession, useSessionState } from '../ui/session/hooks.ts';
+import { usePermits, useSession, useSessionState } from '../ui/session/hooks.ts';
 import { openPanel, setPanelsOpen } from '../ui/session/open-terminal.ts';
 import type { BottomTab } from '../ui/session/state.ts';
 import type { PageLayout } from './page-layout.ts';
@@ -125,9 +125,9 @@ function SplitButton() {
 function CollapseButton({ layout }: { readonly layout: PageLayout }) {
   const t = useText();
   const session = useSession();
-  const isLearn = useSessionState((state) => state.mode === 'learn');
+  const hasStoryLayout = usePermits('story');
   const isOpen = layout.panels === 'open';
-  if (layout.isDrawer && (isLearn || layout.isPresentation)) {
+  if (layout.isDrawer && (hasStoryLayout || layout.isPresentation)) {
     const close = () => {
       setPanelsOpen(session, false);
       document.querySelector<HTMLElement>('#map')?.focus();
@@ -164,7 +164,7 @@ function useMaximized(isOpen: boolean, tab: BottomTab): readonly [boolean, (isMa
 function usePanelHeight({ isWire, isDrawer, hasTransport }: PageLayout, tab: BottomTab) {
   const isNarrow = useIsNarrow();
   const windowHeight = useWindowHeight();
-  const mode = useSessionState((state) => state.mode);
+  const hasStoryLayout = usePermits('story');
   const isLargeText = useSessionState((state) => state.textSize === 'large');
   const isArchitecture = useSessionState((state) => state.view === 'architecture');
   const isSaved = !isNarrow && !isWire;
@@ -175,6 +175,15 @@ function usePanelHeight({ isWire, isDrawer, hasTransport }: PageLayout, tab: Bot
     setChosen(clamp(height));
     if (isSaved) writePanelHeight(clamp(height));
   };
-  const context = { mode, tab, isWire, isDrawer, hasTransport, isNarrow, isLargeText, isArchitecture };
+  const context = {
+    hasStoryLayout,
+    tab,
+    isWire,
+    isDrawer,
+    hasTransport,
+    isNarrow,
+    isLargeText,
+    isArchitecture,
+  };
   return { height: clamp(chosen ?? defaultPanelHeight(windowHeight, context)), maxHeight, onResize };
 }

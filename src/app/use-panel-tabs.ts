@@ -3,9 +3,17 @@ import { useEffect, useMemo } from 'react';
 import type { KubeObject } from '../kube/json/value.ts';
 import { isSystemObject } from '../kube/relations/app.ts';
 import { BROWSER_SESSION } from '../protocol/port-forward.ts';
-import { useAtPlayhead, useFaults, useObjects, useSession, useSessionState } from '../ui/session/hooks.ts';
+import {
+  useAtPlayhead,
+  useFaults,
+  useObjects,
+  usePermits,
+  useSession,
+  useSessionState,
+} from '../ui/session/hooks.ts';
 import { openPanel } from '../ui/session/open-terminal.ts';
 import type { BottomTab } from '../ui/session/state.ts';
+import { permits } from '../ui/session/permissions.ts';
 import { forwardedPortsAt } from '../ui/trace/traffic/forwarded-ports.ts';
 import { addonPanels } from '../ui/widgets/addon-registry.ts';
 import type { PageLayout } from './page-layout.ts';
@@ -27,11 +35,11 @@ export function usePanes(
   const session = useSession();
   const selected = useSessionState((state) => state.bottomTab);
   const splitTab = useSessionState((state) => (isSplittable ? state.splitTab : null));
-  const isLearn = useSessionState((state) => state.mode === 'learn');
+  const hasStoryLayout = usePermits('story');
   const secondTabs = splitTab === null ? [] : [...new Set([...SECOND_PANE_TABS, splitTab])];
   const tabs = [...(hasInspectorTab ? ['inspector'] : []), ...useInstalledTabs(selected)]
     .filter((tab) => !secondTabs.includes(tab))
-    .filter((tab) => !(isDrawer && isLearn) || DRAWER_TABS.includes(tab) || tab === selected);
+    .filter((tab) => !(isDrawer && hasStoryLayout) || DRAWER_TABS.includes(tab) || tab === selected);
   useBrowserOnForward();
   const isInSecond = secondTabs.includes(selected);
   useEffect(() => {
@@ -103,7 +111,7 @@ export function useCounts(): Partial<Record<BottomTab, number>> {
 export function useTraceAtWire(isWire: boolean): void {
   const session = useSession();
   useEffect(() => {
-    if (!isWire || session.state.mode === 'playground') return;
+    if (!isWire || !permits(session.state, 'story')) return;
     openPanel(session, 'trace');
     return () => {
       if (session.state.bottomTab === 'trace') session.set({ bottomTab: 'terminal' });

@@ -7,10 +7,11 @@ import { useText } from '../ui/kit/i18n.ts';
 import { observeResize } from '../ui/kit/resize.ts';
 import { SegmentedControl } from '../ui/kit/tabs.tsx';
 import type { Depth } from '../ui/narration/depth.ts';
-import { useSession, useSessionState } from '../ui/session/hooks.ts';
+import { usePermits, useSession, useSessionState } from '../ui/session/hooks.ts';
 import { setView } from '../ui/session/mode.ts';
 import type { Session } from '../ui/session/session.ts';
 import type { CanvasView } from '../ui/session/state.ts';
+import { permits } from '../ui/session/permissions.ts';
 import css from './stage.module.css';
 
 const DEPTHS = ['1', '2', '3'] as const;
@@ -20,8 +21,8 @@ export function ViewSwitch() {
   const session = useSession();
   const view = useSessionState((state) => state.view);
   const depth = useSessionState((state) => state.depth);
-  const isFirstScreen = useSessionState((state) => state.mode === 'learn' && !state.hasActed);
-  const isInLab = useSessionState((state) => state.lab !== null);
+  const isFirstScreen = useSessionState((state) => permits(state, 'story') && !state.hasActed);
+  const hasAllViews = usePermits('allViews');
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const element = ref.current;
@@ -36,14 +37,14 @@ export function ViewSwitch() {
         options={[
           { id: 'cluster', label: t('shell.view.cluster'), icon: Server, keyName: 'V' },
           { id: 'objects', label: t('shell.view.objects'), icon: Workflow, keyName: 'V' },
-          ...(isInLab
-            ? []
-            : [{ id: 'architecture', label: t('shell.view.architecture'), icon: Network } as const]),
+          ...(hasAllViews
+            ? [{ id: 'architecture', label: t('shell.view.architecture'), icon: Network } as const]
+            : []),
         ]}
         value={view}
         onChange={(id) => chooseView(session, id)}
       />
-      {view === 'cluster' && !isInLab && (
+      {view === 'cluster' && hasAllViews && (
         <SegmentedControl
           small
           label={t('shell.depth')}

@@ -11,9 +11,10 @@ import { useLabs } from '../../ui/labs/state/store.ts';
 import { CaptionBar } from '../../ui/panels/caption/caption-bar.tsx';
 import { useShortcuts } from '../palette/shortcut-listener.ts';
 import { Transport } from '../../ui/panels/transport/transport.tsx';
-import { useAtPlayhead, useSession, useSessionState } from '../../ui/session/hooks.ts';
+import { useAtPlayhead, usePermits, useSession, useSessionState } from '../../ui/session/hooks.ts';
 import { openTerminal } from '../../ui/session/open-terminal.ts';
 import type { SessionState } from '../../ui/session/state.ts';
+import { permits } from '../../ui/session/permissions.ts';
 import { forwardedPortsAt } from '../../ui/trace/traffic/forwarded-ports.ts';
 import { usePodHighlight } from '../../ui/widgets/objects/use-pod-highlight.ts';
 import { Banners } from '../banners.tsx';
@@ -37,19 +38,19 @@ const needsMap = ({ replay, pace, selection, xray }: SessionState): boolean =>
 export function Workspace() {
   const t = useText();
   const session = useSession();
-  const isExam = useSessionState((state) => state.lab?.isExam === true);
+  const permitsMap = usePermits('map');
   const isStarting = useSessionState((state) => state.engine === 'starting');
-  const hasEnded = useSessionState((state) => state.lab?.startUs === 0);
+  const hasEnded = usePermits('debrief');
   const isPhone = useIsPhone();
   const isMapNeeded = useSessionState(needsMap);
   const [choice, setChoice] = useState<{ context: string; isShown: boolean } | null>(null);
   const context = `${hasEnded} ${isMapNeeded}`;
   const isWanted = choice?.context === context ? choice.isShown : isMapNeeded || !(hasEnded || isPhone);
-  const hasMap = isWanted && !isExam;
+  const hasMap = isWanted && permitsMap;
   useShortcuts(true);
   usePodHighlight();
   useEffect(() => {
-    if (!isStarting && session.state.lab?.startUs !== 0) openTerminal(session);
+    if (!isStarting && !permits(session.state, 'debrief')) openTerminal(session);
   }, [session, isStarting]);
   return (
     // A role, because another tag would remount the terminal and the debrief whenever the map opens.
@@ -61,7 +62,7 @@ export function Workspace() {
     >
       {hasMap && <MapArea isStarting={isStarting} />}
       <Panels hasMap={hasMap}>
-        {isExam ? (
+        {!permitsMap ? (
           <p className={css.pill}>
             <EyeOff size={16} strokeWidth={1.75} aria-hidden />
             <strong>{t('lab.exam')}</strong>
@@ -127,7 +128,7 @@ function Panels({ hasMap, children }: { readonly hasMap: boolean; readonly child
     ...(isForwarding ? [{ id: 'browser', label: t(paneOf('browser').label) }] : []),
   ];
   const shown = tabs.some(({ id }) => id === selected) ? selected : 'terminal';
-  const hasDebrief = useSessionState((state) => state.lab?.startUs === 0);
+  const hasDebrief = usePermits('debrief');
   const windowHeight = useWindowHeight();
   const [chosenHeight, setHeight] = useState<number>();
   const maxHeight = Math.round(windowHeight * 0.6);

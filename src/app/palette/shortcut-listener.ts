@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import { useSession } from '../../ui/session/hooks.ts';
 import type { Session } from '../../ui/session/session.ts';
+import { permits } from '../../ui/session/permissions.ts';
 import { pageCommands } from '../../ui/panels/commands/commands.ts';
 import { commandOfKey, isClickerKey, isSingleKey, keyPressOf } from '../../ui/panels/commands/keys.ts';
 
@@ -11,8 +12,8 @@ const IN_EXAM = /^(?:terminal|manifest)$/;
 const IN_LAB =
   /^(?:terminal|manifest|undo|redo|play|(?:hop|request|bookmark)-.*|home|end|slower|faster|view|follow|zoom-.*|fit|filter|up)$/;
 
-const isAvailable = (id: string, { state: { lab } }: Session): boolean =>
-  lab === null || (lab.isExam ? IN_EXAM : IN_LAB).test(id);
+const isAvailable = (id: string, { state }: Session): boolean =>
+  permits(state, 'allKeys') || (permits(state, 'map') ? IN_LAB : IN_EXAM).test(id);
 
 /** Where a key has a meaning of its own: text fields, menus, dialogs, sliders, tab rows. */
 const TEXT = 'input, textarea, select, [contenteditable="true"], .xterm, .cm-editor, [role="textbox"]';
@@ -69,7 +70,8 @@ function handleFirst(event: KeyboardEvent, session: Session): void {
   // Behind a black screen nothing goes on: the key only brings the page back.
   if (!isClickerKey(press) || event.isComposing || session.state.overlay === 'black') return;
   // In a lab, Page Up and Page Down scroll, unless captions are shown.
-  if (session.state.lab !== null && (session.state.pace === 'live' || !press.key.startsWith('Page'))) return;
+  if (!permits(session.state, 'allKeys') && (session.state.pace === 'live' || !press.key.startsWith('Page')))
+    return;
   event.preventDefault();
   event.stopPropagation();
   commandById.get(commandOfKey(press) ?? '')?.run(session);

@@ -6,9 +6,9 @@ import { useSize } from '../kit/resize.ts';
 import { storyStepAt } from '../narration/story-step.ts';
 import { useAtPlayhead, useSession, useSessionState, useThrottledAtPlayhead } from '../session/hooks.ts';
 import type { Session } from '../session/session.ts';
+import { permits } from '../session/permissions.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { useShownChain } from '../widgets/diagnosis/shown-chain.ts';
-import { isLabUnsolved } from '../session/state.ts';
 import { useDiagnosis } from '../widgets/diagnosis/use-diagnosis.ts';
 import { GraphCanvas } from './canvas/graph-canvas.tsx';
 import { NoMatches, NoObjects } from './empty-state.tsx';
@@ -95,7 +95,9 @@ export function ObjectsView() {
   const baseZoom = useSessionState((state) => (state.textSize === 'large' ? LARGE_TEXT_ZOOM : 1));
   const fills = useSessionState((state) => state.lesson !== null || state.textSize === 'large');
   // A root cause would give away the answer of a lesson or an unsolved lab.
-  const chains = useDiagnosis(useSessionState((state) => state.lesson === null && !isLabUnsolved(state)));
+  const chains = useDiagnosis(
+    useSessionState((state) => state.lesson === null && permits(state, 'solutions')),
+  );
   const chain = useShownChain(selected ?? '');
   const isLive = useSessionState((state) => state.pace === 'live' && state.playing);
   const activity = useActivity(isLive);

@@ -14,6 +14,7 @@ import type { UpdateOf } from './engine-port.ts';
 import type { Core } from './session-core.ts';
 import { freshWorldState } from './state.ts';
 import type { WorldLifecycle } from './world-lifecycle.ts';
+import { permits } from './permissions.ts';
 
 interface Deps extends Core<'store' | 'engine' | 'trace' | 'beside' | 'playhead' | 'positions' | 'saver'> {
   readonly world: WorldLifecycle;
@@ -77,12 +78,12 @@ export class BranchHistory {
   /** Card moves share one history with the engine's steps, but only the page knows about them. */
   undoOrRedo(kind: 'undo' | 'redo'): void {
     const { store, saver } = this.#deps;
-    const { branches, branch, arrangement, lab } = store.getState();
+    const { branches, branch, arrangement } = store.getState();
     const isUndo = kind === 'undo';
     const engineCan = branches.find(({ id }) => id === branch)?.[isUndo ? 'canUndo' : 'canRedo'] === true;
     const { after, isMove } = afterUndoRedo(arrangement, isUndo ? 'done' : 'undone', engineCan);
     // A lab's setup must stay.
-    if (lab !== null && isUndo && !isMove && !engineCan) return;
+    if (isUndo && !isMove && !engineCan && !permits(store.getState(), 'reset')) return;
     store.setState({ arrangement: after });
     void (isMove ? saver.saveNow() : this.commit({ kind }));
   }
@@ -108,7 +109,7 @@ export class BranchHistory {
     positions.markLeft(store.getState().branch);
     store.setState({ ...freshWorldState, arrangement: afterEngineStep(store.getState().arrangement) });
     await this.commit({ kind: 'begin', atUs: BOOT_UNTIL_US, ...(name === undefined ? {} : { name }) });
-    if (store.getState().mode === 'playground' && playhead.pace === 'live') playhead.play();
+    if (permits(store.getState(), 'live') && playhead.pace === 'live') playhead.play();
   }
 
   async fork(name: string): Promise<void> {
@@ -152,12 +153,10 @@ export class BranchHistory {
     store.setState({ branches, branch: current });
     if (info === undefined) return;
     store.setState({ hasActed: info.journal.length > 0 });
-    const { engine, lab } = store.getState();
+    const { engine } = store.getState();
+    const canCompare = exists(previous) && permits(store.getState(), 'compare');
     if (engine !== 'starting' && engine !== 'restarting' && previous !== current)
-      showBanner(
-        store,
-        branchSwitchedBanner(info.name, exists(previous) && lab === null ? previous : undefined),
-      );
+      showBanner(store, branchSwitchedBanner(info.name, canCompare ? previous : undefined));
     saver.saveSoon(false);
     const { compare } = store.getState();
     if (compare !== null && (!exists(compare) || compare === current)) this.compare(null);

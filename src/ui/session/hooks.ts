@@ -18,6 +18,7 @@ import type { PartId } from '../../protocol/ids.ts';
 import type { LogEvent } from '../../protocol/trace.ts';
 import type { RosterEntry } from '../../protocol/update.ts';
 import { type StoryStep, storyStepAt } from '../narration/story-step.ts';
+import { type Permission, permits } from './permissions.ts';
 import type { Session } from './session.ts';
 import type { SessionState } from './state.ts';
 import type { ObjectNow, TraceWindow } from '../trace/trace-window.ts';
@@ -44,6 +45,10 @@ export function useSession(): Session {
 /** A piece of the state; renders again only when that piece changes. The selector must not make new objects. */
 export function useSessionState<T>(select: (state: SessionState) => T): T {
   return useStore(useSession().store, select);
+}
+
+export function usePermits(permission: Permission): boolean {
+  return useSessionState((state) => permits(state, permission));
 }
 
 /** Renders again when what `read` gives for the playhead's instant changes; `read` must answer the same reference while nothing changed. */

@@ -2,6 +2,7 @@
 import { isPresentationLayout } from './presenting.ts';
 import type { Session } from './session.ts';
 import type { BottomTab, SessionState } from './state.ts';
+import { permits } from './permissions.ts';
 
 /** Whether the view needs the whole height, so that the panels are a drawer that starts closed. */
 export const usesDrawer = (state: SessionState): boolean =>
@@ -10,7 +11,7 @@ export const usesDrawer = (state: SessionState): boolean =>
   // A replay opens the decision by itself, and must not take the terminal away from the user.
   (state.inside !== null && state.replay === null) ||
   state.compare !== null ||
-  (state.depth === 1 && state.mode === 'learn') ||
+  (state.depth === 1 && permits(state, 'story')) ||
   isPresentationLayout(state);
 
 export const arePanelsOpen = (state: SessionState): boolean =>

@@ -14,6 +14,7 @@ import type { InputGate } from './input-gate.ts';
 import type { Core } from './session-core.ts';
 import { freshWorldState } from './state.ts';
 import type { WorldLifecycle } from './world-lifecycle.ts';
+import { permits } from './permissions.ts';
 
 interface Deps
   extends Core<'options' | 'store' | 'engine' | 'trace' | 'clusters' | 'playhead' | 'positions' | 'saver'> {
@@ -47,7 +48,7 @@ export class SessionSwitcher {
     // A reload during a replay resumes at now.
     const current = replay?.returnPace ?? playhead;
     // The saved pace is Learn's: the Playground always opens in Live.
-    const { mode, speed } = store.getState().mode === 'playground' ? settingsFor('slow', current) : current;
+    const { mode, speed } = permits(store.getState(), 'live') ? settingsFor('slow', current) : current;
     const { hopInSeconds } = playhead;
     const { seed, preset, isBooting } = world;
     // During a boot, the playhead is still at 0.
@@ -95,7 +96,7 @@ export class SessionSwitcher {
   #restorePace(pace: SessionPosition['pace']): void {
     const { store, playhead } = this.#deps;
     if (pace === undefined) return;
-    playhead.setPace(store.getState().mode === 'playground' ? { hopInSeconds: pace.hopInSeconds } : pace);
+    playhead.setPace(permits(store.getState(), 'live') ? { hopInSeconds: pace.hopInSeconds } : pace);
   }
 
   /** Drops the state that belongs to the session on screen. */

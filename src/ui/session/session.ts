@@ -45,6 +45,7 @@ import { Topology } from './topology.ts';
 import { handleUpdate } from './updates.ts';
 import type { ViewCommand } from './view-command.ts';
 import { WorldLifecycle } from './world-lifecycle.ts';
+import { type Permission, permits } from './permissions.ts';
 
 export const FIRST_POD_COMMAND = 'kubectl run web --image=nginx:1.27';
 
@@ -164,13 +165,13 @@ export class Session {
   }
 
   #earliestUs(): number {
-    const { lab } = this.state;
-    return lab?.isExam === true ? Math.floor(this.playhead.playedToUs) : (lab?.startUs ?? 0);
+    const { state } = this;
+    return permits(state, 'rewind') ? (state.lab?.startUs ?? 0) : Math.floor(this.playhead.playedToUs);
   }
 
-  /** Returns true, and says so, if this is the session of a lab. */
-  #refusesInLab(): boolean {
-    if (this.state.lab === null) return false;
+  /** Returns true, and says so, if the mode lacks the permission. Only labs lack those that are asked here. */
+  #refuses(permission: Permission): boolean {
+    if (permits(this.state, permission)) return false;
     this.say({ id: 'lab', tone: 'note', text: { code: 'shell.banner.lab' } });
     return true;
   }
@@ -243,8 +244,8 @@ export class Session {
 
   /** True while the run of a link is replayed. */
   get isOpeningLink(): boolean {
-    const { engine, lab } = this.state;
-    return engine === 'starting' && lab === null && this.#world.resumeAt?.isLink === true;
+    const { state } = this;
+    return state.engine === 'starting' && permits(state, 'reset') && this.#world.resumeAt?.isLink === true;
   }
 
   /** Gives up on a link and the input that waits for it, and returns to the user's own session. */
@@ -268,13 +269,13 @@ export class Session {
 
   /** Resumes the session that was saved for this preset, or starts a fresh one. */
   changeWorld(preset: string): Promise<void> {
-    if (this.#refusesInLab()) return Promise.resolve();
+    if (this.#refuses('reset')) return Promise.resolve();
     return this.#gate.run({ kind: 'open-world' }, () => this.#switcher.changeWorld(preset));
   }
 
   /** Starts a fresh cluster on a new branch, or in a new session if this one keeps breaking the engine. */
   reset(): Promise<void> {
-    if (this.#refusesInLab()) return Promise.resolve();
+    if (this.#refuses('reset')) return Promise.resolve();
     if (this.state.engine !== 'broken') return this.begin();
     this.#gate.discard();
     return this.#gate.run({ kind: 'open-session' }, () => this.#switcher.abandonFailed());
@@ -307,7 +308,7 @@ export class Session {
   }
 
   #act(action: Action, inWorldNames: () => Action): Promise<void> {
-    if (!isStudentAction(action) && this.#refusesInLab()) return Promise.resolve();
+    if (!isStudentAction(action) && this.#refuses('anyAction')) return Promise.resolve();
     return this.whenCurrent(action, () => this.#actions.run(inWorldNames()));
   }
 
@@ -327,8 +328,8 @@ export class Session {
 
   undo(): void {
     if (this.state.engine === 'broken') void this.undoFailedAction();
-    else if (this.state.lab?.isExam === true) this.#refusesInLab();
-    else void this.whenCurrent({ kind: 'undo' }, () => this.#history.undoOrRedo('undo'));
+    else if (!this.#refuses('rewind'))
+      void this.whenCurrent({ kind: 'undo' }, () => this.#history.undoOrRedo('undo'));
   }
 
   redo(): void {
@@ -347,7 +348,7 @@ export class Session {
 
   /** Starts a fresh cluster on a new branch. The other branches stay, and undo leads back. */
   begin(name?: string): Promise<void> {
-    if (this.#refusesInLab()) return Promise.resolve();
+    if (this.#refuses('reset')) return Promise.resolve();
     return this.whenCurrent({ kind: 'begin' }, () => this.#history.begin(name));
   }
 
@@ -374,7 +375,7 @@ export class Session {
 
   /** Shows another branch beside the current one. Null ends the comparison. */
   compare(branch: string | null): void {
-    if (branch === null || !this.#refusesInLab()) this.#history.compare(branch);
+    if (branch === null || !this.#refuses('compare')) this.#history.compare(branch);
   }
 
   // Clusters
@@ -440,7 +441,7 @@ export class Session {
 
   /** `x` and `y` are page pixels. */
   openFaultMenu(target: Selection, x: number, y: number): void {
-    if (!this.#refusesInLab()) this.set({ faultMenu: { target, x, y } });
+    if (!this.#refuses('faults')) this.set({ faultMenu: { target, x, y } });
   }
 
   /** Sends a command to the map, which subscribes with `onView`. */

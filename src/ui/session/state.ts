@@ -72,11 +72,8 @@ export interface Replay {
 export interface LabRules {
   /** The playhead cannot go back further. It is 0 once the task has ended. */
   readonly startUs: number;
-  /** No map, diagnosis or rewinding. */
   readonly isExam: boolean;
 }
-
-export const isLabUnsolved = ({ lab }: SessionState): boolean => lab !== null && lab.startUs > 0;
 
 /** What each mode remembers while the other one is on. */
 export type ModeSettings = Pick<SessionState, 'depth' | 'view' | 'pace'>;
@@ -159,7 +156,7 @@ export interface SessionState {
   readonly mode: Mode;
   /** The page shows Labs. `mode` is the one that it returns to. */
   readonly isInLabs: boolean;
-  /** Set in the session of a lab, where only a student's actions run. */
+  /** Set in the session of a lab. `permissions.ts` says what each mode permits. */
   readonly lab: LabRules | null;
   readonly view: CanvasView;
   readonly layer: ArchitectureLayer;

@@ -9,6 +9,7 @@ import { type LiteralReplay, literalReplayOf, RELEASE_WITHOUT_MISSING_NAMES } fr
 import type { Core } from './session-core.ts';
 import { snapshotKeyOf } from './snapshot-requests.ts';
 import type { Banner } from './state.ts';
+import { permits } from './permissions.ts';
 
 type Deps = Core<
   | 'options'
@@ -158,11 +159,11 @@ export class WorldLifecycle {
 
   #playsAfter(resumeAt: ResumePoint | null): boolean {
     const { store, playhead } = this.#deps;
-    const { mode, reducedMotion } = store.getState();
+    const state = store.getState();
     if (resumeAt?.plays !== undefined) return resumeAt.plays;
-    if (mode === 'playground' && playhead.pace === 'live')
+    if (permits(state, 'live') && playhead.pace === 'live')
       return !playhead.isInPast && resumeAt?.isLink !== true;
-    return resumeAt === null && !reducedMotion;
+    return resumeAt === null && !state.reducedMotion;
   }
 
   /** Tries retargeted work from 0.1.0 with its names as typed, and keeps that if it gives the recorded run. */

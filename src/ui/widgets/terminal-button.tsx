@@ -3,13 +3,14 @@ import { Button } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
 import { useSession, useSessionState } from '../session/hooks.ts';
 import { openTerminal, usesDrawer } from '../session/open-terminal.ts';
+import { permits } from '../session/permissions.ts';
 
 /** Opens the terminal drawer. It shows only in Learn while the drawer is closed; elsewhere there is a tab. */
 export function TerminalButton({ className }: { readonly className?: string }) {
   const t = useText();
   const session = useSession();
   const isClosed = useSessionState(
-    (state) => state.mode === 'learn' && usesDrawer(state) && !state.drawerOpen,
+    (state) => permits(state, 'story') && usesDrawer(state) && !state.drawerOpen,
   );
   if (!isClosed) return null;
   return (

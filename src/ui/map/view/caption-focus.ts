@@ -4,6 +4,7 @@ import type { HopEvent } from '../../../protocol/trace.ts';
 import { storyStepAt } from '../../narration/story-step.ts';
 import type { Session } from '../../session/session.ts';
 import type { SessionState } from '../../session/state.ts';
+import { permits } from '../../session/permissions.ts';
 import { mapElementOf } from './map-element.ts';
 
 const HOP = 'hop:';
@@ -33,8 +34,10 @@ interface Known {
 const known = new WeakMap<Session, Known>();
 
 /** The Playground shows no caption in Live. */
-const hasCaption = ({ depth, hasActed, lesson, mode, pace }: SessionState): boolean =>
-  !(mode === 'playground' && pace === 'live') && depth !== 3 && (hasActed || lesson !== null);
+const hasCaption = (state: SessionState): boolean =>
+  (permits(state, 'story') || state.pace !== 'live') &&
+  state.depth !== 3 &&
+  (state.hasActed || state.lesson !== null);
 
 function findCaptionFocus(session: Session, us: number): string {
   const { subjects } = session.state;

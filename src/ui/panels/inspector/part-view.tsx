@@ -18,6 +18,7 @@ import { MessageList } from './message-list.tsx';
 import { PropertyList, Section } from './section.tsx';
 import { SimplifiedChip } from './simplified.tsx';
 import { usePartNames } from '../../session/use-part-names.ts';
+import { permits } from '../../session/permissions.ts';
 
 /** A part: where it stands, what it waits for, its states and timers, and its latest messages. */
 export function PartView({ part }: { readonly part: string }) {
@@ -209,7 +210,7 @@ function PartButtons({ part }: { readonly part: string }) {
 export function BreakButton({ kind, id }: { readonly kind: 'part' | 'edge' | 'hop'; readonly id: string }) {
   const t = useText();
   const session = useSession();
-  if (session.state.lab !== null) return null;
+  if (!permits(session.state, 'faults')) return null;
   return (
     <Button
       icon={Zap}

@@ -6,8 +6,9 @@ import { useText } from '../../kit/i18n.ts';
 import { Sheet } from '../../kit/sheet.tsx';
 import { SegmentedControl } from '../../kit/tabs.tsx';
 import { formatClock } from '../../kit/template.ts';
-import { useSession, useSessionState } from '../../session/hooks.ts';
+import { usePermits, useSession, useSessionState } from '../../session/hooks.ts';
 import { type ExternalCommand, terminalStore } from '../../session/kubectl-bridge/terminal-state.ts';
+import { permits } from '../../session/permissions.ts';
 import { copyText } from '../../kit/copy-text.ts';
 import css from './connect-sheet.module.css';
 
@@ -19,7 +20,7 @@ export function ConnectSheet() {
   const session = useSession();
   const { link, lines, commands } = useStore(terminalStore);
   const isOpen = link !== 'none';
-  const isExam = useSessionState((state) => state.lab?.isExam === true);
+  const hasMap = usePermits('map');
   return (
     <Sheet open title={t('terminal.title')} onOpenChange={(open) => !open && session.set({ overlay: null })}>
       <div className={css.connect}>
@@ -38,8 +39,8 @@ export function ConnectSheet() {
             <p className={css.link} data-link={link} role="status">
               {t(`terminal.${link}`)}
             </p>
-            {!isExam && <p className={css.hint}>{t('terminal.pace')}</p>}
-            {!isExam && <AnswerPace />}
+            {hasMap && <p className={css.hint}>{t('terminal.pace')}</p>}
+            {hasMap && <AnswerPace />}
             <h3>{t('terminal.commands')}</h3>
             {commands.length === 0 && <p className={css.hint}>{t('terminal.commands.none')}</p>}
             <ul className={css.commands}>
@@ -107,7 +108,7 @@ function Command({ command }: { readonly command: ExternalCommand }) {
     code === '' ? t('terminal.answer.waits') : code === 'gone' ? t('terminal.answer.gone') : code;
   const show = () => {
     session.set({ overlay: null });
-    if (session.state.lab?.isExam === true) return;
+    if (!permits(session.state, 'rewind')) return;
     session.playhead.pause();
     session.playhead.seek(atUs);
   };

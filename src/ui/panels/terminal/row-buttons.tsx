@@ -7,7 +7,7 @@ import { useText } from '../../kit/i18n.ts';
 import { StatusShape } from '../../kit/status-glyph.tsx';
 import { formatDuration } from '../../kit/template.ts';
 import { endReplay } from '../../session/end-replay.ts';
-import { useSession, useSessionState } from '../../session/hooks.ts';
+import { usePermits, useSession, useSessionState } from '../../session/hooks.ts';
 import { replayCommand } from '../../session/replay.ts';
 import { skipToResult } from '../../session/skip.ts';
 import type { TerminalCommand } from '../../trace/terminal-commands.ts';
@@ -30,7 +30,8 @@ export function RowButtons({ screen, running, status }: RowButtonsProps) {
   const { commands, status: statusRow, columns, cell } = useStore(screen.anchors);
   const replayed = useSessionState((state) => state.replay?.prompt.id);
   const marks = useContext(CommandMarks);
-  const isExam = useSessionState((state) => state.lab?.isExam === true);
+  const canReplay = usePermits('rewind');
+  const canAskWhy = usePermits('diagnosis');
   const placeOf = (row: number) => ({ top: row * cell.height, height: cell.height });
   const skip = (prompt: LogEvent) => {
     void skipToResult(session, prompt);
@@ -50,10 +51,10 @@ export function RowButtons({ screen, running, status }: RowButtonsProps) {
                 <StatusShape status="ready" size={13} />
                 <span className={isCompact(columns) ? 'unseen' : undefined}>{mark}</span>
               </span>
-              {!isExam && <ReplayButton command={command} isReplayed={isReplayed} isIconOnly />}
+              {canReplay && <ReplayButton command={command} isReplayed={isReplayed} isIconOnly />}
             </div>
           );
-        if (isExam) return null;
+        if (!canReplay) return null;
         // `cd` or `ls` takes no time, so there is nothing to replay.
         if (command.exit.atUs === command.prompt.atUs && !hasFailed({ command })) return null;
         return (
@@ -61,7 +62,7 @@ export function RowButtons({ screen, running, status }: RowButtonsProps) {
             <span className={`${css.duration} numbers`} title={t('terminal.duration')}>
               {formatDuration(command.exit.atUs - command.prompt.atUs)}
             </span>
-            {hasFailed({ command }) && <WhyButton prompt={command.prompt} />}
+            {canAskWhy && hasFailed({ command }) && <WhyButton prompt={command.prompt} />}
             <ReplayButton command={command} isReplayed={isReplayed} isIconOnly={isCompact(columns)} />
           </div>
         );
@@ -71,7 +72,7 @@ export function RowButtons({ screen, running, status }: RowButtonsProps) {
           className={css.statusRow}
           style={{ ...placeOf(statusRow.row), left: (statusRow.used + 1) * cell.width }}
         >
-          {status.isStuck && !isExam && <WhyButton prompt={running} />}
+          {status.isStuck && canAskWhy && <WhyButton prompt={running} />}
           {status.canSkip && (
             <button type="button" className={css.rowButton} onClick={() => skip(running)}>
               <FastForward size={12} strokeWidth={1.75} aria-hidden />

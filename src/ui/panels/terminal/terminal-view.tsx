@@ -5,7 +5,8 @@ import { abbreviateHome, HOME } from '../../../protocol/terminal.ts';
 import { useText } from '../../kit/i18n.ts';
 import { onSystemColoursChange } from '../../kit/theme-colours.ts';
 import { endReplay } from '../../session/end-replay.ts';
-import { useSession, useSessionState, useViewState } from '../../session/hooks.ts';
+import { usePermits, useSession, useSessionState, useViewState } from '../../session/hooks.ts';
+import { permits } from '../../session/permissions.ts';
 import { EditorLayer } from './editor/editor-layer.tsx';
 import { FirstCommands } from './first-commands.tsx';
 import { liveAreaOf } from './live-area.ts';
@@ -59,11 +60,11 @@ export function TerminalView({ id }: TerminalViewProps) {
   const queue = useQueue(id, typedAhead);
   const isRestoring = useSessionState((state) => state.isRestoring);
   const us = useSessionState((state) => state.playheadUs);
-  const isInLab = useSessionState((state) => state.lab !== null);
-  const suggests = useSessionState((state) => state.mode === 'playground' && !state.isRestoring) && !isInLab;
+  const offersLessons = usePermits('lessons');
+  const suggests = usePermits('firstCommands') && !isRestoring;
   const { editor, ownPrompt } = useShellState(id);
   const { logs, lines, running, sign } = useTranscript(id, local);
-  const lesson = useMemo(() => (isInLab ? null : nearestLesson(logs)), [logs, isInLab]);
+  const lesson = useMemo(() => (offersLessons ? nearestLesson(logs) : null), [logs, offersLessons]);
   const status = useCommandStatus(running);
   const prompt = running === null ? sign || ownPrompt : null;
   const live = useMemo(
@@ -111,8 +112,8 @@ function useScreen(onData: (data: string) => void, label: string, isEmpty: () =>
   const host = useRef<HTMLDivElement>(null);
   const [screen, setScreen] = useState<TerminalScreen | null>(null);
   const theme = useSessionState((state) => state.theme);
-  const fontSize = useSessionState(({ textSize, lab }) =>
-    textSize === 'large' ? 16 : lab === null ? 12 : 13,
+  const fontSize = useSessionState((state) =>
+    state.textSize === 'large' ? 16 : permits(state, 'largeTerminal') ? 13 : 12,
   );
   const latest = useRef({ onData, isEmpty, label });
   useEffect(() => {

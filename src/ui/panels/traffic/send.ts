@@ -1,4 +1,5 @@
 import type { Session } from '../../session/session.ts';
+import { permits } from '../../session/permissions.ts';
 import { clientsAt } from '../../trace/traffic/responses.ts';
 
 export const REQUEST_RATES = ['1', '10', '100', '1000'] as const;
@@ -18,7 +19,7 @@ export interface TrafficOptions {
 
 /** In Learn, one request a second is followed in slow motion, and more run in real time. */
 function choosePace({ state, playhead }: Session, isStream: boolean): void {
-  if (state.mode === 'playground') return;
+  if (permits(state, 'live')) return;
   playhead.setPace(isStream ? { mode: 'ratio', speed: 1, isStepping: false } : { mode: 'human' });
 }
 

@@ -6,6 +6,7 @@ import { Menu, type MenuEntry } from '../../kit/menu.tsx';
 import { Sheet } from '../../kit/sheet.tsx';
 import { formatClock } from '../../kit/template.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
+import { permits } from '../../session/permissions.ts';
 import css from './transport.module.css';
 
 /** The futures that exist: switch, rename, delete. */
@@ -66,7 +67,7 @@ function useLines(onRename: () => void): readonly MenuEntry[] {
     ),
     { kind: 'rule', id: 'rule-compare' },
     ...branches
-      .filter((branch) => branch.id !== current && session.state.lab === null)
+      .filter((branch) => branch.id !== current && permits(session.state, 'compare'))
       .map(
         (branch): MenuEntry => ({
           kind: 'item',

@@ -4,6 +4,7 @@ import { outputObject, printYaml } from '../../../kube/printers/yaml-json.ts';
 import { type JsonObject, objectKey } from '../../../kube/json/value.ts';
 import type { Session } from '../../session/session.ts';
 import { draftsOf, MANIFEST_DRAFT } from '../../session/session-drafts.ts';
+import { permits } from '../../session/permissions.ts';
 
 /** The key of the object that `kubectl edit TYPE NAME` or `TYPE/NAME` means; undefined for any other line. */
 export function editTargetKey(line: string): string | undefined {
@@ -19,7 +20,7 @@ export function editTargetKey(line: string): string | undefined {
 
 /** Opens the object that the line edits. Returns false if vi is to edit it instead, as it always does in a lab. */
 export function openEditTarget(session: Session, line: string): boolean {
-  const key = session.state.isInLabs ? undefined : editTargetKey(line);
+  const key = permits(session.state, 'manifestEdit') ? editTargetKey(line) : undefined;
   if (key === undefined || !session.trace.objectAt(key, session.playhead.us)?.object) return false;
   editObject(session, key);
   return true;

@@ -6,8 +6,7 @@ import { CopyButton } from '../../../kit/copy-button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { type GlyphStatus, StatusShape } from '../../../kit/status-glyph.tsx';
 import { nameInKey } from '../../../narration/event-text.ts';
-import { useSession, useSessionState } from '../../../session/hooks.ts';
-import { isLabUnsolved } from '../../../session/state.ts';
+import { usePermits, useSession, useSessionState } from '../../../session/hooks.ts';
 import { CodeText } from '../../../widgets/diagnosis/code-text.tsx';
 import { commandsOf } from '../../../widgets/kubectl/command.ts';
 import css from './diagnosis.module.css';
@@ -27,8 +26,8 @@ export function FixPanel({ chain }: { readonly chain: Chain | undefined }) {
   const t = useText();
   const trial = useFixTrial();
   const offersFix = trial === null || trial.outcome === 'otherProblem' || trial.outcome === 'fixed';
-  const isForStudent = useSessionState(isLabUnsolved);
-  const fix = offersFix && !isForStudent ? chain?.fix : undefined;
+  const showsSolutions = usePermits('solutions');
+  const fix = offersFix && showsSolutions ? chain?.fix : undefined;
   if (trial === null && chain === undefined) return null;
   return (
     <div className={css.pinned}>
