@@ -51,7 +51,7 @@ test('the command line of vi edits as Vim does, and names what it cannot do', as
   await page.keyboard.type(':wq copy\n');
   await expect(page.getByText('The file has unsaved changes.')).toBeVisible();
   await expectLines(':e!\n', 'a: pki/old', 'b: pki/keep', 'c: 1');
-    await expectLines('ggqqxq:2,3normal @q\n', ': pki/old', ': pki/keep', ': 1');
+  await expectLines('ggqqxq:2,3normal @q\n', ': pki/old', ': pki/keep', ': 1');
   await expectLines('ggx:g/keep/normal .\n', ' pki/old', ' pki/keep', ': 1');
   await expectLines(':e!\n', 'a: pki/old', 'b: pki/keep', 'c: 1');
   await page.keyboard.type('ZZ');

@@ -12,7 +12,7 @@ type VimEditor = Parameters<typeof Vim.handleEx>[0];
 type Close = (newValue?: string) => void;
 
 /** `:normal` with a macro or `.`, alone or after `:g`. Only the keymap knows the recorded keys. */
-const REPLAYS_KEYS = /^[^|]*\bnorm(?:al?)?!? +(?:\d*@[a-z@]|\.)$/;
+const REPLAYS_KEYS = /^[^|]*(?<![a-z])norm(?:al?)?!? +(?:\d*@[a-z@]|\.)$/;
 
 const isCancel = ({ key, ctrlKey }: KeyboardEvent): boolean =>
   key === 'Escape' || (ctrlKey && 'c['.includes(key));
