@@ -2,6 +2,7 @@ import type { SessionRecord, SessionStep } from './action.ts';
 import type { EventId, PartId } from './ids.ts';
 import type { CheckRequest } from './lab.ts';
 import type { AddOnQuery } from './addons/queries.ts';
+import type { WhatIfRequest } from './what-if.ts';
 
 /** Names a session's snapshot: stored checkpoints that save a reload from replaying the whole run. */
 export interface SnapshotKey {
@@ -74,6 +75,8 @@ export type Command =
   | { readonly kind: 'get-object'; readonly id: number; readonly atUs: number; readonly key: string }
   /** What the faults that are on at `atUs` do, on the current branch or a named one; answers `blast`. */
   | { readonly kind: 'fault-impact'; readonly id: number; readonly atUs: number; readonly branch?: string }
+  /** Makes a scheduling decision again with changes; answers `what-if`. */
+  | ({ readonly kind: 'what-if'; readonly id: number } & WhatIfRequest)
   /** Evaluates a lab's checks on hidden branches; answers `lab-checked`. */
   | ({ readonly kind: 'check-lab'; readonly id: number } & CheckRequest)
   /** Queries a server of an add-on; answered by an `AddOnAnswer`. */

@@ -1,7 +1,7 @@
 import type { ChangeChunk } from '../base/encoding/change-log.ts';
 import type { Hash64 } from '../base/hashing/hash.ts';
 import type { JournalEntry, SessionRecord } from './action.ts';
-import type { ChartPicture, ViewState, RuleTraversal } from './view-state.ts';
+import type { Decision, ChartPicture, ViewState, RuleTraversal } from './view-state.ts';
 import type { ActiveFault, FaultImpactRow } from './fault.ts';
 import type { EventId, PartId, PartKind } from './ids.ts';
 import type { AddOnAnswer } from './addons/queries.ts';
@@ -211,6 +211,7 @@ export type Update =
   | { readonly kind: 'record'; readonly id: number; readonly record: SessionRecord }
   | { readonly kind: 'object'; readonly id: number; readonly key: string; readonly object: unknown }
   | { readonly kind: 'fault-impact'; readonly id: number; readonly rows: readonly FaultImpactRow[] }
+  | { readonly kind: 'what-if'; readonly id: number; readonly decision: Decision | null }
   | { readonly kind: 'lab-checked'; readonly id: number; readonly results: readonly CheckResult[] }
   | (AddOnAnswer & { readonly id: number })
   /**

@@ -5,6 +5,7 @@ import type { Text } from '../../protocol/text.ts';
 import type { TraceUpdate, Update } from '../../protocol/update.ts';
 import { describeEvent } from '../../engine/inspect/event-detail.ts';
 import { faultImpactOf } from '../../engine/inspect/fault-impact/fault-impact.ts';
+import { whatIfDecisionOf } from '../../engine/inspect/what-if-decision.ts';
 import { answerAddOnQuery, createWorld, routeAction, type World } from '../../engine/world/world.ts';
 import { checkLab } from '../grader/grader.ts';
 import { externalResponsesIn } from './external-bridge.ts';
@@ -163,6 +164,10 @@ export class SessionHost {
           id,
           rows: asked.at(command.atUs, (simulator) => faultImpactOf(simulator)),
         });
+      }
+      case 'what-if': {
+        const decision = timeline.at(command.atUs, (simulator) => whatIfDecisionOf(simulator, command));
+        return this.post({ kind: 'what-if', id, decision });
       }
       case 'record': {
         const record = { version: 1, ...this.world, journal: timeline.journal } as const;

@@ -1,0 +1,64 @@
+/** Makes a past scheduling decision again with another request, or with tainted or cordoned nodes. */
+import type { Container, Pod } from '../../kube/types/pod.ts';
+import type { Decision } from '../../protocol/view-state.ts';
+import type { SchedulingChanges, WhatIfRequest } from '../../protocol/what-if.ts';
+import { schedulePod } from '../control-plane/scheduler/cycle.ts';
+import { decisionOf } from '../control-plane/scheduler/decision.ts';
+import { type NodeInfo, withNode } from '../control-plane/scheduler/node-info.ts';
+import { podInfoOf } from '../control-plane/scheduler/pod-info.ts';
+import { defaultProfile } from '../control-plane/scheduler/profile.ts';
+import type { SchedulerState } from '../control-plane/scheduler/types.ts';
+import type { Simulator } from '../sim/simulator.ts';
+
+const TAINT = { key: 'what-if', effect: 'NoSchedule' } as const;
+
+function withCpu<T extends Pick<Container, 'resources'>>(owner: T, milliCpu: number): T {
+  const { cpu: _cpu, ...others } = owner.resources?.requests ?? {};
+  const requests = milliCpu > 0 ? { ...others, cpu: `${milliCpu}m` } : others;
+  return { ...owner, resources: { ...owner.resources, requests } };
+}
+
+/** The first container gets the whole request. */
+function podWithCpu(pod: Pod, milliCpu: number): Pod {
+  const { containers, initContainers = [], overhead: { cpu: _cpu, ...overhead } = {} } = pod.spec;
+  const spec = {
+    ...withCpu(pod.spec, 0),
+    overhead,
+    containers: containers.map((container, i) => withCpu(container, i === 0 ? milliCpu : 0)),
+    initContainers: initContainers.map((container) => withCpu(container, 0)),
+  };
+  return { ...pod, spec };
+}
+
+function changedNode(info: NodeInfo, { tainted, cordoned }: SchedulingChanges): NodeInfo {
+  const [isTainted, isCordoned] = [tainted.includes(info.name), cordoned.includes(info.name)];
+  if (info.node === null || !(isTainted || isCordoned)) return info;
+  const { taints = [], unschedulable = false } = info.node.spec;
+  const spec = {
+    ...info.node.spec,
+    taints: isTainted ? [...taints, TAINT] : taints,
+    unschedulable: unschedulable || isCordoned,
+  };
+  return withNode(info, { ...info.node, spec });
+}
+
+/** `simulator` is at the start of the decision. Null if the scheduler has made none. */
+export function whatIfDecisionOf(simulator: Simulator, request: WhatIfRequest): Decision | null {
+  const state = simulator.states[simulator.indexOf(request.scheduler)] as SchedulerState;
+  const original = state.cycle?.decision ?? state.decision;
+  if (original === null) return null;
+  const { pod, snapshot, attempt, startedAtUs, tied, chosen, looked } = original;
+  return decisionOf(
+    schedulePod({
+      pod:
+        request.milliCpu === pod.requests.milliCpu ? pod : podInfoOf(podWithCpu(pod.pod, request.milliCpu)),
+      attempt,
+      snapshot: { ...snapshot, nodes: snapshot.nodes.map((node) => changedNode(node, request)) },
+      profile: defaultProfile,
+      startIndex: looked[0] ?? 0,
+      nowUs: startedAtUs,
+      // The same draw as before, so that an unchanged tie has the same winner.
+      draw: () => (Math.max(0, tied.indexOf(chosen)) + 0.5) / Math.max(1, tied.length),
+    }),
+  );
+}
