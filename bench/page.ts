@@ -3,7 +3,7 @@ import { medianOf } from './statistics.ts';
 import { openMemoryMeter } from './renderer-memory.ts';
 import type { ConsoleMessage, Page } from '@playwright/test';
 import { waitForWorld } from '../scripts/browser/moments.ts';
-import { openPageHarness, type PageHarness } from '../scripts/browser/page.ts';
+import { FIRST_VISIT, openPageHarness, type PageHarness } from '../scripts/browser/page.ts';
 
 const VISITS = 5;
 const THROTTLE = 4;
@@ -30,8 +30,7 @@ export function runFirstLoad(): Promise<void> {
     print('first-load', {
       throttle: THROTTLE,
       button_ms: Math.round(medianOf(visits.map(({ buttonInMs }) => buttonInMs))),
-      cluster_ms: Math.round(medianOf(visits.map(({ clusterInMs }) => clusterInMs))),
-      own_request_ms: Math.round(medianOf(visits.map(({ requestInMs }) => requestInMs))),
+      scene_ms: Math.round(medianOf(visits.map(({ sceneInMs }) => sceneInMs))),
     });
   });
 }
@@ -46,12 +45,10 @@ export function runMemory(): Promise<void> {
   });
 }
 
+/** From the start of a visit until the first button takes a click, and until the scene is drawn. */
 interface Visit {
-  /** From the beginning of the visit: the button takes a click; the cluster plays its first request. */
   readonly buttonInMs: number;
-  readonly clusterInMs: number;
-  /** From a press on the button of a cluster that runs until kubectl's first request is on its way. */
-  readonly requestInMs: number;
+  readonly sceneInMs: number;
 }
 
 /** Runs in the page before anything else does: whoever asks it from outside would be a load of his own, and late. */
@@ -65,28 +62,26 @@ function watchVisit(lookEveryInMs: number): void {
     });
   void (async () => {
     const buttonInMs = await when(() => [...document.querySelectorAll('button')].some(isButton));
-    const session = window.__orrery;
-    const { trace, playhead } = session;
-    const clusterInMs = await when(() => session.state.engine === 'ready' && playhead.playing);
-    [...document.querySelectorAll('button')].find(isButton)?.click();
-    const seenInMs = await when(() =>
-      trace.hops.some(({ from, atUs }) => from === 'kubectl' && atUs <= playhead.us),
-    );
-    const visit: Visit = { buttonInMs, clusterInMs, requestInMs: seenInMs - clusterInMs };
+    const sceneInMs = await when(() => document.querySelector('[data-motion] svg [data-part]') !== null);
+    const visit: Visit = { buttonInMs, sceneInMs };
     console.info(JSON.stringify(visit));
   })();
 }
 
 async function firstVisit(stage: PageHarness): Promise<Visit> {
   let told: Promise<ConsoleMessage> | undefined;
-  const page = await stage.open({}, async (blank) => {
-    // tsx names the functions that it compiles with a helper of its own, which the page must have, too.
-    await blank.addInitScript('globalThis.__name = (made) => made;');
-    await blank.addInitScript(watchVisit, LOOK_EVERY_IN_MS);
-    told = blank.waitForEvent('console', (message) => message.type() === 'info');
-    const devtools = await blank.context().newCDPSession(blank);
-    await devtools.send('Emulation.setCPUThrottlingRate', { rate: THROTTLE });
-  });
+  const page = await stage.open(
+    {},
+    async (blank) => {
+      // tsx names the functions that it compiles with a helper of its own, which the page must have, too.
+      await blank.addInitScript('globalThis.__name = (made) => made;');
+      await blank.addInitScript(watchVisit, LOOK_EVERY_IN_MS);
+      told = blank.waitForEvent('console', (message) => message.type() === 'info');
+      const devtools = await blank.context().newCDPSession(blank);
+      await devtools.send('Emulation.setCPUThrottlingRate', { rate: THROTTLE });
+    },
+    FIRST_VISIT,
+  );
   const visit = JSON.parse((await told)?.text() ?? '') as Visit;
   await page.context().close();
   return visit;

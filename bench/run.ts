@@ -15,6 +15,7 @@ const BENCHES: readonly (readonly [name: string, run: Bench])[] = [
   ['memory', async () => (await import('./page.ts')).runMemory()],
   ['commands', async () => (await import('./commands.ts')).run()],
   ['frames', async () => (await import('./frames.ts')).run()],
+  ['scene', async () => (await import('./scene.ts')).run()],
   ['objects', async () => (await import('./objects.ts')).run()],
   ['architecture', async () => (await import('./architecture.ts')).run()],
   ['labs', async () => (await import('./labs.ts')).run()],

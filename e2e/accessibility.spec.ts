@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expectAccessible, expectTranslated } from './support/axe.ts';
 import { goTo, computeFirstPodLifecycle, settle } from '../scripts/browser/moments.ts';
+import { skipFirstPage } from '../scripts/browser/skip-first-page.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { nowUs } from './support/time.ts';
 import type { SessionState } from '../src/ui/session/state.ts';
@@ -112,6 +113,7 @@ test('with reduced motion nothing runs by itself and no message moves between st
   browser,
 }) => {
   const context = await browser.newContext({ reducedMotion: 'reduce' });
+  await context.addInitScript(skipFirstPage);
   const page = await context.newPage();
   await page.goto('/');
   await computeFirstPodLifecycle(page);

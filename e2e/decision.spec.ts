@@ -16,7 +16,7 @@ spec:
         cpu: "${cpu}"
 `;
 
-/** Has a Pod scheduled and opens the decision at its first step. */
+/** Has a Pod scheduled and opens the table of its decision at the first step. */
 async function lookInside(page: Page, cpu: string): Promise<void> {
   await page.evaluate(
     (file) => window.__orrery.kubectl('kubectl apply -f web.yaml', 't1', { 'web.yaml': file }),
@@ -24,9 +24,11 @@ async function lookInside(page: Page, cpu: string): Promise<void> {
   );
   await expectActionCount(page, 1);
   await advanceBy(page, 1_000_000);
+  await page.evaluate(() => window.__orrery.set({ inside: 'pods/default/web' }));
+  await page.getByRole('button', { name: 'Details' }).click();
+  await page.getByRole('region', { name: 'Which node for Pod web?' }).waitFor();
   await page.evaluate(() => {
     const session = window.__orrery;
-    session.set({ inside: 'pods/default/web' });
     session.playhead.seek(
       session.storySteps.find(({ what }) => what.code === 'decision.ask.what')?.standUs ?? 0,
     );

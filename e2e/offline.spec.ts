@@ -58,6 +58,8 @@ test('without a network the first Pod runs, after one visit and from a folder', 
       await playFirstPod(page);
       await runAddOn(page);
       await expectCurrentRelease(await shareLink(page));
+      await page.goto(`${address}?again#intro`);
+      await expect(page.locator('[data-motion="submit"]')).toBeVisible();
       await page.goto(`${address}?lab=service-unreachable`);
       await waitForLab(page);
       expect(readFileSync(new URL(NOTICES_FILE, address), 'utf8')).toMatch(/^react \d/m);

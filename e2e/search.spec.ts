@@ -1,4 +1,5 @@
 import type { Locator } from '@playwright/test';
+import { skipFirstPage } from '../scripts/browser/skip-first-page.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 test('the search says when nothing matches, previews a kubectl command and injects a fault', async ({
@@ -56,6 +57,7 @@ for (const { under, touch, least } of PLACES)
       isMobile: touch,
       viewport: { width: 1024, height: 768 },
     });
+    await context.addInitScript(skipFirstPage);
     const page = await context.newPage();
     await page.goto('/');
     await page.getByRole('button', { name: 'Run your first Pod' }).click();

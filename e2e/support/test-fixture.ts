@@ -1,6 +1,7 @@
 /** The Playwright fixture of the end-to-end tests. */
 import { test as base, expect as plainExpect, type Page } from '@playwright/test';
 import { waitForWorld } from '../../scripts/browser/moments.ts';
+import { skipFirstPage } from '../../scripts/browser/skip-first-page.ts';
 import { throttleFrames } from './throttle-frames.ts';
 
 /** Asks again ten times a second. Left to itself `poll` soon asks once a second only, and a journey is a chain of such waits. */
@@ -23,6 +24,8 @@ interface Fixtures {
   readonly depth: 1 | 2 | 3 | undefined;
   /** The page gets every frame that the browser has: for journeys about what moves. */
   readonly isSmooth: boolean;
+  /** Without it, the page opens on the user's own cluster. */
+  readonly hasFirstPage: boolean;
 }
 
 /** A journey's page: it fails if the page throws or prints an error. */
@@ -43,7 +46,10 @@ export const test = base.extend<Fixtures>({
   ],
   depth: [undefined, { option: true }],
   isSmooth: [false, { option: true }],
-  context: async ({ context, depth, isSmooth }, use) => {
+  hasFirstPage: [false, { option: true }],
+  context: async ({ context, depth, isSmooth, hasFirstPage }, use) => {
+    if (!hasFirstPage) await context.addInitScript(skipFirstPage);
+
     if (!isSmooth) await context.addInitScript(throttleFrames);
     if (depth !== undefined)
       await context.addInitScript((chosen) => {

@@ -3,6 +3,7 @@ import type { Server } from 'node:http';
 import { chromium, type Browser, type BrowserContextOptions, type Page } from '@playwright/test';
 import { BROWSER_FLAGS, findBrowser } from './browser.ts';
 import { buildIfStale, serve } from '../cli/serve.ts';
+import { skipFirstPage } from './skip-first-page.ts';
 
 export interface PageHarness {
   /** A page in a context of its own: nothing of an earlier one is left. `prepare` gets it while it is blank. Errors on the page are thrown by `close`. */
@@ -13,6 +14,9 @@ export interface PageHarness {
   ): Promise<Page>;
   close(): Promise<void>;
 }
+
+/** The path that opens on the first page. All others open on the user's own cluster. */
+export const FIRST_VISIT = '/?first-visit';
 
 /** Builds when stale, serves on a free port, starts the browser. */
 export async function openPageHarness(): Promise<PageHarness> {
@@ -31,6 +35,7 @@ export async function openPageHarness(): Promise<PageHarness> {
       });
       // tsx wraps named functions in `__name`, also those that `page.evaluate` sends to the browser.
       await context.addInitScript('window.__name = (fn) => fn');
+      if (path !== FIRST_VISIT) await context.addInitScript(skipFirstPage);
       const page = await context.newPage();
       page.on('pageerror', (error) => errors.push(error.message));
       await prepare?.(page);

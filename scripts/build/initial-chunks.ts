@@ -10,8 +10,9 @@ const isStarter = (id: string): boolean => normalizePath(id) === STARTER;
 
 /** Each with all that it imports and no earlier one has. Left to itself the bundler makes a hundred files of them, and each costs the page a request. */
 const GROUPS = [
-  { name: 'start', test: isStarter, priority: 4 },
-  { name: 'page', tags: ['$initial' as const], priority: 3 },
+  { name: 'start', test: isStarter, priority: 5 },
+  { name: 'page', tags: ['$initial' as const], priority: 4 },
+  { name: 'react-flow', test: /[\\/]@xyflow[\\/]/, priority: 3 },
   { name: 'map', test: /[\\/]cluster-canvas\.tsx$/, priority: 2 },
   {
     name: 'beside-map',

@@ -7,14 +7,10 @@ const PATIENCE_IN_MS = 300_000;
 /** What a person does with the page, each as soon as it can be done. */
 const STEPS = [
   { name: 'the first button', body: `return press('Run your first Pod')` },
-  {
-    name: 'a booted cluster',
-    body: `return document.querySelector('[data-caption]:not([data-caption="shell.first"])')`,
-  },
-  // Pressed while the first sentences come, the chapter is not gone to: then it is pressed again.
+  { name: 'a booted cluster', body: `return document.querySelector('[data-motion="request"]')` },
   {
     name: 'a running Pod',
-    body: `return document.body.innerText.includes('Pod web is Running.') || void press('Running')`,
+    body: `return document.querySelector('[data-motion="summary"]') || void press('Next step')`,
   },
 ];
 

@@ -8,6 +8,8 @@ import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Browser, chromium, type Page } from '@playwright/test';
 import { BROWSER_FLAGS, findBrowser } from '../browser/browser.ts';
+import { skipFirstPage } from '../browser/skip-first-page.ts';
+
 import { waitForWorld } from '../browser/moments.ts';
 import { buildIfStale, serve } from '../cli/serve.ts';
 
@@ -29,6 +31,7 @@ async function openBrowser(profile: string, url: string): Promise<Running> {
   });
   const browser = await chromium.connectOverCDP(await addressOf(child), { timeout: BACK_MAX_IN_MS });
   const context = browser.contexts()[0] ?? (await browser.newContext());
+  await context.addInitScript(skipFirstPage);
   const page = context.pages()[0] ?? (await context.newPage());
   page.setDefaultTimeout(BACK_MAX_IN_MS);
   await page.goto(url);

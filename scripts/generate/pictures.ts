@@ -79,28 +79,16 @@ const STORED: Moment = LIFE['2-replicated'] ?? { where: {}, at: 0 };
 const WRITING: Moment = { where: STORED.where, at: 0.5 };
 const SCORED: Moment = { where: { kind: 'phase', chart: 'scheduling-cycle', to: 'Permit' }, at: 0.5 };
 const REPORTED: Moment = { where: { kind: 'hop', verb: 'PATCH' }, at: 0.5, select: true };
-const FOUND: Moment = { where: { kind: 'hop', verb: 'ADDED', to: 'kube-scheduler/cp-1' }, at: 0.5 };
 const THEMES = ['dark', 'light'] as const;
 
 const LAPTOP = { width: 1366, height: 768 } as const;
 const PROJECTOR = { width: 1280, height: 720 } as const;
-const DECISION: Readonly<Record<string, string>> = {
-  '1-filter': 'decision.pass.TaintToleration',
-  '2-score': 'decision.score.NodeResourcesFit',
-  '3-lot': 'decision.lot',
-  '4-winner': 'decision.winner',
-};
 
 /** What a newcomer sees, in both themes. */
 const STORY: readonly Shot[] = THEMES.flatMap((theme) => [
-  { name: `first-visit-${theme}`, view: { depth: 1, theme }, size: LAPTOP },
+  { name: `first-visit-${theme}`, state: 'first-page', view: { depth: 1, theme }, size: LAPTOP },
   { name: `ending-${theme}`, moment: 'captions.story.end-pod', view: { depth: 1, theme }, size: LAPTOP },
-  ...Object.entries(DECISION).map(([name, moment]) => ({
-    name: `decision-${name}-${theme}`,
-    moment,
-    view: { depth: 1 as const, theme, inside: 'pods/default/web' },
-    size: PROJECTOR,
-  })),
+  { name: `scene-${theme}`, state: 'decision-scene', view: { depth: 1, theme }, size: PROJECTOR },
 ]);
 
 /** What a class and its teacher see. */
@@ -182,7 +170,12 @@ const SHOTS: readonly Shot[] = [
   { name: 'xray-scheduler', moment: SCORED, view: { xray: 'kube-scheduler' } },
   { name: 'xray-etcd', moment: WRITING, view: { xray: 'etcd-1' } },
   { name: 'wire-trace', moment: REPORTED, view: { depth: 3, bottomOpen: true, bottomTab: 'trace' } },
-  { name: 'story-zh', moment: FOUND, view: { depth: 1, locale: 'zh-CN', theme: 'light' } },
+  {
+    name: 'story-zh',
+    state: 'first-page',
+    view: { depth: 1, locale: 'zh-CN', theme: 'light' },
+    size: LAPTOP,
+  },
   {
     name: 'small-1024',
     moment: STORED,

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { exitWithUsage, parseCommandLine } from '../../src/host/node/command-line.ts';
 import type { Lesson } from '../../src/lessons/format/lesson.ts';
+import { SCENE_EXAMPLES, type SceneExample } from '../../src/ui/scene/testing/examples.ts';
 import { openLab } from '../browser/labs.ts';
 import { settle } from '../browser/moments.ts';
 import { openPageHarness, type PageHarness } from '../browser/page.ts';
@@ -12,6 +13,7 @@ import { textProblems } from '../browser/text-problems.ts';
 import { lessonFolders, readLessonFolder } from '../build/lesson-files.ts';
 import { type Screenshot, saveContactSheet } from './contact-sheet.ts';
 import { renderLessonSheet } from './lesson-sheets.ts';
+import { renderSceneStrip } from './scene-strips.ts';
 import { manifestState, type ScreenState, STATES } from './states.ts';
 
 const FOLDER = '.cache/screens';
@@ -37,18 +39,23 @@ const LOOKS = [
 
 const COMMAND = {
   name: 'npm run screens --',
-  operands: '[word | manifest.yaml]... | lessons [id]... | labs [id]...',
+  operands: '[word | manifest.yaml]... | lessons [id]... | labs [id]... | scene [example]...',
   description:
     `Render states of the page at four sizes, in both themes and languages, onto contact sheets in ${FOLDER}. ` +
     'Fails if any text is clipped, overlaps other text or is too small. A word selects the states whose name ' +
     'contains it; a manifest file is applied and shown in the Objects view. "lessons" renders one sheet per ' +
     "lesson with all its steps at 1280×720, and also fails if a step's subjects are not shown. " +
-    '"labs" with IDs renders the start of each of those labs.',
+    '"labs" with IDs renders the start of each of those labs. ' +
+    '"scene" renders film strips of the scene for example Pods.',
   flags: [
-    { name: 'quick', description: 'Render only dark English and light Chinese.' },
+    {
+      name: 'quick',
+      description: 'Render only dark English and light Chinese; of the scene, only the end of each step.',
+    },
     { name: 'size', value: 'WIDTH', description: 'Render only the size with this width, such as 390.' },
     { name: 'present', description: 'Render lessons in presenter mode.' },
-    { name: 'chinese', description: 'Render lessons in light Chinese instead of dark English.' },
+    { name: 'chinese', description: 'Render lessons or the scene in light Chinese instead of dark English.' },
+    { name: 'blind', description: 'Render the scene without its captions.' },
   ],
 } as const;
 
@@ -123,6 +130,16 @@ function chooseLessons(ids: readonly string[]): readonly Lesson[] {
   return lessons.filter(({ id }) => ids.length === 0 || ids.includes(id));
 }
 
+function chooseExamples(names: readonly string[]): readonly (readonly [string, SceneExample])[] {
+  const unknown = names.find((name) => !Object.hasOwn(SCENE_EXAMPLES, name));
+  if (unknown === undefined)
+    return Object.entries(SCENE_EXAMPLES).filter(([name]) => names.length === 0 || names.includes(name));
+  return exitWithUsage(
+    COMMAND,
+    `There is no example "${unknown}". The examples are: ${Object.keys(SCENE_EXAMPLES).join(', ')}.`,
+  );
+}
+
 function report(sheet: string, problems: readonly string[]): void {
   console.log(`${problems.length === 0 ? '✓' : '✗'} ${FOLDER}/${sheet}.png`);
   for (const problem of problems) console.log(`    ${problem}`);
@@ -131,9 +148,11 @@ function report(sheet: string, problems: readonly string[]): void {
 
 const { values, positionals } = parseCommandLine(COMMAND);
 const isLessons = positionals[0] === 'lessons';
-const states = isLessons ? [] : chooseStates(positionals);
+const isScene = positionals[0] === 'scene';
+const examples = isScene ? chooseExamples(positionals.slice(1)) : [];
+const states = isLessons || isScene ? [] : chooseStates(positionals);
 const lessons = isLessons ? chooseLessons(positionals.slice(1)) : [];
-const sizes = chooseSizes(values.size ?? (isLessons ? '1280' : undefined));
+const sizes = chooseSizes(values.size ?? (isLessons || isScene ? '1280' : undefined));
 
 async function renderState(harness: PageHarness, state: ScreenState): Promise<void> {
   const page = await harness.open({ reducedMotion: 'reduce', viewport: sizes[0] });
@@ -157,11 +176,24 @@ async function renderLesson(harness: PageHarness, lesson: Lesson): Promise<void>
   report(`${name}/${lesson.id}`, problems);
 }
 
+async function renderScene(harness: PageHarness, name: string, example: SceneExample): Promise<void> {
+  const folder = `scene${values.chinese ? '-chinese' : ''}${values.blind ? '-blind' : ''}`;
+  await renderSceneStrip(harness, name, example, {
+    folder: join(OUTPUT, folder),
+    size: sizes[0] ?? SIZES[0],
+    look: LOOKS[values.chinese ? 1 : 0],
+    isBlind: values.blind,
+    isQuick: values.quick,
+  });
+  console.log(`${FOLDER}/${folder}/${name}.png`);
+}
+
 mkdirSync(OUTPUT, { recursive: true });
 const harness = await openPageHarness();
 try {
   for (const state of states) await renderState(harness, state);
   for (const lesson of lessons) await renderLesson(harness, lesson);
+  for (const [name, example] of examples) await renderScene(harness, name, example);
 } finally {
   await harness.close();
 }

@@ -10,6 +10,8 @@ import {
   performAndAdvance,
   waitForWorld,
 } from '../browser/moments.ts';
+import { SCENE_EXAMPLES, type SceneExample } from '../../src/ui/scene/testing/examples.ts';
+import { openFirstPage, openScene } from '../browser/scene.ts';
 import { ARCHITECTURE_STATES } from './architecture-states.ts';
 import { CONTROL_PLANE_STATES } from './control-plane-states.ts';
 import { KUBELET_STATES } from './kubelet-states.ts';
@@ -78,12 +80,21 @@ async function failToPull(page: Page, view: Partial<SessionState>): Promise<void
 }
 
 const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
+  'first-page': openFirstPage,
   'first-visit': waitForWorld,
   ...CONTROL_PLANE_STATES,
   ...KUBELET_STATES,
   ...XRAY_STATES,
   'first-pod-story': (page) => firstPodAt(page, 'captions.story.end-pod'),
-  'first-pod-decision': (page) => firstPodAt(page, 'decision.winner', { inside: 'pods/default/web' }),
+  'decision-scene': async (page) => {
+    await openScene(page, SCENE_EXAMPLES['first-pod'] as SceneExample);
+    await goToStoryStep(page, 'scene.schedule.choose');
+  },
+  'decision-table': async (page) => {
+    await firstPodAt(page, 'scene.schedule.tie', { inside: 'pods/default/web' });
+    await page.getByRole('button', { name: 'Details' }).click();
+    await goToStoryStep(page, 'decision.winner');
+  },
   'first-pod-components': (page) => firstPodAt(page, 'captions.bind', { depth: 2 }),
   'caption-root-cause': (page) => failToPull(page, {}),
   'caption-root-cause-playground': (page) => failToPull(page, { mode: 'playground', pace: 'slow', depth: 2 }),

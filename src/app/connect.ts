@@ -3,10 +3,10 @@ import type { Update } from '../protocol/update.ts';
 import type { DisposableEngine } from '../ui/session/engine-port.ts';
 import { makeWorker } from './engine-worker.ts';
 
-/** Starts the engine in a worker, and another one when that is asked for. */
+/** Starts the engine in a worker at the first command. Whoever asks first gets the one that is already loading. */
 export function connectEngine(): DisposableEngine {
   let listen: (update: Update) => void = () => undefined;
-  let worker = spawn();
+  let worker: Promise<Worker> | null = null;
 
   function spawn(): Promise<Worker> {
     const made = makeWorker();
@@ -25,10 +25,13 @@ export function connectEngine(): DisposableEngine {
   }
 
   /** What is asked of a worker that could not be made is lost: the page has heard that it broke. */
-  const withWorker = (work: (engine: Worker) => void) => void worker.then(work, () => undefined);
+  const withWorker = (work: (engine: Worker) => void) => void worker?.then(work, () => undefined);
 
   return {
-    post: (command: Command) => withWorker((engine) => engine.postMessage(command)),
+    post: (command: Command) => {
+      worker ??= spawn();
+      withWorker((engine) => engine.postMessage(command));
+    },
     onUpdate: (fn) => {
       listen = fn;
     },

@@ -13,6 +13,7 @@ import { initialState } from '../ui/session/state.ts';
 import { connectEngine } from './connect.ts';
 import { openClassLinks, openNamedLesson, openNamedPlaylist, listenForDroppedFiles } from './open-files.ts';
 import { ErrorBoundary } from './error-boundary.tsx';
+import { followFirstPage, openFirstPageFromUrl } from './first-page/follow-first-page.ts';
 import { makeSession } from './make-session.ts';
 import { readPreferences, writePreferences } from './preferences.ts';
 import { Page } from './shell.tsx';
@@ -47,6 +48,8 @@ function boot(engine: EnginePort): void {
   });
   const opensFullCluster = asksForFullCluster(location.search);
   followUrlMode(session);
+  followFirstPage(session);
+
   // Behind the first picture: what is kept for later must not delay it.
   if (import.meta.env.PROD)
     void whenReady(session.store)
@@ -67,6 +70,7 @@ function boot(engine: EnginePort): void {
   void address.then((shared) => {
     void session.start(shared).then(() => {
       if (opensFullCluster && shared === null) showFullArchitecture(session);
+      openFirstPageFromUrl(session);
     });
     void openNamedLesson(session, shared);
     openNamedPlaylist(session);

@@ -1,4 +1,6 @@
 import { lazy, Suspense, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+
 import { TextProvider, useText } from '../ui/kit/i18n.ts';
 import { KeyNames } from '../ui/kit/key-names.ts';
 import { Slot } from '../ui/kit/slot.tsx';
@@ -14,6 +16,9 @@ import { Banners } from './banners.tsx';
 import { connectEngine } from './connect.ts';
 import { ErrorBoundary } from './error-boundary.tsx';
 import { FaultMenuLayer } from './fault-menu-layer.tsx';
+import { FirstPage } from './first-page/first-page.tsx';
+import { firstPageStore } from './first-page/follow-first-page.ts';
+import type { PageLayout } from './page-layout.ts';
 import { Panels } from './panels.tsx';
 import { Pane } from './panes.tsx';
 import { Sheets } from './sheets.tsx';
@@ -91,34 +96,20 @@ function Shell() {
   const layout = usePageLayout();
   const isNarrow = useIsNarrow();
   const isRestoring = useSessionState((state) => state.isRestoring);
-  const { isPresentation, isComparison, isWire, caption, panels, side } = layout;
-  useShortcuts(!isPresentation);
-  const captionBar = caption !== null && (
-    <CaptionBar look={caption} hasColumn={side === 'story'} hasTransport={layout.hasTransport} />
-  );
+
+  const firstPage = useStore(firstPageStore);
+  const { isPresentation, panels, side } = layout;
+  useShortcuts(!isPresentation, firstPage);
+
   return (
-    <div className={css.page} data-stage={isPresentation} data-restoring={isRestoring}>
+    <div className={css.page} data-stage={isPresentation} data-restoring={isRestoring && firstPage === null}>
       <a className={css.skip} href="#map">
         {t('shell.skip')}
       </a>
       {!isPresentation && <TopBar />}
       <Banners inCorner={!isNarrow && !isPresentation && (side === 'story' || panels === 'open')} />
       <div className={css.body} data-docked={layout.isDocked}>
-        <div className={isWire ? `${css.left} ${css.wire}` : css.left}>
-          {isComparison ? <Comparison /> : <CanvasRow isWire={isWire} hasColumn={side === 'story'} />}
-          {isPresentation && (
-            <Suspense fallback={null}>
-              <Presenter connect={connectEngine} />
-            </Suspense>
-          )}
-          {caption !== 'slim' && captionBar}
-          {layout.hasTransport && <Transport />}
-          {caption === 'slim' && captionBar}
-          {panels !== null && <Panels key={`${isWire} ${isNarrow}`} layout={layout} />}
-        </div>
-        {side === 'story' && <StoryColumn />}
-        {side === 'inspector' && <InspectorPane />}
-        {side === 'xray-inspector' && <XrayInspector />}
+        {firstPage ? <FirstPage session={firstPage} /> : <OwnCluster layout={layout} />}
       </div>
       <FaultMenuLayer />
       <Sheets />
@@ -126,6 +117,33 @@ function Shell() {
         <GlossaryTooltip />
       </Suspense>
     </div>
+  );
+}
+
+function OwnCluster({ layout }: { readonly layout: PageLayout }) {
+  const isNarrow = useIsNarrow();
+  const { isPresentation, isComparison, isWire, caption, panels, side } = layout;
+  const captionBar = caption !== null && (
+    <CaptionBar look={caption} hasColumn={side === 'story'} hasTransport={layout.hasTransport} />
+  );
+  return (
+    <>
+      <div className={isWire ? `${css.left} ${css.wire}` : css.left}>
+        {isComparison ? <Comparison /> : <CanvasRow isWire={isWire} hasColumn={side === 'story'} />}
+        {isPresentation && (
+          <Suspense fallback={null}>
+            <Presenter connect={connectEngine} />
+          </Suspense>
+        )}
+        {caption !== 'slim' && captionBar}
+        {layout.hasTransport && <Transport />}
+        {caption === 'slim' && captionBar}
+        {panels !== null && <Panels key={`${isWire} ${isNarrow}`} layout={layout} />}
+      </div>
+      {side === 'story' && <StoryColumn />}
+      {side === 'inspector' && <InspectorPane />}
+      {side === 'xray-inspector' && <XrayInspector />}
+    </>
   );
 }
 

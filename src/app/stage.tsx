@@ -3,18 +3,19 @@ import { lazy, Suspense, useMemo, useRef } from 'react';
 import { useText } from '../ui/kit/i18n.ts';
 import { useIsPhone } from '../ui/kit/use-is-phone.ts';
 import { SelectionBar } from '../ui/panels/faults/selection-bar.tsx';
-import { useSessionState, useTimeAttribute } from '../ui/session/hooks.ts';
+import { usePermits, useSessionState, useTimeAttribute } from '../ui/session/hooks.ts';
 import { isPresentationLayout } from '../ui/session/presenting.ts';
 import type { SessionState } from '../ui/session/state.ts';
 import { TerminalButton } from '../ui/widgets/terminal-button.tsx';
+import { DecisionView } from './decision-view.tsx';
 import { ErrorBoundary } from './error-boundary.tsx';
 import { RestoreCover } from './restore-cover.tsx';
 import css from './stage.module.css';
 import { ViewSwitch } from './view-switch.tsx';
 
-// The map is half of the page's weight. It starts loading at once, but the first button does not wait for it.
-const canvas = import('../ui/map/cluster-canvas.tsx');
-const ClusterCanvas = lazy(async () => ({ default: (await canvas).ClusterCanvas }));
+const ClusterCanvas = lazy(async () => ({
+  default: (await import('../ui/map/cluster-canvas.tsx')).ClusterCanvas,
+}));
 const ObjectsView = lazy(async () => ({
   default: (await import('../ui/objects/objects-view.tsx')).ObjectsView,
 }));
@@ -32,9 +33,6 @@ const TrafficButton = lazy(async () => ({
 }));
 const ProblemsButton = lazy(async () => ({
   default: (await import('../ui/widgets/diagnosis/problems-button.tsx')).ProblemsButton,
-}));
-const DecisionStory = lazy(async () => ({
-  default: (await import('../ui/xray/scheduler/decision-story.tsx')).DecisionStory,
 }));
 const XRay = lazy(async () => ({ default: (await import('../ui/xray/xray.tsx')).XRay }));
 const OutageView = lazy(async () => ({
@@ -113,7 +111,7 @@ function CurrentView() {
   if (inside !== null)
     return (
       <Suspense fallback={loading}>
-        <DecisionStory pod={inside} />
+        <DecisionView pod={inside} />
       </Suspense>
     );
   if (xray !== null)
@@ -151,17 +149,20 @@ function ClusterView() {
   const roster = useSessionState((state) => state.roster);
   const hasRuntimeChains = useMemo(() => roster.some(({ kind }) => kind === 'runc'), [roster]);
   const isObservable = useSessionState(hasObservability);
-  const isInLab = useSessionState((state) => state.lab !== null);
+  const canBreak = usePermits('faults');
+  const canSendTraffic = usePermits('anyAction');
+  const hasAllViews = usePermits('allViews');
+
   const isLive = useSessionState((state) => state.pace === 'live');
   return (
     <Suspense fallback={<span hidden aria-busy />}>
       <ClusterCanvas />
-      {!isPresentation && !isInLab && <SelectionBar />}
+      {!isPresentation && canBreak && <SelectionBar />}
       <Suspense fallback={null}>
-        {!isPresentation && !isInLab && <TrafficButton />}
-        {isLive && !isPresentation && !isInLab && <ProblemsButton />}
+        {!isPresentation && canSendTraffic && <TrafficButton />}
+        {isLive && !isPresentation && hasAllViews && <ProblemsButton />}
         {hasRuntimeChains && <CompareRuntimesButton />}
-        {isObservable && !isInLab && <OutageButton />}
+        {isObservable && hasAllViews && <OutageButton />}
       </Suspense>
     </Suspense>
   );

@@ -1,17 +1,13 @@
 /** The controls at the canvas's top left: the view and, for the Cluster view, its depth. */
 import { Network, Server, Workflow } from 'lucide-react';
 import { useLayoutEffect, useRef } from 'react';
-import { DEFAULT_WORLD } from '../protocol/default-world.ts';
-import { showFullArchitecture } from '../ui/architecture/show-full-architecture.ts';
 import { useText } from '../ui/kit/i18n.ts';
 import { observeResize } from '../ui/kit/resize.ts';
 import { SegmentedControl } from '../ui/kit/tabs.tsx';
 import type { Depth } from '../ui/narration/depth.ts';
 import { usePermits, useSession, useSessionState } from '../ui/session/hooks.ts';
-import { setView } from '../ui/session/mode.ts';
-import type { Session } from '../ui/session/session.ts';
-import type { CanvasView } from '../ui/session/state.ts';
 import { permits } from '../ui/session/permissions.ts';
+import { chooseView } from './choose-view.ts';
 import css from './stage.module.css';
 
 const DEPTHS = ['1', '2', '3'] as const;
@@ -55,14 +51,6 @@ export function ViewSwitch() {
       )}
     </div>
   );
-}
-
-/** A cluster that the user has worked on is drawn as it is; an untouched one is replaced with the full cluster. */
-function chooseView(session: Session, view: CanvasView): void {
-  const { hasActed, world } = session.state;
-  if (view === 'architecture' && !hasActed && ['', DEFAULT_WORLD.preset].includes(world))
-    showFullArchitecture(session);
-  else setView(session, view);
 }
 
 /** Other controls on the canvas place themselves beside or below the switch with these variables. */

@@ -50,7 +50,14 @@ function leaveClicked(event: KeyboardEvent): void {
     activeElement.blur();
 }
 
-function handle(event: KeyboardEvent, session: Session): void {
+const PLAYBACK = /^(?:play|(?:step|hop)-(?:forward|back))$/;
+
+/** Playback keys go to `shown`, the session on screen, and all others to the page's. */
+function run(id: string, session: Session, shown: Session): void {
+  commandById.get(id)?.run(PLAYBACK.test(id) ? shown : session);
+}
+
+function handle(event: KeyboardEvent, session: Session, shown: Session): void {
   // An input method is composing (Chinese, Japanese): its keys are not for us.
   if (event.defaultPrevented || event.isComposing || event.key === 'Process') return;
   const press = keyPressOf(event);
@@ -60,11 +67,11 @@ function handle(event: KeyboardEvent, session: Session): void {
   event.preventDefault();
   // Some clickers send B for their black key: before a class it must not heal what was broken.
   const isBlackKey = id === 'heal' && press.key.toLowerCase() === 'b' && session.state.textSize === 'large';
-  commandById.get(isBlackKey ? 'blackout' : id)?.run(session);
+  run(isBlackKey ? 'blackout' : id, session, shown);
 }
 
 /** Before anything on the page hears of it: a terminal or an editor would keep the clicker's keys for itself. */
-function handleFirst(event: KeyboardEvent, session: Session): void {
+function handleFirst(event: KeyboardEvent, session: Session, shown: Session): void {
   leaveClicked(event);
   const press = keyPressOf(event);
   // Behind a black screen nothing goes on: the key only brings the page back.
@@ -74,16 +81,17 @@ function handleFirst(event: KeyboardEvent, session: Session): void {
     return;
   event.preventDefault();
   event.stopPropagation();
-  commandById.get(commandOfKey(press) ?? '')?.run(session);
+  run(commandOfKey(press) ?? '', session, shown);
 }
 
 /** Listens to the keys of the whole page, unless somebody else does (`isOn`). */
-export function useShortcuts(isOn: boolean): void {
+export function useShortcuts(isOn: boolean, firstPage: Session | null = null): void {
   const session = useSession();
+  const shown = firstPage ?? session;
   useEffect(() => {
     if (!isOn) return undefined;
-    const first = (event: KeyboardEvent) => handleFirst(event, session);
-    const listen = (event: KeyboardEvent) => handle(event, session);
+    const first = (event: KeyboardEvent) => handleFirst(event, session, shown);
+    const listen = (event: KeyboardEvent) => handle(event, session, shown);
     window.addEventListener('pointerdown', noteClick, true);
     window.addEventListener('keydown', first, true);
     window.addEventListener('keydown', listen);
@@ -92,5 +100,5 @@ export function useShortcuts(isOn: boolean): void {
       window.removeEventListener('keydown', first, true);
       window.removeEventListener('keydown', listen);
     };
-  }, [session, isOn]);
+  }, [session, shown, isOn]);
 }

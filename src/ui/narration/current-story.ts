@@ -18,6 +18,7 @@ export interface StorySettings {
 export class CurrentStory {
   readonly #trace: TraceWindow;
   #source: StorySource | null = null;
+  #scene: StorySource | null = null;
   #cacheKey = '';
   #cachedSource: StorySource | null = null;
   #steps: readonly StoryStep[] = [];
@@ -36,9 +37,14 @@ export class CurrentStory {
     this.#cacheKey = '';
   }
 
-  /** The source that is shown, which is the replay's during a replay. */
+  /** While the scene is open, its steps replace all others. */
+  setScene(scene: StorySource | null): void {
+    this.#scene = scene;
+  }
+
+  /** The source that is shown: the scene's, a replay's or a lesson's. */
   activeSource({ replay }: StorySettings): StorySource | null {
-    return replay?.story ?? this.#source;
+    return this.#scene ?? replay?.story ?? this.#source;
   }
 
   /** Returns the same array until the trace, the source or the settings change. */
@@ -49,8 +55,9 @@ export class CurrentStory {
     const key = `${trace.version} ${depth} ${inside ?? ''}`;
     if (this.#cacheKey !== key || this.#cachedSource !== source) {
       const steps = source?.storySteps(trace) ?? storyOf(trace, depth);
-      // A replay's steps already include its decision.
-      const decision = inside === null || replay !== null ? [] : decisionStorySteps(trace, inside);
+      // The steps of a replay or the scene already include the decision.
+      const hasDecision = replay !== null || this.#scene !== null;
+      const decision = inside === null || hasDecision ? [] : decisionStorySteps(trace, inside);
       this.#steps = withDecision(steps, decision);
       this.#cachedSource = source;
       this.#cacheKey = key;

@@ -34,6 +34,8 @@ export interface StoryStep {
   readonly root?: EventId;
   /** Objects and commands whose diagnosis takes precedence over this caption. See diagnosed-caption.ts. */
   readonly concerns?: readonly string[];
+  /** Set if the step is a motion that runs from `atUs` to `standUs`: how long it takes on screen. */
+  readonly motionInSeconds?: number;
 }
 
 /** Whoever tells what is seen: the free story, a scheduling decision from inside, a lesson. Beats are sorted by time and pure functions of the trace. */

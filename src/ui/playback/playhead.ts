@@ -2,6 +2,7 @@ import { type StoryStep, storyStepAt } from '../narration/story-step.ts';
 import { bookmarksOf } from './bookmarks.ts';
 import type { FrameSource } from './frames.ts';
 import { LiveClock } from './live-clock.ts';
+import { MotionClock } from './motion-clock.ts';
 import type { PaceMap } from './pace.ts';
 import { type Pace, type PaceMode, paceOf, type PaceSettings } from './pace-settings.ts';
 import { advanceAtReadingPace } from './reading-pace.ts';
@@ -27,6 +28,8 @@ export interface PlayheadOptions {
   readonly besideStorySteps?: () => readonly StoryStep[];
   /** How long a beat stays at the normal pace, so that it can be read. */
   readonly secondsOf?: (storyStep: StoryStep) => number;
+  /** If false, a step goes straight to the end of its motion. */
+  readonly playsMotions?: () => boolean;
   /** The telling's own answer to "does more come behind the last beat?"; null = the free story's rule. */
   readonly onward?: () => boolean | null;
   /** Whether what is told next comes by itself, however long the cluster takes. */
@@ -84,6 +87,7 @@ export class Playhead {
   readonly #options: PlayheadOptions;
   readonly #shown: ShownTraces;
   readonly #live = new LiveClock();
+  readonly #motion: MotionClock;
   #running = false;
   /** Actions that have their time but are still being saved. */
   #holds = 0;
@@ -104,6 +108,7 @@ export class Playhead {
 
   constructor(options: PlayheadOptions) {
     this.#options = options;
+    this.#motion = new MotionClock(options.frames);
     this.#shown = new ShownTraces(options.trace, options.beside);
     options.trace.subscribe(() => this.#traceChanged());
     options.beside?.subscribe(() => this.#traceChanged());
@@ -124,9 +129,15 @@ export class Playhead {
     return Math.floor(this.destinationUs) < Math.floor(this.playedToUs);
   }
 
+  /** True while a step forward plays its motion. */
+  get isInMotion(): boolean {
+    return this.#motion.isRunning;
+  }
+
   /** Leaves the Step pace. */
   play(): void {
     if (this.playing) return;
+    this.#motion.stop();
     this.isStepping = false;
     this.playing = true;
     this.#waitingStep = null;
@@ -137,6 +148,7 @@ export class Playhead {
 
   pause(): void {
     this.playing = false;
+    this.#motion.stop();
     this.#searching = null;
     this.#live.reset();
     this.#stopFrame?.();
@@ -162,6 +174,7 @@ export class Playhead {
    * the playhead stays where it is until the engine has recomputed it.
    */
   seek(us: number): void {
+    this.#motion.stop();
     const { trace, openAt, earliestUs } = this.#options;
     const lastUs = Math.max(trace.frontierUs, openAt === undefined ? 0 : Math.floor(this.playedToUs));
     const toUs = Math.max(earliestUs?.() ?? 0, Math.min(Math.floor(us), lastUs));
@@ -191,6 +204,7 @@ export class Playhead {
   /** Pauses and goes one step; at the end of what is known it asks the engine for more and goes on when that has come. */
   step(direction: 1 | -1, size: StepSize): void {
     this.pause();
+    if (size === 'storyStep' && this.#stepByMotion(direction)) return;
     const key = `${-direction}${size}`;
     const back = this.#lastStep;
     if (back !== null && back.toUs === this.us && back.key === key) {
@@ -214,6 +228,23 @@ export class Playhead {
     this.seek(next);
   }
 
+  /** Finishes an unfinished motion or plays the next one. Returns false if there is neither. */
+  #stepByMotion(direction: 1 | -1): boolean {
+    if (direction === -1) return false;
+    const step = this.#storySteps.find(({ standUs }) => standUs > this.us);
+    if (step?.motionInSeconds === undefined) return false;
+    this.#lastStep = null;
+    this.ambient = false;
+    if (this.us >= step.atUs || this.#options.playsMotions?.() === false) this.seek(step.standUs);
+    else
+      this.#motion.start(step, step.motionInSeconds, (us) => {
+        this.#move(us);
+        this.#wantMore();
+        this.#changed();
+      });
+    return true;
+  }
+
   #stepBeyondTrace(direction: 1 | -1, size: StepSize): void {
     const { startUs } = this.#options.trace;
     if (direction === 1 && (size !== 'storyStep' || this.#goesOn())) this.#searchAhead(size);
@@ -233,6 +264,7 @@ export class Playhead {
 
   /** Keeps the playhead at an action's time until the action is sent. Returns a function that releases it. */
   hold(): () => void {
+    this.#motion.stop();
     this.#holds += 1;
     this.#heldAtMs = this.#options.frames.nowInMs();
     return () => {
@@ -282,6 +314,7 @@ export class Playhead {
 
   /** Another telling: what was stepped by the old one is no way back in the new. */
   told(): void {
+    this.#motion.stop();
     this.#lastStep = null;
     this.#changed();
   }
@@ -323,6 +356,7 @@ export class Playhead {
 
   /** Another branch, or a new world: stands still at `us`. */
   place(us: number, playedToUs: number): void {
+    this.#motion.stop();
     this.us = us;
     this.playedToUs = playedToUs;
     this.#destinationUs = null;
@@ -509,6 +543,7 @@ export class Playhead {
     const after = stepFrom(this.#stepPoints(size), this.us, 1);
     if (after !== undefined) {
       this.#searching = null;
+      if (size === 'storyStep' && this.#stepByMotion(1)) return;
       this.ambient = false;
       this.#lastStep = { fromUs: this.us, toUs: after, key: `1${size}` };
       this.seek(after);

@@ -23,6 +23,20 @@ interface Piece {
   readonly fromUs: number;
   readonly toUs: number;
   readonly seconds: number;
+  /** A motion runs evenly, whatever happens in its time. */
+  readonly isEven?: true;
+}
+
+/** A step plays its motion, and then holds until its caption has been read. */
+function motionPiece(
+  { atUs, standUs, motionInSeconds = 0 }: StoryStep,
+  next: StoryStep | undefined,
+  us: number,
+  readingInSeconds: number,
+): Piece | undefined {
+  if (us < standUs) return { fromUs: atUs, toUs: standUs, seconds: motionInSeconds, isEven: true };
+  const seconds = Math.max(0, readingInSeconds - motionInSeconds) + LOOK_IN_SECONDS;
+  return next && { fromUs: standUs, toUs: next.atUs, seconds, isEven: true };
 }
 
 /** Where a piece of a beat ends and how long it lasts; null where no beat says how fast time goes: then things last as long as they take to be seen. */
@@ -31,6 +45,8 @@ function pieceAt({ storySteps, secondsOf, knownUs, quiet }: ReadingPace, us: num
   if (storyStep === undefined) return null;
   const next = storySteps[countUpTo(storySteps, us, (known) => known.atUs)];
   const words = secondsOf(storyStep);
+  const atEnd = quiet || storyStep.ending !== undefined ? null : 'wait';
+  if (storyStep.motionInSeconds !== undefined) return motionPiece(storyStep, next, us, words) ?? atEnd;
   if (words === 0) return null;
   // Who has just asked for something looks for the first thing that moves: there is nothing to look at before.
   const isOpening = storyStep.chapter === 'ask' && storyStep.standUs === storyStep.atUs;
@@ -44,19 +60,19 @@ function pieceAt({ storySteps, secondsOf, knownUs, quiet }: ReadingPace, us: num
     const share = subjectEndUs > storyStep.atUs ? 1 - SUBJECT_SHARE : 1;
     return { fromUs: Math.max(storyStep.atUs, subjectEndUs), toUs: next.atUs, seconds: seconds * share };
   }
-  return quiet || storyStep.ending !== undefined ? null : 'wait';
+  return atEnd;
 }
 
 /** How much of a piece lies behind an instant, 0 to 1: by the pace where something happens in it, else evenly. */
-function shareAt(pace: PaceMap, { fromUs, toUs }: Piece, us: number): number {
+function shareAt(pace: PaceMap, { fromUs, toUs, isEven }: Piece, us: number): number {
   const from = pace.toSeconds(fromUs);
-  const length = pace.toSeconds(toUs) - from;
+  const length = isEven ? 0 : pace.toSeconds(toUs) - from;
   return length > 0 ? (pace.toSeconds(us) - from) / length : (us - fromUs) / (toUs - fromUs);
 }
 
-function instantAt(pace: PaceMap, { fromUs, toUs }: Piece, share: number): number {
+function instantAt(pace: PaceMap, { fromUs, toUs, isEven }: Piece, share: number): number {
   const from = pace.toSeconds(fromUs);
-  const length = pace.toSeconds(toUs) - from;
+  const length = isEven ? 0 : pace.toSeconds(toUs) - from;
   const us = length > 0 ? pace.toUs(from + share * length) : fromUs + share * (toUs - fromUs);
   return Math.min(toUs, Math.max(fromUs, us));
 }

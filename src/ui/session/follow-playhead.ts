@@ -22,7 +22,8 @@ export function followPlayhead(deps: Deps): () => void {
     if (!world.isBooting) detailLoader?.follow();
     const nowMs = options.frames.nowInMs();
     const { playing, paceMode, speed } = store.getState();
-    const isSteady = playing && playhead.playing && paceMode === playhead.mode && speed === playhead.speed;
+    const isMoving = playing ? playhead.playing : playhead.isInMotion;
+    const isSteady = isMoving && paceMode === playhead.mode && speed === playhead.speed;
     if (isSteady && nowMs - publishedAtMs < PUBLISH_EVERY_MS) return;
     publishedAtMs = nowMs;
     store.setState({
@@ -36,7 +37,7 @@ export function followPlayhead(deps: Deps): () => void {
       speed: playhead.speed,
       playedSeconds: playhead.playedSeconds,
     });
-    saver.saveSoon(playhead.playing);
+    saver.saveSoon(playhead.playing || playhead.isInMotion);
     deps.snapshots.requestSoon();
   });
 }

@@ -151,6 +151,7 @@ export class Session {
       storySteps: () => this.storySteps,
       besideStorySteps: () => (this.state.compare === null ? [] : storyOf(this.beside, this.state.depth)),
       secondsOf: (step) => source()?.secondsOf?.(step) ?? captionSeconds(step, this.state),
+      playsMotions: () => !this.state.reducedMotion,
       onward: () => source()?.onward?.() ?? null,
       awaits: () => source()?.awaits?.() ?? false,
       ownMarks: () => userBookmarksOnBranch(this.state).map((mark) => mark.atUs),
@@ -411,6 +412,12 @@ export class Session {
   /** Sets the source of the story steps. Null returns to the automatic narrator. */
   tellBy(source: StorySource | null): void {
     this.#story.setSource(source);
+    this.playhead.told();
+  }
+
+  /** Shows the scene's steps in place of all others, until it is called with null. */
+  narrateScene(source: StorySource | null): void {
+    this.#story.setScene(source);
     this.playhead.told();
   }
 

@@ -156,6 +156,8 @@ export interface SessionState {
   readonly mode: Mode;
   /** The page shows Labs. `mode` is the one that it returns to. */
   readonly isInLabs: boolean;
+  /** The page shows the first Pod's scene, which has a session of its own, instead of this cluster. */
+  readonly isOnFirstPage: boolean;
   /** Set in the session of a lab. `permissions.ts` says what each mode permits. */
   readonly lab: LabRules | null;
   readonly view: CanvasView;
@@ -281,6 +283,8 @@ export const initialState: SessionState = {
   replay: null,
   mode: 'learn',
   isInLabs: false,
+  isOnFirstPage: false,
+
   lab: null,
   view: 'cluster',
   layer: 'control',

@@ -2,9 +2,9 @@
 import { recordOf } from '../../../labs/attempt.ts';
 import { stepsOf } from '../../../protocol/action.ts';
 import type { EnginePort } from '../../session/engine-port.ts';
+import { followPreferences, preferencesOf } from '../../session/follow-preferences.ts';
 import { setPace } from '../../session/pace.ts';
 import type { Session } from '../../session/session.ts';
-import type { SessionState } from '../../session/state.ts';
 import { openWatchedSession } from '../../session/watched-session.ts';
 import { whenReady } from '../../session/when-ready.ts';
 import { memoryJournal } from '../../storage/journal.ts';
@@ -21,11 +21,6 @@ export interface LabSession {
 }
 
 const UNRESTRICTED = { startUs: 0, isExam: false };
-
-function preferencesOf(state: SessionState): Partial<SessionState> {
-  const { theme, locale, reducedMotion, textSize, shortcutsOn, ownKeys } = state;
-  return { theme, locale, reducedMotion, textSize, shortcutsOn, ownKeys };
-}
 
 export function openLabSession(
   page: Session,
@@ -55,7 +50,7 @@ export function openLabSession(
       lab: isRevealed ? UNRESTRICTED : { startUs, isExam },
     },
   });
-  const stopFollowing = page.store.subscribe((state) => session.set(preferencesOf(state)));
+  const stopFollowing = followPreferences(session, page);
   const playheadUs = Math.max(startUs, attempt.endUs, attempt.actions.at(-1)?.atUs ?? 0);
   const place = { ...world, playheadUs, playedTo: {}, bookmarks: [] };
   setPace(session, 'live');

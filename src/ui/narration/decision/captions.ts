@@ -1,5 +1,5 @@
 /** Captions and number formatting for the checks of a scheduling decision. */
-import type { Decision, ResourceShortfall } from '../../../protocol/view-state.ts';
+import type { Decision, FilterVerdict, ResourceShortfall } from '../../../protocol/view-state.ts';
 import type { Text } from '../../../protocol/text.ts';
 import { type DecisionCheck, type DecidedNode, passesFilters, scoresOf } from './checks.ts';
 
@@ -155,11 +155,12 @@ export function verdictText(decision: Decision, node: DecidedNode, plugin: strin
   const [lack] = verdict.lacks ?? [];
   if (lack !== undefined) return lackText(lack, params);
   if (verdict.taint !== undefined) return say('out.TaintToleration', { ...params, taint: verdict.taint });
-  const exact = REASONS.get(verdict.reasons[0] ?? '');
-  if (exact !== undefined) return say(`out.${exact}`, params);
-  const own = IN_GENERAL.has(plugin) ? 'other' : filterWord(plugin);
-  return say(`out.${own}`, { ...params, reason: verdict.reasons.join(', ') });
+  return say(`out.${filterReasonOf(verdict)}`, { ...params, reason: verdict.reasons.join(', ') });
 }
+
+/** Names a rejection for the translation files. It is `other` if only Kubernetes' message describes it. */
+export const filterReasonOf = ({ plugin, reasons }: FilterVerdict): string =>
+  REASONS.get(reasons[0] ?? '') ?? (IN_GENERAL.has(plugin) ? 'other' : filterWord(plugin));
 
 function filterCaption(decision: Decision, { plugin, node }: DecisionCheck): Said {
   const why = say(`for.${filterWord(plugin)}`, { pod: podDisplayName(decision.pod) });

@@ -44,11 +44,12 @@ export type DecidedNode = Decision['nodes'][number];
 /** More steps than this at one extension point nobody wants to walk: a step is a plugin then, with all its nodes. */
 const STEPS_MAX = 24;
 
-const byName = new Intl.Collator('en', { numeric: true });
+/** Sorts `node-2` before `node-10`. */
+export const compareNames = new Intl.Collator('en', { numeric: true }).compare;
 
 /** Nodes in the order in which people look for them; the scheduler's own begins elsewhere each time. */
 export function nodesInOrder(decision: Decision): readonly DecidedNode[] {
-  return [...decision.nodes].sort((a, b) => byName.compare(a.name, b.name));
+  return [...decision.nodes].sort((a, b) => compareNames(a.name, b.name));
 }
 
 /** Filters that were asked, in the profile's order: each node's list is a beginning of this one. */
@@ -119,7 +120,7 @@ function plan(decision: Decision, point: string, spanInUs: number): readonly Pla
 
 /** One node a step, as long as these are few: who would have to leave it. */
 function planOfPreemption({ preemption }: Decision, spanInUs: number): readonly Planned[] {
-  const candidates = [...(preemption?.candidates ?? [])].sort((a, b) => byName.compare(a.node, b.node));
+  const candidates = [...(preemption?.candidates ?? [])].sort((a, b) => compareNames(a.node, b.node));
   if (candidates.length === 0) return [one('none')];
   return candidates.length < Math.min(STEPS_MAX, spanInUs)
     ? [one('none'), ...candidates.map(({ node }) => one('victims', '', node))]

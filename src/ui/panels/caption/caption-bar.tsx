@@ -11,7 +11,7 @@ import { useTimeAttribute, useSession, useSessionState } from '../../session/hoo
 import { highlightKeysOf, highlightHandlers } from '../../session/highlight.ts';
 import { Announcer } from '../../widgets/caption/announcer.tsx';
 import css from './caption-bar.module.css';
-import { ChapterStrip, LookInsideButton } from './chapter-strip.tsx';
+import { ChapterStrip, LookInsideButton, SceneStrip } from './chapter-strip.tsx';
 import { type CaptionState, useCaptionState } from '../../widgets/caption/caption-state.ts';
 import { useFitText } from '../../widgets/caption/use-fit-text.ts';
 
@@ -23,16 +23,36 @@ const SuggestionRow = lazy(async () => ({
 /** `story` is large; `line` leaves room for panels; `slim` is the Playground's, without the chapters. */
 export type CaptionLook = 'story' | 'line' | 'slim';
 
+/** What the first page puts around its story. */
+export interface Opening {
+  /** The first button is shown instead of Back and Next. */
+  readonly isAtStart: boolean;
+  /** That button was pressed before the story was ready. */
+  readonly isWaiting: boolean;
+  readonly onStart: () => void;
+  readonly onEnd: () => void;
+  readonly links: ReactNode;
+}
+
 interface CaptionBarProps {
   readonly look: CaptionLook;
   /** The story column shows the suggestions at the end, so the bar does not. */
   readonly hasColumn: boolean;
   /** Without a transport, the bar has the play button. */
   readonly hasTransport: boolean;
+  readonly opening?: Opening;
+}
+
+/** Until its story has been computed, the first page says what is coming. */
+function useBarText(step: CaptionState['storyStep'], opening: Opening | undefined): CaptionText {
+  const t = useText();
+  const text = useCaptionText(step);
+  const isComing = opening?.isAtStart === true && step?.motionInSeconds === undefined;
+  return isComing ? { id: '', what: t('shell.firstPage.what'), why: t('shell.firstPage.why') } : text;
 }
 
 /** What happens and why, with the step buttons and the chapters of the run. Its height is fixed. */
-export function CaptionBar({ look, hasColumn, hasTransport }: CaptionBarProps) {
+export function CaptionBar({ look, hasColumn, hasTransport, opening }: CaptionBarProps) {
   const story = look === 'story';
   const t = useText();
   const caption = useCaptionState();
@@ -41,13 +61,17 @@ export function CaptionBar({ look, hasColumn, hasTransport }: CaptionBarProps) {
   const hasActed = useSessionState((state) => state.hasActed);
   const { storyStep } = caption;
   const first = !hasActed || storyStep === undefined;
-  const text = useCaptionText(storyStep);
+  const text = useBarText(storyStep, opening);
+  const isScene = storyStep?.motionInSeconds !== undefined || opening !== undefined;
+
+  const hasSteps = hasActed || isScene;
   return (
     <section
       ref={box}
       className={look === 'line' ? css.bar : `${css.bar} ${css[look]}`}
       aria-label={t('shell.caption')}
       data-look={look}
+      data-scene={isScene}
       data-caption={first ? 'shell.first' : storyStep.what.code}
     >
       <div className={css.say}>
@@ -56,26 +80,34 @@ export function CaptionBar({ look, hasColumn, hasTransport }: CaptionBarProps) {
         <Announcer id={text.id} text={`${text.what} ${text.why}`} />
         <div className={css.buttons}>
           {look === 'slim' && <LookInsideButton caption={caption} size="medium" />}
-          {hasActed ? (
-            <StepButtons caption={caption} story={story} />
+          {hasSteps ? (
+            <StepButtons caption={caption} story={story} opening={opening} />
           ) : (
-            <>
-              <FirstPod story={story} />
-              <FirstPodCommand />
-            </>
+            <FirstPod story={story} />
           )}
         </div>
       </div>
-      {look !== 'slim' && (
-        <ChapterStrip caption={caption} story={story} hasColumn={hasColumn} hasTransport={hasTransport}>
-          {!hasColumn && storyStep?.ending !== undefined && (
-            <Suspense fallback={null}>
-              <SuggestionRow caption={caption} />
-            </Suspense>
-          )}
-        </ChapterStrip>
+      {opening ? (
+        <SceneStrip>{opening.links}</SceneStrip>
+      ) : (
+        look !== 'slim' && (
+          <ChapterStrip caption={caption} story={story} hasColumn={hasColumn} hasTransport={hasTransport}>
+            {!hasColumn && suggestionsAfter(caption)}
+          </ChapterStrip>
+        )
       )}
     </section>
+  );
+}
+
+/** What to try after a story's end. The scene ends in What if instead. */
+function suggestionsAfter(caption: CaptionState): ReactNode {
+  const { ending, motionInSeconds } = caption.storyStep ?? {};
+  if (ending === undefined || motionInSeconds !== undefined) return false;
+  return (
+    <Suspense fallback={null}>
+      <SuggestionRow caption={caption} />
+    </Suspense>
   );
 }
 
@@ -90,18 +122,19 @@ function FirstPod({ story }: { readonly story: boolean }) {
     void session.runFirstPod().finally(() => setAsked(false));
   };
   return (
-    // A key of its own: else React would turn it into "Back", with the focus still on it, and Space would go back.
-    <Button
-      key="first"
-      look="primary"
-      size={story ? 'large' : 'medium'}
-      className={css.first}
-      icon={Play}
-      aria-busy={isAsked}
-      onClick={ask}
-    >
-      {t(isAsked ? 'shell.firstPodComes' : 'shell.runFirstPod')}
-    </Button>
+    <>
+      <Button
+        look="primary"
+        size={story ? 'large' : 'medium'}
+        className={css.first}
+        icon={Play}
+        aria-busy={isAsked}
+        onClick={ask}
+      >
+        {t(isAsked ? 'shell.firstPodComes' : 'shell.runFirstPod')}
+      </Button>
+      <FirstPodCommand />
+    </>
   );
 }
 
@@ -111,7 +144,13 @@ const canContinue = ({ storyStep, run }: CaptionState): boolean =>
   storyStep.ending === 'waits' ||
   (run.storySteps.at(-1)?.atUs ?? 0) > storyStep.atUs;
 
-function StepButtons({ caption, story }: { readonly caption: CaptionState; readonly story: boolean }) {
+interface StepButtonsProps {
+  readonly caption: CaptionState;
+  readonly story: boolean;
+  readonly opening: Opening | undefined;
+}
+
+function StepButtons({ caption, story, opening }: StepButtonsProps) {
   const t = useText();
   const { playhead } = useSession();
   const size = story ? 'large' : 'medium';
@@ -120,6 +159,29 @@ function StepButtons({ caption, story }: { readonly caption: CaptionState; reado
     if (first !== undefined) playhead.seek(first.atUs);
     playhead.play();
   };
+  // It has the key of Next, which takes over its focus.
+  if (opening?.isAtStart)
+    return (
+      <Button
+        key="next"
+        look="primary"
+        size={size}
+        icon={Play}
+        aria-busy={opening.isWaiting}
+        onClick={opening.onStart}
+      >
+        {t(opening.isWaiting ? 'shell.firstPodComes' : 'shell.runFirstPod')}
+      </Button>
+    );
+  const atEnd = opening ? (
+    <Button key="end" look="primary" size={size} onClick={opening.onEnd}>
+      {t('shell.firstPage.next')}
+    </Button>
+  ) : (
+    <Button key="again" size={size} onClick={again}>
+      {t('shell.playAgain')}
+    </Button>
+  );
   return (
     <>
       <Button
@@ -142,9 +204,7 @@ function StepButtons({ caption, story }: { readonly caption: CaptionState; reado
           {t('shell.next')}
         </Button>
       ) : (
-        <Button key="again" size={size} onClick={again}>
-          {t('shell.playAgain')}
-        </Button>
+        atEnd
       )}
     </>
   );

@@ -5,6 +5,7 @@ import { Button, IconButton } from '../../kit/button.tsx';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { Slot } from '../../kit/slot.tsx';
 import { useObject, useSession, useSessionState } from '../../session/hooks.ts';
+import { openDecision } from '../../session/open-decision.ts';
 import { shortCommand } from './short-command.ts';
 import { DecisionMarks } from './decision-marks.tsx';
 import { goToMilestone } from '../../widgets/caption/go-to-milestone.ts';
@@ -90,6 +91,17 @@ export function ChapterStrip({ caption, story, hasColumn, hasTransport, children
   );
 }
 
+/** The steps of the first page's scene, with links at the end. */
+export function SceneStrip({ children }: { readonly children: ReactNode }) {
+  return (
+    <div className={css.strip} data-fit="0">
+      <PlayButton />
+      <DecisionMarks />
+      <div className={css.end}>{children}</div>
+    </div>
+  );
+}
+
 function Progress({ caption, isDecision }: { readonly caption: CaptionState; readonly isDecision: boolean }) {
   const position = caption.storyStep?.position;
   if (isDecision) return <DecisionMarks />;
@@ -132,7 +144,7 @@ export function LookInsideButton({ caption, size }: LookInsideProps) {
   const pod = useSessionState((state) => decidedPodOf(caption, state.inside));
   if (pod === null) return null;
   return (
-    <Button icon={Scale} size={size} onClick={() => session.set({ inside: pod })}>
+    <Button icon={Scale} size={size} onClick={() => openDecision(session, pod)}>
       {t('story.lookInside')}
     </Button>
   );

@@ -37,7 +37,9 @@ function command(
 
 /** While the Architecture view's tour is on screen, the step keys move through it instead of through time. */
 const step = (direction: 1 | -1, size: 'storyStep' | 'hop') => (session: Session) => {
-  const stepInTime = () => session.playhead.step(direction, size);
+  // The scene shows no single messages.
+  const isScene = session.storySteps[0]?.motionInSeconds !== undefined;
+  const stepInTime = () => session.playhead.step(direction, isScene ? 'storyStep' : size);
   if (session.state.tour === null) return stepInTime();
   void import('../../architecture/tour.ts').then(
     ({ stepTour }) => stepTour(session, direction) || stepInTime(),
@@ -72,6 +74,7 @@ function goUp(session: Session): void {
 /** Every command of the page, in the order of the palette. */
 export const pageCommands: readonly PageCommand[] = [
   command('first-pod', 'do', 'shell.runFirstPod', '', (session) => void session.runFirstPod()),
+  command('first-page', 'do', 'shell.firstPage.open', '', (session) => session.set({ isOnFirstPage: true })),
   command('undo', 'do', 'shell.undo', 'Ctrl Z', (session) => session.undo()),
   command('redo', 'do', 'shell.redo', 'Ctrl Y', (session) => session.redo()),
   command('break', 'do', 'shell.key.fault', 'X', breakSelected),

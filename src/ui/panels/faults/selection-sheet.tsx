@@ -3,6 +3,7 @@ import type { PartId } from '../../../protocol/ids.ts';
 import { Button, IconButton } from '../../kit/button.tsx';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
+import { DecisionButton } from '../../widgets/decision-button.tsx';
 import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { openTerminal } from '../../session/open-terminal.ts';
@@ -126,6 +127,7 @@ function ChosenSheet({ selection, chosen, scene }: ChosenSheetProps) {
             {t('fault.lookInside')}
           </Button>
         )}
+        {chosen.kind === 'pod' && <DecisionButton pod={selection.id} size="medium" />}
         {machine !== '' && (
           <Button icon={Terminal} onClick={() => openSsh(session, machine)}>
             {t('shell.tab.terminal')}

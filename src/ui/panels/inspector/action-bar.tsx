@@ -21,6 +21,7 @@ import { useText } from '../../kit/i18n.ts';
 import { Popover } from '../../kit/popover.tsx';
 import { Tooltip } from '../../kit/tooltip.tsx';
 import { useAtPlayhead, useSession } from '../../session/hooks.ts';
+import { DecisionButton } from '../../widgets/decision-button.tsx';
 import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
 import { runInTerminal } from '../../widgets/kubectl/run-in-terminal.ts';
 import { editObject } from '../../widgets/terminal-input/kubectl-edit.ts';
@@ -63,6 +64,7 @@ export function ActionBar({ id, object }: ObjectProps) {
           {t('inspector.xray')}
         </Button>
       )}
+      <DecisionButton pod={id} size="small" />
       {actions.map(({ id: action, line, title }) =>
         action === 'scale' ? (
           <Popover

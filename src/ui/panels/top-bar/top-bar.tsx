@@ -33,17 +33,18 @@ export function TopBar() {
   const t = useText();
   const session = useSession();
   const isPhone = useIsPhone();
+  const isOnFirstPage = useSessionState((state) => state.isOnFirstPage);
   return (
     <header className={css.bar}>
       <div className={css.brand}>
         <Logo />
         <h1>{t('shell.title')}</h1>
-        <ClusterButton />
+        {isOnFirstPage ? <span className={css.page}>{t('shell.firstPage')}</span> : <ClusterButton />}
         <Slot name="title" className={css.lesson} />
       </div>
       <ModeSwitch />
       <div className={css.right}>
-        {!isPhone && <UndoControls />}
+        {!isPhone && !isOnFirstPage && <UndoControls />}
         <button
           type="button"
           className={css.search}
@@ -76,7 +77,7 @@ export function ModeSwitch() {
   // On a phone, Labs is in the menu.
   const hasLabs = !useIsPhone() || mode === 'labs';
   const choose = (id: typeof mode) => {
-    session.set({ isInLabs: id === 'labs' });
+    session.set({ isInLabs: id === 'labs', isOnFirstPage: false });
     if (id !== 'labs') void switchMode(session, id);
   };
   return (

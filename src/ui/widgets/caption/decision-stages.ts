@@ -1,7 +1,17 @@
 import type { StoryStep } from '../../narration/story-step.ts';
 
 /** What the scheduler does, one after the other, behind the reader's guess. */
-export type DecisionStageName = 'guess' | 'filter' | 'score' | 'sum' | 'pick' | 'bind';
+export type DecisionStageName =
+  | 'guess'
+  | 'filter'
+  | 'score'
+  | 'sum'
+  | 'pick'
+  | 'bind'
+  | 'submit'
+  | 'schedule'
+  | 'run'
+  | 'whatIf';
 
 /** One mark of the strip: a step of the decision, or several where there are too many. */
 export interface DecisionMark {
@@ -17,6 +27,10 @@ export interface DecisionStage {
 }
 
 const STAGE_OF: readonly (readonly [RegExp, DecisionStageName])[] = [
+  [/^scene\.submit\./, 'submit'],
+  [/^scene\.schedule\./, 'schedule'],
+  [/^scene\.run\./, 'run'],
+  [/^scene\.whatIf\./, 'whatIf'],
   [/^decision\.ask/, 'guess'],
   [/^decision\.(score|normalize|weigh|all\.(score|equal))/, 'score'],
   [/^decision\.sum/, 'sum'],

@@ -23,8 +23,14 @@ import { DecisionBranches } from './decision-branches.tsx';
 import { WhatIfCommands } from './what-if-commands.tsx';
 import { UnschedulableNote } from './unschedulable-note.tsx';
 
+interface DecisionStoryProps {
+  readonly pod: string;
+  /** Leads back to the scene, if the table was opened from there. */
+  readonly onScene?: () => void;
+}
+
 /** One scheduling decision in slow motion, in place of the map: each node before each filter, each score, the sum, the winner. */
-export function DecisionStory({ pod }: { readonly pod: string }) {
+export function DecisionStory({ pod, onScene }: DecisionStoryProps) {
   const t = useText();
   const session = useSession();
   const box = useRef<HTMLElement>(null);
@@ -46,8 +52,8 @@ export function DecisionStory({ pod }: { readonly pod: string }) {
       aria-label={t('decision.title', { object: name })}
     >
       <header className={css.head}>
-        <Button icon={ChevronLeft} look="fill" onClick={() => session.set({ inside: null })}>
-          {t('decision.map')}
+        <Button icon={ChevronLeft} look="fill" onClick={onScene ?? (() => session.set({ inside: null }))}>
+          {t(onScene === undefined ? 'decision.map' : 'decision.scene')}
         </Button>
         <PartIcon kind="kube-scheduler" size={24} />
         <h2 data-subject={pod}>{t('decision.title', { object: name })}</h2>

@@ -1,0 +1,67 @@
+/** The scene's frame time while the camera moves, and how soon What if answers. The goals are 17 ms and 100 ms. */
+import type { Page } from '@playwright/test';
+import { openPageHarness } from '../scripts/browser/page.ts';
+import { openScene } from '../scripts/browser/scene.ts';
+import { SCENE_EXAMPLES, type SceneExample } from '../src/ui/scene/testing/examples.ts';
+import { FRAMES, type Frames, type FrameTimer, giveTimer, WARM_FRAMES, withWork } from './frame-timer.ts';
+import { medianOf } from './statistics.ts';
+
+const REQUESTS_IN_MILLI_CPU = [500, 1000, 2000, 2500, 3000, 1500, 750];
+
+/** Goes through every motion once within the timed frames. */
+const timeMotions = (page: Page): Promise<Frames> =>
+  page.evaluate(
+    ([warm, frames]) => {
+      const { playhead, storySteps } = window.__orrery;
+      let frame = 0;
+      return (window as unknown as { __timeFrames: FrameTimer }).__timeFrames(warm, frames, () => {
+        frame += 1;
+        const position = ((frame % frames) / frames) * storySteps.length;
+        const step = storySteps[Math.floor(position)];
+        if (step !== undefined) playhead.seek(step.atUs + (step.standUs - step.atUs) * (position % 1));
+      });
+    },
+    [WARM_FRAMES, FRAMES] as const,
+  );
+
+/** From a move of the slider to the frame after the scheduler's answer. */
+const timeWhatIf = (page: Page, milliCpu: number): Promise<number> =>
+  page.evaluate(async (value) => {
+    const slider = document.querySelector('[data-motion] input[type="range"]') as HTMLInputElement;
+    const picture = document.querySelector('[data-motion] svg[role="img"]') as Element;
+    const changed = new Promise((seen) =>
+      new MutationObserver(seen).observe(picture, { subtree: true, attributes: true }),
+    );
+    const startInMs = performance.now();
+    // React ignores a value that is set through the element's own property.
+    Reflect.set(HTMLInputElement.prototype, 'value', String(value), slider);
+    slider.dispatchEvent(new Event('input', { bubbles: true }));
+    await changed;
+    await new Promise(requestAnimationFrame);
+    return performance.now() - startInMs;
+  }, milliCpu);
+
+export async function run(): Promise<void> {
+  const harness = await openPageHarness();
+  try {
+    for (const name of ['first-pod', 'hundred']) {
+      const page = await harness.open(
+        { viewport: { width: 1366, height: 768 } },
+        async (blank) => void (await blank.addInitScript(giveTimer)),
+      );
+      await openScene(page, SCENE_EXAMPLES[name] as SceneExample);
+      const frames = await withWork(page, timeMotions);
+      await page.evaluate(() =>
+        window.__orrery.playhead.seek(window.__orrery.storySteps.at(-1)?.standUs ?? 0),
+      );
+      await page.getByRole('slider').waitFor();
+      const answers: number[] = [];
+      for (const milliCpu of REQUESTS_IN_MILLI_CPU) answers.push(await timeWhatIf(page, milliCpu));
+      const result = { bench: 'scene', example: name, ...frames, what_if_ms: Math.round(medianOf(answers)) };
+      process.stdout.write(`${JSON.stringify(result)}\n`);
+      await page.context().close();
+    }
+  } finally {
+    await harness.close();
+  }
+}

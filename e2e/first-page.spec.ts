@@ -1,0 +1,53 @@
+import { waitForWorld } from '../scripts/browser/moments.ts';
+import { expectAccessible } from './support/axe.ts';
+import { runInTerminal } from './support/terminal.ts';
+import { expect, test } from './support/test-fixture.ts';
+
+test.use({ viewport: { width: 1366, height: 768 }, hasFirstPage: true });
+
+const TO_THE_END =
+  'admission store enqueue filter score choose bind deliver sandbox pull start status summary whatIf';
+
+test('the first page plays a Pod to Running, and its sample apps stay there', async ({ page }) => {
+  await page.goto('/');
+  // This click comes before the cluster is there.
+  await page.getByRole('button', { name: 'Run your first Pod' }).click();
+  const scene = page.getByRole('region', { name: 'The path of Pod web' });
+  await expect(scene).toHaveAttribute('data-motion', 'request');
+  await expectAccessible(page, 'the first page');
+
+  await page.evaluate(() => window.__orrery.set({ reducedMotion: true }));
+  await page.keyboard.press('PageUp');
+  await expect(scene).toHaveAttribute('data-motion', 'submit');
+  await page.keyboard.press('PageDown');
+  for (const motion of TO_THE_END.split(' ')) {
+    await page.keyboard.press('ArrowRight');
+    await expect(scene).toHaveAttribute('data-motion', motion);
+  }
+  await expect(scene).toContainText('Running');
+  await expect(page.getByRole('button', { name: 'Choose a lesson' })).toBeVisible();
+
+  await page.getByRole('button', { name: 'Skip to the Playground' }).click();
+  await waitForWorld(page);
+  expect(await runInTerminal(page, 'kubectl get pods')).toContain('No resources found');
+  await expect.poll(() => page.workers().length).toBe(1);
+});
+
+test('saved work opens instead of the first page, which #intro still shows', async ({ page, context }) => {
+  await page.goto('/');
+  await waitForWorld(page);
+  await page.evaluate(async () => {
+    await window.__orrery.kubectl('kubectl run mine --image=nginx:1.27');
+    await window.__orrery.saveNow();
+  });
+  await page.close();
+
+  const next = await context.newPage();
+  const scene = next.getByRole('region', { name: 'The path of Pod web' });
+  await next.goto('/');
+  await expect(next.getByRole('button', { name: 'Undo' })).toBeVisible();
+  await expect(scene).toHaveCount(0);
+  await next.goto('/?from=slides#intro');
+  await waitForWorld(next);
+  await expect(scene).toHaveAttribute('data-motion', 'submit');
+});

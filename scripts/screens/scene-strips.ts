@@ -1,0 +1,46 @@
+/** Film strips of the scene: the start, middle and end of each step of an example. */
+import { join } from 'node:path';
+import type { SceneExample } from '../../src/ui/scene/testing/examples.ts';
+import { FIRST_VISIT, type PageHarness } from '../browser/page.ts';
+import { openScene, showSceneFrame, waitForFirstPage } from '../browser/scene.ts';
+import { type Screenshot, saveContactSheet } from './contact-sheet.ts';
+import type { LessonSheetOptions } from './lesson-sheets.ts';
+
+const MOMENTS = { start: 0.2, middle: 0.6, end: 1 } as const;
+
+export interface StripOptions extends Pick<LessonSheetOptions, 'folder' | 'size' | 'look'> {
+  /** Leaves out the captions, for a reader who is to judge the picture alone. */
+  readonly isBlind: boolean;
+  /** Renders only the end of each step. */
+  readonly isQuick: boolean;
+}
+
+/** Writes each frame to a folder named after the example, and a sheet with a row for each step beside it. */
+export async function renderSceneStrip(
+  harness: PageHarness,
+  name: string,
+  example: SceneExample,
+  { folder, size, look, isBlind, isQuick }: StripOptions,
+): Promise<void> {
+  const isFirstPage = name === 'first-pod';
+  const page = await harness.open({ viewport: size }, undefined, isFirstPage ? FIRST_VISIT : '/');
+  await (isFirstPage ? waitForFirstPage(page) : openScene(page, example));
+  await page.evaluate((change) => window.__orrery.set(change), look);
+  await page.waitForLoadState('networkidle');
+  const count = await page.evaluate(() => (window.__orreryFirstPage ?? window.__orrery).storySteps.length);
+  const frames: Screenshot[] = [];
+  for (let index = 0; index < count; index += 1)
+    for (const [moment, share] of Object.entries(MOMENTS).slice(isQuick ? -1 : 0)) {
+      await showSceneFrame(page, index, share);
+      const caption = `${String(index + 1).padStart(2, '0')}-${moment}`;
+      const png = await (isBlind ? page.locator('#map') : page).screenshot({
+        path: join(folder, name, `${caption}.png`),
+      });
+      frames.push({ caption, png, widthInPx: size.width, hasProblems: false });
+    }
+  const rows = Array.from({ length: Math.ceil(frames.length / 3) }, (_, row) =>
+    frames.slice(row * 3, row * 3 + 3),
+  );
+  await saveContactSheet(page, rows, join(folder, `${name}.png`));
+  await page.context().close();
+}

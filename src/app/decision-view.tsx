@@ -1,0 +1,28 @@
+/** A Pod's scheduling decision: the scene, or the table of every check. */
+import { lazy, type ReactNode, useState } from 'react';
+import { useIsPhone } from '../ui/kit/use-is-phone.ts';
+import { useSessionState } from '../ui/session/hooks.ts';
+
+const PodScene = lazy(async () => ({ default: (await import('../ui/scene/pod-scene.tsx')).PodScene }));
+const DecisionStory = lazy(async () => ({
+  default: (await import('../ui/xray/scheduler/decision-story.tsx')).DecisionStory,
+}));
+
+interface DecisionViewProps {
+  readonly pod: string;
+  /** Set on the first page, which shows this until the Pod's story has been computed. */
+  readonly loading?: ReactNode;
+}
+
+export function DecisionView({ pod, loading }: DecisionViewProps) {
+  const [showsDetails, setShowsDetails] = useState(false);
+  const isPhone = useIsPhone();
+  // Lessons and replays have steps of their own, which follow the table.
+  const hasOwnSteps = useSessionState((state) => state.lesson !== null || state.replay !== null);
+  if ((isPhone && loading === undefined) || hasOwnSteps) return <DecisionStory pod={pod} />;
+  return showsDetails ? (
+    <DecisionStory pod={pod} onScene={() => setShowsDetails(false)} />
+  ) : (
+    <PodScene key={pod} pod={pod} loading={loading} onDetails={() => setShowsDetails(true)} />
+  );
+}

@@ -1,0 +1,97 @@
+/** The first page: the scene with a Pod that is ready to submit, and the ways on to the rest of the product. */
+import { LayoutGrid, Network } from 'lucide-react';
+import { Suspense, useEffect, useRef, useState } from 'react';
+import { Button } from '../../ui/kit/button.tsx';
+import { useText } from '../../ui/kit/i18n.ts';
+import { CaptionBar, type Opening } from '../../ui/panels/caption/caption-bar.tsx';
+import { PlaygroundLink } from '../../ui/panels/caption/playground-link.tsx';
+import { FIRST_POD_KEY } from '../../ui/scene/first-pod.ts';
+import { SessionProvider, useSession, useSessionState, useStoryStep } from '../../ui/session/hooks.ts';
+import type { Session } from '../../ui/session/session.ts';
+import { chooseView } from '../choose-view.ts';
+import { DecisionView } from '../decision-view.tsx';
+import { ErrorBoundary } from '../error-boundary.tsx';
+import shell from '../shell.module.css';
+import { SUBMIT_AT_US } from './first-page-session.ts';
+import css from './first-page.module.css';
+
+/** `session` is the first page's own. */
+export function FirstPage({ session }: { readonly session: Session }) {
+  const page = useSession();
+  return (
+    <SessionProvider session={session}>
+      <div className={shell.left}>
+        <Scene />
+        <Player page={page} />
+      </div>
+    </SessionProvider>
+  );
+}
+
+function Scene() {
+  const t = useText();
+  const engine = useSessionState((state) => state.engine);
+  const loading = (
+    <p className={css.note} aria-busy>
+      {t('shell.loading')}
+    </p>
+  );
+  return (
+    <main id="map" className={`${shell.stage} ${css.scene}`} aria-label={t('shell.map')} tabIndex={-1}>
+      <ErrorBoundary>
+        <Suspense fallback={loading}>
+          {engine === 'broken' ? (
+            <p className={css.note} role="alert">
+              {t('shell.firstPage.broken')}
+            </p>
+          ) : (
+            <DecisionView pod={FIRST_POD_KEY} loading={loading} />
+          )}
+        </Suspense>
+      </ErrorBoundary>
+    </main>
+  );
+}
+
+/** The first button takes a click before the scene is there, and plays the first motion once it is. */
+function useStart(): Pick<Opening, 'isAtStart' | 'isWaiting' | 'onStart'> {
+  const session = useSession();
+  const step = useStoryStep();
+  const isReady = useSessionState((state) => !state.isRestoring) && step?.motionInSeconds !== undefined;
+  const [wasEarly, setEarly] = useState(false);
+  const hasStarted = useRef(false);
+  useEffect(() => {
+    if (!wasEarly || !isReady || hasStarted.current) return;
+    hasStarted.current = true;
+    session.playhead.step(1, 'storyStep');
+  }, [session, wasEarly, isReady]);
+  const isInTable = useSessionState((state) => state.playheadUs > SUBMIT_AT_US) && !isReady;
+  const isAtStart = isReady ? step?.atUs === session.storySteps[0]?.atUs : !isInTable;
+  const onStart = () => (isReady ? session.playhead.step(1, 'storyStep') : setEarly(true));
+  return { isAtStart, isWaiting: wasEarly && !isReady, onStart };
+}
+
+function Player({ page }: { readonly page: Session }) {
+  const t = useText();
+  const start = useStart();
+  const openLessons = () => page.set({ overlay: 'lessons' });
+  const links = (
+    <SessionProvider session={page}>
+      <Button look="quiet" icon={LayoutGrid} onClick={openLessons}>
+        {t('lessons.all')}
+      </Button>
+      <Button look="quiet" icon={Network} onClick={() => chooseView(page, 'architecture')}>
+        {t('shell.view.architecture')}
+      </Button>
+      <PlaygroundLink label={t('shell.playground.skip')} />
+    </SessionProvider>
+  );
+  return (
+    <CaptionBar
+      look="story"
+      hasColumn={false}
+      hasTransport={false}
+      opening={{ ...start, links, onEnd: openLessons }}
+    />
+  );
+}

@@ -1,0 +1,56 @@
+/** Decides when the page shows the first Pod's scene instead of the user's own cluster. */
+import { DEFAULT_WORLD } from '../../protocol/default-world.ts';
+import type { SessionState } from '../../ui/session/state.ts';
+
+/** Opens the first page for anybody, whatever they have saved. */
+export const FIRST_PAGE_HASH = '#intro';
+
+/** Below this width, the scene's labels would be too small. */
+const WIDTH_MIN_IN_PX = 960;
+
+export interface Visit {
+  readonly search: string;
+  readonly hash: string;
+  readonly widthInPx: number;
+  /** The user has already left the first page in this tab. */
+  readonly hasLeft: boolean;
+}
+
+/** Whether a visit begins there. Saved work that turns up later ends it. */
+export function beginsOnFirstPage(state: SessionState, { search, hash, widthInPx, hasLeft }: Visit): boolean {
+  const asksForMore = hash !== '' || /[?&](?:mode|view|lab|lesson|sample)\b/.test(search);
+  const isDefault = state.depth === 1 && state.presenting === null;
+  return isDefault && !asksForMore && !hasLeft && widthInPx >= WIDTH_MIN_IN_PX;
+}
+
+/** Each of these changes is about the user's own cluster, which must then be shown. */
+const OWN_CLUSTER = [
+  'hasActed',
+  'lesson',
+  'mode',
+  'isInLabs',
+  'view',
+  'depth',
+  'xray',
+  'inside',
+  'selection',
+  'drawerOpen',
+  'faultMenu',
+  'podFilter',
+  'presenting',
+] as const satisfies readonly (keyof SessionState)[];
+
+const OVERLAYS_OF_MAP: ReadonlySet<SessionState['overlay']> = new Set([
+  'lesson-maker',
+  'lab-maker',
+  'arrange',
+] as const);
+
+export function leavesFirstPage(state: SessionState, before: SessionState): boolean {
+  const isOtherWorld = state.world !== before.world && state.world !== DEFAULT_WORLD.preset;
+  return (
+    isOtherWorld ||
+    OVERLAYS_OF_MAP.has(state.overlay) ||
+    OWN_CLUSTER.some((name) => state[name] !== before[name])
+  );
+}

@@ -1,0 +1,280 @@
+/** The Pod of the story on its node: reserved, then opened into its sandbox, then running. */
+import { Check, CloudDownload, X } from 'lucide-react';
+import { ease, glide, ramp } from '../../diagram/easing.ts';
+import { bottomOf, clamp, lerpRect, point, type Rect, rect, rightOf } from '../../diagram/geometry.ts';
+import { routeThrough } from '../../diagram/route.ts';
+import { fitText, monoWidth } from '../../diagram/text-width.ts';
+import { type Frame, type PlacedNode, slotsIn } from '../frame.ts';
+import { partsYOf, trackOf } from '../layout.ts';
+import { Box, Fade, Glyph, Icon, Label, mix } from '../shapes/basics.tsx';
+import { Block, BlockName, FAILED, Ghost, WELL } from '../shapes/block.tsx';
+import { Badge, Trail } from '../shapes/component.tsx';
+import { ImageLayers } from '../shapes/image-layers.tsx';
+import { hasProblem } from '../story/motion.ts';
+import type { Cue, Timeline } from '../timeline.ts';
+import { kubeletBoxOf, nodeOpennessOf, runtimeBoxOf } from './node-card.tsx';
+
+const CRI = 'var(--w-cri)';
+const SANDBOX_WIDTH = 190;
+const CALLS = [
+  { kind: 'sandbox', name: 'RunPodSandbox' },
+  { kind: 'pull', name: 'PullImage' },
+  { kind: 'start', name: 'StartContainer' },
+] as const;
+
+interface Props {
+  readonly frame: Frame;
+  readonly node: PlacedNode;
+}
+
+const line = (fromX: number, fromY: number, toX: number, toY: number) =>
+  routeThrough([point(fromX, fromY), point(toX, toY)]);
+
+/** The share of a call's motion at which the call is made. The camera arrives during the first one. */
+const callAtOf = ({ motion }: Cue): number => (motion.kind === 'sandbox' ? 0.4 : 0.02);
+
+/** The CRI calls so far. The current one is filled. */
+function Calls({ timeline, box }: { readonly timeline: Timeline; readonly box: Rect }) {
+  const made = CALLS.flatMap(({ kind, name }) => {
+    const cue = timeline.latest(kind);
+    const first = timeline.cues.find(({ motion }) => motion.kind === kind);
+    return cue && first ? [{ name, cue, first, width: monoWidth(name, 10) + 32 }] : [];
+  }).sort((a, b) => a.first.motion.fromUs - b.first.motion.fromUs);
+  const y = bottomOf(box) + 17;
+  return made.map(({ name, cue, first, width }, i) => {
+    const x = box.x + 20 + made.slice(0, i).reduce((sum, call) => sum + call.width + 5, 0);
+    const now = timeline.lasting(cue) * (cue === first ? 1 : ease(cue.t, 0, 0.15));
+    const ink = mix('var(--t2)', 'var(--pill-ink)', now);
+    const { hasFailed } = cue.motion;
+    return (
+      <Fade key={name} opacity={ease(first.t, callAtOf(first), callAtOf(first) + 0.14)}>
+        <Box
+          box={rect(x, y - 10, width, 20)}
+          radius={10}
+          fill={mix('var(--s2)', CRI, now)}
+          stroke={mix('var(--line2)', CRI, now)}
+          strokeWidth={0.8}
+        />
+        <Label x={x + 9} y={y} size={10} weight={600} fill={ink} isMono>
+          {name}
+        </Label>
+        <Fade opacity={Math.max(ease(cue.t, 0.92, 1), cue === first ? 0 : 1 - now)}>
+          <Icon
+            icon={hasFailed ? X : Check}
+            x={x + width - 13}
+            y={y}
+            size={11}
+            colour={mix(hasFailed ? FAILED : 'var(--st-ready)', 'var(--pill-ink)', now)}
+          />
+        </Fade>
+      </Fade>
+    );
+  });
+}
+
+/** A new call replaces the previous one of its kind: that one is shown until it has faded out. */
+function handOver<Kind extends 'pull' | 'start'>(timeline: Timeline, kind: Kind) {
+  const [current, previous] = (
+    timeline.cues.filter(({ motion }) => motion.kind === kind) as Cue<Kind>[]
+  ).toReversed();
+  if (current === undefined) return undefined;
+  const isLeaving = previous !== undefined && current.t < 0.1;
+  return isLeaving
+    ? { cue: previous, opacity: 1 - ramp(current.t, 0, 0.1) }
+    : { cue: current, opacity: ease(current.t, 0.1, 0.26) };
+}
+
+/** The image on the node's disk, and the registry that it comes from. */
+function Image({ frame: { timeline, colour, t }, node: { box } }: Props) {
+  const pull = handOver(timeline, 'pull');
+  const y = partsYOf(box);
+  const [x, right] = [rightOf(runtimeBoxOf(box)), rightOf(box) - 20];
+  const start = handOver(timeline, 'start');
+  const cached = pull === undefined ? (start?.opacity ?? 0) : 0;
+  const hasFailed = pull?.cue.motion.hasFailed === true;
+  const progress = pull?.cue.t ?? 1;
+  return (
+    <Fade opacity={pull?.opacity ?? cached}>
+      <path d={`M${x} ${y}h34`} stroke="var(--line2)" strokeWidth={1.5} />
+      <ImageLayers
+        x={x + 34}
+        y={y}
+        width={right - x - 34}
+        filled={hasFailed ? 0 : ramp(progress, 0.3, 0.95)}
+        colour={colour}
+      />
+      <Label x={right} y={y + 24} size={10.5} anchor="end" fill="var(--t2)">
+        {pull === undefined ? t('scene.imageCached') : fitText(pull.cue.motion.image, 240, 10.5)}
+      </Label>
+      <Trail
+        route={line(x + 32, y, x + 2, y)}
+        share={glide(start?.cue.t ?? 0, 0.26, 0.4)}
+        colour={colour}
+        width={2}
+      />
+      {pull !== undefined && (
+        <Fade opacity={0.45 + 0.55 * timeline.lasting(pull.cue)}>
+          <Icon icon={CloudDownload} x={right + 66} y={y - 1} size={26} />
+          <Label x={right + 66} y={y + 24} size={10.5} anchor="middle" fill="var(--t2)">
+            {t('scene.registry')}
+          </Label>
+          <Trail
+            route={line(right + 49, y, right + 3, y)}
+            share={hasFailed ? 0 : glide(progress, 0.2, 0.32)}
+            colour={colour}
+            width={2}
+          />
+          <Fade opacity={hasFailed ? ease(progress, 0.5, 0.7) : 0}>
+            <Glyph status="failed" x={right + 35} y={y} size={16} />
+          </Fade>
+        </Fade>
+      )}
+    </Fade>
+  );
+}
+
+function Sandbox({ frame: { timeline, colour, t }, node, box }: Props & { readonly box: Rect }) {
+  const sandbox = timeline.latest('sandbox');
+  if (sandbox === undefined) return null;
+  const { ip, hasFailed } = sandbox.motion;
+  const start = handOver(timeline, 'start');
+  const filled = start === undefined || start.cue.motion.hasFailed ? 0 : ease(start.cue.t, 0.5, 0.9);
+  const container = rect(box.x + 49, box.y + 5, box.width - 54, box.height - 10);
+  const note = rect(rightOf(node.box) - 216, node.box.y + 14, 164, 22);
+  const stemX = clamp(note.x + 20, box.x + 12, rightOf(box) - 12);
+  if (hasFailed)
+    return (
+      <Fade opacity={ease(sandbox.t, 0.62, 0.8)}>
+        <Glyph status="failed" x={rightOf(box) - 4} y={box.y + 2} size={16} />
+      </Fade>
+    );
+  return (
+    <>
+      <Fade opacity={ease(sandbox.t, 0.62, 0.8)}>
+        <Box box={box} fill={mix(WELL, colour, 0.16)} stroke={colour} strokeWidth={1.5} />
+        <Box
+          box={rect(box.x + 5, box.y + 5, 40, box.height - 10)}
+          radius={4.5}
+          fill={mix(WELL, colour, 0.4)}
+        />
+        <Label x={box.x + 25} y={box.y + box.height / 2} size={10} anchor="middle" isMono>
+          pause
+        </Label>
+        <Box
+          box={container}
+          radius={4.5}
+          fill={WELL}
+          stroke={mix(WELL, colour, 0.6)}
+          strokeWidth={0.8}
+          strokeDasharray="2.5 3"
+        />
+        <Fade opacity={start?.opacity ?? 0}>
+          <Box
+            box={{
+              ...container,
+              y: bottomOf(container) - container.height * filled,
+              height: container.height * filled,
+            }}
+            radius={4.5}
+            fill={colour}
+          />
+          <Fade opacity={ramp(filled, 0.7, 1)}>
+            <BlockName box={container} name={start?.cue.motion.container ?? ''} fill="var(--pill-ink)" />
+          </Fade>
+        </Fade>
+      </Fade>
+      <Fade opacity={ease(sandbox.t, 0.82, 0.98)}>
+        <path d={`M${stemX} ${box.y}V${note.y + 11}H${note.x}`} stroke={colour} strokeWidth={1.5} />
+        <Box box={note} radius={11} fill={mix('var(--s2)', colour, 0.12)} stroke={colour} strokeWidth={1.2} />
+        <Label x={note.x + 11} y={note.y + 11} size={12} weight={600} fill={colour}>
+          {t('scene.sandbox')}
+        </Label>
+        <Label x={rightOf(note) - 10} y={note.y + 11} size={11.5} weight={600} anchor="end" isMono>
+          {ip}
+        </Label>
+      </Fade>
+    </>
+  );
+}
+
+/** The kubelet calls the runtime, and the runtime acts on the sandbox. */
+function CallTrails({
+  frame: { timeline, colour },
+  node: { box },
+  sandbox,
+}: Props & { readonly sandbox: Rect }) {
+  const [kubelet, runtime, y] = [kubeletBoxOf(box), runtimeBoxOf(box), partsYOf(box)];
+  const x = clamp(runtime.x + 60, sandbox.x + 14, rightOf(sandbox) - 14);
+  const up = routeThrough([point(runtime.x + 60, runtime.y - 1), point(x, bottomOf(sandbox) + 2)]);
+  return timeline.cues
+    .filter(({ motion }) => CALLS.some(({ kind }) => kind === motion.kind))
+    .map((cue) => {
+      const at = callAtOf(cue);
+      return (
+        <Fade key={cue.motion.fromUs} opacity={timeline.lasting(cue, [], 0.05)}>
+          <Trail
+            route={line(rightOf(kubelet) + 1, y, runtime.x - 1, y)}
+            share={glide(cue.t, at, at + 0.16)}
+            colour={CRI}
+            width={2}
+          />
+          {cue.motion.kind !== 'pull' && (
+            <Trail
+              route={up}
+              share={glide(cue.t, Math.max(0.38, at + 0.15), Math.max(0.5, at + 0.26))}
+              colour={colour}
+              width={2}
+            />
+          )}
+        </Fade>
+      );
+    });
+}
+
+export function PodOnNode({ frame, node }: Props) {
+  const { timeline, subject, colour, deciding } = frame;
+  const slot = slotsIn(frame, node).subject;
+  const track = trackOf(node.box);
+  const open = nodeOpennessOf(frame);
+  // An open Pod needs room for its containers, so there its width no longer means CPU.
+  const width = Math.max(SANDBOX_WIDTH, slot.width);
+  const x = clamp(slot.x, track.x + 3, rightOf(track) - 3 - width);
+  const box = lerpRect(slot, { ...slot, x, width }, open);
+  const status = timeline.latest('status');
+  const hasStarted = timeline.latest('start')?.motion.hasFailed === false;
+  const isBroken = status !== undefined && hasProblem(status.motion.record);
+  const running = hasStarted && !isBroken ? ease(status?.t ?? 0, 0.02, 0.2) : 0;
+  // A Pod whose Binding fails goes back to the queue.
+  const placing = timeline.latest('choose', 'deliver', 'retry');
+  const isPlaced = placing !== undefined && placing.motion.kind !== 'retry';
+  return (
+    <Fade opacity={isPlaced ? (1 - (deciding?.openness ?? 0)) * frame.podOpacity : 0}>
+      <g data-subject={subject.key}>
+        <Fade opacity={1 - running}>
+          <Ghost box={box} name={subject.app.name} colour={colour} />
+        </Fade>
+        <Fade opacity={running}>
+          <Block box={box} name={subject.app.name} colour={colour} />
+        </Fade>
+        <Fade opacity={ease(timeline.t('stall'), 0.5, 0.9)}>
+          <Glyph status="warning" x={rightOf(box) - 5} y={box.y + 3} size={20} />
+        </Fade>
+        <Fade opacity={isBroken ? ease(status.t, 0.02, 0.2) : 0}>
+          <Glyph
+            status={status?.motion.record.glyph ?? 'failed'}
+            x={rightOf(box) - 5}
+            y={box.y + 3}
+            size={20}
+          />
+        </Fade>
+      </g>
+      <Fade opacity={ramp(open, 0.6, 1)}>
+        <Sandbox frame={frame} node={node} box={box} />
+        <Image frame={frame} node={node} />
+        <CallTrails frame={frame} node={node} sandbox={box} />
+        <Calls timeline={timeline} box={node.box} />
+        <Badge at={point(rightOf(node.box) - 28, node.box.y + 25)} number={7} shown={1} scale={0.6} />
+      </Fade>
+    </Fade>
+  );
+}

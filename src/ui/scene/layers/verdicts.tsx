@@ -1,0 +1,197 @@
+/** The Pod is tried on each node, and the filters' verdict appears beside it. */
+import { Ban } from 'lucide-react';
+import { ramp } from '../../diagram/easing.ts';
+import {
+  centreOf,
+  lerp,
+  lerpPoint,
+  lerpRect,
+  point,
+  type Rect,
+  rect,
+  rectAround,
+  rightOf,
+} from '../../diagram/geometry.ts';
+import { fitText, monoWidth } from '../../diagram/text-width.ts';
+import { type PlacedNode, slotsIn, trackIn } from '../frame.ts';
+import { RECORD_IN_QUEUE, SCHEDULER_VIEW, VERDICT_X } from '../layout.ts';
+import { type Rejection, rejectionOf } from '../model/rejection.ts';
+import { Box, Fade, Glyph, Icon, Label, mix } from '../shapes/basics.tsx';
+import { Block, clippedTo, FAILED, Ghost, WELL } from '../shapes/block.tsx';
+import { victimsOn } from './node-card.tsx';
+import type { DecisionProps } from './scheduler-view.tsx';
+
+const WARNING = 'var(--st-warning)';
+
+interface NodeProps extends DecisionProps {
+  readonly node: PlacedNode;
+}
+
+/** A taint or cordon covers only the free part of a node: Pods that run there stay. */
+function Lid({ box, text }: { readonly box: Rect; readonly text: string }) {
+  const hasText = box.width > monoWidth(text, 19) + 46;
+  const { x, y } = centreOf(box);
+  const iconX = hasText ? x - monoWidth(text, 19) / 2 - 3 : x;
+  return (
+    <>
+      <Box box={box} fill={mix(WELL, WARNING, 0.16)} stroke={WARNING} strokeWidth={2} />
+      <Icon icon={Ban} x={iconX} y={y} size={22} colour={WARNING} />
+      {hasText && (
+        <Label x={iconX + 17} y={y} size={19} weight={700} fill={WARNING} isMono>
+          {text}
+        </Label>
+      )}
+    </>
+  );
+}
+
+function Reason({
+  x,
+  y,
+  rejection: { title, detail, lid },
+}: {
+  readonly x: number;
+  readonly y: number;
+  readonly rejection: Rejection;
+}) {
+  const width = rightOf(SCHEDULER_VIEW) - x - 48;
+  return (
+    <>
+      {lid === undefined ? (
+        <Glyph status="failed" x={x + 12} y={y} size={25} />
+      ) : (
+        <Icon icon={Ban} x={x + 12} y={y} size={25} colour={WARNING} />
+      )}
+      <Label x={x + 33} y={y} size={22} weight={600} fill={lid === undefined ? FAILED : WARNING}>
+        {fitText(title, width, 22)}
+      </Label>
+      <Label x={x + 33} y={y + 27} size={18} weight={400} fill="var(--t2)">
+        {fitText(detail, width, 18)}
+      </Label>
+    </>
+  );
+}
+
+const VICTIMS_SHOWN_MAX = 3;
+
+/** The preempted Pods leave the track and are crossed out. */
+function Victims({ frame, deciding: { preempted }, node }: NodeProps) {
+  const keys = victimsOn(frame, node);
+  const { others } = slotsIn(frame, node);
+  const victims = node.pods.filter(({ key }) => keys.includes(key));
+  const { y } = trackIn(frame, node);
+  const priority = Math.max(...victims.map(({ object }) => object.spec.priority ?? 0));
+  const own = frame.subject.object.spec.priority ?? 0;
+  return (
+    <Fade opacity={ramp(preempted, 0, 0.1)}>
+      {victims.slice(0, VICTIMS_SHOWN_MAX).map(({ key, app }, i) => {
+        const from = others.find(({ pods }) => pods.some((pod) => pod.key === key))?.box;
+        const to = rect(VERDICT_X + i * 138, y + 4, 130, 48);
+        const box = lerpRect(from ?? to, to, ramp(preempted, 0.05, 0.6));
+        return (
+          <g key={key}>
+            <Block box={box} name={app.name} colour={frame.colours(app)} muted={preempted} />
+            <Glyph status="terminating" x={rightOf(box) - 4} y={box.y + 2} size={22} />
+          </g>
+        );
+      })}
+      <Fade opacity={ramp(preempted, 0.6, 1)}>
+        <Label x={VERDICT_X} y={y + 76} size={22} weight={600} fill="var(--st-terminating)">
+          {frame.t('scene.preempted', { count: keys.length })}
+        </Label>
+        <Label x={VERDICT_X} y={y + 102} size={18} weight={400} fill="var(--t2)">
+          {victims.length === 0
+            ? ''
+            : frame.t('scene.priorities', { priority, own, pod: frame.subject.app.name })}
+        </Label>
+      </Fade>
+    </Fade>
+  );
+}
+
+/** The Pod flies from the queue into a node's track. */
+function flightOf(target: Rect, tried: number): Rect {
+  const { x, y } = lerpPoint(RECORD_IN_QUEUE, centreOf(target), tried);
+  const scale = lerp(0.45, 1, tried);
+  return rectAround(
+    point(x, y - Math.sin(tried * Math.PI) * 26),
+    target.width * scale,
+    target.height * scale,
+  );
+}
+
+function NodeVerdict({ frame, deciding, node }: NodeProps) {
+  const { decision, scoring, chosen } = deciding;
+  const { subject, colour, nodes, t } = frame;
+  const turn = [nodes.indexOf(node), nodes.length] as const;
+  const [tried, judged] = [deciding.tried(...turn), deciding.judged(...turn)];
+  const decided = decision.nodes.find(({ name }) => name === node.name);
+  const track = trackIn(frame, node);
+  const y = centreOf(track).y;
+  if (decided === undefined)
+    return (
+      <Fade opacity={judged}>
+        <Label x={VERDICT_X} y={y} size={20} fill="var(--t3)">
+          {t('scene.notChecked')}
+        </Label>
+      </Fade>
+    );
+  const rejection = rejectionOf(t, decided, subject.object);
+  const victims = victimsOn(frame, node);
+  const freed = victims.length > 0 ? deciding.preempted : 0;
+  const slot = lerpRect(
+    slotsIn(frame, node).subject,
+    slotsIn(frame, node, victims).subject,
+    ramp(freed, 0.5, 1),
+  );
+  const endX = rightOf(track);
+  const lid = rejection?.lid;
+  const won = node.name === decision.chosen ? chosen : ramp(freed, 0.6, 1);
+  const lost = node.name === decision.chosen ? 0 : chosen;
+  const reasonX = lid === undefined ? Math.max(VERDICT_X, rightOf(clippedTo(slot, endX)) + 14) : VERDICT_X;
+  return (
+    <>
+      <Fade opacity={won}>
+        <Box box={node.box} radius={14} stroke="var(--now)" strokeWidth={2.5} />
+      </Fade>
+      <Fade
+        opacity={
+          ramp(tried, 0, 0.1) * (lid === undefined ? 1 : 1 - judged) * (rejection ? 1 : 1 - lost * 0.5)
+        }
+      >
+        <Ghost
+          box={tried < 1 ? flightOf(clippedTo(slot, endX), tried) : slot}
+          name={subject.app.name}
+          colour={colour}
+          rejected={rejection ? judged * (1 - freed) : 0}
+          endX={endX}
+        />
+      </Fade>
+      {lid !== undefined && (
+        <Fade opacity={ramp(tried, 0, 0.6)}>
+          <Lid
+            box={{ ...slot, x: Math.min(slot.x, endX - 40), width: Math.max(37, endX - 3 - slot.x) }}
+            text={lid}
+          />
+        </Fade>
+      )}
+      {rejection === undefined ? (
+        <Fade opacity={judged * (1 - scoring)}>
+          <Glyph status="ready" x={VERDICT_X + 12} y={y} size={25} />
+          <Label x={VERDICT_X + 33} y={y} size={22} weight={600} fill="var(--st-ready)">
+            {t('scene.fits')}
+          </Label>
+        </Fade>
+      ) : (
+        <Fade opacity={judged * (1 - ramp(freed, 0, 0.2))}>
+          <Reason x={reasonX} y={y - 8} rejection={rejection} />
+        </Fade>
+      )}
+      {victims.length > 0 && <Victims frame={frame} deciding={deciding} node={node} />}
+    </>
+  );
+}
+
+export function Verdicts(props: DecisionProps) {
+  return props.frame.nodes.map((node) => <NodeVerdict key={node.name} {...props} node={node} />);
+}

@@ -1,0 +1,95 @@
+/** One frame of the scene, as SVG in the scene's own coordinates. It has no state. */
+import { ramp } from '../diagram/easing.ts';
+import { inflate, overlaps, type Rect } from '../diagram/geometry.ts';
+import type { Frame } from './frame.ts';
+import { ControlPlane, ControlPlaneArea, Gates } from './layers/control-plane.tsx';
+import { Funnel } from './layers/funnel.tsx';
+import { Messages } from './layers/messages.tsx';
+import { NodeCard, nodeOpennessOf } from './layers/node-card.tsx';
+import { PodOnNode } from './layers/pod-on-node.tsx';
+import { Reconcile } from './layers/reconcile.tsx';
+import { SchedulerOutline, SchedulerResult } from './layers/scheduler-view.tsx';
+import { ScoreBars } from './layers/score-bars.tsx';
+import { Summary } from './layers/summary.tsx';
+import { Verdicts } from './layers/verdicts.tsx';
+import { TravellingRecord, WriteTrails } from './layers/write-path.tsx';
+import { COLUMN_NODES_MAX } from './layout.ts';
+import { Fade } from './shapes/basics.tsx';
+import { OverflowPattern } from './shapes/block.tsx';
+import { Wire } from './shapes/component.tsx';
+import type { PodRecord } from './story/motion.ts';
+
+interface PictureProps {
+  readonly frame: Frame;
+  /** What the camera sees. Nodes outside it are not drawn, and small labels appear as it narrows. */
+  readonly visible: Rect;
+  /** The Pod's record once the playhead is past the story. */
+  readonly later?: PodRecord | undefined;
+}
+
+function Nodes({ frame, visible }: PictureProps) {
+  const { nodes, ownNode, deciding, timeline } = frame;
+  const inView = deciding?.openness ?? 0;
+  const seen = nodes.filter(({ box }) => overlaps(box, inflate(visible, 40)));
+  const others = 1 - nodeOpennessOf(frame);
+  return (
+    <Fade opacity={nodes.length > COLUMN_NODES_MAX ? 1 - ramp(inView, 0, 0.5) : 1}>
+      {seen.map(
+        (node) =>
+          node !== ownNode && (
+            <Fade key={node.name} opacity={others}>
+              <NodeCard frame={frame} node={node} />
+            </Fade>
+          ),
+      )}
+      {ownNode && <NodeCard frame={frame} node={ownNode} />}
+      <Fade opacity={(1 - ramp(inView, 0, 0.4)) * (1 - timeline.during('summary', 0, 0.1))}>
+        {seen.map((node) => (
+          <Fade key={node.name} opacity={node === ownNode ? 1 : others}>
+            <Wire points={node.wire} />
+          </Fade>
+        ))}
+      </Fade>
+      {ownNode && <PodOnNode frame={frame} node={ownNode} />}
+    </Fade>
+  );
+}
+
+export function Picture({ frame, visible, later }: PictureProps) {
+  const { deciding, nodes, ownNode } = frame;
+  // 0 to 1, as the camera comes close enough for small labels.
+  const nearness = ramp(visible.height, 500, 420);
+  const decision = deciding && { frame, deciding };
+  return (
+    <g fill="none" strokeLinecap="round" strokeLinejoin="round">
+      <defs>
+        <OverflowPattern />
+      </defs>
+      <ControlPlaneArea frame={frame} nearness={nearness} />
+      {decision && <SchedulerOutline {...decision} />}
+      <ControlPlane frame={frame} visibleX={visible.x} />
+      <Nodes frame={frame} visible={visible} />
+      {decision && (
+        <>
+          {nodes.length > COLUMN_NODES_MAX ? (
+            <Fade opacity={ramp(decision.deciding.openness, 0.5, 1)}>
+              <Funnel {...decision} />
+            </Fade>
+          ) : (
+            <Fade opacity={decision.deciding.openness}>
+              <Verdicts {...decision} />
+              <ScoreBars {...decision} />
+            </Fade>
+          )}
+          <SchedulerResult {...decision} />
+        </>
+      )}
+      <Reconcile frame={frame} />
+      <WriteTrails frame={frame} />
+      {ownNode && <Summary frame={frame} node={ownNode} />}
+      <Gates frame={frame} nearness={nearness} />
+      <TravellingRecord frame={frame} later={later} />
+      <Messages frame={frame} />
+    </g>
+  );
+}

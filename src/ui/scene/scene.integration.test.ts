@@ -1,0 +1,116 @@
+import { describe, expect, test } from 'vitest';
+import { translatorFor } from '../kit/i18n.ts';
+import type { MotionKind } from './story/motion.ts';
+import { SCENE_EXAMPLES, type SceneExample } from './testing/examples.ts';
+import { type PlayedScene, playScene, textsOf } from './testing/scene-harness.ts';
+
+const play = (name: string, spanInUs?: number): PlayedScene =>
+  playScene(SCENE_EXAMPLES[name] as SceneExample, 1, spanInUs);
+
+const kindsOf = ({ motions }: PlayedScene): string => motions.map(({ kind }) => kind).join(' ');
+
+const textsAfter = ({ motions, frameAt }: PlayedScene, kind: MotionKind): readonly string[] =>
+  textsOf(frameAt(motions.find((motion) => motion.kind === kind)?.untilUs ?? Number.NaN));
+
+function captionsOf({ story, trace }: PlayedScene): string {
+  const t = translatorFor('en');
+  return story
+    .storySteps(trace)
+    .map(({ what, why }) => `${t.say(what)} ${t.say(why)}`)
+    .join('\n');
+}
+
+describe('the path of a Pod', () => {
+  const scene = play('first-pod');
+
+  test('goes from the request to What if, one motion after the other', () => {
+    expect(kindsOf(scene)).toBe(
+      'submit request admission store enqueue filter score choose bind deliver sandbox pull start status summary whatIf',
+    );
+    const instants = scene.motions.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs]);
+    expect(instants).toEqual([...new Set(instants)].sort((a, b) => a - b));
+    expect(
+      scene.story
+        .storySteps(scene.trace)
+        .map(({ ending }) => ending)
+        .filter(Boolean),
+    ).toEqual(['done']);
+  });
+
+  test('shows nothing before it has happened', () => {
+    const count = (kind: MotionKind, text: string) =>
+      textsAfter(scene, kind).filter((one) => one === text).length;
+    expect(count('enqueue', 'Insufficient cpu')).toBe(0);
+    expect(count('filter', 'Insufficient cpu')).toBe(1);
+    expect(count('filter', 'Free capacity')).toBe(0);
+    expect(count('score', 'Free capacity')).toBe(1);
+    // The node's title, and then also the tag.
+    expect([count('score', 'node-3'), count('choose', 'node-3')]).toEqual([1, 2]);
+    expect([count('start', 'Pending'), count('start', 'Running')]).toEqual([1, 0]);
+    expect([count('status', 'Pending'), count('status', 'Running')]).toEqual([0, 1]);
+  });
+
+  test('draws the scheduler’s totals, less what every node got', () => {
+    const { decision } = scene.motions.find((motion) => motion.kind === 'choose') ?? {};
+    const texts = textsAfter(scene, 'choose');
+    const folded = Number(/\+(\d+) each/.exec(texts.join())?.[1]);
+    const totals = decision?.nodes
+      .filter(({ total }) => total > 0)
+      .map(({ total }) => String(total - folded));
+    expect(totals).toHaveLength(2);
+    expect(texts).toEqual(expect.arrayContaining(totals ?? []));
+  });
+});
+
+test.each([
+  ['memory', ['Insufficient memory', 'needs 3.4 GiB, 2.9 GiB free'], 'Only node-3 is left'],
+  ['taint', ['Untolerated taint', 'gpu=true', 'NoSchedule', 'Cordoned'], 'Only node-1 is left'],
+  ['selector', ['needs disk=ssd', 'disk=hdd', 'no disk label'], 'Only node-2 is left'],
+  ['affinity', ['must be near a Pod with app=cache', 'must avoid Pods with app=web'], 'Only node-2 is left'],
+  ['spread', ['zone=zone-1, 2 × app=web', 'one more here exceeds maxSkew: 1'], 'Only node-3 is left'],
+  ['volume', ['Volume not reachable', 'has the volume'], 'Only node-2 is left'],
+  ['port', ['Host port in use', 'hostPort 80', 'needs hostPort 80'], 'counts as 100m CPU'],
+  ['tie', ['Fits'], '3 nodes are tied'],
+  ['unschedulable', ['CPUs: 64 needed, 3.5 free'], 'web stays Pending'],
+  ['funnel', ['24 nodes', '2 × Untolerated taint'], 'has the highest score'],
+])('the decision shows its reason: %s', (name, texts, caption) => {
+  const scene = play(name, 1_000_000);
+  expect(textsAfter(scene, 'filter')).toEqual(expect.arrayContaining(texts));
+  expect(captionsOf(scene)).toContain(caption);
+});
+
+test('a preemption names its victim, and the Pod is then tried again', () => {
+  const scene = play('preemption');
+  expect(kindsOf(scene)).toContain('enqueue filter preempt retry filter choose bind');
+  expect(textsAfter(scene, 'preempt')).toEqual(
+    expect.arrayContaining(['1 Pod preempted', 'priority 0; web has 1000']),
+  );
+});
+
+test('a controller counts the replicas that are left, and replaces a deleted one', () => {
+  const scene = play('replacement');
+  expect(kindsOf(scene)).toMatch(/^submit reconcile request /);
+  expect(textsAfter(scene, 'reconcile')).toEqual(
+    expect.arrayContaining(['ReplicaSet', 'found 2', 'missing 1', 'desired 3']),
+  );
+});
+
+test('a replica comes from the controller, and its decision counts the replicas that are still being bound', () => {
+  const scene = play('deployment');
+  expect(captionsOf(scene)).toContain('The ReplicaSet controller is about to create it.');
+  const { nodes, subject } = scene.frameAt(scene.motions.find(({ kind }) => kind === 'filter')?.untilUs ?? 0);
+  expect(nodes.flatMap(({ pods }) => pods).filter(({ app }) => app.id === subject.app.id)).toHaveLength(4);
+});
+
+test.each([
+  ['bad-image', 10_000_000, 'sandbox pull status', 'containerd cannot pull ngnix:1.27.'],
+  ['missing-volume', 50_000_000, 'bind deliver stall', 'web has made no progress'],
+])('a Pod that does not start ends at its problem: %s', (name, spanInUs, kinds, caption) => {
+  const scene = play(name, spanInUs);
+  expect(kindsOf(scene).endsWith(kinds)).toBe(true);
+  expect(captionsOf(scene)).toContain(caption);
+  expect(scene.story.storySteps(scene.trace).at(-1)).toMatchObject({
+    ending: 'waits',
+    concerns: ['pods/default/web'],
+  });
+});

@@ -1,0 +1,63 @@
+/** The library of motions. Each kind shows one kind of trace event, and carries the facts that it draws. */
+import type { Pod } from '../../../kube/types/pod.ts';
+import type { EventId, PartId } from '../../../protocol/ids.ts';
+import type { Decision, Status } from '../../../protocol/view-state.ts';
+
+/** The fields of a Pod's API object that its record shows. */
+export interface PodRecord {
+  /** Empty until the Pod is bound. */
+  readonly node: string;
+  /** The phase, or what kubectl prints instead if the Pod has a problem. */
+  readonly status: string;
+  readonly glyph: Status;
+}
+
+export interface Attempt {
+  readonly scheduler: PartId;
+  readonly decision: Decision;
+}
+
+interface MotionFacts {
+  /** The Pod at the client that is about to create it. `line` is the command that led to it, or empty. */
+  readonly submit: { readonly client: PartId; readonly pod: Pod; readonly line: string };
+  /** A controller has `found` Pods of the `desired` number. `owner` is a kind, such as ReplicaSet. */
+  readonly reconcile: { readonly owner: string; readonly desired: number; readonly found: number };
+  readonly request: { readonly client: PartId };
+  readonly admission: object;
+  readonly store: { readonly record: PodRecord };
+  /** A watch event puts the Pod into the scheduler's queue. */
+  readonly enqueue: object;
+  /** The scheduler takes an unschedulable Pod from its queue again. */
+  readonly retry: object;
+  readonly filter: Attempt;
+  readonly score: Attempt;
+  readonly choose: Attempt;
+  readonly preempt: Attempt;
+  readonly unschedulable: Attempt;
+  readonly bind: { readonly record: PodRecord };
+  /** A watch event reaches the kubelet. */
+  readonly deliver: { readonly node: string };
+  readonly sandbox: { readonly runtime: string; readonly ip: string; readonly hasFailed: boolean };
+  readonly pull: { readonly runtime: string; readonly image: string; readonly hasFailed: boolean };
+  readonly start: { readonly runtime: string; readonly container: string; readonly hasFailed: boolean };
+  readonly status: { readonly record: PodRecord };
+  /** Nothing more has happened for a long time. */
+  readonly stall: object;
+  readonly summary: object;
+  readonly whatIf: Attempt;
+}
+
+export type MotionKind = keyof MotionFacts;
+
+/** The virtual time in which a motion plays, and the event that it shows. */
+export interface MotionSpan {
+  readonly fromUs: number;
+  readonly untilUs: number;
+  readonly event: EventId;
+}
+
+export type Motion<Kind extends MotionKind = MotionKind> = {
+  [K in Kind]: { readonly kind: K } & MotionSpan & MotionFacts[K];
+}[Kind];
+
+export const hasProblem = ({ glyph }: PodRecord): boolean => glyph === 'warning' || glyph === 'failed';

@@ -1,0 +1,73 @@
+/** The motions from the scheduler's watch event to the Binding. */
+import type { SchedulingCycle } from '../../narration/decision/cycles.ts';
+import type { Motion, MotionSpan } from './motion.ts';
+import type { PodLife } from './pod-lives.ts';
+import { podRecordOf } from './pod-record.ts';
+
+/** The time of the extension points that a cycle has reached, out of those named. */
+function spanOf({ marks }: SchedulingCycle, ...points: readonly string[]): MotionSpan | undefined {
+  const reached = marks.filter(({ point }) => points.includes(point));
+  const [first, last] = [reached[0], reached.at(-1)];
+  return first && last && { fromUs: first.atUs, untilUs: last.untilUs, event: first.event };
+}
+
+function attemptMotions(cycle: SchedulingCycle): readonly Motion[] {
+  const { scheduler, decision } = cycle;
+  const motion = (
+    kind: 'filter' | 'score' | 'choose' | 'preempt' | 'unschedulable',
+    ...points: readonly string[]
+  ): readonly Motion[] => {
+    const span = spanOf(cycle, ...points);
+    return span === undefined ? [] : [{ kind, ...span, scheduler, decision }];
+  };
+  const filter = motion('filter', 'PreFilter', 'Filter');
+  if (decision.preemption?.chosen) return [...filter, ...motion('preempt', 'PostFilter', 'preempting')];
+  if (decision.chosen === '') return [...filter, ...motion('unschedulable', 'PostFilter', 'unschedulable')];
+  const isScored = decision.nodes.some(({ scores }) => scores.length > 0);
+  return [
+    ...filter,
+    ...(isScored ? motion('score', 'PreScore', 'Score') : []),
+    ...motion('choose', 'NormalizeScore', 'Reserve', 'Permit'),
+  ];
+}
+
+/** An unschedulable Pod is retried again and again. Only attempts with a new result are worth a step. */
+function isNews({ decision }: SchedulingCycle, previous: SchedulingCycle | undefined): boolean {
+  if (previous === undefined || decision.chosen !== '' || decision.preemption?.chosen) return true;
+  const isWaitingForVictims = previous.decision.preemption?.chosen;
+  const reasons = (message: string) => message.split(' preemption:')[0];
+  return !isWaitingForVictims && reasons(decision.message) !== reasons(previous.decision.message);
+}
+
+function bindMotions({ writes, cycles }: PodLife): readonly Motion[] {
+  const bound = writes.find(({ pod }) => pod.spec.nodeName);
+  const cycle = cycles.findLast(({ decision }) => decision.chosen === bound?.pod.spec.nodeName);
+  const span = cycle && spanOf(cycle, 'Bind');
+  if (bound === undefined || span === undefined) return [];
+  return [{ kind: 'bind', ...span, untilUs: bound.event.atUs, record: podRecordOf(bound.pod) }];
+}
+
+export function schedulingMotions(life: PodLife): readonly Motion[] {
+  const watchEvent = life.hops.find(
+    ({ role, to }) => role === 'event' && to === (life.cycles[0]?.scheduler ?? ''),
+  );
+  const motions: Motion[] = [];
+  if (watchEvent !== undefined)
+    motions.push({
+      kind: 'enqueue',
+      fromUs: watchEvent.atUs,
+      untilUs: watchEvent.dueAtUs,
+      event: watchEvent.id,
+    });
+  let previous: SchedulingCycle | undefined;
+  for (const cycle of life.cycles) {
+    if (!isNews(cycle, previous)) continue;
+    const { startedAtUs } = cycle.decision;
+    const event = cycle.marks[0]?.event ?? 0;
+    if (previous !== undefined)
+      motions.push({ kind: 'retry', fromUs: startedAtUs, untilUs: startedAtUs, event });
+    motions.push(...attemptMotions(cycle));
+    previous = cycle;
+  }
+  return [...motions, ...bindMotions(life)];
+}

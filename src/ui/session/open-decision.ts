@@ -1,0 +1,31 @@
+/** Opens a Pod's scheduling decision at its start. */
+import { schedulingCyclesOf } from '../narration/decision/cycles.ts';
+import { settingsFor } from '../playback/pace-settings.ts';
+import { setPace } from './pace.ts';
+import type { Session } from './session.ts';
+
+/** A cluster that was Live is Live again afterwards, so that the next command does not start a branch. */
+function returnToLiveWhenClosed(session: Session): void {
+  const { mode, branch } = session.state;
+  const stop = session.store.subscribe((state) => {
+    if (state.inside !== null) return;
+    stop();
+    if (state.mode === mode && state.branch === branch && state.replay === null) setPace(session, 'live');
+  });
+}
+
+/** `pod` is an object key. Of several attempts, it opens the last one that has begun at the playhead. */
+export function openDecision(session: Session, pod: string): void {
+  const { playhead, trace, state } = session;
+  const cycles = schedulingCyclesOf(trace, pod);
+  const cycle = cycles.findLast(({ decision }) => decision.startedAtUs <= playhead.us) ?? cycles[0];
+  // Lessons and replays decide themselves where the playhead is.
+  if (cycle === undefined || state.lesson !== null || state.replay !== null)
+    return session.set({ inside: pod });
+  const wasLive = playhead.pace === 'live';
+  playhead.pause();
+  if (wasLive) playhead.setPace(settingsFor('slow', playhead));
+  playhead.seek(cycle.decision.startedAtUs);
+  session.set({ inside: pod, xray: null });
+  if (wasLive) returnToLiveWhenClosed(session);
+}
