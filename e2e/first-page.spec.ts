@@ -14,12 +14,16 @@ test('the first page plays a Pod to Running, and its sample apps stay there', as
   await page.getByRole('button', { name: 'Run your first Pod' }).click();
   const scene = page.getByRole('region', { name: 'The path of Pod web' });
   await expect(scene).toHaveAttribute('data-motion', 'request');
-  await expectAccessible(page, 'the first page');
+  // The camera moves in while the motion plays, until the nodes are out of sight.
+  await expect(scene.locator('[data-part="node-1"]')).not.toBeInViewport({ ratio: 0.1 });
 
   await page.evaluate(() => window.__orrery.set({ reducedMotion: true }));
   await page.keyboard.press('PageUp');
   await expect(scene).toHaveAttribute('data-motion', 'submit');
+  // Every component is lit here. Later steps dim the ones that they are not about.
+  await expectAccessible(page, 'the first page');
   await page.keyboard.press('PageDown');
+
   for (const motion of TO_THE_END.split(' ')) {
     await page.keyboard.press('ArrowRight');
     await expect(scene).toHaveAttribute('data-motion', motion);

@@ -1,7 +1,7 @@
 /** A Pod's scheduling decision: the scene, or the table of every check. */
-import { lazy, type ReactNode, useState } from 'react';
+import { lazy, type ReactNode, useEffect, useState } from 'react';
 import { useIsPhone } from '../ui/kit/use-is-phone.ts';
-import { useSessionState } from '../ui/session/hooks.ts';
+import { useSession, useSessionState } from '../ui/session/hooks.ts';
 
 const PodScene = lazy(async () => ({ default: (await import('../ui/scene/pod-scene.tsx')).PodScene }));
 const DecisionStory = lazy(async () => ({
@@ -16,7 +16,10 @@ interface DecisionViewProps {
 
 export function DecisionView({ pod, loading }: DecisionViewProps) {
   const [showsDetails, setShowsDetails] = useState(false);
+  const session = useSession();
+  useEffect(() => session.onView((command) => command === 'leave' && setShowsDetails(false)), [session]);
   const isPhone = useIsPhone();
+
   // Lessons and replays have steps of their own, which follow the table.
   const hasOwnSteps = useSessionState((state) => state.lesson !== null || state.replay !== null);
   if ((isPhone && loading === undefined) || hasOwnSteps) return <DecisionStory pod={pod} />;

@@ -19,6 +19,9 @@ declare global {
 /** By then the sample apps are running. */
 export const SUBMIT_AT_US = BOOT_UNTIL_US + 8_000_000;
 
+/** By then the Pod is running. */
+const STORY_IN_US = 10_000_000;
+
 function commandAt(atUs: number, line: string): SessionStep {
   const action = { kind: 'kubectl', session: 't1', line, files: FIRST_POD.files } as const;
   return { kind: 'act', atUs, playedToUs: atUs, action };
@@ -47,6 +50,13 @@ export function openFirstPageSession(page: Session): {
   const stopFollowing = followPreferences(session, page);
   window.__orreryFirstPage = session;
   void session.start(READY_TO_SUBMIT);
+  // The chapter strip can count only the steps that have been computed.
+  const stopWaiting = session.store.subscribe((state, before) => {
+    if (state.isRestoring || !before.isRestoring) return;
+    stopWaiting();
+    void session.waitForFrontier(SUBMIT_AT_US + STORY_IN_US);
+  });
+
   const close = () => {
     delete window.__orreryFirstPage;
     stopFollowing();

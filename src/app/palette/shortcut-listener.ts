@@ -54,6 +54,7 @@ const PLAYBACK = /^(?:play|(?:step|hop)-(?:forward|back))$/;
 
 /** Playback keys go to `shown`, the session on screen, and all others to the page's. */
 function run(id: string, session: Session, shown: Session): void {
+  if (id === 'up' && shown !== session && session.state.overlay === null) shown.view('leave');
   commandById.get(id)?.run(PLAYBACK.test(id) ? shown : session);
 }
 

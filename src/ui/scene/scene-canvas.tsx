@@ -35,7 +35,8 @@ export function SceneCanvas({ frame, later, size, children }: SceneCanvasProps) 
   const camera = moved?.step === step ? moved.camera : cameraAt(timeline, ownNode?.box, moved?.camera);
   const viewport = viewportFor(camera, size);
   const onMove = (event: unknown, to: Viewport) => {
-    if (event) setMoved({ step, camera: visibleRectOf(to, size) });
+    // React Flow also reports the story's own camera moves, with a marker in place of an event.
+    if (event instanceof Event) setMoved({ step, camera: visibleRectOf(to, size) });
   };
   return (
     <ReactFlow
