@@ -85,7 +85,9 @@ function CurrentPage({ workspace }: Pick<LabsModeProps, 'workspace'>) {
 
 function MarkedCommands({ task, children }: { readonly task: LabTask; readonly children: ReactNode }) {
   const t = useText();
-  const marks = [...checksByCommand(task)].map(([atUs, n]) => [atUs, t('lab.checks.more', { n })] as const);
+  const marks = [...checksByCommand(task, task.lab.startUs)].map(
+    ([atUs, n]) => [atUs, t('lab.checks.more', { n })] as const,
+  );
   return <CommandMarks value={new Map(marks)}>{children}</CommandMarks>;
 }
 

@@ -17,14 +17,15 @@ function mayChangeCluster(action: Action): boolean {
 }
 
 /** How many checks each command made pass, by its instant. A check goes to the last change before it passed. */
-export function checksByCommand({
-  attempt,
-  passingSinceUs,
-}: Pick<LabTask, 'attempt' | 'passingSinceUs'>): ReadonlyMap<number, number> {
+export function checksByCommand(
+  { attempt, passingSinceUs }: Pick<LabTask, 'attempt' | 'passingSinceUs'>,
+  startUs: number,
+): ReadonlyMap<number, number> {
   const changes = attempt.actions.filter(({ action }) => mayChangeCluster(action));
   const counts = new Map<number, number>();
-  for (const sinceUs of Object.values(passingSinceUs)) {
-    const cause = changes.findLast(({ atUs }) => atUs < sinceUs);
+  for (const sinceUs of Object.values(passingSinceUs).filter((us) => us > startUs)) {
+    // A check sees the commands that were entered at its own instant.
+    const cause = changes.findLast(({ atUs }) => atUs <= sinceUs);
     if (cause !== undefined) counts.set(cause.atUs, (counts.get(cause.atUs) ?? 0) + 1);
   }
   return counts;

@@ -52,18 +52,25 @@ describe('hiding the setup', () => {
 });
 
 describe('the command that made checks pass', () => {
-  const marksOf = (lines: readonly string[]) => {
+  const marksOf = (
+    lines: readonly string[],
+    passingSinceUs: Record<string, number> = { guard: 1, a: 9, b: 10 },
+  ) => {
     const actions = lines.map((line, i) => ({
       atUs: i + 1,
       action: { kind: 'kubectl', session: 't1', line },
     }));
     const attempt = { actions } as unknown as Attempt;
-    return [...checksByCommand({ attempt, passingSinceUs: { guard: 1, a: 9, b: 10 } })];
+    return [...checksByCommand({ attempt, passingSinceUs }, 1)];
   };
 
   it('is the last change, not a later command that only reads', () => {
     const reads = ['kubectl -n a get pods | grep web', 'kubectl rollout status deploy/web', 'ls'];
     expect(marksOf(['kubectl label pod a b=c', 'kubectl edit svc web', ...reads])).toEqual([[2, 2]]);
+  });
+
+  it('can have been entered at the instant of the check', () => {
+    expect(marksOf(['kubectl label pod a b=c', 'kubectl edit svc web'], { a: 2 })).toEqual([[2, 1]]);
   });
 
   it('can be a pipeline that starts with a read', () => {
